@@ -65,12 +65,12 @@ export function run(
   options: RunOptions | AppOptions,
   context?: ProcessContext,
 ): Promise<RunResult | ExitCode> {
-  if (context && 'playbooks' in options) return runApp({ ...laterOptions, ...options }, context)
+  if (context && 'playbooks' in options) return runApp({ ...optionDefaults, ...options }, context)
   return runQuietly(options as RunOptions)
 }
 
 /** Defaults for options added after the first release, so that existing callers need not pass them. */
-const laterOptions = { ansible: noSettings, reports: [], vault: {}, warnings: [] }
+const optionDefaults = { ansible: noSettings, reports: [], vault: {}, warnings: [] }
 
 async function runQuietly(options: RunOptions): Promise<RunResult> {
   const { cwd = process.cwd(), onEvent, signal = new AbortController().signal } = options
@@ -123,21 +123,21 @@ function appOptions(options: RunOptions): AppOptions {
     become: become === undefined ? undefined : Boolean(become),
     'become-user': typeof become === 'string' ? become : undefined,
   }
-  const said = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined))
-  return readOptions(said as Parameters<typeof readOptions>[0], [])
+  const definedOptions = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined))
+  return readOptions(definedOptions as Parameters<typeof readOptions>[0], [])
 }
 
 /** Resolves the playbooks and inventories. Plays and groups passed as objects become in-memory files. */
 function sources({ playbook, inventory }: RunOptions, cwd: string) {
   let files: Files = diskFiles()
-  const named = (given: unknown, name: string): string[] => {
+  const toPaths = (given: unknown, name: string): string[] => {
     const list = [given].flat()
     if (list.every((each) => typeof each === 'string')) return list
     files = withFile(files, resolve(cwd, name), { path: name, text: JSON.stringify(given, null, 2) })
     return [resolve(cwd, name)]
   }
-  const playbooks = named(playbook, 'playbook of run()')
-  const inventories = named(inventory, 'inventory of run()').map((each) =>
+  const playbooks = toPaths(playbook, 'playbook of run()')
+  const inventories = toPaths(inventory, 'inventory of run()').map((each) =>
     each.includes(',') ? each : resolve(cwd, each),
   )
   return { files, playbooks, inventories }

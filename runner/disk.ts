@@ -4,10 +4,10 @@ import { fileURLToPath } from 'node:url'
 // Tasks read controller files only through this module. A pod has only some of the files, and must not treat the rest as missing.
 
 /** The kind of file access. `link` inspects a symlink itself. `program` runs a program that may read the whole directory. */
-export type Use = 'read' | 'status' | 'link' | 'list' | 'write' | 'program'
+export type AccessKind = 'read' | 'status' | 'link' | 'list' | 'write' | 'program'
 
 /** Returns the path to access. Throws an error with the code `refused` if the local disk would give a wrong result. */
-export type Restriction = (path: string, use: Use) => string
+export type Restriction = (path: string, use: AccessKind) => string
 
 export const refused = 'ERR_NOT_SENT'
 
@@ -20,36 +20,36 @@ export function restrictDisk(next: Restriction | undefined): void {
 
 /** Runs a synchronous search without the restriction. Use it only if the controller ran the same search and sent the files. */
 export function unrestricted<T>(search: () => T): T {
-  const former = restriction
+  const previous = restriction
   restriction = undefined
   try {
     return search()
   } finally {
-    restriction = former
+    restriction = previous
   }
 }
 
-export const checkUse = (path: string, use: Use): string => restriction?.(path, use) ?? path
+export const checkAccess = (path: string, use: AccessKind): string => restriction?.(path, use) ?? path
 
 /** Adds the restriction to a function. Async ones also throw synchronously, so `.catch()` cannot mistake it for ENOENT. */
-function guarded<F extends (...args: never[]) => unknown>(original: F, use: Use): F {
+function guarded<F extends (...args: never[]) => unknown>(original: F, use: AccessKind): F {
   const call = (path: unknown, ...rest: unknown[]) => {
-    const named = path instanceof URL ? fileURLToPath(path) : Buffer.isBuffer(path) ? String(path) : path
-    const used = restriction && typeof named === 'string' ? restriction(named, use) : path
+    const pathText = path instanceof URL ? fileURLToPath(path) : Buffer.isBuffer(path) ? String(path) : path
+    const used = restriction && typeof pathText === 'string' ? restriction(pathText, use) : path
     return Reflect.apply(original, undefined, [used, ...rest])
   }
   return Object.assign(call, original) as F
 }
 
-const uses: Readonly<Record<string, Use>> = {
+const accessKinds: Readonly<Record<string, AccessKind>> = {
   ...{ readFile: 'read', open: 'read', createReadStream: 'read', copyFile: 'read', realpath: 'read' },
   ...{ stat: 'status', exists: 'status', access: 'status', lstat: 'link', readlink: 'link' },
   ...{ readdir: 'list', opendir: 'list', cp: 'program' },
 }
 
 function withGuards<T extends object>(module: T): T {
-  const names = Object.keys(uses).flatMap((name) =>
-    [name, `${name}Sync`].map((each) => [each, uses[name]!] as const),
+  const names = Object.keys(accessKinds).flatMap((name) =>
+    [name, `${name}Sync`].map((each) => [each, accessKinds[name]!] as const),
   )
   const guards = names.flatMap(([name, use]) =>
     name in module

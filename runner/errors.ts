@@ -92,11 +92,11 @@ export function didYouMean(wanted: string, known: Iterable<string>): string | un
 
 /** Returns the combined length of the common prefix and suffix of two names. */
 function ends(a: string, b: string): number {
-  const most = Math.min(a.length, b.length)
+  const maxOverlap = Math.min(a.length, b.length)
   let head = 0
-  while (head < most && a[head] === b[head]) head++
+  while (head < maxOverlap && a[head] === b[head]) head++
   let tail = 0
-  while (tail < most - head && a.at(-1 - tail) === b.at(-1 - tail)) tail++
+  while (tail < maxOverlap - head && a.at(-1 - tail) === b.at(-1 - tail)) tail++
   return head + tail
 }
 

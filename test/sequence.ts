@@ -4,7 +4,7 @@ const inFolder = (folder: string, names: string): string[] =>
   names.split(' ').map((name) => `/test/${folder}/${name}.test.ts`)
 
 /** The slow files, roughly longest first. They are listed here because a fresh clone has no recorded durations. */
-const slow = [
+const slowTests = [
   ...inFolder('lab/life', 'faults'),
   ...inFolder('lab/k3s', 'standin'),
   ...inFolder('lab/roles', 'recovery operations remove runtimes cluster'),
@@ -27,8 +27,8 @@ const slow = [
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification): number => {
-      const place = slow.findIndex((path) => moduleId.endsWith(path))
-      return place < 0 ? slow.length : place
+      const position = slowTests.findIndex((path) => moduleId.endsWith(path))
+      return position < 0 ? slowTests.length : position
     }
     return (await super.sort(files)).sort((a, b) => rank(a) - rank(b))
   }

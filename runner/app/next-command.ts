@@ -6,7 +6,7 @@ import { runName } from '../report/journal-files.js'
 import { readKeyValues } from './options/key-values.js'
 import { optionTable } from './options/option-table.js'
 
-type Ended = Extract<RunEvent, { type: 'run_finished' }>
+type RunFinished = Extract<RunEvent, { type: 'run_finished' }>
 
 /**
  * Returns the command that continues a failed run. It uses `--resume` if the progress was recorded. Otherwise it reruns on the
@@ -15,14 +15,14 @@ type Ended = Extract<RunEvent, { type: 'run_finished' }>
  */
 export function nextCommand(
   argv: readonly string[],
-  { exitCode, complete, stats }: Ended,
+  { exitCode, complete, stats }: RunFinished,
   canResume = false,
 ): string | undefined {
   if (exitCode === 0 || exitCode === 3) return undefined
   if (canResume) return ['tsplay', ...shownWords(withoutLimit(withoutResume(argv))), '--resume'].join(' ')
   const hosts = Object.values(stats)
-  const left = hosts.filter(hasFailed)
-  const isForAll = complete === false || left.length === 0 || left.length === hosts.length
+  const failedHosts = hosts.filter(hasFailed)
+  const isForAll = complete === false || failedHosts.length === 0 || failedHosts.length === hosts.length
   const words = isForAll ? argv : [...withoutLimit(argv), '--limit', '@failed']
   return ['tsplay', ...shownWords(words)].join(' ')
 }
@@ -62,14 +62,14 @@ function shownWords(argv: readonly string[]): string[] {
 }
 
 /** Values that are never secret: booleans and version numbers. */
-const harmless = /^(?:true|false|yes|no|v?\d+(?:\.\d+){1,2}(?:[-+.]?(?:alpha|beta|rc|k3s)\.?\d+)*)$/i
+const nonSecretValue = /^(?:true|false|yes|no|v?\d+(?:\.\d+){1,2}(?:[-+.]?(?:alpha|beta|rc|k3s)\.?\d+)*)$/i
 
 /** Options of the shipped playbooks whose values are host names, paths or numbers. */
 const plainOptions =
   /^(?:backup|backup_dir|batch|ca_dir|confirm|from|keep|lost|node|pool|replicas|snapshot|sqlite|k3s_channel)$/
 
-const isHarmless = (name: string, text: string): boolean =>
-  harmless.test(text) || (plainOptions.test(name) && /^[\w./,%+-]+$/.test(text))
+const isSafeToShow = (name: string, text: string): boolean =>
+  nonSecretValue.test(text) || (plainOptions.test(name) && /^[\w./,%+-]+$/.test(text))
 
 /** Formats an `-e` value. Variable names and file paths are shown, and most values become placeholders. */
 function shownVars(value: string): string {
@@ -79,7 +79,7 @@ function shownVars(value: string): string {
   return pairs
     .map(
       ([name, text]) =>
-        `-e ${quoted(name)}=${isHarmless(name, text) ? text : `<${name.replaceAll(/\W/g, '_')}>`}`,
+        `-e ${quoted(name)}=${isSafeToShow(name, text) ? text : `<${name.replaceAll(/\W/g, '_')}>`}`,
     )
     .join(' ')
 }
@@ -100,6 +100,8 @@ function withoutResume(argv: readonly string[]): string[] {
 }
 
 function withoutLimit(argv: readonly string[]): string[] {
-  const isName = (word: string | undefined): boolean => word === '-l' || word === '--limit'
-  return argv.filter((word, at) => !isName(word) && !isName(argv[at - 1]) && !/^(?:-l.|--limit=)/.test(word))
+  const isLimitFlag = (word: string | undefined): boolean => word === '-l' || word === '--limit'
+  return argv.filter(
+    (word, at) => !isLimitFlag(word) && !isLimitFlag(argv[at - 1]) && !/^(?:-l.|--limit=)/.test(word),
+  )
 }

@@ -20,14 +20,14 @@ export async function createReporter(options: AppOptions, context: ProcessContex
   if (options.output === 'jsonl') return createJsonlReporter(write)
   if (options.output === 'plain' || (options.output === 'auto' && !interactive))
     return process.env.GITHUB_ACTIONS === 'true'
-      ? inGithub(createPlainReporter(shared), write)
+      ? withGithubOutput(createPlainReporter(shared), write)
       : createPlainReporter(shared)
   const { createTtyReporter } = await import('../report/tty.js')
   return createTtyReporter(shared)
 }
 
 /** Wraps a reporter to add annotations and a job summary in GitHub Actions. */
-async function inGithub(shown: Reporter, write: (text: string) => void): Promise<Reporter> {
+async function withGithubOutput(reporter: Reporter, write: (text: string) => void): Promise<Reporter> {
   const { createGithubReporter } = await import('../report/github.js')
   const file = process.env.GITHUB_STEP_SUMMARY
   const summarize = (text: string): void => {
@@ -37,7 +37,7 @@ async function inGithub(shown: Reporter, write: (text: string) => void): Promise
       // A summary that cannot be written must not fail the job.
     }
   }
-  return createGithubReporter(shown, { write, summarize, token: randomBytes(16).toString('hex') })
+  return createGithubReporter(reporter, { write, summarize, token: randomBytes(16).toString('hex') })
 }
 
 /** Opens the `--report` files, loading their code only if needed. @throws InputError if one cannot be written */
@@ -59,8 +59,8 @@ export function journalOf({ journal }: AppOptions, context: ProcessContext): str
 /** Opens this run's journal file. If it cannot be written, the run warns and continues. */
 export function openRecord(folder: string | undefined, context: ProcessContext): JournalFile | undefined {
   if (folder === undefined) return undefined
-  const fail = (why: string): void => {
-    context.stderr.write(`warning: the journal of this run cannot be written: ${why}\n`)
+  const fail = (reason: string): void => {
+    context.stderr.write(`warning: the journal of this run cannot be written: ${reason}\n`)
   }
   try {
     return openJournal(folder, fail)

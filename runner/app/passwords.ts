@@ -12,25 +12,28 @@ export interface Passwords {
   readonly become: Secret | undefined
 }
 
-type Wanted = Pick<AppOptions, 'askPass' | 'connectionPasswordFile' | 'askBecomePass' | 'becomePasswordFile'>
+type PasswordOptions = Pick<
+  AppOptions,
+  'askPass' | 'connectionPasswordFile' | 'askBecomePass' | 'becomePasswordFile'
+>
 
 /**
  * Prompts for the passwords or reads them from files, once, before any host is contacted. As in Ansible, an empty answer
  * for the become password reuses the SSH password.
  * @throws InputError if there is no terminal or a file cannot be read
  */
-export async function readPasswords(options: Wanted, ask: Ask): Promise<Passwords> {
+export async function readPasswords(options: PasswordOptions, ask: Ask): Promise<Passwords> {
   const connection = options.askPass
-    ? await asked('--ask-pass', 'SSH password', '--connection-password-file', ask)
+    ? await promptPassword('--ask-pass', 'SSH password', '--connection-password-file', ask)
     : await fromFile('--connection-password-file', options.connectionPasswordFile)
   if (!options.askBecomePass)
     return { connection, become: await fromFile('--become-password-file', options.becomePasswordFile) }
   const question = options.askPass ? 'BECOME password [the SSH password]' : 'BECOME password'
-  const become = await asked('--ask-become-pass', question, '--become-password-file', ask)
+  const become = await promptPassword('--ask-become-pass', question, '--become-password-file', ask)
   return { connection, become: become.reveal() === '' && connection ? connection : become }
 }
 
-async function asked(option: string, question: string, file: string, ask: Ask): Promise<Secret> {
+async function promptPassword(option: string, question: string, file: string, ask: Ask): Promise<Secret> {
   const answer = await ask(question, { private: true }).catch((error: Error) => {
     if (error instanceof Interrupted) throw error
     throw usage(`${option}: ${error.message}`, `without a terminal, use ${file} FILE`)

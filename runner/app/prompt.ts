@@ -8,7 +8,7 @@ import type { Reporter } from '../events.js'
  * is forwarded as an interrupt. An interrupted run shows no further prompts.
  * @throws Error if there is no terminal, or Interrupted
  */
-export function askWithin(
+export function createAsk(
   { stop, interrupt }: { readonly stop: AbortSignal; readonly interrupt: () => void },
   { suspend }: Pick<Reporter, 'suspend'>,
   ask: typeof askTerminal,

@@ -17,14 +17,14 @@ export function pythonTasks(tasks: readonly Task[]): Map<string, Span[]> {
 }
 
 /** Formats locations as `site.yml:3:7 and 2 more`. */
-export const placesText = ([first, ...others]: readonly Span[]): string =>
+export const formatLocations = ([first, ...others]: readonly Span[]): string =>
   `${first ? formatPosition(first) : ''}${others.length > 0 ? ` and ${others.length} more` : ''}`
 
 /** Returns the notice for a run that is known to need Python, or an empty list. */
 export function pythonNotice(plan: Plan, { ansible, modules, used }: Python): string[] {
   const tasks = modules.isUsed ? [...pythonTasks(plan.plays.flatMap(allTasks))] : []
   const lines = [
-    ...tasks.map(([title, spans]) => `  on hosts: ${title} (${placesText(spans)})`),
+    ...tasks.map(([title, spans]) => `  on hosts: ${title} (${formatLocations(spans)})`),
     ...[...used].map((plugin) => `  on the controller: ${plugin}`),
   ]
   if (lines.length === 0) return []

@@ -7,7 +7,7 @@ import { hostsIn } from '../engine/shard/split.js'
 import { type Diagnostic, formatDiagnostic, InputError, usage } from '../errors.js'
 import type { Emit } from '../events.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
-import { forgetPasswordHashes } from '../expression/jinja/library/password-hash.js'
+import { clearPasswordHashes } from '../expression/jinja/library/password-hash.js'
 import { isJinja } from '../expression/language.js'
 import { vaultedFiles } from '../expression/vault.js'
 import { localNames } from '../inventory/inventory.js'
@@ -36,7 +36,7 @@ import { readKeyring } from './options/vault-keys.js'
 import { createReporter, journalOf, openLog, openRecord, openReports } from './outputs.js'
 import { readPasswords } from './passwords.js'
 import type { ProcessContext } from './process-context.js'
-import { askTerminal, askWithin } from './prompt.js'
+import { askTerminal, createAsk } from './prompt.js'
 import { pythonNotice } from './python-notice.js'
 import { resumeMessage } from './resume/find.js'
 import { prepareResume } from './resume/record.js'
@@ -119,16 +119,16 @@ async function planAndRun(options: AppOptions, sources: Sources, context: Proces
   if (options.inventories.length === 0 && !options.syntaxCheck && !needsNoInventory(whole))
     throw usage('no inventory given', `tsplay -i inventory.yaml ${options.playbooks.join(' ')}`)
   const warn = context.warn ?? ((warning) => context.stderr.write(`${formatDiagnostic(warning)}\n`))
-  const tell = (found: readonly Diagnostic[]): void => {
+  const reportWarnings = (found: readonly Diagnostic[]): void => {
     for (const warning of found) warn(warning)
     emitDiagnostics(found, options, context)
   }
-  tell([...options.warnings, ...warnings])
-  const plan = select(whole, options, tell)
+  reportWarnings([...options.warnings, ...warnings])
+  const plan = select(whole, options, reportWarnings)
   context.pod?.checkPlan(plan)
   if (options.shard || options.on) {
     const { checkShards } = await import('../engine/shard/check.js')
-    tell(checkShards(idleRun(plan, options, context), options.on ? 'pod' : 'process', files))
+    reportWarnings(checkShards(idleRun(plan, options, context), options.on ? 'pod' : 'process', files))
   }
   if (options.syntaxCheck) {
     for (const text of pythonNotice(plan, python)) context.stderr.write(`${text}\n`)
@@ -165,8 +165,10 @@ export const planOptionsOf = (options: AppOptions, files: Files, cwd: string): P
 /** Whether the options need the whole plan, as listing, checking, selecting tasks and sharding do. */
 function needsWholePlan(options: AppOptions): boolean {
   const { syntaxCheck, listHosts, listTasks, listTags, tags, skipTags, startAtTask } = options
-  const isChoice = tags.length > 0 || skipTags.length > 0 || startAtTask !== undefined
-  return syntaxCheck || listHosts || listTasks || listTags || isChoice || Boolean(options.shard ?? options.on)
+  const hasSelection = tags.length > 0 || skipTags.length > 0 || startAtTask !== undefined
+  return (
+    syntaxCheck || listHosts || listTasks || listTags || hasSelection || Boolean(options.shard ?? options.on)
+  )
 }
 
 /** Applies the tag options and `--start-at-task`. @throws InputError for an unknown tag or task */
@@ -187,7 +189,7 @@ async function execute(
   const reports = options.printManifests
     ? []
     : [...(await openReports(options, context)), ...openLog(options, context)]
-  const ask = askWithin(context, reporter, context.ask ?? askTerminal)
+  const ask = createAsk(context, reporter, context.ask ?? askTerminal)
   const passwords = await readPasswords(options, ask)
   if (
     options.hostKeyPolicy === 'off' ||
@@ -228,7 +230,7 @@ async function execute(
   if (!options.on)
     for (const text of pythonNotice(plan, python)) emit({ type: 'message', level: 'info', text })
   if (past) emit({ type: 'message', ...resumeMessage(past) })
-  const saveFacts = await cachedFacts(run, options, context)
+  const saveFacts = await loadFactCache(run, options, context)
   try {
     if (options.on) {
       const { runOnKubernetes } = await import('./kubernetes/run.js')
@@ -239,7 +241,7 @@ async function execute(
   } finally {
     saveFacts?.()
     run.store.close()
-    forgetPasswordHashes()
+    clearPasswordHashes()
     await connections.close()
     await reporter.close?.()
     for (const report of reports) await report.close?.()
@@ -249,7 +251,7 @@ async function execute(
 }
 
 /** Loads Ansible's fact cache, which only Jinja playbooks use. @returns the function that saves it */
-async function cachedFacts(run: Run, { ansible, on, flushCache }: AppOptions, { pod }: ProcessContext) {
+async function loadFactCache(run: Run, { ansible, on, flushCache }: AppOptions, { pod }: ProcessContext) {
   if (!ansible?.factCache || on || pod || !run.plan.plays.some(({ span }) => isJinja(span.file)))
     return undefined
   return (await import('./fact-cache.js')).openFactCache(run, ansible.factCache, flushCache === true)

@@ -60,13 +60,13 @@ function longNames(argv: readonly string[], options: OptionConfigs): string[] {
       if (isValue) index++
       continue
     }
-    const joins =
+    const takesNextWord =
       value === '' &&
       options[name]?.type === 'string' &&
       next &&
       (/^-.*\s/s.test(next) || /^(?:scp|sftp)-/.test(name))
-    words.push(`--${name}${joins ? `=${next}` : value}`)
-    if (joins) index++
+    words.push(`--${name}${takesNextWord ? `=${next}` : value}`)
+    if (takesNextWord) index++
   }
   return words
 }

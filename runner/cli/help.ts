@@ -6,14 +6,14 @@ type Table = Readonly<Record<string, OptionRow>>
 
 /** Formats groups of options, with a title per group and a line per option. */
 export function optionLines(groups: Readonly<Record<string, Table>>): string {
-  const left = (name: string, { short, value, bare }: OptionRow): string =>
+  const formatFlags = (name: string, { short, value, bare }: OptionRow): string =>
     `  ${short ? `-${short}, ` : '    '}--${name}${value ? ` ${bare ? `[${value}]` : value}` : ''}`
   const rows = Object.values(groups).flatMap((table) => Object.entries(table))
-  const width = Math.max(...rows.map(([name, row]) => left(name, row).length))
+  const width = Math.max(...rows.map(([name, row]) => formatFlags(name, row).length))
   return Object.entries(groups)
     .map(([title, table]) => {
       const lines = Object.entries(table).map(
-        ([name, row]) => `${left(name, row).padEnd(width)}  ${wrapped(row.help, width + 2)}`,
+        ([name, row]) => `${formatFlags(name, row).padEnd(width)}  ${wrapText(row.help, width + 2)}`,
       )
       return [`${title}:`, ...lines].join('\n')
     })
@@ -21,7 +21,7 @@ export function optionLines(groups: Readonly<Record<string, Table>>): string {
 }
 
 /** Wraps text for an 80-column terminal, and indents continuation lines to match the first. */
-function wrapped(text: string, indent: number): string {
+function wrapText(text: string, indent: number): string {
   const line = new RegExp(`(.{1,${80 - indent}})(?: |$)`, 'g')
   return [...text.matchAll(line)].map(([, words]) => words).join(`\n${' '.repeat(indent)}`)
 }

@@ -18,8 +18,8 @@ const termGraceMs = 5000
 const abortGraceMs = 12_000
 
 /** Signals that interrupt a run. */
-const interrupting = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
-type InterruptingSignal = (typeof interrupting)[number]
+const interruptSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
+type InterruptingSignal = (typeof interruptSignals)[number]
 
 /**
  * Installs the signal handlers. The first signal lets running tasks finish (within a few seconds for SIGTERM) and `always`
@@ -41,13 +41,13 @@ export function listenForInterrupts(warn: (text: string) => void): Interrupts {
       setTimeout(() => process.exit(exitCodes.interrupted), abortGraceMs).unref()
     } else process.exit(exitCodes.interrupted)
   }
-  for (const signal of interrupting) process.on(signal, () => interrupt(signal))
+  for (const signal of interruptSignals) process.on(signal, () => interrupt(signal))
   return { interrupt: () => interrupt(), stop: stop.signal, kill: kill.signal, abort: abort.signal }
 }
 
-const finishing = 'finishing the running tasks and `always` sections'
+const finishingText = 'finishing the running tasks and `always` sections'
 const firstText = {
-  SIGINT: `\ninterrupted: ${finishing}; press Ctrl-C again to kill them\n`,
+  SIGINT: `\ninterrupted: ${finishingText}; press Ctrl-C again to kill them\n`,
   SIGTERM: `terminated: killing the running tasks in ${termGraceMs / 1000} s, then running \`always\` sections\n`,
-  SIGHUP: `the terminal was closed: ${finishing}\n`,
+  SIGHUP: `the terminal was closed: ${finishingText}\n`,
 }

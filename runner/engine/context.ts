@@ -73,7 +73,7 @@ export interface TrialGuard {
   /** Aborts the trial. Called before any operation that is not read-only. */
   refuse(): never
   /** Records a read of a host's variables through `hostvars`. */
-  onLook(host: string, ask: (variables: object) => unknown, answer: unknown): void
+  onLook(host: string, read: (variables: object) => unknown, value: unknown): void
 }
 
 /** Rejects operations that are unsafe in a sharded run; see shard/guard.ts. */

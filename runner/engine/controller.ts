@@ -32,8 +32,8 @@ export function createControllers(files: Files): ControllerFactory {
   const compiled = fileMemo<Compiled>(files)
   const included = fileMemo<IncludedVars>(files)
   const template = (path: string, syntax: Syntax, isTaskInJinja: boolean): Compiled =>
-    compiled(JSON.stringify([path, syntax, isTaskInJinja]), (noted) =>
-      compileFile(path, noted, syntax, isTaskInJinja),
+    compiled(JSON.stringify([path, syntax, isTaskInJinja]), (trackedFiles) =>
+      compileFile(path, trackedFiles, syntax, isTaskInJinja),
     )
   const encrypted: NonNullable<Controller['encrypted']> = {
     // Read synchronously, so that the script that needs the content is sent together with those of other tasks.
@@ -52,17 +52,19 @@ export function createControllers(files: Files): ControllerFactory {
   return {
     variables(request, task, playbookDir) {
       const folders = searchFolders('vars', task, playbookDir)
-      return included(JSON.stringify([request, folders]), (noted) => readVariables(request, folders, noted))
+      return included(JSON.stringify([request, folders]), (trackedFiles) =>
+        readVariables(request, folders, trackedFiles),
+      )
     },
     for: (task, playbookDir, scope) => ({
       find: (kind, path) => findFile(kind, path, task, playbookDir, files),
-      readFile: async (path) => decrypted(path, files) ?? encrypted.readFile(path),
+      readFile: async (path) => readDecrypted(path, files) ?? encrypted.readFile(path),
       stream(path) {
-        const content = decrypted(path, files)
+        const content = readDecrypted(path, files)
         return content ? Readable.from([content]) : encrypted.stream(path)
       },
       digest(path) {
-        const content = decrypted(path, files)
+        const content = readDecrypted(path, files)
         return content ? digestOf(content) : encrypted.digest(path)
       },
       encrypted,
@@ -129,7 +131,7 @@ function compileFile(path: string, files: Files, syntax: Syntax, isTaskInJinja: 
 }
 
 /** Decrypts an ansible-vault file, since hosts receive the plain text, as in Ansible. Returns undefined for other files. */
-function decrypted(path: string, files: Files): Buffer | undefined {
+function readDecrypted(path: string, files: Files): Buffer | undefined {
   const start = Buffer.alloc(64)
   const file = openSync(path, 'r')
   try {

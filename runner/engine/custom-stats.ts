@@ -13,15 +13,15 @@ export function createCustomStats(): CustomStats {
   const hosts = new Map<string, Map<string, unknown>>()
   return {
     add(host, data, aggregate) {
-      const mine = host === undefined ? run : (hosts.get(host) ?? new Map<string, unknown>())
-      if (host !== undefined) hosts.set(host, mine)
+      const target = host === undefined ? run : (hosts.get(host) ?? new Map<string, unknown>())
+      if (host !== undefined) hosts.set(host, target)
       for (const [name, value] of Object.entries(data))
-        mine.set(name, aggregate && mine.has(name) ? joined(mine.get(name), value) : value)
+        target.set(name, aggregate && target.has(name) ? joined(target.get(name), value) : value)
     },
     summary() {
       if (run.size + hosts.size === 0) return undefined
-      const ofHosts = [...hosts].map(([host, values]) => [host, Object.fromEntries(values)] as const)
-      return { run: Object.fromEntries(run), hosts: Object.fromEntries(ofHosts) }
+      const hostEntries = [...hosts].map(([host, values]) => [host, Object.fromEntries(values)] as const)
+      return { run: Object.fromEntries(run), hosts: Object.fromEntries(hostEntries) }
     },
   }
 }

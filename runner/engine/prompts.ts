@@ -12,17 +12,17 @@ export async function askAll(run: Run, play: Play, answers: Map<string, unknown>
   for (const prompt of play.prompts) {
     const scope = playScope(run, play)
     const known = run.options.extraVars.has(prompt.name) || answers.has(prompt.name)
-    if (known || inputErrors(() => firstFalse(prompt.when, scope, 'when'))) continue
+    if (known || withInputErrors(() => firstFalse(prompt.when, scope, 'when'))) continue
     const fallback = prompt.default?.evaluate(scope)
     const answer = await askFor(run, prompt, String(prompt.prompt.evaluate(scope)), fallback)
-    const value = hashed(prompt, answer)
+    const value = hashAnswer(prompt, answer)
     answers.set(prompt.name, value)
     if (prompt.private) run.redactor.add([answer, value])
   }
 }
 
 /** @throws InputError if the salt is invalid for the hash algorithm */
-function hashed({ hashing, span }: Prompt, answer: unknown): unknown {
+function hashAnswer({ hashing, span }: Prompt, answer: unknown): unknown {
   try {
     return hashing ? passwordHash(String(answer), hashing.kind, hashing) : answer
   } catch (error) {
@@ -34,16 +34,16 @@ function hashed({ hashing, span }: Prompt, answer: unknown): unknown {
 /** @throws InputError if there is no terminal and no default */
 async function askFor(run: Run, prompt: Prompt, text: string, fallback: unknown): Promise<unknown> {
   try {
-    const answer = await askTwice(run, prompt, text)
+    const answer = await askAndConfirm(run, prompt, text)
     return answer === '' && fallback !== undefined ? fallback : answer
   } catch (error) {
     if (error instanceof InputError) throw error
     if (fallback !== undefined) return fallback
-    const why = error instanceof Error ? error.message : 'there is no terminal to ask on'
+    const reason = error instanceof Error ? error.message : 'there is no terminal to ask on'
     throw new InputError([
       {
         code: 'option',
-        message: `'${prompt.name}' needs an answer, but ${why}: ${text}`,
+        message: `'${prompt.name}' needs an answer, but ${reason}: ${text}`,
         span: prompt.span,
         // Omit the hint if the prompt text already mentions `-e`.
         hint: text.includes('-e ') ? undefined : `set it on the command line: -e ${prompt.name}=…`,
@@ -53,7 +53,7 @@ async function askFor(run: Run, prompt: Prompt, text: string, fallback: unknown)
 }
 
 /** Prompts for a value. With `confirm`, it asks twice and allows five attempts for the answers to match. */
-async function askTwice(run: Run, prompt: Prompt, text: string): Promise<string> {
+async function askAndConfirm(run: Run, prompt: Prompt, text: string): Promise<string> {
   const options = { private: prompt.private }
   for (let left = 5; left > 0; left--) {
     const answer = await run.ask(text, options)
@@ -65,7 +65,7 @@ async function askTwice(run: Run, prompt: Prompt, text: string): Promise<string>
 }
 
 /** Runs `work` and rethrows an `EvaluationError` as an `InputError`. Use it before any host is contacted. */
-export function inputErrors<T>(work: () => T): T {
+export function withInputErrors<T>(work: () => T): T {
   try {
     return work()
   } catch (error) {

@@ -22,7 +22,7 @@ export function createLiveInventory(loaded: LoadedInventory, hosts: Map<string, 
   const waiting: Addition[] = []
   let current = loaded
   let hasChanged = false
-  const take = (change: (report: (diagnostic: Diagnostic) => void) => LoadedInventory): void => {
+  const applyChange = (change: (report: (diagnostic: Diagnostic) => void) => LoadedInventory): void => {
     current = throwOnErrors(change)
     hasChanged = true
     for (const name of current.hosts.keys()) if (!hosts.has(name)) hosts.set(name, createHostRun(name))
@@ -35,24 +35,24 @@ export function createLiveInventory(loaded: LoadedInventory, hosts: Map<string, 
       return hasChanged
     },
     add(addition) {
-      const one = named(addition)
+      const one = withParsedPort(addition)
       additions.push(one)
-      const joins = onlyJoins(current, one)
-      if (joins && one.groups.every((group) => current.groups.get(group)!.hosts.has(one.host)))
+      const isMembershipOnly = onlyAddsToGroups(current, one)
+      if (isMembershipOnly && one.groups.every((group) => current.groups.get(group)!.hosts.has(one.host)))
         return undefined
-      if (joins) waiting.push(one)
-      else take((report) => current.grown([...waiting.splice(0), one], report))
+      if (isMembershipOnly) waiting.push(one)
+      else applyChange((report) => current.grown([...waiting.splice(0), one], report))
       return one.host
     },
     finishTask() {
-      if (waiting.length > 0) take((report) => current.grown(waiting.splice(0), report))
+      if (waiting.length > 0) applyChange((report) => current.grown(waiting.splice(0), report))
     },
-    refresh: () => take((report) => current.reread(report).grown(additions, report)),
+    refresh: () => applyChange((report) => current.reread(report).grown(additions, report)),
   }
 }
 
 /** The host, its groups and its variables exist, so the addition cannot fail. */
-function onlyJoins(
+function onlyAddsToGroups(
   { hosts, groups }: LoadedInventory,
   { host, groups: wanted, parents, vars }: Addition,
 ): boolean {
@@ -64,7 +64,7 @@ function onlyJoins(
 }
 
 /** `host:port` names the port too, as in inventory files. */
-function named(addition: Addition): Addition {
+function withParsedPort(addition: Addition): Addition {
   try {
     const { names, port } = readHostKey(addition.host)
     if (names.length !== 1) throw new ModuleFailure(`'${addition.host}' is a range of hosts, not one host`)

@@ -19,7 +19,7 @@ import {
   playHosts,
   runPlay,
 } from './play/play.js'
-import { askAll, inputErrors } from './prompts.js'
+import { askAll, withInputErrors } from './prompts.js'
 import { hostsIn, shardName } from './shard/split.js'
 import { connectionPasswords, hideVariables } from './task/redact.js'
 import { taskScope } from './variables/scope.js'
@@ -29,12 +29,12 @@ import { taskScope } from './variables/scope.js'
  * or a prompt that cannot be answered.
  * @throws InputError for invalid input, before the first task
  */
-export async function executeRun(whole: Run, files: Files): Promise<ExitCode> {
+export async function executeRun(fullRun: Run, files: Files): Promise<ExitCode> {
   const started = performance.now()
-  const { hosts, limits, answers } = await beforeRun(whole)
-  const { shard } = whole.options
-  const guard = shard && (await import('./shard/guard.js')).createShardGuard(whole, hosts)
-  const run = guard ? { ...whole, shard: guard } : whole
+  const { hosts, limits, answers } = await beforeRun(fullRun)
+  const { shard } = fullRun.options
+  const guard = shard && (await import('./shard/guard.js')).createShardGuard(fullRun, hosts)
+  const run = guard ? { ...fullRun, shard: guard } : fullRun
   run.emit({
     type: 'run_started',
     check: run.options.check,
@@ -66,9 +66,9 @@ export async function executeRun(whole: Run, files: Files): Promise<ExitCode> {
 /** Resolves the hosts and limits of each play, and shows all prompts. @throws InputError */
 export async function beforeRun(run: Run) {
   const { plays } = run.plan
-  const hosts = inputErrors(() => plays.map((_, index) => knownHosts(run, index)))
-  const limits = inputErrors(() => plays.map((play) => limitsOf(run, play)))
-  if (hosts.every((names) => names?.length === 0)) throw noHosts(run)
+  const hosts = withInputErrors(() => plays.map((_, index) => knownHosts(run, index)))
+  const limits = withInputErrors(() => plays.map((play) => limitsOf(run, play)))
+  if (hosts.every((names) => names?.length === 0)) throw noHostsError(run)
   const answers = new Map<string, unknown>()
   for (const play of plays) await askAll(run, play, answers)
   return { hosts, limits, answers }
@@ -113,8 +113,8 @@ async function runPlays(
   const played = new Set(hosts.flatMap((names) => names ?? []))
   for (const [index, planned] of run.plan.plays.entries()) {
     const { play, problem } = currentPlay(planned, files)
-    const isNext = index > 0 && play.playbook !== run.plan.plays[index - 1]!.playbook
-    if (isNext && hasFailed(run, played)) {
+    const isNewPlaybook = index > 0 && play.playbook !== run.plan.plays[index - 1]!.playbook
+    if (isNewPlaybook && hasFailed(run, played)) {
       reportSkipped(run, index - 1)
       return { played, isComplete: false }
     }
@@ -125,7 +125,7 @@ async function runPlays(
     if (names.length === 0) {
       const pattern = patternOf(run, play)
       // No warning for an empty pattern: it is a host list that an earlier play was free to leave empty.
-      if (pattern !== '' && !isLimitedAway(run, pattern))
+      if (pattern !== '' && !isExcludedByLimit(run, pattern))
         run.emit({ type: 'message', level: 'warning', text: `no host matches '${pattern}': play skipped` })
       continue
     }
@@ -142,7 +142,7 @@ async function runPlays(
 }
 
 /** Whether the pattern matches hosts that `--limit` excludes. */
-function isLimitedAway({ options, inventory }: Run, pattern: string): boolean {
+function isExcludedByLimit({ options, inventory }: Run, pattern: string): boolean {
   try {
     return (
       Boolean(options.limit) &&
@@ -203,7 +203,7 @@ function hideSecrets(run: Run, play: Play, names: readonly string[]): void {
   }
 }
 
-function noHosts(run: Run): InputError {
+function noHostsError(run: Run): InputError {
   const { limit } = run.options
   return new InputError(
     [

@@ -21,9 +21,9 @@ export function seal(value: unknown, depth = 0): unknown {
     return value
   if (value === undefined || value instanceof Secret || Buffer.isBuffer(value)) return value
   if (typeof value === 'symbol' || value instanceof Float) return value
-  if (typeof value !== 'object') throw notData(value)
+  if (typeof value !== 'object') throw notDataError(value)
   if (sealed.has(value)) return value
-  if (isPrototype(value)) throw notData(value)
+  if (isPrototype(value)) throw notDataError(value)
   if (depth > maxDepth) throw new EvaluationError('this value refers to itself, or is nested too deeply')
   const copy = Array.isArray(value) ? sealArray(value, depth) : sealObject(value, depth)
   sealed.add(copy)
@@ -36,8 +36,8 @@ export function seal(value: unknown, depth = 0): unknown {
  */
 function isPrototype(value: object): boolean {
   if (types.isProxy(value)) return false
-  const own = Object.getOwnPropertyDescriptor(value, 'constructor')
-  return own !== undefined && !own.enumerable && typeof own.value === 'function'
+  const descriptor = Object.getOwnPropertyDescriptor(value, 'constructor')
+  return descriptor !== undefined && !descriptor.enumerable && typeof descriptor.value === 'function'
 }
 
 function sealArray(value: readonly unknown[], depth: number): object {
@@ -48,12 +48,12 @@ function sealArray(value: readonly unknown[], depth: number): object {
 
 function sealObject(value: object, depth: number): object {
   const prototype = Object.getPrototypeOf(value)
-  if (prototype !== null && prototype !== Object.prototype) throw notData(value)
+  if (prototype !== null && prototype !== Object.prototype) throw notDataError(value)
   const entries = Object.entries(value).map(([key, inner]) => [key, seal(inner, depth + 1)] as const)
-  const own = Object.getOwnPropertyDescriptors(value)
+  const descriptors = Object.getOwnPropertyDescriptors(value)
   const same =
     !types.isProxy(value) &&
-    entries.every(([key, inner]) => Object.is(inner, own[key]?.value) && !own[key]?.get)
+    entries.every(([key, inner]) => Object.is(inner, descriptors[key]?.value) && !descriptors[key]?.get)
   return Object.freeze(same ? value : Object.fromEntries(entries))
 }
 
@@ -68,23 +68,23 @@ export function reveal(value: unknown): unknown {
   if (value instanceof Secret) return value.reveal()
   if (value === null || typeof value !== 'object' || !sealed.has(value)) return value
   if (revealed.has(value)) return revealed.get(value)
-  const clear = revealInside(value)
-  revealed.set(value, clear)
-  if (typeof clear === 'object' && clear !== null) sealed.add(clear)
-  return clear
+  const plain = revealInside(value)
+  revealed.set(value, plain)
+  if (typeof plain === 'object' && plain !== null) sealed.add(plain)
+  return plain
 }
 
 function revealInside(value: object): unknown {
   if (Buffer.isBuffer(value)) return value
   const entries = Object.entries(value).map(([key, inner]) => [key, inner, reveal(inner)] as const)
   if (entries.every(([, inner, clear]) => Object.is(inner, clear))) return value
-  const clear = Array.isArray(value)
+  const plain = Array.isArray(value)
     ? entries.map(([, , inner]) => inner)
     : Object.fromEntries(entries.map(([key, , inner]) => [key, inner]))
-  return Object.freeze(clear)
+  return Object.freeze(plain)
 }
 
-function notData(value: unknown): EvaluationError {
+function notDataError(value: unknown): EvaluationError {
   const name = kind(value)
   const hint = hints[name]
   return new EvaluationError(`the result is a ${name}, not plain data`, undefined, hint)

@@ -35,7 +35,7 @@ export const integer = (value: bigint): number | LargeInteger =>
   Number.isSafeInteger(Number(value)) ? Number(value) : new LargeInteger(value)
 
 /** Converts an integer of any size to a bigint. Returns undefined for other values. */
-export const bigOf = (value: unknown): bigint | undefined =>
+export const toBigInt = (value: unknown): bigint | undefined =>
   value instanceof LargeInteger
     ? value.exact
     : Number.isSafeInteger(value)

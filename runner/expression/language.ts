@@ -24,16 +24,16 @@ export const markedLanguage = ({ text }: SourceFile): 'javascript' | 'jinja' | u
  * Evidence for a language, strongest first. `code` is invalid in the other language, `text` is a tag that Jinja would
  * treat as literal text, and `style` is valid in both languages but typical of one.
  */
-export const signs = [
+export const languageMarkers = [
   'javascript code',
   'jinja code',
   'javascript text',
   'jinja style',
   'javascript style',
 ] as const
-export type Sign = (typeof signs)[number]
+export type LanguageMarker = (typeof languageMarkers)[number]
 
-const conditionSigns: readonly (readonly [RegExp, Sign])[] = [
+const conditionMarkers: readonly (readonly [RegExp, LanguageMarker])[] = [
   [/===|!==|&&|\|\||=>|\?\.|\?\?|![\w(]|\.includes\(/, 'javascript code'],
   [/(?<![.\w])(?:is|and|or|not|True|False|None)\b|\|\s*[a-z_]/, 'jinja code'],
   [/\.(?:startswith|endswith|lower|upper|strip|splitlines)\(/, 'jinja code'],
@@ -44,11 +44,11 @@ const conditionSigns: readonly (readonly [RegExp, Sign])[] = [
 ]
 
 /** Returns the language evidence in a bare condition, ignoring the contents of string literals. */
-export function signOfCondition(condition: string): Sign | undefined {
+export function markerOfCondition(condition: string): LanguageMarker | undefined {
   const code = condition.replace(/"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'/g, (text) =>
     text.length > 2 ? "'x'" : "''",
   )
-  return conditionSigns.find(([pattern]) => pattern.test(code))?.[1]
+  return conditionMarkers.find(([pattern]) => pattern.test(code))?.[1]
 }
 
 const withoutOwnTemplates = new WeakMap<SourceFile, boolean>()
@@ -56,8 +56,8 @@ const withoutOwnTemplates = new WeakMap<SourceFile, boolean>()
 /** Whether a file may have been written for Ansible: it uses Jinja, or nothing in it indicates JavaScript. */
 export function mayBeAnsible(file: SourceFile): boolean {
   if (isJinja(file)) return true
-  const may =
+  const isPossible =
     withoutOwnTemplates.get(file) ?? (markedLanguage(file) ?? languageIn(file.text)) !== 'javascript'
-  withoutOwnTemplates.set(file, may)
-  return may
+  withoutOwnTemplates.set(file, isPossible)
+  return isPossible
 }

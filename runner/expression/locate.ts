@@ -36,7 +36,10 @@ function locatorOf(text: string, span: Span): Locate {
 function wordLocator(text: string, source: string, span: Span): Locate {
   let found: { readonly inText: readonly number[]; readonly inSource: readonly number[] } | undefined
   return (start, end) => {
-    found ??= { inText: visible(text, 0, ''), inSource: visible(source, ...contentOf(source)) }
+    found ??= {
+      inText: nonSpaceOffsets(text, 0, ''),
+      inSource: nonSpaceOffsets(source, ...contentOf(source)),
+    }
     const { inText, inSource } = found
     const same = inText.every((offset, index) => text[offset] === source[inSource[index] ?? -1])
     const index = inText.findIndex((offset) => offset >= start)
@@ -53,7 +56,7 @@ function contentOf(source: string): [start: number, quote: string] {
 }
 
 /** Returns the offsets of all non-whitespace characters. For an escape, the offset is that of the escaped character. */
-function visible(text: string, start: number, quote: string): number[] {
+function nonSpaceOffsets(text: string, start: number, quote: string): number[] {
   const offsets: number[] = []
   for (let at = start; at < text.length; at++) {
     const isEscape = (quote === "'" && text.startsWith("''", at)) || (quote === '"' && text[at] === '\\')

@@ -1,7 +1,7 @@
 import { compare, satisfies, valid, validRange } from '@renovatebot/pep440'
 
 /** Whether a version satisfies a specifier such as `>=1.2,<2`. Returns undefined if either is invalid. */
-export function meetsAll(version: string, rules: string): boolean | undefined {
+export function satisfiesSpecifiers(version: string, rules: string): boolean | undefined {
   if (rules.trim() === '') return true
   return valid(version) && validRange(rules) ? satisfies(version, rules, { prereleases: true }) : undefined
 }

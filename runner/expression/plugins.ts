@@ -1,9 +1,9 @@
 export type PluginKind = 'filter' | 'test' | 'lookup'
 
-type Named = Readonly<Record<string, unknown>>
+type NamedArguments = Readonly<Record<string, unknown>>
 
 /** The search path and the variables that a lookup can read from the calling task. */
-export interface LookupPlace {
+export interface LookupEnvironment {
   readonly folders: readonly string[]
   variable(name: string): { readonly value: unknown } | undefined
   names(): Iterable<string>
@@ -21,9 +21,14 @@ export interface JinjaPlugins {
     name: string,
     value: unknown,
     positional: readonly unknown[],
-    named: Named,
+    named: NamedArguments,
   ): unknown
-  lookup(name: string, terms: readonly unknown[], options: Named, place: LookupPlace): unknown
+  lookup(
+    name: string,
+    terms: readonly unknown[],
+    options: NamedArguments,
+    environment: LookupEnvironment,
+  ): unknown
   /** Returns the value of `ansible_playbook_python`, or undefined if Ansible is not installed. */
   interpreter(): string | undefined
   /** Whether the run uses Python modules or cached facts, either of which can define facts with any name. */

@@ -6,23 +6,23 @@ import { hostVarsName } from './javascript/names.js'
 // use, the inputs are read again, and the value is recomputed if any of them changed.
 
 /** A read of one of the current host's variables, with the value at that time. */
-interface OwnRead {
+interface VariableRead {
   readonly name: string
   readonly was: unknown
 }
 
 /** A read of a variable through `hostvars`. */
-export interface HostRead extends OwnRead {
+export interface HostRead extends VariableRead {
   readonly host: string
   /** True if the read only tested whether the variable is defined. */
   readonly isPresence?: true
 }
 
 /** Consecutive reads through `hostvars` are one dependency. */
-type Dependency = OwnRead | HostRead[]
+type Dependency = VariableRead | HostRead[]
 
 /** Records the reads of one computation. */
-interface Watch {
+interface ReadTracker {
   /** The scope whose reads are recorded. Other scopes track their reads separately. */
   readonly scope: Scope
   readonly dependencies: Dependency[]
@@ -36,13 +36,13 @@ interface CacheEntry {
 }
 
 /** Cached values, keyed by their source, such as a variable definition. */
-export type Memory = WeakMap<object, CacheEntry>
+export type CacheStore = WeakMap<object, CacheEntry>
 
 /** One host's view of the cache. */
 export interface Cache {
-  readonly own: Memory
+  readonly own: CacheStore
   /** The most recent entries from any host. Most values are the same on many hosts, so they are computed only once. */
-  readonly latest?: Memory
+  readonly latest?: CacheStore
   /** A shortcut for `readsAreCurrent`. Returns undefined if it cannot decide. */
   confirm?(reads: readonly HostRead[]): boolean | undefined
 }
@@ -50,11 +50,11 @@ export interface Cache {
 /** The value recorded for an undefined name. */
 const nothing = Symbol('nothing')
 
-let watch: Watch | undefined
+let watch: ReadTracker | undefined
 let volatileCalls = 0
 
 /** Returns the cached result of `compute` if all its inputs are unchanged in this scope, and recomputes it otherwise. */
-export function remembered(cache: Cache, key: object, scope: Scope, compute: () => unknown): Known {
+export function getOrCompute(cache: Cache, key: object, scope: Scope, compute: () => unknown): Known {
   const outer = watch
   try {
     watch = undefined
@@ -75,22 +75,22 @@ export function remembered(cache: Cache, key: object, scope: Scope, compute: () 
 }
 
 function validEntry(cache: Cache, key: object, scope: Scope): CacheEntry | undefined {
-  const own = cache.own.get(key)
-  if (own && isValid(own, scope, cache)) return own
+  const hostEntry = cache.own.get(key)
+  if (hostEntry && isValid(hostEntry, scope, cache)) return hostEntry
   const latest = cache.latest?.get(key)
-  return latest && latest !== own && isValid(latest, scope, cache) ? latest : undefined
+  return latest && latest !== hostEntry && isValid(latest, scope, cache) ? latest : undefined
 }
 
 function newEntry(
   scope: Scope,
   compute: () => unknown,
 ): CacheEntry | { readonly known: Known; dependencies?: never } {
-  const own: Watch = { scope, dependencies: [], isWhole: true }
-  watch = own
+  const tracker: ReadTracker = { scope, dependencies: [], isWhole: true }
+  watch = tracker
   const value = compute()
   const known = knownAs(value)
   // A lazy view has not read its dependencies yet.
-  return own.isWhole && !isLazy(value) ? { known, dependencies: own.dependencies } : { known }
+  return tracker.isWhole && !isLazy(value) ? { known, dependencies: tracker.dependencies } : { known }
 }
 
 /** Caches a template or condition that uses `hostvars`, as it may read every host. Not cached inside a cached computation. */

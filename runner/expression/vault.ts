@@ -18,26 +18,26 @@ export function vaultedFiles(files: Files, keyring: Keyring): Files {
   const known = new WeakMap<SourceFile, SourceFile>()
   const open = (path: string, text: string): Buffer => openVault(path, text, keyring)
   const openSops = (file: SourceFile): SourceFile => {
-    const clear = known.get(file) ?? decrypted(file.path, decryptSops(file), keyring)
-    known.set(file, clear)
-    if (isJinja(file)) markJinja(clear)
-    return clear
+    const plaintext = known.get(file) ?? decryptedSource(file.path, decryptSops(file), keyring)
+    known.set(file, plaintext)
+    if (isJinja(file)) markJinja(plaintext)
+    return plaintext
   }
   /** The latest version of each path. A changed file is a new object, which inherits the language of the previous one. */
   const latest = new Map<string, SourceFile>()
-  const readClear = (path: string): SourceFile | undefined => {
+  const readPlaintext = (path: string): SourceFile | undefined => {
     const file = files.read(path)
     if (!file) return undefined
     if (!isVaulted(file.text)) {
       keyrings.set(file, keyring)
       return file
     }
-    const clear = known.get(file) ?? decrypted(path, open(path, file.text), keyring)
-    known.set(file, clear)
-    return clear
+    const plaintext = known.get(file) ?? decryptedSource(path, open(path, file.text), keyring)
+    known.set(file, plaintext)
+    return plaintext
   }
   const read = (path: string): SourceFile | undefined => {
-    const file = readClear(path)
+    const file = readPlaintext(path)
     const before = latest.get(path)
     if (!file || file === before) return file
     if (before && isJinja(before)) markJinja(file)
@@ -60,7 +60,7 @@ export function openVault(path: string, text: string, keyring: Keyring): Buffer 
 }
 
 /** Wraps decrypted content in a source file and registers its values as secrets. @throws InputError if it is not UTF-8 */
-export function decrypted(path: string, content: Buffer, keyring: Keyring): SourceFile {
+export function decryptedSource(path: string, content: Buffer, keyring: Keyring): SourceFile {
   const text = withoutByteOrderMark(decodeUtf8(path, content))
   const file = withholdValues({ path, text })
   keyrings.set(file, keyring)

@@ -75,7 +75,7 @@ export function finish(
 ): { hosts: Map<string, InventoryHost>; groups: Map<string, Group> } {
   for (const [name, group] of draft.groups)
     if (name !== 'all' && group.parents.size === 0) addChild(draft, 'all', name)
-  for (const { name, groups } of draft.hosts.values()) settle(draft, name, groups)
+  for (const { name, groups } of draft.hosts.values()) assignUngrouped(draft, name, groups)
   const depths = reportCycle(draft, report) ? new Map<string, number>() : depthsOf(draft)
   for (const name of draft.hosts.keys())
     if (draft.groups.has(name))
@@ -92,7 +92,7 @@ export function finish(
   return { hosts: draft.hosts, groups }
 }
 
-function settle(draft: Draft, name: string, groups: Set<string>): void {
+function assignUngrouped(draft: Draft, name: string, groups: Set<string>): void {
   const others = [...groups].filter((group) => group !== 'all' && group !== 'ungrouped')
   if (others.length === 0) addHost(draft, 'ungrouped', name)
   else if (groups.delete('ungrouped')) draft.groups.get('ungrouped')?.hosts.delete(name)
@@ -113,18 +113,18 @@ function findCycle({ groups }: Draft): string[] | undefined {
   for (const first of groups.keys()) {
     // The current search path, and the unvisited children of each group on it.
     const names = done.has(first) ? [] : [first]
-    const left = new Map(names.map((name) => [name, childrenOf(name)]))
+    const unvisited = new Map(names.map((name) => [name, childrenOf(name)]))
     while (names.length > 0) {
       const name = names.at(-1)!
-      const child = left.get(name)!.pop()
+      const child = unvisited.get(name)!.pop()
       if (child === undefined) {
         names.pop()
-        left.delete(name)
+        unvisited.delete(name)
         done.add(name)
-      } else if (left.has(child)) return [...names.slice(names.indexOf(child)), child]
+      } else if (unvisited.has(child)) return [...names.slice(names.indexOf(child)), child]
       else if (!done.has(child)) {
         names.push(child)
-        left.set(child, childrenOf(child))
+        unvisited.set(child, childrenOf(child))
       }
     }
   }
@@ -135,15 +135,15 @@ function findCycle({ groups }: Draft): string[] | undefined {
 function depthsOf({ groups }: Draft): Map<string, number> {
   const depths = new Map<string, number>()
   /** The number of unprocessed parents of each group. */
-  const left = new Map([...groups].map(([name, { parents }]) => [name, parents.size]))
-  const ready = [...groups.keys()].filter((name) => left.get(name) === 0)
+  const pendingParents = new Map([...groups].map(([name, { parents }]) => [name, parents.size]))
+  const ready = [...groups.keys()].filter((name) => pendingParents.get(name) === 0)
   for (const name of ready) {
     const depth = depths.get(name) ?? 0
     depths.set(name, depth)
     for (const child of groups.get(name)?.children ?? []) {
       depths.set(child, Math.max(depths.get(child) ?? 0, depth + 1))
-      left.set(child, left.get(child)! - 1)
-      if (left.get(child) === 0) ready.push(child)
+      pendingParents.set(child, pendingParents.get(child)! - 1)
+      if (pendingParents.get(child) === 0) ready.push(child)
     }
   }
   return depths

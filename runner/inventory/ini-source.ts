@@ -18,30 +18,30 @@ interface Section {
 }
 
 /** A group that was referenced before a section declared it. */
-interface Pending {
+interface PendingGroup {
   readonly span: Span
   readonly message: string
   /** The parents to link it to once it is declared. Linking at that point determines the order of their children. */
   readonly parents: string[]
 }
 
-interface Ini {
+interface IniContext {
   readonly file: SourceFile
   readonly draft: Draft
   readonly report: Report
   /** The groups declared by `[g]` or `[g:children]`, or by an earlier source. */
   readonly declared: Set<string>
-  readonly pending: Map<string, Pending>
+  readonly pending: Map<string, PendingGroup>
 }
 
-const sectionForm = /^\[([^:\]\s]+)(?::(\w+))?\]\s*(?:#.*)?$/
+const sectionPattern = /^\[([^:\]\s]+)(?::(\w+))?\]\s*(?:#.*)?$/
 
 /**
  * Parses an inventory in Ansible's INI format into the draft. `[g]` lists hosts, `[g:children]` groups and `[g:vars]` variables.
  * Lines before the first section are ungrouped hosts. Values are Python literals or plain strings.
  */
 export function readIniInventory(file: SourceFile, draft: Draft, report: Report): void {
-  const ini: Ini = { file, draft, report, declared: new Set(draft.groups.keys()), pending: new Map() }
+  const ini: IniContext = { file, draft, report, declared: new Set(draft.groups.keys()), pending: new Map() }
   ini.declared.add('all').add('ungrouped')
   let section: Section | undefined = { group: 'ungrouped', kind: 'hosts' }
   let offset = 0
@@ -51,7 +51,7 @@ export function readIniInventory(file: SourceFile, draft: Draft, report: Report)
     const span: Span = { file, start, end: start + Math.max(1, text.length) }
     offset += line.length + 1
     if (text === '' || text.startsWith('#') || text.startsWith(';')) continue
-    if (sectionForm.test(text)) section = readSection(text, span, ini)
+    if (sectionPattern.test(text)) section = readSection(text, span, ini)
     else if (text.startsWith('[') && text.endsWith(']'))
       report({
         code: 'inventory',
@@ -64,22 +64,24 @@ export function readIniInventory(file: SourceFile, draft: Draft, report: Report)
   for (const [name, { span, message }] of ini.pending) reportPending(name, span, message, ini)
 }
 
-function reportPending(name: string, span: Span, message: string, { declared, report }: Ini): void {
-  const meant = didYouMean(name, declared)
-  const hint = meant ? `did you mean ${meant}?` : `declare it: [${name}]`
+function reportPending(name: string, span: Span, message: string, { declared, report }: IniContext): void {
+  const suggestion = didYouMean(name, declared)
+  const hint = suggestion ? `did you mean ${suggestion}?` : `declare it: [${name}]`
   report({ code: 'inventory', message, span, hint })
 }
 
-function readSection(text: string, span: Span, ini: Ini): Section | undefined {
-  const [, group = '', kind = 'hosts'] = sectionForm.exec(text) ?? []
+function readSection(text: string, span: Span, ini: IniContext): Section | undefined {
+  const [, group = '', kind = 'hosts'] = sectionPattern.exec(text) ?? []
   const problem = groupNameProblem(group)
   if (problem) {
     ini.report({ code: 'inventory', message: problem, span })
     return undefined
   }
   if (kind !== 'hosts' && kind !== 'children' && kind !== 'vars') {
-    const meant = didYouMean(kind, ['hosts', 'children', 'vars'])
-    const hint = meant ? `did you mean ${meant}?` : 'sections are [group], [group:children] and [group:vars]'
+    const suggestion = didYouMean(kind, ['hosts', 'children', 'vars'])
+    const hint = suggestion
+      ? `did you mean ${suggestion}?`
+      : 'sections are [group], [group:children] and [group:vars]'
     ini.report({ code: 'inventory', message: `unknown kind of section: ${kind}`, span, hint })
     return undefined
   }
@@ -94,13 +96,13 @@ function readSection(text: string, span: Span, ini: Ini): Section | undefined {
   return { group, kind }
 }
 
-function readLine(text: string, span: Span, { group, kind }: Section, ini: Ini): void {
+function readLine(text: string, span: Span, { group, kind }: Section, ini: IniContext): void {
   if (kind === 'hosts') readHosts(group, text, span, ini)
   else if (kind === 'vars') readVariable(group, text, span, ini)
   else readChild(group, text, span, ini)
 }
 
-function readChild(group: string, text: string, span: Span, ini: Ini): void {
+function readChild(group: string, text: string, span: Span, ini: IniContext): void {
   const [, name = ''] = /^([^:\]\s]+)\s*(?:#.*)?$/.exec(text) ?? []
   const problem = name === '' ? 'expected the name of a group' : groupNameProblem(name)
   if (problem) {
@@ -116,7 +118,7 @@ function readChild(group: string, text: string, span: Span, ini: Ini): void {
   ini.pending.set(name, { span, message, parents })
 }
 
-function readVariable(group: string, text: string, span: Span, { draft, report }: Ini): void {
+function readVariable(group: string, text: string, span: Span, { draft, report }: IniContext): void {
   const at = text.indexOf('=')
   if (at < 0) {
     report({ code: 'inventory', message: 'expected key=value', span })
@@ -124,7 +126,7 @@ function readVariable(group: string, text: string, span: Span, { draft, report }
   }
   const value = text.slice(at + 1).trim()
   const valueStart = span.start + text.length - text.slice(at + 1).trimStart().length
-  const place = (start: number, length: number): Span => ({
+  const spanAt = (start: number, length: number): Span => ({
     file: span.file,
     start,
     end: start + Math.max(1, length),
@@ -132,8 +134,8 @@ function readVariable(group: string, text: string, span: Span, { draft, report }
   const entry = entryOf(
     text.slice(0, at).trim(),
     value,
-    place(span.start, at),
-    place(Math.min(valueStart, span.end - 1), value.length),
+    spanAt(span.start, at),
+    spanAt(Math.min(valueStart, span.end - 1), value.length),
   )
   const { vars } = groupOf(draft, group)
   if (entry.key === 'ansible_group_priority') {
@@ -159,7 +161,7 @@ function wordsOf(text: string): ShellWord[] | string {
   }
 }
 
-function readHosts(group: string, text: string, span: Span, ini: Ini): undefined {
+function readHosts(group: string, text: string, span: Span, ini: IniContext): undefined {
   const fail = (message: string, hint?: string): undefined => {
     ini.report({ code: 'inventory', message, span, hint })
   }
@@ -188,7 +190,7 @@ function setHost(
   port: number | undefined,
   body: MappingNode,
   span: Span,
-  { draft, report }: Ini,
+  { draft, report }: IniContext,
 ): void {
   const layer = 'inventory-host-vars'
   const { vars } = addHost(draft, group, name)

@@ -12,7 +12,7 @@ import { readHostKey } from './host-key.js'
 import { readIniInventory } from './ini-source.js'
 import type { Addition, LoadedInventory } from './inventory.js'
 import { type InventoryPlugins, readPlugin, readVarsPlugins } from './plugin-source.js'
-import { isProgram, readAnswer, readProgram, readTerraform } from './program.js'
+import { isProgram, readListing, readProgram, readTerraform } from './program.js'
 import { RangeSyntaxError } from './ranges.js'
 import { terraformIn } from './terraform.js'
 import { readVarsFolders } from './vars-files.js'
@@ -53,30 +53,30 @@ function assemble(draft: Draft, dirs: readonly string[], options: InventoryOptio
   const { files, report, playbookDir } = options
   const { hosts, groups } = finish(draft, report)
   const known = { hosts, groups, files, report }
-  const beside = [...new Set(dirs)].map((dir) => readVarsFolders(dir, 'inventory', known))
+  const inventoryVars = [...new Set(dirs)].map((dir) => readVarsFolders(dir, 'inventory', known))
   const isNew =
     playbookDir !== undefined &&
     (options.precedence || !dirs.some((dir) => resolve(dir) === resolve(playbookDir)))
-  const own = isNew ? [readVarsFolders(playbookDir, 'playbook', known)] : []
+  const playbookVars = isNew ? [readVarsFolders(playbookDir, 'playbook', known)] : []
   const places = [
     ...[...new Set(dirs)].map((dir) => [dir, 'inventory'] as const),
     ...(isNew ? [[playbookDir, 'playbook'] as const] : []),
   ]
-  const ofPlugins = readVarsPlugins(places, known, options)
+  const pluginVars = readVarsPlugins(places, known, options)
   return {
     ...createInventory(
       hosts,
       groups,
-      [...beside, ...own, ...ofPlugins],
+      [...inventoryVars, ...playbookVars, ...pluginVars],
       resolve(dirs[0] ?? '.'),
       draft.origins,
       options.precedence,
     ),
-    grown(additions, later) {
+    grown(additions, laterReport) {
       for (const addition of additions) addTo(draft, addition)
-      return assemble(draft, dirs, { ...options, report: later })
+      return assemble(draft, dirs, { ...options, report: laterReport })
     },
-    reread: (later) => loadInventory({ ...options, report: later }),
+    reread: (laterReport) => loadInventory({ ...options, report: laterReport }),
   }
 }
 
@@ -132,12 +132,14 @@ function readPath(source: string, draft: Draft, options: InventoryOptions): stri
 }
 
 /** Names that are always skipped in an inventory directory. Terraform state backups are included, as they list old hosts. */
-const neverRead = /^\.|^(?:host_vars|group_vars|vars_plugins)$|\.tfstate(?:\.\d+)?\.backup$/
+const ignoredNames = /^\.|^(?:host_vars|group_vars|vars_plugins)$|\.tfstate(?:\.\d+)?\.backup$/
 export const ignoredEndings = /(?:~|\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|cfg|retry))$/
 
 /** Lists the inventory files in a directory and its subdirectories, sorted by name. */
 function inventoryFiles(dir: string, files: Files, ignored = ignoredEndings): string[] {
-  const entries = (files.list(dir) ?? []).filter(({ name }) => !neverRead.test(name) && !ignored.test(name))
+  const entries = (files.list(dir) ?? []).filter(
+    ({ name }) => !ignoredNames.test(name) && !ignored.test(name),
+  )
   return entries
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .flatMap(({ name, isDirectory }) =>
@@ -152,9 +154,9 @@ function readFile(path: string, draft: Draft, options: InventoryOptions): void {
 
 function readSource(path: string, draft: Draft, options: InventoryOptions): void {
   const { files, report } = options
-  const answer = files.inventoryAnswers?.get(resolve(path))
-  if (answer) {
-    readAnswer(answer, path, files, draft, report)
+  const cachedOutput = files.inventoryAnswers?.get(resolve(path))
+  if (cachedOutput) {
+    readListing(cachedOutput, path, files, draft, report)
     return
   }
   if (isProgram(path, files)) {

@@ -93,9 +93,9 @@ function matchName(inventory: Inventory, name: string, problems: Problems): stri
 }
 
 function unknownName(inventory: Inventory, name: string): Diagnostic {
-  const meant = didYouMean(name, [...inventory.groups.keys(), ...inventory.hosts.keys()])
+  const suggestion = didYouMean(name, [...inventory.groups.keys(), ...inventory.hosts.keys()])
   const groups = [...inventory.groups.keys()].join(', ')
-  const hint = meant ? `did you mean ${meant}?` : `groups: ${groups}`
+  const hint = suggestion ? `did you mean ${suggestion}?` : `groups: ${groups}`
   return { code: 'pattern', message: `no host or group is called ${name}`, hint }
 }
 

@@ -7,7 +7,7 @@ import type { Files } from '../syntax/files.js'
 import type { Layer, LayerName, Variable } from '../vars/layers.js'
 import { foreignVariableProblem } from '../vars/variables.js'
 import type { Draft } from './builder.js'
-import { readAnswer } from './program.js'
+import { readListing } from './program.js'
 import { groupLayerName, type VarsFolders } from './vars-files.js'
 
 type Values = Readonly<Record<string, unknown>>
@@ -34,7 +34,7 @@ export interface InventoryPlugins {
   remedy(name: string): string | undefined
 }
 
-interface Surroundings {
+interface PluginContext {
   readonly plugins?: InventoryPlugins | undefined
   readonly files: Files
   readonly report: Report
@@ -45,7 +45,7 @@ export function readPlugin(
   name: string,
   span: Span,
   draft: Draft,
-  { plugins, files, report }: Surroundings,
+  { plugins, files, report }: PluginContext,
 ): void {
   const { path } = span.file
   const groups = [...draft.groups].map(
@@ -53,14 +53,14 @@ export function readPlugin(
       [group, { hosts: [...hosts], children: [...children], vars: written(vars) }] as const,
   )
   try {
-    const answer = plugins?.read({
+    const pluginResult = plugins?.read({
       name,
       path: resolve(path),
       sources: [...new Set([...draft.origins.values(), resolve(path)])],
       hosts: Object.fromEntries([...draft.hosts].map(([host, { vars }]) => [host, written(vars)])),
       groups: Object.fromEntries(groups),
     })
-    if (answer) readAnswer(answer, path, files, draft, report)
+    if (pluginResult) readListing(pluginResult, path, files, draft, report)
     else
       report({
         code: 'inventory',
@@ -92,7 +92,7 @@ const written = (vars: ReadonlyMap<string, Variable>): Values =>
 export function readVarsPlugins(
   folders: readonly (readonly [string, VarsFolders['place']])[],
   known: Readonly<Record<'hosts' | 'groups', ReadonlyMap<string, unknown>>>,
-  { plugins, files, report }: Surroundings,
+  { plugins, files, report }: PluginContext,
 ): VarsFolders[] {
   const withPlugins = folders
     .map(([dir]) => resolve(dir))

@@ -45,35 +45,39 @@ export function isProgram(path: string, files: Files): boolean {
  * It runs without a shell or stdin, and with a timeout. Its output is data, so `{{ … }}` and `<%= %>` are not evaluated.
  */
 export function readProgram(path: string, files: Files, draft: Draft, report: Report): void {
-  const answer = ask({ path, files, draft, report, hosts: new Set() }, ['--list'])
-  if (answer) (isTerraform(answer) ? readTerraform : readAnswer)(answer, path, files, draft, report)
+  const listing = runProgram({ path, files, draft, report, hosts: new Set() }, ['--list'])
+  if (listing) (isTerraform(listing) ? readTerraform : readListing)(listing, path, files, draft, report)
 }
 
 /** Loads Terraform outputs or state, from a file or a program. The values are data and are never evaluated. */
 export function readTerraform(json: Json, path: string, files: Files, draft: Draft, report: Report): void {
   const result = translateTerraform(json)
-  if ('answer' in result) readAnswer(result.answer, path, files, draft, report)
+  if ('answer' in result) readListing(result.answer, path, files, draft, report)
   else for (const problem of result.problems) report({ code: 'inventory', message: `${path}: ${problem}` })
 }
 
 /** Loads the `--list` output of a program or plugin. */
-export function readAnswer(answer: Json, path: string, files: Files, draft: Draft, report: Report): void {
+export function readListing(listing: Json, path: string, files: Files, draft: Draft, report: Report): void {
   const program: Program = { path, files, draft, report, hosts: new Set() }
-  const { _meta: meta, ...groups } = answer
+  const { _meta: meta, ...groups } = listing
   for (const [name, body] of Object.entries(groups)) readGroup(name, body, program)
   const known = isObject(meta) && isObject(meta.hostvars) ? meta.hostvars : undefined
   const hostvars = new Map<string, unknown>()
   for (const host of program.hosts) {
-    const own = known ? (Object.hasOwn(known, host) ? known[host] : {}) : ask(program, ['--host', host])
-    if (own === undefined) return
-    hostvars.set(host, own)
-    if (isObject(own)) setHost(host, own, program)
+    const hostVars = known
+      ? Object.hasOwn(known, host)
+        ? known[host]
+        : {}
+      : runProgram(program, ['--host', host])
+    if (hostVars === undefined) return
+    hostvars.set(host, hostVars)
+    if (isObject(hostVars)) setHost(host, hostVars, program)
     else fail(program, `the variables of ${host} must be an object`)
   }
   files.inventoryAnswers?.set(resolve(path), { ...groups, _meta: { hostvars: Object.fromEntries(hostvars) } })
 }
 
-function ask(program: Program, args: readonly string[]): Json | undefined {
+function runProgram(program: Program, args: readonly string[]): Json | undefined {
   const shown = `${program.path} ${args.join(' ')}`
   const { error, status, signal, stdout, stderr } = spawnSync(resolve(program.path), args, {
     encoding: 'utf8',
@@ -119,16 +123,16 @@ function readGroup(name: string, body: unknown, program: Program): undefined {
   const isBare = !['hosts', 'vars', 'children'].some((part) => Object.hasOwn(parts, part))
   const { hosts, vars, children } = isBare ? { hosts: [name], vars: parts, children: undefined } : parts
   for (const host of strings(hosts, `hosts of ${name}`, program)) {
-    const wrong = nameProblem(host)
-    if (wrong) fail(program, `${program.path}: ${wrong}`)
+    const problem = nameProblem(host)
+    if (problem) fail(program, `${program.path}: ${problem}`)
     else {
       addHost(program.draft, name, host)
       program.hosts.add(host)
     }
   }
   for (const child of strings(children, `children of ${name}`, program)) {
-    const wrong = groupNameProblem(child)
-    if (wrong) fail(program, `${program.path}: ${wrong}`)
+    const problem = groupNameProblem(child)
+    if (problem) fail(program, `${program.path}: ${problem}`)
     else addChild(program.draft, name, child)
   }
   if (isObject(vars)) setGroup(name, vars, program)

@@ -1,5 +1,5 @@
 /** Thrown if the text is not a Python literal. */
-class NoLiteral extends Error {}
+class NotALiteralError extends Error {}
 
 /**
  * Parses text like `ast.literal_eval`, which Ansible applies to every value of an INI inventory. Supports numbers, strings,
@@ -10,7 +10,7 @@ export function pythonLiteral(text: string): unknown {
   try {
     return new Reader(text).whole()
   } catch (error) {
-    if (error instanceof NoLiteral) return text
+    if (error instanceof NotALiteralError) return text
     throw error
   }
 }
@@ -18,7 +18,7 @@ export function pythonLiteral(text: string): unknown {
 /** The nesting limit. It is deeper than any real inventory, and shallow enough not to overflow the stack. */
 const maxDepth = 100
 
-const numberForm =
+const numberPattern =
   /(?:0[xX](?:_?[0-9a-fA-F])+|0[oO](?:_?[0-7])+|0[bB](?:_?[01])+|(?:\d(?:_?\d)*)?\.\d(?:_?\d)*(?:[eE][+-]?\d+)?|\d(?:_?\d)*\.?(?:[eE][+-]?\d+)?)(?![\w.])/y
 
 const escapes: Readonly<Record<string, string>> = {
@@ -35,7 +35,7 @@ class Reader {
   whole(): unknown {
     this.space()
     const value = this.list(undefined)
-    if (this.at < this.text.length) throw new NoLiteral()
+    if (this.at < this.text.length) throw new NotALiteralError()
     return value
   }
 
@@ -44,16 +44,16 @@ class Reader {
     const items: unknown[] = []
     let commas = 0
     while (this.at < this.text.length && this.text[this.at] !== close) {
-      if (items.length > commas) throw new NoLiteral()
+      if (items.length > commas) throw new NotALiteralError()
       items.push(this.value())
       if (this.eat(',')) commas++
     }
-    if (items.length === 0 && close === undefined) throw new NoLiteral()
+    if (items.length === 0 && close === undefined) throw new NotALiteralError()
     return items.length === 1 && commas === 0 ? items[0] : items
   }
 
   private value(): unknown {
-    if (++this.depth > maxDepth) throw new NoLiteral()
+    if (++this.depth > maxDepth) throw new NotALiteralError()
     const value = this.unguarded()
     this.depth--
     return value
@@ -67,14 +67,14 @@ class Reader {
     if (sign !== undefined) this.space()
     const number = this.number()
     if (number !== undefined) return sign === '-' ? -number : number
-    if (sign !== undefined) throw new NoLiteral()
+    if (sign !== undefined) throw new NotALiteralError()
     const word = this.word()
     return word === undefined ? this.strings() : word
   }
 
   private closed<T>(close: string, read: () => T): T {
     const value = read()
-    if (!this.eat(close)) throw new NoLiteral()
+    if (!this.eat(close)) throw new NotALiteralError()
     return value
   }
 
@@ -91,7 +91,7 @@ class Reader {
     const pairs: [string, unknown][] = []
     while (this.at < this.text.length && this.text[this.at] !== '}') {
       const key = this.value()
-      if (!this.eat(':') || (typeof key === 'object' && key !== null)) throw new NoLiteral()
+      if (!this.eat(':') || (typeof key === 'object' && key !== null)) throw new NotALiteralError()
       pairs.push([key === null ? 'null' : String(key), this.value()])
       if (!this.eat(',')) break
     }
@@ -99,13 +99,14 @@ class Reader {
   }
 
   private number(): number | undefined {
-    numberForm.lastIndex = this.at
-    const [found] = numberForm.exec(this.text) ?? []
+    numberPattern.lastIndex = this.at
+    const [found] = numberPattern.exec(this.text) ?? []
     if (found === undefined) return undefined
-    const isWhole = /^(?:0[xXoObB]|[\d_]+$)/.test(found)
+    const isInteger = /^(?:0[xXoObB]|[\d_]+$)/.test(found)
     const value = Number(found.replaceAll('_', ''))
     // Python 3 rejects leading zeros, so 0644 stays text.
-    if ((isWhole && !Number.isSafeInteger(value)) || /^0[\d_]*[1-9][\d_]*$/.test(found)) throw new NoLiteral()
+    if ((isInteger && !Number.isSafeInteger(value)) || /^0[\d_]*[1-9][\d_]*$/.test(found))
+      throw new NotALiteralError()
     this.at += found.length
     this.space()
     return value
@@ -122,7 +123,7 @@ class Reader {
   /** Parses adjacent string literals and concatenates them. */
   private strings(): string {
     let text = this.string()
-    if (text === undefined) throw new NoLiteral()
+    if (text === undefined) throw new NotALiteralError()
     for (let next = this.string(); next !== undefined; next = this.string()) text += next
     return text
   }
@@ -136,7 +137,7 @@ class Reader {
     let text = ''
     while (!this.text.startsWith(quotes, this.at)) {
       const character = this.text[this.at]
-      if (character === undefined || (character === '\n' && quotes.length === 1)) throw new NoLiteral()
+      if (character === undefined || (character === '\n' && quotes.length === 1)) throw new NotALiteralError()
       this.at++
       text += character !== '\\' ? character : raw ? `\\${this.text[this.at++] ?? ''}` : this.escape()
     }
@@ -147,17 +148,17 @@ class Reader {
 
   private escape(): string {
     const rest = this.text.slice(this.at, this.at + 9)
-    const coded = /^(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8}))/.exec(rest)
+    const hexEscape = /^(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8}))/.exec(rest)
     const octal = /^[0-7]{1,3}/.exec(rest)
-    const [whole] = coded ?? octal ?? []
+    const [whole] = hexEscape ?? octal ?? []
     if (whole === undefined) {
       const character = this.text[this.at++]
-      if (character === undefined || /[xuUN]/.test(character)) throw new NoLiteral()
+      if (character === undefined || /[xuUN]/.test(character)) throw new NotALiteralError()
       return escapes[character] ?? `\\${character}`
     }
     this.at += whole.length
     const point = octal ? Number.parseInt(whole, 8) : Number.parseInt(whole.slice(1), 16)
-    if (point > 0x10_ffff) throw new NoLiteral()
+    if (point > 0x10_ffff) throw new NotALiteralError()
     return String.fromCodePoint(point)
   }
 

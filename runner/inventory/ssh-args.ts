@@ -12,7 +12,7 @@ export interface SshArgs {
 }
 
 /** Flags that take a value, with their ssh_config keywords. `bare` has the flags without a value. */
-const valued: Readonly<Record<string, string>> = {
+const flagsWithValue: Readonly<Record<string, string>> = {
   i: 'identityfile',
   p: 'port',
   l: 'user',
@@ -21,15 +21,15 @@ const valued: Readonly<Record<string, string>> = {
   c: 'ciphers',
   m: 'macs',
 }
-const bare: Readonly<Record<string, readonly [keyword: string, value: string]>> = {
+const flagsWithoutValue: Readonly<Record<string, readonly [keyword: string, value: string]>> = {
   A: ['forwardagent', 'yes'],
   a: ['forwardagent', 'no'],
   4: ['addressfamily', 'inet'],
   6: ['addressfamily', 'inet6'],
 }
 /** Flags that only affect the OpenSSH process itself. `-S`, `-E` and `-e` take a value. */
-const harmless = /^-[CqTtxvnk]+$/
-const harmlessValued = /^-[SEe]/
+const ignoredFlags = /^-[CqTtxvnk]+$/
+const ignoredValueFlags = /^-[SEe]/
 
 const known = new Map<string, SshArgs>()
 
@@ -48,15 +48,18 @@ export function parseSshArgs(text: string): SshArgs {
     const word = words[index]!
     const flag = /^-([A-Za-z46])(.*)$/s.exec(word)
     const name = flag?.[1] ?? ''
-    const isValued = name === 'o' || name === 'F' || Object.hasOwn(valued, name) || harmlessValued.test(word)
-    if (isValued) {
+    const takesValue =
+      name === 'o' || name === 'F' || Object.hasOwn(flagsWithValue, name) || ignoredValueFlags.test(word)
+    if (takesValue) {
       const value = flag![2] !== '' ? flag![2]! : words[++index]
       if (value === undefined) throw new EvaluationError(`the ssh argument ${word} has no value`)
       if (name === 'o') lines.push(...option(value))
       else if (name === 'F') configFile ??= value
-      else if (Object.hasOwn(valued, name)) lines.push(checked(valued[name]!, value, `-${name}`))
-    } else if (flag?.[2] === '' && Object.hasOwn(bare, name)) lines.push(checked(...bare[name]!, word))
-    else if (!harmless.test(word)) throw refused(word)
+      else if (Object.hasOwn(flagsWithValue, name))
+        lines.push(toConfigLine(flagsWithValue[name]!, value, `-${name}`))
+    } else if (flag?.[2] === '' && Object.hasOwn(flagsWithoutValue, name))
+      lines.push(toConfigLine(...flagsWithoutValue[name]!, word))
+    else if (!ignoredFlags.test(word)) throw unsupportedError(word)
   }
   const args = { lines, configFile }
   known.set(text, args)
@@ -65,11 +68,11 @@ export function parseSshArgs(text: string): SshArgs {
 
 function option(text: string): ConfigLine[] {
   const line = readLine(text)
-  if (!line) throw refused(`-o ${text}`)
+  if (!line) throw unsupportedError(`-o ${text}`)
   const kind = classifyKeyword(line.keyword)
   if (kind === 'ignorable') return []
-  if (kind !== 'honoured') throw refused(`-o ${/^\s*\w*/.exec(text)![0].trim()}`)
-  return [complain(line, /^\s*\w*/.exec(text)![0].trim())]
+  if (kind !== 'honoured') throw unsupportedError(`-o ${/^\s*\w*/.exec(text)![0].trim()}`)
+  return [validateLine(line, /^\s*\w*/.exec(text)![0].trim())]
 }
 
 function readLine(text: string): ConfigLine | undefined {
@@ -81,17 +84,17 @@ function readLine(text: string): ConfigLine | undefined {
   }
 }
 
-function checked(keyword: string, value: string, place: string): ConfigLine {
-  return complain({ keyword, words: [value], place }, place)
+function toConfigLine(keyword: string, value: string, place: string): ConfigLine {
+  return validateLine({ keyword, words: [value], place }, place)
 }
 
-function complain(line: ConfigLine, name: string): ConfigLine {
+function validateLine(line: ConfigLine, name: string): ConfigLine {
   const problem = valueProblem(line.keyword, line.words)
   if (problem) throw new EvaluationError(`the ssh argument ${name} ${problem}`)
   return line
 }
 
-function refused(what: string): EvaluationError {
+function unsupportedError(what: string): EvaluationError {
   return new EvaluationError(`the ssh argument ${what} is not supported`, undefined, 'remove it')
 }
 

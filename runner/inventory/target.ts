@@ -113,9 +113,9 @@ function connectionOf(name: string, scope: Scope, options: TargetOptions): Targe
 }
 
 function identityFiles(scope: Scope, options: TargetOptions): string[] {
-  const own =
+  const keyFile =
     readText(scope, 'ansible_ssh_private_key_file', 'ansible_private_key_file') ?? options.privateKey
-  return own === undefined ? [] : [own]
+  return keyFile === undefined ? [] : [keyFile]
 }
 
 /** Returns the host key policy. `ansible_host_key_checking: false` means `off`, and the command line overrides it. */

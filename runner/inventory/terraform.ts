@@ -13,7 +13,7 @@ interface Group {
   vars: Json
 }
 
-interface Found {
+interface ParsedInventory {
   readonly groups: Map<string, Group>
   readonly hostvars: Map<string, Json>
   /** Error messages. They mention locations, never values. */
@@ -49,12 +49,13 @@ export function terraformIn(text: string): Json | undefined {
 /** Translates the `inventory` output and, in a state, the `ansible_host` and `ansible_group` resources. */
 export function translateTerraform(json: Json): { answer: Json } | { problems: readonly string[] } {
   const isState = typeof json.lineage === 'string'
-  const pull = 'use the output of `output -json` or `state pull`'
-  if (typeof json.format_version === 'string') return { problems: [`\`show -json\` is not read: ${pull}`] }
-  if (isState && 'encrypted_data' in json) return { problems: [`the state is encrypted: ${pull}`] }
-  if (isState && json.version !== 4) return { problems: [`only version 4 of the state is read: ${pull}`] }
+  const pullHint = 'use the output of `output -json` or `state pull`'
+  if (typeof json.format_version === 'string')
+    return { problems: [`\`show -json\` is not read: ${pullHint}`] }
+  if (isState && 'encrypted_data' in json) return { problems: [`the state is encrypted: ${pullHint}`] }
+  if (isState && json.version !== 4) return { problems: [`only version 4 of the state is read: ${pullHint}`] }
 
-  const found: Found = { groups: new Map(), hostvars: new Map(), problems: [] }
+  const found: ParsedInventory = { groups: new Map(), hostvars: new Map(), problems: [] }
   const outputs = !isState ? json : isObject(json.outputs) ? json.outputs : {}
   if (isObject(outputs.inventory)) readGroups(outputs.inventory.value, 'inventory', found)
   if (isState) for (const resource of objects(json.resources)) readResource(resource, found)
@@ -68,24 +69,26 @@ export function translateTerraform(json: Json): { answer: Json } | { problems: r
   return { answer: { ...Object.fromEntries(found.groups), _meta: { hostvars } } }
 }
 
-function groupOf(name: string, { groups }: Found): Group {
+function groupOf(name: string, { groups }: ParsedInventory): Group {
   const group = groups.get(name) ?? { hosts: [], children: [], vars: {} }
   groups.set(name, group)
   return group
 }
 
 /** Returns a value as a map. Terraform uses null for an omitted value, so null becomes an empty map. */
-function mapOf(value: unknown, place: string, found: Found): Json {
+function mapOf(value: unknown, location: string, found: ParsedInventory): Json {
   if (isObject(value)) return value
-  if (value !== null && value !== undefined) found.problems.push(`${place} must be a map`)
+  if (value !== null && value !== undefined) found.problems.push(`${location} must be a map`)
   return {}
 }
 
-function addHost(name: unknown, group: string, vars: Json, place: string, found: Found): void {
-  if (typeof name !== 'string' || name === '') found.problems.push(`${place} has a host without a name`)
+function addHost(name: unknown, group: string, vars: Json, location: string, found: ParsedInventory): void {
+  if (typeof name !== 'string' || name === '') found.problems.push(`${location} has a host without a name`)
   // Without an address, SSH would connect to the host's name, which may resolve to a different machine.
   else if (vars.ansible_host === null || vars.ansible_host === '')
-    found.problems.push(`${place}: ansible_host of ${name} is empty. Check that the machine has an address`)
+    found.problems.push(
+      `${location}: ansible_host of ${name} is empty. Check that the machine has an address`,
+    )
   else {
     groupOf(group, found).hosts.push(name)
     found.hostvars.set(name, { ...found.hostvars.get(name), ...vars })
@@ -93,7 +96,7 @@ function addHost(name: unknown, group: string, vars: Json, place: string, found:
 }
 
 /** Loads groups structured like a YAML inventory, and returns their names. A list is shorthand for a group's hosts. */
-function readGroups(value: unknown, parent: string, found: Found): string[] {
+function readGroups(value: unknown, parent: string, found: ParsedInventory): string[] {
   return Object.entries(mapOf(value, parent, found)).map(([name, body]) => {
     const [place, group] = [`${parent}.${name}`, groupOf(name, found)]
     const { hosts, children, vars, ...rest } = Array.isArray(body)
@@ -111,22 +114,22 @@ function readGroups(value: unknown, parent: string, found: Found): string[] {
   })
 }
 
-function readResource({ mode, type, name, instances }: Json, found: Found): void {
+function readResource({ mode, type, name, instances }: Json, found: ParsedInventory): void {
   if (mode !== 'managed' || !/^ansible_(?:host|group)(?:_var)?$/.test(String(type))) return
-  const place = `${type}.${name}`
+  const location = `${type}.${name}`
   if (String(type).endsWith('_var')) {
-    found.problems.push(`${place} is not read: move the value to vars of the host or the group`)
+    found.problems.push(`${location} is not read: move the value to vars of the host or the group`)
     return
   }
   // Skip deposed instances, which have been replaced and are waiting to be destroyed.
   for (const { attributes } of objects(instances).filter(({ deposed }) => deposed === undefined)) {
-    const { groups, children, ...given } = mapOf(attributes, place, found)
+    const { groups, children, ...given } = mapOf(attributes, location, found)
     // The fallback attribute names are those of the nbering/ansible provider.
     const name = given.name ?? given.inventory_hostname ?? given.inventory_group_name
-    const vars = mapOf(given.variables ?? given.vars, `${place}.variables`, found)
+    const vars = mapOf(given.variables ?? given.vars, `${location}.variables`, found)
     if (type === 'ansible_host')
       for (const group of Array.isArray(groups) && groups.length > 0 ? groups : ['all'])
-        addHost(name, String(group), vars, place, found)
+        addHost(name, String(group), vars, location, found)
     else {
       const group = groupOf(String(name), found)
       for (const child of Array.isArray(children) ? children : []) group.children.push(child)

@@ -5,16 +5,16 @@ import type { Layer, LayerName } from '../vars/layers.js'
 import { loadVariables } from '../vars/load.js'
 
 /** The location of the `group_vars` and `host_vars` directories. */
-type Place = 'inventory' | 'playbook'
+type VarsOrigin = 'inventory' | 'playbook'
 
 /** The variables from the `group_vars` and `host_vars` next to an inventory or playbook. */
 export interface VarsFolders {
-  readonly place: Place
+  readonly place: VarsOrigin
   readonly groups: ReadonlyMap<string, readonly Layer[]>
   readonly hosts: ReadonlyMap<string, readonly Layer[]>
 }
 
-interface Known {
+interface VarsContext {
   readonly hosts: ReadonlyMap<string, unknown>
   readonly groups: ReadonlyMap<string, unknown>
   readonly files: Files
@@ -22,23 +22,23 @@ interface Known {
 }
 
 /** The allowed extensions of a variable file, in the order they are tried. */
-const endings = ['', '.yml', '.yaml', '.json']
+const extensions = ['', '.yml', '.yaml', '.json']
 
 /** Files with these extensions are loaded in addition, and last, as the community.sops vars plugin does. */
-const sopsEndings = ['.sops.yaml', '.sops.yml', '.sops.json']
-const hasSopsEnding = (path: string): boolean => sopsEndings.some((ending) => path.endsWith(ending))
+const sopsExtensions = ['.sops.yaml', '.sops.yml', '.sops.json']
+const hasSopsExtension = (path: string): boolean => sopsExtensions.some((ending) => path.endsWith(ending))
 
-export const groupLayerName = (place: Place, group: string): LayerName =>
-  group === 'all' ? `${place}-group-vars-all` : `${place}-group-vars-files`
+export const groupLayerName = (origin: VarsOrigin, group: string): LayerName =>
+  group === 'all' ? `${origin}-group-vars-all` : `${origin}-group-vars-files`
 
 /** Loads a directory's `group_vars/` and `host_vars/` for the known groups and hosts. */
-export function readVarsFolders(dir: string, place: Place, known: Known): VarsFolders {
-  const groupLayer = (name: string): LayerName => groupLayerName(place, name)
+export function readVarsFolders(dir: string, origin: VarsOrigin, known: VarsContext): VarsFolders {
+  const groupLayer = (name: string): LayerName => groupLayerName(origin, name)
   const hosts = new Set([...known.hosts.keys(), 'localhost'])
   return {
-    place,
+    place: origin,
     groups: readFolder(join(dir, 'group_vars'), known.groups.keys(), groupLayer, known),
-    hosts: readFolder(join(dir, 'host_vars'), hosts, () => `${place}-host-vars-files`, known),
+    hosts: readFolder(join(dir, 'host_vars'), hosts, () => `${origin}-host-vars-files`, known),
   }
 }
 
@@ -46,18 +46,18 @@ function readFolder(
   dir: string,
   names: Iterable<string>,
   layerName: (name: string) => LayerName,
-  known: Known,
+  known: VarsContext,
 ): ReadonlyMap<string, readonly Layer[]> {
   const entries = new Map((known.files.list(dir) ?? []).map((entry) => [entry.name, entry]))
   const found = new Map<string, Layer[]>()
   if (entries.size === 0) return found
   for (const name of names) {
-    const encrypted = sopsEndings.filter((ending) => entries.has(name + ending))
+    const encrypted = sopsExtensions.filter((ending) => entries.has(name + ending))
     const paths = [
       ...pathsFor(dir, name, entries, known),
       ...encrypted.map((ending) => join(dir, name + ending)),
     ]
-    paths.sort((a, b) => Number(hasSopsEnding(a)) - Number(hasSopsEnding(b)))
+    paths.sort((a, b) => Number(hasSopsExtension(a)) - Number(hasSopsExtension(b)))
     const layers = paths.flatMap((path) => readLayer(path, layerName(name), known))
     if (layers.length > 0) found.set(name, layers)
   }
@@ -65,8 +65,13 @@ function readFolder(
 }
 
 /** Returns the files for a name. Ansible uses only the first matching entry, so any others cause a warning. */
-function pathsFor(dir: string, name: string, entries: Map<string, DirectoryEntry>, known: Known): string[] {
-  const [first, ...others] = endings.flatMap((ending) => entries.get(name + ending) ?? [])
+function pathsFor(
+  dir: string,
+  name: string,
+  entries: Map<string, DirectoryEntry>,
+  known: VarsContext,
+): string[] {
+  const [first, ...others] = extensions.flatMap((ending) => entries.get(name + ending) ?? [])
   if (!first) return []
   for (const other of others)
     known.report({
@@ -87,7 +92,7 @@ export function filesBelow(dir: string, files: Files): string[] {
   })
 }
 
-function readLayer(path: string, name: LayerName, { files, report }: Known): Layer[] {
+function readLayer(path: string, name: LayerName, { files, report }: VarsContext): Layer[] {
   const vars = loadVariables(path, name, files, report)
   return vars ? [{ name, vars }] : []
 }

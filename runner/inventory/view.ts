@@ -72,23 +72,23 @@ function layersOf(
   folders: readonly VarsFolders[],
   precedence: readonly string[] | undefined,
 ): Layer[] {
-  const own = (some: readonly Group[]) =>
+  const inlineLayers = (some: readonly Group[]) =>
     some.map(({ vars }): Layer => ({ name: 'inventory-group-vars', vars }))
-  const ofGroups = (place: string, names: readonly Group[]) =>
+  const groupVarsLayers = (place: string, names: readonly Group[]) =>
     folders
       .filter((folder) => folder.place === place)
       .flatMap((folder) => names.flatMap((group) => folder.groups.get(group.name) ?? []))
-  const ofHost = (place: string) =>
+  const hostVarsLayers = (place: string) =>
     folders.filter((folder) => folder.place === place).flatMap((folder) => folder.hosts.get(name) ?? [])
   const all = groups.filter((group) => group.name === 'all')
   const others = groups.filter((group) => group.name !== 'all')
   const sources: Readonly<Record<string, readonly Layer[]>> = {
-    all_inventory: own(all),
-    groups_inventory: own(others),
-    all_plugins_inventory: ofGroups('inventory', all),
-    all_plugins_play: ofGroups('playbook', all),
-    groups_plugins_inventory: ofGroups('inventory', others),
-    groups_plugins_play: ofGroups('playbook', others),
+    all_inventory: inlineLayers(all),
+    groups_inventory: inlineLayers(others),
+    all_plugins_inventory: groupVarsLayers('inventory', all),
+    all_plugins_play: groupVarsLayers('playbook', all),
+    groups_plugins_inventory: groupVarsLayers('inventory', others),
+    groups_plugins_play: groupVarsLayers('playbook', others),
   }
   // Give all layers the same name, so that their order alone decides which one wins.
   const reordered = precedence
@@ -97,8 +97,8 @@ function layersOf(
   return [
     ...(reordered ?? Object.values(sources).flat()),
     { name: 'inventory-host-vars', vars: host?.vars ?? implicitVars(name) },
-    ...ofHost('inventory'),
-    ...ofHost('playbook'),
+    ...hostVarsLayers('inventory'),
+    ...hostVarsLayers('playbook'),
   ]
 }
 

@@ -64,8 +64,8 @@ function readHost(
   const { vars } = addHost(draft, group, name)
   const origin = { layer, span: keySpan, note: name } as const
   if (port !== undefined) vars.set('ansible_port', { value: constant(port, keySpan), origin })
-  const own = body ? variablesFromNode(body, layer, report, { jinja: 'inventory', note: name }) : []
-  for (const [variable, value] of own) vars.set(variable, value)
+  const hostVars = body ? variablesFromNode(body, layer, report, { jinja: 'inventory', note: name }) : []
+  for (const [variable, value] of hostVars) vars.set(variable, value)
 }
 
 function readKey({ key, keySpan }: MappingEntry, report: Report): HostKey | undefined {

@@ -37,7 +37,7 @@ export function compile(found: readonly CodeFile[], shipped: string, files: File
   if (!first) return []
   const dir = dirname(first.path)
   const module = { exports: [] as Loader[] }
-  const own = createRequire(first.path)
+  const projectRequire = createRequire(first.path)
   const run = compileFunction(
     bundle(found, shipped, files),
     ['require', 'module', '__filename', '__dirname'],
@@ -45,7 +45,7 @@ export function compile(found: readonly CodeFile[], shipped: string, files: File
       filename: first.path,
     },
   )
-  run((name: string) => provided[name] ?? own(name), module, first.path, dir)
+  run((name: string) => provided[name] ?? projectRequire(name), module, first.path, dir)
   return module.exports
 }
 

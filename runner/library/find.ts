@@ -24,8 +24,8 @@ export function findProjectCode(
   { playbooks = [], cwd, rolePaths = [], files }: Project,
   shipped: string,
 ): CodeFile[] {
-  const named = playbooks.flatMap((name) => [resolve(cwd, name), resolve(cwd, 'playbooks', name)])
-  const playbookDirs = named.filter((path) => files.isFile(path)).map((path) => dirname(path))
+  const candidates = playbooks.flatMap((name) => [resolve(cwd, name), resolve(cwd, 'playbooks', name)])
+  const playbookDirs = candidates.filter((path) => files.isFile(path)).map((path) => dirname(path))
   // Follow the role search order, so that the first of two roles with the same name is used.
   const folders = new Set([
     ...playbookDirs.map((dir) => resolve(dir, 'roles')),

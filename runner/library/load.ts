@@ -21,9 +21,13 @@ import { verifyCode } from './verify.js'
 export function loadLibrary(project: Project): Library {
   const folder = shippedFolder('roles', diskFiles())
   const shipped = loadShipped(folder)
-  const own = loadProject(withoutUnchanged(findProjectCode(project, folder), folder), folder, project.files)
-  verifyCode(own, shipped, project.files)
-  return createLibrary([...shipped, ...own])
+  const projectCode = loadProject(
+    withoutUnchanged(findProjectCode(project, folder), folder),
+    folder,
+    project.files,
+  )
+  verifyCode(projectCode, shipped, project.files)
+  return createLibrary([...shipped, ...projectCode])
 }
 
 export const shippedLibrary = (): Library => createLibrary(loadShipped(shippedFolder('roles', diskFiles())))

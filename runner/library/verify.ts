@@ -25,8 +25,9 @@ export function verifyCode(code: readonly Code[], shipped: readonly Code[], file
       problems.push({ code: 'library', message, span: source && { file: source, start: 0, end: 1 }, hint })
     for (const name of verifyFile(file, report)) {
       const key = `${file.kind} ${name}`
-      const taken = defined.get(key) ?? (isReserved(name, file, shipped) ? "tsplay's own" : undefined)
-      if (taken) report(`${file.path}: a ${nouns[file.kind]} named '${name}' is there already: ${taken}`)
+      const definedBy = defined.get(key) ?? (isReserved(name, file, shipped) ? "tsplay's own" : undefined)
+      if (definedBy)
+        report(`${file.path}: a ${nouns[file.kind]} named '${name}' is there already: ${definedBy}`)
       else defined.set(key, file.path)
     }
   }
@@ -79,19 +80,19 @@ function factsProblems({ script, parse }: Readonly<Record<string, unknown>>, nam
 
 function moduleProblems(module: Readonly<Record<string, unknown>>, name: string): string[] {
   const problems: string[] = []
-  const need = (holds: boolean, problem: string) => {
+  const check = (holds: boolean, problem: string) => {
     if (!holds) problems.push(`module '${name}': ${problem}`)
   }
-  need(
+  check(
     module.name === name,
     `the module is named '${String(module.name)}', but its file '${name}': use the same name`,
   )
-  need(isDoc(module.doc), 'doc must be { summary, examples: [YAML of a task, …] }')
-  need(module.args instanceof z.ZodType, 'args must be a schema, made with the z of tsplay')
+  check(isDoc(module.doc), 'doc must be { summary, examples: [YAML of a task, …] }')
+  check(module.args instanceof z.ZodType, 'args must be a schema, made with the z of tsplay')
   for (const key of 'probe' in module ? ['probe', 'diff', 'apply'] : ['run'])
-    need(typeof module[key] === 'function', `${key} must be a function`)
+    check(typeof module[key] === 'function', `${key} must be a function`)
   for (const key of ['prepare', 'result'])
-    need(module[key] === undefined || typeof module[key] === 'function', `${key} must be a function`)
+    check(module[key] === undefined || typeof module[key] === 'function', `${key} must be a function`)
   return problems
 }
 

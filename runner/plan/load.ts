@@ -52,7 +52,7 @@ export interface PlanOptions {
  * Caches file reads, so that each path yields the same object and keeps its detected language. Existence checks are cached
  * only until `forget` is called, because tasks may create files that are loaded at run time.
  */
-function sameFiles(files: Files): { readonly files: Files; forget(): void } {
+function cacheFileLookups(files: Files): { readonly files: Files; forget(): void } {
   const lookUps = new Map<string, boolean>()
   let isKept = true
   const once =
@@ -60,9 +60,9 @@ function sameFiles(files: Files): { readonly files: Files; forget(): void } {
     (path: string): boolean => {
       const key = `${kind} ${path}`
       const known = isKept ? lookUps.get(key) : undefined
-      const answer = known ?? files[kind](path)
-      if (isKept) lookUps.set(key, answer)
-      return answer
+      const result = known ?? files[kind](path)
+      if (isKept) lookUps.set(key, result)
+      return result
     }
   const texts = new Map<string, ReturnType<Files['read']>>()
   const read: Files['read'] = (path) => {
@@ -111,20 +111,23 @@ export interface LoadedPlan {
  */
 export function loadPlan(given: PlanOptions): LoadedPlan {
   const options = { ...given, python: given.python ?? createPython(given) }
-  const own = loadLibrary(options)
-  const library = { ...own, functions: { ...own.functions, plugins: options.python.jinja } }
-  if (!options.defers || !areShipped(options)) return loadWhole(options, library)
+  const projectLibrary = loadLibrary(options)
+  const library = {
+    ...projectLibrary,
+    functions: { ...projectLibrary.functions, plugins: options.python.jinja },
+  }
+  if (!options.defers || !areShipped(options)) return loadWithLibrary(options, library)
   const root = `${dirname(shippedFolder('playbooks', options.files))}/`
   // The build-time summaries are stale if the shipped roles were edited after the build.
-  if (shippedDigest(root) !== summarized.digest) return loadWhole(options, library)
+  if (shippedDigest(root) !== summarized.digest) return loadWithLibrary(options, library)
   try {
-    const loaded = loadWhole(options, library, root)
+    const loaded = loadWithLibrary(options, library, root)
     if (!loaded.warnings.some(({ code }) => code === 'unused-variable')) return loaded
   } catch (error) {
     if (!(error instanceof InputError)) throw error
   }
   // The problem may be caused by a deferred include, so load everything to be sure.
-  return loadWhole(options, library)
+  return loadWithLibrary(options, library)
 }
 
 /** Whether all playbooks are shipped with tsplay. */
@@ -136,7 +139,11 @@ function areShipped(options: PlanOptions): boolean {
 }
 
 /** @param root the package directory; if given, includes under it may be deferred */
-function loadWhole(options: PlanOptions & { python: Python }, library: Library, root?: string): LoadedPlan {
+function loadWithLibrary(
+  options: PlanOptions & { python: Python },
+  library: Library,
+  root?: string,
+): LoadedPlan {
   const found: Diagnostic[] = []
   const known = new Set<string>()
   const report = (diagnostic: Diagnostic): void => {
@@ -145,7 +152,7 @@ function loadWhole(options: PlanOptions & { python: Python }, library: Library, 
     known.add(key)
   }
   let id = 0
-  const { files, forget } = sameFiles(options.files)
+  const { files, forget } = cacheFileLookups(options.files)
   const extraVars = extraLayer(options.extraVars)
   const reader: Reader = {
     files,
@@ -178,14 +185,14 @@ function loadWhole(options: PlanOptions & { python: Python }, library: Library, 
         severity: 'warning',
         message: `tsplay does not run the callback plugins in ${dir}`,
       })
-  const ofInventory = new Set<Diagnostic>()
+  const inventoryProblems = new Set<Diagnostic>()
   const inventory = loadInventory({
     sources: options.inventories,
     ignored: options.ignoredInventories,
     precedence: options.precedence,
     files: options.files,
     report: (diagnostic) => {
-      ofInventory.add(diagnostic)
+      inventoryProblems.add(diagnostic)
       report(diagnostic)
     },
     plugins: options.python.inventory,
@@ -213,12 +220,13 @@ function loadWhole(options: PlanOptions & { python: Python }, library: Library, 
   forget()
   const errors = found.filter((diagnostic) => diagnostic.severity !== 'warning')
   // A pattern that matches no host has a dedicated exit code.
-  const isPattern = errors.every((diagnostic) => diagnostic.code === 'pattern')
-  if (errors.length > 0) throw new InputError(found, isPattern ? exitCodes.noHosts : exitCodes.badInput)
+  const onlyPatternErrors = errors.every((diagnostic) => diagnostic.code === 'pattern')
+  if (errors.length > 0)
+    throw new InputError(found, onlyPatternErrors ? exitCodes.noHosts : exitCodes.badInput)
   const jinja = (file: SourceFile | undefined) => file !== undefined && isJinja(file)
   const isAllJinja = sources.every(jinja)
   const isHarmless = (one: Diagnostic) =>
-    isWholeFloat(one) && (jinja(one.span?.file) || (isAllJinja && ofInventory.has(one)))
+    isWholeFloat(one) && (jinja(one.span?.file) || (isAllJinja && inventoryProblems.has(one)))
   return { plan, warnings: found.filter((one) => !isHarmless(one)) }
 }
 

@@ -52,11 +52,11 @@ export interface RoleInfo {
   /** The roles that include this one, innermost first. */
   readonly parents: readonly RoleInfo[]
   /** The invocation of the role. Not set for handlers. */
-  readonly ask?: RoleAsk | undefined
+  readonly ask?: RoleInvocation | undefined
 }
 
 /** One invocation of a role: a `roles` entry, a dependency or an include. */
-export interface RoleAsk {
+export interface RoleInvocation {
   /** Identifies duplicates. It is equal for the same role with the same parameters, tags and conditions. */
   readonly key: string
   /** Whether a duplicate invocation in the same play runs again (`allow_duplicates`). */
@@ -139,7 +139,7 @@ export interface Block {
   readonly rescue: readonly PlanNode[]
   readonly always: readonly PlanNode[]
   /** Set on the implicit block that wraps all tasks of a role. */
-  readonly ask?: RoleAsk
+  readonly ask?: RoleInvocation
 }
 
 /** The content of an include. */

@@ -2,7 +2,7 @@
  * Action plugins run inside Ansible's engine, so tsplay cannot run them. The plugins listed here only call their module,
  * unless the task uses the argument that their function returns.
  */
-const thinActions: readonly (readonly [RegExp, (given: readonly string[]) => string | undefined])[] = [
+const passthroughActions: readonly (readonly [RegExp, (given: readonly string[]) => string | undefined])[] = [
   [/^ansible\.builtin\.(?:command|dnf)$/, () => undefined],
   [
     /^ansible\.builtin\.uri$/,
@@ -13,7 +13,7 @@ const thinActions: readonly (readonly [RegExp, (given: readonly string[]) => str
 
 /** Returns why the module cannot replace its action plugin for these arguments, or undefined if it can. */
 export function actionProblem(name: string, given: readonly string[]): string | undefined {
-  const handled = thinActions.find(([pattern]) => pattern.test(name))?.[1]
+  const handled = passthroughActions.find(([pattern]) => pattern.test(name))?.[1]
   if (!handled) return `${name} is an action plugin, which runs only inside Ansible`
   const argument = handled(given)
   return argument && `the action plugin of ${name} handles '${argument}', and runs only inside Ansible`

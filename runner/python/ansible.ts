@@ -23,7 +23,7 @@ interface Installation {
 }
 
 /** The callbacks that a plugin can invoke while it runs. */
-type Questions = Readonly<Record<string, (argument: string) => unknown>>
+type PluginCallbacks = Readonly<Record<string, (argument: string) => unknown>>
 
 interface Reply {
   readonly value?: unknown
@@ -85,7 +85,7 @@ export class Ansible {
   }
 
   /** Calls a function in controller.py. @throws PluginError, or any error thrown by a callback in `questions` */
-  request<T>(name: string, values: object, questions: Questions = {}): T {
+  request<T>(name: string, values: object, questions: PluginCallbacks = {}): T {
     const running = this.#start()
     const folders = [...this.#folders].slice(running.folders)
     running.folders = this.#folders.size
@@ -113,8 +113,8 @@ export class Ansible {
     return this.#running
   }
 
-  #exchange(process: LineProcess, request: string, values: object, questions: Questions = {}): unknown {
-    const all: Questions = { ...questions, decrypt: (text) => this.#decrypt(text) }
+  #exchange(process: LineProcess, request: string, values: object, callbacks: PluginCallbacks = {}): unknown {
+    const all: PluginCallbacks = { ...callbacks, decrypt: (text) => this.#decrypt(text) }
     // If a callback throws, the plugin gets an empty reply and continues. Afterwards, the first error is rethrown.
     const errors: unknown[] = []
     let line = toJson({ request, with: values })

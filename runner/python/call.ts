@@ -5,7 +5,7 @@ import { PluginError } from '../expression/plugins.js'
 import { type ApplyHost, type Completed, ModuleFailure } from '../modules/kit/module.js'
 import type { RunStore } from '../modules/kit/run-store.js'
 import { shellScript } from '../modules/kit/script.js'
-import { lastingSuffix } from '../transport/session/leftovers.js'
+import { persistentSuffix } from '../transport/session/leftovers.js'
 import { actionProblem } from './actions.js'
 import { programPath } from './ansible.js'
 import { toJson } from './json.js'
@@ -43,7 +43,7 @@ fi
 $interpreter -c "$program" "$archive" "$entry"`,
 )
 
-interface Packed {
+interface PackedModule {
   /** A base64-encoded zip of the module and its imports. */
   readonly archive: string
   readonly entry: string
@@ -51,7 +51,7 @@ interface Packed {
 
 const createState = () => ({
   program: readFileSync(programPath('host.py'), 'utf8'),
-  packed: new Map<string, Packed>(),
+  packed: new Map<string, PackedModule>(),
   /** The remote path of each uploaded archive, keyed by host, user and module. */
   sent: new Map<string, Promise<string>>(),
 })
@@ -69,8 +69,9 @@ export async function callModule(
   if (problem) throw new ModuleFailure(problem)
   const state = options.store.get(createState)
   const { installation, packed } = prepare(python, state.packed)
-  const named = options.interpreter ?? (options.isController ? ansible.interpreter : installation.interpreter)
-  const interpreter = named.startsWith('auto') ? '' : named
+  const configured =
+    options.interpreter ?? (options.isController ? ansible.interpreter : installation.interpreter)
+  const interpreter = configured.startsWith('auto') ? '' : configured
   const values = {
     interpreter,
     candidates: installation.candidates.join(' '),
@@ -88,11 +89,11 @@ export async function callModule(
     return host.run(runScript({ ...values, archive: await sent }, { stdin }))
   }
   let completed = await run()
-  if (says(completed, 'no archive')) {
+  if (hasMarker(completed, 'no archive')) {
     state.sent.delete(key)
     completed = await run()
   }
-  if (says(completed, 'no python'))
+  if (hasMarker(completed, 'no python'))
     throw new ModuleFailure(
       `${name} is a Python module, and ${host.name} has no ${interpreter || 'Python 3'}`,
       {},
@@ -101,11 +102,12 @@ export async function callModule(
   return readResult(name, completed, options.hide)
 }
 
-const says = ({ stdout }: Completed, text: string): boolean => stdout.equals(Buffer.from(`tsplay: ${text}`))
+const hasMarker = ({ stdout }: Completed, text: string): boolean =>
+  stdout.equals(Buffer.from(`tsplay: ${text}`))
 
-function prepare({ ansible, name, path }: PythonModule['python'], known: Map<string, Packed>) {
+function prepare({ ansible, name, path }: PythonModule['python'], known: Map<string, PackedModule>) {
   try {
-    const packed = known.get(path) ?? ansible.request<Packed>('pack_module', { name, path })
+    const packed = known.get(path) ?? ansible.request<PackedModule>('pack_module', { name, path })
     known.set(path, packed)
     return { packed, installation: ansible.installation }
   } catch (error) {
@@ -115,8 +117,8 @@ function prepare({ ansible, name, path }: PythonModule['python'], known: Map<str
 }
 
 /** Uploads the archive as the user who runs the module. Only that user can read it. */
-async function send(host: ApplyHost, { archive }: Packed): Promise<string> {
-  const path = `/tmp/.tsplay.${randomBytes(12).toString('hex')}${lastingSuffix}`
+async function send(host: ApplyHost, { archive }: PackedModule): Promise<string> {
+  const path = `/tmp/.tsplay.${randomBytes(12).toString('hex')}${persistentSuffix}`
   await host.upload(Buffer.from(archive, 'base64'), path)
   return path
 }

@@ -33,10 +33,10 @@ function isProgram(path: string): boolean {
 export function interpreterOf(program: string): string {
   const hint = 'set TSPLAY_ANSIBLE_PLAYBOOK to the path of a working ansible-playbook'
   if (!isProgram(program)) throw new PluginError(`${program} is not a program`, hint)
-  const named = /^#!\s*(\/\S*\/python[\d.]*)\s/.exec(readFileSync(program, 'latin1'))?.[1]
-  if (named) return named
+  const fromShebang = /^#!\s*(\/\S*\/python[\d.]*)\s/.exec(readFileSync(program, 'latin1'))?.[1]
+  if (fromShebang) return fromShebang
   const { stdout } = spawnSync(program, ['--version'], { encoding: 'utf8', timeout: 60_000 })
-  const said = /python version = .*\((\/.*)\)$/m.exec(stdout ?? '')?.[1]
-  if (said) return said
+  const fromVersionOutput = /python version = .*\((\/.*)\)$/m.exec(stdout ?? '')?.[1]
+  if (fromVersionOutput) return fromVersionOutput
   throw new PluginError(`${program} --version does not name its Python`, hint)
 }

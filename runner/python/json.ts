@@ -4,13 +4,13 @@ import { Secret } from '../secrets/secret.js'
 
 /** Serializes a value for Python. Reveals secrets, keeps `8.0` a float, and drops omitted values. @throws UndefinedError */
 export function toJson(value: unknown): string {
-  const isThere = (each: unknown): boolean => each !== undefined && typeof each !== 'symbol'
+  const isSerializable = (each: unknown): boolean => each !== undefined && typeof each !== 'symbol'
   if (defined(value) instanceof Float) return String(value)
   if (value instanceof Secret) return JSON.stringify(value.reveal())
   if (Buffer.isBuffer(value)) return JSON.stringify(value.toString('utf8'))
-  if (Array.isArray(value)) return `[${value.filter(isThere).map(toJson).join(',')}]`
+  if (Array.isArray(value)) return `[${value.filter(isSerializable).map(toJson).join(',')}]`
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null'
-  const entries = Object.entries(value).filter(([, inner]) => isThere(inner))
+  const entries = Object.entries(value).filter(([, inner]) => isSerializable(inner))
   return `{${entries.map(([key, inner]) => `${JSON.stringify(key)}:${toJson(inner)}`).join(',')}}`
 }
 

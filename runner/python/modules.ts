@@ -3,7 +3,7 @@ import { PluginError } from '../expression/plugins.js'
 import type { AnyModule } from '../modules/kit/module.js'
 import { actionProblem } from './actions.js'
 import type { Ansible } from './ansible.js'
-import { remedyFor } from './plugins.js'
+import { installHint } from './plugins.js'
 
 /** An Ansible module used instead of a native one. It has no probe and apply phases, and is called once (see call.ts). */
 export interface PythonModule extends AnyModule {
@@ -36,7 +36,7 @@ export interface Refusal {
 }
 
 /** The result of `find_module` in controller.py. */
-interface Found {
+interface ModuleLookup {
   readonly name: string
   readonly hasAction: boolean
   readonly path?: string
@@ -53,7 +53,7 @@ const neverCalled = (): never => {
 
 /** Finds modules as Ansible does: in `library`, in collections, and through redirects. */
 export class PythonModules {
-  readonly #found = new Map<string, Found>()
+  readonly #found = new Map<string, ModuleLookup>()
   isUsed = false
 
   constructor(private readonly ansible: Ansible) {}
@@ -73,23 +73,24 @@ export class PythonModules {
     },
   ): PythonModule | Refusal {
     const { ansible } = this
-    if (!ansible.isInstalled) return { hint: remedyFor(ansible, name) }
+    if (!ansible.isInstalled) return { hint: installHint(ansible, name) }
     try {
       const found = this.#lookUp(name, search, native !== undefined)
       const { path, hasAction, options = {}, groups = [] } = found
       const lacking = native?.lacking ?? []
-      if (path === undefined && !hasAction) return { hint: remedyFor(ansible, found.name) }
+      if (path === undefined && !hasAction) return { hint: installHint(ansible, found.name) }
       if (lacking.some((key) => !Object.hasOwn(options, key))) return { hint: undefined }
       for (const [key, value] of native?.values ?? []) {
         const { type, choices } = options[key]!
-        const mayTake =
+        const acceptsValue =
           choices.length > 0
             ? [value].flat().every((each) => choices.includes(String(each)))
             : /^(?:str|list|raw)$/.test(type)
-        if (!mayTake) return { hint: undefined }
+        if (!acceptsValue) return { hint: undefined }
       }
       const problem = hasAction ? actionProblem(found.name, given) : undefined
-      if (problem || path === undefined) return { reason: problem ?? 'it has no module', hint: replaceIt }
+      if (problem || path === undefined)
+        return { reason: problem ?? 'it has no module', hint: replacementHint }
       if (!found.usesModuleUtils)
         return { reason: `${path} does not use AnsibleModule`, hint: 'run it with `script`' }
       this.isUsed = true
@@ -127,13 +128,13 @@ export class PythonModules {
     }
   }
 
-  #lookUp(name: string, { collections, role }: Search, withOptions: boolean): Found {
+  #lookUp(name: string, { collections, role }: Search, withOptions: boolean): ModuleLookup {
     const request = { name, collections, role: role ?? null, with_options: withOptions }
     const key = JSON.stringify([request, this.ansible.generation])
-    const found = this.#found.get(key) ?? this.ansible.request<Found>('find_module', request)
+    const found = this.#found.get(key) ?? this.ansible.request<ModuleLookup>('find_module', request)
     this.#found.set(key, found)
     return found
   }
 }
 
-const replaceIt = 'replace the task with other modules, or run this playbook with Ansible'
+const replacementHint = 'replace the task with other modules, or run this playbook with Ansible'

@@ -1,10 +1,10 @@
-import { checkUse } from '../disk.js'
+import { checkAccess } from '../disk.js'
 import { type JinjaPlugins, PluginError } from '../expression/plugins.js'
 import type { InventoryPlugins } from '../inventory/plugin-source.js'
 import { type Ansible, installAnsible } from './ansible.js'
 
 /** Returns an installation hint for a module or plugin that was not found. */
-export function remedyFor(ansible: Ansible, name: string): string | undefined {
+export function installHint(ansible: Ansible, name: string): string | undefined {
   const collection = /^(?!ansible\.(?:builtin|legacy)\.)(\w+\.\w+)\.\w/.exec(name)?.[1]
   if (!ansible.isInstalled) return `if Ansible has it, ${installAnsible()}`
   return (
@@ -28,11 +28,11 @@ export function jinjaPlugins(ansible: Ansible, found: Set<string>, hasModules: (
       return found.has(key)
     },
     isOwn: (kind, name) => ansible.own.has(kind, name),
-    remedy: (name) => failures.get(name) ?? remedyFor(ansible, name),
+    remedy: (name) => failures.get(name) ?? installHint(ansible, name),
     call: (kind, name, value, positional, named) =>
       ansible.request('call_function', { kind, name, value: value ?? null, positional, named }),
     lookup(name, terms, options, { folders, variable, names }) {
-      checkUse(folders.at(-1) ?? '.', 'program')
+      checkAccess(folders.at(-1) ?? '.', 'program')
       return ansible.request(
         'call_lookup',
         { name, terms, options, folders },
@@ -56,22 +56,22 @@ export function inventoryPlugins(
   return {
     hasVarsPlugins,
     read(source) {
-      const answer = ansible.isInstalled
+      const reply = ansible.isInstalled
         ? ansible.request<Record<string, unknown> | null>('read_inventory', source)
         : null
-      if (answer) used.add(`inventory plugin ${source.name}`)
-      return answer ?? undefined
+      if (reply) used.add(`inventory plugin ${source.name}`)
+      return reply ?? undefined
     },
     variables(folder, hosts, groups, pluginFolders) {
       for (const each of pluginFolders) ansible.addFolder(each, 'role')
-      const answer = ansible.request<ReturnType<InventoryPlugins['variables']>>('read_variables', {
+      const reply = ansible.request<ReturnType<InventoryPlugins['variables']>>('read_variables', {
         folder,
         hosts,
         groups,
       })
       used.add('vars plugins')
-      return answer
+      return reply
     },
-    remedy: (name) => remedyFor(ansible, name),
+    remedy: (name) => installHint(ansible, name),
   }
 }

@@ -29,7 +29,7 @@ export function readResult(
   hide([parse(secretsLine.exec(printed)?.[1])].flat())
   const stdout = printed.replace(secretsLine, '')
   const result = parse(/^\{.*\}(?=\s*$)/ms.exec(stdout)?.[0]) ?? parse(stdout.match(/^\{.*\}$/gm)?.at(-1))
-  if (!isMapping(result)) throw noResult(name, stdout, completed)
+  if (!isMapping(result)) throw noResultFailure(name, stdout, completed)
   const warnings = [result.warnings ?? []].flat().map(warningText)
   const fields = {
     ...Object.fromEntries(Object.entries(result).filter(([key]) => !isInternal(key))),
@@ -59,14 +59,18 @@ function parse(text: string | undefined): unknown {
   }
 }
 
-function noResult(name: string, stdout: string, { code, stderr, truncated }: Completed): ModuleFailure {
+function noResultFailure(
+  name: string,
+  stdout: string,
+  { code, stderr, truncated }: Completed,
+): ModuleFailure {
   if (truncated) return new ModuleFailure(`the result of ${name} is too large`)
-  const complaint = stderr.toString('utf8').trim()
-  const cause = complaint.split('\n').at(-1) || `exit code ${code}`
+  const stderrText = stderr.toString('utf8').trim()
+  const cause = stderrText.split('\n').at(-1) || `exit code ${code}`
   return new ModuleFailure(`${name} ended without a result: ${cause}`, {
     rc: code,
     module_stdout: stdout,
-    module_stderr: complaint,
+    module_stderr: stderrText,
   })
 }
 

@@ -56,13 +56,13 @@ export function taskTitle(task: TaskInfo): string {
 }
 
 /** Whether the task failed or could not run on the host, even if the error is ignored. */
-export const isBad = ({ status }: HostTaskResult): boolean =>
+export const isFailure = ({ status }: HostTaskResult): boolean =>
   ['failed', 'unreachable', 'locked'].includes(status)
 
 /** Makes a `file:line:col` position relative to the current directory, if it is inside it. */
-export function shortPlace(at: string): string {
-  const here = `${process.cwd()}/`
-  return oneLine(at.startsWith(here) ? at.slice(here.length) : at)
+export function shortLocation(at: string): string {
+  const cwdPrefix = `${process.cwd()}/`
+  return oneLine(at.startsWith(cwdPrefix) ? at.slice(cwdPrefix.length) : at)
 }
 
 export function seconds(ms: number): string {
@@ -71,7 +71,7 @@ export function seconds(ms: number): string {
 
 /** Formats an item's changes, messages and failure output. The result may be empty. */
 export function itemLines(item: ItemResult): string[] {
-  const label = item.label === undefined ? '' : `${shortened(oneLine(item.label))}: `
+  const label = item.label === undefined ? '' : `${truncate(oneLine(item.label))}: `
   // In a loop over files, omit the label if the summary already names the file.
   const labelled = (text: string): string =>
     item.label?.startsWith('/') && text.includes(item.label) ? oneLine(text) : `${label}${oneLine(text)}`
@@ -82,9 +82,9 @@ export function itemLines(item: ItemResult): string[] {
   return lines.length > 0 || item.label === undefined ? lines : [label.slice(0, -2)]
 }
 
-const longestLabel = 100
-const shortened = (text: string): string =>
-  text.length <= longestLabel ? text : `${text.slice(0, longestLabel - 1)}…`
+const maxLabelLength = 100
+const truncate = (text: string): string =>
+  text.length <= maxLabelLength ? text : `${text.slice(0, maxLabelLength - 1)}…`
 
 function debugLines({ says }: ItemResult): string[] {
   if (says === undefined) return []
@@ -108,7 +108,7 @@ function outputLines(result: Readonly<Record<string, unknown>>): string[] {
 }
 
 /** Returns the items worth reporting: those that are neither ok nor skipped, or that have output for the user. */
-export function notable(result: HostTaskResult): readonly ItemResult[] {
+export function notableItems(result: HostTaskResult): readonly ItemResult[] {
   return result.items.filter(
     (item) => item.says !== undefined || (item.status !== 'ok' && item.status !== 'skipped'),
   )

@@ -1,5 +1,5 @@
 import type { Reporter, RunEvent, TaskInfo } from '../events.js'
-import { isBad, oneLine, shortPlace, taskTitle } from './format.js'
+import { isFailure, oneLine, shortLocation, taskTitle } from './format.js'
 import { hostList } from './host-list.js'
 import { closingLine, summaryLine } from './recap.js'
 
@@ -22,11 +22,11 @@ interface Failure {
  * Wraps a reporter for GitHub Actions, where any line that starts with `::` is a workflow command. Commands are disabled during
  * the run, so that hosts cannot inject them. Afterwards, it annotates each failed task and writes a job summary.
  */
-export function createGithubReporter(shown: Reporter, options: GithubOptions): Reporter {
+export function createGithubReporter(inner: Reporter, options: GithubOptions): Reporter {
   const failures = new Map<string, Failure>()
   let title = ''
   const collect = ({ task, result }: Extract<RunEvent, { type: 'host_finished' }>): void => {
-    if (!isBad(result) || result.ignored) return
+    if (!isFailure(result) || result.ignored) return
     const message = result.items.find((item) => item.message !== undefined)?.message ?? result.status
     const key = `${task.id} ${task.at}`
     const failure = failures.get(key) ?? { task, message: oneLine(message), hosts: [] }
@@ -34,13 +34,13 @@ export function createGithubReporter(shown: Reporter, options: GithubOptions): R
     failures.set(key, failure)
   }
   return {
-    ...shown,
+    ...inner,
     handle(event) {
       if (event.type === 'run_started') {
         title = event.playbooks.join(' ')
         options.write(`::stop-commands::${options.token}\n`)
       }
-      shown.handle(event)
+      inner.handle(event)
       if (event.type === 'host_finished') collect(event)
       if (event.type !== 'run_finished') return
       options.write(`::${options.token}::\n`)
@@ -51,7 +51,7 @@ export function createGithubReporter(shown: Reporter, options: GithubOptions): R
 }
 
 function annotation({ task, message, hosts }: Failure): string {
-  const [, file = '', line = '1', column = '1'] = /^(.*):(\d+):(\d+)$/.exec(shortPlace(task.at)) ?? []
+  const [, file = '', line = '1', column = '1'] = /^(.*):(\d+):(\d+)$/.exec(shortLocation(task.at)) ?? []
   const title = property(taskTitle(task))
   const text = `${message} (${hostList(hosts)})`
   return `::error file=${property(file)},line=${line},col=${column},title=${title}::${data(text)}\n`

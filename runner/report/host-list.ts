@@ -1,5 +1,5 @@
 /** Up to this many hosts are listed individually. Longer lists are counted and compressed into ranges. */
-const fewHosts = 8
+const maxListedHosts = 8
 
 export function hostCount({ length }: readonly string[]): string {
   return `${length} ${length === 1 ? 'host' : 'hosts'}`
@@ -8,18 +8,18 @@ export function hostCount({ length }: readonly string[]): string {
 /** Formats hosts as `a b c`, or long lists in inventory range syntax, as `200 hosts: web-[001:200]`. */
 export function hostList(names: readonly string[]): string {
   // Sort the names, because results arrive in the order in which hosts finish.
-  if (names.length <= fewHosts) return names.toSorted(byNumbers).join(' ')
+  if (names.length <= maxListedHosts) return names.toSorted(compareNaturally).join(' ')
   return `${hostCount(names)}: ${ranges(names).join(' ')}`
 }
 
 /** Sorts `web-2` before `web-10`. `Intl.Collator` is avoided because loading it takes longer than the whole report. */
-function byNumbers(a: string, b: string): number {
+function compareNaturally(a: string, b: string): number {
   const [own, other] = [a, b].map((name) => name.split(/(\d+)/))
   for (const [index, part] of own!.entries()) {
-    const against = other![index] ?? ''
-    if (part === against) continue
-    const difference = index % 2 === 1 ? Number(part) - Number(against) : 0
-    return difference || (part < against ? -1 : 1)
+    const otherPart = other![index] ?? ''
+    if (part === otherPart) continue
+    const difference = index % 2 === 1 ? Number(part) - Number(otherPart) : 0
+    return difference || (part < otherPart ? -1 : 1)
   }
   return own!.length - other!.length
 }
@@ -46,8 +46,8 @@ function runs(numbers: readonly string[]): [string, string][] {
   const found: [string, string][] = []
   for (const number of numbers.toSorted((a, b) => Number(a) - Number(b))) {
     const last = found.at(-1)
-    const isAlike = last?.[0].length === number.length || !/^0./.test(`${last?.[0]}`)
-    if (last && isAlike && Number(number) === Number(last[1]) + 1) last[1] = number
+    const hasSamePadding = last?.[0].length === number.length || !/^0./.test(`${last?.[0]}`)
+    if (last && hasSamePadding && Number(number) === Number(last[1]) + 1) last[1] = number
     else found.push([number, number])
   }
   return found

@@ -4,7 +4,7 @@ import { makeDirectory } from '../secrets/make-directory.js'
 import type { JournalEvent } from './journal.js'
 
 /** The number of runs to keep. Older runs are deleted when a new one starts. */
-const mostRuns = 100
+const maxRuns = 100
 
 const fileName = /^(\d{4}-\d{2}-\d{2}T\d{2}-\d{2}-\d{2}-\d{3}Z-\d+)\.jsonl$/
 
@@ -21,16 +21,16 @@ export interface JournalFile {
  * @param fail called once if a write fails
  * @throws Error if the file cannot be created
  */
-export function openJournal(folder: string, fail: (why: string) => void): JournalFile {
+export function openJournal(folder: string, fail: (reason: string) => void): JournalFile {
   makeDirectory(folder)
-  for (const run of journalRuns(folder).slice(mostRuns - 1))
+  for (const run of journalRuns(folder).slice(maxRuns - 1))
     for (const path of [pathOf(folder, run), progressPath(folder, run)]) rmSync(path, { force: true })
   const run = `${new Date().toISOString().replaceAll(/[:.]/g, '-')}-${process.pid}`
   // No journal event is urgent, so events from many hosts can be batched into one write.
   return batchWrites(openFile(pathOf(folder, run), run, fail), () => true)
 }
 
-function openFile(path: string, run: string, fail: (why: string) => void): JournalFile {
+function openFile(path: string, run: string, fail: (reason: string) => void): JournalFile {
   let file: number | undefined = openSync(path, 'a', 0o600)
   const close = (): void => {
     if (file !== undefined) closeSync(file)
@@ -52,11 +52,11 @@ function openFile(path: string, run: string, fail: (why: string) => void): Journ
 }
 
 /** Matches the record of an unchanged task. Losing it is harmless, because a resumed run just repeats the task. */
-const harmless = /^\{"type":"done","host":"[^"]*","step":\{"task":"\w*","status":"(?:ok|skipped)"/
+const unchangedRecord = /^\{"type":"done","host":"[^"]*","step":\{"task":"\w*","status":"(?:ok|skipped)"/
 
 /** Opens the `--resume` record, which is stored next to the journal. Writes in the same tick are batched. */
-export function openProgress(folder: string, run: string, fail: (why: string) => void): JournalFile {
-  return batchWrites(openFile(progressPath(folder, run), run, fail), (text) => harmless.test(text))
+export function openProgress(folder: string, run: string, fail: (reason: string) => void): JournalFile {
+  return batchWrites(openFile(progressPath(folder, run), run, fail), (text) => unchangedRecord.test(text))
 }
 
 /** Batches writes. @param mayWait whether a text may be lost if the process is killed, and so can wait for the next tick */

@@ -1,10 +1,10 @@
 import { eventVersion, type ItemResult, type Reporter, type RunEvent } from '../events.js'
-import { notable } from './format.js'
+import { notableItems } from './format.js'
 
 /** Texts are truncated to this many characters. */
-const longestText = 2000
+const maxTextLength = 2000
 /** The size limit of a run's journal (16 MiB). Beyond it, only the final event is recorded. */
-const mostCharacters = 16 * 1024 * 1024
+const maxCharacters = 16 * 1024 * 1024
 
 /** A journal entry: an event with its format version and an ISO 8601 timestamp. */
 export type JournalEvent = RunEvent & { readonly v: number; readonly time: string }
@@ -19,12 +19,12 @@ export function createJournal(write: (line: string) => void): Reporter {
     `{"v":${eventVersion},"time":"${new Date().toISOString()}",${JSON.stringify(event).slice(1)}\n`
   return {
     handle(event) {
-      const text = event.type === 'host_output' ? undefined : line(brief(event))
+      const text = event.type === 'host_output' ? undefined : line(trimEvent(event))
       const isEnd = event.type === 'run_finished'
-      if (text === undefined || (written > mostCharacters && !isEnd)) return
+      if (text === undefined || (written > maxCharacters && !isEnd)) return
       written += text.length
       write(
-        written > mostCharacters && !isEnd
+        written > maxCharacters && !isEnd
           ? line({
               type: 'message',
               level: 'warning',
@@ -36,31 +36,34 @@ export function createJournal(write: (line: string) => void): Reporter {
   }
 }
 
-function brief(event: RunEvent): RunEvent {
+function trimEvent(event: RunEvent): RunEvent {
   if (event.type === 'host_finished')
-    return { ...event, result: { ...event.result, items: notable(event.result).map(briefItem) } }
-  if (event.type === 'message') return { ...event, text: cut(event.text) }
+    return { ...event, result: { ...event.result, items: notableItems(event.result).map(trimItem) } }
+  if (event.type === 'message') return { ...event, text: truncate(event.text) }
   return event.type === 'run_finished' ? { ...event, custom: undefined } : event
 }
 
-function briefItem(item: ItemResult): ItemResult {
+function trimItem(item: ItemResult): ItemResult {
   const { label, message, says, summary, status, result } = item
   const output = ['stdout', 'stderr'].flatMap((stream) =>
-    typeof result[stream] === 'string' ? [[stream, cut(result[stream], 'end')] as const] : [],
+    typeof result[stream] === 'string' ? [[stream, truncate(result[stream], 'end')] as const] : [],
   )
   return {
     ...item,
-    label: label && cut(label),
-    message: message && cut(message),
-    summary: summary.slice(0, 100).map((text) => cut(text)),
+    label: label && truncate(label),
+    message: message && truncate(message),
+    summary: summary.slice(0, 100).map((text) => truncate(text)),
     differences: [],
-    says: typeof says === 'string' || says === undefined ? says && cut(says) : cut(JSON.stringify(says)),
+    says:
+      typeof says === 'string' || says === undefined
+        ? says && truncate(says)
+        : truncate(JSON.stringify(says)),
     result: status === 'failed' ? Object.fromEntries(output) : {},
   }
 }
 
 /** Truncates a long text, keeping its beginning or its end. */
-function cut(text: string, keep: 'begin' | 'end' = 'begin'): string {
-  if (text.length <= longestText) return text
-  return keep === 'begin' ? `${text.slice(0, longestText)}…` : `…${text.slice(-longestText)}`
+function truncate(text: string, keep: 'begin' | 'end' = 'begin'): string {
+  if (text.length <= maxTextLength) return text
+  return keep === 'begin' ? `${text.slice(0, maxTextLength)}…` : `…${text.slice(-maxTextLength)}`
 }

@@ -17,9 +17,9 @@ export interface PlainOptions {
 /** Creates a line-by-line reporter, for pipes, CI and terminals without live output. */
 export function createPlainReporter(options: PlainOptions): Reporter {
   const paint = createPaint(options.colour)
-  const say = (text: string): void => options.write(`${text}\n`)
+  const printLine = (text: string): void => options.write(`${text}\n`)
   const results = new Map<TaskInfo['id'], HostTaskResult[]>()
-  let quiet = 0
+  let unchangedCount = 0
 
   const finish = (task: TaskInfo): void => {
     const all = results.get(task.id) ?? []
@@ -27,43 +27,46 @@ export function createPlainReporter(options: PlainOptions): Reporter {
     if (all.length === 0) return
     const lines = resultLines(all, { ...options, at: task.at, paint })
     if (lines.length === 0 && options.verbosity === 0 && !options.listsAll) {
-      quiet++
+      unchangedCount++
       return
     }
-    say(`  ${taskTitle(task)}  ${paint('gray', counts(all))}`)
-    for (const line of lines) say(`    ${line}`)
+    printLine(`  ${taskTitle(task)}  ${paint('gray', counts(all))}`)
+    for (const line of lines) printLine(`    ${line}`)
   }
 
   /** Prints the number of unchanged tasks instead of listing them, since most tasks of a repeated run change nothing. */
   const printUnchangedCount = (): void => {
-    if (quiet > 0) say(paint('gray', `  ${quiet} ${quiet === 1 ? 'task' : 'tasks'} without changes`))
-    quiet = 0
+    if (unchangedCount > 0)
+      printLine(
+        paint('gray', `  ${unchangedCount} ${unchangedCount === 1 ? 'task' : 'tasks'} without changes`),
+      )
+    unchangedCount = 0
   }
 
   const handlers: { [T in RunEvent['type']]?: (event: Extract<RunEvent, { type: T }>) => void } = {
-    run_started: (event) => event.check && say(paint('cyan', 'check mode: nothing is written')),
+    run_started: (event) => event.check && printLine(paint('cyan', 'check mode: nothing is written')),
     play_started: (event) =>
-      say(`\n${paint('bold', `▶ ${sanitize(event.play)}`)}  ${hostCount(event.hosts)}`),
-    batch_started: (event) => say(`  batch ${event.index} of ${event.of}: ${hostList(event.hosts)}`),
+      printLine(`\n${paint('bold', `▶ ${sanitize(event.play)}`)}  ${hostCount(event.hosts)}`),
+    batch_started: (event) => printLine(`  batch ${event.index} of ${event.of}: ${hostList(event.hosts)}`),
     host_finished: ({ task, result }) => addTo(results, task.id, result),
     task_finished: ({ task }) => finish(task),
     play_finished: printUnchangedCount,
     retrying: ({ host, left, message }) =>
-      say(`    ${host}  retrying, ${left} left${message ? `: ${sanitize(message)}` : ''}`),
+      printLine(`    ${host}  retrying, ${left} left${message ? `: ${sanitize(message)}` : ''}`),
     host_output: (event) => {
       if (options.verbosity < 2) return
-      for (const line of sanitize(event.text).trimEnd().split('\n')) say(`    ${event.host} | ${line}`)
+      for (const line of sanitize(event.text).trimEnd().split('\n')) printLine(`    ${event.host} | ${line}`)
     },
     message: (event) =>
-      say(paint(event.level === 'error' ? 'red' : 'yellow', `${event.level}: ${sanitize(event.text)}`)),
+      printLine(paint(event.level === 'error' ? 'red' : 'yellow', `${event.level}: ${sanitize(event.text)}`)),
     run_finished: (event) => {
       printUnchangedCount()
-      say(`\n${paint('bold', 'RECAP')}`)
-      for (const line of [...recapLines(event.stats, paint), ...customLines(event.custom)]) say(line)
-      say(closingLine(event))
-      for (const line of summaryLines(event.summaries, paint)) say(line)
+      printLine(`\n${paint('bold', 'RECAP')}`)
+      for (const line of [...recapLines(event.stats, paint), ...customLines(event.custom)]) printLine(line)
+      printLine(closingLine(event))
+      for (const line of summaryLines(event.summaries, paint)) printLine(line)
       const next = nextLine(event)
-      if (next !== undefined) say(`\n${next}`)
+      if (next !== undefined) printLine(`\n${next}`)
     },
   }
   return {

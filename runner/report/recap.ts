@@ -10,15 +10,15 @@ import { hostCount } from './host-list.js'
 export function recapLines(
   stats: Readonly<Record<string, HostStats>>,
   paint: Paint,
-  room = Number.POSITIVE_INFINITY,
+  maxWidth = Number.POSITIVE_INFINITY,
 ): string[] {
   const width = Math.max(0, ...Object.keys(stats).map((name) => name.length))
-  const isThere = (column: keyof HostStats) => Object.values(stats).some((host) => host[column] > 0)
+  const hasCounts = (column: keyof HostStats) => Object.values(stats).some((host) => host[column] > 0)
   const always = ['ok', 'changed', 'unreachable', 'failed', 'skipped', 'rescued', 'ignored'] as const
-  const all: (keyof HostStats)[] = [...always, ...(['locked', 'unknown'] as const).filter(isThere)]
-  const isWide = width + 3 + all.reduce((sum, column) => sum + column.length + 6, 0) > room
+  const all: (keyof HostStats)[] = [...always, ...(['locked', 'unknown'] as const).filter(hasCounts)]
+  const isWide = width + 3 + all.reduce((sum, column) => sum + column.length + 6, 0) > maxWidth
   const columns = isWide
-    ? all.filter((column) => /^(ok|changed|failed)$/.test(column) || isThere(column))
+    ? all.filter((column) => /^(ok|changed|failed)$/.test(column) || hasCounts(column))
     : all
   return Object.entries(stats)
     .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -61,14 +61,15 @@ export function closingLine(event: {
   const hosts = Object.values(event.stats)
   const all = hostCount(Object.keys(event.stats))
   const sum = (column: keyof HostStats): number => hosts.reduce((total, host) => total + host[column], 0)
-  const touched = hosts.filter((host) => host.changed > 0).length
+  const changedCount = hosts.filter((host) => host.changed > 0).length
   const changes =
-    touched === 0
+    changedCount === 0
       ? 'no changes'
-      : `${sum('changed')} ${sum('changed') === 1 ? 'change' : 'changes'} on ${touched} of ${all}`
+      : `${sum('changed')} ${sum('changed') === 1 ? 'change' : 'changes'} on ${changedCount} of ${all}`
   const unknown = sum('unknown') > 0 ? `, ${sum('unknown')} unknown until earlier changes are applied` : ''
-  const bad = hosts.filter(hasFailed).length
-  const failed = bad > 0 ? `, ${bad} of ${all} failed` : touched === 0 ? ` on ${all}` : ''
+  const failedCount = hosts.filter(hasFailed).length
+  const failed =
+    failedCount > 0 ? `, ${failedCount} of ${all} failed` : changedCount === 0 ? ` on ${all}` : ''
   const mode = event.check ? `check mode: would make ` : ''
   return `${mode}${changes}${unknown}${failed}, ${seconds(event.durationMs)}`
 }
@@ -80,6 +81,6 @@ export function nextLine(event: {
 }): string | undefined {
   const { next, stats } = event
   if (next === undefined) return undefined
-  const isBegun = next.endsWith(' --resume') || Object.values(stats).some((host) => host.changed > 0)
-  return `${isBegun ? 'to continue from here' : 'to try again'}: ${oneLine(next)}`
+  const hasProgress = next.endsWith(' --resume') || Object.values(stats).some((host) => host.changed > 0)
+  return `${hasProgress ? 'to continue from here' : 'to try again'}: ${oneLine(next)}`
 }

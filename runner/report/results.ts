@@ -3,11 +3,11 @@ import {
   colours,
   itemLines,
   marks,
-  notable,
+  notableItems,
   oneLine,
   type Paint,
   sanitize,
-  shortPlace,
+  shortLocation,
   unifiedDiff,
 } from './format.js'
 import { hostList } from './host-list.js'
@@ -39,14 +39,14 @@ interface Entry {
  * one line, and a failure that they all share is printed once.
  */
 export function resultLines(results: readonly HostTaskResult[], options: ResultOptions): string[] {
-  const said = results.flatMap((result) => entriesOf(result, options))
-  const same = merge(said, ({ lines }) => lines.join('\n'))
+  const hostEntries = results.flatMap((result) => entriesOf(result, options))
+  const same = merge(hostEntries, ({ lines }) => lines.join('\n'))
   return merge(same, withoutHost).flatMap((entry) => {
     const head = entry.lines[0]!.replace(hostsMark, () => hostList([...new Set(entry.hosts)].sort()))
     const key = withoutHost(entry)
-    const isTold = entry.isFailure && options.told?.has(key)
+    const wasReported = entry.isFailure && options.told?.has(key)
     if (entry.isFailure) options.told?.add(key)
-    return isTold ? [head] : [head, ...entry.lines.slice(1)]
+    return wasReported ? [head] : [head, ...entry.lines.slice(1)]
   })
 }
 
@@ -77,19 +77,21 @@ function withoutHost({ lines, hosts, isFailure }: Entry): string {
 
 /** Returns an entry for each item that should be shown. */
 function entriesOf(result: HostTaskResult, options: ResultOptions): Entry[] {
-  const items = options.verbosity > 0 || options.showsResults ? result.items : notable(result)
+  const items = options.verbosity > 0 || options.showsResults ? result.items : notableItems(result)
   const isDelegated = result.delegate !== undefined && result.delegate !== result.host
   const hosts = [isDelegated ? `${result.host} -> ${result.delegate}` : result.host]
   return items.map((item) => {
-    const isOver = item.status === 'ok' || item.status === 'changed'
+    const hasSucceeded = item.status === 'ok' || item.status === 'changed'
     const lines =
-      options.showsResults && isOver ? returned(item, options) : linesOf(item, result.ignored, options)
-    return { lines, hosts, isFailure: !isOver }
+      options.showsResults && hasSucceeded
+        ? returnValueLines(item, options)
+        : linesOf(item, result.ignored, options)
+    return { lines, hosts, isFailure: !hasSucceeded }
   })
 }
 
 /** Formats a module's return value: the output of a command, or else the summary and the result fields. */
-function returned(item: ItemResult, { paint }: ResultOptions): string[] {
+function returnValueLines(item: ItemResult, { paint }: ResultOptions): string[] {
   const { stdout, stderr, ...fields } = item.result
   const isCommand = typeof stdout === 'string' && typeof stderr === 'string'
   const text = isCommand ? [stdout, stderr].filter(Boolean).join('\n') : valueText(fields)
@@ -109,18 +111,19 @@ function valueText({ changed: _changed, ...fields }: Readonly<Record<string, unk
 }
 
 function linesOf(item: ItemResult, isIgnored: boolean, { verbosity, at, paint }: ResultOptions): string[] {
-  const said = itemLines(item).flatMap((text) => text.split('\n'))
+  const textLines = itemLines(item).flatMap((text) => text.split('\n'))
   // A `no_log` task has only its placeholder to show.
-  if (said.length === 0 && item.result.censored !== undefined) said.push(String(item.result.censored))
+  if (textLines.length === 0 && item.result.censored !== undefined)
+    textLines.push(String(item.result.censored))
   const ignored = isIgnored ? ' (ignored)' : ''
   const status = paint(colours[item.status], `${marks[item.status]} ${item.status}${ignored}`)
-  const head = `${status} ${hostsMark}${said[0] ? `  ${said[0]}` : ''}`
+  const head = `${status} ${hostsMark}${textLines[0] ? `  ${textLines[0]}` : ''}`
   const differences = item.differences.flatMap((difference) => unifiedDiff(difference, paint))
   const value = verbosity > 1 ? sanitize(JSON.stringify(item.result, null, 2)).split('\n') : []
   const isFailure = item.status === 'failed' && !isIgnored
   const command = verbosity === 1 || isFailure ? commandLines(item) : []
-  if (isFailure && at !== undefined) command.push(`task: ${shortPlace(at)}`)
-  return [head, ...[...said.slice(1), ...command, ...differences, ...value].map((line) => `    ${line}`)]
+  if (isFailure && at !== undefined) command.push(`task: ${shortLocation(at)}`)
+  return [head, ...[...textLines.slice(1), ...command, ...differences, ...value].map((line) => `    ${line}`)]
 }
 
 /** Formats a command line, which the summary omits, with its exit code if that is nonzero. */

@@ -3,7 +3,7 @@ import type { HostTaskResult, Reporter, RunEvent, TaskInfo } from '../events.js'
 import {
   colours,
   createPaint,
-  isBad,
+  isFailure,
   marks,
   oneLine,
   type Paint,
@@ -66,10 +66,10 @@ export function createTtyReporter(options: TtyOptions): Reporter {
   let questions = 0
 
   const show = (view: PlayView): void => {
-    const over = new Promise<void>((resolve) => {
+    const playEnded = new Promise<void>((resolve) => {
       view.finish = resolve
     })
-    drawn = drawn.then(() => draw(view, over, paint))
+    drawn = drawn.then(() => draw(view, playEnded, paint))
   }
 
   const begin = (event: Extract<RunEvent, { type: 'play_started' }>): void => {
@@ -82,19 +82,19 @@ export function createTtyReporter(options: TtyOptions): Reporter {
     questions++
     play?.finish()
     const free = drawn
-    let answered = (): void => undefined
-    const answer = new Promise<void>((resolve) => {
-      answered = resolve
+    let resume = (): void => undefined
+    const resumed = new Promise<void>((resolve) => {
+      resume = resolve
     })
-    drawn = drawn.then(() => answer)
+    drawn = drawn.then(() => resumed)
     await free
     return () => {
-      answered()
+      resume()
       if (--questions === 0 && play) show(play)
     }
   }
 
-  const tell = (view: TaskView, results: readonly HostTaskResult[]): void => {
+  const printResults = (view: TaskView, results: readonly HostTaskResult[]): void => {
     if (!play) return
     const lines = taskLines(view, results, options, paint)
     play.drawnLines += lines.length
@@ -105,7 +105,7 @@ export function createTtyReporter(options: TtyOptions): Reporter {
     }
     play.drawnLines = 0
     play.finish()
-    afterwards(() => options.write(`${lines.join('\n')}\n`))
+    afterDrawing(() => options.write(`${lines.join('\n')}\n`))
     if (questions === 0) show(play)
   }
 
@@ -113,8 +113,8 @@ export function createTtyReporter(options: TtyOptions): Reporter {
   const showFailures = (view: TaskView): void => {
     view.soon = undefined
     const results = view.results.splice(0)
-    view.results.push(...results.filter((each) => !isBad(each)))
-    tell(view, results.filter(isBad))
+    view.results.push(...results.filter((each) => !isFailure(each)))
+    printResults(view, results.filter(isFailure))
   }
 
   const finished = (task: TaskInfo, result: HostTaskResult): void => {
@@ -124,20 +124,20 @@ export function createTtyReporter(options: TtyOptions): Reporter {
     play.waiting.delete(result.host)
     view.results.push(result)
     play.redraw()
-    if (!isBad(result)) return
+    if (!isFailure(result)) return
     play.failed ||= !result.ignored
     view.soon ??= setTimeout(() => showFailures(view), 1000)
   }
 
-  const settled = (task: TaskInfo): void => {
+  const onTaskFinished = (task: TaskInfo): void => {
     const view = play?.tasks.get(task.id)
     if (!view) return
     clearTimeout(view.soon)
-    tell(view, view.results)
+    printResults(view, view.results)
     play?.tasks.delete(task.id)
   }
 
-  const afterwards = (write: () => void): void => {
+  const afterDrawing = (write: () => void): void => {
     drawn = drawn.then(write)
   }
 
@@ -149,7 +149,7 @@ export function createTtyReporter(options: TtyOptions): Reporter {
     play.redraw()
   }
 
-  const closing = (event: Extract<RunEvent, { type: 'run_finished' }>): void => {
+  const printRecap = (event: Extract<RunEvent, { type: 'run_finished' }>): void => {
     options.write(`\n${paint('bold', 'RECAP')}\n`)
     for (const line of [
       ...recapLines(event.stats, paint, process.stdout.columns),
@@ -167,15 +167,15 @@ export function createTtyReporter(options: TtyOptions): Reporter {
     else if (event.type === 'batch_started' && play) play.batch = `batch ${event.index} of ${event.of}`
     else if (event.type === 'task_started') started(event)
     else if (event.type === 'host_finished') finished(event.task, event.result)
-    else if (event.type === 'task_finished') settled(event.task)
+    else if (event.type === 'task_finished') onTaskFinished(event.task)
     else if (event.type === 'play_finished') {
       play?.finish()
       play = undefined
     } else if (event.type === 'message')
-      afterwards(() =>
+      afterDrawing(() =>
         options.write(`${paint(event.level === 'error' ? 'red' : 'yellow', sanitize(event.text))}\n`),
       )
-    else if (event.type === 'run_finished') afterwards(() => closing(event))
+    else if (event.type === 'run_finished') afterDrawing(() => printRecap(event))
   }
   return {
     handle,
@@ -233,7 +233,7 @@ function taskLines(
 }
 
 /** Draws one play with listr2. It only displays events, and never controls tasks or handles signals. */
-async function draw(view: PlayView, over: Promise<void>, paint: Paint): Promise<void> {
+async function draw(view: PlayView, playEnded: Promise<void>, paint: Paint): Promise<void> {
   const list = new Listr(
     [
       {
@@ -242,7 +242,7 @@ async function draw(view: PlayView, over: Promise<void>, paint: Paint): Promise<
           view.redraw = () => redraw(view, task, paint)
           view.redraw()
           const tick = setInterval(view.redraw, 1000)
-          await over
+          await playEnded
           clearInterval(tick)
           view.redraw()
           // Updates that arrive from now on are kept for the next drawing.

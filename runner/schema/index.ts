@@ -1,7 +1,7 @@
 import { argumentTypes } from '../modules/control/validate-argument-spec.js'
 import type { Library } from '../modules/library.js'
 import { moduleAliases } from '../modules/registry.js'
-import { type Place, supported } from '../plan/read/keywords.js'
+import { type KeywordContext, supported } from '../plan/read/keywords.js'
 import { optionFields } from '../plan/read/role/options.js'
 import { metaFields } from '../plan/read/role/role.js'
 import { keywordSchema, type Schema, template } from './keywords.js'
@@ -95,26 +95,26 @@ const playbookHeader = (): Schema => ({
 })
 
 /** Returns the schema of a mapping with the keywords allowed in `place`, plus the properties in `more`. */
-function object(place: Place, more: Readonly<Record<string, Schema>> = {}): Schema {
+function object(place: KeywordContext, extraProperties: Readonly<Record<string, Schema>> = {}): Schema {
   const keywords = [...supported[place]].map((name) => [name, keywordSchema(name)] as const)
   return {
     type: 'object',
-    properties: { ...Object.fromEntries(keywords), ...more },
+    properties: { ...Object.fromEntries(keywords), ...extraProperties },
     additionalProperties: false,
   }
 }
 
 /** Returns the definitions for tasks, handlers and roles, including every module and its aliases. */
 function taskDefinitions(library: Library): Schema {
-  const own = moduleSchemas(library)
+  const schemas = moduleSchemas(library)
   const definitions = Object.fromEntries(
-    Object.entries(own).map(([name, schema]) => [`module_${name}`, schema]),
+    Object.entries(schemas).map(([name, schema]) => [`module_${name}`, schema]),
   )
-  const names = Object.keys(own).map((name) => [name, name] as const)
+  const names = Object.keys(schemas).map((name) => [name, name] as const)
   const actions = Object.fromEntries(
-    [...names, ...Object.entries(moduleAliases).filter(([, name]) => own[name])].map(([key, name]) => [
+    [...names, ...Object.entries(moduleAliases).filter(([, name]) => schemas[name])].map(([key, name]) => [
       key,
-      { description: own[name]!.description, allOf: [{ $ref: `#/definitions/module_${name}` }] },
+      { description: schemas[name]!.description, allOf: [{ $ref: `#/definitions/module_${name}` }] },
     ]),
   )
   const task = (place: 'task' | 'handler'): Schema => ({
@@ -137,7 +137,7 @@ function taskDefinitions(library: Library): Schema {
 
 function inventoryDefinitions(): Schema {
   const vars = { type: ['object', 'null'], properties: variableSchemas() }
-  const named = (value: Schema): Schema => ({
+  const mapOf = (value: Schema): Schema => ({
     anyOf: [{ type: ['string', 'null'] }, { type: 'object', additionalProperties: value }],
   })
   return {
@@ -147,9 +147,9 @@ function inventoryDefinitions(): Schema {
       properties: {
         hosts: {
           description: 'Hosts with their variables. A name can be a range: web-[1:3].',
-          ...named({ $ref: '#/definitions/vars' }),
+          ...mapOf({ $ref: '#/definitions/vars' }),
         },
-        children: { description: 'Child groups.', ...named({ $ref: '#/definitions/group' }) },
+        children: { description: 'Child groups.', ...mapOf({ $ref: '#/definitions/group' }) },
         vars: {
           description: 'Variables of all hosts of the group.',
           allOf: [{ $ref: '#/definitions/vars' }],

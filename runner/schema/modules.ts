@@ -5,7 +5,7 @@ import { allModules, type Library } from '../modules/library.js'
 import { type Directive, directiveDocs } from '../plan/read/directives.js'
 import { orTemplate, type Schema } from './keywords.js'
 
-type Described = Pick<AnyModule, 'name' | 'doc' | 'args' | 'freeForm' | 'aliases'>
+type DocumentedModule = Pick<AnyModule, 'name' | 'doc' | 'args' | 'freeForm' | 'aliases'>
 
 /** Returns the argument schema of each module and directive that a task can use. */
 export function moduleSchemas(library: Library): Readonly<Record<string, Schema>> {
@@ -13,12 +13,12 @@ export function moduleSchemas(library: Library): Readonly<Record<string, Schema>
   return Object.fromEntries(
     [...allModules(library), ...directives].map((one) => [
       one.name,
-      schemaOf(one as unknown as Described & Directive),
+      schemaOf(one as unknown as DocumentedModule & Directive),
     ]),
   )
 }
 
-function schemaOf(module: Described): Schema {
+function schemaOf(module: DocumentedModule): Schema {
   const written = z.toJSONSchema(module.args, {
     io: 'input',
     unrepresentable: 'any',

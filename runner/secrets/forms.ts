@@ -1,17 +1,17 @@
 import type { Form } from './matcher.js'
 
 /** Shorter lines of a secret are not masked separately, because lines such as `}` or `- name` appear in any text. */
-const shortestLine = 8
+const minLineLength = 8
 /** The limit for PEM keys is lower, because their last line is often short but still secret. */
-const shortestKeyLine = 4
+const minKeyLineLength = 4
 const pemBorder = /^-----(BEGIN|END) .*-----$/
 
 /** Returns a secret and its individual lines, since a key may be printed indented or as a list of lines. */
 export function piecesOf(secret: string): string[] {
   const lines = secret.split(/\r?\n/).map((line) => line.trim())
   if (lines.length === 1) return [secret]
-  const least = lines.some((line) => pemBorder.test(line)) ? shortestKeyLine : shortestLine
-  return [secret, ...lines.filter((line) => line.length >= least && !pemBorder.test(line))]
+  const minLength = lines.some((line) => pemBorder.test(line)) ? minKeyLineLength : minLineLength
+  return [secret, ...lines.filter((line) => line.length >= minLength && !pemBorder.test(line))]
 }
 
 /** Returns a text's encodings: plain, base64, hex, URL, JSON and shell-quoted. This prevents leaks like CVE-2018-16876. */

@@ -5,14 +5,14 @@ export interface Form {
 }
 
 /** The minimum length of a text. Masking shorter ones would blank out much of the output. */
-export const shortest = 4
+export const minSecretLength = 4
 
 const base64Character = /[A-Za-z0-9+/=_-]/
 
 /** Finds any number of texts in a single pass over the input. */
 export interface Matcher {
   add(form: Form): void
-  replace(input: string, by: string): string
+  replace(input: string, replacement: string): string
 }
 
 /**
@@ -24,12 +24,14 @@ export function createMatcher(): Matcher {
   const hashes = new Uint8Array(0x10000)
 
   const formAt = (input: string, start: number): Form | undefined =>
-    byStart.get(input.slice(start, start + shortest))?.find(({ text }) => input.startsWith(text, start))
+    byStart
+      .get(input.slice(start, start + minSecretLength))
+      ?.find(({ text }) => input.startsWith(text, start))
 
   return {
     add(form) {
-      if (form.text.length < shortest) return
-      const key = form.text.slice(0, shortest)
+      if (form.text.length < minSecretLength) return
+      const key = form.text.slice(0, minSecretLength)
       const forms = byStart.get(key) ?? []
       if (forms.some(({ text }) => text === form.text)) return
       // Sort longest first, so that the longest match is replaced if two texts share a prefix.
@@ -38,23 +40,23 @@ export function createMatcher(): Matcher {
         [...forms, form].sort((a, b) => b.text.length - a.text.length),
       )
       let hash = 0
-      for (let at = 0; at < shortest; at++) hash = next(hash, form.text.charCodeAt(at))
+      for (let at = 0; at < minSecretLength; at++) hash = next(hash, form.text.charCodeAt(at))
       hashes[hash] = 1
     },
-    replace(input, by) {
+    replace(input, replacement) {
       let output = ''
       let done = 0
       let hash = 0
       for (let at = 0; at < input.length; at++) {
         hash = next(hash, input.charCodeAt(at))
-        const start = at - shortest + 1
+        const start = at - minSecretLength + 1
         if (hashes[hash] === 0 || start < done) continue
         const form = formAt(input, start)
         if (!form) continue
         const end = start + form.text.length
         const [before, after] = form.edges ?? [0, 0]
-        output += input.slice(done, Math.max(done, spread(input, start, -before))) + by
-        done = spread(input, end, after)
+        output += input.slice(done, Math.max(done, extendBoundary(input, start, -before))) + replacement
+        done = extendBoundary(input, end, after)
         at = done - 1
       }
       return done === 0 ? input : output + input.slice(done)
@@ -68,7 +70,7 @@ function next(hash: number, character: number): number {
 }
 
 /** Moves a boundary across up to `by` base64 characters. A negative `by` moves it to the left. */
-function spread(input: string, from: number, by: number): number {
+function extendBoundary(input: string, from: number, by: number): number {
   let border = from
   for (let left = Math.abs(by); left > 0; left--) {
     const character = by < 0 ? input[border - 1] : input[border]

@@ -1,5 +1,5 @@
 /** Shorter lines and fields are not masked, because any other output could contain them too. */
-const shortestPart = 8
+const minPartLength = 8
 /** Matches long words. One that mixes letters and digits, as in `your token is …`, is treated as a secret. */
 const credential = /[A-Za-z0-9_.~+/=-]{16,}/g
 
@@ -9,7 +9,7 @@ const credential = /[A-Za-z0-9_.~+/=-]{16,}/g
  */
 export function partsOfOutput(output: string): string[] {
   const lines = output.split(/\r?\n/).map((line) => line.trim())
-  const parts = lines.length > 1 ? lines.filter((line) => line.length >= shortestPart) : []
+  const parts = lines.length > 1 ? lines.filter((line) => line.length >= minPartLength) : []
   const words = (output.match(credential) ?? []).filter(
     (word) => /\d/.test(word) && /[A-Za-z]/.test(word) && !word.startsWith('/'),
   )
@@ -29,5 +29,5 @@ function fieldsOf(output: string): string[] {
 function leavesOf(value: unknown): string[] {
   if (value !== null && typeof value === 'object') return Object.values(value).flatMap(leavesOf)
   const text = String(value)
-  return text.length >= shortestPart ? [text] : []
+  return text.length >= minPartLength ? [text] : []
 }

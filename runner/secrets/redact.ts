@@ -1,5 +1,5 @@
 import { formsOf, piecesOf } from './forms.js'
-import { createMatcher, shortest } from './matcher.js'
+import { createMatcher, minSecretLength } from './matcher.js'
 import { partsOfOutput } from './output-parts.js'
 import { Secret } from './secret.js'
 
@@ -17,7 +17,7 @@ export interface Redactor {
 const mask = '***'
 
 /** The size limit, in characters, of the cache of texts that contain no secret. */
-const maxRemembered = 4 * 1024 * 1024
+const maxCachedChars = 4 * 1024 * 1024
 
 /** Common words that are never masked as output, because that would also hide them in the output of other tasks. */
 const commonWords = ['true', 'false', 'none', 'null', 'changed', 'unchanged', 'active', 'inactive', 'running']
@@ -27,19 +27,19 @@ export function createRedactor(names: Iterable<string> = []): Redactor {
   const matcher = createMatcher()
   const known = new Set<string>()
   /** The cache of texts that contain no known secret. The same field names and results are checked repeatedly. */
-  const clear = new Set<string>()
-  let remembered = 0
-  const harmless = new Set([...commonWords, ...names])
+  const secretFreeTexts = new Set<string>()
+  let cachedChars = 0
+  const neverRedacted = new Set([...commonWords, ...names])
 
-  const forget = (): void => {
-    clear.clear()
-    remembered = 0
+  const clearCache = (): void => {
+    secretFreeTexts.clear()
+    cachedChars = 0
   }
 
   const addText = (text: string): void => {
-    if (text.length < shortest || known.has(text)) return
+    if (text.length < minSecretLength || known.has(text)) return
     known.add(text)
-    forget()
+    clearCache()
     for (const piece of piecesOf(text)) for (const form of formsOf(piece)) matcher.add(form)
   }
 
@@ -49,16 +49,16 @@ export function createRedactor(names: Iterable<string> = []): Redactor {
 
   const addOutput = (value: unknown): void => {
     for (const text of textsOf(value))
-      for (const part of [text, ...partsOfOutput(text)]) if (!harmless.has(part)) addText(part)
+      for (const part of [text, ...partsOfOutput(text)]) if (!neverRedacted.has(part)) addText(part)
   }
 
   const text = (input: string): string => {
-    if (known.size === 0 || clear.has(input)) return input
+    if (known.size === 0 || secretFreeTexts.has(input)) return input
     const shown = matcher.replace(input, mask)
     if (shown !== input) return shown
-    remembered += input.length
-    if (remembered > maxRemembered) forget()
-    clear.add(input)
+    cachedChars += input.length
+    if (cachedChars > maxCachedChars) clearCache()
+    secretFreeTexts.add(input)
     return input
   }
 

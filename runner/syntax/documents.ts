@@ -12,7 +12,7 @@ import {
 type Options = ParseOptions & DocumentOptions & SchemaOptions
 
 /** The lexer internals that handle multi-line quoted scalars and flow collections. */
-interface Inside {
+interface LexerInternals {
   indentNext: number
   parseQuotedScalar(): Generator<string, unknown>
   parseFlowCollection(): Generator<string, unknown>
@@ -21,10 +21,10 @@ interface Inside {
 /** Creates a lexer that allows any indentation inside quotes and brackets, as PyYAML does. Real playbooks rely on this. */
 function lenientLexer(): Lexer {
   const lexer = new Lexer()
-  const inside = lexer as unknown as Inside
+  const internals = lexer as unknown as LexerInternals
   for (const name of ['parseQuotedScalar', 'parseFlowCollection'] as const) {
-    const strict = inside[name]
-    inside[name] = function* (this: Inside) {
+    const strict = internals[name]
+    internals[name] = function* (this: LexerInternals) {
       const { indentNext } = this
       this.indentNext = 0
       try {

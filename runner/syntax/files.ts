@@ -80,8 +80,8 @@ function readText(path: string, info: Stats | undefined): SourceFile | undefined
 /** Reads a file or pipe. Returns undefined if it does not exist. @throws InputError if it is unreadable or over 50 MB */
 export function readBytes(path: string, info = stat(path)): Buffer | undefined {
   if (!info) return undefined
-  if (info.isDirectory()) throw unusable(path, 'it is a directory')
-  if (info.size > maxBytes) throw unusable(path, tooLarge)
+  if (info.isDirectory()) throw unreadableError(path, 'it is a directory')
+  if (info.size > maxBytes) throw unreadableError(path, tooLarge)
   return orAbsent(path, () => (info.isFile() ? readFileSync(path) : readStream(path)))
 }
 
@@ -105,7 +105,7 @@ function readStream(path: string): Buffer {
 
 /** @throws InputError if the bytes are not valid UTF-8 */
 export function decodeUtf8(path: string, bytes: Buffer): string {
-  if (!isUtf8(bytes)) throw unusable(path, 'it is not UTF-8 text')
+  if (!isUtf8(bytes)) throw unreadableError(path, 'it is not UTF-8 text')
   return bytes.toString('utf8')
 }
 
@@ -134,12 +134,12 @@ function orAbsent<T>(path: string, action: () => T): T | undefined {
     const code = (error as NodeJS.ErrnoException).code ?? ''
     if (absent.has(code)) return undefined
     if (code === refused) throw error
-    throw unusable(path, code === 'EACCES' ? 'permission denied' : (error as Error).message)
+    throw unreadableError(path, code === 'EACCES' ? 'permission denied' : (error as Error).message)
   }
 }
 
-function unusable(path: string, why: string): InputError {
-  return new InputError([{ code: 'missing-file', message: `${path} cannot be read: ${why}` }])
+function unreadableError(path: string, reason: string): InputError {
+  return new InputError([{ code: 'missing-file', message: `${path} cannot be read: ${reason}` }])
 }
 
 /** Adds one in-memory file to a file system. */

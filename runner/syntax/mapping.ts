@@ -6,21 +6,21 @@ import type { MappingEntry, Node } from './node.js'
  * Deduplicates the entries of a mapping and reports each duplicate key. In an inventory, a variable file or a Jinja file, a
  * duplicate is only a warning and the last value wins, as in Ansible.
  */
-export function onceEach(entries: readonly MappingEntry[], report: Report): readonly MappingEntry[] {
+export function dedupeEntries(entries: readonly MappingEntry[], report: Report): readonly MappingEntry[] {
   const seen = new Map<string, MappingEntry>()
   for (const entry of entries) {
     const { key, keySpan } = entry
     const first = seen.get(key)
     seen.set(key, entry)
     if (first) {
-      const isWarning = holdsVariables(keySpan.file) || isOfAnsible(keySpan.file.text)
+      const isWarning = holdsVariables(keySpan.file) || looksLikeAnsible(keySpan.file.text)
       const message = `the key ${JSON.stringify(key)} occurs twice in this mapping`
-      const place = `the first is at ${formatPosition(first.keySpan)}`
+      const firstLocation = `the first is at ${formatPosition(first.keySpan)}`
       report({
         code: isWarning ? 'duplicate-key' : 'yaml',
         message,
         span: keySpan,
-        hint: isWarning ? `${place}; the last value is used` : place,
+        hint: isWarning ? `${firstLocation}; the last value is used` : firstLocation,
         ...(isWarning && { severity: 'warning' }),
       })
     }
@@ -33,16 +33,16 @@ export function onceEach(entries: readonly MappingEntry[], report: Report): read
  * override them. Among several merged mappings, the first one wins.
  */
 export function mergeEntries(
-  own: readonly MappingEntry[],
+  explicit: readonly MappingEntry[],
   merges: readonly MappingEntry[],
   report: Report,
 ): readonly MappingEntry[] {
-  if (merges.length === 0) return own
+  if (merges.length === 0) return explicit
   const merged = new Map<string, MappingEntry>()
   for (const { value } of merges)
     for (const source of mergeSources(value, report).reverse())
       for (const entry of source) merged.set(entry.key, entry)
-  for (const entry of own) merged.set(entry.key, entry)
+  for (const entry of explicit) merged.set(entry.key, entry)
   return [...merged.values()]
 }
 
@@ -59,4 +59,5 @@ function mergeSources(node: Node, report: Report): (readonly MappingEntry[])[] {
 }
 
 /** Guesses from the text whether a file is Ansible's, because parsing happens before its language is detected. */
-const isOfAnsible = (text: string): boolean => !text.includes('<%') && /\{\{|\bansible\.builtin\./.test(text)
+const looksLikeAnsible = (text: string): boolean =>
+  !text.includes('<%') && /\{\{|\bansible\.builtin\./.test(text)

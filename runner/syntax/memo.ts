@@ -1,7 +1,7 @@
 import type { Diagnostic, Report } from '../errors.js'
 
 /** The cached results for one owner. Most keys have no diagnostics, and get no entry in `reports`. */
-interface Known<K, R> {
+interface MemoTable<K, R> {
   readonly results: Map<K, R>
   readonly reports: Map<K, readonly Diagnostic[]>
 }
@@ -14,25 +14,25 @@ interface Known<K, R> {
 export function reportingMemo<K extends object, R>(
   ownerOf: (key: K) => object,
 ): (key: K, report: Report, work: (report: Report) => R) => R {
-  const owners = new WeakMap<object, Known<K, R>>()
-  const knownIn = (owner: object): Known<K, R> => {
+  const owners = new WeakMap<object, MemoTable<K, R>>()
+  const tableFor = (owner: object): MemoTable<K, R> => {
     const known = owners.get(owner) ?? { results: new Map(), reports: new Map() }
     owners.set(owner, known)
     return known
   }
   return (key, report, work) => {
-    const { results, reports } = knownIn(ownerOf(key))
+    const { results, reports } = tableFor(ownerOf(key))
     if (results.has(key)) {
       for (const diagnostic of reports.get(key) ?? []) report(diagnostic)
       return results.get(key)!
     }
-    const own: Diagnostic[] = []
+    const diagnostics: Diagnostic[] = []
     const result = work((diagnostic) => {
-      own.push(diagnostic)
+      diagnostics.push(diagnostic)
       report(diagnostic)
     })
     results.set(key, result)
-    if (own.length > 0) reports.set(key, own)
+    if (diagnostics.length > 0) reports.set(key, diagnostics)
     return result
   }
 }

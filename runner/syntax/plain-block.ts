@@ -10,7 +10,7 @@ export function readBlockScalar(cursor: Cursor, parent: number): ScalarNode {
   const found = header.exec(text)
   if (!found) throw fallBack
   const { lines, end } = linesBelow(text, header.lastIndex, parent)
-  const body = found[1] === '|' ? lines.join('\n') : folded(lines)
+  const body = found[1] === '|' ? lines.join('\n') : foldLines(lines)
   const value = found[2] === '-' ? body : `${body}\n`
   return { kind: 'scalar', value, style: 'block', raw: text.slice(start, end), span: { file, start, end } }
 }
@@ -45,7 +45,7 @@ function linesBelow(text: string, from: number, parent: number): { lines: string
 }
 
 /** Joins lines with spaces and turns blank lines into newlines. More-indented lines are not folded (YAML 1.2, 8.1.3). */
-function folded(lines: readonly string[]): string {
+function foldLines(lines: readonly string[]): string {
   let text = lines[0]!
   let wasIndented = text.startsWith(' ')
   for (let i = 1; i < lines.length; i++) {

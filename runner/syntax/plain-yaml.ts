@@ -1,7 +1,7 @@
 import type { Report } from '../errors.js'
 import { maxLength } from '../json.js'
 import type { SourceFile } from '../source.js'
-import { onceEach } from './mapping.js'
+import { dedupeEntries } from './mapping.js'
 import type { MappingEntry, MappingNode, Node, SequenceNode } from './node.js'
 import { readBlockScalar } from './plain-block.js'
 import {
@@ -23,11 +23,11 @@ import {
 
 /** The nesting limit. Deeper documents, which are very rare, go to the full parser. */
 const maxDepth = 40
-const surprising = /[^\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ud800-\ufefe\uff00-\uffff]|\x85/
+const unsupportedChars = /[^\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ud800-\ufefe\uff00-\uffff]|\x85/
 
 /** Parses a document. Returns undefined if the file is empty or uses YAML outside the supported subset. */
 export function readPlainYaml(file: SourceFile, report: Report): Node | undefined {
-  if (file.text.length > maxLength || !file.text.endsWith('\n') || surprising.test(file.text))
+  if (file.text.length > maxLength || !file.text.endsWith('\n') || unsupportedChars.test(file.text))
     return undefined
   const cursor: Cursor = { file, text: file.text, at: 0, line: 0, end: 0, indent: 0, depth: 0, traps: [] }
   if (file.text.startsWith('---\n')) cursor.at = 4
@@ -100,7 +100,7 @@ function mapping(cursor: Cursor, indent: number): MappingNode {
     if (cursor.indent > indent) throw fallBack
   } while (cursor.indent === indent && !isDash(cursor))
   if (cursor.indent === indent) throw fallBack
-  const once = onceEach(entries, () => {
+  const once = dedupeEntries(entries, () => {
     throw fallBack
   })
   return { kind: 'mapping', entries: once, span: { file: cursor.file, start, end: cursor.end } }
@@ -191,7 +191,7 @@ function flowMapping(cursor: Cursor): Node {
     skipLines(cursor)
     entries.push({ key: key.text, keySpan: key.span, value: flow(cursor) })
   })
-  const once = onceEach(entries, () => {
+  const once = dedupeEntries(entries, () => {
     throw fallBack
   })
   return { kind: 'mapping', entries: once, span: { file: cursor.file, start, end: cursor.at } }

@@ -59,8 +59,8 @@ export function unknownKeys(
   const names = new Set(known)
   for (const { key, keySpan } of mapping.entries) {
     if (names.has(key)) continue
-    const meant = didYouMean(key, names)
-    const hint = meant ? `did you mean ${meant}?` : `known: ${[...names].sort().join(', ')}`
+    const suggestion = didYouMean(key, names)
+    const hint = suggestion ? `did you mean ${suggestion}?` : `known: ${[...names].sort().join(', ')}`
     report({ code: 'unknown-key', message: `${what} has no key ${JSON.stringify(key)}`, span: keySpan, hint })
   }
 }

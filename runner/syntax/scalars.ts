@@ -1,5 +1,5 @@
 /** The value of a plain scalar, with any warning or error about it. */
-export interface Plain {
+export interface ResolvedScalar {
   readonly value: string | number | boolean | null
   /** A warning that the value may differ from what the author meant. */
   readonly trap?: string | undefined
@@ -28,7 +28,7 @@ const special = /^(?:[-+]?\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN))$/
  * Resolves a plain scalar like PyYAML: YAML 1.1, except that `y`, `n`, `0o644` and `1e5` are strings.
  * Dates stay strings, because task arguments have no equivalent of PyYAML's date objects.
  */
-export function resolvePlain(text: string): Plain {
+export function resolvePlain(text: string): ResolvedScalar {
   if (nulls.has(text)) return { value: null }
   const boolean = booleans.get(text)
   if (boolean !== undefined) return { value: boolean }
@@ -39,7 +39,7 @@ export function resolvePlain(text: string): Plain {
   return { value: text }
 }
 
-function resolveInteger(text: string): Plain {
+function resolveInteger(text: string): ResolvedScalar {
   const value = parseInteger(text)
   if (Number.isNaN(value)) return { value: text }
   // Keep the digits as a string, which prints the same as in Ansible.
@@ -52,7 +52,7 @@ function resolveInteger(text: string): Plain {
   return { value }
 }
 
-function resolveFloat(text: string): Plain {
+function resolveFloat(text: string): ResolvedScalar {
   if (text.includes(':')) {
     const value = sexagesimal(text.replaceAll('_', ''))
     return { value, trap: `${text} is read in base 60, as ${value}` }

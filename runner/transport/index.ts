@@ -27,7 +27,7 @@ export function createTransport(options: TransportOptions = {}): Transport {
   const login = loginName()
   // A dry run takes no lock and removes no stale files.
   const session = { ...options, sweeps: options.lock !== undefined }
-  const warn = onceEach(options.warn ?? (() => undefined))
+  const warn = deduplicate(options.warn ?? (() => undefined))
   let ssh: Promise<SshTransport> | undefined
   return {
     async connect(target: Target, signal?: AbortSignal): Promise<Connection> {
@@ -50,11 +50,12 @@ export function createTransport(options: TransportOptions = {}): Transport {
           },
         }),
       )
-      const way = await ssh
-      const { remote, user } = await way.connect(target, signal)
-      const onUnlocked = (why: string): void => warn(`${target.name}: not locked against other runs: ${why}`)
-      const another = async (closed: AbortSignal) => (await way.connect(target, closed)).remote
-      return new HostConnection(remote, user, { ...session, onUnlocked }, another)
+      const transport = await ssh
+      const { remote, user } = await transport.connect(target, signal)
+      const onUnlocked = (reason: string): void =>
+        warn(`${target.name}: not locked against other runs: ${reason}`)
+      const reconnect = async (closed: AbortSignal) => (await transport.connect(target, closed)).remote
+      return new HostConnection(remote, user, { ...session, onUnlocked }, reconnect)
     },
     async closeKept(host) {
       const { closeKeptConnections } = await import('./ssh/keeper/control.js')
@@ -66,7 +67,7 @@ export function createTransport(options: TransportOptions = {}): Transport {
   }
 }
 
-function onceEach(report: (text: string) => void): (text: string) => void {
+function deduplicate(report: (text: string) => void): (text: string) => void {
   const reported = new Set<string>()
   return (text) => {
     if (reported.has(text)) return

@@ -35,7 +35,7 @@ export function readIncludedVars(
 ): IncludedVars {
   const paths =
     request.dir === undefined
-      ? oneFile(request.file ?? '', folders, files, report)
+      ? findSingleFile(request.file ?? '', folders, files, report)
       : filesOf(request.dir, request, folders, files, report)
   const vars = new Map<string, Variable>()
   for (const path of paths)
@@ -44,11 +44,11 @@ export function readIncludedVars(
   return { paths, vars }
 }
 
-function oneFile(name: string, folders: readonly string[], files: Files, report: Report): string[] {
+function findSingleFile(name: string, folders: readonly string[], files: Files, report: Report): string[] {
   const found = candidates(name, folders).find((path) => files.isFile(path))
   if (found) return [found]
-  const beside = folders.flatMap((dir) => (files.list(dir) ?? []).map((entry) => entry.name))
-  const guess = didYouMean(name, beside)
+  const siblingNames = folders.flatMap((dir) => (files.list(dir) ?? []).map((entry) => entry.name))
+  const guess = didYouMean(name, siblingNames)
   report({
     code: 'missing-file',
     message: isAbsolute(name)
@@ -78,18 +78,21 @@ function filesOf(
   }
   const matching = request.files_matching === undefined ? undefined : toRegex(request.files_matching)
   const ignored = request.ignore_files.map((pattern) => toRegex(`${pattern}$`))
-  const within = (folder: string, level: number): string[] => {
+  const listFiles = (folder: string, level: number): string[] => {
     const entries = (files.list(folder) ?? []).toSorted((a, b) => (a.name < b.name ? -1 : 1))
-    const own = entries.filter(({ isDirectory }) => !isDirectory).map(({ name }) => name)
-    const deeper = entries.filter(({ isDirectory }) => isDirectory).map(({ name }) => join(folder, name))
-    const wanted = own
+    const fileNames = entries.filter(({ isDirectory }) => !isDirectory).map(({ name }) => name)
+    const subdirectories = entries
+      .filter(({ isDirectory }) => isDirectory)
+      .map(({ name }) => join(folder, name))
+    const wanted = fileNames
       .filter((name) => matching?.test(name) ?? true)
       .filter((name) => !ignored.some((pattern) => pattern.test(name)))
       .filter((name) => hasExtension(join(folder, name), request, report))
-    const below = level === request.depth ? [] : deeper.flatMap((path) => within(path, level + 1))
-    return [...wanted.map((name) => join(folder, name)), ...below]
+    const nestedFiles =
+      level === request.depth ? [] : subdirectories.flatMap((path) => listFiles(path, level + 1))
+    return [...wanted.map((name) => join(folder, name)), ...nestedFiles]
   }
-  return within(root, 1)
+  return listFiles(root, 1)
 }
 
 function hasExtension(path: string, request: VarsRequest, report: Report): boolean {

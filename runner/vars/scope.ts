@@ -9,7 +9,7 @@ import {
 import type { RoleFunctions } from '../expression/functions.js'
 import { hostVarsName, ownFactsName } from '../expression/javascript/names.js'
 import { isMapping } from '../expression/jinja/values/values.js'
-import { type Cache, markVolatile, remembered, trackRead } from '../expression/variable-cache.js'
+import { type Cache, getOrCompute, markVolatile, trackRead } from '../expression/variable-cache.js'
 import { type Layer, type Names, rankOf, type Variable } from './layers.js'
 import { factsName } from './magic.js'
 import { type Definition, newStack, type Stack, stackOf } from './stack.js'
@@ -162,7 +162,7 @@ class VariableScope implements HostScope {
 
   remember(key: object, compute: () => unknown): Known | undefined {
     const { cache, cachesTemplates } = this.source
-    return cache && cachesTemplates ? remembered(cache, key, this, compute) : undefined
+    return cache && cachesTemplates ? getOrCompute(cache, key, this, compute) : undefined
   }
 
   private find(name: string): Known | undefined {
@@ -182,17 +182,17 @@ class VariableScope implements HostScope {
     const variable = this.definitionOf(name === ownFactsName ? factsName : name)?.variable
     if (!variable) return undefined
     const { constant } = variable.value
-    const own = constant ?? this.guarded(name, variable)
-    const known = this.source.mergesMappings ? this.merged(name, own) : own
+    const resolved = constant ?? this.guarded(name, variable)
+    const known = this.source.mergesMappings ? this.merged(name, resolved) : resolved
     if (!constant) this.source.onComputed?.(name, known.value)
     const type = typeof known.value === 'string' ? this.typeOf(this.namesOf(name)?.[0] ?? name) : undefined
     return type ? { value: typedValue(known.value, type) } : known
   }
 
   /** Merges a mapping with its lower-precedence definitions, stopping at the first one that is not a mapping. */
-  private merged(name: string, own: Known): Known {
-    let value = own.exact ?? own.value
-    if (!isMapping(value)) return own
+  private merged(name: string, winning: Known): Known {
+    let value = winning.exact ?? winning.value
+    if (!isMapping(value)) return winning
     for (const variable of this.explain(name)?.hidden ?? []) {
       const weaker = variable.value.constant ?? this.guarded(name, variable)
       if (!isMapping(weaker.value)) break
@@ -213,7 +213,7 @@ class VariableScope implements HostScope {
     active.push(name)
     try {
       const { cache } = this.source
-      if (cache) return remembered(cache, variable, this, () => variable.value.evaluate(this))
+      if (cache) return getOrCompute(cache, variable, this, () => variable.value.evaluate(this))
       return knownAs(variable.value.evaluate(this))
     } finally {
       active.pop()
@@ -236,9 +236,9 @@ class VariableScope implements HostScope {
 
   private winnerOf(name: string): Definition | undefined {
     if (this.parent) {
-      const above = this.parent.winnerOf(name)
-      const mine = this.added!.winnerOf(name)
-      return mine && (!above || mine.rank >= above.rank) ? mine : above
+      const inherited = this.parent.winnerOf(name)
+      const local = this.added!.winnerOf(name)
+      return local && (!inherited || local.rank >= inherited.rank) ? local : inherited
     }
     const found = this.source.stack.winnerOf(name)
     const variable = this.source.set?.get(name)
@@ -247,11 +247,13 @@ class VariableScope implements HostScope {
 
   /** Returns all definitions of a name, highest precedence first. */
   private definitionsOf(name: string): Definition[] {
-    const own = this.ownLayers().flatMap((layer): Definition[] => {
+    const localDefinitions = this.ownLayers().flatMap((layer): Definition[] => {
       const variable = layer.vars.get(name)
       return variable ? [{ variable, rank: rankOf(layer.name) }] : []
     })
-    return [...own.reverse(), ...(this.parent?.definitionsOf(name) ?? [])].sort((a, b) => b.rank - a.rank)
+    return [...localDefinitions.reverse(), ...(this.parent?.definitionsOf(name) ?? [])].sort(
+      (a, b) => b.rank - a.rank,
+    )
   }
 
   private typeOf(name: string): ValueType | undefined {

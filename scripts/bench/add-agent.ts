@@ -3,14 +3,14 @@ import { labDir } from '../../test/lab/paths.js'
 import { readState } from '../../test/lab/state.js'
 import type { Bench } from './bench.js'
 import { checkRecap } from './lib/recap.js'
-import { type Ran, timeline } from './lib/timeline.js'
+import { type TaskRun, timeline } from './lib/timeline.js'
 import { table } from './page.js'
 import { runTsplay } from './process.js'
 
 const agents = 20
-const newcomer = `agent-${agents + 1}`
+const newAgent = `agent-${agents + 1}`
 /** The hosts with a firewall. Only a few have one: ufw needs about fifty calls per host, and all hosts share one machine. */
-const firewallHosts = ['server-1', 'agent-1', 'agent-2', newcomer]
+const firewallHosts = ['server-1', 'agent-1', 'agent-2', newAgent]
 /** Roles that must run only on the new agent. An existing agent may change nothing but its firewall. */
 const newAgentRoles =
   'node_prep container_runtime cgroup_driver k3s_binary k3s_service k3s_agent k3s_server'.split(' ')
@@ -34,53 +34,58 @@ export const addAgent: Bench = {
         bed.write('agents.yaml', renderInventory(labDir(), { ...state, hosts: some }))
       const run = (path: string, playbook: string, format: string) =>
         runTsplay(['-i', path, playbook, '--output', format])
-      const before = inventory(hosts.filter(({ name }) => name !== newcomer))
-      const made = await run(before, 'cluster.yaml', 'plain')
-      const again = await run(before, 'cluster.yaml', 'plain')
-      checkRecap(again.stdout, 3 + agents, 0)
+      const before = inventory(hosts.filter(({ name }) => name !== newAgent))
+      const firstRun = await run(before, 'cluster.yaml', 'plain')
+      const secondRun = await run(before, 'cluster.yaml', 'plain')
+      checkRecap(secondRun.stdout, 3 + agents, 0)
       const added = await run(inventory(hosts), 'scale.yaml', 'jsonl')
-      return describe(made.seconds, again.seconds, added.seconds, timeline(added.stdout))
+      return describe(firstRun.seconds, secondRun.seconds, added.seconds, timeline(added.stdout))
     },
   },
 }
 
 /** Formats the results as tables. @throws Error if an existing agent did more than update its firewall */
-function describe(made: number, again: number, added: number, ran: readonly Ran[]): string {
-  const on = (is: (host: string) => boolean) =>
+function describe(
+  firstSeconds: number,
+  secondSeconds: number,
+  added: number,
+  ran: readonly TaskRun[],
+): string {
+  const resultsOn = (matchesHost: (host: string) => boolean) =>
     ran.flatMap(({ task, results }) =>
       results
-        .filter(({ host }) => is(host))
+        .filter(({ host }) => matchesHost(host))
         .map(({ host, status }) => ({ host, status, what: task.role ?? task.name })),
     )
-  const peers = on((host) => host.startsWith('agent-') && host !== newcomer)
+  const peers = resultsOn((host) => host.startsWith('agent-') && host !== newAgent)
   const unexpected = peers.filter(
     ({ what, status }) => newAgentRoles.includes(what) || (status === 'changed' && what !== 'firewall'),
   )
   if (unexpected.length > 0)
     throw new Error(`agents had to do more: ${JSON.stringify(unexpected.slice(0, 5))}`)
-  const who = (name: string, tasks: typeof peers) => {
+  const summaryRow = (name: string, tasks: typeof peers) => {
     const hosts = new Set(tasks.map(({ host }) => host)).size
     const changed = tasks.filter(({ status }) => status === 'changed')
     const roles = [...new Set(changed.map(({ what }) => what))].join(', ')
     return [name, String(hosts), String(tasks.length), String(changed.length), roles]
   }
   const rows = [
-    who(
+    summaryRow(
       'the new agent',
-      on((host) => host === newcomer),
+      resultsOn((host) => host === newAgent),
     ),
-    who('the other agents', peers),
-    who(
+    summaryRow('the other agents', peers),
+    summaryRow(
       'the servers',
-      on((host) => host.startsWith('server-')),
+      resultsOn((host) => host.startsWith('server-')),
     ),
   ]
   return [
     table(
       ['what', 's'],
       [
-        ['`cluster.yaml` makes it: 3 servers, 20 agents', made.toFixed(1)],
-        ['`cluster.yaml` once more: nothing to change', again.toFixed(1)],
+        ['`cluster.yaml` makes it: 3 servers, 20 agents', firstSeconds.toFixed(1)],
+        ['`cluster.yaml` once more: nothing to change', secondSeconds.toFixed(1)],
         ['`scale.yaml` with one agent more', added.toFixed(1)],
       ],
     ),

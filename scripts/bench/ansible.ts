@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { peerProgram } from './peers.js'
-import { type Finished, runAnyway, runProcess } from './process.js'
+import { type Finished, runProcess, runUnchecked } from './process.js'
 
 export interface AnsibleOptions {
   readonly forks: number
@@ -61,7 +61,7 @@ export async function endMasters(folder: string): Promise<void> {
   const sockets = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isSocket())
   await Promise.all(
     sockets.map(({ name }) =>
-      runAnyway(['ssh', '-o', `ControlPath=${join(folder, name)}`, '-O', 'exit', 'host']),
+      runUnchecked(['ssh', '-o', `ControlPath=${join(folder, name)}`, '-O', 'exit', 'host']),
     ),
   )
   rmSync(folder, { recursive: true, force: true })

@@ -12,7 +12,7 @@ import type { MixTask } from './lib/mix-tasks.js'
  * timeouts or retries, and hosts do not wait for each other. It connects like tsplay: TCP_NODELAY, aes128-gcm, one key, and the
  * host key checked against known_hosts. Usage: `node bare-loop.js FILE`, where FILE contains a BareOrder as JSON.
  */
-export interface BareOrder {
+export interface BareLoopInput {
   readonly hosts: readonly BenchHost[]
   readonly access: Access
   readonly tasks: readonly MixTask[]
@@ -35,7 +35,7 @@ function openShell(host: BenchHost, { user, key, knownHosts }: Access): Promise<
     client.once('error', reject)
     client.once('ready', () =>
       client.exec('/bin/sh', (error, channel) =>
-        error ? reject(error) : resolve(keptShell(client, channel)),
+        error ? reject(error) : resolve(persistentShell(client, channel)),
       ),
     )
     client.connect({
@@ -50,7 +50,7 @@ function openShell(host: BenchHost, { user, key, knownHosts }: Access): Promise<
   })
 }
 
-function keptShell(client: ssh2.Client, channel: ssh2.ClientChannel): Shell {
+function persistentShell(client: ssh2.Client, channel: ssh2.ClientChannel): Shell {
   const mark = randomBytes(16).toString('hex')
   const end = new RegExp(`${mark} (\\d+)\n$`)
   let output = ''
@@ -88,7 +88,7 @@ async function runHost(host: BenchHost, access: Access, tasks: readonly BareTask
   return changed
 }
 
-const order = JSON.parse(readFileSync(process.argv[2]!, 'utf8')) as BareOrder
+const order = JSON.parse(readFileSync(process.argv[2]!, 'utf8')) as BareLoopInput
 const tasks = order.tasks.map(bareTask)
 const changes = await Promise.all(order.hosts.map((host) => runHost(host, order.access, tasks)))
 for (const [index, changed] of changes.entries())

@@ -22,16 +22,16 @@ export async function startDelayProxy(
 ): Promise<DelayProxy> {
   const open = new Set<Socket>()
   let trips = 0
-  let heard = true
-  const server = createServer({ allowHalfOpen: true, noDelay: true }, (near) => {
-    const far = connect({ ...target, allowHalfOpen: true, noDelay: true })
-    near.on('data', () => {
-      if (heard) trips++
-      heard = false
+  let serverReplied = true
+  const server = createServer({ allowHalfOpen: true, noDelay: true }, (client) => {
+    const upstream = connect({ ...target, allowHalfOpen: true, noDelay: true })
+    client.on('data', () => {
+      if (serverReplied) trips++
+      serverReplied = false
     })
-    relay(near, far, delayMs, open, () => {})
-    relay(far, near, delayMs, open, () => {
-      heard = true
+    relay(client, upstream, delayMs, open, () => {})
+    relay(upstream, client, delayMs, open, () => {
+      serverReplied = true
     })
   })
   const port = await listen(server)
@@ -46,7 +46,7 @@ export async function startDelayProxy(
 }
 
 /** Forwards data with a delay. Timers of equal duration fire in the order they were set, so the bytes stay in order. */
-function relay(from: Socket, to: Socket, delayMs: number, open: Set<Socket>, passed: () => void): void {
+function relay(from: Socket, to: Socket, delayMs: number, open: Set<Socket>, onForwarded: () => void): void {
   open.add(from)
   const later = (work: () => void): void => {
     setTimeout(work, delayMs)
@@ -54,7 +54,7 @@ function relay(from: Socket, to: Socket, delayMs: number, open: Set<Socket>, pas
   from.on('data', (chunk: Buffer) =>
     later(() => {
       if (to.writable) to.write(chunk)
-      passed()
+      onForwarded()
     }),
   )
   from.on('end', () => later(() => to.end()))

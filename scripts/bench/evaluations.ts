@@ -1,5 +1,5 @@
 import type { Bench } from './bench.js'
-import { bundled } from './bundle.js'
+import { bundleScript } from './bundle.js'
 import { runProcess } from './process.js'
 
 /** Measures how many conditions, strings and templates each language evaluates per second. */
@@ -7,6 +7,6 @@ export const evaluations: Bench = {
   name: 'evaluations',
   run: {
     on: 'controller',
-    measure: async () => (await runProcess(['node', await bundled('evaluate')])).stdout,
+    measure: async () => (await runProcess(['node', await bundleScript('evaluate')])).stdout,
   },
 }

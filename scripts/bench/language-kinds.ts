@@ -28,9 +28,9 @@ const scope: Scope = {
 
 /** The benchmark cases. Each function compiles its expressions in the given language. */
 export const kinds: Readonly<Record<string, (language: Language) => readonly Compiled[]>> = {
-  conditions: (language) => conditions.map((pair) => compiled(pair, language, condition)),
-  'texts of arguments': (language) => texts.map((pair) => compiled(pair, language, argument)),
-  'template of 20 sites': (language) => [compiled(file, language, template)],
+  conditions: (language) => conditions.map((pair) => compilePair(pair, language, condition)),
+  'texts of arguments': (language) => texts.map((pair) => compilePair(pair, language, argument)),
+  'template of 20 sites': (language) => [compilePair(file, language, template)],
 }
 
 type Compile = (
@@ -56,7 +56,7 @@ const argument: Compile = (text, language, report) => {
 const template: Compile = (text, language, report) =>
   compileTemplate(sourceOf(text, language === 'jinja' ? 'site.j2' : 'site.ejs'), report)
 
-function compiled(pair: Pair, language: Language, compile: Compile): Compiled {
+function compilePair(pair: Pair, language: Language, compile: Compile): Compiled {
   const problems: string[] = []
   const found = compile(pair[language], language, ({ message }) => problems.push(message))
   if (!found) throw new Error(`${pair[language]}: ${problems.join('; ')}`)
@@ -70,8 +70,8 @@ export function measureEvaluations(): string {
   const rows = Object.entries(kinds).map(([name, compile]) => {
     const [jinja, javascript] = [compile('jinja'), compile('javascript')]
     // Alternate between the languages, so that temporary load affects both equally.
-    const taken = Array.from({ length: rounds }, () => [rateOf(jinja), rateOf(javascript)] as const)
-    const rates = [median(taken.map(([rate]) => rate)), median(taken.map(([, rate]) => rate))]
+    const samples = Array.from({ length: rounds }, () => [rateOf(jinja), rateOf(javascript)] as const)
+    const rates = [median(samples.map(([rate]) => rate)), median(samples.map(([, rate]) => rate))]
     return [name, ...rates.map((rate) => Math.round(rate).toLocaleString('en'))]
   })
   return `${table(['evaluations a second', 'Jinja', 'JavaScript and EJS'], rows)}\n\nMedians of ${rounds}, on one core.`

@@ -2,7 +2,7 @@ import type { Bench } from './bench.js'
 import { renderInventory } from './lib/inventory.js'
 import { mixTasks, renderTemplated } from './lib/mix-tasks.js'
 import { median, withTarget } from './lib/statistics.js'
-import { type Contender, compete, type Times } from './mix.js'
+import { type Contender, type Times, timeContender } from './mix.js'
 import { table } from './page.js'
 import { runTsplay } from './process.js'
 
@@ -23,7 +23,8 @@ export const languages: Bench = {
       const times = contenders.map((): Times => ({ first: [], second: [] }))
       // Alternate between the languages, so that temporary load affects both equally.
       for (let round = 0; round < rounds; round++)
-        for (const [index, contender] of contenders.entries()) await compete(bed, contender, times[index]!)
+        for (const [index, contender] of contenders.entries())
+          await timeContender(bed, contender, times[index]!)
       const rows = contenders.map(({ name }, index) => [
         name,
         median(times[index]!.first).toFixed(2),

@@ -1,13 +1,13 @@
 import { runAnsible } from './ansible.js'
 import type { Bench } from './bench.js'
-import { bundled } from './bundle.js'
+import { bundleScript } from './bundle.js'
 import { renderInventory } from './lib/inventory.js'
 import { mixChanges, mixFolder, mixTasks, renderPlaybook } from './lib/mix-tasks.js'
 import { checkRecap } from './lib/recap.js'
 import { median } from './lib/statistics.js'
 import { table, writeFigure } from './page.js'
 import { installPeers, peerTitle } from './peers.js'
-import { type Finished, keepsConnections, runBefore, runProcess, runTsplay } from './process.js'
+import { type Finished, keepsConnections, runProcess, runTsplay, warmConnections } from './process.js'
 import { checkResults, renderDeploy, renderPyinfraInventory, runPyinfra } from './pyinfra.js'
 import type { TestBed } from './test-bed.js'
 
@@ -30,7 +30,7 @@ export interface Times {
 
 const [withKeeper, defaultRun, bareLoop] = ['tsplay --keep-connections', 'tsplay', 'bare ssh2 loop']
 /** tsplay and the bare loop need more rounds, because they differ by less than the variation between runs. */
-const closeRounds = 11
+const preciseRounds = 11
 const ansible = peerTitle('ansible-core')
 
 /** Measures a first and second run of the task mix on ten hosts: tsplay, pyinfra, Ansible, Mitogen and a bare ssh2 loop. */
@@ -46,7 +46,7 @@ export const mix: Bench = {
       // Alternate between the contenders, so that temporary load affects all equally.
       for (let round = 0; round < rounds; round++)
         for (const contender of contenders)
-          if (round < contender.rounds) await compete(bed, contender, times.get(contender.name)!)
+          if (round < contender.rounds) await timeContender(bed, contender, times.get(contender.name)!)
       return describe(contenders, times)
     },
   },
@@ -57,19 +57,19 @@ async function contendersOn(bed: TestBed): Promise<Contender[]> {
   const inventory = bed.write('inventory.yaml', renderInventory(bed.hosts, bed.access))
   const playbook = bed.write('mix.yaml', renderPlaybook(tasks))
   const order = bed.write('bare.json', JSON.stringify({ hosts: bed.hosts, access: bed.access, tasks }))
-  const bare = await bundled('bare-loop')
+  const bare = await bundleScript('bare-loop')
   const args = ['-i', inventory, playbook]
   const pyinfraHosts = bed.write('hosts.py', renderPyinfraInventory(bed.hosts, bed.access))
   const deploy = bed.write('mix.py', renderDeploy(tasks))
   return [
-    { name: defaultRun, rounds: closeRounds, run: () => runTsplay([...args, '--output', 'plain']) },
+    { name: defaultRun, rounds: preciseRounds, run: () => runTsplay([...args, '--output', 'plain']) },
     {
       name: withKeeper,
-      rounds: closeRounds,
-      prepare: () => runBefore(['adhoc', 'all', '-i', inventory, '-m', 'ping']),
+      rounds: preciseRounds,
+      prepare: () => warmConnections(['adhoc', 'all', '-i', inventory, '-m', 'ping']),
       run: () => runTsplay([...args, '--output', 'plain'], keepsConnections),
     },
-    { name: bareLoop, rounds: closeRounds, run: () => runProcess(['node', bare, order]) },
+    { name: bareLoop, rounds: preciseRounds, run: () => runProcess(['node', bare, order]) },
     {
       name: peerTitle('pyinfra'),
       rounds: 3,
@@ -86,7 +86,7 @@ async function contendersOn(bed: TestBed): Promise<Contender[]> {
 }
 
 /** Cleans the hosts, then times the first and the second run of one contender. */
-export async function compete(bed: TestBed, contender: Contender, times: Times): Promise<void> {
+export async function timeContender(bed: TestBed, contender: Contender, times: Times): Promise<void> {
   await Promise.all(bed.hosts.map(({ name }) => bed.onHost(name, `rm -rf ${mixFolder}`)))
   await contender.prepare?.()
   const changes = mixChanges(mixTasks()) * bed.hosts.length

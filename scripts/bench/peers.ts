@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { runAnyway, runProcess } from './process.js'
+import { runProcess, runUnchecked } from './process.js'
 
 /** The tools that tsplay is compared with, by PyPI package name. */
 const versions = { 'ansible-core': '2.19.11', mitogen: '0.3.54', pyinfra: '3.10.0' } as const
@@ -17,7 +17,7 @@ export const peerTitle = (name: keyof typeof versions): string => `${name} ${ver
 export async function installPeers(): Promise<void> {
   if (!existsSync(peerProgram('pip'))) {
     const check = 'python3 -c "import ensurepip, sys; sys.exit(sys.version_info < (3, 11))"'
-    if ((await runAnyway(['sh', '-c', check])).code !== 0)
+    if ((await runUnchecked(['sh', '-c', check])).code !== 0)
       throw new Error('Ansible needs Python 3.11 or newer with venv: apt-get install python3-venv')
     await runProcess(['python3', '-m', 'venv', folder])
   }

@@ -37,14 +37,14 @@ export async function runProcess(
   command: readonly string[],
   options: ProcessOptions = {},
 ): Promise<Finished> {
-  const finished = await runAnyway(command, options)
+  const finished = await runUnchecked(command, options)
   if (finished.code === 0) return finished
   const end = (finished.stdout + finished.stderr).slice(-4000)
   throw new Error(`${command.join(' ')} ended with ${finished.code}:\n${end}`)
 }
 
 /** Like `runProcess`, but accepts any exit code. */
-export function runAnyway(command: readonly string[], options: ProcessOptions = {}): Promise<Finished> {
+export function runUnchecked(command: readonly string[], options: ProcessOptions = {}): Promise<Finished> {
   const { env = {}, timeoutMs = 600_000 } = options
   const [program = '', ...args] = command
   // Extra CA certificates would double the startup time of every Node.js process, including the bare loop.
@@ -89,7 +89,7 @@ process.on('exit', () => {
 })`
 
 /** Runs the built tsplay, and keeps its connections open for the next run. */
-export async function runBefore(args: readonly string[]): Promise<void> {
+export async function warmConnections(args: readonly string[]): Promise<void> {
   await runTsplay(args, keepsConnections)
 }
 

@@ -17,14 +17,14 @@ const folder = '/opt/tsplay-bench-trips'
 const repeats = 3
 const connects = 7
 
-type Place = 'far' | 'near'
+type Distance = 'far' | 'near'
 
 /** A duration over the far and the near network in ms, and the number of round trips that the far proxy counted. */
-type Both = Readonly<Record<Place | 'counted', number>>
+type Timings = Readonly<Record<Distance | 'counted', number>>
 
 /** The two simulated networks. */
 interface Networks {
-  readonly inventories: Readonly<Record<Place, string>>
+  readonly inventories: Readonly<Record<Distance, string>>
   readonly far: DelayProxy
 }
 
@@ -47,14 +47,14 @@ export const roundTrips: Bench = {
         far: await startDelayProxy(target, delays.far),
         near: await startDelayProxy(target, delays.near),
       }
-      const at = (place: Place): BenchHost => ({
-        name: place,
+      const hostVia = (distance: Distance): BenchHost => ({
+        name: distance,
         address: '127.0.0.1',
-        port: proxies[place].port,
+        port: proxies[distance].port,
       })
       try {
         const trip = (await measureRoundTrip(delays.far)) - (await measureRoundTrip(delays.near))
-        return await measureAll(bed, at('near'), at('far'), proxies.far, access, trip)
+        return await measureAll(bed, hostVia('near'), hostVia('far'), proxies.far, access, trip)
       } finally {
         await Promise.all([proxies.far.close(), proxies.near.close()])
       }
@@ -75,13 +75,19 @@ async function measureAll(
     near: bed.write('near.yaml', renderInventory([near], access)),
   }
   const rows: string[][] = []
-  const add = (what: string, target: number, { far: there, near: here, counted }: Both, digits = 2): void => {
+  const add = (
+    what: string,
+    target: number,
+    { far: there, near: here, counted }: Timings,
+    digits = 2,
+  ): void => {
     const trips = withTarget(what, (there - here) / trip, '≤', target, digits)
     rows.push([what, there.toFixed(1), here.toFixed(1), trips, counted.toFixed(1)])
     console.log(rows.at(-1)!.join('  '))
   }
-  const time = (playbook: Playbook): Promise<Both> => timeBoth(bed, { inventories, far: proxy }, playbook)
-  for (const playbook of [unchanged(35), loopOf(100)]) await runOnce(bed, inventories.near, playbook, 'any')
+  const time = (playbook: Playbook): Promise<Timings> => timeBoth(bed, { inventories, far: proxy }, playbook)
+  for (const playbook of [unchangedPlaybook(35), loopOf(100)])
+    await runOnce(bed, inventories.near, playbook, 'any')
   const before = proxy.trips()
   add('connecting with a key, until the first script has answered', 9, {
     far: await timeConnect(far, access),
@@ -91,37 +97,40 @@ async function measureAll(
   add(
     'each task that finds nothing to do',
     1.05,
-    await slopes([5, 20, 35], (count) => time(unchanged(count))),
+    await slopes([5, 20, 35], (count) => time(unchangedPlaybook(count))),
   )
   add('each task that changes something', 2, await slopes([3, 18, 33], (count) => time(changed(count))), 1)
-  const [loop, without] = [await time(loopOf(100)), await time(unchanged(0))]
-  const alone = {
+  const [loop, without] = [await time(loopOf(100)), await time(unchangedPlaybook(0))]
+  const loopOnly = {
     far: loop.far - without.far,
     near: loop.near - without.near,
     counted: loop.counted - without.counted,
   }
-  add('a loop of 100 items that finds nothing to do, in all', 2, alone)
+  add('a loop of 100 items that finds nothing to do, in all', 2, loopOnly)
   const head = ['what', 'far, ms', 'near, ms', 'round trips', 'counted']
   return `A round trip is ${trip.toFixed(1)} ms longer over the far network than over the near one.\n\n${table(head, rows)}`
 }
 
-async function slopes(counts: readonly number[], time: (count: number) => Promise<Both>): Promise<Both> {
-  const points: Record<keyof Both, Point[]> = { far: [], near: [], counted: [] }
+async function slopes(
+  counts: readonly number[],
+  time: (count: number) => Promise<Timings>,
+): Promise<Timings> {
+  const points: Record<keyof Timings, Point[]> = { far: [], near: [], counted: [] }
   for (const count of counts) {
-    const both = await time(count)
-    for (const name of ['far', 'near', 'counted'] as const) points[name].push([count, both[name]])
+    const timings = await time(count)
+    for (const name of ['far', 'near', 'counted'] as const) points[name].push([count, timings[name]])
   }
   return { far: slope(points.far), near: slope(points.near), counted: slope(points.counted) }
 }
 
 /** Returns the fastest of a few runs in ms, since other load can only add time. Alternates between the two networks. */
-async function timeBoth(bed: TestBed, { inventories, far }: Networks, playbook: Playbook): Promise<Both> {
+async function timeBoth(bed: TestBed, { inventories, far }: Networks, playbook: Playbook): Promise<Timings> {
   const fastest = { far: Number.POSITIVE_INFINITY, near: Number.POSITIVE_INFINITY }
   const before = far.trips()
   for (let i = 0; i < repeats; i++)
-    for (const place of ['far', 'near'] as const) {
-      const taken = await runOnce(bed, inventories[place], playbook, playbook.changed)
-      fastest[place] = Math.min(fastest[place], taken)
+    for (const distance of ['far', 'near'] as const) {
+      const elapsed = await runOnce(bed, inventories[distance], playbook, playbook.changed)
+      fastest[distance] = Math.min(fastest[distance], elapsed)
     }
   return { ...fastest, counted: (far.trips() - before) / repeats }
 }
@@ -144,7 +153,7 @@ async function runOnce(
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, index) => index)
 
 /** Returns `count + 1` tasks that change nothing. The extra task makes the run connect even if `count` is 0. */
-function unchanged(count: number): Playbook {
+function unchangedPlaybook(count: number): Playbook {
   const kinds = [
     (n: number) => `copy: { dest: ${folder}/copy-${n}, content: "same", mode: "0644" }`,
     (n: number) => `lineinfile: { path: ${folder}/line, create: true, mode: "0644", line: line ${n} }`,
@@ -169,7 +178,7 @@ function changed(count: number): Playbook {
 /** Returns one task that connects, followed by a loop over `count` items. */
 function loopOf(count: number): Playbook {
   const loop = `copy: { dest: ${folder}/copy-<%= item %>, content: "same", mode: "0644" }, loop: [${numbers(count).join(', ')}]`
-  return { tasks: [...unchanged(0).tasks, loop], changed: 0 }
+  return { tasks: [...unchangedPlaybook(0).tasks, loop], changed: 0 }
 }
 
 /** Returns the median time from the start of connecting until the first script has finished, in ms. */

@@ -8,7 +8,7 @@ import { measureTsplay, runTsplay } from './process.js'
 
 const counts = [100, 250, 1000, 5000]
 
-interface Measured {
+interface Measurement {
   readonly hosts: number
   readonly seconds: number
   readonly cpuSeconds: number
@@ -25,7 +25,7 @@ export const scale: Bench = {
         const playbook = bed.write('scale.yaml', renderPlaybook(scaleTasks()))
         // All addresses are one machine, so apply the changes first. The measured runs then all do the same work.
         await runTsplay(['-i', inventoryOf(1), playbook, '--output', 'plain'])
-        const measured: Measured[] = []
+        const measured: Measurement[] = []
         for (const hosts of counts) {
           const args = ['-i', inventoryOf(hosts), playbook, '--output', 'plain']
           const { seconds, stdout, usage } = await measureTsplay(args, { timeoutMs: 1_800_000 })
@@ -56,8 +56,8 @@ function scaleTasks(): MixTask[] {
   ]
 }
 
-function describe(measured: readonly Measured[]): string {
-  const perHost = (one: Measured): number => (one.cpuSeconds / one.hosts) * 1000
+function describe(measured: readonly Measurement[]): string {
+  const perHost = (one: Measurement): number => (one.cpuSeconds / one.hosts) * 1000
   const rows = measured.map((one) => [
     `${one.hosts}`,
     one.seconds.toFixed(2),

@@ -6,14 +6,14 @@ import { startDelayProxy } from './delay-proxy.js'
 import { checkRecap } from './lib/recap.js'
 import { median, withTarget } from './lib/statistics.js'
 import { table, writeFigure } from './page.js'
-import { keepsConnections, type ProcessOptions, runBefore, runTsplay } from './process.js'
+import { keepsConnections, type ProcessOptions, runTsplay, warmConnections } from './process.js'
 import type { TestBed } from './test-bed.js'
 
 const rounds = { near: 9, far: 3 }
 /** The round-trip times of two simulated networks, in ms. Work that overlaps with waiting is hidden equally in both. */
 const [farMs, fartherMs] = [200, 400]
 
-const ways: readonly { readonly name: string; readonly options: ProcessOptions }[] = [
+const variants: readonly { readonly name: string; readonly options: ProcessOptions }[] = [
   { name: 'tsplay', options: {} },
   { name: 'tsplay --keep-connections', options: keepsConnections },
 ]
@@ -30,14 +30,14 @@ export const secondRun: Bench = {
       const far = await delayedMedians(bed, args, farMs)
       const farther = await delayedMedians(bed, args, fartherMs)
       writeFigure('second-run', `${near[0]!.toFixed(1)} s`)
-      const rows = ways.map(({ name }, way) => [
+      const rows = variants.map(({ name }, index) => [
         name,
-        near[way]!.toFixed(2),
-        far[way]!.toFixed(2),
-        farther[way]!.toFixed(2),
+        near[index]!.toFixed(2),
+        far[index]!.toFixed(2),
+        farther[index]!.toFixed(2),
         withTarget(
           `${name}, round trips`,
-          ((farther[way]! - far[way]!) * 1000) / (fartherMs - farMs),
+          ((farther[index]! - far[index]!) * 1000) / (fartherMs - farMs),
           '≤',
           15,
           0,
@@ -51,10 +51,10 @@ export const secondRun: Bench = {
 
 /** Returns the median seconds for each entry of `ways`, measured in alternation. */
 async function medians(args: readonly string[], count: number): Promise<number[]> {
-  await runBefore(args)
-  const times = ways.map((): number[] => [])
+  await warmConnections(args)
+  const times = variants.map((): number[] => [])
   for (let round = 0; round < count; round++)
-    for (const [way, { name, options }] of ways.entries()) {
+    for (const [way, { name, options }] of variants.entries()) {
       const { seconds, stdout } = await runTsplay(args, options)
       checkRecap(stdout, 5, 0)
       times[way]!.push(seconds)
@@ -87,7 +87,10 @@ async function delayedMedians(bed: TestBed, args: readonly string[], roundTripMs
 /** Renders the lab inventory, limited to three servers and two agents. */
 export function fiveHosts(): string {
   const state = readState(labDir())!
-  const some = (kind: string, count: number) =>
+  const firstHosts = (kind: string, count: number) =>
     state.hosts.filter((host) => host.kind === kind).slice(0, count)
-  return renderInventory(labDir(), { ...state, hosts: [...some('server', 3), ...some('agent', 2)] })
+  return renderInventory(labDir(), {
+    ...state,
+    hosts: [...firstHosts('server', 3), ...firstHosts('agent', 2)],
+  })
 }

@@ -44,8 +44,8 @@ function describe(times: ReadonlyMap<string, readonly number[]>): string {
     median(taken).toFixed(0),
     (median(taken) - bare).toFixed(0),
   ])
-  const own = median(times.get('`tsplay --version`')!) - bare
-  const overNode = withTarget('--version over bare Node.js, ms', own, '≤', 60, 0)
+  const overheadMs = median(times.get('`tsplay --version`')!) - bare
+  const overNode = withTarget('--version over bare Node.js, ms', overheadMs, '≤', 60, 0)
   const large = withTarget(largeName, median(times.get(largeName)!), '≤', 2000, 0)
   return `${table(['', 'ms', 'ms over bare Node.js'], rows)}
 

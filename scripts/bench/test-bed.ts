@@ -38,7 +38,10 @@ export async function withTestBed<T>(work: (bed: TestBed) => Promise<T>): Promis
   const folder = mkdtempSync(join(tmpdir(), 'tsb-'))
   try {
     return await work(
-      await bedOf((nodes) => labUp({ nodes, servers: 3 }, (line) => console.error(`lab: ${line}`)), folder),
+      await createTestBed(
+        (nodes) => labUp({ nodes, servers: 3 }, (line) => console.error(`lab: ${line}`)),
+        folder,
+      ),
     )
   } finally {
     rmSync(folder, { recursive: true, force: true })
@@ -46,7 +49,7 @@ export async function withTestBed<T>(work: (bed: TestBed) => Promise<T>): Promis
   }
 }
 
-async function bedOf(up: (nodes: number) => Promise<Lab>, folder: string): Promise<TestBed> {
+async function createTestBed(up: (nodes: number) => Promise<Lab>, folder: string): Promise<TestBed> {
   const lab = await up(10)
   const { labFiles } = await import('../../test/lab/paths.js')
   const { key, knownHosts } = labFiles(lab.dir)
@@ -73,9 +76,9 @@ async function bedOf(up: (nodes: number) => Promise<Lab>, folder: string): Promi
     accessAs(name) {
       const { address } = hosts.find((host) => host.name === name)!
       const lines = readFileSync(knownHosts, 'utf8').split('\n')
-      const own = lines.filter((line) => line.startsWith(`${address},`))
-      const any = own.map((line) => `*${line.slice(line.indexOf(' '))}\n`)
-      return { user: 'root', key, knownHosts: write('known_hosts', any.join('')) }
+      const hostLines = lines.filter((line) => line.startsWith(`${address},`))
+      const wildcardLines = hostLines.map((line) => `*${line.slice(line.indexOf(' '))}\n`)
+      return { user: 'root', key, knownHosts: write('known_hosts', wildcardLines.join('')) }
     },
   }
 }

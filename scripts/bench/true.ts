@@ -10,7 +10,7 @@ import { median } from './lib/statistics.js'
 import { manyHosts, withManyHosts } from './many-hosts.js'
 import { table } from './page.js'
 import { installPeers, peerTitle } from './peers.js'
-import { type Finished, keepsConnections, runBefore, runProcess, runTsplay } from './process.js'
+import { type Finished, keepsConnections, runProcess, runTsplay, warmConnections } from './process.js'
 import {
   checkResults,
   renderDeploy,
@@ -69,7 +69,7 @@ async function medians(
   }
   for (let round = 0; round < count; round++) {
     addPlaybook('tsplay', await runTsplay(args))
-    await runBefore(args)
+    await warmConnections(args)
     addPlaybook(withKeeper, await runTsplay(args, keepsConnections))
     const [login, again] = await runClients(hosts, access)
     add(overSockets, again)

@@ -14,7 +14,7 @@ const mebibytes = 70
 const rounds = 5
 const path = '/opt/tsplay-bench-upload'
 
-interface Sent {
+interface UploadSample {
   readonly seconds: number
   /** The data that the process read from disk, if known. */
   readonly diskMiB?: number
@@ -27,31 +27,34 @@ export const upload: Bench = {
     on: 'lab',
     async measure(bed) {
       const file = join(bed.folder, 'large')
-      writeRandom(file)
-      const contenders = contendersOn(bed, file)
-      const sent = new Map([...contenders.keys()].map((name) => [name, [] as Sent[]]))
+      writeRandomFile(file)
+      const uploaders = createUploaders(bed, file)
+      const sent = new Map([...uploaders.keys()].map((name) => [name, [] as UploadSample[]]))
       for (let round = 0; round < rounds; round++)
-        for (const [name, run] of contenders) {
-          await onAll(bed, `rm -f ${path}; sync`)
+        for (const [name, run] of uploaders) {
+          await runOnAllHosts(bed, `rm -f ${path}; sync`)
           await evictFromPageCache(file)
           sent.get(name)!.push(await run())
-          await onAll(bed, `[ "$(wc -c <${path})" -eq ${mebibytes * 2 ** 20} ]`)
+          await runOnAllHosts(bed, `[ "$(wc -c <${path})" -eq ${mebibytes * 2 ** 20} ]`)
           console.log(`${name}: ${sent.get(name)!.at(-1)!.seconds.toFixed(2)} s`)
         }
-      await onAll(bed, `rm -f ${path}`)
+      await runOnAllHosts(bed, `rm -f ${path}`)
       return describe(sent, bed.hosts.length)
     },
   },
 }
 
-const onAll = (bed: TestBed, command: string): Promise<unknown> =>
+const runOnAllHosts = (bed: TestBed, command: string): Promise<unknown> =>
   Promise.all(bed.hosts.map(({ name }) => bed.onHost(name, command)))
 
 /** Evicts a file from the page cache, so that the next read comes from disk. */
 const evictFromPageCache = (file: string): Promise<unknown> =>
   runProcess(['dd', `of=${file}`, 'oflag=nocache', 'conv=notrunc,fdatasync', 'count=0', 'status=none'])
 
-function contendersOn({ hosts, access, write }: TestBed, file: string): Map<string, () => Promise<Sent>> {
+function createUploaders(
+  { hosts, access, write }: TestBed,
+  file: string,
+): Map<string, () => Promise<UploadSample>> {
   const inventory = write('upload-hosts.yaml', renderInventory(hosts, access))
   const task = `{ name: upload, copy: { src: ${file}, dest: ${path}, mode: "0644" } }`
   const playbook = write('upload.yaml', `- hosts: all\n  gather_facts: false\n  tasks:\n    - ${task}\n`)
@@ -79,19 +82,20 @@ function contendersOn({ hosts, access, write }: TestBed, file: string): Map<stri
 }
 
 /** Writes random data, so that it cannot be compressed in transit. */
-function writeRandom(file: string): void {
+function writeRandomFile(file: string): void {
   const descriptor = openSync(file, 'w', 0o600)
   for (let written = 0; written < mebibytes; written += 10) writeSync(descriptor, randomBytes(10 * 2 ** 20))
   closeSync(descriptor)
 }
 
-function describe(sent: ReadonlyMap<string, readonly Sent[]>, hosts: number): string {
-  const secondsOf = (of: readonly Sent[]): number => median(of.map(({ seconds }) => seconds))
-  const rate = (of: readonly Sent[]): number => (mebibytes * hosts) / secondsOf(of)
+function describe(sent: ReadonlyMap<string, readonly UploadSample[]>, hosts: number): string {
+  const medianSeconds = (samples: readonly UploadSample[]): number =>
+    median(samples.map(({ seconds }) => seconds))
+  const rate = (samples: readonly UploadSample[]): number => (mebibytes * hosts) / medianSeconds(samples)
   const [scp = [], own = []] = [...sent.values()]
   const rows = [...sent].map(([name, of]) => {
     const disk = of[0]?.diskMiB === undefined ? '' : median(of.map(({ diskMiB = 0 }) => diskMiB)).toFixed(0)
-    return [name, secondsOf(of).toFixed(2), rate(of).toFixed(0), disk]
+    return [name, medianSeconds(of).toFixed(2), rate(of).toFixed(0), disk]
   })
   const head = [`${mebibytes} MiB to ${hosts} hosts`, 's', 'MiB/s in all', 'read from the disk, MiB']
   const share = withTarget("share of scp's rate", rate(own) / rate(scp), '≥', 0.8)

@@ -75,28 +75,30 @@ function nodeExposesVariables(node: PlanNode, isIncluded = false): boolean {
 
 function summarize(include: Include, play: Play, root: string): ShippedInclude {
   const tasks = include.children.flatMap(tasksOf)
-  const around = new Set(include.task.layers)
-  const inner = [...new Set(tasks.flatMap((task) => task.layers))].filter((layer) => !around.has(layer))
-  const own = inner.filter((layer) => roleOf(layer, root) === undefined)
+  const outerLayers = new Set(include.task.layers)
+  const inner = [...new Set(tasks.flatMap((task) => task.layers))].filter((layer) => !outerLayers.has(layer))
+  const nonRoleLayers = inner.filter((layer) => roleOf(layer, root) === undefined)
   const used = (all: readonly Task[], layers: readonly Layer[]) =>
     namesUsedBy(all, layers, play.playbookDir, diskFiles())
   // Tasks inherit keywords of the include, such as `when`. These differ between call sites, so exclude their variables.
-  const ofInclude = used([include.task], [])
+  const includeUses = used([include.task], [])
   return {
     sets: joinNames(namesSetBy(tasks)),
-    defines: joinNames(own.flatMap(namesIn)),
-    uses: joinNames([...used(tasks, own)].filter((name) => !ofInclude.has(name))),
+    defines: joinNames(nonRoleLayers.flatMap(namesIn)),
+    uses: joinNames([...used(tasks, nonRoleLayers)].filter((name) => !includeUses.has(name))),
     roles: joinNames([
       ...inner.flatMap((layer) => roleOf(layer, root) ?? []),
-      ...rolesAt(tasks, include, root),
+      ...includedRoles(tasks, include, root),
     ]),
   }
 }
 
 /** Returns the roles that the included tasks belong to, except the roles that enclose the include. */
-function rolesAt(tasks: readonly Task[], { task: { role } }: Include, root: string): string[] {
-  const around = new Set(role ? [role, ...role.parents].map(({ path }) => path) : [])
-  const inside = new Set(tasks.flatMap((task) => task.role?.path ?? []).filter((path) => !around.has(path)))
+function includedRoles(tasks: readonly Task[], { task: { role } }: Include, root: string): string[] {
+  const outerRoles = new Set(role ? [role, ...role.parents].map(({ path }) => path) : [])
+  const inside = new Set(
+    tasks.flatMap((task) => task.role?.path ?? []).filter((path) => !outerRoles.has(path)),
+  )
   return [...inside].map((path) => relative(join(root, 'roles'), path))
 }
 
@@ -116,13 +118,13 @@ const joinNames = (names: Iterable<string>): string => [...new Set(names)].sort(
 
 /** Merges two summaries of the same include, which may be reached from several roles and playbooks. */
 function joined(one: ShippedInclude, other = one): ShippedInclude {
-  const both = (key: 'sets' | 'defines' | 'uses' | 'roles') =>
+  const mergeNames = (key: 'sets' | 'defines' | 'uses' | 'roles') =>
     joinNames([one[key], other[key]].flatMap(splitNames))
   return {
-    sets: both('sets'),
-    defines: both('defines'),
-    uses: both('uses'),
-    roles: both('roles'),
+    sets: mergeNames('sets'),
+    defines: mergeNames('defines'),
+    uses: mergeNames('uses'),
+    roles: mergeNames('roles'),
   }
 }
 
@@ -130,11 +132,11 @@ function summarizeRole(name: string, layers: ReadonlySet<Layer>, root: string): 
   const folder = join(root, 'roles', name)
   if (existsSync(join(folder, 'handlers')))
     throw new Error(`role ${name} has handlers: an include that is read later cannot add them to the play`)
-  const own = [...layers].filter((layer) => roleOf(layer, root) === name)
+  const roleLayers = [...layers].filter((layer) => roleOf(layer, root) === name)
   const options = optionsOf(join(folder, 'meta/argument_specs.yaml'))
   return {
-    defines: joinNames(own.flatMap(namesIn)),
-    uses: joinNames(namesUsedBy([], own, root, diskFiles())),
+    defines: joinNames(roleLayers.flatMap(namesIn)),
+    uses: joinNames(namesUsedBy([], roleLayers, root, diskFiles())),
     options: joinNames(options.map(([option]) => option)),
     secrets: joinNames(options.flatMap(([option, { no_log }]) => (no_log ? [option] : []))),
   }

@@ -1,19 +1,19 @@
 import { fileURLToPath } from 'node:url'
-import { type BuiltProgram, optimizeAsUsual, optimizeIfLong, readProgram } from './built-program.js'
+import { type BuiltProgram, optimizeIfLong, readProgram, restoreOptimization } from './built-program.js'
 
 /** The hash of program.cjs, injected by bundle.ts. */
 declare const programDigest: string
 
 const path = fileURLToPath(new URL('./program.cjs', import.meta.url))
 let read: BuiltProgram | undefined
-const built = (): BuiltProgram => {
+const getProgram = (): BuiltProgram => {
   read ??= readProgram(path, programDigest)
   return read
 }
 
 /** Replaces runner/cli/main.ts in the build. */
 export const main: BuiltProgram['program']['main'] = async (argv) => {
-  const { program, keepCode } = built()
+  const { program, keepCode } = getProgram()
   optimizeIfLong()
   const exitCode = await program.main(argv)
   keepCode()
@@ -22,7 +22,7 @@ export const main: BuiltProgram['program']['main'] = async (argv) => {
 
 /** Loads the public API. Restores V8's default optimization settings, so that the importing program is not affected. */
 export const api: BuiltProgram['program']['api'] = () => {
-  const { program } = built()
-  optimizeAsUsual()
+  const { program } = getProgram()
+  restoreOptimization()
   return program.api()
 }

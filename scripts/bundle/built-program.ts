@@ -3,7 +3,7 @@ import { createRequire } from 'node:module'
 import { dirname } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { Script } from 'node:vm'
-import { codeKeeper, codeName, ownCodePath } from './code-cache.js'
+import { codeCacheSuffix, createCacheWriter, userCodeCachePath } from './code-cache.js'
 import type * as entry from './entry.js'
 
 /**
@@ -16,26 +16,26 @@ export const optimizingFlags: Readonly<Record<string, readonly [flag: string, us
   24: ['invocation-count-for-turbofan', 3000],
 }
 
-function setOptimizing(times: number): void {
+function scaleOptimizerLimit(factor: number): void {
   const known = optimizingFlags[Number.parseInt(process.versions.node, 10)]
-  if (known) setFlagsFromString(`--${known[0]}=${times * known[1]}`)
+  if (known) setFlagsFromString(`--${known[0]}=${factor * known[1]}`)
 }
 
 /** Delays optimization. In a run of a second or two, it uses a quarter of the CPU time and gains nothing. */
-const optimizeLate = (): void => setOptimizing(10)
+const delayOptimization = (): void => scaleOptimizerLimit(10)
 
 /** Restores V8's default, which suits longer runs. */
-export const optimizeAsUsual = (): void => setOptimizing(1)
+export const restoreOptimization = (): void => scaleOptimizerLimit(1)
 
 /** A run that takes longer than this either has many hosts or is waiting. */
 const shortRunMs = 2000
 
 /** Schedules the return to normal optimization, in case the run turns out to be long. Call it at the start of a run. */
 export function optimizeIfLong(): void {
-  setTimeout(optimizeAsUsual, shortRunMs).unref()
+  setTimeout(restoreOptimization, shortRunMs).unref()
 }
 
-const modulesOfEveryRun = ['node:crypto', 'node:fs/promises', 'node:timers/promises']
+const commonNodeModules = ['node:crypto', 'node:fs/promises', 'node:timers/promises']
 
 export interface BuiltProgram {
   readonly script: Script
@@ -51,25 +51,26 @@ export interface BuiltProgram {
 export function readProgram(path: string, digest?: string): BuiltProgram {
   // V8 accepts a cache only under the flags it was made with. Load Node's own modules before changing the flags.
   const load = createRequire(path)
-  for (const name of modulesOfEveryRun) load(name)
-  optimizeLate()
-  const built = `${path}.${codeName}`
-  const own = digest === undefined || existsSync(built) ? undefined : ownCodePath(digest)
-  const { text, cachedData } = readBoth(path, own ?? built)
+  for (const name of commonNodeModules) load(name)
+  delayOptimization()
+  const bundledCachePath = `${path}.${codeCacheSuffix}`
+  const userCachePath =
+    digest === undefined || existsSync(bundledCachePath) ? undefined : userCodeCachePath(digest)
+  const { text, cachedData } = readSourceAndCache(path, userCachePath ?? bundledCachePath)
   const script = new Script(text, { filename: path, ...(cachedData && { cachedData }) })
-  const keep = own === undefined ? undefined : codeKeeper(script, own)
+  const keep = userCachePath === undefined ? undefined : createCacheWriter(script, userCachePath)
   const module = { exports: {} as typeof entry }
   script.runInThisContext()(module.exports, load, module, path, dirname(path))
   const keepCode = (): void => {
     if (!keep) return
-    optimizeLate()
+    delayOptimization()
     keep()
   }
   return { script, program: module.exports, keepCode }
 }
 
 /** Reads the program and its code cache, if any, into one reused buffer, because touching new memory pages is slow. */
-function readBoth(
+function readSourceAndCache(
   path: string,
   codePath: string,
 ): { readonly text: string; readonly cachedData: Buffer | undefined } {

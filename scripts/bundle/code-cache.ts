@@ -6,7 +6,7 @@ import type { Script } from 'node:vm'
 import { isOwnFolder } from '../../runner/transport/ssh/keeper/folder.js'
 
 /** The file suffix of a code cache. It includes the V8 version, because V8 rejects the caches of other versions. */
-export const codeName = `${process.versions.v8}.code`
+export const codeCacheSuffix = `${process.versions.v8}.code`
 
 /** The number of cache files to keep, for users who switch between versions of tsplay or Node.js. */
 const maxFiles = 4
@@ -16,12 +16,14 @@ const maxFiles = 4
  * the content of a cache, so this returns undefined unless the directory is private to the user.
  * @param digest the hash of the program text; V8 itself checks only the length
  */
-export function ownCodePath(digest: string, env: NodeJS.ProcessEnv = process.env): string | undefined {
+export function userCodeCachePath(digest: string, env: NodeJS.ProcessEnv = process.env): string | undefined {
   const user = process.getuid?.()
   try {
     const folder = join(env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'tsplay')
     mkdirSync(dirname(folder), { recursive: true })
-    return user !== undefined && isOwnFolder(folder, user) ? join(folder, `${digest}.${codeName}`) : undefined
+    return user !== undefined && isOwnFolder(folder, user)
+      ? join(folder, `${digest}.${codeCacheSuffix}`)
+      : undefined
   } catch {
     return undefined
   }
@@ -30,7 +32,11 @@ export function ownCodePath(digest: string, env: NodeJS.ProcessEnv = process.env
 const compiledBytes = (): number => getHeapCodeStatistics().bytecode_and_metadata_size
 
 /** Call it once the program is loaded. Returns a function that saves the code cache if the run compiled much more code. */
-export function codeKeeper(script: Script, path: string, compiled: () => number = compiledBytes): () => void {
+export function createCacheWriter(
+  script: Script,
+  path: string,
+  compiled: () => number = compiledBytes,
+): () => void {
   const before = compiled()
   return () => {
     if (compiled() < 1.3 * before) return
@@ -52,7 +58,7 @@ function removeOldest(folder: string): void {
   const files = readdirSync(folder)
     .filter((name) => codeFile.test(name))
     .map((name) => join(folder, name))
-  const age = new Map(files.map((path) => [path, statSync(path).mtimeMs]))
-  for (const path of files.sort((a, b) => age.get(b)! - age.get(a)!).slice(maxFiles))
+  const mtimes = new Map(files.map((path) => [path, statSync(path).mtimeMs]))
+  for (const path of files.sort((a, b) => mtimes.get(b)! - mtimes.get(a)!).slice(maxFiles))
     rmSync(path, { force: true })
 }

@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { readProgram } from './built-program.js'
-import { codeName } from './code-cache.js'
+import { codeCacheSuffix } from './code-cache.js'
 import { openWarmUpHost } from './warm-up-host.js'
 
 /**
@@ -11,7 +11,7 @@ import { openWarmUpHost } from './warm-up-host.js'
  */
 const path = resolve(process.argv[2]!)
 // Remove the cache of an earlier build, which V8 would accept if the program has the same length.
-rmSync(`${path}.${codeName}`, { force: true })
+rmSync(`${path}.${codeCacheSuffix}`, { force: true })
 delete process.env.TSPLAY_KEEP_CONNECTIONS
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-warm-up-'))
 const host = await openWarmUpHost(folder)
@@ -44,7 +44,7 @@ try {
   await run('-i', inventory, join(folder, 'warm-up.yaml'), '--output', 'plain')
   await run('adhoc', 'there', '-i', inventory, '-m', 'ping')
   await run('-i', 'inventories/ha.yaml', 'playbooks/cluster.yaml', '--syntax-check')
-  writeFileSync(`${path}.${codeName}`, script.createCachedData())
+  writeFileSync(`${path}.${codeCacheSuffix}`, script.createCachedData())
   write(Object.keys(await program.api()).join(', '))
 } finally {
   host.close()

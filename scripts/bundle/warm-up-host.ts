@@ -16,9 +16,9 @@ export interface WarmUpHost {
 
 /** Starts the SSH server, and writes the client key and known_hosts to `folder`. */
 export async function openWarmUpHost(folder: string): Promise<WarmUpHost> {
-  const own = sshKeyPair()
+  const hostKeys = sshKeyPair()
   const login = sshKeyPair()
-  const server = new ssh2.Server({ hostKeys: [own.private] }, (client) => {
+  const server = new ssh2.Server({ hostKeys: [hostKeys.private] }, (client) => {
     client.on('authentication', (context) =>
       isAuthorized(context, login.public) ? context.accept() : context.reject(['publickey']),
     )
@@ -45,7 +45,7 @@ export async function openWarmUpHost(folder: string): Promise<WarmUpHost> {
   const { port } = server.address() as AddressInfo
   const [identity, knownHosts] = [join(folder, 'identity'), join(folder, 'known_hosts')]
   writeFileSync(identity, login.private, { mode: 0o600 })
-  writeFileSync(knownHosts, `[127.0.0.1]:${port} ${own.public}\n`)
+  writeFileSync(knownHosts, `[127.0.0.1]:${port} ${hostKeys.public}\n`)
   return {
     variables: {
       ansible_host: '127.0.0.1',

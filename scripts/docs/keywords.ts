@@ -1,8 +1,8 @@
 import { metaActions } from '../../runner/plan/plays.js'
-import { type Place, refused, supported } from '../../runner/plan/read/keywords.js'
+import { type KeywordContext, refused, supported } from '../../runner/plan/read/keywords.js'
 import { keywordSchema } from '../../runner/schema/keywords.js'
 
-const places: readonly Place[] = [
+const places: readonly KeywordContext[] = [
   'play',
   'import_playbook',
   'block',

@@ -50,14 +50,14 @@ export function modulePages(): Record<string, () => string> {
     .filter(({ doc }) => !doc.summary.startsWith('Former name of '))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .map((module) => ({ module, subject: subjectOf(module.name) }))
-  const about = (subject: Subject) =>
+  const modulesFor = (subject: Subject) =>
     all.filter((each) => each.subject === subject).map(({ module }) => module)
   return Object.fromEntries([
     [
       'docs/modules.md',
-      () => [introduction, ...subjects.map((each) => indexOf(each, about(each)))].join('\n'),
+      () => [introduction, ...subjects.map((each) => indexOf(each, modulesFor(each)))].join('\n'),
     ],
-    ...subjects.map((each) => [`docs/modules/${each}.md`, () => subjectPage(each, about(each))]),
+    ...subjects.map((each) => [`docs/modules/${each}.md`, () => subjectPage(each, modulesFor(each))]),
   ])
 }
 

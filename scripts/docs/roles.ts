@@ -5,17 +5,21 @@ import { parseYaml } from '../../runner/syntax/yaml.js'
 
 const start = '<!-- variables -->'
 const end = '<!-- /variables -->'
-const here = new URL('../../', import.meta.url)
-const read = (path: string): string => readFileSync(new URL(path, here), 'utf8')
+const repoRoot = new URL('../../', import.meta.url)
+const read = (path: string): string => readFileSync(new URL(path, repoRoot), 'utf8')
 
 /** Returns the names of the shipped roles, except those that only provide modules and aliases. */
 export const shippedRoles = (): string[] =>
-  readdirSync(new URL('roles/', here)).filter((role) => !['tsplay_aliases', 'kube_modules'].includes(role))
+  readdirSync(new URL('roles/', repoRoot)).filter(
+    (role) => !['tsplay_aliases', 'kube_modules'].includes(role),
+  )
 
 /** Maps each role README that has the variable markers to a function that renders it with the table from its argument spec. */
 export function rolePages(): Record<string, () => string> {
   const readmes = shippedRoles().map((role) => [role, `roles/${role}/README.md`] as const)
-  const marked = readmes.filter(([, path]) => existsSync(new URL(path, here)) && read(path).includes(start))
+  const marked = readmes.filter(
+    ([, path]) => existsSync(new URL(path, repoRoot)) && read(path).includes(start),
+  )
   return Object.fromEntries(marked.map(([role, path]) => [path, () => withTable(role, read(path))]))
 }
 

@@ -12,11 +12,11 @@ const { values, positionals } = parseArgs({
 })
 const [count = 300, first = Date.now() % 2 ** 30] = positionals.map(Number)
 process.env.TSPLAY_ANSIBLE_PLAYBOOK = 'none'
-const judge = startAnsible(values.workers)
+const ansibleRunner = startAnsible(values.workers)
 
 /** Whether the results differ and both programs still accept the project. Shrinking must not make it invalid. */
 async function differs(project: Project): Promise<boolean> {
-  const { verdict, expected, actual } = await compare(project, judge.run)
+  const { verdict, expected, actual } = await compare(project, ansibleRunner.run)
   return (
     verdict === 'different' && [expected, actual].every(({ exitCode }) => exitCode === 0 || exitCode === 2)
   )
@@ -24,7 +24,7 @@ async function differs(project: Project): Promise<boolean> {
 
 async function show(seed: number): Promise<void> {
   const project = values.shrink ? await shrink(generate(seed), differs) : generate(seed)
-  const { expected, actual } = await compare(project, judge.run)
+  const { expected, actual } = await compare(project, ansibleRunner.run)
   const at = expected.lines.findIndex((line, index) => line !== actual.lines[index])
   console.log(`seed ${seed}\n  Ansible: ${expected.lines[at]}\n  tsplay:  ${actual.lines[at]}`)
   if (values.shrink) console.log(toYaml(project))
@@ -32,11 +32,11 @@ async function show(seed: number): Promise<void> {
 
 const counts = new Map<string, number>()
 for (let seed = first; seed < first + count; seed++) {
-  const { verdict } = await compare(generate(seed), judge.run)
+  const { verdict } = await compare(generate(seed), ansibleRunner.run)
   counts.set(verdict, (counts.get(verdict) ?? 0) + 1)
   if (verdict === 'different') await show(seed)
 }
-judge.close()
+ansibleRunner.close()
 console.log(`${count} projects from seed ${first}`)
 for (const [verdict, times] of counts) console.log(`${String(times).padStart(6)}  ${verdict}`)
 process.exitCode = counts.has('different') ? 1 : 0

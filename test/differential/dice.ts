@@ -1,4 +1,4 @@
-import { randomFrom } from '../lab/engine/faults/random.js'
+import { seededRandom } from '../lab/engine/faults/random.js'
 
 export type Data = Record<string, unknown>
 
@@ -7,7 +7,7 @@ export class Dice {
   private readonly next: () => number
 
   constructor(seed: number) {
-    this.next = randomFrom(Math.imul(seed, 0x9e3779b1))
+    this.next = seededRandom(Math.imul(seed, 0x9e3779b1))
   }
 
   chance(probability: number): boolean {
@@ -20,17 +20,17 @@ export class Dice {
 
   /** Picks one of the factories at random, by weight, and calls it. */
   weighted<T>(makers: readonly (readonly [weight: number, make: () => T])[]): T {
-    let left = this.next() * makers.reduce((sum, [weight]) => sum + weight, 0)
+    let remaining = this.next() * makers.reduce((sum, [weight]) => sum + weight, 0)
     for (const [weight, make] of makers) {
-      left -= weight
-      if (left < 0) return make()
+      remaining -= weight
+      if (remaining < 0) return make()
     }
     throw new Error('no maker has a weight')
   }
 
   /** Generates between `least` and `most` values. */
-  some<T>(least: number, most: number, make: () => T): T[] {
-    return Array.from({ length: least + Math.floor(this.next() * (most - least + 1)) }, make)
+  some<T>(min: number, max: number, make: () => T): T[] {
+    return Array.from({ length: min + Math.floor(this.next() * (max - min + 1)) }, make)
   }
 
   /** Returns the result of `make` with the given probability, or else an empty object. Meant for use with spread. */

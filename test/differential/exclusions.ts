@@ -1,13 +1,13 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Effects, Project } from './project.js'
 
-type Applies = (project: Project, ansible: Effects, tsplay: Effects) => boolean
+type ExclusionPredicate = (project: Project, ansible: Effects, tsplay: Effects) => boolean
 
 /**
  * Known differences that are allowed in generated projects. Each key is the first cell of a row in docs/come-from-ansible.md.
  * The generator avoids the other known differences: it sets `changed_when` on `add_host` and `group_by`, and gathers no facts.
  */
-export const exclusions: Readonly<Record<string, Applies>> = {
+export const exclusions: Readonly<Record<string, ExclusionPredicate>> = {
   '`--tags` of which no task has any': (_, __, { exitCode, messages }) =>
     exitCode === 1 && messages.includes('--tags: nothing in the playbooks has the tag'),
   'no play has a host': (_, { lines }, { exitCode }) => exitCode === 6 && lines.length === 1,
@@ -37,5 +37,5 @@ function hasTemplateInApply(data: unknown): boolean {
   )
 }
 
-export const exclusionOf = (...run: Parameters<Applies>): string | undefined =>
+export const exclusionOf = (...run: Parameters<ExclusionPredicate>): string | undefined =>
   Object.keys(exclusions).find((name) => exclusions[name]!(...run))

@@ -43,7 +43,7 @@ const magic = [
   "outer | default('-')",
 ]
 
-const ofOthers = (dice: Dice): string => {
+const otherHostExpression = (dice: Dice): string => {
   const name = dice.pick(['x', 'y', 'z', 'm', 'done', 'group_names', 'result.changed'])
   return dice.pick([
     `hostvars.${dice.pick(hosts)}.${name} | default('-')`,
@@ -58,7 +58,7 @@ export const probe = (dice: Dice): string =>
   `{{ ${dice.weighted([
     [5, () => dice.pick(plain)],
     [4, () => dice.pick(magic)],
-    [2, () => ofOthers(dice)],
+    [2, () => otherHostExpression(dice)],
   ])} }}`
 
 export function condition(dice: Dice, loopVariable?: string): string {
@@ -81,12 +81,12 @@ export function condition(dice: Dice, loopVariable?: string): string {
 /** Generates the keywords for a loop over host names. */
 export function loop(dice: Dice, variable: string): Data {
   const list = dice.pick([['a', 'b'], ['c', 'a', 'c'], [], '{{ ansible_play_batch }}', '{{ groups.db }}'])
-  const own = [
+  const hostSpecificLists = [
     "{{ ['a', inventory_hostname] }}",
     '{{ groups.all | reject("eq", inventory_hostname) | list }}',
   ]
   return {
-    [dice.pick(['loop', 'loop', 'with_items'])]: dice.chance(0.2) ? dice.pick(own) : list,
+    [dice.pick(['loop', 'loop', 'with_items'])]: dice.chance(0.2) ? dice.pick(hostSpecificLists) : list,
     ...(variable !== 'item' && { loop_control: { loop_var: variable } }),
   }
 }

@@ -1,7 +1,7 @@
 import { type Data, Dice } from './dice.js'
 import { condition, hosts, tags, variables } from './expressions.js'
 import type { Project } from './project.js'
-import { common, debug, handlerList, type Place, taskList } from './tasks.js'
+import { commonKeywords, debug, type GeneratorContext, handlerList, taskList } from './tasks.js'
 
 const settings = [
   '[defaults]\nhash_behaviour = merge\n',
@@ -12,19 +12,22 @@ const settings = [
   '[tags]\nskip = blue\n',
 ]
 
-function writeInventory({ dice, files }: Place): void {
-  const own = (source: string): Data => dice.maybe(0.3, () => variables(dice, source))
-  const [a, b, c] = hosts.map((host) => own(`inventory.${host}`))
+function writeInventory({ dice, files }: GeneratorContext): void {
+  const maybeVariables = (source: string): Data => dice.maybe(0.3, () => variables(dice, source))
+  const [a, b, c] = hosts.map((host) => maybeVariables(`inventory.${host}`))
   files['inventory/hosts.yml'] = {
     all: {
-      vars: own('inventory.all'),
+      vars: maybeVariables('inventory.all'),
       children: {
         prod: {
-          vars: own('inventory.prod'),
-          children: { web: { vars: own('inventory.web'), hosts: { a, b } } },
+          vars: maybeVariables('inventory.prod'),
+          children: { web: { vars: maybeVariables('inventory.web'), hosts: { a, b } } },
         },
         db: {
-          vars: { ...own('inventory.db'), ...dice.maybe(0.1, () => ({ ansible_group_priority: 5 })) },
+          vars: {
+            ...maybeVariables('inventory.db'),
+            ...dice.maybe(0.1, () => ({ ansible_group_priority: 5 })),
+          },
           hosts: { b: {}, c },
         },
       },
@@ -40,38 +43,48 @@ function writeInventory({ dice, files }: Place): void {
 }
 
 /** Generates an entry for `roles` or `dependencies`. */
-function roleEntry(place: Place): unknown {
-  const { dice } = place
-  const role = dice.pick(place.roles)
+function roleEntry(context: GeneratorContext): unknown {
+  const { dice } = context
+  const role = dice.pick(context.roles)
   if (dice.chance(0.45)) return role
-  const name = place.name('entry')
-  return { role, ...common(place, name), ...dice.maybe(0.35, () => variables(dice, `${name}.parameter`)) }
+  const name = context.name('entry')
+  return {
+    role,
+    ...commonKeywords(context, name),
+    ...dice.maybe(0.35, () => variables(dice, `${name}.parameter`)),
+  }
 }
 
-function writeRole(outer: Place, name: string): void {
-  const { dice, files } = outer
+function writeRole(outerContext: GeneratorContext, name: string): void {
+  const { dice, files } = outerContext
   const role = `roles/${name}/`
-  const own = dice.chance(0.5) ? [`${name}-handler`] : []
-  const place = { ...outer, role, depth: 1, handlers: [...own, ...own, ...outer.handlers] }
-  files[`${role}tasks/main.yml`] = [debug(place), ...taskList(place, 0, 2)]
-  files[`${role}tasks/other.yml`] = [debug(place)]
-  if (own.length > 0) files[`${role}handlers/main.yml`] = handlerList(place, own)
+  const roleHandlers = dice.chance(0.5) ? [`${name}-handler`] : []
+  const context = {
+    ...outerContext,
+    role,
+    depth: 1,
+    handlers: [...roleHandlers, ...roleHandlers, ...outerContext.handlers],
+  }
+  files[`${role}tasks/main.yml`] = [debug(context), ...taskList(context, 0, 2)]
+  files[`${role}tasks/other.yml`] = [debug(context)]
+  if (roleHandlers.length > 0) files[`${role}handlers/main.yml`] = handlerList(context, roleHandlers)
   for (const folder of ['defaults', 'vars'])
     if (dice.chance(0.6)) files[`${role}${folder}/main.yml`] = variables(dice, `${name}.${folder}`)
   files[`${role}meta/main.yml`] = {
-    dependencies: place.roles.length > 0 && dice.chance(0.5) ? dice.some(1, 2, () => roleEntry(place)) : [],
+    dependencies:
+      context.roles.length > 0 && dice.chance(0.5) ? dice.some(1, 2, () => roleEntry(context)) : [],
     ...dice.maybe(0.15, () => ({ allow_duplicates: true })),
   }
 }
 
-function play(place: Place): Data {
-  const { dice, files } = place
-  const name = place.name('play')
+function play(context: GeneratorContext): Data {
+  const { dice, files } = context
+  const name = context.name('play')
   const varsFiles = (): Data => {
     files[`vars/${name}.yml`] = variables(dice, `${name}.file`)
     return { vars_files: [`vars/${name}.yml`] }
   }
-  const [first, ...others] = handlerList(place, ['first', 'second'])
+  const [first, ...others] = handlerList(context, ['first', 'second'])
   return {
     name,
     hosts: dice.pick(['all', 'all', 'all', 'web', 'db', 'prod:c', 'all:!a', 'db:&web']),
@@ -84,21 +97,21 @@ function play(place: Place): Data {
     ...dice.maybe(0.06, () => ({ tags: [dice.pick(tags)] })),
     ...dice.maybe(0.4, () => ({ vars: variables(dice, name) })),
     ...dice.maybe(0.15, varsFiles),
-    ...dice.maybe(0.2, () => ({ pre_tasks: taskList(place, 1, 1) })),
-    ...dice.maybe(place.roles.length > 0 ? 0.6 : 0, () => ({
-      roles: dice.some(1, 2, () => roleEntry(place)),
+    ...dice.maybe(0.2, () => ({ pre_tasks: taskList(context, 1, 1) })),
+    ...dice.maybe(context.roles.length > 0 ? 0.6 : 0, () => ({
+      roles: dice.some(1, 2, () => roleEntry(context)),
     })),
-    tasks: [...taskList(place, 1, 3), debug(place)],
-    ...dice.maybe(0.15, () => ({ post_tasks: taskList(place, 1, 1) })),
+    tasks: [...taskList(context, 1, 3), debug(context)],
+    ...dice.maybe(0.15, () => ({ post_tasks: taskList(context, 1, 1) })),
     handlers: [{ ...first, listen: 'topic' }, ...others],
   }
 }
 
-function playOrImport(place: Place): Data {
-  const { dice, files } = place
-  if (dice.chance(0.9)) return play(place)
-  const name = place.name('playbook')
-  files[`${name}.yml`] = [play(place)]
+function playOrImport(context: GeneratorContext): Data {
+  const { dice, files } = context
+  if (dice.chance(0.9)) return play(context)
+  const name = context.name('playbook')
+  files[`${name}.yml`] = [play(context)]
   return {
     import_playbook: `${name}.yml`,
     ...dice.maybe(0.4, () => ({ vars: variables(dice, name) })),
@@ -114,7 +127,7 @@ export function generate(seed: number): Project {
   let count = 0
   const name = (kind: string): string => `${kind}${++count}`
   const roles = ['one', 'two', 'three'].slice(0, dice.pick([0, 1, 2, 2, 3]))
-  const place: Place = {
+  const context: GeneratorContext = {
     dice,
     files,
     name,
@@ -123,9 +136,9 @@ export function generate(seed: number): Project {
     handlers: ['first', 'second', 'topic'],
     depth: 0,
   }
-  writeInventory(place)
-  for (const [index, role] of roles.entries()) writeRole({ ...place, roles: roles.slice(0, index) }, role)
-  files['site.yml'] = dice.some(1, dice.pick([1, 2]), () => playOrImport(place))
+  writeInventory(context)
+  for (const [index, role] of roles.entries()) writeRole({ ...context, roles: roles.slice(0, index) }, role)
+  files['site.yml'] = dice.some(1, dice.pick([1, 2]), () => playOrImport(context))
   if (dice.chance(0.15)) files['ansible.cfg'] = dice.pick(settings)
   const options = [
     [0.12, `--tags=${dice.pick(['red', 'red,blue', 'all,never', 'untagged', 'tagged'])}`],

@@ -35,8 +35,15 @@ export const tsplay: Program = async (cwd, args) => {
       says,
     })
   }
-  const never = new AbortController().signal
-  const context = { stdout: { write }, stderr: { write }, colour: false, cwd, stop: never, abort: never }
+  const neverAborted = new AbortController().signal
+  const context = {
+    stdout: { write },
+    stderr: { write },
+    colour: false,
+    cwd,
+    stop: neverAborted,
+    abort: neverAborted,
+  }
   try {
     const options = parseOptions(args, readAnsibleSettings({}, cwd))
     const exitCode = await runApp(options, { ...context, reporter: { handle }, interrupt: () => undefined })
@@ -47,13 +54,13 @@ export const tsplay: Program = async (cwd, args) => {
   }
 }
 
-export interface Judge {
+export interface AnsibleRunner {
   readonly run: Program
   close(): void
 }
 
 /** Runs ansible-core through judge.py. Ansible reads ansible.cfg only at startup, so each distinct config gets its own process. */
-export function startAnsible(hasWorkers = false): Judge {
+export function startAnsible(hasWorkers = false): AnsibleRunner {
   const start = (cwd: string) => {
     const child = spawn(
       python,
@@ -72,15 +79,15 @@ export function startAnsible(hasWorkers = false): Judge {
     )
     return { child, answers: createInterface({ input: child.stdout })[Symbol.asyncIterator]() }
   }
-  const judges = new Map<unknown, ReturnType<typeof start>>()
+  const runners = new Map<unknown, ReturnType<typeof start>>()
   return {
     async run(cwd, args, { files }) {
       const settings = files['ansible.cfg'] ?? ''
-      const judge = judges.get(settings) ?? start(cwd)
-      judges.set(settings, judge)
+      const runner = runners.get(settings) ?? start(cwd)
+      runners.set(settings, runner)
       const log = join(cwd, 'ansible.log')
-      judge.child.stdin.write(`${JSON.stringify({ cwd, args, log })}\n`)
-      const outcome: Outcome = JSON.parse((await judge.answers.next()).value)
+      runner.child.stdin.write(`${JSON.stringify({ cwd, args, log })}\n`)
+      const outcome: Outcome = JSON.parse((await runner.answers.next()).value)
       const recap = Object.entries(outcome.recap).map(([host, all]) => [
         host,
         { ...all, failed: all.failures },
@@ -88,7 +95,7 @@ export function startAnsible(hasWorkers = false): Judge {
       return { ...outcome, recap: Object.fromEntries(recap), messages: readFileSync(log, 'utf8') }
     },
     close() {
-      for (const { child } of judges.values()) child.stdin.end()
+      for (const { child } of runners.values()) child.stdin.end()
     },
   }
 }

@@ -3,7 +3,7 @@ import type { Project } from './project.js'
 type Path = readonly (string | number)[]
 
 /** Keys that are never removed, because that would change the meaning of the rest of the project. */
-const essential = new Set([
+const essentialKeys = new Set([
   'name',
   'hosts',
   'gather_facts',
@@ -24,9 +24,9 @@ const entriesOf = (value: unknown): [string | number, unknown][] =>
       ? Object.entries(value)
       : []
 
-function without(value: unknown, [key, ...rest]: Path): unknown {
+function omitPath(value: unknown, [key, ...rest]: Path): unknown {
   const kept = entriesOf(value).flatMap(([each, inner]) =>
-    each !== key ? [[each, inner]] : rest.length > 0 ? [[each, without(inner, rest)]] : [],
+    each !== key ? [[each, inner]] : rest.length > 0 ? [[each, omitPath(inner, rest)]] : [],
   )
   return Array.isArray(value) ? kept.map(([, inner]) => inner) : Object.fromEntries(kept)
 }
@@ -42,8 +42,8 @@ export async function shrink(
   let best = project
   const visit = async (path: Path): Promise<void> => {
     for (const [key] of entriesOf(valueAt(best, path)).reverse()) {
-      const smaller = without(best, [...path, key]) as Project
-      if (!essential.has(String(key)) && (await differs(smaller))) best = smaller
+      const smaller = omitPath(best, [...path, key]) as Project
+      if (!essentialKeys.has(String(key)) && (await differs(smaller))) best = smaller
       else await visit([...path, key])
     }
   }

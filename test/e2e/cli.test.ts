@@ -86,8 +86,8 @@ describe('the installed command', () => {
   })
 
   it('finishes running tasks after the first interrupt, and exits with 130', async () => {
-    const began = 'touch /tmp/began; timeout 60 sh -c "until [ -e /tmp/go ]; do sleep 0.1; done"'
-    const command = start([{ shell: began }, { name: 'not reached', command: 'true' }])
+    const signalAndWait = 'touch /tmp/began; timeout 60 sh -c "until [ -e /tmp/go ]; do sleep 0.1; done"'
+    const command = start([{ shell: signalAndWait }, { name: 'not reached', command: 'true' }])
     await onHost('ls /tmp/began')
     command.child.kill('SIGINT')
     await expect.poll(command.text).toContain('interrupted: finishing the running tasks')
@@ -105,8 +105,8 @@ describe('the installed command', () => {
     await expect.poll(command.text).toContain('interrupted: finishing the running tasks')
     command.child.kill('SIGINT')
     expect(await command.code).toBe(130)
-    const left = await lab.exec('server-1', 'pgrep -fx "sleep 4321" | wc -l', 'root')
-    expect(left.stdout.trim()).toBe('0')
+    const leftoverCount = await lab.exec('server-1', 'pgrep -fx "sleep 4321" | wc -l', 'root')
+    expect(leftoverCount.stdout.trim()).toBe('0')
   })
 
   /** Starts the command with a playbook of the given tasks, without waiting for it to exit. */
@@ -115,11 +115,11 @@ describe('the installed command', () => {
     writeFileSync(playbook, JSON.stringify([{ hosts: 'all', gather_facts: false, tasks }]))
     const path = inventory('good', { ansible_ssh_private_key_file: key })
     const child = spawn(tsplay, ['-i', path, playbook], { cwd: dir })
-    const said: Buffer[] = []
+    const chunks: Buffer[] = []
     for (const stream of [child.stdout, child.stderr])
-      stream.on('data', (chunk: Buffer) => void said.push(chunk))
+      stream.on('data', (chunk: Buffer) => void chunks.push(chunk))
     const code = new Promise((done) => child.once('close', done))
-    return { child, code, text: () => Buffer.concat(said).toString() }
+    return { child, code, text: () => Buffer.concat(chunks).toString() }
   }
 
   const onHost = (command: string) =>
@@ -130,7 +130,7 @@ describe('the installed command', () => {
 
 describe('a terminal prompt', () => {
   /** Runs the command on a pseudo-terminal and types an answer. */
-  function answer(text: string | undefined, playbook = 'reset.yaml') {
+  function runWithAnswer(text: string | undefined, playbook = 'reset.yaml') {
     const command = `${tsplay} -i ${lab.inventoryPath} ${playbook} --output plain`
     return spawnSync('script', ['-qec', command, '/dev/null'], {
       cwd: dir,
@@ -140,8 +140,8 @@ describe('a terminal prompt', () => {
   }
 
   it('accepts only the cluster name as confirmation', () => {
-    expect(answer('tsplay-lab').status).toBe(0)
-    const refused = answer('yes')
+    expect(runWithAnswer('tsplay-lab').status).toBe(0)
+    const refused = runWithAnswer('yes')
     expect(refused.stdout).toContain('the answer is not the name of the cluster. Nothing was changed')
     expect(refused.status).toBe(2)
   })
@@ -155,7 +155,7 @@ describe('a terminal prompt', () => {
       join(dir, 'pause.yaml'),
       `- hosts: server-1\n  gather_facts: false\n  tasks: [{ ${task} }]\n`,
     )
-    const ran = answer(typed, 'pause.yaml')
+    const ran = runWithAnswer(typed, 'pause.yaml')
     expect(ran.stdout).toContain('the balancer: ')
     expect(ran.status).toBe(0)
   })

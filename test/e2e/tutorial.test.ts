@@ -44,7 +44,7 @@ const [[install = '', ...quickStart] = []] = blocksOf('README.md')
 const [first = [], second = []] = blocksOf('docs/tutorial.md')
 
 /** Runs the blocks in one shell and returns its stdout. Fails if any command fails. */
-function type(folder: string, blocks: readonly string[]): string {
+function runBlocks(folder: string, blocks: readonly string[]): string {
   mkdirSync(join(folder, 'group_vars'), { recursive: true })
   // Lab hosts have no internet access, so use local releases. Kubelet v1.35 needs a flag to start on cgroup v1.
   const kubelet = "'kubelet-arg: [fail-cgroupv1=false]'"
@@ -101,8 +101,8 @@ afterAll(async () => {
 it('the README commands work, from a checkout to kubectl get nodes', () => {
   // The README expects that ssh already works.
   copyFileSync(join(lab.dir, 'known_hosts'), join(home, '.ssh/known_hosts'))
-  type(checkout, [install])
-  expect(readyNodes(type(join(home, 'readme'), quickStart))).toHaveLength(3)
+  runBlocks(checkout, [install])
+  expect(readyNodes(runBlocks(join(home, 'readme'), quickStart))).toHaveLength(3)
 }, 900_000)
 
 it('the tutorial creates, upgrades and resets a cluster, starting from an empty directory', async () => {
@@ -110,10 +110,10 @@ it('the tutorial creates, upgrades and resets a cluster, starting from an empty 
   for (const path of [join(prefix, 'bin/tsplay'), join(home, '.kube'), join(home, '.ssh/known_hosts')])
     rmSync(path, { recursive: true })
   const folder = join(home, 'first')
-  expect(readyNodes(type(folder, first.slice(0, -1)))).toHaveLength(3)
+  expect(readyNodes(runBlocks(folder, first.slice(0, -1)))).toHaveLength(3)
   const nodes = (await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')).stdout
   expect(nodes.match(/ Ready .*v1\.35\.0\+k3s1/g), nodes).toHaveLength(3)
-  type(folder, [setPath, first.at(-1)!])
+  runBlocks(folder, [setPath, first.at(-1)!])
   expect((await lab.exec('server-1', 'command -v k3s')).stdout).toBe('')
 }, 900_000)
 
@@ -133,7 +133,7 @@ it('the tutorial creates a cluster from a k3s-ansible inventory', async () => {
     api_endpoint: "{{ hostvars[groups['server'][0]]['ansible_host'] | default(groups['server'][0]) }}"
 `,
   )
-  type(folder, [setPath, ...second])
+  runBlocks(folder, [setPath, ...second])
   const nodes = (await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')).stdout
   expect(nodes.match(/ Ready /g), nodes).toHaveLength(2)
 }, 900_000)

@@ -9,8 +9,8 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { hashOf, imageOf } from './image.js'
-import { must } from './run.js'
+import { ensureImage, hashOf } from './image.js'
+import { runOrThrow } from './run.js'
 
 /** The file from which /etc/rc reads the address of a busybox host. */
 export const BOX_ADDRESS = 'etc/lab-address'
@@ -39,11 +39,11 @@ export const parseLdd = (text: string): string[] =>
     .map((line) => /(?:=> |^\s+)(\/\S+) \(0x/.exec(line)?.[1] ?? '')
     .filter(Boolean)
 
-const sourcesOf = async (): Promise<{ busybox: string; dropbear: string; libraries: string[] }> => {
+const findBinaries = async (): Promise<{ busybox: string; dropbear: string; libraries: string[] }> => {
   const which = async (name: string): Promise<string> =>
-    realpathSync((await must('/bin/sh', ['-c', 'command -v "$1"', 'sh', name])).trim())
+    realpathSync((await runOrThrow('/bin/sh', ['-c', 'command -v "$1"', 'sh', name])).trim())
   const [busybox, dropbear] = await Promise.all([which('busybox'), which('dropbear')])
-  return { busybox, dropbear, libraries: parseLdd(await must('ldd', [dropbear])) }
+  return { busybox, dropbear, libraries: parseLdd(await runOrThrow('ldd', [dropbear])) }
 }
 
 const digest = (path: string): string => createHash('sha256').update(readFileSync(path)).digest('hex')
@@ -53,14 +53,14 @@ const digest = (path: string): string => createHash('sha256').update(readFileSyn
  * It has no bash, GNU coreutils, sudo, Python, package manager or os-release.
  */
 export const busyboxImage = async (): Promise<string> => {
-  const sources = await sourcesOf()
+  const sources = await findBinaries()
   const programs = [sources.busybox, sources.dropbear, ...sources.libraries]
-  return imageOf(hashOf([FILES, ...programs.map(digest)]), async (root) => {
+  return ensureImage(hashOf([FILES, ...programs.map(digest)]), async (root) => {
     makeFolders(root)
     for (const library of sources.libraries) install(library, join(root, library))
     install(sources.dropbear, join(root, 'usr/bin/dropbear'))
     install(sources.busybox, join(root, 'usr/bin/busybox'))
-    const applets = (await must(sources.busybox, ['--list']))
+    const applets = (await runOrThrow(sources.busybox, ['--list']))
       .split('\n')
       .filter((name) => name && name !== 'busybox')
     for (const applet of applets) symlinkSync('busybox', join(root, 'usr/bin', applet))

@@ -28,7 +28,7 @@ export const makeCgroups = (machine: string): string[] =>
       mkdirSync(each, { recursive: true })
       inheritCpuset(each)
     }
-    weigh(dirname(dir))
+    setCgroupWeight(dirname(dir))
     return dir
   })
 
@@ -36,7 +36,7 @@ export const makeCgroups = (machine: string): string[] =>
  * Sets the CPU weight of the parent cgroup in proportion to its number of hosts. By default, a whole cgroup has the weight of
  * one process, which starves the hosts on a busy machine. `weights` lists the file, default and maximum for cgroup v1 and v2.
  */
-export const weigh = (parent: string): void => {
+export const setCgroupWeight = (parent: string): void => {
   const hosts = readdirSync(parent, { withFileTypes: true }).filter((entry) => entry.isDirectory()).length
   const weights = [
     ['cpu.shares', 1024, 262_144],
@@ -62,9 +62,9 @@ const inheritCpuset = (dir: string): void => {
 
 /** Removes a host's cgroups once they are empty. Returns true on success. */
 export const removeCgroups = async (machine: string): Promise<boolean> => {
-  const gone = await Promise.all(hierarchies().map((mount) => removeGroup(join(mount, PARENT, machine))))
+  const removed = await Promise.all(hierarchies().map((mount) => removeGroup(join(mount, PARENT, machine))))
   for (const mount of hierarchies()) tryRemove(join(mount, PARENT)) // fails while it contains another host
-  return gone.every(Boolean)
+  return removed.every(Boolean)
 }
 
 /** The timeout is generous because the last processes of a cgroup can be slow to exit on a busy machine. */

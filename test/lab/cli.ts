@@ -26,7 +26,7 @@ const USAGE = `usage: npm run lab -- COMMAND
   boot HOST             boot it again
   ssh HOST [CMD...]     log in, or run a command`
 
-const say = (line: string): void => console.error(`lab: ${line}`)
+const log = (line: string): void => console.error(`lab: ${line}`)
 
 const number = (value: string | undefined, option: string): number | undefined => {
   if (value === undefined || /^\d+$/.test(value)) return value === undefined ? undefined : Number(value)
@@ -57,15 +57,15 @@ const sizeOf = (args: string[]): LabSize => {
 }
 
 const up = async (args: string[]): Promise<number> => {
-  const began = performance.now()
-  const lab = await labUp(sizeOf(args), say)
-  say(`${lab.hosts.length} hosts answer after ${((performance.now() - began) / 1000).toFixed(1)} s`)
-  say(`inventory: ${lab.inventoryPath}`)
+  const startedAt = performance.now()
+  const lab = await labUp(sizeOf(args), log)
+  log(`${lab.hosts.length} hosts answer after ${((performance.now() - startedAt) / 1000).toFixed(1)} s`)
+  log(`inventory: ${lab.inventoryPath}`)
   return 0
 }
 
 const down = async (): Promise<number> => {
-  say((await labDown()) ? 'down; nothing of it runs any more' : `no lab in ${labDir()}: nothing to take down`)
+  log((await labDown()) ? 'down; nothing of it runs any more' : `no lab in ${labDir()}: nothing to take down`)
   return 0
 }
 

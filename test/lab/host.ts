@@ -18,9 +18,9 @@ import { type HostRecord, type LabState, recordHost } from './state.js'
 
 const SUPERVISOR = fileURLToPath(new URL('./supervise.sh', import.meta.url))
 /** The boot timeout. It can be generous because a host that exits during boot is reported immediately. */
-const BOOT_MS = 180_000
+const BOOT_TIMEOUT_MS = 180_000
 /** The timeout for killed processes to exit. They must be scheduled first, which can be slow on a busy machine. */
-const DIE_MS = 60_000
+const STOP_TIMEOUT_MS = 60_000
 
 /** True if the host is up, booting or rebooting. */
 export const isRunning = (host: HostRecord): boolean => isAlive(host.supervisor)
@@ -67,15 +67,17 @@ const start = async (dir: string, state: LabState, host: HostRecord): Promise<Ho
 const waitForSsh = async (dir: string, host: HostRecord): Promise<void> => {
   let ended = false
   const answered = await waitFor(async () => {
-    if ((await banner(host.address)).startsWith('SSH-2.0')) return true
+    if ((await readSshBanner(host.address)).startsWith('SSH-2.0')) return true
     ended = !isRunning(host)
     return ended
-  }, BOOT_MS)
+  }, BOOT_TIMEOUT_MS)
   if (answered && !ended) return
   const { log } = hostFiles(dir, host.name)
   const last = existsSync(log) ? lastLines(readFileSync(log, 'utf8')) : ''
-  const what = ended ? 'ended while booting' : `did not answer on port 22 within ${BOOT_MS / 1000} s`
-  throw new LabError(`${host.name} ${what}: ${last}; its console: ${log}`)
+  const problem = ended
+    ? 'ended while booting'
+    : `did not answer on port 22 within ${BOOT_TIMEOUT_MS / 1000} s`
+  throw new LabError(`${host.name} ${problem}: ${last}; its console: ${log}`)
 }
 
 /** Returns the last three lines of a console log as one line, without colour codes. */
@@ -90,9 +92,9 @@ const lastLines = (text: string): string =>
 /** Simulates a power cut by killing every process of the host. Its file system stays mounted. */
 export const stopHost = async (host: HostRecord): Promise<void> => {
   // Let the supervisor reap its killed child and exit on its own, so that no zombie is left for PID 1.
-  const gone = (): boolean => killProcessesOf(host.machine) === 0 && !isRunning(host)
-  if (!(await waitFor(gone, 2_000))) killRef(host.supervisor)
-  if (!(await waitFor(gone, DIE_MS))) {
+  const isStopped = (): boolean => killProcessesOf(host.machine) === 0 && !isRunning(host)
+  if (!(await waitFor(isStopped, 2_000))) killRef(host.supervisor)
+  if (!(await waitFor(isStopped, STOP_TIMEOUT_MS))) {
     throw new LabError(`${host.name}: process ${processesOf(host.machine)[0]} does not die; see ps`)
   }
   await removeLink(host.machine)
@@ -112,7 +114,7 @@ export const wipeHost = async (dir: string, host: HostRecord): Promise<void> => 
 }
 
 /** Returns the SSH banner of a host, or '' if port 22 does not answer within a second. */
-const banner = (address: string): Promise<string> =>
+const readSshBanner = (address: string): Promise<string> =>
   new Promise((resolve) => {
     const socket = connect({ host: address, port: 22, timeout: 1_000 })
     const end = (text: string): void => {

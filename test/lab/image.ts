@@ -5,7 +5,7 @@ import { LabError } from './errors.js'
 import { withLock } from './lock.js'
 import { removeTree } from './mounts.js'
 import { IMAGE_CACHE } from './paths.js'
-import { must, run } from './run.js'
+import { run, runOrThrow } from './run.js'
 
 /** The inputs of an image. Their hash is the image's name, so a changed recipe builds a new image. */
 export interface Recipe {
@@ -64,38 +64,38 @@ export const hashOf = (parts: unknown): string =>
  * Returns the directory of the image with this hash, calling `build` if it is not cached. The image is built in a
  * temporary directory and then renamed, so an interrupted build leaves no partial image.
  */
-export const imageOf = async (hash: string, build: (root: string) => Promise<void>): Promise<string> => {
-  const place = join(IMAGE_CACHE, hash)
-  const root = join(place, 'root')
+export const ensureImage = async (hash: string, build: (root: string) => Promise<void>): Promise<string> => {
+  const imageDir = join(IMAGE_CACHE, hash)
+  const root = join(imageDir, 'root')
   if (existsSync(root)) return root
   return withLock(join(IMAGE_CACHE, `${hash}.lock`), 1_800_000, async () => {
     if (existsSync(root)) return root
-    const half = join(IMAGE_CACHE, `${hash}.half.${process.pid}`)
-    await removeHalves(hash)
-    mkdirSync(join(half, 'root'), { recursive: true })
-    await build(join(half, 'root'))
-    renameSync(half, place)
+    const partialDir = join(IMAGE_CACHE, `${hash}.half.${process.pid}`)
+    await removePartialBuilds(hash)
+    mkdirSync(join(partialDir, 'root'), { recursive: true })
+    await build(join(partialDir, 'root'))
+    renameSync(partialDir, imageDir)
     return root
   })
 }
 
 /** Cleans up after interrupted builds. An orphaned build may still be writing; the next build removes those files. */
-const removeHalves = async (hash: string): Promise<void> => {
+const removePartialBuilds = async (hash: string): Promise<void> => {
   for (const name of readdirSync(IMAGE_CACHE).filter((entry) => entry.startsWith(`${hash}.half.`))) {
     await removeTree(join(IMAGE_CACHE, name)).catch(() => {})
   }
 }
 
 /** Builds the image of the systemd hosts: Debian with sshd, similar to a cloud image. */
-export const systemdImage = (say: (line: string) => void, debian: Debian): Promise<string> => {
+export const systemdImage = (log: (line: string) => void, debian: Debian): Promise<string> => {
   const recipe = systemdRecipe(debian)
-  return imageOf(hashOf(recipe), async (root) => {
-    say(`building the image of Debian ${debian}: once, about a minute`)
+  return ensureImage(hashOf(recipe), async (root) => {
+    log(`building the image of Debian ${debian}: once, about a minute`)
     const include = `--include=${recipe.packages.join(',')}`
     const args = ['--variant=minbase', include, recipe.suite, root]
     const built = await run('debootstrap', args, { timeoutMs: 1_800_000 })
     if (built.code !== 0) throw new LabError(debootstrapFailed(root, built.stdout))
-    await must('chroot', [root, '/bin/sh', '-c', recipe.script], { timeoutMs: 60_000 })
+    await runOrThrow('chroot', [root, '/bin/sh', '-c', recipe.script], { timeoutMs: 60_000 })
     writeFileSync(join(root, '..', 'recipe.json'), `${JSON.stringify(recipe, null, 2)}\n`)
   })
 }

@@ -33,18 +33,19 @@ export const hasCgroupV1 = (): boolean => !existsSync('/sys/fs/cgroup/cgroup.con
 /** Renders the lab's inventory in the k3s-ansible layout: the groups server and agent under k3s_cluster. */
 export const renderInventory = (dir: string, state: LabState, cgroupV1 = hasCgroupV1()): string => {
   const { key, knownHosts, k3s } = labFiles(dir)
-  const of = (kind: HostRecord['kind']): HostRecord[] => state.hosts.filter((host) => host.kind === kind)
+  const hostsOfKind = (kind: HostRecord['kind']): HostRecord[] =>
+    state.hosts.filter((host) => host.kind === kind)
   const connection: [string, string | number][] = [
     ['ansible_port', 22],
     ['ansible_ssh_private_key_file', key],
     ['ansible_ssh_common_args', `-o UserKnownHostsFile=${knownHosts}`],
   ]
   const version = state.k3s?.versions[0] ?? K3S_VERSION
-  const isHere = !state.k3s || state.k3s.folder !== undefined
-  const ofK3s = { k3s_version: version, ...(isHere ? { airgap_dir: join(k3s, version) } : {}) }
+  const hasLocalRelease = !state.k3s || state.k3s.folder !== undefined
+  const k3sVars = { k3s_version: version, ...(hasLocalRelease ? { airgap_dir: join(k3s, version) } : {}) }
   const cluster: [string, unknown][] = [
     ['ansible_become', true],
-    ...Object.entries(state.kubeadm ? kubeadmVariables(state) : ofK3s),
+    ...Object.entries(state.kubeadm ? kubeadmVariables(state) : k3sVars),
     ['cluster_context', 'tsplay-lab'],
     ...(state.k3s && cgroupV1 ? KUBELET_ON_V1 : []),
   ]
@@ -53,17 +54,17 @@ export const renderInventory = (dir: string, state: LabState, cgroupV1 = hasCgro
     'k3s_cluster:',
     '  children:',
     '    server:',
-    ...hostsOf(6, of('server')),
+    ...hostsOf(6, hostsOfKind('server')),
     '    agent:',
-    ...hostsOf(6, of('agent')),
+    ...hostsOf(6, hostsOfKind('agent')),
     '  vars:',
     ...lines(4, [['ansible_user', 'debian'], ...connection, ...cluster]),
   ]
-  const boxes = of('busybox')
-  if (boxes.length > 0) {
+  const busyboxHosts = hostsOfKind('busybox')
+  if (busyboxHosts.length > 0) {
     text.push(
       'busybox:',
-      ...hostsOf(2, boxes),
+      ...hostsOf(2, busyboxHosts),
       '  vars:',
       ...lines(4, [['ansible_user', 'root'], ...connection]),
     )

@@ -31,13 +31,13 @@ export const parseK3s = (wanted: string): K3sReleases => {
  * Symlinks real releases into the stand-ins' directory, so that `<lab>/k3s/VERSION` works for both. Removes old symlinks
  * first, because a stand-in of the same version would be written through them.
  */
-export const linkReleases = (k3s: K3sReleases | undefined, into: string): void => {
-  mkdirSync(into, { recursive: true })
-  for (const entry of readdirSync(into, { withFileTypes: true }))
-    if (entry.isSymbolicLink()) unlinkSync(join(into, entry.name))
+export const linkReleases = (k3s: K3sReleases | undefined, targetDir: string): void => {
+  mkdirSync(targetDir, { recursive: true })
+  for (const entry of readdirSync(targetDir, { withFileTypes: true }))
+    if (entry.isSymbolicLink()) unlinkSync(join(targetDir, entry.name))
   if (k3s?.folder === undefined) return
   for (const version of k3s.versions) {
-    rmSync(join(into, version), { recursive: true, force: true })
-    symlinkSync(join(k3s.folder, version), join(into, version))
+    rmSync(join(targetDir, version), { recursive: true, force: true })
+    symlinkSync(join(k3s.folder, version), join(targetDir, version))
   }
 }

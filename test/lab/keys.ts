@@ -1,14 +1,14 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { hostFiles, labFiles } from './paths.js'
-import { must } from './run.js'
-import { type HostRecord, type LabState, writeWhole } from './state.js'
+import { runOrThrow } from './run.js'
+import { type HostRecord, type LabState, writeAtomically } from './state.js'
 
 /** Generates the SSH key for all lab hosts if it does not exist. */
 export const ensureLabKey = async (dir: string): Promise<void> => {
   const { key } = labFiles(dir)
   if (existsSync(key)) return
-  await must('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-C', 'tsplay-lab', '-f', key])
+  await runOrThrow('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-C', 'tsplay-lab', '-f', key])
 }
 
 /** The SSH host key types, as spelled in file names. Dropbear only reads its own key format. */
@@ -25,12 +25,12 @@ export const ensureHostKeys = async (dir: string, host: HostRecord): Promise<voi
     const file = join(keys, `ssh_host_${type}_key`)
     if (existsSync(file) && existsSync(`${file}.pub`)) continue
     if (host.kind === 'busybox') {
-      await must('rm', ['-f', file])
-      await must('dropbearkey', ['-t', type, '-f', file])
-      writeWhole(`${file}.pub`, publicKeyLine(await must('dropbearkey', ['-y', '-f', file])))
+      await runOrThrow('rm', ['-f', file])
+      await runOrThrow('dropbearkey', ['-t', type, '-f', file])
+      writeAtomically(`${file}.pub`, publicKeyLine(await runOrThrow('dropbearkey', ['-y', '-f', file])))
     } else {
-      await must('rm', ['-f', file])
-      await must('ssh-keygen', ['-q', '-t', type, '-N', '', '-C', host.name, '-f', file])
+      await runOrThrow('rm', ['-f', file])
+      await runOrThrow('ssh-keygen', ['-q', '-t', type, '-N', '', '-C', host.name, '-f', file])
     }
   }
 }
@@ -48,5 +48,5 @@ export const writeKnownHosts = (dir: string, state: LabState): void => {
       return `${host.address},${host.name} ${line.trim().split(' ').slice(0, 2).join(' ')}\n`
     }),
   )
-  writeWhole(labFiles(dir).knownHosts, lines.join(''), 0o600)
+  writeAtomically(labFiles(dir).knownHosts, lines.join(''), 0o600)
 }

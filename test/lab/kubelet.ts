@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, renameSync, symlinkSync, writeFileSync } from 'n
 import { dirname, join } from 'node:path'
 import { currentMounts, removeTree } from './mounts.js'
 import { hostFiles } from './paths.js'
-import { must } from './run.js'
+import { runOrThrow } from './run.js'
 
 /**
  * Runs early in each boot. It remounts the cgroups read-write: systemd-nspawn mounts them read-only, but the kubelet creates
@@ -79,12 +79,12 @@ const enable = (root: string, service: string, target: string): void => {
 /** Bind-mounts a plain directory over the host's /var/lib, because containers need overlayfs, which cannot be nested. */
 export const mountDisk = async (dir: string, name: string): Promise<void> => {
   const { merged, disk } = hostFiles(dir, name)
-  const place = join(merged, 'var/lib')
-  if (currentMounts(place).length > 0) return
+  const mountPoint = join(merged, 'var/lib')
+  if (currentMounts(mountPoint).length > 0) return
   if (!existsSync(disk)) {
     await removeTree(`${disk}.half`)
-    await must('cp', ['-a', place, `${disk}.half`])
+    await runOrThrow('cp', ['-a', mountPoint, `${disk}.half`])
     renameSync(`${disk}.half`, disk)
   }
-  await must('mount', ['--bind', disk, place])
+  await runOrThrow('mount', ['--bind', disk, mountPoint])
 }

@@ -8,21 +8,21 @@ import { renderInventory } from './inventory.js'
 import { linkReleases, oldestFirst, parseK3s } from './k3s-releases.js'
 import { ensureLabKey, writeKnownHosts } from './keys.js'
 import { kubeadmFolder, kubeadmReleases, kubeadmSource } from './kubeadm/releases.js'
-import { isTaken, withLock } from './lock.js'
+import { isLocked, withLock } from './lock.js'
 import { removeTree } from './mounts.js'
 import { claimNetwork, networkDown, networkUp, refuseForeignBridge } from './network.js'
 import { labDir, labFiles } from './paths.js'
 import { counts, hostsToMake, type LabSize } from './plan.js'
 import { ensureRequirements } from './requirements.js'
-import { type Ended, run } from './run.js'
+import { type CommandResult, run } from './run.js'
 import {
   type HostRecord,
   type LabState,
   readState,
   recordHost,
   removeState,
+  writeAtomically,
   writeState,
-  writeWhole,
 } from './state.js'
 
 export { LabError } from './errors.js'
@@ -53,11 +53,11 @@ export interface Lab {
   /** Boots a stopped host and waits for sshd. Leaves a running host alone. */
   boot(name: string): Promise<void>
   /** Runs a shell command on a host with the system's ssh, as `debian` (busybox: `root`) or as `user`. */
-  exec(name: string, command: string, user?: string): Promise<Ended>
+  exec(name: string, command: string, user?: string): Promise<CommandResult>
 }
 
-type Say = (line: string) => void
-const silent: Say = () => {}
+type Logger = (line: string) => void
+const silent: Logger = () => {}
 
 const locked = <T>(dir: string, work: () => Promise<T>): Promise<T> => {
   mkdirSync(dir, { recursive: true })
@@ -65,18 +65,18 @@ const locked = <T>(dir: string, work: () => Promise<T>): Promise<T> => {
 }
 
 /** Starts the requested hosts and waits until they answer. Leaves running hosts alone. @throws LabError */
-export const labUp = async (size: LabSize = {}, say: Say = silent, dir = labDir()): Promise<Lab> => {
+export const labUp = async (size: LabSize = {}, log: Logger = silent, dir = labDir()): Promise<Lab> => {
   const { busybox } = counts(size)
   const wanted = size.k3s ?? process.env.TSPLAY_LAB_K3S
   const k3s = wanted ? parseK3s(wanted) : undefined
   const debian = size.debian ?? (size.kubeadm ? 13 : debianOf())
-  await ensureRequirements(say)
-  const kubeadm = size.kubeadm ? await kubeadmPrograms(say) : undefined
+  await ensureRequirements(log)
+  const kubeadm = size.kubeadm ? await kubeadmPrograms(log) : undefined
   return locked(dir, async () => {
     const before = readState(dir)
     refuseForeignBridge(dir, before)
     const images = {
-      systemd: await systemdImage(say, debian),
+      systemd: await systemdImage(log, debian),
       busybox: busybox > 0 ? await busyboxImage() : '',
     }
     const claimed = before ?? (await claimNetwork(dir))
@@ -86,13 +86,13 @@ export const labUp = async (size: LabSize = {}, say: Say = silent, dir = labDir(
     const hosts = [...state.hosts, ...hostsToMake(dir, state, { ...size, debian }, images)]
     await bootAll(dir, state, hosts).finally(() => writeFiles(dir))
     linkReleases(state.k3s, labFiles(dir).k3s)
-    if (!state.k3s && !state.kubeadm) await buildStandIns(dir, say)
+    if (!state.k3s && !state.kubeadm) await buildStandIns(dir, log)
     return openLab(dir)
   })
 }
 
-const kubeadmPrograms = async (say: Say): Promise<LabState['kubeadm']> =>
-  (await kubeadmSource()) === 'download' ? {} : { folder: await kubeadmFolder(kubeadmReleases[0], say) }
+const kubeadmPrograms = async (log: Logger): Promise<LabState['kubeadm']> =>
+  (await kubeadmSource()) === 'download' ? {} : { folder: await kubeadmFolder(kubeadmReleases[0], log) }
 
 /** @throws LabError if an existing host was not set up for a real kubelet */
 const withKubernetes = (dir: string, state: LabState, real: Pick<LabState, 'k3s' | 'kubeadm'>): LabState => {
@@ -115,27 +115,27 @@ const bootAll = async (dir: string, state: LabState, hosts: HostRecord[]): Promi
 const writeFiles = (dir: string): void => {
   const state = stateOf(dir)
   writeKnownHosts(dir, state)
-  writeWhole(labFiles(dir).inventory, renderInventory(dir, state), 0o600)
+  writeAtomically(labFiles(dir).inventory, renderInventory(dir, state), 0o600)
 }
 
 /** Builds the k3s stand-ins. A failure is only logged, because only the k3s tests need them. */
-const buildStandIns = async (dir: string, say: Say): Promise<void> => {
+const buildStandIns = async (dir: string, log: Logger): Promise<void> => {
   const builder = new URL('./k3s/build.ts', import.meta.url)
-  if (!existsSync(builder)) return say('test/lab/k3s/build.ts is not there: no k3s stand-ins were built')
+  if (!existsSync(builder)) return log('test/lab/k3s/build.ts is not there: no k3s stand-ins were built')
   try {
     const { buildStandIns: build } = (await import(builder.href)) as {
       buildStandIns(dir: string): Promise<void>
     }
     await build(labFiles(dir).k3s)
   } catch (cause) {
-    say(`the k3s stand-ins could not be built: ${(cause as Error).message}`)
+    log(`the k3s stand-ins could not be built: ${(cause as Error).message}`)
   }
 }
 
 /** Removes the lab, except for its key, the k3s stand-ins, the logs and the images. Returns false if there was no lab. */
 export const labDown = async (dir = labDir()): Promise<boolean> => {
   // An `up` that was killed early leaves a lock but no state file.
-  if (!readState(dir) && !isTaken(labFiles(dir).lock)) {
+  if (!readState(dir) && !isLocked(labFiles(dir).lock)) {
     refuseForeignBridge(dir, undefined)
     return false
   }

@@ -13,7 +13,7 @@ const held = new Map<string, number>()
  */
 export const withLock = async <T>(path: string, timeoutMs: number, work: () => Promise<T>): Promise<T> => {
   const end = Date.now() + timeoutMs
-  while (!held.has(path) && !take(path)) {
+  while (!held.has(path) && !tryAcquire(path)) {
     const holder = holderOf(path)
     if (holder === undefined || isAlive(holder)) {
       if (Date.now() > end)
@@ -32,7 +32,7 @@ export const withLock = async <T>(path: string, timeoutMs: number, work: () => P
 }
 
 // The lock is a dangling symlink whose target identifies the holder. Creating it is atomic, so every lock has a holder.
-const take = (path: string): boolean => {
+const tryAcquire = (path: string): boolean => {
   mkdirSync(dirname(path), { recursive: true })
   try {
     symlinkSync(JSON.stringify(refOf(process.pid)), path)
@@ -44,7 +44,7 @@ const take = (path: string): boolean => {
 }
 
 /** True if the lock exists, even if its holder was killed. */
-export const isTaken = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined
+export const isLocked = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined
 
 /** Returns the process that holds the lock, or undefined if the lock was just released. */
 const holderOf = (path: string): ProcessRef | undefined => {

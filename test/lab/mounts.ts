@@ -1,6 +1,6 @@
 import { readFileSync, rmSync, statSync } from 'node:fs'
 import { LabError } from './errors.js'
-import { must, run, waitFor } from './run.js'
+import { run, runOrThrow, waitFor } from './run.js'
 
 /** Parses /proc/self/mountinfo (proc(5): field 5, octal escapes) for mount points at or below `dir`, deepest first. */
 export const mountsUnder = (mountinfo: string, dir: string): string[] =>
@@ -25,23 +25,23 @@ export const mountOverlay = async (
 ): Promise<void> => {
   const { upper, work, merged } = layers
   const options = `lowerdir=${lower},upperdir=${upper},workdir=${work}`
-  await must('mount', ['-t', 'overlay', 'tsplay-lab', '-o', options, merged])
+  await runOrThrow('mount', ['-t', 'overlay', 'tsplay-lab', '-o', options, merged])
 }
 
 /** Unmounts everything at or below `dir`. @throws LabError if a mount remains. */
 export const unmountUnder = async (dir: string): Promise<void> => {
-  const empty = async (): Promise<boolean> => {
+  const tryUnmountAll = async (): Promise<boolean> => {
     for (const point of currentMounts(dir)) await run('umount', [point])
     return currentMounts(dir).length === 0
   }
-  if (await waitFor(empty, 10_000, 100)) return
+  if (await waitFor(tryUnmountAll, 10_000, 100)) return
   throw new LabError(`${currentMounts(dir)[0]} cannot be unmounted: \`fuser -vm\` tells who uses it`)
 }
 
 /** Deletes a directory without crossing mount points. Everything below it is unmounted first. */
 export const removeTree = async (dir: string): Promise<void> => {
   await unmountUnder(dir)
-  await must('rm', ['-rf', '--one-file-system', '--', dir], { timeoutMs: 120_000 })
+  await runOrThrow('rm', ['-rf', '--one-file-system', '--', dir], { timeoutMs: 120_000 })
 }
 
 /** Removes the lock and the propagation directory that a killed systemd-nspawn leaves in /run. */

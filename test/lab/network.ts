@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { LabError } from './errors.js'
 import { withLock } from './lock.js'
 import { labNames, MACHINE_DIR } from './paths.js'
-import { must, run } from './run.js'
-import { type LabState, writeState, writeWhole } from './state.js'
+import { run, runOrThrow } from './run.js'
+import { type LabState, writeAtomically, writeState } from './state.js'
 import { chooseSubnet, takenRanges } from './subnet.js'
 import { raiseSysctls, restoreSysctls } from './sysctl.js'
 
@@ -35,13 +35,14 @@ const rulesOf = (bridge: string, subnet: string): LabState['rules'] => {
   ]
 }
 
-const onMachine = <T>(work: () => Promise<T>): Promise<T> => withLock(join(MACHINE_DIR, 'lock'), 60_000, work)
+const withMachineLock = <T>(work: () => Promise<T>): Promise<T> =>
+  withLock(join(MACHINE_DIR, 'lock'), 60_000, work)
 
 /** Reserves an unused subnet, then writes and returns the initial state of a lab with no hosts. */
 export const claimNetwork = (dir: string): Promise<LabState> =>
-  onMachine(async () => {
+  withMachineLock(async () => {
     const { bridge, mac, seed } = labNames(dir)
-    const inUse = (await must('ip', ['-4', '-o', 'addr'])) + (await must('ip', ['-4', 'route']))
+    const inUse = (await runOrThrow('ip', ['-4', '-o', 'addr'])) + (await runOrThrow('ip', ['-4', 'route']))
     const subnet = chooseSubnet(seed, takenRanges(inUse + otherSubnets(bridge)))
     const state = {
       version: 1 as const,
@@ -52,7 +53,7 @@ export const claimNetwork = (dir: string): Promise<LabState> =>
       hosts: [],
     }
     writeState(dir, state)
-    writeWhole(join(LABS, bridge), `${subnet}.0/24 ${dir}\n`)
+    writeAtomically(join(LABS, bridge), `${subnet}.0/24 ${dir}\n`)
     return state
   })
 
@@ -63,9 +64,9 @@ const otherSubnets = (bridge: string): string => {
     .filter((name) => name !== bridge)
     .map((name) => {
       const line = readFileSync(join(LABS, name), 'utf8')
-      const gone = !existsSync(join(line.trim().split(' ')[1] ?? '', 'state.json'))
-      if (gone) rmSync(join(LABS, name))
-      return gone ? '' : (line.split(' ')[0] ?? '')
+      const isStale = !existsSync(join(line.trim().split(' ')[1] ?? '', 'state.json'))
+      if (isStale) rmSync(join(LABS, name))
+      return isStale ? '' : (line.split(' ')[0] ?? '')
     })
   return `\n${lines.join('\n')}`
 }
@@ -73,16 +74,17 @@ const otherSubnets = (bridge: string): string => {
 /** Sets up the lab's bridge, forwarding and iptables rules, skipping those that exist. */
 export const networkUp = async (dir: string, state: LabState): Promise<void> => {
   const { bridge, mac, subnet } = state
-  await onMachine(async () => {
-    writeWhole(join(LABS, bridge), `${subnet}.0/24 ${dir}\n`)
+  await withMachineLock(async () => {
+    writeAtomically(join(LABS, bridge), `${subnet}.0/24 ${dir}\n`)
     raiseSysctls()
   })
-  if (!linkExists(bridge)) await must('ip', ['link', 'add', 'name', bridge, 'address', mac, 'type', 'bridge'])
-  await must('ip', ['address', 'replace', `${subnet}.1/24`, 'dev', bridge])
-  await must('ip', ['link', 'set', bridge, 'up'])
+  if (!linkExists(bridge))
+    await runOrThrow('ip', ['link', 'add', 'name', bridge, 'address', mac, 'type', 'bridge'])
+  await runOrThrow('ip', ['address', 'replace', `${subnet}.1/24`, 'dev', bridge])
+  await runOrThrow('ip', ['link', 'set', bridge, 'up'])
   for (const { table, chain, rule } of state.rules) {
     const present = await run('iptables', ['-w', '-t', table, '-C', chain, ...rule])
-    if (present.code !== 0) await must('iptables', ['-w', '-t', table, '-I', chain, ...rule])
+    if (present.code !== 0) await runOrThrow('iptables', ['-w', '-t', table, '-I', chain, ...rule])
   }
 }
 
@@ -121,8 +123,8 @@ export const removeLink = async (machine: string): Promise<void> => {
 /** Removes the lab's rules and bridge. The last lab on the machine also restores the sysctls. */
 export const networkDown = async (state: LabState): Promise<void> => {
   for (const { table, chain, rule } of state.rules) await removeRule(table, chain, rule)
-  if (linkExists(state.bridge)) await must('ip', ['link', 'delete', state.bridge])
-  await onMachine(async () => {
+  if (linkExists(state.bridge)) await runOrThrow('ip', ['link', 'delete', state.bridge])
+  await withMachineLock(async () => {
     rmSync(join(LABS, state.bridge), { force: true })
     const others = existsSync(LABS) && otherSubnets(state.bridge).trim() !== ''
     if (!others) restoreSysctls()
@@ -133,7 +135,7 @@ export const networkDown = async (state: LabState): Promise<void> => {
 const removeRule = async (table: string, chain: string, rule: string[]): Promise<void> => {
   const at = ['-w', '-t', table]
   while ((await run('iptables', [...at, '-C', chain, ...rule])).code === 0) {
-    await must('iptables', [...at, '-D', chain, ...rule])
+    await runOrThrow('iptables', [...at, '-D', chain, ...rule])
   }
 }
 

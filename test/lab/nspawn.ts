@@ -29,13 +29,13 @@ export const nspawnCommand = (host: HostRecord, bridge: string, controllerHasSys
   return [
     ...common,
     ...unit,
-    ...(host.kubelet ? forKubelet : []),
+    ...(host.kubelet ? kubeletOptions : []),
     `--bind-ro=${process.execPath}:${NODE_ON_HOST}`,
     '--boot',
   ]
 }
 
-const forKubelet = [
+const kubeletOptions = [
   // The kubelet reads OOM kills from the kernel log, which belongs to the whole machine.
   '--bind=/dev/null:/dev/kmsg',
   // runc creates a keyring for each container and, with cgroup v2, a BPF device filter.

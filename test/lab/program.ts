@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { must } from './run.js'
+import { runOrThrow } from './run.js'
 
 const root = resolve(import.meta.dirname, '../..')
 const folder = '.lab-program'
@@ -13,5 +13,5 @@ export const program = resolve(root, folder, 'cli.cjs')
 /** Builds the bundle. It is called once for all test files. */
 export const buildProgram = async (): Promise<void> => {
   const args = ['--import', 'tsx', 'scripts/bundle/bundle.ts', folder]
-  await must(process.execPath, args, { cwd: root, timeoutMs: 600_000 })
+  await runOrThrow(process.execPath, args, { cwd: root, timeoutMs: 600_000 })
 }

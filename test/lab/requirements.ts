@@ -1,10 +1,10 @@
 import { accessSync, constants, existsSync, readFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { LabError } from './errors.js'
-import { commandEnv, must, run } from './run.js'
+import { commandEnv, run, runOrThrow } from './run.js'
 
 /** The commands and files that the lab needs, each with the Debian package that provides it. */
-const NEEDS: [need: string, debianPackage: string][] = [
+const REQUIREMENTS: [need: string, debianPackage: string][] = [
   ['debootstrap', 'debootstrap'],
   ['/usr/share/keyrings/debian-archive-keyring.gpg', 'debian-archive-keyring'],
   ['systemd-nspawn', 'systemd-container'],
@@ -20,13 +20,13 @@ const NEEDS: [need: string, debianPackage: string][] = [
 const CAP_NET_ADMIN = 12n
 const CAP_SYS_ADMIN = 21n
 
-const has = (need: string): boolean => {
-  const places = need.startsWith('/')
-    ? [need]
-    : (commandEnv().PATH ?? '').split(delimiter).map((folder) => join(folder, need))
-  return places.some((place) => {
+const isInstalled = (requirement: string): boolean => {
+  const places = requirement.startsWith('/')
+    ? [requirement]
+    : (commandEnv().PATH ?? '').split(delimiter).map((folder) => join(folder, requirement))
+  return places.some((path) => {
     try {
-      accessSync(place, need.startsWith('/') ? constants.R_OK : constants.X_OK)
+      accessSync(path, requirement.startsWith('/') ? constants.R_OK : constants.X_OK)
       return true
     } catch {
       return false
@@ -38,13 +38,13 @@ const text = (path: string): string => (existsSync(path) ? readFileSync(path, 'u
 
 /** The Debian packages that are missing. */
 const missingPackages = (): string[] => [
-  ...new Set(NEEDS.filter(([need]) => !has(need)).map(([, debianPackage]) => debianPackage)),
+  ...new Set(REQUIREMENTS.filter(([need]) => !isInstalled(need)).map(([, debianPackage]) => debianPackage)),
 ]
 
 const isRoot = (): boolean => process.getuid?.() === 0
 
 const canInstall = (): boolean =>
-  isRoot() && has('apt-get') && /^ID(_LIKE)?=.*\b(debian|ubuntu)\b/m.test(text('/etc/os-release'))
+  isRoot() && isInstalled('apt-get') && /^ID(_LIKE)?=.*\b(debian|ubuntu)\b/m.test(text('/etc/os-release'))
 
 const missingRights = (): string[] => {
   if (process.platform !== 'linux') return [`Linux (this is ${process.platform})`]
@@ -73,12 +73,12 @@ export const missingRequirements = (): string[] => {
 }
 
 /** Installs missing packages. @throws LabError that lists any requirements that are still unmet. */
-export const ensureRequirements = async (say: (line: string) => void): Promise<void> => {
+export const ensureRequirements = async (log: (line: string) => void): Promise<void> => {
   const missing = missingRequirements()
   if (missing.length > 0) throw new LabError(`the lab needs what this machine lacks: ${missing.join('; ')}`)
   const packages = missingPackages()
   if (packages.length === 0) return
-  say(`installing ${packages.join(' ')}`)
+  log(`installing ${packages.join(' ')}`)
   await run('apt-get', ['update', '-qq'], { timeoutMs: 300_000 })
   const install = [
     '-o',
@@ -89,8 +89,8 @@ export const ensureRequirements = async (say: (line: string) => void): Promise<v
     '--no-install-recommends',
     ...packages,
   ]
-  await must('env', ['DEBIAN_FRONTEND=noninteractive', 'apt-get', ...install], { timeoutMs: 600_000 })
-  const still = missingPackages()
-  if (still.length > 0)
-    throw new LabError(`apt-get installed ${packages.join(' ')}, yet missing: ${still.join(' ')}`)
+  await runOrThrow('env', ['DEBIAN_FRONTEND=noninteractive', 'apt-get', ...install], { timeoutMs: 600_000 })
+  const stillMissing = missingPackages()
+  if (stillMissing.length > 0)
+    throw new LabError(`apt-get installed ${packages.join(' ')}, yet missing: ${stillMissing.join(' ')}`)
 }

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { LabError } from './errors.js'
 
 /** The result of a command. `code` is 137 after SIGKILL, 128 after any other signal, and 127 if it could not be started. */
-export interface Ended {
+export interface CommandResult {
   code: number
   stdout: string
   stderr: string
@@ -21,7 +21,7 @@ const ADMIN_PATH = `${process.env.PATH ?? ''}:/usr/local/sbin:/usr/sbin:/sbin`
 export const commandEnv = (): NodeJS.ProcessEnv => ({ ...process.env, PATH: ADMIN_PATH, LC_ALL: 'C.UTF-8' })
 
 /** Runs a command to completion. Never rejects: a missing command results in exit code 127. */
-export const run = (command: string, args: string[], options: RunOptions = {}): Promise<Ended> =>
+export const run = (command: string, args: string[], options: RunOptions = {}): Promise<CommandResult> =>
   new Promise((resolve) => {
     const child = spawn(command, args, { cwd: options.cwd, env: commandEnv(), stdio: 'pipe' })
     const out: Buffer[] = []
@@ -41,7 +41,11 @@ export const run = (command: string, args: string[], options: RunOptions = {}): 
   })
 
 /** Runs a command and returns its stdout. @throws LabError with the first lines of output if the command fails. */
-export const must = async (command: string, args: string[], options: RunOptions = {}): Promise<string> => {
+export const runOrThrow = async (
+  command: string,
+  args: string[],
+  options: RunOptions = {},
+): Promise<string> => {
   const { code, stdout, stderr } = await run(command, args, options)
   if (code === 0) return stdout
   const words = `${stderr}\n${stdout}`.trim().split('\n').slice(0, 3).join(' / ')
@@ -54,12 +58,12 @@ export const sleep = (ms: number): Promise<void> => new Promise((resolve) => set
 export const waitFor = async (
   done: () => boolean | Promise<boolean>,
   timeoutMs: number,
-  everyMs = 50,
+  intervalMs = 50,
 ): Promise<boolean> => {
   const end = Date.now() + timeoutMs
   while (!(await done())) {
     if (Date.now() > end) return false
-    await sleep(everyMs)
+    await sleep(intervalMs)
   }
   return true
 }

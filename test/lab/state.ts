@@ -65,7 +65,7 @@ export const readState = (dir: string): LabState | undefined =>
   existsSync(statePath(dir)) ? parseState(readFileSync(statePath(dir), 'utf8'), statePath(dir)) : undefined
 
 /** Replaces a file atomically, so that a crash leaves either the old or the new content. */
-export const writeWhole = (path: string, text: string, mode = 0o644): void => {
+export const writeAtomically = (path: string, text: string, mode = 0o644): void => {
   mkdirSync(dirname(path), { recursive: true })
   writeFileSync(`${path}.new`, text, { mode })
   renameSync(`${path}.new`, path)
@@ -73,7 +73,7 @@ export const writeWhole = (path: string, text: string, mode = 0o644): void => {
 
 /** Writes the state file, readable only by its owner. */
 export const writeState = (dir: string, state: LabState): void =>
-  writeWhole(statePath(dir), `${JSON.stringify(state, null, 2)}\n`, 0o600)
+  writeAtomically(statePath(dir), `${JSON.stringify(state, null, 2)}\n`, 0o600)
 
 /** Deletes the state file. */
 export const removeState = (dir: string): void => rmSync(statePath(dir), { force: true })

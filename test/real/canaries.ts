@@ -4,7 +4,7 @@ import { stateOf } from '../lab/lab.js'
 import type { Cluster } from './cluster.js'
 
 /** Whether the lab runs real k3s. The k3s stand-in has no images and runs no containers. */
-export const isReal = ({ lab }: Cluster): boolean => stateOf(lab.dir).k3s !== undefined
+export const isRealK3s = ({ lab }: Cluster): boolean => stateOf(lab.dir).k3s !== undefined
 
 /** Retries a check until it passes, for up to three minutes. */
 export async function eventually<T>(check: () => Promise<T>): Promise<T> {
@@ -17,7 +17,7 @@ export async function eventually<T>(check: () => Promise<T>): Promise<T> {
 
 /** Returns the name of the busybox image bundled with the k3s release. */
 export const busybox = async (cluster: Cluster): Promise<string> =>
-  isReal(cluster)
+  isRealK3s(cluster)
     ? cluster.sh(cluster.topology.agent, "k3s ctr images ls -q | grep -m 1 'busybox:'")
     : 'busybox'
 
@@ -58,7 +58,7 @@ export async function checkCanaries(cluster: Cluster): Promise<void> {
     assert.doesNotMatch(await cluster.kubectl('get nodes'), /NotReady|SchedulingDisabled/)
     assert.equal((await cluster.kubectl('get pods -l app=canary')).match(/Running/g)?.length, 2)
     // After a restore, the API reports pods as Running even if their containers are not, so exec into one.
-    if (isReal(cluster))
+    if (isRealK3s(cluster))
       assert.equal(await cluster.kubectl("exec deployment/canary -- sh -c 'echo $CANARY'"), secret)
   })
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { stringify } from 'yaml'
 import { k3sHosts } from '../lab/k3s/hosts.js'
 import { type Lab, stateOf } from '../lab/lab.js'
-import { must, run } from '../lab/run.js'
+import { run, runOrThrow } from '../lab/run.js'
 import { type Group, labVariables, placeHosts, readCluster } from './inventory.js'
 import { balancerPort, channelPort, removeNameServers, startBalancer, startChannels } from './services.js'
 import { databaseHost, type Topology, type TopologyName, topologies } from './topologies.js'
@@ -59,7 +59,7 @@ export class Cluster {
     rmSync(this.dir, { recursive: true, force: true })
     mkdirSync(this.dir, { mode: 0o700 })
     if (this.name === 'init')
-      await must(process.execPath, [
+      await runOrThrow(process.execPath, [
         this.build.program,
         'init',
         '--server',

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { busybox, eventually, isReal } from './canaries.js'
+import { busybox, eventually, isRealK3s } from './canaries.js'
 import type { Cluster } from './cluster.js'
 import { leftovers } from './leftovers.js'
 
 /** Checks that playbooks skip a spare host until its pool grows. The host then joins, with a label that is set through the API. */
-export async function pools(cluster: Cluster): Promise<void> {
+export async function testPools(cluster: Cluster): Promise<void> {
   const { pool, agent, spare } = cluster.topology
   cluster.place({ [pool]: [spare, agent] })
   assert.match(await cluster.play('upgrade'), /so this host is skipped/)
@@ -73,17 +73,20 @@ END`)
 /** Checks that playbooks either honour --limit or reject it before changing anything. */
 export async function limit(cluster: Cluster): Promise<void> {
   const { agent } = cluster.topology
-  const only = `--limit=${agent}`
-  assert.doesNotMatch(await cluster.play('reboot', only, 'drain=true', ...hooks(cluster)), /no host matches/)
+  const limitArg = `--limit=${agent}`
+  assert.doesNotMatch(
+    await cluster.play('reboot', limitArg, 'drain=true', ...hooks(cluster)),
+    /no host matches/,
+  )
   cluster.set({ agent_config_yaml: { 'kubelet-arg': ['max-pods=100'] } })
-  await cluster.play('cluster', only, ...hooks(cluster))
+  await cluster.play('cluster', limitArg, ...hooks(cluster))
   assert.equal(
     await cluster.sh(agent, 'xargs </var/tmp/hooks'),
     'before reboot after reboot before restart after restart',
   )
   assert.doesNotMatch(await cluster.play('status', '--limit=server-1'), /not in the inventory/)
   for (const playbook of ['token', 'restore', 'secrets-encryption'])
-    await cluster.refuses(/--limit excludes server-1/, playbook, only, 'rotate=true')
+    await cluster.refuses(/--limit excludes server-1/, playbook, limitArg, 'rotate=true')
   await cluster.refuses(/--limit excludes agent/, 'remove-node', '--limit=server-1', `node=${agent}`)
 }
 
@@ -108,9 +111,9 @@ spec:
 `
 
 /** Creates a cluster without flannel, and checks that a network plugin in `cluster_manifests` makes it Ready. Run after `reset`. */
-export async function plugin(cluster: Cluster): Promise<void> {
+export async function testPlugin(cluster: Cluster): Promise<void> {
   const faults = '/etc/tsplay-lab/k3s-faults.json'
-  if (!isReal(cluster))
+  if (!isRealK3s(cluster))
     await cluster.onAll(
       `mkdir -p /etc/tsplay-lab; echo '{"faults":{"node-ready":{"mode":"fail"}}}' >${faults}`,
     )
@@ -120,7 +123,7 @@ export async function plugin(cluster: Cluster): Promise<void> {
   cluster.set({ cluster_manifests: [file] })
   writeFileSync(file, 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: no-plugin }\n')
   await cluster.refuses(/network not ready/, 'cluster', 'k3s_ready_timeout=1')
-  if (!isReal(cluster)) return
+  if (!isRealK3s(cluster)) return
   writeFileSync(file, pluginManifest(await busybox(cluster)))
   await cluster.play('cluster')
   assert.doesNotMatch(await cluster.kubectl('get nodes'), /NotReady/)

@@ -60,9 +60,12 @@ export async function token(cluster: Cluster): Promise<void> {
   const output = await cluster.play('token')
   const next = await password(cluster)
   assert.ok(!output.includes(old) && !output.includes(next), 'a token is in the output')
-  const ask = (token: string) =>
+  const curlWithToken = (token: string) =>
     `curl -s --cacert ${server}/tls/server-ca.crt -o /dev/null -w '%{http_code} ' -u node:${token} https://127.0.0.1:6443/v1-k3s/config`
-  for (const codes of await cluster.onAll(`${ask(old)}; ${ask(next)}`, cluster.topology.servers))
+  for (const codes of await cluster.onAll(
+    `${curlWithToken(old)}; ${curlWithToken(next)}`,
+    cluster.topology.servers,
+  ))
     assert.equal(codes, '401 200')
   await updateToken(cluster)
 }

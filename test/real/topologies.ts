@@ -13,7 +13,7 @@ export interface Topology {
   readonly steps: readonly string[]
 }
 
-const three = ['server-1', 'server-2', 'server-3']
+const threeServers = ['server-1', 'server-2', 'server-3']
 const plain = (servers: string[], pool = 'agent') => ({
   groups: { server: servers, [pool]: ['agent-1'] },
   servers,
@@ -50,7 +50,7 @@ export const topologies = {
     ],
   },
   ha: {
-    ...plain(three, 'general'),
+    ...plain(threeServers, 'general'),
     datastore: 'etcd',
     steps: [
       'authorities',
@@ -75,8 +75,8 @@ export const topologies = {
     ],
   },
   split: {
-    groups: { keepers: three, front: ['agent-1'], zone_a: ['agent-2'] },
-    servers: [...three, 'agent-1'],
+    groups: { keepers: threeServers, front: ['agent-1'], zone_a: ['agent-2'] },
+    servers: [...threeServers, 'agent-1'],
     api: ['agent-1'],
     agent: 'agent-2',
     pool: 'zone_a',

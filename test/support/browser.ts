@@ -9,7 +9,7 @@ export const chromium = ['chromium', 'chromium-browser', 'google-chrome', proces
   .reverse()
   .find((name) => name !== '' && spawnSync(name, ['--version']).status === 0)
 
-const quiet = [
+const quietFlags = [
   '--headless',
   '--disable-gpu',
   '--disable-quic',
@@ -30,13 +30,19 @@ export interface Page {
 export async function openPage(url: string): Promise<Page> {
   const folder = mkdtempSync(join(tmpdir(), 'tsplay-browser-'))
   const sandbox = process.getuid?.() === 0 ? ['--no-sandbox'] : []
-  const args = [...quiet, ...sandbox, '--remote-debugging-pipe', `--user-data-dir=${folder}`, 'about:blank']
+  const args = [
+    ...quietFlags,
+    ...sandbox,
+    '--remote-debugging-pipe',
+    `--user-data-dir=${folder}`,
+    'about:blank',
+  ]
   const browser = spawn(chromium!, args, {
     stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'],
     // Use a new process group, so that close() also kills the helper processes that write to the profile directory.
     detached: true,
   })
-  const send = messages(browser)
+  const send = createSender(browser)
   const { targetInfos } = await send('Target.getTargets')
   const { targetId } = targetInfos.find((target: { type: string }) => target.type === 'page')
   const { sessionId } = await send('Target.attachToTarget', { targetId, flatten: true })
@@ -60,23 +66,23 @@ export async function openPage(url: string): Promise<Page> {
 type Send = (method: string, params?: object, sessionId?: string) => Promise<any>
 
 /** Implements the DevTools pipe protocol: NUL-terminated JSON messages on file descriptors 3 and 4. */
-function messages(browser: ChildProcess): Send {
+function createSender(browser: ChildProcess): Send {
   const [input, output] = [browser.stdio[3] as Writable, browser.stdio[4] as Readable]
-  const waiting = new Map<number, (answer: object) => void>()
+  const pendingCalls = new Map<number, (answer: object) => void>()
   let text = ''
-  output.setEncoding('utf8').on('data', (more: string) => {
-    const parts = (text + more).split('\0')
+  output.setEncoding('utf8').on('data', (chunk: string) => {
+    const parts = (text + chunk).split('\0')
     text = parts.pop() ?? ''
     for (const part of parts) {
       const { id, result, error } = JSON.parse(part)
-      waiting.get(id)?.(result ?? error)
+      pendingCalls.get(id)?.(result ?? error)
     }
   })
   let last = 0
   return (method, params = {}, sessionId) =>
     new Promise((resolve) => {
       const id = ++last
-      waiting.set(id, resolve)
+      pendingCalls.set(id, resolve)
       input.write(`${JSON.stringify({ id, method, params, sessionId })}\0`)
     })
 }

@@ -60,10 +60,10 @@ export function shells(): { name: string; argv: string[]; env: NodeJS.ProcessEnv
   const folder = mkdtempSync(join(tmpdir(), 'tsplay-busybox-'))
   execFileSync('busybox', ['--install', '-s', folder])
   const close = () => rmSync(folder, { recursive: true, force: true })
-  const none = () => undefined
+  const noop = () => undefined
   return [
-    { name: 'dash', argv: ['dash'], env: process.env, close: none },
-    { name: 'bash', argv: ['bash'], env: process.env, close: none },
+    { name: 'dash', argv: ['dash'], env: process.env, close: noop },
+    { name: 'bash', argv: ['bash'], env: process.env, close: noop },
     { name: 'busybox', argv: ['busybox', 'ash'], env: { ...process.env, PATH: folder }, close },
   ].map((shell) => ({ ...shell, argv: shell.name === 'busybox' ? ['/usr/bin/busybox', 'ash'] : shell.argv }))
 }
@@ -150,18 +150,20 @@ function listingOf(folder: string): string {
 }
 
 /** Substitutes `$DIR`, `$CONTROLLER` and `$HOST` in every string of a value. */
-export function withPlaces<T>(
+export function expandPlaceholders<T>(
   value: T,
-  on: Pick<Bench, 'dir' | 'controllerDir'> & { readonly host: { readonly name: string } },
+  testBench: Pick<Bench, 'dir' | 'controllerDir'> & { readonly host: { readonly name: string } },
 ): T {
   if (typeof value === 'string')
     return value
-      .replaceAll('$DIR', on.dir)
-      .replaceAll('$CONTROLLER', on.controllerDir)
-      .replaceAll('$HOST', on.host.name) as T
-  if (Array.isArray(value)) return value.map((part) => withPlaces(part, on)) as T
+      .replaceAll('$DIR', testBench.dir)
+      .replaceAll('$CONTROLLER', testBench.controllerDir)
+      .replaceAll('$HOST', testBench.host.name) as T
+  if (Array.isArray(value)) return value.map((part) => expandPlaceholders(part, testBench)) as T
   if (typeof value !== 'object' || value === null) return value
-  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, withPlaces(part, on)])) as T
+  return Object.fromEntries(
+    Object.entries(value).map(([key, part]) => [key, expandPlaceholders(part, testBench)]),
+  ) as T
 }
 
 /** Runs a module on one host as the engine does. If `apply` is false, runs in check mode. */

@@ -7,7 +7,7 @@ import {
 } from '../../runner/plan/read/deferred/shipped-includes.js'
 import type { Summaries } from '../../scripts/bundle/built-includes.js'
 
-const built = {
+const shippedTables = {
   includes: shippedIncludes as Map<string, ShippedInclude>,
   roles: shippedRoles as Map<string, ShippedRole>,
 }
@@ -15,11 +15,11 @@ const built = {
 /** Enables deferred loading of shipped includes when running from source, to match the built program. */
 export function deferIncludes({ includes, roles, digest }: Summaries): void {
   summarized.digest = digest
-  for (const [key, include] of includes) built.includes.set(key, include)
-  for (const [name, role] of roles) built.roles.set(name, role)
+  for (const [key, include] of includes) shippedTables.includes.set(key, include)
+  for (const [name, role] of roles) shippedTables.roles.set(name, role)
 }
 
-export function readAllAtOnce(): void {
-  built.includes.clear()
-  built.roles.clear()
+export function loadIncludesEagerly(): void {
+  shippedTables.includes.clear()
+  shippedTables.roles.clear()
 }

@@ -1,12 +1,12 @@
 import { type ArgumentDoc, argumentsOf } from '../../runner/modules/kit/doc.js'
 import type { AnyModule } from '../../runner/modules/kit/module.js'
-import { withPlaces } from './cases.js'
+import { expandPlaceholders } from './cases.js'
 import { modules } from './library.js'
 
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ'
 
 /** Valid arguments for modules that need more than a name. `$DIR` is the case's directory. It has a file f and a directory d. */
-const valid: Readonly<Record<string, readonly object[]>> = {
+const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
   apt_repository: [{ repo: 'deb http://127.0.0.1:1/ x main', filename: 'x' }],
   deb822_repository: [{ name: 'x', uris: 'http://127.0.0.1:1/', suites: 'x', components: 'main' }],
   selinux: [{ state: 'disabled', configfile: '$DIR/f' }],
@@ -157,12 +157,12 @@ const valid: Readonly<Record<string, readonly object[]>> = {
 }
 
 /** The injected command. If it runs, it leaves a marker file in the working directory, in / and in the home directory. */
-const caught = 'touch pwned; touch /pwned; touch ~/pwned'
+const injectedCommand = 'touch pwned; touch /pwned; touch ~/pwned'
 
 /** Strings with special meaning to shells, programs or formats. Each combines several related payloads. */
 export const hostileValues = [
-  `-rf ' " $(${caught}) \`${caught}\` ; ${caught} # ')`,
-  `a\n${caught}\n$(${caught})\n'${caught}'\n`,
+  `-rf ' " $(${injectedCommand}) \`${injectedCommand}\` ; ${injectedCommand} # ')`,
+  `a\n${injectedCommand}\n$(${injectedCommand})\n'${injectedCommand}'\n`,
   `* ?[a-z]* %s%n%d \\ \\n \\0 ü✓\u{1f512} ~ {a,b} !x &x |x <x >x $IFS \${x:=y} \t\r`,
   '--help',
 ]
@@ -216,16 +216,16 @@ export interface HostileArguments {
 }
 
 /** Returns the forms in which an argument can contain a string: directly, in a list, in a mapping, or in one field. */
-function formsOf({ type, fields }: ArgumentDoc, text: string, beside: unknown): unknown[] {
+function formsOf({ type, fields }: ArgumentDoc, text: string, baseValue: unknown): unknown[] {
   const isList = type.startsWith('list of')
-  const wrapped = (forms: unknown[]) => (isList ? forms.map((form) => [form]) : forms)
+  const wrapIfList = (forms: unknown[]) => (isList ? forms.map((form) => [form]) : forms)
   if (type.endsWith('anything')) return [text, [text], { x: text, [text]: text }]
-  if (!type.endsWith('mapping')) return wrapped([text])
-  const others = (Array.isArray(beside) ? beside[0] : beside) as Record<string, unknown> | undefined
+  if (!type.endsWith('mapping')) return wrapIfList([text])
+  const others = (Array.isArray(baseValue) ? baseValue[0] : baseValue) as Record<string, unknown> | undefined
   const inFields = (fields ?? []).flatMap((field) =>
     formsOf(field, text, others?.[field.name]).map((form) => ({ ...others, [field.name]: form })),
   )
-  return wrapped([
+  return wrapIfList([
     ...inFields,
     { ...others, x: text },
     { ...others, x: { [text]: text } },
@@ -236,12 +236,14 @@ function formsOf({ type, fields }: ArgumentDoc, text: string, beside: unknown): 
 /** Returns argument sets in which one argument at a time is replaced by a string. Includes non-string arguments. */
 export function argumentsWith(
   module: AnyModule,
-  place: (argument: string) => readonly string[],
+  valuesFor: (argument: string) => readonly string[],
 ): { readonly argument: string; readonly args: Readonly<Record<string, unknown>> }[] {
-  const bases = (valid[module.name] ?? [{ name: 'x' }]) as readonly Readonly<Record<string, unknown>>[]
+  const baseArgSets = (validArgsByModule[module.name] ?? [{ name: 'x' }]) as readonly Readonly<
+    Record<string, unknown>
+  >[]
   return argumentsOf(module).flatMap((row) =>
-    bases.flatMap((base) =>
-      place(row.name).flatMap((text) =>
+    baseArgSets.flatMap((base) =>
+      valuesFor(row.name).flatMap((text) =>
         formsOf(row, text, base[row.name]).map((form) => ({
           argument: row.name,
           args: { ...base, [row.name]: form },
@@ -256,21 +258,21 @@ export function hostileArguments(module: AnyModule, value: string): HostileArgum
   // Files from fetch must stay inside the case's directory on the controller.
   const places = (name: string) =>
     module.name === 'fetch' && name === 'dest' ? ['$CONTROLLER/'] : ['', '$DIR/']
-  return argumentsWith(module, (name) => places(name).map((place) => place + value))
+  return argumentsWith(module, (name) => places(name).map((prefix) => prefix + value))
     .filter(({ argument, args }) => !isProgram(module, argument) && refusedFor(module, args) === undefined)
     .map(({ argument, args }) => ({ module, argument, args, value }))
 }
 
 /** Returns the names of the arguments that fail validation, or undefined if all are valid. */
 export function refusedFor(module: AnyModule, args: object): readonly unknown[] | undefined {
-  return module.args.safeParse(placed(args)).error?.issues.map(({ path }) => path[0])
+  return module.args.safeParse(expandArgs(args)).error?.issues.map(({ path }) => path[0])
 }
 
-const placed = (args: object): object =>
-  withPlaces(args, { dir: '/dir', controllerDir: '/controller', host: { name: 'host' } })
+const expandArgs = (args: object): object =>
+  expandPlaceholders(args, { dir: '/dir', controllerDir: '/controller', host: { name: 'host' } })
 
 /** Returns every module with each of its valid base argument sets. */
 export const validArguments = (): { module: AnyModule; args: object }[] =>
   Object.values(modules).flatMap((module) =>
-    (valid[module.name] ?? [{ name: 'x' }]).map((args) => ({ module, args: placed(args) })),
+    (validArgsByModule[module.name] ?? [{ name: 'x' }]).map((args) => ({ module, args: expandArgs(args) })),
   )

@@ -51,13 +51,13 @@ async function runLocally(
   const file = join(folder, 'script')
   writeFileSync(file, renderScript(script), { mode: 0o600 })
   try {
-    return await spawned([...argv, file], env, script)
+    return await spawnScript([...argv, file], env, script)
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }
 }
 
-function spawned(argv: readonly string[], env: NodeJS.ProcessEnv, script: Script): Promise<Completed> {
+function spawnScript(argv: readonly string[], env: NodeJS.ProcessEnv, script: Script): Promise<Completed> {
   return new Promise((resolve, reject) => {
     const child = spawn(argv[0]!, argv.slice(1), {
       env,

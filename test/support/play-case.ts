@@ -1,33 +1,33 @@
 import { expect } from 'vitest'
-import { type Bench, type Case, runModule, withPlaces } from './cases.js'
+import { type Bench, type Case, expandPlaceholders, runModule } from './cases.js'
 import { findModule } from './library.js'
 
 /** Runs a case: check predicts the change, apply makes it, `verify` passes, and a second check and apply change nothing. */
-export async function playCase(name: string, one: Case, on: Bench): Promise<void> {
+export async function playCase(name: string, testCase: Case, bench: Bench): Promise<void> {
   const module = findModule(name)!
-  const args = withPlaces(one.args, on)
-  const want = withPlaces(one.expect, on)
-  if (one.setup) await on.sh(one.setup)
-  if (want.error !== undefined) return fails(name, args, want, one, on)
-  const untouched = await listing(one, on)
-  const checked = await runModule(module, args, on, false)
-  expect(await listing(one, on)).toBe(untouched)
+  const args = expandPlaceholders(testCase.args, bench)
+  const want = expandPlaceholders(testCase.expect, bench)
+  if (testCase.setup) await bench.sh(testCase.setup)
+  if (want.error !== undefined) return expectFailure(name, args, want, testCase, bench)
+  const untouched = await listing(testCase, bench)
+  const checked = await runModule(module, args, bench, false)
+  expect(await listing(testCase, bench)).toBe(untouched)
   expectChange(checked.change, want)
-  expect(on.host.log.runs).toBe(want.runs?.[0] ?? 1)
-  const applied = await runModule(module, args, on, true)
+  expect(bench.host.log.runs).toBe(want.runs?.[0] ?? 1)
+  const applied = await runModule(module, args, bench, true)
   expect(applied.change?.summary).toEqual(checked.change?.summary)
-  expect(on.host.log.runs).toBe((want.runs?.[0] ?? 1) + (want.runs?.[1] ?? (applied.change ? 2 : 1)))
-  expect(on.host.log.uploads).toBe(want.uploads ?? 0)
+  expect(bench.host.log.runs).toBe((want.runs?.[0] ?? 1) + (want.runs?.[1] ?? (applied.change ? 2 : 1)))
+  expect(bench.host.log.uploads).toBe(want.uploads ?? 0)
   expect(applied.fields).toMatchObject(want.result ?? {})
-  if (one.verify) await on.sh(one.verify)
-  if (one.second_run === 'skip') return
-  const settled = await listing(one, on)
+  if (testCase.verify) await bench.sh(testCase.verify)
+  if (testCase.second_run === 'skip') return
+  const afterApply = await listing(testCase, bench)
   for (const apply of [false, true]) {
-    const again = await runModule(module, args, on, apply)
-    if (one.second_run === 'changed') return expect(again.change).toBeDefined()
+    const again = await runModule(module, args, bench, apply)
+    if (testCase.second_run === 'changed') return expect(again.change).toBeDefined()
     expect(again.change).toBeUndefined()
   }
-  expect(await listing(one, on)).toBe(settled)
+  expect(await listing(testCase, bench)).toBe(afterApply)
 }
 
 function expectChange(change: Awaited<ReturnType<typeof runModule>>['change'], want: Case['expect']) {
@@ -39,19 +39,25 @@ function expectChange(change: Awaited<ReturnType<typeof runModule>>['change'], w
   if (want.after !== undefined) expect(change?.differences?.[0]?.after).toBe(want.after)
 }
 
-async function fails(name: string, args: unknown, want: Case['expect'], one: Case, on: Bench) {
+async function expectFailure(
+  name: string,
+  args: unknown,
+  want: Case['expect'],
+  testCase: Case,
+  bench: Bench,
+) {
   const module = findModule(name)!
-  const error = await runModule(module, args, on, true).then(
+  const error = await runModule(module, args, bench, true).then(
     () => undefined,
     (e: Error & { fields?: object }) => e,
   )
   expect(error?.message).toContain(want.error)
   if (want.result) expect(error?.fields).toMatchObject(want.result)
-  if (one.verify) await on.sh(one.verify)
+  if (testCase.verify) await bench.sh(testCase.verify)
 }
 
 /** Captures the state that check mode must not modify. */
-async function listing(one: Case, on: Bench): Promise<string> {
-  const watched = one.watch === undefined ? '' : await on.sh(one.watch)
-  return `${await on.listing()}\n${watched}`
+async function listing(testCase: Case, bench: Bench): Promise<string> {
+  const watched = testCase.watch === undefined ? '' : await bench.sh(testCase.watch)
+  return `${await bench.listing()}\n${watched}`
 }

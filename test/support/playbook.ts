@@ -79,7 +79,7 @@ export async function runInFolder(
     context,
   }: { answers?: readonly Answer[]; interruptAt?: string; context?: Partial<ProcessContext> },
 ): Promise<Ran> {
-  const left = [...(answers ?? [])]
+  const pendingAnswers = [...(answers ?? [])]
   const stop = new AbortController()
   let stdout = ''
   let stderr = ''
@@ -97,7 +97,10 @@ export async function runInFolder(
       colour: false,
       cwd: dir,
       files: filesOfRun(),
-      ...(answers && { ask: async (_text, { until }) => given(left.length > 0 ? left.shift()! : '', until) }),
+      ...(answers && {
+        ask: async (_text, { until }) =>
+          resolveAnswer(pendingAnswers.length > 0 ? pendingAnswers.shift()! : '', until),
+      }),
       interrupt: () => stop.abort(),
       stop: stop.signal,
       abort: new AbortController().signal,
@@ -118,7 +121,7 @@ export async function runInFolder(
 
 type Answer = string | Interrupted | null | (() => Promise<string>)
 
-async function given(answer: Answer, until?: AbortSignal): Promise<string> {
+async function resolveAnswer(answer: Answer, until?: AbortSignal): Promise<string> {
   if (answer instanceof Interrupted) throw answer
   if (typeof answer === 'function') return answer()
   if (answer === null) await once(until!, 'abort')
@@ -130,12 +133,14 @@ function digest(events: readonly RunEvent[]): Pick<Ran, 'trace' | 'messages' | '
   const last = events.find((event) => event.type === 'run_finished')
   return {
     trace: finished.map(({ task, result }) => `${task.name} ${result.host}: ${result.status}`),
-    messages: finished.filter(({ task }) => task.module === 'debug').flatMap(({ result }) => shownBy(result)),
+    messages: finished
+      .filter(({ task }) => task.module === 'debug')
+      .flatMap(({ result }) => messagesOf(result)),
     stats: last?.stats ?? {},
   }
 }
 
-function shownBy(result: HostTaskResult): string[] {
+function messagesOf(result: HostTaskResult): string[] {
   return result.items
     .filter((item) => item.status === 'ok')
     .map(

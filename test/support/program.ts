@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path'
 import { build } from 'esbuild'
 
 const root = resolve(import.meta.dirname, '../..')
-let built: Promise<string> | undefined
+let buildPromise: Promise<string> | undefined
 
 /**
  * Returns the path of the CLI: the dist build if test/run.ts has just built it, otherwise a bundle made once per worker.
@@ -12,8 +12,8 @@ let built: Promise<string> | undefined
  */
 export function program(): Promise<string> {
   if (process.env.TSPLAY_BUILT === '1') return Promise.resolve(join(root, 'dist/runner/cli.cjs'))
-  built ??= bundle(join(root, '.lab-unit', `cli-${process.env.VITEST_POOL_ID ?? 0}.mjs`))
-  return built
+  buildPromise ??= bundle(join(root, '.lab-unit', `cli-${process.env.VITEST_POOL_ID ?? 0}.mjs`))
+  return buildPromise
 }
 
 async function bundle(path: string): Promise<string> {
@@ -33,7 +33,7 @@ async function bundle(path: string): Promise<string> {
   return path
 }
 
-export interface Started {
+export interface StartedProgram {
   readonly child: ChildProcess
   /** The exit code, or null if the process was killed by a signal. */
   readonly ended: Promise<number | null>
@@ -47,7 +47,7 @@ export interface Started {
 export async function startProgram(
   args: readonly string[],
   options: { readonly cwd?: string; readonly env?: NodeJS.ProcessEnv } = {},
-): Promise<Started> {
+): Promise<StartedProgram> {
   const child = spawn(process.execPath, [await program(), ...args], options)
   let text = ''
   for (const stream of [child.stdout, child.stderr])
@@ -56,6 +56,6 @@ export async function startProgram(
     })
   const [ended, closed] = ['exit', 'close'].map(
     (event) => new Promise<number | null>((resolve) => child.once(event, resolve)),
-  ) as [Started['ended'], Started['closed']]
+  ) as [StartedProgram['ended'], StartedProgram['closed']]
   return { child, ended, closed, text: () => text }
 }

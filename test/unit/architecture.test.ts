@@ -73,14 +73,14 @@ describe('architecture', () => {
     const allowed = layers
       .slice(0, layers.indexOf(folder) + 1)
       .filter((part) => !forbidden[folder]?.includes(part))
-    const wrong = modules
+    const violations = modules
       .filter((module) => folderOf(module.path) === folder)
       .flatMap((module) =>
         [...local(module), ...module.imports.filter((name) => /^tsplay/.test(name))]
           .filter((path) => !allowed.includes(folderOf(path)))
           .map((path) => `${module.path} → ${path}`),
       )
-    expect(wrong).toEqual([])
+    expect(violations).toEqual([])
   })
 
   it('has no directory with more than 30 files', () => {
@@ -129,9 +129,9 @@ describe('architecture', () => {
   it('reads files for tasks only through disk.ts', () => {
     const reads =
       /\b(?:read(?:File|dir|link)|open(?:dir)?|l?stat|exists|access|realpath|createReadStream|copyFile|cp|glob)(?:Sync)?\b|^[^{]/
-    const forTasks = /^(?:modules|expression|engine|plan|vars|syntax)\/|^glob/
+    const taskCodePattern = /^(?:modules|expression|engine|plan|vars|syntax)\/|^glob/
     const paths = [
-      ...modules.filter(({ path }) => forTasks.test(path)).map(({ path }) => `runner/${path}`),
+      ...modules.filter(({ path }) => taskCodePattern.test(path)).map(({ path }) => `runner/${path}`),
       ...readModules(join(root, 'roles')).map(({ path }) => `roles/${path}`),
     ]
     const direct = paths.filter((path) =>
@@ -146,10 +146,10 @@ describe('architecture', () => {
   })
 
   it('spawns processes only in the allowed files', () => {
-    const starters = modules.filter((module) =>
+    const spawningModules = modules.filter((module) =>
       module.imports.some((name) => /^node:(child_process|worker_threads)$/.test(name)),
     )
-    const paths = starters.map((module) => module.path).sort()
+    const paths = spawningModules.map((module) => module.path).sort()
     expect(paths).toEqual([
       'app/kubernetes/kubectl.ts',
       'app/options/vault-keys.ts',

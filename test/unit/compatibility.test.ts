@@ -20,7 +20,7 @@ const expected = JSON.parse(read('expected.json')) as {
   readonly options: readonly { readonly args: readonly string[]; readonly options: Record<string, unknown> }[]
 }
 
-function copied(): string {
+function copyFixture(): string {
   const dir = temporaryFolder()
   cpSync(recorded, dir, { recursive: true })
   return dir
@@ -70,13 +70,13 @@ const firstOptions: CliOptions = {
 
 describe('compatibility with the first release', () => {
   it('runs a playbook with a role and a custom module', async () => {
-    const ran = await play(read('play.yaml'), { dir: copied() })
+    const ran = await play(read('play.yaml'), { dir: copyFixture() })
     expect([...ran.messages, `exit ${ran.exitCode}`]).toEqual(expected.play)
   })
 
   it('generates the same node configuration from an inventory that sets all role variables', async () => {
     const files = { 'inventory.yaml': read('inventory.yaml') }
-    const ran = await play(read('configuration.yaml'), { dir: copied(), files, args: ['-c', 'local'] })
+    const ran = await play(read('configuration.yaml'), { dir: copyFixture(), files, args: ['-c', 'local'] })
     expect([...ran.messages, `exit ${ran.exitCode}`]).toEqual(expected.configuration)
   })
 
@@ -104,18 +104,18 @@ describe('compatibility with the first release', () => {
   })
 
   it('accepts the original options of the TypeScript API', async () => {
-    const dir = copied()
+    const dir = copyFixture()
     let text = ''
-    const stdout = { write: (more: string) => (text += more) }
-    const never = new AbortController().signal
+    const stdout = { write: (chunk: string) => (text += chunk) }
+    const neverAborted = new AbortController().signal
     const context = { stdout, stderr: stdout, colour: false, cwd: dir, interrupt: () => undefined }
-    const code = await run(firstOptions, { ...context, stop: never, abort: never })
+    const code = await run(firstOptions, { ...context, stop: neverAborted, abort: neverAborted })
     expect(text).toContain('given 4')
     expect(code).toBe(exitCodes.ok)
   })
 
   it('validates a backup and finds its data', async () => {
-    const dir = copied()
+    const dir = copyFixture()
     const playbook = `- hosts: server-1
   connection: local
   gather_facts: true

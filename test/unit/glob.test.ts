@@ -12,6 +12,6 @@ it.each([
   ['[9-0x]', 'x', '5'],
   ['[a-]', '-', 'b'],
   ['\\d.?', '\\d.😀', '1.x'],
-])('%s matches %s but not %s', (pattern, yes, no) => {
-  expect([matchesGlob(pattern, yes), matchesGlob(pattern, no)]).toEqual([true, false])
+])('%s matches %s but not %s', (pattern, matching, nonMatching) => {
+  expect([matchesGlob(pattern, matching), matchesGlob(pattern, nonMatching)]).toEqual([true, false])
 })

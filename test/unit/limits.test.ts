@@ -16,7 +16,7 @@ import { knownHostsCache, parseKnownHosts } from '../../runner/transport/ssh/kno
 import { play, temporaryFolder } from '../support/playbook.js'
 import { expression, scopeOf } from './expression/support.js'
 import { load } from './inventory/support.js'
-import { brief, read, source } from './syntax/support.js'
+import { formatBrief, read, source } from './syntax/support.js'
 
 /*
  * Checks the limits in docs/limits.md. The large inputs are ten times a realistic size, so a parser with quadratic running time
@@ -29,7 +29,7 @@ const lines = (count: number, line: (index: number) => string): string =>
 /** Renders a template file. Returns its output, or the diagnostics if it does not compile. */
 function jinja(text: string, values: Readonly<Record<string, unknown>> = {}): unknown {
   const messages: string[] = []
-  const compiled = compileJinjaFile(source(text, 'x.j2'), (found) => void messages.push(brief(found)))
+  const compiled = compileJinjaFile(source(text, 'x.j2'), (found) => void messages.push(formatBrief(found)))
   return compiled ? compiled.evaluate(scopeOf(values)) : messages.join('\n')
 }
 

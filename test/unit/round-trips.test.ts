@@ -54,7 +54,7 @@ const text = fc.oneof(
     .map((parts) => parts.join('')),
 )
 const isTemplate = (value: string): boolean => /\{[{%#]|<%|%>/.test(value)
-const inOneLine = (value: string): boolean => !/[\r\n\0]/.test(value)
+const isSingleLine = (value: string): boolean => !/[\r\n\0]/.test(value)
 
 const value = fc.letrec((tie) => ({
   value: fc.oneof(
@@ -72,13 +72,13 @@ const value = fc.letrec((tie) => ({
 })).value
 
 /** Formats a value as a Python literal. */
-function python(each: unknown): string {
+function toPythonLiteral(each: unknown): string {
   if (each === null) return 'None'
   if (typeof each === 'boolean') return each ? 'True' : 'False'
-  if (Array.isArray(each)) return `[${each.map(python).join(', ')}]`
+  if (Array.isArray(each)) return `[${each.map(toPythonLiteral).join(', ')}]`
   if (typeof each === 'object')
     return `{${Object.entries(each)
-      .map((pair) => pair.map(python).join(': '))
+      .map((pair) => pair.map(toPythonLiteral).join(': '))
       .join(', ')}}`
   return typeof each === 'string'
     ? `'${JSON.stringify(each).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")}'`
@@ -88,7 +88,7 @@ function python(each: unknown): string {
 it('round-trips Python literals', () => {
   fc.assert(
     fc.property(value, (each) => {
-      expect(pythonLiteral(python(each))).toEqual(each)
+      expect(pythonLiteral(toPythonLiteral(each))).toEqual(each)
     }),
   )
 })
@@ -107,7 +107,7 @@ it('round-trips inventory variables in INI and YAML', () => {
   fc.assert(
     fc.property(value, (each) => {
       const texts = {
-        hosts: `[web]\none x=${shellWord(python(each))}\n`,
+        hosts: `[web]\none x=${shellWord(toPythonLiteral(each))}\n`,
         'hosts.yaml': stringifyYaml({ web: { hosts: { one: { x: each } } } }),
       }
       for (const name of Object.keys(texts)) {
@@ -120,14 +120,14 @@ it('round-trips inventory variables in INI and YAML', () => {
 })
 
 it('round-trips text through Jinja string literals, to_json and to_yaml', () => {
-  const string = (each: string): string => `'${each.replace(/[\\']/g, '\\$&')}'`
+  const quoteString = (each: string): string => `'${each.replace(/[\\']/g, '\\$&')}'`
   const print = (source: string, x: string): unknown =>
     compileJinjaFile({ path: 'x.j2', text: source }, ({ message }) => expect.unreachable(message))?.evaluate(
       scopeOf({ x }),
     )
   fc.assert(
     fc.property(text, (x) => {
-      expect(print(`{{ ${string(x)} }}`, '')).toBe(x)
+      expect(print(`{{ ${quoteString(x)} }}`, '')).toBe(x)
       expect(JSON.parse(String(print('{{ x | to_json }}', x)))).toBe(x)
       if (!/[\0-\x08\x0b-\x1f\x7f-\x9f\ufeff\ufffe\uffff]/.test(x))
         expect(read(`a: ${print('{{ [x] | to_yaml }}', x)}`).value).toEqual({ a: [x] })
@@ -138,14 +138,14 @@ it('round-trips text through Jinja string literals, to_json and to_yaml', () => 
 it('round-trips ssh_config values', () => {
   const quoted = (each: string): string => `"${each.replace(/["\\]/g, '\\$&')}"`
   fc.assert(
-    fc.property(fc.array(text.filter(inOneLine), { minLength: 1 }), (words) => {
+    fc.property(fc.array(text.filter(isSingleLine), { minLength: 1 }), (words) => {
       expect(configLine(`  Host = ${words.map(quoted).join(' ')} # who`, 'x:1')?.words).toEqual(words)
     }),
   )
 })
 
 it('round-trips ansible.cfg settings', () => {
-  const plain = text.filter((each) => inOneLine(each) && !/(^|\s);/.test(each)).map((each) => each.trim())
+  const plain = text.filter((each) => isSingleLine(each) && !/(^|\s);/.test(each)).map((each) => each.trim())
   fc.assert(
     fc.property(fc.array(plain), (values) => {
       const lines = values.map((each, index) => `key_${index} = ${each}`)
@@ -175,13 +175,13 @@ it('round-trips plain and hashed known_hosts entries for any port', async () => 
       globalKnownHostsFiles: [],
     }
     const name = `${each.address.toLowerCase()} ${each.port}`
-    const own = known.get(name) ?? key()
-    known.set(name, own)
+    const hostKey = known.get(name) ?? key()
+    known.set(name, hostKey)
     const check = (hostKeyPolicy: 'accept-new' | 'strict') =>
       hostKeyCheck({ ...settings, hostKeyPolicy }, knownHostsCache())
-    expect((await check('accept-new')).verify(own)).toBeUndefined()
+    expect((await check('accept-new')).verify(hostKey)).toBeUndefined()
     const { verify } = await check('strict')
-    expect(verify(own)).toBeUndefined()
+    expect(verify(hostKey)).toBeUndefined()
     expect(verify(key())?.code).toBe('host-key-changed')
   })
   await fc.assert(property, { numRuns: runs(50) })

@@ -59,8 +59,10 @@ export const kubeGroupedPeers = pure(
     const blocks = compact([...addresses, ...input.firewall_node_networks.filter(isCidr)])
     const all = { host: '', server: false, node_ips: blocks, external_ips: [], address: '', facts: null }
     // One agent without facts is enough to preserve the current rules. Keep two, because each host filters itself out.
-    const unseen = agents.filter(({ facts, node_ips: own }) => facts === null && own.length === 0).slice(0, 2)
-    return [...peers.filter(({ server }) => server), all, ...unseen]
+    const unaddressedAgents = agents
+      .filter(({ facts, node_ips: own }) => facts === null && own.length === 0)
+      .slice(0, 2)
+    return [...peers.filter(({ server }) => server), all, ...unaddressedAgents]
   },
 )
 

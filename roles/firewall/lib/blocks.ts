@@ -17,7 +17,7 @@ export const isSource = (source: string): boolean => readAddress(source.split('/
 
 /** Merges the sources into the fewest CIDR blocks that cover them exactly. A short list of plain addresses is unchanged. */
 export function compact(sources: readonly string[]): readonly string[] {
-  const ranges = merged(sources.map(rangeOf))
+  const ranges = mergeRanges(sources.map(rangeOf))
   const count = ranges.reduce((sum, { first, end }) => sum + end - first, 0n)
   return count <= maxSingleSources && !sources.some((each) => each.includes('/'))
     ? sources
@@ -26,7 +26,7 @@ export function compact(sources: readonly string[]): readonly string[] {
 
 /** Subtracts the `removed` addresses from a source, and returns the remaining blocks. */
 export function without(source: string, removed: readonly string[]): readonly string[] {
-  const cut = (ranges: readonly Range[], gap: Range): Range[] =>
+  const subtractRange = (ranges: readonly Range[], gap: Range): Range[] =>
     ranges.flatMap((range) =>
       gap.version !== range.version || gap.end <= range.first || gap.first >= range.end
         ? [range]
@@ -39,7 +39,7 @@ export function without(source: string, removed: readonly string[]): readonly st
   return removed
     .filter(isSource)
     .map(rangeOf)
-    .reduce(cut, [rangeOf(source)])
+    .reduce(subtractRange, [rangeOf(source)])
     .flatMap(blocksOf)
 }
 
@@ -51,7 +51,7 @@ function rangeOf(source: string): Range {
   return { version, first, end: first + size }
 }
 
-function merged(ranges: readonly Range[]): Range[] {
+function mergeRanges(ranges: readonly Range[]): Range[] {
   const result: Range[] = []
   for (const range of ranges.toSorted((a, b) => a.version - b.version || Number(a.first - b.first))) {
     const last = result.at(-1)

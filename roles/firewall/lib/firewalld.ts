@@ -13,12 +13,12 @@ export interface RichRule {
 }
 
 /** The policies of tsplay: one for input, one for forwarding. */
-const incoming = 'tsplay-k3s'
-const forwarded = 'tsplay-k3s-fwd'
+const inputPolicy = 'tsplay-k3s'
+const forwardPolicy = 'tsplay-k3s-fwd'
 
 export type Policies = Readonly<Record<string, readonly RichRule[]>>
 
-const none: RichRule = { family: null, source: null, destination: null, port: null, protocol: null }
+const emptyRule: RichRule = { family: null, source: null, destination: null, port: null, protocol: null }
 const familyOf = (source: string): string => `ipv${ipVersion(source.split('/')[0])}`
 
 /** Builds the rules of both policies. */
@@ -28,19 +28,21 @@ export function richRules(table: readonly FirewallLine[], networks: readonly str
       line.ports.map((each): RichRule => {
         const [port = '', protocol = ''] = each.split('/')
         const source = from === 'any' ? {} : { family: familyOf(from), source: from }
-        return each === vrrp ? { ...none, ...source, protocol: vrrp } : { ...none, ...source, port, protocol }
+        return each === vrrp
+          ? { ...emptyRule, ...source, protocol: vrrp }
+          : { ...emptyRule, ...source, port, protocol }
       }),
     ),
   )
   const byText = new Map(rules.map((rule) => [richText(rule), rule]))
   return {
-    [incoming]: [
+    [inputPolicy]: [
       ...byText.values(),
-      ...networks.map((source) => ({ ...none, family: familyOf(source), source })),
+      ...networks.map((source) => ({ ...emptyRule, family: familyOf(source), source })),
     ],
-    [forwarded]: networks.flatMap((cidr) => [
-      { ...none, family: familyOf(cidr), source: cidr },
-      { ...none, family: familyOf(cidr), destination: cidr },
+    [forwardPolicy]: networks.flatMap((cidr) => [
+      { ...emptyRule, family: familyOf(cidr), source: cidr },
+      { ...emptyRule, family: familyOf(cidr), destination: cidr },
     ]),
   }
 }
@@ -66,7 +68,7 @@ function runningRules(output: string, policy: string): readonly string[] | null 
 
 /** Returns the sources that tsplay's runtime policy allows. */
 export function allowedByFirewalld(output: string): readonly AllowedSource[] {
-  return (runningRules(output, incoming) ?? []).flatMap((rule) => {
+  return (runningRules(output, inputPolicy) ?? []).flatMap((rule) => {
     const [, from, port] = /source address="([^"]*)" port port="([^"]*)"/.exec(rule) ?? []
     return from === undefined || port === undefined ? [] : [{ from, ports: [port] }]
   })

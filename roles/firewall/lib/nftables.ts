@@ -56,7 +56,7 @@ export function openingRules(table: readonly FirewallLine[], networks: readonly 
       })
     }),
   )
-  const through = networks.flatMap((cidr) => {
+  const networkRules = networks.flatMap((cidr) => {
     const word = cidr.includes(':') ? 'ip6' : 'ip'
     return [
       `input ${word} saddr ${cidr} accept`,
@@ -64,7 +64,7 @@ export function openingRules(table: readonly FirewallLine[], networks: readonly 
       `forward ${word} daddr ${cidr} accept`,
     ]
   })
-  return [...input, ...through]
+  return [...input, ...networkRules]
 }
 
 const families = [
@@ -74,16 +74,20 @@ const families = [
 
 /** Formats the sources of one IP version as set elements. Sets cannot overlap, so sources inside another one are omitted. */
 function sourceSet(from: readonly string[], version: 4 | 6): string {
-  const own = [...new Set(from)].filter((one) => one !== 'any' && ipVersion(one.split('/')[0]) === version)
-  const contained = (one: string) =>
-    own.some((other) => other !== one && other.includes('/') && cidrContains(other, one))
-  return own.filter((one) => !contained(one)).join(', ')
+  const sources = [...new Set(from)].filter(
+    (one) => one !== 'any' && ipVersion(one.split('/')[0]) === version,
+  )
+  const isContained = (one: string) =>
+    sources.some((other) => other !== one && other.includes('/') && cidrContains(other, one))
+  return sources.filter((one) => !isContained(one)).join(', ')
 }
 
 function portSets({ ports }: FirewallLine): readonly string[] {
   if (ports.includes(vrrp)) return ['meta l4proto 112']
   return ['tcp', 'udp'].flatMap((protocol) => {
-    const own = ports.filter((port) => port.endsWith(`/${protocol}`)).map((port) => port.split('/')[0])
-    return own.length === 0 ? [] : [`${protocol} dport { ${own.join(', ')} }`]
+    const portNumbers = ports
+      .filter((port) => port.endsWith(`/${protocol}`))
+      .map((port) => port.split('/')[0])
+    return portNumbers.length === 0 ? [] : [`${protocol} dport { ${portNumbers.join(', ')} }`]
   })
 }

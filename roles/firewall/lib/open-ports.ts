@@ -51,7 +51,7 @@ export function firewallTable(request: FirewallRequest): readonly FirewallLine[]
   const nodePort = node.agent ? '10250' : String(node.api)
   const nonNodeSources = [...api, ...node.vpn_networks, ...request.clusterNetworks]
   const kept = keptSources(peers, request.allowed, nodePort, gone, nonNodeSources)
-  const addresses = (those: readonly FirewallPeer[]) => those.flatMap((peer) => addressesOf(peer, dualStack))
+  const addresses = (group: readonly FirewallPeer[]) => group.flatMap((peer) => addressesOf(peer, dualStack))
   const servers = [
     ...addresses(peers.filter((peer) => peer.server)),
     ...keptSources(peers, request.allowed, etcd, gone, nonNodeSources),
@@ -62,14 +62,14 @@ export function firewallTable(request: FirewallRequest): readonly FirewallLine[]
     ...node.vpn_networks,
   ]
   const listeners = node.listeners.filter(({ from }) => from !== 'host')
-  const more: Readonly<Record<string, readonly string[]>> = {
+  const extraPorts: Readonly<Record<string, readonly string[]>> = {
     api: [`${request.endpointPort}/tcp`],
     nodes: request.betweenNodes,
   }
-  const between = [...new Set(listeners.map(({ name }) => name))].map((name): FirewallLine => {
-    const own = listeners.filter((listener) => listener.name === name)
-    const from = own[0]!.from === 'servers' ? servers : [...nodes, ...(name === 'api' ? api : [])]
-    const ports = [...new Set<string>([...own.map(({ port }) => port), ...(more[name] ?? [])])]
+  const listenerLines = [...new Set(listeners.map(({ name }) => name))].map((name): FirewallLine => {
+    const matching = listeners.filter((listener) => listener.name === name)
+    const from = matching[0]!.from === 'servers' ? servers : [...nodes, ...(name === 'api' ? api : [])]
+    const ports = [...new Set<string>([...matching.map(({ port }) => port), ...(extraPorts[name] ?? [])])]
     return { name, ports, from: [...new Set(from.map(withoutFullPrefix))], exclusive: true }
   })
   const open = (
@@ -80,7 +80,7 @@ export function firewallTable(request: FirewallRequest): readonly FirewallLine[]
     from.length === 0 ? [] : [{ name, ports, from: from.map(withoutFullPrefix), exclusive: false }]
   const range = request.nodePortRange as `${number}-${number}`
   return [
-    ...between,
+    ...listenerLines,
     ...open('vrrp', request.vrrp && node.server ? [...new Set(servers)] : [], vrrp),
     ...open('node-ports', request.nodePortsFrom, `${range}/tcp`, `${range}/udp`),
     ...open('web', request.webFrom, '80/tcp', '443/tcp'),

@@ -60,7 +60,7 @@ export function keptSources(
   /** A port that only nodes, or only servers, may use. */
   nodePort: string,
   /** Addresses of nodes that have left the cluster. */
-  gone: readonly string[],
+  removedAddresses: readonly string[],
   /** Allowed sources that are not nodes. */
   nonNodeSources: readonly string[],
 ): readonly string[] {
@@ -68,5 +68,5 @@ export function keptSources(
   const nodes = allowed.filter(({ ports }) => ports.includes(nodePort)).map(({ from }) => from)
   return nodes
     .filter((from) => isSource(from) && !nonNodeSources.includes(from))
-    .flatMap((from) => without(from, gone))
+    .flatMap((from) => without(from, removedAddresses))
 }

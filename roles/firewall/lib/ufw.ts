@@ -11,7 +11,7 @@ export interface UfwRule {
   readonly proto: string
   readonly comment: string
 }
-type Allow = Pick<UfwRule, 'from' | 'port' | 'proto'>
+type AllowRule = Pick<UfwRule, 'from' | 'port' | 'proto'>
 
 /** Returns the sources that tsplay's current ufw rules allow. */
 export function allowedByUfw(rules: readonly UfwRule[], comment: string): readonly AllowedSource[] {
@@ -27,7 +27,10 @@ export function ufwChanges(
   rules: readonly UfwRule[],
   { comment, sshPort }: { readonly comment: string; readonly sshPort: number },
 ): readonly string[] {
-  const wanted = [...grouped(table), ...networks.map((from): Allow => ({ from, port: 'any', proto: 'any' }))]
+  const wanted = [
+    ...groupRules(table),
+    ...networks.map((from): AllowRule => ({ from, port: 'any', proto: 'any' })),
+  ]
   const added = wanted.filter(
     (allow) =>
       !rules.some(
@@ -48,7 +51,7 @@ export function ufwChanges(
 }
 
 /** Groups the ports into one rule per source and protocol. */
-function grouped(table: readonly FirewallLine[]): readonly Allow[] {
+function groupRules(table: readonly FirewallLine[]): readonly AllowRule[] {
   const rules = new Map<string, { from: string; proto: string; ports: string[] }>()
   for (const line of table)
     for (const from of line.from)
@@ -63,7 +66,8 @@ function grouped(table: readonly FirewallLine[]): readonly Allow[] {
   return [...rules.values()].map(({ from, proto, ports }) => ({ from, proto, port: ports.join(',') }))
 }
 
-const same = (a: Allow, b: Allow): boolean => a.from === b.from && a.port === b.port && a.proto === b.proto
+const same = (a: AllowRule, b: AllowRule): boolean =>
+  a.from === b.from && a.port === b.port && a.proto === b.proto
 
-const words = ({ from, to, port, proto }: Allow & { readonly to: string }): string =>
+const words = ({ from, to, port, proto }: AllowRule & { readonly to: string }): string =>
   `${proto === 'any' ? '' : ` proto ${proto}`} from ${from} to ${to}${port === 'any' ? '' : ` port ${port}`}`

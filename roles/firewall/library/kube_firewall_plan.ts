@@ -95,16 +95,16 @@ export const kubeFirewallPlanModule = defineControl({
     ]
     const table = cluster === undefined ? [] : firewallTable({ ...requestOf(cluster), allowed })
     const networks = cluster?.networks ?? []
-    const own = { comment, sshPort }
+    const ufwOptions = { comment, sshPort }
     const fields: Record<string, unknown> = { table }
-    if (ufw !== undefined) fields.ufw = ufwChanges(table, networks, ufw, own)
+    if (ufw !== undefined) fields.ufw = ufwChanges(table, networks, ufw, ufwOptions)
     if (firewalld !== undefined) {
       const policies = richRules(table, networks)
       fields.firewalld = { policies, changes: firewalldChanges(policies, firewalld) }
     }
     if (nftables !== undefined)
       fields.nftables = {
-        close: closingRules(table, networks, own),
+        close: closingRules(table, networks, ufwOptions),
         open: openingRules(table, networks),
       }
     return { fields }

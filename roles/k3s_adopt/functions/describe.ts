@@ -22,12 +22,15 @@ export const k3sDescription = pure(
     hostvars: HostVars<{ kube_installation?: { k3s?: Installation } }>
   }) => {
     const { inventory_hostname: host, hostvars } = input
-    const own = hostvars[host]!.kube_installation!.k3s!
+    const installation = hostvars[host]!.kube_installation!.k3s!
     const nodes = input.k3s_listed_nodes.map((node): ReadNode => {
       const found = hostvars[node.host]?.kube_installation?.k3s
       // Compare the cluster identity: from the controller, a node's private address may reach an unrelated machine.
       const isRead =
-        found?.cluster && own.cluster && found.problem === null && isSameCluster(found.cluster, own.cluster)
+        found?.cluster &&
+        installation.cluster &&
+        found.problem === null &&
+        isSameCluster(found.cluster, installation.cluster)
       return { ...node, actual: isRead ? found : null }
     })
     // A server without an agent is missing from the node list, so it needs an entry built by hand.
@@ -37,12 +40,12 @@ export const k3sDescription = pure(
       address: host,
       internal: host,
       server: true,
-      release: own.installed ?? '',
+      release: installation.installed ?? '',
     }
     return describeCluster(
       nodes.some((node) => node.host === host)
         ? nodes
-        : [...nodes, { ...agentless, annotated: own, actual: own }],
+        : [...nodes, { ...agentless, annotated: installation, actual: installation }],
       host,
     )
   },

@@ -18,7 +18,7 @@ const effectiveOf = (node: ReadNode): Effective => node.actual ?? node.annotated
 const urlOf = (node: ReadNode) => endpointOf(String(effectiveOf(node).settings.server))
 
 /** Returns the settings to write to the inventory, omitting secrets and the join settings that tsplay generates. */
-function expressible(node: ReadNode): Effective {
+function expressibleSettings(node: ReadNode): Effective {
   const { settings, environment } = effectiveOf(node)
   // Skip taints that a drop-in already appends: a duplicate taint makes node registration fail.
   const appended = (node.actual?.kept.drop_ins ?? []).flatMap((file) =>
@@ -44,7 +44,7 @@ function notesOf(node: ReadNode): string[] {
   const group = node.server ? 'server_config_yaml' : 'agent_config_yaml'
   const secrets = (values: Settings) =>
     Object.keys(values).filter((name) => !joinSettings.includes(name) && hasSecret(values[name]))
-  const place: Readonly<Record<string, string>> = {
+  const variableBySetting: Readonly<Record<string, string>> = {
     'agent-token': 'agent_token',
     'datastore-endpoint': 'k3s_datastore_endpoint',
   }
@@ -52,7 +52,7 @@ function notesOf(node: ReadNode): string[] {
   return [
     ...secrets(settings).map(
       (name) =>
-        `The secret in ${name} of HOSTS. Put it into ${place[name] ?? group}, encrypted with tsplay vault.`,
+        `The secret in ${name} of HOSTS. Put it into ${variableBySetting[name] ?? group}, encrypted with tsplay vault.`,
     ),
     ...secrets(environment).map(
       (name) =>
@@ -87,11 +87,11 @@ function notesOf(node: ReadNode): string[] {
 
 /** Returns the variables for the join address: a load balancer if any node uses one, otherwise the first server. */
 function endpointVariables(nodes: readonly ReadNode[], first: ReadNode, isFirstAtAddress: boolean): Settings {
-  const ofServers = nodes
+  const serverAddresses = nodes
     .filter(({ server }) => server)
     .flatMap(({ name, host, address, internal }) => [name, host, address, internal])
   const urls = nodes.flatMap((node) => urlOf(node) ?? [])
-  const { host, port } = urls.find((url) => !ofServers.includes(url.host)) ?? {
+  const { host, port } = urls.find((url) => !serverAddresses.includes(url.host)) ?? {
     host:
       urls.find((url) => [first.name, first.host, first.address].includes(url.host))?.host ?? first.internal,
     port: Number(effectiveOf(first).settings['https-listen-port'] ?? 6443),
@@ -102,8 +102,8 @@ function endpointVariables(nodes: readonly ReadNode[], first: ReadNode, isFirstA
   }
 }
 
-/** @param own the host on which the node list was read */
-export function describeCluster(listed: readonly ReadNode[], own: string): Description {
+/** @param queriedHost the host on which the node list was read */
+export function describeCluster(listed: readonly ReadNode[], queriedHost: string): Description {
   // The first server has no join URL. If several have none, prefer the one that other nodes joined.
   const rank = (node: ReadNode): number =>
     urlOf(node)
@@ -115,7 +115,7 @@ export function describeCluster(listed: readonly ReadNode[], own: string): Descr
   const agents = listed.filter(({ server }) => !server)
   const [first] = servers as [ReadNode]
   const describe = (group: readonly ReadNode[], isServer: boolean) => {
-    const variables = variablesOfGroup(group.map(expressible), isServer)
+    const variables = variablesOfGroup(group.map(expressibleSettings), isServer)
     return group.map(({ name, address, actual }, at) => {
       const binDir = dirname(actual?.binary ?? '/usr/local/bin/k3s')
       return {
@@ -133,7 +133,7 @@ export function describeCluster(listed: readonly ReadNode[], own: string): Descr
   return {
     variables: {
       ...(releases.length === 1 && { k3s_version: releases[0] }),
-      ...endpointVariables(listed, first, first.host !== own || own === first.address),
+      ...endpointVariables(listed, first, first.host !== queriedHost || queriedHost === first.address),
       ...(effectiveOf(first).settings['datastore-endpoint'] !== undefined && { use_external_database: true }),
       user_kubectl: false,
     },

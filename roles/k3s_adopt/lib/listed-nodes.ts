@@ -21,7 +21,7 @@ type Node = NodeObject & {
 }
 
 /** Converts the asterisks that k3s writes in place of a secret to a tsplay mask. */
-const masked = (value: string): string => (value === '********' ? maskOf(value) : value)
+const normalizeMask = (value: string): string => (value === '********' ? maskOf(value) : value)
 
 function annotatedSettings({ metadata: { annotations = {} } }: Node): Effective {
   const words: string[] = JSON.parse(annotations['k3s.io/node-args'] ?? '[]')
@@ -29,11 +29,11 @@ function annotatedSettings({ metadata: { annotations = {} } }: Node): Effective 
   const environment = Object.entries(variables)
     // Some releases set K3S_DATA_DIR to the directory of their unpacked binaries, which is not a user setting.
     .filter(([name, value]) => name !== 'K3S_DATA_DIR' || !/\/data\/[0-9a-f]{64}$/.test(value))
-    .map(([name, value]) => [name, masked(value)])
+    .map(([name, value]) => [name, normalizeMask(value)])
   const merged = mergeSources({
     environment: Object.fromEntries(environment),
     files: [],
-    flags: flagsOf(words.map(masked)),
+    flags: flagsOf(words.map(normalizeMask)),
   })
   return { settings: maskSecrets(merged.settings), environment: maskSecrets(merged.environment) }
 }
@@ -43,20 +43,23 @@ const addressOf = (node: Node | undefined, type: string) =>
 
 /**
  * Converts the API's node objects. If `own` was reached at its external address, external addresses are used for all nodes.
- * @param own the node that tsplay connected to, and the name or address used for the connection
+ * @param queriedNode the node that tsplay connected to, and the name or address used for the connection
  */
-export function listedNodes(nodes: readonly Node[], own: { name: string; host: string }): ListedNode[] {
+export function listedNodes(
+  nodes: readonly Node[],
+  queriedNode: { name: string; host: string },
+): ListedNode[] {
   const isExternal =
     addressOf(
-      nodes.find(({ metadata }) => metadata.name === own.name),
+      nodes.find(({ metadata }) => metadata.name === queriedNode.name),
       'ExternalIP',
-    ) === own.host
+    ) === queriedNode.host
   return nodes.map((node) => {
     const { name, labels } = node.metadata
     const internal = addressOf(node, 'InternalIP') ?? name
     return {
       name,
-      host: name === own.name ? own.host : name === own.host ? `${name}.node` : name,
+      host: name === queriedNode.name ? queriedNode.host : name === queriedNode.host ? `${name}.node` : name,
       address: (isExternal && addressOf(node, 'ExternalIP')) || internal,
       internal,
       server: ['control-plane', 'master', 'etcd'].some((role) => `node-role.kubernetes.io/${role}` in labels),

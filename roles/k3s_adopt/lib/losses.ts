@@ -44,11 +44,11 @@ export function lostSettings({ actual, next, hostname, url, servers }: Takeover)
     return actual.role === 'server' && actual.cluster !== null ? changes.filter(isIdentity) : []
   // Switching the join URL between servers is harmless, but switching away from a load balancer is a loss.
   const [joined, wanted] = [endpointOf(actual.server), endpointOf(url)]
-  const moves =
+  const changesServer =
     joined && wanted && !servers.includes(joined.host) && JSON.stringify(joined) !== JSON.stringify(wanted)
   return [
     ...changes.filter((change) => change.loses || isIdentity(change)),
-    ...(moves
+    ...(changesServer
       ? [{ kind: 'setting', name: 'server', before: actual.server, after: url, loses: true } as const]
       : []),
   ]

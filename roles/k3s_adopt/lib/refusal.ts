@@ -10,7 +10,7 @@ const withPlaceholder = (value: unknown): unknown =>
   Array.isArray(value) ? value.map(withPlaceholder) : isMasked(value) ? 'SECRET' : value
 
 function missingLines(losses: readonly SettingChange[], isServer: boolean): string[] {
-  const former = (kind: SettingChange['kind']) =>
+  const previousValues = (kind: SettingChange['kind']) =>
     Object.fromEntries(
       losses
         .filter((each) => each.kind === kind && each.before !== undefined && each.name !== 'server')
@@ -20,7 +20,7 @@ function missingLines(losses: readonly SettingChange[], isServer: boolean): stri
   const variables = {
     ...(endpoint && { api_endpoint: endpoint.host, api_port: endpoint.port }),
     ...inventoryVariables(
-      { settings: former('setting'), environment: former('variable') } as Effective,
+      { settings: previousValues('setting'), environment: previousValues('variable') } as Effective,
       isServer,
     ),
   }

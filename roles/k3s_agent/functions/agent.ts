@@ -10,9 +10,9 @@ export const k3sAgentToken = pure(
     k3s_tokens?: LoopResult
     k3s_join_token?: TaskResult
   }) => {
-    const ofServer = input.k3s_tokens?.results?.[1]?.text?.trim()
-    const limited = input.k3s_kept_token ?? input.k3s_join_token?.stdout?.trim()
-    const token = input.k3s_join_token_ttl === null ? ofServer : limited
+    const serverToken = input.k3s_tokens?.results?.[1]?.text?.trim()
+    const expiringToken = input.k3s_kept_token ?? input.k3s_join_token?.stdout?.trim()
+    const token = input.k3s_join_token_ttl === null ? serverToken : expiringToken
     return token ?? `(the token of ${input.k3s_first_server}, once it runs)`
   },
 )

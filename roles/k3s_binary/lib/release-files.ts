@@ -33,21 +33,21 @@ export function findReleaseFolder(root: string, files: readonly string[], releas
   const isFlat = files.some(
     (file) => parentOf(file) === root && /^k3s(-(arm64|armhf|s390x))?$/.test(nameOf(file)),
   )
-  const named = isFlat ? releaseOf(nameOf(root)) : undefined
+  const rootRelease = isFlat ? releaseOf(nameOf(root)) : undefined
   const exact = release === null ? undefined : folders.get(release)
   if (exact !== undefined) return exact
-  if (isFlat && (release === null || named === undefined || named === release)) return root
-  const held = [...folders.keys(), ...(named === undefined ? [] : [named])].sort()
-  if (release === null && held.length === 1) return folders.get(held[0]!) ?? root
-  if (held.length === 0)
+  if (isFlat && (release === null || rootRelease === undefined || rootRelease === release)) return root
+  const availableReleases = [...folders.keys(), ...(rootRelease === undefined ? [] : [rootRelease])].sort()
+  if (release === null && availableReleases.length === 1) return folders.get(availableReleases[0]!) ?? root
+  if (availableReleases.length === 0)
     throw new ReleaseFilesError(
       `airgap_dir ${root} contains no release of k3s: put the files of a release into it, or into a subdirectory such as ${root}/${release ?? 'v1.34.2+k3s1'}`,
     )
   throw new ReleaseFilesError(
     release === null
-      ? `airgap_dir ${root} contains several releases: set k3s_version to one of ${held.join(', ')}`
-      : `airgap_dir ${root} does not contain ${release}, only ${held.join(', ')}: ${
-          named === undefined
+      ? `airgap_dir ${root} contains several releases: set k3s_version to one of ${availableReleases.join(', ')}`
+      : `airgap_dir ${root} does not contain ${release}, only ${availableReleases.join(', ')}: ${
+          rootRelease === undefined
             ? `put the files of ${release} into ${root}/${release}`
             : `set airgap_dir to the parent directory, and put the files of ${release} into ${release}/ in it`
         }`,
@@ -66,9 +66,9 @@ export const imageArchive = /\.(tar(\.(zst|gz|bz2|lz4))?|tzst)$/
 
 /** Returns the k3s image archive and the user's archives. Of the formats that k3s publishes, only the smallest is used. */
 function imagesOf(files: readonly string[], arch: string): string[] {
-  const named = (suffix: string) =>
+  const findArchive = (suffix: string) =>
     files.find((file) => nameOf(file) === `k3s-airgap-images-${arch}${suffix}`)
-  const found = named('.tar.zst') ?? named('.tar.gz') ?? named('.tar')
+  const found = findArchive('.tar.zst') ?? findArchive('.tar.gz') ?? findArchive('.tar')
   const others = files.filter((file) => {
     const name = nameOf(file)
     // Skip the etcd release, which the kube_addons role reads from the same directory.
@@ -97,16 +97,16 @@ export function releaseFiles(
   arch: string,
   shared: readonly string[] = [],
 ): ReleaseFiles {
-  const own = files.filter((file) => parentOf(file) === folder)
-  const binary = own.find((file) => nameOf(file) === binaryNames[arch])
+  const folderFiles = files.filter((file) => parentOf(file) === folder)
+  const binary = folderFiles.find((file) => nameOf(file) === binaryNames[arch])
   if (binary === undefined)
     throw new ReleaseFilesError(
       `${folder} has no ${binaryNames[arch] ?? 'k3s'}, which hosts with ${arch} need`,
     )
   return {
     binary,
-    images: imagesOf([...own, ...shared], arch),
-    scripts: own.filter((file) => /^k3s-(killall|uninstall|agent-uninstall)\.sh$/.test(nameOf(file))),
+    images: imagesOf([...folderFiles, ...shared], arch),
+    scripts: folderFiles.filter((file) => /^k3s-(killall|uninstall|agent-uninstall)\.sh$/.test(nameOf(file))),
   }
 }
 

@@ -85,8 +85,9 @@ const shareList = sharedCalls<string[]>()
 /** Lists the release files in `root`, in its subdirectories, and in a sibling directory named after the release. */
 async function listFiles(root: string, release: string | null): Promise<string[]> {
   const folder = resolve(root)
-  const beside = release === null ? [] : [join(dirname(folder), release)].filter((each) => each !== folder)
-  const found = await Promise.all([filesIn(folder, 2), ...beside.map((each) => filesIn(each, 1))])
+  const siblingDirs =
+    release === null ? [] : [join(dirname(folder), release)].filter((each) => each !== folder)
+  const found = await Promise.all([filesIn(folder, 2), ...siblingDirs.map((each) => filesIn(each, 1))])
   return found.flat()
 }
 

@@ -17,20 +17,20 @@ const certificatesIn = (pem: string): X509Certificate[] =>
 const isRoot = (certificate: X509Certificate): boolean => isIssuedBy(certificate, certificate)
 
 /** Whether the certificate chains to one of the roots. */
-function reaches(
+function chainsToRoot(
   certificate: X509Certificate,
   roots: readonly X509Certificate[],
-  between: readonly X509Certificate[],
+  intermediates: readonly X509Certificate[],
 ): boolean {
   return (
     roots.some((root) => root.raw.equals(certificate.raw) || isIssuedBy(certificate, root)) ||
-    between.some(
+    intermediates.some(
       (next) =>
         isIssuedBy(certificate, next) &&
-        reaches(
+        chainsToRoot(
           next,
           roots,
-          between.filter((other) => other !== next),
+          intermediates.filter((other) => other !== next),
         ),
     )
   )
@@ -44,8 +44,8 @@ export function continuesCa({ next, present }: Pick<CaFile, 'next' | 'present'>)
   const [first, ...issuers] = certificatesIn(next)
   const known = certificatesIn(present)
   if (first === undefined || issuers.length === 0) return false
-  const between = [...known, ...issuers].filter((certificate) => !isRoot(certificate))
-  return reaches(first, known.filter(isRoot), between)
+  const intermediates = [...known, ...issuers].filter((certificate) => !isRoot(certificate))
+  return chainsToRoot(first, known.filter(isRoot), intermediates)
 }
 
 /** Prepends a new signing key to the service account key file. The old keys stay, so existing pod tokens remain valid. */

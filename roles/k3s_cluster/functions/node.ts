@@ -23,9 +23,9 @@ export const k3sRuntimeConfig = pure(
 /** Merges the kubelet arguments of the runtime and the user. If the user sets `cgroup-driver`, only the user's apply. */
 export const k3sKubeletArgs = pure(
   (input: { k3s_user_kubelet_args: readonly string[]; k3s_runtime_kubelet_args: readonly string[] }) => {
-    const own = input.k3s_user_kubelet_args
-    const hasDriver = own.some((arg) => arg.startsWith('cgroup-driver='))
-    return [...new Set([...(hasDriver ? [] : input.k3s_runtime_kubelet_args), ...own])]
+    const userArgs = input.k3s_user_kubelet_args
+    const hasDriver = userArgs.some((arg) => arg.startsWith('cgroup-driver='))
+    return [...new Set([...(hasDriver ? [] : input.k3s_runtime_kubelet_args), ...userArgs])]
   },
 )
 

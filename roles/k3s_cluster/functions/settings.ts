@@ -35,12 +35,14 @@ export const k3sGivenSettings = pure(
     k3s_actual: Installation | null
   }): Settings => {
     const kept = input.k3s_actual?.kept
-    const ofUser = kept && {
+    const userSources = kept && {
       ...kept,
       drop_ins: kept.drop_ins.filter(({ name }) => !name.includes('-tsplay-')),
     }
-    return settingsAfter(written(input.k3s_user_config, input.k3s_args, input.k3s_environment_lines), ofUser)
-      .settings
+    return settingsAfter(
+      written(input.k3s_user_config, input.k3s_args, input.k3s_environment_lines),
+      userSources,
+    ).settings
   },
 )
 

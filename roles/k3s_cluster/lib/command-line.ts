@@ -12,7 +12,7 @@ export interface Installation {
 const defaultPort = 6443
 
 /** The flags that each command accepts: `data` for --data-dir, `server` for --server. */
-const accepted: Readonly<Record<string, readonly ('data' | 'server')[]>> = {
+const flagsByCommand: Readonly<Record<string, readonly ('data' | 'server')[]>> = {
   server: ['data'],
   agent: ['data'],
   'etcd-snapshot delete': ['data', 'server'],
@@ -37,13 +37,13 @@ const accepted: Readonly<Record<string, readonly ('data' | 'server')[]>> = {
 }
 
 /** Snapshots taken by tsplay stay local and uncompressed, regardless of the settings for scheduled snapshots. */
-const forced: Readonly<Record<string, readonly string[]>> = {
+const forcedFlags: Readonly<Record<string, readonly string[]>> = {
   'etcd-snapshot save': ['--etcd-s3=false', '--etcd-snapshot-compress=false'],
 }
 
 /** Returns the known k3s command that `words` starts with, if any. */
 export const commandOf = (words: readonly string[]): string | undefined =>
-  [words.slice(0, 2).join(' '), words[0] ?? ''].find((name) => Object.hasOwn(accepted, name))
+  [words.slice(0, 2).join(' '), words[0] ?? ''].find((name) => Object.hasOwn(flagsByCommand, name))
 
 /**
  * Builds the argv for a k3s command. Most commands ignore config.yaml, so a non-default data directory or port must be
@@ -54,15 +54,15 @@ export const commandOf = (words: readonly string[]): string | undefined =>
 export function k3sWords({ binary, dataDir, port }: Installation, words: readonly string[]): string[] {
   const name = commandOf(words)
   if (name === undefined) throw new RangeError(`k3s has no command '${words.slice(0, 2).join(' ')}'`)
-  const takes = accepted[name]!
+  const acceptedFlags = flagsByCommand[name]!
   const length = name.split(' ').length
   return [
     binary,
     ...words.slice(0, length),
-    ...(takes.includes('data') && dataDir !== defaultDataDir ? ['--data-dir', dataDir] : []),
+    ...(acceptedFlags.includes('data') && dataDir !== defaultDataDir ? ['--data-dir', dataDir] : []),
     // Use -s, the only spelling of this flag that all releases accept.
-    ...(takes.includes('server') && port !== defaultPort ? ['-s', `https://127.0.0.1:${port}`] : []),
-    ...(forced[name] ?? []),
+    ...(acceptedFlags.includes('server') && port !== defaultPort ? ['-s', `https://127.0.0.1:${port}`] : []),
+    ...(forcedFlags[name] ?? []),
     ...words.slice(length),
   ]
 }

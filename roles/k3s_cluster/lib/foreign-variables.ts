@@ -57,8 +57,8 @@ export function unusedVariables(names: Iterable<string>): Readonly<Record<string
 
 /** Formats one warning for all unsupported variables, grouped by equivalent. */
 export function unusedVariablesText(unused: Readonly<Record<string, string>>): string {
-  const instead = new Set(Object.values(unused))
-  const parts = [...instead].map((text) => {
+  const replacements = new Set(Object.values(unused))
+  const parts = [...replacements].map((text) => {
     const names = Object.keys(unused).filter((name) => unused[name] === text)
     return `${names.join(', ')} (instead: ${text})`
   })

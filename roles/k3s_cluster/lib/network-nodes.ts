@@ -61,12 +61,13 @@ export function nodesToCompare(given: readonly GivenNode[]): Readonly<Record<str
       .flatMap((node, at) => (runsByDefaultRoute(node, cluster) ? [at] : []))
       .slice(0, 2)
     const addresses = nodes.map(({ network }) => network && defaultAddress(network, cluster))
-    const holders = new Map<string | null, number[]>()
+    const indexesByAddress = new Map<string | null, number[]>()
     for (const [at, address] of addresses.entries())
-      if (address !== null) holders.set(address, [...(holders.get(address) ?? []), at].slice(0, 2))
+      if (address !== null)
+        indexesByAddress.set(address, [...(indexesByAddress.get(address) ?? []), at].slice(0, 2))
     for (const [at, address] of addresses.entries())
-      for (const other of [...established, ...(holders.get(address) ?? [])]) chosen[at]!.add(other)
+      for (const other of [...established, ...(indexesByAddress.get(address) ?? [])]) chosen[at]!.add(other)
   }
-  const inOrder = (places: ReadonlySet<number>) => [...places].sort((a, b) => a - b).map((at) => given[at]!)
+  const inOrder = (indexes: ReadonlySet<number>) => [...indexes].sort((a, b) => a - b).map((at) => given[at]!)
   return Object.fromEntries(given.map(({ host }, at) => [host, inOrder(chosen[at]!)]))
 }

@@ -63,17 +63,17 @@ export function planNodeNetwork(
   // If the user sets the interface, k3s derives the address from it.
   if (network === null || wanted.flannelIface !== null) return { ...wanted, problem: null }
   const others = nodes.filter(({ host }) => host !== name)
-  const own = defaultAddress(network, cluster)
-  const twin = others.find(
-    (other) => own !== null && other.network && defaultAddress(other.network, cluster) === own,
+  const defaultIp = defaultAddress(network, cluster)
+  const conflictingNode = others.find(
+    (other) => defaultIp !== null && other.network && defaultAddress(other.network, cluster) === defaultIp,
   )
   if (wanted.nodeIp !== null) {
-    const holder = interfaceOf(network, firstOf(wanted.nodeIp))
+    const iface = interfaceOf(network, firstOf(wanted.nodeIp))
     const isNew = current === null || (current.nodeIp !== null && current.nodeIp !== wanted.nodeIp)
-    const chosen = leavesDefault(network, holder, cluster) && cluster.flannel ? holder!.name : null
+    const chosen = leavesDefault(network, iface, cluster) && cluster.flannel ? iface!.name : null
     return {
       nodeIp: wanted.nodeIp,
-      flannelIface: isNew || twin ? chosen : current.flannelIface,
+      flannelIface: isNew || conflictingNode ? chosen : current.flannelIface,
       problem: null,
     }
   }
@@ -81,12 +81,12 @@ export function planNodeNetwork(
 
   const holder = interfaceOf(network, address)
   const settings = leavesDefault(network, holder, cluster) ? settingsFor(holder!, address, cluster) : null
-  if (twin === undefined) {
+  if (conflictingNode === undefined) {
     const established = current !== null || others.some((other) => runsByDefaultRoute(other, cluster))
     return established || settings === null ? byDefaultRoute : { ...settings, problem: null }
   }
   return settings === null
-    ? { ...byDefaultRoute, problem: describeTwin(network, own!, twin, cluster) }
+    ? { ...byDefaultRoute, problem: describeConflict(network, defaultIp!, conflictingNode, cluster) }
     : { ...settings, problem: null }
 }
 
@@ -103,9 +103,9 @@ export const defaultAddress = (network: HostNetwork, cluster: ClusterNetwork): s
 /** Whether `holder` is an interface other than that of the default route. */
 const leavesDefault = (
   network: HostNetwork,
-  holder: Interface | undefined,
+  iface: Interface | undefined,
   cluster: ClusterNetwork,
-): boolean => holder !== undefined && holder.name !== defaultRoute(network, cluster).interface
+): boolean => iface !== undefined && iface.name !== defaultRoute(network, cluster).interface
 
 /** Whether an installed node uses the default route although its inventory address is on another interface. New nodes follow suit. */
 export function runsByDefaultRoute(
@@ -130,13 +130,18 @@ function settingsFor(
 }
 
 /** Matches interfaces created by k3s, container runtimes and pod networks. */
-const virtual = /^(cni|flannel|veth|cali|vxlan|kube-|tunl|cilium|lxc|docker|br-|virbr)/
+const virtualInterface = /^(cni|flannel|veth|cali|vxlan|kube-|tunl|cilium|lxc|docker|br-|virbr)/
 
-function describeTwin(network: HostNetwork, own: string, twin: NetworkNode, cluster: ClusterNetwork): string {
+function describeConflict(
+  network: HostNetwork,
+  defaultIp: string,
+  conflictingNode: NetworkNode,
+  cluster: ClusterNetwork,
+): string {
   const isFree = ({ name }: Interface) =>
-    name !== defaultRoute(network, cluster).interface && !virtual.test(name)
+    name !== defaultRoute(network, cluster).interface && !virtualInterface.test(name)
   const usable = network.interfaces.filter(isFree).flatMap((each) => settingsFor(each, '', cluster) ?? [])
-  const shared = `this host and ${twin.host} have the same address on the default route, ${own}, so nodes could not reach each other: `
+  const shared = `this host and ${conflictingNode.host} have the same address on the default route, ${defaultIp}, so nodes could not reach each other: `
   if (usable.length === 0)
     return `${shared}give this host a second network, and set cluster_node_ip to its address there`
   return `${shared}set ${usable.map(({ nodeIp }) => `cluster_node_ip: ${nodeIp}`).join(' or ')} for this host`

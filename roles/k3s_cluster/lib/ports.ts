@@ -41,14 +41,14 @@ export function flannelName({ backend = 'vxlan', conf, vpn }: FlannelSettings): 
 /** Returns the requirements of the configured backend. */
 export function flannelBackend(settings: FlannelSettings): FlannelBackend {
   const name = flannelName(settings)
-  const usual = backends[name] ?? { ports: [], kernelModule: null }
-  const own = readFlannelConf(settings.conf)
-  if (name === 'vxlan' && own?.Port) return { ...usual, ports: [`${own.Port}/udp`] }
-  if (name !== 'wireguard-native' || own === undefined) return usual
-  return { ...usual, ports: [`${own.ListenPort || 51820}/udp`, `${own.ListenPortV6 || 51821}/udp`] }
+  const builtIn = backends[name] ?? { ports: [], kernelModule: null }
+  const custom = readFlannelConf(settings.conf)
+  if (name === 'vxlan' && custom?.Port) return { ...builtIn, ports: [`${custom.Port}/udp`] }
+  if (name !== 'wireguard-native' || custom === undefined) return builtIn
+  return { ...builtIn, ports: [`${custom.ListenPort || 51820}/udp`, `${custom.ListenPortV6 || 51821}/udp`] }
 }
 
-interface OwnBackend {
+interface CustomBackend {
   readonly Type: string
   readonly Port?: number
   readonly ListenPort?: number
@@ -56,7 +56,7 @@ interface OwnBackend {
 }
 
 /** Parses the backend from `flannel-conf`. Returns undefined if it is missing or invalid; k3s reports invalid JSON itself. */
-function readFlannelConf(conf: string | null | undefined): OwnBackend | undefined {
+function readFlannelConf(conf: string | null | undefined): CustomBackend | undefined {
   try {
     const found = JSON.parse(conf ?? 'null')?.Backend
     return typeof found?.Type === 'string' ? found : undefined
@@ -90,20 +90,24 @@ export interface PortSettings {
 export function listenersOf(kind: NodeKind, settings: PortSettings): readonly Listener[] {
   const { api, loadBalancer, registry } = settings
   const server = kind.apiServer || kind.etcd
-  const on = (there: boolean, name: string, from: Listener['from'], ...ports: readonly Port[]): Listener[] =>
-    there ? ports.map((port) => ({ name, port, from })) : []
+  const listenersIf = (
+    isEnabled: boolean,
+    name: string,
+    from: Listener['from'],
+    ...ports: readonly Port[]
+  ): Listener[] => (isEnabled ? ports.map((port) => ({ name, port, from })) : [])
   return [
-    ...on(kind.etcd, 'etcd', 'servers', '2379-2380/tcp'),
-    ...on(kind.etcd, 'etcd-metrics', 'host', '2381-2382/tcp'),
+    ...listenersIf(kind.etcd, 'etcd', 'servers', '2379-2380/tcp'),
+    ...listenersIf(kind.etcd, 'etcd-metrics', 'host', '2381-2382/tcp'),
     // With the embedded registry, agents also listen on the API port to serve images.
-    ...on(registry !== null, 'registry', 'nodes', `${registry ?? 0}/tcp`),
-    ...on(server || registry !== null, 'api', 'nodes', `${api}/tcp`),
-    ...on(kind.apiServer, 'apiserver', 'host', `${api + 1}/tcp`),
-    ...on(!kind.apiServer, 'load-balancer', 'host', `${loadBalancer}/tcp`),
-    ...on(kind.apiServer, 'control-plane', 'host', '10257/tcp', '10259/tcp'),
-    ...on(kind.agent, 'nodes', 'nodes', '10250/tcp', ...flannelBackend(settings.flannel).ports),
-    ...on(kind.agent, 'kubelet-health', 'host', '10248/tcp'),
-    ...on(kind.agent && settings.kubeProxy, 'kube-proxy', 'host', '10249/tcp', '10256/tcp'),
+    ...listenersIf(registry !== null, 'registry', 'nodes', `${registry ?? 0}/tcp`),
+    ...listenersIf(server || registry !== null, 'api', 'nodes', `${api}/tcp`),
+    ...listenersIf(kind.apiServer, 'apiserver', 'host', `${api + 1}/tcp`),
+    ...listenersIf(!kind.apiServer, 'load-balancer', 'host', `${loadBalancer}/tcp`),
+    ...listenersIf(kind.apiServer, 'control-plane', 'host', '10257/tcp', '10259/tcp'),
+    ...listenersIf(kind.agent, 'nodes', 'nodes', '10250/tcp', ...flannelBackend(settings.flannel).ports),
+    ...listenersIf(kind.agent, 'kubelet-health', 'host', '10248/tcp'),
+    ...listenersIf(kind.agent && settings.kubeProxy, 'kube-proxy', 'host', '10249/tcp', '10256/tcp'),
   ]
 }
 

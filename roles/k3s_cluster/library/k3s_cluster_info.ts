@@ -47,7 +47,7 @@ fi`,
 )
 
 /** Pings servers directly: an agentless server has no node, and a node stays Ready for a while after k3s has stopped. */
-const pings = shellScript(
+const pingScript = shellScript(
   'k3s-ping',
   'probe',
   ['kubectl', 'urls', 'limit'],
@@ -56,7 +56,7 @@ const pings = shellScript(
 done`,
 )
 
-type Answer = ServerAnswer & { readonly error: string | null }
+type QueryResult = ServerAnswer & { readonly error: string | null }
 
 export const k3sClusterInfo = defineModule({
   name: 'k3s_cluster_info',
@@ -71,12 +71,12 @@ export const k3sClusterInfo = defineModule({
     ],
   },
   args,
-  async probe(host, args: Args): Promise<Answer> {
-    const answer = await readCluster(host, args)
-    const problem = args.without === undefined ? undefined : spareProblem(args.without, answer)
-    if (problem === undefined) return answer
+  async probe(host, args: Args): Promise<QueryResult> {
+    const queryResult = await readCluster(host, args)
+    const problem = args.without === undefined ? undefined : downtimeProblem(args.without, queryResult)
+    if (problem === undefined) return queryResult
     throw new ModuleFailure(`${args.without} cannot be stopped now: ${problem}`, {
-      answered: answer.error === null,
+      answered: queryResult.error === null,
     })
   },
   neverChanges: true,
@@ -85,21 +85,21 @@ export const k3sClusterInfo = defineModule({
   result: (_args, { nodes, agentless, error }) => ({ answered: error === null, error, nodes, agentless }),
 })
 
-async function readCluster(host: ProbeHost, args: Args): Promise<Answer> {
+async function readCluster(host: ProbeHost, args: Args): Promise<QueryResult> {
   const limit = `${Math.ceil(args.timeout)}s`
   const run = { kubectl: kubectlLine(args.kubectl), limit }
   const options = { timeoutMs: (args.timeout * 2 + 30) * 1000 }
-  const said = outputText((await host.query(listing({ ...run, columns: nodeColumns }, options))).stdout)
-  if (!said.startsWith('nodes\n'))
-    return { nodes: [], agentless: [], error: said.slice('error\n'.length).trim() || 'k3s does not answer' }
-  const at = said.lastIndexOf('\nmembers\n')
-  const nodes = parseNodes(said.slice(0, at))
-  const info = said.slice(at + 9)
+  const output = outputText((await host.query(listing({ ...run, columns: nodeColumns }, options))).stdout)
+  if (!output.startsWith('nodes\n'))
+    return { nodes: [], agentless: [], error: output.slice('error\n'.length).trim() || 'k3s does not answer' }
+  const at = output.lastIndexOf('\nmembers\n')
+  const nodes = parseNodes(output.slice(0, at))
+  const info = output.slice(at + 9)
   const error = membersProblem(info, nodes, args.agentless)
   if (error !== undefined) return { nodes: [], agentless: [], error }
   const members = parseMembers(info)
-  const asked = args.without === undefined ? membersWithoutNode(members, nodes) : members
-  const checked = await withHealth(host, asked, run, args)
+  const membersToCheck = args.without === undefined ? membersWithoutNode(members, nodes) : members
+  const checked = await withHealth(host, membersToCheck, run, args)
   const down = checked.filter(({ healthy }) => !healthy)
   return {
     nodes: nodes.map((node) =>
@@ -111,7 +111,7 @@ async function readCluster(host: ProbeHost, args: Args): Promise<Answer> {
 }
 
 /** Returns the reason why a server cannot be stopped safely, or undefined if it can. */
-const spareProblem = (name: string, { error, ...answer }: Answer): string | undefined =>
+const downtimeProblem = (name: string, { error, ...answer }: QueryResult): string | undefined =>
   error ?? restartProblem(name, viewCluster(new Map([['', answer]]), []).nodes)
 
 async function withHealth(
@@ -125,7 +125,7 @@ async function withHealth(
     ({ address }) => `https://${address.includes(':') ? `[${address}]` : address}:${port}`,
   )
   const options = { timeoutMs: (timeout * members.length + 30) * 1000 }
-  const { stdout } = await host.query(pings({ ...run, urls: urls.join(' ') }, options))
+  const { stdout } = await host.query(pingScript({ ...run, urls: urls.join(' ') }, options))
   const answers = outputText(stdout).split('\n')
   return members.map((member, at) => ({ ...member, healthy: answers[at] === 'yes' }))
 }

@@ -52,12 +52,12 @@ export const k3sKeyCheck = defineModule({
   },
   diff({ role }, { known, unknown }) {
     if (unknown.length === 0) return undefined
-    const named = unknown.map((key) => {
-      const meant = didYouMean(key, known)
-      return meant === undefined ? `'${key}'` : `'${key}' (did you mean '${meant}'?)`
+    const descriptions = unknown.map((key) => {
+      const suggestion = didYouMean(key, known)
+      return suggestion === undefined ? `'${key}'` : `'${key}' (did you mean '${suggestion}'?)`
     })
     throw new ModuleFailure(
-      `k3s ${role} has no setting ${named.join(', ')}: correct ${role}_config_yaml. \`k3s ${role} --help\` lists the settings. No node was restarted`,
+      `k3s ${role} has no setting ${descriptions.join(', ')}: correct ${role}_config_yaml. \`k3s ${role} --help\` lists the settings. No node was restarted`,
     )
   },
   apply: async () => ({}),

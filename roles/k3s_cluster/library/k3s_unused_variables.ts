@@ -14,7 +14,7 @@ export const k3sUnusedVariablesModule = defineControl({
   readOnly: true,
   run({ names }) {
     const unused = unusedVariables(names)
-    const isAny = Object.keys(unused).length > 0
-    return { fields: { unused }, ...(isAny ? { says: `warning: ${unusedVariablesText(unused)}` } : {}) }
+    const hasUnused = Object.keys(unused).length > 0
+    return { fields: { unused }, ...(hasUnused ? { says: `warning: ${unusedVariablesText(unused)}` } : {}) }
   },
 })

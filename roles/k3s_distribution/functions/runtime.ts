@@ -33,10 +33,10 @@ export const k3sRuntimeSettings = pure(
     cluster_pause_image: Text
     k3s_user_config: Settings
   }) => {
-    const isOwn = input.container_runtime === 'k3s'
+    const isEmbedded = input.container_runtime === 'k3s'
     const all = {
-      snapshotter: isOwn ? input.k3s_snapshotter : null,
-      'default-runtime': isOwn ? input.k3s_default_runtime : null,
+      snapshotter: isEmbedded ? input.k3s_snapshotter : null,
+      'default-runtime': isEmbedded ? input.k3s_default_runtime : null,
       'pause-image': input.cluster_pause_image,
     }
     const used = Object.entries(all).filter(

@@ -38,8 +38,8 @@ export function installerWarnings(names: readonly string[]): readonly string[] {
       (name) => /^(INSTALL_K3S_|GITHUB_URL$|ARCH$)/.test(name) && name !== 'INSTALL_K3S_SKIP_SELINUX_RPM',
     )
     .map((name) => {
-      const ours = installerVariables[name]
-      const instead = ours === undefined ? 'it has no effect' : `use ${ours} instead`
-      return `${name} in extra_install_envs is for k3s's installer, which tsplay does not run: ${instead}`
+      const replacement = installerVariables[name]
+      const advice = replacement === undefined ? 'it has no effect' : `use ${replacement} instead`
+      return `${name} in extra_install_envs is for k3s's installer, which tsplay does not run: ${advice}`
     })
 }

@@ -12,18 +12,19 @@ export function runArguments(cluster: string, subnet: string, settings: Settings
   const { address, port, publish, image, servers } = settings
   const isFirst = node.name === firstServer(cluster)
   const api = `${isLoopback(address) ? `${address.replace('localhost', '127.0.0.1')}:` : ''}${port}:6443`
-  const docker = [
+  const dockerArgs = [
     ...['run', '--detach', '--privileged', '--restart=unless-stopped', '--tmpfs=/run', '--tmpfs=/var/run'],
     ...[`--name=${node.name}`, `--hostname=${node.name}`, `--label=${clusterLabel}=${cluster}`],
     `--network=${cluster}`,
     `--ip=${cidrHost(subnet, node.number + (node.role === 'server' ? 1 : 10))}`,
     ...(isFirst ? [api, ...publish].map((each) => `--publish=${each}`) : ['--env=K3S_TOKEN']),
   ]
-  const join = isFirst
+  const joinArgs = isFirst
     ? servers > 1
       ? ['--cluster-init']
       : []
     : [`--server=https://${firstServer(cluster)}:6443`]
-  const own = node.role === 'server' ? [`--tls-san=${address}`, ...settings.server_args] : settings.agent_args
-  return [...docker, ...settings.run_args, image, node.role, ...join, ...own]
+  const roleArgs =
+    node.role === 'server' ? [`--tls-san=${address}`, ...settings.server_args] : settings.agent_args
+  return [...dockerArgs, ...settings.run_args, image, node.role, ...joinArgs, ...roleArgs]
 }

@@ -7,7 +7,7 @@ import type { Settings } from './request.js'
 const command = shellScript('k3s-docker', 'apply', ['words'], 'eval "docker $words" </dev/null')
 
 // The token is passed in the environment, so it never appears on a command line or leaves the host.
-const joining = shellScript(
+const joinScript = shellScript(
   'k3s-docker-join',
   'apply',
   ['server', 'words'],
@@ -32,15 +32,15 @@ until docker exec "$server" kubectl --request-timeout=10s get --raw "$object" >/
 done`,
 )
 
-const clock = shellScript('k3s-docker-clock', 'probe', [], 'date +%s')
+const clockScript = shellScript('k3s-docker-clock', 'probe', [], 'date +%s')
 
 /**
  * Runs docker and returns its output lines.
- * @param doing the action to name in the error message
+ * @param action the action to name in the error message
  */
-export async function docker(host: ProbeHost, doing: string, words: readonly string[]): Promise<string[]> {
+export async function docker(host: ProbeHost, action: string, words: readonly string[]): Promise<string[]> {
   const script = command({ words: joinWords(words) }, { timeoutMs: 1_800_000 })
-  return outputLines((await mustRun(host, script, doing)).stdout)
+  return outputLines((await mustRun(host, script, action)).stdout)
 }
 
 export const succeeds = async (host: ProbeHost, words: readonly string[]): Promise<boolean> =>
@@ -49,7 +49,7 @@ export const succeeds = async (host: ProbeHost, words: readonly string[]): Promi
 export const runJoining = (host: ProbeHost, cluster: string, name: string, words: readonly string[]) =>
   mustRun(
     host,
-    joining({ server: firstServer(cluster), words: joinWords(words) }, { timeoutMs: 600_000 }),
+    joinScript({ server: firstServer(cluster), words: joinWords(words) }, { timeoutMs: 600_000 }),
     `start ${name}`,
   )
 
@@ -67,7 +67,7 @@ export function awaitObject(
 
 /** Returns the host's current Unix time in seconds. */
 export const timeOf = async (host: ProbeHost): Promise<number> =>
-  Number(outputText((await host.query(clock({}))).stdout))
+  Number(outputText((await host.query(clockScript({}))).stdout))
 
 export const kubectl = (cluster: string): string[] => [
   'exec',

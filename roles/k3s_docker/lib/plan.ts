@@ -60,11 +60,11 @@ export function staleNodes(
   nodes: Iterable<string>,
   containers: readonly string[],
 ): string[] {
-  const isOwn = new RegExp(`^${cluster}-(?:server|agent)-\\d+$`)
-  return [...nodes].filter((name) => isOwn.test(name) && !containers.includes(name))
+  const nodeNamePattern = new RegExp(`^${cluster}-(?:server|agent)-\\d+$`)
+  return [...nodes].filter((name) => nodeNamePattern.test(name) && !containers.includes(name))
 }
 
-const recreate = 'remove the cluster with -e k3s_docker_state=absent, and create it again'
+const recreateHint = 'remove the cluster with -e k3s_docker_state=absent, and create it again'
 
 function settingsOf(request: Request, { network }: Found, fresh: boolean): Settings {
   const [given, stored] = [givenSettings(request), network?.settings]
@@ -74,14 +74,14 @@ function settingsOf(request: Request, { network }: Found, fresh: boolean): Setti
     if (image === undefined) throw refusal('a new cluster needs a release: add -e k3s_version=v1.34.2+k3s1')
     return { image, ...rest }
   }
-  if (stored === undefined) throw refusal(`the network ${request.name} is gone: ${recreate}`)
+  if (stored === undefined) throw refusal(`the network ${request.name} is gone: ${recreateHint}`)
   const differing = (Object.keys(given) as (keyof Settings)[])
     .filter((key) => JSON.stringify(given[key]) !== JSON.stringify(stored[key]))
     // Do not print arguments, which may contain secrets.
     .map((key) => (key.endsWith('_args') ? `other ${key}` : `${key} ${JSON.stringify(stored[key])}`))
   if (differing.length > 0)
     throw refusal(
-      `${request.name} has ${differing.join(', ')}, and only the number of agents can change: ${recreate}`,
+      `${request.name} has ${differing.join(', ')}, and only the number of agents can change: ${recreateHint}`,
     )
   return stored
 }
@@ -91,15 +91,16 @@ export function planCluster(request: Request, found: Found): Plan {
   const { name } = request
   if (found.network !== null && found.network.cluster !== name)
     throw refusal(`Docker has a network ${name} that tsplay has not made: set another k3s_docker_name`)
-  const own = containersOf(name, found)
-  const used = own.filter(({ state }) => state !== 'created')
+  const clusterContainers = containersOf(name, found)
+  const used = clusterContainers.filter(({ state }) => state !== 'created')
   const usedNames = used.map((container) => container.name)
   const fresh = used.length === 0
   const settings = settingsOf(request, found, fresh)
   if (!fresh && !usedNames.includes(firstServer(name)))
-    throw refusal(`the container ${firstServer(name)} is gone: ${recreate}`)
+    throw refusal(`the container ${firstServer(name)} is gone: ${recreateHint}`)
 
-  const agents = request.agents ?? Math.max(0, ...own.map((container) => numberOf(container.name)))
+  const agents =
+    request.agents ?? Math.max(0, ...clusterContainers.map((container) => numberOf(container.name)))
   const wanted = [...specs(name, 'server', settings.servers), ...specs(name, 'agent', agents)]
   const isWanted = (container: Container) => wanted.some((spec) => spec.name === container.name)
   for (const other of found.containers.filter(({ cluster }) => cluster !== name)) {
@@ -116,7 +117,7 @@ export function planCluster(request: Request, found: Found): Plan {
     settings,
     fresh,
     wanted,
-    discard: own.filter(({ state }) => state === 'created').map((container) => container.name),
+    discard: clusterContainers.filter(({ state }) => state === 'created').map((container) => container.name),
     start: used.filter((container) => isWanted(container) && container.state !== 'running'),
     create: wanted.filter((spec) => !usedNames.includes(spec.name)),
     surplus: usedNames

@@ -67,16 +67,18 @@ export const refusal = (problem: string): ModuleFailure =>
   new ModuleFailure(`${problem}. Nothing was changed`)
 
 /** Reserved options, which the role sets itself or depends on. */
-const ownOfK3s =
+const reservedK3sFlags =
   /^(?:-[tsd]|--(?:token|token-file|agent-token|server|node-name|with-node-id|data-dir|https-listen-port|disable-agent|write-kubeconfig))(?:=|$)/
-const ownOfDocker = /^(?:-[hp]|--(?:name|hostname|net|network|ip|rm|restart|publish|init))(?:=|$)/
+const reservedDockerFlags = /^(?:-[hp]|--(?:name|hostname|net|network|ip|rm|restart|publish|init))(?:=|$)/
 
-function wordsOf(variable: string, line: string | null | undefined, own: RegExp): string[] | undefined {
+function wordsOf(variable: string, line: string | null | undefined, reserved: RegExp): string[] | undefined {
   if (line === null || line === undefined) return undefined
   const words = splitShellWords(line)
-  const taken = words.find((each) => own.test(each))
-  if (taken !== undefined)
-    throw refusal(`k3s_docker_${variable} cannot have ${taken.split('=')[0]}, because the role depends on it`)
+  const conflict = words.find((each) => reserved.test(each))
+  if (conflict !== undefined)
+    throw refusal(
+      `k3s_docker_${variable} cannot have ${conflict.split('=')[0]}, because the role depends on it`,
+    )
   return words
 }
 
@@ -101,9 +103,9 @@ export function givenSettings(request: Request): Partial<Settings> {
   const { servers, address, port, publish } = request
   const all = {
     ...{ image: imageOf(request), servers, address, port, publish },
-    server_args: wordsOf('server_args', request.server_args, ownOfK3s),
-    agent_args: wordsOf('agent_args', request.agent_args, ownOfK3s),
-    run_args: wordsOf('run_args', request.run_args, ownOfDocker),
+    server_args: wordsOf('server_args', request.server_args, reservedK3sFlags),
+    agent_args: wordsOf('agent_args', request.agent_args, reservedK3sFlags),
+    run_args: wordsOf('run_args', request.run_args, reservedDockerFlags),
   }
   return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== null && value !== undefined))
 }

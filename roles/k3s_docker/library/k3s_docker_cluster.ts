@@ -17,7 +17,7 @@ const args = z.strictObject({
 
 type Args = z.output<typeof args>
 
-const works = (name: string, { nodes, containers }: Found): boolean =>
+const isNodeReady = (name: string, { nodes, containers }: Found): boolean =>
   /^Ready\b/.test(nodes?.get(name) ?? '') &&
   containers.some((each) => each.name === name && each.state === 'running')
 
@@ -31,8 +31,8 @@ const fieldsOf = ({ cluster }: Args, found: Found, plan: Plan, since?: number) =
   })),
   without_network: plan.settings.server_args.join('=').includes('--flannel-backend=none'),
   surplus: plan.surplus,
-  to_drain: plan.surplus.filter((name) => works(name, found)),
-  to_cordon: plan.surplus.filter((name) => works(name, found) && found.nodes?.get(name) === 'Ready'),
+  to_drain: plan.surplus.filter((name) => isNodeReady(name, found)),
+  to_cordon: plan.surplus.filter((name) => isNodeReady(name, found) && found.nodes?.get(name) === 'Ready'),
 })
 
 function summaryOf({ cluster, shrink }: Args, { nodes }: Found, plan: Plan): string[] {

@@ -10,10 +10,10 @@ export const k3sHealthAnswers = pure(
   }) =>
     Object.fromEntries(
       input.k3s_servers.flatMap((host) => {
-        const answer =
+        const queryResult =
           input.hostvars[host]!.k3s_health_nodes ??
           input.k3s_health_outside?.results?.find(({ item }) => item === host)
-        return answer?.rc === 0 ? [[host, answer.stdout ?? '']] : []
+        return queryResult?.rc === 0 ? [[host, queryResult.stdout ?? '']] : []
       }),
     ),
 )

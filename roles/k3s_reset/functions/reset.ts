@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-const keeps = ['logs', 'password', 'releases', 'user', 'firewall', 'host']
+const keepChoices = ['logs', 'password', 'releases', 'user', 'firewall', 'host']
 const extras = [
   ...['settings', 'forwarding', 'boot', 'runtime', 'kubelet', 'cni'],
   ...['calico', 'cilium', 'kube-router', 'weave'],
@@ -10,7 +10,7 @@ const extras = [
 /** Returns the unknown values in k3s_reset_keep and k3s_reset_also. */
 export const k3sResetUnknown = pure(
   (input: { k3s_reset_keep: readonly string[]; k3s_reset_also: readonly string[] }) => [
-    ...input.k3s_reset_keep.filter((word) => !keeps.includes(word)),
+    ...input.k3s_reset_keep.filter((word) => !keepChoices.includes(word)),
     ...input.k3s_reset_also.filter((word) => !extras.includes(word)),
   ],
 )

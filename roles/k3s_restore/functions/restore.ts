@@ -72,13 +72,13 @@ export const k3sSnapshotServers = pure(
     }),
 )
 
-const s3 = 'etcd-s3-'
+const s3Prefix = 'etcd-s3-'
 
 /** Returns the server's S3 settings without the `etcd-s3-` prefix, overridden by `snapshot_s3`. */
 export const k3sS3Settings = pure((input: { k3s_server_settings: Settings; snapshot_s3: Settings }) => {
   const configured = Object.entries(input.k3s_server_settings)
-    .filter(([key]) => key.startsWith(s3))
-    .map(([key, value]) => [key.slice(s3.length), value] as const)
+    .filter(([key]) => key.startsWith(s3Prefix))
+    .map(([key, value]) => [key.slice(s3Prefix.length), value] as const)
   return { ...Object.fromEntries(configured), ...input.snapshot_s3 }
 })
 

@@ -5,7 +5,7 @@ import type { Snapshot } from './snapshots.js'
 export type S3Settings = Readonly<Record<string, unknown>>
 
 /** The lifetime of a signed URL, in seconds. */
-const validity = 900
+const expirySeconds = 900
 
 const encode = (text: string): string =>
   encodeURIComponent(text).replace(
@@ -66,15 +66,15 @@ export function snapshotListUrl(settings: S3Settings, now: Date): string | undef
   const endpoint = given === 's3.amazonaws.com' ? `s3.${region}.amazonaws.com` : given
   const scheme = settings.insecure === true ? 'http' : 'https'
   const lookup = text('bucket-lookup-type') ?? 'auto'
-  const inHost = lookup === 'dns' || (lookup !== 'path' && /\.amazonaws\.com$/.test(endpoint))
+  const isVirtualHosted = lookup === 'dns' || (lookup !== 'path' && /\.amazonaws\.com$/.test(endpoint))
   const folder = text('folder')?.replace(/^\/+|\/+$/g, '')
   return signedUrl(
     {
-      origin: `${scheme}://${inHost ? `${bucket}.` : ''}${endpoint}`,
-      path: inHost ? '/' : `/${bucket}`,
+      origin: `${scheme}://${isVirtualHosted ? `${bucket}.` : ''}${endpoint}`,
+      path: isVirtualHosted ? '/' : `/${bucket}`,
       // The delimiter excludes subdirectories, where k3s stores metadata.
       query: { 'list-type': '2', delimiter: '/', ...(folder && { prefix: `${folder}/` }) },
-      expires: validity,
+      expires: expirySeconds,
     },
     { accessKey, secretKey, sessionToken: text('session-token'), region },
     now,

@@ -74,7 +74,7 @@ export const snapshotInS3 = (name: string, now: number): Snapshot => ({
 })
 
 /** Servers take scheduled snapshots simultaneously, so snapshots less than this many seconds apart are equally recent. */
-const sameTime = 60
+const toleranceSeconds = 60
 
 /**
  * Returns the snapshot with the given name, or the newest one for `latest`. Ties go to the first in the list, so callers must
@@ -83,7 +83,7 @@ const sameTime = 60
 export function chooseSnapshot(all: readonly Snapshot[], wanted: string): Snapshot | undefined {
   if (wanted !== 'latest') return all.find(({ name }) => name === wanted)
   const newest = Math.max(...all.map(({ time }) => time))
-  return all.find(({ time }) => newest - time < sameTime)
+  return all.find(({ time }) => newest - time < toleranceSeconds)
 }
 
 /**

@@ -59,7 +59,7 @@ export const k3sSnapshotsModule = defineControl({
     const isListed = s3 !== '' || bucket !== ''
     const unlisted = uses_s3 && !isListed && wanted !== 'latest' ? snapshotInS3(wanted, now) : undefined
     const chosen = chooseSnapshot(all, wanted) ?? unlisted
-    if (!chosen) throw new ModuleFailure(missing(wanted, snapshots), listed)
+    if (!chosen) throw new ModuleFailure(notFoundMessage(wanted, snapshots), listed)
     const tokens = servers.find(({ host }) => host === chosen.host) ?? servers[0]
     return {
       fields: {
@@ -74,7 +74,7 @@ export const k3sSnapshotsModule = defineControl({
   },
 })
 
-function missing(wanted: string, snapshots: readonly Snapshot[]): string {
+function notFoundMessage(wanted: string, snapshots: readonly Snapshot[]): string {
   if (snapshots.length === 0) return 'the servers have no etcd snapshots'
   const names = snapshots.slice(0, 5).map(({ name }) => name)
   return `no server has a snapshot '${wanted}'; the newest are ${names.join(', ')}. To list all, run snapshots.yaml`

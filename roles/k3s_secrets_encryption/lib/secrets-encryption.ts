@@ -1,19 +1,19 @@
 import { hasChange, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 
 /** The first releases that can enable encryption in a cluster created without it. */
-const enablesLater: readonly Release[] = ['v1.33.7+k3s3', 'v1.34.3+k3s3', 'v1.35.0+k3s3']
+const lateEnableSince: readonly Release[] = ['v1.33.7+k3s3', 'v1.34.3+k3s3', 'v1.35.0+k3s3']
 
 /** The first releases with `rotate-keys`, which rotates the key in one command. */
-const rotatesKeys: readonly Release[] = ['v1.30.5+k3s1', 'v1.31.1+k3s1']
+const rotateKeysSince: readonly Release[] = ['v1.30.5+k3s1', 'v1.31.1+k3s1']
 
-export const canEnableLater = (release: Release): boolean => hasChange(release, enablesLater)
+export const canEnableLater = (release: Release): boolean => hasChange(release, lateEnableSince)
 
-export const hasRotateKeys = (release: Release): boolean => hasChange(release, rotatesKeys)
+export const hasRotateKeys = (release: Release): boolean => hasChange(release, rotateKeysSince)
 
 /** The encryption configuration of a server: missing, disabled, or with an active key. */
 export type EncryptionState = 'none' | 'off' | 'on'
 
-interface Switch {
+interface EncryptionToggle {
   /** Whether the running servers have `secrets-encryption`. */
   readonly running: boolean
   /** Whether the inventory sets it. */
@@ -23,8 +23,8 @@ interface Switch {
 }
 
 /** Returns the reason why changing `secrets-encryption` would make Secrets unreadable, or undefined if the change is safe. */
-export function switchProblem({ running, wanted, state, release }: Switch): string | undefined {
-  if (!running && wanted && state === 'none') return switchOnProblem(release)
+export function switchProblem({ running, wanted, state, release }: EncryptionToggle): string | undefined {
+  if (!running && wanted && state === 'none') return enableProblem(release)
   if (running && !wanted && state === 'on')
     return (
       'Secrets are encrypted in the datastore, and without secrets-encryption the servers cannot read them: ' +
@@ -34,7 +34,7 @@ export function switchProblem({ running, wanted, state, release }: Switch): stri
 }
 
 /** Returns the error for setting `secrets-encryption` on servers that run without it. */
-function switchOnProblem(release: Release | null): string {
+function enableProblem(release: Release | null): string {
   const reason =
     'the servers run without secrets-encryption. If only this setting changed, each server would create its own key, and ' +
     'Secrets could no longer be read'
@@ -82,8 +82,8 @@ export interface EncryptionRequest {
   readonly wanted: boolean
 }
 
-const atRest = ['start', 'reencrypt_finished']
-const step = (command: string[], from = atRest, configure = false): EncryptionStep => ({
+const idleStages = ['start', 'reencrypt_finished']
+const step = (command: string[], from = idleStages, configure = false): EncryptionStep => ({
   command,
   from,
   configure,
@@ -126,5 +126,5 @@ export function planEncryption(
       problem:
         'the servers were started without secrets-encryption, and need it from now on: add secrets-encryption: true to server_config_yaml in the inventory, then run this again',
     }
-  return { steps: [step(['enable'], atRest, true), ...newKey] }
+  return { steps: [step(['enable'], idleStages, true), ...newKey] }
 }

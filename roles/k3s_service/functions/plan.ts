@@ -20,16 +20,16 @@ interface Input {
 }
 
 /** Omitted from the plan step: labels and taints are changed through the API, and kube_node reports them. */
-const ofRegistration = ['node-label', 'node-taint']
+const registrationSettings = ['node-label', 'node-taint']
 /** Matches the files from node_prep that k3s does not read. */
-const ofHost = /^\/etc\/(modules-load\.d|sysctl\.d|NetworkManager)\//
+const hostOnlyFiles = /^\/etc\/(modules-load\.d|sysctl\.d|NetworkManager)\//
 /** Matches the files whose changes are already listed as settings. */
-const hasSettings = /\.service$|\.env$|\/init\.d\//
+const settingsFilePattern = /\.service$|\.env$|\/init\.d\//
 
 function changedSettings({ k3s_actual: actual, k3s_planned: planned }: Input): Setting[] {
   const shown = (value: unknown): Text => (listOf(value).length === 0 ? null : showValue(value))
   return (planned ? settingChanges(actual, planned) : [])
-    .filter(({ name }) => !ofRegistration.includes(name))
+    .filter(({ name }) => !registrationSettings.includes(name))
     .map(({ name, before, after }) => ({ name, before: shown(before), after: shown(after) }))
 }
 
@@ -41,7 +41,7 @@ export const k3sChangedFiles = pure((...tasks: readonly (FileResults | undefined
     .flatMap(({ item }) =>
       typeof item === 'string' ? item : item.read === false ? [] : (item.dest ?? item.path ?? []),
     )
-    .filter((path) => !ofHost.test(path)),
+    .filter((path) => !hostOnlyFiles.test(path)),
 )
 
 /** Returns the kube_plan_step arguments that describe whether and why k3s would be started. */
@@ -49,12 +49,12 @@ export const k3sPlannedStep = pure((input: Input) => {
   const { k3s_actual: actual, k3s_from_release: before, k3s_release: after } = input
   if (!input.k3s_needs_start) return {}
   if (actual.role === null) return { action: input.k3s_creates_cluster ? 'create' : 'join', note: after }
-  const named = changedSettings(input)
+  const settingChanges = changedSettings(input)
   const settings = [
     ...(after === null || before === after ? [] : [{ name: 'release', before, after }]),
-    ...named,
+    ...settingChanges,
     ...input.k3s_planned_files
-      .filter((path) => named.length === 0 || !hasSettings.test(path))
+      .filter((path) => settingChanges.length === 0 || !settingsFilePattern.test(path))
       .map((name) => ({ name })),
   ]
   const runs = actual.service === 'active' || actual.service === 'activating'

@@ -96,7 +96,7 @@ const knownFailures: readonly KnownFailure[] = [
   },
 ]
 
-const knownBy = (passes: KnownFailure['passes']): string =>
+const patternFor = (passes: KnownFailure['passes']): string =>
   knownFailures
     .filter((failure) => failure.passes === passes)
     .map(({ says }) => says)
@@ -114,9 +114,9 @@ export const logPatterns = {
   final:
     '(Failed to validate connection to cluster|server is not ready:).*(Node password rejected|CA hash does not match|not authorized|Unauthorized|invalid token)',
   /** Permanent errors that make k3s exit at every start. */
-  lasting: knownBy(undefined),
+  lasting: patternFor(undefined),
   /** Transient errors that make k3s exit until another server is ready. */
-  passing: knownBy(true),
+  passing: patternFor(true),
 } as const
 
 /** A diagnosis based on the k3s log. */
@@ -128,7 +128,7 @@ export interface Explanation {
 }
 
 /** Formats a log line for display: strips the timestamp, and extracts the message from etcd's JSON lines. */
-function readable(line: string): string {
+function formatLogLine(line: string): string {
   const [, json] = /^(\{.*\})$/.exec(line.trim()) ?? []
   if (json === undefined) return line.replace(/^time="[^"]*" /, '').trim()
   const [level, message, error] = ['level', 'msg', 'error'].map(
@@ -143,12 +143,12 @@ const isConsequence = (line: string): boolean => /context canceled|server is sto
 /** Diagnoses a k3s failure from its log lines, given oldest first. */
 export function explainFailure(lines: readonly string[]): Explanation {
   const errors = lines.filter((line) => new RegExp(logPatterns.errors).test(line))
-  const known = (some: readonly string[]) =>
-    knownFailures.find(({ says }) => some.some((line) => new RegExp(says).test(line)))
+  const findKnownFailure = (candidates: readonly string[]) =>
+    knownFailures.find(({ says }) => candidates.some((line) => new RegExp(says).test(line)))
   // The fatal line names the cause; earlier errors may be unrelated, or caused by the shutdown.
   const fatal = errors.findLast((line) => /level=fatal|"level":"fatal"|Shutdown request received/.test(line))
-  const cause = (fatal === undefined ? undefined : known([fatal])) ?? known(errors)
+  const cause = (fatal === undefined ? undefined : findKnownFailure([fatal])) ?? findKnownFailure(errors)
   const causes = errors.filter((line) => !isConsequence(line))
-  const shown = [...new Set((causes.length > 0 ? causes : errors).map(readable))]
+  const shown = [...new Set((causes.length > 0 ? causes : errors).map(formatLogLine))]
   return { cause: cause?.means ?? null, errors: shown.slice(-5) }
 }

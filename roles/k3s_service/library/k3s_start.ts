@@ -79,7 +79,7 @@ echo started
 echo "$began"`,
 )
 
-const endings: Readonly<Record<string, (timeout: number) => string>> = {
+const failureReasons: Readonly<Record<string, (timeout: number) => string>> = {
   late: (timeout) => `in ${timeout} s`,
   hopeless: () => 'because it keeps logging the same error',
   ended: () => 'because it ended',
@@ -120,12 +120,12 @@ export const k3sStart = defineModule({
     const [outcome = '', ...log] = outputText(completed.stdout).split('\n')
     if (outcome === 'started') return action === 'wait' ? {} : { began: Number(log[0]) }
     const found = readLog(log.join('\n'))
-    const how = endings[outcome]?.(timeout) ?? outputText(completed.stderr)
+    const outcomeText = failureReasons[outcome]?.(timeout) ?? outputText(completed.stderr)
     // Include only one line here. The role prints the full diagnosis, also for nodes that start but never become Ready.
     const last = [...found.errors, ...found.last].at(-1)
-    const why = found.cause === null ? last : `likely: ${found.cause}`
-    const message = `could not ${verb} ${unit}.service ${how}`
-    throw new ModuleFailure(why === undefined ? message : `${message}\n  ${why}`, { ...found })
+    const detail = found.cause === null ? last : `likely: ${found.cause}`
+    const message = `could not ${verb} ${unit}.service ${outcomeText}`
+    throw new ModuleFailure(detail === undefined ? message : `${message}\n  ${detail}`, { ...found })
   },
   result: (args, state) => service.result!(asService(args), state),
 })

@@ -11,9 +11,9 @@ export const k3sTokenServer = pure(
     k3s_answering: Hosts
   }) => {
     const { k3s_token_servers_with_old: keepers, k3s_token_servers_with_new: told } = input
-    const made = input.k3s_servers.map((host) => input.hostvars[host]!.k3s_token_selected_server)
+    const tokenHosts = input.k3s_servers.map((host) => input.hostvars[host]!.k3s_token_selected_server)
     return (
-      made.find((host) => host !== undefined) ??
+      tokenHosts.find((host) => host !== undefined) ??
       keepers.find((host) => told.includes(host)) ??
       keepers[0] ??
       told[0] ??
@@ -62,8 +62,8 @@ export const k3sTokenNew = pure(
 /** Checks that a server rejects the old token and accepts the new one. Returns the problem, or null. */
 export const k3sRotationProblem = pure((input: { k3s_token_test_results?: LoopResult }) => {
   const [old, next] = input.k3s_token_test_results?.results ?? []
-  const isRefusal = (stderr = '') => /not authorized|Unauthorized/.test(stderr)
+  const isUnauthorized = (stderr = '') => /not authorized|Unauthorized/.test(stderr)
   if (old?.rc === 0) return 'still accepts the old token'
-  if (!isRefusal(old?.stderr)) return 'gave no answer to the old token, which may still be valid'
-  return isRefusal(next?.stderr) ? 'refuses the new token' : null
+  if (!isUnauthorized(old?.stderr)) return 'gave no answer to the old token, which may still be valid'
+  return isUnauthorized(next?.stderr) ? 'refuses the new token' : null
 })

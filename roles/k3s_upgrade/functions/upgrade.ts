@@ -25,8 +25,8 @@ export const k3sUpgradeApiHost = pure(
       const { service, role } = input.hostvars[host]!.facts.k3s
       return service === 'active' && role === 'server'
     }
-    const outside = (host: string) => !input.ansible_play_hosts_all.includes(host)
-    return input.k3s_api_servers.find(runs) ?? input.k3s_api_servers.find(outside) ?? null
+    const isOutsidePlay = (host: string) => !input.ansible_play_hosts_all.includes(host)
+    return input.k3s_api_servers.find(runs) ?? input.k3s_api_servers.find(isOutsidePlay) ?? null
   },
 )
 
@@ -54,23 +54,25 @@ export const k3sOtherReleases = pure(
     hostvars: HostVars<{ k3s_node_name: string }>
     k3s_server_versions?: LoopResult<string>
   }): ServerRelease[] => {
-    const own = new Set(input.k3s_server_releases.map(({ name }) => input.hostvars[name]!.k3s_node_name))
+    const serverNames = new Set(
+      input.k3s_server_releases.map(({ name }) => input.hostvars[name]!.k3s_node_name),
+    )
     const nodes = Object.values(input.k3s_seen_nodes)
       .filter(({ metadata: { labels } }) => labels['node-role.kubernetes.io/control-plane'] !== undefined)
-      .filter(({ metadata }) => !own.has(metadata.name))
+      .filter(({ metadata }) => !serverNames.has(metadata.name))
       .map(({ metadata, status: { nodeInfo } }) => ({
         name: metadata.name,
         from: nodeInfo.kubeletVersion,
         to: nodeInfo.kubeletVersion,
       }))
     // Also use the output of `k3s --version`, because agentless servers are not nodes and the API may be down.
-    const asked = (input.k3s_server_versions?.results ?? []).flatMap(({ item: name, stdout }) => {
+    const queriedReleases = (input.k3s_server_versions?.results ?? []).flatMap(({ item: name, stdout }) => {
       const release = parseRelease(stdout)
       return release === null || nodes.some(({ to }) => to === release)
         ? []
         : [{ name, from: release, to: release }]
     })
-    return [...nodes, ...asked]
+    return [...nodes, ...queriedReleases]
   },
 )
 
@@ -151,8 +153,8 @@ export const k3sFormerMember = pure(
 )
 
 /** Compares two tokens. `given` may be just the password, or the full K10<CA hash>::server:<password>. */
-const isSameToken = (given: string, ofServer: string): boolean =>
-  given.startsWith('K10') ? given === ofServer : given === ofServer.replace(/^K10[^:]*::(server:)?/, '')
+const isSameToken = (given: string, serverToken: string): boolean =>
+  given.startsWith('K10') ? given === serverToken : given === serverToken.replace(/^K10[^:]*::(server:)?/, '')
 
 /** Returns the reasons why nodes could not join with the inventory's token. */
 export const k3sTokenProblems = pure(

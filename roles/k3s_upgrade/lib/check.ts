@@ -65,6 +65,6 @@ export function checkChange({ node, place, servers, settings, encryption }: Chan
 /** Checks the etcd upgrade path, unless a server already runs the new etcd: in that case the others must follow. */
 function etcdProblems({ etcd, from, to }: NodeChange, servers: readonly NodeRelease[]): string[] {
   if (!etcd || from === null || to === null) return []
-  const begun = servers.some((server) => server.from !== null && !changesEtcd(server.from, to))
-  return begun ? [] : [etcdProblem(from, to)].filter((problem) => problem !== undefined)
+  const hasStarted = servers.some((server) => server.from !== null && !changesEtcd(server.from, to))
+  return hasStarted ? [] : [etcdProblem(from, to)].filter((problem) => problem !== undefined)
 }

@@ -2,7 +2,7 @@ import { minorOfEtcd, missedEtcdStep } from 'tsplay/roles/kube_cluster/lib/etcd.
 import { isOlder, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 
 /** The etcd version embedded in k3s, starting at each release. Only versions that restrict upgrades are listed. */
-const embedded: readonly (readonly [since: Release, etcd: string])[] = [
+const etcdVersions: readonly (readonly [since: Release, etcd: string])[] = [
   ['v1.37.0+k3s1', '3.7.0'],
   ['v1.36.2+k3s1', '3.6.12'],
   ['v1.34.0+k3s1', '3.6.4'],
@@ -13,11 +13,11 @@ const embedded: readonly (readonly [since: Release, etcd: string])[] = [
 ]
 
 /** The intermediate k3s release required to reach each etcd minor version. */
-const through = { '3.6': 'v1.33.10+k3s1', '3.7': 'v1.36.4+k3s1' } as const
+const intermediateReleases = { '3.6': 'v1.33.10+k3s1', '3.7': 'v1.36.4+k3s1' } as const
 
 /** Returns the etcd version in a k3s release. Releases older than the table are treated as having 3.5.0. */
 export const etcdOf = (release: Release): string =>
-  embedded.find(([since]) => !isOlder(release, since))?.[1] ?? '3.5.0'
+  etcdVersions.find(([since]) => !isOlder(release, since))?.[1] ?? '3.5.0'
 
 /** Whether two releases embed different etcd minor versions. The older etcd cannot read the newer one's data. */
 export const changesEtcd = (from: Release, to: Release): boolean =>
@@ -30,6 +30,6 @@ export function etcdProblem(from: Release, to: Release): string | undefined {
   return (
     missed &&
     `${to} has etcd ${minorOfEtcd(next)}. Upgrading to it needs etcd ${missed.from} or later, but ${from} has ${old}: ` +
-      `${missed.risk}. Upgrade all servers to ${through[missed.to]} first`
+      `${missed.risk}. Upgrade all servers to ${intermediateReleases[missed.to]} first`
   )
 }

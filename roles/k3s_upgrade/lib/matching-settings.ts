@@ -4,7 +4,7 @@ import { listOf } from 'tsplay/roles/k3s_cluster/lib/installation/settings.js'
 export type ServerConfig = Readonly<Record<string, unknown>>
 
 /** Settings that must match on all servers, with their defaults. See CriticalControlArgs in k3s's pkg/daemons/config. */
-const alike: Readonly<Record<string, string>> = {
+const criticalSettings: Readonly<Record<string, string>> = {
   'agent-token': '',
   'cluster-cidr': '10.42.0.0/16',
   'cluster-dns': '',
@@ -25,7 +25,7 @@ const alike: Readonly<Record<string, string>> = {
 }
 
 /** Settings that cannot change after the cluster is created. */
-const permanent = ['cluster-cidr', 'service-cidr', 'cluster-domain']
+const immutableSettings = ['cluster-cidr', 'service-cidr', 'cluster-domain']
 
 /** A pseudo-setting for whether `disable` includes servicelb, which must also match on all servers. */
 const serviceLb = 'servicelb in disable'
@@ -42,12 +42,12 @@ const isServiceLbDisabled = (config: ServerConfig): boolean => listed(config.dis
 function settingOf(config: ServerConfig, name: string): string {
   if (name === serviceLb) return String(isServiceLbDisabled(config))
   const value = config[name]
-  return value === undefined || value === null ? alike[name]! : listed(value).join(',')
+  return value === undefined || value === null ? criticalSettings[name]! : listed(value).join(',')
 }
 
 /** Returns the settings that must match on all servers but differ between these two. */
 export const differences = (a: ServerConfig, b: ServerConfig): string[] =>
-  [...Object.keys(alike), serviceLb].filter((name) => settingOf(a, name) !== settingOf(b, name))
+  [...Object.keys(criticalSettings), serviceLb].filter((name) => settingOf(a, name) !== settingOf(b, name))
 
 export interface SettingsCheck {
   readonly name: string
@@ -79,7 +79,7 @@ export function settingsProblems({ name, wanted, other, running }: SettingsCheck
   )
   if (running === undefined) return problems
   for (const key of differences(wanted, running.config)) {
-    if (permanent.includes(key) && !running.failing)
+    if (immutableSettings.includes(key) && !running.failing)
       problems.push(
         `${key} of the cluster is ${settingOf(running.config, key)}, and k3s cannot change it to ${settingOf(wanted, key)} in an existing cluster`,
       )

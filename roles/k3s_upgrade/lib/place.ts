@@ -38,8 +38,8 @@ export function placeProblems(place: Place): string[] {
       `${name} is new and the first server of the inventory, so it would create a second cluster next to ${runningServers.join(', ')}: ` +
         'list an existing server first',
     )
-  const isStranger = node !== null && clusterNodes.length > 0 && !clusterNodes.includes(node)
-  if (server && installed === 'server' && place.running && isStranger)
+  const isUnlisted = node !== null && clusterNodes.length > 0 && !clusterNodes.includes(node)
+  if (server && installed === 'server' && place.running && isUnlisted)
     problems.push(`${name} is a server of another cluster: reset it first, or remove it from the inventory`)
   if (installed !== null && (installed === 'server') !== server)
     problems.push(

@@ -23,9 +23,9 @@ export const k3sUnclearManifests = pure(
   ({ k3s_addons_sources: sources }: { k3s_addons_sources: readonly ManifestSource[] }) =>
     sources
       .filter((item) => {
-        const places = [item.file, item.url, item.objects].filter((place) => place !== undefined)
+        const origins = [item.file, item.url, item.objects].filter((origin) => origin !== undefined)
         const isKnown = Object.keys(item).every((key) => keys.includes(key))
-        return places.length !== 1 || !isKnown || !['present', 'absent', undefined].includes(item.state)
+        return origins.length !== 1 || !isKnown || !['present', 'absent', undefined].includes(item.state)
       })
       .map((item) => JSON.stringify(item)),
 )

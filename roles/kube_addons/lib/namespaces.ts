@@ -19,13 +19,13 @@ const standards = ['privileged', 'baseline', 'restricted']
 /** Validates `pod_security`. Returns an error message, or undefined if it is valid. */
 export function podSecurityProblem({ pod_security: wish }: NamespaceRequest): string | undefined {
   const given = typeof wish === 'string' ? { enforce: wish } : (wish ?? {})
-  const wrong = Object.entries(given).find(([mode, value]) =>
+  const invalid = Object.entries(given).find(([mode, value]) =>
     mode === 'version'
       ? !/^(latest|v1\.\d+)$/.test(value)
       : !modes.includes(mode as 'enforce') || !standards.includes(value),
   )
-  if (wrong === undefined) return undefined
-  return `pod_security must be ${standards.join(', ')}, or a mapping of enforce, audit, warn and version; not ${wrong.join(': ')}`
+  if (invalid === undefined) return undefined
+  return `pod_security must be ${standards.join(', ')}, or a mapping of enforce, audit, warn and version; not ${invalid.join(': ')}`
 }
 
 function podSecurityLabels(podSecurity: NamespaceRequest['pod_security']): Record<string, string> {

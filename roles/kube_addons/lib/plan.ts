@@ -32,7 +32,10 @@ function objectOf(line: string): ClusterObject {
   return { apiVersion, kind, metadata: { name, namespace } }
 }
 
-const only = (sources: readonly AddonSource[], wanted: (object: ClusterObject) => boolean): AddonSource[] =>
+const filterObjects = (
+  sources: readonly AddonSource[],
+  wanted: (object: ClusterObject) => boolean,
+): AddonSource[] =>
   sources
     .map((source) => ({ ...source, objects: source.objects.filter(wanted) }))
     .filter(({ objects }) => objects.length > 0)
@@ -50,16 +53,16 @@ export function planAddons(sources: readonly AddonSource[], recorded: readonly s
     .filter(({ state }) => state === 'absent')
     .flatMap((source) => source.objects.map((object) => objectOf(lineOf(object, source))))
   const deleted = [...dropped.filter((line) => !kept.includes(line)).map(objectOf), ...absent]
-  const placed = present.flatMap(({ objects, namespace }) =>
+  const namespaced = present.flatMap(({ objects, namespace }) =>
     objects.map((object) => ({
       ...object,
       metadata: { ...object.metadata, namespace: object.metadata.namespace ?? namespace },
     })),
   )
   return {
-    batches: { bases: placed.filter(isBase), others: placed.filter((object) => !isBase(object)) },
-    bases: only(present, isBase),
-    others: only(present, (object) => !isBase(object)),
+    batches: { bases: namespaced.filter(isBase), others: namespaced.filter((object) => !isBase(object)) },
+    bases: filterObjects(present, isBase),
+    others: filterObjects(present, (object) => !isBase(object)),
     deleted: [...deleted.filter((object) => !isBase(object)), ...deleted.filter(isBase)],
     kept,
     duplicates: [...new Set(requested.filter((line, at) => requested.indexOf(line) !== at))],

@@ -16,7 +16,7 @@ export const kubeServerProblem = pure((host: string, { k3s, kubeadm, other }: In
     : `${host} has ${other}, but tsplay operates k3s and kubeadm`
 })
 
-interface OwnFacts {
+interface InterfaceFacts {
   readonly network: { readonly interfaces: readonly { ipv4: readonly string[]; ipv6: readonly string[] }[] }
 }
 
@@ -26,17 +26,17 @@ export const kubeInventoryText = pure(
     kube_description: Description
     kube_login: Settings
     inventory_hostname: string
-    facts: OwnFacts
+    facts: InterfaceFacts
   }) => {
     const { kube_description: description, facts } = input
     const addresses = facts.network.interfaces.flatMap(({ ipv4, ipv6 }) => [...ipv4, ...ipv6])
-    const own = description.nodes.find(({ server, address }) => server && addresses.includes(address))
+    const localNode = description.nodes.find(({ server, address }) => server && addresses.includes(address))
     // Do not use api_endpoint or another local address for the server: it may be a virtual address.
     const isOwnName =
       !addresses.includes(input.inventory_hostname) &&
       description.variables.api_endpoint !== input.inventory_hostname
     const nodes = description.nodes.map((node) =>
-      node === own && isOwnName ? { ...node, address: input.inventory_hostname } : node,
+      node === localNode && isOwnName ? { ...node, address: input.inventory_hostname } : node,
     )
     return inventoryText({ ...description, nodes }, input.kube_login)
   },

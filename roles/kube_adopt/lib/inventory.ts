@@ -4,13 +4,15 @@ import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Description, NodeDescription } from './description.js'
 
 /** Variables that always stay on the host, even in a group of one, so that hosts added later do not inherit them. */
-const ofHost = /^(cluster_node_ip|kubeadm_hostname|kubeadm_advertise_address|extra_(server|agent)_args)$/
+const hostVarPattern =
+  /^(cluster_node_ip|kubeadm_hostname|kubeadm_advertise_address|extra_(server|agent)_args)$/
 
 const shared = ([first, ...others]: readonly NodeDescription[]): Settings =>
   Object.fromEntries(
     Object.entries(first?.variables ?? {}).filter(
       ([name, value]) =>
-        !ofHost.test(name) && others.every(({ variables }) => isDeepStrictEqual(variables[name], value)),
+        !hostVarPattern.test(name) &&
+        others.every(({ variables }) => isDeepStrictEqual(variables[name], value)),
     ),
   )
 
@@ -20,21 +22,21 @@ const without = (variables: Settings, inherited: Settings): Settings =>
 /** Sets each variable on the largest group in which all hosts have its value. */
 function inventoryOf({ variables, nodes }: Description, login: Settings): Settings {
   // Server settings stay in the server group, even if there are no agents yet.
-  const ofAll = nodes.every(({ server }) => server) ? {} : shared(nodes)
+  const commonVars = nodes.every(({ server }) => server) ? {} : shared(nodes)
   const group = (isServer: boolean) => {
     const members = nodes.filter(({ server }) => server === isServer)
-    const ofGroup = shared(members)
+    const groupVars = shared(members)
     const hosts = members.map((node) => [
       node.name,
-      { ansible_host: node.address, ...without(node.variables, ofGroup) },
+      { ansible_host: node.address, ...without(node.variables, groupVars) },
     ])
-    const vars = without(ofGroup, ofAll)
+    const vars = without(groupVars, commonVars)
     return { hosts: Object.fromEntries(hosts), ...(Object.keys(vars).length > 0 && { vars }) }
   }
   return {
     [variables.distribution === 'kubeadm' ? 'kubernetes' : 'k3s_cluster']: {
       children: { server: group(true), agent: group(false) },
-      vars: { ...login, ...variables, ...ofAll },
+      vars: { ...login, ...variables, ...commonVars },
     },
   }
 }

@@ -150,10 +150,10 @@ export function hostFiles({ authorities, serviceKeys }: Authorities, layout: Lay
 
 /** Warns about client CA files that contain a chain, because every certificate in such a file is a trust anchor. */
 export function trustWarnings({ authorities }: Authorities): string[] {
-  const wide = authorities.slice(1).filter(({ certificates }) => certificates.length > 1)
-  if (wide.length === 0) return []
+  const chained = authorities.slice(1).filter(({ certificates }) => certificates.length > 1)
+  if (chained.length === 0) return []
   return [
-    `the issuers in ${wide.map(({ name }) => `${name}.crt`).join(', ')} are trusted, too: the API and etcd then accept every client ` +
+    `the issuers in ${chained.map(({ name }) => `${name}.crt`).join(', ')} are trusted, too: the API and etcd then accept every client ` +
       'certificate below them, and etcd those of users. Keep only the first certificate in these files',
   ]
 }

@@ -6,7 +6,7 @@ interface Inventory {
   readonly hostvars: HostVars<{ distribution?: unknown; server_group?: string }>
 }
 
-const both = ['k3s', 'kubeadm']
+const allDistributions = ['k3s', 'kubeadm']
 
 /** Returns the possible values of `kube_distribution`. Both are possible without servers, since a play may add them. */
 export const kubeDistributions = pure(({ groups, hostvars }: Inventory): readonly string[] => {
@@ -16,5 +16,5 @@ export const kubeDistributions = pure(({ groups, hostvars }: Inventory): readonl
   if (first !== undefined && names.size === 1)
     return [hostvars[first]!.distribution === 'kubeadm' ? 'kubeadm' : 'k3s']
   const isKubespray = (groups.kube_control_plane ?? groups['kube-master'] ?? []).length > 0
-  return isKubespray && first === undefined ? ['kubeadm'] : both
+  return isKubespray && first === undefined ? ['kubeadm'] : allDistributions
 })

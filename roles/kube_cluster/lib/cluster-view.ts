@@ -63,10 +63,10 @@ export function viewCluster(
     ...first.agentless.map((member) => agentlessNode(member, hosts)),
   ]
   // With an external database there are no etcd members, so an agentless server is only detected by its own response.
-  const silent = hosts.filter(
+  const serversWithoutNode = hosts.filter(
     ({ name, agent }) => !agent && answers.has(name) && !nodes.some(({ host }) => host === name),
   )
-  const others = silent.map(({ name, addresses }) => ({
+  const others = serversWithoutNode.map(({ name, addresses }) => ({
     ...withoutNode,
     name: name.toLowerCase(),
     host: name,

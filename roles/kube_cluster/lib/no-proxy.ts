@@ -9,7 +9,7 @@ export const readLine = (line: string) => {
 const familyOf = (address: string) => (isIP(address) === 6 ? 'ipv6' : 'ipv4')
 
 /** Whether a network such as 10.0.0.0/8 contains an address or a whole subnet. */
-function holds(network: string, wanted: string): boolean {
+function networkContains(network: string, wanted: string): boolean {
   const [base = '', bits] = network.split('/')
   const [address = '', length] = wanted.split('/')
   if (bits === undefined || isIP(base) === 0 || isIP(base) !== isIP(address)) return false
@@ -22,7 +22,7 @@ function holds(network: string, wanted: string): boolean {
 /** Whether a NO_PROXY entry makes the `wanted` entry redundant. */
 function covers(entry: string, wanted: string): boolean {
   if (entry === '*' || entry === wanted) return true
-  if (isIP(wanted.split('/')[0]!) !== 0) return holds(entry, wanted)
+  if (isIP(wanted.split('/')[0]!) !== 0) return networkContains(entry, wanted)
   return /^(\*?\.)?[a-z]/i.test(entry) && `.${wanted}`.endsWith(`.${entry.replace(/^\*?\./, '')}`)
 }
 
@@ -41,16 +41,18 @@ const entriesOf = (text: string): string[] =>
  */
 export function withNoProxy(lines: readonly string[], direct: readonly string[]): string[] {
   const values = new Map(lines.flatMap(readLine))
-  const named = (pattern: RegExp) => [...values.keys()].filter((name) => pattern.test(name))
+  const namesMatching = (pattern: RegExp) => [...values.keys()].filter((name) => pattern.test(name))
   const added = ['', 'CONTAINERD_'].flatMap((prefix) => {
-    const proxies = named(new RegExp(`^${prefix}(https?|all)_proxy$`, 'i'))
+    const proxies = namesMatching(new RegExp(`^${prefix}(https?|all)_proxy$`, 'i'))
     if (proxies.every((name) => values.get(name) === '')) return []
-    const own = named(new RegExp(`^${prefix}no_proxy$`, 'i'))
-    const sources = own.length > 0 ? own : named(/^no_proxy$/i)
+    const noProxyNames = namesMatching(new RegExp(`^${prefix}no_proxy$`, 'i'))
+    const sources = noProxyNames.length > 0 ? noProxyNames : namesMatching(/^no_proxy$/i)
     const given = [...new Set(sources.flatMap((name) => entriesOf(values.get(name)!)))]
     const missing = direct.filter((wanted) => !given.some((entry) => covers(entry, wanted)))
     const text = [...given, ...missing].join(',')
-    return (own.length > 0 ? own : [`${prefix}NO_PROXY`]).map((name) => [name, text] as const)
+    return (noProxyNames.length > 0 ? noProxyNames : [`${prefix}NO_PROXY`]).map(
+      (name) => [name, text] as const,
+    )
   })
   return [
     ...lines.filter((line) => !added.some(([name]) => line.startsWith(`${name}=`))),

@@ -31,8 +31,8 @@ export function zoneWarnings(zones: readonly (string | null)[]): string[] {
   const { length: members } = zones
   if (members < 2) return []
   return [...new Set(zones)].flatMap((zone) => {
-    const held = zones.filter((other) => other === zone).length
-    if (zone === null || members - held >= quorumOf(members)) return []
-    return `zone ${zone} has ${held} of ${members} etcd members, so the cluster stops if it fails: spread the servers over three zones`
+    const memberCount = zones.filter((other) => other === zone).length
+    if (zone === null || members - memberCount >= quorumOf(members)) return []
+    return `zone ${zone} has ${memberCount} of ${members} etcd members, so the cluster stops if it fails: spread the servers over three zones`
   })
 }

@@ -61,7 +61,7 @@ export async function applyNode(
     const failed = `${drains ? 'held 2>/dev/null; ' : ''}exit ${at + 1}`
     return `retry kube ${joinWords(words)} >&2 || { ${failed}; }`
   })
-  const longest = (args.drain?.timeout ?? 0) + args.timeout * (steps.length + 3) + 60
+  const maxSeconds = (args.drain?.timeout ?? 0) + args.timeout * (steps.length + 3) + 60
   const values = {
     kubectl: kubectlLine(args.kubectl),
     name,
@@ -69,7 +69,7 @@ export async function applyNode(
     steps: lines.join('\n'),
     timeout: `${Math.ceil(args.timeout)}`,
   }
-  const completed = await host.run(script(values, { timeoutMs: longest * 1000 }))
+  const completed = await host.run(script(values, { timeoutMs: maxSeconds * 1000 }))
   if (completed.code !== 0) throw stepFailure(args, steps[completed.code - 1], completed)
   const json = outputText(completed.stdout).split('=== node\n')[1] ?? ''
   const node = json.trim() === '' ? null : readNode(json)
@@ -82,14 +82,14 @@ const messagesOf = ({ stderr }: Completed): string => outputText(stderr).replace
 function stepFailure(args: NodeArgs, step: NodeStep | undefined, output: Completed) {
   const { code } = output
   const stderr = messagesOf(output)
-  const said = stderr.split('\n').slice(-8).join('\n')
-  const doing = `could not ${step?.doing ?? `change node ${args.name}`}`
+  const stderrTail = stderr.split('\n').slice(-8).join('\n')
+  const headline = `could not ${step?.doing ?? `change node ${args.name}`}`
   const [pods = '', budgets = ''] = outputText(output.stdout).split('=== budgets\n')
   const held = step?.drains ? heldPods(stderr, pods, budgets) : []
-  if (held.length === 0) return new ModuleFailure(`${doing}: ${said}`, { rc: code, stderr })
+  if (held.length === 0) return new ModuleFailure(`${headline}: ${stderrTail}`, { rc: code, stderr })
   const advice =
     'Add replicas on other nodes so that the budget allows an eviction, or change the options of the drain (cluster_drain in the k3s playbooks): ' +
     'a longer timeout, a pod_selector without these pods, or disable_eviction to ignore budgets.'
-  const message = `${doing} within ${args.drain?.timeout} s:\n${heldText(held)}\n${advice}\nkubectl printed: ${said}`
+  const message = `${headline} within ${args.drain?.timeout} s:\n${heldText(held)}\n${advice}\nkubectl printed: ${stderrTail}`
   return new ModuleFailure(message, { rc: code, stderr, held })
 }

@@ -15,13 +15,13 @@ export interface HeldPod {
 
 /**
  * Returns the remaining pods whose eviction was blocked, each with its PodDisruptionBudgets. kubectl names only the pod.
- * @param said the stderr of `kubectl drain`
+ * @param output the stderr of `kubectl drain`
  * @param pods the pods still on the node, as printed by `kubectl get -o json`
  * @param budgets all budgets in the cluster, in the same format
  */
-export function heldPods(said: string, pods: string, budgets: string): HeldPod[] {
+export function heldPods(output: string, pods: string, budgets: string): HeldPod[] {
   const refused = new Set(
-    [...said.matchAll(/error when evicting pods\/"([^"]+)" -n "([^"]+)"[^\n]*disruption ?budget/gi)].map(
+    [...output.matchAll(/error when evicting pods\/"([^"]+)" -n "([^"]+)"[^\n]*disruption ?budget/gi)].map(
       ([, name, namespace]) => `${namespace}/${name}`,
     ),
   )
@@ -47,8 +47,8 @@ export function budgetsOf(
 /** Formats one error line per blocked pod. */
 export function heldText(held: readonly HeldPod[]): string {
   const lines = held.map(({ pod, budgets }) => {
-    const named = budgets.length > 0 ? ` ${budgets.join(', ')}` : ''
-    return `the PodDisruptionBudget${named} of pod ${pod} does not allow its eviction`
+    const budgetNames = budgets.length > 0 ? ` ${budgets.join(', ')}` : ''
+    return `the PodDisruptionBudget${budgetNames} of pod ${pod} does not allow its eviction`
   })
   return lines.join('\n')
 }

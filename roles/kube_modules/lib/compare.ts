@@ -4,30 +4,30 @@ import { encodeSecret, type KubeObject } from './manifest.js'
 const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /** List comparison mode. With `exact`, list items must not have extra fields, because a patch may replace the whole list. */
-type Lists = 'exact' | 'partial'
+type ListMatching = 'exact' | 'partial'
 
 /** Whether every field of `wanted` has the same value in `live`. A null field equals a missing one. */
-export function covers(wanted: KubeObject, live: KubeObject, lists: Lists = 'partial'): boolean {
+export function covers(wanted: KubeObject, live: KubeObject, lists: ListMatching = 'partial'): boolean {
   const { apiVersion: _version, ...rest } = encodeSecret(wanted)
   const { namespace: _namespace, creationTimestamp: _created, annotations, ...metadata } = wanted.metadata
   return (
-    has({ ...rest, metadata }, live, lists) &&
-    (annotations === undefined || has(annotations, live.metadata.annotations ?? {}, lists))
+    isSubset({ ...rest, metadata }, live, lists) &&
+    (annotations === undefined || isSubset(annotations, live.metadata.annotations ?? {}, lists))
   )
 }
 
-function has(wanted: unknown, live: unknown, lists: Lists): boolean {
+function isSubset(wanted: unknown, live: unknown, lists: ListMatching): boolean {
   if (typeof wanted !== 'object' || wanted === null) return wanted === (live ?? null)
   if (typeof live !== 'object' || live === null) return false
   if (!Array.isArray(wanted))
     return Object.entries(wanted).every(([key, value]) =>
-      has(value, (live as Record<string, unknown>)[key], lists),
+      isSubset(value, (live as Record<string, unknown>)[key], lists),
     )
   if (lists === 'exact') return isDeepStrictEqual(wanted, live)
   return (
     Array.isArray(live) &&
     wanted.length === live.length &&
-    wanted.every((one, at) => has(one, live[at], lists))
+    wanted.every((one, at) => isSubset(one, live[at], lists))
   )
 }
 
@@ -58,12 +58,12 @@ export function withRemovedSecretKeys(wanted: KubeObject, live: KubeObject): Kub
   }
 }
 
-const bookkeeping = ['creationTimestamp', 'generation', 'managedFields', 'resourceVersion', 'uid']
+const serverManagedFields = ['creationTimestamp', 'generation', 'managedFields', 'resourceVersion', 'uid']
 
 /** Returns the object without its status and without the metadata that the API server and kubectl maintain. */
 export function contentOf({ status: _status, ...object }: KubeObject): KubeObject {
   const { [lastAppliedKey]: _last, ...annotations } = object.metadata.annotations ?? {}
-  const kept = Object.entries(object.metadata).filter(([key]) => !bookkeeping.includes(key))
+  const kept = Object.entries(object.metadata).filter(([key]) => !serverManagedFields.includes(key))
   const metadata = {
     ...Object.fromEntries(kept),
     name: object.metadata.name,
@@ -75,10 +75,10 @@ export function contentOf({ status: _status, ...object }: KubeObject): KubeObjec
 /** Whether writing `wanted` changed nothing. The status is compared only if `wanted` sets it, as controllers keep updating it. */
 export function isUnchanged(wanted: KubeObject, before: KubeObject, after: KubeObject): boolean {
   const hasStatus = Object.keys(wanted.status ?? {}).length > 0
-  const compared = (object: KubeObject) => [
+  const comparableParts = (object: KubeObject) => [
     contentOf(object),
     lastApplied(object),
     hasStatus && object.status,
   ]
-  return isDeepStrictEqual(compared(before), compared(after))
+  return isDeepStrictEqual(comparableParts(before), comparableParts(after))
 }

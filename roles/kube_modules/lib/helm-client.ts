@@ -110,7 +110,7 @@ export async function runHelm(
   host: ApplyHost,
   script: Parameters<ApplyHost['run']>[0],
   command: readonly string[],
-  doing: string,
+  action: string,
 ): Promise<ResultFields> {
   const completed = await host.run(script)
   const fields = {
@@ -121,5 +121,5 @@ export async function runHelm(
   }
   if (completed.code === 0) return fields
   const reason = fields.stderr_lines.slice(-5).join('\n') || `exit code ${completed.code}`
-  throw new ModuleFailure(`could not ${doing}: ${reason}`, fields)
+  throw new ModuleFailure(`could not ${action}: ${reason}`, fields)
 }

@@ -17,8 +17,8 @@ export function hideFields<T>(object: T, fields: readonly string[]): T {
 function without(value: unknown, paths: readonly (readonly string[])[]): unknown {
   if (paths.length === 0 || typeof value !== 'object' || value === null) return value
   const kept = Object.entries(value).flatMap(([key, inner]) => {
-    const below = paths.filter(([first]) => first === key).map((path) => path.slice(1))
-    return below.some((path) => path.length === 0) ? [] : [[key, without(inner, below)] as const]
+    const subpaths = paths.filter(([first]) => first === key).map((path) => path.slice(1))
+    return subpaths.some((path) => path.length === 0) ? [] : [[key, without(inner, subpaths)] as const]
   })
   return Array.isArray(value) ? kept.map(([, inner]) => inner) : Object.fromEntries(kept)
 }

@@ -91,8 +91,8 @@ export const k8sArgs = z
     if (value.name !== undefined && value.generate_name !== undefined)
       issue('cannot be used together with name', 'generate_name')
     if (sources.length > 0) return
-    const selects = value.state === 'absent' && (value.delete_all || value.label_selectors.length > 0)
-    if ((value.name ?? value.generate_name) === undefined && !selects)
+    const usesSelector = value.state === 'absent' && (value.delete_all || value.label_selectors.length > 0)
+    if ((value.name ?? value.generate_name) === undefined && !usesSelector)
       issue('is required, or src, template or kind and name', 'definition')
     else if (value.kind === undefined) issue('is required without definition, src or template', 'kind')
   })

@@ -64,18 +64,19 @@ function scheduleSteps(
 }
 
 type Values = Readonly<Record<string, string | null>>
-type Found = Readonly<Record<string, string>>
+type CurrentValues = Readonly<Record<string, string>>
 
-const valueAt = (found: Found, key: string) => (Object.hasOwn(found, key) ? (found[key] ?? null) : null)
+const valueAt = (found: CurrentValues, key: string) =>
+  Object.hasOwn(found, key) ? (found[key] ?? null) : null
 
 /** Returns the keys whose current value differs from the requested value. */
-function differing(wanted: Values, found: Found): string[] {
+function changedKeys(wanted: Values, found: CurrentValues): string[] {
   return Object.keys(wanted).filter((key) => valueAt(found, key) !== wanted[key])
 }
 
 /** Formats the changes as kubectl arguments: `key=value` to set a key, and `key-` to remove it. */
-function valueWords(wanted: Values, found: Found): string[] {
-  return differing(wanted, found).map((key) => (wanted[key] === null ? `${key}-` : `${key}=${wanted[key]}`))
+function valueWords(wanted: Values, found: CurrentValues): string[] {
+  return changedKeys(wanted, found).map((key) => (wanted[key] === null ? `${key}-` : `${key}=${wanted[key]}`))
 }
 
 function labelSteps({ name, labels }: NodeArgs, node: NodeInfo): NodeStep[] {
@@ -95,7 +96,7 @@ function annotationSteps({ name, annotations }: NodeArgs, node: NodeInfo): NodeS
   return [
     {
       // List only the keys, because annotation values can be very long. The diff shows the values.
-      doing: `annotate node ${name}: ${differing(annotations, node.annotations).join(' ')}`,
+      doing: `annotate node ${name}: ${changedKeys(annotations, node.annotations).join(' ')}`,
       words: ['annotate', 'node', name, '--overwrite', ...words],
     },
   ]
@@ -106,14 +107,15 @@ const isSystemTaint = (taint: string) => /^node(\.cloudprovider)?\.kubernetes\.i
 
 function taintSteps({ name, taints }: NodeArgs, node: NodeInfo): NodeStep[] {
   if (taints === undefined) return []
-  const normal = taints.map((taint) => taint.replace('=:', ':'))
-  const bare = (taint: string) => taint.replace(/=[^:]*/, '')
+  const normalized = taints.map((taint) => taint.replace('=:', ':'))
+  const withoutValue = (taint: string) => taint.replace(/=[^:]*/, '')
   const extra = node.taints.filter(
-    (taint) => !isSystemTaint(taint) && !normal.some((want) => bare(want) === bare(taint)),
+    (taint) =>
+      !isSystemTaint(taint) && !normalized.some((want) => withoutValue(want) === withoutValue(taint)),
   )
   const words = [
-    ...extra.map((taint) => `${bare(taint)}-`),
-    ...normal.filter((taint) => !node.taints.includes(taint)),
+    ...extra.map((taint) => `${withoutValue(taint)}-`),
+    ...normalized.filter((taint) => !node.taints.includes(taint)),
   ]
   if (words.length === 0) return []
   return [
@@ -144,7 +146,7 @@ function difference(args: NodeArgs, node: NodeInfo, pods: readonly string[]) {
 }
 
 /** Returns the current values of the requested keys. */
-function pick(wanted: Values, found: Found): Values {
+function pick(wanted: Values, found: CurrentValues): Values {
   return Object.fromEntries(Object.keys(wanted).map((key) => [key, valueAt(found, key)]))
 }
 

@@ -38,16 +38,17 @@ export function isReady(object: KubeObject, condition?: Condition): boolean {
   if (object.kind === 'Pod') return hasCondition(object, { type: 'Ready', status: 'True' })
   const count = (field: string): number => (object.status as Record<string, number> | undefined)?.[field] ?? 0
   const { replicas = 1, updateStrategy } = (object.spec ?? {}) as WorkloadSpec
-  const reached = (wanted: number, updated: string, ...fields: string[]): boolean =>
+  const isRolledOut = (wanted: number, updated: string, ...fields: string[]): boolean =>
     count('observedGeneration') === object.metadata.generation &&
     fields.every((field) => count(field) === wanted) &&
     (updateStrategy?.type === 'OnDelete' ||
       count(updated) >= wanted - (updateStrategy?.rollingUpdate?.partition ?? 0))
   if (object.kind === 'Deployment')
-    return reached(replicas, 'updatedReplicas', 'replicas', 'availableReplicas')
-  if (object.kind === 'StatefulSet') return reached(replicas, 'updatedReplicas', 'replicas', 'readyReplicas')
+    return isRolledOut(replicas, 'updatedReplicas', 'replicas', 'availableReplicas')
+  if (object.kind === 'StatefulSet')
+    return isRolledOut(replicas, 'updatedReplicas', 'replicas', 'readyReplicas')
   if (object.kind === 'DaemonSet')
-    return reached(count('desiredNumberScheduled'), 'updatedNumberScheduled', 'numberReady')
+    return isRolledOut(count('desiredNumberScheduled'), 'updatedNumberScheduled', 'numberReady')
   return true
 }
 

@@ -24,8 +24,8 @@ export function selects(selector: Selector | undefined, labels: Labels): boolean
       const value = Object.hasOwn(labels, key) ? labels[key] : undefined
       if (operator === 'Exists') return value !== undefined
       if (operator === 'DoesNotExist') return value === undefined
-      const isOne = value !== undefined && values.includes(value)
-      return operator === 'In' ? isOne : operator === 'NotIn' && !isOne
+      const isListed = value !== undefined && values.includes(value)
+      return operator === 'In' ? isListed : operator === 'NotIn' && !isListed
     })
   )
 }

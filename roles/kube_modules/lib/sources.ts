@@ -59,11 +59,11 @@ export async function withLocalSource<A extends SourceArgs>(args: A, controller:
 export async function definitionsOf(
   host: ProbeHost,
   args: SourceArgs,
-  more: Defaults = {},
+  extraDefaults: Defaults = {},
   where = args.src ?? 'definition',
 ): Promise<KubeObject[] | undefined> {
   const { definition, src, kind, name, api_version: apiVersion = 'v1' } = args
-  const defaults = { apiVersion, kind, name, ...more }
+  const defaults = { apiVersion, kind, name, ...extraDefaults }
   if (definition !== undefined || src === undefined) return readDefinitions(definition ?? {}, where, defaults)
   const script = isUrl(src) ? urlScript({ url: src }, { timeoutMs: 300_000 }) : fileScript({ path: src })
   const { stdout, truncated } = await host.query(script)

@@ -110,14 +110,14 @@ export const helm = defineModule({
     }
     const isCurrent = release?.status === 'deployed' && isDeepStrictEqual(release, { ...release, ...wanted })
     if (isCurrent && !args.force) return undefined
-    const shown = (chart: string, values: unknown) => `${chart}\n${JSON.stringify(values, null, 2)}\n`
+    const diffText = (chart: string, values: unknown) => `${chart}\n${JSON.stringify(values, null, 2)}\n`
     return {
       summary: [wanted ? `upgrade ${name} to ${wanted.chart}` : `install ${name}`],
       differences: [
         {
           subject: name,
-          before: exists(release) ? shown(release.chart, release.values) : '',
-          after: shown(wanted?.chart ?? args.chart_ref!, wanted?.values ?? args.release_values),
+          before: exists(release) ? diffText(release.chart, release.values) : '',
+          after: diffText(wanted?.chart ?? args.chart_ref!, wanted?.values ?? args.release_values),
         },
       ],
       provides: ['*'],

@@ -34,8 +34,8 @@ export const k8s = defineModule({
   prepare: (args, controller) => prepare(args, controller),
   async probe(host, args: Args): Promise<readonly ObjectPlan[] | undefined> {
     const client = clientOf(host, args)
-    const selects = selectsByKind(args) && args.generate_name === undefined
-    const plans = await (selects ? planSelected(client, args) : planDefinitions(client, args))
+    const usesSelector = selectsByKind(args) && args.generate_name === undefined
+    const plans = await (usesSelector ? planSelected(client, args) : planDefinitions(client, args))
     return plans?.map((plan) => (isSkipped(args, plan) ? { ...plan, changed: false } : plan))
   },
   diff(args, plans): Change<readonly ObjectPlan[]> | undefined {

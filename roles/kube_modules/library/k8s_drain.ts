@@ -104,22 +104,23 @@ export const k8sDrain = defineModule({
   },
   async apply(host, args, { data: marks }) {
     const client = clientOf(host, args)
-    if (marks) await mark(client, markVerb(args), args.name)
+    if (marks) await setCordon(client, markVerb(args), args.name)
     // Read the pods again, because more may have been scheduled before the node was cordoned.
     const eviction = await readEviction(client, args)
     if (eviction.obstacles.length > 0) {
-      if (marks) await mark(client, 'uncordon', args.name)
+      if (marks) await setCordon(client, 'uncordon', args.name)
       throw refusal(args, eviction)
     }
     for (const pod of eviction.pods) await evict(client, pod, args.delete_options)
-    const left = (await waitForRemoval(client, args, eviction.pods)).map(podName)
-    const late = left.length > 0 ? [`timeout reached while pods were still running: ${left.join(', ')}`] : []
-    return fieldsOf(args, marks, { ...eviction, warnings: [...eviction.warnings, ...late] })
+    const remaining = (await waitForRemoval(client, args, eviction.pods)).map(podName)
+    const timeoutWarnings =
+      remaining.length > 0 ? [`timeout reached while pods were still running: ${remaining.join(', ')}`] : []
+    return fieldsOf(args, marks, { ...eviction, warnings: [...eviction.warnings, ...timeoutWarnings] })
   },
   result: (args, { marks, eviction }) => fieldsOf(args, marks, eviction),
 })
 
-async function mark(client: Client, verb: string, node: string): Promise<void> {
+async function setCordon(client: Client, verb: string, node: string): Promise<void> {
   const completed = await runKubectl(client, [verb, node])
   if (completed.code !== 0) throw kubectlFailure(verb, completed)
 }

@@ -24,9 +24,9 @@ const args = z.strictObject({
 type Args = z.output<typeof args>
 
 /** The matching objects, or undefined if the kind does not exist in the cluster. */
-type Found = readonly KubeObject[] | undefined
+type QueryResult = readonly KubeObject[] | undefined
 
-function read(host: ProbeHost, args: Args): Promise<Found> {
+function read(host: ProbeHost, args: Args): Promise<QueryResult> {
   const { name, namespace, label_selectors: labels, field_selectors: fields } = args
   const words = [resourceWord({ apiVersion: args.api_version, kind: args.kind })]
   if (namespace !== undefined) words.push('-n', namespace)
@@ -40,12 +40,12 @@ function read(host: ProbeHost, args: Args): Promise<Found> {
   return getKind(clientOf(host, args), words)
 }
 
-const areReady = (args: Args, found: Found = []): boolean =>
+const areReady = (args: Args, found: QueryResult = []): boolean =>
   found.length > 0 && found.every((one) => isReady(one, args.wait_condition))
 
 const subjectOf = ({ kind, name = 'objects' }: Args): string => `${kind} ${name}`
 
-const fieldsOf = (args: Args, found: Found): ResultFields => ({
+const fieldsOf = (args: Args, found: QueryResult): ResultFields => ({
   resources: (found ?? []).map((one) => hideFields(one, args.hidden_fields)),
   api_found: found !== undefined,
   ...(found === undefined && { msg: `the cluster has no kind ${args.kind} in ${args.api_version}` }),
@@ -79,10 +79,10 @@ export const k8sInfo = defineModule({
       (now) => areReady(args, now),
     )
     if (areReady(args, found)) return fieldsOf(args, found)
-    const waited = `waited ${args.wait_timeout} s for ${subjectOf(args)}`
-    if (!found?.length) return { msg: `${waited}; none exists`, ...fieldsOf(args, found) }
+    const timeoutText = `waited ${args.wait_timeout} s for ${subjectOf(args)}`
+    if (!found?.length) return { msg: `${timeoutText}; none exists`, ...fieldsOf(args, found) }
     const pending = found.filter((one) => !isReady(one, args.wait_condition)).map((one) => one.metadata.name)
-    throw new ModuleFailure(`${waited}; not ready: ${pending.join(', ')}`, fieldsOf(args, found))
+    throw new ModuleFailure(`${timeoutText}; not ready: ${pending.join(', ')}`, fieldsOf(args, found))
   },
   result: fieldsOf,
 })

@@ -109,16 +109,16 @@ export const k8sScale = defineModule({
       const selected = await selectObjects(client, args)
       return { scalings: plan(selected ?? []), missing: selected ? [] : [`kind:${args.kind}`] }
     }
-    const named = (await definitionsOf(host, args))?.map((one) =>
+    const definitions = (await definitionsOf(host, args))?.map((one) =>
       inNamespace(one, args.namespace ?? 'default'),
     )
-    if (!named) return { scalings: [], missing: [`file:${args.src}`] }
-    const found = await getObjects(client, named)
+    if (!definitions) return { scalings: [], missing: [`file:${args.src}`] }
+    const found = await getObjects(client, definitions)
     return {
       scalings: plan(
         found.filter((live) => live !== undefined).filter((live) => hasLabels(live, args.label_selectors)),
       ),
-      missing: named.filter((_one, at) => !found[at]).map((one) => `object:${labelOf(one)}`),
+      missing: definitions.filter((_one, at) => !found[at]).map((one) => `object:${labelOf(one)}`),
     }
   },
   diff(args, { scalings, missing }): Change<readonly Scaling[]> | undefined {

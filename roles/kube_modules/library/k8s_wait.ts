@@ -26,14 +26,15 @@ const args = z
     sleep: seconds.default(2).describe('Seconds between two checks, while the node cannot be watched.'),
   })
   .superRefine((value, context) => {
-    const ofNode = value.ready !== undefined || value.voter !== undefined || value.version !== undefined
+    const hasNodeCondition =
+      value.ready !== undefined || value.voter !== undefined || value.version !== undefined
     const issue = (message: string) => context.addIssue({ code: 'custom', message })
     if (!value.api && value.node === undefined) issue('set either node or api')
-    if (value.node === undefined && (ofNode || value.absent)) issue('needs node')
+    if (value.node === undefined && (hasNodeCondition || value.absent)) issue('needs node')
     if (value.since !== undefined && value.ready !== true) issue('since needs ready: true')
     if (value.without_network && value.ready !== true) issue('without_network needs ready: true')
-    if (value.absent && ofNode) issue('an absent node has no conditions')
-    if (value.node !== undefined && !ofNode && !value.absent)
+    if (value.absent && hasNodeCondition) issue('an absent node has no conditions')
+    if (value.node !== undefined && !hasNodeCondition && !value.absent)
       issue('set a condition to wait for: ready, voter, version or absent')
   })
 
@@ -186,7 +187,7 @@ export const k8sWait = defineModule({
   },
   args,
   canOverlap: true,
-  probe: (host, args: Args) => ask(host, scriptFor(args, 0)),
+  probe: (host, args: Args) => runProbe(host, scriptFor(args, 0)),
   diff(args, { met }) {
     return met
       ? undefined
@@ -194,7 +195,7 @@ export const k8sWait = defineModule({
   },
   async apply(host, args) {
     const start = Date.now()
-    const { met, seen } = await ask(host, { ...scriptFor(args, args.timeout), repeatable: true })
+    const { met, seen } = await runProbe(host, { ...scriptFor(args, args.timeout), repeatable: true })
     const fields = { seen, elapsed: Math.round((Date.now() - start) / 1000) }
     if (met) return fields
     throw new ModuleFailure(
@@ -206,7 +207,7 @@ export const k8sWait = defineModule({
 })
 
 /** A check that takes too long means "not yet": kubectl can need a minute on a slow host. */
-async function ask(host: ProbeHost, script: Parameters<ProbeHost['query']>[0]) {
+async function runProbe(host: ProbeHost, script: Parameters<ProbeHost['query']>[0]) {
   try {
     const [head, ...rest] = outputText((await host.query(script)).stdout).split('\n')
     return { met: head === 'met', seen: rest.join('\n').trim() }

@@ -22,12 +22,12 @@ export const kubeRemovalDrains = pure(
     k3s_drain_timeout: number | string | null
   }) =>
     input.kube_removal.leave.flatMap(({ name, host, ready, cordoned, version }) => {
-      const own = host === null ? undefined : input.hostvars[host]!
-      const isDown = !ready || / Ready=(False|Unknown)/.test(own?.kube_leaving_down?.seen ?? '')
+      const hostVars = host === null ? undefined : input.hostvars[host]!
+      const isDown = !ready || / Ready=(False|Unknown)/.test(hostVars?.kube_leaving_down?.seen ?? '')
       // An agentless server has no version and no pods.
       if (isDown || version === null) return []
       const drain = withTimeout(
-        { force: true, ...(own?.cluster_drain ?? input.k3s_drain) },
+        { force: true, ...(hostVars?.cluster_drain ?? input.k3s_drain) },
         input.k3s_drain_timeout,
       )
       return [{ name, host, cordoned, drain }]

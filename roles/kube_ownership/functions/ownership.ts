@@ -6,10 +6,10 @@ import { describeHosts, remainingData } from '../lib/reset-report.js'
 
 /** The registered result of kube_installation. It has no installations if the host was unreachable. */
 type Result = Partial<Installations> | undefined
-type Read = HostVars<{ kube_installation?: Result }>
+type InstallationVars = HostVars<{ kube_installation?: Result }>
 
 const installationsOf = (result: Result) => (result?.k3s === undefined ? null : (result as Installations))
-const readHosts = (names: Hosts, hostvars: Read) =>
+const readHosts = (names: Hosts, hostvars: InstallationVars) =>
   names.map((name) => [name, installationsOf(hostvars[name]!.kube_installation)] as const)
 
 /** Identifies the inventory's cluster from the servers that were read. */
@@ -17,7 +17,7 @@ export const kubeFindCluster = pure(
   (input: {
     kube_distribution: Distribution
     kube_servers: Hosts
-    hostvars: Read
+    hostvars: InstallationVars
     kube_api_names: readonly string[]
   }) =>
     findCluster(input.kube_distribution, readHosts(input.kube_servers, input.hostvars), input.kube_api_names),
@@ -46,7 +46,7 @@ export const kubeJoins = pure(joins)
 
 /** Returns the clusters that reset.yaml found on the hosts, and the data that it does not delete. */
 export const kubeResetReport = pure(
-  (input: { kube_distribution: Distribution; ansible_play_hosts: Hosts; hostvars: Read }) => {
+  (input: { kube_distribution: Distribution; ansible_play_hosts: Hosts; hostvars: InstallationVars }) => {
     const hosts = readHosts(input.ansible_play_hosts, input.hostvars)
     return { found: describeHosts(hosts, input.kube_distribution), remaining: remainingData(hosts) }
   },

@@ -71,47 +71,47 @@ export const joins = (
 ): boolean => endpoints.includes(endpointOf(foundOf(host, distribution).server)?.host ?? '')
 
 /** Determines whether a host belongs to the given cluster, to another one, or to none. */
-export function ownerOf(name: string, host: Installations | null, of: Cluster): Owner {
+export function ownerOf(name: string, host: Installations | null, targetCluster: Cluster): Owner {
   if (host === null) return { state: 'unreachable', reason: null, cluster: null, removable: false }
-  const { present, cluster, ours, problem } = foundOf(host, of.distribution)
-  const leave = (state: 'other' | 'unreadable', reason: string): Owner => ({
+  const { present, cluster, ours, problem } = foundOf(host, targetCluster.distribution)
+  const notOwned = (state: 'other' | 'unreadable', reason: string): Owner => ({
     state,
     reason,
     cluster,
     removable: false,
   })
-  const other = otherDistribution(host, of.distribution)
+  const other = otherDistribution(host, targetCluster.distribution)
   if (other !== null)
-    return leave(
+    return notOwned(
       'other',
-      `${name} has ${other}, but the inventory is for ${of.distribution}, so it is left alone`,
+      `${name} has ${other}, but the inventory is for ${targetCluster.distribution}, so it is left alone`,
     )
   if (problem !== null)
-    return leave(
+    return notOwned(
       'unreadable',
-      `the ${of.distribution} of ${name} cannot be read, so it is left alone: ${problem}`,
+      `the ${targetCluster.distribution} of ${name} cannot be read, so it is left alone: ${problem}`,
     )
   if (cluster === null) {
     const reason =
       present && !ours
-        ? `${name} has a ${of.distribution} that tsplay did not install, so it is left alone`
+        ? `${name} has a ${targetCluster.distribution} that tsplay did not install, so it is left alone`
         : null
     return { state: 'none', reason, cluster, removable: ours }
   }
 
-  const [first] = of.servers
+  const [first] = targetCluster.servers
   const member: Owner = { state: 'this', reason: null, cluster, removable: true }
-  if (of.servers.some((each) => isSameCluster(each.cluster, cluster))) return member
-  const foreign = `${name} belongs to another cluster, so it is left alone`
-  if (first !== undefined) return leave('other', `${foreign}: its CA is not that of ${first.name}`)
-  if (of.complete)
-    return leave(
+  if (targetCluster.servers.some((each) => isSameCluster(each.cluster, cluster))) return member
+  const foreignMessage = `${name} belongs to another cluster, so it is left alone`
+  if (first !== undefined) return notOwned('other', `${foreignMessage}: its CA is not that of ${first.name}`)
+  if (targetCluster.complete)
+    return notOwned(
       'other',
-      `${foreign}: the servers of the inventory are empty (to restore a backup on them, first run cluster.yaml with --limit for the servers)`,
+      `${foreignMessage}: the servers of the inventory are empty (to restore a backup on them, first run cluster.yaml with --limit for the servers)`,
     )
   // With no server to compare against, a matching server URL is enough to manage the node, but not to wipe it.
-  if (joins(host, of.distribution, of.endpoints)) return { ...member, removable: false }
-  return leave(
+  if (joins(host, targetCluster.distribution, targetCluster.endpoints)) return { ...member, removable: false }
+  return notOwned(
     'unreadable',
     `the cluster of ${name} cannot be told, so it is left alone: no server was read, and it joins no address of the inventory`,
   )

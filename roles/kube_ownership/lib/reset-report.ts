@@ -47,7 +47,7 @@ export function remainingData(hosts: Hosts): string[] {
   const lines = hosts.flatMap(([name, host]) => {
     if (host === null) return []
     const { settings, datastore, data_dir: dataDir, other_data: others } = host.k3s
-    const outside = (key: string, content: string): string[] => {
+    const describeExternalPath = (key: string, content: string): string[] => {
       const path = settings[key]
       return typeof path === 'string' && !path.startsWith(`${dataDir}/`)
         ? [`${content} in ${path} on ${name}`]
@@ -56,8 +56,8 @@ export function remainingData(hosts: Hosts): string[] {
     return [
       ...(datastore === 'external' ? ['the external database'] : []),
       ...(settings['etcd-s3'] === true ? ['the snapshots in S3'] : []),
-      ...outside('etcd-snapshot-dir', 'the snapshots'),
-      ...outside('default-local-storage-path', 'the volumes'),
+      ...describeExternalPath('etcd-snapshot-dir', 'the snapshots'),
+      ...describeExternalPath('default-local-storage-path', 'the volumes'),
       ...others.map((dir) => `the datastore in ${dir} on ${name}`),
     ]
   })

@@ -10,13 +10,13 @@ export interface PoolRequest {
 }
 
 /** Matches the built-in groups and the groups that playbooks create during a run, including their old k3s_ names. */
-const notPools = /^(all|ungrouped|(kube|k3s)_(join|leave|stay|idle|spare))$/
+const reservedGroups = /^(all|ungrouped|(kube|k3s)_(join|leave|stay|idle|spare))$/
 
 /** Returns the groups that contain only agents. */
 export const poolsOf = ({ groups, agents }: Pick<PoolRequest, 'groups' | 'agents'>): string[] =>
   Object.keys(groups).filter(
     (name) =>
-      !notPools.test(name) &&
+      !reservedGroups.test(name) &&
       groups[name]!.length > 0 &&
       groups[name]!.every((host) => agents.includes(host)),
   )

@@ -46,10 +46,12 @@ export function planRemoval(request: RemovalRequest): { plan: RemovalPlan } | { 
   if (servers.length > 0 && answering.length > 0 && !stay.some(({ server }) => server))
     return { problem: `${servers.join(', ')} is the last server: reset.yaml removes the whole cluster` }
   if (apiHost === undefined) {
-    const left = hosts.filter(({ name, server }) => server && !leave.some(({ host }) => host === name))
+    const remainingServers = hosts.filter(
+      ({ name, server }) => server && !leave.some(({ host }) => host === name),
+    )
     return {
       problem:
-        `none of the remaining servers answers (${left.map(({ name }) => withReason(name, errors)).join(', ')}), and nodes can only be removed while ` +
+        `none of the remaining servers answers (${remainingServers.map(({ name }) => withReason(name, errors)).join(', ')}), and nodes can only be removed while ` +
         'a majority of the servers works. Start them (start.yaml), or restore the cluster (restore.yaml)',
     }
   }

@@ -35,10 +35,10 @@ export const kubeSpareHostsModule = defineControl({
     const problem = sizesProblem(sizes, { groups, agents, pool: null, replicas: null })
     if (problem !== undefined) throw new ModuleFailure(problem)
     const nodes = viewOf(answers, hosts).nodes.flatMap(({ host }) => host ?? [])
-    const beyond =
+    const surplus =
       answers.length > 0 ? beyondSize(sizes, groups, nodes) : spareWithoutApi(sizes, groups, installed)
-    const spare = beyond.filter((host) => !nodes.includes(host))
-    const problems = beyond
+    const spare = surplus.filter((host) => !nodes.includes(host))
+    const problems = surplus
       .filter((host) => nodes.includes(host))
       .map(
         (host) => `${host}: its pool has more nodes than cluster_pool_sizes declares; scale.yaml removes it`,

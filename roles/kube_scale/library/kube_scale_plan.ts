@@ -114,12 +114,12 @@ export const kubeScalePlanModule = defineControl({
         join_address: joinAddress(rest.endpoint, hosts, view.answering),
         ...view,
       },
-      says: [...lines, ...changes(plan, rest.prune)],
+      says: [...lines, ...describeChanges(plan, rest.prune)],
     }
   },
 })
 
-const changes = ({ join, leave, unlisted }: ScalePlan, prune: boolean): string[] => [
+const describeChanges = ({ join, leave, unlisted }: ScalePlan, prune: boolean): string[] => [
   ...(join.length > 0 ? [`to join: ${join.join(', ')}`] : []),
   ...(leave.length > 0 ? [`to leave, in this order: ${leave.join(', ')}`] : []),
   ...(unlisted.length > 0

@@ -39,11 +39,11 @@ function common(name: string, hosts: ClusterStatus['hosts'], read: (host: Reacha
 }
 
 /** The maximum number of problems to list. The rest are only counted. */
-const most = 20
+const maxProblems = 20
 
 const truncateProblems = (lines: readonly string[]): string[] => [
-  ...lines.slice(0, most).map((line) => `  ${line}`),
-  ...(lines.length > most ? [`  and ${lines.length - most} more`] : []),
+  ...lines.slice(0, maxProblems).map((line) => `  ${line}`),
+  ...(lines.length > maxProblems ? [`  and ${lines.length - maxProblems} more`] : []),
 ]
 
 /** Returns the summary lines below the table. */
@@ -52,11 +52,11 @@ export function statusLines(
   options: { distribution: string; asked: boolean; database: boolean; readonly etcd?: boolean },
 ): string[] {
   const { etcd, hosts, nodes, pods_not_running: pods } = status
-  const ofPods = pods.map(
+  const podLines = pods.map(
     ({ name, state, node }) => `pod ${name}: ${state}${node === null ? '' : ` on ${node}`}`,
   )
   // Pod problems come last, because they are less specific.
-  const problems = [...status.problems.slice(0, status.problems.length - pods.length), ...ofPods]
+  const problems = [...status.problems.slice(0, status.problems.length - pods.length), ...podLines]
   const end = problems.length === 0 ? ['no problems'] : ['problems:', ...truncateProblems(problems)]
   if (!status.answers)
     return [

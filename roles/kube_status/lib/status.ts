@@ -54,12 +54,12 @@ const roleLabel = 'node-role.kubernetes.io/'
 
 function nodeOf({ metadata, spec, status }: ClusterItem, { voters, zones }: StatusRequest) {
   const condition = (type: string) => status?.conditions?.find((found) => found.type === type)?.status
-  const votes = condition('EtcdIsVoter')
+  const voterCondition = condition('EtcdIsVoter')
   return {
     name: metadata.name,
     addresses: (status?.addresses ?? []).map(({ address }) => address),
     ready: condition('Ready') === 'True',
-    voter: votes === undefined ? (voters?.[metadata.name] ?? null) : votes === 'True',
+    voter: voterCondition === undefined ? (voters?.[metadata.name] ?? null) : voterCondition === 'True',
     cordoned: spec?.unschedulable === true,
     zone: (zones && metadata.labels?.[zones.label]) ?? null,
     version: status?.nodeInfo?.kubeletVersion ?? null,
@@ -78,12 +78,14 @@ function isHealthyPod({ status }: ClusterItem): boolean {
 }
 
 function podOf({ metadata, spec, status }: ClusterItem) {
-  const waits = (status?.containerStatuses ?? []).flatMap(({ state }) => state?.waiting?.reason ?? [])
+  const waitingReasons = (status?.containerStatuses ?? []).flatMap(
+    ({ state }) => state?.waiting?.reason ?? [],
+  )
   const phase = status?.phase === 'Running' ? 'not ready' : (status?.phase ?? 'unknown')
   return {
     name: `${metadata.namespace}/${metadata.name}`,
     node: spec?.nodeName ?? null,
-    state: waits[0] ?? status?.reason ?? phase,
+    state: waitingReasons[0] ?? status?.reason ?? phase,
   }
 }
 
@@ -207,7 +209,7 @@ export function statusOf(request: StatusRequest) {
     pods_not_running: pods,
     warnings: zoneWarnings(memberZones(nodes ?? [], request)),
     problems: [
-      ...(items === null && asked ? [noAnswer(hosts, request.distribution)] : []),
+      ...(items === null && asked ? [describeApiOutage(hosts, request.distribution)] : []),
       ...hosts.flatMap((host) =>
         [...host.problems, ...(host.reachable ? host.drift : [])].map(
           (problem) => `${host.host}: ${problem}`,
@@ -230,7 +232,7 @@ function memberZones(nodes: readonly Node[], { hosts, agentless = [], zones }: S
   ]
 }
 
-function noAnswer(hosts: readonly ReturnType<typeof hostOf>[], distribution: string): string {
+function describeApiOutage(hosts: readonly ReturnType<typeof hostOf>[], distribution: string): string {
   const states = hosts.flatMap((host) =>
     host.role === 'server' && host.reachable && host.installed !== null ? [host.service] : [],
   )

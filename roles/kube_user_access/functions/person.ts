@@ -59,13 +59,13 @@ export const k3sPersonCredentials = pure(credentialsOf)
 
 /** Builds the ConfigMap that records the user's valid certificates, including this one. */
 export function k3sPersonRecord(request: UserRequest, objects: Objects, certificate: string) {
-  const own = { groups: request.groups, expires: expiryOf(certificate) }
+  const current = { groups: request.groups, expires: expiryOf(certificate) }
   const others = validCertificates(request, objects, Date.now()).filter(
-    (issued) => JSON.stringify(issued) !== JSON.stringify(own),
+    (issued) => JSON.stringify(issued) !== JSON.stringify(current),
   )
   return recordOf(
     request,
-    [...others, own].sort((a, b) => a.expires.localeCompare(b.expires)),
+    [...others, current].sort((a, b) => a.expires.localeCompare(b.expires)),
   )
 }
 

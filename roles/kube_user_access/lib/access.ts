@@ -64,9 +64,11 @@ export function missingObjects(
 /** Plans the bindings: at most one per namespace and one cluster-wide. `roleRef` is immutable, so a new role recreates one. */
 export function bindingChanges(request: UserRequest, objects: readonly ClusterObject[]) {
   const { user, role, namespace, revoke, id } = request
-  const own = objects.filter(({ roleRef, metadata }) => roleRef !== undefined && metadata.name === id)
-  const here = own.filter(({ metadata }) => (metadata.namespace ?? null) === namespace)
-  if (revoke) return { deleted: namespace === null ? own : here, applied: [] }
+  const userBindings = objects.filter(
+    ({ roleRef, metadata }) => roleRef !== undefined && metadata.name === id,
+  )
+  const inNamespace = userBindings.filter(({ metadata }) => (metadata.namespace ?? null) === namespace)
+  if (revoke) return { deleted: namespace === null ? userBindings : inNamespace, applied: [] }
   if (role === null) return { deleted: [], applied: [] }
   const binding = {
     apiVersion: `${rbac}/v1`,
@@ -75,7 +77,7 @@ export function bindingChanges(request: UserRequest, objects: readonly ClusterOb
     roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: role },
     subjects: [{ apiGroup: rbac, kind: 'User', name: user }],
   }
-  return { deleted: here.filter(({ roleRef }) => roleRef!.name !== role), applied: [binding] }
+  return { deleted: inNamespace.filter(({ roleRef }) => roleRef!.name !== role), applied: [binding] }
 }
 
 /** Returns one line for each binding whose subject is the user or one of these groups. */
@@ -92,8 +94,8 @@ export function accessLines(
           : subject.kind === 'Group' && groups.includes(subject.name),
       )
       .map((subject) => {
-        const through = subject.kind === 'Group' ? ` through the group ${subject.name}` : ''
-        return `${roleRef!.name} in ${namespace ?? 'all namespaces'}${through} (${kind} ${name})`
+        const groupSuffix = subject.kind === 'Group' ? ` through the group ${subject.name}` : ''
+        return `${roleRef!.name} in ${namespace ?? 'all namespaces'}${groupSuffix} (${kind} ${name})`
       }),
   )
 }

@@ -34,7 +34,7 @@ function outcome(pod: PodObject | undefined): string {
 }
 
 const exitCode = (pod: PodObject | undefined) => pod && containerState(pod)?.terminated?.exitCode
-const killed = 128 + 9
+const sigkillExitCode = 128 + 9
 
 /** Each check returns an error message, or false if the node passes. The server pod logs and serves its node's name. */
 const nodeCheckers: Readonly<Record<NodeCheck, (evidence: Evidence) => string | false>> = {
@@ -47,7 +47,7 @@ const nodeCheckers: Readonly<Record<NodeCheck, (evidence: Evidence) => string | 
   volume: ({ node, pod }) =>
     exitCode(pod) !== 0 && `pods on ${node} cannot use volumes (${outcome(pod)}): see the log of its kubelet`,
   memory({ node, pod }) {
-    if (exitCode(pod) === killed) return false
+    if (exitCode(pod) === sigkillExitCode) return false
     return exitCode(pod) === 0
       ? `${node} does not enforce memory limits: a container used four times its limit of ${memoryLimit} MiB. Check the memory cgroup, and swap`
       : `the test of memory limits did not run on ${node} (${outcome(pod)})`
@@ -84,8 +84,15 @@ export function nodeProblems(
   return nodes.flatMap((node) =>
     checks.flatMap((check) => {
       const key = `${check} ${node}`
-      const answer = answers.get(key) ?? { ok: false, text: '' }
-      return nodeCheckers[check]({ node, answer, pod: pods.get(key), runtime: found.runtimes[node] }) || []
+      const probeResult = answers.get(key) ?? { ok: false, text: '' }
+      return (
+        nodeCheckers[check]({
+          node,
+          answer: probeResult,
+          pod: pods.get(key),
+          runtime: found.runtimes[node],
+        }) || []
+      )
     }),
   )
 }

@@ -24,7 +24,7 @@ const port = 8080
 export const serviceName = 'server'
 
 /** The server script. It logs the node's name and serves it over HTTP. */
-const serve =
+const serverScript =
   'echo "$NODE" && mkdir -p /tmp/www && printf %s "$NODE" >/tmp/www/index.html && exec httpd -f -p 8080 -h /tmp/www'
 
 /**
@@ -51,11 +51,11 @@ if [ -s /tmp/failed ]; then sort -n /tmp/failed | head -c 4000 >/dev/termination
 echo passed >/dev/termination-log`
 
 /** Copies the file of a Secret to an emptyDir. */
-const useVolumes = 'cp /secret/word /scratch/word && [ "$(cat /scratch/word)" = verify ]'
+const volumeScript = 'cp /secret/word /scratch/word && [ "$(cat /scratch/word)" = verify ]'
 
 /** The memory limit of the test pod in MiB. runc needs half of it just to start a container. */
 export const memoryLimit = 32
-const exceedLimit = `exec dd if=/dev/zero of=/dev/null bs=${4 * memoryLimit}M count=1`
+const oomScript = `exec dd if=/dev/zero of=/dev/null bs=${4 * memoryLimit}M count=1`
 
 /** Builds the namespace, one server pod per node, and the Service in front of them. */
 export function serverObjects(setup: VerifySetup, nodes: readonly string[]): readonly object[] {
@@ -75,7 +75,7 @@ export function serverObjects(setup: VerifySetup, nodes: readonly string[]): rea
       metadata,
       spec: { type: 'NodePort', selector: { app: serviceName }, ports: [{ port, targetPort: port }] },
     },
-    ...nodes.map((node, at) => pod(setup, `${serviceName}-${at}`, node, serve)),
+    ...nodes.map((node, at) => pod(setup, `${serviceName}-${at}`, node, serverScript)),
   ]
 }
 
@@ -110,11 +110,11 @@ export function nodeObjects(
   const resources = { limits: { memory: `${memoryLimit}Mi` }, requests: { memory: '0' } }
   const podsOf = (check: NodeCheck, script: string, extras: Extras) =>
     checks.includes(check) ? nodes.map((node, at) => pod(setup, `${check}-${at}`, node, script, extras)) : []
-  const withVolumes = podsOf('volume', useVolumes, { volumes })
+  const withVolumes = podsOf('volume', volumeScript, { volumes })
   return [
     ...(withVolumes.length > 0 ? [secret] : []),
     ...withVolumes,
-    ...podsOf('memory', exceedLimit, { resources }),
+    ...podsOf('memory', oomScript, { resources }),
   ]
 }
 

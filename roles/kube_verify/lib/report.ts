@@ -2,7 +2,7 @@ import type { Probe, VerifyCheck } from './objects.js'
 import type { PodObject } from './probes.js'
 
 /** The description of each check, as part of a sentence. */
-const meanings: Readonly<Record<VerifyCheck, string>> = {
+const checkDescriptions: Readonly<Record<VerifyCheck, string>> = {
   pods: 'connections between pods',
   services: 'connections to services',
   names: 'names of services',
@@ -23,8 +23,8 @@ export function startProblems(pods: readonly PodObject[]): readonly string[] {
     if (pod.status.phase === 'Running')
       return pod.status.podIP === undefined ? [`pods on ${node} get no IP address`] : []
     const { waiting, terminated } = containerState(pod) ?? {}
-    const why = waiting?.message ?? waiting?.reason ?? terminated?.message
-    return [`${node} does not start pods${why ? `: ${why.trim()}` : ''}`]
+    const detail = waiting?.message ?? waiting?.reason ?? terminated?.message
+    return [`${node} does not start pods${detail ? `: ${detail.trim()}` : ''}`]
   })
   return problems.sort()
 }
@@ -34,7 +34,7 @@ export const hasEnded = (pod: PodObject): boolean => containerState(pod)?.termin
 
 /** Returns the message that lists the untested checks, for when no client pod has finished. */
 export const untestedChecksMessage = (checks: readonly VerifyCheck[]): string =>
-  `not checked: ${checks.map((check) => meanings[check]).join(', ')}`
+  `not checked: ${checks.map((check) => checkDescriptions[check]).join(', ')}`
 
 /** Returns one error message for each failed request that the client pods report. */
 export function probeProblems(
@@ -48,8 +48,10 @@ export function probeProblems(
     const ended = containerState(client)?.terminated
     if (ended === undefined) return [`the check on ${node} has not finished in time`]
     if (ended.exitCode === 0) return []
-    const own = probes.get(node) ?? []
-    const failed = (ended.message ?? '').split('\n').flatMap((line) => (line && own[Number(line)]) || [])
+    const nodeProbes = probes.get(node) ?? []
+    const failed = (ended.message ?? '')
+      .split('\n')
+      .flatMap((line) => (line && nodeProbes[Number(line)]) || [])
     if (failed.length === 0)
       return [`the check on ${node} failed: ${ended.message ?? `exit code ${ended.exitCode}`}`]
     return failed.map((probe) => describe(node, probe, ports))

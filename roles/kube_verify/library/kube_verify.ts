@@ -50,32 +50,34 @@ export const kubeVerifyModule = defineControl({
     const setup = { namespace: given.namespace, image: given.image }
     const nodes = given.nodes as unknown as NodeObject[]
     const pods = given.objects.filter(({ kind }) => kind === 'Pod') as unknown as PodObject[]
-    const labelled = (app: string) => pods.filter(({ metadata }) => metadata.labels?.app === app)
+    const podsOfApp = (app: string) => pods.filter(({ metadata }) => metadata.labels?.app === app)
     const { ready, notReady } = sortNodes(nodes)
     if (stage === 'servers')
       return { fields: { objects: serverObjects(setup, ready), questions: [], problems: [] } }
 
     const service = given.objects.find(({ kind }) => kind === 'Service') as unknown as ServiceObject
-    const servers = labelled('server')
+    const servers = podsOfApp('server')
     const network = checks.filter((check): check is NetworkCheck => !isNodeCheck(check))
     const probes = planProbes(network, { nodes, pods: servers, service, domain })
-    const working = [...probes.keys()]
+    const probedNodes = [...probes.keys()]
     if (stage === 'clients') {
-      const objects = [...clientObjects(setup, probes), ...nodeObjects(setup, checks, working)]
+      const objects = [...clientObjects(setup, probes), ...nodeObjects(setup, checks, probedNodes)]
       return {
         fields: { objects, questions: kubeletQuestions(checks, servers.filter(isRunning)), problems: [] },
       }
     }
 
-    const clients = labelled('client')
+    const clients = podsOfApp('client')
     const found = { answers, pods, runtimes }
     const problems = [
       ...notReady.map((node) => `${node} is not Ready`),
       ...startProblems(servers),
       ...probeProblems(clients, probes, ports.pod_ports),
-      ...nodeProblems(checks.filter(isNodeCheck), working, found),
+      ...nodeProblems(checks.filter(isNodeCheck), probedNodes, found),
       ...(clients.some(hasEnded) ? [] : [untestedChecksMessage(checks)]),
     ]
-    return { fields: { objects: [], questions: [], problems, lines: successLines(checks, working, found) } }
+    return {
+      fields: { objects: [], questions: [], problems, lines: successLines(checks, probedNodes, found) },
+    }
   },
 })

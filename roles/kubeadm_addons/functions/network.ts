@@ -67,19 +67,19 @@ export const kubeadmDefaultManifest = pure((url: string, airgapDir: Text, invent
 export const kubeadmBridgeFiles = pure(
   (lines: readonly string[], name: string, subnet: string, versions: string) => {
     const nodes = lines.map((line) => line.split('|')).filter(([, pods]) => pods)
-    const own = nodes.find(([each]) => each === name)?.[1]
-    if (own === undefined) return []
+    const podCidr = nodes.find(([each]) => each === name)?.[1]
+    if (podCidr === undefined) return []
     const routes = nodes
       .filter(([each]) => each !== name)
       .map(([, pods, addresses]) => `${pods} ${addresses!.split(' ')[0]}\n`)
     const cniVersion = versions === '' || /supportedVersions.*"1\.0\.0"/.test(versions) ? '1.0.0' : '0.4.0'
-    const ipam = { type: 'host-local', ranges: [[{ subnet: own }]] }
+    const ipam = { type: 'host-local', ranges: [[{ subnet: podCidr }]] }
     const plugins = [
       { type: 'bridge', bridge: 'cni0', isDefaultGateway: true, hairpinMode: true, ipam },
       { type: 'portmap', capabilities: { portMappings: true } },
     ]
     return [
-      { dest: '/etc/kubernetes/tsplay/routes', content: `${subnet} ${own}\n${routes.join('')}` },
+      { dest: '/etc/kubernetes/tsplay/routes', content: `${subnet} ${podCidr}\n${routes.join('')}` },
       {
         dest: '/etc/cni/net.d/10-tsplay.conflist',
         content: `${JSON.stringify({ cniVersion, name: 'tsplay', plugins }, null, 2)}\n`,

@@ -25,14 +25,14 @@ export const kubeadmCandidates = pure(
     input.ansible_play_hosts
       .filter((host) => input.hostvars[host]!.facts.kubeadm.foreign)
       .map((host): Candidate => {
-        const own = input.hostvars[host]!
+        const hostVars = input.hostvars[host]!
         return {
           host,
-          reading: own.kubeadm_live_node_settings,
-          wanted: own.kubeadm_settings,
-          schedulable: own.kubeadm_runs_pods,
-          vip: own.api_vip !== null,
-          closes_ports: own.facts.firewall?.nftables === 'active' && own.manage_firewall !== false,
+          reading: hostVars.kubeadm_live_node_settings,
+          wanted: hostVars.kubeadm_settings,
+          schedulable: hostVars.kubeadm_runs_pods,
+          vip: hostVars.api_vip !== null,
+          closes_ports: hostVars.facts.firewall?.nftables === 'active' && hostVars.manage_firewall !== false,
         }
       }),
 )

@@ -42,31 +42,31 @@ export function missingVariables(candidate: Candidate, request: AdoptionRequest)
   // The kubelet still gets the settings in its ConfigMap, so the inventory need not repeat them.
   const kept = { ...wanted, kubelet: combine(request.cluster.kubelet, wanted.kubelet) as Settings }
   const schedulable = request.cluster.nodes.find(({ name }) => name === found.name)?.schedulable
-  const ofServer = {
+  const serverSettings = {
     ...without(serverVariables(found), serverVariables(wanted)),
     ...without({ kubeadm_schedulable: schedulable }, { kubeadm_schedulable: candidate.schedulable }),
   }
   const settings = {
-    ...(found.server ? ofServer : {}),
+    ...(found.server ? serverSettings : {}),
     ...without(kubeletVariables(found), kubeletVariables(kept)),
     ...(candidate.closes_ports && request.mode === 'cluster' ? { manage_firewall: false } : {}),
   }
   // A host variable replaces the group variable instead of merging with it, so report these with their complete values.
   const { kubeadm_patches: patches } = serverVariables(wanted)
-  const lacking = serverVariables(found).kubeadm_patches.filter(
+  const missingPatches = serverVariables(found).kubeadm_patches.filter(
     (each) => !patches.some((patch) => isSame(patch, each)),
   )
-  const whole = {
+  const mergedVariables = {
     ...(combine(
       kubeletVariables(wanted),
       without(kubeletVariables(found), kubeletVariables(kept)),
     ) as Settings),
-    kubeadm_patches: [...wanted.patches, ...lacking],
+    kubeadm_patches: [...wanted.patches, ...missingPatches],
   }
   return {
     fixed,
     settings: Object.fromEntries(
-      Object.entries(settings).map(([name, value]) => [name, (whole as Settings)[name] ?? value]),
+      Object.entries(settings).map(([name, value]) => [name, (mergedVariables as Settings)[name] ?? value]),
     ),
   }
 }

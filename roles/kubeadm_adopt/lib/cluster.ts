@@ -24,8 +24,8 @@ interface Item {
 }
 
 const itemsOf = (json: string | undefined): readonly Item[] => {
-  const answer = JSON.parse(json || '{"items":[]}')
-  return answer.items ?? [answer]
+  const parsed = JSON.parse(json || '{"items":[]}')
+  return parsed.items ?? [parsed]
 }
 
 const serverRole = 'node-role.kubernetes.io/control-plane'

@@ -49,14 +49,16 @@ function canonical(name: string): string {
 /** Returns the SANs of the API server's certificate that kubeadm would omit from a new certificate. */
 function addedNames(pem: string | undefined, cluster: ClusterDocument, node: Found): string[] {
   const { serviceSubnet, dnsDomain } = cluster.networking
-  const usual = [
+  const defaultNames = [
     ...['kubernetes', 'kubernetes.default', 'kubernetes.default.svc', `kubernetes.default.svc.${dnsDomain}`],
     ...[node.name, node.advertise!, cidrHost(serviceSubnet.split(',')[0], 1)],
     cluster.controlPlaneEndpoint.replace(/^\[|\]?:\d+$/g, ''),
     ...(cluster.apiServer?.certSANs ?? []),
   ].map(canonical)
   const names = pem ? (new X509Certificate(pem).subjectAltName?.split(', ') ?? []) : []
-  return names.map((name) => canonical(name.replace(/^[^:]+:/, ''))).filter((name) => !usual.includes(name))
+  return names
+    .map((name) => canonical(name.replace(/^[^:]+:/, '')))
+    .filter((name) => !defaultNames.includes(name))
 }
 
 const sections = {

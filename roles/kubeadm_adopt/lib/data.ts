@@ -12,7 +12,7 @@ export function isSame(a: unknown, b: unknown): boolean {
 }
 
 /** The keys of lists that `without` compares as sets: the base may have extra items. */
-const sets = ['certSANs', 'extraVolumes', 'extraEnvs', 'kubeadm_patches']
+const extensibleLists = ['certSANs', 'extraVolumes', 'extraEnvs', 'kubeadm_patches']
 
 /** Returns the parts of `settings` that are missing or different in `base`. */
 export function without(settings: Settings, base: unknown): Settings {
@@ -24,7 +24,7 @@ export function without(settings: Settings, base: unknown): Settings {
       return isEmpty(rest) ? [] : [[key, rest]]
     }
     const isCovered =
-      Array.isArray(value) && sets.includes(key)
+      Array.isArray(value) && extensibleLists.includes(key)
         ? value.every((item) => [other].flat().some((each) => isSame(item, each)))
         : isSame(value, other)
     return isCovered || value === undefined ? [] : [[key, value]]
@@ -44,11 +44,12 @@ const mergeKeys: Readonly<Record<string, string>> = {
 }
 
 function listPatch(items: readonly Settings[], base: readonly Settings[], key: string): Settings[] {
-  const namesake = (list: readonly Settings[], item: Settings) => list.find((each) => each[key] === item[key])
-  const changed = items.filter((item) => !isSame(item, namesake(base, item)))
+  const findByKey = (list: readonly Settings[], item: Settings) =>
+    list.find((each) => each[key] === item[key])
+  const changed = items.filter((item) => !isSame(item, findByKey(base, item)))
   return [
-    ...changed.map((item) => ({ [key]: item[key], ...mergePatch(item, namesake(base, item) ?? {}) })),
-    ...base.filter((item) => !namesake(items, item)).map((item) => ({ [key]: item[key], $patch: 'delete' })),
+    ...changed.map((item) => ({ [key]: item[key], ...mergePatch(item, findByKey(base, item) ?? {}) })),
+    ...base.filter((item) => !findByKey(items, item)).map((item) => ({ [key]: item[key], $patch: 'delete' })),
   ]
 }
 

@@ -29,12 +29,12 @@ const defaults = {
  */
 function kubeletOf(node: KubeletReading, server: KubeletReading, files: Settings): KubeletReading {
   const entries = Object.entries({ ...files, ...node.config }).flatMap(([key, value]) => {
-    const own = isSame(node.config[key], server.config[key])
+    const nodeValue = isSame(node.config[key], server.config[key])
       ? files[key]
       : key in node.config
         ? value
         : undefined
-    return own === undefined ? [] : [[key, own]]
+    return nodeValue === undefined ? [] : [[key, nodeValue]]
   })
   return { flags: node.flags, config: Object.fromEntries(entries) }
 }
@@ -44,14 +44,16 @@ const sharedKubelet = (cluster: ClusterReading) =>
   kubeletSettings({ flags: {}, config: cluster.kubelet }, cluster)
 
 function nodeVariables(node: ClusterNode, { cluster, server }: DescribeRequest): Settings {
-  const own = server.settings
-  const reference = cluster.nodes.find(({ name }) => name === own.name)?.kubelet
-  const asked = node.kubelet && reference ? kubeletOf(node.kubelet, reference, server.kubelet) : null
+  const serverSettings = server.settings
+  const reference = cluster.nodes.find(({ name }) => name === serverSettings.name)?.kubelet
+  const reported = node.kubelet && reference ? kubeletOf(node.kubelet, reference, server.kubelet) : null
   const kubelet =
-    node.name === own.name ? own : kubeletSettings(asked ?? { flags: {}, config: cluster.kubelet }, cluster)
-  const { container_runtime, cgroup_driver } = fixedVariables({ ...own, ...kubelet })
+    node.name === serverSettings.name
+      ? serverSettings
+      : kubeletSettings(reported ?? { flags: {}, config: cluster.kubelet }, cluster)
+  const { container_runtime, cgroup_driver } = fixedVariables({ ...serverSettings, ...kubelet })
   const shared = sharedPatches(server)
-  const hasOwnPatches = node.name === own.name && shared.length < own.patches.length
+  const hasOwnPatches = node.name === serverSettings.name && shared.length < serverSettings.patches.length
   const variables = {
     kubeadm_hostname: node.name,
     cluster_node_ip: node.addresses.join(','),
@@ -59,7 +61,7 @@ function nodeVariables(node: ClusterNode, { cluster, server }: DescribeRequest):
       ? { kubeadm_schedulable: node.schedulable, kubeadm_advertise_address: node.advertise }
       : {}),
     ...(node.server
-      ? { kubeadm_patches: hasOwnPatches ? serverVariables(own).kubeadm_patches : shared }
+      ? { kubeadm_patches: hasOwnPatches ? serverVariables(serverSettings).kubeadm_patches : shared }
       : {}),
     ...{ container_runtime, cgroup_driver },
     ...kubeletVariables(kubelet),
@@ -85,7 +87,7 @@ function notesOf({ cluster, server, recorded, nftables }: DescribeRequest, relea
   const older = names(
     (node) => node.release !== release || (node.name === name && server.api_release !== release),
   )
-  const silent = names((node) => node.name !== name && node.kubelet === null)
+  const unresponsive = names((node) => node.name !== name && node.kubelet === null)
   const others = names((node) => node.name !== name && node.server)
   const addons = { dns: 'CoreDNS', proxy: 'kube-proxy' } as const
   const tag = (server.settings.cluster.etcd?.local as Settings | undefined)?.imageTag
@@ -106,8 +108,8 @@ function notesOf({ cluster, server, recorded, nftables }: DescribeRequest, relea
     ),
     tag !== undefined && `etcd.local.imageTag keeps etcd at ${tag}, also in upgrades.`,
     older && `Parts of ${older} are older than ${release}: adopt the cluster with upgrade.yaml.`,
-    silent &&
-      `The kubelets of ${silent} have not told their settings: cluster.yaml prints the lines that they need.`,
+    unresponsive &&
+      `The kubelets of ${unresponsive} have not told their settings: cluster.yaml prints the lines that they need.`,
     others &&
       `Only the manifests of ${name} were read: cluster.yaml gives their edits to ${others} too, and prints the lines for other edits.`,
     nftables &&

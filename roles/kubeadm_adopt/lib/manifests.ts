@@ -9,7 +9,7 @@ export const argumentMapping = (given: unknown): Flags =>
   flagsOf(argumentList(given).map(({ name, value }) => `--${name}=${value}`))
 
 /** The etcd flags that kubeadm derives from the member list when a server joins. */
-const ofJoin = ['initial-cluster', 'initial-cluster-state']
+const joinFlags = ['initial-cluster', 'initial-cluster-state']
 
 interface Manifests {
   readonly target: string
@@ -28,18 +28,18 @@ function flagEdits({ target, actual, generated, section, node }: Manifests, igno
   const changed = Object.entries(flags).filter(
     ([name, value]) => name in listed || !isSame(value, usual[name]),
   )
-  const own = changed.filter(
+  const customFlags = changed.filter(
     ([name, value]) =>
       !isSame(value, listed[name]) &&
       (name === 'name' || String(value).includes(node.advertise ?? node.name)),
   )
-  const patch = argumentList(Object.fromEntries(own)).map(({ name, value }) => ({
+  const patch = argumentList(Object.fromEntries(customFlags)).map(({ name, value }) => ({
     op: 'add',
     path: '/spec/containers/0/command/-',
     value: `--${name}=${value}`,
   }))
   return {
-    extraArgs: Object.fromEntries(changed.filter((entry) => !own.includes(entry))),
+    extraArgs: Object.fromEntries(changed.filter((entry) => !customFlags.includes(entry))),
     patches: patch.length > 0 ? [{ target, type: 'json', patch }] : [],
     removed: Object.keys(usual).filter((name) => !(name in flags) && !(name in listed)),
   }
@@ -52,9 +52,9 @@ function extraVolumes({ target, actual: { spec }, generated, section }: Manifest
   return mounts.flatMap((mount) => {
     const { name, mountPath, readOnly, ...other } = mount
     const source = spec.volumes?.find((volume) => volume.name === name)?.hostPath
-    const isUsual = !listed.includes(name) && generated.spec.volumes?.some((volume) => volume.name === name)
+    const isDefault = !listed.includes(name) && generated.spec.volumes?.some((volume) => volume.name === name)
     const isPlain = isEmpty(other) && mounts.filter((each) => each.name === name).length === 1
-    return source && isPlain && !isUsual
+    return source && isPlain && !isDefault
       ? { name, hostPath: source.path, mountPath, readOnly, pathType: source.type }
       : []
   })
@@ -84,8 +84,8 @@ function dataVolumes(pod: StaticPod): string[] {
   return mounts.filter(({ mountPath }) => mountPath === dir).map(({ name }) => name)
 }
 
-function etcdImage(image: string, usual: string): Settings {
-  const [own, other] = [image, usual].map((each) => /^(.*)\/etcd:(.+)$/.exec(each)?.slice(1) ?? [])
+function etcdImage(image: string, defaultImage: string): Settings {
+  const [own, other] = [image, defaultImage].map((each) => /^(.*)\/etcd:(.+)$/.exec(each)?.slice(1) ?? [])
   return {
     ...(own![0] === other![0] ? {} : { imageRepository: own![0] }),
     ...(own![1] === other![1] ? {} : { imageTag: own![1] }),
@@ -106,7 +106,7 @@ export function manifestSettings(given: Manifests): {
   ]
   const hasEtcdImage = target === 'etcd' && /\/etcd:/.test(image)
   const data = dataVolumes(actual).length > 0 ? [actual, generated].flatMap(dataVolumes) : []
-  const flags = flagEdits(given, [...ofJoin, ...(data.length > 0 ? ['data-dir'] : [])])
+  const flags = flagEdits(given, [...joinFlags, ...(data.length > 0 ? ['data-dir'] : [])])
   const volumes = extraVolumes(given)
   // Ignore volumes that only the generated manifest has: kubeadm mounts whichever CA directories exist on the host.
   const unused = (generated.spec.volumes ?? []).filter(

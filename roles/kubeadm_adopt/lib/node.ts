@@ -15,7 +15,7 @@ import { fixedFlags, obstaclesOf } from './obstacles.js'
 import type { ClusterReading, KubeletReading, NodeReading } from './types.js'
 
 /** The kubelet flags that have dedicated variables, or that kubeadm and tsplay set. */
-const ownFlags = [
+const managedFlags = [
   ...Object.keys(fixedFlags),
   ...['config-dir', 'pod-infra-container-image', 'container-runtime-endpoint', 'cgroup-driver'],
   ...['node-ip', 'hostname-override'],
@@ -30,7 +30,7 @@ export function kubeletSettings({ flags, config }: KubeletReading, { cluster, de
     socket: socketOf(flags, config),
     driver: lastOf(flags, 'cgroup-driver') ?? String(config.cgroupDriver ?? 'cgroupfs'),
     kubelet: without(settings, combine(defaults.kubelet, derived)),
-    kubeletArgs: omit(flags, ownFlags),
+    kubeletArgs: omit(flags, managedFlags),
   }
 }
 

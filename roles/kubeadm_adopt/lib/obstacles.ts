@@ -22,7 +22,7 @@ export const fixedFlags: Readonly<Record<string, string>> = {
 
 function kubeletObstacles(texts: Texts, node: Found): (string | false)[] {
   const flags = kubeletFlags(texts)
-  const later = unitProperty(texts, 'DropInPaths')
+  const overridingDropIns = unitProperty(texts, 'DropInPaths')
     .flatMap((line) => line.split(' '))
     .filter((path) => posix.basename(path) > '20-tsplay.conf' && /^\s*ExecStart\s*=/m.test(texts[path] ?? ''))
   return [
@@ -32,7 +32,7 @@ function kubeletObstacles(texts: Texts, node: Found): (string | false)[] {
         posix.resolve('/', lastOf(flags, name) ?? usual) !== usual &&
         `the kubelet has --${name}=${lastOf(flags, name)}, but tsplay supports only ${usual}`,
     ),
-    ...later.map(
+    ...overridingDropIns.map(
       (path) =>
         `${path} sets ExecStart after tsplay's 20-tsplay.conf: rename it to 15-${posix.basename(path)}`,
     ),
@@ -44,12 +44,12 @@ function kubeletObstacles(texts: Texts, node: Found): (string | false)[] {
 function serverObstacles(texts: Texts, node: Found, { cluster }: ClusterReading): (string | false)[] {
   const expected = components.filter((name) => name !== 'etcd' || cluster.etcd?.external === undefined)
   const api = staticPod(texts, 'kube-apiserver')
-  const bound = (api && lastOf(podFlags(api), 'bind-address')) ?? '::'
+  const bindAddress = (api && lastOf(podFlags(api), 'bind-address')) ?? '::'
   const kubeadm = texts.kubeadm || null
   return [
     ...expected.map((name) => texts[manifestPath(name)] === undefined && `${manifestPath(name)} is missing`),
-    !['::', '0.0.0.0'].includes(bound) &&
-      `the API server has --bind-address=${bound}, but tsplay reaches it at 127.0.0.1`,
+    !['::', '0.0.0.0'].includes(bindAddress) &&
+      `the API server has --bind-address=${bindAddress}, but tsplay reaches it at 127.0.0.1`,
     cluster.certificatesDir !== '/etc/kubernetes/pki' &&
       `the certificates are in ${cluster.certificatesDir}, but tsplay supports only /etc/kubernetes/pki`,
     kubeadm !== null &&

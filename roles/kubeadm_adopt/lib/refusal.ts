@@ -5,13 +5,18 @@ import { isEmpty, isSame, omit } from './data.js'
 
 /** The host-specific variables, which must never become group variables. */
 export const hostVariables = ['kubeadm_hostname', 'cluster_node_ip', 'kubeadm_advertise_address']
-const ofServers = ['kubeadm_patches', 'kubeadm_kubelet_config', 'kubeadm_kubelet_args', 'kubeadm_schedulable']
-const ofInstallation = ['kubeadm_install', 'kubeadm_bin_dir', 'container_runtime', 'cgroup_driver']
+const serverVariableNames = [
+  'kubeadm_patches',
+  'kubeadm_kubelet_config',
+  'kubeadm_kubelet_args',
+  'kubeadm_schedulable',
+]
+const installVariableNames = ['kubeadm_install', 'kubeadm_bin_dir', 'container_runtime', 'cgroup_driver']
 
 /** Formats the missing variables as inventory YAML: shared ones under `vars`, the rest under `hosts`. */
 function inventoryLines(missing: readonly { host: string; variables: Settings }[]): string {
   const isShared = (name: string): boolean =>
-    [...ofServers, ...ofInstallation].includes(name)
+    [...serverVariableNames, ...installVariableNames].includes(name)
       ? missing.length > 1 &&
         missing.every(({ variables }) => isSame(variables[name], missing[0]!.variables[name]))
       : !hostVariables.includes(name)
@@ -40,9 +45,12 @@ function roleProblem({ reading: { settings }, wanted }: Candidate): string[] {
 /** Returns an error message if the nodes cannot be adopted, otherwise null. */
 export function refusalOf(request: AdoptionRequest): string | null {
   const { candidates, discard, mode } = request
-  const sentences = (of: (candidate: Candidate) => readonly string[]): string[] =>
-    candidates.flatMap((candidate) => of(candidate).map((text) => `${candidate.host}: ${text}`))
-  const obstacles = sentences((candidate) => [...roleProblem(candidate), ...candidate.reading.obstacles])
+  const messagesPerHost = (getProblems: (candidate: Candidate) => readonly string[]): string[] =>
+    candidates.flatMap((candidate) => getProblems(candidate).map((text) => `${candidate.host}: ${text}`))
+  const obstacles = messagesPerHost((candidate) => [
+    ...roleProblem(candidate),
+    ...candidate.reading.obstacles,
+  ])
   if (obstacles.length > 0)
     return ['tsplay cannot adopt these nodes. Nothing was changed', ...obstacles].join('\n')
   const results = candidates.map((candidate) => ({
@@ -56,7 +64,7 @@ export function refusalOf(request: AdoptionRequest): string | null {
   const losses =
     discard || mode === 'scale'
       ? []
-      : sentences((candidate) => [...candidate.reading.losses, ...surprises(candidate, request)])
+      : messagesPerHost((candidate) => [...candidate.reading.losses, ...surprises(candidate, request)])
   const lacksLines = missing.some(({ variables }) => !isEmpty(variables))
   if (!lacksLines && losses.length === 0) return null
   const fixed = [...new Set(results.flatMap((result) => Object.keys(result.fixed)))]

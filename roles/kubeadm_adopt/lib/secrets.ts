@@ -3,11 +3,11 @@ import { isMapping } from './data.js'
 
 const secretName = /passw|secret|token|credential|(api|access|private)[-_]?key|^authorization$/i
 /** Matches values that are not secret: a path, a boolean, a duration, a small number or a policy name. */
-const harmless = /^(\/.*|true|false|([\d.]+[hms])+|\d{1,4}|(Never|Always)Verify\w*|)$/
+const nonSecretValue = /^(\/.*|true|false|([\d.]+[hms])+|\d{1,4}|(Never|Always)Verify\w*|)$/
 const masked = /^SECRET-\w{4}$/
 
 const isSecret = (name: string, text: string): boolean =>
-  masked.test(text) || /:\/\/[^/@\s]+@/.test(text) || (secretName.test(name) && !harmless.test(text))
+  masked.test(text) || /:\/\/[^/@\s]+@/.test(text) || (secretName.test(name) && !nonSecretValue.test(text))
 
 /** Replaces each secret in the data with the result of `replace`, or drops it if that is undefined. */
 function replaceSecrets<T>(data: T, replace: (name: string, text: string) => string | undefined): T {

@@ -10,7 +10,7 @@ import type { EffectiveSettings } from './types.js'
 export function fixedVariables(node: EffectiveSettings): Settings {
   const { controlPlaneEndpoint, networking, etcd } = node.cluster
   const [, host, port] = /^\[?(.*?)\]?:(\d+)$/.exec(controlPlaneEndpoint) ?? []
-  const ofServers = {
+  const serverOnly = {
     kubeadm_advertise_address: addressOf(node),
     kubeadm_listen_port: node.port,
     kubeadm_encrypt_secrets: node.encrypts,
@@ -31,7 +31,7 @@ export function fixedVariables(node: EffectiveSettings): Settings {
     cgroup_driver: node.driver,
     kubeadm_hostname: node.name,
     cluster_node_ip: node.addresses || undefined,
-    ...(node.server ? ofServers : {}),
+    ...(node.server ? serverOnly : {}),
   }
 }
 
@@ -57,15 +57,15 @@ function component(section: unknown, ignored: readonly string[] = []): Settings 
 /** Returns the normalized `kubeadm_cluster_config`, without kubeadm's defaults. */
 function clusterConfig({ cluster, encrypts }: EffectiveSettings): Settings {
   const reserved = ['apiVersion', 'kind', 'kubernetesVersion', 'controlPlaneEndpoint', 'networking']
-  const own = omit({ ...cluster }, [...reserved, 'imageRepository', 'certificatesDir'])
-  const normal = {
-    ...own,
-    apiServer: component(own.apiServer, encrypts ? [encryptionFlag] : []),
-    controllerManager: component(own.controllerManager),
-    scheduler: component(own.scheduler),
+  const customConfig = omit({ ...cluster }, [...reserved, 'imageRepository', 'certificatesDir'])
+  const normalized = {
+    ...customConfig,
+    apiServer: component(customConfig.apiServer, encrypts ? [encryptionFlag] : []),
+    controllerManager: component(customConfig.controllerManager),
+    scheduler: component(customConfig.scheduler),
     ...(cluster.etcd?.local ? { etcd: { local: component(cluster.etcd.local) } } : {}),
   }
-  return without(normal, clusterDefaults)
+  return without(normalized, clusterDefaults)
 }
 
 /** Returns the inventory variables for the control plane and the addons. */

@@ -28,7 +28,7 @@ for file; do [ -e "$file" ] || echo "$file"; done | emit missing`,
 )
 
 // A kubeadm dry run writes only under KUBEADM_INIT_DRYRUN_DIR, so this script does not change the host.
-const generator = shellScript(
+const generateScript = shellScript(
   'kubeadm-generate-manifests',
   'probe',
   ['bin', 'config'],
@@ -46,7 +46,9 @@ find "$folder" -name '*.yaml' | while read -r file; do emit "/etc/kubernetes/man
 )
 
 async function generate(host: ProbeHost, cluster: ClusterReading, node: Found): Promise<Texts> {
-  const { stdout } = await host.query(generator({ bin: node.bin, config: generatorConfig(cluster, node) }))
+  const { stdout } = await host.query(
+    generateScript({ bin: node.bin, config: generatorConfig(cluster, node) }),
+  )
   const texts = readTexts(outputLines(stdout))
   if (Object.keys(texts).length >= 3) return texts
   throw new ModuleFailure('the dry run of kubeadm wrote no manifests to compare with those of the server')

@@ -15,13 +15,13 @@ export const kubeadmExpiry = pure(
       text: hostvars[host]!.kubeadm_certificate_files?.stdout ?? '',
     }))
     const rows = certificateExpiry(texts, now * 1000)
-    const short = rows.filter(({ days }) => days < minDays)
+    const expiring = rows.filter(({ days }) => days < minDays)
     const first = firstToExpire(rows)
-    const shown = rows.filter((row) => all || short.includes(row) || first.includes(row))
+    const shown = rows.filter((row) => all || expiring.includes(row) || first.includes(row))
     const cells = shown.map(({ host, path, expires, days }) => [host, path, expires, String(days)])
     return {
       table: alignColumns([['HOST', 'CERTIFICATE', 'EXPIRES', 'DAYS'], ...cells]),
-      short: short.map(({ host, path }) => `${host} ${path}`),
+      short: expiring.map(({ host, path }) => `${host} ${path}`),
       expired: rows.filter(({ days }) => days < 0).map(({ host }) => host),
     }
   },

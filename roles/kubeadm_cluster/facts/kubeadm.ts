@@ -36,7 +36,7 @@ if [ -r /etc/kubernetes/tsplay/state ]; then
 fi`,
   parse({ all, first }): KubeadmFacts {
     const state = Object.fromEntries(all('kubeadm_state').map((line) => line.split(/ (.*)/, 2)))
-    const signs = all('kubeadm_found')
+    const markers = all('kubeadm_found')
     const files = all('kubeadm_files')
     const found = files.length > 0 ? foundNode(readTexts(files)) : null
     const role = state.role ?? (found && (found.server ? 'server' : 'agent'))
@@ -51,8 +51,8 @@ fi`,
       foreign: found !== null,
       found,
       etcd_dir: state.etcd_dir ?? found?.etcd_dir ?? (hasBegun ? defaultEtcdDir : null),
-      has_data: found ? found.etcd_dir !== null : signs.includes('data'),
-      busy: signs.includes('busy'),
+      has_data: found ? found.etcd_dir !== null : markers.includes('data'),
+      busy: markers.includes('busy'),
       ca: first('kubeadm_ca')?.slice(0, 64) ?? null,
       kubelet_files: first('kubeadm_kubelet')?.slice(0, 64) ?? null,
       edited: all('kubeadm_edited'),

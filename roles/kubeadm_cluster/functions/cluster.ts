@@ -5,9 +5,9 @@ import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { apiVersion, argumentList } from '../lib/documents.js'
 import type { ClusterDocument, Component } from '../lib/types.js'
 
-const withArguments = (component: Component = {}, own: Settings = {}): Component => ({
+const withArguments = (component: Component = {}, addedArgs: Settings = {}): Component => ({
   ...component,
-  extraArgs: [...argumentList(own), ...argumentList(component.extraArgs)],
+  extraArgs: [...argumentList(addedArgs), ...argumentList(component.extraArgs)],
 })
 
 /** Builds the ClusterConfiguration. It always sets `controlPlaneEndpoint`, which kubeadm needs to add servers. */
@@ -22,9 +22,9 @@ export const kubeadmClusterDocument = pure(
     kubeadm_image_repository: string
     kubeadm_encrypt_secrets: boolean
   }) => {
-    const own = input.kubeadm_cluster_config
+    const userConfig = input.kubeadm_cluster_config
     const encryption = { 'encryption-provider-config': '/etc/kubernetes/pki/encryption.yaml' }
-    return combine(own, {
+    return combine(userConfig, {
       apiVersion,
       kind: 'ClusterConfiguration',
       controlPlaneEndpoint: input.kubeadm_url.slice('https://'.length),
@@ -35,12 +35,15 @@ export const kubeadmClusterDocument = pure(
         dnsDomain: input.kubeadm_dns_domain,
       },
       apiServer: {
-        ...withArguments(own.apiServer, input.kubeadm_encrypt_secrets ? encryption : {}),
-        certSANs: [...(input.api_vip === null ? [] : [input.api_vip]), ...(own.apiServer?.certSANs ?? [])],
+        ...withArguments(userConfig.apiServer, input.kubeadm_encrypt_secrets ? encryption : {}),
+        certSANs: [
+          ...(input.api_vip === null ? [] : [input.api_vip]),
+          ...(userConfig.apiServer?.certSANs ?? []),
+        ],
       },
-      controllerManager: withArguments(own.controllerManager),
-      scheduler: withArguments(own.scheduler),
-      ...(own.etcd?.local ? { etcd: { local: withArguments(own.etcd.local) } } : {}),
+      controllerManager: withArguments(userConfig.controllerManager),
+      scheduler: withArguments(userConfig.scheduler),
+      ...(userConfig.etcd?.local ? { etcd: { local: withArguments(userConfig.etcd.local) } } : {}),
     })
   },
 )
@@ -70,15 +73,23 @@ export const kubeadmPorts = pure(
     const { kube_is_server: server, kubeadm_listen_port: api } = input
     const etcd = server && input.kubeadm_has_etcd
     const pods = podPorts[input.kubeadm_pod_network] ?? []
-    const on = (name: string, from: Listener['from'], ...ports: Port[]) =>
+    const listenersFor = (name: string, from: Listener['from'], ...ports: Port[]) =>
       ports.map((port) => ({ name, port, from }))
     const listeners = [
-      ...(etcd ? [...on('etcd', 'servers', '2379-2380/tcp'), ...on('etcd-metrics', 'host', '2381/tcp')] : []),
-      ...(server
-        ? [...on('api', 'nodes', `${api}/tcp`), ...on('control-plane', 'host', '10257/tcp', '10259/tcp')]
+      ...(etcd
+        ? [
+            ...listenersFor('etcd', 'servers', '2379-2380/tcp'),
+            ...listenersFor('etcd-metrics', 'host', '2381/tcp'),
+          ]
         : []),
-      ...on('nodes', 'nodes', '10250/tcp', ...pods),
-      ...on('health', 'host', '10248/tcp', '10249/tcp', '10256/tcp'),
+      ...(server
+        ? [
+            ...listenersFor('api', 'nodes', `${api}/tcp`),
+            ...listenersFor('control-plane', 'host', '10257/tcp', '10259/tcp'),
+          ]
+        : []),
+      ...listenersFor('nodes', 'nodes', '10250/tcp', ...pods),
+      ...listenersFor('health', 'host', '10248/tcp', '10249/tcp', '10256/tcp'),
     ]
     const kernelModule = pods.length > 0 ? 'vxlan' : null
     return {

@@ -15,14 +15,14 @@ export const kubeadmK3sVariables = pure(k3sOnlyVariables)
 
 export const kubeadmEtcdProblem = pure(etcdProblem)
 
-type Answer = { readonly answered?: boolean }
+type QueryResult = { readonly answered?: boolean }
 
 /** Returns the results of the servers that responded, in inventory order. */
 export const kubeadmAnswers = pure(
   (input: {
     kubeadm_servers: Hosts
-    hostvars: HostVars<{ kubeadm_info?: Answer }>
-    kubeadm_outside_info?: { results?: readonly (Answer & { item: string })[] }
+    hostvars: HostVars<{ kubeadm_info?: QueryResult }>
+    kubeadm_outside_info?: { results?: readonly (QueryResult & { item: string })[] }
   }) =>
     [
       ...input.kubeadm_servers.map((host) => ({ ...input.hostvars[host]!.kubeadm_info, host })),
@@ -48,15 +48,15 @@ export const kubeadmPlannedHosts = pure(
     input.kubeadm_nodes
       .filter((host) => input.ansible_play_hosts.includes(host))
       .map((host): PlannedHost => {
-        const own = input.hostvars[host]!
+        const hostVars = input.hostvars[host]!
         return {
           host,
-          server: own.kubeadm_wanted.role === 'server',
-          name: own.kubeadm_node_name,
-          addresses: own.kubeadm_node_ip.split(','),
-          zone: String(own.kube_wanted_labels[own.cluster_zone_label] ?? ''),
-          facts: { ...own.facts.kubeadm, state: own.kubeadm_state },
-          wanted: own.kubeadm_wanted,
+          server: hostVars.kubeadm_wanted.role === 'server',
+          name: hostVars.kubeadm_node_name,
+          addresses: hostVars.kubeadm_node_ip.split(','),
+          zone: String(hostVars.kube_wanted_labels[hostVars.cluster_zone_label] ?? ''),
+          facts: { ...hostVars.facts.kubeadm, state: hostVars.kubeadm_state },
+          wanted: hostVars.kubeadm_wanted,
         }
       }),
 )

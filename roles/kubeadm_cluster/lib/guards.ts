@@ -8,12 +8,12 @@ const joiners = (plan: Plan): string[] => [...plan.join_servers, ...plan.join_ag
 
 /** Checks the plan for the cluster as a whole. Above all, it must never create a second cluster with a different CA. */
 function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): string[] {
-  const unseen = servers.filter((name) => !hosts.some(({ host }) => host === name)).join(', ')
+  const excludedServers = servers.filter((name) => !hosts.some(({ host }) => host === name)).join(', ')
   if (plan.init.length > 0) {
     const nodes = hosts.filter(({ facts }) => facts.state.joined).map(({ host }) => host)
-    if (unseen)
+    if (excludedServers)
       return [
-        `a new cluster needs all servers, because ${unseen} may already have one: run it without --limit`,
+        `a new cluster needs all servers, because ${excludedServers} may already have one: run it without --limit`,
       ]
     if (nodes.length === 0) return []
     return [
@@ -26,10 +26,12 @@ function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): str
       `a new server needs the settings of ${foreign.join(', ')}, which tsplay has not configured: run cluster.yaml`,
     ]
   const changesAll = plan.upgrade.length + plan.upload.length > 0
-  const needsAnswer = mode !== 'cluster' || plan.upgrade.length + joiners(plan).length > 0
+  const needsApi = mode !== 'cluster' || plan.upgrade.length + joiners(plan).length > 0
   return [
-    ...(changesAll && unseen ? [`this change needs all servers, but --limit excludes ${unseen}`] : []),
-    ...(needsAnswer && plan.answer === null
+    ...(changesAll && excludedServers
+      ? [`this change needs all servers, but --limit excludes ${excludedServers}`]
+      : []),
+    ...(needsApi && plan.answer === null
       ? [
           'no server of the cluster answers, so no host can join or be upgraded: see status.yaml. cluster.yaml with --limit for the existing servers repairs their settings',
         ]
@@ -37,7 +39,7 @@ function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): str
   ]
 }
 
-function fixedProblems({ host, facts, wanted }: PlannedHost): string[] {
+function immutableProblems({ host, facts, wanted }: PlannedHost): string[] {
   if (facts.state.joined === undefined) return []
   const recorded = JSON.parse(facts.state.fixed!)
   // State recorded by earlier versions lacks the advertised address, so default to the node's address.
@@ -56,8 +58,8 @@ function fixedProblems({ host, facts, wanted }: PlannedHost): string[] {
     )
 }
 
-function identityProblems(own: PlannedHost, plan: Plan): string[] {
-  const { host, name, addresses, facts } = own
+function identityProblems(plannedHost: PlannedHost, plan: Plan): string[] {
+  const { host, name, addresses, facts } = plannedHost
   const { answer } = plan
   if (facts.state.begun === 'restore') return [`${host}: a restore is unfinished: repeat restore.yaml`]
   if (answer === null) return []
@@ -132,7 +134,7 @@ export const planProblems = (request: PlanRequest, plan: Plan): string[] => [
   ...clusterProblems(request, plan),
   ...serverProblems(request),
   ...request.hosts.flatMap((host) => [
-    ...fixedProblems(host),
+    ...immutableProblems(host),
     ...identityProblems(host, plan),
     ...driftProblems(host, request, plan),
   ]),

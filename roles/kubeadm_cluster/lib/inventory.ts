@@ -88,7 +88,7 @@ export function inventoryProblems(host: HostVariables): string[] {
   ].filter((problem) => problem !== false)
 }
 
-const ofK3s = new RegExp(
+const k3sVariablePattern = new RegExp(
   `^(${[
     '(agent_)?token',
     '(server|agent)_config_yaml',
@@ -102,4 +102,4 @@ const ofK3s = new RegExp(
 
 /** Returns the variable names that apply only to k3s. */
 export const k3sOnlyVariables = (names: readonly string[]): string[] =>
-  [...new Set(names)].filter((name) => ofK3s.test(name)).sort()
+  [...new Set(names)].filter((name) => k3sVariablePattern.test(name)).sort()

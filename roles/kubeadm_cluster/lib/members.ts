@@ -36,7 +36,7 @@ const listing = shellScript(
 [ $? != 7 ] || grep -qsx etcd /proc/[0-9]*/comm || echo stopped`,
 )
 
-const health = shellScript(
+const healthScript = shellScript(
   'kubeadm-member-health',
   'probe',
   ['urls'],
@@ -73,26 +73,26 @@ export interface MemberList {
 
 /** Lists the members through the server's local etcd, and checks the health of each. */
 export async function readMembers(host: ProbeHost): Promise<MemberList> {
-  const said = outputText((await host.query(listing({}))).stdout)
-  const raw = parseList(said)
+  const output = outputText((await host.query(listing({}))).stdout)
+  const raw = parseList(output)
   if (raw.length === 0)
     return {
       members: [],
-      error: `etcd does not answer: ${said.split('\n')[0]}`,
-      stopped: /^stopped$/m.test(said),
+      error: `etcd does not answer: ${output.split('\n')[0]}`,
+      stopped: /^stopped$/m.test(output),
     }
   const urls = raw.flatMap(({ clientURLs }) => clientURLs?.[0] ?? []).join(' ')
-  const lines = outputText((await host.query(health({ urls }))).stdout).split('\n')
+  const lines = outputText((await host.query(healthScript({ urls }))).stdout).split('\n')
   const members = raw.map(
     ({ ID: id, name = '', peerURLs = [], clientURLs = [], isLearner: learner = false }) => {
-      const answer = lines.find((line) => line.startsWith(`${clientURLs[0]} `)) ?? ''
+      const healthLine = lines.find((line) => line.startsWith(`${clientURLs[0]} `)) ?? ''
       return {
         id,
         name,
         address: new URL(peerURLs[0]!).hostname.replace(/^\[|\]$/g, ''),
         learner,
-        healthy: /"health":"true"/.test(answer),
-        version: /"etcdserver":"([^"]+)"/.exec(answer)?.[1] ?? null,
+        healthy: /"health":"true"/.test(healthLine),
+        version: /"etcdserver":"([^"]+)"/.exec(healthLine)?.[1] ?? null,
       }
     },
   )

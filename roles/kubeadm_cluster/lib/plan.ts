@@ -59,27 +59,36 @@ export const differs = ({ facts, wanted }: PlannedHost, ...keys: readonly (keyof
   keys.some((key) => facts.state[key] !== wanted[key])
 
 /** Returns the server that creates the cluster: the one with an interrupted init, or the first if all servers are unused. */
-function creator({ hosts, answers, etcd }: PlanRequest): PlannedHost | undefined {
+function findInitServer({ hosts, answers, etcd }: PlanRequest): PlannedHost | undefined {
   const servers = hosts.filter(({ server }) => server)
   const used = servers.filter(
     ({ facts }) => (etcd && facts.has_data) || facts.state.joined || facts.state.begun,
   )
   if (used.length === 0) return answers.length === 0 ? servers[0] : undefined
   const [only] = used
-  const isAlone = used.length === 1 && answers.every(({ host }) => host === only!.host)
-  return isAlone && only!.facts.state.begun === 'init' ? only : undefined
+  const isOnlyServer = used.length === 1 && answers.every(({ host }) => host === only!.host)
+  return isOnlyServer && only!.facts.state.begun === 'init' ? only : undefined
 }
 
 /** Returns whether a host has joined. The state file is not enough: a server whose etcd member was removed must rejoin. */
-function hasJoined(host: PlannedHost, answer: ClusterInfo | null, etcd: boolean): boolean {
+function hasJoined(host: PlannedHost, clusterInfo: ClusterInfo | null, etcd: boolean): boolean {
   if (host.facts.state.joined === undefined) return false
-  return !host.server || !etcd || answer === null || answer.members.some((member) => isMemberOf(member, host))
+  return (
+    !host.server ||
+    !etcd ||
+    clusterInfo === null ||
+    clusterInfo.members.some((member) => isMemberOf(member, host))
+  )
 }
 
-function needsKubelet(host: PlannedHost, mode: PlanRequest['mode'], answer: ClusterInfo | null): boolean {
+function needsKubelet(
+  host: PlannedHost,
+  mode: PlanRequest['mode'],
+  clusterInfo: ClusterInfo | null,
+): boolean {
   if (mode !== 'cluster') return mode === 'upgrade' && (host.facts.foreign || differs(host, 'release'))
   // A kubelet registers its node only when it starts.
-  const isUnregistered = answer !== null && !answer.nodes.some(({ name }) => name === host.name)
+  const isUnregistered = clusterInfo !== null && !clusterInfo.nodes.some(({ name }) => name === host.name)
   const isEdited = host.facts.kubelet_files !== host.wanted.kubelet
   return isUnregistered || isEdited || differs(host, 'release', 'kubelet', 'kubelet_patches', 'driver')
 }
@@ -87,10 +96,10 @@ function needsKubelet(host: PlannedHost, mode: PlanRequest['mode'], answer: Clus
 /** Plans the steps. `planProblems` decides whether they may run. */
 export function planCluster(request: PlanRequest): Plan {
   const { mode, hosts, joinable, answers, etcd, force } = request
-  const init = mode === 'cluster' ? creator(request) : undefined
+  const init = mode === 'cluster' ? findInitServer(request) : undefined
   const isUnfinished = (name: string) => hosts.some(({ host, facts }) => host === name && !facts.state.joined)
-  const answer = init ? null : (answers.find(({ host }) => !isUnfinished(host)) ?? null)
-  const members = hosts.filter((host) => hasJoined(host, answer, etcd))
+  const clusterInfo = init ? null : (answers.find(({ host }) => !isUnfinished(host)) ?? null)
+  const members = hosts.filter((host) => hasJoined(host, clusterInfo, etcd))
   const joining = hosts.filter(
     (host) =>
       mode !== 'upgrade' &&
@@ -99,8 +108,8 @@ export function planCluster(request: PlanRequest): Plan {
       (joinable?.includes(host.host) ?? true),
   )
   // Sort broken servers first, so that they are repaired before a working server is changed.
-  const works = ({ host }: PlannedHost) => Number(answers.some((each) => each.host === host))
-  const servers = members.filter(({ server }) => server).sort((a, b) => works(a) - works(b))
+  const healthRank = ({ host }: PlannedHost) => Number(answers.some((each) => each.host === host))
+  const servers = members.filter(({ server }) => server).sort((a, b) => healthRank(a) - healthRank(b))
   const upgrade = mode === 'scale' ? [] : servers.filter((host) => differs(host, 'api_release'))
   const configure = servers.filter(
     (host) =>
@@ -108,21 +117,21 @@ export function planCluster(request: PlanRequest): Plan {
   )
   const interrupted = upgrade.find(({ facts }) => facts.state.begun === 'upgrade')
   const isUpgradeNew = upgrade.length > 0 && upgrade.length === servers.length
-  const applies = isUpgradeNew ? (interrupted ?? upgrade[0]) : undefined
+  const applyHost = isUpgradeNew ? (interrupted ?? upgrade[0]) : undefined
   const etcdChanges = configure.filter((host) => etcd && differs(host, 'etcd'))
-  const kubelets = members.filter((host) => needsKubelet(host, mode, answer))
+  const kubelets = members.filter((host) => needsKubelet(host, mode, clusterInfo))
   const agents = kubelets.filter(({ server }) => !server).sort((a, b) => a.zone.localeCompare(b.zone))
   const limit = agentsAtOnce(request.atOnce, members.length - servers.length)
   return {
     init: names(init ? [init] : []),
-    api_host: init?.host ?? answer?.host ?? servers[0]?.host ?? request.servers[0]!,
-    answer,
+    api_host: init?.host ?? clusterInfo?.host ?? servers[0]?.host ?? request.servers[0]!,
+    answer: clusterInfo,
     saves:
       etcd &&
-      answer !== null &&
+      clusterInfo !== null &&
       (isUpgradeNew ? !interrupted : etcdChanges.length === servers.length && servers.length > 0),
-    upgrade: names([...new Set([...(applies ? [applies] : []), ...upgrade])]),
-    applies: applies?.host ?? null,
+    upgrade: names([...new Set([...(applyHost ? [applyHost] : []), ...upgrade])]),
+    applies: applyHost?.host ?? null,
     configure: names(configure),
     changes_etcd: etcd && upgrade.length + etcdChanges.length > 0,
     upload: names(mode === 'cluster' && servers.some((host) => differs(host, 'cluster')) ? servers : []),

@@ -13,7 +13,7 @@ const digest = (...parts: readonly unknown[]): string => sha256(JSON.stringify(p
 /** Returns the settings that cannot change after a node has joined, keyed by variable name. */
 export function fixedSettings(node: NodeSettings): Record<string, string> {
   const { networking, controlPlaneEndpoint, etcd } = node.cluster
-  const ofCluster = {
+  const clusterSettings = {
     kubeadm_pod_subnet: networking.podSubnet,
     kubeadm_service_subnet: networking.serviceSubnet,
     kubeadm_dns_domain: networking.dnsDomain,
@@ -30,7 +30,7 @@ export function fixedSettings(node: NodeSettings): Record<string, string> {
     cluster_node_ip: node.addresses,
     container_runtime: node.socket,
     kubeadm_install: node.install,
-    ...(node.server ? ofCluster : {}),
+    ...(node.server ? clusterSettings : {}),
   }
 }
 

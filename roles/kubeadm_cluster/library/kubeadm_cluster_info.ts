@@ -17,7 +17,7 @@ else
 fi`,
 )
 
-const silent = (error: string) => ({ answered: false, error, nodes: [], agentless: [], members: [] })
+const unanswered = (error: string) => ({ answered: false, error, nodes: [], agentless: [], members: [] })
 
 export const kubeadmClusterInfo = defineModule({
   name: 'kubeadm_cluster_info',
@@ -32,13 +32,13 @@ export const kubeadmClusterInfo = defineModule({
   async probe(host, args) {
     const { stdout } = await host.query(listing({ kubectl: kubectlLine(args.kubectl), columns: nodeColumns }))
     const [head = 'error', ...lines] = outputLines(stdout)
-    if (head === 'error') return silent(lines.join(' ') || 'the API does not answer')
+    if (head === 'error') return unanswered(lines.join(' ') || 'the API does not answer')
     const { members, error } = args.etcd ? await readMembers(host) : { members: [], error: null }
-    if (error !== null) return silent(error)
+    if (error !== null) return unanswered(error)
     return { answered: true, error, ca: head.slice(0, 64), members, ...combineAnswers(lines, members) }
   },
   neverChanges: true,
   diff: () => undefined,
   apply: async () => ({}),
-  result: (_args, answer) => answer,
+  result: (_args, clusterInfo) => clusterInfo,
 })

@@ -37,15 +37,17 @@ async function leaveEtcd(host: ProbeHost, node: Identity, timeout: number): Prom
   let found = false
   for (const end = Date.now() + timeout * 1000; Date.now() < end; await setTimeout(1000)) {
     const { members, error } = await readMembers(host)
-    const own = members.find((member) => isMemberOf(member, node))
-    if (error === null && own === undefined) return found
-    const others = members.filter((member) => member !== own && !member.learner)
-    if (own === undefined || others.filter(votes).length < quorumOf(others.length)) {
+    const nodeMember = members.find((member) => isMemberOf(member, node))
+    if (error === null && nodeMember === undefined) return found
+    const others = members.filter((member) => member !== nodeMember && !member.learner)
+    if (nodeMember === undefined || others.filter(votes).length < quorumOf(others.length)) {
       reason = error ?? 'the other members would have no quorum'
       continue
     }
     found = true
-    reason = outputText((await host.run(removeMember({ body: JSON.stringify({ ID: own.id }) }))).stdout)
+    reason = outputText(
+      (await host.run(removeMember({ body: JSON.stringify({ ID: nodeMember.id }) }))).stdout,
+    )
   }
   throw new ModuleFailure(`its etcd member was not removed within ${timeout} s: ${reason}`)
 }

@@ -26,15 +26,15 @@ export const kubeadmHostCheck = pure(
     const { facts, kube_endpoint_server: endpoint } = input
     const { container_runtime: runtime, kubeadm_release: release } = input
     const containerd = runtime === 'containerd' && release !== null && facts.kubeadm.containerd
-    const tooOld = containerd ? containerdProblem(containerd, release) : false
+    const versionProblem = containerd ? containerdProblem(containerd, release) : false
     // Skip the other checks: the node is already running, and kubeadm_adopt compares its settings with the inventory.
-    if (facts.kubeadm.foreign) return { problems: tooOld ? [tooOld] : [], warnings: [] }
+    if (facts.kubeadm.foreign) return { problems: versionProblem ? [versionProblem] : [], warnings: [] }
     const allowsSwap =
       facts.kubeadm.state.adopted !== undefined ||
       input.node_prep_swap_off === true ||
       input.kubeadm_kubelet_config.failSwapOn === false
     const problems = [
-      tooOld,
+      versionProblem,
       runtime === 'crio' &&
         ![undefined, input.kube_cgroup_driver].includes(facts.kubeadm.state.driver) &&
         facts.kubeadm.missing.includes('crictl') &&
@@ -55,7 +55,7 @@ export const kubeadmHostCheck = pure(
         !['apt', 'dnf', 'yum'].includes(facts.package_manager ?? '') &&
         'system: kubeadm_install: packages needs apt, dnf or yum: use binaries',
     ]
-    const isSinglePoint =
+    const lacksFailover =
       endpoint === input.inventory_hostname && input.kubeadm_servers.length > 1 && !facts.kubeadm.holds_ports
     const variables = [
       ...Object.keys(input.kubeadm_download_environment),
@@ -63,9 +63,12 @@ export const kubeadmHostCheck = pure(
     ]
     const isUnmanaged = facts.kubeadm.state.adopted !== undefined
     const warnings = [
-      isSinglePoint &&
+      lacksFailover &&
         'all nodes reach the API through this server alone, and that cannot change later: set api_vip or api_endpoint',
-      containerd && !tooOld && facts.kubeadm.installed !== release && containerdWarning(containerd, release),
+      containerd &&
+        !versionProblem &&
+        facts.kubeadm.installed !== release &&
+        containerdWarning(containerd, release),
       facts.selinux === 'enforcing' &&
         !facts.kubeadm.holds_ports &&
         'SELinux is enforcing, but kubeadm has no policy, and its guide sets the mode permissive',

@@ -30,17 +30,17 @@ export const kubeadmStatusMembers = pure(
     }>
   }) => {
     const { nodes = [], agentless = [] } = input.kubeadm_answers[0] ?? {}
-    const ofServers = input.kubeadm_servers
+    const serverProblems = input.kubeadm_servers
       .filter((host) => input.ansible_play_hosts.includes(host))
       .flatMap((host) => {
-        const own = input.hostvars[host]!
-        const { state, edited, found } = own.facts.kubeadm
+        const hostVars = input.hostvars[host]!
+        const { state, edited, found } = hostVars.facts.kubeadm
         return [
           state.begun && `the step ${state.begun} is unfinished: repeat its playbook`,
-          (state.joined || found) && own.kubeadm_info?.error,
+          (state.joined || found) && hostVars.kubeadm_info?.error,
           ...(found?.errors ?? []),
           state.joined &&
-            state.control_plane !== own.kubeadm_wanted.control_plane &&
+            state.control_plane !== hostVars.kubeadm_wanted.control_plane &&
             'its control plane lacks settings of the inventory',
           ...edited.map((file) => `/etc/kubernetes/manifests/${file} was edited`),
         ].flatMap((problem) => (problem ? `${host}: ${problem}` : []))
@@ -50,7 +50,7 @@ export const kubeadmStatusMembers = pure(
       agentless,
       voters: Object.fromEntries(servers.map(({ name, voter }) => [name, voter])),
       problems: [
-        ...ofServers,
+        ...serverProblems,
         ...agentless.map(({ address }) => `the member of etcd at ${address} has no node`),
       ],
     }

@@ -2,7 +2,7 @@ import { versionCompare } from 'tsplay/kit'
 import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
 
 /** The minimum version in each containerd series, by Kubernetes minor version. Source: containerd's RELEASES.md. */
-const supported: Readonly<Record<number, readonly string[]>> = {
+const minVersionsByMinor: Readonly<Record<number, readonly string[]>> = {
   32: ['1.6.36', '1.7.24', '2.0.1'],
   33: ['1.6.36', '1.7.24', '2.0.4'],
   34: ['1.6.39', '1.7.28', '2.0.6', '2.1.3'],
@@ -10,7 +10,7 @@ const supported: Readonly<Record<number, readonly string[]>> = {
   36: ['2.2.0'],
 }
 
-const lineOf = (version: string): string => version.replace(/\d+$/, '')
+const seriesOf = (version: string): string => version.replace(/\d+$/, '')
 
 /** Rejects containerd 1.x for Kubernetes v1.38 and later, whose kubelet needs a CRI call that 1.x lacks. */
 export const containerdProblem = (version: string, release: string): string | false =>
@@ -19,8 +19,8 @@ export const containerdProblem = (version: string, release: string): string | fa
   `runtime: the kubelet ${release} does not start with containerd ${version}: install containerd 2, such as containerd.io of Docker's repository`
 
 export function containerdWarning(version: string, release: string): string | false {
-  const firsts = supported[Math.min(minorOf(release), 36)] ?? []
-  const wanted = firsts.find((first) => versionCompare(`${lineOf(version)}0`, first) <= 0)
+  const minimumVersions = minVersionsByMinor[Math.min(minorOf(release), 36)] ?? []
+  const wanted = minimumVersions.find((first) => versionCompare(`${seriesOf(version)}0`, first) <= 0)
   return (
     wanted !== undefined &&
     versionCompare(version, wanted) < 0 &&

@@ -12,7 +12,7 @@ export const kubeadmAirgapDir = pure(
       : null,
 )
 
-const ofServers = /^(etcd|kube-(apiserver|controller-manager|scheduler))\b/
+const serverImagePattern = /^(etcd|kube-(apiserver|controller-manager|scheduler))\b/
 
 function program(dir: string, name: string) {
   const src = join(dir, name)
@@ -37,7 +37,7 @@ export function kubeadmAirgapFiles(input: {
   const dir = join(input.kubeadm_airgap_dir, input.facts.arch)
   const programs = ['kubeadm', ...input.kubeadm_node_programs].map((name) => program(dir, name))
   const images = readdirSync(dir)
-    .filter((name) => name.endsWith('.tar') && (input.kube_is_server || !ofServers.test(name)))
+    .filter((name) => name.endsWith('.tar') && (input.kube_is_server || !serverImagePattern.test(name)))
     .map((name) => {
       const { size, mtimeMs } = statSync(join(dir, name))
       return { name, src: join(dir, name), record: `${name}-${size}-${Math.floor(mtimeMs / 1000)}` }

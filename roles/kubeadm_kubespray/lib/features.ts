@@ -73,6 +73,6 @@ export const virtualAddress = (read: Read): string | undefined =>
 export function proxyEnvironment(read: Read): Settings | undefined {
   const proxies = present({ http_proxy: read('http_proxy', ''), https_proxy: read('https_proxy', '') })
   if (Object.keys(proxies).length === 0) return undefined
-  const direct = [read('no_proxy', ''), read('additional_no_proxy', '')].filter(Boolean)
-  return present({ ...proxies, no_proxy: direct.join(',') })
+  const noProxyEntries = [read('no_proxy', ''), read('additional_no_proxy', '')].filter(Boolean)
+  return present({ ...proxies, no_proxy: noProxyEntries.join(',') })
 }

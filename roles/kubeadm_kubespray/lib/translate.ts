@@ -20,16 +20,16 @@ export const networks: Settings = {
 function component(
   read: Read,
   name: string,
-  own: Settings = {},
-  ownVolumes: readonly Settings[] = [],
+  addedArgs: Settings = {},
+  addedVolumes: readonly Settings[] = [],
 ): Settings {
   const volumes = read<readonly Settings[]>(
     `${name.replace('controller', 'controller_manager')}_extra_volumes`,
     [],
   )
   return {
-    extraArgs: { ...present(own), ...read(`kube_kubeadm_${name}_extra_args`, {}) },
-    extraVolumes: [...ownVolumes, ...volumes].map((volume) => ({ readOnly: true, ...volume })),
+    extraArgs: { ...present(addedArgs), ...read(`kube_kubeadm_${name}_extra_args`, {}) },
+    extraVolumes: [...addedVolumes, ...volumes].map((volume) => ({ readOnly: true, ...volume })),
   }
 }
 
@@ -39,7 +39,7 @@ export function translate(host: string, read: Read): Settings {
   const address = virtualAddress(read)
   // Ignore the configured port with a virtual IP, because HAProxy cannot share a port with the API server.
   const balancer: typeof given = address === undefined ? given : { address }
-  const audited = audit(read)
+  const auditSettings = audit(read)
   const etcdDir = read<string>('etcd_data_dir', '/var/lib/etcd')
   const vxlanMode = read<string>('calico_vxlan_mode', 'Always')
   const balancerName = read('apiserver_loadbalancer_domain_name', balancer?.address)
@@ -65,7 +65,7 @@ export function translate(host: string, read: Read): Settings {
     kubeadm_pod_network: networks[read('kube_network_plugin', 'calico')],
     kubeadm_calico_vxlan_mode: vxlanMode === 'CrossSubnet' ? vxlanMode : 'Always',
     cluster_charts: usesCilium(read) ? [ciliumChart(read)] : undefined,
-    kubeadm_files: audited.files,
+    kubeadm_files: auditSettings.files,
     kubeadm_pod_subnet: read('kube_pods_subnet', '10.233.64.0/18'),
     kubeadm_service_subnet: read('kube_service_addresses', '10.233.0.0/18'),
     kubeadm_dns_domain: read('dns_domain', read('cluster_name', undefined)),
@@ -79,9 +79,9 @@ export function translate(host: string, read: Read): Settings {
           {
             'service-node-port-range': read('kube_apiserver_node_port_range', undefined),
             'event-ttl': read('event_ttl_duration', undefined),
-            ...audited.args,
+            ...auditSettings.args,
           },
-          audited.volumes,
+          auditSettings.volumes,
         ),
         certSANs: [
           ...read('supplementary_addresses_in_ssl_keys', []),

@@ -2,7 +2,7 @@ import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { isOn } from './read.js'
 
 /** The flags that are false in kubespray's sample inventories (v2.23 to v2.31), beyond those that `isSwitch` matches. */
-const turnedOff =
+const disabledInSamples =
   `no_proxy_exclude_workers kube_webhook_token_auth kube_webhook_token_auth_url_skip_tls_verify ntp_manage_config
   unsafe_show_logs allow_unsupported_distribution_setup docker_container_storage_setup docker_dns_servers_strict docker_iptables_enabled
   kube_network_plugin_multus nodelocaldns_bind_metrics_host_ip volume_cross_zone_attachment auto_renew_certificates
@@ -10,7 +10,7 @@ const turnedOff =
 
 /** The values in the sample inventories. They are compared as strings. */
 const defaults: Settings = {
-  ...Object.fromEntries(turnedOff.map((name) => [name, false])),
+  ...Object.fromEntries(disabledInSamples.map((name) => [name, false])),
   loadbalancer_apiserver_port: 6443,
   loadbalancer_apiserver_healthcheck_port: 8081,
   ntp_servers: [0, 1, 2, 3].map((number) => `${number}.pool.ntp.org iburst`),

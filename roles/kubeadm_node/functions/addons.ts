@@ -7,7 +7,7 @@ export const kubeadmAddons = pure(
     kubeadm_restarts_proxy: boolean
   }) => {
     const { dns, proxy } = input.kubeadm_cluster_config
-    const ofProxy = input.kubeadm_restarts_proxy ? ['kube-proxy', 'restart'] : ['kube-proxy']
-    return [...(dns?.disabled ? [] : ['coredns']), ...(proxy?.disabled ? [] : ofProxy)]
+    const proxyArguments = input.kubeadm_restarts_proxy ? ['kube-proxy', 'restart'] : ['kube-proxy']
+    return [...(dns?.disabled ? [] : ['coredns']), ...(proxy?.disabled ? [] : proxyArguments)]
   },
 )

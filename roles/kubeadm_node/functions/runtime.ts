@@ -29,9 +29,17 @@ export const kubeadmRuntimeEnvironment = pure(
       given
         .filter(([name]) => new RegExp(`^${prefix}(https?|no)_proxy$`, 'i').test(name))
         .map(([name, value]) => `${name.slice(prefix.length).toUpperCase()}=${value}`)
-    const own = ['localhost', '127.0.0.1', '::1', ...input.kubeadm_node_ip.split(','), input.api_endpoint]
-    const direct = [...new Set([...own, ...pods, ...services, '.svc', `.${domain}`])]
-    const values = new Map(withNoProxy([...linesOf(''), ...linesOf('CONTAINERD_')], direct).flatMap(readLine))
+    const localAddresses = [
+      'localhost',
+      '127.0.0.1',
+      '::1',
+      ...input.kubeadm_node_ip.split(','),
+      input.api_endpoint,
+    ]
+    const noProxyEntries = [...new Set([...localAddresses, ...pods, ...services, '.svc', `.${domain}`])]
+    const values = new Map(
+      withNoProxy([...linesOf(''), ...linesOf('CONTAINERD_')], noProxyEntries).flatMap(readLine),
+    )
     if (!values.get('HTTP_PROXY') && !values.get('HTTPS_PROXY')) return ''
     return [...values].map(([name, value]) => `${name}=${JSON.stringify(value)}\n`).join('')
   },

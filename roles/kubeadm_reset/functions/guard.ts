@@ -15,14 +15,14 @@ export const kubeadmResetProblem = pure(
     const { ansible_play_hosts_all: wiped, kubeadm_servers: servers } = input
     const remaining = servers.filter((host) => !wiped.includes(host))
     if (remaining.length === 0) return null
-    const answer = input.kubeadm_remaining.results?.find(({ answered }) => answered)
-    if (answer === undefined)
+    const clusterInfo = input.kubeadm_remaining.results?.find(({ answered }) => answered)
+    if (clusterInfo === undefined)
       return remaining.length === servers.length
         ? null
         : `none of ${remaining.join(', ')} answers, so it is unknown whether their etcd needs these servers`
     const known = [
-      ...answer.nodes!.flatMap(({ name, addresses }) => [name, ...addresses]),
-      ...answer.members!.flatMap(({ name, address }) => [name, address]),
+      ...clusterInfo.nodes!.flatMap(({ name, addresses }) => [name, ...addresses]),
+      ...clusterInfo.members!.flatMap(({ name, address }) => [name, address]),
     ]
     const members = wiped.filter((host) => {
       const { kubeadm_hostname: name, facts } = input.hostvars[host]!

@@ -6,7 +6,7 @@ import { addressOf, etcdDirOf, yamlOf } from 'tsplay/roles/kubeadm_cluster/lib/d
 import type { HostFacts, NodeSettings, NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
 
 /** The settings that must match the backup, because the objects in the snapshot depend on them. */
-const ofData = [
+const dataSettings = [
   'kubeadm_pod_subnet',
   'kubeadm_service_subnet',
   'kubeadm_dns_domain',
@@ -39,7 +39,7 @@ export const kubeadmRestoreProblems = pure(
     return [
       release !== undefined &&
         `the backup is of ${backup.version}, not of ${release}: run reset.yaml, then cluster.yaml with kubeadm_version ${backup.version}`,
-      ...ofData.map(
+      ...dataSettings.map(
         (name) =>
           isServer &&
           settings[name] !== backup.settings[name] &&

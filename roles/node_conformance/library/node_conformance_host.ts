@@ -2,7 +2,7 @@ import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
 import { fromYaml, outputLines, outputText, shellScript } from 'tsplay/kit'
 import { flagOf, type KubeletFiles, readKubelet } from '../lib/kubelet.js'
 
-const look = shellScript(
+const probeScript = shellScript(
   'node-conformance-host',
   'probe',
   [],
@@ -38,7 +38,7 @@ export const nodeConformanceHostModule = defineModule({
   },
   args: z.strictObject({}),
   async probe(host) {
-    const lines = outputLines((await host.query(look({}, { timeoutMs: 60_000 }))).stdout)
+    const lines = outputLines((await host.query(probeScript({}, { timeoutMs: 60_000 }))).stdout)
     const all = (key: string) =>
       lines.filter((line) => line.startsWith(`${key} `)).map((line) => line.slice(key.length + 1))
     const [[cluster], lacks, argv] = [all('cluster'), all('lacks'), all('arg')]

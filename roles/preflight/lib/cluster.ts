@@ -13,16 +13,16 @@ export interface ClusterPlan {
 export function clusterProblems(cluster: ClusterPlan): readonly string[] {
   const { voters } = cluster
   return cluster.is_new && hasEvenQuorum(cluster)
-    ? [`servers: ${evenQuorum(voters)}: use ${voters - 1} or ${voters + 1} servers`]
+    ? [`servers: ${evenQuorumWarning(voters)}: use ${voters - 1} or ${voters + 1} servers`]
     : []
 }
 
 /** Returns warnings about the number of etcd members and their distribution across zones. */
 export function clusterWarnings(cluster: ClusterPlan): readonly string[] {
-  const even = !cluster.is_new && hasEvenQuorum(cluster) ? [evenQuorum(cluster.voters)] : []
-  return [...even, ...zoneWarnings(cluster.zones)]
+  const quorumWarnings = !cluster.is_new && hasEvenQuorum(cluster) ? [evenQuorumWarning(cluster.voters)] : []
+  return [...quorumWarnings, ...zoneWarnings(cluster.zones)]
 }
 
 const hasEvenQuorum = ({ etcd, voters }: ClusterPlan): boolean => etcd && voters % 2 === 0
-const evenQuorum = (voters: number): string =>
+const evenQuorumWarning = (voters: number): string =>
   `etcd with ${voters} servers survives no more failures than with ${voters - 1}`

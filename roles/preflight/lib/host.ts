@@ -42,16 +42,16 @@ export interface HostLimits {
 
 /** Finds duplicate names and machine IDs, and clock skew. */
 export function identityProblems(
-  own: HostIdentity,
+  identity: HostIdentity,
   all: readonly HostIdentity[],
   /** The names of existing nodes whose hosts are not in this run. */
-  taken: readonly string[],
+  takenNames: readonly string[],
   { clock_skew_ms }: Pick<HostLimits, 'clock_skew_ms'>,
-  usualClockMs = medianClock(all),
+  medianClockMs = medianClock(all),
 ): readonly string[] {
-  const { node_name: name, machine_id: id, mac } = own
-  const others = all.filter(({ host }) => host !== own.host)
-  const skew = own.clock_ms - usualClockMs
+  const { node_name: name, machine_id: id, mac } = identity
+  const others = all.filter(({ host }) => host !== identity.host)
+  const skew = identity.clock_ms - medianClockMs
   return [
     ...(isNodeName(name)
       ? []
@@ -60,7 +60,7 @@ export function identityProblems(
     ...others
       .filter((other) => other.node_name === name)
       .map(({ host }) => `hostname: '${name}' is also the name of ${host}: nodes need unique names`),
-    ...(taken.includes(name)
+    ...(takenNames.includes(name)
       ? [`hostname: the cluster already has a node '${name}': rename this host, or remove that node`]
       : []),
     ...others
@@ -82,12 +82,14 @@ export function identityProblems(
 }
 
 /** Finds hosts whose firmware reports the same UUID. */
-export const sameMachines = (own: HostIdentity, all: readonly HostIdentity[]): readonly string[] =>
+export const sameMachines = (identity: HostIdentity, all: readonly HostIdentity[]): readonly string[] =>
   all
-    .filter(({ host, product_uuid: id }) => id !== null && id === own.product_uuid && host !== own.host)
+    .filter(
+      ({ host, product_uuid: id }) => id !== null && id === identity.product_uuid && host !== identity.host,
+    )
     .map(
       ({ host }) =>
-        `identity: ${host} has the same product_uuid, ${own.product_uuid}, as clones do: give the machine a new UUID in its hypervisor`,
+        `identity: ${host} has the same product_uuid, ${identity.product_uuid}, as clones do: give the machine a new UUID in its hypervisor`,
     )
 
 const isNodeName = (name: string): boolean =>
@@ -97,23 +99,25 @@ export const medianClock = (hosts: readonly HostIdentity[]): number =>
   hosts.map(({ clock_ms }) => clock_ms).sort((a, b) => a - b)[Math.floor((hosts.length - 1) / 2)] ?? 0
 
 /** The maximum number of duplicate hosts to report for one value. */
-const maxTwins = 10
+const maxDuplicates = 10
 
 /** Maps each host to the other hosts that share its node name, machine ID, MAC address or UUID. */
 export function twinsOf(hosts: readonly HostIdentity[]): Readonly<Record<string, readonly HostIdentity[]>> {
-  const keysOf = (own: HostIdentity): string[] =>
+  const keysOf = (identity: HostIdentity): string[] =>
     (['node_name', 'machine_id', 'mac', 'product_uuid'] as const).flatMap((field) =>
-      own[field] === null ? [] : [`${field} ${own[field]}`],
+      identity[field] === null ? [] : [`${field} ${identity[field]}`],
     )
-  const holders = new Map<string, HostIdentity[]>()
-  for (const own of hosts)
-    for (const key of keysOf(own)) {
-      const found = holders.get(key) ?? []
-      if (found.length <= maxTwins) holders.set(key, [...found, own])
+  const hostsByValue = new Map<string, HostIdentity[]>()
+  for (const identity of hosts)
+    for (const key of keysOf(identity)) {
+      const found = hostsByValue.get(key) ?? []
+      if (found.length <= maxDuplicates) hostsByValue.set(key, [...found, identity])
     }
-  const twins = (own: HostIdentity): HostIdentity[] =>
-    [...new Set(keysOf(own).flatMap((key) => holders.get(key)!))].filter((other) => other !== own)
-  return Object.fromEntries(hosts.map((own) => [own.host, twins(own)]))
+  const findDuplicates = (identity: HostIdentity): HostIdentity[] =>
+    [...new Set(keysOf(identity).flatMap((key) => hostsByValue.get(key)!))].filter(
+      (other) => other !== identity,
+    )
+  return Object.fromEntries(hosts.map((identity) => [identity.host, findDuplicates(identity)]))
 }
 
 /** Checks that the machine meets the system requirements of a node. */

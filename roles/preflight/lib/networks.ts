@@ -59,15 +59,15 @@ function sizeProblems(
       managerArgs.map((arg) => pattern.exec(arg)?.[1]).findLast((found) => found !== undefined) ?? usual,
     )
   }
-  const hasBoth = cidrs.some((cidr) => cidr.includes(':')) && cidrs.some((cidr) => !cidr.includes(':'))
+  const isDualStack = cidrs.some((cidr) => cidr.includes(':')) && cidrs.some((cidr) => !cidr.includes(':'))
   return [
     ...cidrs.flatMap((cidr) => {
       const [mask, bits] = [maskOf(cidr), Number(cidr.split('/')[1])]
-      const room = cidrCount(cidr, mask)
+      const subnetCount = cidrCount(cidr, mask)
       return [
-        ...(room < nodes
+        ...(subnetCount < nodes
           ? [
-              `networks: cluster-cidr ${cidr} has room for ${room} nodes with a /${mask} each, not for ${nodes}`,
+              `networks: cluster-cidr ${cidr} has room for ${subnetCount} nodes with a /${mask} each, not for ${nodes}`,
             ]
           : []),
         ...(cidr.includes(':') && mask - bits > 16
@@ -78,7 +78,7 @@ function sizeProblems(
           : []),
       ]
     }),
-    ...(hasBoth && managerArgs.some((arg) => arg.startsWith('node-cidr-mask-size='))
+    ...(isDualStack && managerArgs.some((arg) => arg.startsWith('node-cidr-mask-size='))
       ? [
           'networks: node-cidr-mask-size is for one family, but cluster-cidr has two: use node-cidr-mask-size-ipv4 and node-cidr-mask-size-ipv6',
         ]

@@ -16,14 +16,14 @@ export interface PreflightTargets {
 }
 
 /** Returns a new node's ports and peers. Every node connects to the API servers; a server also to etcd and every kubelet. */
-export function preflightTargets(own: NodePorts, peers: readonly Peer[]): PreflightTargets {
+export function preflightTargets(localPorts: NodePorts, peers: readonly Peer[]): PreflightTargets {
   return {
-    ports: own.listeners.flatMap(({ port }) => singlePorts(port)),
+    ports: localPorts.listeners.flatMap(({ port }) => singlePorts(port)),
     peers: peers.flatMap(({ address, ports: peer }) => [
-      ...(peer.server ? [`${address}/${own.api}`] : []),
-      ...(own.etcd && peer.etcd ? [`${address}/2379`, `${address}/2380`] : []),
-      ...(own.server && peer.agent ? [`${address}/10250`] : []),
+      ...(peer.server ? [`${address}/${localPorts.api}`] : []),
+      ...(localPorts.etcd && peer.etcd ? [`${address}/2379`, `${address}/2380`] : []),
+      ...(localPorts.server && peer.agent ? [`${address}/10250`] : []),
     ]),
-    kernelModule: own.agent ? own.kernel_module : null,
+    kernelModule: localPorts.agent ? localPorts.kernel_module : null,
   }
 }

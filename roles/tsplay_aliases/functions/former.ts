@@ -123,13 +123,13 @@ export const k3sRuntimeFiles = pure(
     container_runtime_class_file: string
     container_runtime_header: string
   }) => {
-    const isOwn = input.container_runtime === 'k3s'
+    const isEmbedded = input.container_runtime === 'k3s'
     const settings = input.container_runtime_settings
     const hasSettings = Object.keys(settings).length > 0
     return [
       { content: input.container_runtime_registries, dest: input.container_runtime_registries_file },
       {
-        content: (isOwn ? input.container_runtime_template : null) ?? '',
+        content: (isEmbedded ? input.container_runtime_template : null) ?? '',
         dest: input.container_runtime_template_file,
       },
       { content: hasSettings ? `${toYaml(settings)}\n` : '', dest: input.container_runtime_drop_in },

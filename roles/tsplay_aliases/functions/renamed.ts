@@ -33,7 +33,7 @@ import { kubePodsAreDone } from 'tsplay/roles/kube_verify/functions/verify.js'
 import { kubeBootFiles, kubeHostPackages, kubeKernelSettings } from 'tsplay/roles/node_prep/functions/host.js'
 
 /** Former names that differ in more than the prefix. */
-const former: Readonly<Record<string, string>> = {
+const legacyNames: Readonly<Record<string, string>> = {
   kube_status_probe: 'k3s_look',
   kube_status_query: 'k3s_says',
   kube_status_retry: 'k3s_says_too',
@@ -44,41 +44,41 @@ function translate(vars: Readonly<Record<string, unknown>>): unknown {
   const read = (name: string): unknown => {
     if (name === 'hostvars')
       return new Proxy({}, { get: (_, host) => translate((vars.hostvars as never)[host]) })
-    const earlier = vars[former[name] ?? name.replace(/^kube_/, 'k3s_')]
+    const earlier = vars[legacyNames[name] ?? name.replace(/^kube_/, 'k3s_')]
     return earlier === undefined ? vars[name] : earlier
   }
   return new Proxy({}, { get: (_, name) => read(String(name)) })
 }
 
 /** Adapts a function to the calling convention of older role copies, which pass `vars`. */
-const renamed = (call: (input: never) => unknown) =>
+const withLegacyNames = (call: (input: never) => unknown) =>
   pure((vars: Readonly<Record<string, unknown>>) => call(translate(vars) as never))
 
-export const k3sAllowsSsh = renamed(kubeAllowsSsh)
-export const k3sAnswerErrors = renamed(kubeAnswerErrors)
-export const k3sAnswers = renamed(kubeAnswers)
-export const k3sBootFiles = renamed(kubeBootFiles)
-export const k3sCgroupDriver = renamed(kubeCgroupDriver)
-export const k3sContainerdConfig = renamed(kubeContainerdConfig)
-export const k3sDockerConfig = renamed(kubeDockerConfig)
-export const k3sFirewallPeers = renamed(kubeFirewallPeers)
-export const k3sHostPackages = renamed(kubeHostPackages)
-export const k3sInventoryHosts = renamed(kubeInventoryHosts)
-export const k3sKernelSettings = renamed(kubeKernelSettings)
-export const k3sKubeletDriver = renamed(kubeKubeletDriver)
-export const k3sLabels = renamed(kubeKubeletLabels)
-export const k3sLoadBalancers = renamed(kubeLoadBalancers)
-export const k3sMissingRules = renamed(kubeMissingRules)
-export const k3sNodeHosts = renamed(kubeNodeHosts)
-export const k3sNotCleaned = renamed(kubeNotCleaned)
-export const k3sOutdatedRules = renamed(kubeOutdatedRules)
-export const k3sOutsideServers = renamed(kubeOutsideServers)
-export const k3sPodsAreDone = renamed(kubePodsAreDone)
-export const k3sRunningServers = renamed(kubeRunningServers)
-export const k3sRuntimeDriver = renamed(kubeRuntimeDriver)
-export const k3sRuntimeQuery = renamed(kubeRuntimeQuery)
-export const k3sStatusAnswers = renamed(kubeStatusAnswers)
-export const k3sStatusHosts = renamed(kubeStatusHosts)
-export const k3sStatusIsNode = renamed(kubeStatusIsNode)
-export const k3sUnknownPeers = renamed(kubeUnknownPeers)
-export const k3sWantedLabels = renamed(kubeWantedLabels)
+export const k3sAllowsSsh = withLegacyNames(kubeAllowsSsh)
+export const k3sAnswerErrors = withLegacyNames(kubeAnswerErrors)
+export const k3sAnswers = withLegacyNames(kubeAnswers)
+export const k3sBootFiles = withLegacyNames(kubeBootFiles)
+export const k3sCgroupDriver = withLegacyNames(kubeCgroupDriver)
+export const k3sContainerdConfig = withLegacyNames(kubeContainerdConfig)
+export const k3sDockerConfig = withLegacyNames(kubeDockerConfig)
+export const k3sFirewallPeers = withLegacyNames(kubeFirewallPeers)
+export const k3sHostPackages = withLegacyNames(kubeHostPackages)
+export const k3sInventoryHosts = withLegacyNames(kubeInventoryHosts)
+export const k3sKernelSettings = withLegacyNames(kubeKernelSettings)
+export const k3sKubeletDriver = withLegacyNames(kubeKubeletDriver)
+export const k3sLabels = withLegacyNames(kubeKubeletLabels)
+export const k3sLoadBalancers = withLegacyNames(kubeLoadBalancers)
+export const k3sMissingRules = withLegacyNames(kubeMissingRules)
+export const k3sNodeHosts = withLegacyNames(kubeNodeHosts)
+export const k3sNotCleaned = withLegacyNames(kubeNotCleaned)
+export const k3sOutdatedRules = withLegacyNames(kubeOutdatedRules)
+export const k3sOutsideServers = withLegacyNames(kubeOutsideServers)
+export const k3sPodsAreDone = withLegacyNames(kubePodsAreDone)
+export const k3sRunningServers = withLegacyNames(kubeRunningServers)
+export const k3sRuntimeDriver = withLegacyNames(kubeRuntimeDriver)
+export const k3sRuntimeQuery = withLegacyNames(kubeRuntimeQuery)
+export const k3sStatusAnswers = withLegacyNames(kubeStatusAnswers)
+export const k3sStatusHosts = withLegacyNames(kubeStatusHosts)
+export const k3sStatusIsNode = withLegacyNames(kubeStatusIsNode)
+export const k3sUnknownPeers = withLegacyNames(kubeUnknownPeers)
+export const k3sWantedLabels = withLegacyNames(kubeWantedLabels)

@@ -3,7 +3,7 @@ import { installerWarnings, settingsProblems } from 'tsplay/roles/k3s_distributi
 import { kubePreflightModule } from 'tsplay/roles/preflight/library/kube_preflight.js'
 import { formerModule } from '../lib/former-module.js'
 
-interface Former {
+interface LegacyArgs {
   readonly check_config?: string
   readonly installer_variables?: readonly string[]
   readonly problems?: readonly string[]
@@ -18,7 +18,7 @@ interface Former {
 export const former = formerModule(
   'k3s_preflight',
   kubePreflightModule,
-  ({ check_config = '', installer_variables = [], problems = [], host, cluster, ...rest }: Former) => {
+  ({ check_config = '', installer_variables = [], problems = [], host, cluster, ...rest }: LegacyArgs) => {
     const { missing_at = null, files = [], ...plan } = cluster
     return {
       ...rest,

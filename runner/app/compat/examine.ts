@@ -11,7 +11,7 @@ import { isPythonModule } from '../../python/modules.js'
 import { formatPosition, type SourceFile, type Span } from '../../source.js'
 import type { Files } from '../../syntax/files.js'
 import { pythonTasks } from '../python-notice.js'
-import { foreignFunctions, type PlacedUse } from './plugins.js'
+import { foreignFunctions, type LocatedUse } from './plugins.js'
 import { type MissingRequirements, missingRequirements } from './requirements.js'
 
 /** The features that a project uses, and those that are unavailable. */
@@ -33,7 +33,7 @@ export interface Findings {
 type Options = PlanOptions & { readonly python: Python }
 
 /** Whether a warning is about a task that fails if a host reaches it. */
-const isLack = ({ code, failsTask }: Diagnostic): boolean =>
+const failsWhenReached = ({ code, failsTask }: Diagnostic): boolean =>
   failsTask === true || ['unsupported-key', 'unknown-module', 'unknown-argument'].includes(code)
 
 /** Loads everything that a run would load, and continues after errors. Does not connect to any host. */
@@ -47,8 +47,8 @@ export function examine(given: Options): Findings {
   const options = { ...given, files: { ...given.files, read } }
   const main = load(options)
   const nodes = (main.plan?.plays ?? []).flatMap((play) => [...play.nodes, ...play.handlers])
-  const late = includesIn(nodes).filter(({ load }) => load)
-  const candidates = loadCandidates(late, main, options)
+  const dynamicIncludes = includesIn(nodes).filter(({ load }) => load)
+  const candidates = loadCandidates(dynamicIncludes, main, options)
   const tasks = [
     ...new Map(
       [...main.tasks, ...candidates.tasks].map((task) => [formatPosition(task.span), task]),
@@ -56,9 +56,13 @@ export function examine(given: Options): Findings {
   ]
   const blockers = main.found.filter(({ severity }) => severity !== 'warning')
   const warnings = main.found.filter(({ severity }) => severity === 'warning')
-  const functions = sortFunctions(foreignFunctions(seen.values(), options.python.jinja), options.python)
-  const told = new Set(blockers.map(({ span }) => span && formatPosition(span)))
-  const conditional = [...warnings.filter(isLack), ...candidates.found.filter(isLack), ...functions.missing]
+  const functions = classifyFunctions(foreignFunctions(seen.values(), options.python.jinja), options.python)
+  const reportedPositions = new Set(blockers.map(({ span }) => span && formatPosition(span)))
+  const conditional = [
+    ...warnings.filter(failsWhenReached),
+    ...candidates.found.filter(failsWhenReached),
+    ...functions.missing,
+  ]
   return {
     native: countNative(tasks),
     python: new Map<string, readonly Span[]>([
@@ -68,23 +72,25 @@ export function examine(given: Options): Findings {
     ]),
     blockers,
     conditional: conditional.filter(
-      ({ span }) => !span || (!told.has(formatPosition(span)) && told.add(formatPosition(span))),
+      ({ span }) =>
+        !span ||
+        (!reportedPositions.has(formatPosition(span)) && reportedPositions.add(formatPosition(span))),
     ),
-    warnings: warnings.filter((one) => !isLack(one)),
+    warnings: warnings.filter((one) => !failsWhenReached(one)),
     requirements: requirementsOf(main.plan, options),
-    unread: late.filter((include) => !includesRoleFile(include)).map(({ task }) => task.span),
+    unread: dynamicIncludes.filter((include) => !includesRoleFile(include)).map(({ task }) => task.span),
   }
 }
 
-interface Loaded {
+interface LoadResult {
   readonly plan: Plan | undefined
   readonly tasks: readonly Task[]
   readonly found: readonly Diagnostic[]
 }
 
-function load(options: Options): Loaded {
+function load(options: Options): LoadResult {
   let plan: Plan | undefined
-  const loaded = (found: readonly Diagnostic[]): Loaded => ({
+  const loaded = (found: readonly Diagnostic[]): LoadResult => ({
     plan,
     tasks: plan?.plays.flatMap(allTasks) ?? [],
     found,
@@ -104,13 +110,18 @@ const includesRoleFile = ({ task }: Include): boolean =>
   task.role !== undefined && task.action.module.name === 'include_tasks'
 
 /** Loads the unreferenced task files of roles with a dynamic include, since `"{{ os }}.yml"` may refer to any of them. */
-function loadCandidates(late: readonly Include[], { plan, tasks }: Loaded, options: Options): Loaded {
+function loadCandidates(
+  dynamicIncludes: readonly Include[],
+  { plan, tasks }: LoadResult,
+  options: Options,
+): LoadResult {
   const known = new Set(tasks.map(({ span }) => span.file.path))
-  const imports = [...new Set(late.filter(includesRoleFile).map(({ task }) => task.role!.path))].flatMap(
-    (name) =>
-      filesBelow(resolve(name, 'tasks'), options.files)
-        .filter((path) => /\.ya?ml$/.test(path) && !known.has(path))
-        .map((path) => ({ import_role: { name, tasks_from: relative(resolve(name, 'tasks'), path) } })),
+  const imports = [
+    ...new Set(dynamicIncludes.filter(includesRoleFile).map(({ task }) => task.role!.path)),
+  ].flatMap((name) =>
+    filesBelow(resolve(name, 'tasks'), options.files)
+      .filter((path) => /\.ya?ml$/.test(path) && !known.has(path))
+      .map((path) => ({ import_role: { name, tasks_from: relative(resolve(name, 'tasks'), path) } })),
   )
   if (!plan?.plays[0] || imports.length === 0) return { plan: undefined, tasks: [], found: [] }
   const path = resolve(plan.plays[0].playbookDir, '.tsplay-compat.yml')
@@ -126,7 +137,7 @@ function loadCandidates(late: readonly Include[], { plan, tasks }: Loaded, optio
   return load({ ...options, files, playbooks: [path], inventories: [] })
 }
 
-function sortFunctions(uses: readonly PlacedUse[], { jinja }: Python) {
+function classifyFunctions(uses: readonly LocatedUse[], { jinja }: Python) {
   const found = new Map<string, Span[]>()
   const missing: Diagnostic[] = []
   for (const { kind, name, span } of uses) {
@@ -145,8 +156,8 @@ function countNative(tasks: readonly Task[]): Map<string, number> {
   for (const { action, span } of tasks) {
     const { name } = action.module
     // The planner replaces an unsupported task with `fail`. Do not count these placeholders.
-    const isStandIn = name === 'fail' && !/\bfail\b/.test(span.file.text.slice(span.start, span.end))
-    if (!isPythonModule(action.module) && !isStandIn) counts.set(name, (counts.get(name) ?? 0) + 1)
+    const isPlaceholder = name === 'fail' && !/\bfail\b/.test(span.file.text.slice(span.start, span.end))
+    if (!isPythonModule(action.module) && !isPlaceholder) counts.set(name, (counts.get(name) ?? 0) + 1)
   }
   return counts
 }
@@ -164,12 +175,12 @@ function requirementsOf(
     files,
     rolePaths,
     projectDirs: [...new Set([cwd, ...dirs])],
-    collectionPaths: () => [...collectionPaths, ...foldersOfAnsible(python)],
+    collectionPaths: () => [...collectionPaths, ...ansibleDirs(python)],
   })
 }
 
 /** Asks Ansible for its collection directories. The `ansible` package installs collections among Python's packages. */
-function foldersOfAnsible({ ansible }: Python): readonly string[] {
+function ansibleDirs({ ansible }: Python): readonly string[] {
   try {
     return ansible.request<string[]>('collection_folders', {})
   } catch (error) {

@@ -9,10 +9,10 @@ import { holdsVariables, type SourceFile, type Span } from '../../source.js'
 import type { Node } from '../../syntax/node.js'
 import { parseYaml } from '../../syntax/yaml.js'
 
-export type PlacedUse = Omit<FunctionUse, 'at'> & { readonly span: Span }
+export type LocatedUse = Omit<FunctionUse, 'at'> & { readonly span: Span }
 
 /** Finds uses of filters, tests and lookups that tsplay does not implement, or that the project overrides. */
-export function foreignFunctions(files: Iterable<SourceFile>, plugins: JinjaPlugins): PlacedUse[] {
+export function foreignFunctions(files: Iterable<SourceFile>, plugins: JinjaPlugins): LocatedUse[] {
   return [...files]
     .flatMap(usesOfFile)
     .filter(
@@ -22,7 +22,7 @@ export function foreignFunctions(files: Iterable<SourceFile>, plugins: JinjaPlug
     )
 }
 
-function usesOfFile(file: SourceFile): PlacedUse[] {
+function usesOfFile(file: SourceFile): LocatedUse[] {
   const { path, text } = file
   if (path.endsWith('.j2') || (isJinja(file) && path.includes('/templates/')))
     return usesOfText(text, { file, start: 0, end: text.length }, false)
@@ -30,7 +30,7 @@ function usesOfFile(file: SourceFile): PlacedUse[] {
   return root ? usesOfNode(root, false) : []
 }
 
-function usesOfNode(node: Node, isCondition: boolean): PlacedUse[] {
+function usesOfNode(node: Node, isCondition: boolean): LocatedUse[] {
   if (node.kind === 'sequence') return node.items.flatMap((item) => usesOfNode(item, isCondition))
   if (node.kind === 'scalar') {
     if (typeof node.value !== 'string' || node.mark) return []
@@ -41,7 +41,7 @@ function usesOfNode(node: Node, isCondition: boolean): PlacedUse[] {
   return node.entries.flatMap(({ key, value }) => usesOfNode(value, isTask && conditionKeys.has(key)))
 }
 
-function usesOfText(text: string, span: Span, isExpression: boolean): PlacedUse[] {
+function usesOfText(text: string, span: Span, isExpression: boolean): LocatedUse[] {
   const locate = locator(text, span)
   return functionUses(text, isExpression).map(({ kind, name, at }) => ({
     kind,

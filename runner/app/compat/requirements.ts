@@ -11,7 +11,7 @@ export interface MissingRequirements {
   readonly command: string
 }
 
-interface Places {
+interface SearchPaths {
   readonly cwd: string
   /** The directories that may contain a `requirements.yml`. */
   readonly projectDirs: readonly string[]
@@ -33,7 +33,7 @@ export function missingRequirements({
   rolePaths,
   collectionPaths,
   files,
-}: Places): MissingRequirements[] {
+}: SearchPaths): MissingRequirements[] {
   const isIn = (folders: readonly string[], path: string): boolean =>
     folders.some((folder) => files.isDirectory(resolve(folder, path)))
   const roleFolders = [...projectDirs.map((dir) => resolve(dir, 'roles')), ...rolePaths]

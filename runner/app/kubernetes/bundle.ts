@@ -18,7 +18,7 @@ export interface ProjectFile {
 export const isBelow = (path: string, dir: string): boolean => path === dir || path.startsWith(`${dir}/`)
 
 /** The size limit of a Kubernetes Secret. */
-const mostBytes = 1024 * 1024
+const maxBytes = 1024 * 1024
 
 /** Compresses a JSON line (request and file list) followed by the file contents. @throws InputError if it is too large */
 export function packBundle(request: unknown, files: readonly ProjectFile[]): Buffer {
@@ -28,14 +28,14 @@ export function packBundle(request: unknown, files: readonly ProjectFile[]): Buf
     ...files.flatMap(({ content }) => content ?? []),
   ]
   const bundle = brotliCompressSync(Buffer.concat(parts), { params: { [constants.BROTLI_PARAM_QUALITY]: 6 } })
-  if (bundle.length <= mostBytes) return bundle
-  throw tooLarge(
+  if (bundle.length <= maxBytes) return bundle
+  throw tooLargeError(
     `${Math.ceil(bundle.length / 1024)} KiB after compression`,
     list.map(({ path, size = 0 }) => ({ path, size })),
   )
 }
 
-export function tooLarge(
+export function tooLargeError(
   size: string,
   files: readonly { readonly path: string; readonly size: number }[],
 ): Error {
@@ -44,7 +44,7 @@ export function tooLarge(
     .slice(0, 3)
     .map((file) => `${file.path} (${Math.ceil(file.size / 1024)} KiB)`)
   return usage(
-    `the project is too large to send: it has ${size}, and the limit of a Secret is ${mostBytes / 1024} KiB`,
+    `the project is too large to send: it has ${size}, and the limit of a Secret is ${maxBytes / 1024} KiB`,
     `the largest files are ${largest.join(', ')}. Let hosts download such files, or mount them with --job-patch`,
   )
 }

@@ -15,7 +15,7 @@ export interface Coverage {
   readonly mounted: readonly string[]
 }
 
-const mostNames = 5000
+const maxNames = 5000
 
 const digestOf = (name: string): string => createHash('sha256').update(name).digest('base64').slice(0, 8)
 
@@ -42,7 +42,7 @@ export function unsentNames(files: readonly ProjectFile[]): Coverage['unsent'] {
     .map((dir) => [dir, namesIn(dir)?.filter((name) => !known.has(join(dir, name)))] as const)
     .filter(([, names]) => names?.length !== 0)
   return Object.fromEntries(
-    entries.map(([dir, names]) => [dir, names && names.length <= mostNames ? names.map(digestOf) : null]),
+    entries.map(([dir, names]) => [dir, names && names.length <= maxNames ? names.map(digestOf) : null]),
   )
 }
 
@@ -55,7 +55,7 @@ function refuse(message: string, path: string): never {
  * Creates stand-ins so that `stat` matches the controller. In a pod, symlinks are copies and volume modes cannot be set.
  * @param scratch an empty directory
  */
-function createStandIns(files: readonly ProjectFile[], scratch: string) {
+function createPlaceholders(files: readonly ProjectFile[], scratch: string) {
   const [links, directories] = [new Map<string, string>(), new Map<string, string>()]
   for (const [at, { path, link, content, mode }] of files.entries()) {
     if (link !== undefined) {
@@ -72,28 +72,28 @@ function createStandIns(files: readonly ProjectFile[], scratch: string) {
 
 /**
  * Rejects every file access that would have a different result in the pod than on the controller.
- * @param own the tsplay installation directory in the pod
+ * @param installDir the tsplay installation directory in the pod
  */
 export function createRestriction(
   files: readonly ProjectFile[],
   coverage: Coverage,
-  own: string,
+  installDir: string,
   scratch: string,
 ): Restriction {
   const { unsent, named, mounted } = coverage
   const known = knownPaths(files)
-  const { links, directories } = createStandIns(files, scratch)
+  const { links, directories } = createPlaceholders(files, scratch)
   return (given, use) => {
     const path = resolve(given)
-    if ([own, ...mounted].some((dir) => isBelow(path, dir))) return given
+    if ([installDir, ...mounted].some((dir) => isBelow(path, dir))) return given
     if (use === 'write') refuse(`a pod cannot write ${path}. Create it first`, path)
     if (use === 'program' && !named.some((dir) => isBelow(path, dir)))
       refuse(`a program could read any file in ${path}, and the pods have only some`, path)
     if (known.has(path)) {
       if (use === 'list' && path in unsent)
         refuse(`the pods have only a part of ${path} (a .git in it needs its own --send)`, path)
-      const standIn = use === 'link' ? (links.get(path) ?? directories.get(path)) : directories.get(path)
-      return use === 'link' || use === 'status' ? (standIn ?? given) : given
+      const placeholder = use === 'link' ? (links.get(path) ?? directories.get(path)) : directories.get(path)
+      return use === 'link' || use === 'status' ? (placeholder ?? given) : given
     }
     let top = path
     while (!known.has(dirname(top))) top = dirname(top)

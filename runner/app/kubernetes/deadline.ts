@@ -6,7 +6,7 @@ import type { Kubectl } from './kubectl.js'
 const leaseSeconds = 180
 const renewalMs = 20_000
 /** How long the pod logs stay available after the Job has ended. */
-const keptSeconds = 120
+const logRetentionSeconds = 120
 
 /** The relevant fields of a Job's spec. */
 interface Timing {
@@ -14,15 +14,15 @@ interface Timing {
   readonly activeDeadlineSeconds?: number
 }
 
-/** @param own the deadline from `--job-patch`, which is never exceeded */
-const deadlineAfter = (seconds: number, own = Number.POSITIVE_INFINITY): number =>
-  Math.min(Math.ceil(seconds) + leaseSeconds, own)
+/** @param maxDeadline the deadline from `--job-patch`, which is never exceeded */
+const deadlineAfter = (seconds: number, maxDeadline = Number.POSITIVE_INFINITY): number =>
+  Math.min(Math.ceil(seconds) + leaseSeconds, maxDeadline)
 
 /** Returns the lease fields of a Job's spec. `suspend` is forced off, because a suspended Job never reaches its deadline. */
 export const leasedSpec = (spec: Timing) => ({
   suspend: false,
   activeDeadlineSeconds: deadlineAfter(0, spec.activeDeadlineSeconds),
-  ttlSecondsAfterFinished: keptSeconds,
+  ttlSecondsAfterFinished: logRetentionSeconds,
 })
 
 /** Extends the deadline until the returned function is called. Call it before the Job is created. */
@@ -34,7 +34,7 @@ export function keepExtending(
 ): () => void {
   // Unlike performance.now(), Date.now() includes the time that this machine spends suspended.
   const started = Date.now()
-  let isOver = false
+  let isStopped = false
   const timer = setInterval(() => {
     const activeDeadlineSeconds = deadlineAfter((Date.now() - started) / 1000, spec.activeDeadlineSeconds)
     kubectl
@@ -45,12 +45,12 @@ export function keepExtending(
         `--patch=${JSON.stringify({ spec: { activeDeadlineSeconds } })}`,
       ])
       .catch(({ message }: Error) => {
-        if (!isOver && !message.includes('(NotFound)'))
+        if (!isStopped && !message.includes('(NotFound)'))
           warn(`the deadline of the Job cannot be extended: ${message}`)
       })
   }, renewalMs)
   return () => {
-    isOver = true
+    isStopped = true
     clearInterval(timer)
   }
 }

@@ -3,17 +3,17 @@ import type { RunEvent } from '../../events.js'
 import { stopJob } from './job.js'
 import { type Kubectl, KubectlError } from './kubectl.js'
 import { mainContainer, runLabel } from './manifests.js'
-import { type Pod, type PodState, shardOfPod, startMs, stateOf, waitingState } from './pod-state.js'
+import { type Pod, type PodState, shardOfPod, startTimeoutMs, stateOf, waitingState } from './pod-state.js'
 import { isPacket, openPacket } from './wire.js'
 
 /** Receives the events of the shards. Each shard ends with a `run_finished` event or a call to `lose`. */
 export interface ShardListener {
   handle(shard: number, events: readonly RunEvent[]): void
-  lose(shard: number, why: string): void
+  lose(shard: number, reason: string): void
   warn(text: string): void
 }
 
-export interface Following {
+export interface FollowOptions {
   readonly kubectl: Kubectl
   readonly job: string
   readonly key: string
@@ -27,13 +27,13 @@ const pollMs = 1000
 /** How long to wait for pods after the second Ctrl-C. It must be below the 12 s after which the process exits. */
 const abortMs = 8000
 
-function onAbort(signal: AbortSignal, react: () => void): void {
-  if (signal.aborted) react()
-  else signal.addEventListener('abort', react, { once: true })
+function onAbort(signal: AbortSignal, listener: () => void): void {
+  if (signal.aborted) listener()
+  else signal.addEventListener('abort', listener, { once: true })
 }
 
 /** Reads the logs of the pods until each shard has ended or is lost. */
-export async function followJob(following: Following, shards: readonly number[]): Promise<void> {
+export async function followJob(following: FollowOptions, shards: readonly number[]): Promise<void> {
   const { kubectl, job, listener } = following
   let open = shards.map((shard) => new ShardFollower(shard, following))
   onAbort(following.stop, () =>
@@ -44,21 +44,22 @@ export async function followJob(following: Following, shards: readonly number[])
   onAbort(following.abort, () => {
     for (const follower of open) follower.abort()
   })
-  let answered = performance.now()
-  const started = answered
+  let lastResponseAt = performance.now()
+  const started = lastResponseAt
   while (open.length > 0) {
     try {
       const pods = await list<Pod>(kubectl, 'pods', `--selector=${runLabel}=${job}`)
-      answered = performance.now()
+      lastResponseAt = performance.now()
       const byShard = new Map(pods.map((pod) => [shardOfPod(pod), pod]))
       const isBusy = open.some((follower) => follower.isRunning)
-      const isShort = !isBusy && answered - started > 5000 && open.some(({ shard }) => !byShard.has(shard))
-      const obstacle = isShort ? await creationProblem(kubectl, job) : undefined
-      for (const follower of open) follower.update(byShard.get(follower.shard), isBusy, obstacle)
+      const isMissingPods =
+        !isBusy && lastResponseAt - started > 5000 && open.some(({ shard }) => !byShard.has(shard))
+      const creationError = isMissingPods ? await creationProblem(kubectl, job) : undefined
+      for (const follower of open) follower.update(byShard.get(follower.shard), isBusy, creationError)
     } catch (error) {
       if (!(error instanceof KubectlError)) throw error
       listener.warn(`the pods cannot be listed: ${error.message}`)
-      if (performance.now() - answered > startMs)
+      if (performance.now() - lastResponseAt > startTimeoutMs)
         for (const follower of open) follower.lose('may still run, but the cluster does not answer')
     }
     await Promise.race([sleep(pollMs), Promise.all(open.map(({ ended }) => ended))])
@@ -93,7 +94,7 @@ class ShardFollower {
 
   constructor(
     readonly shard: number,
-    private readonly following: Following,
+    private readonly following: FollowOptions,
   ) {}
 
   get isOver(): boolean {
@@ -105,10 +106,10 @@ class ShardFollower {
   }
 
   /** @param isBusy whether other pods are running; a waiting pod may then start once they free their resources */
-  update(pod: Pod | undefined, isBusy: boolean, obstacle: string | undefined): void {
+  update(pod: Pod | undefined, isBusy: boolean, creationError: string | undefined): void {
     if (this.isOver) return
     const isGone = this.pod !== undefined || this.following.stop.aborted
-    const state = pod ? stateOf(pod) : isGone ? deleted : waitingState(obstacle)
+    const state = pod ? stateOf(pod) : isGone ? deleted : waitingState(creationError)
     if (state.kind !== this.state.kind || (state.kind === 'waiting' && isBusy)) this.since = performance.now()
     this.state = state
     this.pod ??= pod?.metadata.name

@@ -13,8 +13,10 @@ export async function patchedJob(
   const job = jobManifest(settings)
   if (patch === undefined) return job
   const args = ['patch', '--local', '--filename=-', `--patch-file=${patch}`, '--output=json']
-  const patched = JSON.parse(await orRefuse('--job-patch', kubectl.run(args, JSON.stringify(job)))) as Job
-  const fixed = ({ metadata, spec }: Job) => ({
+  const patched = JSON.parse(
+    await withInputError('--job-patch', kubectl.run(args, JSON.stringify(job))),
+  ) as Job
+  const protectedFields = ({ metadata, spec }: Job) => ({
     name: metadata.name,
     namespace: metadata.namespace,
     completionMode: spec.completionMode,
@@ -22,8 +24,8 @@ export async function patchedJob(
     backoffLimitPerIndex: spec.backoffLimitPerIndex,
     restartPolicy: spec.template.spec.restartPolicy,
   })
-  const was: Record<string, unknown> = fixed(job)
-  const changed = Object.entries(fixed(patched)).find(([name, value]) => value !== was[name])
+  const original: Record<string, unknown> = protectedFields(job)
+  const changed = Object.entries(protectedFields(patched)).find(([name, value]) => value !== original[name])
   if (changed) throw usage(`--job-patch cannot change ${changed[0]}`)
   return patched
 }
@@ -31,17 +33,17 @@ export async function patchedJob(
 type Job = ReturnType<typeof jobManifest> & { readonly spec: { readonly activeDeadlineSeconds?: number } }
 
 /** The directories that `--job-patch` mounts. */
-export function ownMounts(job: Job, settings: JobSettings): string[] {
+export function patchMounts(job: Job, settings: JobSettings): string[] {
   const pathsOf = ({ spec }: Job) =>
     spec.template.spec.containers
       .filter(({ name }) => name === mainContainer)
       .flatMap(({ volumeMounts }) => volumeMounts.map(({ mountPath }) => resolve(mountPath)))
-  const usual = pathsOf(jobManifest(settings))
-  return pathsOf(job).filter((path) => !usual.includes(path))
+  const defaultMounts = pathsOf(jobManifest(settings))
+  return pathsOf(job).filter((path) => !defaultMounts.includes(path))
 }
 
 /** The permissions needed to follow and stop the pods. They are checked first, since a Job could start without them. */
-const rights = [
+const requiredPermissions = [
   ['list', 'pods'],
   ['get', 'pods', '--subresource=log'],
   ['delete', 'pods'],
@@ -55,19 +57,19 @@ export async function openCluster(
   context: string | undefined,
   namespace: string | undefined,
 ): Promise<Kubectl> {
-  const kubectl = await orRefuse('the cluster cannot be used', pinnedKubectl(context, namespace))
-  const asked = rights.map(async (words) => {
-    let answer = ''
-    const onLine = (line: string) => (answer += line)
+  const kubectl = await withInputError('the cluster cannot be used', pinnedKubectl(context, namespace))
+  const checks = requiredPermissions.map(async (words) => {
+    let output = ''
+    const onLine = (line: string) => (output += line)
     await kubectl.follow(['auth', 'can-i', ...words], onLine, AbortSignal.timeout(30_000)).catch((error) => {
-      if (!answer.startsWith('no')) throw error
+      if (!output.startsWith('no')) throw error
     })
-    return answer.startsWith('no') ? [words.join(' ')] : []
+    return output.startsWith('no') ? [words.join(' ')] : []
   })
-  const lacking = (await orRefuse('the cluster cannot be used', Promise.all(asked))).flat()
-  if (lacking.length > 0)
+  const missing = (await withInputError('the cluster cannot be used', Promise.all(checks))).flat()
+  if (missing.length > 0)
     throw usage(
-      `the user of kubectl may not ${lacking.join(', ')}`,
+      `the user of kubectl may not ${missing.join(', ')}`,
       'choose another --namespace or --kube-context',
     )
   return kubectl
@@ -81,7 +83,7 @@ export async function startJob(
   bundle: Buffer,
 ): Promise<void> {
   const create = (what: string, manifest: object, output: string) =>
-    orRefuse(
+    withInputError(
       `the ${what} cannot be created`,
       kubectl.run(['create', '--filename=-', `--output=${output}`], JSON.stringify(manifest)),
     )
@@ -110,7 +112,7 @@ export const removeJob = (kubectl: Kubectl, name: string): Promise<string> =>
     '--ignore-not-found',
   ])
 
-async function orRefuse<T>(what: string, work: Promise<T>): Promise<T> {
+async function withInputError<T>(what: string, work: Promise<T>): Promise<T> {
   return work.catch((error: unknown) => {
     throw error instanceof KubectlError ? usage(`${what}: ${error.message}`) : error
   })

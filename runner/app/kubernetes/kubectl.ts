@@ -41,9 +41,9 @@ export async function pinnedKubectl(
   }
   const name = context ?? (config['current-context'] || undefined)
   // Inside a pod, kubectl has no context and defaults to the pod's namespace.
-  const usual = process.env.KUBERNETES_SERVICE_HOST ? undefined : 'default'
-  const own = config.contexts?.find((each) => each.name === name)?.context.namespace
-  return createKubectl(name, namespace ?? (own || usual))
+  const defaultNamespace = process.env.KUBERNETES_SERVICE_HOST ? undefined : 'default'
+  const contextNamespace = config.contexts?.find((each) => each.name === name)?.context.namespace
+  return createKubectl(name, namespace ?? (contextNamespace || defaultNamespace))
 }
 
 function start(

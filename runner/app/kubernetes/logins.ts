@@ -15,24 +15,24 @@ import { isBelow } from './bundle.js'
 /**
  * Checks that the pods will have credentials for each host, and prompts for the passphrases of the keys.
  * @param hosts the hosts of each play
- * @param named the paths that the user explicitly sends to the pods
+ * @param explicitPaths the paths that the user explicitly sends to the pods
  * @returns the non-secret files that the logins need
  * @throws InputError
  */
 export async function checkLogins(
   run: Run,
   hosts: readonly (readonly string[])[],
-  named: readonly string[],
+  explicitPaths: readonly string[],
 ): Promise<string[]> {
   const logins = createLoginFiles()
-  const early = { ...run, effects: new ForbiddenEffects('volatile') }
+  const dryRun = { ...run, effects: new ForbiddenEffects('volatile') }
   const keys = new Set<string>()
   const seen = new Set<string>()
   for (const [index, play] of run.plan.plays.entries())
     for (const host of hosts[index]!.filter((name) => !seen.has(name))) {
       seen.add(host)
-      for (const settings of settingsOf(early, play, host, logins))
-        for (const key of keysOf(settings, named)) keys.add(key)
+      for (const settings of settingsOf(dryRun, play, host, logins))
+        for (const key of keysOf(settings, explicitPaths)) keys.add(key)
     }
   for (const key of keys)
     await unlockKey(key, run.ask).catch((error: Error) => {
@@ -55,14 +55,17 @@ function settingsOf(run: Run, play: Play, host: string, logins: LoginFiles): Set
   }
 }
 
-function keysOf({ name, identities, password, hostKeyPolicy }: Settings, named: readonly string[]): string[] {
+function keysOf(
+  { name, identities, password, hostKeyPolicy }: Settings,
+  explicitPaths: readonly string[],
+): string[] {
   if (hostKeyPolicy === 'accept-new')
     throw usage(
       `${name} would be accepted with any new host key, and pods cannot save the keys that they see`,
       'add the host keys to known_hosts first, and leave out accept-new',
     )
   const files = identities.map(({ file }) => file)
-  const keys = files.filter((file) => named.some((path) => isBelow(resolve(file), path)))
+  const keys = files.filter((file) => explicitPaths.some((path) => isBelow(resolve(file), path)))
   if (keys.length > 0 || password) return keys
   throw usage(
     `the pods would have no key for ${name}: keys are sent to a cluster only if you name them`,

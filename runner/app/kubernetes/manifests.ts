@@ -110,7 +110,7 @@ function containerOf({ image, mounts }: JobSettings, step: 'unpack' | 'run') {
 }
 
 /** Paths that the pod needs, and that no volume may hide. */
-const ofPod = [
+const reservedPaths = [
   ...['/bin', '/dev', '/lib', '/lib64', '/proc', '/sys', '/usr/bin', '/usr/lib', '/etc/hosts', secretDir],
   ...['/usr/local/bin', '/usr/local/lib/node_modules/tsplay', `/var${secretDir}`],
 ]
@@ -126,11 +126,14 @@ export function mountPoints(files: readonly ProjectFile[]): string[] {
 function mountPointOf(dir: string, path: string): string {
   const names = dir.split('/')
   // Mount /root itself, because only root can traverse the image's /root.
-  const shortest = names[1] === 'root' ? 2 : Math.min(3, names.length)
+  const minDepth = names[1] === 'root' ? 2 : Math.min(3, names.length)
   const point = names
     .map((_, index) => names.slice(0, index + 1).join('/'))
-    .slice(shortest - 1)
-    .find((each) => each !== '/' && !ofPod.some((needed) => isBelow(needed, each) || isBelow(each, needed)))
+    .slice(minDepth - 1)
+    .find(
+      (each) =>
+        each !== '/' && !reservedPaths.some((needed) => isBelow(needed, each) || isBelow(each, needed)),
+    )
   if (point !== undefined) return point
   throw usage(
     `${path} cannot be sent to the pods: the image needs ${dir}`,

@@ -59,10 +59,10 @@ export class TaskMerger {
   }
 
   private start(shard: number, cursor: Cursor, task: TaskInfo): Entry {
-    const place = `${task.at} ${task.module}`
-    const count = (cursor.counts.get(place) ?? 0) + 1
-    cursor.counts.set(place, count)
-    const key = `${place} ${count}`
+    const taskKey = `${task.at} ${task.module}`
+    const count = (cursor.counts.get(taskKey) ?? 0) + 1
+    cursor.counts.set(taskKey, count)
+    const key = `${taskKey} ${count}`
     const entry: Entry = this.unfinished.get(key) ?? {
       key,
       task: { ...task, id: this.nextId() },
@@ -76,9 +76,9 @@ export class TaskMerger {
     entry.running.add(shard)
     if (last) {
       entry.before.add(last)
-      for (const other of entry.reached) this.finish(reach(last, other))
+      for (const other of entry.reached) this.finish(markReached(last, other))
     }
-    this.finish(reach(entry, shard))
+    this.finish(markReached(entry, shard))
     return entry
   }
 
@@ -93,7 +93,7 @@ export class TaskMerger {
 }
 
 /** Marks an entry and its predecessors as reached by a shard. @returns the newly reached entries, earliest first */
-function reach(entry: Entry, shard: number): Entry[] {
+function markReached(entry: Entry, shard: number): Entry[] {
   const found = new Set(entry.reached.has(shard) ? [] : [entry])
   for (const each of found) {
     each.reached.add(shard)

@@ -83,11 +83,11 @@ export class RunMerger implements ShardListener {
     else this.advance()
   }
 
-  lose(shard: number, why: string): void {
+  lose(shard: number, reason: string): void {
     const run = this.runs.get(shard)!
     run.isOver = true
     if (run.hasBegun || !this.stop.aborted) {
-      run.loss = why
+      run.loss = reason
       this.emitOnce({
         type: 'message',
         level: 'error',
@@ -154,18 +154,18 @@ export class RunMerger implements ShardListener {
     const [first] = runs.flatMap(({ start }) => start ?? []).sort((a, b) => a.index! - b.index!)
     if (!first) return undefined
     const index = first.index!
-    const silent = runs.filter(({ run, start }) => !start && !run.isOver)
-    if (silent.some(({ run }) => run.plays.slice(this.nextIndex, index).some(Boolean))) return undefined
+    const waiting = runs.filter(({ run, start }) => !start && !run.isOver)
+    if (waiting.some(({ run }) => run.plays.slice(this.nextIndex, index).some(Boolean))) return undefined
     this.nextIndex = index + 1
-    const begun = runs.filter(({ start }) => start?.index === index)
-    const coming = silent.filter(({ run }) => run.plays[index])
+    const started = runs.filter(({ start }) => start?.index === index)
+    const expected = waiting.filter(({ run }) => run.plays[index])
     const active = new Set([
-      ...begun.flatMap(({ start }) => start!.hosts),
-      ...coming.flatMap(({ run }) => run.hosts.filter((host) => !hasFailed(this.counted.get(host)!))),
+      ...started.flatMap(({ start }) => start!.hosts),
+      ...expected.flatMap(({ run }) => run.hosts.filter((host) => !hasFailed(this.counted.get(host)!))),
     ])
     const hosts = this.plays[index]!.filter((host) => active.has(host))
     this.emit({ type: 'play_started', play: first.play, hosts })
-    const shards = [...begun, ...coming].map(({ shard }) => shard)
+    const shards = [...started, ...expected].map(({ shard }) => shard)
     const tasks = new TaskMerger(shards, () => ++this.lastId, this.emit)
     return { index, name: first.play, started: performance.now(), tasks, shards: new Set(shards) }
   }
@@ -173,8 +173,10 @@ export class RunMerger implements ShardListener {
   /** Forwards a shard's queued events for this play. */
   private drain(shard: number, play: ShownPlay): void {
     const run = this.runs.get(shard)!
-    const later = run.queue.findIndex((event) => event.type === 'play_started' && event.index! > play.index)
-    const events = run.queue.splice(0, later === -1 ? run.queue.length : later)
+    const nextPlayIndex = run.queue.findIndex(
+      (event) => event.type === 'play_started' && event.index! > play.index,
+    )
+    const events = run.queue.splice(0, nextPlayIndex === -1 ? run.queue.length : nextPlayIndex)
     for (const event of events) {
       if (event.type === 'host_finished') {
         const stats = this.counted.get(event.result.host)
@@ -182,7 +184,7 @@ export class RunMerger implements ShardListener {
       }
       if ('task' in event) play.tasks.handle(shard, event)
     }
-    if (later === -1 && !run.isOver && events.at(-1)?.type !== 'play_finished') return
+    if (nextPlayIndex === -1 && !run.isOver && events.at(-1)?.type !== 'play_finished') return
     play.shards.delete(shard)
     play.tasks.leave(shard)
   }

@@ -10,7 +10,7 @@ import type { AppOptions } from '../options/options.js'
 const disk = diskFiles()
 
 /** The directories next to a playbook in which tasks look for files. */
-const besidePlaybook = ['files', 'templates', 'tasks', 'library']
+const playbookSubdirs = ['files', 'templates', 'tasks', 'library']
 
 /** Matches the entries of a role directory that a run never reads. */
 const unusedInRole = /^(?:\..*|molecule|tests?|node_modules)$/
@@ -24,7 +24,7 @@ const varsOf = (task: Task): string | undefined => argumentOf(task, 'file') ?? a
 const includesVars = ({ action }: Task): boolean => action.module.name === 'include_vars'
 
 /** Returns the file or directory that a task references by a constant relative path, if any. */
-function namedBy(task: Task, playbookDir: string): string[] {
+function referencedPaths(task: Task, playbookDir: string): string[] {
   const pushes = task.action.module.name === 'synchronize' && argumentOf(task, 'mode') !== 'pull'
   const { path, folders } = sourceOf(task, playbookDir) ?? {
     path: includesVars(task) ? varsOf(task) : pushes ? argumentOf(task, 'src') : undefined,
@@ -45,7 +45,7 @@ export function neededPaths(plan: Plan, options: AppOptions, cwd: string) {
   const code = findProjectCode(project, shippedFolder('roles', disk))
   const roles = new Set(plan.plays.flatMap(allTasks).flatMap(({ role }) => role?.path ?? []))
   const computesVars = (task: Task) => includesVars(task) && varsOf(task) === undefined
-  const possible = [
+  const candidates = [
     ...[...roles].flatMap((dir) =>
       (disk.list(dir) ?? [])
         .filter(({ name }) => !unusedInRole.test(name))
@@ -56,14 +56,16 @@ export function neededPaths(plan: Plan, options: AppOptions, cwd: string) {
       role === undefined ? dirname(path) : [...kinds, 'lib'].map((name) => join(path, '../..', name)),
     ),
     ...plan.plays.flatMap((play) =>
-      [...besidePlaybook, ...(allTasks(play).some(computesVars) ? ['vars'] : [])].map((name) =>
+      [...playbookSubdirs, ...(allTasks(play).some(computesVars) ? ['vars'] : [])].map((name) =>
         join(play.playbookDir, name),
       ),
     ),
   ]
   return {
-    named: plan.plays.flatMap((play) => allTasks(play).flatMap((task) => namedBy(task, play.playbookDir))),
-    possible: possible.map((path) => resolve(cwd, path)),
+    named: plan.plays.flatMap((play) =>
+      allTasks(play).flatMap((task) => referencedPaths(task, play.playbookDir)),
+    ),
+    possible: candidates.map((path) => resolve(cwd, path)),
     // These directories are on search paths, so the pods must know which of their entries were not sent.
     searched: [cwd, ...plan.plays.map(({ playbookDir }) => playbookDir)]
       .flatMap((dir) => ['roles', 'vars'].map((name) => resolve(cwd, dir, name)))

@@ -22,9 +22,9 @@ export function openPodDisk(
   const answers = new Map(Object.entries(request.inventories))
   let isLoading = true
   const exempt =
-    <T>(ask: (path: string) => T) =>
+    <T>(access: (path: string) => T) =>
     (path: string): T =>
-      isLoading ? unrestricted(() => ask(path)) : ask(path)
+      isLoading ? unrestricted(() => access(path)) : access(path)
   // Also list the dynamic inventories, for which only the output was sent.
   const list = (dir: string) => {
     const entries = disk.list(dir)

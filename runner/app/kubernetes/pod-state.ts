@@ -3,13 +3,13 @@ import { mainContainer } from './manifests.js'
 interface ContainerStatus {
   readonly name: string
   readonly state?: {
-    readonly waiting?: Explained
+    readonly waiting?: StatusReason
     readonly running?: object
-    readonly terminated?: Explained & { readonly exitCode: number }
+    readonly terminated?: StatusReason & { readonly exitCode: number }
   }
 }
 
-interface Explained {
+interface StatusReason {
   readonly reason?: string
   readonly message?: string
 }
@@ -21,9 +21,9 @@ export interface Pod {
     readonly annotations?: Readonly<Record<string, string>>
     readonly deletionGracePeriodSeconds?: number
   }
-  readonly status?: Explained & {
+  readonly status?: StatusReason & {
     readonly phase?: string
-    readonly conditions?: readonly (Explained & { readonly type: string; readonly status: string })[]
+    readonly conditions?: readonly (StatusReason & { readonly type: string; readonly status: string })[]
     readonly initContainerStatuses?: readonly ContainerStatus[]
     readonly containerStatuses?: readonly ContainerStatus[]
   }
@@ -40,17 +40,17 @@ export interface PodState {
   readonly obstacle?: string | undefined
 }
 
-export const startMs = 300_000
+export const startTimeoutMs = 300_000
 
 export const shardOfPod = ({ metadata }: Pod): number =>
   Number(metadata.annotations?.['batch.kubernetes.io/job-completion-index']) + 1
 
 export function waitingState(obstacle: string | undefined): PodState {
-  const text = `did not start within ${startMs / 1000} s${obstacle ? `: ${obstacle}` : ''}`
-  return { kind: 'waiting', text, patienceMs: startMs, obstacle }
+  const text = `did not start within ${startTimeoutMs / 1000} s${obstacle ? `: ${obstacle}` : ''}`
+  return { kind: 'waiting', text, patienceMs: startTimeoutMs, obstacle }
 }
 
-const explain = (...parts: readonly (Explained | undefined)[]): string =>
+const explain = (...parts: readonly (StatusReason | undefined)[]): string =>
   parts
     .flatMap((part) => [part?.reason, part?.message?.trim()])
     .filter((text) => text && text !== 'Error' && text !== 'Completed')
@@ -58,18 +58,19 @@ const explain = (...parts: readonly (Explained | undefined)[]): string =>
 
 /** Waiting reasons that never resolve by themselves. */
 const fatalReasons = ['InvalidImageName', 'ErrImageNeverPull']
-const usual = ['PodInitializing', 'ContainerCreating']
+const startupReasons = ['PodInitializing', 'ContainerCreating']
 
 export function stateOf({ metadata, status = {} }: Pod): PodState {
   const { conditions = [], initContainerStatuses = [], containerStatuses = [] } = status
   const main = containerStatuses.find(({ name }) => name === mainContainer)?.state
   const failedInit = initContainerStatuses.find(({ state }) => state?.terminated?.exitCode)?.state?.terminated
   const disruption = conditions.find(({ type }) => type === 'DisruptionTarget')
-  const isNot = (type: string) => conditions.find((each) => each.type === type && each.status === 'False')
+  const falseCondition = (type: string) =>
+    conditions.find((each) => each.type === type && each.status === 'False')
   if (failedInit) return { kind: 'gone', text: `could not start: ${explain(failedInit)}`, patienceMs: 0 }
   if (main?.terminated) {
-    const why = explain(main.terminated, disruption ?? status)
-    const text = `ended with exit code ${main.terminated.exitCode}${why && ` (${why})`}`
+    const explanation = explain(main.terminated, disruption ?? status)
+    const text = `ended with exit code ${main.terminated.exitCode}${explanation && ` (${explanation})`}`
     return { kind: 'ended', text, patienceMs: 30_000 }
   }
   if (status.phase === 'Failed')
@@ -81,15 +82,15 @@ export function stateOf({ metadata, status = {} }: Pod): PodState {
   if (!main?.running) {
     const waiting = [...initContainerStatuses, ...containerStatuses]
       .map(({ state }) => state?.waiting)
-      .find((each) => each?.reason !== undefined && !usual.includes(each.reason))
+      .find((each) => each?.reason !== undefined && !startupReasons.includes(each.reason))
     if (fatalReasons.includes(waiting?.reason ?? ''))
       return { kind: 'gone', text: `could not start: ${explain(waiting)}`, patienceMs: 0 }
-    return waitingState(explain(waiting ?? isNot('PodScheduled')) || undefined)
+    return waitingState(explain(waiting ?? falseCondition('PodScheduled')) || undefined)
   }
   const grace = metadata.deletionGracePeriodSeconds
   if (grace !== undefined) return { kind: 'ending', text: 'was deleted', patienceMs: (grace + 30) * 1000 }
   // Ready is false while ContainersReady is not. Only the control plane does that, when the node stops responding.
-  if (isNot('Ready') && !isNot('ContainersReady'))
+  if (falseCondition('Ready') && !falseCondition('ContainersReady'))
     return {
       kind: 'silent',
       text: 'is on a node that does not answer, and may still run',

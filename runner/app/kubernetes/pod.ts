@@ -85,13 +85,13 @@ async function runShard(
     })
   } catch (error) {
     if (!reporter) throw error
-    const isInput = error instanceof InputError
-    const text = isInput
+    const isInputError = error instanceof InputError
+    const text = isInputError
       ? error.message
       : `this is a bug in tsplay, please report it:\n${(error as Error).stack}`
     reporter.handle({ type: 'message', level: 'error', text: `in a pod: ${text}` })
     await reporter.close?.()
-    return isInput ? error.exitCode : exitCodes.bug
+    return isInputError ? error.exitCode : exitCodes.bug
   }
 }
 
@@ -121,7 +121,7 @@ function passwordFiles({ passwords }: PodRequest): Partial<AppOptions> {
 }
 
 /** Events are batched for this long. Batches compress better, which matters because the kubelet rotates large logs. */
-const gatherMs = 100
+const flushIntervalMs = 100
 
 function createLogReporter(key: string): Reporter {
   const events: RunEvent[] = []
@@ -132,7 +132,7 @@ function createLogReporter(key: string): Reporter {
   }
   return {
     handle(event) {
-      if (events.push(event) === 1) setTimeout(flush, gatherMs)
+      if (events.push(event) === 1) setTimeout(flush, flushIntervalMs)
     },
     close: flush,
   }

@@ -5,7 +5,7 @@ import { shippedFolder } from '../../library/shipped-folder.js'
 import type { Plan } from '../../plan/plays.js'
 import { diskFiles } from '../../syntax/files.js'
 import type { AppOptions } from '../options/options.js'
-import { isBelow, type ProjectFile, tooLarge } from './bundle.js'
+import { isBelow, type ProjectFile, tooLargeError } from './bundle.js'
 import { neededPaths } from './needs.js'
 import { looksSecret } from './secret-files.js'
 
@@ -31,10 +31,10 @@ export interface Project {
 const disk = diskFiles()
 
 /** A project above this size cannot fit into a Secret, so it is rejected without being read. */
-const mostRawBytes = 256 * 1024 * 1024
+const maxRawBytes = 256 * 1024 * 1024
 
 /** Returns the absolute paths given with `--send` and `--private-key`. */
-export const namedPaths = ({ send = [], privateKey }: AppOptions, cwd: string): string[] =>
+export const explicitPaths = ({ send = [], privateKey }: AppOptions, cwd: string): string[] =>
   [...send, ...(privateKey === undefined ? [] : [privateKey])].map((path) =>
     resolve(cwd, path.replace(/^~(?=\/)/, process.env.HOME ?? '~')),
   )
@@ -44,13 +44,14 @@ export const namedPaths = ({ send = [], privateKey }: AppOptions, cwd: string): 
  * @throws InputError for files that cannot be sent
  */
 export function collectProject({ plan, options, cwd, read, resolved, login }: ProjectSources): Project {
-  const named = namedPaths(options, cwd)
-  const missing = named.find((path) => !disk.isFile(path) && !disk.isDirectory(path))
+  const explicit = explicitPaths(options, cwd)
+  const missing = explicit.find((path) => !disk.isFile(path) && !disk.isDirectory(path))
   if (missing !== undefined) throw usage(`${missing} cannot be sent to the pods: there is no such file`)
   const shipped = [shippedFolder('roles', disk), shippedFolder('playbooks', disk)]
-  const isOwn = (path: string): boolean => !shipped.some((dir) => isBelow(path, dir))
-  const isSent = (path: string): boolean => isOwn(path) && !resolved.includes(path)
-  const below = (paths: readonly string[]) => [...new Set(paths)].filter(isOwn).flatMap(pathsBelow)
+  const isProjectPath = (path: string): boolean => !shipped.some((dir) => isBelow(path, dir))
+  const isSent = (path: string): boolean => isProjectPath(path) && !resolved.includes(path)
+  const expandPaths = (paths: readonly string[]) =>
+    [...new Set(paths)].filter(isProjectPath).flatMap(pathsBelow)
   const texts = new Map([...read].map(([path, text]) => [resolve(cwd, path), text]))
   const needs = neededPaths(plan, options, cwd)
   const used = [
@@ -59,15 +60,20 @@ export function collectProject({ plan, options, cwd, read, resolved, login }: Pr
     ...resolved.map(dirname),
     ...needs.searched,
   ]
-  const certain = new Set([...below(named), ...needs.named.filter(isOwn), ...used.filter(isSent), cwd])
-  certain.delete('/')
+  const requiredPaths = new Set([
+    ...expandPaths(explicit),
+    ...needs.named.filter(isProjectPath),
+    ...used.filter(isSent),
+    cwd,
+  ])
+  requiredPaths.delete('/')
   const found = readAll(
-    [...new Set([...certain, ...below([...needs.named, ...needs.possible]).filter(isSent)])],
+    [...new Set([...requiredPaths, ...expandPaths([...needs.named, ...needs.possible]).filter(isSent)])],
     texts,
   )
-  const more = laterVars(found, below(needs.varsDirs).filter(isSent), texts)
-  const files = [...found, ...readAll(more, texts)]
-  const secrets = new Set(files.filter((file) => !certain.has(file.path) && looksSecret(file)))
+  const extraVarsFiles = runtimeVarsFiles(found, expandPaths(needs.varsDirs).filter(isSent), texts)
+  const files = [...found, ...readAll(extraVarsFiles, texts)]
+  const secrets = new Set(files.filter((file) => !requiredPaths.has(file.path) && looksSecret(file)))
   const withheld = [...secrets].map(({ path }) => path)
   const needed = withheld.find((path) => needs.named.some((dir) => isBelow(path, dir)))
   if (needed !== undefined)
@@ -79,16 +85,16 @@ export function collectProject({ plan, options, cwd, read, resolved, login }: Pr
 }
 
 /** Returns the `vars/` files that sent files mention, or all of them if a file outside the plan uses `include_vars`. */
-function laterVars(
+function runtimeVarsFiles(
   found: readonly ProjectFile[],
   paths: readonly string[],
   texts: ReadonlyMap<string, string>,
 ): string[] {
   const sent = new Set(found.map(({ path }) => path))
   const includes = found.some(({ path, content }) => !texts.has(path) && content?.includes('include_vars'))
-  const isNamed = (path: string) =>
+  const isReferenced = (path: string) =>
     found.some(({ content }) => content?.includes(path.slice(path.lastIndexOf('/vars/') + 1)))
-  return paths.filter((path) => !sent.has(path) && (includes || (disk.isFile(path) && isNamed(path))))
+  return paths.filter((path) => !sent.has(path) && (includes || (disk.isFile(path) && isReferenced(path))))
 }
 
 /** Lists a file, or a directory and its contents recursively. Follows symlinks. */
@@ -106,7 +112,7 @@ function readAll(paths: readonly string[], texts: ReadonlyMap<string, string>): 
   const stats = paths.map((path) => ({ path, info: statSync(path, { throwIfNoEntry: false }) }))
   const sizes = stats.map(({ path, info }) => ({ path, size: info?.isFile() ? info.size : 0 }))
   const total = sizes.reduce((sum, { size }) => sum + size, 0)
-  if (total > mostRawBytes) throw tooLarge(`${Math.ceil(total / 1024)} KiB`, sizes)
+  if (total > maxRawBytes) throw tooLargeError(`${Math.ceil(total / 1024)} KiB`, sizes)
   return stats.map(({ path, info }) => {
     const link = linkOf(path)
     const file = { path, link, mode: (info?.mode ?? 0o644) & 0o7777 }
@@ -132,7 +138,7 @@ function readFile(path: string): Buffer {
 }
 
 /** For a directory with more files than this, only the count is shown. */
-const mostListed = 20
+const maxListed = 20
 
 /** Formats the file list that the user sees before the Job starts. */
 export function describeProject(
@@ -148,7 +154,7 @@ export function describeProject(
     (byDir.get(dirname(path)) ?? byDir.set(dirname(path), []).get(dirname(path))!).push(path)
   const lines = [
     ...[...byDir].map(([dir, paths]) =>
-      paths.length > mostListed ? `${shown(dir)}/: ${paths.length} files` : paths.map(shown).join(' '),
+      paths.length > maxListed ? `${shown(dir)}/: ${paths.length} files` : paths.map(shown).join(' '),
     ),
     ...resolved.map((path) => `the hosts and variables of ${shown(path)}, without that file`),
     ...withheld.map((path) => `not ${shown(path)}: it looks like a secret, and needs --send`),

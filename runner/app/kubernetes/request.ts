@@ -48,7 +48,7 @@ interface SentOptions {
 }
 
 /** Options that are disabled in pods, because the controller handles prompts, reports and the journal. */
-const ofController = {
+const podOverrides = {
   on: undefined,
   askPass: false,
   askBecomePass: false,
@@ -62,7 +62,7 @@ const ofController = {
 export function sentOptions({ extraVars, ansible, ...options }: AppOptions): SentOptions {
   const settings = ansible && { ansible: { ...ansible, warnings: [], ignoredInventories: undefined } }
   return {
-    plain: { ...options, ...settings, ...ofController },
+    plain: { ...options, ...settings, ...podOverrides },
     extraVars: [...extraVars],
     ignoredInventories: ansible?.ignoredInventories?.source,
   }

@@ -17,12 +17,12 @@ import { isBelow, packBundle } from './bundle.js'
 import { unsentNames } from './coverage.js'
 import { keepExtending } from './deadline.js'
 import { followJob } from './follow.js'
-import { openCluster, ownMounts, patchedJob, removeJob, startJob } from './job.js'
+import { openCluster, patchedJob, patchMounts, removeJob, startJob } from './job.js'
 import { createKubectl } from './kubectl.js'
 import { checkLogins } from './logins.js'
 import { type JobSettings, mountPoints, secretManifest } from './manifests.js'
 import { RunMerger } from './merge.js'
-import { collectProject, describeProject, namedPaths } from './project.js'
+import { collectProject, describeProject, explicitPaths } from './project.js'
 import { buildName, type PodRequest, sentOptions } from './request.js'
 import { createKey } from './wire.js'
 
@@ -56,7 +56,7 @@ export async function runOnKubernetes(
     settings,
     options.jobPatch && resolve(context.cwd, options.jobPatch),
   )
-  const bundle = bundleFor(ownMounts(job, settings))
+  const bundle = bundleFor(patchMounts(job, settings))
   context.stderr.write(`info: ${listing}\n`)
   if (options.printManifests) return print(secretManifest(settings, bundle), job, context)
   const kubectl = await openCluster(options.kubeContext, options.namespace)
@@ -107,10 +107,11 @@ async function pack(
   key: string | undefined,
 ) {
   const answers: Record<string, string> = {}
-  const ask: Run['ask'] = async (question, how) => (answers[question] = await run.ask(question, how))
+  const ask: Run['ask'] = async (question, askOptions) =>
+    (answers[question] = await run.ask(question, askOptions))
   const asShard = { ...run.options, shard: { index: 1, count: options.shards! } }
   const hosts = (await beforeRun({ ...run, ask, options: asShard })).hosts.map((names) => names!)
-  const login = await checkLogins({ ...run, ask }, hosts, namedPaths(options, cwd))
+  const login = await checkLogins({ ...run, ask }, hosts, explicitPaths(options, cwd))
   const resolved = Object.keys(inventories)
   const project = collectProject({ plan: run.plan, options, cwd, read, resolved, login })
   const { files } = project
@@ -142,7 +143,7 @@ async function pack(
   }
   const bundleFor = (mounted: readonly string[]): Buffer =>
     packBundle(
-      { ...request, coverage: { unsent: unsentNames(files), named: namedPaths(options, cwd), mounted } },
+      { ...request, coverage: { unsent: unsentNames(files), named: explicitPaths(options, cwd), mounted } },
       files,
     )
   return { hosts, settings, listing: describeProject(project, resolved, cwd), bundleFor }

@@ -38,19 +38,19 @@ export function findConfig(
     }
   }
   const { ANSIBLE_CONFIG: said } = env
-  const here = join(cwd, 'ansible.cfg')
-  const isOpen = modeOf(cwd) & 0o002
-  const named = said && resolve(cwd, said.replace(/^~(?=\/|$)/, homedir()))
-  const first = named && (read(named) ?? read(join(named, 'ansible.cfg')))
-  const own = first || isOpen ? undefined : read(here)
-  if (!first && isOpen && files.isFile(here))
+  const localPath = join(cwd, 'ansible.cfg')
+  const isWorldWritable = modeOf(cwd) & 0o002
+  const envPath = said && resolve(cwd, said.replace(/^~(?=\/|$)/, homedir()))
+  const first = envPath && (read(envPath) ?? read(join(envPath, 'ansible.cfg')))
+  const localConfig = first || isWorldWritable ? undefined : read(localPath)
+  if (!first && isWorldWritable && files.isFile(localPath))
     report({
       code: 'option',
       severity: 'warning',
-      message: `${here} is ignored, because any user can write to its directory`,
-      hint: `run chmod o-w ${cwd}, or set ANSIBLE_CONFIG=${here}`,
+      message: `${localPath} is ignored, because any user can write to its directory`,
+      hint: `run chmod o-w ${cwd}, or set ANSIBLE_CONFIG=${localPath}`,
     })
-  return first || own || read(join(homedir(), '.ansible.cfg')) || read('/etc/ansible/ansible.cfg')
+  return first || localConfig || read(join(homedir(), '.ansible.cfg')) || read('/etc/ansible/ansible.cfg')
 }
 
 function modeOf(path: string): number {
@@ -73,7 +73,7 @@ export function readConfig(file: SourceFile): Setting[] {
     start += line.length + 1
     const text = line.replace(/(^|\s);.*$/s, '').trim()
     if (text === '' || text.startsWith('#')) continue
-    const sign = text.search(/[=:]/)
+    const separatorIndex = text.search(/[=:]/)
     if (last && indent > last.indent) {
       const before = found.get(last.name)!
       found.set(last.name, { ...before, value: `${before.value}\n${text}` })
@@ -81,10 +81,10 @@ export function readConfig(file: SourceFile): Setting[] {
       section = /^\[([^\]]+)\]/.exec(text)?.[1] ?? ''
       sections.add(section)
       last = undefined
-    } else if (sign > 0) {
-      const key = text.slice(0, sign).trimEnd().toLowerCase()
+    } else if (separatorIndex > 0) {
+      const key = text.slice(0, separatorIndex).trimEnd().toLowerCase()
       last = { name: `${section}.${key}`, indent }
-      found.set(last.name, { section, key, value: text.slice(sign + 1).trimStart(), span })
+      found.set(last.name, { section, key, value: text.slice(separatorIndex + 1).trimStart(), span })
     }
   }
   return [...found.values()].flatMap((setting) =>

@@ -36,9 +36,11 @@ export function ignoredInventories(values: Values): RegExp | undefined {
   const endings = values.get('defaults.inventory_ignore_extensions') as readonly string[] | undefined
   const patterns = values.get('defaults.inventory_ignore_patterns') as readonly string[] | undefined
   if (!endings && !patterns) return undefined
-  const ends = endings?.map((ending) => `${ending.replace(/\W/g, '\\$&')}$`) ?? [ignoredEndings.source]
+  const suffixPatterns = endings?.map((ending) => `${ending.replace(/\W/g, '\\$&')}$`) ?? [
+    ignoredEndings.source,
+  ]
   try {
-    return toRegex([...ends, ...(patterns ?? [])].join('|'))
+    return toRegex([...suffixPatterns, ...(patterns ?? [])].join('|'))
   } catch {
     throw usage(`the Ansible setting ignore_patterns is not a list of regular expressions: ${patterns}`, '')
   }

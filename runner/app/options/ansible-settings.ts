@@ -125,7 +125,7 @@ export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): Ansibl
   const file = findConfig(env, cwd, (warning) => warnings.push(warning))
   const written = file ? readConfig(file) : []
   const found = new Map(
-    written.map((one) => [plainName(one), { ...one, from: dirname(file!.path) }] as const),
+    written.map((one) => [canonicalName(one), { ...one, from: dirname(file!.path) }] as const),
   )
   const unused = written.filter((one) => isIgnored({ ...one, value: unquoted(one.value) }))
   if (unused.length > 0)
@@ -166,8 +166,8 @@ export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): Ansibl
     checksHostKeys: !checks.some((name) => values.get(name) === false),
     sshArgs: text('ssh_connection.ssh_args'),
     port: text('defaults.remote_port'),
-    rolePaths: listed('defaults.roles_path') ?? usualFolders('roles'),
-    collectionPaths: listed('defaults.collections_path') ?? usualFolders('collections'),
+    rolePaths: listed('defaults.roles_path') ?? defaultDirs('roles'),
+    collectionPaths: listed('defaults.collections_path') ?? defaultDirs('collections'),
     hasVarsPlugins:
       (listed('defaults.vars_plugins') ?? []).some((folder) => existsSync(folder)) ||
       (listed('defaults.vars_plugins_enabled') ?? []).some(
@@ -186,12 +186,12 @@ export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): Ansibl
         : undefined,
     pluginPaths: Object.fromEntries(
       pluginFolders.map((name) => {
-        const usual = resolve(
+        const defaultDir = resolve(
           homedir(),
           '.ansible/plugins',
           name === 'library' ? 'modules' : name.replace('_plugins', ''),
         )
-        return [name, listed(`defaults.${name}`) ?? [usual]]
+        return [name, listed(`defaults.${name}`) ?? [defaultDir]]
       }),
     ),
     precedence: listed('defaults.precedence'),
@@ -206,20 +206,21 @@ export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): Ansibl
 }
 
 /** Returns the default install directories of ansible-galaxy. */
-const usualFolders = (kind: 'roles' | 'collections'): string[] => [
+const defaultDirs = (kind: 'roles' | 'collections'): string[] => [
   resolve(homedir(), '.ansible', kind),
   `/usr/share/ansible/${kind}`,
   ...(kind === 'roles' ? ['/etc/ansible/roles'] : []),
 ]
 
-const plainName = ({ section, key }: Setting): string => oldNames[`${section}.${key}`] ?? `${section}.${key}`
+const canonicalName = ({ section, key }: Setting): string =>
+  oldNames[`${section}.${key}`] ?? `${section}.${key}`
 
 /** Whether to warn that a setting is ignored. A supported key in the wrong section is exempt, as Ansible ignores it too. */
 const isIgnored = (setting: Setting): boolean =>
   !isHarmless(setting) &&
   (setting.key === 'fact_caching' ||
     !(
-      Object.hasOwn(used, plainName(setting)) ||
+      Object.hasOwn(used, canonicalName(setting)) ||
       Object.keys(used).some((name) => name.endsWith(`.${setting.key}`))
     ))
 
@@ -241,9 +242,9 @@ function settingValue(
   name: string,
 ): string | boolean | string[] | undefined {
   const path = (word: string) => resolve(from, expanded(word, env).replace('{{CWD}}', from))
-  const words = (mark: RegExp) =>
+  const words = (separator: RegExp) =>
     text
-      .split(mark)
+      .split(separator)
       .map((word) => word.trim())
       .filter(Boolean)
   if (text.trim() === '') return undefined

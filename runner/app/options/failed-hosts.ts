@@ -34,6 +34,6 @@ function lastRun(folder: string, shard: string | undefined): string | undefined 
   })
 }
 
-function problem(why: string, hint: string): InputError {
-  return new InputError([{ code: 'pattern', message: `--limit @failed: ${why}`, hint }], exitCodes.noHosts)
+function problem(reason: string, hint: string): InputError {
+  return new InputError([{ code: 'pattern', message: `--limit @failed: ${reason}`, hint }], exitCodes.noHosts)
 }

@@ -4,7 +4,7 @@ import type { Setting } from './ansible-config.js'
 const sectionsWithoutEffect = new Set(
   'colors galaxy persistent_connection paramiko_connection accelerate selinux'.split(' '),
 )
-const withoutEffect = new Set(
+const keysWithoutEffect = new Set(
   `action_warnings agnostic_become_prompt allow_world_readable_tmpfiles any_unparsed_is_failed bin_ansible_callbacks
   cache_plugins callback_result_format command_warnings context control_path control_path_dir cow_selection cowpath debug
   deprecation_warnings devel_warning display_args_to_stdout display_failed_stderr display_ok_hosts display_skipped_hosts editor
@@ -20,13 +20,13 @@ const readByAnsible =
   /^(?:module_utils|interpreter_python|inventory_plugins|enable_plugins|cache(?:_plugin|_connection|_timeout|_prefix)?)$/
 
 const [on, off] = [/^(?:true|yes|on|1)$/i, /^(?:false|no|off|0)$/i]
-const timers = /^(?:(?:ansible\.posix\.)?(?:timer|profile_tasks|profile_roles)[, ]*)*$/
+const timingCallbacks = /^(?:(?:ansible\.posix\.)?(?:timer|profile_tasks|profile_roles)[, ]*)*$/
 
 /** Settings that tsplay ignores, each with the values for which that changes no result and no file. */
 const harmlessValues: Readonly<Record<string, RegExp>> = {
-  callback_enabled: timers,
-  callback_whitelist: timers,
-  callbacks_enabled: timers,
+  callback_enabled: timingCallbacks,
+  callback_whitelist: timingCallbacks,
+  callbacks_enabled: timingCallbacks,
   error_on_missing_handler: on,
   error_on_undefined_vars: on,
   fact_caching: /^(?:ansible\.builtin\.)?(?:memory|jsonfile)$/,
@@ -46,10 +46,10 @@ const harmlessValues: Readonly<Record<string, RegExp>> = {
 export const isHarmless = ({ section, key, value }: Pick<Setting, 'section' | 'key' | 'value'>): boolean =>
   Object.hasOwn(harmlessValues, key)
     ? harmlessValues[key]!.test(value.replace(/\s#.*/, '').trim())
-    : sectionsWithoutEffect.has(section) || withoutEffect.has(key) || readByAnsible.test(key)
+    : sectionsWithoutEffect.has(section) || keysWithoutEffect.has(key) || readByAnsible.test(key)
 
 /** Further environment variables that affect results, without the `ANSIBLE_` prefix. */
-const ofResults =
+const resultAffectingVars =
   /^(?:BECOME_(?:EXE|FLAGS|ALLOW_SAME_USER)|CALLBACK_PLUGINS|NO_LOG|TASK_TIMEOUT|FACTS_MODULES|NULL_REPRESENTATION|PLAYBOOK_VARS_ROOT|VAULT_ID_MATCH|YAML_FILENAME_EXT|DUPLICATE_YAML_DICT_KEY)$/
 
 /** Environment variables whose names differ from the names of their settings. */
@@ -66,7 +66,7 @@ export function ignoredVariables(env: NodeJS.ProcessEnv): string[] {
     const setting = { section: '', key: keysOfVariables[name] ?? name.toLowerCase(), value: env[variable]! }
     return (
       setting.value !== '' &&
-      (ofResults.test(name) || (Object.hasOwn(harmlessValues, setting.key) && !isHarmless(setting)))
+      (resultAffectingVars.test(name) || (Object.hasOwn(harmlessValues, setting.key) && !isHarmless(setting)))
     )
   })
 }

@@ -23,15 +23,15 @@ export function readKeyValues(text: string): [string, string][] | undefined {
   if (text.replaceAll(word, '').trim() !== '') return undefined
   const pairs: [string, string][] = []
   for (const each of text.match(word) ?? []) {
-    const said = unescaped(each)
-    const at = said.indexOf('=', 1)
+    const decoded = decodeEscapes(each)
+    const at = decoded.indexOf('=', 1)
     if (at < 0) return undefined
-    pairs.push([said.slice(0, at).trim(), unquoted(said.slice(at + 1).trim())])
+    pairs.push([decoded.slice(0, at).trim(), unquoted(decoded.slice(at + 1).trim())])
   }
   return pairs.length > 0 ? pairs : undefined
 }
 
-function unescaped(text: string): string {
+function decodeEscapes(text: string): string {
   return text.replaceAll(escaped, (_, long, short, byte, octal, letter) => {
     if (letter !== undefined) return letters[letter] ?? letter
     const hexadecimal = long ?? short ?? byte

@@ -2,9 +2,9 @@ import type { Diagnostic } from '../../errors.js'
 import { becomeMethods, shortPluginName } from '../../transport/transport.js'
 import {
   commaList,
-  keptSeconds,
+  keepAliveSeconds,
   oneOf,
-  positive,
+  positiveNumber,
   reportFiles,
   seconds,
   shardNumbers,
@@ -134,7 +134,7 @@ export const sharding = {
     help: 'run all shards as a Job, through kubectl',
     read: oneOf('kubernetes'),
   },
-  shards: { type: 'string', value: 'N', help: 'number of pods of that Job', read: positive },
+  shards: { type: 'string', value: 'N', help: 'number of pods of that Job', read: positiveNumber },
   image: { type: 'string', value: 'IMAGE', help: 'container image with this version of tsplay' },
   'kube-context': { type: 'string', value: 'NAME', help: 'context of kubectl (the current one)' },
   namespace: { type: 'string', value: 'NAME', help: 'namespace of the Job (that of the context)' },
@@ -149,7 +149,7 @@ export const sharding = {
   'print-manifests': { type: 'boolean', help: 'print the Secret and the Job, and exit' },
 } as const satisfies Record<string, OptionRow>
 
-const connecting = {
+const connectionOptions = {
   user: { type: 'string', short: 'u', value: 'USER', help: 'log in as this user' },
   connection: {
     type: 'string',
@@ -193,7 +193,7 @@ const connecting = {
     value: 'SECONDS',
     help: 'keep connections open for the next run; 0: close those that are kept',
     as: 'keepConnectionsSeconds',
-    read: keptSeconds,
+    read: keepAliveSeconds,
   },
   'host-key-checking': {
     type: 'string',
@@ -204,7 +204,7 @@ const connecting = {
   },
 } as const satisfies Record<string, OptionRow>
 
-const becoming = {
+const becomeOptions = {
   become: { type: 'boolean', short: 'b', help: 'run tasks as another user' },
   'become-user': { type: 'string', value: 'USER', help: 'the user for --become (root)' },
   'become-method': {
@@ -257,7 +257,14 @@ const output = {
 } as const satisfies Record<string, OptionRow>
 
 /** The options that map to fields of `AppOptions`. */
-export const runOptions = { ...selection, ...execution, ...sharding, ...connecting, ...becoming, ...output }
+export const runOptions = {
+  ...selection,
+  ...execution,
+  ...sharding,
+  ...connectionOptions,
+  ...becomeOptions,
+  ...output,
+}
 
 export const optionTable = { ...runOptions, ...vaultOptions }
 
@@ -266,8 +273,8 @@ export const optionGroups = {
   'Hosts and tasks': selection,
   Run: execution,
   'Large fleets': sharding,
-  SSH: connecting,
-  'Become another user': becoming,
+  SSH: connectionOptions,
+  'Become another user': becomeOptions,
   Vault: vaultOptions,
   Output: output,
 } as const

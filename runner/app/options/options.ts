@@ -21,7 +21,7 @@ type Fields<T> = { readonly [K in keyof T as FieldName<K, T[K]>]: FieldValue<T[K
 
 type RunFields = Fields<typeof runOptions>
 /** Fields added after the first release. They are optional so that API callers do not break. Add new fields here. */
-type LaterField =
+type OptionalField =
   | 'extraVarSources'
   | 'templateExtraVars'
   | 'reports'
@@ -35,7 +35,7 @@ type LaterField =
   | keyof Fields<typeof sharding>
 
 /** The validated options of a run: one field per option, plus derived values. */
-export interface AppOptions extends Omit<RunFields, LaterField>, Partial<Pick<RunFields, LaterField>> {
+export interface AppOptions extends Omit<RunFields, OptionalField>, Partial<Pick<RunFields, OptionalField>> {
   readonly playbooks: readonly string[]
   /** The extra variables as data. `withExtraVars` adds those from `-e`. */
   readonly extraVars: ReadonlyMap<string, unknown>
@@ -59,7 +59,7 @@ export function readOptions(
   positionals: readonly string[],
   ansible = noSettings,
 ): AppOptions {
-  const values: OptionValues = { ...ansible.options, ...given, ...combined(given, ansible) }
+  const values: OptionValues = { ...ansible.options, ...given, ...mergeOptions(given, ansible) }
   const problems: Diagnostic[] = []
   const fields = Object.entries<OptionRow>(runOptions).map(([name, row]) => {
     const { type, read } = row
@@ -96,7 +96,7 @@ export function readOptions(
 const vaultLists = ['vault-id', 'vault-password-file'] as const
 
 /** Concatenates list options from the command line and ansible.cfg. Pods get only the command line's vault passwords. */
-function combined(given: OptionValues, { options }: AnsibleSettings): OptionValues {
+function mergeOptions(given: OptionValues, { options }: AnsibleSettings): OptionValues {
   const lists = ['tags', 'skip-tags', ...(given.on ? [] : vaultLists)] as const
   const inBoth = lists.filter((name) => given[name] && options[name])
   return Object.fromEntries(inBoth.map((name) => [name, [given[name], options[name]].flat()]))

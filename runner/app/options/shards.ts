@@ -3,7 +3,15 @@ import type { AnsibleSettings } from './ansible-settings.js'
 
 type Values = Readonly<Record<string, unknown>>
 
-const forKubernetes = ['shards', 'image', 'kube-context', 'namespace', 'job-patch', 'send', 'print-manifests']
+const kubernetesOptions = [
+  'shards',
+  'image',
+  'kube-context',
+  'namespace',
+  'job-patch',
+  'send',
+  'print-manifests',
+]
 
 const refused: Readonly<Record<string, string>> = {
   shard: 'the Job runs all shards',
@@ -20,17 +28,17 @@ const secretFiles = [
   'vault-id',
 ]
 
-const mostShards = 1000
+const maxShards = 1000
 
 /** Validates the options for `--on kubernetes`. @param given the options from the command line */
 export function kubernetesProblems(given: Values, ansible: AnsibleSettings): Diagnostic[] {
   const problem = (message: string, hint?: string): Diagnostic => ({ code: 'option', message, hint })
   const has = (name: string): boolean => given[name] !== undefined
   if (!has('on'))
-    return forKubernetes.filter(has).map((name) => problem(`--${name} requires --on kubernetes`))
+    return kubernetesOptions.filter(has).map((name) => problem(`--${name} requires --on kubernetes`))
   return [
     ...(has('shards') ? [] : [problem('--on kubernetes requires --shards N')]),
-    ...(Number(given.shards) > mostShards ? [problem(`--shards must be at most ${mostShards}`)] : []),
+    ...(Number(given.shards) > maxShards ? [problem(`--shards must be at most ${maxShards}`)] : []),
     ...(given.image
       ? []
       : [problem('--on kubernetes requires --image IMAGE', 'build it with the Containerfile of tsplay')]),

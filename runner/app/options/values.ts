@@ -9,18 +9,18 @@ export type Read<V = unknown, G = unknown> = (given: G, name: string, problems: 
 
 type ReadText<V> = Read<V, string | undefined>
 
-export function wholeNumber(otherwise: number): ReadText<number> {
-  return (given, name, problems) => positive(given, name, problems) ?? otherwise
+export function wholeNumber(fallback: number): ReadText<number> {
+  return (given, name, problems) => positiveNumber(given, name, problems) ?? fallback
 }
 
 /** Parses a number of seconds into milliseconds. */
 export const seconds: ReadText<number | undefined> = (given, name, problems) => {
-  const value = positive(given, name, problems)
+  const value = positiveNumber(given, name, problems)
   return value === undefined ? undefined : value * 1000
 }
 
 /** Parses how long connections stay open after the run. The default comes from `TSPLAY_KEEP_CONNECTIONS`. */
-export const keptSeconds: ReadText<number | undefined> = (given, name, problems) => {
+export const keepAliveSeconds: ReadText<number | undefined> = (given, name, problems) => {
   const text = given ?? (process.env.TSPLAY_KEEP_CONNECTIONS || undefined)
   if (text === undefined) return undefined
   if (/^\d{1,5}$/.test(text)) return Number(text)
@@ -29,7 +29,7 @@ export const keptSeconds: ReadText<number | undefined> = (given, name, problems)
   return undefined
 }
 
-export const positive: ReadText<number | undefined> = (given, name, problems) => {
+export const positiveNumber: ReadText<number | undefined> = (given, name, problems) => {
   if (given === undefined) return undefined
   if (/^[1-9]\d*$/.test(given)) return Number(given)
   problems.push({ code: 'option', message: `${name} must be a whole number above zero, not '${given}'` })

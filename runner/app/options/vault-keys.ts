@@ -49,14 +49,15 @@ export async function readKeyring(
 ): Promise<Keyring> {
   const keys = keysOfFiles(sources, warn)
   for (const { id, source } of sourcesOf(sources))
-    if (source === 'prompt') keys.push({ id, password: await asked(id, ask) })
-  if (sources['ask-vault-password']) keys.push({ id: undefined, password: await asked(undefined, ask) })
+    if (source === 'prompt') keys.push({ id, password: await promptPassword(id, ask) })
+  if (sources['ask-vault-password'])
+    keys.push({ id: undefined, password: await promptPassword(undefined, ask) })
   return new Keyring(keys)
 }
 
 /** Reads the passwords for encryption, from explicit sources only. A typed password must be confirmed. @throws InputError */
 export async function readNewKeys(sources: VaultSources, ask: Ask): Promise<VaultKey[]> {
-  const twice: Ask = async (question, options) => {
+  const askAndConfirm: Ask = async (question, options) => {
     const name = question.replace('Vault', 'vault')
     const answer = await ask(`New ${name}`, options)
     if (answer.trim() === '') throw usage('the vault password is empty', 'nothing was changed')
@@ -65,7 +66,10 @@ export async function readNewKeys(sources: VaultSources, ask: Ask): Promise<Vaul
     return answer
   }
   return (
-    await readKeyring({ ...sources, 'vault-password-file': sources['vault-password-file'] ?? [] }, twice)
+    await readKeyring(
+      { ...sources, 'vault-password-file': sources['vault-password-file'] ?? [] },
+      askAndConfirm,
+    )
   ).keys
 }
 
@@ -78,11 +82,11 @@ function sourcesOf(sources: VaultSources): { readonly id: string | undefined; re
 
 /** Reads the passwords that come from files and programs, without prompting. @throws InputError */
 export function keysOfFiles(sources: VaultSources, warn?: (text: string) => void): VaultKey[] {
-  const named = sourcesOf(sources).filter(({ source }) => source !== 'prompt')
-  const own = process.env.ANSIBLE_VAULT_PASSWORD_FILE
-  const files = sources['vault-password-file'] ?? (named.length === 0 && own ? [own] : [])
+  const fileSources = sourcesOf(sources).filter(({ source }) => source !== 'prompt')
+  const envFile = process.env.ANSIBLE_VAULT_PASSWORD_FILE
+  const files = sources['vault-password-file'] ?? (fileSources.length === 0 && envFile ? [envFile] : [])
   const skipped: InputError[] = []
-  const keys = [...named, ...[...new Set(files)].map((source) => ({ id: undefined, source }))].flatMap(
+  const keys = [...fileSources, ...[...new Set(files)].map((source) => ({ id: undefined, source }))].flatMap(
     ({ id, source }) => {
       try {
         return [{ id, password: fromFile(source, id) }]
@@ -98,7 +102,7 @@ export function keysOfFiles(sources: VaultSources, warn?: (text: string) => void
   return keys
 }
 
-async function asked(id: string | undefined, ask: Ask): Promise<Secret> {
+async function promptPassword(id: string | undefined, ask: Ask): Promise<Secret> {
   const question = id === undefined ? 'Vault password' : `Vault password (${id})`
   const answer = await ask(question, { private: true }).catch((error: Error) => {
     if (error instanceof Interrupted || error instanceof InputError) throw error
@@ -108,8 +112,8 @@ async function asked(id: string | undefined, ask: Ask): Promise<Secret> {
 }
 
 /** Reads a password from a file or a program's stdout. As in Ansible, a program named `…-client` receives the vault ID. */
-function fromFile(written: string, id: string | undefined): Secret {
-  const path = expanded(written)
+function fromFile(givenPath: string, id: string | undefined): Secret {
+  const path = expanded(givenPath)
   try {
     const args = /-client(?:\.\w+)?$/.test(basename(path)) && id !== undefined ? ['--vault-id', id] : []
     const text = isProgram(path)
@@ -120,7 +124,7 @@ function fromFile(written: string, id: string | undefined): Secret {
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
     throw usage(
-      `the vault password file ${written} cannot be used: ${code === 'ENOENT' ? 'it does not exist' : message}`,
+      `the vault password file ${givenPath} cannot be used: ${code === 'ENOENT' ? 'it does not exist' : message}`,
       '',
     )
   }

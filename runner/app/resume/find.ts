@@ -1,4 +1,9 @@
-import { type HostRecord, type ProgressLine, readRecords, takeBack } from '../../engine/resume/records.js'
+import {
+  type HostRecord,
+  type ProgressLine,
+  readRecords,
+  truncateRecord,
+} from '../../engine/resume/records.js'
 import {
   differentOptions,
   type ResumeLine,
@@ -10,7 +15,7 @@ import { journalRuns, readJournal, readProgress } from '../../report/journal-fil
 import { stampOf } from './watch-files.js'
 
 /** The earlier run that is being resumed. */
-export interface Past {
+export interface PreviousRun {
   readonly run: string
   readonly limit?: string | undefined
   /** The lines of its record, without the start and end lines. */
@@ -24,14 +29,14 @@ export interface Past {
  * Finds the run for `--resume`: the named run, or the last one with these playbooks and this inventory.
  * @throws InputError if the run cannot be resumed, with the reason and a hint
  */
-export function findPast(folder: string | undefined, wanted: string, now: StartLine): Past {
+export function findPreviousRun(folder: string | undefined, wanted: string, current: StartLine): PreviousRun {
   if (folder === undefined) throw problem('no run is recorded: the journal is off', again)
-  const run = wanted === 'last' ? lastRun(folder, now) : namedRun(folder, wanted)
+  const run = wanted === 'last' ? lastRun(folder, current) : namedRun(folder, wanted)
   const lines = readProgress(folder, run) as ResumeLine[] | undefined
   const [start] = lines ?? []
   if (!lines || start?.type !== 'start' || !(start.v <= resumeVersion))
     throw problem(`the journal of ${run} does not have what is needed to continue it`, again)
-  if (!isSame(start, now))
+  if (!isSame(start, current))
     throw problem(
       `${run} ran ${start.playbooks.join(' ')} with ${start.inventories.join(' ')}`,
       'give the same playbook and inventory',
@@ -41,11 +46,11 @@ export function findPast(folder: string | undefined, wanted: string, now: StartL
   const progress = lines.filter((line) => isProgress(line))
   const hosts = readRecords(progress)
   const hidden = new Set([...hosts.values()].flatMap(({ done }) => done.flatMap((step) => step.hidden ?? [])))
-  const different = differentOptions(start, now, hidden)
+  const different = differentOptions(start, current, hidden)
   if (different.length > 0)
     throw problem(`the options are not those of ${run}`, `to continue it, give ${different.join(', ')}`)
-  const changed = changesSince(lines, start, now)
-  if (changed.length > 0) for (const record of hosts.values()) takeBack(record, 0)
+  const changed = changesSince(lines, start, current)
+  if (changed.length > 0) for (const record of hosts.values()) truncateRecord(record, 0)
   return {
     run,
     limit: start.limit,
@@ -56,7 +61,10 @@ export function findPast(folder: string | undefined, wanted: string, now: StartL
 }
 
 /** Returns the message that a resumed run prints before its first task. */
-export function resumeMessage({ run, changed, hosts }: Past): { level: 'info' | 'warning'; text: string } {
+export function resumeMessage({ run, changed, hosts }: PreviousRun): {
+  level: 'info' | 'warning'
+  text: string
+} {
   if (changed.length > 0) {
     const text = `all tasks run again, because this has changed since ${run}: ${changed.join(', ')}`
     return { level: 'warning', text }
@@ -71,36 +79,36 @@ const again = 'run the playbook without --resume: finished tasks change nothing'
 const isProgress = (line: ResumeLine): line is ProgressLine =>
   line.type === 'begun' || line.type === 'done' || line.type === 'back'
 
-function changesSince(lines: readonly ResumeLine[], start: StartLine, now: StartLine): string[] {
+function changesSince(lines: readonly ResumeLine[], start: StartLine, current: StartLine): string[] {
   const files = new Map(lines.flatMap((line) => (line.type === 'file' ? [[line.path, line.stamp]] : [])))
   const edited = [...files].filter(([path, stamp]) => stampOf(path) !== stamp).map(([path]) => path)
-  return start.inventory === now.inventory ? edited : ['the inventory', ...edited]
+  return start.inventory === current.inventory ? edited : ['the inventory', ...edited]
 }
 
 /** Finds the last matching run. @throws InputError if another playbook has changed hosts since */
-function lastRun(folder: string, now: StartLine): string {
+function lastRun(folder: string, current: StartLine): string {
   for (const run of journalRuns(folder)) {
     const lines = readProgress(folder, run) as ResumeLine[] | undefined
     const start = lines?.[0]
     if (start?.type === 'start') {
-      if (isOtherShard(start, now)) continue
-      if (isSame(start, now)) return run
+      if (isOtherShard(start, current)) continue
+      if (isSame(start, current)) return run
       const end = lines!.at(-1)
       const hasChanged = end?.type !== 'end' || end.changed
-      if (hasChanged && start.inventories.join() === now.inventories.join())
+      if (hasChanged && start.inventories.join() === current.inventories.join())
         throw problem(
           `${start.playbooks.join(' ')} has changed hosts since (${run})`,
           `${again}. to continue a run anyway, use --resume RUN; tsplay journal --list shows all runs`,
         )
-    } else if (isOldRun(folder, run, now)) return run
+    } else if (isOldRun(folder, run, current)) return run
   }
   throw problem('no run of this playbook and inventory is recorded', again)
 }
 
 /** Whether this is a run of the same playbooks that an older tsplay release recorded. */
-function isOldRun(folder: string, run: string, now: StartLine): boolean {
+function isOldRun(folder: string, run: string, current: StartLine): boolean {
   const start = readJournal(folder, run).find((event) => event.type === 'run_started')
-  return start !== undefined && !start.check && start.playbooks.join() === now.playbooks.join()
+  return start !== undefined && !start.check && start.playbooks.join() === current.playbooks.join()
 }
 
 function namedRun(folder: string, wanted: string): string {
@@ -118,5 +126,5 @@ const isSame = (a: StartLine, b: StartLine): boolean =>
 const isOtherShard = ({ shard: a }: StartLine, { shard: b }: StartLine): boolean =>
   a !== b && a?.split('/')[1] === b?.split('/')[1]
 
-const problem = (why: string, hint: string): InputError =>
-  new InputError([{ code: 'option', message: `--resume: ${why}`, hint }])
+const problem = (reason: string, hint: string): InputError =>
+  new InputError([{ code: 'option', message: `--resume: ${reason}`, hint }])

@@ -2,7 +2,7 @@ import { resolve } from 'node:path'
 import { comparePaths } from '../../engine/play/walk.js'
 import { inventoryDigest } from '../../engine/resume/fingerprint.js'
 import { createProgress, type Progress } from '../../engine/resume/progress.js'
-import { checksOf, type ResumeLine, resumeVersion, type StartLine } from '../../engine/resume/start.js'
+import { checksumsOf, type ResumeLine, resumeVersion, type StartLine } from '../../engine/resume/start.js'
 import { shardName } from '../../engine/shard/split.js'
 import type { Reporter, RunEvent } from '../../events.js'
 import type { Plan } from '../../plan/plays.js'
@@ -13,7 +13,7 @@ import {
   replaceProgress,
 } from '../../report/journal-files.js'
 import type { AppOptions } from '../options/options.js'
-import { findPast, type Past } from './find.js'
+import { findPreviousRun, type PreviousRun } from './find.js'
 import { stampOf, type WatchedFiles } from './watch-files.js'
 
 /** The inputs of a run that are known before any host is contacted. */
@@ -32,7 +32,7 @@ interface Request {
  * @throws InputError if the run cannot be resumed
  */
 export function prepareResume(request: Request): {
-  readonly past: Past | undefined
+  readonly past: PreviousRun | undefined
   /** The `--limit` of this run, which defaults to that of the resumed run. */
   readonly limit: string | undefined
   record(run: string | undefined): ResumeRecord | undefined
@@ -42,15 +42,15 @@ export function prepareResume(request: Request): {
   const isRecorded = folder !== undefined && !options.check && !options.showsResults && !options.on
   if (!isRecorded && options.resume === undefined)
     return { past: undefined, limit: options.limit, record: () => undefined }
-  const asked = startOf(request)
-  const past = options.resume === undefined ? undefined : findPast(folder, options.resume, asked)
-  const start = { ...asked, limit: asked.limit ?? past?.limit }
+  const requested = startOf(request)
+  const past = options.resume === undefined ? undefined : findPreviousRun(folder, options.resume, requested)
+  const start = { ...requested, limit: requested.limit ?? past?.limit }
   return {
     past,
     limit: start.limit,
     record(run) {
-      const place = isRecorded && run !== undefined ? { folder, run } : undefined
-      return place || past ? createResumeRecord(place, start, past, watch) : undefined
+      const location = isRecorded && run !== undefined ? { folder, run } : undefined
+      return location || past ? createResumeRecord(location, start, past, watch) : undefined
     },
   }
 }
@@ -69,7 +69,7 @@ function startOf({ plan, options, cwd }: Request): StartLine {
     tags,
     skipTags,
     startAtTask,
-    extraVars: checksOf(extraVars),
+    extraVars: checksumsOf(extraVars),
   }
 }
 
@@ -79,30 +79,30 @@ export interface ResumeRecord extends Reporter {
 }
 
 /** The location of a run's record. */
-interface Place {
+interface RecordLocation {
   readonly folder: string
   readonly run: string
 }
 
 /**
- * @param place the location of the record; if undefined, nothing is written
+ * @param location the location of the record; if undefined, nothing is written
  * @param past the resumed run, whose lines are copied to the start of this record
  * @param watch registers a callback for the files that tasks read
  */
 function createResumeRecord(
-  place: Place | undefined,
+  location: RecordLocation | undefined,
   start: StartLine,
-  past: Past | undefined,
+  past: PreviousRun | undefined,
   watch: WatchedFiles['watch'],
 ): ResumeRecord {
   let file: JournalFile | undefined
   let hasStarted = false
   const write = (line: ResumeLine): void => file?.write(`${JSON.stringify(line)}\n`)
   const begin = (): void => {
-    if (!place) return
+    if (!location) return
     try {
       // Ignore write errors, because the journal already warns about a full disk.
-      file = openProgress(place.folder, place.run, () => undefined)
+      file = openProgress(location.folder, location.run, () => undefined)
     } catch {
       return
     }
@@ -118,8 +118,8 @@ function createResumeRecord(
     write(line)
     file?.close()
     // A successful run is never resumed, so do not keep its task results.
-    if (place && exitCode === 0)
-      replaceProgress(place.folder, place.run, `${JSON.stringify(start)}\n${JSON.stringify(line)}\n`)
+    if (location && exitCode === 0)
+      replaceProgress(location.folder, location.run, `${JSON.stringify(start)}\n${JSON.stringify(line)}\n`)
   }
   begin()
   return {
@@ -131,7 +131,7 @@ function createResumeRecord(
     close() {
       file?.close()
       // Drop the record of a run that was rejected before its first task, so that the previous run stays resumable.
-      if (place && !hasStarted) removeProgress(place.folder, place.run)
+      if (location && !hasStarted) removeProgress(location.folder, location.run)
     },
   }
 }

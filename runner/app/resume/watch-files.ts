@@ -10,24 +10,24 @@ export interface WatchedFiles {
 
 export function watchFiles(files: Files): WatchedFiles {
   let seen: ((path: string) => void) | undefined
-  const told = (path: string, isThere: boolean): boolean => {
-    if (isThere) seen?.(path)
-    return isThere
+  const trackAccess = (path: string, exists: boolean): boolean => {
+    if (exists) seen?.(path)
+    return exists
   }
   return {
     files: {
       ...files,
       read(path) {
         const file = files.read(path)
-        told(path, file !== undefined)
+        trackAccess(path, file !== undefined)
         return file
       },
-      isFile: (path) => told(path, files.isFile(path)),
+      isFile: (path) => trackAccess(path, files.isFile(path)),
     },
-    watch(tell) {
+    watch(listener) {
       const known = new Set<string>()
       seen = (path) => {
-        if (!known.has(path)) tell(path)
+        if (!known.has(path)) listener(path)
         known.add(path)
       }
     },
@@ -35,11 +35,11 @@ export function watchFiles(files: Files): WatchedFiles {
 }
 
 /** Files up to this size in bytes are compared by content, larger ones by size and modification time. */
-const mostCompared = 1024 * 1024
+const maxComparedBytes = 1024 * 1024
 
 /** Returns a stamp that changes when the file is edited. */
 export function stampOf(path: string): string {
   const { size, mtimeMs } = statSync(path, { throwIfNoEntry: false }) ?? { size: -1, mtimeMs: 0 }
-  if (size < 0 || size > mostCompared) return `${size} ${mtimeMs}`
+  if (size < 0 || size > maxComparedBytes) return `${size} ${mtimeMs}`
   return createHash('sha256').update(readFileSync(path)).digest('hex').slice(0, 20)
 }

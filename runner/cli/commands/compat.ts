@@ -4,7 +4,7 @@ import { withExtraVars } from '../../app/options/extra-vars.js'
 import { optionTable } from '../../app/options/option-table.js'
 import { readOptions } from '../../app/options/options.js'
 import { readKeyring } from '../../app/options/vault-keys.js'
-import { placesText } from '../../app/python-notice.js'
+import { formatLocations } from '../../app/python-notice.js'
 import { planOptionsOf } from '../../app/run.js'
 import { type Diagnostic, shownParts, usage } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
@@ -15,7 +15,7 @@ import { formatPosition } from '../../source.js'
 import { diskFiles } from '../../syntax/files.js'
 import type { Ask } from '../../transport/transport.js'
 import { parseArguments } from '../arguments.js'
-import type { CommandWorld } from './options.js'
+import type { CommandContext } from './options.js'
 
 /** The run options that affect which files are loaded. */
 const table = Object.fromEntries(
@@ -25,7 +25,7 @@ const table = Object.fromEntries(
 /** Checks whether playbooks will run. Exits with 1 if anything blocks them. @throws InputError for an invalid option */
 export async function compatCommand(
   argv: readonly string[],
-  { stdout, cwd, ask }: CommandWorld & { readonly ask: Ask },
+  { stdout, cwd, ask }: CommandContext & { readonly ask: Ask },
 ): Promise<ExitCode> {
   const { values, positionals } = parseArguments('tsplay compat', argv, table)
   if (positionals.length === 0) throw usage('no playbook given', 'tsplay compat -i inventory.yaml site.yaml')
@@ -47,20 +47,20 @@ export async function compatCommand(
   }
 }
 
-function sections(findings: Findings, ofSettings: readonly Diagnostic[], version: string): string[] {
+function sections(findings: Findings, settingWarnings: readonly Diagnostic[], version: string): string[] {
   const native = [...findings.native].sort(([a, many], [b, more]) => more - many || a.localeCompare(b))
   const total = native.reduce((sum, [, count]) => sum + count, 0)
   const names = native.map(([name, count]) => `${name}\0${count}`).join(', ')
   const all: Readonly<Record<string, readonly string[]>> = {
-    [`Native (${counted(total, 'task')})`]: (names.match(/\S.{0,96}(?= |$)/g) ?? []).map((line) =>
+    [`Native (${pluralize(total, 'task')})`]: (names.match(/\S.{0,96}(?= |$)/g) ?? []).map((line) =>
       line.replaceAll('\0', ' '),
     ),
     [`Through Python (ansible-core ${version}; modules need Python on their hosts)`]: [
       ...findings.python,
-    ].map(([name, spans]) => (spans.length > 0 ? `${name} (${placesText(spans)})` : name)),
+    ].map(([name, spans]) => (spans.length > 0 ? `${name} (${formatLocations(spans)})` : name)),
     Blockers: findings.blockers.flatMap(linesOf),
     'Unsupported, but a run fails only if it gets there': findings.conditional.flatMap(linesOf),
-    'Ignored settings': ofSettings.flatMap(linesOf),
+    'Ignored settings': settingWarnings.flatMap(linesOf),
     Warnings: findings.warnings.flatMap(linesOf),
     'Requirements that are not installed': findings.requirements.flatMap(({ names, command }) => [
       names.join(', '),
@@ -80,15 +80,15 @@ function linesOf(diagnostic: Diagnostic): string[] {
   return [at ? `${at}: ${message}` : message, ...(hint ? [`  ${hint}`] : [])]
 }
 
-const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
+const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
 
 function verdict({ blockers, conditional }: Findings, hasInventory: boolean): string {
-  const isCutShort = blockers.some(isUnreadable)
+  const isIncomplete = blockers.some(isUnreadable)
   return [
-    blockers.length > 0 ? `It will not run: ${counted(blockers.length, 'blocker')}.` : 'No blocker.',
+    blockers.length > 0 ? `It will not run: ${pluralize(blockers.length, 'blocker')}.` : 'No blocker.',
     conditional.length > 0 &&
       `It fails if a host reaches ${conditional.length === 1 ? 'the place' : 'one of the places'} listed as unsupported.`,
-    isCutShort && 'Variables and handlers are checked once all files and roles can be read.',
+    isIncomplete && 'Variables and handlers are checked once all files and roles can be read.',
     !hasInventory && 'Without -i, hosts and their variables were not checked.',
   ]
     .filter(Boolean)

@@ -21,7 +21,7 @@ import { namesOnly } from '../../vars/load.js'
 import { commandTable } from '../command-table.js'
 import { findHeader, shippedPlaybooks } from '../playbook-docs.js'
 import { adhocTable } from './adhoc.js'
-import type { CommandWorld } from './options.js'
+import type { CommandContext } from './options.js'
 
 /** Each script calls `tsplay completion --for WORDS`, which completes the last word and prints one candidate per line. */
 const scripts = {
@@ -68,38 +68,38 @@ Print a completion script for your shell. To load it at every start:
 `
 
 /** Implements `tsplay completion SHELL`. @throws InputError for an unknown shell */
-export function completionCommand(argv: readonly string[], world: CommandWorld): ExitCode {
+export function completionCommand(argv: readonly string[], context: CommandContext): ExitCode {
   const [shell, ...words] = argv
   if (shell === '--for') {
-    const found = candidates(words, world)
-    world.stdout.write(found.map(([word, meaning]) => `${word}${meaning ? `\t${meaning}` : ''}\n`).join(''))
+    const found = candidates(words, context)
+    context.stdout.write(found.map(([word, meaning]) => `${word}${meaning ? `\t${meaning}` : ''}\n`).join(''))
     return exitCodes.ok
   }
   if (shell === undefined || shell === '--help' || shell === '-h') {
-    world.stdout.write(page)
+    context.stdout.write(page)
     return shell === undefined ? exitCodes.badInput : exitCodes.ok
   }
   if (!Object.hasOwn(scripts, shell)) throw usage(`no completion for ${shell}`, 'use bash, zsh or fish')
-  world.stdout.write(scripts[shell as keyof typeof scripts])
+  context.stdout.write(scripts[shell as keyof typeof scripts])
   return exitCodes.ok
 }
 
 type Candidate = readonly [word: string, meaning?: string | undefined]
 
 /** Returns the completions for the last word. An empty list makes the shell complete file names. */
-export function candidates(written: readonly string[], world: CommandWorld): Candidate[] {
+export function candidates(typedWords: readonly string[], context: CommandContext): Candidate[] {
   // bash passes `=` as a separate word.
-  const words = written.filter((word) => word !== '=')
+  const words = typedWords.filter((word) => word !== '=')
   const current = words.at(-1) ?? ''
   const isAdhoc = words[0] === 'adhoc'
   const table: Readonly<Record<string, OptionRow>> = isAdhoc ? adhocTable : optionTable
   const [, prefix = '', started = current] = /^(--[\w-]+=)(.*)$/s.exec(current) ?? []
-  const option = optionNamed(prefix ? prefix.slice(0, -1) : words.at(-2), table)
+  const option = findOption(prefix ? prefix.slice(0, -1) : words.at(-2), table)
   const found = option
-    ? valuesOf(option, words, world)
+    ? valuesOf(option, words, context)
     : current.startsWith('-')
       ? Object.entries(table).map(([name, { help }]): Candidate => [`--${name}`, help])
-      : operands(words, world)
+      : operands(words, context)
   // In a comma-separated list, complete only the last item.
   const list = option && /^(limit|tags|skip-tags)$/.test(option) ? (/^.*,/.exec(started)?.[0] ?? '') : ''
   const rest = started.slice(list.length)
@@ -109,7 +109,7 @@ export function candidates(written: readonly string[], world: CommandWorld): Can
 }
 
 /** Returns the name of the option in `word`, if that option takes a value. */
-function optionNamed(
+function findOption(
   word: string | undefined,
   table: Readonly<Record<string, OptionRow>>,
 ): string | undefined {
@@ -129,36 +129,36 @@ const choices: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** Lists the module names. Completion must not run project code, so project modules are identified by file name. */
-function moduleNames({ cwd }: CommandWorld): readonly string[] {
+function moduleNames({ cwd }: CommandContext): readonly string[] {
   const files = diskFiles()
-  const own = findProjectCode({ cwd, files }, shippedFolder('roles', files))
-  const names = own.flatMap(({ kind, name }) => (kind === 'library' ? name : []))
+  const projectCode = findProjectCode({ cwd, files }, shippedFolder('roles', files))
+  const names = projectCode.flatMap(({ kind, name }) => (kind === 'library' ? name : []))
   return [...new Set([...actionNames(shippedLibrary()).names, ...names])]
 }
 
-function valuesOf(option: string, words: readonly string[], world: CommandWorld): Candidate[] {
-  if (option === 'limit') return [...hosts(words, world), ['@failed', 'hosts that failed last']]
-  if (option === 'tags' || option === 'skip-tags') return tags(words, world)
-  if (option === 'extra-vars') return playbookOptions(words, world)
-  if (option === 'module-name') return moduleNames(world).map((name) => [name] as const)
+function valuesOf(option: string, words: readonly string[], context: CommandContext): Candidate[] {
+  if (option === 'limit') return [...hosts(words, context), ['@failed', 'hosts that failed last']]
+  if (option === 'tags' || option === 'skip-tags') return tags(words, context)
+  if (option === 'extra-vars') return playbookOptions(words, context)
+  if (option === 'module-name') return moduleNames(context).map((name) => [name] as const)
   return (choices[option] ?? []).map((word) => [word] as const)
 }
 
-function operands(words: readonly string[], world: CommandWorld): Candidate[] {
+function operands(words: readonly string[], context: CommandContext): Candidate[] {
   const [command] = words
   if (words.length <= 1)
     return [
       ...Object.entries(commandTable).map(([name, [, meaning]]): Candidate => [name, meaning]),
-      ...playbooks(world.cwd),
+      ...playbooks(context.cwd),
     ]
   const list = (names: readonly string[]) => names.map((name) => [name] as const)
-  if (command === 'adhoc' || command === 'unlock' || command === 'explain') return hosts(words, world)
-  if (command === 'doc') return [...shippedPlaybooks(), ...list(moduleNames(world))]
+  if (command === 'adhoc' || command === 'unlock' || command === 'explain') return hosts(words, context)
+  if (command === 'doc') return [...shippedPlaybooks(), ...list(moduleNames(context))]
   if (command === 'schema') return list(schemaNames)
   if (command === 'completion') return list(Object.keys(scripts))
   if (command === 'vault') return words.length === 2 ? list(commandTable.vault[0].split(' | ')) : []
   if (command === 'journal') return list(journalRuns(journalFolder() ?? ''))
-  return command !== undefined && Object.hasOwn(commandTable, command) ? [] : playbooks(world.cwd)
+  return command !== undefined && Object.hasOwn(commandTable, command) ? [] : playbooks(context.cwd)
 }
 
 /** Lists the playbooks that a run would find: in the current directory, in ./playbooks, and the shipped ones. */
@@ -170,13 +170,15 @@ function playbooks(cwd: string): Candidate[] {
       return []
     }
   }
-  const own = [...namesIn(cwd), ...namesIn(join(cwd, 'playbooks'))].map((name) => [name, 'playbook'] as const)
-  return [...new Map([...shippedPlaybooks(), ...own])]
+  const localPlaybooks = [...namesIn(cwd), ...namesIn(join(cwd, 'playbooks'))].map(
+    (name) => [name, 'playbook'] as const,
+  )
+  return [...new Map([...shippedPlaybooks(), ...localPlaybooks])]
 }
 
 /** Lists the options declared by the playbooks on the command line. */
-const playbookOptions = (words: readonly string[], { cwd }: CommandWorld): Candidate[] =>
-  orNone(() =>
+const playbookOptions = (words: readonly string[], { cwd }: CommandContext): Candidate[] =>
+  orEmpty(() =>
     namedPlaybooks(words)
       .flatMap((name) => [...(findHeader(name, cwd)?.options ?? [])])
       .map(([name, meaning]) => [`${name}=`, meaning]),
@@ -191,10 +193,10 @@ const inventories = (words: readonly string[]): string[] =>
     return /^--inventory(?:-file)?=(.+)$/.exec(word)?.[1] ?? []
   })
 
-function hosts(words: readonly string[], world: CommandWorld): Candidate[] {
-  return orNone(() => {
-    const usual = readAnsibleSettings(process.env, world.cwd).options.inventory ?? []
-    const sources = inventories(words).length > 0 ? inventories(words) : [usual].flat().map(String)
+function hosts(words: readonly string[], context: CommandContext): Candidate[] {
+  return orEmpty(() => {
+    const defaultSources = readAnsibleSettings(process.env, context.cwd).options.inventory ?? []
+    const sources = inventories(words).length > 0 ? inventories(words) : [defaultSources].flat().map(String)
     // Never run inventory programs or plugins during completion.
     const files = { ...namesOnly(diskFiles()), isExecutable: () => false }
     const inventory = loadInventory({ sources, files, report: () => undefined })
@@ -207,7 +209,7 @@ function hosts(words: readonly string[], world: CommandWorld): Candidate[] {
 }
 
 /** Lists the tags in the named playbooks, and in the files and roles that they reference. */
-function tags(words: readonly string[], { cwd }: CommandWorld): Candidate[] {
+function tags(words: readonly string[], { cwd }: CommandContext): Candidate[] {
   const files = diskFiles()
   const roleFolders = [join(cwd, 'roles'), shippedFolder('roles', files)]
   const folders = [cwd, join(cwd, 'playbooks'), shippedFolder('playbooks', files)]
@@ -228,7 +230,7 @@ function tags(words: readonly string[], { cwd }: CommandWorld): Candidate[] {
       for (const folder of [join(dir, 'roles'), ...roleFolders])
         for (const path of filesBelow(join(folder, node.value, 'tasks'), files)) paths.add(path)
   }
-  return orNone(() => {
+  return orEmpty(() => {
     for (const path of paths) {
       const file = files.read(path)
       const root = file && parseYaml(file, () => undefined)
@@ -239,7 +241,7 @@ function tags(words: readonly string[], { cwd }: CommandWorld): Candidate[] {
 }
 
 /** Returns no candidates if `find` throws, for example on an unreadable file. */
-function orNone(find: () => Candidate[]): Candidate[] {
+function orEmpty(find: () => Candidate[]): Candidate[] {
   try {
     return find()
   } catch {

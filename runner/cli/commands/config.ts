@@ -4,10 +4,10 @@ import { type OptionRow, optionTable } from '../../app/options/option-table.js'
 import { fieldOf, readOptions } from '../../app/options/options.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
 import { parseArguments } from '../arguments.js'
-import type { CommandWorld } from './options.js'
+import type { CommandContext } from './options.js'
 
 /** Options that select a mode of operation, and are not listed as settings. */
-const notSettings = /^(help|version|list-\w+|syntax-check|start-at-task|step)$/
+const nonSettingOptions = /^(help|version|list-\w+|syntax-check|start-at-task|step)$/
 
 /**
  * Implements `tsplay config [OPTIONS]`: prints the effective value and the origin of every setting.
@@ -16,13 +16,13 @@ const notSettings = /^(help|version|list-\w+|syntax-check|start-at-task|step)$/
 export function configCommand(
   argv: readonly string[],
   env: NodeJS.ProcessEnv,
-  { stdout, cwd }: CommandWorld,
+  { stdout, cwd }: CommandContext,
 ): ExitCode {
   const { values } = parseArguments('tsplay config', argv, optionTable)
   const ansible = readAnsibleSettings(env, cwd)
   const options: Readonly<Record<string, unknown>> = { ...readOptions(values, [], ansible) }
   const rows = Object.entries<OptionRow>(optionTable)
-    .filter(([name]) => !notSettings.test(name))
+    .filter(([name]) => !nonSettingOptions.test(name))
     .map(([name, row]): [string, string, string] => {
       const given = values[name as keyof typeof values]
       if (given !== undefined) return [name, shown(name, given), 'command line']

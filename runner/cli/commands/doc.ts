@@ -19,7 +19,7 @@ export async function runDoc(
   write: (text: string) => void,
   cwd = process.cwd(),
 ): Promise<number> {
-  const all = documented(loadLibrary({ cwd, files: diskFiles() }))
+  const all = moduleDocs(loadLibrary({ cwd, files: diskFiles() }))
   if (names.includes('--help') || names.includes('-h')) {
     write('usage: tsplay doc [PLAYBOOK | MODULE]...\n')
     return exitCodes.ok
@@ -34,42 +34,44 @@ export async function runDoc(
 function playbookPage(name: string, cwd: string): string {
   const header = findHeader(name, cwd)
   if (header) return playbookText(name, header)
-  const near = nearPlaybook(name)
+  const suggestion = suggestPlaybook(name)
   throw new InputError([
-    { code: 'missing-file', message: `no playbook '${name}'`, hint: near && `did you mean '${near}'?` },
+    {
+      code: 'missing-file',
+      message: `no playbook '${name}'`,
+      hint: suggestion && `did you mean '${suggestion}'?`,
+    },
   ])
 }
 
-const nearPlaybook = (name: string): string | undefined =>
+const suggestPlaybook = (name: string): string | undefined =>
   didYouMean(
     name,
     shippedPlaybooks().map(([each]) => each),
   )
 
-type Documented = Pick<AnyModule, 'name' | 'doc' | 'args' | 'freeForm'>
+type ModuleDoc = Pick<AnyModule, 'name' | 'doc' | 'args' | 'freeForm'>
 
-function documented(library: Library): ReadonlyMap<string, Documented> {
-  const pairs = [...allModules(library), ...directiveDocs].map(
-    (one) => [one.name, one as Documented] as const,
-  )
+function moduleDocs(library: Library): ReadonlyMap<string, ModuleDoc> {
+  const pairs = [...allModules(library), ...directiveDocs].map((one) => [one.name, one as ModuleDoc] as const)
   return new Map(pairs.sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
-function find(name: string, all: ReadonlyMap<string, Documented>): AnyModule {
+function find(name: string, all: ReadonlyMap<string, ModuleDoc>): AnyModule {
   const found = all.get(canonicalName(name))
   if (found) return found as AnyModule
   const isPlaybook = shippedPlaybooks().some(([each]) => each === `${name}.yaml`)
-  const near = isPlaybook ? `${name}.yaml` : didYouMean(name, all.keys())
+  const suggestion = isPlaybook ? `${name}.yaml` : didYouMean(name, all.keys())
   throw new InputError([
     {
       code: 'unknown-module',
       message: `no module '${name}'`,
-      ...(near ? { hint: `did you mean '${near}'?` } : {}),
+      ...(suggestion ? { hint: `did you mean '${suggestion}'?` } : {}),
     },
   ])
 }
 
-function index(all: ReadonlyMap<string, Documented>): string {
+function index(all: ReadonlyMap<string, ModuleDoc>): string {
   const table = (rows: readonly (readonly [string, string])[]): string => {
     const width = Math.max(...rows.map(([name]) => name.length))
     return rows.map(([name, summary]) => `${name.padEnd(width)}  ${summary}\n`).join('')

@@ -18,7 +18,7 @@ import { type Layer, type LayerName, layerDocs, type Variable } from '../../vars
 import { magicVariables } from '../../vars/magic.js'
 import type { HostScope } from '../../vars/scope.js'
 import { parseArguments } from '../arguments.js'
-import { type CommandWorld, filesWith, pythonFor, readInventories, refuse } from './options.js'
+import { type CommandContext, createVaultFiles, pythonFor, readInventories, refuse } from './options.js'
 import { toPythonJson } from './python.js'
 
 const options = {
@@ -39,11 +39,11 @@ const options = {
  * `CODE` explains the code of an error or warning.
  * @throws InputError
  */
-export async function explainCommand(argv: readonly string[], world: CommandWorld): Promise<ExitCode> {
+export async function explainCommand(argv: readonly string[], context: CommandContext): Promise<ExitCode> {
   const { values, positionals } = parseArguments('tsplay explain', argv, options)
   const [pattern, name, playbook, ...rest] = positionals
   if (pattern !== undefined && Object.hasOwn(diagnosticCodes, pattern) && name === undefined) {
-    world.stdout.write(explainCode(diagnosticCodes[pattern as keyof typeof diagnosticCodes]))
+    context.stdout.write(explainCode(diagnosticCodes[pattern as keyof typeof diagnosticCodes]))
     return exitCodes.ok
   }
   if (pattern === undefined || name === undefined || rest.length > 0)
@@ -51,14 +51,14 @@ export async function explainCommand(argv: readonly string[], world: CommandWorl
       'give a host and a variable, or the code of an error',
       'tsplay explain -i inventory.yaml HOST VARIABLE [PLAYBOOK [--role ROLE]], or tsplay explain undefined-variable',
     )
-  const files = filesWith(values, world.cwd)
+  const files = createVaultFiles(values, context.cwd)
   const given = {
     extraVarSources: values['extra-vars'] ?? [],
     templateExtraVars: values['template-extra-vars'] ?? false,
   }
   const { extraVars, warnings } = withExtraVars({ ...given, extraVars: new Map(), warnings: [] }, files)
-  refuse(warnings, world)
-  const { inventory, plays } = await load(values.inventory ?? [], playbook, extraVars, { ...world, files })
+  refuse(warnings, context)
+  const { inventory, plays } = await load(values.inventory ?? [], playbook, extraVars, { ...context, files })
   const [host, ...others] = resolvePattern(inventory, pattern)
   if (host === undefined || others.length > 0)
     throw usage(`${pattern} matches ${others.length > 0 ? 'more than one host' : 'no host'}`)
@@ -70,14 +70,14 @@ export async function explainCommand(argv: readonly string[], world: CommandWorl
     }))
     return [{ role: undefined, scope }, ...inRoles].map((view) => ({ ...view, isSecret: secrets.has(name) }))
   })
-  const wanted = values.role === undefined ? views : ofRole(values.role, views)
+  const wanted = values.role === undefined ? views : filterByRole(values.role, views)
   const texts = new Map<string, string>()
   for (const { role, scope, isSecret } of wanted) {
     const text = describe(name, scope, isSecret)
     if (text !== undefined && !texts.has(text))
       texts.set(text, role === undefined ? text : `role ${role}:\n${text}`)
   }
-  world.stdout.write(
+  context.stdout.write(
     texts.size > 0 ? [...texts.values()].join('\n') : describeOther(host, name, wanted[0]!.scope),
   )
   return exitCodes.ok
@@ -95,8 +95,8 @@ function explainCode({ meaning, solution, files, options, prints }: CodeDoc): st
 /** Returns the role name and the role-level layers of each task that belongs to a role. */
 function rolesOf(nodes: readonly PlanNode[]): { role: string; layers: readonly Layer[] }[] {
   return nodes.flatMap(tasksOf).flatMap(({ role, layers }) => {
-    const own = layers.filter((layer) => roleLayers.has(layer.name))
-    return role ? [{ role: role.name, layers: own }] : []
+    const ownLayers = layers.filter((layer) => roleLayers.has(layer.name))
+    return role ? [{ role: role.name, layers: ownLayers }] : []
   })
 }
 
@@ -107,18 +107,18 @@ const roleLayers: ReadonlySet<LayerName> = new Set([
   'include-params',
 ])
 
-function ofRole<View extends { readonly role: string | undefined }>(
+function filterByRole<View extends { readonly role: string | undefined }>(
   role: string,
   views: readonly View[],
 ): View[] {
   const found = views.filter((view) => view.role === role)
   if (found.length > 0) return found
   const known = views.flatMap((view) => view.role ?? [])
-  const meant = didYouMean(role, known)
+  const suggestion = didYouMean(role, known)
   throw usage(
     `--role: no play has a task of the role ${role}`,
-    meant
-      ? `did you mean ${meant}?`
+    suggestion
+      ? `did you mean ${suggestion}?`
       : known.length > 0
         ? `roles: ${[...new Set(known)].join(', ')}`
         : 'name a playbook',
@@ -132,11 +132,11 @@ async function load(
   sources: readonly string[],
   playbook: string | undefined,
   extraVars: ReadonlyMap<string, unknown>,
-  world: CommandWorld & { readonly files: Files },
+  context: CommandContext & { readonly files: Files },
 ): Promise<{ inventory: Inventory; plays: readonly PlayVariables[] }> {
   if (playbook === undefined)
     return {
-      inventory: readInventories(sources, world, world.files),
+      inventory: readInventories(sources, context, context.files),
       plays: [{ layers: [], secrets: new Set(), nodes: [], handlers: [] }],
     }
   if (sources.length === 0) throw usage('no inventory given', '-i inventory.yaml')
@@ -144,9 +144,9 @@ async function load(
     inventories: sources,
     playbooks: [playbook],
     extraVars,
-    files: world.files,
-    cwd: world.cwd,
-    python: pythonFor(world.files, world.cwd),
+    files: context.files,
+    cwd: context.cwd,
+    python: pythonFor(context.files, context.cwd),
   })
   return plan
 }
@@ -177,8 +177,8 @@ function describeOther(host: string, name: string, scope: HostScope): string {
   if (doc && name !== 'hostvars' && scope.lookup(name))
     return `${name} = ${currentValue(name, scope)}\n  set by tsplay: ${doc}\n`
   if (doc) return `${name} is set by tsplay: ${doc}\n`
-  const meant = didYouMean(name, scope.names())
-  throw usage(`nothing defines ${name} for ${host}`, meant && `did you mean ${meant}?`)
+  const suggestion = didYouMean(name, scope.names())
+  throw usage(`nothing defines ${name} for ${host}`, suggestion && `did you mean ${suggestion}?`)
 }
 
 function currentValue(name: string, scope: HostScope): string {
@@ -204,6 +204,6 @@ function indented(value: unknown): string {
 
 function placeOf({ origin }: Variable): string {
   const { layer, span, note } = origin
-  const place = span ? `${formatPosition(span)}, ` : ''
-  return `${place}${note ? `${note}, ` : ''}${layer} (${layerDocs[layer]})`
+  const location = span ? `${formatPosition(span)}, ` : ''
+  return `${location}${note ? `${note}, ` : ''}${layer} (${layerDocs[layer]})`
 }

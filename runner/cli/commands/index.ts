@@ -8,24 +8,28 @@ import { startRun } from '../start-run.js'
 
 type Command = (argv: readonly string[]) => Promise<number> | number
 
-const world = () => ({ stdout: process.stdout, stderr: process.stderr, cwd: process.cwd() })
-const asking = async () => ({ ...world(), ask: (await import('../../app/prompt.js')).askTerminal })
+const createContext = () => ({ stdout: process.stdout, stderr: process.stderr, cwd: process.cwd() })
+const createPromptContext = async () => ({
+  ...createContext(),
+  ask: (await import('../../app/prompt.js')).askTerminal,
+})
 
 /** The subcommands other than runs. Each one is loaded on demand. */
 const commands: Partial<Record<CommandName, Command>> = {
-  inventory: async (argv) => (await import('./inventory.js')).inventoryCommand(argv, world()),
-  explain: async (argv) => (await import('./explain.js')).explainCommand(argv, world()),
-  compat: async (argv) => (await import('./compat.js')).compatCommand(argv, await asking()),
+  inventory: async (argv) => (await import('./inventory.js')).inventoryCommand(argv, createContext()),
+  explain: async (argv) => (await import('./explain.js')).explainCommand(argv, createContext()),
+  compat: async (argv) => (await import('./compat.js')).compatCommand(argv, await createPromptContext()),
   journal: async (argv) => {
     const { journalCommand } = await import('./journal.js')
-    return journalCommand(argv, { ...world(), colour: wantsColour(), journal: journalFolder() ?? '' })
+    return journalCommand(argv, { ...createContext(), colour: wantsColour(), journal: journalFolder() ?? '' })
   },
-  init: async (argv) => (await import('./init.js')).initCommand(argv, { ...(await asking()), run: startRun }),
-  config: async (argv) => (await import('./config.js')).configCommand(argv, process.env, world()),
-  vault: async (argv) => (await import('./vault.js')).vaultCommand(argv, await asking()),
+  init: async (argv) =>
+    (await import('./init.js')).initCommand(argv, { ...(await createPromptContext()), run: startRun }),
+  config: async (argv) => (await import('./config.js')).configCommand(argv, process.env, createContext()),
+  vault: async (argv) => (await import('./vault.js')).vaultCommand(argv, await createPromptContext()),
   doc: async (argv) => (await import('./doc.js')).runDoc(argv, (page) => process.stdout.write(page)),
-  schema: async (argv) => (await import('./schema.js')).schemaCommand(argv, world()),
-  completion: async (argv) => (await import('./completion.js')).completionCommand(argv, world()),
+  schema: async (argv) => (await import('./schema.js')).schemaCommand(argv, createContext()),
+  completion: async (argv) => (await import('./completion.js')).completionCommand(argv, createContext()),
   man: async () => {
     process.stdout.write((await import('./man.js')).manPage())
     return exitCodes.ok
@@ -33,7 +37,7 @@ const commands: Partial<Record<CommandName, Command>> = {
 }
 
 /** The subcommands that handle `--help` themselves. */
-const withHelp: readonly string[] = ['adhoc', 'init', 'vault', 'doc', 'schema', 'completion']
+const commandsWithHelp: readonly string[] = ['adhoc', 'init', 'vault', 'doc', 'schema', 'completion']
 
 /**
  * Returns the subcommand that a command line starts with, if any.
@@ -42,9 +46,9 @@ const withHelp: readonly string[] = ['adhoc', 'init', 'vault', 'doc', 'schema', 
 function commandOf([name, ...argv]: readonly string[]): CommandName | undefined {
   if (name === undefined || !/^[a-z]+$/.test(name)) return undefined
   if (Object.hasOwn(commandTable, name)) return name as CommandName
-  const meant = existsSync(name) ? undefined : didYouMean(name, Object.keys(commandTable))
-  if (meant && !argv.some((word) => /^(-m|-a|--module-name|--args)/.test(word)))
-    throw usage(`no command or playbook '${name}'`, `did you mean tsplay ${meant}?`)
+  const suggestion = existsSync(name) ? undefined : didYouMean(name, Object.keys(commandTable))
+  if (suggestion && !argv.some((word) => /^(-m|-a|--module-name|--args)/.test(word)))
+    throw usage(`no command or playbook '${name}'`, `did you mean tsplay ${suggestion}?`)
   return undefined
 }
 
@@ -60,7 +64,7 @@ export async function runCommand(words: readonly string[]): Promise<number | und
   const name = commandOf(words)
   if (name === undefined) return undefined
   const argv = words.slice(1)
-  if (asksForHelp(argv) && !withHelp.includes(name)) {
+  if (asksForHelp(argv) && !commandsWithHelp.includes(name)) {
     process.stdout.write((await import('../help.js')).commandHelp(name))
     return exitCodes.ok
   }

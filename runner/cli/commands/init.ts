@@ -8,9 +8,9 @@ import type { Ask } from '../../transport/transport.js'
 import { parseArguments } from '../arguments.js'
 import { optionLines } from '../help.js'
 import { initRun } from './init-from.js'
-import type { CommandWorld } from './options.js'
+import type { CommandContext } from './options.js'
 
-const own = {
+const initOptions = {
   from: {
     type: 'string',
     value: 'HOST',
@@ -40,7 +40,7 @@ const own = {
 const { become: _become, 'become-user': _becomeUser, ...becoming } = optionGroups['Become another user']
 const { help, verbose, output, 'extra-vars': extraVars } = optionTable
 const login = { ...optionGroups.SSH, ...becoming, 'extra-vars': extraVars, verbose, output }
-const table = { ...own, ...login, help } as const
+const table = { ...initOptions, ...login, help } as const
 
 const page = (): string => `Usage: tsplay init [--server HOST]... [--agent HOST]... [OPTIONS] [FILE]
        tsplay init --from HOST [OPTIONS] [FILE]
@@ -48,10 +48,10 @@ const page = (): string => `Usage: tsplay init [--server HOST]... [--agent HOST]
 Write an inventory (FILE: inventory.yaml) for a new cluster, or for a running
 cluster of k3s or kubeadm. Without --server and --from, tsplay asks.
 
-${optionLines({ Cluster: own, 'Login (only --user without --from)': login })}
+${optionLines({ Cluster: initOptions, 'Login (only --user without --from)': login })}
 `
 
-interface InitWorld extends CommandWorld {
+interface InitContext extends CommandContext {
   readonly ask: Ask
   /** Runs a playbook. */
   readonly run?: (request: ReturnType<typeof initRun>) => Promise<number>
@@ -60,7 +60,7 @@ interface InitWorld extends CommandWorld {
 /** Implements `tsplay init`: writes an inventory that is ready for preflight.yaml. @throws InputError if the file exists */
 export async function initCommand(
   argv: readonly string[],
-  { stdout, stderr, cwd, ask, run }: InitWorld,
+  { stdout, stderr, cwd, ask, run }: InitContext,
 ): Promise<number> {
   const { values, positionals } = parseArguments('tsplay init', argv, table)
   if (values.help) {
@@ -75,37 +75,41 @@ export async function initCommand(
   if (!existsSync(dirname(path))) throw usage(`the directory of ${file} does not exist`)
   const { from, ...rest } = values
   const unused = Object.keys(rest).find(
-    (name) => name !== 'user' && Object.hasOwn(from === undefined ? login : own, name),
+    (name) => name !== 'user' && Object.hasOwn(from === undefined ? login : initOptions, name),
   )
   if (unused !== undefined)
     throw usage(`--${unused} ${from === undefined ? 'needs' : 'cannot be used with'} --from`)
   if (from !== undefined) return run!(initRun(from, path, rest, cwd))
-  const answer = async (question: string): Promise<string> =>
+  const promptUser = async (question: string): Promise<string> =>
     ask(question, { private: false }).catch((error: Error) => {
       throw usage(`no servers given: ${error.message}`, 'tsplay init --server 10.0.0.11 --agent 10.0.0.21')
     })
-  const isAsking = values.server === undefined
+  const isInteractive = values.server === undefined
   const servers = hosts(
-    values.server ?? [await answer('Servers (names or addresses, with spaces between them)')],
+    values.server ?? [await promptUser('Servers (names or addresses, with spaces between them)')],
   )
   if (servers.length === 0) throw usage('a cluster needs at least one server', 'tsplay init --server HOST')
-  const agents = hosts(values.agent ?? (isAsking ? [await answer('Agents (none: press Enter)')] : []))
-  const user = values.user ?? (isAsking ? await answer('User to log in as (root: press Enter)') : '')
+  const agents = hosts(
+    values.agent ?? (isInteractive ? [await promptUser('Agents (none: press Enter)')] : []),
+  )
+  const user = values.user ?? (isInteractive ? await promptUser('User to log in as (root: press Enter)') : '')
   const release = await releaseLines(values, () =>
     ask('Release of Kubernetes, such as v1.34.3', { private: false }),
   )
-  const twice = agents.find((host) => servers.includes(host))
-  if (twice !== undefined) throw usage(`${twice} cannot be a server and an agent`)
-  const areSeveral = servers.length > 1 || servers[0]!.includes('[')
+  const duplicate = agents.find((host) => servers.includes(host))
+  if (duplicate !== undefined) throw usage(`${duplicate} cannot be a server and an agent`)
+  const isMultiServer = servers.length > 1 || servers[0]!.includes('[')
   const vipQuestion = 'A free address for the API that survives a failed server (none: press Enter)'
-  const vip = (values['api-vip'] ?? (isAsking && areSeveral ? await answer(vipQuestion) : '')).trim()
+  const vip = (
+    values['api-vip'] ?? (isInteractive && isMultiServer ? await promptUser(vipQuestion) : '')
+  ).trim()
   if (vip !== '' && (!isIPv4(vip) || [...servers, ...agents].includes(vip)))
     throw usage(`'${vip}' is not a free IPv4 address`, 'choose one in the subnet of the servers')
-  const offer = areSeveral
+  const vipHint = isMultiServer
     ? '    # A free address in the subnet of the servers keeps the API available if one fails:\n    # api_vip: ADDRESS\n'
     : ''
   const text =
-    inventoryText(servers, agents, user || 'root', release) + (vip ? `    api_vip: ${vip}\n` : offer)
+    inventoryText(servers, agents, user || 'root', release) + (vip ? `    api_vip: ${vip}\n` : vipHint)
   writeFileSync(path, text, { flag: 'wx' })
   if (servers.length === 2)
     stderr.write('warning: a cluster of two servers stops if one of them fails: use one server or three\n')
@@ -139,8 +143,8 @@ async function releaseLines(
 
 function hosts(written: readonly string[]): string[] {
   const names = written.flatMap((text) => text.split(/[\s,]+/)).filter(Boolean)
-  const wrong = names.find((name) => !isIPv6(name) && !/^(?!-)(?:[\w.-]|\[\w+:\w+\])+$/.test(name))
-  if (wrong !== undefined) throw usage(`'${wrong}' is not a host name or address`)
+  const invalid = names.find((name) => !isIPv6(name) && !/^(?!-)(?:[\w.-]|\[\w+:\w+\])+$/.test(name))
+  if (invalid !== undefined) throw usage(`'${invalid}' is not a host name or address`)
   return [...new Set(names)]
 }
 

@@ -36,10 +36,10 @@ export function listView(inventory: Inventory, hosts: readonly string[]): Values
   const wanted = new Set(hosts)
   const view: Values = {}
   for (const [name, group] of inventory.groups) {
-    const own = name === 'all' ? [] : [...group.hosts].filter((host) => wanted.has(host))
-    const parts = { children: [...group.children], hosts: own }
-    const filled = Object.entries(parts).filter(([, part]) => part.length > 0)
-    if (filled.length > 0) view[name] = Object.fromEntries(filled)
+    const directHosts = name === 'all' ? [] : [...group.hosts].filter((host) => wanted.has(host))
+    const parts = { children: [...group.children], hosts: directHosts }
+    const nonEmpty = Object.entries(parts).filter(([, part]) => part.length > 0)
+    if (nonEmpty.length > 0) view[name] = Object.fromEntries(nonEmpty)
   }
   const hostvars = hosts
     .map((host) => [host, hostValues(inventory, host)] as const)
@@ -55,8 +55,8 @@ export function yamlView(inventory: Inventory, hosts: readonly string[]): Values
   const format = (name: string): Values => {
     const group = inventory.groups.get(name)
     const children = Object.fromEntries([...(group?.children ?? [])].map((child) => [child, format(child)]))
-    const own = name === 'all' ? [] : [...(group?.hosts ?? [])].filter((host) => wanted.has(host))
-    const inside = own.map((host) => {
+    const directHosts = name === 'all' ? [] : [...(group?.hosts ?? [])].filter((host) => wanted.has(host))
+    const inside = directHosts.map((host) => {
       const values = seen.has(host) ? {} : hostValues(inventory, host)
       seen.add(host)
       return [host, values] as const
@@ -83,11 +83,11 @@ export function graphView(inventory: Inventory, start: string, { hosts, vars }: 
       : []
   const format = (name: string, depth: number): string[] => {
     const group = inventory.groups.get(name)
-    const own = name === 'all' ? [] : [...(group?.hosts ?? [])].filter((host) => wanted.has(host))
+    const directHosts = name === 'all' ? [] : [...(group?.hosts ?? [])].filter((host) => wanted.has(host))
     return [
       line(`@${name}:`, depth),
       ...[...(group?.children ?? [])].flatMap((child) => format(child, depth + 1)),
-      ...own.flatMap((host) => [
+      ...directHosts.flatMap((host) => [
         line(host, depth + 1),
         ...(vars ? variables(hostValues(inventory, host), depth + 2) : []),
       ]),

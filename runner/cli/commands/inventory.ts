@@ -7,7 +7,7 @@ import type { Inventory } from '../../inventory/inventory.js'
 import { stringifyYaml } from '../../syntax/yaml.js'
 import { parseArguments } from '../arguments.js'
 import { graphView, hostValues, listView, yamlView } from './inventory-views.js'
-import { type CommandWorld, filesWith, readInventories } from './options.js'
+import { type CommandContext, createVaultFiles, readInventories } from './options.js'
 import { toPythonJson } from './python.js'
 
 const options = {
@@ -25,34 +25,34 @@ const options = {
  * Implements `tsplay inventory`, which prints the inventory in the formats of `ansible-inventory`.
  * @throws InputError
  */
-export function inventoryCommand(argv: readonly string[], world: CommandWorld): ExitCode {
+export function inventoryCommand(argv: readonly string[], context: CommandContext): ExitCode {
   const { values, positionals } = parseArguments('tsplay inventory', argv, options)
   const chosen = [values.list, values.graph, values.host !== undefined].filter(Boolean)
   if (chosen.length !== 1) throw usage('use one of --list, --graph and --host NAME')
   if (positionals.length > (values.graph ? 1 : 0))
     throw usage(`unexpected arguments: ${positionals.join(' ')}`)
-  const inventory = readInventories(values.inventory ?? [], world, filesWith(values, world.cwd))
+  const inventory = readInventories(values.inventory ?? [], context, createVaultFiles(values, context.cwd))
   const limit = readLimit(values.limit)
   const hosts = resolvePattern(inventory, 'all', { limit })
   const show = (value: object): string =>
     values.yaml ? stringifyYaml(sorted(value)) : `${toPythonJson(value)}\n`
   const text = values.graph
-    ? `${graphView(inventory, groupNamed(positionals[0] ?? 'all', inventory), { hosts, vars: values.vars ?? false })}\n`
+    ? `${graphView(inventory, requireGroup(positionals[0] ?? 'all', inventory), { hosts, vars: values.vars ?? false })}\n`
     : values.list
       ? show(values.yaml ? yamlView(inventory, hosts) : listView(inventory, hosts))
-      : show(hostValues(inventory, hostNamed(values.host ?? '', inventory)))
-  world.stdout.write(text)
+      : show(hostValues(inventory, requireHost(values.host ?? '', inventory)))
+  context.stdout.write(text)
   return exitCodes.ok
 }
 
-function groupNamed(name: string, inventory: Inventory): string {
+function requireGroup(name: string, inventory: Inventory): string {
   if (inventory.groups.has(name)) return name
-  const meant = didYouMean(name, inventory.groups.keys())
-  throw usage(`there is no group ${name}`, meant && `did you mean ${meant}?`)
+  const suggestion = didYouMean(name, inventory.groups.keys())
+  throw usage(`there is no group ${name}`, suggestion && `did you mean ${suggestion}?`)
 }
 
 /** Resolves a pattern that must match exactly one host. */
-function hostNamed(pattern: string, inventory: Inventory): string {
+function requireHost(pattern: string, inventory: Inventory): string {
   const [host, ...others] = resolvePattern(inventory, pattern)
   if (host !== undefined && others.length === 0) return host
   throw usage(`--host ${pattern} matches ${others.length === 0 ? 'no host' : 'more than one host'}`)

@@ -5,7 +5,7 @@ import type { JournalEvent } from '../../report/journal.js'
 import { journalRuns, readJournal } from '../../report/journal-files.js'
 import { createPlainReporter } from '../../report/plain.js'
 import { parseArguments } from '../arguments.js'
-import type { CommandWorld } from './options.js'
+import type { CommandContext } from './options.js'
 
 const options = {
   list: { type: 'boolean' },
@@ -13,7 +13,7 @@ const options = {
 } as const
 
 /** The command's environment. `journal` is the default journal directory, which `--journal` overrides. */
-export interface JournalWorld extends CommandWorld {
+export interface JournalContext extends CommandContext {
   readonly journal: string
   readonly colour: boolean
 }
@@ -23,13 +23,13 @@ export interface JournalWorld extends CommandWorld {
  * `--list` lists the recorded runs, newest first.
  * @throws InputError
  */
-export function journalCommand(argv: readonly string[], world: JournalWorld): ExitCode {
+export function journalCommand(argv: readonly string[], context: JournalContext): ExitCode {
   const { values, positionals } = parseArguments('tsplay journal', argv, options)
   if (positionals.length > 1) throw usage(`unexpected arguments: ${positionals.slice(1).join(' ')}`)
-  const folder = values.journal ?? world.journal
+  const folder = values.journal ?? context.journal
   const runs = journalRuns(folder)
   if (runs.length === 0) throw usage(`no run is recorded in ${folder}`)
-  const show = (text: string): unknown => world.stdout.write(text)
+  const show = (text: string): unknown => context.stdout.write(text)
   if (values.list) {
     for (const run of runs) show(`${run}  ${titleOf(readJournal(folder, run))}\n`)
     return exitCodes.ok
@@ -39,7 +39,7 @@ export function journalCommand(argv: readonly string[], world: JournalWorld): Ex
   if (run === undefined) throw usage(`no run ${wanted} is recorded`, 'tsplay journal --list shows all runs')
   const events = readJournal(folder, run)
   show(`${run}  ${titleOf(events)}\n`)
-  const reporter = createPlainReporter({ colour: world.colour, verbosity: 0, listsAll: true, write: show })
+  const reporter = createPlainReporter({ colour: context.colour, verbosity: 0, listsAll: true, write: show })
   for (const event of events) reporter.handle(event)
   if (!hasEnded(events)) show(`\n${describeLastTask(events)}\n`)
   return exitCodes.ok
@@ -48,8 +48,8 @@ export function journalCommand(argv: readonly string[], world: JournalWorld): Ex
 function titleOf(events: readonly JournalEvent[]): string {
   const start = events.find((event) => event.type === 'run_started')
   const end = events.find((event) => event.type === 'run_finished')
-  const what = start ? [...start.playbooks, ...(start.check ? ['--check'] : [])].join(' ') : ''
-  return `${end ? `exit ${end.exitCode}` : 'interrupted'}  ${what}`
+  const commandLine = start ? [...start.playbooks, ...(start.check ? ['--check'] : [])].join(' ') : ''
+  return `${end ? `exit ${end.exitCode}` : 'interrupted'}  ${commandLine}`
 }
 
 const hasEnded = (events: readonly JournalEvent[]): boolean =>
@@ -61,8 +61,10 @@ function describeLastTask(events: readonly JournalEvent[]): string {
   const started = events[at]
   if (started?.type !== 'task_started') return 'the run did not finish; no task had started'
   const after = events.slice(at)
-  const told = new Set(after.flatMap((event) => (event.type === 'host_finished' ? [event.result.host] : [])))
-  const waiting = started.hosts.filter((host) => !told.has(host))
+  const finishedHosts = new Set(
+    after.flatMap((event) => (event.type === 'host_finished' ? [event.result.host] : [])),
+  )
+  const waiting = started.hosts.filter((host) => !finishedHosts.has(host))
   const hosts = waiting.length > 0 ? `; no result from: ${waiting.join(' ')}` : ''
   return `the run did not finish; its last task was ${taskTitle(started.task)}, at ${events.at(-1)!.time}${hosts}`
 }

@@ -10,7 +10,7 @@ import { diskFiles, type Files } from '../../syntax/files.js'
 import { namesOnly } from '../../vars/load.js'
 
 /** The process environment of a subcommand. */
-export interface CommandWorld {
+export interface CommandContext {
   readonly stdout: { write(text: string): unknown }
   readonly stderr: { write(text: string): unknown }
   readonly cwd: string
@@ -19,12 +19,12 @@ export interface CommandWorld {
 /** Loads inventories and prints warnings to stderr. @throws InputError with all errors */
 export function readInventories(
   sources: readonly string[],
-  { stderr, cwd }: Pick<CommandWorld, 'stderr' | 'cwd'>,
-  files: Files = namesOnly(filesWith({}, cwd)),
+  { stderr, cwd }: Pick<CommandContext, 'stderr' | 'cwd'>,
+  files: Files = namesOnly(createVaultFiles({}, cwd)),
 ): Inventory {
   const settings = readAnsibleSettings(process.env, cwd)
-  const usual = sources.length > 0 ? undefined : settings.options.inventory
-  const chosen = usual === undefined ? sources : [usual].flat().map(String)
+  const defaultSources = sources.length > 0 ? undefined : settings.options.inventory
+  const chosen = defaultSources === undefined ? sources : [defaultSources].flat().map(String)
   if (chosen.length === 0) throw usage('no inventory given', '-i inventory.yaml')
   const found: Diagnostic[] = []
   const inventory = loadInventory({
@@ -44,14 +44,14 @@ export const pythonFor = (files: Files, cwd: string): Python =>
   createPython({ ...readAnsibleSettings(process.env, cwd), cwd, files })
 
 /** Returns the file system, which decrypts vaulted files using the passwords available from files. */
-export const filesWith = (vault: VaultSources, cwd: string): Files =>
+export const createVaultFiles = (vault: VaultSources, cwd: string): Files =>
   vaultedFiles(
     diskFiles(),
     new Keyring(keysOfFiles({ ...readAnsibleSettings(process.env, cwd).options, ...vault })),
   )
 
 /** Prints warnings to stderr. @throws InputError with all diagnostics if any of them is an error */
-export function refuse(found: readonly Diagnostic[], { stderr }: Pick<CommandWorld, 'stderr'>): void {
+export function refuse(found: readonly Diagnostic[], { stderr }: Pick<CommandContext, 'stderr'>): void {
   if (found.some(({ severity }) => severity !== 'warning')) throw new InputError(found)
   if (found.length > 0) stderr.write(`${new InputError(found).message}\n`)
 }

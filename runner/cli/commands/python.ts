@@ -35,9 +35,9 @@ function repr(value: unknown): string {
 
 function quoted(text: string): string {
   const quote = text.includes("'") && !text.includes('"') ? '"' : "'"
-  const named: Readonly<Record<string, string>> = { '\n': '\\n', '\t': '\\t', '\r': '\\r', '\\': '\\\\' }
+  const escapes: Readonly<Record<string, string>> = { '\n': '\\n', '\t': '\\t', '\r': '\\r', '\\': '\\\\' }
   const escaped = text.replace(/[\\\n\t\r]|\p{Cc}/gu, (character) => {
-    return named[character] ?? `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`
+    return escapes[character] ?? `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`
   })
   return quote + (quote === "'" ? escaped.replaceAll("'", "\\'") : escaped) + quote
 }

@@ -7,7 +7,7 @@ import { jsonSchema, schemaNames } from '../../schema/index.js'
 import { makeDirectory } from '../../secrets/make-directory.js'
 import { diskFiles } from '../../syntax/files.js'
 import { parseArguments } from '../arguments.js'
-import type { CommandWorld } from './options.js'
+import type { CommandContext } from './options.js'
 
 const page = `Usage: tsplay schema ${schemaNames.join(' | ')}
        tsplay schema --write DIRECTORY
@@ -21,7 +21,7 @@ const table = { write: { type: 'string' }, help: { type: 'boolean', short: 'h' }
 /** Implements `tsplay schema NAME`. @throws InputError for an unknown name */
 export async function schemaCommand(
   argv: readonly string[],
-  { stdout, cwd }: CommandWorld,
+  { stdout, cwd }: CommandContext,
 ): Promise<ExitCode> {
   const { values, positionals } = parseArguments('tsplay schema', argv, table)
   if (values.help || (positionals.length === 0 && values.write === undefined)) {
@@ -33,10 +33,10 @@ export async function schemaCommand(
   if (others.length > 0) throw usage(`unexpected arguments: ${others.join(' ')}`, `tsplay schema ${wanted}`)
   const name = schemaNames.find((each) => each === wanted)
   if (wanted !== undefined && !name) {
-    const meant = didYouMean(wanted, schemaNames)
+    const suggestion = didYouMean(wanted, schemaNames)
     throw usage(
       `no schema '${wanted}'`,
-      meant ? `did you mean ${meant}?` : `there are ${schemaNames.join(', ')}`,
+      suggestion ? `did you mean ${suggestion}?` : `there are ${schemaNames.join(', ')}`,
     )
   }
   if (name) stdout.write(`${JSON.stringify(jsonSchema(name, library), null, 1)}\n`)

@@ -20,7 +20,7 @@ import { encrypt } from '../../secrets/vault/cipher.js'
 import { isVaulted, readEnvelope, writeEnvelope } from '../../secrets/vault/envelope.js'
 import type { Keyring, Unlocked, VaultKey } from '../../secrets/vault/keyring.js'
 
-export const vaulted = (content: Buffer, { id, password }: VaultKey): string =>
+export const encryptContent = (content: Buffer, { id, password }: VaultKey): string =>
   writeEnvelope(encrypt(content, password.reveal(), id))
 
 function read(path: string): Buffer {
@@ -48,18 +48,18 @@ export function encryptFiles(paths: readonly string[], key: VaultKey): void {
   for (const { path, content } of files)
     if (isVaulted(content.toString('utf8', 0, 64)))
       throw usage(`${path} is encrypted already`, 'rekey changes its password')
-  for (const { path, content } of files) replaceFile(path, vaulted(content, key))
+  for (const { path, content } of files) replaceFile(path, encryptContent(content, key))
 }
 
 export async function createFile(path: string, key: VaultKey): Promise<void> {
   if (lstatSync(path, { throwIfNoEntry: false })) throw usage(`${path} exists`, 'use tsplay vault edit')
-  replaceFile(path, vaulted(await editContent(path, Buffer.alloc(0)), key))
+  replaceFile(path, encryptContent(await editContent(path, Buffer.alloc(0)), key))
 }
 
 /** Replaces a file atomically. Follows symbolic links, and keeps mode and owner. */
-export function replaceFile(named: string, content: string | Buffer): void {
-  const old = statSync(named, { throwIfNoEntry: false })
-  const path = old ? realpathSync(named) : named
+export function replaceFile(givenPath: string, content: string | Buffer): void {
+  const old = statSync(givenPath, { throwIfNoEntry: false })
+  const path = old ? realpathSync(givenPath) : givenPath
   const temporary = join(dirname(path), `.${basename(path)}.${process.pid}.tmp`)
   try {
     writeFileSync(temporary, content, { mode: 0o600, flag: 'wx' })

@@ -7,8 +7,15 @@ import { exitCodes } from '../../exit-codes.js'
 import type { Keyring, VaultKey } from '../../secrets/vault/keyring.js'
 import type { Ask } from '../../transport/transport.js'
 import { parseArguments } from '../arguments.js'
-import type { CommandWorld } from './options.js'
-import { createFile, editContent, encryptFiles, openFile, replaceFile, vaulted } from './vault-files.js'
+import type { CommandContext } from './options.js'
+import {
+  createFile,
+  editContent,
+  encryptContent,
+  encryptFiles,
+  openFile,
+  replaceFile,
+} from './vault-files.js'
 
 const page = `usage: tsplay vault encrypt|decrypt|view|edit|create FILE...
        tsplay vault rekey FILE... --new-vault-password-file FILE
@@ -42,7 +49,7 @@ const verbsOfOptions: Readonly<Record<string, readonly Verb[]>> = {
 /** Implements `tsplay vault`. @throws InputError for invalid input; the remaining files are then left unchanged */
 export async function vaultCommand(
   argv: readonly string[],
-  { stdout, cwd, ask }: CommandWorld & { readonly ask: Ask },
+  { stdout, cwd, ask }: CommandContext & { readonly ask: Ask },
 ): Promise<number> {
   const { values, positionals } = parseArguments('tsplay vault', argv, table)
   const [written, ...others] = positionals
@@ -85,7 +92,7 @@ export async function vaultCommand(
     else if (verb === 'decrypt') replaceFile(path, content)
     else {
       const after = verb === 'edit' ? await editContent(path, content) : content
-      if (newKey || !after.equals(content)) replaceFile(path, vaulted(after, newKey || key))
+      if (newKey || !after.equals(content)) replaceFile(path, encryptContent(after, newKey || key))
     }
   }
   return exitCodes.ok
@@ -108,18 +115,18 @@ function chooseKey(keys: readonly VaultKey[], label: string | undefined): VaultK
 
 async function readNewKey(values: Values, { keys }: Keyring, ask: Ask): Promise<VaultKey> {
   const { 'new-vault-id': id, 'new-vault-password-file': file, 'encrypt-vault-id': label } = values
-  const isNamed = id !== undefined || file !== undefined
-  if (!isNamed && label !== undefined) return chooseKey(keys, label)
+  const hasKeySource = id !== undefined || file !== undefined
+  if (!hasKeySource && label !== undefined) return chooseKey(keys, label)
   const sources = {
     'vault-id': id === undefined ? [] : [id],
     'vault-password-file': file === undefined ? [] : [file],
-    'ask-vault-password': !isNamed,
+    'ask-vault-password': !hasKeySource,
   }
   return chooseKey(await readNewKeys(sources, ask), label)
 }
 
 function encryptedString(text: Buffer, name: string | undefined, key: VaultKey): string {
-  const lines = vaulted(text, key).trimEnd().split('\n')
+  const lines = encryptContent(text, key).trimEnd().split('\n')
   const indented = lines.map((line) => `          ${line}\n`).join('')
   return `${name === undefined ? '' : `${name}: `}!vault |\n${indented}`
 }

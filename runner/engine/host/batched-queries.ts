@@ -19,15 +19,15 @@ type Group = Map<string, { readonly query: Script; readonly settle: ((outcome: P
  */
 export function createQueryHost(): QueryHost {
   const groups = new Map<string, Group>()
-  const numberOf = numbering()
+  const idOf = createIdAssigner()
   return async (connection, { batch, ...query }, options) => {
     const run: Run = (script) => connection.run(script, options)
     if (!batch || query.stdin !== undefined || options.onOutput) return run(query)
     const { become } = options
     const { environment, timeoutMs } = query
     const key = JSON.stringify([
-      numberOf(connection),
-      numberOf(batch),
+      idOf(connection),
+      idOf(batch),
       become ? [become.method, become.user] : [],
       environment,
       timeoutMs,
@@ -48,7 +48,7 @@ export function createQueryHost(): QueryHost {
 }
 
 /** Returns a function that assigns each object a stable ID, for use in string keys. */
-function numbering(): (object: object) => number {
+function createIdAssigner(): (object: object) => number {
   const numbers = new WeakMap<object, number>()
   let last = 0
   return (object) => {

@@ -21,10 +21,10 @@ export interface Connections {
 /** The maximum number of concurrent handshakes. Each one costs the controller a few milliseconds of CPU time. */
 const maxHandshakes = 32
 /** The timeout for closing a connection, so that an unresponsive host cannot delay the end of a run. */
-const closeMs = 2500
+const closeTimeoutMs = 2500
 /** The timeout for reconnecting. It is long enough for an sshd restart or brief packet loss. */
-const backMs = 30_000
-const backPauseMs = 1000
+const reconnectTimeoutMs = 30_000
+const reconnectDelayMs = 1000
 
 interface Entry {
   readonly name: string
@@ -53,15 +53,15 @@ export function createConnections(transport: Transport, abort: AbortSignal): Con
     return entry
   }
 
-  /** @param leaves whether the connection may stay open for the next run */
-  const close = async (entry: Entry, leaves = false): Promise<void> => {
+  /** @param keepOpen whether the connection may stay open for the next run */
+  const close = async (entry: Entry, keepOpen = false): Promise<void> => {
     owned.delete(entry)
     const opened = await entry.connection.catch((error: unknown) => {
       if (error instanceof ConnectError) return undefined
       throw error
     })
-    const ended = leaves && opened?.leave ? opened.leave() : opened?.close()
-    await Promise.race([ended, sleep(closeMs, undefined, { ref: false })])
+    const closing = keepOpen && opened?.leave ? opened.leave() : opened?.close()
+    await Promise.race([closing, sleep(closeTimeoutMs, undefined, { ref: false })])
   }
 
   return {
@@ -80,7 +80,7 @@ export function createConnections(transport: Transport, abort: AbortSignal): Con
       return this.to(target)
     },
     async back(target) {
-      const until = Date.now() + backMs
+      const until = Date.now() + reconnectTimeoutMs
       for (;;) {
         const entry = current.get(keyOf(target))
         try {
@@ -88,7 +88,7 @@ export function createConnections(transport: Transport, abort: AbortSignal): Con
           if (connection.isOpen !== false || Date.now() >= until) return connection
         } catch (error) {
           if (Date.now() >= until || signal.aborted) throw error
-          if (entry) await sleep(backPauseMs, undefined, { signal }).catch(() => undefined)
+          if (entry) await sleep(reconnectDelayMs, undefined, { signal }).catch(() => undefined)
         }
         if (entry && current.get(keyOf(target)) === entry) current.delete(keyOf(target))
       }
@@ -99,9 +99,9 @@ export function createConnections(transport: Transport, abort: AbortSignal): Con
       await transport.closeKept?.(name)
     },
     async close() {
-      const isRegular = !abort.aborted
+      const isGraceful = !abort.aborted
       closed.abort()
-      await Promise.all([...owned].map((entry) => close(entry, isRegular)))
+      await Promise.all([...owned].map((entry) => close(entry, isGraceful)))
       await transport.close?.()
     },
   }

@@ -1,6 +1,6 @@
 import type { HostStats, TaskStatus } from '../../events.js'
 import type { Compiled } from '../../expression/compiled.js'
-import type { Memory } from '../../expression/variable-cache.js'
+import type { CacheStore } from '../../expression/variable-cache.js'
 import type { Resource } from '../../modules/kit/module.js'
 import type { RoleInfo, Task } from '../../plan/plays.js'
 import type { Layer, Variable } from '../../vars/layers.js'
@@ -29,7 +29,7 @@ export interface HostRun {
   /** Variables from `include_vars`. Update them with `includeVariables`. */
   readonly included: Layer['vars']
   /** The cache of variable values computed for this host, from any layer. */
-  readonly computed: Memory
+  readonly computed: CacheStore
   /** Variables of roles included with `public: true`. They stay visible until the play ends. */
   readonly exposed: ReadonlySet<Layer>
   /** Role keys in this play: `begun` once a task of the role has run, `done` once the role has finished. */
@@ -85,8 +85,8 @@ export function setVariable(host: HostRun, name: string, value: Compiled): void 
   noteChange(name)
 }
 
-export function includeVariables(host: HostRun, more: Iterable<readonly [string, Variable]>): void {
-  updateHost(host, { included: new Map([...host.included, ...more]) })
+export function includeVariables(host: HostRun, added: Iterable<readonly [string, Variable]>): void {
+  updateHost(host, { included: new Map([...host.included, ...added]) })
 }
 
 export function setState(host: HostRun, state: HostState): void {
@@ -101,16 +101,16 @@ export function updateHost(host: HostRun, changes: Partial<HostRun>): void {
 }
 
 /** Whether the host has dropped out of the run. */
-export function isGone({ state }: Pick<HostRun, 'state'>): boolean {
+export function isRemoved({ state }: Pick<HostRun, 'state'>): boolean {
   return state === 'failed' || state === 'unreachable'
 }
 
 /** Marks a role as begun on a host, unless the task was skipped or the host was unreachable or locked. */
 export function beginRole(host: HostRun, role: RoleInfo | undefined, status: TaskStatus): void {
-  if (role?.ask && status !== 'skipped' && !isLost(status)) host.roles.begun.add(role.ask.key)
+  if (role?.ask && status !== 'skipped' && !isUnreachableOrLocked(status)) host.roles.begun.add(role.ask.key)
 }
 
 /** Whether the host was unreachable or locked by another run. */
-export function isLost(status: TaskStatus): boolean {
+export function isUnreachableOrLocked(status: TaskStatus): boolean {
   return status === 'unreachable' || status === 'locked'
 }

@@ -4,16 +4,16 @@ import { StringDecoder } from 'node:string_decoder'
 const maxLength = 64 * 1024
 
 /** Buffers output into whole lines, so that a character or secret split across two chunks is emitted in one piece. */
-export interface Lines {
+export interface LineBuffer {
   push(chunk: Buffer): void
   end(): void
 }
 
-export function byLine(pass: (text: string) => void): Lines {
+export function createLineBuffer(onLines: (text: string) => void): LineBuffer {
   const decoder = new StringDecoder('utf8')
   let rest = ''
   const flush = (text: string): void => {
-    if (text !== '') pass(text)
+    if (text !== '') onLines(text)
   }
   return {
     push(chunk) {

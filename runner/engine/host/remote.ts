@@ -4,7 +4,7 @@ import type { Query } from '../../modules/kit/batched-query.js'
 import { type ApplyHost, type Completed, HostError, ModuleFailure } from '../../modules/kit/module.js'
 import type { Become, Connection, Outcome, RunOptions, Script } from '../../transport/transport.js'
 import type { QueryHost } from './batched-queries.js'
-import { byLine } from './line-buffer.js'
+import { createLineBuffer } from './line-buffer.js'
 
 /** Options for running a task's scripts on a host. */
 export interface RemoteOptions {
@@ -43,19 +43,19 @@ export function createRemote(first: Connection | undefined, options: RemoteOptio
   let connection = first
   const { become, taskOf, signal, stop } = options
   const runOptions: RunOptions = { become, taskOf, signal, stop }
-  const left = budget(options.timeoutMs)
+  const timeBudget = createTimeBudget(options.timeoutMs)
   const send = (to: Connection, script: Query): Promise<Outcome> =>
     live(options.onOutput, runOptions, (live) => options.ask(to, script, live))
   const run = async (script: Query): Promise<Completed> => {
-    const prepared = prepare(script, options, left.ms())
+    const prepared = prepare(script, options, timeBudget.ms())
     const open = connection ?? (await options.connect(undefined, prepared.timeoutMs))
     connection = open
     const outcome = await send(open, prepared)
     if (outcome.kind !== 'lost' || (outcome.sent && !script.repeatable))
-      return completed(left.spend(outcome, script))
+      return completed(timeBudget.spend(outcome, script))
     const next = await options.connect(open, prepared.timeoutMs)
     connection = next
-    return completed(left.spend(await send(next, prepared), script))
+    return completed(timeBudget.spend(await send(next, prepared), script))
   }
   return {
     name: options.name,
@@ -83,18 +83,18 @@ export function createRemote(first: Connection | undefined, options: RemoteOptio
       await Promise.race([done, sleep(cleanUpMs, undefined, { ref: false })])
     },
     async upload(content: Readable | Buffer, path: string) {
-      const leftMs = left.ms()
-      connection ??= await options.connect(undefined, leftMs)
+      const remainingMs = timeBudget.ms()
+      connection ??= await options.connect(undefined, remainingMs)
       // Lock first, or another run could remove the upload as a stale file. The wait does not count toward the timeout.
       const locked = options.exclusive ? await connection.lock?.(runOptions) : undefined
       if (locked) completed(locked)
-      const limit = leftMs === undefined ? undefined : AbortSignal.timeout(Math.ceil(leftMs))
+      const limit = remainingMs === undefined ? undefined : AbortSignal.timeout(Math.ceil(remainingMs))
       const signal = limit ? AbortSignal.any([options.signal, limit]) : options.signal
       const started = performance.now()
       const outcome = await connection.upload(content, path, { ...runOptions, signal })
-      left.took(performance.now() - started)
+      timeBudget.took(performance.now() - started)
       if (outcome.kind === 'aborted' && limit?.aborted && !options.signal.aborted)
-        throw timedOut(options.timeoutMs!)
+        throw timeoutError(options.timeoutMs!)
       const result = completed(outcome)
       if (result.code === 0) return
       const stderr = result.stderr.toString('utf8').trim()
@@ -110,13 +110,13 @@ export function createRemote(first: Connection | undefined, options: RemoteOptio
  * Tracks the remaining timeout of a task. Only the run time of its scripts counts, not the time they spend queued,
  * because the probes of a loop are sent in advance.
  */
-function budget(limitMs: number | undefined) {
+function createTimeBudget(limitMs: number | undefined) {
   let spent = 0
   return {
     /** Returns the remaining time. @throws HostError if the timeout is used up */
     ms(): number | undefined {
       if (limitMs === undefined) return undefined
-      if (spent >= limitMs) throw timedOut(limitMs)
+      if (spent >= limitMs) throw timeoutError(limitMs)
       return limitMs - spent
     },
     took(ms: number): void {
@@ -131,7 +131,7 @@ function budget(limitMs: number | undefined) {
   }
 }
 
-function timedOut(afterMs: number): HostError {
+function timeoutError(afterMs: number): HostError {
   return new HostError('timedOut', `timed out after ${afterMs / 1000} s`)
 }
 
@@ -143,20 +143,20 @@ async function live(
 ): Promise<Outcome> {
   if (!onOutput) return run(options)
   const lines = {
-    stdout: byLine((text) => onOutput('stdout', text)),
-    stderr: byLine((text) => onOutput('stderr', text)),
+    stdout: createLineBuffer((text) => onOutput('stdout', text)),
+    stderr: createLineBuffer((text) => onOutput('stderr', text)),
   }
   const outcome = await run({ ...options, onOutput: (stream, chunk) => lines[stream].push(chunk) })
   for (const stream of Object.values(lines)) stream.end()
   return outcome
 }
 
-function prepare(script: Query, options: RemoteOptions, leftMs: number | undefined): Query {
+function prepare(script: Query, options: RemoteOptions, remainingMs: number | undefined): Query {
   return {
     ...script,
     environment: { ...options.environment, ...script.environment },
     directory: options.directory,
-    timeoutMs: shorter(script.timeoutMs, leftMs),
+    timeoutMs: shorter(script.timeoutMs, remainingMs),
   }
 }
 
@@ -172,7 +172,7 @@ function completed(outcome: Outcome): Completed {
     case 'signalled':
       throw new HostError('signalled', `killed by ${outcome.signal}`)
     case 'timedOut':
-      throw timedOut(outcome.afterMs)
+      throw timeoutError(outcome.afterMs)
     case 'aborted':
       throw new HostError('aborted', 'interrupted')
     case 'lost':

@@ -2,20 +2,20 @@
 // change here. Runs in one process share the counters, which is safe: a change in another run only costs a revalidation.
 
 let revision = 0
-let anyVariable = 0
-const byName = new Map<string, number>()
+let variableRevision = 0
+const revisionByName = new Map<string, number>()
 
 export const currentRevision = (): number => revision
 
 /** Records that a variable was set on some host. Without a name, records that any variable may have changed. */
 export function noteChange(name?: string): void {
-  if (name === undefined) anyVariable = ++revision
-  else byName.set(name, ++revision)
+  if (name === undefined) variableRevision = ++revision
+  else revisionByName.set(name, ++revision)
 }
 
 /** Whether these variables are unchanged on all hosts since the given revision. */
 export function isUnchangedSince(since: number, names: Iterable<string> = []): boolean {
-  if (anyVariable > since) return false
-  for (const name of names) if ((byName.get(name) ?? 0) > since) return false
+  if (variableRevision > since) return false
+  for (const name of names) if ((revisionByName.get(name) ?? 0) > since) return false
   return true
 }

@@ -3,9 +3,9 @@ import { Readable } from 'node:stream'
 import { open } from '../../disk.js'
 
 /** The chunk size. Uploads are about 50% faster with it than with the default size of a stream. */
-const pieceBytes = 256 * 1024
+const chunkBytes = 256 * 1024
 /** The number of chunks cached per file for slower readers (8 MiB). */
-const maxPieces = 32
+const maxChunks = 32
 
 /** An open file, shared by one or more readers. */
 interface SharedFile {
@@ -21,13 +21,13 @@ interface SharedFile {
 export function createSharedReads(): (path: string) => Readable {
   const files = new Map<string, SharedFile>()
 
-  async function* piecesOf(path: string): AsyncGenerator<Buffer> {
+  async function* readChunks(path: string): AsyncGenerator<Buffer> {
     const file = files.get(path) ?? { handle: open(path), pieces: new Map(), readers: 0 }
     files.set(path, file)
     file.readers++
     try {
-      for (let index = 0, last = pieceBytes; last === pieceBytes; index++) {
-        const piece = await pieceAt(file, index)
+      for (let index = 0, last = chunkBytes; last === chunkBytes; index++) {
+        const piece = await chunkAt(file, index)
         last = piece.length
         if (last > 0) yield piece
       }
@@ -39,25 +39,25 @@ export function createSharedReads(): (path: string) => Readable {
     }
   }
 
-  return (path) => Readable.from(piecesOf(path), { objectMode: false, highWaterMark: pieceBytes })
+  return (path) => Readable.from(readChunks(path), { objectMode: false, highWaterMark: chunkBytes })
 }
 
-function pieceAt({ handle, pieces }: SharedFile, index: number): Promise<Buffer> {
+function chunkAt({ handle, pieces }: SharedFile, index: number): Promise<Buffer> {
   const known = pieces.get(index)
   if (known) return known
-  const piece = handle.then((file) => readPiece(file, index * pieceBytes))
+  const piece = handle.then((file) => readChunk(file, index * chunkBytes))
   pieces.set(index, piece)
   const [oldest] = pieces.keys()
-  if (pieces.size > maxPieces) pieces.delete(oldest!)
+  if (pieces.size > maxChunks) pieces.delete(oldest!)
   return piece
 }
 
 /** Reads a full chunk. The result is shorter only at the end of the file. */
-async function readPiece(file: FileHandle, from: number): Promise<Buffer> {
-  const buffer = Buffer.allocUnsafeSlow(pieceBytes)
+async function readChunk(file: FileHandle, from: number): Promise<Buffer> {
+  const buffer = Buffer.allocUnsafeSlow(chunkBytes)
   let length = 0
-  while (length < pieceBytes) {
-    const { bytesRead } = await file.read(buffer, length, pieceBytes - length, from + length)
+  while (length < chunkBytes) {
+    const { bytesRead } = await file.read(buffer, length, chunkBytes - length, from + length)
     if (bytesRead === 0) break
     length += bytesRead
   }

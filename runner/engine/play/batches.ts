@@ -5,7 +5,7 @@ import { EvaluationError } from '../../expression/compiled.js'
  * Splits a play's hosts into `serial` batches of the given sizes. The last size repeats.
  * A size of zero, or an empty list, puts all remaining hosts in one batch.
  */
-export function cutBatches<T>(hosts: readonly T[], sizes: readonly number[]): T[][] {
+export function splitIntoBatches<T>(hosts: readonly T[], sizes: readonly number[]): T[][] {
   const batches: T[][] = []
   for (let from = 0, turn = 0; from < hosts.length; turn++) {
     const size = sizes[Math.min(turn, sizes.length - 1)] ?? 0

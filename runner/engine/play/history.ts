@@ -3,7 +3,7 @@ import type { Task } from '../../plan/plays.js'
 import { allNames } from '../../vars/scope.js'
 
 /** A snapshot of the change counters, taken when a result is prefetched. */
-export interface Moment {
+export interface Snapshot {
   readonly changes: number
   readonly variables: number
   readonly files: number
@@ -21,15 +21,15 @@ export interface Dependencies {
 
 /** Tracks the changes in a batch, to decide whether a prefetched result is still valid. */
 export interface History {
-  readonly moment: Moment
+  readonly moment: Snapshot
   /** Records an arbitrary change, which invalidates all earlier results. */
   changed(): void
   variablesSet(names: readonly string[]): void
   /** Records that a task wrote only these files. @returns whether an earlier task had written any of them */
   filesWritten(task: Task, names: readonly string[]): boolean
   /** Whether a file that the result depends on was written after the snapshot. */
-  isOverwritten(since: Moment, dependencies: Dependencies): boolean
-  holds(since: Moment, dependencies: Dependencies): boolean
+  isOverwritten(since: Snapshot, dependencies: Dependencies): boolean
+  holds(since: Snapshot, dependencies: Dependencies): boolean
 }
 
 /** @param effects counts calls with side effects, such as a `pipe` lookup; each one is treated as a change */
@@ -42,7 +42,10 @@ export function createHistory(effects: Effects): History {
   const writtenAt = new Map<string, { readonly task: Task; readonly at: number }>()
   let files = 0
 
-  const hasVariableChanged = ({ variables: since }: Moment, { names, blockedBy }: Dependencies): boolean => {
+  const hasVariableChanged = (
+    { variables: since }: Snapshot,
+    { names, blockedBy }: Dependencies,
+  ): boolean => {
     if (since === variables) return false
     if (names.has(allNames)) return true
     for (const [name, at] of setAt) if (at > since && (names.has(name) || name === blockedBy)) return true
@@ -61,9 +64,9 @@ export function createHistory(effects: Effects): History {
     },
     filesWritten(task, names) {
       files++
-      const isAgain = names.some((name) => (writtenAt.get(name)?.task ?? task) !== task)
+      const isRewritten = names.some((name) => (writtenAt.get(name)?.task ?? task) !== task)
       for (const name of names) writtenAt.set(name, { task, at: files })
-      return isAgain
+      return isRewritten
     },
     isOverwritten(since, { files: read }) {
       if (since.files === files) return false

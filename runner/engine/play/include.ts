@@ -24,7 +24,7 @@ const maxDepth = 500
 
 /**
  * Evaluates an include's `when` and `loop` once, and returns the tasks and variables of each iteration.
- * @param isLeftOut true if the conditions are already known to be false
+ * @param isSkipped true if the conditions are already known to be false
  */
 export function performInclude(
   run: Run,
@@ -33,7 +33,7 @@ export function performInclude(
   include: Include,
   host: HostRun,
   info: TaskInfo,
-  isLeftOut = false,
+  isSkipped = false,
 ): StepResult {
   const { task } = include
   const started = performance.now()
@@ -43,14 +43,14 @@ export function performInclude(
   try {
     if (step.path.length > 2 * maxDepth)
       throw new ModuleFailure(`includes are nested more than ${maxDepth} deep: does a file include itself?`)
-    if (!isLeftOut) {
+    if (!isSkipped) {
       const parts = { role: task.role, layers: task.layers, ofIncludes: step.layers }
       const scopeIn = (view: Run): HostScope => taskScope(view, batch, host, parts)
       const hide: HideSecrets = (names, layers) =>
         hideVariables(run, (view) => scopeIn(view).extend(layers), names)
       const scope = scopeIn(run)
       const condition = !task.loop && firstFalse(task.keywords.when, scope, 'when')
-      if (!condition) iterations = roundsOf(hide, checked(run, include), scope, host)
+      if (!condition) iterations = loadIterations(hide, checked(run, include), scope, host)
     }
     if (iterations.length === 0) status = 'skipped'
   } catch (error) {
@@ -61,7 +61,7 @@ export function performInclude(
   const durationMs = performance.now() - started
   const result: HostTaskResult = { host: host.name, status, ignored: false, items, durationMs }
   const { register } = task
-  if (register) setVariable(host, register, constant(registeredOf(include, status, iterations)))
+  if (register) setVariable(host, register, constant(registeredValue(include, status, iterations)))
   if (status === 'ok') host.stats.ok += iterations.length
   else countResult(host.stats, result, step.rescuable)
   beginRole(host, task.role, status)
@@ -85,7 +85,7 @@ function checked({ shard }: Run, include: Include): Include {
 }
 
 /** Returns the value that `register` stores for an include, with Ansible's field names. */
-function registeredOf(
+function registeredValue(
   { task }: Include,
   status: HostTaskResult['status'],
   iterations: readonly Iteration[],
@@ -97,20 +97,20 @@ function registeredOf(
 /** Masks the values of the named variables in one iteration of an include. */
 type HideSecrets = (names: readonly string[], layers: readonly Layer[]) => void
 
-function roundsOf(hide: HideSecrets, include: Include, scope: HostScope, host: HostRun): Iteration[] {
+function loadIterations(hide: HideSecrets, include: Include, scope: HostScope, host: HostRun): Iteration[] {
   const { task } = include
-  if (!task.loop) return [roundOf(hide, include, scope, host, [], 0)]
+  if (!task.loop) return [loadIteration(hide, include, scope, host, [], 0)]
   const { items } = loopItems(task, scope)
   return items.flatMap((_, index) => {
     const layers = [layerOf('include-params', loopVariables(task.loopControl, items, index, scope))]
     const inner = scope.extend(layers)
     return firstFalse(task.keywords.when, inner, 'when')
       ? []
-      : [roundOf(hide, include, inner, host, layers, index)]
+      : [loadIteration(hide, include, inner, host, layers, index)]
   })
 }
 
-function roundOf(
+function loadIteration(
   hide: HideSecrets,
   include: Include,
   scope: HostScope,
@@ -134,21 +134,26 @@ function expose(host: HostRun, { exposes }: Included): void {
  * Applies Ansible's rules across all hosts at an include. Hosts share an iteration only if the file and the item match.
  * A role's handlers and public variables apply to the whole batch. Unlike in Ansible, each host keeps its own item order.
  */
-export function shareRounds(run: Run, batch: Batch, step: Step, ofHosts: (readonly Iteration[])[]): void {
-  const rounds: Iteration[] = []
+export function shareIterations(
+  run: Run,
+  batch: Batch,
+  step: Step,
+  hostIterations: (readonly Iteration[])[],
+): void {
+  const distinct: Iteration[] = []
   const valuesOf = ({ layers }: Iteration) =>
     layers.flatMap(({ vars }) => [...vars.values()].map(({ value }) => value.constant?.value))
-  for (const iterations of ofHosts) {
+  for (const iterations of hostIterations) {
     let next = 0
-    for (const own of iterations) {
+    for (const iteration of iterations) {
       const isSame = (other: Iteration): boolean =>
-        other.included === own.included && isDeepStrictEqual(valuesOf(other), valuesOf(own))
-      while (next < rounds.length && !isSame(rounds[next]!)) next++
-      rounds[next] ??= own
-      own.round = next++
+        other.included === iteration.included && isDeepStrictEqual(valuesOf(other), valuesOf(iteration))
+      while (next < distinct.length && !isSame(distinct[next]!)) next++
+      distinct[next] ??= iteration
+      iteration.round = next++
     }
   }
-  for (const { included, layers } of rounds) {
+  for (const { included, layers } of distinct) {
     for (const host of batch.hosts) expose(host, included)
     if (included.handlers?.length) addHandlers(run, batch, included.handlers, [...step.layers, ...layers])
   }

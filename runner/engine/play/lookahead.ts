@@ -3,7 +3,7 @@ import type { Task } from '../../plan/plays.js'
 import type { Layer } from '../../vars/layers.js'
 import type { Batch, Run } from '../context.js'
 import type { HostRun } from '../host/host.js'
-import { leftOutItem } from '../task/item.js'
+import { skippedByCondition } from '../task/item.js'
 import { firstFalse } from '../task/keywords.js'
 import { loopItems } from '../task/loop.js'
 import { beginTask, scopeOfTask } from '../task/task.js'
@@ -23,10 +23,13 @@ export function createLookahead(
   host: HostRun,
   contextOf: (upcoming: UpcomingTask, run: Run) => TaskRun,
 ): Lookahead {
-  const scopeOf = ({ role, layers }: Pick<Task, 'role' | 'layers'>, more: readonly Layer[], watch: Watch) =>
-    taskScope({ ...run, ...watch }, batch, host, { role, layers, ofIncludes: more })
+  const scopeOf = (
+    { role, layers }: Pick<Task, 'role' | 'layers'>,
+    extraLayers: readonly Layer[],
+    watch: Watch,
+  ) => taskScope({ ...run, ...watch }, batch, host, { role, layers, ofIncludes: extraLayers })
   /** Returns the first false `when` condition of a task, if any. */
-  const conditionAgainst = (task: Task, layers: readonly Layer[], watch: Watch) => {
+  const falseCondition = (task: Task, layers: readonly Layer[], watch: Watch) => {
     const { when } = task.keywords
     return when.length > 0 && firstFalse(when, scopeOf(task, layers, watch), 'when')
   }
@@ -34,13 +37,13 @@ export function createLookahead(
     included({ task, children, exposes, load }, layers, watch) {
       if (load && !load.summary) return undefined
       if (task.loop || task.keywords.run_once || exposes.length > 0) return undefined
-      const condition = conditionAgainst(task, layers, watch)
-      if (condition) return leftOutItem(condition)
+      const condition = falseCondition(task, layers, watch)
+      if (condition) return skippedByCondition(condition)
       return load ? load.read({}).children : children
     },
     leftOut({ task, layers }, watch) {
-      const condition = conditionAgainst(task, layers, watch)
-      return condition ? leftOutItem(condition) : undefined
+      const condition = falseCondition(task, layers, watch)
+      return condition ? skippedByCondition(condition) : undefined
     },
     isEmpty: ({ task, layers }, watch) => loopItems(task, scopeOf(task, layers, watch)).items.length === 0,
     doneBy({ task, layers }, watch) {
@@ -48,9 +51,9 @@ export function createLookahead(
       if (throttle || (run_once && run_once.constant?.value !== true)) return 'unknown'
       if (run_once && host !== batch.hosts.find(({ state }) => state === 'active')) return 'another'
       // Never open a new connection just to prefetch.
-      const place = delegate_to?.evaluate(scopeOf(task, layers, watch)) ?? host.name
-      if (place === 'localhost') return 'host'
-      const isConnected = batch.hosts.some(({ name, state }) => name === place && state === 'active')
+      const targetHost = delegate_to?.evaluate(scopeOf(task, layers, watch)) ?? host.name
+      if (targetHost === 'localhost') return 'host'
+      const isConnected = batch.hosts.some(({ name, state }) => name === targetHost && state === 'active')
       return isConnected && usesSameSession(current, task) ? 'host' : 'unknown'
     },
     begin(upcoming, watch) {

@@ -7,12 +7,12 @@ import { hasOptionalGroups } from '../../plan/check/hosts.js'
 import type { HostOrder, Play, Task } from '../../plan/plays.js'
 import type { Batch, Run } from '../context.js'
 import type { ControllerFactory } from '../controller.js'
-import { createHostRun, type HostRun, isGone, setState, updateHost } from '../host/host.js'
+import { createHostRun, type HostRun, isRemoved, setState, updateHost } from '../host/host.js'
 import { hostsIn } from '../shard/split.js'
 import { failedItem } from '../task/item.js'
 import { asFlag, describe, titleOf } from '../task/keywords.js'
 import { taskScope } from '../variables/scope.js'
-import { batchSizes, cutBatches } from './batches.js'
+import { batchSizes, splitIntoBatches } from './batches.js'
 import { createResumableStepper } from './resume.js'
 import { type RunBatch, runBatches } from './rolling.js'
 import { runStrategy, type StrategyResult } from './strategy.js'
@@ -24,7 +24,7 @@ export function playHosts(run: Run, play: Play, onAbsent: Report = () => undefin
     onUnknown: hasOptionalGroups(play) ? onAbsent : undefined,
   })
   for (const name of names) if (!run.hosts.has(name)) run.hosts.set(name, createHostRun(name))
-  return inOrder(names, play.order)
+  return sortHosts(names, play.order)
 }
 
 /** Evaluates a play's `hosts` into a pattern string. */
@@ -33,7 +33,7 @@ export function patternOf(run: Run, play: Play): string {
   return Array.isArray(hosts) ? hosts.join(',') : String(hosts)
 }
 
-function inOrder(hosts: readonly string[], order: HostOrder): readonly string[] {
+function sortHosts(hosts: readonly string[], order: HostOrder): readonly string[] {
   switch (order) {
     case 'inventory':
       return hosts
@@ -98,12 +98,12 @@ export async function runPlay(
   const scope = taskScope(run, { ...batchOf(play), allHosts, hosts: active }, createHostRun('localhost'))
   const index = run.options.shard && { index: given.index }
   run.emit({ type: 'play_started', play: playName, hosts: active.map((host) => host.name), ...index })
-  const cut = batchesOf(run, play, active, names, scope)
-  const batches = (cut ?? []).map(
+  const hostBatches = batchesOf(run, play, active, names, scope)
+  const batches = (hostBatches ?? []).map(
     (hosts): Batch => ({ ...batchOf(play), ...given, playName, allHosts, hosts }),
   )
   const runOne: RunBatch = (view, batch) => runBatch(view, batch, controllers)
-  const aborted = cut === undefined || (await runBatches(run, batches, runOne))
+  const aborted = hostBatches === undefined || (await runBatches(run, batches, runOne))
   for (const host of names.map((name) => run.hosts.get(name)!)) {
     if (host.state === 'finished') setState(host, 'active')
     host.stopping = false
@@ -126,9 +126,9 @@ function batchesOf(
 ): HostRun[][] | undefined {
   try {
     const sizes = batchSizes(play.serial, names.length, scope)
-    if (!isJinja(play.span.file) || run.shard) return cutBatches(active, sizes)
+    if (!isJinja(play.span.file) || run.shard) return splitIntoBatches(active, sizes)
     // In Ansible, a host that failed in an earlier play keeps its place in a batch.
-    return cutBatches(names, sizes)
+    return splitIntoBatches(names, sizes)
       .map((each) => activeHosts(run, each))
       .filter((each) => each.length > 0)
   } catch (error) {
@@ -175,20 +175,20 @@ async function runBatch(run: Run, given: Batch, controllers: ControllerFactory):
   if (run.inventory.hasChanged && isJinja(batch.play.span.file) && batch.play.serial.length > 0)
     batch.allHosts = playHosts(run, { ...batch.play, order: 'inventory' })
   const stepper = createResumableStepper(run, batch, controllers)
-  const gather = gathering(run, batch)
-  const play = gather ? { ...batch.play, nodes: [gather, ...batch.play.nodes] } : batch.play
+  const gatherTask = gatherFactsTask(run, batch)
+  const play = gatherTask ? { ...batch.play, nodes: [gatherTask, ...batch.play.nodes] } : batch.play
   const result = await runStrategy(run, { ...batch, play }, stepper)
   for (const host of batch.hosts) {
     host.notified.clear()
     host.notifications.clear()
   }
-  const noneLeft = batch.hosts.every(isGone)
+  const noneLeft = batch.hosts.every(isRemoved)
   // Other shards may still have active hosts.
   return result.aborted || (noneLeft && !run.shard)
 }
 
 /** Returns the implicit fact-gathering task, or undefined if gathering is off or, in `smart` mode, not needed. */
-function gathering(run: Run, batch: Batch): Task | undefined {
+function gatherFactsTask(run: Run, batch: Batch): Task | undefined {
   const { play } = batch
   const wanted = play.gatherFacts
   if (wanted === false) return undefined

@@ -8,7 +8,7 @@ import { freshMs } from '../freshness.js'
 import type { HostRun } from '../host/host.js'
 import type { TaskOutcome } from '../task/task.js'
 import type { Attempt, ItemOutcome } from '../task/task-run.js'
-import { createHistory, type Moment } from './history.js'
+import { createHistory, type Snapshot } from './history.js'
 import { type RemainingNodes, type Step, tasksAfter, type UpcomingTask } from './walk.js'
 
 /** Starts the read-only part of a few upcoming tasks per host. Prefetching never reports or applies anything. */
@@ -54,7 +54,7 @@ export interface Lookahead {
 interface PrefetchEntry {
   readonly layers: readonly Layer[]
   readonly at: number
-  readonly since: Moment
+  readonly since: Snapshot
   /** The files that it depends on. Empty if it only reads variables, undefined if it may depend on any host state. */
   files: readonly string[] | undefined
   readonly names: Set<string>
@@ -78,9 +78,9 @@ interface HostPrefetchState {
 }
 
 /** The initial prefetch window: a guess at how many consecutive tasks change nothing. */
-const firstWidth = 4
+const initialWindow = 4
 /** A host that has run this many tasks without any change starts with the largest window. */
-const steadyAfter = 4
+const steadyTaskCount = 4
 /** The largest window. It bounds both the queue of a session and the work that one change can waste. */
 const maxBatch = 16
 /** The maximum number of prefetched attempts across all hosts of a batch. Each one uses a few KiB of memory. */
@@ -104,39 +104,39 @@ export function createPrefetcher(
   now: () => number = () => performance.now(),
 ): Prefetcher {
   const maxPerHost = Math.min(maxBatch, Math.floor(maxAttempts / hosts))
-  const ahead = new Map<HostRun, HostPrefetchState>()
+  const stateByHost = new Map<HostRun, HostPrefetchState>()
   const history = createHistory(effects)
   /** Counts the changes that invalidated prefetched results, or could have. After one, the window shrinks. */
   let changes = 0
 
-  const isFresh = (begun: PrefetchEntry): boolean =>
-    begun.effects.count === 0 && now() - begun.at < freshMs && history.holds(begun.since, begun)
+  const isFresh = (entry: PrefetchEntry): boolean =>
+    entry.effects.count === 0 && now() - entry.at < freshMs && history.holds(entry.since, entry)
 
   return {
     takeLeftOut({ layers }, what, host) {
-      const waiting = ahead.get(host)?.begun
-      const begun = waiting?.get(what)
-      if (!begun?.leftOut || !isSameList(begun.layers, layers)) return undefined
+      const waiting = stateByHost.get(host)?.begun
+      const entry = waiting?.get(what)
+      if (!entry?.leftOut || !isSameList(entry.layers, layers)) return undefined
       waiting!.delete(what)
-      begun.isTaken = true
-      return begun.blockedBy === undefined && isFresh(begun) ? begun.leftOut : undefined
+      entry.isTaken = true
+      return entry.blockedBy === undefined && isFresh(entry) ? entry.leftOut : undefined
     },
     take({ layers }, task, host) {
-      const waiting = ahead.get(host)?.begun
-      const begun = waiting?.get(task)
-      if (!begun || !isSameList(begun.layers, layers)) return undefined
+      const waiting = stateByHost.get(host)?.begun
+      const entry = waiting?.get(task)
+      if (!entry || !isSameList(entry.layers, layers)) return undefined
       waiting!.delete(task)
-      begun.isTaken = true
-      if (history.isOverwritten(begun.since, begun)) changes++
-      return begun.blockedBy === undefined && isFresh(begun) ? begun.attempt : undefined
+      entry.isTaken = true
+      if (history.isOverwritten(entry.since, entry)) changes++
+      return entry.blockedBy === undefined && isFresh(entry) ? entry.attempt : undefined
     },
     start({ remaining }, task, host, lookahead) {
       if (!remaining || isControl(task)) return
-      const before = ahead.get(host)
-      const width = Math.min(maxPerHost, widthAfter(before, changes, host))
+      const before = stateByHost.get(host)
+      const width = Math.min(maxPerHost, nextWindowSize(before, changes, host))
       const begun = new Map([...(before?.begun ?? [])].filter(([, each]) => isFresh(each)))
-      ahead.set(host, { changes, width, begun })
-      const newBegun = (layers: readonly Layer[]): PrefetchEntry => ({
+      stateByHost.set(host, { changes, width, begun })
+      const newEntry = (layers: readonly Layer[]): PrefetchEntry => ({
         layers,
         at: now(),
         since: history.moment,
@@ -144,16 +144,16 @@ export function createPrefetcher(
         names: new Set(),
         effects: new ForbiddenEffects(),
       })
-      if (onlyReads(task)) prefetchUpcoming(remaining, task, width, begun, lookahead, newBegun)
+      if (onlyReads(task)) prefetchUpcoming(remaining, task, width, begun, lookahead, newEntry)
     },
     finished(task, { result, applied, wrote }) {
       const { status } = result
-      const isGood = status !== 'failed' && status !== 'unreachable'
+      const succeeded = status !== 'failed' && status !== 'unreachable'
       const isSkipped = status === 'skipped'
-      const isLeft = isSkipped || ((onlyReads(task) || isControl(task)) && isGood)
-      const hasWritten = applied && wrote !== undefined && isGood
+      const isStateUnchanged = isSkipped || ((onlyReads(task) || isControl(task)) && succeeded)
+      const hasWritten = applied && wrote !== undefined && succeeded
       if (hasWritten ? history.filesWritten(task, wrote) : applied && status === 'changed') changes++
-      if (hasWritten || (isLeft && !applied)) history.variablesSet(variablesSetBy(task, isSkipped))
+      if (hasWritten || (isStateUnchanged && !applied)) history.variablesSet(variablesSetBy(task, isSkipped))
       else history.changed()
     },
     variablesSet: history.variablesSet,
@@ -175,21 +175,22 @@ function prefetchUpcoming(
   width: number,
   begun: Map<Task | Include, PrefetchEntry>,
   lookahead: Lookahead,
-  newBegun: (layers: readonly Layer[]) => PrefetchEntry,
+  newEntry: (layers: readonly Layer[]) => PrefetchEntry,
 ): void {
   /** The variables that unfinished tasks will set, each with the position of the first such task. */
-  const unsettled = new Map<string, number>()
-  let place = 0
-  const settle = (passed: Task, isLeftOut = false): void => {
-    place++
-    for (const name of variablesSetBy(passed, isLeftOut)) if (!unsettled.has(name)) unsettled.set(name, place)
+  const pendingVariables = new Map<string, number>()
+  let position = 0
+  const passTask = (passed: Task, isSkipped = false): void => {
+    position++
+    for (const name of variablesSetBy(passed, isSkipped))
+      if (!pendingVariables.has(name)) pendingVariables.set(name, position)
   }
-  const watching = (each: PrefetchEntry): Watch => {
-    const own = place
+  const createWatch = (each: PrefetchEntry): Watch => {
+    const entryPosition = position
     const onVariable: OnVariable = (name) => {
       each.names.add(name)
-      const isSet = name === allNames ? unsettled.values().next().value : unsettled.get(name)
-      if (isSet === undefined || isSet > own) return
+      const setAt = name === allNames ? pendingVariables.values().next().value : pendingVariables.get(name)
+      if (setAt === undefined || setAt > entryPosition) return
       // A slow attempt may read variables after `take` returned it. Its scope is stale, so it must fail and restart.
       if (each.isTaken) each.effects.before('volatile')
       each.blockedBy ??= name
@@ -197,12 +198,12 @@ function prefetchUpcoming(
     }
     return { onVariable, effects: each.effects }
   }
-  settle(task)
-  const foresee = (include: Include, layers: readonly Layer[]) => {
+  passTask(task)
+  const expandInclude = (include: Include, layers: readonly Layer[]) => {
     const known = begun.get(include)
     if (known && isSameList(known.layers, layers)) return known.children
-    const each = newBegun(layers)
-    const children = orElse([], () => lookahead.included(include, layers, watching(each)))
+    const each = newEntry(layers)
+    const children = orElse([], () => lookahead.included(include, layers, createWatch(each)))
     if (each.effects.count > 0) return undefined
     if (children && 'status' in children) each.leftOut = children
     each.children = each.leftOut ? [] : (children as readonly PlanNode[] | undefined)
@@ -211,18 +212,18 @@ function prefetchUpcoming(
   }
   let waiting = 1
   let seen = 0
-  for (const upcoming of tasksAfter(remaining, foresee)) {
+  for (const upcoming of tasksAfter(remaining, expandInclude)) {
     if (waiting >= width || ++seen > maxSeen) return
     const { task: next, layers } = upcoming
     const known = begun.get(next)
     const isKnown = known !== undefined && isSameList(known.layers, layers)
-    const each = isKnown ? known : newBegun(layers)
+    const each = isKnown ? known : newEntry(layers)
     if (!isKnown) {
-      const watch = watching(each)
-      const way = orElse<PrefetchDecision>('nothing', () => decidePrefetch(upcoming, lookahead, watch))
-      if (way === 'stop' || each.effects.count > 0) return
-      if (typeof way === 'object') each.leftOut = way
-      else if (way === 'begin') {
+      const watch = createWatch(each)
+      const decision = orElse<PrefetchDecision>('nothing', () => decidePrefetch(upcoming, lookahead, watch))
+      if (decision === 'stop' || each.effects.count > 0) return
+      if (typeof decision === 'object') each.leftOut = decision
+      else if (decision === 'begin') {
         each.files = undefined
         each.attempt = lookahead.begin(upcoming, watch)
         // Ignore a rejection here. The task handles it when it takes the attempt.
@@ -234,17 +235,17 @@ function prefetchUpcoming(
       if (each.attempt || each.leftOut || each.blockedBy !== undefined) begun.set(next, each)
     }
     if (each.attempt && each.blockedBy === undefined) waiting++
-    settle(next, each.leftOut !== undefined)
+    passTask(next, each.leftOut !== undefined)
   }
 }
 
 /** Records the files that a task depends on. For a loop, it waits until all items have been probed. */
-function noteFiles(begun: PrefetchEntry, { reads, items }: Attempt): void {
-  begun.files = reads
+function noteFiles(entry: PrefetchEntry, { reads, items }: Attempt): void {
+  entry.files = reads
   if (!items) return
   const note = (all: readonly Attempt[]): void => {
     const names = all.map((item) => item.reads)
-    if (names.every((each) => each !== undefined)) begun.files = names.flat()
+    if (names.every((each) => each !== undefined)) entry.files = names.flat()
   }
   Promise.all(items).then(note, () => undefined)
 }
@@ -256,25 +257,25 @@ function decidePrefetch(upcoming: UpcomingTask, lookahead: Lookahead, watch: Wat
   const { task } = upcoming
   // A task that only reads variables is too cheap to be worth prefetching.
   if (isControl(task) && variablesSetBy(task).length === 0) return 'nothing'
-  const leftOut = task.loop ? undefined : lookahead.leftOut(upcoming, watch)
-  if (leftOut) return leftOut
+  const skipped = task.loop ? undefined : lookahead.leftOut(upcoming, watch)
+  if (skipped) return skipped
   if (isControl(task)) return 'nothing'
   if (!onlyReads(task)) return task.loop && lookahead.isEmpty(upcoming, watch) ? 'nothing' : 'stop'
-  const by = lookahead.doneBy(upcoming, watch)
-  return by === 'host' ? 'begin' : by === 'another' ? 'nothing' : 'stop'
+  const executor = lookahead.doneBy(upcoming, watch)
+  return executor === 'host' ? 'begin' : executor === 'another' ? 'nothing' : 'stop'
 }
 
 /** Returns `other` if `ask` throws. The task evaluates the same expression again when it runs, and reports any error. */
-function orElse<T>(other: T, ask: () => T): T {
+function orElse<T>(fallback: T, compute: () => T): T {
   try {
-    return ask()
+    return compute()
   } catch {
-    return other
+    return fallback
   }
 }
 
-function widthAfter(before: HostPrefetchState | undefined, changes: number, { stats }: HostRun): number {
-  if (!before) return stats.changed === 0 && stats.ok >= steadyAfter ? maxBatch : firstWidth
+function nextWindowSize(before: HostPrefetchState | undefined, changes: number, { stats }: HostRun): number {
+  if (!before) return stats.changed === 0 && stats.ok >= steadyTaskCount ? maxBatch : initialWindow
   return before.changes === changes ? Math.min(maxBatch, before.width * 2) : 1
 }
 
@@ -284,8 +285,8 @@ function isControl({ action }: Task): boolean {
 }
 
 /** Returns the variables that a task sets. A skipped task sets only its `register` variable. */
-function variablesSetBy({ action, register }: Task, isLeftOut = false): readonly string[] {
-  const names = isLeftOut ? [] : (factsSetBy(action) ?? [])
+function variablesSetBy({ action, register }: Task, isSkipped = false): readonly string[] {
+  const names = isSkipped ? [] : (factsSetBy(action) ?? [])
   return register ? [...names, register] : names
 }
 

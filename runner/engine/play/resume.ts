@@ -4,11 +4,11 @@ import { factModules } from '../../modules/facts/groups.js'
 import { type Task, taskOfHandler } from '../../plan/plays.js'
 import type { Batch, Run } from '../context.js'
 import type { ControllerFactory } from '../controller.js'
-import { beginRole, type HostRun, isGone, setVariable, updateHost } from '../host/host.js'
+import { beginRole, type HostRun, isRemoved, setVariable, updateHost } from '../host/host.js'
 import { fingerprintOf } from '../resume/fingerprint.js'
 import type { Progress } from '../resume/progress.js'
 import type { StepRecord } from '../resume/records.js'
-import { type Ending, isOver, recallOf, splitValues } from '../resume/rules.js'
+import { isTaskComplete, resumeModeOf, splitValues, type TaskEndState } from '../resume/rules.js'
 import { handlersOf } from '../task/handlers.js'
 import { createStepper, type HostStep, type StepOutcome, type Stepper } from './step.js'
 import type { Step } from './walk.js'
@@ -24,7 +24,7 @@ export function createResumableStepper(run: Run, batch: Batch, controllers: Cont
     progress.done(host.name, step.path, recordOf(run, step, task, print(task), host, values, done))
 
   /** Notifies the handlers that the earlier run left pending, once the host reaches a play that defines them. */
-  const callPending = (host: HostRun): void => {
+  const notifyPending = (host: HostRun): void => {
     const handlers = new Map(
       handlersOf(batch)
         .map(taskOfHandler)
@@ -45,11 +45,11 @@ export function createResumableStepper(run: Run, batch: Batch, controllers: Cont
         return stepper.perform(step, host, info)
       }
       const isRepeated = progress.next(host.name, print(what)) !== undefined
-      callPending(host)
+      notifyPending(host)
       if (!isRepeated && (what.notify.length > 0 || what.register)) progress.begin(host.name, print(what))
       const before = host.variables
       const outcome = await stepper.perform(step, host, info)
-      if (!isOver(what, endingOf(run, step, outcome, host))) {
+      if (!isTaskComplete(what, taskEndState(run, step, outcome, host))) {
         if (step.failedBlock) progress.returnTo(host.name, step.failedBlock)
       } else if (isRepeated) progress.pass(host.name, step.path)
       else record(step, what, host, valuesSet(run, what, host, before), outcome)
@@ -63,7 +63,7 @@ export function createResumableStepper(run: Run, batch: Batch, controllers: Cont
       const [first] = to
       const values = first ? valuesSet(run, what, first, before!) : {}
       for (const host of to)
-        if (isOver(what, endingOf(run, step, done, host))) {
+        if (isTaskComplete(what, taskEndState(run, step, done, host))) {
           if (progress.next(host.name, print(what))) progress.pass(host.name, step.path)
           else record(step, what, host, values, done)
         }
@@ -71,7 +71,7 @@ export function createResumableStepper(run: Run, batch: Batch, controllers: Cont
     async recall(group) {
       const done = new Map<(typeof group)[number], StepOutcome>()
       for (const each of group) {
-        const outcome = await recallOne(run, batch, controllers, progress, each, print)
+        const outcome = await resumeStep(run, batch, controllers, progress, each, print)
         if (outcome) done.set(each, outcome)
       }
       const [first] = done
@@ -87,15 +87,15 @@ export function createResumableStepper(run: Run, batch: Batch, controllers: Cont
   }
 }
 
-function endingOf(
+function taskEndState(
   run: Run,
   { always }: Step,
   { result, removed, fatal }: StepOutcome,
   host: HostRun,
-): Ending {
+): TaskEndState {
   return {
     failed: result.failed,
-    isLast: removed || fatal === 'play' || isGone(host),
+    isLast: removed || fatal === 'play' || isRemoved(host),
     isInterrupted: always ? run.abort.aborted : run.stop.aborted,
   }
 }
@@ -109,7 +109,7 @@ function keyOf({ role, name, listen }: Task): string {
   return [role?.name ?? '', title, ...listen].join(' : ')
 }
 
-async function recallOne(
+async function resumeStep(
   run: Run,
   batch: Batch,
   controllers: ControllerFactory,
@@ -122,9 +122,9 @@ async function recallOne(
   if (what.kind === 'include') return performQuietly(run, batch, controllers, step, host)
   const past = isFactTask(what) ? undefined : progress.next(host.name, print(what))
   if (!past) return undefined
-  const way = recallOf(what, past)
-  if (way === 'run') return undefined
-  if (way === 'evaluate') {
+  const mode = resumeModeOf(what, past)
+  if (mode === 'run') return undefined
+  if (mode === 'evaluate') {
     const outcome = await performQuietly(run, batch, controllers, step, host)
     if (!outcome.result.failed) progress.pass(host.name, step.path)
     return outcome
@@ -208,14 +208,14 @@ function recordOf(
   { status = 'ok', result, fatal }: StepOutcome,
 ): StepRecord {
   const failure = result.failed ? host.failure : undefined
-  const told = failure && splitValues(run.redactor, task, { result: failure.result })
+  const failureValues = failure && splitValues(run.redactor, task, { result: failure.result })
   return {
     task: print,
     status,
     ...values,
     ...(result.failed && { failed: true }),
     ...(failure && {
-      failure: { ...failure, task: run.redactor.text(failure.task), result: told?.vars?.result },
+      failure: { ...failure, task: run.redactor.text(failure.task), result: failureValues?.vars?.result },
     }),
     ...(fatal === 'block' && { endsBlock: true }),
     ...(status === 'changed' && host.notified.size > 0 && { notified: [...host.notified].map(keyOf) }),

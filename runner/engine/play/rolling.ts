@@ -5,9 +5,9 @@ import { finishUnchanged } from './unchanged-batches.js'
 export type RunBatch = (run: Run, batch: Batch) => Promise<boolean>
 
 /** The maximum number of batches in one trial. Each batch needs a separate view of all hosts. */
-const maxAtOnce = 50
+const maxConcurrentBatches = 50
 /** Trials stop after this many in a row finish no batch: they gain nothing when every batch has changes. */
-const maxFruitlessTrials = 2
+const maxFailedTrials = 2
 
 /** Runs the batches of a play in order, but checks unchanged batches in parallel. Returns true if the run must end. */
 export async function runBatches(run: Run, batches: readonly Batch[], runBatch: RunBatch): Promise<boolean> {
@@ -17,14 +17,16 @@ export async function runBatches(run: Run, batches: readonly Batch[], runBatch: 
     return runBatch(view, batch)
   }
   let next = 0
-  let vainTrials = 0
+  let failedTrials = 0
   while (next < batches.length && !run.stop.aborted) {
     const first = next
-    const together = batches.slice(first, first + maxAtOnce)
-    if (run.options.prefetch && together.length > 1 && vainTrials < maxFruitlessTrials) {
-      next += await finishUnchanged(run, together, (view, batch, index) => runOne(view, batch, first + index))
-      vainTrials = next === first ? vainTrials + 1 : 0
-      if (next === first + together.length || run.stop.aborted) continue
+    const candidates = batches.slice(first, first + maxConcurrentBatches)
+    if (run.options.prefetch && candidates.length > 1 && failedTrials < maxFailedTrials) {
+      next += await finishUnchanged(run, candidates, (view, batch, index) =>
+        runOne(view, batch, first + index),
+      )
+      failedTrials = next === first ? failedTrials + 1 : 0
+      if (next === first + candidates.length || run.stop.aborted) continue
     }
     const batch = batches[next]!
     if (await runOne(run, batch, next)) return true

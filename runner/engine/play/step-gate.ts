@@ -22,8 +22,8 @@ export function createStepGate(ask: Ask): StepGate {
       return await ask(`Perform task: ${title} (N)o/(y)es/(c)ontinue`, { private: false })
     } catch (error) {
       if (error instanceof InputError) throw error
-      const why = error instanceof Error ? error.message : String(error)
-      throw new InputError([{ code: 'option', message: `--step asks before each task, but ${why}` }])
+      const reason = error instanceof Error ? error.message : String(error)
+      throw new InputError([{ code: 'option', message: `--step asks before each task, but ${reason}` }])
     }
   }
 }

@@ -22,18 +22,24 @@ export function scopeOf(
 }
 
 /** The fields of a task or meta action that are needed to evaluate `any_errors_fatal`. */
-interface Guarded {
+interface FatalSource {
   readonly keywords: Pick<Keywords, 'any_errors_fatal'>
   readonly role?: RoleInfo | undefined
   readonly layers: readonly Layer[]
 }
 
 /** Evaluates `any_errors_fatal` for a step that failed before its keywords were evaluated. */
-export function fatalOf(run: Run, batch: Batch, step: Step, guarded: Guarded, host: HostRun): boolean {
-  const value = guarded.keywords.any_errors_fatal
+export function evaluateFatal(
+  run: Run,
+  batch: Batch,
+  step: Step,
+  source: FatalSource,
+  host: HostRun,
+): boolean {
+  const value = source.keywords.any_errors_fatal
   if (!value) return false
   try {
-    return asFlag(value.evaluate(scopeOf(run, batch, step, guarded, host)), 'any_errors_fatal', value)
+    return asFlag(value.evaluate(scopeOf(run, batch, step, source, host)), 'any_errors_fatal', value)
   } catch {
     return true
   }

@@ -8,7 +8,7 @@ import {
   beginRole,
   type HostRun,
   includeVariables,
-  isLost,
+  isUnreachableOrLocked,
   setState,
   setVariable,
   updateHost,
@@ -25,7 +25,7 @@ import { performInclude } from './include.js'
 import { createLookahead } from './lookahead.js'
 import { createPrefetcher } from './prefetch.js'
 import { describeStep, titleFor } from './step-info.js'
-import { fatalOf, runsOnce, scopeOf, throttleOf } from './step-keywords.js'
+import { evaluateFatal, runsOnce, scopeOf, throttleOf } from './step-keywords.js'
 import type { Step, StepResult } from './walk.js'
 
 /** The outcome of a step on one host, as reported to the strategy. */
@@ -139,12 +139,12 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
       if (what.kind === 'task') return performTask(step, what, host, info)
       if (what.kind === 'include') {
         const exposed = host.exposed
-        const isLeftOut = prefetcher.takeLeftOut(step, what, host) !== undefined
-        const result = performInclude(run, batch, step, what, host, info, isLeftOut)
+        const isSkipped = prefetcher.takeLeftOut(step, what, host) !== undefined
+        const result = performInclude(run, batch, step, what, host, info, isSkipped)
         if (result.failed || host.exposed !== exposed) prefetcher.invalidate()
         else if (what.task.register) prefetcher.variablesSet([what.task.register])
-        const isFatal = result.failed && fatalOf(run, batch, step, what.task, host)
-        return { result, removed: false, fatal: isFatal ? endOf(step) : undefined }
+        const isFatal = result.failed && evaluateFatal(run, batch, step, what.task, host)
+        return { result, removed: false, fatal: isFatal ? fatalScope(step) : undefined }
       }
       prefetcher.invalidate()
       return concludeMeta(run, batch, step, what, host)
@@ -186,7 +186,7 @@ function concludeTask(
   outcome: TaskOutcome,
   before: StepOutcome['before'],
 ): StepOutcome {
-  const { result, shown, effective } = notified(run, batch, step, task, host, outcome)
+  const { result, shown, effective } = notifyHandlers(run, batch, step, task, host, outcome)
   countResult(host.stats, result, step.rescuable)
   beginRole(host, task.role, result.status)
   if (task.action.kind === 'module') showWarnings(run, task, shown)
@@ -194,7 +194,7 @@ function concludeTask(
   const failed = result.status === 'failed' && !result.ignored
   // If another run has locked any host, this run stops on all hosts.
   const locked = result.status === 'locked'
-  const unreachable = isLost(result.status) && !result.ignored
+  const unreachable = isUnreachableOrLocked(result.status) && !result.ignored
   if (failed && step.rescuable)
     updateHost(host, {
       failure: {
@@ -212,14 +212,14 @@ function concludeTask(
   // In Ansible, a failure with `run_once` also stops the hosts that are not at this task.
   const failsAll = failed && effective?.runOnce && !step.rescuable && isJinja(task.span.file)
   const isFatal =
-    (failed || unreachable) && (effective?.anyErrorsFatal ?? fatalOf(run, batch, step, task, host))
+    (failed || unreachable) && (effective?.anyErrorsFatal ?? evaluateFatal(run, batch, step, task, host))
   return {
     result: { failed },
     status: result.status,
     before: effective?.delegateFacts && effective.delegate !== undefined ? undefined : before,
     removed: unreachable,
     unreachable,
-    fatal: locked || failsAll ? 'play' : isFatal ? endOf(step) : undefined,
+    fatal: locked || failsAll ? 'play' : isFatal ? fatalScope(step) : undefined,
   }
 }
 
@@ -230,12 +230,12 @@ function showWarnings({ emit }: Run, { action }: Task, { host, items }: HostTask
 }
 
 /** Returns the scope that a fatal failure ends for all hosts. */
-function endOf({ rescuable }: Step): 'play' | 'block' {
+function fatalScope({ rescuable }: Step): 'play' | 'block' {
   return rescuable ? 'block' : 'play'
 }
 
 /** Notifies the handlers of a changed task. An unknown handler fails the task, whereas Ansible aborts the whole run. */
-function notified(
+function notifyHandlers(
   run: Run,
   batch: Batch,
   step: Step,
@@ -286,7 +286,7 @@ async function concludeMeta(
     const failed = status === 'failed'
     if (failed && step.rescuable) updateHost(host, { failure: { task: name, result } })
     if (failed && !step.rescuable) setState(host, 'failed')
-    const isFatal = failed && fatalOf(run, batch, step, meta, host)
-    return { result: { failed }, removed: false, fatal: isFatal ? endOf(step) : undefined }
+    const isFatal = failed && evaluateFatal(run, batch, step, meta, host)
+    return { result: { failed }, removed: false, fatal: isFatal ? fatalScope(step) : undefined }
   }
 }

@@ -1,8 +1,8 @@
 import { isJinja } from '../../expression/language.js'
 import type { Batch, Run } from '../context.js'
-import { type HostRun, isGone, setState, updateHost } from '../host/host.js'
+import { type HostRun, isRemoved, setState, updateHost } from '../host/host.js'
 import { handlersOf } from '../task/handlers.js'
-import { shareRounds } from './include.js'
+import { shareIterations } from './include.js'
 import type { StepOutcome, Stepper } from './step.js'
 import { comparePaths, type Step, type StepResult, type Walk, walkPlay } from './walk.js'
 
@@ -24,24 +24,28 @@ export async function runStrategy(run: Run, batch: Batch, stepper: Stepper): Pro
   const begin = (host: HostRun) =>
     walkPlay(batch.play.nodes, () => handlersOf(batch), host, batch.forceHandlers)
   const walkAll = batch.play.strategy === 'linear' || run.gate ? walkLinear : walkFree
-  const result = await walkAll(run, batch, stepper, enter(active, begin))
+  const result = await walkAll(run, batch, stepper, createCursors(active, begin))
   if (result.aborted) explainEnd(run, batch)
   return result
 }
 
 /** Reports why the healthy hosts stop too, which the rest of the output does not show. */
 function explainEnd({ emit }: Run, batch: Batch): void {
-  const failed = batch.hosts.filter(isGone)
+  const failed = batch.hosts.filter(isRemoved)
   if (failed.length === 0 || failed.length === batch.hosts.length) return
   const names = failed.length > 3 ? `${failed.length} hosts` : failed.map(({ name }) => name).join(', ')
   const areUnreachable = failed.every(({ state }) => state === 'unreachable')
-  const why = areUnreachable ? `${failed.length === 1 ? 'is' : 'are'} unreachable` : 'failed'
-  const fatal = isJinja(batch.play.span.file) ? 'any_errors_fatal or run_once' : 'any_errors_fatal'
-  const rule = tooManyFailed(batch) ? 'max_fail_percentage' : fatal
-  emit({ type: 'message', level: 'error', text: `all hosts stop here, because ${names} ${why} (${rule})` })
+  const stateText = areUnreachable ? `${failed.length === 1 ? 'is' : 'are'} unreachable` : 'failed'
+  const fatalKeywords = isJinja(batch.play.span.file) ? 'any_errors_fatal or run_once' : 'any_errors_fatal'
+  const rule = tooManyFailed(batch) ? 'max_fail_percentage' : fatalKeywords
+  emit({
+    type: 'message',
+    level: 'error',
+    text: `all hosts stop here, because ${names} ${stateText} (${rule})`,
+  })
 }
 
-function enter(hosts: readonly HostRun[], begin: (host: HostRun) => Walk): HostCursor[] {
+function createCursors(hosts: readonly HostRun[], begin: (host: HostRun) => Walk): HostCursor[] {
   return hosts.flatMap((host) => {
     const walk = begin(host)
     const first = walk.next()
@@ -78,8 +82,8 @@ async function walkLinear(
       : undefined
     active = active.filter((cursor) => {
       const outcome = done.get(cursor)
-      const isGood = !outcome?.removed && !outcome?.result.failed
-      if (endsBlock && isGood && !cursor.step.always) return failWithOthers(cursor, failure)
+      const succeeded = !outcome?.removed && !outcome?.result.failed
+      if (endsBlock && succeeded && !cursor.step.always) return failWithOthers(cursor, failure)
       return outcome ? advance(cursor, outcome.removed, outcome.result) : isActive(cursor)
     })
     if (!isJinja(batch.play.span.file)) continue
@@ -112,15 +116,15 @@ async function performGroup(
   slot?: Slot,
 ): Promise<Map<HostCursor, StepOutcome>> {
   const recalled = (await stepper.recall?.(group)) ?? new Map<HostCursor, StepOutcome>()
-  const left = recalled.size === 0 ? group : group.filter((cursor) => !recalled.has(cursor))
-  const done = left.length === 0 ? recalled : await performNow(run, stepper, left, slot)
+  const pending = recalled.size === 0 ? group : group.filter((cursor) => !recalled.has(cursor))
+  const done = pending.length === 0 ? recalled : await performNow(run, stepper, pending, slot)
   run.inventory.finishTask()
   const all = recalled.size === 0 ? done : new Map([...recalled, ...done])
   for (const { host } of all.keys()) host.steps++
   const { step } = group[0]!
   if (step.what.kind !== 'include' || !isJinja(step.what.task.span.file)) return all
-  const ofHosts = group.map((cursor) => all.get(cursor)?.result.iterations ?? [])
-  shareRounds(run, batch, step, ofHosts)
+  const hostIterations = group.map((cursor) => all.get(cursor)?.result.iterations ?? [])
+  shareIterations(run, batch, step, hostIterations)
   return all
 }
 
@@ -138,8 +142,8 @@ async function performNow(
     group.map((cursor) => cursor.host),
   )
   const quiet = step.what.kind === 'meta'
-  const asks = !quiet && run.gate && !run.stop.aborted
-  if (asks && !(await run.gate(info.name))) return new Map(group.map((each) => [each, skipped]))
+  const needsConfirmation = !quiet && run.gate && !run.stop.aborted
+  if (needsConfirmation && !(await run.gate(info.name))) return new Map(group.map((each) => [each, skipped]))
   const once = stepper.runsOnce(step, host)
   const workers = once ? [first!] : group
   const hosts = workers.map((cursor) => cursor.host.name)
@@ -225,8 +229,8 @@ function isCommand({ what }: Step): boolean {
 /** Skips ahead to the next `always` task or forced handler. Returns false if there is none. */
 function skipToEnding(run: Run, cursor: HostCursor): boolean {
   cursor.host.stopping = true
-  const forces = !run.stop.aborted && !cursor.host.returning
-  while (!cursor.step.always && !(cursor.step.forced && forces))
+  const forcesHandlers = !run.stop.aborted && !cursor.host.returning
+  while (!cursor.step.always && !(cursor.step.forced && forcesHandlers))
     if (!advance(cursor, false, { failed: true })) return false
   return isActive(cursor)
 }
@@ -254,6 +258,6 @@ function isActive({ host }: HostCursor): boolean {
 function tooManyFailed(batch: Batch): boolean {
   const limit = batch.maxFailPercentage
   if (limit === undefined) return false
-  const failed = batch.hosts.filter(isGone).length
+  const failed = batch.hosts.filter(isRemoved).length
   return (failed / batch.hosts.length) * 100 > limit
 }

@@ -11,7 +11,7 @@ import { taskScope } from '../variables/scope.js'
 class NotReadOnly extends Error {}
 
 /** A trial's read of a variable from a host in another batch. */
-interface Look {
+interface HostVarRead {
   readonly host: string
   readonly ask: (variables: object) => unknown
   readonly answer: unknown
@@ -23,7 +23,7 @@ interface Trial {
   readonly copies: readonly HostRun[]
   readonly events: RunEvent[]
   readonly progress: ((progress: Progress) => void)[]
-  readonly looks: Look[]
+  readonly looks: HostVarRead[]
   isUnchanged: boolean
 }
 
@@ -39,7 +39,7 @@ export async function finishUnchanged(
 ): Promise<number> {
   if (run.gate || batches.some((batch) => isResumed(run, batch))) return 0
   let limit = batches.length
-  const trials = batches.map(startOf)
+  const trials = batches.map(createTrial)
   await Promise.all(
     trials.map(async (trial, index) => {
       const refuse = (): never => {
@@ -70,15 +70,15 @@ export async function finishUnchanged(
 function isResumed({ progress }: Run, { hosts }: Batch): boolean {
   if (!progress) return false
   let isPending = false
-  const see = (): boolean => {
+  const markPending = (): boolean => {
     isPending = true
     return false
   }
-  for (const { name } of hosts) if (!progress.isBehind(name)) progress.takePending(name, see)
+  for (const { name } of hosts) if (!progress.isBehind(name)) progress.takePending(name, markPending)
   return isPending || hosts.some(({ name }) => progress.isBehind(name))
 }
 
-function startOf(batch: Batch): Trial {
+function createTrial(batch: Batch): Trial {
   const copies = batch.hosts.map(
     (host): HostRun => ({
       ...host,
@@ -96,7 +96,7 @@ function startOf(batch: Batch): Trial {
 /** Returns a read-only view of the run for a trial. The hosts of other batches keep their state from before the trial. */
 function readOnlyRun(run: Run, trial: Trial, refuse: () => never, isOver: () => boolean): Run {
   const { copies, events, looks } = trial
-  const own = new Set(copies.map(({ name }) => name))
+  const batchHosts = new Set(copies.map(({ name }) => name))
   return {
     ...run,
     hosts: new Map([...run.hosts, ...copies.map((copy) => [copy.name, copy] as const)]),
@@ -110,8 +110,8 @@ function readOnlyRun(run: Run, trial: Trial, refuse: () => never, isOver: () => 
     progress: run.progress && recordingProgress(run.progress, trial.progress),
     trial: {
       refuse,
-      onLook(host, ask, answer) {
-        if (!own.has(host)) looks.push({ host, ask, answer })
+      onLook(host, read, value) {
+        if (!batchHosts.has(host)) looks.push({ host, ask: read, answer: value })
       },
     },
   }

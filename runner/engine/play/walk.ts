@@ -6,8 +6,8 @@ import {
   type Included,
   type Meta,
   type PlanNode,
-  type RoleAsk,
   type RoleInfo,
+  type RoleInvocation,
   type Task,
   taskOfHandler,
 } from '../../plan/plays.js'
@@ -128,10 +128,13 @@ export interface UpcomingTask {
 }
 
 /** Predicts the nodes of an include. Returns an empty list if it is skipped, or undefined if they are not known yet. */
-export type Foresee = (include: Include, layers: readonly Layer[]) => readonly PlanNode[] | undefined
+export type ExpandInclude = (include: Include, layers: readonly Layer[]) => readonly PlanNode[] | undefined
 
 /** Yields the upcoming tasks, assuming that none fails and no role is skipped. Stops at a node that it cannot predict. */
-export function* tasksAfter(remaining: RemainingNodes, foresee: Foresee): Generator<UpcomingTask> {
+export function* tasksAfter(
+  remaining: RemainingNodes,
+  expandInclude: ExpandInclude,
+): Generator<UpcomingTask> {
   for (let current: RemainingNodes | undefined = remaining; current; ) {
     const { nodes, always, layers }: RemainingNodes = current
     let { from, outer }: RemainingNodes = current
@@ -146,7 +149,7 @@ export function* tasksAfter(remaining: RemainingNodes, foresee: Foresee): Genera
       const afterTasks = { nodes: node.always, from: 0, always: true, layers, outer }
       current = { nodes: node.block, from: 0, always, layers, outer: afterTasks }
     } else {
-      const children = node.kind === 'include' ? foresee(node, layers) : undefined
+      const children = node.kind === 'include' ? expandInclude(node, layers) : undefined
       if (!children) return
       current = children.length > 0 ? { nodes: children, from: 0, always, layers, outer } : outer
     }
@@ -180,19 +183,19 @@ function roleOf(node: PlanNode): RoleInfo | undefined {
 
 function stepOf(what: Task | Include | Meta, context: WalkContext, path = [what.order]): Step {
   const { layers, rescuable, always, forced, failedBlock, remaining } = context
-  const place = [...context.prefix, ...path]
-  return { what, path: place, layers, rescuable, always, forced, handler: false, failedBlock, remaining }
+  const fullPath = [...context.prefix, ...path]
+  return { what, path: fullPath, layers, rescuable, always, forced, handler: false, failedBlock, remaining }
 }
 
 /**
  * Skips a role that the host has completed, unless none of its tasks ran or it allows duplicates. As in Ansible, the roles that
  * it imports in Jinja still run.
  */
-function* walkRole(node: Block, ask: RoleAsk, context: WalkContext): Walk {
+function* walkRole(node: Block, request: RoleInvocation, context: WalkContext): Walk {
   const { begun, done } = context.host.roles
-  const isDone = !ask.again && done.has(ask.key)
+  const isDone = !request.again && done.has(request.key)
   const failed = yield* walkAll(isDone ? importedRoles(node.block) : node.block, context)
-  if (!failed && begun.has(ask.key)) done.add(ask.key)
+  if (!failed && begun.has(request.key)) done.add(request.key)
   return failed
 }
 
@@ -218,8 +221,8 @@ function* walkBlock(node: Block, context: WalkContext): Walk {
   const isRescued = hasRescue && (context.always || context.forced || !host.stopping)
   const failedBlock = context.failedBlock ?? [...context.prefix, node.order]
   if (failed && isRescued) failed = yield* walkAll(node.rescue, { ...context, failedBlock })
-  const ending = failed ? { ...context, failedBlock } : context
-  const alwaysFailed = yield* walkAll(node.always, { ...ending, always: true })
+  const alwaysContext = failed ? { ...context, failedBlock } : context
+  const alwaysFailed = yield* walkAll(node.always, { ...alwaysContext, always: true })
   return failed || alwaysFailed
 }
 
@@ -257,10 +260,10 @@ function* walkMeta(node: Meta, context: WalkContext): Walk {
 function* walkFlush(path: readonly number[], outer: WalkContext): Walk {
   for (const [index, handler] of takeNotified(outer.handlers(), outer.host)) {
     const context = { ...outer, layers: taskOfHandler(handler).around ?? [] }
-    const place = [...path, index]
+    const handlerPath = [...path, index]
     if (handler.kind === 'include') {
-      if (yield* walkInclude(handler, context, place, true)) return true
-    } else if ((yield { ...stepOf(handler, context, place), handler: true }).failed) return true
+      if (yield* walkInclude(handler, context, handlerPath, true)) return true
+    } else if ((yield { ...stepOf(handler, context, handlerPath), handler: true }).failed) return true
   }
   return false
 }

@@ -1,4 +1,10 @@
-import { emptyRecord, type HostRecord, type ProgressLine, type StepRecord, takeBack } from './records.js'
+import {
+  emptyRecord,
+  type HostRecord,
+  type ProgressLine,
+  type StepRecord,
+  truncateRecord,
+} from './records.js'
 
 /** Tracks the progress of each host: replays the record of the earlier run, and appends the progress of this run. */
 export interface Progress {
@@ -42,7 +48,7 @@ export function createProgress(
       const keep = pathsOf(host).length
       const step = recordOf(host).done[keep]!
       if (step.task === task) return step
-      takeBack(recordOf(host), keep)
+      truncateRecord(recordOf(host), keep)
       write({ type: 'back', host, keep })
       return undefined
     },

@@ -52,7 +52,7 @@ export function readRecords(lines: readonly ProgressLine[]): Map<string, HostRec
     const record = hosts.get(line.host) ?? emptyRecord()
     hosts.set(line.host, record)
     if (line.type === 'begun') record.doubtful.add(line.task)
-    else if (line.type === 'back') takeBack(record, line.keep)
+    else if (line.type === 'back') truncateRecord(record, line.keep)
     else {
       vars = line.step.vars ?? vars
       record.done.push(line.sameVars ? { ...line.step, vars } : line.step)
@@ -64,7 +64,7 @@ export function readRecords(lines: readonly ProgressLine[]): Map<string, HostRec
 }
 
 /** Discards all but the first `keep` tasks, but remembers which ones changed the host and which handlers they notified. */
-export function takeBack(record: HostRecord, keep: number): void {
+export function truncateRecord(record: HostRecord, keep: number): void {
   const dropped = record.done.slice(keep)
   for (const handler of waiting(record.done)) record.pending.add(handler)
   for (const handler of waiting(record.done.slice(0, keep))) record.pending.delete(handler)

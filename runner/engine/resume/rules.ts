@@ -6,7 +6,7 @@ import { neverChanges } from '../task/keywords.js'
 import type { StepRecord } from './records.js'
 
 /** How a task ended on a host. */
-export interface Ending {
+export interface TaskEndState {
   readonly failed: boolean
   /** True if the host runs nothing further, because it is unreachable or its failure ends the play. */
   readonly isLast: boolean
@@ -15,20 +15,23 @@ export interface Ending {
 }
 
 /** Whether the task is complete, so that a resumed run can skip it. An interrupted loop may have unprocessed items. */
-export function isOver(task: Pick<Task, 'loop'>, { failed, isLast, isInterrupted }: Ending): boolean {
+export function isTaskComplete(
+  task: Pick<Task, 'loop'>,
+  { failed, isLast, isInterrupted }: TaskEndState,
+): boolean {
   return !isLast && !(isInterrupted && (failed || task.loop !== undefined))
 }
 
 /** How a resumed run handles a completed task: restore its results, re-evaluate it silently, or run it again. */
-export type Recall = 'restore' | 'evaluate' | 'run'
+export type ResumeMode = 'restore' | 'evaluate' | 'run'
 
 /** Modules that only change the run's in-memory state and never contact a host. */
-const inMemory = new Set(['include_vars', 'add_host', 'group_by', 'set_stats', 'set_summary'])
+const inMemoryModules = new Set(['include_vars', 'add_host', 'group_by', 'set_stats', 'set_summary'])
 
 /** Chooses the `Recall` for a task. Secrets are not recorded, so a task that set one repeats unless it may change the host. */
-export function recallOf(task: Task, { hidden }: Pick<StepRecord, 'hidden'>): Recall {
+export function resumeModeOf(task: Task, { hidden }: Pick<StepRecord, 'hidden'>): ResumeMode {
   const { module, kind } = task.action
-  if (inMemory.has(module.name)) return 'evaluate'
+  if (inMemoryModules.has(module.name)) return 'evaluate'
   if (!hidden) return 'restore'
   if (module.name === 'set_fact') return 'evaluate'
   return kind === 'module' && !mayChange(task) ? 'run' : 'restore'

@@ -38,12 +38,12 @@ export type ResumeLine = StartLine | FileLine | ProgressLine | EndLine
 
 export const resumeVersion = 2
 
-export function checksOf(extraVars: ReadonlyMap<string, unknown>): Record<string, string> {
-  return Object.fromEntries([...extraVars].map(([name, value]) => [name, checkOf(value)]))
+export function checksumsOf(extraVars: ReadonlyMap<string, unknown>): Record<string, string> {
+  return Object.fromEntries([...extraVars].map(([name, value]) => [name, checksumOf(value)]))
 }
 
 /** Returns one byte of a digest, which detects nearly every change without revealing the value. */
-function checkOf(value: unknown): string {
+function checksumOf(value: unknown): string {
   return createHash('sha256')
     .update(JSON.stringify(value) ?? '')
     .digest('hex')
@@ -54,19 +54,19 @@ function checkOf(value: unknown): string {
  * Compares the host selection, task selection and extra variables of two runs. Returns the options needed to resume `run`.
  * @param hidden variables that are missing from the record, which the user may supply with `-e`
  */
-export function differentOptions(run: StartLine, now: StartLine, hidden: ReadonlySet<string>): string[] {
+export function differentOptions(run: StartLine, current: StartLine, hidden: ReadonlySet<string>): string[] {
   const choices = [
-    ['--shard', run.shard ?? '', now.shard ?? ''],
-    ['--tags', run.tags.join(), now.tags.join()],
-    ['--skip-tags', run.skipTags.join(), now.skipTags.join()],
-    ['--start-at-task', run.startAtTask ?? '', now.startAtTask ?? ''],
+    ['--shard', run.shard ?? '', current.shard ?? ''],
+    ['--tags', run.tags.join(), current.tags.join()],
+    ['--skip-tags', run.skipTags.join(), current.skipTags.join()],
+    ['--start-at-task', run.startAtTask ?? '', current.startAtTask ?? ''],
   ] as const
   const options = choices.flatMap(([name, was, is]) =>
     was === is ? [] : [was === '' ? `no ${name}` : `${name} ${JSON.stringify(was)}`],
   )
-  const names = new Set([...Object.keys(run.extraVars), ...Object.keys(now.extraVars)])
+  const names = new Set([...Object.keys(run.extraVars), ...Object.keys(current.extraVars)])
   const variables = [...names].flatMap((name) => {
-    const [was, is] = [run.extraVars[name], now.extraVars[name]]
+    const [was, is] = [run.extraVars[name], current.extraVars[name]]
     if (was === is || (was === undefined && hidden.has(name))) return []
     return [was === undefined ? `no -e ${name}` : `-e ${name}=… with its value of then`]
   })

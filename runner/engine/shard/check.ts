@@ -4,17 +4,17 @@ import type { Play } from '../../plan/plays.js'
 import type { Files } from '../../syntax/files.js'
 import type { Run } from '../context.js'
 import { playHosts } from '../play/play.js'
-import { nodeProblems, playProblems, type ShardPlace } from './keywords.js'
+import { nodeProblems, playProblems, type ShardMode } from './keywords.js'
 import { readProblems, resultsOf } from './results.js'
 
-const mostShown = 5
+const maxShown = 5
 
 /**
  * Rejects plays that would behave differently when sharded. It checks all selected hosts, so every shard gets the same result.
  * @returns warnings
  * @throws InputError with the location of each problem
  */
-export function checkShards(run: Run, place: ShardPlace, files: Files): Diagnostic[] {
+export function checkShards(run: Run, mode: ShardMode, files: Files): Diagnostic[] {
   const { plan, options } = run
   if (plan.playbooks.length > 1)
     throw usage(
@@ -26,14 +26,14 @@ export function checkShards(run: Run, place: ShardPlace, files: Files): Diagnost
     .filter(({ hosts }) => hosts?.length !== 0)
   const given = { results: resultsOf(selected.map(({ play }) => play)), extraVars: options.extraVars }
   const problems = selected.flatMap(({ play }) => {
-    const own = playProblems(play)
-    if (own.length > 0) return own
+    const playErrors = playProblems(play)
+    if (playErrors.length > 0) return playErrors
     return [
-      ...nodeProblems([...play.nodes, ...play.handlers], place),
+      ...nodeProblems([...play.nodes, ...play.handlers], mode),
       ...readProblems(play, plan, given, files),
     ]
   })
-  if (problems.length > 0) throw new InputError(shortened(problems))
+  if (problems.length > 0) throw new InputError(truncateProblems(problems))
   return orderWarnings(selected)
 }
 
@@ -48,12 +48,12 @@ function hostsOf(run: Run, play: Play): readonly string[] | undefined {
 }
 
 /** Deduplicates and truncates the problems. Tasks inherit keywords, so the same location is often reported many times. */
-export function shortened(problems: readonly Diagnostic[]): Diagnostic[] {
+export function truncateProblems(problems: readonly Diagnostic[]): Diagnostic[] {
   const keyOf = ({ message, span }: Diagnostic) => `${message} ${span?.file.path} ${span?.start}`
   const distinct = [...new Map(problems.map((problem) => [keyOf(problem), problem])).values()]
-  if (distinct.length <= mostShown + 1) return distinct
-  const message = `${distinct.length - mostShown} more places cannot run in shards`
-  return [...distinct.slice(0, mostShown), { code: 'shard', message }]
+  if (distinct.length <= maxShown + 1) return distinct
+  const message = `${distinct.length - maxShown} more places cannot run in shards`
+  return [...distinct.slice(0, maxShown), { code: 'shard', message }]
 }
 
 /** Warns if a play has hosts that the previous play lacks. Shards keep the order of plays only per host, not across hosts. */

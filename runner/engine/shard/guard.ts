@@ -3,9 +3,9 @@ import { RefusedValueError } from '../../expression/compiled.js'
 import { tasksOf } from '../../plan/check/index.js'
 import { allNames } from '../../vars/scope.js'
 import type { Run, ShardGuard } from '../context.js'
-import { shortened } from './check.js'
+import { truncateProblems } from './check.js'
 import { controllerProblem, nodeProblems } from './keywords.js'
-import { foreignResult, liveHostsProblem, resultsOf, resultsOfTasks } from './results.js'
+import { foreignResultProblem, liveHostsProblem, resultsOf, resultsOfTasks } from './results.js'
 
 function refuse({ message, hint }: Diagnostic): never {
   throw new RefusedValueError(message, undefined, hint)
@@ -26,7 +26,7 @@ export function createShardGuard(
     refuseLiveHosts: (name) => refuse(liveHostsProblem(name)),
     checkIncluded(nodes) {
       const problems = nodeProblems(nodes, options.isInPod ? 'pod' : 'process')
-      if (problems.length > 0) throw new InputError(shortened(problems))
+      if (problems.length > 0) throw new InputError(truncateProblems(problems))
       for (const name of resultsOfTasks(nodes.flatMap(tasksOf))) results.add(name)
     },
     checkLocal() {
@@ -35,10 +35,10 @@ export function createShardGuard(
     lookingAt(run, reader, { name: other }) {
       if (other === reader.name || !selected.has(other)) return run
       const checkRead = (name: string): void => {
-        if (name === allNames) refuse(foreignResult('hostvars', other))
+        if (name === allNames) refuse(foreignResultProblem('hostvars', other))
         // Computed variable names are not known statically, so look for them among the reading host's own variables.
         if (results.has(name) || reader.variables.has(name) || reader.included.has(name))
-          refuse(foreignResult(name, other))
+          refuse(foreignResultProblem(name, other))
       }
       const onVariable = (name: string): void => {
         run.onVariable?.(name)

@@ -14,16 +14,16 @@ import type { Span } from '../../source.js'
 import { readsOnly } from '../task/keywords.js'
 
 /** Where the shards run: in processes that the user starts, or in pods. */
-export type ShardPlace = 'process' | 'pod'
+export type ShardMode = 'process' | 'pod'
 
-const withoutShards = 'run this play without shards, or move its work for each host into another playbook'
+const noShardsHint = 'run this play without shards, or move its work for each host into another playbook'
 
-export function refusal(what: string, why: string, span: Span | undefined): Diagnostic {
-  return { code: 'shard', message: `${what} cannot run in shards: ${why}`, span, hint: withoutShards }
+export function shardProblem(what: string, reason: string, span: Span | undefined): Diagnostic {
+  return { code: 'shard', message: `${what} cannot run in shards: ${reason}`, span, hint: noShardsHint }
 }
 
 export const controllerProblem = (span?: Span): Diagnostic =>
-  refusal('a task on the controller', 'it would run in a pod', span)
+  shardProblem('a task on the controller', 'it would run in a pod', span)
 
 const reasons = {
   serial: 'each shard would run a batch at the same time',
@@ -42,7 +42,7 @@ function keywordProblems(
     const value = values[name as keyof typeof reasons]
     const isOff =
       name !== 'max_fail_percentage' && value?.constant && booleanOf(value.constant.value) === false
-    return value && !isOff ? [refusal(`'${name}'`, why, value.span)] : []
+    return value && !isOff ? [shardProblem(`'${name}'`, why, value.span)] : []
   })
 }
 
@@ -74,31 +74,31 @@ const podReasons: Readonly<Record<string, string>> = {
 }
 
 /** Reports the tasks that require coordination between hosts. A dynamic include is checked later, when it is loaded. */
-export function nodeProblems(nodes: readonly PlanNode[], place: ShardPlace): Diagnostic[] {
+export function nodeProblems(nodes: readonly PlanNode[], mode: ShardMode): Diagnostic[] {
   return allNodes(nodes).flatMap((node): Diagnostic[] => {
     if (node.kind === 'block') return []
     if (node.kind === 'include') return keywordProblems(node.task.keywords)
-    if (node.kind === 'task') return [...keywordProblems(node.keywords), ...taskProblems(node, place)]
-    const why = metaReasons[node.action]
-    return why ? [refusal(`'meta: ${node.action}'`, why, node.span)] : []
+    if (node.kind === 'task') return [...keywordProblems(node.keywords), ...taskProblems(node, mode)]
+    const reason = metaReasons[node.action]
+    return reason ? [shardProblem(`'meta: ${node.action}'`, reason, node.span)] : []
   })
 }
 
-function taskProblems(task: Task, place: ShardPlace): Diagnostic[] {
+function taskProblems(task: Task, mode: ShardMode): Diagnostic[] {
   const { name } = task.action.module
-  const why = moduleReasons[name] ?? (place === 'pod' ? podReasons[name] : undefined)
-  if (why) return [refusal(`'${name}'`, why, task.span)]
+  const reason = moduleReasons[name] ?? (mode === 'pod' ? podReasons[name] : undefined)
+  if (reason) return [shardProblem(`'${name}'`, reason, task.span)]
   if (task.action.kind === 'control') return []
-  const local = onController(task.keywords)
-  if (local && place === 'pod') return [controllerProblem(local.span)]
+  const local = findLocalKeyword(task.keywords)
+  if (local && mode === 'pod') return [controllerProblem(local.span)]
   const { delegate_to: delegate } = task.keywords
   return delegate && !local && !readsOnly(task)
-    ? [refusal("'delegate_to'", 'the shards would lock each other out of that host', delegate.span)]
+    ? [shardProblem("'delegate_to'", 'the shards would lock each other out of that host', delegate.span)]
     : []
 }
 
 /** Returns the `delegate_to` or `connection` value that makes a task run on the controller, if any. */
-function onController({ delegate_to: delegate, connection }: Keywords): Compiled | undefined {
+function findLocalKeyword({ delegate_to: delegate, connection }: Keywords): Compiled | undefined {
   if (localNames.has(String(delegate?.constant?.value))) return delegate
   return /(?:^|\.)local$/.test(String(connection?.constant?.value)) ? connection : undefined
 }

@@ -10,7 +10,7 @@ import type { Plan, Play, Task } from '../../plan/plays.js'
 import type { Files } from '../../syntax/files.js'
 import type { Layer } from '../../vars/layers.js'
 import { stackOf } from '../../vars/stack.js'
-import { refusal } from './keywords.js'
+import { shardProblem } from './keywords.js'
 
 /** Returns the variables that these tasks set on a host. A shard has their values only for its own hosts. */
 export function resultsOfTasks(tasks: readonly Task[]): string[] {
@@ -25,14 +25,22 @@ export function resultsOf(plays: readonly Play[]): Set<string> {
   return new Set([...resultsOfTasks(plays.flatMap(allTasks)), ...(gathers ? ['facts'] : [])])
 }
 
-export const foreignResult = (name: string, host = 'another host', span?: Diagnostic['span']): Diagnostic =>
-  refusal(`reading '${name}' of ${host}`, 'a shard has the facts and results of its own hosts only', span)
+export const foreignResultProblem = (
+  name: string,
+  host = 'another host',
+  span?: Diagnostic['span'],
+): Diagnostic =>
+  shardProblem(
+    `reading '${name}' of ${host}`,
+    'a shard has the facts and results of its own hosts only',
+    span,
+  )
 
 /** The magic variables that exclude failed hosts. */
 const liveHosts = ['ansible_play_hosts', 'ansible_play_batch', 'play_hosts']
 
 export const liveHostsProblem = (name: string, span?: Diagnostic['span']): Diagnostic => ({
-  ...refusal(`reading '${name}'`, 'a shard does not see the failures of other shards', span),
+  ...shardProblem(`reading '${name}'`, 'a shard does not see the failures of other shards', span),
   hint: 'ansible_play_hosts_all has the hosts of all shards',
 })
 
@@ -61,7 +69,7 @@ function readsOfValue(value: Compiled, results: ReadonlySet<string>): Diagnostic
     const isFact = name === 'ansible_facts' || factNameOf(name) !== undefined
     const start = span.start + index
     if (results.has(name) || (isFact && results.has('facts')))
-      problems.push(foreignResult(name, undefined, { ...span, start, end: start + text.length }))
+      problems.push(foreignResultProblem(name, undefined, { ...span, start, end: start + text.length }))
   }
   return problems
 }
@@ -73,14 +81,17 @@ export function readProblems(
   given: { readonly results: ReadonlySet<string>; readonly extraVars: ReadonlyMap<string, unknown> },
   files: Files,
 ): Diagnostic[] {
-  const ofInventory = templatesIn(inventoryLayers(inventory))
+  const inventoryTemplates = templatesIn(inventoryLayers(inventory))
   const seen = new Set<Compiled>()
   const visit = (value: Compiled | undefined, layers: readonly Layer[]): Diagnostic[] => {
     if (!value || seen.has(value)) return []
     seen.add(value)
     const used = [...namesIn(value)]
       .filter((name) => !given.extraVars.has(name))
-      .flatMap((name) => [stackOf(layers).winnerOf(name)?.variable.value, ...(ofInventory.get(name) ?? [])])
+      .flatMap((name) => [
+        stackOf(layers).winnerOf(name)?.variable.value,
+        ...(inventoryTemplates.get(name) ?? []),
+      ])
     return [...readsOfValue(value, given.results), ...used.flatMap((each) => visit(each, layers))]
   }
   return allTasks(play).flatMap((task) => {

@@ -21,7 +21,7 @@ const defaultPoll = 15
 /** The first polling interval in seconds. It doubles up to `poll`, so that short jobs return quickly. */
 const firstPause = 0.1
 /** Extra seconds after the time limit, for the job to exit (TERM, then KILL) and for reconnecting to the host. */
-const grace = 15
+const graceSeconds = 15
 
 /** Evaluates `async` and `poll`. Returns undefined without `async`, or if the module cannot run in the background. */
 export function backgroundOf(task: Task, scope: Scope): Background | undefined {
@@ -51,7 +51,7 @@ export function inBackground(
   const note = { fields: 'cmd' in fields ? { cmd: fields.cmd } : {}, limit: background.limit }
   return async (module, host, args, change) => {
     const job = { id: jobs.newJobId(), note, ...background }
-    const run = background.poll > 0 ? waitFor(host, job, kill) : leave(host, job)
+    const run = background.poll > 0 ? pollingRunner(host, job, kill) : detachedRunner(host, job)
     try {
       return await apply(module, { ...host, run }, args, change)
     } catch (error) {
@@ -73,22 +73,22 @@ class LeftRunning extends Error {
   }
 }
 
-function leave(host: ApplyHost, { id, note }: Job): ApplyHost['run'] {
+function detachedRunner(host: ApplyHost, { id, note }: Job): ApplyHost['run'] {
   return async (script) => {
     throw new LeftRunning(jobs.jobFields(id, await start(host, { id, note }, script)))
   }
 }
 
 /** Runs a script as a job and polls until it finishes. Reconnects if the connection is lost. */
-function waitFor(host: ApplyHost, job: Job, kill: AbortSignal): ApplyHost['run'] {
+function pollingRunner(host: ApplyHost, job: Job, kill: AbortSignal): ApplyHost['run'] {
   return async (script) => {
-    const until = Date.now() + 1000 * (job.limit + grace)
+    const until = Date.now() + 1000 * (job.limit + graceSeconds)
     let report = await start(host, job, script)
     for (let pause = firstPause; report.state === 'running'; pause *= 2) {
       await sleep(Math.min(pause, job.poll), job.id, kill)
-      report = await look(host, job.id, until, report)
+      report = await pollJob(host, job.id, until, report)
     }
-    const ended = endOf(report, job)
+    const ended = jobOutput(report, job)
     await jobs.removeJob(host, job.id)
     return ended
   }
@@ -104,7 +104,7 @@ async function start(
     const folder = await jobs.startJob(host, job.id, script, job.note)
     return { state: 'running', folder, note: job.note }
   } catch (error) {
-    if (!isLost(error)) throw error
+    if (!isConnectionLost(error)) throw error
     const report = await jobs.queryJob(host, job.id)
     if (report.state === 'absent') throw error
     return report
@@ -112,7 +112,7 @@ async function start(
 }
 
 /** Polls a job. If the host is unreachable and the deadline has not passed, returns the previous report. */
-async function look(
+async function pollJob(
   host: ApplyHost,
   id: string,
   until: number,
@@ -122,20 +122,20 @@ async function look(
     const report = await jobs.queryJob(host, id)
     if (report.state !== 'running' || Date.now() < until) return report
   } catch (error) {
-    if (!isLost(error) || Date.now() >= until) throw error
+    if (!isConnectionLost(error) || Date.now() >= until) throw error
     return before
   }
   throw new ModuleFailure(`job ${id} still runs after its time limit`, { ansible_job_id: id })
 }
 
 /** Returns the output of a finished job. @throws ModuleFailure if the job hit its time limit or disappeared */
-function endOf(report: jobs.JobReport, job: Job): Completed {
+function jobOutput(report: jobs.JobReport, job: Job): Completed {
   if (report.state === 'finished' && !report.expired) return report.completed
   jobs.jobFields(job.id, report)
   throw new ModuleFailure(`job ${job.id} did not end by itself`)
 }
 
-function isLost(error: unknown): boolean {
+function isConnectionLost(error: unknown): boolean {
   return error instanceof ConnectError || (error instanceof HostError && error.kind === 'lost')
 }
 

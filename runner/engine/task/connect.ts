@@ -28,17 +28,17 @@ export async function openHost(
   if (target.password) run.redactor.add(target.password)
   if (become?.password) run.redactor.add(become.password)
   const { action } = task
-  const awaits = action.kind !== 'control' && action.module.awaitsHost
-  const overlaps = name !== host.name && action.kind === 'module' && action.module.canOverlap
-  const isBack = host.returning && name === host.name
-  const open = () => (isBack ? run.connections.back(target) : run.connections.to(target))
-  const connection = awaits ? undefined : await open()
+  const awaitsHost = action.kind !== 'control' && action.module.awaitsHost
+  const canOverlap = name !== host.name && action.kind === 'module' && action.module.canOverlap
+  const isReturning = host.returning && name === host.name
+  const open = () => (isReturning ? run.connections.back(target) : run.connections.to(target))
+  const connection = awaitsHost ? undefined : await open()
   const onOutput = effective.noLog || quiet ? undefined : context.onOutput
   return createRemote(connection, {
     name,
     user: connection?.user ?? target.user ?? '',
     become,
-    taskOf: overlaps ? host.name : undefined,
+    taskOf: canOverlap ? host.name : undefined,
     environment: environmentOf(task.keywords, scope),
     directory:
       target.connection === 'local' && mayBeAnsible(task.span.file) ? batch.play.playbookDir : undefined,
@@ -47,7 +47,7 @@ export async function openHost(
     stop: context.stop,
     store: run.store,
     ask: run.queryHost,
-    connect: (lost, withinMs) => run.connections.again(within(target, withinMs), lost),
+    connect: (lost, withinMs) => run.connections.again(capConnectTimeout(target, withinMs), lost),
     exclusive: !readsOnly(task),
     onOutput,
   })
@@ -60,7 +60,7 @@ export function scopeOfTarget({ run, batch, host, task }: TaskRun, scope: Scope,
 }
 
 /** Caps the target's connect timeout at the script's timeout. */
-function within(target: Target, ms: number | undefined): Target {
+function capConnectTimeout(target: Target, ms: number | undefined): Target {
   if (ms === undefined) return target
   return { ...target, connectTimeoutMs: Math.min(ms, target.connectTimeoutMs ?? ms) }
 }

@@ -78,7 +78,7 @@ async function sleepWithin(
   context.run.trial?.refuse()
   const limitMs = Math.min(ms, timeoutMs)
   const until = AbortSignal.timeout(limitMs)
-  if (text !== undefined && (await isAsked(context, text, until))) {
+  if (text !== undefined && (await tryPrompt(context, text, until))) {
     if (!until.aborted) return
   } else
     await delay(limitMs, undefined, { signal: context.stop }).catch(() => {
@@ -88,7 +88,7 @@ async function sleepWithin(
 }
 
 /** False where there is no terminal: the text is said, and nobody was waited for. */
-async function isAsked({ run }: TaskRun, text: string, until: AbortSignal): Promise<boolean> {
+async function tryPrompt({ run }: TaskRun, text: string, until: AbortSignal): Promise<boolean> {
   try {
     await run.ask(text, { private: false, until })
     return true

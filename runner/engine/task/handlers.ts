@@ -19,12 +19,12 @@ export function notify(
   task: Task,
   host: HostRun,
   scope: HostScope,
-  ofItems: readonly Notification[],
+  itemNotifications: readonly Notification[],
 ): void {
-  const ofTask = task.notify
+  const taskNotifications = task.notify
     .filter((name) => !dependsOnItem(task, name))
     .map((name) => ({ name: String(name.evaluate(scope)), span: name.span }))
-  for (const { name, span } of [...ofTask, ...ofItems]) {
+  for (const { name, span } of [...taskNotifications, ...itemNotifications]) {
     const matches = handlersFor(run, batch, host, name, task)
     if (!matches) throw new EvaluationError(`no handler of this play is named '${name}'`, span)
     for (const handler of matches) host.notified.add(handler)
@@ -37,30 +37,35 @@ export const handlersOf = ({ play, includedHandlers }: Batch): readonly Handler[
 
 /** Returns the handlers that a name or topic notifies, excluding `caller`. Returns undefined if none matches. */
 function handlersFor(run: Run, batch: Batch, host: HostRun, wanted: string, caller?: Task) {
-  const nameOf = (handler: Task) => nameNow(run, batch, handler, host)
+  const nameOf = (handler: Task) => renderName(run, batch, handler, host)
   const matches = handlersOf(batch)
     .map(taskOfHandler)
-    .filter((handler) => answersTo(handler, nameOf, wanted))
+    .filter((handler) => matchesName(handler, nameOf, wanted))
   if (matches.length === 0) return undefined
   const others = matches.filter((handler) => handler !== caller)
   const listeners = others.filter(({ listen }) => listen.includes(wanted))
   // In Ansible, only one of several listeners with the same name runs.
   const isHidden = (handler: Task, name = isJinja(handler.span.file) && nameOf(handler)): boolean =>
-    Boolean(name) && laterSourceWins(listeners.filter((other) => nameOf(other) === name)) !== handler
-  const named = laterSourceWins(others.filter((handler) => !listeners.includes(handler)))
-  return [...listeners.filter((handler) => !isHidden(handler)), ...(named ? [named] : [])]
+    Boolean(name) && pickByPrecedence(listeners.filter((other) => nameOf(other) === name)) !== handler
+  const matchedByName = pickByPrecedence(others.filter((handler) => !listeners.includes(handler)))
+  return [...listeners.filter((handler) => !isHidden(handler)), ...(matchedByName ? [matchedByName] : [])]
 }
 
 /** Adds the handlers of an included role. Ansible resolves handlers at flush time, so earlier notifications match too. */
-export function addHandlers(run: Run, batch: Batch, handlers: readonly Handler[], around: Layer[]): void {
-  const called = (host: HostRun): Task[] =>
+export function addHandlers(
+  run: Run,
+  batch: Batch,
+  handlers: readonly Handler[],
+  outerLayers: Layer[],
+): void {
+  const notifiedHandlers = (host: HostRun): Task[] =>
     [...host.notifications].flatMap((name) => handlersFor(run, batch, host, name) ?? [])
-  for (const host of batch.hosts) for (const handler of called(host)) host.notified.delete(handler)
+  for (const host of batch.hosts) for (const handler of notifiedHandlers(host)) host.notified.delete(handler)
   for (const handler of handlers) {
-    const task = { ...taskOfHandler(handler), around }
+    const task = { ...taskOfHandler(handler), around: outerLayers }
     batch.includedHandlers.push(handler.kind === 'task' ? task : { ...handler, task })
   }
-  for (const host of batch.hosts) for (const handler of called(host)) host.notified.add(handler)
+  for (const host of batch.hosts) for (const handler of notifiedHandlers(host)) host.notified.add(handler)
 }
 
 /** Adds the `notify` names that depend on the loop item to a changed outcome. Fails the item if one cannot be evaluated. */
@@ -78,18 +83,18 @@ export function withNotifications({ task }: TaskRun, scope: HostScope, outcome: 
 }
 
 function dependsOnItem({ loop, loopControl }: Task, { names }: Compiled): boolean {
-  const ofLoop = [loopControl.loopVar, loopControl.indexVar, 'ansible_loop', 'ansible_loop_var']
-  return loop !== undefined && ofLoop.some((name) => name !== undefined && names.has(name))
+  const loopVarNames = [loopControl.loopVar, loopControl.indexVar, 'ansible_loop', 'ansible_loop_var']
+  return loop !== undefined && loopVarNames.some((name) => name !== undefined && names.has(name))
 }
 
-function answersTo(handler: Task, nameOf: (handler: Task) => string | undefined, wanted: string): boolean {
+function matchesName(handler: Task, nameOf: (handler: Task) => string | undefined, wanted: string): boolean {
   if (handler.listen.includes(wanted)) return true
   const name = nameOf(handler)
   return name !== undefined && (name === wanted || `${handler.role?.name} : ${name}` === wanted)
 }
 
 /** Renders a handler's name for a host. As in Ansible, a name that cannot be rendered matches nothing. */
-function nameNow(
+function renderName(
   run: Run,
   batch: Batch,
   { name, role, layers, around = [] }: Task,
@@ -105,7 +110,7 @@ function nameNow(
 }
 
 /** Picks among handlers with the same name. The last source wins (roles, then the play); within it, the first handler. */
-function laterSourceWins(handlers: readonly Task[]): Task | undefined {
+function pickByPrecedence(handlers: readonly Task[]): Task | undefined {
   const last = handlers.at(-1)
   return handlers.find(({ role, around }) => role === last?.role && around === last?.around)
 }

@@ -12,7 +12,8 @@ export function includeVars(
   scope: Scope,
 ): readonly string[] {
   const { paths, vars } = context.variablesOf(args)
-  const included: [string, Variable][] = args.name === undefined ? [...vars] : [[args.name, together(vars)]]
+  const included: [string, Variable][] =
+    args.name === undefined ? [...vars] : [[args.name, asLazyMapping(vars)]]
   const merges = args.hash_behaviour ? args.hash_behaviour === 'merge' : context.batch.play.mergesMappings
   includeVariables(
     context.host,
@@ -31,7 +32,7 @@ function mergedInto(before: Known | undefined, variable: Variable): Variable {
 }
 
 /** Wraps the variables in one mapping whose entries are evaluated lazily. */
-function together(vars: ReadonlyMap<string, Variable>): Variable {
+function asLazyMapping(vars: ReadonlyMap<string, Variable>): Variable {
   return {
     value: {
       names: new Set([...vars.values()].flatMap(({ value }) => [...value.names])),

@@ -2,7 +2,7 @@ import { InputError } from '../../errors.js'
 import { type Compiled, EvaluationError, type Scope } from '../../expression/compiled.js'
 import { isJinja, mayBeAnsible } from '../../expression/language.js'
 import { toAnsibleResult } from '../../modules/kit/ansible-result.js'
-import { withHomes } from '../../modules/kit/homes.js'
+import { expandHomes } from '../../modules/kit/homes.js'
 import { withHostPaths } from '../../modules/kit/host-paths.js'
 import { type AnyModule, type ApplyHost, HostError, ModuleFailure } from '../../modules/kit/module.js'
 import { isPythonModule } from '../../python/modules.js'
@@ -42,8 +42,8 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     const homes = effective.delegate === undefined ? context.host.homes : new Map()
     const { file } = context.task.span
     // Await in both branches, so that the probes of different tasks are sent in task order.
-    const placed = await (mayBeAnsible(file) ? withHostPaths(action.module, values, host) : values)
-    const args = validateFor(action, await withHomes(placed, host, homes), isJinja(file))
+    const resolvedValues = await (mayBeAnsible(file) ? withHostPaths(action.module, values, host) : values)
+    const args = validateFor(action, await expandHomes(resolvedValues, host, homes), isJinja(file))
     const found = await planModule(action.module, args, host, context.controllerFor(scope))
     const direct = context.run.appliers.for(effective.checkMode, context.task)
     const applier = direct && background ? inBackground(direct, background, found, context.kill) : direct
@@ -81,11 +81,11 @@ function deferredAttempt(
   label: string | undefined,
 ): Attempt {
   const finish = async (): Promise<ItemOutcome> => ({ ...(await work(effective)), label, effective })
-  return { effective, finish: () => guarded(label, effective, finish) }
+  return { effective, finish: () => catchItemErrors(label, effective, finish) }
 }
 
 /** A planned change, its target host and its applier (undefined in check mode). */
-interface Work {
+interface PendingChange {
   readonly planned: Planned
   readonly host: ApplyHost
   readonly applier: Applier | undefined
@@ -94,7 +94,7 @@ interface Work {
 function moduleAttempt(
   context: TaskRun,
   module: AnyModule,
-  { planned, host, applier }: Work,
+  { planned, host, applier }: PendingChange,
   effective: Effective,
   label: string | undefined,
 ): Attempt {
@@ -126,7 +126,7 @@ function moduleAttempt(
     effective,
     reads,
     waits: planned.change?.waits !== undefined,
-    finish: () => guarded(label, effective, finish),
+    finish: () => catchItemErrors(label, effective, finish),
   }
 }
 
@@ -145,7 +145,7 @@ function rejectRunOnce({ batch, task }: TaskRun): void {
   )
 }
 
-async function guarded(
+async function catchItemErrors(
   label: string | undefined,
   effective: Effective | undefined,
   work: () => Promise<ItemOutcome>,
@@ -164,7 +164,7 @@ async function guarded(
 }
 
 /** Returns the outcome of a task that a false condition skips. */
-export function leftOutItem(condition: Compiled): ItemOutcome {
+export function skippedByCondition(condition: Compiled): ItemOutcome {
   return skippedItem(undefined, conditionText(condition))
 }
 

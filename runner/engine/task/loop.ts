@@ -39,7 +39,7 @@ export async function runLoop(
     prefetched.set(
       0,
       await context.begun.then(
-        (begun) => begun.items ?? [],
+        (attempt) => attempt.items ?? [],
         () => [],
       ),
     )
@@ -74,7 +74,7 @@ export async function runLoop(
       result: { ...outcome.result, item: items[index], ...Object.fromEntries(item.vars) },
     })
     if (outcome.facts) current = withFacts(current, outcome.facts)
-    if (endsLoop(outcome) || breaks(context, item.scope, outcome, outcomes)) break
+    if (endsLoop(outcome) || shouldBreak(context, item.scope, outcome, outcomes)) break
     if (pauseMs > 0 && index + 1 < items.length)
       await delay(pauseMs, undefined, { signal: stop }).catch(() => undefined)
   }
@@ -96,10 +96,10 @@ function prefetchItems(
   count: number,
 ): Promise<Attempt>[] {
   const { register, span } = context.task
-  const early = register && isJinja(span.file) ? withPending(scope, register) : scope
+  const prefetchScope = register && isJinja(span.file) ? withPending(scope, register) : scope
   const attempts: Promise<Attempt>[] = []
   for (let index = from; index < Math.min(items.length, from + count); index++) {
-    const item = prepare(context, early, items, index)
+    const item = prepare(context, prefetchScope, items, index)
     if (item.failure || context.run.effects.count > 0) break
     const attempt = prefetchItem(context, item.scope, item.label)
     // Node.js would end the run at an unhandled rejection. The item's turn handles it.
@@ -124,8 +124,8 @@ function endsLoop({ status, effective }: ItemOutcome): boolean {
 
 /** False if an item may depend on the result of the one before it. */
 function canPrefetchItems({ run, task: { loopControl, until, retries, action } }: TaskRun): boolean {
-  const isOneByOne = loopControl.pause || loopControl.breakWhen || until || retries
-  return run.options.prefetch && action.kind === 'module' && !isOneByOne
+  const isSequential = loopControl.pause || loopControl.breakWhen || until || retries
+  return run.options.prefetch && action.kind === 'module' && !isSequential
 }
 
 /** Items see the facts that those before them have set: `all: <%= [...all, item] %>`. */
@@ -134,7 +134,12 @@ function withFacts(scope: HostScope, facts: Readonly<Record<string, unknown>>): 
 }
 
 /** `break_when`, over the item and what was registered of it. A condition that cannot be told fails the loop. */
-function breaks(context: TaskRun, scope: HostScope, outcome: ItemOutcome, outcomes: ItemOutcome[]): boolean {
+function shouldBreak(
+  context: TaskRun,
+  scope: HostScope,
+  outcome: ItemOutcome,
+  outcomes: ItemOutcome[],
+): boolean {
   const { breakWhen } = context.task.loopControl
   if (!breakWhen) return false
   try {
@@ -184,14 +189,14 @@ export function loopItems(
   try {
     return { items: listOf(loop!, scope) }
   } catch (error) {
-    const leftOut = leavesOut(keywords.when, scope)
+    const leftOut = findFalseCondition(keywords.when, scope)
     if (leftOut) return { items: [], leftOut }
     throw error
   }
 }
 
 /** Without an item, some conditions cannot be told: then the error of the loop is the news. */
-function leavesOut(conditions: readonly Compiled[], scope: Scope): Compiled | undefined {
+function findFalseCondition(conditions: readonly Compiled[], scope: Scope): Compiled | undefined {
   try {
     return firstFalse(conditions, scope, 'when')
   } catch {

@@ -2,11 +2,11 @@ import type { Scope } from '../../expression/compiled.js'
 import { moduleFactName } from '../../expression/jinja/module-facts.js'
 import type { Meta } from '../../plan/plays.js'
 import type { Batch, Run } from '../context.js'
-import { type HostRun, isGone, setState, updateHost } from '../host/host.js'
+import { type HostRun, isRemoved, setState, updateHost } from '../host/host.js'
 import { firstFalse } from './keywords.js'
 
 /** The outcome of a meta action: whether it was skipped, and whether it removed the host from the play. */
-export interface MetaDone {
+export interface MetaResult {
   readonly skipped: boolean
   readonly removed: boolean
 }
@@ -25,7 +25,7 @@ export async function performMeta(
   meta: Meta,
   host: HostRun,
   scope: Scope,
-): Promise<MetaDone> {
+): Promise<MetaResult> {
   if (firstFalse(meta.when, scope, 'when')) return { skipped: true, removed: false }
   if (!affectsHostOnly.has(meta.action)) run.trial?.refuse()
   const isEnd = meta.action === 'end_batch' || meta.action === 'end_play'
@@ -47,6 +47,6 @@ export async function performMeta(
 function readmit(run: Run, batch: Batch): void {
   for (const name of batch.allHosts) {
     const host = run.hosts.get(name)
-    if (host && isGone(host)) setState(host, 'finished')
+    if (host && isRemoved(host)) setState(host, 'finished')
   }
 }

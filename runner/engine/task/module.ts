@@ -190,7 +190,7 @@ const kinds: Readonly<Record<string, string>> = {
 }
 
 /** Messages for resources that require something to be absent, such as an unused ID or a removed user. */
-const obstacles: Readonly<Record<string, (name: string) => string>> = {
+const conflictMessages: Readonly<Record<string, (name: string) => string>> = {
   uid: (id) => `the UID ${id} belongs to another user`,
   gid: (id) => `the GID ${id} belongs to another group`,
   no_user: (name) => `the group is the primary group of the user ${name}`,
@@ -205,5 +205,5 @@ function ansibleMessageFields(resource: Resource, reason: string): ResultFields 
 function reasonFor(resource: Resource): string {
   const [kind = '', ...words] = resource.split(':')
   const name = words.join(':')
-  return obstacles[kind]?.(name) ?? `${kinds[kind] ?? kind} ${name} does not exist`
+  return conflictMessages[kind]?.(name) ?? `${kinds[kind] ?? kind} ${name} does not exist`
 }

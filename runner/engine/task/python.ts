@@ -62,5 +62,5 @@ export async function runPython(
   }
 }
 
-const messageOf = (said: unknown, status: string): string =>
-  typeof said === 'string' ? said : (JSON.stringify(said) ?? `the module says that it ${status}`)
+const messageOf = (message: unknown, status: string): string =>
+  typeof message === 'string' ? message : (JSON.stringify(message) ?? `the module says that it ${status}`)

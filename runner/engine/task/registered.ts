@@ -1,7 +1,7 @@
 import { isJinja } from '../../expression/language.js'
 import type { Task } from '../../plan/plays.js'
 import type { HostScope } from '../../vars/scope.js'
-import { isLost } from '../host/host.js'
+import { isUnreachableOrLocked } from '../host/host.js'
 import { layerOf } from '../variables/layers.js'
 import type { ItemOutcome, TaskRun } from './task-run.js'
 import { partlyKnown } from './unknown.js'
@@ -10,7 +10,7 @@ import { partlyKnown } from './unknown.js'
 export function withResult(context: TaskRun, scope: HostScope, outcome: ItemOutcome): HostScope {
   const { register } = context.task
   if (!register) return scope
-  return scope.extend([layerOf('set-fact', new Map([[register, registered(context, outcome)]]))])
+  return scope.extend([layerOf('set-fact', new Map([[register, registeredValue(context, outcome)]]))])
 }
 
 /** Whether the item changed the host. A failed item, such as a command that ran, reports this in its `changed` field. */
@@ -19,18 +19,21 @@ export function hasChanged({ status, result }: ItemOutcome): boolean {
 }
 
 /** Returns the value that `register` stores for one item. In check mode, the fields that applying would set are unknown. */
-export function registered(context: TaskRun, outcome: ItemOutcome): unknown {
+export function registeredValue(context: TaskRun, outcome: ItemOutcome): unknown {
   const { task, title } = context
   const flags = {
     changed: hasChanged(outcome),
     failed: outcome.status === 'failed',
-    ...rareFlags(task, { skipped: outcome.status === 'skipped', unreachable: isLost(outcome.status) }),
+    ...optionalFlags(task, {
+      skipped: outcome.status === 'skipped',
+      unreachable: isUnreachableOrLocked(outcome.status),
+    }),
   }
   if (outcome.status === 'unknown')
     return partlyKnown(itemOf(task, outcome), String(outcome.result.unknown_because))
   // Ansible playbooks use `check_mode: true` in a real run to read a module's prediction.
-  const isAsked = !context.run.options.check && isJinja(task.span.file)
-  if (outcome.predicted && !isAsked) return partlyKnown({ ...itemOf(task, outcome), ...flags }, title)
+  const wantsPrediction = !context.run.options.check && isJinja(task.span.file)
+  if (outcome.predicted && !wantsPrediction) return partlyKnown({ ...itemOf(task, outcome), ...flags }, title)
   return { ...outcome.result, ...flags }
 }
 
@@ -40,7 +43,7 @@ function itemOf({ loop, loopControl: { loopVar } }: Task, { result }: ItemOutcom
 }
 
 /** Omits false flags in Jinja files, because Ansible playbooks test `result.skipped is defined`. */
-function rareFlags(
+function optionalFlags(
   { span }: Pick<Task, 'span'>,
   flags: Readonly<Record<string, boolean>>,
 ): Readonly<Record<string, boolean>> {

@@ -6,14 +6,14 @@ import { type Compiled, constant, type Scope } from '../../expression/compiled.j
 import { givesFacts } from '../../modules/facts/groups.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
-import { createHostRun, type HostRun, isLost, setVariable, updateHost } from '../host/host.js'
+import { createHostRun, type HostRun, isUnreachableOrLocked, setVariable, updateHost } from '../host/host.js'
 import { mayChange } from '../resume/rules.js'
 import { taskScope, varsFilesOf } from '../variables/scope.js'
 import { beginItem, failedItem, prefetchItem } from './item.js'
 import { asCount, type Effective, firstFalse } from './keywords.js'
 import { prefetchLoop, runLoop } from './loop.js'
 import { hideOutcome } from './redact.js'
-import { hasChanged, registered, withResult } from './registered.js'
+import { hasChanged, registeredValue, withResult } from './registered.js'
 import { retryReason } from './retry-reason.js'
 import type { Attempt, ItemOutcome, Notification, TaskRun } from './task-run.js'
 import { UnknownError } from './unknown.js'
@@ -38,10 +38,10 @@ export async function runTask(context: TaskRun, includes: readonly Layer[]): Pro
   const { run, host } = context
   const outcomes = await allItems(context, includes)
   const effective = outcomes.find((outcome) => outcome.effective)?.effective
-  const status = overall(outcomes)
+  const status = overallStatus(outcomes)
   const noLog = outcomes.some((outcome) => outcome.effective?.noLog)
   if (noLog) for (const outcome of outcomes) hideOutcome(run.redactor, outcome)
-  remember(context, outcomes, status)
+  storeResults(context, outcomes, status)
   const failing =
     (status === 'failed' && (effective?.ignoreErrors ?? ignoresErrors(context, includes))) ||
     (status === 'unreachable' && (effective?.ignoreUnreachable ?? false))
@@ -90,11 +90,11 @@ async function allItems(context: TaskRun, includes: readonly Layer[]): Promise<I
   if (leftOut && !task.retries && !task.delay) return [leftOut]
   const scope = scopeOfTask(context, includes)
   try {
-    if (!task.loop) return [await untilDone(context, scope, scope, undefined)]
+    if (!task.loop) return [await runWithRetries(context, scope, scope, undefined)]
     return await runLoop(context, scope, {
       scopeIn: (view) => scopeOfTask(view, includes),
       applyConditions: (itemScope, outcome) => applyConditions(context, itemScope, outcome),
-      repeat: (itemScope, label) => untilDone(context, scope, itemScope, label),
+      repeat: (itemScope, label) => runWithRetries(context, scope, itemScope, label),
     })
   } catch (error) {
     return [failedItem(undefined, error)]
@@ -109,7 +109,7 @@ export async function beginTask(context: TaskRun, scope: HostScope): Promise<Att
 }
 
 /** Runs one item, retrying according to `until`, `retries` and `delay`. Ansible's defaults are 3 retries and 5 seconds. */
-async function untilDone(
+async function runWithRetries(
   context: TaskRun,
   scope: HostScope,
   itemScope: HostScope,
@@ -124,7 +124,7 @@ async function untilDone(
     // Conditions such as `changed_when` may read `attempts`.
     const counted = retries > 0 ? withAttempts(finished, attempt) : finished
     const outcome = await applyConditions(context, itemScope, counted)
-    if (!repeats || outcome.status === 'skipped' || isLost(outcome.status)) return outcome
+    if (!repeats || outcome.status === 'skipped' || isUnreachableOrLocked(outcome.status)) return outcome
     let unmet: Compiled | undefined
     try {
       // A predicted change has no result for `until` to check.
@@ -167,8 +167,8 @@ async function prefetchedOrNew(
   label: string | undefined,
 ): Promise<Attempt> {
   // Await only if there is an attempt. Otherwise, this task's script must be sent before those of later tasks.
-  const begun = context.begun && (await context.begun)
-  return begun && !begun.failed ? begun : beginItem(context, scope, label)
+  const prefetched = context.begun && (await context.begun)
+  return prefetched && !prefetched.failed ? prefetched : beginItem(context, scope, label)
 }
 
 /**
@@ -180,17 +180,21 @@ async function applyConditions(
   scope: HostScope,
   outcome: ItemOutcome,
 ): Promise<ItemOutcome> {
-  const judged = await judge(context, scope, outcome)
-  if (!context.mayHaveChanged || judged.status !== 'ok' || !mayChange(context.task)) return judged
+  const evaluated = await evaluateStatus(context, scope, outcome)
+  if (!context.mayHaveChanged || evaluated.status !== 'ok' || !mayChange(context.task)) return evaluated
   return {
-    ...judged,
+    ...evaluated,
     status: 'changed',
     summary: ['the interrupted run may have changed this'],
   }
 }
 
 /** Evaluates `failed_when` and `changed_when` against the module's result. */
-async function judge(context: TaskRun, scope: HostScope, outcome: ItemOutcome): Promise<ItemOutcome> {
+async function evaluateStatus(
+  context: TaskRun,
+  scope: HostScope,
+  outcome: ItemOutcome,
+): Promise<ItemOutcome> {
   const { changedWhen, failedWhen } = context.task
   if ((!changedWhen && !failedWhen) || !['ok', 'changed', 'failed'].includes(outcome.status)) return outcome
   try {
@@ -227,14 +231,14 @@ function evaluateChangedWhen(
   }
 }
 
-function remember(context: TaskRun, outcomes: readonly ItemOutcome[], status: TaskStatus): void {
+function storeResults(context: TaskRun, outcomes: readonly ItemOutcome[], status: TaskStatus): void {
   const { task, host } = context
   for (const outcome of outcomes) {
     const owner = factsOwner(context, outcome.effective)
     for (const [name, value] of Object.entries(outcome.facts ?? {})) setVariable(owner, name, constant(value))
     const facts = outcome.result.facts
     if (givesFacts(task.action.module.name) && facts && typeof facts === 'object')
-      gathered(owner, facts, outcome.result.gather_subset)
+      mergeFacts(owner, facts, outcome.result.gather_subset)
     if (outcome.status === 'unknown') {
       host.planned.push({ task: context.title, provides: ['*'] })
       if (task.action.module.name === 'set_fact')
@@ -243,12 +247,12 @@ function remember(context: TaskRun, outcomes: readonly ItemOutcome[], status: Ta
     }
   }
   if (!task.register) return
-  const values = outcomes.map((outcome) => registered(context, outcome))
+  const values = outcomes.map((outcome) => registeredValue(context, outcome))
   setVariable(host, task.register, constant(task.loop ? loopResult(values, outcomes, status) : values[0]))
 }
 
 /** Merges new facts into those gathered earlier, as Ansible does. */
-function gathered(host: HostRun, facts: object, groups: unknown): void {
+function mergeFacts(host: HostRun, facts: object, groups: unknown): void {
   updateHost(host, { facts: { ...host.facts, ...facts } })
   if (Array.isArray(groups)) for (const group of groups) host.factGroups.add(group)
 }
@@ -263,11 +267,11 @@ function factsOwner({ run, host }: TaskRun, effective: Effective | undefined): H
   return found
 }
 
-function unknownValue(because: string): Compiled {
+function unknownValue(reason: string): Compiled {
   return {
     names: new Set(),
     evaluate: () => {
-      throw new UnknownError(because)
+      throw new UnknownError(reason)
     },
   }
 }
@@ -292,7 +296,7 @@ function loopResult(values: readonly unknown[], outcomes: readonly ItemOutcome[]
 }
 
 /** Combines the statuses of a task's items. The worst one wins, and the task is skipped only if every item was. */
-function overall(outcomes: readonly ItemOutcome[]): TaskStatus {
+function overallStatus(outcomes: readonly ItemOutcome[]): TaskStatus {
   const order: readonly TaskStatus[] = ['locked', 'unreachable', 'failed', 'changed', 'unknown', 'ok']
   return order.find((status) => outcomes.some((outcome) => outcome.status === status)) ?? 'skipped'
 }
@@ -313,10 +317,10 @@ function censor(result: HostTaskResult): HostTaskResult {
     items: result.items.map(({ status, message, hint }) => ({
       status,
       // Connection errors are safe to show, because the task's arguments were never sent.
-      ...(isLost(status) && { hint }),
+      ...(isUnreachableOrLocked(status) && { hint }),
       summary: [],
       differences: [],
-      message: isLost(status) ? message : status === 'failed' ? hidden : undefined,
+      message: isUnreachableOrLocked(status) ? message : status === 'failed' ? hidden : undefined,
       result: { censored: hidden },
     })),
   }

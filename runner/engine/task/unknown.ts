@@ -17,14 +17,14 @@ export function unknownCause(error: unknown): UnknownError | undefined {
 }
 
 /** Returns a partly known result. Reading any other field, or listing the fields, throws `UnknownError`. */
-export function partlyKnown(fields: Readonly<Record<string, unknown>>, because: string): unknown {
+export function partlyKnown(fields: Readonly<Record<string, unknown>>, reason: string): unknown {
   return new Proxy(fields, {
     get(target, key) {
       if (typeof key === 'symbol' || Object.hasOwn(target, key)) return Reflect.get(target, key)
-      throw new UnknownError(because)
+      throw new UnknownError(reason)
     },
     ownKeys() {
-      throw new UnknownError(because)
+      throw new UnknownError(reason)
     },
   })
 }

@@ -3,7 +3,7 @@ import type { Batch, Run } from '../context.js'
 import { currentRevision, isUnchangedSince } from '../host/revisions.js'
 
 /** Below this number of reads, repeating them is cheaper than sharing the result. */
-const manyReads = 16
+const cacheThreshold = 16
 
 /** The result of revalidating `hostvars` reads, and the state that it is valid for. */
 interface Comparison {
@@ -30,11 +30,11 @@ export function confirmReads(
   batch: Batch,
   hostvarsIn: (run: Run) => object,
 ): boolean | undefined {
-  if (reads.length < manyReads || !run.options.prefetch) return undefined
-  const ofBatch = comparisons.get(batch.hosts) ?? new WeakMap<readonly HostRead[], Comparison>()
-  comparisons.set(batch.hosts, ofBatch)
-  const last = ofBatch.get(reads)
-  if (last && stillHolds(last, run)) {
+  if (reads.length < cacheThreshold || !run.options.prefetch) return undefined
+  const batchComparisons = comparisons.get(batch.hosts) ?? new WeakMap<readonly HostRead[], Comparison>()
+  comparisons.set(batch.hosts, batchComparisons)
+  const last = batchComparisons.get(reads)
+  if (last && isStillValid(last, run)) {
     if (last.isCurrent && run.onVariable) for (const name of last.names) run.onVariable(name)
     return last.isCurrent
   }
@@ -52,11 +52,11 @@ export function confirmReads(
     inventory: run.inventory.current,
     secretNames: run.secretNames.size,
   }
-  if (!mayDiffer) ofBatch.set(reads, { isCurrent, names, ...state })
+  if (!mayDiffer) batchComparisons.set(reads, { isCurrent, names, ...state })
   return isCurrent
 }
 
-function stillHolds({ revision, names, inventory, secretNames }: Comparison, run: Run): boolean {
+function isStillValid({ revision, names, inventory, secretNames }: Comparison, run: Run): boolean {
   return (
     inventory === run.inventory.current &&
     secretNames === run.secretNames.size &&

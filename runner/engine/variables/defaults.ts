@@ -14,17 +14,17 @@ export interface Sources {
 }
 
 /** Looks up a connection variable under both of its names, `ansible_NAME` and `ansible_ssh_NAME`. */
-const either = ({ scope }: Sources, name: string): unknown =>
+const connectionVariable = ({ scope }: Sources, name: string): unknown =>
   (scope.lookup(`ansible_${name}`) ?? scope.lookup(`ansible_ssh_${name}`))?.value
 
-const host = (sources: Sources): unknown => either(sources, 'host') ?? sources.host
+const host = (sources: Sources): unknown => connectionVariable(sources, 'host') ?? sources.host
 
 const user = (sources: Sources): unknown =>
-  either(sources, 'user') ?? sources.remoteUser() ?? sources.run.options.connection.user
+  connectionVariable(sources, 'user') ?? sources.remoteUser() ?? sources.run.options.connection.user
 
 function port(sources: Sources): unknown {
   const { port: configured } = sources.run.options.connection
-  return either(sources, 'port') ?? (configured === undefined ? undefined : Number(configured))
+  return connectionVariable(sources, 'port') ?? (configured === undefined ? undefined : Number(configured))
 }
 
 /** Ansible's default values for variables that are not set. */

@@ -9,21 +9,21 @@ export interface FilesOfHost {
   readonly problem?: EvaluationError | undefined
 }
 
-interface Known {
+interface CacheEntry {
   readonly facts: HostRun['facts']
   readonly found: FilesOfHost
 }
 
-const nothing: FilesOfHost = { layers: new Map() }
-const known = new WeakMap<readonly HostVarsFile[], WeakMap<HostRun, Known>>()
+const noFiles: FilesOfHost = { layers: new Map() }
+const known = new WeakMap<readonly HostVarsFile[], WeakMap<HostRun, CacheEntry>>()
 
 /**
  * Loads the `vars_files` whose names depend on the host, keyed by the placeholder layer they replace. As in Ansible, a name
  * that cannot be evaluated is skipped until the host's facts are gathered. After that, it is an error.
  */
 export function filesOfHost(files: readonly HostVarsFile[], host: HostRun, scope: () => Scope): FilesOfHost {
-  if (files.length === 0) return nothing
-  const byHost = known.get(files) ?? new WeakMap<HostRun, Known>()
+  if (files.length === 0) return noFiles
+  const byHost = known.get(files) ?? new WeakMap<HostRun, CacheEntry>()
   known.set(files, byHost)
   const last = byHost.get(host)
   if (last && last.facts === host.facts) return last.found
@@ -37,7 +37,7 @@ function readAll(files: readonly HostVarsFile[], host: HostRun, scope: Scope): F
   let problem: EvaluationError | undefined
   for (const file of files) {
     try {
-      const names = evaluated(file, host, scope)
+      const names = evaluateNames(file, host, scope)
       if (names) layers.set(file.place, file.read(names))
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error
@@ -47,7 +47,7 @@ function readAll(files: readonly HostVarsFile[], host: HostRun, scope: Scope): F
   return { layers, problem }
 }
 
-function evaluated(file: HostVarsFile, host: HostRun, scope: Scope): string[] | undefined {
+function evaluateNames(file: HostVarsFile, host: HostRun, scope: Scope): string[] | undefined {
   try {
     return file.names.map((name) => String(name.evaluate(scope)))
   } catch (error) {

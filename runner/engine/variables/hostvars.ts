@@ -1,6 +1,6 @@
 import { EvaluationError } from '../../expression/compiled.js'
 import { hostVarsName } from '../../expression/javascript/names.js'
-import { lazyView, withoutPlay } from '../../expression/jinja/hostvars.js'
+import { hostOnlyPrefix, lazyView } from '../../expression/jinja/hostvars.js'
 import { markVolatile, trackHostRead } from '../../expression/variable-cache.js'
 import { allNames, type HostScope } from '../../vars/scope.js'
 import type { Run } from '../context.js'
@@ -45,17 +45,18 @@ let depth = 0
 
 function viewOf(run: Run, host: HostRun, scopeOf: ScopeOfHost): object {
   const { trial, shard } = run
-  const sides: { readonly scope: HostScope; names?: ReadonlySet<string> }[] = []
-  const sideOf = (key: string) => {
-    const isForJinja = key.startsWith(withoutPlay)
-    sides[Number(isForJinja)] ??= { scope: scopeOf(host, run, isForJinja) }
-    return sides[Number(isForJinja)]!
+  const languageScopes: { readonly scope: HostScope; names?: ReadonlySet<string> }[] = []
+  const languageScopeFor = (key: string) => {
+    const isForJinja = key.startsWith(hostOnlyPrefix)
+    languageScopes[Number(isForJinja)] ??= { scope: scopeOf(host, run, isForJinja) }
+    return languageScopes[Number(isForJinja)]!
   }
-  const nameIn = (key: string): string => (key.startsWith(withoutPlay) ? key.slice(withoutPlay.length) : key)
+  const nameIn = (key: string): string =>
+    key.startsWith(hostOnlyPrefix) ? key.slice(hostOnlyPrefix.length) : key
   const namesFor = (key: string): ReadonlySet<string> => {
-    const side = sideOf(key)
-    side.names ??= new Set(side.scope.names())
-    return side.names
+    const languageScope = languageScopeFor(key)
+    languageScope.names ??= new Set(languageScope.scope.names())
+    return languageScope.names
   }
   const listed = (key: string): string[] => {
     markVolatile()
@@ -78,17 +79,17 @@ function viewOf(run: Run, host: HostRun, scopeOf: ScopeOfHost): object {
       return names
     },
     has(key) {
-      if (key === withoutPlay) return true
+      if (key === hostOnlyPrefix) return true
       shard?.checkRead?.(nameIn(key))
       // `'facts' in hostvars[host]` must report whether facts were gathered, because reading missing facts throws.
-      const isThere = nameIn(key) === 'facts' ? host.facts !== undefined : namesFor(key).has(nameIn(key))
-      if (key === 'facts') trackHostRead({ host: host.name, name: key, was: isThere, isPresence: true })
+      const exists = nameIn(key) === 'facts' ? host.facts !== undefined : namesFor(key).has(nameIn(key))
+      if (key === 'facts') trackHostRead({ host: host.name, name: key, was: exists, isPresence: true })
       else markVolatile()
-      trial?.onLook(host.name, (variables) => key in variables, isThere)
-      return isThere
+      trial?.onLook(host.name, (variables) => key in variables, exists)
+      return exists
     },
     get(key) {
-      const value = key === withoutPlay ? listed(key) : read(nameIn(key), sideOf(key))
+      const value = key === hostOnlyPrefix ? listed(key) : read(nameIn(key), languageScopeFor(key))
       trackHostRead({ host: host.name, name: key, was: value })
       trial?.onLook(host.name, (variables) => Reflect.get(variables, key), value)
       return value

@@ -9,7 +9,7 @@ import type { Layer } from '../../vars/layers.js'
 import { collectionOf, type MagicName } from '../../vars/magic.js'
 import type { HostScope, Magic } from '../../vars/scope.js'
 import type { Batch, Run } from '../context.js'
-import { type HostRun, isGone } from '../host/host.js'
+import { type HostRun, isRemoved } from '../host/host.js'
 import { currentRevision, isUnchangedSince } from '../host/revisions.js'
 import { ansibleDefaults } from './defaults.js'
 import { hostVariables, type ScopeOfHost } from './hostvars.js'
@@ -31,7 +31,7 @@ export interface ScopeParts {
 }
 
 /** Where in a run a variable is asked for. */
-interface Place {
+interface MagicContext {
   readonly run: Run
   readonly batch: Batch
   readonly host: HostRun
@@ -47,14 +47,14 @@ export const scopesOfHosts =
   (other, run, isForJinja) =>
     createScope(run, batch, other, { isOutsidePlay: isForJinja && isJinja(batch.play.span.file) })
 
-const ofPlay = /^(?:ansible_(?:play_|role_names|dependent_|search_path|failed_)|play_hosts|omit)/
+const playVarPattern = /^(?:ansible_(?:play_|role_names|dependent_|search_path|failed_)|play_hosts|omit)/
 
-type Computed = (place: Place) => unknown
+type Computed = (context: MagicContext) => unknown
 
 /** Ansible defines the lists only in a role that another one uses. */
 const parentsOf = ({ parents, isJinja }: RoleInfo) => (isJinja && parents.length === 0 ? undefined : parents)
 
-const inRole = {
+const roleVariables = {
   role_name: ({ name }) => name,
   role_path: ({ path }) => path,
   ansible_role_name: ({ name }) => name,
@@ -63,14 +63,17 @@ const inRole = {
   ansible_parent_role_paths: (role) => parentsOf(role)?.map(({ path }) => path),
 } satisfies Partial<Record<MagicName, (role: RoleInfo) => unknown>>
 
-const afterFailure = {
+const failureVariables = {
   ansible_failed_task: ({ task, action }) => ({ name: task, ...(action !== undefined && { action }) }),
   ansible_failed_result: ({ result }) => ({ changed: false, ...(result as object), failed: true }),
 } satisfies Partial<Record<MagicName, (failure: NonNullable<HostRun['failure']>) => unknown>>
 
 /** `vars` is the expression's own; a loop sets its two itself. */
-type ElsewhereName = 'vars' | 'ansible_loop_var' | 'ansible_index_var'
-type AlwaysName = Exclude<MagicName, keyof typeof inRole | keyof typeof afterFailure | ElsewhereName>
+type ExternalName = 'vars' | 'ansible_loop_var' | 'ansible_index_var'
+type AlwaysName = Exclude<
+  MagicName,
+  keyof typeof roleVariables | keyof typeof failureVariables | ExternalName
+>
 
 const always: Readonly<Record<AlwaysName, Computed>> = {
   inventory_hostname: ({ host }) => host.name,
@@ -87,10 +90,10 @@ const always: Readonly<Record<AlwaysName, Computed>> = {
   ansible_dependent_role_names: ({ batch }) => batch.play.roleNames.dependencies,
   ansible_role_names: ({ batch }) => [...new Set(Object.values(batch.play.roleNames).flat())],
   ansible_play_name: ({ batch }) => batch.playName,
-  ansible_play_hosts: (place) => remainingHosts(place, 'ansible_play_hosts').ofPlay,
+  ansible_play_hosts: (context) => remainingHosts(context, 'ansible_play_hosts').ofPlay,
   ansible_play_hosts_all: ({ batch }) => batch.allHosts,
-  ansible_play_batch: (place) => remainingHosts(place, 'ansible_play_batch').ofBatch,
-  play_hosts: (place) => remainingHosts(place, 'ansible_play_batch').ofBatch,
+  ansible_play_batch: (context) => remainingHosts(context, 'ansible_play_batch').ofBatch,
+  play_hosts: (context) => remainingHosts(context, 'ansible_play_batch').ofBatch,
   ansible_search_path: searchPath,
   tsplay_version: ({ run }) => run.options.version,
   ansible_check_mode: ({ run }) => run.options.check,
@@ -105,7 +108,7 @@ const always: Readonly<Record<AlwaysName, Computed>> = {
 }
 
 /** The magic variables at a place. Every task makes a scope or two on every host: nothing is computed before it is asked for. */
-export class MagicOfPlace implements Magic, Place {
+export class MagicVariables implements Magic, MagicContext {
   constructor(
     readonly run: Run,
     readonly batch: Batch,
@@ -115,25 +118,25 @@ export class MagicOfPlace implements Magic, Place {
   ) {}
 
   get(name: string): (() => unknown) | undefined {
-    if (this.parts.isOutsidePlay && ofPlay.test(name)) return undefined
-    const compute = own(always, name)
+    if (this.parts.isOutsidePlay && playVarPattern.test(name)) return undefined
+    const compute = getOwn(always, name)
     if (compute) return () => compute(this)
     if (name.startsWith(defaultPrefix))
       return () => this.defaultOf(name.slice(defaultPrefix.length) as DefaultedName)
     const { role } = this.parts
-    const ofRole = role && own(inRole, name)
-    if (ofRole) return () => ofRole(role)
+    const roleGetter = role && getOwn(roleVariables, name)
+    if (roleGetter) return () => roleGetter(role)
     const { failure } = this.host
-    const ofFailure = failure && own(afterFailure, name)
-    return ofFailure && (() => ofFailure(failure))
+    const failureGetter = failure && getOwn(failureVariables, name)
+    return failureGetter && (() => failureGetter(failure))
   }
 
   has(name: string): boolean {
     return (
       Object.hasOwn(always, name) ||
       name.startsWith(defaultPrefix) ||
-      (this.parts.role !== undefined && Object.hasOwn(inRole, name)) ||
-      (this.host.failure !== undefined && Object.hasOwn(afterFailure, name))
+      (this.parts.role !== undefined && Object.hasOwn(roleVariables, name)) ||
+      (this.host.failure !== undefined && Object.hasOwn(failureVariables, name))
     )
   }
 
@@ -152,13 +155,13 @@ export class MagicOfPlace implements Magic, Place {
   }
 
   keys(): string[] {
-    const tables = [always, this.parts.role ? inRole : {}, this.host.failure ? afterFailure : {}]
+    const tables = [always, this.parts.role ? roleVariables : {}, this.host.failure ? failureVariables : {}]
     const names = tables.flatMap((table) => Object.keys(table))
-    return this.parts.isOutsidePlay ? names.filter((name) => !ofPlay.test(name)) : names
+    return this.parts.isOutsidePlay ? names.filter((name) => !playVarPattern.test(name)) : names
   }
 }
 
-function own<T>(table: Readonly<Record<string, T | undefined>>, name: string): T | undefined {
+function getOwn<T>(table: Readonly<Record<string, T | undefined>>, name: string): T | undefined {
   return Object.hasOwn(table, name) ? table[name] : undefined
 }
 
@@ -168,31 +171,31 @@ interface RemainingHosts {
   readonly ofBatch: readonly string[]
 }
 
-const remainingIn = new WeakMap<Batch['hosts'], RemainingHosts>()
+const remainingCache = new WeakMap<Batch['hosts'], RemainingHosts>()
 
 /** The hosts that have not failed, nor, in Jinja, ended the batch. All scopes of a batch share the lists. */
-function remainingHosts({ run, batch }: Place, variable: MagicName): RemainingHosts {
+function remainingHosts({ run, batch }: MagicContext, variable: MagicName): RemainingHosts {
   run.shard?.refuseLiveHosts(variable)
-  const last = remainingIn.get(batch.hosts)
+  const last = remainingCache.get(batch.hosts)
   if (last && isUnchangedSince(last.revision)) return last
   const ended = isJinja(batch.play.span.file) ? batch.hosts.filter(({ state }) => state === 'finished') : []
   const endedNames = new Set(ended.map(({ name }) => name))
   const remains = (name: string): boolean =>
-    !isGone(run.hosts.get(name) ?? { state: 'active' }) && !endedNames.has(name)
+    !isRemoved(run.hosts.get(name) ?? { state: 'active' }) && !endedNames.has(name)
   const ofBatch = batch.hosts.map(({ name }) => name).filter(remains)
   const found = { revision: currentRevision(), ofPlay: batch.allHosts.filter(remains), ofBatch }
-  remainingIn.set(batch.hosts, found)
+  remainingCache.set(batch.hosts, found)
   return found
 }
 
 /** As in Ansible, an added host joins `ansible_play_hosts`, although it runs no task of the play. */
 export function listHost(batch: Batch, name: string): void {
   if (!batch.allHosts.includes(name)) batch.allHosts = [...batch.allHosts, name]
-  remainingIn.delete(batch.hosts)
+  remainingCache.delete(batch.hosts)
 }
 
 /** The role's folder, that of the file of tasks, the playbook's (Ansible's order). */
-function searchPath({ batch, parts: { role, file } }: Place): string[] {
+function searchPath({ batch, parts: { role, file } }: MagicContext): string[] {
   const folders = [role?.path, file && dirname(file), batch.play.playbookDir]
   return [...new Set(folders.flatMap((folder) => folder ?? []))]
 }
@@ -208,13 +211,13 @@ function factsOf(host: HostRun): unknown {
 
 type Groups = Readonly<Record<string, readonly string[]>>
 
-const groupsIn = new WeakMap<LoadedInventory, Groups>()
+const groupsCache = new WeakMap<LoadedInventory, Groups>()
 
 function groupsOf(run: Run): Groups {
   const inventory = run.inventory.current
   const groups =
-    groupsIn.get(inventory) ??
+    groupsCache.get(inventory) ??
     Object.fromEntries([...inventory.groups.keys()].map((name) => [name, inventory.hostsOf(name)]))
-  groupsIn.set(inventory, groups)
+  groupsCache.set(inventory, groups)
   return groups
 }

@@ -1,4 +1,4 @@
-import type { Memory } from '../../expression/variable-cache.js'
+import type { CacheStore } from '../../expression/variable-cache.js'
 import type { Layer } from '../../vars/layers.js'
 import { createScope, createSharingScope, type HostScope } from '../../vars/scope.js'
 import type { Batch, Run } from '../context.js'
@@ -7,17 +7,17 @@ import { confirmReads } from './comparisons.js'
 import { type FilesOfHost, filesOfHost } from './host-vars-files.js'
 import { hostVariables } from './hostvars.js'
 import { extraVarsOf, layerOf } from './layers.js'
-import { MagicOfPlace, type ScopeParts, scopesOfHosts } from './magic.js'
+import { MagicVariables, type ScopeParts, scopesOfHosts } from './magic.js'
 import { stackFor } from './stacks.js'
 
 /** Creates the scope with all variables that are visible to a task on a host. */
 export function taskScope(run: Run, batch: Batch, host: HostRun, parts: ScopeParts = {}): HostScope {
   return createSharingScope({
     stack: stackFor(run, batch, host, parts, () => playLayers(run, batch, host)),
-    magic: new MagicOfPlace(run, batch, host, parts, taskScope),
+    magic: new MagicVariables(run, batch, host, parts, taskScope),
     cache: {
       own: host.computed,
-      latest: latestOf(run),
+      latest: sharedCacheOf(run),
       confirm: (reads) =>
         confirmReads(reads, run, batch, (view) => hostVariables(view, host, scopesOfHosts(batch, taskScope))),
     },
@@ -31,12 +31,12 @@ export function taskScope(run: Run, batch: Batch, host: HostRun, parts: ScopePar
   })
 }
 
-const latest = new WeakMap<Run['redactor'], Memory>()
+const sharedCaches = new WeakMap<Run['redactor'], CacheStore>()
 
 /** Returns the shared value cache. It is per redactor, because computing a value is what registers it as a secret. */
-function latestOf({ redactor }: Run): Memory {
-  const found = latest.get(redactor) ?? new WeakMap()
-  latest.set(redactor, found)
+function sharedCacheOf({ redactor }: Run): CacheStore {
+  const found = sharedCaches.get(redactor) ?? new WeakMap()
+  sharedCaches.set(redactor, found)
   return found
 }
 
@@ -59,7 +59,7 @@ export function varsFilesOf(run: Run, batch: Batch, host: HostRun): FilesOfHost 
         layerOf('vars-prompt', batch.playVars),
         extraVarsOf(run),
       ],
-      new MagicOfPlace(run, batch, host, {}, taskScope),
+      new MagicVariables(run, batch, host, {}, taskScope),
       { functions: run.plan.library.functions },
     ),
   )

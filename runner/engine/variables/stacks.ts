@@ -7,7 +7,7 @@ import { environmentLayer, extraVarsOf, layerOf } from './layers.js'
 import type { ScopeParts } from './magic.js'
 
 /** The parts of a task's context that define variables. */
-interface SeenFrom extends Pick<Batch, 'play' | 'playVars'> {
+interface StackContext extends Pick<Batch, 'play' | 'playVars'> {
   readonly layers: readonly Layer[]
   readonly ofIncludes: readonly Layer[]
   readonly environment: readonly Compiled[]
@@ -26,17 +26,17 @@ export function stackFor(
 ): Stack {
   const seen = { play, playVars: playVars.size === 0 ? noValues : playVars, layers, ofIncludes, environment }
   const inventory = stackOf(run.inventory.current.layersFor(host.name))
-  const own =
+  const hostStack =
     host.included.size > 0
       ? new JoinedStack(inventory, newStack([{ name: 'include-vars', vars: host.included }]))
       : inventory
-  if (isOutsidePlay) return new JoinedStack(newStack([extraVarsOf(run)]), own)
+  if (isOutsidePlay) return new JoinedStack(newStack([extraVarsOf(run)]), hostStack)
   const isShared =
     host.exposed.size === 0 && seen.play.varsFilesOfHosts.length === 0 && seen.ofIncludes.length === 0
-  const around = isShared
+  const taskStack = isShared
     ? sharedStack(run, seen)
-    : newStack(layersAround(run, seen, [...layersOfPlay(), ...host.exposed]))
-  return new JoinedStack(around, own)
+    : newStack(contextLayers(run, seen, [...layersOfPlay(), ...host.exposed]))
+  return new JoinedStack(taskStack, hostStack)
 }
 
 interface SharedStack {
@@ -49,30 +49,30 @@ interface SharedStack {
 /** The cache of stacks shared between hosts, keyed by the play's layers and then the task's. */
 const sharedStacks = new WeakMap<readonly Layer[], Map<readonly Layer[], SharedStack[]>>()
 
-function sharedStack(run: Run, seen: SeenFrom): Stack {
-  const { play, layers, playVars, environment } = seen
+function sharedStack(run: Run, context: StackContext): Stack {
+  const { play, layers, playVars, environment } = context
   const { extraVars } = run.options
-  const ofPlay = sharedStacks.get(play.layers) ?? new Map<readonly Layer[], SharedStack[]>()
-  sharedStacks.set(play.layers, ofPlay)
-  const stacks = ofPlay.get(layers) ?? []
-  ofPlay.set(layers, stacks)
+  const playStacks = sharedStacks.get(play.layers) ?? new Map<readonly Layer[], SharedStack[]>()
+  sharedStacks.set(play.layers, playStacks)
+  const stacks = playStacks.get(layers) ?? []
+  playStacks.set(layers, stacks)
   const known = stacks.find(
     (each) =>
       each.playVars === playVars && each.extraVars === extraVars && isSameList(each.environment, environment),
   )
   if (known) return known.stack
-  const stack = newStack(layersAround(run, seen, play.layers))
+  const stack = newStack(contextLayers(run, context, play.layers))
   stacks.push({ environment, playVars, extraVars, stack })
   return stack
 }
 
-function layersAround(run: Run, seen: SeenFrom, ofPlay: readonly Layer[]): readonly Layer[] {
+function contextLayers(run: Run, context: StackContext, playLayers: readonly Layer[]): readonly Layer[] {
   return [
-    environmentLayer(seen.environment),
-    ...ofPlay,
-    layerOf('vars-prompt', seen.playVars),
-    ...seen.layers,
-    ...seen.ofIncludes,
+    environmentLayer(context.environment),
+    ...playLayers,
+    layerOf('vars-prompt', context.playVars),
+    ...context.layers,
+    ...context.ofIncludes,
     extraVarsOf(run),
   ]
 }

@@ -62,8 +62,8 @@ export function cidrSubnet(network: unknown, prefix: unknown, n: unknown): strin
 /** Counts the subnets with a prefix length: a /16 has 256 /24s. Returns 0 if the network is smaller than one subnet. */
 export function cidrCount(network: unknown, prefix: unknown): number {
   const { bits } = read('cidrCount', network)
-  const divided = Number(integer('cidrCount', prefix)) - bits
-  return divided < 0 ? 0 : 2 ** divided
+  const subnetBits = Number(integer('cidrCount', prefix)) - bits
+  return subnetBits < 0 ? 0 : 2 ** subnetBits
 }
 
 function read(helper: string, value: unknown): Network {

@@ -34,13 +34,13 @@ export function env(name: unknown, fallback?: unknown): unknown {
  */
 export function readFile(path: unknown): string {
   markVolatile()
-  const named = text('readFile', path)
-  const absolute = named.startsWith('~/') ? join(homedir(), named.slice(2)) : named
+  const givenPath = text('readFile', path)
+  const absolute = givenPath.startsWith('~/') ? join(homedir(), givenPath.slice(2)) : givenPath
   if (!isAbsolute(absolute))
     throw new EvaluationError(
-      `readFile: ${named} is a relative path`,
+      `readFile: ${givenPath} is a relative path`,
       undefined,
-      `write playbook_dir + '/${named}' or role_path + '/files/${named}'`,
+      `write playbook_dir + '/${givenPath}' or role_path + '/files/${givenPath}'`,
     )
   try {
     const bytes = readBytes(absolute)

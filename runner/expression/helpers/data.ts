@@ -28,13 +28,13 @@ export function fromJson(value: unknown): unknown {
 
 /** Parses YAML as plain data. Templates in it are never compiled, because the text may come from a host. */
 export function fromYaml(value: unknown): unknown {
-  const mistakes: Diagnostic[] = []
+  const errors: Diagnostic[] = []
   const file = { path: '(text)', text: text('fromYaml', value) }
   const node = parseYamlData(
     file,
-    (diagnostic) => diagnostic.severity !== 'warning' && mistakes.push(diagnostic),
+    (diagnostic) => diagnostic.severity !== 'warning' && errors.push(diagnostic),
   )
-  if (mistakes[0]) throw new EvaluationError(`fromYaml: ${mistakes[0].message}`)
+  if (errors[0]) throw new EvaluationError(`fromYaml: ${errors[0].message}`)
   if (node && hasVaultTag(node))
     throw new EvaluationError(
       'fromYaml: the text contains a !vault value',

@@ -30,7 +30,7 @@ interface Walk {
   readonly options: WalkOptions
 }
 
-type Bound = ReadonlySet<string>
+type BoundNames = ReadonlySet<string>
 
 /** Finds the free names and the forbidden constructs in a syntax tree. */
 export function analyse(root: AnyNode, options: WalkOptions = {}): Analysis {
@@ -45,7 +45,7 @@ export function analyse(root: AnyNode, options: WalkOptions = {}): Analysis {
   return walk
 }
 
-function visit(node: AnyNode, outer: Bound, walk: Walk): void {
+function visit(node: AnyNode, outer: BoundNames, walk: Walk): void {
   refuse(node, walk)
   const names = bindingsOf(node)
   for (const name of names)
@@ -100,8 +100,8 @@ function refuse(node: AnyNode, walk: Walk): void {
 }
 
 /** Variables are read-only, so the target of an assignment must be declared in the same source text. */
-function checkAssignment(node: AnyNode, bound: Bound, walk: Walk): void {
-  const target = unwrap(assigned(node))
+function checkAssignment(node: AnyNode, bound: BoundNames, walk: Walk): void {
+  const target = unwrap(assignmentTarget(node))
   if (!target || walk.options.isOwnAssignment?.(node)) return
   const names = target.type === 'MemberExpression' ? rootName(target) : boundNames(target as never)
   for (const name of names)
@@ -111,7 +111,7 @@ function checkAssignment(node: AnyNode, bound: Bound, walk: Walk): void {
     }
 }
 
-function assigned(node: AnyNode): AnyNode | undefined {
+function assignmentTarget(node: AnyNode): AnyNode | undefined {
   if (node.type === 'AssignmentExpression') return node.left
   if (node.type === 'UpdateExpression') return node.argument
   if (node.type === 'UnaryExpression' && node.operator === 'delete') return node.argument

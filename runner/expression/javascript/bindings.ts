@@ -48,19 +48,19 @@ function lexicalNames(statements: readonly AnyNode[]): string[] {
 /** Returns the names that `var` declares anywhere in a function body, excluding nested functions. */
 function varNames(node: AnyNode): string[] {
   if (isFunction(node)) return []
-  const own =
+  const declared =
     node.type === 'VariableDeclaration' && node.kind === 'var'
       ? node.declarations.flatMap(({ id }) => boundNames(id))
       : []
-  return [...own, ...children(node).flatMap(varNames)]
+  return [...declared, ...children(node).flatMap(varNames)]
 }
 
 /** Returns the names that a node binds for its descendants. */
 export function bindingsOf(node: AnyNode): string[] {
   if (isFunction(node)) {
     const self = node.type === 'FunctionExpression' && node.id ? [node.id.name] : []
-    const special = node.type === 'ArrowFunctionExpression' ? [] : ['arguments']
-    return [...self, ...special, ...node.params.flatMap(boundNames), ...varNames(node.body)]
+    const implicitNames = node.type === 'ArrowFunctionExpression' ? [] : ['arguments']
+    return [...self, ...implicitNames, ...node.params.flatMap(boundNames), ...varNames(node.body)]
   }
   switch (node.type) {
     case 'Program':

@@ -25,14 +25,14 @@ const compiled = reportingMemo<Span, Compiled | undefined>((span) => span.file)
 
 /** Compiles an expression with a custom mapping from offsets to locations, as needed inside a template tag. */
 export function compileAt(text: string, span: Span, locate: Locate, report: Report): Compiled | undefined {
-  const known = codes.get(text) ?? readCode(text, span, locate, report)
+  const known = codeCache.get(text) ?? readCode(text, span, locate, report)
   if (!known) return undefined
-  codes.set(text, known)
+  codeCache.set(text, known)
   return fromCode(known, text, span, locate)
 }
 
 /** The analysis of a valid expression. */
-interface ReadExpression {
+interface ExpressionInfo {
   /** The offset of the first use of each free name. */
   readonly starts: ReadonlyMap<string, number>
   /** Whether the whole expression is a single identifier. */
@@ -42,13 +42,13 @@ interface ReadExpression {
 }
 
 /** The location-independent part of a compiled expression, shared by all expressions with the same text. */
-interface Code extends ReadExpression {
+interface Code extends ExpressionInfo {
   readonly names: ReadonlySet<string>
   readonly run: ReturnType<typeof lazyCode>
 }
 
 /** Cache of valid expressions by source text. Playbooks repeat the same few expressions many times. */
-const codes = new Map<string, Code>()
+const codeCache = new Map<string, Code>()
 
 function readCode(text: string, span: Span, locate: Locate, report: Report): Code | undefined {
   const read = readNames(text, locate, report)
@@ -73,11 +73,11 @@ function readCode(text: string, span: Span, locate: Locate, report: Report): Cod
 }
 
 /** The analysis of an expression, including its errors. */
-interface Read extends Pick<Code, 'starts' | 'bare'> {
+interface NameAnalysis extends Pick<Code, 'starts' | 'bare'> {
   readonly findings: Analysis['findings']
 }
 
-function readNames(text: string, locate: Locate, report: Report): Read | undefined {
+function readNames(text: string, locate: Locate, report: Report): NameAnalysis | undefined {
   const tree = parse(text, locate, report)
   if (!tree) return undefined
   const { free, findings } = analyse(tree)

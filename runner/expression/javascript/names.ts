@@ -20,7 +20,7 @@ export const allowedGlobals: ReadonlySet<string> = new Set([
 ])
 
 /** Node.js and JavaScript globals that users may try, and that are rejected with a specific error. */
-const refusedGlobals: ReadonlySet<string> = new Set([
+const forbiddenGlobals: ReadonlySet<string> = new Set([
   ...['eval', 'Function', 'arguments', 'process', 'require', 'module', 'exports', 'global', 'globalThis'],
   ...['Buffer', 'console', 'fetch', 'Promise', 'Proxy', 'Reflect', 'Symbol', 'WebAssembly', 'Worker'],
   ...['setTimeout', 'setInterval', 'setImmediate', 'clearTimeout', 'clearInterval', 'clearImmediate'],
@@ -54,7 +54,7 @@ export const defaultPrefix = 'default of '
 
 /** Returns an error message if expressions may not use this global. */
 export function refusedName(name: string): string | undefined {
-  if (!refusedGlobals.has(name)) return undefined
+  if (!forbiddenGlobals.has(name)) return undefined
   return `${name} cannot be used here: expressions see variables and facts, not the program that runs them`
 }
 
@@ -69,6 +69,7 @@ export function variableNameProblem(name: string, helpers: ReadonlySet<string>):
   if (helpers.has(name)) return `${name} is the name of a helper`
   if (templateNames.has(name)) return `${name} is reserved for templates`
   if (name === varsName) return 'vars is the object with all variables'
-  if (allowedGlobals.has(name) || refusedGlobals.has(name)) return `${name} is a built-in name of JavaScript`
+  if (allowedGlobals.has(name) || forbiddenGlobals.has(name))
+    return `${name} is a built-in name of JavaScript`
   return undefined
 }

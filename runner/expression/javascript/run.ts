@@ -25,10 +25,14 @@ export function lazyCode(body: string, names: readonly string[], filename: strin
 
 /**
  * Resolves a free name to `vars`, a helper, a variable or a role function.
- * @param place returns the location of the name; called only to report an error
+ * @param spanOf returns the location of the name; called only to report an error
  * @throws EvaluationError if the name is not defined
  */
-export function resolveName(name: string, scope: Scope, place?: (name: string) => Span | undefined): unknown {
+export function resolveName(
+  name: string,
+  scope: Scope,
+  spanOf?: (name: string) => Span | undefined,
+): unknown {
   if (name === varsName) return varsView(scope)
   const helper = helperFunctions.get(name)
   if (helper) {
@@ -36,23 +40,25 @@ export function resolveName(name: string, scope: Scope, place?: (name: string) =
     return helper
   }
   const found = scope.lookup(name)
-  if (found) return readable(found.value)
+  if (found) return toReadOnly(found.value)
   const call = scope.functions?.get(name)
   if (call) {
     if (!call.isPure) beforeImpure(scope, 'effect')
     return call
   }
-  const meant = didYouMean(name, [
+  const suggestion = didYouMean(name, [
     ...scope.names(),
     ...helperFunctions.keys(),
     ...(scope.functions?.keys() ?? []),
   ])
-  const hint = meant ? `did you mean ${meant}?` : `if it may be absent, write vars.${name} ?? a default`
-  throw new EvaluationError(`nothing defines the variable ${name}`, place?.(name), hint)
+  const hint = suggestion
+    ? `did you mean ${suggestion}?`
+    : `if it may be absent, write vars.${name} ?? a default`
+  throw new EvaluationError(`nothing defines the variable ${name}`, spanOf?.(name), hint)
 }
 
 /** Seals a value and reveals its secrets. Lazy views, such as `hostvars`, are returned unchanged. */
-function readable(value: unknown): unknown {
+function toReadOnly(value: unknown): unknown {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return value
   return isLazy(value) ? value : reveal(seal(value))
 }
@@ -61,7 +67,7 @@ function readable(value: unknown): unknown {
 function varsView(scope: Scope): object {
   const get = (name: string | symbol): unknown => {
     const found = typeof name === 'string' ? scope.lookup(name) : undefined
-    return found && readable(found.value)
+    return found && toReadOnly(found.value)
   }
   const has = (name: string | symbol) => typeof name === 'string' && [...scope.names()].includes(name)
   const refuse = (): never => {
@@ -80,7 +86,7 @@ function varsView(scope: Scope): object {
   })
 }
 
-const native = new Set<unknown>([
+const nativeErrors = new Set<unknown>([
   Error,
   TypeError,
   RangeError,
@@ -97,12 +103,12 @@ const native = new Set<unknown>([
 export function explainError(error: unknown, code: string, span: Span | undefined): unknown {
   if (error instanceof EvaluationError)
     return error.span || !span ? error : new EvaluationError(error.message, span, error.hint)
-  const isNative = !(error instanceof Error) || native.has(error.constructor)
+  const isNative = !(error instanceof Error) || nativeErrors.has(error.constructor)
   if (!isNative) return error
   const message = error instanceof Error ? error.message : String(error)
   const shown = code.trim().replace(/\s+/g, ' ')
-  const cut = shown.length > 80 ? `${shown.slice(0, 79)}…` : shown
-  return new EvaluationError(`${message} in ${cut}`, span, errorHint(message))
+  const truncated = shown.length > 80 ? `${shown.slice(0, 79)}…` : shown
+  return new EvaluationError(`${message} in ${truncated}`, span, errorHint(message))
 }
 
 function errorHint(message: string): string | undefined {

@@ -4,10 +4,10 @@ import { globalNames } from './run/globals.js'
 /** Names that Jinja itself defines, including those inside loops and macros. */
 const provided = [...globalNames, 'loop', 'caller', 'varargs', 'kwargs']
 /** Filters and tests that accept an undefined operand. */
-const lenient = /(?:^|\.)(?:default|d|mandatory|type_debug|defined|undefined)$/
+const undefinedTolerant = /(?:^|\.)(?:default|d|mandatory|type_debug|defined|undefined)$/
 
 /** The names and functions that every rendering of a template uses, each with the offset of a use. */
-export interface CertainUses {
+export interface UnconditionalUses {
   readonly names: ReadonlyMap<string, number>
   /** Filters and tests, as `filter NAME` and `test NAME`. */
   readonly functions: ReadonlyMap<string, number>
@@ -17,7 +17,7 @@ export interface CertainUses {
  * Returns the names, filters and tests that a template always needs. Conditional uses are excluded, because Ansible does
  * not require them either: branches, the right side of `and` and `or`, the operand of `default`, and loop bodies.
  */
-export function certainUses(tree: readonly Statement[] | Expression): CertainUses {
+export function unconditionalUses(tree: readonly Statement[] | Expression): UnconditionalUses {
   const names = new Map<string, number>()
   const functions = new Map<string, number>()
   const bound = new Set(provided)
@@ -97,7 +97,9 @@ function partsOf(node: Expression): readonly Expression[] {
       return node.operator === 'and' || node.operator === 'or' ? [node.left] : [node.left, node.right]
     case 'filter':
     case 'test':
-      return lenient.test(node.name) ? indicesOf(node.operand) : [node.operand, ...argumentsOf(node.args)]
+      return undefinedTolerant.test(node.name)
+        ? indicesOf(node.operand)
+        : [node.operand, ...argumentsOf(node.args)]
     case 'call':
       return [node.callee, ...argumentsOf(node.args)]
     default:

@@ -8,7 +8,7 @@ import { isJinja } from '../language.js'
 import { type Locate, locator } from '../locate.js'
 import type { JinjaPlugins } from '../plugins.js'
 import { cacheIfReadsHostvars } from '../variable-cache.js'
-import { type CertainUses, certainUses } from './certain.js'
+import { type UnconditionalUses, unconditionalUses } from './certain.js'
 import { contextOf } from './context.js'
 import { hasDefault } from './defaults.js'
 import { ansibleConstant, factNameOf, isPlainFact } from './facts.js'
@@ -41,8 +41,8 @@ export function compileJinjaExpression(
   const compiled = cacheIfReadsHostvars(compile(text, span, report, read), text)
   if (!compiled || !isCondition) return compiled
   const { evaluate } = compiled
-  const holds = hasBraces ? (value: unknown) => truthOfTemplate(value, span) : truth
-  return Object.assign(compiled, { evaluate: (scope: Scope) => holds(evaluate(scope)) })
+  const isTruthy = hasBraces ? (value: unknown) => truthOfTemplate(value, span) : truth
+  return Object.assign(compiled, { evaluate: (scope: Scope) => isTruthy(evaluate(scope)) })
 }
 
 /** Ansible re-evaluates a templated condition's text as an expression. tsplay never does, as it may come from a host. */
@@ -78,7 +78,7 @@ export function compileJinjaFile(
 }
 
 /** The message for a stack overflow that occurs before an explicit depth limit is reached. */
-const tooDeep = 'this is nested too deeply'
+const tooDeepMessage = 'this is nested too deeply'
 
 function compile(
   text: string,
@@ -92,7 +92,7 @@ function compile(
   try {
     const template = read()
     // In a playbook, another task may guard this one with `is defined`, so no name is known to be required.
-    const names = isJinja(span.file) ? noNames : certainUses(template.tree).names
+    const names = isJinja(span.file) ? noNames : unconditionalUses(template.tree).names
     const place = (name: string): Span | undefined => {
       const at = names.get(name)
       return at === undefined ? undefined : locate(at, at + name.length)
@@ -103,24 +103,24 @@ function compile(
       } catch (error) {
         const at = error instanceof ValueError ? error.at : undefined
         const piece = at === undefined ? findJinja(text) : { start: at, end: at + 1 }
-        throw explained(error, scope, piece ? locate(piece.start, piece.end) : span, place)
+        throw toUserError(error, scope, piece ? locate(piece.start, piece.end) : span, place)
       }
     }
     const problems: Compiled['problems'] = (plugins) =>
-      missingFunctions(certainUses(template.tree).functions, locate, plugins)
+      missingFunctions(unconditionalUses(template.tree).functions, locate, plugins)
     return { names: variableNames(names.keys()), span, place, problems, evaluate }
   } catch (error) {
-    if (error instanceof RangeError) return fail(tooDeep, 0)
+    if (error instanceof RangeError) return fail(tooDeepMessage, 0)
     if (!(error instanceof JinjaSyntaxError)) throw error
     return fail(error.message, Math.max(0, error.at))
   }
 }
 
-const noNames: CertainUses['names'] = new Map()
+const noNames: UnconditionalUses['names'] = new Map()
 
 /** Returns an error for each filter or test that neither tsplay nor the user's Ansible provides. */
 function missingFunctions(
-  functions: CertainUses['functions'],
+  functions: UnconditionalUses['functions'],
   locate: Locate,
   plugins: JinjaPlugins | undefined,
 ): Diagnostic[] {
@@ -162,24 +162,26 @@ function missingFacts(scope: Scope): EvaluationError | undefined {
 }
 
 /** Converts an interpreter error to a user-facing error with a location and a hint. Other errors pass through. */
-function explained(
+function toUserError(
   error: unknown,
   scope: Scope,
   span: Span,
-  place: (name: string) => Span | undefined,
+  spanOf: (name: string) => Span | undefined,
 ): unknown {
   if (error instanceof UndefinedError) {
     if (error.undefinedValue.cause) return error.undefinedValue.cause
     const { name, isVariable } = error.undefinedValue
     const cause = /^ansible_/.test(name) ? missingFacts(scope) : undefined
     if (cause) return new UndefinedValueError(`${error.message}: ${cause.message}`, span, cause.hint)
-    const meant = isVariable ? didYouMean(name, scope.names()) : undefined
-    const hint = meant ? `did you mean ${meant}?` : `if it may be absent, write ${name} | default(…)`
-    return new UndefinedValueError(error.message, (isVariable && place(name)) || span, hint)
+    const suggestion = isVariable ? didYouMean(name, scope.names()) : undefined
+    const hint = suggestion
+      ? `did you mean ${suggestion}?`
+      : `if it may be absent, write ${name} | default(…)`
+    return new UndefinedValueError(error.message, (isVariable && spanOf(name)) || span, hint)
   }
   if (error instanceof ValueError) return new EvaluationError(error.message, span, error.hint)
   // Stack overflow, typically from a recursive macro.
-  if (error instanceof RangeError) return new EvaluationError(tooDeep, span)
+  if (error instanceof RangeError) return new EvaluationError(tooDeepMessage, span)
   if (error instanceof EvaluationError && !error.span)
     return new EvaluationError(error.message, span, error.hint)
   return error

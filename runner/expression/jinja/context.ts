@@ -41,7 +41,7 @@ export function contextOf(scope: Scope, file: SourceFile, search?: Search): Cont
       (folder) => typeof folder === 'string',
     )
   const context: Context = {
-    variable: (name) => overDefault(scope, name) ?? variable(scope, name) ?? fromPython(scope, name),
+    variable: (name) => factOverDefault(scope, name) ?? variable(scope, name) ?? fromPython(scope, name),
     isOwn: (kind, name) => scope.functions?.plugins?.isOwn(kind, name) ?? false,
     beforeCall: (kind, name) => beforeCall(scope, kind, name),
     beforeVolatile: () => beforeImpure(scope, 'volatile'),
@@ -86,15 +86,15 @@ function pluginLookup(
 ): Lookup | undefined {
   const plugins = context.plugins?.()
   if (!plugins?.has('lookup', name)) return undefined
-  const place = { folders, variable: context.variable, names: () => scope.names() }
+  const environment = { folders, variable: context.variable, names: () => scope.names() }
   return {
     run: (terms, options) =>
-      [inPython('lookup', name, () => plugins.lookup(name, terms, options, place))].flat(),
+      [inPython('lookup', name, () => plugins.lookup(name, terms, options, environment))].flat(),
   }
 }
 
 /** Returns a Python module's fact or a cached fact if it overrides a role default. It overrides no other layer. */
-function overDefault(scope: Scope, name: string): { readonly value: unknown } | undefined {
+function factOverDefault(scope: Scope, name: string): { readonly value: unknown } | undefined {
   const fact = scope.functions?.plugins?.hasModules() ? variable(scope, moduleFactName(name)) : undefined
   if (fact) markVolatile()
   return fact && scope.explain?.(name)?.winner.origin.layer === 'role-defaults' ? fact : undefined
@@ -130,8 +130,8 @@ export function loopLookup(
 /** Resolves a variable, or else a fact by its Ansible name. Variables come first, so a host cannot override them. */
 function variable(scope: Scope, name: string): { readonly value: unknown } | undefined {
   if (name === varsName) return { value: resolveName(name, scope) }
-  const own = name === 'facts' ? scope.lookup(ownFactsName) : undefined
-  const found = own ?? scope.lookup(name)
+  const userFacts = name === 'facts' ? scope.lookup(ownFactsName) : undefined
+  const found = userFacts ?? scope.lookup(name)
   // Magic variables such as `ansible_limit` may have no value.
   if (found?.value !== undefined) {
     const value = isLazy(found.value) ? found.value : reveal(seal(found.exact ?? found.value))
@@ -142,12 +142,12 @@ function variable(scope: Scope, name: string): { readonly value: unknown } | und
           : value,
     }
   }
-  const usual = hasDefault(name) ? scope.lookup(defaultPrefix + name) : undefined
-  if (usual?.value !== undefined) return usual
+  const defaultValue = hasDefault(name) ? scope.lookup(defaultPrefix + name) : undefined
+  if (defaultValue?.value !== undefined) return defaultValue
   const constant = ansibleConstant(name)
   if (constant !== undefined) return { value: constant }
-  if (name === 'ansible_connection') return { value: usualConnection(scope) }
-  if (isPlainFact(name)) return factNamed(scope, name)
+  if (name === 'ansible_connection') return { value: defaultConnection(scope) }
+  if (isPlainFact(name)) return lookupFact(scope, name)
   const fact = possibleFactOf(name)
   if (name !== 'ansible_facts' && fact === undefined) return undefined
   const facts = factsIn(() => scope.lookup('facts')?.value)
@@ -163,12 +163,12 @@ function variable(scope: Scope, name: string): { readonly value: unknown } | und
 }
 
 /** Returns the default connection type, used if no variable sets one. */
-function usualConnection(scope: Scope): string {
+function defaultConnection(scope: Scope): string {
   const name = scope.lookup('inventory_hostname')?.value
   return localNames.has(String(name)) && !scope.lookup('ansible_host') ? 'local' : 'ssh'
 }
 
-function factNamed(scope: Scope, name: string): { readonly value: unknown } | undefined {
+function lookupFact(scope: Scope, name: string): { readonly value: unknown } | undefined {
   const facts = factsIn(() => scope.lookup('facts')?.value) as Readonly<Record<string, unknown>> | undefined
   return facts && Object.hasOwn(facts, name) ? { value: facts[name] } : undefined
 }

@@ -94,15 +94,15 @@ export function interfaceFacts(facts: NetworkFacts): Readonly<Record<string, unk
 function defaultOf(facts: NetworkFacts, route: DefaultRoute | undefined, family: 'ipv4' | 'ipv6'): unknown {
   if (!facts.network) return undefined
   if (!route?.address) return {}
-  const own = interfacesOf(facts).find(({ name }) => name === route.interface)
-  const written = own?.networks?.find((network) => network.startsWith(`${route.address}/`))
+  const iface = interfacesOf(facts).find(({ name }) => name === route.interface)
+  const written = iface?.networks?.find((network) => network.startsWith(`${route.address}/`))
   const block = written === undefined ? undefined : blockOf(written)
   const common = {
     address: route.address,
     gateway: route.gateway,
     interface: route.interface,
-    macaddress: own?.mac,
-    mtu: own?.mtu,
+    macaddress: iface?.mac,
+    mtu: iface?.mtu,
     prefix: block?.prefix,
     type: 'ether',
   }
@@ -117,8 +117,8 @@ function defaultOf(facts: NetworkFacts, route: DefaultRoute | undefined, family:
 }
 
 /** Parses an address such as `10.0.0.5/24`. For IPv4, also derives the network, netmask and broadcast address. */
-function blockOf(written: string) {
-  const [address = '', prefix = ''] = written.split('/')
+function blockOf(cidr: string) {
+  const [address = '', prefix = ''] = cidr.split('/')
   const parsed = readAddress(address)
   if (parsed?.version !== 4) return { version: 6 as const, address, prefix }
   const size = 1n << BigInt(32 - Number(prefix))

@@ -91,7 +91,7 @@ const distributions: Readonly<Record<string, string>> = {
 const families: Readonly<Record<string, string>> = {
   ...{ debian: 'Debian', redhat: 'RedHat', suse: 'Suse', alpine: 'Alpine', arch: 'Archlinux' },
 }
-const named = (names: Readonly<Record<string, string>>, id: string | undefined) =>
+const displayName = (names: Readonly<Record<string, string>>, id: string | undefined) =>
   id === undefined ? undefined : Object.hasOwn(names, id) ? names[id] : id
 
 /** Ansible reads Debian's version from /etc/debian_version, which includes the point release. */
@@ -166,11 +166,11 @@ const facts: Readonly<Record<string, (facts: Facts) => unknown>> = {
         ),
   date_time: ({ time }) => time && dateTime(time),
   devices: ({ disks }) => disks && Object.fromEntries(disks.map((disk) => [disk.name, deviceOf(disk)])),
-  distribution: ({ os }) => named(distributions, os?.id),
+  distribution: ({ os }) => displayName(distributions, os?.id),
   distribution_major_version: ({ os }) => (os?.major === undefined ? undefined : String(os.major)),
   distribution_file_parsed: ({ os }) => os && true,
   distribution_file_path: ({ os }) => os && '/etc/os-release',
-  distribution_file_variety: ({ os }) => named(distributions, os?.id),
+  distribution_file_variety: ({ os }) => displayName(distributions, os?.id),
   distribution_minor_version: (facts) => versionOf(facts)?.split('.')[1],
   distribution_release: ({ os }) => os?.codename ?? 'NA',
   distribution_version: versionOf,
@@ -196,7 +196,7 @@ const facts: Readonly<Record<string, (facts: Facts) => unknown>> = {
     os && {
       codename: os.codename,
       description: os.name,
-      id: named(distributions, os.id),
+      id: displayName(distributions, os.id),
       major_release: String(os.major),
       release: os.version,
     },
@@ -228,7 +228,7 @@ const facts: Readonly<Record<string, (facts: Facts) => unknown>> = {
         size_available: free_mb * 1024 ** 2,
       })),
   nodename: ({ hostname }) => hostname,
-  os_family: ({ os }) => named(families, os?.family),
+  os_family: ({ os }) => displayName(families, os?.family),
   packages: ({ packages }) => packages,
   pkg_mgr: ({ package_manager }) => package_manager,
   // A flat list with the index, vendor and model of each processor.
@@ -273,7 +273,7 @@ const facts: Readonly<Record<string, (facts: Facts) => unknown>> = {
   userspace_architecture: ({ machine }) => machine,
   userspace_bits: ({ machine }) => (/64|s390x/.test(machine ?? '') ? '64' : '32'),
   virtualization_role: ({ virtualization }) => (virtualization === 'none' ? 'NA' : 'guest'),
-  virtualization_tech_guest: ({ virtualization }) => guestOf(virtualization),
+  virtualization_tech_guest: ({ virtualization }) => guestTechnologies(virtualization),
   virtualization_tech_host: () => [],
   virtualization_type: ({ virtualization }) =>
     virtualization === 'none' ? 'NA' : containers.has(virtualization ?? '') ? 'container' : virtualization,
@@ -292,7 +292,7 @@ function allOptions(cmdline: string): Readonly<Record<string, unknown>> {
 }
 
 /** For a container, Ansible lists both `container` and the runtime. */
-function guestOf(virtualization: string | undefined): readonly string[] {
+function guestTechnologies(virtualization: string | undefined): readonly string[] {
   if (virtualization === undefined || virtualization === 'none') return []
   return containers.has(virtualization) ? ['container', virtualization] : [virtualization]
 }
@@ -355,12 +355,12 @@ export function ansibleFact(value: unknown, name: string): unknown {
 /** Whether this is a fact from a module such as `package_facts`. Ansible exposes these without the `ansible_` prefix. */
 export const isPlainFact = (name: string): boolean => /^(?:packages|services|getent_\w+)$/.test(name)
 
-const made = new WeakMap<object, object>()
+const factsCache = new WeakMap<object, object>()
 
 /** Returns the value of `ansible_facts`: all facts under their Ansible names. The result is cached per facts object. */
 export function ansibleFacts(value: unknown): object {
   const source = asFacts(value)
-  const known = made.get(source)
+  const known = factsCache.get(source)
   if (known) return known
   const all = Object.fromEntries(
     [
@@ -369,6 +369,6 @@ export function ansibleFacts(value: unknown): object {
       ...Object.entries(source).filter(([name]) => isPlainFact(name)),
     ].filter(([, each]) => each !== undefined && each !== null),
   )
-  made.set(source, all)
+  factsCache.set(source, all)
   return all
 }

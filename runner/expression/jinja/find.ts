@@ -30,8 +30,8 @@ const filters: Readonly<Record<string, (x: string, a: string) => string>> = {
   b64encode: (x) => `b64encode(${x})`,
   basename: (x) => `basename(${x})`,
   bool: (x) => `${x} === true`,
-  default: defaulted,
-  d: defaulted,
+  default: translateDefault,
+  d: translateDefault,
   dirname: (x) => `dirname(${x})`,
   first: (x) => `${x}[0]`,
   float: (x) => `Number(${x})`,
@@ -53,7 +53,7 @@ const filters: Readonly<Record<string, (x: string, a: string) => string>> = {
   upper: (x) => `${x}.toUpperCase()`,
 }
 
-function defaulted(x: string, a: string): string {
+function translateDefault(x: string, a: string): string {
   const [fallback = '', flag] = a.split(/,\s*(?=[Tt]rue$)/)
   const absent = path.test(x) ? `vars.${x.replace(/\.(?=\w)/g, '?.').replace(/\[/g, '?.[')}` : `(${x})`
   return `${absent} ${flag ? '||' : '??'} ${fallback === '' ? "''" : fallback}`

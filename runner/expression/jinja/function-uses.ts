@@ -31,20 +31,20 @@ export function functionUses(text: string, isExpression: boolean): FunctionUse[]
 
 function usesIn(tree: unknown): FunctionUse[] {
   if (typeof tree !== 'object' || tree === null) return []
-  return [...ownUses(tree as Expression), ...Object.values(tree).flatMap(usesIn)]
+  return [...directUses(tree as Expression), ...Object.values(tree).flatMap(usesIn)]
 }
 
-function ownUses(node: Expression): FunctionUse[] {
-  const named = (kind: PluginKind, argument: Expression | undefined): FunctionUse[] =>
+function directUses(node: Expression): FunctionUse[] {
+  const usesFromArgument = (kind: PluginKind, argument: Expression | undefined): FunctionUse[] =>
     argument?.kind === 'constant' && typeof argument.value === 'string'
       ? [{ kind, name: argument.value, at: argument.at }]
       : []
   if (node.kind === 'call' && node.callee.kind === 'name' && /^(?:lookup|query|q)$/.test(node.callee.name))
-    return named('lookup', node.args.positional[0])
+    return usesFromArgument('lookup', node.args.positional[0])
   if (node.kind !== 'filter' && node.kind !== 'test') return []
   const caller = node.kind === 'filter' ? callers.get(node.name) : undefined
   return [
     { kind: node.kind, name: node.name, at: node.at },
-    ...(caller ? named(caller[0], node.args.positional[caller[1]]) : []),
+    ...(caller ? usesFromArgument(caller[0], node.args.positional[caller[1]]) : []),
   ]
 }

@@ -6,7 +6,7 @@ type Variables = Readonly<Record<string, unknown>>
 export type HostVariables = Readonly<Record<string, Variables | undefined>>
 
 /** Key prefix for reading a variable without the play's variables, as Ansible's `hostvars` does. The bare prefix lists names. */
-export const withoutPlay = 'host:'
+export const hostOnlyPrefix = 'host:'
 
 /** Returns undefined if `read` fails to evaluate: in Ansible, ungathered facts are undefined, and templates test for that. */
 export function factsIn<T>(read: () => T): T | undefined {
@@ -28,24 +28,27 @@ export function withFacts(hosts: HostVariables, hasModules: boolean): Variables 
 }
 
 function hostView(variables: Variables, hasModules: boolean): Variables {
-  const prefix = withoutPlay in variables ? withoutPlay : ''
-  const own = (name: string): unknown => variables[prefix + name]
-  const ownNames = () => (prefix ? own('') : Object.getOwnPropertyNames(variables)) as readonly string[]
+  const prefix = hostOnlyPrefix in variables ? hostOnlyPrefix : ''
+  const readVariable = (name: string): unknown => variables[prefix + name]
+  const variableNames = () =>
+    (prefix ? readVariable('') : Object.getOwnPropertyNames(variables)) as readonly string[]
   const facts = (): unknown => factsIn(() => variables.facts)
   const allFacts = (): object => ({
-    ...(hasModules && moduleFacts(ownNames(), own)),
+    ...(hasModules && moduleFacts(variableNames(), readVariable)),
     ...(facts() !== undefined && ansibleFacts(facts())),
   })
   const provided = (name: string): unknown => {
     if (name === 'ansible_facts') return allFacts()
-    if (name === 'ansible_connection' && own('inventory_hostname') === 'localhost')
-      return own('ansible_host') === undefined ? 'local' : undefined
+    if (name === 'ansible_connection' && readVariable('inventory_hostname') === 'localhost')
+      return readVariable('ansible_host') === undefined ? 'local' : undefined
     const fact = possibleFactOf(name)
     const known = fact === undefined ? undefined : facts()
-    return (known && ansibleFact(known, fact!)) ?? (hasModules ? own(moduleFactName(name)) : undefined)
+    return (
+      (known && ansibleFact(known, fact!)) ?? (hasModules ? readVariable(moduleFactName(name)) : undefined)
+    )
   }
   const get = (name: string): unknown => {
-    const value = own(name)
+    const value = readVariable(name)
     return value === undefined ? provided(name) : value
   }
   // Ansible evaluates a variable only when it is used, so one that fails here must not fail the whole mapping.
@@ -53,7 +56,7 @@ function hostView(variables: Variables, hasModules: boolean): Variables {
   const factNames = (): string[] => ['facts', ...Object.keys(allFacts())].map((name) => `ansible_${name}`)
   return lazyView({
     names: () =>
-      [...new Set([...ownNames().filter((name) => name !== 'facts'), ...factNames()])].filter(isDefined),
+      [...new Set([...variableNames().filter((name) => name !== 'facts'), ...factNames()])].filter(isDefined),
     has: (name) => prefix + name in variables || provided(name) !== undefined,
     get,
   })
@@ -68,12 +71,12 @@ interface Properties {
 
 /** Creates a read-only object whose properties are computed on access. */
 export function lazyView({ names, has, get }: Properties): Variables {
-  const isThere = (name: string | symbol): name is string => typeof name === 'string' && has(name)
+  const exists = (name: string | symbol): name is string => typeof name === 'string' && has(name)
   return new Proxy(Object.create(null) as Variables, {
     get: (_, name) => (typeof name === 'string' ? get(name) : undefined),
-    has: (_, name) => isThere(name),
+    has: (_, name) => exists(name),
     ownKeys: names,
     getOwnPropertyDescriptor: (_, name) =>
-      isThere(name) ? { value: get(name), enumerable: true, configurable: true } : undefined,
+      exists(name) ? { value: get(name), enumerable: true, configurable: true } : undefined,
   })
 }

@@ -61,7 +61,7 @@ function hostsOf(groups: readonly string[], context: Context): Source[] {
   return Object.keys(variables)
     .map((host) => variables[host]!)
     .filter(isIn)
-    .map((own) => ({ names: Object.keys(own), read: (name) => own[name] }))
+    .map((hostVars) => ({ names: Object.keys(hostVars), read: (name) => hostVars[name] }))
 }
 
 function merge(ours: Mapping, theirs: Mapping, isStrict: boolean): Mapping {

@@ -11,8 +11,8 @@ export function moduleFacts(
   names: Iterable<string>,
   read: (name: string) => unknown,
 ): Record<string, unknown> {
-  const own = [...names].filter((name) => name.startsWith(prefix))
+  const factKeys = [...names].filter((name) => name.startsWith(prefix))
   return Object.fromEntries(
-    own.map((name) => [name.slice(prefix.length).replace(/^ansible_/, ''), read(name)]),
+    factKeys.map((name) => [name.slice(prefix.length).replace(/^ansible_/, ''), read(name)]),
   )
 }

@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
-import { checkUse, existsSync, readFileSync } from '../../disk.js'
+import { checkAccess, existsSync, readFileSync } from '../../disk.js'
 import { makeDirectory } from '../../secrets/make-directory.js'
 import { isVaulted } from '../../secrets/vault/envelope.js'
 import type { Keyring } from '../../secrets/vault/keyring.js'
@@ -17,7 +17,7 @@ import { fail, type Mapping, toList } from './values/values.js'
 const letters = 'abcdefghijklmnopqrstuvwxyz'
 
 /** The character sets of Python's `string` module. */
-const sets: Readonly<Record<string, string>> = {
+const characterSets: Readonly<Record<string, string>> = {
   ascii_letters: letters + letters.toUpperCase(),
   ascii_lowercase: letters,
   ascii_uppercase: letters.toUpperCase(),
@@ -42,14 +42,16 @@ export function storedPassword(file: string, options: Mapping, keyring: Keyring,
   const [, password = '', salt = undefined] = /^(.*?)(?: salt=(\S+)(?: ident=\S+)?)?$/s.exec(
     stored ?? newPassword(Number(length), alphabet(chars), seed),
   )!
-  const salted = salt ?? (encrypt === null ? undefined : randomSalt())
-  if (isKept && (stored === undefined || salted !== salt)) {
+  const effectiveSalt = salt ?? (encrypt === null ? undefined : randomSalt())
+  if (isKept && (stored === undefined || effectiveSalt !== salt)) {
     if (stored !== undefined && isVaulted(readFileSync(path, 'utf8')))
       fail(`lookup: a salt cannot be added to the vault ${path}`)
-    makeDirectory(dirname(checkUse(path, 'write')))
-    writeFileSync(path, `${password}${salted === undefined ? '' : ` salt=${salted}`}\n`, { mode: 0o600 })
+    makeDirectory(dirname(checkAccess(path, 'write')))
+    writeFileSync(path, `${password}${effectiveSalt === undefined ? '' : ` salt=${effectiveSalt}`}\n`, {
+      mode: 0o600,
+    })
   }
-  return encrypt === null ? password : passwordHash(password, toText(encrypt), { salt: salted })
+  return encrypt === null ? password : passwordHash(password, toText(encrypt), { salt: effectiveSalt })
 }
 
 /** Expands the `chars` option into the allowed characters. `,,` is a literal comma. */
@@ -61,7 +63,7 @@ function alphabet(chars: unknown): string {
       : [...(text.includes(',,') ? [','] : []), ...text.replaceAll(',,', ',').split(',').filter(Boolean)]
   for (const name of ['printable', 'whitespace'])
     if (parts.includes(name)) fail(`lookup: chars=${name} is not supported`)
-  const all = parts.map((part) => sets[part] ?? part).join('')
+  const all = parts.map((part) => characterSets[part] ?? part).join('')
   return all === '' ? fail('lookup: chars contains no characters') : all
 }
 

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { checkUse } from '../../disk.js'
+import { checkAccess } from '../../disk.js'
 import { fail } from './values/values.js'
 
 /** Ansible's default timeout for the `url` lookup. */
@@ -7,7 +7,7 @@ const defaultTimeoutSeconds = 10
 
 /** Runs a command on the controller and returns its stdout, for `lookup('pipe', …)`. @throws ValueError if it fails */
 export function outputOf(command: string, folder: string | undefined): string {
-  checkUse(folder ?? '.', 'program')
+  checkAccess(folder ?? '.', 'program')
   try {
     return execFileSync('/bin/sh', ['-c', command], {
       cwd: folder,

@@ -12,15 +12,17 @@ export function randomString(options: Mapping): string {
   markVolatile()
   const seed = options.seed ?? null
   const random = seed === null ? undefined : new PythonRandom(toText(seed))
-  const below = (limit: number) => (random ? random.below(limit) : randomInt(limit))
+  const randomBelow = (limit: number) => (random ? random.below(limit) : randomInt(limit))
   const pick = (characters: string, count: number): string[] => {
     if (characters === '') fail('lookup: no characters are left to choose from')
-    return Array.from({ length: Math.max(0, count) }, () => characters[below(characters.length)]!)
+    return Array.from({ length: Math.max(0, count) }, () => characters[randomBelow(characters.length)]!)
   }
   const sets = characterSets(options)
   const all = options.override_all ? toText(options.override_all) : sets.map(({ own }) => own).join('')
-  const certain = options.override_all ? [] : minimumCounts(sets, options).flatMap((each) => pick(...each))
-  const text = [...certain, ...pick(all, Number(toText(options.length ?? 8)) - certain.length)]
+  const requiredChars = options.override_all
+    ? []
+    : minimumCounts(sets, options).flatMap((each) => pick(...each))
+  const text = [...requiredChars, ...pick(all, Number(toText(options.length ?? 8)) - requiredChars.length)]
   if (!random) shuffle(text)
   return truth(options.base64 ?? false) ? Buffer.from(text.join('')).toString('base64') : text.join('')
 }
@@ -38,8 +40,9 @@ function characterSets(options: Mapping): CharacterSet[] {
     ? toText(options.similar_chars ?? 'il1LoO0')
     : ''
   const set = (option: string, least: string, characters: string): CharacterSet => {
-    const left = [...characters].filter((one) => !similar.includes(one)).join('')
-    const chosen = option === 'special' && options.override_special ? toText(options.override_special) : left
+    const allowed = [...characters].filter((one) => !similar.includes(one)).join('')
+    const chosen =
+      option === 'special' && options.override_special ? toText(options.override_special) : allowed
     return { least, characters: chosen, own: truth(options[option] ?? true) ? chosen : '' }
   }
   return [
@@ -52,9 +55,9 @@ function characterSets(options: Mapping): CharacterSet[] {
 
 /** Returns the characters and the minimum count of each required set, in the order in which Ansible draws them. */
 function minimumCounts(sets: readonly CharacterSet[], options: Mapping): [string, number][] {
-  return ['min_numeric', 'min_lower', 'min_upper', 'min_special'].flatMap((least) => {
-    const count = Number(toText(options[least] ?? 0))
-    const { characters } = sets.find((set) => set.least === least)!
+  return ['min_numeric', 'min_lower', 'min_upper', 'min_special'].flatMap((minOption) => {
+    const count = Number(toText(options[minOption] ?? 0))
+    const { characters } = sets.find((set) => set.least === minOption)!
     return count > 0 ? [[characters, count] as [string, number]] : []
   })
 }

@@ -28,9 +28,9 @@ export function compileTemplate(
   report: Report,
   options: TemplateOptions = {},
 ): Compiled | undefined {
-  return compileOnce(file, report, (own) => {
-    if (isJinjaTemplate(file, false)) return compileJinjaFile(file, own)
-    return compileFile(file, own, options.files, dirname(file.path), [file.path])
+  return compileOnce(file, report, (reportOnce) => {
+    if (isJinjaTemplate(file, false)) return compileJinjaFile(file, reportOnce)
+    return compileFile(file, reportOnce, options.files, dirname(file.path), [file.path])
   })
 }
 

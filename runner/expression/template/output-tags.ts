@@ -7,7 +7,7 @@ import type { Locate } from '../locate.js'
 import { printable } from './printable.js'
 
 /** A `<%= … %>` tag, with the offsets of the tag and of its code. */
-interface Print {
+interface OutputTag {
   readonly start: number
   readonly end: number
   readonly codeStart: number
@@ -18,17 +18,17 @@ interface Print {
  * Returns the tags of a string if all are plain `<%= … %>` tags, without escapes, whitespace trimming or statements.
  * Most strings in a playbook qualify and can bypass EJS.
  */
-export function plainPrints(text: string): Print[] | undefined {
-  const prints: Print[] = []
+export function plainOutputTags(text: string): OutputTag[] | undefined {
+  const outputTags: OutputTag[] = []
   for (let at = 0; ; ) {
     const start = text.indexOf('<%', at)
     const close = text.indexOf('%>', at)
-    if (start < 0) return close < 0 && prints.length > 0 ? prints : undefined
+    if (start < 0) return close < 0 && outputTags.length > 0 ? outputTags : undefined
     const codeStart = start + 3
     const inner = text.indexOf('<%', codeStart)
     const isPlain = text[start + 2] === '=' && close >= codeStart && (inner < 0 || inner > close)
     if (!isPlain || '-_%'.includes(text[close - 1]!)) return undefined
-    prints.push({ start, end: close + 2, codeStart, code: text.slice(codeStart, close) })
+    outputTags.push({ start, end: close + 2, codeStart, code: text.slice(codeStart, close) })
     at = close + 2
   }
 }
@@ -37,18 +37,20 @@ export function plainPrints(text: string): Print[] | undefined {
  * Compiles a string that contains only plain output tags.
  * @returns `undefined` after reporting all errors, if there are any
  */
-export function compilePrints(
+export function compileOutputTags(
   text: string,
-  prints: readonly Print[],
+  outputTags: readonly OutputTag[],
   span: Span,
   locate: Locate,
   report: Report,
 ): Compiled | undefined {
-  const parts = prints.map((print) => compilePrint(print, locate, report))
+  const parts = outputTags.map((print) => compileOutputTag(print, locate, report))
   if (parts.includes(undefined)) return undefined
   const pieces = parts as readonly Compiled[]
-  const texts = prints.map(({ start }, index) => text.slice(index === 0 ? 0 : prints[index - 1]!.end, start))
-  const rest = text.slice(prints.at(-1)!.end)
+  const texts = outputTags.map(({ start }, index) =>
+    text.slice(index === 0 ? 0 : outputTags[index - 1]!.end, start),
+  )
+  const rest = text.slice(outputTags.at(-1)!.end)
   return {
     names: namesOf(pieces),
     span,
@@ -58,11 +60,11 @@ export function compilePrints(
   }
 }
 
-function compilePrint(print: Print, locate: Locate, report: Report): Compiled | undefined {
+function compileOutputTag(print: OutputTag, locate: Locate, report: Report): Compiled | undefined {
   const tag = locate(print.start, print.end)
   const code = print.code.replace(/;\s*$/, '')
-  const place: Locate = (start, end) => locate(print.codeStart + start, print.codeStart + end)
-  const compiled = compileAt(code, tag, place, report)
+  const locateInCode: Locate = (start, end) => locate(print.codeStart + start, print.codeStart + end)
+  const compiled = compileAt(code, tag, locateInCode, report)
   if (!compiled) return undefined
   const { evaluate } = compiled
   return Object.assign(compiled, {

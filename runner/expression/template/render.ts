@@ -116,14 +116,14 @@ function addIncluded(included: Included, path: string, compiled: Compiled, extra
 type CallNode = AnyNode & { type: 'CallExpression' }
 
 function includeCalls(node: AnyNode): CallNode[] {
-  const own =
+  const directCalls =
     node.type === 'CallExpression' && node.callee.type === 'Identifier' && node.callee.name === 'include'
   const inner = Object.values(node).flatMap((value: unknown) =>
     (Array.isArray(value) ? value : [value]).flatMap((item) =>
       item !== null && typeof item === 'object' && 'type' in item ? includeCalls(item as AnyNode) : [],
     ),
   )
-  return own ? [node as CallNode, ...inner] : inner
+  return directCalls ? [node as CallNode, ...inner] : inner
 }
 
 const head = 'let __output="",__line=1;const __append=s=>{__output+=s};try{'
@@ -143,8 +143,8 @@ function fromSource(
   const place = (name: string) => (free.has(name) ? nameSpan(template, tags, name) : included.place(name))
   const evaluate = (scope: Scope): unknown => {
     const fail = (error: unknown, line: number) => {
-      const place = lineSpan(template, tags, line)
-      return explainError(error, place.code, place.span)
+      const errorSpan = lineSpan(template, tags, line)
+      return explainError(error, errorSpan.code, errorSpan.span)
     }
     const include = (path: string, extra?: Readonly<Record<string, unknown>>) =>
       included.templates.get(path)!.evaluate(extra ? overlay(scope, extra) : scope)
@@ -175,9 +175,9 @@ function lineSpan(
   const lines = text.split('\n')
   const start = lines.slice(0, line - 1).reduce((sum, each) => sum + each.length + 1, 0)
   const end = start + (lines[line - 1]?.length ?? 0)
-  const here = tags.filter((tag) => tag.start >= start && tag.start <= end && tag.kind !== 'comment')
-  const [tag] = here
-  if (tag && here.length === 1) return { span: locate(tag.start, tag.end), code: tag.code }
+  const lineTags = tags.filter((tag) => tag.start >= start && tag.start <= end && tag.kind !== 'comment')
+  const [tag] = lineTags
+  if (tag && lineTags.length === 1) return { span: locate(tag.start, tag.end), code: tag.code }
   const shown = lines[line - 1] ?? ''
   const indent = shown.length - shown.trimStart().length
   return { span: locate(start + indent, end), code: shown }

@@ -6,7 +6,7 @@ import { compileJinja } from '../jinja/compile.js'
 import { findJinja } from '../jinja/find.js'
 import { isJinja, markedLanguage } from '../language.js'
 import { type Locate, locator } from '../locate.js'
-import { compilePrints, plainPrints } from './output-tags.js'
+import { compileOutputTags, plainOutputTags } from './output-tags.js'
 import { compileTags, type TemplateText } from './render.js'
 import { findTags } from './tags.js'
 
@@ -38,12 +38,12 @@ export function compileText(
   if (hasJinja) return refuseJinja(text, span, report)
   if (!text.includes('<%') && !text.includes('%>')) return constant(text, span)
   const locate = locator(text, span)
-  const prints = plainPrints(text)
-  if (!prints) return compileOther({ text, span, locate }, report)
-  const [tag] = prints
+  const outputTags = plainOutputTags(text)
+  if (!outputTags) return compileOther({ text, span, locate }, report)
+  const [tag] = outputTags
   return tag!.start === 0 && tag!.end === text.length
     ? compileSingle(tag!, span, locate, report)
-    : compilePrints(text, prints, span, locate, report)
+    : compileOutputTags(text, outputTags, span, locate, report)
 }
 
 /** Compiles a string whose tags need EJS. A single output tag such as `<%= x -%>` still keeps the type of its value. */
@@ -62,30 +62,30 @@ function compileSingle(
   report: Report,
 ): Compiled | undefined {
   const code = tag.code.replace(/;\s*$/, '')
-  const place: Locate = (start, end) => locate(tag.codeStart + start, tag.codeStart + end)
-  const compiled = compileAt(code, span, place, report)
-  return compiled && defined(compiled, code.trim(), span)
+  const locateInCode: Locate = (start, end) => locate(tag.codeStart + start, tag.codeStart + end)
+  const compiled = compileAt(code, span, locateInCode, report)
+  return compiled && requireDefined(compiled, code.trim(), span)
 }
 
 /** Makes an `undefined` result an error, because it usually comes from a misspelled member. */
-function defined(compiled: Compiled, code: string, span: Span): Compiled {
+function requireDefined(compiled: Compiled, code: string, span: Span): Compiled {
   const { evaluate } = compiled
-  const demand: Compiled['evaluate'] = (scope) => {
+  const evaluateDefined: Compiled['evaluate'] = (scope) => {
     const value = evaluate(scope)
     if (value !== undefined) return value
     throw new EvaluationError(`${code} is undefined`, span, `give a default: <%= ${code} ?? … %>`)
   }
-  return Object.assign(compiled, { evaluate: demand })
+  return Object.assign(compiled, { evaluate: evaluateDefined })
 }
 
 function refuseJinja(text: string, span: Span, report: Report): undefined {
   const found = findJinja(text)
-  const place = found && locator(text, span)(found.start, found.end)
+  const jinjaSpan = found && locator(text, span)(found.start, found.end)
   const translated = found?.translation ?? 'JavaScript between <%= and %>'
   report({
     code: 'template',
     message: 'this playbook or role mixes two languages: {{ … }} is Jinja, other parts are JavaScript',
-    span: place,
+    span: jinjaSpan,
     hint: `write: ${translated}   (literal braces: <%= '{{' %>). If it is all Jinja, add the line '# tsplay: jinja'`,
   })
 }

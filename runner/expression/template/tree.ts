@@ -78,13 +78,13 @@ function compileEntries(node: Node & { kind: 'mapping' }, report: Report, option
 }
 
 /** An empty scope for evaluating constants. */
-const nowhere: Scope = { lookup: () => undefined, names: () => [] }
+const emptyScope: Scope = { lookup: () => undefined, names: () => [] }
 
 /** Compiles a list or an object. The result is constant if all its parts are. */
 function compound(node: Node, parts: readonly Compiled[], build: (scope: Scope) => unknown): Compiled {
   if (parts.every((part) => part.constant)) {
     const hasFloats = parts.some((part) => part.constant?.exact !== undefined)
-    return constant(seal(hasFloats ? build(nowhere) : toPlain(node)), node.span)
+    return constant(seal(hasFloats ? build(emptyScope) : toPlain(node)), node.span)
   }
   const place = (name: string) => parts.find((part) => part.names.has(name))?.place?.(name)
   return {

@@ -6,12 +6,12 @@ import { shellScript } from '../kit/script.js'
 import { joinExpandedWords, joinWords, splitShellWords, WordsError } from '../kit/shell-words.js'
 import { withoutEffect } from '../kit/without-effect.js'
 import {
+  displayProgram,
   enterChdir,
   guardArgs,
   guardResult,
   missingForCommand,
   probeGuards,
-  programShown,
   runCommand,
   stripArg,
   textLocale,
@@ -92,7 +92,7 @@ export const command = defineModule({
   probe: (host, args: Args) => probeGuards(host, args),
   diff(args, state) {
     if (state.skip !== undefined) return undefined
-    return { summary: [programShown(wordsOf(args))], provides: ['*'], data: undefined }
+    return { summary: [displayProgram(wordsOf(args))], provides: ['*'], data: undefined }
   },
   findMissing(host, args) {
     // Do not reveal the program name of a secret command line.
@@ -107,26 +107,26 @@ export const command = defineModule({
     try {
       return await runCommand(host, args, shown, script({ chdir: args.chdir ?? '', words }, stdinOf(args)))
     } catch (error) {
-      throw notStarted(error, wordsOf(args)[0]!) ?? error
+      throw startFailure(error, wordsOf(args)[0]!) ?? error
     }
   },
   result: (args, state) => guardResult(args.cmd instanceof Secret ? '***' : wordsOf(args), state),
 })
 
 /** Returns an unchanged failure if the shell could not start the program. As in Ansible, `rc` is then the errno. */
-function notStarted(error: unknown, program: string): ModuleFailure | undefined {
+function startFailure(error: unknown, program: string): ModuleFailure | undefined {
   if (!(error instanceof ModuleFailure) || typeof error.fields.stderr !== 'string') return undefined
   const { rc } = error.fields
   const stderr = error.fields.stderr.trimEnd()
   const reasons = ['not found', 'No such file or directory', 'Permission denied']
-  const why = reasons.find(
+  const reason = reasons.find(
     (one) => stderr.endsWith(`${program}: ${one}`) || stderr.endsWith(`${program}: cannot execute: ${one}`),
   )
-  if ((rc !== 127 && rc !== 126) || why === undefined) return undefined
-  const msg = `could not run ${program}: ${why}`
+  if ((rc !== 127 && rc !== 126) || reason === undefined) return undefined
+  const msg = `could not run ${program}: ${reason}`
   return new ModuleFailure(msg, {
     ...error.fields,
-    rc: why === 'Permission denied' ? 13 : 2,
+    rc: reason === 'Permission denied' ? 13 : 2,
     msg,
     changed: false,
   })

@@ -146,7 +146,7 @@ export async function probeGuards(host: ProbeHost, args: GuardArgs): Promise<Gua
  * Returns a summary that names only the program, because arguments may contain passwords and summaries go into every log.
  * The result contains the full command line (Ansible also shows it with -v).
  */
-export function programShown(words: readonly string[]): string {
+export function displayProgram(words: readonly string[]): string {
   const [program = '', ...others] = words
   if (!/^[\w./+-]+$/.test(program)) return 'run a command'
   return others.length === 0 ? `run ${program}` : `run ${program} …`
@@ -154,8 +154,8 @@ export function programShown(words: readonly string[]): string {
 
 /** Returns the result of a command that was not run. */
 export function guardResult(cmd: unknown, state: GuardState): ResultFields {
-  const why = state.skip === undefined ? {} : { msg: `not run: ${state.skip}` }
-  return { cmd, rc: 0, stdout: '', stderr: '', stdout_lines: [], stderr_lines: [], ...why }
+  const skipFields = state.skip === undefined ? {} : { msg: `not run: ${state.skip}` }
+  return { cmd, rc: 0, stdout: '', stderr: '', stdout_lines: [], stderr_lines: [], ...skipFields }
 }
 
 /**

@@ -58,9 +58,9 @@ export const inspect = defineModule({
   probe: (host, { program, argv }) => host.run(run({ program: program!, words: joinWords(argv) })),
   diff({ src }, state: Completed) {
     if (state.code === 0) return undefined
-    const what = src === undefined ? 'the script' : basename(src)
+    const scriptName = src === undefined ? 'the script' : basename(src)
     const fields = outputFields(state)
-    throw new ModuleFailure(`${what} ended with exit code ${state.code}`, fields)
+    throw new ModuleFailure(`${scriptName} ended with exit code ${state.code}`, fields)
   },
   apply: async () => ({}),
   result: (_, state) => outputFields(state),

@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import { z } from 'zod'
-import { decryptArg, decrypting } from '../files/lib/content.js'
+import { decryptArg, withDecryption } from '../files/lib/content.js'
 import { type Controller, defineModule } from '../kit/module.js'
 import { program, reveal, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
@@ -83,7 +83,10 @@ export const runScript = defineModule({
   canDetach: true,
   async prepare(args: Args, controller: Controller): Promise<Args> {
     const [file = ''] = splitShellWords(args.cmd)
-    return { ...args, program: await decrypting(controller, args).readFile(controller.find('files', file)) }
+    return {
+      ...args,
+      program: await withDecryption(controller, args).readFile(controller.find('files', file)),
+    }
   },
   canOverlap: true,
   probe: (host, args: Args) => probeGuards(host, args),

@@ -5,12 +5,12 @@ import { program, reveal, secretText } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { joinWords } from '../kit/shell-words.js'
 import {
+  displayProgram,
   enterChdir,
   guardArgs,
   guardResult,
   missingForCommand,
   probeGuards,
-  programShown,
   runCommand,
   stripArg,
   textLocale,
@@ -53,18 +53,22 @@ export const shell = defineModule({
   probe: (host, args: Args) => probeGuards(host, args),
   diff(args, state) {
     if (state.skip !== undefined) return undefined
-    return { summary: [programShown(reveal(args.cmd).trim().split(/\s+/))], provides: ['*'], data: undefined }
+    return {
+      summary: [displayProgram(reveal(args.cmd).trim().split(/\s+/))],
+      provides: ['*'],
+      data: undefined,
+    }
   },
   findMissing: (host, args) => missingForCommand(host, args, joinWords([args.executable])),
   apply(host, args) {
     const stdin =
       args.stdin === undefined ? {} : { stdin: reveal(args.stdin) + (args.stdin_add_newline ? '\n' : '') }
     const values = { chdir: args.chdir ?? '', executable: args.executable, program: args.cmd }
-    return runCommand(host, args, shownOf(args.cmd), script(values, stdin))
+    return runCommand(host, args, displayCommand(args.cmd), script(values, stdin))
   },
-  result: (args, state) => guardResult(shownOf(args.cmd), state),
+  result: (args, state) => guardResult(displayCommand(args.cmd), state),
 })
 
-function shownOf(cmd: string | Secret): string {
+function displayCommand(cmd: string | Secret): string {
   return cmd instanceof Secret ? '***' : cmd
 }

@@ -32,8 +32,8 @@ export const addHostModule = defineControl({
     if (added === undefined) throw new ModuleFailure("add_host needs the argument 'name'")
     if ([hostname, host].some((other) => other !== undefined && other !== added))
       throw new ModuleFailure("add_host: 'hostname' and 'host' are aliases of 'name': use only one of them")
-    const within = [groups, group, groupname].flatMap((names) => names ?? [])
-    control.addToInventory(added, within, { vars: new Map(Object.entries(vars)) })
-    return { fields: { add_host: { host_name: added, groups: within, host_vars: vars } } }
+    const groupNames = [groups, group, groupname].flatMap((names) => names ?? [])
+    control.addToInventory(added, groupNames, { vars: new Map(Object.entries(vars)) })
+    return { fields: { add_host: { host_name: added, groups: groupNames, host_vars: vars } } }
   },
 })

@@ -22,7 +22,7 @@ export interface Control {
     request: VarsRequest & Readonly<Partial<Record<'name' | 'hash_behaviour', string | undefined>>>,
   ): readonly string[]
   /** Adds a host to inventory groups for the rest of the run, creating the host and the groups if needed. */
-  addToInventory(host: string, groups: readonly string[], more: InventoryMore): void
+  addToInventory(host: string, groups: readonly string[], more: AddHostOptions): void
   /** Access to files on the controller. */
   readonly files: Pick<Controller, 'readFile' | 'digest'>
   /** Records custom statistics for the recap. */
@@ -31,7 +31,7 @@ export interface Control {
   setSummary(summary: Summary): void
 }
 
-export interface InventoryMore {
+export interface AddHostOptions {
   /** The parents of newly created groups. Defaults to `all`. */
   readonly parents?: readonly string[]
   readonly vars?: ReadonlyMap<string, unknown>

@@ -13,7 +13,7 @@ function isExpression(text: string): boolean {
   }
 }
 
-const usualExtensions = ['json', 'yaml', 'yml']
+const defaultExtensions = ['json', 'yaml', 'yml']
 
 const args = z
   .strictObject({
@@ -41,7 +41,7 @@ const args = z
       .union([expression.transform((one) => [one]), z.array(expression)])
       .default([])
       .describe('Skip files whose names end with one of these regular expressions.'),
-    extensions: textList.default(usualExtensions).describe('File name extensions to read.'),
+    extensions: textList.default(defaultExtensions).describe('File name extensions to read.'),
     ignore_unknown_extensions: bool
       .default(false)
       .describe('Skip files with other extensions instead of failing.'),
@@ -60,7 +60,7 @@ const args = z
         value.files_matching === undefined &&
         value.ignore_files.length === 0 &&
         !value.ignore_unknown_extensions &&
-        value.extensions.join() === usualExtensions.join()),
+        value.extensions.join() === defaultExtensions.join()),
     'depth, files_matching, ignore_files, extensions and ignore_unknown_extensions apply only to dir',
   )
 

@@ -35,12 +35,12 @@ export const pauseModule = defineControl({
       const text = args.prompt ?? 'Press Enter to continue'
       user_input = await control.prompt(text, { private: !args.echo })
     } else if (!control.checkMode) await control.sleep(time * 1000, args.prompt)
-    return { fields: { ...waited(start, new Date()), user_input, echo: args.echo, rc: 0 } }
+    return { fields: { ...pauseFields(start, new Date()), user_input, echo: args.echo, rc: 0 } }
   },
 })
 
 /** Returns the timing fields of Ansible's result. */
-function waited(start: Date, stop: Date) {
+function pauseFields(start: Date, stop: Date) {
   const seconds = (stop.getTime() - start.getTime()) / 1000
   const stdout = `Paused for ${Math.round(seconds * 100) / 100} seconds`
   return { start: start.toISOString(), stop: stop.toISOString(), delta: Math.floor(seconds), stdout }

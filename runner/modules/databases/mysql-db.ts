@@ -44,9 +44,9 @@ const args = z
   })
   .superRefine((value, context) => {
     const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
-    const moves = value.state === 'dump' || value.state === 'import'
-    if (moves && value.target === undefined) issue(`is required with state: ${value.state}`, 'target')
-    if (!moves && value.name.includes('all')) issue('all needs state: dump or import', 'name')
+    const isTransfer = value.state === 'dump' || value.state === 'import'
+    if (isTransfer && value.target === undefined) issue(`is required with state: ${value.state}`, 'target')
+    if (!isTransfer && value.name.includes('all')) issue('all needs state: dump or import', 'name')
     if (value.state === 'import' && value.name.length > 1)
       issue('must be one database with state: import', 'name')
   })
@@ -57,7 +57,7 @@ interface State {
   readonly found: ReadonlySet<string>
 }
 
-const moveScript = shellScript(
+const transferScript = shellScript(
   'move-mysql',
   'apply',
   [...mysqlVars, 'target', 'state', 'words'],
@@ -102,18 +102,18 @@ export const mysqlDb = defineDatabaseModule({
   read: (_args, [rows = []]): State => ({ found: new Set(rows.map((row) => String(row.name))) }),
   plan(args, { found }): Plan | undefined {
     const { name: names, state, encoding, collation } = args
-    const isThere = (one: string) => found.has(one)
+    const exists = (one: string) => found.has(one)
     if (state === 'absent') {
-      const gone = names.filter(isThere)
-      if (gone.length === 0) return undefined
+      const toDrop = names.filter(exists)
+      if (toDrop.length === 0) return undefined
       return {
-        summary: gone.map((one) => `remove the database ${one}`),
-        statements: gone.map((one) => `DROP DATABASE ${mysqlName(one)}`),
+        summary: toDrop.map((one) => `remove the database ${one}`),
+        statements: toDrop.map((one) => `DROP DATABASE ${mysqlName(one)}`),
       }
     }
-    const fresh = state === 'dump' || names[0] === 'all' ? [] : names.filter((one) => !isThere(one))
-    const moves = state !== 'present'
-    if (fresh.length === 0 && !moves) return undefined
+    const fresh = state === 'dump' || names[0] === 'all' ? [] : names.filter((one) => !exists(one))
+    const isTransfer = state !== 'present'
+    if (fresh.length === 0 && !isTransfer) return undefined
     const options = [
       encoding === '' ? '' : ` CHARACTER SET ${mysqlText(encoding)}`,
       collation === '' ? '' : ` COLLATE ${mysqlText(collation)}`,
@@ -121,7 +121,7 @@ export const mysqlDb = defineDatabaseModule({
     return {
       summary: [
         ...fresh.map((one) => `create the database ${one}`),
-        ...(moves ? [`${state} ${state === 'dump' ? names.join(', ') : args.target}`] : []),
+        ...(isTransfer ? [`${state} ${state === 'dump' ? names.join(', ') : args.target}`] : []),
       ],
       statements: fresh.map((one) => `CREATE DATABASE ${mysqlName(one)}${options}`),
       provides: [
@@ -132,15 +132,15 @@ export const mysqlDb = defineDatabaseModule({
   },
   async apply(host, args, { statements }) {
     const { state, target = '' } = args
-    const doing = this.title(args)
-    if (statements.length > 0) await mysqlClient.run(host, args, statements, doing)
+    const action = this.title(args)
+    if (statements.length > 0) await mysqlClient.run(host, args, statements, action)
     if (state !== 'dump' && state !== 'import') return {}
     const words = joinWords(state === 'dump' ? dumpWords(args) : importWords(args))
     // The dump programs do not support --connect-timeout.
     const login = mysqlValues({ ...args, connect_timeout: undefined })
-    const script = moveScript({ ...login, target, state, words })
+    const script = transferScript({ ...login, target, state, words })
     return {
-      msg: outputFields(await mustRun(host, { ...script, timeoutMs: 24 * 60 * 60_000 }, doing)).stdout,
+      msg: outputFields(await mustRun(host, { ...script, timeoutMs: 24 * 60 * 60_000 }, action)).stdout,
     }
   },
   result: ({ name: names }) => ({ db: names.join(' '), db_list: names }),

@@ -2,8 +2,8 @@ import { randomBytes } from 'node:crypto'
 import { z } from 'zod'
 import { bool, name, text, withoutNul } from '../kit/schema.js'
 import { isUnavailable, type Row } from './lib/define.js'
-import { askMysql, mysqlAliases, mysqlLogin, mysqlName, mysqlText, runMysql } from './lib/mysql.js'
-import { defineQueryModule, queryArgs, type Results, refuseBothKinds } from './lib/queries.js'
+import { mysqlAliases, mysqlLogin, mysqlName, mysqlText, queryMysql, runMysql } from './lib/mysql.js'
+import { defineQueryModule, queryArgs, type Results, rejectMixedArgs } from './lib/queries.js'
 import { maskSql } from './lib/sql-text.js'
 
 const args = z
@@ -16,7 +16,7 @@ const args = z
       .describe('Variables to set for the session.'),
     ...mysqlLogin,
   })
-  .superRefine(refuseBothKinds)
+  .superRefine(rejectMixedArgs)
 
 type Args = z.output<typeof args>
 
@@ -43,7 +43,7 @@ function session(args: Args, statements: readonly string[], mark: string): strin
 const sessionValue = (text: string) => (/^-?\d+(\.\d+)?$/.test(text) ? text : mysqlText(text))
 
 /** Converts numeric strings to numbers, because the client returns every value as text. */
-const typed = (value: unknown) =>
+const coerceNumber = (value: unknown) =>
   typeof value === 'string' && /^-?(?:0|[1-9]\d{0,14})(?:\.\d*[1-9])?$/.test(value) ? Number(value) : value
 
 /** Builds the result. `executed_queries` lists the statements without their arguments, which may be secret. */
@@ -55,15 +55,15 @@ function resultsOf(
 ): Results {
   const rows: Row[][] = [[]]
   const counts: number[] = []
-  for (const answer of answers) {
-    const [first] = answer
+  for (const resultSet of answers) {
+    const [first] = resultSet
     if (first && mark in first) {
       const count = Number(first[mark])
       counts.push(count < 0 ? rows.at(-1)!.length : count)
       rows.push([])
     } else
-      rows[rows.length - 1] = answer.map((row) =>
-        Object.fromEntries(Object.entries(row).map(([k, v]) => [k, typed(v)])),
+      rows[rows.length - 1] = resultSet.map((row) =>
+        Object.fromEntries(Object.entries(row).map(([k, v]) => [k, coerceNumber(v)])),
       )
   }
   const changed = statements.some((statement, at) => {
@@ -96,12 +96,12 @@ export const mysqlQuery = defineQueryModule({
   literal,
   async read(host, values, statements) {
     const mark = newMark()
-    const answer = await askMysql(host, values, session(values, statements, mark))
-    return isUnavailable(answer) ? answer : resultsOf(values, statements, answer, mark)
+    const result = await queryMysql(host, values, session(values, statements, mark))
+    return isUnavailable(result) ? result : resultsOf(values, statements, result, mark)
   },
   async run(host, values, statements) {
     const mark = newMark()
-    const answer = await runMysql(host, values, session(values, statements, mark), 'run the query')
-    return resultsOf(values, statements, answer, mark)
+    const result = await runMysql(host, values, session(values, statements, mark), 'run the query')
+    return resultsOf(values, statements, result, mark)
   },
 })

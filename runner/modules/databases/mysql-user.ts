@@ -54,14 +54,16 @@ const args = z
   .superRefine((value, context) => {
     const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
     const hasPassword = reveal(value.password ?? '') !== ''
-    const strings = (['plugin_hash_string', 'plugin_auth_string'] as const).filter(
+    const givenAuthArgs = (['plugin_hash_string', 'plugin_auth_string'] as const).filter(
       (key) => reveal(value[key] ?? '') !== '',
     )
     if (value.state === 'present') {
-      if (strings.length > 1) issue('cannot be used together with plugin_hash_string', 'plugin_auth_string')
-      if (strings[0] && !hasPassword && value.plugin === undefined) issue('needs plugin', strings[0])
-      if (strings[0] && hasPassword && reveal(value[strings[0]]!) !== reveal(value.password!))
-        issue('differs from password: set only one', strings[0])
+      if (givenAuthArgs.length > 1)
+        issue('cannot be used together with plugin_hash_string', 'plugin_auth_string')
+      if (givenAuthArgs[0] && !hasPassword && value.plugin === undefined)
+        issue('needs plugin', givenAuthArgs[0])
+      if (givenAuthArgs[0] && hasPassword && reveal(value[givenAuthArgs[0]]!) !== reveal(value.password!))
+        issue('differs from password: set only one', givenAuthArgs[0])
       const plugins = value.encrypted ? ['mysql_native_password'] : passwordPlugins
       if (hasPassword && value.plugin !== undefined && !plugins.includes(value.plugin))
         issue(`cannot use this password: omit one of them, or use ${plugins.join(', ')}`, 'plugin')
@@ -84,11 +86,11 @@ interface State {
 }
 
 /** Lowercases column names, because MySQL and MariaDB capitalize them differently. */
-const lower = (row: Row): Row =>
+const lowercaseKeys = (row: Row): Row =>
   Object.fromEntries(Object.entries(row).map(([key, v]) => [key.toLowerCase(), v ?? '']))
 
 const accountOf = (user: string, host: string) => `${mysqlText(user)}@${mysqlText(host)}`
-const shownOf = ({ name: user, host, host_all }: Args) => (host_all ? user || "''" : `${user}@${host}`)
+const displayName = ({ name: user, host, host_all }: Args) => (host_all ? user || "''" : `${user}@${host}`)
 
 /** Manages MySQL and MariaDB accounts. */
 export const mysqlUser = defineDatabaseModule({
@@ -105,7 +107,7 @@ export const mysqlUser = defineDatabaseModule({
   args: args as z.ZodType<Args>,
   aliases: { ...mysqlAliases, user: 'name' },
   client: mysqlClient,
-  title: (args) => `${args.state === 'absent' ? 'remove' : 'set'} the user ${shownOf(args)}`,
+  title: (args) => `${args.state === 'absent' ? 'remove' : 'set'} the user ${displayName(args)}`,
   questions: ({ name: user, host, host_all, priv }) => [
     `SELECT * FROM mysql.user WHERE User = ${mysqlText(user)}`,
     "SELECT PLUGIN_NAME FROM information_schema.PLUGINS WHERE PLUGIN_NAME = 'mysql_native_password' AND PLUGIN_STATUS = 'ACTIVE'",
@@ -114,7 +116,7 @@ export const mysqlUser = defineDatabaseModule({
     ...(priv === undefined || host_all ? [] : [`SHOW GRANTS FOR ${accountOf(user, host.toLowerCase())}`]),
   ],
   read: (_args, [accounts = [], native = [], server = [], grants = []]): State => ({
-    accounts: accounts.map(lower),
+    accounts: accounts.map(lowercaseKeys),
     grants: readGrants(grants),
     isMariadb: /mariadb/i.test(String(server[0]?.version)),
     hasNative: native.length > 0,
@@ -123,10 +125,10 @@ export const mysqlUser = defineDatabaseModule({
     const found = state.accounts.filter(({ host }) => args.host_all || host === args.host.toLowerCase())
     const steps =
       args.state === 'absent'
-        ? found.map(({ host }) => removal(args.name, String(host)))
+        ? found.map(({ host }) => dropStep(args.name, String(host)))
         : found.length === 0
-          ? creation(args, state)
-          : found.flatMap((account) => changes(args, state, account))
+          ? createSteps(args, state)
+          : found.flatMap((account) => alterSteps(args, state, account))
     if (steps.length === 0) return undefined
     return {
       summary: steps.map(({ summary }) => summary),
@@ -144,50 +146,52 @@ interface Step {
   readonly statements: readonly string[]
 }
 
-const removal = (user: string, host: string): Step => ({
+const dropStep = (user: string, host: string): Step => ({
   summary: `remove the user ${user}@${host}`,
   statements: [`DROP USER ${accountOf(user, host)}`],
 })
 
-function creation(args: Args, state: State): Step[] {
+function createSteps(args: Args, state: State): Step[] {
   if (args.host_all) throw new ModuleFailure(`there is no user ${args.name}: host_all cannot create one`)
   const account = accountOf(args.name, args.host.toLowerCase())
   const known = new Set(state.accounts.map((one) => JSON.stringify([one.plugin, hashIn(one)])))
   const [plugin, hash] = known.size === 1 ? (JSON.parse([...known][0]!) as [string, string]) : ['', '']
-  const identified =
+  const authClause =
     args.update_password === 'on_new_username' && plugin !== ''
       ? ` IDENTIFIED WITH ${plugin} AS ${mysqlText(hash)}`
       : identifiedBy(args, state)
-  const required = requirement(wantedTls(args))
+  const tlsClause = requireClause(wantedTls(args))
   return [
     {
-      summary: `create the user ${shownOf(args)}`,
-      statements: [`CREATE USER ${account}${identified}${required === 'NONE' ? '' : ` REQUIRE ${required}`}`],
+      summary: `create the user ${displayName(args)}`,
+      statements: [
+        `CREATE USER ${account}${authClause}${tlsClause === 'NONE' ? '' : ` REQUIRE ${tlsClause}`}`,
+      ],
     },
-    ...(args.subtract_privs ? [] : privileges(args, new Map(), account)),
+    ...(args.subtract_privs ? [] : privilegeSteps(args, new Map(), account)),
   ]
 }
 
-function changes(args: Args, state: State, account: Row): Step[] {
-  const own = accountOf(args.name, String(account.host))
+function alterSteps(args: Args, state: State, account: Row): Step[] {
+  const accountSql = accountOf(args.name, String(account.host))
   const shown = `${args.name}@${account.host}`
-  const required = requirement(wantedTls(args))
+  const tlsClause = requireClause(wantedTls(args))
   return [
-    ...(args.update_password === 'always' && isOther(args, account)
+    ...(args.update_password === 'always' && authDiffers(args, account)
       ? [
           {
             summary: `set the password of ${shown}`,
-            statements: [`ALTER USER ${own}${identifiedBy(args, state)}`],
+            statements: [`ALTER USER ${accountSql}${identifiedBy(args, state)}`],
           },
         ]
       : []),
-    ...privileges(args, state.grants, own),
-    ...(required === requirement(tlsOf(account))
+    ...privilegeSteps(args, state.grants, accountSql),
+    ...(tlsClause === requireClause(tlsOf(account))
       ? []
       : [
           {
-            summary: `require ${required} of ${shown}`,
-            statements: [`ALTER USER ${own} REQUIRE ${required}`],
+            summary: `require ${tlsClause} of ${shown}`,
+            statements: [`ALTER USER ${accountSql} REQUIRE ${tlsClause}`],
           },
         ]),
   ]
@@ -196,7 +200,7 @@ function changes(args: Args, state: State, account: Row): Step[] {
 /** Returns the stored password hash. Older servers keep it in a separate `password` column. */
 const hashIn = ({ password, authentication_string: string }: Row) => String(password || string || '')
 
-function isOther(
+function authDiffers(
   { password, encrypted, plugin, plugin_hash_string, plugin_auth_string }: Args,
   account: Row,
 ): boolean {
@@ -227,13 +231,13 @@ function identifiedBy(args: Args, { hasNative, isMariadb }: State): string {
   return ` IDENTIFIED WITH mysql_native_password AS ${mysqlText(args.encrypted ? wanted : nativeHash(wanted))}`
 }
 
-function privileges(args: Args, current: Grants, account: string): Step[] {
+function privilegeSteps(args: Args, current: Grants, account: string): Step[] {
   if (args.priv === undefined) return []
   if (args.host_all)
     throw new ModuleFailure('priv cannot be used together with host_all: use a task for each host')
-  const how = args.append_privs ? 'append' : args.subtract_privs ? 'subtract' : 'set'
-  return planGrants(current, readPrivileges(args.priv), how).map((step) => ({
-    summary: `${step.verb} ${step.names.join(', ')} on ${step.on} ${step.verb === 'grant' ? 'to' : 'from'} ${shownOf(args)}`,
+  const mode = args.append_privs ? 'append' : args.subtract_privs ? 'subtract' : 'set'
+  return planGrants(current, readPrivileges(args.priv), mode).map((step) => ({
+    summary: `${step.verb} ${step.names.join(', ')} on ${step.on} ${step.verb === 'grant' ? 'to' : 'from'} ${displayName(args)}`,
     statements: grantStatement(step, account),
   }))
 }
@@ -253,7 +257,7 @@ const tlsOf = (account: Row): Tls => {
 }
 
 /** Returns the argument of the REQUIRE clause. */
-function requirement(tls: Tls): string {
+function requireClause(tls: Tls): string {
   const values = ['CIPHER', 'ISSUER', 'SUBJECT'].flatMap((key) =>
     tls[key] ? [`${key} ${mysqlText(tls[key])}`] : [],
   )

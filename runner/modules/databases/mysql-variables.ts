@@ -32,7 +32,7 @@ interface State {
 const isNumber = (value: string) => /^-?\d+(\.\d+)?$/.test(value)
 
 /** Normalizes a value for comparison: ON becomes 1, and 3.0 becomes 3. */
-function normal(value: string | undefined): string | undefined {
+function normalize(value: string | undefined): string | undefined {
   if (value === undefined) return undefined
   if (/^(on|off)$/i.test(value)) return /^on$/i.test(value) ? '1' : '0'
   return isNumber(value) ? `${Number(value)}` : value
@@ -67,8 +67,8 @@ export const mysqlVariables = defineDatabaseModule({
   plan({ variable, value, mode }, state): Plan | undefined {
     if (state.value === undefined) throw new ModuleFailure(`the server has no variable ${variable}`)
     if (value === undefined) return undefined
-    const isSet = mode === 'persist_only' || normal(value) === normal(state.value)
-    const isKept = mode === 'global' || normal(value) === normal(state.kept)
+    const isSet = mode === 'persist_only' || normalize(value) === normalize(state.value)
+    const isKept = mode === 'global' || normalize(value) === normalize(state.kept)
     if (isSet && isKept) return undefined
     return {
       summary: [

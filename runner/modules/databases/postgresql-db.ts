@@ -62,7 +62,7 @@ interface State {
   readonly found: Row | undefined
 }
 
-const moveScript = shellScript(
+const transferScript = shellScript(
   'move-postgresql',
   'apply',
   [...pgVars, 'target', 'program', 'words'],
@@ -107,9 +107,11 @@ export const postgresqlDb = defineDatabaseModule({
         ...(found ? {} : { requires: [`database:${db}`] }),
         ...(state === 'dump' ? { provides: [`file:${args.target}`] } : {}),
       }
-    if (state === 'absent') return found && { summary: [titleOf(args)], statements: removal(args, found) }
-    if (!found) return { summary: [titleOf(args)], statements: creation(args), provides: [`database:${db}`] }
-    refuseChanges(args, found)
+    if (state === 'absent')
+      return found && { summary: [titleOf(args)], statements: dropStatements(args, found) }
+    if (!found)
+      return { summary: [titleOf(args)], statements: createStatements(args), provides: [`database:${db}`] }
+    checkImmutable(args, found)
     const steps = changes(args, found)
     if (steps.length === 0) return undefined
     return { summary: steps.map(([phrase]) => phrase), statements: steps.map(([, statement]) => statement) }
@@ -129,7 +131,7 @@ export const postgresqlDb = defineDatabaseModule({
       ...roleOptions(program, args.session_role),
     ])
     const values = { ...pgValues({ ...args, login_db: args.name }), target, program, words }
-    const script = moveScript(values, { timeoutMs: 24 * 60 * 60_000 })
+    const script = transferScript(values, { timeoutMs: 24 * 60 * 60_000 })
     return { msg: outputFields(await mustRun(host, script, titleOf(args))).stdout }
   },
   result: ({ name: db }) => ({ db }),
@@ -141,7 +143,7 @@ function titleOf({ name: db, state, target }: Args): string {
   return `${state === 'present' ? 'create' : 'remove'} the database ${db}`
 }
 
-function creation(args: Args): string[] {
+function createStatements(args: Args): string[] {
   const { owner, template, encoding, lc_collate, lc_ctype, tablespace, conn_limit, comment } = args
   const parts = [
     owner && `OWNER ${pgName(owner)}`,
@@ -160,7 +162,7 @@ function creation(args: Args): string[] {
 
 const commentOn = (db: string, comment: string) => `COMMENT ON DATABASE ${pgName(db)} IS ${pgText(comment)}`
 
-function removal({ name: db, force }: Args, { version }: Row): string[] {
+function dropStatements({ name: db, force }: Args, { version }: Row): string[] {
   if (!force) return [`DROP DATABASE ${pgName(db)}`]
   if (Number(version) >= 130_000) return [`DROP DATABASE ${pgName(db)} WITH (FORCE)`]
   return [
@@ -171,7 +173,7 @@ function removal({ name: db, force }: Args, { version }: Row): string[] {
 }
 
 /** @throws ModuleFailure if the encoding or locale differs, because neither can be changed after creation */
-function refuseChanges(args: Args, found: Row): void {
+function checkImmutable(args: Args, found: Row): void {
   const refuse = (what: string) => {
     const key = what as 'encoding' | 'lc_collate' | 'lc_ctype'
     throw new ModuleFailure(
@@ -188,17 +190,19 @@ function refuseChanges(args: Args, found: Row): void {
 function changes(args: Args, found: Row): (readonly [phrase: string, statement: string])[] {
   const { name: db, owner, conn_limit: limit, tablespace, comment } = args
   const alter = `ALTER DATABASE ${pgName(db)}`
-  const is = (key: string, value: unknown) => value === undefined || value === found[key]
+  const matches = (key: string, value: unknown) => value === undefined || value === found[key]
   const phrase = (what: string, value: unknown) => `${what} ${found[what.replace(' ', '_')]} → ${value}`
   return [
-    ...(is('owner', owner) ? [] : [[phrase('owner', owner), `${alter} OWNER TO ${pgName(owner!)}`] as const]),
-    ...(is('conn_limit', limit)
+    ...(matches('owner', owner)
+      ? []
+      : [[phrase('owner', owner), `${alter} OWNER TO ${pgName(owner!)}`] as const]),
+    ...(matches('conn_limit', limit)
       ? []
       : [[phrase('conn limit', limit), `${alter} CONNECTION LIMIT ${limit}`] as const]),
-    ...(is('tablespace', tablespace)
+    ...(matches('tablespace', tablespace)
       ? []
       : [[phrase('tablespace', tablespace), `${alter} SET TABLESPACE ${pgName(tablespace!)}`] as const]),
-    ...(is('comment', comment) ? [] : [[`set the comment of ${db}`, commentOn(db, comment!)] as const]),
+    ...(matches('comment', comment) ? [] : [[`set the comment of ${db}`, commentOn(db, comment!)] as const]),
   ]
 }
 

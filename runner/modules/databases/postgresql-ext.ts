@@ -53,10 +53,13 @@ export const postgresqlExt = defineDatabaseModule({
   }),
   plan(args, { installed, usual, versions }): Plan | undefined {
     const { name: ext, version, cascade, comment } = args
-    const also = cascade ? ' CASCADE' : ''
+    const cascadeClause = cascade ? ' CASCADE' : ''
     if (args.state === 'absent')
       return (
-        installed && { summary: [this.title(args)], statements: [`DROP EXTENSION ${pgName(ext)}${also}`] }
+        installed && {
+          summary: [this.title(args)],
+          statements: [`DROP EXTENSION ${pgName(ext)}${cascadeClause}`],
+        }
       )
     const wanted = version === 'latest' ? usual : version
     if (!installed && (usual === undefined || (wanted !== undefined && !versions.includes(wanted))))
@@ -72,7 +75,7 @@ export const postgresqlExt = defineDatabaseModule({
         : [
             [
               this.title(args),
-              `CREATE EXTENSION ${pgName(ext)}${args.schema ? ` SCHEMA ${pgName(args.schema)}` : ''}${to && ` VERSION ${to}`}${also}`,
+              `CREATE EXTENSION ${pgName(ext)}${args.schema ? ` SCHEMA ${pgName(args.schema)}` : ''}${to && ` VERSION ${to}`}${cascadeClause}`,
             ],
           ]),
       ...(installed && wanted !== undefined && wanted !== installed.version

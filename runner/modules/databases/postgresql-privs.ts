@@ -4,13 +4,13 @@ import { bool, name, textList } from '../kit/schema.js'
 import { defineDatabaseModule, type Plan, type Row } from './lib/define.js'
 import { pgName, pgText, postgresqlAliases, postgresqlClient, postgresqlLogin } from './lib/postgresql.js'
 import {
-  askDefaults,
-  askObjects,
+  defaultAclQuery,
   defaultKinds,
   isRoutine,
   type ObjectKind,
   objectKinds,
   objectName,
+  objectsQuery,
 } from './lib/postgresql-objects.js'
 import {
   changesDefaults,
@@ -18,12 +18,12 @@ import {
   type DefaultRow,
   type Grantee,
   type Target,
-  type Wanted,
+  type WantedPrivileges,
 } from './lib/postgresql-privileges.js'
 
 const types = [...(Object.keys(objectKinds) as ObjectKind[]), 'group', 'default_privs'] as const
-const inSchema = ['table', 'sequence', 'function', 'procedure', 'type', 'default_privs']
-const allInSchema = ['table', 'sequence', 'function', 'procedure']
+const schemaScopedTypes = ['table', 'sequence', 'function', 'procedure', 'type', 'default_privs']
+const allInSchemaTypes = ['table', 'sequence', 'function', 'procedure']
 
 const privileges = textList
   .transform((list) =>
@@ -65,14 +65,14 @@ const args = z
   })
   .superRefine((value, context) => {
     const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
-    if (value.schema !== undefined && !inSchema.includes(value.type))
+    if (value.schema !== undefined && !schemaScopedTypes.includes(value.type))
       issue(`cannot be used with type ${value.type}`, 'schema')
     if (value.objs === undefined && value.type !== 'database')
       issue(`is required with type ${value.type}`, 'objs')
     if (value.type === 'group' && value.privs !== undefined) issue('cannot be used with type group', 'privs')
     if (value.type !== 'group' && value.privs === undefined)
       issue(`is required with type ${value.type}`, 'privs')
-    if (value.objs?.includes('ALL_IN_SCHEMA') && !allInSchema.includes(value.type))
+    if (value.objs?.includes('ALL_IN_SCHEMA') && !allInSchemaTypes.includes(value.type))
       issue(`ALL_IN_SCHEMA cannot be used with type ${value.type}`, 'objs')
     if (
       value.type === 'default_privs' &&
@@ -96,12 +96,12 @@ function defaultObjects(objs: readonly string[] = []): string[] {
 }
 
 const schemaOf = ({ type, schema, objs }: Args) => {
-  if (!inSchema.includes(type) || schema === 'not-specified') return undefined
+  if (!schemaScopedTypes.includes(type) || schema === 'not-specified') return undefined
   return type === 'default_privs' && objs?.[0]?.toUpperCase() === 'SCHEMAS' ? undefined : (schema ?? 'public')
 }
 
 const objectsOf = ({ objs, login_db }: Args) => objs ?? [login_db]
-const isAll = ({ objs = [] }: Args) => objs.includes('ALL_IN_SCHEMA')
+const isAllInSchema = ({ objs = [] }: Args) => objs.includes('ALL_IN_SCHEMA')
 
 function titleOf({ state, privs = ['membership'], type, roles, ...rest }: Args): string {
   const on = `${type === 'default_privs' ? 'new ' : `${type} `}${(rest.objs ?? [rest.login_db]).join(', ')}`
@@ -137,8 +137,8 @@ export const postgresqlPrivs = defineDatabaseModule({
     args.type === 'group'
       ? `SELECT pg_get_userbyid(roleid) AS name, pg_get_userbyid(member) AS member, bool_or(admin_option) AS admin FROM pg_auth_members GROUP BY 1, 2`
       : args.type === 'default_privs'
-        ? askDefaults(schemaOf(args))
-        : askObjects(args.type, schemaOf(args), isAll(args) ? undefined : objectsOf(args)),
+        ? defaultAclQuery(schemaOf(args))
+        : objectsQuery(args.type, schemaOf(args), isAllInSchema(args) ? undefined : objectsOf(args)),
   ],
   read(_args, [about = [], rows = []]): State {
     const { roles, user, session } = about[0] ?? {}
@@ -158,12 +158,12 @@ export const postgresqlPrivs = defineDatabaseModule({
   },
 })
 
-const implicit = ['PUBLIC', 'CURRENT_USER', 'SESSION_USER', 'CURRENT_ROLE']
+const implicitRoles = ['PUBLIC', 'CURRENT_USER', 'SESSION_USER', 'CURRENT_ROLE']
 
 function granteeOf(role: string, { fail_on_role }: Args, state: State): Grantee[] {
   const upper = role.toUpperCase()
   if (upper === 'PUBLIC') return [{ sql: 'PUBLIC', name: 'PUBLIC', isPublic: true }]
-  if (implicit.includes(upper))
+  if (implicitRoles.includes(upper))
     return [{ sql: upper, name: upper === 'SESSION_USER' ? state.session : state.user, isPublic: false }]
   return state.roles.has(role) || fail_on_role ? [{ sql: pgName(role), name: role, isPublic: false }] : []
 }
@@ -180,12 +180,12 @@ const groupsMissing = (args: Args, { roles }: State) =>
 
 function statementsFor(args: Args, state: State, grantees: readonly Grantee[]): string[] {
   const { type, state: wantedState, grant_option: mayGrant, privs = [] } = args
-  const wanted: Wanted = { state: wantedState, privileges: privs, grantees, mayGrant }
+  const wanted: WantedPrivileges = { state: wantedState, privileges: privs, grantees, mayGrant }
   const granteeList = grantees.map(({ sql }) => sql).join(', ')
-  if (type === 'group') return memberships(args, state, grantees, granteeList)
-  if (type === 'default_privs') return defaults(args, state, wanted, granteeList)
+  if (type === 'group') return membershipStatements(args, state, grantees, granteeList)
+  if (type === 'default_privs') return defaultAclStatements(args, state, wanted, granteeList)
   const found = state.rows as readonly unknown[] as readonly Target[]
-  const names = isAll(args) ? [] : objectsOf(args)
+  const names = isAllInSchema(args) ? [] : objectsOf(args)
   // The server resolves function signatures itself and fails if one does not exist.
   const missing = isRoutine(type) ? [] : names.filter((one) => !found.some((target) => target.name === one))
   if (missing.length > 0)
@@ -193,18 +193,18 @@ function statementsFor(args: Args, state: State, grantees: readonly Grantee[]): 
   if (!found.some((target) => changesTarget(target, wanted))) return []
   const { sql } = objectKinds[type]
   const schema = schemaOf(args)
-  const on = isAll(args)
+  const on = isAllInSchema(args)
     ? `ALL ${sql}S IN SCHEMA ${pgName(schema ?? 'public')}`
     : `${sql} ${names.map((one) => objectName(type, schema, one)).join(', ')}`
-  const what = `${privs.join(', ').replaceAll('_', ' ')} ON ${on}`
-  if (wantedState === 'absent') return [`REVOKE ${what} FROM ${granteeList}`]
+  const privilegeClause = `${privs.join(', ').replaceAll('_', ' ')} ON ${on}`
+  if (wantedState === 'absent') return [`REVOKE ${privilegeClause} FROM ${granteeList}`]
   return [
-    `GRANT ${what} TO ${granteeList}${mayGrant ? ' WITH GRANT OPTION' : ''}`,
-    ...(mayGrant === false ? [`REVOKE GRANT OPTION FOR ${what} FROM ${granteeList}`] : []),
+    `GRANT ${privilegeClause} TO ${granteeList}${mayGrant ? ' WITH GRANT OPTION' : ''}`,
+    ...(mayGrant === false ? [`REVOKE GRANT OPTION FOR ${privilegeClause} FROM ${granteeList}`] : []),
   ]
 }
 
-function memberships(
+function membershipStatements(
   args: Args,
   { rows }: State,
   grantees: readonly Grantee[],
@@ -212,14 +212,14 @@ function memberships(
 ): string[] {
   const { state, grant_option: mayGrant } = args
   const groups = objectsOf(args)
-  const isRight = groups.every((group) =>
+  const isUpToDate = groups.every((group) =>
     grantees.every(({ name: member }) => {
       const found = rows.find((row) => row.name === group && row.member === member)
       if (state === 'absent') return !found
       return found !== undefined && (mayGrant === undefined || found.admin === mayGrant)
     }),
   )
-  if (isRight) return []
+  if (isUpToDate) return []
   const list = groups.map(pgName).join(', ')
   if (state === 'absent') return [`REVOKE ${list} FROM ${granteeList}`]
   return [
@@ -228,7 +228,12 @@ function memberships(
   ]
 }
 
-function defaults(args: Args, state: State, wanted: Wanted, granteeList: string): string[] {
+function defaultAclStatements(
+  args: Args,
+  state: State,
+  wanted: WantedPrivileges,
+  granteeList: string,
+): string[] {
   const owners = args.target_roles.length > 0 ? args.target_roles : [state.user]
   const objects = defaultObjects(args.objs)
   const rows = state.rows as readonly unknown[] as readonly DefaultRow[]

@@ -1,8 +1,8 @@
 import { z } from 'zod'
 import { bool, name, textList } from '../kit/schema.js'
-import { askPsql, pgName, pgText, postgresqlAliases, postgresqlLogin, runPsql } from './lib/postgresql.js'
+import { pgName, pgText, postgresqlAliases, postgresqlLogin, queryPsql, runPsql } from './lib/postgresql.js'
 import { outputFormat, readResult, readStatement } from './lib/postgresql-statement.js'
-import { defineQueryModule, queryArgs, type Results, refuseBothKinds } from './lib/queries.js'
+import { defineQueryModule, queryArgs, type Results, rejectMixedArgs } from './lib/queries.js'
 
 const args = z
   .strictObject({
@@ -12,7 +12,7 @@ const args = z
     search_path: textList.default([]).describe('Schemas in which names are looked up.'),
     ...postgresqlLogin,
   })
-  .superRefine(refuseBothKinds)
+  .superRefine(rejectMixedArgs)
 
 type Args = z.output<typeof args>
 
@@ -91,8 +91,8 @@ export const postgresqlQuery = defineQueryModule({
   dialect: 'postgresql',
   literal,
   async read(host, values, statements) {
-    const answer = await askPsql(host, values, session(values, statements))
-    return typeof answer === 'string' ? resultsOf(values, statements, answer) : answer
+    const result = await queryPsql(host, values, session(values, statements))
+    return typeof result === 'string' ? resultsOf(values, statements, result) : result
   },
   run: async (host, values, statements) =>
     resultsOf(values, statements, await runPsql(host, values, session(values, statements), 'run the query')),

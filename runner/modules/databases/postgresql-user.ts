@@ -63,25 +63,25 @@ export const postgresqlUser = defineDatabaseModule({
   client: postgresqlClient,
   title: titleOf,
   questions: ({ name: role, expires }) => {
-    const isUntil =
+    const expiryMatchesSql =
       expires === undefined ? 'true' : `rolvaliduntil IS NOT DISTINCT FROM ${pgText(expires)}::timestamptz`
-    const question = (table: string) =>
-      `SELECT r.*, ${isUntil} AS is_until, coalesce(shobj_description(r.oid, 'pg_authid'), '') AS comment, current_setting('password_encryption') AS encryption FROM ${table} r WHERE rolname = ${pgText(role)}`
+    const roleQuery = (table: string) =>
+      `SELECT r.*, ${expiryMatchesSql} AS is_until, coalesce(shobj_description(r.oid, 'pg_authid'), '') AS comment, current_setting('password_encryption') AS encryption FROM ${table} r WHERE rolname = ${pgText(role)}`
     // Managed cloud databases deny access to pg_authid even to role administrators, so fall back to pg_roles.
     return [
       "\\set tsplay_may false\nSELECT has_table_privilege('pg_authid', 'SELECT') AS tsplay_may \\gset\n\\if :tsplay_may",
-      question('pg_authid'),
+      roleQuery('pg_authid'),
       '\\else',
-      question('pg_roles'),
+      roleQuery('pg_roles'),
       '\\endif',
     ]
   },
   read: (_args, [rows = []]): State => ({ role: rows[0] }),
   plan(args, { role }): Plan | undefined {
-    const own = pgName(args.name)
+    const quotedName = pgName(args.name)
     if (args.state === 'absent')
-      return role && { summary: [`remove the user ${args.name}`], statements: [`DROP ROLE ${own}`] }
-    const parts = role ? changes(args, role) : creation(args)
+      return role && { summary: [`remove the user ${args.name}`], statements: [`DROP ROLE ${quotedName}`] }
+    const parts = role ? changes(args, role) : createParts(args)
     const { comment } = args
     const comments =
       comment === undefined || comment === (role?.comment ?? '') ? [] : [`set the comment of ${args.name}`]
@@ -90,8 +90,8 @@ export const postgresqlUser = defineDatabaseModule({
     return {
       summary: role ? [...parts.map(([phrase]) => phrase), ...comments] : [`create the user ${args.name}`],
       statements: [
-        ...(role && parts.length === 0 ? [] : [[verb, own, ...parts.map(([, sql]) => sql)].join(' ')]),
-        ...(comments.length === 0 ? [] : [`COMMENT ON ROLE ${own} IS ${pgText(comment!)}`]),
+        ...(role && parts.length === 0 ? [] : [[verb, quotedName, ...parts.map(([, sql]) => sql)].join(' ')]),
+        ...(comments.length === 0 ? [] : [`COMMENT ON ROLE ${quotedName} IS ${pgText(comment!)}`]),
       ],
       provides: [`role:${args.name}`],
     }
@@ -119,7 +119,7 @@ function titleOf({ name: role, state }: Args): string {
 
 type Part = readonly [phrase: string, sql: string]
 
-function creation({ password, role_attr_flags, expires, conn_limit }: Args): Part[] {
+function createParts({ password, role_attr_flags, expires, conn_limit }: Args): Part[] {
   const sql = [
     ...(reveal(password ?? '') === '' ? [] : [passwordPart(password!)]),
     ...role_attr_flags,

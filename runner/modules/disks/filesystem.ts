@@ -115,7 +115,7 @@ interface Step {
 }
 
 const typeOf = ({ fstype }: Args): FilesystemType => filesystemTypes[fstype!]
-const isWanted = (args: Args, { type }: Signature): boolean =>
+const hasWantedType = (args: Args, { type }: Signature): boolean =>
   type === (typeOf(args).signature ?? args.fstype)
 
 /** Manages file systems on devices. */
@@ -139,7 +139,7 @@ export const filesystem = defineModule({
     const state = { signature: readSignature(found), canCreate: installed !== undefined }
     const missing = readMissing(printed, args.dev)
     if (missing) return { ...state, missing }
-    const grows = args.state === 'present' && args.resizefs && isWanted(args, state.signature)
+    const grows = args.state === 'present' && args.resizefs && hasWantedType(args, state.signature)
     return grows ? { ...state, size: await measure(host, args.dev, typeOf(args).growth!) } : state
   },
   diff(args, state): Change<Step> | undefined {
@@ -155,25 +155,28 @@ export const filesystem = defineModule({
       return { ...erase, requires: missing ? [missing] : state.canCreate ? [] : ['command:wipefs'] }
     }
     if (size) return size.canGrow ? step(`grow ${args.fstype} on ${dev}`, size.command) : undefined
-    if (isWanted(args, signature) && uuid !== undefined) {
+    if (hasWantedType(args, signature) && uuid !== undefined) {
       if (uuid.toLowerCase() === signature.uuid?.toLowerCase()) return undefined
       const words = typeOf(args).changeUuid?.(uuid)
       if (!words)
         throw new ModuleFailure(`${dev} has the UUID ${signature.uuid}, which ${args.fstype} cannot change`)
       return step(`set the UUID of ${dev} to ${uuid}`, words)
     }
-    if (isWanted(args, signature) && !args.force) return undefined
-    const held = signature.type ?? (signature.table && `a ${signature.table} partition table`)
-    if (held && !args.force)
+    if (hasWantedType(args, signature) && !args.force) return undefined
+    const existingContent = signature.type ?? (signature.table && `a ${signature.table} partition table`)
+    if (existingContent && !args.force)
       throw new ModuleFailure(
-        `'${dev}' is already used as ${held}`,
+        `'${dev}' is already used as ${existingContent}`,
         {},
         'force: true overwrites it, and its data is lost',
       )
     const { create, createUuid } = typeOf(args)
     const words = [...create, ...(uuid === undefined ? [] : createUuid!(uuid)), ...splitShellWords(args.opts)]
     return {
-      ...step(`create ${args.fstype} on ${dev}${held ? `, overwriting ${held}` : ''}`, words),
+      ...step(
+        `create ${args.fstype} on ${dev}${existingContent ? `, overwriting ${existingContent}` : ''}`,
+        words,
+      ),
       requires: missing ? [missing] : state.canCreate ? [] : [`command:${create[0]}`],
       // A later task may mount the file system by label or UUID.
       provides: ['*'],

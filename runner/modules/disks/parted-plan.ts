@@ -35,11 +35,11 @@ export function planLayout(args: Args, state: DiskState): Change<Layout> | undef
   }
   if (table === label && partition) return args.resize ? planResize(args, state.bytes, partition) : undefined
   // An old partition table may survive on a device that is now used whole as a volume.
-  const held = table === label ? state.signature.type : contentOf(state)
-  if (held !== undefined && !args.force) {
+  const existingContent = table === label ? state.signature.type : contentOf(state)
+  if (existingContent !== undefined && !args.force) {
     const keep = state.signature.type === undefined ? `label: ${table} keeps the table; ` : ''
     throw new ModuleFailure(
-      `${device} holds ${held}, which partitioning it as ${label} would destroy`,
+      `${device} holds ${existingContent}, which partitioning it as ${label} would destroy`,
       {},
       keep + lossHint,
     )
@@ -117,11 +117,11 @@ export function attributeCommands(args: Args, partition: Partition | undefined):
   // In a GPT, `esp` and `boot` are the same flag.
   if (wanted.has('esp')) wanted.add('boot')
   if (wanted.has('boot') && args.label === 'gpt') wanted.add('esp')
-  const off = wanted.size === 0 ? [] : now.filter((flag) => !wanted.has(flag))
+  const flagsToClear = wanted.size === 0 ? [] : now.filter((flag) => !wanted.has(flag))
   return [
     ...(args.name === undefined || args.name === partition?.name ? [] : [['name', number, `"${args.name}"`]]),
     // Clear flags before setting any, because flags that encode the partition type reset each other.
-    ...off.map((flag) => ['set', number, flag, 'off']),
+    ...flagsToClear.map((flag) => ['set', number, flag, 'off']),
     ...[...wanted].filter((flag) => !now.includes(flag)).map((flag) => ['set', number, flag, 'on']),
   ]
 }

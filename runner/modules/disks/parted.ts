@@ -114,9 +114,9 @@ export const parted = defineModule({
       return run(await read(host, args), { words: [] })
     }
     // Compare attributes after the layout change, because parted sets some flags of a new partition itself.
-    const laidOut = await run(before, layout)
-    const after = await run(laidOut, {
-      words: attributeCommands(args, partitionOf(args, laidOut.bytes)).flat(),
+    const afterLayout = await run(before, layout)
+    const after = await run(afterLayout, {
+      words: attributeCommands(args, partitionOf(args, afterLayout.bytes)).flat(),
     })
     return { ...after.shown, script, changed: !isDeepStrictEqual(before, after) }
   },

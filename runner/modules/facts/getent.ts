@@ -30,7 +30,7 @@ code=$?
 exit "$code"`,
 )
 
-const colons = new Set(['passwd', 'shadow', 'group', 'gshadow'])
+const colonDatabases = new Set(['passwd', 'shadow', 'group', 'gshadow'])
 
 /** Reads an NSS database of the host, such as passwd. */
 export const getent = defineModule({
@@ -53,7 +53,7 @@ export const getent = defineModule({
   apply: async () => ({}),
   result({ database, key, split }, output) {
     const isAbsent = output.includes('== absent')
-    const separator = split ?? (colons.has(database) ? ':' : /\s+/)
+    const separator = split ?? (colonDatabases.has(database) ? ':' : /\s+/)
     const entries = isAbsent
       ? [[key, null] as const]
       : output

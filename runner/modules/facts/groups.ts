@@ -4,7 +4,7 @@ export const factGroups = ['min', 'hardware', 'network', 'virtual', 'firewall', 
 export type FactGroup = (typeof factGroups)[number]
 
 /** Maps Ansible's finer-grained subset names to the group that contains them. */
-const finer: Readonly<Record<string, FactGroup>> = {
+const groupBySubset: Readonly<Record<string, FactGroup>> = {
   ...byName('min', 'apparmor caps cmdline date_time distribution env fips kernel lsb machine machine_id'),
   ...byName(
     'min',
@@ -21,18 +21,24 @@ const finer: Readonly<Record<string, FactGroup>> = {
 }
 
 /** External fact collectors that Ansible supports. Their names are accepted and ignored. */
-const foreign = new Set(['facter', 'ohai'])
+const externalCollectors = new Set(['facter', 'ohai'])
 
 function byName(group: FactGroup, names: string): Record<string, FactGroup> {
   return Object.fromEntries(names.split(' ').map((name) => [name, group]))
 }
 
 const groupOf = (name: string, groups: readonly string[]): string | undefined =>
-  groups.find((group) => group === name) ?? (Object.hasOwn(finer, name) ? finer[name] : undefined)
+  groups.find((group) => group === name) ??
+  (Object.hasOwn(groupBySubset, name) ? groupBySubset[name] : undefined)
 
 /** Returns whether a `gather_subset` entry is valid. As in Ansible, any name may be excluded with `!`. */
 export function isSubset(word: string, groups: readonly string[]): boolean {
-  return word.startsWith('!') || word === 'all' || foreign.has(word) || groupOf(word, groups) !== undefined
+  return (
+    word.startsWith('!') ||
+    word === 'all' ||
+    externalCollectors.has(word) ||
+    groupOf(word, groups) !== undefined
+  )
 }
 
 /**
@@ -41,16 +47,16 @@ export function isSubset(word: string, groups: readonly string[]): boolean {
  * has no effect.
  */
 export function groupsOf(subset: readonly string[], groups: readonly string[]): readonly string[] {
-  const asked = new Set<string>()
-  const left = new Set<string>()
+  const included = new Set<string>()
+  const excluded = new Set<string>()
   let all = !subset.some((word) => !word.startsWith('!'))
   for (const word of subset) {
     if (word === 'all') all = true
-    else if (word === '!all') for (const group of groups) group === 'min' || left.add(group)
-    else if (word.startsWith('!')) left.add(word.slice(1))
-    else if (groupOf(word, groups)) asked.add(groupOf(word, groups)!)
+    else if (word === '!all') for (const group of groups) group === 'min' || excluded.add(group)
+    else if (word.startsWith('!')) excluded.add(word.slice(1))
+    else if (groupOf(word, groups)) included.add(groupOf(word, groups)!)
   }
-  return groups.filter((group) => asked.has(group) || ((all || group === 'min') && !left.has(group)))
+  return groups.filter((group) => included.has(group) || ((all || group === 'min') && !excluded.has(group)))
 }
 
 /** The modules that only gather facts. */

@@ -4,14 +4,14 @@
  */
 export function readCgroup(mounts: readonly string[], unified: readonly string[], v1: readonly string[]) {
   const parsed = mounts.map((line) => line.split(' '))
-  const has2 = parsed.some(([, , type]) => type === 'cgroup2')
-  const has1 = parsed.some(([, , type]) => type === 'cgroup')
+  const hasV2 = parsed.some(([, , type]) => type === 'cgroup2')
+  const hasV1 = parsed.some(([, , type]) => type === 'cgroup')
   const version = parsed.some(([, path, type]) => type === 'cgroup2' && path === '/sys/fs/cgroup') ? 2 : 1
   const enabled = v1
     .filter((line) => !line.startsWith('#') && line.trim().endsWith('1'))
     .map((l) => l.split(/\s/)[0]!)
   const controllers = version === 2 ? unified.flatMap((line) => line.trim().split(/\s+/)) : enabled
-  return { version, hybrid: has1 && has2, controllers: [...new Set(controllers)].sort() }
+  return { version, hybrid: hasV1 && hasV2, controllers: [...new Set(controllers)].sort() }
 }
 
 /** Parses /proc/meminfo into MiB. `free_mb` is the available memory, including reclaimable caches. */
@@ -85,9 +85,9 @@ export function readPartitions(lines: readonly string[], disks: readonly string[
     const [, blocks, name] = /^\s*\d+\s+\d+\s+(\d+)\s+(\S+)$/.exec(line) ?? []
     return name === undefined ? [] : [{ name, size_mb: Math.floor(Number(blocks) / 1024) }]
   })
-  const isOn = (disk: string, name: string) =>
+  const isPartitionOf = (disk: string, name: string) =>
     name.startsWith(disk) && /^p?\d+$/.test(name.slice(disk.length)) && !disks.includes(name)
-  return Object.fromEntries(disks.map((disk) => [disk, rows.filter(({ name }) => isOn(disk, name))]))
+  return Object.fromEntries(disks.map((disk) => [disk, rows.filter(({ name }) => isPartitionOf(disk, name))]))
 }
 
 /** Parses the mounted disk file systems, with sizes in MiB from `df -kP`. */

@@ -32,13 +32,15 @@ export function readNetwork({ links, addresses, routes, routes6, table, dns }: N
     .map((line) => line.split(' '))
     .filter(([name]) => name !== 'lo')
     .map(([name = '', mac = '', mtu = '', state = '']): Interface => {
-      const own = addresses.filter((line) => new RegExp(`^\\d+:\\s+${escaped(name)}(@\\S+)?\\s`).test(line))
-      const ipv4 = addressesOf(own, 'inet')
-      const ipv6 = addressesOf(own, 'inet6')
-      const networks = own.flatMap((line) => /\sinet6? ([^/\s]+\/\d+)/.exec(line)?.[1] ?? [])
+      const addressLines = addresses.filter((line) =>
+        new RegExp(`^\\d+:\\s+${escapeRegExp(name)}(@\\S+)?\\s`).test(line),
+      )
+      const ipv4 = addressesOf(addressLines, 'inet')
+      const ipv6 = addressesOf(addressLines, 'inet6')
+      const networks = addressLines.flatMap((line) => /\sinet6? ([^/\s]+\/\d+)/.exec(line)?.[1] ?? [])
       return { name, mac, mtu: Number(mtu) || null, state: state || 'unknown', ipv4, ipv6, networks }
     })
-  const ipv4 = routes.length > 0 ? routes : table.flatMap(defaultOf)
+  const ipv4 = routes.length > 0 ? routes : table.flatMap(parseDefaultRoute)
   return {
     interfaces,
     default_ipv4: readDefault(interfaces, ipv4, 'ipv4'),
@@ -47,7 +49,7 @@ export function readNetwork({ links, addresses, routes, routes6, table, dns }: N
   }
 }
 
-const escaped = (text: string) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
+const escapeRegExp = (text: string) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 
 function addressesOf(lines: readonly string[], family: 'inet' | 'inet6'): string[] {
   return lines.flatMap((line) => {
@@ -63,14 +65,18 @@ function readDefault(interfaces: readonly Interface[], routes: readonly string[]
   const route = routes.filter((line) => line.startsWith('default')).sort((a, b) => metric(a) - metric(b))[0]
   if (route === undefined) return { address: null, interface: null, gateway: null }
   const name = word(route, 'dev') ?? null
-  const own = interfaces
+  const localAddress = interfaces
     .find((candidate) => candidate.name === name)
     ?.[family].find((address) => !address.startsWith('fe80:'))
-  return { address: word(route, 'src') ?? own ?? null, interface: name, gateway: word(route, 'via') ?? null }
+  return {
+    address: word(route, 'src') ?? localAddress ?? null,
+    interface: name,
+    gateway: word(route, 'via') ?? null,
+  }
 }
 
 /** Converts a default route from /proc/net/route, whose addresses are little-endian hex, to the format of `ip route`. */
-function defaultOf(line: string): string[] {
+function parseDefaultRoute(line: string): string[] {
   const [name, destination, gateway = '', , , , metric] = line.trim().split(/\s+/)
   if (destination !== '00000000' || !/^[0-9A-F]{8}$/i.test(gateway)) return []
   const bytes = gateway.match(/../g)!.map((byte) => Number.parseInt(byte, 16))

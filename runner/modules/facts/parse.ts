@@ -45,7 +45,7 @@ const architectures: Readonly<Record<string, string>> = {
 }
 
 /** The times at which the script was sent and its output arrived, in epoch milliseconds on the controller's clock. */
-interface Asked {
+interface ProbeTiming {
   readonly startMs: number
   readonly endMs: number
 }
@@ -53,27 +53,27 @@ interface Asked {
 /** Parses the output of the facts script into the facts of the requested groups. */
 export function readFacts(
   text: string,
-  asked: Asked,
+  timing: ProbeTiming,
   groups: readonly string[] = factGroups,
-  ofRoles: ReadonlyMap<string, RoleFacts> = new Map(),
+  roleGroups: ReadonlyMap<string, RoleFacts> = new Map(),
 ) {
   const sections = readSections(text)
-  const answer: FactSections = {
+  const factSections: FactSections = {
     all: (name) => sections.get(name) ?? [],
     first: (name) => sections.get(name)?.[0]?.trim() ?? null,
   }
   const has = (group: FactGroup) => groups.includes(group)
-  const roleFacts = [...ofRoles].flatMap(([name, facts]) =>
-    groups.includes(name) ? [[name, facts.parse(answer)] as const] : [],
+  const roleFacts = [...roleGroups].flatMap(([name, facts]) =>
+    groups.includes(name) ? [[name, facts.parse(factSections)] as const] : [],
   )
   return {
-    ...(has('min') ? { ...readMin(answer), time: readTime(answer, asked) } : {}),
-    ...(has('hardware') ? readHardware(answer) : {}),
-    ...(has('network') ? { network: readNetworkOf(answer) } : {}),
-    ...(has('virtual') ? { virtualization: readVirtualizationOf(answer) } : {}),
-    ...(has('firewall') ? { firewall: readFirewallOf(answer) } : {}),
+    ...(has('min') ? { ...readMin(factSections), time: readTime(factSections, timing) } : {}),
+    ...(has('hardware') ? readHardware(factSections) : {}),
+    ...(has('network') ? { network: readNetworkOf(factSections) } : {}),
+    ...(has('virtual') ? { virtualization: readVirtualizationOf(factSections) } : {}),
+    ...(has('firewall') ? { firewall: readFirewallOf(factSections) } : {}),
     ...Object.fromEntries(roleFacts),
-    ...(has('local') ? { local: readLocal(answer.all('local')) } : {}),
+    ...(has('local') ? { local: readLocal(factSections.all('local')) } : {}),
   }
 }
 
@@ -182,7 +182,7 @@ const readFirewallOf = ({ all, first }: FactSections) =>
  * Parses the host's time. `offset_ms` is the minimum amount by which the host's clock is ahead of the controller's. It is 0 if
  * the host's time falls within the round trip. A time without nanoseconds (busybox) is treated as a one-second range.
  */
-function readTime({ first }: FactSections, { startMs, endMs }: Asked) {
+function readTime({ first }: FactSections, { startMs, endMs }: ProbeTiming) {
   const [stamp = '', zone = 'UTC', utc_offset = '+0000'] = first('time')?.split(' ') ?? []
   const exact = /^\d{19}$/.test(stamp)
   const from = exact ? Number(BigInt(stamp) / 1_000_000n) : Number(stamp.replace(/\D.*$/, '')) * 1000

@@ -9,7 +9,9 @@ import { servicesScript } from './services-script.js'
  * Builds the script that gathers all facts. Each output section starts with `== name`. Each group is a shell function, and
  * `$groups` selects the ones to call. The script must never fail or hang, so it omits anything that the host lacks.
  */
-export const factsScript = (ofRoles: ReadonlyMap<string, RoleFacts>): ScriptBuilder<'groups' | 'fact_path'> =>
+export const factsScript = (
+  roleGroups: ReadonlyMap<string, RoleFacts>,
+): ScriptBuilder<'groups' | 'fact_path'> =>
   shellScript(
     'setup',
     'probe',
@@ -41,7 +43,7 @@ ${hostScript}${hardwareScript}${servicesScript}facts() {
   if wanted network; then facts_network; fi
   if wanted virtual; then facts_virtual; fi
   if wanted firewall; then facts_firewall; fi
-${[...ofRoles].map(([name, { script }]) => `  if wanted ${name}; then (\n${script}\n  ) fi\n`).join('')}  if wanted local; then
+${[...roleGroups].map(([name, { script }]) => `  if wanted ${name}; then (\n${script}\n  ) fi\n`).join('')}  if wanted local; then
     fs_expand "$fact_path"
     fact_path=$fs_path
     facts_local

@@ -34,20 +34,21 @@ const argsFor = (groups: readonly string[]) =>
 type Args = z.output<ReturnType<typeof argsFor>>
 
 /** Applies `filter`. A pattern that matches only Ansible names keeps all facts, as an Ansible fact may derive from several. */
-function filtered(facts: object, globs: readonly string[]) {
-  const matches = (name: string, some = globs): boolean => some.some((glob) => matchesGlob(glob, name))
-  const ofAnsible = globs.filter((glob) => !Object.keys(facts).some((name) => matchesGlob(glob, name)))
-  const named = Object.entries(ansibleFacts(facts))
-    .filter(([name]) => matches(name, ofAnsible) || matches(`ansible_${name}`, ofAnsible))
+function filterFacts(facts: object, globs: readonly string[]) {
+  const matches = (name: string, patterns = globs): boolean =>
+    patterns.some((glob) => matchesGlob(glob, name))
+  const ansibleGlobs = globs.filter((glob) => !Object.keys(facts).some((name) => matchesGlob(glob, name)))
+  const ansibleEntries = Object.entries(ansibleFacts(facts))
+    .filter(([name]) => matches(name, ansibleGlobs) || matches(`ansible_${name}`, ansibleGlobs))
     .map(([name, value]) => [`ansible_${name}`, value])
-  if (named.length > 0) return { facts, ansible_facts: Object.fromEntries(named) }
+  if (ansibleEntries.length > 0) return { facts, ansible_facts: Object.fromEntries(ansibleEntries) }
   return { facts: Object.fromEntries(Object.entries(facts).filter(([name]) => matches(name))) }
 }
 
 /** Creates the `setup` module, extended with the fact groups that the run's roles define. */
-export function createSetup(ofRoles: ReadonlyMap<string, RoleFacts>) {
-  const known = [...factGroups, ...ofRoles.keys()]
-  const script = factsScript(ofRoles)
+export function createSetup(roleGroups: ReadonlyMap<string, RoleFacts>) {
+  const known = [...factGroups, ...roleGroups.keys()]
+  const script = factsScript(roleGroups)
   return defineModule({
     name: 'setup',
     doc: {
@@ -66,7 +67,7 @@ export function createSetup(ofRoles: ReadonlyMap<string, RoleFacts>) {
       const values = { groups: groups.join(' '), fact_path: args.fact_path }
       const startMs = Date.now()
       const { stdout } = await host.query(script(values, { timeoutMs: args.gather_timeout * 1000 }))
-      return readFacts(stdout.toString('utf8'), { startMs, endMs: Date.now() }, groups, ofRoles)
+      return readFacts(stdout.toString('utf8'), { startMs, endMs: Date.now() }, groups, roleGroups)
     },
     neverChanges: true,
     diff: () => undefined,
@@ -74,7 +75,7 @@ export function createSetup(ofRoles: ReadonlyMap<string, RoleFacts>) {
     result: ({ gather_subset, filter }, facts) => {
       const wanted = groupsOf(gather_subset, known)
       if (filter.length === 0) return { facts, gather_subset: wanted }
-      return filtered(facts, filter)
+      return filterFacts(facts, filter)
     },
   })
 }

@@ -17,12 +17,17 @@ import { shellScript } from '../kit/script.js'
 import { checkRegExp } from './edit/edit.js'
 import { applyFile } from './lib/apply.js'
 import { attributesOf, onlyMode } from './lib/attributes.js'
-import { contentOf, decryptArg, decrypting } from './lib/content.js'
+import { contentOf, decryptArg, withDecryption } from './lib/content.js'
 import { expandHome, findPath } from './lib/fragments.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { type FileChanges, planFile } from './lib/plan.js'
-import { type FileAnswer, probeFile, shownBytes } from './lib/probe.js'
-import { ansibleChecksum, checksumAlgorithm, keepingSums, reportedSums } from './lib/reported-sums.js'
+import { type FileProbeResult, maxDiffBytes, probeFile } from './lib/probe.js'
+import {
+  ansibleChecksum,
+  checksumAlgorithm,
+  reportedSums,
+  withoutWriteChecksum,
+} from './lib/reported-sums.js'
 import { fileFields } from './lib/result.js'
 import { needsPolicyContext } from './lib/selinux-context.js'
 import { Reader } from './lib/state.js'
@@ -56,21 +61,21 @@ const args = z
       context.addIssue({ code: 'custom', message: 'must be an absolute path of the host', path: ['src'] })
   })
 
-interface Piece {
+interface Fragment {
   readonly name: string
   readonly content: Buffer
 }
 
 type Args = z.output<typeof args> & {
   /** Added by `prepare` if `src` is a directory on the controller. */
-  readonly pieces?: readonly Piece[]
+  readonly pieces?: readonly Fragment[]
 }
 
 interface State {
-  readonly answer: FileAnswer
+  readonly answer: FileProbeResult
   readonly sums: ResultFields
   /** The fragments, or undefined if the directory does not exist. */
-  readonly pieces: readonly Piece[] | undefined
+  readonly pieces: readonly Fragment[] | undefined
 }
 
 /** The maximum total size, in bytes, of the fragments that the probe fetches. */
@@ -115,19 +120,19 @@ export const assemble = defineModule({
   sourceOnHost: ({ remote_src = true }) => ifRemote(remote_src),
   canPrefetch: true,
   ansibleDiff: singleDiff,
-  prepare: (args, controller) => prepare(args, decrypting(controller, args)),
+  prepare: (args, controller) => prepare(args, withDecryption(controller, args)),
   ansibleDefaults: ansibleChecksum,
   async probe(host, args: Args): Promise<State> {
     const [answer, pieces] = await Promise.all([
-      probeFile(host, { path: args.dest, contentLimit: shownBytes, policy: needsPolicyContext(args) }),
-      args.pieces ?? probePieces(host, args.src),
+      probeFile(host, { path: args.dest, contentLimit: maxDiffBytes, policy: needsPolicyContext(args) }),
+      args.pieces ?? probeFragments(host, args.src),
     ])
-    const sums = await reportedSums(args.checksum_algorithm, contentOf(together(args, pieces ?? [])))
+    const sums = await reportedSums(args.checksum_algorithm, contentOf(joinFragments(args, pieces ?? [])))
     return { answer, pieces, sums }
   },
   diff(args, { answer, pieces }): Change<FileChanges> | undefined {
     const { backup } = args
-    const content = contentOf(together(args, pieces ?? []))
+    const content = contentOf(joinFragments(args, pieces ?? []))
     const validate = validatorOf(args.validate)
     const change = planFile({ attributes: attributesOf(args), content, backup, validate }, answer)
     if (pieces) return change
@@ -148,7 +153,7 @@ export const assemble = defineModule({
   findMissing: (host, args) => missingOwners(host, args),
   async apply(host, args, { data, requires }) {
     if (requires?.includes(`file:${args.src}`)) throw new ModuleFailure(`${args.src} does not exist`)
-    return keepingSums(args, await applyFile(host, data))
+    return withoutWriteChecksum(args, await applyFile(host, data))
   },
   result: (args, { answer, sums }) => ({ src: args.src, ...fileFields(answer.path, answer.file), ...sums }),
 })
@@ -159,17 +164,17 @@ async function prepare(args: Args, controller: Controller): Promise<Args> {
   const names = await readdir(folder).catch(() => {
     throw new ModuleFailure(`${folder} is not a directory`)
   })
-  const pieces: Piece[] = []
+  const pieces: Fragment[] = []
   for (const name of names)
     if ((await stat(join(folder, name))).isFile())
       pieces.push({ name, content: await controller.readFile(join(folder, name)) })
   return { ...args, pieces }
 }
 
-async function probePieces(host: ProbeHost, src: string): Promise<Piece[] | undefined> {
+async function probeFragments(host: ProbeHost, src: string): Promise<Fragment[] | undefined> {
   const reader = new Reader((await host.query(script({ src, limit: `${limit}` }))).stdout)
   if (reader.must('state of the folder') === 'absent') return undefined
-  const pieces: Piece[] = []
+  const pieces: Fragment[] = []
   for (let size = reader.line(); size !== undefined; size = reader.line()) {
     const name = reader.must('name of a piece')
     pieces.push({ name, content: reader.take(Number(size)) })
@@ -177,18 +182,18 @@ async function probePieces(host: ProbeHost, src: string): Promise<Piece[] | unde
   return pieces
 }
 
-function together({ regexp, ignore_hidden, delimiter }: Args, all: readonly Piece[]): Buffer {
+function joinFragments({ regexp, ignore_hidden, delimiter }: Args, all: readonly Fragment[]): Buffer {
   const pattern = regexp === undefined ? undefined : expressionOf(regexp)
   const pieces = all
     .filter(({ name }) => (!pattern || pattern.test(name)) && !(ignore_hidden && name.startsWith('.')))
     .sort((a, b) => Buffer.compare(Buffer.from(a.name), Buffer.from(b.name)))
-  const between = delimiter?.replaceAll('\\n', '\n') ?? ''
+  const separator = delimiter?.replaceAll('\\n', '\n') ?? ''
   const parts: Buffer[] = []
   for (const { content } of pieces) {
     const last = parts.at(-1)
     if (last !== undefined) {
       if (last.length > 0 && last.at(-1) !== 10) parts.push(Buffer.from('\n'))
-      if (between !== '') parts.push(Buffer.from(between.endsWith('\n') ? between : `${between}\n`))
+      if (separator !== '') parts.push(Buffer.from(separator.endsWith('\n') ? separator : `${separator}\n`))
     }
     parts.push(content)
   }

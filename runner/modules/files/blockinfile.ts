@@ -7,17 +7,17 @@ import {
   editArgs,
   editedPath,
   failMissing,
-  linesOfAnswer,
+  insertionIndex,
   missingFile,
-  placeFor,
   planEdit,
+  probedLines,
   probeEdit,
 } from './edit/edit.js'
 import { editMessage } from './edit/edit-result.js'
 import { applyFile } from './lib/apply.js'
 import { missingOwners } from './lib/missing-owners.js'
-import { fileRead, fileWritten } from './lib/other-files.js'
-import type { FileAnswer } from './lib/probe.js'
+import { filePathsWritten, pathsRead } from './lib/other-files.js'
+import type { FileProbeResult } from './lib/probe.js'
 import { fileFields } from './lib/result.js'
 
 const args = z
@@ -56,34 +56,34 @@ export const blockinfile = editsSharedFile({
   aliases: { content: 'block', destfile: 'path' },
   canPrefetch: true,
   probe: (host, args: Args) => probeEdit(host, args),
-  diff(args, answer) {
+  diff(args, probed) {
     const wanted = blockOf(args)
-    if (answer.file.kind === 'absent' && wanted.length === 0) return undefined
-    if (answer.file.kind === 'absent' && !args.create)
-      return missingFile(answer.path, `add a block to ${answer.path}`)
-    const before = linesOfAnswer(answer)
-    return planEdit(args, answer, before, withBlock(args, before.lines, wanted))
+    if (probed.file.kind === 'absent' && wanted.length === 0) return undefined
+    if (probed.file.kind === 'absent' && !args.create)
+      return missingFile(probed.path, `add a block to ${probed.path}`)
+    const before = probedLines(probed)
+    return planEdit(args, probed, before, withBlock(args, before.lines, wanted))
   },
-  filesRead: fileRead,
-  filesWritten: ({ data }) => fileWritten(data),
+  filesRead: pathsRead,
+  filesWritten: ({ data }) => filePathsWritten(data),
   findMissing: (host, args) => missingOwners(host, args),
   apply(host, args, change) {
     if (change.requires?.includes(`file:${change.data.kind === 'attributes' ? change.data.path : ''}`))
       return failMissing(editedPath(args))
     return applyFile(host, change.data)
   },
-  result: (args, answer) => ({ ...fileFields(answer.path, answer.file), msg: messageOf(args, answer) }),
+  result: (args, probed) => ({ ...fileFields(probed.path, probed.file), msg: messageOf(args, probed) }),
 })
 
 /** Returns the same `msg` as Ansible. */
-function messageOf(args: Args, answer: FileAnswer): string {
-  const { lines } = linesOfAnswer(answer)
+function messageOf(args: Args, probed: FileProbeResult): string {
+  const { lines } = probedLines(probed)
   const wanted = blockOf(args)
   const after = withBlock(args, lines, wanted)
   const isSame = after.length === lines.length && after.every((line, at) => line === lines[at])
-  if (isSame) return editMessage(args, answer, '')
+  if (isSame) return editMessage(args, probed, '')
   const done = wanted.length === 0 ? 'Block removed' : 'Block inserted'
-  return editMessage(args, answer, answer.file.kind === 'absent' ? 'File created' : done)
+  return editMessage(args, probed, probed.file.kind === 'absent' ? 'File created' : done)
 }
 
 const markers = ({ marker, marker_begin, marker_end }: Args) => ({
@@ -107,21 +107,21 @@ function withBlock(args: Args, lines: readonly string[], wanted: readonly string
   const others = first < 0 ? lines : lines.toSpliced(first, last - first + 1)
   const at = first < 0 ? (blockPosition(args, lines) ?? lines.length) : first
   const isText = (line: string | undefined) => line !== undefined && line !== ''
-  const space = (wants: boolean, neighbour: string | undefined) =>
-    wanted.length > 0 && wants && isText(neighbour) ? [''] : []
+  const blankLine = (isEnabled: boolean, neighbour: string | undefined) =>
+    wanted.length > 0 && isEnabled && isText(neighbour) ? [''] : []
   return others.toSpliced(
     at,
     0,
-    ...space(args.prepend_newline, others[at - 1]),
+    ...blankLine(args.prepend_newline, others[at - 1]),
     ...wanted,
-    ...space(args.append_newline, others[at]),
+    ...blankLine(args.append_newline, others[at]),
   )
 }
 
 /** Returns the insertion index. A pattern with `(?m)` is matched against the whole file instead of each line. */
 function blockPosition(args: Args, lines: readonly string[]): number | undefined {
   const source = args.insertafter ?? args.insertbefore ?? ''
-  if (!/^\(\?[a-z]*m[a-z]*\)/.test(source)) return placeFor(args, lines)
+  if (!/^\(\?[a-z]*m[a-z]*\)/.test(source)) return insertionIndex(args, lines)
   const text = `${lines.join('\n')}\n`
   const match = expressionOf(source).exec(text)
   if (!match) return undefined

@@ -17,13 +17,13 @@ import { jsonText } from './edit/json.js'
 import { applyFile } from './lib/apply.js'
 import { attributesAfter, attributesOf, onlyMode } from './lib/attributes.js'
 import { probeChecksum } from './lib/checksum.js'
-import { type Content, contentOf, contentOfFile, decrypting, largeBytes } from './lib/content.js'
+import { type Content, contentOf, contentOfFile, largeBytes, withDecryption } from './lib/content.js'
 import { missingOwners } from './lib/missing-owners.js'
-import { fileRead, fileWritten } from './lib/other-files.js'
+import { filePathsWritten, pathsRead } from './lib/other-files.js'
 import { applyPath } from './lib/path-apply.js'
 import { type FileChanges, planFile } from './lib/plan.js'
-import { type FileAnswer, parentOf, probeFile, shownBytes } from './lib/probe.js'
-import { ansibleChecksum, keepingSums, reportedSums } from './lib/reported-sums.js'
+import { type FileProbeResult, maxDiffBytes, parentOf, probeFile } from './lib/probe.js'
+import { ansibleChecksum, reportedSums, withoutWriteChecksum } from './lib/reported-sums.js'
 import { fileFields } from './lib/result.js'
 import { needsPolicyContext } from './lib/selinux-context.js'
 import { validatorOf } from './lib/validate.js'
@@ -47,7 +47,7 @@ type Args = z.output<typeof args> & {
 }
 
 type State =
-  | { readonly kind: 'file'; readonly answer: FileAnswer; readonly sums?: ResultFields | undefined }
+  | { readonly kind: 'file'; readonly answer: FileProbeResult; readonly sums?: ResultFields | undefined }
   | { readonly kind: 'tree'; readonly wanted: WantedTree; readonly tree: TreeState }
 type Changes = FileChanges | { readonly kind: 'tree'; readonly work: TreeChanges }
 
@@ -70,7 +70,7 @@ export const copy = defineModule({
   canPrefetch: true,
   ansibleDefaults: ansibleChecksum,
   async prepare(given, controller) {
-    const args = await prepareCopy(given, decrypting(controller, given))
+    const args = await prepareCopy(given, withDecryption(controller, given))
     return args.wanted ? { ...args, sums: await reportedSums(algorithmOf(args), args.wanted) } : args
   },
   async probe(host, args: Args): Promise<State> {
@@ -82,11 +82,12 @@ export const copy = defineModule({
       }
     const base = args.src === undefined ? '' : basename(args.src)
     const from = args.remote_src ? args.src : undefined
-    const contentLimit = args.wanted && args.wanted.size <= shownBytes && !args.wanted.secret ? shownBytes : 0
+    const contentLimit =
+      args.wanted && args.wanted.size <= maxDiffBytes && !args.wanted.secret ? maxDiffBytes : 0
     const wantedSha = args.wanted?.sha256
     const policy = needsPolicyContext(args)
     const large = (args.wanted?.size ?? 0) >= largeBytes
-    const question = {
+    const request = {
       path: args.dest,
       base,
       from,
@@ -96,10 +97,10 @@ export const copy = defineModule({
       policy,
       large,
     }
-    if (from === undefined) return { kind: 'file', answer: await probeFile(host, question), sums: args.sums }
+    if (from === undefined) return { kind: 'file', answer: await probeFile(host, request), sums: args.sums }
     const [source, checksum] = await Promise.all([
       // A trailing slash selects the content of the directory.
-      probeRemote(host, { ...question, base: from.endsWith('/') ? '' : base }, args.local_follow ?? false),
+      probeRemote(host, { ...request, base: from.endsWith('/') ? '' : base }, args.local_follow ?? false),
       algorithmOf(args) === 'sha1' ? probeChecksum(host, { path: from, follow: true }, 'sha1') : '',
     ])
     return source.kind === 'file' && checksum !== '' ? { ...source, sums: { checksum } } : source
@@ -117,12 +118,15 @@ export const copy = defineModule({
     const change = withMask(planTree(args, state.wanted, state.tree), args.diff_mask)
     return change && { ...change, data: { kind: 'tree', work: change.data } }
   },
-  filesRead: (state) => (state.kind === 'file' ? fileRead(state.answer) : undefined),
-  filesWritten: ({ data }) => (data.kind === 'tree' ? undefined : fileWritten(data)),
+  filesRead: (state) => (state.kind === 'file' ? pathsRead(state.answer) : undefined),
+  filesWritten: ({ data }) => (data.kind === 'tree' ? undefined : filePathsWritten(data)),
   findMissing: (host, args) => missingOwners(host, args),
   async apply(host, args, { data }) {
     if (data.kind === 'tree') return applyTree(host, data.work)
-    return keepingSums({ checksum_algorithm: algorithmOf(args) }, await applyOne(host, args, data))
+    return withoutWriteChecksum(
+      { checksum_algorithm: algorithmOf(args) },
+      await applySingleFile(host, args, data),
+    )
   },
   result(args, state) {
     const src = args.src === undefined ? {} : { src: args.src }
@@ -134,7 +138,7 @@ export const copy = defineModule({
 
 const algorithmOf = (args: Args): string => (args.checksum === undefined ? args.checksum_algorithm : 'sha1')
 
-async function applyOne(host: ApplyHost, args: Args, data: FileChanges): Promise<ResultFields> {
+async function applySingleFile(host: ApplyHost, args: Args, data: FileChanges): Promise<ResultFields> {
   if (data.kind !== 'write' || !data.spec.parents || data.spec.before.parent) return applyFile(host, data)
   const { set } = attributesAfter(
     { ...attributesOf(args), mode: args.directory_mode },
@@ -166,9 +170,9 @@ async function prepareCopy(given: Args, controller: Controller): Promise<Args> {
   return { ...args, ...mode, wanted: await contentOfFile(controller, found) }
 }
 
-function planCopy(args: Args, answer: FileAnswer): Change<FileChanges> | undefined {
-  const { source } = answer
-  if (args.remote_src && source?.kind !== 'file') return missingSource(args, answer)
+function planCopy(args: Args, probed: FileProbeResult): Change<FileChanges> | undefined {
+  const { source } = probed
+  if (args.remote_src && source?.kind !== 'file') return missingSource(args, probed)
   const content = args.wanted ?? { from: reveal(args.src!), sha256: source!.sha256!, size: source!.size }
   const mode = args.mode === 'preserve' ? source!.mode : args.mode
   return planFile(
@@ -182,11 +186,11 @@ function planCopy(args: Args, answer: FileAnswer): Change<FileChanges> | undefin
       parents: args.dest.endsWith('/'),
       validate: validatorOf(args.validate),
     },
-    answer,
+    probed,
   )
 }
 
-function missingSource(args: Args, { source, path, file }: FileAnswer): Change<FileChanges> {
+function missingSource(args: Args, { source, path, file }: FileProbeResult): Change<FileChanges> {
   if (source && source.kind !== 'absent')
     throw new ModuleFailure(`${args.src} is not a file (${source.kind})`)
   const spec = {

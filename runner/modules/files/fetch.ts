@@ -3,8 +3,8 @@ import { z } from 'zod'
 import { createReadStream } from '../../disk.js'
 import { type Change, defineModule, ModuleFailure, type ResultFields } from '../kit/module.js'
 import { bool, localPath, path } from '../kit/schema.js'
-import { bring, type FetchSpec, sumOf } from './lib/bring.js'
-import { type FileAnswer, probeFile } from './lib/probe.js'
+import { type FetchSpec, fetchFile, sumOf } from './lib/bring.js'
+import { type FileProbeResult, probeFile } from './lib/probe.js'
 import { ansibleChecksum, ansibleSums, checksumAlgorithm } from './lib/reported-sums.js'
 
 const args = z.strictObject({
@@ -25,7 +25,7 @@ const args = z.strictObject({
 type Args = z.output<typeof args>
 
 interface State {
-  readonly answer: FileAnswer
+  readonly answer: FileProbeResult
   /** The destination path on the controller. */
   readonly target: string
   /** The directory that the destination must stay inside. */
@@ -55,9 +55,15 @@ export const fetch = defineModule({
       : { ...args, dest: `${outputDirectory}/${args.dest}` },
   async probe(host, args: Args): Promise<State> {
     const { root, target } = placeOf(args, host.name)
-    const answer = await probeFile(host, { path: args.src, follow: true })
+    const probed = await probeFile(host, { path: args.src, follow: true })
     const local = await sumOf(target)
-    return { answer, root, target, local, sums: local === undefined ? {} : await sumsOf(args, target, local) }
+    return {
+      answer: probed,
+      root,
+      target,
+      local,
+      sums: local === undefined ? {} : await sumsOf(args, target, local),
+    }
   },
   diff(args, { answer, target, root, local }): Change<FetchSpec> | undefined {
     const { file } = answer
@@ -86,7 +92,7 @@ export const fetch = defineModule({
   },
   async apply(host, args, { data }) {
     if (data.sha256 === '') throw new ModuleFailure(`${args.src} does not exist`)
-    await bring(host, args.src, data)
+    await fetchFile(host, args.src, data)
     const sums = await sumsOf(args, data.target, data.sha256!)
     return { dest: data.target, ...sums, remote_checksum: sums.checksum }
   },

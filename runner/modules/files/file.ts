@@ -3,7 +3,7 @@ import type { Difference } from '../../events.js'
 import { defineModule } from '../kit/module.js'
 import { attributes, bool, path, text } from '../kit/schema.js'
 import { missingOwners } from './lib/missing-owners.js'
-import { directoryWritten, fileRead } from './lib/other-files.js'
+import { directoryPathsWritten, pathsRead } from './lib/other-files.js'
 import { applyPath, type PathChanges } from './lib/path-apply.js'
 import { fileFields } from './lib/result.js'
 import { needsPolicyContext } from './lib/selinux-context.js'
@@ -103,8 +103,8 @@ export const file = defineModule({
   canPrefetch: true,
   probe: (host, args: Args): Promise<PathState> => probeFilePath(host, specOf(args)),
   diff: (args, state) => planPath(specOf(args), state),
-  filesRead: (state) => fileRead(state),
-  filesWritten: ({ data }) => directoryWritten(data),
+  filesRead: (state) => pathsRead(state),
+  filesWritten: ({ data }) => directoryPathsWritten(data),
   findMissing: (host, args) => missingOwners(host, args),
   async apply(host, args, { data }) {
     const fields = await applyPath(host, data satisfies PathChanges)

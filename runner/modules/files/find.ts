@@ -12,11 +12,11 @@ import { expandHome, findPath } from './lib/fragments.js'
 import { modeAfter } from './lib/mode.js'
 import { type FileState, kindOf, Reader } from './lib/state.js'
 
-const notThere = 'not there: '
-const incomplete = 'find failed'
+const missingPrefix = 'not there: '
+const failureMarker = 'find failed'
 
 /** Matches the error that `find` or `stat` prints for an inaccessible entry. Some implementations quote the path. */
-const unreadable =
+const unreadablePattern =
   /^(?:find|stat): (?:can(?:not|'t) statx? )?(['"]?)(.*)\1: (Permission denied|No such file or directory)$/
 
 // A `//` line terminates each entry. A file name may contain newlines, but never two consecutive slashes.
@@ -33,7 +33,7 @@ for path; do
   fs_expand "$path"
   path=$fs_path
   [ "$path" = / ] || path=\${path%/}
-  if ! fs_find "$path" || [ ! -d "$path" ]; then printf '%s\\n' "${notThere}$at" >&2; continue; fi
+  if ! fs_find "$path" || [ ! -d "$path" ]; then printf '%s\\n' "${missingPrefix}$at" >&2; continue; fi
   set -- "$path/" -mindepth 1 -maxdepth "$depth"
   # shellcheck disable=SC2086 # word splitting is intended, and the words contain no wildcards
   if [ -n "$names" ]; then set -- "$@" '(' $names ')'; fi
@@ -42,13 +42,13 @@ for path; do
 %U
 %G
 %n
-//' -- {} + || echo '${incomplete}' >&2
+//' -- {} + || echo '${failureMarker}' >&2
 done`,
 )
 
-type Numbers = 'uid' | 'gid' | 'size' | 'mtime' | 'atime' | 'ctime' | 'nlink' | 'inode'
+type NumericField = 'uid' | 'gid' | 'size' | 'mtime' | 'atime' | 'ctime' | 'nlink' | 'inode'
 
-interface Found extends Pick<FileState, Numbers | 'mode' | 'owner' | 'group' | 'kind'> {
+interface FoundEntry extends Pick<FileState, NumericField | 'mode' | 'owner' | 'group' | 'kind'> {
   readonly path: string
   readonly dev: number
 }
@@ -67,7 +67,11 @@ done`,
 )
 
 /** Returns the checksum of each regular file, and '' for other entries. */
-async function sumsOf(host: ProbeHost, algorithm: Algorithm, files: readonly Found[]): Promise<string[]> {
+async function sumsOf(
+  host: ProbeHost,
+  algorithm: Algorithm,
+  files: readonly FoundEntry[],
+): Promise<string[]> {
   const values = { program: `${algorithm}sum`, files: joinWords(files.map(({ path }) => path)) }
   return (await host.query(sumScript(values))).stdout.toString().split('\n')
 }
@@ -91,8 +95,8 @@ export const find = defineModule({
     exclude: 'excludes',
   },
   async probe(host, args: Args) {
-    const places = args.paths ?? [args.path!]
-    const paths = joinWords(places)
+    const searchPaths = args.paths ?? [args.path!]
+    const paths = joinWords(searchPaths)
     const depth = args.recurse ? `${args.depth ?? 100}` : '1'
     const links = args.follow ? '-L' : '-P'
     const { stdout, stderr } = await host.query(
@@ -104,19 +108,19 @@ export const find = defineModule({
         names: namesOf(args),
       }),
     )
-    const skipped = skippedOf(stderr, places)
+    const skipped = skippedOf(stderr, searchPaths)
     const reader = new Reader(stdout)
     const now = Number(reader.must('time'))
-    const all: Found[] = []
-    for (let line = reader.line(); line !== undefined; line = reader.line()) all.push(readFound(line, reader))
+    const all: FoundEntry[] = []
+    for (let line = reader.line(); line !== undefined; line = reader.line()) all.push(readEntry(line, reader))
     let files = all.filter((found) => isWanted(args, found, now))
     if (fetchesContent(args)) {
-      const has = await Promise.all(
+      const contentMatches = await Promise.all(
         files.map(({ kind, path }) => kind === 'file' && hasContent(host, args, path)),
       )
       for (const [at, { path }] of files.entries())
-        if (has[at] === undefined) skipped.set(path, `not text in ${args.encoding ?? 'UTF-8'}`)
-      files = files.filter((_, at) => has[at])
+        if (contentMatches[at] === undefined) skipped.set(path, `not text in ${args.encoding ?? 'UTF-8'}`)
+      files = files.filter((_, at) => contentMatches[at])
     }
     files = files.slice(0, args.limit)
     const sums = args.get_checksum ? await sumsOf(host, args.checksum_algorithm, files) : []
@@ -139,19 +143,22 @@ export const find = defineModule({
 })
 
 /** Returns the paths that were not searched, each with the reason. @throws ModuleFailure on any other error */
-function skippedOf(stderr: Buffer, places: readonly string[]): Map<string, string> {
+function skippedOf(stderr: Buffer, searchPaths: readonly string[]): Map<string, string> {
   const lines = outputLines(stderr)
   const skipped = new Map<string, string>()
-  const wrong: string[] = []
-  for (const line of lines.filter((each) => each !== incomplete)) {
-    const [, , path, reason] = unreadable.exec(line) ?? []
-    if (line.startsWith(notThere))
-      skipped.set(places[Number(line.slice(notThere.length))]!, 'not a directory')
+  const errorLines: string[] = []
+  for (const line of lines.filter((each) => each !== failureMarker)) {
+    const [, , path, reason] = unreadablePattern.exec(line) ?? []
+    if (line.startsWith(missingPrefix))
+      skipped.set(searchPaths[Number(line.slice(missingPrefix.length))]!, 'not a directory')
     else if (path !== undefined) skipped.set(path.replace('//', '/').replace(/(?<=.)\/$/, ''), reason!)
-    else wrong.push(line)
+    else errorLines.push(line)
   }
-  if (wrong.length > 0 || (lines.includes(incomplete) && !lines.some((line) => unreadable.test(line))))
-    throw new ModuleFailure(`could not search all directories: ${wrong.join('; ') || incomplete}`)
+  if (
+    errorLines.length > 0 ||
+    (lines.includes(failureMarker) && !lines.some((line) => unreadablePattern.test(line)))
+  )
+    throw new ModuleFailure(`could not search all directories: ${errorLines.join('; ') || failureMarker}`)
   return skipped
 }
 
@@ -161,7 +168,7 @@ function namesOf({ patterns, use_regex, contains }: Args): string {
   return patterns.map((pattern) => `-name ${pattern}`).join(' -o ')
 }
 
-function readFound(head: string, reader: Reader): Found {
+function readEntry(head: string, reader: Reader): FoundEntry {
   const [raw = '', ...numbers] = head.split(' ')
   const [uid, gid, size, mtime, atime, ctime, dev, inode, nlink] = numbers.map(Number) as [
     ...[number, number, number, number, number, number, number, number, number],
@@ -181,7 +188,7 @@ function readFound(head: string, reader: Reader): Found {
   }
 }
 
-function isWanted(args: Args, found: Found, now: number): boolean {
+function isWanted(args: Args, found: FoundEntry, now: number): boolean {
   if (args.file_type !== 'any' && found.kind !== args.file_type) return false
   const base = found.path.slice(found.path.lastIndexOf('/') + 1)
   if (!args.hidden && base.startsWith('.')) return false
@@ -190,8 +197,8 @@ function isWanted(args: Args, found: Found, now: number): boolean {
       ? expressionOf(pattern === '*' ? '.*' : pattern, 'y').test(base)
       : matchesGlob(pattern, base)
   if (!args.patterns.some(matches) || args.excludes.some(matches)) return false
-  if (!hasMode(args, found.mode) || !passes(args.age, now - found[args.age_stamp], ageUnits)) return false
-  return found.kind !== 'file' || passes(args.size, found.size, sizeUnits)
+  if (!hasMode(args, found.mode) || !meetsLimit(args.age, now - found[args.age_stamp], ageUnits)) return false
+  return found.kind !== 'file' || meetsLimit(args.size, found.size, sizeUnits)
 }
 
 function hasMode({ mode, exact_mode }: Args, found: string): boolean {
@@ -203,14 +210,18 @@ function hasMode({ mode, exact_mode }: Args, found: string): boolean {
 const ageUnits = { s: 1, m: 60, h: 3600, d: 86400, w: 604800 }
 const sizeUnits = { b: 1, k: 1024, m: 1024 ** 2, g: 1024 ** 3, t: 1024 ** 4 }
 
-function passes(limit: string | undefined, value: number, units: Readonly<Record<string, number>>): boolean {
+function meetsLimit(
+  limit: string | undefined,
+  value: number,
+  units: Readonly<Record<string, number>>,
+): boolean {
   if (limit === undefined) return true
   const [, sign, digits, unit] = /^(-?)(\d+)([a-z]?)$/.exec(limit)!
   const bound = Number(digits) * (units[unit!] ?? 1)
   return sign === '-' ? value <= bound : value >= bound
 }
 
-function fieldsOf({ path, kind, owner, group, ...rest }: Found, sum: string | undefined) {
+function fieldsOf({ path, kind, owner, group, ...rest }: FoundEntry, sum: string | undefined) {
   const flags = flagsOf(kind, Number.parseInt(rest.mode, 8))
   const checksum = sum ? { checksum: sum } : {}
   return { path, ...rest, ...flags, pw_name: owner, gr_name: group, ...checksum }

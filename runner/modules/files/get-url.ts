@@ -17,7 +17,7 @@ import {
   webOptions,
   webVars,
 } from './lib/download.js'
-import { downloadHere } from './lib/download-here.js'
+import { downloadLocally } from './lib/download-here.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { type FileChanges, planFile } from './lib/plan.js'
 import { probeFile } from './lib/probe.js'
@@ -136,11 +136,11 @@ export const getUrl = defineModule({
   args,
   aliases: { username: 'url_username', password: 'url_password' },
   async probe(host, args: Args) {
-    const place = { path: args.dest, base: lastName(args.url) }
+    const destination = { path: args.dest, base: urlBasename(args.url) }
     const { algorithm } = splitChecksum(args.checksum ?? 'sha256:')
     const [answer, here, sum] = await Promise.all([
-      probeFile(host, { ...place, policy: needsPolicyContext(args), large: true }),
-      algorithm === 'sha256' ? '' : probeChecksum(host, place, algorithm),
+      probeFile(host, { ...destination, policy: needsPolicyContext(args), large: true }),
+      algorithm === 'sha256' ? '' : probeChecksum(host, destination, algorithm),
       wantedSum(host, args),
     ])
     return { answer, here: here || answer.file.sha256, sum }
@@ -148,8 +148,8 @@ export const getUrl = defineModule({
   diff(args, { answer, here, sum }) {
     const { backup, force } = args
     // Without a checksum, an existing file is considered up to date unless `force` is set.
-    const isRight = answer.file.kind === 'file' && (sum ? sum.hex === here : !force)
-    const content = downloadOf(args, args.url, sum, isRight ? (answer.file.sha256 ?? '') : undefined)
+    const isUpToDate = answer.file.kind === 'file' && (sum ? sum.hex === here : !force)
+    const content = downloadOf(args, args.url, sum, isUpToDate ? (answer.file.sha256 ?? '') : undefined)
     const validate = validatorOf(args.validate)
     return planFile({ attributes: attributesOf(args), content, backup, validate }, answer)
   },
@@ -157,8 +157,8 @@ export const getUrl = defineModule({
     if (args.via === 'host' && data.kind === 'write') {
       const { timeout, ...spec } = downloadOf(args, args.url, undefined)
       const values = { url: args.url, timeout: `${Math.ceil(timeout)}`, ...webOptions(spec) }
-      const why = outputText((await host.query(headScript(values))).stdout)
-      if (why !== '') throw new ModuleFailure(`could not fetch ${args.url}: ${why}`)
+      const reason = outputText((await host.query(headScript(values))).stdout)
+      if (reason !== '') throw new ModuleFailure(`could not fetch ${args.url}: ${reason}`)
     }
     return missingOwners(host, args)
   },
@@ -180,30 +180,30 @@ export const getUrl = defineModule({
 const headersOf = ({ headers, http_agent: agent }: Args) =>
   agent === undefined ? headers : { 'User-Agent': agent, ...headers }
 
-const lastName = (url: string) =>
+const urlBasename = (url: string) =>
   decodeURIComponent(url.replace(/[?#].*$/, '').replace(/^.*\//s, '')) || 'index.html'
 
 function downloadOf(args: Args, url: string, sum: Checksum | undefined, kept?: string): Download {
   const { timeout, url_username: user, url_password: password } = args
   // Send credentials and headers only to the server of `url`.
-  const own = new URL(url).host === new URL(args.url).host
+  const isSameHost = new URL(url).host === new URL(args.url).host
   const pair = user === undefined ? undefined : `${reveal(user)}:${reveal(password ?? '')}`
   const hidden = [user, password].some((one) => one instanceof Secret)
   return {
     ...{ url, timeout, sum, sha256: kept ?? (sum?.algorithm === 'sha256' ? sum.hex : '') },
-    headers: own ? headersOf(args) : {},
-    user: own && pair !== undefined && hidden ? new Secret(pair) : own ? pair : undefined,
+    headers: isSameHost ? headersOf(args) : {},
+    user: isSameHost && pair !== undefined && hidden ? new Secret(pair) : isSameHost ? pair : undefined,
     validateCerts: args.validate_certs,
     useProxy: args.use_proxy,
     caPath: args.ca_path,
-    ...(own ? { clientCert: args.client_cert, clientKey: args.client_key } : {}),
+    ...(isSameHost ? { clientCert: args.client_cert, clientKey: args.client_key } : {}),
   }
 }
 
 /** Performs a `via: controller` download. It is deferred until now so that it happens only if a host needs the file. */
 async function downloadOnController(host: ProbeHost, { via }: Args, work: FileChanges): Promise<FileChanges> {
   if (via === 'host' || work.kind !== 'write' || !('url' in work.spec.content)) return work
-  return { ...work, spec: { ...work.spec, content: await downloadHere(work.spec.content, host.store) } }
+  return { ...work, spec: { ...work.spec, content: await downloadLocally(work.spec.content, host.store) } }
 }
 
 /** Returns the expected checksum, if any, downloading the checksum file if necessary. */
@@ -212,14 +212,14 @@ async function wantedSum(host: ProbeHost, args: Args): Promise<Checksum | undefi
   const { algorithm, value } = splitChecksum(args.checksum)
   const url = sumUrl(args.checksum)
   if (url === undefined) return { algorithm, hex: value.toLowerCase() }
-  const body = await sumsOf(host, args, downloadOf(args, url, undefined))
-  const hex = findSum(body, lastName(args.url), algorithm)
-  if (hex === undefined) throw new ModuleFailure(`${url} has no ${algorithm} of ${lastName(args.url)}`)
+  const body = await fetchChecksumFile(host, args, downloadOf(args, url, undefined))
+  const hex = findSum(body, urlBasename(args.url), algorithm)
+  if (hex === undefined) throw new ModuleFailure(`${url} has no ${algorithm} of ${urlBasename(args.url)}`)
   return { algorithm, hex }
 }
 
-async function sumsOf(host: ProbeHost, { via }: Args, spec: Download): Promise<string> {
-  if (via === 'controller') return readText((await downloadHere(spec, host.store)).stream())
+async function fetchChecksumFile(host: ProbeHost, { via }: Args, spec: Download): Promise<string> {
+  if (via === 'controller') return readText((await downloadLocally(spec, host.store)).stream())
   const { url, timeout } = spec
   const script = readUrl({ url, timeout: `${Math.ceil(timeout)}`, ...webOptions(spec) })
   return (await host.query(script)).stdout.toString('utf8')

@@ -68,7 +68,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-const needGit = `${expandPath}fs_expand "$dest"
+const requireGit = `${expandPath}fs_expand "$dest"
 dest=\${fs_path%/}
 LC_ALL=C
 GIT_TERMINAL_PROMPT=0
@@ -82,7 +82,7 @@ const probeScript = shellScript(
   'probe-git',
   'probe',
   ['ssh', 'repo', 'dest', 'version', 'ref', 'remote', 'bare', 'recursive', 'asks', 'update'],
-  `${needGit}command -v git >/dev/null 2>&1 || { echo 'no git'; exit 0; }
+  `${requireGit}command -v git >/dev/null 2>&1 || { echo 'no git'; exit 0; }
 ask() { git --no-optional-locks -C "$dest" "$@"; }
 if [ "$bare" = yes ]; then config=$dest/config; else config=$dest/.git; fi
 if [ -e "$config" ]; then
@@ -122,7 +122,7 @@ const applyScript = shellScript(
     'umask',
     'verify',
   ],
-  `${needGit}[ -z "$umask" ] || umask "$umask"
+  `${requireGit}[ -z "$umask" ] || umask "$umask"
 check_out() {
   case $kind in
     head)
@@ -197,7 +197,7 @@ git -C "$dest" rev-parse HEAD`,
 )
 
 /** Returns the options that are appended to git's SSH command. */
-function sshOf({ key_file, ssh_opts, accept_hostkey, accept_newhostkey }: Args): string {
+function sshCommand({ key_file, ssh_opts, accept_hostkey, accept_newhostkey }: Args): string {
   const options = [
     ...(ssh_opts ? splitShellWords(ssh_opts) : []),
     ...(key_file === undefined ? [] : ['-i', key_file, '-o', 'IdentitiesOnly=yes']),
@@ -232,7 +232,7 @@ export const git = defineModule({
   async probe(host, args: Args): Promise<GitState> {
     const { dest, version, remote, update, bare, recursive } = args
     const values = {
-      ...{ repo: addressOf(args), dest, version, remote, ssh: sshOf(args) },
+      ...{ repo: addressOf(args), dest, version, remote, ssh: sshCommand(args) },
       ...{ bare: yesNo(bare), recursive: yesNo(recursive), asks: yesNo(!isCommit(version)) },
       ...{ update: yesNo(update), ref: remoteRefOf(args) },
     }
@@ -244,17 +244,17 @@ export const git = defineModule({
     const { dest, remote, refspec = '', umask = '' } = args
     const version = data.commit ?? args.version
     const repo = addressOf(args)
-    const isNamed = data.kind === 'branch' || data.kind === 'tag'
+    const isBranchOrTag = data.kind === 'branch' || data.kind === 'tag'
     const depth = args.depth === undefined ? [] : ['--depth', `${args.depth}`]
     const values = {
-      ...{ repo, dest, version, remote, refspec, umask, ssh: sshOf(args) },
+      ...{ repo, dest, version, remote, refspec, umask, ssh: sshCommand(args) },
       ...{ kind: data.kind, step: data.step },
       options: joinWords([
         ...(args.bare ? ['--bare'] : []),
         ...depth,
         ...(args.reference === undefined ? [] : [`--reference-if-able=${args.reference}`, '--dissociate']),
         ...(args.single_branch ? ['--single-branch'] : []),
-        ...(isNamed ? ['--branch', version] : []),
+        ...(isBranchOrTag ? ['--branch', version] : []),
       ]),
       fetch: joinWords([...depth, ...(args.bare ? ['--update-head-ok'] : [])]),
       ...{ bare: yesNo(args.bare), recursive: yesNo(args.recursive), verify: yesNo(args.verify_commit) },

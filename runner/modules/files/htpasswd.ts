@@ -2,7 +2,7 @@ import { z } from 'zod'
 import type { Change } from '../kit/module.js'
 import { attributes, bool, name, path, reveal, secretLine } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
-import { failMissing, linesOfAnswer, missingFile, planEdit, probeEdit } from './edit/edit.js'
+import { failMissing, missingFile, planEdit, probedLines, probeEdit } from './edit/edit.js'
 import { isHashOf, type Scheme, schemes } from './edit/htpasswd.js'
 import { applyFile } from './lib/apply.js'
 import { missingOwners } from './lib/missing-owners.js'
@@ -44,29 +44,29 @@ export const htpasswd = editsSharedFile({
   args,
   aliases: { dest: 'path', destfile: 'path', username: 'name', crypt_scheme: 'hash_scheme' },
   probe: (host, args: Args) => probeEdit(host, fileArgs(args)),
-  diff(args, answer): Change<FileChanges> | undefined {
+  diff(args, probed): Change<FileChanges> | undefined {
     const { name: user, password, state, create } = args
-    const isAbsent = answer.file.kind === 'absent'
+    const isAbsent = probed.file.kind === 'absent'
     if (isAbsent && state === 'absent') return undefined
-    if (isAbsent && !create) return missingFile(answer.path, `add ${user} to ${answer.path}`)
-    const before = linesOfAnswer(answer)
-    const isOwn = (line: string) => line.startsWith(`${user}:`)
+    if (isAbsent && !create) return missingFile(probed.path, `add ${user} to ${probed.path}`)
+    const before = probedLines(probed)
+    const isUserLine = (line: string) => line.startsWith(`${user}:`)
     const others = (lines: readonly string[]) => lines.filter((line) => line.trim() !== '')
     const plain = reveal(password ?? '')
-    const at = before.lines.findIndex(isOwn)
-    const isRight = at >= 0 && isHashOf(before.lines[at]!.slice(user.length + 1), plain)
-    const line = `${user}:${isRight || state === 'absent' ? '' : schemes[args.hash_scheme](plain)}`
+    const at = before.lines.findIndex(isUserLine)
+    const hashMatches = at >= 0 && isHashOf(before.lines[at]!.slice(user.length + 1), plain)
+    const line = `${user}:${hashMatches || state === 'absent' ? '' : schemes[args.hash_scheme](plain)}`
     const after =
       state === 'absent'
         ? at < 0
           ? before.lines
-          : others(before.lines.filter((one) => !isOwn(one)))
-        : isRight
+          : others(before.lines.filter((one) => !isUserLine(one)))
+        : hashMatches
           ? before.lines
           : at < 0
             ? [...others(before.lines), line]
             : others(before.lines.map((one, index) => (index === at ? line : one)))
-    const change = planEdit(fileArgs(args), answer, before, after)
+    const change = planEdit(fileArgs(args), probed, before, after)
     const hidden = (text: string) => text.replace(/^([^:\n]+):.*$/gm, '$1:***')
     return (
       change && {

@@ -5,17 +5,17 @@ import {
   checkEdit,
   editedPath,
   failMissing,
-  linesOfAnswer,
   missingFile,
   planEdit,
+  probedLines,
   probeEdit,
   textArgs,
 } from './edit/edit.js'
 import { editIni } from './edit/ini.js'
 import { applyFile } from './lib/apply.js'
 import { missingOwners } from './lib/missing-owners.js'
-import { fileRead, fileWritten } from './lib/other-files.js'
-import type { FileAnswer } from './lib/probe.js'
+import { filePathsWritten, pathsRead } from './lib/other-files.js'
+import type { FileProbeResult } from './lib/probe.js'
 import { fileFields } from './lib/result.js'
 
 const oneLine = secretText.refine((v) => !/[\n\r]/.test(reveal(v)), 'must be one line')
@@ -70,38 +70,38 @@ export const iniFile = editsSharedFile({
   args,
   canPrefetch: true,
   probe: (host, args: Args) => probeEdit(host, args),
-  diff(args, answer) {
-    if (answer.file.kind === 'absent' && args.state === 'absent') return undefined
-    if (answer.file.kind === 'absent' && !args.create)
-      return missingFile(answer.path, `set an option in ${answer.path}`)
-    const before = linesOfAnswer(answer)
-    return planEdit(args, answer, before, edited(args, before.lines))
+  diff(args, probed) {
+    if (probed.file.kind === 'absent' && args.state === 'absent') return undefined
+    if (probed.file.kind === 'absent' && !args.create)
+      return missingFile(probed.path, `set an option in ${probed.path}`)
+    const before = probedLines(probed)
+    return planEdit(args, probed, before, editLines(args, before.lines))
   },
-  filesRead: fileRead,
-  filesWritten: ({ data }) => fileWritten(data),
+  filesRead: pathsRead,
+  filesWritten: ({ data }) => filePathsWritten(data),
   findMissing: (host, args) => missingOwners(host, args),
   apply(host, args, { data, requires }) {
     if (data.kind === 'attributes' && requires?.includes(`file:${data.path}`))
       return failMissing(editedPath(args))
     return applyFile(host, data)
   },
-  result: (args, answer) => ({ ...fileFields(answer.path, answer.file), msg: messageOf(args, answer) }),
+  result: (args, probed) => ({ ...fileFields(probed.path, probed.file), msg: messageOf(args, probed) }),
 })
 
 /** Returns the lines after the edit. */
-function edited(args: Args, lines: readonly string[]): readonly string[] {
+function editLines(args: Args, lines: readonly string[]): readonly string[] {
   const values = (args.values ?? (args.value === undefined ? [] : [args.value])).map(reveal)
   return editIni({ ...args, values }, lines)
 }
 
 /** Returns the same `msg` as Ansible. */
-function messageOf(args: Args, answer: FileAnswer): string {
-  if (answer.file.kind === 'absent' && args.state === 'absent') return 'OK'
-  const { lines } = linesOfAnswer(answer)
-  const after = edited(args, lines)
+function messageOf(args: Args, probed: FileProbeResult): string {
+  if (probed.file.kind === 'absent' && args.state === 'absent') return 'OK'
+  const { lines } = probedLines(probed)
+  const after = editLines(args, lines)
   if (after.length === lines.length && after.every((line, at) => line === lines[at])) return 'OK'
-  const heads = (of: readonly string[]) => of.filter((line) => /^\s*\[/.test(line)).length
-  if (heads(after) > heads(lines))
+  const countSections = (of: readonly string[]) => of.filter((line) => /^\s*\[/.test(line)).length
+  if (countSections(after) > countSections(lines))
     return args.option === undefined ? 'only section added' : 'section and option added'
   if (args.option === undefined) return 'section removed'
   return after.length > lines.length ? 'option added' : 'option changed'

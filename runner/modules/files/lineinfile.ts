@@ -10,17 +10,17 @@ import {
   editedPath,
   expandMatch,
   failMissing,
-  linesOfAnswer,
+  insertionIndex,
   missingFile,
-  placeFor,
   planEdit,
+  probedLines,
   probeEdit,
 } from './edit/edit.js'
 import { editMessage, withBackup } from './edit/edit-result.js'
 import { applyFile } from './lib/apply.js'
 import { missingOwners } from './lib/missing-owners.js'
-import { fileRead, fileWritten } from './lib/other-files.js'
-import type { FileAnswer } from './lib/probe.js'
+import { filePathsWritten, pathsRead } from './lib/other-files.js'
+import type { FileProbeResult } from './lib/probe.js'
 import { fileFields } from './lib/result.js'
 
 const args = z
@@ -78,49 +78,49 @@ export const lineinfile = editsSharedFile({
   aliases: { regex: 'regexp', value: 'line', destfile: 'path' },
   canPrefetch: true,
   probe: (host, args: Args) => probeEdit(host, args),
-  diff(args, answer) {
-    if (answer.file.kind === 'absent' && (!args.create || args.state === 'absent')) {
+  diff(args, probed) {
+    if (probed.file.kind === 'absent' && (!args.create || args.state === 'absent')) {
       if (args.state === 'absent') return undefined
-      return missingFile(answer.path, `add a line to ${answer.path}`)
+      return missingFile(probed.path, `add a line to ${probed.path}`)
     }
-    const before = linesOfAnswer(answer)
-    return planEdit(args, answer, before, edited(args, before.lines))
+    const before = probedLines(probed)
+    return planEdit(args, probed, before, editLines(args, before.lines))
   },
-  filesRead: fileRead,
-  filesWritten: ({ data }) => fileWritten(data),
+  filesRead: pathsRead,
+  filesWritten: ({ data }) => filePathsWritten(data),
   findMissing: (host, args) => missingOwners(host, args),
   async apply(host, args, change) {
     if (change.requires?.includes(`file:${change.data.kind === 'attributes' ? change.data.path : ''}`))
       return failMissing(editedPath(args))
     return withBackup(await applyFile(host, change.data))
   },
-  result: (args, answer) => ({
-    ...fileFields(answer.path, answer.file),
+  result: (args, probed) => ({
+    ...fileFields(probed.path, probed.file),
     backup: '',
-    ...resultFields(args, answer),
+    ...resultFields(args, probed),
   }),
 })
 
-const edited = (args: Args, lines: readonly string[]): readonly string[] =>
-  args.state === 'absent' ? without(args, lines) : withLine(args, lines)
+const editLines = (args: Args, lines: readonly string[]): readonly string[] =>
+  args.state === 'absent' ? withoutLine(args, lines) : withLine(args, lines)
 
 /** Returns Ansible's `msg`, and with `state: absent` the number of removed lines as `found`. */
-function resultFields(args: Args, answer: FileAnswer): ResultFields {
-  if (answer.file.kind === 'absent' && args.state === 'absent') return { msg: 'file not present' }
-  const { lines } = linesOfAnswer(answer)
-  const after = edited(args, lines)
+function resultFields(args: Args, probed: FileProbeResult): ResultFields {
+  if (probed.file.kind === 'absent' && args.state === 'absent') return { msg: 'file not present' }
+  const { lines } = probedLines(probed)
+  const after = editLines(args, lines)
   if (args.state === 'absent') {
     const found = lines.length - after.length
-    return { msg: editMessage(args, answer, found > 0 ? `${found} line(s) removed` : ''), found }
+    return { msg: editMessage(args, probed, found > 0 ? `${found} line(s) removed` : ''), found }
   }
   const isSame = after.length === lines.length && after.every((line, at) => line === lines[at])
   const done = isSame ? '' : after.length > lines.length ? 'line added' : 'line replaced'
-  return { msg: editMessage(args, answer, done) }
+  return { msg: editMessage(args, probed, done) }
 }
 
-type Test = (line: string) => boolean
+type LineMatcher = (line: string) => boolean
 
-function matcherOf(args: Args): Test | undefined {
+function matcherOf(args: Args): LineMatcher | undefined {
   const { regexp, search_string } = args
   if (regexp !== undefined) {
     const pattern = expressionOf(regexp)
@@ -129,7 +129,7 @@ function matcherOf(args: Args): Test | undefined {
   return search_string === undefined ? undefined : (line) => line.includes(search_string)
 }
 
-function without(args: Args, lines: readonly string[]): string[] {
+function withoutLine(args: Args, lines: readonly string[]): string[] {
   const matches = matcherOf(args) ?? ((line: string) => line === reveal(args.line!))
   return lines.filter((line) => !matches(line))
 }
@@ -143,17 +143,21 @@ function withLine(args: Args, lines: readonly string[]): readonly string[] {
   const matches = matcherOf(args)
   const at =
     matches === undefined ? -1 : args.firstmatch ? lines.findIndex(matches) : lines.findLastIndex(matches)
-  const standsAt = (own: readonly string[], start: number) =>
-    own.every((line, i) => line === lines[start + i])
+  const matchesAt = (expected: readonly string[], start: number) =>
+    expected.every((line, i) => line === lines[start + i])
   if (at >= 0) {
-    const own = linesOf(
+    const newLines = linesOf(
       args.backrefs ? expandMatch(wanted, expressionOf(args.regexp!).exec(lines[at]!)!) : wanted,
     )
-    return own.some((_, i) => standsAt(own, at - i)) ? lines : lines.toSpliced(at, 1, ...own)
+    return newLines.some((_, i) => matchesAt(newLines, at - i)) ? lines : lines.toSpliced(at, 1, ...newLines)
   }
   const own = linesOf(wanted)
-  if (args.backrefs || lines.some((_, start) => standsAt(own, start))) return lines
-  return lines.toSpliced(placeFor(args, lines, args.firstmatch) ?? lines.length, 0, ...wanted.split(/\r?\n/))
+  if (args.backrefs || lines.some((_, start) => matchesAt(own, start))) return lines
+  return lines.toSpliced(
+    insertionIndex(args, lines, args.firstmatch) ?? lines.length,
+    0,
+    ...wanted.split(/\r?\n/),
+  )
 }
 
 const linesOf = (text: string): string[] => text.replace(/\r?\n$/, '').split(/\r?\n/)

@@ -11,15 +11,15 @@ import {
   failMissing,
   missingFile,
   planText,
+  probedText,
   probeEdit,
   textArgs,
-  textOfAnswer,
 } from './edit/edit.js'
 import { editMessage } from './edit/edit-result.js'
 import { applyFile } from './lib/apply.js'
 import { missingOwners } from './lib/missing-owners.js'
-import { fileRead, fileWritten } from './lib/other-files.js'
-import type { FileAnswer } from './lib/probe.js'
+import { filePathsWritten, pathsRead } from './lib/other-files.js'
+import type { FileProbeResult } from './lib/probe.js'
 import { fileFields } from './lib/result.js'
 
 const args = z
@@ -60,42 +60,42 @@ export const replace = editsSharedFile({
   canPrefetch: true,
   ansibleDiff: singleDiff,
   probe: (host, args: Args) => probeEdit(host, args),
-  diff(args, answer) {
-    if (answer.file.kind === 'absent') return missingFile(answer.path, `replace in ${answer.path}`)
-    return planText(args, answer, edited(args, textOfAnswer(answer)).text)
+  diff(args, probed) {
+    if (probed.file.kind === 'absent') return missingFile(probed.path, `replace in ${probed.path}`)
+    return planText(args, probed, editText(args, probedText(probed)).text)
   },
-  filesRead: fileRead,
-  filesWritten: ({ data }) => fileWritten(data),
+  filesRead: pathsRead,
+  filesWritten: ({ data }) => filePathsWritten(data),
   findMissing: (host, args) => missingOwners(host, args),
   apply(host, args, { data, requires }) {
     if (requires?.length && data.kind === 'attributes') return failMissing(editedPath(args))
     return applyFile(host, data)
   },
-  result(args, answer) {
-    const fields = fileFields(answer.path, answer.file)
-    return answer.file.kind === 'absent' ? fields : { ...fields, msg: messageOf(args, answer), rc: 0 }
+  result(args, probed) {
+    const fields = fileFields(probed.path, probed.file)
+    return probed.file.kind === 'absent' ? fields : { ...fields, msg: messageOf(args, probed), rc: 0 }
   },
 })
 
 /** Returns the same `msg` as Ansible. */
-function messageOf(args: Args, answer: FileAnswer): string {
-  const body = textOfAnswer(answer)
-  const { text, count, found } = edited(args, body)
+function messageOf(args: Args, probed: FileProbeResult): string {
+  const body = probedText(probed)
+  const { text, count, found } = editText(args, body)
   const { after = '', before = '' } = args
   const part = after && before ? '(?P<subsection>.*?)' : '(?P<subsection>.*)'
   if (!found) return `Pattern for before/after params did not match the given file: ${after}${part}${before}`
-  return editMessage(args, answer, text === body ? '' : `${count} replacements made`)
+  return editMessage(args, probed, text === body ? '' : `${count} replacements made`)
 }
 
 /** Returns the edited text, the number of replacements, and whether the section between `after` and `before` was found. */
-function edited(args: Args, body: string) {
+function editText(args: Args, body: string) {
   const part = section(args, body)
   const [from, to] = part ?? [0, 0]
-  const { text, count } = replaced(args, body.slice(from, to))
+  const { text, count } = replaceMatches(args, body.slice(from, to))
   return { text: body.slice(0, from) + text + body.slice(to), count, found: part !== undefined }
 }
 
-function replaced(args: Args, body: string): { text: string; count: number } {
+function replaceMatches(args: Args, body: string): { text: string; count: number } {
   const wanted = reveal(args.replace)
   let count = 0
   const text = body.replace(expressionOf(args.regexp, 'gm'), (...found: unknown[]) => {
@@ -112,20 +112,20 @@ function replaced(args: Args, body: string): { text: string; count: number } {
 
 /** Returns the offsets of the section between `after` and `before`, or undefined if they do not match. */
 function section({ after, before }: Args, body: string): [number, number] | undefined {
-  const start = after === undefined ? { end: 0 } : place(after, body, 0)
+  const start = after === undefined ? { end: 0 } : findMatch(after, body, 0)
   if (!start) return undefined
   if (before === undefined) return [start.end, body.length]
   // Without `after`, Ansible uses the last match of `before`.
-  const stop = after === undefined ? lastPlace(before, body) : place(before, body, start.end)?.start
+  const stop = after === undefined ? lastMatchIndex(before, body) : findMatch(before, body, start.end)?.start
   return stop === undefined ? undefined : [start.end, stop]
 }
 
-function place(source: string, body: string, from: number): { start: number; end: number } | undefined {
+function findMatch(source: string, body: string, from: number): { start: number; end: number } | undefined {
   const pattern = expressionOf(source, 'gs')
   pattern.lastIndex = from
   const match = pattern.exec(body)
   return match ? { start: match.index, end: match.index + match[0].length } : undefined
 }
 
-const lastPlace = (source: string, body: string): number | undefined =>
+const lastMatchIndex = (source: string, body: string): number | undefined =>
   [...body.matchAll(expressionOf(source, 'gs'))].at(-1)?.index

@@ -77,10 +77,10 @@ export const stat = defineModule({
   async probe(host, args: Args) {
     const { path, follow, get_checksum, checksum_algorithm: algorithm } = args
     const ifReadable = get_checksum === 'if readable'
-    const usual = algorithm === 'sha256' && !ifReadable
+    const usesProbeHash = algorithm === 'sha256' && !ifReadable
     const [answer, other, mime] = await Promise.all([
-      probeFile(host, { path, follow, hash: get_checksum && usual }),
-      get_checksum && !usual ? probeChecksum(host, { path, follow, ifReadable }, algorithm) : '',
+      probeFile(host, { path, follow, hash: get_checksum && usesProbeHash }),
+      get_checksum && !usesProbeHash ? probeChecksum(host, { path, follow, ifReadable }, algorithm) : '',
       args.get_mime ? mimeOf(host, path) : {},
     ])
     const real =
@@ -105,7 +105,7 @@ function fieldsOf(path: string, file: FileState, other: string | undefined, user
   const { mode, size, uid, gid, mtime, atime, ctime, nlink, inode, sha256, target, kind } = file
   const checksum = other ?? sha256
   // Access is estimated from the mode, without looking up the user's groups. Root can read and write everything.
-  const may = (bit: number) =>
+  const hasPermission = (bit: number) =>
     user === 'root' || (bits & (file.owner === user ? bit << 6 : bit | (bit << 3))) !== 0
   return {
     exists: true,
@@ -123,9 +123,9 @@ function fieldsOf(path: string, file: FileState, other: string | undefined, user
     inode,
     dev: file.device,
     ...flagsOf(kind, bits),
-    executable: (bits & 0o111) !== 0 && may(1),
-    readable: may(4),
-    writeable: may(2),
+    executable: (bits & 0o111) !== 0 && hasPermission(1),
+    readable: hasPermission(4),
+    writeable: hasPermission(2),
     ...(checksum === undefined ? {} : { checksum }),
     ...(target === undefined
       ? {}

@@ -15,8 +15,8 @@ import { always, withoutEffect } from '../kit/without-effect.js'
 import { probeFile } from './lib/probe.js'
 import { removeUpload, uploadInto } from './lib/upload.js'
 import { excludesOf } from './sync/exclude.js'
-import { askSync, planSync, type SyncChanges, type SyncState } from './sync/plan.js'
-import { applyPull, askPull, type PullState, planPull } from './sync/pull.js'
+import { planSync, querySyncState, type SyncChanges, type SyncState } from './sync/plan.js'
+import { applyPull, type PullState, planPull, queryPullState } from './sync/pull.js'
 import { applySync, makeRoot } from './sync/scripts.js'
 import { readSource, type SyncSource } from './sync/source.js'
 import { tarOf } from './sync/tar.js'
@@ -90,7 +90,7 @@ const optionsOf = (args: Args) => ({
 })
 
 /** Resolves a single file's destination. It goes into `dest` if that is a directory or ends in a slash, else it is renamed. */
-async function placeFile(host: ProbeHost, args: Args): Promise<Args> {
+async function resolveFileDest(host: ProbeHost, args: Args): Promise<Args> {
   const { source, dest } = args
   if (/(^|\/)$|^~$/.test(dest)) return args
   if ((await probeFile(host, { path: dest, follow: true, hash: false })).file.kind === 'directory')
@@ -121,9 +121,12 @@ export const synchronize = defineModule({
     return { ...args, source: await readSource(controller, args.src, optionsOf(args)) }
   },
   async probe(host, args: Args): Promise<State> {
-    if (args.mode === 'pull') return { pull: await askPull(host, pullOptions(args)) }
-    const meant = args.source!.isFile ? await placeFile(host, args) : args
-    return { source: meant.source!, push: await askSync(host, meant.source!, optionsOf(meant)) }
+    if (args.mode === 'pull') return { pull: await queryPullState(host, pullOptions(args)) }
+    const resolvedArgs = args.source!.isFile ? await resolveFileDest(host, args) : args
+    return {
+      source: resolvedArgs.source!,
+      push: await querySyncState(host, resolvedArgs.source!, optionsOf(resolvedArgs)),
+    }
   },
   diff(args, state): Change<Changes> | undefined {
     if ('pull' in state) {
@@ -148,21 +151,21 @@ const pullOptions = (args: Args) => ({ ...optionsOf(args), dest: args.target! })
 
 /** Resolves a pull destination. An existing directory is looked up like a source, and a new one is relative to the cwd. */
 function localFolder(dest: string, controller: Controller): string {
-  const place = dest.startsWith('~/') ? join(process.env.HOME ?? '/', dest.slice(2)) : dest
+  const expandedDest = dest.startsWith('~/') ? join(process.env.HOME ?? '/', dest.slice(2)) : dest
   const slash = dest.endsWith('/') ? '/' : ''
-  if (isAbsolute(place)) return place
+  if (isAbsolute(expandedDest)) return expandedDest
   try {
-    return `${controller.find('files', place).replace(/\/+$/, '')}${slash}`
+    return `${controller.find('files', expandedDest).replace(/\/+$/, '')}${slash}`
   } catch {
-    return `${resolve(place)}${slash}`
+    return `${resolve(expandedDest)}${slash}`
   }
 }
 
 /** Applies a push. Creating the destination and uploading files each add one round trip. */
 async function send(host: ApplyHost, args: Args, work: SyncChanges): Promise<ResultFields> {
   const { root, files } = work
-  const doing = `synchronize ${args.src} to ${root}`
-  if (!work.exists) await mustRun(host, makeRoot({ root }), doing)
+  const action = `synchronize ${args.src} to ${root}`
+  if (!work.exists) await mustRun(host, makeRoot({ root }), action)
   const tar = tarOf(files)
   const temp = files.length === 0 ? '' : await uploadInto(host, root, tar.stream)
   const lines = (list: readonly string[]) => list.join('\n')
@@ -178,7 +181,7 @@ async function send(host: ApplyHost, args: Args, work: SyncChanges): Promise<Res
     remove: lines(work.remove),
   }
   try {
-    await mustRun(host, applySync(values), doing)
+    await mustRun(host, applySync(values), action)
   } catch (error) {
     if (temp !== '') await removeUpload(host, temp)
     throw error

@@ -74,8 +74,8 @@ export const tempfile = defineModule({
     const values = { folder: args.path ?? '', prefix, suffix, state }
     const { stdout } = await mustRun(host, script(values), `create a temporary ${state}`)
     const reader = new Reader(stdout)
-    const made = reader.must('path')
-    return fileFields(made, readState(reader))
+    const createdPath = reader.must('path')
+    return fileFields(createdPath, readState(reader))
   },
   result: (args) => ({ path: null, state: args.state }),
 })

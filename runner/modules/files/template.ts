@@ -9,16 +9,21 @@ import { applyFile } from './lib/apply.js'
 import { attributesOf } from './lib/attributes.js'
 import { type Content, contentOf } from './lib/content.js'
 import { missingOwners } from './lib/missing-owners.js'
-import { fileRead, fileWritten } from './lib/other-files.js'
+import { filePathsWritten, pathsRead } from './lib/other-files.js'
 import { planFile } from './lib/plan.js'
-import { probeFile, shownBytes } from './lib/probe.js'
-import { ansibleChecksum, checksumAlgorithm, keepingSums, reportedSums } from './lib/reported-sums.js'
+import { maxDiffBytes, probeFile } from './lib/probe.js'
+import {
+  ansibleChecksum,
+  checksumAlgorithm,
+  reportedSums,
+  withoutWriteChecksum,
+} from './lib/reported-sums.js'
 import { fileFields } from './lib/result.js'
 import { needsPolicyContext } from './lib/selinux-context.js'
 import { validateArg, validatorOf } from './lib/validate.js'
 
-const delimiter = (what: string, usual: string) =>
-  name.optional().describe(`Jinja: text that ${what}. Default: \`${usual}\`.`)
+const delimiter = (what: string, defaultValue: string) =>
+  name.optional().describe(`Jinja: text that ${what}. Default: \`${defaultValue}\`.`)
 
 const syntax = {
   block_start_string: delimiter('begins a statement', '{%'),
@@ -98,7 +103,7 @@ export const template = defineModule({
   probe(host, args: Args) {
     const base = basename(args.src).replace(/\.ejs$/, '')
     const { size, sha256 } = args.wanted!
-    const contentLimit = size <= shownBytes ? shownBytes : 0
+    const contentLimit = size <= maxDiffBytes ? maxDiffBytes : 0
     const policy = needsPolicyContext(args)
     return probeFile(host, {
       path: args.dest,
@@ -126,10 +131,10 @@ export const template = defineModule({
     )
     return withMask(change, args.diff_mask)
   },
-  filesRead: fileRead,
-  filesWritten: ({ data }) => fileWritten(data),
+  filesRead: pathsRead,
+  filesWritten: ({ data }) => filePathsWritten(data),
   findMissing: (host, args) => missingOwners(host, args),
-  apply: async (host, args, { data }) => keepingSums(args, await applyFile(host, data)),
+  apply: async (host, args, { data }) => withoutWriteChecksum(args, await applyFile(host, data)),
   result: (args, state) => ({ src: args.src, ...fileFields(state.path, state.file), ...args.sums }),
 })
 

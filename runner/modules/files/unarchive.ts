@@ -21,7 +21,7 @@ import {
   checkNames,
   type Entry,
   type Manifest,
-  plainPath,
+  normalizePath,
   readListing,
   readTar,
   readZipListing,
@@ -29,8 +29,8 @@ import {
 import { extract, listArchive, probeEntries } from './archive/scripts.js'
 import { isSelected, readOptions, type Selection, selectEntries } from './archive/select.js'
 import { onlyMode } from './lib/attributes.js'
-import { decrypting } from './lib/content.js'
-import { shownUrl } from './lib/download.js'
+import { withDecryption } from './lib/content.js'
+import { redactUrl } from './lib/download.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { modeAfter, parentMode } from './lib/mode.js'
 import { probeFile } from './lib/probe.js'
@@ -48,8 +48,12 @@ type Args = z.output<typeof args> & {
 }
 
 const selectionOf = ({ include, exclude, extra_opts }: Args): Selection => {
-  const more = readOptions(extra_opts)
-  return { include: [...include, ...more.include], exclude: [...exclude, ...more.exclude], strip: more.strip }
+  const extraOptions = readOptions(extra_opts)
+  return {
+    include: [...include, ...extraOptions.include],
+    exclude: [...exclude, ...extraOptions.exclude],
+    strip: extraOptions.strip,
+  }
 }
 
 interface State {
@@ -77,7 +81,7 @@ export const unarchive = defineModule({
   },
   args: args as z.ZodType<Args>,
   sourceOnHost: ({ remote_src, copy }) => ifRemote(bool.safeParse(copy).data === false || remote_src),
-  prepare: (args, controller) => prepare(args, decrypting(controller, args)),
+  prepare: (args, controller) => prepare(args, withDecryption(controller, args)),
   probe: (host, args: Args) => probe(host, args),
   diff(args, state): Change<Manifest | undefined> | undefined {
     if (state.skip !== undefined) return undefined
@@ -85,7 +89,7 @@ export const unarchive = defineModule({
     if (state.manifest && changed.length === 0 && !state.missing?.length) return undefined
     const names = state.manifest?.entries.map((entry) => entry.path) ?? []
     return {
-      summary: [`unpack ${shownUrl(args.src)} into ${args.dest}`],
+      summary: [`unpack ${redactUrl(args.src)} into ${args.dest}`],
       differences: [{ subject: args.dest, before: '', after: changed.map((one) => `${one}\n`).join('') }],
       requires: state.missing ?? [],
       provides: [...names.map((name) => `file:${args.dest.replace(/\/$/, '')}/${name}`), '*'],
@@ -94,7 +98,7 @@ export const unarchive = defineModule({
   },
   async findMissing(host, args, { data }) {
     if (data === undefined && args.creates === undefined)
-      throw new Unpredictable(`what ${shownUrl(args.src)} would change is only known when it is on the host`)
+      throw new Unpredictable(`what ${redactUrl(args.src)} would change is only known when it is on the host`)
     return missingOwners(host, args)
   },
   async apply(host, args, { data, requires }) {
@@ -103,7 +107,7 @@ export const unarchive = defineModule({
     return unpack(host, args, data)
   },
   result: (args, { manifest, skip }) => ({
-    src: shownUrl(args.src),
+    src: redactUrl(args.src),
     dest: args.dest,
     ...(skip === undefined ? {} : { skipped: true, msg: `not unpacked: ${skip}` }),
     ...(args.list_files ? { files: manifest?.entries.map((entry) => entry.path) ?? [] } : {}),
@@ -138,16 +142,16 @@ async function compare(
   src = args.local ? '' : args.src,
 ): Promise<State> {
   const { owner, group, mode } = args
-  const isTopSet = manifest.namesTop && [owner, group, mode].some((one) => one !== undefined)
-  const entries = isTopSet ? [...manifest.entries, top] : manifest.entries
-  const meant = entries.filter(({ kind }) => kind === 'file')
+  const setsTopAttributes = manifest.namesTop && [owner, group, mode].some((one) => one !== undefined)
+  const entries = setsTopAttributes ? [...manifest.entries, top] : manifest.entries
+  const fileEntries = entries.filter(({ kind }) => kind === 'file')
   const lines = (list: readonly Entry[]) => list.map((entry) => entry.path).join('\n')
   const values = {
     dest: args.dest,
     names: lines(entries),
-    files: lines(meant),
+    files: lines(fileEntries),
     src,
-    raws: rawWords(args, meant),
+    raws: rawWords(args, fileEntries),
   }
   const printed = outputText((await host.query(probeEntries(values))).stdout).split('\n')
   if (printed[0] === 'absent') return { manifest, missing: [`file:${args.dest}`] }
@@ -155,7 +159,7 @@ async function compare(
     isSame(entry, printed[at + 1] ?? '', args) ? [] : [entry.path],
   )
   const sum = (at: number) => printed[entries.length + at]?.slice(0, 64)
-  const sameContent = meant.length === 0 || sum(1) === (src === '' ? manifest.sha256 : sum(2))
+  const sameContent = fileEntries.length === 0 || sum(1) === (src === '' ? manifest.sha256 : sum(2))
   return { manifest, different: different.length > 0 || sameContent ? different : ['other content'] }
 }
 
@@ -163,10 +167,10 @@ async function compare(
 const top: Entry = { kind: 'directory', path: '.', raw: '.', size: 0, target: '' }
 
 /** Returns the selected member names as shell words, or '' if all are selected. Escapes them for unzip, which expands globs. */
-function rawWords({ src, include, exclude, extra_opts }: Args, meant: readonly Entry[]): string {
+function rawWords({ src, include, exclude, extra_opts }: Args, fileEntries: readonly Entry[]): string {
   if (include.length === 0 && exclude.length === 0 && extra_opts.length === 0) return ''
-  const raws = meant.map(({ raw }) => raw)
-  return joinWords(/\.zip$/i.test(src) ? raws.map((raw) => raw.replace(/[[\]*?\\]/g, '\\$&')) : raws)
+  const rawNames = fileEntries.map(({ raw }) => raw)
+  return joinWords(/\.zip$/i.test(src) ? rawNames.map((raw) => raw.replace(/[[\]*?\\]/g, '\\$&')) : rawNames)
 }
 
 async function listed(host: ProbeHost, src: string): Promise<Manifest | undefined> {
@@ -211,13 +215,13 @@ async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined):
     parent_mode: mode && parentMode(mode),
     sha: local?.sha256 ?? '',
     temp: src === args.src ? 'no' : 'yes',
-    names: manifest.entries.flatMap(({ raw, path }) => [plainPath(raw), path]).join('\n'),
+    names: manifest.entries.flatMap(({ raw, path }) => [normalizePath(raw), path]).join('\n'),
     top: yesNo(manifest.namesTop ?? false),
     whole: yesNo(include.length === 0 && exclude.length === 0),
     keep_newer: yesNo(args.keep_newer),
     options: joinWords(readOptions(args.extra_opts).passed),
   }
-  const { stdout } = await mustRun(host, extract(values), `unpack ${shownUrl(args.src)} into ${dest}`)
+  const { stdout } = await mustRun(host, extract(values), `unpack ${redactUrl(args.src)} into ${dest}`)
   return outputText(stdout) === 'kept' ? { ...fields, changed: false } : fields
 }
 
@@ -235,7 +239,7 @@ async function wouldChange(host: ApplyHost, args: Args, manifest: Manifest, src:
 async function listUploaded(host: ApplyHost, args: Args, src: string): Promise<Manifest> {
   try {
     const all = await listed(host, src)
-    if (!all) throw new ModuleFailure(`${shownUrl(args.src)} was not transferred`)
+    if (!all) throw new ModuleFailure(`${redactUrl(args.src)} was not transferred`)
     checkNames(all)
     return selectEntries(all, selectionOf(args))
   } catch (error) {

@@ -72,12 +72,12 @@ if [ "$runtime" = yes ]; then query \${zone:+"--zone=$zone"} "$setting"; fi`,
 export async function probeFirewalld(host: ProbeHost, spec: FirewalldSpec): Promise<FirewalldState> {
   const { zone, element, value, sides, target } = spec
   const yesNo = (side: Side) => (sides.includes(side) ? 'yes' : 'no')
-  const asked = {
+  const sideFlags = {
     permanent: yesNo('permanent'),
     runtime: yesNo('runtime'),
     target: target === '' ? 'no' : 'yes',
   }
-  const { stdout } = await host.query(script({ zone, element, value, ...asked }))
+  const { stdout } = await host.query(script({ zone, element, value, ...sideFlags }))
   const answers = outputText(stdout).split('\n').filter(Boolean)
   if (answers.some((line) => line === 'absent' || line === 'stopped'))
     return { running: false, set: {}, target: '' }
@@ -117,14 +117,14 @@ export function planFirewalld(
 
 function zoneCommands({ zone, wanted, target }: FirewalldSpec, state: FirewalldState): string[][] {
   const exists = state.set.permanent === true
-  const fixed = ['--permanent', `--zone=${zone}`]
+  const baseOptions = ['--permanent', `--zone=${zone}`]
   if (target !== '') {
     const make = exists || !wanted ? [] : [['--permanent', `--new-zone=${zone}`]]
-    const goal = wanted ? target : 'default'
+    const wantedTarget = wanted ? target : 'default'
     return exists || wanted
-      ? state.target === goal
+      ? state.target === wantedTarget
         ? make
-        : [...make, [...fixed, `--set-target=${goal}`]]
+        : [...make, [...baseOptions, `--set-target=${wantedTarget}`]]
       : []
   }
   if (exists === wanted) return []

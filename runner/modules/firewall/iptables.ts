@@ -143,7 +143,7 @@ const applyScript = shellScript(
 eval "$commands" >&2`,
 )
 
-interface Found {
+interface ChainState {
   readonly program: string
   readonly policy: string | undefined
   readonly hasRules: boolean
@@ -168,7 +168,7 @@ export const iptables = defineModule({
     ],
   },
   args,
-  async probe(host, args: Args): Promise<Found[]> {
+  async probe(host, args: Args): Promise<ChainState[]> {
     // Counters are not part of a rule's identity, and `-C` rejects them.
     const rule = (version: 4 | 6) => joinWords(ruleWords({ ...args, set_counters: undefined }, version))
     const values = {
@@ -198,12 +198,12 @@ export const iptables = defineModule({
     const steps = found.flatMap((one) => stepsFor(args, one))
     if (steps.length === 0) return undefined
     const chain = `${args.table} ${args.chain}`
-    const makes =
+    const createsChain =
       args.chain_management && args.state === 'present' && !args.flush && args.policy === undefined
-    const lacks = !makes && args.chain !== undefined && found.some(({ hasChain }) => !hasChain)
+    const lacksChain = !createsChain && args.chain !== undefined && found.some(({ hasChain }) => !hasChain)
     return {
-      ...(lacks ? { requires: [`chain:${chain}`] } : {}),
-      ...(makes ? { provides: [`chain:${chain}`] } : {}),
+      ...(lacksChain ? { requires: [`chain:${chain}`] } : {}),
+      ...(createsChain ? { provides: [`chain:${chain}`] } : {}),
       summary: steps.map(({ program, options }) => [program, '-t', args.table, ...options].join(' ')),
       data: steps
         .map(({ program, options }) =>
@@ -223,23 +223,23 @@ export const iptables = defineModule({
   }),
 })
 
-function stepsFor(args: Args, found: Found): { program: string; options: string[] }[] {
+function stepsFor(args: Args, found: ChainState): { program: string; options: string[] }[] {
   const { chain, state, action, rule_num, flush, policy, chain_management } = args
   const { program } = found
   const step = (...options: string[]) => [{ program, options }]
-  const place = chain === undefined ? [] : [chain]
-  if (flush) return found.hasRules ? step('-F', ...place) : []
-  if (policy !== undefined) return found.policy === policy ? [] : step('-P', ...place, policy)
+  const chainArg = chain === undefined ? [] : [chain]
+  if (flush) return found.hasRules ? step('-F', ...chainArg) : []
+  if (policy !== undefined) return found.policy === policy ? [] : step('-P', ...chainArg, policy)
   const rule = ruleWords(args, program === 'iptables' ? 4 : 6)
   if (rule.length === 0) {
     if (!chain_management || found.hasChain === (state === 'present')) return []
-    return step(state === 'present' ? '-N' : '-X', ...place)
+    return step(state === 'present' ? '-N' : '-X', ...chainArg)
   }
   if (found.hasRule === (state === 'present')) return []
-  if (state === 'absent') return step('-D', ...place, ...rule)
+  if (state === 'absent') return step('-D', ...chainArg, ...rule)
   const number = rule_num === undefined ? [] : [`${rule_num}`]
   return [
-    ...(chain_management && !found.hasChain ? step('-N', ...place) : []),
-    ...(action === 'insert' ? step('-I', ...place, ...number, ...rule) : step('-A', ...place, ...rule)),
+    ...(chain_management && !found.hasChain ? step('-N', ...chainArg) : []),
+    ...(action === 'insert' ? step('-I', ...chainArg, ...number, ...rule) : step('-A', ...chainArg, ...rule)),
   ]
 }

@@ -4,11 +4,13 @@ import type { AnyModule, ResultFields } from './module.js'
 /** Converts a result to the form that Ansible tasks expect, adding `diff` in diff mode. */
 export function toAnsibleResult(
   module: Pick<AnyModule, 'ansibleDiff' | 'ansibleFields'>,
-  own: ResultFields,
+  moduleFields: ResultFields,
   differences: readonly Difference[],
   isDiffMode: boolean,
 ): ResultFields {
-  const fields = module.ansibleFields ? { ...own, ...module.ansibleFields(own, differences) } : own
+  const fields = module.ansibleFields
+    ? { ...moduleFields, ...module.ansibleFields(moduleFields, differences) }
+    : moduleFields
   if (!isDiffMode) return fields
   if (module.ansibleDiff) return { ...fields, diff: module.ansibleDiff(differences, fields) }
   const diff = differences.map(withHeaders)

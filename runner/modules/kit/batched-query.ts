@@ -10,26 +10,26 @@ export interface Query extends Script {
 
 /** A kind of query that is cheaper in a batch, because each program is started once for all queries. */
 export interface BatchedQuery {
-  join(questions: readonly Script[]): Joined
+  join(questions: readonly Script[]): BatchScript
 }
 
-export interface Joined {
+export interface BatchScript {
   readonly script: Script
   /** Splits the batch output into each query's output, in order. Returns undefined if it cannot be split. */
   answers(stdout: Buffer): readonly Buffer[] | undefined
 }
 
 /** Builds a batch script with numbered variables (`path_1` for the first query) and a random separator line. */
-export function numbered(
+export function buildBatchScript(
   script: ScriptBuilder<'count' | 'mark'>,
-  questions: readonly Script[],
+  queries: readonly Script[],
 ): { script: Script; mark: string } {
   const mark = randomBytes(16).toString('hex')
-  const own = script({ count: `${questions.length}`, mark })
-  const all = { ...own.vars }
-  for (const [at, { vars = {} }] of questions.entries())
+  const baseScript = script({ count: `${queries.length}`, mark })
+  const all = { ...baseScript.vars }
+  for (const [at, { vars = {} }] of queries.entries())
     for (const name of Object.keys(vars)) all[numberedName(name, at)] = vars[name]!
-  return { script: { ...own, vars: all }, mark }
+  return { script: { ...baseScript, vars: all }, mark }
 }
 
 const numberedNames = new Map<string, string[]>()
@@ -52,7 +52,7 @@ export function loadQuery(vars: readonly string[]): string {
 }
 
 /** Splits batch output at the separator lines. Returns undefined unless there are exactly `count` pieces. */
-export function piecesOf(stdout: Buffer, mark: string, count: number): readonly Buffer[] | undefined {
+export function splitBatchOutput(stdout: Buffer, mark: string, count: number): readonly Buffer[] | undefined {
   const end = Buffer.from(`\n${mark}\n`)
   const pieces: Buffer[] = []
   for (let from = 0; from < stdout.length; ) {

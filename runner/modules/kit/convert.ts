@@ -12,10 +12,10 @@ export function coerceAnsibleArgs(schema: z.ZodType, values: unknown): unknown {
   if (typeof values !== 'object' || values === null || Array.isArray(values)) return values
   let current = values as Values
   for (const name of refused(schema, current)) {
-    const better = conversionsOf(current[name])
-      .map((reading) => withReading(current, name, reading))
+    const converted = conversionsOf(current[name])
+      .map((conversion) => withValue(current, name, conversion))
       .find((candidate) => !refused(schema, candidate).has(name))
-    if (better) current = better
+    if (converted) current = converted
   }
   return current
 }
@@ -26,9 +26,9 @@ function refused(schema: z.ZodType, values: Values): ReadonlySet<string> {
   return new Set(names.filter((name) => Object.hasOwn(values, name)))
 }
 
-function withReading(values: Values, name: string, reading: unknown): Values {
+function withValue(values: Values, name: string, value: unknown): Values {
   const { [name]: _, ...others } = values
-  return reading === undefined ? others : { ...values, [name]: reading }
+  return value === undefined ? others : { ...values, [name]: value }
 }
 
 /** Returns the conversions that Ansible might apply to a value. An undefined entry means that the argument is omitted. */

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import type { AnyModule } from './module.js'
 import { unsupportedArguments } from './unsupported-arguments.js'
-import { usualDescription } from './usual-arguments.js'
+import { defaultDescription } from './usual-arguments.js'
 import { isWithoutEffect } from './without-effect.js'
 
 /** The documentation of one argument. */
@@ -42,17 +42,17 @@ export function argumentsOf(
     required: true,
     description: 'Conditions, as in `when`.',
   }))
-  const described = (row: ArgumentDoc): ArgumentDoc =>
-    row.description === '' ? { ...row, description: usualDescription(module.name, row.name) } : row
-  const rows = fieldsOf(schema, module.args).map(described)
+  const withDescription = (row: ArgumentDoc): ArgumentDoc =>
+    row.description === '' ? { ...row, description: defaultDescription(module.name, row.name) } : row
+  const rows = fieldsOf(schema, module.args).map(withDescription)
   return [...conditions, ...rows.map((row) => withAliases(row, module.aliases))]
 }
 
 function withAliases(row: ArgumentDoc, aliases: AnyModule['aliases'] = {}): ArgumentDoc {
   const names = Object.keys(aliases).filter((alias) => aliases[alias] === row.name)
   if (names.length === 0) return row
-  const also = `Alias${names.length > 1 ? 'es' : ''}: ${names.map((alias) => `\`${alias}\``).join(', ')}.`
-  return { ...row, description: row.description === '' ? also : `${row.description} ${also}` }
+  const aliasNote = `Alias${names.length > 1 ? 'es' : ''}: ${names.map((alias) => `\`${alias}\``).join(', ')}.`
+  return { ...row, description: row.description === '' ? aliasNote : `${row.description} ${aliasNote}` }
 }
 
 function fieldsOf({ properties = {}, required = [] }: Schema, type: unknown): ArgumentDoc[] {
@@ -78,20 +78,24 @@ const withFields = (rows: readonly ArgumentDoc[], prefix = ''): ArgumentDoc[] =>
   ])
 
 /** The zod internals needed to read defaults, because JSON Schema omits a default that is transformed. */
-interface Declared {
+interface ZodInternals {
   readonly shape?: Readonly<Record<string, unknown>>
   readonly _zod: {
-    readonly def: { readonly type: string; readonly defaultValue?: unknown; readonly innerType?: Declared }
+    readonly def: {
+      readonly type: string
+      readonly defaultValue?: unknown
+      readonly innerType?: ZodInternals
+    }
   }
 }
 
-const shapeOf = (type: unknown): Declared['shape'] => {
-  const declared = type as Declared | undefined
+const shapeOf = (type: unknown): ZodInternals['shape'] => {
+  const declared = type as ZodInternals | undefined
   return declared?.shape ?? (declared?._zod.def.innerType && shapeOf(declared._zod.def.innerType))
 }
 
 function defaultOf(type: unknown): Pick<ArgumentDoc, 'default'> {
-  const def = (type as Declared | undefined)?._zod.def
+  const def = (type as ZodInternals | undefined)?._zod.def
   if (def?.type !== 'default') return {}
   const written = JSON.stringify(def.defaultValue)
   return written === undefined || ['""', '{}', '[]'].includes(written) ? {} : { default: written }
@@ -129,7 +133,10 @@ function numberType(parts: readonly Schema[]): string | undefined {
 const flatten = (schema: Schema): readonly Schema[] => schema.anyOf?.flatMap(flatten) ?? [schema]
 
 /** Splits the arguments into documented rows and the names of those that are accepted without effect. */
-function documented(module: AnyModule): { rows: readonly ArgumentDoc[]; ignored: readonly string[] } {
+function documentedArguments(module: AnyModule): {
+  rows: readonly ArgumentDoc[]
+  ignored: readonly string[]
+} {
   const all = argumentsOf(module)
   return {
     rows: withFields(all.filter(({ description }) => !isWithoutEffect(description))),
@@ -140,7 +147,7 @@ function documented(module: AnyModule): { rows: readonly ArgumentDoc[]; ignored:
 /** Renders a module's documentation for the terminal. */
 export function docText(module: AnyModule, width = 80): string {
   const { name, doc } = module
-  const { rows: described, ignored } = documented(module)
+  const { rows: described, ignored } = documentedArguments(module)
   const rows = described.map((row) => {
     const notes = [
       row.type,
@@ -194,7 +201,7 @@ function wrap(body: string, width: number): string[] {
 }
 
 /** Renders the Ansible arguments that the module does not support, grouped by reason. */
-function refusedParts(module: string): string[] {
+function unsupportedNotes(module: string): string[] {
   const byReason = new Map<string, string[]>()
   for (const [argument, reason] of Object.entries(unsupportedArguments[module] ?? {}))
     byReason.set(reason, [...(byReason.get(reason) ?? []), `\`${argument}\``])
@@ -207,13 +214,13 @@ function refusedParts(module: string): string[] {
 export function docMarkdown(module: AnyModule, aliases: readonly string[] = []): string {
   const { name, doc } = module
   const cell = (value: string) => value.replaceAll('|', '\\|').replaceAll('\n', ' ')
-  const { rows: described, ignored } = documented(module)
+  const { rows: described, ignored } = documentedArguments(module)
   const rows = described.map((row) => {
     const fallback = row.required ? 'required' : row.default ? `\`${row.default}\`` : ''
     return `| \`${row.name}\` | ${cell(row.type)} | ${cell(fallback)} | ${cell(row.description)} |`
   })
   const table = ['| argument | type | default | description |', '|---|---|---|---|', ...rows]
-  const also =
+  const aliasNote =
     aliases.length > 0
       ? `Alias${aliases.length > 1 ? 'es' : ''}: ${aliases.map((alias) => `\`${alias}\``).join(', ')}.`
       : ''
@@ -221,12 +228,12 @@ export function docMarkdown(module: AnyModule, aliases: readonly string[] = []):
   const parts = [
     `## ${name}`,
     `${doc.summary}.`,
-    ...[doc.description ?? '', also, free].filter((part) => part !== ''),
+    ...[doc.description ?? '', aliasNote, free].filter((part) => part !== ''),
     rows.length > 0 ? table.join('\n') : 'This module has no arguments.',
     ...(ignored.length > 0
       ? [`Accepted without effect: ${ignored.map((one) => `\`${one}\``).join(', ')}.`]
       : []),
-    ...refusedParts(name),
+    ...unsupportedNotes(name),
     ...doc.examples.map((example) => `\`\`\`yaml\n${example.trimEnd()}\n\`\`\``),
   ]
   return `${parts.join('\n\n')}\n`

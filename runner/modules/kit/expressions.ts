@@ -18,16 +18,16 @@ const classes: Readonly<Record<string, readonly [within: string, alone: string]>
 
 /** Translates a regular expression for `grep -E`, which lacks `\d`, non-capturing groups and lazy quantifiers. */
 export function posixExpression(source: string): string {
-  let isWithin = false
+  let inBrackets = false
   return source.replace(
     /\[\^?\]?|\[:\w+:\]|\]|\\([\s\S])|\(\?(?::|P?<\w+>)|([*+?}])\?/g,
     (found, escaped?: string, quantifier?: string) => {
-      if (escaped !== undefined) return classes[escaped]?.[isWithin ? 0 : 1] || found
-      if (isWithin) {
-        if (found === ']') isWithin = false
+      if (escaped !== undefined) return classes[escaped]?.[inBrackets ? 0 : 1] || found
+      if (inBrackets) {
+        if (found === ']') inBrackets = false
         return found
       }
-      if (found.startsWith('[')) isWithin = true
+      if (found.startsWith('[')) inBrackets = true
       if (found.startsWith('(?')) return '('
       return quantifier ?? found
     },

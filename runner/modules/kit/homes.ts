@@ -31,7 +31,7 @@ printf '%s' "$entry" | cut -d: -f6`,
  * @param homes the host's cache of home directories, so that each user is looked up only once
  * @throws ModuleFailure if the user does not exist
  */
-export async function withHomes(
+export async function expandHomes(
   args: unknown,
   host: ProbeHost,
   homes: Map<string, Promise<string>>,
@@ -51,9 +51,9 @@ export async function withHomes(
     return (await home) + (value as string).slice(user.length + 1)
   }
   const entries = Object.entries(given)
-  const isMeant = ([key, value]: [string, unknown]) =>
+  const needsExpansion = ([key, value]: [string, unknown]) =>
     isPath(key) && [value].flat().some((each) => homeUser(key, each) !== undefined)
-  if (!entries.some(isMeant)) {
+  if (!entries.some(needsExpansion)) {
     withoutHomes.add(args)
     return args
   }

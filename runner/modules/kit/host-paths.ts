@@ -30,15 +30,15 @@ printf '%s\\000' "$@"`,
  * resolved against `chdir` or the working directory. The host is queried only if a path needs it.
  */
 export async function withHostPaths(module: WithPaths, args: unknown, host: ProbeHost): Promise<unknown> {
-  const open: string[] = []
+  const toExpand: string[] = []
   mapPaths(module, args, (value, kind) => {
-    if (variable.test(value) || (kind !== 'text' && isRelative(value))) open.push(value)
+    if (variable.test(value) || (kind !== 'text' && isRelative(value))) toExpand.push(value)
     return value
   })
-  if (open.length === 0) return mapPaths(module, args, (value) => value)
-  const { stdout } = await host.query(expandScript({ tsplay_words: joinExpandedWords(open) }))
+  if (toExpand.length === 0) return mapPaths(module, args, (value) => value)
+  const { stdout } = await host.query(expandScript({ tsplay_words: joinExpandedWords(toExpand) }))
   const [printed = '', ...expanded] = stdout.toString('utf8').split('\0')
-  const expand = (value: string): string => expanded[open.indexOf(value)] ?? value
+  const expand = (value: string): string => expanded[toExpand.indexOf(value)] ?? value
   const { chdir } = args as Values
   const start = printed.slice(0, -1)
   const inner = typeof chdir === 'string' && chdir !== '' ? inside(start, expand(chdir)) : start

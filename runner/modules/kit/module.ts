@@ -26,7 +26,7 @@ export interface ProbeHost {
    * Runs a read-only script that must exit with 0. Concurrent queries of the same kind are batched if possible.
    * @throws ModuleFailure with the script's stderr, so that a failed probe is never mistaken for "absent"
    */
-  query(question: Query): Promise<Completed>
+  query(query: Query): Promise<Completed>
 }
 
 /** The host interface available to `apply`. */

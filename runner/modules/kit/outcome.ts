@@ -37,12 +37,12 @@ export function outputFields(completed: Completed, strips = true) {
 
 /**
  * Runs a script that must exit with 0.
- * @param doing the action for the error message, such as `write /etc/x`
+ * @param action the action for the error message, such as `write /etc/x`
  * @throws ModuleFailure with the last lines of the script's stderr
  */
-export async function mustRun(host: ProbeHost, script: Script, doing: string): Promise<Completed> {
+export async function mustRun(host: ProbeHost, script: Script, action: string): Promise<Completed> {
   const completed = await host.run(script)
-  if (completed.code !== 0) throw scriptFailure(completed, doing)
+  if (completed.code !== 0) throw scriptFailure(completed, action)
   return completed
 }
 
@@ -53,21 +53,21 @@ export const changedExit = 79
 export class FileChanged extends ModuleFailure {}
 
 /** Builds the error for a script that exited with a non-zero code. */
-function scriptFailure(completed: Completed, doing: string): ModuleFailure {
+function scriptFailure(completed: Completed, action: string): ModuleFailure {
   const fields = outputFields(completed)
   const printed = (fields.stderr || fields.stdout).split('\n').slice(-5).join('\n')
   const Failure = completed.code === changedExit ? FileChanged : ModuleFailure
-  return new Failure(`could not ${doing}: ${printed || `exit code ${completed.code}`}`, fields)
+  return new Failure(`could not ${action}: ${printed || `exit code ${completed.code}`}`, fields)
 }
 
 /** Returns Ansible's `start`, `end` (both UTC) and `delta` fields for two times in epoch milliseconds. */
 export function timing(startMs: number, endMs: number) {
   const stamp = (ms: number) => `${new Date(ms).toISOString().slice(0, 23).replace('T', ' ')}000`
   const span = Math.max(0, endMs - startMs)
-  const two = (n: number) => `${n}`.padStart(2, '0')
+  const pad2 = (n: number) => `${n}`.padStart(2, '0')
   const [h, m] = [Math.floor(span / 3_600_000), Math.floor(span / 60_000) % 60]
   const s = Math.floor(span / 1000) % 60
-  const delta = `${h}:${two(m)}:${two(s)}.${`${span % 1000}`.padStart(3, '0')}000`
+  const delta = `${h}:${pad2(m)}:${pad2(s)}.${`${span % 1000}`.padStart(3, '0')}000`
   return { start: stamp(startMs), end: stamp(endMs), delta }
 }
 

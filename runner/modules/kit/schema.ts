@@ -101,7 +101,7 @@ export const owner = name.refine(
   'is not a user or group name',
 )
 
-const usualDigits = new Set(
+const commonModes = new Set(
   [
     '400',
     '440',
@@ -136,7 +136,7 @@ export const mode = z.union([
     .int()
     .min(0)
     .max(0o7777)
-    .refine((v) => !usualDigits.has(v), "looks like an octal mode without its leading zero: write '0644'")
+    .refine((v) => !commonModes.has(v), "looks like an octal mode without its leading zero: write '0644'")
     .transform((v) => v.toString(8).padStart(4, '0')),
   z
     .string()

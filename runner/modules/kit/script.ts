@@ -19,14 +19,14 @@ export type ScriptBuilder<V extends string> = (
   use?: ScriptUse,
 ) => Script
 
-interface Declared {
+interface DeclaredScript {
   readonly name: string
   readonly vars: readonly string[]
   readonly body: string
 }
 
 /** The declared scripts, keyed by body because a role's module declares its scripts again when it is reloaded. */
-const declared = new Map<string, Declared>()
+const declared = new Map<string, DeclaredScript>()
 
 /**
  * Declares a constant shell script and the variables it reads. `npm run shellcheck` lints all declared scripts.

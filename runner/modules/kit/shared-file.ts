@@ -13,12 +13,12 @@ const createEdits = (): Edits => new Map()
  * before the first one writes. The edits are therefore serialized. An edit that waited or finds the file changed probes again.
  */
 export function editsSharedFile<A, S, C>(module: Module<A, S, C>): Module<A, S, C> {
-  const applyAgain = async (host: ApplyHost, args: A, attempt: number): Promise<ResultFields> => {
+  const reprobeAndApply = async (host: ApplyHost, args: A, attempt: number): Promise<ResultFields> => {
     const state = await module.probe(host, args)
     const change = module.diff(args, state)
-    return change ? attempted(host, args, change, attempt) : (module.result?.(args, state) ?? {})
+    return change ? applyWithRetry(host, args, change, attempt) : (module.result?.(args, state) ?? {})
   }
-  const attempted = async (
+  const applyWithRetry = async (
     host: ApplyHost,
     args: A,
     change: Change<C>,
@@ -28,7 +28,7 @@ export function editsSharedFile<A, S, C>(module: Module<A, S, C>): Module<A, S, 
       return await module.apply(host, args, change)
     } catch (error) {
       if (!(error instanceof FileChanged) || attempt === maxAttempts) throw error
-      return applyAgain(host, args, attempt + 1)
+      return reprobeAndApply(host, args, attempt + 1)
     }
   }
   return {
@@ -36,24 +36,28 @@ export function editsSharedFile<A, S, C>(module: Module<A, S, C>): Module<A, S, 
     apply(host, args, change) {
       const file = change.provides?.find((resource) => resource.startsWith('file:')) ?? module.name
       const edits = host.store?.get(createEdits) ?? createEdits()
-      return inTurn(edits, `${host.name} ${file}`, (waited) =>
-        waited ? applyAgain(host, args, 1) : attempted(host, args, change),
+      return runSerialized(edits, `${host.name} ${file}`, (waited) =>
+        waited ? reprobeAndApply(host, args, 1) : applyWithRetry(host, args, change),
       )
     },
   }
 }
 
-async function inTurn<T>(edits: Edits, key: string, work: (waited: boolean) => Promise<T>): Promise<T> {
+async function runSerialized<T>(
+  edits: Edits,
+  key: string,
+  work: (waited: boolean) => Promise<T>,
+): Promise<T> {
   const before = edits.get(key)
-  const own = before ? before.then(() => work(true)) : work(false)
-  const over = own.then(
+  const result = before ? before.then(() => work(true)) : work(false)
+  const settled = result.then(
     () => undefined,
     () => undefined,
   )
-  edits.set(key, over)
+  edits.set(key, settled)
   try {
-    return await own
+    return await result
   } finally {
-    if (edits.get(key) === over) edits.delete(key)
+    if (edits.get(key) === settled) edits.delete(key)
   }
 }

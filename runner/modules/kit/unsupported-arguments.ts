@@ -2,20 +2,20 @@
 type Unsupported = Readonly<Record<string, string>>
 
 const chattr = 'use `command: chattr`'
-const writes: Unsupported = { attributes: chattr, attr: chattr }
+const writeArguments: Unsupported = { attributes: chattr, attr: chattr }
 const kerberos = { use_gssapi: 'use `command: curl --negotiate`' }
-const fetching: Unsupported = {
+const downloadArguments: Unsupported = {
   ...kerberos,
   ciphers: 'the defaults of curl or wget apply',
   decompress: 'use `unarchive`',
   use_netrc: 'use `url_username` and `url_password`',
 }
-const above = 'variables are always placed above the jobs'
+const cronOrderReason = 'variables are always placed above the jobs'
 const chroot = 'use `command`'
 const noRsync = 'rsync is not used'
 const sysv = 'only systemd and OpenRC are supported'
 const solaris = 'Solaris only'
-const implicit = 'omit `login_user` and `login_password`: root logs in over the socket'
+const socketLoginReason = 'omit `login_user` and `login_password`: root logs in over the socket'
 const libpq: Unsupported = { connect_params: 'set variables of libpq, such as PGAPPNAME, in `environment`' }
 const basicAuth = 'Kubernetes has no passwords since 1.19; use `api_key` or `kubeconfig`'
 const proxy = 'set HTTPS_PROXY and NO_PROXY in `environment`'
@@ -33,10 +33,10 @@ const cluster: Unsupported = {
  */
 export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
   apt_repository: { codename: 'for PPAs only; write the whole line' },
-  assemble: writes,
-  blockinfile: { ...writes, encoding: 'text is UTF-8; other bytes are kept' },
-  copy: writes,
-  cron: { insertafter: above, insertbefore: above },
+  assemble: writeArguments,
+  blockinfile: { ...writeArguments, encoding: 'text is UTF-8; other bytes are kept' },
+  copy: writeArguments,
+  cron: { insertafter: cronOrderReason, insertbefore: cronOrderReason },
   deb822_repository: {
     date_max_future: 'use `copy` for the file in sources.list.d',
     inrelease_path: 'use `copy` for the file in sources.list.d',
@@ -49,10 +49,10 @@ export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
     download_only: 'use `command: dnf download`',
     download_dir: 'use `command: dnf download`',
   },
-  file: writes,
+  file: writeArguments,
   get_url: {
-    ...writes,
-    ...fetching,
+    ...writeArguments,
+    ...downloadArguments,
   },
   git: {
     archive: 'use `command: git archive`',
@@ -68,12 +68,12 @@ export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
   k8s_info: cluster,
   k8s_scale: cluster,
   lineinfile: {
-    ...writes,
+    ...writeArguments,
     others: 'omit it',
     encoding: 'text is UTF-8; other bytes are kept',
   },
   mysql_db: {
-    check_implicit_admin: implicit,
+    check_implicit_admin: socketLoginReason,
     config_overrides_defaults: 'write host and port in the task',
     restrict_config_file: 'use `config_file`',
     unsafe_login_password: 'passwords are never part of a command',
@@ -84,7 +84,7 @@ export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
     sql_log_bin: 'use `mysql_query`',
   },
   mysql_user: {
-    check_implicit_admin: implicit,
+    check_implicit_admin: socketLoginReason,
     attributes: 'use `mysql_query`',
     force_context: 'not needed',
     locked: 'use `mysql_query`',
@@ -111,7 +111,7 @@ export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
     reset_unspecified_configuration: 'use `postgresql_query`',
   },
   replace: {
-    ...writes,
+    ...writeArguments,
     others: 'omit it',
     encoding: 'text is UTF-8; other bytes are kept',
   },
@@ -121,17 +121,17 @@ export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
     existing_only: noRsync,
     link_dest: noRsync,
   },
-  template: writes,
+  template: writeArguments,
   unarchive: {
-    ...writes,
+    ...writeArguments,
     seuser: 'use `file` with `recurse`',
     serole: 'use `file` with `recurse`',
     setype: 'use `file` with `recurse`',
     selevel: 'use `file` with `recurse`',
   },
   uri: {
-    ...writes,
-    ...fetching,
+    ...writeArguments,
+    ...downloadArguments,
     unix_socket: 'use `command: curl --unix-socket`',
   },
   user: {
@@ -142,11 +142,11 @@ export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
     authorization: solaris,
     role: solaris,
   },
-  yum_repository: { ...writes, async: 'removed from dnf', countme: 'use `ini_file` for this option' },
+  yum_repository: { ...writeArguments, async: 'removed from dnf', countme: 'use `ini_file` for this option' },
 }
 
 /** Returns the reason or alternative for an unsupported Ansible argument, or undefined for any other name. */
 export function unsupportedReason(module: string, argument: string): string | undefined {
-  const own = Object.hasOwn(unsupportedArguments, module) ? unsupportedArguments[module]! : {}
-  return Object.hasOwn(own, argument) ? own[argument] : undefined
+  const reasons = Object.hasOwn(unsupportedArguments, module) ? unsupportedArguments[module]! : {}
+  return Object.hasOwn(reasons, argument) ? reasons[argument] : undefined
 }

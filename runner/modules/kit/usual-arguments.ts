@@ -2,7 +2,7 @@
  * Fallback descriptions for arguments whose schema has none. `usual` applies to all modules, and `byModule` overrides it.
  * Repository options are described as in the package managers' manuals.
  */
-const usual: Readonly<Record<string, string>> = {
+const commonDescriptions: Readonly<Record<string, string>> = {
   allow_downgrade: 'Allow installing an older version than the installed one.',
   allow_change_held_packages: 'Change packages that are on hold.',
   body: 'Request body. Mappings and lists are encoded as `body_format` says.',
@@ -124,9 +124,10 @@ const byModule: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   zypper: { state: `${packages} \`dist-upgrade\`: upgrade the distribution.` },
 }
 
-export function usualDescription(module: string, argument: string): string {
-  const own = byModule[module]?.[argument]
-  if (own !== undefined) return own
-  if (module === 'yum_repository' && usual[argument] === undefined) return 'See the option in yum.conf(5).'
-  return usual[argument] ?? ''
+export function defaultDescription(module: string, argument: string): string {
+  const override = byModule[module]?.[argument]
+  if (override !== undefined) return override
+  if (module === 'yum_repository' && commonDescriptions[argument] === undefined)
+    return 'See the option in yum.conf(5).'
+  return commonDescriptions[argument] ?? ''
 }

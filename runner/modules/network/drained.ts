@@ -16,25 +16,25 @@ const states = {
 /** The state names, which are the same as in Ansible. */
 export const connectionStates = Object.keys(states) as (keyof typeof states)[]
 
-const mapped = '00000000000000000000FFFF'
+const ipv4MappedPrefix = '00000000000000000000FFFF'
 
 /**
  * Returns globs that match an address in /proc/net/tcp and tcp6, which print it as 32-bit words in host byte order. An IPv4
  * address may also appear in tcp6 as a mapped address. `0.0.0.0` and `::` match every address of their family.
  */
 export function addressesInProc(address: string, littleEndian: boolean): string[] {
-  const every = /^[0.:]+$/.test(address)
+  const isWildcard = /^[0.:]+$/.test(address)
   const words = (hex: string) =>
     hex
       .match(/.{8}/g)!
       .map((word) => (littleEndian ? word.match(/../g)!.reverse().join('') : word))
       .join('')
   if (isIPv4(address)) {
-    const own = every ? '????????' : words(hexOf(address).toUpperCase())
-    return [own, words(mapped) + own]
+    const ipv4Pattern = isWildcard ? '????????' : words(hexOf(address).toUpperCase())
+    return [ipv4Pattern, words(ipv4MappedPrefix) + ipv4Pattern]
   }
   if (!isIPv6(address)) throw new ModuleFailure(`not an address: ${address}`)
-  return [every ? '?'.repeat(32) : words(hexOf(address).toUpperCase())]
+  return [isWildcard ? '?'.repeat(32) : words(hexOf(address).toUpperCase())]
 }
 
 /** The script variables of `drained`. */
@@ -100,9 +100,9 @@ const known: Readonly<Record<string, readonly string[]>> = { localhost: ['127.0.
 /** Resolves names on the host, in a separate round trip. Literal addresses need no lookup. */
 async function addressesOf(host: ProbeHost, names: readonly string[]): Promise<string[]> {
   const given = names.flatMap((name) => known[name] ?? (isAddress(name) ? [name] : []))
-  const asked = names.filter((name) => !isAddress(name) && !known[name])
-  if (asked.length === 0) return given
-  const { stdout } = await host.query(resolveScript({ names: asked.join('\n') }))
+  const unresolved = names.filter((name) => !isAddress(name) && !known[name])
+  if (unresolved.length === 0) return given
+  const { stdout } = await host.query(resolveScript({ names: unresolved.join('\n') }))
   const found = stdout
     .toString()
     .split('\n')

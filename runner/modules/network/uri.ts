@@ -5,14 +5,14 @@ import { applyFile } from '../files/lib/apply.js'
 import { attributesOf } from '../files/lib/attributes.js'
 import { contentOf } from '../files/lib/content.js'
 import { type FileChanges, planFile } from '../files/lib/plan.js'
-import { probeFile, shownBytes } from '../files/lib/probe.js'
+import { maxDiffBytes, probeFile } from '../files/lib/probe.js'
 import { needsPolicyContext } from '../files/lib/selinux-context.js'
 import { webProxy } from '../files/lib/web-get.js'
 import { ifRemote } from '../kit/host-paths.js'
 import type { Change, ProbeHost } from '../kit/module.js'
 import { defineModule } from '../kit/module.js'
 import { shellScript } from '../kit/script.js'
-import { type Answer, answerOf } from './uri/answer.js'
+import { parseResponse, type UriResponse } from './uri/answer.js'
 import { type Args, args, reads } from './uri/args.js'
 import { configOf } from './uri/request.js'
 
@@ -60,8 +60,10 @@ export const uri = defineModule({
     const { skip } = await probeGuards(host, args)
     if (skip !== undefined) return { skip }
     if (!reads(args)) return {}
-    const answer = answerOf(args, await host.run(readScript(valuesOf(args), useOf(args))))
-    return args.dest === undefined ? { answer } : { answer, work: await planBody(host, args, answer) }
+    const response = parseResponse(args, await host.run(readScript(valuesOf(args), runOptions(args))))
+    return args.dest === undefined
+      ? { answer: response }
+      : { answer: response, work: await planBody(host, args, response) }
   },
   diff(args, { skip, answer, work }): Change<FileChanges | undefined> | undefined {
     if (skip !== undefined || (answer && !work)) return undefined
@@ -70,9 +72,9 @@ export const uri = defineModule({
   },
   async apply(host, args, { data }) {
     if (data) return { ...(await applyFile(host, data)) }
-    const answer = answerOf(args, await host.run(sendScript(valuesOf(args), useOf(args))))
-    const work = args.dest === undefined ? undefined : await planBody(host, args, answer)
-    return { ...answer.fields, ...(work ? await applyFile(host, work.data) : {}) }
+    const response = parseResponse(args, await host.run(sendScript(valuesOf(args), runOptions(args))))
+    const work = args.dest === undefined ? undefined : await planBody(host, args, response)
+    return { ...response.fields, ...(work ? await applyFile(host, work.data) : {}) }
   },
   result: (args, { skip, answer }) => ({
     url: args.url,
@@ -83,7 +85,7 @@ export const uri = defineModule({
 
 interface State extends GuardState {
   /** The response, if the request is read-only and the probe has sent it. */
-  readonly answer?: Answer
+  readonly answer?: UriResponse
   /** The planned write of the response body to `dest`. */
   readonly work?: Change<FileChanges> | undefined
 }
@@ -91,22 +93,22 @@ interface State extends GuardState {
 async function planBody(
   host: ProbeHost,
   args: Args,
-  { body }: Answer,
+  { body }: UriResponse,
 ): Promise<Change<FileChanges> | undefined> {
   const { dest, url } = args
   const content = contentOf(body)
   const base = basename(new URL(url).pathname) || 'index.html'
-  const question = {
+  const request = {
     path: dest!,
     base,
     wantedSha: content.sha256,
-    contentLimit: shownBytes,
+    contentLimit: maxDiffBytes,
     policy: needsPolicyContext(args),
   }
-  return planFile({ attributes: attributesOf(args), content }, await probeFile(host, question))
+  return planFile({ attributes: attributesOf(args), content }, await probeFile(host, request))
 }
 
-const useOf = ({ timeout, sent }: Args) => ({ timeoutMs: (timeout + 10) * 1000, stdin: sent })
+const runOptions = ({ timeout, sent }: Args) => ({ timeoutMs: (timeout + 10) * 1000, stdin: sent })
 
 const valuesOf = (args: Args) => ({
   config: configOf(args),

@@ -36,12 +36,12 @@ export const waitForConnection = defineModule({
     const since = Date.now()
     if (args.delay > 0) return { reached: false, since, elapsed: 0 }
     try {
-      const answer = await host.run({
+      const result = await host.run({
         ...script({}),
         repeatable: true,
         timeoutMs: args.connect_timeout * 1000,
       })
-      return { reached: answer.code === 0, since, elapsed: secondsSince(since) }
+      return { reached: result.code === 0, since, elapsed: secondsSince(since) }
     } catch (error) {
       if (!isTransient(error)) throw error
       return { reached: false, since, elapsed: secondsSince(since) }

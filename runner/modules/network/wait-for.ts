@@ -168,7 +168,7 @@ export const waitFor = defineModule({
     const drain = args.state === 'drained' ? await drainOf(host, args) : undefined
     if (args.port === undefined && args.path === undefined) return { met: true, drain }
     const { stdout } = await host.query(scriptFor(args, 0, 0, drain))
-    return { ...readAnswer(stdout), drain }
+    return { ...parseOutput(stdout), drain }
   },
   diff(args, { met, drain }): Change<Drain | undefined> | undefined {
     const waitsFirst = args.delay > 0 || (args.port === undefined && args.path === undefined)
@@ -182,7 +182,7 @@ export const waitFor = defineModule({
     const elapsed = Math.floor((Date.now() - start) / 1000)
     const fields = { elapsed, ...resultOf(args) }
     if (completed.code !== 0) throw new ModuleFailure(outputText(completed.stderr), fields)
-    const { met, line } = readAnswer(completed.stdout)
+    const { met, line } = parseOutput(completed.stdout)
     if (met || (args.port === undefined && args.path === undefined))
       return { ...fields, ...matchOf(args, line) }
     throw new ModuleFailure(
@@ -194,7 +194,7 @@ export const waitFor = defineModule({
 })
 
 /** Parses the script's output: `met` or `unmet`, followed by the line that matched `search_regex`. */
-function readAnswer(stdout: Buffer): { met: boolean; line: string } {
+function parseOutput(stdout: Buffer): { met: boolean; line: string } {
   const [word, line = ''] = stdout.toString().split('\n')
   return { met: word === 'met', line }
 }

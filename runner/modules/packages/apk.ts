@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { bool, nameList } from '../kit/schema.js'
-import { commonArgs, packageList, packageModuleOf, plainState } from './lib/args.js'
-import { plainSpec } from './lib/wanted.js'
+import { canonicalState, commonArgs, packageList, packageModuleOf } from './lib/args.js'
+import { defaultSpec } from './lib/wanted.js'
 
 const urls = nameList.refine((list) => list.every((one) => /^(https?:\/\/|\/)\S+$/.test(one)), {
   message: 'must be URLs or paths of repositories',
@@ -40,11 +40,11 @@ export const apk = packageModuleOf({
   },
   args,
   spec: (args) => ({
-    ...plainSpec,
+    ...defaultSpec,
     ...args,
     use: 'apk',
     names: args.name ?? args.pkg ?? [],
-    state: plainState(args.state),
+    state: canonicalState(args.state),
     upgrade: args.upgrade ? 'upgrade' : undefined,
     options: [
       ...(args.no_cache ? ['--no-cache'] : []),

@@ -2,20 +2,20 @@ import { z } from 'zod'
 import { applyTextFile, planTextFile, type TextFileChanges } from '../files/edit/text-file.js'
 import { webOptions, webVars } from '../files/lib/download.js'
 import { expandHome, findPath } from '../files/lib/fragments.js'
-import { type FileAnswer, probeFile } from '../files/lib/probe.js'
+import { type FileProbeResult, probeFile } from '../files/lib/probe.js'
 import { webGet } from '../files/lib/web-get.js'
 import { type Change, defineModule, ModuleFailure, type ProbeHost } from '../kit/module.js'
 import { bool, name, path, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { type KeyringPart, keyringBytes, splitKeyring } from './lib/openpgp.js'
 
-const plainId = (id: string) => id.replace(/^0x/i, '').replaceAll(/\s+/g, '').toUpperCase()
+const normalizeId = (id: string) => id.replace(/^0x/i, '').replaceAll(/\s+/g, '').toUpperCase()
 
 const args = z
   .strictObject({
     id: name
       .refine(
-        (v) => /^([0-9A-F]{8}|[0-9A-F]{16,})$/.test(plainId(v)),
+        (v) => /^([0-9A-F]{8}|[0-9A-F]{16,})$/.test(normalizeId(v)),
         'must be 8, 16 or more hexadecimal digits',
       )
       .optional()
@@ -98,10 +98,13 @@ export const aptKey = defineModule({
   args,
   async probe(host, args: Args) {
     // Skip the download if a key with this ID is already installed.
-    const known = args.id === undefined ? undefined : await ask(host, args, false)
-    const state = known && holders(args, known).length > 0 ? known : await ask(host, args, true)
+    const known = args.id === undefined ? undefined : await queryKeyrings(host, args, false)
+    const state =
+      known && keyringsWithKey(args, known).length > 0 ? known : await queryKeyrings(host, args, true)
     const answers = await Promise.all(
-      placesOf(args, state).map((path) => probeFile(host, { path, follow: true, contentLimit: 1024 * 1024 })),
+      targetKeyrings(args, state).map((path) =>
+        probeFile(host, { path, follow: true, contentLimit: 1024 * 1024 }),
+      ),
     )
     return { ...state, answers }
   },
@@ -127,10 +130,10 @@ export const aptKey = defineModule({
     for (const file of data) await applyTextFile(host, file)
     return {}
   },
-  result: ({ id = null }) => ({ id, key_id: id === null ? null : plainId(id) }),
+  result: ({ id = null }) => ({ id, key_id: id === null ? null : normalizeId(id) }),
 })
 
-async function ask(host: ProbeHost, args: Args, fetches: boolean): Promise<State> {
+async function queryKeyrings(host: ProbeHost, args: Args, fetches: boolean): Promise<State> {
   const url = fetches ? (args.url ?? serverUrl(args)) : ''
   const values = { keyring: args.keyring ?? '', file: fetches ? (args.file ?? '') : '', url, timeout: '10' }
   const web = webOptions({ url, sha256: '', headers: {}, validateCerts: args.validate_certs })
@@ -162,39 +165,39 @@ function serverUrl({ keyserver, id }: Args): string {
   const [, scheme = 'hkps://', server = ''] = /^(\w+:\/\/)?(.*?)\/?$/.exec(keyserver) ?? []
   const isPlain = scheme === 'hkp://' || scheme === 'http://'
   const port = scheme === 'hkp://' && !/:\d+$/.test(server) ? ':11371' : ''
-  return `${isPlain ? 'http' : 'https'}://${server}${port}/pks/lookup?op=get&options=mr&search=0x${plainId(id!)}`
+  return `${isPlain ? 'http' : 'https'}://${server}${port}/pks/lookup?op=get&options=mr&search=0x${normalizeId(id!)}`
 }
 
 const hasId = ({ fingerprint, subkeys }: KeyringPart, id: string) =>
-  [fingerprint, ...subkeys].some((one) => one.endsWith(plainId(id)))
+  [fingerprint, ...subkeys].some((one) => one.endsWith(normalizeId(id)))
 
-const isMeant = ({ id }: Args, { wanted }: Pick<State, 'wanted'>, key: KeyringPart) =>
+const isRequestedKey = ({ id }: Args, { wanted }: Pick<State, 'wanted'>, key: KeyringPart) =>
   id === undefined ? wanted!.some((one) => one.fingerprint === key.fingerprint) : hasId(key, id)
 
 /** Returns the keyring files that contain any of the requested keys. */
-function holders(args: Args, state: State): string[] {
+function keyringsWithKey(args: Args, state: State): string[] {
   if (args.id === undefined && state.wanted === undefined) return []
   return [...state.rings]
-    .filter(([, keys]) => keys.some((key) => isMeant(args, state, key)))
+    .filter(([, keys]) => keys.some((key) => isRequestedKey(args, state, key)))
     .map(([where]) => where)
 }
 
 /** Returns the keyring files to change. */
-function placesOf(args: Args, state: State): string[] {
-  if (args.state === 'absent') return holders(args, state)
+function targetKeyrings(args: Args, state: State): string[] {
+  if (args.state === 'absent') return keyringsWithKey(args, state)
   const [key] = state.wanted ?? []
-  const place = args.keyring ?? (key && `${folder}/${key.fingerprint.slice(-16)}.gpg`)
-  return place === undefined ? [] : [place]
+  const keyringPath = args.keyring ?? (key && `${folder}/${key.fingerprint.slice(-16)}.gpg`)
+  return keyringPath === undefined ? [] : [keyringPath]
 }
 
 /** Returns the keys to add to or remove from a keyring, and the resulting file change. */
-function editRing(args: Args, state: State, answer: FileAnswer) {
-  const { path, content } = answer
+function editRing(args: Args, state: State, probed: FileProbeResult) {
+  const { path, content } = probed
   const now = state.rings.get(path) ?? []
   const trusted = [...state.rings.values()].flat().map((key) => key.fingerprint)
   const keys =
     args.state === 'absent'
-      ? now.filter((key) => isMeant(args, state, key))
+      ? now.filter((key) => isRequestedKey(args, state, key))
       : (state.wanted ?? []).filter((key) => !trusted.includes(key.fingerprint))
   if (content && isKeybox(content))
     throw new ModuleFailure(
@@ -203,14 +206,18 @@ function editRing(args: Args, state: State, answer: FileAnswer) {
       'set keyring to another file',
     )
   const rest = args.state === 'absent' ? now.filter((key) => !keys.includes(key)) : [...now, ...keys]
-  const change = planTextFile({ mode: '0644' }, answer, rest.length === 0 ? undefined : ringOf(path, rest))
+  const change = planTextFile(
+    { mode: '0644' },
+    probed,
+    rest.length === 0 ? undefined : encodeKeyring(path, rest),
+  )
   return { subject: path, ids: keys.map((key) => key.fingerprint), change }
 }
 
 /** Serializes a keyring. apt determines the format from the extension, so `.asc` files are ASCII-armored. */
-function ringOf(place: string, keys: readonly KeyringPart[]): string | Buffer {
+function encodeKeyring(keyringPath: string, keys: readonly KeyringPart[]): string | Buffer {
   const bytes = Buffer.concat(keys.map((key) => key.bytes))
-  if (!place.endsWith('.asc')) return bytes
+  if (!keyringPath.endsWith('.asc')) return bytes
   const lines = bytes.toString('base64').match(/.{1,64}/g) ?? []
   const [head, tail] = ['BEGIN', 'END'].map((word) => `-----${word} PGP PUBLIC KEY BLOCK-----`)
   return [head, '', ...lines, tail, ''].join('\n')

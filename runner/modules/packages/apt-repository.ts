@@ -1,10 +1,10 @@
 import { z } from 'zod'
-import { linesOfAnswer } from '../files/edit/edit.js'
+import { probedLines } from '../files/edit/edit.js'
 import { joinLines } from '../files/edit/lines.js'
 import { applyTextFile, planTextFile, type TextFileChanges } from '../files/edit/text-file.js'
 import { onlyMode } from '../files/lib/attributes.js'
 import { contentOf } from '../files/lib/content.js'
-import { type FileAnswer, probeFile } from '../files/lib/probe.js'
+import { type FileProbeResult, probeFile } from '../files/lib/probe.js'
 import { writeFile } from '../files/lib/write.js'
 import { type ApplyHost, type Change, ModuleFailure } from '../kit/module.js'
 import { bool, int, mode, name } from '../kit/schema.js'
@@ -13,8 +13,8 @@ import { editsSharedFile } from '../kit/shared-file.js'
 import { withoutEffect } from '../kit/without-effect.js'
 import { applyPackages } from './lib/apply.js'
 import { readSource, sameSource, sourceFileName, withoutSource, withSource } from './lib/apt-sources.js'
-import { reachRepository } from './lib/reach-repository.js'
-import { plainSpec } from './lib/wanted.js'
+import { checkReachable } from './lib/reach-repository.js'
+import { defaultSpec } from './lib/wanted.js'
 
 const args = z.strictObject({
   repo: name
@@ -68,23 +68,26 @@ export const aptRepository = editsSharedFile({
   args,
   aliases: { 'update-cache': 'update_cache' },
   // Needs one round trip if nothing changes, and a second one to fetch the files to edit.
-  async probe(host, args: Args): Promise<FileAnswer[]> {
+  async probe(host, args: Args): Promise<FileProbeResult[]> {
     const { stdout } = await host.query(probeScript({ root }))
     const files = stdout.toString('utf8').split(/^=== /m).slice(1)
     const lists = files.map((text) => {
       const [path = '', ...lines] = text.split('\n')
       return { path, lines: lines.filter((line) => line.startsWith('|')).map((line) => line.slice(1)) }
     })
-    const holders = lists.filter(({ lines }) => lines.some((line) => sameSource(line, args.repo)))
-    if (holders.length > 0 === (args.state === 'present')) return []
-    const off = lists.find(({ lines }) => withSource(lines, args.repo).length === lines.length)
-    const own = `${root}/sources.list.d/${args.filename ?? sourceFileName(args.repo)}.list`
-    const paths = args.state === 'absent' ? holders.map(({ path }) => path) : [off?.path ?? own]
+    const listsWithSource = lists.filter(({ lines }) => lines.some((line) => sameSource(line, args.repo)))
+    if (listsWithSource.length > 0 === (args.state === 'present')) return []
+    const listWithDisabled = lists.find(({ lines }) => withSource(lines, args.repo).length === lines.length)
+    const defaultPath = `${root}/sources.list.d/${args.filename ?? sourceFileName(args.repo)}.list`
+    const paths =
+      args.state === 'absent'
+        ? listsWithSource.map(({ path }) => path)
+        : [listWithDisabled?.path ?? defaultPath]
     return Promise.all(
       paths.map((path) => probeFile(host, { path, follow: true, contentLimit: 1024 * 1024 })),
     )
   },
-  diff(args, answers): Change<{ files: TextFileChanges[]; answers: FileAnswer[] }> | undefined {
+  diff(args, answers): Change<{ files: TextFileChanges[]; answers: FileProbeResult[] }> | undefined {
     const changes = answers.flatMap((answer) => planList(args, answer) ?? [])
     if (changes.length === 0) return undefined
     return {
@@ -98,13 +101,13 @@ export const aptRepository = editsSharedFile({
     }
   },
   async findMissing(host, { repo, state, update_cache }) {
-    if (state === 'present' && update_cache) await reachRepository(host, repo)
+    if (state === 'present' && update_cache) await checkReachable(host, repo)
     return []
   },
   async apply(host, args, { data: { files, answers } }) {
     for (const file of files) await applyTextFile(host, file)
     if (!args.update_cache) return {}
-    const spec = { ...plainSpec, ...args, use: 'apt', names: [], state: 'present' } as const
+    const spec = { ...defaultSpec, ...args, use: 'apt', names: [], state: 'present' } as const
     try {
       await applyPackages(host, spec, { manager: 'apt', names: [], update: true, pending: false })
     } catch (error) {
@@ -122,7 +125,7 @@ export const aptRepository = editsSharedFile({
 })
 
 /** Atomically restores a file to its probed state. */
-async function restoreFile(host: ApplyHost, { path, file, content }: FileAnswer): Promise<void> {
+async function restoreFile(host: ApplyHost, { path, file, content }: FileProbeResult): Promise<void> {
   if (file.kind === 'absent') return applyTextFile(host, { remove: path })
   await writeFile(host, {
     path,
@@ -135,10 +138,10 @@ async function restoreFile(host: ApplyHost, { path, file, content }: FileAnswer)
   })
 }
 
-function planList(args: Args, answer: FileAnswer): Change<TextFileChanges> | undefined {
-  const before = linesOfAnswer(answer)
+function planList(args: Args, probed: FileProbeResult): Change<TextFileChanges> | undefined {
+  const before = probedLines(probed)
   const after = (args.state === 'present' ? withSource : withoutSource)(before.lines, args.repo)
-  const empty = after.every((line) => line.trim() === '') && answer.path !== `${root}/sources.list`
-  const attributes = answer.file.kind === 'absent' ? { mode: args.mode } : {}
-  return planTextFile(attributes, answer, empty ? undefined : joinLines(before, after))
+  const empty = after.every((line) => line.trim() === '') && probed.path !== `${root}/sources.list`
+  const attributes = probed.file.kind === 'absent' ? { mode: args.mode } : {}
+  return planTextFile(attributes, probed, empty ? undefined : joinLines(before, after))
 }

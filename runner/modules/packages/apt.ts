@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { bool, int, name, path } from '../kit/schema.js'
 import { withoutEffect } from '../kit/without-effect.js'
 import { commonArgs, packageList, packageModuleOf } from './lib/args.js'
-import { type PackageSpec, plainSpec } from './lib/wanted.js'
+import { defaultSpec, type PackageSpec } from './lib/wanted.js'
 
 const verbs = {
   no: undefined,
@@ -72,8 +72,8 @@ const args = z
     const names = [value.name, value.pkg, value.package].filter((v) => v !== undefined)
     const { update_cache, cache_valid_time, upgrade, autoremove, clean, autoclean, state } = value
     const lists = update_cache || cache_valid_time !== undefined
-    const whole = lists || upgrade !== 'no' || autoremove || clean || autoclean || state === 'fixed'
-    if (names.length > 1 || (names.length === 0 && !whole && value.deb === undefined))
+    const isSystemWide = lists || upgrade !== 'no' || autoremove || clean || autoclean || state === 'fixed'
+    if (names.length > 1 || (names.length === 0 && !isSystemWide && value.deb === undefined))
       context.addIssue({ code: 'custom', message: 'name is required' })
     if (value.deb !== undefined && (upgrade !== 'no' || ['absent', 'removed', 'build-dep'].includes(state)))
       context.addIssue({
@@ -93,19 +93,19 @@ function specOf(args: Args): PackageSpec {
   const release = args.default_release ? ['-o', `APT::Default-Release=${args.default_release}`] : []
   const { state, force } = args
   const names = args.name ?? args.pkg ?? args.package ?? []
-  const mends = state === 'fixed' && names.length === 0 && args.deb === undefined
+  const fixesBroken = state === 'fixed' && names.length === 0 && args.deb === undefined
   const plain =
     state === 'absent' || state === 'removed' ? 'absent' : state === 'latest' ? 'latest' : 'present'
   return {
-    ...plainSpec,
+    ...defaultSpec,
     ...args,
     use: 'apt',
     names,
     state: plain,
     buildDep: state === 'build-dep',
-    upgrade: mends ? 'install' : verbs[args.upgrade],
+    upgrade: fixesBroken ? 'install' : verbs[args.upgrade],
     update_cache: args.update_cache || args.cache_valid_time !== undefined,
-    cache_valid_time: args.cache_valid_time ?? plainSpec.cache_valid_time,
+    cache_valid_time: args.cache_valid_time ?? defaultSpec.cache_valid_time,
     allow_downgrade: args.allow_downgrade || force,
     clean: args.clean ? 'clean' : args.autoclean ? 'autoclean' : undefined,
     policy: args.policy_rc_d === undefined ? '' : `${args.policy_rc_d}`,

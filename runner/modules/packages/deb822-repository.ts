@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { applyTextFile, planTextFile, type TextFileChanges } from '../files/edit/text-file.js'
 import { webOptions, webVars } from '../files/lib/download.js'
-import { type FileAnswer, probeFile } from '../files/lib/probe.js'
+import { type FileProbeResult, probeFile } from '../files/lib/probe.js'
 import { dropTempFiles } from '../files/lib/temp-files.js'
 import { webGet } from '../files/lib/web-get.js'
 import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
@@ -10,7 +10,7 @@ import { bool, mode, name, nameList, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { renderDeb822, slugOf } from './lib/deb822.js'
 
-const armored = '-----BEGIN PGP PUBLIC KEY BLOCK-----'
+const armorHeader = '-----BEGIN PGP PUBLIC KEY BLOCK-----'
 const isUrl = (value: string) => /^https?:\/\/\S+$/.test(value)
 const words = nameList.refine((list) => list.every((one) => !/\s/.test(one)), 'every one must be one word')
 
@@ -32,7 +32,7 @@ const args = z
     targets: words.optional(),
     signed_by: text
       .refine(
-        (v) => v.startsWith(armored) || isUrl(v) || /^\/[^\n]+$/.test(v) || /^[0-9A-Fa-f ,!]+$/.test(v),
+        (v) => v.startsWith(armorHeader) || isUrl(v) || /^\/[^\n]+$/.test(v) || /^[0-9A-Fa-f ,!]+$/.test(v),
         {
           message: 'must be an armored key, a URL, the absolute path of a keyring, or fingerprints',
         },
@@ -62,7 +62,7 @@ const args = z
 type Args = z.output<typeof args>
 
 const keyringOf = (args: Args) => `/etc/apt/keyrings/${slugOf(args.name)}.gpg`
-const fetched = (args: Args) =>
+const downloadsKey = (args: Args) =>
   args.state === 'present' && args.signed_by !== undefined && isUrl(args.signed_by)
 
 function sourcesOf(args: Args): string {
@@ -83,7 +83,7 @@ function sourcesOf(args: Args): string {
     'Check-Date': args.check_date,
     'Check-Valid-Until': args.check_valid_until,
     PDiffs: args.pdiffs,
-    'Signed-By': fetched(args) ? keyringOf(args) : args.signed_by,
+    'Signed-By': downloadsKey(args) ? keyringOf(args) : args.signed_by,
   }
   return renderDeb822({ name: args.name, fields })
 }
@@ -119,8 +119,8 @@ mv -f -- "$temp" "$keyring"`,
 )
 
 interface State {
-  readonly sources: FileAnswer
-  readonly keyring: FileAnswer
+  readonly sources: FileProbeResult
+  readonly keyring: FileProbeResult
 }
 
 /** Manages an apt repository and its signing key. */
@@ -151,8 +151,13 @@ export const deb822Repository = defineModule({
   ): Change<{ file?: TextFileChanges; key: 'fetch' | 'remove' | '' }> | undefined {
     const body = args.state === 'present' ? sourcesOf(args) : undefined
     const change = planTextFile({ mode: args.mode }, sources, body)
-    const there = keyring.file.kind !== 'absent'
-    const key = fetched(args) && !there ? 'fetch' : args.state === 'absent' && there ? 'remove' : ''
+    const keyringExists = keyring.file.kind !== 'absent'
+    const key =
+      downloadsKey(args) && !keyringExists
+        ? 'fetch'
+        : args.state === 'absent' && keyringExists
+          ? 'remove'
+          : ''
     if (!change && key === '') return undefined
     return {
       summary: [

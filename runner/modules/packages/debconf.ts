@@ -39,7 +39,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-const needDebconf = `LC_ALL=C
+const requireDebconf = `LC_ALL=C
 PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL PATH
 `
@@ -49,7 +49,7 @@ const probeScript = shellScript(
   'probe-debconf',
   'probe',
   ['name', 'question', 'password'],
-  `${needDebconf}command -v debconf-show >/dev/null 2>&1 || { echo 'debconf is not installed on this host' >&2; exit 1; }
+  `${requireDebconf}command -v debconf-show >/dev/null 2>&1 || { echo 'debconf is not installed on this host' >&2; exit 1; }
 said=$(debconf-show "$name" 2>&1) || { printf '%s\\n' "$said" >&2; exit 1; }
 case $said in *'permission denied'* | *'Permission denied'*) printf '%s\\n' "$said" >&2; exit 1 ;; esac
 printf '%s\\n' "$said"
@@ -63,7 +63,7 @@ const applyScript = shellScript(
   'apply-debconf',
   'apply',
   ['unseen'],
-  `${needDebconf}if [ "$unseen" = yes ]; then debconf-set-selections -u; else debconf-set-selections; fi >&2`,
+  `${requireDebconf}if [ "$unseen" = yes ]; then debconf-set-selections -u; else debconf-set-selections; fi >&2`,
 )
 
 interface State {
@@ -100,7 +100,7 @@ export const debconf = defineModule({
     const now = answers.get(question)
     if (Array.isArray(given) && now?.split(', ').sort().join(', ') === given.toSorted().join(', '))
       return undefined
-    if (vtype === 'password' ? password === sha256(reveal(value)) : now === normal(vtype, reveal(value)))
+    if (vtype === 'password' ? password === sha256(reveal(value)) : now === normalize(vtype, reveal(value)))
       return undefined
     const shown = isSecret ? '' : value
     return {
@@ -110,7 +110,7 @@ export const debconf = defineModule({
     }
   },
   async apply(host, { name, question, vtype, value = '', unseen }) {
-    const stdin = `${name} ${question} ${vtype} ${normal(vtype, reveal(joined(value)))}\n`
+    const stdin = `${name} ${question} ${vtype} ${normalize(vtype, reveal(joined(value)))}\n`
     await mustRun(host, applyScript({ unseen: unseen ? 'yes' : 'no' }, { stdin }), `answer ${question}`)
     return {}
   },
@@ -122,7 +122,7 @@ const joined = (value: NonNullable<Args['value']>) => (Array.isArray(value) ? va
 const sha256 = (value: string) => createHash('sha256').update(value).digest('hex')
 
 /** Normalizes a boolean answer, because debconf accepts only `true` and `false`. */
-function normal(vtype: string | undefined, value: string): string {
+function normalize(vtype: string | undefined, value: string): string {
   if (vtype !== 'boolean') return value
   return /^(true|yes|on|1)$/i.test(value) ? 'true' : /^(false|no|off|0)$/i.test(value) ? 'false' : value
 }

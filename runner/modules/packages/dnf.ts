@@ -1,8 +1,8 @@
 import { z } from 'zod'
 import { bool, path } from '../kit/schema.js'
 import { withoutEffect } from '../kit/without-effect.js'
-import { commonArgs, rpmIds as ids, packageModuleOf, plainState, rpmList } from './lib/args.js'
-import { type PackageSpec, plainSpec } from './lib/wanted.js'
+import { canonicalState, commonArgs, rpmIds as ids, packageModuleOf, rpmList } from './lib/args.js'
+import { defaultSpec, type PackageSpec } from './lib/wanted.js'
 
 const args = z
   .strictObject({
@@ -71,11 +71,11 @@ function specOf(args: Args): PackageSpec {
     ...(args.bugfix ? ['--bugfix'] : []),
   ]
   return {
-    ...plainSpec,
+    ...defaultSpec,
     ...args,
     use: 'dnf',
     names: args.name ?? args.pkg ?? [],
-    state: plainState(args.state),
+    state: canonicalState(args.state),
     only_upgrade: args.update_only,
     options: [
       ...repositories,

@@ -89,7 +89,7 @@ case $said in
 esac`,
 )
 
-interface Listed {
+interface ListedPackage {
   readonly version?: string
   readonly missing?: boolean
   readonly invalid?: boolean | string
@@ -97,7 +97,7 @@ interface Listed {
 
 interface State {
   readonly npm: boolean
-  readonly installed: ReadonlyMap<string, Listed>
+  readonly installed: ReadonlyMap<string, ListedPackage>
   readonly outdated: readonly string[]
 }
 
@@ -116,7 +116,7 @@ export const npm = defineModule({
     const printed = outputText((await host.query(probeScript(values))).stdout)
     if (printed.startsWith('no npm')) return { npm: false, installed: new Map(), outdated: [] }
     const [list = '', outdated = ''] = printed.split(/^=== outdated$/m)
-    const { dependencies = {} } = objectOf(list) as { dependencies?: Record<string, Listed> }
+    const { dependencies = {} } = objectOf(list) as { dependencies?: Record<string, ListedPackage> }
     return {
       npm: true,
       installed: new Map(Object.entries(dependencies)),
@@ -179,16 +179,17 @@ function stepsFor(args: Args, { installed, outdated }: State): string[][] {
   const { name, version, state, ci } = args
   if (ci) return [['ci']]
   if (state === 'absent') return installed.has(name!) ? [['uninstall', name!]] : []
-  const isThere = (one: Listed | undefined) => one !== undefined && !one.missing && !one.invalid
-  const lacks =
+  const isInstalled = (one: ListedPackage | undefined) => one !== undefined && !one.missing && !one.invalid
+  const needsInstall =
     name === undefined
-      ? [...installed.values()].some((one) => !isThere(one)) || installed.size === 0
-      : !isThere(installed.get(name)) || (version !== undefined && installed.get(name)?.version !== version)
-  if (lacks) return [['install', subjectOf(args)]]
-  const isOld =
+      ? [...installed.values()].some((one) => !isInstalled(one)) || installed.size === 0
+      : !isInstalled(installed.get(name)) ||
+        (version !== undefined && installed.get(name)?.version !== version)
+  if (needsInstall) return [['install', subjectOf(args)]]
+  const isOutdated =
     state === 'latest' &&
     version === undefined &&
     (name === undefined ? outdated.length > 0 : outdated.includes(name))
-  if (!isOld) return []
+  if (!isOutdated) return []
   return name === undefined ? [['update']] : [['install', `${name}@latest`]]
 }

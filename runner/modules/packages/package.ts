@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { bool } from '../kit/schema.js'
-import { commonArgs, packageList, packageModuleOf, plainState, rpmIds } from './lib/args.js'
-import { managers, plainSpec } from './lib/wanted.js'
+import { canonicalState, commonArgs, packageList, packageModuleOf, rpmIds } from './lib/args.js'
+import { defaultSpec, managers } from './lib/wanted.js'
 
 const args = z
   .strictObject({
@@ -50,10 +50,10 @@ export const packageModule = packageModuleOf({
   },
   args,
   spec: (args) => ({
-    ...plainSpec,
+    ...defaultSpec,
     ...args,
     names: args.name ?? args.pkg ?? args.package ?? [],
-    state: plainState(args.state),
+    state: canonicalState(args.state),
     repositories: [
       ...args.disablerepo.map((one) => `--disablerepo=${one}`),
       ...args.enablerepo.map((one) => `--enablerepo=${one}`),

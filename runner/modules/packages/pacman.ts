@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { bool, textList } from '../kit/schema.js'
-import { commonArgs, packageList, packageModuleOf, plainState } from './lib/args.js'
-import { plainSpec } from './lib/wanted.js'
+import { canonicalState, commonArgs, packageList, packageModuleOf } from './lib/args.js'
+import { defaultSpec } from './lib/wanted.js'
 
 const args = z
   .strictObject({
@@ -43,17 +43,17 @@ export const pacman = packageModuleOf({
   },
   args,
   spec: (args) => ({
-    ...plainSpec,
+    ...defaultSpec,
     ...args,
     use: 'pacman',
     names: args.name ?? args.pkg ?? args.package ?? [],
-    state: plainState(args.state),
+    state: canonicalState(args.state),
     upgrade: args.upgrade ? 'upgrade' : undefined,
     cache_valid_time: args.force ? 0 : args.cache_valid_time,
     purge: args.remove_nosave,
     options: [
       ...args.extra_args,
-      ...(args.force && plainState(args.state) === 'absent' ? ['--nodeps', '--nodeps'] : []),
+      ...(args.force && canonicalState(args.state) === 'absent' ? ['--nodeps', '--nodeps'] : []),
     ],
     probeOptions: args.force ? ['-y'] : [],
   }),

@@ -5,7 +5,7 @@ import { outputFields, outputText } from '../kit/outcome.js'
 import { bool, name, path, text, textList, umask } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { isCommand, joinWords, splitShellWords } from '../kit/shell-words.js'
-import { needOf, type PipState, readPip, requirementsOf } from './lib/pip.js'
+import { type PipState, probeMode, readPip, requirementsOf } from './lib/pip.js'
 
 const args = z
   .strictObject({
@@ -191,8 +191,8 @@ export const pip = defineModule({
   },
   args,
   async probe(host, args: Args): Promise<PipState> {
-    const need = needOf({ ...args, names: subjectsOf(args) })
-    const words = need === 'ask' ? joinWords([...optionsOf(args), ...subjectsOf(args)]) : ''
+    const mode = probeMode({ ...args, names: subjectsOf(args) })
+    const words = mode === 'ask' ? joinWords([...optionsOf(args), ...subjectsOf(args)]) : ''
     return readPip(outputText((await host.query(probeScript({ ...valuesOf(args), words }))).stdout))
   },
   diff(args, state): Change<readonly string[]> | undefined {
@@ -223,12 +223,12 @@ export const pip = defineModule({
   },
   async findMissing(host, args, { data, requires }) {
     // If the probe did a dry run, it has already reported any missing package.
-    const isAsked = needOf({ ...args, names: subjectsOf(args) }) === 'ask'
-    if (requires?.length || data[0] !== 'install' || isAsked) return []
+    const usesDryRun = probeMode({ ...args, names: subjectsOf(args) }) === 'ask'
+    if (requires?.length || data[0] !== 'install' || usesDryRun) return []
     const words = joinWords([...splitShellWords(args.extra_args), ...subjectsOf(args)])
-    const said = outputText((await host.query(missingScript({ ...valuesOf(args), words }))).stdout)
-    if (said === 'untold') throw new Unpredictable('the pip of this host cannot tell what it would install')
-    if (said !== '') throw new ModuleFailure(said)
+    const output = outputText((await host.query(missingScript({ ...valuesOf(args), words }))).stdout)
+    if (output === 'untold') throw new Unpredictable('the pip of this host cannot tell what it would install')
+    if (output !== '') throw new ModuleFailure(output)
     return []
   },
   async apply(host, args, { data }) {

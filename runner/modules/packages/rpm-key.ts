@@ -12,7 +12,7 @@ const isId = (key: string) =>
   /^(0x)?([0-9a-fA-F]{8}|[0-9a-fA-F]{16}|[0-9a-fA-F]{40}|[0-9a-fA-F]{64})$/.test(key)
 const isUrl = (key: string) => /^(https?|ftp):\/\/\S+$/.test(key) && URL.canParse(key)
 const isPath = (key: string) => /^(\/|~\/)/.test(key) && !/[\n\r]/.test(key)
-const plainId = (id: string) => id.replace(/^0x/i, '').replace(/\s+/g, '').toUpperCase()
+const normalizeId = (id: string) => id.replace(/^0x/i, '').replace(/\s+/g, '').toUpperCase()
 
 const args = z
   .strictObject({
@@ -21,7 +21,7 @@ const args = z
       .describe('Path of a key file on the host, a URL, or a key ID.'),
     state: z.enum(['present', 'absent']).default('present'),
     fingerprint: textList
-      .refine((list) => list.every((v) => /^([0-9A-F]{40}|[0-9A-F]{64})$/.test(plainId(v))), {
+      .refine((list) => list.every((v) => /^([0-9A-F]{40}|[0-9A-F]{64})$/.test(normalizeId(v))), {
         message: 'must be whole fingerprints: 40 or 64 hexadecimal digits',
       })
       .optional()
@@ -36,13 +36,13 @@ const args = z
 type Args = z.output<typeof args>
 
 /** A key imported into rpm, and the gpg-pubkey package that represents it. */
-interface Imported {
+interface ImportedKey {
   readonly package: string
   readonly fingerprint: string
 }
 
 interface State {
-  readonly imported: readonly Imported[]
+  readonly imported: readonly ImportedKey[]
   /** The parsed keys and the text of the file or URL. Undefined if it was not read or the file is missing. */
   readonly wanted?: { readonly keys: readonly OpenPgpKey[]; readonly text: string }
   readonly missing?: boolean
@@ -106,25 +106,26 @@ export const rpmKey = defineModule({
   diff: (args, state) => plan(args, state),
   async apply(host, args, { data, requires }) {
     if (requires?.length) throw new ModuleFailure(`${args.key} does not exist`)
-    const doing = args.state === 'present' ? `import ${args.key}` : `remove ${args.key}`
-    await mustRun(host, applyScript({ key: data.key, remove: data.remove.join('\n') }), doing)
+    const action = args.state === 'present' ? `import ${args.key}` : `remove ${args.key}`
+    await mustRun(host, applyScript({ key: data.key, remove: data.remove.join('\n') }), action)
     return {}
   },
   result: (args) => ({ key: args.key }),
 })
 
 async function probe(host: ProbeHost, args: Args): Promise<State> {
-  const fingerprints = args.fingerprint?.map(plainId)
+  const fingerprints = args.fingerprint?.map(normalizeId)
   // Skip the download if all fingerprints are already installed.
   if (isUrl(args.key) && fingerprints && fingerprints.length > 0) {
-    const state = await ask(host, args, false)
-    const there = state.imported.map(({ fingerprint }) => fingerprint)
-    if (args.state === 'present' && fingerprints.every((one) => there.includes(one))) return state
+    const state = await queryKeys(host, args, false)
+    const importedFingerprints = state.imported.map(({ fingerprint }) => fingerprint)
+    if (args.state === 'present' && fingerprints.every((one) => importedFingerprints.includes(one)))
+      return state
   }
-  return ask(host, args, true)
+  return queryKeys(host, args, true)
 }
 
-async function ask(host: ProbeHost, { key, validate_certs }: Args, wanted: boolean): Promise<State> {
+async function queryKeys(host: ProbeHost, { key, validate_certs }: Args, wanted: boolean): Promise<State> {
   const url = wanted && isUrl(key) ? key : ''
   const file = wanted && isPath(key) ? key : ''
   const web = webOptions({ url, sha256: '', headers: {}, validateCerts: validate_certs })
@@ -155,22 +156,22 @@ function plan(args: Args, state: State): Change<Changes> | undefined {
   }
   checkFingerprints(args, wanted?.keys ?? [])
   if (args.state === 'absent') {
-    const gone = imported.filter(({ fingerprint }) =>
+    const toRemove = imported.filter(({ fingerprint }) =>
       wanted
         ? wanted.keys.some((key) => key.fingerprint === fingerprint)
-        : fingerprint.endsWith(plainId(args.key)),
+        : fingerprint.endsWith(normalizeId(args.key)),
     )
-    if (gone.length === 0) return undefined
+    if (toRemove.length === 0) return undefined
     return {
-      summary: gone.map(({ fingerprint }) => `remove the key ${fingerprint}`),
-      differences: [{ subject, before: lines(gone), after: '' }],
-      data: { key: '', remove: gone.map((one) => one.package) },
+      summary: toRemove.map(({ fingerprint }) => `remove the key ${fingerprint}`),
+      differences: [{ subject, before: lines(toRemove), after: '' }],
+      data: { key: '', remove: toRemove.map((one) => one.package) },
     }
   }
   if (!wanted) {
-    const there =
-      isUrl(args.key) || imported.some(({ fingerprint }) => fingerprint.endsWith(plainId(args.key)))
-    if (there) return undefined
+    const isUrlOrImported =
+      isUrl(args.key) || imported.some(({ fingerprint }) => fingerprint.endsWith(normalizeId(args.key)))
+    if (isUrlOrImported) return undefined
     throw new ModuleFailure(
       `rpm does not have the key ${args.key}`,
       {},
@@ -194,9 +195,9 @@ const lines = (keys: readonly { readonly fingerprint: string }[]) =>
 function checkFingerprints({ fingerprint = [], key }: Args, keys: readonly OpenPgpKey[]): void {
   if (keys.length === 0) return
   const all = keys.flatMap((one) => [one.fingerprint, ...one.subkeys])
-  const wrong = fingerprint.map(plainId).find((one) => !all.includes(one))
-  if (wrong !== undefined)
+  const unmatched = fingerprint.map(normalizeId).find((one) => !all.includes(one))
+  if (unmatched !== undefined)
     throw new ModuleFailure(
-      `${key} has the fingerprint ${all.join(', ')}, not ${wrong}: nothing was imported`,
+      `${key} has the fingerprint ${all.join(', ')}, not ${unmatched}: nothing was imported`,
     )
 }

@@ -1,11 +1,11 @@
 import { z } from 'zod'
 import type { Secret } from '../../secrets/secret.js'
-import { linesOfAnswer } from '../files/edit/edit.js'
+import { probedLines } from '../files/edit/edit.js'
 import { joinLines } from '../files/edit/lines.js'
 import { applyTextFile, planTextFile, type TextFileChanges } from '../files/edit/text-file.js'
 import { attributesOf } from '../files/lib/attributes.js'
 import { missingOwners } from '../files/lib/missing-owners.js'
-import { type FileAnswer, probeFile } from '../files/lib/probe.js'
+import { type FileProbeResult, probeFile } from '../files/lib/probe.js'
 import { needsPolicyContext } from '../files/lib/selinux-context.js'
 import { type Change, defineModule } from '../kit/module.js'
 import { attributes, bool, int, name, nameList, path, reveal, secretLine } from '../kit/schema.js'
@@ -89,11 +89,18 @@ const args = z
 
 type Args = z.output<typeof args>
 
-const own = new Set(['name', 'description', 'state', 'file', 'reposdir', ...Object.keys(attributes)])
+const nonOptionArgs = new Set([
+  'name',
+  'description',
+  'state',
+  'file',
+  'reposdir',
+  ...Object.keys(attributes),
+])
 
 /** Returns the section's options, sorted by name. URL lists have one URL per line. */
 function optionsOf(args: Args): readonly (readonly [string, string])[] {
-  const given = Object.entries(args).filter(([key, value]) => !own.has(key) && value !== undefined)
+  const given = Object.entries(args).filter(([key, value]) => !nonOptionArgs.has(key) && value !== undefined)
   return [
     ['name', args.description ?? ''] as const,
     ...given.map(([key, value]) => [key, textOf(key, value)] as const),
@@ -129,7 +136,7 @@ export const yumRepository = defineModule({
     client_key: 'sslclientkey',
     validate_certs: 'sslverify',
   },
-  probe(host, args: Args): Promise<FileAnswer> {
+  probe(host, args: Args): Promise<FileProbeResult> {
     const file = `${args.reposdir.replace(/\/+$/, '')}/${args.file ?? args.name}.repo`
     return probeFile(host, {
       path: file,
@@ -138,17 +145,17 @@ export const yumRepository = defineModule({
       policy: needsPolicyContext(args),
     })
   },
-  diff(args, answer): Change<TextFileChanges> | undefined {
-    const before = linesOfAnswer(answer)
+  diff(args, probed): Change<TextFileChanges> | undefined {
+    const before = probedLines(probed)
     const after = withSection(before.lines, args.name, args.state === 'present' ? optionsOf(args) : undefined)
     if (args.state === 'absent' && after === before.lines) return undefined
     const body = after.some((line) => /^\s*\[/.test(line)) ? joinLines(before, after) : undefined
-    return planTextFile(attributesOf(args), answer, body)
+    return planTextFile(attributesOf(args), probed, body)
   },
   findMissing: (host, args) => missingOwners(host, args),
   async apply(host, _args, { data }) {
     await applyTextFile(host, data)
     return {}
   },
-  result: (args, answer) => ({ repo: args.name, state: args.state, dest: answer.path }),
+  result: (args, probed) => ({ repo: args.name, state: args.state, dest: probed.path }),
 })

@@ -104,7 +104,7 @@ export const zypperRepository = defineModule({
     return { known: readRepos(known), told }
   },
   diff(args, { known, told }): Change<string> | undefined {
-    const wanted = told ? overridden(told, args) : wantedOf(args)
+    const wanted = told ? withOverrides(told, args) : wantedRepo(args)
     const found = known.filter(
       (one) => one.alias === wanted.alias || (wanted.url !== '' && one.url === wanted.url),
     )
@@ -138,7 +138,7 @@ export const zypperRepository = defineModule({
 })
 
 /** Overrides the settings of a `.repo` file with the arguments that differ from their defaults. */
-const overridden = (repo: ZypperRepo, args: Args): ZypperRepo => ({
+const withOverrides = (repo: ZypperRepo, args: Args): ZypperRepo => ({
   ...repo,
   name: args.description ?? repo.name,
   enabled: repo.enabled && args.enabled,
@@ -147,7 +147,7 @@ const overridden = (repo: ZypperRepo, args: Args): ZypperRepo => ({
   priority: args.priority ?? repo.priority,
 })
 
-const wantedOf = (args: Args): ZypperRepo => ({
+const wantedRepo = (args: Args): ZypperRepo => ({
   alias: args.name ?? '',
   url: (args.repo ?? '').replace(/\/+$/, ''),
   name: args.description ?? args.name ?? '',

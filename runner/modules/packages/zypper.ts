@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { bool } from '../kit/schema.js'
-import { commonArgs, packageModuleOf, plainState, rpmList } from './lib/args.js'
-import { plainSpec } from './lib/wanted.js'
+import { canonicalState, commonArgs, packageModuleOf, rpmList } from './lib/args.js'
+import { defaultSpec } from './lib/wanted.js'
 
 const args = z
   .strictObject({
@@ -35,8 +35,8 @@ const args = z
         message: 'must be * with state: dist-upgrade, which upgrades all packages',
         path: ['name'],
       })
-    const whole = value.update_cache || value.state === 'dist-upgrade'
-    if (names.length > 1 || (names.length === 0 && !whole))
+    const isSystemWide = value.update_cache || value.state === 'dist-upgrade'
+    if (names.length > 1 || (names.length === 0 && !isSystemWide))
       context.addIssue({ code: 'custom', message: 'name is required' })
   })
 
@@ -55,11 +55,11 @@ export const zypper = packageModuleOf({
   spec: (args) => {
     const { state } = args
     return {
-      ...plainSpec,
+      ...defaultSpec,
       ...args,
       use: 'zypper',
       names: state === 'dist-upgrade' ? [] : (args.name ?? args.pkg ?? []),
-      state: state === 'dist-upgrade' ? 'latest' : plainState(state),
+      state: state === 'dist-upgrade' ? 'latest' : canonicalState(state),
       upgrade: state === 'dist-upgrade' ? 'dist-upgrade' : undefined,
       allow_downgrade: args.oldpackage,
       autoremove: args.clean_deps,

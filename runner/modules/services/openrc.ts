@@ -160,9 +160,9 @@ export async function applyOpenrc(
   const values = { name, enable, verb, runlevel, pause: `${sleep}` }
   const fields = outputFields(await host.run(applyScript(values, { timeoutMs: Math.round(timeout * 1000) })))
   if (fields.rc === 0) return {}
-  const doing = [enable === '' ? '' : `${enable} ${name} ${runlevel}`, verb === '' ? '' : `${verb} ${name}`]
+  const actions = [enable === '' ? '' : `${enable} ${name} ${runlevel}`, verb === '' ? '' : `${verb} ${name}`]
   throw new ModuleFailure(
-    `could not ${doing.filter((word) => word !== '').join(', ')}: ${fields.stderr}`,
+    `could not ${actions.filter((word) => word !== '').join(', ')}: ${fields.stderr}`,
     fields,
   )
 }

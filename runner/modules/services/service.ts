@@ -49,16 +49,16 @@ const args = z
       .describe('Service manager. Default: detected.'),
   })
   .superRefine((value, context) => {
-    const needs = value.state !== undefined || value.enabled !== undefined || value.masked !== undefined
-    const alone = !needs && (value.daemon_reload || value.daemon_reexec)
-    if (value.name === undefined && !alone)
+    const needsName = value.state !== undefined || value.enabled !== undefined || value.masked !== undefined
+    const isDaemonOnly = !needsName && (value.daemon_reload || value.daemon_reexec)
+    if (value.name === undefined && !isDaemonOnly)
       context.addIssue({ code: 'custom', message: 'is required', path: ['name'] })
   })
 
 type Args = z.output<typeof args>
 
 /** Fills in `name` for the OpenRC functions. The probe has already rejected a missing name on OpenRC hosts. */
-const named = (args: Args) => ({ ...args, name: args.name ?? '' })
+const withName = (args: Args) => ({ ...args, name: args.name ?? '' })
 
 type State =
   | { readonly kind: 'systemd'; readonly unit: UnitState }
@@ -134,13 +134,13 @@ export const service = defineModule({
       const change = planUnit(unitSpecOf(args), state.unit)
       return change && { ...change, data: { kind: 'systemd', unit: change.data } }
     }
-    const change = planOpenrc(named(args), state.service)
+    const change = planOpenrc(withName(args), state.service)
     return change && { ...change, data: { kind: 'openrc', service: change.data } }
   },
   apply: (host, args, { data }) =>
     data.kind === 'systemd'
       ? applyUnit(host, unitSpecOf(args), data.unit)
-      : applyOpenrc(host, named(args), data.service),
+      : applyOpenrc(host, withName(args), data.service),
   result: (args, state) => ({
     name: args.name,
     ...(state.kind === 'systemd'

@@ -1,4 +1,4 @@
-import { type BatchedQuery, loadQuery, numbered, piecesOf } from '../kit/batched-query.js'
+import { type BatchedQuery, buildBatchScript, loadQuery, splitBatchOutput } from '../kit/batched-query.js'
 import { ModuleFailure, type ProbeHost } from '../kit/module.js'
 import { shellScript } from '../kit/script.js'
 
@@ -50,7 +50,7 @@ fi
 `
 
 /** Exits the script if systemctl is not installed. */
-export const needSystemd = `command -v systemctl >/dev/null 2>&1 || {
+export const requireSystemd = `command -v systemctl >/dev/null 2>&1 || {
   echo 'this host does not run systemd' >&2
   exit 1
 }
@@ -128,14 +128,14 @@ const probeScript = shellScript(
   'probe-unit',
   'probe',
   ['unit', 'scope'],
-  `${needSystemd}${systemdTools}${showUnit}show_unit`,
+  `${requireSystemd}${systemdTools}${showUnit}show_unit`,
 )
 
 const unitsScript = shellScript(
   'probe-units',
   'probe',
   ['count', 'mark'],
-  `${needSystemd}${unitFile}${loadQuery(['unit', 'scope'])}kind=system
+  `${requireSystemd}${unitFile}${loadQuery(['unit', 'scope'])}kind=system
 set --
 i=0
 while [ "$i" -lt "$count" ]; do
@@ -164,10 +164,10 @@ exit 0`,
 /** Batches the probes of system units into one `systemctl show` call. */
 const batch: BatchedQuery = {
   join(questions) {
-    const { script, mark } = numbered(unitsScript, questions)
+    const { script, mark } = buildBatchScript(unitsScript, questions)
     // systemctl separates the units with empty lines.
     const answers = (stdout: Buffer): Buffer[] | undefined => {
-      const [told, ...files] = piecesOf(stdout, mark, questions.length + 1) ?? []
+      const [told, ...files] = splitBatchOutput(stdout, mark, questions.length + 1) ?? []
       const units = told?.toString('utf8').split('\n\n') ?? []
       if (units.length !== questions.length) return undefined
       return units.map((unit, at) => Buffer.from(`${unit}\n${files[at]}`))
@@ -179,10 +179,10 @@ const batch: BatchedQuery = {
 /** Probes a unit in one round trip. */
 export async function probeUnit(host: ProbeHost, spec: UnitSpec): Promise<UnitState> {
   const { unit = '', scope } = spec
-  const own = probeScript({ unit, scope })
+  const query = probeScript({ unit, scope })
   // A glob pattern cannot be batched, because it may match any number of units.
-  const isOne = scope === 'system' && unit !== '' && !/[*?[]/.test(unit)
-  const { stdout } = await host.query(isOne ? { ...own, batch } : own)
+  const canBatch = scope === 'system' && unit !== '' && !/[*?[]/.test(unit)
+  const { stdout } = await host.query(canBatch ? { ...query, batch } : query)
   const status = readStatus(stdout.toString('utf8'))
   if (spec.unit !== undefined && status.LoadState === undefined)
     throw new ModuleFailure(`systemctl printed nothing about ${spec.unit}`)

@@ -2,8 +2,8 @@ import { type ApplyHost, type Change, HostError, ModuleFailure, type ResultField
 import { outputFields } from '../kit/outcome.js'
 import { shellScript, yesNo } from '../kit/script.js'
 import {
-  needSystemd,
   readStatus,
+  requireSystemd,
   systemdTools,
   type UnitSpec,
   type UnitState,
@@ -41,7 +41,7 @@ export function planUnit(spec: UnitSpec, { status }: UnitState): Change<UnitChan
     enable: enableStep(spec, status, absent),
     verb: verbFor(spec, status, absent),
   }
-  const summary = phrases(spec, work)
+  const summary = describeChanges(spec, work)
   if (summary.length === 0) return undefined
   const differences = spec.unit === undefined ? [] : [difference(spec.unit, status, work)]
   return {
@@ -81,7 +81,7 @@ function verbFor(spec: UnitSpec, status: UnitStatus, absent: boolean): UnitChang
   }
 }
 
-function phrases({ unit }: UnitSpec, work: UnitChanges): string[] {
+function describeChanges({ unit }: UnitSpec, work: UnitChanges): string[] {
   const steps = [work.mask, work.enable, work.verb].filter((step) => step !== '')
   return [
     ...(work.reexec ? ['restart the systemd manager'] : []),
@@ -120,7 +120,7 @@ const applyScript = shellScript(
   'apply-unit',
   'apply',
   ['unit', 'scope', 'reexec', 'reload', 'mask', 'enable', 'verb', 'no_block', 'force'],
-  `${needSystemd}${systemdTools}${journal}tell() {
+  `${requireSystemd}${systemdTools}${journal}tell() {
   echo "--- $1"
   ctl show ${unitProperties} -- "$unit" 2>/dev/null
   echo '---'
@@ -164,15 +164,15 @@ export async function applyUnit(host: ApplyHost, spec: UnitSpec, work: UnitChang
   const values = { unit, scope, mask, enable, verb, ...flags }
   const script = applyScript(values, { timeoutMs: Math.round(timeout * 1000) })
   const completed = await host.run(script).catch((error: unknown) => {
-    if (error instanceof HostError && error.kind === 'timedOut') return timedOut(host, spec, verb)
+    if (error instanceof HostError && error.kind === 'timedOut') return timeoutFailure(host, spec, verb)
     throw error
   })
   if (completed.code === 0) return fieldsOf(spec, readStatus(completed.stdout.toString('utf8')))
   const [head = '', ...rest] = completed.stdout.toString('utf8').split('\n')
   const { status, journal } = parseDiagnostics(rest.join('\n'))
   const { stderr, rc } = outputFields(completed)
-  const doing = head.startsWith('--- ') ? `${head.slice(4)} ${unit}` : 'reload the unit files'
-  throw new ModuleFailure(`could not ${doing}: ${stderr}${indented(journal)}`, {
+  const action = head.startsWith('--- ') ? `${head.slice(4)} ${unit}` : 'reload the unit files'
+  throw new ModuleFailure(`could not ${action}: ${stderr}${indented(journal)}`, {
     rc,
     stderr,
     status,
@@ -180,15 +180,17 @@ export async function applyUnit(host: ApplyHost, spec: UnitSpec, work: UnitChang
   })
 }
 
-async function timedOut(
+async function timeoutFailure(
   host: ApplyHost,
   { unit = '', scope, timeout }: UnitSpec,
   verb: string,
 ): Promise<never> {
-  const told = parseDiagnostics((await host.run(journalScript({ unit, scope }))).stdout.toString('utf8'))
-  const { ActiveState = '?', SubState = '?' } = told.status
+  const diagnostics = parseDiagnostics(
+    (await host.run(journalScript({ unit, scope }))).stdout.toString('utf8'),
+  )
+  const { ActiveState = '?', SubState = '?' } = diagnostics.status
   const message = `could not ${verb} ${unit} in ${timeout} s: it is ${ActiveState} (${SubState})`
-  throw new ModuleFailure(`${message}${indented(told.journal)}`, { ...told, timed_out: true })
+  throw new ModuleFailure(`${message}${indented(diagnostics.journal)}`, { ...diagnostics, timed_out: true })
 }
 
 function parseDiagnostics(text: string): { status: UnitStatus; journal: string[] } {

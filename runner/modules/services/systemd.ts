@@ -28,8 +28,11 @@ const args = z
   })
   .superRefine((value, context) => {
     const names = (['name', 'unit', 'service'] as const).filter((key) => value[key] !== undefined)
-    const needs = value.state !== undefined || value.enabled !== undefined || value.masked !== undefined
-    if (names.length > 1 || (names.length === 0 && (needs || !(value.daemon_reload || value.daemon_reexec))))
+    const needsName = value.state !== undefined || value.enabled !== undefined || value.masked !== undefined
+    if (
+      names.length > 1 ||
+      (names.length === 0 && (needsName || !(value.daemon_reload || value.daemon_reexec)))
+    )
       context.addIssue({ code: 'custom', message: 'name is required' })
     for (const key of names)
       if (/^-|\s|\//.test(value[key]!))

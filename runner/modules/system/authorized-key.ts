@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
 import { splitLines } from '../files/edit/lines.js'
-import { shownUrl, webOptions } from '../files/lib/download.js'
+import { redactUrl, webOptions } from '../files/lib/download.js'
 import { findPath } from '../files/lib/fragments.js'
-import { inheritAttributes, takePlace } from '../files/lib/replace-file.js'
+import { inheritAttributes, replaceFile } from '../files/lib/replace-file.js'
 import { Reader } from '../files/lib/state.js'
 import { dropTempFiles, reportDiskFull } from '../files/lib/temp-files.js'
 import { decodeText, encodeText } from '../files/lib/text-bytes.js'
@@ -89,7 +89,7 @@ const applyScript = shellScript(
   'write-authorized-keys',
   'apply',
   ['user', 'path', 'content', 'make', 'expect'],
-  `${find}${dropTempFiles}${reportDiskFull}${inheritAttributes}${takePlace}[ -n "$entry" ] || refuse "no user $user"
+  `${find}${dropTempFiles}${reportDiskFull}${inheritAttributes}${replaceFile}[ -n "$entry" ] || refuse "no user $user"
 umask 077
 if [ ! -d "$dir" ]; then
   [ "$make" = yes ] || refuse "no such directory: $dir"
@@ -197,5 +197,5 @@ async function keysOf(host: ProbeHost, { key, validate_certs: validateCerts }: A
   const { stdout } = await host.query(readUrl({ url, timeout: '10', ...web }))
   const keys = stdout.toString('utf8').replaceAll('\r', '')
   if (areKeys(keys)) return keys
-  throw new ModuleFailure(`${shownUrl(url)} did not answer with public keys of OpenSSH`)
+  throw new ModuleFailure(`${redactUrl(url)} did not answer with public keys of OpenSSH`)
 }

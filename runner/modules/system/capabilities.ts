@@ -81,14 +81,14 @@ export const capabilities = defineModule({
   diff(args, now): Change<string> | undefined {
     const [name = '', sets = ''] = args.capability.split(/[+=]/)
     if (!now && args.state === 'absent') return undefined
-    const isRight = args.state === 'present' ? now?.get(name) === setsOf(sets) : !now?.has(name)
-    if (isRight) return undefined
+    const isUpToDate = args.state === 'present' ? now?.get(name) === setsOf(sets) : !now?.has(name)
+    if (isUpToDate) return undefined
     const after = new Map(now ?? [])
     if (args.state === 'present') after.set(name, setsOf(sets))
     else after.delete(name)
-    const doing = args.state === 'present' ? `add ${args.capability} to` : `remove ${name} from`
+    const action = args.state === 'present' ? `add ${args.capability} to` : `remove ${name} from`
     return {
-      summary: [`${doing} ${args.path}`],
+      summary: [`${action} ${args.path}`],
       differences: [{ subject: args.path, before: linesOf(now ?? new Map()), after: linesOf(after) }],
       ...(now ? {} : { requires: [`file:${args.path}`] }),
       data: [...after].map(([one, letters]) => `${one}=${letters}`).join(' '),

@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { linesOfAnswer, planEdit } from '../files/edit/edit.js'
+import { planEdit, probedLines } from '../files/edit/edit.js'
 import { applyTextFile } from '../files/edit/text-file.js'
 import { applyFile } from '../files/lib/apply.js'
 import type { FileChanges } from '../files/lib/plan.js'
-import { type FileAnswer, probeFile } from '../files/lib/probe.js'
+import { type FileProbeResult, probeFile } from '../files/lib/probe.js'
 import { decodeText, encodeText } from '../files/lib/text-bytes.js'
 import { type Change, ModuleFailure } from '../kit/module.js'
 import { changedExit, mustRun, outputText } from '../kit/outcome.js'
@@ -104,7 +104,7 @@ printf '%s' "$saved"`,
 )
 
 type State =
-  | { readonly kind: 'file'; readonly answer: FileAnswer }
+  | { readonly kind: 'file'; readonly answer: FileProbeResult }
   | { readonly kind: 'table'; readonly lines: readonly string[] }
   | { readonly kind: 'none' }
 type Changes =
@@ -148,7 +148,7 @@ export const cron = editsSharedFile({
             data: { before: '', table: '' },
           }
     if (state.kind === 'file') {
-      const before = linesOfAnswer(state.answer)
+      const before = probedLines(state.answer)
       const after = editCrontab({ ...args, runner: args.user ?? 'root' }, before.lines)
       const change = planEdit({ backup: args.backup }, state.answer, before, after)
       const isEmpty = after.every((line) => line.trim() === '')
@@ -184,7 +184,7 @@ export const cron = editsSharedFile({
   },
   result(args, state) {
     const lines =
-      state.kind === 'file' ? linesOfAnswer(state.answer).lines : 'lines' in state ? state.lines : []
+      state.kind === 'file' ? probedLines(state.answer).lines : 'lines' in state ? state.lines : []
     return { name: args.name, state: args.state, ...namesIn(editCrontab({ ...args, runner: '' }, lines)) }
   },
 })

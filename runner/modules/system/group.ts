@@ -99,12 +99,12 @@ function wordsOf(
 ): string[] {
   const id = gid === undefined ? [] : ['-g', `${gid}`, ...(non_unique ? ['-o'] : [])]
   const range = loginDefaults({ GID_MIN: gid_min, GID_MAX: gid_max })
-  const own = {
+  const actionOptions = {
     create: [...id, ...range, ...(system ? ['-r'] : [])],
     change: id,
     remove: force ? ['-f'] : [],
   }
-  return [programs[verb], ...own[verb], '--', name]
+  return [programs[verb], ...actionOptions[verb], '--', name]
 }
 
 const programs = { create: 'groupadd', change: 'groupmod', remove: 'groupdel' } as const

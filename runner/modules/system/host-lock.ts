@@ -78,11 +78,11 @@ function parseLocks(text: string): HeldLock[] {
 }
 
 /** @throws ModuleFailure if the run that holds the lock may still be connected */
-function checkGone({ owner, silence }: HeldLock): void {
+function assertStale({ owner, silence }: HeldLock): void {
   if (silence !== undefined && silence >= aliveSeconds) return
-  const why = silence === undefined ? 'it may still be connected' : 'it is still connected'
+  const reason = silence === undefined ? 'it may still be connected' : 'it is still connected'
   throw new ModuleFailure(
-    `the lock is held by ${owner}: ${why}`,
+    `the lock is held by ${owner}: ${reason}`,
     {},
     'stop that run, or release the lock anyway with --force (force: true)',
   )
@@ -103,7 +103,7 @@ export const hostLock = defineModule({
   probe: async (host) => parseLocks((await host.query(find({}))).stdout.toString('utf8')),
   diff({ force }: Args, locks: readonly HeldLock[]) {
     if (locks.length === 0) return undefined
-    if (!force) for (const lock of locks) checkGone(lock)
+    if (!force) for (const lock of locks) assertStale(lock)
     return { summary: locks.map(({ owner }) => `release the lock of ${owner}`), data: locks }
   },
   async apply(host, { force }, { data }) {

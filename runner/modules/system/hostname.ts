@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { linesOfAnswer, planText } from '../files/edit/edit.js'
+import { planText, probedLines } from '../files/edit/edit.js'
 import { printText, readText } from '../files/edit/text-file.js'
 import { applyFile } from '../files/lib/apply.js'
 import type { FileChanges } from '../files/lib/plan.js'
-import type { FileAnswer } from '../files/lib/probe.js'
+import type { FileProbeResult } from '../files/lib/probe.js'
 import { Reader } from '../files/lib/state.js'
 import { type Change, defineModule } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
@@ -57,7 +57,7 @@ exit 0`,
 
 interface State {
   readonly now: string
-  readonly answer: FileAnswer
+  readonly answer: FileProbeResult
 }
 interface Changes {
   /** The change to /etc/hostname, if it differs. */
@@ -115,7 +115,7 @@ export const hostname = defineModule({
   result: (args) => ({ name: args.name }),
 })
 
-const nameAtBoot = (answer: FileAnswer) =>
-  linesOfAnswer(answer)
+const nameAtBoot = (probed: FileProbeResult) =>
+  probedLines(probed)
     .lines.map((line) => line.trim())
     .find((line) => line !== '' && !line.startsWith('#')) ?? ''

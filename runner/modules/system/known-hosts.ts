@@ -1,7 +1,7 @@
 import { createHmac, randomBytes } from 'node:crypto'
 import { z } from 'zod'
 import { matchesHost, parseKnownHosts } from '../../transport/ssh/known-hosts/file.js'
-import { linesOfAnswer, planEdit } from '../files/edit/edit.js'
+import { planEdit, probedLines } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
 import { probeFile } from '../files/lib/probe.js'
 import { fileFields } from '../files/lib/result.js'
@@ -58,15 +58,15 @@ export const knownHosts = editsSharedFile({
   ansibleDefaults: { hash_host: false },
   ansibleFields: (fields, differences) => ({ diff: singleDiff(differences, fields) }),
   probe: (host, args: Args) => probeFile(host, { path: args.path, follow: true, contentLimit: 1024 * 1024 }),
-  diff(args, answer) {
-    if (answer.file.kind === 'absent' && args.state === 'absent') return undefined
-    const before = linesOfAnswer(answer)
-    const plain = { backup: false, ...(answer.file.kind === 'absent' ? { mode: '0600' } : {}) }
-    return planEdit(plain, answer, before, linesAfter(args, before.lines))
+  diff(args, probed) {
+    if (probed.file.kind === 'absent' && args.state === 'absent') return undefined
+    const before = probedLines(probed)
+    const plain = { backup: false, ...(probed.file.kind === 'absent' ? { mode: '0600' } : {}) }
+    return planEdit(plain, probed, before, linesAfter(args, before.lines))
   },
   apply: (host, _args, { data }) => applyFile(host, data),
-  result: (args, answer) => ({
-    ...fileFields(answer.path, answer.file),
+  result: (args, probed) => ({
+    ...fileFields(probed.path, probed.file),
     name: args.name,
     state: args.state,
   }),
@@ -94,7 +94,7 @@ function linesAfter(args: Args, lines: readonly string[]): readonly string[] {
   })
   if (args.state === 'absent' || found) return kept
   const words = args.key!.trim().split(/\s+/)
-  if (args.hash_host) words[words[0]!.startsWith('@') ? 1 : 0] = hashed(args.name.toLowerCase())
+  if (args.hash_host) words[words[0]!.startsWith('@') ? 1 : 0] = hashHostName(args.name.toLowerCase())
   return [...kept, words.join(' ')]
 }
 
@@ -107,7 +107,7 @@ function needsOtherForm({ hash_host, key = '' }: Args, line: string): boolean {
 }
 
 /** Hashes a host name as `ssh-keygen -H` does. */
-function hashed(name: string): string {
+function hashHostName(name: string): string {
   const salt = randomBytes(20)
   return `|1|${salt.toString('base64')}|${createHmac('sha1', salt).update(name).digest('base64')}`
 }

@@ -1,9 +1,9 @@
 import { z } from 'zod'
-import { linesOfAnswer, planEdit } from '../files/edit/edit.js'
+import { planEdit, probedLines } from '../files/edit/edit.js'
 import { printText, readText } from '../files/edit/text-file.js'
 import { applyFile } from '../files/lib/apply.js'
 import type { FileChanges } from '../files/lib/plan.js'
-import type { FileAnswer } from '../files/lib/probe.js'
+import type { FileProbeResult } from '../files/lib/probe.js'
 import { Reader } from '../files/lib/state.js'
 import { type Change, ModuleFailure } from '../kit/module.js'
 import { mustRun } from '../kit/outcome.js'
@@ -48,7 +48,7 @@ interface State {
   readonly installed: readonly string[]
   /** The lines of the system's SUPPORTED list, each with a locale and its character set. */
   readonly supported: readonly string[]
-  readonly answer: FileAnswer
+  readonly answer: FileProbeResult
 }
 
 /** Generates or removes locales. */
@@ -66,18 +66,22 @@ export const localeGen = editsSharedFile({
     const reader = new Reader((await host.query(probeScript({ file, supported }))).stdout)
     const lines: string[] = []
     for (let line = reader.line(); line; line = reader.line()) lines.push(line)
-    const of = (kind: string) =>
+    const linesOfKind = (kind: string) =>
       lines.filter((line) => line.startsWith(`${kind} `)).map((line) => line.slice(kind.length + 1))
-    return { installed: of('installed'), supported: of('supported'), answer: readText(reader, file) }
+    return {
+      installed: linesOfKind('installed'),
+      supported: linesOfKind('supported'),
+      answer: readText(reader, file),
+    }
   },
   diff(args, { installed, supported, answer }): Change<FileChanges | undefined> | undefined {
-    const isThere = (name: string) => installed.some((one) => sameLocale(one, name))
-    const names = args.name.filter((name) => isThere(name) !== (args.state === 'present'))
+    const isInstalled = (name: string) => installed.some((one) => sameLocale(one, name))
+    const names = args.name.filter((name) => isInstalled(name) !== (args.state === 'present'))
     if (names.length === 0) return undefined
     const verb = args.state === 'present' ? 'generate' : 'remove'
     const summary = names.map((name) => `${verb} the locale ${name}`)
     if (answer.file.kind === 'absent') return { summary, requires: [`file:${file}`], data: undefined }
-    const before = linesOfAnswer(answer)
+    const before = probedLines(answer)
     const after = localeLines(before.lines, supported, names, args.state === 'present')
     const edited = planEdit({ backup: false }, answer, before, after)
     return { summary, differences: edited?.differences ?? [], data: edited?.data }

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { linesOfAnswer } from '../files/edit/edit.js'
+import { probedLines } from '../files/edit/edit.js'
 import { joinLines } from '../files/edit/lines.js'
 import {
   applyTextFile,
@@ -8,7 +8,7 @@ import {
   readText,
   type TextFileChanges,
 } from '../files/edit/text-file.js'
-import type { FileAnswer } from '../files/lib/probe.js'
+import type { FileProbeResult } from '../files/lib/probe.js'
 import { Reader } from '../files/lib/state.js'
 import { type Change, defineModule } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
@@ -40,7 +40,7 @@ type Args = z.output<typeof args>
  * `there` tests whether a module is loaded or built into the kernel. Some built-in modules do not appear in /sys/module, so they
  * are detected by the features they provide.
  */
-const isThere = `there() {
+const existsFunction = `there() {
   under=$(printf '%s' "$name" | tr - _)
   dash=$(printf '%s' "$name" | tr _ -)
   [ -d "/sys/module/$under" ] && return 0
@@ -61,7 +61,7 @@ const probeScript = shellScript(
   'probe-modprobe',
   'probe',
   ['name', 'loads', 'options'],
-  `${isThere}${printText}if there; then echo loaded; else echo missing; fi
+  `${existsFunction}${printText}if there; then echo loaded; else echo missing; fi
 fs_text "$loads"
 fs_text "$options"`,
 )
@@ -72,7 +72,7 @@ const applyScript = shellScript(
   ['name', 'params', 'load', 'folders'],
   `PATH=$PATH:/usr/sbin:/sbin
 umask 022
-${isThere}case $load in
+${existsFunction}case $load in
   load)
     # shellcheck disable=SC2086 # each parameter is a separate argument
     said=$(modprobe -- "$name" $params 2>&1) || there || { printf '%s\\n' "$said" >&2; exit 1; }
@@ -100,8 +100,8 @@ const filesOf = (module: string) => ({
 interface State {
   readonly loaded: boolean
   /** The modules-load.d file that loads the module at boot, and the modprobe.d file with its options. */
-  readonly loads: FileAnswer
-  readonly options: FileAnswer
+  readonly loads: FileProbeResult
+  readonly options: FileProbeResult
 }
 interface Changes {
   readonly load: '' | 'load' | 'unload'
@@ -150,8 +150,8 @@ export const modprobe = defineModule({
     const { name: module, params } = args
     const folders = data.files.some((work) => 'file' in work) ? '/etc/modules-load.d /etc/modprobe.d' : ''
     if (data.load !== '' || folders !== '') {
-      const doing = `${data.load || 'load'} the module ${module}`
-      await mustRun(host, applyScript({ name: module, params, load: data.load, folders }), doing)
+      const action = `${data.load || 'load'} the module ${module}`
+      await mustRun(host, applyScript({ name: module, params, load: data.load, folders }), action)
     }
     for (const work of data.files) await applyTextFile(host, work)
     return {}
@@ -169,7 +169,7 @@ function planFiles(args: Args, { loads, options }: State): Change<TextFileChange
     [options, (lines: readonly string[]) => withOptions(lines, args.name, params)],
   ] as const
   return wanted.flatMap(([answer, edit]) => {
-    const before = linesOfAnswer(answer)
+    const before = probedLines(answer)
     const after = edit(before.lines)
     if (after.length === before.lines.length && after.every((line, at) => line === before.lines[at]))
       return []

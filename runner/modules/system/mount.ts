@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import { linesOfAnswer, planEdit } from '../files/edit/edit.js'
+import { planEdit, probedLines } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
 import type { FileChanges } from '../files/lib/plan.js'
-import { type FileAnswer, probeFile } from '../files/lib/probe.js'
+import { type FileProbeResult, probeFile } from '../files/lib/probe.js'
 import { type Change, ModuleFailure } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { bool, int, path, text } from '../kit/schema.js'
@@ -37,9 +37,9 @@ const args = z
   })
   .superRefine((value, context) => {
     if (!value.path.startsWith('/')) checkSwap(value, context)
-    const needs = value.state === 'mounted' || value.state === 'present' || value.state === 'ephemeral'
+    const needsSource = value.state === 'mounted' || value.state === 'present' || value.state === 'ephemeral'
     for (const key of ['src', 'fstype'] as const)
-      if (needs && value[key] === undefined)
+      if (needsSource && value[key] === undefined)
         context.addIssue({ code: 'custom', message: `is required with state: ${value.state}`, path: [key] })
   })
 
@@ -107,7 +107,7 @@ printf 'filesystem:%s\\n' "$fstype"`,
 )
 
 interface State {
-  readonly answer: FileAnswer
+  readonly answer: FileProbeResult
   readonly mounted: MountPoint | undefined
 }
 interface Changes {
@@ -180,17 +180,17 @@ const placeOf = ({ path }: Args) => path.replace(/\/+$/, '')
 const optsOf = ({ opts, boot }: Args) =>
   boot || opts.split(',').includes('noauto') ? opts : `${opts},noauto`
 
-function planFstab(args: Args, answer: FileAnswer): Change<FileChanges> | undefined {
+function planFstab(args: Args, probed: FileProbeResult): Change<FileChanges> | undefined {
   const { state, src = '', fstype = '', dump, passno } = args
   if (state === 'unmounted' || state === 'remounted' || state === 'ephemeral') return undefined
-  const before = linesOfAnswer(answer)
+  const before = probedLines(probed)
   const entry =
     state === 'mounted' || state === 'present'
       ? { src, path: placeOf(args), fstype, opts: optsOf(args), dump: `${dump}`, passno: `${passno}` }
       : undefined
   return planEdit(
     { backup: args.backup },
-    answer,
+    probed,
     before,
     editFstab(before.lines, placeOf(args), entry, args.src),
   )

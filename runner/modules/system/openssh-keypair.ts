@@ -37,9 +37,9 @@ const args = z
   .superRefine((value, context) => {
     const { type, size } = value
     if (size === undefined || type === 'ed25519') return
-    const isRight =
+    const isValidSize =
       type === 'rsa' ? size >= 1024 : type === 'dsa' ? size === 1024 : [256, 384, 521].includes(size)
-    if (!isRight)
+    if (!isValidSize)
       context.addIssue({ code: 'custom', message: `is not a valid size for ${type} keys`, path: ['size'] })
   })
 

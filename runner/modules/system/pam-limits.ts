@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { linesOfAnswer, planEdit, probeEdit } from '../files/edit/edit.js'
+import { planEdit, probedLines, probeEdit } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
 import { bool, name, path } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
@@ -29,10 +29,10 @@ const args = z
   .superRefine((value, context) => {
     const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
     const isNice = value.limit_item === 'nice' || value.limit_item === 'priority'
-    const isRight = isNice
+    const isValid = isNice
       ? /^-?\d+$/.test(value.value) && Math.abs(Number(value.value) + 0.5) <= 19.5
       : /^(unlimited|infinity|-1|\d+)$/.test(value.value)
-    if (!isRight) issue(isNice ? 'must be from -20 to 19' : 'must be a number or unlimited', 'value')
+    if (!isValid) issue(isNice ? 'must be from -20 to 19' : 'must be a number or unlimited', 'value')
     if (value.use_max && value.use_min) issue('cannot be used together with use_max', 'use_min')
   })
 
@@ -53,9 +53,9 @@ export const pamLimits = editsSharedFile({
   args,
   canPrefetch: true,
   probe: (host, args: Args) => probeEdit(host, { path: args.dest, backup: args.backup }),
-  diff(args, answer) {
-    const before = linesOfAnswer(answer)
-    return planEdit({ backup: args.backup }, answer, before, setLimit(before.lines, limitOf(args)))
+  diff(args, probed) {
+    const before = probedLines(probed)
+    return planEdit({ backup: args.backup }, probed, before, setLimit(before.lines, limitOf(args)))
   },
   async apply(host, _args, { data }) {
     const saved = await applyFile(host, data)

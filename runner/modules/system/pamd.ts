@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { linesOfAnswer, missingFile, planEdit, probeEdit } from '../files/edit/edit.js'
+import { missingFile, planEdit, probedLines, probeEdit } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
 import { ModuleFailure } from '../kit/module.js'
 import { bool, name, path, textList } from '../kit/schema.js'
@@ -33,13 +33,13 @@ const args = z
     backup: bool.default(false).describe('Keep a copy of the previous file.'),
   })
   .superRefine((value, context) => {
-    const needs = (key: keyof typeof value) => {
+    const requireArg = (key: keyof typeof value) => {
       if (value[key] === undefined)
         context.addIssue({ code: 'custom', message: `is required with state: ${value.state}`, path: [key] })
     }
     if (value.state === 'before' || value.state === 'after')
-      for (const key of ['new_type', 'new_control', 'new_module_path'] as const) needs(key)
-    if (value.state === 'args_present' || value.state === 'args_absent') needs('module_arguments')
+      for (const key of ['new_type', 'new_control', 'new_module_path'] as const) requireArg(key)
+    if (value.state === 'args_present' || value.state === 'args_absent') requireArg('module_arguments')
   })
 
 type Args = z.output<typeof args>
@@ -68,10 +68,10 @@ export const pamd = editsSharedFile({
   args,
   canPrefetch: true,
   probe: (host, args: Args) => probeEdit(host, { path: fileOf(args), backup: args.backup }),
-  diff(args, answer) {
-    if (answer.file.kind === 'absent') return missingFile(fileOf(args), `change ${fileOf(args)}`)
-    const before = linesOfAnswer(answer)
-    return planEdit({ backup: args.backup }, answer, before, editPam(before.lines, editOf(args)))
+  diff(args, probed) {
+    if (probed.file.kind === 'absent') return missingFile(fileOf(args), `change ${fileOf(args)}`)
+    const before = probedLines(probed)
+    return planEdit({ backup: args.backup }, probed, before, editPam(before.lines, editOf(args)))
   },
   async apply(host, args, { data, requires }) {
     if (requires?.length) throw new ModuleFailure(`the PAM service ${fileOf(args)} does not exist`)

@@ -87,17 +87,17 @@ export const reboot = defineModule({
       msg: args.msg,
     }
     await mustRun(host, rebootScript(values), 'reboot the host')
-    const isBack = (printed: Buffer) =>
+    const hasRebooted = (printed: Buffer) =>
       printed.toString('utf8').trim() !== '' && outputText(printed) !== before
     const retryOptions = {
       timeout: args.reboot_timeout,
       pause: 1,
       attempt: Math.max(1, args.connect_timeout),
     }
-    const answer = await pollHost(
+    const result = await pollHost(
       host,
       testScript({ boot: args.boot_time_command, test: args.test_command }),
-      ({ code, stdout }) => code === 0 && isBack(stdout),
+      ({ code, stdout }) => code === 0 && hasRebooted(stdout),
       retryOptions,
     ).catch((error: unknown) => {
       if (error instanceof ModuleFailure) throw new ModuleFailure(error.message, { rebooted: false })
@@ -105,7 +105,7 @@ export const reboot = defineModule({
     })
     await sleep(args.post_reboot_delay * 1000)
     const elapsed = Math.round((Date.now() - start) / 1000)
-    return { rebooted: true, elapsed, boot_id: outputText(answer.stdout) }
+    return { rebooted: true, elapsed, boot_id: outputText(result.stdout) }
   },
   result: (_args, boot_id) => ({ rebooted: false, elapsed: 0, boot_id }),
 })

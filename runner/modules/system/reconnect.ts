@@ -4,7 +4,7 @@ import { ConnectError, type ConnectErrorCode } from '../../transport/transport.j
 import { type ApplyHost, type Completed, HostError, ModuleFailure } from '../kit/module.js'
 
 /** Connection errors that retrying cannot fix. */
-const final: ReadonlySet<ConnectErrorCode> = new Set([
+const permanentErrors: ReadonlySet<ConnectErrorCode> = new Set([
   'host-key-unknown',
   'host-key-changed',
   'host-key-revoked',
@@ -31,23 +31,23 @@ export interface RetryOptions {
 export async function pollHost(
   host: ApplyHost,
   script: Script,
-  accepts: (answer: Completed) => boolean,
+  accepts: (result: Completed) => boolean,
   { timeout, pause, attempt }: RetryOptions,
 ): Promise<Completed> {
   const end = Date.now() + timeout * 1000
   let last = 'it did not answer'
   let refused = 0
   for (;;) {
-    const left = end - Date.now()
-    if (left <= 0) throw new ModuleFailure(`the host was not back after ${timeout} s: ${last}`)
-    const timeoutMs = Math.ceil(Math.min(attempt * 1000, left))
+    const remainingMs = end - Date.now()
+    if (remainingMs <= 0) throw new ModuleFailure(`the host was not back after ${timeout} s: ${last}`)
+    const timeoutMs = Math.ceil(Math.min(attempt * 1000, remainingMs))
     try {
-      const answer = await host.run({ ...script, repeatable: true, timeoutMs })
-      if (accepts(answer)) return answer
+      const result = await host.run({ ...script, repeatable: true, timeoutMs })
+      if (accepts(result)) return result
       last =
-        answer.code === 0
+        result.code === 0
           ? 'it does not answer yet'
-          : answer.stderr.toString('utf8').trim() || `exit code ${answer.code}`
+          : result.stderr.toString('utf8').trim() || `exit code ${result.code}`
     } catch (error) {
       if (error instanceof ConnectError && error.code === 'auth') refused += 1
       if (!isTransient(error) || refused >= authTries) throw error
@@ -59,6 +59,6 @@ export async function pollHost(
 
 /** Returns whether an error may go away on retry. */
 export function isTransient(error: unknown): error is ConnectError | HostError {
-  if (error instanceof ConnectError) return !final.has(error.code)
+  if (error instanceof ConnectError) return !permanentErrors.has(error.code)
   return error instanceof HostError && error.kind !== 'aborted'
 }

@@ -3,7 +3,7 @@ import { type Change, defineModule } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { bool, name } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
-import { needSelinux } from './lib/selinux-tools.js'
+import { requireSelinux } from './lib/selinux-tools.js'
 
 const args = z.strictObject({
   name: name
@@ -21,7 +21,7 @@ const probeScript = shellScript(
   'probe-seboolean',
   'probe',
   ['name', 'ignore'],
-  `${needSelinux}said=$(getsebool "$name" 2>&1) || { printf '%s\\n' "$said" >&2; exit 1; }
+  `${requireSelinux}said=$(getsebool "$name" 2>&1) || { printf '%s\\n' "$said" >&2; exit 1; }
 printf '%s\\n' "$said"
 cat /var/lib/selinux/*/active/booleans.local /etc/selinux/*/modules/active/booleans.local 2>/dev/null |
   sed -n "s/^$name=/kept /p" | tail -n 1`,

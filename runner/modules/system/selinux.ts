@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import { linesOfAnswer, planEdit } from '../files/edit/edit.js'
+import { planEdit, probedLines } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
 import type { FileChanges } from '../files/lib/plan.js'
-import { type FileAnswer, probeFile } from '../files/lib/probe.js'
+import { type FileProbeResult, probeFile } from '../files/lib/probe.js'
 import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
 import { mustRun } from '../kit/outcome.js'
 import { name, path } from '../kit/schema.js'
@@ -35,7 +35,7 @@ setenforce "$value"`,
 )
 
 interface State {
-  readonly answer: FileAnswer
+  readonly answer: FileProbeResult
   readonly now: 'enforcing' | 'permissive' | 'disabled'
 }
 
@@ -48,10 +48,10 @@ interface Changes {
 /** Replaces a setting in the lines, or appends it if it is missing. */
 function withSetting(lines: readonly string[], key: string, value: string | undefined): readonly string[] {
   if (value === undefined) return lines
-  const isIt = (line: string) => line.trim().startsWith(`${key}=`)
-  const at = lines.findIndex(isIt)
+  const matches = (line: string) => line.trim().startsWith(`${key}=`)
+  const at = lines.findIndex(matches)
   if (at < 0) return [...lines, `${key}=${value}`]
-  return lines.flatMap((line, place) => (place === at ? [`${key}=${value}`] : isIt(line) ? [] : [line]))
+  return lines.flatMap((line, index) => (index === at ? [`${key}=${value}`] : matches(line) ? [] : [line]))
 }
 
 /** Returns whether a reboot is required, which is the only way to enable or disable SELinux. */
@@ -81,7 +81,7 @@ export const selinux = defineModule({
       if (args.state === 'disabled' && now === 'disabled') return undefined
       throw new ModuleFailure(`SELinux is not installed on this host: ${args.configfile} does not exist`)
     }
-    const before = linesOfAnswer(answer)
+    const before = probedLines(answer)
     const after = withSetting(withSetting(before.lines, 'SELINUX', args.state), 'SELINUXTYPE', args.policy)
     const file = planEdit({ backup: false }, answer, before, after)
     const live = now !== 'disabled' && args.state !== 'disabled' && now !== args.state

@@ -4,7 +4,7 @@ import { mustRun, outputText } from '../kit/outcome.js'
 import { bool, name, textList } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { joinWords } from '../kit/shell-words.js'
-import { needSelinux } from './lib/selinux-tools.js'
+import { requireSelinux } from './lib/selinux-tools.js'
 
 const args = z.strictObject({
   ports: textList
@@ -29,7 +29,7 @@ const probeScript = shellScript(
   'probe-seport',
   'probe',
   ['ignore', 'local'],
-  `${needSelinux}command -v semanage >/dev/null 2>&1 || { echo 'semanage is not installed on this host' >&2; exit 1; }
+  `${requireSelinux}command -v semanage >/dev/null 2>&1 || { echo 'semanage is not installed on this host' >&2; exit 1; }
 semanage port -l -n || exit 1
 if [ "$local" = yes ]; then
   echo local

@@ -1,10 +1,10 @@
 import { z } from 'zod'
-import { linesOfAnswer, planEdit } from '../files/edit/edit.js'
+import { planEdit, probedLines } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
 import { findPath } from '../files/lib/fragments.js'
 import { missingParent } from '../files/lib/missing-paths.js'
 import type { FileChanges } from '../files/lib/plan.js'
-import { type FileAnswer, probeFile } from '../files/lib/probe.js'
+import { type FileProbeResult, probeFile } from '../files/lib/probe.js'
 import { keepContext } from '../files/lib/selinux-context.js'
 import { reportDiskFull } from '../files/lib/temp-files.js'
 import type { Change } from '../kit/module.js'
@@ -145,7 +145,7 @@ export const swap = editsSharedFile({
     ],
   },
   args,
-  async probe(host, args: Args): Promise<{ answer: FileAnswer; swap: SwapState }> {
+  async probe(host, args: Args): Promise<{ answer: FileProbeResult; swap: SwapState }> {
     const [answer, { stdout }] = await Promise.all([
       probeFile(host, { path: args.fstab, follow: true, contentLimit: 1024 * 1024 }),
       host.query(probeScript({ path: args.path })),
@@ -153,7 +153,7 @@ export const swap = editsSharedFile({
     return { answer, swap: readSwapState(stdout.toString('utf8')) }
   },
   diff(args, { answer, swap }): Change<Changes> | undefined {
-    const before = linesOfAnswer(answer)
+    const before = probedLines(answer)
     const after =
       args.state === 'absent'
         ? stopSwapLines(before.lines, args.remove_lines)
@@ -212,8 +212,8 @@ function planOn(
   { active, fileBytes }: SwapState,
 ): { summary: string[]; data: Changes } | undefined {
   const make = fileBytes !== mibOf(args.size!) * 1024 * 1024
-  const on = active.some((one) => one.path === args.path)
-  if (on && !make) return undefined
+  const isActive = active.some((one) => one.path === args.path)
+  if (isActive && !make) return undefined
   const summary = [...(make ? [`make ${args.path} (${args.size})`] : []), `swap to ${args.path}`]
   return { summary, data: { on: { make } } }
 }

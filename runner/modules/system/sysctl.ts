@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { quote } from '../../transport/quote.js'
-import { linesOfAnswer } from '../files/edit/edit.js'
+import { probedLines } from '../files/edit/edit.js'
 import { joinLines } from '../files/edit/lines.js'
 import { printText, readText } from '../files/edit/text-file.js'
 import { applyFile } from '../files/lib/apply.js'
@@ -78,7 +78,7 @@ const setScript = shellScript('apply-sysctl', 'apply', ['file', 'value'], `print
 
 type Changes = { readonly file?: FileChanges; readonly set: boolean }
 
-const normal = (value: string) => value.trim().replace(/\s+/g, ' ')
+const normalize = (value: string) => value.trim().replace(/\s+/g, ' ')
 
 // Dots separate the path components, and a slash represents a dot within one, as in the interface name eth0.100.
 const kernelFile = (setting: string) =>
@@ -105,21 +105,23 @@ export const sysctl = editsSharedFile({
     )
     const reader = new Reader(stdout)
     const path = reader.must('file for the next boot')
-    const value = normal(reader.must('value'))
+    const value = normalize(reader.must('value'))
     return { answer: readText(reader, path), value: value === '' ? undefined : value }
   },
   diff(args, { answer, value }): Change<Changes> | undefined {
-    const before = linesOfAnswer(answer)
-    const isIt = (line: string) => line.replace(/\s*=.*$/s, '').trim() === args.name && line.includes('=')
-    const found = before.lines.filter(isIt)
-    const wanted = args.state === 'absent' ? [] : [`${args.name}=${normal(args.value!)}`]
+    const before = probedLines(answer)
+    const matches = (line: string) => line.replace(/\s*=.*$/s, '').trim() === args.name && line.includes('=')
+    const found = before.lines.filter(matches)
+    const wanted = args.state === 'absent' ? [] : [`${args.name}=${normalize(args.value!)}`]
     const kept =
-      found.length === wanted.length && found.every((l) => normal(l.replace(/\s*=\s*/, '=')) === wanted[0])
-    const at = before.lines.findIndex(isIt)
-    const others = before.lines.filter((line) => !isIt(line))
+      found.length === wanted.length && found.every((l) => normalize(l.replace(/\s*=\s*/, '=')) === wanted[0])
+    const at = before.lines.findIndex(matches)
+    const others = before.lines.filter((line) => !matches(line))
     const after = others.toSpliced(at < 0 ? others.length : at, 0, ...wanted)
     const set =
-      args.state === 'present' && (args.sysctl_set || args.reload === true) && value !== normal(args.value!)
+      args.state === 'present' &&
+      (args.sysctl_set || args.reload === true) &&
+      value !== normalize(args.value!)
     const unknown = set && value === undefined
     if (unknown && args.ignoreerrors && kept) return undefined
     const content = contentOf(joinLines(before, after))
@@ -128,13 +130,13 @@ export const sysctl = editsSharedFile({
       ? undefined
       : planFile({ attributes: {}, content, follow: true, edited: true, finish: run, parents: true }, answer)
     if (!file && !set) return undefined
-    const runtime = set ? [`set ${args.name} = ${normal(args.value!)}`] : []
+    const runtime = set ? [`set ${args.name} = ${normalize(args.value!)}`] : []
     return {
       summary: [...(file?.summary ?? []), ...runtime],
       differences: [
         ...(file?.differences ?? []),
         ...(set
-          ? [{ subject: args.name, before: `${value ?? ''}\n`, after: `${normal(args.value!)}\n` }]
+          ? [{ subject: args.name, before: `${value ?? ''}\n`, after: `${normalize(args.value!)}\n` }]
           : []),
       ],
       requires: [
@@ -150,7 +152,7 @@ export const sysctl = editsSharedFile({
     if (args.value === undefined) throw new ModuleFailure('the setting has no value')
     await mustRun(
       host,
-      setScript({ file: kernelFile(args.name), value: normal(args.value) }),
+      setScript({ file: kernelFile(args.name), value: normalize(args.value) }),
       `set ${args.name}`,
     )
     return {}
@@ -159,4 +161,4 @@ export const sysctl = editsSharedFile({
 })
 
 const setLine = ({ name: setting, value = '' }: Args) =>
-  `printf '%s\\n' ${quote(normal(value)).toString()} >${quote(kernelFile(setting)).toString()}`
+  `printf '%s\\n' ${quote(normalize(value)).toString()} >${quote(kernelFile(setting)).toString()}`

@@ -1,11 +1,11 @@
 import { z } from 'zod'
-import { linesOfAnswer, planText } from '../files/edit/edit.js'
+import { planText, probedLines } from '../files/edit/edit.js'
 import { printText, readText } from '../files/edit/text-file.js'
 import { applyFile } from '../files/lib/apply.js'
 import { onlyMode } from '../files/lib/attributes.js'
 import { applyPath } from '../files/lib/path-apply.js'
 import type { FileChanges } from '../files/lib/plan.js'
-import type { FileAnswer } from '../files/lib/probe.js'
+import type { FileProbeResult } from '../files/lib/probe.js'
 import { Reader } from '../files/lib/state.js'
 import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
 import { mustRun } from '../kit/outcome.js'
@@ -47,7 +47,7 @@ interface State {
   readonly link: string
   /** Whether the zone is installed on the host. */
   readonly known: boolean
-  readonly answer: FileAnswer
+  readonly answer: FileProbeResult
 }
 interface Changes {
   readonly link: boolean
@@ -74,7 +74,7 @@ export const timezone = defineModule({
   },
   diff(args, { link, known, answer }): Change<Changes> | undefined {
     const zone = link.replace(/^.*\/zoneinfo\//, '')
-    const [named = ''] = linesOfAnswer(answer).lines
+    const [named = ''] = probedLines(answer).lines
     const file =
       answer.file.kind === 'absent' || named === args.name
         ? undefined

@@ -110,10 +110,10 @@ export const user = defineModule({
   ansibleFields: ({ gid }) => (gid === undefined ? {} : { group: gid }),
   async probe(host, args: UserArgs): Promise<UserState> {
     const { name, state } = args
-    const asks = state === 'present' && shadowKeys.some((key) => args[key] !== undefined)
+    const needsShadow = state === 'present' && shadowKeys.some((key) => args[key] !== undefined)
     const values = {
       password: state === 'present' ? hashOf(args) : '',
-      shadow: asks ? 'yes' : 'no',
+      shadow: needsShadow ? 'yes' : 'no',
       home: args.home ?? '',
       key_file: keyFileOf(args),
       local: yesNo(args.local),
@@ -121,7 +121,7 @@ export const user = defineModule({
     const [same, ...lines] = outputText((await host.query(probeScript({ name, ...values }))).stdout).split(
       '\n',
     )
-    const shadow = asks ? readShadow(lines.shift() ?? '') : undefined
+    const shadow = needsShadow ? readShadow(lines.shift() ?? '') : undefined
     return {
       account: readAccount(lines),
       samePassword: same === 'same',
@@ -142,7 +142,7 @@ export const user = defineModule({
   async apply(host, args, { data }) {
     const { name } = args
     const { words, setsPassword } = data
-    const doing = words[0] ? `run ${words[0][0]} for ${name}` : `change the account of ${name}`
+    const action = words[0] ? `run ${words[0][0]} for ${name}` : `change the account of ${name}`
     const values = {
       words: words.map(joinWords).join(' && '),
       name,
@@ -158,7 +158,7 @@ export const user = defineModule({
       key_comment: args.ssh_key_comment ?? '',
       key_passphrase: args.ssh_key_passphrase ?? '',
     }
-    const { stdout } = await mustRun(host, applyScript(values), doing)
+    const { stdout } = await mustRun(host, applyScript(values), action)
     const lines = outputText(stdout).split('\n')
     return { ...accountFields(readAccount(lines)), ...readKey(lines) }
   },

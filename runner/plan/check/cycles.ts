@@ -16,49 +16,55 @@ export function checkCycles(
   inventory: Inventory,
   report: Report,
 ): void {
-  const own = new Set(tasks.flatMap((task) => task.layers))
-  const all = [...hosts.flatMap((host) => inventory.layersFor(host)), ...layers, ...own]
+  const taskLayers = new Set(tasks.flatMap((task) => task.layers))
+  const all = [...hosts.flatMap((host) => inventory.layersFor(host)), ...layers, ...taskLayers]
   const suspects = cycleCandidates(namesOf(new Set(all)))
   if (suspects.size === 0) return
-  const places = [[], ...[...own].filter((layer) => holdsAny(layer, suspects)).map((layer) => [layer])]
-  const scopes = places.map((more) => staticScopes(inventory, [...layers, ...more]))
+  const layerSets = [
+    [],
+    ...[...taskLayers].filter((layer) => definesAny(layer, suspects)).map((layer) => [layer]),
+  ]
+  const scopes = layerSets.map((extraLayers) => staticScopes(inventory, [...layers, ...extraLayers]))
   for (const scope of hosts.flatMap((host) => scopes.map((scopeOf) => scopeOf(host))))
-    for (const name of suspects) confirm(name, scope, report)
+    for (const name of suspects) confirmCycle(name, scope, report)
 }
 
-function holdsAny(layer: Layer, names: ReadonlySet<string>): boolean {
+function definesAny(layer: Layer, names: ReadonlySet<string>): boolean {
   return [...names].some((name) => layer.vars.has(name))
 }
 
 /** Maps each variable to the variables that any of its definitions references. */
 function namesOf(layers: Iterable<Layer>): Map<string, Set<string>> {
-  const needs = new Map<string, Set<string>>()
+  const dependencies = new Map<string, Set<string>>()
   for (const layer of layers)
     for (const [name, { value }] of layer.vars) {
       if (value.names.size === 0) continue
-      const known = needs.get(name) ?? new Set()
+      const known = dependencies.get(name) ?? new Set()
       for (const needed of value.names) known.add(needed)
-      needs.set(name, known)
+      dependencies.set(name, known)
     }
-  return needs
+  return dependencies
 }
 
 /** Returns the names that can reach a cycle, by repeatedly removing names with no remaining dependencies. */
-function cycleCandidates(needs: Map<string, Set<string>>): Set<string> {
-  const left = new Map(
-    [...needs].map(([name, needed]) => [name, new Set([...needed].filter((n) => needs.has(n)))]),
+function cycleCandidates(dependencies: Map<string, Set<string>>): Set<string> {
+  const remaining = new Map(
+    [...dependencies].map(([name, needed]) => [
+      name,
+      new Set([...needed].filter((n) => dependencies.has(n))),
+    ]),
   )
   for (let removed = true; removed; ) {
     removed = false
-    for (const [name, needed] of left) {
-      for (const each of needed) if (!left.has(each)) needed.delete(each)
-      if (needed.size === 0) removed = left.delete(name) || removed
+    for (const [name, needed] of remaining) {
+      for (const each of needed) if (!remaining.has(each)) needed.delete(each)
+      if (needed.size === 0) removed = remaining.delete(name) || removed
     }
   }
-  return new Set(left.keys())
+  return new Set(remaining.keys())
 }
 
-function confirm(start: string, scope: HostScope, report: Report): void {
+function confirmCycle(start: string, scope: HostScope, report: Report): void {
   const walk = (name: string, chain: readonly string[]): readonly string[] | undefined => {
     if (chain.includes(name)) return name === start ? [...chain, name] : undefined
     for (const needed of scope.explain(name)?.winner.value.names ?? []) {

@@ -14,8 +14,8 @@ export function checkDelegate(task: Task, inventory: Inventory, report: Report):
   const isGroup = inventory.groups.has(name)
   const digits = /\d+/g
   const guess = didYouMean(name, inventory.hosts.keys())
-  const isNeighbour = guess?.replace(digits, '#') === name.replace(digits, '#')
-  if (!isGroup && (guess === undefined || isNeighbour)) return
+  const differsOnlyInDigits = guess?.replace(digits, '#') === name.replace(digits, '#')
+  if (!isGroup && (guess === undefined || differsOnlyInDigits)) return
   report({
     code: 'structure',
     message: isGroup

@@ -22,8 +22,8 @@ import { checkAbsentGroups, hostsOf, type KnownHosts } from './hosts.js'
 import { checkInventory, inventoryLayers } from './inventory.js'
 import { checkLoops } from './loops.js'
 import { checkMisspelt } from './misspelt.js'
-import { addNames, checkLayers, checkNames, extendNames, type Known, namesOfPlay } from './names.js'
-import { answersOf, checkNotify } from './notify.js'
+import { addNames, checkLayers, checkNames, extendNames, type KnownNames, namesOfPlay } from './names.js'
+import { checkNotify, notifyTargetsOf } from './notify.js'
 import { checkSpecs } from './role-specs.js'
 import { templateOf } from './template.js'
 import { checkPlayValues, checkStrategy, checkTaskValues } from './values.js'
@@ -54,12 +54,14 @@ export function checkPlan(plan: Plan, options: CheckOptions): void {
   const tasks = new Map(plan.plays.map((play) => [play, allTasks(play)]))
   const produced = new Set<string>()
   for (const task of [...tasks.values()].flat()) addProduced(task, produced)
-  const everywhere = new Set([...names, ...produced])
-  const isLate = [...tasks.values()].flat().some((task) => hostMakers.has(task.action.module.name))
+  const allNames = new Set([...names, ...produced])
+  const hasDynamicHosts = [...tasks.values()]
+    .flat()
+    .some((task) => inventoryModules.has(task.action.module.name))
   const used = new Set<string>()
   const hosts: KnownHosts[] = []
   for (const play of plan.plays) {
-    const known = new Set(everywhere)
+    const known = new Set(allNames)
     for (const layer of play.layers) addNames(layer, known)
     for (const prompt of play.prompts) known.add(prompt.name)
     for (const layer of play.varsFilesOfHosts.flatMap((file) => file.possible)) addNames(layer, known)
@@ -73,15 +75,15 @@ export function checkPlan(plan: Plan, options: CheckOptions): void {
       checkInventory(inventory, anywhere, plan.library.functions.plugins, options.report)
     for (const name of inPlay.used) used.add(name)
     if (!options.hasInventory) continue
-    hosts.push(checkHosts(play, all, plan, produced, isLate ? onlyRoleValues(options) : options))
+    hosts.push(checkHosts(play, all, plan, produced, hasDynamicHosts ? onlyRoleValues(options) : options))
   }
   const { report } = options
-  if (!isLate) checkAbsentGroups(hosts, report)
+  if (!hasDynamicHosts) checkAbsentGroups(hosts, report)
   checkMisspelt({ ...options, inventory, tasks: [...tasks.values()].flat(), used }, report)
 }
 
 /** Extends `known` with the variables of all tasks, because a variable's references are resolved where it is used. */
-function withLayers(known: Known, tasks: readonly Task[]): Known {
+function withLayers(known: KnownNames, tasks: readonly Task[]): KnownNames {
   const names = new Set<string>()
   for (const layer of new Set(tasks.flatMap((task) => task.layers))) addNames(layer, names)
   return {
@@ -92,7 +94,7 @@ function withLayers(known: Known, tasks: readonly Task[]): Known {
 }
 
 /** Modules that add hosts and groups at run time, after which a pattern may match differently. */
-const hostMakers: ReadonlySet<string> = new Set(['add_host', 'group_by'])
+const inventoryModules: ReadonlySet<string> = new Set(['add_host', 'group_by'])
 
 /** Reports only invalid role variables and cycles. Used when the run may add hosts, groups and variables. */
 const onlyRoleValues = (options: CheckOptions): CheckOptions => ({
@@ -129,7 +131,7 @@ function checkHosts(
 function checkPlay(
   play: Play,
   tasks: readonly Task[],
-  { inPlay, anywhere }: { readonly inPlay: Known; readonly anywhere: Known },
+  { inPlay, anywhere }: { readonly inPlay: KnownNames; readonly anywhere: KnownNames },
   options: CheckOptions,
 ): void {
   const { report, files } = options
@@ -149,7 +151,7 @@ function checkPlay(
   checkPlayValues(play, report)
   checkStrategy(play, tasks, report)
   checkLayers([...play.layers, ...play.varsFilesOfHosts.flatMap((file) => file.possible)], anywhere, report)
-  const answers = answersOf([play, ...includesIn(play.nodes)].flatMap(({ handlers }) => handlers ?? []))
+  const answers = notifyTargetsOf([play, ...includesIn(play.nodes)].flatMap(({ handlers }) => handlers ?? []))
   const checked = new Set<Layer>()
   const seen = new Set<Keywords>()
   // Adjacent tasks usually share their layers and keywords, so check those only when they change.
@@ -157,14 +159,14 @@ function checkPlay(
   let keywords: Keywords | undefined
   let names = inPlay
   for (const task of tasks) {
-    const isElsewhere = task.layers !== layers
-    if (isElsewhere) {
+    const layersChanged = task.layers !== layers
+    if (layersChanged) {
       layers = task.layers
       names = extendNames(inPlay, layers)
       const fresh = layers.filter((layer) => !checked.has(layer) && checked.add(layer))
       checkLayers(fresh, anywhere, report)
     }
-    if (isElsewhere || task.keywords !== keywords) checkKeywords(task.keywords, names, report)
+    if (layersChanged || task.keywords !== keywords) checkKeywords(task.keywords, names, report)
     keywords = task.keywords
     checkTask(task, names, report)
     checkTaskValues(task, seen, report)
@@ -199,7 +201,7 @@ export function namesUsedBy(
   files: Files,
 ): ReadonlySet<string> {
   const used = new Set<string>()
-  const known: Known = { used, has: () => true, guess: () => undefined }
+  const known: KnownNames = { used, has: () => true, guess: () => undefined }
   const ignore: Report = () => undefined
   checkLayers(layers, known, ignore)
   for (const task of tasks) {
@@ -210,23 +212,23 @@ export function namesUsedBy(
   return used
 }
 
-function checkTask(task: Task, names: Known, report: Report): void {
+function checkTask(task: Task, names: KnownNames, report: Report): void {
   checkNames(valuesOf(task), names, report)
 }
 
 /** Returns a task's compiled values, except for the inheritable keywords. */
 export function valuesOf(task: Task): (Compiled | undefined)[] {
   const { action, loopControl } = task
-  const alone = [
+  const singleValues = [
     ...[task.name, task.loop, task.retries, task.delay, task.async, task.poll],
     ...[loopControl.label, loopControl.pause, loopControl.extended, loopControl.extendedAllItems],
   ]
   const conditions = action.kind === 'control' ? Object.values(action.conditions) : []
   const lists = [loopControl.breakWhen, task.notify, task.changedWhen, task.failedWhen, task.until]
-  return [alone, action.parts, ...conditions, ...lists].flat()
+  return [singleValues, action.parts, ...conditions, ...lists].flat()
 }
 
-function checkKeywords(keywords: Keywords, names: Known, report: Report): void {
+function checkKeywords(keywords: Keywords, names: KnownNames, report: Report): void {
   checkNames(keywords.environment, names, report)
   checkNames(keywords.when, names, report)
   for (const name of nearestWins) if (keywords[name]) checkNames([keywords[name]], names, report)

@@ -2,7 +2,7 @@ import type { Report } from '../../errors.js'
 import type { JinjaPlugins } from '../../expression/plugins.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import type { Layer } from '../../vars/layers.js'
-import { checkNames, type Known } from './names.js'
+import { checkNames, type KnownNames } from './names.js'
 
 /** Returns the distinct layers of all hosts, plus those of empty groups, which a run may add hosts to. */
 export function inventoryLayers(inventory: Inventory): ReadonlySet<Layer> {
@@ -19,20 +19,20 @@ export function inventoryLayers(inventory: Inventory): ReadonlySet<Layer> {
  */
 export function checkInventory(
   layers: ReadonlySet<Layer>,
-  known: Known,
+  known: KnownNames,
   plugins: JinjaPlugins | undefined,
   report: Report,
 ): void {
   const connection = [...layers].flatMap((layer) =>
     [...layer.vars.keys()].filter((name) => name.startsWith('ansible_')),
   )
-  const left = new Set([...known.used, ...connection])
-  for (const name of left)
+  const namesToCheck = new Set([...known.used, ...connection])
+  for (const name of namesToCheck)
     for (const layer of layers) {
       const value = layer.vars.get(name)?.value
       for (const problem of value?.problems?.(plugins) ?? []) report(problem)
       if (!value || value.names.size === 0) continue
       checkNames([value], known, report)
-      for (const needed of value.names) left.add(needed)
+      for (const needed of value.names) namesToCheck.add(needed)
     }
 }

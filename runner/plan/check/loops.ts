@@ -5,12 +5,16 @@ import type { PlanNode, Task } from '../plays.js'
  * Warns if a loop inside a looped include uses the same loop variable. The inner one shadows the outer one, which is rarely
  * intended. Ansible gives the same warning at run time.
  */
-export function checkLoops(nodes: readonly PlanNode[], report: Report, around: readonly Task[] = []): void {
+export function checkLoops(
+  nodes: readonly PlanNode[],
+  report: Report,
+  outerLoops: readonly Task[] = [],
+): void {
   for (const node of nodes) {
-    if (node.kind === 'block') checkLoops([...node.block, ...node.rescue, ...node.always], report, around)
+    if (node.kind === 'block') checkLoops([...node.block, ...node.rescue, ...node.always], report, outerLoops)
     if (node.kind !== 'task' && node.kind !== 'include') continue
     const task = node.kind === 'task' ? node : node.task
-    const outer = task.loop && around.find(({ loopControl }) => sameItem(loopControl, task.loopControl))
+    const outer = task.loop && outerLoops.find(({ loopControl }) => sameItem(loopControl, task.loopControl))
     if (outer)
       report({
         code: 'structure',
@@ -19,7 +23,8 @@ export function checkLoops(nodes: readonly PlanNode[], report: Report, around: r
         hint: `rename one of them: loop_control: { loop_var: … }`,
         severity: 'warning',
       })
-    if (node.kind === 'include') checkLoops(node.children, report, task.loop ? [...around, task] : around)
+    if (node.kind === 'include')
+      checkLoops(node.children, report, task.loop ? [...outerLoops, task] : outerLoops)
   }
 }
 

@@ -27,29 +27,29 @@ export function checkMisspelt(settings: Settings, report: Report): void {
   if (options.size === 0) return
   const renamed = [...formerNames].filter(([name]) => options.has(name))
   for (const former of formerNames.values()) options.add(former)
-  const ofInventory = new Map<string, Span | undefined>()
+  const inventoryNames = new Map<string, Span | undefined>()
   for (const layer of inventory)
-    for (const [name, { origin }] of layer.vars) ofInventory.set(name, origin.span)
+    for (const [name, { origin }] of layer.vars) inventoryNames.set(name, origin.span)
   let files: ReadonlySet<SourceFile> | undefined
-  for (const name of new Set([...ofInventory.keys(), ...extraVars.keys()])) {
+  for (const name of new Set([...inventoryNames.keys(), ...extraVars.keys()])) {
     if (options.has(name) || used.has(name)) continue
-    const isExtra = extraVars.has(name) && !ofInventory.has(name)
-    const isTyped = isExtra && !extraVarsOfFiles?.has(name)
-    const meant =
-      [...(isTyped ? playbookOptions : [])].find((option) => isNear(name, option)) ??
+    const isExtra = extraVars.has(name) && !inventoryNames.has(name)
+    const isOnCommandLine = isExtra && !extraVarsOfFiles?.has(name)
+    const suggestion =
+      [...(isOnCommandLine ? playbookOptions : [])].find((option) => isNear(name, option)) ??
       [...options].find((option) => isTypo(name, option)) ??
       renamed.find(([option]) => hasOtherPrefix(name, option))?.[0]
-    if (meant === undefined) continue
+    if (suggestion === undefined) continue
     files ??= filesOf(tasks, inventory)
     if (isRead(name, files)) continue
     // An `-e` file may be shared with other playbooks, so a plural such as `namespaces` in it is only a warning.
-    const isError = playbookOptions.size > 0 && (isTyped || (isExtra && name !== `${meant}s`))
-    const span = ofInventory.get(name)
+    const isError = playbookOptions.size > 0 && (isOnCommandLine || (isExtra && name !== `${suggestion}s`))
+    const span = inventoryNames.get(name)
     report({
       code: 'unused-variable',
       message: `${span ? '' : '-e: '}nothing uses the variable '${name}'`,
       span,
-      hint: `did you mean '${meant}'?${isError ? ' If the variable is your own, give it a default in the inventory' : ''}`,
+      hint: `did you mean '${suggestion}'?${isError ? ' If the variable is your own, give it a default in the inventory' : ''}`,
       ...(!isError && { severity: 'warning' }),
     })
   }

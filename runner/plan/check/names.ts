@@ -7,18 +7,18 @@ import type { Layer } from '../../vars/layers.js'
  * Extends the known names with the variables of a task's layers. It copies nothing per task, and play-level suggestions are
  * cached, so the cost of the check stays linear in the number of tasks.
  */
-export function extendNames(known: Known, layers: readonly Layer[]): Known {
-  const own = (): string[] => layers.flatMap((layer) => [...layer.vars.keys()])
+export function extendNames(known: KnownNames, layers: readonly Layer[]): KnownNames {
+  const layerNames = (): string[] => layers.flatMap((layer) => [...layer.vars.keys()])
   return {
     used: known.used,
     has: (name) =>
       known.has(name) || layers.some((layer) => layer.vars.has(name) || layer.aliases?.has(name)),
-    guess: (name) => didYouMean(name, own()) ?? known.guess(name),
+    guess: (name) => didYouMean(name, layerNames()) ?? known.guess(name),
   }
 }
 
 /** Wraps the names that are defined throughout a play. `used` collects the names that the checks look up. */
-export function namesOfPlay(names: ReadonlySet<string>, functions: RoleFunctions): Known {
+export function namesOfPlay(names: ReadonlySet<string>, functions: RoleFunctions): KnownNames {
   const guesses = new Map<string, string | undefined>()
   return {
     used: new Set(),
@@ -30,7 +30,7 @@ export function namesOfPlay(names: ReadonlySet<string>, functions: RoleFunctions
   }
 }
 
-export interface Known {
+export interface KnownNames {
   readonly used: Set<string>
   has(name: string): boolean
   /** Suggests a known name for a misspelled one. */
@@ -38,7 +38,11 @@ export interface Known {
 }
 
 /** Reports each undefined variable at its source location. */
-export function checkNames(compiled: readonly (Compiled | undefined)[], known: Known, report: Report): void {
+export function checkNames(
+  compiled: readonly (Compiled | undefined)[],
+  known: KnownNames,
+  report: Report,
+): void {
   for (const value of compiled) {
     if (!value || value.names.size === 0) continue
     for (const name of value.names) {
@@ -58,7 +62,7 @@ export function checkNames(compiled: readonly (Compiled | undefined)[], known: K
 }
 
 /** Reports undefined variables in the values of these layers. */
-export function checkLayers(layers: readonly Layer[], known: Known, report: Report): void {
+export function checkLayers(layers: readonly Layer[], known: KnownNames, report: Report): void {
   for (const layer of layers)
     checkNames(
       [...layer.vars.values()].map((variable) => variable.value),

@@ -5,32 +5,32 @@ import { type Handler, type Task, taskOfHandler } from '../plays.js'
 import { tagPattern } from '../read/tag-pattern.js'
 
 /** The strings that notify the handlers of a play: their names, `role : name`, and their topics. */
-export interface Answers {
+export interface NotifyTargets {
   readonly names: ReadonlySet<string>
   /** Patterns for handler names that contain templates. */
   readonly patterns: readonly RegExp[]
 }
 
-export function answersOf(handlers: readonly Handler[]): Answers {
+export function notifyTargetsOf(handlers: readonly Handler[]): NotifyTargets {
   const tasks = handlers.map(taskOfHandler)
-  const named = tasks.flatMap(({ name, role }) => (name ? [{ name, role }] : []))
+  const namedHandlers = tasks.flatMap(({ name, role }) => (name ? [{ name, role }] : []))
   const spellings = (text: string, role: Task['role']): string[] =>
     role ? [text, `${role.name} : ${text}`] : [text]
   return {
     names: new Set([
-      ...named.flatMap(({ name, role }) =>
+      ...namedHandlers.flatMap(({ name, role }) =>
         name.constant ? spellings(String(name.constant.value), role) : [],
       ),
       ...tasks.flatMap(({ listen }) => listen),
     ]),
-    patterns: named.flatMap(({ name, role }) =>
+    patterns: namedHandlers.flatMap(({ name, role }) =>
       name.constant ? [] : spellings(String(name.written ?? '<%= %>'), role).map(tagPattern),
     ),
   }
 }
 
 /** Reports each constant `notify` name that matches no handler. */
-export function checkNotify(task: Task, { names, patterns }: Answers, report: Report): void {
+export function checkNotify(task: Task, { names, patterns }: NotifyTargets, report: Report): void {
   for (const name of task.notify) {
     const text = constantText(name)
     if (text === undefined || names.has(text) || patterns.some((pattern) => pattern.test(text))) continue

@@ -31,7 +31,7 @@ export function checkSpecs(nodes: readonly PlanNode[], checks: SpecChecks): void
   const checked = new Set<Variable>()
   const scopeOf = staticScopes(checks.inventory, checks.layers)
   const scopes = checks.hosts.map((host) => [host, scopeOf(host)] as const)
-  for (const task of nodes.flatMap(certain)) {
+  for (const task of nodes.flatMap(unconditionalTasks)) {
     if (task.action.module !== validateArgumentSpecModule || task.action.parts.length > 0) continue
     const { argument_spec } = task.action.args.constant!.value as {
       argument_spec: Readonly<Record<string, ArgumentOption>>
@@ -45,40 +45,40 @@ export function checkSpecs(nodes: readonly PlanNode[], checks: SpecChecks): void
 }
 
 /** Returns the tasks that run unconditionally: those that do not depend on a condition, a loop or a failure. */
-function certain(node: PlanNode): Task[] {
+function unconditionalTasks(node: PlanNode): Task[] {
   if (node.kind === 'task') return node.keywords.when.length === 0 ? [node] : []
-  if (node.kind === 'block') return [...node.block, ...node.always].flatMap(certain)
+  if (node.kind === 'block') return [...node.block, ...node.always].flatMap(unconditionalTasks)
   if (node.kind !== 'include' || node.task.loop || node.task.keywords.when.length > 0) return []
-  return node.children.flatMap(certain)
+  return node.children.flatMap(unconditionalTasks)
 }
 
-interface At {
+interface CheckContext {
   readonly host: string
   readonly scope: HostScope
   readonly task: Task
   readonly checked: Set<Variable>
 }
 
-function checkVariable(name: string, option: ArgumentOption, at: At, report: Report): void {
-  const winner = at.scope.explain(name)?.winner
+function checkVariable(name: string, option: ArgumentOption, context: CheckContext, report: Report): void {
+  const winner = context.scope.explain(name)?.winner
   if (!winner) {
     if (option.required)
       report({
         code: 'undefined-variable',
-        message: `role '${at.task.role?.name}' requires the variable '${name}', and nothing defines it for ${at.host}`,
-        span: at.task.span,
+        message: `role '${context.task.role?.name}' requires the variable '${name}', and nothing defines it for ${context.host}`,
+        span: context.task.span,
         hint: `its description: ${[option.description ?? 'required'].flat().join(' ')}`,
       })
     return
   }
   const { value, origin } = winner
-  if (!value.constant || at.checked.has(winner)) return
-  at.checked.add(winner)
+  if (!value.constant || context.checked.has(winner)) return
+  context.checked.add(winner)
   const span = value.span ?? origin.span
   for (const message of checkOption(name, option, typedValue(value.constant.value, option)))
     report({
       code: 'bad-argument',
-      message: `${message} (argument spec of role '${at.task.role?.name}')`,
+      message: `${message} (argument spec of role '${context.task.role?.name}')`,
       span,
     })
   const raw = value.span?.file.text.slice(value.span.start, value.span.end)

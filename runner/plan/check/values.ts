@@ -20,9 +20,9 @@ const port: Rule = (value) => {
   return isPort ? undefined : { wanted: 'a port from 1 to 65535' }
 }
 
-const share: Rule = (value) => {
-  const isShare = /^\d+(\.\d+)?%?$/.test(String(value))
-  return isShare ? undefined : { wanted: 'a number or a percentage' }
+const countOrPercent: Rule = (value) => {
+  const isValid = /^\d+(\.\d+)?%?$/.test(String(value))
+  return isValid ? undefined : { wanted: 'a number or a percentage' }
 }
 
 const batch: Rule = (value) =>
@@ -89,7 +89,7 @@ export function checkTaskValues(task: Task, seen: Set<Keywords>, report: Report)
 
 export function checkPlayValues(play: Play, report: Report): void {
   for (const size of play.serial) check('serial', size, batch, report)
-  check('max_fail_percentage', play.maxFailPercentage, share, report)
+  check('max_fail_percentage', play.maxFailPercentage, countOrPercent, report)
   check('force_handlers', play.forceHandlers, flag, report)
 }
 

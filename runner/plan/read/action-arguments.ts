@@ -81,22 +81,22 @@ function checkConstants(
   const written = Object.fromEntries(constants.map(([key, value]) => [key, value.constant?.value]))
   const given = mayBeAnsible(entry.keySpan.file) ? withSamplePaths(found.module, written) : written
   const isAnsible = isJinja(entry.keySpan.file)
-  const first = judge(found.module.args, given)
-  const verdict =
+  const first = validateCached(found.module.args, given)
+  const validation =
     first.issues && isAnsible
-      ? judge(found.module.args, coerceAnsibleArgs(found.module.args, given) as typeof given)
+      ? validateCached(found.module.args, coerceAnsibleArgs(found.module.args, given) as typeof given)
       : first
-  if (!verdict.issues) {
-    checkDigits(found, args, verdict.data, isAnsible ? 'warning' : 'error', reader)
+  if (!validation.issues) {
+    checkDigits(found, args, validation.data, isAnsible ? 'warning' : 'error', reader)
     return
   }
   const shape = shapeOf(found.module.args)
-  for (const issue of verdict.issues) {
+  for (const issue of validation.issues) {
     const name = String(issue.path[0] ?? '')
     // A constraint across several arguments may be satisfied by one whose value is not known yet.
     const value = constants.find(([key]) => key === name)?.[1].constant?.value
-    const isRule = dynamic.size > 0 && shape?.[name]?.safeParse(value).success
-    if (isRule || dynamic.has(name) || (name === '' && dynamic.size > 0)) continue
+    const isCrossFieldError = dynamic.size > 0 && shape?.[name]?.safeParse(value).success
+    if (isCrossFieldError || dynamic.has(name) || (name === '' && dynamic.size > 0)) continue
     const at: Node | undefined = args.find((arg) => arg.key === name)?.value
     reader.report({
       code: 'bad-argument',
@@ -111,28 +111,28 @@ function checkConstants(
 }
 
 /** The result of validating arguments: the parsed data or the problems. */
-interface Verdict {
+interface Validation {
   readonly data?: unknown
   readonly issues?: readonly Problem[]
 }
 
-const verdicts = new WeakMap<z.ZodType, Map<string, Verdict>>()
+const validationCache = new WeakMap<z.ZodType, Map<string, Validation>>()
 
 /** The cache size per module. With more distinct argument sets than this, repeats are unlikely. */
-const mostVerdicts = 200
+const maxCachedValidations = 200
 
 /** Validates arguments, with caching. Many tasks have identical constant arguments and differ only in their templates. */
-function judge(schema: z.ZodType, args: Readonly<Record<string, unknown>>): Verdict {
-  const known = verdicts.get(schema) ?? new Map<string, Verdict>()
-  verdicts.set(schema, known)
+function validateCached(schema: z.ZodType, args: Readonly<Record<string, unknown>>): Validation {
+  const known = validationCache.get(schema) ?? new Map<string, Validation>()
+  validationCache.set(schema, known)
   // Do not cache NaN, which JSON turns into null, or long arguments, which rarely repeat.
   const key = Object.values(args).some(Number.isNaN) ? '' : JSON.stringify(args)
-  const verdict = known.get(key) ?? validate(schema, args)
-  if (key !== '' && key.length < 500 && known.size < mostVerdicts) known.set(key, verdict)
-  return verdict
+  const validation = known.get(key) ?? validate(schema, args)
+  if (key !== '' && key.length < 500 && known.size < maxCachedValidations) known.set(key, validation)
+  return validation
 }
 
-function validate(schema: z.ZodType, args: unknown): Verdict {
+function validate(schema: z.ZodType, args: unknown): Validation {
   const parsed = schema.safeParse(args)
   return parsed.success ? { data: parsed.data } : { issues: problemsOf(parsed.error) }
 }

@@ -12,7 +12,7 @@ export const directives: ReadonlySet<string> = new Set(
 const prefixes = ['ansible.builtin.', 'ansible.legacy.', 'community.general.', 'ansible.posix.']
 
 /** Strips a known collection prefix, so that `ansible.builtin.copy` becomes `copy`. */
-export function plainName(key: string): string {
+export function shortName(key: string): string {
   if (!key.includes('.')) return key
   const prefix = prefixes.find((candidate) => key.startsWith(candidate))
   return prefix ? key.slice(prefix.length) : key
@@ -27,7 +27,7 @@ export type FoundModule =
 export function lookUpModule(key: string, library: Library): FoundModule | undefined {
   const module = library.replaced?.has(key)
     ? library.replaced.get(key)
-    : (findControl(plainName(key)) ?? findInLibrary(plainName(key), library))
+    : (findControl(shortName(key)) ?? findInLibrary(shortName(key), library))
   return module && (isControl(module) ? { kind: 'control', module } : { kind: 'module', module })
 }
 
@@ -38,7 +38,7 @@ interface ActionNames {
 
 /** The names of all modules and directives. */
 export const actionNames = (library: Library): ActionNames => ({
-  has: (key) => directives.has(plainName(key)) || lookUpModule(key, library) !== undefined,
+  has: (key) => directives.has(shortName(key)) || lookUpModule(key, library) !== undefined,
   get names() {
     return [...directives, ...moduleNames(library)]
   },

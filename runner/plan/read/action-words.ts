@@ -11,7 +11,7 @@ export function isAction(key: string): boolean {
 }
 
 /** Rewrites `action` or `local_action` into a regular module entry. `local_action` also adds `delegate_to: localhost`. */
-export function spelledOut(
+export function expandAction(
   entry: MappingEntry,
   mapping: MappingNode,
   reader: Reader,
@@ -49,13 +49,13 @@ export function computedModule(
   const written = value.kind === 'mapping' ? nodeOf(value, 'module') : value
   const [, word = '', rest] = (written?.kind === 'scalar' && firstWord.exec(String(written.value))) || []
   if (!written || !isTemplate(textNode(word, written.span))) return undefined
-  const named = (name: string): MappingEntry => {
+  const entryFor = (name: string): MappingEntry => {
     const node = textNode(`${name} ${rest}`.trimEnd(), written.span)
     if (value.kind !== 'mapping') return { ...entry, value: node }
     const entries = value.entries.map((each) => (each.value === written ? { ...each, value: node } : each))
     return { ...entry, value: { ...value, entries } }
   }
-  return { name: textNode(word, written.span), named }
+  return { name: textNode(word, written.span), named: entryFor }
 }
 
 export function moduleEntry(entry: MappingEntry, reader: Reader): MappingEntry | undefined {

@@ -32,7 +32,7 @@ export function readAction(
     ),
     defaults.get(found.module.name) ?? [],
     extraArguments(task, reader),
-    ownArguments(found, entry, reader),
+    entryArguments(found, entry, reader),
   ].map((source) =>
     'kind' in source
       ? computedArguments(found, readValue(source, reader))
@@ -68,11 +68,11 @@ export function readAction(
       entry,
       reader,
     )
-  const whole =
+  const compiledArgs =
     computed.length === 0
       ? combine(values, entry, reader)
       : mergeArguments(sources.map((source) => ('evaluate' in source ? source : written(source))))
-  const compiled = errors[0] ? failing(errors[0]) : whole
+  const compiled = errors[0] ? failingValue(errors[0]) : compiledArgs
   const argumentNames = [...args.map((arg) => arg.key), ...computed.map(() => computedName)]
   const parts = [...values.map(([, value]) => value), ...computed]
   return found.kind === 'control'
@@ -94,7 +94,7 @@ function withErrorAsValue(compiled: Compiled): Compiled {
   return { ...compiled, evaluate }
 }
 
-const failing = ({ message, span, hint }: Diagnostic): Compiled => ({
+const failingValue = ({ message, span, hint }: Diagnostic): Compiled => ({
   names: new Set(),
   span,
   evaluate() {
@@ -113,11 +113,11 @@ function extraArguments(task: MappingNode, reader: Reader): readonly MappingEntr
 }
 
 /** Merges two argument lists. Entries in `own` take precedence. */
-function mergeEntries(own: readonly MappingEntry[], more: readonly MappingEntry[]): MappingEntry[] {
-  return [...own, ...more.filter(({ key }) => !own.some((each) => each.key === key))]
+function mergeEntries(primary: readonly MappingEntry[], extra: readonly MappingEntry[]): MappingEntry[] {
+  return [...primary, ...extra.filter(({ key }) => !primary.some((each) => each.key === key))]
 }
 
-function ownArguments(
+function entryArguments(
   found: FoundModule,
   { value, keySpan }: MappingEntry,
   reader: Reader,

@@ -171,7 +171,7 @@ export function readValue(node: Node, reader: Reader): Compiled {
 }
 
 /** Returns a reader that downgrades errors to warnings. */
-export const onlyWarning = (reader: Reader): Reader => ({
+export const withErrorsAsWarnings = (reader: Reader): Reader => ({
   ...reader,
   report: deferred(reader.report),
 })

@@ -25,9 +25,9 @@ const role = {
     .describe('Validate the variables against the argument spec of the role.'),
 }
 
-const later =
+const dynamicNote =
   'Included during the run, so the name may contain templates. `when` and `loop` apply to the include itself.'
-const now =
+const staticNote =
   'Imported before the run, so the name must be fixed. `when` and `tags` apply to each imported task.'
 
 /** The documentation of a directive, for `tsplay doc` and the manual. The planner handles directives itself. */
@@ -70,7 +70,7 @@ export const directiveDocs: readonly Directive[] = [
     name: 'import_role',
     doc: {
       summary: 'Import the tasks of a role',
-      description: now,
+      description: staticNote,
       examples: ['- import_role: { name: ntp }'],
     },
     args: z.object(role),
@@ -79,7 +79,7 @@ export const directiveDocs: readonly Directive[] = [
     name: 'import_tasks',
     doc: {
       summary: 'Import tasks from a file',
-      description: now,
+      description: staticNote,
       examples: ['- import_tasks: ufw.yaml'],
     },
     args: z.object({ file }),
@@ -89,7 +89,7 @@ export const directiveDocs: readonly Directive[] = [
     name: 'include_role',
     doc: {
       summary: 'Include a role dynamically',
-      description: later,
+      description: dynamicNote,
       examples: ['- include_role: { name: "<%= item %>" }\n  loop: [ntp, ufw]'],
     },
     args: z.object({ ...role, apply }),
@@ -98,7 +98,7 @@ export const directiveDocs: readonly Directive[] = [
     name: 'include_tasks',
     doc: {
       summary: 'Include tasks from a file dynamically',
-      description: later,
+      description: dynamicNote,
       examples: ['- include_tasks: <%= facts.os.family %>.yaml'],
     },
     args: z.object({ file, apply }),

@@ -6,12 +6,12 @@ import type { MappingNode, Node } from '../../syntax/node.js'
 import { toPlain } from '../../syntax/read.js'
 import type { Layer } from '../../vars/layers.js'
 import { variablesFromNode } from '../../vars/variables.js'
-import type { Block, Handler, Included, PlanNode, RoleAsk, Task } from '../plays.js'
+import type { Block, Handler, Included, PlanNode, RoleInvocation, Task } from '../plays.js'
 import { type ParseContext, type PlayParts, type Reader, staticContext } from './context.js'
 import { onlyHandlers } from './include/handlers.js'
 import { extendContext, inheritKeywords } from './inherit.js'
 import { supported } from './keywords.js'
-import { decidedCondition } from './possible-values.js'
+import { staticConditionValue } from './possible-values.js'
 import { ansibleLayers, ownVariables, type RoleUse, withRoles } from './role/layers.js'
 import { readRole } from './role/role.js'
 import type { Role } from './role/types.js'
@@ -28,17 +28,17 @@ export interface RoleImport {
   readonly isImport: boolean
   /** Whether the argument spec is validated before the first task (`rolespec_validate`). */
   readonly isValidated: boolean
-  readonly ask: RoleAsk
+  readonly ask: RoleInvocation
   readonly vars: Layer | undefined
 }
 
-const nothing: Included = { children: [], exposes: [], secrets: [] }
+const emptyInclude: Included = { children: [], exposes: [], secrets: [] }
 
 /** Loads a role for `import_role` or `include_role`. Returns its tasks and registers its handlers. */
 export function importRole(wanted: RoleImport, context: ParseContext, reader: Reader): Included {
   const { names, span, isPublic, isImport, isValidated, ask, vars } = wanted
   const role = readRole(names.name!, span, context, reader, names)
-  if (!role) return nothing
+  if (!role) return emptyInclude
   const { play, exports } = context
   const use = { role, vars: vars && { ...vars, name: 'role-vars' as const } }
   const { nodes, roles, handlers } = readRoleTasks(use, ask, span, context, reader, isValidated)
@@ -70,19 +70,19 @@ export function readRoleEntry(
   reader: Reader,
   dependents: readonly string[] = [],
 ): ReadRole {
-  const decided = written.kind === 'mapping' ? decidedCondition(written, reader) : undefined
-  if (decided === false) return noRole
+  const staticCondition = written.kind === 'mapping' ? staticConditionValue(written, reader) : undefined
+  if (staticCondition === false) return noRole
   // Without its condition, the entry is a duplicate of a plain one.
   const node =
-    decided && written.kind === 'mapping'
+    staticCondition && written.kind === 'mapping'
       ? { ...written, entries: written.entries.filter(({ key }) => key !== 'when') }
       : written
   const mapping = node.kind === 'mapping' ? node : undefined
   const nameNode = mapping ? (nodeOf(mapping, 'role') ?? nodeOf(mapping, 'name')) : node
   const name = nameNode && staticText(nameNode, 'the name of a role', staticContext(context), reader)
   const dependent = dependents.at(-1)
-  const near = dependent === undefined ? context : { ...context, role: { path: dependent } }
-  const role = name ? readRole(name, nameNode.span, near, reader) : undefined
+  const searchContext = dependent === undefined ? context : { ...context, role: { path: dependent } }
+  const role = name ? readRole(name, nameNode.span, searchContext, reader) : undefined
   if (!role) return noRole
   const params = mapping && roleParameters(mapping, !role.isJinja, reader)
   if (mapping) checkKeys(mapping, 'role', reader, { has: (key) => params?.vars.has(key) ?? false, names: [] })
@@ -109,8 +109,8 @@ function entryKey(node: Node): string {
 /** Returns a role entry's parameters: all keys that are not keywords and, for a JavaScript role, its `vars`. */
 function roleParameters(mapping: MappingNode, withVars: boolean, reader: Reader): Layer | undefined {
   const vars = withVars ? nodeOf(mapping, 'vars') : undefined
-  const own = mapping.entries.filter(({ key }) => !supported.role.has(key) && key !== 'name')
-  const entries = [...(vars?.kind === 'mapping' ? vars.entries : []), ...own]
+  const paramEntries = mapping.entries.filter(({ key }) => !supported.role.has(key) && key !== 'name')
+  const entries = [...(vars?.kind === 'mapping' ? vars.entries : []), ...paramEntries]
   if (entries.length === 0) return undefined
   return {
     name: 'role-params',
@@ -121,7 +121,7 @@ function roleParameters(mapping: MappingNode, withVars: boolean, reader: Reader)
 /** @param dependents the chain of roles that reached this one only through `dependencies`, for detecting cycles */
 function readRoleTasks(
   use: RoleUse,
-  ask: RoleAsk,
+  ask: RoleInvocation,
   span: Span,
   context: ParseContext,
   reader: Reader,
@@ -139,10 +139,10 @@ function readRoleTasks(
     })
     return noRole
   }
-  const within = extendContext(context, { roles: [...parents, use] })
-  const dependencies = role.dependencies.map((node) => readRoleEntry(node, within, reader, chain))
+  const roleContext = extendContext(context, { roles: [...parents, use] })
+  const dependencies = role.dependencies.map((node) => readRoleEntry(node, roleContext, reader, chain))
   const before = dependencies.flatMap((found) => found.roles)
-  const inner = extendContext(within, {
+  const inner = extendContext(roleContext, {
     role: {
       name: role.name,
       path: role.path,
@@ -161,10 +161,10 @@ function readRoleTasks(
     ...(isValidated ? specCheck(role, span, inner, reader) : []),
     ...(role.tasks ? readTaskFile(role.tasks, span, inner, reader) : []),
   ]
-  const own: Block = { kind: 'block', order, span, block, rescue: [], always: [], ask }
+  const roleBlock: Block = { kind: 'block', order, span, block, rescue: [], always: [], ask }
   const handlers = role.isJinja ? readHandlers(role, span, inner, reader) : []
   return {
-    nodes: [...dependencies.flatMap((found) => found.nodes), own],
+    nodes: [...dependencies.flatMap((found) => found.nodes), roleBlock],
     roles: [...before, role],
     handlers: [...dependencies.flatMap((found) => found.handlers), handlers],
   }

@@ -27,9 +27,13 @@ export function includedNames(
   const parsed = includeVarsModule.args.safeParse(action.args.constant.value)
   if (!parsed.success) return []
   const args = parsed.data as IncludeVarsArgs
-  const isMade = [args.file, args.dir].some((path) => path && isAbsolute(path) && !exists(path, reader))
+  const isCreatedLater = [args.file, args.dir].some(
+    (path) => path && isAbsolute(path) && !exists(path, reader),
+  )
   const report: Reader['report'] = (diagnostic) => reader.report({ span: where?.span, ...diagnostic })
-  const vars = isMade ? undefined : readIncludedVars(args, folders, namesOnly(reader.files), report).vars
+  const vars = isCreatedLater
+    ? undefined
+    : readIncludedVars(args, folders, namesOnly(reader.files), report).vars
   return args.name === undefined ? [...(vars?.keys() ?? [])] : [args.name]
 }
 

@@ -26,8 +26,8 @@ export const noKeywords: Keywords = {
 /** Keywords for which a child's value replaces the inherited one. */
 export const nearestWins = [...inheritable, 'delegate_to', 'delegate_facts'] as const
 
-const nearest: ReadonlySet<string> = new Set(nearestWins)
-const isNearestWins = (key: string): key is (typeof nearestWins)[number] => nearest.has(key)
+const nearestWinsSet: ReadonlySet<string> = new Set(nearestWins)
+const isNearestWins = (key: string): key is (typeof nearestWins)[number] => nearestWinsSet.has(key)
 
 /**
  * Combines the keywords of a play, block, role or task with the inherited ones.
@@ -39,18 +39,22 @@ export function inheritKeywords(
   reader: Reader,
   where?: StaticContext,
 ): Keywords {
-  const own: { -readonly [K in keyof Keywords]?: Keywords[K] } = {}
+  const overrides: { -readonly [K in keyof Keywords]?: Keywords[K] } = {}
   for (const { key, value } of mapping.entries) {
-    if (isNearestWins(key)) own[key] = readValue(value, reader)
-    else if (key === 'environment') own.environment = [...outer.environment, readValue(value, reader)]
-    else if (key === 'when') own.when = [...outer.when, ...readConditions(value, reader)]
-    else if (key === 'notify') own.notify = readNames(value, reader)
-    else if (key === 'tags') own.tags = [...new Set([...outer.tags, ...readTags(value, reader, where)])]
+    if (isNearestWins(key)) overrides[key] = readValue(value, reader)
+    else if (key === 'environment') overrides.environment = [...outer.environment, readValue(value, reader)]
+    else if (key === 'when') overrides.when = [...outer.when, ...readConditions(value, reader)]
+    else if (key === 'notify') overrides.notify = readNames(value, reader)
+    else if (key === 'tags') overrides.tags = [...new Set([...outer.tags, ...readTags(value, reader, where)])]
     else if (key === 'module_defaults')
-      own.module_defaults = readModuleDefaults(value, own.module_defaults ?? outer.module_defaults, reader)
+      overrides.module_defaults = readModuleDefaults(
+        value,
+        overrides.module_defaults ?? outer.module_defaults,
+        reader,
+      )
   }
   // Most tasks set no keywords, so they share the inherited object.
-  return Object.keys(own).length > 0 ? { ...outer, ...own } : outer
+  return Object.keys(overrides).length > 0 ? { ...outer, ...overrides } : outer
 }
 
 /** Parses tags from a list or a comma-separated string. */

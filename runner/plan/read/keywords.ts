@@ -1,5 +1,5 @@
 /** The places where keywords can appear. */
-export type Place =
+export type KeywordContext =
   | 'play'
   | 'import_playbook'
   | 'apply'
@@ -28,10 +28,18 @@ export const inheritable = [
   'timeout',
 ] as const
 
-const everywhere = [...inheritable, 'collections', 'module_defaults', 'name', 'vars', 'environment', 'tags']
-const taskLike = [...everywhere, 'when', 'delegate_to', 'delegate_facts']
+const commonKeywords = [
+  ...inheritable,
+  'collections',
+  'module_defaults',
+  'name',
+  'vars',
+  'environment',
+  'tags',
+]
+const taskLikeKeywords = [...commonKeywords, 'when', 'delegate_to', 'delegate_facts']
 const task = [
-  ...taskLike,
+  ...taskLikeKeywords,
   'action',
   'args',
   'async',
@@ -60,9 +68,9 @@ const task = [
 ]
 
 /** The supported keywords for each place (see docs/keywords.md). */
-export const supported: Readonly<Record<Place, ReadonlySet<string>>> = {
+export const supported: Readonly<Record<KeywordContext, ReadonlySet<string>>> = {
   play: new Set([
-    ...everywhere,
+    ...commonKeywords,
     'fact_path',
     'force_handlers',
     'gather_facts',
@@ -82,11 +90,11 @@ export const supported: Readonly<Record<Place, ReadonlySet<string>>> = {
     'vars_prompt',
   ]),
   import_playbook: new Set(['import_playbook', 'name', 'tags', 'vars', 'when']),
-  apply: new Set([...taskLike, 'notify']),
-  block: new Set([...taskLike, 'block', 'rescue', 'always', 'notify']),
+  apply: new Set([...taskLikeKeywords, 'notify']),
+  block: new Set([...taskLikeKeywords, 'block', 'rescue', 'always', 'notify']),
   task: new Set(task),
   handler: new Set([...task, 'listen']),
-  role: new Set([...taskLike, 'role']),
+  role: new Set([...taskLikeKeywords, 'role']),
   loop_control: new Set([
     'break_when',
     'extended',

@@ -3,11 +3,11 @@ import type { Report } from '../../errors.js'
 import { findJinja } from '../../expression/jinja/find.js'
 import {
   isJinja,
+  type LanguageMarker,
+  languageMarkers,
   markedLanguage,
+  markerOfCondition,
   markJinja,
-  type Sign,
-  signOfCondition,
-  signs,
 } from '../../expression/language.js'
 import { formatPosition, type SourceFile, type Span } from '../../source.js'
 import type { Files } from '../../syntax/files.js'
@@ -30,7 +30,7 @@ const hint = `to choose the language, add the line '# tsplay: jinja' or '# tspla
  * @param outer whether the file that uses the role is Jinja; the fallback if the role itself is ambiguous
  * @returns whether the role uses Jinja
  */
-export function decideRole(path: string, reader: Reader, outer: boolean): boolean {
+export function detectRoleLanguage(path: string, reader: Reader, outer: boolean): boolean {
   if (isShipped(path, reader)) return false
   const { files } = reader
   const sources = yamlFolders.flatMap((folder) => filesIn(resolve(path, folder), files).filter(isYaml))
@@ -45,7 +45,7 @@ export function decideRole(path: string, reader: Reader, outer: boolean): boolea
 }
 
 /** Detects the language of a playbook, or of a task file outside a role's directories, and marks the file. */
-export function decideFile(file: SourceFile, reader: Reader, outer: boolean): void {
+export function detectFileLanguage(file: SourceFile, reader: Reader, outer: boolean): void {
   if (!isShipped(file.path, reader) && !isJinja(file) && (detectJinja([file], reader) ?? outer))
     markJinja(file)
 }
@@ -59,7 +59,7 @@ function detectJinja(files: readonly SourceFile[], { report }: Reader): boolean 
   if (marked) return marked === 'jinja'
   const roots = files.map((file) => parseYaml(file, () => undefined))
   const first = new Map(roots.flatMap((root) => signsIn(root, '')).reverse())
-  const isInJinja = signs.find((sign) => first.has(sign))?.startsWith('jinja')
+  const isInJinja = languageMarkers.find((sign) => first.has(sign))?.startsWith('jinja')
   const [span, rival] = [first.get('javascript text'), first.get('jinja code') ?? first.get('jinja style')]
   if (span && rival && !first.has('javascript code')) {
     const message = isInJinja
@@ -70,7 +70,7 @@ function detectJinja(files: readonly SourceFile[], { report }: Reader): boolean 
   return isInJinja
 }
 
-function signsIn(node: Node | undefined, key: string): (readonly [Sign, Span])[] {
+function signsIn(node: Node | undefined, key: string): (readonly [LanguageMarker, Span])[] {
   if (node?.kind === 'sequence') return node.items.flatMap((item) => signsIn(item, key))
   if (node?.kind === 'mapping')
     return node.entries.flatMap(({ key: inner, keySpan, value }) => [
@@ -82,10 +82,10 @@ function signsIn(node: Node | undefined, key: string): (readonly [Sign, Span])[]
   return sign ? [[sign, node.span]] : []
 }
 
-function signOfText(text: string, key: string): Sign | undefined {
+function signOfText(text: string, key: string): LanguageMarker | undefined {
   if (findJinja(text)) return 'jinja code'
   if (conditionKeys.has(key) || key === 'var')
-    return text.startsWith('<%') ? 'javascript code' : signOfCondition(text)
+    return text.startsWith('<%') ? 'javascript code' : markerOfCondition(text)
   if (text.includes('<%')) return nameKeys.test(key) ? 'javascript code' : 'javascript text'
   return key === 'src' && text.endsWith('.ejs') ? 'javascript style' : undefined
 }

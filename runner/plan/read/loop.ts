@@ -3,7 +3,7 @@ import { isJinja, loopLookup } from '../../expression/index.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { asMapping } from '../../syntax/read.js'
 import type { LoopControl } from '../plays.js'
-import { plainName } from './action-names.js'
+import { shortName } from './action-names.js'
 import { type ParseContext, type Reader, readConditions, readValue } from './context.js'
 import { isLoop, supported } from './keywords.js'
 import { checkKeys, isPluginLoop, nodeOf, variableName } from './structure.js'
@@ -63,7 +63,7 @@ function candidatesOf(node: Node, reader: Reader): Pick<Compiled, 'evaluate'> {
 
 /** Returns the subdirectories that `with_first_found` searches. As in Ansible, they depend on the task's module. */
 function subfoldersFor({ entries }: MappingNode): string[] {
-  const uses = (module: string): boolean => entries.some(({ key }) => plainName(key) === module)
+  const uses = (module: string): boolean => entries.some(({ key }) => shortName(key) === module)
   if (uses('include_tasks')) return ['files', 'tasks']
   if (uses('template')) return ['templates', 'files', 'vars']
   return uses('include_vars') ? ['vars', 'files', 'templates'] : ['files', 'vars', 'templates']
@@ -72,13 +72,13 @@ function subfoldersFor({ entries }: MappingNode): string[] {
 /** Returns the static metadata of a value, for a value that is derived from it. */
 const partsOf = ({ names, span, place }: Compiled) => ({ names, span, place })
 
-const usual: LoopControl = { loopVar: 'item' }
+const defaultLoopControl: LoopControl = { loopVar: 'item' }
 
 /** Parses a task's `loop_control`. The loop variable defaults to `item`. */
 export function readLoopControl(task: MappingNode, reader: Reader): LoopControl {
   const node = nodeOf(task, 'loop_control')
   const mapping = node && asMapping(node, "'loop_control'", reader.report)
-  if (!mapping) return usual
+  if (!mapping) return defaultLoopControl
   if (!isJinja(mapping.span.file) && !task.entries.some(({ key }) => isLoop(key)))
     reader.report({ code: 'structure', message: "'loop_control' without a loop", span: mapping.span })
   checkKeys(mapping, 'loop_control', reader)

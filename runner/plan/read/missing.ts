@@ -4,9 +4,9 @@ import { unsupportedReason } from '../../modules/kit/unsupported-arguments.js'
 import type { Span } from '../../source.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { argumentNames } from './action-arguments.js'
-import { actionNames, directives, type FoundModule, lookUpModule, plainName } from './action-names.js'
+import { actionNames, directives, type FoundModule, lookUpModule, shortName } from './action-names.js'
 import { isOtherModule } from './ansible-modules.js'
-import { onlyWarning, type ParseContext, type Reader, readValue } from './context.js'
+import { type ParseContext, type Reader, readValue, withErrorsAsWarnings } from './context.js'
 import { argumentWords } from './free-form.js'
 import { takesKeyword } from './include/keywords.js'
 import { isLoop, supported } from './keywords.js'
@@ -15,10 +15,11 @@ import { isTemplate } from './structure.js'
 /** Strips the collection prefix from `with_…` keys that name a built-in lookup. */
 export function withPlainLoops(task: MappingNode): MappingNode {
   if (!task.entries.some(({ key }) => key.startsWith('with_') && key.includes('.'))) return task
-  const plain = (name: string) => [name.replace(/^.*\./, '')].find((short) => hasLookup(short)) ?? name
+  const shortLookupName = (name: string) =>
+    [name.replace(/^.*\./, '')].find((short) => hasLookup(short)) ?? name
   const entries = task.entries.map((entry) =>
     entry.key.startsWith('with_')
-      ? { ...entry, key: `with_${plain(entry.key.slice('with_'.length))}` }
+      ? { ...entry, key: `with_${shortLookupName(entry.key.slice('with_'.length))}` }
       : entry,
   )
   return { ...task, entries }
@@ -52,9 +53,9 @@ export function deferMissing(task: MappingNode, context: ParseContext, reader: R
 }
 
 /** Returns a reader that downgrades errors in a conditional Ansible task to warnings. The task fails if a host reaches it. */
-export function lateReader(task: MappingNode, context: ParseContext, reader: Reader): Reader {
+export function lenientReader(task: MappingNode, context: ParseContext, reader: Reader): Reader {
   if (!isJinja(task.span.file) || !isConditional(task, context)) return reader
-  return onlyWarning(reader)
+  return withErrorsAsWarnings(reader)
 }
 
 /** Reports unknown filters and tests that the arguments are certain to use. */
@@ -87,7 +88,7 @@ const hasItems = (key: string, list: Node): boolean =>
 
 /** Describes the unsupported feature that a task needs. Returns undefined if there is none, or for a probable typo. */
 function missingIn(action: MappingEntry, task: MappingNode, reader: Reader): string | undefined {
-  const name = plainName(action.key)
+  const name = shortName(action.key)
   if (name.startsWith('include_') && directives.has(name)) {
     const refused = task.entries.find(
       ({ key, keySpan }) => key !== action.key && !takesKeyword(name, key, keySpan),
@@ -124,8 +125,8 @@ export function givenArguments(
   const args = task.entries.find(({ key }) => key === 'args')?.value
   return [action.value, args].flatMap((node) => {
     if (node?.kind === 'mapping') return node.entries.map(({ key }) => key)
-    const isWords = node?.kind === 'scalar' && !found?.module.freeForm
-    return isWords ? (argumentWords(node) ?? []).map(({ key }) => key) : []
+    const isKeyValueString = node?.kind === 'scalar' && !found?.module.freeForm
+    return isKeyValueString ? (argumentWords(node) ?? []).map(({ key }) => key) : []
   })
 }
 

@@ -14,7 +14,7 @@ export function readModuleDefaults(node: Node, outer: ModuleDefaults, reader: Re
   const entries = asMapping(node, "'module_defaults'", reader.report)?.entries ?? []
   for (const entry of [...entries.filter(isGroup), ...entries.filter((each) => !isGroup(each))]) {
     const args = asMapping(entry.value, `the defaults of '${entry.key}'`, reader.report)?.entries ?? []
-    for (const [name, own] of (isGroup(entry) ? ofGroup : ofModule)(entry, args, reader)) {
+    for (const [name, own] of (isGroup(entry) ? defaultsForGroup : defaultsForModule)(entry, args, reader)) {
       const others = (defaults.get(name) ?? []).filter((old) => !own.some(({ key }) => key === old.key))
       defaults.set(name, [...own, ...others])
     }
@@ -24,14 +24,22 @@ export function readModuleDefaults(node: Node, outer: ModuleDefaults, reader: Re
 
 type Arguments = readonly MappingEntry[]
 
-function ofModule({ key, keySpan }: MappingEntry, args: Arguments, reader: Reader): [string, Arguments][] {
+function defaultsForModule(
+  { key, keySpan }: MappingEntry,
+  args: Arguments,
+  reader: Reader,
+): [string, Arguments][] {
   const name = lookUpModule(key, reader.library)?.module.name ?? reader.python.modules.nameOf(key)
   if (!name) reader.report({ code: 'unknown-module', message: `'${key}' is not a module`, span: keySpan })
   return name ? [[name, args]] : []
 }
 
 /** Expands a group such as `group/community.postgresql.postgresql` to the native modules prefixed with its last word. */
-function ofGroup({ key, keySpan }: MappingEntry, args: Arguments, reader: Reader): [string, Arguments][] {
+function defaultsForGroup(
+  { key, keySpan }: MappingEntry,
+  args: Arguments,
+  reader: Reader,
+): [string, Arguments][] {
   const prefix = key.replace(/^.*[./]/, '')
   const members = moduleNames(reader.library)
     .filter((name) => name === prefix || name.startsWith(`${prefix}_`))
@@ -44,11 +52,11 @@ function ofGroup({ key, keySpan }: MappingEntry, args: Arguments, reader: Reader
       hint: 'set the defaults for each module',
     })
   // An argument that no member accepts is passed to all of them, so that it is not silently ignored.
-  const isForeign = (name: string): boolean => !members.some(({ known }) => known?.has(name))
-  const own = members.map(({ name, known }): [string, Arguments] => [
+  const isUnknownToAll = (name: string): boolean => !members.some(({ known }) => known?.has(name))
+  const memberDefaults = members.map(({ name, known }): [string, Arguments] => [
     name,
-    args.filter((arg) => known?.has(arg.key) || isForeign(arg.key)),
+    args.filter((arg) => known?.has(arg.key) || isUnknownToAll(arg.key)),
   ])
   // Keep the group entry too, because Python modules declare their own groups.
-  return [...own, [`group/${prefix}`, args]]
+  return [...memberDefaults, [`group/${prefix}`, args]]
 }

@@ -31,7 +31,7 @@ import { readTasks } from './tasks.js'
 import { readVarsFiles } from './vars-files.js'
 
 /** The tags, conditions and overriding variables that plays inherit from an `import_playbook`. */
-export interface Imported {
+export interface ImportContext {
   readonly keywords: Keywords
   readonly layers: readonly Layer[]
 }
@@ -43,7 +43,7 @@ export type ReadPlay = Omit<Play, 'playbook'>
 export function readPlay(
   written: MappingNode,
   dir: string,
-  outer: Imported,
+  outer: ImportContext,
   reader: Reader,
 ): ReadPlay | undefined {
   checkKeys(written, 'play', reader)
@@ -54,9 +54,9 @@ export function readPlay(
     reader.report({ code: 'structure', message: "a play needs 'hosts'", span: mapping.span })
     return undefined
   }
-  const own = playVars(mapping, reader)
+  const playLayers = playVars(mapping, reader)
   const files = readVarsFiles(nodeOf(mapping, 'vars_files'), dir, reader)
-  const known = [...own, ...files.layers, ...outer.layers]
+  const known = [...playLayers, ...files.layers, ...outer.layers]
   const parts: PlayParts = {
     context: () => context,
     known,

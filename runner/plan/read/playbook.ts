@@ -4,12 +4,12 @@ import type { MappingNode, Node } from '../../syntax/node.js'
 import { asMapping } from '../../syntax/read.js'
 import { parseYaml } from '../../syntax/yaml.js'
 import { readHeader } from '../header.js'
-import { plainName } from './action-names.js'
+import { shortName } from './action-names.js'
 import { type Reader, readValue } from './context.js'
 import { inheritKeywords, noKeywords } from './inherit.js'
-import { decideFile } from './language.js'
-import { type Imported, playVars, type ReadPlay, readPlay } from './play.js'
-import { combinations, decidedCondition, readPossibleValues } from './possible-values.js'
+import { detectFileLanguage } from './language.js'
+import { type ImportContext, playVars, type ReadPlay, readPlay } from './play.js'
+import { combinations, readPossibleValues, staticConditionValue } from './possible-values.js'
 import { movedPlaybook, playbookFiles } from './role/find.js'
 import { staticText } from './static-text.js'
 import { checkKeys, expectList, isTemplate, nodeOf } from './structure.js'
@@ -18,7 +18,7 @@ import { checkKeys, expectList, isTemplate, nodeOf } from './structure.js'
 interface Origin {
   /** The playbooks that import it, outermost first. */
   readonly chain: readonly string[]
-  readonly imported: Imported
+  readonly imported: ImportContext
   /** The `playbook_dir` of the importing playbook. A part keeps it. */
   readonly dir?: string
   /** Only for the first playbook of the run: no play can have changed the inventory yet. */
@@ -38,7 +38,7 @@ function readPlaybook(path: string, outer: Reader, origin: Origin): ReadPlay[] {
     reader.report({ code: 'missing-file', message: `the playbook does not exist: ${path}` })
     return []
   }
-  decideFile(file, reader, true)
+  detectFileLanguage(file, reader, true)
   reader.python.ansible.addFolder(dirname(path), 'playbook')
   let isBroken = false
   const node = parseYaml(file, (diagnostic) => {
@@ -77,10 +77,10 @@ function readPlaybook(path: string, outer: Reader, origin: Origin): ReadPlay[] {
     const mapping = withPlainNames(written)
     const name = nodeOf(mapping, 'import_playbook')
     if (name) {
-      if (decidedCondition(mapping, reader) === false) continue
+      if (staticConditionValue(mapping, reader) === false) continue
       const inner = {
         chain: [...origin.chain, path],
-        imported: handedDown(mapping, origin.imported, reader),
+        imported: importContextOf(mapping, origin.imported, reader),
         dir,
       }
       plays.push(...readImport(name, reader, inner))
@@ -95,7 +95,7 @@ function readPlaybook(path: string, outer: Reader, origin: Origin): ReadPlay[] {
 /** Normalizes keys: `ansible.builtin.import_playbook` to `import_playbook`, and the legacy `user` to `remote_user`. */
 function withPlainNames(mapping: MappingNode): MappingNode {
   const entries = mapping.entries.map((entry) =>
-    plainName(entry.key) === 'import_playbook'
+    shortName(entry.key) === 'import_playbook'
       ? { ...entry, key: 'import_playbook' }
       : entry.key === 'user'
         ? { ...entry, key: 'remote_user' }
@@ -104,7 +104,7 @@ function withPlainNames(mapping: MappingNode): MappingNode {
   return { ...mapping, entries }
 }
 
-function handedDown(mapping: MappingNode, outer: Imported, reader: Reader): Imported {
+function importContextOf(mapping: MappingNode, outer: ImportContext, reader: Reader): ImportContext {
   checkKeys(mapping, 'import_playbook', reader)
   return {
     keywords: inheritKeywords(mapping, outer.keywords, reader),

@@ -67,7 +67,7 @@ export function combinations(names: Iterable<string>, { possibleValues }: Reader
 }
 
 /** Returns the value of an entry's `when` if the possible values decide it, and otherwise undefined. */
-export function decidedCondition(mapping: MappingNode, reader: Reader): boolean | undefined {
+export function staticConditionValue(mapping: MappingNode, reader: Reader): boolean | undefined {
   const { possibleValues } = reader
   const when = possibleValues && nodeOf(mapping, 'when')
   if (when?.kind !== 'scalar' || isJinja(when.span.file)) return undefined

@@ -6,7 +6,7 @@ import { findModule } from '../../modules/registry.js'
 import { isPythonModule, type PythonModule, type Refusal, type Search } from '../../python/modules.js'
 import type { MappingEntry, MappingNode } from '../../syntax/node.js'
 import { readAction } from './action.js'
-import { actionNames, type FoundModule, lookUpModule, plainName } from './action-names.js'
+import { actionNames, type FoundModule, lookUpModule, shortName } from './action-names.js'
 import { isAction, moduleEntry } from './action-words.js'
 import { type ParseContext, type Reader, recordErrors } from './context.js'
 import { isLoop, refused, supported } from './keywords.js'
@@ -22,17 +22,18 @@ import { collectionsOf, nodeOf } from './structure.js'
 export function withPython(task: MappingNode, context: ParseContext, reader: Reader): Reader {
   const action = actionOf(task, reader)
   if (!action) return reader
-  const meaning = (module: AnyModule | undefined): Reader => ({
+  const withModule = (module: AnyModule | undefined): Reader => ({
     ...reader,
     library: { ...reader.library, replaced: new Map([[action.key, module]]) },
   })
-  const own = ownModule(action, task, context, reader)
-  const manager = own ? undefined : managerFor(action, task, reader)
-  const answer = own ?? askPython(manager ? { ...action, key: manager } : action, task, context, reader)
-  if (!answer) return manager ? meaning(findModule(manager)) : reader
-  if (isPythonModule(answer)) return meaning(answer)
-  const report: Report = (problem) => reader.report(explained(problem, action, answer))
-  return { ...(own ? meaning(undefined) : reader), report }
+  const customModule = findCustomModule(action, task, context, reader)
+  const manager = customModule ? undefined : managerFor(action, task, reader)
+  const resolved =
+    customModule ?? findPythonModule(manager ? { ...action, key: manager } : action, task, context, reader)
+  if (!resolved) return manager ? withModule(findModule(manager)) : reader
+  if (isPythonModule(resolved)) return withModule(resolved)
+  const report: Report = (problem) => reader.report(withReason(problem, action, resolved))
+  return { ...(customModule ? withModule(undefined) : reader), report }
 }
 
 const searchOf = (task: MappingNode, context: ParseContext, reader: Reader): Search => ({
@@ -41,7 +42,7 @@ const searchOf = (task: MappingNode, context: ParseContext, reader: Reader): Sea
 })
 
 /** Finds a module in the project that shadows a native module. */
-function ownModule(action: MappingEntry, task: MappingNode, context: ParseContext, reader: Reader) {
+function findCustomModule(action: MappingEntry, task: MappingNode, context: ParseContext, reader: Reader) {
   const { ansible, modules } = reader.python
   if (!isJinja(task.span.file) || !lookUpModule(action.key, reader.library)) return undefined
   const search = searchOf(task, context, reader)
@@ -54,7 +55,7 @@ function ownModule(action: MappingEntry, task: MappingNode, context: ParseContex
 
 /** Picks `apt` or `dnf` for a `package` task with an argument that only one of them has, since Ansible forwards it. */
 function managerFor(action: MappingEntry, task: MappingNode, reader: Reader): string | undefined {
-  if (plainName(action.key) !== 'package' || !isJinja(task.span.file)) return undefined
+  if (shortName(action.key) !== 'package' || !isJinja(task.span.file)) return undefined
   const found = lookUpModule(action.key, reader.library)!
   const given = givenArguments(found, action, task)
   if (!given.some((key) => isUnknownArgument(found, key))) return undefined
@@ -79,8 +80,8 @@ export function addRolePlugins(play: MappingNode, context: ParseContext, reader:
 
 /** Returns the entry that names the task's module: a native module if any, otherwise the first key that is not a keyword. */
 function actionOf(task: MappingNode, reader: Reader): MappingEntry | undefined {
-  const spelled = task.entries.find(({ key }) => isAction(key))
-  if (spelled) return moduleEntry(spelled, { ...reader, report: () => undefined })
+  const actionKeyword = task.entries.find(({ key }) => isAction(key))
+  if (actionKeyword) return moduleEntry(actionKeyword, { ...reader, report: () => undefined })
   const others = task.entries.filter(
     ({ key }) => !supported.handler.has(key) && !isLoop(key) && !refused.has(key),
   )
@@ -90,7 +91,7 @@ function actionOf(task: MappingNode, reader: Reader): MappingEntry | undefined {
 }
 
 /** Looks up a Python module for the task. Returns undefined if the native module supports everything that it needs. */
-function askPython(
+function findPythonModule(
   action: MappingEntry,
   task: MappingNode,
   context: ParseContext,
@@ -106,7 +107,7 @@ function askPython(
   const defaults = found && context.keywords.module_defaults.get(found.module.name)
   const given = [...givenArguments(found, action, task), ...(defaults ?? []).map(({ key }) => key)]
   const unknown = found ? given.filter((key) => isUnknownArgument(found, key)) : []
-  const values = found && unknown.length === 0 ? refusedValues(found, action, task, reader) : new Map()
+  const values = found && unknown.length === 0 ? unsupportedValues(found, action, task, reader) : new Map()
   const lacking = [...unknown, ...values.keys()]
   if (found && lacking.length === 0) return undefined
   const native = found && { module: found.module as AnyModule, lacking, values }
@@ -114,7 +115,7 @@ function askPython(
 }
 
 /** Returns the constant arguments of a Jinja task whose values the native module rejects. */
-function refusedValues(found: FoundModule, action: MappingEntry, task: MappingNode, reader: Reader) {
+function unsupportedValues(found: FoundModule, action: MappingEntry, task: MappingNode, reader: Reader) {
   const values = new Map<string, unknown>()
   if (!isJinja(task.span.file) || !reader.python.ansible.isInstalled) return values
   const { reader: quiet, errors } = recordErrors({ ...reader, report: () => undefined })
@@ -126,10 +127,10 @@ function refusedValues(found: FoundModule, action: MappingEntry, task: MappingNo
 }
 
 /** Adds the reason from Ansible to a diagnostic about a missing module or argument. */
-function explained(problem: Diagnostic, action: MappingEntry, { reason, hint }: Refusal): Diagnostic {
-  const isOfModule =
+function withReason(problem: Diagnostic, action: MappingEntry, { reason, hint }: Refusal): Diagnostic {
+  const isModuleProblem =
     problem.span === action.keySpan && ['unknown-module', 'unsupported-key'].includes(problem.code)
-  if (!isOfModule && problem.code !== 'unknown-argument') return problem
+  if (!isModuleProblem && problem.code !== 'unknown-argument') return problem
   if (reason === undefined) return { ...problem, hint: problem.hint ?? hint }
   if (problem.code === 'unknown-module')
     return { ...problem, message: `'${action.key}' cannot run: ${reason}`, hint }

@@ -1,4 +1,4 @@
-import type { Memory } from '../../expression/variable-cache.js'
+import type { CacheStore } from '../../expression/variable-cache.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import type { Layer } from '../../vars/layers.js'
 import { type Calls, createSharingScope, type HostScope } from '../../vars/scope.js'
@@ -14,20 +14,20 @@ export function staticScopes(
   layers: readonly Layer[],
   calls?: Calls,
 ): (host: string) => HostScope {
-  const around = newStack(layers)
-  const latest: Memory = new WeakMap()
+  const sharedStack = newStack(layers)
+  const latest: CacheStore = new WeakMap()
   const views = new Map<string, object>()
   let groups: object | undefined
   const view = (host: string): object => {
     const known = views.get(host)
     if (known) return known
     const scope = scopeOf(host)
-    const made = new Proxy(Object.create(null) as object, {
+    const proxy = new Proxy(Object.create(null) as object, {
       get: (_, key) => (typeof key === 'string' ? scope.lookup(key)?.value : undefined),
       has: (_, key) => typeof key === 'string' && scope.lookup(key) !== undefined,
     })
-    views.set(host, made)
-    return made
+    views.set(host, proxy)
+    return proxy
   }
   const isHost = (key: string | symbol): key is string => typeof key === 'string' && inventory.hosts.has(key)
   const hostvars = new Proxy(Object.create(null) as object, {
@@ -50,7 +50,7 @@ export function staticScopes(
       ['hostvars', () => hostvars],
       ['inventory_dir', () => inventory.dir],
     ])
-    const stack = new JoinedStack(around, stackOf(inventory.layersFor(host)))
+    const stack = new JoinedStack(sharedStack, stackOf(inventory.layersFor(host)))
     return createSharingScope({ stack, magic, cache: { own: new WeakMap(), latest }, ...calls })
   }
   return scopeOf

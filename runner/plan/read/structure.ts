@@ -6,7 +6,7 @@ import { asSequence, entryOf, isNull } from '../../syntax/read.js'
 import { jinjaVariableProblem, variableProblem } from '../../vars/variables.js'
 import { isOtherModule } from './ansible-modules.js'
 import type { Reader } from './context.js'
-import { type Place, refused, supported } from './keywords.js'
+import { type KeywordContext, refused, supported } from './keywords.js'
 
 /** Returns the items of a list. A missing or null node is treated as an empty list. */
 export function expectList(node: Node | undefined, what: string, reader: Reader): readonly Node[] {
@@ -75,7 +75,7 @@ export function isPluginLoop(key: string, { span }: { readonly span: Span }, rea
 /** Reports every key that is not allowed in this place. `others` has additional valid keys, such as module names. */
 export function checkKeys(
   mapping: MappingNode,
-  place: Place,
+  place: KeywordContext,
   reader: Reader,
   others: { has(name: string): boolean; names: Iterable<string> } = { has: () => false, names: [] },
 ): void {
@@ -92,7 +92,7 @@ export function checkKeys(
       })
       continue
     }
-    const place_ =
+    const placeLabel =
       place === 'loop_control' ? 'loop_control' : /^[ai]/.test(place) ? `an ${place}` : `a ${place}`
     const guess = isOtherModule(key) ? undefined : didYouMean(key, [...supported[place], ...others.names])
     reader.report({
@@ -100,7 +100,7 @@ export function checkKeys(
       message:
         place === 'task' || place === 'handler'
           ? `'${key}' is neither a keyword nor a module`
-          : `unknown key '${key}' in ${place_}`,
+          : `unknown key '${key}' in ${placeLabel}`,
       span: keySpan,
       hint: guess && `did you mean '${guess}'?`,
     })

@@ -5,6 +5,6 @@ export const tag = /<%[\s\S]*?%>|\{\{[\s\S]*?\}\}/
 
 /** Returns a pattern for all strings that a template can produce: tags match anything, and other text matches literally. */
 export function tagPattern(written: string): RegExp {
-  const fixed = written.split(new RegExp(tag, 'g')).map(regexEscape)
-  return new RegExp(`^${fixed.join('.*')}$`, 's')
+  const literalParts = written.split(new RegExp(tag, 'g')).map(regexEscape)
+  return new RegExp(`^${literalParts.join('.*')}$`, 's')
 }

@@ -12,8 +12,8 @@ import type { Layer } from '../../vars/layers.js'
 import { variablesFromNode } from '../../vars/variables.js'
 import { type Action, type Meta, metaActions, type PlanNode, type Task } from '../plays.js'
 import { readAction } from './action.js'
-import { actionNames, directives, lookUpModule, plainName } from './action-names.js'
-import { computedModule, isAction, spelledOut } from './action-words.js'
+import { actionNames, directives, lookUpModule, shortName } from './action-names.js'
+import { computedModule, expandAction, isAction } from './action-words.js'
 import { checkAsync } from './async.js'
 import {
   type ParseContext,
@@ -26,9 +26,9 @@ import {
 import { includedNames } from './include-vars.js'
 import { extendContext, inheritKeywords } from './inherit.js'
 import { supported } from './keywords.js'
-import { decideFile } from './language.js'
+import { detectFileLanguage } from './language.js'
 import { readLoop, readLoopControl } from './loop.js'
-import { checkFunctions, deferMissing, lateReader, withPlainLoops } from './missing.js'
+import { checkFunctions, deferMissing, lenientReader, withPlainLoops } from './missing.js'
 import { withPython } from './python.js'
 import { checkSource } from './search.js'
 import {
@@ -62,8 +62,10 @@ export function readTaskFile(path: string, span: Span, context: ParseContext, re
     return []
   }
   // A role may include a task file of another role, whose language can differ.
-  const isOwn = ['tasks', 'handlers'].some((folder) => path.startsWith(`${context.role?.path}/${folder}/`))
-  if (!isOwn) decideFile(file, reader, isJinja(span.file))
+  const isRoleFile = ['tasks', 'handlers'].some((folder) =>
+    path.startsWith(`${context.role?.path}/${folder}/`),
+  )
+  if (!isRoleFile) detectFileLanguage(file, reader, isJinja(span.file))
   else if (context.role!.isJinja) markJinja(file)
   const node = parseYaml(file, reader.report)
   return node
@@ -80,9 +82,9 @@ function readTaskOrBlock(written: MappingNode, context: ParseContext, outer: Rea
   const found = actionEntry(mapping, reader)
   if (found && computedModule(found)) return outer.readDirective('action', found, mapping, context, outer)
   const { action, mapping: task } = found
-    ? spelledOut(found, mapping, reader)
+    ? expandAction(found, mapping, reader)
     : { action: undefined, mapping }
-  const name = action ? plainName(action.key) : ''
+  const name = action ? shortName(action.key) : ''
   if (action && name !== 'meta' && directives.has(name))
     return outer.readDirective(name, action, task, context, outer)
   const node = action && (name === 'meta' ? readMeta : readTask)(action, task, context, reader)
@@ -142,8 +144,8 @@ function withOwnLayers(
   layer: VarsLayer,
   reader: Reader,
 ): readonly Layer[] {
-  const own = ownLayers(mapping, layer, reader)
-  return own.length > 0 ? [...outer, ...own] : outer
+  const addedLayers = ownLayers(mapping, layer, reader)
+  return addedLayers.length > 0 ? [...outer, ...addedLayers] : outer
 }
 
 /** Caches actions by task node. Only `module_defaults` and Python module lookup make an action depend on its context. */
@@ -151,8 +153,8 @@ const actions = reportingMemo<MappingNode, Action>(({ span }) => span.file)
 
 const actionOf: typeof readAction = (found, entry, mapping, defaults, reader) => {
   const read = (report: Report) => readAction(found, entry, mapping, defaults, { ...reader, report })
-  const isOwn = defaults.has(found.module.name) || reader.library.replaced !== undefined
-  return isOwn ? read(reader.report) : actions(mapping, reader.report, read)
+  const skipsCache = defaults.has(found.module.name) || reader.library.replaced !== undefined
+  return skipsCache ? read(reader.report) : actions(mapping, reader.report, read)
 }
 
 function readTask(
@@ -163,15 +165,15 @@ function readTask(
 ): Task | undefined {
   const found = lookUpModule(entry.key, reader.library)
   const frame = found && taskFrame(mapping, context, reader)
-  const late = lateReader(mapping, context, reader)
+  const lenient = lenientReader(mapping, context, reader)
   if (!frame) return undefined
-  const action = actionOf(found, entry, mapping, frame.keywords.module_defaults, late)
+  const action = actionOf(found, entry, mapping, frame.keywords.module_defaults, lenient)
   const produces =
     includedNames(frame, action, context.playbookDir, reader) ??
     (action.module === addHostModule ? action.argumentNames : undefined)
   const task = Object.assign(frame, { action }, produces && { produces })
-  checkSource(task, context.playbookDir, reader.files, late.report)
-  checkFunctions(entry.value, late)
+  checkSource(task, context.playbookDir, reader.files, lenient.report)
+  checkFunctions(entry.value, lenient)
   checkAsync(task, mapping, reader)
   return task
 }

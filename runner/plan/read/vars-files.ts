@@ -21,13 +21,16 @@ export interface VarsFiles {
 /** Loads a play's `vars_files`. Each entry is a name, or a list of names of which the first existing file is used. */
 export function readVarsFiles(node: Node | undefined, dir: string, reader: Reader): VarsFiles {
   const found = expectList(node, "'vars_files'", reader).map((item) => readItem(item, dir, reader))
-  const ofHosts = found.flatMap((each) => (each && 'place' in each ? [each] : []))
-  return { layers: found.flatMap((each) => (each ? ['place' in each ? each.place : each] : [])), ofHosts }
+  const perHostFiles = found.flatMap((each) => (each && 'place' in each ? [each] : []))
+  return {
+    layers: found.flatMap((each) => (each ? ['place' in each ? each.place : each] : [])),
+    ofHosts: perHostFiles,
+  }
 }
 
 function readItem(item: Node, dir: string, reader: Reader): Layer | HostVarsFile | undefined {
   const nodes = item.kind === 'sequence' ? item.items : [item]
-  if (nodes.some(isTemplate)) return readOfHosts(item, nodes, dir, reader)
+  if (nodes.some(isTemplate)) return readPerHostFile(item, nodes, dir, reader)
   const names = nodes.flatMap((node) => expectText(node, "a file of 'vars_files'", reader) ?? [])
   const path = firstExisting(names, dir, reader.files)
   if (path !== undefined) return layerOf(path, reader.files, reader.report)
@@ -40,7 +43,7 @@ function readItem(item: Node, dir: string, reader: Reader): Layer | HostVarsFile
   return undefined
 }
 
-function readOfHosts(item: Node, nodes: readonly Node[], dir: string, reader: Reader): HostVarsFile {
+function readPerHostFile(item: Node, nodes: readonly Node[], dir: string, reader: Reader): HostVarsFile {
   const { files } = reader
   const names = nodes.map((node) => readValue(node, reader))
   // No check needs a Jinja play's variable names in advance, so only the files that hosts use must be readable.
@@ -59,9 +62,9 @@ function readOfHosts(item: Node, nodes: readonly Node[], dir: string, reader: Re
   if (isStrict && possible.size === 0)
     reader.report({
       code: 'missing-file',
-      message: `no variables file matches ${names.map(writtenIn).join(', ')}`,
+      message: `no variables file matches ${names.map(sourceText).join(', ')}`,
       span: item.span,
-      hint: `looked in ${[...new Set(names.flatMap((name) => places(writtenIn(name), dir).map(dirname)))].join(', ')}`,
+      hint: `looked in ${[...new Set(names.flatMap((name) => candidatePaths(sourceText(name), dir).map(dirname)))].join(', ')}`,
     })
   return {
     place: { name: 'vars-files', vars: new Map() },
@@ -85,23 +88,23 @@ const refuse: Report = ({ message, span, hint, severity }) => {
 }
 
 /** Returns the candidate paths in Ansible's order: `vars/` next to the playbook, then the playbook's directory. */
-function places(name: string, dir: string): string[] {
+function candidatePaths(name: string, dir: string): string[] {
   if (name.startsWith('~/')) return [resolve(homedir(), name.slice(2))]
   return [resolve(dir, 'vars', name), resolve(dir, name)]
 }
 
 function firstExisting(names: readonly string[], dir: string, files: Files): string | undefined {
-  return names.flatMap((name) => places(name, dir)).find((path) => files.isFile(path))
+  return names.flatMap((name) => candidatePaths(name, dir)).find((path) => files.isFile(path))
 }
 
-const writtenIn = ({ constant, written }: Compiled): string => String(constant?.value ?? written ?? '')
+const sourceText = ({ constant, written }: Compiled): string => String(constant?.value ?? written ?? '')
 
 /** Lists the files that a templated name could match. Returns nothing if the directory part contains a template. */
 function possiblePaths(name: Compiled, dir: string, files: Files): string[] {
-  return places(writtenIn(name), dir).flatMap((place) => {
-    const folder = dirname(place)
+  return candidatePaths(sourceText(name), dir).flatMap((candidate) => {
+    const folder = dirname(candidate)
     if (tag.test(folder)) return []
-    const rule = tagPattern(basename(place))
+    const rule = tagPattern(basename(candidate))
     return (files.list(folder) ?? [])
       .filter((entry) => !entry.isDirectory && rule.test(entry.name))
       .map((entry) => resolve(folder, entry.name))

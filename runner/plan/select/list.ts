@@ -14,7 +14,7 @@ function asWritten({ constant, span }: Compiled): string {
   return span ? span.file.text.slice(span.start, span.end) : ''
 }
 
-function headOf(play: Play, index: number): string {
+function playHeading(play: Play, index: number): string {
   const pattern = asWritten(play.hosts)
   return `  play #${index + 1} (${pattern}): ${play.name ? asWritten(play.name) : pattern}\tTAGS: [${play.keywords.tags.join(', ')}]`
 }
@@ -46,7 +46,7 @@ function listed(play: Play, index: number, { hosts, tasks, tags, isBrief = () =>
     ...(tags ? [`      TASK TAGS: [${[...tagsOf(play.nodes)].sort().join(', ')}]`] : []),
   ]
   return [
-    `\n${headOf(play, index)}`,
+    `\n${playHeading(play, index)}`,
     ...(names ? [`    pattern: ['${asWritten(play.hosts)}']`, `    hosts (${names.length}):`] : []),
     ...(names ?? []).map((name) => `      ${name}`),
     ...lists,

@@ -10,13 +10,13 @@ import { titleOf } from './list.js'
  */
 export function startAt(plan: Plan, wanted: string): Plan {
   const names: string[] = []
-  const isIt = (task: Task): boolean => {
+  const matches = (task: Task): boolean => {
     const found = namesOf(task)
     names.push(...found)
     return found.some((name) => name === wanted || matchesGlob(wanted, name))
   }
   for (const [index, play] of plan.plays.entries()) {
-    const nodes = fromTask(play.nodes, isIt)
+    const nodes = fromTask(play.nodes, matches)
     if (!nodes) continue
     const before = plan.plays.slice(0, index).map((earlier): Play => ({ ...earlier, nodes: [] }))
     return { ...plan, plays: [...before, { ...play, nodes }, ...plan.plays.slice(index + 1)] }
@@ -37,25 +37,25 @@ function namesOf(task: Task): string[] {
 }
 
 /** Returns the nodes from the matching task on, or undefined if no task matches. */
-function fromTask(nodes: readonly PlanNode[], isIt: (task: Task) => boolean): PlanNode[] | undefined {
+function fromTask(nodes: readonly PlanNode[], matches: (task: Task) => boolean): PlanNode[] | undefined {
   for (const [index, node] of nodes.entries()) {
     const rest = nodes.slice(index + 1)
-    const found = findIn(node, isIt)
+    const found = findIn(node, matches)
     if (found) return [found, ...rest]
   }
   return undefined
 }
 
-function findIn(node: PlanNode, isIt: (task: Task) => boolean): PlanNode | undefined {
+function findIn(node: PlanNode, matches: (task: Task) => boolean): PlanNode | undefined {
   if (node.kind === 'meta') return undefined
-  if (node.kind === 'task') return isIt(node) ? node : undefined
+  if (node.kind === 'task') return matches(node) ? node : undefined
   if (node.kind === 'include') {
-    if (isIt(node.task)) return node
-    const children = node.task.loop ? undefined : fromTask(node.children, isIt)
+    if (matches(node.task)) return node
+    const children = node.task.loop ? undefined : fromTask(node.children, matches)
     return children && { ...node, children }
   }
-  const block = fromTask(node.block, isIt)
+  const block = fromTask(node.block, matches)
   if (block) return { ...node, block }
-  const always = fromTask(node.always, isIt)
+  const always = fromTask(node.always, matches)
   return always && { ...node, block: [], rescue: [], always }
 }

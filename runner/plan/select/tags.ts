@@ -20,25 +20,25 @@ export interface TagChoice {
 type Warn = (warnings: readonly Diagnostic[]) => void
 
 /** Tags with a special meaning on the command line. */
-const special: ReadonlySet<string> = new Set(['all', 'always', 'never', 'tagged', 'untagged'])
+const specialTags: ReadonlySet<string> = new Set(['all', 'always', 'never', 'tagged', 'untagged'])
 
 const untagged = ['untagged']
 const everything = ['all']
 
 /** Whether a task with these own and inherited tags runs. Mirrors Ansible's `Taggable.evaluate_tags`. */
-function isSelected(own: readonly string[], { only, skip }: TagChoice): boolean {
-  const isTagged = own.length > 0
-  const tags = isTagged ? own : untagged
-  const meets = (wanted: readonly string[]): boolean => wanted.some((tag) => tags.includes(tag))
+function isSelected(taskTags: readonly string[], { only, skip }: TagChoice): boolean {
+  const isTagged = taskTags.length > 0
+  const tags = isTagged ? taskTags : untagged
+  const hasAnyTag = (wanted: readonly string[]): boolean => wanted.some((tag) => tags.includes(tag))
   const wanted = only.length > 0 ? only : everything
   const chosen =
     tags.includes('always') ||
     (wanted.includes('all') && !tags.includes('never')) ||
-    meets(wanted) ||
+    hasAnyTag(wanted) ||
     (wanted.includes('tagged') && isTagged && !tags.includes('never'))
   if (!chosen) return false
   if (skip.includes('all')) return tags.includes('always') && !skip.includes('always')
-  return !meets(skip) && !(skip.includes('tagged') && isTagged)
+  return !hasAnyTag(skip) && !(skip.includes('tagged') && isTagged)
 }
 
 /**
@@ -70,8 +70,13 @@ function selectNode(node: PlanNode, choice: TagChoice): PlanNode | undefined {
   const inner = (children: readonly PlanNode[]) => selectNodes(children, choice)
   if (node.kind === 'meta' && node.implicit) return node
   if (node.kind === 'block') {
-    const left = { ...node, block: inner(node.block), rescue: inner(node.rescue), always: inner(node.always) }
-    return left.block.length + left.rescue.length + left.always.length > 0 ? left : undefined
+    const filtered = {
+      ...node,
+      block: inner(node.block),
+      rescue: inner(node.rescue),
+      always: inner(node.always),
+    }
+    return filtered.block.length + filtered.rescue.length + filtered.always.length > 0 ? filtered : undefined
   }
   if (node.kind === 'include')
     return isSelected(node.task.keywords.tags, choice)
@@ -111,24 +116,25 @@ function nodeTags(node: PlanNode): readonly string[] {
 }
 
 /** Tags that Molecule passes to `--skip-tags` automatically. */
-const ofMolecule = ['molecule-notest', 'molecule-idempotence-notest', 'notest']
+const moleculeTags = ['molecule-notest', 'molecule-idempotence-notest', 'notest']
 
 /** Rejects unknown tags. In Ansible playbooks they are only warnings, unless no tag in `--tags` can select a task. */
 function checkTags(plan: Plan, choice: TagChoice, warn?: Warn): void {
   if (choice.only.length + choice.skip.length === 0) return
   const known = new Set(plan.plays.flatMap((play) => [...play.keywords.tags, ...tagsOf(play.nodes)]))
-  const isKnown = (tag: string): boolean => known.has(tag) || special.has(tag) || ofMolecule.includes(tag)
+  const isKnown = (tag: string): boolean =>
+    known.has(tag) || specialTags.has(tag) || moleculeTags.includes(tag)
   const unknown = (option: string, tags: readonly string[]): Diagnostic[] =>
     tags
       .filter((tag) => !isKnown(tag))
       .map((tag) => {
-        const guess = didYouMean(tag, [...known, ...special])
+        const guess = didYouMean(tag, [...known, ...specialTags])
         const hint = guess ? `did you mean '${guess}'?` : '--list-tags lists the tags'
         return { code: 'option', message: `${option}: nothing in the playbooks has the tag '${tag}'`, hint }
       })
   const problems = [...unknown('--tags', choice.only), ...unknown('--skip-tags', choice.skip)]
-  const isOpen = plan.plays.some(({ nodes }) => includesIn(nodes).some(({ load }) => load))
-  const maySelect = isOpen || choice.only.length === 0 || choice.only.some(isKnown)
+  const hasDynamicIncludes = plan.plays.some(({ nodes }) => includesIn(nodes).some(({ load }) => load))
+  const maySelect = hasDynamicIncludes || choice.only.length === 0 || choice.only.some(isKnown)
   if (problems.length > 0 && !(maySelect && plan.plays.every(({ span }) => isJinja(span.file))))
     throw new InputError(problems)
   warn?.(problems.map((problem) => ({ ...problem, severity: 'warning' })))

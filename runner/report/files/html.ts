@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { HostTaskResult, RunEvent, TaskInfo } from '../../events.js'
-import { sanitize, shortPlace, taskTitle } from '../format.js'
+import { sanitize, shortLocation, taskTitle } from '../format.js'
 import { summaryLine } from '../recap.js'
 import { pageScript } from './html-script.js'
 import { pageStyle } from './html-style.js'
@@ -34,8 +34,8 @@ interface PageTask {
 
 /** A self-contained HTML page with a timeline of hosts and tasks, and all changes, failures and differences. */
 export const createHtmlReport: CreateReport = (now) => {
-  const hosts = indexed<string>()
-  const details = indexed<string>()
+  const hosts = createInterner<string>()
+  const details = createInterner<string>()
   const plays: string[] = []
   const tasks: PageTask[] = []
   const taskIds = new Map<string, number>()
@@ -51,18 +51,18 @@ export const createHtmlReport: CreateReport = (now) => {
     const known = taskIds.get(key)
     if (known !== undefined) return known
     taskIds.set(key, tasks.length)
-    return tasks.push({ title: taskTitle(task), module: task.module, at: shortPlace(task.at), play }) - 1
+    return tasks.push({ title: taskTitle(task), module: task.module, at: shortLocation(task.at), play }) - 1
   }
 
   const detailIndex = (result: HostTaskResult): number => {
     const text = detailOf(result)
     if (text === '') return -1
-    const cut = text.length > longestDetail ? `${text.slice(0, longestDetail)}…` : text
+    const truncated = text.length > longestDetail ? `${text.slice(0, longestDetail)}…` : text
     if (kept > mostDetails)
       return details.of('the report reached its maximum size: later results are missing')
     const { length } = details.all
-    const index = details.of(sanitize(cut))
-    if (details.all.length > length) kept += cut.length
+    const index = details.of(sanitize(truncated))
+    if (details.all.length > length) kept += truncated.length
     return index
   }
 
@@ -113,15 +113,15 @@ export const createHtmlReport: CreateReport = (now) => {
 }
 
 /** Creates a table that gives each distinct value an index, in insertion order. */
-function indexed<T>(): { readonly all: readonly T[]; of(value: T): number } {
-  const places = new Map<T, number>()
+function createInterner<T>(): { readonly all: readonly T[]; of(value: T): number } {
+  const indexes = new Map<T, number>()
   const all: T[] = []
   return {
     all,
     of(value) {
-      const known = places.get(value)
+      const known = indexes.get(value)
       if (known !== undefined) return known
-      places.set(value, all.length)
+      indexes.set(value, all.length)
       return all.push(value) - 1
     },
   }

@@ -32,9 +32,9 @@ export function openReport(
   warn: (text: string) => void,
 ): Reporter {
   const file = resolve(cwd, path)
-  const why = problemOf(file)
-  if (why !== undefined)
-    throw new InputError([{ code: 'option', message: `--report: ${path} cannot be written: ${why}` }])
+  const problem = problemOf(file)
+  if (problem !== undefined)
+    throw new InputError([{ code: 'option', message: `--report: ${path} cannot be written: ${problem}` }])
   const report = kinds[kind](Date.now)
   return {
     handle: report.handle,

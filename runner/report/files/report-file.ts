@@ -1,5 +1,5 @@
 import type { HostTaskResult, ItemResult, RunEvent } from '../../events.js'
-import { itemLines, notable, unifiedDiff } from '../format.js'
+import { itemLines, notableItems, unifiedDiff } from '../format.js'
 
 /** A report that collects the events of a run and renders them as a file at the end. */
 export interface ReportFile {
@@ -12,7 +12,7 @@ export type CreateReport = (now: () => number) => ReportFile
 
 /** Formats the messages, output and differences of a result as plain text. */
 export function detailOf(result: HostTaskResult): string {
-  return notable(result).flatMap(itemText).join('\n')
+  return notableItems(result).flatMap(itemText).join('\n')
 }
 
 function itemText(item: ItemResult): string[] {

@@ -6,7 +6,7 @@ export const createTraceReport: CreateReport = (now) => {
   const events: object[] = []
   const rows = new Map<string, number>()
   const plays: { readonly name: string; readonly started: number }[] = []
-  let begun = 0
+  let startedAt = 0
   const micros = (ms: number): number => Math.max(0, Math.round(ms * 1000))
 
   const rowOf = (host: string): number => {
@@ -20,9 +20,9 @@ export const createTraceReport: CreateReport = (now) => {
 
   return {
     handle(event) {
-      const ended = now() - begun
+      const ended = now() - startedAt
       if (event.type === 'run_started') {
-        begun = now()
+        startedAt = now()
         events.push({ name: 'process_name', ph: 'M', pid: 1, args: { name: event.playbooks.join(' ') } })
         events.push({ name: 'thread_name', ph: 'M', pid: 1, tid: 0, args: { name: 'plays' } })
       } else if (event.type === 'play_started') plays.push({ name: event.play, started: ended })

@@ -96,23 +96,23 @@ export function awaitGranted(channel: Channel, handshake: Handshake, timeoutMs: 
     }
     const onStderr = (chunk: Buffer): void => {
       stderr = (stderr + chunk.toString('latin1')).slice(-4096)
-      const asked = [...stderr.matchAll(prompt)].length
-      if (asked <= answered) return
-      answered = asked
-      if (!become.password) finish(wantsPassword(become))
-      else if (asked > 1) finish(wrongPassword(become))
+      const promptCount = [...stderr.matchAll(prompt)].length
+      if (promptCount <= answered) return
+      answered = promptCount
+      if (!become.password) finish(passwordRequiredError(become))
+      else if (promptCount > 1) finish(wrongPasswordError(become))
       else channel.stdin.write(`${become.password.reveal()}\n`)
     }
-    const timer = setTimeout(() => finish(tooSlow(become, timeoutMs)), timeoutMs)
+    const timer = setTimeout(() => finish(timeoutError(become, timeoutMs)), timeoutMs)
     channel.stdin.on('error', () => {})
     channel.stdout.on('data', onStdout)
     channel.stderr.on('data', onStderr)
-    void channel.ended.then((end) => finish(refusal(become, end, `${stdout}\n${stderr}`, answered > 0)))
+    void channel.ended.then((end) => finish(becomeError(become, end, `${stdout}\n${stderr}`, answered > 0)))
   })
 }
 
 /** Derives an error from the output of a become command that exited before running anything. */
-export function refusal(become: Become, end: ChannelEnd, output: string, answered = false): ConnectError {
+export function becomeError(become: Become, end: ChannelEnd, output: string, answered = false): ConnectError {
   const { method, user } = become
   if (end.code === null && end.signal === null) return new ConnectError('closed', 'the connection was lost')
   if (
@@ -121,12 +121,12 @@ export function refusal(become: Become, end: ChannelEnd, output: string, answere
     ) &&
     !answered
   )
-    return wantsPassword(become)
+    return passwordRequiredError(become)
   if (
     /Sorry, try again|incorrect password|Authentication fail(?:ure|ed)|su: incorrect/i.test(output) &&
     answered
   )
-    return wrongPassword(become)
+    return wrongPasswordError(become)
   if (/must have a tty/.test(output))
     return new ConnectError(
       'become',
@@ -153,7 +153,7 @@ export function refusal(become: Become, end: ChannelEnd, output: string, answere
   )
 }
 
-function wantsPassword({ method, user }: Become): ConnectError {
+function passwordRequiredError({ method, user }: Become): ConnectError {
   return new ConnectError(
     'become',
     `${method} requires a password to become ${user}, and none is set`,
@@ -161,7 +161,7 @@ function wantsPassword({ method, user }: Become): ConnectError {
   )
 }
 
-function wrongPassword({ method, user }: Become): ConnectError {
+function wrongPasswordError({ method, user }: Become): ConnectError {
   return new ConnectError(
     'become',
     `${method} rejected the password to become ${user}`,
@@ -169,6 +169,6 @@ function wrongPassword({ method, user }: Become): ConnectError {
   )
 }
 
-function tooSlow({ method, user }: Become, ms: number): ConnectError {
+function timeoutError({ method, user }: Become, ms: number): ConnectError {
   return new ConnectError('become', `${method} did not answer within ${ms / 1000} s while becoming ${user}`)
 }

@@ -18,7 +18,7 @@ import { openSession } from './open.js'
 import { sameGroups } from './same-groups.js'
 import type { Session, SessionOptions } from './session.js'
 import { ShellChoice } from './shell-choice.js'
-import { uploadFile, uploadInPieces } from './upload.js'
+import { uploadFile, uploadInChunks } from './upload.js'
 
 /** Options of a host connection. Tests override the output limit and the grace period. */
 export interface ConnectionOptions {
@@ -29,11 +29,11 @@ export interface ConnectionOptions {
   /** Whether to remove partial uploads left by earlier runs. */
   readonly sweeps?: boolean | undefined
   /** Called with the reason if a shell cannot use locking. */
-  readonly onUnlocked?: ((why: string) => void) | undefined
+  readonly onUnlocked?: ((reason: string) => void) | undefined
 }
 
 /** A persistent shell of one become user. The entry exists while the shell is still opening. */
-interface Lane {
+interface UserShell {
   readonly user: string
   readonly become: Become | undefined
   readonly opened: Promise<Session>
@@ -57,7 +57,7 @@ export class HostConnection implements Connection {
   readonly #remote: Remote
   readonly #options: ConnectionOptions
   readonly #another: ((signal: AbortSignal) => Promise<Remote>) | undefined
-  readonly #lanes = new Map<string, Lane>()
+  readonly #lanes = new Map<string, UserShell>()
   readonly #choices = new Map<string, ShellChoice>()
   readonly #closing = new AbortController()
   /** Shells that hold the run's lock. */
@@ -70,12 +70,12 @@ export class HostConnection implements Connection {
     remote: Remote,
     user: string,
     options: ConnectionOptions = {},
-    another?: (signal: AbortSignal) => Promise<Remote>,
+    reconnect?: (signal: AbortSignal) => Promise<Remote>,
   ) {
     this.user = user
     this.#remote = remote
     this.#options = options
-    this.#another = another
+    this.#another = reconnect
   }
 
   get isOpen(): boolean {
@@ -124,8 +124,9 @@ export class HostConnection implements Connection {
   async lock(options: RunOptions = {}): Promise<Outcome | undefined> {
     if (!this.#options.lock) return undefined
     const user = userOf(options.become)
-    for (const lane of this.#lanes.values())
-      if (lane.user === user && lane.session?.alive && this.#locked.has(lane.session)) return undefined
+    for (const userShell of this.#lanes.values())
+      if (userShell.user === user && userShell.session?.alive && this.#locked.has(userShell.session))
+        return undefined
     return this.run({ body: ':', exclusive: true }, options)
   }
 
@@ -153,7 +154,7 @@ export class HostConnection implements Connection {
       return await uploadFile(this.#remote, content, path, options)
     } catch (error) {
       if (!isRefusedChannel(error)) throw error
-      return uploadInPieces((script) => this.run(script, options), content, path)
+      return uploadInChunks((script) => this.run(script, options), content, path)
     }
   }
 
@@ -170,15 +171,15 @@ export class HostConnection implements Connection {
   }
 
   async leave(): Promise<void> {
-    const stays = this.#remote.leave && this.isOpen && (await this.#hasItsGroups())
+    const keepsOpen = this.#remote.leave && this.isOpen && (await this.#hasItsGroups())
     this.#end()
-    await (stays ? this.#remote.leave!() : this.#remote.close())
+    await (keepsOpen ? this.#remote.leave!() : this.#remote.close())
   }
 
   #end(): void {
     this.#closed = true
     this.#closing.abort()
-    for (const lane of this.#lanes.values()) void lane.session?.close()
+    for (const userShell of this.#lanes.values()) void userShell.session?.close()
   }
 
   /** Whether the login still has its user's current groups. Group membership is fixed at login time. */
@@ -221,19 +222,19 @@ export class HostConnection implements Connection {
       shell === 0
         ? this.#open(become)
         : this.#session(become).then(() => openSession(this.#remote, become, this.#sessionOptions(become)))
-    const lane: Lane = { user, become, opened, session: undefined }
-    this.#lanes.set(key, lane)
-    lane.opened.then(
+    const userShell: UserShell = { user, become, opened, session: undefined }
+    this.#lanes.set(key, userShell)
+    userShell.opened.then(
       (session) => {
-        lane.session = session
+        userShell.session = session
       },
       (error: unknown) => {
         // Cache a become failure, because a second password attempt could lock the account.
         const refused = error instanceof ConnectError && error.code === 'become'
-        if (!refused && this.#lanes.get(key) === lane) this.#lanes.delete(key)
+        if (!refused && this.#lanes.get(key) === userShell) this.#lanes.delete(key)
       },
     )
-    return lane.opened
+    return userShell.opened
   }
 
   /**

@@ -113,10 +113,10 @@ export function renderFrame(script: Script, sequence: number, bodies: BodyCache,
 function renderDefinitions(body: string, number: string, defined: Set<string>): string {
   const { functions, rest } = splitBody(body)
   // This may throw, so do it before recording the functions as defined.
-  const own = `tsplay_define '${number}' ${quoteLatin1(rest)}\n`
+  const bodyDefinition = `tsplay_define '${number}' ${quoteLatin1(rest)}\n`
   const missing = functions.filter((text) => !defined.has(text))
   for (const text of missing) defined.add(text)
-  return latin1(missing.join('')) + own
+  return latin1(missing.join('')) + bodyDefinition
 }
 
 /** Encodes bytes as a quoted printf format. printf is the only builtin that can output NUL in every sh. */

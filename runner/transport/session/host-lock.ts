@@ -81,7 +81,7 @@ fi
 `
 
 /** Explains why locking is unavailable, given the value of the `u` marker. */
-export function whyUnlocked(value: number): string {
+export function unlockedReason(value: number): string {
   return value === 1
     ? 'it has no flock'
     : 'one of the users that tasks run as can write neither to /tmp/.tsplay-UID nor to /run/user/UID'

@@ -107,12 +107,12 @@ gone 10
 `
 
 /** The processes to kill: the subshell `child`, or, if `child` is null, the persistent shell and all its descendants. */
-export interface Victim {
+export interface KillTarget {
   readonly parent: number
   readonly child: number | null
 }
 
-export function killScript({ parent, child }: Victim): Script {
+export function killScript({ parent, child }: KillTarget): Script {
   return {
     body: killBody,
     vars: { parent: String(parent), child: String(child ?? 0), whole: child === null ? '1' : '0' },

@@ -7,7 +7,7 @@ import { quoteLatin1 } from '../quote.js'
 export const listTemplate = '/var/tmp/.tsplay-left.XXXXXXXXXX'
 
 /** Marks an upload that stays in place until the shell exits. Other uploads are moved to their destination right away. */
-export const lastingSuffix = '.lasting'
+export const persistentSuffix = '.lasting'
 
 const lists = listTemplate.replace(/X+$/, '*')
 

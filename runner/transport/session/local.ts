@@ -3,7 +3,7 @@ import { bsdEnvironment } from './bsd-tools.js'
 import type { Channel, ChannelEnd, Remote } from './channel.js'
 
 /** The number of hosts whose tasks can run on the controller concurrently. */
-const mostShells = 100
+const maxShells = 100
 
 /** Runs programs on the controller. Each child gets a new session, so Ctrl-C in the terminal does not reach it. */
 export function localRemote(shell = '/bin/sh'): Remote {
@@ -18,7 +18,7 @@ export function localRemote(shell = '/bin/sh'): Remote {
       return channel
     },
     lostReason: () => undefined,
-    mostShells,
+    mostShells: maxShells,
     close: async () => {
       for (const child of children) {
         closeStreams(child)

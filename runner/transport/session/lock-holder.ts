@@ -109,12 +109,12 @@ export function hasEnded({ pid, startedAt }: LockHolder): boolean {
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === 'ESRCH'
   }
-  const began = beganAt(pid)
-  return began !== undefined && began > startedAt + 5000
+  const processStart = processStartTime(pid)
+  return processStart !== undefined && processStart > startedAt + 5000
 }
 
 /** Returns a process's start time in ms, from /proc, which counts 100 ticks per second. */
-function beganAt(pid: number): number | undefined {
+function processStartTime(pid: number): number | undefined {
   try {
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)!.split(' ')
     const boot = /^btime (\d+)$/m.exec(readFileSync('/proc/stat', 'utf8'))?.[1]

@@ -21,7 +21,7 @@ export interface MarkerSink {
 }
 
 const markerRule = /^(\d{1,15}):([beul]):(\d{1,10})\n/
-const longestTail = 32
+const maxTailLength = 32
 
 /** Returns a function that splits a stream into data and markers. Markers may span chunks. Buffers less than 70 bytes. */
 export function markerReader(nonce: string, sink: MarkerSink): (chunk: Buffer) => void {
@@ -38,12 +38,12 @@ export function markerReader(nonce: string, sink: MarkerSink): (chunk: Buffer) =
       if (at > from) sink.data(bytes.subarray(from, at))
       if (at === bytes.length) return
       from = at + start.length
-      const tail = bytes.toString('latin1', from, from + longestTail)
+      const tail = bytes.toString('latin1', from, from + maxTailLength)
       const match = markerRule.exec(tail)
       if (match) {
         sink.marker({ sequence: Number(match[1]), kind: match[2] as Marker['kind'], value: Number(match[3]) })
         from += match[0].length
-      } else if (tail.length < longestTail && !tail.includes('\n')) {
+      } else if (tail.length < maxTailLength && !tail.includes('\n')) {
         carry = Buffer.from(bytes.subarray(at))
         return
       } else sink.data(bytes.subarray(at, from))

@@ -1,5 +1,5 @@
 import type { Become } from '../transport.js'
-import { awaitGranted, becomeCommand, refusal } from './become.js'
+import { awaitGranted, becomeCommand, becomeError } from './become.js'
 import type { Channel, Remote } from './channel.js'
 import { Session, type SessionOptions } from './session.js'
 
@@ -29,5 +29,5 @@ export async function openSession(
 ): Promise<Session> {
   const channel = await startProgram(remote, become)
   if (!become) return new Session(channel, options)
-  return new Session(channel, { ...options, refusal: (end, output) => refusal(become, end, output) })
+  return new Session(channel, { ...options, refusal: (end, output) => becomeError(become, end, output) })
 }

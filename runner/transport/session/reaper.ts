@@ -1,10 +1,10 @@
 import type { Channel } from './channel.js'
 import type { Job } from './job.js'
-import type { Victim } from './kill.js'
+import type { KillTarget } from './kill.js'
 
 export interface KillOptions {
   /** Kills processes on the host through a separate session. Resolves to false on failure. */
-  readonly kill: (victim: Victim) => Promise<boolean>
+  readonly kill: (victim: KillTarget) => Promise<boolean>
   /** How long to wait for a killed script to exit before abandoning the session, in ms. */
   readonly killGraceMs?: number
 }
@@ -55,12 +55,12 @@ export class Reaper {
   async killJob(job: Job): Promise<void> {
     if (this.#isBusy || this.#shell.ended()) return
     if (job.pid === 0) return this.#killShell()
-    const isThere = () => this.#shell.jobs().includes(job)
+    const isPending = () => this.#shell.jobs().includes(job)
     this.#isBusy = true
     const killed = await this.#kill(job.pid)
-    if (killed && isThere()) await this.#until(() => !isThere())
+    if (killed && isPending()) await this.#until(() => !isPending())
     this.#isBusy = false
-    if (isThere()) await this.#killShell()
+    if (isPending()) await this.#killShell()
     else await this.killMarked()
   }
 

@@ -4,7 +4,7 @@ import type { Job, SessionOutcome } from './job.js'
 import { output } from './output-buffer.js'
 import { deathSignal, lastLine } from './signals.js'
 
-const cut = 'the connection was lost'
+const connectionLost = 'the connection was lost'
 
 /** Whether the host reported an exit status. If not, the connection was lost. */
 export function isKnown(end: ChannelEnd): boolean {
@@ -12,7 +12,7 @@ export function isKnown(end: ChannelEnd): boolean {
 }
 
 /** Creates the error for a login that exited before the shell was ready. */
-export function noShell(end: ChannelEnd, noise: string): ConnectError {
+export function noShellError(end: ChannelEnd, noise: string): ConnectError {
   const message = lastLine(noise)
   return new ConnectError(
     'shell',
@@ -25,8 +25,8 @@ export function noShell(end: ChannelEnd, noise: string): ConnectError {
 export function endOutcome(job: Job, end: ChannelEnd): SessionOutcome {
   const known = isKnown(end)
   if (job.state === 'queued')
-    return known ? { kind: 'notStarted' } : { kind: 'lost', sent: false, reason: cut }
-  if (!known) return { kind: 'lost', sent: true, reason: cut }
+    return known ? { kind: 'notStarted' } : { kind: 'lost', sent: false, reason: connectionLost }
+  if (!known) return { kind: 'lost', sent: true, reason: connectionLost }
   if (job.state === 'written') return { kind: 'notStarted' }
   const signal = deathSignal(end)
   if (signal) return { kind: 'signalled', signal, ...output(job.stdout, job.stderr) }

@@ -2,15 +2,15 @@ import { randomBytes } from 'node:crypto'
 import { ConnectError, type RunOptions, type Script } from '../transport.js'
 import type { Channel, ChannelEnd } from './channel.js'
 import { type BodyCache, renderFrame, renderPrelude } from './frame.js'
-import { type HostLock, whyUnlocked } from './host-lock.js'
+import { type HostLock, unlockedReason } from './host-lock.js'
 import { type Job, killedOutcome, newJob, type SessionOutcome } from './job.js'
-import { lastingSuffix, renderParts } from './leftovers.js'
+import { persistentSuffix, renderParts } from './leftovers.js'
 import type { LockHolder } from './lock-holder.js'
 import { type Marker, markerReader } from './markers.js'
 import { onAbort } from './on-abort.js'
 import { output } from './output-buffer.js'
 import { type KillOptions, Reaper } from './reaper.js'
-import { endOutcome, isKnown, noShell } from './session-end.js'
+import { endOutcome, isKnown, noShellError } from './session-end.js'
 
 export interface SessionOptions extends KillOptions {
   /** The maximum number of bytes to keep of each output stream of a script. */
@@ -20,7 +20,7 @@ export interface SessionOptions extends KillOptions {
   /** Whether to remove partial uploads left by earlier runs. */
   readonly sweeps?: boolean | undefined
   /** Called with the reason if the shell cannot use locking. */
-  readonly onUnlocked?: ((why: string) => void) | undefined
+  readonly onUnlocked?: ((reason: string) => void) | undefined
   /** Called with the current holder when the shell starts waiting for the lock. */
   readonly onHeld?: ((holder: LockHolder) => void) | undefined
   /** How long to wait for an aborted script to exit, in ms. */
@@ -34,7 +34,7 @@ export interface SessionOptions extends KillOptions {
 const defaultOutputLimit = 10 * 1024 * 1024
 /** The maximum number of bytes of pipelined frames. Further scripts stay queued, where they can still be cancelled. */
 const writeAheadBytes = 1024 * 1024
-const noiseKept = 2048
+const maxNoiseLength = 2048
 const closeGraceMs = 1000
 /** The number of uploads that the shell tracks. Older ones have already been moved to their destinations. */
 const maxParts = 100
@@ -106,10 +106,10 @@ export class Session {
     if (options.signal?.aborted) return Promise.resolve({ kind: 'aborted' })
     return new Promise((resolve, reject) => {
       const { signal, onOutput } = options
-      let lastResort: NodeJS.Timeout | undefined
+      let graceTimer: NodeJS.Timeout | undefined
       const done = (): void => {
         clearTimeout(job.timer)
-        clearTimeout(lastResort)
+        clearTimeout(graceTimer)
         unwatch?.()
         unwatchStop?.()
       }
@@ -130,7 +130,7 @@ export class Session {
         this.#abort(job)
         // Give up after a grace period, because an unresponsive host cannot kill the script.
         const graceMs = this.#options.abortGraceMs ?? 7000
-        lastResort = setTimeout(() => this.#giveUp(job), graceMs)
+        graceTimer = setTimeout(() => this.#giveUp(job), graceMs)
       }
       const unwatch = signal && onAbort(signal, abort)
       const stop = (): void => {
@@ -146,8 +146,8 @@ export class Session {
   /** Registers a file for removal when the shell exits for any reason, including a lost connection. */
   removeAtEnd(path: string): void {
     this.#parts.add(path)
-    const passing = [...this.#parts].filter((part) => !part.endsWith(lastingSuffix))
-    if (passing.length > maxParts) this.#parts.delete(passing[0]!)
+    const transient = [...this.#parts].filter((part) => !part.endsWith(persistentSuffix))
+    if (transient.length > maxParts) this.#parts.delete(transient[0]!)
     this.#channel.stdin.write(renderParts(this.#parts))
   }
 
@@ -194,7 +194,7 @@ export class Session {
     return markerReader(this.#nonce, {
       data: (bytes) => (ready ? this.#onData(stream, bytes) : this.#onNoise(bytes)),
       marker: (marker) => {
-        if (marker.kind === 'u') this.#options.onUnlocked?.(whyUnlocked(marker.value))
+        if (marker.kind === 'u') this.#options.onUnlocked?.(unlockedReason(marker.value))
         else if (marker.kind === 'l') this.#onHeld(marker)
         else if (marker.sequence === 0) {
           ready = true
@@ -213,7 +213,7 @@ export class Session {
   }
 
   #onNoise(bytes: Buffer): void {
-    this.#noise = (this.#noise + bytes.toString('latin1')).slice(-noiseKept)
+    this.#noise = (this.#noise + bytes.toString('latin1')).slice(-maxNoiseLength)
   }
 
   #onData(stream: 'stdout' | 'stderr', bytes: Buffer): void {
@@ -298,7 +298,7 @@ export class Session {
       if (outcome) this.#settle(job, outcome)
       else if (this.#tooSlow) job.fail(new ConnectError('shell', 'the host started no shell in time'))
       else if (this.#readyStreams < 2 && isKnown(end))
-        job.fail((this.#options.refusal ?? noShell)(end, this.#noise))
+        job.fail((this.#options.refusal ?? noShellError)(end, this.#noise))
       else job.settle(endOutcome(job, end))
     }
   }

@@ -10,8 +10,8 @@ export class ShellChoice {
   readonly #underWay: Map<string, number>[] = []
   #most: number
 
-  constructor(most = defaultShells) {
-    this.#most = most
+  constructor(maxShells = defaultShells) {
+    this.#most = maxShells
   }
 
   /** Picks a shell for a new script and returns its index. */
@@ -25,8 +25,8 @@ export class ShellChoice {
   /** Records that a script has finished. */
   done(shell: number, host: string): void {
     const scripts = this.#underWay[shell]!
-    const left = scripts.get(host)! - 1
-    if (left > 0) scripts.set(host, left)
+    const remaining = scripts.get(host)! - 1
+    if (remaining > 0) scripts.set(host, remaining)
     else scripts.delete(host)
   }
 
@@ -37,8 +37,8 @@ export class ShellChoice {
 
   #chosen(host: string): number {
     const usable = this.#underWay.slice(0, this.#most)
-    const own = usable.findIndex((scripts) => scripts.has(host))
-    if (own >= 0) return own
+    const hostShell = usable.findIndex((scripts) => scripts.has(host))
+    if (hostShell >= 0) return hostShell
     const idle = usable.findIndex((scripts) => scripts.size === 0)
     if (idle >= 0) return idle
     if (usable.length < this.#most) return this.#underWay.push(new Map()) - 1

@@ -47,30 +47,30 @@ export async function uploadFile(
   }
 }
 
-const pieceBytes = 48 * 1024
-const piecesAhead = 8
+const chunkBytes = 48 * 1024
+const maxChunksInFlight = 8
 
 /**
  * Uploads through the persistent shell, for hosts that allow only one session per connection (MaxSessions 1). This is
  * slower, because the shell parses every byte.
  */
-export async function uploadInPieces(
+export async function uploadInChunks(
   run: (script: Script) => Promise<Outcome>,
   content: Readable | Buffer,
   path: string,
 ): Promise<Outcome> {
   let latest = await run({ body: 'umask 077\nset -C\n: >"$path"', vars: { path } })
-  let ahead: Promise<Outcome>[] = []
-  const good = (): boolean => latest.kind === 'exited' && latest.code === 0
+  let inFlight: Promise<Outcome>[] = []
+  const succeeded = (): boolean => latest.kind === 'exited' && latest.code === 0
   const settle = async (): Promise<void> => {
-    for (const outcome of await Promise.all(ahead)) if (good()) latest = outcome
-    ahead = []
+    for (const outcome of await Promise.all(inFlight)) if (succeeded()) latest = outcome
+    inFlight = []
   }
   for await (const chunk of content instanceof Buffer ? [content] : content) {
-    for (const piece of slices(Buffer.from(chunk as Buffer), pieceBytes)) {
-      if (ahead.length >= piecesAhead) await settle()
-      if (!good()) return latest
-      ahead.push(run({ body: 'cat >>"$path"', vars: { path }, stdin: piece }))
+    for (const piece of slices(Buffer.from(chunk as Buffer), chunkBytes)) {
+      if (inFlight.length >= maxChunksInFlight) await settle()
+      if (!succeeded()) return latest
+      inFlight.push(run({ body: 'cat >>"$path"', vars: { path }, stdin: piece }))
     }
   }
   await settle()
@@ -84,13 +84,13 @@ export async function uploadInPieces(
 function uploadProgram(path: string): string {
   const bytes = Buffer.from(path)
   if (bytes.includes(0)) throw new QuoteError('a path with a NUL byte cannot reach a shell')
-  const spelled = bytes
+  const escaped = bytes
     .toString('latin1')
     .replace(/[^A-Za-z0-9/._]/g, (char) => `\\${char.charCodeAt(0).toString(8).padStart(3, '0')}`)
   // A lost connection looks like EOF, but also makes `echo` fail. The file is then removed here, because the persistent
   // shell may have finished its cleanup before the file was created.
   const write = 'trap "" PIPE; cat >&3 && echo || { rm -f -- "$p"; exit 1; }'
-  return `umask 077; set -C; p=$(printf "${spelled}x"); p="\${p%x}"; exec 3>"$p" || exit 1; ${write}`
+  return `umask 077; set -C; p=$(printf "${escaped}x"); p="\${p%x}"; exec 3>"$p" || exit 1; ${write}`
 }
 
 /**

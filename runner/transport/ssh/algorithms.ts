@@ -10,23 +10,23 @@ export function applyList(
   kind: AlgorithmKind,
   list: string | undefined,
 ): { readonly names: string[]; readonly unmet: boolean } {
-  const usual: readonly string[] = supported[kind]
-  if (list === undefined) return { names: [...usual], unmet: false }
+  const defaults: readonly string[] = supported[kind]
+  if (list === undefined) return { names: [...defaults], unmet: false }
   const sign = /^[-+^]/.exec(list)?.[0]
   const words = list.slice(sign ? 1 : 0).split(',')
-  const wanted = words.filter((name) => usual.includes(name) || legacy[kind].includes(name))
+  const wanted = words.filter((name) => defaults.includes(name) || legacy[kind].includes(name))
   if (sign === '-')
-    return atLeastOne(
-      usual.filter((name) => !matchesList(words, name)),
-      usual,
+    return orDefaults(
+      defaults.filter((name) => !matchesList(words, name)),
+      defaults,
     )
-  if (sign === '+') return { names: [...new Set([...usual, ...wanted])], unmet: false }
-  if (sign === '^') return { names: [...new Set([...wanted, ...usual])], unmet: false }
-  return atLeastOne(wanted, usual)
+  if (sign === '+') return { names: [...new Set([...defaults, ...wanted])], unmet: false }
+  if (sign === '^') return { names: [...new Set([...wanted, ...defaults])], unmet: false }
+  return orDefaults(wanted, defaults)
 }
 
-function atLeastOne(names: string[], usual: readonly string[]): { names: string[]; unmet: boolean } {
-  return names.length > 0 ? { names, unmet: false } : { names: [...usual], unmet: true }
+function orDefaults(names: string[], defaults: readonly string[]): { names: string[]; unmet: boolean } {
+  return names.length > 0 ? { names, unmet: false } : { names: [...defaults], unmet: true }
 }
 
 /** The algorithms that ssh2 1.17.0 supports and OpenSSH offers by default. AES-GCM is first: it is fastest with hardware AES. */

@@ -6,7 +6,11 @@ import type { Settings } from './settings.js'
 type AuthMethod = { readonly type: string; readonly username: string } & Readonly<Record<string, unknown>>
 
 /** ssh2's authHandler. `next(false)` means that no methods remain. The `left` and `partial` arguments can be stale. */
-type AuthHandler = (left: unknown, partial: unknown, next: (method: AuthMethod | false) => void) => void
+type AuthHandler = (
+  methodsLeft: unknown,
+  partial: unknown,
+  next: (method: AuthMethod | false) => void,
+) => void
 
 /** Offers each credential once, in the order of `methods`. */
 export interface Authentication {
@@ -36,8 +40,8 @@ export function authentication(
     const { left, partial } = hooks()
     for (let offer = offers.shift(); offer; offer = offers.shift()) {
       if (left && !left.includes(offer.type)) continue
-      const passwordTaken = tried.includes('password') && (!left || left.includes('password'))
-      if (offer.type === 'keyboard-interactive' && passwordTaken && !partial) continue
+      const passwordWasChecked = tried.includes('password') && (!left || left.includes('password'))
+      if (offer.type === 'keyboard-interactive' && passwordWasChecked && !partial) continue
       tried.push(offer.name)
       next({ ...offer.method(hooks()), username: settings.user } as AuthMethod)
       return

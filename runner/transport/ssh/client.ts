@@ -8,7 +8,7 @@ import { authError, connectError, type RawError } from './errors.js'
 import { certificateAlgorithm } from './keys/certificate.js'
 import type { Identities } from './keys/identities.js'
 import type { HostKeyCheck } from './known-hosts/host-key.js'
-import { takeHostCertificates } from './patches/host-certificates.js'
+import { enableHostCertificates } from './patches/host-certificates.js'
 import { skipHostKeyProofs } from './patches/host-keys.js'
 import { hookLogin, type LoginHooks } from './patches/login.js'
 import { sendWholePackets } from './patches/whole-packets.js'
@@ -30,7 +30,7 @@ export interface HandshakeOptions {
 export function handshake(
   settings: Settings,
   loaded: Identities,
-  way: { readonly stream: Duplex; readonly stderrText?: () => Promise<string> },
+  link: { readonly stream: Duplex; readonly stderrText?: () => Promise<string> },
   options: HandshakeOptions,
 ): Promise<Client> {
   const { check } = options
@@ -51,11 +51,11 @@ export function handshake(
       // ssh2 may emit more errors while it closes.
       client.on('error', () => {})
       client.destroy()
-      way.stream.destroy()
-      const give = (stderrText?: string): void =>
+      link.stream.destroy()
+      const rejectWith = (stderrText?: string): void =>
         reject(refused ?? reasonOf(settings, auth.tried, loaded.problems, withStderr(error, stderrText)))
-      if (way.stderrText) void way.stderrText().then(give)
-      else give()
+      if (link.stderrText) void link.stderrText().then(rejectWith)
+      else rejectWith()
     }
     const interrupt = (): void => fail(new ConnectError('closed', 'connecting was interrupted'))
     const timeout = Object.assign(new Error('timed out'), { level: 'client-timeout' })
@@ -73,7 +73,7 @@ export function handshake(
       resolve(client)
     })
     client.connect({
-      ...connectionOf(way.stream, settings, options),
+      ...connectionOf(link.stream, settings, options),
       hostVerifier: (key: Buffer) => {
         refused = check.verify(key)
         return refused === undefined
@@ -81,9 +81,9 @@ export function handshake(
       authHandler: auth.handler,
       algorithms: algorithmsFor(settings, check.knownTypes, options.warn),
     } as unknown as ConnectConfig)
-    sendWholePackets(client, way.stream)
+    sendWholePackets(client, link.stream)
     skipHostKeyProofs(client)
-    if (check.hasAuthority) takeHostCertificates(client, certificatesFor(settings))
+    if (check.hasAuthority) enableHostCertificates(client, certificatesFor(settings))
     hooks = hookLogin(client, (begins) => (begins ? timer.stop() : timer.start()))
   })
 }
@@ -156,8 +156,8 @@ function reasonOf(
 
 /** Returns the certificate algorithms to offer. An explicit HostKeyAlgorithms list must name them; `+`, `-` and `^` keep all. */
 function certificatesFor({ algorithms: { hostkeyalgorithms: list } }: Settings): string[] {
-  const named = list === undefined || /^[-+^]/.test(list) ? undefined : list.split(',')
-  return supported.hostkeyalgorithms.filter((name) => named?.includes(certificateAlgorithm(name)) ?? true)
+  const listed = list === undefined || /^[-+^]/.test(list) ? undefined : list.split(',')
+  return supported.hostkeyalgorithms.filter((name) => listed?.includes(certificateAlgorithm(name)) ?? true)
 }
 
 /** Selects the algorithms. By default, key types in known_hosts come first, or a known host could present an unknown key. */

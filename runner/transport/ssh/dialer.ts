@@ -7,7 +7,7 @@ import { type Ask, ConnectError } from '../transport.js'
 import { sshRemote } from './channels.js'
 import { handshake, keepaliveOf } from './client.js'
 import { mayRetry } from './errors.js'
-import { forward, type Hop, hops } from './jump-hosts.js'
+import { createHopPool, forward, type Hop } from './jump-hosts.js'
 import { type Identities, loadIdentities } from './keys/identities.js'
 import { keyFileReader, type ParseKey, type ReadKeyFile } from './keys/key-files.js'
 import { passphrases } from './keys/passphrases.js'
@@ -35,19 +35,23 @@ export interface Login {
 export type Dialer = (route: Route, signal?: AbortSignal) => Promise<Login>
 
 /** sshd's MaxStartups drops new connections at random, so a closed connection gets more attempts. */
-const triesAfter = (error: ConnectError): number => (error.code === 'closed' ? 5 : 3)
+const maxAttemptsFor = (error: ConnectError): number => (error.code === 'closed' ? 5 : 3)
 
 /** Creates a function that logs in to hosts. Its logins share key files, passphrases, known_hosts files and jump hosts. */
 export function createDialer(given: DialerOptions): Dialer {
   const options = { ...given, knownHosts: knownHostsCache() }
-  const unlocked = passphrases(options.ask, parseKey)
-  const unasked = passphrases(undefined, parseKey)
+  const interactiveKeys = passphrases(options.ask, parseKey)
+  const batchModeKeys = passphrases(undefined, parseKey)
   const readKeyFile = keyFileReader(parseKey)
-  const shared = hops()
+  const shared = createHopPool()
 
-  const enter = async ({ settings, via }: Route, signal?: AbortSignal): Promise<Client> => {
-    const loaded = await loadCredentials(settings, settings.batchMode ? unasked : unlocked, readKeyFile)
-    const hop = via && (await abortable(through(via), signal, (late) => late.release()))
+  const logIn = async ({ settings, via }: Route, signal?: AbortSignal): Promise<Client> => {
+    const loaded = await loadCredentials(
+      settings,
+      settings.batchMode ? batchModeKeys : interactiveKeys,
+      readKeyFile,
+    )
+    const hop = via && (await abortable(acquireHop(via), signal, (late) => late.release()))
     try {
       const client = await connectWithRetry(settings, loaded, options, hop, signal)
       client.once('close', () => hop?.release())
@@ -59,11 +63,11 @@ export function createDialer(given: DialerOptions): Dialer {
   }
 
   /** Connects to a jump host. It is shared, so this ignores the abort signal of any single host. */
-  const through = (route: Route): Promise<Hop> =>
+  const acquireHop = (route: Route): Promise<Hop> =>
     shared.to(JSON.stringify(route), async () => {
       const { settings } = route
       try {
-        const client = await enter(route)
+        const client = await logIn(route)
         client.on('error', () => {})
         return { client, settings }
       } catch (error) {
@@ -73,7 +77,7 @@ export function createDialer(given: DialerOptions): Dialer {
     })
 
   return async (route, signal) => {
-    const client = await enter(route, signal)
+    const client = await logIn(route, signal)
     const { intervalMs, count } = keepaliveOf(route.settings, options)
     // Add a safety margin and time to reconnect.
     const deadAfter = Math.ceil((intervalMs * (count + 1)) / 1000) + 60
@@ -84,10 +88,10 @@ export function createDialer(given: DialerOptions): Dialer {
 /** @throws ConnectError 'key-file' or 'auth' if no credentials are available */
 async function loadCredentials(
   settings: Settings,
-  unlocked: ReturnType<typeof passphrases>,
+  keyUnlocker: ReturnType<typeof passphrases>,
   readKeyFile: ReadKeyFile,
 ): Promise<Identities> {
-  const loaded = await loadIdentities(settings, unlocked, readKeyFile)
+  const loaded = await loadIdentities(settings, keyUnlocker, readKeyFile)
   const { identities, problems } = loaded
   if (identities.length > 0 || settings.password !== undefined) return loaded
   if (problems.length > 0) throw new ConnectError('key-file', problems.join('; '), keyHint(problems))
@@ -118,18 +122,18 @@ async function connectWithRetry(
   const deadline = Date.now() + settings.connectTimeoutMs
   for (let tried = 1; ; tried++) {
     try {
-      const left = (): number => deadline - Date.now()
+      const remainingMs = (): number => deadline - Date.now()
       const check = await hostKeyCheck(settings, options.knownHosts)
       // Do not await anything between these two calls, or the stream could close unnoticed.
-      const way = await openWay(settings, hop, left(), signal)
-      return await handshake(settings, loaded, way, { ...options, check, timeoutMs: left(), signal })
+      const link = await openLink(settings, hop, remainingMs(), signal)
+      return await handshake(settings, loaded, link, { ...options, check, timeoutMs: remainingMs(), signal })
     } catch (error) {
       // Jitter prevents the hosts behind one bastion from all retrying at once.
       const pause = 200 * 2 ** Math.min(tried - 1, 4) * (0.5 + Math.random())
       const again = error instanceof ConnectError && mayRetry(error) && !signal?.aborted
       if (
         !again ||
-        tried >= (settings.connectionAttempts ?? triesAfter(error)) ||
+        tried >= (settings.connectionAttempts ?? maxAttemptsFor(error)) ||
         Date.now() + pause >= deadline
       )
         throw error
@@ -140,17 +144,17 @@ async function connectWithRetry(
 }
 
 /** The underlying stream, and the stderr of a ProxyCommand. */
-export interface Way {
+export interface Link {
   readonly stream: Duplex
   readonly stderrText?: () => Promise<string>
 }
 
-async function openWay(
+async function openLink(
   settings: Settings,
   hop: Hop | undefined,
   timeoutMs: number,
   signal?: AbortSignal,
-): Promise<Way> {
+): Promise<Link> {
   if (hop) return { stream: await forward(hop, settings, timeoutMs) }
   if (settings.proxyCommand !== undefined) return startProxyCommand(settings.proxyCommand)
   return { stream: await openTcp(settings, timeoutMs, signal) }

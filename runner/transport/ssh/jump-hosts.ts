@@ -22,13 +22,13 @@ export interface OpenHop {
   readonly settings: Settings
 }
 
-interface Shared {
+interface SharedHop {
   readonly opened: Promise<OpenHop>
   users: number
 }
 
-export function hops(): Hops {
-  const open = new Map<string, Shared>()
+export function createHopPool(): Hops {
+  const open = new Map<string, SharedHop>()
   return {
     async to(key, connect) {
       const shared = open.get(key) ?? { opened: connect(), users: 0 }
@@ -105,14 +105,14 @@ export function forward(hop: Hop, settings: Settings, timeoutMs: number): Promis
     hop.client.forwardOut('127.0.0.1', 0, settings.address, settings.port, (error, channel) => {
       clearTimeout(timer)
       hop.client.removeListener('close', onClose)
-      if (error) reject(refused(error, hop, settings))
+      if (error) reject(forwardError(error, hop, settings))
       else resolve(channel)
     })
   })
 }
 
 /** In RFC 4254, reason 1 means that forwarding is prohibited. Any other reason is treated as a failure to connect. */
-function refused(error: Error & { reason?: unknown }, hop: Hop, settings: Settings): ConnectError {
+function forwardError(error: Error & { reason?: unknown }, hop: Hop, settings: Settings): ConnectError {
   const where = `${settings.address} port ${settings.port}`
   if (error.reason === 1 || /prohibited/i.test(error.message))
     return new ConnectError(

@@ -47,13 +47,13 @@ export function createLoginFiles(): LoginFiles {
         certificates,
         identities,
       } of all) {
-        const beside = identities.map(({ file }) => `${file}-cert.pub`)
+        const siblingCerts = identities.map(({ file }) => `${file}-cert.pub`)
         for (const file of [
           knownHostsFiles,
           globalKnownHostsFiles,
           revokedHostKeys,
           certificates,
-          beside,
+          siblingCerts,
         ].flat())
           found.add(file)
       }

@@ -12,12 +12,12 @@ export interface Route {
 const maxHops = 10
 
 /**
- * @param behind the hosts that use this target as a jump host
+ * @param visited the hosts that use this target as a jump host
  * @throws ConnectError 'config' for an invalid configuration, including circular jump hosts
  */
-export function resolveRoute(target: Target, context: ConfigContext, behind: readonly Target[] = []): Route {
-  const chain = [...behind, target]
-  if (chain.length > maxHops || behind.some((other) => JSON.stringify(other) === JSON.stringify(target)))
+export function resolveRoute(target: Target, context: ConfigContext, visited: readonly Target[] = []): Route {
+  const chain = [...visited, target]
+  if (chain.length > maxHops || visited.some((other) => JSON.stringify(other) === JSON.stringify(target)))
     throw new ConnectError('config', `circular ProxyJump: ${chain.map(({ name }) => name).join(' → ')}`)
   const settings = resolveSettings(target, context)
   if (settings.jumps.length === 0) return { settings }

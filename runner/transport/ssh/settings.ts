@@ -139,9 +139,12 @@ function credentials(
   }
 }
 
-function identitiesOf(named: readonly string[] | undefined, tokens: TokenSource): Settings['identities'] {
-  if (named)
-    return named
+function identitiesOf(
+  configuredFiles: readonly string[] | undefined,
+  tokens: TokenSource,
+): Settings['identities'] {
+  if (configuredFiles)
+    return configuredFiles
       .filter((path) => path.toLowerCase() !== 'none')
       .map((path) => ({ file: expandPath(path, tokens), given: true }))
   return (
@@ -165,7 +168,7 @@ function forwardedAgent(value: string, agent: string | undefined, tokens: TokenS
 }
 
 function methodsOf(values: Values): LoginMethod[] {
-  const off = (keyword: string): boolean => toFlag(values.get(keyword)?.[0] ?? '') === false
+  const isDisabled = (keyword: string): boolean => toFlag(values.get(keyword)?.[0] ?? '') === false
   const switches: Readonly<Record<LoginMethod, string>> = {
     publickey: 'pubkeyauthentication',
     password: 'passwordauthentication',
@@ -173,7 +176,7 @@ function methodsOf(values: Values): LoginMethod[] {
   }
   const preferred = values.get('preferredauthentications')?.flatMap((word) => word.split(','))
   const wanted = preferred?.map((name) => name.trim()) ?? defaultMethods
-  return wanted.filter(isMethod).filter((method) => !off(switches[method]))
+  return wanted.filter(isMethod).filter((method) => !isDisabled(switches[method]))
 }
 
 function isMethod(name: string): name is LoginMethod {

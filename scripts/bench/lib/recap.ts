@@ -22,8 +22,9 @@ export function readRecap(text: string): Recap {
 /** Verifies that a run did the expected work, without which its timing is meaningless. @throws Error on a mismatch */
 export function checkRecap(text: string, hosts: number, changed: number | 'any'): void {
   const recap = readRecap(text)
-  const wrong = recap.hosts !== hosts || recap.failed > 0 || (changed !== 'any' && recap.changed !== changed)
-  if (wrong)
+  const isUnexpected =
+    recap.hosts !== hosts || recap.failed > 0 || (changed !== 'any' && recap.changed !== changed)
+  if (isUnexpected)
     throw new Error(
       `expected ${hosts} hosts and ${changed} changes, got ${JSON.stringify(recap)}:\n${text.slice(-3000)}`,
     )

@@ -13,10 +13,10 @@ export type Point = readonly [x: number, y: number]
 export function slope(points: readonly Point[]): number {
   const mean = (index: 0 | 1): number => points.reduce((sum, point) => sum + point[index], 0) / points.length
   const [meanX, meanY] = [mean(0), mean(1)]
-  const over = points.reduce((sum, [x, y]) => sum + (x - meanX) * (y - meanY), 0)
-  const under = points.reduce((sum, [x]) => sum + (x - meanX) ** 2, 0)
-  if (!(under > 0)) throw new Error('a slope needs two different x')
-  return over / under
+  const numerator = points.reduce((sum, [x, y]) => sum + (x - meanX) * (y - meanY), 0)
+  const denominator = points.reduce((sum, [x]) => sum + (x - meanX) ** 2, 0)
+  if (!(denominator > 0)) throw new Error('a slope needs two different x')
+  return numerator / denominator
 }
 
 /** Formats a measured value for the docs. A missed target causes a warning on the terminal, and is not noted in the docs. */

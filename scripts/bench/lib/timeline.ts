@@ -1,7 +1,7 @@
 import type { HostTaskResult, RunEvent, TaskInfo } from '../../../runner/events.js'
 
 /** One execution of a task, across all hosts of a batch. */
-export interface Ran {
+export interface TaskRun {
   readonly task: TaskInfo
   /** The results of the hosts that did not skip the task. */
   readonly results: readonly HostTaskResult[]
@@ -10,7 +10,7 @@ export interface Ran {
 }
 
 /** Parses the output of `--output jsonl` into the task executions of the run, in order. */
-export function timeline(jsonl: string): Ran[] {
+export function timeline(jsonl: string): TaskRun[] {
   const events = jsonl
     .split('\n')
     .filter((line) => line.startsWith('{'))
@@ -20,8 +20,8 @@ export function timeline(jsonl: string): Ran[] {
   )
   return starts.flatMap(({ at, task }, nth) => {
     const until = starts.findIndex((later, i) => i > nth && later.task.id === task.id)
-    const own = events.slice(at, until < 0 ? undefined : starts[until]!.at)
-    const results = own.flatMap((event) =>
+    const taskEvents = events.slice(at, until < 0 ? undefined : starts[until]!.at)
+    const results = taskEvents.flatMap((event) =>
       event.type === 'host_finished' && event.task.id === task.id && event.result.status !== 'skipped'
         ? [event.result]
         : [],

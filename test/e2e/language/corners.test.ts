@@ -5,36 +5,43 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type AnsibleOutput, runAnsible } from '../../support/ansible/ansible.js'
 import { isRecording, Recording } from '../../support/ansible/recording.js'
 import { play } from '../../support/playbook.js'
-import { type Conduct, type Corner, filesOf, type Line, readCorners, traceOf } from './corners.js'
+import {
+  type CornerCase,
+  filesOf,
+  type RunOutcome,
+  readCornerCases,
+  type TraceLine,
+  traceOf,
+} from './corners.js'
 
-const corners = readCorners().map((corner, index) => ({ ...corner, index }))
+const corners = readCornerCases().map((corner, index) => ({ ...corner, index }))
 const root = mkdtempSync(join(tmpdir(), 'tsplay-corners-'))
-const nameOf = ({ group, name }: Corner) => `${group}: ${name}`
+const nameOf = ({ group, name }: CornerCase) => `${group}: ${name}`
 const folderOf = (index: number) => join(root, String(index))
 afterAll(() => rmSync(root, { recursive: true, force: true }))
 
-function writeForAnsible(corner: Corner, dir: string): void {
+function writeForAnsible(corner: CornerCase, dir: string): void {
   for (const [path, text] of Object.entries(filesOf(corner, 'ansible'))) {
     mkdirSync(dirname(join(dir, path)), { recursive: true })
     writeFileSync(join(dir, path), text)
   }
 }
 
-const recording = new Recording<Conduct>('corners')
+const recording = new Recording<RunOutcome>('corners')
 /** Returns all inputs that the recorded result depends on. */
-const asked = (corner: Corner) => [filesOf(corner, 'ansible'), corner.args]
+const inputsOf = (corner: CornerCase) => [filesOf(corner, 'ansible'), corner.args]
 
 beforeAll(async () => {
   if (!isRecording) return
-  const unanswered = corners.filter((corner) => recording.isNew(nameOf(corner), asked(corner)))
-  for (const corner of unanswered) writeForAnsible(corner, folderOf(corner.index))
+  const unrecorded = corners.filter((corner) => recording.isNew(nameOf(corner), inputsOf(corner)))
+  for (const corner of unrecorded) writeForAnsible(corner, folderOf(corner.index))
   const commands = new Map(
-    unanswered.map(({ index, args }) => [
+    unrecorded.map(({ index, args }) => [
       folderOf(index),
       { argv: ['ansible-playbook', '-i', 'inventory.yaml', ...args, 'play.yaml'] },
     ]),
   )
-  const said = await runAnsible(commands, {
+  const outputs = await runAnsible(commands, {
     ANSIBLE_STDOUT_CALLBACK: 'trace',
     ANSIBLE_CALLBACK_PLUGINS: join(import.meta.dirname, 'ansible/callback'),
     ANSIBLE_PYTHON_INTERPRETER: '/usr/bin/python3',
@@ -43,15 +50,15 @@ beforeAll(async () => {
   })
   recording.write(
     corners.map((corner) => {
-      const answer = said.get(folderOf(corner.index))
-      return [nameOf(corner), asked(corner), answer && conductOfAnsible(answer)]
+      const output = outputs.get(folderOf(corner.index))
+      return [nameOf(corner), inputsOf(corner), output && parseAnsibleRun(output)]
     }),
   )
 }, 900_000)
 
 const counters = ['ok', 'changed', 'unreachable', 'failed', 'skipped', 'rescued', 'ignored'] as const
 
-const countersOf = (stats: Readonly<Record<string, Readonly<Record<string, number>>>>): Conduct['stats'] =>
+const countersOf = (stats: Readonly<Record<string, Readonly<Record<string, number>>>>): RunOutcome['stats'] =>
   Object.fromEntries(
     Object.entries(stats).flatMap(([host, values]) => {
       // Ansible's callback names the `failed` counter `failures`.
@@ -62,44 +69,46 @@ const countersOf = (stats: Readonly<Record<string, Readonly<Record<string, numbe
   )
 
 /** Parses the output of Ansible's trace callback. @throws with Ansible's output if there is no recap */
-function conductOfAnsible({ stdout, stderr, code }: AnsibleOutput): Conduct {
+function parseAnsibleRun({ stdout, stderr, code }: AnsibleOutput): RunOutcome {
   const lines = stdout.split('\n').flatMap((line) => (line.startsWith('{') ? [JSON.parse(line)] : []))
   const last = lines.find((line) => 'stats' in line)
   if (!last) throw new Error(`ansible-playbook has no recap:\n${stdout}${stderr}`)
-  const results: Line[] = lines.filter((line) => 'task' in line)
+  const results: TraceLine[] = lines.filter((line) => 'task' in line)
   return { trace: traceOf(results), stats: countersOf(last.stats), exitCode: code }
 }
 
-async function conductOfTsplay(corner: Corner): Promise<Conduct> {
+async function runTsplayCase(corner: CornerCase): Promise<RunOutcome> {
   const ran = await play('', { args: corner.args, files: filesOf(corner, 'tsplay') })
-  const results = ran.events.flatMap((event): Line[] => {
+  const results = ran.events.flatMap((event): TraceLine[] => {
     if (event.type !== 'host_finished') return []
     const { task, result } = event
-    const says = task.module === 'debug' ? result.items.filter(({ status }) => status !== 'skipped') : []
+    const debugItems =
+      task.module === 'debug' ? result.items.filter(({ status }) => status !== 'skipped') : []
     return [
       {
         task: task.name,
         module: task.module,
         host: result.host,
         status: result.status,
-        says: ['ok', 'changed'].includes(result.status) ? says.map((item) => item.result.msg) : [],
+        says: ['ok', 'changed'].includes(result.status) ? debugItems.map((item) => item.result.msg) : [],
       },
     ]
   })
-  const stats = countersOf(ran.stats as unknown as Conduct['stats'])
+  const stats = countersOf(ran.stats as unknown as RunOutcome['stats'])
   if (Object.keys(stats).length === 0) throw new Error(`tsplay has no recap:\n${ran.stderr}`)
   return { trace: traceOf(results), stats, exitCode: ran.exitCode }
 }
 
 describe('tsplay behaves like ansible-playbook', () => {
   test.each(corners)('$group: $name', async (corner) => {
-    const [theirs, mine] = [recording.answer(nameOf(corner), asked(corner)), await conductOfTsplay(corner)]
+    const [theirs, mine] = [recording.answer(nameOf(corner), inputsOf(corner)), await runTsplayCase(corner)]
     const compared = (['trace', 'stats', 'exitCode'] as const).filter((part) => !(part in corner.differs))
     for (const [part, why] of Object.entries(corner.differs))
-      expect(mine[part as keyof Conduct], `is said to differ: ${why}`).not.toEqual(
-        theirs[part as keyof Conduct],
+      expect(mine[part as keyof RunOutcome], `is said to differ: ${why}`).not.toEqual(
+        theirs[part as keyof RunOutcome],
       )
-    const only = ({ ...parts }: Conduct) => Object.fromEntries(compared.map((part) => [part, parts[part]]))
-    expect(only(mine)).toEqual(only(theirs))
+    const pickCompared = ({ ...parts }: RunOutcome) =>
+      Object.fromEntries(compared.map((part) => [part, parts[part]]))
+    expect(pickCompared(mine)).toEqual(pickCompared(theirs))
   })
 })

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { parse } from 'yaml'
 
 /** A corner case of the playbook language: one playbook that is run by both Ansible and tsplay. */
-export interface Corner {
+export interface CornerCase {
   readonly group: string
   readonly name: string
   /** The playbook text. `{{ x }}` becomes a tag in either language; `{{ x <=> y }}` becomes x in Jinja and y in JavaScript. */
@@ -17,7 +17,7 @@ export interface Corner {
 }
 
 /** The outcome of a run: each host's task results in order, the recap and the exit code. */
-export interface Conduct {
+export interface RunOutcome {
   readonly trace: Readonly<Record<string, readonly string[]>>
   readonly stats: Readonly<Record<string, Readonly<Record<string, number>>>>
   readonly exitCode: number | null
@@ -25,16 +25,16 @@ export interface Conduct {
 
 const folder = join(import.meta.dirname, 'corners')
 
-export function readCorners(): Corner[] {
+export function readCornerCases(): CornerCase[] {
   return readdirSync(folder).flatMap((file) => {
-    const read = parse(readFileSync(join(folder, file), 'utf8')) as Omit<Corner, 'group'>[]
+    const read = parse(readFileSync(join(folder, file), 'utf8')) as Omit<CornerCase, 'group'>[]
     const defaults = { group: file.replace('.yaml', ''), hosts: 1, args: [], files: {}, differs: {} }
     return read.map((corner) => ({ ...defaults, ...corner }))
   })
 }
 
 /** Returns the files of a corner case in the syntax of the given tool. */
-export function filesOf(corner: Corner, tool: 'ansible' | 'tsplay'): Record<string, string> {
+export function filesOf(corner: CornerCase, tool: 'ansible' | 'tsplay'): Record<string, string> {
   const hosts = Array.from({ length: corner.hosts }, (_, i) => `h${i + 1}: {}`).join(', ')
   const files = {
     'inventory.yaml': `web: { vars: { ansible_connection: local }, hosts: { ${hosts} } }\n`,
@@ -49,7 +49,7 @@ export function filesOf(corner: Corner, tool: 'ansible' | 'tsplay'): Record<stri
 }
 
 /** The result of one task on one host, in a format common to both tools. */
-export interface Line {
+export interface TraceLine {
   readonly host: string
   readonly task: string
   readonly module: string
@@ -58,12 +58,12 @@ export interface Line {
 }
 
 /** Groups the results by host. Skips includes and `meta` tasks, which the tools report differently; the recap counts includes. */
-export function traceOf(lines: readonly Line[]): Conduct['trace'] {
+export function traceOf(lines: readonly TraceLine[]): RunOutcome['trace'] {
   const trace: Record<string, string[]> = {}
   for (const { host, task, module, status, says } of lines) {
     if (/^(include_(tasks|role)|meta)$/.test(module)) continue
-    const said = says.map((each) => (typeof each === 'string' ? each : JSON.stringify(each)))
-    trace[host] = [...(trace[host] ?? []), [`${task}: ${status}`, ...said].join(' | ')]
+    const messages = says.map((each) => (typeof each === 'string' ? each : JSON.stringify(each)))
+    trace[host] = [...(trace[host] ?? []), [`${task}: ${status}`, ...messages].join(' | ')]
   }
   return trace
 }

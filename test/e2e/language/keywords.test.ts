@@ -9,7 +9,7 @@ import { parseOptions } from '../../../runner/cli/parse-options.js'
 import { isRecording, Recording } from '../../support/ansible/recording.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
-interface Told {
+interface AnsibleVocabulary {
   readonly keywords: Readonly<Record<string, readonly string[]>>
   readonly lookups: readonly string[]
   readonly options: readonly {
@@ -19,14 +19,14 @@ interface Told {
   }[]
 }
 /** The keywords, lookups and options recorded from ansible-core. */
-const recording = new Recording<Told>('keywords')
+const recording = new Recording<AnsibleVocabulary>('keywords')
 if (isRecording) {
   const env = { ...process.env, PYTHONDONTWRITEBYTECODE: '1' }
   const program = join(import.meta.dirname, 'ansible/keywords.py')
-  const said = execFileSync('python', [program], { encoding: 'utf8', env })
-  recording.write([['all', '', JSON.parse(said)]])
+  const output = execFileSync('python', [program], { encoding: 'utf8', env })
+  recording.write([['all', '', JSON.parse(output)]])
 }
-const told = recording.answer('all', '')
+const vocabulary = recording.answer('all', '')
 
 /** Internal attribute names that never appear in a playbook: ansible-core stores `async` as async_val, `with_…` as loop_with. */
 const internal = ['async_val', 'loop_with', 'vars_val']
@@ -47,29 +47,29 @@ const supportedIn = (place: string) =>
 
 describe('docs/keywords.md', () => {
   it('lists every ansible-core keyword in every context as supported or rejected', () => {
-    expect(Object.keys(told.keywords).length).toBe(7)
+    expect(Object.keys(vocabulary.keywords).length).toBe(7)
     const all = supported.map(({ name }) => name)
-    const lacks = Object.entries(told.keywords).flatMap(([place, names]) => {
+    const missing = Object.entries(vocabulary.keywords).flatMap(([place, names]) => {
       // tsplay rejects the keywords that ansible-core accepts but ignores on import_playbook.
       const known = place === 'import_playbook' ? all : supportedIn(place)
       return names
         .filter((name) => ![...known, ...refused, ...internal].includes(name))
         .map((name) => `${place}: ${name}`)
     })
-    expect(lacks).toEqual([])
+    expect(missing).toEqual([])
   })
 
   it('lists every lookup that a task can loop over', () => {
-    expect(told.lookups).toContain('items')
+    expect(vocabulary.lookups).toContain('items')
     const known = [...supportedIn('task'), ...refused]
-    expect(told.lookups.filter((name) => !known.includes(`with_${name}`))).toEqual([])
+    expect(vocabulary.lookups.filter((name) => !known.includes(`with_${name}`))).toEqual([])
   })
 })
 
 describe('the options of ansible-playbook', () => {
   it('are all accepted in their long and short forms', () => {
-    expect(told.options.length).toBeGreaterThan(30)
-    const mine = new Map(
+    expect(vocabulary.options.length).toBeGreaterThan(30)
+    const tsplayOptions = new Map(
       Object.entries<(typeof optionTable)[keyof typeof optionTable]>(optionTable).flatMap(([name, row]) => {
         const names = [`--${name}`, ...('alias' in row ? [`--${row.alias}`] : [])]
         const short = 'short' in row ? [`-${row.short}`] : []
@@ -80,10 +80,10 @@ describe('the options of ansible-playbook', () => {
         return [...names, ...short].map((each) => [each, { name, ...form }] as const)
       }),
     )
-    for (const { names, takes_value: takesValue, repeats: appends } of told.options) {
+    for (const { names, takes_value: takesValue, repeats: appends } of vocabulary.options) {
       // Ansible prepends the values of -M.
       const repeats = appends || names.includes('-M')
-      const found = names.map((name) => mine.get(name))
+      const found = names.map((name) => tsplayOptions.get(name))
       expect({ names, found }).toEqual({
         names,
         found: names.map(() => ({ name: found[0]?.name, takesValue, repeats })),
@@ -132,12 +132,12 @@ describe('host, task and tag listings match those of ansible-playbook', () => {
   it.each(kinds.map((kind) => ({ kind, name: kind.join(' ') })))('$name', async ({ kind, name }) => {
     const dir = temporaryFolder(files)
     const args = [...words, ...kind]
-    let mine = ''
-    const never = new AbortController().signal
-    const stdout = { write: (text: string) => (mine += text) }
-    const world = { stdout, stderr: stdout, colour: false, cwd: dir, interrupt: () => undefined }
+    let tsplayOutput = ''
+    const neverAborted = new AbortController().signal
+    const stdout = { write: (text: string) => (tsplayOutput += text) }
+    const context = { stdout, stderr: stdout, colour: false, cwd: dir, interrupt: () => undefined }
     const options = parseOptions(args.map((arg) => (arg === 'i.yaml' ? `${dir}/i.yaml` : arg)))
-    await runApp(options, { ...world, stop: never, abort: never })
-    expect(mine).toBe(listings.answer(name, files))
+    await runApp(options, { ...context, stop: neverAborted, abort: neverAborted })
+    expect(tsplayOutput).toBe(listings.answer(name, files))
   })
 })

@@ -7,7 +7,7 @@ import { runs } from '../../support/properties.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'
-import { must } from '../run.js'
+import { runOrThrow } from '../run.js'
 
 const lab = openLab(ourLabDir())
 const hosts = ['agent-1', 'server-1']
@@ -38,7 +38,7 @@ it.each([[[]], [['--keep-connections', '60']]])(
   async (options) => {
     const runtime = temporaryFolder()
     const adhoc = (...args: string[]) =>
-      must('env', [
+      runOrThrow('env', [
         `XDG_RUNTIME_DIR=${runtime}`,
         process.execPath,
         program,

@@ -19,7 +19,7 @@ function play(name: string, tasks: string) {
   return run(process.execPath, argv)
 }
 
-const nameOf = (isSmall: boolean) => lab.hosts.find(({ kind }) => (kind === 'busybox') === isSmall)!.name
+const nameOf = (isBusybox: boolean) => lab.hosts.find(({ kind }) => (kind === 'busybox') === isBusybox)!.name
 
 describe('an async job on a real host', () => {
   it('survives the loss of its connection and is polled over a new one', async () => {

@@ -25,21 +25,23 @@ const playbook = folder.write(
         while [ <%= who %> = first ] && [ ! -e /run/claim-go ]; do sleep 0.1; done
 `,
 )
-const argv = (who: string, ...args: readonly string[]) => [
+const argv = (runLabel: string, ...args: readonly string[]) => [
   ...[program, '-i', `${lab.dir}/inventory.yaml`, playbook],
-  ...['-e', `who=${who}`, ...args],
+  ...['-e', `who=${runLabel}`, ...args],
 ]
 // The timeout is generous because some runs wait for a lock.
-const bound = { timeoutMs: 240_000 }
-const play = (who: string, ...args: readonly string[]) => run(process.execPath, argv(who, ...args), bound)
-const marks = async (name: string) => (await lab.exec(name, 'sudo cat /run/claim-test')).stdout
+const runOptions = { timeoutMs: 240_000 }
+const play = (runLabel: string, ...args: readonly string[]) =>
+  run(process.execPath, argv(runLabel, ...args), runOptions)
+const readMarks = async (name: string) => (await lab.exec(name, 'sudo cat /run/claim-test')).stdout
 
 it('locks hosts against a second run, and releases them when the first is killed', async () => {
   const first = spawn(process.execPath, argv('first'), { stdio: 'ignore' })
   const ended = once(first, 'exit')
   const hosts = ['server-1', 'agent-1']
-  const both = async () => (await Promise.all(hosts.map(marks))).every((text) => text === 'first\n')
-  expect(await waitFor(both, 60_000, 300)).toBe(true)
+  const allHostsMarked = async () =>
+    (await Promise.all(hosts.map(readMarks))).every((text) => text === 'first\n')
+  expect(await waitFor(allHostsMarked, 60_000, 300)).toBe(true)
   const [second, dry] = await Promise.all([play('second', '--lock-wait', '1', '-v'), play('dry', '--check')])
   expect(second.stdout).toMatch(
     new RegExp(`the host is locked by another run: \\S+, pid ${first.pid}, since 2\\S+Z: \\S+claim.yaml`),
@@ -54,7 +56,7 @@ it('locks hosts against a second run, and releases them when the first is killed
   const third = play('third', '--lock-wait', '60')
   await Promise.all(hosts.map((name) => lab.exec(name, 'sudo touch /run/claim-go')))
   expect(await third).toMatchObject({ code: 0 })
-  expect(await Promise.all(hosts.map(marks))).toEqual(['first\nthird\n', 'first\nthird\n'])
+  expect(await Promise.all(hosts.map(readMarks))).toEqual(['first\nthird\n', 'first\nthird\n'])
   await Promise.all(hosts.map((name) => lab.exec(name, 'sudo rm /run/claim-go /run/claim-test')))
 })
 
@@ -75,11 +77,11 @@ it('warns once about a host that cannot be locked, and still changes it', async 
     const { code, stdout } = await run(process.execPath, [
       ...[program, '-i', `${lab.dir}/inventory.yaml`, '--output', 'plain', unlocked],
     ])
-    const told = stdout.split('\n').filter((line) => line.startsWith('warning: '))
+    const warnings = stdout.split('\n').filter((line) => line.startsWith('warning: '))
     const warning = (host: string, why: string) => `warning: ${host}: not locked against other runs: ${why}`
-    expect(told.sort()).toEqual([warning('server-1', 'it has no flock')])
-    const held = await lab.exec('agent-1', 'cat /tmp/.tsplay-$(id -u nobody)/.tsplay.lock', 'root')
-    expect(held.stdout).toContain(unlocked)
+    expect(warnings.sort()).toEqual([warning('server-1', 'it has no flock')])
+    const lockFile = await lab.exec('agent-1', 'cat /tmp/.tsplay-$(id -u nobody)/.tsplay.lock', 'root')
+    expect(lockFile.stdout).toContain(unlocked)
     expect(code).toBe(0)
   } finally {
     await lab.exec('server-1', 'sudo mv /usr/bin/flock.away /usr/bin/flock')
@@ -100,10 +102,10 @@ async function leaveLock(host: string, other: string): Promise<void> {
   )
   const args = [program, '-i', `${lab.dir}/inventory.yaml`, path]
   const child = spawn(process.execPath, args, { stdio: 'ignore' })
-  const sleeps = async () => (await lab.exec(other, 'pgrep -fx "sleep 300"')).code === 0
-  expect(await waitFor(sleeps, 60_000, 300)).toBe(true)
-  const held = (await lab.exec(host, 'tail -n 1 /run/.tsplay.lock', 'root')).stdout.trim()
-  const shell = held.split(' ').at(-1)
+  const isSleeping = async () => (await lab.exec(other, 'pgrep -fx "sleep 300"')).code === 0
+  expect(await waitFor(isSleeping, 60_000, 300)).toBe(true)
+  const lockLine = (await lab.exec(host, 'tail -n 1 /run/.tsplay.lock', 'root')).stdout.trim()
+  const shell = lockLine.split(' ').at(-1)
   const connection = await lab.exec(
     host,
     `p=${shell}; until c=$(tr '\\0' '\\n' </proc/$p/environ | grep ^SSH_CONNECTION=); do p=$(sed -n 's/^PPid:[[:space:]]*//p' /proc/$p/status); done; echo "$c"`,
@@ -123,7 +125,7 @@ const changeOf = (host: string) =>
     `- hosts: ${host}\n  gather_facts: false\n  tasks: [{ command: 'true' }]\n`,
   )
 const inventory = ['-i', `${lab.dir}/inventory.yaml`]
-const tsplay = (...args: readonly string[]) => run(process.execPath, [program, ...args], bound)
+const tsplay = (...args: readonly string[]) => run(process.execPath, [program, ...args], runOptions)
 
 // Each test waits for almost a minute, so they run concurrently on separate hosts.
 describe.concurrent('a stale host lock', () => {
@@ -137,16 +139,19 @@ describe.concurrent('a stale host lock', () => {
     const host = 'server-2'
     await leaveLock(host, 'agent-2')
     // Rewrite the file in place: sed -i would create a new file, which is not locked.
-    const elsewhere =
+    const fakeOtherController =
       'line=$(sed "2s/^[0-9a-f]*/0123456789abcdef/" /run/.tsplay.lock) && echo "$line" >/run/.tsplay.lock'
-    expect(await lab.exec(host, elsewhere, 'root')).toMatchObject({ code: 0 })
+    expect(await lab.exec(host, fakeOtherController, 'root')).toMatchObject({ code: 0 })
     const change = changeOf(host)
     const locked = await tsplay(...inventory, '--lock-wait', '1', change)
     expect([locked.code, locked.stdout]).toEqual([5, expect.stringContaining('tsplay unlock HOST')])
-    const early = await tsplay('unlock', ...inventory, host)
-    expect([early.code, early.stdout]).toEqual([2, expect.stringContaining('it is still connected')])
-    const unlocks = async () => (await tsplay('unlock', ...inventory, host)).code === 0
-    expect(await waitFor(unlocks, 90_000, 3000)).toBe(true)
+    const earlyUnlock = await tsplay('unlock', ...inventory, host)
+    expect([earlyUnlock.code, earlyUnlock.stdout]).toEqual([
+      2,
+      expect.stringContaining('it is still connected'),
+    ])
+    const tryUnlock = async () => (await tsplay('unlock', ...inventory, host)).code === 0
+    expect(await waitFor(tryUnlock, 90_000, 3000)).toBe(true)
     expect((await tsplay(...inventory, '--lock-wait', '1', change)).code).toBe(0)
   })
 })

@@ -9,7 +9,7 @@ import { sleep } from '../run.js'
 import { configFolder } from '../transport/files.js'
 import { faults } from './faults/kinds.js'
 import { playbook, prepareHost, restoreHost } from './faults/playbook.js'
-import { randomFrom } from './faults/random.js'
+import { seededRandom } from './faults/random.js'
 import { type Running, start } from './faults/runs.js'
 
 /**
@@ -25,13 +25,14 @@ const seeds = (process.env.TSPLAY_FAULT_SEED ?? (count ? `1-${count}` : '1,5,14'
     return Array.from({ length: to - from + 1 }, (_, index) => from + index)
   })
 const hosts = ['server-1', 'agent-1'] as const
-const hit = hosts[0]
+const faultyHost = hosts[0]
 
 const lab = openLab(ourLabDir())
 const folder = configFolder(lab)
 const path = folder.write('faults.yaml', playbook)
 const source = join(path, '..', 'faults-source')
-const onHit = async (command: string): Promise<string> => (await lab.exec(hit, command, 'root')).stdout.trim()
+const runOnFaultyHost = async (command: string): Promise<string> =>
+  (await lab.exec(faultyHost, command, 'root')).stdout.trim()
 
 /** Writes the files that the playbook uploads. */
 function writeSource(version: string): void {
@@ -50,7 +51,7 @@ const run = (version: string, vars: Readonly<Record<string, string>> = {}): Runn
   ])
 
 /** Returns the exit code of a run. On timeout, kills the run and throws an error with its output. */
-async function within(seconds: number, running: Running): Promise<number | null> {
+async function waitForExit(seconds: number, running: Running): Promise<number | null> {
   const code = await Promise.race([running.ended, sleep(seconds * 1000).then(() => 'hangs' as const)])
   if (code !== 'hangs') return code
   running.kill('SIGKILL')
@@ -61,10 +62,10 @@ let durationMs = 3000
 beforeAll(async () => {
   await Promise.all(hosts.map((host) => lab.exec(host, prepareHost, 'root')))
   writeSource('v0')
-  const began = Date.now()
+  const startedAt = Date.now()
   const first = run('v0')
-  expect(await within(60, first), first.output()).toBe(0)
-  durationMs = Date.now() - began
+  expect(await waitForExit(60, first), first.output()).toBe(0)
+  durationMs = Date.now() - startedAt
 })
 afterAll(async () => {
   await Promise.all(hosts.map((host) => lab.exec(host, restoreHost, 'root')))
@@ -79,35 +80,35 @@ describe('a playbook that stops a service and replaces its files, with an inject
       const version = `v${seed}`
       writeSource(version)
       const running = run(version, fault.vars)
-      await sleep(randomFrom(seed)() * durationMs)
-      await fault.inject({ lab, host: hit, running, again: () => run(version) })
-      const code = await within(30, running)
+      await sleep(seededRandom(seed)() * durationMs)
+      await fault.inject({ lab, host: faultyHost, running, again: () => run(version) })
+      const code = await waitForExit(30, running)
       // The code is null if the signal arrives during startup.
       expect([0, 2, 4, 130, null], running.output()).toContain(code)
 
       const poll = { timeout: 20_000, interval: 500 }
-      const left =
+      const findLeftovers =
         "find / /srv/faults -xdev '(' -name '.tsplay.*' -o -name '.tsplay-left.*' ')' -not -name .tsplay.lock -not -path '/proc/*'"
       if (fault.keepsParts) {
-        const other = start(['adhoc', hit, '-i', `${lab.dir}/inventory.yaml`, '-m', 'ping'])
-        expect(await within(30, other), other.output()).toBe(0)
+        const other = start(['adhoc', faultyHost, '-i', `${lab.dir}/inventory.yaml`, '-m', 'ping'])
+        expect(await waitForExit(30, other), other.output()).toBe(0)
       }
-      await expect.poll(() => onHit(left), poll).toBe('')
-      await expect.poll(() => onHit('flock -n /run/.tsplay.lock echo free'), poll).toBe('free')
-      const sum = (await onHit('sha256sum </srv/faults/large')).split(' ')[0]!
+      await expect.poll(() => runOnFaultyHost(findLeftovers), poll).toBe('')
+      await expect.poll(() => runOnFaultyHost('flock -n /run/.tsplay.lock echo free'), poll).toBe('free')
+      const sum = (await runOnFaultyHost('sha256sum </srv/faults/large')).split(' ')[0]!
       expect([...sums.keys()], 'the large file is whole').toContain(sum)
-      expect(await onHit('cat /srv/faults/small'), 'the small file is whole').toMatch(/^v\d+$/)
+      expect(await runOnFaultyHost('cat /srv/faults/small'), 'the small file is whole').toMatch(/^v\d+$/)
       if (!fault.kills)
-        expect(await onHit('systemctl is-active tsplay-faults'), running.output()).toBe('active')
+        expect(await runOnFaultyHost('systemctl is-active tsplay-faults'), running.output()).toBe('active')
 
       const next = run(version)
-      expect(await within(120, next), next.output()).toBe(0)
-      expect(await onHit('systemctl is-active tsplay-faults; cat /srv/faults/version')).toBe(
+      expect(await waitForExit(120, next), next.output()).toBe(0)
+      expect(await runOnFaultyHost('systemctl is-active tsplay-faults; cat /srv/faults/version')).toBe(
         `active\n${version}`,
       )
-      expect(await onHit(left)).toBe('')
+      expect(await runOnFaultyHost(findLeftovers)).toBe('')
       const last = run(version)
-      expect(await within(120, last), last.output()).toBe(0)
+      expect(await waitForExit(120, last), last.output()).toBe(0)
       expect(last.output().match(/changed=[1-9].*/g), last.output()).toBeNull()
     },
     400_000,

@@ -81,10 +81,10 @@ const task = merged(
   fc.record({ ignore_errors: fc.constantFrom(true, true, true, false) }),
   fc.oneof({ arbitrary: action(path), weight: 3 }, loop),
 )
-const few = fc.array(task, { minLength: 1, maxLength: 3 })
+const shortTaskList = fc.array(task, { minLength: 1, maxLength: 3 })
 const step = fc.oneof(
   { arbitrary: task, weight: 12 },
-  fc.record({ block: few, rescue: few, always: few }),
+  fc.record({ block: shortTaskList, rescue: shortTaskList, always: shortTaskList }),
   fc.constant({ meta: 'flush_handlers' }),
 )
 

@@ -64,7 +64,8 @@ it.skipIf(!hasAnsible)(
     // Each user gets one archive. An archive whose owner has changed is replaced.
     const archives = results.map(({ archive }) => archive)
     expect(archives.map((archive) => archives.indexOf(archive))).toEqual([0, 0, 2, 3, 4])
-    const left = () => lab.exec(host, "sudo find /tmp -name '*.lasting' -o -name 'ansible*'; pgrep python")
-    await expect.poll(async () => (await left()).stdout).toBe('')
+    const findLeftovers = () =>
+      lab.exec(host, "sudo find /tmp -name '*.lasting' -o -name 'ansible*'; pgrep python")
+    await expect.poll(async () => (await findLeftovers()).stdout).toBe('')
   },
 )

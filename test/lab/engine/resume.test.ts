@@ -6,7 +6,7 @@ import { ourLabDir } from '../ours.js'
 import { processesOf } from '../process.js'
 import { sleep } from '../run.js'
 import { configFolder } from '../transport/files.js'
-import { randomFrom } from './faults/random.js'
+import { seededRandom } from './faults/random.js'
 import { type Running, start } from './faults/runs.js'
 
 /**
@@ -70,7 +70,7 @@ const run = (host: string, version: string, ...more: readonly string[]): Running
     ...['--journal', join(folder.home, `journal-${host}`), '-e', `version=${version}`, ...more, path],
   ])
 
-async function within(seconds: number, running: Running): Promise<number | null> {
+async function waitForExit(seconds: number, running: Running): Promise<number | null> {
   const code = await Promise.race([running.ended, sleep(seconds * 1000).then(() => 'hangs' as const)])
   if (code !== 'hangs') return code
   running.kill('SIGKILL')
@@ -111,9 +111,9 @@ beforeAll(async () => {
   await Promise.all(hosts.map((host) => lab.exec(host, 'mkdir -p /srv/resume', 'root')))
   const first = hosts.map((host) => run(host, 'v0'))
   while (first.some((each) => each.output() === '')) await sleep(20)
-  const began = Date.now()
-  for (const each of first) expect(await within(120, each), each.output()).toBe(0)
-  durationMs = Date.now() - began
+  const startedAt = Date.now()
+  for (const each of first) expect(await waitForExit(120, each), each.output()).toBe(0)
+  durationMs = Date.now() - startedAt
 })
 afterAll(async () => {
   await Promise.all(hosts.map((host) => lab.exec(host, 'rm -rf /srv/resume', 'root')))
@@ -131,18 +131,18 @@ it.concurrent.each(
       const kind = kinds[(seed + Math.floor(seed / hosts.length)) % kinds.length]!
       const killed = run(host, version)
       while (killed.output() === '') await sleep(20)
-      await sleep(randomFrom(seed)() * durationMs)
+      await sleep(seededRandom(seed)() * durationMs)
       await kill(kind, host, killed)
-      const code = await within(90, killed)
+      const code = await waitForExit(90, killed)
       const resumed = run(host, version, '--resume')
-      const end = await within(90, resumed)
+      const end = await waitForExit(90, resumed)
       // The run may have finished before the kill, or may have reconnected.
-      const isOver = code === 0 && end === 1 && resumed.output().includes('nothing is left to do')
+      const alreadyFinished = code === 0 && end === 1 && resumed.output().includes('nothing is left to do')
       const state = (await lab.exec(host, found, 'root')).stdout.trim()
       const last = run(host, version)
-      const lastCode = await within(90, last)
-      const isGood = (end === 0 || isOver) && state === wanted(host, version)
-      if (!isGood || lastCode !== 0 || /changed=[1-9]/.test(last.output()))
+      const lastCode = await waitForExit(90, last)
+      const converged = (end === 0 || alreadyFinished) && state === wanted(host, version)
+      if (!converged || lastCode !== 0 || /changed=[1-9]/.test(last.output()))
         failures.push(
           [
             `seed ${seed} (${kind}, exit ${code})`,

@@ -73,9 +73,9 @@ it(`gives the same results with and without shortcuts for ${count} generated pla
 }, async () => {
   const hosts = await Promise.all(targets.map((target) => createTransport().connect(target)))
   onTestFinished(async () => void (await Promise.all(hosts.map((host) => host.close()))))
-  const agrees = fc.asyncProperty(playbooks, async (playbook) => {
+  const property = fc.asyncProperty(playbooks, async (playbook) => {
     expect(await observe(playbook, true, hosts)).toEqual(await observe(playbook, false, hosts))
   })
   // Shrinking would take hundreds of runs.
-  await fc.assert(agrees, { numRuns: count, endOnFailure: true })
+  await fc.assert(property, { numRuns: count, endOnFailure: true })
 })

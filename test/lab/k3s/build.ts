@@ -15,7 +15,7 @@ const entry = path.join(path.dirname(fileURLToPath(import.meta.url)), 'src', 'ma
 const shebang = '#!/opt/tsplay-lab/node --use-openssl-ca\n'
 
 /** Writes a file if its content differs. Uses a rename, so that a host that is running the old file is not affected. */
-async function place(file: string, content: string | Buffer, mode: number): Promise<void> {
+async function writeIfChanged(file: string, content: string | Buffer, mode: number): Promise<void> {
   const old = await fs.readFile(file).catch(() => undefined)
   if (old?.equals(Buffer.from(content))) return
   await fs.mkdir(path.dirname(file), { recursive: true })
@@ -61,9 +61,9 @@ export async function buildStandIns(
       const binary = await bundle(version)
       const target = (name: string): string => path.join(dir, version, name)
       const archive = 'k3s-airgap-images-amd64.tar.zst'
-      await place(target('k3s'), binary, 0o755)
-      await place(target(archive), images, 0o644)
-      await place(
+      await writeIfChanged(target('k3s'), binary, 0o755)
+      await writeIfChanged(target(archive), images, 0o644)
+      await writeIfChanged(
         target('sha256sum-amd64.txt'),
         `${sha256(images)}  ${archive}\n${sha256(binary)}  k3s\n`,
         0o644,

@@ -7,7 +7,7 @@ import { k3sHosts, newVersion, oldVersion } from './hosts.js'
 const lab = openLab(ourLabDir())
 const { sh, kubectl, install, replaceBinary, write, address } = k3sHosts(lab)
 const servers = ['server-1', 'server-2', 'server-3']
-const everyone = [...servers, 'agent-1', 'agent-2']
+const allNodes = [...servers, 'agent-1', 'agent-2']
 const faults = '/etc/tsplay-lab/k3s-faults.json'
 const db = '/var/lib/rancher/k3s/server/db'
 const joinUrl = (): string => `server: https://${address('server-1')}:6443\n`
@@ -24,7 +24,7 @@ function eventually(check: () => Promise<void>, timeout = 20_000): Promise<void>
 }
 
 beforeAll(async () => {
-  await Promise.all(everyone.map((name) => lab.fresh(name)))
+  await Promise.all(allNodes.map((name) => lab.fresh(name)))
 })
 
 describe('the first server', () => {
@@ -161,7 +161,7 @@ describe('joining', () => {
 describe('a running cluster', () => {
   it('produces the same kubectl output as real k3s', async () => {
     expect(await kubectl('server-2', 'get nodes --no-headers -o name')).toBe(
-      everyone
+      allNodes
         .sort()
         .map((name) => `node/${name}\n`)
         .join(''),

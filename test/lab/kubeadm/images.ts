@@ -11,7 +11,7 @@ import {
 } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { parseLdd } from '../busybox.js'
-import { must } from '../run.js'
+import { runOrThrow } from '../run.js'
 
 /** No registry listens on this port, so a missing image can never be pulled. */
 export const repository = 'localhost:5999/k8s'
@@ -30,7 +30,7 @@ export const sha256Of = (file: string): string =>
 export async function makeLayer(work: string, fill: (root: string) => void | Promise<void>): Promise<Layer> {
   const root = mkdtempSync(join(work, 'layer-'))
   await fill(root)
-  await must('tar', ['-C', root, '--mode=a+rX', '-cf', `${root}.tar`, '.'])
+  await runOrThrow('tar', ['-C', root, '--mode=a+rX', '-cf', `${root}.tar`, '.'])
   rmSync(root, { recursive: true })
   return { file: `${root}.tar`, sha256: sha256Of(`${root}.tar`) }
 }
@@ -51,9 +51,9 @@ export const programLayer = (work: string, programs: Readonly<Record<string, str
   })
 
 export async function addBusybox(root: string): Promise<void> {
-  const busybox = (await must('sh', ['-c', 'command -v busybox'])).trim()
+  const busybox = (await runOrThrow('sh', ['-c', 'command -v busybox'])).trim()
   copyInto(root, 'bin/busybox', busybox)
-  const applets = (await must(busybox, ['--list'])).trim().split('\n')
+  const applets = (await runOrThrow(busybox, ['--list'])).trim().split('\n')
   for (const name of applets.filter((each) => each !== 'busybox'))
     symlinkSync('busybox', join(root, 'bin', name))
 }
@@ -63,17 +63,25 @@ export const baseLayer = (work: string, debian: string): Promise<Layer> =>
   makeLayer(work, async (root) => {
     await addBusybox(root)
     const iptables = '/usr/sbin/xtables-nft-multi'
-    const extensions = (await must('chroot', [debian, 'sh', '-c', 'echo /usr/lib/*/xtables'])).trim()
+    const extensions = (await runOrThrow('chroot', [debian, 'sh', '-c', 'echo /usr/lib/*/xtables'])).trim()
     const shared = ['libm.so.6', 'libpthread.so.0', 'libdl.so.2', 'libresolv.so.2'].map((name) =>
       join(extensions, '..', name),
     )
-    for (const path of [iptables, ...shared, ...parseLdd(await must('chroot', [debian, 'ldd', iptables]))])
-      copyInto(root, path, (await must('chroot', [debian, 'realpath', path])).trim().replace(/^/, debian))
+    for (const path of [
+      iptables,
+      ...shared,
+      ...parseLdd(await runOrThrow('chroot', [debian, 'ldd', iptables])),
+    ])
+      copyInto(
+        root,
+        path,
+        (await runOrThrow('chroot', [debian, 'realpath', path])).trim().replace(/^/, debian),
+      )
     cpSync(join(debian, extensions), join(root, extensions), { recursive: true, verbatimSymlinks: true })
     for (const family of ['iptables', 'ip6tables'])
       for (const suffix of ['', '-save', '-restore'])
         symlinkSync('xtables-nft-multi', join(root, 'usr/sbin', family + suffix))
-    await must('install', ['-d', '-m', '1777', join(root, 'tmp')])
+    await runOrThrow('install', ['-d', '-m', '1777', join(root, 'tmp')])
   })
 
 /** Writes an image in the format of `docker save`. @param name the image name, including the tag */
@@ -97,5 +105,5 @@ export async function writeImage(
     join(work, 'manifest.json'),
     JSON.stringify([{ Config: 'config.json', RepoTags: [`${repository}/${name}`], Layers: files }]),
   )
-  await must('tar', ['-C', work, '-cf', archive, 'manifest.json', 'config.json', ...files])
+  await runOrThrow('tar', ['-C', work, '-cf', archive, 'manifest.json', 'config.json', ...files])
 }

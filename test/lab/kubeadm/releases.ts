@@ -1,8 +1,8 @@
 import { copyFileSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { LabError } from '../errors.js'
-import { hashOf, imageOf, systemdImage } from '../image.js'
-import { must, run } from '../run.js'
+import { ensureImage, hashOf, systemdImage } from '../image.js'
+import { run, runOrThrow } from '../run.js'
 import { arch, baseLayer, programLayer, repository, sha256Of, writeImage } from './images.js'
 
 /** The release to install, and the release to upgrade to. */
@@ -11,8 +11,8 @@ export const kubeadmReleases = ['v1.33.4', 'v1.34.3'] as const
 /** The version of Debian's etcd. conda-forge has no etcd version that kubeadm supports. */
 export const etcdTag = '3.5.16-0'
 
-type Say = (line: string) => void
-const slow = { timeoutMs: 900_000 }
+type Logger = (line: string) => void
+const longTimeout = { timeoutMs: 900_000 }
 
 /** `kubeadm upgrade` runs this image with `-v` and waits for it to exit. */
 const pause = '#!/bin/sh\n[ "$1" != -v ] || exit 0\nexec sleep 2147483647\n'
@@ -46,10 +46,13 @@ async function fetchEtcd(work: string, debian: string): Promise<string> {
     'Acquire::Languages': 'none',
     'APT::Sandbox::User': 'root',
   }).flatMap(([name, value]) => ['-o', `${name}=${value}`])
-  await must('apt-get', [...options, 'update', '-qq'], slow)
-  await must('apt-get', [...options, 'download', '-qq', 'etcd-server', 'etcd-client'], { ...slow, cwd: work })
+  await runOrThrow('apt-get', [...options, 'update', '-qq'], longTimeout)
+  await runOrThrow('apt-get', [...options, 'download', '-qq', 'etcd-server', 'etcd-client'], {
+    ...longTimeout,
+    cwd: work,
+  })
   for (const file of readdirSync(work).filter((name) => name.endsWith('.deb')))
-    await must('dpkg-deb', ['-x', file, 'etcd'], { cwd: work })
+    await runOrThrow('dpkg-deb', ['-x', file, 'etcd'], { cwd: work })
   return join(work, 'etcd/usr/bin')
 }
 
@@ -69,7 +72,7 @@ async function assemble(root: string, release: string, debian: string): Promise<
   const [etcd, base] = await Promise.all([
     fetchEtcd(work, debian),
     baseLayer(work, debian),
-    must('micromamba', ['create', ...conda, ...packages, 'coredns=1.8.4'], slow),
+    runOrThrow('micromamba', ['create', ...conda, ...packages, 'coredns=1.8.4'], longTimeout),
   ])
   const bin = (name: string) => join(work, 'conda/bin', name)
   for (const name of ['kubeadm', 'kubelet', 'kubectl']) {
@@ -83,7 +86,7 @@ async function assemble(root: string, release: string, debian: string): Promise<
     pause: { pause },
     busybox: { pause },
   }
-  const listed = await must(bin('kubeadm'), [
+  const listed = await runOrThrow(bin('kubeadm'), [
     'config',
     'images',
     'list',
@@ -97,19 +100,19 @@ async function assemble(root: string, release: string, debian: string): Promise<
     .split('\n')
   for (const tagged of [...names, 'busybox:lab']) {
     const name = tagged.split(':')[0]!
-    const own = programs[name] ?? { [name]: bin(name) }
-    const layers = [base, await programLayer(work, own)]
-    await writeImage(join(target, `${name}.tar`), tagged, layers, Object.keys(own)[0]!)
+    const imagePrograms = programs[name] ?? { [name]: bin(name) }
+    const layers = [base, await programLayer(work, imagePrograms)]
+    await writeImage(join(target, `${name}.tar`), tagged, layers, Object.keys(imagePrograms)[0]!)
   }
   rmSync(work, { recursive: true })
 }
 
 /** Builds and caches the `airgap_dir` of a release: the conda-forge binaries, and container images built from them. */
-export async function kubeadmFolder(release: string, say: Say): Promise<string> {
+export async function kubeadmFolder(release: string, log: Logger): Promise<string> {
   if ((await kubeadmSource()) !== 'conda-forge') throw new LabError(noKubeadm)
-  const debian = await systemdImage(say, 13)
-  return imageOf(hashOf(['kubeadm', release, debian, pause, corednsWrapper]), (root) => {
-    say(`assembling Kubernetes ${release} from conda-forge: once, about a minute`)
+  const debian = await systemdImage(log, 13)
+  return ensureImage(hashOf(['kubeadm', release, debian, pause, corednsWrapper]), (root) => {
+    log(`assembling Kubernetes ${release} from conda-forge: once, about a minute`)
     return assemble(root, release, debian)
   })
 }

@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { parseLdd } from '../busybox.js'
-import { must } from '../run.js'
+import { runOrThrow } from '../run.js'
 import { addBusybox, makeLayer, repository, writeImage } from './images.js'
 
 const checkout = resolve(import.meta.dirname, '../../..')
@@ -24,7 +24,7 @@ export async function writeTsplayImage(archive: string, work: string): Promise<s
     mkdirSync(join(root, 'usr/bin'), { recursive: true })
     symlinkSync('/bin/env', join(root, 'usr/bin/env'))
     copy(process.execPath, 'usr/local/bin/node')
-    for (const library of parseLdd(await must('ldd', [process.execPath]))) copy(library, library)
+    for (const library of parseLdd(await runOrThrow('ldd', [process.execPath]))) copy(library, library)
     const packages = ['esbuild', '@esbuild'].map((name) => Array(2).fill(`node_modules/${name}`))
     for (const [source, path] of [...all('COPY'), ...packages])
       copy(join(checkout, source), join(workdir!, path))

@@ -42,8 +42,8 @@ export const watchEtcd = (lab: Lab, servers: readonly string[]): EtcdWatch => {
   const call = async (name: string, method: string, path: string, body?: unknown): Promise<Reply> => {
     const { root, address } = lab.hosts.find((host) => host.name === name)!
     const { users } = parse(readFileSync(join(root, 'etc/rancher/k3s/k3s.yaml'), 'utf8')) as Kubeconfig
-    const pem = (of: keyof (typeof users)[0]['user']) =>
-      Buffer.from(users[0].user[of], 'base64').toString('utf8')
+    const pem = (field: keyof (typeof users)[0]['user']) =>
+      Buffer.from(users[0].user[field], 'base64').toString('utf8')
     const [cert, key] = [pem('client-certificate-data'), pem('client-key-data')]
     const url = `https://${address}:6443${path}`
     return request(url, { method, body, ca: null, cert, key, timeoutMs: 5000 })
@@ -60,15 +60,15 @@ export const watchEtcd = (lab: Lab, servers: readonly string[]): EtcdWatch => {
       }
       if (old.status === 404) return 'nothing: it is lost'
       if (old.status !== 200) return undefined
-      const taken = await call(name, 'PATCH', `${namespaces}/precious`, { metadata })
-      if (taken.status !== 200) return undefined
+      const response = await call(name, 'PATCH', `${namespaces}/precious`, { metadata })
+      if (response.status !== 200) return undefined
       return (JSON.parse(old.text) as Namespace).metadata.labels?.round
     } catch {
       return undefined
     }
   }
 
-  const votersNow = async (): Promise<string[]> => {
+  const currentVoters = async (): Promise<string[]> => {
     for (const name of servers) {
       const reply = await call(name, 'GET', '/api/v1/nodes').catch(() => undefined)
       if (reply?.status !== 200) continue
@@ -82,24 +82,24 @@ export const watchEtcd = (lab: Lab, servers: readonly string[]): EtcdWatch => {
   }
 
   const check = async (round: string, timeout: number): Promise<void> => {
-    const bound = { timeout, interval: 100 }
+    const pollOptions = { timeout, interval: 100 }
     const expected = [...written]
-    const ask = async (): Promise<string> => {
+    const rewriteOnAnyServer = async (): Promise<string> => {
       for (const name of servers) {
-        const said = await rewrite(name, round)
-        if (said !== undefined) return said
+        const previousRound = await rewrite(name, round)
+        if (previousRound !== undefined) return previousRound
       }
       return 'no server answers'
     }
     if (expected.length === 0) {
-      if ((await ask()) !== 'no server answers') written = [round]
+      if ((await rewriteOnAnyServer()) !== 'no server answers') written = [round]
       return
     }
     written = [...expected, round]
-    await expect.poll(ask, bound).toMatch(new RegExp(`^(${written.join('|')})$`))
+    await expect.poll(rewriteOnAnyServer, pollOptions).toMatch(new RegExp(`^(${written.join('|')})$`))
     written = [round]
-    await expect.poll(votersNow, bound).toEqual(expect.arrayContaining([...voters]))
-    for (const voter of await votersNow()) voters.add(voter)
+    await expect.poll(currentVoters, pollOptions).toEqual(expect.arrayContaining([...voters]))
+    for (const voter of await currentVoters()) voters.add(voter)
   }
   let last = Promise.resolve()
   const holds = (round: string, timeout = 60_000): Promise<void> => {

@@ -9,7 +9,7 @@ import { processesOf } from '../process.js'
 import {
   changes,
   failures,
-  type Played,
+  type PlayResult,
   play,
   playWatched,
   readInventory,
@@ -24,22 +24,22 @@ vi.setConfig({ testTimeout: 900_000 })
 const [from, to, beyond] = ['v1.33.10+k3s1', 'v1.34.2+k3s1', 'v1.35.0+k3s1'] as const
 const servers = ['server-1', 'server-2', 'server-3']
 const hosts = [...servers, 'agent-1']
-const none = Object.fromEntries(hosts.map((name) => [name, 0]))
+const noChanges = Object.fromEntries(hosts.map((name) => [name, 0]))
 const faultFile = '/etc/tsplay-lab/k3s-faults.json'
 /** The timeouts for k3s to start: ample for the stand-in, yet short enough for a test. */
-const quick = { k3s_start_timeout: 25, k3s_ready_timeout: 15 }
+const shortTimeouts = { k3s_start_timeout: 25, k3s_ready_timeout: 15 }
 const knobs = { nodeGraceMs: 3000, heartbeatMs: 500, manifestsMs: 300 }
 let lab: Lab
 let k3s: K3sHosts
 let etcd: EtcdWatch
 
 /** Writes an inventory of three etcd servers and one agent at the given version. */
-const wanting = (version: string): string => {
+const inventoryAt = (version: string): string => {
   const data = readInventory(lab)
   const { agent } = data.k3s_cluster.children
   agent.hosts = { 'agent-1': agent.hosts['agent-1']! }
   Object.assign(data.k3s_cluster.vars, {
-    ...quick,
+    ...shortTimeouts,
     k3s_version: version,
     airgap_dir: join(lab.dir, 'k3s', version),
     // The lab hosts may use cgroup v1, which the kubelet rejects by default since v1.35.
@@ -67,7 +67,7 @@ const nodes = async (): Promise<Record<string, string>> => {
     }),
   )
 }
-const every = (version: string) => Object.fromEntries(hosts.map((name) => [name, version]))
+const allAtVersion = (version: string) => Object.fromEntries(hosts.map((name) => [name, version]))
 
 /** Simulates a network failure by killing the sshd processes that serve a host's connections. */
 const cutConnections = (name: string): void => {
@@ -88,20 +88,20 @@ const cutConnections = (name: string): void => {
 const cutAtEveryTask = async (
   inventory: string,
   playbook: string,
-): Promise<{ last: Played; cuts: number }> => {
-  const cut = new Set<string>()
+): Promise<{ last: PlayResult; cuts: number }> => {
+  const interruptedTasks = new Set<string>()
   for (let runs = 0; runs < 150; runs++) {
-    const before = cut.size
+    const before = interruptedTasks.size
     const checks: Promise<void>[] = []
-    const cutAt = async (task: string, own: readonly string[]): Promise<void> => {
-      const nth = cut.add(task).size
-      const names = nth % 3 === 2 ? [own[nth % own.length]!] : hosts
+    const cutAt = async (task: string, taskHosts: readonly string[]): Promise<void> => {
+      const nth = interruptedTasks.add(task).size
+      const names = nth % 3 === 2 ? [taskHosts[nth % taskHosts.length]!] : hosts
       if (nth % 3 !== 0) await sleep(15)
       names.forEach(cutConnections)
       await etcd.holds(`${playbook}-${nth}`)
     }
     const onEvent = (event: RunEvent): void => {
-      if (event.type !== 'task_started' || cut.has(placeOf(event.task))) return
+      if (event.type !== 'task_started' || interruptedTasks.has(placeOf(event.task))) return
       const check = cutAt(placeOf(event.task), event.hosts)
       check.catch(() => undefined) // awaited after the run
       checks.push(check)
@@ -109,14 +109,14 @@ const cutAtEveryTask = async (
     const ran = await playWatched(inventory, playbook, [], { onEvent })
     expect([0, 2, 4], failures(ran)).toContain(ran.code)
     await Promise.all(checks)
-    if (cut.size === before) return { last: ran, cuts: before }
+    if (interruptedTasks.size === before) return { last: ran, cuts: before }
   }
-  throw new Error(`${playbook}.yaml did not come to its end: ${cut.size} tasks`)
+  throw new Error(`${playbook}.yaml did not come to its end: ${interruptedTasks.size} tasks`)
 }
 const placeOf = ({ at, name }: TaskInfo): string => `${at} ${name}`
 
 /** Asserts that no temporary files remain. It polls because a disconnected script may still be cleaning up. */
-const noHalfFiles = async (): Promise<void> => {
+const expectNoPartialFiles = async (): Promise<void> => {
   for (const name of hosts)
     await expect
       .poll(async () => (await k3s.sh(name, "find / -xdev -name '.tsplay.*' -not -path '/proc/*'")).text, {
@@ -135,32 +135,32 @@ afterAll(fresh)
 
 describe('a cut connection', () => {
   it('at any task of cluster.yaml is repaired by a rerun', async () => {
-    const inventory = wanting(from)
+    const inventory = inventoryAt(from)
     const { last, cuts } = await cutAtEveryTask(inventory, 'cluster')
     expect(failures(last)).toBe('')
     expect(cuts).toBeGreaterThan(50)
-    expect(await nodes()).toEqual(every(from))
-    await noHalfFiles()
-    expect(changes(await play(inventory, 'cluster'))).toEqual(none)
+    expect(await nodes()).toEqual(allAtVersion(from))
+    await expectNoPartialFiles()
+    expect(changes(await play(inventory, 'cluster'))).toEqual(noChanges)
   })
 
   it('at any task of upgrade.yaml is repaired by a rerun, without data loss', async () => {
-    const inventory = wanting(to)
+    const inventory = inventoryAt(to)
     const { last, cuts } = await cutAtEveryTask(inventory, 'upgrade')
     expect(failures(last)).toBe('')
     expect(cuts).toBeGreaterThan(30)
-    expect(await nodes()).toEqual(every(to))
+    expect(await nodes()).toEqual(allAtVersion(to))
     await etcd.holds('upgraded')
-    await noHalfFiles()
-    expect(changes(await play(inventory, 'upgrade'))).toEqual(none)
+    await expectNoPartialFiles()
+    expect(changes(await play(inventory, 'upgrade'))).toEqual(noChanges)
   })
 })
 
 describe('an upgrade', () => {
   it('stops at a server that starts but does not become ready', async () => {
     fault('server-1', { 'node-ready': { mode: 'fail', message: 'the runtime is down', version: beyond } })
-    const ran = await play(wanting(beyond), 'upgrade', '-e', 'k3s_ready_timeout=8')
-    expect(await nodes()).toEqual({ ...every(to), 'server-1': `NotReady ${beyond}` })
+    const ran = await play(inventoryAt(beyond), 'upgrade', '-e', 'k3s_ready_timeout=8')
+    expect(await nodes()).toEqual({ ...allAtVersion(to), 'server-1': `NotReady ${beyond}` })
     await etcd.holds('unhealthy')
     expect(ran.code).toBe(2)
     expect(failures(ran)).toMatch(/Report the failure on server-1: .*waited/)
@@ -168,18 +168,18 @@ describe('an upgrade', () => {
 
   it('does not roll back a minor upgrade even on request, because the data may have changed', async () => {
     const options = ['-e', 'k3s_upgrade_rollback=true', '-e', 'k3s_ready_timeout=8']
-    const ran = await play(wanting(beyond), 'upgrade', ...options)
+    const ran = await play(inventoryAt(beyond), 'upgrade', ...options)
     expect(ran.code).toBe(2)
     expect(failures(ran)).toMatch(/Report the failure on server-1: .*waited/)
-    expect(await nodes()).toEqual({ ...every(to), 'server-1': `NotReady ${beyond}` })
+    expect(await nodes()).toEqual({ ...allAtVersion(to), 'server-1': `NotReady ${beyond}` })
     fault('server-1')
-    await expect.poll(nodes, { timeout: 30_000 }).toEqual({ ...every(to), 'server-1': beyond })
+    await expect.poll(nodes, { timeout: 30_000 }).toEqual({ ...allAtVersion(to), 'server-1': beyond })
     await etcd.holds('not-rolled-back')
   })
 
   it('resumes on a rerun after being aborted with a second Ctrl-C', async () => {
     const [stop, abort] = [new AbortController(), new AbortController()]
-    const killed = await playWatched(wanting(beyond), 'upgrade', [], {
+    const killed = await playWatched(inventoryAt(beyond), 'upgrade', [], {
       stop: stop.signal,
       abort: abort.signal,
       onEvent: (event) => {
@@ -191,19 +191,19 @@ describe('an upgrade', () => {
     })
     expect(killed.code, failures(killed)).toBe(130)
     await etcd.holds('killed')
-    const done = await play(wanting(beyond), 'upgrade')
+    const done = await play(inventoryAt(beyond), 'upgrade')
     expect(failures(done)).toBe('')
-    expect(await nodes()).toEqual(every(beyond))
+    expect(await nodes()).toEqual(allAtVersion(beyond))
     await etcd.holds('taken-up')
-    expect(changes(await play(wanting(beyond), 'cluster'))).toEqual(none)
+    expect(changes(await play(inventoryAt(beyond), 'cluster'))).toEqual(noChanges)
   })
 })
 
 describe('a node that cannot join', () => {
   it('fails the run with the reason after the timeout, and joins once repaired', async () => {
-    const short = ['-e', 'k3s_start_timeout=12']
+    const shortTimeout = ['-e', 'k3s_start_timeout=12']
     for (const name of ['agent-1', 'server-3']) {
-      const removed = await play(wanting(beyond), 'remove-node', '-e', `node=${name}`)
+      const removed = await play(inventoryAt(beyond), 'remove-node', '-e', `node=${name}`)
       expect(failures(removed)).toBe('')
       etcd.forget(name)
       fault(name, { join: { mode: 'stuck' } })
@@ -212,7 +212,7 @@ describe('a node that cannot join', () => {
       ['server-3', 'k3s'],
       ['agent-1', 'k3s-agent'],
     ] as const) {
-      const stuck = await play(wanting(beyond), 'scale', ...short)
+      const stuck = await play(inventoryAt(beyond), 'scale', ...shortTimeout)
       expect(stuck.code).toBe(2)
       expect(failures(stuck)).toMatch(
         new RegExp(
@@ -230,8 +230,8 @@ describe('a node that cannot join', () => {
       await etcd.holds(`stuck-${name}`)
       fault(name)
     }
-    expect(failures(await play(wanting(beyond), 'scale'))).toBe('')
-    expect(await nodes()).toEqual(every(beyond))
+    expect(failures(await play(inventoryAt(beyond), 'scale'))).toBe('')
+    expect(await nodes()).toEqual(allAtVersion(beyond))
     await etcd.holds('joined')
   })
 })

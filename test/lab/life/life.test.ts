@@ -4,7 +4,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vites
 import { type K3sHosts, k3sHosts } from '../k3s/hosts.js'
 import { type Lab, labDown, labUp, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { changes, failures, type Played, play, readInventory, writeInventory } from '../roles/play.js'
+import { changes, failures, type PlayResult, play, readInventory, writeInventory } from '../roles/play.js'
 
 // Each test runs several playbooks, and `play` applies a timeout to each.
 vi.setConfig({ testTimeout: 400_000 })
@@ -18,7 +18,7 @@ const knobs = { nodeGraceMs: 3000, heartbeatMs: 500, manifestsMs: 300 }
 let lab: Lab
 let k3s: K3sHosts
 /** The current contents of the inventory. The tests edit it as an operator would. */
-const says = {
+const desired = {
   servers: ['server-1'],
   workers: [] as string[],
   vars: { k3s_version: from as string, server_config_yaml: 'secrets-encryption: true\n' } as Record<
@@ -34,35 +34,37 @@ const dead = new Set<string>()
 const inventory = (): string => {
   const data = readInventory(lab)
   const { server, agent } = data.k3s_cluster.children
-  const some = (of: typeof server, names: string[]) =>
-    Object.fromEntries(names.map((name) => [name, of.hosts[name]]))
-  const workers = { hosts: some(agent, says.workers) }
+  const pickHosts = (group: typeof server, names: string[]) =>
+    Object.fromEntries(names.map((name) => [name, group.hosts[name]]))
+  const workers = { hosts: pickHosts(agent, desired.workers) }
   Object.assign(data.k3s_cluster.children, {
-    server: { hosts: some(server, says.servers) },
+    server: { hosts: pickHosts(server, desired.servers) },
     agent: { children: { workers } },
   })
   for (const name of dead) server.hosts[name]!.ansible_timeout = 1
-  Object.assign(data.k3s_cluster.vars, says.vars, {
-    airgap_dir: join(lab.dir, 'k3s', String(says.vars.k3s_version)),
+  Object.assign(data.k3s_cluster.vars, desired.vars, {
+    airgap_dir: join(lab.dir, 'k3s', String(desired.vars.k3s_version)),
   })
   return writeInventory(lab, 'life', data)
 }
 
 /** Runs a playbook and expects exit code 0. A powered-off host is fine if the playbook tolerates it. */
-const well = async (playbook: string, ...args: string[]): Promise<Played> => {
+const expectSuccess = async (playbook: string, ...args: string[]): Promise<PlayResult> => {
   const ran = await play(inventory(), playbook, ...args)
   expect(ran.code === 0 ? '' : failures(ran), `${playbook}.yaml ${args.join(' ')}`).toBe('')
   return ran
 }
 /** Runs a playbook and expects no changes on any host. */
-const idle = async (playbook: string, ...args: string[]): Promise<void> => {
-  const changed = Object.entries(changes(await well(playbook, ...args))).filter(([, count]) => count > 0)
+const expectNoChanges = async (playbook: string, ...args: string[]): Promise<void> => {
+  const changed = Object.entries(changes(await expectSuccess(playbook, ...args))).filter(
+    ([, count]) => count > 0,
+  )
   expect(changed, `${playbook}.yaml ${args.join(' ')} once more`).toEqual([])
 }
 /** Runs a playbook twice and expects no changes the second time. */
-const brings = async (playbook: string, ...args: string[]): Promise<Played> => {
-  const ran = await well(playbook, ...args)
-  await idle(playbook, ...args)
+const expectConverges = async (playbook: string, ...args: string[]): Promise<PlayResult> => {
+  const ran = await expectSuccess(playbook, ...args)
+  await expectNoChanges(playbook, ...args)
   return ran
 }
 
@@ -79,13 +81,13 @@ interface Status {
   pods_not_running: unknown[]
 }
 /** Expects status.yaml to report every host as Ready at the inventory's version and every server as a voter, except `troubled`. */
-const is = async (troubled: Record<string, string[]> = {}): Promise<void> => {
+const expectStatus = async (troubled: Record<string, string[]> = {}): Promise<void> => {
   const file = join(lab.dir, 'life-status.json')
   rmSync(file, { force: true })
-  await well('status', '-e', `status_file=${file}`)
+  await expectSuccess('status', '-e', `status_file=${file}`)
   const status = JSON.parse(readFileSync(file, 'utf8')) as Status
-  const hosts = [...says.servers, ...says.workers]
-  const version = says.vars.k3s_version
+  const hosts = [...desired.servers, ...desired.workers]
+  const version = desired.vars.k3s_version
   expect(
     status.hosts.map((each) => (troubled[each.host] ? [each.host, each.problems] : [each.host, each])),
   ).toEqual(
@@ -95,27 +97,27 @@ const is = async (troubled: Record<string, string[]> = {}): Promise<void> => {
     ]),
   )
   // A single server uses SQLite instead of etcd.
-  const members = says.servers.length === 1 ? 0 : says.servers.filter((host) => !troubled[host]).length
+  const members = desired.servers.length === 1 ? 0 : desired.servers.filter((host) => !troubled[host]).length
   expect(status.etcd).toEqual(
     members === 0 ? null : { members, voting: members, quorum: Math.floor(members / 2) + 1 },
   )
   expect([status.nodes_not_in_inventory, status.pods_not_running]).toEqual([[], []])
 }
 
-const quicken = (name: string, faults = {}): void =>
+const shortenTimers = (name: string, faults = {}): void =>
   k3s.write(name, '/etc/tsplay-lab/k3s-faults.json', JSON.stringify({ knobs, faults }))
 /** Resets a host to its initial state, with short stand-in timers. */
 const fresh = async (name: string): Promise<void> => {
   await lab.fresh(name)
   dead.delete(name)
-  quicken(name)
+  shortenTimers(name)
 }
 const powerOff = (name: string): Promise<void> => {
   dead.add(name)
   return lab.cut(name)
 }
 /** Powers off a server and waits until its node is NotReady. */
-const cut = async (name: string): Promise<void> => {
+const powerOffAndWait = async (name: string): Promise<void> => {
   await powerOff(name)
   await expect
     .poll(() => k3s.kubectl('server-1', `get node ${name} --no-headers`), { timeout: 60_000, interval: 1000 })
@@ -141,7 +143,7 @@ beforeAll(async () => {
   k3s = k3sHosts(lab)
   for (const { name, root } of lab.hosts) {
     if (existsSync(join(root, 'etc/rancher'))) await lab.fresh(name)
-    quicken(name)
+    shortenTimers(name)
   }
 })
 afterAll(async () => {
@@ -158,71 +160,82 @@ beforeEach((context) => {
 
 describe.sequential('the life cycle of a cluster', () => {
   it('installs a single server', async () => {
-    await brings('cluster')
-    await is()
+    await expectConverges('cluster')
+    await expectStatus()
     await make('before-backup')
   })
 
   it('expands to three servers and two agents', async () => {
-    says.servers = servers
-    says.workers = ['agent-1', 'agent-2']
-    await brings('cluster')
-    await is()
+    desired.servers = servers
+    desired.workers = ['agent-1', 'agent-2']
+    await expectConverges('cluster')
+    await expectStatus()
   })
 
   it('scales a pool up to three nodes', async () => {
-    says.workers = ['agent-1', 'agent-2', 'agent-3']
-    await brings('scale', '-e', 'pool=workers', '-e', 'replicas=3')
-    await is()
+    desired.workers = ['agent-1', 'agent-2', 'agent-3']
+    await expectConverges('scale', '-e', 'pool=workers', '-e', 'replicas=3')
+    await expectStatus()
   })
 
   it('scales the pool down to one node', async () => {
-    await brings('scale', '-e', 'pool=workers', '-e', 'replicas=1')
-    await is({ 'agent-2': [absent, 'not in the cluster'], 'agent-3': [absent, 'not in the cluster'] })
-    says.workers = ['agent-1']
+    await expectConverges('scale', '-e', 'pool=workers', '-e', 'replicas=1')
+    await expectStatus({
+      'agent-2': [absent, 'not in the cluster'],
+      'agent-3': [absent, 'not in the cluster'],
+    })
+    desired.workers = ['agent-1']
   })
 
   it('upgrades to the next minor version', async () => {
-    says.vars.k3s_version = to
-    await brings('upgrade')
-    await is()
+    desired.vars.k3s_version = to
+    await expectConverges('upgrade')
+    await expectStatus()
   })
 
   it('removes the first server', async () => {
-    await brings('remove-node', '-e', 'node=server-1')
-    await is({ 'server-1': [absent, 'not in the cluster'] })
+    await expectConverges('remove-node', '-e', 'node=server-1')
+    await expectStatus({ 'server-1': [absent, 'not in the cluster'] })
   })
 
   it('adds the first server back', async () => {
-    await brings('scale')
-    await is()
-    await idle('cluster')
+    await expectConverges('scale')
+    await expectStatus()
+    await expectNoChanges('cluster')
   })
 
   it('replaces a powered-off server', async () => {
-    await cut('server-2')
-    await brings('remove-node', '-e', 'node=server-2')
+    await powerOffAndWait('server-2')
+    await expectConverges('remove-node', '-e', 'node=server-2')
     await fresh('server-2')
-    await brings('scale')
-    await is()
-    await idle('cluster')
+    await expectConverges('scale')
+    await expectStatus()
+    await expectNoChanges('cluster')
     expect(await namespaces()).toEqual(['before-backup'])
   })
 
   it('restores a backup after losing a majority of the servers', async () => {
     const folder = join(lab.dir, 'life-backups')
     rmSync(folder, { recursive: true, force: true })
-    await well('backup', '-e', `backup_dir=${folder}`)
+    await expectSuccess('backup', '-e', `backup_dir=${folder}`)
     const [taken = ''] = readdirSync(join(folder, 'tsplay-lab'))
     const backup = join(folder, 'tsplay-lab', taken)
     await make('after-backup')
     await Promise.all(['server-2', 'server-3'].map(powerOff))
-    await well('restore', '-e', `backup=${backup}`, '-e', 'lost=server-2,server-3', '-e', 'delete_stale=true')
+    await expectSuccess(
+      'restore',
+      '-e',
+      `backup=${backup}`,
+      '-e',
+      'lost=server-2,server-3',
+      '-e',
+      'delete_stale=true',
+    )
     expect(await namespaces()).toEqual(['before-backup'])
     await Promise.all(['server-2', 'server-3'].map(fresh))
-    await brings('scale')
-    await is()
-    await brings('cluster')
+    await expectConverges('scale')
+    await expectStatus()
+    await expectConverges('cluster')
   })
 
   it('rotates the certificates', async () => {
@@ -234,42 +247,44 @@ describe.sequential('the life cycle of a cluster', () => {
         }),
       )
     const before = await serials()
-    quicken('server-2', { 'cert-rotate': { mode: 'fail', message: 'not today' } })
+    shortenTimers('server-2', { 'cert-rotate': { mode: 'fail', message: 'not today' } })
     const failed = await play(inventory(), 'certificates', '-e', 'rotate=true')
     expect(failures(failed)).toContain('Rotate the certificates on server-2')
-    const between = await serials()
-    expect([between[0] === before[0], between[1] === before[1]]).toEqual([false, true])
-    quicken('server-2')
-    await well('certificates', '-e', 'rotate=true')
+    const midwaySerials = await serials()
+    expect([midwaySerials[0] === before[0], midwaySerials[1] === before[1]]).toEqual([false, true])
+    shortenTimers('server-2')
+    await expectSuccess('certificates', '-e', 'rotate=true')
     const after = await serials()
     // A host that was already rotated keeps its certificates.
-    expect([after[0] === between[0], after[1] === between[1]]).toEqual([true, false])
-    await idle('certificates')
-    await brings('cluster')
-    await is()
+    expect([after[0] === midwaySerials[0], after[1] === midwaySerials[1]]).toEqual([true, false])
+    await expectNoChanges('certificates')
+    await expectConverges('cluster')
+    await expectStatus()
   })
 
   it('rotates the token', async () => {
     const file = join(lab.dir, 'life-token')
     const token = 'the-token-of-its-second-half'
     writeFileSync(file, `${token}\n`, { mode: 0o600 })
-    const ran = await well('token', '-e', `new_token_file=${file}`)
+    const ran = await expectSuccess('token', '-e', `new_token_file=${file}`)
     expect(ran.output).not.toContain(token)
-    says.vars.token = token
-    await brings('cluster')
-    await is()
+    desired.vars.token = token
+    await expectConverges('cluster')
+    await expectStatus()
   })
 
   it('rotates the secrets encryption key', async () => {
-    await well('secrets-encryption', '-e', 'rotate=true')
-    await idle('secrets-encryption')
-    await brings('cluster')
-    await is()
+    await expectSuccess('secrets-encryption', '-e', 'rotate=true')
+    await expectNoChanges('secrets-encryption')
+    await expectConverges('cluster')
+    await expectStatus()
     expect(await namespaces()).toEqual(['before-backup'])
   })
 
   it('resets the cluster', async () => {
-    await brings('reset', '-e', 'confirm=yes')
-    await is(Object.fromEntries([...says.servers, ...says.workers].map((host) => [host, [absent]])))
+    await expectConverges('reset', '-e', 'confirm=yes')
+    await expectStatus(
+      Object.fromEntries([...desired.servers, ...desired.workers].map((host) => [host, [absent]])),
+    )
   })
 })

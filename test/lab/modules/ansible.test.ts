@@ -94,12 +94,12 @@ async function prepare(tool: Tool, packages: readonly string[]) {
   await lab.fresh(twins[tool])
   hosts[tool] = await connectLabHost(lab, twins[tool])
   const wanted = ['unzip', 'xz-utils', 'cron', 'git', ...packages].join(' ')
-  const said = await sh(
+  const output = await sh(
     tool,
     `export DEBIAN_FRONTEND=noninteractive
 apt-get -qq update && apt-get -qq install -y --no-install-recommends ${wanted} >/dev/null && echo ready`,
   )
-  expect(said).toContain('ready')
+  expect(output).toContain('ready')
   expect(await sh(tool, `umask 022\n${setups.join('\n')}`)).toBe('')
 }
 
@@ -166,13 +166,13 @@ async function run(tool: Tool): Promise<Outcome[]> {
   )
   const program = cases.map((one, at) => `(${fingerprint(one, at)})`).join('\n')
   const states = (await sh(tool, program)).split('=== end\n')
-  const settling = [...first].flatMap(([at, { changed, failed }]) => {
+  const rerunCases = [...first].flatMap(([at, { changed, failed }]) => {
     const runs = Object.keys(cases[at]!.task).some((key) =>
       ['command', 'shell', 'raw', 'script'].includes(key),
     )
     return changed && !failed && !runs ? [at] : []
   })
-  const again = await play(tool, settling)
+  const again = await play(tool, rerunCases)
   return cases.map(({ returns = [] }, index) => {
     const result = first.get(index)!
     return {
@@ -199,17 +199,17 @@ async function play(tool: Tool, wanted: readonly number[]): Promise<ReadonlyMap<
     env,
     cwd: join(root, tool),
   })
-  let said = ''
-  child.stdout.on('data', (chunk) => (said += chunk))
-  child.stderr.on('data', (chunk) => (said += chunk))
+  let output = ''
+  child.stdout.on('data', (chunk) => (output += chunk))
+  child.stderr.on('data', (chunk) => (output += chunk))
   const [code] = await once(child, 'close')
-  if (code !== 0) throw new Error(`${tool} ended with ${code}\n${said.slice(-4000)}`)
+  if (code !== 0) throw new Error(`${tool} ended with ${code}\n${output.slice(-4000)}`)
   const results: Result[] = JSON.parse(readFileSync(join(root, tool, 'results.json'), 'utf8'))
-  return new Map(wanted.map((at, place) => [at, results[place]!]))
+  return new Map(wanted.map((at, position) => [at, results[position]!]))
 }
 
 /** The modules shared with ansible-core that no case compares, each with the reason and the test that covers it. */
-const alone: Readonly<Record<string, string>> = {
+const notCompared: Readonly<Record<string, string>> = {
   apt_key: 'it keeps keys in a file of their own, without apt-key: test/cases/apt_key',
   pip: 'Debian’s pip brings a compiler along: pip.test.ts',
   async_status: 'it asks for a job that another task started: test/lab/engine/async.test.ts',
@@ -229,8 +229,12 @@ const alone: Readonly<Record<string, string>> = {
 
 /** Returns Ansible's argument names for each module that both tools have. */
 function ansibleArguments(): Record<string, readonly string[]> {
-  const own = [...Object.keys(modules), ...Object.keys(moduleAliases), ...Object.keys(controlModules)]
-  const names = own.map((name) => `ansible.builtin.${name}`)
+  const tsplayModules = [
+    ...Object.keys(modules),
+    ...Object.keys(moduleAliases),
+    ...Object.keys(controlModules),
+  ]
+  const names = tsplayModules.map((name) => `ansible.builtin.${name}`)
   const { stdout } = spawnSync('ansible-doc', ['-j', ...names], {
     encoding: 'utf8',
     env: { ...process.env, ANSIBLE_NOCOLOR: '1' },
@@ -238,11 +242,11 @@ function ansibleArguments(): Record<string, readonly string[]> {
   interface Options {
     readonly [name: string]: { readonly aliases?: readonly string[] }
   }
-  const told: Record<string, { readonly doc: { readonly options?: Options } }> = JSON.parse(
+  const docs: Record<string, { readonly doc: { readonly options?: Options } }> = JSON.parse(
     stdout.slice(stdout.indexOf('{')),
   )
   return Object.fromEntries(
-    Object.entries(told).map(([name, { doc }]) => [
+    Object.entries(docs).map(([name, { doc }]) => [
       name.replace(/^ansible\.builtin\./, ''),
       Object.entries(doc.options ?? {}).flatMap(([option, { aliases = [] }]) => [option, ...aliases]),
     ]),
@@ -250,26 +254,28 @@ function ansibleArguments(): Record<string, readonly string[]> {
 }
 
 /** The names that ansible-doc uses for free-form arguments. */
-const nameless = new Set(['free_form', 'free-form', 'key_value'])
+const freeFormNames = new Set(['free_form', 'free-form', 'key_value'])
 
 describe('modules shared with ansible-core', () => {
-  const told = new Recording<Record<string, readonly string[]>>('module-arguments')
-  if (isRecording) told.write([['all', '', ansibleArguments()]])
-  const theirs = new Map(Object.entries(told.answer('all', '')))
+  const argumentRecording = new Recording<Record<string, readonly string[]>>('module-arguments')
+  if (isRecording) argumentRecording.write([['all', '', ansibleArguments()]])
+  const ansibleOptions = new Map(Object.entries(argumentRecording.answer('all', '')))
 
   test('every module is compared or has a documented exemption', () => {
-    expect(theirs.size).toBeGreaterThan(45)
+    expect(ansibleOptions.size).toBeGreaterThan(45)
     const compared = new Set(cases.flatMap(({ task }) => Object.keys(task)))
-    expect([...theirs.keys()].filter((name) => compared.has(name) === name in alone)).toEqual([])
+    expect([...ansibleOptions.keys()].filter((name) => compared.has(name) === name in notCompared)).toEqual(
+      [],
+    )
   })
 
   test('every argument is accepted or rejected with a suggested alternative', () => {
-    const unknown = [...theirs].flatMap(([name, options]) => {
+    const unknown = [...ansibleOptions].flatMap(([name, options]) => {
       const module = findModule(name) ?? controlModules[name]!
-      const taken = new Set(argumentsOf(module as AnyModule).map((row) => row.name))
-      for (const alias of Object.keys(('aliases' in module && module.aliases) || {})) taken.add(alias)
+      const supported = new Set(argumentsOf(module as AnyModule).map((row) => row.name))
+      for (const alias of Object.keys(('aliases' in module && module.aliases) || {})) supported.add(alias)
       return options
-        .filter((option) => !taken.has(option) && !nameless.has(option))
+        .filter((option) => !supported.has(option) && !freeFormNames.has(option))
         .filter((option) => unsupportedReason(module.name, option) === undefined)
         .map((option) => `${name}: ${option}`)
     })

@@ -2,7 +2,7 @@ import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { missingPackages } from '../../../runner/modules/packages/lib/missing.js'
-import { plainSpec } from '../../../runner/modules/packages/lib/wanted.js'
+import { defaultSpec } from '../../../runner/modules/packages/lib/wanted.js'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { findApk } from './apk.js'
@@ -40,7 +40,7 @@ const sh = async (command: string) =>
 const publish = (version: number) =>
   sh(`cd /srv/apk && apk mkndx --sign-key /root/lab.rsa -o Packages.adb ./*-${version}.0-r0.apk`)
 const converges = (args: object, name = 'apk') => convergesOn(host, name, args)
-const settled = async (args: object, name = 'apk') =>
+const expectNoChange = async (args: object, name = 'apk') =>
   expect((await runOn(host, name, args, true)).change).toBeUndefined()
 
 beforeAll(async () => {
@@ -73,18 +73,18 @@ describe.skipIf(!apk)('apk 3', () => {
 
     test('installs and removes packages idempotently', async () => {
       await converges({ name: ['tsplay-a', 'tsplay-b'], update_cache: true, cache_valid_time: 0 })
-      await settled({ name: 'tsplay-a,tsplay-b' })
-      await settled({ name: 'tsplay-a-virtual' })
-      await settled({ name: 'tsplay-a', use: 'apk' }, 'package')
+      await expectNoChange({ name: 'tsplay-a,tsplay-b' })
+      await expectNoChange({ name: 'tsplay-a-virtual' })
+      await expectNoChange({ name: 'tsplay-a', use: 'apk' }, 'package')
       expect(await sh('cat /opt/tsplay-a')).toBe('1')
       await converges({ name: 'tsplay-b', state: 'absent', use: 'apk' }, 'package')
-      await settled({ name: 'tsplay-b', state: 'absent' })
+      await expectNoChange({ name: 'tsplay-b', state: 'absent' })
     })
 
     test('upgrades one package or all to the latest version', async () => {
-      await settled({ name: 'tsplay-a', state: 'latest' })
+      await expectNoChange({ name: 'tsplay-a', state: 'latest' })
       await publish(2)
-      await settled({ name: 'tsplay-a', state: 'latest' })
+      await expectNoChange({ name: 'tsplay-a', state: 'latest' })
       await runOn(
         host,
         'apk',
@@ -92,22 +92,22 @@ describe.skipIf(!apk)('apk 3', () => {
         true,
       )
       expect(await sh('cat /opt/tsplay-a')).toBe('2')
-      await settled({ name: 'tsplay-a', state: 'latest' })
-      await settled({ upgrade: true })
+      await expectNoChange({ name: 'tsplay-a', state: 'latest' })
+      await expectNoChange({ upgrade: true })
     })
   })
 
   test('reports a package that does not exist', async () => {
     const error = await runOn(host, 'apk', { name: 'tsplay-none' }, true).catch((e) => e)
     expect(error.message).toContain('could not install tsplay-none (apk): ')
-    const ask = (name: string) =>
+    const findMissing = (name: string) =>
       missingPackages(
         host,
-        { ...plainSpec, use: 'apk', names: [name], state: 'present' },
+        { ...defaultSpec, use: 'apk', names: [name], state: 'present' },
         { manager: 'apk', names: [name], update: false, pending: false },
       )
-    expect(await ask('tsplay-none')).toEqual(['package:tsplay-none'])
-    expect(await ask('tsplay-b')).toEqual([])
+    expect(await findMissing('tsplay-none')).toEqual(['package:tsplay-none'])
+    expect(await findMissing('tsplay-b')).toEqual([])
     expect(await sh('cat /etc/apk/world')).not.toContain('tsplay-none')
   })
 

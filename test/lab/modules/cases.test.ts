@@ -9,7 +9,7 @@ import { ourLabDir } from '../ours.js'
 import { type LabBenchHost, labBench } from './bench.js'
 import { connectLabHost } from './hosts.js'
 
-interface Kind {
+interface HostKind {
   readonly title: string
   /** The shell behind /bin/sh. */
   readonly shell: 'dash' | 'bash' | 'busybox'
@@ -25,9 +25,9 @@ interface Kind {
 }
 
 /** test/unit/modules/cases.test.ts also runs the cases that do not need root, under the busybox shell. */
-const usual: Kind = { title: 'Debian 12', shell: 'dash', name: 'server-1', systemd: true }
+const defaultKind: HostKind = { title: 'Debian 12', shell: 'dash', name: 'server-1', systemd: true }
 
-const nightly: readonly Kind[] = [
+const nightly: readonly HostKind[] = [
   { title: 'busybox alone', shell: 'busybox', name: 'box-1', systemd: false },
   { title: 'Debian 12 with bash as sh', shell: 'bash', name: 'server-2', systemd: true },
   { title: 'systemd with the shell of busybox', shell: 'busybox', name: 'server-3', systemd: true },
@@ -74,14 +74,14 @@ ln -sf /usr/lib/cargo/bin/sudo /usr/bin/sudo`,
 const packages = 'file unzip xz-utils zstd bzip2 cron busybox'
 const files = readCases(fileURLToPath(new URL('../../cases', import.meta.url)))
 
-const runsOn = ({ shells, needs }: Case, { shell, systemd }: Kind) => {
+const runsOn = ({ shells, needs }: Case, { shell, systemd }: HostKind) => {
   if (shell === 'busybox') return (shells?.includes(shell) ?? true) && (needs === 'systemd') === systemd
   return (shells?.includes(shell) ?? true) && (needs !== 'systemd' || systemd)
 }
 
-for (const kind of isNightly ? [usual, ...nightly] : [usual])
+for (const kind of isNightly ? [defaultKind, ...nightly] : [defaultKind])
   describe(`on ${kind.title}`, () => {
-    let on: LabBenchHost
+    let benchHost: LabBenchHost
     beforeAll(async () => {
       const lab = openLab(ourLabDir())
       await lab.fresh(kind.name, kind.debian)
@@ -96,17 +96,17 @@ ln -sf ${kind.shell} /bin/sh`
         if (code !== 0) throw new Error(`${kind.title}: ${stderr}`)
       }
       const { root } = lab.hosts.find(({ name }) => name === kind.name)!
-      on = { host: await connectLabHost(lab, kind.name), root }
+      benchHost = { host: await connectLabHost(lab, kind.name), root }
     })
     afterAll(async () => {
-      await on?.host.close()
+      await benchHost?.host.close()
       if (kind.debian) await openLab(ourLabDir()).fresh(kind.name)
     })
 
     for (const { module, cases } of files.filter(({ module }) => !kind.without?.includes(module)))
       for (const one of cases.filter((one) => runsOn(one, kind)))
         test(`${module}: ${one.name}`, async () => {
-          const bench = await labBench(one, on)
+          const bench = await labBench(one, benchHost)
           try {
             await playCase(module, one, bench)
           } finally {

@@ -4,7 +4,7 @@ import { localController, runModule } from '../../support/cases.js'
 import { findModule } from '../../support/library.js'
 import type { LabModuleHost } from './hosts.js'
 
-const nowhere = localController('/nowhere')
+const emptyController = localController('/nowhere')
 
 /** Runs a module on a lab host. @param apply false for check mode */
 export const runOn = (
@@ -12,7 +12,7 @@ export const runOn = (
   name: string,
   args: unknown,
   apply: boolean,
-  controller = nowhere,
+  controller = emptyController,
 ) => runModule(findModule(name)!, args, { host, controller } as never, apply)
 
 /** Runs check, apply, check, apply. Expects the predicted change, then no more changes. Returns the result of the first apply. */
@@ -22,17 +22,20 @@ export async function changeOn(
   args: unknown,
   controller?: Controller,
 ): ReturnType<typeof runOn> {
-  const what = `${name} ${JSON.stringify(args)}`
-  const foretold = await runOn(host, name, args, false, controller)
-  expect(foretold.change, `${what} would change`).toBeDefined()
+  const label = `${name} ${JSON.stringify(args)}`
+  const predicted = await runOn(host, name, args, false, controller)
+  expect(predicted.change, `${label} would change`).toBeDefined()
   const done = await runOn(host, name, args, true, controller)
-  expect(done.change?.summary).toEqual(foretold.change?.summary)
+  expect(done.change?.summary).toEqual(predicted.change?.summary)
   for (const apply of [false, true])
-    expect((await runOn(host, name, args, apply, controller)).change, `${what} a second time`).toBeUndefined()
+    expect(
+      (await runOn(host, name, args, apply, controller)).change,
+      `${label} a second time`,
+    ).toBeUndefined()
   return done
 }
 
 /** Like `changeOn`, but returns only the result fields. */
-export async function convergesOn(...asked: Parameters<typeof changeOn>): Promise<ResultFields> {
-  return (await changeOn(...asked)).fields
+export async function convergesOn(...params: Parameters<typeof changeOn>): Promise<ResultFields> {
+  return (await changeOn(...params)).fields
 }

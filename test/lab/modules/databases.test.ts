@@ -50,12 +50,12 @@ describe.each(slowTestShells)('under %s', (shell) => {
     const login = { login_user: 'shop', login_password: hostile }
     const user = { name: 'shop', password: hostile, priv: `${db}.*:ALL/*.*:PROCESS,REPLICATION CLIENT` }
     await converges('mysql_user', user)
-    const asked = await play('mysql_query', {
+    const queried = await play('mysql_query', {
       ...login,
       query: 'SELECT CURRENT_USER() AS me, %s AS text, NULL AS no, 7 AS n',
       positional_args: [hostile],
     })
-    expect(asked.fields.query_result).toEqual([[{ me: 'shop@localhost', text: hostile, no: null, n: 7 }]])
+    expect(queried.fields.query_result).toEqual([[{ me: 'shop@localhost', text: hostile, no: null, n: 7 }]])
     expect(await summary('mysql_user', { ...user, password: 'other' })).toEqual([
       'set the password of shop@localhost',
     ])
@@ -96,21 +96,21 @@ describe.each(slowTestShells)('under %s', (shell) => {
 
   test('keeps a MySQL password out of error messages and the process list', async () => {
     const secret = 'very secret'
-    const wrong = await play('mysql_db', {
+    const rejected = await play('mysql_db', {
       name: 'x',
       login_user: 'root',
       login_password: secret,
       login_host: '127.0.0.1',
     }).catch((e) => e)
-    expect(wrong.message).toContain('Access denied')
-    expect(JSON.stringify(wrong)).not.toContain(secret)
+    expect(rejected.message).toContain('Access denied')
+    expect(JSON.stringify(rejected)).not.toContain(secret)
     await converges('mysql_user', { name: 'slow', password: secret })
     const query = { query: ['SELECT SLEEP(2)', 'DO 0'], login_user: 'slow', login_password: secret }
     // The host's shell runs commands sequentially, so poll ps in the background until the client appears. The brackets stop
     // grep from matching the polling command itself.
-    const look =
+    const pollProcessList =
       'for i in $(seq 600); do ps -ef >/run/ps; ! grep -q "user=[s]low" /run/ps || break; sleep 0.1; done'
-    await sh(`(${look}) >/dev/null 2>&1 &`)
+    await sh(`(${pollProcessList}) >/dev/null 2>&1 &`)
     await play('mysql_query', query)
     const ps = await sh('cat /run/ps; rm /run/ps')
     expect(ps).toContain('--user=slow')
@@ -146,8 +146,8 @@ describe.each(slowTestShells)('under %s', (shell) => {
     await converges('postgresql_db', { ...database, owner: 'postgres', conn_limit: 9, comment: 'x' })
     const login = { login_db: db, login_user: user.name, login_password: hostile, login_host: '127.0.0.1' }
     const query = 'SELECT current_user AS me, %s AS text, NULL AS no, 7 AS n, 1.5 AS f, true AS yes'
-    const asked = await play('postgresql_query', { ...login, query, positional_args: [hostile] })
-    expect(asked.fields).toMatchObject({
+    const queried = await play('postgresql_query', { ...login, query, positional_args: [hostile] })
+    expect(queried.fields).toMatchObject({
       query_result: [{ me: user.name, text: hostile, no: null, n: 7, f: 1.5, yes: true }],
       statusmessage: 'SELECT 1',
       rowcount: 1,
@@ -161,8 +161,8 @@ describe.each(slowTestShells)('under %s', (shell) => {
       rowcount: 1,
       statusmessage: 'INSERT 0 1',
     })
-    const none = { login_db: db, query: 'UPDATE t SET a = 2 WHERE a = 7 RETURNING a' }
-    expect((await play('postgresql_query', none)).fields).toMatchObject({
+    const noMatchUpdate = { login_db: db, query: 'UPDATE t SET a = 2 WHERE a = 7 RETURNING a' }
+    expect((await play('postgresql_query', noMatchUpdate)).fields).toMatchObject({
       changed: false,
       rowcount: 0,
       statusmessage: 'UPDATE 0',
@@ -216,12 +216,12 @@ describe.each(slowTestShells)('under %s', (shell) => {
       objs: 'lower(text)',
       schema: 'pg_catalog',
     })
-    const gone = await play(
+    const removed = await play(
       'postgresql_privs',
       { login_db: db, roles: 'nobody', privs: 'ALL', objs: 't' },
       false,
     )
-    expect(gone.change?.requires).toEqual(['role:nobody'])
+    expect(removed.change?.requires).toEqual(['role:nobody'])
     const target = `/tmp/${shell}.sql.gz`
     await play('postgresql_db', { name: db, state: 'dump', target })
     await converges('postgresql_db', { name: `${db} 2` })

@@ -30,7 +30,7 @@ let watcher: LabModuleHost
 let web: Server
 let site: string
 /** The hook that the web server calls halfway through a response. */
-let midway: () => Promise<void> = async () => undefined
+let onHalfSent: () => Promise<void> = async () => undefined
 
 beforeAll(async () => {
   lab = openLab(ourLabDir())
@@ -46,7 +46,7 @@ beforeAll(async () => {
     const half = large.length / 2
     response.writeHead(200, { 'Content-Length': large.length })
     response.write(large.subarray(0, half))
-    void midway().then(() => response.end(large.subarray(half)))
+    void onHalfSent().then(() => response.end(large.subarray(half)))
   }).listen(0, '0.0.0.0')
   await once(web, 'listening')
   const gateway = lab.hosts.find((one) => one.name === name)!.address.replace(/\.\d+$/, '.1')
@@ -66,10 +66,10 @@ async function sh(program: string): Promise<string> {
   return (await watcher.query(script)).stdout.toString()
 }
 
-const run = (module: string, args: object, controller: Controller = localController(folder), on = host) =>
-  runModule(findModule(module)!, args, { host: on, controller } as never, true)
-const failure = (module: string, args: object, controller?: Controller, on = host): Promise<Error> =>
-  run(module, args, controller, on).then(
+const run = (module: string, args: object, controller: Controller = localController(folder), target = host) =>
+  runModule(findModule(module)!, args, { host: target, controller } as never, true)
+const failure = (module: string, args: object, controller?: Controller, target = host): Promise<Error> =>
+  run(module, args, controller, target).then(
     () => expect.fail(`${module} did not fail`),
     (error: Error) => error,
   )
@@ -78,10 +78,10 @@ const sumOf = (bytes: string | Buffer) => createHash('sha256').update(bytes).dig
 const sumOnHost = async (file = 'f') => (await sh(`sha256sum <${dir}/${file}`)).slice(0, 64)
 
 /** Waits until the disconnected script has finished and removed its temporary files. */
-const settled = () => expect.poll(() => sh(`ls -A ${dir}`), { timeout: 10_000 }).toBe('f\n')
+const waitForCleanup = () => expect.poll(() => sh(`ls -A ${dir}`), { timeout: 10_000 }).toBe('f\n')
 
 /** Exempt modules: their existing file must be a valid key or keyring. They use the same write code as the others. */
-const ofKeys = ['apt_key', 'openssh_keypair', 'openssl_dhparam']
+const keyModules = ['apt_key', 'openssh_keypair', 'openssl_dhparam']
 
 test('covers every module that writes or renames a file', () => {
   const modules = fileURLToPath(new URL('../../../runner/modules/', import.meta.url))
@@ -90,13 +90,13 @@ test('covers every module that writes or renames a file', () => {
     const source = /^[a-z]+\/[^/]+\.ts$/.test(one) ? readFileSync(join(modules, one), 'utf8') : ''
     return /defineModule/.test(source) && /(lib\/(apply|write)|edit\/text-file)\.js|mv -f/.test(source)
   })
-  const listed = new Set([...ofKeys, ...[...writers, ...inEtc].map(({ module }) => module as string)])
+  const listed = new Set([...keyModules, ...[...writers, ...inEtc].map(({ module }) => module as string)])
   expect(
     uses.map((one) => basename(one, '.ts').replaceAll('-', '_')).filter((one) => !listed.has(one)),
   ).toEqual([])
 })
 
-const named = writers.map((one) => [[one.module, one.title].join(' ').trim(), one] as const)
+const writerCases = writers.map((one) => [[one.module, one.title].join(' ').trim(), one] as const)
 
 /** Extra mount points of the small disk, for modules that write to a fixed directory. */
 const folders = [...new Set(writers.flatMap(({ folder }) => folder ?? []))]
@@ -111,7 +111,7 @@ mkdir -p /root/pieces && cd /root && yes 'new line' | head -n 20000 >f && tar -c
   })
   afterAll(() => sh(`umount ${folders.join(' ')} ${dir}; rm -rf /root/pieces`))
 
-  test.each(named)('%s keeps the old file and leaves no temporary file', async (_name, writer) => {
+  test.each(writerCases)('%s keeps the old file and leaves no temporary file', async (_name, writer) => {
     const { module, args, folder: place = dir, file = 'f', full, oldLine = 'old line' } = writer
     await sh(`cd ${dir} && rm -rf ./* ./.[!.]* && yes '${oldLine}' | head -n 4500 >${file}
 ${full ? 'head -c 65536 /dev/zero >full 2>/dev/null || :' : ''}`)
@@ -131,41 +131,41 @@ head -c 17000000 /dev/zero >/etc/full 2>/dev/null || :`),
   afterAll(() => sh(`umount -l /etc; umount -l ${dir}`))
 
   test.each(inEtc)('$module leaves the existing files unchanged', async ({ module, args, path, before }) => {
-    const was = await sh(`${before}; ls -A /etc`)
+    const originalState = await sh(`${before}; ls -A /etc`)
     const error = await failure(module, args)
     expect(error.message).toContain('No space left on device')
     expect(error.message).toContain(path)
-    expect(await sh(`${before}; ls -A /etc`)).toBe(was)
+    expect(await sh(`${before}; ls -A /etc`)).toBe(originalState)
   })
 })
 
 test('user and group leave the account files intact on a full disk without useradd', async () => {
   const box = await connectLabHost(lab, 'box-1')
-  const ask = async (body: string) => (await box.query({ body })).stdout.toString()
-  await ask(`mkdir -p ${dir} && mount -t tmpfs -o size=256k tmpfs ${dir} && cp -a /etc/. ${dir} && mount -o bind ${dir} /etc
+  const query = async (body: string) => (await box.query({ body })).stdout.toString()
+  await query(`mkdir -p ${dir} && mount -t tmpfs -o size=256k tmpfs ${dir} && cp -a /etc/. ${dir} && mount -o bind ${dir} /etc
 head -c 300000 /dev/zero >/etc/full 2>/dev/null || :`)
   try {
     const files = 'cat /etc/passwd /etc/group /etc/shadow; ls -A /etc'
-    const was = await ask(files)
+    const originalState = await query(files)
     for (const module of ['user', 'group']) {
       const error = await failure(module, { name: 'faulty' }, undefined, box)
       expect(error.message).toContain('No space left on device')
-      expect(await ask(files)).toBe(was)
+      expect(await query(files)).toBe(originalState)
     }
   } finally {
-    await ask(`umount -l /etc; umount -l ${dir}; rmdir ${dir}`)
+    await query(`umount -l /etc; umount -l ${dir}; rmdir ${dir}`)
     await box.close()
   }
 })
 
 /** Simulates a network failure by killing every sshd process except the listener. */
-const cut = `for p in $(pgrep -x sshd); do
+const killSshSessions = `for p in $(pgrep -x sshd); do
   [ "$(ps -o ppid= -p "$p" | tr -d ' ')" = 1 ] || echo "$p"
 done | xargs -r kill -9 2>/dev/null || :`
 
 /** Cuts all connections. Errors are ignored because this one is cut too. */
-const cutNow = () =>
-  watcher.run({ body: cut }).then(
+const disconnect = () =>
+  watcher.run({ body: killSshSessions }).then(
     () => undefined,
     () => undefined,
   )
@@ -174,7 +174,7 @@ describe('a connection that is cut during a write', () => {
   beforeEach(async () => {
     await sh(`mkdir -p ${dir} ${dir}-pieces && echo new >${dir}-pieces/1
 cd ${dir} && rm -rf ./* ./.[!.]* && yes 'old line' | head -n 4500 >f
-printf '%s\\n' '${cut.replaceAll("'", "'\\''")}' >/root/cut`)
+printf '%s\\n' '${killSshSessions.replaceAll("'", "'\\''")}' >/root/cut`)
     await host.close()
     host = await connectLabHost(lab, name)
   })
@@ -191,7 +191,7 @@ printf '%s\\n' '${cut.replaceAll("'", "'\\''")}' >/root/cut`)
   ])('%s leaves the old or the new file, and the next run converges', async (module, args) => {
     const error = await failure(module, args)
     expect(error.message).toContain('the connection was lost while a command ran')
-    await settled()
+    await waitForCleanup()
     const { validate: _, ...again } = args
     await run(module, again)
     expect(await sh(`ls -A ${dir}`)).toBe('f\n')
@@ -212,8 +212,8 @@ cd /root && yes 'new line' | head -n 20000 >f && tar -cf x.tar f && mv f pieces`
     afterAll(() => sh(`rm -f ${mv}; umount ${folders.join(' ')}; rm -rf /root/pieces`))
 
     // swap is excluded because a lab host may not enable the new swap file.
-    const settling = named.filter(([, { module }]) => module !== 'swap')
-    test.each(settling)(
+    const convergingCases = writerCases.filter(([, { module }]) => module !== 'swap')
+    test.each(convergingCases)(
       '%s leaves the old or the new file, and the next run converges',
       async (_name, writer) => {
         const { module, args, file = 'f' } = writer
@@ -236,7 +236,7 @@ ${cutAtRename}`)
     test.each(inEtc)(
       '$module leaves the old or the new file, and the next run converges',
       async ({ module, args, path, before }) => {
-        const was = await sh(`${before}; ls -A /etc`)
+        const originalState = await sh(`${before}; ls -A /etc`)
         const old = await sh(`cat ${path}`)
         await sh(cutAtRename)
         expect((await failure(module, args)).message).toContain('the connection was lost')
@@ -248,7 +248,7 @@ ${cutAtRename}`)
         expect((await run(module, args)).change).toBeUndefined()
         expect(await sh(`cat ${path}`)).toBe(`${args.name}\n`)
         await run(module, { name: old.trim() })
-        expect(await sh(`${before}; ls -A /etc`)).toBe(was)
+        expect(await sh(`${before}; ls -A /etc`)).toBe(originalState)
       },
     )
   })
@@ -259,7 +259,7 @@ ${cutAtRename}`)
   ])('%s of a large file keeps the old file and leaves no partial upload', async (module, args) => {
     const halves = async function* () {
       yield large.subarray(0, 1_000_000)
-      await cutNow()
+      await disconnect()
       yield large.subarray(1_000_000)
     }
     const controller = {
@@ -268,18 +268,18 @@ ${cutAtRename}`)
     }
     const error = await failure(module, args, controller)
     expect(error.message).toContain('the connection was lost')
-    await settled()
+    await waitForCleanup()
     expect(await sumOnHost()).toBe(sumOf(old))
     await run(module, args)
     expect(await sumOnHost()).toBe(sumOf(large))
   })
 
   test('get_url leaves the old or the new file', async () => {
-    midway = cutNow
+    onHalfSent = disconnect
     const args = { url: `${site}/large`, dest: `${dir}/f`, checksum: `sha256:${sumOf(large)}` }
     await failure('get_url', args)
-    midway = async () => undefined
-    await settled()
+    onHalfSent = async () => undefined
+    await waitForCleanup()
     expect([sumOf(old), sumOf(large)]).toContain(await sumOnHost())
     await run('get_url', args)
     expect(await sumOnHost()).toBe(sumOf(large))
@@ -291,7 +291,7 @@ ${cutAtRename}`)
     mkdirSync(to)
     writeFileSync(join(to, 'f'), 'old')
     let pieces = 0
-    const run3 = (then: () => Promise<void>) => ({
+    const hostWithHook = (then: () => Promise<void>) => ({
       ...host,
       run: async (script: Parameters<typeof host.run>[0]) => {
         if (++pieces === 3) await then()
@@ -299,12 +299,12 @@ ${cutAtRename}`)
       },
     })
     const args = { src: `${dir}/f`, dest: `${to}/`, flat: true }
-    const away = run3(() => Promise.reject(new Error('away')))
-    expect((await failure('fetch', args, undefined, away)).message).toBe('away')
+    const failingHost = hostWithHook(() => Promise.reject(new Error('away')))
+    expect((await failure('fetch', args, undefined, failingHost)).message).toBe('away')
     expect(readdirSync(to)).toEqual(['f'])
     expect(readFileSync(join(to, 'f'), 'utf8')).toBe('old')
     pieces = 0
-    await run('fetch', args, undefined, run3(cutNow))
+    await run('fetch', args, undefined, hostWithHook(disconnect))
     expect(sumOf(readFileSync(join(to, 'f')))).toBe(await sumOnHost())
   })
 })

@@ -31,8 +31,8 @@ test('requires a running firewalld', async () => {
   await play({ name: 'firewalld', update_cache: true, install_recommends: false }, true, 'apt')
   await play({ name: 'firewalld', state: 'stopped' }, true, 'systemd')
   const zone = { zone: 'lab', state: 'present', permanent: true }
-  for (const wish of [port, { ...port, permanent: true, immediate: true }, zone])
-    expect((await play(wish, false)).change?.requires).toEqual(['unit:firewalld.service'])
+  for (const args of [port, { ...port, permanent: true, immediate: true }, zone])
+    expect((await play(args, false)).change?.requires).toEqual(['unit:firewalld.service'])
   await play({ name: 'firewalld', state: 'started' }, true, 'systemd')
 })
 

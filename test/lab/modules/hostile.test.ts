@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { isNightly } from '../../nightly.js'
-import { type Bench, runModule, withPlaces } from '../../support/cases.js'
+import { type Bench, expandPlaceholders, runModule } from '../../support/cases.js'
 import { type HostileArguments, hostileArguments, hostileValues } from '../../support/hostile.js'
 import { modules } from '../../support/library.js'
 import { openLab } from '../lab.js'
@@ -9,7 +9,7 @@ import { labBench } from './bench.js'
 import { connectLabHost, type LabModuleHost } from './hosts.js'
 
 /** The modules that only write to the given directory and are safe to apply. All others run in check mode. */
-const applied = new Set([
+const safeToApply = new Set([
   ...[
     'assemble',
     'authorized_key',
@@ -59,24 +59,24 @@ describe.each(isNightly ? ['server-1', 'box-1'] : ['server-1'])('on %s', (name) 
 
   test.each(Object.values(modules))('$name has no side effects with hostile arguments', async (module) => {
     const files = { one: 'x', 'run.sh': '#!/bin/sh\n' }
-    const on = await labBench({ name: '', args: {}, expect: {}, files, setup }, { host, root })
+    const bench = await labBench({ name: '', args: {}, expect: {}, files, setup }, { host, root })
     try {
       for (const value of values) {
-        await on.sh(`rm -rf ./* ./.[!.]*; ${setup}`)
-        const before = await on.sh(canaries)
-        for (const hostile of hostileArguments(module, value)) await suffer(hostile, on)
-        expect(await on.sh(canaries), value).toBe(before)
+        await bench.sh(`rm -rf ./* ./.[!.]*; ${setup}`)
+        const before = await bench.sh(canaries)
+        for (const hostile of hostileArguments(module, value)) await runHostile(hostile, bench)
+        expect(await bench.sh(canaries), value).toBe(before)
       }
     } finally {
-      await on.close()
+      await bench.close()
     }
   })
 })
 
 /** Runs a module with a hostile argument. Failures are expected, but shell syntax errors are not. */
-async function suffer({ module, argument, args, value }: HostileArguments, on: Bench): Promise<void> {
-  const applies = applied.has(module.name)
-  await runModule(module, withPlaces(args, on), on, applies).catch((error: Error) => {
+async function runHostile({ module, argument, args, value }: HostileArguments, bench: Bench): Promise<void> {
+  const shouldApply = safeToApply.has(module.name)
+  await runModule(module, expandPlaceholders(args, bench), bench, shouldApply).catch((error: Error) => {
     const broken = /Syntax error|unexpected EOF|not a valid identifier/
     expect(error.message, `${argument}: ${value}`).not.toMatch(broken)
   })

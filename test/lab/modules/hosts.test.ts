@@ -47,13 +47,13 @@ const failure = (promise: Promise<unknown>) =>
   )
 
 /** These two helpers build matchers for the kernel's swap areas and non-empty disks. */
-const swapsHere = () =>
+const localSwaps = () =>
   readFileSync('/proc/swaps', 'utf8')
     .split('\n')
     .slice(1)
     .filter((line) => line !== '')
     .map((line) => expect.objectContaining({ path: line.split(/\s/)[0] }))
-const disksHere = () =>
+const localDisks = () =>
   readdirSync('/sys/block')
     .filter((name) => !/^(loop|ram|zram|sr|fd|nbd)/.test(name))
     .filter((name) => readFileSync(`/sys/block/${name}/size`, 'utf8').trim() !== '0')
@@ -79,13 +79,13 @@ iptables -A INPUT -p tcp --dport 9 -j DROP`)
     },
     local: { place: { rack: 7 } },
     // A lab host shares these with the machine that runs the lab.
-    swaps: swapsHere(),
-    disks: disksHere(),
+    swaps: localSwaps(),
+    disks: localDisks(),
     user: { name: 'root', uid: 0, home: '/root' },
     k3s: { installed: null, role: null },
   })
-  const small = (await play('setup', {}, box, true)).fields.facts
-  expect(small).toMatchObject({ arch: 'amd64', package_manager: null, firewall: { ufw: 'absent' } })
+  const busyboxFacts = (await play('setup', {}, box, true)).fields.facts
+  expect(busyboxFacts).toMatchObject({ arch: 'amd64', package_manager: null, firewall: { ufw: 'absent' } })
 })
 
 test('uses the proxy in /etc/environment even though sudo clears the environment', async () => {
@@ -97,8 +97,8 @@ test('uses the proxy in /etc/environment even though sudo clears the environment
   )
   const url = 'http://no.such.invalid/file'
   try {
-    const asked = await play('uri', { url, return_content: true }, server, true)
-    expect(asked.fields.content).toBe(url)
+    const response = await play('uri', { url, return_content: true }, server, true)
+    expect(response.fields.content).toBe(url)
     await converges('get_url', { url, dest: '/root/proxied' })
     expect(await sh('cat /root/proxied')).toBe(url)
   } finally {
@@ -112,8 +112,8 @@ describe('systemd', () => {
 
   test('starts and enables a new unit, then stops and disables it', async () => {
     await converges('copy', { content: unit('/bin/sleep 1000'), dest: '/etc/systemd/system/lab-a.service' })
-    const on = { name: 'lab-a', state: 'started', enabled: true, daemon_reload: true }
-    expect(await converges('systemd', on)).toMatchObject({ state: 'started', enabled: true })
+    const startedArgs = { name: 'lab-a', state: 'started', enabled: true, daemon_reload: true }
+    expect(await converges('systemd', startedArgs)).toMatchObject({ state: 'started', enabled: true })
     await sh("sed -i 's/1000/2000/' /etc/systemd/system/lab-a.service")
     expect(await converges('systemd', { name: 'lab-a', daemon_reload: true })).toMatchObject({
       state: 'started',
@@ -130,8 +130,8 @@ describe('systemd', () => {
     expect(await sh('systemctl is-enabled lab-masked 2>&1 || :')).not.toContain('masked\n')
   })
   test('requires a unit to exist for starting, but not for stopping', async () => {
-    const wish = await play('systemd', { name: 'no-such', state: 'started' }, server, false)
-    expect(wish.change?.requires).toEqual(['unit:no-such.service'])
+    const predicted = await play('systemd', { name: 'no-such', state: 'started' }, server, false)
+    expect(predicted.change?.requires).toEqual(['unit:no-such.service'])
     expect(
       (await play('systemd', { name: 'no-such', state: 'stopped', enabled: false }, server, true)).change,
     ).toBeUndefined()
@@ -179,8 +179,8 @@ describe('ufw', () => {
     await converges('ufw', { state: 'reset' })
   })
   test('reports in check mode that ufw is missing', async () => {
-    const wish = await play('ufw', { rule: 'allow', port: 22 }, box, false)
-    expect(wish.change?.requires).toEqual(['command:ufw'])
+    const predicted = await play('ufw', { rule: 'allow', port: 22 }, box, false)
+    expect(predicted.change?.requires).toEqual(['command:ufw'])
   })
 })
 

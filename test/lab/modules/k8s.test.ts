@@ -49,9 +49,9 @@ describe.each(slowTestShells)('under %s', (shell) => {
 
   test('waits for the API, and for the node to be a ready etcd voter at the given version', async () => {
     await play('k8s_wait', { api: true, timeout: 60 })
-    const wish = { node: 'SERVER-1', ready: true, voter: true, version, timeout: 60, sleep: 0.5 }
-    await play('k8s_wait', wish)
-    const again = await play('k8s_wait', wish)
+    const args = { node: 'SERVER-1', ready: true, voter: true, version, timeout: 60, sleep: 0.5 }
+    await play('k8s_wait', args)
+    const again = await play('k8s_wait', args)
     expect(again.change).toBeUndefined()
     expect(again.fields.seen).toContain('EtcdIsVoter=True')
   })
@@ -73,9 +73,9 @@ describe.each(slowTestShells)('under %s', (shell) => {
     expect((await converges({ name: 'server-1', labels: { size: null } }))?.labels).not.toHaveProperty('size')
     const annotations = { 'example.com/owner': "it's $(id)\ntwo lines", old: '' }
     expect((await converges({ name: 'server-1', annotations }))?.annotations).toMatchObject(annotations)
-    const left = await converges({ name: 'server-1', annotations: { old: null } })
-    expect(left?.annotations).not.toHaveProperty('old')
-    expect(left?.annotations).toHaveProperty(['example.com/owner'])
+    const updated = await converges({ name: 'server-1', annotations: { old: null } })
+    expect(updated?.annotations).not.toHaveProperty('old')
+    expect(updated?.annotations).toHaveProperty(['example.com/owner'])
     const taints = ['gpu=true:NoSchedule', 'slow:PreferNoSchedule']
     expect((await converges({ name: 'server-1', taints }))?.taints).toEqual(expect.arrayContaining(taints))
     expect((await converges({ name: 'server-1', taints: [] }))?.taints).toEqual([])
@@ -97,17 +97,17 @@ describe.each(slowTestShells)('under %s', (shell) => {
         data: { c: '3' },
       },
     ]
-    const wish = async (args: Record<string, unknown>) =>
+    const applyManifest = async (args: Record<string, unknown>) =>
       (await changeOn(host, 'k8s_manifest', args)).change?.summary
-    expect(await wish({ definition })).toEqual([
+    expect(await applyManifest({ definition })).toEqual([
       'apply ConfigMap default/lab-a',
       'apply ConfigMap kube-system/lab-b',
     ])
     const [first] = definition
-    expect(await wish({ definition: { ...first, data: { b: '3' } } })).toEqual([
+    expect(await applyManifest({ definition: { ...first, data: { b: '3' } } })).toEqual([
       'apply ConfigMap default/lab-a',
     ])
-    expect(await wish({ definition, state: 'absent' })).toEqual([
+    expect(await applyManifest({ definition, state: 'absent' })).toEqual([
       'delete ConfigMap default/lab-a',
       'delete ConfigMap kube-system/lab-b',
     ])
@@ -117,9 +117,9 @@ describe.each(slowTestShells)('under %s', (shell) => {
   })
 
   test('reports the last observed state on timeout', async () => {
-    const wish = { node: 'server-1', version: 'v9.9.9', timeout: 1, sleep: 0.3 }
-    expect((await play('k8s_wait', wish, false)).change?.waits).toBe(true)
-    await expect(play('k8s_wait', wish)).rejects.toThrow(`last seen: ${version} `)
+    const args = { node: 'server-1', version: 'v9.9.9', timeout: 1, sleep: 0.3 }
+    expect((await play('k8s_wait', args, false)).change?.waits).toBe(true)
+    await expect(play('k8s_wait', args)).rejects.toThrow(`last seen: ${version} `)
     await expect(play('k8s_wait', { node: 'nobody', ready: true, timeout: 1 })).rejects.toThrow(
       'has no node nobody',
     )
@@ -165,8 +165,8 @@ describe.each(slowTestShells)('under %s', (shell) => {
   test('handles a node that is not in the cluster', async () => {
     expect((await play('k8s_node', { name: 'nobody', state: 'absent' })).change).toBeUndefined()
     expect((await play('k8s_node', { name: 'nobody' })).fields.exists).toBe(false)
-    const wish = await play('k8s_node', { name: 'nobody', schedulable: false }, false)
-    expect(wish.change?.requires).toEqual(['node:nobody'])
+    const predicted = await play('k8s_node', { name: 'nobody', schedulable: false }, false)
+    expect(predicted.change?.requires).toEqual(['node:nobody'])
   })
 
   test('fails when kubectl fails instead of treating the node as absent', async () => {

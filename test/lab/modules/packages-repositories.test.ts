@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { ModuleFailure, Unpredictable } from '../../../runner/modules/kit/module.js'
-import { reachRepository } from '../../../runner/modules/packages/lib/reach-repository.js'
+import { checkReachable } from '../../../runner/modules/packages/lib/reach-repository.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { convergesOn, runOn } from './converge.js'
@@ -63,13 +63,13 @@ test('restores the sources when a repository cannot be fetched', async () => {
 })
 
 test('reports an unreachable repository in check mode', async () => {
-  const ask = (repo: string) => reachRepository(host, repo).catch((error) => error)
-  expect(await ask('deb file:/srv/nowhere ./')).toBeInstanceOf(ModuleFailure)
-  expect(await ask('deb [trusted=yes] file:/srv/apt ./')).toBeInstanceOf(Unpredictable)
+  const tryReach = (repo: string) => checkReachable(host, repo).catch((error) => error)
+  expect(await tryReach('deb file:/srv/nowhere ./')).toBeInstanceOf(ModuleFailure)
+  expect(await tryReach('deb [trusted=yes] file:/srv/apt ./')).toBeInstanceOf(Unpredictable)
   const [, line = ''] =
     /^deb (?:\[.*?\] )?(http\S+ \S+ \S+)/m.exec(await sh('cat /etc/apt/sources.list')) ?? []
-  expect(await ask(`deb ${line}`)).toBeUndefined()
-  expect((await ask(`deb ${line.replace(/ \S+ /, ' none ')}`)).message).toMatch(/could not fetch .*404/)
+  expect(await tryReach(`deb ${line}`)).toBeUndefined()
+  expect((await tryReach(`deb ${line.replace(/ \S+ /, ' none ')}`)).message).toMatch(/could not fetch .*404/)
 })
 
 test('adds a deb822 repository with a local or downloaded key', async () => {

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { missingPackages } from '../../../runner/modules/packages/lib/missing.js'
-import { type ManagerName, plainSpec } from '../../../runner/modules/packages/lib/wanted.js'
+import { defaultSpec, type ManagerName } from '../../../runner/modules/packages/lib/wanted.js'
 import { keyOne, keyTwo } from '../../support/openpgp.js'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
@@ -21,7 +21,7 @@ const sh = async (command: string) =>
 
 const play = (name: string, args: unknown, apply: boolean) => runOn(host, name, args, apply)
 const converges = (name: string, args: unknown) => convergesOn(host, name, args)
-const settled = async (name: string, args: unknown) =>
+const expectNoChange = async (name: string, args: unknown) =>
   expect((await play(name, args, true)).change).toBeUndefined()
 
 /**
@@ -77,7 +77,7 @@ describe.each([
   ['zypper', 'rpm -q --qf %{VERSION} tsplay-a'],
   ['pacman', 'pacman -Q tsplay-a | sed "s/.* //;s/-.*//"'],
 ])('%s', (tool, version) => {
-  const package_ = (args: object) => ({ ...args, use: tool })
+  const packageArgs = (args: object) => ({ ...args, use: tool })
   const clean =
     tool === 'pacman'
       ? 'pacman -R --noconfirm tsplay-a tsplay-b || pacman -R --noconfirm tsplay-a || :'
@@ -91,24 +91,24 @@ describe.each([
       await sh(clean)
       await sh(`rm -f /srv/rpm/*-2.0* /srv/pac/*; ${publish(1)}`)
       await converges(tool, { name: ['tsplay-a', 'tsplay-b'], update_cache: true, cache_valid_time: 0 })
-      await settled(tool, { name: 'tsplay-a,tsplay-b' })
-      await settled(tool, { name: 'tsplay-a-virtual' })
-      await settled('package', package_({ name: ['tsplay-a'], update_cache: true }))
+      await expectNoChange(tool, { name: 'tsplay-a,tsplay-b' })
+      await expectNoChange(tool, { name: 'tsplay-a-virtual' })
+      await expectNoChange('package', packageArgs({ name: ['tsplay-a'], update_cache: true }))
       expect(await sh(version)).toBe('1.0')
-      await converges('package', package_({ name: 'tsplay-b', state: 'absent' }))
-      await settled(tool, { name: 'tsplay-b', state: 'absent' })
+      await converges('package', packageArgs({ name: 'tsplay-b', state: 'absent' }))
+      await expectNoChange(tool, { name: 'tsplay-b', state: 'absent' })
     })
 
     test('upgrades one package or all to the latest version', async () => {
-      await settled(tool, { name: 'tsplay-a', state: 'latest' })
+      await expectNoChange(tool, { name: 'tsplay-a', state: 'latest' })
       await sh(publish(2))
-      await settled(tool, { name: 'tsplay-a', state: 'latest' })
+      await expectNoChange(tool, { name: 'tsplay-a', state: 'latest' })
       const all = tool === 'pacman' ? { upgrade: true } : { name: '*', state: 'latest' }
-      const foretold = await play(tool, { ...all, update_cache: true, cache_valid_time: 0 }, true)
-      expect(foretold.change?.summary[0]).toBe('update the package lists')
+      const predicted = await play(tool, { ...all, update_cache: true, cache_valid_time: 0 }, true)
+      expect(predicted.change?.summary[0]).toBe('update the package lists')
       expect(await sh(version)).toBe('2.0')
-      await settled(tool, all)
-      await settled(tool, { name: 'tsplay-a', state: 'latest' })
+      await expectNoChange(tool, all)
+      await expectNoChange(tool, { name: 'tsplay-a', state: 'latest' })
     })
   })
 
@@ -116,7 +116,7 @@ describe.each([
     const error = await play(tool, { name: 'tsplay-none' }, true).catch((e) => e)
     expect(error.message).toContain(`could not install tsplay-none (${tool}): `)
     const work = { manager: tool as ManagerName, names: ['tsplay-none'], update: false, pending: false }
-    const spec = { ...plainSpec, use: work.manager, names: work.names, state: 'present' } as const
+    const spec = { ...defaultSpec, use: work.manager, names: work.names, state: 'present' } as const
     expect(await missingPackages(host, spec, work)).toEqual(['package:tsplay-none'])
     const known = { ...work, names: ['tsplay-b'] }
     expect(await missingPackages(host, { ...spec, names: known.names }, known)).toEqual([])
@@ -141,8 +141,8 @@ describe.each(shellNames)('under %s', (shell) => {
   test('dnf and zypper downgrade only when allowed', async () => {
     await sh(`${cleanRpm}; ${publish(2)}`)
     await play('dnf', { name: 'tsplay-a', update_cache: true, cache_valid_time: 0 }, true)
-    await settled('dnf', { name: 'tsplay-a-2.0' })
-    await settled('package', { name: 'tsplay-a=2.*', use: 'dnf' })
+    await expectNoChange('dnf', { name: 'tsplay-a-2.0' })
+    await expectNoChange('package', { name: 'tsplay-a=2.*', use: 'dnf' })
     await expect(play('dnf', { name: 'tsplay-a=1.0' }, true)).rejects.toThrow('newer than 1.0')
     await converges('dnf', { name: 'tsplay-a=1.0', allow_downgrade: true })
     await converges('zypper', { name: 'tsplay-a=2.0' })
@@ -168,7 +168,7 @@ describe.each(shellNames)('rpm_key under %s', (shell) => {
   afterAll(() => useShell('dash'))
 
   const file = '/opt/key one.asc'
-  const have = async () => (await sh("rpm -q gpg-pubkey --qf '%{SUMMARY}\\n' | sort")).split('\n')
+  const installedKeys = async () => (await sh("rpm -q gpg-pubkey --qf '%{SUMMARY}\\n' | sort")).split('\n')
 
   test('imports a file that contains one or two keys', async () => {
     await sh(`rm -f /opt/both.asc '${file}'`)
@@ -181,16 +181,16 @@ describe.each(shellNames)('rpm_key under %s', (shell) => {
       'rpm does not have',
     )
     await converges('rpm_key', { key: file })
-    expect(await have()).toHaveLength(1)
-    await settled('rpm_key', {
+    expect(await installedKeys()).toHaveLength(1)
+    await expectNoChange('rpm_key', {
       key: file,
       fingerprint: keyOne.fingerprint.replace(/(.{4})/g, '$1 ').toLowerCase(),
     })
-    await settled('rpm_key', { key: `0x${keyOne.fingerprint.slice(-16)}` })
+    await expectNoChange('rpm_key', { key: `0x${keyOne.fingerprint.slice(-16)}` })
     const other = play('rpm_key', { key: '/opt/both.asc', fingerprint: ['A'.repeat(40)] }, true)
     await expect(other).rejects.toThrow(`not ${'A'.repeat(40)}: nothing was imported`)
     expect((await converges('rpm_key', { key: '/opt/both.asc' })).key).toBe('/opt/both.asc')
-    expect(await have()).toHaveLength(2)
+    expect(await installedKeys()).toHaveLength(2)
   })
 
   test('imports from a URL, and skips the download if the fingerprints are installed', async () => {
@@ -203,17 +203,17 @@ describe.each(shellNames)('rpm_key under %s', (shell) => {
       fingerprint: [keyOne.fingerprint, keyTwo.fingerprint],
     }
     await converges('rpm_key', args)
-    await settled('rpm_key', { key: args.key })
+    await expectNoChange('rpm_key', { key: args.key })
     await sh('kill $(cat /opt/web)')
-    await settled('rpm_key', args)
+    await expectNoChange('rpm_key', args)
     await expect(play('rpm_key', { key: args.key }, false)).rejects.toThrow(`could not fetch ${args.key}`)
   })
 
   test('removes keys by ID and by file', async () => {
     await converges('rpm_key', { key: keyOne.fingerprint.slice(-8).toLowerCase(), state: 'absent' })
-    expect(await have()).toHaveLength(1)
+    expect(await installedKeys()).toHaveLength(1)
     await converges('rpm_key', { key: '/opt/both.asc', state: 'absent' })
-    await settled('rpm_key', { key: keyOne.fingerprint, state: 'absent' })
+    await expectNoChange('rpm_key', { key: keyOne.fingerprint, state: 'absent' })
   })
 
   test('fails on an invalid key and on a broken database', async () => {
@@ -246,7 +246,7 @@ test('waits for the package manager lock until lock_timeout', async () => {
   expect(error.message).toContain('unable to lock database')
   await sh('(sleep 1.5; rm /var/lib/pacman/db.lck) >/dev/null 2>&1 &')
   await play('pacman', { name: 'tsplay-a', lock_timeout: 30 }, true)
-  await settled('pacman', { name: 'tsplay-a' })
+  await expectNoChange('pacman', { name: 'tsplay-a' })
 })
 
 describe('apt', () => {
@@ -263,7 +263,7 @@ describe('apt', () => {
   test('upgrades idempotently, and recovers from an interrupted dpkg run', async () => {
     await play('apt', { name: 'libarchive-tools', state: 'present' }, true)
     await play('apt', { upgrade: 'dist' }, true)
-    await settled('apt', { upgrade: 'dist' })
+    await expectNoChange('apt', { upgrade: 'dist' })
     await sh('touch /var/lib/dpkg/updates/0001; dpkg --audit || :')
     await converges('apt', { name: 'pv' })
     expect(await sh('dpkg --audit')).toBe('')

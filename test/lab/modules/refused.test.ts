@@ -44,80 +44,92 @@ afterAll(async () => {
 })
 
 const f = '/srv/refused/f'
-const none = '/srv/none/such'
-const nobody = { owner: 'no-such-user' }
+const missingPath = '/srv/none/such'
+const unknownOwner = { owner: 'no-such-user' }
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ'
 const k3sService = validArguments().find(({ module }) => module.name === 'k3s_service_state')!.args
 
 type Row = readonly [module: string, args: object, says: string]
 
 const rows: readonly Row[] = [
-  ['alternatives', { name: 'pager', path: none, link: '/usr/bin/pager' }, `${none} does not exist`],
+  [
+    'alternatives',
+    { name: 'pager', path: missingPath, link: '/usr/bin/pager' },
+    `${missingPath} does not exist`,
+  ],
   ['apt', { name: 'no-such-package' }, 'the package no-such-package does not exist'],
   ['apt', { name: 'less=99.9' }, 'the package less=99.9 does not exist'],
   ['apt', { name: 'no-such-package', update_cache: true, cache_valid_time: 0 }, 'lists are updated first'],
   ['apt', { deb: '/none.deb' }, '/none.deb'],
-  ['apt_key', { file: none }, `${none} does not exist`],
-  ['assemble', { src: none, dest: f }, `${none} does not exist`],
-  ['assemble', { src: '/etc/apt', dest: f, ...nobody }, 'the user no-such-user does not exist'],
+  ['apt_key', { file: missingPath }, `${missingPath} does not exist`],
+  ['assemble', { src: missingPath, dest: f }, `${missingPath} does not exist`],
+  ['assemble', { src: '/etc/apt', dest: f, ...unknownOwner }, 'the user no-such-user does not exist'],
   ['async_status', { jid: 'none' }, 'could not find the job'],
   ['authorized_key', { user: 'no-such-user', key }, 'the user no-such-user does not exist'],
-  ['blockinfile', { path: none, block: 'x' }, 'does not exist'],
-  ['blockinfile', { path: f, block: 'x', ...nobody }, 'the user no-such-user does not exist'],
-  ['capabilities', { path: none, capability: 'cap_chown+ep' }, 'does not exist'],
+  ['blockinfile', { path: missingPath, block: 'x' }, 'does not exist'],
+  ['blockinfile', { path: f, block: 'x', ...unknownOwner }, 'the user no-such-user does not exist'],
+  ['capabilities', { path: missingPath, capability: 'cap_chown+ep' }, 'does not exist'],
   ['command', { cmd: 'no-such-program -v' }, 'the command no-such-program does not exist'],
-  ['command', { cmd: `${none}/program` }, `${none}/program does not exist`],
-  ['command', { cmd: 'true', chdir: none }, `${none} does not exist`],
-  ['copy', { content: 'x', dest: `${none}/f` }, `${none} does not exist`],
-  ['copy', { content: 'x', dest: f, ...nobody }, 'the user no-such-user does not exist'],
-  ['copy', { src: none, dest: f, remote_src: true }, `${none} does not exist`],
+  ['command', { cmd: `${missingPath}/program` }, `${missingPath}/program does not exist`],
+  ['command', { cmd: 'true', chdir: missingPath }, `${missingPath} does not exist`],
+  ['copy', { content: 'x', dest: `${missingPath}/f` }, `${missingPath} does not exist`],
+  ['copy', { content: 'x', dest: f, ...unknownOwner }, 'the user no-such-user does not exist'],
+  ['copy', { src: missingPath, dest: f, remote_src: true }, `${missingPath} does not exist`],
   ['cron', { name: 'x', job: 'true', user: 'no-such-user' }, 'crontab'],
-  ['fetch', { src: none, dest: `${folder}/to` }, `${none} does not exist`],
-  ['file', { path: none, mode: '0600' }, 'does not exist'],
-  ['file', { path: `${none}/f`, state: 'touch' }, 'does not exist'],
-  ['file', { path: `${f}2`, src: none, state: 'link' }, `${none} does not exist`],
-  ['file', { path: '/srv/refused/d', state: 'directory', ...nobody }, 'the user no-such-user does not exist'],
+  ['fetch', { src: missingPath, dest: `${folder}/to` }, `${missingPath} does not exist`],
+  ['file', { path: missingPath, mode: '0600' }, 'does not exist'],
+  ['file', { path: `${missingPath}/f`, state: 'touch' }, 'does not exist'],
+  ['file', { path: `${f}2`, src: missingPath, state: 'link' }, `${missingPath} does not exist`],
+  [
+    'file',
+    { path: '/srv/refused/d', state: 'directory', ...unknownOwner },
+    'the user no-such-user does not exist',
+  ],
   ['get_url', { url: '$SITE/none', dest: `${f}3` }, 'the server answered 404'],
-  ['get_url', { url: '$SITE/none', dest: `${none}/f` }, 'does not exist'],
+  ['get_url', { url: '$SITE/none', dest: `${missingPath}/f` }, 'does not exist'],
   ['getent', { database: 'passwd', key: 'no-such-user' }, 'no-such-user'],
-  ['git', { repo: none, dest: '/srv/refused/git' }, ''],
+  ['git', { repo: missingPath, dest: '/srv/refused/git' }, ''],
   ['group', { name: 'x', gid: 0 }, 'the GID 0 belongs to another group'],
   ['group', { name: 'debian', state: 'absent' }, 'the primary group of the user debian'],
-  ['ini_file', { path: none, section: 'a', option: 'b', value: 'c', create: false }, 'does not exist'],
+  ['ini_file', { path: missingPath, section: 'a', option: 'b', value: 'c', create: false }, 'does not exist'],
   ['iptables', { chain: 'NONE', protocol: 'tcp', jump: 'ACCEPT' }, 'the chain filter NONE does not exist'],
   ['k3s_service_state', { ...k3sService, config_dir: f }, `not a directory: ${f}`],
-  ['lineinfile', { path: none, line: 'x' }, 'does not exist'],
+  ['lineinfile', { path: missingPath, line: 'x' }, 'does not exist'],
   ['locale_gen', { name: 'xx_XX.UTF-8' }, ''],
-  ['make', { chdir: none }, 'does not exist'],
+  ['make', { chdir: missingPath }, 'does not exist'],
   ['modprobe', { name: 'no_such_module' }, 'the kernel module no_such_module does not exist'],
   ['mount', { path: '/mnt/x', src: '/dev/none', fstype: 'ext4', state: 'mounted' }, 'the device /dev/none'],
   ['mount', { path: '/mnt/x', src: 'x', fstype: 'nonefs', state: 'mounted' }, 'the file system type nonefs'],
   ['mount', { path: '/mnt/x', state: 'remounted' }, 'nothing is mounted at /mnt/x'],
-  ['openssh_keypair', { path: `${none}/key` }, `${none} does not exist`],
-  ['openssh_keypair', { path: '/srv/refused/key', ...nobody }, 'the user no-such-user does not exist'],
-  ['openssl_dhparam', { path: `${none}/dh` }, `${none} does not exist`],
+  ['openssh_keypair', { path: `${missingPath}/key` }, `${missingPath} does not exist`],
+  ['openssh_keypair', { path: '/srv/refused/key', ...unknownOwner }, 'the user no-such-user does not exist'],
+  ['openssl_dhparam', { path: `${missingPath}/dh` }, `${missingPath} does not exist`],
   ['package', { name: 'no-such-package' }, 'the package no-such-package does not exist'],
-  ['pam_limits', { domain: 'x', limit_type: 'soft', limit_item: 'core', value: 1, dest: `${none}/f` }, none],
+  [
+    'pam_limits',
+    { domain: 'x', limit_type: 'soft', limit_item: 'core', value: 1, dest: `${missingPath}/f` },
+    missingPath,
+  ],
   ['pamd', { name: 'none', type: 'auth', control: 'required', module_path: 'a.so' }, 'does not exist'],
   ['pip', { name: 'x' }, 'the command pip3 does not exist'],
   ['npm', { name: 'x', global: true }, 'the command npm does not exist'],
-  ['replace', { path: none, regexp: 'a' }, 'does not exist'],
-  ['script', { cmd: 'run.sh', executable: none }, `${none} does not exist`],
-  ['script', { cmd: 'run.sh', chdir: none }, `${none} does not exist`],
+  ['replace', { path: missingPath, regexp: 'a' }, 'does not exist'],
+  ['script', { cmd: 'run.sh', executable: missingPath }, `${missingPath} does not exist`],
+  ['script', { cmd: 'run.sh', chdir: missingPath }, `${missingPath} does not exist`],
   ['service', { name: 'none', state: 'started' }, 'none'],
   ['service', { name: 'none', enabled: true }, 'none'],
-  ['shell', { cmd: 'true', chdir: none }, `${none} does not exist`],
-  ['shell', { cmd: 'true', executable: none }, `${none} does not exist`],
-  ['slurp', { src: none }, none],
-  ['filesystem', { dev: none, fstype: 'ext4' }, `${none} does not exist`],
+  ['shell', { cmd: 'true', chdir: missingPath }, `${missingPath} does not exist`],
+  ['shell', { cmd: 'true', executable: missingPath }, `${missingPath} does not exist`],
+  ['slurp', { src: missingPath }, missingPath],
+  ['filesystem', { dev: missingPath, fstype: 'ext4' }, `${missingPath} does not exist`],
   ['filesystem', { dev: f, fstype: 'f2fs' }, 'the command mkfs.f2fs does not exist'],
-  ['parted', { device: none, state: 'present', number: 1 }, `${none} does not exist`],
-  ['swap', { state: 'present', path: `${none}/swap`, size: '1M' }, `${none} does not exist`],
+  ['parted', { device: missingPath, state: 'present', number: 1 }, `${missingPath} does not exist`],
+  ['swap', { state: 'present', path: `${missingPath}/swap`, size: '1M' }, `${missingPath} does not exist`],
   ['sysctl', { name: 'no.such', value: '1' }, 'the kernel setting no.such does not exist'],
   ['systemd', { name: 'none', state: 'restarted' }, 'none'],
-  ['tempfile', { path: none }, `${none} does not exist`],
-  ['template', { src: 'text', dest: `${none}/f` }, `${none} does not exist`],
-  ['template', { src: 'text', dest: f, ...nobody }, 'the user no-such-user does not exist'],
+  ['tempfile', { path: missingPath }, `${missingPath} does not exist`],
+  ['template', { src: 'text', dest: `${missingPath}/f` }, `${missingPath} does not exist`],
+  ['template', { src: 'text', dest: f, ...unknownOwner }, 'the user no-such-user does not exist'],
   ['timezone', { name: 'No/Where' }, 'No/Where'],
   ['ufw', { rule: 'allow', name: 'NoProfile' }, 'NoProfile'],
   ['unarchive', { src: '/none.tar', dest: '/srv', remote_src: true }, '/none.tar does not exist'],
@@ -132,7 +144,7 @@ const rows: readonly Row[] = [
   ['user', { name: 'x', groups: ['sudo', 'no-such-group'] }, 'the group no-such-group does not exist'],
   ['user', { name: 'x', uid: 0 }, 'the UID 0 belongs to another user'],
   ['user', { name: 'debian', uid: 0 }, 'the UID 0 belongs to another user'],
-  ['wait_for', { path: none, timeout: 1 }, 'check mode does not wait'],
+  ['wait_for', { path: missingPath, timeout: 1 }, 'check mode does not wait'],
 ]
 
 /** The modules without a row, each with the reason. */
@@ -162,21 +174,26 @@ function from(reason: string, names: readonly string[]): Record<string, string> 
 }
 
 test('every module has a row or an exemption', () => {
-  const told = new Set([...rows.map(([module]) => module), ...Object.keys(unlisted)])
-  expect(Object.keys(modules).filter((module) => !told.has(module))).toEqual([])
+  const covered = new Set([...rows.map(([module]) => module), ...Object.keys(unlisted)])
+  expect(Object.keys(modules).filter((module) => !covered.has(module))).toEqual([])
 })
 
-test.each(rows)('%s %j', async (module, args, says) => {
-  const placed = JSON.parse(JSON.stringify(args).replaceAll('$SITE', site))
+test.each(rows)('%s %j', async (module, args, message) => {
+  const resolvedArgs = JSON.parse(JSON.stringify(args).replaceAll('$SITE', site))
   const found = findModule(module)!
-  const foretold = async () => {
-    const planned = await planModule(found, validate(found, placed, false), host, localController(folder))
+  const predict = async () => {
+    const planned = await planModule(
+      found,
+      validate(found, resolvedArgs, false),
+      host,
+      localController(folder),
+    )
     return applyOrPredict(found, planned, host, undefined, [])
   }
-  const error = await foretold().then(
+  const error = await predict().then(
     ({ status, summary }) => expect.fail(`${module} is foretold as ${status}: ${summary.join(', ')}`),
     (thrown: unknown) => thrown,
   )
   expect(error instanceof ModuleFailure || error instanceof UnknownError, String(error)).toBe(true)
-  expect((error as Error).message).toContain(says)
+  expect((error as Error).message).toContain(message)
 })

@@ -16,7 +16,7 @@ import { connectLabHost, type LabModuleHost } from './hosts.js'
  * which accepts any value without SELinux. Two things are faked: the policy is a short list of contexts (building Debian's
  * takes minutes), and /sys/fs/selinux/enforce is created in a private mount namespace for each script.
  */
-const pretend = `mount -t tmpfs none /sys/fs && mkdir /sys/fs/selinux && echo 1 >/sys/fs/selinux/enforce && exec sh -c "$0"`
+const fakeSelinux = `mount -t tmpfs none /sys/fs && mkdir /sys/fs/selinux && echo 1 >/sys/fs/selinux/enforce && exec sh -c "$0"`
 
 const contexts = [
   '/.* system_u:object_r:default_t:s0',
@@ -28,7 +28,7 @@ const contexts = [
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-selinux-'))
 const dir = '/etc/labelled'
 let host: LabModuleHost
-let on: LabModuleHost
+let selinuxHost: LabModuleHost
 
 const sh = async (program: string) => {
   const script = { body: 'exec sh -c "$program" 2>&1', vars: { program }, timeoutMs: 120_000 }
@@ -39,14 +39,14 @@ const sh = async (program: string) => {
 const inSelinux = (script: Script): Script => ({
   ...script,
   body: 'exec unshare -m sh -c "$pretend" "$program"',
-  vars: { pretend, program: renderScript(script).toString() },
+  vars: { pretend: fakeSelinux, program: renderScript(script).toString() },
 })
 
 beforeAll(async () => {
   const lab = openLab(ourLabDir())
   await lab.fresh('agent-2')
   host = await connectLabHost(lab, 'agent-2')
-  on = {
+  selinuxHost = {
     ...host,
     run: (script) => host.run(inSelinux(script)),
     query: (script) => host.query(inSelinux(script)),
@@ -65,10 +65,10 @@ afterAll(async () => {
 })
 
 const controller = localController(folder)
-const play = (name: string, args: object, apply: boolean, host = on) =>
+const play = (name: string, args: object, apply: boolean, host = selinuxHost) =>
   runOn(host, name, args, apply, controller)
 const converges = async (name: string, args: object) =>
-  (await changeOn(on, name, args, controller)).change?.summary ?? []
+  (await changeOn(selinuxHost, name, args, controller)).change?.summary ?? []
 const contextOf = (path: string) => sh(`stat -c %C '${path}'`)
 const etc = 'system_u:object_r:etc_t:s0'
 const lib = 'system_u:object_r:lib_t:s0'
@@ -149,8 +149,8 @@ describe('an explicit context', () => {
   })
 
   test('is reset to the policy’s with _default', async () => {
-    const back = { seuser: '_default', serole: '_default', setype: '_default', selevel: '_default' }
-    expect(await converges('file', { path: `${dir}/f`, ...back })).toHaveLength(1)
+    const defaultContext = { seuser: '_default', serole: '_default', setype: '_default', selevel: '_default' }
+    expect(await converges('file', { path: `${dir}/f`, ...defaultContext })).toHaveLength(1)
     expect(await contextOf(`${dir}/f`)).toBe(etc)
     await sh(`chcon -t lib_t ${dir}/f`)
     expect(await converges('template', { src: 'one', dest: `${dir}/f`, setype: '_default' })).toHaveLength(2)

@@ -21,11 +21,11 @@ afterAll(async () => {
   for (const one of [host, debian, box]) await one?.close()
 })
 
-const sh = async (command: string, on = host) =>
-  (await on.query({ body: `{ ${command}\n} 2>&1`, timeoutMs: 60_000 })).stdout.toString().trim()
+const sh = async (command: string, target = host) =>
+  (await target.query({ body: `{ ${command}\n} 2>&1`, timeoutMs: 60_000 })).stdout.toString().trim()
 
-const play = (name: string, args: unknown, apply: boolean, on = host) => runOn(on, name, args, apply)
-const converges = (name: string, args: unknown, on = host) => convergesOn(on, name, args)
+const play = (name: string, args: unknown, apply: boolean, target = host) => runOn(target, name, args, apply)
+const converges = (name: string, args: unknown, target = host) => convergesOn(target, name, args)
 
 const unit = "printf '[Service]\\nExecStart=/bin/sleep 1000\\n[Install]\\nWantedBy=default.target\\n'"
 
@@ -58,12 +58,12 @@ systemctl daemon-reload`)
   test('returns the same results for batched and single unit queries', async () => {
     const order = { daemon_reload: false, daemon_reexec: false, no_block: false, force: false, timeout: 1 }
     const names = ['ssh.service', 'no-such.service', 'getty@tty7.service', 'dbus.socket', 'multi-user.target']
-    const ask = (unit: string) => probeUnit(host, { ...order, unit, scope: 'system' })
-    const alone = []
-    for (const name of names) alone.push(await ask(name))
-    const all = Promise.all(names.map(ask))
-    expect(await all).toEqual(alone)
-    expect(alone.map(({ status }) => status.LoadState)).toContain('not-found')
+    const probe = (unit: string) => probeUnit(host, { ...order, unit, scope: 'system' })
+    const unbatched = []
+    for (const name of names) unbatched.push(await probe(name))
+    const all = Promise.all(names.map(probe))
+    expect(await all).toEqual(unbatched)
+    expect(unbatched.map(({ status }) => status.LoadState)).toContain('not-found')
   })
 
   test('always reports a change for daemon_reexec', async () => {
@@ -123,20 +123,20 @@ systemctl daemon-reload`)
 })
 
 describe('OpenRC', () => {
-  const order = (more: object) => ({ name: 'lab-rc', use: 'openrc', ...more })
+  const openrcArgs = (more: object) => ({ name: 'lab-rc', use: 'openrc', ...more })
 
   test('starts, enables, restarts and stops a service', async () => {
     await play('apt', { name: 'openrc', install_recommends: false, update_cache: true }, true)
     await sh(`mkdir -p /run/openrc; : >/run/openrc/softlevel
 printf '%s\\n' '#!/sbin/openrc-run' command=/bin/sleep command_args=1000 command_background=true pidfile=/run/lab-rc.pid \\
   >/etc/init.d/lab-rc; chmod +x /etc/init.d/lab-rc`)
-    await converges('service', order({ state: 'started', enabled: true }))
+    await converges('service', openrcArgs({ state: 'started', enabled: true }))
     expect(await sh('rc-service lab-rc status; ls /etc/runlevels/default')).toMatch(/started[\s\S]*lab-rc/)
     const first = await sh('cat /run/lab-rc.pid')
-    await play('service', order({ state: 'restarted', sleep: 1 }), true)
+    await play('service', openrcArgs({ state: 'restarted', sleep: 1 }), true)
     expect(await sh('cat /run/lab-rc.pid')).not.toBe(first)
-    await converges('service', order({ enabled: true, runlevel: 'boot' }))
-    await converges('service', order({ state: 'stopped', enabled: false }))
+    await converges('service', openrcArgs({ enabled: true, runlevel: 'boot' }))
+    await converges('service', openrcArgs({ state: 'stopped', enabled: false }))
     expect(await sh('ls /etc/runlevels/boot /etc/runlevels/default')).toMatch(/boot:\nlab-rc/)
   })
 

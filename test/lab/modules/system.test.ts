@@ -20,11 +20,11 @@ afterAll(async () => {
   await box?.close()
 })
 
-const sh = async (command: string, on = host) =>
-  (await on.query({ body: `{ ${command}\n} 2>&1` })).stdout.toString().trim()
+const sh = async (command: string, target = host) =>
+  (await target.query({ body: `{ ${command}\n} 2>&1` })).stdout.toString().trim()
 
-const play = (name: string, args: unknown, apply: boolean, on = host) => runOn(on, name, args, apply)
-const converges = (name: string, args: unknown, on = host) => convergesOn(on, name, args)
+const play = (name: string, args: unknown, apply: boolean, target = host) => runOn(target, name, args, apply)
+const converges = (name: string, args: unknown, target = host) => convergesOn(target, name, args)
 
 test('sets the hostname on systemd and busybox hosts', async () => {
   await converges('hostname', { name: 'lab-renamed.example' })
@@ -111,9 +111,13 @@ describe('reboot', () => {
       await host.close()
       host = await connectWithShell(lab, 'server-1', shell)
       const before = await sh('cat /proc/sys/kernel/random/boot_id; echo x >/root/kept')
-      const stays = play('reboot', { reboot_command: 'true x', reboot_timeout: 1 }, true).catch((e) => e)
-      expect((await stays).message).toContain('the host was not back after 1 s: it does not answer yet')
-      expect((await stays).fields).toEqual({ rebooted: false })
+      const failedReboot = play('reboot', { reboot_command: 'true x', reboot_timeout: 1 }, true).catch(
+        (e) => e,
+      )
+      expect((await failedReboot).message).toContain(
+        'the host was not back after 1 s: it does not answer yet',
+      )
+      expect((await failedReboot).fields).toEqual({ rebooted: false })
       const reboot_command = shell === 'dash' ? undefined : "systemctl reboot '--message=by the lab'"
       const { fields } = await play('reboot', { test_command: 'test -e /root/kept', reboot_command }, true)
       expect(fields).toMatchObject({ rebooted: true })

@@ -16,7 +16,7 @@ import { connectLabHost, type LabModuleHost } from './hosts.js'
 
 /** A module must not treat a path as absent when access is denied or the connection is lost. */
 const name = 'agent-2'
-const shut = '/srv/unseen/shut'
+const inaccessibleDir = '/srv/unseen/shut'
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-unseen-'))
 
 let lab: Lab
@@ -35,7 +35,7 @@ beforeAll(async () => {
   execFileSync('tar', ['-cf', 'x.tar', 'text'], { cwd: folder })
   web = createServer((_request, response) => response.end('text')).listen(0, '0.0.0.0')
   await once(web, 'listening')
-  await sh(`mkdir -p ${shut} && chmod 700 ${shut}`)
+  await sh(`mkdir -p ${inaccessibleDir} && chmod 700 ${inaccessibleDir}`)
 })
 afterAll(async () => {
   web.close()
@@ -50,7 +50,7 @@ const failure = (module: string, args: object, host: LabModuleHost): Promise<Err
     (error: Error) => error,
   )
 
-const f = `${shut}/f`
+const f = `${inaccessibleDir}/f`
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ'
 const mounted = { path: '/mnt/a', src: 'a', fstype: 'tmpfs', state: 'present' }
 const apt = '/etc/apt/sources.list.d'
@@ -66,12 +66,12 @@ const hidden: readonly (readonly [module: string, args: object, place?: string])
   ['replace', { path: f, regexp: 'a', replace: 'b' }],
   ['ini_file', { path: f, section: 'a', option: 'b', value: 'c' }],
   ['assemble', { src: '/srv', dest: f }],
-  ['assemble', { src: `${shut}/pieces`, dest: '/tmp/unseen' }],
+  ['assemble', { src: `${inaccessibleDir}/pieces`, dest: '/tmp/unseen' }],
   ['get_url', { url: 'http://127.0.0.1:1/', dest: f }],
   ['uri', { url: '$SITE', dest: f }],
-  ['synchronize', { src: 'sync', dest: `${shut}/d` }],
-  ['unarchive', { src: 'x.tar', dest: shut }],
-  ['unarchive', { src: `${shut}/x.tar`, dest: '/tmp', remote_src: true }],
+  ['synchronize', { src: 'sync', dest: `${inaccessibleDir}/d` }],
+  ['unarchive', { src: 'x.tar', dest: inaccessibleDir }],
+  ['unarchive', { src: `${inaccessibleDir}/x.tar`, dest: '/tmp', remote_src: true }],
   ['fetch', { src: f, dest: folder, fail_on_missing: false }],
   ['file', { path: f, state: 'absent' }],
   ['file', { path: f, state: 'touch' }],
@@ -79,21 +79,21 @@ const hidden: readonly (readonly [module: string, args: object, place?: string])
   ['stat', { path: f }],
   ['slurp', { src: f }],
   ['wait_for', { path: f, state: 'absent' }],
-  ['find', { paths: [`${shut}/d`] }],
+  ['find', { paths: [`${inaccessibleDir}/d`] }],
   ['command', { cmd: 'true', creates: f }],
-  ['shell', { cmd: 'true', removes: `${shut}/*` }],
+  ['shell', { cmd: 'true', removes: `${inaccessibleDir}/*` }],
   ['script', { cmd: 'run.sh', creates: f }],
   ['authorized_key', { user: 'debian', key, path: f }],
-  ['authorized_key', { user: 'debian', key, path: `${shut}/deeper/f`, state: 'absent' }],
+  ['authorized_key', { user: 'debian', key, path: `${inaccessibleDir}/deeper/f`, state: 'absent' }],
   ['known_hosts', { name: 'a.example', key: `a.example ${key}`, path: f }],
   ['sysctl', { name: 'kernel.pid_max', value: 99999, sysctl_file: f }],
   ['mount', { ...mounted, fstab: f }],
-  ['swap', { path: `${shut}/swap`, size: '1M', state: 'present' }],
+  ['swap', { path: `${inaccessibleDir}/swap`, size: '1M', state: 'present' }],
   ['filesystem', { dev: f, state: 'absent' }],
   ['parted', { device: f, state: 'absent', number: 1 }],
   ['selinux', { state: 'disabled', configfile: f }],
-  ['yum_repository', { name: 'a', state: 'absent', reposdir: shut }],
-  ['apt', { deb: `${shut}/a.deb` }],
+  ['yum_repository', { name: 'a', state: 'absent', reposdir: inaccessibleDir }],
+  ['apt', { deb: `${inaccessibleDir}/a.deb` }],
   ['apt_repository', { repo: 'deb http://a.example/ b main', state: 'absent' }, apt],
   ['deb822_repository', { name: 'f', state: 'absent' }, apt],
   ['cron', { name: 'a', state: 'absent', cron_file: 'f' }, '/etc/cron.d'],
@@ -103,18 +103,18 @@ const hidden: readonly (readonly [module: string, args: object, place?: string])
   ['timezone', { name: 'Asia/Tokyo' }, '/etc/timezone'],
   ['user', { name: 'debian', password: '!' }, '/etc/shadow'],
   ['pam_limits', { domain: 'a', limit_type: 'soft', limit_item: 'core', value: 0, dest: f }],
-  ['pamd', { name: 'f', path: shut, type: 'auth', control: 'required', module_path: 'a.so' }],
+  ['pamd', { name: 'f', path: inaccessibleDir, type: 'auth', control: 'required', module_path: 'a.so' }],
   ['openssh_keypair', { path: f }],
   ['capabilities', { path: f, capability: 'cap_chown+ep' }],
   ['apt_key', { id: 'ABCDEF01', keyring: f, state: 'absent' }],
   ['openssl_dhparam', { path: f }],
   ['htpasswd', { path: f, name: 'a', password: 'b' }],
-  ['make', { chdir: `${shut}/d` }],
-  ['k3s_service_state', { ...k3sService, config_dir: shut }],
+  ['make', { chdir: `${inaccessibleDir}/d` }],
+  ['k3s_service_state', { ...k3sService, config_dir: inaccessibleDir }],
 ]
 
 /** The modules that read no path that this test can make inaccessible, each with the reason. */
-const noPath: Readonly<Record<string, string>> = {
+const exemptModules: Readonly<Record<string, string>> = {
   apk: 'reads a database: test/lab/modules/apk.test.ts breaks it',
   async_status: 'looks at a folder of its user’s own',
   dnf: 'test/lab/modules/packages.test.ts breaks the database, and hides a package file',
@@ -182,21 +182,21 @@ const noPath: Readonly<Record<string, string>> = {
 }
 
 test('every module has a case or an exemption', () => {
-  const here = new Set([...hidden.map(([module]) => module), ...Object.keys(noPath)])
-  expect(Object.keys(modules).filter((module) => !here.has(module))).toEqual([])
-  expect([...here].filter((module) => !Object.hasOwn(modules, module))).toEqual([])
+  const covered = new Set([...hidden.map(([module]) => module), ...Object.keys(exemptModules)])
+  expect(Object.keys(modules).filter((module) => !covered.has(module))).toEqual([])
+  expect([...covered].filter((module) => !Object.hasOwn(modules, module))).toEqual([])
 })
 
-const asked = hidden.map(([module, args, place]) => ({ module, args, place }))
+const cases = hidden.map(([module, args, place]) => ({ module, args, place }))
 
-test.each(asked)('$module $args fails on an inaccessible path', async ({ module, args, place }) => {
+test.each(cases)('$module $args fails on an inaccessible path', async ({ module, args, place }) => {
   if (place) await sh(`mkdir -p ${place}; stat -c %a ${place} >/srv/unseen/mode && chmod go= ${place}`)
   try {
     const { address } = lab.hosts.find((one) => one.name === name)!
     const site = `http://${address.replace(/\.\d+$/, '.1')}:${(web.address() as AddressInfo).port}/`
     const error = await failure(module, JSON.parse(JSON.stringify(args).replace('$SITE', site)), user)
     expect(error.message.toLowerCase()).toContain('permission denied')
-    expect(error.message).toContain(place ?? shut)
+    expect(error.message).toContain(place ?? inaccessibleDir)
   } finally {
     if (place) await sh(`chmod "$(cat /srv/unseen/mode)" ${place}`)
   }
@@ -206,7 +206,7 @@ test('find reports unreadable directories and searches the others', async () => 
   await sh('touch /srv/unseen/open')
   const args = { paths: '/srv/unseen', recurse: true, patterns: 'open' }
   const { fields } = await runModule(findModule('find')!, args, { host: user } as never, false)
-  expect(fields).toMatchObject({ matched: 1, skipped_paths: { [shut]: 'Permission denied' } })
+  expect(fields).toMatchObject({ matched: 1, skipped_paths: { [inaccessibleDir]: 'Permission denied' } })
 })
 
 test('file touches a writable file that another user owns', async () => {
@@ -221,7 +221,7 @@ test('file touches a writable file that another user owns', async () => {
 })
 
 /** Simulates a network failure: kills the script's own connection before the script prints anything. */
-const cutOff = `p=$$
+const killOwnConnection = `p=$$
 until [ "$p" -le 1 ] || [ "$(cat "/proc/$p/comm")" = sshd ]; do
   p=$(sed 's/.*) . \\([0-9]*\\) .*/\\1/' "/proc/$p/stat") || break
 done
@@ -231,20 +231,20 @@ sleep 2
 `
 
 /** Caches the wrapped batched queries, whose combined script also cuts the connection. */
-const cutKinds = new Map<BatchedQuery, BatchedQuery>()
+const disconnectingBatches = new Map<BatchedQuery, BatchedQuery>()
 
-function cutTogether(batch: BatchedQuery): BatchedQuery {
-  const join: BatchedQuery['join'] = (questions) => {
-    const { script, answers } = batch.join(questions)
-    return { script: { ...script, body: cutOff + script.body }, answers }
+function disconnectingBatch(batch: BatchedQuery): BatchedQuery {
+  const join: BatchedQuery['join'] = (queries) => {
+    const { script, answers } = batch.join(queries)
+    return { script: { ...script, body: killOwnConnection + script.body }, answers }
   }
-  const cut = cutKinds.get(batch) ?? { join }
-  cutKinds.set(batch, cut)
-  return cut
+  const wrapped = disconnectingBatches.get(batch) ?? { join }
+  disconnectingBatches.set(batch, wrapped)
+  return wrapped
 }
 
 /** The modules that do not query the host in check mode, each with the reason. */
-const silent: Readonly<Record<string, string>> = {
+const modulesWithoutQuery: Readonly<Record<string, string>> = {
   command: 'always runs, unless creates or removes is told',
   shell: 'the same',
   script: 'the same',
@@ -257,27 +257,27 @@ const silent: Readonly<Record<string, string>> = {
 
 test('no module reports a state when the connection is cut during its probe', async () => {
   const waiting = [...new Map(validArguments().map((one) => [one.module.name, one])).values()]
-  const told: Record<string, string> = {}
+  const outcomes: Record<string, string> = {}
   const worker = async () => {
     const host = await connectLabHost(lab, name)
-    const cut =
+    const withDisconnect =
       (run: typeof host.query) =>
       ({ batch, ...script }: Query) =>
         run({
           ...script,
-          body: cutOff + script.body,
-          ...(batch ? { batch: cutTogether(batch) } : {}),
+          body: killOwnConnection + script.body,
+          ...(batch ? { batch: disconnectingBatch(batch) } : {}),
         })
-    const cutting = { ...host, run: cut(host.run), query: cut(host.query) }
+    const disconnectingHost = { ...host, run: withDisconnect(host.run), query: withDisconnect(host.query) }
     for (let next = waiting.pop(); next; next = waiting.pop()) {
-      const placed = JSON.parse(JSON.stringify(next.args).replaceAll('/controller', folder))
-      told[next.module.name] = await failure(next.module.name, placed, cutting).then(
+      const resolvedArgs = JSON.parse(JSON.stringify(next.args).replaceAll('/controller', folder))
+      outcomes[next.module.name] = await failure(next.module.name, resolvedArgs, disconnectingHost).then(
         ({ message }) => (/connection was lost/.test(message) ? 'lost' : message),
-        ({ message }) => (Object.hasOwn(silent, next!.module.name) ? 'lost' : message),
+        ({ message }) => (Object.hasOwn(modulesWithoutQuery, next!.module.name) ? 'lost' : message),
       )
     }
     await host.close()
   }
   await Promise.all(Array.from({ length: 4 }, worker))
-  expect(told).toEqual(Object.fromEntries(Object.keys(modules).map((module) => [module, 'lost'])))
+  expect(outcomes).toEqual(Object.fromEntries(Object.keys(modules).map((module) => [module, 'lost'])))
 })

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, describe, expect, it } from 'vitest'
 import { openLab, stateOf } from '../lab.js'
-import { isTaken } from '../lock.js'
+import { isLocked } from '../lock.js'
 import { currentMounts } from '../mounts.js'
 import { ourLabDir } from '../ours.js'
 import { labNames } from '../paths.js'
@@ -26,7 +26,7 @@ const up = () =>
 const down = () => run('env', [`TSPLAY_LAB_DIR=${dir}`, process.execPath, '--import', 'tsx', CLI, 'down'])
 
 /** Lists the processes, mounts, interfaces, rules and files of this lab that exist on the machine. */
-const traces = (): string[] => [
+const findLeftovers = (): string[] => [
   ...machines.flatMap(processesOf).map((pid) => `process ${pid}`),
   ...currentMounts(dir).map((point) => `mount ${point}`),
   ...[bridge, ...machines.map((machine) => `vb-${machine}`)].filter((link) =>
@@ -40,7 +40,7 @@ const traces = (): string[] => [
   ...machines.filter((machine) => existsSync(`/sys/fs/cgroup/systemd/tsplay-lab/${machine}`)),
   ...machines.map((machine) => `/run/systemd/nspawn/propagate/${machine}`).filter(existsSync),
   ...['hosts', 'state.json', 'inventory.yaml', 'known_hosts'].filter((name) => existsSync(join(dir, name))),
-  ...(isTaken(join(dir, 'lock')) ? ['lock'] : []),
+  ...(isLocked(join(dir, 'lock')) ? ['lock'] : []),
 ]
 
 afterAll(async () => {
@@ -58,14 +58,14 @@ describe('a second lab on the same machine', () => {
       child.kill('SIGKILL')
       const { code, stderr } = await down()
       expect({ code, stderr }).toMatchObject({ code: 0 })
-      expect(traces()).toEqual([])
+      expect(findLeftovers()).toEqual([])
     },
   )
 
   it('is removed when a killed `up` left only its lock', async () => {
     symlinkSync(JSON.stringify({ pid: 1, start: '0', boot: 'of another boot' }), join(dir, 'lock'))
     expect((await down()).code).toBe(0)
-    expect(traces()).toEqual([])
+    expect(findLeftovers()).toEqual([])
   })
 
   it('is completed by a second `up` after the first is killed', async () => {
@@ -76,7 +76,7 @@ describe('a second lab on the same machine', () => {
     const lab = openLab(dir)
     for (const { name } of lab.hosts) expect((await lab.exec(name, 'echo up')).stdout).toBe('up\n')
     expect(lab.hosts).toHaveLength(3)
-    expect(traces()).not.toEqual([])
+    expect(findLeftovers()).not.toEqual([])
   })
 
   it('has its own subnet, and its removal does not affect the first lab', async () => {
@@ -84,7 +84,7 @@ describe('a second lab on the same machine', () => {
     expect(stateOf(dir).subnet).not.toBe(first.subnet)
     expect((await down()).code).toBe(0)
     expect((await down()).stderr).toContain('nothing to take down')
-    expect(traces()).toEqual([])
+    expect(findLeftovers()).toEqual([])
     expect(readFileSync('/proc/sys/net/ipv4/ip_forward', 'utf8').trim()).toBe('1')
     expect((await openLab(ourLabDir()).exec('server-1', 'echo here')).stdout).toBe('here\n')
     expect(stateOf(ourLabDir())).toEqual(first)

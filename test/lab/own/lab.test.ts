@@ -12,7 +12,7 @@ const lab: Lab = openLab(ourLabDir())
 const SYSTEMD = ['server-1', 'server-2', 'server-3', 'agent-1', 'agent-2']
 const bootIdOf = async (name: string): Promise<string> =>
   (await lab.exec(name, 'cat /proc/sys/kernel/random/boot_id')).stdout.trim()
-const everywhere = (command: string): Promise<string[]> =>
+const runOnAll = (command: string): Promise<string[]> =>
   Promise.all(SYSTEMD.map(async (name) => (await lab.exec(name, command)).stdout.trim()))
 
 describe('a running lab', () => {
@@ -42,14 +42,14 @@ describe('a systemd host', () => {
 
   it('has its own machine ID, host key and cgroups', async () => {
     for (const command of ['cat /etc/machine-id', 'cat /etc/ssh/ssh_host_ed25519_key.pub']) {
-      expect(new Set(await everywhere(command)).size).toBe(SYSTEMD.length)
+      expect(new Set(await runOnAll(command)).size).toBe(SYSTEMD.length)
     }
     const { stdout } = await lab.exec(
       'server-1',
       'sudo systemctl restart cron ssh 2>/dev/null; systemctl is-active ssh',
     )
     expect(stdout).toBe('active\n')
-    expect(await everywhere('systemctl is-active ssh')).toEqual(SYSTEMD.map(() => 'active'))
+    expect(await runOnAll('systemctl is-active ssh')).toEqual(SYSTEMD.map(() => 'active'))
   })
 
   it("runs the controller's Node.js", async () => {

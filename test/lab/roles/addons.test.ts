@@ -11,7 +11,7 @@ import { watchDisks } from './disks.js'
 import { changes, failures, play, readInventory, writeInventory } from './play.js'
 
 const hosts = ['server-1', 'agent-1']
-const none = Object.fromEntries(hosts.map((name) => [name, 0]))
+const noChanges = Object.fromEntries(hosts.map((name) => [name, 0]))
 vi.setConfig({ testTimeout: 300_000 })
 
 const files = '/etc/rancher/k3s/files'
@@ -47,7 +47,7 @@ const audit = (level: string) => ({ apiVersion: 'audit.k8s.io/v1', kind: 'Policy
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
 
 /** Returns variables that use every feature of the role. */
-const wishes = (): Record<string, unknown> => ({
+const allFeatureVars = (): Record<string, unknown> => ({
   cluster_manifests: [
     { file: join(folder, 'local.yaml'), namespace: 'shop' },
     { url: `${address}/crons.yaml`, sha256: sha256(remote) },
@@ -141,17 +141,20 @@ afterAll(async () => {
 
 describe('addons', () => {
   it('are predicted in check mode before the cluster exists', async () => {
-    const foretold = await play(inventoryOf(wishes()), 'cluster', '--check')
-    expect(failures(foretold)).toBe('')
-    expect(foretold.output).toContain('helm.cattle.io/v1 HelmChart kube-system/rancher-logging')
+    const predicted = await play(inventoryOf(allFeatureVars()), 'cluster', '--check')
+    expect(failures(predicted)).toBe('')
+    expect(predicted.output).toContain('helm.cattle.io/v1 HelmChart kube-system/rancher-logging')
   })
 
   it('are installed with the cluster, and a second run changes nothing', async () => {
-    const inventory = inventoryOf(wishes(), { k3s_servicelb_pool: 'edge', k3s_network_policy_log: true })
+    const inventory = inventoryOf(allFeatureVars(), {
+      k3s_servicelb_pool: 'edge',
+      k3s_network_policy_log: true,
+    })
     expect(failures(await play(inventory, 'cluster'))).toBe('')
     const again = await play(inventory, 'cluster')
     expect(failures(again)).toBe('')
-    expect(changes(again)).toEqual(none)
+    expect(changes(again)).toEqual(noChanges)
   })
 
   it('create the requested Kubernetes objects', async () => {
@@ -191,9 +194,9 @@ describe('addons', () => {
     })
     expect(server).toMatchObject({ 'topology.kubernetes.io/zone': 'a' })
     expect(serviceLb(server)).toEqual([])
-    const told = await lab.exec('agent-1', 'sudo cat /etc/rancher/k3s/config.yaml.d/*')
-    expect(told.stdout).toContain('topology.kubernetes.io/zone=b')
-    expect(told.stdout).not.toContain('node-role')
+    const config = await lab.exec('agent-1', 'sudo cat /etc/rancher/k3s/config.yaml.d/*')
+    expect(config.stdout).toContain('topology.kubernetes.io/zone=b')
+    expect(config.stdout).not.toContain('node-role')
   })
 
   it('configure Pod Security admission in the API server', async () => {
@@ -209,9 +212,9 @@ describe('addons', () => {
   })
 
   it('install etcdctl and network policy logging on the hosts', async () => {
-    const told = await lab.exec('server-1', 'sudo k3s-etcdctl member list; k3s-etcdctl version')
-    expect(told.stdout.trim()).toBe('/var/lib/rancher/k3s/server/tls/etcd/client.crt')
-    expect(told.stderr).toMatch(/denied/i)
+    const result = await lab.exec('server-1', 'sudo k3s-etcdctl member list; k3s-etcdctl version')
+    expect(result.stdout.trim()).toBe('/var/lib/rancher/k3s/server/tls/etcd/client.crt')
+    expect(result.stderr).toMatch(/denied/i)
     const log = await lab.exec(
       'agent-1',
       "sudo sed -n '/^\\[log1\\]/,/^\\[/p' /etc/ulogd.conf; systemctl is-active ulogd2; [ -e /usr/local/bin/etcdctl ] || echo no etcd",
@@ -220,24 +223,24 @@ describe('addons', () => {
   })
 
   it('sync k3s_files to the hosts and restart k3s when the files change', async () => {
-    const look = async () =>
+    const readHostStates = async () =>
       Promise.all(
         hosts.map(async (name) => {
           const script = `cd ${files} && stat -c "%a %n" * && cat *; systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent`
           return (await lab.exec(name, `sudo sh -c '${script}'`)).stdout
         }),
       )
-    const [server, agent] = await look()
+    const [server, agent] = await readHostStates()
     expect(server).toMatch(
       /^600 audit.yaml\n600 users.csv\n.*v1\nkind: Policy\n[\s\S]*level: Metadata\nsecret,anna,1\n/,
     )
     expect(agent).toContain('600 audit.yaml')
-    const wanted = { ...wishes(), k3s_files: { 'audit.yaml': audit('Request') } }
+    const wanted = { ...allFeatureVars(), k3s_files: { 'audit.yaml': audit('Request') } }
     const agentVars = { k3s_servicelb_pool: 'edge', k3s_network_policy_log: true, k3s_files: {} }
     const changed = await play(inventoryOf(wanted, agentVars), 'cluster', '--diff')
     expect(failures(changed)).toBe('')
     expect(changed.output).not.toMatch(/level: |anna/)
-    const [anew, bare] = await look()
+    const [anew, bare] = await readHostStates()
     expect(anew).toMatch(/^600 audit.yaml\napi[\s\S]*level: Request\n\d/)
     expect(bare).toMatch(/^\d+\n/)
     const started = (text = '') => /^\d{3,}$/m.exec(text)?.[0]
@@ -245,38 +248,38 @@ describe('addons', () => {
   })
 
   it('are removed when no longer requested, except for objects that store data', async () => {
-    const { cluster_charts: _, k3s_traefik_values: __, cluster_manifests, ...others } = wishes()
-    const left = { ...others, cluster_manifests: [(cluster_manifests as unknown[])[2]] }
-    const fewer = inventoryOf(left)
+    const { cluster_charts: _, k3s_traefik_values: __, cluster_manifests, ...others } = allFeatureVars()
+    const remainingVars = { ...others, cluster_manifests: [(cluster_manifests as unknown[])[2]] }
+    const reducedInventory = inventoryOf(remainingVars)
     const touched = await watchDisks(lab, hosts)
-    const foretold = await play(fewer, 'addons', '--check', '--diff')
-    expect([failures(foretold), await touched()]).toEqual(['', []])
+    const predicted = await play(reducedInventory, 'addons', '--check', '--diff')
+    expect([failures(predicted), await touched()]).toEqual(['', []])
     expect(await kubectl('get helmcharts -n kube-system -o name')).toContain('rancher-logging')
-    const gone = await play(fewer, 'addons')
-    expect(failures(gone)).toBe('')
+    const removed = await play(reducedInventory, 'addons')
+    expect(failures(removed)).toBe('')
     expect(await kubectl('get helmcharts -n kube-system -o name')).not.toContain('rancher-logging')
     expect(await kubectl('get helmchartconfigs -n kube-system -o name')).not.toContain('traefik')
     expect(await kubectl('get configmaps -n shop -o name')).not.toContain('banner')
     expect(await kubectl('get crons.lab.example -o name')).not.toContain('nightly')
     expect(await kubectl('get persistentvolumeclaims -n shop -o name')).toContain('data')
-    expect(gone.output).toContain('PersistentVolumeClaim shop/data is no longer requested')
+    expect(removed.output).toContain('PersistentVolumeClaim shop/data is no longer requested')
     expect(await kubectl('get services -n shop -o name')).toContain('front')
     expect(serviceLb(await labels('agent-1'))).toHaveLength(2)
-    const again = await play(fewer, 'addons')
+    const again = await play(reducedInventory, 'addons')
     expect(failures(again)).toBe('')
-    expect(changes(again)).toEqual(none)
+    expect(changes(again)).toEqual(noChanges)
     const absent = { file: join(folder, 'local.yaml'), namespace: 'shop', state: 'absent' }
-    const cleared = await play(inventoryOf({ ...left, cluster_manifests: [absent] }), 'addons')
+    const cleared = await play(inventoryOf({ ...remainingVars, cluster_manifests: [absent] }), 'addons')
     expect(failures(cleared)).toBe('')
     expect(await kubectl('get persistentvolumeclaims,services -n shop -o name')).toBe('')
   })
 
   it('are rejected on a checksum mismatch, before anything is applied', async () => {
     cpSync(join(folder, 'local.yaml'), join(folder, 'other.yaml'))
-    const wrong = inventoryOf({
+    const invalidInventory = inventoryOf({
       cluster_manifests: [join(folder, 'other.yaml'), { url: `${address}/crons.yaml`, sha256: sha256('x') }],
     })
-    const refused = await play(wrong, 'addons')
+    const refused = await play(invalidInventory, 'addons')
     expect(refused.code).toBe(2)
     expect(failures(refused)).toContain(`the SHA-256 checksum does not match: ${address}/crons.yaml`)
     expect(await kubectl('get configmaps -n default -o name')).not.toContain('banner')

@@ -38,7 +38,7 @@ async function install(
   await sh(host, `systemctl daemon-reload; systemctl enable --now ${name} 2>&1`)
 }
 
-function minimal(vars: object = {}, servers = ['server-1']): string {
+function minimalInventory(vars: object = {}, servers = ['server-1']): string {
   const { k3s_cluster: cluster } = readInventory(lab)
   const group = (names: readonly string[]) => ({
     hosts: Object.fromEntries(names.map((name) => [name, { ansible_host: k3s.address(name) }])),
@@ -92,7 +92,7 @@ afterAll(() => Promise.all([...hosts, 'server-2'].map((name) => lab.fresh(name))
 
 it('cluster.yaml refuses a minimal inventory, and prints the missing lines', async () => {
   const before = await Promise.all([units(), processes()])
-  const refused = await play(minimal(), 'cluster', '--diff')
+  const refused = await play(minimalInventory(), 'cluster', '--diff')
   expect(failures(refused)).toContain(
     [
       'To keep them, add to the inventory, for the host or its group:',
@@ -118,7 +118,7 @@ it('cluster.yaml refuses a minimal inventory, and prints the missing lines', asy
 it('scale.yaml refuses a server that would deploy a disabled component', async () => {
   const settings = { 'secrets-encryption': true, 'flannel-backend': 'host-gw', disable: ['servicelb'] }
   const refused = await play(
-    minimal({ server_config_yaml: settings }, ['server-1', 'server-2']),
+    minimalInventory({ server_config_yaml: settings }, ['server-1', 'server-2']),
     'scale',
     ...releases,
   )
@@ -127,15 +127,15 @@ it('scale.yaml refuses a server that would deploy a disabled component', async (
 
 it('status.yaml and a no-op upgrade.yaml accept a minimal inventory and restart nothing', async () => {
   const before = await processes()
-  expect(failures(await play(minimal(), 'status'))).toBe('')
-  expect(failures(await play(minimal({ k3s_version: oldVersion }), 'upgrade'))).toBe('')
+  expect(failures(await play(minimalInventory(), 'status'))).toBe('')
+  expect(failures(await play(minimalInventory({ k3s_version: oldVersion }), 'upgrade'))).toBe('')
   expect(await processes()).toEqual(before)
 })
 
 it('upgrade.yaml takes an etcd snapshot and changes only the release', async () => {
   k3s.write('server-1', '/etc/rancher/k3s/config.yaml.d/90-own.yaml', 'kubelet-arg+: [fail-cgroupv1=false]\n')
   const before = await units()
-  expect(failures(await play(minimal({ k3s_version: newVersion }), 'upgrade', ...releases))).toBe('')
+  expect(failures(await play(minimalInventory({ k3s_version: newVersion }), 'upgrade', ...releases))).toBe('')
   expect([await units(), await identity()]).toEqual([before, original])
   expect(await k3s.kubectl('server-1', 'get nodes --no-headers')).toMatch(/v1\.35\.0.*\n.*v1\.35\.0/)
   expect(await sh('server-1', 'ls /srv/k3s/server/db/snapshots; ls /etc/rancher/k3s')).toMatch(
@@ -186,7 +186,7 @@ it('init --from writes an inventory that lets cluster.yaml adopt the nodes', asy
 })
 
 it('cluster.yaml refuses to change the data directory of an adopted server', async () => {
-  const refused = await play(minimal(), 'cluster', '--limit', 'server-1')
+  const refused = await play(minimalInventory(), 'cluster', '--limit', 'server-1')
   expect(failures(refused)).toMatch(
     /with an empty datastore:\n {2}data-dir: \/srv\/k3s → \/var\/lib\/rancher\/k3s/,
   )
@@ -249,7 +249,7 @@ it('reset.yaml wipes a custom data directory and lists the data that it keeps', 
     'mkdir -p /var/lib/rancher/k3s/server/db; touch /var/lib/rancher/k3s/server/db/state.db',
   )
   k3s.write('server-1', '/etc/rancher/k3s/config.yaml.d/91-own.yaml', 'etcd-snapshot-dir: /srv/snapshots\n')
-  const reset = await play(minimal(), 'reset', '-e', 'confirm=yes')
+  const reset = await play(minimalInventory(), 'reset', '-e', 'confirm=yes')
   expect(failures(reset)).toBe('')
   expect(reset.output).toContain('not deleted: the snapshots in /srv/snapshots on server-1')
   expect((await k3s.sh('server-1', 'ls /srv/k3s/server')).code).not.toBe(0)

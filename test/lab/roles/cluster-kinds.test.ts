@@ -6,11 +6,11 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { type K3sHosts, k3sHosts } from '../k3s/hosts.js'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { changes, failures, type Played, play, readInventory, writeInventory } from './play.js'
+import { changes, failures, type PlayResult, play, readInventory, writeInventory } from './play.js'
 
 const release = 'v1.34.2+k3s1'
 const nodes = ['server-1', 'server-2', 'server-3', 'agent-1']
-const none = Object.fromEntries(nodes.map((name) => [name, 0]))
+const noChanges = Object.fromEntries(nodes.map((name) => [name, 0]))
 const zone = 'topology.kubernetes.io/zone'
 let lab: Lab
 let k3s: K3sHosts
@@ -51,7 +51,7 @@ const agentLabels = (): Promise<string> =>
 const agentTaints = (): Promise<string> =>
   k3s.kubectl('server-2', "get node agent-1 -o jsonpath='{.spec.taints[*].key}'")
 const started = (name: string) => sh(name, 'systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent')
-const isDone = (ran: Played): void => expect(failures(ran)).toBe('')
+const expectSuccess = (ran: PlayResult): void => expect(failures(ran)).toBe('')
 
 // An idle machine needs about a tenth of this.
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 600_000 })
@@ -90,18 +90,18 @@ describe('a cluster with dedicated server roles', () => {
   it('installs from a channel, and a second run changes nothing', async () => {
     const unknown = await play(inventoryOf({ k3s_channel: 'v1.3' }), 'cluster', '--limit', 'server-1')
     expect(failures(unknown)).toMatch(/has no channel v1.3/)
-    isDone(await play(inventoryOf({}, agent), 'cluster'))
+    expectSuccess(await play(inventoryOf({}, agent), 'cluster'))
     const known = await k3s.kubectl('server-2', 'get nodes --no-headers')
     expect(known.trim().split('\n')).toHaveLength(3)
     expect(known.match(new RegExp(` Ready .*${release.replace('+', '\\+')}`, 'g'))).toHaveLength(3)
     const again = await play(inventoryOf({}, agent), 'cluster')
-    isDone(again)
-    expect(changes(again)).toEqual(none)
+    expectSuccess(again)
+    expect(changes(again)).toEqual(noChanges)
   })
 
   it('configures each server for its role', async () => {
-    const told = (name: string) => sh(name, 'cat /etc/rancher/k3s/config.yaml')
-    const [etcd, plane, agentless] = await Promise.all(['server-1', 'server-2', 'server-3'].map(told))
+    const readConfig = (name: string) => sh(name, 'cat /etc/rancher/k3s/config.yaml')
+    const [etcd, plane, agentless] = await Promise.all(['server-1', 'server-2', 'server-3'].map(readConfig))
     expect(etcd).toMatch(/^cluster-init: true$/m)
     expect(etcd).toMatch(/^disable-apiserver: true$/m)
     expect(plane).toMatch(/^disable-etcd: true$/m)
@@ -114,11 +114,11 @@ describe('a cluster with dedicated server roles', () => {
 
   it('recognizes an agentless server although it has no Node object', async () => {
     const scaled = await play(inventoryOf({}, agent), 'scale')
-    isDone(scaled)
-    expect(changes(scaled)).toEqual(none)
+    expectSuccess(scaled)
+    expect(changes(scaled)).toEqual(noChanges)
     expect(scaled.output).not.toContain('to join')
-    const looked = await play(inventoryOf({}, agent), 'status', '-e', 'strict=true')
-    isDone(looked)
+    const statusRun = await play(inventoryOf({}, agent), 'status', '-e', 'strict=true')
+    expectSuccess(statusRun)
   })
 
   it('joins an agent with an expiring bootstrap token', async () => {
@@ -135,12 +135,12 @@ describe('a cluster with dedicated server roles', () => {
       cluster_node_labels: { ...labels, pool: null, disk: 'ssd' },
       cluster_node_taints: [],
     }
-    isDone(await play(inventoryOf({}, later), 'cluster'))
+    expectSuccess(await play(inventoryOf({}, later), 'cluster'))
     expect(await agentLabels()).not.toContain('pool=')
     expect(await agentLabels()).toContain('disk=ssd')
     expect(await agentTaints()).toBe('')
     expect(await started('agent-1')).toBe(before)
-    expect(changes(await play(inventoryOf({}, later), 'cluster'))).toEqual(none)
+    expect(changes(await play(inventoryOf({}, later), 'cluster'))).toEqual(noChanges)
   })
 
   it('times out and reports the likely cause when a node does not start', async () => {
@@ -151,6 +151,6 @@ describe('a cluster with dedicated server roles', () => {
     expect(failures(stuck)).toMatch(
       /could not start k3s-agent.service in 8 s[\s\S]*likely: no server answers/,
     )
-    isDone(await play(inventoryOf({}, agent), 'cluster', '--limit', 'agent-1'))
+    expectSuccess(await play(inventoryOf({}, agent), 'cluster', '--limit', 'agent-1'))
   })
 })

@@ -8,17 +8,17 @@ import { changedTasks, changes, failures, play, readInventory, writeInventory } 
 
 const servers = ['server-1', 'server-2', 'server-3']
 const nodes = [...servers, 'agent-1', 'agent-2']
-const none = Object.fromEntries(nodes.map((name) => [name, 0]))
+const noChanges = Object.fromEntries(nodes.map((name) => [name, 0]))
 let lab: Lab
 let token: string
 
-const everywhere = async (command: string): Promise<Record<string, string>> =>
+const runOnAll = async (command: string): Promise<Record<string, string>> =>
   Object.fromEntries(
     await Promise.all(nodes.map(async (name) => [name, (await lab.exec(name, command)).stdout.trim()])),
   )
-const freshHosts = () => Promise.all(nodes.map((name) => lab.fresh(name)))
+const resetHosts = () => Promise.all(nodes.map((name) => lab.fresh(name)))
 const addressOf = (name: string): string => lab.hosts.find((host) => host.name === name)!.address
-const reaches = async (from: string, to: string, port: number): Promise<boolean> =>
+const canConnect = async (from: string, to: string, port: number): Promise<boolean> =>
   (await lab.exec(from, `timeout 2 bash -c '</dev/tcp/${addressOf(to)}/${port}'`)).code === 0
 const ready = async (): Promise<string[]> => {
   const { stdout } = await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')
@@ -27,16 +27,16 @@ const ready = async (): Promise<string[]> => {
 
 beforeAll(async () => {
   lab = openLab(ourLabDir())
-  await freshHosts()
-  await everywhere('sudo sh -c "ufw allow 22/tcp; ufw allow 8080/tcp comment mine; ufw --force enable"')
+  await resetHosts()
+  await runOnAll('sudo sh -c "ufw allow 22/tcp; ufw allow 8080/tcp comment mine; ufw --force enable"')
 })
 
-afterAll(freshHosts)
+afterAll(resetHosts)
 
 describe('a new cluster', () => {
   it('is predicted in check mode without writing to the hosts', async () => {
     const touched = await watchDisks(lab, nodes)
-    const foretold = await play(
+    const predicted = await play(
       lab.inventoryPath,
       'cluster',
       '--check',
@@ -44,28 +44,28 @@ describe('a new cluster', () => {
       '-e',
       'token=a-given-token',
     )
-    expect(failures(foretold)).toBe('')
-    for (const name of nodes) expect(foretold.stats[name]).toMatchObject({ failed: 0, unreachable: 0 })
-    expect(Math.min(...Object.values(changes(foretold)))).toBeGreaterThan(5)
-    expect(foretold.output).not.toContain('a-given-token')
+    expect(failures(predicted)).toBe('')
+    for (const name of nodes) expect(predicted.stats[name]).toMatchObject({ failed: 0, unreachable: 0 })
+    expect(Math.min(...Object.values(changes(predicted)))).toBeGreaterThan(5)
+    expect(predicted.output).not.toContain('a-given-token')
     expect(await touched()).toEqual([])
   })
 
   it('comes up with every node Ready', async () => {
-    const made = await play(lab.inventoryPath, 'cluster')
-    expect(failures(made)).toBe('')
-    expect(made.code).toBe(0)
+    const installed = await play(lab.inventoryPath, 'cluster')
+    expect(failures(installed)).toBe('')
+    expect(installed.code).toBe(0)
     expect(await ready()).toEqual([...nodes].sort())
     token = (await lab.exec('server-1', 'sudo cut -d : -f 4 /var/lib/rancher/k3s/server/token')).stdout.trim()
-    expect(made.output).not.toContain(token)
+    expect(installed.output).not.toContain(token)
   })
 
   it('does not change on a second run', async () => {
     const again = await play(lab.inventoryPath, 'cluster')
     expect(failures(again)).toBe('')
-    expect(changes(again)).toEqual(none)
+    expect(changes(again)).toEqual(noChanges)
     const check = await play(lab.inventoryPath, 'cluster', '--check', '--fail-on-change')
-    expect([check.code, changes(check)]).toEqual([0, none])
+    expect([check.code, changes(check)]).toEqual([0, noChanges])
   })
 
   it('restores a release file that was modified on a host', async () => {
@@ -73,11 +73,11 @@ describe('a new cluster', () => {
       'agent-1',
       "sudo sh -c 'printf X | dd conv=notrunc of=$(ls /var/lib/rancher/k3s/agent/images/*)'",
     )
-    expect(changes(await play(lab.inventoryPath, 'cluster'))).toEqual({ ...none, 'agent-1': 1 })
+    expect(changes(await play(lab.inventoryPath, 'cluster'))).toEqual({ ...noChanges, 'agent-1': 1 })
   })
 
   it('is started again when all servers are stopped', async () => {
-    await everywhere('sudo systemctl stop k3s k3s-agent 2>/dev/null')
+    await runOnAll('sudo systemctl stop k3s k3s-agent 2>/dev/null')
     const started = await play(lab.inventoryPath, 'cluster')
     expect(failures(started)).toBe('')
     expect(await ready()).toEqual([...nodes].sort())
@@ -85,10 +85,8 @@ describe('a new cluster', () => {
 
   it('keeps the token out of command lines and readable only by root', async () => {
     const readable = `sudo grep -rls ${token} /etc /usr/local /home /var/lib/rancher/k3s/server/token | xargs -r sudo stat -c %a | sort -u`
-    expect(await everywhere(readable)).toEqual(Object.fromEntries(nodes.map((name) => [name, '600'])))
-    const argv = await everywhere(
-      'for p in /proc/[0-9]*; do tr "\\0" " " <$p/cmdline; done | grep "k3s [sa]"',
-    )
+    expect(await runOnAll(readable)).toEqual(Object.fromEntries(nodes.map((name) => [name, '600'])))
+    const argv = await runOnAll('for p in /proc/[0-9]*; do tr "\\0" " " <$p/cmdline; done | grep "k3s [sa]"')
     for (const name of nodes) expect(argv[name]).toMatch(/k3s (server|agent)/)
     for (const name of nodes) expect(argv[name]).not.toContain(token)
   })
@@ -107,16 +105,16 @@ describe('a new cluster', () => {
 describe('a configuration change', () => {
   it('restarts only the node whose files changed since k3s started', async () => {
     const started = 'systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent | tr "\\n" " "'
-    const before = await everywhere(started)
+    const before = await runOnAll(started)
     await lab.exec(
       'agent-1',
       'sudo mkdir -p /etc/rancher/k3s/config.yaml.d && echo "node-label+: [a=b]" | sudo tee /etc/rancher/k3s/config.yaml.d/a.yaml',
     )
     const restarted = await play(lab.inventoryPath, 'cluster')
     expect(failures(restarted)).toBe('')
-    const after = await everywhere(started)
+    const after = await runOnAll(started)
     expect(nodes.filter((name) => before[name] !== after[name])).toEqual(['agent-1'])
-    expect(changes(await play(lab.inventoryPath, 'cluster'))).toEqual(none)
+    expect(changes(await play(lab.inventoryPath, 'cluster'))).toEqual(noChanges)
   })
 
   if (isNightly)
@@ -129,7 +127,7 @@ describe('a configuration change', () => {
       // Returns when each k3s last stopped and started. The hosts share a kernel, so their monotonic clocks agree.
       const times = async () =>
         Object.entries(
-          await everywhere(
+          await runOnAll(
             'for unit in k3s k3s-agent; do systemctl is-active -q $unit && systemctl show -P InactiveEnterTimestampMonotonic -P ActiveEnterTimestampMonotonic $unit; done',
           ),
         ).map(([name, text]) => ({ name, times: text.split('\n').map(Number) }))
@@ -140,15 +138,16 @@ describe('a configuration change', () => {
       const newest = (all: typeof before) => all.map((node) => Math.max(...node.times))
       expect(newest(after).map((time, index) => time > newest(before)[index]!)).toEqual(nodes.map(() => true))
       const down = (index: number) => Math.min(...after[index]!.times)
-      const up = (index: number) => newest(after)[index]!
-      for (const index of [1, 2]) expect(down(index), `${servers[index]}`).toBeGreaterThan(up(index - 1))
-      for (const index of [3, 4]) expect(down(index), `${nodes[index]}`).toBeGreaterThan(up(2))
-      const read = await everywhere(
+      const readyTime = (index: number) => newest(after)[index]!
+      for (const index of [1, 2])
+        expect(down(index), `${servers[index]}`).toBeGreaterThan(readyTime(index - 1))
+      for (const index of [3, 4]) expect(down(index), `${nodes[index]}`).toBeGreaterThan(readyTime(2))
+      const read = await runOnAll(
         'sudo stat -c %a /etc/rancher/k3s/registries.yaml; sudo cat /etc/rancher/k3s/registries.yaml',
       )
       for (const name of nodes) expect(read[name]).toMatch(/^600\n[\s\S]*https:\/\/a\.example/)
       expect(await ready()).toEqual([...nodes].sort())
-      expect(changes(await play(path, 'cluster'))).toEqual(none)
+      expect(changes(await play(path, 'cluster'))).toEqual(noChanges)
     })
 
   if (isNightly)
@@ -169,17 +168,17 @@ describe('a configuration change', () => {
 
 describe('the firewall', () => {
   it('opens the etcd ports only between servers', async () => {
-    expect(await reaches('server-2', 'server-1', 2380)).toBe(true)
-    expect(await reaches('agent-1', 'server-1', 2380)).toBe(false)
-    expect(await reaches('agent-1', 'server-1', 6443)).toBe(true)
-    expect(await reaches('agent-1', 'agent-2', 10250)).toBe(true)
+    expect(await canConnect('server-2', 'server-1', 2380)).toBe(true)
+    expect(await canConnect('agent-1', 'server-1', 2380)).toBe(false)
+    expect(await canConnect('agent-1', 'server-1', 6443)).toBe(true)
+    expect(await canConnect('agent-1', 'agent-2', 10250)).toBe(true)
   })
 
   it('removes the rules for a departed node and keeps the rules of the user', async () => {
     const inventory = readInventory(lab)
     delete inventory.k3s_cluster.children.agent.hosts['agent-2']
-    const left = await play(writeInventory(lab, 'left', inventory), 'cluster')
-    expect(failures(left)).toBe('')
+    const afterDeparture = await play(writeInventory(lab, 'left', inventory), 'cluster')
+    expect(failures(afterDeparture)).toBe('')
     const rules = await lab.exec('server-1', 'sudo ufw status')
     expect(rules.stdout).not.toContain(addressOf('agent-2'))
     expect(rules.stdout).toContain(addressOf('agent-1'))
@@ -195,10 +194,10 @@ describe('the firewall', () => {
 
 describe('reset.yaml', () => {
   it('stops if the confirmation is missing or wrong', async () => {
-    const silent = await play(lab.inventoryPath, 'reset')
-    expect([silent.code, silent.events.map(({ type }) => type)]).toEqual([1, ['message']])
-    const wrong = await play(lab.inventoryPath, 'reset', '-e', 'confirm=another')
-    expect(wrong.code).toBe(2)
+    const unconfirmed = await play(lab.inventoryPath, 'reset')
+    expect([unconfirmed.code, unconfirmed.events.map(({ type }) => type)]).toEqual([1, ['message']])
+    const wrongConfirm = await play(lab.inventoryPath, 'reset', '-e', 'confirm=another')
+    expect(wrongConfirm.code).toBe(2)
     expect(await ready()).toEqual([...nodes].sort())
   })
 
@@ -215,20 +214,20 @@ describe('reset.yaml', () => {
     const reset = await play(lab.inventoryPath, 'reset', '-e', 'confirm=yes')
     expect(failures(reset)).toBe('')
     expect(reset.code).toBe(0)
-    const left = await everywhere(
+    const leftovers = await runOnAll(
       'ls -d /etc/rancher /var/lib/rancher /run/k3s /run/flannel /usr/local/bin/* /etc/systemd/system/k3s* ' +
         '/etc/init.d/k3s* /etc/runlevels/*/k3s* /etc/logrotate.d/k3s* /var/log/k3s* 2>/dev/null; ' +
         'ip -o link | grep -E "cni0|flannel"; sudo ufw status | grep k3s; pgrep -f "k3s [sa]"',
     )
-    expect(left).toEqual(Object.fromEntries(nodes.map((name) => [name, ''])))
+    expect(leftovers).toEqual(Object.fromEntries(nodes.map((name) => [name, ''])))
     expect((await lab.exec('agent-1', 'cat /srv/data/file')).stdout).toBe('precious\n')
     expect((await lab.exec('agent-1', 'ls /var/lib/kubelet')).code).not.toBe(0)
     const tables = (await lab.exec('agent-1', 'sudo iptables-save')).stdout
     expect(tables).toContain('not ours')
     expect(tables).not.toContain('KUBE-')
-    const rules = await everywhere('sudo ufw status')
+    const rules = await runOnAll('sudo ufw status')
     for (const name of nodes) expect(rules[name]).toMatch(/Status: active[\s\S]*22\/tcp[\s\S]*# mine/)
-    expect(changes(await play(lab.inventoryPath, 'reset', '-e', 'confirm=tsplay-lab'))).toEqual(none)
+    expect(changes(await play(lab.inventoryPath, 'reset', '-e', 'confirm=tsplay-lab'))).toEqual(noChanges)
   })
 
   it('leaves hosts that can be prepared in shards and form a new cluster', async () => {
@@ -237,12 +236,12 @@ describe('reset.yaml', () => {
     )
     expect(shards.map(failures)).toEqual(['', ''])
     expect(shards.flatMap(({ stats }) => Object.keys(stats)).sort()).toEqual([...nodes].sort())
-    const made = await play(lab.inventoryPath, 'cluster')
-    expect(failures(made)).toBe('')
+    const installed = await play(lab.inventoryPath, 'cluster')
+    expect(failures(installed)).toBe('')
     expect(await ready()).toEqual([...nodes].sort())
-    const repeated = changedTasks(made).filter((task) => shards.flatMap(changedTasks).includes(task))
+    const repeated = changedTasks(installed).filter((task) => shards.flatMap(changedTasks).includes(task))
     expect(repeated).toEqual([])
-    expect(changes(await play(lab.inventoryPath, 'prepare', '--shard', '1/1'))).toEqual(none)
+    expect(changes(await play(lab.inventoryPath, 'prepare', '--shard', '1/1'))).toEqual(noChanges)
   })
 })
 
@@ -267,7 +266,7 @@ describe('a first server that lost its disk', () => {
 
 describe('a new cluster whose first server does not become Ready', () => {
   it('does not start the other nodes', async () => {
-    await freshHosts()
+    await resetHosts()
     const faults = JSON.stringify({ faults: { 'node-ready': { mode: 'fail' } } })
     await k3sHosts(lab).sh(
       'server-1',
@@ -275,7 +274,7 @@ describe('a new cluster whose first server does not become Ready', () => {
     )
     const failed = await play(lab.inventoryPath, 'cluster', '-e', 'k3s_ready_timeout=2')
     expect(failures(failed)).toMatch(/Report the failure on server-1: .*waited/)
-    const units = await everywhere('find /etc/systemd/system -maxdepth 1 -name "k3s*.service"')
+    const units = await runOnAll('find /etc/systemd/system -maxdepth 1 -name "k3s*.service"')
     expect(nodes.filter((name) => units[name] !== '')).toEqual(['server-1'])
   })
 })

@@ -2,10 +2,10 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { type K3sHosts, k3sHosts } from '../k3s/hosts.js'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { changes, failures, type Played, play, readInventory, writeInventory } from './play.js'
+import { changes, failures, type PlayResult, play, readInventory, writeInventory } from './play.js'
 
 const nodes = ['server-1', 'server-2', 'agent-1']
-const none = Object.fromEntries(nodes.map((name) => [name, 0]))
+const noChanges = Object.fromEntries(nodes.map((name) => [name, 0]))
 const database = 'agent-2'
 let lab: Lab
 let k3s: K3sHosts
@@ -23,19 +23,19 @@ const inventoryOf = (endpoint: string): string => {
 const inventory = (): string => inventoryOf(`http://${k3s.address(database)}:2379`)
 
 /** Returns the names of the tasks that were not skipped. */
-const tasksThatRan = ({ events }: Played): string[] =>
+const tasksThatRan = ({ events }: PlayResult): string[] =>
   events.flatMap((event) =>
     event.type === 'host_finished' && event.result.status !== 'skipped' ? [event.task.name] : [],
   )
 const sh = async (name: string, script: string): Promise<string> => (await k3s.sh(name, script)).text
-const freshHosts = () => Promise.all([...nodes, database].map((name) => lab.fresh(name)))
+const resetHosts = () => Promise.all([...nodes, database].map((name) => lab.fresh(name)))
 
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 300_000 })
 
 beforeAll(async () => {
   lab = openLab(ourLabDir())
   k3s = k3sHosts(lab)
-  await freshHosts()
+  await resetHosts()
   const url = (address: string) => `http://${address}:2379`
   const options = `--listen-client-urls ${url('0.0.0.0')} --advertise-client-urls ${url(k3s.address(database))}`
   const installed = await k3s.sh(
@@ -47,25 +47,25 @@ beforeAll(async () => {
   expect(installed.text).toMatch(/"health":"true"/)
   await sh('server-1', 'ufw allow 22/tcp; ufw --force enable')
 })
-afterAll(freshHosts)
+afterAll(resetHosts)
 
 describe('servers with an external datastore', () => {
   it('keep the datastore password out of the output', async () => {
-    const foretold = await play(
+    const predicted = await play(
       inventoryOf('postgres://k3s:hunter22@192.0.2.5:5432/k3s'),
       'cluster',
       '--check',
       '--diff',
     )
-    expect(failures(foretold)).toBe('')
-    expect(tasksThatRan(foretold).join()).toMatch(/Write config\.yaml/)
-    expect(tasksThatRan(foretold).join()).not.toMatch(/snapshot/)
-    expect(foretold.output).not.toContain('hunter22')
+    expect(failures(predicted)).toBe('')
+    expect(tasksThatRan(predicted).join()).toMatch(/Write config\.yaml/)
+    expect(tasksThatRan(predicted).join()).not.toMatch(/snapshot/)
+    expect(predicted.output).not.toContain('hunter22')
   })
 
   it('form a cluster on Debian’s etcd without a local database', async () => {
-    const made = await play(inventory(), 'cluster')
-    expect(failures(made)).toBe('')
+    const installRun = await play(inventory(), 'cluster')
+    expect(failures(installRun)).toBe('')
     const known = await k3s.kubectl('server-2', 'get nodes --no-headers')
     expect(known.match(/ Ready /g)).toHaveLength(3)
     expect(known).not.toContain('etcd')
@@ -87,7 +87,7 @@ describe('servers with an external datastore', () => {
   it('do not change on a second run', async () => {
     const again = await play(inventory(), 'cluster')
     expect(failures(again)).toBe('')
-    expect(changes(again)).toEqual(none)
+    expect(changes(again)).toEqual(noChanges)
   })
 
   it('tolerate the loss and removal of one of two servers, since they need no quorum', async () => {
@@ -97,8 +97,8 @@ describe('servers with an external datastore', () => {
       .toMatch(/created|already exists/)
     const removed = await play(inventory(), 'remove-node', '-e', 'node=server-1', '-e', 'force=true')
     expect(removed.code === 0 ? '' : failures(removed)).toBe('')
-    const left = await k3s.kubectl('server-2', 'get nodes --no-headers')
-    expect(left).not.toContain('server-1')
-    expect(left.match(/ Ready /g)).toHaveLength(2)
+    const remainingNodes = await k3s.kubectl('server-2', 'get nodes --no-headers')
+    expect(remainingNodes).not.toContain('server-1')
+    expect(remainingNodes.match(/ Ready /g)).toHaveLength(2)
   })
 })

@@ -10,7 +10,7 @@ const ownWrites =
  * Returns the type, mode and ownership of every file that the hosts have written, keyed by `host path`. Size, mtime and ctime
  * are included too, except for directories, where they change with the contents.
  */
-const disks = async (lab: Lab, names: readonly string[]): Promise<Map<string, string>> => {
+const snapshotDisks = async (lab: Lab, names: readonly string[]): Promise<Map<string, string>> => {
   const listed = await Promise.all(
     names.map(async (name) => {
       const upper = join(lab.dir, 'hosts', name, 'upper')
@@ -32,9 +32,9 @@ const disks = async (lab: Lab, names: readonly string[]): Promise<Map<string, st
  * since then, as `host path`, ignoring those that match `ownWrites`.
  */
 export const watchDisks = async (lab: Lab, names: readonly string[]): Promise<() => Promise<string[]>> => {
-  const before = await disks(lab, names)
+  const before = await snapshotDisks(lab, names)
   return async () => {
-    const after = await disks(lab, names)
+    const after = await snapshotDisks(lab, names)
     return [...new Set([...before.keys(), ...after.keys()])]
       .filter((path) => before.get(path) !== after.get(path))
       .sort()

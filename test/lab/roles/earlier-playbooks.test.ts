@@ -16,7 +16,7 @@ describe.each(isNightly ? ['68c8ba1', '21e45395'] : ['21e45395'])(
     const lab = openLab(ourLabDir())
     const sh = async (host: string, script: string) => (await k3sHosts(lab).sh(host, script)).text.trim()
     const nodes = () => sh('server-1', "k3s kubectl get nodes --no-headers | awk '{ print $1, $2 }' | xargs")
-    const freshHosts = () => Promise.all(hosts.map((host) => lab.fresh(host)))
+    const resetHosts = () => Promise.all(hosts.map((host) => lab.fresh(host)))
     const backups = join(lab.dir, `backups-${commit}`)
     let inventory: string
 
@@ -28,13 +28,13 @@ describe.each(isNightly ? ['68c8ba1', '21e45395'] : ['21e45395'])(
     }
 
     beforeAll(async () => {
-      await freshHosts()
+      await resetHosts()
       const data = readInventory(lab)
       const { server } = data.k3s_cluster.children
       server.hosts = { 'server-1': server.hosts['server-1']! }
       inventory = writeInventory(lab, `earlier-${commit}`, data)
     })
-    afterAll(freshHosts)
+    afterAll(resetHosts)
 
     it('create a cluster that the shipped playbook does not change', async () => {
       await run('cluster')

@@ -4,13 +4,13 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { run } from '../run.js'
-import { changes, failures, type Played, play, readInventory, writeInventory } from './play.js'
+import { changes, failures, type PlayResult, play, readInventory, writeInventory } from './play.js'
 
 // Three servers, each with a different firewall, and an agent whose firewall is off. The controller acts as an outsider.
 const servers = { ufw: 'server-1', firewalld: 'server-2', nftables: 'agent-1' }
 const agent = 'agent-2'
 const nodes = [...Object.values(servers), agent]
-const none = Object.fromEntries(nodes.map((name) => [name, 0]))
+const noChanges = Object.fromEntries(nodes.map((name) => [name, 0]))
 const controller = 'controller'
 let lab: Lab
 
@@ -28,7 +28,7 @@ const inventoryOf = (agents: readonly string[], vars: Record<string, unknown> = 
 }
 
 /** Runs one task file of the firewall role. */
-const runRole = (inventory: string, tasks = 'main', ...args: string[]): Promise<Played> => {
+const runRole = (inventory: string, tasks = 'main', ...args: string[]): Promise<PlayResult> => {
   const path = join(lab.dir, 'firewall-play.yaml')
   const role = { import_role: { name: 'firewall', tasks_from: tasks } }
   writeFileSync(path, JSON.stringify([{ hosts: 'k3s_cluster', become: true, tasks: [role] }]))
@@ -36,22 +36,24 @@ const runRole = (inventory: string, tasks = 'main', ...args: string[]): Promise<
 }
 
 const tcp = [22, 2379, 2380, 5001, 6443, 10250, 30080, 9999]
-const listen = `const net=require('net'),dgram=require('dgram');
+const listenerScript = `const net=require('net'),dgram=require('dgram');
 for(const p of ${JSON.stringify(tcp.slice(1))})net.createServer(s=>s.end()).listen(p);
 const u=dgram.createSocket('udp4');u.on('message',(m,f)=>u.send(m,f.port,f.address));u.bind(8472)`
-const ask = `const net=require('net'),dgram=require('dgram');const [host,...ports]=process.argv.slice(1);
+const portProbeScript = `const net=require('net'),dgram=require('dgram');const [host,...ports]=process.argv.slice(1);
 const tcp=p=>new Promise(r=>{const s=net.connect(+p,host,()=>{r(p);s.destroy()});s.on('error',()=>r());setTimeout(()=>{r();s.destroy()},2500)});
 const udp=new Promise(r=>{const u=dgram.createSocket('udp4');const again=setInterval(()=>u.send('?',8472,host),200);
 const end=v=>{clearInterval(again);r(v);try{u.close()}catch{}};u.on('message',()=>end('8472u'));setTimeout(end,2500)});
 Promise.all([...ports.map(tcp),udp]).then(all=>console.log(all.filter(Boolean).join(' ')))`
 
 /** Returns the ports of `to` that are reachable from the host `from`, or from its pod. */
-const reached = async (from: string, to: string, pod = false): Promise<string> => {
-  const words = `'${ask.replaceAll("'", `'\\''`)}' ${addressOf(to)} ${tcp.join(' ')}`
+const reachablePorts = async (from: string, to: string, pod = false): Promise<string> => {
+  const words = `'${portProbeScript.replaceAll("'", `'\\''`)}' ${addressOf(to)} ${tcp.join(' ')}`
   const inside = pod ? 'sudo ip netns exec pod ' : ''
   if (from !== controller)
     return (await lab.exec(from, `${inside}/opt/tsplay-lab/node -e ${words}`)).stdout.trim()
-  return (await run(process.execPath, ['-e', ask, addressOf(to), ...tcp.map(String)])).stdout.trim()
+  return (
+    await run(process.execPath, ['-e', portProbeScript, addressOf(to), ...tcp.map(String)])
+  ).stdout.trim()
 }
 /** Returns the ports that `from` can reach on each server, keyed by firewall. */
 const reachedBy = async (from: string): Promise<Record<string, string>> =>
@@ -59,24 +61,27 @@ const reachedBy = async (from: string): Promise<Record<string, string>> =>
     await Promise.all(
       Object.entries(servers)
         .filter(([, name]) => name !== from)
-        .map(async ([kind, name]) => [kind, await reached(from, name)]),
+        .map(async ([kind, name]) => [kind, await reachablePorts(from, name)]),
     ),
   )
 /** Returns the ports that each server's pod can reach on `to`, which defaults to the pod's own node. */
 const reachedByPods = async (to?: string): Promise<Record<string, string>> =>
   Object.fromEntries(
     await Promise.all(
-      Object.entries(servers).map(async ([kind, name]) => [kind, await reached(name, to ?? name, true)]),
+      Object.entries(servers).map(async ([kind, name]) => [
+        kind,
+        await reachablePorts(name, to ?? name, true),
+      ]),
     ),
   )
 /** Adds a second address to a host and makes it the source address, or removes it again. */
-const secondAddress = (name: string, given: boolean): Promise<string> => {
+const setSecondAddress = (name: string, isPresent: boolean): Promise<string> => {
   const [own, second] = [addressOf(name), gateway().replace(/1$/, '200')]
   const from = (address: string) =>
     `ip route replace ${gateway().replace(/1$/, '0')}/24 dev host0 src ${address}; ` +
     `ip route replace default via ${gateway()} dev host0 src ${address}`
-  const there = `ip address add ${second}/24 dev host0; ${from(second)}`
-  return sudo(name, given ? there : `${from(own)}; ip address del ${second}/24 dev host0`)
+  const addCommand = `ip address add ${second}/24 dev host0; ${from(second)}`
+  return sudo(name, isPresent ? addCommand : `${from(own)}; ip address del ${second}/24 dev host0`)
 }
 /** Returns a script that simulates a pod: a network namespace behind the host with an address in cluster-cidr. */
 const makePod = (nth: number): string =>
@@ -85,7 +90,7 @@ const makePod = (nth: number): string =>
     `ip addr add 10.42.${nth}.1/24 dev cni0; ip link set cni0 up; ip -n pod addr add 10.42.${nth}.2/24 dev eth0`,
     `ip -n pod link set eth0 up; ip -n pod route add default via 10.42.${nth}.1`,
   ].join('; ')
-const alike = (ports: string) => ({ ufw: ports, firewalld: ports, nftables: ports })
+const forAllFirewalls = (ports: string) => ({ ufw: ports, firewalld: ports, nftables: ports })
 
 const nftablesConf = `flush ruleset
 table inet filter {
@@ -111,7 +116,7 @@ const install = (name: string) =>
 beforeAll(async () => {
   lab = openLab(ourLabDir())
   await Promise.all(nodes.map((name) => lab.fresh(name)))
-  const program = listen.replaceAll('\n', ' ').replaceAll("'", '"')
+  const program = listenerScript.replaceAll('\n', ' ').replaceAll("'", '"')
   await Promise.all([
     sudo(servers.ufw, 'ufw allow 22/tcp && ufw --force enable'),
     sudo(servers.firewalld, `${install('firewalld')} systemctl start firewalld`),
@@ -134,51 +139,51 @@ afterAll(() => Promise.all(nodes.map((name) => lab.fresh(name))))
 
 describe('the firewall role with ufw, firewalld and nftables', () => {
   it('opens the cluster ports to the nodes only', async () => {
-    const made = await runRole(inventoryOf([agent]))
-    expect(failures(made)).toBe('')
-    expect(changes(made)).toMatchObject({ [agent]: 0 })
+    const applied = await runRole(inventoryOf([agent]))
+    expect(failures(applied)).toBe('')
+    expect(changes(applied)).toMatchObject({ [agent]: 0 })
     expect(await sudo(agent, 'ufw status')).toContain('inactive')
     const [server, other, outside] = await Promise.all([
       reachedBy(servers.ufw),
       reachedBy(agent),
       reachedBy(controller),
     ])
-    const { ufw: _, ...others } = alike('22 2379 2380 6443 10250 8472u')
+    const { ufw: _, ...others } = forAllFirewalls('22 2379 2380 6443 10250 8472u')
     expect(server).toEqual(others)
-    expect(other).toEqual(alike('22 6443 10250 8472u'))
-    expect(outside).toEqual(alike('22'))
+    expect(other).toEqual(forAllFirewalls('22 6443 10250 8472u'))
+    expect(outside).toEqual(forAllFirewalls('22'))
   })
 
   it('lets pods reach their node and route through it', async () => {
-    const everything = '22 2379 2380 5001 6443 10250 30080 9999 8472u'
+    const allPorts = '22 2379 2380 5001 6443 10250 30080 9999 8472u'
     const [own, through] = await Promise.all([reachedByPods(), reachedByPods(agent)])
-    expect(own).toEqual(alike(everything))
+    expect(own).toEqual(forAllFirewalls(allPorts))
     // With ufw, forwarding relies on the iptables rules that flannel adds.
-    expect(through).toEqual({ ...alike(everything), ufw: '' })
+    expect(through).toEqual({ ...forAllFirewalls(allPorts), ufw: '' })
   })
 
   it('does not change on a second run', async () => {
     const again = await runRole(inventoryOf([agent]))
     expect(failures(again)).toBe('')
-    expect(changes(again)).toEqual(none)
+    expect(changes(again)).toEqual(noChanges)
   })
 
   it('keeps the rules for a node that --limit excludes', async () => {
-    await secondAddress(agent, true)
+    await setSecondAddress(agent, true)
     const seen = await runRole(inventoryOf([agent]))
     expect(failures(seen)).toBe('')
     for (const name of Object.values(servers)) expect(changes(seen)[name]).toBeGreaterThan(0)
-    const unseen = await runRole(inventoryOf([agent]), 'main', '--limit', Object.values(servers).join())
-    expect(failures(unseen)).toBe('')
-    expect(Object.values(changes(unseen))).toEqual([0, 0, 0])
-    expect(await reachedBy(agent)).toEqual(alike('22 6443 10250 8472u'))
-    await secondAddress(agent, false)
+    const limitedRun = await runRole(inventoryOf([agent]), 'main', '--limit', Object.values(servers).join())
+    expect(failures(limitedRun)).toBe('')
+    expect(Object.values(changes(limitedRun))).toEqual([0, 0, 0])
+    expect(await reachedBy(agent)).toEqual(forAllFirewalls('22 6443 10250 8472u'))
+    await setSecondAddress(agent, false)
   })
 
   it('allows firewall_node_networks, except on the etcd ports', async () => {
     const inventory = inventoryOf([], { firewall_node_networks: [gateway().replace(/1$/, '0/24')] })
     expect(failures(await runRole(inventory))).toBe('')
-    expect(await reachedBy(agent)).toEqual(alike('22 6443 10250 8472u'))
+    expect(await reachedBy(agent)).toEqual(forAllFirewalls('22 6443 10250 8472u'))
     expect(Object.values(changes(await runRole(inventory)))).toEqual([0, 0, 0])
   })
 
@@ -192,15 +197,15 @@ describe('the firewall role with ufw, firewalld and nftables', () => {
       firewall_node_ports_from: ['any'],
       server_config_yaml: { 'embedded-registry': true },
     }
-    const made = await runRole(inventoryOf([], vars))
-    expect(failures(made)).toBe('')
+    const applied = await runRole(inventoryOf([], vars))
+    expect(failures(applied)).toBe('')
     const [other, outside, server] = await Promise.all([
       reachedBy(agent),
       reachedBy(controller),
       reachedBy(servers.nftables),
     ])
-    expect(other).toEqual(alike('22 30080'))
-    expect(outside).toEqual(alike('22 6443 30080'))
+    expect(other).toEqual(forAllFirewalls('22 30080'))
+    expect(outside).toEqual(forAllFirewalls('22 6443 30080'))
     expect(server).toMatchObject({ ufw: '22 2379 2380 5001 6443 10250 30080 8472u' })
     expect(changes(await runRole(inventoryOf([], vars)))).toMatchObject({ [servers.ufw]: 0 })
     const saved = await sudo(servers.nftables, 'systemctl reload nftables; nft list chain inet filter input')
@@ -208,10 +213,10 @@ describe('the firewall role with ufw, firewalld and nftables', () => {
   })
 
   it('restores the original rules on removal', async () => {
-    const gone = await runRole(inventoryOf([]), 'remove')
-    expect(failures(gone)).toBe('')
-    expect(await reachedBy(agent)).toEqual(alike('22'))
-    expect(await reachedByPods()).toEqual(alike('22'))
+    const removed = await runRole(inventoryOf([]), 'remove')
+    expect(failures(removed)).toBe('')
+    expect(await reachedBy(agent)).toEqual(forAllFirewalls('22'))
+    expect(await reachedByPods()).toEqual(forAllFirewalls('22'))
     expect(await sudo(servers.ufw, 'ufw status')).not.toContain('tsplay')
     expect(
       await sudo(servers.firewalld, 'firewall-cmd --get-policies; ls /etc/firewalld/policies'),
@@ -225,7 +230,7 @@ describe('the firewall role with ufw, firewalld and nftables', () => {
   })
 
   it('enables a firewall only on request, and keeps SSH open', async () => {
-    const on = await runRole(
+    const limitedRun = await runRole(
       inventoryOf([agent]),
       'main',
       '--limit',
@@ -233,9 +238,9 @@ describe('the firewall role with ufw, firewalld and nftables', () => {
       '-e',
       '{"firewall_enable": true}',
     )
-    expect(failures(on)).toBe('')
+    expect(failures(limitedRun)).toBe('')
     expect(await sudo(agent, 'ufw status')).toMatch(/Status: active[\s\S]*22\/tcp/)
-    expect([await reached(servers.ufw, agent), await reached(controller, agent)]).toEqual([
+    expect([await reachablePorts(servers.ufw, agent), await reachablePorts(controller, agent)]).toEqual([
       '22 10250 8472u',
       '22',
     ])

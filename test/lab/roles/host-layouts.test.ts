@@ -9,7 +9,7 @@ import { temporaryFolder } from '../../support/playbook.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { changes, failures, type Played, play } from './play.js'
+import { changes, failures, type PlayResult, play } from './play.js'
 
 const host = 'server-3'
 const lab = openLab(ourLabDir())
@@ -22,13 +22,13 @@ async function sh(script: string): Promise<string> {
   return text.trim()
 }
 
-function tryPlay(content: object, vars: object): Promise<Played> {
+function tryPlay(content: object, vars: object): Promise<PlayResult> {
   const path = join(lab.dir, 'layout.yaml')
   writeFileSync(path, JSON.stringify([{ hosts: host, become: true, gather_facts: true, ...content }]))
   return play(lab.inventoryPath, path, '-e', JSON.stringify({ k3s_version: version, ...vars }))
 }
 
-const tryRole = (role: string, vars: object): Promise<Played> => tryPlay({ roles: [role] }, vars)
+const tryRole = (role: string, vars: object): Promise<PlayResult> => tryPlay({ roles: [role] }, vars)
 
 /** Runs a role, expects success and returns the number of changes. */
 async function runRole(role: string, vars: object = {}): Promise<number | undefined> {

@@ -71,18 +71,18 @@ describe('an inventory written for k3s-ansible', () => {
     writeFileSync(inventory, sample(server!, agents, ''))
     await buildStandIns(join(lab.dir, 'k3s'), [release])
     // The lab's connection settings and k3s release.
-    const here = {
+    const labVars = {
       ansible_ssh_private_key_file: join(lab.dir, 'id_ed25519'),
       ansible_ssh_common_args: `-o UserKnownHostsFile=${join(lab.dir, 'known_hosts')}`,
       airgap_dir: join(lab.dir, 'k3s', release),
     }
-    const made = await play(inventory, 'cluster', '-e', JSON.stringify(here))
-    expect(failures(made)).toBe('')
+    const installed = await play(inventory, 'cluster', '-e', JSON.stringify(labVars))
+    expect(failures(installed)).toBe('')
     const { stdout } = await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')
     expect(stdout.match(/ Ready /g)).toHaveLength(3)
     // The optional variables have the same defaults in tsplay, so setting them changes nothing.
     writeFileSync(inventory, sample(server!, agents, optional))
-    const again = await play(inventory, 'cluster', '-e', JSON.stringify(here))
+    const again = await play(inventory, 'cluster', '-e', JSON.stringify(labVars))
     expect(failures(again)).toBe('')
     expect(changes(again)).toEqual(Object.fromEntries([server!, ...agents].map((host) => [host, 0])))
     await Promise.all(hosts.map((name) => lab.fresh(name)))

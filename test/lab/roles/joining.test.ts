@@ -5,12 +5,12 @@ import { stringify } from 'yaml'
 import { type K3sHosts, k3sHosts } from '../k3s/hosts.js'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { changes, failures, type Played, play, readInventory, writeInventory } from './play.js'
+import { changes, failures, type PlayResult, play, readInventory, writeInventory } from './play.js'
 
 let lab: Lab
 let k3s: K3sHosts
 const used = ['server-1', 'server-2', 'agent-1']
-const freshHosts = () => Promise.all(used.map((name) => lab.fresh(name)))
+const resetHosts = () => Promise.all(used.map((name) => lab.fresh(name)))
 
 /** Writes an inventory with some of the lab's hosts and extra variables. */
 const inventoryOf = (
@@ -21,14 +21,16 @@ const inventoryOf = (
   const inventory = readInventory(lab)
   const { server, agent } = inventory.k3s_cluster.children
   const all = { ...server.hosts, ...agent.hosts }
-  const some = (names: string[]) => ({ hosts: Object.fromEntries(names.map((name) => [name, all[name]!])) })
-  inventory.k3s_cluster.children = { server: some(servers), agent: some(agents) }
+  const groupOf = (names: string[]) => ({
+    hosts: Object.fromEntries(names.map((name) => [name, all[name]!])),
+  })
+  inventory.k3s_cluster.children = { server: groupOf(servers), agent: groupOf(agents) }
   Object.assign(inventory.k3s_cluster.vars, vars)
   return writeInventory(lab, file, inventory)
 }
-const isDone = (ran: Played): void => expect(failures(ran)).toBe('')
+const expectSuccess = (ran: PlayResult): void => expect(failures(ran)).toBe('')
 /** Returns the duration of a run in seconds, its exit code and its failures. */
-const timed = async (run: Promise<Played>) => {
+const timed = async (run: Promise<PlayResult>) => {
   const start = Date.now()
   const ran = await run
   return { seconds: (Date.now() - start) / 1000, code: ran.code, text: failures(ran) }
@@ -37,9 +39,9 @@ const timed = async (run: Promise<Played>) => {
 beforeAll(async () => {
   lab = openLab(ourLabDir())
   k3s = k3sHosts(lab)
-  await freshHosts()
+  await resetHosts()
 })
-afterAll(freshHosts)
+afterAll(resetHosts)
 
 describe('an inventory that works with k3s-ansible', () => {
   it('works without ansible_user, with server-only variables and with multi-line arguments', async () => {
@@ -59,9 +61,9 @@ describe('an inventory that works with k3s-ansible', () => {
       },
     }
     writeFileSync(path, stringify({ k3s_cluster: cluster }), { mode: 0o600 })
-    isDone(await play(path, 'cluster', '-u', 'debian'))
+    expectSuccess(await play(path, 'cluster', '-u', 'debian'))
     const again = await play(path, 'cluster', '-u', 'debian')
-    isDone(again)
+    expectSuccess(again)
     expect(changes(again)).toEqual({ 'server-1': 0, 'agent-1': 0 })
     const labels = await k3s.kubectl('server-1', 'get nodes --show-labels --no-headers')
     expect(labels).toMatch(/server-1 .*disk=fast/)
@@ -74,10 +76,10 @@ describe('an inventory that works with k3s-ansible', () => {
 
   it('treats a host that is in both the server and agent groups as a server', async () => {
     const both = inventoryOf({ servers: ['server-1'], agents: ['agent-1', 'server-1'] })
-    isDone(await play(both, 'cluster'))
+    expectSuccess(await play(both, 'cluster'))
     expect(await k3s.sh('server-1', 'systemctl is-active k3s')).toMatchObject({ text: 'active\n' })
     expect((await k3s.sh('server-1', 'cat /etc/rancher/k3s/config.yaml')).text).not.toMatch(/^server:/m)
-    isDone(await play(both, 'status', '-e', 'strict=true'))
+    expectSuccess(await play(both, 'status', '-e', 'strict=true'))
   })
 })
 
@@ -102,7 +104,7 @@ WantedBy=multi-user.target
     expect(await k3s.sh('agent-1', 'systemctl daemon-reload; systemctl enable --now k3s-node')).toMatchObject(
       { code: 0 },
     )
-    isDone(await play(inventoryOf(), 'cluster'))
+    expectSuccess(await play(inventoryOf(), 'cluster'))
     const units = await k3s.sh('agent-1', 'systemctl is-active k3s-agent k3s-node; ls /etc/systemd/system')
     expect(units.text).toMatch(/^active\ninactive\n/)
     expect(units.text).not.toContain('k3s-node')
@@ -113,14 +115,14 @@ WantedBy=multi-user.target
 
 describe('a join that cannot succeed fails fast', () => {
   it('when nothing answers at api_endpoint', async () => {
-    const unserved = `${k3s.address('server-1').replace(/\d+$/, '')}250`
+    const unusedAddress = `${k3s.address('server-1').replace(/\d+$/, '')}250`
     const inventory = inventoryOf(
       { agents: ['agent-1', 'server-2'] },
-      { api_endpoint: unserved, k3s_endpoint_timeout: 3 },
+      { api_endpoint: unusedAddress, k3s_endpoint_timeout: 3 },
     )
     const failed = await timed(play(inventory, 'cluster', '--limit', 'server-2'))
     expect(failed.text).toMatch(
-      new RegExp(`nothing answers at ${unserved}:6443.*its k3s was not started.*api_endpoint`, 's'),
+      new RegExp(`nothing answers at ${unusedAddress}:6443.*its k3s was not started.*api_endpoint`, 's'),
     )
     expect(failed.seconds).toBeLessThan(60)
     expect((await k3s.sh('server-2', 'systemctl is-active k3s-agent')).text).toBe('inactive\n')
@@ -139,13 +141,13 @@ describe('a join that cannot succeed fails fast', () => {
     // Reset the host first, or its running agent would register the node again.
     await lab.fresh('agent-1')
     await k3s.kubectl('server-1', 'delete node agent-1')
-    const wrong = { agent_config_yaml: 'token: K10000::node:wrong\n' }
-    const failed = await timed(play(inventoryOf({}, wrong), 'cluster'))
+    const wrongTokenVars = { agent_config_yaml: 'token: K10000::node:wrong\n' }
+    const failed = await timed(play(inventoryOf({}, wrongTokenVars), 'cluster'))
     expect(failed.text).toMatch(
       /could not (re)?start k3s-agent\.service because it.*likely: the cluster rejects the token/s,
     )
     expect(failed.seconds).toBeLessThan(90)
     const repaired = await play(inventoryOf(), 'cluster')
-    isDone(repaired)
+    expectSuccess(repaired)
   })
 })

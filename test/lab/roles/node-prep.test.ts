@@ -5,14 +5,14 @@ import { stringify } from 'yaml'
 import { type K3sHosts, k3sHosts } from '../k3s/hosts.js'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { changes, failures, type Played, play } from './play.js'
+import { changes, failures, type PlayResult, play } from './play.js'
 
 const nodes = ['agent-1', 'agent-2']
 let lab: Lab
 let k3s: K3sHosts
 
 /** Runs node_prep on a host, with variables that simulate hardware or an OS that the lab does not have. */
-const prepares = (name: string, vars: Record<string, unknown>): Promise<Played> => {
+const runNodePrep = (name: string, vars: Record<string, unknown>): Promise<PlayResult> => {
   const path = join(lab.dir, `node-prep-${name}.yaml`)
   const tasks = [{ include_role: { name: 'node_prep' }, vars }]
   writeFileSync(
@@ -21,10 +21,10 @@ const prepares = (name: string, vars: Record<string, unknown>): Promise<Played> 
   )
   return play(lab.inventoryPath, path)
 }
-const bootOf = async (name: string): Promise<string> =>
+const readBootId = async (name: string): Promise<string> =>
   (await k3s.sh(name, 'cat /proc/sys/kernel/random/boot_id')).text.trim()
 /** Returns the number of reboots in a run. */
-const reboots = ({ events }: Played): number =>
+const countReboots = ({ events }: PlayResult): number =>
   events.filter(
     (event) =>
       event.type === 'host_finished' && event.task.module === 'reboot' && event.result.status === 'changed',
@@ -40,30 +40,33 @@ afterAll(() => Promise.all(nodes.map((name) => lab.fresh(name))))
 it('reboots a Raspberry Pi only once after changing cmdline.txt, even if the change has no effect', async () => {
   const file = '/boot/firmware/cmdline.txt'
   k3s.write('agent-1', file, 'console=tty1 root=PARTUUID=1 rootwait\n', 0o644)
-  const before = await bootOf('agent-1')
+  const before = await readBootId('agent-1')
   // Simulate firmware that honours the file, and firmware that ignores it.
-  const heeds = { node_prep_is_pi: true, node_prep_has_memory_cgroup: `<%= facts.boot_id !== '${before}' %>` }
-  const ignores = {
+  const honouringFirmware = {
+    node_prep_is_pi: true,
+    node_prep_has_memory_cgroup: `<%= facts.boot_id !== '${before}' %>`,
+  }
+  const ignoringFirmware = {
     node_prep_is_pi: true,
     node_prep_has_memory_cgroup: false,
     node_prep_cmdline_enables_memory: `<%= facts.boot_id !== '${before}' %>`,
   }
-  const prepared = await prepares('agent-1', heeds)
+  const prepared = await runNodePrep('agent-1', honouringFirmware)
   expect(failures(prepared)).toBe('')
-  expect([reboots(prepared), (await bootOf('agent-1')) === before]).toEqual([1, false])
+  expect([countReboots(prepared), (await readBootId('agent-1')) === before]).toEqual([1, false])
   expect((await k3s.sh('agent-1', `cat ${file}`)).text).toBe(
     'console=tty1 root=PARTUUID=1 rootwait cgroup_memory=1 cgroup_enable=memory\n',
   )
   expect((await k3s.sh('agent-1', 'cat /etc/rancher/k3s/.tsplay-host')).text).toMatch(
     /^boot \S+cmdline\.txt [0-9a-f]{64}$/m,
   )
-  const again = await prepares('agent-1', heeds)
+  const again = await runNodePrep('agent-1', honouringFirmware)
   expect([failures(again), changes(again)]).toEqual(['', { 'agent-1': 0 }])
-  const useless = await prepares('agent-1', ignores)
-  expect(failures(useless)).toMatch(
+  const ineffectiveRun = await runNodePrep('agent-1', ignoringFirmware)
+  expect(failures(ineffectiveRun)).toMatch(
     /does not account for memory, though it was started with: .*rpi-eeprom-update/,
   )
-  expect(reboots(useless)).toBe(0)
+  expect(countReboots(ineffectiveRun)).toBe(0)
 })
 
 it('disables nm-cloud-setup on an old RHEL and reboots once', async () => {
@@ -77,18 +80,18 @@ it('disables nm-cloud-setup on an old RHEL and reboots once', async () => {
   )
   await k3s.sh('agent-2', 'systemctl enable --now nm-cloud-setup.service nm-cloud-setup.timer')
   const rhel = (version: string) => ({ family: 'redhat', id: 'rocky', version, major: '8' })
-  const newer = await prepares('agent-2', { node_prep_os: rhel('8.10') })
-  expect([failures(newer), reboots(newer)]).toEqual(['', 0])
-  const before = await bootOf('agent-2')
-  const prepared = await prepares('agent-2', { node_prep_os: rhel('8.3') })
+  const newer = await runNodePrep('agent-2', { node_prep_os: rhel('8.10') })
+  expect([failures(newer), countReboots(newer)]).toEqual(['', 0])
+  const before = await readBootId('agent-2')
+  const prepared = await runNodePrep('agent-2', { node_prep_os: rhel('8.3') })
   expect(failures(prepared)).toBe('')
-  expect([reboots(prepared), (await bootOf('agent-2')) === before]).toEqual([1, false])
+  expect([countReboots(prepared), (await readBootId('agent-2')) === before]).toEqual([1, false])
   const enabled = await k3s.sh('agent-2', 'systemctl is-enabled nm-cloud-setup.service nm-cloud-setup.timer')
   expect(enabled.text).toBe('disabled\ndisabled\n')
   expect((await k3s.sh('agent-2', 'grep ^unit /etc/rancher/k3s/.tsplay-host')).text).toBe(
     'unit nm-cloud-setup.service\nunit nm-cloud-setup.timer\n',
   )
-  const again = await prepares('agent-2', { node_prep_os: rhel('8.3') })
+  const again = await runNodePrep('agent-2', { node_prep_os: rhel('8.3') })
   expect([failures(again), changes(again)]).toEqual(['', { 'agent-2': 0 }])
 })
 
@@ -104,12 +107,12 @@ it('turns swap off on request', async () => {
 for name in swaps meminfo; do mount --bind /root/$name /proc/$name; done
 echo '/dev/sdz none swap sw 0 0' >>/etc/fstab`,
   )
-  const wished = { node_prep_swap_off: true }
-  expect(failures(await prepares('agent-2', {}))).toBe('')
+  const swapOffVars = { node_prep_swap_off: true }
+  expect(failures(await runNodePrep('agent-2', {}))).toBe('')
   expect((await k3s.sh('agent-2', 'cat /root/off')).code).not.toBe(0)
-  expect(failures(await prepares('agent-2', wished))).toBe('')
+  expect(failures(await runNodePrep('agent-2', swapOffVars))).toBe('')
   expect((await k3s.sh('agent-2', 'cat /root/off; grep sdz /etc/fstab')).text).toBe(
     '-a\n# /dev/sdz none swap sw 0 0\n',
   )
-  expect(changes(await prepares('agent-2', wished))).toEqual({ 'agent-2': 0 })
+  expect(changes(await runNodePrep('agent-2', swapOffVars))).toEqual({ 'agent-2': 0 })
 })

@@ -17,7 +17,7 @@ const inventory = (): string => {
   return writeInventory(lab, 'openrc', one)
 }
 /** Writes a playbook that runs the tasks with OpenRC, which is installed alongside the host's systemd. */
-const partsOf = (...tasks: object[]): string => {
+const playbookWith = (...tasks: object[]): string => {
   const path = join(lab.dir, 'openrc-playbook.yaml')
   const module_defaults = { service: { use: 'openrc' } }
   const one = {
@@ -61,7 +61,7 @@ describe('an upgrade of a server with SQLite, under OpenRC', () => {
       block: [{ include_role: { name: 'k3s_upgrade', tasks_from: 'database' } }],
       rescue: [{ include_role: { name: 'k3s_service', tasks_from: 'failed' } }],
     }
-    const failed = await play(inventory(), partsOf(copy))
+    const failed = await play(inventory(), playbookWith(copy))
     expect(failures(failed)).toMatch(
       /Report the failure on server-1: non-zero return code: .*No space left on device/,
     )

@@ -4,7 +4,7 @@ import { pem } from '../../unit/roles/adoption/installation.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { changes, failures, type Played, play, readInventory, root, writeInventory } from './play.js'
+import { changes, failures, type PlayResult, play, readInventory, root, writeInventory } from './play.js'
 
 const lab = openLab(ourLabDir())
 const k3s = k3sHosts(lab)
@@ -60,21 +60,21 @@ const optionsOf = (host: string): Record<string, string[]> => ({
 })
 const playbooks = Object.keys(optionsOf(''))
 /** The playbooks that never touch an agent, or only one that is a node of the cluster. */
-const ofServers = ['backup', 'kubeconfig', 'secrets-encryption', 'snapshots', 'verify', 'remove-node']
+const serverPlaybooks = ['backup', 'kubeconfig', 'secrets-encryption', 'snapshots', 'verify', 'remove-node']
 const onlyK3s = ['secrets-encryption', 'snapshots', 'start', 'stop', 'token']
 
 async function expectRefusal(
   inventory: string,
   playbook: string,
   reasons: Record<string, RegExp>,
-): Promise<Played> {
+): Promise<PlayResult> {
   const run = await play(inventory, playbook, ...(optionsOf(Object.keys(reasons)[0]!)[playbook] ?? []))
   expect(run.code, run.output.slice(-1500)).toBe(2)
   for (const reason of Object.values(reasons)) expect(failures(run)).toMatch(reason)
   return run
 }
 
-const unchanged = (run: Played) => expect(Object.values(changes(run)).filter(Boolean)).toEqual([])
+const expectNoChanges = (run: PlayResult) => expect(Object.values(changes(run)).filter(Boolean)).toEqual([])
 
 afterAll(() => Promise.all(hosts.map((name) => lab.fresh(name))))
 
@@ -105,21 +105,23 @@ describe('with k3s', () => {
   })
 
   it.each(playbooks)('%s.yaml refuses a foreign or unreadable server', async (playbook) => {
-    unchanged(
+    expectNoChanges(
       await expectRefusal(inventoryOf(['server-1', ...names], ['agent-1', 'successor']), playbook, foreign),
     )
   })
 
-  it.each([...playbooks.filter((name) => !ofServers.includes(name) && name !== 'replace')])(
+  it.each([...playbooks.filter((name) => !serverPlaybooks.includes(name) && name !== 'replace')])(
     '%s.yaml refuses a foreign or unreadable agent',
     async (playbook) => {
-      unchanged(await expectRefusal(inventoryOf(['server-1'], ['agent-1', ...names]), playbook, foreign))
+      expectNoChanges(
+        await expectRefusal(inventoryOf(['server-1'], ['agent-1', ...names]), playbook, foreign),
+      )
     },
   )
 
   it.each(names)('replace.yaml refuses %s as a successor', async (name) => {
     const reason = { [name]: foreign[name as keyof typeof foreign] }
-    unchanged(await expectRefusal(inventoryOf(['server-1'], ['agent-1', name]), 'replace', reason))
+    expectNoChanges(await expectRefusal(inventoryOf(['server-1'], ['agent-1', name]), 'replace', reason))
   })
 
   it('prepare.yaml refuses each foreign or unreadable host separately', async () => {
@@ -175,8 +177,8 @@ describe('with k3s', () => {
     ).toBe('')
     const moved = await fingerprints(['agent-1'])
     const reason = { 'agent-1': /agent-1 belongs to another cluster/ }
-    unchanged(await expectRefusal(inventoryOf(['server-1'], ['agent-1']), 'remove-node', reason))
-    unchanged(
+    expectNoChanges(await expectRefusal(inventoryOf(['server-1'], ['agent-1']), 'remove-node', reason))
+    expectNoChanges(
       await expectRefusal(
         inventoryOf(['server-1'], ['agent-1'], { cluster_pool_sizes: { agent: 0 } }),
         'scale',
@@ -188,11 +190,11 @@ describe('with k3s', () => {
 
   it('reset.yaml lists each cluster before asking for confirmation, then wipes them all', async () => {
     const inventory = inventoryOf(['server-1', 'server-2'], ['agent-1', 'agent-2'])
-    const asked = await play(inventory, 'reset', '-e', 'confirm=no')
-    expect(asked.output).toMatch(
+    const unconfirmed = await play(inventory, 'reset', '-e', 'confirm=no')
+    expect(unconfirmed.output).toMatch(
       /2 different clusters.*CA \w{12}: server-1.*CA \w{12}: server-2, agent-1.*no cluster: agent-2/s,
     )
-    unchanged(asked)
+    expectNoChanges(unconfirmed)
     expect(failures(await play(inventory, 'reset', '-e', 'confirm=yes'))).toBe('')
     for (const name of ['server-1', 'server-2'])
       expect((await k3s.sh(name, 'ls /var/lib/rancher/k3s/server')).code).not.toBe(0)
@@ -214,7 +216,7 @@ describe('with kubeadm', () => {
     airgap_dir: undefined,
     token: undefined,
   }
-  const ofKubeadm = playbooks.filter((name) => !onlyK3s.includes(name))
+  const kubeadmPlaybooks = playbooks.filter((name) => !onlyK3s.includes(name))
 
   beforeAll(async () => {
     await Promise.all(hosts.map((name) => lab.fresh(name)))
@@ -230,8 +232,8 @@ describe('with kubeadm', () => {
     await k3s.install('server-3', 'server', '')
   })
 
-  it.each(ofKubeadm)('%s.yaml refuses a foreign or unreadable server', async (playbook) => {
-    unchanged(
+  it.each(kubeadmPlaybooks)('%s.yaml refuses a foreign or unreadable server', async (playbook) => {
+    expectNoChanges(
       await expectRefusal(
         inventoryOf(['server-1', ...names], ['agent-1', 'successor'], vars),
         playbook,
@@ -240,10 +242,10 @@ describe('with kubeadm', () => {
     )
   })
 
-  it.each(ofKubeadm.filter((name) => ![...ofServers, 'scale', 'replace'].includes(name)))(
+  it.each(kubeadmPlaybooks.filter((name) => ![...serverPlaybooks, 'scale', 'replace'].includes(name)))(
     '%s.yaml refuses a foreign or unreadable agent',
     async (playbook) => {
-      unchanged(
+      expectNoChanges(
         await expectRefusal(inventoryOf(['server-1'], ['agent-1', ...names], vars), playbook, foreign),
       )
     },

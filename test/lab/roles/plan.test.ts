@@ -4,12 +4,12 @@ import { leftovers } from '../../real/leftovers.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { failures, type Played, play, readInventory, writeInventory } from './play.js'
+import { failures, type PlayResult, play, readInventory, writeInventory } from './play.js'
 
 const lab = openLab(ourLabDir())
 const hosts = ['server-1', 'agent-1', 'agent-2']
 const sh = async (host: string, script: string) => (await k3sHosts(lab).sh(host, script)).text.trim()
-const freshHosts = () => Promise.all(hosts.map((host) => lab.fresh(host)))
+const resetHosts = () => Promise.all(hosts.map((host) => lab.fresh(host)))
 
 const inventory = readInventory(lab)
 const { vars, children } = inventory.k3s_cluster
@@ -17,22 +17,22 @@ children.server.hosts = { 'server-1': children.server.hosts['server-1']! }
 const [first, second] = [children.agent.hosts['agent-1']!, children.agent.hosts['agent-2']!]
 vars.cluster_agents_at_once = 2
 
-async function run(playbook: string, ...args: string[]): Promise<Played> {
+async function run(playbook: string, ...args: string[]): Promise<PlayResult> {
   const played = await play(writeInventory(lab, 'plan', inventory), playbook, ...args)
   expect(failures(played)).toBe('')
   return played
 }
 
-const summaryOf = ({ events }: Played) =>
+const summaryOf = ({ events }: PlayResult) =>
   events.find((event) => event.type === 'run_finished')!.summaries![0]!
-const stepsOf = (played: Played): string[] =>
+const stepsOf = (played: PlayResult): string[] =>
   (summaryOf(played).data as Plan).steps.map(({ action, nodes }) => `${action} ${nodes.join(' ')}`)
 
 /** Returns the PID of k3s on each host. */
 const processes = () => Promise.all(hosts.map((host) => sh(host, 'systemctl show -P MainPID k3s k3s-agent')))
 
-beforeAll(freshHosts)
-afterAll(freshHosts)
+beforeAll(resetHosts)
+afterAll(resetHosts)
 
 it('plans a new cluster, and prints the kubectl commands after creating it', async () => {
   await sh('agent-2', 'echo mine >/usr/local/bin/k3s-killall.sh')
@@ -122,9 +122,11 @@ it('--diff shows config.yaml, with the token masked', async () => {
 })
 
 it('plans removals, and reset needs no confirmation in check mode', async () => {
-  const leaves = (nodes: string) => [`drain ${nodes}`, `leave ${nodes}`, `wipe ${nodes}`]
-  expect(stepsOf(await run('remove-node', '--check', '-e', 'node=agent-1'))).toEqual(leaves('agent-1'))
-  expect(stepsOf(await run('scale', '--check', '-e', 'pool=agent replicas=1'))).toEqual(leaves('agent-2'))
+  const removalSteps = (nodes: string) => [`drain ${nodes}`, `leave ${nodes}`, `wipe ${nodes}`]
+  expect(stepsOf(await run('remove-node', '--check', '-e', 'node=agent-1'))).toEqual(removalSteps('agent-1'))
+  expect(stepsOf(await run('scale', '--check', '-e', 'pool=agent replicas=1'))).toEqual(
+    removalSteps('agent-2'),
+  )
   expect(stepsOf(await run('reset', '--check'))).toEqual([`wipe ${hosts.join(' ')}`])
 })
 

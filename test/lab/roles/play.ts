@@ -17,7 +17,7 @@ export const root = fileURLToPath(new URL('../../..', import.meta.url))
 deferIncludes(inject('includes'))
 
 /** The result of a playbook run. */
-export interface Played {
+export interface PlayResult {
   code: number
   /** The combined stdout and stderr. */
   output: string
@@ -47,7 +47,7 @@ export const writeInventory = (lab: Lab, name: string, inventory: ClusterInvento
 }
 
 /** Hooks for observing and interrupting a run. */
-export interface Watching {
+export interface RunHooks {
   /** Called for each event as it happens. */
   onEvent?: (event: RunEvent) => void
   /** `stop` simulates the first Ctrl-C and `abort` the second. */
@@ -56,7 +56,7 @@ export interface Watching {
 }
 
 /** The timeout of a run. It aborts the run like a second Ctrl-C, with the same exit code. */
-const boundMs = 280_000
+const runTimeoutMs = 280_000
 
 /**
  * Runs a shipped playbook by name, or any playbook by absolute path. It behaves like the CLI but runs in this process, which
@@ -66,12 +66,12 @@ export const playWatched = async (
   inventory: string,
   playbook: string,
   args: readonly string[],
-  { onEvent, stop, abort }: Watching = {},
-): Promise<Played> => {
+  { onEvent, stop, abort }: RunHooks = {},
+): Promise<PlayResult> => {
   const path = playbook.startsWith('/') ? playbook : `playbooks/${playbook}.yaml`
   const events: RunEvent[] = []
   let output = ''
-  const told = (text: string): void => {
+  const onOutput = (text: string): void => {
     output += text
     for (const line of text.split('\n').filter((each) => each.startsWith('{'))) {
       const event = JSON.parse(line) as RunEvent
@@ -79,19 +79,20 @@ export const playWatched = async (
       onEvent?.(event)
     }
   }
-  const bound = AbortSignal.timeout(boundMs)
-  const either = (signal: AbortSignal | undefined) => AbortSignal.any(signal ? [bound, signal] : [bound])
+  const timeoutSignal = AbortSignal.timeout(runTimeoutMs)
+  const withTimeout = (signal: AbortSignal | undefined) =>
+    AbortSignal.any(signal ? [timeoutSignal, signal] : [timeoutSignal])
   let code: number
   try {
     code = await runApp(parseOptions(['-i', inventory, path, '--output', 'jsonl', ...args]), {
-      stdout: { write: told },
+      stdout: { write: onOutput },
       stderr: { write: (text) => (output += text) },
       colour: false,
       cwd: root,
       files: filesOfRun(),
       interrupt: () => undefined,
-      stop: either(stop),
-      abort: either(abort),
+      stop: withTimeout(stop),
+      abort: withTimeout(abort),
     })
   } catch (error) {
     output += String(error)
@@ -102,15 +103,15 @@ export const playWatched = async (
 }
 
 /** Runs a playbook without hooks. Never rejects. */
-export const play = (inventory: string, playbook: string, ...args: string[]): Promise<Played> =>
+export const play = (inventory: string, playbook: string, ...args: string[]): Promise<PlayResult> =>
   playWatched(inventory, playbook, args)
 
 /** Returns the number of changes on each host. */
-export const changes = ({ stats }: Played): Record<string, number> =>
+export const changes = ({ stats }: PlayResult): Record<string, number> =>
   Object.fromEntries(Object.entries(stats).map(([host, counted]) => [host, counted.changed]))
 
 /** Returns the distinct names of the tasks that changed something. */
-export const changedTasks = ({ events }: Played): string[] => [
+export const changedTasks = ({ events }: PlayResult): string[] => [
   ...new Set(
     events.flatMap((event) =>
       event.type === 'host_finished' && event.result.status === 'changed' ? [event.task.name] : [],
@@ -119,7 +120,7 @@ export const changedTasks = ({ events }: Played): string[] => [
 ]
 
 /** Describes the failures of a run for an assertion message, or returns '' if there are none. Skips ignored errors. */
-export const failures = ({ events, output, code }: Played): string =>
+export const failures = ({ events, output, code }: PlayResult): string =>
   events
     .flatMap((event) =>
       event.type === 'host_finished' &&

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { watchDisks } from './disks.js'
-import { changes, failures, type Played, play, readInventory, writeInventory } from './play.js'
+import { changes, failures, type PlayResult, play, readInventory, writeInventory } from './play.js'
 
 const nodes = ['server-1', 'server-2', 'server-3', 'agent-1', 'agent-2']
 let lab: Lab
@@ -18,7 +18,7 @@ const inventoryWith = (vars: Record<string, unknown>, without: readonly string[]
   return writeInventory(lab, 'preflight', inventory)
 }
 /** Returns the failure messages by host. */
-const refusals = ({ events }: Played): Record<string, string> =>
+const refusals = ({ events }: PlayResult): Record<string, string> =>
   Object.fromEntries(
     events.flatMap((event) =>
       event.type === 'host_finished' && event.result.status === 'failed'
@@ -36,9 +36,9 @@ afterAll(async () => {
 
 it('passes on fresh hosts and changes nothing', async () => {
   const touched = await watchDisks(lab, nodes)
-  const looked = await play(inventoryWith({}), 'preflight')
-  expect(failures(looked)).toBe('')
-  expect(changes(looked)).toEqual(Object.fromEntries(nodes.map((name) => [name, 0])))
+  const checked = await play(inventoryWith({}), 'preflight')
+  expect(failures(checked)).toBe('')
+  expect(changes(checked)).toEqual(Object.fromEntries(nodes.map((name) => [name, 0])))
   expect(await touched()).toEqual([])
 })
 
@@ -125,16 +125,16 @@ it('reports each unsuitable host with its reasons, and changes no host', async (
   const touched = await watchDisks(lab, nodes)
   const refused = await play(inventoryWith({}), 'cluster')
   expect(refused.code).toBe(2)
-  const told = refusals(refused)
-  expect(told['server-2']).toContain("hostname: 'server-1' is also the name of server-1")
-  expect(told['server-3']).toMatch(/ports: k3s needs port 6443\/tcp, but \S+ uses it/)
-  expect(told['server-1']).not.toContain('clock:')
-  expect(told['server-1']).toMatch(/reach: \S+ does not answer on port 10250/)
-  expect(told['agent-1']).toMatch(/clock: [89]\d s ahead of the other hosts/)
-  expect(told['agent-2']).toContain('route: no default route')
-  for (const left of [...leftovers, '/sys/class/net/cni0'])
-    expect(told['agent-2']).toContain(`leftovers: ${left} belongs to another cluster`)
-  expect(told['agent-2']).toContain('identity: server-1 has the same machine-id')
+  const problems = refusals(refused)
+  expect(problems['server-2']).toContain("hostname: 'server-1' is also the name of server-1")
+  expect(problems['server-3']).toMatch(/ports: k3s needs port 6443\/tcp, but \S+ uses it/)
+  expect(problems['server-1']).not.toContain('clock:')
+  expect(problems['server-1']).toMatch(/reach: \S+ does not answer on port 10250/)
+  expect(problems['agent-1']).toMatch(/clock: [89]\d s ahead of the other hosts/)
+  expect(problems['agent-2']).toContain('route: no default route')
+  for (const leftover of [...leftovers, '/sys/class/net/cni0'])
+    expect(problems['agent-2']).toContain(`leftovers: ${leftover} belongs to another cluster`)
+  expect(problems['agent-2']).toContain('identity: server-1 has the same machine-id')
   expect(Object.values(changes(refused))).toEqual([0, 0, 0, 0, 0])
   expect(await touched()).toEqual([])
 
@@ -146,8 +146,8 @@ it('reports each unsuitable host with its reasons, and changes no host', async (
 })
 
 it('uses the inventory addresses if several nodes share a default-route address', async () => {
-  const two = ['server-1', 'agent-1']
-  await Promise.all(two.map((name) => lab.fresh(name)))
+  const clusterNodes = ['server-1', 'agent-1']
+  await Promise.all(clusterNodes.map((name) => lab.fresh(name)))
   const nat = [
     'ip link add nat0 type veth peer name natp',
     'ip link set nat0 up',
@@ -155,11 +155,11 @@ it('uses the inventory addresses if several nodes share a default-route address'
     'ip addr add 10.0.2.15/24 dev nat0',
     'ip route replace default via 10.0.2.2 dev nat0',
   ]
-  await Promise.all(two.map((name) => lab.exec(name, `sudo sh -c '${nat.join(' && ')}'`)))
-  const others = nodes.filter((name) => !two.includes(name))
-  const made = await play(inventoryWith({}, others), 'cluster')
-  expect(failures(made)).toBe('')
-  for (const name of two) {
+  await Promise.all(clusterNodes.map((name) => lab.exec(name, `sudo sh -c '${nat.join(' && ')}'`)))
+  const others = nodes.filter((name) => !clusterNodes.includes(name))
+  const installed = await play(inventoryWith({}, others), 'cluster')
+  expect(failures(installed)).toBe('')
+  for (const name of clusterNodes) {
     const config = (await lab.exec(name, 'sudo cat /etc/rancher/k3s/config.yaml')).stdout
     const { address } = lab.hosts.find((host) => host.name === name)!
     expect(config).toContain(`node-ip: ${address}\nflannel-iface: host0\n`)

@@ -14,15 +14,15 @@ describe.each([
 ] as const)('the inventory %s', (name, steps) => {
   const lab = openLab(ourLabDir())
   const cluster = new Cluster(lab, name, { root, program }, ['v1.34.2+k3s1', 'v1.35.0+k3s1'])
-  const freshHosts = () =>
+  const resetHosts = () =>
     Promise.all([...new Set([...cluster.hosts, 'agent-2'])].map((host) => lab.fresh(host)))
 
   beforeAll(async () => {
-    await freshHosts()
+    await resetHosts()
     await cluster.configure()
     return cluster.serve()
   })
-  afterAll(freshHosts)
+  afterAll(resetHosts)
 
   it.each(steps)('passes the step %s', (step) => runStep(cluster, step))
 })

@@ -6,31 +6,31 @@ import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'
 import { waitFor } from '../run.js'
 import { watchDisks } from './disks.js'
-import { changes, failures, type Played, play } from './play.js'
+import { changes, failures, type PlayResult, play } from './play.js'
 
 const nodes = ['server-1', 'server-2', 'server-3', 'agent-1', 'agent-2']
 let lab: Lab
 
-const kubectl = async (words: string, on = 'server-2'): Promise<string> =>
-  (await lab.exec(on, `sudo k3s kubectl ${words}`)).stdout.trim()
-const cluster = async (on = 'server-2'): Promise<string[]> =>
-  (await kubectl('get nodes --no-headers', on))
+const kubectl = async (words: string, server = 'server-2'): Promise<string> =>
+  (await lab.exec(server, `sudo k3s kubectl ${words}`)).stdout.trim()
+const nodeStatuses = async (server = 'server-2'): Promise<string[]> =>
+  (await kubectl('get nodes --no-headers', server))
     .split('\n')
     .map((line) => line.split(/\s+/).slice(0, 2).join(' '))
-const becomes = async (line: string): Promise<void> => {
-  expect(await waitFor(async () => (await cluster()).includes(line), 30_000, 300), line).toBe(true)
+const waitForNodeStatus = async (line: string): Promise<void> => {
+  expect(await waitFor(async () => (await nodeStatuses()).includes(line), 30_000, 300), line).toBe(true)
 }
 const remove = (node: string, ...args: string[]) =>
   play(lab.inventoryPath, 'remove-node', '-e', `node=${node}`, ...args)
 /** What went wrong; a server that could not be asked is no failure. */
-const wrong = (run: Played): string => (run.code === 0 ? '' : failures(run))
+const errorsOf = (run: PlayResult): string => (run.code === 0 ? '' : failures(run))
 const started = async (name: string): Promise<string> =>
   (await lab.exec(name, 'systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent | tr "\\n" " "'))
     .stdout
 
 const addressOf = (name: string): string => lab.hosts.find((host) => host.name === name)!.address
 /** Whom the firewall of a host lets in, of all nodes. */
-const letIn = async (name: string): Promise<string[]> => {
+const allowedNodes = async (name: string): Promise<string[]> => {
   const { stdout } = await lab.exec(name, 'sudo ufw status')
   const sources = new Set(stdout.split(/\s+/))
   return nodes.filter((node) => sources.has(addressOf(node)))
@@ -54,7 +54,7 @@ spec: { minAvailable: 1, selector: { matchLabels: { app: pinned } } }
 `
 
 /** Starts the removal of agent-2, waits until its node is cordoned, and ends the run at once. */
-const interrupted = async (signal: 'SIGINT' | 'SIGKILL'): Promise<number | null> => {
+const runInterrupted = async (signal: 'SIGINT' | 'SIGKILL'): Promise<number | null> => {
   const words = [
     '-i',
     lab.inventoryPath,
@@ -68,14 +68,14 @@ const interrupted = async (signal: 'SIGINT' | 'SIGKILL'): Promise<number | null>
     cwd: fileURLToPath(new URL('../../..', import.meta.url)),
     stdio: ['ignore', 'ignore', 'pipe'],
   })
-  let told = ''
-  child.stderr.on('data', (text: Buffer) => (told += text))
+  let stderr = ''
+  child.stderr.on('data', (text: Buffer) => (stderr += text))
   const ended = new Promise<number | null>((resolve) => child.on('close', resolve))
-  await becomes('agent-2 Ready,SchedulingDisabled')
+  await waitForNodeStatus('agent-2 Ready,SchedulingDisabled')
   child.kill(signal)
   if (signal === 'SIGKILL') return ended
   // Two signals at once are one.
-  expect(await waitFor(() => told.includes('interrupted: '), 60_000), told).toBe(true)
+  expect(await waitFor(() => stderr.includes('interrupted: '), 60_000), stderr).toBe(true)
   child.kill('SIGINT')
   return ended
 }
@@ -113,45 +113,50 @@ describe('removing an agent', () => {
     const kept = await remove('agent-2', '-e', 'cluster_drain_timeout=2')
     expect(kept.code).toBe(2)
     expect(failures(kept)).toMatch(/still work: agent-2 [\s\S]*PodDisruptionBudget \S+ of pod default\//)
-    expect(await cluster()).toContain('agent-2 Ready')
+    expect(await nodeStatuses()).toContain('agent-2 Ready')
     expect(await lab.exec('agent-2', 'systemctl is-active k3s-agent')).toMatchObject({ code: 0 })
   })
 
   it('uncordons the node if the run is interrupted or killed', async () => {
-    expect(await interrupted('SIGINT')).toBe(130)
-    await becomes('agent-2 Ready')
-    await interrupted('SIGKILL')
-    await becomes('agent-2 Ready')
+    expect(await runInterrupted('SIGINT')).toBe(130)
+    await waitForNodeStatus('agent-2 Ready')
+    await runInterrupted('SIGKILL')
+    await waitForNodeStatus('agent-2 Ready')
   })
 
   it('uncordons only the nodes that an interrupted removal left cordoned', async () => {
     await kubectl('label node agent-2 --overwrite tsplay.dev/cordoned=removal')
     for (const name of ['agent-1', 'agent-2']) await kubectl(`cordon ${name}`)
-    expect(wrong(await play(lab.inventoryPath, 'scale'))).toBe('')
-    expect((await cluster()).slice(0, 2)).toEqual(['agent-1 Ready,SchedulingDisabled', 'agent-2 Ready'])
+    expect(errorsOf(await play(lab.inventoryPath, 'scale'))).toBe('')
+    expect((await nodeStatuses()).slice(0, 2)).toEqual(['agent-1 Ready,SchedulingDisabled', 'agent-2 Ready'])
     await kubectl('uncordon agent-1')
   })
 
   it('completes on a rerun after the host lost power', async () => {
     const first = remove('agent-2', '-e', 'cluster_drain_timeout=6')
-    await becomes('agent-2 Ready,SchedulingDisabled')
+    await waitForNodeStatus('agent-2 Ready,SchedulingDisabled')
     await lab.cut('agent-2')
     await first
     const second = await remove('agent-2')
-    expect(wrong(second)).toBe('')
+    expect(errorsOf(second)).toBe('')
     expect(second.output).toMatch(
       /still installed on the host of agent-2\. When that host starts again, it joins the cluster again/,
     )
-    expect(await cluster()).toEqual(['agent-1 Ready', 'server-1 Ready', 'server-2 Ready', 'server-3 Ready'])
+    expect(await nodeStatuses()).toEqual([
+      'agent-1 Ready',
+      'server-1 Ready',
+      'server-2 Ready',
+      'server-3 Ready',
+    ])
     expect(await kubectl('get secrets -n kube-system')).not.toContain('agent-2.node-password')
-    expect(await letIn('agent-1')).toEqual(['server-1', 'server-2', 'server-3'])
+    expect(await allowedNodes('agent-1')).toEqual(['server-1', 'server-2', 'server-3'])
   })
 })
 
 describe('removing a server', () => {
   it('is refused if etcd would lose its quorum, and reports the member counts', async () => {
     await lab.cut('server-3')
-    await becomes('server-3 NotReady')
+    await waitForNodeStatus('server-3 NotReady')
     const written = await watchDisks(lab, ['server-1', 'server-2', 'agent-1'])
     const refused = await remove('server-2', '-e', 'force=true')
     expect(refused.code).toBe(2)
@@ -164,25 +169,28 @@ describe('removing a server', () => {
 
   it('succeeds if the host is unreachable', async () => {
     const removed = await remove('server-3')
-    expect(wrong(removed)).toBe('')
-    expect(await cluster()).toEqual(['agent-1 Ready', 'server-1 Ready', 'server-2 Ready'])
+    expect(errorsOf(removed)).toBe('')
+    expect(await nodeStatuses()).toEqual(['agent-1 Ready', 'server-1 Ready', 'server-2 Ready'])
   })
 
   it('keeps the other nodes running without a restart when the first server is removed', async () => {
     const before = [await started('server-2'), await started('agent-1')]
     const removed = await remove('server-1')
-    expect(wrong(removed)).toBe('')
-    expect(await cluster()).toEqual(['agent-1 Ready', 'server-2 Ready'])
+    expect(errorsOf(removed)).toBe('')
+    expect(await nodeStatuses()).toEqual(['agent-1 Ready', 'server-2 Ready'])
     expect((await lab.exec('server-1', 'ls /etc/rancher /usr/local/bin/k3s')).code).not.toBe(0)
     const config = (await lab.exec('agent-1', 'sudo cat /etc/rancher/k3s/config.yaml')).stdout
     expect(config).toContain(`server: https://${addressOf('server-2')}:6443`)
-    expect([await letIn('server-2'), await letIn('agent-1')]).toEqual([['agent-1'], ['server-2']])
+    expect([await allowedNodes('server-2'), await allowedNodes('agent-1')]).toEqual([
+      ['agent-1'],
+      ['server-2'],
+    ])
     expect([await started('server-2'), await started('agent-1')]).toEqual(before)
   })
 
   it('changes nothing on a second run', async () => {
     const again = await remove('server-1')
-    expect(wrong(again)).toBe('')
+    expect(errorsOf(again)).toBe('')
     expect(Math.max(...Object.values(changes(again)))).toBe(0)
   })
 
@@ -192,13 +200,13 @@ describe('removing a server', () => {
     expect(refused.code).toBe(2)
     expect(failures(refused)).toMatch(/last server.*reset\.yaml/)
     expect([Math.max(...Object.values(changes(refused))), await written()]).toEqual([0, []])
-    expect(await cluster()).toEqual(['agent-1 Ready', 'server-2 Ready'])
+    expect(await nodeStatuses()).toEqual(['agent-1 Ready', 'server-2 Ready'])
   })
 
   it('lets the former first server rejoin without creating a second cluster', async () => {
     const joined = await play(lab.inventoryPath, 'scale', '--limit', 'server-1,server-2,agent-1')
-    expect(wrong(joined)).toBe('')
-    expect(await cluster('server-1')).toEqual(['agent-1 Ready', 'server-1 Ready', 'server-2 Ready'])
-    expect(await cluster('server-2')).toEqual(await cluster('server-1'))
+    expect(errorsOf(joined)).toBe('')
+    expect(await nodeStatuses('server-1')).toEqual(['agent-1 Ready', 'server-1 Ready', 'server-2 Ready'])
+    expect(await nodeStatuses('server-2')).toEqual(await nodeStatuses('server-1'))
   })
 })

@@ -27,20 +27,20 @@ const inventory = (): string => {
 }
 
 /** Writes a playbook that runs parts of the role without its initial check, because the lab cannot delegate cgroups. */
-const partsOf = (...parts: object[]): string => {
-  const look = {
+const playbookWith = (...parts: object[]): string => {
+  const probeTask = {
     script: `${root}roles/k3s_rootless/files/probe.sh debian`,
     changed_when: false,
     register: 'k3s_rootless_probe',
   }
   const path = join(lab.dir, 'rootless-playbook.yaml')
-  const tasks = [look, ...parts]
+  const tasks = [probeTask, ...parts]
   writeFileSync(path, stringify([{ hosts: 'server', become: true, roles: ['k3s_cluster'], tasks }]))
   return path
 }
-const user = () => partsOf({ include_role: { name: 'k3s_rootless', tasks_from: 'user' } })
+const user = () => playbookWith({ include_role: { name: 'k3s_rootless', tasks_from: 'user' } })
 const service = () =>
-  partsOf(
+  playbookWith(
     { include_role: { name: 'k3s_binary' } },
     { include_role: { name: 'k3s_rootless', tasks_from: 'service' } },
   )
@@ -72,8 +72,8 @@ describe('rootless k3s', () => {
   })
 
   it('does the setup that requires root, and reports controllers that systemd does not delegate', async () => {
-    const made = await play(inventory(), user())
-    expect(failures(made)).toMatch(
+    const applied = await play(inventory(), user())
+    expect(failures(applied)).toMatch(
       /systemd does not delegate cpu, cpuset, memory, pids to debian yet.*reboot server-1/,
     )
     expect(await exec('cat /etc/subuid /etc/subgid')).toMatch(/^debian:\d+:65536\ndebian:\d+:65536$/)
@@ -88,8 +88,8 @@ describe('rootless k3s', () => {
   })
 
   it('runs as a user service that starts at boot', async () => {
-    const made = await play(inventory(), service())
-    expect(failures(made)).toBe('')
+    const applied = await play(inventory(), service())
+    expect(failures(applied)).toBe('')
     expect(await exec('KUBECONFIG=~/.kube/k3s.yaml k3s kubectl get nodes')).toMatch(/server-1 +Ready/)
     const ctl = 'XDG_RUNTIME_DIR=/run/user/$(id -u) systemctl --user'
     expect(await exec(`ps -o user= -p $(${ctl} show -P MainPID k3s-rootless)`)).toBe('debian')

@@ -7,11 +7,11 @@ import { type K3sHosts, k3sHosts } from '../k3s/hosts.js'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { watchDisks } from './disks.js'
-import { look } from './operations/status.js'
+import { readStatus } from './operations/status.js'
 import { type ClusterInventory, changes, failures, play, readInventory, writeInventory } from './play.js'
 
 const nodes = ['server-1', 'agent-1', 'agent-2', 'server-2']
-const none = Object.fromEntries(nodes.map((name) => [name, 0]))
+const noChanges = Object.fromEntries(nodes.map((name) => [name, 0]))
 let lab: Lab
 let k3s: K3sHosts
 let mirror: Server
@@ -88,12 +88,12 @@ spec:
     metadata: { labels: { app: busy } }
     spec: { containers: [{ name: a, image: a }] }
 `
-const freshHosts = () => Promise.all(nodes.map((name) => lab.fresh(name)))
+const resetHosts = () => Promise.all(nodes.map((name) => lab.fresh(name)))
 
 beforeAll(async () => {
   lab = openLab(ourLabDir())
   k3s = k3sHosts(lab)
-  await freshHosts()
+  await resetHosts()
   await putCrio()
   mirror = createServer((request, response) => {
     const path = normalize(decodeURIComponent(request.url ?? '/'))
@@ -107,19 +107,19 @@ beforeAll(async () => {
 })
 
 afterAll(async () => {
-  await freshHosts()
+  await resetHosts()
   await new Promise((resolve) => mirror.close(resolve))
 })
 
 describe('distribution runtimes', () => {
   it('pass in check mode before they are installed', async () => {
-    const foretold = await play(inventoryOf('v1.33.10+k3s1'), 'cluster', '--check')
-    expect(failures(foretold)).toBe('')
+    const checkRun = await play(inventoryOf('v1.33.10+k3s1'), 'cluster', '--check')
+    expect(failures(checkRun)).toBe('')
   })
 
   it('produce Ready nodes whose kubelet and runtime use the same cgroup driver', async () => {
-    const made = await play(inventoryOf('v1.33.10+k3s1'), 'cluster')
-    expect(failures(made)).toBe('')
+    const installed = await play(inventoryOf('v1.33.10+k3s1'), 'cluster')
+    expect(failures(installed)).toBe('')
     const { stdout } = await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')
     expect(stdout.match(/ Ready /g)).toHaveLength(4)
     const docker = await lab.exec('agent-1', "sudo docker info -f '{{.CgroupDriver}}'")
@@ -127,18 +127,18 @@ describe('distribution runtimes', () => {
     const containerd = await lab.exec('agent-2', 'sudo containerd config dump | grep SystemdCgroup')
     expect(containerd.stdout).toMatch(/SystemdCgroup = true/)
     expect((await lab.exec('server-2', 'crio status config')).stdout).toBe('cgroup_manager = "systemd"\n')
-    const own = await lab.exec('server-2', 'cat /etc/crio/crio.conf')
-    expect(own.stdout).toContain('cgroup_manager = "cgroupfs"')
-    expect(made.output).not.toContain('hunter22')
+    const crioConf = await lab.exec('server-2', 'cat /etc/crio/crio.conf')
+    expect(crioConf.stdout).toContain('cgroup_manager = "cgroupfs"')
+    expect(installed.output).not.toContain('hunter22')
     const secret = (await lab.exec('server-1', 'sudo cat /var/lib/rancher/k3s/server/token')).stdout.trim()
     expect(secret).toMatch(/^K10[0-9a-f]{64}::server:[0-9a-f]{32}$/)
-    expect(made.output).not.toContain(secret.slice(-32))
+    expect(installed.output).not.toContain(secret.slice(-32))
   })
 
   it('do not change on a second run', async () => {
     const again = await play(inventoryOf('v1.33.10+k3s1'), 'cluster')
     expect(failures(again)).toBe('')
-    expect(changes(again)).toEqual(none)
+    expect(changes(again)).toEqual(noChanges)
   })
 
   it('bypass the proxy for cluster addresses', async () => {
@@ -162,7 +162,7 @@ describe('distribution runtimes', () => {
       )
     const before = await started()
     const refused = await play(inventory, 'cluster', ...args)
-    expect([refused.code, changes(refused)]).toEqual([2, none])
+    expect([refused.code, changes(refused)]).toEqual([2, noChanges])
     expect(await touched()).toEqual([])
     expect(await started()).toEqual(before)
     return failures(refused)
@@ -179,11 +179,11 @@ describe('distribution runtimes', () => {
 
   it('refuse a runtime change while pods are running, before installing anything', async () => {
     const other = { 'server-1': { container_runtime: 'docker' }, 'agent-2': { container_runtime: 'k3s' } }
-    const said = await refusal(inventoryOf('v1.33.10+k3s1', {}, other))
-    expect(said).toMatch(
+    const message = await refusal(inventoryOf('v1.33.10+k3s1', {}, other))
+    expect(message).toMatch(
       /on server-1: the runtime would change from k3s's own containerd to docker while k3s runs/,
     )
-    expect(said).toMatch(
+    expect(message).toMatch(
       /on agent-2: the runtime would change from \S*containerd.sock to k3s's own containerd while/,
     )
     expect((await lab.exec('server-1', 'command -v docker')).stdout).toBe('')
@@ -242,19 +242,19 @@ describe('a download', () => {
     const written = ['registries.yaml', 'config.yaml.d/05-tsplay-host.yaml']
     const path = (name: string) => `/etc/rancher/k3s/${name}`
     const host = '# Kept by tsplay from the inventory.\\nprotect-kernel-defaults: true\\n'
-    const mine = 'mirrors: { mine: {} }'
+    const userRegistries = 'mirrors: { mine: {} }'
     await lab.exec('agent-2', `printf '${host}' | sudo tee ${path(written[1]!)}`)
-    await lab.exec('agent-1', `echo '${mine}' | sudo tee ${path(written[0]!)}`)
+    await lab.exec('agent-1', `echo '${userRegistries}' | sudo tee ${path(written[0]!)}`)
     const upgraded = await play(
       inventoryOf('v1.34.2+k3s1', {}, {}, { registries_config_yaml: null }),
       'cluster',
     )
     expect(failures(upgraded)).toBe('')
-    const left = (name: string) =>
+    const listRemaining = (name: string) =>
       lab.exec(name, `cd /etc/rancher/k3s && sudo ls ${written.join(' ')} 2>/dev/null`)
-    expect((await left('agent-2')).stdout).toBe('')
-    expect((await left('server-1')).stdout).toBe('')
-    expect((await lab.exec('agent-1', `sudo cat ${path(written[0]!)}`)).stdout).toBe(`${mine}\n`)
+    expect((await listRemaining('agent-2')).stdout).toBe('')
+    expect((await listRemaining('server-1')).stdout).toBe('')
+    expect((await lab.exec('agent-1', `sudo cat ${path(written[0]!)}`)).stdout).toBe(`${userRegistries}\n`)
     const { stdout } = await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')
     expect(stdout.match(/ Ready .* v1\.34\.2\+k3s1/g)).toHaveLength(4)
   })
@@ -264,15 +264,15 @@ describe('the effective runtime configuration', () => {
   const plain = { registries_config_yaml: null }
 
   it('is verified after k3s starts, and includes the NVIDIA runtime after a restart', async () => {
-    const mine = '/etc/rancher/k3s/config.yaml.d/99-mine.yaml'
-    await k3s.sh('agent-2', `echo 'kubelet-arg: [cgroup-driver=cgroupfs]' >${mine}`)
+    const userConfig = '/etc/rancher/k3s/config.yaml.d/99-mine.yaml'
+    await k3s.sh('agent-2', `echo 'kubelet-arg: [cgroup-driver=cgroupfs]' >${userConfig}`)
     const early = await play(inventoryOf('v1.34.2+k3s1', {}, {}, plain), 'cluster', '--limit', 'agent-2')
     expect(failures(early)).toContain('the cgroup driver of containerd would change while k3s runs')
     expect(changes(early)).toEqual({ 'agent-2': 0 })
     // A setting that is created during service startup cannot be detected in advance.
-    const late = '/etc/systemd/system/k3s-agent.service.d/late.conf'
-    k3s.write('agent-2', late, `[Service]\nExecStartPre=/bin/cp /root/mine.yaml ${mine}\n`)
-    await k3s.sh('agent-2', `mv ${mine} /root/mine.yaml; systemctl daemon-reload`)
+    const lateDropIn = '/etc/systemd/system/k3s-agent.service.d/late.conf'
+    k3s.write('agent-2', lateDropIn, `[Service]\nExecStartPre=/bin/cp /root/mine.yaml ${userConfig}\n`)
+    await k3s.sh('agent-2', `mv ${userConfig} /root/mine.yaml; systemctl daemon-reload`)
     const runtime = '/usr/local/nvidia/toolkit/nvidia-container-runtime'
     await k3s.sh(
       'server-1',
@@ -286,7 +286,7 @@ describe('the effective runtime configuration', () => {
       /on agent-2: kubelet uses the cgroup driver cgroupfs, but containerd uses systemd, so pods would not start: remove cgroup-driver/,
     )
     expect(changes(ran)).toMatchObject({ 'agent-1': 0 })
-    const { status } = await look(lab.dir, (...words) =>
+    const { status } = await readStatus(lab.dir, (...words) =>
       play(inventoryOf('v1.34.2+k3s1'), 'status', ...words),
     )
     expect(status.hosts.map(({ host, problems }) => [host, problems])).toEqual(
@@ -297,7 +297,7 @@ describe('the effective runtime configuration', () => {
     )
     const config = await k3s.sh('server-1', 'cat /var/lib/rancher/k3s/agent/etc/containerd/config.toml')
     expect(config.text).toContain(`BinaryName = "${runtime}"`)
-    await k3s.sh('agent-2', `rm ${mine} ${late}; systemctl daemon-reload`)
+    await k3s.sh('agent-2', `rm ${userConfig} ${lateDropIn}; systemctl daemon-reload`)
   })
 
   it('includes the NVIDIA RuntimeClass, which the role adds only if k3s lacks it', async () => {
@@ -333,13 +333,13 @@ describe('a runtime', () => {
   it('has its original settings and no pods after a reset', async () => {
     const crioFile = '/etc/crio/crio.conf.d/99-tsplay-k3s.conf'
     const read = async () => {
-      const looks = {
+      const checkCommands = {
         'agent-1': 'cat /etc/docker/daemon.json',
         'agent-2': 'dpkg -V containerd',
         'server-2': `cat ${crioFile}`,
       }
       const all = await Promise.all(
-        Object.entries(looks).map(([name, look]) => k3s.sh(name, `${look} 2>/dev/null`)),
+        Object.entries(checkCommands).map(([name, look]) => k3s.sh(name, `${look} 2>/dev/null`)),
       )
       return all.map(({ text }) => text)
     }

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { watchDisks } from './disks.js'
-import { changes, failures, type Played, play, readInventory, writeInventory } from './play.js'
+import { changes, failures, type PlayResult, play, readInventory, writeInventory } from './play.js'
 
 const hosts = ['server-1', 'agent-1', 'agent-2', 'server-3']
 let lab: Lab
@@ -13,9 +13,9 @@ const cluster = async (): Promise<string[]> =>
     .trim()
     .split('\n')
     .map((line) => line.split(/\s+/).slice(0, 2).join(' '))
-const scale = (...words: string[]): Promise<Played> =>
+const scale = (...words: string[]): Promise<PlayResult> =>
   play(inventory, 'scale', ...words.flatMap((word) => (word.startsWith('-') ? [word] : ['-e', word])))
-const wrong = (run: Played): string => (run.code === 0 ? '' : failures(run))
+const errorsOf = (run: PlayResult): string => (run.code === 0 ? '' : failures(run))
 
 /** What a run says that changes nothing on any host. */
 const refused = async (...words: string[]): Promise<string> => {
@@ -27,7 +27,7 @@ const refused = async (...words: string[]): Promise<string> => {
 }
 
 /** The tasks that ran on a host, by role or name; without skipped tasks, includes and checks of arguments. */
-const tasksOn = (run: Played, host: string): string[] => [
+const tasksOn = (run: PlayResult, host: string): string[] => [
   ...new Set(
     run.events.flatMap((event) =>
       event.type === 'host_finished' &&
@@ -106,14 +106,14 @@ describe('a new host that conflicts with the cluster', () => {
       'chmod 755 /usr/local/bin/date',
     ]
     expect(await lab.exec('agent-2', `sudo sh -c '${differ.join(' && ')}'`)).toMatchObject({ code: 0 })
-    const said = await refused('pool=gpu', 'replicas=1')
+    const message = await refused('pool=gpu', 'replicas=1')
     await lab.exec(
       'agent-2',
       `sudo sh -c 'hostname agent-2; echo ${own.trim()} >/etc/machine-id; rm /usr/local/bin/date'`,
     )
-    expect(said).toContain("hostname: 'agent-1' is also the name of agent-1")
-    expect(said).toContain('identity: agent-1 has the same machine-id')
-    expect(said).toMatch(/clock: [89]\d s ahead of the other hosts/)
+    expect(message).toContain("hostname: 'agent-1' is also the name of agent-1")
+    expect(message).toContain('identity: agent-1 has the same machine-id')
+    expect(message).toMatch(/clock: [89]\d s ahead of the other hosts/)
   })
 
   it('is rejected if the pod network is full, the token is wrong or the release is too old', async () => {
@@ -124,19 +124,19 @@ describe('a new host that conflicts with the cluster', () => {
     expect(small).toMatch(
       /networks: cluster-cidr 10\.42\.0\.0\/23 has room for 2 nodes with a \/24 each, not for 3/,
     )
-    const said = await refused('pool=gpu', 'replicas=1', 'token=mistyped', 'k3s_version=v1.28.9+k3s1')
-    expect(said).toContain('the token in the inventory is not the token of the cluster')
-    expect(said).toMatch(
+    const message = await refused('pool=gpu', 'replicas=1', 'token=mistyped', 'k3s_version=v1.28.9+k3s1')
+    expect(message).toContain('the token in the inventory is not the token of the cluster')
+    expect(message).toMatch(
       /agent-2 would run v1\.28\.9\+k3s1, more than three minor releases older than v1\.\S+ of server server-1/,
     )
-    expect(said).not.toContain('mistyped')
+    expect(message).not.toContain('mistyped')
   })
 })
 
 describe('a pool', () => {
   it('joins one host without reconfiguring k3s on the other nodes', async () => {
     const joined = await scale('pool=gpu', 'replicas=1')
-    expect(wrong(joined)).toBe('')
+    expect(errorsOf(joined)).toBe('')
     expect(await cluster()).toEqual(['agent-1 Ready', 'agent-2 Ready', 'server-1 Ready'])
     expect(tasksOn(joined, 'agent-1')).toEqual(['Gather facts', 'kube_remove', 'firewall'])
     expect(tasksOn(joined, 'server-3')).toEqual([])
@@ -159,7 +159,7 @@ describe('a pool', () => {
   })
 
   it('grows to the inventory size, and removes its last node only after a successful drain', async () => {
-    expect(wrong(await scale())).toBe('')
+    expect(errorsOf(await scale())).toBe('')
     expect(await cluster()).toContain('gpu-2 Ready')
     const address = lab.hosts.find((host) => host.name === 'server-3')!.address
     const pod =
@@ -172,8 +172,8 @@ describe('a pool', () => {
     expect(await cluster()).toContain('gpu-2 Ready')
     expect(await lab.exec('server-3', 'systemctl is-active k3s-agent')).toMatchObject({ code: 0 })
     expect((await lab.exec('agent-1', 'sudo ufw status')).stdout).toContain(address)
-    const less = await scale('pool=gpu', 'replicas=1')
-    expect(wrong(less)).toBe('')
+    const scaledDown = await scale('pool=gpu', 'replicas=1')
+    expect(errorsOf(scaledDown)).toBe('')
     expect(await cluster()).toEqual(['agent-1 Ready', 'agent-2 Ready', 'server-1 Ready'])
     expect((await lab.exec('server-3', 'ls -d /etc/rancher /usr/local/bin/k3s')).code).not.toBe(0)
     expect((await lab.exec('agent-1', 'sudo ufw status')).stdout).not.toContain(address)
@@ -184,7 +184,7 @@ describe('a pool', () => {
     // Without the record of a removal, the files are not known to be from tsplay.
     expect(changes(await scale('pool=gpu', 'replicas=1'))['server-3']).toBe(0)
     await lab.exec('server-3', 'echo /var/lib/rancher/k3s | sudo tee /etc/rancher/.tsplay-reset')
-    expect(wrong(await scale('pool=gpu', 'replicas=1'))).toBe('')
+    expect(errorsOf(await scale('pool=gpu', 'replicas=1'))).toBe('')
     expect((await lab.exec('server-3', 'ls -d /etc/rancher /var/lib/rancher')).code).not.toBe(0)
   })
 })
@@ -208,11 +208,11 @@ describe('a node that is missing from the inventory', () => {
     agent.hosts = { 'agent-1': agent.hosts['agent-1']! }
     inventory = writeInventory(lab, 'fewer', text)
     await lab.cut('agent-2')
-    const told = await scale()
-    expect(wrong(told)).toBe('')
-    expect(told.output).toContain('not in the inventory: agent-2; to remove them, add -e prune=true')
+    const unprunedRun = await scale()
+    expect(errorsOf(unprunedRun)).toBe('')
+    expect(unprunedRun.output).toContain('not in the inventory: agent-2; to remove them, add -e prune=true')
     expect(await cluster()).toHaveLength(3)
-    expect(wrong(await scale('prune=true', 'cluster_drain_timeout=10'))).toBe('')
+    expect(errorsOf(await scale('prune=true', 'cluster_drain_timeout=10'))).toBe('')
     expect(await cluster()).toEqual(['agent-1 Ready', 'server-1 Ready'])
   })
 })
@@ -225,7 +225,7 @@ describe('replace.yaml', () => {
     server.hosts = { 'server-1': server.hosts['server-1']! }
     const words = ['pool=agent', 'old=agent-1,agent-2', 'replicas=1'].flatMap((word) => ['-e', word])
     const run = await play(writeInventory(lab, 'replaced', data), 'replace', ...words)
-    expect(wrong(run)).toBe('')
+    expect(errorsOf(run)).toBe('')
     expect(await cluster()).toEqual(['server-1 Ready', 'server-3 Ready'])
     expect(run.output).toMatch(/2 of 2 nodes Ready: agent-1, server-3/)
     expect((await lab.exec('agent-1', 'ls -d /etc/rancher')).code).not.toBe(0)

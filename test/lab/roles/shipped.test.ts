@@ -15,7 +15,7 @@ let lab: Lab
 let k3s: K3sHosts
 let balancer: Server
 /** The load balancer's backend servers. */
-let behind: string[] = []
+let backends: string[] = []
 const port = 16443
 
 interface Group {
@@ -31,16 +31,18 @@ function withHosts(group: Group, hosts: Readonly<Record<string, string>>): Group
     if (from === undefined) return [name]
     return Array.from({ length: Number(to) - Number(from) + 1 }, (_, at) => `${before}${Number(from) + at}`)
   }
-  const named = Object.entries(group.hosts ?? {}).flatMap(([name, vars]) =>
+  const hostEntries = Object.entries(group.hosts ?? {}).flatMap(([name, vars]) =>
     expand(name).flatMap((address) => {
       const host = hosts[address.replace('192.0.2.', '')]
       if (host === undefined) return []
-      return [[host, { ...(vars as object), ansible_host: k3s.address(host), ...only(connection) }] as const]
+      return [
+        [host, { ...(vars as object), ansible_host: k3s.address(host), ...pickSshVars(connection) }] as const,
+      ]
     }),
   )
   return {
     ...group,
-    ...(group.hosts ? { hosts: Object.fromEntries(named) } : {}),
+    ...(group.hosts ? { hosts: Object.fromEntries(hostEntries) } : {}),
     ...(group.children
       ? {
           children: Object.fromEntries(
@@ -50,7 +52,7 @@ function withHosts(group: Group, hosts: Readonly<Record<string, string>>): Group
       : {}),
   }
 }
-const only = (vars: Record<string, unknown>) =>
+const pickSshVars = (vars: Record<string, unknown>) =>
   Object.fromEntries(Object.entries(vars).filter(([name]) => name.startsWith('ansible_ssh')))
 
 /** Writes a copy of a bundled inventory that uses the lab's hosts and load balancer. Returns its path. */
@@ -70,9 +72,9 @@ function shipped(name: string, hosts: Readonly<Record<string, string>>): string 
 beforeAll(async () => {
   lab = openLab(ourLabDir())
   k3s = k3sHosts(lab)
-  let turn = 0
+  let nextBackend = 0
   balancer = createServer((client) => {
-    const server = connect(6443, k3s.address(behind[turn++ % behind.length]!))
+    const server = connect(6443, k3s.address(backends[nextBackend++ % backends.length]!))
     for (const [one, other] of [
       [client, server],
       [server, client],
@@ -103,10 +105,10 @@ describe('a bundled inventory creates its cluster, and a second run changes noth
       1,
     ],
   ] as const)('%s.yaml', async (name, hosts, served, count) => {
-    behind = [...served]
+    backends = [...served]
     const inventory = shipped(name, hosts)
-    const made = await play(inventory, 'cluster')
-    expect(failures(made)).toBe('')
+    const installed = await play(inventory, 'cluster')
+    expect(failures(installed)).toBe('')
     const known = await k3s.kubectl(served[0], 'get nodes --no-headers')
     expect(known.match(/ Ready /g), known).toHaveLength(count)
     const again = await play(inventory, 'cluster', '--output', 'plain')

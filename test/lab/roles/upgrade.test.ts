@@ -9,11 +9,11 @@ import { type EtcdWatch, watchEtcd } from '../life/etcd.js'
 import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'
 import { watchDisks } from './disks.js'
-import { changes, failures, type Played, play, readInventory, root, writeInventory } from './play.js'
+import { changes, failures, type PlayResult, play, readInventory, root, writeInventory } from './play.js'
 
 const [from, to, beyond] = ['v1.33.10+k3s1', 'v1.34.2+k3s1', 'v1.35.0+k3s1'] as const
 const nodes = ['server-1', 'server-2', 'server-3', 'agent-1', 'agent-2']
-const none = Object.fromEntries(nodes.map((name) => [name, 0]))
+const noChanges = Object.fromEntries(nodes.map((name) => [name, 0]))
 const faultFile = '/etc/tsplay-lab/k3s-faults.json'
 /** The lab's hosts have cgroup v1, which kubelet takes from v1.35 on only when it is told to. */
 const kubelet = 'kubelet-arg: [fail-cgroupv1=false]'
@@ -23,7 +23,7 @@ let k3s: K3sHosts
 let etcd: EtcdWatch
 
 /** An inventory that asks for a release, with variables and variables of hosts over the lab's. */
-const wanting = (
+const inventoryAt = (
   version: string,
   vars: Record<string, unknown> = {},
   hosts: Record<string, Record<string, unknown>> = {},
@@ -40,7 +40,7 @@ const wanting = (
     for (const name of Object.keys(known)) Object.assign(known[name]!, hosts[name])
   return writeInventory(lab, 'upgrade', inventory)
 }
-const freshHosts = () => Promise.all(nodes.map((name) => lab.fresh(name)))
+const resetHosts = () => Promise.all(nodes.map((name) => lab.fresh(name)))
 const kubectl = (argv: string): Promise<string> => k3s.kubectl('server-1', argv)
 /** What every node runs, by the API. */
 const versions = async (): Promise<Record<string, string>> => {
@@ -54,7 +54,7 @@ const versions = async (): Promise<Record<string, string>> => {
 }
 const all = (version: string) => Object.fromEntries(nodes.map((name) => [name, version]))
 /** The hosts of each batch of agents, in order. */
-const batches = ({ events }: Played) =>
+const batches = ({ events }: PlayResult) =>
   events.flatMap((event) =>
     event.type === 'batch_started' && event.hosts[0]?.startsWith('agent') ? [event.hosts] : [],
   )
@@ -81,7 +81,7 @@ kind: PodDisruptionBudget
 metadata: { name: guarded, namespace: precious }
 spec: { minAvailable: 1, selector: { matchLabels: { app: guarded } } }
 `
-const quick = { k3s_start_timeout: 60, k3s_ready_timeout: 60 }
+const shortTimeouts = { k3s_start_timeout: 60, k3s_ready_timeout: 60 }
 /**
  * The release cannot be started on a host, until the file is gone. A message that tsplay knows as one that stays ends the run at
  * once; after another one k3s is started three times.
@@ -98,13 +98,13 @@ beforeAll(async () => {
   lab = openLab(ourLabDir())
   k3s = k3sHosts(lab)
   etcd = watchEtcd(lab, nodes.slice(0, 3))
-  await freshHosts()
-  const made = await play(wanting(from), 'cluster')
-  expect(failures(made)).toBe('')
+  await resetHosts()
+  const installed = await play(inventoryAt(from), 'cluster')
+  expect(failures(installed)).toBe('')
   await etcd.holds('made')
 })
 
-afterAll(freshHosts)
+afterAll(resetHosts)
 
 describe('validation before an upgrade', () => {
   const refused = async (inventory: string): Promise<string> => {
@@ -112,7 +112,7 @@ describe('validation before an upgrade', () => {
     const touched = await watchDisks(lab, nodes)
     const ran = await play(inventory, 'cluster')
     expect(await touched()).toEqual([])
-    expect([ran.code, changes(ran)]).toEqual([2, none])
+    expect([ran.code, changes(ran)]).toEqual([2, noChanges])
     expect(await started()).toBe(before)
     return failures(ran)
   }
@@ -125,8 +125,8 @@ describe('validation before an upgrade', () => {
       mkdirSync(join(releases, release), { recursive: true })
       writeFileSync(join(releases, release, 'k3s'), '')
     }
-    const wrong = (config: string): string =>
-      wanting(
+    const invalidInventory = (config: string): string =>
+      inventoryAt(
         from,
         {
           airgap_dir: releases,
@@ -140,10 +140,10 @@ describe('validation before an upgrade', () => {
         },
       )
     // What is wrong with the hosts themselves comes first.
-    expect(await refused(wrong(''))).toContain(
+    expect(await refused(invalidInventory(''))).toContain(
       'server-1: cgroup: this host uses cgroup v1, and kubelet of v1.35.0+k3s1 does not start with it',
     )
-    const said = await refused(wrong(kubelet))
+    const message = await refused(invalidInventory(kubelet))
     rmSync(releases, { recursive: true })
     for (const words of [
       'server-1 runs v1.33.10+k3s1 and would skip a minor release on its way to v1.35.0+k3s1: upgrade to v1.34 first',
@@ -155,15 +155,15 @@ describe('validation before an upgrade', () => {
       'the servers run without secrets-encryption',
       'the token in the inventory is not the token of the cluster',
     ])
-      expect(said).toContain(words)
-    expect(said).not.toContain('mistyped')
+      expect(message).toContain(words)
+    expect(message).not.toContain('mistyped')
   })
 
   it('rejects a binary with the wrong checksum or version', async () => {
     const altered = join(lab.dir, 'altered')
     cpSync(join(lab.dir, 'k3s', to), altered, { recursive: true })
     writeFileSync(join(altered, 'k3s'), '#!/bin/sh\necho evil\n')
-    const one = () => play(wanting(to, { airgap_dir: altered }), 'upgrade', '--limit', 'server-1')
+    const one = () => play(inventoryAt(to, { airgap_dir: altered }), 'upgrade', '--limit', 'server-1')
     const listed = await one()
     expect(changes(listed)).toEqual({ 'server-1': 0 })
     expect(failures(listed)).toMatch(/wrong checksum: .*altered\/k3s/)
@@ -182,7 +182,7 @@ describe('an upgrade with failures', () => {
     k3s.write('server-1', '/root/guarded.yaml', guarded)
     await kubectl('apply -f /root/guarded.yaml')
     await expect.poll(() => kubectl('get pods -n precious'), { timeout: 20_000 }).toContain('Running')
-    const stopped = await play(wanting(to, { cluster_drain: { timeout: 3 } }), 'upgrade')
+    const stopped = await play(inventoryAt(to, { cluster_drain: { timeout: 3 } }), 'upgrade')
     expect(failures(stopped)).toMatch(/could not drain node server-1[\s\S]*disruption budget/)
     expect(stopped.code).toBe(2)
     expect(await versions()).toEqual(all(from))
@@ -193,11 +193,12 @@ describe('an upgrade with failures', () => {
   it('keeps the old release if the disk is full', async () => {
     // It may have been brought there already.
     await k3s.sh('agent-2', `rm -f /usr/local/bin/k3s-${to}`)
-    const full = 'size=$(du -sk /usr/local/bin | cut -f1); mkdir /tmp/old; cp -a /usr/local/bin/. /tmp/old'
+    const backUpBinaries =
+      'size=$(du -sk /usr/local/bin | cut -f1); mkdir /tmp/old; cp -a /usr/local/bin/. /tmp/old'
     const mount =
       'mount -t tmpfs -o size=$((size + 40))k tmpfs /usr/local/bin; cp -a /tmp/old/. /usr/local/bin'
-    await k3s.sh('agent-2', `${full}; ${mount}`)
-    const stopped = await play(wanting(to), 'upgrade')
+    await k3s.sh('agent-2', `${backUpBinaries}; ${mount}`)
+    const stopped = await play(inventoryAt(to), 'upgrade')
     expect((await k3s.sh('agent-2', 'umount /usr/local/bin; systemctl is-active k3s-agent')).text).toBe(
       'active\n',
     )
@@ -208,7 +209,7 @@ describe('an upgrade with failures', () => {
 
   it('stops at a server that fails to start, without losing quorum or data', async () => {
     breakStart('server-2', to, 'illegal instruction')
-    const stopped = await play(wanting(to, quick), 'upgrade')
+    const stopped = await play(inventoryAt(to, shortTimeouts), 'upgrade')
     expect(stopped.code).toBe(2)
     expect(failures(stopped)).toMatch(
       /Report the failure on server-2: could not restart k3s\.service[\s\S]*last errors of k3s:[\s\S]*illegal instruction[\s\S]*Nothing else was changed\. Once this is repaired, the same command continues from here/,
@@ -233,7 +234,7 @@ describe('an upgrade with failures', () => {
 
   it('does not roll a server back to the previous minor release, and names the snapshot to restore', async () => {
     breakStart('server-2', to)
-    const stopped = await play(wanting(to, { ...quick, k3s_upgrade_rollback: true }), 'upgrade')
+    const stopped = await play(inventoryAt(to, { ...shortTimeouts, k3s_upgrade_rollback: true }), 'upgrade')
     expect(stopped.code).toBe(2)
     expect(stopped.output).toMatch(
       new RegExp(`restore the snapshot .* with ${from.replace('+', '\\+')} \\(restore\\.yaml\\)`),
@@ -246,8 +247,8 @@ describe('an upgrade with failures', () => {
   it('resumes on a rerun, and rolls back an agent that fails to start', async () => {
     await lab.exec('server-2', `sudo rm ${faultFile}`)
     breakStart('agent-1', to)
-    const back = { ...quick, k3s_upgrade_rollback: true, cluster_agents_at_once: 1 }
-    const stopped = await play(wanting(to, back), 'upgrade')
+    const rollbackVars = { ...shortTimeouts, k3s_upgrade_rollback: true, cluster_agents_at_once: 1 }
+    const stopped = await play(inventoryAt(to, rollbackVars), 'upgrade')
     expect(failures(stopped)).toContain(`k3s ${from} runs again`)
     expect(batches(stopped)).toEqual([['agent-1']])
     expect(await versions()).toEqual({ ...all(to), 'agent-1': from, 'agent-2': from })
@@ -260,13 +261,13 @@ describe('an upgrade with failures', () => {
     // Both would be allowed at once, but for their zones.
     const zones = { 'agent-1': { cluster_node_zone: 'b' }, 'agent-2': { cluster_node_zone: 'a' } }
     // Nothing would start this pod again: its node is not drained.
-    const bare =
+    const unmanagedPod =
       '{"metadata":{"name":"bare"},"spec":{"nodeName":"agent-1","containers":[{"name":"a","image":"a"}]}}'
     await k3s.sh(
       'server-1',
-      `echo '{"apiVersion":"v1","kind":"Pod",${bare.slice(1)}' | k3s kubectl apply -f -`,
+      `echo '{"apiVersion":"v1","kind":"Pod",${unmanagedPod.slice(1)}' | k3s kubectl apply -f -`,
     )
-    const done = await play(wanting(to, { cluster_agents_at_once: 2 }, zones), 'upgrade')
+    const done = await play(inventoryAt(to, { cluster_agents_at_once: 2 }, zones), 'upgrade')
     expect(failures(done)).toBe('')
     expect(done.output).toContain('default/bare would be deleted for good')
     expect(await kubectl('get pod bare')).toContain('Running')
@@ -285,7 +286,7 @@ describe('an upgrade with failures', () => {
 if (isNightly)
   describe('an interrupted upgrade', () => {
     /** Sends a signal once the run has come to a task; resolves with its exit code. */
-    const interrupted = (
+    const runInterrupted = (
       inventory: string,
       task: string | RegExp,
       signal: NodeJS.Signals,
@@ -293,39 +294,42 @@ if (isNightly)
       new Promise((resolve) => {
         const words = [program, '-i', inventory, 'playbooks/upgrade.yaml']
         const child = spawn(process.execPath, [...words, '--output', 'jsonl'], { cwd: root })
-        let said = ''
+        let output = ''
         child.stdout.on('data', (chunk: Buffer) => {
-          said += chunk
+          output += chunk
           // Once: a second Ctrl-C would kill what runs.
-          if (said.search(task) >= 0 && !child.killed) child.kill(signal)
+          if (output.search(task) >= 0 && !child.killed) child.kill(signal)
         })
         child.on('close', (code) => resolve(code))
       })
 
     it('uncordons the drained node after Ctrl-C', async () => {
-      const code = await interrupted(wanting(beyond), 'Drain the node', 'SIGINT')
+      const code = await runInterrupted(inventoryAt(beyond), 'Drain the node', 'SIGINT')
       expect(code).toBe(130)
       await etcd.holds('interrupted')
       expect(await kubectl('get nodes')).not.toContain('SchedulingDisabled')
     })
 
     it('resumes on a rerun after being killed during a restart', async () => {
-      await interrupted(wanting(beyond), '"Start k3s"', 'SIGKILL')
+      await runInterrupted(inventoryAt(beyond), '"Start k3s"', 'SIGKILL')
       // The next one is cut, too, when all agents are being restarted.
-      const hasty = wanting(beyond, { cluster_agents_at_once: '100%', cluster_upgrade_drain: 'never' })
-      await interrupted(hasty, /"Start k3s".*"hosts":\["agent-/, 'SIGKILL')
+      const allAtOnceInventory = inventoryAt(beyond, {
+        cluster_agents_at_once: '100%',
+        cluster_upgrade_drain: 'never',
+      })
+      await runInterrupted(allAtOnceInventory, /"Start k3s".*"hosts":\["agent-/, 'SIGKILL')
       await etcd.holds('cut')
-      const left = await versions()
+      const versionsAfter = await versions()
       // The first is given back when all have had their turn.
       for (const name of ['server-1', 'server-2', 'server-3'])
-        expect(left[name]).toMatch(new RegExp(`${beyond.replace(/[.+]/g, '\\$&')}$`))
-      const done = await play(hasty, 'upgrade')
+        expect(versionsAfter[name]).toMatch(new RegExp(`${beyond.replace(/[.+]/g, '\\$&')}$`))
+      const done = await play(allAtOnceInventory, 'upgrade')
       expect(failures(done)).toBe('')
       expect(await versions()).toEqual(all(beyond))
       const releases = (name: string) => lab.exec(name, 'ls /usr/local/bin')
       for (const name of ['server-1', 'agent-1'])
         expect((await releases(name)).stdout.match(/k3s-v.*/g)).toEqual([`k3s-${to}`, `k3s-${beyond}`])
       expect(await kubectl('get nodes --show-labels')).not.toMatch(/SchedulingDisabled|tsplay.dev\/cordoned/)
-      expect(changes(await play(wanting(beyond), 'cluster'))).toEqual(none)
+      expect(changes(await play(inventoryAt(beyond), 'cluster'))).toEqual(noChanges)
     })
   })

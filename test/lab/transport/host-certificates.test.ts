@@ -6,14 +6,14 @@ import { createTransport } from '../../../runner/transport/index.js'
 import { exited } from '../../unit/transport/shells.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { must } from '../run.js'
+import { runOrThrow } from '../run.js'
 import { targetOf } from './hosts.js'
-import { type OwnSshd, ownSshd } from './own-sshd.js'
+import { startSshd, type TestSshd } from './own-sshd.js'
 
 const lab = openLab(ourLabDir())
 const host = lab.hosts.find(({ kind }) => kind === 'server')!
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-host-cert-'))
-const place = '/run/tsp-host-cert'
+const remoteDir = '/run/tsp-host-cert'
 
 /** The ssh-keygen key types for a host key and for the CA that signs it. */
 const kinds = {
@@ -24,9 +24,9 @@ const kinds = {
 type Kind = keyof typeof kinds
 const names = Object.keys(kinds) as Kind[]
 
-const keygen = (...args: string[]): Promise<string> => must('ssh-keygen', ['-q', ...args])
+const keygen = (...args: string[]): Promise<string> => runOrThrow('ssh-keygen', ['-q', ...args])
 const publicKey = (file: string): string => readFileSync(join(folder, `${file}.pub`), 'utf8').trim()
-const sshd = new Map<string, OwnSshd>()
+const sshd = new Map<string, TestSshd>()
 
 /** Starts an sshd with a single host key and its certificate. */
 async function serve(name: string, kind: Kind, ...signing: string[]): Promise<void> {
@@ -35,12 +35,16 @@ async function serve(name: string, kind: Kind, ...signing: string[]): Promise<vo
   await keygen('-s', join(folder, `${kind}-ca`), '-h', '-I', name, ...signing, `${key}.pub`)
   for (const file of [name, `${name}-cert.pub`]) {
     const text = readFileSync(join(folder, file)).toString('base64')
-    const write = `mkdir -p -m 700 ${place} && umask 077 && printf %s ${text} | base64 -d >${place}/${file}`
+    const write = `mkdir -p -m 700 ${remoteDir} && umask 077 && printf %s ${text} | base64 -d >${remoteDir}/${file}`
     const { code, stderr } = await lab.exec(host.name, write, 'root')
     if (code !== 0) throw new Error(stderr)
   }
-  const lines = [`HostKey ${place}/${name}`, `HostCertificate ${place}/${name}-cert.pub`, 'RekeyLimit 64K']
-  sshd.set(name, await ownSshd(lab, host.name, lines))
+  const lines = [
+    `HostKey ${remoteDir}/${name}`,
+    `HostCertificate ${remoteDir}/${name}-cert.pub`,
+    'RekeyLimit 64K',
+  ]
+  sshd.set(name, await startSshd(lab, host.name, lines))
 }
 
 beforeAll(async () => {
@@ -52,7 +56,7 @@ beforeAll(async () => {
 })
 afterAll(async () => {
   for (const each of sshd.values()) await each.stop()
-  await lab.exec(host.name, `rm -rf ${place}`, 'root')
+  await lab.exec(host.name, `rm -rf ${remoteDir}`, 'root')
   rmSync(folder, { recursive: true, force: true })
 })
 
@@ -60,7 +64,7 @@ const authority = (name: string, kind: Kind): string =>
   `@cert-authority [${host.address}]:${sshd.get(name)!.port} ${publicKey(`${kind}-ca`)}\n`
 
 /** Connects with a known_hosts file that contains only the given lines. */
-function enter(name: string, lines: string) {
+function connectWith(name: string, lines: string) {
   const file = join(folder, 'known_hosts')
   writeFileSync(file, lines)
   return createTransport().connect(
@@ -70,12 +74,12 @@ function enter(name: string, lines: string) {
 
 describe('a host certificate', () => {
   it.each(names)('is trusted if its CA is known (%s), including after a rekey', async (kind) => {
-    const connection = await enter(kind, authority(kind, kind))
+    const connection = await connectWith(kind, authority(kind, kind))
     expect(await connection.upload(Buffer.alloc(300_000, kind), `/tmp/tsp-${kind}`)).toMatchObject({
       code: 0,
     })
-    const back = await exited(connection, `cat /tmp/tsp-${kind}; rm /tmp/tsp-${kind}`)
-    expect(back.bytes.equals(Buffer.alloc(300_000, kind))).toBe(true)
+    const readBack = await exited(connection, `cat /tmp/tsp-${kind}; rm /tmp/tsp-${kind}`)
+    expect(readBack.bytes.equals(Buffer.alloc(300_000, kind))).toBe(true)
     await connection.close()
   })
 
@@ -85,18 +89,20 @@ describe('a host certificate', () => {
     ['past its expiry date', 'expired', 'ed25519', 'it expired on 202'],
   ] as const)('is rejected if it is %s, unless the plain key is known', async (_, name, ca, message) => {
     const lines = authority(name, ca)
-    await expect(enter(name, lines)).rejects.toMatchObject({
+    await expect(connectWith(name, lines)).rejects.toMatchObject({
       code: 'host-key-unknown',
       message: expect.stringContaining(`its certificate is not valid: `),
     })
-    await expect(enter(name, lines)).rejects.toThrow(message)
+    await expect(connectWith(name, lines)).rejects.toThrow(message)
     const plain = `[${host.address}]:${sshd.get(name)!.port} ${publicKey(name)}\n`
-    await (await enter(name, lines + plain)).close()
+    await (await connectWith(name, lines + plain)).close()
   })
 
   it('is rejected if its CA is revoked', async () => {
     const lines = authority('rsa', 'rsa')
-    await expect(enter('rsa', lines + lines.replace('cert-authority', 'revoked'))).rejects.toMatchObject({
+    await expect(
+      connectWith('rsa', lines + lines.replace('cert-authority', 'revoked')),
+    ).rejects.toMatchObject({
       code: 'host-key-revoked',
     })
   })

@@ -7,7 +7,7 @@ import type { Lab } from '../lab.js'
 export function targetOf(
   lab: Lab,
   name: string,
-  over: Partial<Target> = {},
+  overrides: Partial<Target> = {},
 ): Target & { readonly knownHostsFiles: readonly string[] } {
   delete process.env.SSH_AUTH_SOCK
   const host = lab.hosts.find((each) => each.name === name)
@@ -24,13 +24,13 @@ export function targetOf(
     hostKeyPolicy: 'strict',
     connectTimeoutMs: 60_000,
     configFile: 'none',
-    ...over,
-    knownHostsFiles: over.knownHostsFiles ?? [join(lab.dir, 'known_hosts')],
+    ...overrides,
+    knownHostsFiles: overrides.knownHostsFiles ?? [join(lab.dir, 'known_hosts')],
   }
 }
 
 /** Returns the name of the first host of a kind. */
-export function firstOf(lab: Lab, kind: 'agent' | 'busybox'): string {
+export function firstHostOfKind(lab: Lab, kind: 'agent' | 'busybox'): string {
   const host = lab.hosts.find((each) => each.kind === kind)
   if (!host) throw new Error(`the lab has no ${kind}`)
   return host.name

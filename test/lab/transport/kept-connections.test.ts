@@ -6,23 +6,23 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'
-import { must, run, waitFor } from '../run.js'
+import { run, runOrThrow, waitFor } from '../run.js'
 import { configFolder } from './files.js'
-import { firstOf } from './hosts.js'
-import { type OwnSshd, ownSshd } from './own-sshd.js'
+import { firstHostOfKind } from './hosts.js'
+import { startSshd, type TestSshd } from './own-sshd.js'
 
 const lab = openLab(ourLabDir())
-const name = firstOf(lab, 'agent')
+const name = firstHostOfKind(lab, 'agent')
 const { address } = lab.hosts.find((host) => host.name === name)!
 const folder = configFolder(lab)
 const sockets = join(folder.home, 'tsplay')
 const privateKey = readFileSync(`${lab.dir}/id_ed25519`, 'utf8')
 const keyFile = folder.write('key', privateKey)
-let sshd: OwnSshd
+let sshd: TestSshd
 
 beforeAll(async () => {
   vi.stubEnv('XDG_RUNTIME_DIR', folder.home)
-  sshd = await ownSshd(lab, name, ['RekeyLimit 1M'])
+  sshd = await startSshd(lab, name, ['RekeyLimit 1M'])
 })
 afterAll(async () => {
   vi.unstubAllEnvs()
@@ -57,13 +57,15 @@ const ping = '    - ping:\n'
 
 /** Runs the tasks, asserts success and returns stdout. */
 async function play(tasks: string, options: readonly string[] = []) {
-  const ended = await run(process.execPath, commandLine(tasks, options), { cwd, timeoutMs: 200_000 })
-  expect(ended.code, ended.stdout + ended.stderr).toBe(0)
-  return ended.stdout
+  const result = await run(process.execPath, commandLine(tasks, options), { cwd, timeoutMs: 200_000 })
+  expect(result.code, result.stdout + result.stderr).toBe(0)
+  return result.stdout
 }
 
 const keeperPid = async () =>
-  Number(/pid=(\d+)/.exec(await must('ss', ['-Hxlp', 'src', join(sockets, readdirSync(sockets)[0]!)]))![1])
+  Number(
+    /pid=(\d+)/.exec(await runOrThrow('ss', ['-Hxlp', 'src', join(sockets, readdirSync(sockets)[0]!)]))![1],
+  )
 
 /** Runs a playbook and returns the client port of its SSH connection, which identifies the connection. */
 const port = async (...options: string[]) =>
@@ -107,9 +109,9 @@ describe('a run shortly after the previous one', () => {
       `    - { copy: { src: ${process.execPath}, dest: /tmp/kept-${file} } }\n` +
       `    - { shell: "head -c 3000000 /tmp/kept-${file} | base64 | tail -c 20; set -- $SSH_CONNECTION; echo came from $2" }\n` +
       `    - { file: { path: /tmp/kept-${file}, state: absent } }\n`
-    const of = (text: string) => /came from \d+/.exec(text)?.[0]
-    const first = of(await play(copy('one')))
-    expect(of(await play(copy('two')))).toBe(first)
+    const clientPortOf = (text: string) => /came from \d+/.exec(text)?.[0]
+    const first = clientPortOf(await play(copy('one')))
+    expect(clientPortOf(await play(copy('two')))).toBe(first)
   })
 
   it('sees groups that the user was added to in the previous run', async () => {
@@ -179,12 +181,12 @@ describe('the keeper', () => {
     await play(ping, ['--keep-connections', '0'])
     const script =
       'x=$( (flock -n 200 && TOKEN=secret "$@" > >(cat) 2>&1) 200>lock 50>&1) && flock -n lock true'
-    await must('bash', ['-c', script, 'bash', process.execPath, ...commandLine(ping)], { cwd })
+    await runOrThrow('bash', ['-c', script, 'bash', process.execPath, ...commandLine(ping)], { cwd })
     expect(readFileSync(`/proc/${await keeperPid()}/environ`, 'utf8')).not.toContain('secret')
   })
 
   it('prompts for a passphrase on the terminal of the run', async () => {
-    await must('ssh-keygen', ['-p', '-a', '1', '-N', 'open sesame', '-f', keyFile])
+    await runOrThrow('ssh-keygen', ['-p', '-a', '1', '-N', 'open sesame', '-f', keyFile])
     const child = spawn('script', ['-qec', [process.execPath, ...commandLine(ping)].join(' '), '/dev/null'], {
       cwd,
     })
@@ -205,7 +207,7 @@ describe('the keeper', () => {
     const tasks = `${ping}    - debug: { msg: "got {{ lookup('file', '/dev/stdin') }}" }\n`
     for (const text of ['one', 'two'])
       expect(
-        await must('sh', ['-c', `echo ${text} | "$@"`, 'sh', process.execPath, ...commandLine(tasks)], {
+        await runOrThrow('sh', ['-c', `echo ${text} | "$@"`, 'sh', process.execPath, ...commandLine(tasks)], {
           cwd,
         }),
       ).toContain(`got ${text}`)

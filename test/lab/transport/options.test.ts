@@ -5,9 +5,9 @@ import { quote } from '../../../runner/transport/quote.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'
-import { type Ended, run } from '../run.js'
+import { type CommandResult, run } from '../run.js'
 import { configFolder } from './files.js'
-import { type OwnSshd, ownSshd } from './own-sshd.js'
+import { startSshd, type TestSshd } from './own-sshd.js'
 
 const lab = openLab(ourLabDir())
 const host = lab.hosts.find(({ kind }) => kind === 'server')!
@@ -29,9 +29,9 @@ const playbook = folder.write(
 `,
 )
 
-let sshd: OwnSshd
+let sshd: TestSshd
 beforeAll(async () => {
-  sshd = await ownSshd(lab, host.name, ['PasswordAuthentication yes'])
+  sshd = await startSshd(lab, host.name, ['PasswordAuthentication yes'])
   await sshd.root(
     `useradd -m -s /bin/bash ${user} && printf '%s:%s\\n' ${user} ${quote(password)} | chpasswd
      printf '%s\\n' '${user} ALL=(ALL) ALL' >/etc/sudoers.d/${user}
@@ -46,7 +46,7 @@ afterAll(async () => {
 })
 
 /** Returns the options that reach the test sshd without any connection variables in the inventory. */
-const way = (knownHosts = folder.knownHosts): string[] => [
+const sshOptions = (knownHosts = folder.knownHosts): string[] => [
   '--ssh-common-args',
   `-F none -o UserKnownHostsFile=${knownHosts} -o HostKeyAlias=${host.address} -o HostName=${host.address}`,
   `--ssh-extra-args=-p ${sshd.port}`,
@@ -59,11 +59,11 @@ const words = (args: readonly string[], hosts = inventory): string[] => [
   playbook,
   '-c',
   'ssh',
-  ...way(),
+  ...sshOptions(),
   ...args,
 ]
 
-const tsplay = (...args: string[]): Promise<Ended> =>
+const tsplay = (...args: string[]): Promise<CommandResult> =>
   run(process.execPath, words(args), { timeoutMs: 100_000 })
 
 /** Runs tsplay in a pseudo-terminal and answers its prompts. `seen` is true if any process exposed the password. */
@@ -81,7 +81,7 @@ function onTerminal(args: readonly string[], answers: Readonly<Record<string, st
       const prompt = Object.keys(answers).find(
         (each) => text.split(each).length - 1 > asked.filter((one) => one === each).length,
       )
-      seen ||= shownByAProcess()
+      seen ||= isInProcessList()
       if (prompt === undefined) return
       asked.push(prompt)
       child.stdin.write(`${answers[prompt]}\n`)
@@ -90,7 +90,7 @@ function onTerminal(args: readonly string[], answers: Readonly<Record<string, st
   })
 }
 
-function shownByAProcess(): boolean {
+function isInProcessList(): boolean {
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .some((pid) =>
@@ -136,7 +136,7 @@ describe('connection options', () => {
   it('--host-key-checking controls how an unknown host key is handled', async () => {
     const unknown = (policy: string) =>
       tsplay(
-        ...['-u', 'debian', '--private-key', key, ...way(`${folder.home}/unknown`)],
+        ...['-u', 'debian', '--private-key', key, ...sshOptions(`${folder.home}/unknown`)],
         '--host-key-checking',
         policy,
         '--output',
@@ -182,12 +182,12 @@ describe('connection options', () => {
 
   it('reads the passwords from files without a terminal', async () => {
     const file = folder.write('password', `${password}\nand more\n`)
-    const becoming = ['-u', user, '--connection-password-file', file, '-e', '{"becoming": true}', '-vv']
-    const ran = await tsplay(...becoming, '--become-password-file', file)
+    const becomeArgs = ['-u', user, '--connection-password-file', file, '-e', '{"becoming": true}', '-vv']
+    const ran = await tsplay(...becomeArgs, '--become-password-file', file)
     expect(ran.stdout).toContain(`I am ${user} and root`)
     expect(ran.stdout + ran.stderr).not.toContain(password)
-    const wrong = folder.write('wrong', 'not it\n')
-    const refused = await tsplay(...becoming, '--become-pass-file', wrong, '-l', 'one')
+    const wrongPasswordFile = folder.write('wrong', 'not it\n')
+    const refused = await tsplay(...becomeArgs, '--become-pass-file', wrongPasswordFile, '-l', 'one')
     expect(refused.stdout).toContain('sudo rejected the password to become root')
     expect(refused.stdout + refused.stderr).not.toContain('not it')
     expect(refused.code).toBe(2)
@@ -196,7 +196,7 @@ describe('connection options', () => {
   it('reads ansible_become_password from a variable file or the environment', async () => {
     const hosts = folder.write('own/hosts.yaml', 'all: { hosts: { one: {} } }\n')
     const login = ['-u', user, '--key-file', key, '-e', '{"becoming": true}', '-vv']
-    const given = async (value: string): Promise<Ended> => {
+    const given = async (value: string): Promise<CommandResult> => {
       folder.write('own/group_vars/all/secret.yaml', `ansible_become_password: ${value}\n`)
       const ran = await run(process.execPath, words(login, hosts), { timeoutMs: 100_000 })
       expect(ran.stdout + ran.stderr).not.toContain(password)

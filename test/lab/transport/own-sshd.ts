@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import type { Lab } from '../lab.js'
 
 /** A dedicated sshd on a lab host, which a test can reconfigure or kill without affecting other tests. */
-export interface OwnSshd {
+export interface TestSshd {
   readonly port: number
   /** The systemd unit, which also contains the sessions. */
   readonly unit: string
@@ -17,7 +17,7 @@ export interface OwnSshd {
  * Starts an sshd with the host's keys. The `config` lines override the defaults below, because sshd uses the first value.
  * Stopping its unit also ends its sessions.
  */
-export async function ownSshd(lab: Lab, name: string, config: readonly string[] = []): Promise<OwnSshd> {
+export async function startSshd(lab: Lab, name: string, config: readonly string[] = []): Promise<TestSshd> {
   const port = 20_000 + (randomBytes(2).readUInt16BE() % 20_000)
   const unit = `tsp-sshd-${port}`
   const root = async (command: string): Promise<string> => {

@@ -10,7 +10,7 @@ import { configFolder } from './files.js'
 const lab = openLab(ourLabDir())
 const host = lab.hosts.find(({ kind }) => kind === 'agent')!
 const folder = configFolder(lab)
-const place = '/root/tsp-trips'
+const remoteDir = '/root/tsp-trips'
 
 // The proxy counts round trips. Its delay is long enough for each request to be sent in full before the reply arrives.
 let proxy: DelayProxy
@@ -18,13 +18,13 @@ beforeAll(async () => {
   proxy = await startDelayProxy({ host: host.address, port: 22 }, 150)
   await lab.exec(
     host.name,
-    `mkdir ${place} && cd ${place} && for n in $(seq 0 99); do printf same >same-$n; done`,
+    `mkdir ${remoteDir} && cd ${remoteDir} && for n in $(seq 0 99); do printf same >same-$n; done`,
     'root',
   )
 })
 afterAll(async () => {
   await proxy.close()
-  await lab.exec(host.name, `rm -rf ${place}`, 'root')
+  await lab.exec(host.name, `rm -rf ${remoteDir}`, 'root')
   folder.remove()
 })
 
@@ -34,7 +34,7 @@ const numbers = (count: number): number[] => Array.from({ length: count }, (_, i
 const login = 3
 
 /** Returns the number of round trips for a run of these tasks, including an initial task that connects. */
-async function trips(tasks: readonly string[]): Promise<number> {
+async function countRoundTrips(tasks: readonly string[]): Promise<number> {
   const key = readFileSync(folder.knownHosts, 'utf8')
     .split('\n')
     .filter((line) => line.startsWith(`${host.address},`))
@@ -64,45 +64,45 @@ async function trips(tasks: readonly string[]): Promise<number> {
 }
 
 describe('round trips', { timeout: 240_000 }, () => {
-  let alone: number
+  let baseline: number
   beforeAll(async () => {
-    alone = await trips([])
+    baseline = await countRoundTrips([])
   }, 240_000)
 
   it('a task without changes needs one round trip', async () => {
     const tasks = numbers(8).flatMap((n) => [
-      `copy: { dest: ${place}/same-${n}, content: same }`,
-      `file: { path: ${place}, state: directory }`,
+      `copy: { dest: ${remoteDir}/same-${n}, content: same }`,
+      `file: { path: ${remoteDir}, state: directory }`,
       'command: "true"',
     ])
-    expect(await trips(tasks)).toBeLessThanOrEqual(alone + tasks.length + login)
+    expect(await countRoundTrips(tasks)).toBeLessThanOrEqual(baseline + tasks.length + login)
   })
 
   it('a task with changes needs two round trips', async () => {
     const tasks = numbers(4).flatMap((n) => [
-      `copy: { dest: ${place}/new-${n}, content: new, mode: "0644" }`,
-      `lineinfile: { path: ${place}/lines, create: true, line: line ${n} }`,
-      `file: { path: ${place}/folder-${n}, state: directory, mode: "0755" }`,
+      `copy: { dest: ${remoteDir}/new-${n}, content: new, mode: "0644" }`,
+      `lineinfile: { path: ${remoteDir}/lines, create: true, line: line ${n} }`,
+      `file: { path: ${remoteDir}/folder-${n}, state: directory, mode: "0755" }`,
     ])
-    expect(await trips(tasks)).toBeLessThanOrEqual(alone + 2 * tasks.length + login)
+    expect(await countRoundTrips(tasks)).toBeLessThanOrEqual(baseline + 2 * tasks.length + login)
   })
 
   it('consecutive tasks that write different files need one round trip each', async () => {
     const tasks = [
-      ...numbers(8).map((n) => `file: { path: ${place}/new-folder-${n}, state: directory }`),
-      ...numbers(8).map((n) => `copy: { dest: ${place}/other-${n}, content: new, mode: "0644" }`),
+      ...numbers(8).map((n) => `file: { path: ${remoteDir}/new-folder-${n}, state: directory }`),
+      ...numbers(8).map((n) => `copy: { dest: ${remoteDir}/other-${n}, content: new, mode: "0644" }`),
     ]
     // The prefetch adds one round trip.
-    expect(await trips(tasks)).toBeLessThanOrEqual(alone + tasks.length + 1 + login)
+    expect(await countRoundTrips(tasks)).toBeLessThanOrEqual(baseline + tasks.length + 1 + login)
   })
 
   it('a loop of 100 items without changes needs one round trip', async () => {
-    const loop = `{ copy: { dest: "${place}/same-<%= item %>", content: same }, loop: [${numbers(100).join(', ')}] }`
-    expect(await trips([loop, loop, loop, loop, loop])).toBeLessThanOrEqual(alone + 5 + login)
+    const loop = `{ copy: { dest: "${remoteDir}/same-<%= item %>", content: same }, loop: [${numbers(100).join(', ')}] }`
+    expect(await countRoundTrips([loop, loop, loop, loop, loop])).toBeLessThanOrEqual(baseline + 5 + login)
   })
 
   it('a loop that writes files needs one round trip per item', async () => {
-    const loop = `{ copy: { dest: "${place}/looped-<%= item %>", content: new }, loop: [${numbers(12).join(', ')}] }`
-    expect(await trips([loop])).toBeLessThanOrEqual(alone + 1 + 12 + login)
+    const loop = `{ copy: { dest: "${remoteDir}/looped-<%= item %>", content: new }, loop: [${numbers(12).join(', ')}] }`
+    expect(await countRoundTrips([loop])).toBeLessThanOrEqual(baseline + 1 + 12 + login)
   })
 })

@@ -9,20 +9,20 @@ import { exited } from '../../unit/transport/shells.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { configFolder } from './files.js'
-import { firstOf, targetOf } from './hosts.js'
-import { type OwnSshd, ownSshd } from './own-sshd.js'
+import { firstHostOfKind, targetOf } from './hosts.js'
+import { startSshd, type TestSshd } from './own-sshd.js'
 
 const lab = openLab(ourLabDir())
-const near = lab.hosts.find(({ kind }) => kind === 'server')!
-const far = lab.hosts.find(({ name }) => name === firstOf(lab, 'agent'))!
+const jumpHost = lab.hosts.find(({ kind }) => kind === 'server')!
+const targetHost = lab.hosts.find(({ name }) => name === firstHostOfKind(lab, 'agent'))!
 const folder = configFolder(lab)
-const { identityFiles } = targetOf(lab, far.name)
+const { identityFiles } = targetOf(lab, targetHost.name)
 const identity = identityFiles[0]!
 
-let sshd: OwnSshd
+let sshd: TestSshd
 const open: Connection[] = []
 beforeAll(async () => {
-  sshd = await ownSshd(lab, near.name)
+  sshd = await startSshd(lab, jumpHost.name)
 })
 afterEach(async () => {
   for (const connection of open.splice(0)) await connection.close()
@@ -36,7 +36,7 @@ afterAll(async () => {
 async function connect(
   alias: string,
   config: string,
-  over: Partial<Target> = {},
+  overrides: Partial<Target> = {},
   transport: Transport = createTransport({ home: folder.home }),
 ): Promise<Connection> {
   const configFile = folder.write('config', config)
@@ -46,7 +46,7 @@ async function connect(
     address: alias,
     identityFiles: [],
     configFile,
-    ...over,
+    ...overrides,
   })
   open.push(connection)
   return connection
@@ -68,18 +68,18 @@ const common = `
 describe('ssh_config', () => {
   it('sets the address, port, user, key and known hosts of an alias', async () => {
     const config = `Host web
-  HostName ${near.address}
+  HostName ${jumpHost.address}
   Port ${sshd.port}
-  HostKeyAlias ${near.address}
+  HostKeyAlias ${jumpHost.address}
 ${common}`
     const host = await connect('web', config)
-    expect(await hostname(host)).toBe(`${near.name}\ndebian\n`)
+    expect(await hostname(host)).toBe(`${jumpHost.name}\ndebian\n`)
     expect(host.user).toBe('debian')
     expect(await sshd.log()).toContain('Accepted publickey for debian')
   })
 
   it('is read from ~/.ssh/config by default', async () => {
-    folder.write('.ssh/config', `Host at-home\n  HostName ${far.address}\n${common}`)
+    folder.write('.ssh/config', `Host at-home\n  HostName ${targetHost.address}\n${common}`)
     const transport = createTransport({ home: folder.home })
     const host = await transport.connect({
       name: 'at-home',
@@ -88,20 +88,20 @@ ${common}`
       identityFiles: [],
     })
     open.push(host)
-    expect(await hostname(host)).toBe(`${far.name}\ndebian\n`)
+    expect(await hostname(host)).toBe(`${targetHost.name}\ndebian\n`)
   })
 
   it('supports Include, Match user and Match final, and uses the first value', async () => {
     folder.write('.ssh/conf.d/10-key.conf', `IdentityFile ${identity}\n`)
     folder.write('.ssh/conf.d/20-known.conf', `UserKnownHostsFile %d/known/%k\n`)
-    folder.write(`known/${near.name}`, readFileSync(folder.knownHosts, 'utf8'))
+    folder.write(`known/${jumpHost.name}`, readFileSync(folder.knownHosts, 'utf8'))
     const config = `Include conf.d/*.conf
 Match originalhost web user root
-  HostKeyAlias ${near.name}
-Match final host ${near.address}
+  HostKeyAlias ${jumpHost.name}
+Match final host ${jumpHost.address}
   Port ${sshd.port}
 Host web other
-  HostName ${near.address}
+  HostName ${jumpHost.address}
   Port 22
 Match all
   GlobalKnownHostsFile none
@@ -109,7 +109,7 @@ Match all
 `
     // The first pass sets port 22, so the port under `Match final` is ignored, as in OpenSSH.
     const host = await connect('web', config, { user: 'root' })
-    expect(await hostname(host)).toBe(`${near.name}\nroot\n`)
+    expect(await hostname(host)).toBe(`${jumpHost.name}\nroot\n`)
   })
 
   it('is overridden by the inventory and its ssh arguments', async () => {
@@ -126,30 +126,30 @@ Match all
     const target = inventoryTarget(
       'web',
       scopeOf({
-        ansible_host: near.address,
+        ansible_host: jumpHost.address,
         ansible_user: 'debian',
         ansible_ssh_common_args: `-F ${file} -o UserKnownHostsFile=${folder.knownHosts} -o StrictHostKeyChecking=yes`,
-        ansible_ssh_extra_args: `-p ${sshd.port} -o HostKeyAlias=${near.name}`,
+        ansible_ssh_extra_args: `-p ${sshd.port} -o HostKeyAlias=${jumpHost.name}`,
       }),
     )
     const host = await createTransport({ home: folder.home }).connect(target)
     open.push(host)
-    expect(await hostname(host)).toBe(`${near.name}\ndebian\n`)
+    expect(await hostname(host)).toBe(`${jumpHost.name}\ndebian\n`)
   })
 
   it('reports unsupported settings with file and line', async () => {
-    const told: string[] = []
-    const transport = createTransport({ home: folder.home, warn: (text) => told.push(text) })
+    const warnings: string[] = []
+    const transport = createTransport({ home: folder.home, warn: (text) => warnings.push(text) })
     const config = `Colour red
 IgnoreUnknown Shap*
 Shape round
 KnownHostsCommand /bin/false
 KexAlgorithms mlkem768x25519-sha256
 Host web
-  HostName ${near.address}
+  HostName ${jumpHost.address}
 ${common}`
     for (let times = 0; times < 2; times++) await connect('web', config, {}, transport)
-    expect(told.map((text) => text.replace(/^.*config:/, ''))).toEqual([
+    expect(warnings.map((text) => text.replace(/^.*config:/, ''))).toEqual([
       '1: unknown ssh_config keyword colour was ignored',
       '4: knownhostscommand is not supported and was ignored',
       expect.stringMatching(/^web: no algorithm of kexalgorithms mlkem768x25519-sha256 is supported/),
@@ -167,12 +167,12 @@ ${common}`
 
 describe('jump hosts', () => {
   const hops = `Host hop
-  HostName ${near.address}
+  HostName ${jumpHost.address}
   Port ${'PORT'}
-  HostKeyAlias ${near.address}
+  HostKeyAlias ${jumpHost.address}
 ${common}
 Host far
-  HostName ${far.address}
+  HostName ${targetHost.address}
   ProxyJump hop
 ${common}
 `
@@ -182,7 +182,7 @@ ${common}
     const before = (await sshd.log()).split('Accepted publickey').length
     const transport = createTransport({ home: folder.home })
     const hosts = await Promise.all(Array.from({ length: 5 }, () => connect('far', withHop(), {}, transport)))
-    expect(new Set(await Promise.all(hosts.map(hostname)))).toEqual(new Set([`${far.name}\ndebian\n`]))
+    expect(new Set(await Promise.all(hosts.map(hostname)))).toEqual(new Set([`${targetHost.name}\ndebian\n`]))
     expect((await sshd.log()).split('Accepted publickey').length).toBe(before + 1)
   })
 
@@ -197,16 +197,19 @@ ${common}
   })
 
   it('can be chained, and each host key is verified', async () => {
-    const two = `${withHop()}
+    const twoHops = `${withHop()}
 Host last
   HostName ::1
-  HostKeyAlias ${far.name}
+  HostKeyAlias ${targetHost.name}
   ProxyJump hop,debian@far:22
 ${common}`
     // `far` has its own ProxyJump in the file, but the list of the final host takes precedence, as with ssh -J.
-    expect(await hostname(await connect('last', two))).toBe(`${far.name}\ndebian\n`)
-    const wrong = two.replace(`HostKeyAlias ${near.address}`, `HostKeyAlias ${far.address}`)
-    expect(await failure(connect('last', wrong))).toMatchObject({
+    expect(await hostname(await connect('last', twoHops))).toBe(`${targetHost.name}\ndebian\n`)
+    const wrongAlias = twoHops.replace(
+      `HostKeyAlias ${jumpHost.address}`,
+      `HostKeyAlias ${targetHost.address}`,
+    )
+    expect(await failure(connect('last', wrongAlias))).toMatchObject({
       code: 'host-key-changed',
       message: expect.stringMatching(/^jump host .*: the host key of /),
     })
@@ -214,10 +217,10 @@ ${common}`
 
   it('can be set in the inventory, and use the host key policy of the run', async () => {
     const vars = {
-      ansible_host: far.address,
+      ansible_host: targetHost.address,
       ansible_user: 'debian',
       ansible_ssh_private_key_file: identity,
-      ansible_ssh_common_args: `-F ${folder.write('empty', `IdentityFile ${identity}\nUserKnownHostsFile /nowhere/k\n`)} -J debian@${near.address}:${sshd.port}`,
+      ansible_ssh_common_args: `-F ${folder.write('empty', `IdentityFile ${identity}\nUserKnownHostsFile /nowhere/k\n`)} -J debian@${jumpHost.address}:${sshd.port}`,
     }
     const target = inventoryTarget('far', scopeOf(vars))
     const transport = createTransport({ home: folder.home })
@@ -225,11 +228,14 @@ ${common}`
     const free = inventoryTarget('far', scopeOf(vars), { hostKeyPolicy: 'off' })
     const host = await transport.connect(free)
     open.push(host)
-    expect(await hostname(host)).toBe(`${far.name}\ndebian\n`)
+    expect(await hostname(host)).toBe(`${targetHost.name}\ndebian\n`)
   })
 
   it('are named in errors, and must not form a loop', async () => {
-    const closed = withHop().replace(`HostName ${far.address}`, `HostName ${far.address}\n  Port 1`)
+    const closed = withHop().replace(
+      `HostName ${targetHost.address}`,
+      `HostName ${targetHost.address}\n  Port 1`,
+    )
     expect(await failure(connect('far', closed))).toMatchObject({
       code: 'refused',
       message: expect.stringContaining('the jump host hop cannot connect to'),
@@ -250,7 +256,7 @@ ${common}`
 describe('accept-new', () => {
   it('records the HostKeyAlias, hashed if HashKnownHosts is set', async () => {
     const file = `${folder.home}/new/known`
-    const config = `HostName ${near.address}
+    const config = `HostName ${jumpHost.address}
 HostKeyAlias one-of-mine
 HashKnownHosts yes
 StrictHostKeyChecking accept-new
@@ -265,14 +271,14 @@ ${common}`
 })
 
 describe('ProxyCommand', () => {
-  const command = `ssh -F none -i ${identity} -o UserKnownHostsFile=${folder.knownHosts} -W [%h]:%p root@${near.address}`
+  const command = `ssh -F none -i ${identity} -o UserKnownHostsFile=${folder.knownHosts} -W [%h]:%p root@${jumpHost.address}`
 
   it('carries the connection', async () => {
     const host = await connect(
       'far',
-      `Host far\n  HostName ${far.address}\n  ProxyCommand ${command}\n${common}`,
+      `Host far\n  HostName ${targetHost.address}\n  ProxyCommand ${command}\n${common}`,
     )
-    expect(await hostname(host)).toBe(`${far.name}\ndebian\n`)
+    expect(await hostname(host)).toBe(`${targetHost.name}\ndebian\n`)
     const large = Buffer.alloc(3_000_000, 'x')
     expect(await host.upload(large, `/tmp/tsp-proxy-${process.pid}`)).toMatchObject({ code: 0 })
     const { stdout } = await exited(
@@ -295,12 +301,14 @@ describe('IPv6', () => {
   it('connects to an address with a zone, and looks up the host key by address and port', async () => {
     const device = (await import('node:os')).networkInterfaces()
     const bridge = Object.entries(device).find(([, found]) =>
-      found?.some(({ address }) => near.address.startsWith(`${address.split('.').slice(0, 3).join('.')}.`)),
+      found?.some(({ address }) =>
+        jumpHost.address.startsWith(`${address.split('.').slice(0, 3).join('.')}.`),
+      ),
     )![0]
     await sshd.root('ip -6 addr replace fe80::7357/64 dev host0 nodad')
     const key = readFileSync(folder.knownHosts, 'utf8')
       .split('\n')
-      .find((line) => line.startsWith(near.address))!
+      .find((line) => line.startsWith(jumpHost.address))!
       .split(' ')
       .slice(1)
       .join(' ')
@@ -311,6 +319,6 @@ describe('IPv6', () => {
     )
     const config = `AddressFamily inet6\nUserKnownHostsFile ${known}\n${common}`
     const host = await connect('six', config, { ...target, configFile: folder.write('six', config) })
-    expect(await hostname(host)).toBe(`${near.name}\ndebian\n`)
+    expect(await hostname(host)).toBe(`${jumpHost.name}\ndebian\n`)
   })
 })

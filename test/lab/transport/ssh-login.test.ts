@@ -10,11 +10,11 @@ import { eventually, exited } from '../../unit/transport/shells.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { configFolder } from './files.js'
-import { firstOf, targetOf } from './hosts.js'
-import { type OwnSshd, ownSshd } from './own-sshd.js'
+import { firstHostOfKind, targetOf } from './hosts.js'
+import { startSshd, type TestSshd } from './own-sshd.js'
 
 const lab = openLab(ourLabDir())
-const agent = firstOf(lab, 'agent')
+const agent = firstHostOfKind(lab, 'agent')
 const folder = configFolder(lab)
 const path = (name: string): string => join(folder.home, name)
 const keygen = (...args: string[]): void => {
@@ -23,8 +23,8 @@ const keygen = (...args: string[]): void => {
 }
 const kinds = ['ed25519', 'ecdsa', 'rsa'] as const
 
-let sshd: OwnSshd
-let authority: OwnSshd
+let sshd: TestSshd
+let authority: TestSshd
 const open: Connection[] = []
 const agents: ChildProcess[] = []
 
@@ -38,12 +38,12 @@ beforeAll(async () => {
   keygen('-t', 'ed25519', '-N', 'open sesame', '-f', path('locked'))
   const trusted = readFileSync(path('ca.pub'), 'utf8').trim()
   const locked = readFileSync(path('locked.pub'), 'utf8').trim()
-  authority = await ownSshd(lab, agent, [
+  authority = await startSshd(lab, agent, [
     'AuthorizedKeysFile /run/%u-none',
     'TrustedUserCAKeys /run/tsp-ca.pub',
     'AllowAgentForwarding no',
   ])
-  sshd = await ownSshd(lab, agent, [
+  sshd = await startSshd(lab, agent, [
     'AuthorizedKeysFile .ssh/authorized_keys /run/tsp-locked.pub /run/tsp-any.pub',
   ])
   await sshd.root(`echo '${trusted}' >/run/tsp-ca.pub; echo '${locked}' >/run/tsp-locked.pub`)
@@ -59,8 +59,8 @@ afterAll(async () => {
 })
 
 async function connect(
-  to: OwnSshd,
-  over: Partial<Target> = {},
+  to: TestSshd,
+  overrides: Partial<Target> = {},
   config = '',
   options: TransportOptions = {},
   transport = createTransport({ home: folder.home, ...options }),
@@ -75,7 +75,7 @@ async function connect(
     port: to.port,
     configFile: file,
     knownHostsFiles: undefined,
-    ...over,
+    ...overrides,
   })
   open.push(connection)
   return connection
@@ -168,9 +168,9 @@ describe('an encrypted key', () => {
   const locked = { identityFiles: [path('locked')] }
 
   it('prompts for the passphrase once for all hosts, and only if a host accepts the key', async () => {
-    const asked: string[] = []
+    const prompts: string[] = []
     const ask = async (text: string): Promise<string> => {
-      asked.push(text)
+      prompts.push(text)
       return 'open sesame'
     }
     const transport = createTransport({ home: folder.home, ask })
@@ -179,10 +179,10 @@ describe('an encrypted key', () => {
     ).rejects.toMatchObject({
       code: 'auth',
     })
-    expect(asked).toEqual([])
+    expect(prompts).toEqual([])
     const hosts = await Promise.all([1, 2, 3].map(() => connect(sshd, locked, '', {}, transport)))
     for (const host of hosts) expect((await exited(host, 'id -un')).stdout).toBe('debian\n')
-    expect(asked).toEqual([`Passphrase of ${path('locked')}`])
+    expect(prompts).toEqual([`Passphrase of ${path('locked')}`])
   })
 
   it.each([
@@ -216,12 +216,12 @@ describe('an encrypted key', () => {
     expect(spawnSync('ssh-add', ['-q', path('locked')], { env: environment }).status).toBe(0)
     const host = await connect(sshd, locked, `IdentityAgent ${socket}\nIdentitiesOnly yes`)
     expect((await exited(host, 'id -un')).stdout).toBe('debian\n')
-    const half = await connect(
+    const viaPublicKeyFile = await connect(
       sshd,
       { identityFiles: [path('locked.pub')] },
       `IdentityAgent ${socket}\nIdentitiesOnly yes`,
     )
-    expect((await exited(half, 'id -un')).stdout).toBe('debian\n')
+    expect((await exited(viaPublicKeyFile, 'id -un')).stdout).toBe('debian\n')
   })
 })
 
@@ -245,13 +245,13 @@ describe('IdentitiesOnly', () => {
   it('offers only the configured key, even if the agent has others', async () => {
     const socket = await startAgent('rsa', 'ecdsa')
     const refused = async (): Promise<number> => (await sshd.log()).split('Failed publickey').length
-    const wrong = { identityFiles: [path('ed25519')] }
+    const wrongKey = { identityFiles: [path('ed25519')] }
     const before = await refused()
-    await expect(connect(sshd, wrong, `IdentityAgent ${socket}`)).rejects.toMatchObject({ code: 'auth' })
+    await expect(connect(sshd, wrongKey, `IdentityAgent ${socket}`)).rejects.toMatchObject({ code: 'auth' })
     // Three keys, each with a certificate.
     expect(await refused()).toBe(before + 6)
-    const only = `IdentityAgent ${socket}\nIdentitiesOnly yes`
-    await expect(connect(sshd, wrong, only)).rejects.toMatchObject({ code: 'auth' })
+    const identitiesOnly = `IdentityAgent ${socket}\nIdentitiesOnly yes`
+    await expect(connect(sshd, wrongKey, identitiesOnly)).rejects.toMatchObject({ code: 'auth' })
     expect(await refused()).toBe(before + 8)
   })
 })
@@ -259,10 +259,10 @@ describe('IdentitiesOnly', () => {
 describe('the agent', () => {
   it('is forwarded only with ForwardAgent', async () => {
     const socket = await startAgent('rsa')
-    const own = await connect(sshd, {}, `IdentityAgent ${socket}`)
-    expect((await exited(own, socketOnHost)).stdout).toBe('none\n')
-    const lent = await connect(sshd, {}, `IdentityAgent ${socket}\nForwardAgent yes`)
-    const listed = await exited(lent, 'ssh-add -L')
+    const unforwarded = await connect(sshd, {}, `IdentityAgent ${socket}`)
+    expect((await exited(unforwarded, socketOnHost)).stdout).toBe('none\n')
+    const forwarded = await connect(sshd, {}, `IdentityAgent ${socket}\nForwardAgent yes`)
+    const listed = await exited(forwarded, 'ssh-add -L')
     expect(listed.stdout).toContain(readFileSync(path('rsa.pub'), 'utf8').split(' ')[1])
   })
 
@@ -275,13 +275,13 @@ describe('the agent', () => {
 
 describe('MaxStartups', () => {
   it('retries connections that sshd drops', async () => {
-    const busy = await ownSshd(lab, agent, ['MaxStartups 2'])
+    const busy = await startSshd(lab, agent, ['MaxStartups 2'])
     // On a busy machine, each login occupies its slot for a long time.
-    const patient = 'ConnectionAttempts 30'
+    const retryConfig = 'ConnectionAttempts 30'
     try {
       const transport = createTransport({ home: folder.home })
       const hosts = await Promise.all(
-        Array.from({ length: 8 }, () => connect(busy, {}, patient, {}, transport)),
+        Array.from({ length: 8 }, () => connect(busy, {}, retryConfig, {}, transport)),
       )
       const names = await Promise.all(hosts.map((host) => exited(host, 'id -un')))
       expect(names.map(({ stdout }) => stdout)).toEqual(Array(8).fill('debian\n'))

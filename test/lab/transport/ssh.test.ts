@@ -8,11 +8,11 @@ import type { Connection, Target } from '../../../runner/transport/transport.js'
 import { eventually, exited } from '../../unit/transport/shells.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { firstOf, targetOf } from './hosts.js'
-import { type OwnSshd, ownSshd } from './own-sshd.js'
+import { firstHostOfKind, targetOf } from './hosts.js'
+import { startSshd, type TestSshd } from './own-sshd.js'
 
 const lab = openLab(ourLabDir())
-const agent = firstOf(lab, 'agent')
+const agent = firstHostOfKind(lab, 'agent')
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-lab-ssh-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
@@ -20,22 +20,22 @@ const open: Connection[] = []
 afterEach(async () => {
   for (const connection of open.splice(0)) await connection.close()
 })
-async function connect(name: string, over: Partial<Target> = {}): Promise<Connection> {
-  const connection = await createTransport().connect(targetOf(lab, name, over))
+async function connect(name: string, overrides: Partial<Target> = {}): Promise<Connection> {
+  const connection = await createTransport().connect(targetOf(lab, name, overrides))
   open.push(connection)
   return connection
 }
 
-const started: OwnSshd[] = []
+const started: TestSshd[] = []
 afterAll(async () => {
   await Promise.all(started.map((one) => one.stop()))
 })
-async function sshd(config: readonly string[] = []): Promise<OwnSshd> {
-  const one = await ownSshd(lab, agent, config)
+async function sshd(config: readonly string[] = []): Promise<TestSshd> {
+  const one = await startSshd(lab, agent, config)
   started.push(one)
   return one
 }
-async function connectTo({ port }: OwnSshd, ...config: readonly string[]): Promise<Connection> {
+async function connectTo({ port }: TestSshd, ...config: readonly string[]): Promise<Connection> {
   const target = targetOf(lab, agent, { port })
   const sshArgs = [`hostkeyalias ${target.address}`, ...config].map((line) => {
     const [keyword = '', ...words] = line.split(' ')
@@ -47,7 +47,7 @@ async function connectTo({ port }: OwnSshd, ...config: readonly string[]): Promi
 }
 
 describe.each(['agent', 'busybox'] as const)('a real %s host', (kind) => {
-  const name = firstOf(lab, kind)
+  const name = firstHostOfKind(lab, kind)
 
   it('runs scripts in order and returns their output byte for byte', async () => {
     const host = await connect(name)
@@ -79,11 +79,11 @@ describe.each(['agent', 'busybox'] as const)('a real %s host', (kind) => {
     const host = await connect(name)
     const body = 'trap "" TERM; setsid sleep 7654 & sleep 7654; wait; echo never'
     expect((await host.run({ body, timeoutMs: 500 })).kind).toBe('timedOut')
-    const left = await exited(
+    const leftovers = await exited(
       host,
       'ps 2>/dev/null | grep "[s]leep 7654"; ps -ef 2>/dev/null | grep "[s]leep 7654"; echo on',
     )
-    expect(left.stdout).toBe('on\n')
+    expect(leftovers.stdout).toBe('on\n')
   })
 
   it('truncates large output', async () => {
@@ -94,8 +94,8 @@ describe.each(['agent', 'busybox'] as const)('a real %s host', (kind) => {
 })
 
 describe('host keys', () => {
-  const refusal = async (over: Partial<Target>): Promise<unknown> =>
-    connect(agent, over).then(
+  const refusal = async (overrides: Partial<Target>): Promise<unknown> =>
+    connect(agent, overrides).then(
       () => 'connected',
       (error: unknown) => error,
     )
@@ -163,8 +163,8 @@ describe('host keys', () => {
 
 describe('a real sshd', () => {
   it('reports a missing key file and a rejected key', async () => {
-    const wrong = { identityFiles: [join(folder, 'none')], user: 'debian' }
-    await expect(connect(agent, wrong)).rejects.toMatchObject({ code: 'key-file' })
+    const missingKey = { identityFiles: [join(folder, 'none')], user: 'debian' }
+    await expect(connect(agent, missingKey)).rejects.toMatchObject({ code: 'key-file' })
     await expect(connect(agent, { user: 'nobody' })).rejects.toMatchObject({
       code: 'auth',
       message: expect.stringMatching(/rejects the login as nobody: the server rejected key /),
@@ -199,7 +199,7 @@ describe('a real sshd', () => {
   /** Returns a shell command that waits up to a minute until the file is non-empty. */
   const written = (file: string): string =>
     `tries=0; while ! [ -s ${file} ]; do tries=$((tries + 1)); [ $tries -lt 600 ] || exit 1; sleep 0.1; done`
-  const begin = async (host: Connection, file: string) => {
+  const startScript = async (host: Connection, file: string) => {
     let begun = false
     const onOutput = (): void => {
       begun = true
@@ -210,28 +210,28 @@ describe('a real sshd', () => {
   }
 
   it('that dies during a script causes a lost result, and the script is not retried', async () => {
-    const own = await sshd()
-    const host = await connectTo(own)
+    const server = await sshd()
+    const host = await connectTo(server)
     const file = `/tmp/tsp-${randomBytes(4).toString('hex')}`
-    const running = begin(host, file)
-    await own.root(`${written(file)}; systemctl kill -s KILL ${own.unit}`)
+    const running = startScript(host, file)
+    await server.root(`${written(file)}; systemctl kill -s KILL ${server.unit}`)
     expect(await running).toMatchObject({ kind: 'lost', sent: true })
     expect(await host.run({ body: counted, vars: { file } })).toMatchObject({ kind: 'lost', sent: false })
-    expect(await own.root(`cat ${file}; rm ${file}`)).toBe('once\n')
+    expect(await server.root(`cat ${file}; rm ${file}`)).toBe('once\n')
   })
 
   it('behind a network that drops all packets is reported lost after unanswered keepalives', async () => {
-    const own = await sshd()
+    const server = await sshd()
     // Long enough for the script to start on a busy machine before the keepalive times out.
-    const host = await connectTo(own, 'serveraliveinterval 2', 'serveralivecountmax 3')
+    const host = await connectTo(server, 'serveraliveinterval 2', 'serveralivecountmax 3')
     const file = `/tmp/tsp-${randomBytes(4).toString('hex')}`
-    const running = begin(host, file)
-    const rule = `-p tcp --dport ${own.port} -j DROP`
-    await own.root(`${written(file)}; iptables -I INPUT ${rule}`)
+    const running = startScript(host, file)
+    const rule = `-p tcp --dport ${server.port} -j DROP`
+    await server.root(`${written(file)}; iptables -I INPUT ${rule}`)
     try {
       expect(await running).toMatchObject({ kind: 'lost', sent: true, reason: 'the host stopped answering' })
     } finally {
-      await own.root(`iptables -D INPUT ${rule}; rm -f ${file}`)
+      await server.root(`iptables -D INPUT ${rule}; rm -f ${file}`)
     }
   })
 })

@@ -11,7 +11,7 @@ import { configFolder } from './files.js'
 const lab = openLab(ourLabDir())
 const host = lab.hosts.filter(({ kind }) => kind === 'agent').at(-1)!
 const folder = configFolder(lab)
-const begun = `${folder.home}/begun`
+const startMarker = `${folder.home}/begun`
 
 /** Runs a playbook with wait_for_connection through the CLI. The playbook creates the file `begun` just before it waits. */
 function wait(args: string, over = '') {
@@ -23,7 +23,7 @@ function wait(args: string, over = '') {
   )
   const playbook = folder.write(
     'play.yaml',
-    `- hosts: all\n  gather_facts: false\n  tasks:\n    - { command: touch ${begun}, delegate_to: localhost }\n    - { name: boot, wait_for_connection: { ${args} }, register: waited }\n` +
+    `- hosts: all\n  gather_facts: false\n  tasks:\n    - { command: touch ${startMarker}, delegate_to: localhost }\n    - { name: boot, wait_for_connection: { ${args} }, register: waited }\n` +
       '    - { name: then, command: uptime, changed_when: false }\n    - debug: { msg: "waited <%= waited.elapsed >= 1 %>" }\n',
   )
   const words = [program, '-i', inventory, playbook, '-vv']
@@ -45,9 +45,9 @@ describe('wait_for_connection on a host without an earlier connection', () => {
   })
 
   it('waits while the host boots, and then continues the play', { timeout: 240_000 }, async () => {
-    rmSync(begun, { force: true })
+    rmSync(startMarker, { force: true })
     const running = wait('timeout: 150, connect_timeout: 10, sleep: 0')
-    await eventually(() => existsSync(begun))
+    await eventually(() => existsSync(startMarker))
     await sleep(3000)
     await lab.boot(host.name)
     const ran = await running

@@ -45,7 +45,7 @@ END`)
 }
 
 /** Returns the Deployment's response at a host's node port, or the error message. */
-export function askCanary(cluster: Cluster, host: string): Promise<string> {
+export function requestCanary(cluster: Cluster, host: string): Promise<string> {
   const { address } = cluster.lab.hosts.find(({ name }) => name === host)!
   return fetch(`http://${address}:${nodePort}/`, { signal: AbortSignal.timeout(10_000) }).then(
     (response) => response.text(),
@@ -58,7 +58,7 @@ export async function checkCanaries(cluster: Cluster): Promise<void> {
   await eventually(async () => {
     const nodes = await cluster.kubectl('get nodes --no-headers')
     assert.equal(nodes.match(/ Ready /g)?.length, cluster.hosts.length, nodes)
-    for (const host of cluster.hosts) assert.equal(await askCanary(cluster, host), secret)
+    for (const host of cluster.hosts) assert.equal(await requestCanary(cluster, host), secret)
     const { length } = cluster.servers
     const expected = `etcd: (${length} of ${length} members vote|none, the data is in an external database)`
     assert.match(await cluster.play('status', 'strict=true'), new RegExp(expected))

@@ -5,7 +5,7 @@ import { combine } from '../../../runner/expression/helpers/data.js'
 import { kubeadmFolder, kubeadmReleases } from '../../lab/kubeadm/releases.js'
 import { stateOf } from '../../lab/lab.js'
 import { sleep } from '../../lab/run.js'
-import { askCanary, secret } from './canaries.js'
+import { requestCanary, secret } from './canaries.js'
 import type { Cluster } from './cluster.js'
 
 const apiManifest = '/etc/kubernetes/manifests/kube-apiserver.yaml'
@@ -60,15 +60,15 @@ export async function upgrade(cluster: Cluster): Promise<void> {
   )
   const answers: string[] = []
   let isDone = false
-  const asking = (async () => {
-    for (; !isDone; await sleep(500)) answers.push(await askCanary(cluster, first))
+  const polling = (async () => {
+    for (; !isDone; await sleep(500)) answers.push(await requestCanary(cluster, first))
   })()
   try {
     await cluster.kill('upgrade', first, apiManifest, new RegExp(release))
     await cluster.play('upgrade')
   } finally {
     isDone = true
-    await asking
+    await polling
   }
   console.log(
     `the Deployment answered ${answers.filter((each) => each === secret).length} of ${answers.length} requests`,
@@ -99,15 +99,15 @@ export async function driver(cluster: Cluster): Promise<void> {
 }
 
 export async function certificates(cluster: Cluster): Promise<void> {
-  const served = () =>
+  const servedSerials = () =>
     cluster.onAll(
       'openssl s_client -connect 127.0.0.1:6443 </dev/null 2>/dev/null | openssl x509 -noout -serial',
       cluster.servers,
     )
-  const before = await served()
+  const before = await servedSerials()
   await cluster.refuses(/apiserver\.crt/, 'certificates', 'min_days=400')
   await cluster.play('certificates', 'rotate=true')
-  for (const serial of await served()) assert.ok(!before.includes(serial))
+  for (const serial of await servedSerials()) assert.ok(!before.includes(serial))
 }
 
 export async function reboot(cluster: Cluster): Promise<void> {

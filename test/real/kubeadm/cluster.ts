@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path'
 import { parse, stringify } from 'yaml'
 import { k3sHosts } from '../../lab/k3s/hosts.js'
 import type { Lab } from '../../lab/lab.js'
-import { must, run, waitFor } from '../../lab/run.js'
+import { run, runOrThrow, waitFor } from '../../lab/run.js'
 import { type Group, placeHosts, readCluster } from '../inventory.js'
 
 const root = resolve(import.meta.dirname, '../../..')
@@ -68,7 +68,10 @@ export class Cluster {
     const words = ['init', `--from=${addressOf(this.servers[0]!)}`, ...login, '--output=plain', file]
     this.log(
       words.join(' '),
-      await must(process.execPath, ['dist/runner/cli.cjs', ...words], { cwd: root, timeoutMs: 120_000 }),
+      await runOrThrow(process.execPath, ['dist/runner/cli.cjs', ...words], {
+        cwd: root,
+        timeoutMs: 120_000,
+      }),
     )
     this.save(parse(readFileSync(file, 'utf8').replace(/^( +)own-(\S+:)$/gm, '$1$2')).kubernetes)
     this.set({ cluster_context: vars.cluster_context, cluster_verify_image: vars.cluster_verify_image })

@@ -26,9 +26,9 @@ export async function failover(cluster: Cluster): Promise<void> {
   const holders = servers.filter((_, at) => addresses[at]!.includes(` ${cluster.vars.api_vip}/`))
   assert.equal(holders.length, 1)
   const [holder, other] = [holders[0]!, servers.find((host) => host !== holders[0])!]
-  const cut = lab.cut(holder)
+  const powerCut = lab.cut(holder)
   const start = Date.now()
-  await cut
+  await powerCut
   const request = `${cluster.kubectlLine} get --raw /api/v1/namespaces/default --request-timeout=1s`
   assert.ok(await waitFor(async () => (await k3sHosts(lab).sh(other, request)).code === 0, 120_000))
   console.log(`the API answered ${((Date.now() - start) / 1000).toFixed(1)} s after ${holder} was cut off`)

@@ -22,7 +22,7 @@ export const lightHosts = Array.from({ length: 30 }, (_, index) => `light-${inde
 const sshdOptions =
   '-p 2200 -o UsePAM=no -o MaxStartups=100 -o PidFile=none -o AuthorizedKeysFile=/etc/ssh/fleet-keys'
 
-export interface Started {
+export interface StartedRun {
   interrupt(): void
   kill(): void
   output(): string
@@ -96,7 +96,7 @@ for name in ${lightHosts.join(' ')}; do userdel -f "$name"; done; rm -rf /srv/li
   }
 
   /** Starts tsplay in its own process group, as a shell would, with the first server's kubectl and kubeconfig. */
-  start(words: readonly string[]): Started {
+  start(words: readonly string[]): StartedRun {
     const { cluster, dir } = this
     const { root } = this.host(cluster.servers[0]!)
     const env = {
@@ -130,9 +130,12 @@ for name in ${lightHosts.join(' ')}; do userdel -f "$name"; done; rm -rf /srv/li
   }
 
   /** Waits until every light host has this file. */
-  async reach(file: string, run: Started): Promise<void> {
-    const isThere = () => this.having(file).length === lightHosts.length
-    assert.ok(await waitFor(isThere, 120_000), `not all hosts have ${file}:\n${run.output().slice(-3000)}`)
+  async reach(file: string, run: StartedRun): Promise<void> {
+    const existsOnAll = () => this.having(file).length === lightHosts.length
+    assert.ok(
+      await waitFor(existsOnAll, 120_000),
+      `not all hosts have ${file}:\n${run.output().slice(-3000)}`,
+    )
   }
 
   /** The ufw rule that lets the test machine reach the API. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { sleep } from '../../lab/run.js'
 import { offerUpdates, updatedVersions } from '../../lab/updates.js'
-import { askCanary, secret } from './canaries.js'
+import { requestCanary, secret } from './canaries.js'
 import type { Cluster } from './cluster.js'
 import { listing } from './daily.js'
 
@@ -20,12 +20,12 @@ export async function patch(cluster: Cluster): Promise<void> {
   const before = await starts()
   const answers: string[] = []
   let isDone = false
-  const asking = (async () => {
-    for (; !isDone; await sleep(500)) answers.push(await askCanary(cluster, server))
+  const polling = (async () => {
+    for (; !isDone; await sleep(500)) answers.push(await requestCanary(cluster, server))
   })()
   const output = await cluster.play('patch').finally(() => {
     isDone = true
-    return asking
+    return polling
   })
   console.log(
     `the Deployment answered ${answers.filter((each) => each === secret).length} of ${answers.length} requests`,

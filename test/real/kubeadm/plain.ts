@@ -55,8 +55,8 @@ systemctl daemon-reload && systemctl enable kubelet && systemctl restart contain
 function configuration(cluster: Cluster): string {
   const lab = kubeadmVariables(stateOf(cluster.lab.dir))
   type Component = { extraArgs: object }
-  const own = lab.kubeadm_cluster_config as { etcd: { local: Component }; scheduler: Component }
-  const listed = (component: Component) => ({
+  const labConfig = lab.kubeadm_cluster_config as { etcd: { local: Component }; scheduler: Component }
+  const withArgList = (component: Component) => ({
     ...component,
     extraArgs: Object.entries(component.extraArgs).map(([name, value]) => ({ name, value: String(value) })),
   })
@@ -67,8 +67,8 @@ function configuration(cluster: Cluster): string {
       ...{ kubernetesVersion: cluster.vars.kubeadm_version, imageRepository: repository },
       ...(cluster.servers.length > 1 ? { controlPlaneEndpoint: address } : {}),
       networking: { serviceSubnet: '10.100.0.0/16' },
-      etcd: { local: { ...listed(own.etcd.local), dataDir: '/srv/etcd' } },
-      ...{ scheduler: listed(own.scheduler), controllerManager: listed(own.scheduler) },
+      etcd: { local: { ...withArgList(labConfig.etcd.local), dataDir: '/srv/etcd' } },
+      ...{ scheduler: withArgList(labConfig.scheduler), controllerManager: withArgList(labConfig.scheduler) },
     },
     {
       apiVersion: 'kubelet.config.k8s.io/v1beta1',
@@ -95,18 +95,18 @@ export async function plain(cluster: Cluster): Promise<void> {
     `${write('/root/kubeadm.yaml', configuration(cluster))}kubeadm init --config /root/kubeadm.yaml >/dev/null &&
     kubeadm token create --print-join-command`,
   )
-  const joins = /^kubeadm join .*sha256:\w+/m.exec(line)![0]
+  const joinCommand = /^kubeadm join .*sha256:\w+/m.exec(line)![0]
   for (const host of others) {
-    const said = await cluster.sh(
+    const output = await cluster.sh(
       first,
       'kubeadm init phase upload-certs --upload-certs --config /root/kubeadm.yaml',
     )
-    await cluster.sh(host, `${joins} --control-plane --certificate-key ${/^\w{64}$/m.exec(said)![0]}`)
+    await cluster.sh(host, `${joinCommand} --control-plane --certificate-key ${/^\w{64}$/m.exec(output)![0]}`)
   }
   for (const host of cluster.agents)
     await cluster.sh(
       host,
-      `${joins} --node-name own-${host} && echo 'podPidsLimit: 4000' >>/var/lib/kubelet/config.yaml && systemctl restart kubelet`,
+      `${joinCommand} --node-name own-${host} && echo 'podPidsLimit: 4000' >>/var/lib/kubelet/config.yaml && systemctl restart kubelet`,
     )
   await cluster.onAll(
     "sed -i 's/--bind-address=127.0.0.1/--bind-address=0.0.0.0/; s/cpu: 100m/cpu: 90m/' /etc/kubernetes/manifests/kube-scheduler.yaml",

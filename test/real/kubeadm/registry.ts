@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { sha256Of } from '../../lab/kubeadm/images.js'
 import { stateOf } from '../../lab/lab.js'
-import { must } from '../../lab/run.js'
+import { runOrThrow } from '../../lab/run.js'
 import type { Cluster } from './cluster.js'
 import { filesOf } from './repository.js'
 
@@ -16,9 +16,9 @@ const login = { username: 'pull', password: 'pa"ss-of-the-registry' }
 /** Starts a registry with one image, a private CA and basic auth. Its name, mirror.invalid, works only through the proxy. */
 async function startRegistry(cluster: Cluster, dir: string) {
   mkdirSync(dir, { recursive: true })
-  await must('tar', ['-C', dir, '-xf', join(await filesOf(cluster), 'busybox.tar')])
+  await runOrThrow('tar', ['-C', dir, '-xf', join(await filesOf(cluster), 'busybox.tar')])
   const request = 'req -x509 -newkey rsa:2048 -nodes -subj /CN=mirror -keyout key.pem -out ca.pem -addext'
-  await must('openssl', [...request.split(' '), 'subjectAltName=DNS:mirror.invalid'], { cwd: dir })
+  await runOrThrow('openssl', [...request.split(' '), 'subjectAltName=DNS:mirror.invalid'], { cwd: dir })
   const read = (name: string) => readFileSync(join(dir, name))
   const blobs = new Map<string, Buffer>()
   const blob = (type: string) => (name: string) => {
@@ -87,7 +87,7 @@ export async function registry(cluster: Cluster): Promise<void> {
   }
   cluster.set(Object.fromEntries(Object.keys(settings).map((name) => [name, undefined])))
   await cluster.play('cluster')
-  const left =
+  const findLeftovers =
     'grep -ail -e mirror.invalid -e _proxy= -r /etc/containerd /proc/$(pgrep -ox containerd)/environ; exit 0'
-  assert.equal((await cluster.onAll(left)).join(''), '')
+  assert.equal((await cluster.onAll(findLeftovers)).join(''), '')
 }

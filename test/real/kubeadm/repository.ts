@@ -6,7 +6,7 @@ import { basename, join } from 'node:path'
 import { arch, sha256Of } from '../../lab/kubeadm/images.js'
 import { kubeadmFolder } from '../../lab/kubeadm/releases.js'
 import { stateOf } from '../../lab/lab.js'
-import { must } from '../../lab/run.js'
+import { runOrThrow } from '../../lab/run.js'
 import type { Cluster } from './cluster.js'
 
 /** Returns the directory with the binaries and images of the inventory's release. */
@@ -81,7 +81,7 @@ export async function makeRepository(cluster: Cluster): Promise<string> {
     copyFileSync(join(await filesOf(cluster), name), join(dir, name, 'usr/bin', name))
     for (const [path, text] of Object.entries(units[name] ?? {}))
       writeFileSync(join(dir, name, 'usr/lib/systemd/system', path), text)
-    await must('dpkg-deb', ['-Znone', '--build', name], { cwd: dir })
+    await runOrThrow('dpkg-deb', ['-Znone', '--build', name], { cwd: dir })
     const file = join(dir, `${name}.deb`)
     entries.push(
       `${control}Filename: ${name}.deb\nSize: ${readFileSync(file).length}\nSHA256: ${sha256Of(file)}\n`,
@@ -95,6 +95,6 @@ export async function makeRepository(cluster: Cluster): Promise<string> {
   )
   const sign = `export GNUPGHOME=$(mktemp -d) && trap 'gpgconf --kill all; rm -rf "$GNUPGHOME"' EXIT
     gpg --batch --passphrase '' --quick-generate-key lab ed25519 sign && gpg --armor --export >Release.key && gpg --clearsign <Release >InRelease`
-  await must('sh', ['-c', sign], { cwd: dir })
+  await runOrThrow('sh', ['-c', sign], { cwd: dir })
   return dir
 }

@@ -3,10 +3,10 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { openBundle } from '../../../runner/app/kubernetes/bundle.js'
 import { shardOf } from '../../../runner/engine/shard/split.js'
 import { hostList } from '../../../runner/report/host-list.js'
-import { must, sleep, waitFor } from '../../lab/run.js'
+import { runOrThrow, sleep, waitFor } from '../../lab/run.js'
 import { eventually } from '../canaries.js'
 import type { Cluster } from './cluster.js'
-import { Fleet, lightHosts, namespace, type Started } from './fleet.js'
+import { Fleet, lightHosts, namespace, type StartedRun } from './fleet.js'
 
 const secrets = {
   given: 'a-value-of-the-command-line',
@@ -71,7 +71,7 @@ const site = (out: string): string[] => [
 
 const kubectl = ({ cluster }: Fleet, words: string) => cluster.kubectl(`--namespace=${namespace} ${words}`)
 
-async function checkNothingStays(fleet: Fleet): Promise<void> {
+async function checkNoLeftovers(fleet: Fleet): Promise<void> {
   assert.equal(await kubectl(fleet, 'get jobs,pods,secrets --output=name'), '')
 }
 
@@ -81,19 +81,20 @@ const filesOf = (fleet: Fleet, out: string): Promise<string> =>
   )
 
 /** Keeps only the plays, tasks and recap of the output. Removes timings, and per-host lines, whose order varies. */
-const viewOf = (output: string): string => output.replace(/^(?:info: the Job| {4}).*\n|,? +[\d.]+ s$/gm, '')
+const normalizeOutput = (output: string): string =>
+  output.replace(/^(?:info: the Job| {4}).*\n|,? +[\d.]+ s$/gm, '')
 
-async function sameAsOneProcess(fleet: Fleet): Promise<void> {
+async function checkMatchesUnsharded(fleet: Fleet): Promise<void> {
   const one = await fleet.start(site('one')).expectExit(0)
-  const three = await fleet.start([...site('three'), ...fleet.inPods(3)]).expectExit(0)
-  assert.equal(viewOf(three), viewOf(one))
+  const shardedOutput = await fleet.start([...site('three'), ...fleet.inPods(3)]).expectExit(0)
+  assert.equal(normalizeOutput(shardedOutput), normalizeOutput(one))
   assert.equal(await filesOf(fleet, 'three'), await filesOf(fleet, 'one'))
   assert.deepEqual(fleet.having('three/done'), lightHosts)
-  await checkNothingStays(fleet)
+  await checkNoLeftovers(fleet)
 }
 
 /** Starts a run in pods and blocks all hosts in the same task until /run/hold is removed. */
-async function held(fleet: Fleet, out: string): Promise<Started> {
+async function startBlockedRun(fleet: Fleet, out: string): Promise<StartedRun> {
   await fleet.sh('touch /run/hold')
   const run = fleet.start([...site(out), ...fleet.inPods(3)])
   await fleet.reach(`${out}/begun`, run)
@@ -125,8 +126,8 @@ async function checkPods(fleet: Fleet, pod: string): Promise<void> {
 }
 
 /** Kills the pod of shard 1 and deletes the pod of shard 2, then reruns their hosts. */
-async function lostPods(fleet: Fleet): Promise<void> {
-  const run = await held(fleet, 'lost')
+async function checkLostPods(fleet: Fleet): Promise<void> {
+  const run = await startBlockedRun(fleet, 'lost')
   const podOf = (shard: number, field: string) =>
     kubectl(
       fleet,
@@ -154,7 +155,7 @@ async function lostPods(fleet: Fleet): Promise<void> {
   assert.ok(output.includes(`failed ${hostList(second!)}  its pod was stopped`), output)
   assert.match(output, /ended with exit code 137[\s\S]*--limit @failed\n$/)
   assert.deepEqual(fleet.having('lost/done'), third)
-  await checkNothingStays(fleet)
+  await checkNoLeftovers(fleet)
 
   const again = await fleet.start([...site('lost'), ...fleet.inPods(3), '--limit=@failed']).expectExit(0)
   assert.deepEqual(again.match(/^light-\d+(?= +:)/gm), [...first!, ...second!].sort())
@@ -162,9 +163,9 @@ async function lostPods(fleet: Fleet): Promise<void> {
 }
 
 /** Checks that Ctrl-C lets running tasks and `always` sections finish, and that a second Ctrl-C does not. */
-async function interrupted(fleet: Fleet): Promise<void> {
+async function checkInterrupt(fleet: Fleet): Promise<void> {
   for (const out of ['once', 'twice']) {
-    const run = await held(fleet, out)
+    const run = await startBlockedRun(fleet, out)
     const job = (await kubectl(fleet, 'get jobs --output=name')).replace(/.*\//, '')
     run.interrupt()
     await eventually(async () => {
@@ -176,19 +177,19 @@ async function interrupted(fleet: Fleet): Promise<void> {
     assert.doesNotMatch(await run.expectExit(130), /is lost/)
     assert.deepEqual(fleet.having(`${out}/done`), [])
     assert.deepEqual(fleet.having(`${out}/cleaned`), out === 'once' ? lightHosts : [])
-    await checkNothingStays(fleet)
+    await checkNoLeftovers(fleet)
   }
 }
 
 /** Checks that `synchronize` with `delete` is refused in a pod that has only part of the project. */
-async function partialProject(fleet: Fleet): Promise<void> {
+async function checkPartialProject(fleet: Fleet): Promise<void> {
   const run = fleet.start(['-i', 'hosts.yaml', 'partial.yaml', '-e', 'out=one', ...fleet.inPods(1)])
   assert.match(await run.expectExit(2), /changed light-1[\s\S]*have only a part of .*add --send/)
   assert.deepEqual(fleet.having('one/done'), lightHosts)
 }
 
 /** Checks that the bundled playbook and roles in the image make no changes on prepared nodes. */
-async function shippedPlaybook(fleet: Fleet): Promise<void> {
+async function checkShippedPlaybook(fleet: Fleet): Promise<void> {
   const words = [
     '-i',
     fleet.cluster.inventory,
@@ -206,8 +207,14 @@ export async function shards(cluster: Cluster): Promise<void> {
   try {
     await fleet.up(project)
     const encrypt = ['dist/runner/cli.cjs', 'vault', 'encrypt', `--vault-password-file=${fleet.dir}/password`]
-    await must(process.execPath, [...encrypt, `${fleet.dir}/secret.yaml`])
-    for (const part of [sameAsOneProcess, partialProject, lostPods, interrupted, shippedPlaybook])
+    await runOrThrow(process.execPath, [...encrypt, `${fleet.dir}/secret.yaml`])
+    for (const part of [
+      checkMatchesUnsharded,
+      checkPartialProject,
+      checkLostPods,
+      checkInterrupt,
+      checkShippedPlaybook,
+    ])
       await part(fleet)
   } finally {
     await fleet.down()
@@ -229,7 +236,7 @@ export async function abandoned(cluster: Cluster): Promise<void> {
     assert.match(await kubectl(fleet, 'get secrets --output=name'), /tsplay-/)
     for (let tries = 0; tries < 30 && (await kubectl(fleet, 'get jobs,secrets --output=name')); tries++)
       await sleep(10_000)
-    await checkNothingStays(fleet)
+    await checkNoLeftovers(fleet)
   } finally {
     await fleet.down()
   }

@@ -93,7 +93,7 @@ const hostState = (bench: Bench) =>
   )
 
 /** Runs the conformance playbook and asserts that the host is unchanged. Returns the output and the image's parameters. */
-async function tested(bench: Bench, code: number, vars: object): Promise<string> {
+async function runConformance(bench: Bench, code: number, vars: object): Promise<string> {
   const results = join(bench.dir, 'conformance')
   rmSync(results, { recursive: true, force: true })
   const before = await hostState(bench)
@@ -139,23 +139,26 @@ export const conformance = (k3s: string): Steps => ({
   },
 
   async passes(bench) {
-    assert.match(await tested(bench, 0, {}), /2 of 2 tests passed.*no changes on .* given: focus,skip,\n/)
+    assert.match(
+      await runConformance(bench, 0, {}),
+      /2 of 2 tests passed.*no changes on .* given: focus,skip,\n/,
+    )
     const vars = {
       conformance_focus: '\\[Node\\] a|$b',
       conformance_skip: '',
       conformance_args: '--bearer-token=abcdef',
     }
     assert.equal(
-      (await tested(bench, 0, vars)).split('given: ')[1],
+      (await runConformance(bench, 0, vars)).split('given: ')[1],
       '\\[Node\\] a|$b,,--bearer-token=abcdef\n',
     )
   },
 
   async fails(bench) {
-    assert.match(await tested(bench, 2, { conformance_focus: 'Failing' }), /only 1 of 2 tests passed/)
-    assert.match(await tested(bench, 2, { conformance_focus: 'None' }), /no test ran/)
+    assert.match(await runConformance(bench, 2, { conformance_focus: 'Failing' }), /only 1 of 2 tests passed/)
+    assert.match(await runConformance(bench, 2, { conformance_focus: 'None' }), /no test ran/)
     assert.match(
-      await tested(bench, 2, { conformance_focus: 'Slow', conformance_timeout: 15 }),
+      await runConformance(bench, 2, { conformance_focus: 'Slow', conformance_timeout: 15 }),
       /did not end in time/,
     )
   },

@@ -156,10 +156,10 @@ export const docker: Steps = {
     await checkNodes(bench, 'server-1', 'agent-1', 'agent-2')
     const image = await bench.sh(host, "docker exec k3s-agent-2 ctr images ls -q | grep -m 1 'busybox:'")
     const serve = "sh -c 'echo hello >/dev/shm/index.html && exec httpd -f -p 80 -h /dev/shm'"
-    const place = '{"spec":{"nodeName":"k3s-agent-2","terminationGracePeriodSeconds":1}}'
+    const podOverrides = '{"spec":{"nodeName":"k3s-agent-2","terminationGracePeriodSeconds":1}}'
     await kubectl(
       bench,
-      `run web --image=${image} --labels=app=web --overrides='${place}' --command -- ${serve}`,
+      `run web --image=${image} --labels=app=web --overrides='${podOverrides}' --command -- ${serve}`,
     )
     await kubectl(bench, 'create service nodeport web --tcp=80 --node-port=30080')
     await kubectl(bench, 'create poddisruptionbudget web --selector=app=web --min-available=1')

@@ -61,7 +61,7 @@ spec:
 END`
 
 /** Sends a request to the Deployment on a new connection. Returns the response body or the error message. */
-const ask = (bench: Bench): Promise<string> =>
+const requestDeployment = (bench: Bench): Promise<string> =>
   new Promise<string>((resolve, reject) => {
     const options = { agent: false, signal: AbortSignal.timeout(10_000) }
     get(`http://${bench.address('server-1')}:${nodePort}/`, options, (response) =>
@@ -70,7 +70,7 @@ const ask = (bench: Bench): Promise<string> =>
   }).catch((error: Error) => error.message)
 
 /** Returns the number of Ready, uncordoned nodes after each event in the output of `kubectl get --watch`. */
-function countsIn(events: string): number[] {
+function usableNodeCounts(events: string): number[] {
   const usable = new Map<string, boolean>()
   return events
     .trim()
@@ -83,7 +83,7 @@ function countsIn(events: string): number[] {
 }
 
 /** Runs `work`, and asserts that no request to the Deployment fails and the usable nodes never drop below the pool size. */
-async function watching(bench: Bench, work: (events: () => string) => Promise<void>): Promise<void> {
+async function expectNoDowntime(bench: Bench, work: (events: () => string) => Promise<void>): Promise<void> {
   const events = () => readFileSync(bench.pathOn('server-1', '/root/events'), 'utf8')
   const watch = `${kubectlOf(bench)} get nodes -l pool=web --no-headers --watch --output-watch-events`
   await bench.sh(
@@ -94,19 +94,19 @@ async function watching(bench: Bench, work: (events: () => string) => Promise<vo
   await eventually(async () => assert.ok(events().split('\n').length > before))
   const answers: string[] = []
   let done = false
-  const asking = (async () => {
-    for (; !done; await sleep(200)) answers.push(await ask(bench))
+  const polling = (async () => {
+    for (; !done; await sleep(200)) answers.push(await requestDeployment(bench))
   })()
   try {
     await work(events)
     await bench.sh('server-1', 'systemctl is-active watch')
   } finally {
     done = true
-    await asking
+    await polling
     await bench.sh('server-1', 'systemctl stop watch || :')
   }
-  const fewest = Math.min(...countsIn(events()).slice(before - 1))
-  const failed = answers.filter((answer) => answer !== 'hello\n')
+  const fewest = Math.min(...usableNodeCounts(events()).slice(before - 1))
+  const failed = answers.filter((response) => response !== 'hello\n')
   console.log(`  ${answers.length} requests, ${failed.length} failed; at least ${fewest} usable nodes`)
   assert.deepEqual(failed, [])
   assert.ok(fewest >= blue.length, events())
@@ -120,10 +120,14 @@ export const replacement: Steps = {
       await isolateNetwork(lab.dir, stateOf(lab.dir))
       removeNameServers(lab, [...server, ...blue, ...green])
     }
-    const own = isKubeadm(bench)
+    const distributionVars = isKubeadm(bench)
       ? {}
       : { k3s_disable: ['traefik', 'servicelb', 'metrics-server', 'local-storage'] }
-    writeSettings(bench, { ...own, firewall_enable: true, cluster_pool_sizes: { web: blue.length } })
+    writeSettings(bench, {
+      ...distributionVars,
+      firewall_enable: true,
+      cluster_pool_sizes: { web: blue.length },
+    })
     await applyMachines(bench, { server, blue })
     await bench.tsplay(0, ...sources, 'cluster.yaml')
     const image =
@@ -133,7 +137,7 @@ export const replacement: Steps = {
         : await bench.sh('agent-1', "k3s ctr images ls -q | grep -m 1 'busybox:'"))
     await kubectl(bench, deployment(String(image)))
     await eventually(async () => assert.match(await kubectl(bench, 'get deployment web'), /2\/2/))
-    await eventually(async () => assert.equal(await ask(bench), 'hello\n'))
+    await eventually(async () => assert.equal(await requestDeployment(bench), 'hello\n'))
     assert.match(await bench.tsplay(2, ...command), /only 0 hosts that are not old: add 2/)
     await applyMachines(bench, { server, blue, green })
   },
@@ -157,7 +161,7 @@ export const replacement: Steps = {
 
   /** Kills a run during the drain, and checks that running the same command again completes the replacement. */
   async replace(bench) {
-    await watching(bench, async (events) => {
+    await expectNoDowntime(bench, async (events) => {
       const child = spawn(process.execPath, [program, ...command], {
         cwd: bench.dir,
         stdio: ['ignore', 'pipe', 'ignore'],

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { stringify } from 'yaml'
-import { must } from '../../lab/run.js'
+import { runOrThrow } from '../../lab/run.js'
 import { readCluster } from '../inventory.js'
 import type { Bench, Steps } from './bench.js'
 
@@ -38,7 +38,7 @@ output "password" {
 /** The options that select the inventory files written by `applyMachines` and `writeSettings`. */
 export const sources = ['-i', 'hosts.json', '-i', 'settings.yaml']
 
-const tofu = (bench: Bench, ...words: string[]) => must('tofu', words, { cwd: bench.dir })
+const tofu = (bench: Bench, ...words: string[]) => runOrThrow('tofu', words, { cwd: bench.dir })
 
 /** Runs OpenTofu to assign lab hosts to the server, blue and green groups, and saves its output as hosts.json. */
 export async function applyMachines(
@@ -80,12 +80,12 @@ export const terraform: Steps = {
 
   /** Checks that unsupported OpenTofu formats and an output without hosts are rejected with an explanation. */
   async refusals(bench) {
-    const refuses = async (reason: RegExp, text: string) => {
+    const expectRefusal = async (reason: RegExp, text: string) => {
       writeFileSync(join(bench.dir, 'other.json'), text)
       assert.match(await bench.tsplay(1, 'inventory', '--list', '-i', 'other.json'), reason)
     }
-    await refuses(/`show -json` is not read/, await tofu(bench, 'show', '-json'))
+    await expectRefusal(/`show -json` is not read/, await tofu(bench, 'show', '-json'))
     await applyMachines(bench, {})
-    await refuses(/no hosts in an output named inventory/, await tofu(bench, 'output', '-json'))
+    await expectRefusal(/no hosts in an output named inventory/, await tofu(bench, 'output', '-json'))
   },
 }

@@ -3,7 +3,7 @@ import { copyFileSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'yaml'
 import { combine } from '../../../runner/expression/helpers/data.js'
-import { must } from '../../lab/run.js'
+import { runOrThrow } from '../../lab/run.js'
 import { type AnyCluster, isKubeadm } from './cluster.js'
 
 const recipes = readFileSync(new URL('../../../docs/access.md', import.meta.url), 'utf8')
@@ -20,7 +20,7 @@ export async function makeAuthorities(cluster: AnyCluster, folder: string): Prom
     : `${recipe}cat root-ca.crt >>pki/server-ca.crt`
   if (folder !== '.')
     for (const file of ['root-ca.crt', 'root-ca.key']) copyFileSync(join(cluster.dir, file), join(cwd, file))
-  await must('sh', ['-ec', script], { cwd })
+  await runOrThrow('sh', ['-ec', script], { cwd })
   return join(cwd, 'pki')
 }
 
@@ -30,19 +30,19 @@ const apiCa = (cluster: AnyCluster): string => (isKubeadm(cluster) ? 'ca' : 'ser
 export async function authorities(cluster: AnyCluster): Promise<void> {
   const root =
     'req -x509 -newkey rsa:2048 -nodes -subj /CN=root -days 4000 -keyout root-ca.key -out root-ca.crt'
-  await must('openssl', root.split(' '), { cwd: cluster.dir })
+  await runOrThrow('openssl', root.split(' '), { cwd: cluster.dir })
   const pki = await makeAuthorities(cluster, '.')
   copyFileSync(join(cluster.dir, 'root-ca.key'), join(pki, 'root-ca.key'))
   cluster.set({ cluster_ca_dir: 'pki' })
   if (isKubeadm(cluster))
     cluster.set(combine(cluster.vars, parse(block('yaml', 'kubeadm_files'))) as Record<string, unknown>)
 
-  const wrong = await makeAuthorities(cluster, 'wrong')
-  copyFileSync(join(pki, `${apiCa(cluster)}.key`), join(wrong, `${apiCa(cluster)}.key`))
+  const mismatchedPki = await makeAuthorities(cluster, 'wrong')
+  copyFileSync(join(pki, `${apiCa(cluster)}.key`), join(mismatchedPki, `${apiCa(cluster)}.key`))
   await cluster.refuses(
     /ca\.key is not the key of/,
     'cluster',
-    `cluster_ca_dir=${wrong}`,
+    `cluster_ca_dir=${mismatchedPki}`,
     'ansible_user=nobody',
   )
   await cluster.play('cluster', '--check')
@@ -52,12 +52,12 @@ export async function authorities(cluster: AnyCluster): Promise<void> {
 /** Checks that API server certificates chain to the root CA, that no host has the root key, and that other CAs are rejected. */
 export async function chain(cluster: AnyCluster): Promise<void> {
   const pki = join(cluster.dir, String(cluster.vars.cluster_ca_dir))
-  const served = await cluster.onAll(
+  const servedCerts = await cluster.onAll(
     'openssl s_client -connect 127.0.0.1:6443 </dev/null 2>/dev/null | openssl x509 2>/dev/null || true',
   )
-  assert.notEqual(served[0], '')
-  for (const input of served.filter(Boolean))
-    await must(
+  assert.notEqual(servedCerts[0], '')
+  for (const input of servedCerts.filter(Boolean))
+    await runOrThrow(
       'openssl',
       [
         'verify',

@@ -10,7 +10,7 @@ interface Fault {
 }
 
 /** Returns scripts that wrap a program used by containerd or the kubelet, so that it first runs `code` if its arguments match. */
-function wrapped(program: string, pattern: string, code: string) {
+function wrapProgram(program: string, pattern: string, code: string) {
   const find = `set -e; file=$(PATH=$(tr '\\0' '\\n' </proc/"$(pgrep -ox containerd)"/environ | sed -n 's/^PATH=//p') command -v ${program})`
   const make = `${find}; mkdir -p /opt/unwrapped; cp -pL "$file" /opt/unwrapped/${program}; cat >"$file.new" <<'END'
 #!/bin/sh
@@ -40,12 +40,18 @@ function otherDriver(cluster: AnyCluster) {
 
 const faultsOf = (cluster: AnyCluster): Record<string, Fault> => ({
   logs: {
-    ...wrapped('runc', '*" start "*', 'rm -f /var/log/pods/tsplay-verify_*/*/*.log'),
+    ...wrapProgram('runc', '*" start "*', 'rm -f /var/log/pods/tsplay-verify_*/*/*.log'),
     reported: 'kubectl logs fails for pods on NODE',
   },
-  exec: { ...wrapped('runc', '*" exec "*', 'exit 1'), reported: 'kubectl exec fails for pods on NODE' },
-  volume: { ...wrapped('mount', '*~secret/secret*', 'exit 32'), reported: 'pods on NODE cannot use volumes' },
-  memory: { ...wrapped('runc', '*" start "*', liftLimits), reported: 'NODE does not enforce memory limits' },
+  exec: { ...wrapProgram('runc', '*" exec "*', 'exit 1'), reported: 'kubectl exec fails for pods on NODE' },
+  volume: {
+    ...wrapProgram('mount', '*~secret/secret*', 'exit 32'),
+    reported: 'pods on NODE cannot use volumes',
+  },
+  memory: {
+    ...wrapProgram('runc', '*" start "*', liftLimits),
+    reported: 'NODE does not enforce memory limits',
+  },
   cgroups: {
     ...otherDriver(cluster),
     reported: 'the kubelet on NODE uses the cgroup driver \\w+, but the runtime uses',

@@ -13,12 +13,12 @@ function kubeconfigOf(cluster: AnyCluster) {
   const { clusters, users } = parse(readFileSync(path, 'utf8'))
   assert.equal(users.length, 1)
   assert.equal(statSync(path).mode & 0o777, 0o600)
-  const decoded = (text: string) => Buffer.from(text, 'base64').toString()
+  const decodeBase64 = (text: string) => Buffer.from(text, 'base64').toString()
   return {
     server: clusters[0].cluster.server as string,
-    cacert: decoded(clusters[0].cluster['certificate-authority-data']),
-    cert: decoded(users[0].user['client-certificate-data']),
-    key: decoded(users[0].user['client-key-data']),
+    cacert: decodeBase64(clusters[0].cluster['certificate-authority-data']),
+    cert: decodeBase64(users[0].user['client-certificate-data']),
+    key: decodeBase64(users[0].user['client-key-data']),
   }
 }
 
@@ -44,12 +44,12 @@ curl -sS --noproxy '*' -m 30 -o /dev/null -w '%{http_code}' --cacert cacert --ce
 export async function person(cluster: AnyCluster): Promise<void> {
   await cluster.kubectl(`apply -f - <<END\napiVersion: v1\nkind: Namespace\nmetadata: { name: shop }\nEND`)
   await cluster.play('kubeconfig', ...alice, 'role=edit')
-  const own = kubeconfigOf(cluster)
-  assert.equal(await statusOf(cluster, own, 'create', 'shop'), '201')
-  assert.equal(await statusOf(cluster, own, 'list', 'default'), '403')
+  const userKubeconfig = kubeconfigOf(cluster)
+  assert.equal(await statusOf(cluster, userKubeconfig, 'create', 'shop'), '201')
+  assert.equal(await statusOf(cluster, userKubeconfig, 'list', 'default'), '403')
   assert.match(await cluster.play('kubeconfig', ...alice, 'role=edit'), /no changes on/)
   await cluster.play('kubeconfig', 'user=alice', 'revoke=true')
-  assert.equal(await statusOf(cluster, own, 'list', 'shop'), '403')
+  assert.equal(await statusOf(cluster, userKubeconfig, 'list', 'shop'), '403')
 }
 
 /** Checks invalid input, check mode, role changes, lifetimes, and group access that survives revocation. Run after `person`. */
@@ -76,35 +76,35 @@ export async function groups(cluster: AnyCluster): Promise<void> {
     '--diff',
     '-vvv',
   )
-  const grouped = kubeconfigOf(cluster)
+  const groupKubeconfig = kubeconfigOf(cluster)
   for (const secret of [
-    grouped.key.split('\n')[1]!,
-    Buffer.from(grouped.key).toString('base64').slice(60, 120),
+    groupKubeconfig.key.split('\n')[1]!,
+    Buffer.from(groupKubeconfig.key).toString('base64').slice(60, 120),
   ])
     assert.ok(!output.includes(secret), 'the key is in the output')
-  const { validFrom, validTo } = new X509Certificate(grouped.cert)
+  const { validFrom, validTo } = new X509Certificate(groupKubeconfig.cert)
   assert.equal((Date.parse(validTo) - Date.parse(validFrom)) / 60_000, 125)
-  assert.notEqual(grouped.key, first.key)
+  assert.notEqual(groupKubeconfig.key, first.key)
 
   const reader = [...alice, 'role=view', 'lifetime=900d']
   await cluster.play('kubeconfig', ...reader, '--check')
-  assert.equal(await statusOf(cluster, grouped, 'create', 'shop'), '201')
+  assert.equal(await statusOf(cluster, groupKubeconfig, 'create', 'shop'), '201')
   assert.match(await cluster.play('kubeconfig', ...reader), /earlier than requested/)
   assert.match(await cluster.play('kubeconfig', ...reader), /no changes on/)
-  assert.equal(await statusOf(cluster, grouped, 'create', 'shop'), '403')
-  assert.equal(await statusOf(cluster, grouped, 'list', 'shop'), '200')
+  assert.equal(await statusOf(cluster, groupKubeconfig, 'create', 'shop'), '403')
+  assert.equal(await statusOf(cluster, groupKubeconfig, 'list', 'shop'), '200')
 
   await cluster.kubectl('create rolebinding ops --clusterrole=view --group=ops')
   await cluster.play('kubeconfig', ...alice, 'revoke=true', '--check')
-  assert.equal(await statusOf(cluster, grouped, 'list', 'shop'), '200')
+  assert.equal(await statusOf(cluster, groupKubeconfig, 'list', 'shop'), '200')
   await cluster.refuses(
     /alice keeps access: view in default through the group ops/,
     'kubeconfig',
     'user=alice',
     'revoke=true',
   )
-  assert.equal(await statusOf(cluster, grouped, 'list', 'shop'), '403')
-  assert.equal(await statusOf(cluster, grouped, 'list', 'default'), '200')
+  assert.equal(await statusOf(cluster, groupKubeconfig, 'list', 'shop'), '403')
+  assert.equal(await statusOf(cluster, groupKubeconfig, 'list', 'default'), '200')
   await cluster.kubectl('delete rolebinding ops')
   assert.match(await cluster.play('kubeconfig', 'user=alice', 'revoke=true'), /no changes on/)
 }

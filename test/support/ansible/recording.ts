@@ -18,7 +18,7 @@ interface Recorded<T> {
  */
 export const isRecording = process.env.TSPLAY_RECORD !== undefined
 
-const keepsAnswers = process.env.TSPLAY_RECORD_NEW !== undefined
+const recordsNewOnly = process.env.TSPLAY_RECORD_NEW !== undefined
 
 /** The recorded results of ansible-core in test/recorded/ansible/NAME.json. */
 export class Recording<T> {
@@ -28,22 +28,22 @@ export class Recording<T> {
   constructor(readonly name: string) {
     this.#path = join(import.meta.dirname, '../../recorded/ansible', `${name}.json`)
     this.#recorded =
-      (!isRecording || keepsAnswers) && existsSync(this.#path)
+      (!isRecording || recordsNewOnly) && existsSync(this.#path)
         ? JSON.parse(readFileSync(this.#path, 'utf8'))
         : { 'ansible-core': process.env.TSPLAY_RECORD ?? '', answers: {} }
   }
 
   /** Whether the case is new or its input has changed, so that it must be recorded. */
-  isNew(question: string, input: unknown): boolean {
-    return this.#recorded.answers[question]?.asked !== digest(input)
+  isNew(caseName: string, input: unknown): boolean {
+    return this.#recorded.answers[caseName]?.asked !== digest(input)
   }
 
   /** Returns the recorded result. @throws if the case is new or has changed since it was recorded */
-  answer(question: string, input: unknown): T {
-    const entry = this.#recorded.answers[question]
+  answer(caseName: string, input: unknown): T {
+    const entry = this.#recorded.answers[caseName]
     if (entry?.asked === digest(input)) return entry.answer
     throw new Error(
-      `test/recorded/ansible/${this.name}.json has no answer to ${JSON.stringify(question)} as it is asked now: run \`npm run record\``,
+      `test/recorded/ansible/${this.name}.json has no answer to ${JSON.stringify(caseName)} as it is asked now: run \`npm run record\``,
     )
   }
 

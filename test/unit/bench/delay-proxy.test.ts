@@ -6,7 +6,7 @@ import { type DelayProxy, measureRoundTrip, startDelayProxy } from '../../../scr
 let server: Server
 let proxy: DelayProxy
 
-async function through(delayMs: number, onConnection: (socket: Socket) => void): Promise<Socket> {
+async function connectViaProxy(delayMs: number, onConnection: (socket: Socket) => void): Promise<Socket> {
   server = createServer({ allowHalfOpen: true }, onConnection).listen(0, '127.0.0.1')
   await once(server, 'listening')
   proxy = await startDelayProxy({ host: '127.0.0.1', port: (server.address() as AddressInfo).port }, delayMs)
@@ -20,7 +20,7 @@ afterEach(async () => {
 
 describe('the delay proxy', () => {
   it('forwards all bytes in order, then the end of the stream', async () => {
-    const socket = await through(5, (peer) => peer.pipe(peer))
+    const socket = await connectViaProxy(5, (peer) => peer.pipe(peer))
     const sent = Array.from({ length: 500 }, (_, index) => `${index},`).join('')
     for (const part of sent.match(/.{1,37}/g)!) socket.write(part)
     socket.end()
@@ -34,7 +34,7 @@ describe('the delay proxy', () => {
 
   it('delays both directions, and pipelines consecutive writes', async () => {
     let arrived = 0
-    const socket = await through(40, (peer) => {
+    const socket = await connectViaProxy(40, (peer) => {
       peer.on('data', ({ length }) => {
         arrived += length
       })
@@ -51,7 +51,7 @@ describe('the delay proxy', () => {
   })
 
   it('ends open connections when it is closed', async () => {
-    const socket = await through(1, (peer) => peer.write('hello'))
+    const socket = await connectViaProxy(1, (peer) => peer.write('hello'))
     await once(socket, 'data')
     const ended = once(socket.resume(), 'end')
     await proxy.close()
@@ -59,7 +59,7 @@ describe('the delay proxy', () => {
   })
 
   it('measures its round-trip time', async () => {
-    await through(1, () => {})
+    await connectViaProxy(1, () => {})
     expect(await measureRoundTrip(20)).toBeGreaterThanOrEqual(39)
   })
 })

@@ -10,7 +10,7 @@ import {
   renderTemplated,
 } from '../../../scripts/bench/lib/mix-tasks.js'
 import { checkRecap, readRecap } from '../../../scripts/bench/lib/recap.js'
-import { runAnyway, runProcess } from '../../../scripts/bench/process.js'
+import { runProcess, runUnchecked } from '../../../scripts/bench/process.js'
 import { play } from '../../support/playbook.js'
 
 describe('the task mix', () => {
@@ -90,7 +90,7 @@ describe('runProcess', () => {
     await expect(
       runProcess(['sh', '-c', `sleep ${mark} & sleep ${mark}`], { timeoutMs: 200 }),
     ).rejects.toThrow('was killed after 0.2 s')
-    const { stdout } = await runAnyway(['sh', '-c', `ps -e -o args= | grep '^sleep ${mark}'`])
+    const { stdout } = await runUnchecked(['sh', '-c', `ps -e -o args= | grep '^sleep ${mark}'`])
     expect(stdout).toBe('')
   })
 })

@@ -20,9 +20,9 @@ test('lists a task once per batch with the duration of its slowest host, and omi
     { type: 'task_started', task: task(1, 'start'), hosts: ['c'] },
     { type: 'host_finished', task: task(1, 'start'), result: result('c', 'changed', 500) },
   ]
-  const told = timeline(`some words\n${events.map((event) => JSON.stringify(event)).join('\n')}\n`)
+  const entries = timeline(`some words\n${events.map((event) => JSON.stringify(event)).join('\n')}\n`)
   expect(
-    told.map(({ task, results, seconds }) => [task.name, results.map(({ host }) => host), seconds]),
+    entries.map(({ task, results, seconds }) => [task.name, results.map(({ host }) => host), seconds]),
   ).toEqual([
     ['start', ['a', 'b'], 3],
     ['start', ['c'], 0.5],

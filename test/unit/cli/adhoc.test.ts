@@ -50,9 +50,9 @@ it('honours -e, --check, --diff and --limit', async () => {
 it('uses the same exit codes as a playbook run', async () => {
   expect((await adhoc('all', '-a', 'false')).code).toBe(2)
   expect((await adhoc('nobody', '-a', 'true')).code).toBe(6)
-  const wrong = await adhoc('all', '-m', 'pingg')
-  expect(wrong.code).toBe(1)
-  expect(wrong.text).toContain("did you mean 'ping'?")
+  const misspelt = await adhoc('all', '-m', 'pingg')
+  expect(misspelt.code).toBe(1)
+  expect(misspelt.text).toContain("did you mean 'ping'?")
 })
 
 it('applies -B, -P and --task-timeout to the task', () => {

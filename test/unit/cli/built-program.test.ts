@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { Script } from 'node:vm'
 import { expect, it } from 'vitest'
 import { optimizingFlags } from '../../../scripts/bundle/built-program.js'
-import { codeKeeper, ownCodePath } from '../../../scripts/bundle/code-cache.js'
+import { createCacheWriter, userCodeCachePath } from '../../../scripts/bundle/code-cache.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
 it('sets only flags that this version of V8 supports', () => {
@@ -15,12 +15,12 @@ it('sets only flags that this version of V8 supports', () => {
 
 it('caches compiled code in a private directory', () => {
   const home = temporaryFolder()
-  const path = ownCodePath('digest', { XDG_CACHE_HOME: join(home, 'cache') })!
+  const path = userCodeCachePath('digest', { XDG_CACHE_HOME: join(home, 'cache') })!
   expect(statSync(join(home, 'cache/tsplay')).mode & 0o777).toBe(0o700)
   const text = '(() => 42)'
   const script = new Script(text)
   let compiled = 1000
-  const keep = codeKeeper(script, path, () => compiled)
+  const keep = createCacheWriter(script, path, () => compiled)
   compiled = 1100
   keep()
   expect(readdirSync(join(home, 'cache/tsplay'))).toEqual([])
@@ -37,6 +37,6 @@ it('caches compiled code in a private directory', () => {
 it('does not cache code if the directory is accessible to others or cannot be created', () => {
   const home = temporaryFolder({ file: '' })
   mkdirSync(join(home, 'tsplay'), { mode: 0o755 })
-  expect(ownCodePath('digest', { XDG_CACHE_HOME: home })).toBeUndefined()
-  expect(ownCodePath('digest', { XDG_CACHE_HOME: join(home, 'file') })).toBeUndefined()
+  expect(userCodeCachePath('digest', { XDG_CACHE_HOME: home })).toBeUndefined()
+  expect(userCodeCachePath('digest', { XDG_CACHE_HOME: join(home, 'file') })).toBeUndefined()
 })

@@ -6,34 +6,36 @@ import { nextLine } from '../../../runner/report/recap.js'
 import { play } from '../../support/playbook.js'
 
 const failed = { ...emptyStats(), failed: 1 }
-const ended = (over: object = {}) => ({
+const runFinished = (overrides: object = {}) => ({
   type: 'run_finished' as const,
   stats: { a: failed, b: emptyStats() },
   exitCode: 2,
   complete: true,
   durationMs: 1,
   check: false,
-  ...over,
+  ...overrides,
 })
 
 it('replaces any --limit with --limit @failed', () => {
   const next = 'tsplay -i hosts.yaml site.yaml --limit @failed'
   for (const limit of [[], ['-l', 'web'], ['--limit', 'web'], ['--limit=web'], ['-lweb']])
-    expect(nextCommand(['-i', 'hosts.yaml', ...limit, 'site.yaml'], ended())).toBe(next)
+    expect(nextCommand(['-i', 'hosts.yaml', ...limit, 'site.yaml'], runFinished())).toBe(next)
 })
 
 it('repeats the command unchanged if the run was incomplete or all hosts failed', () => {
   const argv = ['-i', 'hosts.yaml', '-l', 'web', 'site.yaml']
   const same = 'tsplay -i hosts.yaml -l web site.yaml'
-  expect(nextCommand(argv, ended({ complete: false }))).toBe(same)
-  expect(nextCommand(argv, ended({ stats: { a: failed } }))).toBe(same)
-  expect(nextCommand(argv, ended({ exitCode: 130, complete: false, stats: { a: emptyStats() } }))).toBe(same)
+  expect(nextCommand(argv, runFinished({ complete: false }))).toBe(same)
+  expect(nextCommand(argv, runFinished({ stats: { a: failed } }))).toBe(same)
+  expect(nextCommand(argv, runFinished({ exitCode: 130, complete: false, stats: { a: emptyStats() } }))).toBe(
+    same,
+  )
 })
 
 it('suggests --resume if the progress of the hosts was recorded', () => {
   const next = 'tsplay -i hosts.yaml site.yaml --resume'
-  for (const more of [[], ['--resume'], ['--resume', '2026-01-31'], ['--resume=last'], ['-l', 'web']])
-    expect(nextCommand(['-i', 'hosts.yaml', ...more, 'site.yaml'], ended(), true)).toBe(next)
+  for (const extraArgs of [[], ['--resume'], ['--resume', '2026-01-31'], ['--resume=last'], ['-l', 'web']])
+    expect(nextCommand(['-i', 'hosts.yaml', ...extraArgs, 'site.yaml'], runFinished(), true)).toBe(next)
 })
 
 it('says "to try again" if nothing was changed', () => {
@@ -45,8 +47,8 @@ it('says "to try again" if nothing was changed', () => {
 })
 
 it('suggests nothing if no work is left', () => {
-  expect(nextCommand([], ended({ exitCode: 0 }))).toBeUndefined()
-  expect(nextCommand([], ended({ exitCode: 3 }))).toBeUndefined()
+  expect(nextCommand([], runFinished({ exitCode: 0 }))).toBeUndefined()
+  expect(nextCommand([], runFinished({ exitCode: 3 }))).toBeUndefined()
 })
 
 it.each([
@@ -65,11 +67,11 @@ it.each([
   [['web', '-m', 'shell', '-a', 'mysql -popen', '-b'], 'web -m shell -a <args> -b'],
   [['--ssh-common-args', '-o ProxyCommand="login open"', '--check'], '--ssh-common-args <args> --check'],
 ])('quotes arguments and masks free text that may contain a secret: %j', (words, shown) => {
-  expect(nextCommand(words, ended({ complete: false }))).toBe(`tsplay ${shown}`)
+  expect(nextCommand(words, runFinished({ complete: false }))).toBe(`tsplay ${shown}`)
 })
 
 it('a suggestion with placeholders runs nothing when pasted into a shell', () => {
-  const line = nextCommand(['-e', 'pw=open', '-a', 'x', 'site.yaml'], ended())!
+  const line = nextCommand(['-e', 'pw=open', '-a', 'x', 'site.yaml'], runFinished())!
   const { status, stdout } = spawnSync('sh', ['-c', `tsplay() { echo ran; }\n${line}`], { encoding: 'utf8' })
   expect([status === 0, stdout]).toEqual([false, ''])
 })

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, it, onTestFinished } from 'vitest'
 import { temporaryFolder } from '../../support/playbook.js'
-import { program, type Started, startProgram } from '../../support/program.js'
+import { program, type StartedProgram, startProgram } from '../../support/program.js'
 import { inventoryOf, type TestServer, testServer } from '../transport/ssh-server.js'
 
 /** A generous timeout: these tests only check that a run exits, and a process may start slowly on a busy machine. */
@@ -15,7 +15,7 @@ async function start(
   tasks: string,
   files: Readonly<Record<string, string>> = {},
   args: readonly string[] = [],
-): Promise<Started> {
+): Promise<StartedProgram> {
   const cwd = temporaryFolder({
     'inventory.yaml': 'all: { hosts: { h1: { ansible_connection: local } } }\n',
     'play.yaml': `- hosts: all\n  gather_facts: false\n  tasks:\n${tasks}`,
@@ -26,8 +26,8 @@ async function start(
 
 it('finishes with a warning if the journal directory cannot be created', { timeout }, async () => {
   const { child, ended, text } = await start('    - ping:\n', {}, ['--journal', '/proc/tsplay/journal'])
-  const late = sleep(60_000, 'still runs', { ref: false })
-  const end = await Promise.race([ended, late])
+  const timedOut = sleep(60_000, 'still runs', { ref: false })
+  const end = await Promise.race([ended, timedOut])
   child.kill('SIGKILL')
   expect(end, text()).toBe(0)
   expect(text()).toContain(
@@ -75,7 +75,7 @@ it.each([
   ['SIGTERM', 'terminated'],
   ['SIGHUP', 'the terminal was closed'],
   ['SIGINT', 'interrupted'],
-] as const)('%s runs the always section, then exits', { timeout }, async (signal, told) => {
+] as const)('%s runs the always section, then exits', { timeout }, async (signal, expected) => {
   // SIGTERM aborts the running task; the other signals let it finish.
   const last = signal === 'SIGTERM' ? 'sleep 600' : 'until [ -e go ]; do sleep 0.1; done'
   const cwd = temporaryFolder()
@@ -87,7 +87,7 @@ it.each([
 `)
   await expect.poll(text, { timeout }).toContain('here')
   child.kill(signal)
-  await expect.poll(text, { timeout }).toContain(told)
+  await expect.poll(text, { timeout }).toContain(expected)
   writeFileSync(join(cwd, 'go'), '')
   expect(await ended, text()).toBe(130)
   expect(text()).toContain('always')
@@ -104,7 +104,7 @@ it.each([
   ['a large file', 'copy: { src: small, dest: large }'],
 ])('exits after a failed task even if the next task has prefetched %s', { timeout }, async (_, next) => {
   const host = await server()
-  const dir = folderWithLarge()
+  const dir = dirWithLargeFile()
   const tree = Array.from({ length: 200 }, (_, index) => [`tree/${index}`, 'text'])
   const { ended, text } = await start(
     `    - file: { path: /proc/none, state: directory }\n    - ${next.replace('dest: ', `dest: ${dir}/`)}\n`,
@@ -115,7 +115,7 @@ it.each([
 
 it('reconnects and exits if the connection is lost during several read-only tasks', { timeout }, async () => {
   const host = await server()
-  const path = join(folderWithLarge(), 'large')
+  const path = join(dirWithLargeFile(), 'large')
   const reads = [
     `stat: { path: ${path} }`,
     'slurp: { src: /etc/passwd }',
@@ -132,18 +132,21 @@ it('reconnects and exits if the connection is lost during several read-only task
 })
 
 /** Creates a directory with a file large enough that reading it takes noticeable time. */
-function folderWithLarge(): string {
+function dirWithLargeFile(): string {
   const dir = temporaryFolder({ large: '', 'target/.keep': '' })
   truncateSync(join(dir, 'large'), 300 * 1024 * 1024)
   return dir
 }
 
 it('runs under a uid without a passwd entry, and without HOME', { timeout }, async ({ skip }) => {
-  const stranger = ['--user', '--map-user=54321']
-  skip(spawnSync('unshare', [...stranger, 'true']).status !== 0, 'no user namespaces')
+  const unknownUserFlags = ['--user', '--map-user=54321']
+  skip(spawnSync('unshare', [...unknownUserFlags, 'true']).status !== 0, 'no user namespaces')
   const words = [process.execPath, await program(), 'all', '-i', 'h:1,', '-m', 'ping']
   words.push('--journal=none', '-e', 'ansible_host=127.0.0.1')
   const env = { PATH: process.env.PATH }
-  const { status, stdout, stderr } = spawnSync('unshare', [...stranger, ...words], { env, encoding: 'utf8' })
+  const { status, stdout, stderr } = spawnSync('unshare', [...unknownUserFlags, ...words], {
+    env,
+    encoding: 'utf8',
+  })
   expect([status, stderr, stdout]).toEqual([4, '', expect.stringContaining('no key, agent or password')])
 })

@@ -18,8 +18,8 @@ it('reads ansible.cfg with CR line endings, and comments after numbers and boole
   ).toMatchObject({ forks: 7, become: true })
 })
 
-it.each(['\uFEFF', ''])('rejects ansible.cfg in UTF-16', (mark) => {
-  expect(() => optionsWith(Buffer.from(`${mark}[defaults]\n`, 'utf16le'))).toThrow(/not UTF-8/)
+it.each(['\uFEFF', ''])('rejects ansible.cfg in UTF-16', (bom) => {
+  expect(() => optionsWith(Buffer.from(`${bom}[defaults]\n`, 'utf16le'))).toThrow(/not UTF-8/)
 })
 
 it('reports the line of an invalid setting', () => {

@@ -28,8 +28,8 @@ describe('tsplay init', () => {
     const answers = ['10.0.0.[11:13]', '', '', '10.0.0.10']
     await initCommand([], { ...commandContext(cwd), ask: async () => answers.shift()! })
     expect(readFileSync(join(cwd, 'inventory.yaml'), 'utf8')).toMatch(/^ {4}api_vip: 10.0.0.10$/m)
-    const taken = ['--server', '10.0.0.1', '--api-vip', '10.0.0.1', 'x.yaml']
-    await expect(initCommand(taken, { ...commandContext(cwd), ask: noTerminal })).rejects.toThrow(
+    const conflictingArgs = ['--server', '10.0.0.1', '--api-vip', '10.0.0.1', 'x.yaml']
+    await expect(initCommand(conflictingArgs, { ...commandContext(cwd), ask: noTerminal })).rejects.toThrow(
       'not a free IPv4 address',
     )
   })

@@ -9,9 +9,9 @@ it('accepts only its own key, with a valid signature', async () => {
   const { variables, close } = await openWarmUpHost(temporaryFolder())
   onTestFinished(close)
   const parse = (text: string) => ssh2.utils.parseKey(text) as ssh2.ParsedKey
-  const own = () => parse(readFileSync(String(variables.ansible_ssh_private_key_file), 'utf8'))
+  const loginKey = () => parse(readFileSync(String(variables.ansible_ssh_private_key_file), 'utf8'))
   const other = parse(sshKeyPair().private)
-  const logsIn = (key: ssh2.ParsedKey) => {
+  const canLogIn = (key: ssh2.ParsedKey) => {
     const client = new ssh2.Client()
     return new Promise((resolve) =>
       client
@@ -25,7 +25,7 @@ it('accepts only its own key, with a valid signature', async () => {
         }),
     ).finally(() => client.end())
   }
-  expect(await logsIn(own())).toBe(true)
-  expect(await logsIn(other)).toBe(false)
-  expect(await logsIn(Object.assign(own(), { sign: other.sign.bind(other) }))).toBe(false)
+  expect(await canLogIn(loginKey())).toBe(true)
+  expect(await canLogIn(other)).toBe(false)
+  expect(await canLogIn(Object.assign(loginKey(), { sign: other.sign.bind(other) }))).toBe(false)
 })

@@ -19,11 +19,11 @@ function exampleOf(section: string): Example[] {
     kind,
     text: text!,
   }))
-  const named = (text: string) => /^# (\S+\.yaml)\n/.exec(text)?.[1]
+  const fileNameOf = (text: string) => /^# (\S+\.yaml)\n/.exec(text)?.[1]
   const written = fences.filter(({ kind }) => kind === 'yaml').map(({ text }) => text)
-  const playbook = written.find((text) => !named(text))
+  const playbook = written.find((text) => !fileNameOf(text))
   if (!playbook) return []
-  const files = written.flatMap((text) => (named(text) ? [[named(text)!, text] as const] : []))
+  const files = written.flatMap((text) => (fileNameOf(text) ? [[fileNameOf(text)!, text] as const] : []))
   const args = /^# arguments: (.*)\n/.exec(playbook)?.[1]?.split(' ') ?? []
   const says = fences
     .find(({ kind }) => kind === '')!

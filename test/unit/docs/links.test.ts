@@ -3,10 +3,10 @@ import { dirname, join, resolve } from 'node:path'
 import { expect, it } from 'vitest'
 
 const root = resolve(import.meta.dirname, '../../..')
-const below = (folder: string) =>
+const listFiles = (folder: string) =>
   readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name))
 
-const pages = [...readdirSync(root), ...['docs', 'roles', 'test/lab'].flatMap(below)].filter((name) =>
+const pages = [...readdirSync(root), ...['docs', 'roles', 'test/lab'].flatMap(listFiles)].filter((name) =>
   name.endsWith('.md'),
 )
 

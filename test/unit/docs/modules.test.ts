@@ -11,12 +11,12 @@ const all = [
 ] as readonly unknown[] as AnyModule[]
 
 /** Returns the names of arguments that lack a description. Nested fields are named `argument.field`. */
-const bare = (rows: readonly ArgumentDoc[], prefix = ''): string[] =>
+const undocumentedNames = (rows: readonly ArgumentDoc[], prefix = ''): string[] =>
   rows.flatMap((row) => [
     ...(/^(Alias(es)?: .*)?$/.test(row.description) ? [`${prefix}${row.name}`] : []),
-    ...bare(row.fields ?? [], `${prefix}${row.name}.`),
+    ...undocumentedNames(row.fields ?? [], `${prefix}${row.name}.`),
   ])
 
 it.each(all.map((module) => [module.name, module] as const))('%s describes each argument', (_, module) => {
-  expect(bare(argumentsOf(module))).toEqual([])
+  expect(undocumentedNames(argumentsOf(module))).toEqual([])
 })

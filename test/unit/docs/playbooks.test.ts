@@ -4,24 +4,24 @@ import { parse } from 'yaml'
 import { type ArgumentOption, checkOption } from '../../../runner/modules/control/validate-argument-spec.js'
 import { optionsOf, shippedRoles } from '../../../scripts/docs/roles.js'
 
-const here = new URL('../../../', import.meta.url)
-const read = (path: string): string => readFileSync(new URL(path, here), 'utf8')
-const playbooks = readdirSync(new URL('playbooks/', here)).filter((name) => name.endsWith('.yaml'))
+const repoRoot = new URL('../../../', import.meta.url)
+const read = (path: string): string => readFileSync(new URL(path, repoRoot), 'utf8')
+const playbooks = readdirSync(new URL('playbooks/', repoRoot)).filter((name) => name.endsWith('.yaml'))
 const roles = shippedRoles()
 const operate = read('docs/operate.md')
 const configure = read('docs/configure.md')
 
 const options = new Map<string, ArgumentOption>(
   roles.flatMap((role) =>
-    existsSync(new URL(`roles/${role}/meta/argument_specs.yaml`, here))
+    existsSync(new URL(`roles/${role}/meta/argument_specs.yaml`, repoRoot))
       ? Object.entries(optionsOf(role))
       : [],
   ),
 )
 
 it('docs/operate.md documents exactly the shipped playbooks, each once and with a command', () => {
-  const described = [...operate.matchAll(/^### (.+)$/gm)].map(([, name]) => name)
-  expect(described.toSorted()).toEqual(playbooks.toSorted())
+  const documented = [...operate.matchAll(/^### (.+)$/gm)].map(([, name]) => name)
+  expect(documented.toSorted()).toEqual(playbooks.toSorted())
   for (const section of operate.split(/^### /m).slice(1))
     expect(section, section.split('\n')[0]).toMatch(/```\ntsplay -i inventory\.yaml [a-z-]+\.yaml/)
   for (const [, name] of operate.matchAll(/^tsplay -i inventory\.yaml (\S+)/gm))
@@ -48,9 +48,9 @@ it('each role is named in docs/operate.md, docs/configure.md or docs/architectur
 })
 
 it('all roles mentioned in docs/operate.md exist', () => {
-  const named = [...operate.matchAll(/Roles?: (.*?)\.\n/gs)].flatMap(([, list]) => list!.match(/\w+/g)!)
-  expect(named.length).toBeGreaterThan(20)
-  expect(named.filter((name) => !roles.includes(name))).toEqual([])
+  const citedRoles = [...operate.matchAll(/Roles?: (.*?)\.\n/gs)].flatMap(([, list]) => list!.match(/\w+/g)!)
+  expect(citedRoles.length).toBeGreaterThan(20)
+  expect(citedRoles.filter((name) => !roles.includes(name))).toEqual([])
 })
 
 it('docs/configure.md refers only to existing playbooks, roles and variables', () => {

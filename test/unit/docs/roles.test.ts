@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { rolePages, shippedRoles } from '../../../scripts/docs/roles.js'
 
-const here = new URL('../../../', import.meta.url)
+const repoRoot = new URL('../../../', import.meta.url)
 const roles = shippedRoles()
 
 /** Returns the fenced code blocks with their language, which is empty for commands. */
@@ -14,7 +14,7 @@ const blocksOf = (text: string) =>
 
 describe.each(roles)('the README of %s', (role) => {
   const path = `roles/${role}/README.md`
-  const text = readFileSync(new URL(path, here), 'utf8')
+  const text = readFileSync(new URL(path, repoRoot), 'utf8')
 
   it('has a variable table generated from the argument spec', () => {
     expect(Object.keys(rolePages())).toContain(path)

@@ -4,7 +4,11 @@ import { play, temporaryFolder } from '../../support/playbook.js'
 const show = (what: string) => `    - debug: { msg: "<%= ${what} %>" }\n`
 
 /** Runs a task that reads controller files, modifies the files, then runs the task again. */
-async function twice(use: string, result: string, files: Readonly<Record<string, string>>): Promise<string> {
+async function runAroundEdit(
+  use: string,
+  result: string,
+  files: Readonly<Record<string, string>>,
+): Promise<string> {
   const dir = temporaryFolder({ ...files, out: '' })
   const names = Object.keys(files).join(' ')
   const change = `    - shell: sed -i s/one/two/ ${names}\n      args: { chdir: "${dir}" }\n`
@@ -34,7 +38,7 @@ it.each([
 ])(
   '%s reads the current content of a file that changed during the run',
   async (_what, use, result, files) => {
-    expect(await twice(`    - ${use}\n`, result, files)).toMatch(/^one.* two/)
+    expect(await runAroundEdit(`    - ${use}\n`, result, files)).toMatch(/^one.* two/)
   },
 )
 

@@ -6,7 +6,7 @@ import { play, temporaryFolder } from '../../support/playbook.js'
 const names = ['h1', 'h2', 'h3', 'h4', 'h5', 'h6', 'h7', 'h8']
 
 /** Runs a task on all hosts with a slow `mkdir`, so that concurrent tasks are likely to race. */
-async function onAll(task: string, files: Record<string, string> = {}) {
+async function runOnAllHosts(task: string, files: Record<string, string> = {}) {
   const dir = temporaryFolder({
     ...files,
     'bin/mkdir': '#!/bin/sh\nsleep 0.3\nexec /bin/mkdir "$@"\n',
@@ -33,20 +33,24 @@ it.each([
   'lineinfile: { path: "DIR/a/b/HOST", line: x, create: true }',
 ])('several hosts can create the same parent directories concurrently: %s', async (task) => {
   for (const keyword of [', delegate_to: localhost', ''])
-    expect(readdirSync(join(await onAll(task + keyword), 'a/b')).sort()).toEqual(names)
+    expect(readdirSync(join(await runOnAllHosts(task + keyword), 'a/b')).sort()).toEqual(names)
 })
 
 it('the scripts of a delegated module do not overlap', async () => {
   const validate = "sh -c '/bin/mkdir DIR/busy && sleep 0.1 && rmdir DIR/busy' %s"
-  await onAll(`copy: { dest: "DIR/HOST", content: x, validate: "${validate}" }, delegate_to: localhost`)
+  await runOnAllHosts(
+    `copy: { dest: "DIR/HOST", content: x, validate: "${validate}" }, delegate_to: localhost`,
+  )
 })
 
-const meet = 'cd "$1"; touch "here-$2"; until [ "$(ls here-* | wc -l)" = 8 ]; do sleep 0.1; done\n'
+const barrierScript = 'cd "$1"; touch "here-$2"; until [ "$(ls here-* | wc -l)" = 8 ]; do sleep 0.1; done\n'
 
 it.each([
   'command: "sh DIR/meet.sh DIR HOST"',
   'shell: "sh DIR/meet.sh DIR HOST"',
   'script: "meet.sh DIR HOST"',
 ])('delegated commands run concurrently: %s', async (task) => {
-  await onAll(`${task}, delegate_to: localhost, timeout: 15`, { 'meet.sh': `#!/bin/sh\n${meet}` })
+  await runOnAllHosts(`${task}, delegate_to: localhost, timeout: 15`, {
+    'meet.sh': `#!/bin/sh\n${barrierScript}`,
+  })
 })

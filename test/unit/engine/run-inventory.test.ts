@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../support/playbook.js'
 
 const head = '- hosts: web\n  gather_facts: false\n  tasks:\n'
-const later = (hosts: string, msg: string) =>
+const laterPlay = (hosts: string, msg: string) =>
   `- hosts: ${hosts}\n  gather_facts: false\n  tasks: [{ debug: { msg: "${msg}" } }]\n`
 
 describe('add_host', () => {
@@ -12,7 +12,7 @@ describe('add_host', () => {
     const ran = await play(
       `${head}    - { add_host: { name: "n<%= item %>", groups: "new, web", size: <%= item * 10 %> }, loop: [1, 2] }
     - debug: { msg: "<%= groups.new.join() %> <%= hostvars.n2.size %>" }
-${later('new', '<%= size %> <%= colour %> <%= group_names.join() %>')}`,
+${laterPlay('new', '<%= size %> <%= colour %> <%= group_names.join() %>')}`,
       {
         hosts: 2,
         files: {
@@ -34,13 +34,13 @@ new:
   it('updates an existing host and accepts host:port', async () => {
     const ran = await play(
       `${head}    - add_host: { name: "h1:2222", groups: [extra], own: 7 }
-${later('extra', '<%= own %> <%= vars.ansible_port %>')}`,
+${laterPlay('extra', '<%= own %> <%= vars.ansible_port %>')}`,
     )
     expect(ran.messages).toEqual(['h1: 7 2222'])
   })
 
   it('respects --limit, and lets a later play combine the new group with an unknown one', async () => {
-    const playbook = `${head}    - add_host: { name: n1, groups: [new] }\n${later('new:nothing', 'x')}`
+    const playbook = `${head}    - add_host: { name: n1, groups: [new] }\n${laterPlay('new:nothing', 'x')}`
     const ran = await play(playbook)
     expect(ran.messages).toEqual(['n1: x'])
     const limited = await play(playbook.replace(':nothing', ''), { args: ['--limit', 'h1'] })
@@ -48,7 +48,7 @@ ${later('extra', '<%= own %> <%= vars.ansible_port %>')}`,
   })
 
   it('does not make the new group valid in an earlier play', async () => {
-    const ran = await play(`${later('new', 'x')}${head}    - add_host: { name: n1, groups: [new] }\n`)
+    const ran = await play(`${laterPlay('new', 'x')}${head}    - add_host: { name: n1, groups: [new] }\n`)
     expect(ran.stdout + ran.stderr).toMatch(/no host or group is called new|no host matches 'new'/)
     expect(ran.messages).toEqual([])
   })
@@ -59,7 +59,7 @@ describe('group_by', () => {
     const ran = await play(
       `${head}    - { group_by: { key: "is <%= own % 2 ? 'odd' : 'even' %>", parents: parity }, register: put }
     - debug: { msg: "<%= put.add_group %> <%= put.changed %>" }
-${later('is-odd', '<%= group_names.join() %>')}${later('parity:!is-odd', 'even')}`,
+${laterPlay('is-odd', '<%= group_names.join() %>')}${laterPlay('parity:!is-odd', 'even')}`,
       { hosts: 3 },
     )
     expect(ran.messages).toEqual([
@@ -88,7 +88,7 @@ echo '{ "web": { "hosts": ['"$hosts"'], "vars": { "ansible_connection": "local" 
       `${head}    - add_host: { name: n1, groups: web }
     - meta: refresh_inventory
     - debug: { msg: <%= groups.web.join() %> }
-${later('web', 'here')}`,
+${laterPlay('web', 'here')}`,
       { dir, files: { 'inventory.yaml': 'web:\n' }, args: ['-i', join(dir, 'inventory.sh')] },
     )
     expect(ran.stderr).toBe('')

@@ -10,7 +10,7 @@ import {
   type TextOptions,
 } from '../../../runner/expression/index.js'
 import { position } from '../../../runner/source.js'
-import { brief, read, source } from '../syntax/support.js'
+import { formatBrief, read, source } from '../syntax/support.js'
 
 /** Creates a scope from plain data. */
 export function scopeOf(values: Readonly<Record<string, unknown>>): Scope {
@@ -29,7 +29,7 @@ export interface Result {
 function collect(compile: (report: (diagnostic: Diagnostic) => void) => Compiled | undefined): Result {
   const found: Diagnostic[] = []
   const compiled = compile((diagnostic) => found.push(diagnostic))
-  return { compiled, found, messages: found.map(brief) }
+  return { compiled, found, messages: found.map(formatBrief) }
 }
 
 /** Compiles `when: TEXT`, so that error locations are as in a real file. */

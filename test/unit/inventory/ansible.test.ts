@@ -13,10 +13,10 @@ afterAll(() => rmSync(dir, { recursive: true }))
 function write(name: string, files: Readonly<Record<string, string>>): string {
   const home = join(dir, name.replace(/\W+/g, '-'))
   for (const [path, text] of Object.entries(files)) {
-    const full = join(home, path)
-    mkdirSync(dirname(full), { recursive: true })
-    writeFileSync(full, text)
-    chmodSync(full, text.startsWith('#!') ? 0o755 : 0o644)
+    const fullPath = join(home, path)
+    mkdirSync(dirname(fullPath), { recursive: true })
+    writeFileSync(fullPath, text)
+    chmodSync(fullPath, text.startsWith('#!') ? 0o755 : 0o644)
   }
   return home
 }
@@ -35,15 +35,15 @@ const questions: readonly Query[] = inventories.flatMap(({ name, sources, files,
     '-i',
     existsSync(join(home, source)) ? join(home, source) : source,
   ])
-  const ask = (...words: readonly string[]): Query => ({
+  const makeQuery = (...words: readonly string[]): Query => ({
     name: `${name}: ${words.join(' ')}`,
     files,
     home,
     argv: [...given, ...words],
   })
-  const graph = ask('--graph', ...(plainGraph ? [] : ['--vars']))
-  const host = /^ {12}"([^"]+)": \{$/m.exec(runTsplayInventory(ask('--list')))?.[1]
-  return [ask('--list'), graph, ...(index % 7 === 0 && host ? [ask('--host', host)] : [])]
+  const graph = makeQuery('--graph', ...(plainGraph ? [] : ['--vars']))
+  const host = /^ {12}"([^"]+)": \{$/m.exec(runTsplayInventory(makeQuery('--list')))?.[1]
+  return [makeQuery('--list'), graph, ...(index % 7 === 0 && host ? [makeQuery('--host', host)] : [])]
 })
 
 function runTsplayInventory({ home, argv }: Query): string {
@@ -60,10 +60,10 @@ beforeAll(async () => {
   const commands = questions.map(
     ({ argv, home }, at) => [folderOf(at), { argv: ['ansible-inventory', ...argv], cwd: home }] as const,
   )
-  const said = await runAnsible(new Map(commands), { ANSIBLE_LOCALHOST_WARNING: 'False' })
+  const outputs = await runAnsible(new Map(commands), { ANSIBLE_LOCALHOST_WARNING: 'False' })
   recording.write(
     questions.map(({ name, files }, at) => {
-      const { code, stdout, stderr } = said.get(folderOf(at))!
+      const { code, stdout, stderr } = outputs.get(folderOf(at))!
       if (code !== 0) throw new Error(`${name}: ${stderr}`)
       return [name, files, stdout]
     }),
@@ -71,7 +71,7 @@ beforeAll(async () => {
 }, 900_000)
 
 describe('the output matches ansible-inventory', () => {
-  it.each(questions)('$name', (question) => {
-    expect(runTsplayInventory(question)).toBe(recording.answer(question.name, question.files))
+  it.each(questions)('$name', (query) => {
+    expect(runTsplayInventory(query)).toBe(recording.answer(query.name, query.files))
   })
 })

@@ -8,7 +8,7 @@ interface Example {
 
 const lines = (...text: readonly string[]): string => `${text.join('\n')}\n`
 
-const program = (answer: object): string => `#!/bin/sh\ncat <<'EOF'\n${JSON.stringify(answer)}\nEOF\n`
+const program = (output: object): string => `#!/bin/sh\ncat <<'EOF'\n${JSON.stringify(output)}\nEOF\n`
 
 /** Example inventories, all of which Ansible accepts. */
 export const inventories: readonly Example[] = [

@@ -21,12 +21,12 @@ function run(script: string, mode = 0o755) {
   return { inventory, value, messages: found.map(({ message }) => message.replaceAll(path, 'PATH')) }
 }
 
-const answer = (value: unknown) => `#!/bin/sh\ncat <<'EOF'\n${JSON.stringify(value)}\nEOF\n`
+const scriptPrinting = (value: unknown) => `#!/bin/sh\ncat <<'EOF'\n${JSON.stringify(value)}\nEOF\n`
 
 describe('an inventory program', () => {
   it('is called with --list, and may return _meta', () => {
     const { inventory, value, messages } = run(
-      answer({
+      scriptPrinting({
         server: { hosts: ['s1'], vars: { role: 'server', ansible_group_priority: 2 } },
         agent: ['a1', 'a2'],
         k3s: { children: ['server', 'agent'] },
@@ -49,10 +49,10 @@ describe('an inventory program', () => {
     ['#!/bin/sh\necho broken >&2; exit 3\n', 'PATH --list ended with 3'],
     ['#!/bin/sh\necho "[]"\n', 'PATH --list must print a JSON object'],
     ['#!/no/such/interpreter\n', /^PATH --list cannot be run/],
-    [answer({ 'a b': ['h'] }), 'PATH: "a b" has a character that names cannot have'],
-    [answer({ g: ['../h'] }), 'PATH: "../h" has a character that names cannot have'],
-    [answer({ g: { hosts: 'h' } }), 'PATH: hosts of g must be a list of names'],
-    [answer({ g: { hosts: ['h'], vars: [] } }), 'PATH: vars of g must be an object'],
+    [scriptPrinting({ 'a b': ['h'] }), 'PATH: "a b" has a character that names cannot have'],
+    [scriptPrinting({ g: ['../h'] }), 'PATH: "../h" has a character that names cannot have'],
+    [scriptPrinting({ g: { hosts: 'h' } }), 'PATH: hosts of g must be a list of names'],
+    [scriptPrinting({ g: { hosts: ['h'], vars: [] } }), 'PATH: vars of g must be an object'],
   ])('%j is reported as an error', (script, message) => {
     expect(run(script).messages).toEqual([
       message instanceof RegExp ? expect.stringMatching(message) : message,

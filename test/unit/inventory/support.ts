@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../../runner/errors.js'
 import type { Inventory } from '../../../runner/inventory/index.js'
 import { loadInventory } from '../../../runner/inventory/index.js'
 import { createScope, type HostScope } from '../../../runner/vars/scope.js'
-import { brief, memoryFiles } from '../syntax/support.js'
+import { formatBrief, memoryFiles } from '../syntax/support.js'
 
 export interface Loaded {
   readonly inventory: Inventory
@@ -26,7 +26,7 @@ export function load(
   return {
     inventory,
     found,
-    messages: found.map(brief),
+    messages: found.map(formatBrief),
     hosts: [...inventory.hosts.keys()],
     vars,
     value: (host, name) => vars(host).lookup(name)?.value,

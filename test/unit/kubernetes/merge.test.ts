@@ -41,7 +41,7 @@ async function record(): Promise<void> {
   )
 }
 
-function merging(stop = new AbortController().signal) {
+function setUpMerger(stop = new AbortController().signal) {
   const events: RunEvent[] = []
   return { events, merger: new RunMerger(plays, 3, stop, (event) => events.push(event)) }
 }
@@ -65,10 +65,10 @@ describe('RunMerger', () => {
       fc.property(
         fc.array(fc.tuple(fc.integer({ min: 1, max: 3 }), fc.nat(12)), { maxLength: 80 }),
         (turns) => {
-          const { events, merger } = merging()
-          const left = recorded.map((each) => [...each])
+          const { events, merger } = setUpMerger()
+          const pending = recorded.map((each) => [...each])
           for (const [shard, count] of [...turns, [3, 999], [1, 999], [2, 999]] as const)
-            if (left[shard]!.length > 0) merger.handle(shard, left[shard]!.splice(0, count))
+            if (pending[shard]!.length > 0) merger.handle(shard, pending[shard]!.splice(0, count))
           expect(whole.at(-1)).toMatchObject({ ...merger.finish(), complete: true })
           const sorted = (text: string) =>
             text
@@ -83,11 +83,11 @@ describe('RunMerger', () => {
 
   it('fails the hosts of a lost shard, and keeps their counts', async () => {
     await record()
-    const { events, merger } = merging()
-    const cut = recorded[2]!.findIndex(
+    const { events, merger } = setUpMerger()
+    const cutIndex = recorded[2]!.findIndex(
       (event) => event.type === 'task_finished' && event.task.name === 'Start',
     )
-    merger.handle(2, recorded[2]!.slice(0, cut))
+    merger.handle(2, recorded[2]!.slice(0, cutIndex))
     for (const shard of [1, 3]) merger.handle(shard, recorded[shard]!)
     merger.lose(2, 'its pod was evicted')
     const { stats } = merger.finish()
@@ -98,13 +98,13 @@ describe('RunMerger', () => {
 
   it('produces the correct recap if part of a log is missing', async () => {
     await record()
-    const { merger } = merging()
+    const { merger } = setUpMerger()
     for (const shard of [1, 2, 3]) merger.handle(shard, recorded[shard]!.toSpliced(1, 9))
     expect(recorded[0]!.at(-1)).toMatchObject(merger.finish())
   })
 
   it('does not fail the hosts of a shard that never started because of Ctrl-C', () => {
-    const { events, merger } = merging(AbortSignal.abort())
+    const { events, merger } = setUpMerger(AbortSignal.abort())
     for (const shard of merger.shards) merger.lose(shard, 'its pod was deleted')
     expect(merger.finish()).toMatchObject({ complete: false, stats: { h1: { failed: 0 } } })
     expect(events).toEqual([])

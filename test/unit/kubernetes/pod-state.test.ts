@@ -4,11 +4,15 @@ import { type Pod, stateOf } from '../../../runner/app/kubernetes/pod-state.js'
 
 const main = (state: object) => ({ containerStatuses: [{ name: 'tsplay', state }] })
 const init = (state: object) => ({ initContainerStatuses: [{ name: 'unpack', state }] })
-const not = (type: string, more = {}) => ({ type, status: 'False', ...more })
+const falseCondition = (type: string, more = {}) => ({ type, status: 'False', ...more })
 
 it.each<[Pod['status'], string, string]>([
   [{}, 'waiting', 'did not start within 300 s'],
-  [{ conditions: [not('PodScheduled', { message: 'Insufficient cpu' })] }, 'waiting', ': Insufficient cpu'],
+  [
+    { conditions: [falseCondition('PodScheduled', { message: 'Insufficient cpu' })] },
+    'waiting',
+    ': Insufficient cpu',
+  ],
   [init({ waiting: { reason: 'ImagePullBackOff' } }), 'waiting', ': ImagePullBackOff'],
   [init({ waiting: { reason: 'InvalidImageName' } }), 'gone', 'could not start: InvalidImageName'],
   [
@@ -17,8 +21,16 @@ it.each<[Pod['status'], string, string]>([
     'start: other version',
   ],
   [{ ...init({ terminated: { exitCode: 0 } }), ...main({ running: {} }) }, 'running', 'runs'],
-  [{ ...main({ running: {} }), conditions: [not('Ready'), not('ContainersReady')] }, 'running', 'runs'],
-  [{ ...main({ running: {} }), conditions: [not('Ready')] }, 'silent', 'a node that does not answer'],
+  [
+    { ...main({ running: {} }), conditions: [falseCondition('Ready'), falseCondition('ContainersReady')] },
+    'running',
+    'runs',
+  ],
+  [
+    { ...main({ running: {} }), conditions: [falseCondition('Ready')] },
+    'silent',
+    'a node that does not answer',
+  ],
   [main({ terminated: { exitCode: 137, reason: 'OOMKilled' } }), 'ended', 'exit code 137 (OOMKilled)'],
   [
     { phase: 'Failed', reason: 'Evicted', message: 'low on memory' },

@@ -38,7 +38,7 @@ afterEach(() => void vi.unstubAllEnvs())
 type Options = NonNullable<Parameters<typeof play>[1]> & { book?: string; key?: boolean }
 
 function onKubernetes({ book = site, key = true, args = [], files, ...options }: Options) {
-  const own = [
+  const baseArgs = [
     '--on=kubernetes',
     '--shards=2',
     '--image=tsplay:1',
@@ -47,7 +47,7 @@ function onKubernetes({ book = site, key = true, args = [], files, ...options }:
   return play(book, {
     dir,
     files: { 'inventory.yaml': inventory(), ...files },
-    args: [...own, ...args],
+    args: [...baseArgs, ...args],
     ...options,
   })
 }
@@ -230,9 +230,9 @@ describe('with an API server', () => {
   })
 
   it('pins the context and namespace, and keeps extending the deadline of the Job', async () => {
-    const own = join(dir, 'kubeconfig')
-    writeFileSync(own, readFileSync(process.env.KUBECONFIG!))
-    vi.stubEnv('KUBECONFIG', own)
+    const kubeconfigCopy = join(dir, 'kubeconfig')
+    writeFileSync(kubeconfigCopy, readFileSync(process.env.KUBECONFIG!))
+    vi.stubEnv('KUBECONFIG', kubeconfigCopy)
     const kubectl = await openCluster(undefined, undefined)
     for (const words of ['set-context --current --namespace=other', 'set-context empty', 'use-context empty'])
       execFileSync('kubectl', ['config', ...words.split(' ')])

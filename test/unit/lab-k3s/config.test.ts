@@ -72,10 +72,10 @@ describe('configuration files', () => {
 
 describe('unknown configuration keys', () => {
   it('are skipped by etcd-snapshot, each with a warning on stderr', () => {
-    const said = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+    const stderrSpy = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
     const args = ['--token=secret', '--etcd-snapshot-dir=/backup', '--cluster-init=true']
     expect(withoutUnknown(snapshotFlags, args)).toEqual(['--etcd-snapshot-dir=/backup'])
-    expect(said.mock.calls.map(([line]) => line)).toEqual([
+    expect(stderrSpy.mock.calls.map(([line]) => line)).toEqual([
       expect.stringMatching(
         /^time="[^"]+" level=warning msg="Unknown flag --token found in config\.yaml, skipping\\n"\n$/,
       ),

@@ -8,8 +8,8 @@ import { cgroupRefusal } from '../../lab/k3s/src/node/cgroup.js'
 import { ruleText } from '../../lab/k3s/src/node/iptables.js'
 import { defaultInterface } from '../../lab/k3s/src/node/route.js'
 import { bucketOf, bucketProblem } from '../../lab/k3s/src/operations/bucket.js'
-import { unzipped, zipped } from '../../lab/k3s/src/operations/zip.js'
-import { remaining } from '../../lab/k3s/src/pki/certificateInfo.js'
+import { createZip, extractZip } from '../../lab/k3s/src/operations/zip.js'
+import { formatRemaining } from '../../lab/k3s/src/pki/certificateInfo.js'
 import { etcdMinor, etcdVersionKey, refuseOlderEtcd } from '../../lab/k3s/src/store/etcdVersion.js'
 import { emptyKv } from '../../lab/k3s/src/store/kv.js'
 
@@ -51,10 +51,10 @@ describe('packet filter rules', () => {
   const all = { clusterCidr: '10.42.0.0/16', flannel: true, kubeProxy: true, networkPolicy: true }
 
   it('include three rules that can be identified as k3s rules only by their comment', () => {
-    const bare = ruleText(all)
+    const unprefixedRules = ruleText(all)
       .split('\n')
       .filter((line) => line.startsWith('-') && !/(-[AIj]) (KUBE|FLANNEL)-/.test(line))
-    expect(bare).toEqual(
+    expect(unprefixedRules).toEqual(
       ['INPUT', 'FORWARD', 'OUTPUT'].map((chain) =>
         expect.stringMatching(new RegExp(`^-A ${chain} .*"KUBE-ROUTER rule to explicitly ACCEPT traffic`)),
       ),
@@ -84,8 +84,8 @@ describe('the S3 bucket', () => {
 
 it('zips and unzips a snapshot', () => {
   const content = Buffer.from('snapshot '.repeat(50))
-  expect(unzipped(zipped('on-demand-1', content))).toEqual(content)
-  expect(() => unzipped(Buffer.from('no archive at all, only a text that is long enough'))).toThrow('zip:')
+  expect(extractZip(createZip('on-demand-1', content))).toEqual(content)
+  expect(() => extractZip(Buffer.from('no archive at all, only a text that is long enough'))).toThrow('zip:')
 })
 
 it.each([
@@ -95,7 +95,7 @@ it.each([
   [20, '2 weeks'],
   [1.5, '1 day'],
 ])('formats %d days as k3s does: %s', (days, text) => {
-  expect(remaining(days * 86_400_000 * 1e6)).toBe(text)
+  expect(formatRemaining(days * 86_400_000 * 1e6)).toBe(text)
 })
 
 it('formats a connection error as Go does', () => {

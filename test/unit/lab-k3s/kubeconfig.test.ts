@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { parseKubeconfig, readPlain } from '../../lab/k3s/src/kubectl/kubeconfig.js'
+import { parseKubeconfig, parsePlainYaml } from '../../lab/k3s/src/kubectl/kubeconfig.js'
 
 const written = `apiVersion: v1
 clusters:
@@ -26,7 +26,7 @@ users:
 `
 
 it('parses a kubeconfig written by k3s like the YAML library', () => {
-  expect(readPlain(written)).toEqual(parse(written))
+  expect(parsePlainYaml(written)).toEqual(parse(written))
 })
 
 it.each([
@@ -37,11 +37,11 @@ it.each([
   written.replace('  name: other', '   name: other'),
   'clusters: [{ name: a }]\n',
 ])('falls back to the YAML library for other syntax', async (text) => {
-  expect(readPlain(text)).toBeUndefined()
-  await expect(parseKubeconfig(text).catch(() => 'an error')).resolves.toEqual(safely(text))
+  expect(parsePlainYaml(text)).toBeUndefined()
+  await expect(parseKubeconfig(text).catch(() => 'an error')).resolves.toEqual(tryParse(text))
 })
 
-const safely = (text: string): unknown => {
+const tryParse = (text: string): unknown => {
   try {
     return parse(text)
   } catch {

@@ -1,10 +1,16 @@
 import { describe, expect, it } from 'vitest'
-import { hasQuorum, type Member, quorum, refuseAdd, refuseRemove } from '../../lab/k3s/src/store/members.js'
+import {
+  addMemberProblem,
+  hasQuorum,
+  type Member,
+  quorum,
+  removeMemberProblem,
+} from '../../lab/k3s/src/store/members.js'
 
 function member(id: string, learner = false): Member {
   return { id, name: id, nodeName: id, address: '', learner, since: 0 }
 }
-const three = [member('a'), member('b'), member('c')]
+const threeMembers = [member('a'), member('b'), member('c')]
 
 describe('quorum', () => {
   it.each([
@@ -14,8 +20,8 @@ describe('quorum', () => {
     [4, 3],
     [5, 3],
     [7, 4],
-  ])('of %i voters is %i', (voters, need) => {
-    expect(quorum(voters)).toBe(need)
+  ])('of %i voters is %i', (voters, expected) => {
+    expect(quorum(voters)).toBe(expected)
   })
 
   it('does not count learners', () => {
@@ -27,32 +33,32 @@ describe('quorum', () => {
 
 describe('adding a member', () => {
   it('allows only one learner at a time', () => {
-    expect(refuseAdd(three, new Set('abc'), 'd')).toBeUndefined()
-    expect(refuseAdd([...three, member('d', true)], new Set('abcd'), 'e')).toBe(
+    expect(addMemberProblem(threeMembers, new Set('abc'), 'd')).toBeUndefined()
+    expect(addMemberProblem([...threeMembers, member('d', true)], new Set('abcd'), 'e')).toBe(
       'etcdserver: too many learner members in cluster',
     )
   })
 
   it('rejects a second member on the same node', () => {
-    expect(refuseAdd(three, new Set('abc'), 'b')).toContain('duplicate node name found')
+    expect(addMemberProblem(threeMembers, new Set('abc'), 'b')).toContain('duplicate node name found')
   })
 
   it('fails without a quorum', () => {
-    expect(refuseAdd(three, new Set('a'), 'd')).toBe('etcdserver: unhealthy cluster')
+    expect(addMemberProblem(threeMembers, new Set('a'), 'd')).toBe('etcdserver: unhealthy cluster')
   })
 })
 
 describe('removing a member', () => {
   it('removes one dead member out of three', () => {
-    expect(refuseRemove(three, new Set('ab'), 'c')).toBeUndefined()
+    expect(removeMemberProblem(threeMembers, new Set('ab'), 'c')).toBeUndefined()
   })
 
   it('fails if too few live voters would remain', () => {
-    expect(refuseRemove(three, new Set('ab'), 'a')).toContain('not enough started members')
-    expect(refuseRemove([member('a')], new Set('a'), 'a')).toContain('not enough started members')
+    expect(removeMemberProblem(threeMembers, new Set('ab'), 'a')).toContain('not enough started members')
+    expect(removeMemberProblem([member('a')], new Set('a'), 'a')).toContain('not enough started members')
   })
 
   it('rejects an unknown member', () => {
-    expect(refuseRemove(three, new Set('abc'), 'x')).toBe('etcdserver: member not found')
+    expect(removeMemberProblem(threeMembers, new Set('abc'), 'x')).toBe('etcdserver: member not found')
   })
 })

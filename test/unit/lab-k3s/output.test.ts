@@ -56,12 +56,12 @@ describe('tables', () => {
   })
 
   it('show the status of a cordoned, unresponsive node', () => {
-    const silent = {
+    const unresponsiveNode = {
       ...node,
       spec: { unschedulable: true },
       status: { conditions: [{ type: 'Ready', status: 'Unknown' }] },
     }
-    expect(nodeStatus(silent)).toBe('NotReady,SchedulingDisabled')
+    expect(nodeStatus(unresponsiveNode)).toBe('NotReady,SchedulingDisabled')
   })
 
   it.each([

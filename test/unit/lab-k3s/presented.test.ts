@@ -2,7 +2,7 @@ import https from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { expect, it, onTestFinished } from 'vitest'
 import { request } from '../../lab/k3s/src/core/http.js'
-import { presented } from '../../lab/k3s/src/core/presented.js'
+import { presentedChain } from '../../lab/k3s/src/core/presented.js'
 import { issue, type Pair } from '../../lab/k3s/src/pki/issue.js'
 
 const text = (...pairs: Pair[]): string => pairs.map(({ cert }) => cert).join('')
@@ -28,7 +28,7 @@ it('a server with the new CAs and a server with the old CA trust each other', as
     [after, before],
   ] as const) {
     const server = https.createServer(
-      { ...one, cert: presented(one.cert), requestCert: true, rejectUnauthorized: true },
+      { ...one, cert: presentedChain(one.cert), requestCert: true, rejectUnauthorized: true },
       (_, response) => response.end('trusted'),
     )
     onTestFinished(() => void server.close())

@@ -93,7 +93,7 @@ describe('disruption budgets', () => {
     metadata: { name: 'b', namespace: 'default' },
     spec: { selector: { matchLabels: { app: 'web' } }, ...spec },
   })
-  const three = ['a', 'b', 'c'].map((name) => pod(name))
+  const threePods = ['a', 'b', 'c'].map((name) => pod(name))
 
   it.each([
     [{ minAvailable: 3 }, 0],
@@ -102,11 +102,11 @@ describe('disruption budgets', () => {
     [{ maxUnavailable: 0 }, 0],
     [{ maxUnavailable: 1 }, 1],
   ])('compute the allowed disruptions for %j', (spec, allowed) => {
-    expect(disruptionsAllowed(budget(spec), three)).toBe(allowed)
+    expect(disruptionsAllowed(budget(spec), threePods)).toBe(allowed)
   })
 
   it('count a pod that is not running as already disrupted', () => {
-    const broken = [...three.slice(0, 2), pod('c', { status: { phase: 'Pending' } })]
+    const broken = [...threePods.slice(0, 2), pod('c', { status: { phase: 'Pending' } })]
     expect(disruptionsAllowed(budget({ maxUnavailable: 1 }), broken)).toBe(0)
   })
 })

@@ -38,8 +38,8 @@ it.each([
   ['v1.35.0+k3s1', false],
   ['v1.35.1+k3s1', true],
   ['v1.36.0+k3s1', true],
-])('%s can enable encryption on a running cluster: %s', (release, can) => {
-  expect(canEnableLater(release)).toBe(can)
+])('%s can enable encryption on a running cluster: %s', (release, expected) => {
+  expect(canEnableLater(release)).toBe(expected)
 })
 
 it('prints the status in the format of k3s', () => {

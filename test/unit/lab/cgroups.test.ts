@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { weigh } from '../../lab/cgroups.js'
+import { setCgroupWeight } from '../../lab/cgroups.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
 it.each([
@@ -13,6 +13,6 @@ it.each([
   const parent = temporaryFolder({ [file]: '' })
   for (let nth = 0; nth < hosts; nth++) mkdirSync(join(parent, `host-${nth}`))
   writeFileSync(join(parent, 'cgroup.procs'), '')
-  weigh(parent)
+  setCgroupWeight(parent)
   expect(readFileSync(join(parent, file), 'utf8')).toBe(weight)
 })

@@ -22,8 +22,8 @@ test('the example module from the docs is idempotent and supports check mode', a
 
 test('a custom module has its arguments validated before the run, and appears in tsplay doc', async () => {
   const dir = temporaryFolder({ 'library/default_value.ts': example })
-  const wrong = playbook.replace('key:', 'kye:').replace('<%= file %>', '/x')
-  const ran = await play(wrong, { dir })
+  const misspelt = playbook.replace('key:', 'kye:').replace('<%= file %>', '/x')
+  const ran = await play(misspelt, { dir })
   expect(ran.exitCode).toBe(1)
   expect(ran.stderr).toContain("play.yaml:4:36: error: 'default_value' has no argument 'kye'")
   expect(ran.stderr).toContain("did you mean 'key'?")

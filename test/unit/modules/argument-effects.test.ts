@@ -24,7 +24,7 @@ const harmless: Readonly<Record<string, string>> = {
   'the module does not connect to a cluster':
     'helm_repository.kubeconfig helm_repository.context helm_repository.validate_certs helm_repository.host helm_repository.api_key helm_repository.ca_cert',
 }
-const excused = new Set(Object.values(harmless).flatMap((names) => names.split(' ')))
+const exemptArguments = new Set(Object.values(harmless).flatMap((names) => names.split(' ')))
 
 const root = resolve(import.meta.dirname, '../../..')
 const sources = new Map(
@@ -64,7 +64,7 @@ test.each(checked)('$name reads each of its arguments', (module) => {
   expect(
     unread
       .map(({ name }) => name)
-      .filter((name) => !excused.has(name) && !excused.has(`${module.name}.${name}`)),
+      .filter((name) => !exemptArguments.has(name) && !exemptArguments.has(`${module.name}.${name}`)),
   ).toEqual([])
 })
 

@@ -8,7 +8,7 @@ const root = resolve(import.meta.dirname, '../../..')
 const read = readCases(resolve(root, 'test/cases'))
 
 /** Modules without case files: the prerequisite that a case file cannot provide, and the test that covers them instead. */
-const elsewhere: Readonly<Record<string, readonly [why: string, test: string]>> = {
+const testedElsewhere: Readonly<Record<string, readonly [why: string, test: string]>> = {
   capabilities: ['getcap and setcap', 'test/unit/modules/system/tools.test.ts'],
   filesystem: ['mkfs and an image', 'test/unit/modules/disks/images.test.ts'],
   parted: ['parted and an image', 'test/unit/modules/disks/images.test.ts'],
@@ -53,7 +53,7 @@ const elsewhere: Readonly<Record<string, readonly [why: string, test: string]>> 
 }
 
 /** Modules whose cases do not run on the busybox host, with the reason. */
-const oneKind: Readonly<Record<string, string>> = {
+const notOnBusybox: Readonly<Record<string, string>> = {
   alternatives: 'busybox has no alternatives',
   apt: 'busybox has no dpkg',
   apt_repository: 'busybox has no apt',
@@ -83,23 +83,27 @@ const casesOf = (name: string) => read.filter(({ module }) => module === name).f
 
 test.each(Object.keys(modules))('%s has cases for both kinds of host, or a listed exemption', (name) => {
   const cases = casesOf(name)
-  const there = elsewhere[name]
-  if (there) {
+  const exemption = testedElsewhere[name]
+  if (exemption) {
     expect(cases).toEqual([])
-    const text = existsSync(resolve(root, there[1])) ? readFileSync(resolve(root, there[1]), 'utf8') : ''
-    expect(text, `${there[1]} is said to test it`).toContain(name)
-    expect(text, `${there[1]} runs it under each shell`).toMatch(/\.each\((?:shellNames|slowTestShells)\)/)
+    const text = existsSync(resolve(root, exemption[1]))
+      ? readFileSync(resolve(root, exemption[1]), 'utf8')
+      : ''
+    expect(text, `${exemption[1]} is said to test it`).toContain(name)
+    expect(text, `${exemption[1]} runs it under each shell`).toMatch(
+      /\.each\((?:shellNames|slowTestShells)\)/,
+    )
     return
   }
   expect(cases.length, 'test/cases has none of it').toBeGreaterThan(0)
   const plain = cases.filter(({ needs }) => needs !== 'systemd')
   const onBusybox = plain.some(({ shells }) => shells?.includes('busybox') ?? true)
-  expect(onBusybox, 'cases that a busybox host runs').toBe(!(name in oneKind))
+  expect(onBusybox, 'cases that a busybox host runs').toBe(!(name in notOnBusybox))
 })
 
 test('every exemption and case file refers to an existing module', () => {
-  expect([...Object.keys(elsewhere), ...Object.keys(oneKind)].filter((name) => !(name in modules))).toEqual(
-    [],
-  )
+  expect(
+    [...Object.keys(testedElsewhere), ...Object.keys(notOnBusybox)].filter((name) => !(name in modules)),
+  ).toEqual([])
   expect(read.map(({ module }) => module).filter((name) => !(name in modules))).toEqual([])
 })

@@ -17,11 +17,11 @@ describe.concurrent('cases', () => {
   for (const { module: name, cases } of readCases(folder))
     for (const one of cases.filter(({ needs }) => needs === undefined))
       test.concurrent(`${name}: ${one.name}`, async () => {
-        const on = bench(one, shellFor(one))
+        const testBench = bench(one, shellFor(one))
         try {
-          await playCase(name, one, on)
+          await playCase(name, one, testBench)
         } finally {
-          await on.close()
+          await testBench.close()
         }
       })
 })

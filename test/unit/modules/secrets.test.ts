@@ -12,14 +12,14 @@ test.each([
   ['shell', { cmd: new Secret(`printf '"${hidden}"' > ~/x`) }],
 ])('%s writes a secret without revealing it in the result', async (name, raw) => {
   const [shell, ...others] = shells()
-  const on = bench({ name, args: raw, expect: {} }, shell!)
+  const testBench = bench({ name, args: raw, expect: {} }, shell!)
   try {
-    const args = 'dest' in raw ? { ...raw, dest: `${on.dir}/x` } : raw
-    const { change, fields } = await runModule(findModule(name)!, args, on, true)
-    expect(await on.sh('cat x')).toContain(hidden)
+    const args = 'dest' in raw ? { ...raw, dest: `${testBench.dir}/x` } : raw
+    const { change, fields } = await runModule(findModule(name)!, args, testBench, true)
+    expect(await testBench.sh('cat x')).toContain(hidden)
     expect(JSON.stringify([change?.summary, change?.differences, fields])).not.toContain(hidden)
   } finally {
-    on.close()
+    testBench.close()
     for (const one of [shell!, ...others]) one.close()
   }
 })

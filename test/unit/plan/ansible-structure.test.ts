@@ -6,31 +6,33 @@ import { vaultText } from '../../support/vault.js'
 const tasks = (list: string, rest = '') =>
   `- name: "{{ 'test' }}"\n  hosts: all\n  gather_facts: false\n  tasks: [${list}]\n  ${rest}\n`
 
-const on = (hosts: string, text: string) =>
+const playOn = (hosts: string, text: string) =>
   `- { hosts: '${hosts}', gather_facts: false, tasks: [debug: { msg: ${text} }] }\n`
 
 describe('an unknown group in a host pattern', () => {
   it('is a warning if another play has hosts', async () => {
-    const ran = await play(on('optional', 'a') + on('web:optional:!other', 'b'))
+    const ran = await play(playOn('optional', 'a') + playOn('web:optional:!other', 'b'))
     expect(ran).toMatchObject({ exitCode: 0, messages: ['h1: b'] })
     expect(ran.stderr).toContain('warning: no host or group is called other')
   })
 
   it.each([[[]], [['--syntax-check']]])('causes exit code 6 if no play has hosts (%j)', async (args) => {
-    const ran = await play(on('wbe', 'a'), { args })
+    const ran = await play(playOn('wbe', 'a'), { args })
     expect(ran.exitCode).toBe(6)
     expect(ran.stderr).toContain('did you mean web?')
   })
 
   it('is an error in a JavaScript playbook and in --limit', async () => {
-    expect((await play(on('optional', '<%= 1 %>') + on('web', 'b'))).exitCode).toBe(6)
-    expect((await play(on('web', 'b'), { args: ['--limit', 'web:!optional'] })).exitCode).toBe(6)
+    expect((await play(playOn('optional', '<%= 1 %>') + playOn('web', 'b'))).exitCode).toBe(6)
+    expect((await play(playOn('web', 'b'), { args: ['--limit', 'web:!optional'] })).exitCode).toBe(6)
   })
 })
 
 it('needs no inventory if the first play targets localhost', async () => {
-  expect((await play(on('localhost', 'a') + on('web', 'b'), { hosts: 0 })).messages).toEqual(['localhost: a'])
-  expect((await play(on('web', 'b'), { hosts: 0 })).stderr).toContain('no inventory given')
+  expect((await play(playOn('localhost', 'a') + playOn('web', 'b'), { hosts: 0 })).messages).toEqual([
+    'localhost: a',
+  ])
+  expect((await play(playOn('web', 'b'), { hosts: 0 })).stderr).toContain('no inventory given')
 })
 
 describe('a computed action', () => {
@@ -192,7 +194,7 @@ describe('ansible.cfg', () => {
         'hosts/a': 'a',
         'hosts/b.off': 'b',
       })
-      expect((await play(on('all', 'x'), { dir, hosts: 0 })).messages).toEqual(['a: x'])
+      expect((await play(playOn('all', 'x'), { dir, hosts: 0 })).messages).toEqual(['a: x'])
     },
   )
 })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { play } from '../../support/playbook.js'
 
 /** Playbooks with one error each, with the expected position and message. */
-const mistakes: readonly (readonly [string, string, RegExp])[] = [
+const invalidPlaybooks: readonly (readonly [string, string, RegExp])[] = [
   ['- hosts: web\n  taks: []\n', '2:3', /unknown key 'taks'[\s\S]*did you mean 'tasks'/],
   ['- hosts: web\n  tasks: [{ cpy: { src: a } }]\n', '2:13', /neither a keyword nor a module[\s\S]*'copy'/],
   [
@@ -59,9 +59,9 @@ const mistakes: readonly (readonly [string, string, RegExp])[] = [
 ]
 
 describe('static checks', () => {
-  it.each(mistakes)('rejects %j at %s', async (playbook, place, message) => {
+  it.each(invalidPlaybooks)('rejects %j at %s', async (playbook, position, message) => {
     const ran = await play(`${playbook}# tsplay: javascript\n`)
-    expect(ran.stderr).toContain(`play.yaml:${place}: error:`)
+    expect(ran.stderr).toContain(`play.yaml:${position}: error:`)
     expect(ran.stderr).toMatch(message)
     expect(ran.exitCode).toBe(1)
     expect(ran.events).toEqual([])

@@ -24,10 +24,10 @@ const statuses = (ran: Ran) => ran.trace.map((line) => line.replace(/^.* (\w+: \
 const exit = (ran: Ran) => ran.exitCode
 const items = (ran: Ran) =>
   ran.events.flatMap((event) => (event.type === 'host_finished' ? event.result.items : []))
-const shows = (...want: readonly string[]) => ({ seen: messages, want })
-const fails = 'command: "false"'
+const expectMessages = (...want: readonly string[]) => ({ seen: messages, want })
+const failingTask = 'command: "false"'
 const changes = 'command: "true"'
-const say = (text: string) => `debug: { msg: "${text}" }`
+const debugTask = (text: string) => `debug: { msg: "${text}" }`
 
 /** Tasks that wait for the async job registered as `r`, then remove its files. */
 const cleanUpJob = [
@@ -36,26 +36,31 @@ const cleanUpJob = [
 ]
 
 /** Task keywords, many of which are also valid on blocks and plays. */
-const ofTasks: Readonly<Record<string, Effect>> = {
-  action: { playbook: tasks('action: debug msg=a'), ...shows('h1: a') },
+const taskEffects: Readonly<Record<string, Effect>> = {
+  action: { playbook: tasks('action: debug msg=a'), ...expectMessages('h1: a') },
   any_errors_fatal: {
-    playbook: tasks(`{ ${fails}, any_errors_fatal: true, when: inventory_hostname === 'h1' }`, say('a')),
+    playbook: tasks(
+      `{ ${failingTask}, any_errors_fatal: true, when: inventory_hostname === 'h1' }`,
+      debugTask('a'),
+    ),
     hosts: 2,
-    ...shows(),
+    ...expectMessages(),
   },
-  args: { playbook: tasks('{ debug: , args: { msg: a } }'), ...shows('h1: a') },
+  args: { playbook: tasks('{ debug: , args: { msg: a } }'), ...expectMessages('h1: a') },
   async: {
     playbook: tasks(
       '{ command: sleep 0.01, async: 5, poll: 0, register: r }',
-      say('<%= r.ansible_job_id !== undefined %>'),
+      debugTask('<%= r.ansible_job_id !== undefined %>'),
       ...cleanUpJob,
     ),
-    ...shows('h1: true'),
+    ...expectMessages('h1: true'),
   },
   collections: {
     playbook: play('  collections: [acme.tools]\n  roles: [web]\n'),
-    files: { 'collections/ansible_collections/acme/tools/roles/web/tasks/main.yml': `- ${say('in it')}\n` },
-    ...shows('h1: in it'),
+    files: {
+      'collections/ansible_collections/acme/tools/roles/web/tasks/main.yml': `- ${debugTask('in it')}\n`,
+    },
+    ...expectMessages('h1: in it'),
   },
   become: {
     playbook: tasks('{ command: id, become: true, become_user: no-such-user }'),
@@ -67,9 +72,9 @@ const ofTasks: Readonly<Record<string, Effect>> = {
     playbook: tasks(
       '{ copy: { content: a, dest: <%= playbook_dir %>/x }, check_mode: true }',
       'stat: { path: <%= playbook_dir %>/x }\n      register: r',
-      say('<%= r.stat.exists %>'),
+      debugTask('<%= r.stat.exists %>'),
     ),
-    ...shows('h1: false'),
+    ...expectMessages('h1: false'),
   },
   connection: {
     playbook: tasks('{ command: id, connection: local }'),
@@ -86,10 +91,10 @@ const ofTasks: Readonly<Record<string, Effect>> = {
   delegate_facts: {
     playbook: tasks(
       `{ set_fact: { x: a }, delegate_to: h2, delegate_facts: true, when: inventory_hostname === 'h1' }`,
-      say("<%= vars.x ?? 'none' %>"),
+      debugTask("<%= vars.x ?? 'none' %>"),
     ),
     hosts: 2,
-    ...shows('h1: none', 'h2: a'),
+    ...expectMessages('h1: none', 'h2: a'),
   },
   delegate_to: {
     playbook: tasks(`{ ${changes}, delegate_to: localhost }`),
@@ -103,19 +108,22 @@ const ofTasks: Readonly<Record<string, Effect>> = {
     want: 1,
   },
   environment: {
-    playbook: tasks('{ command: printenv X, environment: { X: a }, register: r }', say('<%= r.stdout %>')),
-    ...shows('h1: a'),
+    playbook: tasks(
+      '{ command: printenv X, environment: { X: a }, register: r }',
+      debugTask('<%= r.stdout %>'),
+    ),
+    ...expectMessages('h1: a'),
   },
   failed_when: { playbook: tasks(`{ ${changes}, failed_when: true }`), seen: exit, want: 2 },
-  ignore_errors: { playbook: tasks(`{ ${fails}, ignore_errors: true }`), seen: exit, want: 0 },
+  ignore_errors: { playbook: tasks(`{ ${failingTask}, ignore_errors: true }`), seen: exit, want: 0 },
   ignore_unreachable: {
     playbook: tasks('{ command: id, ignore_unreachable: true }', '{ debug: { msg: a } }'),
     files: { 'inventory.yaml': 'web: { hosts: { h1: { ansible_host: 127.0.0.1, ansible_port: 1 } } }' },
-    ...shows('h1: a'),
+    ...expectMessages('h1: a'),
   },
   listen: {
-    playbook: `${tasks(`{ ${changes}, notify: topic }`)}  handlers: [{ ${say('a')}, listen: topic }]\n`,
-    ...shows('h1: a'),
+    playbook: `${tasks(`{ ${changes}, notify: topic }`)}  handlers: [{ ${debugTask('a')}, listen: topic }]\n`,
+    ...expectMessages('h1: a'),
   },
   local_action: {
     playbook: tasks('local_action: command true'),
@@ -123,17 +131,20 @@ const ofTasks: Readonly<Record<string, Effect>> = {
       ran.events.flatMap((event) => (event.type === 'host_finished' ? [event.result.delegate] : [])),
     want: ['localhost'],
   },
-  loop: { playbook: tasks(`{ ${say('<%= item %>')}, loop: [1, 2] }`), ...shows('h1: 1', 'h1: 2') },
+  loop: {
+    playbook: tasks(`{ ${debugTask('<%= item %>')}, loop: [1, 2] }`),
+    ...expectMessages('h1: 1', 'h1: 2'),
+  },
   loop_control: {
-    playbook: tasks(`{ ${say('<%= x %>')}, loop: [1], loop_control: { loop_var: x } }`),
-    ...shows('h1: 1'),
+    playbook: tasks(`{ ${debugTask('<%= x %>')}, loop: [1], loop_control: { loop_var: x } }`),
+    ...expectMessages('h1: 1'),
   },
   module_defaults: {
     playbook: tasks('{ debug: , module_defaults: { debug: { msg: a } } }'),
-    ...shows('h1: a'),
+    ...expectMessages('h1: a'),
   },
   name: {
-    playbook: tasks(`{ name: x <%= 1 + 1 %>, ${say('a')} }`),
+    playbook: tasks(`{ name: x <%= 1 + 1 %>, ${debugTask('a')} }`),
     seen: (ran) => ran.trace,
     want: ['x 2 h1: ok'],
   },
@@ -143,20 +154,20 @@ const ofTasks: Readonly<Record<string, Effect>> = {
     want: false,
   },
   notify: {
-    playbook: `${tasks(`{ ${changes}, notify: h }`)}  handlers: [{ name: h, ${say('a')} }]\n`,
-    ...shows('h1: a'),
+    playbook: `${tasks(`{ ${changes}, notify: h }`)}  handlers: [{ name: h, ${debugTask('a')} }]\n`,
+    ...expectMessages('h1: a'),
   },
   poll: {
     playbook: tasks(
       '{ command: sleep 0.01, async: 5, poll: 0, register: r }',
-      say('<%= r.finished %>'),
+      debugTask('<%= r.finished %>'),
       ...cleanUpJob,
     ),
-    ...shows('h1: false'),
+    ...expectMessages('h1: false'),
   },
   register: {
-    playbook: tasks('{ command: echo a, register: r }', say('<%= r.stdout %>')),
-    ...shows('h1: a'),
+    playbook: tasks('{ command: echo a, register: r }', debugTask('<%= r.stdout %>')),
+    ...expectMessages('h1: a'),
   },
   retries: {
     playbook: tasks(`{ ${changes}, until: false, retries: 2, delay: 0 }`),
@@ -169,15 +180,19 @@ const ofTasks: Readonly<Record<string, Effect>> = {
     seen: statuses,
     want: ['h1: changed'],
   },
-  tags: { playbook: tasks(`{ ${say('a')}, tags: t }`, say('b')), args: ['--tags', 't'], ...shows('h1: a') },
+  tags: {
+    playbook: tasks(`{ ${debugTask('a')}, tags: t }`, debugTask('b')),
+    args: ['--tags', 't'],
+    ...expectMessages('h1: a'),
+  },
   throttle: {
     playbook: tasks(
       '{ shell: "echo a >> <%= playbook_dir %>/f; sleep 0.05; echo b >> <%= playbook_dir %>/f", throttle: 1 }',
       '{ command: cat <%= playbook_dir %>/f, register: r, run_once: true }',
-      `{ ${say("<%= r.stdout_lines.join('') %>")}, run_once: true }`,
+      `{ ${debugTask("<%= r.stdout_lines.join('') %>")}, run_once: true }`,
     ),
     hosts: 2,
-    ...shows('h1: abab'),
+    ...expectMessages('h1: abab'),
   },
   timeout: { playbook: tasks('{ command: sleep 2, timeout: 0.2 }'), seen: exit, want: 2 },
   until: {
@@ -185,84 +200,91 @@ const ofTasks: Readonly<Record<string, Effect>> = {
     seen: exit,
     want: 2,
   },
-  vars: { playbook: tasks(`{ ${say('<%= x %>')}, vars: { x: a } }`), ...shows('h1: a') },
-  when: { playbook: tasks(`{ ${say('a')}, when: false }`), ...shows() },
+  vars: { playbook: tasks(`{ ${debugTask('<%= x %>')}, vars: { x: a } }`), ...expectMessages('h1: a') },
+  when: { playbook: tasks(`{ ${debugTask('a')}, when: false }`), ...expectMessages() },
   with_dict: {
-    playbook: tasks(`{ ${say('<%= item.key + item.value %>')}, with_dict: { a: 1 } }`),
-    ...shows('h1: a1'),
+    playbook: tasks(`{ ${debugTask('<%= item.key + item.value %>')}, with_dict: { a: 1 } }`),
+    ...expectMessages('h1: a1'),
   },
   with_fileglob: {
-    playbook: tasks(`{ ${say('<%= basename(item) %>')}, with_fileglob: ["*.x"] }`),
+    playbook: tasks(`{ ${debugTask('<%= basename(item) %>')}, with_fileglob: ["*.x"] }`),
     files: { 'files/a.x': '' },
-    ...shows('h1: a.x'),
+    ...expectMessages('h1: a.x'),
   },
   with_first_found: {
-    playbook: tasks(`{ ${say('<%= basename(item) %>')}, with_first_found: [none, b] }`),
+    playbook: tasks(`{ ${debugTask('<%= basename(item) %>')}, with_first_found: [none, b] }`),
     files: { 'files/b': '' },
-    ...shows('h1: b'),
+    ...expectMessages('h1: b'),
   },
   with_flattened: {
-    playbook: tasks(`{ ${say('<%= item %>')}, with_flattened: [a, [b, [c]]] }`),
-    ...shows('h1: a', 'h1: b', 'h1: c'),
+    playbook: tasks(`{ ${debugTask('<%= item %>')}, with_flattened: [a, [b, [c]]] }`),
+    ...expectMessages('h1: a', 'h1: b', 'h1: c'),
   },
   with_indexed_items: {
-    playbook: tasks(`{ ${say("<%= item.join('') %>")}, with_indexed_items: [a] }`),
-    ...shows('h1: 0a'),
+    playbook: tasks(`{ ${debugTask("<%= item.join('') %>")}, with_indexed_items: [a] }`),
+    ...expectMessages('h1: 0a'),
   },
   with_items: {
-    playbook: tasks(`{ ${say('<%= item %>')}, with_items: [[1], 2] }`),
-    ...shows('h1: 1', 'h1: 2'),
+    playbook: tasks(`{ ${debugTask('<%= item %>')}, with_items: [[1], 2] }`),
+    ...expectMessages('h1: 1', 'h1: 2'),
   },
-  with_list: { playbook: tasks(`{ ${say('<%= item.length %>')}, with_list: [[1]] }`), ...shows('h1: 1') },
+  with_list: {
+    playbook: tasks(`{ ${debugTask('<%= item.length %>')}, with_list: [[1]] }`),
+    ...expectMessages('h1: 1'),
+  },
   with_nested: {
-    playbook: tasks(`{ ${say("<%= item.join('') %>")}, with_nested: [[a], [b]] }`),
-    ...shows('h1: ab'),
+    playbook: tasks(`{ ${debugTask("<%= item.join('') %>")}, with_nested: [[a], [b]] }`),
+    ...expectMessages('h1: ab'),
   },
   with_sequence: {
-    playbook: tasks(`{ ${say('<%= item %>')}, with_sequence: count=2 }`),
-    ...shows('h1: 1', 'h1: 2'),
+    playbook: tasks(`{ ${debugTask('<%= item %>')}, with_sequence: count=2 }`),
+    ...expectMessages('h1: 1', 'h1: 2'),
   },
   with_subelements: {
-    playbook: tasks(`{ ${say('<%= item[1] %>')}, with_subelements: [[{ s: [a] }], s] }`),
-    ...shows('h1: a'),
+    playbook: tasks(`{ ${debugTask('<%= item[1] %>')}, with_subelements: [[{ s: [a] }], s] }`),
+    ...expectMessages('h1: a'),
   },
   with_together: {
-    playbook: tasks(`{ ${say("<%= item.join('') %>")}, with_together: [[a], [b]] }`),
-    ...shows('h1: ab'),
+    playbook: tasks(`{ ${debugTask("<%= item.join('') %>")}, with_together: [[a], [b]] }`),
+    ...expectMessages('h1: ab'),
   },
 }
 
 /** The keys of `loop_control`. */
-const ofLoops: Readonly<Record<string, Effect>> = {
+const loopEffects: Readonly<Record<string, Effect>> = {
   break_when: {
-    playbook: tasks(`{ ${say('<%= item %>')}, loop: [1, 2, 3], loop_control: { break_when: item === 2 } }`),
-    ...shows('h1: 1', 'h1: 2'),
+    playbook: tasks(
+      `{ ${debugTask('<%= item %>')}, loop: [1, 2, 3], loop_control: { break_when: item === 2 } }`,
+    ),
+    ...expectMessages('h1: 1', 'h1: 2'),
   },
   extended: {
-    playbook: tasks(`{ ${say('<%= ansible_loop.last %>')}, loop: [1], loop_control: { extended: true } }`),
-    ...shows('h1: true'),
+    playbook: tasks(
+      `{ ${debugTask('<%= ansible_loop.last %>')}, loop: [1], loop_control: { extended: true } }`,
+    ),
+    ...expectMessages('h1: true'),
   },
   extended_allitems: {
     playbook: tasks(
-      `{ ${say("<%= 'allitems' in ansible_loop %>")}, loop: [1], loop_control: { extended: true, extended_allitems: false } }`,
+      `{ ${debugTask("<%= 'allitems' in ansible_loop %>")}, loop: [1], loop_control: { extended: true, extended_allitems: false } }`,
     ),
-    ...shows('h1: false'),
+    ...expectMessages('h1: false'),
   },
   index_var: {
-    playbook: tasks(`{ ${say('<%= i %>')}, loop: [a, b], loop_control: { index_var: i } }`),
-    ...shows('h1: 0', 'h1: 1'),
+    playbook: tasks(`{ ${debugTask('<%= i %>')}, loop: [a, b], loop_control: { index_var: i } }`),
+    ...expectMessages('h1: 0', 'h1: 1'),
   },
   label: {
-    playbook: tasks(`{ ${say('a')}, loop: [1], loop_control: { label: x<%= item %> } }`),
+    playbook: tasks(`{ ${debugTask('a')}, loop: [1], loop_control: { label: x<%= item %> } }`),
     seen: (ran) => items(ran).map((item) => item.label),
     want: ['x1'],
   },
   loop_var: {
-    playbook: tasks(`{ ${say('<%= x %>')}, loop: [1], loop_control: { loop_var: x } }`),
-    ...shows('h1: 1'),
+    playbook: tasks(`{ ${debugTask('<%= x %>')}, loop: [1], loop_control: { loop_var: x } }`),
+    ...expectMessages('h1: 1'),
   },
   pause: {
-    playbook: tasks(`{ ${say('a')}, loop: [1, 2], loop_control: { pause: 0.2 } }`),
+    playbook: tasks(`{ ${debugTask('a')}, loop: [1, 2], loop_control: { pause: 0.2 } }`),
     seen: (ran) =>
       ran.events.flatMap((e) => (e.type === 'host_finished' ? [e.result.durationMs >= 190] : [])),
     want: [true],
@@ -270,21 +292,24 @@ const ofLoops: Readonly<Record<string, Effect>> = {
 }
 
 /** Keywords specific to plays, blocks, roles and imports. */
-const ofPlays: Readonly<Record<string, Effect>> = {
-  always: { playbook: tasks(`{ block: [{ ${fails} }], always: [{ ${say('a')} }] }`), ...shows('h1: a') },
-  block: { playbook: tasks(`{ block: [{ ${say('a')} }] }`), ...shows('h1: a') },
+const playEffects: Readonly<Record<string, Effect>> = {
+  always: {
+    playbook: tasks(`{ block: [{ ${failingTask} }], always: [{ ${debugTask('a')} }] }`),
+    ...expectMessages('h1: a'),
+  },
+  block: { playbook: tasks(`{ block: [{ ${debugTask('a')} }] }`), ...expectMessages('h1: a') },
   fact_path: {
     playbook: play(
-      `  gather_facts: true\n  fact_path: <%= playbook_dir %>\n  tasks: [{ ${say("<%= facts.local?.own ?? 'none' %>")} }]\n`,
+      `  gather_facts: true\n  fact_path: <%= playbook_dir %>\n  tasks: [{ ${debugTask("<%= facts.local?.own ?? 'none' %>")} }]\n`,
     ),
     files: { 'own.fact': '"a"' },
-    ...shows('h1: a'),
+    ...expectMessages('h1: a'),
   },
   force_handlers: {
     playbook: play(
-      `  force_handlers: true\n  tasks: [{ ${changes}, notify: h }, { ${fails} }]\n  handlers: [{ name: h, ${say('a')} }]\n`,
+      `  force_handlers: true\n  tasks: [{ ${changes}, notify: h }, { ${failingTask} }]\n  handlers: [{ name: h, ${debugTask('a')} }]\n`,
     ),
-    ...shows('h1: a'),
+    ...expectMessages('h1: a'),
   },
   gather_facts: {
     playbook: '- hosts: web\n- { hosts: web, gather_facts: true }\n',
@@ -293,9 +318,9 @@ const ofPlays: Readonly<Record<string, Effect>> = {
   },
   gather_subset: {
     playbook: play(
-      `  gather_facts: true\n  gather_subset: ["!all", "!min"]\n  tasks: [{ ${say('<%= facts.network === undefined %>')} }]\n`,
+      `  gather_facts: true\n  gather_subset: ["!all", "!min"]\n  tasks: [{ ${debugTask('<%= facts.network === undefined %>')} }]\n`,
     ),
-    ...shows('h1: true'),
+    ...expectMessages('h1: true'),
   },
   gather_timeout: {
     playbook: play('  gather_facts: true\n  gather_timeout: 0.001\n  tasks: []\n'),
@@ -303,25 +328,25 @@ const ofPlays: Readonly<Record<string, Effect>> = {
     want: 2,
   },
   handlers: {
-    playbook: play(`  tasks: [{ ${changes}, notify: h }]\n  handlers: [{ name: h, ${say('a')} }]\n`),
-    ...shows('h1: a'),
+    playbook: play(`  tasks: [{ ${changes}, notify: h }]\n  handlers: [{ name: h, ${debugTask('a')} }]\n`),
+    ...expectMessages('h1: a'),
   },
   hosts: {
-    playbook: `- hosts: h2\n  gather_facts: false\n  tasks: [{ ${say('a')} }]\n`,
+    playbook: `- hosts: h2\n  gather_facts: false\n  tasks: [{ ${debugTask('a')} }]\n`,
     hosts: 2,
-    ...shows('h2: a'),
+    ...expectMessages('h2: a'),
   },
   import_playbook: {
     playbook: '- import_playbook: other.yaml\n',
-    files: { 'other.yaml': tasks(say('a')) },
-    ...shows('h1: a'),
+    files: { 'other.yaml': tasks(debugTask('a')) },
+    ...expectMessages('h1: a'),
   },
   max_fail_percentage: {
     playbook: play(
-      `  max_fail_percentage: 10\n  tasks: [{ ${fails}, when: inventory_hostname === 'h1' }, { ${say('a')} }]\n`,
+      `  max_fail_percentage: 10\n  tasks: [{ ${failingTask}, when: inventory_hostname === 'h1' }, { ${debugTask('a')} }]\n`,
     ),
     hosts: 2,
-    ...shows(),
+    ...expectMessages(),
   },
   order: {
     playbook: play(`  order: reverse_inventory\n  tasks: [{ ${changes}, run_once: true }]\n`),
@@ -330,48 +355,51 @@ const ofPlays: Readonly<Record<string, Effect>> = {
     want: ['h2: changed'],
   },
   post_tasks: {
-    playbook: play(`  post_tasks: [{ ${say('b')} }]\n  tasks: [{ ${say('a')} }]\n`),
-    ...shows('h1: a', 'h1: b'),
+    playbook: play(`  post_tasks: [{ ${debugTask('b')} }]\n  tasks: [{ ${debugTask('a')} }]\n`),
+    ...expectMessages('h1: a', 'h1: b'),
   },
   pre_tasks: {
-    playbook: play(`  tasks: [{ ${say('b')} }]\n  pre_tasks: [{ ${say('a')} }]\n`),
-    ...shows('h1: a', 'h1: b'),
+    playbook: play(`  tasks: [{ ${debugTask('b')} }]\n  pre_tasks: [{ ${debugTask('a')} }]\n`),
+    ...expectMessages('h1: a', 'h1: b'),
   },
-  rescue: { playbook: tasks(`{ block: [{ ${fails} }], rescue: [{ ${say('a')} }] }`), ...shows('h1: a') },
+  rescue: {
+    playbook: tasks(`{ block: [{ ${failingTask} }], rescue: [{ ${debugTask('a')} }] }`),
+    ...expectMessages('h1: a'),
+  },
   role: {
     playbook: play('  roles: [{ role: r }]\n'),
-    files: { 'roles/r/tasks/main.yaml': `- ${say('a')}\n` },
-    ...shows('h1: a'),
+    files: { 'roles/r/tasks/main.yaml': `- ${debugTask('a')}\n` },
+    ...expectMessages('h1: a'),
   },
   roles: {
     playbook: play('  roles: [r]\n'),
-    files: { 'roles/r/tasks/main.yaml': `- ${say('a')}\n` },
-    ...shows('h1: a'),
+    files: { 'roles/r/tasks/main.yaml': `- ${debugTask('a')}\n` },
+    ...expectMessages('h1: a'),
   },
   serial: {
-    playbook: play(`  serial: 1\n  tasks: [{ ${say('a')} }, { ${say('b')} }]\n`),
+    playbook: play(`  serial: 1\n  tasks: [{ ${debugTask('a')} }, { ${debugTask('b')} }]\n`),
     hosts: 2,
-    ...shows('h1: a', 'h1: b', 'h2: a', 'h2: b'),
+    ...expectMessages('h1: a', 'h1: b', 'h2: a', 'h2: b'),
   },
   strategy: {
     playbook: play(
-      `  strategy: free\n  tasks: [{ command: sleep 0.3, when: inventory_hostname === 'h1' }, { ${say('a')} }]\n`,
+      `  strategy: free\n  tasks: [{ command: sleep 0.3, when: inventory_hostname === 'h1' }, { ${debugTask('a')} }]\n`,
     ),
     hosts: 2,
     seen: (ran) => ran.trace.indexOf('debug h2: ok') < ran.trace.indexOf('command h1: changed'),
     want: true,
   },
-  tasks: { playbook: tasks(say('a')), ...shows('h1: a') },
+  tasks: { playbook: tasks(debugTask('a')), ...expectMessages('h1: a') },
   vars_files: {
-    playbook: play(`  vars_files: [v.yaml]\n  tasks: [{ ${say('<%= x %>')} }]\n`),
+    playbook: play(`  vars_files: [v.yaml]\n  tasks: [{ ${debugTask('<%= x %>')} }]\n`),
     files: { 'v.yaml': 'x: a\n' },
-    ...shows('h1: a'),
+    ...expectMessages('h1: a'),
   },
   vars_prompt: {
-    playbook: play(`  vars_prompt: [{ name: x, private: false }]\n  tasks: [{ ${say('<%= x %>')} }]\n`),
+    playbook: play(`  vars_prompt: [{ name: x, private: false }]\n  tasks: [{ ${debugTask('<%= x %>')} }]\n`),
     answers: ['a'],
-    ...shows('h1: a'),
+    ...expectMessages('h1: a'),
   },
 }
 
-export const effects: Readonly<Record<string, Effect>> = { ...ofTasks, ...ofLoops, ...ofPlays }
+export const effects: Readonly<Record<string, Effect>> = { ...taskEffects, ...loopEffects, ...playEffects }

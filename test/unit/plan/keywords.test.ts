@@ -5,23 +5,25 @@ import { connectionOf } from '../../../runner/engine/task/keywords.js'
 import { constant } from '../../../runner/expression/index.js'
 import type { Keywords } from '../../../runner/plan/plays.js'
 import { noKeywords } from '../../../runner/plan/read/inherit.js'
-import { type Place, refused, supported } from '../../../runner/plan/read/keywords.js'
+import { type KeywordContext, refused, supported } from '../../../runner/plan/read/keywords.js'
 import { createScope } from '../../../runner/vars/scope.js'
 import { play } from '../../support/playbook.js'
 import { effects } from './keyword-effects.js'
 
 /** Removes every occurrence of a keyword from a playbook, to simulate an engine that ignores it. */
-function without(word: string, playbook: string): string {
-  const stripped = (value: unknown): unknown => {
-    if (Array.isArray(value)) return value.map(stripped)
+function removeKeyword(word: string, playbook: string): string {
+  const strip = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(strip)
     if (typeof value !== 'object' || value === null) return value
     const kept = Object.entries(value).filter(([key]) => key !== word)
-    return Object.fromEntries(kept.map(([key, inner]) => [key, stripped(inner)]))
+    return Object.fromEntries(kept.map(([key, inner]) => [key, strip(inner)]))
   }
-  return stringify(stripped(parse(playbook)))
+  return stringify(strip(parse(playbook)))
 }
 
-const words = [...new Set((Object.keys(supported) as Place[]).flatMap((place) => [...supported[place]]))]
+const words = [
+  ...new Set((Object.keys(supported) as KeywordContext[]).flatMap((place) => [...supported[place]])),
+]
 
 describe('supported keywords', () => {
   it('every keyword has a test case', () => {
@@ -55,7 +57,7 @@ describe('supported keywords', () => {
 
   it.each(Object.entries(effects))('the test case for %s fails without the keyword', async (word, effect) => {
     const { playbook, seen, want, ...options } = effect
-    const ran = await play(without(word, playbook), options)
+    const ran = await play(removeKeyword(word, playbook), options)
     expect(seen(ran)).not.toEqual(want)
   })
 })

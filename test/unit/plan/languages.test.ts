@@ -160,8 +160,8 @@ describe('an include in Jinja', () => {
     const reached = await play(include('inventory_hostname is defined'))
     expect(reached).toMatchObject({ exitCode: 2, messages: [] })
     expect(JSON.stringify(reached.events)).toContain('community.docker.nowhere')
-    const certain = await play(inJinja('include_role: { name: nowhere }', 'debug: { msg: "{{ 1 }}" }'))
-    expect(certain.exitCode).toBe(1)
+    const unconditional = await play(inJinja('include_role: { name: nowhere }', 'debug: { msg: "{{ 1 }}" }'))
+    expect(unconditional.exitCode).toBe(1)
   })
 })
 
@@ -208,11 +208,11 @@ describe('the argument spec of a role in Jinja', () => {
 describe('role lookup', () => {
   const role = (text: string) => `- debug: { msg: "{{ '${text}' }}" }\n`
   it('searches collections, sibling roles, the playbook directory and relative paths, as Ansible does', async () => {
-    const coll = 'collections/ansible_collections/acme/tools'
+    const collectionDir = 'collections/ansible_collections/acme/tools'
     const files = {
-      [`${coll}/roles/web/tasks/main.yml`]: `${role('web')}- include_role: { name: sibling }\n`,
-      [`${coll}/roles/sibling/tasks/main.yml`]: role('sibling'),
-      [`${coll}/playbooks/more.yml`]:
+      [`${collectionDir}/roles/web/tasks/main.yml`]: `${role('web')}- include_role: { name: sibling }\n`,
+      [`${collectionDir}/roles/sibling/tasks/main.yml`]: role('sibling'),
+      [`${collectionDir}/playbooks/more.yml`]:
         '- hosts: web\n  gather_facts: false\n  tasks:\n    - debug: { msg: more }\n',
       'other/deep/tasks/main.yml': role('deep'),
       'near/tasks/main.yml': role('near'),
@@ -236,7 +236,7 @@ describe('role lookup', () => {
 })
 
 describe('an Ansible role', () => {
-  const asked = async (
+  const runTasks = async (
     tasks: string,
     files: Readonly<Record<string, string>> = {},
     args: readonly string[] = [],
@@ -250,7 +250,7 @@ describe('an Ansible role', () => {
   }
 
   it('finds variable files in vars/, and treats ungathered facts as undefined', async () => {
-    const ran = await asked(
+    const ran = await runTasks(
       `- include_vars: "{{ item }}"
   with_first_found: ["{{ ansible_facts.os_family | default('x') }}.yml", other.yml]
 - include_vars: "{{ lookup('first_found', { 'files': ['nope.yml', 'second.yml'], 'paths': ['vars'] }) }}"
@@ -262,12 +262,12 @@ describe('an Ansible role', () => {
   })
 
   it('reports that facts were not gathered when a task needs one', async () => {
-    const ran = await asked('- debug: { msg: "{{ ansible_facts.os_family }}" }\n')
+    const ran = await runTasks('- debug: { msg: "{{ ansible_facts.os_family }}" }\n')
     expect(JSON.stringify(ran.events)).toContain('the facts of h1 were not gathered')
   })
 
   it('loops over any lookup, and includes a file by its path within the role', async () => {
-    const ran = await asked(
+    const ran = await runTasks(
       `- debug: { msg: "{{ item }}" }
   with_lines: printf 'a\\nb\\n'
 - debug: { msg: "{{ item }}" }
@@ -279,7 +279,7 @@ describe('an Ansible role', () => {
       { 'roles/r/files/f.txt': 'text\n', 'roles/r/tasks/more.yml': '- debug: { msg: "{{ word }}" }\n' },
     )
     expect(ran).toMatchObject({ stderr: '', messages: ['h1: a', 'h1: b', 'h1: text', 'h1: h1', 'h1: w'] })
-    const missing = await asked('- debug: { msg: "{{ item }}" }\n  with_file: [nope]\n')
+    const missing = await runTasks('- debug: { msg: "{{ item }}" }\n  with_file: [nope]\n')
     expect(missing).toMatchObject({ exitCode: 2 })
   })
 
@@ -289,14 +289,14 @@ describe('an Ansible role', () => {
 - debug: { msg: two }
   tags: ["{{ inventory_hostname }}", other]
 `
-    expect(await asked(tasks, {}, ['-t', 'r_x'])).toMatchObject({ messages: ['h1: one'] })
-    const ran = await asked(tasks, {}, ['-t', 'other'])
+    expect(await runTasks(tasks, {}, ['-t', 'r_x'])).toMatchObject({ messages: ['h1: one'] })
+    const ran = await runTasks(tasks, {}, ['-t', 'other'])
     expect(ran.messages).toEqual(['h1: two'])
     expect(ran.stderr).toContain('warning: a tag must be known before the run')
   })
 
   it("passes key=value arguments as strings, and defines Ansible's template variables", async () => {
-    const ran = await asked(
+    const ran = await runTasks(
       `- template: src=t.j2 dest={{ playbook_dir }}/out mode=0640
 - stat: path={{ playbook_dir }}/out
   register: s

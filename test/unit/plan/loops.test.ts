@@ -4,7 +4,7 @@ import { play } from '../../support/playbook.js'
 const outer = (more = '') =>
   `- hosts: web\n  gather_facts: false\n  tasks:\n    - include_tasks: in.yaml\n      loop: [a, b]\n${more}`
 const inner = (more = '') => `- block:\n    - debug: { msg: <%= item %> }\n      loop: [1]\n${more}`
-const named = '      loop_control: { loop_var: outer }\n'
+const loopVarControl = '      loop_control: { loop_var: outer }\n'
 
 describe('a loop inside a looped include', () => {
   it('runs with a warning if both use the same loop variable', async () => {
@@ -21,8 +21,8 @@ describe('a loop inside a looped include', () => {
   })
 
   it.each([
-    ['the outer items have a name of their own', outer(named), inner()],
-    ['the inner items have one', outer(), inner(named)],
+    ['the outer items have a name of their own', outer(loopVarControl), inner()],
+    ['the inner items have one', outer(), inner(loopVarControl)],
     ['the inner task does not loop', outer(), '- debug: { msg: <%= item %> }\n'],
   ])('produces no warning if %s', async (_, playbook, file) => {
     const ran = await play(playbook, { files: { 'in.yaml': file.replace(/<%= item %>/, 'x') } })

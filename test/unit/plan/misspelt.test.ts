@@ -72,13 +72,13 @@ describe('playbook options', () => {
     ['remove-node.yaml', 'nodes', 'node'],
     ['upgrade.yaml', 'k3s_verison', 'k3s_version'],
     ['cluster.yaml', 'discard_setting', 'discard_settings'],
-  ])('%s rejects -e %s', (playbook, name, meant) => {
+  ])('%s rejects -e %s', (playbook, name, suggestion) => {
     const cwd = resolve(import.meta.dirname, '../../..')
     const inventories = [`${cwd}/inventories/ha.yaml`]
     const options = { cwd, inventories, playbooks: [playbook], files: diskFiles() }
     expect(() => loadPlan({ ...options, extraVars: new Map([[name, '1']]) })).toThrow(
       expect.objectContaining({
-        diagnostics: [expect.objectContaining({ hint: expect.stringContaining(`'${meant}'`) })],
+        diagnostics: [expect.objectContaining({ hint: expect.stringContaining(`'${suggestion}'`) })],
       }),
     )
   })

@@ -2,35 +2,36 @@ import { describe, expect, it } from 'vitest'
 import type { Compiled } from '../../../runner/expression/compiled.js'
 import { loadPlan } from '../../../runner/plan/load.js'
 import type { PlanNode, Task } from '../../../runner/plan/plays.js'
-import { type Place, supported } from '../../../runner/plan/read/keywords.js'
+import { type KeywordContext, supported } from '../../../runner/plan/read/keywords.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 
 /** For each place, builds a playbook with a single debug task and the keyword at that place. */
-const places: Readonly<Record<Exclude<Place, 'loop_control'>, (keyword: string) => Record<string, string>>> =
-  {
-    play: (keyword) => ({ 'play.yaml': `- hosts: all\n  ${keyword}\n  tasks: [{ debug: { msg: a } }]\n` }),
-    block: (keyword) => ({
-      'play.yaml': `- hosts: all\n  tasks:\n    - ${keyword}\n      block: [{ debug: { msg: a } }]\n`,
-    }),
-    task: (keyword) => ({
-      'play.yaml': `- hosts: all\n  tasks:\n    - ${keyword}\n      debug: { msg: a }\n`,
-    }),
-    handler: (keyword) => ({
-      'play.yaml': `- hosts: all\n  handlers:\n    - ${keyword}\n      debug: { msg: a }\n`,
-    }),
-    role: (keyword) => ({
-      'play.yaml': `- hosts: all\n  roles:\n    - role: probe\n      ${keyword}\n`,
-      'roles/probe/tasks/main.yaml': '- debug: { msg: a }\n',
-    }),
-    apply: (keyword) => ({
-      'play.yaml': `- hosts: all\n  tasks:\n    - include_tasks: { file: tasks.yaml, apply: { ${keyword} } }\n`,
-      'tasks.yaml': '- debug: { msg: a }\n',
-    }),
-    import_playbook: (keyword) => ({
-      'play.yaml': `- import_playbook: other.yaml\n  ${keyword}\n`,
-      'other.yaml': '- hosts: all\n  tasks: [{ debug: { msg: a } }]\n',
-    }),
-  }
+const places: Readonly<
+  Record<Exclude<KeywordContext, 'loop_control'>, (keyword: string) => Record<string, string>>
+> = {
+  play: (keyword) => ({ 'play.yaml': `- hosts: all\n  ${keyword}\n  tasks: [{ debug: { msg: a } }]\n` }),
+  block: (keyword) => ({
+    'play.yaml': `- hosts: all\n  tasks:\n    - ${keyword}\n      block: [{ debug: { msg: a } }]\n`,
+  }),
+  task: (keyword) => ({
+    'play.yaml': `- hosts: all\n  tasks:\n    - ${keyword}\n      debug: { msg: a }\n`,
+  }),
+  handler: (keyword) => ({
+    'play.yaml': `- hosts: all\n  handlers:\n    - ${keyword}\n      debug: { msg: a }\n`,
+  }),
+  role: (keyword) => ({
+    'play.yaml': `- hosts: all\n  roles:\n    - role: probe\n      ${keyword}\n`,
+    'roles/probe/tasks/main.yaml': '- debug: { msg: a }\n',
+  }),
+  apply: (keyword) => ({
+    'play.yaml': `- hosts: all\n  tasks:\n    - include_tasks: { file: tasks.yaml, apply: { ${keyword} } }\n`,
+    'tasks.yaml': '- debug: { msg: a }\n',
+  }),
+  import_playbook: (keyword) => ({
+    'play.yaml': `- import_playbook: other.yaml\n  ${keyword}\n`,
+    'other.yaml': '- hosts: all\n  tasks: [{ debug: { msg: a } }]\n',
+  }),
+}
 
 const value = (compiled: Compiled | undefined) => compiled?.constant?.value
 const single = (name: keyof Task['keywords'], text: string, want: unknown) =>
@@ -68,7 +69,7 @@ const inherited: Readonly<Record<string, readonly [string, (task: Task) => unkno
 }
 
 /** Keywords that are not inherited. keywords.test.ts tests their effects. */
-const own: Readonly<Record<Place, readonly string[]>> = {
+const notInherited: Readonly<Record<KeywordContext, readonly string[]>> = {
   play: 'collections fact_path force_handlers gather_facts gather_subset gather_timeout handlers hosts max_fail_percentage name order post_tasks pre_tasks roles serial strategy tasks vars_files vars_prompt'.split(
     ' ',
   ),
@@ -87,7 +88,8 @@ function probe(files: Readonly<Record<string, string>>): Task {
     const text = files[path.replace('/probe/', '')]
     return path.startsWith('/probe/') ? (text === undefined ? undefined : { path, text }) : disk.read(path)
   }
-  const isIn = (path: string) => Object.keys(files).some((name) => `/probe/${name}`.startsWith(`${path}/`))
+  const isDirectory = (path: string) =>
+    Object.keys(files).some((name) => `/probe/${name}`.startsWith(`${path}/`))
   const { plan } = loadPlan({
     inventories: ['h1,'],
     playbooks: ['play.yaml'],
@@ -97,7 +99,7 @@ function probe(files: Readonly<Record<string, string>>): Task {
       read,
       list: (path) => (path.startsWith('/probe') ? undefined : disk.list(path)),
       isFile: (path) => (path.startsWith('/probe/') ? read(path) !== undefined : disk.isFile(path)),
-      isDirectory: (path) => (path.startsWith('/probe') ? isIn(path) : disk.isDirectory(path)),
+      isDirectory: (path) => (path.startsWith('/probe') ? isDirectory(path) : disk.isDirectory(path)),
     },
   })
   const [play] = plan.plays
@@ -114,7 +116,7 @@ function debugTasks(node: PlanNode): Task[] {
 describe('keyword inheritance', () => {
   const cases = Object.entries(places).flatMap(([place, write]) =>
     Object.entries(inherited)
-      .filter(([word]) => supported[place as Place].has(word))
+      .filter(([word]) => supported[place as KeywordContext].has(word))
       .map(([word, [text, seen, want]]) => [word, place, write(text), seen, want] as const),
   )
 
@@ -124,6 +126,10 @@ describe('keyword inheritance', () => {
 
   it('every supported keyword is covered', () => {
     for (const [place, words] of Object.entries(supported))
-      expect([...words].filter((word) => !inherited[word] && !own[place as Place].includes(word))).toEqual([])
+      expect(
+        [...words].filter(
+          (word) => !inherited[word] && !notInherited[place as KeywordContext].includes(word),
+        ),
+      ).toEqual([])
   })
 })

@@ -7,18 +7,18 @@ const playbook = 'playbooks/rootless.yaml'
 const ha = 'inventories/ha.yaml'
 
 /** Returns a function that appends text to a file. */
-const more = (text: string) => (old: string) => `${old}\n${text}\n`
+const append = (text: string) => (old: string) => `${old}\n${text}\n`
 /** Appends an invalid task to a role. */
 const task = (what: string, lines: string, at: string, says: RegExp): Mistake => ({
   what,
-  files: { [tasks]: more(`- name: planted\n${lines.replace(/^/gm, '  ')}`) },
+  files: { [tasks]: append(`- name: planted\n${lines.replace(/^/gm, '  ')}`) },
   at: [tasks, at],
   says,
 })
 /** Appends an invalid play to the playbook. */
 const play = (what: string, lines: string, at: string, says: RegExp): Mistake => ({
   what,
-  files: { [playbook]: more(`- name: planted\n${lines.replace(/^/gm, '  ')}`) },
+  files: { [playbook]: append(`- name: planted\n${lines.replace(/^/gm, '  ')}`) },
   at: [playbook, at],
   says,
 })
@@ -26,7 +26,7 @@ const play = (what: string, lines: string, at: string, says: RegExp): Mistake =>
 const vars = (what: string, line: string, at: string, says: RegExp): Mistake => ({
   what,
   args: ['-i', ha, 'cluster.yaml'],
-  files: { [ha]: more(`    ${line}`) },
+  files: { [ha]: append(`    ${line}`) },
   at: [ha, at],
   says,
 })
@@ -133,14 +133,14 @@ const mistakes: readonly Mistake[] = [
   // YAML
   {
     what: 'a tab',
-    files: { [tasks]: more('- name: planted\n\tdebug: { msg: a }') },
+    files: { [tasks]: append('- name: planted\n\tdebug: { msg: a }') },
     at: [tasks, '\tdebug'],
     says: /[Tt]ab/,
   },
   task('a duplicate key', 'debug: { msg: a }\nname: again', 'name: again', /occurs twice/),
   {
     what: 'a second document',
-    files: { [tasks]: more('---\n- debug: { msg: a }') },
+    files: { [tasks]: append('---\n- debug: { msg: a }') },
     at: [tasks, '---'],
     says: /second document/,
   },
@@ -195,7 +195,7 @@ const mistakes: readonly Mistake[] = [
     what: 'an undefined name in a template',
     files: {
       'roles/k3s_binary/templates/planted.ejs': 'a\nb <%= k3s_verson %>\n',
-      [tasks]: more('- template: { src: planted.ejs, dest: /a }'),
+      [tasks]: append('- template: { src: planted.ejs, dest: /a }'),
     },
     at: ['roles/k3s_binary/templates/planted.ejs', 'k3s_verson'],
     says: /did you mean 'k3s_version'/,
@@ -204,7 +204,7 @@ const mistakes: readonly Mistake[] = [
     what: 'JavaScript in a template that does not parse',
     files: {
       'roles/k3s_binary/templates/planted.ejs': 'a\n<% if (true { %>\n<% } %>\n',
-      [tasks]: more('- template: { src: planted.ejs, dest: /a }'),
+      [tasks]: append('- template: { src: planted.ejs, dest: /a }'),
     },
     at: ['roles/k3s_binary/templates/planted.ejs', '{ %>'],
     says: /Unexpected token/,
@@ -222,7 +222,7 @@ const mistakes: readonly Mistake[] = [
     files: {
       'roles/k3s_binary/tasks/a.yaml': '- import_tasks: b.yaml\n',
       'roles/k3s_binary/tasks/b.yaml': '- import_tasks: a.yaml\n',
-      [tasks]: more('- import_tasks: a.yaml'),
+      [tasks]: append('- import_tasks: a.yaml'),
     },
     at: ['roles/k3s_binary/tasks/b.yaml', 'a.yaml'],
     says: /imports itself/,

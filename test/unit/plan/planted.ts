@@ -6,7 +6,7 @@ import { parseOptions } from '../../../runner/cli/parse-options.js'
 import { InputError } from '../../../runner/errors.js'
 import { position } from '../../../runner/source.js'
 import type { Files } from '../../../runner/syntax/files.js'
-import { unchangingFiles } from '../../support/shipped-files.js'
+import { cachedFiles } from '../../support/shipped-files.js'
 
 /** An error to inject into the shipped files, with the message that it must produce. */
 export interface Mistake {
@@ -23,22 +23,22 @@ export interface Mistake {
 }
 
 /** A cached copy of the shipped files. Injected errors overlay it, so all other files are parsed only once. */
-export interface Shipped {
+export interface ShippedCopy {
   readonly dir: string
   readonly files: Files
 }
 
 const root = resolve(import.meta.dirname, '../../..')
 
-export function copyShipped(): Shipped {
+export function copyShipped(): ShippedCopy {
   const dir = mkdtempSync(join(tmpdir(), 'tsplay-planted-'))
   for (const name of ['roles', 'playbooks', 'inventories'])
     cpSync(join(root, name), join(dir, name), { recursive: true })
-  return { dir, files: unchangingFiles() }
+  return { dir, files: cachedFiles() }
 }
 
 /** Returns the shipped files with the changes overlaid. */
-function planted({ dir, files }: Shipped, changes: NonNullable<Mistake['files']>): Files {
+function applyChanges({ dir, files }: ShippedCopy, changes: NonNullable<Mistake['files']>): Files {
   const changed = new Map(
     Object.entries(changes).map(([name, change]) => {
       const path = join(dir, name)
@@ -64,8 +64,8 @@ interface Outcome {
   readonly place: string | undefined
 }
 
-export async function runPlanted(shipped: Shipped, mistake: Mistake): Promise<Outcome> {
-  const files = planted(shipped, mistake.files ?? {})
+export async function runPlanted(shipped: ShippedCopy, mistake: Mistake): Promise<Outcome> {
+  const files = applyChanges(shipped, mistake.files ?? {})
   const args = mistake.args ?? ['-i', 'inventories/ha.yaml', 'rootless.yaml']
   const absolute = args.map((arg) => (arg.startsWith('inventories/') ? join(shipped.dir, arg) : arg))
   let [stdout, stderr] = ['', '']
@@ -87,17 +87,17 @@ export async function runPlanted(shipped: Shipped, mistake: Mistake): Promise<Ou
   }
 }
 
-async function tryRun(args: readonly string[], world: Parameters<typeof runApp>[1]): Promise<number> {
+async function tryRun(args: readonly string[], context: Parameters<typeof runApp>[1]): Promise<number> {
   try {
-    return await runApp(parseOptions(args), world)
+    return await runApp(parseOptions(args), context)
   } catch (error) {
     if (!(error instanceof InputError)) throw error
-    world.stderr.write(error.message)
+    context.stderr.write(error.message)
     return error.exitCode
   }
 }
 
-function placeOf(files: Files, { dir }: Shipped, { at }: Mistake): string | undefined {
+function placeOf(files: Files, { dir }: ShippedCopy, { at }: Mistake): string | undefined {
   if (!at) return undefined
   const file = files.read(join(dir, at[0]))!
   const start = file.text.lastIndexOf(at[1])

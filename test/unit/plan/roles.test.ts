@@ -19,10 +19,10 @@ describe('meta/main.yaml of a role', () => {
     ['allow_duplicate: true', '1:1', /unknown key 'allow_duplicate'[\s\S]*'allow_duplicates'/],
     ['dependencies: s', '1:15', /'dependencies' must be a list, not text/],
     ['allow_duplicates: maybe', '1:19', /'allow_duplicates' must be true or false/],
-  ])('rejects %s', async (text, place, says) => {
+  ])('rejects %s', async (text, position, message) => {
     const ran = await meta(`${text}\n`)
-    expect(ran.stderr).toContain(`main.yaml:${place}: error:`)
-    expect(ran.stderr).toMatch(says)
+    expect(ran.stderr).toContain(`main.yaml:${position}: error:`)
+    expect(ran.stderr).toMatch(message)
     expect(ran.exitCode).toBe(1)
   })
 
@@ -51,12 +51,12 @@ describe('include_role and import_role', () => {
     ['rolespec_validation: false', '2:38', /did you mean 'rolespec_validate'/],
     ['rolespec_validate: maybe', '2:57', /'rolespec_validate' must be true or false/],
     ['allow_duplicates: maybe', '2:56', /'allow_duplicates' must be true or false/],
-  ])('rejects %s', async (word, place, says) => {
+  ])('rejects %s', async (word, position, message) => {
     const ran = await play(`- hosts: web\n  tasks: [{ include_role: { name: r, ${word} } }]\n`, {
       files: tasks,
     })
-    expect(ran.stderr).toContain(`play.yaml:${place}: error:`)
-    expect(ran.stderr).toMatch(says)
+    expect(ran.stderr).toContain(`play.yaml:${position}: error:`)
+    expect(ran.stderr).toMatch(message)
     expect(ran.exitCode).toBe(1)
   })
 })
@@ -78,10 +78,10 @@ describe('argument specs', () => {
     ['{ choices: a }', '3:30', /'choices' .* must be a list/],
     ['{ type: dict, options: { y: { type: itn } } }', '3:55', /'type' of the option 'y' of .*'int'/s],
     ['{ aliases: [z] }', '3:21', /'aliases' .* is not supported[\s\S]*assert/],
-  ])('rejects the option %s', async (fields, place, says) => {
+  ])('rejects the option %s', async (fields, position, message) => {
     const ran = await play(`${playbook}# tsplay: javascript\n`, { files: option(fields) })
-    expect(ran.stderr).toMatch(says)
-    expect(ran.stderr).toMatch(new RegExp(`argument_specs\\.yaml:${place}: error`))
+    expect(ran.stderr).toMatch(message)
+    expect(ran.stderr).toMatch(new RegExp(`argument_specs\\.yaml:${position}: error`))
     expect(ran.exitCode).toBe(1)
     expect(ran.events).toEqual([])
   })
@@ -97,9 +97,9 @@ describe('argument specs', () => {
       { ...tasks, 'roles/r/meta/main.yaml': 'argument_specs: { main: { options: { x: } } }\n' },
       /main\.yaml:1:41: error: the option 'x'/,
     ],
-  ])('rejects the structure %j', async (files, says) => {
+  ])('rejects the structure %j', async (files, message) => {
     const ran = await play(`${playbook}# tsplay: javascript\n`, { files })
-    expect(ran.stderr).toMatch(says)
+    expect(ran.stderr).toMatch(message)
     expect(ran.exitCode).toBe(1)
   })
 

@@ -31,7 +31,7 @@ it('lists all blockers, including those after a missing role, and exits with 1',
   const places = (title: string) =>
     section(title)
       ?.match(/^ {2}[^\s:]+:\d+/gm)
-      ?.map((place) => place.trim())
+      ?.map((location) => location.trim())
   expect(places('Blockers')).toEqual(['site.yml:2', 'site.yml:4', 'site.yml:6'])
   expect(places('Unsupported')).toEqual(['site.yml:7', 'roles/present/tasks/bsd.yml:1', 'site.yml:8'])
   expect(places('Not examined')).toEqual(['roles/present/tasks/main.yml:2'])

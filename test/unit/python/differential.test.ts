@@ -13,11 +13,11 @@ const read = (path: string): string => readFileSync(join(import.meta.dirname, '.
 const cases: Record<string, Project> = parse(read('test/differential/cases.yaml'))
 
 describe.skipIf(!hasAnsible)('tsplay agrees with ansible-core', () => {
-  const judge = startAnsible()
-  afterAll(() => judge.close())
+  const ansibleRunner = startAnsible()
+  afterAll(() => ansibleRunner.close())
 
   it.each(Object.entries(cases))('%s', async (_, project) => {
-    const { expected, actual } = await compare(project, judge.run)
+    const { expected, actual } = await compare(project, ansibleRunner.run)
     expect(expected.lines.join('\n'), expected.messages).toContain('recap')
     expect(actual.lines, actual.messages).toEqual(expected.lines)
   })
@@ -25,7 +25,7 @@ describe.skipIf(!hasAnsible)('tsplay agrees with ansible-core', () => {
   it.each(Array.from({ length: 24 }, (_, index) => index + 2))(
     'on the generated project with seed %i',
     async (seed) => {
-      const { expected, actual, verdict } = await compare(generate(seed), judge.run)
+      const { expected, actual, verdict } = await compare(generate(seed), ansibleRunner.run)
       expect(actual.lines, verdict).toEqual(expected.lines)
     },
   )

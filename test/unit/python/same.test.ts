@@ -8,7 +8,7 @@ import { startProgram } from '../../support/program.js'
 import { ansibleBin, hasAnsible, pythonProject, useAnsible } from '../../support/python.js'
 
 const recording = new Recording<unknown>('python')
-const question = 'same.yml'
+const playbookName = 'same.yml'
 
 it.skipIf(!hasAnsible)(
   'produces the same results as ansible-playbook for Python modules and plugins',
@@ -16,18 +16,18 @@ it.skipIf(!hasAnsible)(
   async () => {
     useAnsible()
     const cwd = pythonProject(['.'])
-    const playbook = readFileSync(join(cwd, question), 'utf8')
-    const argsFor = (out: string) => ['-i', 'inventory', question, '-e', `out=${out}`]
+    const playbook = readFileSync(join(cwd, playbookName), 'utf8')
+    const argsFor = (out: string) => ['-i', 'inventory', playbookName, '-e', `out=${out}`]
     const resultsIn = (out: string): unknown => JSON.parse(readFileSync(join(out, 'results.json'), 'utf8'))
     if (isRecording) {
       const out = temporaryFolder()
       execFileSync(join(ansibleBin, 'ansible-playbook'), argsFor(out), { cwd, stdio: 'ignore' })
-      recording.write([[question, playbook, resultsIn(out)]])
+      recording.write([[playbookName, playbook, resultsIn(out)]])
     }
     const out = temporaryFolder()
     const run = await startProgram(argsFor(out), { cwd })
     expect(await run.closed, run.text()).toBe(0)
-    expect(resultsIn(out)).toEqual(recording.answer(question, playbook))
+    expect(resultsIn(out)).toEqual(recording.answer(playbookName, playbook))
     const [notice] = run.text().split('▶')
     expect(notice).toMatch(/on hosts: community\.general\.sudoers \(.*same\.yml:22:7\)/)
     expect(notice).toContain('on hosts: ansible.builtin.lineinfile, for attributes')

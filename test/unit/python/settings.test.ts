@@ -19,7 +19,7 @@ const ansible = (program: string, args: readonly string[], cwd: string): string 
 const playbookOf = (tasks: string): string => `- hosts: web\n  gather_facts: false\n  tasks: ${tasks}\n`
 
 /** The ansible-core settings that tsplay ignores without a warning. None of them affects results or the user's files. */
-const silent =
+const silentlyIgnored =
   `action_warnings agnostic_become_prompt any_unparsed_is_failed bin_ansible_callbacks cache_plugins context cow_selection
   cowpath debug deprecation_warnings devel_warning display_args_to_stdout display_skipped_hosts editor enable_plugins force_color home
   internal_poll_interval interpreter_python inventory_plugins inventory_unparsed_warning jinja2_native local_tmp localhost_warning
@@ -47,13 +47,13 @@ describe.skipIf(!hasAnsible)('with ansible-core', () => {
     const found = settings
       .filter(({ section }) => !/^(?:colors|galaxy|selinux|p\w+_connection)$/.test(section))
       .filter(isSilent)
-    expect([...new Set(found.map(({ key }) => key))].sort()).toEqual(silent)
+    expect([...new Set(found.map(({ key }) => key))].sort()).toEqual(silentlyIgnored)
   })
 
   it('shares the fact cache with Ansible in both directions, and supports --flush-cache', async () => {
     const cfg = '[defaults]\nfact_caching = jsonfile\nfact_caching_connection = cache\n'
-    const theirs = playbookOf('[{ set_fact: { back: ["{{ kept.a + 1 }}", text], cacheable: true } }]')
-    const dir = temporaryFolder({ 'ansible.cfg': cfg, 'theirs.yml': theirs })
+    const ansiblePlay = playbookOf('[{ set_fact: { back: ["{{ kept.a + 1 }}", text], cacheable: true } }]')
+    const dir = temporaryFolder({ 'ansible.cfg': cfg, 'theirs.yml': ansiblePlay })
     await play(playbookOf('[{ set_fact: { kept: { a: 1 }, cacheable: true } }, { set_fact: { lost: 1 } }]'), {
       dir,
     })

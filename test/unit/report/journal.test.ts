@@ -12,7 +12,7 @@ import { eventsOf, result } from './support.js'
 /** Returns the output of `tsplay journal`. */
 function journalOutput(folder: string, ...argv: readonly string[]): string {
   let text = ''
-  const stdout = { write: (more: string) => (text += more) }
+  const stdout = { write: (chunk: string) => (text += chunk) }
   expect(journalCommand(argv, { stdout, stderr: stdout, cwd: '/', journal: folder, colour: false })).toBe(0)
   return text
 }
@@ -112,15 +112,18 @@ describe('the journal', () => {
     const args = ['--journal', join(dir, 'journal')]
     const tasks = "tasks: [{ name: one, command: 'test <%= own %> != 2' }]"
     const playbook = `- { hosts: web, gather_facts: false, ${tasks} }\n`
-    const onFailed = () => play(playbook, { dir, args: [...args, '--limit', '@failed'], hosts: 3 })
-    expect(await onFailed()).toMatchObject({
+    const rerunFailed = () => play(playbook, { dir, args: [...args, '--limit', '@failed'], hosts: 3 })
+    expect(await rerunFailed()).toMatchObject({
       exitCode: 6,
       stderr: expect.stringContaining('no run is recorded'),
     })
     expect((await play(playbook, { dir, args, hosts: 3 })).exitCode).toBe(2)
-    expect(Object.keys((await onFailed()).stats)).toEqual(['h2'])
+    expect(Object.keys((await rerunFailed()).stats)).toEqual(['h2'])
     await play(playbook, { dir, args: [...args, '-l', 'h1'], hosts: 3 })
-    expect(await onFailed()).toMatchObject({ exitCode: 6, stderr: expect.stringContaining('no host failed') })
+    expect(await rerunFailed()).toMatchObject({
+      exitCode: 6,
+      stderr: expect.stringContaining('no host failed'),
+    })
   })
 
   it('records only the final event once it reaches its size limit', () => {

@@ -6,7 +6,7 @@ import { createPlainReporter } from '../../../runner/report/plain.js'
 import { closingLine, recapLines } from '../../../runner/report/recap.js'
 import { eventsOf, result } from './support.js'
 
-const shown = (results: readonly HostTaskResult[], verbosity?: number): string =>
+const renderResults = (results: readonly HostTaskResult[], verbosity?: number): string =>
   textOf(eventsOf(results), verbosity)
 
 function textOf(events: readonly RunEvent[], verbosity = 0): string {
@@ -14,8 +14,8 @@ function textOf(events: readonly RunEvent[], verbosity = 0): string {
   const reporter = createPlainReporter({
     colour: false,
     verbosity,
-    write: (more) => {
-      text += more
+    write: (chunk) => {
+      text += chunk
     },
   })
   for (const event of events) reporter.handle(event)
@@ -24,14 +24,14 @@ function textOf(events: readonly RunEvent[], verbosity = 0): string {
 
 describe('the plain reporter', () => {
   it('groups hosts with the same result on one line', () => {
-    const text = shown([result('b'), result('a'), result('c', { summary: ['mode 0644 → 0600'] })])
+    const text = renderResults([result('b'), result('a'), result('c', { summary: ['mode 0644 → 0600'] })])
     expect(text).toContain('  web : write a file  changed=3\n')
     expect(text).toContain('    ~ changed a b  create /etc/x\n')
     expect(text).toContain('    ~ changed c  mode 0644 → 0600\n')
   })
 
   it('omits a loop label that the summary already contains', () => {
-    const items = (label: string) => shown([result('a', { label, summary: ['create /etc/x'] })])
+    const items = (label: string) => renderResults([result('a', { label, summary: ['create /etc/x'] })])
     expect(items('/etc/x')).toContain('    ~ changed a  create /etc/x\n')
     expect(items('x')).toContain('    ~ changed a  x: create /etc/x\n')
   })
@@ -41,14 +41,14 @@ describe('the plain reporter', () => {
       result('a', { status: 'ok', summary: [] }),
       result('b', { status: 'skipped', summary: [] }),
     ]
-    const text = shown(quiet)
+    const text = renderResults(quiet)
     expect(text).toContain('  1 task without changes\n')
     expect(text).not.toContain('write a file')
-    expect(shown(quiet, 1)).toContain('web : write a file  ok=1 skipped=1\n')
+    expect(renderResults(quiet, 1)).toContain('web : write a file  ok=1 skipped=1\n')
   })
 
   it('shows the message, stderr and hint of a failure', () => {
-    const text = shown([
+    const text = renderResults([
       result('a', {
         status: 'failed',
         summary: [],
@@ -70,7 +70,7 @@ describe('the plain reporter', () => {
       result: { cmd: ['a', 'b'], rc: 3 },
     }
     const hosts = Array.from({ length: 20 }, (_, at) => `web-${at + 1}`)
-    const text = shown(hosts.map((host) => result(host, failure as Partial<ItemResult>)))
+    const text = renderResults(hosts.map((host) => result(host, failure as Partial<ItemResult>)))
     expect(text).toContain('✖ failed 20 hosts: web-[1:20]  it failed\n')
     expect(text).toMatch(/ {8}cmd: a b \(exit code 3\)\n {8}task: play.yaml:1:1\n/)
     expect(text.match(/it failed/g)).toHaveLength(1)
@@ -79,15 +79,15 @@ describe('the plain reporter', () => {
   it('groups failures that differ only by host', () => {
     const lost = (host: string, address: string) =>
       result(host, { status: 'unreachable', summary: [], message: `${host} (${address}:22) does not answer` })
-    const text = shown([lost('db', '10.0.0.1'), lost('web', '10.0.0.2')])
+    const text = renderResults([lost('db', '10.0.0.1'), lost('web', '10.0.0.2')])
     expect(text).toContain('✖ unreachable db web  … (…:22) does not answer\n')
-    expect(shown([lost('db', '10.0.0.1')])).toContain('db (10.0.0.1:22) does not answer')
+    expect(renderResults([lost('db', '10.0.0.1')])).toContain('db (10.0.0.1:22) does not answer')
   })
 
   it('keeps the addresses in the indented lines of a failure', () => {
     const refused = (host: string, address: string) =>
       result(host, { status: 'failed', summary: [], message: `${host} needs:\n  node-ip: ${address}` })
-    const text = shown([refused('a', '10.0.0.1'), refused('b', '10.0.0.1'), refused('c', '10.0.0.2')])
+    const text = renderResults([refused('a', '10.0.0.1'), refused('b', '10.0.0.1'), refused('c', '10.0.0.2')])
     expect(text).toContain('✖ failed a b  … needs:\n          node-ip: 10.0.0.1\n')
     expect(text).toContain('✖ failed c  c needs:\n          node-ip: 10.0.0.2\n')
   })
@@ -101,17 +101,17 @@ describe('the plain reporter', () => {
     expect(text).toContain('✖ locked a')
     expect(text).toMatch(/^a : ok=0 .*locked=1$/m)
     expect(text).toMatch(/^b : ok=1 .*locked=0$/m)
-    expect(shown([result('b')])).not.toContain('locked')
+    expect(renderResults([result('b')])).not.toContain('locked')
   })
 
   it('shows the diffs in a result', () => {
     const differences = [{ subject: '/etc/x', before: 'one\ntwo\n', after: 'one\n2\n' }]
-    expect(shown([result('a', { differences })])).toMatch(/-two\n +\+2/)
+    expect(renderResults([result('a', { differences })])).toMatch(/-two\n +\+2/)
   })
 
   it('neutralizes terminal control sequences and forged lines in host output', () => {
     const evil = '\u001b[2J\u001b]52;c;aGk=\u0007\rRECAP\u0008\u0085ok : ok=9'
-    const text = shown(
+    const text = renderResults(
       [result('a', { status: 'failed', summary: [evil], message: evil, result: { stdout: evil } })],
       2,
     )
@@ -120,7 +120,7 @@ describe('the plain reporter', () => {
   })
 
   it('ends with a recap of every host, sorted', () => {
-    expect(shown([result('b'), result('a')])).toMatch(/RECAP\na : ok=1 +changed=1 [\s\S]*\nb : ok=1/)
+    expect(renderResults([result('b'), result('a')])).toMatch(/RECAP\na : ok=1 +changed=1 [\s\S]*\nb : ok=1/)
   })
 })
 
@@ -142,18 +142,18 @@ it('the JSONL reporter writes one object per line', () => {
 })
 
 it('the closing line summarizes the run', () => {
-  const closing = (hosts: readonly Partial<HostStats>[], check = false) => {
+  const closingLineFor = (hosts: readonly Partial<HostStats>[], check = false) => {
     const stats = Object.fromEntries(hosts.map((each, at) => [`h${at}`, { ...emptyStats(), ...each }]))
     return closingLine({ stats, check, durationMs: 1200 })
   }
-  expect(closing([{}])).toBe('no changes on 1 host, 1.2 s')
-  expect(closing([{}, {}], true)).toBe('check mode: would make no changes on 2 hosts, 1.2 s')
-  expect(closing([{ changed: 1 }, {}])).toBe('1 change on 1 of 2 hosts, 1.2 s')
-  expect(closing([{ changed: 2 }, { failed: 1 }])).toBe(
+  expect(closingLineFor([{}])).toBe('no changes on 1 host, 1.2 s')
+  expect(closingLineFor([{}, {}], true)).toBe('check mode: would make no changes on 2 hosts, 1.2 s')
+  expect(closingLineFor([{ changed: 1 }, {}])).toBe('1 change on 1 of 2 hosts, 1.2 s')
+  expect(closingLineFor([{ changed: 2 }, { failed: 1 }])).toBe(
     '2 changes on 1 of 2 hosts, 1 of 2 hosts failed, 1.2 s',
   )
-  expect(closing([{ unreachable: 1 }, {}])).toBe('no changes, 1 of 2 hosts failed, 1.2 s')
-  expect(closing([{ changed: 1, unknown: 2 }], true)).toBe(
+  expect(closingLineFor([{ unreachable: 1 }, {}])).toBe('no changes, 1 of 2 hosts failed, 1.2 s')
+  expect(closingLineFor([{ changed: 1, unknown: 2 }], true)).toBe(
     'check mode: would make 1 change on 1 of 1 host, 2 unknown until earlier changes are applied, 1.2 s',
   )
 })

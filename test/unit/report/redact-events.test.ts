@@ -4,7 +4,7 @@ import { createRedactingEmit } from '../../../runner/report/redact-events.js'
 import { createRedactor } from '../../../runner/secrets/redact.js'
 import { eventsOf, result } from './support.js'
 
-const through = (secrets: readonly string[], events: readonly RunEvent[]): RunEvent[] => {
+const redactEvents = (secrets: readonly string[], events: readonly RunEvent[]): RunEvent[] => {
   const redactor = createRedactor()
   redactor.add(secrets)
   const shown: RunEvent[] = []
@@ -45,11 +45,11 @@ it('masks secrets in the free-text fields of every event', () => {
       custom: { run: { a: secret }, hosts: { 'web-1': { a: [secret] } } },
     },
   ]
-  expect(JSON.stringify(through([secret], events))).not.toContain(secret)
+  expect(JSON.stringify(redactEvents([secret], events))).not.toContain(secret)
 })
 
 it('never masks statuses, field names, module names or host names', () => {
   const events = eventsOf([result('web-1', { summary: [], result: { stdout: 'x' } })])
   const words = ['web-1', 'changed', 'copy', 'stdout', 'summary', 'host_finished', 'stats', 'play.yaml']
-  expect(through(words, events)).toEqual(events)
+  expect(redactEvents(words, events)).toEqual(events)
 })

@@ -10,19 +10,19 @@ const task = (id: number, name: string): TaskInfo => ({
   handler: false,
 })
 
-const item = (over: Partial<ItemResult> = {}): ItemResult => ({
+const item = (overrides: Partial<ItemResult> = {}): ItemResult => ({
   status: 'changed',
   summary: ['create /etc/x'],
   differences: [],
   result: {},
-  ...over,
+  ...overrides,
 })
 
-export const result = (host: string, over: Partial<ItemResult> = {}): HostTaskResult => ({
+export const result = (host: string, overrides: Partial<ItemResult> = {}): HostTaskResult => ({
   host,
-  status: over.status ?? 'changed',
+  status: overrides.status ?? 'changed',
   ignored: false,
-  items: [item(over)],
+  items: [item(overrides)],
   durationMs: 12,
 })
 

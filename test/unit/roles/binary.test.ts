@@ -14,7 +14,7 @@ it.each([
   ['another release', k3s, 'v1.34.2+k3s1', 1, 'not k3s v1.34.2+k3s1'],
   ['a page of a web server', 'echo "<html>"', null, 1, 'not k3s'],
   ['a program for another processor', 'exit 126', null, 1, 'not k3s'],
-])('validates a file before installing it as k3s: %s', (_, script, release, status, says) => {
+])('validates a file before installing it as k3s: %s', (_, script, release, status, message) => {
   const file = join(temporaryFolder({ '.tsplay.2a5f': `#!/bin/sh\n${script}\n` }), '.tsplay.2a5f')
   chmodSync(file, 0o755)
   const magic = { groups: { server: ['s'], agent: [] }, ansible_play_hosts: ['s'], facts: { k3s: {} } }
@@ -22,5 +22,5 @@ it.each([
   const check = String(onEach(['k3s_cluster', 'k3s_binary'], given, 'k3s_validate_command').s)
   const ran = spawnSync('sh', ['-c', check.replace('%s', file)], { encoding: 'utf8' })
   expect(ran.status, ran.stderr).toBe(status)
-  expect(ran.stderr).toContain(says)
+  expect(ran.stderr).toContain(message)
 })

@@ -12,7 +12,7 @@ const names = (folder: string) => readdirSync(resolve(root, folder)).filter((nam
 const words: Readonly<Record<string, string>> = { bool: 'yes', int: '5', float: '5.5' }
 
 /** Returns all non-string role variables, each with a string value as passed by `-e name=value`. */
-function typedWords(): Map<string, string> {
+function typedVarSamples(): Map<string, string> {
   const given = new Map<string, string>()
   for (const role of shippedRoles()) {
     const spec = readFileSync(resolve(root, 'roles', role, 'meta/argument_specs.yaml'), 'utf8')
@@ -23,7 +23,7 @@ function typedWords(): Map<string, string> {
 }
 
 it('accepts a command-line string for every boolean and numeric role variable', () => {
-  const extraVars = typedWords()
+  const extraVars = typedVarSamples()
   expect([...extraVars.keys()]).toEqual(expect.arrayContaining(['cluster_scale_replicas', 'drain', 'keep']))
   const files = diskFiles()
   const load = (playbooks: readonly string[]) =>

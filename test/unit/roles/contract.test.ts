@@ -16,7 +16,7 @@ const shared = [
 ]
 
 /** The names of all k3s roles, variables, results, functions and modules, including aliases. */
-const ofK3s = new Set(
+const k3sNames = new Set(
   files
     .filter((path) => /^(k3s_|tsplay_aliases)/.test(path))
     .flatMap((path) => [
@@ -27,7 +27,7 @@ const ofK3s = new Set(
     ]),
 )
 // Both the shared roles and the k3s roles define these names.
-for (const name of ['cluster_drain_timeout', 'min_days', 'kube_idle_files']) ofK3s.delete(name)
+for (const name of ['cluster_drain_timeout', 'min_days', 'kube_idle_files']) k3sNames.delete(name)
 
 it.each(shared)('%s depends only on kube_distribution', (role) => {
   expect(parse(read(`${role}/meta/main.yaml`))).toEqual({ dependencies: ['kube_distribution'] })
@@ -38,10 +38,10 @@ it.each([...shared, 'kube_cluster'])('%s uses no name defined by a k3s role', (r
     .filter((path) => path.startsWith(`${role}/`) && !path.includes('/meta/'))
     .flatMap((path) =>
       namesIn(read(path), /\b(facts\.k3s|[a-z0-9]+_\w+|k3s[A-Z]\w+)\b/g)
-        .filter((name) => name === 'facts.k3s' || ofK3s.has(name))
+        .filter((name) => name === 'facts.k3s' || k3sNames.has(name))
         .map((name) => `${path}: ${name}`),
     )
-  expect(ofK3s).toContain('k3s_binary_path')
+  expect(k3sNames).toContain('k3s_binary_path')
   expect(used).toEqual([])
 })
 

@@ -8,7 +8,7 @@ import { loadPlan } from '../../../runner/plan/load.js'
 import type { Include, PlanNode, Play } from '../../../runner/plan/plays.js'
 import { summarized } from '../../../runner/plan/read/deferred/shipped-includes.js'
 import { summarizeIncludes } from '../../../scripts/bundle/built-includes.js'
-import { deferIncludes, readAllAtOnce } from '../../support/deferred-includes.js'
+import { deferIncludes, loadIncludesEagerly } from '../../support/deferred-includes.js'
 import { temporaryFolder } from '../../support/playbook.js'
 import { filesOfRun } from '../../support/shipped-files.js'
 
@@ -16,7 +16,7 @@ const root = resolve(import.meta.dirname, '../../..')
 const playbooks = readdirSync(`${root}/playbooks`).filter((name) => name.endsWith('.yaml'))
 
 beforeAll(() => deferIncludes(summarizeIncludes(root)), 120_000)
-afterAll(readAllAtOnce)
+afterAll(loadIncludesEagerly)
 
 const load = (
   playbook: string,
@@ -53,11 +53,11 @@ function waiting(nodes: readonly PlanNode[]): Include[] {
 
 describe('deferred includes', () => {
   it.each(playbooks)('yield the same plan for %s as eager loading', (playbook) => {
-    const whole = load(playbook, false).plan.plays
+    const eagerPlays = load(playbook, false).plan.plays
     const plays = load(playbook, true).plan.plays
     for (const [at, play] of plays.entries()) {
-      expect(describeNodes(play.nodes, play)).toEqual(describeNodes(whole[at]!.nodes, whole[at]!))
-      expect([...play.secrets]).toEqual(expect.arrayContaining([...whole[at]!.secrets]))
+      expect(describeNodes(play.nodes, play)).toEqual(describeNodes(eagerPlays[at]!.nodes, eagerPlays[at]!))
+      expect([...play.secrets]).toEqual(expect.arrayContaining([...eagerPlays[at]!.secrets]))
     }
   })
 
@@ -81,8 +81,8 @@ describe('deferred includes', () => {
   it('are loaded eagerly in user playbooks', () => {
     const cwd = temporaryFolder({ 'mine.yaml': '- import_playbook: cluster.yaml\n', 'cluster.yaml': '[]' })
     expect(load(`${cwd}/mine.yaml`, true, { cwd }).plan.plays).toEqual([])
-    const own = temporaryFolder({ 'mine.yaml': '- hosts: all\n  roles: [container_runtime]\n' })
-    const { plays } = load(`${own}/mine.yaml`, true, { cwd: own }).plan
+    const projectDir = temporaryFolder({ 'mine.yaml': '- hosts: all\n  roles: [container_runtime]\n' })
+    const { plays } = load(`${projectDir}/mine.yaml`, true, { cwd: projectDir }).plan
     expect(waiting(plays.flatMap(({ nodes }) => nodes))).toEqual([])
   })
 

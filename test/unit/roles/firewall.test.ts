@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import { kubeFirewallPlanModule } from '../../../roles/firewall/library/kube_firewall_plan.js'
-import { type Given, onEach } from './variables.js'
+import { type HostFixture, onEach } from './variables.js'
 
 const comment = 'tsplay k3s'
-const elsewhere = { inside: '10.0.0.12', outside: '192.0.2.12' }
+const otherNode = { inside: '10.0.0.12', outside: '192.0.2.12' }
 
 /** The existing rules of each firewall. They allow node b, one API client and the pod network. */
 const existingRules = {
   ufw: {
     ufw: [
-      { from: elsewhere.outside, port: '2379:2380,6443,10250', proto: 'tcp', comment },
-      { from: elsewhere.inside, port: '2379:2380,6443,10250', proto: 'tcp', comment },
-      { from: elsewhere.inside, port: '8472', proto: 'udp', comment },
+      { from: otherNode.outside, port: '2379:2380,6443,10250', proto: 'tcp', comment },
+      { from: otherNode.inside, port: '2379:2380,6443,10250', proto: 'tcp', comment },
+      { from: otherNode.inside, port: '8472', proto: 'udp', comment },
       { from: '203.0.113.7', port: '6443', proto: 'tcp', comment },
       { from: '198.51.100.9', port: '10250', proto: 'tcp', comment: 'of others' },
       { from: '10.42.0.0/16', port: 'any', proto: 'any', comment },
@@ -21,7 +21,7 @@ const existingRules = {
     firewalld: [
       'tsplay-k3s (active)',
       '  rich rules: ',
-      ...[elsewhere.outside, elsewhere.inside].flatMap((from) =>
+      ...[otherNode.outside, otherNode.inside].flatMap((from) =>
         ['2379-2380', '6443', '10250'].map(
           (port) => `\trule family="ipv4" source address="${from}" port port="${port}" protocol="tcp" accept`,
         ),
@@ -36,9 +36,9 @@ const existingRules = {
     nftables: [
       { comment: `${comment} lo`, rule: 'iifname "lo" accept' },
       ...[
-        ['2379-2380', `${elsewhere.outside}, ${elsewhere.inside}, 10.42.0.0/16`],
-        ['6443', `${elsewhere.outside}, ${elsewhere.inside}, 203.0.113.7, 10.42.0.0/16`],
-        ['10250', `${elsewhere.outside}, ${elsewhere.inside}, 10.42.0.0/16`],
+        ['2379-2380', `${otherNode.outside}, ${otherNode.inside}, 10.42.0.0/16`],
+        ['6443', `${otherNode.outside}, ${otherNode.inside}, 203.0.113.7, 10.42.0.0/16`],
+        ['10250', `${otherNode.outside}, ${otherNode.inside}, 10.42.0.0/16`],
       ].map(([port, from]) => ({
         comment: `${comment} ${port}`,
         rule: `ip saddr != { ${from} } tcp dport { ${port} } drop`,
@@ -53,7 +53,7 @@ interface Plan {
 }
 
 /** Returns the firewall plan for host a. */
-function planned(hosts: Readonly<Record<'a' | 'b', Given>>, read: object = {}): Plan {
+function planned(hosts: Readonly<Record<'a' | 'b', HostFixture>>, read: object = {}): Plan {
   const cluster = onEach(['k3s_cluster', 'firewall'], hosts, 'firewall_cluster').a
   const args = kubeFirewallPlanModule.args.parse({ cluster, comment, ...read })
   return (kubeFirewallPlanModule.run(args, {} as never) as { fields: unknown }).fields as Plan
@@ -69,7 +69,7 @@ function allowedSources(read: object, vars: Record<string, unknown> = {}): Recor
   })
   const hosts = {
     a: node('192.0.2.11', '10.0.0.11', vars),
-    b: { vars: { ansible_host: elsewhere.outside }, magic: { ...run, facts: {} } },
+    b: { vars: { ansible_host: otherNode.outside }, magic: { ...run, facts: {} } },
     c: node('192.0.2.13', '10.0.0.13'),
   }
   return byPort(planned(hosts, read))
@@ -77,8 +77,8 @@ function allowedSources(read: object, vars: Record<string, unknown> = {}): Recor
 const byPort = ({ table }: Plan) =>
   Object.fromEntries(table.map(({ ports, from }) => [ports[0]!, [...from].sort()]))
 const seen = ['10.0.0.13', '192.0.2.13']
-const nodes = [...seen, elsewhere.outside].sort()
-const all = [...nodes, elsewhere.inside].sort()
+const nodes = [...seen, otherNode.outside].sort()
+const all = [...nodes, otherNode.inside].sort()
 
 describe.each(Object.entries(existingRules))('with %s, a node excluded from the run', (_, read) => {
   it('stays allowed at the address that an earlier run found in its facts', () => {
@@ -86,8 +86,8 @@ describe.each(Object.entries(existingRules))('with %s, a node excluded from the 
   })
 
   it('loses an address that is listed in firewall_gone', () => {
-    const gone = allowedSources(read, { firewall_gone: [elsewhere.inside] })
-    expect(gone).toEqual({ '2379-2380/tcp': nodes, '6443/tcp': nodes, '10250/tcp': nodes })
+    const afterRemoval = allowedSources(read, { firewall_gone: [otherNode.inside] })
+    expect(afterRemoval).toEqual({ '2379-2380/tcp': nodes, '6443/tcp': nodes, '10250/tcp': nodes })
   })
 
   it('is allowed only at its known addresses if it is listed in firewall_seen', () => {

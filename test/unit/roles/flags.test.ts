@@ -57,8 +57,8 @@ describe('k3s command-line flags', () => {
       ['servicelb', 'traefik', 'metrics-server'],
       ['10.90.0.0/16'],
     ])
-    const alike = { ...given, extra_server_args: '--disable=traefik,servicelb' }
-    expect(await values('s1', names, alike)).toEqual([
+    const equivalentVars = { ...given, extra_server_args: '--disable=traefik,servicelb' }
+    expect(await values('s1', names, equivalentVars)).toEqual([
       'host-gw',
       ['servicelb', 'traefik,servicelb'],
       ['10.90.0.0/16'],
@@ -88,25 +88,25 @@ describe('a new server in a run that excludes the running servers', () => {
     const [settings] = await values('s2', ['k3s_upgrade_settings'], { k3s_upgrade_hosts: ['s2'], ...given })
     return settingsProblems({ name: 's2', ...(settings as Omit<SettingsCheck, 'name'>) })
   }
-  const differ = (key: string) =>
+  const mismatchMessage = (key: string) =>
     `s2 would get another value of ${key} than s1, but all servers of a cluster need the same value; ` +
     'to change it on all servers, run cluster.yaml without --limit'
   const unit = (args: string) =>
     `[Service]\nType=notify\nExecStart=/usr/local/bin/k3s server${args}\nRestart=always\n`
 
   it('must have the same settings as the running servers', async () => {
-    const told = { server_config_yaml: 'flannel-backend: none\n', k3s_network_policy: false }
-    expect(await refusals({ ...told, ...running('flannel-backend: none\n', unit('')) })).toEqual([
-      differ('disable-network-policy'),
+    const desired = { server_config_yaml: 'flannel-backend: none\n', k3s_network_policy: false }
+    expect(await refusals({ ...desired, ...running('flannel-backend: none\n', unit('')) })).toEqual([
+      mismatchMessage('disable-network-policy'),
     ])
-    expect(await refusals({ ...told, ...running('disable: [servicelb]\n', unit('')) })).toEqual([
-      differ('disable-network-policy'),
-      differ('flannel-backend'),
-      differ('servicelb in disable'),
+    expect(await refusals({ ...desired, ...running('disable: [servicelb]\n', unit('')) })).toEqual([
+      mismatchMessage('disable-network-policy'),
+      mismatchMessage('flannel-backend'),
+      mismatchMessage('servicelb in disable'),
       's2 would deploy servicelb, which s1 disables: add them to disable in server_config_yaml',
     ])
-    const alike = running('flannel-backend: none\ndisable-network-policy: true\n', unit(''))
-    expect(await refusals({ ...told, ...alike })).toEqual([])
+    const matchingState = running('flannel-backend: none\ndisable-network-policy: true\n', unit(''))
+    expect(await refusals({ ...desired, ...matchingState })).toEqual([])
   })
 
   it.each([
@@ -131,7 +131,7 @@ describe('a new server in a run that excludes the running servers', () => {
     expect(await refusals({ ...given, ...running('', text, script) })).toEqual([])
     expect(await refusals(running('', text, script))).toEqual([
       'cluster-cidr of the cluster is 10.50.0.0/16, and k3s cannot change it to 10.42.0.0/16 in an existing cluster',
-      differ('flannel-backend'),
+      mismatchMessage('flannel-backend'),
     ])
   })
 })

@@ -134,9 +134,9 @@ describe('a variable from a third-party playbook', () => {
     ['k3s_service_env_vars', { A: 1 }, 'extra_service_envs', ['A=1']],
     ['k3s_registration_address', 'k3s.example', 'api_endpoint', 'k3s.example'],
     ['master_ip', '192.0.2.1', 'api_endpoint', '192.0.2.1'],
-  ])('%s: %j maps to %s', (name, value, ours, expected) => {
+  ])('%s: %j maps to %s', (name, value, roleVariable, expected) => {
     const given = { magic, vars: { [name]: value } }
-    expect(onEach(['k3s_cluster'], { s1: given, a1: given }, ours).s1).toEqual(expected)
+    expect(onEach(['k3s_cluster'], { s1: given, a1: given }, roleVariable).s1).toEqual(expected)
   })
 
   it('is overridden by the tsplay variable', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Given, onEach } from './variables.js'
+import { type HostFixture, onEach } from './variables.js'
 
 const roles = ['k3s_cluster', 'k3s_server']
 type Config = Record<string, unknown>
@@ -12,7 +12,7 @@ function configs(
 ): Record<string, Config> {
   const names = Object.keys(hosts)
   const groups = { server: names, agent: [] }
-  const given = Object.entries(hosts).map(([name, vars]): [string, Given] => {
+  const given = Object.entries(hosts).map(([name, vars]): [string, HostFixture] => {
     const k3s = { installed: null, role: null, service: null, server: joined[name] ?? null }
     const facts = {
       k3s,

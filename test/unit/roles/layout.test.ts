@@ -25,12 +25,12 @@ function filesRead(playbook: string, files: Record<string, string>) {
 
 describe('a run loads only the files of its distribution', () => {
   it.each(['cluster.yaml', 'upgrade.yaml', 'scale.yaml', 'restore.yaml', 'reset.yaml'])('%s', (playbook) => {
-    const ofK3s = filesRead(playbook, { 'inventory.yaml': nodes('') })
-    const ofKubeadm = filesRead(playbook, { 'inventory.yaml': nodes('distribution: kubeadm') })
-    expect(ofK3s.filter((path) => /kubeadm(?!_kubespray)/.test(path))).toEqual([])
-    expect(ofKubeadm.filter((path) => /k3s/.test(path))).toEqual([])
-    expect(ofK3s.join()).toContain('parts/k3s/')
-    expect(ofKubeadm.join()).toContain('parts/kubeadm/')
+    const k3sFiles = filesRead(playbook, { 'inventory.yaml': nodes('') })
+    const kubeadmFiles = filesRead(playbook, { 'inventory.yaml': nodes('distribution: kubeadm') })
+    expect(k3sFiles.filter((path) => /kubeadm(?!_kubespray)/.test(path))).toEqual([])
+    expect(kubeadmFiles.filter((path) => /k3s/.test(path))).toEqual([])
+    expect(k3sFiles.join()).toContain('parts/k3s/')
+    expect(kubeadmFiles.join()).toContain('parts/kubeadm/')
   })
 
   it('loads kubeadm for a kubespray inventory', () => {

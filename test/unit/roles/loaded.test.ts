@@ -33,15 +33,15 @@ it('restarts k3s only for changes to files that it reads at startup', async () =
     k3s_unit: 'k3s',
     k3s_openrc: true,
   }
-  const look = { import_tasks: tasks }
+  const probeTask = { import_tasks: tasks }
   const show = { debug: { msg: '<%= k3s_state.digest %>' } }
   /** Tasks that change each file in turn and print the resulting digest. */
   const changes = [...settings, ...others].flatMap((name) => [
     { copy: { dest: join(dir, name), content: 'changed' } },
-    look,
+    probeTask,
     show,
   ])
-  const book = [{ hosts: 'h1', gather_facts: false, vars, tasks: [look, show, ...changes] }]
+  const book = [{ hosts: 'h1', gather_facts: false, vars, tasks: [probeTask, show, ...changes] }]
   const { messages, stderr } = await play(JSON.stringify(book))
   expect(messages, stderr).toHaveLength(1 + settings.length + others.length)
   const restarts = messages.slice(1).map((message, at) => message !== messages[at])

@@ -90,20 +90,20 @@ it('selects the packages and the boot file for each operating system', async () 
     ['node_prep_all_packages', 'node_prep_boot_files'],
     ...systems.map(([given]) => given),
   )
-  const said = found.map(([packages, files]) => [
+  const actual = found.map(([packages, files]) => [
     (packages as string[]).filter((name) => !name.startsWith('apparmor')),
     (files as string[])[0],
   ])
-  expect(said).toEqual(systems.map(([, packages, file]) => [packages, file]))
+  expect(actual).toEqual(systems.map(([, packages, file]) => [packages, file]))
 })
 
 it('handles old iptables, loadable kernel modules, CIS settings and NetworkManager', async () => {
-  const look = { stdout_lines: ['iptables v1.8.4', 'loadable br_netfilter', 'unit NetworkManager'] }
+  const probeResult = { stdout_lines: ['iptables v1.8.4', 'loadable br_netfilter', 'unit NetworkManager'] }
   const names = ['k3s_host_settings', 'node_prep_files']
-  const cis = { node_prep_probe: look, node_prep_cis: true }
-  const own = { node_prep_probe: look, k3s_user_config: { 'prefer-bundled-bin': false } }
+  const cis = { node_prep_probe: probeResult, node_prep_cis: true }
+  const userOverride = { node_prep_probe: probeResult, k3s_user_config: { 'prefer-bundled-bin': false } }
   const newer = { node_prep_probe: { stdout_lines: ['iptables v1.8.9'] } }
-  const [[settings, files], [ofOwn], [ofNewer]] = (await values(names, cis, own, newer)) as [
+  const [[settings, files], [ofOwn], [ofNewer]] = (await values(names, cis, userOverride, newer)) as [
     unknown[],
     unknown[],
     unknown[],
@@ -157,8 +157,8 @@ describe.each(shells())('probe.sh under $name', ({ argv, env, close }) => {
 })
 
 describe('the Raspberry Pi boot file', () => {
-  const run = (doing: string, dir: string, ...files: string[]) => {
-    const { status, stdout, stderr } = spawnSync('sh', [bootScript, doing, dir, ...files], {
+  const run = (action: string, dir: string, ...files: string[]) => {
+    const { status, stdout, stderr } = spawnSync('sh', [bootScript, action, dir, ...files], {
       encoding: 'utf8',
     })
     return { status, said: stdout.replace(dir, '').trim(), stderr }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { settingsProblems } from '../../../roles/k3s_distribution/lib/settings.js'
 import { kubePreflightModule } from '../../../roles/preflight/library/kube_preflight.js'
-import { type Given, onEach } from './variables.js'
+import { type HostFixture, onEach } from './variables.js'
 
 /** The facts of a host that passes all checks. */
 const facts = {
@@ -56,10 +56,12 @@ function problems(
     ([name, variable]) => [name, onEach(['k3s_cluster', 'preflight'], hosts, variable)] as const,
   )
   const check = (host: keyof typeof hosts) => {
-    const own = Object.fromEntries(args.map(([name, values]) => [name, values[host]]))
+    const hostArgs = Object.fromEntries(args.map(([name, values]) => [name, values[host]]))
     const others = Object.values(args.find(([name]) => name === 'identity')![1])
-    const findings = (hosts[host] as Given).vars?.preflight_probe as { stdout_lines: string[] } | undefined
-    const all = { ...own, others, findings: findings?.stdout_lines ?? [] }
+    const findings = (hosts[host] as HostFixture).vars?.preflight_probe as
+      | { stdout_lines: string[] }
+      | undefined
+    const all = { ...hostArgs, others, findings: findings?.stdout_lines ?? [] }
     const result = kubePreflightModule.run(kubePreflightModule.args.parse(all), {} as never)
     return (result as { fields: Record<typeof field, string[]> }).fields[field]
   }
@@ -75,10 +77,10 @@ const variables = {
   cluster: 'preflight_cluster',
   skip: 'preflight_skip',
 }
-const fine = { s: [], a: [], b: [] }
+const noProblems = { s: [], a: [], b: [] }
 
 it('reports no problems for suitable hosts', () => {
-  expect(problems({})).toEqual(fine)
+  expect(problems({})).toEqual(noProblems)
 })
 
 it.each<[string, Host, RegExp]>([
@@ -163,7 +165,7 @@ it.each<[string, Host, RegExp]>([
     /^runtime: .* set containerd_packages: \[containerd.io\] and container_runtime_repository: \{/,
   ],
 ])('rejects only the host with %s', (_, host, message) => {
-  expect(problems({ a: host })).toEqual({ ...fine, a: [expect.stringMatching(message)] })
+  expect(problems({ a: host })).toEqual({ ...noProblems, a: [expect.stringMatching(message)] })
 })
 
 it('accepts a missing module if node_prep installs its package', () => {
@@ -171,7 +173,7 @@ it('accepts a missing module if node_prep installs its package', () => {
     facts: { os: { family: 'redhat', id: 'rocky', version: '10.0', major: '10' } },
     vars: { preflight_probe: { stdout_lines: ['missing br_netfilter'] } },
   }
-  expect(problems({ a: rocky })).toEqual(fine)
+  expect(problems({ a: rocky })).toEqual(noProblems)
 })
 
 it('accepts swap, a Raspberry Pi without the memory controller, and an existing node with its own name', () => {
@@ -183,7 +185,7 @@ it('accepts swap, a Raspberry Pi without the memory controller, and an existing 
     facts: { k3s: { role: 'agent', service: 'active', installed: null } },
     vars: { preflight_taken: ['b'] },
   }
-  expect(problems({ s: swapping, a: pi, b: node })).toEqual(fine)
+  expect(problems({ s: swapping, a: pi, b: node })).toEqual(noProblems)
 })
 
 it('rejects both hosts if they share a name, a MAC address or a machine-id', () => {
@@ -193,11 +195,15 @@ it('rejects both hosts if they share a name, a MAC address or a machine-id', () 
     b: ["hostname: 'b' is also the name of a: nodes need unique names"],
   })
   const clone = { facts: { machine_id: 'c0ffee', ...withMac('52:54:00:00:00:01') } }
-  const said = (other: string) => [
+  const expectedProblems = (other: string) => [
     expect.stringMatching(new RegExp(`^identity: ${other} has the same machine-id, as clones do`)),
     `identity: ${other} has the same MAC address, 52:54:00:00:00:01`,
   ]
-  expect(problems({ s: clone, b: clone })).toEqual({ s: said('b'), a: [], b: said('s') })
+  expect(problems({ s: clone, b: clone })).toEqual({
+    s: expectedProblems('b'),
+    a: [],
+    b: expectedProblems('s'),
+  })
 })
 
 const uuid = '4c4c4544-0042-3510-8054-b4c04f564433'
@@ -208,12 +214,12 @@ it('rejects a duplicate product_uuid on a new host, and only warns on an install
     k3s: { role: 'agent', service: 'active', installed: null },
   }
   const hosts = { a: { facts: node }, b: { facts: { firmware: { product_uuid: uuid.toUpperCase() } } } }
-  const said = (other: string) => [
+  const expectedProblems = (other: string) => [
     expect.stringContaining(`identity: ${other} has the same product_uuid, ${uuid}`),
   ]
-  expect(problems(hosts)).toEqual({ ...fine, b: said('a') })
-  expect(problems(hosts, {}, 'warnings')).toEqual({ ...fine, a: said('b') })
-  expect(problems(hosts, { preflight_skip: ['identity'] })).toEqual(fine)
+  expect(problems(hosts)).toEqual({ ...noProblems, b: expectedProblems('a') })
+  expect(problems(hosts, {}, 'warnings')).toEqual({ ...noProblems, a: expectedProblems('b') })
+  expect(problems(hosts, { preflight_skip: ['identity'] })).toEqual(noProblems)
 })
 
 it.each([
@@ -224,7 +230,7 @@ it.each([
   ['none', '00000000-0000-0000-0000-000000000000'],
 ])('ignores the product_uuid of two hosts in %s with %s', (virtualization, product_uuid) => {
   const host = { facts: { virtualization, firmware: { product_uuid } } }
-  expect(problems({ a: host, b: host })).toEqual(fine)
+  expect(problems({ a: host, b: host })).toEqual(noProblems)
 })
 
 it('warns once if a zone holds the majority of etcd', () => {
@@ -235,14 +241,14 @@ it('warns once if a zone holds the majority of etcd', () => {
       'warnings',
       { server: ['s', 'a', 'b'], agent: [] },
     )
-  const warned = { ...fine, s: [expect.stringMatching(/^zone x has 2 of 3 etcd members/)] }
+  const warned = { ...noProblems, s: [expect.stringMatching(/^zone x has 2 of 3 etcd members/)] }
   expect(zones({ cluster_node_zone: 'x' }, { cluster_node_zone: 'y' })).toEqual(warned)
   expect(
     zones({ cluster_node_zone: 'z', cluster_node_labels: { 'topology.kubernetes.io/zone': 'x' } }, {}),
   ).toEqual(warned)
-  expect(zones({ cluster_node_zone: 'y' }, { cluster_node_zone: 'z' })).toEqual(fine)
-  expect(zones({}, {})).toEqual(fine)
-  expect(problems({}, { cluster_node_zone: 'x' }, 'warnings')).toEqual(fine)
+  expect(zones({ cluster_node_zone: 'y' }, { cluster_node_zone: 'z' })).toEqual(noProblems)
+  expect(zones({}, {})).toEqual(noProblems)
+  expect(problems({}, { cluster_node_zone: 'x' }, 'warnings')).toEqual(noProblems)
 })
 
 it.each([
@@ -271,8 +277,8 @@ it.each([
     '10.42.0.0/16,fd00:42::/63',
     ['networks: cluster-cidr fd00:42::/63 has room for 2 nodes with a /64 each, not for 3'],
   ],
-])('for the pod network %s, reports %j', (cidr, said) => {
-  expect(problems({}, { server_config_yaml: networks(cidr) }).a).toEqual(said)
+])('for the pod network %s, reports %j', (cidr, expected) => {
+  expect(problems({}, { server_config_yaml: networks(cidr) }).a).toEqual(expected)
 })
 
 it.each<[string, string | string[], string | undefined]>([
@@ -302,10 +308,10 @@ it.each<[string, string | string[], string | undefined]>([
     'fd00:42::/63 has room for 2 nodes with a /64 each',
   ],
   ['10.42.0.0/16,fd00:42::/48', 'node-cidr-mask-size=64', 'is for one family, but cluster-cidr has two'],
-])('computes the node capacity of %s with %s', (cidr, args, said) => {
+])('computes the node capacity of %s with %s', (cidr, args, expected) => {
   const config = { ...networks(cidr), 'kube-controller-manager-arg': args }
   const found = problems({}, { server_config_yaml: config }).s
-  expect(found).toEqual(said === undefined ? [] : [expect.stringContaining(said)])
+  expect(found).toEqual(expected === undefined ? [] : [expect.stringContaining(expected)])
 })
 
 /** Returns a pod network setting, with service networks of the same IP families. */
@@ -332,13 +338,13 @@ it('skips the checks listed in preflight_skip', () => {
 
 it('accepts cgroup v1 if kubelet does', () => {
   const old = { facts: { cgroup: { version: 1, controllers: ['cpu', 'memory'] } } }
-  expect(problems({ a: old }, { k3s_version: 'v1.34.2+k3s1' })).toEqual(fine)
+  expect(problems({ a: old }, { k3s_version: 'v1.34.2+k3s1' })).toEqual(noProblems)
   const allowed = { k3s_version: 'v1.35.0+k3s1', agent_config_yaml: 'kubelet-arg: [fail-cgroupv1=false]' }
-  expect(problems({ a: old }, allowed)).toEqual(fine)
+  expect(problems({ a: old }, allowed)).toEqual(noProblems)
 })
 
 it('tests the load balancer from a new node only if a server is running', () => {
-  const tried = (service: string, api_endpoint: string) => {
+  const evaluateWith = (service: string, api_endpoint: string) => {
     const running = { ...facts, k3s: { role: 'server', service, installed: null } }
     const magic = { groups: { server: ['s'], agent: ['a'] }, ansible_play_hosts: ['s', 'a'] }
     const vars = { api_endpoint, preflight_targets: { ports: [], peers: [], kernel_module: null } }
@@ -348,6 +354,6 @@ it('tests the load balancer from a new node only if a server is running', () => 
     }
     return (onEach(['k3s_cluster', 'preflight'], hosts, 'preflight_probe_args').a as string[])[4]
   }
-  expect(tried('active', '192.0.2.10')).toBe('192.0.2.10/6443')
-  expect([tried('absent', '192.0.2.10'), tried('active', 's')]).toEqual(['', ''])
+  expect(evaluateWith('active', '192.0.2.10')).toBe('192.0.2.10/6443')
+  expect([evaluateWith('absent', '192.0.2.10'), evaluateWith('active', 's')]).toEqual(['', ''])
 })

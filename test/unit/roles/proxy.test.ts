@@ -36,7 +36,7 @@ async function environment(given: Partial<typeof cluster>): Promise<string[]> {
   return JSON.parse(ran.messages[0]!.replace(/^h1: /, ''))
 }
 const proxy = 'HTTPS_PROXY=http://proxy.example.com:3128'
-const itself = 'localhost,127.0.0.0/8,::1'
+const loopback = 'localhost,127.0.0.0/8,::1'
 const nodes = '192.0.2.11,10.0.0.12,192.0.2.12'
 const inside = '10.42.0.0/16,10.43.0.0/16,.svc,.cluster.local'
 
@@ -44,7 +44,7 @@ describe('the environment of k3s behind a proxy', () => {
   it('adds all cluster addresses to NO_PROXY', async () => {
     expect(await environment({ extra_service_envs: [proxy] })).toEqual([
       proxy,
-      `NO_PROXY=${itself},${nodes},k3s.example.com,${inside}`,
+      `NO_PROXY=${loopback},${nodes},k3s.example.com,${inside}`,
     ])
   })
 
@@ -59,7 +59,7 @@ describe('the environment of k3s behind a proxy', () => {
     expect(first).toBe('http_proxy=http://p:1')
     expect(rest).toEqual([
       'K3S_DEBUG=true',
-      `no_proxy=registry.local,192.0.2.0/24,.example.com,${itself},10.0.0.12,10.42.0.0/16,10.43.0.0/16,.svc,.k8s.lan`,
+      `no_proxy=registry.local,192.0.2.0/24,.example.com,${loopback},10.0.0.12,10.42.0.0/16,10.43.0.0/16,.svc,.k8s.lan`,
     ])
   })
 
@@ -72,7 +72,7 @@ describe('the environment of k3s behind a proxy', () => {
     const given = ['CONTAINERD_HTTP_PROXY=http://p:1', 'NO_PROXY=registry.local']
     expect(await environment({ extra_service_envs: given })).toEqual([
       ...given,
-      `CONTAINERD_NO_PROXY=registry.local,${itself},${nodes},k3s.example.com,${inside}`,
+      `CONTAINERD_NO_PROXY=registry.local,${loopback},${nodes},k3s.example.com,${inside}`,
     ])
   })
 

@@ -18,8 +18,8 @@ it('verifies the checksums of release files on the controller', async () => {
     ignore_errors: true,
   })
   const show = { debug: { msg: '<%= found.msg ?? found.listed %>' } }
-  const without = files.filter((file) => !file.endsWith('.tar'))
-  const tasks = [check(files), show, check(without), show]
+  const withoutTar = files.filter((file) => !file.endsWith('.tar'))
+  const tasks = [check(files), show, check(withoutTar), show]
   const { messages } = await play(JSON.stringify([{ hosts: 'h1', gather_facts: false, tasks }]))
   expect(messages).toHaveLength(2)
   expect(messages[0]).toContain(`wrong checksum: ${files[1]}. Nothing was copied to the hosts`)

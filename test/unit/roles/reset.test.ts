@@ -30,9 +30,9 @@ describe.each(shells())('a reset with OpenRC, under $name', ({ argv, env, close 
   })
 
   /** Returns the services and files that the script finds, with `dir` as the root of the system. */
-  const look = (dir: string, keep = '', also = '') => {
-    const place = (path: string) => join(dir, path)
-    const words = [place('data'), place('data'), place('units'), place('bin'), keep, also, '5', dir]
+  const runProbe = (dir: string, keep = '', also = '') => {
+    const pathTo = (path: string) => join(dir, path)
+    const words = [pathTo('data'), pathTo('data'), pathTo('units'), pathTo('bin'), keep, also, '5', dir]
     const [command, ...rest] = argv
     const { status, stdout, stderr } = spawnSync(command!, [...rest, script, 'look', ...words], {
       encoding: 'utf8',
@@ -61,14 +61,14 @@ describe.each(shells())('a reset with OpenRC, under $name', ({ argv, env, close 
 
   test('finds the service, its logs and its logrotate file, and reports the files of the user', () => {
     openrc(0)
-    expect(look(temporaryFolder(files))).toEqual(['service k3s', ...ours, ...theirs, last])
+    expect(runProbe(temporaryFolder(files))).toEqual(['service k3s', ...ours, ...theirs, last])
     openrc(3)
-    expect(look(temporaryFolder(files))).toEqual([...ours, ...theirs, last])
+    expect(runProbe(temporaryFolder(files))).toEqual([...ours, ...theirs, last])
   })
 
   test('keeps logs and removes user settings on request', () => {
     openrc(3)
-    const found = look(temporaryFolder(files), 'logs', 'settings')
+    const found = runProbe(temporaryFolder(files), 'logs', 'settings')
     expect(found).toEqual([
       ...ours.filter((line) => !line.includes('k3s.log')),
       'files etc/conf.d/k3s',
@@ -78,7 +78,7 @@ describe.each(shells())('a reset with OpenRC, under $name', ({ argv, env, close 
   })
 
   test('leaves the log and the logrotate file if there is no OpenRC service', () => {
-    const found = look(temporaryFolder({ 'etc/logrotate.d/k3s': '', 'var/log/k3s.log': '' }))
+    const found = runProbe(temporaryFolder({ 'etc/logrotate.d/k3s': '', 'var/log/k3s.log': '' }))
     expect(found).toEqual(['left settings etc/logrotate.d/k3s', 'left settings var/log/k3s.log'])
   })
 })
@@ -86,7 +86,7 @@ describe.each(shells())('a reset with OpenRC, under $name', ({ argv, env, close 
 describe.each(shells())('the files that a reset finds, under $name', ({ argv, env, close }) => {
   afterAll(close)
   /** Returns the paths that a reset would remove or leave on a host with these files. */
-  const look = (files: Record<string, string>, also = '', data = 'data') => {
+  const probePaths = (files: Record<string, string>, also = '', data = 'data') => {
     const dir = temporaryFolder(files)
     const words = [data, data, 'etc/systemd/system', 'bin'].map((name) => join(dir, name))
     const [command, ...rest] = argv
@@ -110,12 +110,12 @@ describe.each(shells())('the files that a reset finds, under $name', ({ argv, en
   }
 
   test('finds nothing on a host that never had k3s', () => {
-    expect(look({ ...kubeadm, 'data/photos/1.jpg': '', 'data/server/index.html': '' })).toEqual([])
+    expect(probePaths({ ...kubeadm, 'data/photos/1.jpg': '', 'data/server/index.html': '' })).toEqual([])
   })
 
   test('finds CNI files only on request', () => {
     const files = { 'etc/cni/net.d/10-x.conf': '', 'etc/calico/x': '' }
-    expect([look(files), look(files, 'cni')]).toEqual([[], ['files etc/cni/net.d']])
+    expect([probePaths(files), probePaths(files, 'cni')]).toEqual([[], ['files etc/cni/net.d']])
   })
 
   test('finds Tailscale routes only if vpn-auth is set', () => {
@@ -140,14 +140,14 @@ describe.each(shells())('the files that a reset finds, under $name', ({ argv, en
 
   test('finds only the k3s subdirectories of a shared data directory', () => {
     const files = { 'data/photos/1.jpg': '', 'data/server/db/state.db': '', 'data/agent/x': '' }
-    expect(look(files)).toEqual(['files data/agent', 'files data/server'])
+    expect(probePaths(files)).toEqual(['files data/agent', 'files data/server'])
   })
 
   test('preserves the files of another kubelet unless their removal is requested', () => {
     const files = { ...kubeadm, 'bin/k3s': '' }
     const shared = ['var/lib/kubelet', 'var/lib/cni']
-    expect(look(files)).toEqual(['files bin/k3s', ...shared.map((path) => `left kubelet ${path}`)])
-    expect(look(files, 'kubelet')).toEqual(['files bin/k3s', ...shared.map((path) => `files ${path}`)])
+    expect(probePaths(files)).toEqual(['files bin/k3s', ...shared.map((path) => `left kubelet ${path}`)])
+    expect(probePaths(files, 'kubelet')).toEqual(['files bin/k3s', ...shared.map((path) => `files ${path}`)])
   })
 
   test.each([
@@ -156,7 +156,7 @@ describe.each(shells())('the files that a reset finds, under $name', ({ argv, en
     ['a backup job', `${exec} etcd-snapshot save\n`, false],
     ['a mention of k3s', '[Service]\nExecStart=/bin/echo k3s server\n', false],
   ])('finds only units that run a k3s node: %s', (_, text, found) => {
-    expect(look({ [unit]: text }).includes(`files ${unit}`)).toBe(found)
+    expect(probePaths({ [unit]: text }).includes(`files ${unit}`)).toBe(found)
   })
 })
 

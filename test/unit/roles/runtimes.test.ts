@@ -13,7 +13,7 @@ const roles = fileURLToPath(new URL('../../../roles/', import.meta.url))
 const runtimeFiles = [...variableFiles('container_runtime'), `${roles}k3s_distribution/vars/runtime.yaml`]
 
 /** Default values for the variables and task results that the role cgroup_driver reads. */
-const asked = {
+const driverDefaults = {
   cgroup_docker_file: {},
   cgroup_containerd_file: {},
   container_runtime: 'containerd',
@@ -35,7 +35,7 @@ async function value(
 ): Promise<unknown> {
   const ran = await play(
     `- hosts: web\n  gather_facts: false\n  vars_files: [${files.join(', ')}]\n  tasks:\n    - debug: { msg: "<%= toJson(${name}) %>" }\n`,
-    { args: ['-e', JSON.stringify({ ...asked, ...given })] },
+    { args: ['-e', JSON.stringify({ ...driverDefaults, ...given })] },
   )
   expect(ran.exitCode, ran.stderr + ran.stdout).toBe(0)
   return JSON.parse(ran.messages[0]!.replace(/^h1: /, ''))
@@ -49,8 +49,8 @@ describe('the containerd configuration', () => {
     })
 
   it('is created if there is none', async () => {
-    const made = (await settings('')) as string
-    expect(made).toBe(`version = 2
+    const generated = (await settings('')) as string
+    expect(generated).toBe(`version = 2
 
 [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc]
   runtime_type = "io.containerd.runc.v2"
@@ -62,7 +62,7 @@ describe('the containerd configuration', () => {
   conf_dir = "/k3s/net.d"
   bin_dir = "/k3s/cni"
 `)
-    expect(await settings(made)).toBe(made)
+    expect(await settings(generated)).toBe(generated)
   })
 
   it('is edited to enable the CRI plugin, keeping unrelated lines', async () => {
@@ -162,7 +162,7 @@ describe('runtime-in-use.sh', () => {
       },
       'runtime true\n',
     ],
-  ])('detects the configured runtime: %s', (_, files, said) => {
+  ])('detects the configured runtime: %s', (_, files, expected) => {
     const dir = temporaryFolder(files)
     const words = [
       `${roles}k3s_distribution/files/runtime-in-use.sh`,
@@ -174,7 +174,7 @@ describe('runtime-in-use.sh', () => {
       const [program = '', ...args] = argv
       const { status, stdout, stderr } = spawnSync(program, [...args, ...words], { encoding: 'utf8', env })
       close()
-      expect([status, stdout, stderr], name).toEqual([0, said, ''])
+      expect([status, stdout, stderr], name).toEqual([0, expected, ''])
     }
   })
 })
@@ -215,8 +215,8 @@ describe('the embedded containerd', () => {
     ['v1.31.5+k3s1', 'config.toml.tmpl'],
     ['v1.30.9+k3s1', 'config.toml.tmpl'],
   ])('in %s uses the template %s', async (release, name) => {
-    const made = await files({ k3s_release: release, containerd_config_extra: '[a]\nb = 1' })
-    expect(made).toEqual({
+    const generated = await files({ k3s_release: release, containerd_config_extra: '[a]\nb = 1' })
+    expect(generated).toEqual({
       [`/data/agent/etc/containerd/${name}`]: '# Written by tsplay.\n{{ template "base" . }}\n\n[a]\nb = 1\n',
     })
   })
@@ -231,8 +231,8 @@ describe('the embedded containerd', () => {
     expect((await files(given))[dropIn]).toBe(
       '# Written by tsplay.\nsnapshotter: stargz\ndefault-runtime: nvidia\npause-image: r/pause:3\n',
     )
-    const own = { ...given, k3s_user_config: { snapshotter: 'native', 'pause-image': 'mine' } }
-    expect((await files(own))[dropIn]).toBe('# Written by tsplay.\ndefault-runtime: nvidia\n')
+    const userOverrides = { ...given, k3s_user_config: { snapshotter: 'native', 'pause-image': 'mine' } }
+    expect((await files(userOverrides))[dropIn]).toBe('# Written by tsplay.\ndefault-runtime: nvidia\n')
     expect(await files({ ...given, container_runtime: 'docker' })).toEqual({
       [dropIn]: '# Written by tsplay.\npause-image: r/pause:3\n',
     })
@@ -263,12 +263,12 @@ describe('the embedded containerd', () => {
         ...given,
       })
     expect(await unwanted({})).toEqual(written)
-    const asked = {
+    const requested = {
       registries_config_yaml: 'mirrors: {}',
       containerd_config_extra: '[a]',
       cluster_pause_image: 'p',
     }
-    expect(await unwanted(asked)).toEqual([written[2], written[4]])
+    expect(await unwanted(requested)).toEqual([written[2], written[4]])
   })
 })
 
@@ -297,10 +297,10 @@ it.each([
     { cgroup_driver: 'cgroupfs', extra_server_args: '--kubelet-arg=cgroup-driver=systemd' },
     'kubelet-arg sets cgroup-driver=systemd, but cgroup_driver is cgroupfs: both must be the same',
   ],
-])('rejects invalid settings before any change: %j', async (given, said) => {
+])('rejects invalid settings before any change: %j', async (given, message) => {
   const ran = await checked(given)
   expect(ran.exitCode, ran.stderr).toBe(2)
-  expect(ran.stdout).toContain(said)
+  expect(ran.stdout).toContain(message)
   expect(ran.trace.filter((line) => !/: (?:ok|skipped)$/.test(line))).toEqual([
     'Check that the runtime can be installed h1: failed',
   ])

@@ -22,13 +22,13 @@ const known = (name: string, server: boolean) => ({
   version: 'v1.34.2+k3s1',
   addresses: ['10.0.0.1'],
 })
-const answer = { answered: true, nodes: [known('s1', true), known('a1', false)], agentless: [] }
+const queryResult = { answered: true, nodes: [known('s1', true), known('a1', false)], agentless: [] }
 
 /** s1 and s2 respond and report two nodes; s3 is down. */
 const playbook = `- hosts: k3s_cluster
   gather_facts: false
   tasks:
-    - set_fact: { kube_cluster_info: ${JSON.stringify(answer)} }
+    - set_fact: { kube_cluster_info: ${JSON.stringify(queryResult)} }
       when: "['s1', 's2'].includes(inventory_hostname)"
     - import_role: { name: kube_scale }
       vars: { kube_answers: "<%= ['s1', 's2'].map(host => combine(hostvars[host].kube_cluster_info, { host })) %>", k3s_external_database: true }

@@ -8,7 +8,7 @@ import { play, temporaryFolder } from '../../support/playbook.js'
 const templates = fileURLToPath(new URL('../../../roles/k3s_service/templates/', import.meta.url))
 
 /** Renders a template of the role with these variables. */
-async function rendered(template: string, vars: Record<string, unknown>): Promise<string> {
+async function renderTemplate(template: string, vars: Record<string, unknown>): Promise<string> {
   const dir = temporaryFolder()
   const all = {
     k3s_binary_path: '/usr/local/bin/k3s',
@@ -40,7 +40,7 @@ describe('the OpenRC service', () => {
   const args = '--node-label "a=b c" --kubelet-arg $x'
 
   it('is a valid POSIX shell script', async () => {
-    const text = await rendered('openrc.ejs', { k3s_args: args })
+    const text = await renderTemplate('openrc.ejs', { k3s_args: args })
     expect(spawnSync('sh', ['-n'], { input: text, encoding: 'utf8' })).toMatchObject({
       status: 0,
       stderr: '',
@@ -51,12 +51,12 @@ describe('the OpenRC service', () => {
   })
 
   it('runs the same command as the systemd unit, with unlimited restarts', async () => {
-    const text = await rendered('openrc.ejs', { k3s_args: args })
-    const told = sh(
+    const text = await renderTemplate('openrc.ejs', { k3s_args: args })
+    const output = sh(
       `${text}\nprintf '%s\\n' "$command $command_args" "$supervisor $respawn_delay $respawn_max"`,
     )
-    expect(told).toBe(`/usr/local/bin/k3s server ${args}\nsupervise-daemon 5 0\n`)
-    const unit = await rendered('k3s.service.ejs', { k3s_openrc: false, k3s_args: args })
+    expect(output).toBe(`/usr/local/bin/k3s server ${args}\nsupervise-daemon 5 0\n`)
+    const unit = await renderTemplate('k3s.service.ejs', { k3s_openrc: false, k3s_args: args })
     expect(unit).toContain(`\nExecStart=/usr/local/bin/k3s server ${args}\n`)
     for (const line of [
       'Type=notify',
@@ -70,11 +70,11 @@ describe('the OpenRC service', () => {
 
   it('passes environment variables through unchanged', async () => {
     const lines = ['HTTP_PROXY=http://me:a b@proxy', "NAME=it's $HOME"]
-    const environment = await rendered('environment.ejs', { k3s_environment: lines })
+    const environment = await renderTemplate('environment.ejs', { k3s_environment: lines })
     const dir = temporaryFolder({ 'k3s.env': environment })
-    const text = await rendered('openrc.ejs', { k3s_env_file: `${dir}/k3s.env` })
+    const text = await renderTemplate('openrc.ejs', { k3s_env_file: `${dir}/k3s.env` })
     expect(sh(`${text}\nenv | grep -E '^(HTTP_PROXY|NAME)='`).trim().split('\n').sort()).toEqual(lines)
-    expect(await rendered('environment.ejs', { k3s_environment: lines, k3s_openrc: false })).toBe(
+    expect(await renderTemplate('environment.ejs', { k3s_environment: lines, k3s_openrc: false })).toBe(
       `${lines.join('\n')}\n`,
     )
   })

@@ -19,11 +19,11 @@ export function variableFiles(role: string): string[] {
   const dependencies: string[] = entries.map((entry: string | { role: string }) =>
     typeof entry === 'string' ? entry : entry.role,
   )
-  const own = ['defaults', 'vars'].flatMap((kind) => {
+  const roleFiles = ['defaults', 'vars'].flatMap((kind) => {
     const main = `${folder}${role}/${kind}/main`
     return existsSync(main) ? readdirSync(main).map((file) => `${main}/${file}`) : [`${main}.yaml`]
   })
-  return [...dependencies.flatMap(variableFiles), ...own.filter(existsSync)]
+  return [...dependencies.flatMap(variableFiles), ...roleFiles.filter(existsSync)]
 }
 
 const layersOf = (role: string): Layer[] =>
@@ -34,7 +34,7 @@ const layersOf = (role: string): Layer[] =>
   })
 
 /** The variables of a host in addition to those of the roles. */
-export interface Given {
+export interface HostFixture {
   /** Inventory variables, and variables set or registered by tasks. */
   readonly vars?: Record<string, unknown>
   /** The variables that the runner provides: `facts`, `groups`, `ansible_play_hosts`. */
@@ -44,7 +44,7 @@ export interface Given {
 /** Evaluates a role variable on each host. The hosts can read each other's variables through `hostvars`. */
 export function onEach<Name extends string>(
   roles: readonly string[],
-  hosts: Readonly<Record<Name, Given>>,
+  hosts: Readonly<Record<Name, HostFixture>>,
   variable: string,
 ): Record<Name, unknown> {
   const layers = roles.flatMap(layersOf)
@@ -52,13 +52,13 @@ export function onEach<Name extends string>(
     new Proxy({}, { get: (_, name) => get(String(name)), has: (_, name) => get(String(name)) !== undefined })
   const scopes: Record<string, HostScope> = {}
   const hostvars = view((host) => view((name) => scopes[host]!.lookup(name)?.value))
-  for (const [name, { vars = {}, magic }] of Object.entries<Given>(hosts)) {
-    const own = Object.entries(vars).map(
+  for (const [name, { vars = {}, magic }] of Object.entries<HostFixture>(hosts)) {
+    const hostEntries = Object.entries(vars).map(
       ([key, value]) => [key, { value: constant(value), origin: { layer: 'set-fact' } }] as const,
     )
     const all = { inventory_hostname: name, hostvars, ...magic }
     scopes[name] = createScope(
-      [...layers, { name: 'set-fact', vars: new Map(own) }],
+      [...layers, { name: 'set-fact', vars: new Map(hostEntries) }],
       new Map(Object.entries(all).map(([key, value]) => [key, () => value])),
       { functions: library.functions },
     )

@@ -33,11 +33,11 @@ describe('the shipped files', () => {
     const all = readdirSync(resolve(root, folder), { recursive: true, encoding: 'utf8' })
     const files = all.filter((file) => pattern.test(file))
     expect(files.length).toBeGreaterThan(4)
-    const wrong = files.flatMap((file) => {
+    const invalidFiles = files.flatMap((file) => {
       const found = problems(name, yaml(readFileSync(resolve(root, folder, file), 'utf8')))
       return found.length === 0 ? [] : [`${file}: ${JSON.stringify(found).slice(0, 600)}`]
     })
-    expect(wrong).toEqual([])
+    expect(invalidFiles).toEqual([])
   })
 })
 

@@ -178,7 +178,7 @@ function formsOf(secret: string): string[] {
   ])
 }
 
-function expectNothingOf(text: string): void {
+function expectNoSecrets(text: string): void {
   const found = Object.entries(secrets).flatMap(([name, secret]) =>
     formsOf(secret)
       .filter((form) => text.includes(form))
@@ -189,7 +189,7 @@ function expectNothingOf(text: string): void {
   expect(found).toEqual([])
 }
 
-interface Seen {
+interface Observed {
   readonly output: string
   readonly processes: string
   readonly written: string
@@ -200,7 +200,7 @@ interface Seen {
 async function run(
   args: readonly string[],
   options: { files?: Readonly<Record<string, string>>; interruptAt?: string; times?: number } = {},
-): Promise<Seen> {
+): Promise<Observed> {
   const dir = temporaryFolder({ ...files(), ...options.files, 'home/.keep': '', 'tmp/.keep': '' })
   const [home, tmp, journal] = ['home', 'tmp', 'journal'].map((name) => join(dir, name))
   const { child, closed, text } = await startProgram(['-i', 'inventory.yaml', ...args, 'play.yaml'], {
@@ -233,13 +233,13 @@ async function run(
 }
 
 /** Asserts that no secret appears in the output, the written files or the process list. */
-function expectNothingSeen({ output, processes, written }: Seen): void {
-  expectNothingOf(output)
-  expectNothingOf(written)
+function expectNoLeaks({ output, processes, written }: Observed): void {
+  expectNoSecrets(output)
+  expectNoSecrets(written)
   // Arguments that a playbook passes to a command are visible in the process list, as with Ansible.
-  const own = processes.split('\n').filter((words) => !/^(sh\0-c|true|cat)\0/.test(words))
-  expect(own.join('\n')).toContain('play.yaml')
-  expectNothingOf(own.join('\n'))
+  const runnerProcesses = processes.split('\n').filter((words) => !/^(sh\0-c|true|cat)\0/.test(words))
+  expect(runnerProcesses.join('\n')).toContain('play.yaml')
+  expectNoSecrets(runnerProcesses.join('\n'))
 }
 
 /** Collects the command lines of the process `first` and of all processes with a higher PID. */
@@ -281,7 +281,7 @@ describe('a run with twenty secrets', { timeout }, () => {
     expect(seen.output).toContain('the last task')
     expect(seen.code).toBe(0)
     expect(seen.written).toContain('run_finished')
-    expectNothingSeen(seen)
+    expectNoLeaks(seen)
   })
 
   it('leaks none over SSH with password authentication', async () => {
@@ -290,20 +290,20 @@ describe('a run with twenty secrets', { timeout }, () => {
     expect(seen.output).toContain('the last task')
     expect(seen.code).toBe(0)
     expect(attempts).toContain(`password ${secrets.login}`)
-    expectNothingSeen(seen)
+    expectNoLeaks(seen)
   })
 
   it('leaks none when a host rejects the password', async () => {
     const { target } = await sshServer({ methods: ['password'], refuseAll: true })
     const seen = await run(['-vvv'], { files: { 'inventory.yaml': inventoryOverSsh(target) } })
     expect(seen.code).toBe(4)
-    expectNothingSeen(seen)
+    expectNoLeaks(seen)
   })
 
   it.each([1, 2])('leaks none when it is interrupted (%i×)', async (times) => {
     const seen = await run(['-vvv', '--diff'], { interruptAt: 'the last task', times })
     expect(seen.code).toBe(130)
-    expectNothingSeen(seen)
+    expectNoLeaks(seen)
   })
 
   it('leaks none in check mode', async () => {
@@ -311,7 +311,7 @@ describe('a run with twenty secrets', { timeout }, () => {
     const { stdout, exitCode } = await play(playbook!, { files: others, args: ['--check', '--diff'] })
     expect(stdout).toContain('the last task')
     expect(exitCode).toBe(0)
-    expectNothingOf(stdout)
+    expectNoSecrets(stdout)
   })
 
   it.each([
@@ -332,7 +332,7 @@ describe('a run with twenty secrets', { timeout }, () => {
     const { stderr, exitCode } = await play('- { hosts: web, tasks: [] }', { files: more })
     expect(exitCode).toBe(1)
     expect(stderr).toMatch(/error: /)
-    expectNothingOf(stderr)
+    expectNoSecrets(stderr)
   })
 })
 

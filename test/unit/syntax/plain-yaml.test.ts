@@ -22,7 +22,7 @@ const texts = ['roles', 'playbooks', 'inventories', 'test/e2e', 'test/cases', 't
   .flatMap((folder) => filesBelow(join(root, folder)).map((path) => readFileSync(path, 'utf8')))
 
 /** Parses text with both the fast and the full parser. `node` is undefined if the fast parser falls back. */
-function both(text: string) {
+function parseWithBoth(text: string) {
   const file = { path: 'x.yaml', text }
   const [quick, full]: [Diagnostic[], Diagnostic[]] = [[], []]
   const node = readPlainYaml(file, (each) => quick.push(each))
@@ -34,17 +34,17 @@ function trimmed(node: Node | undefined): unknown {
   if (!node) return undefined
   const { file, start, end } = node.span
   const isBlock = node.kind !== 'scalar' && !/[[{]/.test(file.text[start]!)
-  const place = isBlock ? [start] : [start, end]
-  if (node.kind === 'scalar') return [node.value, node.style, node.raw, place]
-  if (node.kind === 'sequence') return [place, node.items.map(trimmed)]
+  const range = isBlock ? [start] : [start, end]
+  if (node.kind === 'scalar') return [node.value, node.style, node.raw, range]
+  if (node.kind === 'sequence') return [range, node.items.map(trimmed)]
   return [
-    place,
+    range,
     node.entries.map(({ key, keySpan, value }) => [key, keySpan.start, keySpan.end, trimmed(value)]),
   ]
 }
 
 function expectSame(text: string): boolean {
-  const { node, quick, other, full } = both(text)
+  const { node, quick, other, full } = parseWithBoth(text)
   if (!node) {
     expect(quick).toEqual([])
     return false
@@ -184,8 +184,8 @@ describe('the fast parser for a subset of YAML', () => {
     })
     fc.assert(
       fc.property(changed, ({ text, at, cut, piece: more }) => {
-        const place = at % text.length
-        expectSame(text.slice(0, place) + more + text.slice(place + cut))
+        const offset = at % text.length
+        expectSame(text.slice(0, offset) + more + text.slice(offset + cut))
       }),
       { numRuns: runs(200) },
     )

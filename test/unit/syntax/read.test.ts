@@ -14,7 +14,7 @@ import {
   asString,
   unknownKeys,
 } from '../../../runner/syntax/read.js'
-import { brief, read, source } from './support.js'
+import { formatBrief, read, source } from './support.js'
 
 describe('schema readers', () => {
   const mapping = read('t: text\nn: 1.5\nb: yes\nl: [1]\nm: {}\nz:\n').node as MappingNode
@@ -39,7 +39,7 @@ describe('schema readers', () => {
     asString(entry('b'), 'name', report)
     asMapping(entry('l'), 'args', report)
     asBoolean(entry('z'), 'become', report)
-    expect(found.map(brief)).toEqual([
+    expect(found.map(formatBrief)).toEqual([
       '3:4 name must be text, not true or false',
       '4:4 args must be a mapping, not a list',
       '6:3 become must be true or false, not nothing',

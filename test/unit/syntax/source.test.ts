@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import { formatDiagnostic } from '../../../runner/errors.js'
 import { codeFrame, type Span, withholdValues } from '../../../runner/source.js'
 
-function spanOf(text: string, marked: string, hides: boolean): Span {
+function spanOf(text: string, marked: string, hidesValues: boolean): Span {
   const file = { path: 'vars.yaml', text }
   const start = text.indexOf(marked)
-  return { file: hides ? withholdValues(file) : file, start, end: start + marked.length }
+  return { file: hidesValues ? withholdValues(file) : file, start, end: start + marked.length }
 }
 
 describe('code frames', () => {
@@ -38,8 +38,8 @@ describe('code frames', () => {
       message: '0123456 is read as octal, as 42798',
       hint: 'quote it: "0123456"',
     } as const
-    const shown = (hides: boolean) =>
-      formatDiagnostic({ ...diagnostic, span: spanOf(text, '0123456', hides) })
+    const shown = (hidesValues: boolean) =>
+      formatDiagnostic({ ...diagnostic, span: spanOf(text, '0123456', hidesValues) })
     expect(shown(false)).toContain('0123456 is read as octal, as 42798')
     expect(shown(true)).toBe(
       'vars.yaml:1:6: error: … is read as octal [yaml-trap]\n> 1 | pin: …\n    |      ^\n  hint: quote it: "…"',

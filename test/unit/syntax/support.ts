@@ -5,7 +5,7 @@ import type { Node } from '../../../runner/syntax/node.js'
 import { toPlain } from '../../../runner/syntax/read.js'
 import { parseYaml } from '../../../runner/syntax/yaml.js'
 
-export interface Read {
+export interface ReadResult {
   readonly node: Node | undefined
   readonly value: unknown
   readonly found: Diagnostic[]
@@ -17,15 +17,15 @@ export function source(text: string, path = 'file.yaml'): SourceFile {
   return { path, text }
 }
 
-export function read(text: string): Read {
+export function read(text: string): ReadResult {
   const found: Diagnostic[] = []
   const node = parseYaml(source(text), (diagnostic) => found.push(diagnostic))
-  return { node, value: node && toPlain(node), found, messages: found.map(brief) }
+  return { node, value: node && toPlain(node), found, messages: found.map(formatBrief) }
 }
 
-export function brief({ span, message, severity }: Diagnostic): string {
-  const place = span ? `${formatPosition(span).split(':').slice(-2).join(':')} ` : ''
-  return `${severity === 'warning' ? '~' : ''}${place}${message}`
+export function formatBrief({ span, message, severity }: Diagnostic): string {
+  const position = span ? `${formatPosition(span).split(':').slice(-2).join(':')} ` : ''
+  return `${severity === 'warning' ? '~' : ''}${position}${message}`
 }
 
 /** Returns an in-memory file system with the given contents, keyed by path. */

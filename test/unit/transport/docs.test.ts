@@ -6,7 +6,7 @@ import { faults } from '../../lab/engine/faults/kinds.js'
 const root = resolve(import.meta.dirname, '../../..')
 
 /** Returns the file and title of each test that the tables of a page cite. */
-const namedIn = (page: string): { file: string; name: string }[] =>
+const citedTests = (page: string): { file: string; name: string }[] =>
   readFileSync(resolve(root, page), 'utf8')
     .split('\n')
     .filter((line) => line.startsWith('|') && line.includes('.test.ts`'))
@@ -19,10 +19,10 @@ const namedIn = (page: string): { file: string; name: string }[] =>
 it.each([
   ['test/lab/transport/README.md', 50],
   ['test/lab/engine/faults/README.md', 3],
-])('every test cited in %s exists', (page, least) => {
-  const named = namedIn(page)
-  expect(named.length).toBeGreaterThanOrEqual(least)
-  const missing = named.filter(
+])('every test cited in %s exists', (page, minCount) => {
+  const cited = citedTests(page)
+  expect(cited.length).toBeGreaterThanOrEqual(minCount)
+  const missing = cited.filter(
     ({ file, name }) => !readFileSync(resolve(root, 'test', file), 'utf8').includes(name),
   )
   expect(missing).toEqual([])
@@ -39,6 +39,8 @@ it('the README of the fault tests has a row for each tested fault', () => {
 
 it('every connection method and ssh2 pitfall in the transport README cites a test', () => {
   const text = readFileSync(resolve(root, 'test/lab/transport/README.md'), 'utf8')
-  const bare = text.split('\n').filter((line) => /^\| [^|]/.test(line) && !/^\| (way|problem) \|/.test(line))
-  expect(bare.filter((line) => !/\.test\.ts` "/.test(line))).toEqual([])
+  const tableRows = text
+    .split('\n')
+    .filter((line) => /^\| [^|]/.test(line) && !/^\| (way|problem) \|/.test(line))
+  expect(tableRows.filter((line) => !/\.test\.ts` "/.test(line))).toEqual([])
 })

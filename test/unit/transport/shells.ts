@@ -1,5 +1,5 @@
 import { spawn, spawnSync } from 'node:child_process'
-import { killScript, type Victim } from '../../../runner/transport/session/kill.js'
+import { type KillTarget, killScript } from '../../../runner/transport/session/kill.js'
 import { childChannel } from '../../../runner/transport/session/local.js'
 import { Session, type SessionOptions } from '../../../runner/transport/session/session.js'
 import type { Outcome, RunOptions, Script } from '../../../runner/transport/transport.js'
@@ -15,7 +15,7 @@ export const shells = candidates.filter(([program = '', ...args]) => {
 })
 
 /** Generous timeouts for busy machines. Tests of these timeouts override them. */
-const patient: Partial<SessionOptions> = { abortGraceMs: 60_000, killGraceMs: 60_000 }
+const longTimeouts: Partial<SessionOptions> = { abortGraceMs: 60_000, killGraceMs: 60_000 }
 
 /**
  * Opens a session on a local shell. Scripts are killed through a second shell of the same kind.
@@ -29,9 +29,9 @@ export function openShell(
   const [program = '', ...args] = shell
   const open = (kill: SessionOptions['kill']): Session => {
     const child = spawn(program, args, { detached: true, stdio: ['pipe', 'pipe', 'pipe'] })
-    return new Session(childChannel(child), { kill, ...patient, ...options })
+    return new Session(childChannel(child), { kill, ...longTimeouts, ...options })
   }
-  return open(async (victim: Victim) => {
+  return open(async (victim: KillTarget) => {
     const killer = open(async () => false)
     const script = killScript(victim)
     const outcome = await killer.run({ ...script, body: editKillScript(script.body) })

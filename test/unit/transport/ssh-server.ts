@@ -129,8 +129,8 @@ function authenticate(
   client.on('authentication', (context) => {
     const secret = context.method === 'password' ? ` ${context.password}` : ''
     attempts.push(`${context.method}${secret}`)
-    const taken = methods.some((method) => method === context.method) && !refuseAll
-    if (!taken) return context.reject([...methods])
+    const isAllowed = methods.some((method) => method === context.method) && !refuseAll
+    if (!isAllowed) return context.reject([...methods])
     if (context.method !== 'keyboard-interactive') return context.accept()
     const ask = ([round, ...later]: typeof questions): void => {
       if (!round) context.accept()
@@ -184,16 +184,16 @@ interface Proxy {
 async function faultyProxy(port: number, { dropConnections = 0 }: Faults): Promise<Proxy> {
   const sockets = new Set<Socket>()
   let connections = 0
-  const proxy = createServer((near) => {
+  const proxy = createServer((clientSocket) => {
     connections++
-    if (connections <= dropConnections) return void near.destroy()
-    const far = dial(port, '127.0.0.1')
-    for (const socket of [near, far]) {
+    if (connections <= dropConnections) return void clientSocket.destroy()
+    const serverSocket = dial(port, '127.0.0.1')
+    for (const socket of [clientSocket, serverSocket]) {
       sockets.add(socket)
       socket.on('error', () => {})
       socket.setNoDelay(true)
     }
-    near.pipe(far).pipe(near)
+    clientSocket.pipe(serverSocket).pipe(clientSocket)
   })
   await listening(proxy)
   return {

@@ -15,7 +15,7 @@ function layer(name: Layer['name'], values: Readonly<Record<string, unknown>>): 
 }
 
 /** Returns a factory for scopes that share one value cache and differ only in the variables set by tasks. */
-function sharing(computed: Readonly<Record<string, string>>) {
+function scopeFactory(computed: Readonly<Record<string, string>>) {
   const vars = Object.entries(computed).map(([name, text]) => {
     const value = compileNode(read(JSON.stringify(text)).node!, () => expect.unreachable())
     return [name, { value, origin: { layer: 'play-vars' } }] as const
@@ -30,7 +30,7 @@ function sharing(computed: Readonly<Record<string, string>>) {
 
 describe('cached values shared between scopes', () => {
   it('are recomputed only if a dependency changes', () => {
-    const scope = sharing({ a: '<%= [x] %>', b: '<%= [a] %>', c: '<%= [1] %>' })
+    const scope = scopeFactory({ a: '<%= [x] %>', b: '<%= [a] %>', c: '<%= [1] %>' })
     const one = layer('set-fact', { x: 1 }).vars
     const first = scope(one)
     const [b, c] = ['b', 'c'].map((name) => first.lookup(name)?.value)
@@ -43,7 +43,7 @@ describe('cached values shared between scopes', () => {
   })
 
   it('keep their old value in an older scope', () => {
-    const scope = sharing({ a: '<%= [x] %>' })
+    const scope = scopeFactory({ a: '<%= [x] %>' })
     const before = scope(layer('set-fact', { x: 1 }).vars)
     const after = scope(layer('set-fact', { x: 2 }).vars)
     expect(before.lookup('a')?.value).toEqual([1])
@@ -51,7 +51,9 @@ describe('cached values shared between scopes', () => {
   })
 
   it('are recomputed for each loop item they depend on, even indirectly', () => {
-    const scope = sharing({ a: "<%= [vars.item ?? 'none'] %>", b: '<%= [a] %>', c: '<%= [1] %>' })(new Map())
+    const scope = scopeFactory({ a: "<%= [vars.item ?? 'none'] %>", b: '<%= [a] %>', c: '<%= [1] %>' })(
+      new Map(),
+    )
     expect(scope.lookup('b')?.value).toEqual([['none']])
     const items = [1, 2].map((item) => scope.extend([layer('loop-vars', { item })]))
     expect(items.map((each) => each.lookup('b')?.value)).toEqual([[[1]], [[2]]])
@@ -60,7 +62,7 @@ describe('cached values shared between scopes', () => {
   })
 
   it('report all their dependencies on a cache hit', () => {
-    const scope = sharing({ a: '<%= [x] %>', b: '<%= [a] %>' })
+    const scope = scopeFactory({ a: '<%= [x] %>', b: '<%= [a] %>' })
     const set = layer('set-fact', { x: 1 }).vars
     scope(set).lookup('b')
     const reported: string[] = []

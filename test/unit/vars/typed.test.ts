@@ -59,19 +59,22 @@ describe('the variable types in an argument spec', () => {
       'inventory.yaml':
         '[web]\nh1 ansible_connection=local\n[web:vars]\nreplicas="5"\nsure=yes\nlate=true\nlost=a,b\n',
     }
-    const asking = playbook.replace('  roles', '  vars_prompt: [{ name: label, prompt: which }]\n  roles')
-    expect((await play(asking, { files, answers: ['yes'] })).messages).toEqual(expectedMessages)
+    const withPrompt = playbook.replace('  roles', '  vars_prompt: [{ name: label, prompt: which }]\n  roles')
+    expect((await play(withPrompt, { files, answers: ['yes'] })).messages).toEqual(expectedMessages)
   })
 
   it('apply in a dynamically included role, and in the play that lists the role', async () => {
-    const late = playbook.replace(
+    const withDynamicRole = playbook.replace(
       'roles: [r]',
       'vars: { which: r }\n  tasks: [{ include_role: { name: <%= which %> } }]',
     )
     const args = words.flatMap((word) => ['-e', word])
-    expect((await play(late, { files: role, args })).messages).toEqual(expectedMessages)
-    const around = `${playbook}  post_tasks: [{ debug: { msg: after }, when: sure }]\n`
-    expect((await play(around, { files: role, args })).messages).toEqual([...expectedMessages, 'h1: after'])
+    expect((await play(withDynamicRole, { files: role, args })).messages).toEqual(expectedMessages)
+    const withPostTask = `${playbook}  post_tasks: [{ debug: { msg: after }, when: sure }]\n`
+    expect((await play(withPostTask, { files: role, args })).messages).toEqual([
+      ...expectedMessages,
+      'h1: after',
+    ])
   })
 
   it('reject unconvertible strings before any host is contacted', async () => {

@@ -3,13 +3,13 @@ import type { Diagnostic } from '../../../runner/errors.js'
 import { formatPosition } from '../../../runner/source.js'
 import type { MappingNode } from '../../../runner/syntax/node.js'
 import { variableProblem, variablesFromNode } from '../../../runner/vars/variables.js'
-import { brief, read } from '../syntax/support.js'
+import { formatBrief, read } from '../syntax/support.js'
 
 function variables(text: string) {
   const found: Diagnostic[] = []
   const node = read(text).node as MappingNode
   const vars = variablesFromNode(node, 'play-vars', (diagnostic) => found.push(diagnostic), { note: 'here' })
-  return { vars, messages: found.map(brief) }
+  return { vars, messages: found.map(formatBrief) }
 }
 
 describe('variables parsed from a mapping', () => {

@@ -55,7 +55,7 @@ function directivesOf(path: string, text: string) {
   }))
 }
 
-const usualLine = new RegExp(
+const standardLine = new RegExp(
   '^((Description|Documentation|WantedBy|Type|KillMode|Delegate|TimeoutStartSec|Restart|RestartSec|Environment|EnvironmentFile|ExecStart)=.*' +
     '|(Wants|After)=(network(-online)?\\.target)( (docker|containerd|crio)\\.service)?|User=root|(Limit(NPROC|CORE)|TasksMax)=infinity' +
     '|LimitNOFILE=(1048576|infinity)|ExecStartPre=.*(modprobe (br_netfilter|overlay)|nm-cloud-setup.*))$',
@@ -110,7 +110,7 @@ export function readUnit(name: string, path: string, files: Files): Service {
     environment,
     ownLines: all
       .map((each) => ({ path: each.path, line: `${each.key}=${each.value}` }))
-      .filter(({ line }) => !usualLine.test(line)),
+      .filter(({ line }) => !standardLine.test(line)),
     ours: /^EnvironmentFile=-\/etc\/sysconfig\/%N\n(?!.*^Environment=).*^ExecStart=[^\n]*[^\\\n]\n$/ms.test(
       files.get(path) ?? '',
     ),

@@ -10,7 +10,7 @@ export interface Effective {
   readonly environment: Environment
 }
 
-const withOwnName = [
+const envSettingNames = [
   'agent-token',
   'agent-token-file',
   'apiserver-bind-address',
@@ -36,7 +36,7 @@ const withOwnName = [
 
 /** Maps each environment variable that k3s accepts in place of a flag to its setting. */
 const settingOfVariable: ReadonlyMap<string, string> = new Map([
-  ...withOwnName.map((name) => [`K3S_${name.toUpperCase().replaceAll('-', '_')}`, name] as const),
+  ...envSettingNames.map((name) => [`K3S_${name.toUpperCase().replaceAll('-', '_')}`, name] as const),
   ['K3S_URL', 'server'],
   ['K3S_CONFIG_FILE', 'config'],
   ['K3S_KUBECONFIG_OUTPUT', 'write-kubeconfig'],
@@ -66,16 +66,16 @@ export function mergeSources(sources: {
   readonly flags: Settings
 }): Effective {
   const variables = Object.entries(sources.environment)
-  const ofVariables = variables
+  const fromVariables = variables
     .filter(([name, value]) => settingOfVariable.has(name) && value !== '')
     .map(([name, value]) => [settingOfVariable.get(name), value === 'true' || (value !== 'false' && value)])
-  const ofFiles = mergeFiles(sources.files)
-  const ofFlags = Object.entries(sources.flags).map(([name, value]) => [
+  const fromFiles = mergeFiles(sources.files)
+  const fromFlags = Object.entries(sources.flags).map(([name, value]) => [
     name,
-    isList(name) ? [...listOf(ofFiles[name]), ...listOf(value)] : value,
+    isList(name) ? [...listOf(fromFiles[name]), ...listOf(value)] : value,
   ])
   return {
-    settings: { ...Object.fromEntries(ofVariables), ...ofFiles, ...Object.fromEntries(ofFlags) },
+    settings: { ...Object.fromEntries(fromVariables), ...fromFiles, ...Object.fromEntries(fromFlags) },
     environment: Object.fromEntries(variables.filter(([name]) => !settingOfVariable.has(name))),
   }
 }

@@ -1,7 +1,7 @@
 import { fail, Members } from '../values/values.js'
 import { formatTime } from './time.js'
 
-const two = (value: number): string => String(value).padStart(2, '0')
+const padTwo = (value: number): string => String(value).padStart(2, '0')
 const zoneOffset = (zone: string): number => (zone === '' ? 0 : -Date.parse(`1970-01-01T00:00${zone}`))
 const dayMs = 86_400_000
 
@@ -26,7 +26,7 @@ export class Duration extends Members {
   override toString(): string {
     const days = Math.floor(this.ms / dayMs)
     const seconds = Math.floor((this.ms - days * dayMs) / 1000)
-    const clock = `${Math.floor(seconds / 3600)}:${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`
+    const clock = `${Math.floor(seconds / 3600)}:${padTwo(Math.floor(seconds / 60) % 60)}:${padTwo(seconds % 60)}`
     return days === 0 ? clock : `${days} day${Math.abs(days) === 1 ? '' : 's'}, ${clock}`
   }
 }

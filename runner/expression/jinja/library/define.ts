@@ -25,7 +25,7 @@ export interface Host {
 }
 
 /** The arguments of a call, keyed by parameter name. */
-export class Given {
+export class CallArguments {
   constructor(
     private readonly values: ReadonlyMap<string, unknown>,
     /** Extra positional arguments, like Python's `*args`. */
@@ -68,15 +68,15 @@ export interface Definition {
   call(value: unknown, positional: readonly unknown[], named: Options, host: Host, name: string): unknown
 }
 
-const nothing: ReadonlyMap<string, unknown> = new Map()
-const none: Options = {}
+const noValues: ReadonlyMap<string, unknown> = new Map()
+const noOptions: Options = {}
 
 function isEmpty(named: Options): boolean {
   for (const _ in named) return false
   return true
 }
 
-export type Run = (value: unknown, given: Given) => unknown
+export type Run = (value: unknown, given: CallArguments) => unknown
 
 /**
  * Defines a pure filter or test: its result depends only on its arguments and the environment variables.
@@ -100,7 +100,8 @@ export function define(parameters: string, run: Run, { takesUndefined = false } 
     parameters: names.filter((key) => declared.get(key) === undefined),
     call(value, positional, named, host, name) {
       // Fast path: most calls have no arguments.
-      if (positional.length === 0 && isEmpty(named)) return run(value, new Given(nothing, [], none, host))
+      if (positional.length === 0 && isEmpty(named))
+        return run(value, new CallArguments(noValues, [], noOptions, host))
       if (!takesRest && positional.length > names.length)
         fail(`${name} takes ${names.length || 'no'} argument${names.length === 1 ? '' : 's'}`)
       const values = new Map<string, unknown>()
@@ -115,10 +116,11 @@ export function define(parameters: string, run: Run, { takesUndefined = false } 
           fail(`${name} takes no argument ${key}${names.length > 0 ? `: it takes ${names.join(', ')}` : ''}`)
       }
       for (const [key, argument] of values) {
-        const only = declared.get(key)
-        if (only !== undefined && toText(argument) !== only) fail(`${name} supports only ${key}=${only}`)
+        const supportedValue = declared.get(key)
+        if (supportedValue !== undefined && toText(argument) !== supportedValue)
+          fail(`${name} supports only ${key}=${supportedValue}`)
       }
-      return run(value, new Given(values, positional.slice(count), Object.fromEntries(others), host))
+      return run(value, new CallArguments(values, positional.slice(count), Object.fromEntries(others), host))
     },
   }
 }

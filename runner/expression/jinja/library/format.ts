@@ -24,20 +24,20 @@ export function formatPercent(pattern: string, args: unknown): string {
             ? args[name]
             : fail(`the format needs a value for ${name}`)
       const digits = precision === undefined ? undefined : Number(precision)
-      return padded(converted(value, kind, digits, flags), wanted, flags, kind)
+      return pad(convertValue(value, kind, digits, flags), wanted, flags, kind)
     },
   )
 }
 
-function converted(value: unknown, kind: string, digits: number | undefined, flags: string): string {
+function convertValue(value: unknown, kind: string, digits: number | undefined, flags: string): string {
   if (kind === 's') return toText(value).slice(0, digits)
   if (kind === 'r' || kind === 'a') return representation(value)
   if (kind === 'c') return typeof value === 'string' ? value : String.fromCodePoint(toNumber(value))
   const number = numberOf(value) ?? fail(`%${kind} needs a number, not ${toText(value)}`)
-  return (flags.includes('+') && number >= 0 ? '+' : '') + numeral(number, kind, digits)
+  return (flags.includes('+') && number >= 0 ? '+' : '') + formatNumber(number, kind, digits)
 }
 
-function numeral(number: number, kind: string, digits = 6): string {
+function formatNumber(number: number, kind: string, digits = 6): string {
   switch (kind) {
     case 'f':
     case 'F':
@@ -57,7 +57,7 @@ function numeral(number: number, kind: string, digits = 6): string {
   }
 }
 
-function padded(text: string, width: number, flags: string, kind: string): string {
+function pad(text: string, width: number, flags: string, kind: string): string {
   if (width > maxWidth) fail(`a width of ${width} is too large`)
   if (flags.includes('-')) return text.padEnd(width)
   if (!flags.includes('0') || 'src'.includes(kind)) return text.padStart(width)
@@ -74,9 +74,9 @@ export function formatBraces(
   let index = 0
   return pattern.replace(
     /\{\{|\}\}|\{([^{}:!]*)(?:!([rsa]))?(?::([^{}]*))?\}/g,
-    (written, field?: string, conversion?: string, spec = '') => {
-      if (written === '{{') return '{'
-      if (written === '}}') return '}'
+    (placeholder, field?: string, conversion?: string, spec = '') => {
+      if (placeholder === '{{') return '{'
+      if (placeholder === '}}') return '}'
       const [name = '', ...path] = (field ?? '')
         .split(/\.|\[|\]\.?/)
         .filter((part, at) => at === 0 || part !== '')
@@ -87,7 +87,7 @@ export function formatBraces(
           Array.isArray(found) ? found[Number(key)] : isMapping(found) ? found[key] : undefined,
         start,
       )
-      if (value === undefined) return fail(`the format needs a value for ${written}`)
+      if (value === undefined) return fail(`the format needs a value for ${placeholder}`)
       return withSpec(conversion === 'r' ? representation(value) : value, spec)
     },
   )
@@ -107,7 +107,7 @@ function withSpec(value: unknown, spec: string): string {
   else if (kind === 'b') text = Math.trunc(number).toString(2)
   else if (kind === '' && digits === undefined)
     text = value instanceof Float ? toText(value) : numberText(number)
-  else text = numeral(number, kind || 'g', digits)
+  else text = formatNumber(number, kind || 'g', digits)
   if (comma)
     text = text.replace(
       /^(-?)(\d+)/,
@@ -116,11 +116,11 @@ function withSpec(value: unknown, spec: string): string {
   if (sign === '+' && number !== undefined && number >= 0) text = `+${text}`
   const size = Number(width || 0)
   if (size > maxWidth) fail(`a width of ${size} is too large`)
-  const sideways = align ?? (zero ? '=' : number === undefined || typeof value === 'string' ? '<' : '>')
+  const alignment = align ?? (zero ? '=' : number === undefined || typeof value === 'string' ? '<' : '>')
   const filler = fill ?? (zero || ' ')
-  if (sideways === '<') return text.padEnd(size, filler)
-  if (sideways === '>') return text.padStart(size, filler)
-  if (sideways === '=') return padded(text, size, '0', 'd')
+  if (alignment === '<') return text.padEnd(size, filler)
+  if (alignment === '>') return text.padStart(size, filler)
+  if (alignment === '=') return pad(text, size, '0', 'd')
   const space = Math.max(0, size - text.length)
   return filler.repeat(Math.floor(space / 2)) + text + filler.repeat(Math.ceil(space / 2))
 }

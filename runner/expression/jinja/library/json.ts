@@ -18,21 +18,21 @@ export function dumpJson(value: unknown, options: JsonOptions = {}, level = ''):
   const { indent } = options
   const inner = level + (indent ?? '')
   const [comma, colon] = options.separators ?? [indent === undefined ? ', ' : ',', ': ']
-  const between = indent === undefined ? comma : `${comma}\n${inner}`
-  const within = (parts: readonly string[], [open, close]: string): string => {
+  const separator = indent === undefined ? comma : `${comma}\n${inner}`
+  const enclose = (parts: readonly string[], [open, close]: string): string => {
     if (parts.length === 0) return open! + close!
-    const body = parts.join(between)
+    const body = parts.join(separator)
     return indent === undefined ? open! + body + close! : `${open}\n${inner}${body}\n${level}${close}`
   }
   if (Array.isArray(value))
-    return within(
+    return enclose(
       value.map((item) => dumpJson(item, options, inner)),
       '[]',
     )
   if (isMapping(value)) {
     const entries = Object.entries(value)
     if (options.sortKeys) entries.sort(([a], [b]) => (a < b ? -1 : 1))
-    return within(
+    return enclose(
       entries.map(([key, item]) => quoted(key) + colon + dumpJson(item, options, inner)),
       '{}',
     )
@@ -46,5 +46,5 @@ const notFinite = (value: number): string =>
 const asciiString = (text: string): string =>
   JSON.stringify(text).replace(
     /[\x7f-\uffff]/g,
-    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
+    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
   )

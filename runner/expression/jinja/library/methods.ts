@@ -19,7 +19,7 @@ const count = (value: unknown, fallback: number): number =>
 const anyOf = (parts: unknown): string[] => [parts].flat().map(toText)
 
 /** The Python string methods that templates can call. */
-const ofText: Readonly<Record<string, Method<string>>> = {
+const stringMethods: Readonly<Record<string, Method<string>>> = {
   capitalize: (self) => capitalize(self),
   center: (self, [width, fill]) => {
     const space = Math.max(0, count(width, 0) - self.length)
@@ -31,7 +31,7 @@ const ofText: Readonly<Record<string, Method<string>>> = {
   endswith: (self, [parts]) => anyOf(parts).some((part) => self.endsWith(part)),
   find: (self, [part, from]) => self.indexOf(text(part), count(from, 0)),
   format: (self, positional, named) => formatBraces(self, positional, named),
-  index: (self, [part]) => placeOf(self.indexOf(text(part)), part),
+  index: (self, [part]) => requireIndex(self.indexOf(text(part)), part),
   isalnum: (self) => /^[\p{L}\p{N}]+$/u.test(self),
   isalpha: (self) => /^\p{L}+$/u.test(self),
   isdecimal: (self) => /^\p{Nd}+$/u.test(self),
@@ -69,7 +69,7 @@ const ofText: Readonly<Record<string, Method<string>>> = {
   startswith: (self, [parts]) => anyOf(parts).some((part) => self.startsWith(part)),
   strip: (self, [signs]) => strip(self, optionalText(signs), 'both'),
   swapcase: (self) =>
-    [...self].map((sign) => (sign === sign.toLowerCase() ? sign.toUpperCase() : sign.toLowerCase())).join(''),
+    [...self].map((char) => (char === char.toLowerCase() ? char.toUpperCase() : char.toLowerCase())).join(''),
   title: (self) => titleCase(self),
   upper: (self) => self.toUpperCase(),
   zfill: (self, [width]) =>
@@ -83,51 +83,52 @@ const partition = (self: string, part: string, at: number): string[] =>
   at < 0 ? [self, '', ''] : [self.slice(0, at), part, self.slice(at + part.length)]
 
 /** Discards a result: Python's mutating list methods return None. */
-const nothing = (_: unknown): null => null
+const discardResult = (_: unknown): null => null
 
-const placeOf = (index: number, wanted: unknown): number =>
+const requireIndex = (index: number, wanted: unknown): number =>
   index >= 0 ? index : fail(`${toText(wanted)} is not in the list`)
 
 /** Throws if the value is frozen. A template may mutate the collections that it creates, but not variables. */
-function changeable<T extends object>(value: T): T {
+function requireMutable<T extends object>(value: T): T {
   if (Object.isFrozen(value)) fail('a variable cannot be changed in place: write a + [b], or a | combine(b)')
   return value
 }
 
-const ofList: Readonly<Record<string, Method<unknown[]>>> = {
-  append: (self, [item]) => nothing(changeable(self).push(item)),
+const listMethods: Readonly<Record<string, Method<unknown[]>>> = {
+  append: (self, [item]) => discardResult(requireMutable(self).push(item)),
   copy: (self) => [...self],
   count: (self, [item]) => self.filter((each) => isEqual(each, item)).length,
-  extend: (self, [items]) => nothing(changeable(self).push(...toList(items))),
+  extend: (self, [items]) => discardResult(requireMutable(self).push(...toList(items))),
   index: (self, [item]) =>
-    placeOf(
+    requireIndex(
       self.findIndex((each) => isEqual(each, item)),
       item,
     ),
-  insert: (self, [at, item]) => nothing(changeable(self).splice(count(at, 0), 0, item)),
-  pop: (self, [at]) => changeable(self).splice(count(at, -1), 1)[0] ?? fail('pop: the item does not exist'),
+  insert: (self, [at, item]) => discardResult(requireMutable(self).splice(count(at, 0), 0, item)),
+  pop: (self, [at]) =>
+    requireMutable(self).splice(count(at, -1), 1)[0] ?? fail('pop: the item does not exist'),
   remove: (self, [item]) =>
-    nothing(
-      changeable(self).splice(
-        placeOf(
+    discardResult(
+      requireMutable(self).splice(
+        requireIndex(
           self.findIndex((each) => isEqual(each, item)),
           item,
         ),
         1,
       ),
     ),
-  reverse: (self) => nothing(changeable(self).reverse()),
+  reverse: (self) => discardResult(requireMutable(self).reverse()),
 }
 
 const set = (self: object, key: unknown, value: unknown): void =>
-  void Object.defineProperty(changeable(self), keyOf(key), {
+  void Object.defineProperty(requireMutable(self), keyOf(key), {
     value,
     enumerable: true,
     configurable: true,
     writable: true,
   })
 
-const ofMapping: Readonly<Record<string, Method<Record<string, unknown>>>> = {
+const mappingMethods: Readonly<Record<string, Method<Record<string, unknown>>>> = {
   copy: (self) => ({ ...self }),
   get: (self, [key, fallback = null]) => (Object.hasOwn(self, keyOf(key)) ? self[keyOf(key)] : fallback),
   items: (self) => Object.entries(self),
@@ -135,7 +136,7 @@ const ofMapping: Readonly<Record<string, Method<Record<string, unknown>>>> = {
   pop: (self, [key, fallback]) => {
     const value = Object.hasOwn(self, keyOf(key)) ? self[keyOf(key)] : fallback
     if (value === undefined) return fail(`there is no key ${toText(key)}`)
-    delete changeable(self)[keyOf(key)]
+    delete requireMutable(self)[keyOf(key)]
     return value
   },
   setdefault: (self, [key, fallback = null]) => {
@@ -166,13 +167,19 @@ const namedArguments: Readonly<Record<string, readonly string[]>> = {
 /** Returns the named method bound to the value, or undefined if there is no such method. */
 export function methodOf(self: unknown, name: string): Callable | undefined {
   const table =
-    typeof self === 'string' ? ofText : Array.isArray(self) ? ofList : isMapping(self) ? ofMapping : {}
+    typeof self === 'string'
+      ? stringMethods
+      : Array.isArray(self)
+        ? listMethods
+        : isMapping(self)
+          ? mappingMethods
+          : {}
   const method = Object.hasOwn(table, name) ? (table as Record<string, Method<unknown>>)[name] : undefined
   if (!method) return undefined
   return (positional, named) => {
-    const most = argumentCounts.findIndex((names) => names.includes(name)) + 1
-    if (name !== 'format' && positional.length > most)
-      fail(`${name}() takes at most ${most} argument${most === 1 ? '' : 's'}`)
+    const maxArguments = argumentCounts.findIndex((names) => names.includes(name)) + 1
+    if (name !== 'format' && positional.length > maxArguments)
+      fail(`${name}() takes at most ${maxArguments} argument${maxArguments === 1 ? '' : 's'}`)
     if (name !== 'format' && name !== 'update') checkOptions(`${name}()`, named, namedArguments[name] ?? [])
     return method(self, positional, named)
   }

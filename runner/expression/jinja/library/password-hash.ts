@@ -2,13 +2,13 @@ import { fail } from '../values/values.js'
 import { randomSalt, type ShaCryptKind, shaCrypt } from './sha-crypt.js'
 
 /** The default rounds of passlib, which Ansible uses. They must match to produce the same hash. */
-const usualRounds: Readonly<Record<ShaCryptKind, number>> = { sha256: 535_000, sha512: 656_000 }
+const defaultRounds: Readonly<Record<ShaCryptKind, number>> = { sha256: 535_000, sha512: 656_000 }
 
 /** Cache of hashes. Each takes about a second to compute, and a template may request the same one repeatedly. */
 const known = new Map<string, string>()
 
 /** Clears the cache. Call it at the end of a run, because the keys contain passwords. */
-export const forgetPasswordHashes = (): void => known.clear()
+export const clearPasswordHashes = (): void => known.clear()
 
 /** The algorithm names that Ansible and passlib accept. */
 const kinds: Readonly<Record<string, ShaCryptKind>> = {
@@ -38,9 +38,9 @@ export function passwordHash(
     return fail('password_hash: a salt can have up to 16 letters, digits, dots and slashes')
   if (rounds !== undefined && !(rounds >= 1000 && rounds < 1e9))
     fail('password_hash: rounds must be from 1000 to 999999999')
-  const own = salt ?? randomSalt(saltSize)
-  const key = JSON.stringify([kind, password, own, rounds])
-  const hash = known.get(key) ?? shaCrypt(kind, password, own, rounds ?? usualRounds[kind])
+  const effectiveSalt = salt ?? randomSalt(saltSize)
+  const key = JSON.stringify([kind, password, effectiveSalt, rounds])
+  const hash = known.get(key) ?? shaCrypt(kind, password, effectiveSalt, rounds ?? defaultRounds[kind])
   if (salt !== undefined) known.set(key, hash)
   return hash
 }

@@ -22,16 +22,19 @@ export function randomSalt(length = 16): string {
 export function shaCrypt(kind: ShaCryptKind, password: string, salt: string, rounds: number): string {
   const { mark, size } = kinds[kind]
   const key = Buffer.from(password)
-  const own = Buffer.from(salt)
+  const saltBuffer = Buffer.from(salt)
   const hash = (...parts: readonly Uint8Array[]) => createHash(kind).update(Buffer.concat(parts)).digest()
-  const stretched = (source: Buffer, length: number) =>
+  const repeatToLength = (source: Buffer, length: number) =>
     Buffer.concat(Array.from({ length: Math.ceil(length / size) }, () => source)).subarray(0, length)
-  const second = hash(key, own, key)
+  const second = hash(key, saltBuffer, key)
   const bits: Buffer[] = []
   for (let left = key.length; left > 0; left >>= 1) bits.push(left & 1 ? second : key)
-  let digest = hash(key, own, stretched(second, key.length), ...bits)
-  const p = stretched(hash(...Array.from(key, () => key)), key.length)
-  const s = stretched(hash(...Array.from({ length: 16 + digest[0]! }, () => own)), own.length)
+  let digest = hash(key, saltBuffer, repeatToLength(second, key.length), ...bits)
+  const p = repeatToLength(hash(...Array.from(key, () => key)), key.length)
+  const s = repeatToLength(
+    hash(...Array.from({ length: 16 + digest[0]! }, () => saltBuffer)),
+    saltBuffer.length,
+  )
   for (let round = 0; round < rounds; round++) {
     const isOdd = round % 2 === 1
     digest = hash(
@@ -41,19 +44,19 @@ export function shaCrypt(kind: ShaCryptKind, password: string, salt: string, rou
       isOdd ? digest : p,
     )
   }
-  const named = rounds === implicitRounds ? '' : `rounds=${rounds}$`
-  return `$${mark}$${named}${salt}$${encoded(digest, kind)}`
+  const roundsPrefix = rounds === implicitRounds ? '' : `rounds=${rounds}$`
+  return `$${mark}$${roundsPrefix}${salt}$${encodeDigest(digest, kind)}`
 }
 
 /** Encodes the digest bytes at the given indices in the crypt(3) alphabet. n bytes produce n + 1 characters. */
-export function cryptText(digest: Buffer, places: readonly number[]): string {
-  let value = places.reduce((all, at) => (all << 8) | digest[at]!, 0)
+export function cryptText(digest: Buffer, byteOrder: readonly number[]): string {
+  let value = byteOrder.reduce((all, at) => (all << 8) | digest[at]!, 0)
   let text = ''
-  for (let i = 0; i <= places.length; i++, value >>= 6) text += digits[value & 63]
+  for (let i = 0; i <= byteOrder.length; i++, value >>= 6) text += digits[value & 63]
   return text
 }
 
-function encoded(digest: Buffer, kind: ShaCryptKind): string {
+function encodeDigest(digest: Buffer, kind: ShaCryptKind): string {
   const { size, first, step, last } = kinds[kind]
   let text = ''
   const groups = Math.floor(size / 3)

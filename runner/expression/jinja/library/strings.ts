@@ -5,10 +5,10 @@ export const capitalize = (text: string): string => text.charAt(0).toUpperCase()
 export const titleCase = (text: string): string =>
   text.toLowerCase().replace(/\p{L}+/gu, (word) => word.charAt(0).toUpperCase() + word.slice(1))
 
-export function replaceText(text: string, from: string, to: string, most = -1): string {
-  if (most < 0) return text.replaceAll(from, () => to)
+export function replaceText(text: string, from: string, to: string, maxCount = -1): string {
+  if (maxCount < 0) return text.replaceAll(from, () => to)
   const parts = text.split(from)
-  const replaced = Math.min(most, parts.length - 1)
+  const replaced = Math.min(maxCount, parts.length - 1)
   return (
     parts.slice(0, replaced + 1).join(to) +
     parts
@@ -18,8 +18,8 @@ export function replaceText(text: string, from: string, to: string, most = -1): 
   )
 }
 
-export function strip(text: string, signs: string | undefined, side: 'start' | 'end' | 'both'): string {
-  const isStripped = (sign: string): boolean => (signs === undefined ? /\s/.test(sign) : signs.includes(sign))
+export function strip(text: string, chars: string | undefined, side: 'start' | 'end' | 'both'): string {
+  const isStripped = (char: string): boolean => (chars === undefined ? /\s/.test(char) : chars.includes(char))
   let [from, to] = [0, text.length]
   while (side !== 'end' && from < to && isStripped(text[from]!)) from++
   while (side !== 'start' && to > from && isStripped(text[to - 1]!)) to--
@@ -27,25 +27,25 @@ export function strip(text: string, signs: string | undefined, side: 'start' | '
 }
 
 /** Python's `str.split`. Without a separator, splits on whitespace and drops empty parts. */
-export function splitText(text: string, by: string | undefined, most = -1): string[] {
-  if (by !== undefined) {
-    const parts = text.split(by)
-    return most < 0 || parts.length <= most + 1
+export function splitText(text: string, separator: string | undefined, maxSplits = -1): string[] {
+  if (separator !== undefined) {
+    const parts = text.split(separator)
+    return maxSplits < 0 || parts.length <= maxSplits + 1
       ? parts
-      : [...parts.slice(0, most), parts.slice(most).join(by)]
+      : [...parts.slice(0, maxSplits), parts.slice(maxSplits).join(separator)]
   }
   const trimmed = text.trim()
   if (trimmed === '') return []
   const words = trimmed.split(/\s+/)
-  if (most < 0 || words.length <= most + 1) return words
-  return [...words.slice(0, most), trimmed.replace(new RegExp(`^(?:\\S+\\s+){${most}}`), '')]
+  if (maxSplits < 0 || words.length <= maxSplits + 1) return words
+  return [...words.slice(0, maxSplits), trimmed.replace(new RegExp(`^(?:\\S+\\s+){${maxSplits}}`), '')]
 }
 
 /** Python's `str.rsplit`: like `splitText`, but the limit counts splits from the end. */
-export function splitAtEnd(text: string, by: string | undefined, most = -1): string[] {
-  const parts = splitText(text, by)
-  if (most < 0 || parts.length <= most + 1) return parts
-  const last = parts.slice(parts.length - most)
-  if (by !== undefined) return [parts.slice(0, -most || undefined).join(by), ...last]
-  return [text.trim().replace(new RegExp(`(?:\\s+\\S+){${most}}$`), ''), ...last]
+export function splitAtEnd(text: string, separator: string | undefined, maxSplits = -1): string[] {
+  const parts = splitText(text, separator)
+  if (maxSplits < 0 || parts.length <= maxSplits + 1) return parts
+  const last = parts.slice(parts.length - maxSplits)
+  if (separator !== undefined) return [parts.slice(0, -maxSplits || undefined).join(separator), ...last]
+  return [text.trim().replace(new RegExp(`(?:\\s+\\S+){${maxSplits}}$`), ''), ...last]
 }

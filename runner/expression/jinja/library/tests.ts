@@ -12,12 +12,12 @@ import {
   typeName,
   Undefined,
 } from '../values/values.js'
-import { type Definition, define, defineVolatile, type Given, type Run } from './define.js'
+import { type CallArguments, type Definition, define, defineVolatile, type Run } from './define.js'
 import { filters } from './filters.js'
 import { isVersion, versionOrders } from './versions.js'
 
 /** Defines a test on a registered task result. */
-const ofResult = (name: string, isTrue: (result: Mapping) => boolean): Definition =>
+const resultTest = (name: string, isTrue: (result: Mapping) => boolean): Definition =>
   define('', (value) =>
     isMapping(value)
       ? isTrue(value)
@@ -27,19 +27,19 @@ const flag = (value: unknown): boolean => value !== undefined && truth(value)
 const results = (result: Mapping): readonly Mapping[] =>
   Array.isArray(result.results) ? result.results.filter(isMapping) : []
 
-const compared = (isTrue: (order: number) => boolean): Definition =>
+const comparisonTest = (isTrue: (order: number) => boolean): Definition =>
   define('other', (value, given) => isTrue(order(value, given.get('other'))))
 
 const equal = define('other', (value, given) => isEqual(value, given.get('other')))
 const unequal = define('other', (value, given) => !isEqual(value, given.get('other')))
 
-const matching =
+const regexTest =
   (isAtStart: boolean): Run =>
   (value, given) =>
     toRegex(given.get('pattern', ''), (isAtStart ? 'y' : '') + regexFlags(given)).test(toText(value))
-const regexFlags = (given: Given): string =>
+const regexFlags = (given: CallArguments): string =>
   (given.flag('ignorecase') ? 'i' : '') + (given.flag('multiline') ? 'm' : '')
-const search = define('pattern ignorecase multiline', matching(false))
+const search = define('pattern ignorecase multiline', regexTest(false))
 
 const subset = define('other', (value, given) =>
   toList(value).every((item) => contains(toList(given.get('other')), item)),
@@ -48,22 +48,22 @@ const superset = define('other', (value, given) =>
   toList(given.get('other')).every((item) => contains(toList(value), item)),
 )
 
-const changed = ofResult('changed', (result) =>
+const changed = resultTest('changed', (result) =>
   'changed' in result ? flag(result.changed) : results(result).some((each) => flag(each.changed)),
 )
-const failed = ofResult('failed', (result) => flag(result.failed))
-const succeeded = ofResult('succeeded', (result) => !flag(result.failed))
-const skipped = ofResult('skipped', (result) => {
+const failed = resultTest('failed', (result) => flag(result.failed))
+const succeeded = resultTest('succeeded', (result) => !flag(result.failed))
+const skipped = resultTest('skipped', (result) => {
   if ('skipped' in result || results(result).length === 0) return flag(result.skipped)
   return results(result).every((each) => flag(each.skipped))
 })
-function versionType(given: Given): string {
+function versionType(given: CallArguments): string {
   if (given.get('strict', null) !== null && given.flag('version_type'))
     fail('version: give either strict or version_type')
   return given.flag('strict') ? 'strict' : given.choice('version_type', Object.keys(versionOrders))
 }
 
-function hasScheme(value: unknown, given: Given): boolean {
+function hasScheme(value: unknown, given: CallArguments): boolean {
   const schemes = given.get('schemes', null)
   return !truth(schemes) || contains(schemes, toText(value).split(':')[0]!.toLowerCase())
 }
@@ -97,8 +97,8 @@ const integer = define('', (value) => typeName(value) === 'int')
 
 const table: Readonly<Record<string, Definition>> = {
   ...{ '==': equal, eq: equal, equalto: equal, '!=': unequal, ne: unequal },
-  ...{ '>': compared((found) => found > 0), '>=': compared((found) => found >= 0) },
-  ...{ '<': compared((found) => found < 0), '<=': compared((found) => found <= 0) },
+  ...{ '>': comparisonTest((found) => found > 0), '>=': comparisonTest((found) => found >= 0) },
+  ...{ '<': comparisonTest((found) => found < 0), '<=': comparisonTest((found) => found <= 0) },
   ...{ changed, change: changed, failed, failure: failed, skipped, skip: skipped },
   ...{ succeeded, success: succeeded, successful: succeeded },
   ...{ version, version_compare: version, search, subset, issubset: subset, superset, issuperset: superset },
@@ -118,7 +118,7 @@ const table: Readonly<Record<string, Definition>> = {
   false: define('', (value) => value === false),
   falsy: define('convert_bool', (value, given) => !isTruthy(value, given)),
   filter: define('', (value) => filters.has(toText(value))),
-  finished: ofResult('finished', (result) => flag(result.finished ?? 1)),
+  finished: resultTest('finished', (result) => flag(result.finished ?? 1)),
   float: define('', (value) => typeName(value) === 'float'),
   in: define('other', (value, given) => contains(given.get('other'), value)),
   link_exists: defineVolatile(
@@ -128,26 +128,26 @@ const table: Readonly<Record<string, Definition>> = {
   ),
   lower: define('', (value) => toText(value) === toText(value).toLowerCase()),
   mapping: define('', isMapping),
-  match: define('pattern ignorecase multiline', matching(true)),
+  match: define('pattern ignorecase multiline', regexTest(true)),
   none: define('', (value) => value === null),
   number: define('', (value) => numberOf(value) !== undefined),
   odd: define('', (value) => Math.abs(toNumber(value)) % 2 === 1),
-  reachable: ofResult('reachable', (result) => !flag(result.unreachable)),
+  reachable: resultTest('reachable', (result) => !flag(result.unreachable)),
   regex: define('pattern ignorecase multiline match_type', (value, given) => {
     const type = given.choice('match_type', ['search', 'match', 'fullmatch'])
-    if (type !== 'fullmatch') return matching(type === 'match')(value, given)
+    if (type !== 'fullmatch') return regexTest(type === 'match')(value, given)
     const { source, flags } = toRegex(given.get('pattern', ''), `y${regexFlags(given)}`)
     return new RegExp(`(?:${source})(?![\\s\\S])`, flags).test(toText(value))
   }),
   sameas: define('other', (value, given) => Object.is(value, given.get('other'))),
-  started: ofResult('started', (result) => flag(result.started ?? 1)),
+  started: resultTest('started', (result) => flag(result.started ?? 1)),
   string: define('', (value) => typeof value === 'string'),
   test: define('', (value) => Object.hasOwn(table, toText(value))),
-  timedout: ofResult('timedout', (result) => flag(result.timedout)),
+  timedout: resultTest('timedout', (result) => flag(result.timedout)),
   true: define('', (value) => value === true),
   truthy: define('convert_bool', (value, given) => isTruthy(value, given)),
   undefined: define('', (value) => value instanceof Undefined, { takesUndefined: true }),
-  unreachable: ofResult('unreachable', (result) => flag(result.unreachable)),
+  unreachable: resultTest('unreachable', (result) => flag(result.unreachable)),
   upper: define('', (value) => toText(value) === toText(value).toUpperCase()),
   uri: define(
     'schemes',
@@ -161,7 +161,7 @@ const table: Readonly<Record<string, Definition>> = {
   vault_encrypted: define('', (value) => toText(value).startsWith('$ANSIBLE_VAULT;')),
 }
 
-function isTruthy(value: unknown, given: Given): boolean {
+function isTruthy(value: unknown, given: CallArguments): boolean {
   const isFalseWord = typeof value === 'string' && /^\s*(?:n|no|off|0|f|false)\s*$/i.test(value)
   return !(given.flag('convert_bool') && isFalseWord) && truth(value)
 }

@@ -7,17 +7,17 @@ const months = 'January February March April May June July August September Octo
 export function formatTime(date: Date, format: string, isUtc: boolean): string {
   const local = isUtc ? date : new Date(date.getTime() - date.getTimezoneOffset() * 60_000)
   const offset = isUtc ? 0 : -date.getTimezoneOffset()
-  const two = (value: number): string => String(value).padStart(2, '0')
+  const padTwo = (value: number): string => String(value).padStart(2, '0')
   const year = local.getUTCFullYear()
   const codes: Readonly<Record<string, () => string>> = {
     Y: () => String(year),
-    y: () => two(year % 100),
-    m: () => two(local.getUTCMonth() + 1),
-    d: () => two(local.getUTCDate()),
-    H: () => two(local.getUTCHours()),
-    I: () => two(local.getUTCHours() % 12 || 12),
-    M: () => two(local.getUTCMinutes()),
-    S: () => two(local.getUTCSeconds()),
+    y: () => padTwo(year % 100),
+    m: () => padTwo(local.getUTCMonth() + 1),
+    d: () => padTwo(local.getUTCDate()),
+    H: () => padTwo(local.getUTCHours()),
+    I: () => padTwo(local.getUTCHours() % 12 || 12),
+    M: () => padTwo(local.getUTCMinutes()),
+    S: () => padTwo(local.getUTCSeconds()),
     f: () => String(local.getUTCMilliseconds() * 1000).padStart(6, '0'),
     p: () => (local.getUTCHours() < 12 ? 'AM' : 'PM'),
     j: () => String(Math.floor((local.getTime() - Date.UTC(year, 0, 1)) / 86_400_000) + 1).padStart(3, '0'),
@@ -29,7 +29,7 @@ export function formatTime(date: Date, format: string, isUtc: boolean): string {
     F: () => formatTime(date, '%Y-%m-%d', isUtc),
     T: () => formatTime(date, '%H:%M:%S', isUtc),
     z: () =>
-      `${offset < 0 ? '-' : '+'}${two(Math.floor(Math.abs(offset) / 60))}${two(Math.abs(offset) % 60)}`,
+      `${offset < 0 ? '-' : '+'}${padTwo(Math.floor(Math.abs(offset) / 60))}${padTwo(Math.abs(offset) % 60)}`,
     Z: () => (isUtc ? 'UTC' : ''),
     '%': () => '%',
   }

@@ -19,8 +19,8 @@ const words: Readonly<Record<string, string>> = {
 export const versionOrders: Readonly<Record<string, (a: string, b: string) => number>> = {
   loose: looseOrder,
   strict(a, b) {
-    const wrong = [a, b].find((text) => !/^\d+\.\d+(?:\.\d+)?(?:[ab]\d+)?$/.test(text))
-    return wrong === undefined ? pep440Order(a, b)! : fail(`version: '${wrong}' is not a strict version`)
+    const invalid = [a, b].find((text) => !/^\d+\.\d+(?:\.\d+)?(?:[ab]\d+)?$/.test(text))
+    return invalid === undefined ? pep440Order(a, b)! : fail(`version: '${invalid}' is not a strict version`)
   },
   semver: semanticOrder,
   semantic: semanticOrder,
@@ -55,11 +55,11 @@ export function looseOrder(a: string, b: string): number {
   return x.length - y.length
 }
 
-const semantic = /^(\d+)\.(\d+)\.(\d+)(?:-([0-9A-Za-z.-]+))?(?:\+[0-9A-Za-z.-]+)?$/
+const semverPattern = /^(\d+)\.(\d+)\.(\d+)(?:-([0-9A-Za-z.-]+))?(?:\+[0-9A-Za-z.-]+)?$/
 
 function semanticOrder(a: string, b: string): number {
   const [x, y] = [a, b].map(
-    (text) => semantic.exec(text) ?? fail(`version: '${text}' is not a semantic version`),
+    (text) => semverPattern.exec(text) ?? fail(`version: '${text}' is not a semantic version`),
   )
   for (const part of [1, 2, 3]) {
     const difference = Number(x![part]) - Number(y![part])

@@ -13,7 +13,7 @@ export interface YamlOptions {
 }
 
 /** The context in which a node is written. */
-interface Place {
+interface NodeContext {
   /** The indentation of the enclosing collection, or -1 at the top level. */
   readonly indent: number
   readonly inFlow: boolean
@@ -64,9 +64,9 @@ class YamlWriter {
 
   /** Indents to the column, starting a new line unless the current one contains only indentation. */
   private goTo(column: number): void {
-    const isFree =
+    const fitsOnLine =
       this.isIndentation && (this.column < column || (this.column === column && this.isSeparated))
-    if (!isFree) this.newLine()
+    if (!fitsOnLine) this.newLine()
     if (this.column < column) {
       this.put(' '.repeat(column - this.column))
       this.isSeparated = true
@@ -83,18 +83,18 @@ class YamlWriter {
     return indent < 0 ? (inFlow ? this.indent : 0) : indent + this.indent
   }
 
-  private node(value: unknown, place: Place): void {
-    if (isCollection(value)) this.collection(value, place)
-    else this.scalar(value, place)
+  private node(value: unknown, context: NodeContext): void {
+    if (isCollection(value)) this.collection(value, context)
+    else this.scalar(value, context)
   }
 
-  private collection(value: Collection, place: Place): void {
+  private collection(value: Collection, context: NodeContext): void {
     const items = Array.isArray(value) ? value : Object.values(value)
     const { isFlow } = this.options
     const isShort = isFlow === null && items.every((item) => !isCollection(item))
-    if (place.inFlow || items.length === 0 || isFlow === true || isShort) this.flow(value, place)
-    else if (Array.isArray(value)) this.sequence(value, place)
-    else this.mapping(value as Readonly<Record<string, unknown>>, place)
+    if (context.inFlow || items.length === 0 || isFlow === true || isShort) this.flow(value, context)
+    else if (Array.isArray(value)) this.sequence(value, context)
+    else this.mapping(value as Readonly<Record<string, unknown>>, context)
   }
 
   private entries(value: Readonly<Record<string, unknown>>): [string, unknown][] {
@@ -102,8 +102,8 @@ class YamlWriter {
     return this.options.sortKeys ? entries.sort(([a], [b]) => (a < b ? -1 : 1)) : entries
   }
 
-  private flow(value: readonly unknown[] | Readonly<Record<string, unknown>>, place: Place): void {
-    const indent = this.deeper(place.indent, true)
+  private flow(value: readonly unknown[] | Readonly<Record<string, unknown>>, context: NodeContext): void {
+    const indent = this.deeper(context.indent, true)
     const inner = { indent, inFlow: true }
     const isList = Array.isArray(value)
     this.sign(isList ? '[' : '{', { needsBlank: true, isSeparator: true })
@@ -122,10 +122,10 @@ class YamlWriter {
     this.sign(isList ? ']' : '}')
   }
 
-  private sequence(items: readonly unknown[], place: Place): void {
+  private sequence(items: readonly unknown[], context: NodeContext): void {
     // A list that is a mapping value is not indented: its dashes align with the key.
-    const isIndentless = place.isMappingValue && !this.isIndentation
-    const indent = isIndentless ? place.indent : this.deeper(place.indent, false)
+    const isIndentless = context.isMappingValue && !this.isIndentation
+    const indent = isIndentless ? context.indent : this.deeper(context.indent, false)
     for (const item of items) {
       this.goTo(indent)
       this.sign('-', { needsBlank: true, isIndentation: true })
@@ -133,8 +133,8 @@ class YamlWriter {
     }
   }
 
-  private mapping(value: Readonly<Record<string, unknown>>, place: Place): void {
-    const indent = this.deeper(place.indent, false)
+  private mapping(value: Readonly<Record<string, unknown>>, context: NodeContext): void {
+    const indent = this.deeper(context.indent, false)
     for (const [key, item] of this.entries(value)) {
       this.goTo(indent)
       const isSimple = key.length < 128 && !key.includes('\n')
@@ -146,7 +146,7 @@ class YamlWriter {
     }
   }
 
-  private scalar(value: unknown, { indent, inFlow, isKey = false }: Place): void {
+  private scalar(value: unknown, { indent, inFlow, isKey = false }: NodeContext): void {
     const inner = this.deeper(indent, true)
     const { isPlain, isSingleQuoted } = typeof value === 'string' ? analyseScalar(value, inFlow) : anyStyle
     if (typeof value !== 'string') this.plain(plainText(value), inner, false)
@@ -188,13 +188,13 @@ class YamlWriter {
   /** Writes a double-quoted scalar. Escapes special characters and folds long lines at spaces, as libyaml does. */
   private doubleQuoted(text: string, indent: number, mayBreak: boolean): void {
     this.sign('"', { needsBlank: true })
-    const signs = [...text]
+    const chars = [...text]
     let wasBlank = false
-    for (const [index, sign] of signs.entries()) {
-      const isInside = index > 0 && index < signs.length - 1
+    for (const [index, sign] of chars.entries()) {
+      const isInside = index > 0 && index < chars.length - 1
       if (sign === ' ' && mayBreak && isInside && !wasBlank && this.column > this.width) {
         this.breakLine(indent)
-        if (signs[index + 1] === ' ') this.put('\\')
+        if (chars[index + 1] === ' ') this.put('\\')
       } else this.put(escapeOf(sign) ?? sign)
       wasBlank = sign === ' '
     }
@@ -233,10 +233,10 @@ const escapes: Readonly<Record<string, string>> = {
   ...{ '"': '"', '\\': '\\', '\x85': 'N', '\u2028': 'L', '\u2029': 'P' },
 }
 
-function escapeOf(sign: string): string | undefined {
-  if (Object.hasOwn(escapes, sign)) return `\\${escapes[sign]}`
-  if (/^[\x20-\x7e\xa0-\ud7ff\ue000-\ufefe\uff00-\ufffd]$/.test(sign)) return undefined
-  const code = sign.codePointAt(0)!.toString(16).toUpperCase()
+function escapeOf(char: string): string | undefined {
+  if (Object.hasOwn(escapes, char)) return `\\${escapes[char]}`
+  if (/^[\x20-\x7e\xa0-\ud7ff\ue000-\ufefe\uff00-\ufffd]$/.test(char)) return undefined
+  const code = char.codePointAt(0)!.toString(16).toUpperCase()
   if (code.length <= 2) return `\\x${code.padStart(2, '0')}`
   return code.length <= 4 ? `\\u${code.padStart(4, '0')}` : `\\U${code.padStart(8, '0')}`
 }

@@ -37,18 +37,18 @@ export function lookupWithWords(
   options: string,
   run: (term: string, options: Mapping, at: LookupContext) => readonly unknown[],
 ): LookupDefinition {
-  return lookup(options, (terms, named, at) =>
+  return lookup(options, (terms, named, context) =>
     terms.flatMap((term) => {
       const [first = '', ...words] = toText(term)
         .trim()
         .split(/\s+(?=\w+=)/)
-      const own = Object.fromEntries(
+      const inlineOptions = Object.fromEntries(
         words
           .map((word) => word.split(/=(.*)/s))
           .map(([key, value = '']) => [key, value.replace(/^(["'])(.*)\1$/s, '$2')]),
       )
-      checkOptions('this lookup', own, options.split(' '))
-      return run(first, { ...named, ...own }, at)
+      checkOptions('this lookup', inlineOptions, options.split(' '))
+      return run(first, { ...named, ...inlineOptions }, context)
     }),
   )
 }

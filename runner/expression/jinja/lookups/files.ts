@@ -10,13 +10,13 @@ import { flag, type LookupContext, type Lookups, lookup, lookupWithWords } from 
 import { iniOptions, iniValues } from './ini.js'
 import { candidates, findFile, readClearText, readSopsText } from './read.js'
 
-const locate = (at: LookupContext, subfolder: string, name: unknown): string =>
-  findFile(at.folders, [subfolder], toText(name)) ?? fail(`lookup: there is no file ${toText(name)}`)
+const locate = (context: LookupContext, subfolder: string, name: unknown): string =>
+  findFile(context.folders, [subfolder], toText(name)) ?? fail(`lookup: there is no file ${toText(name)}`)
 
-const read = (at: LookupContext, subfolder: string, name: unknown): string =>
-  readClearText(locate(at, subfolder, name), at.keyring)
+const read = (context: LookupContext, subfolder: string, name: unknown): string =>
+  readClearText(locate(context, subfolder, name), context.keyring)
 
-function stripped(text: string, { lstrip, rstrip = true }: Mapping): string {
+function stripText(text: string, { lstrip, rstrip = true }: Mapping): string {
   const rest = flag(lstrip) ? text.trimStart() : text
   return flag(rstrip) ? rest.trimEnd() : rest
 }
@@ -26,7 +26,7 @@ const syntaxOptions = Object.keys(ansibleDelimiters).filter((name) => name !== '
 /** Lookups that read files on the controller. */
 export const fileLookups: Lookups = {
   file: lookup('lstrip rstrip', (terms, options, at) =>
-    terms.map((name) => stripped(read(at, 'files', name), options)),
+    terms.map((name) => stripText(read(at, 'files', name), options)),
   ),
   fileglob: lookup('', (terms, _, at) =>
     terms.flat(1).flatMap((pattern) => matchingFiles(toText(pattern), at)),
@@ -37,17 +37,17 @@ export const fileLookups: Lookups = {
   ),
   'community.sops.sops': lookup('rstrip output_type', (terms, options, at) => {
     const type = options.output_type === undefined ? undefined : toText(options.output_type)
-    return terms.map((name) => stripped(readSopsText(locate(at, 'files', name), at.keyring, type), options))
+    return terms.map((name) => stripText(readSopsText(locate(at, 'files', name), at.keyring, type), options))
   }),
   // convert_data and jinja2_native are accepted but ignored, as in ansible-core 2.19.
   template: lookup(
     `template_vars convert_data jinja2_native ${syntaxOptions.join(' ')}`,
-    (terms, options, at) => terms.map((name) => rendered(toText(name), options, at)),
+    (terms, options, at) => terms.map((name) => renderTemplate(toText(name), options, at)),
   ),
   unvault: lookup('', (terms, _, at) => terms.map((name) => read(at, 'files', name))),
 }
 
-function rendered(name: string, options: Mapping, at: LookupContext): string {
+function renderTemplate(name: string, options: Mapping, at: LookupContext): string {
   const syntax = syntaxOptions
     .filter((key) => key in options)
     .map((key) => [
@@ -72,12 +72,12 @@ function matchingFiles(pattern: string, { folders, subfolders = ['files'] }: Loo
 }
 
 /** Implements `first_found`. Each term is a file name or `{ files, paths, skip }`. */
-function firstFound(terms: readonly unknown[], given: Mapping, at: LookupContext): string[] {
-  const { folders, subfolders = ['vars', 'templates', 'files', 'tasks'] } = at
+function firstFound(terms: readonly unknown[], given: Mapping, context: LookupContext): string[] {
+  const { folders, subfolders = ['vars', 'templates', 'files', 'tasks'] } = context
   const all = terms.flat(Number.POSITIVE_INFINITY)
   const shared: Mapping = Object.assign({}, given, ...all.filter(isMapping).filter((term) => !term.files))
   const searches = [...all.map((term) => (isMapping(term) ? term : { files: term })), {}].map(
-    (own): Mapping => ({ ...shared, ...own }),
+    (termOptions): Mapping => ({ ...shared, ...termOptions }),
   )
   const names = searches.flatMap((search) => {
     checkOptions('first_found', search, ['files', 'paths', 'skip'])

@@ -17,13 +17,14 @@ export function iniValues(text: string, key: string, options: Mapping): unknown[
   const { section = 'global', default: fallback = '', type = 'ini' } = options
   if (type !== 'ini' && type !== 'properties') fail('lookup: type must be ini or properties')
   const sections = readSections(type === 'ini' ? text : `[${toText(section)}]\n${text}`, options)
-  const own = sections.get(toText(section)) ?? fail(`lookup: the file has no section ${toText(section)}`)
-  const values = new Map([...(sections.get('DEFAULT') ?? []), ...own])
-  const filled = (value: string, depth = 0): string =>
+  const sectionValues =
+    sections.get(toText(section)) ?? fail(`lookup: the file has no section ${toText(section)}`)
+  const values = new Map([...(sections.get('DEFAULT') ?? []), ...sectionValues])
+  const interpolate = (value: string, depth = 0): string =>
     value.replace(/%(?:%|\(([^)]+)\)s)/g, (_, name?: string) => {
       if (name === undefined) return '%'
       const inner = depth < 10 ? values.get(keyOf(name, options)) : undefined
-      return filled(inner ?? fail(`lookup: %(${name})s has no value`), depth + 1)
+      return interpolate(inner ?? fail(`lookup: %(${name})s has no value`), depth + 1)
     })
   const names = flag(options.re)
     ? [...values.keys()].filter((name) => toRegex(key, 'y').test(name))
@@ -31,7 +32,7 @@ export function iniValues(text: string, key: string, options: Mapping): unknown[
   return names.flatMap((name) => {
     const value = values.get(name)
     if (typeof value !== 'string') return value === null ? [] : [fallback]
-    return [flag(options.interpolation ?? true) ? filled(value) : value]
+    return [flag(options.interpolation ?? true) ? interpolate(value) : value]
   })
 }
 

@@ -6,7 +6,7 @@ import { isVaulted } from '../../../secrets/vault/envelope.js'
 import type { Keyring } from '../../../secrets/vault/keyring.js'
 import { decodeUtf8, readBytes } from '../../../syntax/files.js'
 import { markVolatile } from '../../variable-cache.js'
-import { decrypted, openVault } from '../../vault.js'
+import { decryptedSource, openVault } from '../../vault.js'
 import { controller } from '../controller.js'
 import { fail, ValueError } from '../values/values.js'
 
@@ -29,9 +29,9 @@ export const findFile = (
 
 /** Reads a text file with the usual input limits, and decrypts it if it is a vault. @throws ValueError */
 export function readClearText(path: string, keyring: Keyring): string {
-  return inTemplate(() => {
+  return withValueErrors(() => {
     const text = readStored(path)
-    if (isVaulted(text)) return revealed(path, openVault(path, text, keyring), keyring)
+    if (isVaulted(text)) return decryptText(path, openVault(path, text, keyring), keyring)
     if (!needsSops({ path, text })) return text
     throw new ValueError(
       `${path} is encrypted with sops`,
@@ -42,19 +42,19 @@ export function readClearText(path: string, keyring: Keyring): string {
 
 /** @throws ValueError */
 export const readSopsText = (path: string, keyring: Keyring, outputType: string | undefined): string =>
-  inTemplate(() => revealed(path, decryptSops({ path, text: readStored(path) }, outputType), keyring))
+  withValueErrors(() => decryptText(path, decryptSops({ path, text: readStored(path) }, outputType), keyring))
 
 const readStored = (path: string): string =>
   decodeUtf8(path, readBytes(path) ?? fail(`there is no file ${path}`))
 
-function revealed(path: string, content: Buffer, keyring: Keyring): string {
-  const { text } = decrypted(path, content, keyring)
+function decryptText(path: string, content: Buffer, keyring: Keyring): string {
+  const { text } = decryptedSource(path, content, keyring)
   keyring.reveal({ values: [text], isFile: false })
   return text
 }
 
 /** Converts an `InputError` to a `ValueError`, so that an unreadable file fails the task instead of the whole run. */
-function inTemplate(read: () => string): string {
+function withValueErrors(read: () => string): string {
   try {
     return read()
   } catch (error) {

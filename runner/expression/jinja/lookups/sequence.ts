@@ -9,12 +9,12 @@ export const sequenceOptions = ['start', 'end', 'count', 'stride', 'format']
  * Implements Ansible's `sequence`. Accepts `start=1 end=9 stride=2 format=host%02d`, `count=4`, `1-9/2:host%02d` or a mapping.
  * @throws ValueError
  */
-export function sequenceItems(asked: unknown, options: Mapping): string[] {
-  const own = isMapping(asked) ? asked : sequenceWords(toText(asked).trim())
-  checkOptions('sequence', own, sequenceOptions)
+export function sequenceItems(term: unknown, options: Mapping): string[] {
+  const termOptions = isMapping(term) ? term : sequenceWords(toText(term).trim())
+  checkOptions('sequence', termOptions, sequenceOptions)
   const words = {
     ...options,
-    ...Object.fromEntries(Object.entries(own).filter(([, value]) => value !== undefined)),
+    ...Object.fromEntries(Object.entries(termOptions).filter(([, value]) => value !== undefined)),
   }
   if (words.count !== undefined && words.end !== undefined) fail('a sequence takes either end or count')
   const number = (key: string, fallback: number): number => Number(words[key] ?? fallback)

@@ -46,7 +46,7 @@ export class JinjaSyntaxError extends Error {
 export function delimitersOf(source: string, given: Delimiters): { delimiters: Delimiters; start: number } {
   const header = /^#jinja2:([^\n]*)\n/.exec(source)
   if (!header) return { delimiters: given, start: 0 }
-  const own = header[1]!.split(',').map((pair) => {
+  const overrides = header[1]!.split(',').map((pair) => {
     const [name = '', value = ''] = pair.split(/:(.*)/s).map((part) => part.trim())
     if (!Object.hasOwn(given, name) || name === 'hasEscapes')
       throw new JinjaSyntaxError(`'${name}' is not an option of a #jinja2: header`, source.indexOf(name, 8))
@@ -60,5 +60,5 @@ export function delimitersOf(source: string, given: Delimiters): { delimiters: D
         .replace('\\n', '\n'),
     ]
   })
-  return { delimiters: { ...given, ...Object.fromEntries(own) }, start: header[0].length }
+  return { delimiters: { ...given, ...Object.fromEntries(overrides) }, start: header[0].length }
 }

@@ -43,7 +43,10 @@ export class ExpressionParser {
   expect(type: Token['type'], value?: string): Token {
     const { token } = this
     if (token.type !== type || (value !== undefined && token.value !== value))
-      throw new JinjaSyntaxError(`expected ${value ?? described[type]}, not ${shown(token)}`, token.at)
+      throw new JinjaSyntaxError(
+        `expected ${value ?? tokenDescriptions[type]}, not ${shown(token)}`,
+        token.at,
+      )
     this.index++
     return token
   }
@@ -322,13 +325,13 @@ export class ExpressionParser {
     if (this.is('(')) return this.args()
     const { type, value } = this.token
     const isOpening = type === 'operator' && (value === '[' || value === '{')
-    const begins =
+    const startsArgument =
       type === 'string' || type === 'number' || isOpening || (type === 'name' && !notAnArgument.test(value))
-    return begins ? { positional: [this.postfix(this.primary())], named: [] } : noArguments
+    return startsArgument ? { positional: [this.postfix(this.primary())], named: [] } : noArguments
   }
 }
 
-const described: Readonly<Record<Token['type'], string>> = {
+const tokenDescriptions: Readonly<Record<Token['type'], string>> = {
   text: 'text',
   print: 'an opening {{',
   statement: 'an opening {%',
@@ -341,7 +344,7 @@ const described: Readonly<Record<Token['type'], string>> = {
 }
 
 const shown = ({ type, value }: Token): string =>
-  type === 'close' || type === 'end' || type === 'text' ? described[type] : value
+  type === 'close' || type === 'end' || type === 'text' ? tokenDescriptions[type] : value
 
 /** Recognizes `true`, `false` and `none`, in lowercase or capitalized. `TRUE` is an ordinary name. */
 function namedConstant(word: string, at: number): Expression | undefined {

@@ -13,7 +13,7 @@ const word =
 /** The end of a line statement, including an optional colon and any blank lines that follow. */
 const lineEnd = /:?\s*(?:\n|$)/y
 
-interface Opening {
+interface OpeningDelimiter {
   readonly kind: 'comment' | 'statement' | 'print'
   readonly mark: string
   /** Matches the prefix of a line statement or line comment. Unset for ordinary tags. */
@@ -25,7 +25,7 @@ interface Opening {
 /** Splits a template into tokens and applies whitespace control (`-`, `+`, `trim_blocks`, `lstrip_blocks`). */
 class Lexer {
   private readonly tokens: Token[] = []
-  private readonly openings: readonly Opening[]
+  private readonly openings: readonly OpeningDelimiter[]
   /** The offset of the next literal text. */
   private at: number
   /** Whether the previous tag ended with `-`. */
@@ -56,8 +56,8 @@ class Lexer {
     return this.tokens
   }
 
-  private nextOpening(): { readonly opening: Opening; readonly at: number } | undefined {
-    let best: { readonly opening: Opening; readonly at: number } | undefined
+  private nextOpening(): { readonly opening: OpeningDelimiter; readonly at: number } | undefined {
+    let best: { readonly opening: OpeningDelimiter; readonly at: number } | undefined
     for (const opening of this.openings) {
       if (opening.next < this.at) {
         const found = this.find(opening)
@@ -72,13 +72,13 @@ class Lexer {
     return best
   }
 
-  private find({ mark, ofLine }: Opening): number {
+  private find({ mark, ofLine }: OpeningDelimiter): number {
     if (!ofLine) return this.source.indexOf(mark, this.at)
     ofLine.lastIndex = this.at
     return ofLine.exec(this.source)?.index ?? -1
   }
 
-  private readLine({ kind, mark }: Opening, at: number): void {
+  private readLine({ kind, mark }: OpeningDelimiter, at: number): void {
     this.pushText(at, '', 'print')
     this.strips = false
     const inside = this.source.indexOf(mark, at) + mark.length
@@ -96,7 +96,7 @@ class Lexer {
     this.at = lineEnd.lastIndex
   }
 
-  private readTag({ kind, mark }: Opening, at: number): void {
+  private readTag({ kind, mark }: OpeningDelimiter, at: number): void {
     const sign = signAt(this.source, at + mark.length)
     this.pushText(at, sign, kind)
     const inside = at + mark.length + sign.length
@@ -107,7 +107,7 @@ class Lexer {
     }
   }
 
-  private pushText(end: number, sign: string, before: Opening['kind']): void {
+  private pushText(end: number, sign: string, before: OpeningDelimiter['kind']): void {
     let value = this.source.slice(this.at, end)
     if (this.strips) value = value.trimStart()
     if (sign === '-') value = value.trimEnd()
@@ -190,7 +190,7 @@ class Lexer {
     return new JinjaSyntaxError(isQuote ? 'this string is not closed' : `unexpected '${this.source[at]}'`, at)
   }
 
-  private endTag(kind: Opening['kind'], end: number, sign: string): void {
+  private endTag(kind: OpeningDelimiter['kind'], end: number, sign: string): void {
     this.at = end
     this.strips = sign === '-'
     const trims = sign === '' && kind !== 'print' && this.delimiters.trim_blocks
@@ -204,7 +204,7 @@ export function tokenize(source: string, given: Delimiters): { tokens: Token[]; 
   return { tokens: new Lexer(source, delimiters, start).read(), delimiters }
 }
 
-const lineOpening = (kind: Opening['kind'], before: string, mark: string): Opening[] =>
+const lineOpening = (kind: OpeningDelimiter['kind'], before: string, mark: string): OpeningDelimiter[] =>
   mark === '' ? [] : [{ kind, mark, ofLine: new RegExp(before + escaped(mark), 'gm'), next: -1 }]
 
 const signAt = (text: string, at: number): string => (text[at] === '-' || text[at] === '+' ? text[at]! : '')

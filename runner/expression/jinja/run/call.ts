@@ -34,8 +34,11 @@ export function callTest(
 }
 
 export function missingFunction(kind: 'filter' | 'test', name: string, plugins?: JinjaPlugins): ValueError {
-  const meant = didYouMean(shortName(name), (kind === 'filter' ? filters : tests).keys())
-  return new ValueError(`unknown ${kind} ${name}`, meant ? `did you mean ${meant}?` : plugins?.remedy(name))
+  const suggestion = didYouMean(shortName(name), (kind === 'filter' ? filters : tests).keys())
+  return new ValueError(
+    `unknown ${kind} ${name}`,
+    suggestion ? `did you mean ${suggestion}?` : plugins?.remedy(name),
+  )
 }
 
 /** Whether the filter or test accepts an undefined operand, as `default` and `is defined` do. */

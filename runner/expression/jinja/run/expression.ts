@@ -26,12 +26,12 @@ import { calculate, compare, negate } from './operators.js'
 /** An expression compiled to a closure, which is built once and called for each host. No code is generated. */
 export type Evaluate = (frame: Frame) => unknown
 
-type Of<Kind extends Expression['kind']> = Extract<Expression, { readonly kind: Kind }>
+type ExpressionOf<Kind extends Expression['kind']> = Extract<Expression, { readonly kind: Kind }>
 
 /** The internal variable that passes the rendered body of a block to its filters. */
 export const pipedName = '|'
 
-const makers: { readonly [Kind in Expression['kind']]: (node: Of<Kind>) => Evaluate } = {
+const makers: { readonly [Kind in Expression['kind']]: (node: ExpressionOf<Kind>) => Evaluate } = {
   constant({ value, isFloat, isInCondition }) {
     if (isInCondition) return makeTerm({ kind: 'constant', value, at: 0 })
     const constant = isFloat ? float(value as number) : value
@@ -112,7 +112,7 @@ const makers: { readonly [Kind in Expression['kind']]: (node: Of<Kind>) => Evalu
     return (frame) => {
       const value = operand(frame)
       const { positional, named } = args(frame)
-      return located(node.at, () => callFilter(frame, node.name, value, positional, named))
+      return withErrorOffset(node.at, () => callFilter(frame, node.name, value, positional, named))
     }
   },
   test(node) {
@@ -121,7 +121,7 @@ const makers: { readonly [Kind in Expression['kind']]: (node: Of<Kind>) => Evalu
     return (frame) => {
       const value = operand(frame)
       const { positional, named } = args(frame)
-      return located(node.at, () => callTest(frame, node.name, value, positional, named))
+      return withErrorOffset(node.at, () => callTest(frame, node.name, value, positional, named))
     }
   },
   call(node) {
@@ -129,20 +129,20 @@ const makers: { readonly [Kind in Expression['kind']]: (node: Of<Kind>) => Evalu
     const callee = makeExpression(node.callee)
     const args = makeArguments(node.args, isLookup ? makeTerm : makeExpression)
     return (frame) => {
-      const called = callee(frame)
-      if (called instanceof Undefined) return called
-      if (called instanceof RecursiveLoop) return called.repeat(args(frame).positional[0])
-      if (typeof called !== 'function')
-        return fail(`${shown(node.callee)} is not a function, but ${typeName(called)}`)
+      const callable = callee(frame)
+      if (callable instanceof Undefined) return callable
+      if (callable instanceof RecursiveLoop) return callable.repeat(args(frame).positional[0])
+      if (typeof callable !== 'function')
+        return fail(`${shown(node.callee)} is not a function, but ${typeName(callable)}`)
       frame.step()
       const { positional, named } = args(frame)
-      return located(node.at, () => (called as Callable)(positional, named))
+      return withErrorOffset(node.at, () => (callable as Callable)(positional, named))
     }
   },
 }
 
 /** Runs a call and attaches its template offset to any `ValueError` that has none. */
-function located<T>(at: number, run: () => T): T {
+function withErrorOffset<T>(at: number, run: () => T): T {
   try {
     return run()
   } catch (error) {
@@ -157,15 +157,15 @@ export function makeExpression(node: Expression): Evaluate {
 
 function nameValue(frame: Frame, name: string): unknown {
   try {
-    const own = frame.find(name) ?? frame.context.variable(name)
-    return own ? own.value : (globalOf(frame, name) ?? new Undefined(name, true))
+    const variable = frame.find(name) ?? frame.context.variable(name)
+    return variable ? variable.value : (globalOf(frame, name) ?? new Undefined(name, true))
   } catch (error) {
     if (error instanceof UndefinedValueError) return new Undefined(name, true, error)
     throw error
   }
 }
 
-const nothing = { positional: [], named: {} } as const
+const emptyArguments = { positional: [], named: {} } as const
 
 /** Compiles an operand so that it yields `Undefined` instead of throwing, as in `(hosts | first).name | default('none')`. */
 function makeTolerant(node: Expression): Evaluate {
@@ -197,7 +197,7 @@ function makeArguments(
   make: (node: Expression) => Evaluate = makeExpression,
 ): (frame: Frame) => { positional: readonly unknown[]; named: Options } {
   if (args.positional.length + args.named.length === 0 && !args.spread && !args.spreadNamed)
-    return () => nothing
+    return () => emptyArguments
   const positional = args.positional.map(make)
   const named = args.named.map(([name, value]) => [name, makeExpression(value)] as const)
   const spread = args.spread && makeExpression(args.spread)

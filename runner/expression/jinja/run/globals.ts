@@ -91,8 +91,10 @@ function attempt<T>(run: () => T, ignoresErrors: boolean): T | undefined {
   try {
     return run()
   } catch (error) {
-    const isOfLookup = [ValueError, UndefinedError, UndefinedValueError].some((kind) => error instanceof kind)
-    if (ignoresErrors && isOfLookup) return undefined
+    const isLookupError = [ValueError, UndefinedError, UndefinedValueError].some(
+      (kind) => error instanceof kind,
+    )
+    if (ignoresErrors && isLookupError) return undefined
     throw error
   }
 }

@@ -54,9 +54,9 @@ export class Loop extends Members {
 export class RecursiveLoop extends Loop {
   constructor(
     readonly repeat: (items: unknown) => unknown,
-    ...of: ConstructorParameters<typeof Loop>
+    ...loopArgs: ConstructorParameters<typeof Loop>
   ) {
-    super(...of)
+    super(...loopArgs)
   }
 }
 

@@ -29,14 +29,17 @@ export function makeLoop(node: Extract<Statement, { readonly kind: 'for' }>, mak
     const selected = select(frame, toList(value))
     if (selected.length === 0) otherwise(frame, pieces)
     const changed = changedFunction()
-    const deeper = (more: unknown): unknown =>
-      joined((_, printed) => repeat(frame, more, depth + 1, printed), frame)
+    const recurse = (nestedItems: unknown): unknown =>
+      joined((_, printed) => repeat(frame, nestedItems, depth + 1, printed), frame)
     for (const [index, item] of selected.entries()) {
       frame.step()
       const inner = frame.inner()
       assign(inner, node.targets, item)
-      const of = [selected, index, depth, changed] as const
-      inner.names.set('loop', node.isRecursive ? new RecursiveLoop(deeper, ...of) : new Loop(...of))
+      const loopArgs = [selected, index, depth, changed] as const
+      inner.names.set(
+        'loop',
+        node.isRecursive ? new RecursiveLoop(recurse, ...loopArgs) : new Loop(...loopArgs),
+      )
       try {
         body(inner, pieces)
       } catch (error) {

@@ -52,9 +52,9 @@ function pickBackwards(
   to: number | undefined,
   step: number,
 ) {
-  const place = (index: number) => (index < 0 ? items.length + index : index)
-  const start = from === undefined ? items.length - 1 : Math.min(place(from), items.length - 1)
-  const end = to === undefined ? -1 : place(to)
+  const normalizeIndex = (index: number) => (index < 0 ? items.length + index : index)
+  const start = from === undefined ? items.length - 1 : Math.min(normalizeIndex(from), items.length - 1)
+  const end = to === undefined ? -1 : normalizeIndex(to)
   const picked: unknown[] = []
   for (let index = start; index > end && index >= 0; index -= step) picked.push(items[index])
   return picked

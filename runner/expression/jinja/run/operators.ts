@@ -1,4 +1,4 @@
-import { bigOf, integer, LargeInteger } from '../../float.js'
+import { integer, LargeInteger, toBigInt } from '../../float.js'
 import { DateTime, Duration } from '../library/datetime.js'
 import { formatPercent } from '../library/format.js'
 import { contains, isEqual, order } from '../values/compare.js'
@@ -42,18 +42,18 @@ export function calculate(operator: string, a: unknown, b: unknown): unknown {
   if (a instanceof DateTime && b instanceof DateTime && operator === '-') return new Duration(a.ms - b.ms)
   const [x, y] = [numberOf(a), numberOf(b)]
   if (operator === '*' && y !== undefined && (typeof a === 'string' || Array.isArray(a)))
-    return repeated(a, y)
+    return repeatSequence(a, y)
   if (x === undefined || y === undefined)
     return fail(`${typeName(a)} ${operator} ${typeName(b)} cannot be computed`)
   const isFloat = [a, b].some((side) => typeName(side) === 'float')
   const result = arithmetic(operator, x, y, isFloat)
   const isInexact =
     !isFloat && operator !== '/' && Number.isInteger(result) && ![x, y, result].every(Number.isSafeInteger)
-  return (isInexact ? exactly(operator, bigOf(a), bigOf(b)) : undefined) ?? result
+  return (isInexact ? bigIntArithmetic(operator, toBigInt(a), toBigInt(b)) : undefined) ?? result
 }
 
 /** Performs exact arithmetic on integers beyond 2^53. */
-function exactly(operator: string, x: bigint | undefined, y: bigint | undefined): unknown {
+function bigIntArithmetic(operator: string, x: bigint | undefined, y: bigint | undefined): unknown {
   if (x === undefined || y === undefined || (operator === '**' && y < 0)) return undefined
   const rest = (): bigint => ((x % y) + y) % y
   const operations = {
@@ -67,7 +67,7 @@ function exactly(operator: string, x: bigint | undefined, y: bigint | undefined)
   return integer(operations[operator as keyof typeof operations]())
 }
 
-function repeated(value: string | readonly unknown[], times: number): unknown {
+function repeatSequence(value: string | readonly unknown[], times: number): unknown {
   const count = Math.max(0, times)
   if (value.length * count > maxLength) fail(`the result would be longer than ${maxLength} characters`)
   return typeof value === 'string' ? value.repeat(count) : Array.from({ length: count }, () => value).flat()

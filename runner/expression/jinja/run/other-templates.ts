@@ -7,13 +7,13 @@ import { makeExpression } from './expression.js'
 import type { Frame } from './frame.js'
 import type { MakeBody, Print } from './printing.js'
 
-type Of<Kind extends Statement['kind']> = Extract<Statement, { readonly kind: Kind }>
+type StatementOf<Kind extends Statement['kind']> = Extract<Statement, { readonly kind: Kind }>
 
 /** The include depth limit, which stops recursive includes. */
 const maxDepth = 50
 let depth = 0
 
-export function includeTemplate(node: Of<'include'>, makeBody: MakeBody): Print {
+export function includeTemplate(node: StatementOf<'include'>, makeBody: MakeBody): Print {
   const template = makeExpression(node.template)
   return (frame, pieces) => {
     const names = [template(frame)].flat().map(toText)
@@ -23,7 +23,7 @@ export function includeTemplate(node: Of<'include'>, makeBody: MakeBody): Print 
   }
 }
 
-export function importTemplate(node: Of<'import'>, makeBody: MakeBody): Print {
+export function importTemplate(node: StatementOf<'import'>, makeBody: MakeBody): Print {
   const template = makeExpression(node.template)
   return (frame) => {
     const name = toText(template(frame))

@@ -16,9 +16,9 @@ export type MakeBody = (statements: readonly Statement[]) => Print
 export function joined(print: Print, frame: Frame): unknown {
   const pieces: unknown[] = []
   print(frame, pieces)
-  const isOnly = pieces.length === 1
+  const isSinglePiece = pieces.length === 1
   const found = pieces.filter(
-    (piece) => piece !== null && !(piece instanceof Missing) && (piece !== omit || isOnly),
+    (piece) => piece !== null && !(piece instanceof Missing) && (piece !== omit || isSinglePiece),
   )
   if (found.length === 1) return found[0]
   if (found.length > 1) return found.map(toText).join('')

@@ -7,9 +7,9 @@ import { Jump, makeLoop } from './loop.js'
 import { importTemplate, includeTemplate } from './other-templates.js'
 import { assign, joined, type MakeBody, type Print } from './printing.js'
 
-type Of<Kind extends Statement['kind']> = Extract<Statement, { readonly kind: Kind }>
+type StatementOf<Kind extends Statement['kind']> = Extract<Statement, { readonly kind: Kind }>
 
-const makers: { readonly [Kind in Statement['kind']]: (node: Of<Kind>) => Print } = {
+const makers: { readonly [Kind in Statement['kind']]: (node: StatementOf<Kind>) => Print } = {
   text:
     ({ text }) =>
     (_, pieces) =>
@@ -34,10 +34,10 @@ const makers: { readonly [Kind in Statement['kind']]: (node: Of<Kind>) => Print 
     return (frame) => {
       const found = value(frame)
       if (node.member === undefined) return assign(frame, node.targets, found)
-      const space = frame.find(node.targets[0]!)?.value
-      if (!(space instanceof Namespace))
+      const namespace = frame.find(node.targets[0]!)?.value
+      if (!(namespace instanceof Namespace))
         return fail(`${node.targets[0]}.${node.member} cannot be set: only members of a namespace() can`)
-      space.members.set(node.member, found)
+      namespace.members.set(node.member, found)
     }
   },
   'set-block'(node) {

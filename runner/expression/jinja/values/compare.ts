@@ -4,8 +4,8 @@ import { defined, fail, isMapping, Members, numberOf, typeName } from './values.
 
 /** Returns the numbers to compare: the numeric values, or the milliseconds of two dates or two durations. */
 function magnitudes(a: unknown, b: unknown): (number | undefined)[] {
-  const isAlike = a instanceof Members && b instanceof Members && a.constructor === b.constructor
-  return isAlike && 'ms' in a && 'ms' in b ? [numberOf(a.ms), numberOf(b.ms)] : [numberOf(a), numberOf(b)]
+  const isSameClass = a instanceof Members && b instanceof Members && a.constructor === b.constructor
+  return isSameClass && 'ms' in a && 'ms' in b ? [numberOf(a.ms), numberOf(b.ms)] : [numberOf(a), numberOf(b)]
 }
 
 export function isEqual(a: unknown, b: unknown): boolean {

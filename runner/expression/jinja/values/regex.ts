@@ -16,18 +16,18 @@ export function toRegex(source: unknown, flags = ''): RegExp {
     known.lastIndex = 0
     return known
   }
-  const made = translate(text, flags)
+  const compiled = translate(text, flags)
   if (kept.size > 500) kept.clear()
-  kept.set(key, made)
-  return made
+  kept.set(key, compiled)
+  return compiled
 }
 
 function translate(text: string, flags: string): RegExp {
   let all = flags
   const pattern = text
-    .replace(/^\(\?([aiLmsux]+)\)/, (_, own: string) => {
-      if (own.includes('x')) fail('the flag (?x) of regular expressions is not supported')
-      all += own.replace(/[^ims]/g, '')
+    .replace(/^\(\?([aiLmsux]+)\)/, (_, inlineFlags: string) => {
+      if (inlineFlags.includes('x')) fail('the flag (?x) of regular expressions is not supported')
+      all += inlineFlags.replace(/[^ims]/g, '')
       return ''
     })
     .replace(/\(\?P</g, '(?<')
@@ -47,12 +47,12 @@ function translate(text: string, flags: string): RegExp {
 export function toReplacement(text: string): string {
   return text.replace(
     /\$|\\(?:g<(\w+)>|(\d{1,2})|([\s\S]))/g,
-    (written, name?: string, digits?: string, sign?: string) => {
-      if (written === '$') return '$$'
+    (matched, name?: string, digits?: string, char?: string) => {
+      if (matched === '$') return '$$'
       if (name === '0') return '$&'
       if (name !== undefined) return /^\d+$/.test(name) ? `$${name}` : `$<${name}>`
       if (digits !== undefined) return `$${digits}`
-      return { n: '\n', t: '\t', r: '\r', '\\': '\\' }[sign!] ?? written
+      return { n: '\n', t: '\t', r: '\r', '\\': '\\' }[char!] ?? matched
     },
   )
 }

@@ -36,13 +36,13 @@ export function numberText(value: number): string {
   return size < 1e-4 ? value.toExponential().replace(/e([-+])(\d)$/, 'e$10$2') : String(value)
 }
 
-const named: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t', '\\': '\\\\' }
+const escapes: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t', '\\': '\\\\' }
 
 function quoted(text: string): string {
   const quote = text.includes("'") && !text.includes('"') ? '"' : "'"
   const inner = text.replace(
     /[\x00-\x1f\x7f-\xa0\\]/g,
-    (sign) => named[sign] ?? `\\x${sign.charCodeAt(0).toString(16).padStart(2, '0')}`,
+    (char) => escapes[char] ?? `\\x${char.charCodeAt(0).toString(16).padStart(2, '0')}`,
   )
   return quote + (quote === "'" ? inner.replaceAll("'", "\\'") : inner) + quote
 }

@@ -65,14 +65,14 @@ export async function removeJob(host: ProbeHost, job: string): Promise<void> {
 }
 
 /** Parses the output of the status script. @throws ModuleFailure if the output is malformed */
-export function readJob(answer: Completed): JobReport {
-  const end = answer.stdout.indexOf('\n\n')
-  const head = answer.stdout.subarray(0, end < 0 ? undefined : end).toString('utf8')
+export function readJob(completed: Completed): JobReport {
+  const end = completed.stdout.indexOf('\n\n')
+  const head = completed.stdout.subarray(0, end < 0 ? undefined : end).toString('utf8')
   const lines = new Map(head.split('\n').map((line) => [line.split(' ', 1)[0]!, line.replace(/^\S* ?/, '')]))
   const state = lines.get('state')
   if (state === 'absent') return { state }
   const folder = lines.get('folder') ?? ''
-  const note = readNote(lines.get('about') ?? '')
+  const note = parseMetadata(lines.get('about') ?? '')
   if (state === 'running' || state === 'lost') return { state, folder, note }
   const code = Number(lines.get('code'))
   if (state !== 'finished' || !Number.isInteger(code))
@@ -84,11 +84,11 @@ export function readJob(answer: Completed): JobReport {
     startMs: 1000 * Number(lines.get('started')),
     endMs: 1000 * Number(lines.get('ended')),
     expired: lines.has('expired'),
-    completed: { ...answer, code, stdout: answer.stdout.subarray(end + 2) },
+    completed: { ...completed, code, stdout: completed.stdout.subarray(end + 2) },
   }
 }
 
-function readNote(text: string): JobMetadata {
+function parseMetadata(text: string): JobMetadata {
   try {
     const { fields, limit } = JSON.parse(text) as JobMetadata
     return { fields: { ...fields }, limit: Number(limit) }

@@ -1,6 +1,6 @@
 import { shellScript } from '../../kit/script.js'
 
-const inFolder = `case "$HOME" in
+const findJobDirectory = `case "$HOME" in
   /*) ;;
   *) echo "no home folder to keep jobs in: HOME is '$HOME'" >&2; exit 1 ;;
 esac
@@ -17,7 +17,7 @@ export const supervisorScript = shellScript(
   'apply',
   ['job', 'limit'],
   `mask=$1
-${inFolder}
+${findJobDirectory}
 (
   umask "$mask"
   exec setsid /bin/sh "$folder/program"
@@ -53,7 +53,7 @@ export const startScript = shellScript(
   'async-start',
   'apply',
   ['job', 'program', 'keeper', 'about'],
-  `${inFolder}
+  `${findJobDirectory}
 command -v setsid >/dev/null 2>&1 || { echo 'async needs the program setsid (util-linux) on the host' >&2; exit 1; }
 mask=$(umask)
 umask 077
@@ -73,7 +73,7 @@ export const statusScript = shellScript(
   'async-status',
   'probe',
   ['job'],
-  `${inFolder}
+  `${findJobDirectory}
 if [ ! -e "$folder/keeper" ]; then
   echo 'state absent'
   exit
@@ -105,4 +105,9 @@ cat "$folder/stderr" >&2`,
 )
 
 /** Removes the files of a finished job. */
-export const cleanupScript = shellScript('async-cleanup', 'apply', ['job'], `${inFolder}\nrm -rf "$folder"`)
+export const cleanupScript = shellScript(
+  'async-cleanup',
+  'apply',
+  ['job'],
+  `${findJobDirectory}\nrm -rf "$folder"`,
+)

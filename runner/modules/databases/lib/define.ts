@@ -21,14 +21,14 @@ export interface Unavailable {
   readonly message: string
 }
 
-export const isUnavailable = (answer: object): answer is Unavailable => 'missing' in answer
+export const isUnavailable = (result: object): result is Unavailable => 'missing' in result
 
 /** Access to one kind of database through its command-line client on the host. */
 export interface Client<L> {
   /** Runs read-only statements in one round trip and returns one result per statement. */
   ask(host: ProbeHost, login: L, statements: readonly string[]): Promise<readonly Row[][] | Unavailable>
   /** Runs statements in order and stops at the first failure. */
-  run(host: ApplyHost, login: L, statements: readonly string[], doing: string): Promise<void>
+  run(host: ApplyHost, login: L, statements: readonly string[], action: string): Promise<void>
 }
 
 /** The planned changes and the statements that apply them. */
@@ -71,10 +71,10 @@ export function defineDatabaseModule<L, A extends L, S extends object>(module: D
     args,
     aliases,
     async probe(host, values: A): Promise<S | Unavailable> {
-      const answer = await withRedactedErrors(values, () =>
+      const result = await withRedactedErrors(values, () =>
         client.ask(host, values, module.questions(values)),
       )
-      return isUnavailable(answer) ? answer : module.read(values, answer)
+      return isUnavailable(result) ? result : module.read(values, result)
     },
     diff(values, state): Change<Work> | undefined {
       if (isUnavailable(state)) return unavailable(module.title(values), state)
@@ -118,8 +118,8 @@ export async function withRedactedErrors<T>(args: unknown, work: () => Promise<T
       .map(([, value]) => reveal(value!))
       .filter((value) => value !== '')
     if (secrets.length === 0) throw error
-    const clean = (text: string) => secrets.reduce((all, secret) => all.replaceAll(secret, '***'), text)
-    const fields = JSON.parse(clean(JSON.stringify(error.fields))) as ResultFields
-    throw new ModuleFailure(clean(error.message), fields, error.hint)
+    const redact = (text: string) => secrets.reduce((all, secret) => all.replaceAll(secret, '***'), text)
+    const fields = JSON.parse(redact(JSON.stringify(error.fields))) as ResultFields
+    throw new ModuleFailure(redact(error.message), fields, error.hint)
   }
 }

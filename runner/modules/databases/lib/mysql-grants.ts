@@ -6,7 +6,7 @@ import { mysqlName } from './mysql.js'
 export type Grants = ReadonlyMap<string, readonly string[]>
 
 /** Maps alternative privilege names, mostly MariaDB's, to the canonical ones. */
-const otherNames: Readonly<Record<string, string>> = {
+const privilegeAliases: Readonly<Record<string, string>> = {
   'ALL PRIVILEGES': 'ALL',
   'GRANT OPTION': 'GRANT',
   'BINLOG MONITOR': 'REPLICATION CLIENT',
@@ -29,7 +29,7 @@ function listed(text: string): string[] {
     const [, plain = '', columns] = /^([^(]*?)\s*(?:\((.*)\))?$/.exec(word) ?? []
     const name = plain.toUpperCase()
     if (name === 'USAGE' || name === '') return []
-    const known = otherNames[name] ?? name
+    const known = privilegeAliases[name] ?? name
     if (columns === undefined) return [known]
     const names = columns.split(',').map((column) => column.trim().replaceAll('`', ''))
     return [`${known} (${names.sort().map(mysqlName).join(', ')})`]
@@ -50,10 +50,10 @@ export function readGrants(rows: readonly Row[]): Grants {
     found.set(on, [...(found.get(on) ?? []), ...names])
   }
   // Server-specific privileges are listed on a separate line, but ALL covers them.
-  return new Map([...found].map(([on, names]) => [on, names.includes('ALL') ? onlyAll(names) : names]))
+  return new Map([...found].map(([on, names]) => [on, names.includes('ALL') ? collapseToAll(names) : names]))
 }
 
-const onlyAll = (names: readonly string[]) => ['ALL', ...(names.includes('GRANT') ? ['GRANT'] : [])]
+const collapseToAll = (names: readonly string[]) => ['ALL', ...(names.includes('GRANT') ? ['GRANT'] : [])]
 
 /** Parses `shop.*:SELECT,INSERT/stock.items:ALL,GRANT` or the equivalent mapping. @throws ModuleFailure */
 export function readPrivileges(text: string | Readonly<Record<string, string>>): Grants {
@@ -90,15 +90,20 @@ export interface GrantStep {
 }
 
 /** Returns the grants and revokes needed to set, append or subtract the `wanted` privileges. */
-export function planGrants(current: Grants, wanted: Grants, how: 'set' | 'append' | 'subtract'): GrantStep[] {
+export function planGrants(
+  current: Grants,
+  wanted: Grants,
+  mode: 'set' | 'append' | 'subtract',
+): GrantStep[] {
   const same = (a: string) => (b: string) => a.toUpperCase() === b.toUpperCase()
   const without = (names: readonly string[], others: readonly string[]) =>
     names.filter((name) => !others.some(same(name)))
   const steps = [...new Set([...current.keys(), ...wanted.keys()])].flatMap((on): GrantStep[] => {
     const [now, then] = [current.get(on) ?? [], wanted.get(on) ?? []]
-    if (how === 'subtract')
+    if (mode === 'subtract')
       return [{ verb: 'revoke', on, names: then.filter((name) => now.some(same(name))) }]
-    if (how === 'append') return [{ verb: 'grant', on, names: without(then, covered(now, then)) }]
+    if (mode === 'append')
+      return [{ verb: 'grant', on, names: without(then, effectivePrivileges(now, then)) }]
     const excess = without(now, then)
     return [
       {
@@ -117,8 +122,8 @@ export function planGrants(current: Grants, wanted: Grants, how: 'set' | 'append
 }
 
 /** Returns the privileges already held. ALL includes every privilege except the grant option. */
-const covered = (now: readonly string[], then: readonly string[]) =>
-  now.includes('ALL') ? [...now, ...then.filter((name) => name !== 'GRANT')] : now
+const effectivePrivileges = (current: readonly string[], wanted: readonly string[]) =>
+  current.includes('ALL') ? [...current, ...wanted.filter((name) => name !== 'GRANT')] : current
 
 /** Returns the SQL statements for a step. @param account in the form `'name'@'host'` */
 export function grantStatement({ verb, on, names }: GrantStep, account: string): string[] {

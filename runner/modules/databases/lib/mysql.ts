@@ -8,7 +8,7 @@ import { type ScriptValue, shellScript, yesNo } from '../../kit/script.js'
 import { joinWords } from '../../kit/shell-words.js'
 import type { Client, Row, Unavailable } from './define.js'
 
-const usualConfig = '~/.my.cnf'
+const defaultConfig = '~/.my.cnf'
 
 /** The login arguments shared by all MySQL and MariaDB modules. */
 export const mysqlLogin = {
@@ -21,7 +21,7 @@ export const mysqlLogin = {
   login_unix_socket: path.optional().describe('Socket of the server.'),
   config_file: z
     .union([path, z.literal('')])
-    .default(usualConfig)
+    .default(defaultConfig)
     .describe('Option file with user and password. Empty: none is read.'),
   connect_timeout: int.default(30).describe('Time limit for the connection, in seconds.'),
   ca_cert: path.optional().describe('Certificate authority of the server.'),
@@ -91,7 +91,7 @@ export function mysqlValues(args: Login): Record<(typeof mysqlVars)[number], Scr
     value === undefined ? [] : [`--${key}=${value}`],
   )
   return {
-    own: yesNo(password !== undefined || config !== usualConfig),
+    own: yesNo(password !== undefined || config !== defaultConfig),
     config,
     settings: password === undefined ? '' : `password="${reveal(password).replace(/[\\"]/g, '\\$&')}"`,
     options: joinWords(given),
@@ -109,7 +109,7 @@ const quietErrors = `mysql_quiet() { sed '/^--------------$/,/^--------------$/d
 const words = '--xml --binary-mode --default-character-set=utf8mb4'
 
 // A stopped server and a user without grants are valid probe results, not errors.
-const askScript = shellScript(
+const queryScript = shellScript(
   'ask-mysql',
   'probe',
   [...mysqlVars, 'local'],
@@ -145,10 +145,11 @@ function mysqlInput(statements: readonly string[]): string {
 }
 
 /** Resets the SQL mode so that literals are parsed the same way on every server. */
-const plainSession = "SET SESSION sql_mode = ''"
+const resetSqlMode = "SET SESSION sql_mode = ''"
 
 const entities: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"' }
-const decoded = (text: string) => text.replace(/&(lt|gt|amp|quot);/g, (_, name: string) => entities[name]!)
+const decodeEntities = (text: string) =>
+  text.replace(/&(lt|gt|amp|quot);/g, (_, name: string) => entities[name]!)
 
 /** Parses the client's XML output into result sets. */
 function readMysql(xml: string): Row[][] {
@@ -156,7 +157,7 @@ function readMysql(xml: string): Row[][] {
     [...rows.matchAll(/<row>(.*?)<\/row>/gs)].map(([, fields = '']) =>
       Object.fromEntries(
         [...fields.matchAll(/<field name="([^"]*)"(?: xsi:nil="true" \/>|>(.*?)<\/field>)/gs)].map(
-          ([, key = '', value]) => [decoded(key), value === undefined ? null : decoded(value)],
+          ([, key = '', value]) => [decodeEntities(key), value === undefined ? null : decodeEntities(value)],
         ),
       ),
     ),
@@ -164,7 +165,7 @@ function readMysql(xml: string): Row[][] {
 }
 
 /** Runs the statements in one session and returns their results, or the reason the database is unavailable. */
-export async function askMysql(
+export async function queryMysql(
   host: ProbeHost,
   args: MysqlLogin,
   statements: readonly string[],
@@ -173,7 +174,7 @@ export async function askMysql(
   if (unavailable) return unavailable
   const local = yesNo(args.login_host === 'localhost' || args.login_unix_socket !== undefined)
   const values = { ...mysqlValues(args), local }
-  const { stdout } = await host.query(askScript(values, { stdin: mysqlInput(statements) }))
+  const { stdout } = await host.query(queryScript(values, { stdin: mysqlInput(statements) }))
   const text = stdout.toString('utf8')
   const at = text.lastIndexOf('\n=== ')
   if (at < 0 || text.trimEnd().endsWith('</resultset>')) return readMysql(text)
@@ -187,18 +188,18 @@ export async function runMysql(
   host: ApplyHost,
   args: MysqlLogin,
   statements: readonly string[],
-  doing: string,
+  action: string,
 ): Promise<Row[][]> {
   await checkPort(host, args)
   const script = runScript(mysqlValues(args), { stdin: mysqlInput(statements), timeoutMs: 60 * 60_000 })
-  return readMysql((await mustRun(host, script, doing)).stdout.toString('utf8'))
+  return readMysql((await mustRun(host, script, action)).stdout.toString('utf8'))
 }
 
 /** The client for MySQL and MariaDB. */
 export const mysqlClient: Client<MysqlLogin> = {
-  ask: (host, args, statements) => askMysql(host, args, [plainSession, ...statements]),
-  async run(host, args, statements, doing) {
-    await runMysql(host, args, [plainSession, ...statements], doing)
+  ask: (host, args, statements) => queryMysql(host, args, [resetSqlMode, ...statements]),
+  async run(host, args, statements, action) {
+    await runMysql(host, args, [resetSqlMode, ...statements], action)
   },
 }
 
@@ -206,9 +207,9 @@ export const mysqlClient: Client<MysqlLogin> = {
 async function checkPort(host: ProbeHost, args: MysqlLogin): Promise<Unavailable | undefined> {
   if (args.login_host !== 'localhost' || args.login_unix_socket !== undefined || args.login_port === 3306)
     return undefined
-  const answer = await askMysql(host, { ...args, login_port: 3306 }, ['SELECT @@port AS port'])
-  if (!Array.isArray(answer)) return answer
-  const port = Number(answer[0]?.[0]?.port)
+  const result = await queryMysql(host, { ...args, login_port: 3306 }, ['SELECT @@port AS port'])
+  if (!Array.isArray(result)) return result
+  const port = Number(result[0]?.[0]?.port)
   if (port === args.login_port) return undefined
   throw new ModuleFailure(
     `login_port is ${args.login_port}, but the socket of localhost leads to the server with port ${port}`,

@@ -11,7 +11,7 @@ interface Kind {
   readonly only?: string
 }
 
-const relation = (letter: string, sql: string, kinds: string): Kind => ({
+const relationKind = (letter: string, sql: string, kinds: string): Kind => ({
   letter,
   sql,
   from: 'pg_class',
@@ -20,7 +20,7 @@ const relation = (letter: string, sql: string, kinds: string): Kind => ({
   only: `relkind IN (${kinds})`,
 })
 
-const routine = (sql: string, only: string): Kind => ({
+const routineKind = (sql: string, only: string): Kind => ({
   letter: 'f',
   sql,
   from: 'pg_proc',
@@ -29,7 +29,7 @@ const routine = (sql: string, only: string): Kind => ({
   only,
 })
 
-const plain = (letter: string, sql: string, from: string, prefix: string, owner: string): Kind => ({
+const simpleKind = (letter: string, sql: string, from: string, prefix: string, owner: string): Kind => ({
   letter,
   sql,
   from,
@@ -38,17 +38,17 @@ const plain = (letter: string, sql: string, from: string, prefix: string, owner:
 
 /** The object types that can have privileges, keyed by their Ansible names. */
 export const objectKinds = {
-  table: relation('r', 'TABLE', "'r', 'p', 'v', 'm', 'f'"),
-  sequence: relation('s', 'SEQUENCE', "'S'"),
-  function: routine('FUNCTION', "prokind <> 'p'"),
-  procedure: routine('PROCEDURE', "prokind = 'p'"),
-  database: plain('d', 'DATABASE', 'pg_database', 'dat', 'dba'),
-  schema: plain('n', 'SCHEMA', 'pg_namespace', 'nsp', 'owner'),
-  language: plain('l', 'LANGUAGE', 'pg_language', 'lan', 'owner'),
-  tablespace: plain('t', 'TABLESPACE', 'pg_tablespace', 'spc', 'owner'),
-  foreign_data_wrapper: plain('F', 'FOREIGN DATA WRAPPER', 'pg_foreign_data_wrapper', 'fdw', 'owner'),
-  foreign_server: plain('S', 'FOREIGN SERVER', 'pg_foreign_server', 'srv', 'owner'),
-  type: { ...plain('T', 'TYPE', 'pg_type', 'typ', 'owner'), schema: 'typnamespace' },
+  table: relationKind('r', 'TABLE', "'r', 'p', 'v', 'm', 'f'"),
+  sequence: relationKind('s', 'SEQUENCE', "'S'"),
+  function: routineKind('FUNCTION', "prokind <> 'p'"),
+  procedure: routineKind('PROCEDURE', "prokind = 'p'"),
+  database: simpleKind('d', 'DATABASE', 'pg_database', 'dat', 'dba'),
+  schema: simpleKind('n', 'SCHEMA', 'pg_namespace', 'nsp', 'owner'),
+  language: simpleKind('l', 'LANGUAGE', 'pg_language', 'lan', 'owner'),
+  tablespace: simpleKind('t', 'TABLESPACE', 'pg_tablespace', 'spc', 'owner'),
+  foreign_data_wrapper: simpleKind('F', 'FOREIGN DATA WRAPPER', 'pg_foreign_data_wrapper', 'fdw', 'owner'),
+  foreign_server: simpleKind('S', 'FOREIGN SERVER', 'pg_foreign_server', 'srv', 'owner'),
+  type: { ...simpleKind('T', 'TYPE', 'pg_type', 'typ', 'owner'), schema: 'typnamespace' },
 } satisfies Readonly<Record<string, Kind>>
 
 export type ObjectKind = keyof typeof objectKinds
@@ -58,8 +58,10 @@ export const isRoutine = (kind: ObjectKind) => kind === 'function' || kind === '
 /** Formats an object name for GRANT. In `name`, a function's arguments are separated by colons, as in `add(int:int)`. */
 export function objectName(kind: ObjectKind, schema: string | undefined, name: string): string {
   const [, plain = name, rest = ''] = isRoutine(kind) ? (/^([^(]+)(\(.*\))?$/s.exec(name) ?? []) : []
-  const own = `${pgName(plain)}${rest.replaceAll(':', ',')}`
-  return 'schema' in objectKinds[kind] && schema !== undefined ? `${pgName(schema)}.${own}` : own
+  const quotedName = `${pgName(plain)}${rest.replaceAll(':', ',')}`
+  return 'schema' in objectKinds[kind] && schema !== undefined
+    ? `${pgName(schema)}.${quotedName}`
+    : quotedName
 }
 
 /**
@@ -67,7 +69,7 @@ export function objectName(kind: ObjectKind, schema: string | undefined, name: s
  * expansion of ALL.
  * @param names undefined selects all objects in the schema
  */
-export function askObjects(
+export function objectsQuery(
   kind: ObjectKind,
   schema: string | undefined,
   names: readonly string[] | undefined,
@@ -88,8 +90,8 @@ export function askObjects(
           ]
         : [`${name} IN (${listed(names)})`]),
   ]
-  const usual = `acldefault('${letter}', ${owner})`
-  return `SELECT ${name} AS name, ${acl} IS NULL AS fresh, (SELECT json_agg(${entry}) FROM aclexplode(coalesce(${acl}, ${usual}))) AS entries, ARRAY(SELECT privilege_type FROM aclexplode(${usual}) WHERE grantee = ${owner}) AS everything FROM ${from} WHERE ${conditions.join(' AND ') || 'true'}`
+  const defaultAcl = `acldefault('${letter}', ${owner})`
+  return `SELECT ${name} AS name, ${acl} IS NULL AS fresh, (SELECT json_agg(${entry}) FROM aclexplode(coalesce(${acl}, ${defaultAcl}))) AS entries, ARRAY(SELECT privilege_type FROM aclexplode(${defaultAcl}) WHERE grantee = ${owner}) AS everything FROM ${from} WHERE ${conditions.join(' AND ') || 'true'}`
 }
 
 const entry =
@@ -105,7 +107,7 @@ export const defaultKinds: Readonly<Record<string, readonly [letter: string, all
 }
 
 /** Returns a query for default privileges. @param schema undefined selects the defaults that apply to all schemas */
-export function askDefaults(schema: string | undefined): string {
+export function defaultAclQuery(schema: string | undefined): string {
   const namespace =
     schema === undefined ? '0' : `(SELECT oid FROM pg_namespace WHERE nspname = ${pgText(schema)})`
   return `SELECT pg_get_userbyid(defaclrole) AS owner, defaclobjtype AS letter, (SELECT json_agg(${entry}) FROM aclexplode(defaclacl)) AS entries FROM pg_default_acl WHERE defaclnamespace = ${namespace}`

@@ -1,7 +1,7 @@
 import { createHash, createHmac, pbkdf2Sync } from 'node:crypto'
 
 /** Applies the subset of SASLprep (RFC 4013) that typed passwords need. */
-const prepared = (password: string) =>
+const normalizePassword = (password: string) =>
   password
     .replace(/[\u00a0\u1680\u2000-\u200b\u202f\u205f\u3000]/g, ' ')
     .replace(/\u00ad|\u034f|\u1806|[\u180b-\u180d]|[\u200c\u200d]|\u2060|[\ufe00-\ufe0f]|\ufeff/g, '')
@@ -25,7 +25,13 @@ export function isPostgresqlPassword(
   if (isHash(password)) return hash === password
   const [, rounds = '', salt = '', serverKey] = /^SCRAM-SHA-256\$(\d+):([^$]+)\$[^:]+:(.+)$/.exec(hash) ?? []
   if (serverKey !== undefined) {
-    const salted = pbkdf2Sync(prepared(password), Buffer.from(salt, 'base64'), Number(rounds), 32, 'sha256')
+    const salted = pbkdf2Sync(
+      normalizePassword(password),
+      Buffer.from(salt, 'base64'),
+      Number(rounds),
+      32,
+      'sha256',
+    )
     return createHmac('sha256', salted).update('Server Key').digest('base64') === serverKey
   }
   return (

@@ -24,7 +24,7 @@ export interface Grantee {
   readonly isPublic: boolean
 }
 
-export interface Wanted {
+export interface WantedPrivileges {
   readonly state: 'present' | 'absent'
   readonly privileges: readonly string[]
   readonly grantees: readonly Grantee[]
@@ -32,24 +32,24 @@ export interface Wanted {
   readonly mayGrant: boolean | undefined
 }
 
-const isOf =
+const matchesGrantee =
   ({ name, isPublic }: Grantee) =>
   (entry: Entry) =>
     entry.isPublic === isPublic && (isPublic || entry.role === name)
 
-const expanded = (privileges: readonly string[], everything: readonly string[]) =>
+const expandPrivileges = (privileges: readonly string[], everything: readonly string[]) =>
   privileges.includes('ALL') ? everything : privileges
 
 /**
  * Returns whether a GRANT or REVOKE would change an object. The first one always does, because the server then stores the
  * privileges that were implicit before.
  */
-export function changesTarget({ fresh, entries, everything }: Target, wanted: Wanted): boolean {
+export function changesTarget({ fresh, entries, everything }: Target, wanted: WantedPrivileges): boolean {
   if (fresh) return true
-  const names = expanded(wanted.privileges, everything)
+  const names = expandPrivileges(wanted.privileges, everything)
   return wanted.grantees.some((grantee) => {
-    const own = (entries ?? []).filter(isOf(grantee))
-    const entryOf = (name: string) => own.find((entry) => entry.name === name)
+    const granteeEntries = (entries ?? []).filter(matchesGrantee(grantee))
+    const entryOf = (name: string) => granteeEntries.find((entry) => entry.name === name)
     if (wanted.state === 'absent') return names.some(entryOf)
     return names.some((name) => {
       const found = entryOf(name)
@@ -69,23 +69,26 @@ export function changesDefaults(
   rows: readonly DefaultRow[],
   owner: string,
   objects: readonly string[],
-  wanted: Wanted,
+  wanted: WantedPrivileges,
 ): boolean {
   return objects.some((object) => {
     const [letter, all] = defaultKinds[object]!
     const entries = rows.find((row) => row.owner === owner && row.letter === letter)?.entries ?? []
     return wanted.grantees.some((grantee) => {
-      const own = entries.filter(isOf(grantee))
+      const granteeEntries = entries.filter(matchesGrantee(grantee))
       if (wanted.state === 'absent')
-        return own.some(({ name }) => expanded(wanted.privileges, all).includes(name))
+        return granteeEntries.some(({ name }) => expandPrivileges(wanted.privileges, all).includes(name))
       // Older servers have no MAINTAIN.
-      const names = expanded(wanted.privileges, all)
-      const missing = names.filter((name) => !own.some((entry) => entry.name === name))
-      const lacks = wanted.privileges.includes('ALL')
+      const names = expandPrivileges(wanted.privileges, all)
+      const missing = names.filter((name) => !granteeEntries.some((entry) => entry.name === name))
+      const lacksPrivileges = wanted.privileges.includes('ALL')
         ? missing.some((name) => name !== 'MAINTAIN')
         : missing.length > 0
       const mayGrant = wanted.mayGrant ?? false
-      return lacks || own.some((entry) => !names.includes(entry.name) || entry.mayGrant !== mayGrant)
+      return (
+        lacksPrivileges ||
+        granteeEntries.some((entry) => !names.includes(entry.name) || entry.mayGrant !== mayGrant)
+      )
     })
   })
 }

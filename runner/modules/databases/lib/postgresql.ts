@@ -98,7 +98,7 @@ const isLocal = ({ login_host: host }: PostgresqlLogin) => host === undefined ||
 const words =
   '--no-psqlrc --no-password --quiet --tuples-only --no-align --set=ON_ERROR_STOP=1 --set=VERBOSITY=terse'
 
-const askScript = shellScript(
+const queryScript = shellScript(
   'ask-postgresql',
   'probe',
   [...pgVars, 'local'],
@@ -122,18 +122,18 @@ const runScript = shellScript(
 psql ${words}`,
 )
 
-const roleOf = ({ session_role: role }: PostgresqlLogin) =>
+const setRoleStatements = ({ session_role: role }: PostgresqlLogin) =>
   role === undefined ? [] : [`SET ROLE ${pgName(role)};`]
 
 /** Runs read-only input through psql and returns its stdout, or the reason the database is unavailable. */
-export async function askPsql(
+export async function queryPsql(
   host: ProbeHost,
   args: PostgresqlLogin,
   input: readonly string[],
 ): Promise<string | Unavailable> {
   const values = { ...pgValues(args), local: yesNo(isLocal(args)) }
   const { stdout } = await host.query(
-    askScript(values, { stdin: [...roleOf(args), ...input, ''].join('\n') }),
+    queryScript(values, { stdin: [...setRoleStatements(args), ...input, ''].join('\n') }),
   )
   const text = stdout.toString('utf8')
   const [, why, message = ''] = /^no (client|database|server)\b ?(.*)$/s.exec(text) ?? []
@@ -152,32 +152,32 @@ export async function runPsql(
   host: ApplyHost,
   args: PostgresqlLogin,
   input: readonly string[],
-  doing: string,
+  action: string,
 ): Promise<string> {
-  const stdin = [...roleOf(args), ...input, ''].join('\n')
+  const stdin = [...setRoleStatements(args), ...input, ''].join('\n')
   const script = runScript(pgValues(args), { stdin, timeoutMs: 60 * 60_000 })
-  return (await mustRun(host, script, doing)).stdout.toString('utf8')
+  return (await mustRun(host, script, action)).stdout.toString('utf8')
 }
 
 /** Wraps a query so that it returns its rows as one JSON array. */
-const asJson = (question: string) =>
-  `SELECT coalesce(json_agg(row_to_json(tsplay)), '[]')::text FROM (${question}) AS tsplay;`
+const asJson = (query: string) =>
+  `SELECT coalesce(json_agg(row_to_json(tsplay)), '[]')::text FROM (${query}) AS tsplay;`
 
 /** The PostgreSQL client. Each query is a SELECT without a semicolon, or a psql backslash command. */
 export const postgresqlClient: Client<PostgresqlLogin> = {
   async ask(host, args, questions) {
     const mark = `tsplay ${randomBytes(12).toString('hex')}`
     const input = questions.flatMap((one) => (one.startsWith('\\') ? [one] : [asJson(one), `\\echo ${mark}`]))
-    const answer = await askPsql(host, args, input)
-    if (typeof answer !== 'string') return answer
-    return answer.split(`${mark}\n`).slice(0, -1).map(rowsIn)
+    const result = await queryPsql(host, args, input)
+    if (typeof result !== 'string') return result
+    return result.split(`${mark}\n`).slice(0, -1).map(rowsIn)
   },
-  async run(host, args, statements, doing) {
+  async run(host, args, statements, action) {
     await runPsql(
       host,
       args,
       statements.map((one) => `${one};`),
-      doing,
+      action,
     )
   },
 }

@@ -25,13 +25,13 @@ export const queryArgs = {
     .describe('Values for each `%(name)s` in the statements.'),
 }
 
-interface Given {
+interface QueryArgs {
   readonly query: readonly string[]
   readonly positional_args?: readonly unknown[] | undefined
   readonly named_args?: Readonly<Record<string, unknown>> | undefined
 }
 
-export function refuseBothKinds(given: Given, context: z.RefinementCtx): void {
+export function rejectMixedArgs(given: QueryArgs, context: z.RefinementCtx): void {
   if (given.positional_args && given.named_args)
     context.addIssue({
       code: 'custom',
@@ -59,7 +59,7 @@ interface QueryModule<A> extends Pick<Module<A>, 'name' | 'doc' | 'args' | 'alia
 }
 
 /** Defines a module that runs user-supplied SQL. */
-export function defineQueryModule<A extends Given>({
+export function defineQueryModule<A extends QueryArgs>({
   dialect,
   literal,
   read,
@@ -71,9 +71,9 @@ export function defineQueryModule<A extends Given>({
     probeHasEffects: true,
     async probe(host, args) {
       const statements = substituteArgs(args, literal)
-      if (!statements.every((one) => readsOnly(one, dialect))) return { read: undefined }
-      const answer = await withRedactedErrors(args, () => read(host, args, statements))
-      return isUnavailable(answer) ? answer : { read: answer }
+      if (!statements.every((one) => isReadOnly(one, dialect))) return { read: undefined }
+      const result = await withRedactedErrors(args, () => read(host, args, statements))
+      return isUnavailable(result) ? result : { read: result }
     },
     diff({ query }, state) {
       const title = `run ${query.map(shown).join('; ')}`
@@ -90,7 +90,7 @@ export function defineQueryModule<A extends Given>({
 }
 
 /** Substitutes the arguments into the statements. @throws ModuleFailure if a value is missing */
-export function substituteArgs(given: Given, literal: (value: unknown) => string): string[] {
+export function substituteArgs(given: QueryArgs, literal: (value: unknown) => string): string[] {
   const { query, positional_args: positional, named_args: named } = given
   if (!positional?.length && !Object.keys(named ?? {}).length) return [...query]
   return query.map((statement) => {
@@ -108,7 +108,7 @@ export function substituteArgs(given: Given, literal: (value: unknown) => string
 }
 
 /** Words that may precede a parenthesis in a read-only statement: keywords, and functions without side effects. */
-const harmless = new Set(
+const readOnlyWords = new Set(
   (
     'in and or not on as from where when then else by values select exists any all some over filter using with distinct union intersect except lateral ' +
     'count sum min max avg coalesce nullif ifnull if concat concat_ws group_concat string_agg array_agg json_agg ' +
@@ -119,18 +119,20 @@ const harmless = new Set(
   ).split(' '),
 )
 
-const writing =
+const writeKeywords =
   /\b(?:into|insert|update|delete|merge|replace\s+into|create|drop|alter|truncate|call|do|set|lock|copy|grant|revoke|analyze)\b/i
 
 /**
  * Returns whether a statement is read-only, judging by its text, so that check mode can run it. Unknown functions are assumed
  * to have side effects.
  */
-export function readsOnly(statement: string, dialect: Dialect): boolean {
+export function isReadOnly(statement: string, dialect: Dialect): boolean {
   const plain = maskSql(statement, dialect)
   if (!/^[\s(]*(?:select|show|values|table|with|explain|describe|desc)\b/i.test(plain)) return false
-  if (writing.test(plain) || /;\s*\S/.test(plain)) return false
-  return [...plain.matchAll(/([\w.?]+)\s*\(/g)].every(([, name = '']) => harmless.has(name.toLowerCase()))
+  if (writeKeywords.test(plain) || /;\s*\S/.test(plain)) return false
+  return [...plain.matchAll(/([\w.?]+)\s*\(/g)].every(([, name = '']) =>
+    readOnlyWords.has(name.toLowerCase()),
+  )
 }
 
 /** Shortens a statement for the task summary. */

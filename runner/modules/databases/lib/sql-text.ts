@@ -1,7 +1,7 @@
 export type Dialect = 'mysql' | 'postgresql'
 
 /** Matches comments, strings and quoted names, except comments that begin with an exclamation mark, which MySQL executes. */
-const opaque: Readonly<Record<Dialect, RegExp>> = {
+const maskedPatterns: Readonly<Record<Dialect, RegExp>> = {
   mysql: /(?:--(?=\s)|#)[^\n]*|\/\*(?!M?!).*?\*\/|'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`[^`]*`/gs,
   postgresql:
     /--[^\n]*|\/\*(?:\/\*(?:(?!\*\/).)*\*\/|(?!\/\*).)*?\*\/|\bE'(?:[^'\\]|''|\\.)*'|'[^']*'|"[^"]*"|(?<![\w$])(\$(?:[a-z_]\w*)?\$).*?\1/gis,
@@ -9,4 +9,4 @@ const opaque: Readonly<Record<Dialect, RegExp>> = {
 
 /** Replaces comments with spaces and quoted text with `?`, preserving the length of the SQL. */
 export const maskSql = (sql: string, dialect: Dialect): string =>
-  sql.replace(opaque[dialect], (found) => (/^[-/#]/.test(found) ? ' ' : '?').repeat(found.length))
+  sql.replace(maskedPatterns[dialect], (found) => (/^[-/#]/.test(found) ? ' ' : '?').repeat(found.length))

@@ -25,7 +25,7 @@ export interface Manifest {
 }
 
 /** PATH_MAX on Linux. */
-const longestPath = 4096
+const maxPathLength = 4096
 /** The limit on archive members. For comparison, a Linux kernel release has 90,000. */
 const maxEntries = 1_000_000
 
@@ -37,10 +37,10 @@ export function checkNames({ entries }: Manifest): void {
     if (path.startsWith('/') || parts.includes('..') || /[\n\r\0]/.test(path))
       throw new ModuleFailure(`the archive has a path outside the destination: ${JSON.stringify(path)}`)
     for (let depth = 1; depth < parts.length; depth++) {
-      const above = parts.slice(0, depth).join('/')
-      if (links.has(above))
+      const ancestor = parts.slice(0, depth).join('/')
+      if (links.has(ancestor))
         throw new ModuleFailure(
-          `the archive would write through a link that it contains: ${JSON.stringify(above)}`,
+          `the archive would write through a link that it contains: ${JSON.stringify(ancestor)}`,
         )
     }
     if (kind === 'link') links.add(path)
@@ -48,7 +48,7 @@ export function checkNames({ entries }: Manifest): void {
 }
 
 /** Normalizes the path of an entry. */
-export const plainPath = (path: string) => path.replace(/^(\.\/+)+/, '').replace(/\/+$/, '')
+export const normalizePath = (path: string) => path.replace(/^(\.\/+)+/, '').replace(/\/+$/, '')
 
 /** Parses the output of GNU or busybox `tar -tv`. */
 export function readListing(lines: readonly string[]): Entry[] {
@@ -59,7 +59,7 @@ export function readListing(lines: readonly string[]): Entry[] {
     const [name = '', target = ''] = type === 'l' ? rest.split(' -> ') : rest.split(' link to ', 1)
     const kinds = { '-': 'file', d: 'directory', l: 'link' } as const
     const kind = kinds[type as '-'] ?? 'other'
-    const path = plainPath(name)
+    const path = normalizePath(name)
     return path === '' || path === '.' ? [] : [{ kind, path, raw: name, size: Number(size), target }]
   })
 }
@@ -78,7 +78,7 @@ export function readZipListing(lines: readonly string[]): Entry[] {
     if (!match) throw new ModuleFailure(`unzip printed ${JSON.stringify(line)}`)
     const [, size = '0', name = ''] = match
     const kind = name.endsWith('/') ? 'directory' : 'file'
-    return { kind, path: plainPath(name), raw: name, size: Number(size), target: '' }
+    return { kind, path: normalizePath(name), raw: name, size: Number(size), target: '' }
   })
 }
 
@@ -101,26 +101,26 @@ export async function readTar(source: Readable, isSelected: (raw: string) => boo
 async function readEntries(source: Readable, isSelected: (raw: string) => boolean): Promise<Manifest> {
   const hash = createHash('sha256')
   const entries: Entry[] = []
-  const reader = new Blocks(await unpacked(source))
-  let long: { path?: string; target?: string } = {}
+  const reader = new Blocks(await decompress(source))
+  let longNames: { path?: string; target?: string } = {}
   for (;;) {
     const head = await reader.take(block)
-    if (head === undefined && entries.length === 0) throw noTar()
+    if (head === undefined && entries.length === 0) throw notTarError()
     if (head === undefined || head.every((byte) => byte === 0)) break
     const { type, path, target, size } = readHeader(head)
     if (type === 'L' || type === 'K' || type === 'x') {
       const text = (await reader.content(size)).toString('utf8')
-      if (type === 'x') long = { ...long, ...readPax(text) }
-      else long = { ...long, [type === 'L' ? 'path' : 'target']: text.replace(/\0.*$/s, '') }
+      if (type === 'x') longNames = { ...longNames, ...readPax(text) }
+      else longNames = { ...longNames, [type === 'L' ? 'path' : 'target']: text.replace(/\0.*$/s, '') }
       continue
     }
     const kind = ({ 0: 'file', 2: 'link', 5: 'directory' } as const)[type as '0'] ?? 'other'
-    const raw = long.path ?? path
-    if (raw.length > longestPath)
-      throw new ModuleFailure(`the archive holds a name of more than ${longestPath} characters`)
+    const raw = longNames.path ?? path
+    if (raw.length > maxPathLength)
+      throw new ModuleFailure(`the archive holds a name of more than ${maxPathLength} characters`)
     if (entries.length >= maxEntries)
       throw new ModuleFailure(`the archive holds more than ${maxEntries} files`)
-    const clean = plainPath(raw)
+    const clean = normalizePath(raw)
     const counts = kind === 'file' && isSelected(raw)
     await reader.pass(size, counts ? (chunk) => hash.update(chunk) : () => undefined)
     if (type !== 'g' && clean !== '' && clean !== '.')
@@ -129,20 +129,20 @@ async function readEntries(source: Readable, isSelected: (raw: string) => boolea
         path: clean,
         raw,
         size: kind === 'file' ? size : 0,
-        target: long.target ?? target,
+        target: longNames.target ?? target,
       })
-    long = {}
+    longNames = {}
   }
   return { entries, sha256: hash.digest('hex') }
 }
 
 /** Returns the archive's bytes, decompressed if they are gzipped. */
-async function unpacked(source: Readable): Promise<AsyncIterable<Buffer>> {
+async function decompress(source: Readable): Promise<AsyncIterable<Buffer>> {
   const chunks = source[Symbol.asyncIterator]() as AsyncIterator<Buffer>
   let first: Buffer = Buffer.alloc(0)
   while (first.length < 2) {
     const { value, done } = await chunks.next()
-    if (done) throw first.length === 0 ? new ModuleFailure('the archive is empty') : noTar()
+    if (done) throw first.length === 0 ? new ModuleFailure('the archive is empty') : notTarError()
     first = Buffer.concat([first, value])
   }
   async function* all(): AsyncGenerator<Buffer> {
@@ -154,18 +154,20 @@ async function unpacked(source: Readable): Promise<AsyncIterable<Buffer>> {
   return pipeline(Readable.from(all(), { objectMode: false }), createGunzip(), () => undefined)
 }
 
-const noTar = () =>
+const notTarError = () =>
   new ModuleFailure('not a tar archive, plain or gzipped', {}, 'for other formats, set `creates`')
 
 function readHeader(head: Buffer) {
   const field = (from: number, to: number) => head.toString('utf8', from, to).replace(/\0.*$/s, '')
   const sum = Number.parseInt(field(148, 156).trim(), 8)
-  const real = head.reduce((total, byte, at) => total + (at >= 148 && at < 156 ? 32 : byte), 0)
-  if (sum !== real) throw noTar()
+  const actualChecksum = head.reduce((total, byte, at) => total + (at >= 148 && at < 156 ? 32 : byte), 0)
+  if (sum !== actualChecksum) throw notTarError()
   const prefix = field(257, 262) === 'ustar' && head[262] === 0 ? field(345, 500) : ''
   const type = head[156] === 0 ? '0' : String.fromCharCode(head[156]!)
-  const wide = (head[124]! & 0x80) !== 0
-  const size = wide ? Number(head.readBigUInt64BE(128)) : Number.parseInt(field(124, 136).trim() || '0', 8)
+  const isBase256 = (head[124]! & 0x80) !== 0
+  const size = isBase256
+    ? Number(head.readBigUInt64BE(128))
+    : Number.parseInt(field(124, 136).trim() || '0', 8)
   return {
     type,
     path: prefix === '' ? field(0, 100) : `${prefix}/${field(0, 100)}`,

@@ -1,5 +1,5 @@
 import { matchesGlob } from '../../../glob.js'
-import { type Entry, type Manifest, plainPath } from './manifest.js'
+import { type Entry, type Manifest, normalizePath } from './manifest.js'
 
 /** The archive entries to extract, and the number of leading path components to strip. */
 export interface Selection {
@@ -9,26 +9,26 @@ export interface Selection {
 }
 
 /** The tar options that are safe to pass on: they do not change names or locations, and run no programs. */
-const plainOptions =
+const passthroughOptions =
   /^(-[pmo]|--(no-)?same-(owner|permissions)|--preserve-permissions|--numeric-owner|--touch|--(no-)?(xattrs|acls|selinux)|--warning=[a-z-]+)$/
 
 const stripOption = /^--strip(?:-components)?=(\d{1,3})$/
 
-const withValue = /^--(?:strip(?:-components)?|exclude|add-file)$/
+const optionWithValue = /^--(?:strip(?:-components)?|exclude|add-file)$/
 
 /** Splits `extra_opts` into member filters, options for tar, and unsupported options. */
 export function readOptions(words: readonly string[]): Selection & { passed: string[]; unknown: string[] } {
   const found = { strip: 0, include: [] as string[], exclude: [] as string[] }
   const [passed, unknown] = [[] as string[], [] as string[]]
   for (let at = 0; at < words.length; at++) {
-    const word = withValue.test(words[at]!) ? `${words[at]}=${words[++at] ?? ''}` : words[at]!
+    const word = optionWithValue.test(words[at]!) ? `${words[at]}=${words[++at] ?? ''}` : words[at]!
     const [, strip] = stripOption.exec(word) ?? []
     const [, excluded] = /^--exclude=(.+)$/.exec(word) ?? []
     const [, member] = /^(?:--add-file=|(?!-))(.+)$/.exec(word) ?? []
     if (strip !== undefined) found.strip = Number(strip)
     else if (excluded !== undefined) found.exclude.push(excluded)
     else if (member !== undefined) found.include.push(member)
-    else if (plainOptions.test(word)) passed.push(word)
+    else if (passthroughOptions.test(word)) passed.push(word)
     // --wildcards is ignored, because names are always treated as patterns.
     else if (word !== '--wildcards') unknown.push(word)
   }
@@ -36,22 +36,22 @@ export function readOptions(words: readonly string[]): Selection & { passed: str
 }
 
 /** Applies `--strip-components` to a name. As in tar, the `.` of `./a` is a component. */
-const stripped = (raw: string, strip: number): string =>
-  plainPath(raw.replace(/\/+$/, '').split(/\/+/).slice(strip).join('/'))
+const stripComponents = (raw: string, strip: number): string =>
+  normalizePath(raw.replace(/\/+$/, '').split(/\/+/).slice(strip).join('/'))
 
 /**
  * Returns whether an entry is selected. As in tar, a pattern that matches a directory also matches its content.
  * @param raw the entry's name in the archive
  */
 export function isSelected(raw: string, { include, exclude, strip }: Selection): boolean {
-  if (stripped(raw, strip) === '') return false
-  const parts = plainPath(raw).split('/')
-  const above = parts.map((_, at) => parts.slice(0, at + 1).join('/'))
+  if (stripComponents(raw, strip) === '') return false
+  const parts = normalizePath(raw).split('/')
+  const prefixes = parts.map((_, at) => parts.slice(0, at + 1).join('/'))
   // Unlike include patterns, exclude patterns are not anchored: `*.md` matches in every directory.
-  const tails = above.flatMap((name) => name.split('/').map((_, at, all) => all.slice(at).join('/')))
-  const some = (patterns: readonly string[], names: readonly string[]) =>
-    patterns.some((pattern) => names.some((name) => matchesGlob(plainPath(pattern), name)))
-  return (include.length === 0 || some(include, above)) && !some(exclude, tails)
+  const suffixes = prefixes.flatMap((name) => name.split('/').map((_, at, all) => all.slice(at).join('/')))
+  const matchesAny = (patterns: readonly string[], names: readonly string[]) =>
+    patterns.some((pattern) => names.some((name) => matchesGlob(normalizePath(pattern), name)))
+  return (include.length === 0 || matchesAny(include, prefixes)) && !matchesAny(exclude, suffixes)
 }
 
 /** Returns the manifest of the selected entries, with their paths after extraction. */
@@ -59,9 +59,9 @@ export function selectEntries(manifest: Manifest, selection: Selection): Manifes
   const { strip } = selection
   const entries = manifest.entries
     .filter(({ raw }) => isSelected(raw, selection))
-    .map((entry): Entry => ({ ...entry, path: stripped(entry.raw, strip) }))
+    .map((entry): Entry => ({ ...entry, path: stripComponents(entry.raw, strip) }))
   const namesTop = manifest.entries.some(
-    ({ kind, raw }) => raw.startsWith('./') || (kind === 'directory' && stripped(raw, strip) === ''),
+    ({ kind, raw }) => raw.startsWith('./') || (kind === 'directory' && stripComponents(raw, strip) === ''),
   )
   return { ...manifest, entries, namesTop }
 }

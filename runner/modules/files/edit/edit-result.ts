@@ -1,20 +1,20 @@
 import type { ResultFields } from '../../kit/module.js'
 import { attributesAfter, attributesOf, type WantedAttributes } from '../lib/attributes.js'
 import { newMode } from '../lib/mode.js'
-import type { FileAnswer } from '../lib/probe.js'
+import type { FileProbeResult } from '../lib/probe.js'
 
 /**
  * Returns the `msg` of Ansible's editing modules, which describes text and attribute changes, or '' if nothing changes.
  * @param done the text change, such as `line added`, or '' if the text is unchanged
  */
-export function editMessage(args: WantedAttributes, { file }: FileAnswer, done: string): string {
+export function editMessage(args: WantedAttributes, { file }: FileProbeResult, done: string): string {
   const isNew = file.kind === 'absent'
   const state = isNew ? { ...file, kind: 'file' as const, mode: newMode(false) } : file
   const { phrases } = attributesAfter(attributesOf(args), state)
   // The ownership of a new file is unknown until it exists.
-  const isOther = isNew ? phrases.some((phrase) => phrase.startsWith('mode')) : phrases.length > 0
+  const attributesDiffer = isNew ? phrases.some((phrase) => phrase.startsWith('mode')) : phrases.length > 0
   const changes =
-    done === '' && isNew ? [] : [done, isOther ? 'ownership, perms or SE linux context changed' : '']
+    done === '' && isNew ? [] : [done, attributesDiffer ? 'ownership, perms or SE linux context changed' : '']
   return changes.filter((text) => text !== '').join(' and ')
 }
 

@@ -7,7 +7,7 @@ import { attributes, bool, path, text } from '../../kit/schema.js'
 import { attributesOf, onlyMode, type WantedAttributes } from '../lib/attributes.js'
 import { contentOf } from '../lib/content.js'
 import { type FileChanges, planFile } from '../lib/plan.js'
-import { editBytes, editQuestion, type FileAnswer, probeFile } from '../lib/probe.js'
+import { editRequest, type FileProbeResult, maxEditBytes, probeFile } from '../lib/probe.js'
 import { needsPolicyContext } from '../lib/selinux-context.js'
 import { decodeText } from '../lib/text-bytes.js'
 import { validateArg, validatorOf } from '../lib/validate.js'
@@ -83,44 +83,44 @@ export const editedPath = (args: TextArgs) => (args.path ?? args.dest ?? args.na
 /**
  * Fetches the file's state and content in one round trip and computes the SHA-256 locally. Follows symlinks, as Ansible does.
  */
-export async function probeEdit(host: ProbeHost, args: TextArgs): Promise<FileAnswer> {
-  const answer = await probeFile(host, editQuestion(editedPath(args), needsPolicyContext(args)))
-  if (answer.content === undefined) return answer
-  const sha256 = createHash('sha256').update(answer.content).digest('hex')
-  return { ...answer, file: { ...answer.file, sha256 } }
+export async function probeEdit(host: ProbeHost, args: TextArgs): Promise<FileProbeResult> {
+  const probed = await probeFile(host, editRequest(editedPath(args), needsPolicyContext(args)))
+  if (probed.content === undefined) return probed
+  const sha256 = createHash('sha256').update(probed.content).digest('hex')
+  return { ...probed, file: { ...probed.file, sha256 } }
 }
 
 /** Returns the lines of the probed file, or none if it is absent. @throws ModuleFailure if it cannot be edited */
-export function linesOfAnswer(answer: FileAnswer): Lines {
-  return splitLines(textOfAnswer(answer))
+export function probedLines(probed: FileProbeResult): Lines {
+  return splitLines(probedText(probed))
 }
 
 /** Returns the text of the probed file, or '' if it is absent. @throws ModuleFailure if it cannot be edited */
-export function textOfAnswer({ file, content, path }: FileAnswer): string {
+export function probedText({ file, content, path }: FileProbeResult): string {
   if (file.kind === 'absent' || file.size === 0) return ''
   if (file.kind !== 'file') throw new ModuleFailure(`${path} is a ${file.kind}, not a file`)
   if (content === undefined)
-    throw new ModuleFailure(`${path} has ${file.size} bytes: the limit is ${editBytes}`)
+    throw new ModuleFailure(`${path} has ${file.size} bytes: the limit is ${maxEditBytes}`)
   return decodeText(content)
 }
 
 /** Plans writing the edited lines. If no line differs, only the attributes can change. */
 export function planEdit(
   args: TextArgs,
-  answer: FileAnswer,
+  probed: FileProbeResult,
   before: Lines,
   after: readonly string[],
 ): Change<FileChanges> | undefined {
-  const untouched =
+  const isUnchanged =
     after.length === before.lines.length && after.every((line, at) => line === before.lines[at])
-  if (answer.file.kind === 'absent' && untouched) return undefined
-  return planText(args, answer, untouched ? (answer.content ?? Buffer.alloc(0)) : joinLines(before, after))
+  if (probed.file.kind === 'absent' && isUnchanged) return undefined
+  return planText(args, probed, isUnchanged ? (probed.content ?? Buffer.alloc(0)) : joinLines(before, after))
 }
 
 /** Plans replacing the probed file's content with `body`. */
 export function planText(
   args: TextArgs,
-  answer: FileAnswer,
+  probed: FileProbeResult,
   body: string | Buffer,
 ): Change<FileChanges> | undefined {
   const { backup } = args
@@ -136,14 +136,14 @@ export function planText(
       edited: true,
       parents: args.create ?? false,
     },
-    answer,
+    probed,
   )
 }
 
 /** Returns the change for a missing file without `create`. An earlier task may still create the file. */
-export function missingFile(path: string, doing: string): Change<FileChanges> {
+export function missingFile(path: string, action: string): Change<FileChanges> {
   return {
-    summary: [doing],
+    summary: [action],
     requires: [`file:${path}`],
     data: { kind: 'attributes', path, set: onlyMode('0644'), follow: true },
   }
@@ -155,7 +155,11 @@ export function failMissing(path: string): never {
 }
 
 /** Returns the index at which to insert new lines, or undefined for the end of the file. */
-export function placeFor(args: EditArgs, lines: readonly string[], firstMatch = false): number | undefined {
+export function insertionIndex(
+  args: EditArgs,
+  lines: readonly string[],
+  firstMatch = false,
+): number | undefined {
   const { insertafter, insertbefore } = args
   if (insertbefore === 'BOF' || insertafter === 'BOF') return 0
   const source = insertafter ?? insertbefore

@@ -15,7 +15,7 @@ const unicode: ReadonlyMap<string, Encoder> = new Map<string, Encoder>([
   ['utf16be', (text) => utf16(text).swap16()],
 ])
 
-const bare = (encoding: string): string => encoding.toLowerCase().replace(/[-_]/g, '')
+const normalizeName = (encoding: string): string => encoding.toLowerCase().replace(/[-_]/g, '')
 
 /** Converts a Python encoding name to a `TextDecoder` label. */
 const labelOf = (encoding: string): string =>
@@ -41,9 +41,10 @@ export function isDecodable(encoding: string): boolean {
 function charactersOf(encoding: string): string | undefined {
   const bytes = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte))
   // `TextDecoder` would treat ASCII and Latin-1 as windows-1252.
-  if (/^(?:us)?ascii$/.test(bare(encoding))) return bytes.toString('latin1', 0, 128)
-  if (/^(?:latin1|iso88591)$/.test(bare(encoding))) return bytes.toString('latin1')
-  if (!/^(?:windows125\d|cp125\d|cp866|iso8859\d+|latin\d|koi8[ru])$/.test(bare(encoding))) return undefined
+  if (/^(?:us)?ascii$/.test(normalizeName(encoding))) return bytes.toString('latin1', 0, 128)
+  if (/^(?:latin1|iso88591)$/.test(normalizeName(encoding))) return bytes.toString('latin1')
+  if (!/^(?:windows125\d|cp125\d|cp866|iso8859\d+|latin\d|koi8[ru])$/.test(normalizeName(encoding)))
+    return undefined
   try {
     return new TextDecoder(labelOf(encoding)).decode(bytes, { stream: true })
   } catch {
@@ -53,7 +54,7 @@ function charactersOf(encoding: string): string | undefined {
 
 export const encodingArg = name
   .refine(
-    (v) => unicode.has(bare(v)) || charactersOf(v) !== undefined,
+    (v) => unicode.has(normalizeName(v)) || charactersOf(v) !== undefined,
     'is not UTF-8, UTF-16 or a known encoding of single bytes',
   )
   .default('utf-8')
@@ -61,7 +62,7 @@ export const encodingArg = name
 
 /** @throws ModuleFailure if the encoding cannot represent a character */
 export function encodeAs(text: string, encoding: string): Buffer {
-  const encoder = unicode.get(bare(encoding))
+  const encoder = unicode.get(normalizeName(encoding))
   if (encoder) return encoder(text)
   const characters = charactersOf(encoding) ?? ''
   return Buffer.from(

@@ -4,18 +4,18 @@ import { cryptText, randomSalt, shaCrypt } from '../../../expression/jinja/libra
 /** Computes the MD5 hash of crypt(3) or Apache's variant, which differ only in their prefix. */
 function md5Crypt(mark: '1' | 'apr1', password: string, salt: string): string {
   const key = Buffer.from(password)
-  const own = Buffer.from(salt)
+  const saltBytes = Buffer.from(salt)
   const md5 = (...parts: readonly Uint8Array[]) => createHash('md5').update(Buffer.concat(parts)).digest()
-  const second = md5(key, own, key)
+  const second = md5(key, saltBytes, key)
   const stretched = Buffer.concat(Array.from({ length: Math.ceil(key.length / 16) }, () => second))
   const bits: Buffer[] = []
   for (let left = key.length; left > 0; left >>= 1) bits.push(left & 1 ? Buffer.alloc(1) : key.subarray(0, 1))
-  let digest = md5(key, Buffer.from(`$${mark}$`), own, stretched.subarray(0, key.length), ...bits)
+  let digest = md5(key, Buffer.from(`$${mark}$`), saltBytes, stretched.subarray(0, key.length), ...bits)
   for (let round = 0; round < 1000; round++) {
     const isOdd = round % 2 === 1
     digest = md5(
       isOdd ? key : digest,
-      ...(round % 3 ? [own] : []),
+      ...(round % 3 ? [saltBytes] : []),
       ...(round % 7 ? [key] : []),
       isOdd ? digest : key,
     )

@@ -27,7 +27,7 @@ export function editIni(spec: IniSpec, before: readonly string[]): readonly stri
   const stop = next < 0 ? lines.length : next
   if (option === undefined) return state === 'absent' ? lines.toSpliced(start, stop - start) : lines
   const body = lines.slice(first, stop)
-  const after = state === 'absent' ? without(spec, option, body) : withOption(spec, option, body)
+  const after = state === 'absent' ? withoutOption(spec, option, body) : withOption(spec, option, body)
   return [...lines.slice(0, first), ...after, ...lines.slice(stop)]
 }
 
@@ -39,8 +39,8 @@ function settingOf(line: string, option: string): string | null | undefined {
   return at < 0 ? null : line.slice(at + 1).trim()
 }
 
-const commented = (line: string) => /^\s*[#;]/.test(line)
-const bare = (line: string) => line.replace(/^\s*[#;]\s*/, '')
+const isComment = (line: string) => /^\s*[#;]/.test(line)
+const uncomment = (line: string) => line.replace(/^\s*[#;]\s*/, '')
 
 function lineOf({ no_extra_spaces }: IniSpec, option: string, value: string | null): string {
   return value === null ? option : `${option}${no_extra_spaces ? '=' : ' = '}${value}`
@@ -52,9 +52,9 @@ function newLines(spec: IniSpec): string[] {
   return (values.length > 0 ? values : [null]).map((value) => lineOf(spec, option, value))
 }
 
-function without({ exclusive, values }: IniSpec, option: string, body: readonly string[]): string[] {
+function withoutOption({ exclusive, values }: IniSpec, option: string, body: readonly string[]): string[] {
   return body.filter((line) => {
-    const value = commented(line) ? undefined : settingOf(line, option)
+    const value = isComment(line) ? undefined : settingOf(line, option)
     return value === undefined || !(exclusive || values.length === 0 || values.includes(value ?? ''))
   })
 }
@@ -66,7 +66,7 @@ function without({ exclusive, values }: IniSpec, option: string, body: readonly 
 function withOption(spec: IniSpec, option: string, body: readonly string[]): string[] {
   const hasValues = spec.values.length > 0
   const missing = new Set<string | null>(hasValues ? spec.values : [null])
-  const valueIn = (line: string) => settingOf(spec.modify_inactive_option ? bare(line) : line, option)
+  const valueIn = (line: string) => settingOf(spec.modify_inactive_option ? uncomment(line) : line, option)
   const isKept = body.map((line) => {
     const value = valueIn(line)
     return value !== undefined && missing.delete(hasValues ? (value ?? '') : null)
@@ -75,12 +75,12 @@ function withOption(spec: IniSpec, option: string, body: readonly string[]): str
   const lines = body.flatMap((line, at) => {
     const value = valueIn(line)
     if (isKept[at])
-      return spec.ignore_spaces && !commented(line) && hasValues
+      return spec.ignore_spaces && !isComment(line) && hasValues
         ? [line]
         : [lineOf(spec, option, hasValues ? (value ?? '') : null)]
     if (value === undefined || !spec.exclusive || spec.allow_no_value) return [line]
     return unused.splice(0, 1).map((next) => lineOf(spec, option, next))
   })
-  const end = lines.findLastIndex((line) => line.trim() !== '' && !commented(line)) + 1
+  const end = lines.findLastIndex((line) => line.trim() !== '' && !isComment(line)) + 1
   return lines.toSpliced(end, 0, ...unused.map((value) => lineOf(spec, option, value)))
 }

@@ -29,11 +29,11 @@ export function joinLines(before: Lines, after: readonly string[]): string {
 
 /** Maps each new line to its old index, if any. Matches the common prefix and suffix first, then the rest in order. */
 function originsOf(before: readonly string[], after: readonly string[]): (number | undefined)[] {
-  const most = Math.min(before.length, after.length)
+  const maxCommon = Math.min(before.length, after.length)
   let head = 0
-  while (head < most && before[head] === after[head]) head++
+  while (head < maxCommon && before[head] === after[head]) head++
   let tail = 0
-  while (tail < most - head && before.at(-1 - tail) === after.at(-1 - tail)) tail++
+  while (tail < maxCommon - head && before.at(-1 - tail) === after.at(-1 - tail)) tail++
   const end = before.length - tail
   let next = head
   return after.map((line, at) => {

@@ -5,7 +5,7 @@ import { applyFile } from '../lib/apply.js'
 import type { WantedAttributes } from '../lib/attributes.js'
 import { expandHome, findPath, printState } from '../lib/fragments.js'
 import type { FileChanges } from '../lib/plan.js'
-import type { FileAnswer } from '../lib/probe.js'
+import type { FileProbeResult } from '../lib/probe.js'
 import { type Reader, readState } from '../lib/state.js'
 import { planText } from './edit.js'
 
@@ -21,7 +21,7 @@ export const printText = `${expandHome}${findPath}${printState}fs_text() {
 `
 
 /** Parses the output of `fs_text` for one path. */
-export function readText(reader: Reader, path: string): FileAnswer {
+export function readText(reader: Reader, path: string): FileProbeResult {
   const file = readState(reader)
   return { path, file, ...(file.kind === 'file' ? { content: reader.take(file.size) } : {}) }
 }
@@ -29,10 +29,10 @@ export function readText(reader: Reader, path: string): FileAnswer {
 /** @param body the new content, or undefined to remove the file */
 export function planTextFile(
   attributes: WantedAttributes,
-  answer: FileAnswer,
+  probed: FileProbeResult,
   body: string | Buffer | undefined,
 ): Change<TextFileChanges> | undefined {
-  const { path, file, content } = answer
+  const { path, file, content } = probed
   if (body === undefined) {
     if (file.kind === 'absent') return undefined
     const before = content?.toString('utf8') ?? ''
@@ -42,7 +42,7 @@ export function planTextFile(
       data: { remove: path },
     }
   }
-  const change = planText({ backup: false, ...attributes }, answer, body)
+  const change = planText({ backup: false, ...attributes }, probed, body)
   return change && { ...change, data: { file: change.data } }
 }
 

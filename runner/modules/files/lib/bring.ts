@@ -19,9 +19,9 @@ export interface FetchSpec {
   readonly size: number
 }
 
-const pieceBytes = 1024 * 1024
+const chunkBytes = 1024 * 1024
 /** The number of concurrent chunk requests: enough to keep a high-latency link busy while buffering only a few MiB. */
-const piecesAhead = 4
+const prefetchChunks = 4
 
 const script = shellScript(
   'read-piece',
@@ -44,7 +44,7 @@ export async function sumOf(target: string): Promise<string | undefined> {
 }
 
 /** Creates the target's parent directories one at a time, to detect a symlink that escapes `root` before writing through it. */
-export async function safeFolder(root: string, target: string): Promise<void> {
+export async function makeSafeDirectory(root: string, target: string): Promise<void> {
   makeDirectory(root, 0o777)
   const real = await realpath(root)
   let folder = root
@@ -63,35 +63,35 @@ export async function safeFolder(root: string, target: string): Promise<void> {
 }
 
 /** Yields the content of a file on the host in order. @throws ModuleFailure if it cannot be read */
-async function* piecesOf(host: ApplyHost, src: string, bytes: number): AsyncGenerator<Buffer> {
-  const count = Math.ceil(bytes / pieceBytes)
-  const coming: Promise<Buffer>[] = []
-  const ask = (piece: number): void => {
-    const values = { path: src, piece: `${piece}`, size: `${pieceBytes}` }
-    const answer = mustRun(host, script(values), `read ${src}`).then(({ stdout }) => stdout)
+async function* readChunks(host: ApplyHost, src: string, bytes: number): AsyncGenerator<Buffer> {
+  const count = Math.ceil(bytes / chunkBytes)
+  const pending: Promise<Buffer>[] = []
+  const requestChunk = (chunkIndex: number): void => {
+    const values = { path: src, piece: `${chunkIndex}`, size: `${chunkBytes}` }
+    const chunk = mustRun(host, script(values), `read ${src}`).then(({ stdout }) => stdout)
     // Avoid an unhandled rejection. The error is thrown when this chunk is awaited, unless an earlier chunk fails first.
-    answer.catch(() => undefined)
-    coming.push(answer)
+    chunk.catch(() => undefined)
+    pending.push(chunk)
   }
-  for (let piece = 0; piece < count + piecesAhead; piece++) {
-    if (piece < count) ask(piece)
-    if (piece >= piecesAhead - 1 && coming.length > 0) yield await coming.shift()!
+  for (let piece = 0; piece < count + prefetchChunks; piece++) {
+    if (piece < count) requestChunk(piece)
+    if (piece >= prefetchChunks - 1 && pending.length > 0) yield await pending.shift()!
   }
-  await Promise.allSettled(coming)
+  await Promise.allSettled(pending)
 }
 
 /** Downloads a file into a temporary file, verifies it and renames it into place. */
-export async function bring(
+export async function fetchFile(
   host: ApplyHost,
   src: string,
   { target, root, sha256, size }: FetchSpec,
 ): Promise<void> {
-  await safeFolder(root, target)
+  await makeSafeDirectory(root, target)
   const temp = join(dirname(target), `.tsplay.${randomBytes(9).toString('hex')}`)
   const file = await open(temp, 'wx', 0o600)
   try {
     const hash = createHash('sha256')
-    for await (const bytes of piecesOf(host, src, size)) {
+    for await (const bytes of readChunks(host, src, size)) {
       hash.update(bytes)
       await file.writeFile(bytes)
     }

@@ -56,5 +56,7 @@ export function textOf(bytes: Buffer): string | undefined {
 export const decryptArg = bool.default(true).describe('Decrypt files of the controller that are in a vault.')
 
 /** Returns a controller that decrypts vault files only if `decrypt` is set. */
-export const decrypting = (controller: Controller, { decrypt }: { readonly decrypt: boolean }): Controller =>
-  decrypt ? controller : { ...controller, ...controller.encrypted }
+export const withDecryption = (
+  controller: Controller,
+  { decrypt }: { readonly decrypt: boolean },
+): Controller => (decrypt ? controller : { ...controller, ...controller.encrypted })

@@ -18,7 +18,7 @@ const createDownloads = (): Map<string, Promise<Content>> => new Map()
  * Downloads a file on the controller. Identical requests are cached for the run and shared by all hosts.
  * @throws ModuleFailure on an HTTP or system error, or on a checksum mismatch
  */
-export function downloadHere(spec: Download, store = new RunStore()): Promise<Content> {
+export function downloadLocally(spec: Download, store = new RunStore()): Promise<Content> {
   const fetched = store.get(createDownloads)
   const { url, sha256, sum, headers, user } = spec
   const headerPairs = Object.entries(headers).map(([name, value]) => [name, reveal(value)])
@@ -34,29 +34,29 @@ export function downloadHere(spec: Download, store = new RunStore()): Promise<Co
 async function request(spec: Download, folder: string): Promise<Content> {
   const path = join(folder, randomUUID())
   const hash = createHash('sha256')
-  const own = createHash(spec.sum?.algorithm ?? 'sha256')
+  const checksumHash = createHash(spec.sum?.algorithm ?? 'sha256')
   let size = 0
-  const idle = idleLimit(spec)
+  const idleTimer = createIdleTimer(spec)
   const count = new Transform({
     transform(chunk: Buffer, _encoding, done) {
-      idle.refresh()
+      idleTimer.refresh()
       hash.update(chunk)
-      own.update(chunk)
+      checksumHash.update(chunk)
       size += chunk.length
       done(null, chunk)
     },
   })
   try {
-    const body = await bodyOf(spec, idle.signal)
+    const body = await bodyOf(spec, idleTimer.signal)
     await pipeline(body, count, createWriteStream(path, { flags: 'wx', mode: 0o600 }))
   } catch (error) {
     rmSync(path, { force: true })
-    throw failure(spec, idle.signal.aborted ? idle.signal.reason : error)
+    throw failure(spec, idleTimer.signal.aborted ? idleTimer.signal.reason : error)
   } finally {
-    idle.end()
+    idleTimer.end()
   }
   const sha256 = hash.digest('hex')
-  checkSum(spec, { algorithm: spec.sum?.algorithm ?? 'sha256', hex: own.digest('hex') })
+  checkSum(spec, { algorithm: spec.sum?.algorithm ?? 'sha256', hex: checksumHash.digest('hex') })
   return { size, sha256, secret: false, stream: () => createReadStream(path) }
 }
 
@@ -67,7 +67,7 @@ function checkSum({ url, sha256, sum }: Download, { algorithm, hex }: Checksum):
 }
 
 /** Creates an abort signal that fires after `timeout` seconds without data. */
-function idleLimit({ timeout }: Download) {
+function createIdleTimer({ timeout }: Download) {
   const stop = new AbortController()
   const timer = setTimeout(() => stop.abort(new Error(`no data for ${timeout} s`)), timeout * 1000)
   return { signal: stop.signal, refresh: () => timer.refresh(), end: () => clearTimeout(timer) }
@@ -76,9 +76,9 @@ function idleLimit({ timeout }: Download) {
 async function bodyOf({ url, headers, user }: Download, signal: AbortSignal): Promise<Readable> {
   const sent = new Headers(Object.entries(headers).map(([name, value]) => [name, reveal(value)]))
   for (const line of basicAuth(user)) sent.set('authorization', line.slice(line.indexOf(' ') + 1))
-  const answer = await fetch(url, { headers: sent, signal })
-  if (!answer.ok) throw new Error(`${answer.status} ${answer.statusText}`.trim())
-  return answer.body ? Readable.fromWeb(answer.body as never) : Readable.from([])
+  const response = await fetch(url, { headers: sent, signal })
+  if (!response.ok) throw new Error(`${response.status} ${response.statusText}`.trim())
+  return response.body ? Readable.fromWeb(response.body as never) : Readable.from([])
 }
 
 function failure({ url }: Download, error: unknown): ModuleFailure {

@@ -73,9 +73,9 @@ export function webOptions({
     ...certificates.flatMap(([, option, value]) => (value === undefined ? [] : [`--${option}=${value}`])),
     ...(validateCerts ? [] : ['--no-check-certificate']),
   ]
-  const vouched = (sha256 !== '' || sum !== undefined) && lines.length === 0 && user === undefined
+  const checksumSuffices = (sha256 !== '' || sum !== undefined) && lines.length === 0 && user === undefined
   return {
-    verify: validateCerts && url.startsWith('https:') && !vouched ? 'yes' : 'no',
+    verify: validateCerts && url.startsWith('https:') && !checksumSuffices ? 'yes' : 'no',
     use_proxy: useProxy ? 'yes' : 'no',
     curl_config: hide(validateCerts ? config : `${config}insecure\n`),
     wget_options: joinWords(words),
@@ -112,4 +112,4 @@ export function checkUnredirected(
 }
 
 /** Redacts the credentials in a URL for messages and results. */
-export const shownUrl = (url: string): string => url.replace(/:\/\/[^/]*@/, '://***@')
+export const redactUrl = (url: string): string => url.replace(/:\/\/[^/]*@/, '://***@')

@@ -18,11 +18,11 @@ export function flagsOf(kind: FileKind | 'other', bits: number): Readonly<Record
 
 /** Returns the nine permission flags, from `rusr` to `xoth`. */
 function permissions(bits: number): Readonly<Record<string, boolean>> {
-  const who = ['usr', 'grp', 'oth'].map((name, at) => [name, 6 - 3 * at] as const)
-  const what = [...'rwx'].map((name, at) => [name, 4 >> at] as const)
+  const classShifts = ['usr', 'grp', 'oth'].map((name, at) => [name, 6 - 3 * at] as const)
+  const permissionBits = [...'rwx'].map((name, at) => [name, 4 >> at] as const)
   return Object.fromEntries(
-    who.flatMap(([whose, shift]) =>
-      what.map(([can, bit]) => [`${can}${whose}`, ((bits >> shift) & bit) !== 0]),
+    classShifts.flatMap(([whose, shift]) =>
+      permissionBits.map(([can, bit]) => [`${can}${whose}`, ((bits >> shift) & bit) !== 0]),
     ),
   )
 }

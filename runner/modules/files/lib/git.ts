@@ -110,15 +110,17 @@ interface Target extends Required<Pick<GitChanges, 'kind' | 'commit'>> {
 /** Resolves `version` to a commit. A branch wins over a tag of the same name, and annotated tags are peeled. */
 export function targetOf(args: GitArgs, { refs, named }: GitState): Target {
   const { version } = args
-  const found = (ref: string) => refs?.get(`${ref}^{}`) ?? refs?.get(ref)
-  const head = found('HEAD')
+  const resolveRef = (ref: string) => refs?.get(`${ref}^{}`) ?? refs?.get(ref)
+  const head = resolveRef('HEAD')
   if (version === 'HEAD' && head) return { kind: 'head', commit: head }
-  const branch = found(`refs/heads/${version}`)
+  const branch = resolveRef(`refs/heads/${version}`)
   if (branch) return { kind: 'branch', commit: branch }
-  const tag = found(`refs/tags/${version}`)
+  const tag = resolveRef(`refs/tags/${version}`)
   if (tag) return { kind: 'tag', commit: tag }
   const ref = remoteRefOf(args)
-  const other = ['', 'refs/', 'refs/heads/', 'refs/tags/'].map((start) => found(start + ref)).find(Boolean)
+  const other = ['', 'refs/', 'refs/heads/', 'refs/tags/']
+    .map((start) => resolveRef(start + ref))
+    .find(Boolean)
   if (other) return { kind: 'commit', commit: other, isRef: true }
   if (/^[0-9a-f]{7,40}$/.test(version)) return { kind: 'commit', commit: named ?? version }
   throw new ModuleFailure(`the repository has no ${version}`)

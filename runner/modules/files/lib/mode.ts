@@ -22,27 +22,27 @@ type Who = keyof typeof shifts
 function applyClause(bits: number, clause: string, isDirectory: boolean): number {
   const [, whoText = '', rest = ''] = /^([ugoa]*)(.*)$/.exec(clause) ?? []
   const everyone: Who[] = ['u', 'g', 'o']
-  const named =
+  const classes =
     whoText === '' || whoText.includes('a') ? everyone : everyone.filter((w) => whoText.includes(w))
   // Without a `ugoa` prefix, chmod does not set the bits that the umask masks.
   const allowed = whoText === '' ? 0o7755 : 0o7777
   let result = bits
   for (const [, operator, permissions = ''] of rest.matchAll(/([-+=])([ugo]|[rwxXst]*)/g)) {
-    const given = maskOf(result, named, permissions, isDirectory) & allowed
+    const given = maskOf(result, classes, permissions, isDirectory) & allowed
     if (operator === '+') result |= given
     else if (operator === '-') result &= ~given
-    else result = (result & ~clearedBy(named, isDirectory)) | given
+    else result = (result & ~clearedBy(classes, isDirectory)) | given
   }
   return result
 }
 
-function maskOf(bits: number, named: readonly Who[], permissions: string, isDirectory: boolean): number {
+function maskOf(bits: number, classes: readonly Who[], permissions: string, isDirectory: boolean): number {
   const copied = (['u', 'g', 'o'] as const).find((who) => who === permissions)
   const letters = copied ? (bits >> shifts[copied]) & 7 : lettersToBits(permissions, bits, isDirectory)
   let mask = 0
-  for (const who of named) mask |= letters << shifts[who]
+  for (const who of classes) mask |= letters << shifts[who]
   if (permissions.includes('s'))
-    mask |= (named.includes('u') ? 0o4000 : 0) | (named.includes('g') ? 0o2000 : 0)
+    mask |= (classes.includes('u') ? 0o4000 : 0) | (classes.includes('g') ? 0o2000 : 0)
   if (permissions.includes('t')) mask |= 0o1000
   return mask
 }
@@ -56,11 +56,11 @@ function lettersToBits(permissions: string, bits: number, isDirectory: boolean):
   )
 }
 
-function clearedBy(named: readonly Who[], isDirectory: boolean): number {
+function clearedBy(classes: readonly Who[], isDirectory: boolean): number {
   let mask = 0
-  for (const who of named) mask |= 7 << shifts[who]
+  for (const who of classes) mask |= 7 << shifts[who]
   // With `=`, chmod clears the set-id bits of a file but preserves those of a directory.
-  if (!isDirectory) mask |= (named.includes('u') ? 0o4000 : 0) | (named.includes('g') ? 0o2000 : 0)
+  if (!isDirectory) mask |= (classes.includes('u') ? 0o4000 : 0) | (classes.includes('g') ? 0o2000 : 0)
   return mask
 }
 

@@ -1,23 +1,27 @@
 import type { PathState } from '../path/probe.js'
 import type { PathChanges } from './path-apply.js'
 import type { FileChanges } from './plan.js'
-import { type FileAnswer, parentOf } from './probe.js'
+import { type FileProbeResult, parentOf } from './probe.js'
 import type { FileState } from './state.js'
 
 /** Implements `Module.filesRead` for single-file modules. Returns undefined if other paths matter too, as for a symlink. */
-export function fileRead({ path, file, source }: FileAnswer | PathState): readonly string[] | undefined {
+export function pathsRead({
+  path,
+  file,
+  source,
+}: FileProbeResult | PathState): readonly string[] | undefined {
   return source === undefined && isPlain(file) && file.parent ? [path] : undefined
 }
 
 /** Implements `Module.filesWritten` for modules that write one file. */
-export function fileWritten(data: FileChanges): readonly string[] | undefined {
+export function filePathsWritten(data: FileChanges): readonly string[] | undefined {
   if (data.kind !== 'write') return undefined
   const { path, before, validate, finish } = data.spec
   return isPlain(before) && !validate && !finish ? entriesOf(path, before.parent) : undefined
 }
 
 /** Implements `Module.filesWritten` for the creation of a directory. */
-export function directoryWritten(data: PathChanges): readonly string[] | undefined {
+export function directoryPathsWritten(data: PathChanges): readonly string[] | undefined {
   return data.kind === 'directory' ? entriesOf(data.path, data.hasParent) : undefined
 }
 

@@ -3,7 +3,7 @@ import { mustRun } from '../../kit/outcome.js'
 import { yesNo } from '../../kit/script.js'
 import { applyFile } from './apply.js'
 import type { SetAttributes } from './attributes.js'
-import { makeDirectory, makeLink, removePath, setBelow, setTimes, touchPath } from './path-scripts.js'
+import { makeDirectory, makeLink, removePath, setRecursively, setTimes, touchPath } from './path-scripts.js'
 import { fileFields } from './result.js'
 import { Reader, readState } from './state.js'
 
@@ -83,11 +83,11 @@ export async function applyPath(host: ApplyHost, work: PathChanges): Promise<Res
     case 'directory':
       return stateAfter(host, path, makeDirectory({ path, ...work.set }), `create ${path}`)
     case 'below':
-      return stateAfter(host, path, setBelow(belowValues(work)), `set owner or mode below ${path}`)
+      return stateAfter(host, path, setRecursively(recursiveValues(work)), `set owner or mode below ${path}`)
   }
 }
 
-const belowValues = ({
+const recursiveValues = ({
   path,
   modes,
   owner,
@@ -107,8 +107,8 @@ async function stateAfter(
   host: ApplyHost,
   path: string,
   script: Parameters<typeof mustRun>[1],
-  doing: string,
+  action: string,
 ) {
-  const { stdout } = await mustRun(host, script, doing)
+  const { stdout } = await mustRun(host, script, action)
   return fileFields(path, readState(new Reader(stdout)))
 }

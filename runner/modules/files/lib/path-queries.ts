@@ -1,9 +1,9 @@
-import { type BatchedQuery, loadQuery, numbered, piecesOf } from '../../kit/batched-query.js'
+import { type BatchedQuery, buildBatchScript, loadQuery, splitBatchOutput } from '../../kit/batched-query.js'
 import { shellScript } from '../../kit/script.js'
 import { expandHome, findPath, printState } from './fragments.js'
 
 /** A shell program that inspects one path. Its two parts run after the shared functions of fragments.ts. */
-export interface PathLook {
+export interface PathProbe {
   readonly vars: readonly string[]
   /** Sets `$path` using only `vars`, and `$hash`, which is `no` if the SHA-256 is not needed. Must print nothing. */
   readonly place: string
@@ -15,7 +15,7 @@ export interface PathLook {
  * Batches many path queries into one script. It runs `stat` and `sha256sum` once for all existing paths, then prints each result
  * as an individual query would. Symlinks and large files are rare and are handled one at a time.
  */
-export function batchedLook(name: string, { vars, place, tell }: PathLook): BatchedQuery {
+export function batchedPathProbe(name: string, { vars, place, tell }: PathProbe): BatchedQuery {
   const script = shellScript(
     name,
     'probe',
@@ -83,8 +83,8 @@ exit 0`,
   )
   return {
     join(questions) {
-      const joined = numbered(script, questions)
-      const answers = (stdout: Buffer) => piecesOf(stdout, joined.mark, questions.length)
+      const joined = buildBatchScript(script, questions)
+      const answers = (stdout: Buffer) => splitBatchOutput(stdout, joined.mark, questions.length)
       return { script: joined.script, answers }
     },
   }

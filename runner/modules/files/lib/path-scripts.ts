@@ -1,6 +1,6 @@
 import { shellScript } from '../../kit/script.js'
 import { expandHome, findPath, printState, replacePath } from './fragments.js'
-import { batchedLook, type PathLook } from './path-queries.js'
+import { batchedPathProbe, type PathProbe } from './path-queries.js'
 import { keepContext, setContext } from './selinux-context.js'
 import { dropTempFiles } from './temp-files.js'
 
@@ -8,7 +8,7 @@ const files = `${expandHome}${findPath}${printState}`
 
 const vars = ['path', 'src', 'recurse', 'policy'] as const
 
-const pathLook: PathLook = {
+const pathProbe: PathProbe = {
   vars,
   place: `fs_policy=$policy
 fs_expand "$path"
@@ -37,32 +37,32 @@ if [ "$recurse" != no ] && [ "$recurse" != content ] && [ -d "$path" ]; then
 fi`,
 }
 
-const lookAtPath = shellScript(
+const probePathScript = shellScript(
   'probe-path',
   'probe',
   vars,
   `${files}
-${pathLook.place}
-${pathLook.tell}`,
+${pathProbe.place}
+${pathProbe.tell}`,
 )
 
-const batch = batchedLook('probe-paths', pathLook)
+const batch = batchedPathProbe('probe-paths', pathProbe)
 
 /**
  * Prints the state of a path, its link target and `src`, and the distinct modes and owners below the path. `src` is relative to
  * the link's directory. With `recurse` set to `content`, it reports only whether the directory is empty. With `links`, it also
  * follows the symlinks below the path.
  */
-export const probePath: typeof lookAtPath = (values) => ({ ...lookAtPath(values), batch })
+export const probePath: typeof probePathScript = (values) => ({ ...probePathScript(values), batch })
 
-const own = `own() {
+const setOwnership = `own() {
   if [ -n "$owner" ]; then chown -h -- "$owner" "$1" || exit 1; fi
   if [ -n "$group" ]; then chgrp -h -- "$group" "$1" || exit 1; fi
 }
 `
 
 /** `make DIRECTORY` creates a directory and its missing parents. As in Ansible, all of them get the owner, mode and context. */
-export const makeParents = `${own}make() {
+export const makeParents = `${setOwnership}make() {
   [ -d "\${1:-/}" ] && return 0
   make "\${1%/*}"
   # Check again, because a path such as DIR/.. exists as soon as DIR is created.
@@ -96,7 +96,7 @@ fs_state "$fs_path" yes no`,
  * Recursively sets the owner, group, mode and context. Symlinks keep their mode and are followed if `links` is `-L`. Each line
  * of `modes` has `d` or `f`, the old mode and the new mode, because chmod implementations disagree on symbolic modes.
  */
-export const setBelow = shellScript(
+export const setRecursively = shellScript(
   'set-below',
   'apply',
   ['path', 'modes', 'owner', 'group', 'label', 'links'],
@@ -138,7 +138,7 @@ export const touchPath = shellScript(
   'touch-path',
   'apply',
   ['path', 'mode', 'owner', 'group', 'label', 'times'],
-  `${files}${keepContext}${setContext}${own}
+  `${files}${keepContext}${setContext}${setOwnership}
 fs_expand "$path"
 path=$fs_path
 if [ -e "$path" ]; then
@@ -162,7 +162,7 @@ export const makeLink = shellScript(
   'make-link',
   'apply',
   ['path', 'src', 'kind', 'force', 'owner', 'group', 'label'],
-  `${files}${replacePath}${keepContext}${setContext}${dropTempFiles}${own}
+  `${files}${replacePath}${keepContext}${setContext}${dropTempFiles}${setOwnership}
 fs_temp=''
 trap 'fs_drop "$fs_temp"' EXIT
 trap 'exit 143' HUP INT TERM

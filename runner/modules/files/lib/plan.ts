@@ -3,7 +3,7 @@ import type { Change } from '../../kit/module.js'
 import { ModuleFailure } from '../../kit/module.js'
 import { attributesAfter, type WantedAttributes } from './attributes.js'
 import { textOf } from './content.js'
-import { type FileAnswer, parentOf, shownBytes } from './probe.js'
+import { type FileProbeResult, maxDiffBytes, parentOf } from './probe.js'
 import type { WriteSpec } from './write.js'
 
 /** The desired state of a file. */
@@ -35,8 +35,8 @@ export type FileChanges =
  * Plans the changes that give a file its desired content and attributes.
  * @throws ModuleFailure if the path is a directory or a special file
  */
-export function planFile(wanted: WantedFile, answer: FileAnswer): Change<FileChanges> | undefined {
-  const { file, path } = answer
+export function planFile(wanted: WantedFile, probed: FileProbeResult): Change<FileChanges> | undefined {
+  const { file, path } = probed
   if (file.kind === 'directory') throw new ModuleFailure(`${path} is a directory`)
   if (file.kind !== 'file' && file.kind !== 'link' && file.kind !== 'absent')
     throw new ModuleFailure(`${path} is a ${file.kind}, not a file`)
@@ -59,28 +59,28 @@ export function planFile(wanted: WantedFile, answer: FileAnswer): Change<FileCha
     ...base,
     summary: [`${verb} ${path}`, ...phrases],
     differences: [
-      contentDifference(wanted.content, answer),
+      contentDifference(wanted.content, probed),
       ...(phrases.length ? [attributeDifference(path, phrases)] : []),
     ],
     ...(file.parent || wanted.parents ? {} : { requires: [`file:${parentOf(path)}`] }),
-    data: { kind: 'write', spec: specOf(wanted, answer, set) },
+    data: { kind: 'write', spec: specOf(wanted, probed, set) },
   }
 }
 
-function specOf(wanted: WantedFile, answer: FileAnswer, attributes: WriteSpec['attributes']): WriteSpec {
+function specOf(wanted: WantedFile, probed: FileProbeResult, attributes: WriteSpec['attributes']): WriteSpec {
   const { content, backup = false, validate = '', finish = '' } = wanted
   const { follow = false, edited = false, parents = false } = wanted
-  const sure = edited && (answer.file.kind === 'file' || answer.file.kind === 'absent')
+  const isEdited = edited && (probed.file.kind === 'file' || probed.file.kind === 'absent')
   return {
     finish,
-    path: answer.path,
+    path: probed.path,
     content,
     attributes,
-    before: answer.file,
+    before: probed.file,
     backup,
     validate,
     follow,
-    edited: sure,
+    edited: isEdited,
     parents,
   }
 }
@@ -97,10 +97,11 @@ export function attributeDifference(path: string, phrases: readonly string[]): D
   return { subject: path, before: side(0), after: side(1) }
 }
 
-function contentDifference(content: WantedFile['content'], answer: FileAnswer): Difference {
-  const { file, path } = answer
-  const before = file.kind === 'absent' ? '' : answer.content && textOf(answer.content)
-  const after = 'bytes' in content && content.size <= shownBytes ? textOf(content.bytes as Buffer) : undefined
+function contentDifference(content: WantedFile['content'], probed: FileProbeResult): Difference {
+  const { file, path } = probed
+  const before = file.kind === 'absent' ? '' : probed.content && textOf(probed.content)
+  const after =
+    'bytes' in content && content.size <= maxDiffBytes ? textOf(content.bytes as Buffer) : undefined
   const hidden = 'secret' in content && content.secret
   if (before !== undefined && after !== undefined && !hidden) return { subject: path, before, after }
   const size = 'size' in content && content.size !== undefined ? `${content.size} bytes, ` : ''

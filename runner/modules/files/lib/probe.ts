@@ -1,17 +1,17 @@
 import type { ProbeHost } from '../../kit/module.js'
 import { shellScript, yesNo } from '../../kit/script.js'
 import { expandHome, findPath, printState } from './fragments.js'
-import { batchedLook, type PathLook } from './path-queries.js'
+import { batchedPathProbe, type PathProbe } from './path-queries.js'
 import { type FileState, Reader, readState } from './state.js'
 
 /** The maximum size of a file whose content is fetched for a diff. */
-export const shownBytes = 64 * 1024
+export const maxDiffBytes = 64 * 1024
 
 /** The maximum size of a file that is fetched for editing. */
-export const editBytes = 1024 * 1024
+export const maxEditBytes = 1024 * 1024
 
 /** The options of a file probe. */
-export interface FileQuestion {
+export interface FileProbeRequest {
   readonly path: string
   /** The file name to append if the path is a directory or ends in a slash. */
   readonly base?: string | undefined
@@ -32,7 +32,7 @@ export interface FileQuestion {
 }
 
 /** The result of a file probe. Includes the content if it was requested and differs from the desired content. */
-export interface FileAnswer {
+export interface FileProbeResult {
   /** The path after expanding `~` and appending `base`. */
   readonly path: string
   readonly file: FileState
@@ -43,7 +43,7 @@ export interface FileAnswer {
 const vars = ['path', 'base', 'follow', 'limit', 'wanted', 'from', 'hash', 'policy', 'large'] as const
 
 /** The shell program that probes one file. `fileValues` provides its variables. */
-const fileLook: PathLook = {
+const fileProbe: PathProbe = {
   vars,
   place: `fs_policy=$policy
 fs_large=$large
@@ -72,8 +72,8 @@ if [ "$limit" -gt 0 ] && [ "$fs_file" = yes ] && { [ -z "$wanted" ] || [ "$fs_sh
 fi`,
 }
 
-export const fileProgram = `${fileLook.place}
-${fileLook.tell}`
+export const fileProgram = `${fileProbe.place}
+${fileProbe.tell}`
 
 const script = shellScript(
   'probe-file',
@@ -84,12 +84,12 @@ ${fileProgram}
 exit 0`,
 )
 
-const batch = batchedLook('probe-files', fileLook)
+const batch = batchedPathProbe('probe-files', fileProbe)
 
 /** Converts the probe options to script variables. */
-export function fileValues(question: FileQuestion) {
-  const { path, base = '', wantedSha = '', from = '', contentLimit = 0 } = question
-  const { follow = false, hash = true, policy = false, large = false } = question
+export function fileValues(request: FileProbeRequest) {
+  const { path, base = '', wantedSha = '', from = '', contentLimit = 0 } = request
+  const { follow = false, hash = true, policy = false, large = false } = request
   // Read one extra byte to detect content that exceeds the limit.
   const limit = `${contentLimit > 0 ? contentLimit + 1 : 0}`
   const flags = { follow: yesNo(follow), hash: yesNo(hash), policy: yesNo(policy), large: yesNo(large) }
@@ -97,32 +97,32 @@ export function fileValues(question: FileQuestion) {
 }
 
 /** Returns the probe options for a file that will be edited. */
-export const editQuestion = (path: string, policy = false): FileQuestion => ({
+export const editRequest = (path: string, policy = false): FileProbeRequest => ({
   path,
   follow: true,
-  contentLimit: editBytes,
+  contentLimit: maxEditBytes,
   hash: false,
   policy,
 })
 
 /** Probes a file in one round trip. An inaccessible path is an error and is never reported as absent. */
-export async function probeFile(host: ProbeHost, question: FileQuestion): Promise<FileAnswer> {
-  const own = script(fileValues(question))
+export async function probeFile(host: ProbeHost, request: FileProbeRequest): Promise<FileProbeResult> {
+  const query = script(fileValues(request))
   // A probe with `from` cannot be batched, because it inspects the source file first.
-  const { stdout } = await host.query(question.from === undefined ? { ...own, batch } : own)
-  return readFileAnswer(new Reader(stdout), question)
+  const { stdout } = await host.query(request.from === undefined ? { ...query, batch } : query)
+  return readFileProbe(new Reader(stdout), request)
 }
 
 /** Parses the output of `fileProgram`. */
-export function readFileAnswer(reader: Reader, question: FileQuestion): FileAnswer {
-  const { path, base = '', from = '', contentLimit = 0 } = question
+export function readFileProbe(reader: Reader, request: FileProbeRequest): FileProbeResult {
+  const { path, base = '', from = '', contentLimit = 0 } = request
   const home = reader.must('home')
-  const into = reader.must('kind of the destination') === 'yes'
+  const isDirectoryDest = reader.must('kind of the destination') === 'yes'
   const source = from === '' ? {} : { source: readState(reader) }
   const file = readState(reader)
   const content = reader.line() === 'content' ? reader.rest() : undefined
-  const whole = content && content.length <= contentLimit ? { content } : {}
-  return { path: placeOf(path, home, into ? base : undefined), file, ...whole, ...source }
+  const contentField = content && content.length <= contentLimit ? { content } : {}
+  return { path: placeOf(path, home, isDirectoryDest ? base : undefined), file, ...contentField, ...source }
 }
 
 function placeOf(path: string, home: string, base: string | undefined): string {

@@ -36,7 +36,7 @@ fs_inherit() {
  * With BACKUP `yes`, the old file is copied first and `fs_saved` is set to the copy's path. Backups are named as in Ansible,
  * and a second backup within the same second gets a different number instead of overwriting the first.
  */
-export const takePlace = sharedFunctions(`fs_saved=''
+export const replaceFile = sharedFunctions(`fs_saved=''
 fs_backup() {
   fs_number=$$
   fs_now=$(date +%Y-%m-%d@%H:%M:%S)

@@ -24,19 +24,19 @@ export async function ansibleSums(bytes: Readable | readonly Buffer[]): Promise<
 }
 
 /** Caches checksums by SHA-256, so that a large file is read only once for all hosts. */
-const ofLargeFiles = new Map<string, Promise<ResultFields>>()
+const largeFileSums = new Map<string, Promise<ResultFields>>()
 
 /** Returns the result fields that replace the SHA-256, or no fields if the algorithm is SHA-256. */
 export async function reportedSums(algorithm: string, content: Content): Promise<ResultFields> {
   if (algorithm === 'sha256') return {}
   if (content.bytes) return ansibleSums([content.bytes])
-  const sums = ofLargeFiles.get(content.sha256) ?? ansibleSums(content.stream())
-  ofLargeFiles.set(content.sha256, sums)
+  const sums = largeFileSums.get(content.sha256) ?? ansibleSums(content.stream())
+  largeFileSums.set(content.sha256, sums)
   return sums
 }
 
 /** Drops the SHA-256 from a write result, so that it does not override the checksum from `reportedSums`. */
-export function keepingSums(
+export function withoutWriteChecksum(
   args: { readonly checksum_algorithm: string },
   written: ResultFields,
 ): ResultFields {

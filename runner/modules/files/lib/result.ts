@@ -11,6 +11,6 @@ export function fileFields(path: string, state: FileState): ResultFields {
   const sum = sha256 === undefined ? {} : { checksum: sha256 }
   const secontext = context === undefined ? {} : { secontext: context }
   // Ansible reports a file with several hard links as `hard`.
-  const named = kind === 'file' && nlink > 1 ? 'hard' : kind
-  return { path, dest: path, state: named, owner, group, mode, uid, gid, size, ...sum, ...secontext }
+  const reportedKind = kind === 'file' && nlink > 1 ? 'hard' : kind
+  return { path, dest: path, state: reportedKind, owner, group, mode, uid, gid, size, ...sum, ...secontext }
 }

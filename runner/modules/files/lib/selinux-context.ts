@@ -34,10 +34,10 @@ export function plannedContext(
     return { label: join(parts.map((part) => (part === '_default' ? '' : part))), phrases: [] }
   if (state.context === undefined) return { label: '', phrases: [] }
   const [now, policy] = [split(state.context), split(state.policy)]
-  const goal = parts.map((part, at) => (part === '_default' ? policy[at] : part))
-  const label = join(goal.map((part, at) => (part === now[at] ? '' : part)))
+  const targetParts = parts.map((part, at) => (part === '_default' ? policy[at] : part))
+  const label = join(targetParts.map((part, at) => (part === now[at] ? '' : part)))
   if (label === '') return { label, phrases: [] }
-  const after = now.map((part, at) => goal[at] || part).join(':')
+  const after = now.map((part, at) => targetParts[at] || part).join(':')
   return { label, phrases: [`context ${state.context} → ${after}`] }
 }
 

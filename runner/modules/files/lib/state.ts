@@ -35,13 +35,23 @@ export interface FileState {
   readonly policy?: string
 }
 
-const nothing = { mode: '', uid: -1, gid: -1, owner: '', group: '', size: 0, mtime: 0, atime: 0, ctime: 0 }
+const emptyFields = {
+  mode: '',
+  uid: -1,
+  gid: -1,
+  owner: '',
+  group: '',
+  size: 0,
+  mtime: 0,
+  atime: 0,
+  ctime: 0,
+}
 
 /** The state of a path that does not exist. */
 const absent: FileState = {
   kind: 'absent',
   parent: true,
-  ...nothing,
+  ...emptyFields,
   nlink: 0,
   inode: 0,
   device: 0,

@@ -7,7 +7,7 @@ import { shellScript } from '../../kit/script.js'
 const removeTemp = shellScript('remove-temp', 'apply', ['temp'], `rm -f -- "$temp"`)
 
 /** The ID of this run in the names of uploaded files. */
-const thisRun = randomBytes(4).toString('hex')
+const runId = randomBytes(4).toString('hex')
 
 /**
  * Streams bytes into a temporary file in `directory`, for a script to pick up. The file name encodes the target path and the run,
@@ -34,7 +34,7 @@ export async function uploadInto(
 /** Returns a unique temporary path for an upload into `directory`. */
 export function uploadPath(directory: string, target: string): string {
   const path = createHash('sha256').update(target).digest('hex').slice(0, 12)
-  return `${directory === '/' ? '' : directory}/.tsplay.${path}-${thisRun}-${randomBytes(5).toString('hex')}`
+  return `${directory === '/' ? '' : directory}/.tsplay.${path}-${runId}-${randomBytes(5).toString('hex')}`
 }
 
 /** Removes an upload, even after a timeout or an interrupt. Cleanup errors do not mask the original failure. */

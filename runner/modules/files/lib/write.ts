@@ -10,7 +10,7 @@ import { type Download, webOptions, webVars } from './download.js'
 import { expandHome, findPath, printState } from './fragments.js'
 import { makeDirectory } from './path-scripts.js'
 import { parentOf } from './probe.js'
-import { inheritAttributes, takePlace } from './replace-file.js'
+import { inheritAttributes, replaceFile } from './replace-file.js'
 import { fileFields } from './result.js'
 import { keepContext, setContext } from './selinux-context.js'
 import { type FileState, Reader, readState } from './state.js'
@@ -19,7 +19,7 @@ import { removeParts, uploadInto } from './upload.js'
 import { webGet } from './web-get.js'
 
 /** A source file on the host. */
-export interface FileOfHost {
+export interface RemoteFile {
   readonly from: string
   readonly sha256: string
 }
@@ -27,7 +27,7 @@ export interface FileOfHost {
 /** The parameters for writing a whole file. */
 export interface WriteSpec {
   readonly path: string
-  readonly content: Content | FileOfHost | Download
+  readonly content: Content | RemoteFile | Download
   readonly attributes: SetAttributes
   /** The state of the path at the time of the probe. */
   readonly before: FileState
@@ -66,7 +66,7 @@ const writeVars = [
  * `as_wanted` tests whether the new file already has the desired owner, group and mode. It leaves the `stat` output in fs_stat,
  * so a file created with the right attributes costs one process instead of two. `inherit` copies the old file's ACL and xattrs.
  */
-const isAsWanted = `inherit() {
+const attributeFunctions = `inherit() {
   if [ "$stays" = yes ]; then fs_inherit_all "$path" "$fs_temp"; else fs_inherit "$path" "$fs_temp"; fi
 }
 as_wanted() {
@@ -88,7 +88,7 @@ as_wanted() {
  */
 const writeProgram = (
   fill: string,
-) => `${isAsWanted}${expandHome}${findPath}${printState}${keepContext}${setContext}${inheritAttributes}${takePlace}${removeStaleTempFiles}${dropTempFiles}${removeParts}${reportDiskFull}fail() {
+) => `${attributeFunctions}${expandHome}${findPath}${printState}${keepContext}${setContext}${inheritAttributes}${replaceFile}${removeStaleTempFiles}${dropTempFiles}${removeParts}${reportDiskFull}fail() {
   printf '%s\\n' "$1" >&2
   exit 1
 }
@@ -233,8 +233,8 @@ function valuesOf(host: ApplyHost, spec: WriteSpec) {
     edited = false,
     finish = '',
   } = spec
-  const mine = before.owner === host.user && before.group === host.user
-  const keep = before.kind === 'file' && !mine ? `${before.uid}:${before.gid}` : ''
+  const isOwnedByUser = before.owner === host.user && before.group === host.user
+  const keep = before.kind === 'file' && !isOwnedByUser ? `${before.uid}:${before.gid}` : ''
   return {
     path,
     sha: content.sha256,
@@ -261,8 +261,8 @@ function creationUmask(
   user: string,
 ): string {
   const bits = Number.parseInt(mode, 8)
-  const isOwn = (owner === '' || owner === user) && (group === '' || group === user)
+  const isOwnedByUser = (owner === '' || owner === user) && (group === '' || group === user)
   const isFile = (bits & 0o600) === 0o600 && (bits & ~0o666) === 0
   const isForGroup = group !== '' && ((bits >> 3) & ~bits & 7) !== 0
-  return isOwn && isFile && !isForGroup ? (0o666 & ~bits).toString(8).padStart(3, '0') : ''
+  return isOwnedByUser && isFile && !isForGroup ? (0o666 & ~bits).toString(8).padStart(3, '0') : ''
 }

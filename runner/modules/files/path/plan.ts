@@ -6,7 +6,7 @@ import { attributeDifference, providesOf } from '../lib/plan.js'
 import { parentOf } from '../lib/probe.js'
 import { plannedContext, wholeContext } from '../lib/selinux-context.js'
 import type { FileState } from '../lib/state.js'
-import { type Below, type PathSpec, type PathState, setsTarget } from './probe.js'
+import { type Descendant, type PathSpec, type PathState, setsTarget } from './probe.js'
 import { planTimes } from './times.js'
 
 /** Plans the changes to a path. @throws ModuleFailure if the path exists with an incompatible type */
@@ -25,8 +25,8 @@ function completed(spec: PathSpec, { path, file, followed }: PathState): PathSpe
     throw new ModuleFailure(`${path} is not a link, so src needs state: link or hard`)
   }
   if (spec.src !== undefined || (spec.state !== 'link' && spec.state !== 'hard')) return spec
-  const isThere = spec.state === 'link' ? file.kind === 'link' : file.kind === 'file' && file.nlink > 1
-  if (!isThere) throw new ModuleFailure(`src is required to create the link ${path}`)
+  const linkExists = spec.state === 'link' ? file.kind === 'link' : file.kind === 'file' && file.nlink > 1
+  if (!linkExists) throw new ModuleFailure(`src is required to create the link ${path}`)
   return { ...spec, state: undefined, follow: spec.follow && followed.kind !== 'link' }
 }
 
@@ -87,10 +87,10 @@ function planDirectory(spec: PathSpec, state: PathState): Change<PathChanges> | 
   if (state.followed.kind !== 'directory')
     throw new ModuleFailure(`${path} is a ${state.file.kind}, not a directory`)
   const top = planAttributes(spec, state)
-  const differs = spec.recurse && state.below.some((below) => belowDiffers(spec, below))
+  const differs = spec.recurse && state.below.some((below) => descendantDiffers(spec, below))
   if (!differs) return top
   const { owner = '', group = '' } = spec
-  const modes = modesBelow(spec.mode, state.below)
+  const modes = descendantModes(spec.mode, state.below)
   return {
     summary: [...(top?.summary ?? []), `owner or mode below ${path}`],
     differences: top?.differences ?? [],
@@ -106,15 +106,20 @@ function planDirectory(spec: PathSpec, state: PathState): Change<PathChanges> | 
   }
 }
 
-function belowDiffers(spec: PathSpec, below: Below): boolean {
+function descendantDiffers(spec: PathSpec, descendant: Descendant): boolean {
   const { mode, owner, group } = spec
-  if (owner !== undefined && !below.owners.includes(owner)) return true
-  if (group !== undefined && !below.groups.includes(group)) return true
-  if (below.context !== '' && plannedContext(spec, { ...below, kind: 'file' }).label !== '') return true
-  return mode !== undefined && !below.isLink && modeAfter(mode, below.mode, below.isDirectory) !== below.mode
+  if (owner !== undefined && !descendant.owners.includes(owner)) return true
+  if (group !== undefined && !descendant.groups.includes(group)) return true
+  if (descendant.context !== '' && plannedContext(spec, { ...descendant, kind: 'file' }).label !== '')
+    return true
+  return (
+    mode !== undefined &&
+    !descendant.isLink &&
+    modeAfter(mode, descendant.mode, descendant.isDirectory) !== descendant.mode
+  )
 }
 
-function modesBelow(mode: string | undefined, all: readonly Below[]): string {
+function descendantModes(mode: string | undefined, all: readonly Descendant[]): string {
   if (mode === undefined) return ''
   const lines = all.flatMap((below) => {
     const after = modeAfter(mode, below.mode, below.isDirectory)
@@ -131,11 +136,11 @@ function planTouch(spec: PathSpec, state: PathState): Change<PathChanges> | unde
   const preserve = times === ''
   const { set, phrases } = attributesAfter(spec, followed)
   if (followed.kind !== 'absent' && preserve && phrases.length === 0) return undefined
-  const made = followed.kind === 'absent'
+  const isNew = followed.kind === 'absent'
   // Skip chmod if possible: anyone with write access can touch a file, but only its owner can set the mode.
-  const mode = made || phrases.length > 0 ? set.mode : ''
+  const mode = isNew || phrases.length > 0 ? set.mode : ''
   return {
-    summary: [...(made ? [`create ${path}`] : preserve ? [] : [`touch ${path}`]), ...phrases],
+    summary: [...(isNew ? [`create ${path}`] : preserve ? [] : [`touch ${path}`]), ...phrases],
     ...(followed.parent ? {} : { requires: [`file:${parentOf(path)}`] }),
     provides: providesOf(path),
     data: { kind: 'touch', path, set: { ...set, mode }, times },
@@ -145,10 +150,10 @@ function planTouch(spec: PathSpec, state: PathState): Change<PathChanges> | unde
 function planLink(spec: PathSpec, kind: 'link' | 'hard', state: PathState): Change<PathChanges> | undefined {
   const { path, file, source } = state
   const src = spec.src!
-  const there = kind === 'link' ? file.kind === 'link' && file.target === src : isSame(file, source)
+  const isLinked = kind === 'link' ? file.kind === 'link' && file.target === src : isSame(file, source)
   const { set, phrases } = attributesAfter({ ...spec, mode: undefined }, file)
-  if (there && (kind === 'hard' || phrases.length === 0)) return undefined
-  if (!there) refuseToReplace(spec, kind, state)
+  if (isLinked && (kind === 'hard' || phrases.length === 0)) return undefined
+  if (!isLinked) refuseToReplace(spec, kind, state)
   const absolute = src.startsWith('/') ? src : `${parentOf(path)}/${src}`
   const missing = source?.kind === 'absent' && (!spec.force || kind === 'hard') ? [`file:${absolute}`] : []
   const parent = file.parent ? [] : [`file:${parentOf(path)}`]
@@ -156,8 +161,10 @@ function planLink(spec: PathSpec, kind: 'link' | 'hard', state: PathState): Chan
     file.kind === 'absent' ? '' : file.kind === 'link' ? `link to ${file.target}\n` : `${file.kind}\n`
   const after = kind === 'link' ? `link to ${src}\n` : `hard link to ${src}\n`
   return {
-    summary: there ? phrases.map((phrase) => `${phrase} of ${path}`) : [`link ${path} → ${src}`, ...phrases],
-    differences: [there ? attributeDifference(path, phrases) : { subject: path, before, after }],
+    summary: isLinked
+      ? phrases.map((phrase) => `${phrase} of ${path}`)
+      : [`link ${path} → ${src}`, ...phrases],
+    differences: [isLinked ? attributeDifference(path, phrases) : { subject: path, before, after }],
     requires: [...parent, ...missing],
     provides: providesOf(path),
     data: { kind: 'link', path, src, hard: kind === 'hard', force: spec.force, set },

@@ -25,7 +25,7 @@ export const pathDefaults = {
 } as const
 
 /** A distinct combination of mode, ownership and context among the files below a directory. */
-export interface Below {
+export interface Descendant {
   readonly mode: string
   readonly isDirectory: boolean
   readonly isLink: boolean
@@ -39,7 +39,7 @@ export interface PathState {
   readonly file: FileState
   readonly followed: FileState
   readonly source?: FileState
-  readonly below: readonly Below[]
+  readonly below: readonly Descendant[]
   /** Whether the path is a non-empty directory. Checked only if a link is to replace it. */
   readonly isFull: boolean
   readonly sameTimes?: SameTimes
@@ -73,15 +73,22 @@ async function probeState(host: ProbeHost, spec: PathSpec): Promise<PathState> {
   const file = readState(reader)
   const followed = file.kind === 'link' ? readState(reader) : file
   const source = src === '' ? {} : { source: readState(reader) }
-  const below: Below[] = []
-  let isFull = false
+  const below: Descendant[] = []
+  let hasEntries = false
   for (let line = reader.line(); line !== undefined && line !== ''; line = reader.line())
-    if (line === 'not empty') isFull = true
-    else below.push(readBelow(line))
-  return { path: full === '/' ? full : full.replace(/\/$/, ''), file, followed, ...source, below, isFull }
+    if (line === 'not empty') hasEntries = true
+    else below.push(readDescendant(line))
+  return {
+    path: full === '/' ? full : full.replace(/\/$/, ''),
+    file,
+    followed,
+    ...source,
+    below,
+    isFull: hasEntries,
+  }
 }
 
-function readBelow(line: string): Below {
+function readDescendant(line: string): Descendant {
   const [raw = '', uid = '', gid = '', owner = '', group = '', context = ''] = line.split(' ')
   const bits = Number.parseInt(raw, 16)
   const mode = (bits & 0o7777).toString(8).padStart(4, '0')

@@ -74,11 +74,11 @@ export function planTimes(
   times: WantedTimes,
   same: SameTimes,
 ): Change<PathChanges> | undefined {
-  const due = (name: keyof SameTimes): string => {
+  const timeToSet = (name: keyof SameTimes): string => {
     const time = times[name] ?? 'preserve'
     return time === 'preserve' || same[name] || (time === 'now' && times.state === 'touch') ? '' : time
   }
-  const [atime, mtime] = [due('access_time'), due('modification_time')]
+  const [atime, mtime] = [timeToSet('access_time'), timeToSet('modification_time')]
   if (atime === '' && mtime === '') return undefined
   const after = Object.entries({ atime, mtime }).map(([name, time]) =>
     time === '' ? '' : `${name} ${time}\n`,

@@ -14,8 +14,8 @@ export function excludesOf(options: readonly string[]): readonly string[] | unde
 export function isExcluded(path: string, isFolder: boolean, patterns: readonly string[]): boolean {
   const parts = path.split('/')
   return parts.some((_, at) => {
-    const above = parts.slice(0, at + 1).join('/')
-    return patterns.some((pattern) => matches(pattern, above, isFolder || at < parts.length - 1))
+    const prefix = parts.slice(0, at + 1).join('/')
+    return patterns.some((pattern) => matches(pattern, prefix, isFolder || at < parts.length - 1))
   })
 }
 

@@ -5,7 +5,7 @@ import { probeSync } from './scripts.js'
 import type { SyncEntry, SyncSource } from './source.js'
 
 /** An existing entry at the destination. */
-export interface Found {
+export interface RemoteEntry {
   readonly kind: 'file' | 'directory' | 'link' | 'other'
   readonly mode: string
   readonly size: number
@@ -18,7 +18,7 @@ export interface SyncState {
   /** The destination, with `~` expanded and no trailing slash. */
   readonly root: string
   readonly exists: boolean
-  readonly found: ReadonlyMap<string, Found>
+  readonly found: ReadonlyMap<string, RemoteEntry>
   /** Every path below the synchronized directory. Listed only with `delete`. */
   readonly all: readonly string[]
 }
@@ -45,7 +45,11 @@ interface SyncOptions {
 }
 
 /** Probes the whole destination directory in one round trip. */
-export async function askSync(host: ProbeHost, source: SyncSource, options: SyncOptions): Promise<SyncState> {
+export async function querySyncState(
+  host: ProbeHost,
+  source: SyncSource,
+  options: SyncOptions,
+): Promise<SyncState> {
   const { dest, checksum } = options
   const entries = source.entries.map(({ path }) => path).join('\n')
   const values = { dest, prefix: source.prefix, entries, hash: yesNo(checksum), walk: yesNo(options.delete) }
@@ -59,7 +63,7 @@ export async function askSync(host: ProbeHost, source: SyncSource, options: Sync
   const shaOf = new Map(sums.map(readSum))
   const targetOf = new Map(pairs(links).map(([path, target]) => [plain(path), target]))
   const found = new Map(
-    stats.map((line): [string, Found] => {
+    stats.map((line): [string, RemoteEntry] => {
       const { path, ...rest } = readStat(line)
       return [path, { ...rest, sha256: shaOf.get(path), target: targetOf.get(path) }]
     }),
@@ -110,7 +114,7 @@ export function planSync(
   options: SyncOptions,
 ): Change<SyncChanges> | undefined {
   const { root } = state
-  const found = stillThere(source, state)
+  const found = survivingEntries(source, state)
   const differing = source.entries.filter((entry) => differs(entry, found.get(entry.path), options))
   const clear = differing.flatMap((entry) =>
     conflictsToRemove(entry, found.get(entry.path), options.delete, root),
@@ -125,35 +129,35 @@ export function planSync(
   const modes = source.entries.filter((entry) => modeDiffers(entry, found.get(entry.path), options))
   const cleared = (path: string) => clear.some((top) => path === top || path.startsWith(`${top}/`))
   const remove = options.delete
-    ? unwanted(source, state, options.exclude).filter((path) => !cleared(path))
+    ? extraneousPaths(source, state, options.exclude).filter((path) => !cleared(path))
     : []
-  const alone = modes.filter((entry) => !differing.includes(entry) && found.has(entry.path))
-  if (state.exists && differing.length + alone.length + remove.length === 0) return undefined
-  const full = (path: string) => (root === '/' ? `/${path}` : `${root}/${path}`)
+  const modeOnly = modes.filter((entry) => !differing.includes(entry) && found.has(entry.path))
+  if (state.exists && differing.length + modeOnly.length + remove.length === 0) return undefined
+  const fullPath = (path: string) => (root === '/' ? `/${path}` : `${root}/${path}`)
   const verb = (entry: SyncEntry) => (found.has(entry.path) ? 'change' : 'create')
   const slash = (entry: SyncEntry) => (entry.kind === 'directory' ? '/' : '')
   const modeOf = (entry: SyncEntry) => `mode ${found.get(entry.path)!.mode} → ${entry.mode}`
   return {
     summary: [
       ...(state.exists ? [] : [`create ${root}/`]),
-      ...differing.map((entry) => `${verb(entry)} ${full(entry.path)}${slash(entry)}`),
-      ...alone.map((entry) => `${modeOf(entry)} of ${full(entry.path)}`),
-      ...remove.map((path) => `remove ${full(path)}`),
+      ...differing.map((entry) => `${verb(entry)} ${fullPath(entry.path)}${slash(entry)}`),
+      ...modeOnly.map((entry) => `${modeOf(entry)} of ${fullPath(entry.path)}`),
+      ...remove.map((path) => `remove ${fullPath(path)}`),
     ],
     differences: [
       ...differing.map((entry) => ({
-        subject: full(entry.path),
+        subject: fullPath(entry.path),
         before: describeEntry(found.get(entry.path)),
         after: describeEntry(entry),
       })),
-      ...alone.map((entry) => ({
-        subject: full(entry.path),
+      ...modeOnly.map((entry) => ({
+        subject: fullPath(entry.path),
         before: `mode ${found.get(entry.path)!.mode}\n`,
         after: `mode ${entry.mode}\n`,
       })),
-      ...remove.map((path) => ({ subject: full(path), before: 'there\n', after: '' })),
+      ...remove.map((path) => ({ subject: fullPath(path), before: 'there\n', after: '' })),
     ],
-    provides: [`file:${root}`, ...differing.map((entry) => `file:${full(entry.path)}`)],
+    provides: [`file:${root}`, ...differing.map((entry) => `file:${fullPath(entry.path)}`)],
     data: {
       root,
       exists: state.exists,
@@ -169,7 +173,7 @@ export function planSync(
   }
 }
 
-function differs(entry: SyncEntry, now: Found | undefined, { checksum }: SyncOptions): boolean {
+function differs(entry: SyncEntry, now: RemoteEntry | undefined, { checksum }: SyncOptions): boolean {
   if (entry.kind !== now?.kind) return true
   if (entry.kind === 'link') return entry.target !== now.target
   if (entry.kind === 'directory') return false
@@ -178,14 +182,14 @@ function differs(entry: SyncEntry, now: Found | undefined, { checksum }: SyncOpt
 }
 
 /** Returns an entry's mode. Without `perms`, existing entries keep theirs, and new ones get the source mode with umask 022. */
-function modeFor({ kind, mode }: SyncEntry, now: Found | undefined, { perms }: SyncOptions): string {
+function modeFor({ kind, mode }: SyncEntry, now: RemoteEntry | undefined, { perms }: SyncOptions): string {
   if (perms) return mode
   if (now?.kind === kind) return now.mode
   return (Number.parseInt(mode, 8) & 0o755).toString(8).padStart(4, '0')
 }
 
 /** Returns whether an entry needs a separate chmod. New files do not, because they are sent with their modes. */
-function modeDiffers(entry: SyncEntry, now: Found | undefined, options: SyncOptions): boolean {
+function modeDiffers(entry: SyncEntry, now: RemoteEntry | undefined, options: SyncOptions): boolean {
   if (entry.kind === 'link') return false
   if (now?.kind !== entry.kind) return entry.kind === 'directory'
   return now.mode !== modeFor(entry, now, options)
@@ -194,7 +198,7 @@ function modeDiffers(entry: SyncEntry, now: Found | undefined, options: SyncOpti
 /** Returns the entry's path if it must be removed first. @throws ModuleFailure if removal is not allowed */
 function conflictsToRemove(
   entry: SyncEntry,
-  now: Found | undefined,
+  now: RemoteEntry | undefined,
   mayRemove: boolean,
   root: string,
 ): string[] {
@@ -209,37 +213,43 @@ function conflictsToRemove(
 }
 
 /** Returns the existing entries, except those reached through a symlink that a directory will replace. */
-function stillThere({ entries }: SyncSource, { found }: SyncState): ReadonlyMap<string, Found> {
+function survivingEntries({ entries }: SyncSource, { found }: SyncState): ReadonlyMap<string, RemoteEntry> {
   const links = new Set(
     entries.flatMap(({ kind, path }) =>
       kind === 'directory' && found.get(path)?.kind === 'link' ? [path] : [],
     ),
   )
-  return new Map([...found].filter(([path]) => !above(path).some((folder) => links.has(folder))))
+  return new Map([...found].filter(([path]) => !ancestorsOf(path).some((folder) => links.has(folder))))
 }
 
 /** Returns the topmost destination paths that are not in the source. Excluded paths are never returned. */
-function unwanted({ entries, prefix }: SyncSource, { all }: SyncState, exclude: readonly string[]): string[] {
+function extraneousPaths(
+  { entries, prefix }: SyncSource,
+  { all }: SyncState,
+  exclude: readonly string[],
+): string[] {
   const wanted = new Set([prefix, ...entries.map(({ path }) => path)])
   const folders = new Set(all.map((path) => path.slice(0, Math.max(0, path.lastIndexOf('/')))))
   const isKept = (path: string) =>
     isExcluded(path, folders.has(path), exclude) ||
     path.split('/').some((name) => name.startsWith('.tsplay.'))
-  const holding = new Set(all.filter(isKept).flatMap(above))
-  const gone = new Set(all.filter((path) => !wanted.has(path) && !isKept(path) && !holding.has(path)))
-  for (const path of gone)
+  const keptAncestors = new Set(all.filter(isKept).flatMap(ancestorsOf))
+  const toRemove = new Set(
+    all.filter((path) => !wanted.has(path) && !isKept(path) && !keptAncestors.has(path)),
+  )
+  for (const path of toRemove)
     if (path.includes('\ufffd'))
       throw new ModuleFailure(`a name that is not UTF-8 cannot be removed: ${path}`)
-  return [...gone].filter((path) => !above(path).some((folder) => gone.has(folder))).sort()
+  return [...toRemove].filter((path) => !ancestorsOf(path).some((folder) => toRemove.has(folder))).sort()
 }
 
-const above = (path: string): string[] =>
+const ancestorsOf = (path: string): string[] =>
   path
     .split('/')
     .slice(0, -1)
     .map((_, at, parts) => parts.slice(0, at + 1).join('/'))
 
-function describeEntry(one: SyncEntry | Found | undefined): string {
+function describeEntry(one: SyncEntry | RemoteEntry | undefined): string {
   if (one === undefined) return ''
   if (one.kind === 'link') return `link to ${one.target}\n`
   if (one.kind !== 'file') return `${one.kind}\n`

@@ -10,10 +10,10 @@ import {
   type ResultFields,
 } from '../../kit/module.js'
 import { shellScript, yesNo } from '../../kit/script.js'
-import { bring, safeFolder, sumOf } from '../lib/bring.js'
+import { fetchFile, makeSafeDirectory, sumOf } from '../lib/bring.js'
 import { expandHome, findPath } from '../lib/fragments.js'
 import { isExcluded } from './exclude.js'
-import { type Found, pairs, plain, readStat, readSum, sections } from './plan.js'
+import { pairs, plain, type RemoteEntry, readStat, readSum, sections } from './plan.js'
 
 const script = shellScript(
   'probe-pull',
@@ -49,7 +49,7 @@ printf '%s\\n' "$found" | while IFS= read -r entry; do
 done`,
 )
 
-interface Entry extends Found {
+interface Entry extends RemoteEntry {
   /** The path relative to the destination directory on the controller. */
   readonly path: string
   /** The path on the host. */
@@ -78,7 +78,7 @@ export interface PullState {
 }
 
 /** Lists the source in one round trip and compares it with the directory on the controller. */
-export async function askPull(host: ProbeHost, options: PullOptions): Promise<PullState> {
+export async function queryPullState(host: ProbeHost, options: PullOptions): Promise<PullState> {
   const { src, dest, checksum, exclude } = options
   const values = { src, hash: yesNo(checksum), follow: yesNo(options.copy_links) }
   const [kind, ...lines] = (await host.query(script(values))).stdout.toString('utf8').split('\n')
@@ -90,19 +90,21 @@ export async function askPull(host: ProbeHost, options: PullOptions): Promise<Pu
     const source = `${src.replace(/\/+$/, '')}/${one.path}`
     return { ...one, source, sha256: shaOf.get(one.path), target: targetOf.get(one.path) }
   })
-  const wrong = found.find(({ path }) => path.startsWith('/') || path.split('/').includes('..'))
-  if (wrong) throw new ModuleFailure(`the host named a file outside of ${src}: ${wrong.path}`)
-  if (kind === 'file') return oneFile(options, found[0]!)
-  const isInner = src.endsWith('/')
-  const root = isInner ? dest : join(dest, basename(src))
+  const unsafeEntry = found.find(({ path }) => path.startsWith('/') || path.split('/').includes('..'))
+  if (unsafeEntry) throw new ModuleFailure(`the host named a file outside of ${src}: ${unsafeEntry.path}`)
+  if (kind === 'file') return singleFileState(options, found[0]!)
+  const contentsOnly = src.endsWith('/')
+  const root = contentsOnly ? dest : join(dest, basename(src))
   const entries = found.filter(
     ({ path, kind }) => path !== '' && !isExcluded(path, kind === 'directory', exclude),
   )
   const differing: Entry[] = []
   for (const entry of entries)
     if (await differs(join(root, entry.path), entry, options)) differing.push(entry)
-  const remove = options.delete ? await unwanted(root, new Set(entries.map(({ path }) => path)), exclude) : []
-  const isNew = (await look(root)) === undefined
+  const remove = options.delete
+    ? await extraneousPaths(root, new Set(entries.map(({ path }) => path)), exclude)
+    : []
+  const isNew = (await tryLstat(root)) === undefined
   const top: Entry[] = isNew
     ? [{ path: '', source: src, kind: 'directory', mode: '0755', size: 0, mtime: 0 }]
     : []
@@ -110,23 +112,23 @@ export async function askPull(host: ProbeHost, options: PullOptions): Promise<Pu
 }
 
 /** Handles a single file. It goes into `dest` if that is a directory or ends in a slash; otherwise `dest` is its new name. */
-async function oneFile(options: PullOptions, entry: Entry): Promise<PullState> {
+async function singleFileState(options: PullOptions, entry: Entry): Promise<PullState> {
   const { src, dest } = options
-  const isFolder = dest.endsWith('/') || (await look(dest))?.isDirectory()
+  const isFolder = dest.endsWith('/') || (await tryLstat(dest))?.isDirectory()
   const target = isFolder ? join(dest, basename(src)) : dest
-  const isOther = await differs(target, entry, options)
+  const isDifferent = await differs(target, entry, options)
   return {
     isThere: true,
     root: dirname(target),
-    differing: isOther ? [{ ...entry, source: src, path: basename(target) }] : [],
+    differing: isDifferent ? [{ ...entry, source: src, path: basename(target) }] : [],
     remove: [],
   }
 }
 
-const look = (path: string) => lstat(path).catch(() => undefined)
+const tryLstat = (path: string) => lstat(path).catch(() => undefined)
 
 async function differs(target: string, entry: Entry, { checksum, perms }: PullOptions): Promise<boolean> {
-  const now = await look(target)
+  const now = await tryLstat(target)
   if (now === undefined) return true
   if (entry.kind === 'link') return !now.isSymbolicLink() || (await readlink(target)) !== entry.target
   if (perms && (now.mode & 0o7777) !== Number.parseInt(entry.mode, 8)) return true
@@ -136,25 +138,27 @@ async function differs(target: string, entry: Entry, { checksum, perms }: PullOp
 }
 
 /** Returns the topmost paths in the local directory that do not exist on the host. */
-async function unwanted(
+async function extraneousPaths(
   root: string,
   wanted: ReadonlySet<string>,
   exclude: readonly string[],
 ): Promise<string[]> {
-  const walk = async (above: string): Promise<string[]> => {
-    const entries = await readdir(join(root, above), { withFileTypes: true }).catch(() => [])
-    const gone: string[] = []
+  const walk = async (parent: string): Promise<string[]> => {
+    const entries = await readdir(join(root, parent), { withFileTypes: true }).catch(() => [])
+    const toRemove: string[] = []
     for (const one of entries) {
-      const path = join(above, one.name)
+      const path = join(parent, one.name)
       if (isExcluded(path, one.isDirectory(), exclude)) continue
-      if (one.isDirectory()) gone.push(...(await walk(path)))
-      else if (!wanted.has(path)) gone.push(path)
+      if (one.isDirectory()) toRemove.push(...(await walk(path)))
+      else if (!wanted.has(path)) toRemove.push(path)
     }
     // Keep a directory that contains an excluded file.
-    const removed = new Set(gone)
-    return above !== '' && !wanted.has(above) && entries.every(({ name }) => removed.has(join(above, name)))
-      ? [above]
-      : gone
+    const removed = new Set(toRemove)
+    return parent !== '' &&
+      !wanted.has(parent) &&
+      entries.every(({ name }) => removed.has(join(parent, name)))
+      ? [parent]
+      : toRemove
   }
   return (await walk('')).sort()
 }
@@ -191,8 +195,8 @@ export async function applyPull(
   for (const entry of differing) {
     const target = join(root, entry.path)
     // Do not let a symlink received from the host redirect writes outside the destination.
-    await safeFolder(root, target)
-    const now = await look(target)
+    await makeSafeDirectory(root, target)
+    const now = await tryLstat(target)
     if (entry.kind === 'directory') {
       if (now && !now.isDirectory()) await rm(target)
       if (!now?.isDirectory()) await mkdir(target)
@@ -201,7 +205,7 @@ export async function applyPull(
       await symlink(entry.target!, target)
     } else {
       if (now?.isDirectory()) throw new ModuleFailure(`${target} on the controller is a directory`)
-      await bring(host, entry.source, { target, root, sha256: entry.sha256, size: entry.size })
+      await fetchFile(host, entry.source, { target, root, sha256: entry.sha256, size: entry.size })
       await utimes(target, entry.mtime, entry.mtime)
     }
     if (entry.kind === 'file')

@@ -69,10 +69,10 @@ export async function readSource(
     }
   }
 
-  async function walk(folder: string, above: string): Promise<void> {
+  async function walk(folder: string, parent: string): Promise<void> {
     for (const name of (await readdir(folder)).sort()) {
       const local = join(folder, name)
-      const inner = above === '' ? name : `${above}/${name}`
+      const inner = parent === '' ? name : `${parent}/${name}`
       if (/[\n\ufffd]/.test(name))
         throw new ModuleFailure(
           `a name with a line break, or not in UTF-8, cannot be sent: ${JSON.stringify(local)}`,

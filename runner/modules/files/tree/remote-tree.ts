@@ -2,13 +2,19 @@ import type { ProbeHost } from '../../kit/module.js'
 import { ModuleFailure } from '../../kit/module.js'
 import { shellScript, yesNo } from '../../kit/script.js'
 import { expandHome, findPath, printState } from '../lib/fragments.js'
-import { type FileAnswer, type FileQuestion, fileProgram, fileValues, readFileAnswer } from '../lib/probe.js'
+import {
+  type FileProbeRequest,
+  type FileProbeResult,
+  fileProgram,
+  fileValues,
+  readFileProbe,
+} from '../lib/probe.js'
 import { type FileState, Reader, readState } from '../lib/state.js'
 import type { TreeState, WantedTree } from './tree.js'
 
 /** A probed source on the host: a file, or a directory tree together with the state of its destination. */
 export type RemoteSource =
-  | { readonly kind: 'file'; readonly answer: FileAnswer }
+  | { readonly kind: 'file'; readonly answer: FileProbeResult }
   | { readonly kind: 'tree'; readonly wanted: WantedTree; readonly tree: TreeState }
 
 const script = shellScript(
@@ -50,19 +56,19 @@ done`,
 
 /**
  * Probes a source on the host in one round trip. As in Ansible, modes are copied with the files.
- * @param question `from` is the source, and `base` is a directory's name at the destination, or '' to copy only its content
+ * @param request `from` is the source, and `base` is a directory's name at the destination, or '' to copy only its content
  */
 export async function probeRemote(
   host: ProbeHost,
-  question: FileQuestion,
+  request: FileProbeRequest,
   followsLinks: boolean,
 ): Promise<RemoteSource> {
-  const { stdout } = await host.query(script({ ...fileValues(question), links: yesNo(followsLinks) }))
+  const { stdout } = await host.query(script({ ...fileValues(request), links: yesNo(followsLinks) }))
   const reader = new Reader(stdout)
   if (reader.must('kind of the source') === 'file')
-    return { kind: 'file', answer: readFileAnswer(reader, question) }
+    return { kind: 'file', answer: readFileProbe(reader, request) }
   const home = reader.must('home')
-  const { path, base = '', from = '' } = question
+  const { path, base = '', from = '' } = request
   const place = (path.startsWith('~') ? home + path.slice(1) : path).replace(/\/$/, '')
   const source = (from.startsWith('~') ? home + from.slice(1) : from).replace(/\/+$/, '')
   return readTree(reader, { place, base, source })
@@ -75,16 +81,16 @@ function readTree(reader: Reader, at: { place: string; base: string; source: str
   const files: [WantedTree['files'][number], FileState][] = []
   const links: [WantedTree['links'][number], FileState][] = []
   for (let entry = reader.line(); entry !== undefined; entry = reader.line()) {
-    const below = entry === '.' ? '' : entry.slice(2)
+    const relativePath = entry === '.' ? '' : entry.slice(2)
     const [source, now] = [readState(reader), readState(reader)]
-    const path = [at.base, below].filter((part) => part !== '').join('/') || '.'
+    const path = [at.base, relativePath].filter((part) => part !== '').join('/') || '.'
     const { kind, mode, size, sha256 = '', target = '' } = source
     if (kind === 'directory') folders.push([{ path, mode }, now])
     else if (kind === 'link') links.push([{ path, target }, now])
     else if (kind === 'file') {
-      const content = { from: `${at.source}/${below}`, sha256, size }
+      const content = { from: `${at.source}/${relativePath}`, sha256, size }
       files.push([{ path, content, mode, keepMode: true }, now])
-    } else throw new ModuleFailure(`${at.source}/${below} is a ${kind}, which cannot be copied`)
+    } else throw new ModuleFailure(`${at.source}/${relativePath} is a ${kind}, which cannot be copied`)
   }
   const wanted = <T>(pairs: readonly [T, FileState][]): T[] => pairs.map(([one]) => one)
   const found = (pairs: readonly [unknown, FileState][]): FileState[] => pairs.map(([, now]) => now)

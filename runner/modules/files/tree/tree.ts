@@ -133,10 +133,10 @@ export async function probeTree(
   const { stdout } = await host.query(probeScript({ root, entries, policy: policy ? 'yes' : 'no' }))
   const reader = new Reader(stdout)
   const home = reader.must('home')
-  const place = (root.startsWith('~') ? home + root.slice(1) : root).replace(/\/$/, '')
+  const expandedRoot = (root.startsWith('~') ? home + root.slice(1) : root).replace(/\/$/, '')
   const states = (count: number) => Array.from({ length: count }, () => readState(reader))
   return {
-    root: place,
+    root: expandedRoot,
     folders: states(tree.folders.length),
     files: states(tree.files.length),
     links: states(tree.links.length),
@@ -191,9 +191,9 @@ function planFiles(args: TreeArgs, tree: WantedTree, state: TreeState): Change<F
   const validate = validatorOf(args.validate)
   return tree.files.flatMap(({ path, content, mode: own, keepMode }, at) => {
     const file = state.files[at]!
-    const isWritten = file.kind !== 'file' || file.sha256 !== content.sha256
-    const isKept = args.mode === 'preserve' || (keepMode && isWritten && args.mode === undefined)
-    const attributes = { ...attributesOf(args), mode: isKept ? own : args.mode }
+    const needsWrite = file.kind !== 'file' || file.sha256 !== content.sha256
+    const preservesMode = args.mode === 'preserve' || (keepMode && needsWrite && args.mode === undefined)
+    const attributes = { ...attributesOf(args), mode: preservesMode ? own : args.mode }
     return (
       planFile(
         { attributes, content, backup, force, follow, validate },
@@ -209,10 +209,12 @@ function planLinks(args: TreeArgs, tree: WantedTree, state: TreeState): Change<P
     const file = state.links[at]!
     if (file.kind !== 'absent' && !args.force) return []
     const spec = { ...pathDefaults, owner, group, state: 'link', src: target, force: true } as const
-    const place = `${state.root}/${path}`
+    const linkPath = `${state.root}/${path}`
     return (
-      planPath({ ...spec, path: place }, { path: place, file, followed: file, below: [], isFull: false }) ??
-      []
+      planPath(
+        { ...spec, path: linkPath },
+        { path: linkPath, file, followed: file, below: [], isFull: false },
+      ) ?? []
     )
   })
 }

@@ -53,11 +53,11 @@ fi`,
 /** Probes the table in one round trip. `root` is the configuration directory. */
 export async function probeNftables(
   host: ProbeHost,
-  asked: { readonly table: string; readonly dest: string },
+  request: { readonly table: string; readonly dest: string },
   root = '/etc',
 ): Promise<NftState> {
-  const { stdout } = await host.query(script({ ...asked, root }))
-  return readNftables(stdout.toString('utf8'), asked.dest)
+  const { stdout } = await host.query(script({ ...request, root }))
+  return readNftables(stdout.toString('utf8'), request.dest)
 }
 
 /** Parses the output of the probe script. */
@@ -66,12 +66,12 @@ export function readNftables(text: string, dest: string): NftState {
   const [head = '', kernel] = split(rest, '== kernel\n')
   const lines = head.split('\n')
   const value = (key: string) => lines.find((line) => line.startsWith(`${key} `))?.slice(key.length + 1)
-  const takesIn = new Set([dest, globFor(dest)])
+  const includeTargets = new Set([dest, globFor(dest)])
   const includes = lines.flatMap((line) => /^include "?([^"]+?)"?\s*$/.exec(line)?.[1] ?? [])
   return {
     installed: lines[0] === 'there',
     conf: value('conf') ?? '',
-    included: includes.some((path) => takesIn.has(path)),
+    included: includes.some((path) => includeTargets.has(path)),
     service: value('service') ?? '',
     file,
     kept: readTable(file ?? ''),

@@ -12,7 +12,7 @@ interface Network {
  * Normalizes an address or network as ufw does: clears the host bits, drops a full-length mask and shortens IPv6. Returns `any`
  * for a network that matches every address. Invalid input is returned unchanged.
  */
-export function normalAddress(value: string): string {
+export function normalizeAddress(value: string): string {
   const written = value.trim().toLowerCase()
   if (/^(any)?(\/|$)/.test(written)) return 'any'
   const network = readNetwork(written)

@@ -1,5 +1,5 @@
 import type { Change } from '../../kit/module.js'
-import { familyOf, normalAddress } from './address.js'
+import { familyOf, normalizeAddress } from './address.js'
 import { isSameRule, type Rule, ruleWords } from './rule.js'
 import type { UfwState } from './state.js'
 
@@ -31,7 +31,7 @@ export function planUfw(spec: UfwSpec, state: UfwState): Change<Commands> | unde
   if (steps.length === 0) return undefined
   return {
     summary: steps.map((words) => `ufw ${words.filter((word) => word !== '--force').join(' ')}`),
-    differences: [{ subject: 'ufw', ...sides(spec, state) }],
+    differences: [{ subject: 'ufw', ...diffSides(spec, state) }],
     ...(state.installed ? {} : { requires: ['command:ufw'] }),
     data: steps,
   }
@@ -55,7 +55,7 @@ function stateStep({ state: wanted }: UfwSpec, state: UfwState): string[][] {
 
 function ruleStep(spec: UfwSpec, state: UfwState): string[][] {
   if (!spec.rule) return []
-  const rule = normalRule(spec.rule)
+  const rule = normalizeRule(spec.rule)
   const { delete: remove, insert } = spec
   // Unlike `any`, 0.0.0.0/0 and ::/0 restrict the rule to one IP version.
   const { from, to } = spec.rule
@@ -73,24 +73,25 @@ function ruleStep(spec: UfwSpec, state: UfwState): string[][] {
       ? [['--force', ...command, 'delete', ...words]]
       : []
   const needed = family === 4 ? [false] : family === 6 ? [true] : state.ipv6 ? [false, true] : [false]
-  const right = (other: Rule) =>
+  const hasSameAction = (other: Rule) =>
     other.action === rule.action &&
     other.log === rule.log &&
     (rule.comment === '' || other.comment === rule.comment)
-  if (needed.every((v6) => found.some((other) => other.v6 === v6 && right(other)))) return []
+  if (needed.every((v6) => found.some((other) => other.v6 === v6 && hasSameAction(other)))) return []
   // ufw numbers the IPv6 rules after the IPv4 rules.
-  const own = state.rules.filter((other) => other.v6 === (family === 6)).length
-  const count = family === 6 && own > 0 ? state.rules.length : own
-  const place = insert !== undefined && found.length === 0 && insert <= count ? ['insert', `${insert}`] : []
-  return [[...command, ...place, ...words]]
+  const familyCount = state.rules.filter((other) => other.v6 === (family === 6)).length
+  const count = family === 6 && familyCount > 0 ? state.rules.length : familyCount
+  const insertArgs =
+    insert !== undefined && found.length === 0 && insert <= count ? ['insert', `${insert}`] : []
+  return [[...command, ...insertArgs, ...words]]
 }
 
 /** Normalizes the rule's addresses as ufw stores them. */
-function normalRule(rule: Omit<Rule, 'v6'>): Omit<Rule, 'v6'> {
-  return { ...rule, from: normalAddress(rule.from), to: normalAddress(rule.to) }
+function normalizeRule(rule: Omit<Rule, 'v6'>): Omit<Rule, 'v6'> {
+  return { ...rule, from: normalizeAddress(rule.from), to: normalizeAddress(rule.to) }
 }
 
-function sides({ rule, delete: remove, policy, state: wanted, logging }: UfwSpec, state: UfwState) {
+function diffSides({ rule, delete: remove, policy, state: wanted, logging }: UfwSpec, state: UfwState) {
   const before: string[] = []
   const after: string[] = []
   const add = (label: string, old: string | undefined, now: string | undefined) => {
@@ -100,7 +101,7 @@ function sides({ rule, delete: remove, policy, state: wanted, logging }: UfwSpec
   if (policy) add(`default ${policy.direction} `, state.policies[policy.direction], policy.policy)
   if (logging) add('logging ', state.logging, logging)
   if (rule) {
-    const wantedRule = normalRule(rule)
+    const wantedRule = normalizeRule(rule)
     const found = state.rules.find((other) => isSameRule(other, wantedRule))
     const now = remove
       ? undefined

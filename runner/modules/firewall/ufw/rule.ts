@@ -1,4 +1,4 @@
-import { normalAddress } from './address.js'
+import { normalizeAddress } from './address.js'
 
 /** The fields that identify a ufw rule. Its action, logging and comment can be changed in place. */
 export interface RuleIdentity {
@@ -57,8 +57,8 @@ function readTuple(body: string, v6: boolean): Rule {
     proto,
     port,
     fromPort,
-    to: normalAddress(to),
-    from: normalAddress(from),
+    to: normalizeAddress(to),
+    from: normalizeAddress(from),
     app: apps.map((app) => (app === '-' ? '' : app.replaceAll('%20', ' '))).find((app) => app !== '') ?? '',
     ...readSide(side),
     comment,
@@ -76,12 +76,12 @@ function readSide(side: string): Pick<Rule, 'direction' | 'interface' | 'interfa
   return { direction: first.out ? 'out' : 'in', interface: first.name, interfaceOut: second?.name ?? '' }
 }
 
-const sides = ['route', 'direction', 'interface', 'interfaceOut', 'to', 'from', 'app'] as const
+const identityKeys = ['route', 'direction', 'interface', 'interfaceOut', 'to', 'from', 'app'] as const
 const ports = ['proto', 'port', 'fromPort'] as const
 
 /** Compares the identities of two rules. If an application profile is set, the protocol and ports are ignored. */
 export function isSameRule(a: RuleIdentity, b: RuleIdentity): boolean {
-  const keys = a.app === '' ? [...sides, ...ports] : sides
+  const keys = a.app === '' ? [...identityKeys, ...ports] : identityKeys
   return keys.every((key) => a[key] === b[key])
 }
 

@@ -60,8 +60,8 @@ export function readUfw(reader: Reader): UfwState {
       return [key, value.replace(/^["']|["']$/g, '').trim()] as const
     }),
   )
-  const policy = (key: string, usual: string) =>
-    verbs[settings.get(`DEFAULT_${key}_POLICY`) ?? usual] ?? 'deny'
+  const policy = (key: string, fallback: string) =>
+    verbs[settings.get(`DEFAULT_${key}_POLICY`) ?? fallback] ?? 'deny'
   const rules = (file: string, v6: boolean) => readRules((sections.get(file) ?? []).join('\n'), v6)
   const enabled = settings.get('ENABLED')?.toLowerCase() === 'yes'
   return {

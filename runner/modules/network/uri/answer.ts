@@ -3,13 +3,13 @@ import { type Completed, ModuleFailure, type ResultFields } from '../../kit/modu
 import { outputText } from '../../kit/outcome.js'
 import type { Args } from './args.js'
 
-export interface Answer {
+export interface UriResponse {
   readonly fields: ResultFields
   readonly body: Buffer
 }
 
 /** Parses curl's output. @throws ModuleFailure if the request failed or returned an unexpected status */
-export function answerOf(args: Args, completed: Completed): Answer {
+export function parseResponse(args: Args, completed: Completed): UriResponse {
   const { url } = args
   if (completed.code !== 0) {
     const printed = outputText(completed.stderr)

@@ -93,16 +93,16 @@ export async function applyPackages(
   const script = applyScript(valuesOf(commands, spec, work), { timeoutMs: installMs })
   const fields = outputFields(await host.run(script))
   const rest = { ...fields, cache_updated: work.update }
-  if (fields.rc === 0) return { ...rest, ...(isIdle(fields.stdout, commands) && { changed: false }) }
+  if (fields.rc === 0) return { ...rest, ...(changedNothing(fields.stdout, commands) && { changed: false }) }
   const errorLines = fields.stdout_lines.filter((line) =>
     /^[EW]: |error|warning|dpkg:|fail|not found|locked/i.test(line),
   )
   const printed = (errorLines.length > 0 ? errorLines : fields.stdout_lines).slice(-5)
   const verb = spec.state === 'absent' ? 'remove' : 'install'
-  const doing = work.names.length ? `${verb} ${work.names.join(' ')}` : 'update the packages'
+  const action = work.names.length ? `${verb} ${work.names.join(' ')}` : 'update the packages'
   const unknown = /Unable to locate package|no installation candidate|No match for argument|not found/i
   const reason = printed.join('\n') || fields.stderr || `exit code ${fields.rc}`
-  const message = `could not ${doing} (${work.manager}): ${reason}`
+  const message = `could not ${action} (${work.manager}): ${reason}`
   // Append Ansible's wording, because playbooks search `msg` for it.
   const missing = /Unable to locate package (\S+)/.exec(fields.stdout)?.[1]
   throw new ModuleFailure(
@@ -117,16 +117,16 @@ export async function applyPackages(
 }
 
 /** Matches the messages with which package managers report that there was nothing to do. */
-const idle =
+const noChangePattern =
   /^(?:0 upgraded, 0 newly installed, (?:0 downgraded, )?0 to remove and \d+ not upgraded\.|Nothing to do\.?| *there is nothing to do)\s*$/gm
 
 /**
  * Returns whether every command had nothing to do, which may become clear only after the lists are updated. As in Ansible, the
  * update itself is not a change if the task names packages.
  */
-function isIdle(printed: string, { main }: Commands): boolean {
-  const said = printed.match(idle) ?? []
-  return main.length > 0 && said.length === main.length && !/^Setting up /m.test(printed)
+function changedNothing(printed: string, { main }: Commands): boolean {
+  const matches = printed.match(noChangePattern) ?? []
+  return main.length > 0 && matches.length === main.length && !/^Setting up /m.test(printed)
 }
 
 function valuesOf(commands: Commands, spec: PackageSpec, work: PackageChanges) {

@@ -26,12 +26,12 @@ export function sameSource(left: string, right: string): boolean {
   )
 }
 
-const switchedOff = (line: string) => /^\s*#+\s*(deb(-src)?\s.*)$/.exec(line)?.[1]
+const commentedSource = (line: string) => /^\s*#+\s*(deb(-src)?\s.*)$/.exec(line)?.[1]
 
 /** Adds a repository line, or uncomments an existing one in place. Returns the same array if it is already enabled. */
 export function withSource(lines: readonly string[], repo: string): readonly string[] {
   if (lines.some((line) => sameSource(line, repo))) return lines
-  const at = lines.findIndex((line) => sameSource(switchedOff(line) ?? '', repo))
+  const at = lines.findIndex((line) => sameSource(commentedSource(line) ?? '', repo))
   return at < 0 ? [...lines, repo] : lines.with(at, repo)
 }
 

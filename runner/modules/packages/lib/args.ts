@@ -41,7 +41,7 @@ export const commonArgs = {
   lock_timeout: int.default(120).describe('Seconds to wait while another process uses the package manager.'),
 }
 
-const plainStates = {
+const canonicalStates = {
   present: 'present',
   installed: 'present',
   latest: 'latest',
@@ -49,7 +49,7 @@ const plainStates = {
   removed: 'absent',
 } as const
 
-export const plainState = (state: keyof typeof plainStates) => plainStates[state]
+export const canonicalState = (state: keyof typeof canonicalStates) => canonicalStates[state]
 
 /** Defines a package module. It only converts its arguments to a `PackageSpec`; all other steps are shared. */
 export function packageModuleOf<A>(module: {

@@ -2,7 +2,7 @@
  * Shell functions that query dpkg and apt. dpkg-query exits with 1 for an unknown package and with 2 on an error. `$simulate` is
  * the apt-get operation to simulate, such as `dist-upgrade`. A simulation needs no lock.
  */
-export const askApt = `ask_deb() {
+export const queryApt = `ask_deb() {
   fs_find "$deb" || { printf 'missing %s\\n' "$deb"; return 0; }
   # shellcheck disable=SC2016 # expanded by dpkg-deb
   about=$(dpkg-deb -W --showformat '\${Package} \${Version}' -- "$deb") || exit 1

@@ -1,5 +1,5 @@
 /** A shell function that queries pacman's local database and its cached package lists. */
-export const askPacman = `ask_pacman() {
+export const queryPacman = `ask_pacman() {
   newest=0
   for stamp in /var/lib/pacman/sync/*.db; do
     if [ -e "$stamp" ]; then newer "$stamp"; fi
@@ -24,7 +24,7 @@ export const askPacman = `ask_pacman() {
 `
 
 /** A shell function that reads apk's database of installed packages and lists the available upgrades. */
-export const askApk = `ask_apk() {
+export const queryApk = `ask_apk() {
   newest=0
   for stamp in /var/cache/apk/APKINDEX.*.tar.gz /etc/apk/cache/APKINDEX.*.tar.gz; do
     if [ -e "$stamp" ]; then newer "$stamp"; fi

@@ -2,7 +2,7 @@
  * A shell function that queries rpm for installed packages, and dnf, yum or zypper for upgrades. It uses only cached metadata and
  * downloads nothing. A name that rpm does not find may still be provided by another package.
  */
-export const askRpm = `ask_rpm() {
+export const queryRpm = `ask_rpm() {
   newest=0
   for stamp in /var/cache/dnf/*.solv /var/cache/dnf/*/repodata/repomd.xml /var/cache/libdnf5/*/repodata/repomd.xml \\
     /var/cache/yum/*/*/*/cachecookie /var/cache/zypp/solv/*/cookie; do

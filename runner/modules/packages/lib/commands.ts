@@ -1,5 +1,5 @@
 import { ModuleFailure } from '../../kit/module.js'
-import { askedVersion, bareName, type Commands, type PackageChanges, type PackageSpec } from './wanted.js'
+import { bareName, type Commands, type PackageChanges, type PackageSpec, requestedVersion } from './wanted.js'
 
 /** Returns the command lines for the host's package manager. */
 export function commandsOf(spec: PackageSpec, work: PackageChanges): Commands {
@@ -39,13 +39,15 @@ function apt(spec: PackageSpec, { names, pending }: PackageChanges): Commands {
   ]
   const run = (...words: readonly string[]) => [...tool, ...kept, ...options, ...words]
   const verb = spec.state === 'absent' ? (spec.purge ? 'purge' : 'remove') : 'install'
-  const whole = spec.upgrade ?? (spec.buildDep ? 'build-dep' : 'autoremove')
+  const bulkVerb = spec.upgrade ?? (spec.buildDep ? 'build-dep' : 'autoremove')
   const subjects = spec.buildDep ? ['--', ...spec.names] : []
   return {
     update: [...tool, 'update'],
     main: [
       ...when(names.length > 0, 'x').map(() => run(verb, '--', ...names)),
-      ...when(pending, 'x').map(() => run(...aptUpgrade(whole), ...when(spec.purge, '--purge'), ...subjects)),
+      ...when(pending, 'x').map(() =>
+        run(...aptUpgrade(bulkVerb), ...when(spec.purge, '--purge'), ...subjects),
+      ),
       ...(spec.clean ? [[...tool, spec.clean]] : []),
     ],
     locked: 'Could not get lock',
@@ -61,22 +63,22 @@ function apt(spec: PackageSpec, { names, pending }: PackageChanges): Commands {
 
 /** Converts `name=version` to dnf's `name-version`, which also matches a partial version. */
 const rpmName = (name: string) => {
-  const version = askedVersion(name)
+  const version = requestedVersion(name)
   return version === undefined ? name : `${bareName(name)}-${version}`
 }
 
 /** The options that dnf5 accepts only for install and upgrade commands, and only after the command name. */
-const onlyInstalls = /^--(?:allowerasing|skip-broken|nobest|security|bugfix)$/
+const installOnlyOption = /^--(?:allowerasing|skip-broken|nobest|security|bugfix)$/
 
 function dnf(spec: PackageSpec, { manager, names, pending }: PackageChanges): Commands {
   // Old yum lacks exit_on_lock. Its lock message is still detected through `locked`.
   const tool = [manager, '-y', ...when(manager === 'dnf', '--setopt=exit_on_lock=True')]
   // `--skip-broken` is translated to `strict=0`, which works for install and upgrade in both dnf 4 and dnf5.
   const { repositories = [] } = spec
-  const ownOptions = [...spec.options, ...repositories].map((one) =>
+  const mainOptions = [...spec.options, ...repositories].map((one) =>
     one === '--skip-broken' && manager === 'dnf' ? '--setopt=strict=0' : one,
   )
-  const fetching = [...spec.probeOptions, ...repositories].filter((one) => !onlyInstalls.test(one))
+  const fetchOptions = [...spec.probeOptions, ...repositories].filter((one) => !installOnlyOption.test(one))
   const packages = names.map(rpmName)
   const verb =
     spec.state === 'absent'
@@ -84,23 +86,23 @@ function dnf(spec: PackageSpec, { manager, names, pending }: PackageChanges): Co
       : spec.only_upgrade || spec.upgrade !== undefined
         ? 'upgrade'
         : 'install'
-  const here = names.filter((name) => !name.endsWith('.rpm'))
-  const also =
-    spec.state === 'latest' && verb === 'install' && here.length > 0
-      ? [['upgrade', '--', ...here.map(rpmName)]]
+  const repoPackages = names.filter((name) => !name.endsWith('.rpm'))
+  const upgradeCommands =
+    spec.state === 'latest' && verb === 'install' && repoPackages.length > 0
+      ? [['upgrade', '--', ...repoPackages.map(rpmName)]]
       : []
   const install = names.length > 0 ? [[verb, '--', ...packages]] : []
   const down = spec.allow_downgrade && manager === 'yum' ? [['downgrade', '--', ...packages]] : []
   return {
-    update: [...tool, 'makecache', ...when(manager === 'dnf', '--refresh'), ...fetching],
+    update: [...tool, 'makecache', ...when(manager === 'dnf', '--refresh'), ...fetchOptions],
     main: [
       ...install,
-      ...(names.length > 0 ? [...also, ...down] : []),
+      ...(names.length > 0 ? [...upgradeCommands, ...down] : []),
       ...(pending ? [[spec.upgrade ?? 'autoremove']] : []),
     ].map(([command = '', ...words]) => [
       ...tool,
       command,
-      ...(/remove$/.test(command) ? ownOptions.filter((one) => !onlyInstalls.test(one)) : ownOptions),
+      ...(/remove$/.test(command) ? mainOptions.filter((one) => !installOnlyOption.test(one)) : mainOptions),
       ...words,
     ]),
     locked:
@@ -111,8 +113,8 @@ function dnf(spec: PackageSpec, { manager, names, pending }: PackageChanges): Co
 function zypper(spec: PackageSpec, { names, pending }: PackageChanges): Commands {
   const tool = ['zypper', '--non-interactive', ...spec.probeOptions]
   const verb = spec.state === 'absent' ? 'remove' : spec.only_upgrade ? 'update' : 'install'
-  const upgraded = spec.upgrade === 'dist-upgrade' ? 'dist-upgrade' : 'update'
-  const own =
+  const upgradeVerb = spec.upgrade === 'dist-upgrade' ? 'dist-upgrade' : 'update'
+  const verbOptions =
     spec.state === 'absent'
       ? when(spec.autoremove, '--clean-deps')
       : ['--auto-agree-with-licenses', ...spec.options]
@@ -120,8 +122,8 @@ function zypper(spec: PackageSpec, { names, pending }: PackageChanges): Commands
   return {
     update: [...tool, 'refresh'],
     main: [
-      ...(names.length > 0 ? [[...tool, verb, ...own, ...down, '--', ...names]] : []),
-      ...(pending ? [[...tool, upgraded, ...own]] : []),
+      ...(names.length > 0 ? [[...tool, verb, ...verbOptions, ...down, '--', ...names]] : []),
+      ...(pending ? [[...tool, upgradeVerb, ...verbOptions]] : []),
     ],
     locked: 'System management is locked',
     // These codes mean success with a notice: a reboot is needed, zypper itself was upgraded, or a repository was skipped.
@@ -131,7 +133,7 @@ function zypper(spec: PackageSpec, { names, pending }: PackageChanges): Commands
 }
 
 function pacman(spec: PackageSpec, { names, pending }: PackageChanges): Commands {
-  const versioned = names.find((name) => askedVersion(name) !== undefined)
+  const versioned = names.find((name) => requestedVersion(name) !== undefined)
   if (versioned !== undefined && spec.state !== 'absent')
     throw new ModuleFailure(`pacman installs the version of its repository only: ${versioned}`)
   const tool = ['pacman', '--noconfirm', '--noprogressbar']

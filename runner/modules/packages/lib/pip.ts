@@ -1,4 +1,4 @@
-import { meetsAll } from '../../../expression/pep440.js'
+import { satisfiesSpecifiers } from '../../../expression/pep440.js'
 
 /** A pip requirement: a name with version specifiers, a path or a URL. */
 interface Requirement {
@@ -9,12 +9,12 @@ interface Requirement {
 }
 
 /** Normalizes a package name according to PEP 503. */
-const plainName = (name: string) => name.replaceAll(/[-_.]+/g, '-').toLowerCase()
+const normalizeName = (name: string) => name.replaceAll(/[-_.]+/g, '-').toLowerCase()
 
 function readRequirement(text: string): Requirement {
   const [, name, rules = ''] =
     /^([A-Za-z0-9][A-Za-z0-9._-]*)(?:\[[^\]]*\])?\s*((?:[<>=!~][^;@]*)?)$/.exec(text.trim()) ?? []
-  return { text, name: name === undefined ? undefined : plainName(name), rules }
+  return { text, name: name === undefined ? undefined : normalizeName(name), rules }
 }
 
 /** Parses requirements from a list that was split at every comma, rejoining pieces such as `a>1` and `<2`. */
@@ -40,7 +40,7 @@ interface PipArgs {
 }
 
 /** Returns `list` if the list of installed packages is enough to plan the change, or `ask` if pip must do a dry run. */
-export function needOf({ state, requirements, editable, names, extra_args }: PipArgs): 'list' | 'ask' {
+export function probeMode({ state, requirements, editable, names, extra_args }: PipArgs): 'list' | 'ask' {
   if (state === 'absent' || state === 'forcereinstall') return 'list'
   const isPlain =
     names.every((text) => readRequirement(text).name !== undefined && !text.includes('[')) &&
@@ -61,11 +61,11 @@ export function readPip(printed: string): PipState {
   const installed = new Map(
     lines.flatMap((line): [string, string][] => {
       const [, name, version = ''] = /^([A-Za-z0-9._-]+)===?(\S+)$/.exec(line) ?? []
-      return name === undefined ? [] : [[plainName(name), version]]
+      return name === undefined ? [] : [[normalizeName(name), version]]
     }),
   )
-  const would = lines.find((line) => line.startsWith('would install '))?.slice('would install '.length)
-  const isTold = !lines.includes('would not tell')
+  const wouldInstall = lines.find((line) => line.startsWith('would install '))?.slice('would install '.length)
+  const hasDryRunResult = !lines.includes('would not tell')
   return {
     pip: !lines.includes('no pip'),
     lacking(args) {
@@ -80,11 +80,12 @@ export function readPip(printed: string): PipState {
           return name === undefined ? installed.size > 0 : installed.has(name)
         })
       if (args.state === 'forcereinstall' || lines.includes('no pip')) return subjects
-      if (needOf(args) === 'ask') return would ? would.split(' ') : isTold ? [] : subjects
+      if (probeMode(args) === 'ask')
+        return wouldInstall ? wouldInstall.split(' ') : hasDryRunResult ? [] : subjects
       return subjects.filter((one) => {
         const { name = '', rules } = readRequirement(one)
         const version = installed.get(name)
-        return version === undefined || meetsAll(version, rules) !== true
+        return version === undefined || satisfiesSpecifiers(version, rules) !== true
       })
     },
   }

@@ -2,13 +2,13 @@ import { matchesGlob } from '../../../glob.js'
 import { ModuleFailure } from '../../kit/module.js'
 import { compareRpmVersions } from './rpm-version.js'
 import {
-  askedVersion,
   bareName,
   managers,
   type PackageSpec,
   type PackageState,
-  type Pending,
+  type PendingChange,
   type PlannedPackages,
+  requestedVersion,
 } from './wanted.js'
 
 /** @throws ModuleFailure if the host lacks the package manager */
@@ -16,13 +16,15 @@ export function planPackages(spec: PackageSpec, state: PackageState): PlannedPac
   const { manager } = state
   if (manager === 'none') throw new ModuleFailure(missingManager(spec.use))
   const names = [...spec.names.filter((name) => differs(spec, state, name)), ...debFile(spec, state)]
-  const whole = spec.upgrade !== undefined || spec.buildDep || (spec.autoremove && spec.names.length === 0)
-  const pending = whole && spec.deb === undefined ? state.pending : []
-  const newest = spec.state === 'latest' || spec.upgrade !== undefined
-  const update = (spec.update_cache && state.listsAge >= spec.cache_valid_time) || (newest && state.blind)
-  const useful = names.length > 0 || newest || spec.buildDep || spec.names.length === 0
+  const isSystemWide =
+    spec.upgrade !== undefined || spec.buildDep || (spec.autoremove && spec.names.length === 0)
+  const pending = isSystemWide && spec.deb === undefined ? state.pending : []
+  const wantsLatest = spec.state === 'latest' || spec.upgrade !== undefined
+  const update =
+    (spec.update_cache && state.listsAge >= spec.cache_valid_time) || (wantsLatest && state.blind)
+  const isUpdateUseful = names.length > 0 || wantsLatest || spec.buildDep || spec.names.length === 0
   const cleans = spec.clean !== undefined && state.fetched > 0
-  if (names.length === 0 && pending.length === 0 && !(update && useful) && !cleans) return undefined
+  if (names.length === 0 && pending.length === 0 && !(update && isUpdateUseful) && !cleans) return undefined
   const missing = [...state.missing]
   return {
     summary: [
@@ -37,7 +39,7 @@ export function planPackages(spec: PackageSpec, state: PackageState): PlannedPac
     provides: spec.state === 'absent' ? [] : [...names.map((name) => `package:${bareName(name)}`), '*'],
     data: {
       manager,
-      names: newest && update ? spec.names : names,
+      names: wantsLatest && update ? spec.names : names,
       update,
       pending: pending.length > 0 || (update && (spec.upgrade !== undefined || spec.buildDep)),
     },
@@ -52,7 +54,7 @@ const missingManager = (use: PackageSpec['use']) =>
 const verbOf = ({ state }: PackageSpec) =>
   ({ present: 'install', latest: 'install or upgrade', absent: 'remove' })[state]
 
-function phrase({ name, before, after }: Pending): string {
+function phrase({ name, before, after }: PendingChange): string {
   if (after === null) return `remove ${name}`
   return before === null ? `install ${name}` : `upgrade ${name}`
 }
@@ -67,13 +69,13 @@ function debFile({ deb, allow_downgrade }: PackageSpec, { deb: file }: PackageSt
  * Rejects an unrequested downgrade. Only dnf and yum need this, because the other package managers refuse it themselves.
  * @throws ModuleFailure if a newer version is installed and `allow_downgrade` is not set
  */
-function refuseDowngrade(spec: PackageSpec, { manager }: PackageState, name: string, version: string): void {
-  const asked = askedVersion(name)
-  if (spec.allow_downgrade || asked === undefined || (manager !== 'dnf' && manager !== 'yum')) return
-  const newer = versionsOf(version).every((one) => compareRpmVersions(one, asked.replaceAll('*', '')) > 0)
-  if (newer && !asked.startsWith('*'))
+function rejectDowngrade(spec: PackageSpec, { manager }: PackageState, name: string, version: string): void {
+  const requested = requestedVersion(name)
+  if (spec.allow_downgrade || requested === undefined || (manager !== 'dnf' && manager !== 'yum')) return
+  const newer = versionsOf(version).every((one) => compareRpmVersions(one, requested.replaceAll('*', '')) > 0)
+  if (newer && !requested.startsWith('*'))
     throw new ModuleFailure(
-      `${bareName(name)} is installed in version ${version}, newer than ${asked}`,
+      `${bareName(name)} is installed in version ${version}, newer than ${requested}`,
       {},
       'to install the older version, set allow_downgrade: true',
     )
@@ -83,7 +85,7 @@ function differences(
   spec: PackageSpec,
   state: PackageState,
   names: readonly string[],
-  pending: readonly Pending[],
+  pending: readonly PendingChange[],
 ) {
   if (names.length === 0 && pending.length === 0) return []
   const before = names.map((name) => `${name} ${state.installed.get(bareName(name)) ?? 'absent'}\n`)
@@ -101,7 +103,7 @@ function differences(
 }
 
 function versionAfter(state: PackageState, name: string): string {
-  return askedVersion(name) ?? state.candidates.get(name) ?? 'installed'
+  return requestedVersion(name) ?? state.candidates.get(name) ?? 'installed'
 }
 
 function differs(spec: PackageSpec, state: PackageState, name: string): boolean {
@@ -110,12 +112,12 @@ function differs(spec: PackageSpec, state: PackageState, name: string): boolean 
   const bare = bareName(name)
   const version = state.installed.get(bare)
   if (wanted === 'absent') return version !== undefined || (purge && state.remains.has(bare))
-  const asked = askedVersion(name)
+  const requested = requestedVersion(name)
   if (version === undefined)
-    return !only_upgrade && !(asked === undefined && state.provided.has(bare) && !state.remains.has(bare))
-  if (asked !== undefined) {
-    if (versionsOf(version).some((one) => matchesGlob(asked, one))) return false
-    refuseDowngrade(spec, state, name, version)
+    return !only_upgrade && !(requested === undefined && state.provided.has(bare) && !state.remains.has(bare))
+  if (requested !== undefined) {
+    if (versionsOf(version).some((one) => matchesGlob(requested, one))) return false
+    rejectDowngrade(spec, state, name, version)
     return true
   }
   if (wanted !== 'latest') return false

@@ -2,9 +2,9 @@ import { findPath } from '../../files/lib/fragments.js'
 import type { ProbeHost } from '../../kit/module.js'
 import { shellScript } from '../../kit/script.js'
 import { joinWords } from '../../kit/shell-words.js'
-import { askApt } from './ask-apt.js'
-import { askApk, askPacman } from './ask-others.js'
-import { askRpm } from './ask-rpm.js'
+import { queryApt } from './ask-apt.js'
+import { queryApk, queryPacman } from './ask-others.js'
+import { queryRpm } from './ask-rpm.js'
 import { aptUpgrade } from './commands.js'
 import {
   bareName,
@@ -12,7 +12,7 @@ import {
   managers,
   type PackageSpec,
   type PackageState,
-  type Pending,
+  type PendingChange,
 } from './wanted.js'
 
 const script = shellScript(
@@ -27,7 +27,7 @@ newer() {
   time=$(stat -c %Y "$1") || exit 1
   if [ "$time" -gt "$newest" ]; then newest=$time; fi
 }
-${askApt}${askRpm}${askPacman}${askApk}if [ "$manager" = auto ]; then
+${queryApt}${queryRpm}${queryPacman}${queryApk}if [ "$manager" = auto ]; then
   manager=none
   for tool in ${managers.join(' ')}; do
     case $tool in apt) program=apt-get ;; *) program=$tool ;; esac
@@ -64,7 +64,7 @@ export async function probePackages(
       names: joinWords(spec.names.map(bareName)),
       latest: spec.upgrade === undefined ? (spec.state === 'latest' ? 'yes' : 'no') : 'all',
       deb: spec.deb ?? '',
-      simulate: joinWords(simulated(spec)),
+      simulate: joinWords(simulationArgs(spec)),
       clean: spec.clean ?? '',
       probe_options: joinWords(spec.probeOptions),
       repositories: joinWords(spec.repositories ?? []),
@@ -75,7 +75,7 @@ export async function probePackages(
 }
 
 /** Returns the apt-get operation to simulate, if dpkg cannot predict the result. */
-function simulated({ upgrade, buildDep, autoremove, names, deb, options }: PackageSpec): string[] {
+function simulationArgs({ upgrade, buildDep, autoremove, names, deb, options }: PackageSpec): string[] {
   if (upgrade !== undefined)
     return [...options, ...(autoremove ? ['--auto-remove'] : []), ...aptUpgrade(upgrade)]
   if (buildDep) return [...options, 'build-dep', ...names]
@@ -88,7 +88,7 @@ export function readPackages(text: string): PackageState {
   const remains = new Set<string>()
   const provided = new Set<string>()
   const candidates = new Map<string, string>()
-  const pending: Pending[] = []
+  const pending: PendingChange[] = []
   const missing = new Set<string>()
   let manager: PackageState['manager'] = 'none'
   let listsAge = Number.POSITIVE_INFINITY
@@ -152,7 +152,7 @@ export function readPackages(text: string): PackageState {
 }
 
 /** Parses `will Inst NAME [OLD] (NEW …)` or `will Remv NAME [OLD]`. */
-function readPending(line: string): Pending {
+function readPending(line: string): PendingChange {
   const [, verb, name = '', rest = ''] = /^will (Inst|Remv) (\S+)(.*)$/.exec(line) ?? []
   const old = /^ \[([^\]]*)\]/.exec(rest)
   const before = old ? old[1] || 'installed' : null

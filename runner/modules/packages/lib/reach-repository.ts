@@ -45,12 +45,14 @@ export function releaseFiles(repo: string): readonly string[] {
  * Checks that a new repository is reachable, because applying will fetch its package lists.
  * @throws ModuleFailure with apt's error, or Unpredictable for a trusted repository, which does not need release files
  */
-export async function reachRepository(host: ProbeHost, repo: string): Promise<void> {
+export async function checkReachable(host: ProbeHost, repo: string): Promise<void> {
   const urls = releaseFiles(repo)
   if (urls.length === 0) return
-  const why = outputText((await host.query(script({ urls: joinWords(urls) }))).stdout)
-  if (why === '') return
+  const reason = outputText((await host.query(script({ urls: joinWords(urls) }))).stdout)
+  if (reason === '') return
   if (/\btrusted=yes\b/.test(readSource(repo)!.options))
-    throw new Unpredictable(`the repository has no signed list, so it is only known after the update: ${why}`)
-  throw new ModuleFailure(`could not fetch the lists of ${repo}: ${why}`)
+    throw new Unpredictable(
+      `the repository has no signed list, so it is only known after the update: ${reason}`,
+    )
+  throw new ModuleFailure(`could not fetch the lists of ${repo}: ${reason}`)
 }

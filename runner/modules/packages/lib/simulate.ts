@@ -36,19 +36,19 @@ export function simulationOf(spec: PackageSpec, work: PackageChanges): readonly 
   }
 }
 
-interface Answers {
+interface OutputPatterns {
   /** Matches the error for an unavailable package, capturing its name and, if only that is missing, its version. */
   readonly unknown: RegExp
   /** Matches the message that there are no package lists yet. */
   readonly blind?: RegExp
 }
 
-const rpm: Answers = {
+const rpm: OutputPatterns = {
   unknown: /^(?:No match for argument: (\S+)|No package (\S+) available)/gm,
   blind: /no cache for repo|cache-only|cached metadata|cacheonly/i,
 }
 
-const answers: Readonly<Record<ManagerName, Answers>> = {
+const answers: Readonly<Record<ManagerName, OutputPatterns>> = {
   apt: {
     unknown:
       /^E: (?:Unable to locate package (\S+)|Package '?([^\s']+)'? has no installation candidate|Version '(?<version>[^']+)' for '(?<name>[^']+)' was not found)/gm,

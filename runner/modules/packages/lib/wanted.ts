@@ -49,7 +49,7 @@ export interface PackageSpec {
 }
 
 /** The default values of a `PackageSpec`. */
-export const plainSpec: Omit<PackageSpec, 'use' | 'names' | 'state'> = {
+export const defaultSpec: Omit<PackageSpec, 'use' | 'names' | 'state'> = {
   update_cache: false,
   cache_valid_time: 3600,
   lock_timeout: 120,
@@ -66,7 +66,7 @@ export const plainSpec: Omit<PackageSpec, 'use' | 'names' | 'state'> = {
 }
 
 /** A package that the package manager would install, upgrade or remove. A null version means not installed. */
-export interface Pending {
+export interface PendingChange {
   readonly name: string
   readonly before: string | null
   readonly after: string | null
@@ -84,7 +84,7 @@ export interface PackageState {
   /** The candidate version of each package. Probed only for `latest`. */
   readonly candidates: ReadonlyMap<string, string>
   /** The changes that a full upgrade or an autoremove would make. */
-  readonly pending: readonly Pending[]
+  readonly pending: readonly PendingChange[]
   /** The requested .deb file, and how the installed version compares to it. */
   readonly deb?: { readonly name: string; readonly version: string; readonly installed: string }
   /** The number of package files that `clean` would remove. */
@@ -127,4 +127,4 @@ export interface Commands {
 export const bareName = (name: string) => name.replace(/=.*/, '')
 
 /** Returns the version in `name=version`, if any. */
-export const askedVersion = (name: string) => /=(.*)/.exec(name)?.[1]
+export const requestedVersion = (name: string) => /=(.*)/.exec(name)?.[1]

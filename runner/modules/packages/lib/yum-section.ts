@@ -5,7 +5,7 @@ export function withSection(
   options: readonly (readonly [string, string])[] | undefined,
 ): readonly string[] {
   const at = lines.findIndex((line) => line.trim() === `[${id}]`)
-  const next = lines.findIndex((line, place) => place > at && /^\s*\[/.test(line))
+  const next = lines.findIndex((line, index) => index > at && /^\s*\[/.test(line))
   const end = next < 0 ? lines.length : next
   if (options === undefined) return at < 0 ? lines : lines.toSpliced(at, end - at)
   const section = [
@@ -17,8 +17,8 @@ export function withSection(
   if (at < 0) return [...lines, ...(lines.length > 0 && lines.at(-1) !== '' ? [''] : []), ...section]
   // Keep the empty lines before the next section.
   const body = lines.slice(at, end)
-  const empty = body.length - (body.findLastIndex((line) => line.trim() !== '') + 1)
-  return lines.toSpliced(at, end - at - empty, ...section)
+  const trailingBlanks = body.length - (body.findLastIndex((line) => line.trim() !== '') + 1)
+  return lines.toSpliced(at, end - at - trailingBlanks, ...section)
 }
 
 /** Parses the sections and options of .repo files. Only the first line of a multi-line value is kept. */

@@ -45,12 +45,12 @@ function jobLine({
 }
 
 function editVariable({ name, job = '', state }: CronSpec, lines: readonly string[]): readonly string[] {
-  const isIt = (line: string) => line.replace(/\s*=.*$/s, '').trim() === name && line.includes('=')
+  const matches = (line: string) => line.replace(/\s*=.*$/s, '').trim() === name && line.includes('=')
   const wanted = state === 'absent' ? [] : [`${name}="${job}"`]
-  const first = lines.find(isIt)
+  const first = lines.find(matches)
   // Add a new variable at the top, because it applies only to the jobs below it.
   if (first === undefined) return [...wanted, ...lines]
-  return first === wanted[0] ? lines : lines.flatMap((line) => (isIt(line) ? wanted : [line]))
+  return first === wanted[0] ? lines : lines.flatMap((line) => (matches(line) ? wanted : [line]))
 }
 
 /** Returns the names of the jobs and variables of a crontab, as Ansible's result has them. */

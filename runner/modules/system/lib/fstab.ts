@@ -33,19 +33,19 @@ export function editFstab(
   src?: string,
 ): readonly string[] {
   const words = (line: string) => (line.trim().startsWith('#') ? [] : line.trim().split(/\s+/).map(decode))
-  const isIt = (line: string) => {
+  const matches = (line: string) => {
     const [source, place] = words(line)
     return place === path && (path.startsWith('/') || source === src)
   }
-  const found = lines.filter(isIt)
-  if (!entry) return found.length === 0 ? lines : lines.filter((line) => !isIt(line))
+  const found = lines.filter(matches)
+  if (!entry) return found.length === 0 ? lines : lines.filter((line) => !matches(line))
   const { fstype, opts, dump, passno } = entry
   const wanted = [entry.src, path, fstype, opts, dump, passno]
   const [only] = found
   if (found.length === 1 && same(words(only!), wanted)) return lines
   const line = wanted.map(encode).join(' ')
-  const at = lines.findIndex(isIt)
-  const others = lines.filter((one) => !isIt(one))
+  const at = lines.findIndex(matches)
+  const others = lines.filter((one) => !matches(one))
   return at < 0 ? [...others, line] : others.toSpliced(at, 0, line)
 }
 

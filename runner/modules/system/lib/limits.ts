@@ -21,7 +21,7 @@ export function setLimit(lines: readonly string[], limit: Limit): readonly strin
   const after = lines.map((line) => {
     if (!matches(line)) return line
     const now = readWords(line)[3]!
-    const value = chosen(limit, now)
+    const value = chooseValue(limit, now)
     return value === now ? line : lineOf(limit, value, limit.comment ?? /#(.*)/.exec(line)?.[1])
   })
   return after.every((line, at) => line === lines[at]) ? lines : after
@@ -32,12 +32,12 @@ const readWords = (line: string) => line.replace(/#.*/, '').trim().split(/\s+/)
 const lineOf = ({ domain, type, item }: Limit, value: string, comment: string | undefined) =>
   [domain, type, item, value, ...(comment ? [`#${comment}`] : [])].join('\t')
 
-function chosen({ item, value, use_max, use_min }: Limit, now: string): string {
-  const height = (one: string) =>
+function chooseValue({ item, value, use_max, use_min }: Limit, now: string): string {
+  const numericValue = (one: string) =>
     item !== 'nice' && item !== 'priority' && /^(unlimited|infinity|-1)$/.test(one)
       ? Number.POSITIVE_INFINITY
       : Number(one)
-  if (use_max && height(now) >= height(value)) return now
-  if (use_min && height(now) <= height(value)) return now
+  if (use_max && numericValue(now) >= numericValue(value)) return now
+  if (use_min && numericValue(now) <= numericValue(value)) return now
   return value
 }

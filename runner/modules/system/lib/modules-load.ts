@@ -3,11 +3,11 @@ const plain = (module: string) => module.replaceAll('-', '_')
 
 /** Adds or removes a module in the lines of a modules-load.d file. Returns no lines if only comments remain. */
 export function withModule(lines: readonly string[], module: string, present: boolean): readonly string[] {
-  const isIt = (line: string) => plain(line.trim()) === plain(module)
-  if (present) return lines.some(isIt) ? lines : [...lines, module]
+  const matches = (line: string) => plain(line.trim()) === plain(module)
+  if (present) return lines.some(matches) ? lines : [...lines, module]
   return unlessEmpty(
     lines,
-    lines.filter((line) => !isIt(line)),
+    lines.filter((line) => !matches(line)),
   )
 }
 
@@ -18,13 +18,13 @@ export function withOptions(
   params: readonly string[],
 ): readonly string[] {
   const wordsOf = (line: string) => line.trim().split(/\s+/)
-  const isIt = (line: string) => {
+  const matches = (line: string) => {
     const [command, name = ''] = wordsOf(line)
     return command === 'options' && plain(name) === plain(module)
   }
-  const now = lines.filter(isIt).flatMap((line) => wordsOf(line).slice(2))
+  const now = lines.filter(matches).flatMap((line) => wordsOf(line).slice(2))
   if (now.length === params.length && now.every((word, at) => word === params[at])) return lines
-  const others = lines.filter((line) => !isIt(line))
+  const others = lines.filter((line) => !matches(line))
   return unlessEmpty(lines, [...others, ...params.map((word) => `options ${module} ${word}`)])
 }
 

@@ -30,24 +30,24 @@ export interface PamEdit {
 /** Applies the edit to the lines of a PAM service. Other lines keep their formatting. */
 export function editPam(lines: readonly string[], edit: PamEdit): readonly string[] {
   const { state, rule } = edit
-  const isMeant = (line: string | undefined, name: RuleName = rule) => {
+  const matchesRule = (line: string | undefined, name: RuleName = rule) => {
     const found = readRule(line ?? '')
     return found !== undefined && isSame(found, name)
   }
-  if (state === 'absent') return lines.filter((line) => !isMeant(line))
+  if (state === 'absent') return lines.filter((line) => !matchesRule(line))
   if (state !== 'before' && state !== 'after')
-    return lines.map((line) => (isMeant(line) ? changed(line, readRule(line)!, edit) : line))
+    return lines.map((line) => (matchesRule(line) ? changed(line, readRule(line)!, edit) : line))
   const { type = '', control = '', module = '' } = edit.wanted
   const added: Rule = { type, control, module, arguments: wordsOf(edit.arguments ?? []) }
   return lines.flatMap((line, at) => {
-    if (!isMeant(line)) return [line]
-    const beside = state === 'before' ? lines.slice(0, at).reverse() : lines.slice(at + 1)
-    if (isMeant(beside.find(isUsed), added)) return [line]
+    if (!matchesRule(line)) return [line]
+    const neighbours = state === 'before' ? lines.slice(0, at).reverse() : lines.slice(at + 1)
+    if (matchesRule(neighbours.find(isActiveLine), added)) return [line]
     return state === 'before' ? [writeRule(added), line] : [line, writeRule(added)]
   })
 }
 
-const isUsed = (line: string) => !/^\s*(#|$)/.test(line)
+const isActiveLine = (line: string) => !/^\s*(#|$)/.test(line)
 
 function changed(line: string, now: Rule, { state, wanted, arguments: given }: PamEdit): string {
   const words = wordsOf(given ?? [])

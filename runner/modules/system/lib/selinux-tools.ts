@@ -1,5 +1,5 @@
 /** Shell code that exits if SELinux is disabled, unless `$ignore` is `yes`. */
-export const needSelinux = `LC_ALL=C
+export const requireSelinux = `LC_ALL=C
 PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL PATH
 if [ "$ignore" != yes ] && [ ! -e /sys/fs/selinux/enforce ]; then

@@ -71,36 +71,38 @@ export function planUser(
     const provides = [`uid:${account?.uid}`, `no_user:${name}`]
     return account && { summary: [`remove user ${name}`], provides, data: { words, setsPassword: false } }
   }
-  const options = [...optionsOf(args, account), ...limitsOf(args, account, shadow)]
+  const options = [...optionsOf(args, account), ...expiryAndLockSteps(args, account, shadow)]
   const flags = options.flatMap(({ words }) => words)
-  const ages = agesOf(args, shadow)
+  const agingSteps = planPasswordAging(args, shadow)
   const makesKey = args.generate_ssh_key && (key === undefined || args.force)
   const keyPhrase = makesKey ? [`generate an SSH key for ${name}`] : []
-  const aging = ages.length > 0 ? [['chage', ...ages.flatMap(({ words }) => words), '--', name]] : []
+  const chageCommands =
+    agingSteps.length > 0 ? [['chage', ...agingSteps.flatMap(({ words }) => words), '--', name]] : []
   if (account) {
     const setsPassword = !samePassword && args.update_password === 'always'
     const home = missingHome(args, account, hasHome)
-    if (flags.length === 0 && !setsPassword && ages.length === 0 && home === '' && !makesKey) return undefined
+    if (flags.length === 0 && !setsPassword && agingSteps.length === 0 && home === '' && !makesKey)
+      return undefined
     const phrases = [
       ...(setsPassword ? [`password of ${name}`] : []),
       ...(home === '' ? [] : [`create ${home}/`]),
       ...keyPhrase,
     ]
-    const words = [...(flags.length > 0 ? [['usermod', ...flags, '--', name]] : []), ...aging]
+    const words = [...(flags.length > 0 ? [['usermod', ...flags, '--', name]] : []), ...chageCommands]
     return {
-      summary: [...[...options, ...ages].map(({ phrase }) => phrase), ...phrases],
+      summary: [...[...options, ...agingSteps].map(({ phrase }) => phrase), ...phrases],
       ...(home === '' ? {} : { provides: [`file:${home}`] }),
       data: { words, setsPassword, home, makesKey },
     }
   }
   const home = args.create_home ? '-m' : '-M'
-  const more = [
+  const createOptions = [
     ...(args.system ? ['-r'] : []),
     ...(args.skeleton ? ['-k', args.skeleton] : []),
     ...(hasOwnGroup && args.group === undefined ? ['-N'] : []),
     ...loginDefaults({ UMASK: args.umask, UID_MIN: args.uid_min, UID_MAX: args.uid_max }),
   ]
-  const words = [['useradd', home, ...more, ...flags, '--', name], ...aging]
+  const words = [['useradd', home, ...createOptions, ...flags, '--', name], ...chageCommands]
   const data = { words, setsPassword: args.password !== undefined, makesKey }
   return {
     summary: [`create user ${name}`, ...keyPhrase],
@@ -125,7 +127,7 @@ function missingHome(args: UserArgs, account: Account, hasHome: boolean): string
 }
 
 /** Plans the account's expiry date and password lock. */
-function limitsOf(
+function expiryAndLockSteps(
   { expires, name, password_lock: lock }: UserArgs,
   account: Account | undefined,
   shadow: Shadow | undefined,
@@ -142,7 +144,7 @@ function limitsOf(
 }
 
 /** Plans the password aging settings as chage options. */
-function agesOf(args: UserArgs, shadow: Shadow | undefined): Step[] {
+function planPasswordAging(args: UserArgs, shadow: Shadow | undefined): Step[] {
   const ages = [
     ['-M', 'maximum password age', args.password_expire_max, shadow?.max],
     ['-m', 'minimum password age', args.password_expire_min, shadow?.min],
@@ -174,8 +176,8 @@ function optionsOf(args: UserArgs, account: Account | undefined): Step[] {
   }
   add('uid', '-u', args.uid, account?.uid)
   if (args.non_unique && options.length > 0) options.push({ phrase: 'as another has', words: ['-o'] })
-  const named = (group: string): string => account?.groupNames?.get(group) ?? group
-  add('group', '-g', args.group && named(args.group), account?.group)
+  const groupName = (group: string): string => account?.groupNames?.get(group) ?? group
+  add('group', '-g', args.group && groupName(args.group), account?.group)
   add('shell', '-s', args.shell, account?.shell)
   add('home', '-d', args.home, account?.home)
   if (account && args.move_home && options.some(({ words }) => words[0] === '-d'))
@@ -183,7 +185,7 @@ function optionsOf(args: UserArgs, account: Account | undefined): Step[] {
   add('comment', '-c', args.comment, account?.comment)
   const now = account?.groups ?? []
   if (args.groups === undefined) return options
-  const wanted = [...new Set([...(args.append ? now : []), ...args.groups.map(named)])]
+  const wanted = [...new Set([...(args.append ? now : []), ...args.groups.map(groupName)])]
   const others = wanted.filter((one) => one !== account?.group)
   const same = others.length === now.length && others.every((one) => now.includes(one))
   if (!same) add('groups', '-G', wanted.join(','), now.join(','))

@@ -24,25 +24,25 @@ export function findSummary(
   const roles = splitNames(known.roles)
   const isShipped = (role: string) => roleFolder(role, context, reader) === `${deferral.root}roles/${role}`
   if (!roles.every(isShipped)) return undefined
-  const ofRoles = (kind: keyof ShippedRole) =>
+  const roleVariableNames = (kind: keyof ShippedRole) =>
     roles.flatMap((role) => splitNames(shippedRoles.get(role)?.[kind] ?? ''))
   const names = {
     sets: splitNames(known.sets),
-    defines: [...splitNames(known.defines), ...ofRoles('defines')],
-    uses: [...splitNames(known.uses), ...ofRoles('uses')],
-    options: ofRoles('options'),
+    defines: [...splitNames(known.defines), ...roleVariableNames('defines')],
+    uses: [...splitNames(known.uses), ...roleVariableNames('uses')],
+    options: roleVariableNames('options'),
   }
   if ([...names.sets, ...names.defines].some(deferral.isNeeded)) return undefined
   return {
     task: summaryTask(task, names),
-    secrets: ofRoles('secrets'),
+    secrets: roleVariableNames('secrets'),
   }
 }
 
 /** Creates a layer with placeholder values. Only the names matter, since cycles with user variables are already ruled out. */
 function layerOf(names: readonly string[]): Layer {
-  const unread = { value: constant(null), origin: { layer: 'role-vars' } } as const
-  return { name: 'role-vars', vars: new Map(names.map((name) => [name, unread])) }
+  const placeholder = { value: constant(null), origin: { layer: 'role-vars' } } as const
+  return { name: 'role-vars', vars: new Map(names.map((name) => [name, placeholder])) }
 }
 
 /** Splits a space-separated list of names from shipped-includes.ts. */

@@ -4,7 +4,7 @@ import type { Reader } from '../context.js'
 import { argumentWords } from '../free-form.js'
 
 /** Converts the key=value form, as in `include_role: name=web tasks_from=x`, into a mapping. */
-export function spelledAsMapping(value: Node): Node {
+export function toMappingForm(value: Node): Node {
   const words = value.kind === 'scalar' && typeof value.value === 'string' ? argumentWords(value) : undefined
   return words ? { kind: 'mapping', entries: words, span: value.span } : value
 }
@@ -14,8 +14,8 @@ export function withArgs(value: Node, args: Node | undefined, { report }: Reader
   const extra = args && !isNull(args) && asMapping(args, "'args'", report)
   if (!extra) return value
   const file = isNull(value) ? [] : [{ key: 'file', keySpan: extra.span, value }]
-  const own = value.kind === 'mapping' ? value.entries : file
-  return { ...extra, entries: [...own, ...extra.entries] }
+  const inlineEntries = value.kind === 'mapping' ? value.entries : file
+  return { ...extra, entries: [...inlineEntries, ...extra.entries] }
 }
 
 /** Renames the `role` argument to `name`, for which it is an alias. */

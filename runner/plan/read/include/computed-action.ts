@@ -1,10 +1,10 @@
 import type { MappingEntry, MappingNode } from '../../../syntax/node.js'
 import type { Include, Included } from '../../plays.js'
-import { directives, plainName } from '../action-names.js'
+import { directives, shortName } from '../action-names.js'
 import { computedModule } from '../action-words.js'
 import { type ParseContext, type Reader, readValue } from '../context.js'
 import { readTasks, taskFrame } from '../tasks.js'
-import { markerOf, readLate, remembered } from './late.js'
+import { markerOf, memoizeRead, readLate } from './late.js'
 
 /** Turns a task with a templated module name into a dynamic include of that task. The name cannot use the loop item. */
 export function readComputedAction(
@@ -21,7 +21,7 @@ export function readComputedAction(
   const task = { ...frame, keywords, loop: undefined, action: markerOf(entry.key, [name]) }
   const readAs = (word: string, late: Reader): Included => {
     // The name may come from a host, so it must not be able to inject a template, arguments or an include.
-    const isModule = /^[\w.]+$/.test(word) && !directives.has(plainName(word))
+    const isModule = /^[\w.]+$/.test(word) && !directives.has(shortName(word))
     if (!isModule)
       late.report({ code: 'unknown-module', message: `'${word}' is not a module`, span: name.span })
     const entries = mapping.entries.map((each) => (each === entry ? module.named(word) : each))
@@ -32,7 +32,7 @@ export function readComputedAction(
       secrets: [],
     }
   }
-  const read = remembered((names) => readLate(reader, (late) => readAs(names.module!, late)))
+  const read = memoizeRead((names) => readLate(reader, (late) => readAs(names.module!, late)))
   const load = { names: [['module', name] as const], read }
   return { kind: 'include', task, order: task.order, children: [], exposes: [], secrets: [], load }
 }

@@ -6,28 +6,28 @@ import { asBoolean, asMapping, toPlain } from '../../../syntax/read.js'
 import type { Layer } from '../../../vars/layers.js'
 import type { Include, Included, PlanNode, Task } from '../../plays.js'
 import {
-  onlyWarning,
   type ParseContext,
   type Reader,
   type RoleExports,
   readValue,
   recordErrors,
   staticContext,
+  withErrorsAsWarnings,
 } from '../context.js'
 import { findSummary } from '../deferred/summary.js'
 import { importRole } from '../imports.js'
 import { extendContext, inheritKeywords } from '../inherit.js'
 import { isLoop } from '../keywords.js'
-import { decidedCondition } from '../possible-values.js'
+import { staticConditionValue } from '../possible-values.js'
 import { roleFolder } from '../role/find.js'
 import { readRole } from '../role/role.js'
 import { staticText } from '../static-text.js'
 import { checkFields, checkKeys, nodeOf } from '../structure.js'
 import { ownLayers, readTaskFile, taskFrame } from '../tasks.js'
-import { spelledAsMapping, withArgs, withRoleAsName } from './arguments.js'
+import { toMappingForm, withArgs, withRoleAsName } from './arguments.js'
 import { readComputedAction } from './computed-action.js'
-import { isHandedDown, takesKeyword } from './keywords.js'
-import { markerOf, type Names, readLate, remembered } from './late.js'
+import { isInherited, takesKeyword } from './keywords.js'
+import { markerOf, memoizeRead, type Names, readLate } from './late.js'
 
 /** The parsed arguments of an import or include. */
 interface Request {
@@ -60,12 +60,12 @@ export function readDirective(
   if (name === 'action') return [readComputedAction(entry, mapping, context, reader)]
   const isImport = name.startsWith('import_')
   checkDirective(name, entry, mapping, isImport, reader)
-  if (decidedCondition(mapping, reader) === false) return []
+  if (staticConditionValue(mapping, reader) === false) return []
   const written = readRequest(name, entry, mapping, reader)
   if (!written) return []
   // In Ansible, the `vars` of a block override those of an enclosing import.
-  const ofImport = isJinja(mapping.span.file) ? 'block-vars' : 'task-vars'
-  const frame = taskFrame(mapping, context, reader, isImport ? ofImport : 'include-params')
+  const importLayer = isJinja(mapping.span.file) ? 'block-vars' : 'task-vars'
+  const frame = taskFrame(mapping, context, reader, isImport ? importLayer : 'include-params')
   const request = { ...written, layer: frame.layers[context.layers.length] }
   if (isImport) {
     const inner = extendContext(context, {
@@ -108,7 +108,7 @@ function checkDirective(
         code: 'unsupported-key',
         message: `'${key}' cannot be used with '${name}'`,
         span: keySpan,
-        hint: isHandedDown(key) ? `pass it on with apply: { ${key}: … }` : `set it on the included tasks`,
+        hint: isInherited(key) ? `pass it on with apply: { ${key}: … }` : `set it on the included tasks`,
       })
   }
 }
@@ -120,7 +120,7 @@ function readRequest(
   reader: Reader,
 ): Request | undefined {
   const isRole = name.endsWith('_role')
-  const value = withArgs(spelledAsMapping(entry.value), nodeOf(task, 'args'), reader)
+  const value = withArgs(toMappingForm(entry.value), nodeOf(task, 'args'), reader)
   const keys = isRole ? roleNames : ['file']
   if (value.kind !== 'mapping' && !isRole)
     return {
@@ -195,7 +195,7 @@ function readInclude(
 ): Include {
   const isConditional =
     context.isConditional === true || frame.keywords.when.length > 0 || frame.loop !== undefined
-  const inner = handDown(
+  const inner = withApplyKeywords(
     request.apply,
     extendContext(context, { layers: frame.layers, isConditional }),
     reader,
@@ -215,7 +215,7 @@ function readInclude(
   const summary = names && findSummary(frame, inner, reader)
   if (summary) {
     for (const secret of summary.secrets) context.play.secrets.add(secret)
-    const read = remembered(() =>
+    const read = memoizeRead(() =>
       readLate(reader, (late) => readIncluded(request, names, inner, { ...late, roles: reader.roles })),
     )
     return { ...base, children: [], exposes: [], secrets: [], load: { names: [], read, summary } }
@@ -223,18 +223,22 @@ function readInclude(
   if (names && !mustLoadLate(request, names, inner, reader)) {
     // Ansible loads an include only when a host reaches it, so errors in a conditional one are only warnings here.
     const isOptional = isConditional && isJinja(request.span.file)
-    const { reader: now, errors } = recordErrors(isOptional ? onlyWarning(reader) : reader)
+    const { reader: now, errors } = recordErrors(isOptional ? withErrorsAsWarnings(reader) : reader)
     const included = readIncluded(request, names, inner, now)
     if (!isOptional || errors.length === 0) return { ...base, ...included }
   }
-  const read = remembered((values) =>
+  const read = memoizeRead((values) =>
     readLate(reader, (late) => readIncluded(request, values, extendContext(inner, { chain: [] }), late)),
   )
   return { ...base, children: [], exposes: [], secrets: [], load: { names: parts, read } }
 }
 
 /** Adds the keywords and variables of `apply` to the context of the included tasks. */
-function handDown(apply: MappingNode | undefined, context: ParseContext, reader: Reader): ParseContext {
+function withApplyKeywords(
+  apply: MappingNode | undefined,
+  context: ParseContext,
+  reader: Reader,
+): ParseContext {
   if (!apply) return context
   checkKeys(apply, 'apply', reader)
   return extendContext(context, {

@@ -2,7 +2,7 @@ import { isJinja } from '../../../expression/language.js'
 import type { Span } from '../../../source.js'
 import { inheritable, isLoop } from '../keywords.js'
 
-const onImports: ReadonlySet<string> = new Set([
+const importKeywords: ReadonlySet<string> = new Set([
   ...inheritable,
   'collections',
   'name',
@@ -14,7 +14,7 @@ const onImports: ReadonlySet<string> = new Set([
   'delegate_facts',
   'notify',
 ])
-const onIncludes: ReadonlySet<string> = new Set([
+const includeKeywords: ReadonlySet<string> = new Set([
   'collections',
   'name',
   'vars',
@@ -24,7 +24,7 @@ const onIncludes: ReadonlySet<string> = new Set([
 ])
 
 /** Further keywords that Ansible accepts on includes. `no_log` and `timeout` do not affect the included tasks. */
-const onIncludesInJinja: ReadonlySet<string> = new Set([
+const jinjaIncludeKeywords: ReadonlySet<string> = new Set([
   'args',
   'ignore_errors',
   'listen',
@@ -42,9 +42,9 @@ const ignoredOnImports: ReadonlySet<string> = new Set(
 /** Whether this import or include accepts a task keyword. */
 export function takesKeyword(directive: string, key: string, { file }: Span): boolean {
   if (directive.startsWith('import_'))
-    return onImports.has(key) || (isJinja(file) && ignoredOnImports.has(key))
-  return onIncludes.has(key) || isLoop(key) || (isJinja(file) && onIncludesInJinja.has(key))
+    return importKeywords.has(key) || (isJinja(file) && ignoredOnImports.has(key))
+  return includeKeywords.has(key) || isLoop(key) || (isJinja(file) && jinjaIncludeKeywords.has(key))
 }
 
 /** Whether tasks can inherit the keyword from an import, or from the `apply` of an include. */
-export const isHandedDown = (key: string): boolean => onImports.has(key)
+export const isInherited = (key: string): boolean => importKeywords.has(key)

@@ -18,7 +18,7 @@ export function readLate(reader: Reader, read: (reader: Reader) => Included): In
 }
 
 /** Memoizes `read`, so that each include is loaded once for all hosts. */
-export function remembered(read: (names: Names) => Included): (names: Names) => Included {
+export function memoizeRead(read: (names: Names) => Included): (names: Names) => Included {
   const known = new Map<string, Included>()
   return (names) => {
     const key = JSON.stringify(names)

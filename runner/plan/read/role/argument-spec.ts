@@ -26,10 +26,10 @@ export function readArgumentSpecs(
   meta: MappingNode | undefined,
   reader: Reader,
 ): EntryPoints | undefined {
-  const own = ['argument_specs.yaml', 'argument_specs.yml']
+  const specFile = ['argument_specs.yaml', 'argument_specs.yml']
     .map((name) => resolve(rolePath, 'meta', name))
     .find((candidate) => reader.files.isFile(candidate))
-  const file = own && reader.files.read(own)
+  const file = specFile && reader.files.read(specFile)
   const node = file ? parseYaml(file, reader.report) : meta
   const mapping = node && asMapping(node, 'argument specs', reader.report)
   if (file && mapping) checkFields(mapping, ['argument_specs'], 'argument specs', reader)

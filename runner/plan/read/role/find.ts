@@ -4,7 +4,7 @@ import type { Span } from '../../../source.js'
 import type { ParseContext, Reader } from '../context.js'
 
 /** The context of a role reference: the playbook's directory and the referring role. */
-export type Near = Pick<ParseContext, 'playbookDir' | 'collections'> & {
+export type RoleSearchContext = Pick<ParseContext, 'playbookDir' | 'collections'> & {
   readonly role?: { readonly path: string } | undefined
 }
 
@@ -12,28 +12,28 @@ export type Near = Pick<ParseContext, 'playbookDir' | 'collections'> & {
  * Returns the search path for roles, in Ansible's order: `roles` next to the playbook, the configured paths, the shipped roles,
  * the parent directory of the referring role, and the playbook's directory.
  */
-function roleFolders({ playbookDir, role }: Near, reader: Reader): string[] {
-  const besideRole = role ? [dirname(role.path)] : []
-  return [...new Set([resolve(playbookDir, 'roles'), ...reader.rolePaths, ...besideRole, playbookDir])]
+function roleFolders({ playbookDir, role }: RoleSearchContext, reader: Reader): string[] {
+  const siblingDirs = role ? [dirname(role.path)] : []
+  return [...new Set([resolve(playbookDir, 'roles'), ...reader.rolePaths, ...siblingDirs, playbookDir])]
 }
 
 /** Returns a role's directory, or undefined if it is not found. `namespace.collection.role` is looked up in collections. */
-export function roleFolder(name: string, near: Near, reader: Reader): string | undefined {
-  const names = [name, ...(near.collections ?? []).map((collection) => `${collection}.${name}`)]
+export function roleFolder(name: string, context: RoleSearchContext, reader: Reader): string | undefined {
+  const names = [name, ...(context.collections ?? []).map((collection) => `${collection}.${name}`)]
   const found = [
-    ...names.flatMap((each) => collectionPaths(each, 'roles', near.playbookDir, reader.collectionPaths)),
-    ...roleFolders(near, reader).map((folder) => resolve(folder, name)),
+    ...names.flatMap((each) => collectionPaths(each, 'roles', context.playbookDir, reader.collectionPaths)),
+    ...roleFolders(context, reader).map((folder) => resolve(folder, name)),
   ].find((candidate) => reader.files.isDirectory(candidate))
   if (found) return found
-  const current = renamed('roles', name, reader)
-  return current && roleFolder(current, near, reader)
+  const current = findNewName('roles', name, reader)
+  return current && roleFolder(current, context, reader)
 }
 
 /** The directory that maps the former names of shipped roles and their task files. It is in the last role path. */
 export const aliasFolder = ({ rolePaths }: Reader): string =>
   resolve(rolePaths.at(-1) ?? '', 'tsplay_aliases')
 
-function renamed(table: 'roles' | 'playbooks', name: string, reader: Reader): string | undefined {
+function findNewName(table: 'roles' | 'playbooks', name: string, reader: Reader): string | undefined {
   const names = JSON.parse(reader.files.read(`${aliasFolder(reader)}/${table}.json`)?.text ?? '{}') as object
   return new Map<string, string>(Object.entries(names)).get(name)
 }
@@ -41,12 +41,17 @@ function renamed(table: 'roles' | 'playbooks', name: string, reader: Reader): st
 /** Returns the current path of a shipped playbook that has moved. */
 export function movedPlaybook(path: string, reader: Reader): string | undefined {
   const folder = resolve(aliasFolder(reader), '../../playbooks')
-  const moved = renamed('playbooks', relative(folder, path), reader)
+  const moved = findNewName('playbooks', relative(folder, path), reader)
   return moved && resolve(folder, moved)
 }
 
 /** Resolves a role name, or a path if it is written literally. Reports an error if the role does not exist. */
-export function findRole(name: string, span: Span, near: Near, reader: Reader): string | undefined {
+export function findRole(
+  name: string,
+  span: Span,
+  context: RoleSearchContext,
+  reader: Reader,
+): string | undefined {
   const isPath = /(^|\/)\.\.(\/|$)/.test(name) || name.startsWith('/')
   // A computed name may come from a host, so it must not escape the role directories.
   if (isPath && !span.file.text.slice(span.start, span.end).includes(name)) {
@@ -57,9 +62,9 @@ export function findRole(name: string, span: Span, near: Near, reader: Reader): 
     })
     return undefined
   }
-  const path = roleFolder(name, near, reader)
+  const path = roleFolder(name, context, reader)
   if (path) return path
-  const folders = roleFolders(near, reader)
+  const folders = roleFolders(context, reader)
   const known = folders
     .flatMap((folder) => reader.files.list(folder) ?? [])
     .filter(({ isDirectory }) => isDirectory)

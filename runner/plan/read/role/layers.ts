@@ -27,16 +27,16 @@ export function ansibleLayers(
   outer: readonly Layer[],
   parents: readonly RoleUse[],
   dependencies: readonly Role[],
-  own: RoleUse,
+  current: RoleUse,
 ): Layer[] {
-  const chain = [...parents, own]
+  const chain = [...parents, current]
   const layers = [
     ...outer.filter(({ name }) => name !== 'role-defaults' && name !== 'role-vars'),
     ...[...dependencies, ...chain.map(({ role }) => role)].map(({ defaults }) => defaults),
     ...chain.flatMap(({ role, vars }) => [vars, role.vars]),
     ...dependencies.map(({ vars }) => vars),
-    own.role.vars,
-    own.vars,
+    current.role.vars,
+    current.vars,
     ...chain.map(({ parameters }) => parameters),
   ].filter((layer) => layer !== undefined)
   return layers.filter((layer, at) => layers.lastIndexOf(layer) === at)

@@ -3,7 +3,7 @@ import { isJinja } from '../../../expression/language.js'
 import {
   type ArgumentOption,
   argumentTypes,
-  refusedFields,
+  rejectedFields,
 } from '../../../modules/control/validate-argument-spec.js'
 import type { MappingNode, Node } from '../../../syntax/node.js'
 import { asBoolean, asMapping, asSequence, isNull, toPlain } from '../../../syntax/read.js'
@@ -50,7 +50,7 @@ function readOption(node: Node, what: string, outer: Reader): ArgumentOption | u
   const mapping = asMapping(node, what, reader.report)
   if (!mapping) return undefined
   const isAnsible = isJinja(node.span.file)
-  if (!isAnsible) checkFields(withoutRefused(mapping, what, reader), optionFields, what, reader)
+  if (!isAnsible) checkFields(withoutUnsupported(mapping, what, reader), optionFields, what, reader)
   for (const key of ['type', 'elements']) checkType(nodeOf(mapping, key), `'${key}' of ${what}`, reader)
   for (const key of ['required', 'no_log']) {
     const flag = nodeOf(mapping, key)
@@ -79,9 +79,9 @@ function asAnsible(option: ArgumentOption, options: Options, hasAliases: boolean
   }
 }
 
-function withoutRefused(mapping: MappingNode, what: string, reader: Reader): MappingNode {
+function withoutUnsupported(mapping: MappingNode, what: string, reader: Reader): MappingNode {
   const entries = mapping.entries.filter(({ key, keySpan }) => {
-    if (!refusedFields.includes(key)) return true
+    if (!rejectedFields.includes(key)) return true
     reader.report({
       code: 'unsupported-key',
       message: `'${key}' of ${what} is not supported`,

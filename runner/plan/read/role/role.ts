@@ -9,10 +9,10 @@ import { parseYaml } from '../../../syntax/yaml.js'
 import type { Layer, Variable } from '../../../vars/layers.js'
 import { loadVariables } from '../../../vars/load.js'
 import type { Reader } from '../context.js'
-import { decideRole, isShipped } from '../language.js'
+import { detectRoleLanguage, isShipped } from '../language.js'
 import { checkFields, collectionsOf, expectList, expectText, nodeOf } from '../structure.js'
 import { readArgumentSpecs, specFor } from './argument-spec.js'
-import { aliasFolder, findRole, type Near } from './find.js'
+import { aliasFolder, findRole, type RoleSearchContext } from './find.js'
 import type { Role, SharedParts } from './types.js'
 
 /** The files of a role to load instead of `main`. */
@@ -27,11 +27,11 @@ export interface RoleFiles {
 export function readRole(
   name: string,
   span: Span,
-  near: Near,
+  context: RoleSearchContext,
   reader: Reader,
   from: RoleFiles = {},
 ): Role | undefined {
-  const path = findRole(name, span, near, reader)
+  const path = findRole(name, span, context, reader)
   if (!path) return undefined
   if (!isShipped(path, reader)) reader.python.ansible.addFolder(path, 'role')
   const key = JSON.stringify([path, from.vars_from, from.defaults_from])
@@ -61,7 +61,7 @@ export const metaFields = [
 ]
 
 function readShared(key: string, path: string, span: Span, outer: Reader, from: RoleFiles): SharedParts {
-  const inJinja = decideRole(path, outer, isJinja(span.file))
+  const inJinja = detectRoleLanguage(path, outer, isJinja(span.file))
   let isClean = true
   const report: Report = (diagnostic) => {
     isClean = false
@@ -118,8 +118,8 @@ const isWithin = (inner: Span, outer: Span): boolean => inner.start >= outer.sta
 function formerTasks(path: string, role: string, wanted = 'main', reader: Reader): string | undefined {
   const aliases = aliasFolder(reader)
   const file = resolve(aliases, 'tasks', role, `${wanted.replace(/\.yaml$/, '')}.yaml`)
-  const isOurs = basename(path) !== role || dirname(path) === dirname(aliases)
-  return isOurs && reader.files.isFile(file) ? file : undefined
+  const aliasApplies = basename(path) !== role || dirname(path) === dirname(aliases)
+  return aliasApplies && reader.files.isFile(file) ? file : undefined
 }
 
 type Folder = 'tasks' | 'vars' | 'defaults' | 'handlers'

@@ -46,7 +46,7 @@ function walk(state: Evaluation, file: string, folder: string, depth: number): v
   if (depth > maxIncludes) throw new ConnectError('config', `${file}: too many levels of Include`)
   let active = true
   for (const line of state.context.files.lines(file)) {
-    if (line.keyword === 'host') active = matchesList(needWords(line), state.host)
+    if (line.keyword === 'host') active = matchesList(requireWords(line), state.host)
     else if (line.keyword === 'match') active = matchesBlock(state, line)
     else if (!active) continue
     else if (line.keyword === 'include') include(state, line, folder, depth)
@@ -56,13 +56,13 @@ function walk(state: Evaluation, file: string, folder: string, depth: number): v
 
 function include(state: Evaluation, line: ConfigLine, folder: string, depth: number): void {
   const { files, home } = state.context
-  for (const word of needWords(line)) {
+  for (const word of requireWords(line)) {
     const path = word.startsWith('~/') ? join(home, word.slice(2)) : word
     for (const file of files.included(path, folder)) walk(state, file, folder, depth + 1)
   }
 }
 
-function needWords(line: ConfigLine): readonly string[] {
+function requireWords(line: ConfigLine): readonly string[] {
   if (line.words.length > 0) return line.words
   throw new ConnectError('config', `${line.place}: ${line.keyword} has no value`)
 }

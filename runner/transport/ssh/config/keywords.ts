@@ -78,7 +78,7 @@ const ignorable = new Set(
 )
 
 /** Unsupported keywords that affect routing or trust. They are ignored with a warning. */
-const missed = new Set(
+const unsupported = new Set(
   `bindinterface canonicaldomains canonicalizefallbacklocal canonicalizehostname canonicalizemaxdots
   canonicalizepermittedcnames channeltimeout knownhostscommand proxyusefdpass refuseconnection`.split(/\s+/),
 )
@@ -86,7 +86,7 @@ const missed = new Set(
 /** Classifies a keyword as `honoured`, `ignorable` (safe to skip), `missed` (valid in ssh but unsupported) or `unknown`. */
 export function classifyKeyword(keyword: string): 'honoured' | 'ignorable' | 'missed' | 'unknown' {
   if (Object.hasOwn(honoured, keyword)) return 'honoured'
-  if (missed.has(keyword)) return 'missed'
+  if (unsupported.has(keyword)) return 'missed'
   return ignorable.has(keyword) ? 'ignorable' : 'unknown'
 }
 

@@ -13,6 +13,8 @@ export function hasAddressIn(networks: readonly string[]): boolean | undefined {
   } catch {
     return undefined
   }
-  const own = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? [])
-  return own.some(({ address, family }) => list.check(address, family === 'IPv6' ? 'ipv6' : 'ipv4'))
+  const localAddresses = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? [])
+  return localAddresses.some(({ address, family }) =>
+    list.check(address, family === 'IPv6' ? 'ipv6' : 'ipv4'),
+  )
 }

@@ -26,7 +26,7 @@ export function matchesBlock(state: Evaluation, line: ConfigLine): boolean {
     if (value === undefined)
       throw new ConnectError('config', `${line.place}: Match ${criterion} has no value`)
     if (!matched) continue
-    matched = (bare ?? compared(state, criterion, value, line.place)) !== negated
+    matched = (bare ?? matchesCriterion(state, criterion, value, line.place)) !== negated
   }
   return matched
 }
@@ -38,7 +38,7 @@ function bareCriterion(state: Evaluation, criterion: string): boolean | undefine
   return criterion === 'final' || criterion === 'canonical' ? state.final : undefined
 }
 
-function compared(state: Evaluation, criterion: string, value: string, place: string): boolean {
+function matchesCriterion(state: Evaluation, criterion: string, value: string, place: string): boolean {
   const patterns = value.split(',')
   const { values, alias, context } = state
   // Unlike `Host` patterns, these are case-insensitive.
@@ -65,9 +65,12 @@ function compared(state: Evaluation, criterion: string, value: string, place: st
     case 'version':
       return matchesList(patterns, version)
     case 'localnetwork':
-      return known(hasAddressIn(patterns), `${place}: Match localnetwork takes networks, not '${value}'`)
+      return requireResult(
+        hasAddressIn(patterns),
+        `${place}: Match localnetwork takes networks, not '${value}'`,
+      )
     case 'exec':
-      return known(
+      return requireResult(
         context.matchExec(expandTokens(value, tokensOf(state))),
         `${place}: the command of Match exec could not be run, or did not end within 10 s`,
       )
@@ -77,9 +80,9 @@ function compared(state: Evaluation, criterion: string, value: string, place: st
 }
 
 /** @throws ConnectError 'config' if the criterion could not be evaluated */
-function known(answer: boolean | undefined, problem: string): boolean {
-  if (answer === undefined) throw new ConnectError('config', problem)
-  return answer
+function requireResult(result: boolean | undefined, problem: string): boolean {
+  if (result === undefined) throw new ConnectError('config', problem)
+  return result
 }
 
 /** Returns the values of the %-tokens, based on the lines read so far. */

@@ -24,10 +24,10 @@ export function keeperClient(idleMs: number, { ask, warn }: DialerOptions): Keep
   const remotes = new Map<string, LeasedRemote>()
   let opened: Promise<Control | undefined> | undefined
 
-  const answer = async (question: number, prompt: string): Promise<void> => {
-    const asked =
+  const answerPrompt = async (question: number, prompt: string): Promise<void> => {
+    const reply =
       ask?.(prompt, { private: true }) ?? Promise.reject(new Error('there is no terminal to ask on'))
-    const result = await asked.then(
+    const result = await reply.then(
       (text) => ({ text }),
       (error) => ({ error: toFailure(error) }),
     )
@@ -37,7 +37,7 @@ export function keeperClient(idleMs: number, { ask, warn }: DialerOptions): Keep
   const onNotice = (notice: Notice): void => {
     if (notice.type === 'warning') warn(notice.text)
     if (notice.type === 'lost') remotes.get(notice.lease)?.markLost(notice.reason)
-    if (notice.type === 'question') void answer(notice.question, notice.text)
+    if (notice.type === 'question') void answerPrompt(notice.question, notice.text)
   }
   const open = async (): Promise<Control> => {
     const path = keeperSocket()

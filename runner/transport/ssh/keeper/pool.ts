@@ -10,7 +10,7 @@ interface Entry {
 }
 
 /** How long to wait for an idle connection to respond before logging in again. */
-const answerMs = 2000
+const pingTimeoutMs = 2000
 
 /** The keeper's connections. Each is idle, or leased by one run. */
 export class Pool {
@@ -77,7 +77,7 @@ export class Pool {
 /** Pings the server. ssh2 has no ping, so this cancels a nonexistent forwarding, a no-op that every server replies to. */
 function answers({ client, remote }: Login): Promise<boolean> {
   return new Promise<boolean>((resolve) => {
-    setTimeout(resolve, answerMs, false).unref()
+    setTimeout(resolve, pingTimeoutMs, false).unref()
     client.unforwardIn('127.0.0.1', 1, () => setImmediate(() => resolve(remote.lostReason() === undefined)))
   }).catch(() => false)
 }

@@ -18,7 +18,7 @@ export type RequestHandler = (request: Request & { readonly id: number }) => voi
 export function serveRun(socket: Socket, pool: Pool, leases: Map<string, Lease>): RequestHandler {
   const notify = (notice: Notice): void => void send(socket, notice)
   const questions: { resolve(text: string): void; reject(error: Error): void }[] = []
-  const own = new Set<string>()
+  const runLeases = new Set<string>()
   const ended = new AbortController()
   setMaxListeners(0, ended.signal)
   const dial = createDialer({
@@ -34,12 +34,12 @@ export function serveRun(socket: Socket, pool: Pool, leases: Map<string, Lease>)
     const onClose = (): void => notify({ type: 'lost', lease: id, reason: login.remote.lostReason()! })
     login.client.once('close', onClose)
     leases.set(id, { login, idleMs: request.idleMs, channels: new Map(), onClose })
-    own.add(id)
+    runLeases.add(id)
     if (ended.signal.aborted) await release(id, false)
     return login.remote.deadAfterSeconds
   }
   const release = async (id: string, keeps: boolean): Promise<void> => {
-    if (!own.delete(id)) return
+    if (!runLeases.delete(id)) return
     const { login, idleMs, channels, onClose } = leases.get(id)!
     const ends = [...channels.values()].map(async (channel) => (await channel).ended)
     const drained = Promise.allSettled(ends)
@@ -76,7 +76,7 @@ export function serveRun(socket: Socket, pool: Pool, leases: Map<string, Lease>)
   socket.once('close', () => {
     ended.abort()
     for (const question of questions) question?.reject(new Error('the run has ended'))
-    for (const id of own) void release(id, false)
+    for (const id of runLeases) void release(id, false)
   })
   return (request) =>
     void perform(request).then(

@@ -18,9 +18,9 @@ const flags: Readonly<Record<string, number>> = { 'rsa-sha2-256': 2, 'rsa-sha2-5
  * @throws Error if the agent does not respond
  */
 export async function agentKeys(socket: string): Promise<AgentKey[]> {
-  const answer = await request(socket, Buffer.from([identitiesRequest]), listTimeoutMs)
-  if (answer[0] !== identitiesAnswer) throw new Error('the agent does not list its keys')
-  const reader = wireReader(answer, 1)
+  const response = await request(socket, Buffer.from([identitiesRequest]), listTimeoutMs)
+  if (response[0] !== identitiesAnswer) throw new Error('the agent does not list its keys')
+  const reader = wireReader(response, 1)
   return Array.from({ length: reader.number() }, () => {
     const blob = Buffer.from(reader.string())
     return { blob, comment: reader.string().toString('utf8') }
@@ -37,9 +37,9 @@ export async function agentSign(
   const flag = Buffer.alloc(4)
   flag.writeUInt32BE(flags[algorithm] ?? 0)
   const message = Buffer.concat([Buffer.from([signRequest]), sshString(blob), sshString(data), flag])
-  const answer = await request(socket, message, signTimeoutMs)
-  if (answer[0] !== signAnswer) throw new Error('the agent refused to sign')
-  return Buffer.from(wireReader(answer, 1).string())
+  const response = await request(socket, message, signTimeoutMs)
+  if (response[0] !== signAnswer) throw new Error('the agent refused to sign')
+  return Buffer.from(wireReader(response, 1).string())
 }
 
 function request(path: string, message: Buffer, timeoutMs: number): Promise<Buffer> {

@@ -132,7 +132,7 @@ function signedByAuthority({ authority, signature, signed }: Certificate): boole
     if (!key.startsWith('ecdsa-')) return verify(hash, signed, publicKey, value)
     const [width] = curves[key]!
     const halves = wireReader(value)
-    const joined = Buffer.concat([fixed(halves.string(), width), fixed(halves.string(), width)])
+    const joined = Buffer.concat([padToWidth(halves.string(), width), padToWidth(halves.string(), width)])
     return verify(hash, signed, { key: publicKey, dsaEncoding: 'ieee-p1363' }, joined)
   } catch {
     return false
@@ -162,15 +162,18 @@ function publicKeyOf(blob: Buffer): KeyObject {
   if (type === 'ssh-ed25519')
     return createPublicKey({ format: 'jwk', key: { kty: 'OKP', crv: 'Ed25519', x: word(reader.string()) } })
   const [e, n] = [reader.string(), reader.string()]
-  return createPublicKey({ format: 'jwk', key: { kty: 'RSA', e: word(unsigned(e)), n: word(unsigned(n)) } })
+  return createPublicKey({
+    format: 'jwk',
+    key: { kty: 'RSA', e: word(stripSignByte(e)), n: word(stripSignByte(n)) },
+  })
 }
 
 /** Strips the leading zero byte that keeps an mpint positive. */
-function unsigned(number: Buffer): Buffer {
+function stripSignByte(number: Buffer): Buffer {
   return number[0] === 0 ? number.subarray(1) : number
 }
 
-function fixed(number: Buffer, width: number): Buffer {
-  const bytes = unsigned(number)
+function padToWidth(number: Buffer, width: number): Buffer {
+  const bytes = stripSignByte(number)
   return Buffer.concat([Buffer.alloc(width - bytes.length), bytes])
 }

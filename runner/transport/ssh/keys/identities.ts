@@ -55,9 +55,9 @@ export async function loadIdentities(
     const signer = fileSigner(file, given, key, agent, passphrases, problems)
     return signer ? [signer] : []
   })
-  const named = files.map(({ key }) => ('blob' in key ? key.blob : undefined))
+  const configuredBlobs = files.map(({ key }) => ('blob' in key ? key.blob : undefined))
   const rest = agent.filter(
-    ({ blob }) => !settings.identitiesOnly || named.some((one) => one && sameKey(blob, one)),
+    ({ blob }) => !settings.identitiesOnly || configuredBlobs.some((one) => one && sameKey(blob, one)),
   )
   const keys = [...signers, ...rest].filter(isFirst).sort((a, b) => a.rank - b.rank)
   const certificates = await certificateIdentities(settings, [...signers, ...agent])
@@ -93,15 +93,15 @@ function fileSigner(
   passphrases: Passphrases,
   problems: string[],
 ): Signer | undefined {
-  const held = 'blob' in key && key.blob ? agent.find(({ blob }) => blob.equals(key.blob!)) : undefined
-  const rank = given ? ranks.named : held ? ranks.defaultInAgent : ranks.default
+  const agentKey = 'blob' in key && key.blob ? agent.find(({ blob }) => blob.equals(key.blob!)) : undefined
+  const rank = given ? ranks.named : agentKey ? ranks.defaultInAgent : ranks.default
   const label = `key ${file}`
   if (key.kind === 'bad') {
     problems.push(key.problem)
     return undefined
   }
   if (key.kind === 'private') return { label, blob: key.blob, rank, free: true, sign: signerOf(key.key) }
-  if (held) return { ...held, rank, label }
+  if (agentKey) return { ...agentKey, rank, label }
   if (key.kind === 'public') {
     problems.push(`${file} has only the public key; the private key must be in this file or in an agent`)
     return undefined
@@ -130,8 +130,8 @@ function signerOf(key: KeyObject): Identity['sign'] {
 
 /** Loads the certificates from CertificateFile and `KEY-cert.pub` files whose private key is available. */
 async function certificateIdentities(settings: Settings, signers: readonly Signer[]): Promise<Identity[]> {
-  const beside = settings.identities.map(({ file }) => `${file.replace(/\.pub$/, '')}-cert.pub`)
-  const files = [...new Set([...settings.certificates, ...beside])]
+  const siblingCerts = settings.identities.map(({ file }) => `${file.replace(/\.pub$/, '')}-cert.pub`)
+  const files = [...new Set([...settings.certificates, ...siblingCerts])]
   const found = await Promise.all(
     files.map(async (file) => {
       const blob = await readPublicBlob(file)

@@ -61,8 +61,8 @@ async function readKeyFile(file: string, parse: (data: Buffer) => Promise<KeyFil
 }
 
 async function parseKeyFile(file: string, data: Buffer, parseKey: ParseKey): Promise<KeyFile> {
-  const published = publicBlob(data)
-  if (published) return { kind: 'public', blob: published }
+  const publicKeyBlob = publicBlob(data)
+  if (publicKeyBlob) return { kind: 'public', blob: publicKeyBlob }
   if (isPkcs8(data)) return readPkcs8(file, data)
   const parsed = first(parseKey(data))
   if (parsed instanceof Error && /passphrase|encrypted/i.test(parsed.message))

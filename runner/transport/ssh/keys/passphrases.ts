@@ -12,29 +12,29 @@ export interface Passphrases {
 
 export function passphrases(ask: Ask | undefined, parseKey: ParseKey): Passphrases {
   const unlocked = new Map<string, Promise<KeyObject>>()
-  let turn: Promise<unknown> = Promise.resolve()
+  let promptQueue: Promise<unknown> = Promise.resolve()
   const unlock = async (file: string, data: Buffer): Promise<KeyObject> => {
     const word = await ask!(`Passphrase of ${file}`, { private: true }).catch((error: Error) => {
-      throw new Error(`${encrypted(file)} (${error.message})`)
+      throw new Error(`${encryptedKeyMessage(file)} (${error.message})`)
     })
     const key = decryptKey(data, word, parseKey)
     if (!key) throw new Error(`wrong passphrase for the key file ${file}`)
     return key
   }
   return {
-    refusal: (file) => (ask ? undefined : encrypted(file)),
+    refusal: (file) => (ask ? undefined : encryptedKeyMessage(file)),
     unlock(file, data) {
       const known = unlocked.get(file)
       if (known) return known
       // Prompt sequentially, because concurrent prompts on one terminal would be ambiguous.
-      const key = turn.then(() => unlock(file, data))
-      turn = key.catch(() => undefined)
+      const key = promptQueue.then(() => unlock(file, data))
+      promptQueue = key.catch(() => undefined)
       unlocked.set(file, key)
       return key
     },
   }
 }
 
-function encrypted(file: string): string {
+function encryptedKeyMessage(file: string): string {
   return `the key file ${file} is encrypted: add it to an agent with ssh-add`
 }

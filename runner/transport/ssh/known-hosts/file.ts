@@ -80,7 +80,7 @@ export interface KnownHostsCache {
 export function knownHostsCache(): KnownHostsCache {
   const files = new Map<string, Promise<IndexedLines>>()
   const load = (file: string): Promise<IndexedLines> => {
-    const known = files.get(file) ?? readKnownHosts(file).then(indexed)
+    const known = files.get(file) ?? readKnownHosts(file).then(buildIndex)
     files.set(file, known)
     return known
   }
@@ -96,7 +96,7 @@ interface IndexedLines {
   add(entry: KnownHost): void
 }
 
-function indexed(entries: readonly KnownHost[]): IndexedLines {
+function buildIndex(entries: readonly KnownHost[]): IndexedLines {
   const lines: KnownHost[] = []
   const byName = new Map<string, number[]>()
   const others: number[] = []

@@ -33,13 +33,13 @@ export async function hostKeyCheck(settings: HostKeySettings, cache: KnownHostsC
   return {
     knownTypes: knownTypes(known),
     hasAuthority: authorities(known).length > 0,
-    verify: (shown) => {
-      const verdict = verifyHostKey(shown, known, host, Date.now())
+    verify: (presentedKey) => {
+      const verdict = verifyHostKey(presentedKey, known, host, Date.now())
       const { key, note } = verdict
       if (verdict.kind === 'known') return undefined
-      if (verdict.kind === 'revoked') return revoked(settings, key, verdict.where)
-      if (verdict.kind === 'changed') return changed(settings, key, verdict.entry, note)
-      if (settings.hostKeyPolicy !== 'accept-new') return unknown(settings, key, note)
+      if (verdict.kind === 'revoked') return revokedKeyError(settings, key, verdict.where)
+      if (verdict.kind === 'changed') return changedKeyError(settings, key, verdict.entry, note)
+      if (settings.hostKeyPolicy !== 'accept-new') return unknownKeyError(settings, key, note)
       return record(settings, key, cache)
     },
   }
@@ -50,22 +50,22 @@ export function fingerprint(key: Buffer): string {
   return `${typeOfKey(key)} SHA256:${createHash('sha256').update(key).digest('base64').replace(/=+$/, '')}`
 }
 
-function unknown(settings: HostKeySettings, key: Buffer, note?: string): ConnectError {
+function unknownKeyError(settings: HostKeySettings, key: Buffer, note?: string): ConnectError {
   const port = settings.port === 22 ? '' : `-p ${settings.port} `
   const file = settings.knownHostsFiles[0] ?? '~/.ssh/known_hosts'
   return new ConnectError(
     'host-key-unknown',
-    `the host key of ${described(settings)} is not known: ${fingerprint(key)}${because(note)}`,
+    `the host key of ${describeHost(settings)} is not known: ${fingerprint(key)}${noteSuffix(note)}`,
     `compare the fingerprint, then: ssh-keyscan ${port}${settings.address} >> ${file}; or run with --host-key-checking accept-new`,
   )
 }
 
-function because(note: string | undefined): string {
+function noteSuffix(note: string | undefined): string {
   return note === undefined ? '' : `; ${note}`
 }
 
 /** Creates the error for a changed key. A different key type counts as changed, because known types are negotiated first. */
-function changed(
+function changedKeyError(
   settings: HostKeySettings,
   key: Buffer,
   { file, line, key: known }: KnownHost,
@@ -73,20 +73,20 @@ function changed(
 ): ConnectError {
   return new ConnectError(
     'host-key-changed',
-    `the host key of ${described(settings)} has changed: the host has ${fingerprint(key)}, but ${file}:${line} has ${fingerprint(known)}${because(note)}`,
+    `the host key of ${describeHost(settings)} has changed: the host has ${fingerprint(key)}, but ${file}:${line} has ${fingerprint(known)}${noteSuffix(note)}`,
     `another machine may have taken its address; if the host was reinstalled, remove ${file}:${line} and add the new key`,
   )
 }
 
-function revoked(settings: HostKeySettings, key: Buffer, where: string): ConnectError {
+function revokedKeyError(settings: HostKeySettings, key: Buffer, where: string): ConnectError {
   return new ConnectError(
     'host-key-revoked',
-    `the host key of ${described(settings)} is revoked by ${where}: ${fingerprint(key)}`,
+    `the host key of ${describeHost(settings)} is revoked by ${where}: ${fingerprint(key)}`,
     'give the host a new key',
   )
 }
 
-function described({ name, address, port }: HostKeySettings): string {
+function describeHost({ name, address, port }: HostKeySettings): string {
   const at = port === 22 ? address : `${address} port ${port}`
   return name === address && port === 22 ? name : `${name} (${at})`
 }
@@ -114,7 +114,7 @@ function record(settings: HostKeySettings, key: Buffer, cache: KnownHostsCache):
   } catch (error) {
     return new ConnectError(
       'host-key-unknown',
-      `the new host key of ${described(settings)} cannot be recorded: ${(error as Error).message}`,
+      `the new host key of ${describeHost(settings)} cannot be recorded: ${(error as Error).message}`,
       'make the file writable, or add the key yourself',
     )
   }

@@ -48,8 +48,12 @@ const trusts = (entry: KnownHost): boolean => !entry.revoked && !entry.authority
 
 /** Returns the types of the trusted keys. */
 export function knownTypes({ named, portless }: KnownKeys): string[] {
-  const own = named.filter(trusts)
-  return [...new Set((own.length > 0 ? own : portless.filter(trusts)).map(({ keyType }) => keyType))]
+  const exactEntries = named.filter(trusts)
+  return [
+    ...new Set(
+      (exactEntries.length > 0 ? exactEntries : portless.filter(trusts)).map(({ keyType }) => keyType),
+    ),
+  ]
 }
 
 /** Returns the trusted certificate authorities. */
@@ -69,15 +73,20 @@ export type VerifiedKey = HostKeyVerdict & { readonly key: Buffer; readonly note
  * Verifies the key or certificate that a host presents. As in OpenSSH, if a certificate is not valid, its plain key is
  * checked against known_hosts instead. `now` is in ms.
  */
-export function verifyHostKey(shown: Buffer, known: KnownKeys, host: string, now: number): VerifiedKey {
+export function verifyHostKey(
+  presentedKey: Buffer,
+  known: KnownKeys,
+  host: string,
+  now: number,
+): VerifiedKey {
   const trusted = authorities(known)
-  if (!isCertificate(shown)) {
+  if (!isCertificate(presentedKey)) {
     const [first] = trusted
     const note = first && `it has no certificate of the authority in ${first.file}:${first.line}`
-    return { ...verifyKey(shown, known), key: shown, ...(note === undefined ? {} : { note }) }
+    return { ...verifyKey(presentedKey, known), key: presentedKey, ...(note === undefined ? {} : { note }) }
   }
-  const certificate = parseCertificate(shown)
-  if (!certificate) return { kind: 'new', key: shown, note: 'its certificate cannot be read' }
+  const certificate = parseCertificate(presentedKey)
+  if (!certificate) return { kind: 'new', key: presentedKey, note: 'its certificate cannot be read' }
   const { key, authority } = certificate
   const where = revokedBy(authority, known)
   if (where !== undefined) return { kind: 'revoked', where, key: authority }
@@ -98,10 +107,11 @@ function verifyKey(key: Buffer, known: KnownKeys): HostKeyVerdict {
   const where = revokedBy(key, known)
   if (where !== undefined) return { kind: 'revoked', where }
   const same = (entry: KnownHost): boolean => entry.key.equals(key)
-  const own = known.named.filter(trusts)
-  if (own.some(same)) return { kind: 'known' }
-  const [other] = own
-  if (other) return { kind: 'changed', entry: own.find(({ keyType }) => keyType === typeOfKey(key)) ?? other }
+  const exactEntries = known.named.filter(trusts)
+  if (exactEntries.some(same)) return { kind: 'known' }
+  const [other] = exactEntries
+  if (other)
+    return { kind: 'changed', entry: exactEntries.find(({ keyType }) => keyType === typeOfKey(key)) ?? other }
   return { kind: known.portless.filter(trusts).some(same) ? 'known' : 'new' }
 }
 

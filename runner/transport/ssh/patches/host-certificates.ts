@@ -5,7 +5,7 @@ import { certificateAlgorithm, isCertificate, keyTypeOf, plainKey } from '../key
  * The private members of ssh2 that this patch uses to add host certificates, which ssh2 cannot negotiate. ssh2 passes the
  * certificate to the host verifier, and must then verify the key exchange with the plain key inside it.
  */
-interface Inside {
+interface ClientInternals {
   readonly _protocol: { _offer: Offer; _kex: Exchange | undefined }
 }
 
@@ -25,15 +25,15 @@ interface Exchange {
 }
 
 /** Offers the certificate variants of `algorithms` before plain keys. Call it immediately after `client.connect`. */
-export function takeHostCertificates(client: Client, algorithms: readonly string[]): void {
-  const protocol = (client as unknown as Inside)._protocol
+export function enableHostCertificates(client: Client, algorithms: readonly string[]): void {
+  const protocol = (client as unknown as ClientInternals)._protocol
   protocol._offer = offerFirst(protocol._offer, algorithms.map(certificateAlgorithm))
   let current = protocol._kex
   Object.defineProperty(protocol, '_kex', {
     get: () => current,
     set: (exchange: Exchange | undefined) => {
       current = exchange
-      if (exchange && isCertificate(exchange.negotiated.serverHostKey)) verifyWithin(exchange)
+      if (exchange && isCertificate(exchange.negotiated.serverHostKey)) verifyWithCertifiedKey(exchange)
     },
   })
 }
@@ -46,9 +46,9 @@ function offerFirst(offer: Offer, certificates: readonly string[]): Offer {
     compress: compress.array,
     lang: lang.array,
   })
-  const Again = offer.constructor as new (lists: object) => Offer
+  const OfferClass = offer.constructor as new (lists: object) => Offer
   const hostKeys = [...certificates, ...serverHostKey.array]
-  return new Again({ kex: kex.array, serverHostKey: hostKeys, cs: side(cs), sc: side(sc) })
+  return new OfferClass({ kex: kex.array, serverHostKey: hostKeys, cs: side(cs), sc: side(sc) })
 }
 
 /**
@@ -56,7 +56,7 @@ function offerFirst(offer: Offer, certificates: readonly string[]): Offer {
  * covers all RSA algorithms) and then with the signature's algorithm, so the name is switched once the blob arrives. The
  * exchange hash covers the whole certificate. The signature is read after hashing and is verified with the plain key.
  */
-function verifyWithin(exchange: Exchange): void {
+function verifyWithCertifiedKey(exchange: Exchange): void {
   const { negotiated } = exchange
   const algorithm = keyTypeOf(negotiated.serverHostKey)
   if (algorithm.startsWith('rsa-')) negotiated.serverHostKey = certificateAlgorithm('ssh-rsa')

@@ -1,7 +1,7 @@
 import type { Client } from 'ssh2'
 
 /** The private members of ssh2 that this patch uses (see login.ts). */
-interface Inside {
+interface ClientInternals {
   readonly _protocol: { readonly _handlers: Record<string, (...args: unknown[]) => void> }
 }
 
@@ -11,7 +11,7 @@ interface Inside {
  * Call it immediately after `client.connect`.
  */
 export function skipHostKeyProofs(client: Client): void {
-  const { _handlers: handlers } = (client as unknown as Inside)._protocol
+  const { _handlers: handlers } = (client as unknown as ClientInternals)._protocol
   const original = handlers.GLOBAL_REQUEST!
   handlers.GLOBAL_REQUEST = (...args) => {
     const [, name, wantsReply] = args

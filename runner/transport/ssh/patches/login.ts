@@ -8,7 +8,7 @@ import { sshString, typeOfKey } from '../keys/wire.js'
  * keys, offering a key together with its signature to save a round trip, and reading the remaining methods after a key
  * is rejected.
  */
-interface Inside {
+interface ClientInternals {
   readonly _protocol: Protocol
 }
 
@@ -39,7 +39,7 @@ export interface LoginHooks {
 let parsed: ssh2.ParsedKey | undefined
 
 /** Returns a dummy key. ssh2 requires a parsed key object, so one stands in for each real identity. */
-function carrier(): ssh2.ParsedKey {
+function placeholderKey(): ssh2.ParsedKey {
   const blob = Buffer.concat([sshString('ssh-ed25519'), sshString(Buffer.alloc(32, 1))])
   parsed ??= ssh2.utils.parseKey(`ssh-ed25519 ${blob.toString('base64')}`) as ssh2.ParsedKey
   return parsed
@@ -48,8 +48,8 @@ function carrier(): ssh2.ParsedKey {
 const userauthRequest = 50
 
 /** Call it immediately after `client.connect`. `waiting` is called before and after signing, which may wait for the user. */
-export function hookLogin(client: Client, waiting: (begins: boolean) => void): LoginHooks {
-  const protocol = (client as unknown as Inside)._protocol
+export function hookLogin(client: Client, onWaiting: (begins: boolean) => void): LoginHooks {
+  const protocol = (client as unknown as ClientInternals)._protocol
   const identities = new WeakMap<object, Identity>()
   const original = protocol.authPK
   const state = {
@@ -62,10 +62,10 @@ export function hookLogin(client: Client, waiting: (begins: boolean) => void): L
     state.partial = partial as boolean
   })
   observe(protocol, 'EXT_INFO', (_, extensions) => {
-    const named = (extensions as { name: string; algs?: string[] }[]).find(
+    const sigAlgsExtension = (extensions as { name: string; algs?: string[] }[]).find(
       ({ name }) => name === 'server-sig-algs',
     )
-    state.algorithms ??= named?.algs
+    state.algorithms ??= sigAlgsExtension?.algs
   })
   protocol.authPK = (user, key, _algorithm, sign) => {
     const identity = identities.get(key)!
@@ -76,7 +76,9 @@ export function hookLogin(client: Client, waiting: (begins: boolean) => void): L
       algorithm: publicAlgorithm(typeOfKey(identity.blob), algorithm),
     }
     const send = (signature?: Buffer): void =>
-      sendAs(protocol, renderRequest(request, signature), () => original.call(protocol, user, carrier()))
+      sendAs(protocol, renderRequest(request, signature), () =>
+        original.call(protocol, user, placeholderKey()),
+      )
     const data = Buffer.concat([
       sshString(protocol._kex.sessionID),
       renderRequest(request, Buffer.alloc(0), true),
@@ -86,7 +88,7 @@ export function hookLogin(client: Client, waiting: (begins: boolean) => void): L
     identity.sign(data, algorithm).then(send, () => send())
   }
   return {
-    agentOf: (identity) => new OneKeyAgent(identity, identities, waiting),
+    agentOf: (identity) => new OneKeyAgent(identity, identities, onWaiting),
     get left() {
       return state.left
     },
@@ -102,15 +104,15 @@ class OneKeyAgent extends ssh2.BaseAgent {
   readonly #known: WeakMap<object, Identity>
   readonly #waiting: (begins: boolean) => void
 
-  constructor(identity: Identity, known: WeakMap<object, Identity>, waiting: (begins: boolean) => void) {
+  constructor(identity: Identity, known: WeakMap<object, Identity>, onWaiting: (begins: boolean) => void) {
     super()
     this.#identity = identity
     this.#known = known
-    this.#waiting = waiting
+    this.#waiting = onWaiting
   }
 
   override getIdentities(callback: (error?: Error, keys?: ssh2.ParsedKey[]) => void): void {
-    const key = Object.create(carrier()) as ssh2.ParsedKey
+    const key = Object.create(placeholderKey()) as ssh2.ParsedKey
     this.#known.set(key, this.#identity)
     callback(undefined, [key])
   }
@@ -131,19 +133,19 @@ class OneKeyAgent extends ssh2.BaseAgent {
   }
 }
 
-function observe(protocol: Protocol, name: string, see: (...args: unknown[]) => void): void {
+function observe(protocol: Protocol, name: string, listener: (...args: unknown[]) => void): void {
   const original = protocol._handlers[name]!
   protocol._handlers[name] = (...args) => {
-    see(...args)
+    listener(...args)
     original(...args)
   }
 }
 
 /** Picks the signature algorithm. RSA uses SHA-2 if the server supports it (RFC 8332); other key types have only one. */
-function signatureAlgorithm(type: string, taken: readonly string[] | undefined): string {
+function signatureAlgorithm(type: string, accepted: readonly string[] | undefined): string {
   const key = keyTypeOf(type)
   if (key !== 'ssh-rsa') return key
-  return ['rsa-sha2-512', 'rsa-sha2-256'].find((name) => taken?.includes(name)) ?? 'ssh-rsa'
+  return ['rsa-sha2-512', 'rsa-sha2-256'].find((name) => accepted?.includes(name)) ?? 'ssh-rsa'
 }
 
 /** Returns the public key algorithm name for the request. RSA certificates have separate names. */

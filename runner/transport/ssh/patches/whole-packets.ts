@@ -2,7 +2,7 @@ import type { Duplex } from 'node:stream'
 import type { Client } from 'ssh2'
 
 /** The private members of ssh2 that this patch uses (see login.ts). */
-interface Inside {
+interface ClientInternals {
   /** The write function that each new cipher captures after a key exchange. */
   readonly _protocol: { _onWrite: (piece: Buffer) => void }
 }
@@ -13,7 +13,7 @@ interface Inside {
  * Call it immediately after `client.connect`, with the same stream.
  */
 export function sendWholePackets(client: Client, stream: Duplex): void {
-  const { _protocol: protocol } = client as unknown as Inside
+  const { _protocol: protocol } = client as unknown as ClientInternals
   // Sockets implement vectored writes, but the channel to a jump host does not.
   stream._writev ??= (pieces, done) =>
     stream._write(Buffer.concat(pieces.map(({ chunk }) => chunk as Buffer)), 'buffer' as BufferEncoding, done)

@@ -5,7 +5,7 @@ import { sleep } from '../../run.js'
 import type { Running } from './runs.js'
 
 /** The target of a fault injection. */
-export interface Situation {
+export interface FaultTarget {
   readonly lab: Lab
   /** The affected host. */
   readonly host: string
@@ -17,7 +17,7 @@ export interface Situation {
 
 export interface Fault {
   /** Resolves when the fault has ended. The run then has 30 seconds to exit. */
-  inject(situation: Situation): Promise<void>
+  inject(target: FaultTarget): Promise<void>
   /** True if the fault kills the run, so that `always` sections are skipped. The next run repairs the host. */
   readonly kills?: true
   /** True if temporary files cannot be removed during the fault. The next run of any kind removes them. */
@@ -38,13 +38,13 @@ function cutConnections(lab: Lab, name: string): void {
 }
 
 /** Starts a command on the host, detached from the SSH connection, then waits for `seconds`. */
-async function onHost({ lab, host }: Situation, command: string, seconds: number): Promise<void> {
+async function onHost({ lab, host }: FaultTarget, command: string, seconds: number): Promise<void> {
   await lab.exec(host, `systemd-run --quiet --collect sh -c '${command}'`, 'root')
   await sleep(seconds * 1000)
 }
 
 const rules = ['INPUT -p tcp --dport 22', 'OUTPUT -p tcp --sport 22']
-const silent = (seconds: number) =>
+const dropPackets = (seconds: number) =>
   [
     ...rules.map((rule) => `iptables -I ${rule} -j DROP`),
     `sleep ${seconds}`,
@@ -67,28 +67,28 @@ export const faults: Readonly<Record<string, Fault>> = {
   'closed terminal': { inject: async ({ running }) => running.kill('SIGHUP') },
   'cut connection': { inject: async ({ lab, host }) => cutConnections(lab, host) },
   'refused connections': {
-    inject: async (situation) => {
-      const { lab, host } = situation
-      await onHost(situation, 'systemctl stop ssh; sleep 4; systemctl start ssh', 0.3)
+    inject: async (target) => {
+      const { lab, host } = target
+      await onHost(target, 'systemctl stop ssh; sleep 4; systemctl start ssh', 0.3)
       cutConnections(lab, host)
       await sleep(4500)
     },
   },
   'some refused connections': {
-    inject: async (situation) => {
+    inject: async (target) => {
       const rule = 'INPUT -p tcp --syn --dport 22 -m statistic --mode random --probability 0.3 -j REJECT'
-      await onHost(situation, `iptables -I ${rule}; sleep 4; iptables -D ${rule}`, 0.3)
+      await onHost(target, `iptables -I ${rule}; sleep 4; iptables -D ${rule}`, 0.3)
       for (let cuts = 0; cuts < 3; cuts++) {
-        cutConnections(situation.lab, situation.host)
+        cutConnections(target.lab, target.host)
         await sleep(1200)
       }
       await sleep(500)
     },
   },
   'restarted sshd': {
-    inject: async (situation) => onHost(situation, 'systemctl restart ssh', 1),
+    inject: async (target) => onHost(target, 'systemctl restart ssh', 1),
   },
-  'host that does not answer': { inject: async (situation) => onHost(situation, silent(8), 8) },
+  'host that does not answer': { inject: async (target) => onHost(target, dropPackets(8), 8) },
   'full disk': {
     inject: async ({ lab, host, running }) => {
       await lab.exec(host, 'dd if=/dev/zero of=/srv/faults/fill bs=64k 2>/dev/null; true', 'root')

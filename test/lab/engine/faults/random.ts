@@ -1,5 +1,5 @@
 /** Returns a seeded generator of random numbers between 0 and 1 (mulberry32). */
-export function randomFrom(seed: number): () => number {
+export function seededRandom(seed: number): () => number {
   let state = seed >>> 0
   return () => {
     state = (state + 0x6d2b79f5) >>> 0

@@ -42,17 +42,17 @@ const commands: Record<string, () => Promise<Command>> = {
 }
 
 /** Prints the version. Like k3s, it uses the file name as the program name. */
-function printVersion(called: string): void {
-  process.stdout.write(`${called} version ${version} (standin0)\ngo version go1.24.9\n`)
+function printVersion(programName: string): void {
+  process.stdout.write(`${programName} version ${version} (standin0)\ngo version go1.24.9\n`)
 }
 
 async function main(): Promise<void> {
-  const called = path.basename(process.argv[1] ?? 'k3s')
+  const programName = path.basename(process.argv[1] ?? 'k3s')
   const words = process.argv.slice(2)
-  const argv = ['kubectl', 'crictl', 'ctr'].includes(called) ? [called, ...words] : words
+  const argv = ['kubectl', 'crictl', 'ctr'].includes(programName) ? [programName, ...words] : words
   const [name, ...rest] = argv
   if (name === undefined || ['help', '--help', '-h'].includes(name)) return void process.stdout.write(usage)
-  if (name === '--version' || name === '-v') return printVersion(called)
+  if (name === '--version' || name === '-v') return printVersion(programName)
   const load = commands[name]
   if (load === undefined) throw new CommandError(`No help topic for '${name}'`, 3)
   if (name !== 'kubectl' && rest.some((word) => word === '--help' || word === '-h'))

@@ -5,21 +5,21 @@ import { describe, expect, it } from 'vitest'
 import { issue, type Pair } from '../../k3s/src/pki/issue.js'
 import { watchDisks } from '../disks.js'
 import { changedTasks, changes, failures } from '../play.js'
-import { foretell } from './check.js'
-import { batches, hosts, none, type OperatedCluster, servers } from './cluster.js'
+import { runInCheckMode } from './check.js'
+import { batches, hosts, noChanges, type OperatedCluster, servers } from './cluster.js'
 
 const tls = '/var/lib/rancher/k3s/server/tls'
 
 export const describeCertificates = (cluster: OperatedCluster): void => {
   /** Creates an empty directory for CA files. */
-  const emptyFolder = (below = ''): string => {
+  const emptyFolder = (subdir = ''): string => {
     const folder = join(cluster.lab.dir, 'ca')
     rmSync(folder, { recursive: true, force: true })
-    mkdirSync(join(folder, below), { recursive: true, mode: 0o700 })
-    return join(folder, below)
+    mkdirSync(join(folder, subdir), { recursive: true, mode: 0o700 })
+    return join(folder, subdir)
   }
-  const folderOf = (cas: Record<string, Pair>, below = ''): string => {
-    const folder = emptyFolder(below)
+  const folderOf = (cas: Record<string, Pair>, subdir = ''): string => {
+    const folder = emptyFolder(subdir)
     for (const [name, { cert, key }] of Object.entries(cas)) {
       writeFileSync(join(folder, `${name}.crt`), cert)
       writeFileSync(join(folder, `${name}.key`), key, { mode: 0o600 })
@@ -28,29 +28,29 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
   }
   const read = async (file: string): Promise<string> => (await cluster.k3s.sh('server-1', `cat ${file}`)).text
   /** Returns the distinct server CAs that the nodes use. */
-  const taken = async (): Promise<string[]> => {
+  const activeCas = async (): Promise<string[]> => {
     const file = '/var/lib/rancher/k3s/agent/server-ca.crt'
     const found = await cluster.everywhere(`cat ${tls}/server-ca.crt 2>/dev/null || cat ${file}`)
     return [...new Set(Object.values(found))]
   }
   /** Returns the distinct CA hashes in the tokens on all nodes. */
-  const named = async (): Promise<string[]> => {
+  const tokenCaHashes = async (): Promise<string[]> => {
     const files = '/etc/rancher/k3s/config.yaml /var/lib/rancher/k3s/server/token'
     const found = await cluster.everywhere(`grep -oh "K10[0-9a-f]*" ${files} 2>/dev/null`)
     return [...new Set(Object.values(found).flatMap((text) => text.split('\n')))]
   }
-  const settled = async (): Promise<void> => {
+  const expectConverged = async (): Promise<void> => {
     expect(await cluster.ready()).toEqual([...hosts].sort())
-    expect(await named()).toHaveLength(1)
+    expect(await tokenCaHashes()).toHaveLength(1)
     expect(await cluster.kubectl('get namespace precious -o name')).toContain('precious')
   }
 
   describe('certificates.yaml', () => {
     it('changes nothing by default, and fails if a certificate expires within min_days', async () => {
-      const looked = await cluster.run('certificates', '-e', 'min_days=400')
-      expect(looked.code).toBe(2)
-      expect(failures(looked)).toMatch(/expire within 400 days[\s\S]*rotate=true/)
-      expect(changes(looked)).toEqual(none)
+      const checkRun = await cluster.run('certificates', '-e', 'min_days=400')
+      expect(checkRun.code).toBe(2)
+      expect(failures(checkRun)).toMatch(/expire within 400 days[\s\S]*rotate=true/)
+      expect(changes(checkRun)).toEqual(noChanges)
     })
 
     it('rejects any CA from a different root unless confirmed', async () => {
@@ -69,11 +69,14 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
 
     it('installs CAs signed by the current root one server at a time, and continues after a failed restart', async () => {
       const root = { cert: await read(`${tls}/server-ca.crt`), key: await read(`${tls}/server-ca.key`) }
-      const below = issue({ commonName: 'below the root', ca: root, isCa: true, days: 300 })
+      const intermediate = issue({ commonName: 'below the root', ca: root, isCa: true, days: 300 })
       // k3s's own script writes the files to tls/, so ca_dir is the parent directory.
-      const folder = join(folderOf({ 'server-ca': { ...below, cert: below.cert + root.cert } }, 'tls'), '..')
-      const before = await named()
-      await foretell(cluster, 'certificates', [`ca_dir=${folder}`])
+      const folder = join(
+        folderOf({ 'server-ca': { ...intermediate, cert: intermediate.cert + root.cert } }, 'tls'),
+        '..',
+      )
+      const before = await tokenCaHashes()
+      await runInCheckMode(cluster, 'certificates', [`ca_dir=${folder}`])
       const repair = cluster.breakStart('server-3')
       const failed = await cluster.run('certificates', '-e', `ca_dir=${folder}`)
       expect(failures(failed)).toContain('Restart k3s on server-3')
@@ -82,25 +85,25 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
       const ran = await cluster.run('certificates', '-e', `ca_dir=${folder}`)
       expect(failures(ran)).toBe('')
       expect(batches(ran).slice(0, 3)).toEqual(servers)
-      expect(await taken()).toEqual([(below.cert + root.cert).trim()])
+      expect(await activeCas()).toEqual([(intermediate.cert + root.cert).trim()])
       // The tokens now contain the new CA hash that k3s computed.
-      expect(await named()).not.toEqual(before)
-      await settled()
+      expect(await tokenCaHashes()).not.toEqual(before)
+      await expectConverged()
       const again = await cluster.run('certificates', '-e', `ca_dir=${folder}`)
-      expect([failures(again), changes(again)]).toEqual(['', none])
+      expect([failures(again), changes(again)]).toEqual(['', noChanges])
     })
 
     it('installs a CA from a different root on all servers at once when confirmed', async () => {
       const other = issue({ commonName: 'another', days: 300 })
       const folder = folderOf({ 'server-ca': other })
-      const meant = ['-e', `ca_dir=${folder}`, '-e', 'force=true', '-e', 'confirm=tsplay-lab']
-      const ran = await cluster.run('certificates', ...meant)
+      const confirmedArgs = ['-e', `ca_dir=${folder}`, '-e', 'force=true', '-e', 'confirm=tsplay-lab']
+      const ran = await cluster.run('certificates', ...confirmedArgs)
       expect(failures(ran)).toBe('')
-      expect(await taken()).toEqual([other.cert.trim()])
-      await settled()
-      const then = await cluster.run('cluster', '--check')
-      expect(failures(then)).toBe('')
-      expect(changedTasks(then)).toEqual([])
+      expect(await activeCas()).toEqual([other.cert.trim()])
+      await expectConverged()
+      const recheck = await cluster.run('cluster', '--check')
+      expect(failures(recheck)).toBe('')
+      expect(changedTasks(recheck)).toEqual([])
     })
 
     const serviceKeys = async (): Promise<string[]> => {
@@ -122,7 +125,7 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
       expect(keys[0]!.match(/BEGIN/g)).toHaveLength(before.match(/BEGIN/g)!.length + 1)
       expect(changes(ran)['agent-1']).toBe(0)
       expect(failed.output + ran.output).not.toContain('PRIVATE KEY')
-      await settled()
+      await expectConverged()
     })
 
     it('installs a service account key without any CA', async () => {

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { watchDisks } from '../disks.js'
-import { failures, type Played } from '../play.js'
+import { failures, type PlayResult } from '../play.js'
 import { hosts, type OperatedCluster } from './cluster.js'
 
 /** The variables that give each playbook work to do. Playbooks that need input files are checked in their own tests. */
@@ -22,11 +22,11 @@ const playbooks: Record<string, string[]> = {
 }
 
 /** Runs a playbook in check mode, and expects it to succeed without writing anything or restarting k3s. */
-export const foretell = async (
+export const runInCheckMode = async (
   cluster: OperatedCluster,
   name: string,
   words: readonly string[],
-): Promise<Played> => {
+): Promise<PlayResult> => {
   const before = await cluster.started()
   const touched = await watchDisks(cluster.lab, hosts)
   const given = words.flatMap((word) => ['-e', word])
@@ -46,7 +46,7 @@ export const describeCheck = (cluster: OperatedCluster): void => {
         `kubeconfig=${folder}`,
         `airgap_dir=${join(cluster.lab.dir, 'k3s/v1.34.2+k3s1')}`,
       ]
-      await foretell(cluster, name, [...given, ...words])
+      await runInCheckMode(cluster, name, [...given, ...words])
       expect(existsSync(folder)).toBe(false)
     })
   })

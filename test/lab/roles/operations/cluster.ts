@@ -1,11 +1,11 @@
 import { type K3sHosts, k3sHosts } from '../../k3s/hosts.js'
 import { type Lab, openLab } from '../../lab.js'
 import { ourLabDir } from '../../ours.js'
-import { type Played, play, readInventory, writeInventory } from '../play.js'
+import { type PlayResult, play, readInventory, writeInventory } from '../play.js'
 
 export const servers = ['server-1', 'server-2', 'server-3']
 export const hosts = [...servers, 'agent-1']
-export const none = Object.fromEntries(hosts.map((name) => [name, 0]))
+export const noChanges = Object.fromEntries(hosts.map((name) => [name, 0]))
 
 const bin = '/var/lib/rancher/k3s/data/lab/bin'
 /** Starts two fake containerd shims, whose children have a name that is hard to parse, and one unrelated process. */
@@ -16,7 +16,7 @@ for time in 6001 6002; do
 done
 setsid sleep 6003 >/dev/null 2>&1 & sleep 0.3`
 /** Prints which processes of `startPods` are still running. */
-export const podsLeft = "ps -eo args= | grep -o ' 600[123]$' | sort -u | tr -d '\\n'"
+export const listRemainingPods = "ps -eo args= | grep -o ' 600[123]$' | sort -u | tr -d '\\n'"
 
 /** The cluster shared by all operations tests: three servers and an agent, with secrets encryption. */
 export interface OperatedCluster {
@@ -27,7 +27,7 @@ export interface OperatedCluster {
   /** Writes the inventory and returns its path. */
   inventory(): string
   /** Runs a playbook with that inventory. */
-  run(playbook: string, ...args: string[]): Promise<Played>
+  run(playbook: string, ...args: string[]): Promise<PlayResult>
   kubectl(words: string): Promise<string>
   /** Returns the Ready nodes, as reported by server-2. */
   ready(): Promise<string[]>
@@ -85,5 +85,5 @@ export function operatedCluster(): OperatedCluster {
 }
 
 /** Returns the batches of a run, each as a space-separated list of hosts. */
-export const batches = ({ events }: Played): string[] =>
+export const batches = ({ events }: PlayResult): string[] =>
   events.flatMap((event) => (event.type === 'batch_started' ? [event.hosts.join(' ')] : []))

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { failures, type Played, play, readInventory, writeInventory } from '../play.js'
+import { failures, type PlayResult, play, readInventory, writeInventory } from '../play.js'
 import type { OperatedCluster } from './cluster.js'
 
 const host = 'agent-2'
@@ -11,7 +11,7 @@ const data = '/srv/k3s'
 export const describeElsewhere = ({ lab, k3s }: OperatedCluster): void => {
   describe('a cluster with custom directories and a custom port', () => {
     const folder = join(lab.dir, 'elsewhere')
-    const run = (playbook: string, ...words: string[]): Promise<Played> => {
+    const run = (playbook: string, ...words: string[]): Promise<PlayResult> => {
       const inventory = readInventory(lab)
       const { server, agent } = inventory.k3s_cluster.children
       server.hosts = { [host]: agent.hosts[host]! }
@@ -58,8 +58,8 @@ export const describeElsewhere = ({ lab, k3s }: OperatedCluster): void => {
     it('is reset without deleting unrelated files in its data directory', async () => {
       await k3s.sh(host, `echo precious >${data}/mine`)
       expect(failures(await run('reset', 'confirm=yes'))).toBe('')
-      const left = await k3s.sh(host, `ls ${data}; cat /srv/mine`)
-      expect(left.text).toBe('mine\nprecious\n')
+      const remaining = await k3s.sh(host, `ls ${data}; cat /srv/mine`)
+      expect(remaining.text).toBe('mine\nprecious\n')
     })
   })
 }

@@ -12,7 +12,7 @@ interface Kubeconfig {
   users: { name: string; user: Record<string, string> }[]
 }
 /** A user's existing kubeconfig, with another cluster and custom fields. */
-const mine: Kubeconfig & Record<string, unknown> = {
+const userKubeconfig: Kubeconfig & Record<string, unknown> = {
   'current-context': 'mine',
   contexts: [{ name: 'mine', context: { cluster: 'c', user: 'u', namespace: 'n' } }],
   clusters: [{ name: 'c', cluster: { server: 'https://192.0.2.1:6443' } }],
@@ -27,10 +27,10 @@ export const describeKubeconfig = (cluster: OperatedCluster): void => {
       const path = join(folder, 'kubeconfig.yaml')
       const backups = () => readdirSync(folder).filter((name) => name.startsWith('kubeconfig.yaml.'))
       for (const name of ['kubeconfig.yaml', ...backups()]) rmSync(join(folder, name), { force: true })
-      writeFileSync(path, JSON.stringify(mine), { mode: 0o644 })
+      writeFileSync(path, JSON.stringify(userKubeconfig), { mode: 0o644 })
       const added = await cluster.run('kubeconfig', '-e', `kubeconfig=${path}`)
       expect(failures(added)).toBe('')
-      const written = parse(readFileSync(path, 'utf8')) as typeof mine
+      const written = parse(readFileSync(path, 'utf8')) as typeof userKubeconfig
       const others = (key: 'contexts' | 'clusters' | 'users') =>
         written[key].filter(({ name }) => name !== 'tsplay-lab')
       expect({
@@ -38,12 +38,12 @@ export const describeKubeconfig = (cluster: OperatedCluster): void => {
         contexts: others('contexts'),
         clusters: others('clusters'),
         users: others('users'),
-      }).toMatchObject(mine)
+      }).toMatchObject(userKubeconfig)
       expect(written.contexts.map(({ name }) => name)).toEqual(['mine', 'tsplay-lab'])
       expect(written.clusters[1]!.cluster.server).toMatch(/:6443$/)
       expect(statSync(path).mode & 0o777).toBe(0o600)
       expect(backups().map((name) => readFileSync(join(folder, name), 'utf8'))).toEqual([
-        JSON.stringify(mine),
+        JSON.stringify(userKubeconfig),
       ])
       const again = await cluster.run('kubeconfig', '-e', `kubeconfig=${path}`)
       expect([failures(again), Math.max(...Object.values(changes(again)))]).toEqual(['', 0])

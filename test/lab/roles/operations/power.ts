@@ -2,7 +2,15 @@ import { describe, expect, it } from 'vitest'
 import { isNightly } from '../../../nightly.js'
 import { offerNoUpdates, offerUpdates, updatedVersions } from '../../updates.js'
 import { changes, failures, playWatched } from '../play.js'
-import { batches, hosts, none, type OperatedCluster, podsLeft, servers, startPods } from './cluster.js'
+import {
+  batches,
+  hosts,
+  listRemainingPods,
+  noChanges,
+  type OperatedCluster,
+  servers,
+  startPods,
+} from './cluster.js'
 
 const active = 'systemctl is-active k3s k3s-agent | grep -c "^active"'
 const all = (value: string) => Object.fromEntries(hosts.map((name) => [name, value]))
@@ -13,33 +21,33 @@ export const describePower = (cluster: OperatedCluster): void => {
       await cluster.k3s.sh('agent-1', startPods)
       expect(failures(await cluster.run('stop'))).toBe('')
       expect(await cluster.everywhere(active)).toEqual(all('0'))
-      expect((await cluster.k3s.sh('agent-1', podsLeft)).text).toBe(' 6001 6002 6003')
-      expect(changes(await cluster.run('stop'))).toEqual(none)
+      expect((await cluster.k3s.sh('agent-1', listRemainingPods)).text).toBe(' 6001 6002 6003')
+      expect(changes(await cluster.run('stop'))).toEqual(noChanges)
       expect(failures(await cluster.run('stop', '-e', 'kill=true'))).toBe('')
-      expect((await cluster.k3s.sh('agent-1', podsLeft)).text).toBe(' 6003')
+      expect((await cluster.k3s.sh('agent-1', listRemainingPods)).text).toBe(' 6003')
       expect(failures(await cluster.run('start'))).toBe('')
       expect(await cluster.ready()).toEqual([...hosts].sort())
-      expect(changes(await cluster.run('start'))).toEqual(none)
+      expect(changes(await cluster.run('start'))).toEqual(noChanges)
     })
 
     it('reboot one server at a time, and continue with the remaining hosts after an interrupt', async () => {
-      const boots = () => cluster.everywhere('cat /proc/sys/kernel/random/boot_id')
-      const before = await boots()
+      const bootIds = () => cluster.everywhere('cat /proc/sys/kernel/random/boot_id')
+      const before = await bootIds()
       const stop = new AbortController()
-      const cut = await playWatched(cluster.inventory(), 'reboot', [], {
+      const interrupted = await playWatched(cluster.inventory(), 'reboot', [], {
         stop: stop.signal,
         onEvent: (event) => {
           if (event.type === 'batch_started' && event.hosts[0] === 'server-2') stop.abort()
         },
       })
-      expect(cut.code).toBe(130)
-      const between = await boots()
-      expect(hosts.filter((name) => between[name] !== before[name])).toEqual(['server-1'])
+      expect(interrupted.code).toBe(130)
+      const midwayBootIds = await bootIds()
+      expect(hosts.filter((name) => midwayBootIds[name] !== before[name])).toEqual(['server-1'])
       const done = await cluster.run('reboot')
       expect(failures(done)).toBe('')
       expect(batches(done).slice(0, 3)).toEqual(servers)
-      const after = await boots()
-      expect(hosts.filter((name) => after[name] !== between[name])).toEqual(hosts.slice(1))
+      const after = await bootIds()
+      expect(hosts.filter((name) => after[name] !== midwayBootIds[name])).toEqual(hosts.slice(1))
       expect(await cluster.ready()).toEqual([...hosts].sort())
       expect(await cluster.everywhere('ls -A /etc/rancher/k3s | grep rebooted')).toEqual(all(''))
     })
@@ -51,10 +59,10 @@ export const describePower = (cluster: OperatedCluster): void => {
           const script = patched.includes(name) ? offerUpdates(name === 'agent-1') : offerNoUpdates
           expect(await cluster.k3s.sh(name, script)).toMatchObject({ code: 0 })
         }
-        const boots = () => cluster.everywhere('cat /proc/sys/kernel/random/boot_id')
-        const before = await boots()
+        const bootIds = () => cluster.everywhere('cat /proc/sys/kernel/random/boot_id')
+        const before = await bootIds()
         expect(failures(await cluster.run('patch'))).toBe('')
-        const after = await boots()
+        const after = await bootIds()
         expect(hosts.filter((name) => after[name] !== before[name])).toEqual(['agent-1'])
         for (const name of patched)
           expect((await cluster.k3s.sh(name, updatedVersions)).text.trim()).toBe(

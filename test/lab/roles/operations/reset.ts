@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { watchDisks } from '../disks.js'
-import { changes, failures, type Played } from '../play.js'
-import { hosts, type OperatedCluster, podsLeft, servers, startPods } from './cluster.js'
+import { changes, failures, type PlayResult } from '../play.js'
+import { hosts, listRemainingPods, type OperatedCluster, servers, startPods } from './cluster.js'
 
 const boot = '/boot/firmware/cmdline.txt'
 /** Prints the files and the sysctl that node_prep set. */
@@ -11,7 +11,8 @@ const prepared =
 /** Tests reset.yaml, which destroys the cluster. IP forwarding was off on agent-1 before the installation. */
 export const describeReset = (cluster: OperatedCluster): void => {
   const { lab, k3s } = cluster
-  const reset = (...words: string[]): Promise<Played> => cluster.run('reset', '-e', 'confirm=yes', ...words)
+  const reset = (...words: string[]): Promise<PlayResult> =>
+    cluster.run('reset', '-e', 'confirm=yes', ...words)
 
   describe('a reset of some hosts', () => {
     it('is refused for nodes that still belong to the remaining cluster', async () => {
@@ -94,7 +95,7 @@ export const describeReset = (cluster: OperatedCluster): void => {
           )
         ).text,
       ).toBe('precious\ntheirs\nprecious\n')
-      expect((await k3s.sh('server-2', podsLeft)).text).toBe(' 6003')
+      expect((await k3s.sh('server-2', listRemainingPods)).text).toBe(' 6003')
       expect(done.output).toContain(
         'cni /etc/cni/net.d. To remove an item, add its first word to k3s_reset_also',
       )
@@ -109,9 +110,9 @@ export const describeReset = (cluster: OperatedCluster): void => {
     it('is completed by a second run, after which only k3s_reset_also changes anything', async () => {
       expect(failures(await reset())).toBe('')
       expect(Math.max(...Object.values(changes(await reset())))).toBe(0)
-      const more = await reset('-e', '{"k3s_reset_also":["cni"]}')
-      expect(failures(more)).toBe('')
-      expect(changes(more)).toMatchObject({ 'server-1': 0, 'server-2': 1 })
+      const resetWithCni = await reset('-e', '{"k3s_reset_also":["cni"]}')
+      expect(failures(resetWithCni)).toBe('')
+      expect(changes(resetWithCni)).toMatchObject({ 'server-1': 0, 'server-2': 1 })
       expect((await k3s.sh('server-2', 'ls /etc/cni/net.d')).code).not.toBe(0)
     })
   })

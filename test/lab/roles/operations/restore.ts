@@ -2,16 +2,16 @@ import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { must } from '../../run.js'
-import { changedTasks, failures, type Played, playWatched } from '../play.js'
-import { foretell } from './check.js'
+import { runOrThrow } from '../../run.js'
+import { changedTasks, failures, type PlayResult, playWatched } from '../play.js'
+import { runInCheckMode } from './check.js'
 import { batches, hosts, type OperatedCluster, servers } from './cluster.js'
 
 const server = '/var/lib/rancher/k3s/server'
 
 /** Converts a backup to the zipped format that earlier releases wrote when k3s compressed its snapshots. */
 const compress = async (backup: string): Promise<void> => {
-  await must('zip', ['-q', '-m', 'snapshot.zip', 'snapshot'], { cwd: backup })
+  await runOrThrow('zip', ['-q', '-m', 'snapshot.zip', 'snapshot'], { cwd: backup })
   const sha256 = createHash('sha256')
     .update(readFileSync(join(backup, 'snapshot.zip')))
     .digest('hex')
@@ -25,7 +25,7 @@ const compress = async (backup: string): Promise<void> => {
 export const describeRestore = (cluster: OperatedCluster): void => {
   describe('restore.yaml', () => {
     /** Runs restore.yaml and aborts it with two interrupts when `task` starts on `host`. */
-    const killedAt = async (args: readonly string[], task: string, host: string): Promise<Played> => {
+    const interruptAt = async (args: readonly string[], task: string, host: string): Promise<PlayResult> => {
       const [stop, abort] = [new AbortController(), new AbortController()]
       return playWatched(cluster.inventory(), 'restore', args, {
         stop: stop.signal,
@@ -49,15 +49,15 @@ export const describeRestore = (cluster: OperatedCluster): void => {
       await cluster.kubectl('create namespace after-backup')
       // Rotating the token or the encryption key leaves a file like this, newer than the backup, on every server.
       await cluster.k3s.sh('server-2', `mkdir -p ${server}/cred && echo newer >${server}/cred/passwd`)
-      await foretell(cluster, 'restore', [backup, 'confirm=tsplay-lab'])
+      await runInCheckMode(cluster, 'restore', [backup, 'confirm=tsplay-lab'])
       // Only the first run needs the confirmation, because a started restore must be finished.
-      const cuts: [string, string, string[]][] = [
+      const interruptPoints: [string, string, string[]][] = [
         ['Reset etcd to the restored data', 'server-1', ['-e', 'confirm=tsplay-lab']],
         ['Join the cluster', 'server-2', []],
       ]
-      for (const [task, host, more] of cuts) {
-        const cut = await killedAt([...words, ...more], task, host)
-        expect([task, cut.code]).toEqual([task, 130])
+      for (const [task, host, more] of interruptPoints) {
+        const interrupted = await interruptAt([...words, ...more], task, host)
+        expect([task, interrupted.code]).toEqual([task, 130])
       }
       const done = await cluster.run('restore', ...words)
       expect(failures(done)).toBe('')
@@ -72,8 +72,10 @@ export const describeRestore = (cluster: OperatedCluster): void => {
       expect(changedTasks(again).filter((name) => name !== 'Write the kubeconfig of the user')).toEqual([])
       // The real k3s would refuse to start with the newer file.
       expect((await cluster.k3s.sh('server-2', `cat ${server}/cred/passwd`)).text).not.toBe('newer\n')
-      const left = await cluster.everywhere('ls -A /etc/rancher/k3s /var/lib/rancher/k3s/server 2>/dev/null')
-      expect(Object.values(left).join()).not.toMatch(/before-2|tsplay-restore/)
+      const listings = await cluster.everywhere(
+        'ls -A /etc/rancher/k3s /var/lib/rancher/k3s/server 2>/dev/null',
+      )
+      expect(Object.values(listings).join()).not.toMatch(/before-2|tsplay-restore/)
     })
 
     it('restores a k3s snapshot that snapshots.yaml lists', async () => {
@@ -85,7 +87,7 @@ export const describeRestore = (cluster: OperatedCluster): void => {
       expect(listed.output).toMatch(new RegExp(`server-2 +\\S+ MiB +${name}`))
       const unknown = await cluster.run('restore', '-e', 'snapshot=mine', '-e', 'confirm=tsplay-lab')
       expect(failures(unknown)).toContain(`no server has a snapshot 'mine'; the newest are ${name}`)
-      await foretell(cluster, 'restore', ['snapshot=latest', 'confirm=tsplay-lab'])
+      await runInCheckMode(cluster, 'restore', ['snapshot=latest', 'confirm=tsplay-lab'])
       const done = await cluster.run('restore', '-e', 'snapshot=latest', '-e', 'confirm=tsplay-lab')
       expect(failures(done)).toBe('')
       expect(await cluster.ready()).toEqual([...hosts].sort())

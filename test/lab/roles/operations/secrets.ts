@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { watchDisks } from '../disks.js'
 import { changes, failures } from '../play.js'
-import { hosts, none, type OperatedCluster, servers } from './cluster.js'
+import { hosts, noChanges, type OperatedCluster, servers } from './cluster.js'
 
 /** Tests the playbooks for the cluster token and the secrets encryption key. */
 export const describeSecrets = (cluster: OperatedCluster): void => {
@@ -13,10 +13,10 @@ export const describeSecrets = (cluster: OperatedCluster): void => {
       const repair = cluster.breakStart('server-3')
       const failed = await cluster.run('token', '-e', `save_token=${path}`)
       expect(failed.code).toBe(2)
-      const told = await Promise.all(
+      const nextTokens = await Promise.all(
         servers.map((name) => cluster.k3s.sh(name, 'cat /var/lib/rancher/k3s/server/.tsplay-token-next')),
       )
-      expect(new Set(told.map(({ text }) => text)).size).toBe(1)
+      expect(new Set(nextTokens.map(({ text }) => text)).size).toBe(1)
       await repair()
       const rotated = await cluster.run('token', '-e', `save_token=${path}`)
       expect(failures(rotated)).toBe('')
@@ -28,11 +28,11 @@ export const describeSecrets = (cluster: OperatedCluster): void => {
       const written = await watchDisks(cluster.lab, hosts)
       const old = await cluster.run('cluster')
       expect(failures(old)).toMatch(/the token in the inventory is not the token of the cluster/)
-      expect([changes(old), await written()]).toEqual([none, []])
+      expect([changes(old), await written()]).toEqual([noChanges, []])
       cluster.vars.token = token
-      const then = await cluster.run('cluster', '--check')
-      expect(failures(then)).toBe('')
-      expect(changes(then)).toMatchObject({ 'agent-1': 0 })
+      const recheck = await cluster.run('cluster', '--check')
+      expect(failures(recheck)).toBe('')
+      expect(changes(recheck)).toMatchObject({ 'agent-1': 0 })
       const kept = await cluster.k3s.sh('server-1', 'ls -a /var/lib/rancher/k3s/server')
       expect(kept.text).toMatch(/token-until-\d{4}/)
       expect(kept.text).not.toContain('tsplay-token')
@@ -51,17 +51,17 @@ export const describeSecrets = (cluster: OperatedCluster): void => {
       const failed = await cluster.run('secrets-encryption', '-e', 'enable=true')
       expect(failures(failed)).toContain('Restart k3s on server-3')
       await repair()
-      const hurry = cluster.breakStart('server-3', { mode: 'slow', ms: 3000 })
-      const half = await cluster.run('secrets-encryption', '-e', 'rotate=true')
-      expect(failures(half)).toMatch(
+      const undoSlowStart = cluster.breakStart('server-3', { mode: 'slow', ms: 3000 })
+      const failedRotation = await cluster.run('secrets-encryption', '-e', 'rotate=true')
+      expect(failures(failedRotation)).toMatch(
         /interrupted while it turned encryption on: finish it first, with -e enable=true/,
       )
-      const on = await cluster.run('secrets-encryption', '-e', 'enable=true')
-      await hurry()
-      expect(failures(on)).toBe('')
-      expect(on.output).toMatch(/Encryption Status: Enabled/)
-      expect(on.output).toMatch(/reencrypt_finished/)
-      expect(on.output).toMatch(/All hashes match/)
+      const enabledRun = await cluster.run('secrets-encryption', '-e', 'enable=true')
+      await undoSlowStart()
+      expect(failures(enabledRun)).toBe('')
+      expect(enabledRun.output).toMatch(/Encryption Status: Enabled/)
+      expect(enabledRun.output).toMatch(/reencrypt_finished/)
+      expect(enabledRun.output).toMatch(/All hashes match/)
       const again = await cluster.run('secrets-encryption', '-e', 'enable=true')
       expect([failures(again), Math.max(...Object.values(changes(again)))]).toEqual(['', 0])
     })

@@ -8,7 +8,7 @@ import { sleep } from '../../run.js'
 import { watchDisks } from '../disks.js'
 import { changes, failures, play, playWatched, readInventory, writeInventory } from '../play.js'
 import type { OperatedCluster } from './cluster.js'
-import { look } from './status.js'
+import { readStatus } from './status.js'
 
 const host = 'agent-2'
 
@@ -36,7 +36,7 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
     }
     const run = (playbook: string, ...words: string[]) =>
       play(inventory(), playbook, ...words.flatMap((word) => ['-e', word]))
-    const taken = (): string[] => readdirSync(join(folder, 'small')).sort()
+    const listBackups = (): string[] => readdirSync(join(folder, 'small')).sort()
     const kubectl = (words: string): Promise<string> => k3s.kubectl(host, words)
 
     it('is backed up only with sqlite=stop, and old backups are pruned', async () => {
@@ -57,7 +57,7 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
       ]) {
         const ran = await run('backup', `backup_dir=${folder}`, 'sqlite=stop', `keep=${keep}`)
         expect(failures(ran)).toBe('')
-        expect(taken()).toHaveLength(kept!)
+        expect(listBackups()).toHaveLength(kept!)
         await sleep(1000) // backup names have a resolution of one second
       }
       expect((await k3s.sh(host, 'ls -A /var/lib/rancher/k3s')).text).not.toContain('tsplay-backup')
@@ -76,15 +76,17 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
           },
         })
         expect(ran.code, failures(ran)).toBe(130)
-        const left = await k3s.sh(host, 'systemctl is-active k3s; ls -A /var/lib/rancher/k3s')
-        expect(left.text).toMatch(/^active\n/)
-        expect(left.text).not.toContain('tsplay-backup')
+        const hostState = await k3s.sh(host, 'systemctl is-active k3s; ls -A /var/lib/rancher/k3s')
+        expect(hostState.text).toMatch(/^active\n/)
+        expect(hostState.text).not.toContain('tsplay-backup')
       },
     )
 
     it('reports its status and S3 snapshots while stopped, and starts again', async () => {
       await k3s.sh(host, 'systemctl stop k3s')
-      const { played, status } = await look(lab.dir, (...words) => play(inventory(), 'status', ...words))
+      const { played, status } = await readStatus(lab.dir, (...words) =>
+        play(inventory(), 'status', ...words),
+      )
       expect(failures(played)).toBe('')
       expect(status.problems).toEqual(
         expect.arrayContaining([
@@ -118,7 +120,7 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
     it('is restored from the backup onto a fresh host', async () => {
       await kubectl('create namespace after-backup')
       // Skip the hidden, incomplete backup that an interrupted run left.
-      const backup = join(folder, 'small', taken().find((name) => !name.startsWith('.'))!)
+      const backup = join(folder, 'small', listBackups().find((name) => !name.startsWith('.'))!)
       const written = await watchDisks(lab, [host])
       const refused = await run('restore', `backup=${backup}`)
       expect(failures(refused)).toMatch(/the cluster works: agent-2 answered.*-e confirm=small/)
@@ -130,8 +132,8 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
       const namespaces = await kubectl('get namespaces')
       expect(namespaces).toContain('before-backup')
       expect(namespaces).not.toContain('after-backup')
-      const then = await run('cluster')
-      expect(failures(then)).toBe('')
+      const rerun = await run('cluster')
+      expect(failures(rerun)).toBe('')
       const again = await run('cluster')
       expect([failures(again), changes(again)]).toEqual(['', { [host]: 0 }])
       expect((await k3s.sh(host, 'ls -A /etc/rancher/k3s /var/lib/rancher/k3s/server')).text).not.toMatch(

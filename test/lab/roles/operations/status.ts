@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { changes, failures, type Played, play, readInventory, writeInventory } from '../play.js'
-import { hosts, none, type OperatedCluster } from './cluster.js'
+import { changes, failures, type PlayResult, play, readInventory, writeInventory } from '../play.js'
+import { hosts, noChanges, type OperatedCluster } from './cluster.js'
 
 /** The fields of the status.yaml report that the tests read. */
 export interface Status {
@@ -24,10 +24,10 @@ export interface Status {
 }
 
 /** Runs status.yaml through `run` and returns the parsed report. */
-export const look = async (
+export const readStatus = async (
   folder: string,
-  run: (...words: string[]) => Promise<Played>,
-): Promise<{ played: Played; status: Status }> => {
+  run: (...words: string[]) => Promise<PlayResult>,
+): Promise<{ played: PlayResult; status: Status }> => {
   const file = join(folder, 'status.json')
   const played = await run('-e', `status_file=${file}`)
   return { played, status: JSON.parse(readFileSync(file, 'utf8')) as Status }
@@ -35,13 +35,14 @@ export const look = async (
 
 export const describeStatus = (cluster: OperatedCluster): void => {
   const { lab, k3s } = cluster
-  const now = (...more: string[]) => look(lab.dir, (...words) => cluster.run('status', ...more, ...words))
+  const currentStatus = (...more: string[]) =>
+    readStatus(lab.dir, (...words) => cluster.run('status', ...more, ...words))
 
   describe('status.yaml', () => {
     it('shows the nodes, roles, versions, voters, certificates, cgroup drivers and firewalls of a healthy cluster', async () => {
-      const { played, status } = await now('-e', 'strict=true')
+      const { played, status } = await currentStatus('-e', 'strict=true')
       expect(failures(played)).toBe('')
-      expect(changes(played)).toEqual(none)
+      expect(changes(played)).toEqual(noChanges)
       expect(status.problems).toEqual([])
       expect(status.hosts.map(({ host, ready }) => [host, ready])).toEqual(hosts.map((name) => [name, true]))
       expect(status.hosts[0]).toMatchObject({
@@ -62,19 +63,19 @@ export const describeStatus = (cluster: OperatedCluster): void => {
 
     it('reports drift from the inventory, and fails with strict=true', async () => {
       await cluster.kubectl('cordon agent-1')
-      const mine = '/etc/rancher/k3s/config.yaml.d/mine.yaml'
+      const userConfig = '/etc/rancher/k3s/config.yaml.d/mine.yaml'
       // The setting is written but not in effect, because the kubelet has not been restarted.
-      await k3s.sh('agent-1', `printf 'kubelet-arg:\\n- cgroup-driver=cgroupfs\\n' >${mine}`)
-      const wrong = readInventory(lab)
-      const { server, agent } = wrong.k3s_cluster.children
+      await k3s.sh('agent-1', `printf 'kubelet-arg:\\n- cgroup-driver=cgroupfs\\n' >${userConfig}`)
+      const driftedInventory = readInventory(lab)
+      const { server, agent } = driftedInventory.k3s_cluster.children
       delete agent.hosts['agent-2']
       delete server.hosts['server-3']
-      wrong.k3s_cluster.vars.k3s_version = 'v1.35.0+k3s1'
-      const inventory = writeInventory(lab, 'status', wrong)
-      const { played, status } = await look(lab.dir, (...words) =>
+      driftedInventory.k3s_cluster.vars.k3s_version = 'v1.35.0+k3s1'
+      const inventory = writeInventory(lab, 'status', driftedInventory)
+      const { played, status } = await readStatus(lab.dir, (...words) =>
         play(inventory, 'status', '-e', 'strict=true', ...words),
       )
-      await Promise.all([cluster.kubectl('uncordon agent-1'), k3s.sh('agent-1', `rm ${mine}`)])
+      await Promise.all([cluster.kubectl('uncordon agent-1'), k3s.sh('agent-1', `rm ${userConfig}`)])
       expect(played.code).toBe(2)
       expect(status.nodes_not_in_inventory).toEqual(['server-3'])
       const agents = status.hosts.at(-1)!
@@ -89,7 +90,7 @@ export const describeStatus = (cluster: OperatedCluster): void => {
 
     it('reports an unreachable host', async () => {
       await lab.cut('agent-1')
-      const { played, status } = await now('--timeout', '3')
+      const { played, status } = await currentStatus('--timeout', '3')
       await lab.boot('agent-1')
       expect(played.code).toBe(4)
       expect(status.hosts.at(-1)!.problems).toEqual(['unreachable'])

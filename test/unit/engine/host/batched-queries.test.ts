@@ -13,7 +13,7 @@ const batch: BatchedQuery = {
     },
   }),
 }
-const question = (word: string, more: Partial<Script> = {}) => ({
+const makeQuery = (word: string, more: Partial<Script> = {}) => ({
   body: 'one',
   vars: { word },
   batch,
@@ -30,26 +30,26 @@ let sent: Script[]
 beforeEach(() => {
   sent = []
 })
-const connectionThat = (answer: (script: Script) => Outcome): Connection => ({
+const fakeConnection = (respond: (script: Script) => Outcome): Connection => ({
   user: 'u',
   run: async (script) => {
     sent.push(script)
-    return answer(script)
+    return respond(script)
   },
   upload: () => Promise.reject(new Error('not here')),
   close: async () => undefined,
 })
-const said = async (outcomes: Promise<Outcome>[]) =>
+const outputsOf = async (outcomes: Promise<Outcome>[]) =>
   (await Promise.all(outcomes)).map((outcome) =>
     outcome.kind === 'exited' ? outcome.stdout.toString() : outcome.kind,
   )
 const bodies = () => sent.map(({ body }) => body)
 
 test('merges concurrent queries of the same kind into one script and removes duplicates', async () => {
-  const [ask, host] = [createQueryHost(), connectionThat(echo)]
-  const first = ['a', 'b', 'a'].map((word) => ask(host, question(word), {}))
-  expect(await said(first)).toEqual(['a', 'b', 'a'])
-  expect(await said([ask(host, question('c'), {})])).toEqual(['c'])
+  const [ask, host] = [createQueryHost(), fakeConnection(echo)]
+  const first = ['a', 'b', 'a'].map((word) => ask(host, makeQuery(word), {}))
+  expect(await outputsOf(first)).toEqual(['a', 'b', 'a'])
+  expect(await outputsOf([ask(host, makeQuery('c'), {})])).toEqual(['c'])
   expect(sent.map(({ body, vars }) => [body, vars])).toEqual([
     ['all', { words: 'a b' }],
     ['one', { word: 'c' }],
@@ -59,41 +59,41 @@ test('merges concurrent queries of the same kind into one script and removes dup
 test('divides the run time of the batch among its queries', async () => {
   const [ask, host] = [
     createQueryHost(),
-    connectionThat((script) => ({ ...echo(script), ranMs: 10 }) as Outcome),
+    fakeConnection((script) => ({ ...echo(script), ranMs: 10 }) as Outcome),
   ]
-  const outcomes = await Promise.all(['a', 'b'].map((word) => ask(host, question(word), {})))
+  const outcomes = await Promise.all(['a', 'b'].map((word) => ask(host, makeQuery(word), {})))
   expect(outcomes.map((outcome) => outcome.kind === 'exited' && outcome.ranMs)).toEqual([5, 5])
 })
 
-const ways: [string, Partial<Script>, RunOptions][] = [
+const unbatchableCases: [string, Partial<Script>, RunOptions][] = [
   ['another user', {}, { become: { method: 'sudo', user: 'root' } }],
   ['another environment', { environment: { A: 'b' } }, {}],
   ['another timeout', { timeoutMs: 5 }, {}],
   ['stdin', { stdin: 'x' }, {}],
   ['streaming output', {}, { onOutput: () => undefined }],
 ]
-test.each(ways)('does not batch a query with %s', async (_what, more, options) => {
-  const [ask, host] = [createQueryHost(), connectionThat(echo)]
-  await said([ask(host, question('a'), {}), ask(host, question('b', more), options)])
+test.each(unbatchableCases)('does not batch a query with %s', async (_what, more, options) => {
+  const [ask, host] = [createQueryHost(), fakeConnection(echo)]
+  await outputsOf([ask(host, makeQuery('a'), {}), ask(host, makeQuery('b', more), options)])
   expect(bodies()).toEqual(['one', 'one'])
 })
 
 test('does not batch queries for different hosts, of different kinds, or without a batch definition', async () => {
-  const [ask, host] = [createQueryHost(), connectionThat(echo)]
-  await said([
-    ask(host, question('a'), {}),
-    ask(connectionThat(echo), question('b'), {}),
-    ask(host, { ...question('c'), batch: { ...batch } }, {}),
+  const [ask, host] = [createQueryHost(), fakeConnection(echo)]
+  await outputsOf([
+    ask(host, makeQuery('a'), {}),
+    ask(fakeConnection(echo), makeQuery('b'), {}),
+    ask(host, { ...makeQuery('c'), batch: { ...batch } }, {}),
     ask(host, { body: 'one', vars: { word: 'd' } }, {}),
   ])
   expect(bodies()).toEqual(['one', 'one', 'one', 'one'])
 })
 
 test('passes the environment and the timeout to the batched script', async () => {
-  const [ask, host] = [createQueryHost(), connectionThat(echo)]
-  const how = { environment: { A: 'b' }, timeoutMs: 5 }
-  await said(['a', 'b'].map((word) => ask(host, question(word, how), {})))
-  expect(sent).toMatchObject([{ body: 'all', ...how }])
+  const [ask, host] = [createQueryHost(), fakeConnection(echo)]
+  const runOptions = { environment: { A: 'b' }, timeoutMs: 5 }
+  await outputsOf(['a', 'b'].map((word) => ask(host, makeQuery(word, runOptions), {})))
+  expect(sent).toMatchObject([{ body: 'all', ...runOptions }])
 })
 
 const failures: [string, Outcome][] = [
@@ -103,22 +103,25 @@ const failures: [string, Outcome][] = [
   ['times out', { ...exited(''), kind: 'timedOut', afterMs: 5 } as Outcome],
 ]
 test.each(failures)('falls back to individual queries if the batched script %s', async (_what, outcome) => {
-  const host = connectionThat((script) => (script.body === 'all' ? outcome : echo(script)))
-  const ask = createQueryHost()
-  expect(await said(['a', 'b'].map((word) => ask(host, question(word), {})))).toEqual(['a', 'b'])
+  const host = fakeConnection((script) => (script.body === 'all' ? outcome : echo(script)))
+  const queryHost = createQueryHost()
+  expect(await outputsOf(['a', 'b'].map((word) => queryHost(host, makeQuery(word), {})))).toEqual(['a', 'b'])
   expect(bodies()).toEqual(['all', 'one', 'one'])
 })
 
 test('reports a lost connection to every query in the batch', async () => {
-  const ask = createQueryHost()
-  const host = connectionThat(() => ({ kind: 'lost', sent: true, reason: 'gone' }))
-  expect(await said(['a', 'b'].map((word) => ask(host, question(word), {})))).toEqual(['lost', 'lost'])
+  const queryHost = createQueryHost()
+  const host = fakeConnection(() => ({ kind: 'lost', sent: true, reason: 'gone' }))
+  expect(await outputsOf(['a', 'b'].map((word) => queryHost(host, makeQuery(word), {})))).toEqual([
+    'lost',
+    'lost',
+  ])
   expect(bodies()).toEqual(['all'])
 })
 
 test('rejects a query that contains NUL without affecting the others', async () => {
-  const [ask, host] = [createQueryHost(), connectionThat(echo)]
-  const good = ask(host, question('a'), {})
-  await expect(ask(host, question('b\0'), {})).rejects.toThrow('NUL')
-  expect(await said([good])).toEqual(['a'])
+  const [ask, host] = [createQueryHost(), fakeConnection(echo)]
+  const good = ask(host, makeQuery('a'), {})
+  await expect(ask(host, makeQuery('b\0'), {})).rejects.toThrow('NUL')
+  expect(await outputsOf([good])).toEqual(['a'])
 })

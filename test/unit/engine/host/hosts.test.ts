@@ -252,11 +252,11 @@ describe('failure handling and batches', () => {
     - { command: 'false', when: own === 1 }
     - debug: { msg: going }
 `
-    const on = async (keyword: string) => (await play(playbook(keyword), { hosts: 2 })).messages
-    expect(await on('any_errors_fatal: <%= strict %>')).toEqual(['h2: going'])
-    expect(await on('any_errors_fatal: <%= !strict %>')).toEqual([])
-    expect(await on('max_fail_percentage: <%= limit %>')).toEqual([])
-    expect(await on('max_fail_percentage: <%= limit + 10 %>')).toEqual(['h2: going'])
+    const messagesWith = async (keyword: string) => (await play(playbook(keyword), { hosts: 2 })).messages
+    expect(await messagesWith('any_errors_fatal: <%= strict %>')).toEqual(['h2: going'])
+    expect(await messagesWith('any_errors_fatal: <%= !strict %>')).toEqual([])
+    expect(await messagesWith('max_fail_percentage: <%= limit %>')).toEqual([])
+    expect(await messagesWith('max_fail_percentage: <%= limit + 10 %>')).toEqual(['h2: going'])
   })
 
   it('stops the run only if every host of a batch has failed', async () => {

@@ -3,7 +3,7 @@ import { createQueryHost } from '../../../../runner/engine/host/batched-queries.
 import { createRemote } from '../../../../runner/engine/host/remote.js'
 import type { Connection } from '../../../../runner/transport/transport.js'
 
-const ask = createQueryHost()
+const queryHost = createQueryHost()
 
 test('rejects a query whose output was truncated', async () => {
   const stdout = Buffer.from('a\nb')
@@ -11,7 +11,14 @@ test('rejects a query whose output was truncated', async () => {
   const connection = { run: async () => outcome } as unknown as Connection
   const signal = new AbortController().signal
   const connect = async () => connection
-  const host = createRemote(connection, { name: 'h', user: 'u', environment: {}, signal, ask, connect })
+  const host = createRemote(connection, {
+    name: 'h',
+    user: 'u',
+    environment: {},
+    signal,
+    ask: queryHost,
+    connect,
+  })
   await expect(host.query({ body: 'x' })).rejects.toThrow(
     'too much (3 bytes), so the state of the host is unknown',
   )
@@ -24,7 +31,14 @@ test('aborts a hanging upload when the task times out', async () => {
       new Promise((resolve) => signal.addEventListener('abort', () => resolve({ kind: 'aborted' }))),
   } as unknown as Connection
   const { signal } = new AbortController()
-  const options = { name: 'h', user: 'u', environment: {}, signal, ask, connect: async () => connection }
+  const options = {
+    name: 'h',
+    user: 'u',
+    environment: {},
+    signal,
+    ask: queryHost,
+    connect: async () => connection,
+  }
   const host = createRemote(connection, { ...options, timeoutMs: 50 })
   await expect(host.upload(Buffer.from('x'), '/f')).rejects.toThrow('timed out after 0.05 s')
   await expect(host.upload(Buffer.from('x'), '/f')).rejects.toThrow('timed out after 0.05 s')
@@ -40,7 +54,14 @@ test('acquires the lock before uploading, because the lock holder could remove t
   }
   const connection = { lock: step('lock', 100), upload: step('upload', 0) } as unknown as Connection
   const { signal } = new AbortController()
-  const options = { name: 'h', user: 'u', environment: {}, signal, ask, connect: async () => connection }
+  const options = {
+    name: 'h',
+    user: 'u',
+    environment: {},
+    signal,
+    ask: queryHost,
+    connect: async () => connection,
+  }
   // Waiting for the lock does not count towards the task's timeout.
   await createRemote(connection, { ...options, exclusive: true, timeoutMs: 50 }).upload(
     Buffer.from('x'),

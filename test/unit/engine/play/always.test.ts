@@ -46,8 +46,8 @@ describe('`always` after an interrupt', () => {
       hosts: 3,
       interruptAt: '"msg":"one"',
     })
-    const ofHost = (host: string) => ran.messages.filter((text) => text.startsWith(host))
-    const done = ['h1', 'h2', 'h3'].map(ofHost).filter((texts) => texts.length > 0)
+    const messagesFor = (host: string) => ran.messages.filter((text) => text.startsWith(host))
+    const done = ['h1', 'h2', 'h3'].map(messagesFor).filter((texts) => texts.length > 0)
     expect(done.length).toBe(strategy === 'host_pinned' ? 1 : 3)
     for (const texts of done) expect(texts.slice(-2).map((text) => text.slice(4))).toEqual(['one', 'two'])
   })
@@ -137,9 +137,9 @@ it('reconnects to run `always` on a host whose connection was lost', async () =>
   const server = await testServer()
   onTestFinished(() => server.close())
   const dir = temporaryFolder()
-  const cut = setInterval(() => {
+  const interruptTimer = setInterval(() => {
     if (!existsSync(join(dir, 'stopped'))) return
-    clearInterval(cut)
+    clearInterval(interruptTimer)
     server.cut()
   }, 20)
   const ran = await play(
@@ -156,7 +156,7 @@ it('reconnects to run `always` on a host whose connection was lost', async () =>
     - debug: { msg: not after }
 `,
     { dir, files: { 'inventory.yaml': inventoryOf(server.target) } },
-  ).finally(() => clearInterval(cut))
+  ).finally(() => clearInterval(interruptTimer))
   expect(ran.trace.at(1)).toBe('shell s: unreachable')
   expect(ran.messages).toEqual(['s: runs again'])
   expect(ran.exitCode).toBe(4)

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { batchSizes, cutBatches } from '../../../../runner/engine/play/batches.js'
+import { batchSizes, splitIntoBatches } from '../../../../runner/engine/play/batches.js'
 import { constant } from '../../../../runner/expression/compiled.js'
 
-const nowhere = { lookup: () => undefined, names: () => [] }
-const sizes = (value: unknown, total: number) => batchSizes([constant(value)], total, nowhere)
+const emptyScope = { lookup: () => undefined, names: () => [] }
+const sizes = (value: unknown, total: number) => batchSizes([constant(value)], total, emptyScope)
 
 describe('serial', () => {
   it.each([
@@ -18,9 +18,9 @@ describe('serial', () => {
   })
 
   it('repeats the last size, and treats zero as all hosts', () => {
-    expect(cutBatches([1, 2, 3, 4, 5], [1, 2])).toEqual([[1], [2, 3], [4, 5]])
-    expect(cutBatches([1, 2, 3], [0])).toEqual([[1, 2, 3]])
-    expect(cutBatches([1, 2], [])).toEqual([[1, 2]])
+    expect(splitIntoBatches([1, 2, 3, 4, 5], [1, 2])).toEqual([[1], [2, 3], [4, 5]])
+    expect(splitIntoBatches([1, 2, 3], [0])).toEqual([[1, 2, 3]])
+    expect(splitIntoBatches([1, 2], [])).toEqual([[1, 2]])
   })
 
   it('rejects an invalid size', () => {

@@ -22,9 +22,9 @@ it('a failed host runs its handlers in lockstep with the others, but no later ta
 
 it.each(['free', 'host_pinned'])('a failed host runs its handlers with strategy %s', async (strategy) => {
   const ran = await play(playOf(strategy, "{ command: 'false', when: own === 1 }"), { hosts: 2 })
-  const ofHost = (host: string) => ran.messages.filter((text) => text.startsWith(host))
-  expect(ofHost('h1')).toEqual(['h1: a', 'h1: b'])
-  expect(ofHost('h2')).toEqual(['h2: a', 'h2: b', 'h2: post'])
+  const messagesFor = (host: string) => ran.messages.filter((text) => text.startsWith(host))
+  expect(messagesFor('h1')).toEqual(['h1: a', 'h1: b'])
+  expect(messagesFor('h2')).toEqual(['h2: a', 'h2: b', 'h2: post'])
 })
 
 it('an interrupt ends the run without running forced handlers', async () => {

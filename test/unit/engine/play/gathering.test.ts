@@ -3,7 +3,8 @@ import { play } from '../../../support/playbook.js'
 
 const show =
   "  tasks: [{ debug: { msg: \"<%= ['kernel', 'mounts', 'network'].filter(name => name in facts).join() %>\" } }]\n"
-const gathers = (trace: readonly string[]) => trace.filter((line) => line.startsWith('Gather facts')).length
+const countGathers = (trace: readonly string[]) =>
+  trace.filter((line) => line.startsWith('Gather facts')).length
 
 describe('gather_subset', () => {
   it('gathers the requested fact groups, and only the missing ones in later plays', async () => {
@@ -18,7 +19,7 @@ describe('gather_subset', () => {
       'kernel,mounts,network',
       'kernel,mounts,network',
     ])
-    expect(gathers(ran.trace)).toBe(3)
+    expect(countGathers(ran.trace)).toBe(3)
   })
 
   it('supports exclusions and templates', async () => {
@@ -47,7 +48,7 @@ ${show}- hosts: web
 - hosts: web
   gather_subset: min
 ${show}`)
-    expect(gathers(ran.trace)).toBe(2)
+    expect(countGathers(ran.trace)).toBe(2)
     expect(ran.messages).toEqual(['h1: kernel'])
   })
 

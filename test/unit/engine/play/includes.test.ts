@@ -3,7 +3,11 @@ import { play } from '../../../support/playbook.js'
 
 const head = '- hosts: web\n  gather_facts: false\n'
 
-async function said(playbook: string, files: Readonly<Record<string, string>>, hosts = 1): Promise<string> {
+async function runForOutput(
+  playbook: string,
+  files: Readonly<Record<string, string>>,
+  hosts = 1,
+): Promise<string> {
   const ran = await play(head + playbook, { files, hosts })
   expect(ran.stderr).toBe('')
   expect(ran.exitCode).toBe(0)
@@ -26,7 +30,7 @@ describe('include_tasks', () => {
 
   it('evaluates the file name and when for each loop item', async () => {
     const tasks = '  tasks: [{ include_tasks: <%= item %>.yaml, loop: [a, b, x], when: "item !== \'x\'" }]\n'
-    expect(await said(tasks, files)).toBe('aa bb')
+    expect(await runForOutput(tasks, files)).toBe('aa bb')
   })
 
   it('reports errors in a file that is loaded at run time', async () => {
@@ -44,7 +48,7 @@ describe('include_tasks', () => {
       vars: { v: param }
 `
     const c = '- shell: echo $E\n  register: out\n- debug: { msg: "<%= out.stdout %> <%= v %> <%= w %>" }\n'
-    expect(await said(tasks, { 'c.yaml': c })).toBe('applied param block')
+    expect(await runForOutput(tasks, { 'c.yaml': c })).toBe('applied param block')
   })
 
   it('rejects keywords that would have no effect', async () => {
@@ -62,7 +66,7 @@ describe('include_tasks', () => {
 - { include_tasks: again.yaml, when: round < 4 }
 `
     expect(
-      await said('  tasks: [{ set_fact: { round: 1 } }, { include_tasks: again.yaml }]\n', {
+      await runForOutput('  tasks: [{ set_fact: { round: 1 } }, { include_tasks: again.yaml }]\n', {
         'again.yaml': again,
       }),
     ).toBe('1 2 3')
@@ -95,7 +99,7 @@ describe('include_role and import_role', () => {
     '%s supports tasks_from, vars_from and defaults_from',
     async (directive) => {
       const args = '{ name: r, tasks_from: other, vars_from: v2.yaml, defaults_from: d2 }'
-      expect(await said(`  tasks: [{ ${directive}: ${args} }]\n`, files)).toBe('other default2 var2')
+      expect(await runForOutput(`  tasks: [{ ${directive}: ${args} }]\n`, files)).toBe('other default2 var2')
     },
   )
 
@@ -106,12 +110,12 @@ describe('include_role and import_role', () => {
       'roles/h/handlers/other.yaml': '- { name: changed, debug: { msg: other } }\n',
     }
     const playbook = `  tasks: [{ ${directive}: { name: h, handlers_from: other } }]\n`
-    expect(await said(playbook, role)).toBe('other')
+    expect(await runForOutput(playbook, role)).toBe('other')
   })
 
   it('include_role accepts templates for name and tasks_from', async () => {
     expect(
-      await said(
+      await runForOutput(
         "  tasks: [{ include_role: { name: <%= 'r' %>, tasks_from: <%= item %> }, loop: [main, other] }]\n",
         files,
       ),
@@ -130,17 +134,19 @@ describe('include_role and import_role', () => {
   it('keep role variables private, unless the role is imported or public', async () => {
     const tasks = (directive: string) =>
       `  tasks: [{ debug: { msg: "<%= String(vars.v) %>" } }, { ${directive} }, { debug: { msg: "<%= String(vars.v) %>" } }]\n`
-    expect(await said(tasks('include_role: { name: r }'), files)).toBe('undefined main default var undefined')
-    expect(await said(tasks('include_role: { name: r, public: true }'), files)).toBe(
+    expect(await runForOutput(tasks('include_role: { name: r }'), files)).toBe(
+      'undefined main default var undefined',
+    )
+    expect(await runForOutput(tasks('include_role: { name: r, public: true }'), files)).toBe(
       'undefined main default var var',
     )
-    expect(await said(tasks('import_role: { name: r }'), files)).toBe('var main default var var')
+    expect(await runForOutput(tasks('import_role: { name: r }'), files)).toBe('var main default var var')
   })
 
   it("load the role's handlers and set the role name variables", async () => {
     for (const directive of ['include_role', 'import_role'])
       for (const name of ['s', "<%= 's' %>"].slice(0, directive === 'import_role' ? 1 : 2))
-        expect(await said(`  tasks: [{ ${directive}: { name: ${name} } }]\n`, files)).toBe(
+        expect(await runForOutput(`  tasks: [{ ${directive}: { name: ${name} } }]\n`, files)).toBe(
           't in s handled by t',
         )
   })
@@ -163,7 +169,7 @@ describe('role variables', () => {
     const after = '- debug: { msg: "<%= vars.v ?? \'gone\' %>" }'
     for (const directive of ['include_role', 'import_role'])
       expect(
-        await said(
+        await runForOutput(
           `  tasks:
     - ${directive}: { name: top, public: false }
     - ${directive}: { name: top, tasks_from: other, public: false }
@@ -172,8 +178,8 @@ describe('role variables', () => {
           files,
         ),
       ).toBe('low low top other low low top gone')
-    expect(await said('  roles: [middle, top]\n', files)).toBe('low low top')
-    expect(await said('  tasks: [{ include_role: { name: called } }]\n', files)).toBe('h low low')
+    expect(await runForOutput('  roles: [middle, top]\n', files)).toBe('low low top')
+    expect(await runForOutput('  tasks: [{ include_role: { name: called } }]\n', files)).toBe('h low low')
   })
 
   it('override same-named variables of an enclosing role', async () => {
@@ -185,8 +191,10 @@ describe('role variables', () => {
       'roles/inner/vars/main.yaml': 'v: inner\n',
       'roles/inner/tasks/main.yaml': '- debug: { msg: "<%= d %> <%= v %> <%= only %>" }\n',
     }
-    expect(await said('  tasks: [{ include_role: { name: outer } }]\n', files)).toBe('inner inner outer')
-    expect(await said('  roles: [outer]\n', files)).toBe('inner inner outer')
+    expect(await runForOutput('  tasks: [{ include_role: { name: outer } }]\n', files)).toBe(
+      'inner inner outer',
+    )
+    expect(await runForOutput('  roles: [outer]\n', files)).toBe('inner inner outer')
   })
 })
 
@@ -202,17 +210,17 @@ describe('the roles of a play', () => {
   }
 
   it('run once per set of parameters, unless allow_duplicates is set', async () => {
-    expect(await said('  roles: [a, b, c, c, { role: c, cv: 2 }, twice, twice]\n', files)).toBe(
+    expect(await runForOutput('  roles: [a, b, c, c, { role: c, cv: 2 }, twice, twice]\n', files)).toBe(
       'c1 a c2 b c0 twice twice',
     )
   })
 
   it('run at a later reference on hosts that skipped the first one', async () => {
     const first = "{ role: a, when: inventory_hostname === 'h1' }"
-    expect(await said(`  roles: [${first}, { role: c, cv: 1 }, b]\n`, files, 2)).toBe(
+    expect(await runForOutput(`  roles: [${first}, { role: c, cv: 1 }, b]\n`, files, 2)).toBe(
       'c1 a h2: c1 c2 h2: c2 b h2: b',
     )
-    expect(await said('  roles: [c, { role: c, become: false }]\n', files)).toBe('c0 c0')
+    expect(await runForOutput('  roles: [c, { role: c, become: false }]\n', files)).toBe('c0 c0')
   })
 })
 
@@ -221,7 +229,7 @@ describe('handlers', () => {
     const playbook = `  tasks: [{ command: 'true', notify: more }]
   handlers: [{ name: more, include_tasks: more.yaml, loop: [1, 2] }]
 `
-    expect(await said(playbook, { 'more.yaml': '- debug: { msg: "more <%= item %>" }\n' })).toBe(
+    expect(await runForOutput(playbook, { 'more.yaml': '- debug: { msg: "more <%= item %>" }\n' })).toBe(
       'more 1 more 2',
     )
   })
@@ -230,8 +238,8 @@ describe('handlers', () => {
     const playbook = `  tasks: [{ notify: h, block: [{ command: 'true' }, { command: 'true', notify: g }] }]
   handlers: [{ name: g, debug: { msg: g } }, { name: h, debug: { msg: h } }]
 `
-    expect(await said(playbook, {})).toBe('g h')
-    expect(await said(playbook.replace("{ command: 'true' }, ", ''), {})).toBe('g')
+    expect(await runForOutput(playbook, {})).toBe('g h')
+    expect(await runForOutput(playbook.replace("{ command: 'true' }, ", ''), {})).toBe('g')
   })
 
   it('fail the notifying task if no handler has that name', async () => {
@@ -252,7 +260,7 @@ describe('handlers', () => {
     - { name: 'stop <%= own %>', debug: { msg: 'stop <%= own %>' } }
     - { name: start <%= own %>, debug: { msg: start } }
 `
-    expect(await said(playbook.replace(', start 1', ''), role('svc: web\n'), 2)).toBe(
+    expect(await runForOutput(playbook.replace(', start 1', ''), role('svc: web\n'), 2)).toBe(
       'role h2: role stop 1 h2: stop 2',
     )
     const ran = await play(head + playbook, { files: role('svc: web\n'), hosts: 2 })
@@ -266,7 +274,7 @@ describe('handlers', () => {
       'roles/r/handlers/main.yaml': '- { name: h, debug: { msg: of r } }\n',
     }
     const playbook = '  roles: [r]\n  handlers: [{ name: h, debug: { msg: of the play } }]\n'
-    expect(await said(playbook, files)).toBe('of r')
+    expect(await runForOutput(playbook, files)).toBe('of r')
     const ran = await play(
       `${head}${playbook}  tasks: [{ command: 'true', notify: 'nobody : h' }]\n# tsplay: javascript\n`,
       {

@@ -25,7 +25,7 @@ exports.write = defineModule({
 })`
 
 /** Runs the tasks and returns the log: `a` means that file a was probed, `+a` that it was written. */
-async function happened(...tasks: string[]): Promise<string> {
+async function runAndReadLog(...tasks: string[]): Promise<string> {
   const dir = temporaryFolder({ 'library/write.js': write, here: '' })
   const log = join(dir, 'log')
   const { stderr, stats } = await play(
@@ -37,32 +37,34 @@ async function happened(...tasks: string[]): Promise<string> {
   return readFileSync(log, 'utf8').trim().split('\n').join(' ')
 }
 
-const writing = (...names: string[]) => names.map((name) => `write: { path: /nowhere/${name} }`)
+const writeTasks = (...names: string[]) => names.map((name) => `write: { path: /nowhere/${name} }`)
 
 it('keeps a prefetched probe when other files are written', async () => {
-  expect(await happened(...writing('a', 'b', 'c', 'd'))).toBe('a b c d +a +b +c +d')
+  expect(await runAndReadLog(...writeTasks('a', 'b', 'c', 'd'))).toBe('a b c d +a +b +c +d')
 })
 
 it('probes a file again after it was written', async () => {
-  expect(await happened(...writing('a', 'b', 'a', 'A'))).toBe('a b a A +a +b a +a A +A')
+  expect(await runAndReadLog(...writeTasks('a', 'b', 'a', 'A'))).toBe('a b a A +a +b a +a A +A')
 })
 
 it('probes again after a write if it cannot determine which files a task accesses', async () => {
-  expect(await happened(...writing('a', 'link', 'b'))).toBe('a link b +a link +link +b')
-  expect(await happened(...writing('more', 'a'))).toBe('more a +more a +a')
-  expect(await happened(...writing('passwd', 'a'))).toBe('passwd a +passwd a +a')
-  expect(await happened('write: { path: /etc/passwd }', ...writing('a'))).toBe('passwd a +passwd a +a')
+  expect(await runAndReadLog(...writeTasks('a', 'link', 'b'))).toBe('a link b +a link +link +b')
+  expect(await runAndReadLog(...writeTasks('more', 'a'))).toBe('more a +more a +a')
+  expect(await runAndReadLog(...writeTasks('passwd', 'a'))).toBe('passwd a +passwd a +a')
+  expect(await runAndReadLog('write: { path: /etc/passwd }', ...writeTasks('a'))).toBe(
+    'passwd a +passwd a +a',
+  )
 })
 
 it('probes again after writing a file that also exists on the controller', async () => {
-  const here = 'write: { path: "<%= playbook_dir %>/here" }'
-  expect(await happened(here, ...writing('a'))).toBe('here a +here a +a')
+  const writeInProject = 'write: { path: "<%= playbook_dir %>/here" }'
+  expect(await runAndReadLog(writeInProject, ...writeTasks('a'))).toBe('here a +here a +a')
 })
 
 it('keeps the prefetched probes of loop items when other files are written', async () => {
   const loop = (items: string) => `write: { path: "/nowhere/<%= item %>" }\n      loop: ${items}`
-  expect(await happened(loop('[a, b, c]'))).toBe('a b c +a +b +c')
-  expect(await happened(loop('[a, b, a, c]'))).toBe('a b a c +a +b a +a c +c')
-  expect(await happened(`${loop('[a, x, c]')}\n      when: item !== 'x'`)).toBe('a c +a +c')
-  expect(await happened(loop('[a]'), ...writing('b', 'a'))).toBe('a b a +a +b a +a')
+  expect(await runAndReadLog(loop('[a, b, c]'))).toBe('a b c +a +b +c')
+  expect(await runAndReadLog(loop('[a, b, a, c]'))).toBe('a b a c +a +b a +a c +c')
+  expect(await runAndReadLog(`${loop('[a, x, c]')}\n      when: item !== 'x'`)).toBe('a c +a +c')
+  expect(await runAndReadLog(loop('[a]'), ...writeTasks('b', 'a'))).toBe('a b a +a +b a +a')
 })

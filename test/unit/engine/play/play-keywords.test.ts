@@ -7,13 +7,13 @@ const playOf = (keyword: string, ...tasks: readonly string[]) =>
 describe('templated play keywords', () => {
   it("accept Ansible's boolean strings", async () => {
     const tasks = ["command: 'false'", 'debug: { msg: <%= ansible_play_hosts.length %> }']
-    const ignores = (x: string) =>
+    const runWithIgnoreErrors = (x: string) =>
       play(playOf('ignore_errors: <%= vars.x %>', ...tasks), { args: ['-e', `x=${x}`] })
-    expect(await ignores('Yes')).toMatchObject({ exitCode: 0, messages: ['h1: 1'] })
-    expect(await ignores('off')).toMatchObject({ exitCode: 2, messages: [] })
+    expect(await runWithIgnoreErrors('Yes')).toMatchObject({ exitCode: 0, messages: ['h1: 1'] })
+    expect(await runWithIgnoreErrors('off')).toMatchObject({ exitCode: 2, messages: [] })
     const handlers = '  handlers: [{ name: h, debug: { msg: handled } }]\n'
-    const fails = ["{ command: 'true', notify: h }", "command: 'false'"]
-    const forced = await play(playOf('force_handlers: <%= vars.x %>', ...fails) + handlers, {
+    const failingTasks = ["{ command: 'true', notify: h }", "command: 'false'"]
+    const forced = await play(playOf('force_handlers: <%= vars.x %>', ...failingTasks) + handlers, {
       args: ['-e', 'x=true'],
     })
     expect(forced.messages).toEqual(['h1: handled'])
@@ -22,10 +22,10 @@ describe('templated play keywords', () => {
   it.each([
     ['force_handlers: <%= vars.x %>', `4:19: error: 'force_handlers' must be true or false, not "maybe"`],
     ['max_fail_percentage: <%= vars.x %>', `4:24: error: 'max_fail_percentage' must be a number or a perc`],
-  ])('are validated before the run: %s', async (keyword, says) => {
+  ])('are validated before the run: %s', async (keyword, message) => {
     const text = playOf(keyword, 'debug: { msg: a }').replace('- hosts: web\n', '- name: n\n  hosts: web\n')
     const ran = await play(text, { args: ['-e', 'x=maybe'] })
-    expect(ran.stderr).toContain(says)
+    expect(ran.stderr).toContain(message)
     expect(ran).toMatchObject({ exitCode: 1, messages: [] })
   })
 

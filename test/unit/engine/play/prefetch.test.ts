@@ -11,7 +11,7 @@ import type { Task } from '../../../../runner/plan/plays.js'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
 /** A module that logs each probe and each change on the host. */
-const note = `const { defineModule, z } = require('tsplay')
+const noteModule = `const { defineModule, z } = require('tsplay')
 exports.note = defineModule({
   name: 'note',
   doc: { summary: 'Note what happens', examples: [] },
@@ -28,8 +28,12 @@ exports.note = defineModule({
 })`
 
 /** Runs the tasks and returns the result with the log: `a` means that task a was probed, `+a` that it made a change. */
-async function happened(tasks: readonly string[], more: Readonly<Record<string, string>> = {}, hosts = 1) {
-  const dir = temporaryFolder({ 'library/note.js': note, ...more })
+async function runAndReadLog(
+  tasks: readonly string[],
+  more: Readonly<Record<string, string>> = {},
+  hosts = 1,
+) {
+  const dir = temporaryFolder({ 'library/note.js': noteModule, ...more })
   const log = join(dir, 'log')
   const ran = await play(
     `- hosts: web\n  gather_facts: false\n  module_defaults: { note: { log: ${log} } }\n  tasks:\n${tasks.map((task) => `    - ${task}\n`).join('')}`,
@@ -39,14 +43,14 @@ async function happened(tasks: readonly string[], more: Readonly<Record<string, 
   return { ...ran, log: readFileSync(log, 'utf8').trim().split('\n').join(' ') }
 }
 
-const named = (...names: string[]) => names.map((name) => `note: { name: ${name} }`)
+const noteTasks = (...names: string[]) => names.map((name) => `note: { name: ${name} }`)
 
 describe('prefetching', () => {
   it('probes upcoming tasks early, and probes them again after a change', async () => {
-    const { log, stats } = await happened([
+    const { log, stats } = await runAndReadLog([
       'note: { name: a }',
       'note: { name: b, change: true }',
-      ...named('c', 'd', 'e'),
+      ...noteTasks('c', 'd', 'e'),
     ])
     // Four tasks are probed at first. After the change, the window shrinks to one task and then grows again.
     expect(log).toBe('a b c d +b c d e')
@@ -54,16 +58,16 @@ describe('prefetching', () => {
   })
 
   it('accepts readsAhead as an alias of canPrefetch in custom modules', async () => {
-    const former = note.replace('canPrefetch: true', 'readsAhead: true')
-    const { log } = await happened(
+    const legacyModule = noteModule.replace('canPrefetch: true', 'readsAhead: true')
+    const { log } = await runAndReadLog(
       ['note: { name: a }', 'note: { name: b, change: true }', 'note: { name: c }'],
-      { 'library/note.js': former },
+      { 'library/note.js': legacyModule },
     )
     expect(log).toBe('a b c +b c')
   })
 
   it('probes again after a change on another host', async () => {
-    const { log } = await happened(
+    const { log } = await runAndReadLog(
       ["note: { name: <%= 'a' + own %>, change: <%= own === 1 %> }", "note: { name: <%= 'b' + own %> }"],
       {},
       2,
@@ -80,13 +84,13 @@ describe('prefetching', () => {
       "{ include_tasks: more.yaml, when: inventory_hostname === 'h3' }",
       "{ note: { name: d }, when: inventory_hostname === 'h3' }",
     ]
-    const { log, stats } = await happened(tasks, { 'more.yaml': '- note: { name: b }\n' }, 2)
+    const { log, stats } = await runAndReadLog(tasks, { 'more.yaml': '- note: { name: b }\n' }, 2)
     expect(log.split(' ').toSorted()).toEqual(['a', 'a', 'b', 'b', 'c', 'c'])
     expect(stats.h1).toMatchObject({ ok: 5, skipped: 2 })
   })
 
   it('looks past tasks that only read variables', async () => {
-    const { log } = await happened([
+    const { log } = await runAndReadLog([
       'note: { name: a }',
       'assert: { that: inventory_hostname.length > 0 }',
       'debug: { msg: here }',
@@ -98,7 +102,7 @@ describe('prefetching', () => {
   })
 
   it('probes again after a task fails', async () => {
-    const { log } = await happened([
+    const { log } = await runAndReadLog([
       'note: { name: a }',
       'assert: { that: inventory_hostname.length === 0 }\n      ignore_errors: true',
       'note: { name: b }',
@@ -109,7 +113,7 @@ describe('prefetching', () => {
   })
 
   it('looks past tasks that set variables, but defers the tasks that read them', async () => {
-    const { log, trace } = await happened([
+    const { log, trace } = await runAndReadLog([
       'note: { name: a }\n      register: one',
       'set_fact: { x: <%= one.name %>x }',
       'note: { name: <%= x %> }',
@@ -123,7 +127,7 @@ describe('prefetching', () => {
   })
 
   it('looks past a skipped set_fact', async () => {
-    const { log } = await happened([
+    const { log } = await runAndReadLog([
       'set_fact: { x: 1 }',
       'note: { name: a }',
       'set_fact: { x: 2 }\n      when: x !== 1',
@@ -134,7 +138,7 @@ describe('prefetching', () => {
   })
 
   it('looks past a failed probe when failed_when is false', async () => {
-    const { log } = await happened([
+    const { log } = await runAndReadLog([
       'note: { name: a }',
       'note: { name: b, fail: true }\n      failed_when: false',
       'note: { name: c }',
@@ -143,7 +147,7 @@ describe('prefetching', () => {
   })
 
   it('uses a variable that another host set after the prefetch', async () => {
-    const { log } = await happened(
+    const { log } = await runAndReadLog(
       [
         'note: { name: <%= inventory_hostname %>a }\n      when: own === 2',
         'note: { name: "<%= hostvars.h2.seen?.name ?? 0 %>" }\n      when: own === 1',
@@ -162,7 +166,7 @@ describe('prefetching', () => {
   })
 
   it('looks past skipped tasks, into includes, and through all loop items', async () => {
-    const { log, trace } = await happened(
+    const { log, trace } = await runAndReadLog(
       [
         'note: { name: a }',
         'shell: exit 1\n      when: false',
@@ -179,7 +183,7 @@ describe('prefetching', () => {
   })
 
   it('stops at a set_fact with a templated variable name', async () => {
-    const { log, trace } = await happened(
+    const { log, trace } = await runAndReadLog(
       ['note: { name: a }', 'include_tasks: j.yml', 'note: { name: <%= vars.seen_x %> }'],
       {
         'j.yml': `- note: { name: b }\n- set_fact: { "seen_{{ 'x' }}": new }\n- note: { name: "{{ seen_x }}" }\n- set_fact: { "seen_{{ 'x' }}": newer }\n`,
@@ -215,7 +219,7 @@ describe('prefetching', () => {
   })
 
   it('looks past a task whose condition cannot be evaluated yet', async () => {
-    const { log } = await happened([
+    const { log } = await runAndReadLog([
       'note: { name: a }\n      register: one',
       'note: { name: x, change: true }\n      when: one.name === one.name + ""',
       'note: { name: b }',
@@ -224,7 +228,7 @@ describe('prefetching', () => {
   })
 
   it('looks into roles and blocks', async () => {
-    const { log, trace } = await happened(
+    const { log, trace } = await runAndReadLog(
       [
         'import_role: { name: r }',
         'block: [{ note: { name: b } }]\n      always: [{ note: { name: c, change: true } }]',
@@ -237,7 +241,7 @@ describe('prefetching', () => {
   })
 
   it('does not report a prefetched task that never runs', async () => {
-    const { log, trace, messages } = await happened([
+    const { log, trace, messages } = await runAndReadLog([
       'block: [{ note: { name: a, fail: true } }, { note: { name: b } }]\n      rescue: [{ debug: { msg: saved } }]',
       'note: { name: c }',
     ])
@@ -247,7 +251,7 @@ describe('prefetching', () => {
   })
 
   it('defers tasks whose arguments depend on earlier results', async () => {
-    const { log, messages, exitCode } = await happened([
+    const { log, messages, exitCode } = await runAndReadLog([
       'note: { name: a }\n      register: one',
       'note: { name: <%= one.name %>b }\n      register: two',
       "note: { name: c }\n      when: two.name === 'ab'",
@@ -259,27 +263,27 @@ describe('prefetching', () => {
   })
 
   it('reports a template error only when its task runs', async () => {
-    const { trace, exitCode } = await happened([
+    const { trace, exitCode } = await runAndReadLog([
       'note: { name: a }',
       'note: { name: "<%= [].a.b %>" }\n      ignore_errors: true',
-      ...named('c'),
+      ...noteTasks('c'),
     ])
     expect(trace).toEqual(['note h1: ok', 'note h1: failed', 'note h1: ok'])
     expect(exitCode).toBe(0)
   })
 
   it('repeats a failed probe when its task runs', async () => {
-    const { log, trace } = await happened([
+    const { log, trace } = await runAndReadLog([
       'note: { name: a }',
       'note: { name: b, fail: true }\n      ignore_errors: true',
-      ...named('c'),
+      ...noteTasks('c'),
     ])
     expect(log).toBe('a b c b c')
     expect(trace).toEqual(['note h1: ok', 'note h1: failed', 'note h1: ok'])
   })
 
   it('stops at tasks that are not plain probes', async () => {
-    for (const between of [
+    for (const middleTask of [
       'shell: echo s >><%= log %>\n      changed_when: false\n      vars: { log: <%= playbook_dir %>/log }',
       'note: { name: s }\n      delegate_to: h1',
       'note: { name: s }\n      run_once: true',
@@ -290,16 +294,16 @@ describe('prefetching', () => {
       'meta: noop',
       'include_tasks: s.yaml',
     ]) {
-      const tasks = [...named('a'), between, 'note: { name: b, change: true }', ...named('c')]
-      const { log } = await happened(tasks, { 's.yaml': '- note: { name: s }\n' })
+      const tasks = [...noteTasks('a'), middleTask, 'note: { name: b, change: true }', ...noteTasks('c')]
+      const { log } = await runAndReadLog(tasks, { 's.yaml': '- note: { name: s }\n' })
       // If c had been prefetched before the change, it would appear before +b.
-      expect(log, between).toMatch(/^a (s )?b (c )?\+b c$/)
-      expect(log.indexOf('s'), between).toBeLessThan(log.indexOf('b'))
+      expect(log, middleTask).toMatch(/^a (s )?b (c )?\+b c$/)
+      expect(log.indexOf('s'), middleTask).toBeLessThan(log.indexOf('b'))
     }
   })
 
   it('does not probe the tasks after a flush while its handlers are running', async () => {
-    const dir = temporaryFolder({ 'library/note.js': note })
+    const dir = temporaryFolder({ 'library/note.js': noteModule })
     const log = join(dir, 'log')
     await play(
       `- hosts: web
@@ -320,7 +324,7 @@ describe('prefetching', () => {
   })
 
   it('uses the variables of each iteration of a looped include', async () => {
-    const { log } = await happened(['include_tasks: { file: i.yaml }\n      loop: [1, 2]'], {
+    const { log } = await runAndReadLog(['include_tasks: { file: i.yaml }\n      loop: [1, 2]'], {
       'i.yaml': '- note: { name: "<%= item %>a" }\n- note: { name: "<%= item %>b" }\n',
     })
     expect(log).toBe('1a 1b 2a 2b')
@@ -362,19 +366,19 @@ describe('createPrefetcher', () => {
     const prefetcher = createPrefetcher(hosts, new AllowedEffects(), () => clock.now)
     const host = createHostRun('h')
     const read = (at: number): number[] => {
-      const begun: number[] = []
+      const started: number[] = []
       prefetcher.start(stepAt(at), nodes[at]!, host, {
         included: () => [],
         leftOut: () => undefined,
         isEmpty: () => false,
         doneBy: () => 'host',
         async begin({ task: { id } }, { onVariable }) {
-          begun.push(id)
+          started.push(id)
           onVariable(`asked${id}`)
           return { finish: async () => undefined as never }
         },
       })
-      return begun
+      return started
     }
     const take = (at: number, step = stepAt(at)) => prefetcher.take(step, nodes[at]!, host) !== undefined
     return { prefetcher, nodes, read, take, clock, stepAt }

@@ -49,7 +49,7 @@ describe('vars_prompt', () => {
 })
 
 describe('pause', () => {
-  const pausing = (args: string) => `- hosts: web
+  const pausePlaybook = (args: string) => `- hosts: web
   gather_facts: false
   tasks:
     - { pause: ${args}, register: rest }
@@ -57,35 +57,37 @@ describe('pause', () => {
 `
 
   it('prompts once and registers the answer on all hosts', async () => {
-    const ran = await play(pausing('{ prompt: Go on }'), { answers: ['yes'], hosts: 2 })
+    const ran = await play(pausePlaybook('{ prompt: Go on }'), { answers: ['yes'], hosts: 2 })
     expect(ran.messages).toEqual(['h1: true yes', 'h2: true yes'])
   })
 
   it('with a duration, shows the prompt and waits, unless Enter is pressed', async () => {
-    const unseen = await play(pausing('{ prompt: Waiting for the load balancer, seconds: 0.01 }'))
-    expect(unseen.messages).toEqual(['h1: true '])
-    const said = unseen.events.flatMap((event) => (event.type === 'message' ? [event.text] : []))
-    expect(said).toEqual(['Waiting for the load balancer'])
-    const answered = await play(pausing('{ prompt: Wait, minutes: 60 }'), { answers: [''] })
+    const unattended = await play(pausePlaybook('{ prompt: Waiting for the load balancer, seconds: 0.01 }'))
+    expect(unattended.messages).toEqual(['h1: true '])
+    const messages = unattended.events.flatMap((event) => (event.type === 'message' ? [event.text] : []))
+    expect(messages).toEqual(['Waiting for the load balancer'])
+    const answered = await play(pausePlaybook('{ prompt: Wait, minutes: 60 }'), { answers: [''] })
     expect(answered.exitCode).toBe(exitCodes.ok)
   })
 
   it('with a duration on a terminal, ends after the timeout or on Ctrl-C', async () => {
-    const ran = await play(pausing('{ prompt: Wait, seconds: 0.01 }'), { answers: [null] })
+    const ran = await play(pausePlaybook('{ prompt: Wait, seconds: 0.01 }'), { answers: [null] })
     expect(ran.exitCode).toBe(exitCodes.ok)
-    const left = await play(pausing('{ prompt: Wait, minutes: 60 }'), { answers: [new Interrupted()] })
-    expect(left.exitCode).toBe(exitCodes.interrupted)
+    const interrupted = await play(pausePlaybook('{ prompt: Wait, minutes: 60 }'), {
+      answers: [new Interrupted()],
+    })
+    expect(interrupted.exitCode).toBe(exitCodes.interrupted)
   })
 
   it.each([
     ['{ seconds: 1, minutes: 1 }', 'set either seconds or minutes'],
     ['{ seconds: soon }', 'must be a number of seconds'],
   ])('rejects %s', async (args, message) => {
-    expect((await play(pausing(args))).stderr).toContain(message)
+    expect((await play(pausePlaybook(args))).stderr).toContain(message)
   })
 
   it('is rejected with strategy: free', async () => {
-    const free = pausing('{ seconds: 1 }').replace('gather_facts', 'strategy: free\n  gather_facts')
+    const free = pausePlaybook('{ seconds: 1 }').replace('gather_facts', 'strategy: free\n  gather_facts')
     expect((await play(free)).stderr).toContain("'pause' cannot be used with 'strategy: free'")
   })
 })

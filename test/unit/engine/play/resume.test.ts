@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { play, type Ran, temporaryFolder } from '../../../support/playbook.js'
 
 /** Creates a directory for running and resuming a playbook. Each task that runs appends a line to the file `ran`. */
-function playground(files: Readonly<Record<string, string>> = {}) {
+function createFixture(files: Readonly<Record<string, string>> = {}) {
   const dir = temporaryFolder(files)
   const journal = join(dir, 'journal')
   const run = (playbook: string, ...args: string[]): Promise<Ran> =>
@@ -37,7 +37,7 @@ function playground(files: Readonly<Record<string, string>> = {}) {
 }
 
 /** Builds a task that records that it ran. `gate` fails until `open` is called for the host. */
-const note = (name: string, more = ''): string =>
+const loggingTask = (name: string, more = ''): string =>
   `{ name: ${name}, shell: "echo ${name}-<%= inventory_hostname %> >> ran"${more} }`
 const gate = `{ name: gate, command: "test -e open-<%= inventory_hostname %>", changed_when: false }`
 
@@ -46,18 +46,18 @@ function playbook(tasks: readonly string[], more = ''): string {
   return `- hosts: web\n  gather_facts: false\n  module_defaults: { shell: { chdir: <%= playbook_dir %> }, command: { chdir: <%= playbook_dir %> } }\n${more}  tasks:\n${list}`
 }
 
-const handlers = `  handlers: [${note('restart')}]\n`
+const handlers = `  handlers: [${loggingTask('restart')}]\n`
 
 describe('--resume', () => {
   it('reports the task that needs a secret from the earlier run', async () => {
-    const ground = playground()
+    const fixture = createFixture()
     const site = playbook([
       '{ command: echo example-secret, no_log: true, register: made }',
       '{ name: keep, set_fact: { token: <%= made.stdout %> } }',
       gate,
     ])
-    await ground.run(site)
-    const { events, stdout } = await ground.resume(site, '--limit', 'h1')
+    await fixture.run(site)
+    const { events, stdout } = await fixture.resume(site, '--limit', 'h1')
     const types = events
       .filter((event) => 'task' in event && event.task?.name === 'keep')
       .map(({ type }) => type)
@@ -66,81 +66,90 @@ describe('--resume', () => {
   })
 
   it('continues at the failed task, restoring results, variables and notified handlers', async () => {
-    const ground = playground()
+    const fixture = createFixture()
     const site = playbook(
       [
-        note('one', ', register: one, notify: restart'),
+        loggingTask('one', ', register: one, notify: restart'),
         '{ set_fact: { text: "<%= one.rc %> by <%= inventory_hostname %>" } }',
         gate,
         '{ debug: { msg: <%= text %> } }',
       ],
       handlers,
     )
-    ground.open('h2')
-    expect((await ground.run(site)).exitCode).toBe(2)
-    expect(ground.ran()).toBe('one-h1 one-h2 restart-h2')
-    ground.open('h1')
-    const resumed = await ground.resume(site)
+    fixture.open('h2')
+    expect((await fixture.run(site)).exitCode).toBe(2)
+    expect(fixture.ran()).toBe('one-h1 one-h2 restart-h2')
+    fixture.open('h1')
+    const resumed = await fixture.resume(site)
     expect(resumed).toMatchObject({ exitCode: 0, messages: ['h1: 0 by h1'] })
     expect(resumed.trace).toEqual(['gate h1: ok', 'debug h1: ok', 'restart h1: changed'])
-    expect(ground.ran()).toBe('restart-h1')
-    expect(ground.record()).not.toContain('by h1')
-    expect((await ground.resume(site)).stderr).toContain('nothing is left to do')
+    expect(fixture.ran()).toBe('restart-h1')
+    expect(fixture.record()).not.toContain('by h1')
+    expect((await fixture.resume(site)).stderr).toContain('nothing is left to do')
   })
 
   it('reruns an interrupted task and reports it as changed if it may have made a change', async () => {
-    const ground = playground()
+    const fixture = createFixture()
     const write =
       '{ name: write, copy: { content: x, dest: "conf-<%= inventory_hostname %>" }, register: conf, notify: restart }'
     const site = playbook(
-      [write.replace('conf-', '<%= playbook_dir %>/conf-'), note('reload', ', when: conf.changed'), gate],
+      [
+        write.replace('conf-', '<%= playbook_dir %>/conf-'),
+        loggingTask('reload', ', when: conf.changed'),
+        gate,
+      ],
       handlers,
     )
-    expect((await ground.run(site)).exitCode).toBe(2)
-    expect(ground.ran()).toBe('reload-h1 reload-h2')
-    ground.killAfter(/"begun"/)
-    ground.open('h1')
-    ground.open('h2')
-    const resumed = await ground.resume(site)
+    expect((await fixture.run(site)).exitCode).toBe(2)
+    expect(fixture.ran()).toBe('reload-h1 reload-h2')
+    fixture.killAfter(/"begun"/)
+    fixture.open('h1')
+    fixture.open('h2')
+    const resumed = await fixture.resume(site)
     expect(resumed.trace.slice(0, 2).sort()).toEqual(['write h1: changed', 'write h2: changed'])
-    expect(ground.ran()).toBe('reload-h1 reload-h2 restart-h1 restart-h2')
-    const again = await ground.run(site)
+    expect(fixture.ran()).toBe('reload-h1 reload-h2 restart-h1 restart-h2')
+    const again = await fixture.run(site)
     expect(again).toMatchObject({ exitCode: 0, stats: { h1: { changed: 0 }, h2: { changed: 0 } } })
   })
 
   it('restarts a failed block after its rescue failed or its always section ran', async () => {
-    const ground = playground()
+    const fixture = createFixture()
     const block = (more: string): string =>
       playbook([
-        note('before'),
-        `{ block: [${note('first')}, ${gate}, ${note('last')}], ${more} }`,
-        note('after'),
+        loggingTask('before'),
+        `{ block: [${loggingTask('first')}, ${gate}, ${loggingTask('last')}], ${more} }`,
+        loggingTask('after'),
       ])
-    const rescued = block(`rescue: [${note('rescue')}, { fail: }]`)
-    expect((await ground.run(rescued, '--limit', 'h1')).exitCode).toBe(2)
-    expect(ground.ran()).toBe('before-h1 first-h1 rescue-h1')
-    const always = block(`always: [${note('always')}]`)
-    expect((await ground.run(always, '--limit', 'h2')).exitCode).toBe(2)
-    expect(ground.ran()).toBe('always-h2 before-h2 first-h2')
-    ground.open('h2')
-    expect((await ground.resume(always, '--limit', 'h2')).exitCode).toBe(0)
-    expect(ground.ran()).toBe('after-h2 always-h2 first-h2 last-h2')
+    const rescued = block(`rescue: [${loggingTask('rescue')}, { fail: }]`)
+    expect((await fixture.run(rescued, '--limit', 'h1')).exitCode).toBe(2)
+    expect(fixture.ran()).toBe('before-h1 first-h1 rescue-h1')
+    const always = block(`always: [${loggingTask('always')}]`)
+    expect((await fixture.run(always, '--limit', 'h2')).exitCode).toBe(2)
+    expect(fixture.ran()).toBe('always-h2 before-h2 first-h2')
+    fixture.open('h2')
+    expect((await fixture.resume(always, '--limit', 'h2')).exitCode).toBe(0)
+    expect(fixture.ran()).toBe('after-h2 always-h2 first-h2 last-h2')
   })
 
   it('does not restart a block that was rescued', async () => {
-    const ground = playground()
-    const block = `{ block: [${note('first')}, { name: bad, command: "false" }], rescue: [${note('rescue')}] }`
-    const site = playbook([block, '{ debug: { msg: <%= ansible_failed_task.name %> } }', gate, note('after')])
-    expect((await ground.run(site)).exitCode).toBe(2)
-    ground.ran()
-    ground.open('h1')
-    ground.open('h2')
-    expect((await ground.resume(site)).exitCode).toBe(0)
-    expect(ground.ran()).toBe('after-h1 after-h2')
+    const fixture = createFixture()
+    const block = `{ block: [${loggingTask('first')}, { name: bad, command: "false" }], rescue: [${loggingTask('rescue')}] }`
+    const site = playbook([
+      block,
+      '{ debug: { msg: <%= ansible_failed_task.name %> } }',
+      gate,
+      loggingTask('after'),
+    ])
+    expect((await fixture.run(site)).exitCode).toBe(2)
+    fixture.ran()
+    fixture.open('h1')
+    fixture.open('h2')
+    expect((await fixture.resume(site)).exitCode).toBe(0)
+    expect(fixture.ran()).toBe('after-h1 after-h2')
   })
 
   it('reruns unchanged tasks to recover secrets, and reports secrets that it cannot recover', async () => {
-    const ground = playground()
+    const fixture = createFixture()
     const site = playbook([
       '{ name: read, command: echo sesame-1, changed_when: false, register: read, no_log: true }',
       '{ name: make, command: echo sesame-2, register: made, no_log: true }',
@@ -149,16 +158,16 @@ describe('--resume', () => {
       '{ name: use, command: "test <%= kept %> = sesame-1" }',
       '{ name: need, command: "echo <%= made.stdout %>" }',
     ])
-    await ground.run(site)
-    expect(ground.record()).not.toContain('sesame')
-    ground.open('h1')
-    ground.open('h2')
-    const resumed = await ground.resume(site)
+    await fixture.run(site)
+    expect(fixture.record()).not.toContain('sesame')
+    fixture.open('h1')
+    fixture.open('h2')
+    const resumed = await fixture.resume(site)
     expect(resumed.trace).toContain('read h1: ok')
     expect(resumed.trace).toContain('use h1: changed')
     expect(resumed.trace).toContain('need h1: failed')
     expect(resumed.stdout).toContain("the value of 'made' is not in the journal, because it is secret")
-    const given = await ground.resume(site, '-e', '{"made": {"stdout": "x"}}')
+    const given = await fixture.resume(site, '-e', '{"made": {"stdout": "x"}}')
     expect(given.exitCode).toBe(0)
     expect(given.trace).not.toContain('use h1: changed')
   })
@@ -169,22 +178,22 @@ export const always = defineModule({
   name: 'always_changes', doc: { summary: 'Change', examples: [] }, args: z.strictObject({}),
   probe: async () => null, diff: () => ({ summary: ['change'] }), apply: async () => ({}),
 })`
-    const ground = playground({ 'library/always_changes.ts': module })
+    const fixture = createFixture({ 'library/always_changes.ts': module })
     const site = playbook(['{ name: once, always_changes: {}, no_log: true, register: made }', gate])
-    const { trace, stderr } = await ground.run(site)
+    const { trace, stderr } = await fixture.run(site)
     expect(trace, stderr).toContain('once h1: changed')
-    expect((await ground.resume(site)).trace).not.toContain('once h1: changed')
+    expect((await fixture.resume(site)).trace).not.toContain('once h1: changed')
   })
 
   it('restores batches, run_once results, includes, loops, variables and groups', async () => {
-    const ground = playground({
-      'more.yaml': `- ${note('more', ', loop: [a, b]')}\n- ${note('each')}\n`,
+    const fixture = createFixture({
+      'more.yaml': `- ${loggingTask('more', ', loop: [a, b]')}\n- ${loggingTask('each')}\n`,
       'vars/h1.yaml': 'own: one\n',
       'vars/h2.yaml': 'own: two\n',
     })
     const site = playbook(
       [
-        note('once', ', run_once: true, register: once'),
+        loggingTask('once', ', run_once: true, register: once'),
         '{ include_vars: "<%= inventory_hostname %>.yaml" }',
         '{ group_by: { key: "is_<%= own %>" } }',
         "{ include_tasks: \"<%= once.rc === 0 ? 'more' : 'none' %>.yaml\", loop: [1, 2] }",
@@ -193,71 +202,71 @@ export const always = defineModule({
       ],
       '  serial: 1\n',
     )
-    ground.open('h1')
-    expect((await ground.run(site)).exitCode).toBe(2)
-    ground.ran()
-    ground.open('h2')
-    const resumed = await ground.resume(site)
+    fixture.open('h1')
+    expect((await fixture.run(site)).exitCode).toBe(2)
+    fixture.ran()
+    fixture.open('h2')
+    const resumed = await fixture.resume(site)
     expect(resumed).toMatchObject({ exitCode: 0, messages: ['h2: two 0 h2'] })
     expect(resumed.trace).toEqual(['gate h2: ok', 'debug h2: ok'])
-    expect(ground.ran()).toBe('')
+    expect(fixture.ran()).toBe('')
   })
 
   it('reruns all items of a loop interrupted by Ctrl-C, with strategy: free', async () => {
-    const ground = playground()
+    const fixture = createFixture()
     const loop =
       '{ name: loop, shell: "echo <%= item %>-<%= inventory_hostname %> >> ran; sleep 0.3", loop: [a, b, c] }'
-    const site = playbook([note('one'), loop, note('two')], '  strategy: free\n')
-    const args = ['--journal', ground.journal]
-    const stopped = await play(site, { dir: ground.dir, hosts: 2, args, interruptAt: '"name":"loop"' })
+    const site = playbook([loggingTask('one'), loop, loggingTask('two')], '  strategy: free\n')
+    const args = ['--journal', fixture.journal]
+    const stopped = await play(site, { dir: fixture.dir, hosts: 2, args, interruptAt: '"name":"loop"' })
     expect(stopped.exitCode).toBe(130)
-    ground.ran()
-    expect((await ground.resume(site)).exitCode).toBe(0)
-    expect(ground.ran()).toBe('a-h1 a-h2 b-h1 b-h2 c-h1 c-h2 two-h1 two-h2')
+    fixture.ran()
+    expect((await fixture.resume(site)).exitCode).toBe(0)
+    expect(fixture.ran()).toBe('a-h1 a-h2 b-h1 b-h2 c-h1 c-h2 two-h1 two-h2')
   })
 
   it('continues at the first edited task, but starts over if another input has changed', async () => {
-    const ground = playground({ 'text.ejs': 'one\n' })
+    const fixture = createFixture({ 'text.ejs': 'one\n' })
     const site = (more: string): string =>
       playbook(
         [
-          note('one'),
-          note('two', `${more}, notify: restart`),
+          loggingTask('one'),
+          loggingTask('two', `${more}, notify: restart`),
           '{ template: { src: text.ejs, dest: "<%= playbook_dir %>/text-<%= inventory_hostname %>" } }',
           gate,
         ],
         handlers,
       )
-    await ground.run(site(''))
-    expect(ground.ran()).toBe('one-h1 one-h2 two-h1 two-h2')
-    await ground.resume(site(', when: false'))
-    expect(ground.ran()).toBe('')
-    writeFileSync(join(ground.dir, 'text.ejs'), 'two\n')
-    ground.open('h1')
-    ground.open('h2')
-    const resumed = await ground.resume(site(', when: false'))
+    await fixture.run(site(''))
+    expect(fixture.ran()).toBe('one-h1 one-h2 two-h1 two-h2')
+    await fixture.resume(site(', when: false'))
+    expect(fixture.ran()).toBe('')
+    writeFileSync(join(fixture.dir, 'text.ejs'), 'two\n')
+    fixture.open('h1')
+    fixture.open('h2')
+    const resumed = await fixture.resume(site(', when: false'))
     expect(resumed.stdout).toMatch(/all tasks run again[^"]*text\.ejs/)
-    expect(ground.ran()).toBe('one-h1 one-h2 restart-h1 restart-h2')
+    expect(fixture.ran()).toBe('one-h1 one-h2 restart-h1 restart-h2')
   })
 
   it('explains why a run cannot be resumed', async () => {
-    const ground = playground()
-    const site = playbook([note('one'), gate])
+    const fixture = createFixture()
+    const site = playbook([loggingTask('one'), gate])
     const refused = async (text: string, ...args: string[]): Promise<void> => {
-      const { exitCode, stderr } = await ground.resume(site, ...args)
+      const { exitCode, stderr } = await fixture.resume(site, ...args)
       expect(stderr).toContain(text)
       expect(exitCode).toBe(1)
     }
     await refused('no run of this playbook and inventory is recorded')
-    await ground.run(site, '--check')
+    await fixture.run(site, '--check')
     await refused('no run of this playbook and inventory is recorded')
-    await ground.run(site, '-e', 'pin=1234', '--limit', 'h1')
-    expect(ground.record()).not.toContain('1234')
+    await fixture.run(site, '-e', 'pin=1234', '--limit', 'h1')
+    expect(fixture.record()).not.toContain('1234')
     await refused('to continue it, give -e pin=… with its value of then')
     await refused('give no --tags', '--tags', 'all', '-e', 'pin=1234')
-    expect(Object.keys((await ground.resume(site, '-e', 'pin=1234')).stats)).toEqual(['h1'])
-    const run = readdirSync(ground.journal).findLast((name) => name.endsWith('.resume.jsonl'))
-    writeFileSync(join(ground.journal, run!), '')
+    expect(Object.keys((await fixture.resume(site, '-e', 'pin=1234')).stats)).toEqual(['h1'])
+    const run = readdirSync(fixture.journal).findLast((name) => name.endsWith('.resume.jsonl'))
+    writeFileSync(join(fixture.journal, run!), '')
     await refused('does not have what is needed to continue it')
     await refused('no run 2020-01-01 is recorded', '2020-01-01')
   })
@@ -272,7 +281,7 @@ describe('a run_once result in the journal', () => {
     - debug: { msg: <%= once.stdout %> }
 `
   const fail = async () => {
-    const ground = playground()
+    const ground = createFixture()
     const run = (...args: string[]) =>
       play(site, { dir: ground.dir, hosts: 4, args: ['--journal', ground.journal, ...args] })
     await run()

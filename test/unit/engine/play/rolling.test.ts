@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
 /** Runs a play with `serial: 1` on three hosts. `log` contains the lines that its commands wrote, in order. */
-async function roll(tasks: string, more: { hosts?: number; args?: readonly string[] } = {}) {
+async function runRolling(tasks: string, more: { hosts?: number; args?: readonly string[] } = {}) {
   const dir = temporaryFolder()
   const log = join(dir, 'log')
   const ran = await play(
@@ -16,7 +16,7 @@ async function roll(tasks: string, more: { hosts?: number; args?: readonly strin
 }
 
 /** A barrier task that succeeds only if all three hosts run it concurrently. */
-const meet = `- name: Meet
+const barrierTask = `- name: Meet
   inspect:
     script: |
       touch <%= dir %>/here-<%= own %>
@@ -29,8 +29,8 @@ const meet = `- name: Meet
 
 describe('a play with serial', () => {
   it('probes all hosts concurrently if nothing changes, and reports them in order', async () => {
-    const { exitCode, trace, events, stats } = await roll(
-      `${meet}- name: Look\n  file: { path: <%= dir %>, state: directory }\n`,
+    const { exitCode, trace, events, stats } = await runRolling(
+      `${barrierTask}- name: Look\n  file: { path: <%= dir %>, state: directory }\n`,
     )
     expect(exitCode).toBe(0)
     expect(trace).toEqual(['h1', 'h2', 'h3'].flatMap((host) => [`Meet ${host}: ok`, `Look ${host}: ok`]))
@@ -43,7 +43,7 @@ describe('a play with serial', () => {
   })
 
   it('applies changes to one host at a time, once each', async () => {
-    const { log, trace } = await roll(
+    const { log, trace } = await runRolling(
       `- name: Restart
   shell: echo begin <%= own %> >>"$log"; sleep 0.1; echo end <%= own %> >>"$log"
   environment: { log: <%= log %> }
@@ -54,7 +54,7 @@ describe('a play with serial', () => {
   })
 
   it('changes only the hosts that need it, in batch order', async () => {
-    const { trace, log, stats } = await roll(
+    const { trace, log, stats } = await runRolling(
       `- name: Write
   copy: { content: new, dest: <%= dir %>/two }
   when: own === 2
@@ -76,7 +76,7 @@ describe('a play with serial', () => {
   })
 
   it('exposes variables set by earlier batches', async () => {
-    const { messages } = await roll(
+    const { messages } = await runRolling(
       `- set_fact: { sum: "<%= own + (hostvars['h' + (own - 1)]?.sum ?? 0) %>" }
 - debug: { msg: <%= sum %> }
 `,
@@ -85,7 +85,7 @@ describe('a play with serial', () => {
   })
 
   it('lets a batch test whether an earlier batch set a variable', async () => {
-    const { messages } = await roll(
+    const { messages } = await runRolling(
       `- set_fact: { seen: true }
   when: own === 1
 - debug: { msg: "<%= 'seen' in hostvars.h1 %>" }
@@ -95,7 +95,7 @@ describe('a play with serial', () => {
   })
 
   it('runs set_stats and add_host exactly once per host', async () => {
-    const { events, stats } = await roll(
+    const { events, stats } = await runRolling(
       `- set_stats: { data: { count: 1 }, aggregate: true }
 - add_host: { name: new-<%= own %>, groups: more }
 `,
@@ -105,7 +105,7 @@ describe('a play with serial', () => {
   })
 
   it('stops after a batch in which all hosts fail', async () => {
-    const { exitCode, trace } = await roll(
+    const { exitCode, trace } = await runRolling(
       `- name: Check
   assert: { that: own !== 2 }
 `,
@@ -115,7 +115,7 @@ describe('a play with serial', () => {
   })
 
   it('predicts the changes of each batch in check mode', async () => {
-    const { trace, dir } = await roll(
+    const { trace, dir } = await runRolling(
       `- name: Write\n  copy: { content: text, dest: <%= dir %>/new-<%= own %> }\n`,
       {
         args: ['--check'],

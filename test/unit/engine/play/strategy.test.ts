@@ -62,8 +62,8 @@ describe('linear strategy', () => {
     expect(ran.messages.toSorted()).toEqual(['h1: always', 'h2: always', 'h3: always'])
     expect(ran.stats.h1).toMatchObject({ failed: 0 })
     expect(ran.exitCode).toBe(2)
-    const told = ran.events.flatMap((event) => (event.type === 'message' ? [event.text] : []))
-    expect(told).toEqual(['all hosts stop here, because h2 failed (any_errors_fatal)'])
+    const messages = ran.events.flatMap((event) => (event.type === 'message' ? [event.text] : []))
+    expect(messages).toEqual(['all hosts stop here, because h2 failed (any_errors_fatal)'])
   })
 
   it('stops when more than max_fail_percentage of the batch failed', async () => {
@@ -172,9 +172,9 @@ describe('free strategy', () => {
       expect(ran.stderr).toMatch(/play\.yaml:5:42: error: 'run_once' cannot be used[\s\S]*strategy: linear/)
       expect(ran.stderr.match(/: error:/g)).toHaveLength(2)
       expect(ran.exitCode).toBe(1)
-      const late = await free("  tasks: [{ include_tasks: <%= 'a' %>.yaml }]\n")
-      expect(late.stdout).toContain("a.yaml:1:34: 'run_once' cannot be used")
-      expect(late.exitCode).toBe(2)
+      const dynamicInclude = await free("  tasks: [{ include_tasks: <%= 'a' %>.yaml }]\n")
+      expect(dynamicInclude.stdout).toContain("a.yaml:1:34: 'run_once' cannot be used")
+      expect(dynamicInclude.exitCode).toBe(2)
     },
   )
 

@@ -37,10 +37,12 @@ describe('assigning hosts to shards', () => {
     const text = book(
       'debug: { msg: "<%= [groups.web, ansible_play_hosts_all, hostvars.h1.own + own].join() %>" }',
     )
-    const whole = await play(text, { hosts: 6 })
+    const unsharded = await play(text, { hosts: 6 })
     const shards = await Promise.all([1, 2, 3].map((index) => inShard(text, `${index}/3`)))
-    expect(shards.flatMap(({ messages }) => messages).sort()).toEqual(whole.messages.toSorted())
-    expect(shards.flatMap(({ stats }) => Object.entries(stats)).sort()).toEqual(Object.entries(whole.stats))
+    expect(shards.flatMap(({ messages }) => messages).sort()).toEqual(unsharded.messages.toSorted())
+    expect(shards.flatMap(({ stats }) => Object.entries(stats)).sort()).toEqual(
+      Object.entries(unsharded.stats),
+    )
   })
 
   it('keeps a host in its shard with --limit and --list-hosts', async () => {

@@ -27,12 +27,12 @@ it('debug prints nothing below its verbosity', async () => {
   gather_facts: false
   tasks: [{ debug: { msg: loud, verbosity: 2 } }, { debug: { msg: always } }]
 `
-  const said = async (args: readonly string[]) =>
+  const runForMessages = async (args: readonly string[]) =>
     (await play(playbook, { args })).events.flatMap((event) =>
       event.type === 'host_finished' ? event.result.items.flatMap(({ says }) => says ?? []) : [],
     )
-  expect(await said([])).toEqual(['always'])
-  expect(await said(['-vv'])).toEqual(['loud', 'always'])
+  expect(await runForMessages([])).toEqual(['always'])
+  expect(await runForMessages(['-vv'])).toEqual(['loud', 'always'])
 })
 
 it('coerces the arguments of Jinja tasks as Ansible does, at plan time and at run time', async () => {

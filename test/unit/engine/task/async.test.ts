@@ -14,7 +14,8 @@ async function withHome(tasks: string, options: { args?: readonly string[]; host
   return { ...ran, home, jobs: existsSync(folder) ? readdirSync(folder) : [] }
 }
 
-const answer = (ran: { messages: readonly string[] }) => ran.messages.map((line) => line.replace(/^h1: /, ''))
+const messagesOf = (ran: { messages: readonly string[] }) =>
+  ran.messages.map((line) => line.replace(/^h1: /, ''))
 
 describe('async with poll', () => {
   it("waits for the job, returns the module's result, and removes the job directory", async () => {
@@ -26,7 +27,7 @@ describe('async with poll', () => {
     - debug: { msg: "<%= [ran.rc, ran.stdout, ran.stderr, ran.changed].join('|') %>" }
 `)
     expect(ran.stderr).toBe('')
-    expect(answer(ran)).toEqual(['0|from stdin\nout\n/tmp|err|true'])
+    expect(messagesOf(ran)).toEqual(['0|from stdin\nout\n/tmp|err|true'])
     expect(ran.jobs).toEqual([])
   })
 
@@ -72,7 +73,7 @@ describe('async with poll', () => {
       delay: 0
     - { debug: { msg: "<%= tries.attempts %>" } }
 `
-    expect(answer(await withHome(tasks))).toEqual(['2'])
+    expect(messagesOf(await withHome(tasks))).toEqual(['2'])
     const checked = await withHome(tasks, { args: ['--check'] })
     expect(checked.trace).toEqual(['shell h1: changed', 'debug h1: unknown'])
     expect(readdirSync(checked.home)).toEqual([])
@@ -98,7 +99,7 @@ describe('async with poll: 0', () => {
     - { async_status: { jid: <%= job.ansible_job_id %>, mode: cleanup } }
 `)
     expect(ran.stderr).toBe('')
-    expect(answer(ran)).toEqual(['true,false,true,undefined', 'false true', '0,done,while,false'])
+    expect(messagesOf(ran)).toEqual(['true,false,true,undefined', 'false true', '0,done,while,false'])
     expect(ran.jobs).toEqual([])
   })
 
@@ -115,7 +116,7 @@ describe('async with poll: 0', () => {
     - debug: { msg: "<%= ended.results.map(each => each.stdout).join() %>" }
 `)
     expect(ran.stderr).toBe('')
-    expect(answer(ran)).toEqual(['a,b,c'])
+    expect(messagesOf(ran)).toEqual(['a,b,c'])
     expect(ran.jobs).toHaveLength(3)
   })
 
@@ -128,7 +129,7 @@ ${status('<%= bad.ansible_job_id %>')}    - debug: { msg: "<%= [late.failed, lat
 ${status('j1')}    - { async_status: { jid: <%= slow.ansible_job_id %>, mode: cleanup }, ignore_errors: true }
     - shell: touch $HOME/go
 ${status('<%= slow.ansible_job_id %>')}`)
-    expect(answer(ran)).toEqual(['true,7,no'])
+    expect(messagesOf(ran)).toEqual(['true,7,no'])
     expect(ran.stdout).toContain('could not find the job j1')
     expect(ran.stdout).toMatch(/the job j[0-9a-f]{16} is still running/)
   })
@@ -148,7 +149,7 @@ ${status('<%= slow.ansible_job_id %>')}`)
       delay: 0.05
       retries: 100
 `)
-    expect(answer(ran)).toEqual(['700,600'])
+    expect(messagesOf(ran)).toEqual(['700,600'])
     expect(readdirSync(join(ran.home, '.tsplay_async', ran.jobs[0]!)).sort()).toEqual([
       'about',
       'boot',

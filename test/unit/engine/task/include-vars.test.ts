@@ -16,7 +16,7 @@ const files = {
   'roles/r/vars/own.yaml': 'own: of the role\n',
 }
 
-async function said(tasks: string, hosts = 1): Promise<string[]> {
+async function runForMessages(tasks: string, hosts = 1): Promise<string[]> {
   const ran = await play(`${head}  tasks:\n${tasks}`, { files, hosts })
   expect(ran.stderr).toBe('')
   expect(ran.exitCode).toBe(0)
@@ -29,7 +29,7 @@ describe('include_vars', () => {
     - include_vars: a.yaml
     - debug: { msg: "<%= told %> <%= shared %>" }
 `
-    expect(await said(tasks, 2)).toEqual(['one on h1 fact', 'h2: one on h2 fact'])
+    expect(await runForMessages(tasks, 2)).toEqual(['one on h1 fact', 'h2: one on h2 fact'])
   })
 
   it('evaluates templates lazily when they are loaded under a name', async () => {
@@ -39,7 +39,7 @@ describe('include_vars', () => {
     - set_fact: { a: second }
     - debug: { msg: <%= all.told %> }
 `
-    expect(await said(tasks)).toEqual(['first on h1', 'second on h1'])
+    expect(await runForMessages(tasks)).toEqual(['first on h1', 'second on h1'])
   })
 
   it('shares the variables with all hosts under run_once', async () => {
@@ -49,7 +49,7 @@ describe('include_vars', () => {
     - debug: { msg: <%= shared %> <%= told %> }
 `
     const expected = ['none', 'h2: none', 'a one on h1', 'h2: a one on h2']
-    expect((await said(tasks, 2)).sort()).toEqual(expected.sort())
+    expect((await runForMessages(tasks, 2)).sort()).toEqual(expected.sort())
   })
 
   it('persists in later plays and overrides task vars', async () => {
@@ -58,7 +58,7 @@ describe('include_vars', () => {
   gather_facts: false
   tasks: [{ debug: { msg: <%= a %> }, vars: { a: task } }]
 `
-    expect(await said(tasks)).toEqual(['one'])
+    expect(await runForMessages(tasks)).toEqual(['one'])
   })
 
   it('accepts a templated file name and a loop', async () => {
@@ -68,7 +68,7 @@ describe('include_vars', () => {
       loop: [a.yaml, dir/1.yaml]
     - debug: { msg: <%= shared + x %> }
 `
-    expect(await said(tasks, 2)).toEqual(['apt', 'h2: dnf', 'first1', 'h2: first1'])
+    expect(await runForMessages(tasks, 2)).toEqual(['apt', 'h2: dnf', 'first1', 'h2: first1'])
   })
 
   it.each([
@@ -80,18 +80,18 @@ describe('include_vars', () => {
     const tasks = `    - { include_vars: { dir: dir, ${more} }, register: ran }
     - debug: { msg: "<%= shared %> <%= ran.ansible_included_var_files.length %>" }
 `
-    expect(await said(tasks)).toEqual([result])
+    expect(await runForMessages(tasks)).toEqual([result])
   })
 
   it('nests the variables under name', async () => {
     const tasks = `    - include_vars: { file: a.yaml, name: all_of_it }
     - debug: { msg: "<%= all_of_it.a %> <%= String(vars.a) %>" }
 `
-    expect(await said(tasks)).toEqual(['one undefined'])
+    expect(await runForMessages(tasks)).toEqual(['one undefined'])
   })
 
   it("searches the role's vars directory", async () => {
-    expect(await said('    - import_role: { name: r }\n')).toEqual(['of the role'])
+    expect(await runForMessages('    - import_role: { name: r }\n')).toEqual(['of the role'])
   })
 
   it.each([

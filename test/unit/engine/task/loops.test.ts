@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-async function said(
+async function runForMessages(
   tasks: string,
   files: Readonly<Record<string, string>> = {},
   keywords = '',
@@ -32,15 +32,15 @@ describe('with_* loops', () => {
     ['with_subelements: [[{ n: a, s: [1, 2] }, { n: b, s: [3] }], s]', 'a,1 a,2 b,3'],
     ['with_subelements: [[{ n: a }, { n: b, s: [3] }], s, { skip_missing: true }]', 'b,3'],
   ])('%s', async (loop, expected) => {
-    expect(await said(`${show}      ${loop}\n`)).toBe(expected)
+    expect(await runForMessages(`${show}      ${loop}\n`)).toBe(expected)
   })
 
   it('finds files with with_fileglob and with_first_found', async () => {
     const files = { 'files/b.conf': '', 'files/a.conf': '', 'files/c.txt': '', 'two.yaml': '' }
     const base = (loop: string) => `    - debug: { msg: "<%= item.split('/').pop() %>" }\n      ${loop}\n`
-    expect(await said(base("with_fileglob: ['*.conf']"), files)).toBe('a.conf b.conf')
-    expect(await said(base('with_first_found: [one.yaml, two.yaml]'), files)).toBe('two.yaml')
-    expect(await said(base('with_first_found: { files: [one.yaml], skip: true }'), files)).toBe('')
+    expect(await runForMessages(base("with_fileglob: ['*.conf']"), files)).toBe('a.conf b.conf')
+    expect(await runForMessages(base('with_first_found: [one.yaml, two.yaml]'), files)).toBe('two.yaml')
+    expect(await runForMessages(base('with_first_found: { files: [one.yaml], skip: true }'), files)).toBe('')
   })
 
   it.each([
@@ -71,14 +71,14 @@ describe('with_* loops', () => {
 
 describe('loops', () => {
   it('ignores an undefined loop list if the task is skipped', async () => {
-    const left = (...tasks: string[]) =>
+    const runTasks = (...tasks: string[]) =>
       play(
         `- hosts: web\n  gather_facts: false\n  tasks:\n${tasks.map((task) => `    - ${task}\n`).join('')}`,
         {
           files: { 'a.yaml': '- debug: { msg: not reached }\n' },
         },
       )
-    const ran = await left(
+    const ran = await runTasks(
       '{ command: echo a, register: x, when: false }',
       '{ debug: { msg: <%= item %> }, loop: <%= x.stdout_lines %>, when: x.rc === 0, register: y }',
       '{ include_tasks: a.yaml, loop: <%= x.stdout_lines %>, when: [true, false] }',
@@ -92,7 +92,7 @@ describe('loops', () => {
     ])
     expect(ran.messages).toEqual(['h1: true'])
     for (const when of ['true', "item === 'a'"]) {
-      const failed = await left(
+      const failed = await runTasks(
         '{ command: echo a, register: x, when: false }',
         `{ debug: { msg: a }, loop: <%= x.stdout_lines %>, when: "${when}" }`,
       )
@@ -105,8 +105,8 @@ describe('loops', () => {
     const text =
       '<%= [ansible_loop.index, ansible_loop.index0, ansible_loop.revindex, ansible_loop.revindex0, ansible_loop.first, ansible_loop.last, ansible_loop.length, ansible_loop.previtem ?? 0, ansible_loop.nextitem ?? 0, ansible_loop.allitems?.length ?? 0].join() %>'
     const loop = `    - debug: { msg: "${text}" }\n      loop: [a, b]\n      loop_control: { extended: true }\n`
-    expect(await said(loop)).toBe('1,0,2,1,true,false,2,0,b,2 2,1,1,0,false,true,2,a,0,2')
-    expect(await said(loop.replace('true }', 'true, extended_allitems: false }'))).toBe(
+    expect(await runForMessages(loop)).toBe('1,0,2,1,true,false,2,0,b,2 2,1,1,0,false,true,2,a,0,2')
+    expect(await runForMessages(loop.replace('true }', 'true, extended_allitems: false }'))).toBe(
       '1,0,2,1,true,false,2,0,b,0 2,1,1,0,false,true,2,a,0,0',
     )
   })
@@ -117,14 +117,16 @@ describe('loops', () => {
       loop: [1, 2, 3, 4]
       loop_control: { break_when: "out.msg === '2' || out.msg === 2" }
 `
-    expect(await said(loop)).toBe('1 2')
+    expect(await runForMessages(loop)).toBe('1 2')
   })
 
   it('passes loop_var, index_var and ansible_loop to an include', async () => {
     const tasks =
       '    - { include_tasks: i.yaml, loop: [a, b], loop_control: { extended: true, loop_var: x, index_var: i } }\n'
     expect(
-      await said(tasks, { 'i.yaml': '- debug: { msg: "<%= x %><%= i %><%= ansible_loop.last %>" }\n' }),
+      await runForMessages(tasks, {
+        'i.yaml': '- debug: { msg: "<%= x %><%= i %><%= ansible_loop.last %>" }\n',
+      }),
     ).toBe('a0false b1true')
   })
 
@@ -138,7 +140,7 @@ describe('loops', () => {
       loop: [2, 4]
     - debug: { msg: "<%= out.results.map(r => r.stdout.trim() + '/' + r.attempts).join() %>" }
 `
-    expect(await said(tasks)).toBe('2/2,4/2')
+    expect(await runForMessages(tasks)).toBe('2/2,4/2')
   })
 })
 
@@ -151,7 +153,7 @@ describe('action and local_action', () => {
     - debug: { msg: "<%= out.stdout %>" }
     - debug: msg='four five'
 `
-    expect(await said(tasks)).toBe('one two three four five')
+    expect(await runForMessages(tasks)).toBe('one two three four five')
     const ran = await play('- hosts: web\n  gather_facts: false\n  tasks: [{ local_action: command true }]\n')
     expect(ran.stdout).toContain('"delegate":"localhost"')
   })
@@ -168,7 +170,9 @@ describe('module_defaults', () => {
     - debug: { msg: own }
     - { block: [{ debug:  }], module_defaults: { ansible.builtin.debug: { msg: block } } }
 `
-    expect(await said(tasks, {}, '  module_defaults: { debug: { msg: play } }\n')).toBe('play own block')
+    expect(await runForMessages(tasks, {}, '  module_defaults: { debug: { msg: play } }\n')).toBe(
+      'play own block',
+    )
   })
 
   it('rejects unknown groups and unknown arguments', async () => {

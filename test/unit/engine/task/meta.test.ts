@@ -75,7 +75,7 @@ describe('meta: end_role', () => {
     'roles/r/tasks/end.yaml': '- { meta: end_role, when: own === 1 }\n- debug: { msg: file }\n',
     'roles/outer/tasks/main.yaml': '- import_role: { name: r }\n- debug: { msg: outer }\n',
   }
-  const ofFirst = (messages: readonly string[]) =>
+  const firstHostMessages = (messages: readonly string[]) =>
     messages.filter((line) => line.startsWith('h1')).map((line) => line.slice(4))
 
   it.each(['import_role: { name: outer }', 'include_role: { name: outer }'])(
@@ -86,7 +86,7 @@ describe('meta: end_role', () => {
         { files, hosts: 2 },
       )
       expect(ran.stderr).toBe('')
-      expect(ofFirst(ran.messages)).toEqual(['h1 in', 'outer', 'after'])
+      expect(firstHostMessages(ran.messages)).toEqual(['h1 in', 'outer', 'after'])
       const second = ran.messages.filter((line) => line.startsWith('h2'))
       expect(second).toHaveLength(6)
     },
@@ -97,12 +97,12 @@ describe('meta: end_role', () => {
       '- hosts: web\n  gather_facts: false\n  tasks: [{ include_role: { name: r }, loop: [1, 2] }]\n',
       { files },
     )
-    expect(ofFirst(looped.messages)).toEqual(['h1 in', 'h1 in'])
+    expect(firstHostMessages(looped.messages)).toEqual(['h1 in', 'h1 in'])
     const named = await play(
       '- hosts: web\n  gather_facts: false\n  roles: [r]\n  tasks: [{ debug: { msg: after } }]\n',
       { files },
     )
-    expect(ofFirst(named.messages)).toEqual(['h1 in', 'after'])
+    expect(firstHostMessages(named.messages)).toEqual(['h1 in', 'after'])
   })
 
   it('is rejected outside of a role', async () => {
@@ -131,11 +131,11 @@ describe('an error in the condition of a meta task or include', () => {
     const files = { 't.yaml': '- debug: { msg: included }\n' }
     const text = (fatal: string) =>
       `- { hosts: web, gather_facts: false, any_errors_fatal: ${fatal}, tasks: [${task}, { debug: { msg: rest } }] }\n`
-    const told = async (fatal: string) => {
+    const runWithFatal = async (fatal: string) => {
       const { exitCode, messages } = await play(text(fatal), { hosts: 2, files })
       return [exitCode, messages.filter((line) => line.endsWith('rest'))]
     }
-    expect(await told('true')).toEqual([2, []])
-    expect(await told('false')).toEqual([2, ['h2: rest']])
+    expect(await runWithFatal('true')).toEqual([2, []])
+    expect(await runWithFatal('false')).toEqual([2, ['h2: rest']])
   })
 })

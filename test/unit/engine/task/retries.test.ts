@@ -12,11 +12,11 @@ describe('task retries', () => {
   it.each([
     ["retries: <%= 'x' %>", `'retries' must be a number, 0 or more, not \\"x\\"`],
     ['delay: <%= 0 - 1 %>', "'delay' must be a number, 0 or more, not -1"],
-  ])('fails on the invalid value in %s', async (keyword, says) => {
+  ])('fails on the invalid value in %s', async (keyword, message) => {
     const ran = await play(
       `- hosts: web\n  gather_facts: false\n  tasks: [{ command: 'true', until: true, ${keyword} }]\n`,
     )
-    expect(ran.stdout).toContain(says)
+    expect(ran.stdout).toContain(message)
     expect(ran.exitCode).toBe(2)
   })
 

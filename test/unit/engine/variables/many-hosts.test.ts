@@ -22,7 +22,7 @@ async function messagesOf(playbook: string, files: Record<string, string> = {}):
 
 describe('a value that reads many hosts', () => {
   const show = '- debug: { msg: <%= shown %> }'
-  const around = (derived: string, ...tasks: string[]) => `- hosts: web
+  const playbookWith = (derived: string, ...tasks: string[]) => `- hosts: web
   gather_facts: false
   vars:
     derived: "<%= ${derived} %>"
@@ -56,13 +56,17 @@ ${[show, show, ...tasks, show].map((task) => `    ${task.replaceAll('\n', '\n   
     ],
   ])('is recomputed after %s on one host', async (_, derived, task) => {
     const zeros = '0'.repeat(hosts - 1)
-    expect(await messagesOf(around(derived, task), files)).toEqual([`${zeros}0`, `${zeros}0`, `${zeros}1`])
+    expect(await messagesOf(playbookWith(derived, task), files)).toEqual([
+      `${zeros}0`,
+      `${zeros}0`,
+      `${zeros}1`,
+    ])
   })
 
   it('is recomputed when a file that one host reads changes', async () => {
     const derived = "own === 20 ? readFile(playbook_dir + '/f') : ''"
     const task = `- { copy: { content: new, dest: '<%= playbook_dir %>/f' }, ${last} }`
-    expect(await messagesOf(around(derived, task), { f: 'old' })).toEqual(['old', 'old', 'new'])
+    expect(await messagesOf(playbookWith(derived, task), { f: 'old' })).toEqual(['old', 'old', 'new'])
   })
 
   it('sees variables set by earlier batches', async () => {

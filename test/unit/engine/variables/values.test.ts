@@ -35,8 +35,8 @@ const sumBefore = (index: number, others: readonly string[]): fc.Arbitrary<Sum> 
     name: fc.constantFrom('own', ...names.slice(0, index)),
     host: fc.option(fc.constantFrom(...(others.length > 0 ? others : ['h1'])), { nil: undefined }),
   })
-  const own = variable.map(({ name, host }) => ({ name, host: others.length > 0 ? host : undefined }))
-  return fc.array(fc.oneof(fc.nat(9), own), { minLength: 1, maxLength: 3 })
+  const reference = variable.map(({ name, host }) => ({ name, host: others.length > 0 ? host : undefined }))
+  return fc.array(fc.oneof(fc.nat(9), reference), { minLength: 1, maxLength: 3 })
 }
 const definitions = fc
   .tuple(...names.map((_, index) => fc.option(sumBefore(index, hosts), { nil: undefined })))
@@ -84,26 +84,26 @@ function taskText(each: Task): string {
 }
 
 /** The reference model: returns the values that the debug tasks must print on a host. */
-function expected(ofPlay: Sums, tasks: readonly Task[], host: string): number[] {
+function expected(playVars: Sums, tasks: readonly Task[], host: string): number[] {
   const facts = new Map(hosts.map((name) => [name, new Map<string, number>()]))
   /** Include variables override facts, and facts override task variables. */
-  interface Around {
+  interface LocalVars {
     readonly ofTask?: Sums
     readonly ofInclude?: Sums
   }
-  const valueIn = (on: string, name: string, around: Around): number => {
-    if (name === 'own') return hosts.indexOf(on) + 1
-    const strong = around.ofInclude?.get(name)
-    if (strong) return total(on, strong, around)
-    const sum = around.ofTask?.get(name) ?? ofPlay.get(name)!
-    return facts.get(on)!.get(name) ?? total(on, sum, around)
+  const valueIn = (hostName: string, name: string, locals: LocalVars): number => {
+    if (name === 'own') return hosts.indexOf(hostName) + 1
+    const fromInclude = locals.ofInclude?.get(name)
+    if (fromInclude) return total(hostName, fromInclude, locals)
+    const sum = locals.ofTask?.get(name) ?? playVars.get(name)!
+    return facts.get(hostName)!.get(name) ?? total(hostName, sum, locals)
   }
-  const total = (on: string, sum: Sum, around: Around): number =>
+  const total = (hostName: string, sum: Sum, locals: LocalVars): number =>
     sum
       .map((term) => {
         if (typeof term === 'number') return term
         // `hostvars` does not expose task or include variables, even for the current host.
-        return term.host ? valueIn(term.host, term.name, {}) : valueIn(on, term.name, around)
+        return term.host ? valueIn(term.host, term.name, {}) : valueIn(hostName, term.name, locals)
       })
       .reduce((a, b) => a + b, 0)
   return tasks.flatMap((each) => {
@@ -111,8 +111,8 @@ function expected(ofPlay: Sums, tasks: readonly Task[], host: string): number[] 
       const value = total(host, each.sum, { [each.kind === 'show' ? 'ofTask' : 'ofInclude']: each.vars })
       return each.items > 0 ? [value + 1, value + 2] : [value]
     }
-    const chosen = hosts.filter((on) => total(on, each.when, {}) >= each.least)
-    const values = chosen.map((on) => [on, total(on, each.sum, {})] as const)
+    const chosen = hosts.filter((hostName) => total(hostName, each.when, {}) >= each.least)
+    const values = chosen.map((hostName) => [hostName, total(hostName, each.sum, {})] as const)
     for (const [on, value] of values) facts.get(on)!.set(each.name, value)
     return []
   })

@@ -36,11 +36,11 @@ describe('vars_files with templated names', () => {
   })
 
   it('are skipped while the facts in their names are not gathered', async () => {
-    const named = playbook('["<%= facts.os.family %>.yaml"]').replace(
+    const factNamedPlaybook = playbook('["<%= facts.os.family %>.yaml"]').replace(
       '<%= colour %>',
       "<%= vars.colour ?? 'none' %>",
     )
-    const ran = await play(named, { files: { 'vars/any.yaml': 'colour: red\n' } })
+    const ran = await play(factNamedPlaybook, { files: { 'vars/any.yaml': 'colour: red\n' } })
     expect(ran.messages).toEqual(['h1: none'])
   })
 
@@ -89,10 +89,10 @@ describe('vars_files with templated names', () => {
       { 'vars/1.yaml': 'colour: <%= reed %>\n' },
       /nothing defines the variable 'reed'/,
     ],
-  ])('reject %s before the run', async (_, names, files, says) => {
+  ])('reject %s before the run', async (_, names, files, message) => {
     const ran = await play(playbook(names), { files })
     expect(ran.exitCode).toBe(1)
-    expect(ran.stderr).toMatch(says)
+    expect(ran.stderr).toMatch(message)
     expect(ran.events).toEqual([])
   })
 })

@@ -92,13 +92,13 @@ describe('free names', () => {
     fc.assert(
       fc.property(text, (each) => {
         const { compiled } = expression(each)
-        const asked = new Set<string>()
+        const lookedUp = new Set<string>()
         const lookup = (name: string) => {
-          asked.add(name)
+          lookedUp.add(name)
           return { value: 1 }
         }
         compiled!.evaluate({ lookup, names: () => [] })
-        expect(asked).toEqual(compiled!.names)
+        expect(lookedUp).toEqual(compiled!.names)
       }),
       { numRuns: 200 },
     )

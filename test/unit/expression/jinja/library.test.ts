@@ -44,8 +44,8 @@ it.each<[string, unknown]>([
   ['{a: text, b: numbers[0]}', { a: 'text', b: 3 }],
   ['not_null(nothing, text)', 'text'],
   ['numbers[10]', null],
-])('json_query: %s', (query, answer) => {
-  expect(readQuery(query)(data)).toEqual(answer)
+])('json_query: %s', (query, expected) => {
+  expect(readQuery(query)(data)).toEqual(expected)
 })
 
 it.each(['a..b', '[', 'foo(', 'nope(text)', 'a ? b'])('json_query rejects %s', (query) => {
@@ -80,8 +80,8 @@ describe('lookups', () => {
 
   it('password stores the password in a file with mode 0600', async () => {
     const dir = temporaryFolder()
-    const ask = `debug: { msg: "{{ lookup('password', 'secrets/db length=9 chars=digits') }}" }`
-    const ran = await play(tasks('    a: 1\n', ask, ask), { dir })
+    const passwordTask = `debug: { msg: "{{ lookup('password', 'secrets/db length=9 chars=digits') }}" }`
+    const ran = await play(tasks('    a: 1\n', passwordTask, passwordTask), { dir })
     const kept = readFileSync(join(dir, 'secrets/db'), 'utf8')
     expect(kept).toMatch(/^\d{9}\n$/)
     expect(ran.messages).toEqual(Array(2).fill(`h1: ${kept.trim()}`))
@@ -89,14 +89,14 @@ describe('lookups', () => {
   })
 
   it('random_string honours its options, and matches Ansible for a given seed', async () => {
-    const of = (options: string) => `{{ lookup('community.general.random_string', ${options}) }}`
+    const randomString = (options: string) => `{{ lookup('community.general.random_string', ${options}) }}`
     const ran = await play(
       tasks(
         '    a: 1\n',
-        `debug: { msg: "${of("seed='abc'")} ${of("seed=7, override_all='abc'")}" }`,
-        `debug: { msg: "${of("seed='q', length=12, special=false, upper=false, base64=true")}" }`,
-        `debug: { msg: "${of("seed='x1', length=16, min_numeric=2, min_special=1, override_special='-_', ignore_similar_chars=true")}" }`,
-        `debug: { msg: "${of('length=40, lower=false, special=false, min_numeric=40')}" }`,
+        `debug: { msg: "${randomString("seed='abc'")} ${randomString("seed=7, override_all='abc'")}" }`,
+        `debug: { msg: "${randomString("seed='q', length=12, special=false, upper=false, base64=true")}" }`,
+        `debug: { msg: "${randomString("seed='x1', length=16, min_numeric=2, min_special=1, override_special='-_', ignore_similar_chars=true")}" }`,
+        `debug: { msg: "${randomString('length=40, lower=false, special=false, min_numeric=40')}" }`,
       ),
     )
     expect(ran.messages.at(-1)).toMatch(/^h1: \d{40}$/)

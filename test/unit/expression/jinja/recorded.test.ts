@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import { Float } from '../../../../runner/expression/float.js'
 import { helperFunctions } from '../../../../runner/expression/helpers.js'
 import { controller } from '../../../../runner/expression/jinja/controller.js'
-import { Given } from '../../../../runner/expression/jinja/library/define.js'
+import { CallArguments } from '../../../../runner/expression/jinja/library/define.js'
 import { filters } from '../../../../runner/expression/jinja/library/filters.js'
 import { tests } from '../../../../runner/expression/jinja/library/tests.js'
 import { lookupOf } from '../../../../runner/expression/jinja/lookups.js'
@@ -80,9 +80,9 @@ const differences: Readonly<Record<string, unknown>> = {
 
 /** The template must fail with an error of Jinja, not with a crash such as a TypeError. */
 function expectRefusal(kind: Kind, text: string): void {
-  const isOfJinja = (error: unknown) =>
+  const isJinjaError = (error: unknown) =>
     [ValueError, UndefinedError, JinjaSyntaxError].some((type) => error instanceof type)
-  expect(() => render[kind](text)).toThrow(expect.toSatisfy(isOfJinja))
+  expect(() => render[kind](text)).toThrow(expect.toSatisfy(isJinjaError))
 }
 
 describe.each(Object.keys(render) as Kind[])('%s match the recorded output of ansible-core', (kind) => {
@@ -96,7 +96,7 @@ describe.each(Object.keys(render) as Kind[])('%s match the recorded output of an
 it('every filter and test reads all the parameters that it declares', () => {
   onTestFinished(() => void vi.restoreAllMocks())
   const unread = new Set<string>()
-  const get = vi.spyOn(Given.prototype, 'get')
+  const get = vi.spyOn(CallArguments.prototype, 'get')
   for (const [definition, name] of new Map([...filters, ...tests].map(([name, each]) => [each, name]))) {
     for (const parameter of definition.parameters) unread.add(`${name}: ${parameter}`)
     const { call } = definition

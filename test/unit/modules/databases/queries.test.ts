@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { isPostgresqlPassword } from '../../../../runner/modules/databases/lib/postgresql-password.js'
-import { readsOnly, substituteArgs } from '../../../../runner/modules/databases/lib/queries.js'
+import { isReadOnly, substituteArgs } from '../../../../runner/modules/databases/lib/queries.js'
 
 test.each([
   ["SELECT count(*) FROM users WHERE name = 'delete (x)'", true],
@@ -19,7 +19,8 @@ test.each([
   ['SELECT "own"(1)', false],
   ['UPDATE a SET b = 1', false],
 ])('%s is read-only: %s', (statement, expected) => {
-  for (const dialect of ['mysql', 'postgresql'] as const) expect(readsOnly(statement, dialect)).toBe(expected)
+  for (const dialect of ['mysql', 'postgresql'] as const)
+    expect(isReadOnly(statement, dialect)).toBe(expected)
 })
 
 test('substitutes values for placeholders', () => {

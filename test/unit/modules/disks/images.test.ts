@@ -24,7 +24,7 @@ function sh(command: string): string {
 }
 const blkid = (field: string) => sh(`blkid -p -o value -s ${field} "$1" || :`)
 
-function on(shell: string) {
+function runnerFor(shell: string) {
   const host = localHost(available.find(({ name }) => name === shell)!.argv, env)
   const run = (module: string, args: object, apply = true) =>
     runModule(
@@ -42,7 +42,7 @@ function on(shell: string) {
   return { host, run, converge }
 }
 
-const { host, run, converge } = on('dash')
+const { host, run, converge } = runnerFor('dash')
 const gpt = { state: 'present', label: 'gpt', number: 1, part_start: '1MiB' }
 
 beforeEach(({ skip }) => {
@@ -55,7 +55,7 @@ afterAll(() => {
 })
 
 describe.each(shellNames)('under %s', (shell) => {
-  const { converge } = on(shell)
+  const { converge } = runnerFor(shell)
 
   test('filesystem creates and erases a file system', async () => {
     await converge('filesystem', { fstype: 'ext4', opts: '-L "my data"' })

@@ -32,8 +32,8 @@ it('parses the state and status of services', () => {
     'unit gone.service not-found inactive dead gone.service',
     'file off.service disabled enabled',
   ])
-  const told = Object.values(services).map(({ name, state, status }) => `${name} ${state} ${status}`)
-  expect(told).toEqual([
+  const summaries = Object.values(services).map(({ name, state, status }) => `${name} ${state} ${status}`)
+  expect(summaries).toEqual([
     'ssh.service running enabled',
     'apt-daily.service stopped unknown',
     'bad.service failed unknown',

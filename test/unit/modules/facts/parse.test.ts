@@ -5,14 +5,14 @@ import { readOs } from '../../../../runner/modules/facts/os.js'
 import { readFacts } from '../../../../runner/modules/facts/parse.js'
 import { readFirewall } from '../../../../runner/modules/facts/services.js'
 
-const asked = { startMs: 1_000_000, endMs: 1_000_100 }
+const probeTiming = { startMs: 1_000_000, endMs: 1_000_100 }
 
 test('rejects truncated output', () => {
-  expect(() => readFacts('== os\nID=debian\n', asked)).toThrow('the facts of the host are incomplete')
+  expect(() => readFacts('== os\nID=debian\n', probeTiming)).toThrow('the facts of the host are incomplete')
 })
 
 test('uses defaults for missing sections', () => {
-  expect(readFacts('== time\n1000000000000000000\n== end\n', asked)).toMatchObject({
+  expect(readFacts('== time\n1000000000000000000\n== end\n', probeTiming)).toMatchObject({
     arch: '',
     network: { default_ipv4: { address: null } },
     firewall: { ufw: 'absent', iptables: 'absent' },

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { readFacts } from '../../../../runner/modules/facts/parse.js'
 
-const asked = { startMs: 1_760_000_000_000, endMs: 1_760_000_000_100 }
-const facts = (...sections: readonly string[]) => readFacts(`${sections.join('\n')}\n== end\n`, asked)
+const probeTiming = { startMs: 1_760_000_000_000, endMs: 1_760_000_000_100 }
+const facts = (...sections: readonly string[]) => readFacts(`${sections.join('\n')}\n== end\n`, probeTiming)
 
 test('parses the facts of Alpine with busybox and OpenRC', () => {
   const parsed = facts(
@@ -115,7 +115,7 @@ test('detects a container without systemd', () => {
 })
 
 test('returns only the requested groups', () => {
-  expect(Object.keys(readFacts('== end\n', asked, ['network', 'local']))).toEqual(['network', 'local'])
+  expect(Object.keys(readFacts('== end\n', probeTiming, ['network', 'local']))).toEqual(['network', 'local'])
 })
 
 test.each([

@@ -29,13 +29,13 @@ const sum = createHash('sha256').update(bytes).digest('hex')
 let seen: string[] = []
 let base: string
 /** A URL that is reachable only through a proxy. */
-const elsewhere = 'http://no.such.invalid/file'
-let secure: string
+const proxyOnlyUrl = 'http://no.such.invalid/file'
+let httpsBase: string
 
 /** The command lines of the download processes during a request. Every user of a host can read them. */
-let argumentsThen = ''
+let capturedArguments = ''
 
-const argumentsNow = (): string =>
+const readProcessArguments = (): string =>
   readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .map((pid) => {
@@ -49,15 +49,15 @@ const argumentsNow = (): string =>
     .filter((words) => words.includes(dir) && !words.startsWith('timeout'))
     .join('\n')
 
-const answer: RequestListener = ({ url, headers }, response) => {
+const handleRequest: RequestListener = ({ url, headers }, response) => {
   if (url?.startsWith('/signed')) {
-    argumentsThen = argumentsNow()
+    capturedArguments = readProcessArguments()
     return response.end(bytes)
   }
   seen.push(`${url} ${headers.authorization ?? '-'} ${headers['x-a'] ?? '-'}`)
   if (url === '/sums') return response.end(`${'0'.repeat(64)}  other\n${sum}  ./file\n`)
   if (url === '/late') return response.write('a')
-  if (url === '/file' || url === elsewhere) return response.end(bytes)
+  if (url === '/file' || url === proxyOnlyUrl) return response.end(bytes)
   return response.writeHead(404).end()
 }
 
@@ -70,11 +70,11 @@ const servers: Server[] = []
 beforeAll(async () => {
   const pair = issue({ commonName: '127.0.0.1', hosts: ['127.0.0.1'], days: 2 })
   writeFileSync(join(dir, 'cert'), pair.cert)
-  const plain = createServer(answer)
-  const tls = createSecureServer(pair, answer)
+  const plain = createServer(handleRequest)
+  const tls = createSecureServer(pair, handleRequest)
   servers.push(plain, tls)
   base = `http://127.0.0.1:${await listen(plain)}`
-  secure = `https://127.0.0.1:${await listen(tls)}`
+  httpsBase = `https://127.0.0.1:${await listen(tls)}`
 })
 beforeEach(() => {
   seen = []
@@ -87,8 +87,8 @@ afterAll(() => {
 })
 
 const get = (raw: object, apply = true, host = localHost(['dash'])) => {
-  const on = { host, controller: localController('/nowhere') }
-  return runModule(getUrl, { dest: join(dir, 'to/f'), timeout: 2, ...raw }, on as never, apply)
+  const context = { host, controller: localController('/nowhere') }
+  return runModule(getUrl, { dest: join(dir, 'to/f'), timeout: 2, ...raw }, context as never, apply)
 }
 const basic = `Basic ${Buffer.from('u:p"\\w').toString('base64')}`
 const login = { url_username: 'u', url_password: new Secret('p"\\w'), headers: { 'X-A': "it's $(id)" } }
@@ -97,10 +97,10 @@ test.each(['md5', 'sha1', 'sha224', 'sha384', 'sha512'])(
   'verifies a %s checksum on the host and on the controller',
   async (algorithm) => {
     const right = `${algorithm}:${createHash(algorithm).update(bytes).digest('hex')}`
-    const wrong = right.replace(/[0-9a-f]/g, (digit, at) => (at > algorithm.length ? '0' : digit))
+    const wrongChecksum = right.replace(/[0-9a-f]/g, (digit, at) => (at > algorithm.length ? '0' : digit))
     for (const via of ['host', 'controller']) {
       const order = { via, url: `${base}/file`, dest: join(dir, 'to', via) }
-      await expect(get({ ...order, checksum: wrong })).rejects.toThrow(`${algorithm} is `)
+      await expect(get({ ...order, checksum: wrongChecksum })).rejects.toThrow(`${algorithm} is `)
       expect((await get({ ...order, checksum: right })).change).toBeDefined()
       expect((await get({ ...order, checksum: right })).change).toBeUndefined()
     }
@@ -138,14 +138,16 @@ test.each(['host', 'controller'])(
 
 test.each(['host', 'controller'])('via the %s: a failed download keeps the old file', async (via) => {
   writeFileSync(join(dir, 'to/f'), 'old')
-  const none = await get({ url: `${base}/none`, via, force: true }).catch((e) => e)
-  expect(none.message).toContain(`could not fetch ${base}/none`)
-  expect(none.message).toContain('404')
-  const wrong = await get({ url: `${base}/file`, via, checksum: `sha256:${'1'.repeat(64)}` }).catch((e) => e)
-  expect(wrong.message).toContain(`sha256 is ${sum}, expected 1111`)
+  const notFound = await get({ url: `${base}/none`, via, force: true }).catch((e) => e)
+  expect(notFound.message).toContain(`could not fetch ${base}/none`)
+  expect(notFound.message).toContain('404')
+  const badChecksum = await get({ url: `${base}/file`, via, checksum: `sha256:${'1'.repeat(64)}` }).catch(
+    (e) => e,
+  )
+  expect(badChecksum.message).toContain(`sha256 is ${sum}, expected 1111`)
   if (via === 'controller') {
-    const late = await get({ url: `${base}/late`, via, force: true, timeout: 0.2 }).catch((e) => e)
-    expect(late.message).toBe(`could not fetch ${base}/late on the controller: no data for 0.2 s`)
+    const timedOut = await get({ url: `${base}/late`, via, force: true, timeout: 0.2 }).catch((e) => e)
+    expect(timedOut.message).toBe(`could not fetch ${base}/late on the controller: no data for 0.2 s`)
   }
   expect(readdirSync(join(dir, 'to'))).toEqual(['f'])
   expect(readFileSync(join(dir, 'to/f'), 'utf8')).toBe('old')
@@ -155,8 +157,8 @@ describe('without curl', () => {
   const tools = join(dir, 'tools')
   const [busybox] = shells().filter(({ name }) => name === 'busybox')
   const env = { ...process.env, PATH: tools }
-  const gnu = () => localHost(['/bin/sh'], env)
-  const small = () => localHost(busybox!.argv, busybox!.env)
+  const gnuHost = () => localHost(['/bin/sh'], env)
+  const busyboxHost = () => localHost(busybox!.argv, busybox!.env)
   beforeAll(() => {
     mkdirSync(tools)
     for (const name of readdirSync('/usr/bin'))
@@ -165,40 +167,46 @@ describe('without curl', () => {
   afterAll(() => busybox!.close())
 
   test.each([
-    ['wget', gnu],
-    ['busybox', small],
+    ['wget', gnuHost],
+    ['busybox', busyboxHost],
   ])('%s supports credentials, headers and a checksum URL, and reports HTTP errors', async (_name, host) => {
     const file = { url: `${base}/file`, checksum: `sha256:${base}/sums` }
     await get({ ...file, ...login }, true, host())
     expect(readFileSync(join(dir, 'to/f'))).toEqual(bytes)
     expect(seen).toEqual([`/sums ${basic} it's $(id)`, `/file ${basic} it's $(id)`])
-    const none = await get({ url: `${base}/none`, force: true }, true, host()).catch((e) => e)
-    expect(none.message).toMatch(/could not fetch \S+\/none: .*404/)
+    const notFound = await get({ url: `${base}/none`, force: true }, true, host()).catch((e) => e)
+    expect(notFound.message).toMatch(/could not fetch \S+\/none: .*404/)
     expect(readFileSync(join(dir, 'to/f'))).toEqual(bytes)
     expect(readdirSync(join(dir, 'to'))).toEqual(['f'])
   })
 
   test.each([
     ['curl', () => localHost(['dash'])],
-    ['wget', gnu],
+    ['wget', gnuHost],
   ])('%s exposes neither the URL nor the password in the process list', async (program, host) => {
     await get({ url: `${base}/signed?token=S3cr3t-token`, force: true, ...login }, true, host())
     expect(readFileSync(join(dir, 'to/f'))).toEqual(bytes)
-    expect(argumentsThen).toContain(program)
-    expect(argumentsThen).not.toMatch(/S3cr3t-token|X-A|Authorization/)
-    expect(argumentsThen).not.toContain(basic)
+    expect(capturedArguments).toContain(program)
+    expect(capturedArguments).not.toMatch(/S3cr3t-token|X-A|Authorization/)
+    expect(capturedArguments).not.toContain(basic)
   })
 
   test('does not use a wget that cannot verify certificates when the download depends on TLS', async () => {
-    const refused = await get({ url: `${secure}/file` }, true, small()).catch((e) => e)
+    const refused = await get({ url: `${httpsBase}/file` }, true, busyboxHost()).catch((e) => e)
     expect(refused.message).toContain('verifies no certificate')
-    const sums = { url: `${base}/file`, checksum: `sha256:${secure}/sums` }
-    expect((await get(sums, true, small()).catch((e) => e)).message).toContain('verifies no certificate')
-    const told = { url: `${secure}/file`, checksum: `sha256:${sum}`, ...login }
-    expect((await get(told, true, small()).catch((e) => e)).message).toContain('verifies no certificate')
+    const sums = { url: `${base}/file`, checksum: `sha256:${httpsBase}/sums` }
+    expect((await get(sums, true, busyboxHost()).catch((e) => e)).message).toContain(
+      'verifies no certificate',
+    )
+    const args = { url: `${httpsBase}/file`, checksum: `sha256:${sum}`, ...login }
+    expect((await get(args, true, busyboxHost()).catch((e) => e)).message).toContain(
+      'verifies no certificate',
+    )
     expect(seen).toEqual([])
-    expect((await get({ url: `${secure}/file` }, true, gnu()).catch((e) => e)).message).toMatch(/certificate/)
-    await get({ url: `${secure}/file`, ca_path: join(dir, 'cert') }, true, gnu())
+    expect((await get({ url: `${httpsBase}/file` }, true, gnuHost()).catch((e) => e)).message).toMatch(
+      /certificate/,
+    )
+    await get({ url: `${httpsBase}/file`, ca_path: join(dir, 'cert') }, true, gnuHost())
   })
 
   test.each(['HTTP_PROXY', 'http_proxy'])(
@@ -210,16 +218,16 @@ describe('without curl', () => {
         localHost(['/bin/sh'], { ...env, ...proxy }),
         localHost(busybox!.argv, { ...busybox!.env, ...proxy }),
       ]
-      for (const host of hosts) await get({ url: elsewhere, force: true }, true, host)
-      expect(seen).toEqual(hosts.map(() => `${elsewhere} - -`))
+      for (const host of hosts) await get({ url: proxyOnlyUrl, force: true }, true, host)
+      expect(seen).toEqual(hosts.map(() => `${proxyOnlyUrl} - -`))
       for (const host of hosts)
-        await expect(get({ url: elsewhere, force: true, use_proxy: false }, true, host)).rejects.toThrow(
+        await expect(get({ url: proxyOnlyUrl, force: true, use_proxy: false }, true, host)).rejects.toThrow(
           /resolve|bad address/,
         )
-      const ask = (more: object) =>
-        runModule(uri, { url: elsewhere, ...more }, { host: hosts[0] } as never, true)
-      expect((await ask({})).fields.status).toBe(200)
-      await expect(ask({ use_proxy: false })).rejects.toThrow(/resolve/)
+      const runUri = (more: object) =>
+        runModule(uri, { url: proxyOnlyUrl, ...more }, { host: hosts[0] } as never, true)
+      expect((await runUri({})).fields.status).toBe(200)
+      await expect(runUri({ use_proxy: false })).rejects.toThrow(/resolve/)
       expect(seen).toHaveLength(hosts.length + 1)
     },
   )
@@ -253,16 +261,16 @@ test('force replaces an existing file, and backup keeps the old one', async () =
 })
 
 test('verifies certificates, against ca_path if it is set', async () => {
-  const refused = await get({ url: `${secure}/file` }).catch((e) => e)
+  const refused = await get({ url: `${httpsBase}/file` }).catch((e) => e)
   expect(refused.message).toMatch(/certificate/)
-  await get({ url: `${secure}/file`, ca_path: join(dir, 'cert') })
-  await get({ url: `${secure}/file`, validate_certs: false, force: true })
-  const ask = (more: object) =>
-    runModule(uri, { url: `${secure}/file`, ...more }, { host: localHost(['dash']) } as never, true)
-  expect((await ask({}).catch((e) => e)).message).toMatch(/certificate/)
-  expect((await ask({ ca_path: join(dir, 'cert') })).fields).toMatchObject({ status: 200 })
-  expect((await ask({ validate_certs: false })).fields).toMatchObject({ status: 200 })
-  expect((await ask({ url: `${base}/late`, timeout: 1 }).catch((e) => e)).message).toContain('timed out')
+  await get({ url: `${httpsBase}/file`, ca_path: join(dir, 'cert') })
+  await get({ url: `${httpsBase}/file`, validate_certs: false, force: true })
+  const runUri = (more: object) =>
+    runModule(uri, { url: `${httpsBase}/file`, ...more }, { host: localHost(['dash']) } as never, true)
+  expect((await runUri({}).catch((e) => e)).message).toMatch(/certificate/)
+  expect((await runUri({ ca_path: join(dir, 'cert') })).fields).toMatchObject({ status: 200 })
+  expect((await runUri({ validate_certs: false })).fields).toMatchObject({ status: 200 })
+  expect((await runUri({ url: `${base}/late`, timeout: 1 }).catch((e) => e)).message).toContain('timed out')
 })
 
 test.each([

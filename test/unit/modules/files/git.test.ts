@@ -48,7 +48,7 @@ describe.each(shellNames)('under %s', (name) => {
   const host = localHost(shell.argv, { ...env, PATH: `${tools}:${shell.env.PATH}` })
   const play = (args: object, apply = true) =>
     runModule(git, { repo, ...args }, { host, controller: {} as never }, apply)
-  const unchanged = async (args: object) => expect((await play(args, false)).change).toBeUndefined()
+  const expectNoChange = async (args: object) => expect((await play(args, false)).change).toBeUndefined()
   const folder = () => join(mkdtempSync(join(root, 'to-')), 'new/clone')
 
   test('clones a repository, then fetches new commits', async () => {
@@ -57,27 +57,27 @@ describe.each(shellNames)('under %s', (name) => {
     expect(predicted.change?.summary).toEqual([`clone file://${repo} to ${dest}`])
     expect(existsSync(dest)).toBe(false)
     expect((await play({ dest })).fields).toMatchObject({ before: null, after: run('rev-parse', 'HEAD') })
-    await unchanged({ dest })
+    await expectNoChange({ dest })
     const next = commit(`two ${name}`)
     const change = await play({ dest }, false)
     expect(change.change?.differences?.[0]?.after).toBe(`${next}\n`)
     expect((await play({ dest })).fields.after).toBe(next)
     expect(readFileSync(join(dest, 'f'), 'utf8')).toBe(`two ${name}`)
-    await unchanged({ dest })
-    await unchanged({ dest, version: next })
+    await expectNoChange({ dest })
+    await expectNoChange({ dest, version: next })
   })
 
   test('switches a shallow clone between tags, branches and commits', async () => {
     const dest = folder()
     const first = run('rev-parse', 'v1^{}')
     await play({ dest, version: 'v1', depth: 1 })
-    await unchanged({ dest, version: 'v1', depth: 1 })
+    await expectNoChange({ dest, version: 'v1', depth: 1 })
     expect(existsSync(join(dest, '.git/shallow')) || run('rev-list', '--count', 'v1') === '1').toBe(true)
     for (const version of ['main', 'old', first, 'HEAD', 'v1']) {
       const head = run('rev-parse', `${version}^{}`)
       await play({ dest, version })
       expect(execFileSync('git', ['-C', dest, 'rev-parse', 'HEAD'], { env }).toString().trim()).toBe(head)
-      await unchanged({ dest, version })
+      await expectNoChange({ dest, version })
     }
     await expect(play({ dest, version: 'none' })).rejects.toThrow('the repository has no none')
   })
@@ -91,9 +91,9 @@ describe.each(shellNames)('under %s', (name) => {
     expect(readFileSync(join(dest, 'f'), 'utf8')).not.toBe('mine')
     execFileSync('git', ['-C', dest, 'remote', 'set-url', 'origin', '/nowhere'], { env })
     expect((await play({ dest })).change?.summary).toEqual([`fetch from file://${repo} instead of /nowhere`])
-    await unchanged({ dest, update: false, version: 'none' })
+    await expectNoChange({ dest, update: false, version: 'none' })
     await expect(play({ dest: join(dest, '..') })).rejects.toThrow('is not a clone, and not empty')
-    await unchanged({ dest: folder(), clone: false })
+    await expectNoChange({ dest: folder(), clone: false })
   })
 
   test('checks out a remote branch or a shallow old commit into a dest with a trailing slash', async () => {
@@ -106,7 +106,7 @@ describe.each(shellNames)('under %s', (name) => {
     ]) {
       const args = { ...given, dest: `${folder()}/` }
       expect((await play(args)).fields.after).toBe(old)
-      await unchanged(args)
+      await expectNoChange(args)
     }
   })
 
@@ -119,10 +119,10 @@ describe.each(shellNames)('under %s', (name) => {
   test('clones and updates a bare repository', async () => {
     const dest = folder()
     await play({ dest, bare: true })
-    await unchanged({ dest, bare: true })
+    await expectNoChange({ dest, bare: true })
     commit(`bare ${name}`)
     await play({ dest, bare: true })
-    await unchanged({ dest, bare: true })
+    await expectNoChange({ dest, bare: true })
   })
 
   test('fails if the repository is unreachable', async () => {

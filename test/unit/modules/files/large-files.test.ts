@@ -32,11 +32,11 @@ describe.each(available)('$name', ({ argv, env }) => {
   }
   test.each(Object.entries(hosts))('%s, copying a large file is idempotent', async (_how, host) => {
     const args = { src: 'large', dest: join(dir, 'to'), mode: '0600' }
-    const on = { host, controller: localController(dir) }
-    const first = await runModule(copy, args, on, true)
+    const context = { host, controller: localController(dir) }
+    const first = await runModule(copy, args, context, true)
     expect(first.change?.summary).toEqual([`create ${join(dir, 'to')}`])
     expect(readFileSync(join(dir, 'to')).equals(bytes)).toBe(true)
-    expect((await runModule(copy, args, on, true)).change).toBeUndefined()
+    expect((await runModule(copy, args, context, true)).change).toBeUndefined()
     rmSync(join(dir, 'to'))
   })
 

@@ -27,9 +27,9 @@ it.each([
   ],
   ['ini_file', 'section: a, option: "<%= inventory_hostname %>", value: 1', false],
   ['authorized_key', `user: root, key: "<%= keys[inventory_hostname] %>"`, false],
-])('concurrent %s edits of one file are all kept: %s', async (module, args, isThere) => {
+])('concurrent %s edits of one file are all kept: %s', async (module, args, isPresent) => {
   for (const delegate of ['hub', '']) {
-    const dir = temporaryFolder(isThere ? { shared: 'first\n' } : {})
+    const dir = temporaryFolder(isPresent ? { shared: 'first\n' } : {})
     const keys = Object.fromEntries(
       Array.from({ length: hosts }, (_, at) => [`h${at + 1}`, key(`h${at + 1}`)]),
     )

@@ -43,8 +43,8 @@ beforeEach(() => {
 })
 
 const unpack = async (args: object) => {
-  const on = { host: localHost(['dash']), controller: localController(dir) }
-  return (await runModule(unarchive, { dest, ...args }, on, true)).fields
+  const context = { host: localHost(['dash']), controller: localController(dir) }
+  return (await runModule(unarchive, { dest, ...args }, context, true)).fields
 }
 
 test.each([

@@ -30,9 +30,9 @@ test.each(available)(
   'queries the permanent and the runtime configuration once each, under $name',
   async (shell) => {
     const both = { ...port, permanent: true, immediate: true }
-    const asked = await runInCheckMode(shell, 'case $1 in --permanent) exit 0 ;; *) exit 1 ;; esac', both)
-    expect(asked.change?.summary).toEqual(['enable port 6443/tcp (runtime)'])
-    expect(asked.calls).toEqual([
+    const result = await runInCheckMode(shell, 'case $1 in --permanent) exit 0 ;; *) exit 1 ;; esac', both)
+    expect(result.change?.summary).toEqual(['enable port 6443/tcp (runtime)'])
+    expect(result.calls).toEqual([
       '--permanent --zone=public --query-port=6443/tcp',
       '--zone=public --query-port=6443/tcp',
     ])

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { Reader } from '../../../../runner/modules/files/lib/state.js'
-import { normalAddress } from '../../../../runner/modules/firewall/ufw/address.js'
+import { normalizeAddress } from '../../../../runner/modules/firewall/ufw/address.js'
 import { readRules, ruleWords } from '../../../../runner/modules/firewall/ufw/rule.js'
 import { readUfw } from '../../../../runner/modules/firewall/ufw/state.js'
 import { ufw } from '../../../../runner/modules/firewall/ufw.js'
@@ -39,7 +39,7 @@ test.each([
   ['::/0', 'any'],
   ['fd00::/8', 'fd00::/8'],
   ['128.0.0.1/1', '128.0.0.0/1'],
-])('normalizes %s to %s', (given, kept) => expect(normalAddress(given)).toBe(kept))
+])('normalizes %s to %s', (given, kept) => expect(normalizeAddress(given)).toBe(kept))
 
 describe('ufw.diff', () => {
   const state = (rules = '', rules6 = '', extra = 'ENABLED=yes\nLOGLEVEL=low') =>

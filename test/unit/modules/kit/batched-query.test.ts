@@ -11,7 +11,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import { type FileQuestion, probeFile } from '../../../../runner/modules/files/lib/probe.js'
+import { type FileProbeRequest, probeFile } from '../../../../runner/modules/files/lib/probe.js'
 import { probeFilePath } from '../../../../runner/modules/files/path/probe.js'
 import type { Query } from '../../../../runner/modules/kit/batched-query.js'
 import type { ProbeHost } from '../../../../runner/modules/kit/module.js'
@@ -38,11 +38,11 @@ const paths = all.map((name) => join(dir, name)).concat(`${dir}/folder/`, '~/pla
 const sumOfPlain = execFileSync('sha256sum', [join(dir, 'plain')], { encoding: 'utf8' }).slice(0, 64)
 
 /** Collects the query that each probe would send, without running it. */
-async function asked(probes: ((host: ProbeHost) => Promise<unknown>)[]): Promise<Query[]> {
+async function collectQueries(probes: ((host: ProbeHost) => Promise<unknown>)[]): Promise<Query[]> {
   const questions: Query[] = []
   const host = {
-    query: (question: Query) => {
-      questions.push(question)
+    query: (query: Query) => {
+      questions.push(query)
       return Promise.reject(new Error('asked'))
     },
   } as unknown as ProbeHost
@@ -50,17 +50,17 @@ async function asked(probes: ((host: ProbeHost) => Promise<unknown>)[]): Promise
   return questions
 }
 
-const probeOptions: Omit<FileQuestion, 'path'>[] = [
+const probeOptions: Omit<FileProbeRequest, 'path'>[] = [
   {},
   { follow: true, contentLimit: 100 },
   { contentLimit: 100, wantedSha: sumOfPlain },
   { contentLimit: 2, base: 'plain' },
   { hash: false },
 ]
-const aboutFiles = [0, 1, 2].flatMap((turn) =>
+const fileProbes = [0, 1, 2].flatMap((turn) =>
   paths.map((path, at) => (host: ProbeHost) => probeFile(host, { path, ...probeOptions[(at + turn) % 5] })),
 )
-const aboutPaths = paths.flatMap((path) =>
+const pathProbes = paths.flatMap((path) =>
   [false, true].map(
     (recurse) => (host: ProbeHost) =>
       probeFilePath(host, {
@@ -87,20 +87,20 @@ describe.each(available)('$name', ({ argv, env }) => {
   const isSmall = ({ vars }: Query) => !(vars?.path === '/' && vars.recurse === 'yes')
 
   test.each([
-    ['files', aboutFiles],
-    ['paths', aboutPaths],
+    ['files', fileProbes],
+    ['paths', pathProbes],
   ])('%s: a batched script returns the same output as the individual queries', async (_what, probes) => {
-    const questions = (await asked(probes)).filter(isSmall)
+    const questions = (await collectQueries(probes)).filter(isSmall)
     const { script, answers } = questions[0]!.batch!.join(questions)
-    const told = answers((await host.query(script)).stdout)
-    const alone = await Promise.all(questions.map((question) => host.query(question)))
-    expect(told!.map(String)).toEqual(alone.map(({ stdout }) => stdout.toString()))
+    const batched = answers((await host.query(script)).stdout)
+    const unbatched = await Promise.all(questions.map((query) => host.query(query)))
+    expect(batched!.map(String)).toEqual(unbatched.map(({ stdout }) => stdout.toString()))
   })
 
   test('one path that cannot be inspected fails the whole batch', async () => {
-    const questions = await asked([
-      (on) => probeFile(on, { path: join(dir, 'plain') }),
-      (on) => probeFile(on, { path: join(dir, 'plain/below') }),
+    const questions = await collectQueries([
+      (probeHost) => probeFile(probeHost, { path: join(dir, 'plain') }),
+      (probeHost) => probeFile(probeHost, { path: join(dir, 'plain/below') }),
     ])
     const { script } = questions[0]!.batch!.join(questions)
     await expect(host.query(script)).rejects.toThrow('not a directory')
@@ -108,7 +108,7 @@ describe.each(available)('$name', ({ argv, env }) => {
 })
 
 test('rejects batch output that is truncated or has the wrong number of parts', async () => {
-  const questions = await asked(aboutFiles.slice(0, 2))
+  const questions = await collectQueries(fileProbes.slice(0, 2))
   const { answers, script } = questions[0]!.batch!.join(questions)
   const end = `\n${script.vars!.mark}\n`
   expect(answers(Buffer.from(`a${end}b${end}`))!.map(String)).toEqual(['a', 'b'])
@@ -124,7 +124,7 @@ test('does not batch queries for a unit pattern, a user unit or no unit', async 
     { unit: 'a.service', scope: 'user' as const },
     { unit: undefined, scope: 'system' as const },
   ]
-  const questions = await asked(
+  const questions = await collectQueries(
     units.map((unit) => (host: ProbeHost) => probeUnit(host, { ...order, ...unit })),
   )
   expect(questions.map(({ batch }) => batch !== undefined)).toEqual([true, false, false, false])

@@ -28,9 +28,9 @@ it.each([
   [{ map: 'a=1, b=x=y' }, { map: { a: '1', b: 'x=y' } }],
   [{ map: '{"a": 1}' }, { map: { a: 1 } }],
   [{ text: { a: 1 } }, { text: '{"a":1}' }],
-])('converts %j to %j', (given, taken) => {
+])('converts %j to %j', (given, expected) => {
   const args = coerceAnsibleArgs(schema, given)
-  expect(args).toEqual(taken)
+  expect(args).toEqual(expected)
   expect(schema.safeParse(args).success).toBe(true)
 })
 

@@ -97,8 +97,8 @@ test('lists unsupported Ansible arguments with their alternatives', async () => 
   for (const [name, refused] of Object.entries(unsupportedArguments)) {
     const module = findModule(name)!
     const known = argumentsOf(module).map((row) => row.name)
-    const taken = [...known, ...Object.keys(module.aliases ?? {})]
-    expect(Object.keys(refused).filter((argument) => taken.includes(argument))).toEqual([])
+    const accepted = [...known, ...Object.keys(module.aliases ?? {})]
+    expect(Object.keys(refused).filter((argument) => accepted.includes(argument))).toEqual([])
   }
 })
 

@@ -19,10 +19,10 @@ execFileSync(
   ],
   { stdio: 'ignore' },
 )
-const own = { cert: readFileSync(cert), key: readFileSync(key) }
+const keyPair = { cert: readFileSync(cert), key: readFileSync(key) }
 // The server accepts only clients that present the trusted certificate.
 const server = createServer(
-  { ...own, ca: own.cert, requestCert: true, rejectUnauthorized: true },
+  { ...keyPair, ca: keyPair.cert, requestCert: true, rejectUnauthorized: true },
   (request, response) => response.end(request.headers['user-agent']),
 )
 let url: string

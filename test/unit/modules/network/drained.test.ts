@@ -46,9 +46,9 @@ describe.each(shells())('connections seen by $name', ({ argv, env, close }) => {
   })
 
   const drained = async (name: string, args: object) => {
-    const on = { host: localHost(argv, env), controller: {} as never }
+    const context = { host: localHost(argv, env), controller: {} as never }
     const all = { port: port[name], state: 'drained', timeout: 0, ...args }
-    return (await runModule(waitFor, all, on, false)).change === undefined
+    return (await runModule(waitFor, all, context, false)).change === undefined
   }
 
   test.each([
@@ -86,9 +86,9 @@ test.each([
 
 test('fails if the host cannot resolve a name', async () => {
   const [{ argv, env, close }] = shells() as [ReturnType<typeof shells>[0]]
-  const on = { host: localHost(argv, env), controller: {} as never }
+  const context = { host: localHost(argv, env), controller: {} as never }
   const args = { host: 'no-such-host.invalid', port: 1, state: 'drained' }
-  await expect(runModule(waitFor, args, on, false)).rejects.toThrow(
+  await expect(runModule(waitFor, args, context, false)).rejects.toThrow(
     'no address of no-such-host.invalid is known',
   )
   close()

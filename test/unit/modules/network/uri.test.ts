@@ -47,11 +47,11 @@ beforeAll(async () => {
 })
 afterAll(() => server.close())
 
-const ask = (raw: Record<string, unknown>, apply = true) =>
+const runUri = (raw: Record<string, unknown>, apply = true) =>
   runModule(uri, raw, { host: localHost(['dash']), controller: localController('/nowhere') } as never, apply)
 
 test('a GET reports no change, follows redirects and parses JSON', async () => {
-  const { change, fields } = await ask({ url: `${base}/moved`, return_content: true }, false)
+  const { change, fields } = await runUri({ url: `${base}/moved`, return_content: true }, false)
   expect(change).toBeUndefined()
   expect(fields).toMatchObject({ status: 200, url: `${base}/json`, json: { a: [1] }, content: '{"a":[1]}' })
   // Response headers become fields, named as in Ansible.
@@ -59,15 +59,15 @@ test('a GET reports no change, follows redirects and parses JSON', async () => {
   expect(fields).toMatchObject({
     ...{ msg: 'OK (9 bytes)', elapsed: 0, cookies: { a: '1', b: 'x=y' }, cookies_string: 'a=1; b=x=y' },
   })
-  const head = await ask({ url: `${base}/json`, method: 'HEAD', return_content: true })
+  const head = await runUri({ url: `${base}/json`, method: 'HEAD', return_content: true })
   expect(head.fields).toMatchObject({ status: 200, etag: '"v1"', content: '' })
 })
 
 test('fails on an unexpected status, and returns the response', async () => {
-  const error = await ask({ url: `${base}/x` }).catch((e) => e)
+  const error = await runUri({ url: `${base}/x` }).catch((e) => e)
   expect(error.message).toBe(`${base}/x returned status 404, expected 200`)
   expect(error.fields).toMatchObject({ status: 404, content: 'no\nsuch' })
-  expect((await ask({ url: `${base}/x`, status_code: [200, 404] })).fields).toMatchObject({ status: 404 })
+  expect((await runUri({ url: `${base}/x`, status_code: [200, 404] })).fields).toMatchObject({ status: 404 })
 })
 
 test('a POST reports a change, is skipped in check mode, and sends shell metacharacters verbatim', async () => {
@@ -81,41 +81,41 @@ test('a POST reports a change, is skipped in check mode, and sends shell metacha
     url_password: new Secret('p"w'),
   }
   seen.length = 0
-  expect((await ask(args, false)).change?.summary).toEqual([`POST ${base}/json`])
+  expect((await runUri(args, false)).change?.summary).toEqual([`POST ${base}/json`])
   expect(seen).toEqual([])
-  await ask(args)
+  await runUri(args)
   const basic = Buffer.from('u:p"w').toString('base64')
   expect(seen).toEqual([`POST /json Basic ${basic} "; rm ${JSON.stringify(args.body)}`])
 })
 
 test('fails if the connection is refused, and rejects malformed or non-HTTP URLs', async () => {
-  const error = await ask({ url: 'http://127.0.0.1:1/', timeout: 2 }).catch((e) => e)
+  const error = await runUri({ url: 'http://127.0.0.1:1/', timeout: 2 }).catch((e) => e)
   expect(error.message).toContain('the request to http://127.0.0.1:1/')
   for (const url of ['file:///etc/shadow', 'http://a b', 'gopher://x'])
     expect(uri.args.safeParse({ url }).success).toBe(false)
 })
 
 test('honours follow_redirects', async () => {
-  const none = await ask({ url: `${base}/moved`, follow_redirects: 'none', status_code: [302] })
-  expect(none.fields).toMatchObject({
+  const notFollowed = await runUri({ url: `${base}/moved`, follow_redirects: 'none', status_code: [302] })
+  expect(notFollowed.fields).toMatchObject({
     status: 302,
     msg: 'HTTP Error 302: Found',
     redirected: false,
     location: `${base}/json`,
   })
   const sent = { url: `${base}/moved`, method: 'POST', body: 'x', status_code: [200, 302] }
-  expect((await ask(sent)).fields).toMatchObject({ status: 302 })
+  expect((await runUri(sent)).fields).toMatchObject({ status: 302 })
   seen.length = 0
-  expect((await ask({ ...sent, follow_redirects: 'all' })).fields).toMatchObject({ redirected: true })
+  expect((await runUri({ ...sent, follow_redirects: 'all' })).fields).toMatchObject({ redirected: true })
   expect(seen).toEqual(['POST /moved   x', 'GET /json   '])
 })
 
 test('sends a form body, and supports PUT, DELETE and HEAD', async () => {
   seen.length = 0
   const body = { a: 'b c&', list: [1, 2] }
-  await ask({ url: `${base}/json`, method: 'PUT', body_format: 'form-urlencoded', body })
-  await ask({ url: `${base}/json`, method: 'DELETE', user: 'u', password: 'p' })
-  expect((await ask({ url: `${base}/json`, method: 'HEAD' })).change).toBeUndefined()
+  await runUri({ url: `${base}/json`, method: 'PUT', body_format: 'form-urlencoded', body })
+  await runUri({ url: `${base}/json`, method: 'DELETE', user: 'u', password: 'p' })
+  expect((await runUri({ url: `${base}/json`, method: 'HEAD' })).change).toBeUndefined()
   const auth = `Basic ${Buffer.from('u:p').toString('base64')}`
   expect(seen).toEqual(['PUT /json   a=b+c%26&list=1&list=2', `DELETE /json ${auth}  `, 'HEAD /json   '])
   expect(uri.args.safeParse({ url: base, user: 'a', url_username: 'a' }).success).toBe(false)
@@ -124,26 +124,26 @@ test('sends a form body, and supports PUT, DELETE and HEAD', async () => {
 test('creates and removes skip the request', async () => {
   seen.length = 0
   const args = { url: `${base}/json`, method: 'POST' }
-  expect((await ask({ ...args, creates: '/etc/passwd' })).fields).toMatchObject({
+  expect((await runUri({ ...args, creates: '/etc/passwd' })).fields).toMatchObject({
     msg: 'request not sent: /etc/passwd exists',
   })
-  await ask({ ...args, removes: '/no/such' })
+  await runUri({ ...args, removes: '/no/such' })
   expect(seen).toEqual([])
 })
 
 test('writes the response body to dest, and is idempotent', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'tsplay-uri-'))
   const args = { url: `${base}/json`, dest: dir, mode: '0600' }
-  expect((await ask(args, false)).change?.summary).toEqual([`create ${dir}/json`])
-  expect((await ask(args)).fields).toMatchObject({ status: 200, dest: `${dir}/json`, mode: '0600' })
+  expect((await runUri(args, false)).change?.summary).toEqual([`create ${dir}/json`])
+  expect((await runUri(args)).fields).toMatchObject({ status: 200, dest: `${dir}/json`, mode: '0600' })
   expect(readFileSync(join(dir, 'json'), 'utf8')).toBe('{"a":[1]}')
-  expect((await ask(args)).change).toBeUndefined()
+  expect((await runUri(args)).change).toBeUndefined()
   rmSync(dir, { recursive: true })
 })
 
 test.each([false, true])('src is sent as the body, with remote_src %s', async (remote_src) => {
   const src = join(temporaryFolder({ body: 'a\0b\n' }), 'body')
-  await ask({ url: `${base}/json`, method: 'PUT', src, remote_src })
+  await runUri({ url: `${base}/json`, method: 'PUT', src, remote_src })
   expect(seen.at(-1)).toBe('PUT /json   a\0b\n')
 })
 
@@ -154,7 +154,7 @@ test('fails on a missing remote src instead of sending an empty body', async () 
     src: join(temporaryFolder(), 'none'),
     remote_src: true,
   }
-  await expect(ask(request)).rejects.toThrow('cannot read')
+  await expect(runUri(request)).rejects.toThrow('cannot read')
 })
 
 test('authorized_key fetches keys from a URL, and rejects other content', async () => {

@@ -10,8 +10,8 @@ test('search_regex matches a line that the port sends', async () => {
   onTestFinished(() => void server.close())
   await once(server, 'listening')
   const { port } = server.address() as AddressInfo
-  const on = { host: localHost(['sh'], process.env), controller: {} as never }
-  const wait = (search_regex: string) => runModule(waitFor, { port, search_regex, timeout: 0 }, on, true)
+  const context = { host: localHost(['sh'], process.env), controller: {} as never }
+  const wait = (search_regex: string) => runModule(waitFor, { port, search_regex, timeout: 0 }, context, true)
   expect((await wait('OpenSSH_(\\d+)')).fields.match_groups).toEqual(['9'])
   await expect(wait('dropbear')).rejects.toThrow('is not started after 0 s')
 })

@@ -11,9 +11,9 @@ import { missingPackages } from '../../../../runner/modules/packages/lib/missing
 import { planPackages } from '../../../../runner/modules/packages/lib/plan.js'
 import { probePackages, readPackages } from '../../../../runner/modules/packages/lib/probe.js'
 import {
+  defaultSpec,
   type ManagerName,
   type PackageSpec,
-  plainSpec,
 } from '../../../../runner/modules/packages/lib/wanted.js'
 import { packageModule } from '../../../../runner/modules/packages/package.js'
 import { pacman } from '../../../../runner/modules/packages/pacman.js'
@@ -23,7 +23,7 @@ import { shells } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
 
 const spec = (more: Partial<PackageSpec>): PackageSpec => ({
-  ...plainSpec,
+  ...defaultSpec,
   use: 'auto',
   names: [],
   state: 'present',
@@ -71,9 +71,9 @@ test('updates missing package lists for state: latest only', () => {
 })
 
 describe('commands', () => {
-  const main = (manager: ManagerName, more: Partial<PackageSpec>) => {
-    const whole = spec({ names: ['a', 'b=1.2'], ...more })
-    return commandsOf(whole, { manager, names: whole.names, update: false, pending: false }).main.map(
+  const mainCommands = (manager: ManagerName, more: Partial<PackageSpec>) => {
+    const fullSpec = spec({ names: ['a', 'b=1.2'], ...more })
+    return commandsOf(fullSpec, { manager, names: fullSpec.names, update: false, pending: false }).main.map(
       (words) => words.join(' '),
     )
   }
@@ -99,10 +99,10 @@ describe('commands', () => {
     ['apk', { state: 'latest' }, /^apk add -u a b=1\.2$/],
     ['apk', { names: ['a'], state: 'absent', purge: true }, /^apk del --purge a$/],
   ] as const)('builds the %s command for %j', (manager, more, words) =>
-    expect(main(manager, more)[0]).toMatch(words),
+    expect(mainCommands(manager, more)[0]).toMatch(words),
   )
 
-  test('pacman rejects a pinned version', () => expect(() => main('pacman', {})).toThrow('b=1.2'))
+  test('pacman rejects a pinned version', () => expect(() => mainCommands('pacman', {})).toThrow('b=1.2'))
 })
 
 test('parses the upgrades that dnf5 lists under headings', async () => {
@@ -165,10 +165,10 @@ exit 100
     { mode: 0o755 },
   )
   const host = localHost(['dash'], { ...process.env, PATH: `${folder}:${process.env.PATH}` })
-  const whole = spec({ use: 'apt', names: ['a'], lock_timeout: 2 })
+  const fullSpec = spec({ use: 'apt', names: ['a'], lock_timeout: 2 })
   const started = performance.now()
   const work = { manager: 'apt', names: ['a'], update: false, pending: false } as const
-  await expect(applyPackages(host, whole, work)).rejects.toThrow('Could not get lock')
+  await expect(applyPackages(host, fullSpec, work)).rejects.toThrow('Could not get lock')
   expect(performance.now() - started).toBeGreaterThan(1000)
   const commands = readFileSync(tries, 'utf8').trim().split('\n')
   rmSync(folder, { recursive: true })

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import { meetsAll } from '../../../../runner/expression/pep440.js'
+import { satisfiesSpecifiers } from '../../../../runner/expression/pep440.js'
 import { requirementsOf } from '../../../../runner/modules/packages/lib/pip.js'
 import { pip } from '../../../../runner/modules/packages/pip.js'
 import { shellNames } from '../../../lab/modules/shells.js'
@@ -26,7 +26,7 @@ test.each([
   ['2.3', '~=2.2', true],
   ['1.0+abc', '==1.0', true],
   ['1.0', '@ x', undefined],
-])('%s satisfies %s: %s', (version, rules, met) => expect(meetsAll(version, rules)).toBe(met))
+])('%s satisfies %s: %s', (version, rules, met) => expect(satisfiesSpecifiers(version, rules)).toBe(met))
 
 test('comma-separated version specifiers belong to the preceding name', () => {
   const list = pip.args.parse({ name: 'django>1.11.1,<1.11.3,ipaddress,x[a,b]' }).name!

@@ -17,7 +17,7 @@ test.each([
   ['2_0', '2.0', 0],
   ['a', '1', -1],
   ['99999999999999999999', '99999999999999999998', 1],
-])('compares %s with %s', (left, right, spec) => {
-  expect(Math.sign(compareRpmVersions(left, right))).toBe(spec)
-  expect(Math.sign(compareRpmVersions(right, left))).toBe(-spec || 0)
+])('compares %s with %s', (left, right, expected) => {
+  expect(Math.sign(compareRpmVersions(left, right))).toBe(expected)
+  expect(Math.sign(compareRpmVersions(right, left))).toBe(-expected || 0)
 })

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import { releaseFiles } from '../../../../runner/modules/packages/lib/reach-repository.js'
 import { readSimulation, simulationOf } from '../../../../runner/modules/packages/lib/simulate.js'
-import { type ManagerName, plainSpec } from '../../../../runner/modules/packages/lib/wanted.js'
+import { defaultSpec, type ManagerName } from '../../../../runner/modules/packages/lib/wanted.js'
 
 const simulationCommand = (manager: ManagerName, options: readonly string[] = []) =>
   simulationOf(
-    { ...plainSpec, use: manager, names: ['a'], state: 'present', options },
+    { ...defaultSpec, use: manager, names: ['a'], state: 'present', options },
     { manager, names: ['a'], update: false, pending: false },
   )?.join(' ')
 

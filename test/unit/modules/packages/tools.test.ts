@@ -31,7 +31,7 @@ describe.each(shellNames)('under %s', (name) => {
   const { argv, env } = available.find((shell) => shell.name === name)!
   const STATE = join(root, `in ${name}`)
   mkdirSync(STATE)
-  const on = {
+  const context = {
     host: localHost(argv, { ...env, PATH: `${root}:${env.PATH}`, STATE }),
     controller: {} as never,
   }
@@ -43,7 +43,7 @@ describe.each(shellNames)('under %s', (name) => {
 
   test('npm installs, upgrades and removes packages', async () => {
     writeFileSync(join(STATE, 'list'), '{}')
-    const play = (args: object, apply = false) => runModule(npm, { global: true, ...args }, on, apply)
+    const play = (args: object, apply = false) => runModule(npm, { global: true, ...args }, context, apply)
     expect((await play({ name: 'one' })).change?.summary).toEqual(['npm install one'])
     await play({ name: 'one', production: true }, true)
     expect(log()).toBe('install --global --omit=dev one\n')
@@ -65,17 +65,17 @@ describe.each(shellNames)('under %s', (name) => {
       description: "it's a",
       auto_import_keys: true,
     }
-    const { change } = await runModule(zypperRepository, args, on, true)
+    const { change } = await runModule(zypperRepository, args, context, true)
     expect(change?.summary).toEqual(['add the repository a'])
     expect(log()).toBe(
       "--non-interactive addrepo --name it's a --gpgcheck --refresh https://example.org/$releasever/ a\n" +
         '--non-interactive --gpg-auto-import-keys refresh --force -r a\n',
     )
-    const gone = await runModule(zypperRepository, { name: 'a', state: 'absent' }, on, false)
-    expect(gone.change).toBeUndefined()
+    const removed = await runModule(zypperRepository, { name: 'a', state: 'absent' }, context, false)
+    expect(removed.change).toBeUndefined()
     const file = join(STATE, 'x.repo')
     writeFileSync(file, '[x]\nname = X\nbaseurl=https://example.org/x/\n')
-    expect((await runModule(zypperRepository, { repo: file }, on, false)).change?.summary).toEqual([
+    expect((await runModule(zypperRepository, { repo: file }, context, false)).change?.summary).toEqual([
       'add the repository x',
     ])
   })
@@ -93,7 +93,7 @@ test('zypper_repository detects unchanged, changed and duplicate repositories', 
   expect(summary({ priority: 50 })).toEqual(['change the repository a'])
   expect(summary({ enabled: false })).toEqual(['change the repository a'])
   expect(summary({ state: 'absent' })).toEqual(['remove the repository a'])
-  const twice = readRepos(`${text}[b]\nbaseurl=https://example.org/a\n`)
-  expect(() => summary({}, twice)).toThrow('several repositories match a: a, b')
-  expect(summary({ overwrite_multiple: true }, twice)).toEqual(['change the repository a'])
+  const duplicateRepos = readRepos(`${text}[b]\nbaseurl=https://example.org/a\n`)
+  expect(() => summary({}, duplicateRepos)).toThrow('several repositories match a: a, b')
+  expect(summary({ overwrite_multiple: true }, duplicateRepos)).toEqual(['change the repository a'])
 })

@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { type OpenrcSpec, planOpenrc, readOpenrc } from '../../../../runner/modules/services/openrc.js'
 import { service } from '../../../../runner/modules/services/service.js'
 
-const order = (more: Partial<OpenrcSpec>): OpenrcSpec => ({
+const spec = (more: Partial<OpenrcSpec>): OpenrcSpec => ({
   name: 'sshd',
   runlevel: 'default',
   timeout: 300,
   sleep: 0,
   ...more,
 })
-const plan = (more: Partial<OpenrcSpec>, ...lines: string[]) => planOpenrc(order(more), readOpenrc(lines))
+const plan = (more: Partial<OpenrcSpec>, ...lines: string[]) => planOpenrc(spec(more), readOpenrc(lines))
 
 test.each([
   ['started', 'status 3', 'start'],

@@ -75,7 +75,7 @@ test('does not write fstab if mounting fails, because the entry would break the 
     ...{ path: join(dir, 'data'), src: 'UUID=no-such-disk', fstype: 'ext4' },
     ...{ state: 'mounted', fstab, backup: true },
   }
-  const on = { host: localHost(['dash']), controller: localController('/nowhere') }
-  await expect(runModule(mount, args, on, true)).rejects.toThrow(/could not mount/)
+  const context = { host: localHost(['dash']), controller: localController('/nowhere') }
+  await expect(runModule(mount, args, context, true)).rejects.toThrow(/could not mount/)
   expect(readFileSync(fstab, 'utf8')).toBe('UUID=1 / ext4 defaults 0 1\n')
 })

@@ -22,8 +22,8 @@ test('comments out, removes and adds swap lines in fstab', () => {
     fstab[3],
   ])
   expect(stopSwapLines(fstab, true)).toEqual([...fstab.slice(0, 2), fstab[3]])
-  const without = fstab.slice(0, 2)
-  expect(stopSwapLines(without, false)).toBe(without)
+  const withoutSwap = fstab.slice(0, 2)
+  expect(stopSwapLines(withoutSwap, false)).toBe(withoutSwap)
   expect(addSwapLine(fstab, '/swap').at(-1)).toBe('/swap none swap sw 0 0')
   expect(addSwapLine(fstab, '/dev/sda2')).toBe(fstab)
 })
@@ -64,7 +64,7 @@ describe.each(available.filter(({ name }) => name !== 'busybox'))('under $name',
   const log = join(folder, 'log')
   for (const tool of ['swapon', 'swapoff', 'mkswap', 'systemctl'])
     writeFileSync(join(folder, tool), `#!/bin/sh\necho "${tool} $*" >>'${log}'\n`, { mode: 0o755 })
-  const on = {
+  const context = {
     host: localHost(argv, { ...env, PATH: `${folder}:${env.PATH}` }),
     controller: localController('/nowhere'),
   }
@@ -74,20 +74,20 @@ describe.each(available.filter(({ name }) => name !== 'busybox'))('under $name',
     const path = join(folder, 'swapfile')
     writeFileSync(table, 'UUID=1 / ext4 defaults 0 1\n')
     const args = { state: 'present', size: '1M', path, fstab: table }
-    const { change } = await runModule(swap, args, on, false)
+    const { change } = await runModule(swap, args, context, false)
     expect(change?.summary).toEqual([`change ${table}`, `make ${path} (1M)`, `swap to ${path}`])
     expect(existsSync(path)).toBe(false)
-    await runModule(swap, args, on, true)
+    await runModule(swap, args, context, true)
     expect([statSync(path).size, statSync(path).mode & 0o777]).toEqual([1024 * 1024, 0o600])
     expect(readFileSync(table, 'utf8')).toBe(`UUID=1 / ext4 defaults 0 1\n${path} none swap sw 0 0\n`)
     const used = readFileSync(log, 'utf8')
     // The old file stays in use until the new one is ready. Busybox has a built-in swapoff, which does not log.
     expect(used).toMatch(new RegExp(`mkswap ${path}.tsplay\n(swapoff -- ${path}\n)?swapon -- ${path}\n`))
     expect(used).not.toMatch(/swapoff.*mkswap/s)
-    expect((await runModule(swap, args, on, false)).change?.summary).toEqual([`swap to ${path}`])
-    await runModule(swap, { state: 'absent', fstab: table, remove_lines: true }, on, true)
+    expect((await runModule(swap, args, context, false)).change?.summary).toEqual([`swap to ${path}`])
+    await runModule(swap, { state: 'absent', fstab: table, remove_lines: true }, context, true)
     expect(readFileSync(table, 'utf8')).toBe('UUID=1 / ext4 defaults 0 1\n')
-    expect((await runModule(swap, { state: 'absent', fstab: table }, on, false)).change).toBeUndefined()
+    expect((await runModule(swap, { state: 'absent', fstab: table }, context, false)).change).toBeUndefined()
   })
 
   test('masks a swap unit whose name contains escapes, and ignores its device aliases', async () => {
@@ -103,7 +103,7 @@ esac
     writeFileSync(join(folder, 'systemctl'), systemctl, { mode: 0o755 })
     const table = join(folder, 'none')
     writeFileSync(table, '')
-    const { change } = await runModule(swap, { state: 'absent', fstab: table }, on, true)
+    const { change } = await runModule(swap, { state: 'absent', fstab: table }, context, true)
     expect(change?.summary).toContain(`mask ${unit}`)
     expect(readFileSync(log, 'utf8')).toContain(`systemctl mask -- ${unit}\n`)
   })
@@ -111,32 +111,32 @@ esac
 
 // Swap is global to the machine. These tests run only if it has no swap and no swap units that they could turn off.
 const swaps = () => readFileSync('/proc/swaps', 'utf8').trim().split('\n').slice(1)
-const isFree = process.getuid?.() === 0 && swaps().length === 0 && !existsSync('/run/systemd/system')
-if (!isFree) console.warn('skipped: swap for real needs root, and a machine without swap and systemd')
+const canUseSwap = process.getuid?.() === 0 && swaps().length === 0 && !existsSync('/run/systemd/system')
+if (!canUseSwap) console.warn('skipped: swap for real needs root, and a machine without swap and systemd')
 
-describe.skipIf(!isFree).each(available)('with real swap under $name', ({ argv, env }) => {
+describe.skipIf(!canUseSwap).each(available)('with real swap under $name', ({ argv, env }) => {
   const folder = mkdtempSync(join(tmpdir(), 'tsplay-swapped-'))
   const path = join(folder, 'swapfile')
   afterAll(() => {
     spawnSync('swapoff', [path])
     rmSync(folder, { recursive: true, force: true })
   })
-  const on = { host: localHost(argv, env), controller: localController('/nowhere') }
+  const context = { host: localHost(argv, env), controller: localController('/nowhere') }
   const table = join(folder, 'fstab')
 
   test('enables, grows and removes a swap file idempotently', async () => {
     writeFileSync(table, '')
     const args = { state: 'present', size: '1M', path, fstab: table }
-    await runModule(swap, args, on, true)
+    await runModule(swap, args, context, true)
     expect(swaps()).toEqual([expect.stringMatching(new RegExp(`^${path}\\s+file\\s+1020\\s`))])
-    expect((await runModule(swap, args, on, true)).change).toBeUndefined()
-    const { change } = await runModule(swap, { ...args, size: '2M' }, on, true)
+    expect((await runModule(swap, args, context, true)).change).toBeUndefined()
+    const { change } = await runModule(swap, { ...args, size: '2M' }, context, true)
     expect(change?.summary).toEqual([`make ${path} (2M)`, `swap to ${path}`])
     expect(swaps()).toEqual([expect.stringMatching(/\s2044\s/)])
-    const gone = { state: 'absent', fstab: table, remove_lines: true }
-    expect((await runModule(swap, gone, on, true)).change?.summary).toContain(`change ${table}`)
+    const absentArgs = { state: 'absent', fstab: table, remove_lines: true }
+    expect((await runModule(swap, absentArgs, context, true)).change?.summary).toContain(`change ${table}`)
     expect([swaps(), readFileSync(table, 'utf8')]).toEqual([[], ''])
-    expect((await runModule(swap, gone, on, true)).change).toBeUndefined()
+    expect((await runModule(swap, absentArgs, context, true)).change).toBeUndefined()
   })
 })
 

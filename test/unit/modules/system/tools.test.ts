@@ -38,12 +38,12 @@ describe.each(shellNames)('under %s', (name) => {
   const { argv, env } = available.find((shell) => shell.name === name)!
   const STATE = join(root, name)
   mkdirSync(STATE)
-  const on = {
+  const context = {
     host: localHost(argv, { ...env, PATH: `${bin}:${env.PATH}`, STATE }),
     controller: {} as never,
   }
   const play = (module: string, args: object, apply: boolean) =>
-    runModule(findModule(module)!, args, on, apply)
+    runModule(findModule(module)!, args, context, apply)
 
   /** Asserts that check mode predicts the change, a real run makes it, and nothing is left to change afterwards. */
   const converges = async (module: string, args: object, summary: string[]) => {

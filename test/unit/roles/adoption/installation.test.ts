@@ -1,7 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { settingChanges, settingsAfter } from '../../../../roles/k3s_cluster/lib/installation/changes.js'
 import { isSecret } from '../../../../roles/k3s_cluster/lib/installation/secrets.js'
-import { configPath, dataDir, installation, installerUnit, ownFiles, pem, unitPath } from './installation.js'
+import {
+  configPath,
+  dataDir,
+  installation,
+  installerUnit,
+  pem,
+  tsplayFiles,
+  unitPath,
+} from './installation.js'
 
 describe('readInstallation', () => {
   it('reads the release, unit and address of a node', () => {
@@ -73,8 +81,8 @@ describe('readInstallation', () => {
       role: 'agent',
       unit: 'k3s',
     })
-    const named = { '/etc/systemd/system/k3s-edge.service': installerUnit('server') }
-    expect(installation({ ...backup, ...named })).toMatchObject({
+    const customUnit = { '/etc/systemd/system/k3s-edge.service': installerUnit('server') }
+    expect(installation({ ...backup, ...customUnit })).toMatchObject({
       role: 'server',
       unit: 'k3s-edge',
       problem: null,
@@ -89,12 +97,12 @@ describe('readInstallation', () => {
       '/srv/k3s/server/tls/server-ca.crt': pem('a'),
       [`${dataDir}/server/tls/server-ca.crt`]: pem('b'),
     }
-    const more = [
+    const extraLines = [
       'data /srv/k3s',
       'exists /srv/k3s/server/db/etcd/member',
       `exists ${dataDir}/server/db/state.db`,
     ]
-    expect(installation(files, ...more)).toMatchObject({
+    expect(installation(files, ...extraLines)).toMatchObject({
       data_dir: '/srv/k3s',
       datastore: 'etcd',
       other_data: [dataDir],
@@ -120,9 +128,9 @@ describe('readInstallation', () => {
   })
 
   it('treats a node as managed only if tsplay wrote both the unit and config.yaml', () => {
-    expect(installation(ownFiles('', ' --docker')).managed).toBe(true)
-    expect(installation({ ...ownFiles(), [unitPath]: installerUnit('server') }).managed).toBe(false)
-    expect(installation({ ...ownFiles(), [configPath]: 'docker: true\n' }).managed).toBe(false)
+    expect(installation(tsplayFiles('', ' --docker')).managed).toBe(true)
+    expect(installation({ ...tsplayFiles(), [unitPath]: installerUnit('server') }).managed).toBe(false)
+    expect(installation({ ...tsplayFiles(), [configPath]: 'docker: true\n' }).managed).toBe(false)
   })
 
   it('omits secrets from the result', () => {

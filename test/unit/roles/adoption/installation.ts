@@ -36,7 +36,7 @@ export const installerUnit = (command: string, words: readonly string[] = [], na
   ].join('\n')
 
 /** The files of a server that tsplay has configured. */
-export const ownFiles = (config = '', args = '') => ({
+export const tsplayFiles = (config = '', args = '') => ({
   [unitPath]: installerUnit('server').replace(
     /ExecStart=.*/s,
     `ExecStart=/usr/local/bin/k3s server${args}\n`,

@@ -19,12 +19,12 @@ const node = (name: string, address: string, args: string, release = 'v1.34.2+k3
 })
 
 function inventoryOf(...nodes: ReturnType<typeof node>[]): string {
-  const own = { name: nodes[0]!.metadata.name, host: nodes[0]!.status.addresses[0]!.address }
-  const listed = listedNodes(nodes as Parameters<typeof listedNodes>[0], own)
+  const localNode = { name: nodes[0]!.metadata.name, host: nodes[0]!.status.addresses[0]!.address }
+  const listed = listedNodes(nodes as Parameters<typeof listedNodes>[0], localNode)
   return inventoryText(
     describeCluster(
       listed.map((each) => ({ ...each, actual: null })),
-      own.host,
+      localNode.host,
     ),
     { ansible_user: 'debian' },
   )

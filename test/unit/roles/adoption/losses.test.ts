@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Takeover } from '../../../../roles/k3s_adopt/lib/losses.js'
 import { describeLosses } from '../../../../roles/k3s_adopt/lib/refusal.js'
-import { dataDir, installation, installerUnit, ownFiles, pem, unitPath } from './installation.js'
+import { dataDir, installation, installerUnit, pem, tsplayFiles, unitPath } from './installation.js'
 
 const takeover = (actual: Takeover['actual'], settings: object = {}, more: Partial<Takeover> = {}) =>
   describeLosses('h', {
@@ -66,7 +66,7 @@ it('reports custom unit lines, registries and files that would be lost', () => {
 })
 
 it('reports only identity changes on a server that tsplay manages', () => {
-  const files = ownFiles('disable: [a]\nnode-name: one\ndatastore-endpoint: mysql://a:old@db\n')
+  const files = tsplayFiles('disable: [a]\nnode-name: one\ndatastore-endpoint: mysql://a:old@db\n')
   const actual = installation({ ...files, [`${dataDir}/server/tls/server-ca.crt`]: pem('a') })
   expect(takeover(actual, { 'node-name': 'one', 'datastore-endpoint': 'mysql://a:new@db' })).toBeNull()
   expect(takeover(actual)?.losses).toEqual(['node-name: one → node', 'datastore-endpoint: *** → (not set)'])

@@ -3,7 +3,15 @@ import { readIdentity } from '../../../../roles/kube_cluster/lib/identity.js'
 import { type Installations, readOthers } from '../../../../roles/kube_ownership/lib/installations.js'
 import { findCluster, ownerOf } from '../../../../roles/kube_ownership/lib/owner.js'
 import { describeHosts, remainingData } from '../../../../roles/kube_ownership/lib/reset-report.js'
-import { configPath, dataDir, installation, installerUnit, ownFiles, pem, unitPath } from './installation.js'
+import {
+  configPath,
+  dataDir,
+  installation,
+  installerUnit,
+  pem,
+  tsplayFiles,
+  unitPath,
+} from './installation.js'
 
 const ca = `${dataDir}/agent/server-ca.crt`
 const former = (name: string) => ({
@@ -14,10 +22,10 @@ const host = (files: Record<string, string>, more: string[] = [], others: string
   ...readOthers(others),
 })
 const node = (...chain: string[]) => host({ [unitPath]: installerUnit('server'), [ca]: pem(...chain) })
-const ownerAmong = (servers: readonly (Installations | null)[], own: Installations | null) =>
+const ownerAmong = (servers: readonly (Installations | null)[], local: Installations | null) =>
   ownerOf(
     'h',
-    own,
+    local,
     findCluster(
       'k3s',
       servers.map((each, at) => [`s${at + 1}`, each]),
@@ -31,7 +39,7 @@ describe('ownerOf', () => {
 
   it.each([
     ['an empty host', [node('a')], host({}), 'none', false],
-    ['an interrupted join of tsplay', [node('a')], host(ownFiles()), 'none', true],
+    ['an interrupted join of tsplay', [node('a')], host(tsplayFiles()), 'none', true],
     ['an interrupted reset', [node('a')], host({}, ['exists /etc/rancher/.tsplay-reset']), 'none', true],
     [
       'a k3s of another installer that never joined',
@@ -45,7 +53,7 @@ describe('ownerOf', () => {
     [
       'a node of tsplay with another CA',
       [node('a')],
-      host({ ...ownFiles(), [ca]: pem('b') }),
+      host({ ...tsplayFiles(), [ca]: pem('b') }),
       'other',
       false,
     ],
@@ -56,7 +64,7 @@ describe('ownerOf', () => {
     [
       'a server whose CA a restore has moved aside',
       [node('a')],
-      host({ ...ownFiles(), ...former('a') }),
+      host({ ...tsplayFiles(), ...former('a') }),
       'this',
       true,
     ],
@@ -82,8 +90,8 @@ describe('ownerOf', () => {
     ['a node of kubeadm', [node('a')], host({}, [], ['exists kubelet.conf']), 'other', false],
     ['a node of RKE2', [node('a')], host({}, [], ['other rke2']), 'other', false],
     ['a host that is down', [node('a')], null, 'unreachable', false],
-  ])('classifies %s', (_, servers, own, state, removable) => {
-    expect(ownerAmong(servers, own)).toMatchObject({ state, removable })
+  ])('classifies %s', (_, servers, local, state, removable) => {
+    expect(ownerAmong(servers, local)).toMatchObject({ state, removable })
   })
 })
 
@@ -100,7 +108,7 @@ it('the reset report groups hosts by cluster', () => {
 
 it('the reset report lists data outside the data directory', () => {
   const config = `datastore-endpoint: https://db\netcd-snapshot-dir: ${dataDir}/server/own\ndefault-local-storage-path: /volumes\n`
-  const server = host(ownFiles(config), ['data /old', 'exists /old/server/db/state.db'])
+  const server = host(tsplayFiles(config), ['data /old', 'exists /old/server/db/state.db'])
   expect(remainingData([['s1', server]])).toEqual([
     'the external database',
     'the volumes in /volumes on s1',

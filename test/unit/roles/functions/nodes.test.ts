@@ -36,7 +36,7 @@ import { kubePodsAreDone } from '../../../../roles/kube_verify/functions/verify.
 import { vars } from './given.js'
 
 it('derives server options from inventory variables', () => {
-  const usual = {
+  const defaults = {
     agent_token: null,
     k3s_datastore_endpoint: null,
     k3s_network_policy: true,
@@ -48,7 +48,7 @@ it('derives server options from inventory variables', () => {
     k3s_server_role: 'all',
     hostvars: { s1: {}, s2: {} },
   }
-  const switches = (given: object) => k3sServerSwitches(vars({ ...usual, ...given }))
+  const switches = (given: object) => k3sServerSwitches(vars({ ...defaults, ...given }))
   expect(switches({})).toEqual({})
   expect(switches({ agent_token: 12, k3s_kube_proxy: false })).toEqual({
     'agent-token': '12',
@@ -218,7 +218,7 @@ it.each([
   [{}, /on s1$/],
   [{ save_token: '/t' }, /, and in \/t$/],
 ])('reports the remaining steps after a token change: %j', (given, expected) => {
-  const usual = {
+  const defaults = {
     k3s_token_given: true,
     token: 'old',
     k3s_token_new: 'new',
@@ -226,7 +226,7 @@ it.each([
     k3s_token_server: 's1',
     save_token: null,
   }
-  expect(k3sTokenReport(vars({ ...usual, ...given }))).toMatch(expected)
+  expect(k3sTokenReport(vars({ ...defaults, ...given }))).toMatch(expected)
 })
 
 it.each([

@@ -117,8 +117,8 @@ it('reports the remaining manual steps', () => {
     k3s_restore_server: 's1',
   }
   expect(k3sRestoreReport(vars(given))).toEqual(['the cluster is restored to its state at T'])
-  const more = { from: 's1', k3s_stale_nodes: ['old'], token: 'y' }
-  expect(k3sRestoreReport(vars({ ...given, ...more }))).toEqual([
+  const extraVars = { from: 's1', k3s_stale_nodes: ['old'], token: 'y' }
+  expect(k3sRestoreReport(vars({ ...given, ...extraVars }))).toEqual([
     'the cluster is restored with the data of s1',
     expect.stringMatching(/^nodes without a host: old\. To delete them/),
     expect.stringMatching(/Set it in the inventory .* see \/data\/server\/token on s1$/),

@@ -114,8 +114,8 @@ it.each([
   [{ kube_kubelet_driver: 'systemd' }, true],
   [{ containerd_config_extra: '[a]' }, true],
 ])('detects whether the cgroup drivers of kubelet and the runtime may differ: %j', (given, expected) => {
-  const usual = { container_runtime: 'k3s', cgroup_driver: 'auto', kube_kubelet_driver: null }
-  expect(k3sDriversMayDiffer(vars({ ...usual, ...given }))).toBe(expected)
+  const defaults = { container_runtime: 'k3s', cgroup_driver: 'auto', kube_kubelet_driver: null }
+  expect(k3sDriversMayDiffer(vars({ ...defaults, ...given }))).toBe(expected)
 })
 
 it('formats a failure with the reason first and the next step last', () => {

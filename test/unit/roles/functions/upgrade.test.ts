@@ -68,14 +68,14 @@ it('assumes that servers outside the run keep their release', () => {
     s1: { k3s_running: 'v1', k3s_release: 'v2', k3s_node_name: 'n1' },
     s2: { k3s_running: null, k3s_release: null, k3s_node_name: 'n2' },
   }
-  const own = k3sServerReleases(
+  const serverReleases = k3sServerReleases(
     vars({ k3s_servers: ['s1', 's2', 's3'], k3s_upgrade_hosts: ['s1', 's2'], hostvars }),
   )
-  expect(own).toEqual([{ name: 's1', from: 'v1', to: 'v2' }])
+  expect(serverReleases).toEqual([{ name: 's1', from: 'v1', to: 'v2' }])
   const seen = { n1: node('n1', server), n3: node('n3', server), a1: node('a1', {}) }
-  expect(k3sOtherReleases(vars({ k3s_seen_nodes: seen, k3s_server_releases: own, hostvars }))).toEqual([
-    { name: 'n3', from: 'v1', to: 'v1' },
-  ])
+  expect(
+    k3sOtherReleases(vars({ k3s_seen_nodes: seen, k3s_server_releases: serverReleases, hostvars })),
+  ).toEqual([{ name: 'n3', from: 'v1', to: 'v1' }])
 })
 
 it.each([
@@ -125,8 +125,8 @@ it('compares settings with another server in the run, or with a running server',
     other: { name: 's2', wanted: { a: 2 } },
   })
   const server = { role: 'server', settings: { a: 3 }, service: 'active', managed: true }
-  const alone = { ansible_play_hosts: ['s1'], k3s_settings_server: server, k3s_settings_host: 's2' }
-  expect(k3sUpgradeSettings(vars({ ...given, ...alone }))).toEqual({
+  const singleHostVars = { ansible_play_hosts: ['s1'], k3s_settings_server: server, k3s_settings_host: 's2' }
+  expect(k3sUpgradeSettings(vars({ ...given, ...singleHostVars }))).toEqual({
     wanted: { a: 1 },
     running: { name: 's2', config: { a: 3 }, changes: false, failing: false, managed: true },
   })

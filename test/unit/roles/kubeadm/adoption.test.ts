@@ -11,8 +11,8 @@ import { fresh, joined, plan } from './given.js'
 
 const linesOf = (refusal: string | null) => parse(/^(vars|hosts):\n(^( |hosts:).*\n?)+/m.exec(refusal!)![0])
 const flag = (name: string, text: string) => edited(name, /( +)- (etcd|kube-.*)\n/, `$&$1- ${text}\n`)
-const ofCluster = (config: object) => ({ vars: { kubeadm_cluster_config: config } })
-const ofHost = (variables: object) => ({ hosts: { s1: variables } })
+const withClusterConfig = (config: object) => ({ vars: { kubeadm_cluster_config: config } })
+const withHostVars = (variables: object) => ({ hosts: { s1: variables } })
 const proxied = edited(
   'kube-apiserver',
   /( +)image:/,
@@ -24,27 +24,27 @@ describe('the suggested inventory lines', () => {
     [
       'an added flag',
       flag('kube-apiserver', '--event-ttl=2h'),
-      ofCluster({ apiServer: { extraArgs: { 'event-ttl': '2h' } } }),
+      withClusterConfig({ apiServer: { extraArgs: { 'event-ttl': '2h' } } }),
     ],
     [
       'a changed flag, but not the probe derived from it',
       edited('kube-scheduler', /127\.0\.0\.1/g, '0.0.0.0'),
-      ofCluster({ scheduler: { extraArgs: { 'bind-address': '0.0.0.0' } } }),
+      withClusterConfig({ scheduler: { extraArgs: { 'bind-address': '0.0.0.0' } } }),
     ],
     [
       'a different etcd version',
       edited('etcd', '3.5.21', '3.5.26'),
-      ofCluster({ etcd: { local: { imageTag: '3.5.26-0' } } }),
+      withClusterConfig({ etcd: { local: { imageTag: '3.5.26-0' } } }),
     ],
     [
       'an etcd directory moved by a restore',
       edited('etcd', ' path: /var/lib/etcd', ' path: /srv/restored'),
-      ofCluster({ etcd: { local: { dataDir: '/srv/restored' } } }),
+      withClusterConfig({ etcd: { local: { dataDir: '/srv/restored' } } }),
     ],
     [
       'a flag with the address of the server',
       flag('etcd', '--listen-metrics-urls=http://192.0.2.11:2381'),
-      ofHost({
+      withHostVars({
         kubeadm_patches: [
           {
             target: 'etcd',
@@ -63,7 +63,7 @@ describe('the suggested inventory lines', () => {
     [
       'another edit of a manifest',
       edited('kube-scheduler', /$/, '  priority: 7\n'),
-      ofHost({
+      withHostVars({
         kubeadm_patches: [{ target: 'kube-scheduler', type: 'strategic', patch: { spec: { priority: 7 } } }],
       }),
     ],
@@ -72,12 +72,12 @@ describe('the suggested inventory lines', () => {
       {
         '/etc/default/kubelet': "# --v=9\nKUBELET_EXTRA_ARGS='--v 2 \\\n  --node-labels=a=b --fail-swap-on'",
       },
-      ofHost({ kubeadm_kubelet_args: { v: '2', 'node-labels': 'a=b', 'fail-swap-on': 'true' } }),
+      withHostVars({ kubeadm_kubelet_args: { v: '2', 'node-labels': 'a=b', 'fail-swap-on': 'true' } }),
     ],
     [
       'a file in --config-dir',
       { '/etc/default/kubelet': 'KUBELET_EXTRA_ARGS=--config-dir=/etc/k/', '/etc/k/1.conf': 'maxPods: 9' },
-      ofHost({ kubeadm_kubelet_config: { maxPods: 9 } }),
+      withHostVars({ kubeadm_kubelet_config: { maxPods: 9 } }),
     ],
     [
       'the node name and the runtime',
@@ -85,12 +85,12 @@ describe('the suggested inventory lines', () => {
         '/etc/default/kubelet':
           'KUBELET_EXTRA_ARGS=--hostname-override=Main --container-runtime-endpoint=/run/crio/crio.sock',
       },
-      ofHost({ kubeadm_hostname: 'main', container_runtime: 'crio' }),
+      withHostVars({ kubeadm_hostname: 'main', container_runtime: 'crio' }),
     ],
     [
       'binaries without packages',
       { package: undefined },
-      ofHost({ kubeadm_install: 'binaries', kubeadm_bin_dir: '/usr/bin' }),
+      withHostVars({ kubeadm_install: 'binaries', kubeadm_bin_dir: '/usr/bin' }),
     ],
   ])('cover %s', (_, edits, lines) => {
     expect(linesOf(refusalOf(request([candidate('s1', edits)])))).toEqual(lines)
@@ -100,7 +100,7 @@ describe('the suggested inventory lines', () => {
     expect(refusalOf(request([candidate('s1'), candidate('a1')]))).toBeNull()
     const changed = candidate('s1', {}, { kubelet: { maxPods: 20, podPidsLimit: 9 } })
     expect(linesOf(refusalOf(request([changed])))).toEqual(
-      ofHost({ kubeadm_kubelet_config: { maxPods: 150, podPidsLimit: 9 } }),
+      withHostVars({ kubeadm_kubelet_config: { maxPods: 150, podPidsLimit: 9 } }),
     )
   })
 

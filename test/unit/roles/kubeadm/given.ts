@@ -71,14 +71,14 @@ export function joined(
   facts: Partial<KubeadmFacts> = {},
 ): PlannedHost {
   const state = wantedState(settings(name))
-  const own = {
+  const nodeState = {
     has_data: name.startsWith('s'),
     etcd_dir: state.etcd_dir,
     ca: 'ca',
     kubelet_files: state.kubelet,
     ...facts,
   }
-  return fresh(name, { ...own, state: { ...state, ...facts.state } }, changes)
+  return fresh(name, { ...nodeState, state: { ...state, ...facts.state } }, changes)
 }
 
 export const member = (name: string, changes: Partial<Member> = {}): Member => ({
@@ -103,7 +103,7 @@ const nodeLine = (name: string, address = addressOf(name)) =>
     name.startsWith('s') ? '{"node-role.kubernetes.io/control-plane":""}' : '{}',
   ].join('\t')
 
-export const answer = (
+export const queryResult = (
   host: string,
   nodes: string[],
   members = nodes.filter((name) => name.startsWith('s')).map((name) => member(name)),
@@ -121,7 +121,7 @@ export function plan(hosts: PlannedHost[], changes: Partial<PlanRequest> = {}) {
   const request: PlanRequest = {
     ...{ mode: 'cluster', hosts, joinable: null, etcd: true, atOnce: '25%', force: false },
     servers: hosts.filter(({ server }) => server).map(({ host }) => host),
-    answers: nodes.filter((name) => name.startsWith('s')).map((name) => answer(name, nodes)),
+    answers: nodes.filter((name) => name.startsWith('s')).map((name) => queryResult(name, nodes)),
     ...changes,
   }
   const steps = planCluster(request)

@@ -16,11 +16,12 @@ kubeadm() { echo init | tee -a calls; [ "$(wc -l <calls)" -gt ${failures} ] || {
   return { status, lines: stdout.trim().split('\n').join(), stderr }
 }
 
-const cut = 'error execution phase upload-config/kubelet: Patch "https://192.0.2.5:8443/api": unexpected EOF'
+const connectionError =
+  'error execution phase upload-config/kubelet: Patch "https://192.0.2.5:8443/api": unexpected EOF'
 
 it('retries kubeadm init at most twice after a closed connection', () => {
-  expect(run(cut, 1)).toMatchObject({ status: 0, lines: 'init,init,done' })
-  expect(run(cut, 3)).toMatchObject({ status: 1, lines: 'init,init,init' })
+  expect(run(connectionError, 1)).toMatchObject({ status: 0, lines: 'init,init,done' })
+  expect(run(connectionError, 3)).toMatchObject({ status: 1, lines: 'init,init,init' })
 })
 
 it('does not retry kubeadm init after other errors', () => {

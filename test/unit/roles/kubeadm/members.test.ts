@@ -5,14 +5,14 @@ import { readMembers, spareProblem } from '../../../../roles/kubeadm_cluster/lib
 import { kubeadmLeave } from '../../../../roles/kubeadm_cluster/library/kubeadm_leave.js'
 import { kubeadmResetProblem } from '../../../../roles/kubeadm_reset/functions/guard.js'
 import type { ApplyHost } from '../../../../runner/library/api.js'
-import { addressOf, answer, member } from './given.js'
+import { addressOf, member, queryResult } from './given.js'
 
-const three = ['s1', 's2', 's3']
+const threeServers = ['s1', 's2', 's3']
 const identity = (name: string) => ({ name, addresses: [addressOf(name)], server: true })
 
 /** Returns a fake server that mocks etcd's HTTP gateway, to simulate failures that a real etcd cannot produce on demand. */
 function server({ down = [] as string[], removes = true } = {}) {
-  let members = three.map((name) => member(name))
+  let members = threeServers.map((name) => member(name))
   const requests: string[] = []
   const url = (address: string, port: number) => `https://${address}:${port}`
   const reply = ({ body, vars }: { body: string; vars: Record<string, string> }) => {
@@ -84,9 +84,11 @@ it('allows taking a server down only if etcd responds and all other members are 
 })
 
 it('treats an unhealthy member as down when planning a removal, even if its node is Ready', () => {
-  const hosts = three.map((name) => ({ ...identity(name), agent: true }))
+  const hosts = threeServers.map((name) => ({ ...identity(name), agent: true }))
   const view = viewCluster(
-    new Map([['s1', answer('s1', three, [member('s1'), member('s2', { healthy: false }), member('s3')])]]),
+    new Map([
+      ['s1', queryResult('s1', threeServers, [member('s1'), member('s2', { healthy: false }), member('s3')])],
+    ]),
     hosts,
   )
   expect(planRemoval({ ...view, hosts, names: ['s3'], force: true })).toEqual({
@@ -97,7 +99,7 @@ it('treats an unhealthy member as down when planning a removal, even if its node
 it('refuses to reset a host that is an etcd member without a node', () => {
   const problem = kubeadmResetProblem({
     kubeadm_remaining: {
-      results: [{ ...answer('s1', ['s1'], [member('s1'), member('s2')]), answered: true }],
+      results: [{ ...queryResult('s1', ['s1'], [member('s1'), member('s2')]), answered: true }],
     },
     kubeadm_servers: ['s1', 's2'],
     ansible_play_hosts_all: ['s2'],

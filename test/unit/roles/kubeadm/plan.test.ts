@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest'
 import { etcdProblem } from '../../../../roles/kubeadm_cluster/lib/guards.js'
-import { answer, fresh, joined, member, plan, settings } from './given.js'
+import { fresh, joined, member, plan, queryResult, settings } from './given.js'
 
-const three = ['s1', 's2', 's3']
+const threeServers = ['s1', 's2', 's3']
 const audit = { files: { 'audit.yaml': 'rules' } }
 const next = { release: 'v1.34.3' }
 
 describe('a new cluster', () => {
   it('is created by the first server', () => {
-    expect(plan([...three, 'a1'].map((name) => fresh(name)))).toMatchObject({
+    expect(plan([...threeServers, 'a1'].map((name) => fresh(name)))).toMatchObject({
       ...{ init: ['s1'], join_servers: ['s2', 's3'], join_agents: ['a1'], problems: '' },
     })
   })
 
   it('is not created if some servers are outside the run', () => {
-    expect(plan([fresh('s1')], { servers: three }).problems).toMatch(/s2, s3 may already have one/)
+    expect(plan([fresh('s1')], { servers: threeServers }).problems).toMatch(/s2, s3 may already have one/)
   })
 
   it('is not created if a server has data but does not respond', () => {
@@ -31,7 +31,7 @@ describe('a new cluster', () => {
 
   it('is completed by the server that started it, even if the inventory was reordered', () => {
     const hosts = [fresh('s2'), fresh('s1', { has_data: true, state: { begun: 'init' } }), fresh('s3')]
-    expect(plan(hosts, { answers: [answer('s1', ['s1'])] })).toMatchObject({
+    expect(plan(hosts, { answers: [queryResult('s1', ['s1'])] })).toMatchObject({
       init: ['s1'],
       api_host: 's1',
       problems: '',
@@ -41,40 +41,42 @@ describe('a new cluster', () => {
 
 describe('a server', () => {
   it('rejoins through another server after being reinstalled', () => {
-    const planned = plan([fresh('s1'), joined('s2'), joined('s3')], { answers: [answer('s2', three)] })
+    const planned = plan([fresh('s1'), joined('s2'), joined('s3')], {
+      answers: [queryResult('s2', threeServers)],
+    })
     expect(planned).toMatchObject({ init: [], join_servers: ['s1'], api_host: 's2', problems: '' })
   })
 
   it('rejoins after an unfinished join, but never through itself', () => {
     const hosts = [fresh('s2', { has_data: true, ca: 'ca', state: { begun: 'join' } }), joined('s1')]
-    const answers = ['s2', 's1'].map((host) => answer(host, ['s1'], [member('s1'), member('s2')]))
+    const answers = ['s2', 's1'].map((host) => queryResult(host, ['s1'], [member('s1'), member('s2')]))
     expect(plan(hosts, { answers })).toMatchObject({ join_servers: ['s2'], api_host: 's1', problems: '' })
   })
 
   it('rejoins if etcd does not list it, regardless of its files', () => {
-    const answers = [answer('s1', three, [member('s1'), member('s2')])]
+    const answers = [queryResult('s1', threeServers, [member('s1'), member('s2')])]
     expect(
       plan(
-        three.map((name) => joined(name)),
+        threeServers.map((name) => joined(name)),
         { answers },
       ).join_servers,
     ).toEqual(['s3'])
   })
 
   it('only restarts its kubelet if just its node is missing', () => {
-    const planned = plan([joined('s1')], { answers: [answer('s1', [], [member('s1')])] })
+    const planned = plan([joined('s1')], { answers: [queryResult('s1', [], [member('s1')])] })
     expect(planned).toMatchObject({ join_servers: [], server_kubelets: ['s1'] })
   })
 
   it('does not rejoin if it has the data of another cluster', () => {
     const planned = plan([joined('s1'), joined('s2', {}, { ca: 'other' })], {
-      answers: [answer('s1', ['s1'])],
+      answers: [queryResult('s1', ['s1'])],
     })
     expect(planned.problems).toMatch(/s2 belongs to another cluster/)
   })
 
   it('does not rejoin if a healthy member has its name', () => {
-    const answers = [answer('s1', ['s1'], [member('s1'), member('s2', { address: '192.0.2.99' })])]
+    const answers = [queryResult('s1', ['s1'], [member('s1'), member('s2', { address: '192.0.2.99' })])]
     expect(plan([joined('s1'), fresh('s2')], { answers }).problems).toMatch(
       /working node s2 with another address/,
     )
@@ -83,7 +85,7 @@ describe('a server', () => {
 
 describe('changes', () => {
   it('are empty for a cluster that matches the inventory', () => {
-    const { api_host: _, answer: __, ...steps } = plan([...three, 'a1'].map((name) => joined(name)))
+    const { api_host: _, answer: __, ...steps } = plan([...threeServers, 'a1'].map((name) => joined(name)))
     expect(Object.values(steps).flat().filter(Boolean)).toEqual([])
   })
 
@@ -94,10 +96,10 @@ describe('changes', () => {
   })
 
   it('are applied to a broken server first', () => {
-    const answers = ['s1', 's2'].map((host) => answer(host, three))
+    const answers = ['s1', 's2'].map((host) => queryResult(host, threeServers))
     expect(
       plan(
-        three.map((name) => joined(name, audit)),
+        threeServers.map((name) => joined(name, audit)),
         { answers },
       ).configure,
     ).toEqual(['s3', 's1', 's2'])
@@ -139,13 +141,13 @@ describe('changes', () => {
 describe('an upgrade', () => {
   it('saves the data, applies the upgrade once, and joins no new nodes', () => {
     expect(
-      plan([...three.map((name) => joined(name, next)), fresh('a1', {}, next)], { mode: 'upgrade' }),
+      plan([...threeServers.map((name) => joined(name, next)), fresh('a1', {}, next)], { mode: 'upgrade' }),
     ).toMatchObject({
       ...{
         saves: true,
         applies: 's1',
-        upgrade: three,
-        server_kubelets: three,
+        upgrade: threeServers,
+        server_kubelets: threeServers,
         join_agents: [],
         problems: '',
       },
@@ -153,7 +155,7 @@ describe('an upgrade', () => {
   })
 
   it('resumes on the server that started it, and keeps the first snapshot', () => {
-    const hosts = three.map((name) =>
+    const hosts = threeServers.map((name) =>
       joined(name, next, name === 's2' ? { state: { begun: 'upgrade' } } : {}),
     )
     expect(plan(hosts)).toMatchObject({ saves: false, applies: 's2', upgrade: ['s2', 's1', 's3'] })
@@ -163,10 +165,10 @@ describe('an upgrade', () => {
     [[joined('s1', { release: 'v1.35.0' })], {}, /skip a minor/],
     [[joined('s1', { release: 'v1.32.9' })], {}, /cannot go back/],
     [[joined('s1', { ...next, ...audit })], {}, /would change together/],
-    [[joined('s1', next)], { servers: three }, /needs all servers/],
+    [[joined('s1', next)], { servers: threeServers }, /needs all servers/],
     [
       [joined('a1', next)],
-      { servers: ['s1'], answers: [answer('s1', ['s1', 'a1'])] },
+      { servers: ['s1'], answers: [queryResult('s1', ['s1', 'a1'])] },
       /upgrade the servers first/,
     ],
     [[joined('s1', next), fresh('a1', {}, next)], { mode: 'scale' as const }, /s1 runs v1.33.4/],

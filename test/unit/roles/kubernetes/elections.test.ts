@@ -21,11 +21,11 @@ case $1 in
   *) echo "$1 done" ;;
 esac
 `
-const elects = 'Error from server: etcdserver: leader changed\n'
+const leaderChangedError = 'Error from server: etcdserver: leader changed\n'
 const definition = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: { it: "isn't\\n" } }
 
 describe.each([['dash'], ['bash'], ['busybox ash']])('during an etcd leader election, in %s', (shell) => {
-  const given = (fails: string) => {
+  const setUpKubectl = (fails: string) => {
     const folder = temporaryFolder({ kubectl, fails })
     chmodSync(join(folder, 'kubectl'), 0o755)
     const read = (name: string) => readFileSync(join(folder, name), 'utf8')
@@ -35,30 +35,30 @@ describe.each([['dash'], ['bash'], ['busybox ash']])('during an etcd leader elec
   const host = () => localHost(shell.split(' '))
 
   it('retries reading and changing a node', async () => {
-    const api = given(elects)
+    const api = setUpKubectl(leaderChangedError)
     const args = k8sNode.args.parse({ name: 'agent-1', schedulable: false, kubectl: api.kubectl })
     const state = await k8sNode.probe(host(), args)
     expect(state.node?.name).toBe('agent-1')
     const change = k8sNode.diff(args, state)
-    api.write('fails', elects)
+    api.write('fails', leaderChangedError)
     await k8sNode.apply?.(host(), args, change!)
     expect(api.read('log')).toBe('get\nget\ncordon\ncordon\nget\n')
   })
 
   it('retries applying objects with the same input', async () => {
-    const api = given('')
+    const api = setUpKubectl('')
     const args = k8sManifest.args.parse({ definition, kubectl: api.kubectl })
     const change = k8sManifest.diff(args, [
       { object: definition, live: undefined, strategy: { verb: 'apply' }, changed: true },
     ])
-    api.write('fails', elects)
+    api.write('fails', leaderChangedError)
     expect(await k8sManifest.apply?.(host(), args, change!)).toEqual({ stdout_lines: ['apply done'] })
     expect(JSON.parse(api.read('applied'))).toEqual(definition)
     expect(api.read('log')).toBe('apply\napply\n')
   })
 
   it('fails immediately on other errors and reports the kubectl output', async () => {
-    const api = given('error: forbidden\n')
+    const api = setUpKubectl('error: forbidden\n')
     const args = k8sNode.args.parse({ name: 'agent-1', kubectl: api.kubectl })
     await expect(k8sNode.probe(host(), args)).rejects.toThrow('error: forbidden')
     expect(api.read('log')).toBe('get\n')

@@ -57,7 +57,7 @@ const budget = (name: string, namespace: string, selector: object) => ({
 })
 const list = (...items: object[]) => JSON.stringify({ items })
 
-const said = `evicting pod default/web-1
+const drainOutput = `evicting pod default/web-1
 error when evicting pods/"web-1" -n "default" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.
 error when evicting pods/"slow" -n "default" (will retry after 5s): the server is busy
 error when evicting pods/"went" -n "default" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.
@@ -70,10 +70,10 @@ test('reports pods blocked from eviction with their disruption budgets', () => {
     budget('db', 'default', { matchLabels: { app: 'db' } }),
     budget('web', 'other', { matchLabels: { app: 'web' } }),
   )
-  const held = heldPods(said, pods, budgets)
+  const held = heldPods(drainOutput, pods, budgets)
   expect(held).toEqual([{ pod: 'default/web-1', budgets: ['web'] }])
   expect(heldText(held)).toBe('the PodDisruptionBudget web of pod default/web-1 does not allow its eviction')
-  expect(heldText(heldPods(said, pods, ''))).toBe(
+  expect(heldText(heldPods(drainOutput, pods, ''))).toBe(
     'the PodDisruptionBudget of pod default/web-1 does not allow its eviction',
   )
   expect(heldPods('error: no route', pods, budgets)).toEqual([])

@@ -16,17 +16,17 @@ const noon = Date.parse('2026-12-23T12:00:00Z') / 1000
 test('ignores a node status that was reported before the restart', async () => {
   const folder = temporaryFolder({ kubectl })
   chmodSync(join(folder, 'kubectl'), 0o755)
-  const look = (wish: object) =>
+  const probe = (args: object) =>
     k8sWait.probe(
       localHost(['sh']),
-      k8sWait.args.parse({ node: 'server-1', ready: true, kubectl: join(folder, 'kubectl'), ...wish }),
+      k8sWait.args.parse({ node: 'server-1', ready: true, kubectl: join(folder, 'kubectl'), ...args }),
     )
-  expect(await look({})).toEqual({
+  expect(await probe({})).toEqual({
     met: true,
     seen: 'v1.34.3+k3s1 MemoryPressure=False Ready=True EtcdIsVoter=True',
   })
-  expect(await look({ since: noon, voter: true })).toMatchObject({ met: true })
-  expect(await look({ since: noon + 1 })).toEqual({
+  expect(await probe({ since: noon, voter: true })).toMatchObject({ met: true })
+  expect(await probe({ since: noon + 1 })).toEqual({
     met: false,
     seen: 'the kubelet of server-1 has not reported since its restart',
   })
@@ -38,11 +38,11 @@ test('`since` requires `ready`', () => {
 })
 
 test('treats a timed-out check as an unmet condition, and a lost connection as an error', async () => {
-  const look = (kind: HostError['kind']) =>
+  const probeWithError = (kind: HostError['kind']) =>
     k8sWait.probe(
       { ...localHost(['sh']), query: () => Promise.reject(new HostError(kind, kind)) },
       k8sWait.args.parse({ api: true }),
     )
-  expect(await look('timedOut')).toMatchObject({ met: false })
-  await expect(look('lost')).rejects.toThrow('lost')
+  expect(await probeWithError('timedOut')).toMatchObject({ met: false })
+  await expect(probeWithError('lost')).rejects.toThrow('lost')
 })

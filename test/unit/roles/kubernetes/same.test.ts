@@ -26,7 +26,7 @@ const map = (name: string, data: object, labels = {}) => ({
   metadata: { name, labels },
   data,
 })
-const named = (name: string) => ({ kind: 'ConfigMap', name })
+const configMapRef = (name: string) => ({ kind: 'ConfigMap', name })
 const pod = { metadata: { labels: { a: 'b' } }, spec: { containers: [{ name: 'c', image: 'none' }] } }
 const deployment = {
   apiVersion: 'apps/v1',
@@ -49,8 +49,8 @@ const objects: readonly Step[] = [
   ['k8s', { definition: [map('d', {}), map('e', {})] }, 'result.results[1].result.metadata.name'],
   ['k8s', { definition: map('f', { x: '1' }), append_hash: true }, 'result.metadata.name'],
   ['k8s', { definition: map('Not A Name', {}) }],
-  ['k8s_info', named('a'), 'api_found', 'resources[0].data', 'resources | length'],
-  ['k8s_info', named('none'), 'api_found', 'resources'],
+  ['k8s_info', configMapRef('a'), 'api_found', 'resources[0].data', 'resources | length'],
+  ['k8s_info', configMapRef('none'), 'api_found', 'resources'],
   [
     'k8s_info',
     { kind: 'ConfigMap', label_selectors: ['set=one'] },
@@ -64,8 +64,8 @@ const objects: readonly Step[] = [
     'resources | length',
   ],
   ['k8s_info', { kind: 'Unknown', api_version: 'example.com/v1' }, 'api_found', 'resources'],
-  ['k8s', { ...named('a'), state: 'absent' }, 'method'],
-  ['k8s', { ...named('a'), state: 'absent' }, 'method'],
+  ['k8s', { ...configMapRef('a'), state: 'absent' }, 'method'],
+  ['k8s', { ...configMapRef('a'), state: 'absent' }, 'method'],
   ['k8s', { definition: deployment }, 'method', 'result.spec.replicas'],
   ...[3, 3].map(
     (replicas): Step => [
@@ -101,9 +101,9 @@ function playbookOf(steps: readonly Step[]): string {
     const values = ['changed', 'failed', ...fields].map(
       (field) => `"${field}": last.${field} | default('undefined')`,
     )
-    const place = module.startsWith('k8s') ? { namespace: '{{ space }}' } : {}
+    const namespaceArg = module.startsWith('k8s') ? { namespace: '{{ space }}' } : {}
     return [
-      { [`kubernetes.core.${module}`]: { ...args, ...place }, register: 'last', ignore_errors: true },
+      { [`kubernetes.core.${module}`]: { ...args, ...namespaceArg }, register: 'last', ignore_errors: true },
       { set_fact: { all: `{{ all | default([]) + [{"module": "${module}", ${values.join(', ')} }] }}` } },
     ]
   })

@@ -46,8 +46,8 @@ describe('planAddons', () => {
   })
 
   it('reports duplicate objects', () => {
-    const twice = source('present', ['ConfigMap', 'a'])
-    expect(planAddons([twice, twice], []).duplicates).toEqual(['v1 ConfigMap shop/a'])
+    const duplicate = source('present', ['ConfigMap', 'a'])
+    expect(planAddons([duplicate, duplicate], []).duplicates).toEqual(['v1 ConfigMap shop/a'])
   })
 })
 

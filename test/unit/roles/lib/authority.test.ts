@@ -3,19 +3,19 @@ import { describe, expect, it } from 'vitest'
 import { continuesCa, withNewServiceKey } from '../../../../roles/k3s_certificates/lib/authority.js'
 import { issue, type Pair } from '../../../lab/k3s/src/pki/issue.js'
 
-const ca = (commonName: string, by?: Pair): Pair =>
-  issue({ commonName, days: 30, isCa: true, ...(by && { ca: by }) })
+const ca = (commonName: string, issuer?: Pair): Pair =>
+  issue({ commonName, days: 30, isCa: true, ...(issuer && { ca: issuer }) })
 const chain = (...all: Pair[]): string => all.map(({ cert }) => cert).join('')
 
 describe('continuesCa', () => {
   const present = ca('present')
   const other = ca('other')
-  const below = ca('below', present)
+  const intermediate = ca('below', present)
   it.each([
-    ['signed by the present root', chain(below, present), present.cert, true],
-    ['the same as before, with its chain', chain(below, present), chain(below, present), true],
+    ['signed by the present root', chain(intermediate, present), present.cert, true],
+    ['the same as before, with its chain', chain(intermediate, present), chain(intermediate, present), true],
     ['below another root', chain(ca('x', other), other), present.cert, false],
-    ['a single certificate, which k3s refuses', below.cert, present.cert, false],
+    ['a single certificate, which k3s refuses', intermediate.cert, present.cert, false],
     ['another root that only stands beside the present one', chain(other, present), present.cert, false],
     ['no certificate', '', present.cert, false],
   ])('%s', (_, next, now, expected) => {

@@ -49,26 +49,26 @@ it('uses the fatal line as the cause, and deduplicates the last errors', () => {
 })
 
 it('does not classify transient errors as final', () => {
-  for (const passing of ['connect: connection refused', 'too many learner members in cluster'])
-    expect(passing).not.toMatch(new RegExp(logPatterns.final))
+  for (const transient of ['connect: connection refused', 'too many learner members in cluster'])
+    expect(transient).not.toMatch(new RegExp(logPatterns.final))
   expect('etcdserver: too many learner members in cluster').toMatch(new RegExp(logPatterns.passing))
 })
 
 it('distinguishes permanent k3s exits from those caused by load or by another server', () => {
-  const lasting = new RegExp(logPatterns.lasting)
+  const permanentPattern = new RegExp(logPatterns.lasting)
   for (const message of [
     'starting kubernetes: critical configuration value mismatch between servers',
     'duplicate node name found, please use a unique name for this node',
     "Cannot configure unknown flannel backend 'vxlam'",
     'this server is not a member of the etcd cluster. Found [a=https://a:2380], expect: b=https://b:2380',
   ])
-    expect(line('fatal', message)).toMatch(lasting)
+    expect(line('fatal', message)).toMatch(permanentPattern)
   for (const message of [
     'leaderelection lost for k3s',
     'starting kubernetes: preparing server: failed to get CA certs: connect: connection refused',
     'Shutdown request received: "failed to save bootstrap data: etcdserver: leader changed"',
   ])
-    expect(line('fatal', message)).not.toMatch(lasting)
+    expect(line('fatal', message)).not.toMatch(permanentPattern)
 })
 
 it('treats a rejected agent as a permanent failure, and startup errors as transient', () => {

@@ -61,11 +61,15 @@ it('starts nodes together only if all servers are known to be new', () => {
     k3s_servers: servers,
     k3s_api_servers: servers,
   }
-  const beside = (first: object | null) =>
+  const startsEarlyWith = (first: object | null) =>
     k3sStartsEarly(
       vars({ ...given, hostvars: { s1: { kube_own_facts: first }, s2: { kube_own_facts: facts } } }),
     )
-  expect([facts, { ...facts, k3s: { role: 'server' } }, null].map(beside)).toEqual([true, false, false])
+  expect([facts, { ...facts, k3s: { role: 'server' } }, null].map(startsEarlyWith)).toEqual([
+    true,
+    false,
+    false,
+  ])
 })
 
 it('determines the release of data saved before an upgrade', () => {

@@ -16,12 +16,14 @@ describe('CIDR blocks', () => {
   it('cover exactly the given addresses', () => {
     const runs = fc.array(fc.tuple(fc.nat(400), fc.nat(100)), { maxLength: 4 })
     fc.assert(
-      fc.property(runs, fc.nat(511), (given, gone) => {
+      fc.property(runs, fc.nat(511), (given, removed) => {
         const wanted = new Set(given.flatMap(([from, count]) => numbers(from, count)))
-        const blocks = compact([...wanted].map(address)).flatMap((block) => without(block, [address(gone)]))
-        wanted.delete(gone)
-        const held = numbers(0, 512).filter((n) => blocks.some((block) => cidrContains(block, address(n))))
-        expect(held).toEqual([...wanted].sort((a, b) => a - b))
+        const blocks = compact([...wanted].map(address)).flatMap((block) =>
+          without(block, [address(removed)]),
+        )
+        wanted.delete(removed)
+        const covered = numbers(0, 512).filter((n) => blocks.some((block) => cidrContains(block, address(n))))
+        expect(covered).toEqual([...wanted].sort((a, b) => a - b))
       }),
       { numRuns: 15 },
     )
@@ -99,14 +101,14 @@ describe('the firewall of a large cluster', () => {
 })
 
 describe('comparing a host with a subset of hosts is equivalent to comparing it with all', () => {
-  const few = fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f')
+  const smallId = fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f')
 
   it('in preflight checks', () => {
     const identity = fc.record({
-      node_name: few,
-      machine_id: fc.option(few),
-      mac: fc.option(few),
-      product_uuid: fc.option(few),
+      node_name: smallId,
+      machine_id: fc.option(smallId),
+      mac: fc.option(smallId),
+      product_uuid: fc.option(smallId),
       clock_ms: fc.nat(9000),
     })
     const limits = { clock_skew_ms: 2000 }
@@ -114,12 +116,12 @@ describe('comparing a host with a subset of hosts is equivalent to comparing it 
       fc.property(fc.array(identity), (given) => {
         const all = given.map((each, at) => ({ ...each, host: `h${at}` }))
         const twins = twinsOf(all)
-        for (const own of all) {
-          const others = twins[own.host]!
-          expect(identityProblems(own, others, [], limits, medianClock(all)).toSorted()).toEqual(
-            identityProblems(own, all, [], limits).toSorted(),
+        for (const current of all) {
+          const others = twins[current.host]!
+          expect(identityProblems(current, others, [], limits, medianClock(all)).toSorted()).toEqual(
+            identityProblems(current, all, [], limits).toSorted(),
           )
-          expect(sameMachines(own, others).toSorted()).toEqual(sameMachines(own, all).toSorted())
+          expect(sameMachines(current, others).toSorted()).toEqual(sameMachines(current, all).toSorted())
         }
       }),
     )

@@ -96,8 +96,8 @@ describe('secrets-encryption', () => {
     ['v1.35.0+k3s1', false],
     ['v1.35.0+k3s3', true],
     ['v1.36.0+k3s1', true],
-  ])('%s can enable it later: %s', (release, can) => {
-    expect(canEnableLater(release)).toBe(can)
+  ])('%s can enable it later: %s', (release, expected) => {
+    expect(canEnableLater(release)).toBe(expected)
   })
 
   it.each([
@@ -107,8 +107,8 @@ describe('secrets-encryption', () => {
     ['v1.31.1+k3s1', true],
     ['v1.29.9+k3s1', false],
     ['v1.34.1+k3s1', true],
-  ])('%s has rotate-keys: %s', (release, has) => {
-    expect(hasRotateKeys(release)).toBe(has)
+  ])('%s has rotate-keys: %s', (release, expected) => {
+    expect(hasRotateKeys(release)).toBe(expected)
   })
 })
 

@@ -50,7 +50,8 @@ const virtualBox = (nth: number, more: Partial<NetworkNode> = {}, address = `192
 const twoNetworks = (nth: number, more: Partial<NetworkNode> = {}) =>
   node(`h${nth}`, `10.9.0.${nth}`, hostNetwork({ eth0: [`203.0.113.${nth}`], eth1: [`10.9.0.${nth}`] }), more)
 
-const planned = (nodes: readonly NetworkNode[], of = cluster) => planNodeNetwork('h1', nodes, of)
+const planned = (nodes: readonly NetworkNode[], clusterConfig = cluster) =>
+  planNodeNetwork('h1', nodes, clusterConfig)
 
 describe('k3s keeps the address of the default route', () => {
   it.each([
@@ -104,12 +105,12 @@ describe('a node gets node-ip and flannel-iface', () => {
 
   it('for both IP families in a dual-stack cluster', () => {
     const dual = { ...cluster, families: [4, 6] as const }
-    const both = node(
+    const dualStackNode = node(
       'h1',
       '10.9.0.1',
       hostNetwork({ eth0: ['203.0.113.1', '2001:db8::1'], eth1: ['10.9.0.1', 'fe80::1', 'fd00::1'] }),
     )
-    expect(planned([both], dual)).toMatchObject({ nodeIp: '10.9.0.1,fd00::1', flannelIface: 'eth1' })
+    expect(planned([dualStackNode], dual)).toMatchObject({ nodeIp: '10.9.0.1,fd00::1', flannelIface: 'eth1' })
     expect(planned([twoNetworks(1)], dual)).toEqual({ ...none, problem: null })
   })
 })
@@ -118,8 +119,8 @@ describe('a configured node-ip or flannel-iface', () => {
   it('is kept, and the interface is derived from the address', () => {
     const wanted = { nodeIp: '192.168.56.11', flannelIface: null }
     expect(planned([virtualBox(1, { wanted }, 'h1')])).toMatchObject({ ...wanted, flannelIface: 'eth1' })
-    const own = { nodeIp: null, flannelIface: 'eth1' }
-    expect(planned([virtualBox(1, { wanted: own }), virtualBox(2)])).toMatchObject(own)
+    const explicit = { nodeIp: null, flannelIface: 'eth1' }
+    expect(planned([virtualBox(1, { wanted: explicit }), virtualBox(2)])).toMatchObject(explicit)
   })
 
   it('gets no flannel-iface if it is on the default route or the node is already running', () => {
@@ -135,8 +136,8 @@ it('rejects hosts with the same default address and no alternative, and suggests
     'this host and h2 have the same address on the default route, 10.0.2.15, so nodes could not reach each other: ' +
       'set cluster_node_ip: 192.168.56.11 for this host',
   )
-  const lonely = [1, 2].map((nth) => node(`h${nth}`, '10.0.2.15', hostNetwork({ eth0: ['10.0.2.15'] })))
-  expect(planned(lonely).problem).toMatch(
+  const natOnlyNodes = [1, 2].map((nth) => node(`h${nth}`, '10.0.2.15', hostNetwork({ eth0: ['10.0.2.15'] })))
+  expect(planned(natOnlyNodes).problem).toMatch(
     /give this host a second network, and set cluster_node_ip to its address there$/,
   )
 })

@@ -12,17 +12,17 @@ import { issue, type Pair } from '../../../lab/k3s/src/pki/issue.js'
 const top = mkdtempSync(join(tmpdir(), 'tsplay-cas-'))
 afterAll(() => rmSync(top, { recursive: true }))
 
-const ca = (commonName: string, by?: Pair, more = {}): Pair =>
-  issue({ commonName, days: 30, isCa: true, ...(by && { ca: by }), ...more })
+const ca = (commonName: string, issuer?: Pair, more = {}): Pair =>
+  issue({ commonName, days: 30, isCa: true, ...(issuer && { ca: issuer }), ...more })
 const root = ca('root')
-const middle = ca('middle', root)
-const [api, etcd] = [ca('api', middle), ca('etcd', root)]
+const intermediate = ca('middle', root)
+const [api, etcd] = [ca('api', intermediate), ca('etcd', root)]
 
 type Files = Record<string, string | Buffer | undefined>
 const pair = (name: string, { cert, key }: Pair): Files => ({ [`${name}.crt`]: cert, [`${name}.key`]: key })
 const good: Files = {
   ...pair('root-ca', root),
-  'intermediate-ca.pem': middle.cert,
+  'intermediate-ca.pem': intermediate.cert,
   ...pair('ca', api),
   ...pair('etcd/ca', etcd),
 }
@@ -54,11 +54,11 @@ async function read(changed: Files, { chains = true, present = '', folder = '' }
 
 it('installs only the CAs and their keys, dropping other content of the files', async () => {
   const { files, warnings } = await read({
-    'ca.crt': `text\n${api.cert}${root.key}${middle.cert}`,
+    'ca.crt': `text\n${api.cert}${root.key}${intermediate.cert}`,
     'ca.key': api.key + root.key,
   })
   expect(Object.keys(files)).toEqual(['/pki/ca.crt', '/pki/ca.key', '/pki/etcd/ca.crt', '/pki/etcd/ca.key'])
-  expect(files['/pki/ca.crt']).toBe(api.cert + middle.cert)
+  expect(files['/pki/ca.crt']).toBe(api.cert + intermediate.cert)
   expect(files['/pki/ca.key']).toBe(createPrivateKey(api.key).export({ type: 'sec1', format: 'pem' }))
   expect(warnings).toEqual([])
 })
@@ -99,14 +99,14 @@ it.each<[string, Files, RegExp]>([
   ['a missing intermediate', { 'intermediate-ca.pem': undefined }, /ca.crt has no chain to root-ca.crt/],
   ['another root with the same name', { 'root-ca.crt': ca('root').cert }, /ca.crt has no chain/],
   ['a self-signed CA', pair('ca', ca('own')), /ca.crt has no chain/],
-  ['an intermediate as the root', { 'root-ca.crt': middle.cert }, /root-ca.crt is no root/],
+  ['an intermediate as the root', { 'root-ca.crt': intermediate.cert }, /root-ca.crt is no root/],
   ['the root as a CA', pair('ca', root), /ca.key is the key of the root/],
   ['the key of the root for service accounts', { 'sa.key': root.key }, /sa.key is the key of the root/],
   ['one key for two CAs', pair('etcd/ca', api), /ca.key and etcd\/ca.key are the same key/],
   ['a certificate that is no CA', pair('ca', leaf), /'CN=leaf' is no CA/],
   [
     'an expired intermediate',
-    { 'intermediate-ca.pem': ca('middle', root, { key: middle.key, days: 0 }).cert },
+    { 'intermediate-ca.pem': ca('middle', root, { key: intermediate.key, days: 0 }).cert },
     /'CN=middle' expired on/,
   ],
   ['a file that is not PEM', { 'ca.crt': 'text' }, /ca.crt has no certificate in PEM/],

@@ -75,20 +75,20 @@ it('reuses a certificate until the request, key or CA changes, or two thirds of 
   expect(() => credentialsOf(alice(), btoa(cert), other.key)).toThrow(/for another key/)
 })
 
-const bound = (options: object) => planAccess(alice(options), [], 0).applied[0]!
-const ofGroup = (name: string, namespace: string): ClusterObject => ({
+const bindingFor = (options: object) => planAccess(alice(options), [], 0).applied[0]!
+const groupBinding = (name: string, namespace: string): ClusterObject => ({
   kind: 'RoleBinding',
   metadata: { name, namespace },
   roleRef: { name: 'admin' },
   subjects: [{ kind: 'Group', name }],
 })
 const objects = [
-  bound({ role: 'view' }),
-  bound({ role: 'edit', namespace: 'a' }),
-  bound({ role: 'edit', namespace: 'b' }),
-  bound({ user: 'bob', role: 'edit', namespace: 'a' }),
-  ofGroup('old', 'a'),
-  ofGroup('ops', 'b'),
+  bindingFor({ role: 'view' }),
+  bindingFor({ role: 'edit', namespace: 'a' }),
+  bindingFor({ role: 'edit', namespace: 'b' }),
+  bindingFor({ user: 'bob', role: 'edit', namespace: 'a' }),
+  groupBinding('old', 'a'),
+  groupBinding('ops', 'b'),
   recordOf(alice(), [
     { groups: ['old'], expires: '2020-01-01T00:00:00Z' },
     { groups: ['ops'], expires: '2040-01-01T00:00:00Z' },

@@ -10,8 +10,8 @@ import { singlePorts } from '../../../../roles/kube_cluster/lib/ports.js'
 const settings: PortSettings = { api: 6443, loadBalancer: 6444, flannel: {}, registry: null, kubeProxy: true }
 const server = { apiServer: true, etcd: true, agent: true }
 const agent = { apiServer: false, etcd: false, agent: true }
-const ports = (kind: typeof server, own: Partial<PortSettings> = {}, from?: string) =>
-  listenersOf(kind, { ...settings, ...own })
+const ports = (kind: typeof server, overrides: Partial<PortSettings> = {}, from?: string) =>
+  listenersOf(kind, { ...settings, ...overrides })
     .filter((listener) => from === undefined || listener.from === from)
     .map(({ port }) => port)
 
@@ -49,10 +49,10 @@ describe('the ports of k3s', () => {
   })
 
   it('follow https-listen-port, with the API server itself on the next port', () => {
-    const taken = ports(server, { api: 8443 })
-    expect(taken).toContain('8443/tcp')
-    expect(taken).toContain('8444/tcp')
-    expect(taken).not.toContain('6444/tcp')
+    const usedPorts = ports(server, { api: 8443 })
+    expect(usedPorts).toContain('8443/tcp')
+    expect(usedPorts).toContain('8444/tcp')
+    expect(usedPorts).not.toContain('6444/tcp')
     expect(ports(agent, { api: 8443 })).toContain('6444/tcp')
   })
 

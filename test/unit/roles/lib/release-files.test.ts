@@ -6,19 +6,31 @@ import {
   releaseFiles,
 } from '../../../../roles/k3s_binary/lib/release-files.js'
 
-const of = (folder: string) => [`${folder}/k3s`, `${folder}/k3s-airgap-images-amd64.tar.zst`]
+const releaseFilesIn = (folder: string) => [`${folder}/k3s`, `${folder}/k3s-airgap-images-amd64.tar.zst`]
 const [old, next] = ['v1.34.2+k3s1', 'v1.35.0+k3s1']
-const several = [...of(`/srv/${old}`), ...of(`/srv/${next}`)]
+const several = [...releaseFilesIn(`/srv/${old}`), ...releaseFilesIn(`/srv/${next}`)]
 
 describe('findReleaseFolder', () => {
   it.each([
     ['one of several', '/srv', several, next, `/srv/${next}`],
     ['another one beside it', `/srv/${old}`, several, next, `/srv/${next}`],
-    ['one that is named as images are', '/srv', of('/srv/v1.35.0-k3s1'), next, '/srv/v1.35.0-k3s1'],
-    ['the folder itself', '/files', of('/files'), next, '/files'],
-    ['the folder itself, by its name', `/srv/${old}`, of(`/srv/${old}`), old, `/srv/${old}`],
-    ['the only one, without a version', '/srv', of(`/srv/${old}`), null, `/srv/${old}`],
-    ['one beside files without a name', '/srv', [...of('/srv'), ...several], next, `/srv/${next}`],
+    [
+      'one that is named as images are',
+      '/srv',
+      releaseFilesIn('/srv/v1.35.0-k3s1'),
+      next,
+      '/srv/v1.35.0-k3s1',
+    ],
+    ['the folder itself', '/files', releaseFilesIn('/files'), next, '/files'],
+    ['the folder itself, by its name', `/srv/${old}`, releaseFilesIn(`/srv/${old}`), old, `/srv/${old}`],
+    ['the only one, without a version', '/srv', releaseFilesIn(`/srv/${old}`), null, `/srv/${old}`],
+    [
+      'one beside files without a name',
+      '/srv',
+      [...releaseFilesIn('/srv'), ...several],
+      next,
+      `/srv/${next}`,
+    ],
   ])('finds the directory: %s', (_, root, files, release, folder) => {
     expect(findReleaseFolder(root, files, release)).toBe(folder)
   })
@@ -34,7 +46,7 @@ describe('findReleaseFolder', () => {
     [
       'a folder of another release',
       `/srv/${old}`,
-      of(`/srv/${old}`),
+      releaseFilesIn(`/srv/${old}`),
       next,
       /set airgap_dir to the parent directory/,
     ],
@@ -46,7 +58,7 @@ describe('findReleaseFolder', () => {
 })
 
 it('selects the files for each architecture', () => {
-  const files = [...of('/srv'), '/srv/k3s-arm64', '/srv/k3s-killall.sh', '/srv/other/k3s']
+  const files = [...releaseFilesIn('/srv'), '/srv/k3s-arm64', '/srv/k3s-killall.sh', '/srv/other/k3s']
   expect(releaseFiles('/srv', files, 'amd64')).toEqual({
     binary: '/srv/k3s',
     images: ['/srv/k3s-airgap-images-amd64.tar.zst'],

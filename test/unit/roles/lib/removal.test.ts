@@ -31,7 +31,7 @@ const remove = (nodes: ClusterNode[], names: string[], force = false) =>
     names,
     force,
   })
-const three = [server('s1'), server('s2'), server('s3')]
+const threeServers = [server('s1'), server('s2'), server('s3')]
 
 describe('the node list', () => {
   const line = (name: string, conditions: string, etcd = '', removed = '') =>
@@ -74,22 +74,26 @@ describe('the node list', () => {
 
 describe('a removal', () => {
   it('stops a server before removing its member only if the others keep the quorum', () => {
-    expect(remove(three, ['s1'])).toMatchObject({ plan: { apiHost: 's2', stopFirst: true } })
-    expect(remove(three.slice(0, 2), ['s1'])).toMatchObject({ plan: { apiHost: 's2', stopFirst: false } })
+    expect(remove(threeServers, ['s1'])).toMatchObject({ plan: { apiHost: 's2', stopFirst: true } })
+    expect(remove(threeServers.slice(0, 2), ['s1'])).toMatchObject({
+      plan: { apiHost: 's2', stopFirst: false },
+    })
     expect(remove([server('s1'), agent('a1')], ['a1'])).toMatchObject({ plan: { stopFirst: true } })
   })
 
   it('counts and removes the etcd members of agentless servers', () => {
     const member = { name: 's3-0a1b2c3d', address: '10.0.0.3', learner: false }
     const down = server('s3', { ready: false, member })
-    expect(remove([...three.slice(0, 2), down], ['s2'], true)).toMatchObject({
+    expect(remove([...threeServers.slice(0, 2), down], ['s2'], true)).toMatchObject({
       problem: expect.stringMatching(/1 of 2 etcd members would work, and 2 are needed; not working: s3/),
     })
-    expect(remove([...three.slice(0, 2), down], ['s3'])).toMatchObject({ plan: { leave: [{ member }] } })
+    expect(remove([...threeServers.slice(0, 2), down], ['s3'])).toMatchObject({
+      plan: { leave: [{ member }] },
+    })
   })
 
   it.each([
-    [three, ['s9'], /called s9; the nodes are s1, s2, s3/],
+    [threeServers, ['s9'], /called s9; the nodes are s1, s2, s3/],
     [[server('s1'), agent('a1')], ['s1'], /last server.*reset\.yaml/],
     [[server('s1'), server('s2', { ready: false })], ['s1'], /none of the remaining servers answers \(s2\)/],
   ])('rejects an impossible request: %#', (nodes, names, problem) => {
@@ -106,12 +110,12 @@ describe('a removal', () => {
           const nodes = ready.map((up, index) => server(`s${index}`, { ready: up }))
           const name = `s${at % nodes.length}`
           const found = remove(nodes, [name], force)
-          const stay = nodes.filter((node) => node.name !== name)
-          const healthy = stay.filter((node) => node.ready).length
+          const remaining = nodes.filter((node) => node.name !== name)
+          const healthy = remaining.filter((node) => node.ready).length
           if ('problem' in found) return
-          expect(healthy).toBeGreaterThanOrEqual(quorumOf(stay.length))
+          expect(healthy).toBeGreaterThanOrEqual(quorumOf(remaining.length))
           if (found.plan.stopFirst) expect(healthy).toBeGreaterThanOrEqual(quorumOf(nodes.length))
-          if (!force) expect(healthy).toBe(stay.length)
+          if (!force) expect(healthy).toBe(remaining.length)
         },
       ),
     )
@@ -140,9 +144,9 @@ describe('a removal', () => {
 
 describe('a server restart', () => {
   it('requires all other etcd members to be healthy', () => {
-    expect(restartProblem('s1', three)).toBeUndefined()
-    expect(restartProblem('s1', [...three, server('s4', { ready: false })])).toContain('s4')
-    expect(restartProblem('s1', [...three, server('s4', { voter: false })])).toContain('s4')
+    expect(restartProblem('s1', threeServers)).toBeUndefined()
+    expect(restartProblem('s1', [...threeServers, server('s4', { ready: false })])).toContain('s4')
+    expect(restartProblem('s1', [...threeServers, server('s4', { voter: false })])).toContain('s4')
     expect(restartProblem('a1', [agent('a1'), server('s4', { ready: false })])).toBeUndefined()
   })
 })

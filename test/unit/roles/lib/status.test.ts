@@ -3,12 +3,12 @@ import { type ClusterItem, type HostView, statusOf } from '../../../../roles/kub
 import { statusLines, statusRows } from '../../../../roles/kube_status/lib/status-text.js'
 
 const release = 'v1.34.2+k3s1'
-const look = (host: string, state = 'active') =>
+const probeOutput = (host: string, state = 'active') =>
   `hostname ${host}\nunit k3s\nstate ${state}\nversion ${release}\nfirewall none\n`
 const view = (host: string, more: Partial<HostView> = {}): HostView => ({
   host,
   server: host.startsWith('s'),
-  look: look(host),
+  look: probeOutput(host),
   nodeName: null,
   isNode: true,
   digests: ['1', '1'],
@@ -48,7 +48,7 @@ it('reports no problems for a cluster that matches the inventory', () => {
 
 it.each([
   ['a host without an answer', { look: null }, 'a1: unreachable'],
-  ['a stopped service', { look: look('a1', 'failed') }, 'a1: k3s is failed'],
+  ['a stopped service', { look: probeOutput('a1', 'failed') }, 'a1: k3s is failed'],
   ['a host without k3s', { look: 'hostname a1\n' }, 'a1: k3s is not installed'],
   ['another name than its node', { nodeName: 'x' }, 'a1: not in the cluster'],
   [
@@ -107,7 +107,7 @@ it('does not report servers as down if --limit excludes them', () => {
     /--limit excludes all servers/,
   )
   expect(status([view('s1')], null).problems).toEqual(['no server answers'])
-  const stopped = view('s1', { look: look('s1').replace('state active', 'state inactive') })
+  const stopped = view('s1', { look: probeOutput('s1').replace('state active', 'state inactive') })
   expect(status([stopped, view('a1')], null).problems).toEqual([
     'no server answers, because k3s is stopped: run start.yaml',
     's1: k3s is inactive',

@@ -42,11 +42,11 @@ describe('the etcd upgrade path', () => {
     ['v1.33.5+k3s1', 'v1.33.12+k3s1', 'v1.33.10+k3s1'],
     ['v1.32.9+k3s1', 'v1.33.11+k3s1', 'v1.33.10+k3s1'],
     ['v1.36.1+k3s1', 'v1.37.0+k3s1', 'v1.36.4+k3s1'],
-  ])('from %s to %s requires an intermediate upgrade to %s', (from, to, through) => {
-    expect(etcdProblem(from, to)).toContain(`Upgrade all servers to ${through} first`)
-    expect(check({ from, to }).problems.join()).toContain(through)
-    expect(etcdProblem(from, through)).toBeUndefined()
-    expect(etcdProblem(through, to)).toBeUndefined()
+  ])('from %s to %s requires an intermediate upgrade to %s', (from, to, intermediate) => {
+    expect(etcdProblem(from, to)).toContain(`Upgrade all servers to ${intermediate} first`)
+    expect(check({ from, to }).problems.join()).toContain(intermediate)
+    expect(etcdProblem(from, intermediate)).toBeUndefined()
+    expect(etcdProblem(intermediate, to)).toBeUndefined()
   })
 
   it.each([
@@ -91,13 +91,13 @@ describe('release requirements', () => {
   })
 
   it('are reported only by the upgrade that introduces them', () => {
-    const told = (from: string | null, to: string, disabled: string[] = []) =>
+    const warningsFor = (from: string | null, to: string, disabled: string[] = []) =>
       notesOn({ ...node, from, to, disabled }).warnings.join()
-    expect(told('v1.36.1+k3s1', 'v1.36.3+k3s1')).toContain('kubernetesIngressNGINX')
-    expect(told('v1.36.2+k3s1', 'v1.36.3+k3s1')).toBe('')
-    expect(told('v1.36.4+k3s1', 'v1.37.0+k3s1')).toContain('Gateway API')
-    expect(told('v1.36.1+k3s1', 'v1.37.0+k3s1', ['traefik'])).toBe('')
-    expect(told(null, 'v1.37.0+k3s1')).toBe('')
+    expect(warningsFor('v1.36.1+k3s1', 'v1.36.3+k3s1')).toContain('kubernetesIngressNGINX')
+    expect(warningsFor('v1.36.2+k3s1', 'v1.36.3+k3s1')).toBe('')
+    expect(warningsFor('v1.36.4+k3s1', 'v1.37.0+k3s1')).toContain('Gateway API')
+    expect(warningsFor('v1.36.1+k3s1', 'v1.37.0+k3s1', ['traefik'])).toBe('')
+    expect(warningsFor(null, 'v1.37.0+k3s1')).toBe('')
   })
 })
 
@@ -110,10 +110,10 @@ describe('version skew', () => {
   it('allows a skew of one minor version between servers, and agents up to three versions behind', () => {
     fc.assert(
       fc.property(release, release, fc.boolean(), (to, others, server) => {
-        const apart = minor(others) - minor(to)
+        const minorSkew = minor(others) - minor(to)
         const newer =
-          apart < 0 || (apart === 0 && Number(to.split(/[.+]/)[2]) > Number(others.split(/[.+]/)[2]))
-        const allowed = server ? Math.abs(apart) <= 1 : !newer && apart <= 3
+          minorSkew < 0 || (minorSkew === 0 && Number(to.split(/[.+]/)[2]) > Number(others.split(/[.+]/)[2]))
+        const allowed = server ? Math.abs(minorSkew) <= 1 : !newer && minorSkew <= 3
         const other = { name: 's2', from: others, to: others }
         expect(skewProblems({ name: 'n', from: null, to, server }, [other]).length === 0).toBe(allowed)
       }),

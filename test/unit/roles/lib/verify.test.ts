@@ -30,7 +30,7 @@ const service = {
   metadata: { name: 'server', namespace: 'verify' },
   spec: { clusterIP: '10.43.0.9', ports: [{ port: 8080, nodePort: 30123 }] },
 }
-const ended = (message: string, exitCode: number) => ({
+const terminatedStatus = (message: string, exitCode: number) => ({
   phase: exitCode === 0 ? 'Succeeded' : 'Failed',
   containerStatuses: [{ state: { terminated: { message, exitCode } } }],
 })
@@ -85,12 +85,20 @@ describe('the result', () => {
 
   it('has no problems if every request succeeded', () => {
     expect(
-      result(pod('client', 's1', ended('passed\n', 0)), pod('client', 'a1', ended('passed\n', 0))),
+      result(
+        pod('client', 's1', terminatedStatus('passed\n', 0)),
+        pod('client', 'a1', terminatedStatus('passed\n', 0)),
+      ),
     ).toEqual([])
   })
 
   it('reports the nodes of each failed connection, with a hint', () => {
-    expect(result(pod('client', 's1', ended('1\n3\n5\n', 1)), pod('client', 'a1', ended('2\n', 1)))).toEqual([
+    expect(
+      result(
+        pod('client', 's1', terminatedStatus('1\n3\n5\n', 1)),
+        pod('client', 'a1', terminatedStatus('2\n', 1)),
+      ),
+    ).toEqual([
       'pods on s1 cannot reach pods on a1 (10.42.1.5:8080): check 8472/udp between these nodes',
       'pods on s1 cannot resolve server.verify.svc.cluster.local: check CoreDNS',
       'pods on s1 cannot reach the node port 192.0.2.2:30123 of a1',
@@ -109,9 +117,9 @@ describe('the result', () => {
 })
 
 it('the client script reports the requests that fail', async () => {
-  const answering = createServer(({ url }, response) => response.end(url === '/' ? 's1' : ''))
-  await new Promise<void>((done) => answering.listen(0, '127.0.0.1', done))
-  const own = `http://127.0.0.1:${(answering.address() as AddressInfo).port}/`
+  const httpServer = createServer(({ url }, response) => response.end(url === '/' ? 's1' : ''))
+  await new Promise<void>((done) => httpServer.listen(0, '127.0.0.1', done))
+  const serverUrl = `http://127.0.0.1:${(httpServer.address() as AddressInfo).port}/`
   const { objects } = verify('clients', [...servers, service])
   const script = objects[0]!.spec.containers[0].command[2]!.replaceAll('>/dev/termination-log', '')
     .replaceAll('/tmp/failed', '"$FAILED"')
@@ -126,13 +134,13 @@ it('the client script reports the requests that fail', async () => {
     return promisify(execFile)('busybox', ['sh', '-c', text], { env }).catch((error) => error)
   }
   try {
-    expect(await run(`s1,${own} -,${own}`)).toMatchObject({ stdout: 'passed\n' })
-    expect(await run(`s1,${own} a1,${own} -,${own}nothing`)).toMatchObject({
+    expect(await run(`s1,${serverUrl} -,${serverUrl}`)).toMatchObject({ stdout: 'passed\n' })
+    expect(await run(`s1,${serverUrl} a1,${serverUrl} -,${serverUrl}nothing`)).toMatchObject({
       code: 1,
       stdout: '1\n2\n',
     })
   } finally {
-    answering.close()
+    httpServer.close()
   }
 })
 
@@ -141,9 +149,9 @@ describe('the per-node checks', () => {
   const working = (name: string) => ({
     answers: [`logs ${name} 0 ${name}`, `exec ${name} 0 ${name}`, `cgroups ${name} 0 systemd`],
     pods: [
-      pod('client', name, ended('passed', 0)),
-      pod('volume', name, ended('', 0)),
-      pod('memory', name, ended('', 137)),
+      pod('client', name, terminatedStatus('passed', 0)),
+      pod('volume', name, terminatedStatus('', 0)),
+      pod('memory', name, terminatedStatus('', 137)),
     ],
   })
   /** Evaluates two healthy nodes. The given answers and pods override the healthy defaults. */
@@ -179,12 +187,12 @@ describe('the per-node checks', () => {
     [{ answers: ['logs a1 0 '] }, /^kubectl logs fails for pods on a1 \(the log is empty\)/],
     [{ answers: ['exec a1 1 error: no route'] }, /^kubectl exec fails for pods on a1 \(error: no route\)/],
     [
-      { pods: [pod('volume', 'a1', ended('cp: read-only', 1))] },
+      { pods: [pod('volume', 'a1', terminatedStatus('cp: read-only', 1))] },
       /^pods on a1 cannot use volumes \(cp: read-only\)/,
     ],
-    [{ pods: [pod('memory', 'a1', ended('', 0))] }, /^a1 does not enforce memory limits/],
+    [{ pods: [pod('memory', 'a1', terminatedStatus('', 0))] }, /^a1 does not enforce memory limits/],
     [
-      { pods: [pod('memory', 'a1', ended('dd: not found', 127))] },
+      { pods: [pod('memory', 'a1', terminatedStatus('dd: not found', 127))] },
       /^the test of memory limits did not run on a1 \(dd: not found\)/,
     ],
     [

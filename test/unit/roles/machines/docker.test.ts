@@ -11,12 +11,12 @@ const plan = (request: object, found = empty) =>
   planCluster(requestArgument.parse({ name: 'a', ...request }), found)
 const { settings } = plan({ version })
 const network = { cluster: 'a', subnet: '172.18.0.0/16', settings }
-const having = (...lines: string[]): Found => ({
+const withContainers = (...lines: string[]): Found => ({
   containers: lines.map(parseContainer),
   network,
   nodes: null,
 })
-const running = having(
+const running = withContainers(
   'a-server-1|running|a|0.0.0.0:6443->6443/tcp',
   'a-agent-2|exited|a|',
   'a-agent-10|running|a|',
@@ -49,7 +49,7 @@ describe('planCluster', () => {
   })
 
   it('accepts changed settings if no container has run yet', () => {
-    expect(plan({ port: 7443 }, having('a-server-1|created|a|'))).toMatchObject({
+    expect(plan({ port: 7443 }, withContainers('a-server-1|created|a|'))).toMatchObject({
       fresh: true,
       discard: ['a-server-1'],
       settings: { ...settings, port: 7443 },
@@ -67,14 +67,18 @@ describe('planCluster', () => {
     [{ version, server_args: '--token=secret' }, empty, /cannot have --token, /],
     [{ version, run_args: '--network host' }, empty, /cannot have --network/],
     [{ version }, { ...empty, network: { ...network, cluster: '' } }, /a network a that tsplay has not made/],
-    [{ version }, having('a-server-1|exited||'), /a container a-server-1 that is not of this cluster/],
-    [{ version }, having('web|running||[::]:6440-6445->80-85/tcp'), /web uses port 6443/],
+    [
+      { version },
+      withContainers('a-server-1|exited||'),
+      /a container a-server-1 that is not of this cluster/,
+    ],
+    [{ version }, withContainers('web|running||[::]:6440-6445->80-85/tcp'), /web uses port 6443/],
     [
       { version: 'v1.35.0+k3s1', run_args: '-e A=secret' },
       running,
       /has image "rancher\S+", other run_args, and only/,
     ],
-    [{}, having('a-agent-1|running|a|'), /a-server-1 is gone/],
+    [{}, withContainers('a-agent-1|running|a|'), /a-server-1 is gone/],
   ])('rejects %j', (request, found, message) => {
     expect(() => plan(request, found)).toThrow(message)
   })
@@ -90,13 +94,13 @@ it('assigns each node a unique address, and publishes the API of a local cluster
 
 it('removes only its own entries from a kubeconfig', () => {
   const [own, other] = [{ name: 'docker-a' }, { name: 'b' }]
-  const without = (kubeconfig: object) =>
+  const otherContexts = (kubeconfig: object) =>
     k3sDockerOtherContexts({ k3s_kubeconfig_old: { ...kubeconfig }, k3s_docker_context: own.name })
-  expect(without({ 'current-context': own.name, clusters: [own, other], contexts: [own] })).toEqual({
+  expect(otherContexts({ 'current-context': own.name, clusters: [own, other], contexts: [own] })).toEqual({
     'current-context': '',
     clusters: [other],
     users: [],
     contexts: [],
   })
-  expect(without({ clusters: [other] })).toBeNull()
+  expect(otherContexts({ clusters: [other] })).toBeNull()
 })

@@ -4,15 +4,18 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { bsdEnvironment } from '../../../../runner/transport/session/bsd-tools.js'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-const refusing = (name: string, options: string) =>
+const rejectingWrapper = (name: string, options: string) =>
   `#!/bin/sh\nfor word; do case $word in ${options}) echo "${name}: illegal option" >&2; exit 1 ;; esac; done\nPOSIXLY_CORRECT=1 exec /usr/bin/${name} "$@"\n`
 
 /** Simulates BSD tools: wraps the GNU tools, rejecting options that macOS lacks and options after operands. */
 const tools = {
   ...Object.fromEntries(
-    ['cp', 'mv', 'chmod', 'mkdir', 'rm', 'ln', 'mktemp'].map((name) => [name, refusing(name, '--?* | -T')]),
+    ['cp', 'mv', 'chmod', 'mkdir', 'rm', 'ln', 'mktemp'].map((name) => [
+      name,
+      rejectingWrapper(name, '--?* | -T'),
+    ]),
   ),
-  stat: refusing('stat', '-c'),
+  stat: rejectingWrapper('stat', '-c'),
   sha1sum: '#!/bin/sh\nexit 127\n',
   sha256sum: '#!/bin/sh\nexit 127\n',
 }

@@ -20,17 +20,17 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
       waitSeconds,
       folder,
     })
-    const open = (own: HostLock, onUnlocked?: (why: string) => void): Session => {
-      const session = openShell(shell, { lock: own, onUnlocked })
+    const open = (hostLock: HostLock, onUnlocked?: (why: string) => void): Session => {
+      const session = openShell(shell, { lock: hostLock, onUnlocked })
       onTestFinished(() => session.close())
       return session
     }
     /** Runs an exclusive script and returns its stdout, or the lock error if it was refused. */
-    const change = async (session: Session, own: HostLock, body = 'echo done'): Promise<string> => {
+    const change = async (session: Session, hostLock: HostLock, body = 'echo done'): Promise<string> => {
       const outcome = await session.run({ body, exclusive: true })
       if (outcome.kind !== 'exited') throw new Error(`expected an exit, got ${JSON.stringify(outcome)}`)
       try {
-        checkLock(outcome, own)
+        checkLock(outcome, hostLock)
       } catch (error) {
         return (error as Error).message
       }
@@ -54,9 +54,9 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
     })
 
     it('is shared by all shells of a run', async () => {
-      const own = lock(temporaryFolder(), '1-a')
-      expect(await change(open(own), own)).toBe('done\n')
-      expect(await change(open(own), own)).toBe('done\n')
+      const hostLock = lock(temporaryFolder(), '1-a')
+      expect(await change(open(hostLock), hostLock)).toBe('done\n')
+      expect(await change(open(hostLock), hostLock)).toBe('done\n')
     })
 
     it('blocks a run until it is released if that run is older or has a wait timeout', async () => {
@@ -65,9 +65,9 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
       const holder = open(held)
       await change(holder, held)
       const ran: string[] = []
-      const waiting = [older, patient].map(async (own) => {
-        const session = open(own)
-        ran.push(await change(session, own))
+      const waiting = [older, patient].map(async (hostLock) => {
+        const session = open(hostLock)
+        ran.push(await change(session, hostLock))
         await session.close()
       })
       // By the time this third run has given up, both waiting runs have tried the lock at least once.
@@ -86,20 +86,20 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
       const waiting = open(patient).run({ body: 'true', exclusive: true }, { signal: abort.signal })
       await setTimeout(500)
       abort.abort()
-      const late = setTimeout(10_000, 'still waits', { ref: false })
-      expect(await Promise.race([waiting, late])).toEqual({ kind: 'aborted' })
+      const timedOut = setTimeout(10_000, 'still waits', { ref: false })
+      expect(await Promise.race([waiting, timedOut])).toEqual({ kind: 'aborted' })
     })
 
     it('is skipped with one warning per shell if the lock file cannot be created', async () => {
-      const told: string[] = []
-      const tell = (why: string): number => told.push(why)
-      const own = lock('/nonexistent', '1-a')
-      const homeless = open(own, tell)
-      expect(await change(homeless, own)).toBe('done\n')
-      expect(await change(homeless, own)).toBe('done\n')
+      const warnings: string[] = []
+      const warn = (why: string): number => warnings.push(why)
+      const hostLock = lock('/nonexistent', '1-a')
+      const unlockedSession = open(hostLock, warn)
+      expect(await change(unlockedSession, hostLock)).toBe('done\n')
+      expect(await change(unlockedSession, hostLock)).toBe('done\n')
       const locked = lock(temporaryFolder(), '1-a')
-      expect(await change(open(locked, tell), locked)).toBe('done\n')
-      expect(told).toEqual([expect.stringContaining('/run/user/UID')])
+      expect(await change(open(locked, warn), locked)).toBe('done\n')
+      expect(warnings).toEqual([expect.stringContaining('/run/user/UID')])
     })
 
     it('is not acquired for read-only scripts', async () => {

@@ -7,7 +7,7 @@ import { eventually, exited, openShell, shells } from '../shells.js'
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-session-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-const alive = (pid: number): boolean => {
+const isAlive = (pid: number): boolean => {
   try {
     return !/^State:\s+Z/m.test(readFileSync(`/proc/${pid}/status`, 'utf8'))
   } catch {
@@ -32,7 +32,7 @@ describe.concurrent.each(shells.map((shell) => ({ name: shell.join(' '), shell }
         const outcome = await session.run({ body, vars: { file }, timeoutMs: 2000 })
         expect(outcome).toMatchObject({ kind: 'timedOut', afterMs: 2000 })
         expect('stdout' in outcome && outcome.stdout.toString()).toBe('partly\n')
-        expect(alive(Number(readFileSync(file, 'utf8')))).toBe(false)
+        expect(isAlive(Number(readFileSync(file, 'utf8')))).toBe(false)
         expect((await exited(session, 'echo on')).stdout).toBe('on\n')
         await session.close()
       },

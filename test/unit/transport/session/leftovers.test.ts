@@ -38,9 +38,9 @@ describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))(
 
     it('removes uploads when an abort kills a shell that has queued scripts', async () => {
       const folder = temporaryFolder()
-      const left = part(folder)
+      const tempFile = part(folder)
       const session = open()
-      session.removeAtEnd(left)
+      session.removeAtEnd(tempFile)
       const abort = new AbortController()
       const options = { signal: abort.signal, onOutput: () => abort.abort() }
       const scripts = ['echo begun; sleep 600', 'touch "$folder/next"'].map((body) => ({
@@ -54,11 +54,11 @@ describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))(
 
     it('sweeps files that a script could not remove from a read-only file system', async () => {
       const folder = temporaryFolder()
-      const left = part(folder)
+      const tempFile = part(folder)
       const readOnly = `rm() { return 1; }\n${dropTempFiles}cd "$folder" && fs_drop '' ./.tsplay.part`
       await exited(open(), { body: readOnly, vars: { folder } })
       open(true)
-      await eventually(() => !existsSync(left))
+      await eventually(() => !existsSync(tempFile))
     })
 
     it('removes only tsplay temporary files, even if the cleanup list names other files', async () => {

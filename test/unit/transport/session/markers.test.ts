@@ -4,7 +4,7 @@ import { type Marker, markerReader } from '../../../../runner/transport/session/
 import { runs } from '../../../support/properties.js'
 
 const nonce = '0123456789abcdef0123456789abcdef'
-const begin = `\u0001${nonce}:7:b:4321\n`
+const beginMarker = `\u0001${nonce}:7:b:4321\n`
 const end = `\u0001${nonce}:7:e:3\n`
 
 function read(chunks: readonly Buffer[]): { data: string; markers: Marker[]; largestWait: number } {
@@ -26,7 +26,7 @@ function read(chunks: readonly Buffer[]): { data: string; markers: Marker[]; lar
 
 describe('markerReader', () => {
   it('finds markers across any chunk boundaries', () => {
-    const text = `noise${begin}a\u0001b\u0001${nonce.slice(0, 9)}${end}tail`
+    const text = `noise${beginMarker}a\u0001b\u0001${nonce.slice(0, 9)}${end}tail`
     const cuts = fc.uniqueArray(fc.integer({ min: 1, max: text.length - 1 }), { maxLength: 30 })
     fc.assert(
       fc.property(cuts, (at) => {

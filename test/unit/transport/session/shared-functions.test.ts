@@ -41,9 +41,11 @@ it('splits every module script into syntactically valid parts', () => {
     const { status, stderr } = spawnSync('bash', ['-n'], { input, encoding: 'utf8' })
     return status === 0 && stderr === ''
   }
-  const sharing = declaredScripts().filter(({ script }) => splitBody(script.body).functions.length > 0)
-  expect(sharing.map(({ name }) => name)).toContain('write-file')
-  for (const { name, script } of sharing) {
+  const withSharedFunctions = declaredScripts().filter(
+    ({ script }) => splitBody(script.body).functions.length > 0,
+  )
+  expect(withSharedFunctions.map(({ name }) => name)).toContain('write-file')
+  for (const { name, script } of withSharedFunctions) {
     const { functions, rest } = splitBody(script.body)
     // If a function were inside quotes, a here-document or a conditional, the text before it would not parse.
     const before = functions.map((text) => script.body.slice(0, script.body.indexOf(text)))

@@ -37,7 +37,7 @@ it('uses the shell with the fewest hosts once the limit is reached', () => {
 })
 
 /** Runs scripts for two hosts that can only succeed if they run concurrently. */
-async function meet(): Promise<void> {
+async function expectConcurrent(): Promise<void> {
   const vars = { folder, file: join(folder, 'there') }
   const wait = { body: 'until [ -e "$file" ]; do sleep 0.05; done', vars, timeoutMs: 10_000 }
   const finished = await Promise.all([
@@ -49,12 +49,12 @@ async function meet(): Promise<void> {
 
 it('runs the tasks of several hosts concurrently, both locally and over SSH', async () => {
   connection = new HostConnection(localRemote(), 'me')
-  await meet()
+  await expectConcurrent()
   await connection.close()
   rmSync(folder, { recursive: true, force: true })
   server = await testServer()
   connection = await createTransport().connect(server.target)
-  await meet()
+  await expectConcurrent()
 })
 
 it('runs the tasks sequentially if the server allows only one session', async () => {

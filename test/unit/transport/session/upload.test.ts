@@ -11,10 +11,10 @@ it('an upload removes its partial file when the connection drops, without help f
   const content = new Readable({ read: () => {} })
   content.push('half')
   // Closing the channel closes the program's stdin and stdout, as happens when sshd exits.
-  const cut = new AbortController()
-  const upload = uploadFile(localRemote(), content, path, { signal: cut.signal })
+  const abort = new AbortController()
+  const upload = uploadFile(localRemote(), content, path, { signal: abort.signal })
   await expect.poll(() => existsSync(path) && readFileSync(path, 'utf8'), { timeout: 20_000 }).toBe('half')
-  cut.abort()
+  abort.abort()
   expect(await upload).toEqual({ kind: 'aborted' })
   await expect.poll(() => existsSync(path), { timeout: 20_000 }).toBe(false)
 })

@@ -18,10 +18,14 @@ afterEach(async () => {
   await server?.close()
 })
 
-async function connect(faults: Faults = {}, over: Partial<Target> = {}, options = {}): Promise<Connection> {
+async function connect(
+  faults: Faults = {},
+  overrides: Partial<Target> = {},
+  options = {},
+): Promise<Connection> {
   server = await testServer(faults)
   delete process.env.SSH_AUTH_SOCK
-  connection = await createTransport(options).connect({ ...server.target, ...over })
+  connection = await createTransport(options).connect({ ...server.target, ...overrides })
   return connection
 }
 
@@ -149,15 +153,15 @@ describe('logging in', () => {
     server = await testServer()
     const locked = join(server.target.identityFiles[0]!, '..', 'locked')
     expect(spawnSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', 'secret', '-f', locked]).status).toBe(0)
-    const asked: string[] = []
+    const prompts: string[] = []
     const ask = async (text: string) => {
-      asked.push(text)
+      prompts.push(text)
       return 'secret'
     }
     const sshArgs = [{ keyword: 'batchmode', words: ['yes'], place: 'test' }]
     const target = { ...server.target, identityFiles: [locked], sshArgs }
     await expect(createTransport({ ask }).connect(target)).rejects.toMatchObject({ code: 'key-file' })
-    expect(asked).toEqual([])
+    expect(prompts).toEqual([])
   })
 })
 
@@ -181,32 +185,32 @@ describe('connecting', () => {
 
   it('distinguishes a refused connection, a DNS failure and a timeout', async () => {
     server = await testServer()
-    const mute = createServer()
-    const port = await portOf(mute)
-    const to = (over: Partial<Target>): Promise<string> =>
+    const silentServer = createServer()
+    const port = await portOf(silentServer)
+    const connectErrorCode = (overrides: Partial<Target>): Promise<string> =>
       createTransport()
-        .connect({ ...server.target, ...over })
+        .connect({ ...server.target, ...overrides })
         .then(
           () => 'connected',
           ({ code }) => code,
         )
     const codes = await Promise.all([
-      to({ port: 1 }),
-      to({ address: 'no.such.host.invalid' }),
-      to({ port, connectTimeoutMs: 300 }),
+      connectErrorCode({ port: 1 }),
+      connectErrorCode({ address: 'no.such.host.invalid' }),
+      connectErrorCode({ port, connectTimeoutMs: 300 }),
     ])
     expect(codes).toEqual(['refused', 'dns', 'timeout'])
-    mute.close()
+    silentServer.close()
   })
 
   it('waits for a server that is slow to greet', async () => {
     server = await testServer()
-    const slow = createServer((near) => {
-      const far = connectTcp(server.target.port!, '127.0.0.1')
-      near.pipe(far)
-      setTimeout(() => far.pipe(near), 1500)
-      for (const end of [near, far])
-        end.on('error', () => {}).on('close', () => [near, far].map((one) => one.destroy()))
+    const slow = createServer((clientSocket) => {
+      const serverSocket = connectTcp(server.target.port!, '127.0.0.1')
+      clientSocket.pipe(serverSocket)
+      setTimeout(() => serverSocket.pipe(clientSocket), 1500)
+      for (const end of [clientSocket, serverSocket])
+        end.on('error', () => {}).on('close', () => [clientSocket, serverSocket].map((one) => one.destroy()))
     })
     const port = await portOf(slow)
     const sshArgs = [{ keyword: 'hostkeyalias', words: ['slow'], place: 'test' }]

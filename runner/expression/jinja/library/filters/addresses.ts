@@ -1,7 +1,7 @@
 import { type Address, readAddress, writeAddress } from '../../../helpers/addresses.js'
 import { toText } from '../../values/text.js'
 import { fail, numberOf, toNumber } from '../../values/values.js'
-import { type Definition, define, type Given } from '../define.js'
+import { type CallArguments, type Definition, define } from '../define.js'
 
 /** An address with a prefix length. */
 interface Block extends Address {
@@ -85,34 +85,37 @@ const reverseNibbles = ({ value }: Address): string =>
   `${[...value.toString(16).padStart(32, '0')].reverse().join('.')}.ip6.arpa.`
 
 const privateBlocks = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16', 'fc00::/7']
-const isPrivate = (block: Block): boolean => privateBlocks.some((text) => holds(readBlock(text)!, block))
+const isPrivate = (block: Block): boolean =>
+  privateBlocks.some((text) => blockContains(readBlock(text)!, block))
 
-const holds = (outer: Block, inner: Block): boolean =>
+const blockContains = (outer: Block, inner: Block): boolean =>
   outer.version === inner.version &&
   network(inner) >= network(outer) &&
   network(inner) + size(inner) <= network(outer) + size(outer)
 
 /** Implements `ipaddr`, `ipv4` and `ipv6`. Returns the query's result, or false if the value is not an address. */
-function query(value: unknown, asked: unknown, version?: 4 | 6): unknown {
+function query(value: unknown, queryArg: unknown, version?: 4 | 6): unknown {
   if (Array.isArray(value))
-    return value.map((item) => query(item, asked, version)).filter((item) => item !== false && item !== null)
+    return value
+      .map((item) => query(item, queryArg, version))
+      .filter((item) => item !== false && item !== null)
   const block = readBlock(value)
   if (!block || (version !== undefined && block.version !== version)) return false
-  const index = typeof asked === 'string' ? undefined : numberOf(asked)
+  const index = typeof queryArg === 'string' ? undefined : numberOf(queryArg)
   if (index !== undefined) return `${at(block, nth(block, index))}/${block.prefix}`
-  const name = toText(asked)
+  const name = toText(queryArg)
   const known = aliases[name] ?? name
   if (Object.hasOwn(queries, known)) return queries[known]!(block, toText(value))
   const outer = readBlock(name)
   if (!outer) return fail(`ipaddr: unknown query ${name}`)
-  return holds(outer, block) ? value : null
+  return blockContains(outer, block) ? value : null
 }
 
 /** Returns the address at an index of the network. A negative index counts from the end. */
 const nth = (block: Block, index: number): bigint =>
   network(block) + (index < 0 ? size(block) : 0n) + BigInt(index)
 
-function subnet(value: unknown, given: Given): unknown {
+function subnet(value: unknown, given: CallArguments): unknown {
   const block = readBlock(value)
   if (!block) return false
   const [wanted, index] = [toText(given.get('query', '')), given.get('index', null)]
@@ -149,10 +152,15 @@ export const addressFilters: Readonly<Record<string, Definition>> = {
   ipwrap: define('', wrap),
   network_in_network: define('test', (value, given) => {
     const [outer, inner] = [readBlock(value), readBlock(given.text('test'))]
-    return outer !== undefined && inner !== undefined && holds(outer, inner)
+    return outer !== undefined && inner !== undefined && blockContains(outer, inner)
   }),
   network_in_usable: define('test', (value, given) => {
     const [outer, inner] = [readBlock(value), readBlock(given.text('test'))]
-    return outer !== undefined && inner !== undefined && holds(outer, inner) && inner.value !== network(outer)
+    return (
+      outer !== undefined &&
+      inner !== undefined &&
+      blockContains(outer, inner) &&
+      inner.value !== network(outer)
+    )
   }),
 }

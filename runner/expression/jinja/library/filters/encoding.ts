@@ -4,7 +4,7 @@ import { parseJson } from '../../../float.js'
 import { toText } from '../../values/text.js'
 import { defined, fail, toList, toNumber, truth } from '../../values/values.js'
 import { decode, encode } from '../charsets.js'
-import { type Definition, define, defineVolatile, type Given } from '../define.js'
+import { type CallArguments, type Definition, define, defineVolatile } from '../define.js'
 import { dumpJson } from '../json.js'
 import { passwordHash } from '../password-hash.js'
 import { dumpYaml } from '../yaml.js'
@@ -25,7 +25,7 @@ function indentation(value: unknown): string | undefined {
 const jsonDefaults =
   'vault_to_text=True preprocess_unsafe=False allow_nan=True check_circular=True skipkeys=False'
 
-function json(value: unknown, given: Given, isNice: boolean): string {
+function encodeJson(value: unknown, given: CallArguments, isNice: boolean): string {
   const separators = given.get('separators', null)
   const [comma, colon] = separators === null ? [] : toList(separators).map(toText)
   if (separators !== null && colon === undefined) fail('separators must be two strings')
@@ -37,7 +37,12 @@ function json(value: unknown, given: Given, isNice: boolean): string {
   })
 }
 
-function yaml(value: unknown, given: Given, indent: number | undefined, isFlow: boolean | null): string {
+function encodeYaml(
+  value: unknown,
+  given: CallArguments,
+  indent: number | undefined,
+  isFlow: boolean | null,
+): string {
   const flow = given.get('default_flow_style', isFlow)
   return dumpYaml(value, {
     indent: given.number('indent', indent ?? 2),
@@ -112,18 +117,18 @@ export const encodingFilters: Readonly<Record<string, Definition>> = {
   }),
   sha1: define('', (value) => digest(value, 'sha1')),
   to_json: define(`indent sort_keys separators ensure_ascii ${jsonDefaults}`, (value, given) =>
-    json(value, given, false),
+    encodeJson(value, given, false),
   ),
   to_nice_json: define(`indent sort_keys ensure_ascii separators ${jsonDefaults}`, (value, given) =>
-    json(value, given, true),
+    encodeJson(value, given, true),
   ),
-  to_nice_yaml: define(yamlOptions, (value, given) => yaml(value, given, 4, false)),
+  to_nice_yaml: define(yamlOptions, (value, given) => encodeYaml(value, given, 4, false)),
   to_uuid: define('namespace', (value, given) => uuid(toText(value), given.text('namespace', uuidNamespace))),
-  to_yaml: define(yamlOptions, (value, given) => yaml(value, given, undefined, null)),
+  to_yaml: define(yamlOptions, (value, given) => encodeYaml(value, given, undefined, null)),
   tojson: define('indent', (value, given) =>
     dumpJson(value, { indent: indentation(given.get('indent', null)), sortKeys: true }).replace(
       /[<>&']/g,
-      (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`,
+      (char) => `\\u00${char.charCodeAt(0).toString(16)}`,
     ),
   ),
 }

@@ -14,7 +14,14 @@ import {
   Undefined,
 } from '../../values/values.js'
 import { attributeOf, attributeReader, memberOf } from '../attribute.js'
-import { checkOptions, type Definition, define, defineVolatile, type Given, type Run } from '../define.js'
+import {
+  type CallArguments,
+  checkOptions,
+  type Definition,
+  define,
+  defineVolatile,
+  type Run,
+} from '../define.js'
 import { PythonRandom } from '../random.js'
 import { looseOrder } from '../versions.js'
 
@@ -26,16 +33,16 @@ function randomSource(seed: unknown): (limit: number) => number {
 }
 
 /** Lowercases strings unless the comparison is case-sensitive. */
-const folded = (value: unknown, isCaseSensitive: boolean): unknown =>
+const foldCase = (value: unknown, isCaseSensitive: boolean): unknown =>
   typeof value === 'string' && !isCaseSensitive ? value.toLowerCase() : value
 
-const ordering = (given: Given): ((a: unknown, b: unknown) => number) => {
+const createComparator = (given: CallArguments): ((a: unknown, b: unknown) => number) => {
   const attributes = given.get('attribute', null)
   const readers = (typeof attributes === 'string' ? attributes.split(',') : [attributes]).map(attributeReader)
   const isCaseSensitive = given.flag('case_sensitive')
   return (a, b) => {
     for (const read of readers) {
-      const found = order(folded(read(a), isCaseSensitive), folded(read(b), isCaseSensitive))
+      const found = order(foldCase(read(a), isCaseSensitive), foldCase(read(b), isCaseSensitive))
       if (found !== 0) return found
     }
     return 0
@@ -46,7 +53,7 @@ const extreme =
   (sign: 1 | -1): Run =>
   (value, given) => {
     const items = toList(value)
-    const compare = ordering(given)
+    const compare = createComparator(given)
     return items.length === 0
       ? new Undefined('an item of an empty list')
       : items.reduce((best, item) => (compare(item, best) * sign > 0 ? item : best))
@@ -71,8 +78,8 @@ const attributeSelection =
       return isTrue === isKept
     })
 
-const others = (value: unknown, of: unknown): unknown[] =>
-  toList(value).filter((item) => !contains(toList(of), item))
+const difference = (value: unknown, excluded: unknown): unknown[] =>
+  toList(value).filter((item) => !contains(toList(excluded), item))
 
 const length = define('', (value) => {
   if (value === null || numberOf(value) !== undefined) return fail(`${typeName(value)} has no length`)
@@ -90,7 +97,7 @@ function* choices(items: readonly unknown[], size: number, isOrdered: boolean): 
   if (size === 0) return yield []
   for (const [index, item] of items.entries()) {
     const rest = isOrdered ? items.filter((_, other) => other !== index) : items.slice(index + 1)
-    for (const more of choices(rest, size - 1, isOrdered)) yield [item, ...more]
+    for (const tail of choices(rest, size - 1, isOrdered)) yield [item, ...tail]
   }
 }
 
@@ -110,7 +117,7 @@ function bounded(items: Iterable<unknown[]>): unknown[][] {
   return found
 }
 
-const together =
+const zipFilter =
   (isLongest: boolean): Run =>
   (value, given) => {
     const lists = [value, ...given.rest].map(toList)
@@ -136,7 +143,7 @@ export const listFilters: Readonly<Record<string, Definition>> = {
     bounded(choices(toList(value), given.number('size', 2), false)),
   ),
   count: length,
-  difference: define('other', (value, given) => asSet(others(value, given.get('other')))),
+  difference: define('other', (value, given) => asSet(difference(value, given.get('other')))),
   first: define('', (value) =>
     toList(value).length > 0 ? toList(value)[0] : new Undefined('the first item of an empty list'),
   ),
@@ -149,15 +156,15 @@ export const listFilters: Readonly<Record<string, Definition>> = {
   ),
   groupby: define('attribute default case_sensitive', (value, given) => {
     const read = attributeReader(given.get('attribute'))
-    const of = (item: unknown) => {
+    const groupKey = (item: unknown) => {
       const found = read(item)
       return found instanceof Undefined ? (given.get('default') ?? defined(found)) : found
     }
     const isCaseSensitive = given.flag('case_sensitive')
-    const same = (item: unknown) => folded(of(item), isCaseSensitive)
+    const same = (item: unknown) => foldCase(groupKey(item), isCaseSensitive)
     const items = [...toList(value)].sort((a, b) => order(same(a), same(b)))
     return unique(items, same).map((first) => [
-      of(first),
+      groupKey(first),
       items.filter((item) => isEqual(same(item), same(first))),
     ])
   }),
@@ -203,16 +210,16 @@ export const listFilters: Readonly<Record<string, Definition>> = {
     )
   }),
   random: defineVolatile('start step seed', (value, given) => {
-    const below = randomSource(given.get('seed', null))
+    const randomBelow = randomSource(given.get('seed', null))
     const end = numberOf(value)
     if (end === undefined) {
       if (given.flag('start') || given.flag('step')) fail('random: start and step apply only to a number')
       const items = toList(value)
-      return items.length > 0 ? items[below(items.length)] : new Undefined('an item of an empty list')
+      return items.length > 0 ? items[randomBelow(items.length)] : new Undefined('an item of an empty list')
     }
     const [start, step] = [given.number('start', 0), given.number('step', 1)]
     const count = Math.ceil((end - start) / step)
-    return count > 0 ? start + step * below(count) : fail('random: there is no number in this range')
+    return count > 0 ? start + step * randomBelow(count) : fail('random: there is no number in this range')
   }),
   reject: define('* **', selection(false)),
   rejectattr: define('* **', attributeSelection(false)),
@@ -223,9 +230,9 @@ export const listFilters: Readonly<Record<string, Definition>> = {
   selectattr: define('* **', attributeSelection(true)),
   shuffle: defineVolatile('seed', (value, given) => {
     const items = [...toList(value)]
-    const below = randomSource(given.get('seed', null))
+    const randomBelow = randomSource(given.get('seed', null))
     for (let index = items.length - 1; index > 0; index--) {
-      const other = below(index + 1)
+      const other = randomBelow(index + 1)
       ;[items[index], items[other]] = [items[other], items[index]]
     }
     return items
@@ -244,7 +251,7 @@ export const listFilters: Readonly<Record<string, Definition>> = {
     return unique(items.filter((item, index) => items.findIndex((other) => isEqual(other, item)) !== index))
   }),
   sort: define('reverse case_sensitive attribute', (value, given) => {
-    const compare = ordering(given)
+    const compare = createComparator(given)
     const sign = given.flag('reverse') ? -1 : 1
     return [...toList(value)].sort((a, b) => sign * compare(a, b))
   }),
@@ -252,10 +259,10 @@ export const listFilters: Readonly<Record<string, Definition>> = {
     const path = given.get('subelements')
     if (typeof path !== 'string' && !Array.isArray(path)) fail('subelements needs a key, or a list of keys')
     const options = given.get('skip_missing', false)
-    const skips = truth(isMapping(options) ? (options.skip_missing ?? false) : options)
+    const skipsMissing = truth(isMapping(options) ? (options.skip_missing ?? false) : options)
     return (isMapping(value) ? Object.values(value) : toList(value)).flatMap((item) => {
       const inner = Array.isArray(path) ? path.reduce(memberOf, item) : attributeOf(item, path)
-      if (inner instanceof Undefined && skips) return []
+      if (inner instanceof Undefined && skipsMissing) return []
       if (!Array.isArray(defined(inner))) fail(`subelements: ${given.text('subelements')} is not a list`)
       return toList(inner).map((each) => [item, each])
     })
@@ -274,18 +281,18 @@ export const listFilters: Readonly<Record<string, Definition>> = {
   }),
   symmetric_difference: define('other', (value, given) => {
     const other = given.get('other')
-    return asSet([...others(value, other), ...others(other, value)])
+    return asSet([...difference(value, other), ...difference(other, value)])
   }),
   union: define('other', (value, given) => asSet([...toList(value), ...toList(given.get('other'))])),
   unique: define('case_sensitive attribute', (value, given) => {
     const read = attributeReader(given.get('attribute', null))
     const isCaseSensitive = given.flag('case_sensitive')
-    return unique(toList(value), (item) => folded(read(item), isCaseSensitive))
+    return unique(toList(value), (item) => foldCase(read(item), isCaseSensitive))
   }),
   version_sort: define('reverse', (value, given) => {
     const sign = given.flag('reverse') ? -1 : 1
     return [...toList(value)].sort((a, b) => sign * looseOrder(toText(a), toText(b)))
   }),
-  zip: define('* strict', together(false)),
-  zip_longest: define('* fillvalue', together(true)),
+  zip: define('* strict', zipFilter(false)),
+  zip_longest: define('* fillvalue', zipFilter(true)),
 }

@@ -29,19 +29,19 @@ const listMerges: Readonly<Record<string, Merge>> = {
   prepend_rp: (ours, theirs) => [...theirs, ...without(ours, theirs)],
 }
 
-function merged(ours: Mapping, theirs: Mapping, isRecursive: boolean, mergeLists: Merge): Mapping {
+function mergeMappings(ours: Mapping, theirs: Mapping, isRecursive: boolean, mergeLists: Merge): Mapping {
   const all = new Map(Object.entries(ours))
   for (const [key, value] of Object.entries(theirs)) {
     const old = all.get(key)
     if (isRecursive && isMapping(old) && isMapping(value))
-      all.set(key, merged(old, value, isRecursive, mergeLists))
+      all.set(key, mergeMappings(old, value, isRecursive, mergeLists))
     else if (Array.isArray(old) && Array.isArray(value)) all.set(key, mergeLists(old, value))
     else all.set(key, value)
   }
   return mappingOf(all)
 }
 
-const keyPair = (value: unknown, key: string): unknown => defined(attributeOf(value, key))
+const requireAttribute = (value: unknown, key: string): unknown => defined(attributeOf(value, key))
 
 const keyMatchers: Readonly<Record<string, (key: string, target: string) => boolean>> = {
   equal: (key, target) => key === target,
@@ -72,7 +72,7 @@ export const mappingFilters: Readonly<Record<string, Definition>> = {
     return [value, ...given.rest]
       .flat(Number.POSITIVE_INFINITY)
       .reduce<Mapping>(
-        (all, each) => (each === null ? all : merged(all, toMapping(each), isRecursive, merge)),
+        (all, each) => (each === null ? all : mergeMappings(all, toMapping(each), isRecursive, merge)),
         {},
       )
   }),
@@ -84,16 +84,18 @@ export const mappingFilters: Readonly<Record<string, Definition>> = {
     return Object.entries(toMapping(value)).map(([name, each]) => ({ [key]: name, [inner]: each }))
   }),
   dictsort: define('case_sensitive by reverse', (value, given) => {
-    const by = given.choice('by', ['key', 'value']) === 'value' ? 1 : 0
+    const sortIndex = given.choice('by', ['key', 'value']) === 'value' ? 1 : 0
     const sign = given.flag('reverse') ? -1 : 1
     const isCaseSensitive = given.flag('case_sensitive')
-    const of = (pair: readonly unknown[]) =>
-      typeof pair[by] === 'string' && !isCaseSensitive ? (pair[by] as string).toLowerCase() : pair[by]
-    return Object.entries(toMapping(value)).sort((a, b) => sign * order(of(a), of(b)))
+    const sortKey = (pair: readonly unknown[]) =>
+      typeof pair[sortIndex] === 'string' && !isCaseSensitive
+        ? (pair[sortIndex] as string).toLowerCase()
+        : pair[sortIndex]
+    return Object.entries(toMapping(value)).sort((a, b) => sign * order(sortKey(a), sortKey(b)))
   }),
   extract: define('container morekeys', (value, given) => {
-    const more = given.get('morekeys', null)
-    const keys = [value, ...(more === null ? [] : [more].flat())]
+    const moreKeys = given.get('morekeys', null)
+    const keys = [value, ...(moreKeys === null ? [] : [moreKeys].flat())]
     return keys.reduce<unknown>((found, key) => {
       if (found instanceof Undefined) return found
       const inner = Array.isArray(found) ? found[Number(key)] : toMapping(found)[keyOf(key)]
@@ -103,7 +105,9 @@ export const mappingFilters: Readonly<Record<string, Definition>> = {
   items: define('', (value) => Object.entries(toMapping(value))),
   items2dict: define('key_name value_name', (value, given) => {
     const [key, inner] = [given.text('key_name', 'key'), given.text('value_name', 'value')]
-    return mappingOf(toList(value).map((item) => [keyOf(keyPair(item, key)), keyPair(item, inner)]))
+    return mappingOf(
+      toList(value).map((item) => [keyOf(requireAttribute(item, key)), requireAttribute(item, inner)]),
+    )
   }),
   json_query: define('expr', (value, given) => readQuery(given.text('expr'))(value)),
   keep_keys: keyFilter(true),
@@ -111,7 +115,7 @@ export const mappingFilters: Readonly<Record<string, Definition>> = {
     const mayOverwrite = given.choice('duplicates', ['error', 'overwrite']) === 'overwrite'
     const found = new Map<string, unknown>()
     for (const item of isMapping(value) ? Object.values(value) : toList(value)) {
-      const key = keyOf(keyPair(item, given.text('key')))
+      const key = keyOf(requireAttribute(item, given.text('key')))
       if (found.has(key) && !mayOverwrite) fail(`rekey_on_member: the key ${key} is not unique`)
       found.set(key, item)
     }

@@ -1,9 +1,9 @@
 import { toRegex, toReplacement } from '../../values/regex.js'
 import { toText } from '../../values/text.js'
 import { fail } from '../../values/values.js'
-import { type Definition, define, type Given } from '../define.js'
+import { type CallArguments, type Definition, define } from '../define.js'
 
-const flags = (given: Given): string =>
+const flags = (given: CallArguments): string =>
   (given.flag('ignorecase') ? 'i' : '') + (given.flag('multiline') ? 'm' : '')
 
 /** Returns the capture group referenced as `\1` or `\g<name>`. */

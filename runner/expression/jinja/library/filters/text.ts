@@ -12,7 +12,7 @@ const entities: Readonly<Record<string, string>> = {
   '"': '&#34;',
   "'": '&#39;',
 }
-const escapeMarkup = define('', (value) => toText(value).replace(/[&<>"']/g, (sign) => entities[sign]!))
+const escapeMarkup = define('', (value) => toText(value).replace(/[&<>"']/g, (char) => entities[char]!))
 
 export const textFilters: Readonly<Record<string, Definition>> = {
   capitalize: define('', (value) => capitalize(toText(value))),
@@ -52,8 +52,12 @@ export const textFilters: Readonly<Record<string, Definition>> = {
   ),
   safe: define('', (value) => value),
   split: define('sep maxsplit', (value, given) => {
-    const by = given.get('sep', null)
-    return splitText(toText(value), by === null ? undefined : toText(by), given.number('maxsplit', -1))
+    const separator = given.get('sep', null)
+    return splitText(
+      toText(value),
+      separator === null ? undefined : toText(separator),
+      given.number('maxsplit', -1),
+    )
   }),
   string: define('', (value) => toText(value)),
   striptags: define('', (value) =>
@@ -69,22 +73,22 @@ export const textFilters: Readonly<Record<string, Definition>> = {
     ),
   ),
   trim: define('chars', (value, given) => {
-    const signs = given.get('chars', null)
-    return strip(toText(value), signs === null ? undefined : toText(signs), 'both')
+    const chars = given.get('chars', null)
+    return strip(toText(value), chars === null ? undefined : toText(chars), 'both')
   }),
   truncate: define('length killwords end leeway', (value, given) => {
     const [text, length, end] = [toText(value), given.number('length', 255), given.text('end', '...')]
     if (length < end.length) fail(`truncate: the length must be at least ${end.length}`)
     if (text.length <= length + given.number('leeway', 5)) return text
-    const cut = text.slice(0, length - end.length)
-    return (given.flag('killwords') ? cut : cut.replace(/ [^ ]*$/, '')) + end
+    const truncated = text.slice(0, length - end.length)
+    return (given.flag('killwords') ? truncated : truncated.replace(/ [^ ]*$/, '')) + end
   }),
   upper: define('', (value) => toText(value).toUpperCase()),
   urlencode: define('', (value) => {
     const encode = (part: unknown): string =>
       encodeURIComponent(toText(part)).replace(
         /[!'()*]/g,
-        (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`,
+        (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`,
       )
     if (!isMapping(value) && !Array.isArray(value)) return encode(value).replaceAll('%2F', '/')
     const pairs = isMapping(value) ? Object.entries(value) : value.map(toList)
@@ -104,20 +108,20 @@ export const textFilters: Readonly<Record<string, Definition>> = {
     const lines = toText(value)
       .split('\n')
       .map((line) =>
-        wrapped(line, width, given.flag('break_long_words', true), given.flag('break_on_hyphens', true)),
+        wrapLine(line, width, given.flag('break_long_words', true), given.flag('break_on_hyphens', true)),
       )
     return lines.flat().join(toText(given.get('wrapstring') ?? '\n'))
   }),
 }
 
-function wrapped(line: string, width: number, breaks: boolean, atHyphens: boolean): string[] {
+function wrapLine(line: string, width: number, breaksLongWords: boolean, atHyphens: boolean): string[] {
   const lines = ['']
   for (const word of line.split(
     atHyphens ? /(?<=\s)(?=\S)|(?<=\p{L}-?\p{L}-)(?=\p{L}-?\p{L})/u : /(?<=\s)(?=\S)/,
   )) {
     let rest = word
     if ((lines.at(-1)! + rest.trimEnd()).length > width && lines.at(-1) !== '') lines.push('')
-    while (breaks && rest.trimEnd().length > width) {
+    while (breaksLongWords && rest.trimEnd().length > width) {
       lines[lines.length - 1] = rest.slice(0, width)
       lines.push('')
       rest = rest.slice(width)

@@ -26,7 +26,7 @@ const bindingPower: Readonly<Record<string, number>> = {
 /** An operator with a lower binding power ends a projection. */
 const endOfProjection = 10
 
-const itself: Query = (value) => value
+const identity: Query = (value) => value
 const isTrue = (value: unknown): boolean =>
   value !== null &&
   value !== false &&
@@ -35,7 +35,7 @@ const isTrue = (value: unknown): boolean =>
   !(isMapping(value) && Object.keys(value).length === 0)
 
 /** Applies the query to each item and drops null results. */
-const projected = (items: unknown, query: Query): unknown =>
+const project = (items: unknown, query: Query): unknown =>
   Array.isArray(items) ? items.map(query).filter((item) => item !== null) : null
 const valuesOf = (value: unknown): unknown => (isMapping(value) ? Object.values(value) : null)
 const memberOf =
@@ -52,10 +52,10 @@ const comparisons: Readonly<Record<string, (a: unknown, b: unknown) => boolean |
   '>=': numeric((a, b) => a >= b),
 }
 
-function numeric(holds: (a: number, b: number) => boolean) {
+function numeric(predicate: (a: number, b: number) => boolean) {
   return (a: unknown, b: unknown): boolean | null => {
     const [x, y] = [numberOf(a), numberOf(b)]
-    return x === undefined || y === undefined ? null : holds(x, y)
+    return x === undefined || y === undefined ? null : predicate(x, y)
   }
 }
 
@@ -80,17 +80,17 @@ class Parser {
   }
 
   /** Parses an expression, consuming operators while their binding power exceeds `bound`. */
-  expression(bound: number): Query {
+  expression(minPower: number): Query {
     const first = this.tokens[this.at++]
     if (!first) return this.refuse()
     let left = this.start(first)
     for (
-      let sign = this.sign();
-      sign !== undefined && bound < (bindingPower[sign] ?? 0);
-      sign = this.sign()
+      let symbol = this.sign();
+      symbol !== undefined && minPower < (bindingPower[symbol] ?? 0);
+      symbol = this.sign()
     ) {
       this.at++
-      left = this.continuation(sign, left)
+      left = this.continuation(symbol, left)
     }
     return left
   }
@@ -100,7 +100,7 @@ class Parser {
     if (kind === 'name') return this.takes('(') ? this.call(String(value)) : memberOf(String(value))
     switch (value) {
       case '@':
-        return itself
+        return identity
       case '&': {
         const query = this.expression(0)
         return () => query
@@ -116,26 +116,26 @@ class Parser {
       }
       case '*': {
         const rest = this.rest(bindingPower['*']!)
-        return (input) => projected(valuesOf(input), rest)
+        return (input) => project(valuesOf(input), rest)
       }
       case '{':
         return this.mapping()
       case '[':
-        return this.isIndex() ? this.index(itself) : this.list()
+        return this.isIndex() ? this.index(identity) : this.list()
       case '[]':
       case '[?':
-        return this.continuation(value, itself)
+        return this.continuation(value, identity)
       default:
         return this.refuse()
     }
   }
 
-  private continuation(sign: string, left: Query): Query {
-    switch (sign) {
+  private continuation(symbol: string, left: Query): Query {
+    switch (symbol) {
       case '.': {
         if (this.takes('*')) {
           const rest = this.rest(bindingPower['.']!)
-          return (input) => projected(valuesOf(left(input)), rest)
+          return (input) => project(valuesOf(left(input)), rest)
         }
         const right = this.afterDot(bindingPower['.']!)
         return (input) => withValue(left(input), right)
@@ -146,55 +146,52 @@ class Parser {
       }
       case '||':
       case '&&': {
-        const right = this.expression(bindingPower[sign]!)
+        const right = this.expression(bindingPower[symbol]!)
         return (input) => {
           const value = left(input)
-          return isTrue(value) === (sign === '||') ? value : right(input)
+          return isTrue(value) === (symbol === '||') ? value : right(input)
         }
       }
       case '[]': {
         const rest = this.rest(bindingPower['[]']!)
         return (input) => {
           const items = left(input)
-          return projected(Array.isArray(items) ? items.flat(1) : null, rest)
+          return project(Array.isArray(items) ? items.flat(1) : null, rest)
         }
       }
       case '[?': {
         const condition = this.expression(0)
         this.must(']')
-        const rest = this.sign() === '[]' ? itself : this.rest(bindingPower['[?']!)
+        const rest = this.sign() === '[]' ? identity : this.rest(bindingPower['[?']!)
         return (input) => {
           const items = left(input)
-          return projected(
-            Array.isArray(items) ? items.filter((item) => isTrue(condition(item))) : null,
-            rest,
-          )
+          return project(Array.isArray(items) ? items.filter((item) => isTrue(condition(item))) : null, rest)
         }
       }
       case '[':
         return this.index(left)
       default: {
-        const compare = comparisons[sign] ?? this.refuse()
-        const right = this.expression(bindingPower[sign]!)
+        const compare = comparisons[symbol] ?? this.refuse()
+        const right = this.expression(bindingPower[symbol]!)
         return (input) => compare(left(input), right(input))
       }
     }
   }
 
   /** Parses the right side of a projection, which is applied to each item. */
-  private rest(bound: number): Query {
-    const sign = this.sign()
-    if (sign === undefined || (bindingPower[sign] ?? 0) < endOfProjection) return itself
-    if (sign === '.') {
+  private rest(minPower: number): Query {
+    const symbol = this.sign()
+    if (symbol === undefined || (bindingPower[symbol] ?? 0) < endOfProjection) return identity
+    if (symbol === '.') {
       this.at++
-      return this.afterDot(bound)
+      return this.afterDot(minPower)
     }
-    return sign === '[' || sign === '[?' ? this.expression(bound) : this.refuse()
+    return symbol === '[' || symbol === '[?' ? this.expression(minPower) : this.refuse()
   }
 
-  private afterDot(bound: number): Query {
+  private afterDot(minPower: number): Query {
     if (this.takes('[')) return this.list()
-    return this.takes('{') ? this.mapping() : this.expression(bound)
+    return this.takes('{') ? this.mapping() : this.expression(minPower)
   }
 
   private isIndex(): boolean {
@@ -208,7 +205,7 @@ class Parser {
     if (this.takes('*')) {
       this.must(']')
       const rest = this.rest(bindingPower['*']!)
-      return (input) => projected(left(input), rest)
+      return (input) => project(left(input), rest)
     }
     const bounds: (number | undefined)[] = [undefined]
     while (!this.takes(']')) {
@@ -223,7 +220,7 @@ class Parser {
         return Array.isArray(items) ? (items.at(bounds[0]!) ?? null) : null
       }
     const rest = this.rest(bindingPower['*']!)
-    return (input) => projected(sliced(left(input), bounds), rest)
+    return (input) => project(sliceList(left(input), bounds), rest)
   }
 
   private list(): Query {
@@ -263,14 +260,14 @@ class Parser {
     return token?.kind === 'sign' ? String(token.value) : undefined
   }
 
-  private takes(sign: string): boolean {
-    if (this.sign() !== sign) return false
+  private takes(symbol: string): boolean {
+    if (this.sign() !== symbol) return false
     this.at++
     return true
   }
 
-  private must(sign: string): void {
-    if (!this.takes(sign)) this.refuse()
+  private must(symbol: string): void {
+    if (!this.takes(symbol)) this.refuse()
   }
 
   private refuse(): never {
@@ -283,14 +280,14 @@ class Parser {
 
 const withValue = (value: unknown, query: Query): unknown => (value === null ? null : query(value))
 
-function sliced(items: unknown, [from, to, step = 1]: readonly (number | undefined)[]): unknown {
+function sliceList(items: unknown, [from, to, step = 1]: readonly (number | undefined)[]): unknown {
   if (!Array.isArray(items)) return null
   if (step === 0) return fail('json_query: the step of a slice must not be 0')
   const { length } = items
-  const place = (at: number) =>
+  const clampIndex = (at: number) =>
     Math.min(Math.max(at < 0 ? at + length : at, step < 0 ? -1 : 0), step < 0 ? length - 1 : length)
-  const start = from === undefined ? (step < 0 ? length - 1 : 0) : place(from)
-  const end = to === undefined ? (step < 0 ? -1 : length) : place(to)
+  const start = from === undefined ? (step < 0 ? length - 1 : 0) : clampIndex(from)
+  const end = to === undefined ? (step < 0 ? -1 : length) : clampIndex(to)
   const picked: unknown[] = []
   for (let at = start; step > 0 ? at < end : at > end; at += step) picked.push(items[at])
   return picked

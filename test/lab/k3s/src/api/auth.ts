@@ -35,14 +35,14 @@ export async function authenticate(
     return { name: subject.CN, groups }
   }
   const [scheme, value = ''] = (incoming.headers.authorization ?? '').split(' ')
-  if (scheme === 'Basic') return basic(context, Buffer.from(value, 'base64').toString('utf8'))
-  if (scheme === 'Bearer') return bearer(context, value)
+  if (scheme === 'Basic') return authenticateBasic(context, Buffer.from(value, 'base64').toString('utf8'))
+  if (scheme === 'Bearer') return authenticateBearer(context, value)
   return undefined
 }
 
 /** Authenticates the users in server/cred/passwd. If an agent token is set, `node` accepts only that token. */
 
-function basic(context: ServerContext, text: string): User {
+function authenticateBasic(context: ServerContext, text: string): User {
   const colon = text.indexOf(':')
   const [user, password] = [text.slice(0, colon), text.slice(colon + 1)]
   if (user === 'server' && same(password, context.acceptedToken))
@@ -53,7 +53,7 @@ function basic(context: ServerContext, text: string): User {
 }
 
 /** Authenticates a bootstrap token against the Secret `bootstrap-token-<id>` in kube-system, as in kubeadm. */
-async function bearer(context: ServerContext, text: string): Promise<User> {
+async function authenticateBearer(context: ServerContext, text: string): Promise<User> {
   const [id = '', secret = ''] = text.split('.')
   const kv = await context.store.read()
   const object = getObject(kv, secrets, 'kube-system', `bootstrap-token-${id}`)

@@ -1,5 +1,5 @@
 import type { Config } from '../config/config.js'
-import type { Critical } from '../config/critical.js'
+import type { CriticalConfig } from '../config/critical.js'
 import type { Store } from '../store/store.js'
 
 /** The directories of an installation, as absolute paths that include TSPLAY_STANDIN_ROOT. */
@@ -26,7 +26,7 @@ export interface ServerContext {
   readonly acceptedToken: string
   /** The separate secret for agents, if one is set. */
   agentToken: string | undefined
-  critical: Critical
+  critical: CriticalConfig
   store: Store
   /** The time of the last heartbeat, by node name. Populated only on the leader. */
   beats: Map<string, number>

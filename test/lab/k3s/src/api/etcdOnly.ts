@@ -14,7 +14,7 @@ export async function announceApi({ config, store, nodeIp }: ServerContext): Pro
   if (!known?.includes(nodeIp)) await update<string[]>(store, addressesKey, (old = []) => [...old, nodeIp])
 }
 
-async function reach(host: string, port: number): Promise<void> {
+async function checkReachable(host: string, port: number): Promise<void> {
   const socket = net.connect(port, host)
   await once(socket, 'connect', { signal: AbortSignal.timeout(2000) }).finally(() => socket.destroy())
 }
@@ -22,7 +22,7 @@ async function reach(host: string, port: number): Promise<void> {
 /** Simulates an etcd-only server, which forwards kubectl to another API server, where it is not local. @throws ApiError */
 export async function requireOtherApi({ store, port }: ServerContext, path: string): Promise<void> {
   const addresses = (localKv(store).data.get(addressesKey)?.value ?? []) as string[]
-  await Promise.any(addresses.map((address) => reach(address, port))).catch(() => {
+  await Promise.any(addresses.map((address) => checkReachable(address, port))).catch(() => {
     throw new ApiError(503, 'ServiceUnavailable', 'apiserver disabled')
   })
   if (path === '/db/info') throw forbidden('forbidden')

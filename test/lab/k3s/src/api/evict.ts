@@ -5,7 +5,7 @@ import { matchesSelector } from './selectors.js'
 
 const budgets = findResource('pdb') as Resource
 
-function amount(value: number | string | undefined, total: number): number | undefined {
+function resolveCount(value: number | string | undefined, total: number): number | undefined {
   if (value === undefined) return undefined
   if (typeof value === 'string' && value.endsWith('%'))
     return Math.ceil((Number(value.slice(0, -1)) / 100) * total)
@@ -18,17 +18,17 @@ function isHealthy(pod: KubeObject): boolean {
 
 /** Returns how many more pods of a PodDisruptionBudget may be evicted now. */
 export function disruptionsAllowed(budget: KubeObject, all: readonly KubeObject[]): number {
-  const mine = all.filter(
+  const selectedPods = all.filter(
     (pod) =>
       pod.metadata.namespace === budget.metadata.namespace &&
       matchesSelector(pod.metadata.labels ?? {}, budget.spec?.selector ?? {}),
   )
-  const healthy = mine.filter(isHealthy).length
-  const expected = Math.max(mine.length, Number(budget.spec?.expectedPods ?? 0))
-  const least = amount(budget.spec?.minAvailable, expected)
-  if (least !== undefined) return Math.max(0, healthy - least)
-  const most = amount(budget.spec?.maxUnavailable, expected) ?? 1
-  return Math.max(0, most - (expected - healthy))
+  const healthy = selectedPods.filter(isHealthy).length
+  const expected = Math.max(selectedPods.length, Number(budget.spec?.expectedPods ?? 0))
+  const minAvailable = resolveCount(budget.spec?.minAvailable, expected)
+  if (minAvailable !== undefined) return Math.max(0, healthy - minAvailable)
+  const maxUnavailable = resolveCount(budget.spec?.maxUnavailable, expected) ?? 1
+  return Math.max(0, maxUnavailable - (expected - healthy))
 }
 
 /** @throws ApiError 429 if evicting the pod would violate a PodDisruptionBudget */

@@ -7,7 +7,7 @@ import { type KubeObject, nodes, pods } from './resources.js'
 import { serverAddresses } from './supervisor.js'
 
 /** The heartbeat that a kubelet sends every second. */
-export interface Beat {
+export interface Heartbeat {
   node: string
   ready: boolean
   reason: string
@@ -18,7 +18,7 @@ export interface Beat {
   first: boolean
 }
 
-export interface BeatReply {
+export interface HeartbeatReply {
   servers: string[]
   version: string
   pods: { namespace: string; name: string; uid: string; image: string }[]
@@ -48,7 +48,7 @@ export function setCondition(object: KubeObject, wanted: Condition, force = fals
   return { ...object, status: { ...object.status, conditions } }
 }
 
-function withStatus(node: KubeObject, beat: Beat): KubeObject {
+function withStatus(node: KubeObject, beat: Heartbeat): KubeObject {
   const status = beat.ready ? 'True' : 'False'
   const ready = { type: 'Ready', status, reason: beat.reason, message: beat.message }
   const next = setCondition(node, ready, beat.first)
@@ -56,7 +56,7 @@ function withStatus(node: KubeObject, beat: Beat): KubeObject {
 }
 
 /** Handles a kubelet heartbeat: notifies the leader, and updates the node status if it changed. */
-export async function heartbeat(context: ServerContext, beat: Beat): Promise<BeatReply> {
+export async function handleHeartbeat(context: ServerContext, beat: Heartbeat): Promise<HeartbeatReply> {
   const kv = localKv(context.store)
   const node = getObject(kv, nodes, undefined, beat.node)
   if (node !== undefined) {
@@ -64,12 +64,12 @@ export async function heartbeat(context: ServerContext, beat: Beat): Promise<Bea
     if (JSON.stringify(withStatus(node, beat)) !== JSON.stringify(node))
       await changeObject(context.store, nodes, undefined, beat.node, (old) => withStatus(old, beat))
   }
-  const mine = listObjects(kv, pods).filter((pod) => pod.spec?.nodeName === beat.node)
-  if (beat.ready) await startPods(context, mine)
+  const nodePods = listObjects(kv, pods).filter((pod) => pod.spec?.nodeName === beat.node)
+  if (beat.ready) await startPods(context, nodePods)
   return {
     servers: serverAddresses(context),
     version,
-    pods: mine.map((pod) => ({
+    pods: nodePods.map((pod) => ({
       namespace: pod.metadata.namespace ?? 'default',
       name: pod.metadata.name,
       uid: pod.metadata.uid ?? '',
@@ -79,8 +79,8 @@ export async function heartbeat(context: ServerContext, beat: Beat): Promise<Bea
 }
 
 /** Marks the pending pods of a node as running. */
-async function startPods(context: ServerContext, mine: KubeObject[]): Promise<void> {
-  for (const pod of mine.filter((item) => item.status?.phase === 'Pending')) {
+async function startPods(context: ServerContext, nodePods: KubeObject[]): Promise<void> {
+  for (const pod of nodePods.filter((item) => item.status?.phase === 'Pending')) {
     const status = {
       phase: 'Running',
       startTime: new Date().toISOString(),

@@ -5,7 +5,7 @@ import path from 'node:path'
 import { readText } from '../core/files.js'
 import { readBody } from '../core/http.js'
 import { log, reason } from '../core/log.js'
-import { presented } from '../core/presented.js'
+import { presentedChain } from '../core/presented.js'
 import { version, versionNumbers } from '../core/version.js'
 import { mustReadPair } from '../pki/serverPki.js'
 import { authenticate, type User } from './auth.js'
@@ -14,7 +14,7 @@ import { requireOtherApi } from './etcdOnly.js'
 import { ApiError } from './objects.js'
 import { rest } from './rest.js'
 import { forbidden, statusOf, unauthorized } from './status.js'
-import { supervise } from './supervisor.js'
+import { handleSupervisorRequest } from './supervisor.js'
 
 interface Result {
   status: number
@@ -33,17 +33,17 @@ export async function serveApi(context: ServerContext, address: string | undefin
       : [{ port: context.config.int('apiserver-port', context.port + 1), host: '127.0.0.1' }]),
   ]
   const stops: (() => void)[] = []
-  for (const place of places) stops.push(await serve(context, place))
+  for (const endpoint of places) stops.push(await serve(context, endpoint))
   return () => {
     for (const stop of stops) stop()
   }
 }
 
-async function serve(context: ServerContext, place: { port: number; host?: string }): Promise<() => void> {
+async function serve(context: ServerContext, endpoint: { port: number; host?: string }): Promise<() => void> {
   const serving = mustReadPair(context.dirs.tls, 'serving-kube-apiserver')
   const server = https.createServer(
     {
-      cert: presented(serving.cert),
+      cert: presentedChain(serving.cert),
       key: serving.key,
       ca: mustReadPair(context.dirs.tls, 'client-ca').cert,
       // Disable session tickets, because a resumed session does not present the client certificate again.
@@ -51,12 +51,12 @@ async function serve(context: ServerContext, place: { port: number; host?: strin
       requestCert: true,
       rejectUnauthorized: false,
     },
-    (incoming, outgoing) => void answer(context, incoming, outgoing),
+    (incoming, outgoing) => void handleRequest(context, incoming, outgoing),
   )
   server.keepAliveTimeout = 30_000
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject)
-    server.listen(place, () => resolve())
+    server.listen(endpoint, () => resolve())
   })
   return () => {
     server.close()
@@ -64,7 +64,7 @@ async function serve(context: ServerContext, place: { port: number; host?: strin
   }
 }
 
-async function answer(
+async function handleRequest(
   context: ServerContext,
   incoming: IncomingMessage,
   outgoing: ServerResponse,
@@ -91,20 +91,21 @@ async function route(context: ServerContext, incoming: IncomingMessage): Promise
   if (pathname === '/ping') return { status: 200, body: 'pong' }
   if (pathname === '/cacerts')
     return { status: 200, body: readText(path.join(context.dirs.tls, 'server-ca.crt')) ?? '' }
-  const isOwn = pathname.startsWith('/v1-k3s/') || pathname.startsWith('/db/')
+  const isSupervisorPath = pathname.startsWith('/v1-k3s/') || pathname.startsWith('/db/')
   const local = isLocal(incoming.socket.remoteAddress)
   const user = await authenticate(context, incoming).catch((error: unknown) => {
-    if (isOwn && !(local && pathname === '/db/info')) throw error
+    if (isSupervisorPath && !(local && pathname === '/db/info')) throw error
     return undefined
   })
   if (context.config.bool('disable-apiserver') && user?.groups.includes('system:masters'))
     await requireOtherApi(context, pathname)
   const text = await readBody(incoming)
   const body: unknown = text === '' ? undefined : JSON.parse(text)
-  if (isOwn) return { status: 200, body: await supervise(context, user, pathname, body, local) }
+  if (isSupervisorPath)
+    return { status: 200, body: await handleSupervisorRequest(context, user, pathname, body, local) }
   // kube-apiserver accepts certificates and bootstrap tokens, but not the users in server/cred/passwd.
   if (user === undefined || user.groups.some((group) => group.startsWith('k3s:'))) throw unauthorized
-  if (/^\/(readyz|livez|healthz)/.test(pathname)) return health(context, pathname)
+  if (/^\/(readyz|livez|healthz)/.test(pathname)) return checkHealth(context, pathname)
   if (pathname === '/version') return { status: 200, body: versionInfo() }
   if (!mayUseApi(user)) throw forbidden(`User "${user.name}" cannot ${incoming.method} path "${pathname}"`)
   return rest(context.store, incoming.method ?? 'GET', url, body)
@@ -114,7 +115,7 @@ function mayUseApi(user: User): boolean {
   return user.groups.includes('system:masters') || user.groups.includes('system:nodes')
 }
 
-async function health(context: ServerContext, path: string): Promise<Result> {
+async function checkHealth(context: ServerContext, path: string): Promise<Result> {
   if (!path.startsWith('/livez') && !context.ready)
     return { status: 500, body: '[-]poststarthook failed: reason withheld\nreadyz check failed' }
   try {

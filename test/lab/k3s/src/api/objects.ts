@@ -60,7 +60,7 @@ export function getObject(
   return kv.data.has(key) ? shown(kv, key) : undefined
 }
 
-function stored(object: KubeObject): KubeObject {
+function toStoredObject(object: KubeObject): KubeObject {
   const { resourceVersion: _dropped, ...metadata } = object.metadata
   return { ...object, metadata }
 }
@@ -81,7 +81,7 @@ export async function createObject(
     metadata.name = metadata.generateName + randomUUID().slice(0, 5)
   metadata.uid = randomUUID()
   metadata.creationTimestamp = new Date().toISOString().replace(/\.\d+Z$/, 'Z')
-  const ready = stored({ ...object, metadata })
+  const ready = toStoredObject({ ...object, metadata })
   if (resource.plural === 'pods') ready.status ??= { phase: 'Pending' }
   await update<unknown>(store, keyOf(resource, metadata.namespace, metadata.name), (old) => {
     if (old !== undefined)
@@ -103,7 +103,7 @@ export async function changeObject(
   const key = keyOf(resource, namespace, name)
   await update<unknown>(store, key, (old) => {
     if (old === undefined) throw notFound(resource, name)
-    result = stored(change(opened(key, old)))
+    result = toStoredObject(change(opened(key, old)))
     return sealed(resource, result)
   })
   if (result === undefined) throw new Unavailable('etcdserver: request timed out')

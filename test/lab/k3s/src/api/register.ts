@@ -18,7 +18,7 @@ export interface Registration {
 }
 
 /** The response to a registration. */
-export interface Registered {
+export interface RegistrationReply {
   clientCa: string
   serverCa: string
   client: NonNullable<ReturnType<typeof readPair>>
@@ -67,7 +67,7 @@ async function checkPassword(context: ServerContext, name: string, password: str
 }
 
 /** Verifies a node's password and issues its certificates. @throws ApiError 403 if another host has registered the name */
-export async function registerNode(context: ServerContext, body: Registration): Promise<Registered> {
+export async function registerNode(context: ServerContext, body: Registration): Promise<RegistrationReply> {
   await checkPassword(context, body.name, body.password)
   if (compareVersions(body.version, version) > 0)
     log(

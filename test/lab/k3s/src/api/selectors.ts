@@ -10,11 +10,11 @@ function splitTerms(selector: string): string[] {
 }
 
 function matchesTerm(labels: Record<string, string>, term: string): boolean {
-  const sets = /^(\S+)\s+(in|notin)\s+\(([^)]*)\)$/.exec(term)
-  if (sets !== null) {
-    const values = (sets[3] ?? '').split(',').map((value) => value.trim())
-    const value = labels[sets[1] ?? '']
-    return sets[2] === 'in'
+  const setMatch = /^(\S+)\s+(in|notin)\s+\(([^)]*)\)$/.exec(term)
+  if (setMatch !== null) {
+    const values = (setMatch[3] ?? '').split(',').map((value) => value.trim())
+    const value = labels[setMatch[1] ?? '']
+    return setMatch[2] === 'in'
       ? value !== undefined && values.includes(value)
       : value === undefined || !values.includes(value)
   }

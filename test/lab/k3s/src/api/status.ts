@@ -21,7 +21,7 @@ export const notAuthorized = new ApiError(401, 'Unauthorized', 'not authorized')
 export const forbidden = (message: string): ApiError => new ApiError(403, 'Forbidden', message)
 
 /** Logs the cause under a random error ID, and returns an error that reveals only the ID to the client. */
-export function withId(component: string, status: 400 | 500, error: unknown): ApiError {
+export function errorWithId(component: string, status: 400 | 500, error: unknown): ApiError {
   const id = `${component} error ID ${String(randomInt(99_999)).padStart(5, '0')}`
   log('error', `${id}: ${reason(error)}`)
   return status === 400

@@ -3,16 +3,16 @@ import { memberNumber } from '../store/identity.js'
 import { memberList } from '../store/store.js'
 import { agentGroup, bootstrapGroup, serverGroup, type User } from './auth.js'
 import type { ServerContext } from './context.js'
-import { heartbeat } from './heartbeat.js'
+import { handleHeartbeat } from './heartbeat.js'
 import { ApiError } from './objects.js'
 import { registerNode } from './register.js'
-import { forbidden, withId } from './status.js'
+import { errorWithId, forbidden } from './status.js'
 
 /** The access level of a route: the server token; nodes, including joining ones; or the server token and any local client. */
-type Who = 'server' | 'node' | 'local'
+type AccessLevel = 'server' | 'node' | 'local'
 
 interface Route {
-  who: Who
+  who: AccessLevel
   run(context: ServerContext, body: never): Promise<unknown> | unknown
   /** If set, errors are logged under this component name, and the client receives only an error ID. */
   component?: string
@@ -24,7 +24,7 @@ const nodeGroups = [agentGroup, 'system:nodes', bootstrapGroup]
 /** Returns the member list as JSON in etcd's format, plus a `standIn` field for other stand-in servers. */
 function info(context: ServerContext): string {
   const members = memberList(context.store)
-  const answer = {
+  const response = {
     members: members.map(({ id, name, address, learner }) => ({
       ID: memberNumber(id),
       name,
@@ -35,7 +35,7 @@ function info(context: ServerContext): string {
     standIn: members,
   }
   // Go writes member IDs as JSON numbers, which exceed JavaScript's safe integer range.
-  return JSON.stringify(answer).replace(/"ID":"(\d+)"/g, '"ID":$1')
+  return JSON.stringify(response).replace(/"ID":"(\d+)"/g, '"ID":$1')
 }
 
 const encryption = { who: 'server', component: 'secret-encrypt' } as const
@@ -47,7 +47,8 @@ const routes: Record<string, Route> = {
     who: 'server',
     component: 'etcd-snapshot',
     status: 500,
-    run: async (context, body) => (await import('../operations/snapshots.js')).snapshotRequest(context, body),
+    run: async (context, body) =>
+      (await import('../operations/snapshots.js')).handleSnapshotRequest(context, body),
   },
   '/v1-k3s/config': {
     who: 'node',
@@ -62,7 +63,7 @@ const routes: Record<string, Route> = {
     },
   },
   '/v1-k3s/node-register': { who: 'node', run: registerNode },
-  '/v1-k3s/heartbeat': { who: 'node', run: heartbeat },
+  '/v1-k3s/heartbeat': { who: 'node', run: handleHeartbeat },
   '/v1-k3s/server-bootstrap': {
     who: 'server',
     run: async (context) => {
@@ -85,7 +86,7 @@ const routes: Record<string, Route> = {
     ...encryption,
     status: 400,
     run: async (context, body) =>
-      (await import('../operations/encryption.js')).encryptionRequest(context, body),
+      (await import('../operations/encryption.js')).handleEncryptionRequest(context, body),
   },
   '/v1-k3s/cert/cacerts': {
     who: 'server',
@@ -102,14 +103,15 @@ export function serverAddresses(context: ServerContext): string[] {
   return [...new Set(all)].map((address) => `${address}:${context.port}`)
 }
 
-function may(who: Who, user: User | undefined, local: boolean): boolean {
-  const has = (groups: string[]): boolean => user?.groups.some((group) => groups.includes(group)) === true
-  if (who === 'node') return has(nodeGroups)
-  return (who === 'local' && local) || has([serverGroup])
+function isAuthorized(level: AccessLevel, user: User | undefined, local: boolean): boolean {
+  const inAnyGroup = (groups: string[]): boolean =>
+    user?.groups.some((group) => groups.includes(group)) === true
+  if (level === 'node') return inAnyGroup(nodeGroups)
+  return (level === 'local' && local) || inAnyGroup([serverGroup])
 }
 
 /** Handles a request to the supervisor API. `local` is true if it came from this host. @throws ApiError */
-export async function supervise(
+export async function handleSupervisorRequest(
   context: ServerContext,
   user: User | undefined,
   path: string,
@@ -119,11 +121,11 @@ export async function supervise(
   if (path.startsWith('/db/') && context.store.kind !== 'etcd')
     throw new ApiError(400, 'BadRequest', 'etcd datastore disabled')
   const route = routes[path]
-  if (route === undefined || !may(route.who, user, local)) throw forbidden('forbidden')
+  if (route === undefined || !isAuthorized(route.who, user, local)) throw forbidden('forbidden')
   try {
     return await route.run(context, body as never)
   } catch (error) {
     if (route.component === undefined || error instanceof ApiError) throw error
-    throw withId(route.component, route.status ?? 500, error)
+    throw errorWithId(route.component, route.status ?? 500, error)
   }
 }

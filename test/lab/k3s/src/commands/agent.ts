@@ -1,10 +1,10 @@
 import { loadConfig } from '../config/config.js'
 import { agentFlags } from '../config/flags.js'
 import type { Client } from '../core/client.js'
-import { passFault } from '../core/faults.js'
+import { applyFault } from '../core/faults.js'
 import { Fatal, log, reason, sleep } from '../core/log.js'
 import { notifyReady, onStop } from '../core/notify.js'
-import { announce, directories } from '../core/start.js'
+import { announceStartup, directories } from '../core/start.js'
 import { configuredToken, connect, hostPort, serverUrl } from '../node/access.js'
 import { nodeIp, nodeName } from '../node/identity.js'
 import { startKubelet } from '../node/kubelet.js'
@@ -33,7 +33,7 @@ export async function agent(argv: readonly string[]): Promise<void> {
   const command = { name: 'agent', usage: 'Run node agent', flags: agentFlags }
   const config = await loadConfig(command, argv, 'all')
   const dirs = directories(config)
-  await announce('agent', dirs)
+  await announceStartup('agent', dirs)
   const server = config.str('server')
   const token = configuredToken(config)
   if (token === undefined) throw new Fatal('--token is required')
@@ -45,7 +45,7 @@ export async function agent(argv: readonly string[]): Promise<void> {
     throw new Fatal(reason(error))
   }
   const name = nodeName(config)
-  await passFault('join', name)
+  await applyFault('join', name)
   const balancer = await startLoadBalancer(hostPort(url), dirs.agent, config.int('lb-server-port', 6444))
   const base = `https://127.0.0.1:${balancer.port}`
   const supervisor = await connectUntilDone(base, server, token, balancer.rotate)

@@ -5,21 +5,21 @@ import { directories } from '../core/start.js'
 import { renderTable } from '../kubectl/table.js'
 import { rotateCertificates } from '../operations/rotateCertificates.js'
 import { bootstrapPaths, passwdFile, readShared } from '../operations/sharedFiles.js'
-import { certificateRows, type Row, remaining } from '../pki/certificateInfo.js'
+import { certificateRows, formatRemaining, type Row } from '../pki/certificateInfo.js'
 import { filesOf, serviceNames } from '../pki/services.js'
-import { ask, runSubcommand, type Subcommand, say, serverToken } from './local.js'
+import { logInfo, requestServer, runSubcommand, type Subcommand, serverToken } from './local.js'
 
 /** Returns the requested services, or all services of this host by default. @throws Fatal for an unknown name */
-function services(config: Config, doing: string): string[] {
+function selectedServices(config: Config, action: string): string[] {
   const wanted = config.list('service')
   for (const name of wanted)
     if (!serviceNames.all.includes(name)) throw new Fatal(`service ${name} is not recognized`)
   if (wanted.length > 0) return wanted
   const { isServer } = directories(config)
-  say(
+  logInfo(
     isServer()
-      ? `Server detected, ${doing} agent and server certificates`
-      : `Agent detected, ${doing} agent certificates`,
+      ? `Server detected, ${action} agent and server certificates`
+      : `Agent detected, ${action} agent certificates`,
   )
   return isServer() ? serviceNames.all : serviceNames.agent
 }
@@ -45,14 +45,14 @@ function table(rows: readonly Row[]): string {
     row.Subject,
     row.Usages.join(','),
     shortDate(row.ExpiryTime),
-    remaining(row.ResidualTime),
+    formatRemaining(row.ResidualTime),
     row.Status,
   ])
   return `\n${renderTable([titles, lines, ...cells])}`
 }
 
 async function check(config: Config): Promise<void> {
-  const rows = certificateRows(filesOf(directories(config), services(config, 'checking')))
+  const rows = certificateRows(filesOf(directories(config), selectedServices(config, 'checking')))
   const output = config.str('output') ?? 'text'
   if (output === 'table') process.stdout.write(table(rows))
   else if (output === 'json') process.stdout.write(`${JSON.stringify({ Certificates: rows })}\n`)
@@ -75,7 +75,7 @@ async function rotateCa(config: Config): Promise<void> {
   for (const name of names)
     if (files[name] === undefined)
       log('warning', `failed to stat ${name}: stat ${directory}/${name}: no such file or directory`)
-  await ask({
+  await requestServer({
     method: 'PUT',
     path: '/v1-k3s/cert/cacerts',
     body: { files, force: config.bool('force') },
@@ -96,7 +96,7 @@ const commands: Subcommand[] = [
     name: 'certificate rotate',
     usage: 'Rotate k3s component certificates on disk',
     flags: certificateFlags,
-    run: (config) => rotateCertificates(directories(config), services(config, 'rotating')),
+    run: (config) => rotateCertificates(directories(config), selectedServices(config, 'rotating')),
   },
   {
     name: 'certificate rotate-ca',

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import type { BeatReply } from '../api/heartbeat.js'
+import type { HeartbeatReply } from '../api/heartbeat.js'
 import { loadConfig } from '../config/config.js'
 import { serverFlags } from '../config/flags.js'
 import { hostPath, readText } from '../core/files.js'
@@ -10,7 +10,7 @@ import { standInNotice, version } from '../core/version.js'
 import { renderTable } from '../kubectl/table.js'
 import { checkCgroups, driverInConfig } from '../node/cgroup.js'
 
-type Pods = BeatReply['pods']
+type Pods = HeartbeatReply['pods']
 
 const socket = '/run/k3s/containerd/containerd.sock'
 
@@ -25,7 +25,7 @@ function runningPods(): Pods {
   return JSON.parse(readText(hostPath('/run/k3s/standin-pods.json')) ?? '[]') as Pods
 }
 
-async function systemdCgroup(): Promise<boolean> {
+async function usesSystemdCgroup(): Promise<boolean> {
   const { agent } = directories(
     await loadConfig({ name: 'crictl', usage: '', flags: serverFlags }, [], 'known'),
   )
@@ -93,7 +93,7 @@ export async function crictl(argv: readonly string[]): Promise<void> {
   if (words[0] === '--version' || argv.includes('--version'))
     return void process.stdout.write(`crictl version ${version}\n`)
   requireRuntime()
-  const driver = await systemdCgroup()
+  const driver = await usesSystemdCgroup()
   switch (words[0]) {
     case 'info':
       return printJson({

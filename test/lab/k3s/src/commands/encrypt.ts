@@ -3,7 +3,7 @@ import { encryptFlags, flagTable } from '../config/flags.js'
 import { renderTable } from '../kubectl/table.js'
 import type { EncryptionRequest } from '../operations/encryption.js'
 import type { EncryptionStatus } from '../operations/encryptionStatus.js'
-import { ask, runSubcommand, type Subcommand, serverToken } from './local.js'
+import { requestServer, runSubcommand, type Subcommand, serverToken } from './local.js'
 
 const path = '/v1-k3s/encrypt'
 
@@ -28,7 +28,11 @@ const access = (config: Config) => ({
 })
 
 async function status(config: Config): Promise<void> {
-  const found = await ask<EncryptionStatus>({ method: 'GET', path: `${path}/status`, ...access(config) })
+  const found = await requestServer<EncryptionStatus>({
+    method: 'GET',
+    path: `${path}/status`,
+    ...access(config),
+  })
   const json = (config.str('output') ?? '').toLowerCase() === 'json'
   process.stdout.write(json ? `${JSON.stringify(found, null, '\t')}\n` : showStatus(found))
 }
@@ -46,7 +50,12 @@ const change = (
   flags: [...encryptFlags, ...(more === '' ? [] : flagTable(more))],
   run: async (config) => {
     const flags = { force: config.bool('force'), skip: config.bool('skip') }
-    await ask({ method: 'PUT', path: `${path}/config`, body: { ...body, ...flags }, ...access(config) })
+    await requestServer({
+      method: 'PUT',
+      path: `${path}/config`,
+      body: { ...body, ...flags },
+      ...access(config),
+    })
     process.stdout.write(`${done}\n`)
   },
 })

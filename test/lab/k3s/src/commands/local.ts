@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { type Config, loadConfig, type Reads } from '../config/config.js'
+import { type Config, type ConfigFileMode, loadConfig } from '../config/config.js'
 import { type Command, helpOf } from '../config/usage.js'
 import { readText } from '../core/files.js'
 import { CommandError, Fatal, log, reason } from '../core/log.js'
@@ -8,7 +8,7 @@ import { connect, hostPort, serverUrl } from '../node/access.js'
 
 /** A subcommand such as `token list`. An alias such as `ls` is a separate entry. */
 export interface Subcommand extends Command {
-  reads?: Reads
+  reads?: ConfigFileMode
   /** The name of a required flag. */
   needs?: string
   run(config: Config): Promise<void> | void
@@ -60,7 +60,14 @@ interface Request {
 const logHint = 'see server log for details'
 
 /** Sends a request to a server, authenticated with the server token. @throws Fatal with k3s's error message */
-export async function ask<T>({ method, path, body, server, token, hint = logHint }: Request): Promise<T> {
+export async function requestServer<T>({
+  method,
+  path,
+  body,
+  server,
+  token,
+  hint = logHint,
+}: Request): Promise<T> {
   const base = `https://${hostPort(serverUrl(server ?? 'https://127.0.0.1:6443'))}`
   const { client } = await connect(base, token, 'server').catch((error: unknown) => {
     throw error instanceof Fatal ? error : new Fatal(reason(error))
@@ -75,4 +82,4 @@ export async function ask<T>({ method, path, body, server, token, hint = logHint
 }
 
 /** Logs an info line in logrus format to stderr, as all k3s commands do. */
-export const say = (message: string): void => log('info', message)
+export const logInfo = (message: string): void => log('info', message)

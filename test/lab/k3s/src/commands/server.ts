@@ -10,12 +10,12 @@ import { criticalValues } from '../config/critical.js'
 import { serverFlags } from '../config/flags.js'
 import { releaseLease } from '../controllers/lease.js'
 import { startControllers } from '../controllers/start.js'
-import { client } from '../core/client.js'
-import { passFault } from '../core/faults.js'
+import { createClient } from '../core/client.js'
+import { applyFault } from '../core/faults.js'
 import { controlPorts, openLocalPorts } from '../core/localPorts.js'
 import { Fatal, log, reason } from '../core/log.js'
 import { notifyReady, onStop } from '../core/notify.js'
-import { announce, directories } from '../core/start.js'
+import { announceStartup, directories } from '../core/start.js'
 import { logApiStart } from '../core/startLog.js'
 import { authorization } from '../core/tokens.js'
 import { configuredToken } from '../node/access.js'
@@ -61,11 +61,11 @@ function refuseBadCombinations(config: Config): void {
 const command = { name: 'server', usage: 'Run management server', flags: serverFlags }
 
 /** Runs a startup phase, and prefixes any error with k3s's name for that phase. @throws Fatal */
-async function during<T>(part: string, run: () => Promise<T>): Promise<T> {
+async function runPhase<T>(phase: string, run: () => Promise<T>): Promise<T> {
   try {
     return await run()
   } catch (error) {
-    throw error instanceof Fatal ? error : new Fatal(`${part}: ${reason(error)}`)
+    throw error instanceof Fatal ? error : new Fatal(`${phase}: ${reason(error)}`)
   }
 }
 
@@ -92,15 +92,15 @@ export async function server(argv: readonly string[]): Promise<void> {
   const config = await loadConfig(command, argv, 'known')
   const dirs = directories(config)
   refuseBadCombinations(config)
-  await announce('server', dirs)
+  await announceStartup('server', dirs)
   const port = config.int('https-listen-port', 6443)
   if (config.bool('cluster-reset')) return reset(config, dirs, port)
   const context = newContext(config, dirs, port)
-  const openStore = await during('preparing server: failed to bootstrap cluster data', () =>
+  const openStore = await runPhase('preparing server: failed to bootstrap cluster data', () =>
     prepareServer(context),
   )
   await requireFreePort(port)
-  context.store = await during(
+  context.store = await runPhase(
     'starting kubernetes: failed to start cluster: start managed database',
     openStore,
   )
@@ -108,7 +108,7 @@ export async function server(argv: readonly string[]): Promise<void> {
   await waitForStore(context)
   await saveShared(context, false)
   writeTokenFiles(dirs, context.token, context.agentToken)
-  await passFault('api-ready', context.nodeName)
+  await applyFault('api-ready', context.nodeName)
   await waitForSecrets(context)
   await ensureNamespaces(context)
   await announceApi(context)
@@ -160,6 +160,6 @@ function startServerNode(context: ServerContext, argv: readonly string[]): Promi
     ip: context.nodeIp,
     agentDir: context.dirs.agent,
     base,
-    supervisor: client(base, { ca, authorization: authorization(token, 'node') }),
+    supervisor: createClient(base, { ca, authorization: authorization(token, 'node') }),
   })
 }

@@ -4,7 +4,7 @@ import { Fatal, log } from '../core/log.js'
 import { renderTable } from '../kubectl/table.js'
 import { bucketOf } from '../operations/bucket.js'
 import type { SnapshotItem, SnapshotRequest, SnapshotResult } from '../operations/snapshots.js'
-import { ask, runSubcommand, type Subcommand, say, serverToken } from './local.js'
+import { logInfo, requestServer, runSubcommand, type Subcommand, serverToken } from './local.js'
 
 function send<T>(config: Config, request: SnapshotRequest): Promise<T> {
   const [dir, s3] = [config.str('dir'), bucketOf(config, 's3')]
@@ -16,14 +16,20 @@ function send<T>(config: Config, request: SnapshotRequest): Promise<T> {
     ...(config.has('snapshot-retention') ? { retention: config.int('snapshot-retention', 5) } : {}),
   }
   const token = serverToken(config, config.str('etcd-token'))
-  return ask({ method: 'POST', path: '/db/snapshot', body, server: config.str('etcd-server'), token })
+  return requestServer({
+    method: 'POST',
+    path: '/db/snapshot',
+    body,
+    server: config.str('etcd-server'),
+    token,
+  })
 }
 
 async function save(config: Config): Promise<void> {
   if (config.rest.length > 0) throw new Fatal('this command does not take any arguments')
   const name = [config.str('name') ?? 'on-demand']
   const { created = [] } = await send<SnapshotResult>(config, { operation: 'save', name })
-  for (const file of created) say(`Snapshot ${file} saved.`)
+  for (const file of created) logInfo(`Snapshot ${file} saved.`)
 }
 
 async function list(config: Config): Promise<void> {
@@ -45,14 +51,14 @@ async function list(config: Config): Promise<void> {
 async function remove(config: Config): Promise<void> {
   if (config.rest.length === 0) throw new Fatal('no snapshots given for removal')
   const { deleted = [] } = await send<SnapshotResult>(config, { operation: 'delete', name: config.rest })
-  for (const file of deleted) say(`Snapshot ${file} deleted.`)
+  for (const file of deleted) logInfo(`Snapshot ${file} deleted.`)
   for (const file of config.rest) if (!deleted.includes(file)) log('warning', `Snapshot ${file} not found.`)
 }
 
 async function prune(config: Config): Promise<void> {
   const name = [config.str('name') ?? 'on-demand']
   const { deleted = [] } = await send<SnapshotResult>(config, { operation: 'prune', name })
-  for (const file of deleted) say(`Snapshot ${file} deleted.`)
+  for (const file of deleted) logInfo(`Snapshot ${file} deleted.`)
 }
 
 const command = (verb: string, usage: string, run: Subcommand['run']): Subcommand => ({

@@ -9,7 +9,7 @@ import { hashCa } from '../core/tokens.js'
 import { type Connection, openConnection } from '../kubectl/connection.js'
 import { durationMs } from '../kubectl/flags.js'
 import { age, renderTable } from '../kubectl/table.js'
-import { ask, runSubcommand, type Subcommand, serverToken } from './local.js'
+import { requestServer, runSubcommand, type Subcommand, serverToken } from './local.js'
 
 const path = '/api/v1/namespaces/kube-system/secrets'
 const prefix = 'bootstrap-token-'
@@ -20,7 +20,7 @@ function random(length: number): string {
   return [...randomBytes(length)].map((byte) => letters[byte % letters.length]).join('')
 }
 
-const generated = (): string => `${random(6)}.${random(16)}`
+const generateToken = (): string => `${random(6)}.${random(16)}`
 
 function connect(config: Config): Promise<Connection> {
   const file = config.str('kubeconfig') ?? hostPath('/etc/rancher/k3s/k3s.yaml')
@@ -29,7 +29,7 @@ function connect(config: Config): Promise<Connection> {
 }
 
 async function create(config: Config): Promise<void> {
-  const token = config.rest[0] ?? generated()
+  const token = config.rest[0] ?? generateToken()
   const [id = '', secret = ''] = token.split('.')
   if (!/^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(token))
     throw new Fatal(
@@ -61,7 +61,7 @@ async function create(config: Config): Promise<void> {
 }
 
 /** Formats the remaining lifetime as `token list` does: in hours for up to two days, then in days. */
-const left = (expiration: string): string =>
+const formatTtl = (expiration: string): string =>
   Date.parse(expiration) < Date.now()
     ? '<invalid>'
     : age(new Date(2 * Date.now() - Date.parse(expiration)).toISOString())
@@ -76,7 +76,7 @@ async function list(config: Config): Promise<void> {
         .map((key) => key.slice('usage-bootstrap-'.length))
       return [
         data['token-id'],
-        data.expiration === undefined ? '<forever>' : left(data.expiration),
+        data.expiration === undefined ? '<forever>' : formatTtl(data.expiration),
         data.expiration ?? '<never>',
         usages.sort().join(',') || '<none>',
         data.description || '<none>',
@@ -100,7 +100,7 @@ async function rotate(config: Config): Promise<void> {
   process.stdout.write(
     '\x1b[33mWARNING\x1b[0m: Recommended to keep a record of the old token. If restoring from a snapshot, you must use the token associated with that snapshot.\n',
   )
-  await ask({
+  await requestServer({
     method: 'PUT',
     path: '/v1-k3s/token',
     body: { newToken: config.str('new-token') ?? '' },
@@ -123,7 +123,7 @@ const commands: Subcommand[] = [
     name: 'token generate',
     usage: 'Generate and print a bootstrap token, but do not create it on the server',
     flags: tokenFlags,
-    run: () => void process.stdout.write(`${generated()}\n`),
+    run: () => void process.stdout.write(`${generateToken()}\n`),
   },
   {
     name: 'token list',

@@ -4,7 +4,7 @@ import { type Command, helpOf, UsageError } from './usage.js'
 /** Flag values by flag name. Only list flags have more than one value. */
 export type Values = Map<string, string[]>
 
-const isFlag = /^--?([A-Za-z][^=]*)(?:=([\s\S]*))?$/
+const flagPattern = /^--?([A-Za-z][^=]*)(?:=([\s\S]*))?$/
 
 /** Finds a flag by its name or alias. */
 export function findFlag(flags: readonly Flag[], name: string): Flag | undefined {
@@ -26,7 +26,7 @@ export function parseArguments(
   const forms = new Map<Flag, Set<string>>()
   let at = 0
   for (; at < argv.length; at += 1) {
-    const [, name, inline] = isFlag.exec(argv[at] ?? '') ?? []
+    const [, name, inline] = flagPattern.exec(argv[at] ?? '') ?? []
     if (name === undefined) break
     const flag = findFlag(command.flags, name) ?? fail(`flag provided but not defined: -${name}`)
     let value = inline ?? (flag.kind === 'bool' ? 'true' : undefined)

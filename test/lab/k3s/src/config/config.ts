@@ -19,7 +19,7 @@ export interface Config {
  * How a command uses config.yaml. `known` skips unknown keys (server, etcd-snapshot), `all` treats them as errors (agent),
  * and `nothing` does not read the file (all other commands).
  */
-export type Reads = 'known' | 'all' | 'nothing'
+export type ConfigFileMode = 'known' | 'all' | 'nothing'
 
 function view(values: Values, rest: string[]): Config {
   const last = (name: string): string | undefined => values.get(name)?.at(-1)
@@ -62,7 +62,7 @@ function configFile(argv: readonly string[]): string {
 export async function loadConfig(
   command: Command,
   argv: readonly string[],
-  reads: Reads = 'nothing',
+  reads: ConfigFileMode = 'nothing',
 ): Promise<Config> {
   // Report command-line errors before reading the file.
   parseArguments(command, argv)

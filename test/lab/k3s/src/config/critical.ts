@@ -1,7 +1,7 @@
 import type { Config } from './config.js'
 
 /** The values that must be equal on all servers, by flag name. They are strings, for easy comparison. */
-export type Critical = Record<string, string>
+export type CriticalConfig = Record<string, string>
 
 function network(config: Config, name: string, fallback: string): string {
   const list = config.list(name)
@@ -15,7 +15,7 @@ export function defaultDns(serviceCidr: string): string {
 }
 
 /** Collects the critical values of a server's configuration (CriticalControlArgs in pkg/daemons/config), in k3s's order. */
-export function criticalValues(config: Config): Critical {
+export function criticalValues(config: Config): CriticalConfig {
   const serviceCidr = network(config, 'service-cidr', '10.43.0.0/16')
   const flag = (name: string): string => String(config.bool(name))
   return {
@@ -46,7 +46,7 @@ const fields: Record<string, { list: string; one: string; part: string }> = {
 }
 
 /** Splits an IPv4 CIDR into its four address bytes and the number of mask bits in each byte. */
-function bytesOf(text: string): { address: number[]; mask: number[] } {
+function parseCidr(text: string): { address: number[]; mask: number[] } {
   const [address = '', prefix] = text.split('/')
   const mask =
     prefix === undefined ? [] : [0, 1, 2, 3].map((i) => Math.min(8, Math.max(0, Number(prefix) - i * 8)))
@@ -54,32 +54,32 @@ function bytesOf(text: string): { address: number[]; mask: number[] } {
 }
 
 function differingBytes(theirs: string, ours: string, part: string): string[] {
-  const [a, b] = [bytesOf(theirs), bytesOf(ours)]
+  const [a, b] = [parseCidr(theirs), parseCidr(ours)]
   return [
     ...a.address.flatMap((byte, i) => (byte === b.address[i] ? [] : [`${part}slice[${12 + i}]`])),
     ...a.mask.flatMap((bits, i) => (bits === b.mask[i] ? [] : [`Mask.slice[${i}]`])),
   ]
 }
 
-function namesOf(flag: string, theirs: string, ours: string): string[] {
+function differingFields(flag: string, theirs: string, ours: string): string[] {
   const field = fields[flag]
   if (field === undefined) return [flag]
   const [a, b] = [theirs.split(','), ours.split(',')]
-  const longest = Array.from({ length: Math.max(a.length, b.length) }, (_, i) => i)
+  const indexes = Array.from({ length: Math.max(a.length, b.length) }, (_, i) => i)
   const first = differingBytes(a[0] ?? '', b[0] ?? '', field.part).map((byte) => `${field.one}.${byte}`)
-  const all = longest.flatMap((i) => {
-    const place = `${field.list}.slice[${i}]`
+  const all = indexes.flatMap((i) => {
+    const fieldPath = `${field.list}.slice[${i}]`
     const [one, other] = [a[i], b[i]]
-    if (one === undefined || other === undefined) return [place]
-    return differingBytes(one, other, field.part).map((byte) => `${place}.${byte}`)
+    if (one === undefined || other === undefined) return [fieldPath]
+    return differingBytes(one, other, field.part).map((byte) => `${fieldPath}.${byte}`)
   })
   return [...all, ...first]
 }
 
 /** Returns the names that k3s reports for the differences between two servers: flags, or bytes of addresses. */
-export function criticalMismatch(theirs: Critical, ours: Critical): string[] {
+export function criticalMismatch(theirs: CriticalConfig, ours: CriticalConfig): string[] {
   return Object.keys(ours).flatMap((name) => {
     const [one = '', other = ''] = [theirs[name], ours[name]]
-    return one === other ? [] : namesOf(name, one, other)
+    return one === other ? [] : differingFields(name, one, other)
   })
 }

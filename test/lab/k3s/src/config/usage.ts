@@ -13,12 +13,12 @@ const placeholder = (flag: Flag): string => (flag.kind === 'bool' ? '' : ' value
 
 /** Renders the help of a command in the format of k3s's CLI library. */
 export function helpOf({ name, usage, flags }: Command): string {
-  const left = flags.map((flag) =>
+  const flagColumn = flags.map((flag) =>
     [flag.name, ...(flag.alias === undefined ? [] : [flag.alias])]
       .map((form) => (form.length === 1 ? '-' : '--') + form + placeholder(flag))
       .join(', '),
   )
-  const options = flags.map(({ env }, i) => `   ${left[i]}${env === undefined ? '' : ` [$${env}]`}\n`)
+  const options = flags.map(({ env }, i) => `   ${flagColumn[i]}${env === undefined ? '' : ` [$${env}]`}\n`)
   return `NAME:
    k3s ${name} - ${usage}
 

@@ -10,7 +10,7 @@ function isUnknown(node: KubeObject): boolean {
   return conditions.some((condition) => condition.type === 'Ready' && condition.status === 'Unknown')
 }
 
-function unreachable(node: KubeObject): KubeObject {
+function markUnreachable(node: KubeObject): KubeObject {
   return setCondition(node, {
     type: 'Ready',
     status: 'Unknown',
@@ -20,7 +20,7 @@ function unreachable(node: KubeObject): KubeObject {
 }
 
 /** Marks nodes without heartbeats as unreachable, assigns pod CIDRs, and removes the pods of deleted nodes. */
-export async function lifecycle(context: ServerContext): Promise<void> {
+export async function reconcileNodeLifecycle(context: ServerContext): Promise<void> {
   const kv = localKv(context.store)
   const grace = knobs().nodeGraceMs
   const since = context.store.replica.leaderSince
@@ -29,7 +29,7 @@ export async function lifecycle(context: ServerContext): Promise<void> {
     const name = node.metadata.name
     const last = Math.max(context.beats.get(name) ?? 0, since)
     if (Date.now() - last > grace && !isUnknown(node))
-      await changeObject(context.store, nodes, undefined, name, unreachable)
+      await changeObject(context.store, nodes, undefined, name, markUnreachable)
     if (node.spec?.podCIDR === undefined) await assignCidr(context, all, name)
   }
   const names = new Set(all.map((node) => node.metadata.name))

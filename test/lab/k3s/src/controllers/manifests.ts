@@ -60,7 +60,7 @@ export async function deployManifests(context: ServerContext): Promise<void> {
     try {
       for (const object of await parseObjects(text)) await applyObject(context, object)
       seen.set(file, checksum)
-      await noteAddon(context, path.basename(file).replace(/\.\w+$/, ''), file, checksum)
+      await recordAddon(context, path.basename(file).replace(/\.\w+$/, ''), file, checksum)
     } catch (error) {
       if (error instanceof ApiError && error.status === 409) continue
       log('error', `Failed to process config: failed to process ${file}: ${reason(error)}`)
@@ -69,7 +69,7 @@ export async function deployManifests(context: ServerContext): Promise<void> {
   }
 }
 
-async function noteAddon(
+async function recordAddon(
   context: ServerContext,
   name: string,
   source: string,

@@ -6,7 +6,7 @@ import { activeFault, knobs } from '../core/faults.js'
 import { log } from '../core/log.js'
 import { etcdMinor, etcdVersionKey } from '../store/etcdVersion.js'
 import { memberNumber } from '../store/identity.js'
-import { type Member, membersKey, refuseRemove, removedIds, removedKey } from '../store/members.js'
+import { type Member, membersKey, removedIds, removedKey, removeMemberProblem } from '../store/members.js'
 import { localKv, memberList } from '../store/store.js'
 import { holdsLease } from './lease.js'
 
@@ -20,12 +20,12 @@ export async function members(context: ServerContext): Promise<void> {
     if (member.learner && mayPromote(context, member)) await change(context, { ...member, learner: false })
     else await report(context, member)
   }
-  await noteEtcdVersion(context)
-  if (await holdsLease(context)) await removals(context)
+  await recordEtcdVersion(context)
+  if (await holdsLease(context)) await reconcileRemovals(context)
 }
 
 /** Removes members whose Node was deleted or is annotated for removal. A member that never had a Node is kept. */
-async function removals(context: ServerContext): Promise<void> {
+async function reconcileRemovals(context: ServerContext): Promise<void> {
   for (const member of memberList(context.store)) {
     const node = getObject(localKv(context.store), nodes, undefined, member.nodeName)
     if (node === undefined && member.registered === true) await remove(context, member)
@@ -48,15 +48,15 @@ async function finishRemovals(context: ServerContext): Promise<void> {
 }
 
 /** Raises the etcd storage version once all members run a newer minor version. */
-async function noteEtcdVersion(context: ServerContext): Promise<void> {
+async function recordEtcdVersion(context: ServerContext): Promise<void> {
   const kv = localKv(context.store)
   const minors = memberList(context.store).map(({ nodeName }) => {
     const release = getObject(kv, nodes, undefined, nodeName)?.status?.nodeInfo?.kubeletVersion
     return release === undefined ? 0 : etcdMinor(String(release))
   })
-  const least = Math.min(...minors)
-  if (least > Number(kv.data.get(etcdVersionKey)?.value ?? 0))
-    await context.store.txn({ set: { [etcdVersionKey]: least } })
+  const lowestMinor = Math.min(...minors)
+  if (lowestMinor > Number(kv.data.get(etcdVersionKey)?.value ?? 0))
+    await context.store.txn({ set: { [etcdVersionKey]: lowestMinor } })
 }
 
 function mayPromote(context: ServerContext, member: Member): boolean {
@@ -76,7 +76,7 @@ async function change(context: ServerContext, member: Member): Promise<void> {
 /** Removes a member. If that would break the quorum, returns the reason instead. */
 async function remove(context: ServerContext, member: Member): Promise<string | undefined> {
   const all = memberList(context.store)
-  const refusal = refuseRemove(all, context.store.replica.live(), member.id)
+  const refusal = removeMemberProblem(all, context.store.replica.live(), member.id)
   if (refusal !== undefined) {
     warnOnce(`failed to remove etcd member ${member.name}: ${refusal}`)
     return refusal

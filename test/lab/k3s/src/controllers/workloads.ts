@@ -19,17 +19,17 @@ function daemonNodes(owner: KubeObject, all: KubeObject[]): string[] {
     .map((node) => node.metadata.name)
 }
 
-function podOf(owner: KubeObject, kind: string, nodeName?: string): KubeObject {
+function buildPod(owner: KubeObject, kind: string, nodeName?: string): KubeObject {
   const template = owner.spec?.template ?? {}
   const hash = createHash('sha1').update(JSON.stringify(template)).digest('hex').slice(0, 9)
-  const middle = kind === 'Deployment' ? `${hash}-` : ''
+  const hashPrefix = kind === 'Deployment' ? `${hash}-` : ''
   // A Deployment's pods are owned by a ReplicaSet. None is created, because drain checks only for an owner reference.
   const ownerKind = kind === 'Deployment' ? 'ReplicaSet' : kind
   return {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
-      name: `${owner.metadata.name}-${middle}${randomUUID().slice(0, 5)}`,
+      name: `${owner.metadata.name}-${hashPrefix}${randomUUID().slice(0, 5)}`,
       namespace: owner.metadata.namespace ?? 'default',
       labels: { ...template.metadata?.labels },
       ownerReferences: [
@@ -47,7 +47,7 @@ function podOf(owner: KubeObject, kind: string, nodeName?: string): KubeObject {
 }
 
 /** Creates and deletes pods to match the desired state of each workload. */
-export async function workloads(context: ServerContext): Promise<void> {
+export async function reconcileWorkloads(context: ServerContext): Promise<void> {
   const kv = localKv(context.store)
   const allPods = listObjects(kv, pods)
   const allNodes = listObjects(kv, nodes)
@@ -55,40 +55,40 @@ export async function workloads(context: ServerContext): Promise<void> {
   for (const kind of kinds)
     for (const owner of listObjects(kv, kind)) {
       owners.add(owner.metadata.uid ?? '')
-      const mine = allPods.filter((pod) => ownedBy(pod, owner))
-      if (kind.kind === 'DaemonSet') await daemon(context, owner, mine, allNodes)
-      else await replicas(context, owner, kind.kind, mine)
+      const ownedPods = allPods.filter((pod) => ownedBy(pod, owner))
+      if (kind.kind === 'DaemonSet') await reconcileDaemonSet(context, owner, ownedPods, allNodes)
+      else await reconcileReplicas(context, owner, kind.kind, ownedPods)
     }
   for (const pod of allPods) {
     const reference = pod.metadata.ownerReferences?.find((item) => item.apiVersion === 'apps/v1')
-    if (reference !== undefined && !owners.has(reference.uid ?? '')) await drop(context, pod)
+    if (reference !== undefined && !owners.has(reference.uid ?? '')) await deletePod(context, pod)
   }
 }
 
-async function drop(context: ServerContext, pod: KubeObject): Promise<void> {
+async function deletePod(context: ServerContext, pod: KubeObject): Promise<void> {
   await deleteObject(context.store, pods, pod.metadata.namespace, pod.metadata.name)
 }
 
-async function replicas(
+async function reconcileReplicas(
   context: ServerContext,
   owner: KubeObject,
   kind: string,
-  mine: KubeObject[],
+  ownedPods: KubeObject[],
 ): Promise<void> {
   const wanted = Number(owner.spec?.replicas ?? 1)
-  for (let i = mine.length; i < wanted; i += 1)
-    await createObject(context.store, podOf(owner, kind), owner.metadata.namespace)
-  for (const pod of mine.slice(wanted)) await drop(context, pod)
+  for (let i = ownedPods.length; i < wanted; i += 1)
+    await createObject(context.store, buildPod(owner, kind), owner.metadata.namespace)
+  for (const pod of ownedPods.slice(wanted)) await deletePod(context, pod)
 }
 
-async function daemon(
+async function reconcileDaemonSet(
   context: ServerContext,
   owner: KubeObject,
-  mine: KubeObject[],
+  ownedPods: KubeObject[],
   all: KubeObject[],
 ): Promise<void> {
   const wanted = daemonNodes(owner, all)
   for (const name of wanted)
-    if (!mine.some((pod) => pod.spec?.nodeName === name))
-      await createObject(context.store, podOf(owner, 'DaemonSet', name), owner.metadata.namespace)
+    if (!ownedPods.some((pod) => pod.spec?.nodeName === name))
+      await createObject(context.store, buildPod(owner, 'DaemonSet', name), owner.metadata.namespace)
 }

@@ -41,7 +41,7 @@ function httpError(url: string, reply: Reply): HttpError {
   return new HttpError(reply.status, reply.text.startsWith('{') ? messageOf(reply) : plain)
 }
 
-export function client(base: string, credentials: Credentials): Client {
+export function createClient(base: string, credentials: Credentials): Client {
   const agent = new https.Agent({ keepAlive: true, maxSockets: 4, maxCachedSessions: 0 })
   const { ca, cert, key, authorization } = credentials
   const send = async (method: string, path: string, body: unknown, timeoutMs = 10_000): Promise<string> => {

@@ -86,7 +86,7 @@ export function activeFault(point: FaultPoint, node?: string): Fault | undefined
 }
 
 /** Applies the active fault at a point, if any: waits for `slow` and `stuck`, and throws Fatal for `fail`. */
-export async function passFault(point: FaultPoint, node?: string): Promise<void> {
+export async function applyFault(point: FaultPoint, node?: string): Promise<void> {
   const started = Date.now()
   let logged = false
   for (;;) {

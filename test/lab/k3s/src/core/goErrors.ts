@@ -1,6 +1,6 @@
 import { reason } from './log.js'
 
-const dialing: Record<string, string> = {
+const dialErrors: Record<string, string> = {
   ECONNREFUSED: 'connect: connection refused',
   EHOSTUNREACH: 'connect: no route to host',
   ENETUNREACH: 'connect: network is unreachable',
@@ -11,7 +11,7 @@ const dialing: Record<string, string> = {
 export function goReason(error: unknown, host: string): string {
   const code = (error as NodeJS.ErrnoException).code ?? ''
   const text = reason(error)
-  if (dialing[code] !== undefined) return `dial tcp ${host}: ${dialing[code]}`
+  if (dialErrors[code] !== undefined) return `dial tcp ${host}: ${dialErrors[code]}`
   if (code === 'ECONNRESET' || /socket (hang up|disconnected)/.test(text)) return 'EOF'
   if (/certificate|self-signed/.test(text))
     return 'tls: failed to verify certificate: x509: certificate signed by unknown authority'

@@ -1,5 +1,5 @@
 import https from 'node:https'
-import { presented } from './presented.js'
+import { presentedChain } from './presented.js'
 
 /** The options of a request. `ca: null` accepts any server certificate. */
 export interface RequestOptions {
@@ -33,7 +33,7 @@ export function request(url: string, options: RequestOptions): Promise<Reply> {
       },
       rejectUnauthorized: options.ca !== null,
       ...(options.ca === null ? {} : { ca: options.ca }),
-      ...(options.cert === undefined ? {} : { cert: presented(options.cert), key: options.key }),
+      ...(options.cert === undefined ? {} : { cert: presentedChain(options.cert), key: options.key }),
       ...(options.agent === undefined ? { agent: false } : { agent: options.agent }),
       checkServerIdentity: () => undefined,
     })

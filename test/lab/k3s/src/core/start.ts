@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { Dirs } from '../api/context.js'
 import type { Config } from '../config/config.js'
-import { passFault } from './faults.js'
+import { applyFault } from './faults.js'
 import { hostPath, readText, writeFile } from './files.js'
 import { log } from './log.js'
 import { standInNotice, version } from './version.js'
@@ -22,15 +22,15 @@ export function directories(config: Config): Dirs {
 }
 
 /** Logs the start, applies the startup faults, and records the version so that the next start can detect an upgrade. */
-export async function announce(role: 'server' | 'agent', dirs: Dirs): Promise<void> {
+export async function announceStartup(role: 'server' | 'agent', dirs: Dirs): Promise<void> {
   log('info', `Starting k3s ${role} ${version} (${standInNotice})`)
-  await passFault('self-check')
-  await passFault('start')
+  await applyFault('self-check')
+  await applyFault('start')
   const file = path.join(dirs.data, 'data', 'standin-version')
   const before = readText(file)
   if (before !== undefined && before !== version) {
     log('info', `This data was last used by ${before}; now ${version}`)
-    await passFault('upgrade')
+    await applyFault('upgrade')
   }
   if (before !== version) writeFile(file, version, 0o644)
 }

@@ -9,7 +9,7 @@ export interface Token {
   bootstrap?: string
 }
 
-const bootstrapForm = /^[a-z0-9]{6}\.[a-z0-9]{16}$/
+const bootstrapPattern = /^[a-z0-9]{6}\.[a-z0-9]{16}$/
 
 /**
  * Parses a token as pkg/clientaccess/token.go does.
@@ -21,14 +21,14 @@ export function parseToken(text: string): Token {
   let caHash = ''
   if (text.startsWith('K10')) {
     const rest = text.slice(3)
-    const cut = rest.indexOf('::')
-    if (cut >= 0) {
-      caHash = rest.slice(0, cut)
+    const separator = rest.indexOf('::')
+    if (separator >= 0) {
+      caHash = rest.slice(0, separator)
       if (caHash !== '' && caHash.length !== 64) throw new Error('invalid token CA hash length')
-      body = rest.slice(cut + 2)
+      body = rest.slice(separator + 2)
     } else body = rest
-  } else if (!bootstrapForm.test(text)) body = `:${text}`
-  if (bootstrapForm.test(body)) return { caHash, username: '', password: '', bootstrap: body }
+  } else if (!bootstrapPattern.test(text)) body = `:${text}`
+  if (bootstrapPattern.test(body)) return { caHash, username: '', password: '', bootstrap: body }
   const colon = body.indexOf(':')
   if (colon < 0 || colon === body.length - 1) throw new Error('invalid token format')
   return { caHash, username: body.slice(0, colon), password: body.slice(colon + 1) }
@@ -40,16 +40,16 @@ export function certificatesOf(pem: string): X509Certificate[] {
   return blocks.map((block) => new X509Certificate(block))
 }
 
-const signs = (parent: X509Certificate, child: X509Certificate): boolean =>
+const isIssuerOf = (parent: X509Certificate, child: X509Certificate): boolean =>
   child.issuer === parent.subject && child.verify(parent.publicKey)
 
 /** Extends a chain with certificates from `others` until it reaches a root. Prefers a root that signs directly. */
 function rootOf(chain: X509Certificate[], others: readonly X509Certificate[]): X509Certificate | undefined {
   const last = chain.at(-1) as X509Certificate
-  const isTwin = (one: X509Certificate): boolean =>
+  const isSameCa = (one: X509Certificate): boolean =>
     chain.some((each) => each.subject === one.subject && each.publicKey.equals(one.publicKey))
-  const parents = others.filter((other) => !isTwin(other) && signs(other, last))
-  const root = parents.find((parent) => signs(parent, parent))
+  const parents = others.filter((other) => !isSameCa(other) && isIssuerOf(other, last))
+  const root = parents.find((parent) => isIssuerOf(parent, parent))
   if (root !== undefined) return root
   for (const parent of parents) {
     const found = rootOf([...chain, parent], others)

@@ -83,8 +83,10 @@ async function applyOne(connection: Connection, args: Args, given: KubeObject): 
     if (error instanceof ServerError && error.status === 404) return undefined
     throw error
   })
-  const placed = mergePatch(given, { metadata: { namespace: resource.namespaced ? namespace : null } })
-  const object = mergePatch(placed, { metadata: { annotations: { [lastApplied]: JSON.stringify(placed) } } })
+  const withNamespace = mergePatch(given, { metadata: { namespace: resource.namespaced ? namespace : null } })
+  const object = mergePatch(withNamespace, {
+    metadata: { annotations: { [lastApplied]: JSON.stringify(withNamespace) } },
+  })
   const patch = withRemovals(object, JSON.parse(old?.metadata.annotations?.[lastApplied] ?? '{}'))
   const merged = mergePatch(old, patch)
   const same = JSON.stringify(sorted(merged)) === JSON.stringify(sorted(old))
@@ -112,9 +114,9 @@ function withRemovals(wanted: unknown, last: unknown): unknown {
 /** Implements `kubectl create -f` and `kubectl create namespace NAME`. */
 export async function create(connection: Connection, args: Args): Promise<void> {
   const [kind, name] = args.words
-  const named = kind === 'namespace' || kind === 'ns'
+  const isNamespace = kind === 'namespace' || kind === 'ns'
   const objects =
-    named && name !== undefined
+    isNamespace && name !== undefined
       ? [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }]
       : await objectsOf(args)
   const { fit, problems } = inNamespace(args, objects)

@@ -31,7 +31,7 @@ function readConfig(args: Args): string | undefined {
   }
 }
 
-function material(entry: Record<string, string>, name: string): string | undefined {
+function readPem(entry: Record<string, string>, name: string): string | undefined {
   const data = entry[`${name}-data`]
   if (data !== undefined) return Buffer.from(data, 'base64').toString('utf8')
   const file = entry[name]
@@ -64,8 +64,8 @@ function connection(
   cluster: Record<string, string>,
   user: Record<string, string>,
 ): Connection {
-  const ca = material(cluster, 'certificate-authority') ?? null
-  const [cert, key] = [material(user, 'client-certificate'), material(user, 'client-key')]
+  const ca = readPem(cluster, 'certificate-authority') ?? null
+  const [cert, key] = [readPem(user, 'client-certificate'), readPem(user, 'client-key')]
   const raw = async (method: string, path: string, body?: unknown): Promise<Reply> => {
     try {
       return await request(server + path, {
@@ -77,7 +77,7 @@ function connection(
         timeoutMs: 10_000,
       })
     } catch (error) {
-      throw explain(error, new URL(server).host)
+      throw toCommandError(error, new URL(server).host)
     }
   }
   const call = async <T>(method: string, path: string, body?: unknown): Promise<T> => {
@@ -94,7 +94,7 @@ function refused(host: string): CommandError {
   )
 }
 
-function explain(error: unknown, host: string): CommandError {
+function toCommandError(error: unknown, host: string): CommandError {
   const code = (error as NodeJS.ErrnoException).code
   if (code === 'ECONNREFUSED') return refused(host)
   if (/self-signed|unable to verify|certificate/.test(reason(error)))

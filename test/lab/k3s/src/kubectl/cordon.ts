@@ -5,7 +5,7 @@ import { type Args, flag } from './flags.js'
 import { fetchObjects } from './get.js'
 
 /** Fetches the nodes selected by name, `node/name` or -l. @throws CommandError if one does not exist */
-export async function nodesNamed(connection: Connection, args: Args): Promise<KubeObject[]> {
+export async function fetchNodes(connection: Connection, args: Args): Promise<KubeObject[]> {
   const names = args.words.map((word) => word.replace(/^(nodes?|no)\//, ''))
   if (names.length === 0 && flag(args, 'selector') === undefined)
     throw new CommandError('error: USAGE: cordon NODE [flags]')
@@ -22,18 +22,18 @@ export async function setSchedulable(
   schedulable: boolean,
 ): Promise<void> {
   const word = schedulable ? 'uncordoned' : 'cordoned'
-  const already = (node.spec?.unschedulable === true) === !schedulable
-  if (!already)
+  const isUnchanged = (node.spec?.unschedulable === true) === !schedulable
+  if (!isUnchanged)
     await connection.call('PATCH', pathOf(nodes, undefined, node.metadata.name), {
       spec: { unschedulable: schedulable ? null : true },
     })
-  process.stdout.write(`node/${node.metadata.name} ${already ? `already ${word}` : word}\n`)
+  process.stdout.write(`node/${node.metadata.name} ${isUnchanged ? `already ${word}` : word}\n`)
 }
 
 export async function cordon(connection: Connection, args: Args): Promise<void> {
-  for (const node of await nodesNamed(connection, args)) await setSchedulable(connection, node, false)
+  for (const node of await fetchNodes(connection, args)) await setSchedulable(connection, node, false)
 }
 
 export async function uncordon(connection: Connection, args: Args): Promise<void> {
-  for (const node of await nodesNamed(connection, args)) await setSchedulable(connection, node, true)
+  for (const node of await fetchNodes(connection, args)) await setSchedulable(connection, node, true)
 }

@@ -3,20 +3,20 @@ import { CommandError } from '../core/log.js'
 import { inNamespace, objectsOf, placeOf } from './apply.js'
 import { type Connection, ServerError } from './connection.js'
 import { type Args, flag, isOn } from './flags.js'
-import { fetchObjects, namespaceOf, parseWanted } from './get.js'
+import { fetchObjects, namespaceOf, parseResourceQueries } from './get.js'
 
 /** Implements `kubectl delete`. */
 export async function remove(connection: Connection, args: Args): Promise<void> {
   const problems: string[] = []
   if (args.flags.has('filename')) {
-    const named = inNamespace(args, await objectsOf(args))
-    problems.push(...named.problems)
-    for (const object of named.fit) {
+    const selection = inNamespace(args, await objectsOf(args))
+    problems.push(...selection.problems)
+    for (const object of selection.fit) {
       const { resource, namespace } = placeOf(args, object)
       await removeOne(connection, args, resource, namespace, object.metadata.name, problems)
     }
   } else {
-    for (const wanted of parseWanted(args.words)) {
+    for (const wanted of parseResourceQueries(args.words)) {
       const all =
         isOn(args, 'all') ||
         flag(args, 'selector') !== undefined ||
@@ -48,8 +48,8 @@ async function removeOne(
   try {
     await connection.call('DELETE', pathOf(resource, namespace, name))
     const group = resource.apiVersion.includes('/') ? `.${resource.apiVersion.split('/')[0]}` : ''
-    const place = resource.namespaced ? ` from ${namespace} namespace` : ''
-    process.stdout.write(`${resource.kind.toLowerCase()}${group} "${name}" deleted${place}\n`)
+    const namespaceSuffix = resource.namespaced ? ` from ${namespace} namespace` : ''
+    process.stdout.write(`${resource.kind.toLowerCase()}${group} "${name}" deleted${namespaceSuffix}\n`)
   } catch (error) {
     if (!(error instanceof ServerError) || error.status !== 404) throw error
     if (!isOn(args, 'ignore-not-found')) problems.push(error.message)

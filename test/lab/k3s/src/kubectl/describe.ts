@@ -3,7 +3,7 @@ import { pathOf, pods } from '../api/resources.js'
 import { CommandError } from '../core/log.js'
 import type { Connection } from './connection.js'
 import type { Args } from './flags.js'
-import { fetchObjects, parseWanted } from './get.js'
+import { fetchObjects, parseResourceQueries } from './get.js'
 import { nodeRoles, renderTable } from './table.js'
 
 function block(name: string, values: string[]): string {
@@ -22,7 +22,7 @@ async function describeNode(connection: Connection, node: KubeObject): Promise<s
   const conditions: Record<string, string>[] = node.status?.conditions ?? []
   const addresses: { type: string; address: string }[] = node.status?.addresses ?? []
   const name = node.metadata.name
-  const mine = await connection.call<{ items: KubeObject[] }>(
+  const nodePods = await connection.call<{ items: KubeObject[] }>(
     'GET',
     `${pathOf(pods)}?fieldSelector=spec.nodeName%3D${name}`,
   )
@@ -55,7 +55,7 @@ async function describeNode(connection: Connection, node: KubeObject): Promise<s
       .map(([key, value]) => `  ${key}:  ${value}\n`)
       .join('')}`,
     block('PodCIDR', [node.spec?.podCIDR ?? '<none>']),
-    `Non-terminated Pods:  (${mine.items.length} in total)\n${mine.items.map((pod) => `  ${pod.metadata.namespace}  ${pod.metadata.name}\n`).join('')}`,
+    `Non-terminated Pods:  (${nodePods.items.length} in total)\n${nodePods.items.map((pod) => `  ${pod.metadata.namespace}  ${pod.metadata.name}\n`).join('')}`,
   ].join('')
 }
 
@@ -63,7 +63,7 @@ async function describeNode(connection: Connection, node: KubeObject): Promise<s
 export async function describe(connection: Connection, args: Args): Promise<void> {
   const missing: string[] = []
   const texts: string[] = []
-  for (const wanted of parseWanted(args.words))
+  for (const wanted of parseResourceQueries(args.words))
     for (const object of await fetchObjects(connection, args, wanted, missing))
       texts.push(
         wanted.resource.plural === 'nodes'

@@ -1,9 +1,9 @@
 import { type KubeObject, pathOf, pods } from '../api/resources.js'
 import { matchesLabels } from '../api/selectors.js'
-import { passFault } from '../core/faults.js'
+import { applyFault } from '../core/faults.js'
 import { CommandError, sleep } from '../core/log.js'
 import { type Connection, ServerError } from './connection.js'
-import { nodesNamed, setSchedulable } from './cordon.js'
+import { fetchNodes, setSchedulable } from './cordon.js'
 import { type Args, durationMs, flag, isOn } from './flags.js'
 
 const ref = (pod: KubeObject): string => `${pod.metadata.namespace}/${pod.metadata.name}`
@@ -28,7 +28,7 @@ export function planDrain(
   const local = evict.filter((pod) =>
     (pod.spec?.volumes ?? []).some((volume: object) => 'emptyDir' in volume),
   )
-  const bare = evict.filter((pod) => (pod.metadata.ownerReferences ?? []).length === 0)
+  const unmanagedPods = evict.filter((pod) => (pod.metadata.ownerReferences ?? []).length === 0)
   const errors: string[] = []
   if (daemons.length > 0 && !isOn(args, 'ignore-daemonsets'))
     errors.push(`cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore): ${names(daemons)}`)
@@ -36,9 +36,9 @@ export function planDrain(
     errors.push(
       `cannot delete Pods with local storage (use --delete-emptydir-data to override): ${names(local)}`,
     )
-  if (bare.length > 0 && !isOn(args, 'force'))
+  if (unmanagedPods.length > 0 && !isOn(args, 'force'))
     errors.push(
-      `cannot delete cannot delete Pods that declare no controller (use --force to override): ${names(bare)}`,
+      `cannot delete cannot delete Pods that declare no controller (use --force to override): ${names(unmanagedPods)}`,
     )
   return { evict, ignored, errors }
 }
@@ -47,7 +47,7 @@ export function planDrain(
 export async function drain(connection: Connection, args: Args): Promise<void> {
   const timeout = durationMs(flag(args, 'timeout') ?? '0')
   const end = timeout === 0 ? Number.POSITIVE_INFINITY : Date.now() + timeout
-  for (const node of await nodesNamed(connection, args)) {
+  for (const node of await fetchNodes(connection, args)) {
     await setSchedulable(connection, node, false)
     const name = node.metadata.name
     const all = await connection.call<{ items: KubeObject[] }>(
@@ -70,12 +70,12 @@ export async function drain(connection: Connection, args: Args): Promise<void> {
 /** Waits while a `drain` fault is active, but no longer than --timeout. */
 async function waitForFault(node: string, end: number): Promise<void> {
   let timer: NodeJS.Timeout | undefined
-  const late = new Promise<boolean>((resolve) => {
+  const timedOut = new Promise<boolean>((resolve) => {
     if (Number.isFinite(end)) timer = setTimeout(() => resolve(true), end - Date.now())
   })
-  const isLate = await Promise.race([passFault('drain', node).then(() => false), late])
+  const isTimedOut = await Promise.race([applyFault('drain', node).then(() => false), timedOut])
   clearTimeout(timer)
-  if (isLate)
+  if (isTimedOut)
     throw new CommandError(
       `error: unable to drain node "${node}" due to error: global timeout reached, continuing command...\nThere are pending nodes to be drained:\n ${node}`,
     )
@@ -111,8 +111,8 @@ async function evict(
       process.stderr.write(
         `error when evicting pods/"${name}" -n "${namespace}" (will retry after 5s): ${text}\n`,
       )
-      const left = end - Date.now()
-      if (left > 0) await sleep(Math.min(left, 1000))
+      const remainingMs = end - Date.now()
+      if (remainingMs > 0) await sleep(Math.min(remainingMs, 1000))
       if (Date.now() >= end)
         throw new CommandError(
           `error: unable to drain node "${node}" due to error: error when evicting pods/"${name}" -n "${namespace}": global timeout reached: ${timeout / 1000}s, continuing command...\nThere are pending nodes to be drained:\n ${node}`,

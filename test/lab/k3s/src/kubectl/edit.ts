@@ -2,7 +2,7 @@ import { type KubeObject, nodes, pathOf, type Resource } from '../api/resources.
 import { CommandError } from '../core/log.js'
 import type { Connection } from './connection.js'
 import { type Args, flag, isOn } from './flags.js'
-import { fetchObjects, namespaceOf, parseWanted, resourceNamed } from './get.js'
+import { fetchObjects, namespaceOf, parseResourceQueries, requireResource } from './get.js'
 
 /** The label or annotation changes on a command line: values to set, and keys to remove. */
 export interface Changes {
@@ -26,13 +26,13 @@ export function parseChanges(words: readonly string[]): Changes {
   return changes
 }
 
-async function targets(
+async function resolveTargets(
   connection: Connection,
   args: Args,
   words: string[],
 ): Promise<{ resource: Resource; objects: KubeObject[] }> {
   const all = isOn(args, 'all') || flag(args, 'selector') !== undefined
-  const wanted = parseWanted(words)[0]
+  const wanted = parseResourceQueries(words)[0]
   if (wanted === undefined || (wanted.names.length === 0 && !all))
     throw new CommandError('error: resource(s) were provided, but no name was specified')
   const names = words.some((word) => word.includes('/'))
@@ -51,7 +51,7 @@ async function editMap(
   done: string,
 ): Promise<void> {
   const changes = parseChanges(args.words.filter(isChange))
-  const { resource, objects } = await targets(
+  const { resource, objects } = await resolveTargets(
     connection,
     args,
     args.words.filter((word) => !isChange(word)),
@@ -116,16 +116,16 @@ export function changeTaints(
 ): Taint[] {
   let taints = [...old]
   for (const { key, value, effect, remove } of words.map(parseTaintWord)) {
-    const isIt = (taint: Taint): boolean =>
+    const matches = (taint: Taint): boolean =>
       taint.key === key && (effect === undefined || taint.effect === effect)
-    const found = taints.some(isIt)
+    const found = taints.some(matches)
     if (remove && !found)
       throw new CommandError(`error: taint "${key}${effect === undefined ? '' : `:${effect}`}" not found`)
     if (!remove && found && !overwrite)
       throw new CommandError(
         `error: node ${node} already has ${key} taint(s) with same effect(s) and --overwrite is false`,
       )
-    taints = taints.filter((taint) => !isIt(taint))
+    taints = taints.filter((taint) => !matches(taint))
     if (!remove && effect !== undefined)
       taints.push({ key, ...(value === undefined ? {} : { value }), effect })
   }
@@ -137,7 +137,7 @@ export async function taint(connection: Connection, args: Args): Promise<void> {
   const isTaint = (word: string): boolean =>
     /[=:]|-$/.test(word) && !word.includes('/') ? true : /:/.test(word) || /-$/.test(word)
   const words = args.words.filter((word, i) => i > 0 && isTaint(word) && /[:]|[^-]-$/.test(word))
-  const { objects } = await targets(
+  const { objects } = await resolveTargets(
     connection,
     args,
     args.words.filter((word) => !words.includes(word)),
@@ -156,7 +156,7 @@ export async function taint(connection: Connection, args: Args): Promise<void> {
 /** Implements `kubectl patch TYPE NAME -p …`, always as a merge patch. */
 export async function patch(connection: Connection, args: Args): Promise<void> {
   const [kind = '', named] = args.words[0]?.includes('/') === true ? args.words[0].split('/') : args.words
-  const resource = resourceNamed(kind)
+  const resource = requireResource(kind)
   const { parse } = await import('yaml')
   const body: unknown = parse(flag(args, 'patch') ?? '')
   await connection.call('PATCH', pathOf(resource, namespaceOf(args), named ?? ''), body)

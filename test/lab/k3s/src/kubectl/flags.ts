@@ -6,7 +6,7 @@ export interface Args {
   flags: Map<string, string[]>
 }
 
-const short: Record<string, string> = {
+const shortFlags: Record<string, string> = {
   n: 'namespace',
   o: 'output',
   l: 'selector',
@@ -41,7 +41,7 @@ const switches = new Set([
   'show-managed-fields',
 ])
 
-const valued = new Set([
+const valueFlags = new Set([
   'namespace',
   'output',
   'selector',
@@ -84,13 +84,13 @@ export function parseArgs(argv: readonly string[]): Args {
       continue
     }
     const [name, inline] = split(word)
-    const bare = inline ?? (switches.has(name) ? 'true' : argv[++i])
-    if (!switches.has(name) && !valued.has(name))
+    const flagValue = inline ?? (switches.has(name) ? 'true' : argv[++i])
+    if (!switches.has(name) && !valueFlags.has(name))
       throw new CommandError(
         `error: unknown ${word.startsWith('--') ? 'flag' : 'shorthand flag'}: ${word}\nSee 'kubectl --help' for usage.`,
       )
-    if (bare === undefined) throw new CommandError(`error: flag needs an argument: ${word}`)
-    args.flags.set(name, [...(args.flags.get(name) ?? []), bare])
+    if (flagValue === undefined) throw new CommandError(`error: flag needs an argument: ${word}`)
+    args.flags.set(name, [...(args.flags.get(name) ?? []), flagValue])
   }
   return args
 }
@@ -99,7 +99,7 @@ function split(word: string): [string, string | undefined] {
   const long = /^--([^=]+)(?:=([\s\S]*))?$/.exec(word)
   if (long !== null) return [long[1] ?? '', long[2]]
   const letter = word[1] ?? ''
-  const name = short[letter] ?? (letter === 'p' ? 'patch' : letter)
+  const name = shortFlags[letter] ?? (letter === 'p' ? 'patch' : letter)
   const rest = word.slice(2).replace(/^=/, '')
   return [name, rest === '' ? undefined : rest]
 }

@@ -7,13 +7,13 @@ import { renderJsonPath, select } from './jsonpath.js'
 import { objectRows, renderTable } from './table.js'
 
 /** A resource and the requested object names. An empty list selects all objects. */
-export interface Wanted {
+export interface ResourceQuery {
   resource: Resource
   names: string[]
 }
 
 /** Resolves a resource name. @throws CommandError with kubectl's message if it is unknown */
-export function resourceNamed(word: string): Resource {
+export function requireResource(word: string): Resource {
   const found = findResource(word)
   if (found !== undefined) return found
   // Custom resources, such as `Cron.v1.lab.example` or `crons.lab.example`.
@@ -26,15 +26,15 @@ export function resourceNamed(word: string): Resource {
 }
 
 /** Parses `TYPE[,TYPE] [NAME…]` or `TYPE/NAME …`. */
-export function parseWanted(words: readonly string[]): Wanted[] {
+export function parseResourceQueries(words: readonly string[]): ResourceQuery[] {
   if (words.length === 0) throw new CommandError('error: Required resource not specified.')
   if (words.some((word) => word.includes('/')))
     return words.map((word) => {
       const [kind = '', name = ''] = word.split('/')
-      return { resource: resourceNamed(kind), names: [name] }
+      return { resource: requireResource(kind), names: [name] }
     })
   const [kinds = '', ...names] = words
-  return kinds.split(',').map((kind) => ({ resource: resourceNamed(kind), names }))
+  return kinds.split(',').map((kind) => ({ resource: requireResource(kind), names }))
 }
 
 export function namespaceOf(args: Args): string {
@@ -45,7 +45,7 @@ export function namespaceOf(args: Args): string {
 export async function fetchObjects(
   connection: Connection,
   args: Args,
-  wanted: Wanted,
+  wanted: ResourceQuery,
   missing: string[],
 ): Promise<KubeObject[]> {
   const { resource, names } = wanted
@@ -75,7 +75,7 @@ export async function get(connection: Connection, args: Args): Promise<void> {
   const path = flag(args, 'raw')
   if (path !== undefined) return getRaw(connection, path)
   if (args.flags.has('filename')) return getFiles(connection, args)
-  const wanted = parseWanted(args.words)
+  const wanted = parseResourceQueries(args.words)
   if (isOn(args, 'watch')) return watch(connection, args, wanted[0]!)
   const missing: string[] = []
   const groups: { resource: Resource; objects: KubeObject[] }[] = []
@@ -103,7 +103,7 @@ async function getFiles(connection: Connection, args: Args): Promise<void> {
 }
 
 /** Implements --watch by polling, because the stand-in's API does not support watches. */
-async function watch(connection: Connection, args: Args, wanted: Wanted): Promise<void> {
+async function watch(connection: Connection, args: Args, wanted: ResourceQuery): Promise<void> {
   const end = Date.now() + (durationMs(flag(args, 'request-timeout') ?? '0') || Infinity)
   const printed = new Map<string, string>()
   while (Date.now() < end) {

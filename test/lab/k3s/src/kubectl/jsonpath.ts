@@ -49,11 +49,12 @@ function show(value: unknown): string {
 export function select(path: string, current: unknown, root: unknown): unknown[] {
   const start = path.startsWith('$') ? root : current
   let values: unknown[] = [start]
-  for (const step of steps(path.replace(/^[$@]/, ''))) values = values.flatMap((value) => follow(value, step))
+  for (const step of steps(path.replace(/^[$@]/, '')))
+    values = values.flatMap((value) => applyStep(value, step))
   return values
 }
 
-function follow(value: unknown, step: Step): unknown[] {
+function applyStep(value: unknown, step: Step): unknown[] {
   if (value === null || typeof value !== 'object') return []
   if ('all' in step) return Object.values(value)
   if ('filter' in step) return Array.isArray(value) ? value.filter(step.filter) : []

@@ -13,16 +13,16 @@ interface Named<T> {
 
 /** Parses a kubeconfig. Loads the YAML library only if `readPlain` fails, because that takes a quarter of a kubectl call. */
 export async function parseKubeconfig(text: string): Promise<Kubeconfig> {
-  return (readPlain(text) ?? (await import('yaml')).parse(text)) as Kubeconfig
+  return (parsePlainYaml(text) ?? (await import('yaml')).parse(text)) as Kubeconfig
 }
 
 /** Captures the indentation, an optional list dash, the key, and a value that is unambiguously a string. */
 const line = /^( *)(- )?([a-z-]+|apiVersion):(?: ([\w+/=.:-]*[a-zA-Z/=][\w+/=.:-]*|\{\}))?$/
 
-type Plain = string | Plain[] | { [key: string]: Plain | undefined }
+type PlainYaml = string | PlainYaml[] | { [key: string]: PlainYaml | undefined }
 
 /** Parses block-style mappings and lists of plain strings, as k3s writes them. Returns undefined for any other YAML. */
-export function readPlain(text: string): Plain | undefined {
+export function parsePlainYaml(text: string): PlainYaml | undefined {
   const rows = text
     .trimEnd()
     .split('\n')
@@ -31,24 +31,24 @@ export function readPlain(text: string): Plain | undefined {
   if (!rows.every((row) => row !== null && !/^(true|false|null|yes|no|on|off)$/i.test(row.value ?? '')))
     return undefined
   let at = 0
-  const block = (indent: number): Plain => {
+  const block = (indent: number): PlainYaml => {
     if (rows[at]?.dash) {
-      const items: Plain[] = []
+      const items: PlainYaml[] = []
       for (let row = rows[at]; row?.dash && row.indent === indent; row = rows[at]) {
         rows[at] = { ...row, indent: indent + 2, dash: false }
         items.push(block(indent + 2))
       }
       return items
     }
-    const map: Record<string, Plain | undefined> = {}
+    const map: Record<string, PlainYaml | undefined> = {}
     for (let row = rows[at]; row && !row.dash && row.indent === indent; row = rows[at]) {
       at += 1
-      const below = rows[at]
-      const nested = below && (below.indent > indent || (below.indent === indent && below.dash))
-      map[row.key] = row.value === undefined && nested ? block(below.indent) : (row.value ?? '')
+      const nextRow = rows[at]
+      const nested = nextRow && (nextRow.indent > indent || (nextRow.indent === indent && nextRow.dash))
+      map[row.key] = row.value === undefined && nested ? block(nextRow.indent) : (row.value ?? '')
     }
     return map
   }
-  const whole = block(0)
-  return at === rows.length ? whole : undefined
+  const document = block(0)
+  return at === rows.length ? document : undefined
 }

@@ -1,9 +1,9 @@
 import type { KubeObject, Resource } from '../api/resources.js'
 
 /** Renders a text table as Go programs do, with `gap` spaces between columns and a minimum column width of `least`. */
-export function renderTable(rows: string[][], gap = 3, least = 0): string {
+export function renderTable(rows: string[][], gap = 3, minWidth = 0): string {
   const widths = (rows[0] ?? []).map((_, column) =>
-    Math.max(least, gap + Math.max(...rows.map((row) => (row[column] ?? '').length))),
+    Math.max(minWidth, gap + Math.max(...rows.map((row) => (row[column] ?? '').length))),
   )
   return rows
     .map((row) =>
@@ -57,12 +57,12 @@ type Columns = { header: string[]; row(object: KubeObject): string[] }
 
 function nodeColumns(wide: boolean): Columns {
   const header = ['NAME', 'STATUS', 'ROLES', 'AGE', 'VERSION']
-  const more = ['INTERNAL-IP', 'EXTERNAL-IP', 'OS-IMAGE', 'KERNEL-VERSION', 'CONTAINER-RUNTIME']
+  const wideHeader = ['INTERNAL-IP', 'EXTERNAL-IP', 'OS-IMAGE', 'KERNEL-VERSION', 'CONTAINER-RUNTIME']
   return {
-    header: wide ? [...header, ...more] : header,
+    header: wide ? [...header, ...wideHeader] : header,
     row: (node) => {
       const info: Record<string, string> = node.status?.nodeInfo ?? {}
-      const short = [
+      const baseCells = [
         node.metadata.name,
         nodeStatus(node),
         nodeRoles(node),
@@ -70,7 +70,9 @@ function nodeColumns(wide: boolean): Columns {
         info.kubeletVersion ?? '',
       ]
       const runtime = [info.osImage ?? '', info.kernelVersion ?? '', info.containerRuntimeVersion ?? '']
-      return wide ? [...short, address(node, 'InternalIP'), address(node, 'ExternalIP'), ...runtime] : short
+      return wide
+        ? [...baseCells, address(node, 'InternalIP'), address(node, 'ExternalIP'), ...runtime]
+        : baseCells
     },
   }
 }
@@ -82,14 +84,14 @@ function podColumns(wide: boolean): Columns {
     row: (pod) => {
       const total = (pod.spec?.containers ?? []).length
       const running = pod.status?.phase === 'Running'
-      const short = [
+      const baseCells = [
         pod.metadata.name,
         `${running ? total : 0}/${total}`,
         pod.status?.phase ?? 'Pending',
         '0',
         age(pod.metadata.creationTimestamp),
       ]
-      return wide ? [...short, '<none>', pod.spec?.nodeName ?? '<none>', '<none>', '<none>'] : short
+      return wide ? [...baseCells, '<none>', pod.spec?.nodeName ?? '<none>', '<none>', '<none>'] : baseCells
     },
   }
 }
@@ -115,13 +117,15 @@ export function objectRows(
     Object.entries(object.metadata.labels ?? {})
       .map(([key, value]) => `${key}=${value}`)
       .join(',') || '<none>'
-  const full = (cells: string[], namespace: string, last: string): string[] => [
+  const buildRow = (cells: string[], namespace: string, last: string): string[] => [
     ...(options.namespaces ? [namespace] : []),
     ...cells,
     ...(options.labels ? [last] : []),
   ]
   return [
-    full(columns.header, 'NAMESPACE', 'LABELS'),
-    ...objects.map((object) => full(columns.row(object), object.metadata.namespace ?? '', labels(object))),
+    buildRow(columns.header, 'NAMESPACE', 'LABELS'),
+    ...objects.map((object) =>
+      buildRow(columns.row(object), object.metadata.namespace ?? '', labels(object)),
+    ),
   ]
 }

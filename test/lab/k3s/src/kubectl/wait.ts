@@ -2,12 +2,12 @@ import type { KubeObject } from '../api/resources.js'
 import { CommandError, sleep } from '../core/log.js'
 import type { Connection } from './connection.js'
 import { type Args, durationMs, flag } from './flags.js'
-import { fetchObjects, parseWanted, type Wanted } from './get.js'
+import { fetchObjects, parseResourceQueries, type ResourceQuery } from './get.js'
 import { select } from './jsonpath.js'
 
-type Test = (object: KubeObject) => boolean
+type WaitCondition = (object: KubeObject) => boolean
 
-function testOf(text: string): Test | 'delete' {
+function parseCondition(text: string): WaitCondition | 'delete' {
   if (text === 'delete') return 'delete'
   const condition = /^condition=([^=]+)(?:=(.*))?$/i.exec(text)
   if (condition !== null) {
@@ -29,17 +29,17 @@ function testOf(text: string): Test | 'delete' {
 
 /** Implements `kubectl wait --for=… TYPE/NAME --timeout=…`. */
 export async function wait(connection: Connection, args: Args): Promise<void> {
-  const test = testOf(flag(args, 'for') ?? '')
+  const test = parseCondition(flag(args, 'for') ?? '')
   const timeout = durationMs(flag(args, 'timeout') ?? '30s')
   const end = Date.now() + timeout
-  for (const wanted of parseWanted(args.words)) await waitFor(connection, args, wanted, test, end)
+  for (const wanted of parseResourceQueries(args.words)) await waitFor(connection, args, wanted, test, end)
 }
 
 async function waitFor(
   connection: Connection,
   args: Args,
-  wanted: Wanted,
-  test: Test | 'delete',
+  wanted: ResourceQuery,
+  test: WaitCondition | 'delete',
   end: number,
 ): Promise<void> {
   const kind = wanted.resource.kind.toLowerCase()

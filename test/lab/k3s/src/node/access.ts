@@ -1,5 +1,5 @@
 import type { Config } from '../config/config.js'
-import { type Client, client } from '../core/client.js'
+import { type Client, createClient } from '../core/client.js'
 import { readText } from '../core/files.js'
 import { Fatal, log, reason } from '../core/log.js'
 import { authorization, checkCaHash, parseToken } from '../core/tokens.js'
@@ -41,7 +41,7 @@ export async function connect(
   user: 'node' | 'server',
 ): Promise<{ client: Client; ca: string }> {
   const parsed = parseToken(token)
-  const anonymous = client(base, { ca: null })
+  const anonymous = createClient(base, { ca: null })
   const ca = await anonymous
     .text('/cacerts')
     .catch((error: unknown) => {
@@ -54,5 +54,5 @@ export async function connect(
       'warning',
       "Cluster CA certificate is not trusted by the host CA bundle, but the token does not include a CA hash. Use the full token from the server's node-token file to enable Cluster CA validation.",
     )
-  return { client: client(base, { ca, authorization: authorization(parsed, user) }), ca }
+  return { client: createClient(base, { ca, authorization: authorization(parsed, user) }), ca }
 }

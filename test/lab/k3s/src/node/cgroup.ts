@@ -11,7 +11,7 @@ export type Driver = 'systemd' | 'cgroupfs'
 const run = promisify(execFile)
 
 /** Returns the driver that k3s chooses for its embedded containerd and kubelet: systemd if it runs as a systemd service. */
-export function ownDriver(env: NodeJS.ProcessEnv = process.env): Driver {
+export function defaultDriver(env: NodeJS.ProcessEnv = process.env): Driver {
   return env.INVOCATION_ID === undefined ? 'cgroupfs' : 'systemd'
 }
 
@@ -27,7 +27,7 @@ export function kubeletDriver(config: Config, env: NodeJS.ProcessEnv = process.e
   if (driver === 'systemd' || driver === 'cgroupfs') return driver
   if (driver !== undefined)
     throw new Fatal(`failed to run Kubelet: invalid configuration: unknown cgroup driver ${driver}`)
-  return config.bool('docker') || config.has('container-runtime-endpoint') ? 'cgroupfs' : ownDriver(env)
+  return config.bool('docker') || config.has('container-runtime-endpoint') ? 'cgroupfs' : defaultDriver(env)
 }
 
 /** Returns the driver that the container runtime actually uses. @throws Error if the runtime cannot be queried */
@@ -75,8 +75,8 @@ export function cgroupRefusal(
 ): string | undefined {
   const given = config.list('kubelet-arg').map((arg) => /^(?:--)?fail-cgroupv1(?:=(.*))?$/.exec(arg))
   const last = given.filter((found) => found !== null).at(-1)
-  const fails = last === undefined ? compareVersions(release, 'v1.35.0') >= 0 : last[1] !== 'false'
-  return fails && !unified
+  const failsOnV1 = last === undefined ? compareVersions(release, 'v1.35.0') >= 0 : last[1] !== 'false'
+  return failsOnV1 && !unified
     ? 'failed to validate kubelet configuration, error: kubelet is configured to not run on a host using cgroup v1. cgroup v1 support is in maintenance mode'
     : undefined
 }

@@ -1,4 +1,4 @@
-import type { Beat, BeatReply } from '../api/heartbeat.js'
+import type { Heartbeat, HeartbeatReply } from '../api/heartbeat.js'
 import type { Config } from '../config/config.js'
 import type { Client } from '../core/client.js'
 import { activeFault } from '../core/faults.js'
@@ -10,7 +10,7 @@ import { nodeAddresses, nodeInfo } from './nodeObject.js'
 import type { KubeletOptions } from './options.js'
 
 /** Sends one heartbeat with the node status, and processes the servers and pods in the reply. */
-export async function beatOnce(
+export async function sendHeartbeat(
   options: KubeletOptions,
   api: Client,
   containerdConfig: string,
@@ -18,7 +18,12 @@ export async function beatOnce(
 ): Promise<void> {
   try {
     const beat = await describeNode(options, containerdConfig, started)
-    const reply = await api.call<BeatReply>('POST', '/v1-k3s/heartbeat', { ...beat, first: !reported }, 4000)
+    const reply = await api.call<HeartbeatReply>(
+      'POST',
+      '/v1-k3s/heartbeat',
+      { ...beat, first: !reported },
+      4000,
+    )
     reported = true
     options.learn?.(reply.servers)
     writePods(reply.pods)
@@ -36,7 +41,7 @@ export async function beatOnce(
 let reported = false
 
 /** Records the pods of this node for crictl. The file survives a stop of k3s, as containers do. */
-function writePods(list: BeatReply['pods']): void {
+function writePods(list: HeartbeatReply['pods']): void {
   const file = hostPath('/run/k3s/standin-pods.json')
   const text = JSON.stringify(list)
   if (text !== lastPods) writeFile(file, text, 0o600)
@@ -48,17 +53,17 @@ async function describeNode(
   options: KubeletOptions,
   containerdConfig: string,
   started: number,
-): Promise<Omit<Beat, 'first'>> {
+): Promise<Omit<Heartbeat, 'first'>> {
   const { config, name, ip } = options
   const base = { node: name, nodeInfo: nodeInfo(config), addresses: nodeAddresses(name, ip, config) }
-  const trouble = await notReady(config, containerdConfig, name, started)
-  return trouble === undefined
+  const problem = await notReadyReason(config, containerdConfig, name, started)
+  return problem === undefined
     ? { ...base, ready: true, reason: 'KubeletReady', message: 'kubelet is posting ready status' }
-    : { ...base, ready: false, reason: 'KubeletNotReady', message: trouble }
+    : { ...base, ready: false, reason: 'KubeletNotReady', message: problem }
 }
 
 /** Returns the reason why the node is not Ready, or undefined if it is. */
-async function notReady(
+async function notReadyReason(
   config: Config,
   containerdConfig: string,
   name: string,

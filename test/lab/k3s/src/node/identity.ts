@@ -8,12 +8,12 @@ import { addressOf, hostAddress } from './route.js'
 /** Returns the node name: node-name or the host name in lower case, plus an ID if with-node-id is set. */
 export function nodeName(config: Config): string {
   const name = (config.str('node-name') ?? os.hostname()).toLowerCase()
-  const full = config.bool('with-node-id') ? `${name}-${nodeId()}` : name
-  if (!/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/.test(full))
+  const fullName = config.bool('with-node-id') ? `${name}-${nodeId()}` : name
+  if (!/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/.test(fullName))
     throw new Fatal(
-      `node name ${JSON.stringify(full)} is invalid: a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.'`,
+      `node name ${JSON.stringify(fullName)} is invalid: a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.'`,
     )
-  return full
+  return fullName
 }
 
 function kept(file: string, make: () => string, mode: number): string {

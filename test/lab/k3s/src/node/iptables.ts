@@ -50,7 +50,7 @@ const kubeProxy = {
 }
 
 /** kube-router's network policy rules. The last three use no kube-router chain, so only their comment identifies them. */
-const accepted = `${comment('KUBE-ROUTER rule to explicitly ACCEPT traffic that comply to network policies')} -m mark --mark 0x20000/0x20000 -j ACCEPT`
+const acceptRule = `${comment('KUBE-ROUTER rule to explicitly ACCEPT traffic that comply to network policies')} -m mark --mark 0x20000/0x20000 -j ACCEPT`
 const networkPolicy = `
 :KUBE-NWPLCY-DEFAULT - [0:0]
 :KUBE-ROUTER-FORWARD - [0:0]
@@ -59,9 +59,9 @@ const networkPolicy = `
 -I INPUT ${comment('kube-router netpol - 4IA2OSFRMVNDXBVV')} -j KUBE-ROUTER-INPUT
 -I FORWARD ${comment('kube-router netpol - TEMCG2JMVZWTSLM3')} -j KUBE-ROUTER-FORWARD
 -I OUTPUT ${comment('kube-router netpol - VEAAIY32XVBHCSCY')} -j KUBE-ROUTER-OUTPUT
--A INPUT ${accepted}
--A FORWARD ${accepted}
--A OUTPUT ${accepted}
+-A INPUT ${acceptRule}
+-A FORWARD ${acceptRule}
+-A OUTPUT ${acceptRule}
 `
 
 const flannel = (cidr: string): { filter: string; nat: string } => ({

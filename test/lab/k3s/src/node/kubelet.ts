@@ -1,23 +1,23 @@
 import https from 'node:https'
-import type { Registered } from '../api/register.js'
+import type { RegistrationReply } from '../api/register.js'
 import type { Config } from '../config/config.js'
-import { client } from '../core/client.js'
+import { createClient } from '../core/client.js'
 import { knobs } from '../core/faults.js'
 import { nodePorts, openLocalPorts } from '../core/localPorts.js'
 import { shutDown } from '../core/log.js'
 import { logNodeStart } from '../core/startLog.js'
 import { cgroupRefusal, checkCgroups, kubeletDriver } from './cgroup.js'
 import { writeContainerdConfig, writeRuntimeFiles } from './containerd.js'
-import { beatOnce } from './heartbeat.js'
+import { sendHeartbeat } from './heartbeat.js'
 import { startNetwork } from './network.js'
 import type { KubeletOptions } from './options.js'
 import { ensureNode, registerUntilDone, writeCertificates } from './registration.js'
 
 /** Serves the kubelet port 10250, which requires a client certificate from the cluster CA. */
-function serveKubelet(given: Registered): Promise<() => void> {
-  const { cert, key } = given.serving
+function serveKubelet(registration: RegistrationReply): Promise<() => void> {
+  const { cert, key } = registration.serving
   const server = https.createServer(
-    { cert, key, ca: given.clientCa, requestCert: true, rejectUnauthorized: false },
+    { cert, key, ca: registration.clientCa, requestCert: true, rejectUnauthorized: false },
     (incoming, outgoing) => {
       const known = (incoming.socket as import('node:tls').TLSSocket).authorized
       outgoing.writeHead(known ? 200 : 401)
@@ -35,11 +35,11 @@ function serveKubelet(given: Registered): Promise<() => void> {
   })
 }
 
-function portsOf(config: Config, { network }: Registered): number[] {
-  const ownRuntime = !config.bool('docker') && !config.has('container-runtime-endpoint')
+function portsOf(config: Config, { network }: RegistrationReply): number[] {
+  const usesEmbeddedRuntime = !config.bool('docker') && !config.has('container-runtime-endpoint')
   return [
     ...nodePorts.kubelet,
-    ...(ownRuntime ? nodePorts.containerd : []),
+    ...(usesEmbeddedRuntime ? nodePorts.containerd : []),
     ...(network.kubeProxy ? nodePorts.kubeProxy : []),
   ]
 }
@@ -55,7 +55,11 @@ export async function startKubelet(options: KubeletOptions): Promise<() => void>
   const refusal = cgroupRefusal(options.config)
   if (refusal !== undefined) shutDown(`kubelet exited: ${refusal}`)
   logNodeStart(options.name, options.agentDir)
-  const api = client(options.base, { ca: given.serverCa, cert: given.client.cert, key: given.client.key })
+  const api = createClient(options.base, {
+    ca: given.serverCa,
+    cert: given.client.cert,
+    key: given.client.key,
+  })
   await startNetwork(given.network, options.agentDir)
   const stopServer = await serveKubelet(given)
   const closePorts = openLocalPorts(portsOf(options.config, given))
@@ -64,7 +68,7 @@ export async function startKubelet(options: KubeletOptions): Promise<() => void>
   let running = true
   let next: NodeJS.Timeout | undefined
   const loop = async (): Promise<void> => {
-    await beatOnce(options, api, containerdConfig, started)
+    await sendHeartbeat(options, api, containerdConfig, started)
     if (running) next = setTimeout(() => void loop(), knobs().heartbeatMs)
   }
   void loop()

@@ -18,7 +18,7 @@ function cacheFile(agentDir: string): string {
 }
 
 /** Returns the server addresses saved by an earlier run, if any. */
-function cached(agentDir: string): string[] {
+function readCachedServers(agentDir: string): string[] {
   try {
     return (
       (JSON.parse(readText(cacheFile(agentDir)) ?? '{}') as { ServerAddresses?: string[] }).ServerAddresses ??
@@ -30,9 +30,9 @@ function cached(agentDir: string): string[] {
 }
 
 function dial(address: string): Promise<net.Socket> {
-  const cut = address.lastIndexOf(':')
+  const colon = address.lastIndexOf(':')
   return new Promise((resolve, reject) => {
-    const socket = net.connect(Number(address.slice(cut + 1)), address.slice(0, cut))
+    const socket = net.connect(Number(address.slice(colon + 1)), address.slice(0, colon))
     socket.setTimeout(1500, () => socket.destroy(new Error('i/o timeout')))
     socket.once('error', reject)
     socket.once('connect', () => {
@@ -49,9 +49,9 @@ export async function startLoadBalancer(
   agentDir: string,
   port: number,
 ): Promise<LoadBalancer> {
-  let order = [...new Set([first, ...cached(agentDir)])]
+  let order = [...new Set([first, ...readCachedServers(agentDir)])]
   const open = new Set<net.Socket>()
-  const pick = async (): Promise<net.Socket | undefined> => {
+  const connectUpstream = async (): Promise<net.Socket | undefined> => {
     for (let i = 0; i < order.length; i += 1) {
       const address = order[0] ?? ''
       try {
@@ -66,7 +66,7 @@ export async function startLoadBalancer(
     client.on('error', () => client.destroy())
     open.add(client)
     client.on('close', () => open.delete(client))
-    void pick().then((upstream) => {
+    void connectUpstream().then((upstream) => {
       if (upstream === undefined) return client.destroy()
       upstream.on('error', () => client.destroy())
       client.on('close', () => upstream.destroy())

@@ -34,7 +34,7 @@ export const configuredLabels = (config: Config): Record<string, string> =>
     config.list('node-label').map((text) => text.split(/=(.*)/s).slice(0, 2) as [string, string]),
   )
 
-function pressure(type: string, reason: string, message: string): Record<string, string> {
+function pressureCondition(type: string, reason: string, message: string): Record<string, string> {
   const now = new Date().toISOString().replace(/\.\d+Z$/, 'Z')
   return { type, status: 'False', reason, message, lastHeartbeatTime: now, lastTransitionTime: now }
 }
@@ -79,9 +79,13 @@ export function newNode(
         pods: '110',
       },
       conditions: [
-        pressure('MemoryPressure', 'KubeletHasSufficientMemory', 'kubelet has sufficient memory available'),
-        pressure('DiskPressure', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'),
-        pressure('PIDPressure', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'),
+        pressureCondition(
+          'MemoryPressure',
+          'KubeletHasSufficientMemory',
+          'kubelet has sufficient memory available',
+        ),
+        pressureCondition('DiskPressure', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'),
+        pressureCondition('PIDPressure', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'),
       ],
     },
   }

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import type { Registered } from '../api/register.js'
+import type { RegistrationReply } from '../api/register.js'
 import { type KubeObject, nodes, pathOf } from '../api/resources.js'
 import { type Client, HttpError } from '../core/client.js'
 import { writeIfChanged } from '../core/files.js'
@@ -11,27 +11,27 @@ import { configuredLabels, flannelAnnotations, newNode, nodeAddresses } from './
 import type { KubeletOptions } from './options.js'
 
 /** Writes the certificates issued to this node, its kubeconfigs and the kubelet configuration. */
-export function writeCertificates(options: KubeletOptions, given: Registered): void {
+export function writeCertificates(options: KubeletOptions, registration: RegistrationReply): void {
   for (const name of ['', 'etc', 'etc/kubelet.conf.d']) {
     fs.mkdirSync(path.join(options.agentDir, name), { recursive: true })
     fs.chmodSync(path.join(options.agentDir, name), 0o700)
   }
   const put = (name: string, text: string, mode: number): void =>
     writeIfChanged(path.join(options.agentDir, name), text, mode)
-  put('server-ca.crt', given.serverCa, 0o600)
-  put('client-ca.crt', given.clientCa, 0o600)
+  put('server-ca.crt', registration.serverCa, 0o600)
+  put('client-ca.crt', registration.clientCa, 0o600)
   for (const [stem, pair] of [
-    ['client-kubelet', given.client],
-    ['serving-kubelet', given.serving],
-    ['client-kube-proxy', given.proxy],
-    ['client-k3s-controller', given.controller],
+    ['client-kubelet', registration.client],
+    ['serving-kubelet', registration.serving],
+    ['client-kube-proxy', registration.proxy],
+    ['client-k3s-controller', registration.controller],
   ] as const) {
     put(`${stem}.crt`, pair.cert, 0o600)
     put(`${stem}.key`, pair.key, 0o600)
   }
-  for (const who of ['kubelet', 'kubeproxy', 'k3scontroller'])
+  for (const component of ['kubelet', 'kubeproxy', 'k3scontroller'])
     put(
-      `${who}.kubeconfig`,
+      `${component}.kubeconfig`,
       `apiVersion: v1\nkind: Config\nclusters:\n- name: local\n  cluster:\n    server: ${options.base}\n`,
       0o600,
     )
@@ -42,19 +42,19 @@ export function writeCertificates(options: KubeletOptions, given: Registered): v
   )
 }
 
-const rejected =
+const rejectionMessage =
   "Node password rejected, duplicate hostname or contents of '/etc/rancher/node/password' may not match " +
   'server node-passwd entry, try enabling a unique node name with the --with-node-id flag'
 
 /** Registers with the cluster, retrying until it is accepted. Logs each failure, as k3s does. */
-export async function registerUntilDone(options: KubeletOptions): Promise<Registered> {
+export async function registerUntilDone(options: KubeletOptions): Promise<RegistrationReply> {
   const body = { name: options.name, password: nodePassword(), version, addresses: [options.ip] }
   for (;;) {
     try {
-      return await options.supervisor.call<Registered>('POST', '/v1-k3s/node-register', body)
+      return await options.supervisor.call<RegistrationReply>('POST', '/v1-k3s/node-register', body)
     } catch (error) {
-      const why = error instanceof HttpError && error.status === 403 ? rejected : reason(error)
-      log('info', `Waiting to retrieve agent configuration; server is not ready: ${why}`)
+      const message = error instanceof HttpError && error.status === 403 ? rejectionMessage : reason(error)
+      log('info', `Waiting to retrieve agent configuration; server is not ready: ${message}`)
       options.lost?.()
       await sleep(2000)
     }

@@ -23,8 +23,8 @@ export function seal(files: SharedFiles, token: string): Sealed {
   const [salt, iv] = [randomBytes(8), randomBytes(12)]
   const cipher = createCipheriv('aes-256-gcm', keyFrom(token, salt), iv)
   const data = Buffer.concat([cipher.update(JSON.stringify(files), 'utf8'), cipher.final()])
-  const text = (buffer: Buffer): string => buffer.toString('base64')
-  return { salt: text(salt), iv: text(iv), tag: text(cipher.getAuthTag()), data: text(data) }
+  const toBase64 = (buffer: Buffer): string => buffer.toString('base64')
+  return { salt: toBase64(salt), iv: toBase64(iv), tag: toBase64(cipher.getAuthTag()), data: toBase64(data) }
 }
 
 /** Decrypts the shared files. @throws Error with k3s's message if the token is wrong */
@@ -39,7 +39,7 @@ export function unseal(sealed: Sealed, token: string): SharedFiles {
   }
 }
 
-const filesNow = ({ config, dirs }: ServerContext): SharedFiles =>
+const readCurrentFiles = ({ config, dirs }: ServerContext): SharedFiles =>
   readShared(dirs.server, bootstrapPaths(config.bool('secrets-encryption')))
 
 /**
@@ -49,10 +49,10 @@ const filesNow = ({ config, dirs }: ServerContext): SharedFiles =>
 export async function saveShared(
   context: ServerContext,
   override: boolean,
-  more: SharedFiles = {},
+  extraFiles: SharedFiles = {},
 ): Promise<void> {
   log('info', 'Saving cluster bootstrap data to datastore')
-  const sealed = seal({ ...filesNow(context), ...more }, context.token)
+  const sealed = seal({ ...readCurrentFiles(context), ...extraFiles }, context.token)
   await update<Sealed>(context.store, bootstrapKey, (old) => {
     if (old !== undefined && !override) log('warning', 'Bootstrap key already exists')
     return override ? sealed : (old ?? sealed)
@@ -62,5 +62,5 @@ export async function saveShared(
 /** Returns the shared files for a joining server: from the datastore, or else from this server's disk. */
 export async function sharedFiles(context: ServerContext): Promise<SharedFiles> {
   const sealed = localKv(context.store).data.get(bootstrapKey)?.value as Sealed | undefined
-  return sealed === undefined ? filesNow(context) : unseal(sealed, context.token)
+  return sealed === undefined ? readCurrentFiles(context) : unseal(sealed, context.token)
 }

@@ -27,8 +27,8 @@ export function bucketOf(
   prefix: 's3' | 'etcd-s3',
 ): Bucket | undefined {
   if (!config.bool(prefix)) return undefined
-  const of = (name: string): string | undefined => config.str(`${prefix}-${name}`)
-  const [endpoint, bucket, configSecret] = [of('endpoint'), of('bucket'), of('config-secret')]
+  const option = (name: string): string | undefined => config.str(`${prefix}-${name}`)
+  const [endpoint, bucket, configSecret] = [option('endpoint'), option('bucket'), option('config-secret')]
   return {
     ...(endpoint === undefined ? {} : { endpoint }),
     ...(bucket === undefined ? {} : { bucket }),

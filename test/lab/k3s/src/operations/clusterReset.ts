@@ -3,13 +3,13 @@ import path from 'node:path'
 import type { Dirs } from '../api/context.js'
 import { type KubeObject, nodes, prefixOf } from '../api/resources.js'
 import type { Config } from '../config/config.js'
-import { passFault } from '../core/faults.js'
+import { applyFault } from '../core/faults.js'
 import { datedName, readText, writeFile } from '../core/files.js'
 import { Fatal, log, reason, shutDown } from '../core/log.js'
 import { nodeIp, nodeName } from '../node/identity.js'
 import { etcdDisk } from '../store/disk.js'
 import { refuseOlderEtcd } from '../store/etcdVersion.js'
-import { clusterKey, newClusterId, thisMember } from '../store/identity.js'
+import { clusterKey, localMember, newClusterId } from '../store/identity.js'
 import { fromSnapshot, type Kv } from '../store/kv.js'
 import { leaseKey, membersKey, removedKey } from '../store/members.js'
 import { bootstrapKey, type Sealed, unseal } from './bootstrap.js'
@@ -18,7 +18,7 @@ import { bootstrapPaths, writeShared } from './sharedFiles.js'
 import { decodeSnapshot } from './snapshotFile.js'
 import { serverSecret, writeTokenFiles } from './tokens.js'
 import { writeUsers } from './users.js'
-import { unzipped } from './zip.js'
+import { extractZip } from './zip.js'
 
 /** The marker file of a reset. It blocks another reset without a snapshot until it is deleted or k3s starts normally. */
 const resetFlag = (dirs: Dirs): string => path.join(dirs.db, 'reset-flag')
@@ -34,7 +34,7 @@ function refuse(config: Config, dirs: Dirs, from: string | undefined): void {
 }
 
 /** Loads the state to continue with: from the snapshot if one is given, or else from this server's datastore. @throws Error */
-function stateOf(config: Config, dirs: Dirs, from: string | undefined): Kv {
+function loadState(config: Config, dirs: Dirs, from: string | undefined): Kv {
   if (from === undefined) {
     if (fs.existsSync(resetFlag(dirs)))
       throw new Error(
@@ -55,7 +55,9 @@ function stateOf(config: Config, dirs: Dirs, from: string | undefined): Kv {
   if (fs.statSync(from).isDirectory())
     throw new Error(`etcd: snapshot path must be a file, not a directory: ${from}`)
   const content = fs.readFileSync(from)
-  return fromSnapshot(decodeSnapshot((from.endsWith('.zip') ? unzipped(content) : content).toString('utf8')))
+  return fromSnapshot(
+    decodeSnapshot((from.endsWith('.zip') ? extractZip(content) : content).toString('utf8')),
+  )
 }
 
 /** Removes the etcd removal annotations from a Node, because a reset cancels them. */
@@ -78,7 +80,7 @@ function install(config: Config, dirs: Dirs, kv: Kv, restored: boolean): void {
   fs.rmSync(path.join(directory, 'tombstone'), { force: true })
   kv.rev += 1
   kv.term += 1
-  setValue(kv, membersKey, [thisMember(dirs.db, nodeName(config), nodeIp(config))])
+  setValue(kv, membersKey, [localMember(dirs.db, nodeName(config), nodeIp(config))])
   setValue(kv, removedKey, [])
   setValue(kv, clusterKey, newClusterId())
   kv.data.delete(leaseKey)
@@ -94,17 +96,17 @@ export async function clusterReset(config: Config, dirs: Dirs): Promise<void> {
   const secret = serverSecret(config, dirs)
   let kv: Kv
   try {
-    kv = stateOf(config, dirs, from)
+    kv = loadState(config, dirs, from)
   } catch (error) {
     throw new Fatal(`starting kubernetes: failed to start cluster: start managed database: ${reason(error)}`)
   }
   // k3s writes the flag before the reset, so an interrupted reset leaves the flag and the old members.
   writeFile(resetFlag(dirs), '')
-  await passFault('cluster-reset')
+  await applyFault('cluster-reset')
   install(config, dirs, kv, from !== undefined)
   refuseOlderEtcd(kv)
   const sealed = kv.data.get(bootstrapKey)?.value as Sealed | undefined
-  if (sealed !== undefined) takeShared(config, dirs, sealed, secret)
+  if (sealed !== undefined) restoreSharedFiles(config, dirs, sealed, secret)
   writeUsers(dirs.server, secret, undefined)
   writeTokenFiles(dirs, secret, undefined)
   shutDown(
@@ -114,7 +116,7 @@ export async function clusterReset(config: Config, dirs: Dirs): Promise<void> {
 }
 
 /** Restores the shared files from the datastore, after backing up the TLS directory. @throws Fatal if the token is wrong */
-function takeShared(config: Config, dirs: Dirs, sealed: Sealed, secret: string): void {
+function restoreSharedFiles(config: Config, dirs: Dirs, sealed: Sealed, secret: string): void {
   let files: ReturnType<typeof unseal>
   try {
     files = unseal(sealed, secret)

@@ -2,13 +2,13 @@ import type { ServerContext } from '../api/context.js'
 import { changeObject, listObjects } from '../api/objects.js'
 import { secrets } from '../api/resources.js'
 import { type Key, type Provider, useProviders } from '../api/secretCipher.js'
-import { passFault } from '../core/faults.js'
+import { applyFault } from '../core/faults.js'
 import { log, reason, sleep } from '../core/log.js'
 import { requireCore } from '../core/notify.js'
 import { compareVersions, version } from '../core/version.js'
 import { saveShared } from './bootstrap.js'
 import { type KeyType, keyTypeOf, newKey, readProviders, writeProviders } from './encryptionFile.js'
-import { enter, isKeyed, requireStage, showEncryption } from './encryptionStatus.js'
+import { enterStage, hasKeys, requireStage, showEncryption } from './encryptionStatus.js'
 import { encryptionFile, readShared } from './sharedFiles.js'
 
 /** A request to either advance to a rotation stage, or to enable or disable encryption. */
@@ -26,8 +26,8 @@ interface Keys {
 }
 
 function keysOf(providers: readonly Provider[]): Keys {
-  const of = (type: KeyType): Key[] => providers.flatMap((provider) => provider[type]?.keys ?? [])
-  return { aescbc: of('aescbc'), secretbox: of('secretbox') }
+  const keysOfType = (type: KeyType): Key[] => providers.flatMap((provider) => provider[type]?.keys ?? [])
+  return { aescbc: keysOfType('aescbc'), secretbox: keysOfType('secretbox') }
 }
 
 /** Writes the keys with the configured type first, activates them and saves them to the datastore. */
@@ -58,7 +58,7 @@ async function reencrypt(context: ServerContext, skip: boolean): Promise<void> {
   if (keys[type].length > 1) keys[type].pop()
   else keys[other].pop()
   await load(context, keys, true)
-  await enter(context, 'reencrypt_finished')
+  await enterStage(context, 'reencrypt_finished')
   await saveShared(context, true)
 }
 
@@ -78,7 +78,7 @@ async function enable(context: ServerContext, wanted: boolean): Promise<void> {
     writeProviders(context.dirs.server, [{ identity: {} }])
     return saveShared(context, true, readShared(context.dirs.server, [encryptionFile]))
   }
-  if (isKeyed(providers[0]) === wanted)
+  if (hasKeys(providers[0]) === wanted)
     return log('info', `Secrets encryption already ${wanted ? 'enabled' : 'disabled'}`)
   const type = keyTypeOf(context.config)
   if (wanted && keysOf(providers)[type].length === 0)
@@ -87,10 +87,15 @@ async function enable(context: ServerContext, wanted: boolean): Promise<void> {
   await reencrypt(context, true)
 }
 
-const settled = ['start', 'reencrypt_finished']
+const stableStages = ['start', 'reencrypt_finished']
 
 async function step(context: ServerContext, { stage, force, skip }: EncryptionRequest): Promise<void> {
-  const before = { prepare: settled, rotate: ['prepare'], reencrypt_active: ['rotate'], rotate_keys: settled }
+  const before = {
+    prepare: stableStages,
+    rotate: ['prepare'],
+    reencrypt_active: ['rotate'],
+    rotate_keys: stableStages,
+  }
   if (stage === undefined) throw new Error('unknown stage requested')
   if (force !== true || stage === 'rotate_keys') requireStage(context, before[stage])
   const type = keyTypeOf(context.config)
@@ -101,25 +106,28 @@ async function step(context: ServerContext, { stage, force, skip }: EncryptionRe
   const keys = keysOf(readProviders(context.dirs.server) ?? [])
   const fresh = newKey(`${type}key-${new Date().toISOString().replace(/\.\d+/, '')}`)
   if (stage === 'reencrypt_active') {
-    await enter(context, 'reencrypt_active')
+    await enterStage(context, 'reencrypt_active')
     return void reencrypt(context, skip === true).catch((error: unknown) => log('error', reason(error)))
   }
   if (stage === 'rotate_keys') {
-    await enter(context, 'reencrypt_active')
+    await enterStage(context, 'reencrypt_active')
     keys[type] = [fresh, ...keys[type]]
   } else
     keys[type] =
       stage === 'prepare' ? [...keys[type], fresh] : [...keys[type].slice(-1), ...keys[type].slice(0, -1)]
   await load(context, keys, true)
   if (stage === 'rotate_keys') return reencrypt(context, false)
-  await enter(context, stage)
+  await enterStage(context, stage)
   await saveShared(context, true)
 }
 
 /** Handles a `k3s secrets-encrypt` request. @throws Error if the stage is wrong or the servers' configurations differ */
-export async function encryptionRequest(context: ServerContext, request: EncryptionRequest): Promise<null> {
+export async function handleEncryptionRequest(
+  context: ServerContext,
+  request: EncryptionRequest,
+): Promise<null> {
   requireCore()
-  await passFault('secrets-encrypt', context.nodeName)
+  await applyFault('secrets-encrypt', context.nodeName)
   await context.store.read()
   if (request.enable === undefined) await step(context, request)
   else await enable(context, request.enable)

@@ -42,7 +42,7 @@ export async function showEncryption(context: ServerContext): Promise<void> {
 }
 
 /** Records a stage on the Node and, except for the transient `reencrypt_active`, on disk. */
-export async function enter(context: ServerContext, stage: Stage): Promise<void> {
+export async function enterStage(context: ServerContext, stage: Stage): Promise<void> {
   await annotate(context, `${stage}-${configHash(context.dirs.server)}`)
   if (stage !== 'reencrypt_active') writeStage(context.dirs.server, stage)
 }
@@ -60,7 +60,7 @@ function compareHashes(context: ServerContext): void {
 }
 
 /** Returns the stage and hash from this server's Node. @throws Error if they are missing */
-function ownStage(context: ServerContext): { stage: string; hash: string } {
+function localStage(context: ServerContext): { stage: string; hash: string } {
   const { nodeName, store } = context
   const node = getObject(localKv(store), nodes, undefined, nodeName)
   if (node === undefined) throw new Error(`nodes "${nodeName}" not found`)
@@ -74,14 +74,14 @@ function ownStage(context: ServerContext): { stage: string; hash: string } {
 /** @throws Error unless all servers have loaded this server's configuration and are at one of the allowed stages */
 export function requireStage(context: ServerContext, allowed: readonly string[]): void {
   compareHashes(context)
-  const { stage, hash } = ownStage(context)
+  const { stage, hash } = localStage(context)
   if (!allowed.includes(stage)) throw new Error(`incorrect stage: ${stage} found on node ${context.nodeName}`)
   if (hash !== configHash(context.dirs.server))
     throw new Error(`invalid hash: ${hash} found on node ${context.nodeName}`)
 }
 
 /** Whether a provider encrypts. */
-export const isKeyed = (provider: Provider | undefined): boolean =>
+export const hasKeys = (provider: Provider | undefined): boolean =>
   provider?.aescbc !== undefined || provider?.secretbox !== undefined
 
 /** Handles a `k3s secrets-encrypt status` request. */
@@ -95,7 +95,7 @@ export async function encryptionStatus(context: ServerContext): Promise<Encrypti
       (provider[type]?.keys ?? []).map((key) => `${labels[type]} ${key.name}`),
     ),
   )
-  const enable = isKeyed(providers[0])
+  const enable = hasKeys(providers[0])
   const hashes = ((): Partial<EncryptionStatus> => {
     try {
       compareHashes(context)
@@ -106,7 +106,7 @@ export async function encryptionStatus(context: ServerContext): Promise<Encrypti
   })()
   const inactive = enable ? keys.slice(1) : keys
   return {
-    stage: ownStage(context).stage,
+    stage: localStage(context).stage,
     activekey: enable ? (keys[0] ?? '') : '',
     enable,
     ...hashes,

@@ -1,5 +1,5 @@
 import type { ServerContext } from '../api/context.js'
-import { type Critical, criticalMismatch } from '../config/critical.js'
+import { type CriticalConfig, criticalMismatch } from '../config/critical.js'
 import type { Client } from '../core/client.js'
 import { log, reason } from '../core/log.js'
 import { configuredToken, connect, hostPort, serverUrl } from '../node/access.js'
@@ -23,7 +23,7 @@ async function withClient<T>(
 }
 
 /** Fetches the list of etcd members from a server. */
-export async function learnMembers(context: ServerContext, server: string): Promise<Member[]> {
+export async function fetchMembers(context: ServerContext, server: string): Promise<Member[]> {
   return withClient(context, server, 'server', async (client) => {
     try {
       return (await client.call<{ standIn: Member[] }>('GET', '/db/info')).standIn
@@ -33,13 +33,13 @@ export async function learnMembers(context: ServerContext, server: string): Prom
   })
 }
 
-export const remoteFiles = (context: ServerContext, server: string): Promise<SharedFiles> =>
+export const fetchSharedFiles = (context: ServerContext, server: string): Promise<SharedFiles> =>
   withClient(context, server, 'server', (client) => client.call('GET', '/v1-k3s/server-bootstrap'))
 
 /** Compares the critical values with a server's. Skips the check if they cannot be read. @throws Error on a mismatch */
 async function compareConfiguration(context: ServerContext, server: string): Promise<void> {
   const theirs = await withClient(context, server, 'node', (client) =>
-    client.call<{ critical: Critical }>('GET', '/v1-k3s/config').catch((error: unknown) => {
+    client.call<{ critical: CriticalConfig }>('GET', '/v1-k3s/config').catch((error: unknown) => {
       log('warning', `Skipping cluster configuration validation: ${reason(error)}`)
       return undefined
     }),
@@ -68,5 +68,5 @@ export async function joinCluster(context: ServerContext, server: string): Promi
     `Managed etcd ${context.config.bool('disable-etcd') ? 'disabled on this node' : 'cluster not yet initialized'}`,
   )
   await compareConfiguration(context, server)
-  return remoteFiles(context, server)
+  return fetchSharedFiles(context, server)
 }

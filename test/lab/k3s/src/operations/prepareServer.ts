@@ -7,13 +7,13 @@ import { configuredToken } from '../node/access.js'
 import { ensureCas, ensureLeaves } from '../pki/serverPki.js'
 import { etcdDisk, sqliteDisk } from '../store/disk.js'
 import { openExternal } from '../store/external.js'
-import { thisMember } from '../store/identity.js'
+import { localMember } from '../store/identity.js'
 import { etcdExists, openStore } from '../store/open.js'
 import { openRemote } from '../store/remote.js'
 import { localKv, type Store } from '../store/store.js'
 import { bootstrapKey, type Sealed, unseal } from './bootstrap.js'
 import { loadEncryption } from './encryptionFile.js'
-import { joinCluster, learnMembers, remoteFiles } from './join.js'
+import { fetchMembers, fetchSharedFiles, joinCluster } from './join.js'
 import { writeServerFiles } from './serverFiles.js'
 import { bootstrapPaths, reconcile, type SharedFiles } from './sharedFiles.js'
 import { writeUsers } from './users.js'
@@ -32,12 +32,12 @@ function prepareFolders(serverDir: string): void {
     fs.mkdirSync(path.join(serverDir, name), { recursive: true, mode: 0o700 })
 }
 
-function takeOver({ config, dirs }: ServerContext, files: SharedFiles | undefined): void {
+function reconcileSharedFiles({ config, dirs }: ServerContext, files: SharedFiles | undefined): void {
   if (files !== undefined) reconcile(dirs.server, files, bootstrapPaths(config.bool('secrets-encryption')))
 }
 
 /** Generates whatever the cluster did not provide: certificates, users and an encryption key. */
-function makeOwnFiles(context: ServerContext): void {
+function writeLocalFiles(context: ServerContext): void {
   const { config, dirs } = context
   ensureCas(dirs.tls)
   ensureLeaves(dirs.tls, servingNames(context))
@@ -51,8 +51,8 @@ async function openExternalStore(context: ServerContext, endpoint: string): Prom
   const { nodeName, nodeIp } = context
   const store = await openExternal({ endpoint, nodeName, address: nodeIp, handle: leaderRoutes(context) })
   const sealed = localKv(store).data.get(bootstrapKey)?.value as Sealed | undefined
-  takeOver(context, sealed === undefined ? undefined : unseal(sealed, context.token))
-  makeOwnFiles(context)
+  reconcileSharedFiles(context, sealed === undefined ? undefined : unseal(sealed, context.token))
+  writeLocalFiles(context)
   return store
 }
 
@@ -74,15 +74,15 @@ async function reconcileMember(context: ServerContext): Promise<void> {
   const remote =
     server === undefined || configuredToken(context.config) === undefined
       ? undefined
-      : await remoteFiles(context, server).catch((error: unknown) =>
+      : await fetchSharedFiles(context, server).catch((error: unknown) =>
           log('warning', `Unable to reconcile with remote datastore: ${reason(error)}`),
         )
   if (remote !== undefined) {
-    takeOver(context, remote)
+    reconcileSharedFiles(context, remote)
     return log('info', 'Successfully reconciled with remote datastore')
   }
   try {
-    takeOver(context, localFiles(context, true))
+    reconcileSharedFiles(context, localFiles(context, true))
   } catch (error) {
     if (error instanceof Fatal) throw error
     throw new Error(`failed to reconcile with local datastore: ${reason(error)}`)
@@ -97,26 +97,27 @@ async function reconcileMember(context: ServerContext): Promise<void> {
 export async function prepareServer(context: ServerContext): Promise<() => Promise<Store>> {
   const { config, dirs } = context
   prepareFolders(dirs.server)
-  const restart = etcdExists(dirs.db)
+  const isRestart = etcdExists(dirs.db)
   const [endpoint, server] = [config.str('datastore-endpoint'), config.str('server')]
-  if (endpoint !== undefined && !restart) {
+  if (endpoint !== undefined && !isRestart) {
     const store = await openExternalStore(context, endpoint)
     return async () => store
   }
-  const joins = !restart && server !== undefined
-  if (restart) {
+  const isJoining = !isRestart && server !== undefined
+  if (isRestart) {
     log('info', 'Managed etcd cluster bootstrap already complete and initialized')
     await reconcileMember(context)
-  } else takeOver(context, joins ? await joinCluster(context, server) : localFiles(context, false))
-  makeOwnFiles(context)
+  } else
+    reconcileSharedFiles(context, isJoining ? await joinCluster(context, server) : localFiles(context, false))
+  writeLocalFiles(context)
   // k3s writes an etcd member name even if it uses SQLite.
-  if (!restart && !joins) thisMember(dirs.db, context.nodeName, context.nodeIp)
-  const learn = server === undefined ? undefined : () => learnMembers(context, server)
-  if (joins && config.bool('disable-etcd') && learn !== undefined)
+  if (!isRestart && !isJoining) localMember(dirs.db, context.nodeName, context.nodeIp)
+  const learn = server === undefined ? undefined : () => fetchMembers(context, server)
+  if (isJoining && config.bool('disable-etcd') && learn !== undefined)
     return () => openRemote(dirs.tls, dirs.db, learn)
   return () =>
     openStore({
-      kind: restart || joins || config.bool('cluster-init') ? 'etcd' : 'sqlite',
+      kind: isRestart || isJoining || config.bool('cluster-init') ? 'etcd' : 'sqlite',
       dbDir: dirs.db,
       tlsDir: dirs.tls,
       nodeName: context.nodeName,

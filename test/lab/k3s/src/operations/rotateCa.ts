@@ -1,6 +1,6 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto'
 import type { ServerContext } from '../api/context.js'
-import { passFault } from '../core/faults.js'
+import { applyFault } from '../core/faults.js'
 import { log, reason } from '../core/log.js'
 import { certificatesOf } from '../core/tokens.js'
 import { caNames } from '../pki/serverPki.js'
@@ -10,18 +10,18 @@ import { bootstrapPaths, readShared, type SharedFiles } from './sharedFiles.js'
 /** Whether a new CA chains to one of the old certificates, possibly through other certificates in its own file. */
 function chainsToOld(pem: string, old: string): boolean {
   const trusted = certificatesOf(old)
-  const leads = (certificate: X509Certificate, others: X509Certificate[]): boolean =>
+  const chainsToTrusted = (certificate: X509Certificate, others: X509Certificate[]): boolean =>
     trusted.some((known) => known.raw.equals(certificate.raw) || certificate.verify(known.publicKey)) ||
     others.some(
       (next) =>
         certificate.verify(next.publicKey) &&
-        leads(
+        chainsToTrusted(
           next,
           others.filter((other) => other !== next),
         ),
     )
   const [first, ...others] = certificatesOf(pem)
-  return first !== undefined && leads(first, others)
+  return first !== undefined && chainsToTrusted(first, others)
 }
 
 /** Validates new CAs and keys. Returns the problems, each prefixed with the name of the CA or key. */
@@ -36,8 +36,8 @@ function problems(old: SharedFiles, files: SharedFiles): string[] {
       ]
     if (!chainsToOld(cert, content(old, `tls/${name}.crt`)))
       return [`${name}: new CA cert cannot be verified using old CA chain`]
-    const fits = new X509Certificate(cert).checkPrivateKey(createPrivateKey(key))
-    return fits ? [] : [`${name}: new CA cert and key cannot be loaded as X590KeyPair`]
+    const keyMatches = new X509Certificate(cert).checkPrivateKey(createPrivateKey(key))
+    return keyMatches ? [] : [`${name}: new CA cert and key cannot be loaded as X590KeyPair`]
   })
   const service = files['tls/service.key']?.content
   const oldService = content(old, 'tls/service.key').trim()
@@ -54,7 +54,7 @@ export async function rotateCa(
   context: ServerContext,
   body: { files: SharedFiles; force: boolean },
 ): Promise<null> {
-  await passFault('cert-rotate', context.nodeName)
+  await applyFault('cert-rotate', context.nodeName)
   const old = readShared(context.dirs.server, bootstrapPaths(false))
   let found: string[]
   try {

@@ -1,14 +1,14 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { Dirs } from '../api/context.js'
-import { passFault } from '../core/faults.js'
+import { applyFault } from '../core/faults.js'
 import { datedName } from '../core/files.js'
 import { log } from '../core/log.js'
 import { filesOf } from '../pki/services.js'
 
 /** Backs up and deletes the certificates and keys of the services, so that the next start generates new ones. */
 export async function rotateCertificates(dirs: Dirs, services: readonly string[]): Promise<void> {
-  await passFault('cert-rotate')
+  await applyFault('cert-rotate')
   const isServer = fs.existsSync(dirs.tls)
   const backup = datedName(path.join(isServer ? dirs.server : dirs.agent, 'tls'))
   if (isServer) fs.cpSync(dirs.tls, backup, { recursive: true })

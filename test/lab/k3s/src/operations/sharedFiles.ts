@@ -45,7 +45,7 @@ export function writeShared(serverDir: string, files: SharedFiles, paths: readon
   }
 }
 
-const isFilled = (directory: string): boolean =>
+const isNonEmpty = (directory: string): boolean =>
   fs.existsSync(directory) && fs.readdirSync(directory).length > 0
 
 /** Compares a file with the datastore: it is the same, needs an update, or is newer on disk, which stops the server. */
@@ -64,9 +64,9 @@ function compareFile(
  */
 export function reconcile(serverDir: string, files: SharedFiles, paths: readonly string[]): void {
   log('info', 'Reconciling bootstrap data between datastore and disk')
-  if (!['cred', 'tls', 'tls/etcd'].every((name) => isFilled(path.join(serverDir, name))))
+  if (!['cred', 'tls', 'tls/etcd'].every((name) => isNonEmpty(path.join(serverDir, name))))
     return void writeShared(serverDir, files, paths)
-  const mine = readShared(serverDir, paths)
+  const localFiles = readShared(serverDir, paths)
   const newer: string[] = []
   let update = false
   for (const [name, shared] of Object.entries(files)) {
@@ -75,12 +75,12 @@ export function reconcile(serverDir: string, files: SharedFiles, paths: readonly
       log('warning', `Unable to lookup path to reconcile ${name}`)
       continue
     }
-    const state = compareFile(mine[name], shared)
+    const state = compareFile(localFiles[name], shared)
     if (state === 'newer') newer.push(file)
     if (state === 'update')
       log(
         'warning',
-        mine[name] === undefined
+        localFiles[name] === undefined
           ? `${file} doesn't exist. continuing...`
           : `${file} will be updated from the datastore.`,
       )

@@ -2,12 +2,12 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { ServerContext } from '../api/context.js'
 import { ApiError } from '../api/objects.js'
-import { passFault } from '../core/faults.js'
+import { applyFault } from '../core/faults.js'
 import { writeFile } from '../core/files.js'
 import { log } from '../core/log.js'
 import { type Bucket, bucketProblem } from './bucket.js'
 import { encodeSnapshot } from './snapshotFile.js'
-import { zipped } from './zip.js'
+import { createZip } from './zip.js'
 
 /** A request from `k3s etcd-snapshot`. An omitted `dir` or `name` gets the command's default, not the server's setting. */
 export interface SnapshotRequest {
@@ -59,7 +59,7 @@ async function save(
     compress = context.config.bool('etcd-snapshot-compress'),
   }: SnapshotRequest,
 ): Promise<SnapshotResult> {
-  await passFault('snapshot-save', context.nodeName)
+  await applyFault('snapshot-save', context.nodeName)
   const content = encodeSnapshot(await context.store.read())
   fs.mkdirSync(directory, { recursive: true, mode: 0o700 })
   let stamp = Math.floor(Date.now() / 1000)
@@ -67,15 +67,15 @@ async function save(
   while (names(directory).some((name) => name.replace(/\.zip$/, '') === nameOf())) stamp += 1
   log('info', `Saving etcd snapshot to ${path.join(directory, nameOf())}`)
   const name = compress ? `${nameOf()}.zip` : nameOf()
-  writeFile(path.join(directory, name), compress ? zipped(nameOf(), content) : content)
+  writeFile(path.join(directory, name), compress ? createZip(nameOf(), content) : content)
   return { created: [name] }
 }
 
 function remove(directory: string, wanted: readonly string[]): SnapshotResult {
-  const here = names(directory)
+  const localNames = names(directory)
   const deleted = wanted.filter((name) => {
-    if (!here.includes(name)) log('info', `Snapshot ${name} not found locally`)
-    return here.includes(name)
+    if (!localNames.includes(name)) log('info', `Snapshot ${name} not found locally`)
+    return localNames.includes(name)
   })
   for (const name of deleted) fs.rmSync(path.join(directory, name))
   return { deleted }
@@ -84,12 +84,12 @@ function remove(directory: string, wanted: readonly string[]): SnapshotResult {
 /** Deletes all but the newest snapshots whose names start with `base`, regardless of which server took them. */
 function prune(directory: string, base: string, retention: number): SnapshotResult {
   if (retention < 1) return {}
-  const mine = names(directory).filter((name) => name.startsWith(base))
-  return remove(directory, mine.sort((a, b) => stampOf(b) - stampOf(a)).slice(retention))
+  const matching = names(directory).filter((name) => name.startsWith(base))
+  return remove(directory, matching.sort((a, b) => stampOf(b) - stampOf(a)).slice(retention))
 }
 
 /** Handles a snapshot request. @throws ApiError 400 for any S3 request, because buckets are unreachable */
-export async function snapshotRequest(
+export async function handleSnapshotRequest(
   context: ServerContext,
   request: SnapshotRequest,
 ): Promise<SnapshotResult | { apiVersion: 'v1'; kind: 'List'; items: SnapshotItem[] }> {

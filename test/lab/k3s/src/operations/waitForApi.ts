@@ -4,18 +4,18 @@ import { secrets } from '../api/resources.js'
 import { log, reason, sleep } from '../core/log.js'
 import { localKv, memberList, update } from '../store/store.js'
 
-const learning = 'this server has not yet been promoted from learner to voting member'
+const learnerMessage = 'this server has not yet been promoted from learner to voting member'
 
 /** Waits until the datastore has a quorum and this server is a voter. Logs periodically while waiting. */
 export async function waitForStore({ store }: ServerContext): Promise<void> {
-  for (let turn = 0; ; turn += 1) {
+  for (let attempt = 0; ; attempt += 1) {
     try {
       await store.read()
       const self = memberList(store).find((member) => member.id === store.id)
       if (self?.learner !== true) return log('info', 'Connection to etcd is ready')
-      throw new Error(learning)
+      throw new Error(learnerMessage)
     } catch (error) {
-      if (turn % 10 === 0) log('info', `Failed to test etcd connection: ${reason(error)}`)
+      if (attempt % 10 === 0) log('info', `Failed to test etcd connection: ${reason(error)}`)
       await sleep(100)
     }
   }

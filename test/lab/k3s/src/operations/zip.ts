@@ -20,7 +20,7 @@ const numbers = (...list: [value: number, bytes: 2 | 4][]): Buffer =>
   )
 
 /** Creates a zip archive with a single file, as k3s does for a compressed snapshot. */
-export function zipped(name: string, content: Buffer): Buffer {
+export function createZip(name: string, content: Buffer): Buffer {
   const data = deflateRawSync(content)
   const title = Buffer.from(name)
   // Fields: version needed, flags, method (deflate), time, date (1980-01-01), CRC, both sizes, name length, extra length.
@@ -48,7 +48,7 @@ export function zipped(name: string, content: Buffer): Buffer {
 }
 
 /** Returns the content of the first file in a zip archive, which may also come from another program. */
-export function unzipped(archive: Buffer): Buffer {
+export function extractZip(archive: Buffer): Buffer {
   const central = archive.indexOf(Buffer.from('PK\x01\x02'))
   if (archive.readUInt32LE(0) !== 0x04034b50 || central < 0) throw new Error('zip: not a valid zip file')
   const start = 30 + archive.readUInt16LE(26) + archive.readUInt16LE(28)

@@ -66,7 +66,7 @@ const spans: [below: number, unit: number, text: string][] = [
 ]
 
 /** Formats a duration as in k3s's table: `1 year`, `11 months`. */
-export function remaining(nanoseconds: number): string {
+export function formatRemaining(nanoseconds: number): string {
   const ms = Math.abs(nanoseconds / 1e6)
   const [, unit, text] = spans.find(([below]) => ms < below) ?? [0, 12 * month, '# years']
   return text.replace('#', String(Math.floor(ms / unit)))

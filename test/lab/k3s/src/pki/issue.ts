@@ -66,10 +66,10 @@ function keyIdOf(certificate: Buffer): Buffer | undefined {
 /** Returns the extensions for the subject key ID (CAs only) and the authority key ID, as Go's library writes them. */
 function keyIds(isCa: boolean, publicKey: Buffer, issuer: Buffer | undefined): Buffer[] {
   // The key is the last 65 bytes: an uncompressed point on P-256.
-  const own = createHash('sha1').update(publicKey.subarray(-65)).digest()
+  const subjectKeyId = createHash('sha1').update(publicKey.subarray(-65)).digest()
   const parent = issuer === undefined ? undefined : keyIdOf(issuer)
   return [
-    ...(isCa ? [extension('2.5.29.14', false, octets(own))] : []),
+    ...(isCa ? [extension('2.5.29.14', false, octets(subjectKeyId))] : []),
     ...(parent === undefined ? [] : [extension('2.5.29.35', false, sequence(tagged(0x80, parent)))]),
   ]
 }

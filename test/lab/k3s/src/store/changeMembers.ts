@@ -1,6 +1,6 @@
 import { log } from '../core/log.js'
-import { type Member, membersKey, membersOf, refuseAdd, removedIds, removedKey } from './members.js'
-import type { Answer } from './messages.js'
+import { addMemberProblem, type Member, membersKey, membersOf, removedIds, removedKey } from './members.js'
+import type { RaftReply } from './messages.js'
 import type { Raft } from './raft.js'
 import type { Store } from './store.js'
 
@@ -13,10 +13,10 @@ export async function removeMember(store: Store, id: string): Promise<void> {
 }
 
 /** Adds a member as a learner. Runs on the leader. */
-export async function addMember(raft: Raft, member: Member): Promise<Answer> {
+export async function addMember(raft: Raft, member: Member): Promise<RaftReply> {
   const members = raft.members
   if (members.some((known) => known.id === member.id)) return { ok: true }
-  const refusal = refuseAdd(members, raft.live(), member.nodeName)
+  const refusal = addMemberProblem(members, raft.live(), member.nodeName)
   if (refusal !== undefined) return { ok: false, error: refusal }
   const mod = raft.kv.data.get(membersKey)?.mod ?? 0
   const value = [...members, { ...member, learner: true, since: Date.now() }]

@@ -15,10 +15,10 @@ export function etcdMinor(release: string): number {
 /** Rejects a downgrade. @throws Fatal with etcd's message if the data belongs to a newer minor version */
 export function refuseOlderEtcd(kv: Kv, release: string = version): void {
   const written = kv.data.get(etcdVersionKey)?.value as number | undefined
-  const own = etcdMinor(release)
-  if (written !== undefined && written > own)
+  const currentMinor = etcdMinor(release)
+  if (written !== undefined && written > currentMinor)
     throw new Fatal(
-      `panic: invalid downgrade; server version is lower than determined cluster version (current-server-version: 3.${own}, determined-cluster-version: 3.${written})`,
+      `panic: invalid downgrade; server version is lower than determined cluster version (current-server-version: 3.${currentMinor}, determined-cluster-version: 3.${written})`,
       '',
     )
 }

@@ -1,5 +1,5 @@
 import { log, reason, sleep } from '../core/log.js'
-import { etcdGateway, type Found, type Gateway } from './gateway.js'
+import { etcdGateway, type Gateway, type KeyValue } from './gateway.js'
 import {
   applyChange,
   Conflict,
@@ -31,7 +31,7 @@ const leaderKey = `${prefix}leader`
 const leaseSeconds = 3
 
 /** A local copy of the data in the external database: the state, the servers, the leader and the node heartbeats. */
-class Shared {
+class ExternalState {
   readonly kv: Kv = emptyKv()
   members: Member[] = []
   leaderSince = 0
@@ -50,24 +50,25 @@ class Shared {
   }
 
   async pull(): Promise<Kv> {
-    const asked = Date.now()
+    const requestedAt = Date.now()
     const found = new Map((await this.gateway.list(prefix)).map((each) => [each.key, each]))
-    this.heard = asked
+    this.heard = requestedAt
     const state = found.get(stateKey)
     if (state !== undefined && Number(state.mod) > Number(this.stateMod)) this.take(state)
-    const below = (folder: string): Found[] =>
+    const entriesUnder = (folder: string): KeyValue[] =>
       [...found.values()].filter((each) => each.key.startsWith(`${prefix}${folder}/`))
-    this.members = below('servers').map(({ key, value }) => {
+    this.members = entriesUnder('servers').map(({ key, value }) => {
       const name = key.slice(`${prefix}servers/`.length)
       return { id: name, name, nodeName: name, address: value, learner: false, since: 0 }
     })
-    const leads = found.get(leaderKey)?.value === this.options.nodeName
-    if (leads !== this.leaderSince > 0) this.leaderSince = leads ? Date.now() : 0
-    for (const { key, mod } of below('beats')) if (this.beats.get(key) !== mod) await this.hear(key, mod)
+    const isLeader = found.get(leaderKey)?.value === this.options.nodeName
+    if (isLeader !== this.leaderSince > 0) this.leaderSince = isLeader ? Date.now() : 0
+    for (const { key, mod } of entriesUnder('beats'))
+      if (this.beats.get(key) !== mod) await this.hear(key, mod)
     return this.kv
   }
 
-  private take({ value, mod }: Found): void {
+  private take({ value, mod }: KeyValue): void {
     Object.assign(this.kv, fromSnapshot(JSON.parse(value) as Snapshot))
     this.stateMod = mod
   }
@@ -110,16 +111,16 @@ async function renewMembership(
 /** Opens an external etcd as the datastore, and waits until it responds. */
 export async function openExternal(options: ExternalOptions): Promise<Store> {
   const gateway = etcdGateway(options.endpoint)
-  const shared = new Shared(gateway, options)
+  const shared = new ExternalState(gateway, options)
   let lease = ''
   let running = true
-  const turn = async (): Promise<void> => {
+  const tick = async (): Promise<void> => {
     lease = await renewMembership(gateway, options, lease)
     await shared.pull()
   }
   for (;;) {
     try {
-      await turn()
+      await tick()
       break
     } catch (error) {
       log('warning', `Failed to connect to the datastore, will retry: ${reason(error)}`)
@@ -127,7 +128,7 @@ export async function openExternal(options: ExternalOptions): Promise<Store> {
     }
   }
   void (async () => {
-    for (; running; await sleep(500)) await turn().catch((error: unknown) => log('warning', reason(error)))
+    for (; running; await sleep(500)) await tick().catch((error: unknown) => log('warning', reason(error)))
   })()
   return {
     kind: 'external',

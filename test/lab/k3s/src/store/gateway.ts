@@ -2,14 +2,14 @@ import { reason } from '../core/log.js'
 import { Unavailable } from './kv.js'
 
 /** An etcd key and its value. `mod` is the revision of the last write, as a string because it may exceed 2^53. */
-export interface Found {
+export interface KeyValue {
   key: string
   value: string
   mod: string
 }
 
 /** A write. If `ifMod` is set, the key's last revision must equal it; `0` means that the key must not exist. */
-export interface Put {
+export interface PutRequest {
   key: string
   value: string
   /** A lease ID. The key is deleted when the lease expires. */
@@ -20,9 +20,9 @@ export interface Put {
 /** A client for the JSON gateway of an external etcd (https://etcd.io/docs/v3.4/dev-guide/api_grpc_gateway/). */
 export interface Gateway {
   /** Returns all keys that start with a prefix. @throws Unavailable */
-  list(prefix: string): Promise<Found[]>
+  list(prefix: string): Promise<KeyValue[]>
   /** Writes a key, and returns whether the condition was met. @throws Unavailable */
-  put(put: Put): Promise<boolean>
+  put(put: PutRequest): Promise<boolean>
   /** Creates a lease with the given TTL, and returns its ID. @throws Unavailable */
   grant(seconds: number): Promise<string>
   /** Renews a lease, and returns whether it still existed. @throws Unavailable */
@@ -57,22 +57,22 @@ export function etcdGateway(endpoints: string): Gateway {
   }
   return {
     async list(prefix) {
-      interface Answer {
+      interface RangeResponse {
         kvs?: { key: string; value?: string; mod_revision: string }[]
       }
       const range = { key: encode(prefix), range_end: encode(prefixEnd(prefix)) }
-      const { kvs = [] } = await call<Answer>('kv/range', range)
+      const { kvs = [] } = await call<RangeResponse>('kv/range', range)
       return kvs.map((kv) => ({ key: decode(kv.key), value: decode(kv.value), mod: kv.mod_revision }))
     },
     async put({ key, value, lease, ifMod }) {
       const compare =
         ifMod === undefined ? [] : [{ key: encode(key), target: 'MOD', result: 'EQUAL', mod_revision: ifMod }]
       const put = { key: encode(key), value: encode(value), ...(lease === undefined ? {} : { lease }) }
-      const answer = await call<{ succeeded?: boolean }>('kv/txn', {
+      const response = await call<{ succeeded?: boolean }>('kv/txn', {
         compare,
         success: [{ request_put: put }],
       })
-      return answer.succeeded === true
+      return response.succeeded === true
     },
     grant: async (seconds) => (await call<{ ID: string }>('lease/grant', { TTL: seconds })).ID,
     keepAlive: async (lease) =>

@@ -1,5 +1,5 @@
 import { memberNumber } from './identity.js'
-import { type Member, membersOf, refuseRemove } from './members.js'
+import { type Member, membersOf, removeMemberProblem } from './members.js'
 import type { PeerHandler } from './peer.js'
 import type { Raft } from './raft.js'
 
@@ -31,7 +31,7 @@ export function gatewayRoutes(raft: Raft, remove: (id: string) => Promise<void>)
     const member = members.find(({ id }) => memberNumber(id) === String((body as { ID?: unknown }).ID))
     if (member === undefined) return failed('etcdserver: member not found')
     const alive = new Set([...raft.live(), ...(raft.isLeader ? [] : members.map(({ id }) => id))])
-    const refusal = refuseRemove(members, alive, member.id)
+    const refusal = removeMemberProblem(members, alive, member.id)
     if (refusal !== undefined) return failed(refusal)
     await remove(member.id)
     return { members: members.filter(({ id }) => id !== member.id).map(shown) }

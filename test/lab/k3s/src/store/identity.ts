@@ -23,7 +23,7 @@ function memberName(dbDir: string, nodeName: string): string {
 }
 
 /** Returns the member record of this server. A server that joins a cluster starts as a learner. */
-export function thisMember(dbDir: string, nodeName: string, address: string, learner = false): Member {
+export function localMember(dbDir: string, nodeName: string, address: string, learner = false): Member {
   const id = memberName(dbDir, nodeName)
   return { id, name: id, nodeName, address, learner, since: Date.now() }
 }

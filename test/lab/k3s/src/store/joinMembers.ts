@@ -1,14 +1,14 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { passFault } from '../core/faults.js'
+import { applyFault } from '../core/faults.js'
 import { log, reason, shutDown, sleep } from '../core/log.js'
 import type { Member } from './members.js'
-import type { Answer } from './messages.js'
+import type { RaftReply } from './messages.js'
 import type { PeerClient } from './peer.js'
 import type { Raft } from './raft.js'
 
 /** The parameters of a join. `self` is the joining member, and `learn` fetches the current members. */
-export interface Joining {
+export interface JoinOptions {
   dbDir: string
   self: Member
   learn: () => Promise<Member[]>
@@ -16,18 +16,18 @@ export interface Joining {
   raft: Raft
 }
 
-const waits = /too many learner|unhealthy cluster/
+const retryableErrors = /too many learner|unhealthy cluster/
 
 /** Joins as a learner and waits for the cluster state, retrying until accepted. Exits on a duplicate name, as k3s does. */
-export async function joinMembers({ dbDir, self, learn, client, raft }: Joining): Promise<void> {
-  await passFault('join', self.nodeName)
-  const own = `${self.name}=https://${self.address}:2380`
+export async function joinMembers({ dbDir, self, learn, client, raft }: JoinOptions): Promise<void> {
+  await applyFault('join', self.nodeName)
+  const selfEntry = `${self.name}=https://${self.address}:2380`
   for (;;) {
     try {
       const members = await learn()
       const names = members.map((member) => `${member.name}=https://${member.address}:2380`)
-      log('info', `Adding member ${own} to etcd cluster [${names.join(' ')}]`)
-      await askToJoin(members, client, self)
+      log('info', `Adding member ${selfEntry} to etcd cluster [${names.join(' ')}]`)
+      await requestJoin(members, client, self)
       break
     } catch (error) {
       const text = reason(error)
@@ -35,7 +35,8 @@ export async function joinMembers({ dbDir, self, learn, client, raft }: Joining)
         fs.rmSync(path.join(dbDir, 'etcd', 'name'), { force: true })
         shutDown(`etcd cluster join failed: ${text}`)
       }
-      if (waits.test(text)) log('info', `Waiting for other members to finish joining etcd cluster: ${text}`)
+      if (retryableErrors.test(text))
+        log('info', `Waiting for other members to finish joining etcd cluster: ${text}`)
       else if (text.includes('MemberList'))
         log('info', `Waiting to retrieve etcd cluster member list: ${text}`)
       else log('info', `Retrying etcd cluster join: ${text}`)
@@ -50,14 +51,14 @@ export async function joinMembers({ dbDir, self, learn, client, raft }: Joining)
 }
 
 /** Sends the join request to each member until the leader accepts it. Otherwise, throws the leader's error if there is one. */
-async function askToJoin(members: Member[], client: PeerClient, self: Member): Promise<void> {
+async function requestJoin(members: Member[], client: PeerClient, self: Member): Promise<void> {
   const problems: string[] = []
   for (const member of members) {
     try {
       await client.ask(member.address, '/health', {}, 2000)
-      const answer = await client.call<Answer>(member.address, '/members', self, 5000)
-      if (answer.ok) return
-      problems.push(answer.error ?? 'etcdserver: request timed out')
+      const reply = await client.call<RaftReply>(member.address, '/members', self, 5000)
+      if (reply.ok) return
+      problems.push(reply.error ?? 'etcdserver: request timed out')
     } catch (error) {
       problems.push(reason(error))
     }

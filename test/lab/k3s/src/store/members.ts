@@ -46,7 +46,7 @@ export function hasQuorum(members: readonly Member[], live: ReadonlySet<string>)
  * Returns etcd's error message if a member cannot be added now, or undefined if it can.
  * etcd allows one learner at a time, and none without a quorum of live voters.
  */
-export function refuseAdd(
+export function addMemberProblem(
   members: readonly Member[],
   live: ReadonlySet<string>,
   nodeName: string,
@@ -59,7 +59,7 @@ export function refuseAdd(
 }
 
 /** Returns etcd's error message if a member cannot be removed now, or undefined if it can. */
-export function refuseRemove(
+export function removeMemberProblem(
   members: readonly Member[],
   live: ReadonlySet<string>,
   id: string,

@@ -9,7 +9,7 @@ export type Message =
   | { kind: 'read'; from: string }
   | { kind: 'txn'; from: string; txn: Txn }
 
-export interface Answer {
+export interface RaftReply {
   ok: boolean
   term?: number
   rev?: number
@@ -19,7 +19,7 @@ export interface Answer {
 }
 
 /** Sends a message to a member. Rejects if the member does not respond in time. */
-export type Send = (member: Member, message: Message, timeoutMs: number) => Promise<Answer>
+export type Send = (member: Member, message: Message, timeoutMs: number) => Promise<RaftReply>
 
 /** Raft's intervals in milliseconds. */
 export interface Timing {

@@ -6,12 +6,12 @@ import { addMember, removeMember } from './changeMembers.js'
 import { type Disk, etcdDisk, sqliteDisk } from './disk.js'
 import { refuseOlderEtcd } from './etcdVersion.js'
 import { gatewayRoutes } from './gatewayServer.js'
-import { clusterKey, newClusterId, thisMember } from './identity.js'
+import { clusterKey, localMember, newClusterId } from './identity.js'
 import { joinMembers } from './joinMembers.js'
 import { emptyKv, type Kv } from './kv.js'
 import { barrier, runTxn } from './leader.js'
 import { type Member, membersKey, membersOf } from './members.js'
-import type { Answer, Message, Send } from './messages.js'
+import type { Message, RaftReply, Send } from './messages.js'
 import { type PeerClient, type PeerHandler, peerClient, servePeers } from './peer.js'
 import { Raft } from './raft.js'
 import { clientRoutes } from './remote.js'
@@ -56,10 +56,10 @@ async function openSqlite(options: OpenOptions): Promise<Store> {
     since: 0,
   }
   kv.data.set(membersKey, { value: [self], mod: 1, created: 1 })
-  const never = (): Promise<Answer> => Promise.reject(new Error('SQLite has no peers'))
-  const raft = new Raft('sqlite', kv, disk, never, () => undefined)
+  const rejectSend = (): Promise<RaftReply> => Promise.reject(new Error('SQLite has no peers'))
+  const raft = new Raft('sqlite', kv, disk, rejectSend, () => undefined)
   raft.start()
-  return facade('sqlite', raft, options.handle, undefined, () => undefined)
+  return createStore('sqlite', raft, options.handle, undefined, () => undefined)
 }
 
 /** Returns the initial state of a new etcd cluster, which is empty or migrated from this server's SQLite data. */
@@ -79,7 +79,7 @@ async function openEtcd(options: OpenOptions): Promise<Store> {
   clearTombstone(dbDir, options.join !== undefined)
   fs.mkdirSync(path.join(dbDir, 'etcd'), { recursive: true, mode: 0o700 })
   const disk = etcdDisk(dbDir)
-  const self = thisMember(dbDir, nodeName, address, options.join !== undefined)
+  const self = localMember(dbDir, nodeName, address, options.join !== undefined)
   const fresh = !disk.exists
   let kv = emptyKv()
   if (!fresh) {
@@ -103,11 +103,11 @@ async function startEtcd(
 ): Promise<Store> {
   const client = peerClient(options.tlsDir)
   let stopServer = (): void => undefined
-  let gone = false
+  let isRemoved = false
   // etcd stops, while k3s keeps running without a datastore and can no longer serve requests.
   const removed = (): void => {
-    if (gone) return
-    gone = true
+    if (isRemoved) return
+    isRemoved = true
     writeTombstone(options.dbDir)
     log('info', 'This node has been removed from the cluster - please restart k3s to rejoin the cluster')
     raft.retire()
@@ -116,9 +116,9 @@ async function startEtcd(
   }
   const clusterId = (): unknown => kv.data.get(clusterKey)?.value
   const send: Send = (member, message, timeoutMs) =>
-    client.call<Answer>(member.address, '/raft', { cluster: clusterId(), message }, timeoutMs)
+    client.call<RaftReply>(member.address, '/raft', { cluster: clusterId(), message }, timeoutMs)
   const raft = new Raft(self.id, kv, disk, send, removed)
-  const fromPeer: PeerHandler = async (route, body) => {
+  const handlePeerRequest: PeerHandler = async (route, body) => {
     if (route === '/raft') {
       const { cluster, message } = body as { cluster: unknown; message: Message }
       if (clusterId() !== undefined && cluster !== clusterId())
@@ -129,12 +129,12 @@ async function startEtcd(
     if (route === '/members') return addMember(raft, body as Member)
     return options.handle(route, body)
   }
-  const store = facade('etcd', raft, options.handle, client, () => {
+  const store = createStore('etcd', raft, options.handle, client, () => {
     stopServer()
     client.stop()
   })
   stopServer = await servePeers(options.tlsDir, options.address, {
-    peers: fromPeer,
+    peers: handlePeerRequest,
     clients: clientRoutes(store),
     gateway: gatewayRoutes(raft, (id) => removeMember(store, id)),
   })
@@ -146,7 +146,7 @@ async function startEtcd(
   return store
 }
 
-function facade(
+function createStore(
   kind: OpenOptions['kind'],
   raft: Raft,
   handle: OpenOptions['handle'],

@@ -2,9 +2,9 @@ import type { Server } from 'node:http'
 import https from 'node:https'
 import { readBody, request } from '../core/http.js'
 import { reason } from '../core/log.js'
-import { presented } from '../core/presented.js'
+import { presentedChain } from '../core/presented.js'
 import { mustReadPair } from '../pki/serverPki.js'
-import type { Answer } from './messages.js'
+import type { RaftReply } from './messages.js'
 
 /** TCP ports of embedded etcd. */
 const clientPort = 2379
@@ -24,7 +24,7 @@ function listen(server: Server, port: number, address: string): Promise<void> {
 
 function tls(tlsDir: string, stem: string, caName: 'etcd/peer-ca' | 'etcd/server-ca') {
   const pair = mustReadPair(tlsDir, stem)
-  return { cert: presented(pair.cert), key: pair.key, ca: mustReadPair(tlsDir, caName).cert }
+  return { cert: presentedChain(pair.cert), key: pair.key, ca: mustReadPair(tlsDir, caName).cert }
 }
 
 /** The handlers for etcd's ports. */
@@ -55,8 +55,8 @@ export async function servePeers(
       (incoming, outgoing) => {
         readBody(incoming)
           .then((body) => handle(incoming.url ?? '/', body === '' ? undefined : JSON.parse(body)))
-          .catch((error: unknown) => ({ ok: false, error: reason(error) }) satisfies Answer)
-          .then((answer) => outgoing.end(JSON.stringify(answer)))
+          .catch((error: unknown) => ({ ok: false, error: reason(error) }) satisfies RaftReply)
+          .then((reply) => outgoing.end(JSON.stringify(reply)))
       },
     )
     server.keepAliveTimeout = 30_000

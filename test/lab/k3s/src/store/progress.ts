@@ -1,8 +1,8 @@
 import { type Change, type Kv, toSnapshot } from './kv.js'
 import { type Member, membersOf, quorum, votersOf } from './members.js'
-import type { Answer, Message, Send, Timing } from './messages.js'
+import type { Message, RaftReply, Send, Timing } from './messages.js'
 
-const keptChanges = 400
+const maxRetainedChanges = 400
 
 /** The leader's view of the other members: the revision that each has reached, and when it last responded. */
 export class Progress {
@@ -34,7 +34,7 @@ export class Progress {
 
   /** Remembers a recent change, so that a member that is slightly behind does not need a full snapshot. */
   note(change: Change): void {
-    this.recent = [...this.recent.slice(1 - keptChanges), change]
+    this.recent = [...this.recent.slice(1 - maxRetainedChanges), change]
   }
 
   live(): Set<string> {
@@ -73,19 +73,19 @@ export class Progress {
    * Brings one member up to date, with one request in flight at a time. Resolves with the member's response only if it says that
    * this leader was removed or that there is a newer term.
    */
-  async replicate(peer: Member, term: number): Promise<Answer | undefined> {
+  async replicate(peer: Member, term: number): Promise<RaftReply | undefined> {
     if (this.busy.has(peer.id)) return undefined
     this.busy.add(peer.id)
     try {
       while (this.leading) {
-        const question = ++this.asked
-        const answer = await this.send(peer, this.nextMessage(peer, term), this.timing.electionMs * 1.5)
-        if (answer.removed === true || (!answer.ok && (answer.term ?? 0) > term)) return answer
+        const requestId = ++this.asked
+        const reply = await this.send(peer, this.nextMessage(peer, term), this.timing.electionMs * 1.5)
+        if (reply.removed === true || (!reply.ok && (reply.term ?? 0) > term)) return reply
         // An error, such as a cluster ID mismatch, does not count as an acknowledgement.
-        if (answer.error !== undefined) return undefined
+        if (reply.error !== undefined) return undefined
         this.acked.set(peer.id, Date.now())
-        this.answered.set(peer.id, question)
-        this.matched.set(peer.id, answer.ok ? (answer.rev ?? 0) : -1)
+        this.answered.set(peer.id, requestId)
+        this.matched.set(peer.id, reply.ok ? (reply.rev ?? 0) : -1)
         if (this.matched.get(peer.id) === this.kv.rev) return undefined
       }
     } catch {

@@ -11,7 +11,7 @@ import {
   Unavailable,
 } from './kv.js'
 import { type Member, membersOf, quorum, removedIds, votersOf } from './members.js'
-import { type Answer, labTiming, type Message, type Send, type Timing } from './messages.js'
+import { labTiming, type Message, type RaftReply, type Send, type Timing } from './messages.js'
 import { Progress } from './progress.js'
 
 /**
@@ -95,9 +95,9 @@ export class Raft {
 
   private replicateAll(): void {
     for (const peer of this.peers())
-      void this.progress.replicate(peer, this.hard.term).then((answer) => {
-        if (answer?.removed === true) this.onRemoved()
-        else if ((answer?.term ?? 0) > this.hard.term) this.follow(answer?.term ?? 0, '')
+      void this.progress.replicate(peer, this.hard.term).then((reply) => {
+        if (reply?.removed === true) this.onRemoved()
+        else if ((reply?.term ?? 0) > this.hard.term) this.follow(reply?.term ?? 0, '')
       })
   }
 
@@ -152,33 +152,34 @@ export class Raft {
     await this.write({}).catch((error: unknown) => log('warning', `etcd: ${reason(error)}`))
   }
 
-  private async poll(pre: boolean): Promise<boolean> {
-    const term = pre ? this.hard.term + 1 : this.hard.term
+  private async poll(isPreVote: boolean): Promise<boolean> {
+    const term = isPreVote ? this.hard.term + 1 : this.hard.term
     const message: Message = {
       kind: 'vote',
       term,
       from: this.id,
       lastTerm: this.kv.term,
       lastRev: this.kv.rev,
-      pre,
+      pre: isPreVote,
     }
     const voters = votersOf(this.members)
     let granted = voters.some((member) => member.id === this.id) ? 1 : 0
-    const need = quorum(voters.length)
-    if (granted >= need && voters.length === 1) return true
+    const votesNeeded = quorum(voters.length)
+    if (granted >= votesNeeded && voters.length === 1) return true
     await Promise.all(
       this.peers().map(async (peer) => {
-        const answer = await this.send(peer, message, this.timing.electionMs * 0.8).catch(() => undefined)
-        if (answer?.removed === true) this.onRemoved()
-        if (answer?.ok === true && !peer.learner) granted += 1
-        if (!pre && answer?.term !== undefined && answer.term > this.hard.term) this.follow(answer.term, '')
+        const reply = await this.send(peer, message, this.timing.electionMs * 0.8).catch(() => undefined)
+        if (reply?.removed === true) this.onRemoved()
+        if (reply?.ok === true && !peer.learner) granted += 1
+        if (!isPreVote && reply?.term !== undefined && reply.term > this.hard.term)
+          this.follow(reply.term, '')
       }),
     )
-    return granted >= need && (pre || this.hard.term === term)
+    return granted >= votesNeeded && (isPreVote || this.hard.term === term)
   }
 
   /** Handles a message from another member. */
-  async receive(message: Message): Promise<Answer> {
+  async receive(message: Message): Promise<RaftReply> {
     if (removedIds(this.kv).includes(message.from)) return { ok: false, removed: true }
     switch (message.kind) {
       case 'append':
@@ -201,7 +202,7 @@ export class Raft {
     }
   }
 
-  private onAppend(message: Extract<Message, { kind: 'append' | 'install' }>): Answer {
+  private onAppend(message: Extract<Message, { kind: 'append' | 'install' }>): RaftReply {
     if (message.term < this.hard.term) return { ok: false, term: this.hard.term, rev: -1 }
     this.heard = Date.now()
     this.follow(message.term, message.from)
@@ -222,10 +223,10 @@ export class Raft {
     return same ? { ok: true, rev: this.kv.rev } : { ok: false, term: this.hard.term, rev: -2 }
   }
 
-  private onVote(message: Extract<Message, { kind: 'vote' }>): Answer {
+  private onVote(message: Extract<Message, { kind: 'vote' }>): RaftReply {
     const term = this.hard.term
-    const led = this.isLeader || Date.now() - this.heard < this.timing.electionMs
-    if (led || message.term < term) return { ok: false, term }
+    const hasLeader = this.isLeader || Date.now() - this.heard < this.timing.electionMs
+    if (hasLeader || message.term < term) return { ok: false, term }
     const newer =
       message.lastTerm > this.kv.term || (message.lastTerm === this.kv.term && message.lastRev >= this.kv.rev)
     if (message.pre) return { ok: newer, term }
@@ -238,7 +239,7 @@ export class Raft {
   }
 
   /** Serves a linearizable read, as etcd does by default: a majority must confirm this leader after the request arrived. */
-  private async onRead(): Promise<Answer> {
+  private async onRead(): Promise<RaftReply> {
     await this.tail.catch(() => undefined)
     const confirmed = this.progress.confirmation()
     this.replicateAll()

@@ -2,12 +2,12 @@ import { sleep } from '../core/log.js'
 import { etcdDisk } from './disk.js'
 import { Conflict, emptyKv, fromSnapshot, type Snapshot, type Txn, toSnapshot, Unavailable } from './kv.js'
 import { type Member, membersOf } from './members.js'
-import type { Answer } from './messages.js'
+import type { RaftReply } from './messages.js'
 import { type PeerHandler, peerClient } from './peer.js'
 import { Raft } from './raft.js'
 import type { Store } from './store.js'
 
-interface Pull extends Answer {
+interface PullReply extends RaftReply {
   snapshot?: Snapshot
 }
 
@@ -17,13 +17,13 @@ export function clientRoutes(store: Store): PeerHandler {
     if (route === '/health') return { ok: true, health: 'true' }
     if (route === '/read') {
       const kv = await store.read()
-      const have = body as { term: number; rev: number }
-      return kv.rev === have.rev && kv.term === have.term
+      const clientVersion = body as { term: number; rev: number }
+      return kv.rev === clientVersion.rev && kv.term === clientVersion.term
         ? { ok: true }
         : { ok: true, snapshot: toSnapshot(kv) }
     }
     if (route === '/txn') {
-      const refused = (error: unknown): Answer => {
+      const refused = (error: unknown): RaftReply => {
         if (error instanceof Conflict) return { ok: false, conflict: true, error: error.message }
         throw error
       }
@@ -38,7 +38,7 @@ export function clientRoutes(store: Store): PeerHandler {
 export async function openRemote(
   tlsDir: string,
   dbDir: string,
-  learn: () => Promise<Member[]>,
+  fetchMembers: () => Promise<Member[]>,
 ): Promise<Store> {
   const client = peerClient(tlsDir)
   const kv = emptyKv()
@@ -50,18 +50,18 @@ export async function openRemote(
     () => Promise.reject(new Error('no etcd here')),
     () => undefined,
   )
-  let known = await learn()
-  const ask = async <T extends Answer>(route: string, body: unknown): Promise<T> => {
+  let known = await fetchMembers()
+  const request = async <T extends RaftReply>(route: string, body: unknown): Promise<T> => {
     let last = 'etcdserver: no leader'
     for (const member of known) {
-      const answer = await client.ask<T>(member.address, route, body, 4000).catch(() => undefined)
-      if (answer?.ok === true || answer?.conflict === true) return answer
-      last = answer?.error ?? last
+      const reply = await client.ask<T>(member.address, route, body, 4000).catch(() => undefined)
+      if (reply?.ok === true || reply?.conflict === true) return reply
+      last = reply?.error ?? last
     }
     throw new Unavailable(last)
   }
   const pull = async (): Promise<typeof kv> => {
-    const { snapshot } = await ask<Pull>('/read', { term: kv.term, rev: kv.rev })
+    const { snapshot } = await request<PullReply>('/read', { term: kv.term, rev: kv.rev })
     if (snapshot !== undefined) Object.assign(kv, fromSnapshot(snapshot))
     known = membersOf(kv)
     return kv
@@ -76,10 +76,10 @@ export async function openRemote(
     replica: raft,
     read: pull,
     txn: async (txn) => {
-      const answer = await ask('/txn', txn)
-      if (!answer.ok) throw new Conflict(answer.error ?? 'conflict')
+      const reply = await request('/txn', txn)
+      if (!reply.ok) throw new Conflict(reply.error ?? 'conflict')
     },
-    atLeader: async <T>(to: string, what: unknown) => (await ask('/forward', { to, what })) as T,
+    atLeader: async <T>(to: string, what: unknown) => (await request('/forward', { to, what })) as T,
     stop: () => {
       running = false
       client.stop()

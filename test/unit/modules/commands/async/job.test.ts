@@ -51,9 +51,9 @@ describe.each(kinds)('an async job under $name', ({ argv, env }) => {
     execFileSync('mkdir', ['-p', folder])
     writeFileSync(join(folder, 'program'), 'umask; echo out; exit 3')
     writeFileSync(join(folder, 'input'), '')
-    const keeper = renderScript(supervisorScript({ job: 'j1', limit: '20' })).toString()
+    const supervisor = renderScript(supervisorScript({ job: 'j1', limit: '20' })).toString()
     const [program, ...rest] = argv
-    execFileSync(program!, [...rest, '-c', keeper, 'keeper', '0027'], { env: { ...env, HOME: home } })
+    execFileSync(program!, [...rest, '-c', supervisor, 'keeper', '0027'], { env: { ...env, HOME: home } })
     expect(readFileSync(join(folder, 'code'), 'utf8')).toBe('3\n')
     expect(readFileSync(join(folder, 'stdout'), 'utf8')).toBe('0027\nout\n')
   })
@@ -62,8 +62,8 @@ describe.each(kinds)('an async job under $name', ({ argv, env }) => {
     const home = temporaryFolder()
     const host = localHost(argv, { ...env, HOME: home })
     const folder = await startJob(host, 'j1', { body: 'sleep 5' }, note)
-    const keeper = readFileSync(join(folder, 'keeper'), 'utf8').trim()
-    execFileSync('kill', ['-KILL', '--', `-${keeper}`])
+    const supervisorPid = readFileSync(join(folder, 'keeper'), 'utf8').trim()
+    execFileSync('kill', ['-KILL', '--', `-${supervisorPid}`])
     const report = await queryJob(host, 'j1')
     expect(report.state).toBe('lost')
     expect(() => jobFields('j1', report)).toThrow('is gone')
@@ -71,18 +71,20 @@ describe.each(kinds)('an async job under $name', ({ argv, env }) => {
 })
 
 describe('readJob', () => {
-  const answer = (stdout: string) =>
+  const parseOutput = (stdout: string) =>
     readJob({ code: 0, stdout: Buffer.from(stdout), stderr: Buffer.alloc(0), truncated: false })
 
   it('keeps the output of a job verbatim, including empty lines', () => {
     const head = `state finished\nfolder /f\nstarted 1\nended 2\ncode 0\nabout ${JSON.stringify(note)}\n\n`
-    const report = answer(`${head}\nstate lost\n\n`)
+    const report = parseOutput(`${head}\nstate lost\n\n`)
     expect(report).toMatchObject({ state: 'finished', startMs: 1000, endMs: 2000, note })
     expect(`${(report as { completed?: { stdout: Buffer } }).completed?.stdout}`).toBe('\nstate lost\n\n')
   })
 
   it('rejects malformed output', () => {
-    expect(() => answer('state running\nfolder /f\nabout {\n\n')).toThrow('cannot be read')
-    expect(() => answer(`state finished\nfolder /f\nabout ${JSON.stringify(note)}\n\n`)).toThrow('damaged')
+    expect(() => parseOutput('state running\nfolder /f\nabout {\n\n')).toThrow('cannot be read')
+    expect(() => parseOutput(`state finished\nfolder /f\nabout ${JSON.stringify(note)}\n\n`)).toThrow(
+      'damaged',
+    )
   })
 })

@@ -19,17 +19,17 @@ let files = 0
 function resolve(
   config: string,
   alias = 'web',
-  over: Partial<Target> = {},
+  overrides: Partial<Target> = {},
 ): { settings: Settings; file: string; told: string[] } {
   const file = join(folder, `config-${files++}`)
   writeFileSync(file, config)
-  const told: string[] = []
-  const around = {
+  const warnings: string[] = []
+  const context = {
     files: configFiles(),
     home: homedir(),
     login,
     matchExec: matchCommands(),
-    warn: (text: string) => told.push(text),
+    warn: (text: string) => warnings.push(text),
   }
   const target: Target = {
     name: alias,
@@ -37,13 +37,13 @@ function resolve(
     address: alias,
     identityFiles: [],
     configFile: file,
-    ...over,
+    ...overrides,
   }
-  return { settings: resolveSettings(target, around), file, told }
+  return { settings: resolveSettings(target, context), file, told: warnings }
 }
 
 /** Resolves a config file with `ssh -G`. */
-function asked(file: string, alias: string): (keyword: string) => string | undefined {
+function resolveWithSsh(file: string, alias: string): (keyword: string) => string | undefined {
   const { stdout, stderr, status } = spawnSync('ssh', ['-G', '-F', file, alias], { encoding: 'utf8' })
   if (status !== 0) throw new Error(stderr)
   const lines = stdout.split('\n').map((line) => /^(\S+) (.*)$/.exec(line) ?? [])
@@ -117,8 +117,8 @@ const samples: readonly (readonly [name: string, config: string])[] = [
 describe.skipIf(!hasSsh)('agreement with ssh -G', () => {
   it.each(samples)('%s', (_, config) => {
     const { settings, file } = resolve(config)
-    const ssh = asked(file, 'web')
-    const yes = (value: boolean): string => (value ? 'yes' : 'no')
+    const ssh = resolveWithSsh(file, 'web')
+    const yesNo = (value: boolean): string => (value ? 'yes' : 'no')
     const home = (paths: readonly string[]): string =>
       paths.map((path) => path.replace(/^~/, homedir())).join(' ')
     expect({
@@ -126,10 +126,10 @@ describe.skipIf(!hasSsh)('agreement with ssh -G', () => {
       port: String(settings.port),
       user: settings.user,
       proxyjump: settings.jumps.join(',') || undefined,
-      identitiesonly: yes(settings.identitiesOnly),
-      hashknownhosts: yes(settings.hashKnownHosts),
+      identitiesonly: yesNo(settings.identitiesOnly),
+      hashknownhosts: yesNo(settings.hashKnownHosts),
       hostkeyalias: settings.hostKeyAlias,
-      batchmode: yes(settings.batchMode),
+      batchmode: yesNo(settings.batchMode),
       connectionattempts: String(settings.connectionAttempts ?? 1),
       serveraliveinterval: String((settings.keepaliveMs ?? 0) / 1000),
       connecttimeout:
@@ -204,10 +204,10 @@ describe('ssh_config', () => {
   })
 
   it('does not run Match exec if an earlier criterion fails', () => {
-    const never = join(folder, 'never')
-    const config = `Match host other exec "touch ${never}"\n  Port 1\n`
-    expect([resolve(config).settings.port, existsSync(never)]).toEqual([22, false])
-    expect([resolve(config, 'other').settings.port, existsSync(never)]).toEqual([1, true])
+    const markerFile = join(folder, 'never')
+    const config = `Match host other exec "touch ${markerFile}"\n  Port 1\n`
+    expect([resolve(config).settings.port, existsSync(markerFile)]).toEqual([22, false])
+    expect([resolve(config, 'other').settings.port, existsSync(markerFile)]).toEqual([1, true])
   })
 
   it('runs each Match exec command only once', () => {
@@ -243,7 +243,7 @@ describe('ssh_config', () => {
   it('reads each file only once for all hosts', () => {
     const file = join(folder, 'once')
     writeFileSync(file, 'Port 1\n')
-    const around = {
+    const context = {
       files: configFiles(),
       home: homedir(),
       login,
@@ -253,7 +253,7 @@ describe('ssh_config', () => {
     const port = (): number =>
       resolveSettings(
         { name: 'a', connection: 'ssh', address: 'a', identityFiles: [], configFile: file },
-        around,
+        context,
       ).port
     expect(port()).toBe(1)
     writeFileSync(file, 'Port 2\n')

@@ -41,7 +41,7 @@ const hasSsh = spawnSync(program, ['-V']).status === 0
 if (!hasSsh) console.warn('skipped: ssh is not installed')
 
 /** Runs `ssh -G` and returns a getter for each keyword's values. */
-function askSsh(file: string, host: string): (keyword: string) => string[] {
+function resolveWithSsh(file: string, host: string): (keyword: string) => string[] {
   const { stdout, stderr, status } = spawnSync(program, ['-G', '-F', file, host], { encoding: 'utf8' })
   if (status !== 0) throw new Error(stderr)
   const lines = stdout.split('\n').map((line) => /^(\S+) (.*)$/.exec(line) ?? [])
@@ -65,14 +65,14 @@ function expanded(text: string, { address, alias, port, user }: Settings): strin
     .replace(/%([%dhnpru])/g, (_, token: string) => tokens[token]!)
 }
 
-const yes = (value: boolean): string => (value ? 'yes' : 'no')
+const yesNo = (value: boolean): string => (value ? 'yes' : 'no')
 const first = (values: readonly string[]): string | undefined => values[0]
 
 describe.skipIf(!hasSsh)('sample configurations resolve as with ssh -G', () => {
   it.each(configurations)('$name: $host', ({ host, config }) => {
     const file = join(folder, 'config')
     writeFileSync(file, config)
-    const ssh = askSsh(file, host)
+    const ssh = resolveWithSsh(file, host)
     const warnings: string[] = []
     const settings = resolveSettings(
       { name: host, connection: 'ssh', address: host, identityFiles: [], configFile: file },
@@ -96,7 +96,7 @@ describe.skipIf(!hasSsh)('sample configurations resolve as with ssh -G', () => {
     const given = settings.identities.filter((one) => one.given)
     const policies = { strict: /^(ask|true|yes)$/, 'accept-new': /^accept-new$/, off: /^(false|no|off)$/ }
     // The default path depends on the install prefix of ssh, so compare only explicit values.
-    const namesGlobal = config.includes('GlobalKnownHostsFile')
+    const setsGlobalFile = config.includes('GlobalKnownHostsFile')
     expect(warnings).toEqual([])
     expect({
       address: settings.address,
@@ -105,14 +105,14 @@ describe.skipIf(!hasSsh)('sample configurations resolve as with ssh -G', () => {
       jumps: settings.jumps.join(',').replace('ssh://', '') || undefined,
       proxyCommand: settings.proxyCommand,
       identities: given.map((one) => one.file),
-      identitiesOnly: yes(settings.identitiesOnly),
+      identitiesOnly: yesNo(settings.identitiesOnly),
       certificates: settings.certificates,
       methods: settings.methods.toSorted(),
-      batchMode: yes(settings.batchMode),
+      batchMode: yesNo(settings.batchMode),
       hostKeyAlias: settings.hostKeyAlias,
       knownHosts: settings.knownHostsFiles.join(' '),
-      globalKnownHosts: namesGlobal ? settings.globalKnownHostsFiles.join(' ') : '',
-      hashKnownHosts: yes(settings.hashKnownHosts),
+      globalKnownHosts: setsGlobalFile ? settings.globalKnownHostsFiles.join(' ') : '',
+      hashKnownHosts: yesNo(settings.hashKnownHosts),
       connectTimeout:
         settings.connectTimeoutMs === 20_000 ? 'none' : String(settings.connectTimeoutMs / 1000),
       connectionAttempts: String(settings.connectionAttempts ?? 1),
@@ -133,7 +133,7 @@ describe.skipIf(!hasSsh)('sample configurations resolve as with ssh -G', () => {
       batchMode: first(ssh('batchmode')),
       hostKeyAlias: first(ssh('hostkeyalias')),
       knownHosts: first(ssh('userknownhostsfile')),
-      globalKnownHosts: namesGlobal ? first(ssh('globalknownhostsfile')) : '',
+      globalKnownHosts: setsGlobalFile ? first(ssh('globalknownhostsfile')) : '',
       hashKnownHosts: first(ssh('hashknownhosts')),
       connectTimeout: first(ssh('connecttimeout')),
       connectionAttempts: first(ssh('connectionattempts')),

@@ -39,7 +39,7 @@ const write = (text: string): string => {
   writeFileSync(file, text)
   return file
 }
-const target = (over: Partial<HostKeySettings>): HostKeySettings => ({
+const target = (overrides: Partial<HostKeySettings>): HostKeySettings => ({
   name: 'node1',
   address: 'node1.example',
   port: 22,
@@ -48,11 +48,14 @@ const target = (over: Partial<HostKeySettings>): HostKeySettings => ({
   globalKnownHostsFiles: [],
   hashKnownHosts: false,
   hostKeyPolicy: 'strict',
-  ...over,
+  ...overrides,
 })
 
-async function verdict(text: string, over: Partial<HostKeySettings> = {}, key = ed): Promise<string> {
-  const check = await hostKeyCheck(target({ ...over, knownHostsFiles: [write(text)] }), knownHostsCache())
+async function verdict(text: string, overrides: Partial<HostKeySettings> = {}, key = ed): Promise<string> {
+  const check = await hostKeyCheck(
+    target({ ...overrides, knownHostsFiles: [write(text)] }),
+    knownHostsCache(),
+  )
   return check.verify(key)?.code ?? 'trusted'
 }
 
@@ -104,8 +107,8 @@ describe('known_hosts', () => {
       { hostKeyPolicy: 'accept-new' as HostKeyPolicy },
       'host-key-changed',
     ],
-  ])('%s', async (_, text, over, expected) => {
-    expect(await verdict(text, over)).toBe(expected)
+  ])('%s', async (_, text, overrides, expected) => {
+    expect(await verdict(text, overrides)).toBe(expected)
   })
 
   // With exponential backtracking, this test would time out.
@@ -131,8 +134,8 @@ describe('known_hosts', () => {
 
 describe('host key errors', () => {
   it('show the host, the fingerprint and a fix for an unknown key', async () => {
-    const over = target({ port: 2222, knownHostsFiles: [write('')] })
-    const error = (await hostKeyCheck(over, knownHostsCache())).verify(ed)
+    const settings = target({ port: 2222, knownHostsFiles: [write('')] })
+    const error = (await hostKeyCheck(settings, knownHostsCache())).verify(ed)
     expect(error?.message).toBe(
       `the host key of node1 (node1.example port 2222) is not known: ${fingerprint(ed)}`,
     )
@@ -148,12 +151,12 @@ describe('host key errors', () => {
 })
 
 describe('accept-new', () => {
-  const over = { hostKeyPolicy: 'accept-new' as const, port: 2222 }
+  const overrides = { hostKeyPolicy: 'accept-new' as const, port: 2222 }
 
   it('creates known_hosts with mode 0600 and appends one line', async () => {
     const file = join(folder, 'new', 'known_hosts')
     const cache = knownHostsCache()
-    const one = target({ ...over, knownHostsFiles: [file] })
+    const one = target({ ...overrides, knownHostsFiles: [file] })
     expect((await hostKeyCheck(one, cache)).verify(ed)).toBeUndefined()
     expect(readFileSync(file, 'utf8')).toBe(`[node1.example]:2222 ssh-ed25519 ${ed.toString('base64')}\n`)
     expect([statSync(file).mode & 0o777, statSync(join(folder, 'new')).mode & 0o777]).toEqual([0o600, 0o700])
@@ -163,23 +166,23 @@ describe('accept-new', () => {
 
   it('adds a newline first if the file does not end with one', async () => {
     const file = write(line('other', ed))
-    ;(await hostKeyCheck(target({ ...over, knownHostsFiles: [file] }), knownHostsCache())).verify(ed)
+    ;(await hostKeyCheck(target({ ...overrides, knownHostsFiles: [file] }), knownHostsCache())).verify(ed)
     expect(readFileSync(file, 'utf8').split('\n')).toHaveLength(3)
   })
 
   it('does not modify the file if the key has changed', async () => {
     const text = line('[node1.example]:2222', otherEd)
     const file = write(text)
-    ;(await hostKeyCheck(target({ ...over, knownHostsFiles: [file] }), knownHostsCache())).verify(ed)
+    ;(await hostKeyCheck(target({ ...overrides, knownHostsFiles: [file] }), knownHostsCache())).verify(ed)
     expect(readFileSync(file, 'utf8')).toBe(text)
   })
 
   it('does not trust a key that it cannot record', async () => {
     const file = join(write('a file, not a folder'), 'known_hosts')
-    const check = hostKeyCheck(target({ ...over, knownHostsFiles: [file] }), knownHostsCache())
+    const check = hostKeyCheck(target({ ...overrides, knownHostsFiles: [file] }), knownHostsCache())
     await expect(check).rejects.toMatchObject({ code: 'host-key-unknown' })
     const system = await hostKeyCheck(
-      target({ ...over, knownHostsFiles: ['/etc/ssh/nowhere'] }),
+      target({ ...overrides, knownHostsFiles: ['/etc/ssh/nowhere'] }),
       knownHostsCache(),
     )
     expect(system.verify(ed)?.message).toMatch(/cannot be recorded/)
