@@ -4,16 +4,16 @@ import { type Addition, type LoadedInventory, readHostKey } from '../inventory/i
 import { ModuleFailure } from '../modules/kit/module.js'
 import { createHostRun, type HostRun } from './host/host.js'
 
-/** The inventory of a run, which may grow while it goes on. */
+/** The inventory of a run. Tasks can add hosts and groups to it. */
 export interface LiveInventory {
   readonly current: LoadedInventory
-  /** Hosts of later plays must be asked for again. */
+  /** Whether the inventory has changed, in which case later plays must select their hosts again. */
   readonly hasChanged: boolean
   /** Returns the name of the host if the inventory changes. @throws ModuleFailure for an invalid name or invalid `group_vars` */
   add(addition: Addition): string | undefined
-  /** Call it when a task is over on all hosts: known hosts join known groups only then, in one step. */
+  /** Call after a task has finished on all hosts. Applies the pending group memberships of existing hosts in one step. */
   finishTask(): void
-  /** Reads the sources anew and puts in again what was added. @throws ModuleFailure with the mistakes in them */
+  /** Reloads the inventory sources and reapplies the additions. @throws ModuleFailure if the sources have errors */
   refresh(): void
 }
 
@@ -51,7 +51,7 @@ export function createLiveInventory(loaded: LoadedInventory, hosts: Map<string, 
   }
 }
 
-/** The host, its groups and its variables exist, so the addition cannot fail. */
+/** Whether the host, its groups and its variables already exist. Such an addition cannot fail. */
 function onlyAddsToGroups(
   { hosts, groups }: LoadedInventory,
   { host, groups: wanted, parents, vars }: Addition,
@@ -63,7 +63,7 @@ function onlyAddsToGroups(
   return [...vars].every(isSet) && wanted.every((group) => groups.has(group))
 }
 
-/** `host:port` names the port too, as in inventory files. */
+/** Splits `host:port` into a host name and `ansible_port`, as in inventory files. */
 function withParsedPort(addition: Addition): Addition {
   try {
     const { names, port } = readHostKey(addition.host)

@@ -32,7 +32,7 @@ ExecStart=/usr/local/sbin/lab-kubelet
 
 const PROGRAMS = '/var/lib/rancher/k3s/data'
 
-/** Without CAP_SYS_RESOURCE on the machine, no process of a container can have a lower oom_score_adj than the host's own. */
+/** A runc wrapper. Without CAP_SYS_RESOURCE on the machine, a container cannot have a lower oom_score_adj than its host. */
 const RUNC = `#!/bin/sh
 bundle= previous=
 for word; do

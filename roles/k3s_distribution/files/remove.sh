@@ -1,8 +1,8 @@
 #!/bin/sh
-# Removes nodes from the cluster: etcd member, node, password. Runs on a server that stays. Prints for each node "gone", "absent" (there
-# was nothing left) or "kept" and the reason.
-# remove.sh K3S SECONDS NODE[=MEMBER=ADDRESS]...
-# MEMBER and ADDRESS are of a server without an agent: k3s removes the members of nodes, so it gets one for that moment.
+# Removes nodes from the cluster: the etcd member, the Node object and the node password. Runs on a remaining server.
+# Prints one line per node: "gone", "absent" (there was nothing to remove), or "kept" with the reason.
+# Usage: remove.sh K3S SECONDS NODE[=MEMBER=ADDRESS]...
+# MEMBER and ADDRESS identify an agentless server. k3s removes an etcd member only through its Node, so a temporary one is created.
 k3s=$1 seconds=$2
 shift 2
 err=$(mktemp) || exit 1
@@ -12,7 +12,7 @@ kube() {
   "$k3s" kubectl "$@" </dev/null
 }
 
-# kubectl with its errors in $err. It asks again while etcd has no leader: for some seconds after a member has gone.
+# Runs kubectl with stderr in $err. Retries while etcd has no leader, which lasts a few seconds after a member is removed.
 ask() {
   for _ in 1 2 3 4 5 6 7 8 9 10; do
     kube "$@" 2>"$err" && return
@@ -26,7 +26,8 @@ keep() {
   echo "kept $1 $(tail -n 1 "$err" | cut -c 1-300)"
 }
 
-# "present ETCD- REMOVED- REMOVE-", or "absent"; fails if the API does not answer.
+# Prints "absent", or "present" and the node's etcd label, removed-node-name annotation and remove annotation, each followed
+# by "-". Fails if the API does not respond.
 state() {
   if ask get node "$1" --request-timeout=20s -o 'jsonpath=present {.metadata.labels.node-role\.kubernetes\.io/etcd}- {.metadata.annotations.etcd\.k3s\.cattle\.io/removed-node-name}- {.metadata.annotations.etcd\.k3s\.cattle\.io/remove}-'; then return 0; fi
   if grep -q NotFound "$err"; then echo absent; else return 1; fi
@@ -41,8 +42,8 @@ create_node() {
 JSON
 }
 
-# k3s removes the member of a node with this annotation, and records that at the node. It deletes the annotation where etcd refuses,
-# as it does for a moment after another member has started.
+# The remove annotation makes k3s remove the node's etcd member and record that on the node. k3s deletes the annotation if etcd
+# refuses, which happens briefly after another member has started, so the loop sets it again.
 remove_member() {
   end=$(($(date +%s) + seconds))
   while :; do
@@ -81,7 +82,7 @@ remove() {
     'present true- - '*)
       if ! remove_member "$1"; then
         keep "$1"
-        # The node of a server without an agent is ours.
+        # Delete the temporary Node that was created for an agentless server.
         [ -z "$2" ] || kube delete node "$1" --ignore-not-found "--timeout=${seconds}s" >&2
         return
       fi

@@ -1,10 +1,11 @@
 #!/bin/sh
-# What the k3s that runs here is told of its runtime, and how its own containerd counts. Reads only.
-#   uses docker, uses unix:///...: another runtime than its own   runtime true, runtime false: SystemdCgroup of its own
-# runtime-in-use.sh CONFIG_DIR DATA_DIR SERVICE_FILE
+# Prints the container runtime that k3s is configured to use, and the cgroup driver of its embedded containerd. Read-only.
+#   uses docker, uses unix:///...   an external runtime
+#   runtime true, runtime false     SystemdCgroup of the embedded containerd
+# Usage: runtime-in-use.sh CONFIG_DIR DATA_DIR SERVICE_FILE
 config=$1 data=$2 service=$3
 
-# The last one counts, as for k3s: files in their order, then the words of the command. Most hosts have none.
+# As in k3s, the last setting wins: configuration files in order, then command-line arguments. Most hosts set no runtime.
 grep -qsE 'docker|container-runtime-endpoint' "$config/config.yaml" "$config"/config.yaml.d/*.yaml "$service" && {
   sed -n -e 's/^docker: *true *$/docker/p' -e 's/^container-runtime-endpoint: *//p' \
     "$config/config.yaml" "$config"/config.yaml.d/*.yaml

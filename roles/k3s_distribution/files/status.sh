@@ -1,6 +1,6 @@
 #!/bin/sh
-# What this host tells of k3s: "key value" lines, then its certificates. Reads only.
-# status.sh K3S DATA_DIR UNIT...
+# Prints the k3s status of this host as "key value" lines, followed by its certificates. Read-only.
+# Usage: status.sh K3S DATA_DIR UNIT...
 k3s=$1 data=$2
 shift 2
 LC_ALL=C PATH=$PATH:/usr/sbin:/sbin:/usr/local/bin

@@ -9,7 +9,7 @@
     k3s_no_server_message: >-
       no server answers: a reboot could stop the rest of the cluster. Look at status.yaml, and start the servers with start.yaml
 
-# Only the boot of a run that was interrupted in the last twelve hours counts.
+# Records older than twelve hours are ignored.
 - name: Check whether an interrupted run has rebooted the host
   shell: |
     file=<%= quote(k3s_reboot_file) %>

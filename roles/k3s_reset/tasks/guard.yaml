@@ -1,6 +1,6 @@
 - import_tasks: switches.yaml
 
-# With --limit, a part of the cluster may remain. A server that is only wiped stays a member of its etcd, and counts as failed.
+# With --limit, part of the cluster may remain. A server that is wiped without being removed stays in etcd as a failed member.
 - name: Read the nodes from the remaining servers
   command:
     argv:

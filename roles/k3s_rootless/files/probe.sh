@@ -1,12 +1,13 @@
 #!/bin/sh
-# What a user's k3s needs and facts do not tell; reads only.
-# probe.sh USER [SECONDS]; SECONDS: how long it waits for a service of the user to run
-# One finding a line: uid N, home PATH, controllers WORDS, subuid / subgid FIRST COUNT, userns N, clone N, confined, module NAME, linger
+# Checks the prerequisites of rootless k3s that facts do not cover. Read-only.
+# Usage: probe.sh USER [SECONDS], where SECONDS is how long to wait for the user's systemd instance to start.
+# Prints one finding per line: uid N, home PATH, controllers WORDS, subuid / subgid FIRST COUNT, userns N, clone N, confined,
+# module NAME, linger
 user=$1 left=${2:-0}
 uid=$(id -u "$user" 2>/dev/null) || exit 0
 echo "uid $uid"
 echo "home $(getent passwd "$user" | cut -d : -f 6)"
-# What systemd delegates to the services of the user; nothing while none of them has run.
+# The cgroup controllers that systemd delegates to the user. The file is missing until the user's systemd instance starts.
 delegated=/sys/fs/cgroup/user.slice/user-$uid.slice/user@$uid.service/cgroup.controllers
 while [ ! -r "$delegated" ] && [ "$left" -gt 0 ]; do
   sleep 1

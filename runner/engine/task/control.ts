@@ -11,7 +11,7 @@ import type { ItemOutcome, TaskRun } from './task-run.js'
 
 type ControlAction = Extract<Action, { kind: 'control' }>
 
-/** Runs a module of the engine's own. @throws ModuleFailure, EvaluationError */
+/** Runs a control module, such as `debug` or `assert`, inside the engine. @throws ModuleFailure, EvaluationError */
 export async function runControl(
   context: TaskRun,
   action: ControlAction,
@@ -46,7 +46,7 @@ export async function runControl(
     },
     prompt: async (text, options) => {
       run.trial?.refuse()
-      // After an interruption, `always` sections still run, but the user is not asked.
+      // After an interrupt, `always` sections still run, but they must not prompt the user.
       if (run.stop.aborted && !context.stop.aborted) return ''
       try {
         return await run.ask(text, options)
@@ -68,7 +68,7 @@ export async function runControl(
   }
 }
 
-/** Waits; a text is shown to the person at the terminal meanwhile, who may go on with Enter. */
+/** Sleeps for `ms`, up to the task's timeout. If `text` is given, shows it as a prompt, and Enter ends the wait early. */
 async function sleepWithin(
   context: TaskRun,
   { timeoutMs = Number.POSITIVE_INFINITY }: Effective,
@@ -87,7 +87,7 @@ async function sleepWithin(
   if (ms > timeoutMs) throw new HostError('timedOut', `timed out after ${timeoutMs / 1000} s`)
 }
 
-/** False where there is no terminal: the text is said, and nobody was waited for. */
+/** Prompts the user. Without a terminal, prints the text and returns false immediately. */
 async function tryPrompt({ run }: TaskRun, text: string, until: AbortSignal): Promise<boolean> {
   try {
     await run.ask(text, { private: false, until })

@@ -14,9 +14,9 @@ import { maxWindow, PrefetchedItems } from './prefetched-items.js'
 import { withResult } from './registered.js'
 import type { Attempt, ItemOutcome, TaskRun } from './task-run.js'
 
-/** The parts of running a task that a loop uses for each item. */
+/** The task callbacks that a loop calls for each item. */
 interface ItemRunner {
-  /** The task's scope in another view of the run. */
+  /** Creates the task's scope for another context, such as the one used for prefetching. */
   scopeIn(context: TaskRun): HostScope
   applyConditions(scope: HostScope, outcome: ItemOutcome): Promise<ItemOutcome>
   /** Runs an item of a task with `until` or `retries`. */
@@ -34,7 +34,7 @@ export async function runLoop(
   if (leftOut) return [skippedItem(undefined, conditionText(leftOut))]
   const pauseMs = Number(task.loopControl.pause?.evaluate(scope) ?? 0) * 1000
   const prefetched = new PrefetchedItems(run.effects)
-  // Not awaited where there are none: the scripts must leave before those of later tasks.
+  // Await only if the loop was prefetched. Otherwise its scripts must be sent at once, before those of later tasks.
   if (context.begun)
     prefetched.set(
       0,
@@ -81,13 +81,13 @@ export async function runLoop(
   return outcomes
 }
 
-/** The first items of a loop, begun before the task's turn. */
+/** Prefetches the first items of a loop before the task itself runs. */
 export function prefetchLoop(context: TaskRun, scope: HostScope): readonly Promise<Attempt>[] {
   if (!canPrefetchItems(context)) return []
   return prefetchItems(context, scope, loopItems(context.task, scope).items, 0, maxWindow)
 }
 
-/** Begins up to `count` items, and stops at the first impure call. */
+/** Prefetches up to `count` items, and stops at the first impure call. */
 function prefetchItems(
   context: TaskRun,
   scope: HostScope,
@@ -102,14 +102,14 @@ function prefetchItems(
     const item = prepare(context, prefetchScope, items, index)
     if (item.failure || context.run.effects.count > 0) break
     const attempt = prefetchItem(context, item.scope, item.label)
-    // Node.js would end the run at an unhandled rejection. The item's turn handles it.
+    // Prevent an unhandled rejection, which would end the process. The error is handled when the item runs.
     attempt.catch(() => undefined)
     attempts.push(attempt)
   }
   return attempts
 }
 
-/** In Jinja, an item sees the registered result of the previous item. If it reads that variable, it must wait for its turn. */
+/** In Jinja, an item can read the registered result of the previous item. Marks that read as impure, to stop prefetching. */
 function withPending(scope: HostScope, name: string): HostScope {
   const value: Compiled = { names: new Set(), evaluate: (inner) => beforeImpure(inner, 'volatile') }
   return scope.extend([
@@ -117,23 +117,23 @@ function withPending(scope: HostScope, name: string): HostScope {
   ])
 }
 
-/** Without its own host nothing more can be done; a delegate that is down leaves those of the other items. */
+/** A locked host, or an unreachable target, ends the loop. An unreachable delegate does not: other items may use another one. */
 function endsLoop({ status, effective }: ItemOutcome): boolean {
   return status === 'locked' || (status === 'unreachable' && effective?.delegate === undefined)
 }
 
-/** False if an item may depend on the result of the one before it. */
+/** Returns false if an item may depend on the result of the previous one. */
 function canPrefetchItems({ run, task: { loopControl, until, retries, action } }: TaskRun): boolean {
   const isSequential = loopControl.pause || loopControl.breakWhen || until || retries
   return run.options.prefetch && action.kind === 'module' && !isSequential
 }
 
-/** Items see the facts that those before them have set: `all: <%= [...all, item] %>`. */
+/** Makes the facts set by earlier items visible to later ones, as needed by `all: <%= [...all, item] %>`. */
 function withFacts(scope: HostScope, facts: Readonly<Record<string, unknown>>): HostScope {
   return scope.extend([layerOf('set-fact', new Map(Object.entries(facts)))])
 }
 
-/** `break_when`, over the item and what was registered of it. A condition that cannot be told fails the loop. */
+/** Evaluates `break_when` with the item and its registered result. An evaluation error fails the loop. */
 function shouldBreak(
   context: TaskRun,
   scope: HostScope,
@@ -154,7 +154,7 @@ interface Item {
   readonly vars: ReadonlyMap<string, unknown>
   readonly scope: HostScope
   readonly label: string
-  /** Set if its variables or its label cannot be evaluated. */
+  /** Set if the item's variables or label cannot be evaluated. */
   readonly failure?: ItemOutcome
 }
 
@@ -178,9 +178,9 @@ function prepare(context: TaskRun, scope: HostScope, items: readonly unknown[], 
 }
 
 /**
- * The items of a loop. Where there is no telling them, since what a skipped task would have registered is missing, a
- * condition may leave the task out whatever they are (Ansible's rule).
- * @throws EvaluationError when it is no list, and UnknownError in check mode
+ * Evaluates the items of a loop. If that fails, for example because the loop reads the result of a skipped task, a false
+ * `when` condition still skips the task, as in Ansible. That condition is returned as `leftOut`.
+ * @throws EvaluationError if the value is not a list, and UnknownError in check mode
  */
 export function loopItems(
   { loop, keywords }: Pick<Task, 'loop' | 'keywords'>,
@@ -195,7 +195,7 @@ export function loopItems(
   }
 }
 
-/** Without an item, some conditions cannot be told: then the error of the loop is the news. */
+/** Ignores evaluation errors, because a condition may need the loop item. The caller then reports the loop's own error. */
 function findFalseCondition(conditions: readonly Compiled[], scope: Scope): Compiled | undefined {
   try {
     return firstFalse(conditions, scope, 'when')
@@ -217,8 +217,8 @@ function listOf(loop: Compiled, scope: Scope): readonly unknown[] {
 }
 
 /**
- * An item as results name it: a text itself, a mapping by what identifies it. It is not cut here: half of a secret would
- * not be redacted.
+ * Returns the label of an item in results: a string itself, or an identifying field of a mapping. The label is not
+ * truncated here, because a truncated secret would escape redaction.
  */
 function labelOf(item: unknown): string {
   if (typeof item === 'string') return item

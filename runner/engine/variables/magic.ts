@@ -16,21 +16,21 @@ import { hostVariables, type ScopeOfHost } from './hostvars.js'
 
 export interface ScopeParts {
   readonly role?: RoleInfo | undefined
-  /** Those around the task, and its own. */
+  /** The variable layers of the task and of everything that encloses it. */
   readonly layers?: readonly Layer[]
-  /** Those of the includes around it. */
+  /** The variable layers of the enclosing includes. */
   readonly ofIncludes?: readonly Layer[]
-  /** What the task's keyword says, outer to inner. */
+  /** The values of the `environment` keyword, outermost first. */
   readonly environment?: readonly Compiled[] | undefined
-  /** The keyword of the task. */
+  /** The task's `remote_user` keyword. */
   readonly remoteUser?: Compiled | undefined
-  /** The file of the task. */
+  /** The file that defines the task. */
   readonly file?: string | undefined
-  /** Only the variables of the inventory, of `-e` and of tasks count: Ansible's `hostvars`. */
+  /** Whether only inventory variables, `-e` and variables set by tasks are visible, as in Ansible's `hostvars`. */
   readonly isOutsidePlay?: boolean
 }
 
-/** Where in a run a variable is asked for. */
+/** The context in which a magic variable is evaluated. */
 interface MagicContext {
   readonly run: Run
   readonly batch: Batch
@@ -41,7 +41,7 @@ interface MagicContext {
 
 type CreateScope = (run: Run, batch: Batch, host: HostRun, parts?: ScopeParts) => HostScope
 
-/** In a play in JavaScript, `hostvars` has the variables of the play for both languages. */
+/** Creates the scopes behind `hostvars`. In a JavaScript play they include the play's variables, even when Jinja reads them. */
 export const scopesOfHosts =
   (batch: Batch, createScope: CreateScope): ScopeOfHost =>
   (other, run, isForJinja) =>
@@ -51,7 +51,7 @@ const playVarPattern = /^(?:ansible_(?:play_|role_names|dependent_|search_path|f
 
 type Computed = (context: MagicContext) => unknown
 
-/** Ansible defines the lists only in a role that another one uses. */
+/** Ansible defines the `ansible_parent_role_*` lists only in a role that another role uses. */
 const parentsOf = ({ parents, isJinja }: RoleInfo) => (isJinja && parents.length === 0 ? undefined : parents)
 
 const roleVariables = {
@@ -68,7 +68,7 @@ const failureVariables = {
   ansible_failed_result: ({ result }) => ({ changed: false, ...(result as object), failed: true }),
 } satisfies Partial<Record<MagicName, (failure: NonNullable<HostRun['failure']>) => unknown>>
 
-/** `vars` is the expression's own; a loop sets its two itself. */
+/** Names defined elsewhere: `vars` by the expression evaluator, and the other two by the loop. */
 type ExternalName = 'vars' | 'ansible_loop_var' | 'ansible_index_var'
 type AlwaysName = Exclude<
   MagicName,
@@ -107,7 +107,7 @@ const always: Readonly<Record<AlwaysName, Computed>> = {
   omit: () => omit,
 }
 
-/** The magic variables at a place. Every task makes a scope or two on every host: nothing is computed before it is asked for. */
+/** The magic variables of a scope. Values are computed lazily, because every task creates one or two scopes per host. */
 export class MagicVariables implements Magic, MagicContext {
   constructor(
     readonly run: Run,
@@ -173,7 +173,7 @@ interface RemainingHosts {
 
 const remainingCache = new WeakMap<Batch['hosts'], RemainingHosts>()
 
-/** The hosts that have not failed, nor, in Jinja, ended the batch. All scopes of a batch share the lists. */
+/** Returns the hosts that have not failed and, in a Jinja play, have not finished early. The lists are cached per batch. */
 function remainingHosts({ run, batch }: MagicContext, variable: MagicName): RemainingHosts {
   run.shard?.refuseLiveHosts(variable)
   const last = remainingCache.get(batch.hosts)
@@ -194,7 +194,7 @@ export function listHost(batch: Batch, name: string): void {
   remainingCache.delete(batch.hosts)
 }
 
-/** The role's folder, that of the file of tasks, the playbook's (Ansible's order). */
+/** Returns the directories of the role, the task file and the playbook, in Ansible's search order. */
 function searchPath({ batch, parts: { role, file } }: MagicContext): string[] {
   const folders = [role?.path, file && dirname(file), batch.play.playbookDir]
   return [...new Set(folders.flatMap((folder) => folder ?? []))]

@@ -8,7 +8,7 @@ import { ourLabDir } from '../ours.js'
 import { watchDisks } from './disks.js'
 import { changedTasks, failures, play, playWatched, readInventory, writeInventory } from './play.js'
 
-// A likeness is a Debian host with the os-release and some traits of another system.
+// These tests imitate other distributions: a Debian host gets their os-release and some of their quirks.
 const host = 'server-1'
 const lab = () => openLab(ourLabDir())
 
@@ -51,7 +51,7 @@ ${release('rocky', 'rhel centos fedora', '10.0')}`)
   const touched = await watchDisks(lab(), [host])
   const refusal = failures(await play(inventory(), 'cluster'))
   expect(refusal).toMatch(/has the package containernetworking-plugins: set kubeadm_install: packages/)
-  // dnf updates its cache and its database.
+  // Ignore /var and /root, where dnf updates its cache and its database.
   expect((await touched()).filter((path) => !/ \/(var|root)\b/.test(path))).toEqual([])
   const remedy = /set (containerd_packages: \S+) and (container_runtime_repository: \{.*?\})/.exec(refusal)!
   const settings = { ...parse(remedy.slice(1).join('\n')), kubeadm_install: 'packages' }

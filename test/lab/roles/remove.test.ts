@@ -22,21 +22,21 @@ const waitForNodeStatus = async (line: string): Promise<void> => {
 }
 const remove = (node: string, ...args: string[]) =>
   play(lab.inventoryPath, 'remove-node', '-e', `node=${node}`, ...args)
-/** What went wrong; a server that could not be asked is no failure. */
+/** Returns the failures of a run, or '' if it succeeded. A successful run may still have failed to query a server. */
 const errorsOf = (run: PlayResult): string => (run.code === 0 ? '' : failures(run))
 const started = async (name: string): Promise<string> =>
   (await lab.exec(name, 'systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent | tr "\\n" " "'))
     .stdout
 
 const addressOf = (name: string): string => lab.hosts.find((host) => host.name === name)!.address
-/** Whom the firewall of a host lets in, of all nodes. */
+/** Returns the nodes that the firewall of a host allows. */
 const allowedNodes = async (name: string): Promise<string[]> => {
   const { stdout } = await lab.exec(name, 'sudo ufw status')
   const sources = new Set(stdout.split(/\s+/))
   return nodes.filter((node) => sources.has(addressOf(node)))
 }
 
-/** A pod on agent-2 whose budget lets nobody move it. */
+/** A pod on agent-2 with a disruption budget that blocks its eviction. */
 const pinned = `apiVersion: apps/v1
 kind: Deployment
 metadata: { name: pinned }
@@ -53,7 +53,7 @@ metadata: { name: pinned }
 spec: { minAvailable: 1, selector: { matchLabels: { app: pinned } } }
 `
 
-/** Starts the removal of agent-2, waits until its node is cordoned, and ends the run at once. */
+/** Starts removing agent-2, waits until its node is cordoned, and then stops the run with `signal`. */
 const runInterrupted = async (signal: 'SIGINT' | 'SIGKILL'): Promise<number | null> => {
   const words = [
     '-i',
@@ -74,7 +74,7 @@ const runInterrupted = async (signal: 'SIGINT' | 'SIGKILL'): Promise<number | nu
   await waitForNodeStatus('agent-2 Ready,SchedulingDisabled')
   child.kill(signal)
   if (signal === 'SIGKILL') return ended
-  // Two signals at once are one.
+  // Wait until the first signal is handled, or the two would be merged into one.
   expect(await waitFor(() => stderr.includes('interrupted: '), 60_000), stderr).toBe(true)
   child.kill('SIGINT')
   return ended

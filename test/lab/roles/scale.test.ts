@@ -17,7 +17,7 @@ const scale = (...words: string[]): Promise<PlayResult> =>
   play(inventory, 'scale', ...words.flatMap((word) => (word.startsWith('-') ? [word] : ['-e', word])))
 const errorsOf = (run: PlayResult): string => (run.code === 0 ? '' : failures(run))
 
-/** What a run says that changes nothing on any host. */
+/** Expects the run to fail without changing any host, and returns its failure messages. */
 const refused = async (...words: string[]): Promise<string> => {
   const touched = await watchDisks(lab, hosts)
   const run = await scale(...words)
@@ -26,7 +26,7 @@ const refused = async (...words: string[]): Promise<string> => {
   return failures(run)
 }
 
-/** The tasks that ran on a host, by role or name; without skipped tasks, includes and checks of arguments. */
+/** Returns the roles or task names that ran on a host. Omits skipped tasks, includes and argument validation. */
 const tasksOn = (run: PlayResult, host: string): string[] => [
   ...new Set(
     run.events.flatMap((event) =>
@@ -95,7 +95,7 @@ describe('invalid scaling options', () => {
 
 describe('a new host that conflicts with the cluster', () => {
   it('is rejected for a duplicate hostname, a duplicate machine-id and clock skew', async () => {
-    // A clock that is ahead cannot be had on hosts that share a kernel: the program that tells it is.
+    // The lab hosts share a kernel and so a clock. Simulate clock skew with a wrapper around `date`.
     const date = '#!/bin/sh\nexec /usr/bin/date -d "+90 seconds" "$@"\n'
     const { stdout: id } = await lab.exec('agent-1', 'cat /etc/machine-id')
     const { stdout: own } = await lab.exec('agent-2', 'cat /etc/machine-id')
@@ -181,7 +181,7 @@ describe('a pool', () => {
 
   it('finishes cleaning up a host after an interrupted removal', async () => {
     await lab.exec('server-3', 'sudo mkdir -p /etc/rancher/k3s /var/lib/rancher/k3s/agent')
-    // Without the record of a removal, the files are not known to be from tsplay.
+    // Without the marker of an interrupted removal, tsplay cannot know that it owns these files, and leaves them alone.
     expect(changes(await scale('pool=gpu', 'replicas=1'))['server-3']).toBe(0)
     await lab.exec('server-3', 'echo /var/lib/rancher/k3s | sudo tee /etc/rancher/.tsplay-reset')
     expect(errorsOf(await scale('pool=gpu', 'replicas=1'))).toBe('')

@@ -15,14 +15,14 @@ const [from, to, beyond] = ['v1.33.10+k3s1', 'v1.34.2+k3s1', 'v1.35.0+k3s1'] as 
 const nodes = ['server-1', 'server-2', 'server-3', 'agent-1', 'agent-2']
 const noChanges = Object.fromEntries(nodes.map((name) => [name, 0]))
 const faultFile = '/etc/tsplay-lab/k3s-faults.json'
-/** The lab's hosts have cgroup v1, which kubelet takes from v1.35 on only when it is told to. */
+/** The lab hosts use cgroup v1, which kubelet v1.35 and later accepts only with this flag. */
 const kubelet = 'kubelet-arg: [fail-cgroupv1=false]'
 const cgroupV1 = { server_config_yaml: kubelet, agent_config_yaml: kubelet }
 let lab: Lab
 let k3s: K3sHosts
 let etcd: EtcdWatch
 
-/** An inventory that asks for a release, with variables and variables of hosts over the lab's. */
+/** Writes the lab inventory with the given k3s version, and with overrides for group and host variables. */
 const inventoryAt = (
   version: string,
   vars: Record<string, unknown> = {},
@@ -42,7 +42,7 @@ const inventoryAt = (
 }
 const resetHosts = () => Promise.all(nodes.map((name) => lab.fresh(name)))
 const kubectl = (argv: string): Promise<string> => k3s.kubectl('server-1', argv)
-/** What every node runs, by the API. */
+/** Returns the version of each node as the API reports it, prefixed with the status unless that is Ready. */
 const versions = async (): Promise<Record<string, string>> => {
   const lines = (await kubectl('get nodes --no-headers')).trim().split('\n')
   return Object.fromEntries(
@@ -53,19 +53,19 @@ const versions = async (): Promise<Record<string, string>> => {
   )
 }
 const all = (version: string) => Object.fromEntries(nodes.map((name) => [name, version]))
-/** The hosts of each batch of agents, in order. */
+/** Returns the hosts of each agent batch, in order. */
 const batches = ({ events }: PlayResult) =>
   events.flatMap((event) =>
     event.type === 'batch_started' && event.hosts[0]?.startsWith('agent') ? [event.hosts] : [],
   )
-/** When each k3s was started. */
+/** Returns the start times of all k3s services, to detect restarts. */
 const started = async (): Promise<string> => {
   const answers = await Promise.all(
     nodes.map((name) => lab.exec(name, 'systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent')),
   )
   return answers.map(({ stdout }) => stdout.trim()).join()
 }
-/** One pod of server-1 that may not go. */
+/** A pod on server-1 with a disruption budget that blocks its eviction. */
 const guarded = `apiVersion: apps/v1
 kind: Deployment
 metadata: { name: guarded, namespace: precious }
@@ -83,15 +83,15 @@ spec: { minAvailable: 1, selector: { matchLabels: { app: guarded } } }
 `
 const shortTimeouts = { k3s_start_timeout: 60, k3s_ready_timeout: 60 }
 /**
- * The release cannot be started on a host, until the file is gone. A message that tsplay knows as one that stays ends the run at
- * once; after another one k3s is started three times.
+ * Makes a release fail to start on a host until the fault file is removed. If tsplay recognizes `message` as a permanent
+ * error, the run fails immediately. Otherwise k3s is started three times.
  */
 const breakStart = (name: string, version: string, message = 'exec format error'): void => {
   const fault = { mode: 'fail', message, version }
   k3s.write(name, faultFile, JSON.stringify({ faults: { upgrade: fault } }))
 }
 
-// A quiet machine takes a tenth of it.
+// On an idle machine, the tests take about a tenth of these timeouts.
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 600_000 })
 
 beforeAll(async () => {
@@ -118,7 +118,7 @@ describe('validation before an upgrade', () => {
   }
 
   it('reports all version and configuration problems', async () => {
-    // All releases are there, or the run would end before it connects. Nobody reads the files.
+    // The release files must exist, or the run would fail before it connects. Their content is never read.
     const older = 'v1.33.5+k3s1'
     const releases = join(lab.dir, 'releases')
     for (const release of [from, to, beyond, older]) {
@@ -139,7 +139,7 @@ describe('validation before an upgrade', () => {
           'agent-1': { k3s_version: to },
         },
       )
-    // What is wrong with the hosts themselves comes first.
+    // Host problems are reported before version problems.
     expect(await refused(invalidInventory(''))).toContain(
       'server-1: cgroup: this host uses cgroup v1, and kubelet of v1.35.0+k3s1 does not start with it',
     )
@@ -191,7 +191,7 @@ describe('an upgrade with failures', () => {
   })
 
   it('keeps the old release if the disk is full', async () => {
-    // It may have been brought there already.
+    // An earlier test may already have uploaded the new binary.
     await k3s.sh('agent-2', `rm -f /usr/local/bin/k3s-${to}`)
     const backUpBinaries =
       'size=$(du -sk /usr/local/bin | cut -f1); mkdir /tmp/old; cp -a /usr/local/bin/. /tmp/old'
@@ -258,9 +258,9 @@ describe('an upgrade with failures', () => {
 
   it('completes on a rerun, and keeps the snapshot, token and binary for a rollback', async () => {
     await lab.exec('agent-1', `sudo rm ${faultFile}`)
-    // Both would be allowed at once, but for their zones.
+    // Two agents may upgrade at once, but different zones put them into separate batches.
     const zones = { 'agent-1': { cluster_node_zone: 'b' }, 'agent-2': { cluster_node_zone: 'a' } }
-    // Nothing would start this pod again: its node is not drained.
+    // No controller would recreate this pod, so its node must not be drained.
     const unmanagedPod =
       '{"metadata":{"name":"bare"},"spec":{"nodeName":"agent-1","containers":[{"name":"a","image":"a"}]}}'
     await k3s.sh(
@@ -285,7 +285,7 @@ describe('an upgrade with failures', () => {
 
 if (isNightly)
   describe('an interrupted upgrade', () => {
-    /** Sends a signal once the run has come to a task; resolves with its exit code. */
+    /** Sends a signal when the run reaches `task`, and resolves with the exit code. */
     const runInterrupted = (
       inventory: string,
       task: string | RegExp,
@@ -297,7 +297,7 @@ if (isNightly)
         let output = ''
         child.stdout.on('data', (chunk: Buffer) => {
           output += chunk
-          // Once: a second Ctrl-C would kill what runs.
+          // Send the signal only once, because a second Ctrl-C would kill the running task.
           if (output.search(task) >= 0 && !child.killed) child.kill(signal)
         })
         child.on('close', (code) => resolve(code))
@@ -312,7 +312,7 @@ if (isNightly)
 
     it('resumes on a rerun after being killed during a restart', async () => {
       await runInterrupted(inventoryAt(beyond), '"Start k3s"', 'SIGKILL')
-      // The next one is cut, too, when all agents are being restarted.
+      // Kill the second run too, while all agents are restarting.
       const allAtOnceInventory = inventoryAt(beyond, {
         cluster_agents_at_once: '100%',
         cluster_upgrade_drain: 'never',
@@ -320,7 +320,7 @@ if (isNightly)
       await runInterrupted(allAtOnceInventory, /"Start k3s".*"hosts":\["agent-/, 'SIGKILL')
       await etcd.holds('cut')
       const versionsAfter = await versions()
-      // The first is given back when all have had their turn.
+      // Match only the version: the first server is not uncordoned until the whole upgrade has finished.
       for (const name of ['server-1', 'server-2', 'server-3'])
         expect(versionsAfter[name]).toMatch(new RegExp(`${beyond.replace(/[.+]/g, '\\$&')}$`))
       const done = await play(allAtOnceInventory, 'upgrade')

@@ -14,7 +14,7 @@ afterAll(async () => {
   await Promise.all(nodes.map((name) => lab.fresh(name)))
 })
 
-// The lab's stand-in for k3s runs no containers. What the test finds on a real cluster is in test/unit/roles/lib/verify.test.ts.
+// The fake k3s of the lab runs no containers. test/unit/roles/lib/verify.test.ts covers the results on a real cluster.
 it('reports nodes where pods do not start, lists the skipped checks, and deletes its namespace', async () => {
   const inventory = readInventory(lab)
   for (const { hosts } of Object.values(inventory.k3s_cluster.children))

@@ -136,7 +136,7 @@ k3s_channel_release: >-
 # For clusters without flannel: whether a network plugin is missing, and whether the inventory might install one.
 k3s_awaits_network: <%= k3sAwaitsNetwork({ k3s_server_settings, k3s_seen_nodes }) %>
 k3s_may_install_network: <%= k3sMayInstallNetwork({ k3s_servers, hostvars }) %>
-# Whether this node of a new cluster starts before the others are Ready.
+# Whether this node of a new cluster starts without waiting for the others to be Ready.
 k3s_starts_early: >-
   <%= k3sStartsEarly({ inventory_hostname, ansible_check_mode, facts, hostvars, k3s_nodes, k3s_servers, k3s_api_servers }) %>
 k3s_early_servers: <%= k3s_servers.filter(host => groups.k3s_new_cluster?.includes(host)) %>
