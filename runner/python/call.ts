@@ -32,7 +32,7 @@ const runScript = shellScript(
   ['interpreter', 'candidates', 'program', 'archive', 'entry'],
   `set -f
 for candidate in $candidates; do
-  # A shim of pyenv is in PATH also if its version is not.
+  # Run each candidate, because a pyenv shim is in PATH even if its Python version is unavailable.
   [ -n "$interpreter" ] || ! "$candidate" -V </dev/null >/dev/null 2>&1 || interpreter=$candidate
 done
 if ! command -v "\${interpreter%% *}" >/dev/null 2>&1; then

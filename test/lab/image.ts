@@ -27,11 +27,11 @@ echo 'debian ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/debian
 chmod 0440 /etc/sudoers.d/debian
 printf '%s\\n' 'PasswordAuthentication no' 'KbdInteractiveAuthentication no' \\
   'PermitRootLogin prohibit-password' >/etc/ssh/sshd_config.d/lab.conf
-# An answer on port 22 then means that everybody may log in, not root alone.
+# Start sshd only after logins are enabled for all users, so that an open port 22 means the host is ready.
 mkdir -p /etc/systemd/system/ssh.service.d
 printf '[Unit]\\nAfter=systemd-user-sessions.service\\n' >/etc/systemd/system/ssh.service.d/lab.conf
 systemctl enable systemd-networkd.service
-# They would take apt's lock in the middle of a test.
+# The apt timers would take the apt lock in the middle of a test.
 systemctl mask apt-daily.timer apt-daily-upgrade.timer console-getty.service
 rm -f /etc/ssh/ssh_host_* /etc/machine-id /var/lib/dbus/machine-id /etc/resolv.conf /etc/hostname
 mkdir -p /opt/tsplay-lab

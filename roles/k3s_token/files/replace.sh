@@ -36,7 +36,7 @@ changed() {
         while (old != "K10" && (at = index(line, old)) > 0) {
           before = at == 1 ? last : substr(line, at - 1, 1)
           after = substr(line, at + length(old), 1)
-          # Not within a longer word.
+          # Skip a match inside a longer word.
           inside = before ~ /[A-Za-z0-9_.-]/ || after ~ /[A-Za-z0-9_.-]/
           out = out substr(line, 1, at - 1) (inside ? old : new)
           last = substr(old, length(old), 1)

@@ -58,7 +58,7 @@ resolve_access() {
     require_kubeconfig
   fi
 }
-# kubectl and helm skip a missing file of KUBECONFIG, and would then ask another server.
+# kubectl and helm ignore a missing file in KUBECONFIG, and would then connect to a different server.
 # shellcheck disable=SC2317 # called through eval
 require_kubeconfig() {
   export KUBECONFIG

@@ -22,7 +22,7 @@ uncordon() (
   trap '' HUP INT TERM PIPE
   for node in $cordoned; do kube uncordon "$node" && kube label node "$node" tsplay.dev/cordoned-; done
 ) >/dev/null 2>&1
-# In the background, because the script is killed a second after the signal.
+# Uncordon in the background, because the script is killed one second after the signal.
 # shellcheck disable=SC2317 # the trap calls it
 give_up() {
   uncordon >/dev/null 2>&1 &
@@ -39,7 +39,7 @@ else
   trap give_up HUP INT TERM
   (eval "$steps") &
   job=$!
-  # A killed controller sends no signal: only output finds the connection closed.
+  # A killed controller sends no signal, so keep writing to stderr: a closed connection then raises SIGPIPE.
   trap 'kill_tree "$job"; uncordon; exit 141' PIPE
   while kill -0 "$job" 2>/dev/null; do sleep 0.3; printf ' ' >&2; done
   wait "$job" || exit

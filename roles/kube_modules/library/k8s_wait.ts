@@ -69,7 +69,7 @@ check_api() {
   seen="the API is not ready: $(tail -n 1 "$err")"
   return 1
 }
-# One kubectl reports every change of the node, also its registration. It is renewed, because a watch can stall unnoticed.
+# Watches the node for changes, including its registration. The watch is restarted regularly, because it can stall silently.
 watch_node() {
   left=$((end - $(date +%s)))
   [ "$left" -gt 0 ] && [ "$absent" = no ] && [ "$reachable" = yes ] || return 1
@@ -114,7 +114,7 @@ matches() {
   if [ -n "$version" ] && [ "\${seen%% *}" != "$version" ]; then return 1; fi
   if [ -n "$ready" ] && ! condition Ready "$ready"; then
     seen="$seen\${reason:+ ($reason)}"
-    # kubelet puts several reasons into brackets.
+    # Match only if the network is the sole reason. With several reasons, the message of kubelet starts with a bracket.
     case $without_network$reason in 'yescontainer runtime network not ready'*) ;; *) return 1 ;; esac
   fi
   if [ -n "$since" ] && [ "0$(printf '%s' "$reported" | tr -cd 0-9)" -lt "$since" ]; then

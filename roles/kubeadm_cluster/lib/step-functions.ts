@@ -69,7 +69,7 @@ wait_for_successor() {
 # restart COMPONENT...: restarts static pods. A kubelet restart would leave them running.
 restart() {
   processes=$(for each; do process_of "$each"; done)
-  # An API server would wait a minute for its watches to end.
+  # Escalate to KILL, because an API server would wait a minute for its watches to end.
   for signal in TERM 0 0 0 0 0 KILL; do
     for each in $processes; do if kill "-$signal" "$each" 2>/dev/null; then sleep 0.5; fi; done
   done

@@ -31,7 +31,7 @@ function text(content) {
   return pre
 }
 
-/** What a result says, without the name and the addresses of its host where it failed: many hosts differ in nothing else. */
+/** Returns the text of a result. In failures, the host name and IP addresses are masked, so that similar ones can be grouped. */
 function alike(row) {
   const text = row[DETAIL] < 0 ? '' : data.details[row[DETAIL]]
   if (!isFailure(row)) return text
@@ -49,7 +49,7 @@ function grouped(items, keyOf) {
   return [...groups.values()]
 }
 
-/** Results that say the same, together; more than twenty entries are shown when they are asked for. */
+/** Groups results that have the same text. Entries after the first twenty are hidden behind a button. */
 function entries(rows) {
   const same = grouped(rows, (row) => row[STATUS] + ' ' + row[DETAIL])
   const all = grouped(same, ([row]) => row[STATUS] + ' ' + alike(row))

@@ -25,7 +25,7 @@ done; done
 mkdir -p x86_64 noarch
 printf 'v3 http://127.0.0.1:8097\\n' >/etc/apk/repositories
 apk add --initdb
-# It makes device nodes anew, with the umask.
+# apk add --initdb recreates the device nodes and applies the umask to them.
 chmod 666 /dev/null
 printf '%s\\n' "require('http').createServer((q, r) => require('fs').readFile('/srv/apk' + q.url.replace(/^.*\\//, '/'), (e, b) => e ? r.writeHead(404).end() : r.end(b))).listen(8097, () => require('fs').writeFileSync('/root/apk.ready', ''))" >/root/apk.js
 /opt/tsplay-lab/node /root/apk.js >/dev/null 2>&1 & echo $! >/root/apk.pid

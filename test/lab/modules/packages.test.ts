@@ -49,7 +49,7 @@ printf '[options]\\nSigLevel = Never\\nArchitecture = x86_64\\n[lab]\\nServer = 
 
 const publish = (version: number) => `
 cd /root/build && cp rpm/noarch/*-${version}.0-1.noarch.rpm /srv/rpm/ && createrepo_c -q /srv/rpm
-# pacman takes a database only if it is newer than its own by whole seconds.
+# pacman downloads a database only if its timestamp, in whole seconds, is newer than that of the local copy.
 while [ "$(stat -L -c %Y /srv/pac/lab.db 2>&1)" = "$(date +%s)" ]; do sleep 0.1; done
 cp *-${version}.0-1-any.pkg.tar.gz /srv/pac/ && repo-add -q /srv/pac/lab.db.tar.gz *-${version}.0-1-any.pkg.tar.gz`
 

@@ -225,7 +225,7 @@ const killOwnConnection = `p=$$
 until [ "$p" -le 1 ] || [ "$(cat "/proc/$p/comm")" = sshd ]; do
   p=$(sed 's/.*) . \\([0-9]*\\) .*/\\1/' "/proc/$p/stat") || break
 done
-# Of two probes at a time the first has ended it.
+# If two probes run concurrently, the first may already have killed sshd.
 [ "$p" -le 1 ] || kill -9 "$p"
 sleep 2
 `

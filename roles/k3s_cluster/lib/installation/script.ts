@@ -10,7 +10,7 @@ export const defaultDataDir = '/var/lib/rancher/k3s'
  * settings, so the script reports on every candidate path and the parser picks the effective one.
  */
 export const installationScript = `${printFile}
-# paths_after PATTERN: the absolute paths that follow it in standard input, on the same line or the next.
+# paths_after PATTERN: prints the absolute paths that follow PATTERN in stdin, on the same line or the next.
 paths_after() {
   awk -v key="$1" '
     function found(text) {
@@ -87,7 +87,7 @@ done
 [ -x "$k3s" ] || k3s=$(command -v k3s)
 if [ -n "$k3s" ]; then
   echo "binary $k3s"
-  # Running the binary costs more than all other facts together. The record counts until the file changes.
+  # Running the binary is slower than all other facts together, so use the recorded version unless the binary has changed.
   release='' stamp=''
   [ ! -r ${configDir}/.tsplay-release ] || read -r release stamp <${configDir}/.tsplay-release
   if [ -n "$stamp" ] && [ "$stamp" = "$(stat -Lc '%s %i %y' "$k3s")" ]; then echo "version $release"
