@@ -11,7 +11,7 @@ export interface SshArgs {
   readonly configFile: string | undefined
 }
 
-/** Flags that take a value, with their ssh_config keywords. `bare` has the flags without a value. */
+/** Flags that take a value, with their ssh_config keywords. `flagsWithoutValue` has the flags without a value. */
 const flagsWithValue: Readonly<Record<string, string>> = {
   i: 'identityfile',
   p: 'port',

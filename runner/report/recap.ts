@@ -5,7 +5,7 @@ import { hostCount } from './host-list.js'
 
 /**
  * Formats Ansible's recap, with one line per host, sorted by name. `locked` and `unknown` appear only if nonzero.
- * If the lines are wider than `room`, counters that are zero for all hosts are dropped, except `ok`, `changed` and `failed`.
+ * If the lines are wider than `maxWidth`, counters that are zero for all hosts are dropped, except `ok`, `changed` and `failed`.
  */
 export function recapLines(
   stats: Readonly<Record<string, HostStats>>,

@@ -94,7 +94,7 @@ const playbookHeader = (): Schema => ({
   additionalProperties: false,
 })
 
-/** Returns the schema of a mapping with the keywords allowed in `place`, plus the properties in `more`. */
+/** Returns the schema of a mapping with the keywords allowed in `place`, plus the properties in `extraProperties`. */
 function object(place: KeywordContext, extraProperties: Readonly<Record<string, Schema>> = {}): Schema {
   const keywords = [...supported[place]].map((name) => [name, keywordSchema(name)] as const)
   return {

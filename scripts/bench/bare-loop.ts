@@ -10,7 +10,7 @@ import type { MixTask } from './lib/mix-tasks.js'
  * The baseline: a minimal ssh2 program that runs the task mix. It works on all hosts concurrently, with one connection and one
  * persistent `sh` per host, and sends each script when the previous one has finished. It has no playbook, validation, reporting,
  * timeouts or retries, and hosts do not wait for each other. It connects like tsplay: TCP_NODELAY, aes128-gcm, one key, and the
- * host key checked against known_hosts. Usage: `node bare-loop.js FILE`, where FILE contains a BareOrder as JSON.
+ * host key checked against known_hosts. Usage: `node bare-loop.js FILE`, where FILE contains a BareLoopInput as JSON.
  */
 export interface BareLoopInput {
   readonly hosts: readonly BenchHost[]

@@ -49,7 +49,7 @@ export const secondRun: Bench = {
   },
 }
 
-/** Returns the median seconds for each entry of `ways`, measured in alternation. */
+/** Returns the median seconds for each entry of `variants`, measured in alternation. */
 async function medians(args: readonly string[], count: number): Promise<number[]> {
   await warmConnections(args)
   const times = variants.map((): number[] => [])

@@ -28,7 +28,7 @@ export class Dice {
     throw new Error('no maker has a weight')
   }
 
-  /** Generates between `least` and `most` values. */
+  /** Generates between `min` and `max` values. */
   some<T>(min: number, max: number, make: () => T): T[] {
     return Array.from({ length: min + Math.floor(this.next() * (max - min + 1)) }, make)
   }

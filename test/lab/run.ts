@@ -54,7 +54,7 @@ export const runOrThrow = async (
 
 export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))
 
-/** Polls `done` every `everyMs` until it returns true. Returns false if `timeoutMs` elapses first. */
+/** Polls `done` every `intervalMs` until it returns true. Returns false if `timeoutMs` elapses first. */
 export const waitFor = async (
   done: () => boolean | Promise<boolean>,
   timeoutMs: number,

@@ -42,7 +42,7 @@ const addressOf = (node: Node | undefined, type: string) =>
   node?.status.addresses?.find((each) => each.type === type)?.address
 
 /**
- * Converts the API's node objects. If `own` was reached at its external address, external addresses are used for all nodes.
+ * Converts the API's node objects. If `queriedNode` was reached at its external address, all nodes use external addresses.
  * @param queriedNode the node that tsplay connected to, and the name or address used for the connection
  */
 export function listedNodes(

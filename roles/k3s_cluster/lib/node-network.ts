@@ -100,7 +100,7 @@ const defaultRoute = (network: HostNetwork, { families }: ClusterNetwork): Defau
 export const defaultAddress = (network: HostNetwork, cluster: ClusterNetwork): string | null =>
   defaultRoute(network, cluster).address
 
-/** Whether `holder` is an interface other than that of the default route. */
+/** Whether `iface` is an interface other than that of the default route. */
 const leavesDefault = (
   network: HostNetwork,
   iface: Interface | undefined,

@@ -265,7 +265,7 @@ function decidePrefetch(upcoming: UpcomingTask, lookahead: Lookahead, watch: Wat
   return executor === 'host' ? 'begin' : executor === 'another' ? 'nothing' : 'stop'
 }
 
-/** Returns `other` if `ask` throws. The task evaluates the same expression again when it runs, and reports any error. */
+/** Returns `fallback` if `compute` throws. The task evaluates the expression again when it runs, and reports any error. */
 function orElse<T>(fallback: T, compute: () => T): T {
   try {
     return compute()

@@ -28,7 +28,7 @@ export type ResumeMode = 'restore' | 'evaluate' | 'run'
 /** Modules that only change the run's in-memory state and never contact a host. */
 const inMemoryModules = new Set(['include_vars', 'add_host', 'group_by', 'set_stats', 'set_summary'])
 
-/** Chooses the `Recall` for a task. Secrets are not recorded, so a task that set one repeats unless it may change the host. */
+/** Chooses a task's `ResumeMode`. Secrets are not recorded, so a task that set one repeats unless it may change the host. */
 export function resumeModeOf(task: Task, { hidden }: Pick<StepRecord, 'hidden'>): ResumeMode {
   const { module, kind } = task.action
   if (inMemoryModules.has(module.name)) return 'evaluate'

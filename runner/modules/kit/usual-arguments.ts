@@ -1,5 +1,5 @@
 /**
- * Fallback descriptions for arguments whose schema has none. `usual` applies to all modules, and `byModule` overrides it.
+ * Fallback descriptions for arguments whose schema has none. These apply to all modules, and `byModule` overrides them.
  * Repository options are described as in the package managers' manuals.
  */
 const commonDescriptions: Readonly<Record<string, string>> = {

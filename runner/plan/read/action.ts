@@ -112,7 +112,7 @@ function extraArguments(task: MappingNode, reader: Reader): readonly MappingEntr
   return []
 }
 
-/** Merges two argument lists. Entries in `own` take precedence. */
+/** Merges two argument lists. Entries in `primary` take precedence. */
 function mergeEntries(primary: readonly MappingEntry[], extra: readonly MappingEntry[]): MappingEntry[] {
   return [...primary, ...extra.filter(({ key }) => !primary.some((each) => each.key === key))]
 }

@@ -65,7 +65,7 @@ export class HostConnection implements Connection {
   #closed = false
   #mayHaveChanged = false
 
-  /** `another` opens a second connection, used to kill a script or release a lock when this one has no free session. */
+  /** `reconnect` opens a second connection, to kill a script or release a lock when this one has no free session. */
   constructor(
     remote: Remote,
     user: string,

@@ -5,7 +5,7 @@ import type { Settings } from './settings.js'
 /** An authentication method in the format of ssh2's authHandler. */
 type AuthMethod = { readonly type: string; readonly username: string } & Readonly<Record<string, unknown>>
 
-/** ssh2's authHandler. `next(false)` means that no methods remain. The `left` and `partial` arguments can be stale. */
+/** ssh2's authHandler. `next(false)` means that no methods remain. `methodsLeft` and `partial` can be stale. */
 type AuthHandler = (
   methodsLeft: unknown,
   partial: unknown,

@@ -56,7 +56,7 @@ const mounted = { path: '/mnt/a', src: 'a', fstype: 'tmpfs', state: 'present' }
 const apt = '/etc/apt/sources.list.d'
 const k3sService = validArguments().find(({ module }) => module.name === 'k3s_service_state')!.args
 
-/** Tasks for a user who cannot access `shut`, or `place` if the module uses a fixed path. */
+/** Tasks for a user who cannot access `inaccessibleDir`, or `place` if the module uses a fixed path. */
 const hidden: readonly (readonly [module: string, args: object, place?: string])[] = [
   ['copy', { src: 'text', dest: f }],
   ['copy', { src: f, dest: '/tmp/unseen', remote_src: true }],

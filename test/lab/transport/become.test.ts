@@ -11,7 +11,7 @@ const lab = openLab(ourLabDir())
 const name = firstHostOfKind(lab, 'agent')
 const password = "p'w $x"
 
-/** Creates one user for each kind of sudo behaviour. `tidy` removes them again. */
+/** Creates one user for each kind of sudo behaviour. `cleanupScript` removes them again. */
 const setupScript = `set -e
 for user in tsp-asks tsp-no tsp-tty tsp-noise tsp-nologin tsp-lecture tsp-pty; do
   shell=/bin/bash

@@ -14,7 +14,7 @@ const password = "d'oas $x"
 const users = { fish: '/usr/bin/fish', tcsh: '/usr/bin/tcsh', doas: '/bin/bash' }
 const noisy = 'echo noise of a login\necho more of it >/dev/stderr\n'
 
-/** Installs fish, tcsh and doas, creates a user for each, and configures doas. `tidy` undoes this. */
+/** Installs fish, tcsh and doas, creates a user for each, and configures doas. `cleanupScript` undoes this. */
 const setupScript = `set -e
 export DEBIAN_FRONTEND=noninteractive
 apt-get -qq update

@@ -35,7 +35,7 @@ export const mysqlAliases = { ssl_ca: 'ca_cert', ssl_cert: 'client_cert', ssl_ke
 const login = z.object(mysqlLogin)
 export type MysqlLogin = z.output<typeof login>
 
-/** Quotes a string as an SQL literal. Assumes the SQL mode set by `plainSession`. */
+/** Quotes a string as an SQL literal. Assumes the SQL mode set by `resetSqlMode`. */
 export const mysqlText = (value: string) => `'${value.replaceAll('\\', '\\\\').replaceAll("'", "''")}'`
 
 export const mysqlName = (value: string) => `\`${value.replaceAll('`', '``')}\``

@@ -47,7 +47,7 @@ function placeholderKey(): ssh2.ParsedKey {
 
 const userauthRequest = 50
 
-/** Call it immediately after `client.connect`. `waiting` is called before and after signing, which may wait for the user. */
+/** Call it immediately after `client.connect`. `onWaiting` is called before and after signing, which may wait for the user. */
 export function hookLogin(client: Client, onWaiting: (begins: boolean) => void): LoginHooks {
   const protocol = (client as unknown as ClientInternals)._protocol
   const identities = new WeakMap<object, Identity>()

@@ -79,7 +79,7 @@ class Parser {
     if (this.at < this.tokens.length) this.refuse()
   }
 
-  /** Parses an expression, consuming operators while their binding power exceeds `bound`. */
+  /** Parses an expression, consuming operators while their binding power exceeds `minPower`. */
   expression(minPower: number): Query {
     const first = this.tokens[this.at++]
     if (!first) return this.refuse()

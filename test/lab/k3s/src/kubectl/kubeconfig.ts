@@ -11,7 +11,7 @@ interface Named<T> {
   [kind: string]: T | string
 }
 
-/** Parses a kubeconfig. Loads the YAML library only if `readPlain` fails, because that takes a quarter of a kubectl call. */
+/** Parses a kubeconfig. Loads the YAML library only if `parsePlainYaml` fails: loading takes a quarter of a kubectl call. */
 export async function parseKubeconfig(text: string): Promise<Kubeconfig> {
   return (parsePlainYaml(text) ?? (await import('yaml')).parse(text)) as Kubeconfig
 }

@@ -1,6 +1,6 @@
 import type { KubeObject, Resource } from '../api/resources.js'
 
-/** Renders a text table as Go programs do, with `gap` spaces between columns and a minimum column width of `least`. */
+/** Renders a text table as Go programs do, with `gap` spaces between columns and a minimum column width of `minWidth`. */
 export function renderTable(rows: string[][], gap = 3, minWidth = 0): string {
   const widths = (rows[0] ?? []).map((_, column) =>
     Math.max(minWidth, gap + Math.max(...rows.map((row) => (row[column] ?? '').length))),
