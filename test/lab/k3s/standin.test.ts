@@ -48,7 +48,7 @@ describe('the first server', () => {
 
   // The status codes are those of real k3s v1.34.
   it.each([
-    ['strangers', '', 'ping 200, readyz 401, api/v1/nodes 401, v1-k3s/config 403, db/info 403'],
+    ['no token', '', 'ping 200, readyz 401, api/v1/nodes 401, v1-k3s/config 403, db/info 403'],
     [
       'holders of a node token',
       '-u node:secret',
@@ -119,7 +119,7 @@ describe('joining', () => {
       'token CA hash does not match the Cluster CA certificate hash',
     ],
     [
-      'other critical values',
+      'mismatched critical settings',
       'token: secret\ncluster-cidr: 10.99.0.0/16\n',
       'critical configuration value mismatch between servers',
     ],

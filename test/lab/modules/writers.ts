@@ -27,7 +27,7 @@ export const writers: readonly Writer[] = [
   { module: 'copy', title: 'of a large file', args: () => ({ src: 'large', dest: f }) },
   {
     module: 'copy',
-    title: 'of a file of the host',
+    title: 'of a file on the host',
     args: () => ({ src: '/root/x.tar', dest: f, remote_src: true }),
   },
   { module: 'copy', title: 'with a backup', args: () => ({ content: 'short', dest: f, backup: true }) },
@@ -43,7 +43,7 @@ export const writers: readonly Writer[] = [
   { module: 'unarchive', args: () => ({ src: '/root/x.tar', dest: dir, remote_src: true }) },
   {
     module: 'unarchive',
-    title: 'of an archive of the controller',
+    title: 'of an uploaded archive',
     args: () => ({ src: 'x.tar', dest: dir }),
   },
   { module: 'authorized_key', args: () => ({ user: 'root', key, path: f }) },

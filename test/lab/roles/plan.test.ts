@@ -47,7 +47,7 @@ describe('the plan lists exactly the nodes that the run restarts, and hides secr
   // The edits accumulate from row to row.
   it.each<[string, Record<string, unknown>, Record<string, unknown>, string[], string]>([
     [
-      'a setting of servers',
+      'a setting of all servers',
       vars,
       { k3s_disable: ['traefik'] },
       ['server-1'],
@@ -68,7 +68,13 @@ describe('the plan lists exactly the nodes that the run restarts, and hides secr
       ['server-1'],
       'etcd-s3-secret-key: (not set) → ***',
     ],
-    ['its removal', vars, { server_config_yaml: null }, ['server-1'], 'etcd-s3-secret-key: *** → (not set)'],
+    [
+      'the removal of a secret setting',
+      vars,
+      { server_config_yaml: null },
+      ['server-1'],
+      'etcd-s3-secret-key: *** → (not set)',
+    ],
     [
       'the environment',
       second,
