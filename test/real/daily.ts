@@ -37,7 +37,7 @@ function hooks(cluster: Cluster): string[] {
   })
 }
 
-/** Checks that a failed hook or a disruption budget blocks node removal, and a pod selector unblocks it. Run after `testPools`. */
+/** Checks that a failed hook or a disruption budget blocks node removal, and a pod selector unblocks it. Needs `testPools`. */
 export async function budget(cluster: Cluster): Promise<void> {
   const { pool, spare } = cluster.topology
   await cluster.kubectl(`apply -f - <<END
