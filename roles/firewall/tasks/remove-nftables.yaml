@@ -1,6 +1,7 @@
 - name: Check for nftables files of this role
   stat: { path: <%= item %> }
   loop: [<%= firewall_open_file %>, <%= firewall_nft_file %>]
+  loop_control: { label: "<%= item === firewall_open_file ? 'open ports' : 'cluster ports' %>" }
   register: firewall_files
 
 - name: Remove the rules from other tables
