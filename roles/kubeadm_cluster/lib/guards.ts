@@ -44,7 +44,7 @@ function immutableProblems({ host, facts, wanted }: PlannedHost): string[] {
   const recorded = JSON.parse(facts.state.fixed!)
   // State recorded by earlier versions lacks the advertised address, so default to the node's address.
   const old = {
-    kubeadm_advertise_address: recorded.cluster_node_ip?.split(',')[0].trim(),
+    kubeadm_advertise_address: recorded.k3s_node_ip.split(',')[0].trim(),
     ...recorded,
     'etcd.local.dataDir': facts.etcd_dir,
   }
@@ -54,7 +54,7 @@ function immutableProblems({ host, facts, wanted }: PlannedHost): string[] {
     .filter((name) => old[name] !== (next[name] ?? old[name]))
     .map(
       (name) =>
-        `${host} joined with ${name} ${old[name]}, which cannot change to ${next[name]}: set the former value`,
+        `${host} joined with ${name === 'k3s_node_ip' ? 'cluster_node_ip' : name} ${old[name]}, which cannot change to ${next[name]}: set the former value`,
     )
 }
 

@@ -27,7 +27,8 @@ export function fixedSettings(node: NodeSettings): Record<string, string> {
     api_endpoint: controlPlaneEndpoint,
     role: node.server ? 'server' : 'agent',
     kubeadm_hostname: node.name,
-    cluster_node_ip: node.addresses,
+    // The stored key keeps the former name of cluster_node_ip.
+    k3s_node_ip: node.addresses,
     container_runtime: node.socket,
     kubeadm_install: node.install,
     ...(node.server ? clusterSettings : {}),

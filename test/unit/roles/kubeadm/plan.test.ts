@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { etcdProblem } from '../../../../roles/kubeadm_cluster/lib/guards.js'
 import { fresh, joined, member, plan, queryResult, settings } from './given.js'
@@ -185,6 +186,25 @@ describe('an upgrade', () => {
   ])('checks the etcd version change from %s to %s', (version, tag, expected) => {
     expect(String(etcdProblem([member('s1', { version })], ['k8s/pause:3.10', `k8s/etcd:${tag}`]))).toMatch(
       expected,
+    )
+  })
+})
+
+describe('nodes with the state that release 0.3.0 recorded', () => {
+  const file = new URL('../../../recorded/compatibility/kubeadm-state.json', import.meta.url)
+  const states = JSON.parse(readFileSync(file, 'utf8'))
+  const recorded = (name: string, changes = {}) => {
+    const host = joined(name, changes)
+    return { ...host, facts: { ...host.facts, state: states[name] } }
+  }
+
+  it('get the same plan as nodes without changes', () => {
+    expect(plan([recorded('s1'), recorded('a1')])).toEqual(plan([joined('s1'), joined('a1')]))
+  })
+
+  it('cannot change their address', () => {
+    expect(plan([recorded('s1'), recorded('a1', { addresses: '192.0.2.99' })]).problems).toContain(
+      'a1 joined with cluster_node_ip 192.0.2.21, which cannot change to 192.0.2.99',
     )
   })
 })
