@@ -14,7 +14,10 @@ export const shippedRoles = (): string[] =>
     (role) => !['tsplay_aliases', 'kube_modules'].includes(role),
   )
 
-/** Maps each role README that has the variable markers to a function that renders it with the table from its argument spec. */
+/**
+ * Returns a render function for each role README, keyed by path. The function fills in the variable table from the role's
+ * argument spec. READMEs without the table markers are skipped.
+ */
 export function rolePages(): Record<string, () => string> {
   const readmes = shippedRoles().map((role) => [role, `roles/${role}/README.md`] as const)
   const marked = readmes.filter(

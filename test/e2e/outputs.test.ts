@@ -7,7 +7,7 @@ const hasTerminal = spawnSync('script', ['--version']).status === 0
 const terminal = (setting: string): string => `script -qec '${setting} $TSPLAY' /dev/null`
 
 it.for([
-  ['a pipe that is closed after a line', '$TSPLAY | head -1', true],
+  ['a pipe that closes after the first line', '$TSPLAY | head -1', true],
   ['a closed stderr', '$TSPLAY 2>&-', true],
   ['closed stdout and stderr', '$TSPLAY >&- 2>&-', true],
   ['a dumb terminal', terminal('TERM=dumb'), hasTerminal],

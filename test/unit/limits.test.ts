@@ -54,15 +54,15 @@ describe('large inputs', () => {
   })
 
   it.each([
-    ['keys', lines(10_000, (index) => `key_${index}: the value of this one`)],
+    ['many keys', lines(10_000, (index) => `key_${index}: the value of this one`)],
     [
-      'JSON in many lines',
+      'multi-line JSON',
       `[\n${lines(5000, (index) => `  {\n    "name": "n${index}",\n    "value": [1, 2]\n  },`)}  0\n]\n`,
     ],
-    ['JSON in one line', `[${'{"name":"n","value":[1,2]},'.repeat(10_000)}0]\n`],
-    ['one line of text', `a: ${'word '.repeat(200_000)}end\n`],
-    ['a text of many lines', `a: |\n${'  some text\n'.repeat(100_000)}`],
-    ['anchors', `a: &a { b: 1 }\n${lines(3000, (index) => `k${index}: *a`)}`],
+    ['single-line JSON', `[${'{"name":"n","value":[1,2]},'.repeat(10_000)}0]\n`],
+    ['one long line of text', `a: ${'word '.repeat(200_000)}end\n`],
+    ['a block scalar with many lines', `a: |\n${'  some text\n'.repeat(100_000)}`],
+    ['many aliases of one anchor', `a: &a { b: 1 }\n${lines(3000, (index) => `k${index}: *a`)}`],
   ])('parses large YAML: %s', (_name, text) => {
     const { node, messages } = read(text)
     expect(messages).toEqual([])
@@ -156,7 +156,7 @@ describe('input at and beyond a limit', () => {
       [expect.stringMatching(/too long/)],
     ],
     ['20,000 levels of YAML', () => read(`a: ${nested(20_000, '[', ']')}\n`).messages.length, 1],
-    ['20,000 brackets too many', () => read(`a: ${'] '.repeat(20_000)}\n`).messages.length, 1],
+    ['20,000 unmatched closing brackets', () => read(`a: ${'] '.repeat(20_000)}\n`).messages.length, 1],
     ['200 levels of Jinja', () => jinja(`{{ ${nested(199, '(', ')').replace(')', '1)')} }}`), '1'],
     [
       '201 levels of Jinja',
@@ -169,24 +169,28 @@ describe('input at and beyond a limit', () => {
       () => jinja(`{{ ${'1 + '.repeat(1001)}1 }}`),
       '1:4008 more than 1000 operators in one expression',
     ],
-    ['operators in a list', () => jinja(`{{ [${'1 + 1, '.repeat(5000)}] | length }}`), '5000'],
     [
-      'operators in loops',
+      '5,000 operators spread over the items of a list',
+      () => jinja(`{{ [${'1 + 1, '.repeat(5000)}] | length }}`),
+      '5000',
+    ],
+    [
+      '2,000 loops that each contain an operator',
       () => jinja('{% for a in b.c %}{{ a }}{% endfor %}'.repeat(2000), { b: { c: [1] } }),
       '1'.repeat(2000),
     ],
     [
-      '20,000 blocks in blocks',
+      '20,000 nested blocks',
       () => jinja(nested(20_000, '{% if a %}', '{% endif %}')),
       '1:1 this is nested too deeply',
     ],
     [
-      '100,001 hosts of one name',
+      'a host range that expands to 100,001 hosts',
       () => expandRanges.bind(undefined, 'n[0:100000]'),
       /more than 100000 hosts/,
     ],
     [
-      'a deep value in an INI inventory',
+      'a deeply nested value in an INI inventory',
       () => pythonLiteral(nested(20_000, '[', ']')) === nested(20_000, '[', ']'),
       true,
     ],
@@ -200,7 +204,7 @@ describe('input at and beyond a limit', () => {
     ['parentheses', nested(20_000, '(', ')').replace(')', '1)')],
     ['brackets', nested(20_000, '[', ']')],
     ['operators', `x => ${'1 + '.repeat(20_000)}1`],
-    ['members', `x => x${'.a'.repeat(20_000)}`],
+    ['member accesses', `x => x${'.a'.repeat(20_000)}`],
     ['functions', `${'x => '.repeat(20_000)}1`],
   ])('20,000 %s in JavaScript either evaluate or produce a regular error', (_name, text) => {
     const { compiled, messages } = expression(text)
@@ -251,13 +255,13 @@ describe('JSON has the same limits as YAML', () => {
     `{"version":4,"lineage":"a","outputs":{"inventory":{"value":{"g":${value}}}}}`
 
   it.each([
-    ['deep variables', state(`{"hosts":{"h":{"v":${deep}}}}`), /nested too deeply|nested deeper/],
+    ['deeply nested variables', state(`{"hosts":{"h":{"v":${deep}}}}`), /nested too deeply|nested deeper/],
     [
-      'deep groups',
+      'deeply nested groups',
       state(`${'{"children":{"g":'.repeat(5000)}["h"]${'}}'.repeat(5000)}`),
       /nested too deeply|nested deeper/,
     ],
-    ['too much text', state(`{"hosts":{"h":{"v":"${'a'.repeat(20_000_000)}"}}}`), /may have 20 MB/],
+    ['more than 20 MB of text', state(`{"hosts":{"h":{"v":"${'a'.repeat(20_000_000)}"}}}`), /may have 20 MB/],
   ])('rejects a Terraform state with %s', (_name, text, message) => {
     expect(load({ 'a.tfstate': text }, ['a.tfstate']).messages[0]).toMatch(message)
   })

@@ -113,7 +113,7 @@ export const command = defineModule({
   result: (args, state) => guardResult(args.cmd instanceof Secret ? '***' : wordsOf(args), state),
 })
 
-/** Returns an unchanged failure if the shell could not start the program. As in Ansible, `rc` is then the errno. */
+/** Returns a failure with `changed: false` if the shell could not start the program. As in Ansible, `rc` is then the errno. */
 function startFailure(error: unknown, program: string): ModuleFailure | undefined {
   if (!(error instanceof ModuleFailure) || typeof error.fields.stderr !== 'string') return undefined
   const { rc } = error.fields

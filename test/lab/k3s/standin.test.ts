@@ -48,18 +48,22 @@ describe('the first server', () => {
 
   // The status codes are those of real k3s v1.34.
   it.each([
-    ['no token', '', 'ping 200, readyz 401, api/v1/nodes 401, v1-k3s/config 403, db/info 403'],
     [
-      'holders of a node token',
+      'a request without a token',
+      '',
+      'ping 200, readyz 401, api/v1/nodes 401, v1-k3s/config 403, db/info 403',
+    ],
+    [
+      'a request with a node token',
       '-u node:secret',
       'v1-k3s/config 200, v1-k3s/readyz 200, v1-k3s/server-bootstrap 403, db/info 403, api/v1/nodes 401',
     ],
     [
-      'holders of a server token',
+      'a request with a server token',
       '-u server:secret',
       'v1-k3s/config 403, v1-k3s/server-bootstrap 200, db/info 200, api/v1/nodes 401',
     ],
-    ['a wrong token', '-u node:wrong', 'v1-k3s/config 401'],
+    ['a request with a wrong token', '-u node:wrong', 'v1-k3s/config 401'],
   ])('responds to %s as k3s does', async (_who, login, answers) => {
     const paths = answers.split(', ').map((answer) => answer.split(' ')[0])
     const { text } = await sh(
@@ -114,7 +118,7 @@ describe('joining', () => {
   it.each([
     ['a wrong token', 'token: wrong\n', 'failed to bootstrap cluster data: not authorized'],
     [
-      'a token of another cluster',
+      'a token from another cluster',
       `token: K10${'a'.repeat(64)}::server:secret\n`,
       'token CA hash does not match the Cluster CA certificate hash',
     ],

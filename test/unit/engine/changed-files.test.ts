@@ -29,7 +29,7 @@ it.each([
     { 'own.ejs': 'one <%= 1 %>' },
   ],
   [
-    'template that includes another',
+    'template with an include',
     'template: { src: own.ejs, dest: "<%= playbook_dir %>/out" }',
     written,
     { 'own.ejs': "<%= include('inner') %>", 'inner.ejs': 'one' },

@@ -21,8 +21,8 @@ describe('a loop inside a looped include', () => {
   })
 
   it.each([
-    ['the outer items have a name of their own', outer(loopVarControl), inner()],
-    ['the inner items have one', outer(), inner(loopVarControl)],
+    ['the outer loop sets loop_var', outer(loopVarControl), inner()],
+    ['the inner loop sets loop_var', outer(), inner(loopVarControl)],
     ['the inner task does not loop', outer(), '- debug: { msg: <%= item %> }\n'],
   ])('produces no warning if %s', async (_, playbook, file) => {
     const ran = await play(playbook, { files: { 'in.yaml': file.replace(/<%= item %>/, 'x') } })

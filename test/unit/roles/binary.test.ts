@@ -9,11 +9,11 @@ import { onEach } from './variables.js'
 const k3s = `echo "$(basename "$0") version v1.34.1+k3s1 (24fc436e)"; echo "go version go1.24.6"`
 
 it.each([
-  ['the release that is asked for', k3s, 'v1.34.1+k3s1', 0, ''],
-  ['any release, where none is asked for', k3s, null, 0, ''],
-  ['another release', k3s, 'v1.34.2+k3s1', 1, 'not k3s v1.34.2+k3s1'],
-  ['a page of a web server', 'echo "<html>"', null, 1, 'not k3s'],
-  ['a program for another processor', 'exit 126', null, 1, 'not k3s'],
+  ['accepts the requested release', k3s, 'v1.34.1+k3s1', 0, ''],
+  ['accepts any release if none is requested', k3s, null, 0, ''],
+  ['rejects a different release', k3s, 'v1.34.2+k3s1', 1, 'not k3s v1.34.2+k3s1'],
+  ['rejects an HTML page', 'echo "<html>"', null, 1, 'not k3s'],
+  ['rejects a binary for another architecture', 'exit 126', null, 1, 'not k3s'],
 ])('validates a file before installing it as k3s: %s', (_, script, release, status, message) => {
   const file = join(temporaryFolder({ '.tsplay.2a5f': `#!/bin/sh\n${script}\n` }), '.tsplay.2a5f')
   chmodSync(file, 0o755)

@@ -99,10 +99,10 @@ describe('deferred includes', () => {
     }
   }
   it.each([
-    ['a name that nothing defines', 'cluster_manifests: "<%= nowhere %>"', /nowhere/],
+    ['an undefined variable', 'cluster_manifests: "<%= nowhere %>"', /nowhere/],
     ['a misspelt variable', 'agent_tokne: a', /did you mean 'agent_token'/],
-    ['variables that need each other', 'cluster_charts: "<%= k3s_addons_charts %>"', /circular/],
-    ['a value of a wrong type', 'api_port: [a]', /api_port/],
+    ['a circular reference between variables', 'cluster_charts: "<%= k3s_addons_charts %>"', /circular/],
+    ['a value of the wrong type', 'api_port: [a]', /api_port/],
   ])('do not hide an error: %s', (_, variables, expected) => {
     const found = problemsOf(true, variables)
     expect(JSON.stringify(found)).toMatch(expected)

@@ -111,12 +111,22 @@ describe('the addresses of a node', () => {
   const dual = { server_config_yaml: { 'cluster-cidr': '10.42.0.0/16,2001:db8:42::/56' } }
 
   it.each<[string, Record<string, unknown>, Record<string, unknown>, string[]]>([
-    ['that of the inventory and that of its facts', {}, {}, ['10.0.0.12', '192.0.2.12']],
-    ['in a cluster of both families, both', {}, dual, ['10.0.0.12', '192.0.2.12', '2001:db8::12']],
-    ['what cluster_node_ip says alone', { cluster_node_ip: '10.9.0.2,fd00::2' }, {}, ['10.9.0.2', 'fd00::2']],
-    ['what node-ip says alone', { extra_server_args: '--node-ip 10.9.0.2' }, {}, ['10.9.0.2']],
+    ['its inventory address and the address in its facts', {}, {}, ['10.0.0.12', '192.0.2.12']],
     [
-      'and its address outside',
+      'both its IPv4 and IPv6 addresses in a dual-stack cluster',
+      {},
+      dual,
+      ['10.0.0.12', '192.0.2.12', '2001:db8::12'],
+    ],
+    [
+      'only those in cluster_node_ip, if it is set',
+      { cluster_node_ip: '10.9.0.2,fd00::2' },
+      {},
+      ['10.9.0.2', 'fd00::2'],
+    ],
+    ['only those in node-ip, if it is set', { extra_server_args: '--node-ip 10.9.0.2' }, {}, ['10.9.0.2']],
+    [
+      'its node IP and its node-external-ip, if both are set',
       { cluster_node_ip: '10.9.0.2', server_config_yaml: { 'node-external-ip': '203.0.113.2' } },
       {},
       ['10.9.0.2', '203.0.113.2'],
@@ -157,14 +167,14 @@ describe('the firewall of a server', () => {
   })
 
   it.each<[string, Record<string, unknown>, string[]]>([
-    ['that the inventory still lists', { k3s_servers: ['a'] }, []],
+    ['the server is still in the inventory', { k3s_servers: ['a'] }, []],
     [
-      'that it no longer lists',
+      'the server is no longer in the inventory',
       { firewall_gone: ['192.0.2.13'], api_endpoint: '192.0.2.13' },
       ['192.0.2.12'],
     ],
     [
-      'by its name',
+      'api_endpoint is a DNS name that resolves to the server',
       {
         k3s_servers: ['a'],
         api_endpoint: 'k3s.example.com',
@@ -186,12 +196,12 @@ describe('the firewall of a server', () => {
 
   it.each([
     [
-      'of k3s_files',
+      'from k3s_files',
       '/etc/rancher/k3s/files/net.json',
       (text: string) => ({ k3s_files: { 'net.json': text } }),
     ],
-    ['of the host', '/etc/net.json', (text: string) => ({ k3s_flannel_conf: { text } })],
-  ])('opens the port of a flannel-conf %s', (_, path, given) => {
+    ['that already exists on the host', '/etc/net.json', (text: string) => ({ k3s_flannel_conf: { text } })],
+  ])('opens the port set in a flannel-conf file %s', (_, path, given) => {
     const conf = JSON.stringify({ Backend: { Type: 'vxlan', Port: 4789 } })
     const { table } = plan({ extra_server_args: `--flannel-conf ${path}`, ...given(conf) })
     expect(table.find(({ name }) => name === 'nodes')?.ports).toEqual(['10250/tcp', '4789/udp'])

@@ -110,19 +110,23 @@ describe('a new server in a run that excludes the running servers', () => {
   })
 
   it.each([
-    ['the unit of tsplay', unit(' --flannel-backend none --cluster-cidr=10.50.0.0/16'), ''],
     [
-      'the unit of the installer',
+      'in the systemd unit written by tsplay',
+      unit(' --flannel-backend none --cluster-cidr=10.50.0.0/16'),
+      '',
+    ],
+    [
+      'in the systemd unit written by the k3s installer',
       unit(" \\\n    '--flannel-backend' \\\n    'none' \\\n    '--cluster-cidr=10.50.0.0/16' \\\n"),
       '',
     ],
     [
-      'the script of OpenRC',
+      'in an OpenRC script',
       '',
       'command="/usr/local/bin/k3s"\ncommand_args="server --flannel-backend \\"none\\" --cluster-cidr 10.50.0.0/16"\n',
     ],
     [
-      'the script of the installer',
+      'in the OpenRC script written by the k3s installer',
       '',
       "command=\"/usr/local/bin/k3s\"\ncommand_args=\"server \\\n    '--flannel-backend=none' \\\n    '--cluster-cidr' \\\n    '10.50.0.0/16' \\\n    >>/var/log/k3s.log 2>&1\"\n",
     ],

@@ -100,12 +100,12 @@ it.each<[string, Host, RegExp]>([
     /^hostname: 'h{254}' is not valid for a node/,
   ],
   [
-    'no name of its own',
+    'the name localhost',
     { facts: { hostname: 'localhost' } },
     /^hostname: the host is called localhost: give it a unique name/,
   ],
   [
-    'a name that the API knows',
+    'a name that another node in the cluster already has',
     { vars: { preflight_taken: ['a'] } },
     /^hostname: the cluster already has a node 'a'/,
   ],
@@ -115,22 +115,22 @@ it.each<[string, Host, RegExp]>([
     /^memory: 399 MiB, but an agent needs 400 MiB$/,
   ],
   [
-    'swap that is not wanted',
+    'active swap when swap is not allowed',
     { facts: { memory: { total_mb: 4000, swap_mb: 512 } }, vars: { preflight_swap: false } },
     /^swap: 512 MiB are in use: run swapoff -a and remove swap from \/etc\/fstab$/,
   ],
   [
-    'another init',
+    'an unsupported init system',
     { facts: { init: 'runit' } },
     /^system: the init is runit, but k3s needs systemd or OpenRC$/,
   ],
   [
-    'another processor',
+    'an unsupported architecture',
     { facts: { arch: 'riscv64', machine: 'riscv64' } },
     /^system: k3s has no release for riscv64$/,
   ],
   [
-    'no controller of cpusets',
+    'no cpuset controller',
     { facts: { cgroup: { version: 2, controllers: ['cpu', 'memory'] } } },
     /^cgroup: the kernel has no cpuset controller \(cgroup v2\).*boot a kernel that has it/,
   ],
@@ -140,7 +140,7 @@ it.each<[string, Host, RegExp]>([
     /^cgroup: the kernel has no memory controller \(cgroup v1\).*boot with cgroup_enable=memory$/,
   ],
   [
-    'cgroup v1 and a release that does not start there',
+    'cgroup v1 and a release that cannot start with it',
     {
       facts: { cgroup: { version: 1, controllers: ['cpu', 'memory'] } },
       vars: { k3s_version: 'v1.35.0+k3s1' },
@@ -148,19 +148,19 @@ it.each<[string, Host, RegExp]>([
     /^cgroup: .*v1\.35\.0\+k3s1 does not start with it: boot with systemd\.unified_cgroup_hierarchy=1, or set kubelet-arg: \[fail-cgroupv1=false\]$/,
   ],
   [
-    'a kernel without a module',
+    'a missing kernel module',
     { vars: { preflight_probe: { stdout_lines: ['disk 9000 /', 'missing vxlan'] } } },
     /^kernel: the module vxlan is missing: install/,
   ],
   [
-    'a disabled controller',
+    'a disabled cgroup controller',
     {
       facts: { cmdline: 'cgroup_disable=io,cpuset', cgroup: { version: 2, controllers: ['cpu', 'memory'] } },
     },
     /remove cpuset from cgroup_disable/,
   ],
   [
-    'repositories without containerd',
+    'package repositories that lack containerd',
     { vars: { preflight_probe: { stdout_lines: ['unoffered containerd'] } } },
     /^runtime: .* set containerd_packages: \[containerd.io\] and container_runtime_repository: \{/,
   ],

@@ -151,10 +151,10 @@ describe.each(shells())('the files that a reset finds, under $name', ({ argv, en
   })
 
   test.each([
-    ['an agent of another installer', `${exec} agent --server https://x:6443\n`, true],
-    ['continued lines', `${exec} \\\n    server \\\n`, true],
-    ['a backup job', `${exec} etcd-snapshot save\n`, false],
-    ['a mention of k3s', '[Service]\nExecStart=/bin/echo k3s server\n', false],
+    ['an agent set up by another installer', `${exec} agent --server https://x:6443\n`, true],
+    ['a command with line continuations', `${exec} \\\n    server \\\n`, true],
+    ['not a backup job', `${exec} etcd-snapshot save\n`, false],
+    ['not a unit that only mentions k3s', '[Service]\nExecStart=/bin/echo k3s server\n', false],
   ])('finds only units that run a k3s node: %s', (_, text, found) => {
     expect(probePaths({ [unit]: text }).includes(`files ${unit}`)).toBe(found)
   })

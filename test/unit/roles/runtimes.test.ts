@@ -142,21 +142,25 @@ describe('runtime-in-use.sh', () => {
     "[Service]\nExecStart=/usr/local/bin/k3s \\\n    agent \\\n\t'--container-runtime-endpoint' \\\n\t'unix:///a' \\\n"
 
   it.each<[string, Record<string, string>, string]>([
-    ['nothing', unit(''), ''],
-    ['docker', { 'etc/config.yaml': 'token: x\ndocker: true\n', ...unit('') }, 'uses docker\n'],
+    ['none if nothing is configured', unit(''), ''],
     [
-      'a socket, in a file that is read later',
+      'docker in config.yaml',
+      { 'etc/config.yaml': 'token: x\ndocker: true\n', ...unit('') },
+      'uses docker\n',
+    ],
+    [
+      'a socket in a drop-in that overrides config.yaml',
       {
         'etc/config.yaml': 'container-runtime-endpoint: unix:///a\n',
         'etc/config.yaml.d/b.yaml': 'container-runtime-endpoint: "unix:///b"\n',
       },
       'uses unix:///b\n',
     ],
-    ['docker, by the command', unit('--node-ip 10.0.0.1 --docker'), 'uses docker\n'],
-    ['a socket, by the command', unit('--container-runtime-endpoint=unix:///a'), 'uses unix:///a\n'],
-    ['a socket, by the installer of k3s', { service: installed }, 'uses unix:///a\n'],
+    ['docker on the command line', unit('--node-ip 10.0.0.1 --docker'), 'uses docker\n'],
+    ['a socket on the command line', unit('--container-runtime-endpoint=unix:///a'), 'uses unix:///a\n'],
+    ['a socket in the unit written by the k3s installer', { service: installed }, 'uses unix:///a\n'],
     [
-      'how its own containerd counts',
+      'the cgroup driver of the embedded containerd',
       {
         'data/agent/etc/containerd/config.toml': '[a]\n  SystemdCgroup = true\n[b]\n  SystemdCgroup = true\n',
       },

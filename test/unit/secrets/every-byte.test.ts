@@ -273,9 +273,9 @@ const timeout = 120_000
 
 describe('a run with twenty secrets', { timeout }, () => {
   it.each([
-    ['-vvv --diff', ['-vvv', '--diff']],
-    ['JSON lines', ['-vvv', '--diff', '--output', 'jsonl']],
-    ['a terminal', ['-vvv', '--diff', '--output', 'tty']],
+    ['with -vvv --diff', ['-vvv', '--diff']],
+    ['with JSON Lines output', ['-vvv', '--diff', '--output', 'jsonl']],
+    ['with terminal output', ['-vvv', '--diff', '--output', 'tty']],
   ])('leaks none: %s', async (_name, args) => {
     const seen = await run(args)
     expect(seen.output).toContain('the last task')
@@ -315,14 +315,17 @@ describe('a run with twenty secrets', { timeout }, () => {
   })
 
   it.each([
-    ['an inventory with a wrong expression', { 'inventory.yaml': inventoryWith("motd: '{{ nothing | }}'") }],
-    ['an inventory that is no YAML', { 'inventory.yaml': inventoryWith('motd: "x') }],
     [
-      'an INI inventory',
+      'an inventory with an invalid expression',
+      { 'inventory.yaml': inventoryWith("motd: '{{ nothing | }}'") },
+    ],
+    ['an inventory that is not valid YAML', { 'inventory.yaml': inventoryWith('motd: "x') }],
+    [
+      'a malformed INI inventory',
       { 'inventory.yaml': `[web]\none ansible_password=${secrets.login} x ${secrets.named}\n` },
     ],
     [
-      'a file of variables with a key that is there twice',
+      'a vars file with a duplicate key',
       {
         'secrets.yaml': `a: ${secrets.option}\nb: ${secrets.pin}0\na: ${secrets.login}\nc: 0123456\n`,
         'play.yaml': '- { hosts: web, vars_files: [secrets.yaml], tasks: [{ debug: { msg: "<%= x" } }] }',

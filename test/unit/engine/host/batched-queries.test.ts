@@ -66,9 +66,9 @@ test('divides the run time of the batch among its queries', async () => {
 })
 
 const unbatchableCases: [string, Partial<Script>, RunOptions][] = [
-  ['another user', {}, { become: { method: 'sudo', user: 'root' } }],
-  ['another environment', { environment: { A: 'b' } }, {}],
-  ['another timeout', { timeoutMs: 5 }, {}],
+  ['a different user', {}, { become: { method: 'sudo', user: 'root' } }],
+  ['a different environment', { environment: { A: 'b' } }, {}],
+  ['a different timeout', { timeoutMs: 5 }, {}],
   ['stdin', { stdin: 'x' }, {}],
   ['streaming output', {}, { onOutput: () => undefined }],
 ]

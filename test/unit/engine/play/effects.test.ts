@@ -64,7 +64,7 @@ describe.each([
   ['a lookup that ignores errors', write(`{{ lookup('pipe', '${counter}', errors='ignore') }}`)],
   ['a condition', { ...write('1'), when: 'number | int == 1' }],
   ['the list of a loop', { ...write('{{ item }}'), with_lines: counter }],
-  ['a label', { ...write('1'), loop: [1], loop_control: { label: next } }],
+  ['a loop label', { ...write('1'), loop: [1], loop_control: { label: next } }],
   ['the environment', { ...write('1'), environment: { N: next } }],
   ['a task name', { name: next, ...write('1') }],
 ])('a pipe lookup in %s', (_, task) => {

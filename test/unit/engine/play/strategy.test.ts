@@ -40,7 +40,7 @@ describe('linear strategy', () => {
     expect(ran.stats.h2).toMatchObject({ failed: 1, ok: 0 })
   })
 
-  it('stops all hosts with any_errors_fatal, but counts only the failed one', async () => {
+  it('stops all hosts with any_errors_fatal, but counts only the failing host as failed', async () => {
     const ran = await play(
       `- hosts: web
   gather_facts: false

@@ -150,12 +150,12 @@ describe('validation before a shard connects', () => {
 describe('validation while a shard runs', () => {
   it.each([
     ['a computed name', `<%= hostvars.h1['se' + 'en'] ?? 0 %>`, "'seen' of h1"],
-    ['a test', `<%= 'seen' in hostvars.h1 %>`, "'seen' of h1"],
-    ['a default', `{{ hostvars.h1['se' ~ 'en'] | default(0) }}`, "'seen' of h1"],
+    ['the in operator', `<%= 'seen' in hostvars.h1 %>`, "'seen' of h1"],
+    ['an expression with a default filter', `{{ hostvars.h1['se' ~ 'en'] | default(0) }}`, "'seen' of h1"],
     ['a fact with a default', `{{ hostvars.h1['ansible_' ~ 'hostname'] | default(0) }}`, "'facts' of h1"],
     ['a variable that uses a result', '<%= hostvars.h1.derived %>', "'seen' of h1"],
     ['a variable that uses hostvars', '<%= hostvars.h1.mine %>', "'seen' of h1"],
-    ['all variables', '<%= Object.keys(hostvars.h1) %>', "'hostvars' of h1"],
+    ['a listing of all its variables', '<%= Object.keys(hostvars.h1) %>', "'hostvars' of h1"],
     ['ansible_play_hosts', `<%= vars['ansible_play_' + 'hosts'] %>`, "'ansible_play_hosts'"],
   ])('fails a task that reads another host through %s', async (_, value, message) => {
     const vars = `vars: { derived: "<%= vars.seen ?? 0 %>", mine: "<%= hostvars[inventory_hostname].seen %>" }`

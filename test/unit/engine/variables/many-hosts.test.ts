@@ -40,9 +40,13 @@ ${[show, show, ...tasks, show].map((task) => `    ${task.replaceAll('\n', '\n   
     ['set_fact', 'vars.size ?? 0', `- { set_fact: { size: 1 }, ${last} }`],
     ['register', 'vars.size?.rc === 0 ? 1 : 0', `- { command: 'true', register: size, ${last} }`],
     ['include_vars', 'vars.size ?? 0', `- { include_vars: more.yaml, ${last} }`],
-    ['a public role', 'vars.size ?? 0', `- { include_role: { name: more, public: true }, ${last} }`],
     [
-      'facts',
+      'including a public role',
+      'vars.size ?? 0',
+      `- { include_role: { name: more, public: true }, ${last} }`,
+    ],
+    [
+      'gathering facts',
       "'facts' in hostvars[inventory_hostname] ? 1 : 0",
       `- { setup: { gather_subset: min }, ${last} }`,
     ],

@@ -52,7 +52,7 @@ test.each([
     'a URL',
     () => ({ src: `http://127.0.0.1:${(server.address() as AddressInfo).port}/x`, remote_src: true }),
   ],
-  ['a format that only the host reads', () => ({ src: 'tool.tar.xz' })],
+  ['a format that only the host can read', () => ({ src: 'tool.tar.xz' })],
 ])('unpacking %s is idempotent without creates, and leaves no temporary files', async (_name, args) => {
   expect(await unpack(args())).not.toHaveProperty('changed')
   expect(existsSync(join(dest, 'tool/run'))).toBe(true)
@@ -65,7 +65,7 @@ test.each([
 
 test.each([
   ['without an end marker', (tar: Buffer) => tar.subarray(0, 1024)],
-  ['with bytes after its end', (tar: Buffer) => Buffer.concat([tar, Buffer.from('more')])],
+  ['with trailing bytes', (tar: Buffer) => Buffer.concat([tar, Buffer.from('more')])],
 ])('reads an archive %s, as GNU tar does', async (_, change) => {
   const tar = change(execFileSync('tar', ['-cf', '-', 'tool/run'], { cwd: dir }))
   expect((await readTar(Readable.from([tar]), () => true)).entries).toMatchObject([{ path: 'tool/run' }])

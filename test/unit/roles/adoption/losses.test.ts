@@ -18,13 +18,13 @@ const installed = (...words: string[]) => installation({ [unitPath]: installerUn
 
 it.each([
   [
-    'how the node joined',
+    'flags that are only used to join the cluster',
     installed('--token', 'x', '--cluster-init', '--server', 'https://192.0.2.2:6443'),
     {},
   ],
   ['default values', installed('--data-dir', `${dataDir}/`, '--node-name', 'node'), {}],
   ['new settings and list items', installed('--disable=a'), { disable: ['a', 'b'], selinux: true }],
-  ['an equal secret', installed('--agent-token', 'hush'), { 'agent-token': 'hush' }],
+  ['an unchanged secret', installed('--agent-token', 'hush'), { 'agent-token': 'hush' }],
 ])('reports no loss for %s', (_, actual, settings) => {
   expect(takeover(actual, settings)).toBeNull()
 })

@@ -9,21 +9,33 @@ import {
 } from '../../../../roles/k3s_service/functions/service.js'
 import { vars } from './given.js'
 
-describe('whether k3s restarts', () => {
+describe('k3sRestart', () => {
   const loaded = { k3s_state: { outdated: false } }
   const file = (read: boolean) => ({ results: [{ changed: true, item: { read } }] })
 
   it.each([
-    ['for nothing', {}, false],
-    ['for what an interrupted run has changed', { k3s_state: { outdated: true } }, true],
-    ['for config.yaml', { k3s_config_file: { changed: true } }, true],
-    ['for a file that it reads at its start', { k3s_unit_files: file(true) }, true],
-    ['not for one that it reads again', { k3s_unit_files: file(false) }, false],
-    ['for its new binary', { k3s_copied: { results: [{ changed: true }] } }, true],
-    ['not for images', { k3s_copied: { results: [{ changed: false }, { changed: true }] } }, false],
-    ['for the runtime of NVIDIA', { k3s_nvidia: { stdout: 'unseen' } }, true],
+    ['does not restart k3s if nothing changed', {}, false],
+    ['restarts k3s for changes left by an interrupted run', { k3s_state: { outdated: true } }, true],
+    ['restarts k3s if config.yaml changed', { k3s_config_file: { changed: true } }, true],
+    ['restarts k3s if a file that it reads at startup changed', { k3s_unit_files: file(true) }, true],
     [
-      'for a setting of the host',
+      'does not restart k3s if the changed file takes effect without a restart',
+      { k3s_unit_files: file(false) },
+      false,
+    ],
+    ['restarts k3s if its binary changed', { k3s_copied: { results: [{ changed: true }] } }, true],
+    [
+      'does not restart k3s if only the images changed',
+      { k3s_copied: { results: [{ changed: false }, { changed: true }] } },
+      false,
+    ],
+    [
+      'restarts k3s if it has not yet detected the NVIDIA runtime',
+      { k3s_nvidia: { stdout: 'unseen' } },
+      true,
+    ],
+    [
+      'restarts k3s if node_prep changed a k3s config drop-in',
       {
         node_prep_written: {
           results: [{ changed: true, item: { path: '/etc/rancher/k3s/config.yaml.d/05.yaml' } }],
@@ -32,12 +44,12 @@ describe('whether k3s restarts', () => {
       true,
     ],
     [
-      'not for one of the kernel',
+      'does not restart k3s if node_prep changed a sysctl file',
       { node_prep_written: { results: [{ changed: true, item: { path: '/etc/sysctl.d/90.conf' } }] } },
       false,
     ],
     [
-      'for a setting that is gone',
+      'restarts k3s if node_prep removed a drop-in of its unit',
       { node_prep_gone: { results: [{ changed: true, item: '/u/k3s.service.d/10.conf' }] } },
       true,
     ],
@@ -56,15 +68,15 @@ describe('a release change', () => {
   }
 
   it.each([
-    ['is one on a node that runs', {}, true],
-    ['is none where the release stays', { k3s_release: 'v1.33.1+k3s1' }, false],
-    ['is none on a node that does not run', { facts: { k3s: { service: 'inactive' } } }, false],
+    ['is detected on a running node', {}, true],
+    ['is not detected if the release stays the same', { k3s_release: 'v1.33.1+k3s1' }, false],
+    ['is not detected on a stopped node', { facts: { k3s: { service: 'inactive' } } }, false],
     [
-      'is one where an upgrade was interrupted',
+      'is detected on a stopped node whose upgrade was interrupted',
       { facts: { k3s: { service: 'inactive' } }, k3s_previous_release: 'v1.33.1+k3s1' },
       true,
     ],
-    ['is none on a new node', { k3s_from_release: null }, false],
+    ['is not detected on a new node', { k3s_from_release: null }, false],
   ])('%s', (_, given, expected) => {
     expect(k3sChangesRelease(vars({ ...change, ...given }))).toBe(expected)
   })
@@ -77,14 +89,14 @@ describe('a release change', () => {
     cluster_upgrade_drain: 'auto',
   }
   it.each([
-    ['to another minor drains the node', {}, true],
-    ['of the patch does not', { k3s_release: 'v1.33.2+k3s1' }, false],
+    ['drains the node for a new minor version', {}, true],
+    ['does not drain the node for a patch release', { k3s_release: 'v1.33.2+k3s1' }, false],
     [
-      'of the patch does, if it always shall',
+      'drains the node for a patch release if cluster_upgrade_drain is always',
       { k3s_release: 'v1.33.2+k3s1', cluster_upgrade_drain: 'always' },
       true,
     ],
-    ['drains never', { cluster_upgrade_drain: 'never' }, false],
+    ['does not drain the node if cluster_upgrade_drain is never', { cluster_upgrade_drain: 'never' }, false],
     ['does not drain the only node', { kube_members: ['a'] }, false],
     ['drains again after an interruption', { kube_drained_before: true, k3s_changes_release: false }, true],
     ['does not drain a server without an agent', { k3s_is_node: false, kube_drained_before: true }, false],

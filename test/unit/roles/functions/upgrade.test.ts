@@ -23,9 +23,9 @@ describe('the inventory token', () => {
   it.each([
     ['in its short form', {}],
     ['in its long form', { token: 'K10aa::server:secret' }],
-    ['that is a number', { k3s_server_token_text: 'K10aa::server:123', token: 123 }],
-    ['that nobody gives', { k3s_token_given: false }],
-    ['of a cluster that does not exist yet', { k3s_server_token_text: null }],
+    ['if it is a number', { k3s_server_token_text: 'K10aa::server:123', token: 123 }],
+    ['if the user did not set it', { k3s_token_given: false }],
+    ['if the cluster does not exist yet', { k3s_server_token_text: null }],
   ])('is accepted %s', (_, given) => {
     expect(problems(given)).toEqual([])
   })
@@ -49,10 +49,15 @@ describe('the inventory token', () => {
 const host = (service: string | null, role = 'server') => ({ facts: { k3s: { service, role } } })
 
 it.each([
-  ['the first that runs', { s1: host(null), s2: host('active') }, ['s1', 's2'], 's2'],
+  ['the first running server', { s1: host(null), s2: host('active') }, ['s1', 's2'], 's2'],
   ['none in a new cluster', { s1: host(null), s2: host(null) }, ['s1', 's2'], null],
-  ['else one outside this run', { s1: host(null) }, ['s1'], 's2'],
-  ['no agent that becomes a server', { s1: host('active', 'agent'), s2: host(null) }, ['s1', 's2'], null],
+  ['a server outside the run, if none in the run is active', { s1: host(null) }, ['s1'], 's2'],
+  [
+    'never an agent that is being promoted to a server',
+    { s1: host('active', 'agent'), s2: host(null) },
+    ['s1', 's2'],
+    null,
+  ],
 ])('selects the server to query: %s', (_, hostvars, own, expected) => {
   const run = { ansible_play_hosts: own, ansible_play_hosts_all: own }
   expect(k3sUpgradeApiHost(vars({ k3s_api_servers: ['s1', 's2'], hostvars, ...run }))).toBe(expected)

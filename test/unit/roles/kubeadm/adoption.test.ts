@@ -42,7 +42,7 @@ describe('the suggested inventory lines', () => {
       withClusterConfig({ etcd: { local: { dataDir: '/srv/restored' } } }),
     ],
     [
-      'a flag with the address of the server',
+      'a flag that contains the address of the server',
       flag('etcd', '--listen-metrics-urls=http://192.0.2.11:2381'),
       withHostVars({
         kubeadm_patches: [
@@ -61,7 +61,7 @@ describe('the suggested inventory lines', () => {
       }),
     ],
     [
-      'another edit of a manifest',
+      'any other edit to a manifest',
       edited('kube-scheduler', /$/, '  priority: 7\n'),
       withHostVars({
         kubeadm_patches: [{ target: 'kube-scheduler', type: 'strategic', patch: { spec: { priority: 7 } } }],
@@ -88,7 +88,7 @@ describe('the suggested inventory lines', () => {
       withHostVars({ kubeadm_hostname: 'main', container_runtime: 'crio' }),
     ],
     [
-      'binaries without packages',
+      'binaries installed without packages',
       { package: undefined },
       withHostVars({ kubeadm_install: 'binaries', kubeadm_bin_dir: '/usr/bin' }),
     ],

@@ -10,10 +10,28 @@ const script = readFileSync(
 )
 
 it.each([
-  ['an agent runs all phases', '', 'v1.35.0', '--pod-infra-container-image=pause', 'upgrade node'],
-  ['v1.35.0 skips the phase that needs flags', '', 'v1.35.0', '', 'upgrade node --skip-phases=post-upgrade'],
-  ['later releases run that phase', '', 'v1.35.1', '', 'upgrade node'],
-  ['a server keeps its control plane', 'etcd', 'v1.35.1', '', 'upgrade node phase kubelet-config'],
+  ['runs all upgrade phases on an agent', '', 'v1.35.0', '--pod-infra-container-image=pause', 'upgrade node'],
+  [
+    'skips the post-upgrade phase on v1.35.0 if the kubelet has no flags',
+    '',
+    'v1.35.0',
+    '',
+    'upgrade node --skip-phases=post-upgrade',
+  ],
+  [
+    'runs the post-upgrade phase on later releases, even without kubelet flags',
+    '',
+    'v1.35.1',
+    '',
+    'upgrade node',
+  ],
+  [
+    'runs only the kubelet-config phase on a server',
+    'etcd',
+    'v1.35.1',
+    '',
+    'upgrade node phase kubelet-config',
+  ],
 ])('%s', (_, components, release, flags, command) => {
   const cwd = temporaryFolder({ 'kubeadm-flags.env': `KUBELET_KUBEADM_ARGS="${flags}"\n` })
   const program = `${stepFunctions.replace('/var/lib/kubelet/', '')}

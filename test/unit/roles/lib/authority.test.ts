@@ -12,12 +12,22 @@ describe('continuesCa', () => {
   const other = ca('other')
   const intermediate = ca('below', present)
   it.each([
-    ['signed by the present root', chain(intermediate, present), present.cert, true],
-    ['the same as before, with its chain', chain(intermediate, present), chain(intermediate, present), true],
-    ['below another root', chain(ca('x', other), other), present.cert, false],
-    ['a single certificate, which k3s refuses', intermediate.cert, present.cert, false],
-    ['another root that only stands beside the present one', chain(other, present), present.cert, false],
-    ['no certificate', '', present.cert, false],
+    ['accepts a CA signed by the current root', chain(intermediate, present), present.cert, true],
+    [
+      'accepts an unchanged CA with its chain',
+      chain(intermediate, present),
+      chain(intermediate, present),
+      true,
+    ],
+    ['rejects a CA signed by a different root', chain(ca('x', other), other), present.cert, false],
+    ['rejects a single certificate, as k3s does', intermediate.cert, present.cert, false],
+    [
+      'rejects an unrelated root that is merely bundled with the current one',
+      chain(other, present),
+      present.cert,
+      false,
+    ],
+    ['rejects an empty bundle', '', present.cert, false],
   ])('%s', (_, next, now, expected) => {
     expect(continuesCa({ next, present: now })).toBe(expected)
   })

@@ -5,10 +5,18 @@ const line = (level: string, message: string) =>
   `time="2026-12-18T03:40:47Z" level=${level} msg=${JSON.stringify(message)}`
 
 it.each([
-  ['a normal start is no failure', line('info', 'Managed etcd cluster not yet initialized'), null],
-  ['a removed server', line('error', 'etcd cluster is unavailable'), /another server is joining or down/],
   [
-    'files from before a restore',
+    'a normal startup message is not a failure',
+    line('info', 'Managed etcd cluster not yet initialized'),
+    null,
+  ],
+  [
+    'an unavailable etcd cluster',
+    line('error', 'etcd cluster is unavailable'),
+    /another server is joining or down/,
+  ],
+  [
+    'files left over from before a restore',
     line(
       'fatal',
       '/var/lib/rancher/k3s/server/cred/passwd newer than datastore and could cause a cluster outage.',
@@ -16,7 +24,7 @@ it.each([
     /delete the files that the message names/,
   ],
   [
-    'a machine under an old name',
+    'a new machine that reuses a node name',
     line(
       'info',
       'Waiting to retrieve agent configuration; server is not ready: Node password rejected, duplicate hostname',
@@ -24,12 +32,12 @@ it.each([
     /remove-node\.yaml/,
   ],
   [
-    'etcd in JSON',
+    'an etcd error in JSON format',
     '{"level":"fatal","msg":"listen tcp 10.0.0.1:2380: bind: address already in use"}',
     /port/,
   ],
   [
-    'Kubernetes',
+    'a Kubernetes error in klog format',
     'E1218 03:40:47.123456    1234 run.go:74] "command failed" err="no space left on device"',
     /disk is full/,
   ],

@@ -56,11 +56,11 @@ const planned = (nodes: readonly NetworkNode[], clusterConfig = cluster) =>
 describe('k3s keeps the address of the default route', () => {
   it.each([
     [
-      'where the inventory names that address',
+      'if the inventory lists that address',
       [1, 2].map((nth) => node(`h${nth}`, `10.9.0.${nth}`, hostNetwork({ eth0: [`10.9.0.${nth}`] }))),
     ],
     [
-      'where the inventory names an address that the host does not have',
+      'if the inventory lists an address that the host does not have',
       [1, 2].map((nth) =>
         node(
           `h${nth}`,
@@ -70,14 +70,17 @@ describe('k3s keeps the address of the default route', () => {
       ),
     ],
     [
-      'where the inventory has a name',
+      'if the inventory lists a DNS name',
       [1, 2].map((nth) =>
         node(`h${nth}`, `h${nth}.lan`, hostNetwork({ eth0: [`10.9.0.${nth}`], eth1: [`10.8.0.${nth}`] })),
       ),
     ],
-    ['on a node that runs so', [twoNetworks(1, { current: none }), twoNetworks(2)]],
-    ['on a new node beside one that runs so', [twoNetworks(1), twoNetworks(2, { current: none })]],
-    ['on a single machine of VirtualBox whose name is in the inventory', [virtualBox(1, {}, 'h1')]],
+    ['on a node that already runs with that address', [twoNetworks(1, { current: none }), twoNetworks(2)]],
+    [
+      'on a new node if another node already runs with its default address',
+      [twoNetworks(1), twoNetworks(2, { current: none })],
+    ],
+    ['on a single VirtualBox machine that the inventory lists by name', [virtualBox(1, {}, 'h1')]],
   ])('%s', (_, nodes) => {
     expect(planned(nodes)).toEqual({ ...none, problem: null })
   })
@@ -85,8 +88,8 @@ describe('k3s keeps the address of the default route', () => {
 
 describe('a node gets node-ip and flannel-iface', () => {
   it.each([
-    ['where the default address is the same everywhere', virtualBox, '192.168.56.11'],
-    ['where the inventory names another network than that of the default route', twoNetworks, '10.9.0.1'],
+    ['if all hosts have the same default address', virtualBox, '192.168.56.11'],
+    ['if its inventory address is not on the network of the default route', twoNetworks, '10.9.0.1'],
   ])('%s', (_, make, nodeIp) => {
     expect(planned([make(1), make(2)])).toEqual({ nodeIp, flannelIface: 'eth1', problem: null })
     expect(planned([make(1), make(2)], { ...cluster, flannel: false })).toMatchObject({

@@ -101,9 +101,9 @@ it.each<[string, Files, RegExp]>([
   ['a self-signed CA', pair('ca', ca('own')), /ca.crt has no chain/],
   ['an intermediate as the root', { 'root-ca.crt': intermediate.cert }, /root-ca.crt is no root/],
   ['the root as a CA', pair('ca', root), /ca.key is the key of the root/],
-  ['the key of the root for service accounts', { 'sa.key': root.key }, /sa.key is the key of the root/],
+  ['the root key as the service account key', { 'sa.key': root.key }, /sa.key is the key of the root/],
   ['one key for two CAs', pair('etcd/ca', api), /ca.key and etcd\/ca.key are the same key/],
-  ['a certificate that is no CA', pair('ca', leaf), /'CN=leaf' is no CA/],
+  ['a certificate that is not a CA', pair('ca', leaf), /'CN=leaf' is no CA/],
   [
     'an expired intermediate',
     { 'intermediate-ca.pem': ca('middle', root, { key: intermediate.key, days: 0 }).cert },
@@ -116,12 +116,12 @@ it.each<[string, Files, RegExp]>([
     /ca.crt has a damaged certificate/,
   ],
   [
-    'a passphrase',
+    'a key with a passphrase',
     { 'ca.key': createPrivateKey(api.key).export({ ...pkcs8, cipher: 'aes-128-cbc', passphrase: 'word' }) },
     /ca.key has a passphrase/,
   ],
   [
-    'Ed25519',
+    'an Ed25519 key',
     { 'ca.key': generateKeyPairSync('ed25519').privateKey.export(pkcs8) },
     /ca.key must be an RSA key/,
   ],

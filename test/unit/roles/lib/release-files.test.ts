@@ -12,20 +12,32 @@ const several = [...releaseFilesIn(`/srv/${old}`), ...releaseFilesIn(`/srv/${nex
 
 describe('findReleaseFolder', () => {
   it.each([
-    ['one of several', '/srv', several, next, `/srv/${next}`],
-    ['another one beside it', `/srv/${old}`, several, next, `/srv/${next}`],
+    ['the requested release among several', '/srv', several, next, `/srv/${next}`],
+    ['a sibling directory with the requested release', `/srv/${old}`, several, next, `/srv/${next}`],
     [
-      'one that is named as images are',
+      'a directory named like an image tag',
       '/srv',
       releaseFilesIn('/srv/v1.35.0-k3s1'),
       next,
       '/srv/v1.35.0-k3s1',
     ],
-    ['the folder itself', '/files', releaseFilesIn('/files'), next, '/files'],
-    ['the folder itself, by its name', `/srv/${old}`, releaseFilesIn(`/srv/${old}`), old, `/srv/${old}`],
-    ['the only one, without a version', '/srv', releaseFilesIn(`/srv/${old}`), null, `/srv/${old}`],
     [
-      'one beside files without a name',
+      'the root directory, if it contains the files directly',
+      '/files',
+      releaseFilesIn('/files'),
+      next,
+      '/files',
+    ],
+    [
+      'the root directory, if it is named after the release',
+      `/srv/${old}`,
+      releaseFilesIn(`/srv/${old}`),
+      old,
+      `/srv/${old}`,
+    ],
+    ['the only release, if no version is set', '/srv', releaseFilesIn(`/srv/${old}`), null, `/srv/${old}`],
+    [
+      'the release subdirectory, even if the root also contains release files',
       '/srv',
       [...releaseFilesIn('/srv'), ...several],
       next,
@@ -37,21 +49,21 @@ describe('findReleaseFolder', () => {
 
   it.each([
     [
-      'another release',
+      'a release that is not available',
       '/srv',
       several,
       'v1.36.0+k3s1',
       /does not contain v1\.36\.0\+k3s1, only v1\.34\.2\+k3s1, v1\.35\.0\+k3s1/,
     ],
     [
-      'a folder of another release',
+      'a root directory that is named after a different release',
       `/srv/${old}`,
       releaseFilesIn(`/srv/${old}`),
       next,
       /set airgap_dir to the parent directory/,
     ],
-    ['several, without a version', '/srv', several, null, /set k3s_version to one of/],
-    ['nothing', '/srv', [], next, /contains no release of k3s/],
+    ['several releases when no version is set', '/srv', several, null, /set k3s_version to one of/],
+    ['an empty directory', '/srv', [], next, /contains no release of k3s/],
   ])('fails for %s', (_, root, files, release, message) => {
     expect(() => findReleaseFolder(root, files, release)).toThrow(message)
   })

@@ -10,22 +10,28 @@ const node = (host: string, ready = true) => ({ name: host, host, ready })
 
 describe('planScale', () => {
   it.each([
-    ['new hosts join', [node('a1')], ['a1', 'a2'], undefined, { join: ['a2'], leave: [], stay: ['a1'] }],
+    ['joins new hosts', [node('a1')], ['a1', 'a2'], undefined, { join: ['a2'], leave: [], stay: ['a1'] }],
     [
-      'the last leave first',
+      'removes the last hosts first',
       ['a1', 'a2', 'a3'].map((h) => node(h)),
       ['a1', 'a2', 'a3'],
       1,
       { join: [], leave: ['a3', 'a2'], stay: ['a1'] },
     ],
     [
-      'a node that is not Ready joins again',
+      'rejoins a node that is not Ready',
       [node('a1', false)],
       ['a1'],
       1,
       { join: ['a1'], leave: [], stay: [] },
     ],
-    ['a pool of none', [node('a1')], ['a1', 'a2'], 0, { join: [], leave: ['a1'], idle: ['a2'] }],
+    [
+      'removes all nodes if replicas is 0',
+      [node('a1')],
+      ['a1', 'a2'],
+      0,
+      { join: [], leave: ['a1'], idle: ['a2'] },
+    ],
   ])('%s', (_, nodes, candidates, replicas, plan) => {
     expect(planScale({ nodes, candidates, replicas })).toMatchObject(plan)
   })

@@ -47,17 +47,25 @@ it('reports no problems for a cluster that matches the inventory', () => {
 })
 
 it.each([
-  ['a host without an answer', { look: null }, 'a1: unreachable'],
+  ['an unreachable host', { look: null }, 'a1: unreachable'],
   ['a stopped service', { look: probeOutput('a1', 'failed') }, 'a1: k3s is failed'],
   ['a host without k3s', { look: 'hostname a1\n' }, 'a1: k3s is not installed'],
-  ['another name than its node', { nodeName: 'x' }, 'a1: not in the cluster'],
+  ['a host whose node name is not in the cluster', { nodeName: 'x' }, 'a1: not in the cluster'],
   [
-    'two cgroup drivers',
+    'mismatched cgroup drivers',
     { cgroups: { kubelet: 'systemd', runtime: 'cgroupfs' } },
     'a1: kubelet uses the cgroup driver systemd, the runtime cgroupfs',
   ],
-  ['another release', { wanted: 'v1.35.0+k3s1' }, 'a1: the inventory sets v1.35.0+k3s1'],
-  ['files that were changed', { digests: ['2', '1'] }, 'a1: its configuration changed after it started'],
+  [
+    'a release that differs from the inventory',
+    { wanted: 'v1.35.0+k3s1' },
+    'a1: the inventory sets v1.35.0+k3s1',
+  ],
+  [
+    'configuration files that changed after k3s started',
+    { digests: ['2', '1'] },
+    'a1: its configuration changed after it started',
+  ],
 ])('reports %s', (_, more, problem) => {
   expect(status([view('a1', more)], [node('a1', { Ready: true })]).problems).toContain(problem)
 })

@@ -11,7 +11,7 @@ if (!installed) console.warn('skipped: shellcheck is not installed')
 it.skipIf(!installed).each([
   ['the prelude', `tsplay_nonce=x\n${preludeBody}tsplay_begin 1\ntsplay_end 1 0\n`],
   [
-    'the lock',
+    'the lock script',
     `tsplay_nonce=x\n${preludeBody}${renderLock({ run: '1-a', owner: 'x', waitSeconds: 0 })}${lockGuard}`,
   ],
   ['the kill script', renderScript(killScript({ parent: 2, child: 3 })).toString()],

@@ -60,29 +60,32 @@ writeFileSync(join(included, '2.conf'), 'Host *\n  User second\n  IdentityFile ~
 writeFileSync(join(included, '.hidden.conf'), 'Port 9\n')
 
 const samples: readonly (readonly [name: string, config: string])[] = [
-  ['nothing', ''],
+  ['an empty config', ''],
   ['the first value wins', 'Host w*\n  Port 1001\nHost *\n  Port 1002\n  User all\n'],
   ['several patterns, one negated', 'Host * !web\n  User other\nHost a b w?b\n  User mine\n'],
   [
     'equals signs, quotes, comments, tabs',
     'Host=web # here\n\tUser = "two words"\n  Port=\t2022 # there\n#Port 1\n',
   ],
-  ['upper case', 'HOST web\n  HOSTNAME Web.Example\n  pOrT 2\n'],
+  ['mixed-case keywords and values', 'HOST web\n  HOSTNAME Web.Example\n  pOrT 2\n'],
   ['a HostName with tokens', 'HostName %h.example.%%net\n'],
   [
-    'identity files that add up',
+    'IdentityFile entries accumulate',
     'IdentityFile ~/a\nIdentityFile %d/b-%r-%p\nHost *\n  IdentityFile ~/a\n  IdentityFile /c\n',
   ],
   ['ProxyJump before ProxyCommand', 'ProxyJump a,me@b:23\nProxyCommand nc %h %p\n'],
   ['ProxyCommand before ProxyJump', 'ProxyCommand nc "%h" %p\nProxyJump a\n'],
-  ['a jump that is none', 'ProxyJump none\nProxyCommand nc %h %p\n'],
-  ['Include with a glob, in a block', `Host web\n  Include ${included}/*.conf\nHost *\n  Port 3\n`],
-  ['Include that does not match', `Host db\n  Include ${included}/*.conf\nHost *\n  Port 3\n`],
-  ['Include with a class', `Include ${included}/[0-1]*.conf\nPort 5\n`],
-  ['Include with a negated class', `Include ${included}/[!1].conf\nPort 5\n`],
+  ['ProxyJump none before ProxyCommand', 'ProxyJump none\nProxyCommand nc %h %p\n'],
+  ['Include with a glob inside a Host block', `Host web\n  Include ${included}/*.conf\nHost *\n  Port 3\n`],
+  [
+    'Include inside a Host block that does not match',
+    `Host db\n  Include ${included}/*.conf\nHost *\n  Port 3\n`,
+  ],
+  ['Include with a character class', `Include ${included}/[0-1]*.conf\nPort 5\n`],
+  ['Include with a negated character class', `Include ${included}/[!1].conf\nPort 5\n`],
   ['Include of a directory', `Include ${folder}/includ*\nPort 5\n`],
-  ['PubkeyAuthentication with a third word', 'PubkeyAuthentication unbound\nPort 5\n'],
-  ['Include of nothing', `Include ${included}/none-*\nPort 5\n`],
+  ['PubkeyAuthentication with a value other than yes or no', 'PubkeyAuthentication unbound\nPort 5\n'],
+  ['Include with a glob that matches no file', `Include ${included}/none-*\nPort 5\n`],
   [
     'Match host after HostName',
     'HostName real.example\nMatch host real.*\n  Port 6\nMatch host web\n  Port 7\n',
@@ -91,7 +94,7 @@ const samples: readonly (readonly [name: string, config: string])[] = [
     'Match originalhost and user',
     'User ann\nMatch originalhost web user ann,bob\n  Port 8\nMatch user !ann,*\n  User x\n',
   ],
-  ['Match negated and localuser', `Match !host web\n  Port 1\nMatch localuser ${login}\n  Port 2\n`],
+  ['negated Match and Match localuser', `Match !host web\n  Port 1\nMatch localuser ${login}\n  Port 2\n`],
   ['Match all', 'Match all\n  Port 9\n'],
   [
     'Match final',
@@ -102,16 +105,22 @@ const samples: readonly (readonly [name: string, config: string])[] = [
     'Host web\n  HostName real.example\nHost real.example\n  Port 12\nMatch final\n  User f\n',
   ],
   [
-    'times and counts',
+    'timeouts, intervals and retry counts',
     'ConnectTimeout 1m30\nServerAliveInterval 2m\nServerAliveCountMax 7\nConnectionAttempts 4\n',
   ],
   [
-    'known hosts',
+    'known_hosts options',
     'UserKnownHostsFile ~/k1 "/k 2"\nGlobalKnownHostsFile /g\nHostKeyAlias Alias\nHashKnownHosts yes\n',
   ],
-  ['switches', 'IdentitiesOnly true\nAddressFamily INET6\nBindAddress 127.0.0.2\nForwardAgent no\n'],
+  [
+    'miscellaneous connection options',
+    'IdentitiesOnly true\nAddressFamily INET6\nBindAddress 127.0.0.2\nForwardAgent no\n',
+  ],
   ['IgnoreUnknown', 'IgnoreUnknown UseKey*\nUseKeychain yes\nPort 13\n'],
-  ['what is for others', 'SendEnv LANG LC_*\nControlMaster auto\nLocalForward 1 localhost:2\nPort 14\n'],
+  [
+    'options that tsplay does not use',
+    'SendEnv LANG LC_*\nControlMaster auto\nLocalForward 1 localhost:2\nPort 14\n',
+  ],
 ]
 
 describe.skipIf(!hasSsh)('agreement with ssh -G', () => {
