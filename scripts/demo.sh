@@ -16,9 +16,9 @@ case $#:${1-} in
 esac
 if [ "$k3s" != kubeadm ] && [ -d "$k3s" ]; then k3s=$(cd "$k3s" && pwd); fi
 cd "$(dirname "$0")/.."
-say() { printf '\n\033[1m%s\033[0m\n' "$*"; }
+heading() { printf '\n\033[1m%s\033[0m\n' "$*"; }
 
-say '1. What the demo needs: npm packages, the build, Debian packages'
+heading '1. What the demo needs: npm packages, the build, Debian packages'
 sh scripts/setup.sh
 
 reachable() {
@@ -32,22 +32,22 @@ fi
 hosts='three servers and two agents' kubectl='/usr/local/bin/k3s kubectl'
 case $k3s in
   stand-in)
-    which='a stand-in for k3s, which needs no internet'
+    description='a stand-in for k3s, which needs no internet'
     set -- --nodes 5
     ;;
   kubeadm)
-    which='real Kubernetes, installed with kubeadm'
+    description='real Kubernetes, installed with kubeadm'
     hosts='a server and two agents' kubectl='kubectl --kubeconfig /etc/kubernetes/admin.conf'
     set -- --nodes 3 --kubeadm
     ;;
   *)
-    which="the real k3s, $k3s"
+    description="the real k3s, $k3s"
     set -- --nodes 5 --k3s "$k3s"
     ;;
 esac
 
-say "2. Hosts: $hosts (systemd, sshd, apt, ufw; the first time an image is built, about a minute)"
-echo "They run $which."
+heading "2. Hosts: $hosts (systemd, sshd, apt, ufw; the first time an image is built, about a minute)"
+echo "They run $description."
 TSPLAY_LAB_K3S='' npx tsx test/lab/cli.ts up "$@"
 
 tsplay() {
@@ -55,21 +55,21 @@ tsplay() {
   node dist/runner/cli.cjs "$@" ${TSPLAY_DEMO_MIRROR:+-e "k3s_mirror=$mirror"}
 }
 
-say '3. The cluster'
+heading '3. The cluster'
 tsplay -i .lab/inventory.yaml cluster.yaml
 
-say '4. Its nodes, as a server sees them'
+heading '4. Its nodes, as a server sees them'
 npx tsx test/lab/cli.ts ssh server-1 "sudo $kubectl get nodes -o wide"
 
-say '5. The same again: nothing changes'
+heading '5. The same again: nothing changes'
 tsplay -i .lab/inventory.yaml cluster.yaml
 
 if [ "$k3s" != stand-in ]; then
-  say '6. Pods on every node test the network'
+  heading '6. Pods on every node test the network'
   tsplay -i .lab/inventory.yaml verify.yaml
 fi
 
-printf '\nThis was %s.\n' "$which"
+printf '\nThis was %s.\n' "$description"
 if [ "$k3s" = stand-in ]; then
   cat <<'END'
 It keeps k3s's contract (test/lab/k3s/README.md), but runs no containers. For the real one give a folder of releases,

@@ -6,5 +6,5 @@ if command -v "$2" >/dev/null; then set -- "$3"; else set -- "$1" "$3"; fi
 for name; do
   [ -n "$name" ] || continue
   # Ignore dnf errors here: the installation will report them.
-  if found=$(dnf -q repoquery --whatprovides "$name" </dev/null 2>/dev/null) && [ -z "$found" ]; then echo "unoffered $name"; fi
+  if providers=$(dnf -q repoquery --whatprovides "$name" </dev/null 2>/dev/null) && [ -z "$providers" ]; then echo "unoffered $name"; fi
 done

@@ -10,7 +10,7 @@ ufw=$(command -v ufw) || {
 }
 
 # Applies all rules through the Python API that /usr/sbin/ufw uses. Returns 97 if that API is not available.
-in_one_go() {
+apply_in_batch() {
   python=$(sed -n '1s/^#! *//p' "$ufw")
   case $python in */python*) ;; *) return 97 ;; esac
   # shellcheck disable=SC2086 # an interpreter and its options
@@ -45,7 +45,7 @@ except UFWError as error:
 END
 }
 
-one_by_one() {
+apply_individually() {
   comment=$1
   shift
   for rule; do
@@ -57,10 +57,10 @@ one_by_one() {
   done
 }
 
-in_one_go "$@"
+apply_in_batch "$@"
 code=$?
 if [ "$code" = 97 ]; then
-  one_by_one "$@"
+  apply_individually "$@"
   code=$?
 fi
 exit "$code"

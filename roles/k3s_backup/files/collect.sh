@@ -1,7 +1,7 @@
 #!/bin/sh
 # Copies the remaining backup files into the snapshot's directory, and prints the checksum of every file there.
 # collect.sh FOLDER DATA_DIR HOST token|no-token tls|no-tls UNITS
-folder=$1 data=$2 host=$3 token=$4 tls=$5 units=$6
+folder=$1 data=$2 host=$3 token=$4 tls=$5 unit_dir=$6
 umask 077
 cd "$folder" || exit 1
 
@@ -30,7 +30,7 @@ fi
 set --
 for file in etc/rancher/node/password etc/rancher/k3s/config.yaml etc/rancher/k3s/config.yaml.d etc/rancher/k3s/registries.yaml \
   etc/rancher/k3s/k3s.env etc/init.d/k3s \
-  "${units#/}/k3s.service" "${units#/}/k3s.service.env" "${units#/}/k3s.service.d"; do
+  "${unit_dir#/}/k3s.service" "${unit_dir#/}/k3s.service.env" "${unit_dir#/}/k3s.service.d"; do
   if [ -e "/$file" ]; then set -- "$@" "$file"; fi
 done
 tar -C / -cf "config-$host.tar" "$@" || exit 1

@@ -5,11 +5,11 @@ runtime=$1
 shift
 PATH=$PATH:/usr/local/bin:/usr/sbin:/sbin
 export PATH
-has() { command -v "$1" >/dev/null 2>&1; }
+has_command() { command -v "$1" >/dev/null 2>&1; }
 # Decompresses an archive to stdout, because some versions of docker and podman cannot read zstd.
 unpack() {
   case $1 in
-    *.zst) if has zstd; then zstd -dcq -- "$1"; else cat -- "$1"; fi ;;
+    *.zst) if has_command zstd; then zstd -dcq -- "$1"; else cat -- "$1"; fi ;;
     *.gz) gzip -dc -- "$1" ;;
     *) cat -- "$1" ;;
   esac
@@ -21,19 +21,19 @@ import() {
     crio) unpack "$1" | podman load ;;
   esac
 }
-if [ "$runtime" = crio ] && ! has podman; then
+if [ "$runtime" = crio ] && ! has_command podman; then
   echo 'warning: CRI-O cannot import the images of airgap_dir: install podman, which shares its storage, or use a registry'
   exit 0
 fi
 for archive; do
-  identity=$(stat -c '%s %Y' "$archive") || exit 1
-  mark=$archive.imported
-  if [ "$(cat "$mark" 2>/dev/null)" = "$runtime $identity" ]; then continue; fi
-  if said=$(import "$archive" 2>&1); then
-    echo "$runtime $identity" >"$mark" || exit 1
+  size_and_mtime=$(stat -c '%s %Y' "$archive") || exit 1
+  marker=$archive.imported
+  if [ "$(cat "$marker" 2>/dev/null)" = "$runtime $size_and_mtime" ]; then continue; fi
+  if output=$(import "$archive" 2>&1); then
+    echo "$runtime $size_and_mtime" >"$marker" || exit 1
     echo "imported $archive"
   else
-    echo "$runtime cannot import $archive: $(echo "$said" | tail -n 1)" >&2
+    echo "$runtime cannot import $archive: $(echo "$output" | tail -n 1)" >&2
     exit 1
   fi
 done

@@ -13,7 +13,7 @@ kube() {
 }
 
 # Runs kubectl with stderr in $err. Retries while etcd has no leader, which lasts a few seconds after a member is removed.
-ask() {
+kube_with_retry() {
   for _ in 1 2 3 4 5 6 7 8 9 10; do
     kube "$@" 2>"$err" && return
     grep -qE 'etcdserver: (leader changed|no leader|request timed out)' "$err" || return 1
@@ -22,14 +22,14 @@ ask() {
   return 1
 }
 
-keep() {
+report_kept() {
   echo "kept $1 $(tail -n 1 "$err" | cut -c 1-300)"
 }
 
 # Prints "absent", or "present" and the node's etcd label, removed-node-name annotation and remove annotation, each followed
 # by "-". Fails if the API does not respond.
-state() {
-  if ask get node "$1" --request-timeout=20s -o 'jsonpath=present {.metadata.labels.node-role\.kubernetes\.io/etcd}- {.metadata.annotations.etcd\.k3s\.cattle\.io/removed-node-name}- {.metadata.annotations.etcd\.k3s\.cattle\.io/remove}-'; then return 0; fi
+node_state() {
+  if kube_with_retry get node "$1" --request-timeout=20s -o 'jsonpath=present {.metadata.labels.node-role\.kubernetes\.io/etcd}- {.metadata.annotations.etcd\.k3s\.cattle\.io/removed-node-name}- {.metadata.annotations.etcd\.k3s\.cattle\.io/remove}-'; then return 0; fi
   if grep -q NotFound "$err"; then echo absent; else return 1; fi
 }
 
@@ -45,16 +45,16 @@ JSON
 # The remove annotation makes k3s remove the node's etcd member and record that on the node. k3s deletes the annotation if etcd
 # refuses, which happens briefly after another member has started, so the loop sets it again.
 remove_member() {
-  end=$(($(date +%s) + seconds))
+  deadline=$(($(date +%s) + seconds))
   while :; do
-    case $(state "$1") in
+    case $(node_state "$1") in
       "present "*" - true-") ;;
       "present "*" - -")
-        ask annotate --overwrite node "$1" etcd.k3s.cattle.io/remove=true --request-timeout=20s >&2 || return 1
+        kube_with_retry annotate --overwrite node "$1" etcd.k3s.cattle.io/remove=true --request-timeout=20s >&2 || return 1
         ;;
       absent | "present "*) return 0 ;;
     esac
-    [ "$(date +%s)" -lt "$end" ] || break
+    [ "$(date +%s)" -lt "$deadline" ] || break
     sleep 0.5
   done
   kube annotate node "$1" etcd.k3s.cattle.io/remove- >&2
@@ -63,39 +63,39 @@ remove_member() {
 }
 
 delete_password() {
-  ask delete secret "$1.node-password.k3s" -n kube-system --ignore-not-found --request-timeout=20s
+  kube_with_retry delete secret "$1.node-password.k3s" -n kube-system --ignore-not-found --request-timeout=20s
 }
 
 # remove NODE [MEMBER ADDRESS]
 remove() {
-  if ! found=$(state "$1"); then keep "$1" && return; fi
-  if [ "$found" = absent ] && [ -n "$2" ]; then
-    if ! create_node "$@"; then keep "$1" && return; fi
-    found='present true- - -'
+  if ! current_state=$(node_state "$1"); then report_kept "$1" && return; fi
+  if [ "$current_state" = absent ] && [ -n "$2" ]; then
+    if ! create_node "$@"; then report_kept "$1" && return; fi
+    current_state='present true- - -'
   fi
-  if [ "$found" = absent ]; then
-    if ! password=$(delete_password "$1"); then keep "$1" && return; fi
+  if [ "$current_state" = absent ]; then
+    if ! password=$(delete_password "$1"); then report_kept "$1" && return; fi
     if [ -n "$password" ]; then echo "gone $1"; else echo "absent $1"; fi
     return
   fi
-  case $found in
+  case $current_state in
     'present true- - '*)
       if ! remove_member "$1"; then
-        keep "$1"
+        report_kept "$1"
         # Delete the temporary Node that was created for an agentless server.
         [ -z "$2" ] || kube delete node "$1" --ignore-not-found "--timeout=${seconds}s" >&2
         return
       fi
       ;;
   esac
-  if ! ask delete node "$1" --ignore-not-found "--timeout=${seconds}s" >&2; then keep "$1" && return; fi
+  if ! kube_with_retry delete node "$1" --ignore-not-found "--timeout=${seconds}s" >&2; then report_kept "$1" && return; fi
   delete_password "$1" >&2 || echo "its password stays: $(tail -n 1 "$err")" >&2
   echo "gone $1"
 }
 
-for each; do
+for node_spec; do
   IFS='=' read -r node member address <<END
-$each
+$node_spec
 END
   remove "$node" "$member" "$address"
 done

@@ -13,8 +13,8 @@ grep -qsE 'docker|container-runtime-endpoint' "$config/config.yaml" "$config"/co
     sed -n -e 's/^--docker$/docker/p' -e 's/^--container-runtime-endpoint=//p' -e '/^--container-runtime-endpoint$/{n;p;}'
 } 2>/dev/null | tr -d "\"'" | tail -n 1 | sed 's/^/uses /'
 
-found=$(sed -n 's/^[[:space:]]*SystemdCgroup *= *\([a-z]*\).*/\1/p' "$data/agent/etc/containerd/config.toml" 2>/dev/null)
+systemd_cgroup=$(sed -n 's/^[[:space:]]*SystemdCgroup *= *\([a-z]*\).*/\1/p' "$data/agent/etc/containerd/config.toml" 2>/dev/null)
 for value in false true; do
-  case $found in *"$value"*) echo "runtime $value" ;; esac
+  case $systemd_cgroup in *"$value"*) echo "runtime $value" ;; esac
 done
 exit 0

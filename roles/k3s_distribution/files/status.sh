@@ -5,9 +5,9 @@ k3s=$1 data=$2
 shift 2
 LC_ALL=C PATH=$PATH:/usr/sbin:/sbin:/usr/local/bin
 export LC_ALL PATH
-has() { command -v "$1" >/dev/null 2>&1; }
-limited() {
-  if has timeout; then timeout 10 "$@" 2>/dev/null; else "$@" 2>/dev/null; fi
+has_command() { command -v "$1" >/dev/null 2>&1; }
+with_timeout() {
+  if has_command timeout; then timeout 10 "$@" 2>/dev/null; else "$@" 2>/dev/null; fi
 }
 echo "hostname $(hostname 2>/dev/null || uname -n)"
 echo "boot $(cut -d ' ' -f 1 /proc/uptime)"
@@ -16,17 +16,17 @@ for unit; do
     if rc-service "$unit" status >/dev/null 2>&1; then state=active; else state=inactive; fi
     echo "unit $unit"
     echo "state $state"
-  elif has systemctl && [ "$(systemctl show -P LoadState "$unit" 2>/dev/null)" = loaded ]; then
+  elif has_command systemctl && [ "$(systemctl show -P LoadState "$unit" 2>/dev/null)" = loaded ]; then
     echo "unit $unit"
     echo "state $(systemctl show -P ActiveState "$unit")"
   fi
 done
 if [ -x "$k3s" ]; then
-  echo "version $(limited "$k3s" --version | sed -n '1s/^[^ ]* version \([^ ]*\).*/\1/p')"
+  echo "version $(with_timeout "$k3s" --version | sed -n '1s/^[^ ]* version \([^ ]*\).*/\1/p')"
 fi
-if has ufw && grep -qis '^ENABLED=["'\'']*yes' /etc/ufw/ufw.conf; then echo 'firewall ufw'
-elif has firewall-cmd && firewall-cmd --state >/dev/null 2>&1; then echo 'firewall firewalld'
-elif has systemctl && systemctl is-active --quiet nftables 2>/dev/null; then echo 'firewall nftables'
+if has_command ufw && grep -qis '^ENABLED=["'\'']*yes' /etc/ufw/ufw.conf; then echo 'firewall ufw'
+elif has_command firewall-cmd && firewall-cmd --state >/dev/null 2>&1; then echo 'firewall firewalld'
+elif has_command systemctl && systemctl is-active --quiet nftables 2>/dev/null; then echo 'firewall nftables'
 else echo 'firewall none'
 fi
 for file in "$data"/server/tls/*.crt "$data"/server/tls/etcd/*.crt "$data"/agent/*.crt; do

@@ -5,7 +5,7 @@ action=$1 data=$2
 PATH=$PATH:/usr/sbin:/sbin
 
 # Runs a command with a timeout, because an unresponsive network file system would block it forever.
-limited() {
+with_timeout() {
   if command -v timeout >/dev/null 2>&1; then timeout 15 "$@"; else "$@"; fi
 }
 
@@ -19,20 +19,20 @@ shims() {
 }
 
 # Prints the given PIDs and all their descendants. In /proc/PID/stat, the command name in parentheses may contain any character.
-trees() {
-  table=$(cat /proc/[0-9]*/stat 2>/dev/null | sed 's/^\([0-9]*\) (.*) [^ ]* \([0-9]*\) .*/\1 \2/')
-  found=" $* "
+with_descendants() {
+  process_table=$(cat /proc/[0-9]*/stat 2>/dev/null | sed 's/^\([0-9]*\) (.*) [^ ]* \([0-9]*\) .*/\1 \2/')
+  pids=" $* "
   grew=yes
   while [ "$grew" = yes ]; do
     grew=no
     while read -r process parent; do
-      case $found in *" $process "*) continue ;; esac
-      case $found in *" $parent "*) found="$found$process " grew=yes ;; esac
+      case $pids in *" $process "*) continue ;; esac
+      case $pids in *" $parent "*) pids="$pids$process " grew=yes ;; esac
     done <<END
-$table
+$process_table
 END
   done
-  echo "$found"
+  echo "$pids"
 }
 
 # /proc/mounts writes a space as \040, and printf %b needs \0040.
@@ -58,16 +58,16 @@ if [ "$action" = look ]; then
 fi
 
 # shellcheck disable=SC2046 # lists of numbers
-kill -9 $(trees $(shims)) 2>/dev/null
+kill -9 $(with_descendants $(shims)) 2>/dev/null
 mounts | while IFS= read -r path; do
-  limited umount "$path" 2>/dev/null || limited umount -l "$path" || echo "still mounted: $path" >&2
+  with_timeout umount "$path" 2>/dev/null || with_timeout umount -l "$path" || echo "still mounted: $path" >&2
   case $path in
     /run/netns/cni-*) ip netns delete "${path##*/}" 2>/dev/null ;;
   esac
 done
 for link in $(links); do ip link delete "$link"; done
-left=$("$0" look "$data")
-if [ -n "$left" ]; then
-  printf 'still there:\n%s\n' "$left" >&2
+remaining=$("$0" look "$data")
+if [ -n "$remaining" ]; then
+  printf 'still there:\n%s\n' "$remaining" >&2
   exit 1
 fi

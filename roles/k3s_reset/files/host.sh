@@ -5,28 +5,28 @@
 # `remove` removes those items and prints any that remain. k3s must already be stopped.
 # `stop` and `disable` act on the services, and `network` removes only interfaces and rules. The k3s_scripts role uses these three.
 # KEEP and ALSO are comma-separated words, SECONDS is the timeout for unmounting, and ROOT is the system root (default /).
-doing=$1 data=$2 location=$3 units=$4 bin=$5 keep=,$6, also=,$7, patience=$8 root=${9-}
+action=$1 data=$2 location=$3 unit_dir=$4 bin=$5 keep=,$6, also=,$7, timeout_seconds=$8 root=${9-}
 record=$root/etc/rancher/k3s/.tsplay-host
 # Lists the data directories while a removal is in progress. Deleted when the removal is complete.
-begun=$root/etc/rancher/.tsplay-reset
+reset_marker=$root/etc/rancher/.tsplay-reset
 PATH=$PATH:/usr/sbin:/sbin
 
-keeps() {
+should_keep() {
   case $keep in *",$1,"*) return 0 ;; esac
   return 1
 }
 
-# also WORD: prefixes each input line with "asked" (remove) if ALSO contains WORD, otherwise with "left WORD" (keep).
-also() {
-  case $also in *",$1,"*) word='asked ' ;; *) word="left $1 " ;; esac
+# if_requested WORD: prefixes each input line with "asked" (remove) if ALSO contains WORD, otherwise with "left WORD" (keep).
+if_requested() {
+  case $also in *",$1,"*) prefix='asked ' ;; *) prefix="left $1 " ;; esac
   while IFS= read -r found; do
-    case $found in 'left '* | 'asked '*) printf '%s\n' "$found" ;; *) printf '%s\n' "$word$found" ;; esac
+    case $found in 'left '* | 'asked '*) printf '%s\n' "$found" ;; *) printf '%s\n' "$prefix$found" ;; esac
   done
 }
 
 # Runs a command with a timeout, because an unresponsive network file system would block it forever.
-limited() {
-  if command -v timeout >/dev/null 2>&1; then timeout -s KILL "$patience" "$@"; else "$@"; fi
+with_timeout() {
+  if command -v timeout >/dev/null 2>&1; then timeout -s KILL "$timeout_seconds" "$@"; else "$@"; fi
 }
 
 # /proc/mounts writes a space as \040, and printf %b needs \0040.
@@ -35,15 +35,15 @@ mount_points() {
 }
 
 # Resolves symlinks, so that a path can be compared with /proc/mounts. The data directory may be a symlink.
-physical() {
+resolve_path() {
   readlink -f -- "$1" 2>/dev/null || printf '%s\n' "$1"
 }
-real_data=$(physical "$data") real_kubelet=$(physical "$root/var/lib/kubelet")
-[ -e "$data" ] || real_data=$(physical "$location")
+real_data=$(resolve_path "$data") real_kubelet=$(resolve_path "$root/var/lib/kubelet")
+[ -e "$data" ] || real_data=$(resolve_path "$location")
 
 # Whether a mount point is a dedicated disk for k3s data. Such a disk is emptied instead of unmounted, because the next boot
 # would otherwise mount the old data again.
-is_disk() {
+is_data_disk() {
   case $1 in
     # The kubelet may have bind-mounted its directory onto itself.
     "$real_kubelet") [ "$(stat -c %d "$1")" != "$(stat -c %d "$1/..")" ] || grep -qs "^[^#]*[[:space:]]$1/*[[:space:]]" "$root/etc/fstab" ;;
@@ -59,12 +59,12 @@ is_disk() {
       ;;
   esac
 }
-disks=$(mount_points | while IFS= read -r point; do if is_disk "$point"; then printf '%s\n' "$point"; fi; done)
+disks=$(mount_points | while IFS= read -r point; do if is_data_disk "$point"; then printf '%s\n' "$point"; fi; done)
 
-# contains DIRECTORY POINTS: whether DIRECTORY is one of the mount points, or has one below it.
-contains() {
+# contains_mount DIRECTORY POINTS: whether DIRECTORY is one of the mount points, or has one below it.
+contains_mount() {
   [ -n "$2" ] && [ -d "$1" ] && [ ! -L "$1" ] || return 1
-  parent=$(physical "$1")
+  parent=$(resolve_path "$1")
   while IFS= read -r point; do
     case $point/ in "$parent"/*) return 0 ;; esac
   done <<END
@@ -78,8 +78,8 @@ END
 existing() {
   for path; do
     case $path in */lost+found) continue ;; esac
-    if contains "$path" "$disks"; then
-      [ "$(physical "$path")" = "$real_data/storage" ] || (existing "$path"/* "$path"/.[!.]* "$path"/..?*)
+    if contains_mount "$path" "$disks"; then
+      [ "$(resolve_path "$path")" = "$real_data/storage" ] || (existing "$path"/* "$path"/.[!.]* "$path"/..?*)
     elif [ -e "$path" ] || [ -L "$path" ]; then printf '%s\n' "$path"; fi
   done
 }
@@ -90,7 +90,7 @@ has_systemd() {
 
 # Prints all services that run k3s, whatever their name. Other installers use k3s-node and k3s-NAME.
 services() {
-  for file in "$units"/*.service "$root"/etc/systemd/system/*.service; do
+  for file in "$unit_dir"/*.service "$root"/etc/systemd/system/*.service; do
     # Join continuation lines before matching.
     if grep -qs k3s "$file" && sed -e ':a' -e '/\\$/{N;s/\\\n//;ta' -e '}' "$file" |
       grep -qE '^ExecStart=[-@:+!]*"?([^ ]*/)?k3s"?[[:space:]]+"?(server|agent)'; then
@@ -110,55 +110,55 @@ all_services() {
 }
 
 # Whether a directory is a k3s data directory. It may also contain unrelated files.
-is_data() {
+is_data_dir() {
   for path in server/tls server/db server/token agent/etc agent/containerd agent/client-ca.crt data/current; do
     if [ -e "$1/$path" ]; then return 0; fi
   done
-  grep -qsxF -e "$1" "$begun"
+  grep -qsxF -e "$1" "$reset_marker"
 }
 
 # Whether k3s is or was installed. If not, Kubernetes files on this host may belong to another distribution.
-if [ -e "$bin/k3s" ] || [ -e "$root/etc/rancher/k3s" ] || [ -e "$begun" ] || is_data "$data" || is_data "$location" ||
-  [ -n "$(services)" ]; then known=yes; else known=no; fi
+if [ -e "$bin/k3s" ] || [ -e "$root/etc/rancher/k3s" ] || [ -e "$reset_marker" ] || is_data_dir "$data" || is_data_dir "$location" ||
+  [ -n "$(services)" ]; then has_k3s=yes; else has_k3s=no; fi
 # Detect another kubelet, which would share directories, interfaces and rules with k3s.
-another=no
+has_other_kubelet=no
 for unit in kubelet rke2-server rke2-agent; do
   for folder in "$root"/etc/systemd/system "$root"/lib/systemd/system "$root"/usr/lib/systemd/system "$root"/usr/local/lib/systemd/system; do
-    if [ -e "$folder/$unit.service" ] || [ -e "$root/etc/init.d/$unit" ]; then another=yes; fi
+    if [ -e "$folder/$unit.service" ] || [ -e "$root/etc/init.d/$unit" ]; then has_other_kubelet=yes; fi
   done
 done
 
 # Filters items common to all Kubernetes distributions. They are removed by default only if k3s is the only one on the host.
-shared() {
-  if [ "$known" = no ]; then grep '^asked '
-  elif [ "$another" = yes ]; then also kubelet
+filter_shared() {
+  if [ "$has_k3s" = no ]; then grep '^asked '
+  elif [ "$has_other_kubelet" = yes ]; then if_requested kubelet
   else cat; fi
 }
 
 # Filters items created by a network plugin. They belong to k3s unless the host has another Kubernetes distribution.
-plugin() {
-  if [ "$known$another" = yesno ]; then cat; else also "$1"; fi
+filter_plugin() {
+  if [ "$has_k3s$has_other_kubelet" = yesno ]; then cat; else if_requested "$1"; fi
 }
 
 # Prints an OpenRC service with its log and logrotate config. If the service is missing, those two files are not assumed to be k3s's.
-of_openrc() {
+openrc_files() {
   existing "$root"/etc/runlevels/*/"$1"
   if [ -e "$root/etc/init.d/$1" ]; then
     existing "$root/etc/logrotate.d/$1"
-    keeps logs || existing "$root/var/log/$1.log"*
+    should_keep logs || existing "$root/var/log/$1.log"*
     existing "$root/run/$1.pid" "$root/etc/init.d/$1"
   else
-    existing "$root/etc/logrotate.d/$1" "$root/var/log/$1.log" | also settings
+    existing "$root/etc/logrotate.d/$1" "$root/var/log/$1.log" | if_requested settings
   fi
 }
 
 files() {
   all_services | while IFS= read -r unit; do
-    for folder in "$units" "$root/etc/systemd/system"; do
+    for folder in "$unit_dir" "$root/etc/systemd/system"; do
       existing "$folder/$unit.service" "$folder/$unit.service.env" "$folder/$unit.service.d"
       [ "$folder" != "$root/etc/systemd/system" ] || break
     done
-    of_openrc "$unit"
+    openrc_files "$unit"
   done
   # Remove only symlinks to k3s: kubectl may have been installed separately.
   for tool in kubectl crictl ctr; do
@@ -167,32 +167,32 @@ files() {
     esac
   done
   existing "$bin"/k3s "$bin"/k3s-killall.sh "$bin"/k3s-uninstall.sh "$bin"/k3s-agent-uninstall.sh
-  keeps releases || existing "$bin"/k3s-v[0-9]*
+  should_keep releases || existing "$bin"/k3s-v[0-9]*
   existing "$root"/run/k3s "$root"/run/flannel
   for folder in "$data" "$location"; do
-    if is_data "$folder"; then
+    if is_data_dir "$folder"; then
       existing "$folder"/agent "$folder"/storage "$folder"/data "$folder"/server "$folder"/tsplay-backup.* "$folder"/tsplay-restore.* "$folder"/tsplay-reset.*
     fi
     [ "$folder" != "$location" ] || break
   done
-  existing "$root"/var/lib/kubelet "$root"/var/lib/cni | shared
-  keeps logs || existing "$root"/var/log/pods "$root"/var/log/containers | shared
+  existing "$root"/var/lib/kubelet "$root"/var/lib/cni | filter_shared
+  should_keep logs || existing "$root"/var/log/pods "$root"/var/log/containers | filter_shared
   {
     for folder in default sysconfig conf.d; do existing "$root/etc/$folder/k3s" "$root/etc/$folder/k3s-agent"; done
     existing "$root"/etc/logrotate.d/k3s* "$root"/var/log/k3s*.log | grep -vE '/k3s(-agent)?(\.log)?$'
-  } | also settings
+  } | if_requested settings
   {
-    existing "$root"/etc/cni/net.d "$root"/opt/cni/bin | also cni
-    existing "$root"/etc/calico "$root"/var/lib/calico "$root"/run/calico | also calico
-    existing "$root"/var/lib/cilium "$root"/run/cilium "$root"/sys/fs/bpf/cilium "$root"/etc/cni/net.d/*-cilium.conf* | plugin cilium
-    keeps password || existing "$root"/etc/rancher/node
-  } | shared
+    existing "$root"/etc/cni/net.d "$root"/opt/cni/bin | if_requested cni
+    existing "$root"/etc/calico "$root"/var/lib/calico "$root"/run/calico | if_requested calico
+    existing "$root"/var/lib/cilium "$root"/run/cilium "$root"/sys/fs/bpf/cilium "$root"/etc/cni/net.d/*-cilium.conf* | filter_plugin cilium
+    should_keep password || existing "$root"/etc/rancher/node
+  } | filter_shared
   existing "$root"/etc/rancher/k3s
 }
 
 # Prints the host changes to revert: files with fixed names, and the settings whose original values are in the record.
 settings() {
-  if keeps host; then return; fi
+  if should_keep host; then return; fi
   existing "$root"/etc/modules-load.d/tsplay-k3s.conf "$root"/etc/sysctl.d/90-tsplay-k3s.conf \
     "$root"/etc/NetworkManager/conf.d/tsplay-k3s.conf "$root"/etc/crio/crio.conf.d/99-tsplay-k3s.conf
   while read -r kind name value; do
@@ -201,7 +201,7 @@ settings() {
         if [ "$(sysctl -n "$name" 2>/dev/null | tr '\t' ' ')" = "$value" ]; then continue; fi
         case $name in
           # Other bridges on the host may depend on these settings.
-          *forward* | net.bridge.*) if has_bridges; then echo "$kind $name" | also forwarding; else echo "$kind $name"; fi ;;
+          *forward* | net.bridge.*) if has_bridges; then echo "$kind $name" | if_requested forwarding; else echo "$kind $name"; fi ;;
           *) echo "$kind $name" ;;
         esac
         ;;
@@ -209,14 +209,14 @@ settings() {
       boot)
         [ -f "$name.before-tsplay" ] || continue
         # If the file was edited after tsplay wrote it, keep both it and the backup for the user to review.
-        if [ "$(sha256sum <"$name" | cut -d ' ' -f 1)" = "$value" ]; then echo "$kind $name"; else echo "$kind $name" | also boot; fi
+        if [ "$(sha256sum <"$name" | cut -d ' ' -f 1)" = "$value" ]; then echo "$kind $name"; else echo "$kind $name" | if_requested boot; fi
         ;;
       file | made)
         [ "$kind" = made ] || [ -f "$name.before-tsplay" ] || continue
         [ -e "$name" ] || continue
         # The file equals its backup if a run was interrupted before writing it.
         if [ "$(sha256sum <"$name" | cut -d ' ' -f 1)" = "$value" ] || cmp -s "$name" "$name.before-tsplay"; then echo "$kind $name"
-        else echo "$kind $name" | also runtime; fi
+        else echo "$kind $name" | if_requested runtime; fi
         ;;
     esac
   done 2>/dev/null <"$record"
@@ -227,7 +227,7 @@ has_bridges() {
   done
   return 1
 }
-put_back() {
+restore_setting() {
   case $1 in
     /*) rm -f -- "$1" ;;
     sysctl) sysctl -q -w "$2=$(sed -n "s|^sysctl $2 ||p" "$record")" ;;
@@ -263,18 +263,18 @@ processes() {
 
 mounts() {
   mount_points | while IFS= read -r path; do
-    if is_disk "$path"; then continue; fi
+    if is_data_disk "$path"; then continue; fi
     case $path in
       /run/k3s | /run/k3s/* | "$real_data"/agent/* | "$real_data"/data/* | "$real_data"/server/* | "$real_data"/storage/*) printf '%s\n' "$path" ;;
-      "$real_kubelet" | "$real_kubelet"/* | /run/netns/cni-*) printf '%s\n' "$path" | shared ;;
-      /run/cilium/*) printf '%s\n' "$path" | plugin cilium ;;
+      "$real_kubelet" | "$real_kubelet"/* | /run/netns/cni-*) printf '%s\n' "$path" | filter_shared ;;
+      /run/cilium/*) printf '%s\n' "$path" | filter_plugin cilium ;;
     esac
   done | LC_ALL=C sort -r
 }
 
 # Stopping kubepods.slice also stops its child slices.
 slices() {
-  if has_systemd && systemctl is-active --quiet kubepods.slice; then echo kubepods.slice | shared; fi
+  if has_systemd && systemctl is-active --quiet kubepods.slice; then echo kubepods.slice | filter_shared; fi
 }
 
 interfaces() {
@@ -282,22 +282,22 @@ interfaces() {
     link=${path##*/}
     case $link in
       cni0 | flannel.1 | flannel-v6.1 | kube-ipvs0 | flannel-wg | flannel-wg-v6) echo "$link" ;;
-      nodelocaldns) echo "$link" | also cni ;;
-      cali* | vxlan.calico | vxlan-v6.calico) echo "$link" | plugin calico ;;
-      cilium_* | lxc_health | lxc????????????) echo "$link" | plugin cilium ;;
-      kube-bridge) echo "$link" | plugin kube-router ;;
-      weave) echo "$link" | also weave ;;
+      nodelocaldns) echo "$link" | if_requested cni ;;
+      cali* | vxlan.calico | vxlan-v6.calico) echo "$link" | filter_plugin calico ;;
+      cilium_* | lxc_health | lxc????????????) echo "$link" | filter_plugin cilium ;;
+      kube-bridge) echo "$link" | filter_plugin kube-router ;;
+      weave) echo "$link" | if_requested weave ;;
       *) if [ -e "/sys/class/net/cni0/lower_$link" ]; then echo "$link"; fi ;;
     esac
-  done | shared
+  done | filter_shared
 }
 
 # Matches k3s rules by chain, jump target or comment prefix only, because unrelated rules may contain the same words elsewhere.
 rules_pattern() {
   chains=
-  case $known$another$also in yesno* | yesyes*,kubelet,*) chains='|KUBE-|CNI-|FLANNEL-' ;; esac
+  case $has_k3s$has_other_kubelet$also in yesno* | yesyes*,kubelet,*) chains='|KUBE-|CNI-|FLANNEL-' ;; esac
   case $also in *,calico,*) chains="$chains|cali-" ;; esac
-  case $known$another$also in yesno* | *,cilium,*) chains="$chains|CILIUM_|OLD_CILIUM_" ;; esac
+  case $has_k3s$has_other_kubelet$also in yesno* | *,cilium,*) chains="$chains|CILIUM_|OLD_CILIUM_" ;; esac
   case $also in *,weave,*) chains="$chains|WEAVE" ;; esac
   [ -n "$chains" ] || return
   comment=
@@ -318,25 +318,25 @@ tables() {
   for table in 'ip kube-proxy' 'ip6 kube-proxy' 'ip flannel-ipv4' 'ip6 flannel-ipv6'; do
     # shellcheck disable=SC2086 # two words
     if nft list table $table >/dev/null 2>&1; then echo "$table"; fi
-  done | shared
+  done | filter_shared
 }
 
 sets() {
   ipset list -n 2>/dev/null | while IFS= read -r set; do
     case $set in
       KUBE-* | inet6:KUBE-*) echo "$set" ;;
-      cali*) echo "$set" | also calico ;;
-      kube-router-*) echo "$set" | also kube-router ;;
+      cali*) echo "$set" | if_requested calico ;;
+      kube-router-*) echo "$set" | if_requested kube-router ;;
     esac
-  done | shared
+  done | filter_shared
 }
 
 # With vpn-auth, k3s advertises the pod networks to Tailscale, replacing all other advertised routes.
 routes() {
-  if command -v tailscale >/dev/null 2>&1 && grep -qrsE 'vpn-auth|K3S_VPN_AUTH' "$root/etc/rancher/k3s" "$units"/k3s*; then echo tailscale; fi
+  if command -v tailscale >/dev/null 2>&1 && grep -qrsE 'vpn-auth|K3S_VPN_AUTH' "$root/etc/rancher/k3s" "$unit_dir"/k3s*; then echo tailscale; fi
 }
 
-runs() {
+is_running() {
   if has_systemd; then
     systemctl is-active --quiet "$1"
   else
@@ -346,22 +346,22 @@ runs() {
 
 look() {
   all_services | while IFS= read -r unit; do
-    if runs "$unit"; then echo "service $unit"; fi
+    if is_running "$unit"; then echo "service $unit"; fi
   done
   kinds='files settings interfaces rules tables sets'
-  if [ "$known" = yes ]; then kinds="$kinds processes slices mounts routes"; fi
+  if [ "$has_k3s" = yes ]; then kinds="$kinds processes slices mounts routes"; fi
   for kind in $kinds; do
     "$kind" | sed "s/^asked //; /^left /!s|^|$kind |"
   done
 }
 
 # Prints the items of one kind that are to be removed.
-ours() {
+removable() {
   "$1" | grep -v '^left ' | sed 's/^asked //'
 }
 
 # Prints the given PIDs and all their descendants. In /proc/PID/stat, the command name in parentheses may contain any character.
-trees() {
+with_descendants() {
   table=$(cat /proc/[0-9]*/stat 2>/dev/null | sed 's/^\([0-9]*\) (.*) [^ ]* \([0-9]*\) .*/\1 \2/')
   found=" $* "
   grew=yes
@@ -379,7 +379,7 @@ END
 
 # Never deletes across a mount point, because mounted data may not belong to k3s.
 remove_file() {
-  if contains "$1" "$(mount_points)"; then
+  if contains_mount "$1" "$(mount_points)"; then
     echo "not removed, because something is mounted below it: $1" >&2
   elif rm --help 2>&1 | grep -q one-file-system; then rm -rf --one-file-system -- "$1"
   else rm -rf -- "$1"; fi
@@ -387,19 +387,19 @@ remove_file() {
 
 # Called first, as the k3s docs advise: without the Cilium agent, its interfaces can make the host unreachable.
 remove_cilium_interfaces() {
-  ours interfaces | grep '^cilium_' | while read -r link; do ip link delete "$link" 2>/dev/null; done
+  removable interfaces | grep '^cilium_' | while read -r link; do ip link delete "$link" 2>/dev/null; done
 }
 
 remove_network() {
-  ours interfaces | while read -r link; do ip link delete "$link"; done
+  removable interfaces | while read -r link; do ip link delete "$link"; done
   # Reload all other rules unchanged, including their counters.
-  ours rules | while read -r family; do
+  removable rules | while read -r family; do
     "$family-save" -c | grep -vE -e "$(rules_pattern)" | "$family-restore" -c
   done
   # shellcheck disable=SC2086 # two words
-  ours tables | while read -r table; do nft delete table $table; done
-  ours sets | while IFS= read -r set; do ipset destroy "$set"; done
-  if [ -n "$(ours routes)" ]; then tailscale set --advertise-routes=; fi
+  removable tables | while read -r table; do nft delete table $table; done
+  removable sets | while IFS= read -r set; do ipset destroy "$set"; done
+  if [ -n "$(removable routes)" ]; then tailscale set --advertise-routes=; fi
 }
 
 stop_services() {
@@ -416,37 +416,37 @@ disable_services() {
 remove() {
   mkdir -p "$root/etc/rancher"
   for folder in "$data" "$location"; do
-    if is_data "$folder" && ! grep -qsxF -e "$folder" "$begun"; then printf '%s\n' "$folder" >>"$begun"; fi
+    if is_data_dir "$folder" && ! grep -qsxF -e "$folder" "$reset_marker"; then printf '%s\n' "$folder" >>"$reset_marker"; fi
   done
-  [ -e "$begun" ] || : >"$begun"
-  units_of_k3s=$(all_services)
+  [ -e "$reset_marker" ] || : >"$reset_marker"
+  k3s_units=$(all_services)
   remove_cilium_interfaces
   # shellcheck disable=SC2046 # lists of numbers
-  kill -9 $(trees $(ours processes)) 2>/dev/null
-  ours slices | while read -r slice; do limited systemctl stop "$slice"; done
-  ours mounts | while IFS= read -r path; do
-    limited umount "$path" 2>/dev/null || limited umount -l "$path" || echo "still mounted: $path"
+  kill -9 $(with_descendants $(removable processes)) 2>/dev/null
+  removable slices | while read -r slice; do with_timeout systemctl stop "$slice"; done
+  removable mounts | while IFS= read -r path; do
+    with_timeout umount "$path" 2>/dev/null || with_timeout umount -l "$path" || echo "still mounted: $path"
     case $path in /run/netns/cni-*) ip netns delete "${path##*/}" 2>/dev/null ;; esac
   done
   remove_network
   # shellcheck disable=SC2086 # its words
-  ours settings | while read -r setting; do put_back $setting; done
-  ours files | while IFS= read -r path; do remove_file "$path"; done
+  removable settings | while read -r setting; do restore_setting $setting; done
+  removable files | while IFS= read -r path; do remove_file "$path"; done
   if has_systemd; then
     systemctl daemon-reload 2>/dev/null
     # shellcheck disable=SC2086 # a list of names
-    systemctl reset-failed $units_of_k3s 2>/dev/null
+    systemctl reset-failed $k3s_units 2>/dev/null
   fi
 }
 
 # Deletes the in-progress marker and the directories that are now empty.
 finish() {
   for folder in "$data" "$location"; do
-    if [ -L "$folder" ] && grep -qxF -e "$folder" "$begun"; then rm -f -- "$folder"; else rmdir -- "$folder"; fi
+    if [ -L "$folder" ] && grep -qxF -e "$folder" "$reset_marker"; then rm -f -- "$folder"; else rmdir -- "$folder"; fi
   done
-  rm -f -- "$begun"
+  rm -f -- "$reset_marker"
   rmdir "$root/etc/rancher" "$root/var/lib/rancher"
-  [ "$known$another" = yesno ] || return
+  [ "$has_k3s$has_other_kubelet" = yesno ] || return
   find "$root/usr/libexec/kubernetes" -depth -type d -exec rmdir {} \;
   # Remove the kubectl cache, unless root's .kube directory contains anything else.
   if [ "$(ls -A "$root/root/.kube")" = cache ]; then remove_file "$root/root/.kube"; fi
@@ -457,13 +457,13 @@ finish() {
   fi
 } 2>/dev/null
 
-case $doing in
+case $action in
   look) look; exit 0 ;;
   stop) stop_services && remove_cilium_interfaces; exit ;;
   disable) disable_services; exit ;;
   network) remove_network; exit ;;
 esac
 remove >&2
-left=$(look | grep -v '^left ')
-if [ -n "$left" ]; then printf '%s\n' "$left"; else finish; fi
+remaining=$(look | grep -v '^left ')
+if [ -n "$remaining" ]; then printf '%s\n' "$remaining"; else finish; fi
 exit 0

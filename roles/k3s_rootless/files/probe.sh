@@ -3,17 +3,17 @@
 # Usage: probe.sh USER [SECONDS], where SECONDS is how long to wait for the user's systemd instance to start.
 # Prints one finding per line: uid N, home PATH, controllers WORDS, subuid / subgid FIRST COUNT, userns N, clone N, confined,
 # module NAME, linger
-user=$1 left=${2:-0}
+user=$1 seconds_left=${2:-0}
 uid=$(id -u "$user" 2>/dev/null) || exit 0
 echo "uid $uid"
 echo "home $(getent passwd "$user" | cut -d : -f 6)"
 # The cgroup controllers that systemd delegates to the user. The file is missing until the user's systemd instance starts.
-delegated=/sys/fs/cgroup/user.slice/user-$uid.slice/user@$uid.service/cgroup.controllers
-while [ ! -r "$delegated" ] && [ "$left" -gt 0 ]; do
+controllers_file=/sys/fs/cgroup/user.slice/user-$uid.slice/user@$uid.service/cgroup.controllers
+while [ ! -r "$controllers_file" ] && [ "$seconds_left" -gt 0 ]; do
   sleep 1
-  left=$((left - 1))
+  seconds_left=$((seconds_left - 1))
 done
-[ ! -r "$delegated" ] || echo "controllers $(cat "$delegated")"
+[ ! -r "$controllers_file" ] || echo "controllers $(cat "$controllers_file")"
 for kind in subuid subgid; do
   [ ! -r "/etc/$kind" ] || while IFS=: read -r owner first count; do
     case $owner in "$user" | "$uid") echo "$kind $first $count" ;; *) echo "other $kind $first $count" ;; esac

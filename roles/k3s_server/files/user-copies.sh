@@ -2,7 +2,7 @@
 # Prints the user's current and old copies of the k3s kubeconfig, recognized by having a single cluster on localhost.
 # Also prints ~/.kube, last, if it contains nothing else.
 cd ~/.kube 2>/dev/null || exit 0
-others=no
+has_other_files=no
 for file in * .[!.]*; do
   [ -e "$file" ] || continue
   case $file in
@@ -13,6 +13,6 @@ for file in * .[!.]*; do
       fi
       ;;
   esac
-  others=yes
+  has_other_files=yes
 done
-if [ "$others" = no ]; then echo "$HOME/.kube"; fi
+if [ "$has_other_files" = no ]; then echo "$HOME/.kube"; fi

@@ -5,7 +5,7 @@
 # Reads two lines from stdin: the old and the new text. Both are literal, except that the old text K10 matches any CA hash.
 # Only token settings are changed, and systemd is reloaded if a unit changes. `look` prints the files that would change.
 # `write` prints only "changed", because the output of a no_log task is redacted from then on, and would hide the file names.
-action=$1 unit=$2 units=$3 data=$4
+action=$1 unit=$2 unit_dir=$3 data=$4
 config=/etc/rancher/k3s
 reload=no wrote=no
 umask 077
@@ -16,9 +16,9 @@ if [ -z "$OLD" ] || [ -z "$NEW" ]; then
 fi
 export OLD NEW
 
-# changed FILE WHOLE: prints FILE with the token replaced. With WHOLE=yes, all lines are searched; otherwise only token settings
+# with_new_token FILE WHOLE: prints FILE with the token replaced. With WHOLE=yes, all lines are searched; otherwise only token settings
 # in YAML, environment files and command lines, where the value may be on the next line. agent-token is not affected.
-changed() {
+with_new_token() {
   WHOLE=$2 awk '
     BEGIN { old = ENVIRON["OLD"]; new = ENVIRON["NEW"]; whole = ENVIRON["WHOLE"] }
     {
@@ -48,38 +48,38 @@ changed() {
     }' "$1"
 }
 
-handle() {
+update_file() {
   [ -f "$1" ] || return 0
   # A temporary copy would contain the new token, so create one only if the file changes, and never for `look`.
-  changed "$1" "$2" | cmp -s - "$1" && return 0
+  with_new_token "$1" "$2" | cmp -s - "$1" && return 0
   if [ "$action" != write ]; then
     echo "$1"
     return 0
   fi
   temporary=$1.tsplay-$$
-  if ! { cp -p -- "$1" "$temporary" && changed "$1" "$2" >"$temporary"; }; then
+  if ! { cp -p -- "$1" "$temporary" && with_new_token "$1" "$2" >"$temporary"; }; then
     rm -f -- "$temporary"
     exit 1
   fi
-  case $1 in "$units"/*) reload=yes ;; esac
+  case $1 in "$unit_dir"/*) reload=yes ;; esac
   sync -f "$temporary" 2>/dev/null || sync
   mv -f -- "$temporary" "$1" || exit 1
   wrote=yes
 }
 
-named_in() {
+token_files_in() {
   sed -nE "s/^[[:space:]]*([\"']?token-file[\"']?[[:space:]]*:|K3S_TOKEN_FILE=)[[:space:]]*[\"']?([^\"']*)[\"']?[[:space:]]*\$/\\2/p" "$1"
 }
 
 for file in "$config/config.yaml" "$config"/config.yaml.d/*.yaml "$config"/config.yaml.d/*.yml \
-  "$units/$unit.service" "$units/$unit.service.env" "$units/$unit.service.d"/*.conf \
+  "$unit_dir/$unit.service" "$unit_dir/$unit.service.env" "$unit_dir/$unit.service.d"/*.conf \
   "$config/$unit.env" "/etc/init.d/$unit" "/etc/default/$unit" "/etc/sysconfig/$unit"; do
   [ -f "$file" ] || continue
-  handle "$file" no
-  named=$(named_in "$file" | head -n 1)
-  if [ -n "$named" ]; then handle "$named" yes; fi
+  update_file "$file" no
+  token_file=$(token_files_in "$file" | head -n 1)
+  if [ -n "$token_file" ]; then update_file "$token_file" yes; fi
 done
 # A server without a configured token reads it from server/token.
-if [ "$unit" = k3s ]; then handle "$data/server/token" yes; fi
+if [ "$unit" = k3s ]; then update_file "$data/server/token" yes; fi
 if [ "$reload" = yes ] && [ -d /run/systemd/system ]; then systemctl daemon-reload || exit 1; fi
 if [ "$wrote" = yes ]; then echo changed; fi

@@ -8,7 +8,7 @@ shift 2
 dir=$(mktemp -d) || exit 1
 trap 'rm -rf -- "$dir"' EXIT
 
-with_apt() {
+list_apt_updates() {
   for pattern; do printf 'Package: %s\nPin: version *\nPin-Priority: -1\n\n' "$pattern"; done >"$dir/pins"
   [ ! -f /etc/apt/preferences ] || cat /etc/apt/preferences >>"$dir/pins"
   set -- -qq -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache=
@@ -34,7 +34,7 @@ check_rpm() {
     NF == 3 && sub(/\.[a-z0-9_]+$/, "", $1) { print kind, $1, $2 }' "$dir/$kind"
 }
 
-with_rpm() {
+list_rpm_updates() {
   for pattern; do
     shift
     set -- "$@" "--exclude=$pattern"
@@ -42,4 +42,4 @@ with_rpm() {
   check_rpm any --setopt='*.metadata_expire=0' && check_rpm update "$@"
 }
 
-if [ "$manager" = apt ]; then with_apt "$@"; else with_rpm "$@"; fi </dev/null
+if [ "$manager" = apt ]; then list_apt_updates "$@"; else list_rpm_updates "$@"; fi </dev/null

@@ -5,11 +5,11 @@
 #   service.sh start UNIT...   undo stop and hold
 action=$1
 shift
-drop_in() {
+drop_in_path() {
   echo "/run/systemd/system/$1.service.d/tsplay-leaving.conf"
 }
 
-systemd() {
+control_systemd() {
   systemctl cat "$1.service" >/dev/null 2>&1 || return 0
   case $action in
     stop)
@@ -18,20 +18,20 @@ systemd() {
       ;;
     hold)
       if ! systemctl is-active --quiet "$1"; then return 0; fi
-      mkdir -p "$(dirname "$(drop_in "$1")")" && printf '[Service]\nRestart=no\n' >"$(drop_in "$1")" || exit 1
+      mkdir -p "$(dirname "$(drop_in_path "$1")")" && printf '[Service]\nRestart=no\n' >"$(drop_in_path "$1")" || exit 1
       systemctl disable "$1" && systemctl daemon-reload || exit 1
       echo changed
       return
       ;;
   esac
-  if [ -e "$(drop_in "$1")" ]; then
-    rm -f -- "$(drop_in "$1")"
+  if [ -e "$(drop_in_path "$1")" ]; then
+    rm -f -- "$(drop_in_path "$1")"
     systemctl daemon-reload
   fi
   [ "$action" != start ] || systemctl enable --now "$1" || exit 1
 }
 
-openrc() {
+control_openrc() {
   [ -e "/etc/init.d/$1" ] || return 0
   case $action in
     start) rc-update add "$1" default && rc-service "$1" start || exit 1 ;;
@@ -44,6 +44,6 @@ openrc() {
 }
 
 for unit; do
-  if [ -d /run/systemd/system ]; then systemd "$unit"; else openrc "$unit"; fi
+  if [ -d /run/systemd/system ]; then control_systemd "$unit"; else control_openrc "$unit"; fi
 done
 exit 0

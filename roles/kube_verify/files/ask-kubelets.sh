@@ -4,26 +4,26 @@
 namespace=$1
 shift
 
-ask() { # KUBECTL...
+query_kubelet() { # KUBECTL...
   case $check in
     logs) set -- "$@" logs --namespace "$namespace" "$pod" ;;
     exec) set -- "$@" exec --namespace "$namespace" "$pod" -- cat /tmp/www/index.html ;;
     cgroups) set -- "$@" get --raw "/api/v1/nodes/$node/proxy/configz" ;;
   esac
   for pause in 2 0; do
-    answer=$(timeout 30 "$@" 2>&1 </dev/null)
+    output=$(timeout 30 "$@" 2>&1 </dev/null)
     code=$?
-    if [ "$code" -eq 0 ] && [ -n "$answer" ]; then break; fi
+    if [ "$code" -eq 0 ] && [ -n "$output" ]; then break; fi
     sleep "$pause"
   done
-  if [ "$check $code" = 'cgroups 0' ]; then answer=$(printf '%s\n' "$answer" | sed -n 's/.*"cgroupDriver":"\([a-z]*\)".*/\1/p'); fi
-  printf '%s %s %s %.300s\n' "$check" "$node" "$code" "$(printf '%s\n' "$answer" | tail -n 1)"
+  if [ "$check $code" = 'cgroups 0' ]; then output=$(printf '%s\n' "$output" | sed -n 's/.*"cgroupDriver":"\([a-z]*\)".*/\1/p'); fi
+  printf '%s %s %s %.300s\n' "$check" "$node" "$code" "$(printf '%s\n' "$output" | tail -n 1)"
 }
 
-running=0
+started=0
 while read -r check node pod || [ -n "$check" ]; do
-  ask "$@" &
-  running=$((running + 1))
-  [ $((running % 10)) -ne 0 ] || wait
+  query_kubelet "$@" &
+  started=$((started + 1))
+  [ $((started % 10)) -ne 0 ] || wait
 done
 wait

@@ -7,17 +7,17 @@ cd /etc/kubernetes || exit
 forget_manifests
 
 # Hashes the parsed manifest, because the kubelet does not restart a pod if only comments or formatting change.
-content_of() {
+manifest_checksum() {
   kubectl patch --local --type merge --patch '{}' --output json --filename "manifests/$1.yaml" 2>&1 | cksum
 }
 
 # rewrite COMPONENT PHASE...
 rewrite() {
-  component=$1 before=$(content_of "$1") running=$(process_of "$1")
+  component=$1 before=$(manifest_checksum "$1") old_pids=$(process_of "$1")
   shift
   phase "$@"
-  if [ "$(content_of "$component")" != "$before" ]; then
-    wait_for_successor "$component" "$running"
+  if [ "$(manifest_checksum "$component")" != "$before" ]; then
+    wait_for_successor "$component" "$old_pids"
     return
   fi
   case $changed in

@@ -24,11 +24,11 @@ for attempt in 1 2 3; do
   # A failed attempt may have left files with different settings, and components that still occupy their ports.
   rm -f ./*.conf pki/apiserver.crt pki/apiserver.key
   if [ -z "$(components)" ]; then ignored=$1; else ignored=all; fi
-  if { said=$(kubeadm init --config tsplay/init.yaml --skip-token-print --skip-phases=show-join-command \
+  if { init_stderr=$(kubeadm init --config tsplay/init.yaml --skip-token-print --skip-phases=show-join-command \
     "--ignore-preflight-errors=$ignored" 2>&1 >&3); } 3>&1; then break; fi
-  printf '%s\n' "$said" >&2
+  printf '%s\n' "$init_stderr" >&2
   # Retry connection errors: a load balancer may drop connections when the API becomes ready, and kubeadm does not always retry.
-  printf '%s\n' "$said" | grep -qE '^error.*(EOF|connection reset by peer|connection lost)$' || exit 1
+  printf '%s\n' "$init_stderr" | grep -qE '^error.*(EOF|connection reset by peer|connection lost)$' || exit 1
   [ "$attempt" -lt 3 ] || exit 1
 done
 wait_for_components

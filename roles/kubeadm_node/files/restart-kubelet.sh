@@ -6,13 +6,13 @@ systemctl restart kubelet
 # A new kubelet version may assign new IDs to the static pods, and then replaces them some time after it starts.
 # Wait for the new pods: the old ones still report healthy, so the next server would restart too early.
 is_current() {
-  [ -n "$1" ] && grep -qF -e "$ids" "/proc/$1/cgroup"
+  [ -n "$1" ] && grep -qF -e "$config_hashes" "/proc/$1/cgroup"
 }
 runs_current_pods() {
   client=/etc/kubernetes/pki/apiserver-kubelet-client
-  ids=$(curl -fs --noproxy '*' --max-time 10 --insecure --cert $client.crt --key $client.key https://127.0.0.1:10250/pods |
+  config_hashes=$(curl -fs --noproxy '*' --max-time 10 --insecure --cert $client.crt --key $client.key https://127.0.0.1:10250/pods |
     grep -o '"kubernetes.io/config.hash":"[0-9a-f]*' | cut -d '"' -f 4)
-  [ -n "$ids" ] || return 1
+  [ -n "$config_hashes" ] || return 1
   for component in $(components); do is_current "$(process_of "$component")" || return 1; done
 }
 wait_until 'the new kubelet runs the control plane' runs_current_pods

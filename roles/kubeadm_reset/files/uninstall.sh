@@ -11,9 +11,9 @@ done
 
 # Remove the iptables rules of Kubernetes and the pod network. All other rules and their counters are preserved.
 chains='KUBE-|CNI-|FLANNEL-|cali-|CILIUM_|OLD_CILIUM_'
-ours="^:($chains)|-[Ajg] ($chains)|--comment \"?(flannel|cali:|tsplay-pods)"
+rules_pattern="^:($chains)|-[Ajg] ($chains)|--comment \"?(flannel|cali:|tsplay-pods)"
 for family in iptables ip6tables; do
-  if "$family-save" 2>/dev/null | grep -qE -e "$ours"; then "$family-save" -c | grep -vE -e "$ours" | "$family-restore" -c; fi
+  if "$family-save" 2>/dev/null | grep -qE -e "$rules_pattern"; then "$family-save" -c | grep -vE -e "$rules_pattern" | "$family-restore" -c; fi
 done
 for family in ip ip6; do nft delete table "$family" kube-proxy 2>/dev/null || true; done
 ipset list -n 2>/dev/null | grep -E '^(KUBE-|cali)' | while read -r set; do ipset destroy "$set"; done
@@ -45,7 +45,7 @@ systemctl reset-failed kubelet 2>/dev/null || true
 
 # Revert the changes that node_prep and cgroup_driver recorded. Keep files that were edited since, and keep forwarding
 # enabled if the host has other bridges.
-is_as_left() {
+is_unmodified() {
   [ "$(sha256sum <"$1" | cut -d ' ' -f 1)" = "$2" ]
 }
 touch /etc/kubernetes/tsplay/host
@@ -56,8 +56,8 @@ while read -r kind name value; do
       sysctl -q -w "$name=$value" || true
       ;;
     unit) systemctl enable --now "$name" ;;
-    made) if is_as_left "$name" "$value"; then rm -f -- "$name"; fi ;;
-    file | boot) if [ -f "$name.before-tsplay" ] && is_as_left "$name" "$value"; then mv -f -- "$name.before-tsplay" "$name"; fi ;;
+    made) if is_unmodified "$name" "$value"; then rm -f -- "$name"; fi ;;
+    file | boot) if [ -f "$name.before-tsplay" ] && is_unmodified "$name" "$value"; then mv -f -- "$name.before-tsplay" "$name"; fi ;;
   esac
 done </etc/kubernetes/tsplay/host
 

@@ -1,11 +1,11 @@
 #!/bin/sh
 # Replaces the etcd data and the keys. The old ones are kept in tsplay-before-restore-TIME in the etcd directory.
 cd "${etcd_dir:?}" || exit
-aside=tsplay-before-restore-$(date -u +%Y%m%dT%H%M%SZ)
+backup_dir=tsplay-before-restore-$(date -u +%Y%m%dT%H%M%SZ)
 test -d tsplay-restored/member
-mkdir -m 700 "$aside"
-cp -a /etc/kubernetes/pki "$aside/"
-[ ! -d member ] || mv member "$aside/"
+mkdir -m 700 "$backup_dir"
+cp -a /etc/kubernetes/pki "$backup_dir/"
+[ ! -d member ] || mv member "$backup_dir/"
 mv tsplay-restored/member member
 rmdir tsplay-restored
 

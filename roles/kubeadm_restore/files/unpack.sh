@@ -10,12 +10,12 @@ rm -rf "$etcd_dir/tsplay-restored" /var/log/pods/kube-system_tsplay-restore-*
 # Make the manifest unique, or the kubelet would treat the pod of an earlier attempt as this one.
 printf '%s\n' "$1" | sed "s/ATTEMPT/at-$(date +%s)/" >/etc/kubernetes/tsplay/restore.yaml
 mv /etc/kubernetes/tsplay/restore.yaml "$manifest"
-logged() {
+restore_log() {
   cat /var/log/pods/kube-system_tsplay-restore-*/restore/*.log
 }
-has_ended() {
-  logged | grep -qE 'restored snapshot|Error: |panic'
+restore_finished() {
+  restore_log | grep -qE 'restored snapshot|Error: |panic'
 }
-wait_until 'the snapshot is unpacked' has_ended
-logged | tail -n 4
-logged | grep -q 'restored snapshot'
+wait_until 'the snapshot is unpacked' restore_finished
+restore_log | tail -n 4
+restore_log | grep -q 'restored snapshot'

@@ -7,9 +7,9 @@ cri() { crictl --runtime-endpoint "$runtime" --image-endpoint "$runtime" --timeo
 
 # remove_new LIST NOW COMMAND...: runs COMMAND for each line of NOW that is not in the file LIST.
 remove_new() {
-  list=$work/$1 now=$2
+  list=$work/$1 current=$2
   shift 2
-  printf '%s\n' "$now" | sort -u | while IFS= read -r item; do
+  printf '%s\n' "$current" | sort -u | while IFS= read -r item; do
     [ -z "$item" ] || grep -qxF -e "$item" "$list" || "$@" "$item" >/dev/null </dev/null
   done
 }

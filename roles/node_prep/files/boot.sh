@@ -3,25 +3,25 @@
 # Usage: boot.sh look|set ROOT FILE...
 # Uses the first FILE that exists under ROOT ('' for the running system). `look` only reports; `set` also edits the file.
 # Prints the path and "stays" or "changes". Exits with 3 if no FILE exists.
-doing=$1 root=$2
+action=$1 root=$2
 shift 2
 
 # Detects the placeholder file that Debian leaves at the old path.
-is_moved() {
+is_placeholder() {
   grep -q 'has moved to' "$1" && ! grep -q 'root=' "$1"
 }
 
 file=
-for each; do
-  if [ -f "$root$each" ] && ! is_moved "$root$each"; then
-    file=$root$each
+for candidate; do
+  if [ -f "$root$candidate" ] && ! is_placeholder "$root$candidate"; then
+    file=$root$candidate
     break
   fi
 done
 [ -n "$file" ] || exit 3
 
 wanted='cgroup_memory=1 cgroup_enable=memory'
-edited() {
+render_edited() {
   awk -v wanted="$wanted" -v script="${file##*.}-${file##*/}" '
     function complete(line,    words, count, i, each, out, have) {
       count = split(line, words, " ")
@@ -48,16 +48,16 @@ edited() {
     { print }' "$file"
 }
 
-if [ "$(edited)" = "$(cat "$file")" ]; then
+if [ "$(render_edited)" = "$(cat "$file")" ]; then
   echo "$file stays"
   exit 0
 fi
 echo "$file changes"
-[ "$doing" = set ] || exit 0
+[ "$action" = set ] || exit 0
 # Write a temporary file next to the target, then rename it. The file system may not support ownership, so cp -p may fail.
 temp=$file.tsplay
 trap 'rm -f -- "$temp"' EXIT
-edited >"$temp" || exit 1
+render_edited >"$temp" || exit 1
 [ -s "$temp" ] || exit 1
 cp -p -- "$file" "$file.before-tsplay" 2>/dev/null || cp -- "$file" "$file.before-tsplay" || exit 1
 sync

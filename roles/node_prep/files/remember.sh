@@ -8,11 +8,11 @@ file=$1
 shift
 umask 077
 mkdir -p "${file%/*}" || exit 1
-new=$(mktemp "$file.XXXXXX") || exit 1
-trap 'rm -f -- "$new"' EXIT
-if [ -f "$file" ]; then cat "$file" >"$new" || exit 1; fi
+temp=$(mktemp "$file.XXXXXX") || exit 1
+trap 'rm -f -- "$temp"' EXIT
+if [ -f "$file" ]; then cat "$file" >"$temp" || exit 1; fi
 # Succeeds if the file is missing, has the checksum, or still equals the original (a run was interrupted before writing it).
-is_as_left() { # PATH SUM
+is_unmodified() { # PATH SUM
   [ ! -e "$1" ] || [ "$(sha256sum <"$1" | cut -d ' ' -f 1)" = "$2" ] || cmp -s "$1" "$1.before-tsplay"
 }
 for line; do
@@ -20,22 +20,22 @@ for line; do
   set -- $line
   case $1 in
     boot)
-      grep -vF "boot $2 " "$new" >"$new.kept"
-      mv -f -- "$new.kept" "$new"
+      grep -vF "boot $2 " "$temp" >"$temp.kept"
+      mv -f -- "$temp.kept" "$temp"
       line="$line $(sha256sum <"$2" | cut -d ' ' -f 1)"
       ;;
     file)
-      was=$(grep -F " $2 " "$new" | grep -E '^(file|made) ')
-      case $was in
+      old_entry=$(grep -F " $2 " "$temp" | grep -E '^(file|made) ')
+      case $old_entry in
         '') if [ -e "$2" ]; then cp -p -- "$2" "$2.before-tsplay" || exit 1; else line="made $2 $3"; fi ;;
-        *) if is_as_left "$2" "${was##* }"; then line="${was%% *} $2 $3"; else line="${was%% *} $2 changed"; fi ;;
+        *) if is_unmodified "$2" "${old_entry##* }"; then line="${old_entry%% *} $2 $3"; else line="${old_entry%% *} $2 changed"; fi ;;
       esac
-      grep -vE "^(file|made) $(printf '%s' "$2" | sed 's/[.[\*^$+?(){|]/\\&/g') " "$new" >"$new.kept"
-      mv -f -- "$new.kept" "$new"
+      grep -vE "^(file|made) $(printf '%s' "$2" | sed 's/[.[\*^$+?(){|]/\\&/g') " "$temp" >"$temp.kept"
+      mv -f -- "$temp.kept" "$temp"
       ;;
-    *) if grep -qE "^$1 $(printf '%s' "$2" | sed 's/[.[\*^$+?(){|]/\\&/g')( |\$)" "$new"; then continue; fi ;;
+    *) if grep -qE "^$1 $(printf '%s' "$2" | sed 's/[.[\*^$+?(){|]/\\&/g')( |\$)" "$temp"; then continue; fi ;;
   esac
-  printf '%s\n' "$line" >>"$new" || exit 1
+  printf '%s\n' "$line" >>"$temp" || exit 1
 done
-sync "$new" 2>/dev/null || sync
-mv -f -- "$new" "$file"
+sync "$temp" 2>/dev/null || sync
+mv -f -- "$temp" "$file"

@@ -10,7 +10,7 @@
 data=$1 seconds=$2 ports=$3 peers=$4 endpoint=$5 name=$6 module=$7 bin=${8-}
 
 # Lists the listening ports, including those on loopback. Reads /proc/net, so that no extra program is needed.
-listening() {
+listening_ports() {
   for table in /proc/net/tcp /proc/net/tcp6 /proc/net/udp /proc/net/udp6; do
     [ -r "$table" ] || continue
     protocol=${table#/proc/net/} protocol=${protocol%6}
@@ -20,15 +20,15 @@ listening() {
   done
 }
 
-owner() { # PROTOCOL PORT: prints the program that uses the port, if ss is installed
+port_owner() { # PROTOCOL PORT: prints the program that uses the port, if ss is installed
   case $1 in tcp) kind=-t ;; *) kind=-u ;; esac
   ss -Hlnp "$kind" "sport = :$2" 2>/dev/null | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1
 }
 
-taken=$(listening)
+used_ports=$(listening_ports)
 for port in $ports; do
-  case " $(echo "$taken" | tr '\n' ' ') " in
-    *" $(printf '%04X' "${port%/*}")/${port#*/} "*) program=$(owner "${port#*/}" "${port%/*}") ;;
+  case " $(echo "$used_ports" | tr '\n' ' ') " in
+    *" $(printf '%04X' "${port%/*}")/${port#*/} "*) program=$(port_owner "${port#*/}" "${port%/*}") ;;
     *) continue ;;
   esac
   # The UDP sockets of flannel's tunnels belong to the kernel and stay open while k3s is stopped, so they are no conflict.
@@ -37,34 +37,34 @@ for port in $ports; do
 done
 
 # A refused connection means that the host is reachable but nothing listens yet. A timeout means a firewall or a missing host.
-reach() { # ADDRESS PORT
+probe_address() { # ADDRESS PORT
   if command -v bash >/dev/null 2>&1; then
     # shellcheck disable=SC2016 # for bash to expand
-    said=$(LC_ALL=C timeout "$seconds" bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$1" "$2" 2>&1 </dev/null)
+    output=$(LC_ALL=C timeout "$seconds" bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$1" "$2" 2>&1 </dev/null)
     case $? in
       0) return ;;
       124 | 143) echo "silent $1 $2"; return ;;
     esac
-    case $said in
+    case $output in
       *refused* | *reset*) echo "refused $1 $2" ;;
       *route* | *nreachable* | *rohibited*) echo "unreachable $1 $2" ;;
     esac
   elif command -v nc >/dev/null 2>&1; then
-    begun=$(date +%s)
+    start_time=$(date +%s)
     nc -w "$seconds" "$1" "$2" </dev/null >/dev/null 2>&1 && return
-    [ $(($(date +%s) - begun)) -lt "$seconds" ] || echo "silent $1 $2"
+    [ $(($(date +%s) - start_time)) -lt "$seconds" ] || echo "silent $1 $2"
   fi
 }
 
-running=0
+started=0
 for peer in $peers; do
-  reach "${peer%/*}" "${peer##*/}" | grep -v '^refused ' &
-  running=$((running + 1))
-  [ $((running % 50)) -ne 0 ] || wait
+  probe_address "${peer%/*}" "${peer##*/}" | grep -v '^refused ' &
+  started=$((started + 1))
+  [ $((started % 50)) -ne 0 ] || wait
 done
 wait
 
-[ -z "$endpoint" ] || reach "${endpoint%/*}" "${endpoint##*/}"
+[ -z "$endpoint" ] || probe_address "${endpoint%/*}" "${endpoint##*/}"
 
 if [ -n "$name" ] && command -v getent >/dev/null 2>&1; then
   getent ahosts "$name" >/dev/null || echo "unresolved $name"
@@ -84,28 +84,28 @@ if [ -n "$bin" ]; then
 fi
 
 # Reports a kernel feature as missing if it is not built in, loaded or loadable.
-feature() { # MODULE FILE
+check_feature() { # MODULE FILE
   [ -e "$2" ] || grep -qw "$1" /proc/filesystems || modprobe -n -q "$1" 2>/dev/null || {
     [ -d "/lib/modules/$(uname -r)" ] && ! grep -qw "$1" "/lib/modules/$(uname -r)/modules.builtin" 2>/dev/null && echo "missing $1"
   }
 }
-feature overlay /sys/module/overlay
-feature br_netfilter /proc/sys/net/bridge
-[ -z "$module" ] || feature "$module" "/sys/module/$module"
+check_feature overlay /sys/module/overlay
+check_feature br_netfilter /proc/sys/net/bridge
+[ -z "$module" ] || check_feature "$module" "/sys/module/$module"
 
 # Look for data, certificates and pods left by an uninstalled k3s or by another Kubernetes distribution.
 # Files from an interrupted installation and custom CAs in server/tls are not reported.
-for place in "$data" /var/lib/rancher/k3s; do
-  for left in server/db/etcd server/db/state.db server/token server/cred server/tls/client-admin.crt \
+for data_dir in "$data" /var/lib/rancher/k3s; do
+  for leftover in server/db/etcd server/db/state.db server/token server/cred server/tls/client-admin.crt \
     agent/kubelet.kubeconfig agent/client-kubelet.crt; do
     # Ignore an empty mount point, which a reset leaves behind.
-    if grep -qF " $place/$left " /proc/mounts && [ -z "$(find "$place/$left" -type f)" ]; then continue; fi
-    [ ! -e "$place/$left" ] || echo "left $place/$left"
+    if grep -qF " $data_dir/$leftover " /proc/mounts && [ -z "$(find "$data_dir/$leftover" -type f)" ]; then continue; fi
+    [ ! -e "$data_dir/$leftover" ] || echo "left $data_dir/$leftover"
   done
 done | sort -u
-for left in /etc/kubernetes/kubelet.conf /etc/kubernetes/manifests/*.yaml /var/lib/rancher/rke2 /var/snap/microk8s /var/lib/k0s \
+for leftover in /etc/kubernetes/kubelet.conf /etc/kubernetes/manifests/*.yaml /var/lib/rancher/rke2 /var/snap/microk8s /var/lib/k0s \
   /var/lib/kubelet/pods/* /var/lib/kubelet/config.yaml /sys/class/net/cni0 /sys/class/net/flannel.1 /sys/class/net/cilium_host \
   /sys/class/net/vxlan.calico /sys/class/net/kube-bridge; do
-  [ ! -e "$left" ] || echo "left $left"
+  [ ! -e "$leftover" ] || echo "left $leftover"
 done
 exit 0
