@@ -28,20 +28,20 @@ start() {
   exec >/dev/null 2>&1 </dev/null
   if [ "$init" = systemd ]; then exec systemctl "$verb" -- "$unit"; else exec rc-service "$unit" "$verb"; fi
 }
-hopeless() { [ "$(log_since | grep -E -e "$errors" | grep -cE -e "$final")" -ge 3 ]; }
+is_crash_looping() { [ "$(log_since | grep -E -e "$errors" | grep -cE -e "$final")" -ge 3 ]; }
 end=$(($(date +%s) + limit))
 late() { [ "$(date +%s)" -ge "$end" ]; }
 if [ "$init" = systemd ]; then
   # daemon-reload is slow, so run it once, and only if needed.
-  asked=LoadState,NeedDaemonReload,UnitFileState
+  properties=LoadState,NeedDaemonReload,UnitFileState
   ready='LoadState=loaded|NeedDaemonReload=no|UnitFileState=enabled'
-  if [ "$(systemctl show -p "$asked" -- "$unit" | grep -cxE "$ready")" -lt 3 ]; then
+  if [ "$(systemctl show -p "$properties" -- "$unit" | grep -cxE "$ready")" -lt 3 ]; then
     systemctl enable --no-reload -- "$unit" >&2 && systemctl daemon-reload || exit 1
   fi
 elif [ ! -e "/etc/runlevels/default/$unit" ]; then rc-update add "$unit" default >&2 || exit 1
 fi
 # Prints the fatal log line of k3s, or else its last errors.
-last_words() {
+last_errors() {
   found=$(log_since | grep -E -e "$errors")
   printf '%s\\n' "$found" | grep -E 'level=fatal|Shutdown request received: ' | tail -n 1 | grep . || printf '%s\\n' "$found" | tail -n 3
 }
@@ -54,16 +54,16 @@ while :; do
   while kill -0 "$job" 2>/dev/null; do
     count=$((count + 1))
     if late; then kill "$job"; say late; fi
-    if [ $((count % 10)) -eq 0 ] && hopeless; then kill "$job"; say hopeless; fi
+    if [ $((count % 10)) -eq 0 ] && is_crash_looping; then kill "$job"; say hopeless; fi
     sleep 0.3
   done
   if wait "$job"; then break; fi
   late && say late
   # The last lines of k3s reach the journal with a delay.
   sleep 1
-  said=$(last_words)
-  if printf '%s' "$said" | grep -qE -e "$lasting"; then say ended; fi
-  if ! printf '%s' "$said" | grep -qE -e "$passing"; then ends=$((ends + 1)); fi
+  cmd_output=$(last_errors)
+  if printf '%s' "$cmd_output" | grep -qE -e "$lasting"; then say ended; fi
+  if ! printf '%s' "$cmd_output" | grep -qE -e "$passing"; then ends=$((ends + 1)); fi
   [ "$ends" -lt 3 ] || say ended
   sleep 5
   verb=start
@@ -71,7 +71,7 @@ done
 # OpenRC does not wait until k3s is up.
 if [ "$init" = openrc ] && [ -f "$log" ]; then
   until log_since | grep -q 'is up and running' || late; do
-    hopeless && say hopeless
+    is_crash_looping && say hopeless
     sleep 1
   done
 fi

@@ -30,14 +30,14 @@ export const kubectlFunction = `kube() {
 export const retryFunction = `retry() {
   for _ in 1 2 3 4 5 6 7 8 9 10; do
     rc=0
-    { said=$("$@" 2>&1 >&3 3>&-) || rc=$?; } 3>&1
+    { cmd_output=$("$@" 2>&1 >&3 3>&-) || rc=$?; } 3>&1
     [ "$rc" != 0 ] || break
-    case $said in
+    case $cmd_output in
       *'etcdserver: leader changed'* | *'etcdserver: no leader'* | *'etcdserver: request timed out'*) sleep 1 ;;
       *) break ;;
     esac
   done
-  [ -z "$said" ] || printf '%s\\n' "$said" >&2
+  [ -z "$cmd_output" ] || printf '%s\\n' "$cmd_output" >&2
   return "$rc"
 }
 `

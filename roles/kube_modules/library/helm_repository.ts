@@ -44,9 +44,9 @@ const probeScript = shellScript(
   'probe-helm-repositories',
   'probe',
   ['binary'],
-  `${findHelm}if said=$(helm repo list -o json 2>&1); then printf '%s\\n' "$said"
+  `${findHelm}if cmd_output=$(helm repo list -o json 2>&1); then printf '%s\\n' "$cmd_output"
 else
-  case $said in *'no repositories'*) echo '[]' ;; *) printf '%s\\n' "$said" >&2; exit 1 ;; esac
+  case $cmd_output in *'no repositories'*) echo '[]' ;; *) printf '%s\\n' "$cmd_output" >&2; exit 1 ;; esac
 fi`,
 )
 

@@ -17,8 +17,8 @@ PATH=$bin:$PATH
 answer() {
   key=$1
   shift
-  said=$("$@") || exit 1
-  printf '%s' "$said" | emit "$key"
+  cmd_output=$("$@") || exit 1
+  printf '%s' "$cmd_output" | emit "$key"
 }
 get() {
   kube get --request-timeout=30s --namespace kube-system --output json "$@"

@@ -50,8 +50,8 @@ const probeScript = shellScript(
 fs_find "$fs_path" || { echo missing; exit 0; }
 ${run}LC_ALL=C
 export LC_ALL
-said=$("$make" "$@" -q 2>&1 >/dev/null)
-printf '%s\\n%s\\n' "$?" "$said"`,
+cmd_output=$("$make" "$@" -q 2>&1 >/dev/null)
+printf '%s\\n%s\\n' "$?" "$cmd_output"`,
 )
 
 const applyScript = shellScript(

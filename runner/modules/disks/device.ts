@@ -16,7 +16,7 @@ signature() {
   # BusyBox blkid ignores options and does not detect partition tables.
   case $(blkid -V 2>&1) in *util-linux*) ;; *) fail 'the blkid of util-linux is not installed on this host' ;; esac
   # Test read access first, because blkid returns the same exit code for an empty device and an unreadable one.
-  said=$(dd if="$device" of=/dev/null bs=512 count=1 2>&1) || fail "$said"
+  cmd_output=$(dd if="$device" of=/dev/null bs=512 count=1 2>&1) || fail "$cmd_output"
   blkid -p -o export -s TYPE -s PTTYPE -s UUID "$device"
   case $? in
     0 | 2) ;;

@@ -21,8 +21,8 @@ const probeScript = shellScript(
   ['device', 'unit'],
   `${deviceFunctions}${checkDevice}check_device parted blkid
 show() {
-  { said=$(parted -s -m "$device" -- unit "$1" print 2>&1 >&3); } 3>&1 ||
-    case $said in *'unrecognised disk label'*) ;; *) fail "$said" ;; esac
+  { cmd_output=$(parted -s -m "$device" -- unit "$1" print 2>&1 >&3); } 3>&1 ||
+    case $cmd_output in *'unrecognised disk label'*) ;; *) fail "$cmd_output" ;; esac
   echo '==='
 }
 show "$unit"

@@ -114,9 +114,9 @@ const headScript = shellScript(
   ['url', 'timeout', ...webVars],
   `${webGet}command -v curl >/dev/null 2>&1 || exit 0
 web_proxy
-said=$(printf '%s' "$curl_config" | curl -sSLI --connect-timeout "$timeout" --max-time 30 -K - -o /dev/null -w '%{http_code}' 2>&1) ||
-  { web_why "$said"; exit 0; }
-case $said in 404 | 410) printf 'the server answered %s\\n' "$said" ;; esac`,
+cmd_output=$(printf '%s' "$curl_config" | curl -sSLI --connect-timeout "$timeout" --max-time 30 -K - -o /dev/null -w '%{http_code}' 2>&1) ||
+  { web_why "$cmd_output"; exit 0; }
+case $cmd_output in 404 | 410) printf 'the server answered %s\\n' "$cmd_output" ;; esac`,
 )
 
 /** Downloads a file to the host. */

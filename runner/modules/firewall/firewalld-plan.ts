@@ -42,12 +42,12 @@ LC_ALL=C
 export PATH LC_ALL
 command -v firewall-cmd >/dev/null 2>&1 || { echo absent; exit 0; }
 ask() {
-  said=$(firewall-cmd "$@" 2>&1)
+  cmd_output=$(firewall-cmd "$@" 2>&1)
   code=$?
   case $code in
     0 | 1) ;;
     252) echo stopped; exit 0 ;;
-    *) printf '%s\\n' "$said" >&2; exit 1 ;;
+    *) printf '%s\\n' "$cmd_output" >&2; exit 1 ;;
   esac
 }
 query() {
@@ -56,7 +56,7 @@ query() {
 }
 if [ -z "$element" ]; then
   ask --permanent --get-zones
-  case " $(printf %s "$said" | tr '\\n' ' ') " in
+  case " $(printf %s "$cmd_output" | tr '\\n' ' ') " in
     *" $zone "*) echo yes ;;
     *) echo no; exit 0 ;;
   esac

@@ -111,13 +111,13 @@ const probeScript = shellScript(
 PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL PATH
 ask() {
-  said=$("$@" 2>&1) && return 0
+  cmd_output=$("$@" 2>&1) && return 0
   status=$?
-  case $status:$said in
+  case $status:$cmd_output in
     1:*) return 1 ;;
     *"Couldn't load target"* | *'does not exist'*) return 1 ;;
   esac
-  printf '%s\\n' "$said" >&2
+  printf '%s\\n' "$cmd_output" >&2
   exit 1
 }
 for program in $programs; do
@@ -125,7 +125,7 @@ for program in $programs; do
   printf '=== %s\\n' "$program"
   if [ -n "$chain" ]; then set -- -S "$chain"; else set -- -S; fi
   if ask "$program" -w "$wait" -t "$table" "$@"; then
-    printf '%s\\n' "$said" | sed -n 's/^-P .* \\([A-Z]*\\)$/policy \\1/p; /^-A /{s/.*/rules/p;q;}'
+    printf '%s\\n' "$cmd_output" | sed -n 's/^-P .* \\([A-Z]*\\)$/policy \\1/p; /^-A /{s/.*/rules/p;q;}'
     echo chain
   fi
   if [ "$program" = iptables ]; then rule=$rule4; else rule=$rule6; fi

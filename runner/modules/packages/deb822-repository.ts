@@ -98,8 +98,8 @@ mkdir -p -- "\${keyring%/*}" || exit 1
 temp=$(mktemp "\${keyring%/*}/.tsplay.XXXXXX") || exit 1
 trap 'fs_drop "$temp" "$temp.bin"' EXIT
 trap 'exit 143' HUP INT TERM
-said=$(web_get "$temp" 2>&1) || {
-  printf '%s\\n' "could not fetch $url: $(web_why "$said")" >&2
+cmd_output=$(web_get "$temp" 2>&1) || {
+  printf '%s\\n' "could not fetch $url: $(web_why "$cmd_output")" >&2
   exit 1
 }
 if grep -q 'BEGIN PGP PUBLIC KEY BLOCK' "$temp"; then

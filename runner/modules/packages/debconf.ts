@@ -50,9 +50,9 @@ const probeScript = shellScript(
   'probe',
   ['name', 'question', 'password'],
   `${requireDebconf}command -v debconf-show >/dev/null 2>&1 || { echo 'debconf is not installed on this host' >&2; exit 1; }
-said=$(debconf-show "$name" 2>&1) || { printf '%s\\n' "$said" >&2; exit 1; }
-case $said in *'permission denied'* | *'Permission denied'*) printf '%s\\n' "$said" >&2; exit 1 ;; esac
-printf '%s\\n' "$said"
+cmd_output=$(debconf-show "$name" 2>&1) || { printf '%s\\n' "$cmd_output" >&2; exit 1; }
+case $cmd_output in *'permission denied'* | *'Permission denied'*) printf '%s\\n' "$cmd_output" >&2; exit 1 ;; esac
+printf '%s\\n' "$cmd_output"
 if [ "$password" = yes ]; then
   found=$(printf 'GET %s\\n' "$question" | debconf-communicate "$name" 2>/dev/null) || found=''
   printf 'password %s\\n' "$(printf '%s' "\${found#0 }" | sha256sum | cut -d ' ' -f 1)"

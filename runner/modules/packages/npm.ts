@@ -82,10 +82,10 @@ const missingScript = shellScript(
   exit 0
 fi
 eval "set -- \\"\\$@\\" $words"
-said=$("$@" 2>&1) && [ -n "$said" ] && exit 0
-case $said in
+cmd_output=$("$@" 2>&1) && [ -n "$cmd_output" ] && exit 0
+case $cmd_output in
   '' | *E404* | *ETARGET* | *'No match'*) printf 'package:%s\\n' "$name" ;;
-  *) printf '%s\\n' "$said" >&2; exit 1 ;;
+  *) printf '%s\\n' "$cmd_output" >&2; exit 1 ;;
 esac`,
 )
 

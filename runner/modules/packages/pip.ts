@@ -112,8 +112,8 @@ run_pip list --format=freeze || run_pip freeze || exit 1
 [ -n "$words" ] || exit 0
 eval "set -- $words"
 run_pip install --help | grep -q -e --dry-run || { echo 'would not tell'; exit 0; }
-said=$(run_pip install --dry-run "$@" 2>&1) || { printf '%s\\n' "$said" >&2; exit 1; }
-printf '%s\\n' "$said" | sed -n 's/^Would install /would install /p'`,
+cmd_output=$(run_pip install --dry-run "$@" 2>&1) || { printf '%s\\n' "$cmd_output" >&2; exit 1; }
+printf '%s\\n' "$cmd_output" | sed -n 's/^Would install /would install /p'`,
 )
 
 // If the virtual environment does not exist yet, the system pip is used, because it queries the same index.

@@ -55,14 +55,14 @@ const probeScript = shellScript(
   ['file', 'url', 'timeout', ...webVars],
   `${expandHome}${findPath}${webGet}PATH=$PATH:/usr/sbin:/sbin
 command -v rpm >/dev/null 2>&1 || { echo 'rpm is not installed on this host' >&2; exit 1; }
-if ! said=$(rpm -q gpg-pubkey --qf 'package %{NAME}-%{VERSION}-%{RELEASE}\\n%{DESCRIPTION}\\n' 2>&1); then
-  case $said in
-    *error:*) printf '%s\\n' "$said" >&2; exit 1 ;;
-    *'is not installed'*) said='' ;;
-    *) printf '%s\\n' "$said" >&2; exit 1 ;;
+if ! cmd_output=$(rpm -q gpg-pubkey --qf 'package %{NAME}-%{VERSION}-%{RELEASE}\\n%{DESCRIPTION}\\n' 2>&1); then
+  case $cmd_output in
+    *error:*) printf '%s\\n' "$cmd_output" >&2; exit 1 ;;
+    *'is not installed'*) cmd_output='' ;;
+    *) printf '%s\\n' "$cmd_output" >&2; exit 1 ;;
   esac
 fi
-printf '%s\\n' "$said"
+printf '%s\\n' "$cmd_output"
 if [ -n "$url" ]; then
   echo '=== key'
   web_get - || { printf '%s\\n' "could not fetch $url" >&2; exit 1; }

@@ -28,11 +28,11 @@ export interface OpenrcState {
 export const showOpenrc = `show_openrc() {
   if [ ! -e "/etc/init.d/$name" ]; then echo absent; return 0; fi
   echo there
-  said=$(rc-service "$name" status 2>&1 </dev/null)
+  cmd_output=$(rc-service "$name" status 2>&1 </dev/null)
   status=$?
   case $status in
     0 | 3 | 4 | 8 | 16 | 32) echo "status $status" ;;
-    *) printf '%s\\n' "rc-service $name status exits with $status: $said" >&2; exit 1 ;;
+    *) printf '%s\\n' "rc-service $name status exits with $status: $cmd_output" >&2; exit 1 ;;
   esac
   for link in /etc/runlevels/*/"$name"; do
     if [ -L "$link" ] || [ -e "$link" ]; then

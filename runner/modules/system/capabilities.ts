@@ -35,8 +35,8 @@ PATH=$PATH:/usr/sbin:/sbin
 export LC_ALL PATH
 fs_find "$path" || { echo absent; exit 0; }
 command -v getcap >/dev/null 2>&1 || { echo 'getcap is not installed on this host' >&2; exit 1; }
-said=$(getcap "$path" 2>&1) || { printf '%s\\n' "$said" >&2; exit 1; }
-printf 'there\\n%s\\n' "\${said#"$path"}"`,
+cmd_output=$(getcap "$path" 2>&1) || { printf '%s\\n' "$cmd_output" >&2; exit 1; }
+printf 'there\\n%s\\n' "\${cmd_output#"$path"}"`,
 )
 
 const applyScript = shellScript(

@@ -75,7 +75,7 @@ umask 022
 ${existsFunction}case $load in
   load)
     # shellcheck disable=SC2086 # each parameter is a separate argument
-    said=$(modprobe -- "$name" $params 2>&1) || there || { printf '%s\\n' "$said" >&2; exit 1; }
+    cmd_output=$(modprobe -- "$name" $params 2>&1) || there || { printf '%s\\n' "$cmd_output" >&2; exit 1; }
     ;;
   unload) modprobe -r -- "$name" || exit 1 ;;
 esac

@@ -21,8 +21,8 @@ const probeScript = shellScript(
   'probe-seboolean',
   'probe',
   ['name', 'ignore'],
-  `${requireSelinux}said=$(getsebool "$name" 2>&1) || { printf '%s\\n' "$said" >&2; exit 1; }
-printf '%s\\n' "$said"
+  `${requireSelinux}cmd_output=$(getsebool "$name" 2>&1) || { printf '%s\\n' "$cmd_output" >&2; exit 1; }
+printf '%s\\n' "$cmd_output"
 cat /var/lib/selinux/*/active/booleans.local /etc/selinux/*/modules/active/booleans.local 2>/dev/null |
   sed -n "s/^$name=/kept /p" | tail -n 1`,
 )

@@ -114,14 +114,14 @@ const queryScript = shellScript(
   'probe',
   [...mysqlVars, 'local'],
   `${callMysql}${quietErrors}mysql_client=$(command -v mariadb || command -v mysql) || { printf '\\n=== no client\\n'; exit 0; }
-{ said=$(mysql_call "$mysql_client" ${words} 2>&1 >&4); code=$?; } 4>&1
-said=$(printf '%s\\n' "$said" | mysql_quiet)
+{ cmd_output=$(mysql_call "$mysql_client" ${words} 2>&1 >&4); code=$?; } 4>&1
+cmd_output=$(printf '%s\\n' "$cmd_output" | mysql_quiet)
 [ "$code" -ne 0 ] || exit 0
-case $said in
+case $cmd_output in
   *'ERROR 1141 '*) exit 0 ;;
-  *'ERROR 2002 '* | *'ERROR 2003 '*) [ "$local" != yes ] || { printf '\\n=== %s\\n' "$said"; exit 0; } ;;
+  *'ERROR 2002 '* | *'ERROR 2003 '*) [ "$local" != yes ] || { printf '\\n=== %s\\n' "$cmd_output"; exit 0; } ;;
 esac
-printf '%s\\n' "$said" >&2
+printf '%s\\n' "$cmd_output" >&2
 exit 1`,
 )
 
@@ -129,8 +129,8 @@ const runScript = shellScript(
   'run-mysql',
   'apply',
   mysqlVars,
-  `${callMysql}${quietErrors}${findClient}{ said=$(mysql_call "$mysql_client" ${words} 2>&1 >&4); code=$?; } 4>&1
-printf '%s\\n' "$said" | mysql_quiet >&2
+  `${callMysql}${quietErrors}${findClient}{ cmd_output=$(mysql_call "$mysql_client" ${words} 2>&1 >&4); code=$?; } 4>&1
+printf '%s\\n' "$cmd_output" | mysql_quiet >&2
 exit "$code"`,
 )
 

@@ -103,14 +103,14 @@ const queryScript = shellScript(
   'probe',
   [...pgVars, 'local'],
   `${loginPg}command -v psql >/dev/null 2>&1 || { echo 'no client'; exit 0; }
-{ said=$(psql ${words} 2>&1 >&3); code=$?; } 3>&1
+{ cmd_output=$(psql ${words} 2>&1 >&3); code=$?; } 3>&1
 [ "$code" -ne 0 ] || exit 0
-case $code/$said in
+case $code/$cmd_output in
   2/*' database '*' does not exist'*) echo 'no database'; exit 0 ;;
   2/*'Is the server '* | 2/*'the database system is '*)
-    [ "$local" != yes ] || { printf 'no server %s\\n' "$said" | tr '\\n' ' '; exit 0; } ;;
+    [ "$local" != yes ] || { printf 'no server %s\\n' "$cmd_output" | tr '\\n' ' '; exit 0; } ;;
 esac
-printf '%s\\n' "$said" >&2
+printf '%s\\n' "$cmd_output" >&2
 exit 1`,
 )
 

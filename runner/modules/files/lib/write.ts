@@ -171,7 +171,7 @@ const fetchScript = shellScript(
   'apply',
   [...writeVars, 'url', 'timeout', 'summer', 'sum', ...webVars],
   `${webGet}${writeProgram(`${makeTemp}
-said=$(web_get "$fs_temp" 2>&1) || unwritten "could not fetch $(web_shown): $(web_why "$said")"
+cmd_output=$(web_get "$fs_temp" 2>&1) || unwritten "could not fetch $(web_shown): $(web_why "$cmd_output")"
 if [ -n "$sum" ]; then
   got=$("$summer" <"$fs_temp") || exit 1
   [ "\${got%% *}" = "$sum" ] || fail "checksum mismatch: \${summer%sum} is \${got%% *}, expected $sum; $path was not changed"

@@ -21,12 +21,12 @@ export const queryApt = `ask_deb() {
 # Counts the cached package files that clean or autoclean would remove. For autoclean, a simulated run lists them.
 ask_fetched() {
   if [ "$clean" = clean ]; then
-    told=$(find /var/cache/apt/archives -type f -name '*.deb') || exit 1
+    archives=$(find /var/cache/apt/archives -type f -name '*.deb') || exit 1
   else
-    told=$(apt-get -s -q autoclean) || exit 1
-    told=$(printf '%s\n' "$told" | grep '^Del ')
+    archives=$(apt-get -s -q autoclean) || exit 1
+    archives=$(printf '%s\n' "$archives" | grep '^Del ')
   fi
-  printf 'fetched %s\n' "$(printf '%s' "$told" | grep -c .)"
+  printf 'fetched %s\n' "$(printf '%s' "$archives" | grep -c .)"
 }
 # Prints the virtual packages that installed packages provide. As in apt-get, a real package of the same name takes precedence.
 ask_provided() {
@@ -59,7 +59,7 @@ ask_apt() {
     fi
   fi
   [ -z "$simulate" ] && return 0
-  said=$(eval "apt-get -s -q $probe_options $simulate" 2>&1) || { printf '%s\\n' "$said" >&2; exit 1; }
-  printf '%s\\n' "$said" | sed -n 's/^\\(Inst\\|Remv\\) \\(.*\\)/will \\1 \\2/p'
+  cmd_output=$(eval "apt-get -s -q $probe_options $simulate" 2>&1) || { printf '%s\\n' "$cmd_output" >&2; exit 1; }
+  printf '%s\\n' "$cmd_output" | sed -n 's/^\\(Inst\\|Remv\\) \\(.*\\)/will \\1 \\2/p'
 }
 `

@@ -39,10 +39,10 @@ export const queryApk = `ask_apk() {
       for (at = 1; at <= count; at++) { sub(/[=<>~].*/, "", words[at]); if (wanted(words[at])) print "provides " words[at] }
     }' "$apk_database" || exit 1
   [ "$latest" != no ] || return 0
-  said=$(apk version -l '<' 2>&1) || { printf '%s\\n' "$said" >&2; exit 1; }
+  cmd_output=$(apk version -l '<' 2>&1) || { printf '%s\\n' "$cmd_output" >&2; exit 1; }
   [ "$newest" -gt 0 ] || echo blind
   # Each line has the format NAME-VERSION-rN < VERSION.
-  printf '%s\\n' "$said" | sed -n 's/^\\(.*\\)-\\([0-9][^-]*-r[0-9]*\\) *< *\\([^ ]*\\).*/candidate \\1 \\3\\
+  printf '%s\\n' "$cmd_output" | sed -n 's/^\\(.*\\)-\\([0-9][^-]*-r[0-9]*\\) *< *\\([^ ]*\\).*/candidate \\1 \\3\\
 will Inst \\1 [\\2] (\\3)/p'
 }
 `

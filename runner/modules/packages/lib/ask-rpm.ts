@@ -33,30 +33,30 @@ export const queryRpm = `ask_rpm() {
   [ "$latest" != no ] || return 0
   if [ "$latest" = all ]; then set --; fi
   if [ "$manager" = zypper ]; then
-    said=$(eval "zypper --non-interactive --no-refresh --xmlout $probe_options list-updates" 2>&1)
+    cmd_output=$(eval "zypper --non-interactive --no-refresh --xmlout $probe_options list-updates" 2>&1)
     status=$?
     [ "$newest" -gt 0 ] || echo blind
-    [ "$status" -eq 0 ] || [ "$newest" -eq 0 ] || { printf '%s\\n' "$said" >&2; exit 1; }
-    printf '%s\\n' "$said" | tr '>' '\\n' | grep '<update ' | while IFS= read -r line; do
+    [ "$status" -eq 0 ] || [ "$newest" -eq 0 ] || { printf '%s\\n' "$cmd_output" >&2; exit 1; }
+    printf '%s\\n' "$cmd_output" | tr '>' '\\n' | grep '<update ' | while IFS= read -r line; do
       printf 'candidate %s %s\\n' "$(attribute name "$line")" "$(attribute edition "$line")"
       printf 'will Inst %s [%s] (%s)\\n' "$(attribute name "$line")" "$(attribute edition-old "$line")" "$(attribute edition "$line")"
     done
     return 0
   fi
-  said=$(eval "$manager -q -C check-update $probe_options $repositories -- \\"\\$@\\"" 2>&1)
+  cmd_output=$(eval "$manager -q -C check-update $probe_options $repositories -- \\"\\$@\\"" 2>&1)
   case $? in
     0 | 100) ;;
     *)
-      case $said in
+      case $cmd_output in
         *'no cache for repo'* | *'Cache-only enabled but no cache'* | *'cached metadata'*) echo blind; return 0 ;;
       esac
-      printf '%s\\n' "$said" >&2
+      printf '%s\\n' "$cmd_output" >&2
       exit 1
       ;;
   esac
   # Long lines are wrapped, so parse by words: three per package, starting with NAME.ARCH. Skip the heading that dnf5 prints,
   # and stop at the "Obsoleting" section, which repeats packages.
-  printf '%s\\n' "$said" | awk '
+  printf '%s\\n' "$cmd_output" | awk '
     /^Obsoleting/ { exit }
     {
       for (at = 1; at <= NF; at++) {
