@@ -94,6 +94,18 @@ export const diagnosticCodes = {
     files: { 'site.yaml': '- hosts: all\n  roles: [webserver]\n' },
     prints: "site.yaml:2:11: error: no role 'webserver' in … [missing-role]",
   },
+  'role-copy': {
+    meaning:
+      'A role of the project replaces a shipped role, and does not fit the other shipped roles. Usually it is a copy from an earlier release.',
+    solution:
+      'Copy the shipped role again and repeat your changes, or also copy the playbooks and the other roles of the earlier release. If the role is unrelated, rename it.',
+    files: {
+      'site.yaml': '- hosts: all\n  roles: [container_runtime]\n',
+      'roles/k3s_distribution/tasks/main.yaml': '[]\n',
+    },
+    prints:
+      'error: roles/k3s_distribution replaces the shipped role k3s_distribution, and does not work with this release [role-copy]',
+  },
   'missing-handler': {
     meaning: 'A task notifies a handler that the play does not have.',
     solution: 'Correct the name, or add the handler to `handlers` of the play or role.',

@@ -18,7 +18,7 @@ fi
 # The shells that scripts are tested under, shellcheck, xmllint, and the programs that the stat and disk modules run.
 missing_packages=
 for pair in shellcheck:shellcheck busybox:busybox-static dash:dash xmllint:libxml2-utils \
-  file:file parted:parted mkfs.ext4:e2fsprogs mkfs.xfs:xfsprogs; do
+  zsh:zsh fish:fish file:file parted:parted mkfs.ext4:e2fsprogs mkfs.xfs:xfsprogs; do
   PATH=$PATH:/usr/sbin:/sbin command -v "${pair%%:*}" >/dev/null 2>&1 || missing_packages="$missing_packages ${pair#*:}"
 done
 if [ -n "$missing_packages" ]; then

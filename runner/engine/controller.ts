@@ -11,6 +11,7 @@ import { isJinja } from '../expression/language.js'
 import { isJinjaTemplate } from '../expression/template/file.js'
 import { type Controller, ModuleFailure, type RenderOptions } from '../modules/kit/module.js'
 import type { Task } from '../plan/plays.js'
+import { shippedNeighbourPath } from '../plan/read/role/neighbour.js'
 import { searchFolders } from '../plan/read/search.js'
 import { isVaulted } from '../secrets/vault/envelope.js'
 import { formatPosition } from '../source.js'
@@ -102,6 +103,8 @@ function findFile(
   const folders = isAbsolute(expanded) ? ['/'] : searchFolders(kind, task, playbookDir)
   const found = folders.map((dir) => resolve(dir, expanded)).find(exists)
   if (found) return found
+  const shipped = shippedNeighbourPath(path, task, files)
+  if (shipped && exists(shipped)) return shipped
   throw new ModuleFailure(
     isAbsolute(expanded)
       ? `no such file on the controller: ${expanded}`

@@ -7,6 +7,7 @@ import type { AnyModule } from '../modules/kit/module.js'
 import type { Library } from '../modules/library.js'
 import { diskFiles, type Files } from '../syntax/files.js'
 import { compile, type Loader } from './compile.js'
+import { replacedRole } from './copies.js'
 import { type Code, definitionsIn } from './definitions.js'
 import { type CodeFile, findProjectCode, type Project } from './find.js'
 import { precompiled } from './precompiled.js'
@@ -26,7 +27,10 @@ export function loadLibrary(project: Project): Library {
     folder,
     project.files,
   )
-  verifyCode(projectCode, shipped, project.files)
+  const isCopy = ({ role }: Code) =>
+    role !== undefined && replacedRole(role, folder, project.files) !== undefined
+  // A copy may redefine the names of any shipped role, because code moves between roles from one release to the next.
+  verifyCode(projectCode, (file) => (isCopy(file) ? [] : shipped), project.files)
   return createLibrary([...shipped, ...projectCode])
 }
 
@@ -41,7 +45,7 @@ function loadShipped(folder: string): readonly Code[] {
     found.map((file, index) => ({ ...file, load: loaders[index]! }))
   if (compiled.digest !== digest) {
     const loaders = compile(found, folder, diskFiles())
-    verifyCode(withLoaders(loaders), [], diskFiles())
+    verifyCode(withLoaders(loaders), () => [], diskFiles())
     compiled = { digest, loaders }
   }
   return withLoaders(compiled.loaders)

@@ -12,11 +12,15 @@ const nouns = { library: 'module', functions: 'function', facts: 'fact group' }
 type Report = (message: string, hint?: string) => void
 
 /**
- * Executes the files and validates their exports. Names must be unique, except that a copy of a shipped role may redefine
- * that role's names.
+ * Executes the files and validates their exports. Names must be unique.
+ * @param reserved returns the shipped code whose names a file must not use
  * @throws InputError with all errors
  */
-export function verifyCode(code: readonly Code[], shipped: readonly Code[], files: Files): void {
+export function verifyCode(
+  code: readonly Code[],
+  reserved: (file: Code) => readonly Code[],
+  files: Files,
+): void {
   const problems: Diagnostic[] = []
   const defined = new Map<string, string>()
   for (const file of code) {
@@ -25,7 +29,8 @@ export function verifyCode(code: readonly Code[], shipped: readonly Code[], file
       problems.push({ code: 'library', message, span: source && { file: source, start: 0, end: 1 }, hint })
     for (const name of verifyFile(file, report)) {
       const key = `${file.kind} ${name}`
-      const definedBy = defined.get(key) ?? (isReserved(name, file, shipped) ? "tsplay's own" : undefined)
+      const definedBy =
+        defined.get(key) ?? (isReserved(name, file, reserved(file)) ? "tsplay's own" : undefined)
       if (definedBy)
         report(`${file.path}: a ${nouns[file.kind]} named '${name}' is there already: ${definedBy}`)
       else defined.set(key, file.path)
@@ -34,8 +39,8 @@ export function verifyCode(code: readonly Code[], shipped: readonly Code[], file
   if (problems.length > 0) throw new InputError(problems)
 }
 
-function isReserved(name: string, { kind, role }: Code, shipped: readonly Code[]): boolean {
-  const others = shipped.filter((file) => file.kind === kind && file.role !== role)
+function isReserved(name: string, { kind }: Code, shipped: readonly Code[]): boolean {
+  const others = shipped.filter((file) => file.kind === kind)
   if (kind === 'functions')
     return (
       variableNameProblem(name, helperNames) !== undefined ||

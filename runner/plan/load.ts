@@ -13,6 +13,7 @@ import type { Files } from '../syntax/files.js'
 import { extraLayer } from '../vars/extra.js'
 import type { Layer } from '../vars/layers.js'
 import { checkAliases } from './check/aliases.js'
+import { blameCopies } from './check/copies.js'
 import { checkPlan } from './check/index.js'
 import { inventoryLayers } from './check/inventory.js'
 import type { Plan, PlayDefaults } from './plays.js'
@@ -168,6 +169,7 @@ function loadWithLibrary(
     library,
     python: options.python,
     roles: new Map(),
+    usedRoles: new Set(),
     playbookOptions: new Set(),
     formerNames: new Map(),
     playDefaults: options.playDefaults,
@@ -210,7 +212,7 @@ function loadWithLibrary(
   options.onRead?.(plan)
   const hasInventory = options.inventories.length > 0
   // Stop here: an unreadable file may define variables, and the resulting follow-up errors would hide the real cause.
-  if (found.some(isUnreadable)) throw new InputError(found)
+  if (found.some(isUnreadable)) throw new InputError([...found, ...blameCopies(found, reader)])
   checkAliases(reader.formerNames, inventory, extraVars, report)
   const { playbookOptions, formerNames } = reader
   checkPlan(plan, { ...options, playbookOptions, formerNames, files, hasInventory, report })
@@ -222,7 +224,10 @@ function loadWithLibrary(
   // A pattern that matches no host has a dedicated exit code.
   const onlyPatternErrors = errors.every((diagnostic) => diagnostic.code === 'pattern')
   if (errors.length > 0)
-    throw new InputError(found, onlyPatternErrors ? exitCodes.noHosts : exitCodes.badInput)
+    throw new InputError(
+      [...found, ...blameCopies(found, reader)],
+      onlyPatternErrors ? exitCodes.noHosts : exitCodes.badInput,
+    )
   const jinja = (file: SourceFile | undefined) => file !== undefined && isJinja(file)
   const isAllJinja = sources.every(jinja)
   const isHarmless = (one: Diagnostic) =>

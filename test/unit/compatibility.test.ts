@@ -10,6 +10,7 @@ import { loadPlan } from '../../runner/plan/load.js'
 import { diskFiles } from '../../runner/syntax/files.js'
 import { optionsOf, shippedRoles } from '../../scripts/docs/roles.js'
 import { play, temporaryFolder } from '../support/playbook.js'
+import { copyFromRelease } from '../support/releases.js'
 
 /** Fixtures written for commit 68c8ba1, with the output of that commit in expected.json. */
 const recorded = resolve(import.meta.dirname, '../recorded/compatibility')
@@ -77,6 +78,13 @@ describe('compatibility with the first release', () => {
   it('generates the same node configuration from an inventory that sets all role variables', async () => {
     const files = { 'inventory.yaml': read('inventory.yaml') }
     const ran = await play(read('configuration.yaml'), { dir: copyFixture(), files, args: ['-c', 'local'] })
+    expect([...ran.messages, `exit ${ran.exitCode}`]).toEqual(expected.configuration)
+  })
+
+  it('generates that configuration with a copy of k3s_server from 21e45395', async () => {
+    const dir = copyFromRelease('21e45395', copyFixture(), ['roles/k3s_server'])
+    const files = { 'inventory.yaml': read('inventory.yaml') }
+    const ran = await play(read('configuration.yaml'), { dir, files, args: ['-c', 'local'] })
     expect([...ran.messages, `exit ${ran.exitCode}`]).toEqual(expected.configuration)
   })
 

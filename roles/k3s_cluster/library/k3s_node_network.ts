@@ -44,7 +44,9 @@ export const k3sNodeNetworkModule = defineControl({
     examples: ['- k3s_node_network: { nodes: <%= k3s_network_nodes[inventory_hostname] %>, families: [4] }'],
   },
   args: z.strictObject({
-    nodes: z.array(node).describe('The node itself, and the nodes to compare it with.'),
+    nodes: z
+      .union([z.array(node), z.record(z.string(), z.array(node))])
+      .describe('The node itself, and the nodes to compare it with; or such a list for each host.'),
     families: z
       .array(z.union([z.literal(4), z.literal(6)]))
       .describe('IP versions of `cluster-cidr`: 4, 6 or both.'),
@@ -52,7 +54,8 @@ export const k3sNodeNetworkModule = defineControl({
   }),
   sets: ['k3s_node_network'],
   run({ nodes, families, flannel }, { host }) {
-    const { nodeIp, flannelIface, problem } = planNodeNetwork(host, nodes.map(readNode), {
+    const compared = Array.isArray(nodes) ? nodes : (nodes[host] ?? [])
+    const { nodeIp, flannelIface, problem } = planNodeNetwork(host, compared.map(readNode), {
       families,
       flannel,
     })

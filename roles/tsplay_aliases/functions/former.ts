@@ -166,3 +166,18 @@ export const k3sRuntimePackages = pure(
     return packages[runtime] ?? []
   },
 )
+
+const secretKeys = /token|secret|password|access-key|datastore-endpoint|vpn-auth(?!-file)|s3-proxy/
+
+/** Whether config.yaml may contain a secret that no variable declares. */
+export const k3sConfigSecret = pure(
+  (input: { k3s_token_given: boolean; k3s_user_config: Settings }) =>
+    !input.k3s_token_given || Object.keys(input.k3s_user_config).some((key) => secretKeys.test(key)),
+)
+
+/** Converts the lines that earlier copies of k3s_service register to fields of the k3s_service_state module. */
+export const k3sStateOfLines = pure((result?: { stdout_lines?: readonly string[] }) => {
+  if (!result?.stdout_lines) return null
+  const [digest, loaded, stage] = result.stdout_lines
+  return { outdated: digest !== loaded, ready: stage === 'ready' }
+})

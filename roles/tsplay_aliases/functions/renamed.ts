@@ -13,6 +13,7 @@ import {
   kubeOutdatedRules,
   kubeUnknownPeers,
 } from 'tsplay/roles/firewall/functions/firewall.js'
+import { k3sEnvironmentLines } from 'tsplay/roles/k3s_cluster/functions/settings.js'
 import { kubeCgroupDriver, kubeKubeletDriver } from 'tsplay/roles/kube_cluster/functions/cgroups.js'
 import { kubeRunningServers } from 'tsplay/roles/kube_cluster/functions/hosts.js'
 import { kubeKubeletLabels, kubeWantedLabels } from 'tsplay/roles/kube_cluster/functions/labels.js'
@@ -61,6 +62,7 @@ export const k3sBootFiles = withLegacyNames(kubeBootFiles)
 export const k3sCgroupDriver = withLegacyNames(kubeCgroupDriver)
 export const k3sContainerdConfig = withLegacyNames(kubeContainerdConfig)
 export const k3sDockerConfig = withLegacyNames(kubeDockerConfig)
+export const k3sEnvironmentGiven = withLegacyNames(k3sEnvironmentLines)
 export const k3sFirewallPeers = withLegacyNames(kubeFirewallPeers)
 export const k3sHostPackages = withLegacyNames(kubeHostPackages)
 export const k3sInventoryHosts = withLegacyNames(kubeInventoryHosts)

@@ -32,3 +32,29 @@ former_names:
   cluster_scale_replicas: k3s_scale_replicas
   cluster_scale_prune: k3s_scale_prune
   cluster_scale_old: k3s_scale_old
+
+  # Internal variables that copies of older playbooks and roles share with the shipped roles and functions.
+  container_runtime_managed_paths: container_runtime_places
+  k3s_addons_invalid_sources: k3s_addons_unclear
+  k3s_airgap_files: k3s_files_of_release
+  k3s_current_token: k3s_present_token
+  k3s_current_token_file: k3s_present_token_file
+  k3s_encryption_command_result: k3s_encryption_done
+  k3s_encryption_primary: k3s_encryption_first
+  k3s_encryption_primary_hash: k3s_encryption_first_hash
+  k3s_etcdctl_archive_stat: k3s_etcdctl_offered
+  k3s_etcdctl_source_dir: k3s_etcdctl_folder
+  k3s_log_errors: k3s_said
+  k3s_needs_start: k3s_starts
+  k3s_pre_restore_token_file: k3s_kept_token_file
+  k3s_previous_release: k3s_left_release
+  k3s_reset_leftovers: k3s_reset_left
+  k3s_reset_owned_items: k3s_reset_ours
+  k3s_rootless_probe_fields: k3s_rootless_seen
+  k3s_servicelb_has_selection: k3s_servicelb_chosen
+  k3s_token_after_rotation: k3s_token_now
+  k3s_token_rotation_in_progress: k3s_token_under_way
+  k3s_token_selected_server: k3s_token_made_on
+  k3s_token_servers_with_new: k3s_token_told
+  k3s_token_servers_with_old: k3s_token_keepers
+  k3s_validate_command: k3s_is_release

@@ -15,3 +15,5 @@ k3s_scale_removals: <%= vars.kube_scale_removals ?? null %>
 
 # Earlier copies of scale.yaml register this result themselves.
 kube_idle_files: <%= vars.k3s_idle_files ?? null %>
+# Earlier copies of k3s_service register k3s_loaded instead.
+k3s_state: <%= k3sStateOfLines(vars.k3s_loaded) %>

@@ -35,6 +35,8 @@ export interface Reader {
   readonly collectionPaths: readonly string[]
   /** The cache of roles that loaded without errors, keyed by directory and variable files. */
   readonly roles: Map<string, SharedParts>
+  /** Collects the directories of the roles that are used. */
+  readonly usedRoles: Set<string>
   /** Collects the options that playbooks declare. */
   readonly playbookOptions: Set<string>
   /** The values that variables can have in this run, as the headers of the enclosing playbooks declare them. */

@@ -66,14 +66,16 @@
   setup: touch old
   args: { cmd: rm old, removes: $DIR/old, chdir: $DIR }
   expect: { change: [run rm …] }
+  verify: test ! -e old
 - name: passes stdin to the command
   args: { cmd: cat, stdin: "$(id) 'x'" }
   expect: { runs: [0, 1], result: { stdout: "$(id) 'x'" } }
   second_run: changed
 - name: provides empty input without stdin
-  args: cat
-  expect: { runs: [0, 1], result: { stdout: "" } }
+  args: wc -c
+  expect: { runs: [0, 1], result: { stdout: "0" } }
   second_run: changed
 - name: fails for a missing chdir directory
-  args: { cmd: "true", chdir: $DIR/none }
+  args: { cmd: touch $DIR/ran, chdir: $DIR/none }
   expect: { error: non-zero return code }
+  verify: test ! -e ran

@@ -4,7 +4,7 @@
   cleanup: iptables -F INPUT; ip6tables -F INPUT
   args: { chain: INPUT, protocol: tcp, destination_port: 6443, source: "!10.9.0.0/16", ctstate: [NEW, ESTABLISHED], comment: "it's $(id)", jump: ACCEPT, ip_version: ipv4 }
   expect: {}
-  verify: iptables -S INPUT | grep -q 'dport 6443 .*ctstate NEW,ESTABLISHED .*it.*s $(id).* -j ACCEPT'
+  verify: iptables -S INPUT | grep -q '! -s 10.9.0.0/16 .*dport 6443 .*ctstate NEW,ESTABLISHED .*it.*s $(id).* -j ACCEPT' && ! ip6tables -S INPUT | grep -q 6443
 - name: removes a rule for both IP versions
   needs: systemd
   setup: iptables -A INPUT -p udp --dport 9 -j DROP; ip6tables -A INPUT -p udp --dport 9 -j DROP

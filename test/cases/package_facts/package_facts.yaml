@@ -1,7 +1,7 @@
 - name: lists apt packages
   shells: [dash, bash]
   args: {}
-  expect: { change: none, runs: [1, 1] }
+  expect: { change: none, runs: [1, 1], result: { ansible_facts: { packages: { dpkg: [{ name: dpkg, source: apt }] } } } }
 - name: fails for an unavailable package manager
   shells: [dash, bash]
   args: { manager: portage }

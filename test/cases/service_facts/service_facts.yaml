@@ -1,4 +1,4 @@
 - name: lists systemd services
   needs: systemd
   args: {}
-  expect: { change: none, runs: [1, 1] }
+  expect: { change: none, runs: [1, 1], result: { ansible_facts: { services: { systemd-journald.service: { state: running, source: systemd } } } } }

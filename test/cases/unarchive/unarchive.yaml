@@ -61,7 +61,7 @@
 - name: fails for a truncated archive and leaves nothing behind
   setup: mkdir d s; head -c 9000 /dev/zero > s/f; tar -cf - -C s f | gzip -1 | head -c 60 > x.tar.gz
   args: { src: $DIR/x.tar.gz, dest: $DIR/d, remote_src: true }
-  expect: { error: "" }
+  expect: { error: unexpected end of file }
   verify: test -z "$(ls -A d)"
 - name: extracts a tar.zst
   setup: mkdir d s; printf one > s/f; tar -cf - -C s f | zstd -q > x.tar.zst

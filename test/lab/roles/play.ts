@@ -53,6 +53,8 @@ export interface RunHooks {
   /** `stop` simulates the first Ctrl-C and `abort` the second. */
   stop?: AbortSignal
   abort?: AbortSignal
+  /** The working directory. Defaults to the repository. */
+  cwd?: string
 }
 
 /** The timeout of a run. It aborts the run like a second Ctrl-C, with the same exit code. */
@@ -66,7 +68,7 @@ export const playWatched = async (
   inventory: string,
   playbook: string,
   args: readonly string[],
-  { onEvent, stop, abort }: RunHooks = {},
+  { onEvent, stop, abort, cwd = root }: RunHooks = {},
 ): Promise<PlayResult> => {
   const path = playbook.startsWith('/') ? playbook : `playbooks/${playbook}.yaml`
   const events: RunEvent[] = []
@@ -88,7 +90,7 @@ export const playWatched = async (
       stdout: { write: onOutput },
       stderr: { write: (text) => (output += text) },
       colour: false,
-      cwd: root,
+      cwd,
       files: filesOfRun(),
       interrupt: () => undefined,
       stop: withTimeout(stop),

@@ -163,13 +163,13 @@ describe('tsplay completion', () => {
     expect(existsSync(join(folder, 'ran'))).toBe(false)
   })
 
-  it.each(['bash', 'zsh', 'fish'])('prints a syntactically valid %s script', (shell) => {
+  it.for(['bash', 'zsh', 'fish'])('prints a syntactically valid %s script', (shell, { skip }) => {
     const out = commandContext('/')
     expect(completionCommand([shell], out)).toBe(0)
     const file = join(temporaryFolder({ script: out.text() }), 'script')
     const { error, status, stderr } = spawnSync(shell, ['-n', file], { encoding: 'utf8' })
-    // The shell may not be installed.
-    if (!error) expect([status, stderr]).toEqual([0, ''])
+    skip(error !== undefined, `no ${shell}: run scripts/setup.sh`)
+    expect([status, stderr]).toEqual([0, ''])
   })
 
   it('completes in bash', () => {

@@ -27,7 +27,14 @@ const k3sNames = new Set(
     ]),
 )
 // Both the shared roles and the k3s roles define these names.
-for (const name of ['cluster_drain_timeout', 'min_days', 'kube_idle_files']) k3sNames.delete(name)
+for (const name of [
+  'cluster_drain_timeout',
+  'min_days',
+  'kube_idle_files',
+  'node_prep_advertised',
+  'registries_config_yaml',
+])
+  k3sNames.delete(name)
 
 it.each(shared)('%s depends only on kube_distribution', (role) => {
   expect(parse(read(`${role}/meta/main.yaml`))).toEqual({ dependencies: ['kube_distribution'] })

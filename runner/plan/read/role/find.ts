@@ -1,5 +1,6 @@
 import { basename, dirname, relative, resolve } from 'node:path'
 import { didYouMean } from '../../../errors.js'
+import { readRenames } from '../../../library/copies.js'
 import type { Span } from '../../../source.js'
 import type { ParseContext, Reader } from '../context.js'
 
@@ -20,12 +21,17 @@ function roleFolders({ playbookDir, role }: RoleSearchContext, reader: Reader): 
 /** Returns a role's directory, or undefined if it is not found. `namespace.collection.role` is looked up in collections. */
 export function roleFolder(name: string, context: RoleSearchContext, reader: Reader): string | undefined {
   const names = [name, ...(context.collections ?? []).map((collection) => `${collection}.${name}`)]
+  const renames = renameTable('roles', reader)
+  // A copy of a shipped role may have its former name.
+  const formerNames = [...renames.keys()].filter((former) => renames.get(former) === name)
   const found = [
     ...names.flatMap((each) => collectionPaths(each, 'roles', context.playbookDir, reader.collectionPaths)),
-    ...roleFolders(context, reader).map((folder) => resolve(folder, name)),
+    ...roleFolders(context, reader).flatMap((folder) =>
+      [name, ...formerNames].map((each) => resolve(folder, each)),
+    ),
   ].find((candidate) => reader.files.isDirectory(candidate))
   if (found) return found
-  const current = findNewName('roles', name, reader)
+  const current = renames.get(name)
   return current && roleFolder(current, context, reader)
 }
 
@@ -33,15 +39,13 @@ export function roleFolder(name: string, context: RoleSearchContext, reader: Rea
 export const aliasFolder = ({ rolePaths }: Reader): string =>
   resolve(rolePaths.at(-1) ?? '', 'tsplay_aliases')
 
-function findNewName(table: 'roles' | 'playbooks', name: string, reader: Reader): string | undefined {
-  const names = JSON.parse(reader.files.read(`${aliasFolder(reader)}/${table}.json`)?.text ?? '{}') as object
-  return new Map<string, string>(Object.entries(names)).get(name)
-}
+const renameTable = (table: 'roles' | 'playbooks', reader: Reader): Map<string, string> =>
+  readRenames(table, dirname(aliasFolder(reader)), reader.files)
 
 /** Returns the current path of a shipped playbook that has moved. */
 export function movedPlaybook(path: string, reader: Reader): string | undefined {
   const folder = resolve(aliasFolder(reader), '../../playbooks')
-  const moved = findNewName('playbooks', relative(folder, path), reader)
+  const moved = renameTable('playbooks', reader).get(relative(folder, path))
   return moved && resolve(folder, moved)
 }
 

@@ -33,6 +33,7 @@ export function readRole(
 ): Role | undefined {
   const path = findRole(name, span, context, reader)
   if (!path) return undefined
+  reader.usedRoles.add(path)
   if (!isShipped(path, reader)) reader.python.ansible.addFolder(path, 'role')
   const key = JSON.stringify([path, from.vars_from, from.defaults_from])
   const { specs, defaults, ...shared } = reader.roles.get(key) ?? readShared(key, path, span, reader, from)
@@ -71,13 +72,15 @@ function readShared(key: string, path: string, span: Span, outer: Reader, from: 
   const meta = metaOf(path, reader)
   if (meta) checkFields(meta, metaFields, "a role's meta", reader)
   const duplicates = meta && nodeOf(meta, 'allow_duplicates')
+  const added = meta ? [] : addedDefaults(path, reader)
+  const namesMeta = added.length > 0 ? metaOf(aliasFolder(reader), reader) : meta
   const parts = {
     isJinja: inJinja,
     collections: meta ? collectionsOf(meta, reader) : [],
     specs: readArgumentSpecs(path, meta, reader),
     defaults: {
-      ...layerOf(variableFiles(path, 'defaults', from, span, reader), 'role-defaults', reader),
-      aliases: meta && readAliases(meta, reader),
+      ...layerOf([...added, ...variableFiles(path, 'defaults', from, span, reader)], 'role-defaults', reader),
+      aliases: namesMeta && readAliases(namesMeta, reader),
     },
     vars: layerOf(variableFiles(path, 'vars', from, span, reader), 'role-vars', reader),
     dependencies: expectList(meta && nodeOf(meta, 'dependencies'), "'dependencies'", reader),
@@ -120,6 +123,12 @@ function formerTasks(path: string, role: string, wanted = 'main', reader: Reader
   const file = resolve(aliases, 'tasks', role, `${wanted.replace(/\.yaml$/, '')}.yaml`)
   const aliasApplies = basename(path) !== role || dirname(path) === dirname(aliases)
   return aliasApplies && reader.files.isFile(file) ? file : undefined
+}
+
+/** Returns the defaults that replace the dependencies of a shipped role, for a copy that predates its meta file. */
+function addedDefaults(path: string, reader: Reader): string[] {
+  const own = resolve(aliasFolder(reader), 'copies', `${basename(path)}.yaml`)
+  return reader.files.isFile(own) ? [resolve(aliasFolder(reader), 'defaults/main.yaml'), own] : []
 }
 
 type Folder = 'tasks' | 'vars' | 'defaults' | 'handlers'

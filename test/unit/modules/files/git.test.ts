@@ -72,7 +72,10 @@ describe.each(shellNames)('under %s', (name) => {
     const first = run('rev-parse', 'v1^{}')
     await play({ dest, version: 'v1', depth: 1 })
     await expectNoChange({ dest, version: 'v1', depth: 1 })
-    expect(existsSync(join(dest, '.git/shallow')) || run('rev-list', '--count', 'v1') === '1').toBe(true)
+    const shallow = folder()
+    commit(`deeper ${name}`)
+    await play({ dest: shallow, version: 'main', depth: 1 })
+    expect(run('-C', shallow, 'rev-list', '--count', 'HEAD')).toBe('1')
     for (const version of ['main', 'old', first, 'HEAD', 'v1']) {
       const head = run('rev-parse', `${version}^{}`)
       await play({ dest, version })

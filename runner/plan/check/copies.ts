@@ -1,0 +1,31 @@
+import { basename, dirname } from 'node:path'
+import type { Diagnostic } from '../../errors.js'
+import { replacedRole } from '../../library/copies.js'
+import type { Reader } from '../read/context.js'
+import { isShipped } from '../read/language.js'
+import { aliasFolder } from '../read/role/find.js'
+
+/** Returns the project's roles that replace shipped ones, if the run also uses shipped roles. */
+function findCopies(reader: Reader): { readonly path: string; readonly original: string }[] {
+  const used = [...reader.usedRoles]
+  if (!used.some((path) => isShipped(path, reader))) return []
+  return used.flatMap((path) => {
+    const original = replacedRole(basename(path), dirname(aliasFolder(reader)), reader.files)
+    return original && !isShipped(path, reader) ? [{ path, original }] : []
+  })
+}
+
+/** Returns an error for each copy that the errors point to. An error in a shipped file may come from any copy. */
+export function blameCopies(found: readonly Diagnostic[], reader: Reader): Diagnostic[] {
+  const errors = found.filter(({ severity }) => severity !== 'warning')
+  const copies = findCopies(reader)
+  const named = copies.filter(({ path }) =>
+    errors.some(({ span, message }) => `${span?.file.path} ${message}`.includes(`${path}/`)),
+  )
+  const isShippedBroken = errors.some(({ span }) => span && isShipped(span.file.path, reader))
+  return (named.length === 0 && isShippedBroken ? copies : named).map(({ path, original }) => ({
+    code: 'role-copy',
+    message: `${path} replaces the shipped role ${original}, and does not work with this release`,
+    hint: `if it is a copy from an earlier release, move it away, copy ${original} again, and repeat your changes`,
+  }))
+}

@@ -1,0 +1,57 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { isNightly } from '../../nightly.js'
+import { copyFromRelease, earlierReleases } from '../../support/releases.js'
+import { k3sHosts } from '../k3s/hosts.js'
+import { openLab } from '../lab.js'
+import { ourLabDir } from '../ours.js'
+import { changes, failures, playWatched, readInventory, root, writeInventory } from './play.js'
+
+const lab = openLab(ourLabDir())
+const projects = mkdtempSync(join(tmpdir(), 'tsplay-copies-'))
+const freshHosts = () => Promise.all(['server-1', 'agent-1'].map((host) => lab.fresh(host)))
+let inventory: string
+
+beforeAll(() => {
+  const data = readInventory(lab)
+  const { server, agent } = data.k3s_cluster.children
+  server.hosts = { 'server-1': server.hosts['server-1']! }
+  agent.hosts = { 'agent-1': agent.hosts['agent-1']! }
+  inventory = writeInventory(lab, 'earlier-roles', data)
+})
+afterAll(async () => {
+  rmSync(projects, { recursive: true, force: true })
+  await freshHosts()
+})
+
+type Copy = readonly [commit: string, paths: readonly string[]]
+const eachRole = (commit: string, roles: readonly string[]) =>
+  roles.map((role): Copy => [commit, [`roles/${role}`]])
+
+const copies: readonly Copy[] = [
+  ...earlierReleases.map((commit): Copy => [commit, ['playbooks', 'roles']]),
+  ['21e45395', ['roles/k3s_service', 'roles/k3s_addons']],
+]
+const nightlyCopies: readonly Copy[] = [
+  ['198d1ad6', ['playbooks']],
+  ...eachRole('21e45395', ['cgroup_driver', 'k3s_agent', 'k3s_server', 'node_prep', 'preflight']),
+  ...eachRole('198d1ad6', ['k3s_addons', 'k3s_distribution', 'k3s_server', 'k3s_service', 'kube_cluster']),
+]
+
+it.each(isNightly ? [...copies, ...nightlyCopies] : copies)(
+  'a copy from %s of %j creates a cluster',
+  async (commit, paths) => {
+    await freshHosts()
+    const cwd = copyFromRelease(commit, mkdtempSync(join(projects, 'project-')), paths)
+    const playbook = join(paths.includes('playbooks') ? cwd : root, 'playbooks/cluster.yaml')
+    const run = () => playWatched(inventory, playbook, [], { cwd })
+    const created = await run()
+    expect(failures(created)).toBe('')
+    for (const path of paths) expect(created.output, 'a task of the copy').toContain(`${cwd}/${path}/`)
+    const nodes = await k3sHosts(lab).sh('server-1', 'k3s kubectl get nodes --no-headers')
+    expect(nodes.text.match(/ Ready /g)).toHaveLength(2)
+    if (isNightly) expect(Object.values(changes(await run()))).toEqual([0, 0])
+  },
+)

@@ -1,0 +1,62 @@
+import { readFileSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { expect, it } from 'vitest'
+import { allTasks } from '../../../runner/plan/check/index.js'
+import { loadPlan } from '../../../runner/plan/load.js'
+import { play, temporaryFolder } from '../../support/playbook.js'
+import { copyFromRelease } from '../../support/releases.js'
+import { filesOfRun } from '../../support/shipped-files.js'
+
+const inventories = [resolve(import.meta.dirname, '../../../inventories/ha.yaml')]
+const load = (cwd: string, playbook: string) =>
+  loadPlan({ cwd, inventories, playbooks: [playbook], extraVars: new Map(), files: filesOfRun() }).plan
+
+it.each([
+  ['21e45395', 'k3s_status', 'status.yaml'],
+  ['198d1ad6', 'k3s_addons', 'addons.yaml'],
+  ['198d1ad6', 'k3s_person', 'kubeconfig.yaml'],
+])('uses a copy from %s under the former name %s in %s', (commit, role, playbook) => {
+  const cwd = copyFromRelease(commit, temporaryFolder(), [`roles/${role}`])
+  const tasks = load(cwd, playbook).plays.flatMap(allTasks)
+  expect(tasks.map((task) => task.role?.path)).toContain(`${cwd}/roles/${role}`)
+})
+
+it('prefers a copy under the current name', async () => {
+  const says = (msg: string) => `- debug: { msg: ${msg} }\n`
+  const files = {
+    'roles/k3s_status/tasks/main.yaml': says('former'),
+    'roles/kube_status/tasks/main.yaml': says('current'),
+  }
+  const ran = await play('- { hosts: h1, gather_facts: false, roles: [kube_status] }\n', { files })
+  expect(ran.messages).toEqual(['h1: current'])
+})
+
+it.each([
+  ['21e45395', 'k3s_verify', 'verify.yaml', 'kube_verify'],
+  ['21e45395', 'k3s_upgrade', 'upgrade.yaml', 'k3s_upgrade'],
+  ['198d1ad6', 'node_prep', 'cluster.yaml', 'node_prep'],
+])('names the copy from %s of %s that does not fit %s', (commit, role, playbook, shipped) => {
+  const cwd = copyFromRelease(commit, temporaryFolder(), [`roles/${role}`])
+  expect(() => load(cwd, playbook)).toThrow(`${cwd}/roles/${role} replaces the shipped role ${shipped}`)
+})
+
+it('names only the copy that an error points to', () => {
+  const cwd = copyFromRelease('21e45395', temporaryFolder(), ['roles/k3s_binary', 'roles/firewall'])
+  expect(() => load(cwd, 'cluster.yaml')).toThrow(/^(?!.*firewall replaces).*k3s_binary replaces/s)
+})
+
+it('does not call a role a copy if the run uses no shipped role', async () => {
+  const files = { 'roles/firewall/tasks/main.yaml': '- debug: { msg: <%= missing %> }\n' }
+  const { stderr } = await play('- { hosts: h1, roles: [firewall] }\n', { files })
+  expect(stderr).toContain('[undefined-variable]')
+  expect(stderr).not.toContain('[role-copy]')
+})
+
+it('lets a copy read a file of a shipped role beside it', async () => {
+  const task =
+    '- copy: { src: <%= role_path %>/../k3s_server/files/user-copies.sh, dest: <%= playbook_dir %>/out }\n'
+  const dir = temporaryFolder({ 'roles/k3s_reset/tasks/main.yaml': task })
+  const ran = await play('- { hosts: h1, gather_facts: false, roles: [k3s_reset] }\n', { dir })
+  expect(ran.exitCode, ran.stdout).toBe(0)
+  expect(readFileSync(`${dir}/out`, 'utf8')).toMatch(/^#!/)
+})
