@@ -111,12 +111,12 @@ interface Sources extends WatchedFiles {
 
 async function planAndRun(options: AppOptions, sources: Sources, context: ProcessContext): Promise<ExitCode> {
   const { files, python } = sources
-  const { plan: whole, warnings } = loadPlan({
+  const { plan: fullPlan, warnings } = loadPlan({
     ...planOptionsOf(options, files, context.cwd),
     defers: !needsWholePlan(options),
     python,
   })
-  if (options.inventories.length === 0 && !options.syntaxCheck && !needsNoInventory(whole))
+  if (options.inventories.length === 0 && !options.syntaxCheck && !needsNoInventory(fullPlan))
     throw usage('no inventory given', `tsplay -i inventory.yaml ${options.playbooks.join(' ')}`)
   const warn = context.warn ?? ((warning) => context.stderr.write(`${formatDiagnostic(warning)}\n`))
   const reportWarnings = (found: readonly Diagnostic[]): void => {
@@ -124,7 +124,7 @@ async function planAndRun(options: AppOptions, sources: Sources, context: Proces
     emitDiagnostics(found, options, context)
   }
   reportWarnings([...options.warnings, ...warnings])
-  const plan = select(whole, options, reportWarnings)
+  const plan = select(fullPlan, options, reportWarnings)
   context.pod?.checkPlan(plan)
   if (options.shard || options.on) {
     const { checkShards } = await import('../engine/shard/check.js')

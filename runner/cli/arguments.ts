@@ -50,8 +50,8 @@ function longNames(argv: readonly string[], options: OptionConfigs): string[] {
       words.push(word)
       continue
     }
-    const [, said = '', value = ''] = given
-    const name = fullName(said, options)
+    const [, typedOption = '', value = ''] = given
+    const name = fullName(typedOption, options)
     const next = argv[index + 1]
     const { bare } = options[name] ?? {}
     if (bare !== undefined && value === '') {

@@ -98,18 +98,18 @@ function addHost(name: unknown, group: string, vars: Json, location: string, fou
 /** Loads groups structured like a YAML inventory, and returns their names. A list is shorthand for a group's hosts. */
 function readGroups(value: unknown, parent: string, found: ParsedInventory): string[] {
   return Object.entries(mapOf(value, parent, found)).map(([name, body]) => {
-    const [place, group] = [`${parent}.${name}`, groupOf(name, found)]
+    const [keyPath, group] = [`${parent}.${name}`, groupOf(name, found)]
     const { hosts, children, vars, ...rest } = Array.isArray(body)
       ? { hosts: body }
-      : mapOf(body, place, found)
+      : mapOf(body, keyPath, found)
     for (const key of Object.keys(rest))
-      found.problems.push(`${place}.${key} is unknown: a group has hosts, children and vars`)
-    if (Array.isArray(hosts)) for (const host of hosts) addHost(host, name, {}, place, found)
+      found.problems.push(`${keyPath}.${key} is unknown: a group has hosts, children and vars`)
+    if (Array.isArray(hosts)) for (const host of hosts) addHost(host, name, {}, keyPath, found)
     else
-      for (const [host, own] of Object.entries(mapOf(hosts, `${place}.hosts`, found)))
-        addHost(host, name, mapOf(own, `${place}.hosts.${host}`, found), place, found)
-    for (const child of readGroups(children, `${place}.children`, found)) group.children.push(child)
-    group.vars = { ...group.vars, ...mapOf(vars, `${place}.vars`, found) }
+      for (const [host, hostValues] of Object.entries(mapOf(hosts, `${keyPath}.hosts`, found)))
+        addHost(host, name, mapOf(hostValues, `${keyPath}.hosts.${host}`, found), keyPath, found)
+    for (const child of readGroups(children, `${keyPath}.children`, found)) group.children.push(child)
+    group.vars = { ...group.vars, ...mapOf(vars, `${keyPath}.vars`, found) }
     return name
   })
 }

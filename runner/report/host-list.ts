@@ -14,14 +14,14 @@ export function hostList(names: readonly string[]): string {
 
 /** Sorts `web-2` before `web-10`. `Intl.Collator` is avoided because loading it takes longer than the whole report. */
 function compareNaturally(a: string, b: string): number {
-  const [own, other] = [a, b].map((name) => name.split(/(\d+)/))
-  for (const [index, part] of own!.entries()) {
-    const otherPart = other![index] ?? ''
+  const [partsA, partsB] = [a, b].map((name) => name.split(/(\d+)/))
+  for (const [index, part] of partsA!.entries()) {
+    const otherPart = partsB![index] ?? ''
     if (part === otherPart) continue
     const difference = index % 2 === 1 ? Number(part) - Number(otherPart) : 0
     return difference || (part < otherPart ? -1 : 1)
   }
-  return own!.length - other!.length
+  return partsA!.length - partsB!.length
 }
 
 /** Compresses names with consecutive numbers into ranges. */

@@ -20,7 +20,7 @@ export interface ResultOptions {
   /** The task's source position, which is shown for failures. */
   readonly at?: string | undefined
   /** The failures that were already printed in full. A repeat is shortened to one line. */
-  readonly told?: Set<string>
+  readonly reported?: Set<string>
   readonly paint: Paint
 }
 
@@ -44,8 +44,8 @@ export function resultLines(results: readonly HostTaskResult[], options: ResultO
   return merge(same, withoutHost).flatMap((entry) => {
     const head = entry.lines[0]!.replace(hostsMark, () => hostList([...new Set(entry.hosts)].sort()))
     const key = withoutHost(entry)
-    const wasReported = entry.isFailure && options.told?.has(key)
-    if (entry.isFailure) options.told?.add(key)
+    const wasReported = entry.isFailure && options.reported?.has(key)
+    if (entry.isFailure) options.reported?.add(key)
     return wasReported ? [head] : [head, ...entry.lines.slice(1)]
   })
 }

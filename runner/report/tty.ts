@@ -33,7 +33,7 @@ interface TaskView {
   /** The results that have not been shown yet. */
   readonly results: HostTaskResult[]
   /** The failures that were already shown while the task was running. */
-  readonly told: Set<string>
+  readonly reported: Set<string>
   soon: NodeJS.Timeout | undefined
 }
 
@@ -119,7 +119,7 @@ export function createTtyReporter(options: TtyOptions): Reporter {
 
   const finished = (task: TaskInfo, result: HostTaskResult): void => {
     if (!play) return
-    const view = play.tasks.get(task.id) ?? { task, results: [], told: new Set(), soon: undefined }
+    const view = play.tasks.get(task.id) ?? { task, results: [], reported: new Set(), soon: undefined }
     play.tasks.set(task.id, view)
     play.waiting.delete(result.host)
     view.results.push(result)
@@ -210,7 +210,7 @@ function newView(event: Extract<RunEvent, { type: 'play_started' }>): PlayView {
  * verbosity, are shown in full.
  */
 function taskLines(
-  { task, told }: TaskView,
+  { task, reported }: TaskView,
   results: readonly HostTaskResult[],
   { verbosity, showsResults }: TtyOptions,
   paint: Paint,
@@ -224,7 +224,7 @@ function taskLines(
   const brief = results.filter(isBrief)
   const full = resultLines(
     results.filter((result) => !isBrief(result)),
-    { verbosity, showsResults, told, at: task.at, paint },
+    { verbosity, showsResults, reported, at: task.at, paint },
   )
   const hosts = hostList(brief.map((result) => result.host).sort())
   const lines =

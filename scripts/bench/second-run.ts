@@ -54,10 +54,10 @@ async function medians(args: readonly string[], count: number): Promise<number[]
   await warmConnections(args)
   const times = variants.map((): number[] => [])
   for (let round = 0; round < count; round++)
-    for (const [way, { name, options }] of variants.entries()) {
+    for (const [variantIndex, { name, options }] of variants.entries()) {
       const { seconds, stdout } = await runTsplay(args, options)
       checkRecap(stdout, 5, 0)
-      times[way]!.push(seconds)
+      times[variantIndex]!.push(seconds)
       console.log(`second-run, ${name}: ${seconds.toFixed(2)} s`)
     }
   return times.map(median)

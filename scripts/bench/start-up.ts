@@ -39,10 +39,10 @@ async function measure(large: string, largeInventory: string): Promise<string> {
 
 function describe(times: ReadonlyMap<string, readonly number[]>): string {
   const bare = median(times.get('`node -e 0`')!)
-  const rows = [...times].map(([name, taken]) => [
+  const rows = [...times].map(([name, durations]) => [
     name,
-    median(taken).toFixed(0),
-    (median(taken) - bare).toFixed(0),
+    median(durations).toFixed(0),
+    (median(durations) - bare).toFixed(0),
   ])
   const overheadMs = median(times.get('`tsplay --version`')!) - bare
   const overNode = withTarget('--version over bare Node.js, ms', overheadMs, '≤', 60, 0)

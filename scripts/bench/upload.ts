@@ -92,12 +92,15 @@ function describe(sent: ReadonlyMap<string, readonly UploadSample[]>, hosts: num
   const medianSeconds = (samples: readonly UploadSample[]): number =>
     median(samples.map(({ seconds }) => seconds))
   const rate = (samples: readonly UploadSample[]): number => (mebibytes * hosts) / medianSeconds(samples)
-  const [scp = [], own = []] = [...sent.values()]
-  const rows = [...sent].map(([name, of]) => {
-    const disk = of[0]?.diskMiB === undefined ? '' : median(of.map(({ diskMiB = 0 }) => diskMiB)).toFixed(0)
-    return [name, medianSeconds(of).toFixed(2), rate(of).toFixed(0), disk]
+  const [scp = [], tsplayTimes = []] = [...sent.values()]
+  const rows = [...sent].map(([name, durations]) => {
+    const disk =
+      durations[0]?.diskMiB === undefined
+        ? ''
+        : median(durations.map(({ diskMiB = 0 }) => diskMiB)).toFixed(0)
+    return [name, medianSeconds(durations).toFixed(2), rate(durations).toFixed(0), disk]
   })
   const head = [`${mebibytes} MiB to ${hosts} hosts`, 's', 'MiB/s in all', 'read from the disk, MiB']
-  const share = withTarget("share of scp's rate", rate(own) / rate(scp), '≥', 0.8)
+  const share = withTarget("share of scp's rate", rate(tsplayTimes) / rate(scp), '≥', 0.8)
   return `${table(head, rows)}\n\ntsplay reaches ${share} of the rate of scp. Medians of ${rounds}, in turns.`
 }

@@ -60,7 +60,7 @@ export const kubeGroupedPeers = pure(
     const all = { host: '', server: false, node_ips: blocks, external_ips: [], address: '', facts: null }
     // One agent without facts is enough to preserve the current rules. Keep two, because each host filters itself out.
     const unaddressedAgents = agents
-      .filter(({ facts, node_ips: own }) => facts === null && own.length === 0)
+      .filter(({ facts, node_ips: nodeIps }) => facts === null && nodeIps.length === 0)
       .slice(0, 2)
     return [...peers.filter(({ server }) => server), all, ...unaddressedAgents]
   },
@@ -92,8 +92,8 @@ export const kubeLoadBalancers = pure(
 export const kubeUnknownPeers = pure(
   ({ firewall_peers: peers }: { firewall_peers: readonly FirewallPeer[] }) =>
     peers
-      .filter(({ node_ips: own, address, facts }) =>
-        [...own, address, facts?.default_ipv4?.address].every((each) => isIP(each ?? '') === 0),
+      .filter(({ node_ips: nodeIps, address, facts }) =>
+        [...nodeIps, address, facts?.default_ipv4?.address].every((each) => isIP(each ?? '') === 0),
       )
       .map(({ host }) => host),
 )

@@ -10,13 +10,13 @@ export const k3sTokenServer = pure(
     k3s_token_servers_with_new: Hosts
     k3s_answering: Hosts
   }) => {
-    const { k3s_token_servers_with_old: keepers, k3s_token_servers_with_new: told } = input
+    const { k3s_token_servers_with_old: withOldToken, k3s_token_servers_with_new: withNewToken } = input
     const tokenHosts = input.k3s_servers.map((host) => input.hostvars[host]!.k3s_token_selected_server)
     return (
       tokenHosts.find((host) => host !== undefined) ??
-      keepers.find((host) => told.includes(host)) ??
-      keepers[0] ??
-      told[0] ??
+      withOldToken.find((host) => withNewToken.includes(host)) ??
+      withOldToken[0] ??
+      withNewToken[0] ??
       input.k3s_answering[0]
     )
   },

@@ -90,7 +90,7 @@ export const k3sTraefikValues = pure(({ k3s_traefik_values: values }: { k3s_trae
 /** Returns the error message for invalid addon settings. */
 export const k3sAddonsProblem = pure(
   ({
-    k3s_addons_invalid_sources: unclear,
+    k3s_addons_invalid_sources: invalidSources,
     k3s_traefik_values: values,
     k3s_disabled: disabled,
   }: {
@@ -98,8 +98,8 @@ export const k3sAddonsProblem = pure(
     k3s_traefik_values: unknown
     k3s_disabled: readonly string[]
   }) => {
-    if (unclear.length > 0)
-      return `cluster_manifests: each item must have one of file, url and objects, and can have sha256, namespace and state: ${unclear.join('; ')}`
+    if (invalidSources.length > 0)
+      return `cluster_manifests: each item must have one of file, url and objects, and can have sha256, namespace and state: ${invalidSources.join('; ')}`
     if (values !== null && disabled.includes('traefik'))
       return 'k3s_traefik_values has no effect, because k3s_disable disables Traefik: remove one of them'
     return 'cluster_charts requires k3s_helm_controller'

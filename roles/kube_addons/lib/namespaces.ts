@@ -17,8 +17,8 @@ const modes = ['enforce', 'audit', 'warn'] as const
 const standards = ['privileged', 'baseline', 'restricted']
 
 /** Validates `pod_security`. Returns an error message, or undefined if it is valid. */
-export function podSecurityProblem({ pod_security: wish }: NamespaceRequest): string | undefined {
-  const given = typeof wish === 'string' ? { enforce: wish } : (wish ?? {})
+export function podSecurityProblem({ pod_security: podSecurity }: NamespaceRequest): string | undefined {
+  const given = typeof podSecurity === 'string' ? { enforce: podSecurity } : (podSecurity ?? {})
   const invalid = Object.entries(given).find(([mode, value]) =>
     mode === 'version'
       ? !/^(latest|v1\.\d+)$/.test(value)

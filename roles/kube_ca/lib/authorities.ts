@@ -57,16 +57,16 @@ function chainOf(
 const titleOf = ({ subject }: X509Certificate): string => `'${subject.replaceAll('\n', ', ')}'`
 
 function checkChain(file: string, chain: readonly X509Certificate[], now: number): void {
-  for (const [below, link] of chain.entries()) {
+  for (const [depth, link] of chain.entries()) {
     const where = `${file}: ${titleOf(link)}`
     if (!link.ca)
       throw new CaFileError(`${where} is no CA: it needs basicConstraints CA:true, and keyUsage keyCertSign`)
     if (Date.parse(link.validTo) < now) throw new CaFileError(`${where} expired on ${link.validTo}`)
     if (Date.parse(link.validFrom) > now)
       throw new CaFileError(`${where} is not valid before ${link.validFrom}`)
-    if (pathLength(link) < below)
+    if (pathLength(link) < depth)
       throw new CaFileError(
-        `${where} has pathlen:${pathLength(link)}, but the chain has ${below} CAs below it`,
+        `${where} has pathlen:${pathLength(link)}, but the chain has ${depth} CAs below it`,
       )
   }
 }
@@ -99,20 +99,20 @@ export function readAuthorities(given: Given, layout: Layout, now: number) {
   const intermediates = intermediateFiles.filter((file) => given.has(file)).flatMap(certificatesOf)
 
   const authorities = layout.names.map((name): Authority => {
-    const [own, ...issuers] = certificatesOf(`${name}.crt`)
+    const [certificate, ...issuers] = certificatesOf(`${name}.crt`)
     const [key] = keysIn(`${name}.key`, given.get(`${name}.key`)!)
     refuseRootKey(`${name}.key`, [key], root)
-    if (!own.checkPrivateKey(key))
+    if (!certificate.checkPrivateKey(key))
       throw new CaFileError(
-        `${name}.key is not the key of ${titleOf(own)}, the first certificate in ${name}.crt`,
+        `${name}.key is not the key of ${titleOf(certificate)}, the first certificate in ${name}.crt`,
       )
-    const chain = chainOf(own, root, [...issuers, ...intermediates])
+    const chain = chainOf(certificate, root, [...issuers, ...intermediates])
     if (!chain)
       throw new CaFileError(
         `${name}.crt has no chain to ${rootFile}: let that root sign it, or put the certificates between them into intermediate-ca.crt`,
       )
     checkChain(`${name}.crt`, chain, now)
-    return { name, certificates: layout.chains ? [own, ...issuers] : [own], key }
+    return { name, certificates: layout.chains ? [certificate, ...issuers] : [certificate], key }
   })
   for (const { name, key } of authorities) {
     const first = authorities.find((other) => other.certificates[0].checkPrivateKey(key))!

@@ -32,8 +32,8 @@ export const kubeZones = pure(
   ) =>
     Object.fromEntries(
       hosts.map((host) => {
-        const { cluster_node_zone: own = null, cluster_node_labels: labels = {} } = hostvars[host]!
-        const zone = Object.hasOwn(labels, label) ? labels[label] : own
+        const { cluster_node_zone: nodeZone = null, cluster_node_labels: labels = {} } = hostvars[host]!
+        const zone = Object.hasOwn(labels, label) ? labels[label] : nodeZone
         return [host, zone === null ? null : String(zone)]
       }),
     ),
@@ -75,12 +75,12 @@ export const kubeWantedTaints = pure(
     kube_listed_nodes?: readonly Pick<NodeObject, 'metadata' | 'spec'>[]
     kube_node_name?: string
   }) => {
-    const { k3s_node_taints: listed, kube_own_taints: own } = input
-    if (Object.keys(own).length === 0) return listed
+    const { k3s_node_taints: listed, kube_own_taints: roleTaints } = input
+    if (Object.keys(roleTaints).length === 0) return listed
     const node = input.kube_listed_nodes?.find(({ metadata }) => metadata.name === input.kube_node_name)
     const present = (node?.spec?.taints ?? []).filter((taint) => !isCondition(taint)).map(asText)
-    const others = listed ?? present.filter((taint) => own[taint] !== false)
-    return [...new Set([...others, ...Object.keys(own).filter((taint) => own[taint])])]
+    const others = listed ?? present.filter((taint) => roleTaints[taint] !== false)
+    return [...new Set([...others, ...Object.keys(roleTaints).filter((taint) => roleTaints[taint])])]
   },
 )
 

@@ -83,7 +83,7 @@ function stepFailure(args: NodeArgs, step: NodeStep | undefined, output: Complet
   const { code } = output
   const stderr = messagesOf(output)
   const stderrTail = stderr.split('\n').slice(-8).join('\n')
-  const headline = `could not ${step?.doing ?? `change node ${args.name}`}`
+  const headline = `could not ${step?.description ?? `change node ${args.name}`}`
   const [pods = '', budgets = ''] = outputText(output.stdout).split('=== budgets\n')
   const held = step?.drains ? heldPods(stderr, pods, budgets) : []
   if (held.length === 0) return new ModuleFailure(`${headline}: ${stderrTail}`, { rc: code, stderr })

@@ -49,11 +49,11 @@ export function planEviction(all: readonly Pod[], options: EvictionOptions): Evi
   ] as const
   const warnings: string[] = []
   const obstacles: string[] = []
-  for (const [pods, what, option, action] of groups) {
+  for (const [pods, description, option, action] of groups) {
     if (pods.length === 0) continue
     const names = pods.map(podName).join(', ')
-    if (option === undefined || options[option]) warnings.push(`${action} ${what}: ${names}`)
-    else obstacles.push(`${what} need delete_options.${option}: ${names}`)
+    if (option === undefined || options[option]) warnings.push(`${action} ${description}: ${names}`)
+    else obstacles.push(`${description} need delete_options.${option}: ${names}`)
   }
   return { pods: all.filter((pod) => !isStatic(pod) && !daemons.includes(pod)), warnings, obstacles }
 }

@@ -4,7 +4,7 @@ import { changesNode, type NodeArgs, type NodeState } from './node-args.js'
 
 /** One kubectl call that changes a node: a description and the arguments. */
 export interface NodeStep {
-  readonly doing: string
+  readonly description: string
   readonly words: readonly string[]
   /** True for a drain, which a disruption budget can block. */
   readonly drains?: true
@@ -23,12 +23,12 @@ export function planNode(args: NodeArgs, { node, pods }: NodeState): Change<read
     ...annotationSteps(args, node),
     ...taintSteps(args, node),
     ...(args.state === 'absent'
-      ? [{ doing: `delete node ${name}`, words: ['delete', 'node', name, '--wait=true'] }]
+      ? [{ description: `delete node ${name}`, words: ['delete', 'node', name, '--wait=true'] }]
       : []),
   ]
   if (steps.length === 0) return undefined
   return {
-    summary: steps.map(({ doing }) => doing),
+    summary: steps.map(({ description }) => description),
     differences: [difference(args, node, pods)],
     data: steps,
   }
@@ -52,7 +52,7 @@ function scheduleSteps(
     if (drain.grace_period !== undefined) words.push(`--grace-period=${drain.grace_period}`)
     return [
       {
-        doing: `drain node ${name} (${pods.length} ${pods.length === 1 ? 'pod' : 'pods'})`,
+        description: `drain node ${name} (${pods.length} ${pods.length === 1 ? 'pod' : 'pods'})`,
         words,
         drains: true,
       },
@@ -60,7 +60,7 @@ function scheduleSteps(
   }
   if (schedulable === undefined || schedulable !== node.unschedulable) return []
   const verb = schedulable ? 'uncordon' : 'cordon'
-  return [{ doing: `${verb} node ${name}`, words: [verb, name] }]
+  return [{ description: `${verb} node ${name}`, words: [verb, name] }]
 }
 
 type Values = Readonly<Record<string, string | null>>
@@ -84,7 +84,7 @@ function labelSteps({ name, labels }: NodeArgs, node: NodeInfo): NodeStep[] {
   if (words.length === 0) return []
   return [
     {
-      doing: `label node ${name}: ${words.join(' ')}`,
+      description: `label node ${name}: ${words.join(' ')}`,
       words: ['label', 'node', name, '--overwrite', ...words],
     },
   ]
@@ -96,7 +96,7 @@ function annotationSteps({ name, annotations }: NodeArgs, node: NodeInfo): NodeS
   return [
     {
       // List only the keys, because annotation values can be very long. The diff shows the values.
-      doing: `annotate node ${name}: ${changedKeys(annotations, node.annotations).join(' ')}`,
+      description: `annotate node ${name}: ${changedKeys(annotations, node.annotations).join(' ')}`,
       words: ['annotate', 'node', name, '--overwrite', ...words],
     },
   ]
@@ -120,7 +120,7 @@ function taintSteps({ name, taints }: NodeArgs, node: NodeInfo): NodeStep[] {
   if (words.length === 0) return []
   return [
     {
-      doing: `taint node ${name}: ${words.join(' ')}`,
+      description: `taint node ${name}: ${words.join(' ')}`,
       words: ['taint', 'node', name, '--overwrite', ...words],
     },
   ]

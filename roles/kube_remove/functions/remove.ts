@@ -37,7 +37,7 @@ export const kubeOutsideServers = pure(
   ({
     kube_api_servers: servers,
     hostvars,
-    ansible_play_hosts_all: own,
+    ansible_play_hosts_all: playHosts,
   }: {
     kube_api_servers: Hosts
     hostvars: HostVars<{ kube_cluster_info?: ClusterInfo }>
@@ -45,7 +45,7 @@ export const kubeOutsideServers = pure(
   }) =>
     servers.some((host) => hostvars[host]!.kube_cluster_info?.answered === true)
       ? []
-      : servers.filter((host) => !own.includes(host)),
+      : servers.filter((host) => !playHosts.includes(host)),
 )
 
 /** Returns the inventory hosts with the data needed to match them to nodes. */

@@ -45,8 +45,8 @@ export const kubeStatusHosts = pure(
     input.kube_nodes
       .filter((host) => input.ansible_play_hosts_all.includes(host))
       .map((host) => {
-        const { kube_status_probe: look } = input.hostvars[host]!
-        return look?.stdout === undefined
+        const { kube_status_probe: probe } = input.hostvars[host]!
+        return probe?.stdout === undefined
           ? { ...input.kube_status_silent, host, server: input.kube_servers.includes(host) }
           : input.hostvars[host]!.kube_status_host
       }),

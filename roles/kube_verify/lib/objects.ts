@@ -84,8 +84,10 @@ export function clientObjects(
   setup: VerifySetup,
   probes: ReadonlyMap<string, readonly Probe[]>,
 ): readonly object[] {
-  return [...probes].map(([node, own], at) => {
-    const words = own.map(({ check, node: target, url }) => `${check === 'pods' ? target : '-'},${url}`)
+  return [...probes].map(([node, nodeProbes], at) => {
+    const words = nodeProbes.map(
+      ({ check, node: target, url }) => `${check === 'pods' ? target : '-'},${url}`,
+    )
     return pod(setup, `client-${at}`, node, probe, { env: [{ name: 'PROBES', value: words.join(' ') }] })
   })
 }

@@ -79,10 +79,10 @@ export function controlPlaneSettings(texts: Texts, generated: Texts, reading: Cl
   ]
   const cluster: Record<string, unknown> = { ...stored, apiServer: { ...stored.apiServer, certSANs } }
   const results = Object.entries(sections).flatMap(([target, key]) => {
-    const [actual, usual] = maskSecrets([texts, generated].map((each) => staticPod(each, target) ?? null))
-    if (!actual || !usual) return []
+    const [actual, defaults] = maskSecrets([texts, generated].map((each) => staticPod(each, target) ?? null))
+    if (!actual || !defaults) return []
     const section = ((key === 'etcd' ? stored.etcd?.local : cluster[key]) ?? {}) as Settings
-    const result = manifestSettings({ target, actual, generated: usual, section, node })
+    const result = manifestSettings({ target, actual, generated: defaults, section, node })
     cluster[key] = key === 'etcd' ? { local: result.section } : result.section
     return result
   })

@@ -23,10 +23,10 @@ interface Manifests {
 
 /** Compares the flags. A flag with the server's address or name becomes a patch, because all servers share extraArgs. */
 function flagEdits({ target, actual, generated, section, node }: Manifests, ignored: readonly string[]) {
-  const [flags, usual] = [omit(podFlags(actual), ignored), omit(podFlags(generated), ignored)]
+  const [flags, defaultFlags] = [omit(podFlags(actual), ignored), omit(podFlags(generated), ignored)]
   const listed = argumentMapping(section.extraArgs)
   const changed = Object.entries(flags).filter(
-    ([name, value]) => name in listed || !isSame(value, usual[name]),
+    ([name, value]) => name in listed || !isSame(value, defaultFlags[name]),
   )
   const customFlags = changed.filter(
     ([name, value]) =>
@@ -41,7 +41,7 @@ function flagEdits({ target, actual, generated, section, node }: Manifests, igno
   return {
     extraArgs: Object.fromEntries(changed.filter((entry) => !customFlags.includes(entry))),
     patches: patch.length > 0 ? [{ target, type: 'json', patch }] : [],
-    removed: Object.keys(usual).filter((name) => !(name in flags) && !(name in listed)),
+    removed: Object.keys(defaultFlags).filter((name) => !(name in flags) && !(name in listed)),
   }
 }
 
@@ -85,10 +85,12 @@ function dataVolumes(pod: StaticPod): string[] {
 }
 
 function etcdImage(image: string, defaultImage: string): Settings {
-  const [own, other] = [image, defaultImage].map((each) => /^(.*)\/etcd:(.+)$/.exec(each)?.slice(1) ?? [])
+  const [actualParts, other] = [image, defaultImage].map(
+    (each) => /^(.*)\/etcd:(.+)$/.exec(each)?.slice(1) ?? [],
+  )
   return {
-    ...(own![0] === other![0] ? {} : { imageRepository: own![0] }),
-    ...(own![1] === other![1] ? {} : { imageTag: own![1] }),
+    ...(actualParts![0] === other![0] ? {} : { imageRepository: actualParts![0] }),
+    ...(actualParts![1] === other![1] ? {} : { imageTag: actualParts![1] }),
   }
 }
 

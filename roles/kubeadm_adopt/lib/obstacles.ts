@@ -28,9 +28,9 @@ function kubeletObstacles(texts: Texts, node: Found): (string | false)[] {
   return [
     node.release === null && 'the unit kubelet does not start a kubelet directly',
     ...Object.entries(fixedFlags).map(
-      ([name, usual]) =>
-        posix.resolve('/', lastOf(flags, name) ?? usual) !== usual &&
-        `the kubelet has --${name}=${lastOf(flags, name)}, but tsplay supports only ${usual}`,
+      ([name, defaultValue]) =>
+        posix.resolve('/', lastOf(flags, name) ?? defaultValue) !== defaultValue &&
+        `the kubelet has --${name}=${lastOf(flags, name)}, but tsplay supports only ${defaultValue}`,
     ),
     ...overridingDropIns.map(
       (path) =>

@@ -21,8 +21,8 @@ function inventoryLines(missing: readonly { host: string; variables: Settings }[
         missing.every(({ variables }) => isSame(variables[name], missing[0]!.variables[name]))
       : !hostVariables.includes(name)
   const names = missing.flatMap(({ variables }) => Object.keys(variables))
-  const [shared, own] = [names.filter(isShared), names.filter((name) => !isShared(name))]
-  const vars = combine(...missing.map(({ variables }) => omit(variables, own))) as Settings
+  const [shared, perHost] = [names.filter(isShared), names.filter((name) => !isShared(name))]
+  const vars = combine(...missing.map(({ variables }) => omit(variables, perHost))) as Settings
   const hosts = missing
     .map(({ host, variables }) => [host, omit(variables, shared)] as const)
     .filter(([, variables]) => !isEmpty(variables))

@@ -37,8 +37,10 @@ const registration = (node: NodeSettings): Settings => ({
 })
 
 /** Returns the preflight errors to ignore. kubeadm would reject lost+found in etcd's directory, so the plan checks it instead. */
-export const ignoredChecks = ({ ignoredChecks: own, cluster }: NodeSettings): string =>
-  own.includes('all') ? 'all' : [`DirAvailable-${etcdDirOf(cluster).replaceAll('/', '-')}`, ...own].join(',')
+export const ignoredChecks = ({ ignoredChecks: configured, cluster }: NodeSettings): string =>
+  configured.includes('all')
+    ? 'all'
+    : [`DirAvailable-${etcdDirOf(cluster).replaceAll('/', '-')}`, ...configured].join(',')
 
 const timeouts = ({ timeout }: NodeSettings): Settings =>
   Object.fromEntries(

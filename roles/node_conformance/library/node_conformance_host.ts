@@ -41,13 +41,13 @@ export const nodeConformanceHostModule = defineModule({
     const lines = outputLines((await host.query(probeScript({}, { timeoutMs: 60_000 }))).stdout)
     const all = (key: string) =>
       lines.filter((line) => line.startsWith(`${key} `)).map((line) => line.slice(key.length + 1))
-    const [[cluster], lacks, argv] = [all('cluster'), all('lacks'), all('arg')]
+    const [[cluster], missing, argv] = [all('cluster'), all('lacks'), all('arg')]
     if (cluster !== undefined)
       throw refusal(
         `this host is in a cluster (it has ${cluster}), which the test would disturb: use verify.yaml there`,
       )
-    if (lacks.length > 0)
-      throw refusal(`the test needs ${lacks.join(', ')}: see the README of the role node_conformance`)
+    if (missing.length > 0)
+      throw refusal(`the test needs ${missing.join(', ')}: see the README of the role node_conformance`)
     const kubeconfig: { clusters?: { cluster?: { server?: string } }[] } = await readYaml(
       host,
       flagOf(argv, 'kubeconfig'),

@@ -53,10 +53,11 @@ function sizeProblems(
   nodes: number,
 ): readonly string[] {
   const maskOf = (cidr: string): number => {
-    const [family, usual] = cidr.includes(':') ? [6, 64] : [4, 24]
+    const [family, defaultMask] = cidr.includes(':') ? [6, 64] : [4, 24]
     const pattern = new RegExp(`^node-cidr-mask-size(?:-ipv${family})?=([0-9]+)$`)
     return Number(
-      managerArgs.map((arg) => pattern.exec(arg)?.[1]).findLast((found) => found !== undefined) ?? usual,
+      managerArgs.map((arg) => pattern.exec(arg)?.[1]).findLast((found) => found !== undefined) ??
+        defaultMask,
     )
   }
   const isDualStack = cidrs.some((cidr) => cidr.includes(':')) && cidrs.some((cidr) => !cidr.includes(':'))

@@ -19,7 +19,7 @@ export const kubePreflightTargetsModule = defineControl({
   }),
   readOnly: true,
   run(given) {
-    const { ports, peers: reach, kernelModule } = preflightTargets(given.ports, given.peers)
-    return { fields: { ports, peers: reach, kernel_module: kernelModule } }
+    const { ports, peers: peerTargets, kernelModule } = preflightTargets(given.ports, given.peers)
+    return { fields: { ports, peers: peerTargets, kernel_module: kernelModule } }
   },
 })

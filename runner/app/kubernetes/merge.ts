@@ -34,7 +34,7 @@ export class RunMerger implements ShardListener {
   private readonly runs = new Map<number, ShardRun>()
   /** Statistics counted from events, used for shards that never send their recap. */
   private readonly counted = new Map<string, HostStats>()
-  private readonly told = new Set<string>()
+  private readonly reported = new Set<string>()
   private play: ShownPlay | undefined
   /** All plays before this index have been shown. */
   private nextIndex = 0
@@ -135,8 +135,8 @@ export class RunMerger implements ShardListener {
 
   /** Emits a message only once, since several shards often send the same one. */
   private emitOnce(event: Extract<RunEvent, { type: 'message' }>): void {
-    if (!this.told.has(event.text)) this.emit(event)
-    this.told.add(event.text)
+    if (!this.reported.has(event.text)) this.emit(event)
+    this.reported.add(event.text)
   }
 
   private advance(): void {

@@ -37,10 +37,10 @@ export function findConfig(
       return undefined
     }
   }
-  const { ANSIBLE_CONFIG: said } = env
+  const { ANSIBLE_CONFIG: configured } = env
   const localPath = join(cwd, 'ansible.cfg')
   const isWorldWritable = modeOf(cwd) & 0o002
-  const envPath = said && resolve(cwd, said.replace(/^~(?=\/|$)/, homedir()))
+  const envPath = configured && resolve(cwd, configured.replace(/^~(?=\/|$)/, homedir()))
   const first = envPath && (read(envPath) ?? read(join(envPath, 'ansible.cfg')))
   const localConfig = first || isWorldWritable ? undefined : read(localPath)
   if (!first && isWorldWritable && files.isFile(localPath))

@@ -85,9 +85,9 @@ export function readOptions(
   }
   if (options.failOnChange && !options.check)
     problems.push({ code: 'option', message: '--fail-on-change requires --check' })
-  for (const [asks, file] of passwordOptions)
-    if (values[asks] && values[file] !== undefined)
-      problems.push({ code: 'option', message: `--${asks} and --${file} cannot be used together` })
+  for (const [promptOption, file] of passwordOptions)
+    if (values[promptOption] && values[file] !== undefined)
+      problems.push({ code: 'option', message: `--${promptOption} and --${file} cannot be used together` })
   problems.push(...kubernetesProblems(given, ansible))
   if (problems.some(({ severity }) => severity !== 'warning')) throw new InputError(problems)
   return options

@@ -48,7 +48,9 @@ export async function compatCommand(
 }
 
 function sections(findings: Findings, settingWarnings: readonly Diagnostic[], version: string): string[] {
-  const native = [...findings.native].sort(([a, many], [b, more]) => more - many || a.localeCompare(b))
+  const native = [...findings.native].sort(
+    ([a, countA], [b, countB]) => countB - countA || a.localeCompare(b),
+  )
   const total = native.reduce((sum, [, count]) => sum + count, 0)
   const names = native.map(([name, count]) => `${name}\0${count}`).join(', ')
   const all: Readonly<Record<string, readonly string[]>> = {

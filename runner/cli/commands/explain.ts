@@ -163,7 +163,7 @@ function describe(name: string, scope: HostScope, isSecret: boolean): string | u
   const lines = [
     `${name} = ${value(() => currentValue(name, scope))}`,
     `  set by ${placeOf(found.winner)}`,
-    ...[...hidden].map(([place, variable]) => `  hides ${place}: ${value(() => shown(variable))}`),
+    ...[...hidden].map(([origin, variable]) => `  hides ${origin}: ${value(() => shown(variable))}`),
   ]
   return `${lines.join('\n')}\n`
 }

@@ -37,9 +37,9 @@ const initOptions = {
   },
 } as const
 
-const { become: _become, 'become-user': _becomeUser, ...becoming } = optionGroups['Become another user']
+const { become: _become, 'become-user': _becomeUser, ...becomeOptions } = optionGroups['Become another user']
 const { help, verbose, output, 'extra-vars': extraVars } = optionTable
-const login = { ...optionGroups.SSH, ...becoming, 'extra-vars': extraVars, verbose, output }
+const login = { ...optionGroups.SSH, ...becomeOptions, 'extra-vars': extraVars, verbose, output }
 const table = { ...initOptions, ...login, help } as const
 
 const page = (): string => `Usage: tsplay init [--server HOST]... [--agent HOST]... [OPTIONS] [FILE]

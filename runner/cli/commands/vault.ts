@@ -60,9 +60,9 @@ export async function vaultCommand(
   }
   if (verb !== 'encrypt-string' && others.length === 0)
     throw usage('no file given', `tsplay vault ${verb} FILE`)
-  for (const [option, takers] of Object.entries(verbsOfOptions))
-    if (option in values && !takers.includes(verb))
-      throw usage(`--${option} has no effect on ${verb}`, `it is an option of ${takers.join(', ')}`)
+  for (const [option, validVerbs] of Object.entries(verbsOfOptions))
+    if (option in values && !validVerbs.includes(verb))
+      throw usage(`--${option} has no effect on ${verb}`, `it is an option of ${validVerbs.join(', ')}`)
   const settings: Values = readAnsibleSettings(process.env, cwd).options
   const sources = [values, settings].find(hasPassword) ?? { 'ask-vault-password': true }
   const label = values['encrypt-vault-id']

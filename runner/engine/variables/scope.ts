@@ -44,8 +44,8 @@ function sharedCacheOf({ redactor }: Run): CacheStore {
 function playLayers(run: Run, batch: Batch, host: HostRun): readonly Layer[] {
   const { layers, varsFilesOfHosts } = batch.play
   if (varsFilesOfHosts.length === 0) return layers
-  const { layers: own } = varsFilesOf(run, batch, host)
-  return layers.map((layer) => own.get(layer) ?? layer)
+  const { layers: hostLayers } = varsFilesOf(run, batch, host)
+  return layers.map((layer) => hostLayers.get(layer) ?? layer)
 }
 
 /** Loads a host's `vars_files`. Their names can use the inventory, facts, play variables and `-e`. */

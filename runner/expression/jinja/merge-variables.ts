@@ -56,8 +56,8 @@ interface Source {
 
 function hostsOf(groups: readonly string[], context: Context): Source[] {
   const variables = context.variable('hostvars')?.value as Readonly<Record<string, Mapping>>
-  const isIn = ({ group_names: own }: Mapping) =>
-    groups.includes('all') || toList(own).some((group) => groups.includes(toText(group)))
+  const isIn = ({ group_names: groupNames }: Mapping) =>
+    groups.includes('all') || toList(groupNames).some((group) => groups.includes(toText(group)))
   return Object.keys(variables)
     .map((host) => variables[host]!)
     .filter(isIn)

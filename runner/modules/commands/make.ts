@@ -87,17 +87,17 @@ export const make = defineModule({
   args,
   async probe(host, args: Args) {
     const printed = (await host.query(probeScript(valuesOf(args)))).stdout.toString().trim()
-    const [asked = '', ...said] = printed.split('\n')
-    return { asked, said }
+    const [queryStatus = '', ...outputLines] = printed.split('\n')
+    return { queryStatus, outputLines }
   },
-  diff(args, { asked, said }): Change<readonly string[]> | undefined {
-    if (asked === '0') return undefined
+  diff(args, { queryStatus, outputLines }): Change<readonly string[]> | undefined {
+    if (queryStatus === '0') return undefined
     const shown = ['make', ...wordsOf(args)].join(' ')
     return {
       summary: [`run ${shown}`],
-      ...(asked === 'missing' ? { requires: [`file:${args.chdir}`] } : {}),
+      ...(queryStatus === 'missing' ? { requires: [`file:${args.chdir}`] } : {}),
       provides: ['*'],
-      data: said,
+      data: outputLines,
     }
   },
   // A recursive make inherits -q and can cause spurious errors, so report only the errors for a missing target.

@@ -46,9 +46,9 @@ export const postgresqlExt = defineDatabaseModule({
     `SELECT default_version AS version FROM pg_available_extensions WHERE name = ${pgText(ext)}`,
     `SELECT version FROM pg_available_extension_versions WHERE name = ${pgText(ext)}`,
   ],
-  read: (_args, [installed = [], usual = [], versions = []]): State => ({
+  read: (_args, [installed = [], defaultVersion = [], versions = []]): State => ({
     installed: installed[0],
-    usual: usual[0]?.version as string | undefined,
+    usual: defaultVersion[0]?.version as string | undefined,
     versions: versions.map(({ version }) => String(version)),
   }),
   plan(args, { installed, usual, versions }): Plan | undefined {

@@ -32,10 +32,10 @@ const isKeyword = (v: string): boolean => /^[A-Za-z][\w+()-]*$/.test(v)
 
 /** Splits a position into its number and unit. Returns undefined for the units `cyl` and `chs`. */
 export function splitPosition(text: string, unit: string): { count: number; unit: string } | undefined {
-  const [, count, own = unit] = positionRule.exec(text) ?? []
-  return count === undefined || own === 'cyl' || own === 'chs'
+  const [, count, positionUnit = unit] = positionRule.exec(text) ?? []
+  return count === undefined || positionUnit === 'cyl' || positionUnit === 'chs'
     ? undefined
-    : { count: Number(count), unit: own }
+    : { count: Number(count), unit: positionUnit }
 }
 
 export const partedArgs = z

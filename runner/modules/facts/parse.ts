@@ -80,8 +80,8 @@ export function readFacts(
 function readMin({ all, first }: FactSections) {
   const machine = first('machine') ?? ''
   const manager = first('package_manager')
-  const [said = '', home = ''] = all('user')
-  const ids = readIds(said)
+  const [idOutput = '', home = ''] = all('user')
+  const ids = readIds(idOutput)
   const account = (all('accounts').find((line) => line.startsWith(`${ids.name}:`)) ?? '').split(':')
   return {
     os: { ...readOs(all('os')), release: first('debian_version') },

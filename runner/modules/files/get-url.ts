@@ -138,12 +138,12 @@ export const getUrl = defineModule({
   async probe(host, args: Args) {
     const destination = { path: args.dest, base: urlBasename(args.url) }
     const { algorithm } = splitChecksum(args.checksum ?? 'sha256:')
-    const [answer, here, sum] = await Promise.all([
+    const [answer, controllerDownload, sum] = await Promise.all([
       probeFile(host, { ...destination, policy: needsPolicyContext(args), large: true }),
       algorithm === 'sha256' ? '' : probeChecksum(host, destination, algorithm),
       wantedSum(host, args),
     ])
-    return { answer, here: here || answer.file.sha256, sum }
+    return { answer, here: controllerDownload || answer.file.sha256, sum }
   },
   diff(args, { answer, here, sum }) {
     const { backup, force } = args

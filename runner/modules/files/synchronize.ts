@@ -95,9 +95,9 @@ async function resolveFileDest(host: ProbeHost, args: Args): Promise<Args> {
   if (/(^|\/)$|^~$/.test(dest)) return args
   if ((await probeFile(host, { path: dest, follow: true, hash: false })).file.kind === 'directory')
     return args
-  const [, above = '', name = ''] = /^(.*?)\/*([^/]+)$/s.exec(dest) ?? []
+  const [, parentDir = '', name = ''] = /^(.*?)\/*([^/]+)$/s.exec(dest) ?? []
   const entries = source!.entries.map((entry) => ({ ...entry, path: name }))
-  return { ...args, dest: above || (dest.startsWith('/') ? '/' : '.'), source: { ...source!, entries } }
+  return { ...args, dest: parentDir || (dest.startsWith('/') ? '/' : '.'), source: { ...source!, entries } }
 }
 
 /** Synchronizes a directory between the controller and the host. */

@@ -79,7 +79,7 @@ export function readRepos(text: string): ZypperRepo[] {
 interface State {
   readonly known: readonly ZypperRepo[]
   /** The repository defined by `repo`, if that is a .repo file. */
-  readonly told: ZypperRepo | undefined
+  readonly fromFile: ZypperRepo | undefined
 }
 
 /** Manages zypper repositories. */
@@ -99,12 +99,12 @@ export const zypperRepository = defineModule({
     const values = { file: isFile && url === '' ? repo : '', url, timeout: '10' }
     const script = probeScript({ ...values, ...webOptions({ url, sha256: '', headers: {} }) })
     const [known = '', wanted = ''] = outputText((await host.query(script)).stdout).split(/^=== wanted$/m)
-    const [told] = readRepos(wanted)
-    if (isFile && !told) throw new ModuleFailure(`the file ${repo} defines no repository`)
-    return { known: readRepos(known), told }
+    const [fromFile] = readRepos(wanted)
+    if (isFile && !fromFile) throw new ModuleFailure(`the file ${repo} defines no repository`)
+    return { known: readRepos(known), fromFile }
   },
-  diff(args, { known, told }): Change<string> | undefined {
-    const wanted = told ? withOverrides(told, args) : wantedRepo(args)
+  diff(args, { known, fromFile }): Change<string> | undefined {
+    const wanted = fromFile ? withOverrides(fromFile, args) : wantedRepo(args)
     const found = known.filter(
       (one) => one.alias === wanted.alias || (wanted.url !== '' && one.url === wanted.url),
     )

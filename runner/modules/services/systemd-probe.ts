@@ -167,8 +167,8 @@ const batch: BatchedQuery = {
     const { script, mark } = buildBatchScript(unitsScript, questions)
     // systemctl separates the units with empty lines.
     const answers = (stdout: Buffer): Buffer[] | undefined => {
-      const [told, ...files] = splitBatchOutput(stdout, mark, questions.length + 1) ?? []
-      const units = told?.toString('utf8').split('\n\n') ?? []
+      const [showOutput, ...files] = splitBatchOutput(stdout, mark, questions.length + 1) ?? []
+      const units = showOutput?.toString('utf8').split('\n\n') ?? []
       if (units.length !== questions.length) return undefined
       return units.map((unit, at) => Buffer.from(`${unit}\n${files[at]}`))
     }

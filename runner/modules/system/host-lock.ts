@@ -66,14 +66,20 @@ done`,
 function parseLocks(text: string): HeldLock[] {
   const lines = text.split('\n').slice(0, -1)
   return Array.from({ length: lines.length / 5 }, (_, index) => {
-    const [file, shell, owner, silence, busy] = lines.slice(index * 5) as [
+    const [file, shell, owner, idleSeconds, busy] = lines.slice(index * 5) as [
       string,
       string,
       string,
       string,
       string,
     ]
-    return { file, shell, owner, silence: silence === '' ? undefined : Number(silence), busy: busy === 'yes' }
+    return {
+      file,
+      shell,
+      owner,
+      silence: idleSeconds === '' ? undefined : Number(idleSeconds),
+      busy: busy === 'yes',
+    }
   })
 }
 

@@ -127,10 +127,10 @@ export const opensshKeypair = defineModule({
   args,
   async probe(host, args: Args): Promise<State> {
     const script = probeScript({ path: args.path, key_passphrase: args.passphrase ?? '' })
-    const [path = '', kind, private_ = '', public_ = '', told = '', derived = '', pub = ''] = outputText(
+    const [path = '', kind, private_ = '', public_ = '', keyInfo = '', derived = '', pub = ''] = outputText(
       (await host.query(script)).stdout,
     ).split('\n')
-    const [, size = '0', fingerprint = '', type = ''] = /^(\d+) (\S+) .*\((\S+)\)$/.exec(told) ?? []
+    const [, size = '0', fingerprint = '', type = ''] = /^(\d+) (\S+) .*\((\S+)\)$/.exec(keyInfo) ?? []
     return {
       path,
       kind: kind as State['kind'],
@@ -156,10 +156,10 @@ export const opensshKeypair = defineModule({
       key_comment: args.comment ?? '',
       key_passphrase: args.passphrase ?? '',
     }
-    const [told = '', key = ''] = outputText(
+    const [keyInfo = '', key = ''] = outputText(
       (await mustRun(host, applyScript(values), `write the key pair ${args.path}`)).stdout,
     ).split('\n')
-    return key === '' ? {} : fieldsOf(args, told.split(' ')[1] ?? '', key)
+    return key === '' ? {} : fieldsOf(args, keyInfo.split(' ')[1] ?? '', key)
   },
   result: (args, state) => fieldsOf(args, state.fingerprint, state.public),
 })

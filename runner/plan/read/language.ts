@@ -60,11 +60,14 @@ function detectJinja(files: readonly SourceFile[], { report }: Reader): boolean 
   const roots = files.map((file) => parseYaml(file, () => undefined))
   const first = new Map(roots.flatMap((root) => signsIn(root, '')).reverse())
   const isInJinja = languageMarkers.find((sign) => first.has(sign))?.startsWith('jinja')
-  const [span, rival] = [first.get('javascript text'), first.get('jinja code') ?? first.get('jinja style')]
-  if (span && rival && !first.has('javascript code')) {
+  const [span, jinjaSpan] = [
+    first.get('javascript text'),
+    first.get('jinja code') ?? first.get('jinja style'),
+  ]
+  if (span && jinjaSpan && !first.has('javascript code')) {
     const message = isInJinja
-      ? `<% %> is kept as text, because ${formatPosition(rival)} is Jinja`
-      : `<% %> is evaluated as JavaScript, although ${formatPosition(rival)} looks like Ansible`
+      ? `<% %> is kept as text, because ${formatPosition(jinjaSpan)} is Jinja`
+      : `<% %> is evaluated as JavaScript, although ${formatPosition(jinjaSpan)} looks like Ansible`
     report({ code: 'template', severity: 'warning', message, span, hint })
   }
   return isInJinja

@@ -14,9 +14,15 @@ export function readModuleDefaults(node: Node, outer: ModuleDefaults, reader: Re
   const entries = asMapping(node, "'module_defaults'", reader.report)?.entries ?? []
   for (const entry of [...entries.filter(isGroup), ...entries.filter((each) => !isGroup(each))]) {
     const args = asMapping(entry.value, `the defaults of '${entry.key}'`, reader.report)?.entries ?? []
-    for (const [name, own] of (isGroup(entry) ? defaultsForGroup : defaultsForModule)(entry, args, reader)) {
-      const others = (defaults.get(name) ?? []).filter((old) => !own.some(({ key }) => key === old.key))
-      defaults.set(name, [...own, ...others])
+    for (const [name, moduleDefaults] of (isGroup(entry) ? defaultsForGroup : defaultsForModule)(
+      entry,
+      args,
+      reader,
+    )) {
+      const others = (defaults.get(name) ?? []).filter(
+        (old) => !moduleDefaults.some(({ key }) => key === old.key),
+      )
+      defaults.set(name, [...moduleDefaults, ...others])
     }
   }
   return defaults

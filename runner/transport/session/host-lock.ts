@@ -116,11 +116,11 @@ export function checkLock(outcome: Outcome, { run }: HostLock): void {
   if (outcome.kind !== 'exited' || outcome.code !== refusedCode) return
   const output = outcome.stderr.toString('utf8')
   if (!output.startsWith(`${run} `)) return
-  const [owner = '', silence = ''] = output.slice(run.length + 1).split('\n')
-  const isSilent = Number(silence) > aliveSeconds
+  const [owner = '', idleSeconds = ''] = output.slice(run.length + 1).split('\n')
+  const isSilent = Number(idleSeconds) > aliveSeconds
   throw new ConnectError(
     'locked',
-    `the host is locked by another run: ${owner.trim()}${isSilent ? `; its connection has been silent for ${silence} s` : ''}`,
+    `the host is locked by another run: ${owner.trim()}${isSilent ? `; its connection has been silent for ${idleSeconds} s` : ''}`,
     isSilent
       ? 'if that run is gone, release the lock with: tsplay unlock HOST'
       : 'wait longer with --lock-wait SECONDS; if that run is gone, release the lock with: tsplay unlock HOST',

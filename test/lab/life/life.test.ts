@@ -218,8 +218,8 @@ describe.sequential('the life cycle of a cluster', () => {
     const folder = join(lab.dir, 'life-backups')
     rmSync(folder, { recursive: true, force: true })
     await expectSuccess('backup', '-e', `backup_dir=${folder}`)
-    const [taken = ''] = readdirSync(join(folder, 'tsplay-lab'))
-    const backup = join(folder, 'tsplay-lab', taken)
+    const [backupName = ''] = readdirSync(join(folder, 'tsplay-lab'))
+    const backup = join(folder, 'tsplay-lab', backupName)
     await make('after-backup')
     await Promise.all(['server-2', 'server-3'].map(powerOff))
     await expectSuccess(

@@ -339,7 +339,7 @@ describe('a runtime', () => {
         'server-2': `cat ${crioFile}`,
       }
       const all = await Promise.all(
-        Object.entries(checkCommands).map(([name, look]) => k3s.sh(name, `${look} 2>/dev/null`)),
+        Object.entries(checkCommands).map(([name, command]) => k3s.sh(name, `${command} 2>/dev/null`)),
       )
       return all.map(({ text }) => text)
     }

@@ -98,7 +98,7 @@ describe('a new host that conflicts with the cluster', () => {
     // The lab hosts share a kernel and so a clock. Simulate clock skew with a wrapper around `date`.
     const date = '#!/bin/sh\nexec /usr/bin/date -d "+90 seconds" "$@"\n'
     const { stdout: id } = await lab.exec('agent-1', 'cat /etc/machine-id')
-    const { stdout: own } = await lab.exec('agent-2', 'cat /etc/machine-id')
+    const { stdout: machineId } = await lab.exec('agent-2', 'cat /etc/machine-id')
     const differ = [
       'hostname agent-1',
       `echo ${id.trim()} >/etc/machine-id`,
@@ -109,7 +109,7 @@ describe('a new host that conflicts with the cluster', () => {
     const message = await refused('pool=gpu', 'replicas=1')
     await lab.exec(
       'agent-2',
-      `sudo sh -c 'hostname agent-2; echo ${own.trim()} >/etc/machine-id; rm /usr/local/bin/date'`,
+      `sudo sh -c 'hostname agent-2; echo ${machineId.trim()} >/etc/machine-id; rm /usr/local/bin/date'`,
     )
     expect(message).toContain("hostname: 'agent-1' is also the name of agent-1")
     expect(message).toContain('identity: agent-1 has the same machine-id')

@@ -11,7 +11,7 @@ const files = {
 }
 const warnings = (stderr: string) =>
   [...stderr.matchAll(/uses the variable '(\w+)' \[unused-variable\][\s\S]*?did you mean '(\w+)'/g)].map(
-    ([, name, meant]) => `${name} ${meant}`,
+    ([, name, suggestion]) => `${name} ${suggestion}`,
   )
 
 it.each([

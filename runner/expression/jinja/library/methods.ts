@@ -48,18 +48,18 @@ const stringMethods: Readonly<Record<string, Method<string>>> = {
   removeprefix: (self, [part]) => (self.startsWith(text(part)) ? self.slice(text(part).length) : self),
   removesuffix: (self, [part]) =>
     text(part) !== '' && self.endsWith(text(part)) ? self.slice(0, -text(part).length) : self,
-  replace: (self, [from, to, most]) => replaceText(self, text(from), text(to), count(most, -1)),
+  replace: (self, [from, to, maxCount]) => replaceText(self, text(from), text(to), count(maxCount, -1)),
   rfind: (self, [part]) => self.lastIndexOf(text(part)),
   rjust: (self, [width, fill]) => self.padStart(count(width, 0), optionalText(fill)),
   rpartition: (self, [part]) => {
     const at = self.lastIndexOf(text(part))
     return at < 0 ? ['', '', self] : partition(self, text(part), at)
   },
-  rsplit: (self, [by, most], named) =>
-    splitAtEnd(self, optionalText(by ?? named.sep), count(most ?? named.maxsplit, -1)),
+  rsplit: (self, [by, maxSplit], named) =>
+    splitAtEnd(self, optionalText(by ?? named.sep), count(maxSplit ?? named.maxsplit, -1)),
   rstrip: (self, [signs]) => strip(self, optionalText(signs), 'end'),
-  split: (self, [by, most], named) =>
-    splitText(self, optionalText(by ?? named.sep), count(most ?? named.maxsplit, -1)),
+  split: (self, [by, maxSplit], named) =>
+    splitText(self, optionalText(by ?? named.sep), count(maxSplit ?? named.maxsplit, -1)),
   splitlines: (self, [keepsEnds], named) =>
     self === ''
       ? []

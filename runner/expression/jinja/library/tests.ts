@@ -82,12 +82,12 @@ const sameFile = defineVolatile('other', (value, given) => {
   return one!.dev === other!.dev && one!.ino === other!.ino
 })
 const mount = defineVolatile('', (value, { host: { controller } }) => {
-  const [own, parent] = ['', '/..'].map((end) => controller.inodeOf(toText(value) + end))
+  const [inode, parent] = ['', '/..'].map((end) => controller.inodeOf(toText(value) + end))
   return (
-    !!own &&
+    !!inode &&
     !!parent &&
     !controller.isLink(toText(value)) &&
-    (own.dev !== parent.dev || own.ino === parent.ino)
+    (inode.dev !== parent.dev || inode.ino === parent.ino)
   )
 })
 const absolute = define('', (value) => toText(value).startsWith('/'))

@@ -99,22 +99,25 @@ export function planGrants(
   const without = (names: readonly string[], others: readonly string[]) =>
     names.filter((name) => !others.some(same(name)))
   const steps = [...new Set([...current.keys(), ...wanted.keys()])].flatMap((on): GrantStep[] => {
-    const [now, then] = [current.get(on) ?? [], wanted.get(on) ?? []]
+    const [granted, requested] = [current.get(on) ?? [], wanted.get(on) ?? []]
     if (mode === 'subtract')
-      return [{ verb: 'revoke', on, names: then.filter((name) => now.some(same(name))) }]
+      return [{ verb: 'revoke', on, names: requested.filter((name) => granted.some(same(name))) }]
     if (mode === 'append')
-      return [{ verb: 'grant', on, names: without(then, effectivePrivileges(now, then)) }]
-    const excess = without(now, then)
+      return [{ verb: 'grant', on, names: without(requested, effectivePrivileges(granted, requested)) }]
+    const excess = without(granted, requested)
     return [
       {
         verb: 'revoke',
         on,
-        names: then.includes('ALL') ? excess.filter((name) => name === 'GRANT') : excess,
+        names: requested.includes('ALL') ? excess.filter((name) => name === 'GRANT') : excess,
       },
       {
         verb: 'grant',
         on,
-        names: without(then, excess.includes('ALL') ? now.filter((name) => name === 'GRANT') : now),
+        names: without(
+          requested,
+          excess.includes('ALL') ? granted.filter((name) => name === 'GRANT') : granted,
+        ),
       },
     ]
   })

@@ -21,8 +21,8 @@ function permissions(bits: number): Readonly<Record<string, boolean>> {
   const classShifts = ['usr', 'grp', 'oth'].map((name, at) => [name, 6 - 3 * at] as const)
   const permissionBits = [...'rwx'].map((name, at) => [name, 4 >> at] as const)
   return Object.fromEntries(
-    classShifts.flatMap(([whose, shift]) =>
-      permissionBits.map(([can, bit]) => [`${can}${whose}`, ((bits >> shift) & bit) !== 0]),
+    classShifts.flatMap(([userClass, shift]) =>
+      permissionBits.map(([permission, bit]) => [`${permission}${userClass}`, ((bits >> shift) & bit) !== 0]),
     ),
   )
 }

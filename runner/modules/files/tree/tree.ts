@@ -189,11 +189,11 @@ export function planTree(
 function planFiles(args: TreeArgs, tree: WantedTree, state: TreeState): Change<FileChanges>[] {
   const { backup, force, follow } = args
   const validate = validatorOf(args.validate)
-  return tree.files.flatMap(({ path, content, mode: own, keepMode }, at) => {
+  return tree.files.flatMap(({ path, content, mode: fileMode, keepMode }, at) => {
     const file = state.files[at]!
     const needsWrite = file.kind !== 'file' || file.sha256 !== content.sha256
     const preservesMode = args.mode === 'preserve' || (keepMode && needsWrite && args.mode === undefined)
-    const attributes = { ...attributesOf(args), mode: preservesMode ? own : args.mode }
+    const attributes = { ...attributesOf(args), mode: preservesMode ? fileMode : args.mode }
     return (
       planFile(
         { attributes, content, backup, force, follow, validate },

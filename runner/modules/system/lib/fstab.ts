@@ -34,8 +34,8 @@ export function editFstab(
 ): readonly string[] {
   const words = (line: string) => (line.trim().startsWith('#') ? [] : line.trim().split(/\s+/).map(decode))
   const matches = (line: string) => {
-    const [source, place] = words(line)
-    return place === path && (path.startsWith('/') || source === src)
+    const [source, mountPoint] = words(line)
+    return mountPoint === path && (path.startsWith('/') || source === src)
   }
   const found = lines.filter(matches)
   if (!entry) return found.length === 0 ? lines : lines.filter((line) => !matches(line))

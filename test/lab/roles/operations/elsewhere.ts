@@ -48,8 +48,8 @@ export const describeElsewhere = ({ lab, k3s }: OperatedCluster): void => {
         ['certificates', 'service_account_key=true'],
       ] as const)
         expect([playbook, failures(await run(playbook, ...words))]).toEqual([playbook, ''])
-      const [taken = ''] = readdirSync(join(folder, 'elsewhere'))
-      const backup = `backup=${join(folder, 'elsewhere', taken)}`
+      const [backupName = ''] = readdirSync(join(folder, 'elsewhere'))
+      const backup = `backup=${join(folder, 'elsewhere', backupName)}`
       expect(failures(await run('restore', backup, 'confirm=elsewhere'))).toBe('')
       const namespaces = await k3s.kubectl(host, 'get namespaces -o name')
       expect([namespaces.includes('before'), namespaces.includes('after')]).toEqual([true, false])

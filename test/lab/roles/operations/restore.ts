@@ -42,9 +42,9 @@ export const describeRestore = (cluster: OperatedCluster): void => {
       const folder = join(cluster.lab.dir, 'operations-backups')
       rmSync(folder, { recursive: true, force: true })
       expect(failures(await cluster.run('backup', '-e', `backup_dir=${folder}`))).toBe('')
-      const [taken = ''] = readdirSync(join(folder, 'tsplay-lab'))
-      await compress(join(folder, 'tsplay-lab', taken))
-      const backup = `backup=${join(folder, 'tsplay-lab', taken)}`
+      const [backupName = ''] = readdirSync(join(folder, 'tsplay-lab'))
+      await compress(join(folder, 'tsplay-lab', backupName))
+      const backup = `backup=${join(folder, 'tsplay-lab', backupName)}`
       const words = ['-e', backup]
       await cluster.kubectl('create namespace after-backup')
       // Rotating the token or the encryption key leaves a file like this, newer than the backup, on every server.

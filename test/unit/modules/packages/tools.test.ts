@@ -87,7 +87,7 @@ test('zypper_repository detects unchanged, changed and duplicate repositories', 
     '[a]\nname=a\nenabled=1\nautorefresh=1\nbaseurl=https://example.org/a/\ntype=NONE\ngpgcheck=1\n'
   const summary = (args: object, known = readRepos(text)) => {
     const parsed = zypperRepository.args.parse({ name: 'a', repo: 'https://example.org/a', ...args })
-    return zypperRepository.diff(parsed, { known, told: undefined })?.summary
+    return zypperRepository.diff(parsed, { known, fromFile: undefined })?.summary
   }
   expect(summary({})).toBeUndefined()
   expect(summary({ priority: 50 })).toEqual(['change the repository a'])

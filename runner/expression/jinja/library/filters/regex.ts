@@ -26,15 +26,19 @@ export const regexFilters: Readonly<Record<string, Definition>> = {
     ),
   ),
   regex_replace: define('pattern replacement ignorecase multiline count mandatory_count', (value, given) => {
-    const [text, most, needed] = [toText(value), given.number('count', 0), given.number('mandatory_count', 0)]
+    const [text, maxCount, needed] = [
+      toText(value),
+      given.number('count', 0),
+      given.number('mandatory_count', 0),
+    ]
     const replacement = toReplacement(given.text('replacement'))
     const pattern = toRegex(given.get('pattern', ''), `g${flags(given)}`)
-    const matches = needed > 0 || most > 0 ? [...text.matchAll(pattern)] : []
-    const count = most > 0 ? Math.min(most, matches.length) : matches.length
+    const matches = needed > 0 || maxCount > 0 ? [...text.matchAll(pattern)] : []
+    const count = maxCount > 0 ? Math.min(maxCount, matches.length) : matches.length
     if (needed > 0 && count !== needed)
       fail(`regex_replace: '${given.text('pattern')}' matches ${count} times, not ${needed}`)
-    if (most === 0 || matches.length <= most) return text.replace(pattern, replacement)
-    const end = matches[most]!.index
+    if (maxCount === 0 || matches.length <= maxCount) return text.replace(pattern, replacement)
+    const end = matches[maxCount]!.index
     return text.slice(0, end).replace(pattern, replacement) + text.slice(end)
   }),
   regex_search: define('regex * ignorecase multiline', (value, given) => {
