@@ -9,6 +9,7 @@
   hosts: <%= kube_hosts %>
   become: true
   gather_facts: true
+  gather_timeout: <%= 30 * cluster_timeout_factor %>
   roles: [kube_distribution]
   tasks:
     # Each shard would resolve a channel separately, and could get a different release.

@@ -49,6 +49,7 @@
   hosts: <%= kube_checked_nodes %>
   become: true
   gather_facts: true
+  gather_timeout: <%= 30 * cluster_timeout_factor %>
   roles: [kube_distribution]
 
 - name: Check the joining hosts

@@ -18,5 +18,6 @@
   hosts: <%= kube_hosts %>
   become: true
   gather_facts: true
+  gather_timeout: <%= 30 * cluster_timeout_factor %>
   gather_subset: [min]
   roles: [kube_status]

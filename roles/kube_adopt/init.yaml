@@ -3,6 +3,7 @@
   hosts: server
   become: true
   gather_facts: true
+  gather_timeout: <%= 30 * cluster_timeout_factor %>
   tasks:
     - import_role: { name: kube_adopt, tasks_from: detect }
 

@@ -5,6 +5,7 @@
   hosts: <%= k3s_server_hosts %>
   become: true
   gather_facts: true
+  gather_timeout: <%= 30 * cluster_timeout_factor %>
   roles: [k3s_health]
   tasks:
     - name: Check that a server answers
@@ -17,6 +18,7 @@
   hosts: <%= k3s_hosts %>
   become: true
   gather_facts: true
+  gather_timeout: <%= 30 * cluster_timeout_factor %>
   roles: [k3s_cluster]
   tasks:
     - include_role: { name: kube_node }

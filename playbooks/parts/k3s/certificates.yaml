@@ -5,6 +5,7 @@
   hosts: <%= k3s_hosts %>
   become: true
   gather_facts: true
+  gather_timeout: <%= 30 * cluster_timeout_factor %>
   roles: [k3s_certificates]
   tasks:
     - include_role: { name: k3s_certificates, tasks_from: table.yaml }

@@ -5,6 +5,7 @@
   hosts: <%= k3s_hosts %>
   become: true
   gather_facts: true
+  gather_timeout: <%= 30 * cluster_timeout_factor %>
   any_errors_fatal: true
   roles: [k3s_cluster]
   tasks:

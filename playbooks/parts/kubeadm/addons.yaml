@@ -5,6 +5,7 @@
   hosts: <%= kubeadm_hosts %>
   become: true
   gather_facts: true
+  gather_timeout: <%= 30 * cluster_timeout_factor %>
   roles: [kube_distribution]
   tasks:
     - include_role: { name: kubeadm_cluster, tasks_from: require-adopted }

@@ -5,6 +5,7 @@
   hosts: <%= kubeadm_hosts %>
   become: true
   gather_facts: true
+  gather_timeout: <%= 30 * cluster_timeout_factor %>
   any_errors_fatal: true
   roles: [kube_distribution]
   tasks:

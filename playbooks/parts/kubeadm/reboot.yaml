@@ -5,6 +5,7 @@
   hosts: <%= kubeadm_hosts %>
   become: true
   gather_facts: true
+  gather_timeout: <%= 30 * cluster_timeout_factor %>
   roles: [kubeadm_cluster]
   tasks:
     - include_role: { name: kube_node, tasks_from: check }

@@ -4,15 +4,15 @@
 
 - name: Wait until the kubelet reports its cgroup driver
   command:
-    argv: "<%= [...kube_kubectl_argv, 'get', '--raw', `/api/v1/nodes/${kube_node_name}/proxy/configz`, '--request-timeout=10s'] %>"
-  timeout: 30
+    argv: "<%= [...kube_kubectl_argv, 'get', '--raw', `/api/v1/nodes/${kube_node_name}/proxy/configz`, `--request-timeout=${10 * cluster_timeout_factor}s`] %>"
+  timeout: <%= 30 * cluster_timeout_factor %>
   delegate_to: <%= vars.cgroup_asked_host ?? kube_kubectl_host %>
   check_mode: false
   changed_when: false
   failed_when: false
   # Exit on the last attempt, because `failed_when` does not suppress the failure when the retries run out.
-  until: cgroup_kubelet.rc === 0 || (cgroup_kubelet.attempts ?? 1) > (vars.cgroup_kubelet_retries ?? 10)
-  retries: <%= vars.cgroup_kubelet_retries ?? 10 %>
+  until: cgroup_kubelet.rc === 0 || (cgroup_kubelet.attempts ?? 1) > (vars.cgroup_kubelet_retries ?? 10 * cluster_timeout_factor)
+  retries: <%= vars.cgroup_kubelet_retries ?? 10 * cluster_timeout_factor %>
   delay: 1
   register: cgroup_kubelet
 

@@ -1,10 +1,10 @@
 # Some init systems, such as OpenRC, report a service as started before the runtime responds.
 - name: Wait until the runtime reports its cgroup driver
   command: { argv: <%= cgroup_query_argv %> }
-  timeout: 30
+  timeout: <%= 30 * cluster_timeout_factor %>
   changed_when: false
   until: cgroup_current_driver !== ''
-  retries: 15
+  retries: <%= 15 * cluster_timeout_factor %>
   delay: 1
   register: cgroup_answer
 

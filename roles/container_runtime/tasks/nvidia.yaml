@@ -9,7 +9,7 @@
   register: container_runtime_nvidia
 
 - name: Install NVIDIA's runtime
-  package: { name: <%= nvidia_packages %>, update_cache: true, lock_timeout: 600 }
+  package: { name: <%= nvidia_packages %>, update_cache: true, lock_timeout: <%= 600 * cluster_timeout_factor %> }
   when: container_runtime_nvidia.stdout === ''
 
 - include_role: { name: kube_distribution, tasks_from: nvidia }

@@ -1,6 +1,6 @@
 # Warns if a firewall blocks the API for the machine that receives the kubeconfig.
 - name: Connect to the API from this machine
-  wait_for: { host: <%= api_endpoint %>, port: <%= api_port %>, timeout: 3, connect_timeout: 3 }
+  wait_for: { host: <%= api_endpoint %>, port: <%= api_port %>, timeout: <%= 3 * cluster_timeout_factor %>, connect_timeout: <%= 3 * cluster_timeout_factor %> }
   delegate_to: localhost
   become: false
   changed_when: false

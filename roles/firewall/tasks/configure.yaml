@@ -16,7 +16,7 @@
   register: firewall_resolved
 
 - name: Install the firewall
-  package: { name: <%= firewall_to_enable %>, update_cache: true }
+  package: { name: <%= firewall_to_enable %>, update_cache: true, lock_timeout: <%= 600 * cluster_timeout_factor %> }
   when: firewall_to_enable !== null && facts.firewall[firewall_to_enable] === 'absent'
 
 - include_tasks: ufw.yaml

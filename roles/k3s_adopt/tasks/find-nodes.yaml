@@ -1,7 +1,7 @@
 # Without K3S_DATA_DIR, k3s would unpack its binaries into the default data directory.
 - name: Read the nodes of the cluster
   inspect:
-    script: K3S_DATA_DIR=$2 exec "$1" kubectl get nodes -o json --request-timeout=30s
+    script: K3S_DATA_DIR=$2 exec "$1" kubectl get nodes -o json --request-timeout=<%= 30 * cluster_timeout_factor %>s
     argv: [<%= k3s_binary_path %>, <%= k3s_data_dir %>]
   failed_when: false
   register: k3s_node_list_result

@@ -2,4 +2,4 @@ backup_dir: <%= inventory_dir %>/backups
 keep: 7
 with_tls: true
 sqlite: refuse
-k3s_snapshot_timeout: 300
+k3s_snapshot_timeout: <%= 300 * cluster_timeout_factor %>

@@ -17,4 +17,4 @@
       timeout: <%= k3s_snapshot_timeout %>
   always:
     - name: Start k3s
-      service: { name: <%= k3s_unit %>, state: started }
+      service: { name: <%= k3s_unit %>, state: started, timeout: <%= vars.k3s_start_timeout ?? 300 * cluster_timeout_factor %> }

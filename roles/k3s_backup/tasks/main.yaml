@@ -80,7 +80,7 @@
         # After a snapshot to a custom directory, the cluster lists only that snapshot. A prune that matches nothing refreshes the list.
     - name: Update the list of snapshots in the cluster
       k3s_command: { argv: [etcd-snapshot, prune, --name, tsplay-none, --etcd-s3=false], installation: <%= k3s_installation %> }
-      timeout: 60
+      timeout: <%= 60 * cluster_timeout_factor %>
       changed_when: false
       failed_when: false
       when: k3s_is_backup_server && k3s_backup_kind === 'etcd'

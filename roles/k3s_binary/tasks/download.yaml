@@ -14,11 +14,11 @@
     via: "<%= k3s_downloader.stdout === '' ? 'controller' : 'host' %>"
     dest: <%= k3s_release_path %>
     mode: '0755'
-    timeout: 30
+    timeout: <%= 30 * cluster_timeout_factor %>
     validate: <%= k3s_validate_command %>
   environment: <%= extra_install_envs %>
   register: k3s_fetched
     # Retry a failed transfer, but not HTTP 401, 403 or 404, or a file that fails validation.
   until: "!k3s_fetched.failed || !/could not fetch/.test(k3s_fetched.msg) || / 40[134]\\b/.test(k3s_fetched.msg)"
-  retries: 2
+  retries: <%= 2 * cluster_timeout_factor %>
   delay: 1

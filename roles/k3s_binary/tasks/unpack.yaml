@@ -2,7 +2,7 @@
 # Failures are ignored: the service unpacks again when it starts, and reports the error then.
 - name: Unpack k3s on the first server
   command: { argv: "<%= ['systemd-run', '--wait', ...k3s_unpack_arguments] %>" }
-  timeout: 300
+  timeout: <%= 300 * cluster_timeout_factor %>
   changed_when: false
   failed_when: false
   when: k3s_is_first_server

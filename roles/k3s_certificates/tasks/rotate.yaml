@@ -18,7 +18,7 @@
 
         - name: Rotate the certificates
           k3s_command: { argv: [certificate, rotate], installation: <%= k3s_installation %> }
-          timeout: 120
+          timeout: <%= 120 * cluster_timeout_factor %>
       always:
         - name: Start k3s
           k3s_start: { unit: <%= k3s_unit %>, timeout: <%= k3s_start_timeout %> }

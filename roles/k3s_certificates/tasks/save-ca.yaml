@@ -23,7 +23,7 @@
       k3s_command:
         argv: "<%= ['certificate', 'rotate-ca', '--path', k3s_ca_temp_dir.path, ...(force ? ['--force'] : [])] %>"
         installation: <%= k3s_installation %>
-      timeout: 120
+      timeout: <%= 120 * cluster_timeout_factor %>
   always:
     - name: Remove the temporary directory
       file: { path: <%= k3s_ca_temp_dir.path %>, state: absent }

@@ -1,11 +1,11 @@
 #!/bin/sh
 # Lists or removes the pods that a stopped k3s has left in Docker, containerd or CRI-O. Other containers stay.
 # pods.sh look|remove K3S SYSTEMD_DIR
-action=$1 k3s=$2 unit_dir=$3
+action=$1 k3s=$2 unit_dir=$3 factor=${TIMEOUT_FACTOR:-1}
 PATH=$PATH:/usr/local/bin:/usr/sbin:/sbin
 
 with_timeout() {
-  if command -v timeout >/dev/null 2>&1; then timeout 120 "$@"; else "$@"; fi
+  if command -v timeout >/dev/null 2>&1; then timeout $((120 * factor)) "$@"; else "$@"; fi
 }
 
 # Read the runtime from the host's k3s configuration, not the inventory: on a host without k3s, pods belong to another Kubernetes.
@@ -19,7 +19,7 @@ case " $settings $socket" in
 esac
 [ "$runtime" = docker ] || [ -S "$socket" ] || exit 0
 
-run_crictl() { with_timeout "$k3s" crictl --runtime-endpoint "unix://$socket" --timeout 30s "$@"; }
+run_crictl() { with_timeout "$k3s" crictl --runtime-endpoint "unix://$socket" --timeout $((30 * factor))s "$@"; }
 run_ctr() { with_timeout ctr --address "$socket" --namespace k8s.io "$@"; }
 
 list() {

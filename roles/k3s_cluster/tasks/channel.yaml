@@ -1,5 +1,5 @@
 - name: Look up the release of the channel
-  uri: { url: <%= k3s_channel_url %>, timeout: 30 }
+  uri: { url: <%= k3s_channel_url %>, timeout: <%= 30 * cluster_timeout_factor %> }
   delegate_to: localhost
   become: false
   run_once: true

@@ -1,6 +1,6 @@
 # Without flannel, nodes are NotReady until another network plugin runs.
 - name: Wait until the network plugin makes the node Ready
-  k8s_wait: { node: <%= k3s_node_name %>, ready: true, kubectl: <%= k3s_kubectl %>, timeout: <%= vars.k3s_ready_timeout ?? 300 %> }
+  k8s_wait: { node: <%= k3s_node_name %>, ready: true, kubectl: <%= k3s_kubectl %>, timeout: <%= vars.k3s_ready_timeout ?? 300 * cluster_timeout_factor %> }
   delegate_to: <%= k3s_kubectl_host %>
   when: k3s_is_node && !k3sReadyNodes({ k3s_seen_nodes }).includes(k3s_node_name) && k3s_may_install_network
 

@@ -3,7 +3,7 @@
 # Prints one line per node: "gone", "absent" (there was nothing to remove), or "kept" with the reason.
 # Usage: remove.sh K3S SECONDS NODE[=MEMBER=ADDRESS]...
 # MEMBER and ADDRESS identify an agentless server. k3s removes an etcd member only through its Node, so a temporary one is created.
-k3s=$1 seconds=$2
+k3s=$1 seconds=$2 limit=--request-timeout=$((20 * ${TIMEOUT_FACTOR:-1}))s
 shift 2
 err=$(mktemp) || exit 1
 trap 'rm -f -- "$err"' EXIT
@@ -29,12 +29,12 @@ report_kept() {
 # Prints "absent", or "present" and the node's etcd label, removed-node-name annotation and remove annotation, each followed
 # by "-". Fails if the API does not respond.
 node_state() {
-  if kube_with_retry get node "$1" --request-timeout=20s -o 'jsonpath=present {.metadata.labels.node-role\.kubernetes\.io/etcd}- {.metadata.annotations.etcd\.k3s\.cattle\.io/removed-node-name}- {.metadata.annotations.etcd\.k3s\.cattle\.io/remove}-'; then return 0; fi
+  if kube_with_retry get node "$1" "$limit" -o 'jsonpath=present {.metadata.labels.node-role\.kubernetes\.io/etcd}- {.metadata.annotations.etcd\.k3s\.cattle\.io/removed-node-name}- {.metadata.annotations.etcd\.k3s\.cattle\.io/remove}-'; then return 0; fi
   if grep -q NotFound "$err"; then echo absent; else return 1; fi
 }
 
 create_node() {
-  "$k3s" kubectl create --request-timeout=20s -f - >&2 2>"$err" <<JSON
+  "$k3s" kubectl create "$limit" -f - >&2 2>"$err" <<JSON
 {"apiVersion":"v1","kind":"Node","metadata":{"name":"$1",
 "labels":{"node-role.kubernetes.io/etcd":"true","kubernetes.io/hostname":"$1"},
 "annotations":{"etcd.k3s.cattle.io/node-name":"$2","etcd.k3s.cattle.io/node-address":"$3"}},
@@ -50,7 +50,7 @@ remove_member() {
     case $(node_state "$1") in
       "present "*" - true-") ;;
       "present "*" - -")
-        kube_with_retry annotate --overwrite node "$1" etcd.k3s.cattle.io/remove=true --request-timeout=20s >&2 || return 1
+        kube_with_retry annotate --overwrite node "$1" etcd.k3s.cattle.io/remove=true "$limit" >&2 || return 1
         ;;
       absent | "present "*) return 0 ;;
     esac
@@ -63,7 +63,7 @@ remove_member() {
 }
 
 delete_password() {
-  kube_with_retry delete secret "$1.node-password.k3s" -n kube-system --ignore-not-found --request-timeout=20s
+  kube_with_retry delete secret "$1.node-password.k3s" -n kube-system --ignore-not-found "$limit"
 }
 
 # remove NODE [MEMBER ADDRESS]

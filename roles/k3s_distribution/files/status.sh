@@ -7,7 +7,7 @@ LC_ALL=C PATH=$PATH:/usr/sbin:/sbin:/usr/local/bin
 export LC_ALL PATH
 has_command() { command -v "$1" >/dev/null 2>&1; }
 with_timeout() {
-  if has_command timeout; then timeout 10 "$@" 2>/dev/null; else "$@" 2>/dev/null; fi
+  if has_command timeout; then timeout $((10 * ${TIMEOUT_FACTOR:-1})) "$@" 2>/dev/null; else "$@" 2>/dev/null; fi
 }
 echo "hostname $(hostname 2>/dev/null || uname -n)"
 echo "boot $(cut -d ' ' -f 1 /proc/uptime)"

@@ -11,7 +11,7 @@
     url: <%= k3s_release_sums %>
     method: HEAD
     status_code: [200, 404]
-    timeout: 10
+    timeout: <%= 10 * cluster_timeout_factor %>
   delegate_to: localhost
   become: false
   run_once: true
@@ -30,7 +30,7 @@
   shell: |
     [ -e <%= quote(k3s_data_dir) %>/data/current ] || exit 0
     exec <%= quote(k3s_binary_path) %> check-config 2>&1
-  timeout: 60
+  timeout: <%= 60 * cluster_timeout_factor %>
   check_mode: false
   changed_when: false
   failed_when: false

@@ -1,5 +1,5 @@
 - name: List the agentless etcd members
-  k3s_cluster_info: { kubectl: <%= k3s_kubectl %>, port: <%= k3s_listen_port %>, agentless: true, timeout: 10 }
+  k3s_cluster_info: { kubectl: <%= k3s_kubectl %>, port: <%= k3s_listen_port %>, agentless: true, timeout: <%= 10 * cluster_timeout_factor %> }
   delegate_to: <%= k3s_api_servers.find(host => kube_status_running.includes(host)) ?? k3s_kubectl_host %>
   run_once: true
   when: k3s_has_agentless_members && kube_status_answered !== null

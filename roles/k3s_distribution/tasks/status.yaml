@@ -1,6 +1,7 @@
 - name: Query the host
   script: status.sh <%= quote(k3s_binary_path) %> <%= quote(k3s_data_dir) %> <%= k3s_units.map(quote).join(' ') %>
-  timeout: 30
+  environment: { TIMEOUT_FACTOR: <%= cluster_timeout_factor %> }
+  timeout: <%= 30 * cluster_timeout_factor %>
   check_mode: false
   changed_when: false
   register: kube_status_probe

@@ -9,4 +9,4 @@ k3s_docker_publish: null
 k3s_docker_server_args: null
 k3s_docker_agent_args: null
 k3s_docker_run_args: null
-k3s_docker_timeout: 300
+k3s_docker_timeout: <%= 300 * (vars.cluster_timeout_factor ?? 1) %>

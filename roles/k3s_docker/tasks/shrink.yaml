@@ -2,7 +2,7 @@
   block:
         # Cordon all nodes before draining any, so that evicted pods do not move to another surplus node.
     - name: Cordon the nodes
-      k8s_node: { name: <%= item %>, schedulable: false, uncordon_if_killed: <%= k3s_docker.to_cordon %>, kubectl: <%= k3s_docker.kubectl %> }
+      k8s_node: { name: <%= item %>, schedulable: false, uncordon_if_killed: <%= k3s_docker.to_cordon %>, kubectl: <%= k3s_docker.kubectl %>, timeout: <%= 60 * (vars.cluster_timeout_factor ?? 1) %> }
       loop: <%= k3s_docker.to_cordon %>
 
     - name: Drain the nodes
@@ -11,6 +11,7 @@
         drain: { timeout: <%= k3s_docker_timeout %>, force: true }
         uncordon_if_killed: <%= k3s_docker.to_cordon %>
         kubectl: <%= k3s_docker.kubectl %>
+        timeout: <%= 60 * (vars.cluster_timeout_factor ?? 1) %>
       loop: <%= k3s_docker.to_drain %>
 
     - name: Remove the containers and their nodes
@@ -18,6 +19,6 @@
       register: k3s_docker_shrunk
   always:
     - name: Uncordon the nodes that were not removed
-      k8s_node: { name: <%= item %>, schedulable: true, kubectl: <%= k3s_docker.kubectl %> }
+      k8s_node: { name: <%= item %>, schedulable: true, kubectl: <%= k3s_docker.kubectl %>, timeout: <%= 60 * (vars.cluster_timeout_factor ?? 1) %> }
       loop: <%= k3s_docker.to_cordon %>
       when: vars.k3s_docker_shrunk === undefined

@@ -1,1 +1,1 @@
-k3s_health_timeout: 10
+k3s_health_timeout: <%= 10 * cluster_timeout_factor %>

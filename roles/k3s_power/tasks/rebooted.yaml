@@ -34,6 +34,7 @@
         labels: "<%= ({ [k3s_cordon_label]: 'reboot' }) %>"
         schedulable: false
         kubectl: <%= k3s_kubectl %>
+        timeout: <%= 60 * cluster_timeout_factor %>
       delegate_to: <%= k3s_api_host %>
       when: k3s_is_node && k3s_maintenance_due && !k3s_cordoned_by_others
 
@@ -41,8 +42,9 @@
       k8s_node:
         name: <%= k3s_node_name %>
         drain: >-
-          <%= kubeDrainOptions({ k3s_drain: cluster_drain, k3s_drain_timeout: cluster_drain_timeout }) %>
+          <%= kubeDrainOptions({ k3s_drain: kube_drain, k3s_drain_timeout: cluster_drain_timeout }) %>
         kubectl: <%= k3s_kubectl %>
+        timeout: <%= 60 * cluster_timeout_factor %>
       delegate_to: <%= k3s_api_host %>
       when: k3s_is_node && k3s_maintenance_due && drain
 
@@ -76,10 +78,11 @@
         labels: "<%= ({ [k3s_cordon_label]: null }) %>"
         schedulable: true
         kubectl: <%= k3s_kubectl %>
+        timeout: <%= 60 * cluster_timeout_factor %>
       delegate_to: <%= k3s_other_api_host %>
       register: k3s_uncordoned
       until: "!k3s_uncordoned.failed"
-      retries: 30
+      retries: <%= 30 * cluster_timeout_factor %>
       delay: 1
       when: k3s_is_node && !k3s_cordoned_by_others
 

@@ -8,13 +8,13 @@
       - kubectl
       - get
       - nodes
-      - --request-timeout=15s
+      - --request-timeout=<%= 15 * cluster_timeout_factor %>s
       - -o
       - 'jsonpath={range .items[*]}{.metadata.name}{" "}{range .status.addresses[*]}{.address}{" "}{end}{"\n"}{end}'
   delegate_to: <%= item %>
   loop: <%= k3s_reset_remaining_servers %>
   run_once: true
-  timeout: 30
+  timeout: <%= 30 * cluster_timeout_factor %>
   check_mode: false
   changed_when: false
   failed_when: false

@@ -6,5 +6,5 @@ snapshot_token_file: null
 lost: []
 confirm: null
 delete_stale: false
-k3s_reset_timeout: 600
-k3s_start_timeout: 300
+k3s_reset_timeout: <%= 600 * cluster_timeout_factor %>
+k3s_start_timeout: <%= 300 * cluster_timeout_factor %>

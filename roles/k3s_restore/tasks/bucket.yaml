@@ -8,7 +8,7 @@
   uri:
     url: <%= k3s_bucket_request.url %>
     return_content: true
-    timeout: 30
+    timeout: <%= 30 * cluster_timeout_factor %>
     validate_certs: <%= k3s_s3_settings['skip-ssl-verify'] !== true %>
   no_log: true
   failed_when: false

@@ -10,8 +10,8 @@
 
 - name: Delete the restored node password of this server
   command:
-    argv: [<%= k3s_binary_path %>, kubectl, -n, kube-system, delete, secret, <%= k3s_node_name %>.node-password.k3s, --ignore-not-found, --request-timeout=10s]
-  timeout: 30
+    argv: [<%= k3s_binary_path %>, kubectl, -n, kube-system, delete, secret, <%= k3s_node_name %>.node-password.k3s, --ignore-not-found, --request-timeout=<%= 10 * cluster_timeout_factor %>s]
+  timeout: <%= 30 * cluster_timeout_factor %>
   register: k3s_password_secret
   until: k3s_password_secret.rc === 0
   retries: <%= k3s_start_timeout %>

@@ -3,10 +3,10 @@
   command:
     argv: [<%= k3s_binary_path %>, kubectl, -n, kube-system, delete, secret, <%= k3s_node_name %>.node-password.k3s, --ignore-not-found]
   delegate_to: <%= k3s_restore_api_host %>
-  timeout: 60
+  timeout: <%= 60 * cluster_timeout_factor %>
   register: k3s_password_secret
   until: ansible_check_mode || k3s_password_secret.rc === 0
-  retries: 10
+  retries: <%= 10 * cluster_timeout_factor %>
   delay: 2
   changed_when: k3s_password_secret.stdout !== ''
   when: k3s_is_node
@@ -16,7 +16,7 @@
   command:
     argv: [<%= k3s_binary_path %>, kubectl, get, node, <%= k3s_node_name %>, --ignore-not-found, -o, name]
   delegate_to: <%= k3s_restore_api_host %>
-  timeout: 60
+  timeout: <%= 60 * cluster_timeout_factor %>
   changed_when: false
   register: k3s_restored_node
   when: k3s_is_node

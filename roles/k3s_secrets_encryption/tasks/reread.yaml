@@ -9,7 +9,7 @@
   command:
     argv: [<%= k3s_binary_path %>, kubectl, get, nodes, -l, node-role.kubernetes.io/control-plane=true, -o, json]
   delegate_to: <%= k3s_encryption_primary %>
-  timeout: 30
+  timeout: <%= 30 * cluster_timeout_factor %>
   check_mode: false
   changed_when: false
   when: "!k3s_encryption_step.configure"

@@ -13,12 +13,12 @@
 # Retry, because the status is unavailable for a few seconds after k3s starts.
 - name: Read the encryption status
   k3s_command: { argv: [secrets-encrypt, status], installation: <%= k3s_installation %> }
-  timeout: 30
+  timeout: <%= 30 * cluster_timeout_factor %>
   check_mode: false
   changed_when: false
   failed_when: k3s_encryption.rc !== 0 && !k3s_encryption_prepared
   until: "!k3s_encryption.failed"
-  retries: 60
+  retries: <%= 60 * cluster_timeout_factor %>
   delay: 1
   when: inventory_hostname === k3s_encryption_primary
   register: k3s_encryption

@@ -8,14 +8,14 @@
 # A client timeout is not a failure, because k3s continues the operation in the background.
 - name: Run the command of this step
   k3s_command: { argv: "<%= ['secrets-encrypt', ...k3s_encryption_step.command] %>", installation: <%= k3s_installation %> }
-  timeout: 120
+  timeout: <%= 120 * cluster_timeout_factor %>
   when: k3s_encryption_hashes_match && k3s_encryption_step.from.includes(k3s_encryption_stage) && !k3s_encryption_step_done
   failed_when: k3s_encryption_command_result.failed && !/deadline exceeded|Client\.Timeout/.test(k3s_encryption_command_result.stderr ?? '')
   register: k3s_encryption_command_result
 
 - name: Wait until all Secrets are re-encrypted
   k3s_command: { argv: [secrets-encrypt, status], installation: <%= k3s_installation %> }
-  timeout: 30
+  timeout: <%= 30 * cluster_timeout_factor %>
   changed_when: false
   register: k3s_encryption
   until: k3s_encryption.rc === 0 && !['reencrypt_request', 'reencrypt_active'].includes(k3s_encryption_stage)

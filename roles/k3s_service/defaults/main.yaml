@@ -1,3 +1,3 @@
-k3s_start_timeout: 300
-k3s_ready_timeout: 300
-k3s_endpoint_timeout: 30
+k3s_start_timeout: <%= 300 * cluster_timeout_factor %>
+k3s_ready_timeout: <%= 300 * cluster_timeout_factor %>
+k3s_endpoint_timeout: <%= 30 * cluster_timeout_factor %>

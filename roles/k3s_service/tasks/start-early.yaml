@@ -11,7 +11,7 @@
 
 # A virtual address may not work until a server is Ready. In that case, the node is started later, in the normal order.
 - name: Check whether the join endpoint is already reachable
-  wait_for: { host: "<%= k3s_joined_at[0] %>", port: "<%= k3s_joined_at[1] %>", timeout: 2, msg: no answer }
+  wait_for: { host: "<%= k3s_joined_at[0] %>", port: "<%= k3s_joined_at[1] %>", timeout: <%= 2 * cluster_timeout_factor %>, msg: no answer }
   failed_when: false
   when: k3s_joined_at !== null
   register: k3s_early_endpoint

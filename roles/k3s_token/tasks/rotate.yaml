@@ -37,7 +37,7 @@
 - name: Change the token
   k3s_command: { argv: <%= k3s_token_command %>, installation: <%= k3s_installation %> }
   environment: { K3S_TOKEN: <%= k3s_token_initial.text.trim() %> }
-  timeout: 120
+  timeout: <%= 120 * cluster_timeout_factor %>
   no_log: true
   when: k3s_token_needs_rotation && k3s_token_current === k3s_token_old
 

@@ -1,5 +1,5 @@
 - name: Read the nodes of the cluster
-  inspect: { script: exec <%= quote(k3s_binary_path) %> kubectl get nodes -o json --request-timeout=10s }
+  inspect: { script: exec <%= quote(k3s_binary_path) %> kubectl get nodes -o json --request-timeout=<%= 10 * cluster_timeout_factor %>s }
   delegate_to: <%= k3s_api_host %>
   run_once: true
   failed_when: false

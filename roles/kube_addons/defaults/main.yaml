@@ -2,7 +2,7 @@ cluster_manifests: null
 cluster_charts: null
 k3s_traefik_values: null
 cluster_namespaces: null
-cluster_addons_timeout: 60
+cluster_addons_timeout: <%= 60 * cluster_timeout_factor %>
 
 k3s_network_policy_log: false
 

@@ -20,7 +20,7 @@
   run_once: true
   register: k3s_addons_applied
   until: "!k3s_addons_applied.failed || k3s_addons_applied.invalid === true"
-  retries: 5
+  retries: <%= 5 * cluster_timeout_factor %>
   delay: 2
 
 - name: Delete objects that are no longer requested

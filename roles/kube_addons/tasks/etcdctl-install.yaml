@@ -10,7 +10,7 @@
         url: <%= k3s_etcdctl_mirror %>/<%= k3s_etcdctl_version %>/<%= k3s_etcdctl_name %>.tar.gz
         checksum: sha256:<%= k3s_etcdctl_mirror %>/<%= k3s_etcdctl_version %>/SHA256SUMS
         dest: <%= k3s_etcdctl_temp_dir.path %>/etcd.tar.gz
-        timeout: 30
+        timeout: <%= 30 * cluster_timeout_factor %>
       environment: <%= extra_install_envs %>
       when: k3s_etcdctl_dir === null
 

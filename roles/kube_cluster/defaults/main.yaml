@@ -8,6 +8,7 @@ cluster_context: <%= vars[kube_distribution + '_default_name'] %>
 container_runtime: <%= vars[kube_distribution + '_runtime_default'] %>
 cgroup_driver: auto
 cluster_ca_dir: null
+cluster_timeout_factor: 1
 
 cluster_node_ip: null
 cluster_node_labels: {}

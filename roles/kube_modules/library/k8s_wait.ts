@@ -54,6 +54,7 @@ const script = shellScript(
     'absent',
     'api',
     'limit',
+    'request',
     'pause',
   ],
   `${kubectlFunction}dir=$(mktemp -d) || exit 1
@@ -65,7 +66,7 @@ format='jsonpath={.status.nodeInfo.kubeletVersion} {range .status.conditions[*]}
 check_api() {
   [ "$api" = yes ] || return 0
   seen='the API is ready'
-  kube get --raw /readyz --request-timeout=10s >/dev/null 2>"$err" && return 0
+  kube get --raw /readyz "--request-timeout=$request" >/dev/null 2>"$err" && return 0
   seen="the API is not ready: $(tail -n 1 "$err")"
   return 1
 }
@@ -94,7 +95,7 @@ watch_node() {
 }
 check_node() {
   reachable=yes
-  if ! seen=$(kube get node "$node" --request-timeout=10s -o "$format" 2>"$err"); then
+  if ! seen=$(kube get node "$node" "--request-timeout=$request" -o "$format" 2>"$err"); then
     if grep -q 'NotFound' "$err"; then
       seen="the cluster has no node $node"
       [ "$absent" = yes ]
@@ -147,6 +148,8 @@ const digitsOf = (epoch: number) => new Date(epoch * 1000).toISOString().slice(0
 const yesNo = (value: boolean | undefined) => (value === undefined ? '' : value ? 'yes' : 'no')
 
 function scriptFor(args: Args, limit: number) {
+  // A long wait suggests a slow host, so each request gets more time as well.
+  const request = Math.max(10, Math.ceil(args.timeout / 30))
   const values = {
     kubectl: kubectlLine(args.kubectl),
     node: args.node ?? '',
@@ -158,9 +161,10 @@ function scriptFor(args: Args, limit: number) {
     absent: yesNo(args.absent),
     api: yesNo(args.api),
     limit: `${Math.ceil(limit)}`,
+    request: `${request}s`,
     pause: `${Math.max(args.sleep, 0.2)}`,
   }
-  return script(values, { timeoutMs: (limit + args.sleep + 60) * 1000 })
+  return script(values, { timeoutMs: (limit + args.sleep + 6 * request) * 1000 })
 }
 
 function describeConditions({ node, ready, voter, version, absent, api }: Args): string {

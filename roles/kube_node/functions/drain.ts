@@ -17,7 +17,7 @@ export const kubeDrainOptions = pure(
 export const kubeRemovalDrains = pure(
   (input: {
     kube_removal: Removal
-    hostvars: HostVars<{ kube_leaving_down?: { seen?: string }; cluster_drain: object }>
+    hostvars: HostVars<{ kube_leaving_down?: { seen?: string }; kube_drain: object }>
     k3s_drain: object
     k3s_drain_timeout: number | string | null
   }) =>
@@ -27,7 +27,7 @@ export const kubeRemovalDrains = pure(
       // An agentless server has no version and no pods.
       if (isDown || version === null) return []
       const drain = withTimeout(
-        { force: true, ...(hostVars?.cluster_drain ?? input.k3s_drain) },
+        { force: true, ...(hostVars?.kube_drain ?? input.k3s_drain) },
         input.k3s_drain_timeout,
       )
       return [{ name, host, cordoned, drain }]

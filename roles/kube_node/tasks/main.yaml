@@ -9,6 +9,7 @@
     labels: <%= kube_node_changes.labels %>
     taints: <%= kube_taints ?? omit %>
     schedulable: "<%= kube_node_changes.schedulable ? true : omit %>"
+    timeout: <%= 60 * cluster_timeout_factor %>
   delegate_to: <%= kube_api_servers[0] %>
   vars: &changes
     kube_taints: >-

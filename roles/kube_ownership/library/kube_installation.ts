@@ -1,5 +1,5 @@
 import { defineModule, z } from 'tsplay'
-import { outputLines, shellScript } from 'tsplay/kit'
+import { outputLines, seconds, shellScript } from 'tsplay/kit'
 import { readInstallation } from 'tsplay/roles/k3s_cluster/lib/installation/read.js'
 import { installationScript } from 'tsplay/roles/k3s_cluster/lib/installation/script.js'
 import { kubeadmScript, readOthers } from '../lib/installations.js'
@@ -9,7 +9,7 @@ const separator = 'end of k3s'
 const probe = shellScript(
   'kube_installation',
   'probe',
-  [],
+  ['time_limit'],
   `PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin
 found=$(
 ${installationScript}
@@ -27,12 +27,17 @@ export const kubeInstallation = defineModule({
       'Returns `k3s`, which equals `facts.k3s`, `kubeadm`, and in `other` the name of any other distribution. Needs root, and changes nothing.',
     examples: ['- kube_installation: {}\n  register: kube_installation'],
   },
-  args: z.strictObject({}),
+  args: z.strictObject({
+    gather_timeout: seconds
+      .default(30)
+      .describe('As in `setup`: k3s gets a third of it to print its release.'),
+  }),
   canPrefetch: true,
   ignoresLock: true,
   neverChanges: true,
-  async probe(host) {
-    const lines = outputLines((await host.query(probe({}))).stdout)
+  async probe(host, args) {
+    const script = probe({ time_limit: `${Math.ceil(args.gather_timeout)}` })
+    const lines = outputLines((await host.query(script)).stdout)
     const end = lines.indexOf(separator)
     return { k3s: readInstallation(lines.slice(0, end)), ...readOthers(lines.slice(end + 1)) }
   },

@@ -1,8 +1,8 @@
 cluster_remove_names: []
 cluster_remove_force: false
 cluster_drain_timeout: null
-cluster_member_timeout: 120
-cluster_successor_timeout: 300
+cluster_member_timeout: <%= 120 * cluster_timeout_factor %>
+cluster_successor_timeout: <%= 300 * cluster_timeout_factor %>
 
 # Internal: the tasks set these during a run.
 kube_removal: { api_host: null, leave: [], nodes: [], answering: [], stop_first: true }

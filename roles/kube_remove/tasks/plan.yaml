@@ -11,7 +11,7 @@
   register: kube_removal
 
 - name: Read the labels of cordoned nodes
-  k8s_node: { name: <%= item %>, kubectl: <%= kube_kubectl %> }
+  k8s_node: { name: <%= item %>, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
   delegate_to: <%= kube_removal.api_host %>
   loop: <%= kube_removal.nodes.filter(node => node.cordoned).map(node => node.name) %>
   run_once: true

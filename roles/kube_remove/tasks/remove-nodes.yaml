@@ -13,21 +13,21 @@
   block:
     # If this run is killed between two tasks, the label lets a later run recognize and undo the cordon.
     - name: Mark the nodes as being removed
-      k8s_node: { name: <%= item %>, labels: { tsplay.dev/cordoned: removal }, kubectl: <%= kube_kubectl %> }
+      k8s_node: { name: <%= item %>, labels: { tsplay.dev/cordoned: removal }, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
       delegate_to: <%= kube_removal.api_host %>
       loop: <%= kube_drained_names %>
       run_once: true
 
     # Cordon all nodes first, so that evicted pods do not move to the next one. For a single node, the drain does this.
     - name: Cordon the nodes
-      k8s_node: { name: <%= item %>, schedulable: false, uncordon_if_killed: <%= kube_drained_names %>, kubectl: <%= kube_kubectl %> }
+      k8s_node: { name: <%= item %>, schedulable: false, uncordon_if_killed: <%= kube_drained_names %>, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
       delegate_to: <%= kube_removal.api_host %>
       loop: <%= kube_drained_names %>
       run_once: true
       when: kube_removal_drains.length > 1
 
     - name: Drain the nodes
-      k8s_node: { name: <%= item.name %>, drain: <%= item.drain %>, uncordon_if_killed: <%= kube_drained_names %>, kubectl: <%= kube_kubectl %> }
+      k8s_node: { name: <%= item.name %>, drain: <%= item.drain %>, uncordon_if_killed: <%= kube_drained_names %>, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
       delegate_to: <%= kube_removal.api_host %>
       loop: <%= kube_removal_drains %>
       loop_control: { label: <%= item.name %> }
@@ -73,7 +73,7 @@
       when: vars.kube_leaving_stopped?.changed === true && !kube_removed_names.includes(kube_leaving_node.name)
 
     - name: Uncordon the nodes that were not removed
-      k8s_node: { name: <%= item %>, schedulable: true, labels: { tsplay.dev/cordoned: null }, kubectl: <%= kube_kubectl %> }
+      k8s_node: { name: <%= item %>, schedulable: true, labels: { tsplay.dev/cordoned: null }, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
       delegate_to: <%= kube_removal.api_host %>
       loop: <%= kube_drained_names.filter(name => !kube_removed_names.includes(name)) %>
       when: "!ansible_check_mode"

@@ -16,7 +16,7 @@ kube_leaving_still_running: <%= vars.kube_leaving_facts?.unreachable === true &&
 kube_leaving_host_reachable: <%= kube_leaving_node !== null && vars.kube_leaving_facts?.unreachable !== true %>
 
 kube_removal_drains: >-
-  <%= kubeRemovalDrains({ kube_removal, hostvars, k3s_drain: cluster_drain, k3s_drain_timeout: cluster_drain_timeout }) %>
+  <%= kubeRemovalDrains({ kube_removal, hostvars, k3s_drain: kube_drain, k3s_drain_timeout: cluster_drain_timeout }) %>
 # The nodes that an interrupted removal has left cordoned.
 kube_abandoned_names: >-
   <%= (vars.kube_cordons?.results ?? []).filter(result => result.node?.labels['tsplay.dev/cordoned'] === 'removal').map(result => result.item) %>

@@ -2,8 +2,8 @@
 
 - name: Query the cluster
   command: &ask
-    argv: "<%= [...kube_kubectl_argv, 'get', 'nodes,pods', '--all-namespaces', '-o', 'json', '--request-timeout=10s'] %>"
-  timeout: 30
+    argv: "<%= [...kube_kubectl_argv, 'get', 'nodes,pods', '--all-namespaces', '-o', 'json', `--request-timeout=${10 * cluster_timeout_factor}s`] %>"
+  timeout: <%= 30 * cluster_timeout_factor %>
   check_mode: false
   changed_when: false
   failed_when: false
@@ -12,7 +12,7 @@
 
 - name: Query the other servers
   command: *ask
-  timeout: 30
+  timeout: <%= 30 * cluster_timeout_factor %>
   check_mode: false
   changed_when: false
   failed_when: false

@@ -28,7 +28,7 @@
       changed_when: false
       failed_when: false
       until: k3s_person_signed.stdout !== '' || k3s_person_signed.attempts > 60
-      retries: 60
+      retries: <%= 60 * cluster_timeout_factor %>
       delay: 1
       register: k3s_person_signed
 
@@ -48,7 +48,7 @@
   block:
     # Record the certificate before writing the key: revoking access needs the groups of every usable certificate.
     - name: Record the groups and the expiry of the certificate
-      k8s_manifest: { definition: "<%= k3sPersonRecord(k3s_person, k3s_person_objects, k3s_person_certificate) %>", kubectl: <%= kube_kubectl %> }
+      k8s_manifest: { definition: "<%= k3sPersonRecord(k3s_person, k3s_person_objects, k3s_person_certificate) %>", kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
 
     - include_role: { name: kube_kubeconfig }
       vars:

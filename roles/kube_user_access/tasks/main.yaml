@@ -20,11 +20,11 @@
   when: "!k3s_person.revoke"
 
 - name: Delete bindings of the user
-  k8s_manifest: { definition: <%= k3s_person_plan.deleted %>, state: absent, kubectl: <%= kube_kubectl %> }
+  k8s_manifest: { definition: <%= k3s_person_plan.deleted %>, state: absent, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
   when: k3s_person_plan.deleted.length > 0
 
 - name: Bind the role
-  k8s_manifest: { definition: <%= k3s_person_plan.applied %>, kubectl: <%= kube_kubectl %> }
+  k8s_manifest: { definition: <%= k3s_person_plan.applied %>, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
   # In check mode the old binding is not deleted, and the API would reject a change of its role.
   when: k3s_person_plan.applied.length > 0 && !(ansible_check_mode && k3s_person_plan.deleted.length > 0)
 

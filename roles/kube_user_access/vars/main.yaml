@@ -1,5 +1,5 @@
 # k3s_person is the request, from tasks/options.yaml.
-k3s_person_kubectl: <%= [...kube_kubectl_argv, '--request-timeout=30s'] %>
+k3s_person_kubectl: <%= [...kube_kubectl_argv, `--request-timeout=${30 * cluster_timeout_factor}s`] %>
 k3s_person_objects: <%= k3s_person_query_results.results.flatMap(result => fromJson(result.stdout || '{"items":[]}').items) %>
 k3s_person_context: <%= k3s_person.user %>@<%= cluster_context %>
 # The certificate as base64-encoded PEM. Null in check mode if a new one would be requested.

@@ -11,7 +11,7 @@ query_kubelet() { # KUBECTL...
     cgroups) set -- "$@" get --raw "/api/v1/nodes/$node/proxy/configz" ;;
   esac
   for pause in 2 0; do
-    output=$(timeout 30 "$@" 2>&1 </dev/null)
+    output=$(timeout $((30 * ${TIMEOUT_FACTOR:-1})) "$@" 2>&1 </dev/null)
     code=$?
     if [ "$code" -eq 0 ] && [ -n "$output" ]; then break; fi
     sleep "$pause"

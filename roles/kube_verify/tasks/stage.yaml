@@ -19,7 +19,7 @@
   changed_when: false
   register: kube_verify_created
   until: kube_verify_created.rc === 0
-  retries: 5
+  retries: <%= 5 * cluster_timeout_factor %>
   delay: 2
   when: kube_verify_plan.objects.length > 0
 
@@ -39,6 +39,7 @@
   script:
     cmd: ask-kubelets.sh <%= [cluster_verify_namespace, ...kube_kubectl_argv].map(word => quote(word)).join(' ') %>
     stdin: <%= kube_verify_plan.questions.join('\n') %>
+  environment: { TIMEOUT_FACTOR: <%= cluster_timeout_factor %> }
   changed_when: false
   when: kube_verify_plan.questions.length > 0
   register: kube_verify_kubelet_results

@@ -1,6 +1,6 @@
 # A node is Ready as soon as it has a CNI configuration file. Only a running pod proves that the network works.
 - name: Wait until CoreDNS runs
-  script: dns.sh <%= kubeadm_kubectl_argv.map(quote).join(' ') %>
+  script: dns.sh <%= kubeadm_kubectl_argv.map(quote).join(' ') %> --request-timeout=<%= 30 * cluster_timeout_factor %>s
   delegate_to: <%= kubeadm_api_host %>
   run_once: true
   changed_when: false

@@ -1,6 +1,6 @@
 # This file also runs as a check before any host is changed.
 - name: Download the pod network manifest
-  uri: { url: <%= kubeadm_manifest_source %>, return_content: true, timeout: 60 }
+  uri: { url: <%= kubeadm_manifest_source %>, return_content: true, timeout: <%= 60 * cluster_timeout_factor %> }
   delegate_to: localhost
   become: false
   run_once: true

@@ -19,6 +19,7 @@
   k8s_manifest:
     definition: <%= kubeadmNetworkObjects(kubeadm_manifest_text, kubeadm_pod_subnet, kubeadm_running_mode.stdout || kubeadm_new_mode) %>
     kubectl: <%= kubeadm_kubectl %>
+    timeout: <%= 60 * cluster_timeout_factor %>
   vars:
     kubeadm_new_mode: "<%= kubeadm_calico_vxlan_mode ?? (kubeadm_network_manifest === null ? 'Always' : '') %>"
   delegate_to: <%= kubeadm_api_host %>

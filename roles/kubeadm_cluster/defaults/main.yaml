@@ -18,6 +18,6 @@ kubeadm_schedulable: null
 kubeadm_hostname: null
 kubeadm_advertise_address: null
 kubeadm_ignore_preflight_errors: []
-kubeadm_timeout: 300
+kubeadm_timeout: <%= 300 * cluster_timeout_factor %>
 kubeadm_install: binaries
 kubeadm_bin_dir: /usr/local/bin

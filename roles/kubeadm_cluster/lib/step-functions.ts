@@ -1,5 +1,7 @@
 /** The shell functions available to the scripts that the kubeadm_step module runs. */
-export const stepFunctions = `# record KEYS LINES: deletes these keys from the state of the host, and adds the lines.
+export const stepFunctions = `# The time limit of one request grows with that of a wait.
+request_limit=$((limit > 300 ? limit / 10 : 30))
+# record KEYS LINES: deletes these keys from the state of the host, and adds the lines.
 record() {
   (
     umask 077
@@ -9,7 +11,7 @@ record() {
   )
 }
 kube() {
-  eval "$kubectl --request-timeout=30s \\"\\$@\\""
+  eval "$kubectl --request-timeout=\${request_limit}s \\"\\$@\\""
 }
 # wait_until TEXT COMMAND...
 wait_until() {
@@ -40,7 +42,7 @@ is_healthy() {
     kube-scheduler) set -- --insecure https://127.0.0.1:10259/healthz ;;
     etcd) set -- --cacert "$pki/ca.crt" --cert "$pki/healthcheck-client.crt" --key "$pki/healthcheck-client.key" https://127.0.0.1:2379/health ;;
   esac
-  curl -fs --noproxy '*' --max-time 10 "$@"
+  curl -fs --noproxy '*' --max-time "$request_limit" "$@"
 }
 components() {
   for each in etcd kube-apiserver kube-controller-manager kube-scheduler; do

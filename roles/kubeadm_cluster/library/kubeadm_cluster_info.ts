@@ -1,5 +1,5 @@
 import { defineModule, z } from 'tsplay'
-import { bool, outputLines, shellScript } from 'tsplay/kit'
+import { bool, outputLines, seconds, shellScript } from 'tsplay/kit'
 import { kubectl, kubectlFunction, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
 import { combineAnswers, nodeColumns } from '../lib/cluster-info.js'
 import { readMembers } from '../lib/members.js'
@@ -7,8 +7,8 @@ import { readMembers } from '../lib/members.js'
 const listing = shellScript(
   'kubeadm-cluster-info',
   'probe',
-  ['kubectl', 'columns'],
-  `${kubectlFunction}if nodes=$(kube get nodes --request-timeout=10s -o "jsonpath=$columns" 2>&1); then
+  ['kubectl', 'columns', 'limit'],
+  `${kubectlFunction}if nodes=$(kube get nodes "--request-timeout=$limit" -o "jsonpath=$columns" 2>&1); then
   sha256sum </etc/kubernetes/pki/ca.crt
   printf '%s\\n' "$nodes"
 else
@@ -28,9 +28,19 @@ export const kubeadmClusterInfo = defineModule({
       'the task does not fail: `answered` is false, and `error` has the reason. Changes nothing.',
     examples: ['- kubeadm_cluster_info: { kubectl: <%= kube_kubectl %> }\n  register: cluster'],
   },
-  args: z.strictObject({ kubectl, etcd: bool.default(true).describe('Whether the servers run etcd.') }),
+  args: z.strictObject({
+    kubectl,
+    etcd: bool.default(true).describe('Whether the servers run etcd.'),
+    timeout: seconds.default(10).describe('Time limit of the request for the nodes, in seconds.'),
+  }),
   async probe(host, args) {
-    const { stdout } = await host.query(listing({ kubectl: kubectlLine(args.kubectl), columns: nodeColumns }))
+    const { stdout } = await host.query(
+      listing({
+        kubectl: kubectlLine(args.kubectl),
+        columns: nodeColumns,
+        limit: `${Math.ceil(args.timeout)}s`,
+      }),
+    )
     const [head = 'error', ...lines] = outputLines(stdout)
     if (head === 'error') return unanswered(lines.join(' ') || 'the API does not answer')
     const { members, error } = args.etcd ? await readMembers(host) : { members: [], error: null }

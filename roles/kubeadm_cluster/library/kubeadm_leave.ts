@@ -11,7 +11,9 @@ const args = z.strictObject({
     .describe('The nodes to remove.'),
   kubectl,
   etcd: bool.default(true).describe('Whether the servers run etcd.'),
-  timeout: seconds.default(120).describe('Time limit for the removal of a member, in seconds.'),
+  timeout: seconds
+    .default(120)
+    .describe('Time limit for the removal of a member, and again of a node, in seconds.'),
 })
 
 const removeMember = shellScript(
@@ -24,8 +26,8 @@ const removeMember = shellScript(
 const deleteNode = shellScript(
   'kubeadm-delete-node',
   'apply',
-  ['kubectl', 'node'],
-  `${kubectlFunction}${retryFunction}retry kube delete node "$node" --ignore-not-found --timeout=60s`,
+  ['kubectl', 'node', 'limit'],
+  `${kubectlFunction}${retryFunction}retry kube delete node "$node" --ignore-not-found "--timeout=$limit"`,
 )
 
 /**
@@ -55,7 +57,11 @@ async function leaveEtcd(host: ProbeHost, node: Identity, timeout: number): Prom
 async function leave(host: ProbeHost, given: z.output<typeof args>, node: Identity & { server: boolean }) {
   const hadMember = given.etcd && node.server && (await leaveEtcd(host, node, given.timeout))
   const { code, stdout, stderr } = await host.run(
-    deleteNode({ kubectl: kubectlLine(given.kubectl), node: node.name }),
+    deleteNode({
+      kubectl: kubectlLine(given.kubectl),
+      node: node.name,
+      limit: `${Math.ceil(given.timeout)}s`,
+    }),
   )
   // Once the member is removed, report the server as gone even if deleting its node failed: it must not start again.
   if (code !== 0 && !hadMember) throw new ModuleFailure(outputText(stderr).split('\n').at(-1)!)

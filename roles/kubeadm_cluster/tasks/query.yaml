@@ -2,10 +2,10 @@
 - import_tasks: facts.yaml
 
 - name: Wait for the list of nodes and etcd members
-  kubeadm_cluster_info: &query { kubectl: <%= kubeadm_kubectl %>, etcd: <%= kubeadm_has_etcd %> }
+  kubeadm_cluster_info: &query { kubectl: <%= kubeadm_kubectl %>, etcd: <%= kubeadm_has_etcd %>, timeout: <%= 10 * cluster_timeout_factor %> }
   when: kube_is_server
   until: kubeadm_info.answered === true || !vars.kubeadm_wait_for_api
-  retries: 20
+  retries: <%= 20 * cluster_timeout_factor %>
   delay: 3
   failed_when: false
   register: kubeadm_info

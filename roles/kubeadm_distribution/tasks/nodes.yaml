@@ -3,7 +3,7 @@
   ignore_unreachable: true
 
 - name: Read the nodes from the servers
-  kubeadm_cluster_info: &query { kubectl: <%= kubeadm_kubectl %>, etcd: <%= kubeadm_has_etcd %> }
+  kubeadm_cluster_info: &query { kubectl: <%= kubeadm_kubectl %>, etcd: <%= kubeadm_has_etcd %>, timeout: <%= 10 * cluster_timeout_factor %> }
   when: kube_is_server
   ignore_unreachable: true
   register: kube_cluster_info

@@ -4,7 +4,7 @@
     checksum: sha256:<%= kubeadm_download %>.sha256
     dest: <%= kubeadm_release_dir %>/<%= item %>
     mode: '0755'
-    timeout: 30
+    timeout: <%= 30 * cluster_timeout_factor %>
   environment: <%= kubeadm_download_environment %>
   vars: { kubeadm_download: '<%= kubeadm_mirror %>/<%= kubeadm_release %>/bin/linux/<%= facts.arch %>/<%= item %>' }
   loop: <%= kubeadm_missing_programs %>

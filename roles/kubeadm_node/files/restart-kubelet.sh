@@ -10,7 +10,7 @@ is_current() {
 }
 runs_current_pods() {
   client=/etc/kubernetes/pki/apiserver-kubelet-client
-  config_hashes=$(curl -fs --noproxy '*' --max-time 10 --insecure --cert $client.crt --key $client.key https://127.0.0.1:10250/pods |
+  config_hashes=$(curl -fs --noproxy '*' --max-time "${request_limit:?}" --insecure --cert $client.crt --key $client.key https://127.0.0.1:10250/pods |
     grep -o '"kubernetes.io/config.hash":"[0-9a-f]*' | cut -d '"' -f 4)
   [ -n "$config_hashes" ] || return 1
   for component in $(components); do is_current "$(process_of "$component")" || return 1; done

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Usage: upgrade.sh apply RELEASE --yes | node
 # After an interrupted run, the only API server may still be restarting.
-wait_until 'the API is ready' kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=10s get --raw /readyz
+wait_until 'the API is ready' kubectl --kubeconfig /etc/kubernetes/admin.conf "--request-timeout=${request_limit:?}s" get --raw /readyz
 forget_manifests
 upgrade "$@"
 wait_for_components

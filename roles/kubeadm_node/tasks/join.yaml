@@ -7,6 +7,7 @@
     nodes: [{ name: <%= kubeadm_node_name %>, addresses: "<%= kubeadm_node_ip.split(',') %>", server: <%= kube_is_server %> }]
     kubectl: <%= hostvars[kubeadm_api_host].kubeadm_kubectl %>
     etcd: <%= kubeadm_has_etcd %>
+    timeout: <%= vars.cluster_member_timeout ?? 120 * cluster_timeout_factor %>
   delegate_to: <%= kubeadm_api_host %>
   when: "!ansible_check_mode"
   register: kubeadm_stale_removal

@@ -24,7 +24,7 @@
       when: vars.kube_patch !== undefined
 
     - name: Reboot the host
-      reboot: { reboot_timeout: <%= vars.cluster_reboot_timeout ?? 600 %>, test_command: systemctl is-active --quiet kubelet }
+      reboot: { reboot_timeout: <%= vars.cluster_reboot_timeout ?? 600 * cluster_timeout_factor %>, test_command: systemctl is-active --quiet kubelet }
       when: kubeadm_should_reboot
 
     - name: Wait for the control plane of the host

@@ -1,6 +1,6 @@
 # With --limit, part of the cluster may remain. A server that is wiped but not removed stays in etcd as a failed member.
 - name: Read the nodes and etcd members from the remaining servers
-  kubeadm_cluster_info: { kubectl: <%= kubeadm_kubectl %>, etcd: <%= kubeadm_has_etcd %> }
+  kubeadm_cluster_info: { kubectl: <%= kubeadm_kubectl %>, etcd: <%= kubeadm_has_etcd %>, timeout: <%= 10 * cluster_timeout_factor %> }
   delegate_to: <%= item %>
   loop: <%= kubeadm_servers.filter(host => !ansible_play_hosts_all.includes(host)) %>
   run_once: true

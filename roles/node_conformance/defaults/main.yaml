@@ -3,4 +3,4 @@ conformance_focus: null
 conformance_skip: null
 conformance_args: ''
 conformance_results: conformance
-conformance_timeout: 3600
+conformance_timeout: <%= 3600 * (vars.cluster_timeout_factor ?? 1) %>

@@ -11,14 +11,15 @@ import { servicesScript } from './services-script.js'
  */
 export const factsScript = (
   roleGroups: ReadonlyMap<string, RoleFacts>,
-): ScriptBuilder<'groups' | 'fact_path'> =>
+): ScriptBuilder<'groups' | 'fact_path' | 'time_limit'> =>
   shellScript(
     'setup',
     'probe',
-    ['groups', 'fact_path'],
+    ['groups', 'fact_path', 'time_limit'],
     `${expandHome}own_path=\${PATH-}
 PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin
 export PATH
+: "$time_limit" # Only the fact groups of roles read it.
 has() { command -v "$1" >/dev/null 2>&1; }
 say() { printf '\\n== %s\\n' "$1"; }
 # show prints a file, and first reads its first line into $first. Both use only builtins: the script reads dozens of one-line

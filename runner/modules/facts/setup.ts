@@ -64,7 +64,11 @@ export function createSetup(roleGroups: ReadonlyMap<string, RoleFacts>) {
     args: argsFor(known),
     async probe(host, args: Args) {
       const groups = groupsOf(args.gather_subset, known)
-      const values = { groups: groups.join(' '), fact_path: args.fact_path }
+      const values = {
+        groups: groups.join(' '),
+        fact_path: args.fact_path,
+        time_limit: `${Math.ceil(args.gather_timeout)}`,
+      }
       const startMs = Date.now()
       const { stdout } = await host.query(script(values, { timeoutMs: args.gather_timeout * 1000 }))
       return readFacts(stdout.toString('utf8'), { startMs, endMs: Date.now() }, groups, roleGroups)

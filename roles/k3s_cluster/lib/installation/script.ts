@@ -91,7 +91,7 @@ if [ -n "$k3s" ]; then
   release='' stamp=''
   [ ! -r ${configDir}/.tsplay-release ] || read -r release stamp <${configDir}/.tsplay-release
   if [ -n "$stamp" ] && [ "$stamp" = "$(stat -Lc '%s %i %y' "$k3s")" ]; then echo "version $release"
-  elif command -v timeout >/dev/null 2>&1; then echo "version $(timeout 10 "$k3s" --version 2>/dev/null | head -n 1)"
+  elif command -v timeout >/dev/null 2>&1; then echo "version $(timeout $(((time_limit + 2) / 3)) "$k3s" --version 2>/dev/null | head -n 1)"
   else echo "version $("$k3s" --version 2>/dev/null | head -n 1)"
   fi
 fi`

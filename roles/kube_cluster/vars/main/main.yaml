@@ -44,6 +44,9 @@ kube_own_runtime: <%= container_runtime === kube_distribution %>
 kube_kubelet_driver: <%= kubeKubeletDriver({ kube_kubelet }) %>
 kube_cgroup_driver: <%= kubeCgroupDriver({ cgroup_driver, kube_own_runtime, kube_kubelet_driver, kube_own_facts }) %>
 
+# The options of a drain, with the default time limit.
+kube_drain: "<%= ({ timeout: 300 * cluster_timeout_factor, ...cluster_drain }) %>"
+
 kube_wanted_labels: <%= kubeWantedLabels({ cluster_node_zone, cluster_zone_label, cluster_node_region, kube_own_labels, cluster_node_labels }) %>
 # The zone of each server that is a member of etcd.
 kube_etcd_zones: "<%= kubeZones(kube_has_etcd ? kube_etcd_servers : [], hostvars, cluster_zone_label) %>"

@@ -1,0 +1,92 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { expect, it } from 'vitest'
+import { toPlain } from '../../../runner/syntax/read.js'
+import { play } from '../../support/playbook.js'
+import { read } from '../syntax/support.js'
+
+const root = resolve(import.meta.dirname, '../../..')
+const filesOf = (dir: string, pattern: RegExp) =>
+  readdirSync(`${root}/${dir}`, { recursive: true, encoding: 'utf8' })
+    .filter((name) => pattern.test(name) && !name.includes('/meta/'))
+    .map((name) => ({ path: `${dir}/${name}`, text: readFileSync(`${root}/${dir}/${name}`, 'utf8') }))
+
+type Mapping = Record<string, unknown>
+const mappingsIn = (value: unknown): Mapping[] =>
+  typeof value === 'object' && value !== null
+    ? [value as Mapping, ...Object.values(value).flatMap(mappingsIn)]
+    : []
+
+const yamlFiles = [...filesOf('roles', /\.yaml$/), ...filesOf('playbooks', /\.yaml$/)]
+const entries = yamlFiles.flatMap(({ path, text }) =>
+  mappingsIn(toPlain(read(text).node!)).flatMap((parent) =>
+    Object.entries(parent).map(([key, value]) => ({ path, parent, key, value })),
+  ),
+)
+
+it('every time limit and number of retries follows cluster_timeout_factor', () => {
+  // A value may name another limit, because the definition of that one is checked too.
+  const stretched = /cluster_timeout_factor|_timeout\b(?! \?\? \d+ %>)|kube_verify_retries/
+  const limits = entries.filter(({ key }) => /timeout$|retries$/.test(key))
+  const fixed = limits.filter(({ value }) => value !== null && value !== 0 && !stretched.test(String(value)))
+  expect(limits.length).toBeGreaterThan(200)
+  expect(fixed.map(({ path, key, value }) => `${path}: ${key}: ${value}`)).toEqual([])
+})
+
+it('no task or play relies on the default time limit of its module', () => {
+  // Not `service` and `systemd`: systemd gives up long before their default.
+  const modules = {
+    timeout: /^(k8s_(node|manifest|wait)|\w+_cluster_info|k3s_start|kubeadm_leave|wait_for|uri|get_url)$/,
+    lock_timeout: /^(package|apt|dnf)$/,
+    gather_timeout: /^(setup|kube_installation)$/,
+    reboot_timeout: /^reboot$/,
+  }
+  const missing = entries.filter(({ path, parent, key, value }) => {
+    if (key === 'gather_facts') return value === true && !parent.gather_timeout
+    if (key === 'until') return !parent.retries
+    const limit = Object.entries(modules).find(([, names]) => names.test(key))?.[0]
+    const isModule = limit !== undefined && typeof value !== 'string' && /\/tasks\/|^playbooks/.test(path)
+    return isModule && !(value as Mapping | null)?.[limit]
+  })
+  expect(missing.map(({ path, key }) => `${path}: ${key}`)).toEqual([])
+})
+
+it('only the known commands have a fixed time limit', () => {
+  const fixed = /(--(request-)?timeout|--max-time|\btimeout( -s KILL)?)[= ][1-9]/
+  const files = [...yamlFiles, ...filesOf('roles', /\.(sh|ts)$/)].filter(({ text }) => fixed.test(text))
+  expect(files.map(({ path }) => path).sort()).toEqual(
+    [
+      // These requests are repeated, or their failure is ignored.
+      'roles/k3s_docker/lib/docker.ts',
+      'roles/kube_modules/lib/k8s-apply.ts',
+      'roles/kube_verify/lib/objects.ts',
+      'roles/kubeadm_cluster/lib/members.ts',
+      'roles/node_conformance/files/wait.sh',
+      // These limits detect a dead file system, runtime or kubelet.
+      'roles/k3s_power/files/containers.sh',
+      'roles/kubeadm_reset/files/clean.sh',
+      'roles/kubeadm_adopt/library/kubeadm_cluster_settings.ts',
+      'roles/node_conformance/files/clean.sh',
+      'roles/node_conformance/files/start.sh',
+    ].sort(),
+  )
+})
+
+it.each([
+  ['', [], '300 300'],
+  ['', ['-e', 'cluster_timeout_factor=3'], '900 900'],
+  ['cluster_timeout_factor: 3, kubeadm_timeout: 7, cluster_drain: { timeout: 8 }', [], '7 8'],
+])(
+  'the factor stretches the defaults, and keeps the limits of the user: %s %j',
+  async (vars, args, limits) => {
+    const book = `- hosts: server
+  gather_facts: false
+  roles: [kube_distribution]
+  tasks:
+    - debug: { msg: <%= kubeadm_timeout %> <%= hostvars.a.kube_drain.timeout %> }
+`
+    const inventory = `server:\n  hosts: { a: { ansible_connection: local, distribution: kubeadm, ${vars} } }\n`
+    const { messages, stderr } = await play(book, { files: { 'inventory.yaml': inventory }, args })
+    expect(messages, stderr).toEqual([`a: ${limits}`])
+  },
+)
