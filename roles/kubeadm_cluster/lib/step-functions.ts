@@ -52,13 +52,15 @@ components() {
 wait_for_components() {
   for each in $(components); do wait_until "$each is healthy" is_healthy "$each"; done
 }
-# Without a leader, nothing replaces the pods that a drain evicts.
-wait_for_leader() {
-  renewed=$(leader_time) || return 0
-  wait_until 'a controller manager leads' has_renewed
+# Without these leaders, no pod is created or scheduled: neither after a drain, nor for the health check of kubeadm.
+wait_for_leaders() {
+  for lease in kube-controller-manager kube-scheduler; do
+    renewed=$(leader_time) || continue
+    wait_until "a $lease leads" has_renewed || return
+  done
 }
 leader_time() {
-  kube get lease --namespace kube-system kube-controller-manager -o 'jsonpath={.spec.renewTime}'
+  kube get lease --namespace kube-system "$lease" -o 'jsonpath={.spec.renewTime}'
 }
 has_renewed() {
   now=$(leader_time) && [ "$now" != "$renewed" ]

@@ -17,4 +17,4 @@ runs_current_pods() {
 }
 wait_until 'the new kubelet runs the control plane' runs_current_pods
 wait_for_components
-wait_for_leader
+wait_for_leaders

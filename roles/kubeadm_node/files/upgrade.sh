@@ -1,11 +1,12 @@
 #!/bin/sh
 # Usage: upgrade.sh apply RELEASE --yes | node
-# After an interrupted run, the only API server may still be restarting.
+# After an interrupted run, the only control plane may still be restarting.
 wait_until 'the API is ready' kubectl --kubeconfig /etc/kubernetes/admin.conf "--request-timeout=${request_limit:?}s" get --raw /readyz
+wait_for_leaders
 forget_manifests
 upgrade "$@"
 wait_for_components
-wait_for_leader
+wait_for_leaders
 keep_manifests
 # Delete kubeadm's etcd backups: they are large, and inconsistent because etcd was running during the copy.
 rm -rf /etc/kubernetes/tmp/kubeadm-backup-etcd-*
