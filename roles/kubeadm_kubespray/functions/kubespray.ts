@@ -72,9 +72,12 @@ export const kubeadmFromKubespray = pure(
     })
     const problems = [...new Set(nodes.flatMap((name) => refusals(reader(name))))]
     const servers = serversOf(groups)
-    if ((groups.etcd ?? servers).toSorted().join() !== servers.toSorted().join())
+    const { etcd = servers } = groups
+    // kubespray often has two servers and three etcd members. With two members, etcd would tolerate no failure.
+    const advised = servers.length % 2 === 0 && etcd.length % 2 === 1 ? etcd : servers
+    if (etcd.toSorted().join() !== servers.toSorted().join())
       problems.push(
-        `the group etcd differs from kube_control_plane, but etcd runs on the servers: give it the hosts ${servers.join(', ')}. ` +
+        `the group etcd differs from kube_control_plane, but etcd runs on the servers: give both groups the hosts ${advised.join(', ')}. ` +
           'For an etcd that you run yourself, remove the group, and set etcd.external in kubeadm_cluster_config',
       )
     const different = differences(reader(servers[0]!))

@@ -114,6 +114,15 @@ kubeadm_patches: { enabled: false, source_dir: patches }`
     [inventory, 'kubeadm_patches: { enabled: true }', 'make it a list of the patches'],
     [inventory, 'kubernetes_audit: true\nkubeadm_files: {}', 'kubernetes_audit cannot be combined'],
     [{ ...inventory, etcd: { hosts: { n2: null } } }, '', 'the group etcd differs'],
+    [
+      {
+        ...inventory,
+        kube_control_plane: { hosts: { n1: null, n2: null } },
+        etcd: { hosts: { n1: null, n2: null, n3: null } },
+      },
+      '',
+      'give both groups the hosts n1, n2, n3',
+    ],
   ])('is rejected if a setting cannot be translated: %#', async (hosts, text, message) => {
     const ran = await run(shipped('cluster.yaml'), hosts, vars(text))
     expect([ran.exitCode, ran.text]).toEqual([2, expect.stringContaining(message)])
