@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs the CI checks and tests, the extra cases and files from test/nightly.ts, and the three-server kubeadm scenario.
+# Runs the CI checks and tests, the extra cases and files from test/nightly.ts, and two more kubeadm scenarios.
 # If TSPLAY_REAL_K3S is set to a directory with two k3s releases, also runs the tests that need the real k3s.
 set -u
 cd "$(dirname "$0")/.." || exit
@@ -7,7 +7,9 @@ status=0
 export TSPLAY_NIGHTLY=1
 bash .ci/run || status=1
 TSPLAY_BUILT=1 TSPLAY_NO_SKIPS=1 sh scripts/test.sh nightly || status=1
-npm run test:kubeadm -- ha || status=1
+for scenario in ubuntu ha; do
+  npm run test:kubeadm -- "$scenario" || status=1
+done
 if [ -n "${TSPLAY_REAL_K3S:-}" ]; then
   npm run test:real -- --k3s "$TSPLAY_REAL_K3S" || status=1
   for scenario in docker conformance; do

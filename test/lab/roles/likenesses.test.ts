@@ -4,11 +4,11 @@ import { afterAll, beforeEach, expect, it, vi } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
+import { install, osRelease, rocky } from '../likenesses.js'
 import { ourLabDir } from '../ours.js'
 import { watchDisks } from './disks.js'
 import { changedTasks, failures, play, playWatched, readInventory, writeInventory } from './play.js'
 
-// These tests imitate other distributions: a Debian host gets their os-release and some of their quirks.
 const host = 'server-1'
 const lab = () => openLab(ourLabDir())
 
@@ -17,11 +17,6 @@ async function sh(script: string): Promise<string> {
   expect(code, text).toBe(0)
   return text.trim()
 }
-
-const install = (names: string) =>
-  `{ apt-get update -q && apt-get install -qy --no-install-recommends ${names}; } </dev/null >/dev/null`
-const release = (id: string, like: string, version: string) =>
-  `rm /etc/os-release; printf 'ID=${id}\\nID_LIKE="${like}"\\nVERSION_ID="${version}"\\n' >/etc/os-release`
 
 function inventory(vars: object = {}): string {
   const { k3s_cluster: cluster } = readInventory(lab())
@@ -42,24 +37,28 @@ vi.setConfig({ testTimeout: 400_000 })
 beforeEach(() => lab().fresh(host))
 afterAll(() => lab().fresh(host))
 
-it('Rocky: preflight reports a missing package and suggests working settings', async () => {
-  await sh(`${install('dnf createrepo-c')}
-mv /usr/bin/apt-get /usr/bin/apt-get.hidden
-mkdir -p /srv/rpm /etc/yum.repos.d && createrepo_c -q /srv/rpm
-printf '[base]\\nname=base\\nbaseurl=file:///srv/rpm\\n' >/etc/yum.repos.d/base.repo
-${release('rocky', 'rhel centos fedora', '10.0')}`)
-  const touched = await watchDisks(lab(), [host])
-  const refusal = failures(await play(inventory(), 'cluster'))
-  expect(refusal).toMatch(/has the package containernetworking-plugins: set kubeadm_install: packages/)
-  // Ignore /var and /root, where dnf updates its cache and its database.
-  expect((await touched()).filter((path) => !/ \/(var|root)\b/.test(path))).toEqual([])
-  const remedy = /set (containerd_packages: \S+) and (container_runtime_repository: \{.*?\})/.exec(refusal)!
-  const settings = { ...parse(remedy.slice(1).join('\n')), kubeadm_install: 'packages' }
-  expect(failures(await play(inventory(settings), 'preflight'))).toBe('')
-})
+it.each(['9.6', '10.0'] as const)(
+  'Rocky %s: preflight refuses missing packages, and prints the settings',
+  async (version) => {
+    await sh(rocky(version))
+    const touched = await watchDisks(lab(), [host])
+    const refusal = failures(await play(inventory(), 'cluster'))
+    expect(refusal.includes('containernetworking-plugins: set kubeadm_install: packages')).toBe(
+      version === '10.0',
+    )
+    // Ignore /var and /root, where dnf updates its cache and its database.
+    expect((await touched()).filter((path) => !/ \/(var|root)\b/.test(path))).toEqual([])
+    const remedy = /set (containerd_packages: \S+) and (container_runtime_repository: \{.*?\})/.exec(refusal)!
+    const settings = {
+      ...parse(remedy.slice(1).join('\n')),
+      kubeadm_install: version === '10.0' ? 'packages' : 'binaries',
+    }
+    expect(failures(await play(inventory(settings), 'preflight'))).toBe('')
+  },
+)
 
 it('Ubuntu: the run waits for cloud-init and the dpkg lock, and creates /etc/containerd', async () => {
-  await sh(`${release('ubuntu', 'debian', '22.04')}
+  await sh(`${osRelease('ubuntu', 'debian', '22.04')}
 echo 'path-exclude=/etc/containerd*' >/etc/dpkg/dpkg.cfg.d/likeness
 mkdir /run/cloud-init && touch /run/cloud-init/status.json`)
   const playbook = playbookOf('node_prep', 'container_runtime', 'cgroup_driver')

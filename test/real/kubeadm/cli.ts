@@ -13,9 +13,11 @@ import { plain } from './plain.js'
 import { registry } from './registry.js'
 import { abandoned, prepare, shards } from './shards.js'
 import * as sources from './sources.js'
+import { ubuntu } from './ubuntu.js'
 
 const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...{ check, create, again, plan, verify, scale, reset, prepare, shards, abandoned, plain, registry, patch },
+  ubuntu,
   ...adoption,
   ...changes,
   ...failures,
@@ -33,6 +35,7 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
     servers: 1,
     steps: 'create abandoned addons registry certificates driver reboot patch backup restore move',
   },
+  ubuntu: { servers: 1, steps: 'ubuntu again verify registry patch upgrade' },
   access: {
     servers: 1,
     steps: 'authorities create again chain person groups faults certificates backup move chain',
