@@ -32,7 +32,9 @@ rm -f /etc/cni/net.d/10-flannel.conflist /etc/cni/net.d/10-calico.conflist /etc/
   /etc/modules-load.d/tsplay-kubeadm.conf /etc/sysctl.d/90-tsplay-kubeadm.conf /etc/NetworkManager/conf.d/tsplay-kubeadm.conf \
   /etc/crio/crio.conf.d/99-tsplay-kubeadm.conf /etc/systemd/system/*.service.d/tsplay-proxy.conf
 for file in /etc/containerd/certs.d/*/hosts.toml; do
-  if grep -qsx '# Written by tsplay.' "$file"; then rm -- "$file" && rmdir -- "${file%/*}" 2>/dev/null || true; fi
+  grep -qsx '# Written by tsplay.' "$file" || continue
+  rm -- "$file"
+  rmdir -- "${file%/*}" 2>/dev/null || true
 done
 rm -rf --one-file-system /opt/tsplay-kubeadm /var/lib/tsplay-kubeadm /var/lib/cni /var/lib/calico /run/flannel
 for folder in /var/log/pods /var/log/containers; do

@@ -87,7 +87,8 @@ describe('a kubespray inventory', () => {
   })
 
   it('has its auditing, Cilium, kube-vip, proxy and etcd directory settings translated', async () => {
-    const values = `[kubeadm_url, api_vip, kubeadm_patches, kubeadm_files['audit.yaml'].rules, kubeadm_cluster_config.apiServer.extraVolumes[0].mountPath,
+    // kubeadm_files is masked in output, so the expression compares it.
+    const values = `[kubeadm_url, api_vip, kubeadm_patches, kubeadm_files['audit.yaml'].rules[0].level === 'Request', kubeadm_cluster_config.apiServer.extraVolumes[0].mountPath,
       vars.cluster_charts[0].version, kubeadm_cluster_config.proxy, kubeadm_etcd_dir, kubeadm_download_environment]`
     const text = `kubernetes_audit: true
 audit_policy_custom_rules: "- level: Request"
@@ -104,7 +105,7 @@ kubeadm_patches: { enabled: false, source_dir: patches }`
     const ran = await run(show(values.replace(/\s+/g, ' ')), inventory, vars(text))
     expect(ran.exitCode, ran.text).toBe(0)
     expect(JSON.parse(ran.messages.findLast((line) => line.startsWith('n1: '))!.slice(4))).toEqual([
-      ...['https://10.0.0.9:8443', '10.0.0.9', [], [{ level: 'Request' }], '/var/log/audit'],
+      ...['https://10.0.0.9:8443', '10.0.0.9', [], true, '/var/log/audit'],
       ...['1.18.2', { disabled: true }, '/srv/etcd', { https_proxy: 'http://proxy:3128' }],
     ])
   })
