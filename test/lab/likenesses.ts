@@ -15,7 +15,8 @@ ln -sf ../run/systemd/resolve/stub-resolv.conf /etc/resolv.conf`
 
 /** Ubuntu 22.04 has the CNI plugins 0.9.1, which end at CNI 0.4.0. Debian 11 has 0.9.0. */
 const oldCniPlugins = `sed -n '1s/ trixie / bullseye /p' /etc/apt/sources.list >/etc/apt/sources.list.d/likeness.list
-printf 'Package: %s\\nPin: release n=bullseye\\nPin-Priority: %s\\n\\n' containernetworking-plugins 1001 '*' -1 >/etc/apt/preferences.d/likeness`
+printf 'Package: %s\\nPin: release n=bullseye\\nPin-Priority: %s\\n\\n' containernetworking-plugins 1001 '*' -1 >/etc/apt/preferences.d/likeness
+apt-get update -q >/dev/null`
 
 /** In Ubuntu 24.04, needrestart restarts services after each installation without asking. */
 const automaticRestarts = `echo '$nrconf{restart} = "a";' >/etc/needrestart/conf.d/likeness.conf`
