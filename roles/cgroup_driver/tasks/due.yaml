@@ -8,7 +8,7 @@
 - import_tasks: unread.yaml
 
 - name: Decide whether the runtime must restart
-  set_fact:
-    cgroup_restart_due: >-
-      <%= cgroup_changed_files.stdout !== '' ||
-        (container_runtime === 'crio' ? cgroup_crio_wanted !== cgroup_crio_current : cgroup_containerd_wanted !== cgroup_containerd_now) %>
+  set_fact: { cgroup_restart_due: <%= cgroup_changed_files.stdout !== '' || cgroup_config_differs %> }
+  vars:
+    cgroup_config_differs: >-
+      <%= container_runtime === 'crio' ? cgroup_crio_wanted !== cgroup_crio_current : cgroup_containerd_wanted !== cgroup_containerd_now %>

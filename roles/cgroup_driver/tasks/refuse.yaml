@@ -8,8 +8,9 @@
 
 # A distribution sets the same driver for its bundled containerd and its kubelet, unless a containerd template overrides it.
 - name: Check the cgroup driver of the embedded containerd
+  vars: { cgroup_wanted_line: "runtime <%= kube_cgroup_driver === 'systemd' %>" }
   assert:
-    that: cgroup_embedded_runtime_lines.length === 0 || cgroup_driver === 'auto' || cgroup_embedded_runtime_lines.includes('runtime ' + (kube_cgroup_driver === 'systemd'))
+    that: cgroup_embedded_runtime_lines.length === 0 || cgroup_driver === 'auto' || cgroup_embedded_runtime_lines.includes(cgroup_wanted_line)
     fail_msg: >-
       cgroup_driver is <%= cgroup_driver %>, but the template of <%= kube_distribution %>'s containerd sets another driver: change
       containerd_config_template, or use cgroup_driver: auto

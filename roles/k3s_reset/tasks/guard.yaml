@@ -30,8 +30,9 @@
   run_once: true
 
 - name: Refuse to wipe hosts if no remaining server answers
+  vars: { k3s_reset_wipes_server: <%= ansible_play_hosts_all.some(host => k3s_servers.includes(host)) %> }
   assert:
-    that: k3s_reset_remaining_servers.length === 0 || k3s_reset_responses.length > 0 || !ansible_play_hosts_all.some(host => k3s_servers.includes(host)) || k3s_reset_force
+    that: k3s_reset_remaining_servers.length === 0 || k3s_reset_responses.length > 0 || !k3s_reset_wipes_server || k3s_reset_force
     fail_msg: >-
       none of <%= k3s_reset_remaining_servers.join(', ') %> answers, so it is unknown whether their cluster needs
       <%= ansible_play_hosts_all.join(', ') %>. To reset them anyway, add -e force=true. Nothing was changed

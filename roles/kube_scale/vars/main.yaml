@@ -9,6 +9,6 @@ kube_scale_removals: "<%= [...(cluster_scale_prune ? kube_scale.unlisted : []), 
 kube_scale_removed_hosts: <%= (vars.kube_removed_nodes ?? []).map(node => node.host) %>
 kube_scale_changes: >-
   <%= kube_scale.join.length + kube_scale_removed_hosts.length > 0 || kube_scale.idle.some(host => hostvars[host].kube_idle_files?.stat?.exists === true) %>
-kube_scale_uninstalls: >-
-  <%= vars.kube_leaving_facts?.unreachable !== true && (kube_scale_removed_hosts.includes(inventory_hostname) || vars.kube_idle_files?.stat?.exists === true) %>
+kube_scale_has_leftovers: <%= kube_scale_removed_hosts.includes(inventory_hostname) || vars.kube_idle_files?.stat?.exists === true %>
+kube_scale_uninstalls: <%= vars.kube_leaving_facts?.unreachable !== true && kube_scale_has_leftovers %>
 kube_scale_not_cleaned: <%= kubeNotCleaned({ kube_scale, hostvars }) %>

@@ -62,7 +62,7 @@ node_prep_boot_files: <%= kubeBootFiles({ node_prep_boot_file, node_prep_os, nod
 node_prep_boot_arguments: <%= [node_prep_boot_root, ...node_prep_boot_files].map(word => quote(word)).join(' ') %>
 node_prep_boot_root: ''
 node_prep_has_memory_cgroup: <%= facts.cgroup.controllers.includes('memory') %>
-node_prep_needs_reboot: >-
-  <%= [vars.node_prep_boot, vars.node_prep_cloud].some(result => result?.changed) || (node_prep_is_pi && !node_prep_has_memory_cgroup && !node_prep_cmdline_enables_memory) %>
+node_prep_pi_needs_reboot: <%= node_prep_is_pi && !node_prep_has_memory_cgroup && !node_prep_cmdline_enables_memory %>
+node_prep_needs_reboot: <%= [vars.node_prep_boot, vars.node_prep_cloud].some(result => result?.changed) || node_prep_pi_needs_reboot %>
 # True if the kernel was already booted with the parameter, in which case another reboot would not help.
 node_prep_cmdline_enables_memory: <%= facts.cmdline.split(' ').includes('cgroup_enable=memory') %>

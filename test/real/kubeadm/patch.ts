@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { sleep } from '../../lab/run.js'
-import { offerUpdates, updatedVersions } from '../../lab/updates.js'
+import { offerUpdates, updatedVersions } from '../../lab/traits/updates.js'
 import { requestCanary, secret } from './canaries.js'
 import type { Cluster } from './cluster.js'
 import { listing } from './daily.js'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import * as likenesses from '../../lab/likenesses.js'
+import * as likenesses from '../../lab/traits/likenesses.js'
 import type { Cluster } from './cluster.js'
 import { create } from './daily.js'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { isNightly } from '../../../nightly.js'
-import { offerNoUpdates, offerUpdates, updatedVersions } from '../../updates.js'
+import { offerNoUpdates, offerUpdates, updatedVersions } from '../../traits/updates.js'
 import { changes, failures, playWatched } from '../play.js'
 import {
   batches,
