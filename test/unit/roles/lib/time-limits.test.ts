@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { expect, it } from 'vitest'
-import { toPlain } from '../../../runner/syntax/read.js'
-import { play } from '../../support/playbook.js'
-import { read } from '../syntax/support.js'
+import { toPlain } from '../../../../runner/syntax/read.js'
+import { play } from '../../../support/playbook.js'
+import { read } from '../../syntax/support.js'
 
-const root = resolve(import.meta.dirname, '../../..')
+const root = resolve(import.meta.dirname, '../../../..')
 const filesOf = (dir: string, pattern: RegExp) =>
   readdirSync(`${root}/${dir}`, { recursive: true, encoding: 'utf8' })
     .filter((name) => pattern.test(name) && !name.includes('/meta/'))
