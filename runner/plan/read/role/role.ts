@@ -36,11 +36,15 @@ export function readRole(
   reader.usedRoles.add(path)
   if (!isShipped(path, reader)) reader.python.ansible.addFolder(path, 'role')
   const key = JSON.stringify([path, from.vars_from, from.defaults_from])
-  const { specs, defaults, ...shared } = reader.roles.get(key) ?? readShared(key, path, span, reader, from)
+  const parts = reader.roles.get(key) ?? readShared(key, path, span, reader, from)
+  const variant = JSON.stringify([name, from.tasks_from, from.handlers_from])
+  const known = parts.variants.get(variant)
+  if (known) return known
+  const { specs, defaults, variants, ...shared } = parts
   const ownName = name.includes('/') ? basename(name) : name
   const spec = specs && specFor(specs, from.tasks_from)
   const file = (folder: Folder) => roleFile(path, folder, from[`${folder}_from`], span, reader)
-  return {
+  const role = {
     ...shared,
     name: ownName,
     path,
@@ -49,6 +53,10 @@ export function readRole(
     tasks: formerTasks(path, ownName, from.tasks_from, reader) ?? file('tasks'),
     handlers: file('handlers'),
   }
+  // A missing file must be reported at each use.
+  const isMissing = (folder: 'tasks' | 'handlers') => from[`${folder}_from`] !== undefined && !role[folder]
+  if (!isMissing('tasks') && !isMissing('handlers')) variants.set(variant, role)
+  return role
 }
 
 /** The allowed keys of a role's meta file. `galaxy_info` is for Ansible Galaxy, `collections` for finding Python modules. */
@@ -76,6 +84,7 @@ function readShared(key: string, path: string, span: Span, outer: Reader, from: 
   const namesMeta = added.length > 0 ? metaOf(aliasFolder(reader), reader) : meta
   const parts = {
     isJinja: inJinja,
+    variants: new Map<string, Role>(),
     collections: meta ? collectionsOf(meta, reader) : [],
     specs: readArgumentSpecs(path, meta, reader),
     defaults: {

@@ -19,6 +19,8 @@ export interface Role extends Pick<RoleInfo, 'name' | 'path' | 'isJinja' | 'coll
 export interface SharedParts
   extends Pick<Role, 'isJinja' | 'collections' | 'defaults' | 'vars' | 'dependencies' | 'allowDuplicates'> {
   readonly specs: EntryPoints | undefined
+  /** The role for each name, `tasks_from` and `handlers_from` read so far. Their uses share one layer of defaults. */
+  readonly variants: Map<string, Role>
 }
 
 export type EntryPoints = readonly (readonly [name: string, options: Options])[]
