@@ -82,6 +82,7 @@ export function didYouMean(wanted: string, known: Iterable<string>): string | un
   let best: string | undefined
   let bestDistance = Math.max(1, Math.floor(wanted.length / 3)) + 1
   for (const candidate of known) {
+    if (Math.abs(candidate.length - wanted.length) > bestDistance) continue
     const distance = editDistance(wanted.toLowerCase(), candidate.toLowerCase())
     const tied = distance === bestDistance && best !== undefined
     if (distance < bestDistance || (tied && ends(wanted, candidate) > ends(wanted, best!)))

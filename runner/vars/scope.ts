@@ -25,6 +25,8 @@ interface Explanation {
 export interface HostScope extends Scope {
   /** Returns the definitions of a variable, or undefined for a magic or undefined variable. */
   explain(name: string): Explanation | undefined
+  /** Returns only the winning definition. */
+  winner(name: string): Variable | undefined
   /**
    * Returns a scope with additional layers. Precedence still applies, so extra variables override a task's variables.
    * This is cheap enough to call for each loop item.
@@ -132,20 +134,18 @@ class VariableScope implements HostScope {
     return this.known
   }
 
+  winner(name: string): Variable | undefined {
+    return this.source.magic.has(name) ? undefined : this.definitionOf(name)?.variable
+  }
+
   explain(name: string): Explanation | undefined {
-    const winner = this.source.magic.has(name) ? undefined : this.definitionOf(name)?.variable
+    const winner = this.winner(name)
     if (!winner) return undefined
-    const all = () =>
-      (this.namesOf(name) ?? [name])
-        .flatMap((each) => this.definitionsOf(each))
-        .sort((a, b) => b.rank - a.rank)
-    return {
-      winner,
-      get hidden() {
-        // Deduplicate, because a role's definition can be visible both through the play and through the role's tasks.
-        return [...new Set(all().map(({ variable }) => variable))].slice(1)
-      },
-    }
+    const all = (this.namesOf(name) ?? [name])
+      .flatMap((each) => this.definitionsOf(each))
+      .sort((a, b) => b.rank - a.rank)
+    // Deduplicate, because a role's definition can be visible both through the play and through the role's tasks.
+    return { winner, hidden: [...new Set(all.map(({ variable }) => variable))].slice(1) }
   }
 
   extend(layers: readonly Layer[]): HostScope {
@@ -166,8 +166,11 @@ class VariableScope implements HostScope {
   }
 
   private find(name: string): Known | undefined {
-    if (!this.values.has(name)) this.values.set(name, this.magicOf(name) ?? this.valueOf(name))
-    return this.values.get(name)
+    const known = this.values.get(name)
+    if (known || this.values.has(name)) return known
+    const found = this.magicOf(name) ?? this.valueOf(name)
+    this.values.set(name, found)
+    return found
   }
 
   /** Computes a magic variable once in the root scope, which shares it with its extensions. */

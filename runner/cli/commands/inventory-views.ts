@@ -21,12 +21,12 @@ function valuesOf(names: Iterable<string>, find: (name: string) => Variable | un
 /** Returns the variables of a host, with all layers merged. */
 export function hostValues(inventory: Inventory, host: string): Values {
   const scope = createScope(inventory.layersFor(host), new Map())
-  return valuesOf(scope.names(), (name) => scope.explain(name)?.winner)
+  return valuesOf(scope.names(), (name) => scope.winner(name))
 }
 
 function groupValues(inventory: Inventory, group: string): Values {
   const scope = createScope(inventory.groupLayers(group), new Map())
-  const values = valuesOf(scope.names(), (name) => scope.explain(name)?.winner)
+  const values = valuesOf(scope.names(), (name) => scope.winner(name))
   const priority = inventory.groups.get(group)?.priority ?? 1
   return priority === 1 ? values : { ...values, ansible_group_priority: priority }
 }

@@ -67,7 +67,7 @@ function cycleCandidates(dependencies: Map<string, Set<string>>): Set<string> {
 function confirmCycle(start: string, scope: HostScope, report: Report): void {
   const walk = (name: string, chain: readonly string[]): readonly string[] | undefined => {
     if (chain.includes(name)) return name === start ? [...chain, name] : undefined
-    for (const needed of scope.explain(name)?.winner.value.names ?? []) {
+    for (const needed of scope.winner(name)?.value.names ?? []) {
       const found = walk(needed, [...chain, name])
       if (found) return found
     }
@@ -76,7 +76,7 @@ function confirmCycle(start: string, scope: HostScope, report: Report): void {
   const chain = walk(start, [])
   const first = chain && [...chain].sort()[0]
   if (!chain || first !== start) return
-  const { value, origin } = scope.explain(start)!.winner
+  const { value, origin } = scope.winner(start)!
   report({
     code: 'cycle',
     message: `circular variable reference: ${chain.join(' → ')}`,

@@ -19,7 +19,7 @@ import { staticScopes } from '../read/static-scope.js'
 import { checkCycles } from './cycles.js'
 import { checkDelegate } from './delegate.js'
 import { checkAbsentGroups, hostsOf, type KnownHosts } from './hosts.js'
-import { checkInventory, inventoryLayers } from './inventory.js'
+import { checkInventory, inventoryLayers, inventoryValues } from './inventory.js'
 import { checkLoops } from './loops.js'
 import { checkMisspelt } from './misspelt.js'
 import { addNames, checkLayers, checkNames, extendNames, type KnownNames, namesOfPlay } from './names.js'
@@ -45,12 +45,8 @@ export interface CheckOptions {
 /** Runs the checks that need the whole plan, such as those for undefined variables, unknown handlers and invalid values. */
 export function checkPlan(plan: Plan, options: CheckOptions): void {
   const inventory = inventoryLayers(plan.inventory)
-  const names = [
-    ...magicNames,
-    environmentName,
-    ...options.extraVars.keys(),
-    ...[...inventory].flatMap((layer) => [...layer.vars.keys()]),
-  ]
+  const values = inventoryValues(inventory)
+  const names = [...magicNames, environmentName, ...options.extraVars.keys(), ...values.keys()]
   const tasks = new Map(plan.plays.map((play) => [play, allTasks(play)]))
   const produced = new Set<string>()
   for (const task of [...tasks.values()].flat()) addProduced(task, produced)
@@ -71,8 +67,7 @@ export function checkPlan(plan: Plan, options: CheckOptions): void {
     const anywhere = withLayers(inPlay, all)
     checkPlay(play, all, { inPlay, anywhere }, options)
     checkLoops([...play.nodes, ...play.handlers], options.report)
-    if (options.hasInventory)
-      checkInventory(inventory, anywhere, plan.library.functions.plugins, options.report)
+    if (options.hasInventory) checkInventory(values, anywhere, plan.library.functions.plugins, options.report)
     for (const name of inPlay.used) used.add(name)
     if (!options.hasInventory) continue
     hosts.push(checkHosts(play, all, plan, produced, hasDynamicHosts ? onlyRoleValues(options) : options))

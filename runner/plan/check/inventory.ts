@@ -1,4 +1,5 @@
 import type { Report } from '../../errors.js'
+import type { Compiled } from '../../expression/compiled.js'
 import type { JinjaPlugins } from '../../expression/plugins.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import type { Layer } from '../../vars/layers.js'
@@ -13,26 +14,33 @@ export function inventoryLayers(inventory: Inventory): ReadonlySet<Layer> {
   ])
 }
 
+/** The distinct values that the inventory gives each variable. */
+export type InventoryValues = ReadonlyMap<string, ReadonlySet<Compiled>>
+
+export function inventoryValues(layers: ReadonlySet<Layer>): InventoryValues {
+  const values = new Map<string, Set<Compiled>>()
+  for (const layer of layers)
+    for (const [name, { value }] of layer.vars) values.set(name, (values.get(name) ?? new Set()).add(value))
+  return values
+}
+
 /**
  * Reports undefined names in the connection variables, and in the inventory variables that the plan uses directly or
  * indirectly. Other variables are skipped, because they may belong to other playbooks.
  */
 export function checkInventory(
-  layers: ReadonlySet<Layer>,
+  values: InventoryValues,
   known: KnownNames,
   plugins: JinjaPlugins | undefined,
   report: Report,
 ): void {
-  const connection = [...layers].flatMap((layer) =>
-    [...layer.vars.keys()].filter((name) => name.startsWith('ansible_')),
-  )
-  const namesToCheck = new Set([...known.used, ...connection])
-  for (const name of namesToCheck)
-    for (const layer of layers) {
-      const value = layer.vars.get(name)?.value
-      for (const problem of value?.problems?.(plugins) ?? []) report(problem)
-      if (!value || value.names.size === 0) continue
+  const connection = [...values.keys()].filter((name) => name.startsWith('ansible_'))
+  const left = new Set([...known.used, ...connection])
+  for (const name of left)
+    for (const value of values.get(name) ?? []) {
+      for (const problem of value.problems?.(plugins) ?? []) report(problem)
+      if (value.names.size === 0) continue
       checkNames([value], known, report)
-      for (const needed of value.names) namesToCheck.add(needed)
+      for (const needed of value.names) left.add(needed)
     }
 }

@@ -29,17 +29,16 @@ export interface SpecChecks {
  */
 export function checkSpecs(nodes: readonly PlanNode[], checks: SpecChecks): void {
   const checked = new Set<Variable>()
-  const scopeOf = staticScopes(checks.inventory, checks.layers)
-  const scopes = checks.hosts.map((host) => [host, scopeOf(host)] as const)
   for (const task of nodes.flatMap(unconditionalTasks)) {
     if (task.action.module !== validateArgumentSpecModule || task.action.parts.length > 0) continue
     const { argument_spec } = task.action.args.constant!.value as {
       argument_spec: Readonly<Record<string, ArgumentOption>>
     }
-    for (const [host, outer] of scopes) {
-      const scope = outer.extend(task.layers)
-      for (const [name, option] of Object.entries(argument_spec))
-        if (!checks.late.has(name)) checkVariable(name, option, { host, scope, task, checked }, checks.report)
+    const options = Object.entries(argument_spec).filter(([name]) => !checks.late.has(name))
+    const scopeOf = staticScopes(checks.inventory, [...checks.layers, ...task.layers])
+    for (const host of checks.hosts) {
+      const context = { host, scope: scopeOf(host), task, checked }
+      for (const [name, option] of options) checkVariable(name, option, context, checks.report)
     }
   }
 }
@@ -60,7 +59,7 @@ interface CheckContext {
 }
 
 function checkVariable(name: string, option: ArgumentOption, context: CheckContext, report: Report): void {
-  const winner = context.scope.explain(name)?.winner
+  const winner = context.scope.winner(name)
   if (!winner) {
     if (option.required)
       report({
