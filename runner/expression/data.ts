@@ -5,8 +5,10 @@ import { Float } from './float.js'
 
 /** Values that are already validated and deeply frozen, so they need not be traversed again. */
 const sealed = new WeakSet<object>()
-/** Maps each sealed value to its equivalent with all secrets in plaintext. */
-const revealed = new WeakMap<object, unknown>()
+/** The sealed values that contain a secret at any depth. */
+const withSecrets = new WeakSet<object>()
+/** Maps each of those to its equivalent with all secrets in plaintext. */
+const revealed = new WeakMap<object, object>()
 
 /** The nesting limit. Real data never reaches it, but cyclic data does. */
 const maxDepth = 200
@@ -27,8 +29,12 @@ export function seal(value: unknown, depth = 0): unknown {
   if (depth > maxDepth) throw new EvaluationError('this value refers to itself, or is nested too deeply')
   const copy = Array.isArray(value) ? sealArray(value, depth) : sealObject(value, depth)
   sealed.add(copy)
+  if (Object.values(copy).some(hasSecret)) withSecrets.add(copy)
   return copy
 }
+
+const hasSecret = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null && (value instanceof Secret || withSecrets.has(value))
 
 /**
  * Detects built-in prototypes, which `o[key]` returns if a host supplies the key `__proto__`. They must not be frozen
@@ -66,22 +72,19 @@ export function isLazy(value: unknown): boolean {
 /** Returns the value with its secrets in plaintext. Expressions need this: `'a' + secret` must not yield `a***`. */
 export function reveal(value: unknown): unknown {
   if (value instanceof Secret) return value.reveal()
-  if (value === null || typeof value !== 'object' || !sealed.has(value)) return value
-  if (revealed.has(value)) return revealed.get(value)
-  const plain = revealInside(value)
-  revealed.set(value, plain)
-  if (typeof plain === 'object' && plain !== null) sealed.add(plain)
+  if (!hasSecret(value)) return value
+  const data = value as object
+  const plain = revealed.get(data) ?? revealInside(data)
+  revealed.set(data, plain)
   return plain
 }
 
-function revealInside(value: object): unknown {
-  if (Buffer.isBuffer(value)) return value
-  const entries = Object.entries(value).map(([key, inner]) => [key, inner, reveal(inner)] as const)
-  if (entries.every(([, inner, clear]) => Object.is(inner, clear))) return value
+function revealInside(value: object): object {
   const plain = Array.isArray(value)
-    ? entries.map(([, , inner]) => inner)
-    : Object.fromEntries(entries.map(([key, , inner]) => [key, inner]))
-  return Object.freeze(plain)
+    ? value.map(reveal)
+    : Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, reveal(inner)]))
+  sealed.add(Object.freeze(plain))
+  return plain
 }
 
 function notDataError(value: unknown): EvaluationError {
