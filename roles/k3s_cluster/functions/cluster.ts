@@ -14,10 +14,11 @@ export const k3sServers = pure(
     groups: Readonly<Record<string, Hosts>>
     server_group: string
     hostvars: HostVars<{ k3s_server_role: string }>
-  }) =>
-    ['etcd', 'all', 'control-plane'].flatMap((role) =>
-      (groups[group] ?? []).filter((host) => (hostvars[host]!.k3s_server_role ?? 'all') === role),
-    ),
+  }) => {
+    const servers = groups[group] ?? []
+    const roles = servers.map((host) => hostvars[host]!.k3s_server_role ?? 'all')
+    return ['etcd', 'all', 'control-plane'].flatMap((role) => servers.filter((_, at) => roles[at] === role))
+  },
 )
 
 /**
