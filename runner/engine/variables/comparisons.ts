@@ -2,8 +2,8 @@ import { type HostRead, isVolatile, readsAreCurrent } from '../../expression/var
 import type { Batch, Run } from '../context.js'
 import { currentRevision, isUnchangedSince } from '../host/revisions.js'
 
-/** Below this number of reads, repeating them is cheaper than sharing the result. */
-const cacheThreshold = 16
+/** A shard may refuse a read depending on the reader, so there each host repeats lists of reads that are shorter than this. */
+const shardThreshold = 16
 
 /** The result of revalidating `hostvars` reads, and the state that it is valid for. */
 interface Comparison {
@@ -30,7 +30,7 @@ export function confirmReads(
   batch: Batch,
   hostvarsIn: (run: Run) => object,
 ): boolean | undefined {
-  if (reads.length < cacheThreshold || !run.options.prefetch) return undefined
+  if (!run.options.prefetch || (run.shard && reads.length < shardThreshold)) return undefined
   const batchComparisons = comparisons.get(batch.hosts) ?? new WeakMap<readonly HostRead[], Comparison>()
   comparisons.set(batch.hosts, batchComparisons)
   const last = batchComparisons.get(reads)
