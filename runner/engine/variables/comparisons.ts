@@ -1,3 +1,4 @@
+import { ForbiddenEffects } from '../../expression/effects.js'
 import { type HostRead, isVolatile, readsAreCurrent } from '../../expression/variable-cache.js'
 import type { Batch, Run } from '../context.js'
 import { currentRevision, isUnchangedSince } from '../host/revisions.js'
@@ -43,10 +44,17 @@ export function confirmReads(
     names.add(name)
     run.onVariable?.(name)
   }
+  // An impure call must run in the task's own scope, which keeps the result. Here it would run a second time.
+  const effects = new ForbiddenEffects()
   let isCurrent = false
   const mayDiffer = isVolatile(() => {
-    isCurrent = readsAreCurrent(reads, hostvarsIn({ ...run, onVariable }))
+    try {
+      isCurrent = readsAreCurrent(reads, hostvarsIn({ ...run, onVariable, effects }))
+    } catch (error) {
+      if (effects.count === 0) throw error
+    }
   })
+  if (effects.count > 0) return undefined
   const state = {
     revision: currentRevision(),
     inventory: run.inventory.current,

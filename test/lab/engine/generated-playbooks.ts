@@ -15,6 +15,8 @@ const value = fc.oneof(
     '{{ item | default(0) }}',
     '{{ last.changed | default(0) }}',
     '{{ last.content | default(0) }}',
+    '{{ hostvars[inventory_hostname].fact | default(0) }}',
+    '{{ seen }}',
   ),
   fc.constantFrom('{{ next }}', "{{ lookup('pipe', count) }}"),
   localFile.chain((file) =>
@@ -96,6 +98,7 @@ export const playbooks: fc.Arbitrary<object[]> = fc
     const vars = {
       fact: 'red',
       last: {},
+      seen: '{{ hostvars[inventory_hostname].last.changed | default(0) }}',
       local: '{{ playbook_dir }}/{{ inventory_hostname }}',
       count: `echo {{ inventory_hostname }} >>${log}; wc -l <${log}`,
       next: "{{ lookup('pipe', count) }}",

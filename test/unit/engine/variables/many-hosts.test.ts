@@ -73,6 +73,16 @@ ${[show, show, ...tasks, show].map((task) => `    ${task.replaceAll('\n', '\n   
     expect(await messagesOf(playbookWith(derived, task), { f: 'old' })).toEqual(['old', 'old', 'new'])
   })
 
+  it('runs a lookup behind `hostvars` once for each use', async () => {
+    const playbook = `- hosts: h9
+  gather_facts: false
+  vars: { shown: "{{ hostvars.h1.next }}" }
+  tasks: [debug: { msg: "{{ shown }}" }, debug: { msg: "{{ shown }}" }, debug: { msg: "{{ shown }}" }]
+`
+    const next = `next: "{{ lookup('pipe', 'echo >>' ~ playbook_dir ~ '/calls; wc -l <' ~ playbook_dir ~ '/calls') }}"`
+    expect(await messagesOf(playbook, { 'host_vars/h1.yaml': next })).toEqual(['1', '2', '3'])
+  })
+
   it('sees variables set by earlier batches', async () => {
     const playbook = `- hosts: web
   gather_facts: false
