@@ -4,7 +4,12 @@
 wait_until 'the API is ready' kubectl --kubeconfig /etc/kubernetes/admin.conf "--request-timeout=${request_limit:?}s" get --raw /readyz
 wait_for_leaders
 forget_manifests
-upgrade "$@"
+# kubeadm first runs a Job, and waits only 15 s for it. A slow kubelet, or one that has not reconnected to the API yet, needs longer.
+attempt=1
+until upgrade "$@"; do
+  tail -n 8 /run/tsplay-kubeadm/log | grep -q 'ERROR CreateJob' || exit 1
+  [ "$((attempt += 1))" -le 5 ] || exit 1
+done
 wait_for_components
 wait_for_leaders
 keep_manifests

@@ -41,3 +41,19 @@ ${script}`
   const { stdout } = spawnSync('sh', ['-ec', program], { cwd, encoding: 'utf8' })
   expect(stdout).toBe(`${command} --config /etc/kubernetes/tsplay/upgrade.yaml\n`)
 })
+
+it.each([
+  ['[ERROR CreateJob]', 2, 3, 0],
+  ['[ERROR CreateJob]', 9, 5, 1],
+  ['[ERROR ImagePull]', 2, 1, 1],
+])('upgrade.sh repeats only a failed health check: %s, %d times', (error, failures, attempts, status) => {
+  const cwd = temporaryFolder({ log: '' })
+  const path = new URL('../../../../roles/kubeadm_node/files/upgrade.sh', import.meta.url)
+  const idle = 'wait_until wait_for_leaders wait_for_components forget_manifests keep_manifests rm'.split(' ')
+  const program = `${idle.map((name) => `${name}() { :; }`).join('\n')}
+request_limit=30
+upgrade() { echo '${error}' >>log; [ "$(wc -l <log)" -gt ${failures} ]; }
+${readFileSync(path, 'utf8').replace('/run/tsplay-kubeadm/', '')}`
+  expect(spawnSync('sh', ['-ec', program], { cwd }).status).toBe(status)
+  expect(readFileSync(`${cwd}/log`, 'utf8')).toBe(`${error}\n`.repeat(attempts))
+})
