@@ -1,4 +1,6 @@
+import { parseArgs } from 'node:util'
 import { addAgent } from './add-agent.js'
+import { compareWith } from './against.js'
 import type { Bench } from './bench.js'
 import { evaluations } from './evaluations.js'
 import { firstRun } from './first-run.js'
@@ -52,7 +54,14 @@ async function main(names: readonly string[]): Promise<void> {
 }
 
 try {
-  await main(process.argv.slice(2))
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: { against: { type: 'string' } },
+  })
+  const { against } = values
+  if (against === undefined) await main(positionals)
+  else if (positionals.length > 0) throw new Error('--against takes no names of benchmarks')
+  else console.log(await withTestBed((bed) => compareWith(against, bed)))
 } catch (error) {
   console.error(`bench: ${error instanceof Error ? error.message : String(error)}`)
   process.exitCode = 1
