@@ -5,6 +5,7 @@ import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { watchDisks } from './disks.js'
 import { changedTasks, changes, failures, play, readInventory, writeInventory } from './play.js'
+import { playCounted } from './work.js'
 
 const servers = ['server-1', 'server-2', 'server-3']
 const nodes = [...servers, 'agent-1', 'agent-2']
@@ -66,6 +67,17 @@ describe('a new cluster', () => {
     expect(changes(again)).toEqual(noChanges)
     const check = await play(lab.inventoryPath, 'cluster', '--check', '--fail-on-change')
     expect([check.code, changes(check)]).toEqual([0, noChanges])
+  })
+
+  it('needs a bounded amount of work for a run without changes', async () => {
+    const { code, work } = await playCounted(lab.inventoryPath, 'cluster')
+    expect(code).toBe(0)
+    // Every user pays for growth here, so raise a bound only on purpose.
+    const bounds = { files: 190, tasks: 1000, scripts: 110, roundTrips: 15 }
+    for (const name of Object.keys(bounds) as (keyof typeof bounds)[]) {
+      expect(work[name], name).toBeGreaterThan(0)
+      expect(work[name], name).toBeLessThanOrEqual(bounds[name])
+    }
   })
 
   it('restores a release file that was modified on a host', async () => {

@@ -50,6 +50,8 @@ export const writeInventory = (lab: Lab, name: string, inventory: ClusterInvento
 export interface RunHooks {
   /** Called for each event as it happens. */
   onEvent?: (event: RunEvent) => void
+  /** Called with the path of each file that the run loads. */
+  onRead?: (path: string) => void
   /** `stop` simulates the first Ctrl-C and `abort` the second. */
   stop?: AbortSignal
   abort?: AbortSignal
@@ -68,7 +70,7 @@ export const playWatched = async (
   inventory: string,
   playbook: string,
   args: readonly string[],
-  { onEvent, stop, abort, cwd = root }: RunHooks = {},
+  { onEvent, onRead, stop, abort, cwd = root }: RunHooks = {},
 ): Promise<PlayResult> => {
   const path = playbook.startsWith('/') ? playbook : `playbooks/${playbook}.yaml`
   const events: RunEvent[] = []
@@ -84,6 +86,11 @@ export const playWatched = async (
   const timeoutSignal = AbortSignal.timeout(runTimeoutMs)
   const withTimeout = (signal: AbortSignal | undefined) =>
     AbortSignal.any(signal ? [timeoutSignal, signal] : [timeoutSignal])
+  const files = filesOfRun()
+  const read: typeof files.read = (file) => {
+    onRead?.(file)
+    return files.read(file)
+  }
   let code: number
   try {
     code = await runApp(parseOptions(['-i', inventory, path, '--output', 'jsonl', ...args]), {
@@ -91,7 +98,7 @@ export const playWatched = async (
       stderr: { write: (text) => (output += text) },
       colour: false,
       cwd,
-      files: filesOfRun(),
+      files: { ...files, read },
       interrupt: () => undefined,
       stop: withTimeout(stop),
       abort: withTimeout(abort),
