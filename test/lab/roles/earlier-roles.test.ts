@@ -49,7 +49,9 @@ it.each(isNightly ? [...copies, ...nightlyCopies] : copies)(
     const run = () => playWatched(inventory, playbook, [], { cwd })
     const created = await run()
     expect(failures(created)).toBe('')
-    for (const path of paths) expect(created.output, 'a task of the copy').toContain(`${cwd}/${path}/`)
+    // kube_cluster has only variables and functions.
+    for (const path of paths.filter((each) => each !== 'roles/kube_cluster'))
+      expect(created.output, 'a task of the copy').toContain(`${cwd}/${path}/`)
     const nodes = await k3sHosts(lab).sh('server-1', 'k3s kubectl get nodes --no-headers')
     expect(nodes.text.match(/ Ready /g)).toHaveLength(2)
     if (isNightly) expect(Object.values(changes(await run()))).toEqual([0, 0])
