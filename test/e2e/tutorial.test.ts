@@ -105,6 +105,22 @@ it('the README commands work, from a checkout to kubectl get nodes', () => {
   expect(readyNodes(runBlocks(join(home, 'readme'), quickStart))).toHaveLength(3)
 }, 900_000)
 
+it('the commands in the text of the README work on that cluster', () => {
+  const readme = readFileSync(join(root, 'README.md'), 'utf8').replaceAll('10.0.0.11', addressOf('server-1'))
+  const commands = [...readme.matchAll(/`(tsplay \S+ [^`]+)`/g)].map(([, command = '']) => command)
+  const folder = join(home, 'inline')
+  mkdirSync(folder)
+  writeFileSync(join(folder, 'inventory'), `${addressOf('agent-1')} ansible_user=debian\n`)
+  writeFileSync(
+    join(folder, 'site.yml'),
+    '- hosts: all\n  tasks:\n    - debug: msg="on {{ ansible_hostname }}"\n',
+  )
+  const output = runBlocks(folder, commands)
+  expect(readFileSync(join(folder, 'inventory.yaml'), 'utf8')).toContain(addressOf('agent-2'))
+  expect(output).toContain('on agent-1')
+  expect(output).toContain('No blocker')
+})
+
 it('the tutorial creates, upgrades and resets a cluster, starting from an empty directory', async () => {
   await fresh()
   for (const path of [join(prefix, 'bin/tsplay'), join(home, '.kube'), join(home, '.ssh/known_hosts')])
