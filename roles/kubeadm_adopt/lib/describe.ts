@@ -109,7 +109,7 @@ function notesOf({ cluster, server, recorded, nftables }: DescribeRequest, relea
     tag !== undefined && `etcd.local.imageTag keeps etcd at ${tag}, also in upgrades.`,
     older && `Parts of ${older} are older than ${release}: adopt the cluster with upgrade.yaml.`,
     unresponsive &&
-      `The kubelets of ${unresponsive} have not told their settings: cluster.yaml prints the lines that they need.`,
+      `The kubelets of ${unresponsive} did not report their settings: cluster.yaml prints the lines that they need.`,
     others &&
       `Only the manifests of ${name} were read: cluster.yaml gives their edits to ${others} too, and prints the lines for other edits.`,
     nftables &&

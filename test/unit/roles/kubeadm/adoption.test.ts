@@ -255,7 +255,7 @@ it('describes a cluster with the settings of each kubelet and without secrets', 
       kubeadm_kubelet_args: { v: '2' },
     },
   })
-  expect(description.notes.join()).toMatch(/kubelets of a2 have not told.*HTTPS_PROXY is secret/)
+  expect(description.notes.join()).toMatch(/kubelets of a2 did not report.*HTTPS_PROXY is secret/)
   expect(JSON.stringify(description)).not.toMatch(/hunter2|SECRET-/)
 })
 
