@@ -27,7 +27,7 @@ const isIdentity = ({ name, before, after }: SettingChange): boolean =>
   ['data-dir', 'node-name'].includes(name) ||
   (name === 'datastore-endpoint' && (before === undefined || after === undefined))
 
-/** Returns the changes that need confirmation. If tsplay already manages the node, only changes to a server's identity do. */
+/** Returns the changes that need confirmation. On a node that tsplay manages, these are only changes to a server's identity. */
 export function lostSettings({ actual, next, hostname, url, servers }: Takeover): SettingChange[] {
   const withDefaults = ({ settings, environment }: Effective): Effective => ({
     environment,

@@ -20,7 +20,7 @@ export const k3sRuntimeConfig = pure(
   ({ container_runtime: runtime }: { container_runtime: string }) => runtimeSettings[runtime] ?? {},
 )
 
-/** Merges the kubelet arguments of the runtime and the user. If the user sets `cgroup-driver`, only the user's apply. */
+/** Merges the runtime's and the user's kubelet arguments. Omits the runtime's arguments if the user sets `cgroup-driver`. */
 export const k3sKubeletArgs = pure(
   (input: { k3s_user_kubelet_args: readonly string[]; k3s_runtime_kubelet_args: readonly string[] }) => {
     const userArgs = input.k3s_user_kubelet_args

@@ -41,7 +41,7 @@ export const k3sServerSwitches = pure(
   },
 )
 
-/** Returns the kube-apiserver arguments. The user's come last, because the last value of a repeated flag wins. */
+/** Returns the kube-apiserver arguments. User arguments come last, because the last value of a repeated flag wins. */
 export const k3sApiserverArgs = pure(
   (input: {
     k3s_pod_security: PodSecurity | null

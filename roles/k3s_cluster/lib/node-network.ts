@@ -107,7 +107,7 @@ const leavesDefault = (
   cluster: ClusterNetwork,
 ): boolean => iface !== undefined && iface.name !== defaultRoute(network, cluster).interface
 
-/** Whether an installed node uses the default route although its inventory address is on another interface. New nodes follow suit. */
+/** Whether an installed node uses the default route although its inventory address is on another interface. */
 export function runsByDefaultRoute(
   { network, current, address }: NetworkNode,
   cluster: ClusterNetwork,

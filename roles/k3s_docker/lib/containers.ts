@@ -7,7 +7,7 @@ export const settingsLabel = 'tsplay.k3s.settings'
 
 const isLoopback = (address: string): boolean => /^(?:127\.|localhost$)/.test(address)
 
-/** Returns the `docker` arguments that start a node. IPs are static, because etcd and flannel need the same ones after a restart. */
+/** Returns the `docker` arguments that start a node. Its IP is static, because etcd and flannel need it to survive a restart. */
 export function runArguments(cluster: string, subnet: string, settings: Settings, node: NodeSpec): string[] {
   const { address, port, publish, image, servers } = settings
   const isFirst = node.name === firstServer(cluster)

@@ -6,7 +6,7 @@ import { listOf } from 'tsplay/roles/k3s_cluster/lib/installation/settings.js'
 import { endpointOf } from 'tsplay/roles/kube_cluster/lib/address.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** Returns the k3s arguments for the etcd reset. On a node from another installer, they come from its service, not the inventory. */
+/** Returns the k3s arguments for the etcd reset. If another installer set up the node, they are read from its service. */
 export const k3sResetArgs = pure(({ managed, flags }: Installation, given: string): string =>
   managed
     ? given

@@ -55,7 +55,7 @@ export function signedUrl(
 
 /**
  * Returns a presigned URL that lists the snapshots in a bucket. k3s itself can list them only while a server is running.
- * @returns undefined if the bucket or the keys are missing; k3s may be getting its keys from the machine it runs on
+ * @returns undefined if the bucket or the keys are not set; k3s may then be using the host's own credentials
  */
 export function snapshotListUrl(settings: S3Settings, now: Date): string | undefined {
   const text = (name: string) => (settings[name] === undefined ? undefined : String(settings[name]))

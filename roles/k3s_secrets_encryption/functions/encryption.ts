@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { HostVars, NodeObject, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** Whether an earlier run already did this `enable` step. k3s does not expect a second `enable` on a config without a key. */
+/** Whether an earlier run already ran this `enable` step. It must not be repeated while the encryption config has no key. */
 export const k3sEncryptionStepDone = pure(
   (input: {
     k3s_encryption_step: { command: readonly string[] }

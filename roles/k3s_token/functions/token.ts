@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, LoopResult, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** Returns the server that rotates the token: the one used by an interrupted run, otherwise any that responds. */
+/** Returns the server that rotates the token: the one that an interrupted run used, otherwise any responding server. */
 export const k3sTokenServer = pure(
   (input: {
     k3s_servers: Hosts

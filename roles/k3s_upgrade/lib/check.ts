@@ -62,7 +62,7 @@ export function checkChange({ node, place, servers, settings, encryption }: Chan
   }
 }
 
-/** Checks the etcd upgrade path, unless a server already runs the new etcd: in that case the others must follow. */
+/** Checks the etcd upgrade path. Skipped once any server runs the new etcd, because the rest must then be upgraded too. */
 function etcdProblems({ etcd, from, to }: NodeChange, servers: readonly NodeRelease[]): string[] {
   if (!etcd || from === null || to === null) return []
   const hasStarted = servers.some((server) => server.from !== null && !changesEtcd(server.from, to))

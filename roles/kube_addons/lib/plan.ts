@@ -42,7 +42,7 @@ const filterObjects = (
 
 /**
  * Plans the objects to apply and to delete.
- * @param recorded the lines of objects that earlier runs have applied
+ * @param recorded the objects that earlier runs applied, in the format of `AddonPlan.requested`
  */
 export function planAddons(sources: readonly AddonSource[], recorded: readonly string[]): AddonPlan {
   const present = sources.filter(({ state }) => state === 'present')

@@ -19,7 +19,7 @@ const shared = ([first, ...others]: readonly NodeDescription[]): Settings =>
 const without = (variables: Settings, inherited: Settings): Settings =>
   Object.fromEntries(Object.entries(variables).filter(([name]) => !Object.hasOwn(inherited, name)))
 
-/** Sets each variable on the largest group in which all hosts have its value. */
+/** Builds the inventory, defining each variable on the largest group whose hosts all share its value. */
 function inventoryOf({ variables, nodes }: Description, login: Settings): Settings {
   // Server settings stay in the server group, even if there are no agents yet.
   const commonVars = nodes.every(({ server }) => server) ? {} : shared(nodes)

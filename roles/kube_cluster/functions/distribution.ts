@@ -8,7 +8,7 @@ interface Inventory {
 
 const allDistributions = ['k3s', 'kubeadm']
 
-/** Returns the possible values of `kube_distribution`. Both are possible without servers, since a play may add them. */
+/** Returns the possible values of `kube_distribution`. With no servers yet, both are possible: a play may add servers later. */
 export const kubeDistributions = pure(({ groups, hostvars }: Inventory): readonly string[] => {
   const names = new Set((groups.all ?? []).map((host) => hostvars[host]!.server_group ?? 'server'))
   const [group = 'server'] = names

@@ -17,7 +17,7 @@ export interface SystemFacts {
   readonly network?: NetworkFacts
 }
 
-/** The fact group of a distribution. */
+/** The installation facts that every distribution provides, in `facts.k3s` or `facts.kubeadm`. */
 export interface Installed {
   readonly role: 'server' | 'agent' | null
   readonly service: string | null
@@ -79,7 +79,7 @@ export interface LeavingNode {
 
 export type Text = string | null
 
-/** `hostvars`, with the variables that a function reads of each host. */
+/** The type of `hostvars`. `Variables` lists the per-host variables that a function reads. */
 export type HostVars<Variables> = Readonly<Record<string, Variables>>
 
 export type Hosts = readonly string[]

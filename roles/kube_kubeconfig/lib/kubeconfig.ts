@@ -25,7 +25,7 @@ export interface ClusterAccess {
     readonly namespace: string | null
     readonly credentials: object
   } | null
-  /** Whether to make it the current context. This always happens if the kubeconfig has none. */
+  /** Whether to switch to the new context. A kubeconfig without `current-context` is always switched. */
   readonly use: boolean
 }
 

@@ -60,7 +60,7 @@ function planObject(given: KubeObject, live: KubeObject | undefined, strategy: S
   return live ? { ...plan, object: withRemovedSecretKeys(object, live) } : plan
 }
 
-/** Client-side apply stores the object as JSON in an annotation, with `<`, `>` and `&` escaped. Annotations are limited to 256 KiB. */
+/** Whether the object is too large for client-side apply, which stores it as escaped JSON in an annotation (limit: 256 KiB). */
 const isLarge = (object: KubeObject): boolean =>
   Buffer.byteLength(JSON.stringify([object, object.metadata.annotations]).replace(/[<>&]/g, '\\u0000')) >
   255 * 1024

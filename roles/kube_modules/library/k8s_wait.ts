@@ -210,7 +210,7 @@ export const k8sWait = defineModule({
   result: (_args, { seen }) => ({ seen, elapsed: 0 }),
 })
 
-/** A check that takes too long means "not yet": kubectl can need a minute on a slow host. */
+/** Runs the check. A timeout counts as an unmet condition, because kubectl can take a minute on a slow host. */
 async function runProbe(host: ProbeHost, script: Parameters<ProbeHost['query']>[0]) {
   try {
     const [head, ...rest] = outputText((await host.query(script)).stdout).split('\n')

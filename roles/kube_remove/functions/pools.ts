@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** Maps each host that responded to whether the distribution is configured on it. */
+/** Returns a map from each reachable host to a boolean: true if the distribution is configured on that host. */
 export const kubeInstalledHosts = pure(
   (input: { kube_nodes: Hosts; hostvars: HostVars<{ kube_pool_config?: { stat?: { exists: boolean } } }> }) =>
     Object.fromEntries(

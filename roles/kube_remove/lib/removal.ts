@@ -17,7 +17,7 @@ export interface LeavingNode extends ClusterNode {
 }
 
 export interface RemovalPlan {
-  /** The server that runs all API calls. It responds and is not being removed. */
+  /** The server that runs all API calls: a responding server that is not being removed. */
   readonly apiHost: string
   /** The nodes in removal order. Nodes that are down come first. */
   readonly leave: readonly LeavingNode[]

@@ -31,8 +31,8 @@ export function joinProblem(request: JoinRequest): string | undefined {
 }
 
 /**
- * Returns the address that new nodes join through. This is the inventory's endpoint, unless that points to a server that did not
- * respond; then it is the first server that did.
+ * Returns the address that new nodes join through: the inventory's endpoint, or the first responding server if the endpoint
+ * points to a server that is down.
  */
 export function joinAddress(
   endpoint: string,

@@ -6,7 +6,7 @@ import { zoneWarnings } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 export interface HostView {
   readonly host: string
   readonly server: boolean
-  /** The output of the step `status` of the distribution; null if the host is unreachable. */
+  /** The output of the distribution's `status` step; null if the host is unreachable. */
   readonly look: string | null
   /** The configured node name, if any. */
   readonly nodeName: string | null
@@ -163,7 +163,7 @@ export interface StatusRequest {
   readonly problems?: readonly string[]
   /** Nodes and pods as JSON; null if no server answered. */
   readonly items: readonly ClusterItem[] | null
-  /** False if --limit excludes all servers: the nodes are then unknown. */
+  /** Whether any server was queried. False if --limit excludes all servers, in which case the nodes are unknown. */
   readonly asked: boolean
   /** Members of etcd that are not nodes. */
   readonly agentless?: readonly { readonly learner: boolean; readonly healthy: boolean }[]

@@ -1,11 +1,11 @@
-/** The checks that run on every node. */
+/** The network checks. The client pod on each node runs them. */
 const networkChecks = ['pods', 'services', 'names', 'node-ports'] as const
 export const verifyChecks = [...networkChecks, 'logs', 'exec', 'volume', 'memory', 'cgroups'] as const
 export type VerifyCheck = (typeof verifyChecks)[number]
 export type NetworkCheck = (typeof networkChecks)[number]
 export type NodeCheck = Exclude<VerifyCheck, NetworkCheck>
 
-/** A request of a test pod: its check, target node and URL. */
+/** An HTTP request that a client pod sends. */
 export interface Probe {
   readonly check: NetworkCheck
   /** The node that must respond, or null for any node. */
@@ -50,7 +50,7 @@ wait
 if [ -s /tmp/failed ]; then sort -n /tmp/failed | head -c 4000 >/dev/termination-log; exit 1; fi
 echo passed >/dev/termination-log`
 
-/** Copies the file of a Secret to an emptyDir. */
+/** The script of the volume check. It copies a file from a Secret volume to an emptyDir. */
 const volumeScript = 'cp /secret/word /scratch/word && [ "$(cat /scratch/word)" = verify ]'
 
 /** The memory limit of the test pod in MiB. runc needs half of it just to start a container. */

@@ -23,7 +23,7 @@ export interface AdoptionRequest {
   readonly mode: 'cluster' | 'upgrade' | 'scale'
   readonly candidates: readonly Candidate[]
   readonly cluster: ClusterReading
-  /** Whether tsplay has configured a server. If so, that server's recorded state protects the pod network and `api_vip`. */
+  /** Whether tsplay has configured any server. If so, the pod network and `api_vip` are checked against its recorded state. */
   readonly is_managed: boolean
   readonly discard: boolean
 }

@@ -9,7 +9,7 @@ const masked = /^SECRET-\w{4}$/
 const isSecret = (name: string, text: string): boolean =>
   masked.test(text) || /:\/\/[^/@\s]+@/.test(text) || (secretName.test(name) && !nonSecretValue.test(text))
 
-/** Replaces each secret in the data with the result of `replace`, or drops it if that is undefined. */
+/** Replaces each secret in the data with the result of `replace`. Drops the secret if `replace` returns undefined. */
 function replaceSecrets<T>(data: T, replace: (name: string, text: string) => string | undefined): T {
   function visit(name: string, value: unknown): unknown {
     if (typeof value === 'string') {

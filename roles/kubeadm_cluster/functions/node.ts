@@ -22,7 +22,7 @@ export const kubeadmDefaultRuntime = pure(
   },
 )
 
-/** Returns the inventory address if it is on an interface of the host, otherwise the default route's. Never `api_vip`. */
+/** Returns the node's address: the inventory address if it is local, else the default route's address. Skips `api_vip`. */
 export const kubeadmDefaultAddress = pure(
   (input: {
     facts: HostFacts

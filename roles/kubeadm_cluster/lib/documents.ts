@@ -36,7 +36,7 @@ const registration = (node: NodeSettings): Settings => ({
   patches,
 })
 
-/** Returns the preflight errors to ignore. kubeadm would reject lost+found in etcd's directory, so the plan checks it instead. */
+/** Returns the preflight errors to ignore. Always includes the etcd directory check, which would fail on lost+found. */
 export const ignoredChecks = ({ ignoredChecks: configured, cluster }: NodeSettings): string =>
   configured.includes('all')
     ? 'all'

@@ -6,7 +6,7 @@ import { differs, type Plan, type PlannedHost, type PlanRequest } from './plan.j
 
 const joiners = (plan: Plan): string[] => [...plan.join_servers, ...plan.join_agents]
 
-/** Checks the plan for the cluster as a whole. Above all, it must never create a second cluster with a different CA. */
+/** Returns the cluster-wide problems of a plan. Most importantly, a plan must never create a second cluster with another CA. */
 function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): string[] {
   const excludedServers = servers.filter((name) => !hosts.some(({ host }) => host === name)).join(', ')
   if (plan.init.length > 0) {

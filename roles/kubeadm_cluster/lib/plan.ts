@@ -32,7 +32,7 @@ export interface PlanRequest {
 /** The hosts for each step, in execution order. */
 export interface Plan {
   readonly init: readonly string[]
-  /** A server whose API is available after `init`. `answer` is its report of the cluster, if it gave one. */
+  /** A server whose API is available after `init`. `answer` is the cluster state that it reported, or null. */
   readonly api_host: string
   readonly answer: ClusterInfo | null
   /** Whether to take an etcd snapshot first. True only if the upgrade or etcd change has not started yet. */
