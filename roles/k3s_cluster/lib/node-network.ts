@@ -107,7 +107,10 @@ const leavesDefault = (
   cluster: ClusterNetwork,
 ): boolean => iface !== undefined && iface.name !== defaultRoute(network, cluster).interface
 
-/** Whether an installed node uses the default route although its inventory address is on another interface. */
+/**
+ * Whether an installed node uses the default route although its inventory address is on another interface.
+ * If any node does, new nodes use the default route too.
+ */
 export function runsByDefaultRoute(
   { network, current, address }: NetworkNode,
   cluster: ClusterNetwork,
