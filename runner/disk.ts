@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 /** The kind of file access. `link` inspects a symlink itself. `program` runs a program that may read the whole directory. */
 export type AccessKind = 'read' | 'status' | 'link' | 'list' | 'write' | 'program'
 
-/** Returns the path to access. Throws an error with the code `refused` if the local disk would give a wrong result. */
+/** Returns the path to access. Throws an error with `notSentErrorCode` if the local disk would give a wrong result. */
 export type Restriction = (path: string, use: AccessKind) => string
 
 export const refused = 'ERR_NOT_SENT'

@@ -104,7 +104,7 @@ function recordingFiles(files: Files, texts: Map<string, string>): Files {
 interface Sources extends WatchedFiles {
   readonly keyring: Keyring
   readonly python: Python
-  /** For `--on kubernetes`: the files that were read, and in `given` the options before `-e` was parsed. */
+  /** The contents of the files that were read. `--on kubernetes` sends them, and the options from before `-e` was parsed. */
   readonly read: ReadonlyMap<string, string>
   readonly given: AppOptions
 }
@@ -257,7 +257,7 @@ async function loadFactCache(run: Run, { ansible, on, flushCache }: AppOptions, 
   return (await import('./fact-cache.js')).openFactCache(run, ansible.factCache, flushCache === true)
 }
 
-/** Whether all plays are shipped. These read the cluster's state first, so they should be rerun instead of resumed. */
+/** Whether all plays come from tsplay's own playbooks. Those read the cluster's state first, so rerun them instead of resuming. */
 function isShipped({ plays }: Plan, files: Files): boolean {
   const folder = shippedFolder('playbooks', files)
   return plays.every(({ playbookDir }) => `${playbookDir}/`.startsWith(`${folder}/`))

@@ -23,7 +23,7 @@ type InterruptingSignal = (typeof interruptSignals)[number]
 
 /**
  * Installs the signal handlers. The first signal lets running tasks finish (within a few seconds for SIGTERM) and `always`
- * sections run. The second kills running tasks, and the third exits immediately. SIGHUP only ever counts as a first signal.
+ * sections run. The second kills running tasks, and the third exits immediately. SIGHUP is ignored after the first signal.
  */
 export function listenForInterrupts(warn: (text: string) => void): Interrupts {
   const [stop, kill, abort] = [new AbortController(), new AbortController(), new AbortController()]

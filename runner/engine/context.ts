@@ -86,7 +86,7 @@ export interface ShardGuard {
   checkLocal(): void
   /** Returns the view of the run in which `reader` reads the variables of `other`. */
   lookingAt(run: Run, reader: HostRun, other: HostRun): Run
-  /** Checks each variable name that is read in a view from `lookingAt`. @throws EvaluationError */
+  /** Checks each variable name that is read in a view from `hostVarsView`. @throws EvaluationError */
   checkRead?(name: string): void
 }
 

@@ -7,7 +7,7 @@ import { Float } from './float.js'
 const sealed = new WeakSet<object>()
 /** The sealed values that contain a secret at any depth. */
 const withSecrets = new WeakSet<object>()
-/** Maps each of those to its equivalent with all secrets in plaintext. */
+/** Maps each value in `withSecrets` to a copy with all secrets in plaintext. */
 const revealed = new WeakMap<object, object>()
 
 /** The nesting limit. Real data never reaches it, but cyclic data does. */

@@ -12,8 +12,8 @@ const agentsOf = (groups: Groups): Hosts => groups.kube_node ?? groups['kube-nod
 const nodesOf = (groups: Groups): Hosts => [...new Set([...serversOf(groups), ...agentsOf(groups)])]
 
 /**
- * Returns the hosts of a kubespray inventory, or none if the inventory already has tsplay's server group.
- * Otherwise returns the name of that missing group, which fails as a host pattern.
+ * Returns the nodes of a kubespray inventory, or an empty list if the inventory already has tsplay's server group.
+ * For any other inventory, returns the name of the missing server group, so that the play fails with an unknown host pattern.
  * `server_group` must come from the inventory, not from the defaults of a role.
  */
 export const kubeadmKubesprayHosts = pure(

@@ -23,7 +23,7 @@ export const kubeadmDrains = pure(
 
 /**
  * Returns the state to record after a node has joined. kubeadm configures a new server from the cluster's ConfigMaps.
- * If those may differ from the inventory, their hashes are left unset, so that cluster.yaml applies the settings later.
+ * If the ConfigMaps may differ from the inventory, the settings hashes stay unset, so cluster.yaml applies the settings later.
  */
 export const kubeadmJoinedState = pure(
   (input: {

@@ -6,7 +6,7 @@ import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 // These functions exist for users' copies of older roles. The shipped roles implement the same logic in vars/.
 
-/** Returns the release to run: the requested one, else the servers', else the channel's, else the installed one. */
+/** Returns the first release that is set: the requested, the inherited (from the servers), the channel's or the installed. */
 export const k3sRelease = pure(
   (input: {
     k3s_version: Text

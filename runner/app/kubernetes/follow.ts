@@ -6,7 +6,7 @@ import { mainContainer, runLabel } from './manifests.js'
 import { type Pod, type PodState, shardOfPod, startTimeoutMs, stateOf, waitingState } from './pod-state.js'
 import { isPacket, openPacket } from './wire.js'
 
-/** Receives the events of the shards. Each shard ends with a `run_finished` event or a call to `lose`. */
+/** Receives the events of the shards. Each shard ends with a `run_finished` event or a call to `markLost`. */
 export interface ShardListener {
   handle(shard: number, events: readonly RunEvent[]): void
   lose(shard: number, reason: string): void

@@ -89,7 +89,7 @@ export function stateOf({ metadata, status = {} }: Pod): PodState {
   }
   const grace = metadata.deletionGracePeriodSeconds
   if (grace !== undefined) return { kind: 'ending', text: 'was deleted', patienceMs: (grace + 30) * 1000 }
-  // Ready is false while ContainersReady is not. Only the control plane does that, when the node stops responding.
+  // If Ready is false but ContainersReady is not, the control plane has marked the pod because its node stopped responding.
   if (falseCondition('Ready') && !falseCondition('ContainersReady'))
     return {
       kind: 'silent',

@@ -1,6 +1,6 @@
 import type { Setting } from './ansible-config.js'
 
-/** Sections, and below single settings, that affect only speed, Python or the terminal. Ignoring them changes no result. */
+/** The sections and keys in these two sets affect only speed, Python or the terminal, so ignoring them changes no result. */
 const sectionsWithoutEffect = new Set(
   'colors galaxy persistent_connection paramiko_connection accelerate selinux'.split(' '),
 )
@@ -22,7 +22,7 @@ const readByAnsible =
 const [on, off] = [/^(?:true|yes|on|1)$/i, /^(?:false|no|off|0)$/i]
 const timingCallbacks = /^(?:(?:ansible\.posix\.)?(?:timer|profile_tasks|profile_roles)[, ]*)*$/
 
-/** Settings that tsplay ignores, each with the values for which that changes no result and no file. */
+/** Settings that tsplay ignores, each with a pattern for the values that are safe to ignore. */
 const harmlessValues: Readonly<Record<string, RegExp>> = {
   callback_enabled: timingCallbacks,
   callback_whitelist: timingCallbacks,

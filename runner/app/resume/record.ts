@@ -86,7 +86,7 @@ interface RecordLocation {
 
 /**
  * @param location the location of the record; if undefined, nothing is written
- * @param past the resumed run, whose lines are copied to the start of this record
+ * @param previousRun the resumed run, whose lines are copied to the start of this record
  * @param watch registers a callback for the files that tasks read
  */
 function createResumeRecord(

@@ -32,7 +32,7 @@ export interface HostRun {
   readonly computed: CacheStore
   /** Variables of roles included with `public: true`. They stay visible until the play ends. */
   readonly exposed: ReadonlySet<Layer>
-  /** Role keys in this play: `begun` once a task of the role has run, `done` once the role has finished. */
+  /** Role keys in this play: `started` once a task of the role has run, `done` once the role has finished. */
   readonly roles: { readonly begun: Set<string>; readonly done: Set<string> }
   /** The handlers that were notified and have not run yet. */
   readonly notified: Set<Task>
@@ -42,7 +42,7 @@ export interface HostRun {
   /** The cache of home directories, for expanding `~user/` paths. */
   readonly homes: Map<string, Promise<string>>
   readonly stats: HostStats
-  /** The number of steps that it has finished. */
+  /** The number of steps that the host has finished. */
   steps: number
   /** True if the run or play is ending early: `rescue` sections are skipped, but `always` sections still run. */
   stopping?: boolean
@@ -105,7 +105,7 @@ export function isRemoved({ state }: Pick<HostRun, 'state'>): boolean {
   return state === 'failed' || state === 'unreachable'
 }
 
-/** Marks a role as begun on a host, unless the task was skipped or the host was unreachable or locked. */
+/** Marks a role as started on a host, unless the task was skipped or the host was unreachable or locked. */
 export function beginRole(host: HostRun, role: RoleInfo | undefined, status: TaskStatus): void {
   if (role?.ask && status !== 'skipped' && !isUnreachableOrLocked(status)) host.roles.begun.add(role.ask.key)
 }

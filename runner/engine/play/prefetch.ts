@@ -168,7 +168,7 @@ const notYetSet = new EvaluationError('an earlier task sets the variable', {
   end: 0,
 })
 
-/** Prefetches the tasks after `task` until `width` tasks are in flight. */
+/** Prefetches the tasks after `task` until `windowSize` tasks are in flight. */
 function prefetchUpcoming(
   remaining: RemainingNodes,
   task: Task,

@@ -87,7 +87,7 @@ async function walkLinear(
       return outcome ? advance(cursor, outcome.removed, outcome.result) : isActive(cursor)
     })
     if (!isJinja(batch.play.span.file)) continue
-    // Ansible skips pending `always` sections after `end_play` and `end_batch`, and when the last task of a host exceeds the limit.
+    // Ansible skips pending `always` sections after `end_play`, `end_batch`, or a host's last task exceeding max_fail_percentage.
     if (what.kind === 'meta' && what.action !== 'end_host' && outcomes.some(({ removed }) => removed)) break
     const isLast = (cursor: HostCursor) => done.get(cursor)?.result.failed && !active.includes(cursor)
     if (aborted && tooManyFailed(batch) && group.some(isLast)) break
@@ -101,7 +101,7 @@ type Slot = (work: () => Promise<StepOutcome | undefined>) => Promise<StepOutcom
 /** The outcome of a step that the user declined at the `--step` prompt. */
 const skipped: StepOutcome = { result: { failed: false }, removed: false }
 
-/** Returns the `run_once` outcome for the other hosts. They fail if its host was unreachable, and run no included tasks. */
+/** Returns the `run_once` outcome for the other hosts. They fail if the executing host was unreachable, and skip included tasks. */
 function shared(done: StepOutcome): StepOutcome {
   if (done.removed && done.unreachable) return { ...done, removed: false, result: { failed: true } }
   return done.result.iterations ? { ...done, result: { failed: done.result.failed } } : done

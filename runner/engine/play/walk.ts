@@ -188,8 +188,8 @@ function stepOf(what: Task | Include | Meta, context: WalkContext, path = [what.
 }
 
 /**
- * Skips a role that the host has completed, unless none of its tasks ran or it allows duplicates. As in Ansible, the roles that
- * it imports in Jinja still run.
+ * Skips a role that the host has completed, unless none of its tasks ran or it allows duplicates. As in Ansible, roles that a
+ * skipped Jinja role imports still run.
  */
 function* walkRole(node: Block, request: RoleInvocation, context: WalkContext): Walk {
   const { begun, done } = context.host.roles
@@ -199,7 +199,7 @@ function* walkRole(node: Block, request: RoleInvocation, context: WalkContext): 
   return failed
 }
 
-/** The parts of a block that run the roles that it imports in Jinja. */
+/** Keeps only the Jinja role imports among the nodes, and the blocks that enclose them. */
 function importedRoles(nodes: readonly PlanNode[]): PlanNode[] {
   return nodes.flatMap((node) => {
     if (node.kind !== 'block' || !isJinja(node.span.file)) return []

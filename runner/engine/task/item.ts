@@ -233,7 +233,7 @@ export function failedItem(label: string | undefined, error: unknown): ItemOutco
   throw error
 }
 
-/** Whether `check_mode: true` skips a command in a real run, as in Ansible. A change would wrongly trigger handlers. */
+/** Whether `check_mode: true` skips a command in a real run, as in Ansible. Reporting it as changed would trigger handlers. */
 function isSkippedCommand({ run, task }: TaskRun, values: unknown): boolean {
   if (
     run.options.check ||

@@ -179,7 +179,7 @@ function prepare(context: TaskRun, scope: HostScope, items: readonly unknown[], 
 
 /**
  * Evaluates the items of a loop. If that fails, for example because the loop reads the result of a skipped task, a false
- * `when` condition still skips the task, as in Ansible. That condition is returned as `leftOut`.
+ * `when` condition still skips the task, as in Ansible. That condition is returned as `falseCondition`.
  * @throws EvaluationError if the value is not a list, and UnknownError in check mode
  */
 export function loopItems(

@@ -121,7 +121,7 @@ export async function applyOrPredict(
   }
 }
 
-/** Returns the resources that a change needs and the host lacks. A failure is unknown if an earlier task might fix it. */
+/** Returns the resources that a change needs and the host lacks. @throws UnknownError if an earlier task might fix a failure */
 async function findMissing(
   module: AnyModule,
   args: unknown,

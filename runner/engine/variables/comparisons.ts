@@ -3,7 +3,7 @@ import { type HostRead, isVolatile, readsAreCurrent } from '../../expression/var
 import type { Batch, Run } from '../context.js'
 import { currentRevision, isUnchangedSince } from '../host/revisions.js'
 
-/** A shard may refuse a read depending on the reader, so there each host repeats lists of reads that are shorter than this. */
+/** In a sharded run, the guard's decision depends on the reading host, so hosts share results only for at least this many reads. */
 const shardThreshold = 16
 
 /** The result of revalidating `hostvars` reads, and the state that it is valid for. */

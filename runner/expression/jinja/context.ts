@@ -93,7 +93,7 @@ function pluginLookup(
   }
 }
 
-/** Returns a Python module's fact or a cached fact if it overrides a role default. It overrides no other layer. */
+/** Returns a Python module's fact or a cached fact, but only if the variable of that name is just a role default. */
 function factOverDefault(scope: Scope, name: string): { readonly value: unknown } | undefined {
   const fact = scope.functions?.plugins?.hasModules() ? variable(scope, moduleFactName(name)) : undefined
   if (fact) markVolatile()
