@@ -257,7 +257,7 @@ async function loadFactCache(run: Run, { ansible, on, flushCache }: AppOptions, 
   return (await import('./fact-cache.js')).openFactCache(run, ansible.factCache, flushCache === true)
 }
 
-/** Whether all plays come from tsplay's own playbooks. Those read the cluster's state first, so rerun them instead of resuming. */
+/** Whether all plays are from tsplay's own playbooks, which read the cluster's state first and so are rerun, not resumed. */
 function isShipped({ plays }: Plan, files: Files): boolean {
   const folder = shippedFolder('playbooks', files)
   return plays.every(({ playbookDir }) => `${playbookDir}/`.startsWith(`${folder}/`))

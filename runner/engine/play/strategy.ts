@@ -101,7 +101,7 @@ type Slot = (work: () => Promise<StepOutcome | undefined>) => Promise<StepOutcom
 /** The outcome of a step that the user declined at the `--step` prompt. */
 const skipped: StepOutcome = { result: { failed: false }, removed: false }
 
-/** Returns the `run_once` outcome for the other hosts. They fail if the executing host was unreachable, and skip included tasks. */
+/** Returns the `run_once` outcome for the other hosts. They fail if the executing host was unreachable, and skip includes. */
 function shared(done: StepOutcome): StepOutcome {
   if (done.removed && done.unreachable) return { ...done, removed: false, result: { failed: true } }
   return done.result.iterations ? { ...done, result: { failed: done.result.failed } } : done

@@ -3,7 +3,7 @@ import { type HostRead, isVolatile, readsAreCurrent } from '../../expression/var
 import type { Batch, Run } from '../context.js'
 import { currentRevision, isUnchangedSince } from '../host/revisions.js'
 
-/** In a sharded run, the guard's decision depends on the reading host, so hosts share results only for at least this many reads. */
+/** The minimum number of reads for which hosts share a result in a sharded run, where the guard checks each reading host. */
 const shardThreshold = 16
 
 /** The result of revalidating `hostvars` reads, and the state that it is valid for. */
