@@ -1,12 +1,12 @@
 import type { Impurity, Scope } from './compiled.js'
 import { markVolatile } from './variable-cache.js'
 
-/** Filters and tests declare their purity in their definitions. */
+/** The kinds of function that this file classifies. Filters and tests declare their purity in their own definitions. */
 export type CallKind = 'lookup' | 'global' | 'helper'
 
 const names = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/))
 
-/** Functions that depend only on their arguments, variables and the environment. Only these may be called before their task. */
+/** Functions that depend only on arguments, variables and the environment. Only these may be evaluated before a task runs. */
 const pure: Readonly<Record<CallKind, ReadonlySet<string>>> = {
   lookup: names(`
     cartesian dict env flattened indexed_items inventory_hostnames items list merge_variables nested sequence subelements

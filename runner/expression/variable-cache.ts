@@ -119,7 +119,7 @@ export function trackHostRead(read: HostRead): void {
   else watch?.dependencies.push([read])
 }
 
-/** Marks the current computation as uncacheable because it read volatile state, such as the time, a file or the name list. */
+/** Marks the current computation as uncacheable because it read the time, a file, the list of variable names or similar. */
 export function markVolatile(): void {
   volatileCalls++
   if (watch) watch.isWhole = false

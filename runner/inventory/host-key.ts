@@ -22,7 +22,7 @@ export function readHostKey(key: string): HostKey {
   return { names, port }
 }
 
-/** Checks for a colon first, because Node.js takes milliseconds to compile its IPv6 regular expression on first use. */
+/** Whether the key is an IPv6 address. Tests for a colon first, because the first `isIPv6` call takes milliseconds. */
 export const isIPv6Address = (key: string): boolean => key.includes(':') && isIPv6(key)
 
 function splitPort(key: string): { pattern: string; port?: number } {

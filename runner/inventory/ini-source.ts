@@ -21,7 +21,7 @@ interface Section {
 interface PendingGroup {
   readonly span: Span
   readonly message: string
-  /** The parents to link it to once it is declared. Linking at that point determines the order of their children. */
+  /** The groups that list this group as a child. They are linked when it is declared, which determines the child order. */
   readonly parents: string[]
 }
 

@@ -131,7 +131,7 @@ function readPath(source: string, draft: Draft, options: InventoryOptions): stri
   return source
 }
 
-/** Names that are always skipped in an inventory directory. Terraform state backups are included, as they list old hosts. */
+/** Names that are always skipped in an inventory directory. Terraform state backups are skipped because they list old hosts. */
 const ignoredNames = /^\.|^(?:host_vars|group_vars|vars_plugins)$|\.tfstate(?:\.\d+)?\.backup$/
 export const ignoredEndings = /(?:~|\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|cfg|retry))$/
 

@@ -40,7 +40,7 @@ interface PluginContext {
   readonly report: Report
 }
 
-/** Runs the plugin that a file configures, and treats its output as data. It sees earlier sources, as `constructed` needs. */
+/** Runs the plugin that a file configures; its output is data. The plugin receives earlier sources, which `constructed` needs. */
 export function readPlugin(
   name: string,
   span: Span,
