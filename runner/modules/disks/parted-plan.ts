@@ -10,7 +10,7 @@ export interface DiskState {
   readonly signature: Signature
 }
 
-/** The parted commands that create, resize or remove the partition. Its name and flags are compared afterwards. */
+/** The parted commands that create, resize or remove a partition. The partition's name and flags are set in a later step. */
 export interface Layout {
   readonly words: readonly string[]
   /** Whether the partition shrinks, in which case parted asks for confirmation. */

@@ -1,6 +1,6 @@
 import { createHash, createHmac, pbkdf2Sync } from 'node:crypto'
 
-/** Applies the subset of SASLprep (RFC 4013) that typed passwords need. */
+/** Applies the parts of SASLprep (RFC 4013) that matter for passwords entered on a keyboard. */
 const normalizePassword = (password: string) =>
   password
     .replace(/[\u00a0\u1680\u2000-\u200b\u202f\u205f\u3000]/g, ' ')
@@ -12,7 +12,7 @@ const isHash = (text: string) => /^(?:md5[0-9a-f]{32}|SCRAM-SHA-256\$\d+:[^$]+\$
 /**
  * Checks whether the stored hash matches `password`, which may itself be a hash.
  * @param hash the value of `rolpassword`, or null if the role has no password
- * @param encryption the server's `password_encryption`; an MD5 hash does not match if this is newer, so it gets replaced
+ * @param encryption the server's `password_encryption`; unless it is `md5`, an MD5 hash never matches and so is replaced
  */
 export function isPostgresqlPassword(
   hash: string | null,

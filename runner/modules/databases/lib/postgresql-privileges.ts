@@ -41,8 +41,8 @@ const expandPrivileges = (privileges: readonly string[], everything: readonly st
   privileges.includes('ALL') ? everything : privileges
 
 /**
- * Returns whether a GRANT or REVOKE would change an object. The first one always does, because the server then stores the
- * privileges that were implicit before.
+ * Returns whether a GRANT or REVOKE would change an object. The first such statement on an object always does, because the
+ * server then stores the privileges that were implicit before.
  */
 export function changesTarget({ fresh, entries, everything }: Target, wanted: WantedPrivileges): boolean {
   if (fresh) return true
