@@ -264,7 +264,7 @@ export const git = defineModule({
     return { after: outputText(stdout) }
   },
   result(args, state) {
-    // Without a clone, `clone: false` only asks for the commit of `version`.
+    // With `clone: false` and no existing clone, report the commit that `version` resolves to in the remote repository.
     const after = state.git && !state.exists && !args.clone ? targetOf(args, state).commit : state.head
     return { before: state.head ?? null, after: after ?? null, remote_url_changed: false }
   },

@@ -5,7 +5,7 @@ import type { FileProbeResult } from '../lib/probe.js'
 
 /**
  * Returns the `msg` of Ansible's editing modules, which describes text and attribute changes, or '' if nothing changes.
- * @param done the text change, such as `line added`, or '' if the text is unchanged
+ * @param textChange a description such as `line added`, or '' if the text is unchanged
  */
 export function editMessage(args: WantedAttributes, { file }: FileProbeResult, done: string): string {
   const isNew = file.kind === 'absent'

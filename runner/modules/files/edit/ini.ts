@@ -60,8 +60,9 @@ function withoutOption({ exclusive, values }: IniSpec, option: string, body: rea
 }
 
 /**
- * Keeps the lines that have a wanted value. With `exclusive`, reuses the option's other lines and removes those that are left.
- * Inserts the remaining values after the last setting of the section. A commented line counts with `modify_inactive_option`.
+ * Keeps the lines that have a wanted value. With `exclusive`, reuses the option's other lines and removes any surplus ones.
+ * Inserts the remaining values after the last setting of the section. With `modify_inactive_option`, a commented-out line is
+ * treated as a line of the option.
  */
 function withOption(spec: IniSpec, option: string, body: readonly string[]): string[] {
   const hasValues = spec.values.length > 0

@@ -45,7 +45,7 @@ export function readGit(printed: string): GitState {
 export interface GitChanges {
   readonly step: 'clone' | 'fetch'
   readonly kind: 'head' | 'branch' | 'tag' | 'commit'
-  /** The commit to check out instead of `version`, if that is neither a branch nor a tag by its plain name. */
+  /** The commit to check out if `version` is another kind of ref than a plain branch or tag name, such as `refs/pull/1/head`. */
   readonly commit?: string
 }
 
