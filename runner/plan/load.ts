@@ -51,7 +51,7 @@ export interface PlanOptions {
 
 /**
  * Caches file reads, so that each path yields the same object and keeps its detected language. Existence checks are cached
- * only until `forget` is called, because tasks may create files that are loaded at run time.
+ * only until `stopCaching` is called, because tasks may create files that are loaded at run time.
  */
 function cacheFileLookups(files: Files): { readonly files: Files; forget(): void } {
   const lookUps = new Map<string, boolean>()

@@ -89,7 +89,7 @@ const optionsOf = (args: Args) => ({
   delete: args.delete && !args.source?.isFile,
 })
 
-/** Resolves a single file's destination. It goes into `dest` if that is a directory or ends in a slash, else it is renamed. */
+/** Resolves a single file's destination: inside `dest` if that is a directory or ends in a slash, otherwise `dest` itself. */
 async function resolveFileDest(host: ProbeHost, args: Args): Promise<Args> {
   const { source, dest } = args
   if (/(^|\/)$|^~$/.test(dest)) return args

@@ -31,8 +31,8 @@ export interface FirewalldState {
 /** The arguments of each firewall-cmd call. */
 export type FirewalldChanges = readonly (readonly string[])[]
 
-// firewall-cmd exits with 0 for yes, 1 for no and 252 if firewalld is not running. Any other code is an error. Each call pays
-// for starting Python, so there is no separate call to check whether firewalld is running.
+// firewall-cmd exits with 0 for yes, 1 for no and 252 if firewalld is not running. Any other code is an error. Each call starts
+// Python, which is slow, so there is no separate call to check whether firewalld is running.
 const script = shellScript(
   'probe-firewalld',
   'probe',

@@ -111,7 +111,7 @@ export interface ModuleScheduling {
   readonly neverChanges?: true
   /** Whether `apply` may run without the host lock, even while another run holds it. */
   readonly ignoresLock?: true
-  /** Whether the module waits for the host itself. A failed connection is then an error of the script, not of the task. */
+  /** Whether the module waits for the host to come up. Connection errors then reach the module instead of failing the task. */
   readonly awaitsHost?: true
 }
 
@@ -135,7 +135,7 @@ export interface ModulePrefetching<S, C> {
   filesWritten?(change: Change<C>): readonly string[] | undefined
 }
 
-/** Ansible's forms of a module's arguments and results. */
+/** The differences in a module's arguments and results when it runs in an Ansible task. */
 export interface AnsibleForms {
   /** Maps Ansible's alternative argument names to the canonical ones. */
   readonly aliases?: Readonly<Record<string, string>>

@@ -37,7 +37,7 @@ export function addressesInProc(address: string, littleEndian: boolean): string[
   return [isWildcard ? '?'.repeat(32) : words(hexOf(address).toUpperCase())]
 }
 
-/** The script variables of `drained`. */
+/** The variables that the `drained` shell function reads. */
 export interface Drain {
   /** Newline-separated address globs, for little-endian and big-endian hosts. */
   readonly localLittle: string

@@ -189,7 +189,10 @@ export const authorizedKey = editsSharedFile({
   result: (args, { file }) => ({ user: args.user, keyfile: file, state: args.state }),
 })
 
-/** Returns the keys, downloading a URL. @throws ModuleFailure if it has none, as `exclusive` would then lock the user out */
+/**
+ * Returns the requested keys, downloading them if `key` is a URL.
+ * @throws ModuleFailure if the download is not a list of keys, because `exclusive` would then lock the user out
+ */
 async function keysOf(host: ProbeHost, { key, validate_certs: validateCerts }: Args): Promise<string> {
   if (!isUrl(key)) return key
   const url = key.trim()

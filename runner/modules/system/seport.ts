@@ -63,7 +63,7 @@ function readPorts(printed: string): PortType[] {
 
 interface State {
   readonly all: readonly PortType[]
-  /** The entries to compare against: all of them, or only the local changes if `local` is set. */
+  /** The entries to compare against: all of them, or only the local customizations if `local` is set. */
   readonly counted: readonly PortType[]
 }
 

@@ -42,7 +42,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-// The unit of a line in fstab goes with that line, and a unit without a file is only another name of a device.
+// Skips units generated from fstab, which disappear with their fstab line, and units without a file, which are device aliases.
 const probeScript = shellScript(
   'probe-swap',
   'probe',

@@ -15,7 +15,7 @@ function findCopies(reader: Reader): { readonly path: string; readonly original:
   })
 }
 
-/** Returns an error for each copy that the errors point to. An error in a shipped file may come from any copy. */
+/** Returns an error for each role copy that an error mentions. If none is mentioned but a shipped file fails, reports all copies. */
 export function blameCopies(found: readonly Diagnostic[], reader: Reader): Diagnostic[] {
   const errors = found.filter(({ severity }) => severity !== 'warning')
   const copies = findCopies(reader)

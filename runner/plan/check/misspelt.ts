@@ -55,7 +55,7 @@ export function checkMisspelt(settings: Settings, report: Report): void {
   }
 }
 
-/** Searches the source for `vars.NAME` and `hostvars[host].NAME`, which `used` omits. A bare word could be a comment. */
+/** Searches the source for `vars.NAME` and `hostvars[host].NAME`, which `used` omits. Ignores bare names, which may be comments. */
 function isRead(name: string, files: ReadonlySet<SourceFile>): boolean {
   const word = name.replace(/\W/g, '\\$&')
   const pattern = new RegExp(
@@ -83,7 +83,7 @@ function isTypo(name: string, known: string): boolean {
   return editDistance(name, known) === 1 && name.replace(/\d/g, '') !== known.replace(/\d/g, '')
 }
 
-/** A looser match for a playbook's few options: it covers short names, ignores case and allows two edits in long names. */
+/** A looser match than `isTypo`, for playbook options: accepts short names, ignores case and allows two edits in long names. */
 const isNear = (name: string, known: string): boolean =>
   editDistance(name.toLowerCase(), known) <= (known.length < 8 ? 1 : 2)
 

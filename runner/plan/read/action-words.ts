@@ -40,7 +40,7 @@ export function expandAction(
 /** Splits off the first word. A template counts as one word even if it contains spaces. */
 const firstWord = /^\s*((?:\{\{.*?\}\}|<%.*?%>|\S)+)\s*(.*)$/s
 
-/** Parses a templated module name, as in `action: "{{ manager }} name=git"`. `named` substitutes the evaluated name. */
+/** Parses a templated module name, as in `action: "{{ manager }} name=git"`. `withName` substitutes the evaluated name. */
 export function computedModule(
   entry: MappingEntry,
 ): { readonly name: Node; named(name: string): MappingEntry } | undefined {

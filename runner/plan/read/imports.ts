@@ -72,7 +72,7 @@ export function readRoleEntry(
 ): ReadRole {
   const staticCondition = written.kind === 'mapping' ? staticConditionValue(written, reader) : undefined
   if (staticCondition === false) return noRole
-  // Without its condition, the entry is a duplicate of a plain one.
+  // Drop a condition that is always true, so that the entry counts as a duplicate of one without `when`.
   const node =
     staticCondition && written.kind === 'mapping'
       ? { ...written, entries: written.entries.filter(({ key }) => key !== 'when') }
@@ -97,7 +97,7 @@ export function readRoleEntry(
   return readRoleTasks({ role, vars, parameters: params }, ask, node.span, inner, reader, true, dependents)
 }
 
-/** Returns the key for detecting duplicates. Ansible compares parameters, tags and conditions; tsplay, all keywords too. */
+/** Returns the key for detecting duplicate entries. Unlike Ansible, it covers all keywords, not just `tags` and `when`. */
 function entryKey(node: Node): string {
   if (node.kind !== 'mapping') return '[]'
   const entries = node.entries

@@ -31,7 +31,7 @@ const isNearestWins = (key: string): key is (typeof nearestWins)[number] => near
 
 /**
  * Combines the keywords of a play, block, role or task with the inherited ones.
- * @param where the variables that templates in tags can use
+ * @param staticVars the variables that templates in tags can use
  */
 export function inheritKeywords(
   mapping: MappingNode,

@@ -69,7 +69,7 @@ function subfoldersFor({ entries }: MappingNode): string[] {
   return uses('include_vars') ? ['vars', 'files', 'templates'] : ['files', 'vars', 'templates']
 }
 
-/** Returns the static metadata of a value, for a value that is derived from it. */
+/** Returns a value's static metadata (referenced names and source location), to copy to a derived value. */
 const partsOf = ({ names, span, place }: Compiled) => ({ names, span, place })
 
 const defaultLoopControl: LoopControl = { loopVar: 'item' }

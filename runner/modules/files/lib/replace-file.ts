@@ -6,7 +6,7 @@ import { changedExit } from '../../kit/outcome.js'
  * through an empty file whose mask denies all access, so that the new file is never readable by unauthorized users. Only GNU cp
  * can copy attributes without content; other hosts use `getfacl` if it is installed.
  *
- * `fs_inherit_all OLD NEW` also copies the mode. Use it if the mode stays the same, because no new user then gains access.
+ * `fs_inherit_all OLD NEW` also copies the mode. Use it if the mode does not change, as it then grants no extra access.
  */
 export const inheritAttributes = sharedFunctions(`fs_inherit_all() {
   if [ ! -f "$1" ] || [ -L "$1" ]; then return 0; fi

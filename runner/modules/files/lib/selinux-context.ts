@@ -88,7 +88,7 @@ fs_keep() {
 }
 `)
 
-/** `fs_relabel CHCON-WORDS…` sets the context parts in `$label`. */
+/** `fs_relabel CHCON-ARGS…` applies the context parts in `$label`. */
 export const setContext = sharedFunctions(`${findSelinux}fs_relabel() {
   if [ "$fs_selinux" = no ] || [ -z "$label" ]; then return 0; fi
   fs_rest=$label

@@ -6,7 +6,7 @@ import { shellScript } from '../../kit/script.js'
 
 const removeTemp = shellScript('remove-temp', 'apply', ['temp'], `rm -f -- "$temp"`)
 
-/** The ID of this run in the names of uploaded files. */
+/** The ID of this run, which is part of every upload's file name. */
 const runId = randomBytes(4).toString('hex')
 
 /**

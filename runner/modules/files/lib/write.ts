@@ -131,8 +131,8 @@ printf '%s\\n%s\\n' "\${fs_saved:+saved}" "$got"
 fs_state "$path" no no
 printf '%s' "$fs_saved"`
 
-// Creates the temporary file, and defines `unwritten` to report an incomplete write with the system's error. The name is
-// unguessable, so nobody can plant a file there. The shell creates it, as starting `mktemp` takes as long as a small write.
+// Creates the temporary file, and defines `unwritten` to report an incomplete write with the system's error. The name is random,
+// so nobody can plant a file there. A redirection creates the file, because starting `mktemp` takes as long as a small write.
 const makeTemp = `unwritten() {
   why=$(fs_why "$fs_temp")
   fail "$1\${why:+: $why}"

@@ -28,7 +28,7 @@ import { pathDefaults } from '../path/probe.js'
 export interface WantedTree {
   readonly folders: readonly {
     readonly path: string
-    /** The mode if the directory is created. Undefined selects the default. */
+    /** The mode to create the directory with. Undefined selects the default. */
     readonly mode?: string
   }[]
   readonly files: readonly {

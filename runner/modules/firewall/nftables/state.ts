@@ -12,7 +12,7 @@ export interface NftState {
   readonly included: boolean
   /** The state of the nftables service, as printed by `systemctl is-active`. */
   readonly service: string
-  /** The content of the table file, or undefined if it does not exist. `kept` lists its rules. */
+  /** The content of the table file, or undefined if it does not exist. `savedRules` lists its rules. */
   readonly file: string | undefined
   readonly kept: readonly NftRule[]
   /** The names (see `namesOf`) of the rules loaded in the kernel, or undefined if the table does not exist. */

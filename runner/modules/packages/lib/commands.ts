@@ -71,7 +71,7 @@ const rpmName = (name: string) => {
 const installOnlyOption = /^--(?:allowerasing|skip-broken|nobest|security|bugfix)$/
 
 function dnf(spec: PackageSpec, { manager, names, pending }: PackageChanges): Commands {
-  // Old yum lacks exit_on_lock. Its lock message is still detected through `locked`.
+  // Old yum lacks exit_on_lock. Its lock message is still detected through `lockPattern`.
   const tool = [manager, '-y', ...when(manager === 'dnf', '--setopt=exit_on_lock=True')]
   // `--skip-broken` is translated to `strict=0`, which works for install and upgrade in both dnf 4 and dnf5.
   const { repositories = [] } = spec

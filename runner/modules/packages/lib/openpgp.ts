@@ -58,7 +58,7 @@ export function keyringBytes(content: Buffer): Buffer {
   return Buffer.concat(blocks.map(([, armored = '']) => dearmor(armored)))
 }
 
-/** Hashes a prefix byte, the length and the key. Version 4 uses SHA-1 and a 2-byte length; newer ones SHA-256 and 4 bytes. */
+/** Hashes a prefix byte, the length and the key. Version 4 uses SHA-1 and a 2-byte length; newer ones use SHA-256 and 4 bytes. */
 function fingerprintOf(body: Buffer): string {
   if (body[0] === 4) {
     const head = Buffer.from([0x99, body.length >> 8, body.length & 0xff])

@@ -113,7 +113,7 @@ export interface Commands {
   /** The command that updates the package lists. It runs first, if requested. */
   readonly update: readonly string[]
   readonly main: readonly (readonly string[])[]
-  /** Basic regular expressions for the output: `locked` detects a held lock, and `broken` an interrupted earlier run. */
+  /** Basic regular expressions for the output that indicates a held lock, or an interrupted earlier run. */
   readonly locked: string
   readonly broken?: string
   /** The command that repairs an interrupted run. */

@@ -53,7 +53,7 @@ function editVariable({ name, job = '', state }: CronSpec, lines: readonly strin
   return first === wanted[0] ? lines : lines.flatMap((line) => (matches(line) ? wanted : [line]))
 }
 
-/** Returns the names of the jobs and variables of a crontab, as Ansible's result has them. */
+/** Returns a crontab's job and variable names, as the `jobs` and `envs` fields of Ansible's result. */
 export const namesIn = (lines: readonly string[]) => ({
   jobs: lines.flatMap((line) => /^#Ansible: (.*)/.exec(line)?.[1] ?? []),
   envs: lines.flatMap((line) => /^([^\s=]+)=/.exec(line)?.[1] ?? []),

@@ -54,7 +54,7 @@ function same(now: readonly string[], wanted: readonly string[]): boolean {
   return wanted.every((word, at) => word === (now[at] ?? (at >= 4 ? '0' : undefined)))
 }
 
-/** Returns whether a mount lacks a requested generic option, which the kernel always reports, or has a different tmpfs size. */
+/** Returns whether a mount has another tmpfs size or lacks a requested option. Checks only options the kernel always reports. */
 export function lacksOption(opts: string, mounted: MountPoint): boolean {
   const active = mounted.opts.split(',')
   return opts.split(',').some((option) => {

@@ -119,7 +119,7 @@ export function planUser(
 export const loginDefaults = (settings: Readonly<Record<string, string | number | undefined>>): string[] =>
   Object.entries(settings).flatMap(([name, value]) => (value === undefined ? [] : ['-K', `${name}=${value}`]))
 
-/** Returns the missing home to create for an existing account, as Ansible does. Skips placeholders such as /nonexistent. */
+/** Returns the home directory to create for an existing account, or ''. Skips placeholders such as /nonexistent. */
 function missingHome(args: UserArgs, account: Account, hasHome: boolean): string {
   const home = args.home ?? account.home
   const isMoved = args.move_home && home !== account.home

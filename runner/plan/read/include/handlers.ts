@@ -10,7 +10,7 @@ export function onlyHandlers(nodes: readonly PlanNode[], reader: Reader): Handle
     if (node.kind === 'task' || node.kind === 'include') return [node]
     if (node.kind === 'meta' && node.action !== 'flush_handlers') return [metaHandler(node, reader)]
     if (node.kind === 'block' && isJinja(node.span.file)) return onlyHandlers(node.block, reader)
-    // Only a warning: as in Ansible, it is the task that notifies this handler that fails.
+    // Only a warning: as in Ansible, the error occurs when a task notifies this handler.
     const flush = { message: 'flush_handlers cannot be a handler', severity: 'warning' } as const
     const block = {
       message: 'a block cannot be a handler',
