@@ -9,7 +9,7 @@ export type AccessKind = 'read' | 'status' | 'link' | 'list' | 'write' | 'progra
 /** Returns the path to access. Throws an error with `notSentErrorCode` if the local disk would give a wrong result. */
 export type Restriction = (path: string, use: AccessKind) => string
 
-export const refused = 'ERR_NOT_SENT'
+export const notSentErrorCode = 'ERR_NOT_SENT'
 
 let restriction: Restriction | undefined
 

@@ -15,7 +15,7 @@ export interface Diagnostic {
 }
 
 /** Wraps `report` to downgrade errors to warnings, for a task that fails only if a host reaches it. */
-export const deferred =
+export const downgradeToWarnings =
   (report: Report): Report =>
   (problem) =>
     report(problem.severity === 'warning' ? problem : { ...problem, severity: 'warning', failsTask: true })
@@ -85,14 +85,17 @@ export function didYouMean(wanted: string, known: Iterable<string>): string | un
     if (Math.abs(candidate.length - wanted.length) > bestDistance) continue
     const distance = editDistance(wanted.toLowerCase(), candidate.toLowerCase())
     const tied = distance === bestDistance && best !== undefined
-    if (distance < bestDistance || (tied && ends(wanted, candidate) > ends(wanted, best!)))
+    if (
+      distance < bestDistance ||
+      (tied && commonAffixLength(wanted, candidate) > commonAffixLength(wanted, best!))
+    )
       [best, bestDistance] = [candidate, distance]
   }
   return best
 }
 
 /** Returns the combined length of the common prefix and suffix of two names. */
-function ends(a: string, b: string): number {
+function commonAffixLength(a: string, b: string): number {
   const maxOverlap = Math.min(a.length, b.length)
   let head = 0
   while (head < maxOverlap && a[head] === b[head]) head++

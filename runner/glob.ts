@@ -1,5 +1,5 @@
 import { basename, dirname, join } from 'node:path'
-import { readdirSync, refused } from './disk.js'
+import { notSentErrorCode, readdirSync } from './disk.js'
 
 /** Whether a name matches a shell glob: `*`, `?`, `[a-z]`, `[!a-z]`. The whole name must match. */
 export function matchesGlob(pattern: string, name: string): boolean {
@@ -12,11 +12,11 @@ export function matchesPathGlob(pattern: string, path: string): boolean {
 }
 
 /** Translates a glob as Python's fnmatch does. Every pattern is valid: an unclosed `[` is literal. */
-export function globRegExp(pattern: string, any = '.'): RegExp {
+export function globRegExp(pattern: string, anyChar = '.'): RegExp {
   const source = pattern.replace(/\*+|\[(!|(?!!))(.[^\]]*)\]|./gsu, (part, not?: string, set?: string) => {
     if (set !== undefined) return `[${not ? '^' : ''}${members(set)}]`
-    if (part.startsWith('*')) return part === '*' ? `${any}*` : '.*'
-    return part === '?' ? any : literal(part)
+    if (part.startsWith('*')) return part === '*' ? `${anyChar}*` : '.*'
+    return part === '?' ? anyChar : literal(part)
   })
   return new RegExp(`^${source}$`, 'su')
 }
@@ -54,7 +54,7 @@ function namesIn(folder: string): string[] {
   try {
     return readdirSync(folder)
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === refused) throw error
+    if ((error as NodeJS.ErrnoException).code === notSentErrorCode) throw error
     return []
   }
 }

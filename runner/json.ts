@@ -6,8 +6,8 @@ export const maxLength = 20_000_000
 export class JsonLimitError extends SyntaxError {}
 
 /** @throws JsonLimitError */
-export function checkJsonLimits(text: string, longest = maxLength): void {
-  if (text.length > longest) throw new JsonLimitError(`it is longer than ${longest / 1_000_000} MB`)
+export function checkJsonLimits(text: string, lengthLimit = maxLength): void {
+  if (text.length > lengthLimit) throw new JsonLimitError(`it is longer than ${lengthLimit / 1_000_000} MB`)
   let depth = 0
   let isQuoted = false
   for (let at = 0; at < text.length; at++) {
@@ -21,7 +21,7 @@ export function checkJsonLimits(text: string, longest = maxLength): void {
 }
 
 /** Parses JSON from an external source. @throws SyntaxError if it is invalid or exceeds a limit */
-export function parseLimitedJson(text: string, longest = maxLength): unknown {
-  checkJsonLimits(text, longest)
+export function parseLimitedJson(text: string, lengthLimit = maxLength): unknown {
+  checkJsonLimits(text, lengthLimit)
   return JSON.parse(text)
 }

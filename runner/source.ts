@@ -66,7 +66,7 @@ export function withholdValues<F extends SourceFile | undefined>(file: F): F {
 }
 
 /** Whether the file is an inventory or a variable file. */
-export const holdsVariables = (file: SourceFile): boolean =>
+export const isVariableFile = (file: SourceFile): boolean =>
   valueFiles.has(file) || /(?:^|\/)(?:defaults|vars)\//.test(file.path)
 
 /** Removes a scalar's text and numeric value from a message, if the scalar is in a file that may contain passwords. */

@@ -38,7 +38,7 @@ function check(folder: string, files: readonly string[], ...args: string[]): boo
 }
 
 /** Writes every script that a module declares to `folder`, and returns the file names. */
-function written(folder: string): string[] {
+function writeModuleScripts(folder: string): string[] {
   // Modules declare their scripts when they are loaded.
   allModules(loadLibrary({ cwd: root, files: diskFiles() }))
   return declaredScripts().map(({ name, script }, index) => {
@@ -49,11 +49,11 @@ function written(folder: string): string[] {
 
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-shellcheck-'))
 try {
-  const scripts = written(folder)
+  const scripts = writeModuleScripts(folder)
   const files = shellFiles(root).map((path) => relative(root, path))
-  const good = [check(folder, scripts, '-s', 'sh'), check(root, files)]
+  const passed = [check(folder, scripts, '-s', 'sh'), check(root, files)]
   console.log(`shellcheck: ${scripts.length} scripts of modules, ${files.length} files`)
-  process.exitCode = good.every(Boolean) ? 0 : 1
+  process.exitCode = passed.every(Boolean) ? 0 : 1
 } finally {
   rmSync(folder, { recursive: true, force: true })
 }

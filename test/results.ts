@@ -32,7 +32,7 @@ interface JsonReport {
 
 /** Parses a vitest JSON report. A non-zero exit `status` without any failed test counts as one failure. */
 export function readResults(report: string, status: number, forbidsSkips: boolean): Results {
-  const broken = { name: 'vitest', message: `ended with exit code ${status}` }
+  const exitFailure = { name: 'vitest', message: `ended with exit code ${status}` }
   try {
     const json = JSON.parse(readFileSync(report, 'utf8')) as JsonReport
     const skips = forbidsSkips ? json.testResults.flatMap(forbiddenSkips) : []
@@ -40,10 +40,10 @@ export function readResults(report: string, status: number, forbidsSkips: boolea
     return {
       passed: json.numPassedTests,
       skipped: json.numPendingTests + json.numTodoTests - skips.length,
-      failures: [...(status !== 0 && failures.length === 0 ? [broken] : failures), ...skips],
+      failures: [...(status !== 0 && failures.length === 0 ? [exitFailure] : failures), ...skips],
     }
   } catch {
-    return { passed: 0, skipped: 0, failures: [broken] }
+    return { passed: 0, skipped: 0, failures: [exitFailure] }
   }
 }
 

@@ -19,18 +19,19 @@ export function nextCommand(
   canResume = false,
 ): string | undefined {
   if (exitCode === 0 || exitCode === 3) return undefined
-  if (canResume) return ['tsplay', ...shownWords(withoutLimit(withoutResume(argv))), '--resume'].join(' ')
+  if (canResume)
+    return ['tsplay', ...maskedArguments(withoutLimit(withoutResume(argv))), '--resume'].join(' ')
   const hosts = Object.values(stats)
   const failedHosts = hosts.filter(hasFailed)
   const isForAll = complete === false || failedHosts.length === 0 || failedHosts.length === hosts.length
   const words = isForAll ? argv : [...withoutLimit(argv), '--limit', '@failed']
-  return ['tsplay', ...shownWords(words)].join(' ')
+  return ['tsplay', ...maskedArguments(words)].join(' ')
 }
 
 /** Formats each free-text option, together with its masked value. */
 const freeText: Readonly<Record<string, (value: string) => string>> = {
   args: () => '-a <args>',
-  'extra-vars': shownVars,
+  'extra-vars': maskedExtraVars,
   'ssh-common-args': () => '--ssh-common-args <args>',
   'ssh-extra-args': () => '--ssh-extra-args <args>',
 }
@@ -43,20 +44,27 @@ const adhocOptions = {
   poll: { type: 'string', short: 'P' },
 } as const
 
-function shownWords(argv: readonly string[]): string[] {
+function maskedArguments(argv: readonly string[]): string[] {
   const options = { ...optionTable, ...adhocOptions }
-  const read = { args: [...argv], options, strict: false, allowPositionals: true, tokens: true } as const
+  const parseConfig = {
+    args: [...argv],
+    options,
+    strict: false,
+    allowPositionals: true,
+    tokens: true,
+  } as const
   const shown: string[] = []
-  let flags = -1
-  for (const token of parseArgs(read).tokens) {
-    if (token.kind !== 'option') shown.push(token.kind === 'positional' ? shownWord(token.value) : '--')
+  let lastFlagIndex = -1
+  for (const token of parseArgs(parseConfig).tokens) {
+    if (token.kind !== 'option') shown.push(token.kind === 'positional' ? maskedArgument(token.value) : '--')
     else if (token.name in freeText) shown.push(freeText[token.name]!(token.value ?? ''))
-    else if (token.value === undefined && token.index === flags)
+    else if (token.value === undefined && token.index === lastFlagIndex)
       shown.push(`${shown.pop()}${token.rawName.slice(1)}`)
     else if (token.value === undefined) shown.push(token.rawName)
-    else if (!token.inlineValue) shown.push(token.rawName, shownWord(token.value))
-    else shown.push(shownWord(`${token.rawName}${token.rawName.startsWith('--') ? '=' : ''}${token.value}`))
-    flags = token.kind === 'option' && token.value === undefined ? token.index : -1
+    else if (!token.inlineValue) shown.push(token.rawName, maskedArgument(token.value))
+    else
+      shown.push(maskedArgument(`${token.rawName}${token.rawName.startsWith('--') ? '=' : ''}${token.value}`))
+    lastFlagIndex = token.kind === 'option' && token.value === undefined ? token.index : -1
   }
   return shown
 }
@@ -72,7 +80,7 @@ const isSafeToShow = (name: string, text: string): boolean =>
   nonSecretValue.test(text) || (plainOptions.test(name) && /^[\w./,%+-]+$/.test(text))
 
 /** Formats an `-e` value. Variable names and file paths are shown, and most values become placeholders. */
-function shownVars(value: string): string {
+function maskedExtraVars(value: string): string {
   if (value.startsWith('@')) return `-e ${quoted(value)}`
   const pairs = /^\s*[{[]/.test(value) ? undefined : readKeyValues(value)
   if (!pairs) return '-e <variables>'
@@ -88,7 +96,7 @@ function shownVars(value: string): string {
 const secret =
   /(^|[\s"',{=])(\w*(?:pass|secret|token|credential|private_?key|api_?key)\w*["']?\s*[=:]\s*)("(?:\\.|[^"\\])*"|'[^']*'|[^\s,}]+)/gi
 
-const shownWord = (word: string): string => quoted(word.replaceAll(secret, '$1$2***'))
+const maskedArgument = (word: string): string => quoted(word.replaceAll(secret, '$1$2***'))
 
 const quoted = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : joinWords([word]))
 

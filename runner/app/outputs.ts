@@ -57,7 +57,7 @@ export function journalOf({ journal }: AppOptions, context: ProcessContext): str
 }
 
 /** Opens this run's journal file. If it cannot be written, the run warns and continues. */
-export function openRecord(folder: string | undefined, context: ProcessContext): JournalFile | undefined {
+export function openRunJournal(folder: string | undefined, context: ProcessContext): JournalFile | undefined {
   if (folder === undefined) return undefined
   const fail = (reason: string): void => {
     context.stderr.write(`warning: the journal of this run cannot be written: ${reason}\n`)

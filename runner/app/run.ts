@@ -33,7 +33,7 @@ import { nextCommand } from './next-command.js'
 import { withExtraVars } from './options/extra-vars.js'
 import type { AppOptions } from './options/options.js'
 import { readKeyring } from './options/vault-keys.js'
-import { createReporter, journalOf, openLog, openRecord, openReports } from './outputs.js'
+import { createReporter, journalOf, openLog, openReports, openRunJournal } from './outputs.js'
 import { readPasswords } from './passwords.js'
 import type { ProcessContext } from './process-context.js'
 import { askTerminal, createAsk } from './prompt.js'
@@ -82,7 +82,7 @@ async function loadAndRun(given: AppOptions, context: ProcessContext): Promise<E
   try {
     return await planAndRun(
       withExtraVars(given, files),
-      { files, watch, keyring, python, read, given },
+      { files, watch, keyring, python, read, originalOptions: given },
       context,
     )
   } finally {
@@ -106,14 +106,14 @@ interface Sources extends WatchedFiles {
   readonly python: Python
   /** The contents of the files that were read. `--on kubernetes` sends them, and the options from before `-e` was parsed. */
   readonly read: ReadonlyMap<string, string>
-  readonly given: AppOptions
+  readonly originalOptions: AppOptions
 }
 
 async function planAndRun(options: AppOptions, sources: Sources, context: ProcessContext): Promise<ExitCode> {
   const { files, python } = sources
   const { plan: fullPlan, warnings } = loadPlan({
     ...planOptionsOf(options, files, context.cwd),
-    defers: !needsWholePlan(options),
+    allowDeferral: !needsWholePlan(options),
     python,
   })
   if (options.inventories.length === 0 && !options.syntaxCheck && !needsNoInventory(fullPlan))
@@ -128,7 +128,9 @@ async function planAndRun(options: AppOptions, sources: Sources, context: Proces
   context.pod?.checkPlan(plan)
   if (options.shard || options.on) {
     const { checkShards } = await import('../engine/shard/check.js')
-    reportWarnings(checkShards(idleRun(plan, options, context), options.on ? 'pod' : 'process', files))
+    reportWarnings(
+      checkShards(createInspectionRun(plan, options, context), options.on ? 'pod' : 'process', files),
+    )
   }
   if (options.syntaxCheck) {
     for (const text of pythonNotice(plan, python)) context.stderr.write(`${text}\n`)
@@ -179,12 +181,16 @@ function select(plan: Plan, options: AppOptions, warn: (warnings: readonly Diagn
 
 async function execute(
   plan: Plan,
-  { files, watch, keyring, python, read, given }: Sources,
+  { files, watch, keyring, python, read, originalOptions: given }: Sources,
   options: AppOptions,
   context: ProcessContext,
 ): Promise<ExitCode> {
   const folder = options.printManifests ? undefined : journalOf(options, context)
-  const { past, limit, record: recordIn } = prepareResume({ plan, options, cwd: context.cwd, folder, watch })
+  const {
+    past,
+    limit,
+    record: openResumeRecord,
+  } = prepareResume({ plan, options, cwd: context.cwd, folder, watch })
   const reporter = await createReporter(options, context)
   const reports = options.printManifests
     ? []
@@ -201,16 +207,16 @@ async function execute(
   const { inventory } = plan
   const redactor = createRedactor([...inventory.hosts.keys(), ...inventory.groups.keys()])
   keyring.onReveal(({ values, isFile }) => (isFile ? redactor.addOutput(values) : redactor.add(values)))
-  const journal = openRecord(folder, context)
-  const record = recordIn(journal?.run)
-  const show = createRedactingEmit(redactor, [
+  const journal = openRunJournal(folder, context)
+  const record = openResumeRecord(journal?.run)
+  const emitRedacted = createRedactingEmit(redactor, [
     reporter,
     ...reports,
     ...(journal ? [createJournal(journal.write)] : []),
     ...(record ? [record] : []),
   ])
   const emit: Emit = (event) =>
-    show(
+    emitRedacted(
       event.type === 'run_finished' && context.argv
         ? {
             ...event,
@@ -264,7 +270,7 @@ function isShipped({ plays }: Plan, files: Files): boolean {
 }
 
 /** Creates a run that is never executed, for evaluating host patterns. */
-function idleRun(plan: Plan, options: AppOptions, context: ProcessContext): Run {
+function createInspectionRun(plan: Plan, options: AppOptions, context: ProcessContext): Run {
   return createRun(plan, options, context, {
     ask: askTerminal,
     redactor: createRedactor(),
@@ -275,7 +281,7 @@ function idleRun(plan: Plan, options: AppOptions, context: ProcessContext): Run 
 }
 
 function listing(plan: Plan, options: AppOptions, context: ProcessContext, files: Files): string {
-  const run = idleRun(plan, options, context)
+  const run = createInspectionRun(plan, options, context)
   const hosts = options.listHosts ? (play: Play) => hostsIn(options.shard, playHosts(run, play)) : undefined
   const shipped = [shippedFolder('roles', files), shippedFolder('playbooks', files)]
   const isBrief = ({ span }: Task): boolean =>

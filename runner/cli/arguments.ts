@@ -20,18 +20,19 @@ export function parseArguments<const T extends OptionConfigs>(
   command: string,
   argv: readonly string[],
   options: T,
-  refused: Readonly<Record<string, string>> = {},
+  unsupportedOptionHints: Readonly<Record<string, string>> = {},
 ): Parsed<T> {
   try {
     return parseArgs({ args: longNames(argv, options), options, allowPositionals: true, strict: true })
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
-    const wanted = /Unknown option '(-{1,2}[^' ]+)/.exec(message)?.[1]
-    const name = wanted?.replace(/^-+/, '') ?? ''
+    const unknownOption = /Unknown option '(-{1,2}[^' ]+)/.exec(message)?.[1]
+    const name = unknownOption?.replace(/^-+/, '') ?? ''
     const guess = didYouMean(name, Object.keys(options))
     throw usage(
-      wanted ? `unknown option ${wanted}` : message,
-      refused[name] ?? (guess ? `did you mean --${guess}?` : `${command} --help lists the options`),
+      unknownOption ? `unknown option ${unknownOption}` : message,
+      unsupportedOptionHints[name] ??
+        (guess ? `did you mean --${guess}?` : `${command} --help lists the options`),
     )
   }
 }

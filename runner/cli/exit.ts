@@ -3,11 +3,11 @@
  * cannot keep a finished run alive.
  */
 export async function exitWith(code: number): Promise<never> {
-  await Promise.all([process.stdout, process.stderr].map(written))
+  await Promise.all([process.stdout, process.stderr].map(flush))
   process.exit(code)
 }
 
-function written(stream: NodeJS.WriteStream): Promise<void> {
+function flush(stream: NodeJS.WriteStream): Promise<void> {
   return new Promise((resolve) => {
     if (stream.writableLength === 0 || stream.destroyed) resolve()
     else stream.write('', () => resolve())

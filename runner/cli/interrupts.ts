@@ -33,7 +33,7 @@ export function listenForInterrupts(warn: (text: string) => void): Interrupts {
     if (signal === 'SIGHUP' && count > 0) return
     count++
     if (count === 1) {
-      warn(firstText[signal])
+      warn(firstSignalMessages[signal])
       stop.abort()
       if (signal === 'SIGTERM') setTimeout(() => kill.abort(), termGraceMs).unref()
     } else if (count === 2) {
@@ -46,7 +46,7 @@ export function listenForInterrupts(warn: (text: string) => void): Interrupts {
 }
 
 const finishingText = 'finishing the running tasks and `always` sections'
-const firstText = {
+const firstSignalMessages = {
   SIGINT: `\ninterrupted: ${finishingText}; press Ctrl-C again to kill them\n`,
   SIGTERM: `terminated: killing the running tasks in ${termGraceMs / 1000} s, then running \`always\` sections\n`,
   SIGHUP: `the terminal was closed: ${finishingText}\n`,

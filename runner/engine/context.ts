@@ -71,21 +71,21 @@ export interface ConnectionOptions {
 /** Hooks for a read-only trial of several batches in parallel; see play/unchanged-batches.ts. */
 export interface TrialGuard {
   /** Aborts the trial. Called before any operation that is not read-only. */
-  refuse(): never
+  abort(): never
   /** Records a read of a host's variables through `hostvars`. */
-  onLook(host: string, read: (variables: object) => unknown, value: unknown): void
+  onHostVarRead(host: string, read: (variables: object) => unknown, value: unknown): void
 }
 
 /** Rejects operations that are unsafe in a sharded run; see shard/guard.ts. */
 export interface ShardGuard {
   /** Rejects a magic variable whose value depends on which hosts have failed. @throws EvaluationError */
-  refuseLiveHosts(name: string): never
+  rejectLiveHostList(name: string): never
   /** Checks the tasks of an include that is loaded at run time. @throws InputError */
   checkIncluded(nodes: readonly PlanNode[]): void
   /** Checks a task that connects to the controller. @throws EvaluationError */
   checkLocal(): void
   /** Returns the view of the run in which `reader` reads the variables of `other`. */
-  lookingAt(run: Run, reader: HostRun, other: HostRun): Run
+  hostVarsView(run: Run, reader: HostRun, other: HostRun): Run
   /** Checks each variable name that is read in a view from `hostVarsView`. @throws EvaluationError */
   checkRead?(name: string): void
 }

@@ -16,7 +16,7 @@ export function createCustomStats(): CustomStats {
       const target = host === undefined ? run : (hosts.get(host) ?? new Map<string, unknown>())
       if (host !== undefined) hosts.set(host, target)
       for (const [name, value] of Object.entries(data))
-        target.set(name, aggregate && target.has(name) ? joined(target.get(name), value) : value)
+        target.set(name, aggregate && target.has(name) ? aggregateValues(target.get(name), value) : value)
     },
     summary() {
       if (run.size + hosts.size === 0) return undefined
@@ -27,7 +27,7 @@ export function createCustomStats(): CustomStats {
 }
 
 /** Aggregates two values of the same type, as Ansible does. If the types differ, the later value wins. */
-function joined(before: unknown, after: unknown): unknown {
+function aggregateValues(before: unknown, after: unknown): unknown {
   if (typeof before === 'number' && typeof after === 'number') return before + after
   if (typeof before === 'string' && typeof after === 'string') return before + after
   if (Array.isArray(before) && Array.isArray(after)) return [...before, ...after]

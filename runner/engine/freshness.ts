@@ -1,2 +1,2 @@
 /** The maximum age of a prefetched result, in milliseconds. Older results are discarded, whatever delayed the run. */
-export const freshMs = 10_000
+export const maxPrefetchAgeMs = 10_000

@@ -42,7 +42,7 @@ export async function executeRun(fullRun: Run, files: Files): Promise<ExitCode> 
     playbooks: run.plan.playbooks,
     ...(shard && { shard: shardName(shard) }),
   })
-  const { played, isComplete } = await runPlays(run, hosts, limits, answers, files)
+  const { targetedHosts: played, isComplete } = await runPlays(run, hosts, limits, answers, files)
   const stats = Object.fromEntries(
     hostsIn(
       shard,
@@ -108,20 +108,20 @@ async function runPlays(
   limits: readonly PlayLimits[],
   answers: ReadonlyMap<string, unknown>,
   files: Files,
-): Promise<{ readonly played: ReadonlySet<string>; readonly isComplete: boolean }> {
+): Promise<{ readonly targetedHosts: ReadonlySet<string>; readonly isComplete: boolean }> {
   const controllers = createControllers(files)
-  const played = new Set(hosts.flatMap((names) => names ?? []))
+  const targetedHosts = new Set(hosts.flatMap((names) => names ?? []))
   for (const [index, planned] of run.plan.plays.entries()) {
     const { play, problem } = currentPlay(planned, files)
     const isNewPlaybook = index > 0 && play.playbook !== run.plan.plays[index - 1]!.playbook
-    if (isNewPlaybook && hasFailed(run, played)) {
+    if (isNewPlaybook && hasFailed(run, targetedHosts)) {
       reportSkipped(run, index - 1)
-      return { played, isComplete: false }
+      return { targetedHosts, isComplete: false }
     }
     const names = currentHosts(run, play, hosts[index])
-    for (const name of names) played.add(name)
+    for (const name of names) targetedHosts.add(name)
     const active = activeHosts(run, names)
-    if (run.stop.aborted) return { played, isComplete: false }
+    if (run.stop.aborted) return { targetedHosts, isComplete: false }
     if (names.length === 0) {
       const pattern = patternOf(run, play)
       // No warning for an empty pattern: it is a host list that an earlier play was free to leave empty.
@@ -135,10 +135,10 @@ async function runPlays(
     const given = { index, playVars: answers, ...limits[index]! }
     if (problem || (await runPlay(run, play, names, given, controllers)).aborted) {
       reportSkipped(run, index)
-      return { played, isComplete: false }
+      return { targetedHosts, isComplete: false }
     }
   }
-  return { played, isComplete: true }
+  return { targetedHosts, isComplete: true }
 }
 
 /** Whether the pattern matches hosts that `--limit` excludes. */

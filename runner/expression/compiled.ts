@@ -111,9 +111,9 @@ export function knownAs(value: unknown): Known {
 
 /** Returns the union of the names that the parts reference. */
 export function namesOf(parts: readonly Compiled[]): ReadonlySet<string> {
-  const reading = parts.filter((part) => part.names.size > 0)
-  if (reading.length < 2) return reading[0]?.names ?? noNames
-  return new Set(reading.flatMap((part) => [...part.names]))
+  const partsWithNames = parts.filter((part) => part.names.size > 0)
+  if (partsWithNames.length < 2) return partsWithNames[0]?.names ?? noNames
+  return new Set(partsWithNames.flatMap((part) => [...part.names]))
 }
 
 /** Evaluating an expression or template failed, for example on an undefined name, a wrong type or an exception. */

@@ -56,7 +56,7 @@ export function parseJson(text: string, revive?: (value: any) => unknown): unkno
 }
 
 /** Cache of the results of `withoutFloats`. */
-const plain = new WeakMap<object, unknown>()
+const plainCache = new WeakMap<object, unknown>()
 
 /** Replaces each `Float` in sealed data with a plain number. */
 export function withoutFloats(value: unknown): unknown {
@@ -64,8 +64,8 @@ export function withoutFloats(value: unknown): unknown {
   if (value instanceof Float) return value.value
   // An unfrozen object is either a lazy view, which must not be traversed, or not data.
   if (!Object.isFrozen(value)) return value
-  if (!plain.has(value)) plain.set(value, withoutFloatsInside(value))
-  return plain.get(value)
+  if (!plainCache.has(value)) plainCache.set(value, withoutFloatsInside(value))
+  return plainCache.get(value)
 }
 
 function withoutFloatsInside(value: object): unknown {

@@ -51,13 +51,13 @@ export function markerOfCondition(condition: string): LanguageMarker | undefined
   return conditionMarkers.find(([pattern]) => pattern.test(code))?.[1]
 }
 
-const withoutOwnTemplates = new WeakMap<SourceFile, boolean>()
+const mayBeAnsibleCache = new WeakMap<SourceFile, boolean>()
 
 /** Whether a file may have been written for Ansible: it uses Jinja, or nothing in it indicates JavaScript. */
 export function mayBeAnsible(file: SourceFile): boolean {
   if (isJinja(file)) return true
   const isPossible =
-    withoutOwnTemplates.get(file) ?? (markedLanguage(file) ?? languageIn(file.text)) !== 'javascript'
-  withoutOwnTemplates.set(file, isPossible)
+    mayBeAnsibleCache.get(file) ?? (markedLanguage(file) ?? languageIn(file.text)) !== 'javascript'
+  mayBeAnsibleCache.set(file, isPossible)
   return isPossible
 }

@@ -26,14 +26,14 @@ function locatorOf(text: string, span: Span): Locate {
       return { file: span.file, start: from, end: Math.max(from + 1, base + end) }
     }
   }
-  return wordLocator(text, source, span)
+  return nonSpaceLocator(text, source, span)
 }
 
 /**
  * Maps offsets by counting non-whitespace characters, which folding, indentation, quotes and simple escapes preserve.
  * Falls back to the whole scalar if those characters differ between the value and the source.
  */
-function wordLocator(text: string, source: string, span: Span): Locate {
+function nonSpaceLocator(text: string, source: string, span: Span): Locate {
   let found: { readonly inText: readonly number[]; readonly inSource: readonly number[] } | undefined
   return (start, end) => {
     found ??= {

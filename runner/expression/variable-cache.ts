@@ -8,7 +8,7 @@ import { hostVarsName } from './javascript/names.js'
 /** A read of one of the current host's variables, with the value at that time. */
 interface VariableRead {
   readonly name: string
-  readonly was: unknown
+  readonly recordedValue: unknown
 }
 
 /** A read of a variable through `hostvars`. */
@@ -27,7 +27,7 @@ interface ReadTracker {
   readonly scope: Scope
   readonly dependencies: Dependency[]
   /** Whether the dependencies are complete. False after a volatile read. */
-  isWhole: boolean
+  isComplete: boolean
 }
 
 interface CacheEntry {
@@ -48,16 +48,16 @@ export interface Cache {
 }
 
 /** The value recorded for an undefined name. */
-const nothing = Symbol('nothing')
+const undefinedMarker = Symbol('nothing')
 
-let watch: ReadTracker | undefined
+let activeTracker: ReadTracker | undefined
 let volatileCalls = 0
 
 /** Returns the cached result of `compute` if all its inputs are unchanged in this scope, and recomputes it otherwise. */
 export function getOrCompute(cache: Cache, key: object, scope: Scope, compute: () => unknown): Known {
-  const outer = watch
+  const outer = activeTracker
   try {
-    watch = undefined
+    activeTracker = undefined
     const entry = validEntry(cache, key, scope) ?? newEntry(scope, compute)
     if (entry.dependencies) {
       cache.own.set(key, entry)
@@ -70,7 +70,7 @@ export function getOrCompute(cache: Cache, key: object, scope: Scope, compute: (
     cache.latest?.delete(key)
     throw error
   } finally {
-    watch = outer
+    activeTracker = outer
   }
 }
 
@@ -85,12 +85,12 @@ function newEntry(
   scope: Scope,
   compute: () => unknown,
 ): CacheEntry | { readonly known: Known; dependencies?: never } {
-  const tracker: ReadTracker = { scope, dependencies: [], isWhole: true }
-  watch = tracker
+  const tracker: ReadTracker = { scope, dependencies: [], isComplete: true }
+  activeTracker = tracker
   const value = compute()
   const known = knownAs(value)
   // A lazy view has not read its dependencies yet.
-  return tracker.isWhole && !isLazy(value) ? { known, dependencies: tracker.dependencies } : { known }
+  return tracker.isComplete && !isLazy(value) ? { known, dependencies: tracker.dependencies } : { known }
 }
 
 /** Caches a template or condition that uses `hostvars`, as it may read every host. Not cached inside a cached computation. */
@@ -98,7 +98,7 @@ export function cacheIfReadsHostvars<C extends Compiled | undefined>(compiled: C
   if (!compiled || compiled.constant || !text.includes(hostVarsName)) return compiled
   const { evaluate } = compiled
   const cached: Compiled['evaluate'] = (scope) => {
-    const known = watch ? undefined : scope.remember?.(compiled, () => evaluate(scope))
+    const known = activeTracker ? undefined : scope.remember?.(compiled, () => evaluate(scope))
     return known ? (known.exact ?? known.value) : evaluate(scope)
   }
   return Object.assign(compiled, { evaluate: cached })
@@ -106,23 +106,23 @@ export function cacheIfReadsHostvars<C extends Compiled | undefined>(compiled: C
 
 /** Records a variable lookup as a dependency of the current computation. */
 export function trackRead(scope: Scope, name: string, known: Known | undefined): void {
-  if (watch?.scope !== scope) return
-  const { dependencies } = watch
+  if (activeTracker?.scope !== scope) return
+  const { dependencies } = activeTracker
   if (!dependencies.some((each) => !Array.isArray(each) && each.name === name))
-    dependencies.push({ name, was: valueIn(known) })
+    dependencies.push({ name, recordedValue: valueIn(known) })
 }
 
 /** Records a `hostvars` read as a dependency of the current computation. */
 export function trackHostRead(read: HostRead): void {
-  const last = watch?.dependencies.at(-1)
+  const last = activeTracker?.dependencies.at(-1)
   if (Array.isArray(last)) last.push(read)
-  else watch?.dependencies.push([read])
+  else activeTracker?.dependencies.push([read])
 }
 
 /** Marks the current computation as uncacheable because it read the time, a file, the list of variable names or similar. */
 export function markVolatile(): void {
   volatileCalls++
-  if (watch) watch.isWhole = false
+  if (activeTracker) activeTracker.isComplete = false
 }
 
 /** Whether `work`, or any variable that it reads, calls `markVolatile`. */
@@ -138,7 +138,7 @@ function isValid({ dependencies }: CacheEntry, scope: Scope, cache: Cache): bool
     return dependencies.every((each) =>
       Array.isArray(each)
         ? (cache.confirm?.(each) ?? readsAreCurrent(each, scope.lookup(hostVarsName)?.value))
-        : isSame(valueIn(scope.lookup(each.name)), each.was),
+        : isSame(valueIn(scope.lookup(each.name)), each.recordedValue),
     )
   } catch {
     return false
@@ -148,13 +148,13 @@ function isValid({ dependencies }: CacheEntry, scope: Scope, cache: Cache): bool
 /** Repeats the reads and returns whether all values are unchanged. @throws if evaluating a variable throws */
 export function readsAreCurrent(reads: readonly HostRead[], hostvars: unknown): boolean {
   const hosts = hostvars as Readonly<Record<string, Readonly<Record<string, unknown>>>>
-  return reads.every(({ host, name, was, isPresence }) =>
+  return reads.every(({ host, name, recordedValue: was, isPresence }) =>
     isSame(isPresence ? name in hosts[host]! : hosts[host]?.[name], was),
   )
 }
 
 function valueIn(known: Known | undefined): unknown {
-  return known ? (known.exact ?? known.value) : nothing
+  return known ? (known.exact ?? known.value) : undefinedMarker
 }
 
 /** Compares by identity, or element by element for lists. */

@@ -15,11 +15,11 @@ const hint = 'give it with --vault-password-file FILE, --vault-id LABEL@FILE or 
 
 /** Wraps `files` so that vault files are decrypted when read, and `!vault` values when used. */
 export function vaultedFiles(files: Files, keyring: Keyring): Files {
-  const known = new WeakMap<SourceFile, SourceFile>()
+  const decryptedFiles = new WeakMap<SourceFile, SourceFile>()
   const open = (path: string, text: string): Buffer => openVault(path, text, keyring)
   const openSops = (file: SourceFile): SourceFile => {
-    const plaintext = known.get(file) ?? decryptedSource(file.path, decryptSops(file), keyring)
-    known.set(file, plaintext)
+    const plaintext = decryptedFiles.get(file) ?? decryptedSource(file.path, decryptSops(file), keyring)
+    decryptedFiles.set(file, plaintext)
     if (isJinja(file)) markJinja(plaintext)
     return plaintext
   }
@@ -32,8 +32,8 @@ export function vaultedFiles(files: Files, keyring: Keyring): Files {
       keyrings.set(file, keyring)
       return file
     }
-    const plaintext = known.get(file) ?? decryptedSource(path, open(path, file.text), keyring)
-    known.set(file, plaintext)
+    const plaintext = decryptedFiles.get(file) ?? decryptedSource(path, open(path, file.text), keyring)
+    decryptedFiles.set(file, plaintext)
     return plaintext
   }
   const read = (path: string): SourceFile | undefined => {

@@ -52,17 +52,17 @@ export function loadInventory(options: InventoryOptions): LoadedInventory {
 function assemble(draft: Draft, dirs: readonly string[], options: InventoryOptions): LoadedInventory {
   const { files, report, playbookDir } = options
   const { hosts, groups } = finish(draft, report)
-  const known = { hosts, groups, files, report }
-  const inventoryVars = [...new Set(dirs)].map((dir) => readVarsFolders(dir, 'inventory', known))
-  const isNew =
+  const varsContext = { hosts, groups, files, report }
+  const inventoryVars = [...new Set(dirs)].map((dir) => readVarsFolders(dir, 'inventory', varsContext))
+  const readsPlaybookVars =
     playbookDir !== undefined &&
     (options.precedence || !dirs.some((dir) => resolve(dir) === resolve(playbookDir)))
-  const playbookVars = isNew ? [readVarsFolders(playbookDir, 'playbook', known)] : []
+  const playbookVars = readsPlaybookVars ? [readVarsFolders(playbookDir, 'playbook', varsContext)] : []
   const places = [
     ...[...new Set(dirs)].map((dir) => [dir, 'inventory'] as const),
-    ...(isNew ? [[playbookDir, 'playbook'] as const] : []),
+    ...(readsPlaybookVars ? [[playbookDir, 'playbook'] as const] : []),
   ]
-  const pluginVars = readVarsPlugins(places, known, options)
+  const pluginVars = readVarsPlugins(places, varsContext, options)
   return {
     ...createInventory(
       hosts,
@@ -81,7 +81,7 @@ function assemble(draft: Draft, dirs: readonly string[], options: InventoryOptio
 }
 
 function addTo(draft: Draft, { host, groups, parents, vars }: Addition): void {
-  const known = draft.hosts.get(host) ?? addHost(draft, 'all', host)
+  const draftHost = draft.hosts.get(host) ?? addHost(draft, 'all', host)
   for (const group of groups) {
     const isNew = !draft.groups.has(group)
     for (const parent of parents.length > 0 ? parents : ['all'])
@@ -89,7 +89,7 @@ function addTo(draft: Draft, { host, groups, parents, vars }: Addition): void {
     addHost(draft, group, host)
   }
   for (const [name, value] of vars)
-    known.vars.set(name, {
+    draftHost.vars.set(name, {
       value: constant(value),
       origin: { layer: 'inventory-host-vars', note: 'add_host' },
     })

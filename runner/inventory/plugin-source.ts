@@ -50,14 +50,14 @@ export function readPlugin(
   const { path } = span.file
   const groups = [...draft.groups].map(
     ([group, { hosts, children, vars }]) =>
-      [group, { hosts: [...hosts], children: [...children], vars: written(vars) }] as const,
+      [group, { hosts: [...hosts], children: [...children], vars: serializeVariables(vars) }] as const,
   )
   try {
     const pluginResult = plugins?.read({
       name,
       path: resolve(path),
       sources: [...new Set([...draft.origins.values(), resolve(path)])],
-      hosts: Object.fromEntries([...draft.hosts].map(([host, { vars }]) => [host, written(vars)])),
+      hosts: Object.fromEntries([...draft.hosts].map(([host, { vars }]) => [host, serializeVariables(vars)])),
       groups: Object.fromEntries(groups),
     })
     if (pluginResult) readListing(pluginResult, path, files, draft, report)
@@ -80,7 +80,7 @@ export function readPlugin(
 }
 
 /** Serializes variables for a plugin. Constants are marked unsafe, so only templates from files can be rendered. */
-const written = (vars: ReadonlyMap<string, Variable>): Values =>
+const serializeVariables = (vars: ReadonlyMap<string, Variable>): Values =>
   Object.fromEntries(
     [...vars].map(([name, { value }]) => [
       name,

@@ -61,12 +61,12 @@ export function readListing(listing: Json, path: string, files: Files, draft: Dr
   const program: Program = { path, files, draft, report, hosts: new Set() }
   const { _meta: meta, ...groups } = listing
   for (const [name, body] of Object.entries(groups)) readGroup(name, body, program)
-  const known = isObject(meta) && isObject(meta.hostvars) ? meta.hostvars : undefined
+  const metaHostvars = isObject(meta) && isObject(meta.hostvars) ? meta.hostvars : undefined
   const hostvars = new Map<string, unknown>()
   for (const host of program.hosts) {
-    const hostVars = known
-      ? Object.hasOwn(known, host)
-        ? known[host]
+    const hostVars = metaHostvars
+      ? Object.hasOwn(metaHostvars, host)
+        ? metaHostvars[host]
         : {}
       : runProgram(program, ['--host', host])
     if (hostVars === undefined) return
@@ -78,7 +78,7 @@ export function readListing(listing: Json, path: string, files: Files, draft: Dr
 }
 
 function runProgram(program: Program, args: readonly string[]): Json | undefined {
-  const shown = `${program.path} ${args.join(' ')}`
+  const commandLine = `${program.path} ${args.join(' ')}`
   const { error, status, signal, stdout, stderr } = spawnSync(resolve(program.path), args, {
     encoding: 'utf8',
     shell: false,
@@ -88,24 +88,24 @@ function runProgram(program: Program, args: readonly string[]): Json | undefined
     maxBuffer: maxBytes,
   })
   const code = (error as NodeJS.ErrnoException | undefined)?.code
-  if (code === 'ETIMEDOUT') return fail(program, `${shown} did not answer within ${timeoutMs / 1000} s`)
-  if (code === 'ENOBUFS') return fail(program, `${shown} printed more than 50 MB`)
-  if (error) return fail(program, `${shown} cannot be run: ${error.message}`)
+  if (code === 'ETIMEDOUT') return fail(program, `${commandLine} did not answer within ${timeoutMs / 1000} s`)
+  if (code === 'ENOBUFS') return fail(program, `${commandLine} printed more than 50 MB`)
+  if (error) return fail(program, `${commandLine} cannot be run: ${error.message}`)
   if (status !== 0)
     return fail(
       program,
-      `${shown} ended with ${status ?? signal}`,
+      `${commandLine} ended with ${status ?? signal}`,
       stderr.trim().split('\n').slice(-3).join('\n'),
     )
   if (stdout.trim() === '' && args[0] === '--host') return {}
   try {
     const value = parseLimitedJson(stdout, maxBytes)
     if (isObject(value)) return value
-    return fail(program, `${shown} must print a JSON object`)
+    return fail(program, `${commandLine} must print a JSON object`)
   } catch (problem) {
     if (problem instanceof JsonLimitError)
-      return fail(program, `the answer of ${shown} cannot be read: ${problem.message}`)
-    return fail(program, `${shown} did not print JSON: ${(problem as Error).message}`)
+      return fail(program, `the answer of ${commandLine} cannot be read: ${problem.message}`)
+    return fail(program, `${commandLine} did not print JSON: ${(problem as Error).message}`)
   }
 }
 

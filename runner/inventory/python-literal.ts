@@ -8,7 +8,7 @@ class NotALiteralError extends Error {}
  */
 export function pythonLiteral(text: string): unknown {
   try {
-    return new Reader(text).whole()
+    return new LiteralParser(text).parse()
   } catch (error) {
     if (error instanceof NotALiteralError) return text
     throw error
@@ -26,14 +26,14 @@ const escapes: Readonly<Record<string, string>> = {
   ...{ '\\': '\\', "'": "'", '"': '"', '\n': '' },
 }
 
-class Reader {
+class LiteralParser {
   private at = 0
   private depth = 0
 
   constructor(private readonly text: string) {}
 
-  whole(): unknown {
-    this.space()
+  parse(): unknown {
+    this.skipSpace()
     const value = this.list(undefined)
     if (this.at < this.text.length) throw new NotALiteralError()
     return value
@@ -54,25 +54,25 @@ class Reader {
 
   private value(): unknown {
     if (++this.depth > maxDepth) throw new NotALiteralError()
-    const value = this.unguarded()
+    const value = this.valueWithoutDepthCheck()
     this.depth--
     return value
   }
 
-  private unguarded(): unknown {
-    if (this.eat('[')) return this.closed(']', () => this.items(']'))
-    if (this.eat('(')) return this.closed(')', () => this.list(')'))
-    if (this.eat('{')) return this.closed('}', () => this.pairs())
+  private valueWithoutDepthCheck(): unknown {
+    if (this.eat('[')) return this.parseEnclosed(']', () => this.items(']'))
+    if (this.eat('(')) return this.parseEnclosed(')', () => this.list(')'))
+    if (this.eat('{')) return this.parseEnclosed('}', () => this.pairs())
     const sign = this.text[this.at] === '-' || this.text[this.at] === '+' ? this.text[this.at++] : undefined
-    if (sign !== undefined) this.space()
+    if (sign !== undefined) this.skipSpace()
     const number = this.number()
     if (number !== undefined) return sign === '-' ? -number : number
     if (sign !== undefined) throw new NotALiteralError()
-    const word = this.word()
+    const word = this.namedConstant()
     return word === undefined ? this.strings() : word
   }
 
-  private closed<T>(close: string, read: () => T): T {
+  private parseEnclosed<T>(close: string, read: () => T): T {
     const value = read()
     if (!this.eat(close)) throw new NotALiteralError()
     return value
@@ -108,15 +108,15 @@ class Reader {
     if ((isInteger && !Number.isSafeInteger(value)) || /^0[\d_]*[1-9][\d_]*$/.test(found))
       throw new NotALiteralError()
     this.at += found.length
-    this.space()
+    this.skipSpace()
     return value
   }
 
-  private word(): boolean | null | undefined {
+  private namedConstant(): boolean | null | undefined {
     const [found] = /^(?:True|False|None)(?!\w)/.exec(this.text.slice(this.at, this.at + 6)) ?? []
     if (found === undefined || this.text[this.at] === "'" || this.text[this.at] === '"') return undefined
     this.at += found.length
-    this.space()
+    this.skipSpace()
     return found === 'None' ? null : found === 'True'
   }
 
@@ -142,7 +142,7 @@ class Reader {
       text += character !== '\\' ? character : raw ? `\\${this.text[this.at++] ?? ''}` : this.escape()
     }
     this.at += quotes.length
-    this.space()
+    this.skipSpace()
     return text
   }
 
@@ -165,12 +165,12 @@ class Reader {
   private eat(character: string): boolean {
     if (this.text[this.at] !== character) return false
     this.at++
-    this.space()
+    this.skipSpace()
     return true
   }
 
   /** Skips whitespace and a trailing comment. */
-  private space(): void {
+  private skipSpace(): void {
     while (/[ \t\f]/.test(this.text[this.at] ?? '')) this.at++
     if (this.text[this.at] === '#') this.at = this.text.length
   }

@@ -42,12 +42,12 @@ function sequence(range: string): string[] {
   const [begin = '', end = '', by = '1'] = bounds
   if (end === '') throw new RangeSyntaxError(`[${range}] has no end`)
   if (!/^[1-9][0-9]*$/.test(by)) throw new RangeSyntaxError(`[${range}]: the step must be 1 or more`)
-  return letter(begin) >= 0 && letter(end) >= 0
-    ? letterRange(range, letter(begin), letter(end), Number(by))
+  return letterIndex(begin) >= 0 && letterIndex(end) >= 0
+    ? letterRange(range, letterIndex(begin), letterIndex(end), Number(by))
     : numberRange(range, begin === '' ? '0' : begin, end, Number(by))
 }
 
-function letter(text: string): number {
+function letterIndex(text: string): number {
   return text.length === 1 ? letters.indexOf(text) : -1
 }
 

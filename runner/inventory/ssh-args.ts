@@ -31,7 +31,7 @@ const flagsWithoutValue: Readonly<Record<string, readonly [keyword: string, valu
 const ignoredFlags = /^-[CqTtxvnk]+$/
 const ignoredValueFlags = /^-[SEe]/
 
-const known = new Map<string, SshArgs>()
+const parsedArgsCache = new Map<string, SshArgs>()
 
 /**
  * Parses `ansible_ssh_common_args` and similar variables. Unsupported arguments are rejected, because ignoring one could
@@ -39,8 +39,8 @@ const known = new Map<string, SshArgs>()
  * @throws EvaluationError
  */
 export function parseSshArgs(text: string): SshArgs {
-  const before = known.get(text)
-  if (before) return before
+  const cached = parsedArgsCache.get(text)
+  if (cached) return cached
   const lines: ConfigLine[] = []
   let configFile: string | undefined
   const words = wordsOf(text)
@@ -62,7 +62,7 @@ export function parseSshArgs(text: string): SshArgs {
     else if (!ignoredFlags.test(word)) throw unsupportedError(word)
   }
   const args = { lines, configFile }
-  known.set(text, args)
+  parsedArgsCache.set(text, args)
   return args
 }
 

@@ -30,7 +30,7 @@ export function readSecret(scope: Scope, ...names: string[]): Secret | undefined
   throw new EvaluationError(`${found.name} must be text`, undefined, 'quote it')
 }
 
-const words: ReadonlyMap<string, boolean> = new Map([
+const booleanWords: ReadonlyMap<string, boolean> = new Map([
   ...['yes', 'true', 'on', '1'].map((word) => [word, true] as const),
   ...['no', 'false', 'off', '0'].map((word) => [word, false] as const),
 ])
@@ -40,7 +40,7 @@ export function readBoolean(scope: Scope, ...names: string[]): boolean | undefin
   const found = read(scope, names)
   if (!found) return undefined
   if (typeof found.value === 'boolean') return found.value
-  const value = words.get(String(found.value).toLowerCase())
+  const value = booleanWords.get(String(found.value).toLowerCase())
   if (value !== undefined) return value
   throw new EvaluationError(`${found.name} must be true or false`)
 }

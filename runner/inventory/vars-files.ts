@@ -32,13 +32,13 @@ export const groupLayerName = (origin: VarsOrigin, group: string): LayerName =>
   group === 'all' ? `${origin}-group-vars-all` : `${origin}-group-vars-files`
 
 /** Loads a directory's `group_vars/` and `host_vars/` for the known groups and hosts. */
-export function readVarsFolders(dir: string, origin: VarsOrigin, known: VarsContext): VarsFolders {
+export function readVarsFolders(dir: string, origin: VarsOrigin, context: VarsContext): VarsFolders {
   const groupLayer = (name: string): LayerName => groupLayerName(origin, name)
-  const hosts = new Set([...known.hosts.keys(), 'localhost'])
+  const hosts = new Set([...context.hosts.keys(), 'localhost'])
   return {
     place: origin,
-    groups: readFolder(join(dir, 'group_vars'), known.groups.keys(), groupLayer, known),
-    hosts: readFolder(join(dir, 'host_vars'), hosts, () => `${origin}-host-vars-files`, known),
+    groups: readFolder(join(dir, 'group_vars'), context.groups.keys(), groupLayer, context),
+    hosts: readFolder(join(dir, 'host_vars'), hosts, () => `${origin}-host-vars-files`, context),
   }
 }
 
@@ -46,19 +46,19 @@ function readFolder(
   dir: string,
   names: Iterable<string>,
   layerName: (name: string) => LayerName,
-  known: VarsContext,
+  context: VarsContext,
 ): ReadonlyMap<string, readonly Layer[]> {
-  const entries = new Map((known.files.list(dir) ?? []).map((entry) => [entry.name, entry]))
+  const entries = new Map((context.files.list(dir) ?? []).map((entry) => [entry.name, entry]))
   const found = new Map<string, Layer[]>()
   if (entries.size === 0) return found
   for (const name of names) {
     const encrypted = sopsExtensions.filter((ending) => entries.has(name + ending))
     const paths = [
-      ...pathsFor(dir, name, entries, known),
+      ...pathsFor(dir, name, entries, context),
       ...encrypted.map((ending) => join(dir, name + ending)),
     ]
     paths.sort((a, b) => Number(hasSopsExtension(a)) - Number(hasSopsExtension(b)))
-    const layers = paths.flatMap((path) => readLayer(path, layerName(name), known))
+    const layers = paths.flatMap((path) => readLayer(path, layerName(name), context))
     if (layers.length > 0) found.set(name, layers)
   }
   return found
@@ -69,18 +69,18 @@ function pathsFor(
   dir: string,
   name: string,
   entries: Map<string, DirectoryEntry>,
-  known: VarsContext,
+  context: VarsContext,
 ): string[] {
   const [first, ...others] = extensions.flatMap((ending) => entries.get(name + ending) ?? [])
   if (!first) return []
   for (const other of others)
-    known.report({
+    context.report({
       code: 'inventory',
       message: `${join(dir, other.name)} is ignored, because ${join(dir, first.name)} exists`,
       hint: 'keep one of them, or move both into a directory',
       severity: 'warning',
     })
-  return first.isDirectory ? filesBelow(join(dir, first.name), known.files) : [join(dir, first.name)]
+  return first.isDirectory ? filesBelow(join(dir, first.name), context.files) : [join(dir, first.name)]
 }
 
 /** Lists the variable files in a directory recursively, by name. Skips hidden files and editor backups. */

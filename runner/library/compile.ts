@@ -17,7 +17,7 @@ export type Loader = () => Readonly<Record<string, unknown>>
 export const loadersSource = (found: readonly CodeFile[]): string =>
   `[${found.map(({ path }) => `() => require(${JSON.stringify(path)})`).join(',\n')}]`
 
-const provided: Readonly<Record<string, unknown>> = {
+const providedModules: Readonly<Record<string, unknown>> = {
   ...{ tsplay: api, 'tsplay/kit': kit },
   ...{
     fs: guardedFs,
@@ -45,7 +45,7 @@ export function compile(found: readonly CodeFile[], shipped: string, files: File
       filename: first.path,
     },
   )
-  run((name: string) => provided[name] ?? projectRequire(name), module, first.path, dir)
+  run((name: string) => providedModules[name] ?? projectRequire(name), module, first.path, dir)
   return module.exports
 }
 

@@ -85,8 +85,8 @@ function factsProblems({ script, parse }: Readonly<Record<string, unknown>>, nam
 
 function moduleProblems(module: Readonly<Record<string, unknown>>, name: string): string[] {
   const problems: string[] = []
-  const check = (holds: boolean, problem: string) => {
-    if (!holds) problems.push(`module '${name}': ${problem}`)
+  const check = (condition: boolean, problem: string) => {
+    if (!condition) problems.push(`module '${name}': ${problem}`)
   }
   check(
     module.name === name,
@@ -104,6 +104,7 @@ function moduleProblems(module: Readonly<Record<string, unknown>>, name: string)
 function isDoc(doc: unknown): boolean {
   if (typeof doc !== 'object' || doc === null) return false
   const { summary, examples } = doc as Record<string, unknown>
-  const texts = Array.isArray(examples) && examples.every((example) => typeof example === 'string')
-  return typeof summary === 'string' && summary !== '' && texts
+  const areExamplesStrings =
+    Array.isArray(examples) && examples.every((example) => typeof example === 'string')
+  return typeof summary === 'string' && summary !== '' && areExamplesStrings
 }

@@ -200,6 +200,6 @@ export function canonicalName(name: string): string {
 
 /** Finds a built-in module by its name, alias or fully qualified name. */
 export function findModule(name: string): AnyModule | undefined {
-  const known = canonicalName(name)
-  return Object.hasOwn(modules, known) ? modules[known] : undefined
+  const canonical = canonicalName(name)
+  return Object.hasOwn(modules, canonical) ? modules[canonical] : undefined
 }

@@ -13,7 +13,7 @@ import type { Files } from '../syntax/files.js'
 import { extraLayer } from '../vars/extra.js'
 import type { Layer } from '../vars/layers.js'
 import { checkAliases } from './check/aliases.js'
-import { blameCopies } from './check/copies.js'
+import { diagnoseRoleCopies } from './check/copies.js'
 import { checkPlan } from './check/index.js'
 import { inventoryLayers } from './check/inventory.js'
 import type { Plan, PlayDefaults } from './plays.js'
@@ -42,7 +42,7 @@ export interface PlanOptions {
   readonly ignoredInventories?: RegExp | undefined
   readonly precedence?: readonly string[] | undefined
   /** Whether includes in shipped playbooks may be loaded lazily, when a host reaches them. */
-  readonly defers?: boolean
+  readonly allowDeferral?: boolean
   /** Pass this to control when the Python helper is closed. By default it starts on demand and exits with this process. */
   readonly python?: Python
   /** Receives the plan before it is checked, even if parts of it failed to load. */
@@ -53,16 +53,16 @@ export interface PlanOptions {
  * Caches file reads, so that each path yields the same object and keeps its detected language. Existence checks are cached
  * only until `stopCaching` is called, because tasks may create files that are loaded at run time.
  */
-function cacheFileLookups(files: Files): { readonly files: Files; forget(): void } {
+function cacheFileLookups(files: Files): { readonly files: Files; stopCaching(): void } {
   const lookUps = new Map<string, boolean>()
-  let isKept = true
-  const once =
+  let isCaching = true
+  const cached =
     (kind: 'isFile' | 'isDirectory') =>
     (path: string): boolean => {
       const key = `${kind} ${path}`
-      const known = isKept ? lookUps.get(key) : undefined
+      const known = isCaching ? lookUps.get(key) : undefined
       const result = known ?? files[kind](path)
-      if (isKept) lookUps.set(key, result)
+      if (isCaching) lookUps.set(key, result)
       return result
     }
   const texts = new Map<string, ReturnType<Files['read']>>()
@@ -71,9 +71,9 @@ function cacheFileLookups(files: Files): { readonly files: Files; forget(): void
     return texts.get(path)
   }
   return {
-    files: { ...files, read, isFile: once('isFile'), isDirectory: once('isDirectory') },
-    forget() {
-      isKept = false
+    files: { ...files, read, isFile: cached('isFile'), isDirectory: cached('isDirectory') },
+    stopCaching() {
+      isCaching = false
       lookUps.clear()
     },
   }
@@ -117,7 +117,7 @@ export function loadPlan(given: PlanOptions): LoadedPlan {
     ...projectLibrary,
     functions: { ...projectLibrary.functions, plugins: options.python.jinja },
   }
-  if (!options.defers || !areShipped(options)) return loadWithLibrary(options, library)
+  if (!options.allowDeferral || !areShipped(options)) return loadWithLibrary(options, library)
   const root = `${dirname(shippedFolder('playbooks', options.files))}/`
   // The build-time summaries are stale if the shipped roles were edited after the build.
   if (shippedDigest(root) !== summarized.digest) return loadWithLibrary(options, library)
@@ -146,14 +146,14 @@ function loadWithLibrary(
   root?: string,
 ): LoadedPlan {
   const found: Diagnostic[] = []
-  const known = new Set<string>()
+  const seenKeys = new Set<string>()
   const report = (diagnostic: Diagnostic): void => {
     const key = keyOf(diagnostic)
-    if (!known.has(key)) found.push(diagnostic)
-    known.add(key)
+    if (!seenKeys.has(key)) found.push(diagnostic)
+    seenKeys.add(key)
   }
   let id = 0
-  const { files, forget } = cacheFileLookups(options.files)
+  const { files, stopCaching: forget } = cacheFileLookups(options.files)
   const extraVars = extraLayer(options.extraVars)
   const reader: Reader = {
     files,
@@ -212,7 +212,7 @@ function loadWithLibrary(
   options.onRead?.(plan)
   const hasInventory = options.inventories.length > 0
   // Stop here: an unreadable file may define variables, and the resulting follow-up errors would hide the real cause.
-  if (found.some(isUnreadable)) throw new InputError([...found, ...blameCopies(found, reader)])
+  if (found.some(isUnreadable)) throw new InputError([...found, ...diagnoseRoleCopies(found, reader)])
   checkAliases(reader.formerNames, inventory, extraVars, report)
   const { playbookOptions, formerNames } = reader
   checkPlan(plan, { ...options, playbookOptions, formerNames, files, hasInventory, report })
@@ -225,7 +225,7 @@ function loadWithLibrary(
   const onlyPatternErrors = errors.every((diagnostic) => diagnostic.code === 'pattern')
   if (errors.length > 0)
     throw new InputError(
-      [...found, ...blameCopies(found, reader)],
+      [...found, ...diagnoseRoleCopies(found, reader)],
       onlyPatternErrors ? exitCodes.noHosts : exitCodes.badInput,
     )
   const jinja = (file: SourceFile | undefined) => file !== undefined && isJinja(file)

@@ -13,8 +13,8 @@ const passthroughActions: readonly (readonly [RegExp, (given: readonly string[])
 
 /** Returns why the module cannot replace its action plugin for these arguments, or undefined if it can. */
 export function actionProblem(name: string, given: readonly string[]): string | undefined {
-  const handled = passthroughActions.find(([pattern]) => pattern.test(name))?.[1]
-  if (!handled) return `${name} is an action plugin, which runs only inside Ansible`
-  const argument = handled(given)
+  const findBlockingArgument = passthroughActions.find(([pattern]) => pattern.test(name))?.[1]
+  if (!findBlockingArgument) return `${name} is an action plugin, which runs only inside Ansible`
+  const argument = findBlockingArgument(given)
   return argument && `the action plugin of ${name} handles '${argument}', and runs only inside Ansible`
 }

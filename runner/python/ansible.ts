@@ -4,7 +4,7 @@ import { shippedFolder } from '../library/shipped-folder.js'
 import { diskFiles, type Files } from '../syntax/files.js'
 import { findAnsible, interpreterOf } from './find.js'
 import { fromJson, toJson } from './json.js'
-import { OwnPlugins, type PluginPaths } from './own-plugins.js'
+import { type PluginPaths, ProjectPlugins } from './own-plugins.js'
 import { LineProcess } from './process.js'
 
 export interface AnsibleOptions {
@@ -36,7 +36,7 @@ interface Reply {
 export const programPath = (name: 'controller.py' | 'host.py'): string =>
   resolve(dirname(shippedFolder('roles', diskFiles())), 'runner/python', name)
 
-export const installAnsible = (): string =>
+export const ansibleInstallHint = (): string =>
   process.env.TSPLAY_ANSIBLE_PLAYBOOK === 'none'
     ? 'install ansible-core, and unset TSPLAY_ANSIBLE_PLAYBOOK'
     : 'install ansible-core on the controller, for example with: pipx install --include-deps ansible'
@@ -49,10 +49,10 @@ export class Ansible {
   #interpreter: string | undefined
   #running: { process: LineProcess; installation?: Installation; folders: number } | undefined
 
-  readonly own: OwnPlugins
+  readonly own: ProjectPlugins
 
   constructor(readonly options: AnsibleOptions) {
-    this.own = new OwnPlugins(options.files, options.pluginPaths, options.collectionPaths)
+    this.own = new ProjectPlugins(options.files, options.pluginPaths, options.collectionPaths)
   }
 
   get isInstalled(): boolean {
@@ -62,7 +62,7 @@ export class Ansible {
 
   /** The controller's Python interpreter. @throws PluginError */
   get interpreter(): string {
-    if (!this.isInstalled) throw new PluginError('ansible-playbook is not in PATH', installAnsible())
+    if (!this.isInstalled) throw new PluginError('ansible-playbook is not in PATH', ansibleInstallHint())
     this.#interpreter ??= interpreterOf(this.#program!.path!)
     return this.#interpreter
   }
@@ -85,12 +85,12 @@ export class Ansible {
   }
 
   /** Calls a function in controller.py. @throws PluginError, or any error thrown by a callback in `questions` */
-  request<T>(name: string, values: object, questions: PluginCallbacks = {}): T {
+  request<T>(name: string, values: object, callbacks: PluginCallbacks = {}): T {
     const running = this.#start()
     const folders = [...this.#folders].slice(running.folders)
     running.folders = this.#folders.size
     if (folders.length > 0) this.#exchange(running.process, 'add_folders', { folders })
-    return this.#exchange(running.process, name, values, questions) as T
+    return this.#exchange(running.process, name, values, callbacks) as T
   }
 
   close(): void {

@@ -83,7 +83,7 @@ export async function callModule(
   })
   const key = JSON.stringify([host.name, host.user, path])
   const run = async (): Promise<Completed> => {
-    const sent = state.sent.get(key) ?? send(host, packed)
+    const sent = state.sent.get(key) ?? uploadArchive(host, packed)
     state.sent.set(key, sent)
     sent.catch(() => state.sent.delete(key))
     return host.run(runScript({ ...values, archive: await sent }, { stdin }))
@@ -117,7 +117,7 @@ function prepare({ ansible, name, path }: PythonModule['python'], known: Map<str
 }
 
 /** Uploads the archive as the user who runs the module. Only that user can read it. */
-async function send(host: ApplyHost, { archive }: PackedModule): Promise<string> {
+async function uploadArchive(host: ApplyHost, { archive }: PackedModule): Promise<string> {
   const path = `/tmp/.tsplay.${randomBytes(12).toString('hex')}${persistentSuffix}`
   await host.upload(Buffer.from(archive, 'base64'), path)
   return path

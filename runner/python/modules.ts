@@ -23,13 +23,13 @@ export interface PythonModule extends AnyModule {
 export const isPythonModule = (module: object): module is PythonModule => 'python' in module
 
 /** The context of a task that determines how a short module name is resolved. */
-export interface Search {
+export interface ModuleSearchContext {
   readonly collections: readonly string[]
   readonly role: string | undefined
 }
 
 /** The reason why a task cannot run through Python either. */
-export interface Refusal {
+export interface UnavailableModule {
   /** Absent if Ansible has no such module or argument. */
   readonly reason?: string
   readonly hint: string | undefined
@@ -64,14 +64,14 @@ export class PythonModules {
    */
   find(
     name: string,
-    search: Search,
+    search: ModuleSearchContext,
     given: readonly string[],
     native?: {
       readonly module: AnyModule
       readonly lacking: readonly string[]
       readonly values?: ReadonlyMap<string, unknown>
     },
-  ): PythonModule | Refusal {
+  ): PythonModule | UnavailableModule {
     const { ansible } = this
     if (!ansible.isInstalled) return { hint: installHint(ansible, name) }
     try {
@@ -128,7 +128,7 @@ export class PythonModules {
     }
   }
 
-  #lookUp(name: string, { collections, role }: Search, withOptions: boolean): ModuleLookup {
+  #lookUp(name: string, { collections, role }: ModuleSearchContext, withOptions: boolean): ModuleLookup {
     const request = { name, collections, role: role ?? null, with_options: withOptions }
     const key = JSON.stringify([request, this.ansible.generation])
     const found = this.#found.get(key) ?? this.ansible.request<ModuleLookup>('find_module', request)

@@ -16,7 +16,7 @@ const definition =
   /["'](\w+)["']\s*(?::|\]\s*=)\s*[A-Za-z_]|(?:dict\(|,)\s*(\w+)\s*=\s*(?:self\.\w|lambda|\w+\s*[,)])/g
 
 /** Finds a project's modules and plugins, which take precedence over Ansible's, without starting Python. */
-export class OwnPlugins {
+export class ProjectPlugins {
   readonly #names = new Set<string>()
   readonly #collections: string[]
 

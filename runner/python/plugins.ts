@@ -1,12 +1,12 @@
 import { checkAccess } from '../disk.js'
 import { type JinjaPlugins, PluginError } from '../expression/plugins.js'
 import type { InventoryPlugins } from '../inventory/plugin-source.js'
-import { type Ansible, installAnsible } from './ansible.js'
+import { type Ansible, ansibleInstallHint } from './ansible.js'
 
 /** Returns an installation hint for a module or plugin that was not found. */
 export function installHint(ansible: Ansible, name: string): string | undefined {
   const collection = /^(?!ansible\.(?:builtin|legacy)\.)(\w+\.\w+)\.\w/.exec(name)?.[1]
-  if (!ansible.isInstalled) return `if Ansible has it, ${installAnsible()}`
+  if (!ansible.isInstalled) return `if Ansible has it, ${ansibleInstallHint()}`
   return (
     collection &&
     `install or update its collection: ansible-galaxy collection install --upgrade ${collection}`

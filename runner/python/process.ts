@@ -3,7 +3,7 @@ import type { MessagePort, Worker } from 'node:worker_threads'
 import { PluginError } from '../expression/plugins.js'
 
 /** The timeout for a plugin call. It is long enough for a cloud inventory. */
-const limitSeconds = 120
+const timeoutSeconds = 120
 
 /** The worker thread's source. Expressions are synchronous, so a worker owns the process and wakes the main thread per line. */
 const relay = `
@@ -57,14 +57,14 @@ export class LineProcess {
   /** Sends a line and waits for the reply. @throws PluginError if the process has exited or times out */
   exchange(line: string): string {
     this.#port.postMessage({ line })
-    const message = this.#receive(limitSeconds)
+    const message = this.#receive(timeoutSeconds)
     if (message && 'line' in message) return message.line
     if (!message) this.close(true)
     this.isOpen = false
     throw new PluginError(
       message
         ? `${this.command} has ended: ${message.ended}`
-        : `Python did not answer in ${limitSeconds} seconds`,
+        : `Python did not answer in ${timeoutSeconds} seconds`,
     )
   }
 

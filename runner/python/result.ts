@@ -23,10 +23,10 @@ const isInternal = (key: string): boolean =>
 export function readResult(
   name: string,
   completed: Completed,
-  hide: (secrets: readonly unknown[]) => void,
+  registerSecrets: (secrets: readonly unknown[]) => void,
 ): ModuleResult {
   const printed = completed.stdout.toString('utf8')
-  hide([parse(secretsLine.exec(printed)?.[1])].flat())
+  registerSecrets([parse(secretsLine.exec(printed)?.[1])].flat())
   const stdout = printed.replace(secretsLine, '')
   const result = parse(/^\{.*\}(?=\s*$)/ms.exec(stdout)?.[0]) ?? parse(stdout.match(/^\{.*\}$/gm)?.at(-1))
   if (!isMapping(result)) throw noResultFailure(name, stdout, completed)

@@ -52,14 +52,15 @@ export function createGithubReporter(inner: Reporter, options: GithubOptions): R
 
 function annotation({ task, message, hosts }: Failure): string {
   const [, file = '', line = '1', column = '1'] = /^(.*):(\d+):(\d+)$/.exec(shortLocation(task.at)) ?? []
-  const title = property(taskTitle(task))
+  const title = escapeProperty(taskTitle(task))
   const text = `${message} (${hostList(hosts)})`
-  return `::error file=${property(file)},line=${line},col=${column},title=${title}::${data(text)}\n`
+  return `::error file=${escapeProperty(file)},line=${line},col=${column},title=${title}::${escapeData(text)}\n`
 }
 
-const data = (text: string): string =>
+const escapeData = (text: string): string =>
   text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A')
-const property = (text: string): string => data(text).replaceAll(':', '%3A').replaceAll(',', '%2C')
+const escapeProperty = (text: string): string =>
+  escapeData(text).replaceAll(':', '%3A').replaceAll(',', '%2C')
 
 function summary(
   title: string,
@@ -68,16 +69,16 @@ function summary(
 ): string {
   const rows = failures.map(
     ({ task, message, hosts }) =>
-      `| ${plain(taskTitle(task))} | ${plain(hostList(hosts))} | ${plain(message)} |\n`,
+      `| ${escapeMarkdown(taskTitle(task))} | ${escapeMarkdown(hostList(hosts))} | ${escapeMarkdown(message)} |\n`,
   )
   const table = rows.length > 0 ? `\n| Failed task | Hosts | Message |\n|---|---|---|\n${rows.join('')}` : ''
   const sections = (event.summaries ?? []).map(
     ({ title, lines }) =>
-      `\n#### ${plain(oneLine(title))}\n\n${lines.map((line) => `    ${summaryLine(line)}\n`).join('')}`,
+      `\n#### ${escapeMarkdown(oneLine(title))}\n\n${lines.map((line) => `    ${summaryLine(line)}\n`).join('')}`,
   )
-  return `### ${plain(title)}: ${event.exitCode === 0 ? 'done' : `exit code ${event.exitCode}`}\n\n${plain(closingLine(event))}\n${table}${sections.join('')}\n`
+  return `### ${escapeMarkdown(title)}: ${event.exitCode === 0 ? 'done' : `exit code ${event.exitCode}`}\n\n${escapeMarkdown(closingLine(event))}\n${table}${sections.join('')}\n`
 }
 
 /** Escapes text for Markdown. */
-const plain = (text: string): string =>
+const escapeMarkdown = (text: string): string =>
   text.replace(/[\\`*_{}[\]<>()#+!|&~@:]/g, (each) => `&#${each.charCodeAt(0)};`)

@@ -61,11 +61,11 @@ export function openProgress(folder: string, run: string, fail: (reason: string)
 
 /** Batches writes. @param mayWait whether a text may be lost if the process is killed, and so can wait for the next tick */
 function batchWrites(file: JournalFile, mayWait: (text: string) => boolean): JournalFile {
-  let waiting = ''
+  let buffered = ''
   let isUrgent = false
   const flush = (): void => {
-    if (waiting !== '') file.write(waiting)
-    waiting = ''
+    if (buffered !== '') file.write(buffered)
+    buffered = ''
     isUrgent = false
   }
   return {
@@ -74,8 +74,8 @@ function batchWrites(file: JournalFile, mayWait: (text: string) => boolean): Jou
       if (!isUrgent && !mayWait(text)) {
         isUrgent = true
         queueMicrotask(flush)
-      } else if (waiting === '') setImmediate(flush)
-      waiting += text
+      } else if (buffered === '') setImmediate(flush)
+      buffered += text
     },
     close() {
       flush()

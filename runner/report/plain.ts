@@ -9,7 +9,7 @@ export interface PlainOptions {
   /** 0 shows tasks that changed, failed or printed something. 1 shows all tasks and hosts. 2 adds results and live output. */
   readonly verbosity: number
   /** Whether tasks without changes are listed at any verbosity. */
-  readonly listsAll?: boolean
+  readonly listsUnchanged?: boolean
   readonly showsResults?: boolean | undefined
   write(text: string): void
 }
@@ -26,7 +26,7 @@ export function createPlainReporter(options: PlainOptions): Reporter {
     results.delete(task.id)
     if (all.length === 0) return
     const lines = resultLines(all, { ...options, at: task.at, paint })
-    if (lines.length === 0 && options.verbosity === 0 && !options.listsAll) {
+    if (lines.length === 0 && options.verbosity === 0 && !options.listsUnchanged) {
       unchangedCount++
       return
     }

@@ -25,7 +25,7 @@ export interface ResultOptions {
 }
 
 /** The placeholder for host names, so that the lines of different hosts can be compared. */
-const hostsMark = '\u0000'
+const hostsPlaceholder = '\u0000'
 
 /** The formatted lines of one item, with a placeholder for the names of its hosts. */
 interface Entry {
@@ -42,7 +42,7 @@ export function resultLines(results: readonly HostTaskResult[], options: ResultO
   const hostEntries = results.flatMap((result) => entriesOf(result, options))
   const same = merge(hostEntries, ({ lines }) => lines.join('\n'))
   return merge(same, withoutHost).flatMap((entry) => {
-    const head = entry.lines[0]!.replace(hostsMark, () => hostList([...new Set(entry.hosts)].sort()))
+    const head = entry.lines[0]!.replace(hostsPlaceholder, () => hostList([...new Set(entry.hosts)].sort()))
     const key = withoutHost(entry)
     const wasReported = entry.isFailure && options.reported?.has(key)
     if (entry.isFailure) options.reported?.add(key)
@@ -95,7 +95,7 @@ function returnValueLines(item: ItemResult, { paint }: ResultOptions): string[] 
   const { stdout, stderr, ...fields } = item.result
   const isCommand = typeof stdout === 'string' && typeof stderr === 'string'
   const text = isCommand ? [stdout, stderr].filter(Boolean).join('\n') : valueText(fields)
-  const head = `${paint(colours[item.status], `${marks[item.status]} ${item.status}`)} ${hostsMark}`
+  const head = `${paint(colours[item.status], `${marks[item.status]} ${item.status}`)} ${hostsPlaceholder}`
   const summary = isCommand ? [] : item.summary.map(oneLine)
   const differences = item.differences.flatMap((difference) => unifiedDiff(difference, paint))
   const lines = text === '' ? [] : sanitize(text.trimEnd()).split('\n')
@@ -117,7 +117,7 @@ function linesOf(item: ItemResult, isIgnored: boolean, { verbosity, at, paint }:
     textLines.push(String(item.result.censored))
   const ignored = isIgnored ? ' (ignored)' : ''
   const status = paint(colours[item.status], `${marks[item.status]} ${item.status}${ignored}`)
-  const head = `${status} ${hostsMark}${textLines[0] ? `  ${textLines[0]}` : ''}`
+  const head = `${status} ${hostsPlaceholder}${textLines[0] ? `  ${textLines[0]}` : ''}`
   const differences = item.differences.flatMap((difference) => unifiedDiff(difference, paint))
   const value = verbosity > 1 ? sanitize(JSON.stringify(item.result, null, 2)).split('\n') : []
   const isFailure = item.status === 'failed' && !isIgnored

@@ -34,7 +34,7 @@ interface TaskView {
   readonly results: HostTaskResult[]
   /** The failures that were already shown while the task was running. */
   readonly reported: Set<string>
-  soon: NodeJS.Timeout | undefined
+  failureTimer: NodeJS.Timeout | undefined
 }
 
 /** The state of the current play, which is tracked even while it is not drawn. */
@@ -45,7 +45,7 @@ interface PlayView {
   batch: string
   task: string
   taskStarted: number
-  readonly waiting: Set<string>
+  readonly pendingHosts: Set<string>
   /** The running tasks, by ID. */
   readonly tasks: Map<TaskInfo['id'], TaskView>
   readonly lines: string[]
@@ -63,7 +63,7 @@ export function createTtyReporter(options: TtyOptions): Reporter {
   let play: PlayView | undefined
   let drawn: Promise<unknown> = Promise.resolve()
   /** The number of pending prompts. */
-  let questions = 0
+  let pendingPrompts = 0
 
   const show = (view: PlayView): void => {
     const playEnded = new Promise<void>((resolve) => {
@@ -72,25 +72,25 @@ export function createTtyReporter(options: TtyOptions): Reporter {
     drawn = drawn.then(() => draw(view, playEnded, paint))
   }
 
-  const begin = (event: Extract<RunEvent, { type: 'play_started' }>): void => {
+  const onPlayStarted = (event: Extract<RunEvent, { type: 'play_started' }>): void => {
     play = newView(event)
     show(play)
   }
 
   /** Stops listr2 during a prompt and restarts it afterwards, because it captures and overdraws other terminal output. */
   const suspend = async (): Promise<() => void> => {
-    questions++
+    pendingPrompts++
     play?.finish()
-    const free = drawn
+    const drawingDone = drawn
     let resume = (): void => undefined
     const resumed = new Promise<void>((resolve) => {
       resume = resolve
     })
     drawn = drawn.then(() => resumed)
-    await free
+    await drawingDone
     return () => {
       resume()
-      if (--questions === 0 && play) show(play)
+      if (--pendingPrompts === 0 && play) show(play)
     }
   }
 
@@ -106,33 +106,38 @@ export function createTtyReporter(options: TtyOptions): Reporter {
     play.drawnLines = 0
     play.finish()
     afterDrawing(() => options.write(`${lines.join('\n')}\n`))
-    if (questions === 0) show(play)
+    if (pendingPrompts === 0) show(play)
   }
 
   /** Shows the failures collected so far. They are batched briefly, because hosts often fail together with the same error. */
   const showFailures = (view: TaskView): void => {
-    view.soon = undefined
+    view.failureTimer = undefined
     const results = view.results.splice(0)
     view.results.push(...results.filter((each) => !isFailure(each)))
     printResults(view, results.filter(isFailure))
   }
 
-  const finished = (task: TaskInfo, result: HostTaskResult): void => {
+  const onHostFinished = (task: TaskInfo, result: HostTaskResult): void => {
     if (!play) return
-    const view = play.tasks.get(task.id) ?? { task, results: [], reported: new Set(), soon: undefined }
+    const view = play.tasks.get(task.id) ?? {
+      task,
+      results: [],
+      reported: new Set(),
+      failureTimer: undefined,
+    }
     play.tasks.set(task.id, view)
-    play.waiting.delete(result.host)
+    play.pendingHosts.delete(result.host)
     view.results.push(result)
     play.redraw()
     if (!isFailure(result)) return
     play.failed ||= !result.ignored
-    view.soon ??= setTimeout(() => showFailures(view), 1000)
+    view.failureTimer ??= setTimeout(() => showFailures(view), 1000)
   }
 
   const onTaskFinished = (task: TaskInfo): void => {
     const view = play?.tasks.get(task.id)
     if (!view) return
-    clearTimeout(view.soon)
+    clearTimeout(view.failureTimer)
     printResults(view, view.results)
     play?.tasks.delete(task.id)
   }
@@ -141,11 +146,11 @@ export function createTtyReporter(options: TtyOptions): Reporter {
     drawn = drawn.then(write)
   }
 
-  const started = (event: Extract<RunEvent, { type: 'task_started' }>): void => {
+  const onTaskStarted = (event: Extract<RunEvent, { type: 'task_started' }>): void => {
     if (!play) return
     play.task = taskTitle(event.task)
     play.taskStarted = performance.now()
-    for (const host of event.hosts) play.waiting.add(host)
+    for (const host of event.hosts) play.pendingHosts.add(host)
     play.redraw()
   }
 
@@ -163,10 +168,10 @@ export function createTtyReporter(options: TtyOptions): Reporter {
   }
 
   const handle = (event: RunEvent): void => {
-    if (event.type === 'play_started') begin(event)
+    if (event.type === 'play_started') onPlayStarted(event)
     else if (event.type === 'batch_started' && play) play.batch = `batch ${event.index} of ${event.of}`
-    else if (event.type === 'task_started') started(event)
-    else if (event.type === 'host_finished') finished(event.task, event.result)
+    else if (event.type === 'task_started') onTaskStarted(event)
+    else if (event.type === 'host_finished') onHostFinished(event.task, event.result)
     else if (event.type === 'task_finished') onTaskFinished(event.task)
     else if (event.type === 'play_finished') {
       play?.finish()
@@ -195,7 +200,7 @@ function newView(event: Extract<RunEvent, { type: 'play_started' }>): PlayView {
     batch: '',
     task: '',
     taskStarted: performance.now(),
-    waiting: new Set(),
+    pendingHosts: new Set(),
     tasks: new Map(),
     lines: [],
     drawnLines: 0,
@@ -271,9 +276,9 @@ function redraw(view: PlayView, task: Wrapper, paint: Paint): void {
   const fresh = view.lines.splice(0)
   for (const line of fresh) task.output = line
   const waited = seconds(performance.now() - view.taskStarted)
-  const names = [...view.waiting]
+  const names = [...view.pendingHosts]
   const shown =
     names.length > 4 ? `${names.slice(0, 4).join(' ')} and ${names.length - 4} more` : names.join(' ')
-  const now = view.waiting.size > 0 ? `${view.task}: ${shown} (${waited})` : view.task
-  task.title = [view.name, view.batch, paint('gray', sanitize(now))].filter(Boolean).join('  ')
+  const currentTask = view.pendingHosts.size > 0 ? `${view.task}: ${shown} (${waited})` : view.task
+  task.title = [view.name, view.batch, paint('gray', sanitize(currentTask))].filter(Boolean).join('  ')
 }

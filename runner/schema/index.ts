@@ -13,7 +13,7 @@ export type SchemaName = (typeof schemaNames)[number]
 
 /** Returns the JSON Schema (draft 7) for a kind of file. It is generated from the definitions that the planner uses. */
 export function jsonSchema(name: SchemaName, library: Library): Schema {
-  const { title, definitions, ...schema } = makers[name](library)
+  const { title, definitions, ...schema } = schemaBuilders[name](library)
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
     title: `tsplay: ${title}`,
@@ -22,7 +22,7 @@ export function jsonSchema(name: SchemaName, library: Library): Schema {
   }
 }
 
-const makers: Readonly<Record<SchemaName, (library: Library) => Schema>> = {
+const schemaBuilders: Readonly<Record<SchemaName, (library: Library) => Schema>> = {
   playbook: (library) => ({
     title: 'playbook',
     type: 'array',

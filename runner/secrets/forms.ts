@@ -20,11 +20,11 @@ export function formsOf(text: string): Form[] {
   const json = JSON.stringify(text).slice(1, -1)
   const hex = bytes.toString('hex')
   // Use the UTF-8 round trip, because URL encoding throws on a lone surrogate.
-  const whole = bytes.toString('utf8')
+  const wellFormed = bytes.toString('utf8')
   const url = [
-    encodeURIComponent(whole),
-    encodeURI(whole),
-    new URLSearchParams([['', whole]]).toString().slice(1),
+    encodeURIComponent(wellFormed),
+    encodeURI(wellFormed),
+    new URLSearchParams([['', wellFormed]]).toString().slice(1),
   ]
   const written = [
     text,
@@ -47,7 +47,7 @@ const lineLengths = [76, 64]
  * characters, so there are three possible alignments. `edges` marks the end characters that also encode neighbouring bytes.
  */
 function base64Forms(bytes: Buffer): Form[] {
-  const whole = [0, 1, 2].map((offset): Form => {
+  const alignments = [0, 1, 2].map((offset): Form => {
     const encoded = Buffer.concat([Buffer.alloc(offset), bytes]).toString('base64')
     const first = offset === 0 ? 0 : offset + 1
     const bits = 8 * (offset + bytes.length)
@@ -57,9 +57,9 @@ function base64Forms(bytes: Buffer): Form[] {
     }
   })
   const lines = lineLengths
-    .filter((length) => whole[0]!.text.length > length)
-    .flatMap((length) => whole[0]!.text.match(new RegExp(`.{1,${length}}`, 'g')) ?? [])
-  const all = [...whole, ...lines.map((text): Form => ({ text }))]
+    .filter((length) => alignments[0]!.text.length > length)
+    .flatMap((length) => alignments[0]!.text.match(new RegExp(`.{1,${length}}`, 'g')) ?? [])
+  const all = [...alignments, ...lines.map((text): Form => ({ text }))]
   const forUrls = all.map((form) => ({
     ...form,
     text: form.text.replaceAll('+', '-').replaceAll('/', '_'),

@@ -48,9 +48,9 @@ const maxErrors = 1000
 /** Parses all documents like `parseAllDocuments` from `yaml`, but allows any indentation inside quotes and brackets. */
 export function parseDocuments(text: string, options: Options): Document.Parsed[] {
   if (text.length > maxLength) {
-    const refused = new Document(null, options) as Document.Parsed
-    refused.errors.push(new YAMLParseError([0, 1], 'IMPOSSIBLE', tooLong))
-    return [refused]
+    const errorDocument = new Document(null, options) as Document.Parsed
+    errorDocument.errors.push(new YAMLParseError([0, 1], 'IMPOSSIBLE', tooLong))
+    return [errorDocument]
   }
   const [lexer, parser] = [lenientLexer(), new Parser()]
   function* tokens() {

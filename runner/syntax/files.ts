@@ -1,6 +1,14 @@
 import { isUtf8 } from 'node:buffer'
 import { closeSync, constants, type Dirent, readSync, type Stats } from 'node:fs'
-import { accessSync, openSync, readdirSync, readFileSync, realpathSync, refused, statSync } from '../disk.js'
+import {
+  accessSync,
+  notSentErrorCode,
+  openSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  statSync,
+} from '../disk.js'
 import { InputError } from '../errors.js'
 import type { SourceFile } from '../source.js'
 
@@ -133,7 +141,7 @@ function orAbsent<T>(path: string, action: () => T): T | undefined {
   } catch (error) {
     const code = (error as NodeJS.ErrnoException).code ?? ''
     if (absent.has(code)) return undefined
-    if (code === refused) throw error
+    if (code === notSentErrorCode) throw error
     throw unreadableError(path, code === 'EACCES' ? 'permission denied' : (error as Error).message)
   }
 }

@@ -1,5 +1,5 @@
 import type { Report } from '../errors.js'
-import { formatPosition, holdsVariables } from '../source.js'
+import { formatPosition, isVariableFile } from '../source.js'
 import type { MappingEntry, Node } from './node.js'
 
 /**
@@ -13,7 +13,7 @@ export function dedupeEntries(entries: readonly MappingEntry[], report: Report):
     const first = seen.get(key)
     seen.set(key, entry)
     if (first) {
-      const isWarning = holdsVariables(keySpan.file) || looksLikeAnsible(keySpan.file.text)
+      const isWarning = isVariableFile(keySpan.file) || looksLikeAnsible(keySpan.file.text)
       const message = `the key ${JSON.stringify(key)} occurs twice in this mapping`
       const firstLocation = `the first is at ${formatPosition(first.keySpan)}`
       report({

@@ -16,7 +16,7 @@ export interface Cursor {
   indent: number
   depth: number
   /** Warnings about surprising values. They are reported only if the fast parser handles the whole file. */
-  readonly traps: Diagnostic[]
+  readonly warnings: Diagnostic[]
 }
 
 /** Thrown on the first construct that the fast parser does not support, to fall back to the full parser. */
@@ -68,7 +68,7 @@ export function plainNode(cursor: Cursor, isFlow: boolean): ScalarNode {
   const { value, trap, problem } = resolvePlain(raw)
   if (problem) throw fallBack
   if (trap)
-    cursor.traps.push({
+    cursor.warnings.push({
       code: 'yaml-trap',
       message: trap,
       span,

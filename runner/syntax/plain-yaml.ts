@@ -29,14 +29,14 @@ const unsupportedChars = /[^\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ud800-\ufefe\uff
 export function readPlainYaml(file: SourceFile, report: Report): Node | undefined {
   if (file.text.length > maxLength || !file.text.endsWith('\n') || unsupportedChars.test(file.text))
     return undefined
-  const cursor: Cursor = { file, text: file.text, at: 0, line: 0, end: 0, indent: 0, depth: 0, traps: [] }
+  const cursor: Cursor = { file, text: file.text, at: 0, line: 0, end: 0, indent: 0, depth: 0, warnings: [] }
   if (file.text.startsWith('---\n')) cursor.at = 4
   try {
     nextLine(cursor)
     if (cursor.indent < 0) return undefined
     const node = '[{'.includes(cursor.text[cursor.at]!) ? inline(cursor, -1) : blockNode(cursor)
     if (cursor.indent >= 0) return undefined
-    for (const trap of cursor.traps) report(trap)
+    for (const trap of cursor.warnings) report(trap)
     return node
   } catch (error) {
     if (error === fallBack) return undefined
@@ -100,10 +100,10 @@ function mapping(cursor: Cursor, indent: number): MappingNode {
     if (cursor.indent > indent) throw fallBack
   } while (cursor.indent === indent && !isDash(cursor))
   if (cursor.indent === indent) throw fallBack
-  const once = dedupeEntries(entries, () => {
+  const uniqueEntries = dedupeEntries(entries, () => {
     throw fallBack
   })
-  return { kind: 'mapping', entries: once, span: { file: cursor.file, start, end: cursor.end } }
+  return { kind: 'mapping', entries: uniqueEntries, span: { file: cursor.file, start, end: cursor.end } }
 }
 
 const restOfLine = / *(?:(?<= )#[^\n]*)?\n/y
@@ -191,10 +191,10 @@ function flowMapping(cursor: Cursor): Node {
     skipLines(cursor)
     entries.push({ key: key.text, keySpan: key.span, value: flow(cursor) })
   })
-  const once = dedupeEntries(entries, () => {
+  const uniqueEntries = dedupeEntries(entries, () => {
     throw fallBack
   })
-  return { kind: 'mapping', entries: once, span: { file: cursor.file, start, end: cursor.at } }
+  return { kind: 'mapping', entries: uniqueEntries, span: { file: cursor.file, start, end: cursor.at } }
 }
 
 /** Parses the comma-separated members between brackets. */

@@ -52,10 +52,10 @@ export function createTransport(options: TransportOptions = {}): Transport {
       )
       const transport = await ssh
       const { remote, user } = await transport.connect(target, signal)
-      const onUnlocked = (reason: string): void =>
+      const onLockUnavailable = (reason: string): void =>
         warn(`${target.name}: not locked against other runs: ${reason}`)
       const reconnect = async (closed: AbortSignal) => (await transport.connect(target, closed)).remote
-      return new HostConnection(remote, user, { ...session, onUnlocked }, reconnect)
+      return new HostConnection(remote, user, { ...session, onUnlocked: onLockUnavailable }, reconnect)
     },
     async closeKept(host) {
       const { closeKeptConnections } = await import('./ssh/keeper/control.js')

@@ -30,7 +30,7 @@ export const layerDocs = {
   'loop-vars': "a loop's item and index",
 } as const
 
-export type Names = readonly [current: string, former: string]
+export type AliasPair = readonly [current: string, former: string]
 
 export type LayerName = keyof typeof layerDocs
 
@@ -59,7 +59,7 @@ export interface Layer {
   /** Set on role defaults: the types from the role's argument spec, which apply whichever layer provides the value. */
   readonly types?: ReadonlyMap<string, ValueType>
   /** For role defaults: the current and the former name of each renamed variable, keyed by either name. */
-  readonly aliases?: ReadonlyMap<string, Names> | undefined
+  readonly aliases?: ReadonlyMap<string, AliasPair> | undefined
 }
 
 /** Whether two lists have identical elements in the same order. */

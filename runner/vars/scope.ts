@@ -10,7 +10,7 @@ import type { RoleFunctions } from '../expression/functions.js'
 import { hostVarsName, ownFactsName } from '../expression/javascript/names.js'
 import { isMapping } from '../expression/jinja/values/values.js'
 import { type Cache, getOrCompute, markVolatile, trackRead } from '../expression/variable-cache.js'
-import { type Layer, type Names, rankOf, type Variable } from './layers.js'
+import { type AliasPair, type Layer, rankOf, type Variable } from './layers.js'
 import { factsName } from './magic.js'
 import { type Definition, newStack, type Stack, stackOf } from './stack.js'
 import { typedValue, type ValueType } from './typed.js'
@@ -18,7 +18,7 @@ import { typedValue, type ValueType } from './typed.js'
 /** The winning definition of a variable, and the definitions that it overrides, highest precedence first. */
 interface Explanation {
   readonly winner: Variable
-  readonly hidden: readonly Variable[]
+  readonly overridden: readonly Variable[]
 }
 
 /** The variables of one host at one point in a play. */
@@ -94,7 +94,7 @@ const setRank = rankOf('set-fact')
 class VariableScope implements HostScope {
   private readonly values = new Map<string, Known | undefined>()
   private active: string[] | undefined
-  private known: ReadonlySet<string> | undefined
+  private cachedNames: ReadonlySet<string> | undefined
 
   constructor(
     private readonly source: ScopeSource,
@@ -127,11 +127,11 @@ class VariableScope implements HostScope {
   names(): Iterable<string> {
     markVolatile()
     this.source.onVariable?.(allNames)
-    this.known ??= new Set([
+    this.cachedNames ??= new Set([
       ...(this.parent?.names() ?? this.source.magic.keys()),
       ...this.ownLayers().flatMap((layer) => [...layer.vars.keys()]),
     ])
-    return this.known
+    return this.cachedNames
   }
 
   winner(name: string): Variable | undefined {
@@ -145,7 +145,7 @@ class VariableScope implements HostScope {
       .flatMap((each) => this.definitionsOf(each))
       .sort((a, b) => b.rank - a.rank)
     // Deduplicate, because a role's definition can be visible both through the play and through the role's tasks.
-    return { winner, hidden: [...new Set(all.map(({ variable }) => variable))].slice(1) }
+    return { winner, overridden: [...new Set(all.map(({ variable }) => variable))].slice(1) }
   }
 
   extend(layers: readonly Layer[]): HostScope {
@@ -185,7 +185,7 @@ class VariableScope implements HostScope {
     const variable = this.definitionOf(name === ownFactsName ? factsName : name)?.variable
     if (!variable) return undefined
     const { constant } = variable.value
-    const resolved = constant ?? this.guarded(name, variable)
+    const resolved = constant ?? this.evaluateVariable(name, variable)
     const known = this.source.mergesMappings ? this.merged(name, resolved) : resolved
     if (!constant) this.source.onComputed?.(name, known.value)
     const type = typeof known.value === 'string' ? this.typeOf(this.namesOf(name)?.[0] ?? name) : undefined
@@ -196,8 +196,8 @@ class VariableScope implements HostScope {
   private merged(name: string, winning: Known): Known {
     let value = winning.exact ?? winning.value
     if (!isMapping(value)) return winning
-    for (const variable of this.explain(name)?.hidden ?? []) {
-      const weaker = variable.value.constant ?? this.guarded(name, variable)
+    for (const variable of this.explain(name)?.overridden ?? []) {
+      const weaker = variable.value.constant ?? this.evaluateVariable(name, variable)
       if (!isMapping(weaker.value)) break
       value = mergeDeeply(weaker.exact ?? weaker.value, value)
     }
@@ -205,7 +205,7 @@ class VariableScope implements HostScope {
   }
 
   /** Evaluates a variable. On a circular reference, throws an error that shows the cycle. */
-  private guarded(name: string, variable: Variable): Known {
+  private evaluateVariable(name: string, variable: Variable): Known {
     this.active ??= []
     const { active } = this
     const start = active.indexOf(name)
@@ -223,7 +223,7 @@ class VariableScope implements HostScope {
     }
   }
 
-  private namesOf(name: string): Names | undefined {
+  private namesOf(name: string): AliasPair | undefined {
     return this.parent
       ? (this.added!.namesOf(name) ?? this.parent.namesOf(name))
       : this.source.stack.namesOf(name)

@@ -1,4 +1,4 @@
-import { type Layer, type Names, rankOf, type Variable } from './layers.js'
+import { type AliasPair, type Layer, rankOf, type Variable } from './layers.js'
 import type { ValueType } from './typed.js'
 
 /** A definition of a variable, with its precedence. */
@@ -15,7 +15,7 @@ export interface Stack {
   winnerOf(name: string): Definition | undefined
   typeIn(name: string): ValueType | undefined
   /** Returns both names of a renamed variable. */
-  namesOf(name: string): Names | undefined
+  namesOf(name: string): AliasPair | undefined
 }
 
 const stacks = new WeakMap<readonly Layer[], Stack>()
@@ -34,18 +34,18 @@ export function newStack(layers: readonly Layer[]): Stack {
 
 class SortedStack implements Stack {
   readonly layers: readonly Layer[]
-  private readonly typing: readonly Layer[]
+  private readonly typedLayers: readonly Layer[]
   private readonly aliases: Layer['aliases']
   private readonly winners = new Map<string, Definition | undefined>()
 
   constructor(layers: readonly Layer[]) {
     this.layers = layers.length < 2 ? layers : [...layers].sort((a, b) => rankOf(a.name) - rankOf(b.name))
-    this.typing = this.layers.filter((layer) => layer.types)
+    this.typedLayers = this.layers.filter((layer) => layer.types)
     const aliases = [...new Set(layers.flatMap((layer) => layer.aliases ?? []))]
     this.aliases = aliases.length > 1 ? new Map(aliases.flatMap((each) => [...each])) : aliases[0]
   }
 
-  namesOf(name: string): Names | undefined {
+  namesOf(name: string): AliasPair | undefined {
     return this.aliases?.get(name)
   }
 
@@ -58,8 +58,8 @@ class SortedStack implements Stack {
   }
 
   typeIn(name: string): ValueType | undefined {
-    for (let index = this.typing.length - 1; index >= 0; index--) {
-      const type = this.typing[index]!.types!.get(name)
+    for (let index = this.typedLayers.length - 1; index >= 0; index--) {
+      const type = this.typedLayers[index]!.types!.get(name)
       if (type) return type
     }
     return undefined
@@ -96,7 +96,7 @@ export class JoinedStack implements Stack {
     return this.first.typeIn(name) ?? this.second.typeIn(name)
   }
 
-  namesOf(name: string): Names | undefined {
+  namesOf(name: string): AliasPair | undefined {
     return this.first.namesOf(name) ?? this.second.namesOf(name)
   }
 }

@@ -48,7 +48,7 @@ export const addAgent: Bench = {
 function describe(
   firstSeconds: number,
   secondSeconds: number,
-  added: number,
+  addSeconds: number,
   ran: readonly TaskRun[],
 ): string {
   const resultsOn = (matchesHost: (host: string) => boolean) =>
@@ -86,7 +86,7 @@ function describe(
       [
         ['`cluster.yaml` makes it: 3 servers, 20 agents', firstSeconds.toFixed(1)],
         ['`cluster.yaml` once more: nothing to change', secondSeconds.toFixed(1)],
-        ['`scale.yaml` with one agent more', added.toFixed(1)],
+        ['`scale.yaml` with one agent more', addSeconds.toFixed(1)],
       ],
     ),
     table(['`scale.yaml`', 'hosts', 'tasks that ran', 'that changed', 'of'], rows),

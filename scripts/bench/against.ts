@@ -44,8 +44,11 @@ export async function compareWith(commit: string, bed: TestBed): Promise<string>
     for (let round = 0; round < rounds; round++)
       for (const [index, build] of builds.entries()) samples[index]!.push(await measure(scenario, build))
     const cells = (kind: keyof Sample): string[] => {
-      const [now, then] = samples.map((all) => median(all.map((sample) => sample[kind]))) as [number, number]
-      return [now, then, now / then].map((value) => value.toFixed(2))
+      const [current, baseline] = samples.map((all) => median(all.map((sample) => sample[kind]))) as [
+        number,
+        number,
+      ]
+      return [current, baseline, current / baseline].map((value) => value.toFixed(2))
     }
     rows.push([scenario.name, ...cells('wall'), ...cells('cpu')])
   }

@@ -88,8 +88,8 @@ async function runHost(host: BenchHost, access: Access, tasks: readonly BareTask
   return changed
 }
 
-const order = JSON.parse(readFileSync(process.argv[2]!, 'utf8')) as BareLoopInput
-const tasks = order.tasks.map(bareTask)
-const changes = await Promise.all(order.hosts.map((host) => runHost(host, order.access, tasks)))
+const input = JSON.parse(readFileSync(process.argv[2]!, 'utf8')) as BareLoopInput
+const tasks = input.tasks.map(bareTask)
+const changes = await Promise.all(input.hosts.map((host) => runHost(host, input.access, tasks)))
 for (const [index, changed] of changes.entries())
-  console.log(`${order.hosts[index]!.name} : ok=${tasks.length} changed=${changed}`)
+  console.log(`${input.hosts[index]!.name} : ok=${tasks.length} changed=${changed}`)

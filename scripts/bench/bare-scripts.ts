@@ -16,8 +16,8 @@ const quote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
 const format = quote('%f %a %u %g %s %Y %h %i %d %X %Z %U %G')
 
-const statOr = (path: string, more: string): string =>
-  `if [ -e ${path} ]; then stat -c ${format} -- ${path} && ${more}; else echo absent; fi`
+const statOrAbsent = (path: string, nextCommand: string): string =>
+  `if [ -e ${path} ]; then stat -c ${format} -- ${path} && ${nextCommand}; else echo absent; fi`
 
 const write = (path: string, content: string): string => `umask 077
 temp=$(mktemp ${path}.XXXXXX) || exit 1
@@ -37,7 +37,7 @@ export function bareTask(task: MixTask): BareTask {
   switch (task.kind) {
     case 'copy':
       return {
-        probe: statOr(task.path, `sha256sum <${task.path}`),
+        probe: statOrAbsent(task.path, `sha256sum <${task.path}`),
         apply: (read) =>
           modeIs(read, '644') && read.includes(sha256(task.content))
             ? undefined
@@ -45,7 +45,7 @@ export function bareTask(task: MixTask): BareTask {
       }
     case 'lineinfile':
       return {
-        probe: statOr(task.path, `sha256sum <${task.path} && cat <${task.path}`),
+        probe: statOrAbsent(task.path, `sha256sum <${task.path} && cat <${task.path}`),
         apply: (read) => {
           const lines = read === 'absent\n' ? [] : read.split('\n').slice(2, -1)
           if (modeIs(read, '644') && lines.includes(task.line)) return undefined
@@ -54,7 +54,7 @@ export function bareTask(task: MixTask): BareTask {
       }
     case 'file':
       return {
-        probe: statOr(task.path, `stat -L -c ${format} -- ${task.path}`),
+        probe: statOrAbsent(task.path, `stat -L -c ${format} -- ${task.path}`),
         apply: (read) =>
           modeIs(read, '755')
             ? undefined

@@ -32,7 +32,7 @@ const benches: readonly Bench[] = [
 ]
 
 /** Returns the named benchmarks, or all if no name is given. @throws Error for an unknown name */
-function chosen(names: readonly string[]): readonly Bench[] {
+function selectBenches(names: readonly string[]): readonly Bench[] {
   const unknown = names.filter((name) => !benches.some((bench) => bench.name === name))
   const all = benches.map(({ name }) => name).join(', ')
   if (unknown.length > 0) throw new Error(`no benchmark ${unknown.join(', ')}; there are ${all}`)
@@ -45,7 +45,7 @@ function report(name: string, section: string): void {
 }
 
 async function main(names: readonly string[]): Promise<void> {
-  const wanted = chosen(names)
+  const wanted = selectBenches(names)
   for (const { name, run } of wanted) if (run.on === 'controller') report(name, await run.measure())
   if (wanted.every(({ run }) => run.on === 'controller')) return
   await withTestBed(async (bed) => {

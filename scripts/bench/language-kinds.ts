@@ -27,7 +27,7 @@ const scope: Scope = {
 }
 
 /** The benchmark cases. Each function compiles its expressions in the given language. */
-export const kinds: Readonly<Record<string, (language: Language) => readonly Compiled[]>> = {
+export const benchCases: Readonly<Record<string, (language: Language) => readonly Compiled[]>> = {
   conditions: (language) => conditions.map((pair) => compilePair(pair, language, condition)),
   'texts of arguments': (language) => texts.map((pair) => compilePair(pair, language, argument)),
   'template of 20 sites': (language) => [compilePair(file, language, template)],
@@ -67,7 +67,7 @@ export const evaluate = (each: Compiled): unknown => each.evaluate(scope)
 
 /** Measures evaluations per second in both languages, and returns a Markdown table. */
 export function measureEvaluations(): string {
-  const rows = Object.entries(kinds).map(([name, compile]) => {
+  const rows = Object.entries(benchCases).map(([name, compile]) => {
     const [jinja, javascript] = [compile('jinja'), compile('javascript')]
     // Alternate between the languages, so that temporary load affects both equally.
     const samples = Array.from({ length: rounds }, () => [rateOf(jinja), rateOf(javascript)] as const)

@@ -1,7 +1,7 @@
 import type { Bench } from './bench.js'
 import { renderInventory } from './lib/inventory.js'
 import { mixTasks, renderTemplated } from './lib/mix-tasks.js'
-import { median, withTarget } from './lib/statistics.js'
+import { formatAndCheck, median } from './lib/statistics.js'
 import { type Contender, type Times, timeContender } from './mix.js'
 import { table } from './page.js'
 import { runTsplay } from './process.js'
@@ -31,7 +31,7 @@ export const languages: Bench = {
         median(times[index]!.second).toFixed(2),
       ])
       const [jinja, javascript] = times.map(({ second }) => median(second))
-      const ratio = withTarget('Jinja ÷ JavaScript, second run', jinja! / javascript!, '≤', 1.1)
+      const ratio = formatAndCheck('Jinja ÷ JavaScript, second run', jinja! / javascript!, '≤', 1.1)
       return `${table(['', 'first run, s', 'second run, s'], rows)}\n\nMedians of ${rounds}. Jinja ÷ JavaScript, second run: ${ratio}.`
     },
   },

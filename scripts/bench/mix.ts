@@ -56,7 +56,7 @@ async function contendersOn(bed: TestBed): Promise<Contender[]> {
   const tasks = mixTasks()
   const inventory = bed.write('inventory.yaml', renderInventory(bed.hosts, bed.access))
   const playbook = bed.write('mix.yaml', renderPlaybook(tasks))
-  const order = bed.write('bare.json', JSON.stringify({ hosts: bed.hosts, access: bed.access, tasks }))
+  const bareInput = bed.write('bare.json', JSON.stringify({ hosts: bed.hosts, access: bed.access, tasks }))
   const bare = await bundleScript('bare-loop')
   const args = ['-i', inventory, playbook]
   const pyinfraHosts = bed.write('hosts.py', renderPyinfraInventory(bed.hosts, bed.access))
@@ -69,7 +69,7 @@ async function contendersOn(bed: TestBed): Promise<Contender[]> {
       prepare: () => warmConnections(['adhoc', 'all', '-i', inventory, '-m', 'ping']),
       run: () => runTsplay([...args, '--output', 'plain'], keepsConnections),
     },
-    { name: bareLoop, rounds: preciseRounds, run: () => runProcess(['node', bare, order]) },
+    { name: bareLoop, rounds: preciseRounds, run: () => runProcess(['node', bare, bareInput]) },
     {
       name: peerTitle('pyinfra'),
       rounds: 3,

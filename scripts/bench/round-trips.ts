@@ -3,7 +3,7 @@ import type { Bench } from './bench.js'
 import { type DelayProxy, measureRoundTrip, startDelayProxy } from './delay-proxy.js'
 import { type Access, type BenchHost, renderInventory } from './lib/inventory.js'
 import { checkRecap } from './lib/recap.js'
-import { median, type Point, slope, withTarget } from './lib/statistics.js'
+import { formatAndCheck, median, type Point, slope } from './lib/statistics.js'
 import { table } from './page.js'
 import { runTsplay } from './process.js'
 import type { TestBed } from './test-bed.js'
@@ -15,7 +15,7 @@ import type { TestBed } from './test-bed.js'
 const delays = { far: Number(process.env.TSPLAY_BENCH_DELAY ?? 150), near: 50 }
 const folder = '/opt/tsplay-bench-trips'
 const repeats = 3
-const connects = 7
+const connectSamples = 7
 
 type Distance = 'far' | 'near'
 
@@ -78,11 +78,11 @@ async function measureAll(
   const add = (
     what: string,
     target: number,
-    { far: there, near: here, counted }: Timings,
+    { far: farMs, near: nearMs, counted }: Timings,
     digits = 2,
   ): void => {
-    const trips = withTarget(what, (there - here) / trip, '≤', target, digits)
-    rows.push([what, there.toFixed(1), here.toFixed(1), trips, counted.toFixed(1)])
+    const trips = formatAndCheck(what, (farMs - nearMs) / trip, '≤', target, digits)
+    rows.push([what, farMs.toFixed(1), nearMs.toFixed(1), trips, counted.toFixed(1)])
     console.log(rows.at(-1)!.join('  '))
   }
   const time = (playbook: Playbook): Promise<Timings> => timeBoth(bed, { inventories, far: proxy }, playbook)
@@ -91,7 +91,7 @@ async function measureAll(
   const before = proxy.trips()
   add('connecting with a key, until the first script has answered', 9, {
     far: await timeConnect(far, access),
-    counted: (proxy.trips() - before) / connects,
+    counted: (proxy.trips() - before) / connectSamples,
     near: await timeConnect(near, access),
   })
   add(
@@ -99,7 +99,12 @@ async function measureAll(
     1.05,
     await slopes([5, 20, 35], (count) => time(unchangedPlaybook(count))),
   )
-  add('each task that changes something', 2, await slopes([3, 18, 33], (count) => time(changed(count))), 1)
+  add(
+    'each task that changes something',
+    2,
+    await slopes([3, 18, 33], (count) => time(changingPlaybook(count))),
+    1,
+  )
   const [loop, without] = [await time(loopOf(100)), await time(unchangedPlaybook(0))]
   const loopOnly = {
     far: loop.far - without.far,
@@ -165,7 +170,7 @@ function unchangedPlaybook(count: number): Playbook {
 }
 
 /** Returns tasks that always change. Omits `command`, which needs one round trip, and `systemd`, whose time varies. */
-function changed(count: number): Playbook {
+function changingPlaybook(count: number): Playbook {
   const kinds = [
     (n: number) => `copy: { dest: ${folder}/changed-${n}, content: <%= stamp %>, mode: "0644" }`,
     (n: number) =>
@@ -187,7 +192,7 @@ async function timeConnect(
   { user, key, knownHosts }: Access,
 ): Promise<number> {
   const times: number[] = []
-  for (let i = 0; i < connects; i++) {
+  for (let i = 0; i < connectSamples; i++) {
     const started = performance.now()
     const connection = await createTransport().connect({
       name,

@@ -1,7 +1,7 @@
 import type { Bench } from './bench.js'
 import { type MixTask, mixFolder, renderPlaybook } from './lib/mix-tasks.js'
 import { checkRecap } from './lib/recap.js'
-import { type Point, slope, withTarget } from './lib/statistics.js'
+import { formatAndCheck, type Point, slope } from './lib/statistics.js'
 import { withManyHosts } from './many-hosts.js'
 import { table } from './page.js'
 import { measureTsplay, runTsplay } from './process.js'
@@ -68,7 +68,7 @@ function describe(measured: readonly Measurement[]): string {
   const points = measured.map(({ hosts, residentKiB }): Point => [hosts, residentKiB])
   const [first, last] = [measured[0]!, measured.at(-1)!]
   const head = ['hosts', 'wall, s', 'controller CPU, s', 'CPU a host, ms', 'controller memory, MiB']
-  const memory = withTarget('memory for each further host, KiB', slope(points), '≤', 250, 0)
+  const memory = formatAndCheck('memory for each further host, KiB', slope(points), '≤', 250, 0)
   return `${table(head, rows)}
 
 Memory for each further host: ${memory} KiB. CPU a host among ${last.hosts} ÷ among ${first.hosts}: ${(perHost(last) / perHost(first)).toFixed(2)}.`

@@ -4,7 +4,7 @@ import { readState } from '../../test/lab/state.js'
 import type { Bench } from './bench.js'
 import { startDelayProxy } from './delay-proxy.js'
 import { checkRecap } from './lib/recap.js'
-import { median, withTarget } from './lib/statistics.js'
+import { formatAndCheck, median } from './lib/statistics.js'
 import { table, writeFigure } from './page.js'
 import { keepsConnections, type ProcessOptions, runTsplay, warmConnections } from './process.js'
 import type { TestBed } from './test-bed.js'
@@ -35,7 +35,7 @@ export const secondRun: Bench = {
         near[index]!.toFixed(2),
         far[index]!.toFixed(2),
         farther[index]!.toFixed(2),
-        withTarget(
+        formatAndCheck(
           `${name}, round trips`,
           ((farther[index]! - far[index]!) * 1000) / (fartherMs - farMs),
           '≤',

@@ -1,6 +1,6 @@
 import type { Bench } from './bench.js'
 import { withLargePlaybook } from './large-playbook.js'
-import { median, withTarget } from './lib/statistics.js'
+import { formatAndCheck, median } from './lib/statistics.js'
 import { table } from './page.js'
 import { runProcess, tsplay } from './process.js'
 
@@ -45,8 +45,8 @@ function describe(times: ReadonlyMap<string, readonly number[]>): string {
     (median(durations) - bare).toFixed(0),
   ])
   const overheadMs = median(times.get('`tsplay --version`')!) - bare
-  const overNode = withTarget('--version over bare Node.js, ms', overheadMs, '≤', 60, 0)
-  const large = withTarget(largeName, median(times.get(largeName)!), '≤', 2000, 0)
+  const overNode = formatAndCheck('--version over bare Node.js, ms', overheadMs, '≤', 60, 0)
+  const large = formatAndCheck(largeName, median(times.get(largeName)!), '≤', 2000, 0)
   return `${table(['', 'ms', 'ms over bare Node.js'], rows)}
 
 Medians of ${rounds}. \`--version\` over bare Node.js, ms: ${overNode}. The playbook of

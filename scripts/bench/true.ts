@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { endMasters, runAnsible } from './ansible.js'
+import { runAnsible, stopControlMasters } from './ansible.js'
 import type { Bench } from './bench.js'
 import { type Access, type BenchHost, renderInventory } from './lib/inventory.js'
 import { type MixTask, renderPlaybook } from './lib/mix-tasks.js'
@@ -100,6 +100,6 @@ async function runClients(hosts: readonly BenchHost[], access: Access): Promise<
   try {
     return [await runProcess(['sh', '-c', loop]), await runProcess(['sh', '-c', loop])]
   } finally {
-    await endMasters(folder)
+    await stopControlMasters(folder)
   }
 }

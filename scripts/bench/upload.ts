@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Bench } from './bench.js'
 import { renderInventory } from './lib/inventory.js'
 import { checkRecap } from './lib/recap.js'
-import { median, withTarget } from './lib/statistics.js'
+import { formatAndCheck, median } from './lib/statistics.js'
 import { table } from './page.js'
 import { measureTsplay, runProcess } from './process.js'
 import type { TestBed } from './test-bed.js'
@@ -101,6 +101,6 @@ function describe(sent: ReadonlyMap<string, readonly UploadSample[]>, hosts: num
     return [name, medianSeconds(durations).toFixed(2), rate(durations).toFixed(0), disk]
   })
   const head = [`${mebibytes} MiB to ${hosts} hosts`, 's', 'MiB/s in all', 'read from the disk, MiB']
-  const share = withTarget("share of scp's rate", rate(tsplayTimes) / rate(scp), '≥', 0.8)
+  const share = formatAndCheck("share of scp's rate", rate(tsplayTimes) / rate(scp), '≥', 0.8)
   return `${table(head, rows)}\n\ntsplay reaches ${share} of the rate of scp. Medians of ${rounds}, in turns.`
 }

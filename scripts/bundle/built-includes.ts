@@ -41,7 +41,7 @@ export function summarizeIncludes(root: string): Summaries {
         if (include.load || exposesVariables(include) || changesInventory(include)) continue
         const { file, start } = include.task.span
         const key = `${relative(root, file.path)}:${start}`
-        includes.set(key, joined(summarize(include, play, root), includes.get(key)))
+        includes.set(key, mergeSummaries(summarize(include, play, root), includes.get(key)))
       }
     }
   const names = new Set([...includes.values()].flatMap(({ roles }) => splitNames(roles)))
@@ -117,7 +117,7 @@ function roleOf({ name, vars }: Layer, root: string): string | undefined {
 const joinNames = (names: Iterable<string>): string => [...new Set(names)].sort().join(' ')
 
 /** Merges two summaries of the same include, which may be reached from several roles and playbooks. */
-function joined(one: ShippedInclude, other = one): ShippedInclude {
+function mergeSummaries(one: ShippedInclude, other = one): ShippedInclude {
   const mergeNames = (key: 'sets' | 'defines' | 'uses' | 'roles') =>
     joinNames([one[key], other[key]].flatMap(splitNames))
   return {

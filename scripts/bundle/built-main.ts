@@ -5,15 +5,15 @@ import { type BuiltProgram, optimizeIfLong, readProgram, restoreOptimization } f
 declare const programDigest: string
 
 const path = fileURLToPath(new URL('./program.cjs', import.meta.url))
-let read: BuiltProgram | undefined
+let loaded: BuiltProgram | undefined
 const getProgram = (): BuiltProgram => {
-  read ??= readProgram(path, programDigest)
-  return read
+  loaded ??= readProgram(path, programDigest)
+  return loaded
 }
 
 /** Replaces runner/cli/main.ts in the build. */
 export const main: BuiltProgram['program']['main'] = async (argv) => {
-  const { program, keepCode } = getProgram()
+  const { program, saveCodeCache: keepCode } = getProgram()
   optimizeIfLong()
   const exitCode = await program.main(argv)
   keepCode()

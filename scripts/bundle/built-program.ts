@@ -41,7 +41,7 @@ export interface BuiltProgram {
   readonly script: Script
   readonly program: typeof entry
   /** Saves the code cache if the program was built with another Node.js version. Call it at the end of a run. */
-  keepCode(): void
+  saveCodeCache(): void
 }
 
 /**
@@ -58,15 +58,15 @@ export function readProgram(path: string, digest?: string): BuiltProgram {
     digest === undefined || existsSync(bundledCachePath) ? undefined : userCodeCachePath(digest)
   const { text, cachedData } = readSourceAndCache(path, userCachePath ?? bundledCachePath)
   const script = new Script(text, { filename: path, ...(cachedData && { cachedData }) })
-  const keep = userCachePath === undefined ? undefined : createCacheWriter(script, userCachePath)
+  const writeCache = userCachePath === undefined ? undefined : createCacheWriter(script, userCachePath)
   const module = { exports: {} as typeof entry }
   script.runInThisContext()(module.exports, load, module, path, dirname(path))
-  const keepCode = (): void => {
-    if (!keep) return
+  const saveCodeCache = (): void => {
+    if (!writeCache) return
     delayOptimization()
-    keep()
+    writeCache()
   }
-  return { script, program: module.exports, keepCode }
+  return { script, program: module.exports, saveCodeCache }
 }
 
 /** Reads the program and its code cache, if any, into one reused buffer, because touching new memory pages is slow. */

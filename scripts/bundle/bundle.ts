@@ -25,7 +25,7 @@ const englishOnly: Plugin = {
 }
 
 /** ssh2 requires its native addon by a relative path. Rewrites it to a package path that works from the bundle. */
-const builtBySsh2: Plugin = {
+const ssh2NativeAddon: Plugin = {
   name: 'built-by-ssh2',
   setup({ onResolve }) {
     onResolve({ filter: /\/sshcrypto\.node$/ }, ({ path }) => ({
@@ -97,7 +97,7 @@ const common = {
 } satisfies BuildOptions
 
 /** Shims `import.meta.url`, which CommonJS lacks, and `performance.now`, which would load Node's profiling modules. */
-const ownNames = {
+const cjsShims = {
   define: { 'import.meta.url': 'ownUrl', 'performance.now': 'ownTime' },
   banner: {
     js: `const ownUrl = require('node:url').pathToFileURL(__filename).href;
@@ -107,7 +107,7 @@ const ownTime = () => { const [seconds, rest] = process.hrtime(); return seconds
 
 await build({
   ...common,
-  ...ownNames,
+  ...cjsShims,
   entryPoints: ['scripts/bundle/entry.ts'],
   outfile: join(out, 'program.cjs'),
   format: 'cjs',
@@ -115,17 +115,17 @@ await build({
   minifyWhitespace: true,
   lineLimit: 160,
   external: ['esbuild', 'cpu-features'],
-  plugins: [englishOnly, builtBySsh2, withoutHttp, withIncludes, withRoleCode, withLazyModules],
+  plugins: [englishOnly, ssh2NativeAddon, withoutHttp, withIncludes, withRoleCode, withLazyModules],
   // A script with a code cache can use require, but not import().
   supported: { 'dynamic-import': false },
 })
-const digest = finish(join(out, 'program.cjs'))
+const digest = wrapBundle(join(out, 'program.cjs'))
 const withDigest = { programDigest: JSON.stringify(digest) }
 // The entry point is CommonJS too, because starting Node's ES module loader takes longer than loading this file.
 await build({
   ...common,
-  ...ownNames,
-  define: { ...ownNames.define, ...withDigest },
+  ...cjsShims,
+  define: { ...cjsShims.define, ...withDigest },
   entryPoints: ['runner/cli.ts'],
   outfile: join(out, 'cli.cjs'),
   format: 'cjs',
@@ -147,22 +147,22 @@ await build({
   outfile: join(out, 'keeper.cjs'),
   format: 'cjs',
   external: ['cpu-features'],
-  plugins: [builtBySsh2, withoutHttp],
+  plugins: [ssh2NativeAddon, withoutHttp],
 })
-const keep = spawnSync(
+const warmUp = spawnSync(
   process.execPath,
   ['--import', 'tsx', join(import.meta.dirname, 'keep-code.ts'), join(out, 'program.cjs')],
   { cwd: root, encoding: 'utf8' },
 )
-if (keep.status !== 0) throw new Error(`the program does not run: ${keep.stdout}${keep.stderr}`)
-const index = `import { api } from './main.js'\nexport const { ${keep.stdout} } = await api()\n`
+if (warmUp.status !== 0) throw new Error(`the program does not run: ${warmUp.stdout}${warmUp.stderr}`)
+const index = `import { api } from './main.js'\nexport const { ${warmUp.stdout} } = await api()\n`
 writeFileSync(join(out, 'index.js'), index)
 
 /**
  * Wraps the bundle in the function that readProgram calls, and returns its hash. Also escapes all non-ASCII characters, which
  * esbuild does in strings but not in regular expressions and comments.
  */
-function finish(path: string): string {
+function wrapBundle(path: string): string {
   const escaped = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`
   const text = readFileSync(path, 'utf8').replace(/[^\0-\x7f]/g, escaped)
   const program = `(function (exports, require, module, __filename, __dirname) {${text}\n})`

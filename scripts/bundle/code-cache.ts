@@ -3,7 +3,7 @@ import { homedir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { getHeapCodeStatistics } from 'node:v8'
 import type { Script } from 'node:vm'
-import { isOwnFolder } from '../../runner/transport/ssh/keeper/folder.js'
+import { ensurePrivateDirectory } from '../../runner/transport/ssh/keeper/folder.js'
 
 /** The file suffix of a code cache. It includes the V8 version, because V8 rejects the caches of other versions. */
 export const codeCacheSuffix = `${process.versions.v8}.code`
@@ -21,7 +21,7 @@ export function userCodeCachePath(digest: string, env: NodeJS.ProcessEnv = proce
   try {
     const folder = join(env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'tsplay')
     mkdirSync(dirname(folder), { recursive: true })
-    return user !== undefined && isOwnFolder(folder, user)
+    return user !== undefined && ensurePrivateDirectory(folder, user)
       ? join(folder, `${digest}.${codeCacheSuffix}`)
       : undefined
   } catch {
@@ -41,9 +41,9 @@ export function createCacheWriter(
   return () => {
     if (compiled() < 1.3 * before) return
     try {
-      const written = `${path}.${process.pid}`
-      writeFileSync(written, script.createCachedData(), { mode: 0o600 })
-      renameSync(written, path)
+      const temporaryPath = `${path}.${process.pid}`
+      writeFileSync(temporaryPath, script.createCachedData(), { mode: 0o600 })
+      renameSync(temporaryPath, path)
       removeOldest(dirname(path))
     } catch {
       // The cache is optional: the next run compiles the code again.

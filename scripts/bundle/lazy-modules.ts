@@ -3,11 +3,11 @@
  * @param source the text of runner/modules/registry.ts or runner/modules/control/index.ts
  */
 export function lazyRegistry(source: string): string {
-  const places = new Map<string, string>()
+  const importPaths = new Map<string, string>()
   const withoutImports = source.replace(
     /^import \{([^}]+)\} from '(\.[^']+)'\n/gm,
     (whole, names: string, path: string) => {
-      for (const name of names.split(',')) places.set(name.trim(), path)
+      for (const name of names.split(',')) importPaths.set(name.trim(), path)
       return whole.startsWith('import { type ') ? whole : ''
     },
   )
@@ -16,7 +16,7 @@ export function lazyRegistry(source: string): string {
   const table = withoutImports
     .slice(begin, end)
     .replace(/^ {2}(\w+)(?:: (\w+))?,$/gm, (whole, name: string, value = name) => {
-      const path = places.get(value)
+      const path = importPaths.get(value)
       return path === undefined ? whole : `  get ${name}() { return require('${path}').${value} },`
     })
   return withoutImports.slice(0, begin) + table + withoutImports.slice(end)

@@ -1,5 +1,5 @@
 import { metaActions } from '../../runner/plan/plays.js'
-import { type KeywordContext, refused, supported } from '../../runner/plan/read/keywords.js'
+import { type KeywordContext, supported, unsupportedKeywords } from '../../runner/plan/read/keywords.js'
 import { keywordSchema } from '../../runner/schema/keywords.js'
 
 const places: readonly KeywordContext[] = [
@@ -41,6 +41,6 @@ These keywords of Ansible are errors.
 
 | keyword | use instead |
 |---|---|
-${[...refused].map(([name, reason]) => `| \`${name}\` | ${reason} |`).join('\n')}
+${[...unsupportedKeywords].map(([name, reason]) => `| \`${name}\` | ${reason} |`).join('\n')}
 `
 }

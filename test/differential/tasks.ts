@@ -74,7 +74,7 @@ function failure(context: GeneratorContext): Data {
   }
 }
 
-function setter(context: GeneratorContext): Data {
+function variableTask(context: GeneratorContext): Data {
   const { dice, files, role } = context
   const name = context.name('set')
   const includeVars = (): Data => {
@@ -121,7 +121,7 @@ function block(context: GeneratorContext): Data {
 }
 
 /** Generates the keywords for an include, sometimes with a loop. */
-function included(context: GeneratorContext, name: string): Data {
+function includeKeywords(context: GeneratorContext, name: string): Data {
   const { dice } = context
   const variable = dice.chance(0.45) ? dice.pick(['item', 'outer']) : undefined
   return { ...(variable && loop(dice, variable)), ...commonKeywords(context, name, variable) }
@@ -153,7 +153,7 @@ function taskFile(context: GeneratorContext): Data {
   return {
     name,
     include_tasks: { file, ...applyKeyword(context, name) },
-    ...included(context, name),
+    ...includeKeywords(context, name),
     ...once,
   }
 }
@@ -168,7 +168,7 @@ function useRole(context: GeneratorContext): Data {
   return {
     name,
     include_role: { ...role, ...visibility, ...applyKeyword(context, name) },
-    ...included(context, name),
+    ...includeKeywords(context, name),
   }
 }
 
@@ -188,7 +188,7 @@ function task(context: GeneratorContext): Data {
   const nestingWeight = [1, 0.5, 0.2][context.depth] ?? 0
   return context.dice.weighted<Data>([
     [9, () => debug(context)],
-    [2.5, () => setter(context)],
+    [2.5, () => variableTask(context)],
     [0.7, () => failure(context)],
     [1.3, () => meta(context)],
     [0.06, () => template(context)],
@@ -209,15 +209,15 @@ export function handlerList(context: GeneratorContext, names: readonly string[])
       ...dice.maybe(0.15, () => ({ when: condition(dice) })),
       ...dice.maybe(0.08, () => ({ run_once: true })),
     })
-    const includes = (): Data => {
+    const includeHandler = (): Data => {
       const file = `${context.name('handlers')}.yml`
       files[`${role && `${role}tasks/`}${file}`] = dice.some(1, 2, () => debug({ ...context, handlers: [] }))
-      const { tags: _, ...keywords } = included(context, name)
+      const { tags: _, ...keywords } = includeKeywords(context, name)
       return { include_tasks: file, ...keywords }
     }
     const action = dice.weighted([
       [7, debugHandler],
-      [2, includes],
+      [2, includeHandler],
       [0.6, () => failure(context)],
     ])
     return { ...action, name, ...dice.maybe(0.3, () => ({ listen: 'topic' })) }

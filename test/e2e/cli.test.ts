@@ -10,7 +10,7 @@ import { ourLabDir } from '../lab/ours.js'
 const root = resolve(import.meta.dirname, '../..')
 const lab = openLab(ourLabDir())
 const dir = mkdtempSync(join(tmpdir(), 'tsplay-e2e-'))
-const known = `-o UserKnownHostsFile=${lab.dir}/known_hosts`
+const knownHostsOption = `-o UserKnownHostsFile=${lab.dir}/known_hosts`
 const key = join(lab.dir, 'id_ed25519')
 const { address } = lab.hosts.find((host) => host.name === 'server-1')!
 
@@ -24,7 +24,12 @@ function run(...args: string[]) {
 
 function inventory(name: string, host: Record<string, unknown>): string {
   const path = join(dir, `${name}.yaml`)
-  const vars = { ansible_host: address, ansible_user: 'debian', ansible_ssh_common_args: known, ...host }
+  const vars = {
+    ansible_host: address,
+    ansible_user: 'debian',
+    ansible_ssh_common_args: knownHostsOption,
+    ...host,
+  }
   writeFileSync(path, JSON.stringify({ all: { hosts: { [name]: vars } } }))
   return path
 }
@@ -88,7 +93,7 @@ describe('the installed command', () => {
   it('finishes running tasks after the first interrupt, and exits with 130', async () => {
     const signalAndWait = 'touch /tmp/began; timeout 60 sh -c "until [ -e /tmp/go ]; do sleep 0.1; done"'
     const command = start([{ shell: signalAndWait }, { name: 'not reached', command: 'true' }])
-    await onHost('ls /tmp/began')
+    await waitOnHost('ls /tmp/began')
     command.child.kill('SIGINT')
     await expect.poll(command.text).toContain('interrupted: finishing the running tasks')
     await lab.exec('server-1', 'touch /tmp/go')
@@ -100,7 +105,7 @@ describe('the installed command', () => {
 
   it('kills running tasks after the second interrupt', async () => {
     const command = start([{ command: 'sleep 4321' }])
-    await onHost('pgrep -fx "sleep 4321"')
+    await waitOnHost('pgrep -fx "sleep 4321"')
     command.child.kill('SIGINT')
     await expect.poll(command.text).toContain('interrupted: finishing the running tasks')
     command.child.kill('SIGINT')
@@ -122,7 +127,7 @@ describe('the installed command', () => {
     return { child, code, text: () => Buffer.concat(chunks).toString() }
   }
 
-  const onHost = (command: string) =>
+  const waitOnHost = (command: string) =>
     expect
       .poll(async () => (await lab.exec('server-1', command)).code, { timeout: 60_000, interval: 200 })
       .toBe(0)

@@ -24,7 +24,7 @@ const checkout = join(home, 'tsplay')
 /** The target of `npm install -g`. */
 const prefix = join(home, 'global')
 const setPath = 'export PATH="$HOME/.local/bin:$PATH"'
-const fresh = () => Promise.all(Object.values(hosts).map((name) => lab.fresh(name)))
+const resetHosts = () => Promise.all(Object.values(hosts).map((name) => lab.fresh(name)))
 const addressOf = (name: string): string => lab.hosts.find((host) => host.name === name)!.address
 
 /** Returns the `sh` blocks of each top-level section of a page, with example addresses replaced by lab addresses. */
@@ -73,7 +73,7 @@ function runBlocks(folder: string, blocks: readonly string[]): string {
 const readyNodes = (output: string) => output.match(/^(server|agent)-\d +Ready +\S+ +\S+ +v1\.34\.2\+k3s1$/gm)
 
 beforeAll(async () => {
-  await fresh()
+  await resetHosts()
   mkdirSync(join(home, '.ssh'), { mode: 0o700 })
   copyFileSync(join(lab.dir, 'id_ed25519'), join(home, '.ssh/id_ed25519'))
   // Use a copy, because the commands replace node_modules/ and dist/, which other tests are using.
@@ -95,7 +95,7 @@ beforeAll(async () => {
 })
 afterAll(async () => {
   rmSync(home, { recursive: true, force: true })
-  await fresh()
+  await resetHosts()
 })
 
 it('the README commands work, from a checkout to kubectl get nodes', () => {
@@ -122,7 +122,7 @@ it('the commands in the text of the README work on that cluster', () => {
 })
 
 it('the tutorial creates, upgrades and resets a cluster, starting from an empty directory', async () => {
-  await fresh()
+  await resetHosts()
   for (const path of [join(prefix, 'bin/tsplay'), join(home, '.kube'), join(home, '.ssh/known_hosts')])
     rmSync(path, { recursive: true })
   const folder = join(home, 'first')

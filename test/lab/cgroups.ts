@@ -42,9 +42,9 @@ export const setCgroupWeight = (parent: string): void => {
     ['cpu.shares', 1024, 262_144],
     ['cpu.weight', 100, 10_000],
   ] as const
-  for (const [name, one, most] of weights) {
+  for (const [name, defaultWeight, maxWeight] of weights) {
     const file = join(parent, name)
-    if (existsSync(file)) writeFileSync(file, `${Math.min(Math.max(hosts, 1) * one, most)}`)
+    if (existsSync(file)) writeFileSync(file, `${Math.min(Math.max(hosts, 1) * defaultWeight, maxWeight)}`)
   }
 }
 

@@ -28,12 +28,12 @@ const USAGE = `usage: npm run lab -- COMMAND
 
 const log = (line: string): void => console.error(`lab: ${line}`)
 
-const number = (value: string | undefined, option: string): number | undefined => {
+const parseCount = (value: string | undefined, option: string): number | undefined => {
   if (value === undefined || /^\d+$/.test(value)) return value === undefined ? undefined : Number(value)
   throw new LabError(`--${option} takes a whole number, not ${value}`)
 }
 
-const sizeOf = (args: string[]): LabSize => {
+const parseUpOptions = (args: string[]): LabSize => {
   const text = { type: 'string' } as const
   const { values } = parseArgs({
     args,
@@ -47,9 +47,9 @@ const sizeOf = (args: string[]): LabSize => {
     },
   })
   return {
-    nodes: number(values.nodes, 'nodes'),
-    servers: number(values.servers, 'servers'),
-    busybox: number(values.busybox, 'busybox'),
+    nodes: parseCount(values.nodes, 'nodes'),
+    servers: parseCount(values.servers, 'servers'),
+    busybox: parseCount(values.busybox, 'busybox'),
     k3s: values.k3s,
     kubeadm: values.kubeadm,
     debian: values.debian === undefined ? undefined : debianOf(values.debian),
@@ -58,7 +58,7 @@ const sizeOf = (args: string[]): LabSize => {
 
 const up = async (args: string[]): Promise<number> => {
   const startedAt = performance.now()
-  const lab = await labUp(sizeOf(args), log)
+  const lab = await labUp(parseUpOptions(args), log)
   log(`${lab.hosts.length} hosts answer after ${((performance.now() - startedAt) / 1000).toFixed(1)} s`)
   log(`inventory: ${lab.inventoryPath}`)
   return 0
@@ -86,11 +86,11 @@ const ssh = ([name = '', ...command]: string[]): number => {
 }
 
 const onHost = async (
-  act: (lab: Lab, name: string) => Promise<void>,
+  action: (lab: Lab, name: string) => Promise<void>,
   [name, ...rest]: string[],
 ): Promise<number> => {
   if (!name || rest.length > 0) throw new LabError(`give one host\n${USAGE}`)
-  await act(openLab(), name)
+  await action(openLab(), name)
   return 0
 }
 
@@ -129,7 +129,8 @@ try {
   process.exitCode = await main(process.argv.slice(2))
 } catch (cause) {
   // LabError and parseArgs messages are self-explanatory. Any other error is a bug in the lab, so print its stack.
-  const known = cause instanceof LabError || (cause as { code?: string }).code?.startsWith('ERR_PARSE_ARGS')
-  console.error(`lab: ${known ? (cause as Error).message : (cause as Error).stack}`)
+  const isExpected =
+    cause instanceof LabError || (cause as { code?: string }).code?.startsWith('ERR_PARSE_ARGS')
+  console.error(`lab: ${isExpected ? (cause as Error).message : (cause as Error).stack}`)
   process.exitCode = 1
 }

@@ -18,7 +18,7 @@ const quoted = (value: unknown): string => JSON.stringify(value)
 const lines = (indent: number, entries: [string, unknown][]): string[] =>
   entries.map(([key, value]) => `${' '.repeat(indent)}${key}: ${quoted(value)}`)
 
-const hostsOf = (indent: number, hosts: HostRecord[]): string[] => {
+const renderHosts = (indent: number, hosts: HostRecord[]): string[] => {
   const pad = ' '.repeat(indent)
   if (hosts.length === 0) return [`${pad}hosts: {}`]
   return [
@@ -54,9 +54,9 @@ export const renderInventory = (dir: string, state: LabState, cgroupV1 = hasCgro
     'k3s_cluster:',
     '  children:',
     '    server:',
-    ...hostsOf(6, hostsOfKind('server')),
+    ...renderHosts(6, hostsOfKind('server')),
     '    agent:',
-    ...hostsOf(6, hostsOfKind('agent')),
+    ...renderHosts(6, hostsOfKind('agent')),
     '  vars:',
     ...lines(4, [['ansible_user', 'debian'], ...connection, ...cluster]),
   ]
@@ -64,7 +64,7 @@ export const renderInventory = (dir: string, state: LabState, cgroupV1 = hasCgro
   if (busyboxHosts.length > 0) {
     text.push(
       'busybox:',
-      ...hostsOf(2, busyboxHosts),
+      ...renderHosts(2, busyboxHosts),
       '  vars:',
       ...lines(4, [['ansible_user', 'root'], ...connection]),
     )

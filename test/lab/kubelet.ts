@@ -30,7 +30,7 @@ RemainAfterExit=yes
 ExecStart=/usr/local/sbin/lab-kubelet
 `
 
-const PROGRAMS = '/var/lib/rancher/k3s/data'
+const K3S_DATA_DIR = '/var/lib/rancher/k3s/data'
 
 /** A runc wrapper. Without CAP_SYS_RESOURCE on the machine, a container cannot have a lower oom_score_adj than its host. */
 const RUNC = `#!/bin/sh
@@ -40,7 +40,7 @@ for word; do
   previous=$word
 done
 if [ -n "$bundle" ]; then sed -i 's/"oomScoreAdj": *-[0-9]*/"oomScoreAdj":0/' "$bundle/config.json"; fi
-exec ${PROGRAMS}/current/bin/runc "$@"
+exec ${K3S_DATA_DIR}/current/bin/runc "$@"
 `
 
 /**
@@ -50,7 +50,7 @@ exec ${PROGRAMS}/current/bin/runc "$@"
 const RUNC_UNIT = `[Unit]
 ConditionCapability=!CAP_SYS_RESOURCE
 [Service]
-ExecStart=/bin/sh -c 'while sleep 1; do [ ! -d ${PROGRAMS}/cni ] || [ -e ${PROGRAMS}/cni/runc ] || ! ls /etc/systemd/system/*.wants/k3s* >/dev/null 2>&1 || cp /usr/local/lib/lab-runc ${PROGRAMS}/cni/runc; done'
+ExecStart=/bin/sh -c 'while sleep 1; do [ ! -d ${K3S_DATA_DIR}/cni ] || [ -e ${K3S_DATA_DIR}/cni/runc ] || ! ls /etc/systemd/system/*.wants/k3s* >/dev/null 2>&1 || cp /usr/local/lib/lab-runc ${K3S_DATA_DIR}/cni/runc; done'
 Restart=always
 [Install]
 WantedBy=multi-user.target

@@ -10,9 +10,9 @@ import { ensureLabKey, writeKnownHosts } from './keys.js'
 import { kubeadmFolder, kubeadmReleases, kubeadmSource } from './kubeadm/releases.js'
 import { isLocked, withLock } from './lock.js'
 import { removeTree } from './mounts.js'
-import { claimNetwork, networkDown, networkUp, refuseForeignBridge } from './network.js'
+import { networkDown, networkUp, refuseForeignBridge, reserveSubnet } from './network.js'
 import { labDir, labFiles } from './paths.js'
-import { counts, hostsToMake, type LabSize } from './plan.js'
+import { counts, hostsToMake, type LabOptions } from './plan.js'
 import { ensureRequirements } from './requirements.js'
 import { type CommandResult, run } from './run.js'
 import {
@@ -26,7 +26,7 @@ import {
 } from './state.js'
 
 export { LabError } from './errors.js'
-export type { LabSize } from './plan.js'
+export type { LabOptions as LabSize } from './plan.js'
 
 /** A lab host. `root` is the path of its file system on the controller. */
 export interface LabHost {
@@ -65,7 +65,7 @@ const locked = <T>(dir: string, work: () => Promise<T>): Promise<T> => {
 }
 
 /** Starts the requested hosts and waits until they answer. Leaves running hosts alone. @throws LabError */
-export const labUp = async (size: LabSize = {}, log: Logger = silent, dir = labDir()): Promise<Lab> => {
+export const labUp = async (size: LabOptions = {}, log: Logger = silent, dir = labDir()): Promise<Lab> => {
   const { busybox } = counts(size)
   const wanted = size.k3s ?? process.env.TSPLAY_LAB_K3S
   const k3s = wanted ? parseK3s(wanted) : undefined
@@ -79,7 +79,7 @@ export const labUp = async (size: LabSize = {}, log: Logger = silent, dir = labD
       systemd: await systemdImage(log, debian),
       busybox: busybox > 0 ? await busyboxImage() : '',
     }
-    const claimed = before ?? (await claimNetwork(dir))
+    const claimed = before ?? (await reserveSubnet(dir))
     const state = k3s || kubeadm ? withKubernetes(dir, claimed, kubeadm ? { kubeadm } : { k3s }) : claimed
     await networkUp(dir, state)
     await ensureLabKey(dir)
@@ -95,10 +95,14 @@ const kubeadmPrograms = async (log: Logger): Promise<LabState['kubeadm']> =>
   (await kubeadmSource()) === 'download' ? {} : { folder: await kubeadmFolder(kubeadmReleases[0], log) }
 
 /** @throws LabError if an existing host was not set up for a real kubelet */
-const withKubernetes = (dir: string, state: LabState, real: Pick<LabState, 'k3s' | 'kubeadm'>): LabState => {
+const withKubernetes = (
+  dir: string,
+  state: LabState,
+  kubernetesSettings: Pick<LabState, 'k3s' | 'kubeadm'>,
+): LabState => {
   if (state.hosts.some(({ kind, kubelet }) => kind !== 'busybox' && !kubelet))
     throw new LabError('the hosts of this lab were made for stand-ins of k3s: `npm run lab -- down` first')
-  const changed = { ...state, ...real }
+  const changed = { ...state, ...kubernetesSettings }
   writeState(dir, changed)
   return changed
 }

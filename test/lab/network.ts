@@ -39,7 +39,7 @@ const withMachineLock = <T>(work: () => Promise<T>): Promise<T> =>
   withLock(join(MACHINE_DIR, 'lock'), 60_000, work)
 
 /** Reserves an unused subnet, then writes and returns the initial state of a lab with no hosts. */
-export const claimNetwork = (dir: string): Promise<LabState> =>
+export const reserveSubnet = (dir: string): Promise<LabState> =>
   withMachineLock(async () => {
     const { bridge, mac, seed } = labNames(dir)
     const inUse = (await runOrThrow('ip', ['-4', '-o', 'addr'])) + (await runOrThrow('ip', ['-4', 'route']))
@@ -133,9 +133,9 @@ export const networkDown = async (state: LabState): Promise<void> => {
 }
 
 const removeRule = async (table: string, chain: string, rule: string[]): Promise<void> => {
-  const at = ['-w', '-t', table]
-  while ((await run('iptables', [...at, '-C', chain, ...rule])).code === 0) {
-    await runOrThrow('iptables', [...at, '-D', chain, ...rule])
+  const tableArgs = ['-w', '-t', table]
+  while ((await run('iptables', [...tableArgs, '-C', chain, ...rule])).code === 0) {
+    await runOrThrow('iptables', [...tableArgs, '-D', chain, ...rule])
   }
 }
 

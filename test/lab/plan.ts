@@ -8,7 +8,7 @@ import { addressOf } from './subnet.js'
  * The lab's options. `nodes` counts servers and agents (default 5), `servers` is the share of servers, and `busybox` adds more
  * hosts. `k3s` selects a real k3s (default: TSPLAY_LAB_K3S): a directory of releases, or a version for tsplay to download.
  */
-export interface LabSize {
+export interface LabOptions {
   nodes?: number | undefined
   servers?: number | undefined
   busybox?: number | undefined
@@ -29,7 +29,7 @@ export interface Images {
 const defaultServers = (nodes: number): number => (nodes >= 4 ? 3 : Math.min(1, nodes))
 
 /** Returns the number of hosts of each kind. @throws LabError if the numbers are invalid. */
-export const counts = (size: LabSize): { server: number; agent: number; busybox: number } => {
+export const counts = (size: LabOptions): { server: number; agent: number; busybox: number } => {
   const nodes = size.nodes ?? Math.max(5, size.servers ?? 0)
   const servers = size.servers ?? defaultServers(nodes)
   const busybox = size.busybox ?? 0
@@ -44,7 +44,7 @@ export const counts = (size: LabSize): { server: number; agent: number; busybox:
 const HOST_NAMES = { server: 'server', agent: 'agent', busybox: 'box' } as const
 
 /** Returns the requested hosts that are not in the lab yet. */
-export const hostsToMake = (dir: string, state: LabState, size: LabSize, images: Images): HostRecord[] => {
+export const hostsToMake = (dir: string, state: LabState, size: LabOptions, images: Images): HostRecord[] => {
   const known = new Set(state.hosts.map(({ name }) => name))
   return Object.entries(counts(size))
     .flatMap(([kind, count]) =>

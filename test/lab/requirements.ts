@@ -21,10 +21,10 @@ const CAP_NET_ADMIN = 12n
 const CAP_SYS_ADMIN = 21n
 
 const isInstalled = (requirement: string): boolean => {
-  const places = requirement.startsWith('/')
+  const candidates = requirement.startsWith('/')
     ? [requirement]
     : (commandEnv().PATH ?? '').split(delimiter).map((folder) => join(folder, requirement))
-  return places.some((path) => {
+  return candidates.some((path) => {
     try {
       accessSync(path, requirement.startsWith('/') ? constants.R_OK : constants.X_OK)
       return true
@@ -34,7 +34,7 @@ const isInstalled = (requirement: string): boolean => {
   })
 }
 
-const text = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8') : '')
+const readIfExists = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8') : '')
 
 /** The Debian packages that are missing. */
 const missingPackages = (): string[] => [
@@ -44,12 +44,14 @@ const missingPackages = (): string[] => [
 const isRoot = (): boolean => process.getuid?.() === 0
 
 const canInstall = (): boolean =>
-  isRoot() && isInstalled('apt-get') && /^ID(_LIKE)?=.*\b(debian|ubuntu)\b/m.test(text('/etc/os-release'))
+  isRoot() &&
+  isInstalled('apt-get') &&
+  /^ID(_LIKE)?=.*\b(debian|ubuntu)\b/m.test(readIfExists('/etc/os-release'))
 
-const missingRights = (): string[] => {
+const missingPrivileges = (): string[] => {
   if (process.platform !== 'linux') return [`Linux (this is ${process.platform})`]
   if (!isRoot()) return ['root (run it with sudo)']
-  const effective = BigInt(`0x${/^CapEff:\s*(\w+)/m.exec(text('/proc/self/status'))?.[1] ?? '0'}`)
+  const effective = BigInt(`0x${/^CapEff:\s*(\w+)/m.exec(readIfExists('/proc/self/status'))?.[1] ?? '0'}`)
   const lacks = (bit: bigint): boolean => ((effective >> bit) & 1n) === 0n
   const reasons: string[] = []
   if (lacks(CAP_SYS_ADMIN))
@@ -57,7 +59,7 @@ const missingRights = (): string[] => {
   if (lacks(CAP_NET_ADMIN))
     reasons.push('the right to make a network (CAP_NET_ADMIN): a privileged container, or none')
   // If overlayfs is a module, it is not listed until the first mount loads it.
-  if (!/\boverlay\b/.test(text('/proc/filesystems')) && !existsSync('/lib/modules'))
+  if (!/\boverlay\b/.test(readIfExists('/proc/filesystems')) && !existsSync('/lib/modules'))
     reasons.push('overlayfs in the kernel')
   return reasons
 }
@@ -68,7 +70,7 @@ const missingRights = (): string[] => {
  */
 export const missingRequirements = (): string[] => {
   const packages = missingPackages()
-  const rights = missingRights()
+  const rights = missingPrivileges()
   return packages.length === 0 || canInstall() ? rights : [...rights, `packages: ${packages.join(' ')}`]
 }
 

@@ -48,8 +48,8 @@ export const runOrThrow = async (
 ): Promise<string> => {
   const { code, stdout, stderr } = await run(command, args, options)
   if (code === 0) return stdout
-  const words = `${stderr}\n${stdout}`.trim().split('\n').slice(0, 3).join(' / ')
-  throw new LabError(`${command} ${args.join(' ')} ended with ${code}: ${words}`)
+  const outputSummary = `${stderr}\n${stdout}`.trim().split('\n').slice(0, 3).join(' / ')
+  throw new LabError(`${command} ${args.join(' ')} ended with ${code}: ${outputSummary}`)
 }
 
 export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))

@@ -15,11 +15,11 @@ const fileOf = (name: string): string => join('/proc/sys', name.replaceAll('.', 
 /** Raises sysctls that are too low and saves their previous values. The caller must hold the machine lock. */
 export const raiseSysctls = (): void => {
   mkdirSync(SAVED_DIR, { recursive: true })
-  for (const [name, least] of Object.entries(MINIMUMS)) {
+  for (const [name, minimum] of Object.entries(MINIMUMS)) {
     const value = readFileSync(fileOf(name), 'utf8')
-    if (Number(value) >= least) continue
+    if (Number(value) >= minimum) continue
     writeFileSync(join(SAVED_DIR, name), value)
-    writeFileSync(fileOf(name), `${least}`)
+    writeFileSync(fileOf(name), `${minimum}`)
   }
 }
 

@@ -69,14 +69,14 @@ export class Cluster {
         this.inventory,
       ])
     else this.save(readCluster(join(this.build.root, `inventories/${this.name}.yaml`)))
-    this.place({})
+    this.setGroups({})
     if (this.vars.api_endpoint) this.set({ api_endpoint: this.controller, api_port: balancerPort })
     if (this.topology.datastore === 'external') {
       const endpoint = `postgres://k3s:lab-password@${k3sHosts(this.lab).address(databaseHost)}:5432/k3s`
       this.set({ token: 'the-token-of-all-servers', k3s_datastore_endpoint: endpoint })
     }
     this.set({ ...labVariables(this.lab), ...vars })
-    this.want(this.releases[0])
+    this.selectRelease(this.releases[0])
   }
 
   get vars(): Record<string, unknown> {
@@ -88,13 +88,13 @@ export class Cluster {
   }
 
   /** Selects a k3s release: sets `k3s_version`, or points the channel at the release if the inventory uses one. */
-  want(release: string): void {
+  selectRelease(release: string): void {
     const url = `http://${this.controller}:${channelPort}/${release}`
     this.set(this.vars.k3s_channel ? { k3s_channel_url: url } : { k3s_version: release })
   }
 
   /** Writes the topology's hosts to the inventory. Entries in `groups` override the topology's groups. */
-  place(groups: Topology['groups']): void {
+  setGroups(groups: Topology['groups']): void {
     const cluster = readCluster(this.inventory)
     placeHosts(this.lab, cluster, { ...this.topology.groups, ...groups })
     this.save(cluster)
@@ -111,16 +111,16 @@ export class Cluster {
   }
 
   /** Runs a playbook, asserts failure and returns the output as a single line. */
-  async fails(playbook: string, ...words: string[]): Promise<string> {
+  async expectFailure(playbook: string, ...words: string[]): Promise<string> {
     return (await this.expectExit(2, playbook, words)).replace(/\s+/g, ' ')
   }
 
   /** Asserts that a playbook fails with output matching `reason`, and does not stop or start k3s on any host. */
   async refuses(reason: RegExp, playbook: string, ...words: string[]): Promise<void> {
-    const starts = () => this.onAll('systemctl show -P StateChangeTimestampMonotonic k3s k3s-agent')
-    const before = await starts()
-    assert.match(await this.fails(playbook, ...words), reason)
-    assert.deepEqual(await starts(), before)
+    const stateChangeTimes = () => this.onAll('systemctl show -P StateChangeTimestampMonotonic k3s k3s-agent')
+    const before = await stateChangeTimes()
+    assert.match(await this.expectFailure(playbook, ...words), reason)
+    assert.deepEqual(await stateChangeTimes(), before)
   }
 
   /** Runs a script as root, asserts success and returns the output. */

@@ -8,7 +8,7 @@ import { leftovers } from './leftovers.js'
 /** Checks that playbooks skip a spare host until its pool grows. The host then joins, with a label that is set through the API. */
 export async function testPools(cluster: Cluster): Promise<void> {
   const { pool, agent, spare } = cluster.topology
-  cluster.place({ [pool]: [spare, agent] })
+  cluster.setGroups({ [pool]: [spare, agent] })
   assert.match(await cluster.play('upgrade'), /so this host is skipped/)
   cluster.set({ cluster_pool_sizes: { [pool]: 1 } })
   await cluster.lab.cut(spare)
@@ -67,7 +67,7 @@ END`)
   assert.equal(await cluster.sh(spare, `cat /var/tmp/hooks; ${leftovers}`), 'before remove\nafter remove')
   await cluster.kubectl('delete pod storage --force --ignore-not-found')
   cluster.set({ cluster_pool_sizes: {} })
-  cluster.place({})
+  cluster.setGroups({})
 }
 
 /** Checks that playbooks either honour --limit or reject it before changing anything. */

@@ -55,14 +55,14 @@ export async function quorum(cluster: Cluster): Promise<void> {
 export async function scale(cluster: Cluster): Promise<void> {
   const { pool, agent, spare } = cluster.topology
   const release = (await cluster.sh('server-1', 'k3s --version')).split(' ')[2]!
-  cluster.place({ [pool]: [agent, spare] })
+  cluster.setGroups({ [pool]: [agent, spare] })
   await cluster.play('scale')
   assert.match(await cluster.kubectl(`get node ${spare}`), / Ready /)
   await checkRelease(cluster, release)
   await cluster.play('scale', `pool=${pool}`, 'replicas=1')
   assert.ok(!(await cluster.kubectl('get nodes')).includes(spare))
   assert.equal(await cluster.sh(spare, leftovers), '')
-  cluster.place({})
+  cluster.setGroups({})
 }
 
 /** Checks that a reboot with `drain=true` replaces all pods of the Deployment. */
@@ -77,7 +77,7 @@ export async function drain(cluster: Cluster): Promise<void> {
 }
 
 export async function upgrade(cluster: Cluster): Promise<void> {
-  cluster.want(cluster.releases[1])
+  cluster.selectRelease(cluster.releases[1])
   const output = await cluster.play('upgrade')
   if (cluster.topology.datastore === 'etcd')
     assert.equal(/Take a snapshot|Switch to the new release/.exec(output)?.[0], 'Take a snapshot')
@@ -88,15 +88,15 @@ export async function upgrade(cluster: Cluster): Promise<void> {
 export async function channel(cluster: Cluster): Promise<void> {
   const [old, next] = cluster.releases
   await cluster.refuses(/has no channel unknown/, 'upgrade', 'k3s_channel=unknown')
-  cluster.want(`v1.${Number(old.split('.')[1]) + 2}.0+k3s1`)
+  cluster.selectRelease(`v1.${Number(old.split('.')[1]) + 2}.0+k3s1`)
   await cluster.refuses(/would skip a minor release/, 'cluster')
-  cluster.want(next)
+  cluster.selectRelease(next)
   await cluster.refuses(/upgrade the servers first/, 'upgrade', `--limit=${cluster.topology.agent}`)
   await scale(cluster)
   await upgrade(cluster)
-  cluster.want(old)
+  cluster.selectRelease(old)
   await cluster.refuses(/cannot go back/, 'upgrade')
-  cluster.want(next)
+  cluster.selectRelease(next)
 }
 
 export async function reset(cluster: Cluster): Promise<void> {
@@ -106,7 +106,7 @@ export async function reset(cluster: Cluster): Promise<void> {
 
 /** Checks that an invalid kubelet argument affects only the first server, and that a corrected run succeeds. Needs clean hosts. */
 export async function typo(cluster: Cluster): Promise<void> {
-  const output = await cluster.fails(
+  const output = await cluster.expectFailure(
     'cluster',
     'extra_server_args=--kubelet-arg=no-such=1',
     'k3s_ready_timeout=5',

@@ -31,7 +31,7 @@ async function restoreAndVerify(cluster: Cluster, source: string): Promise<void>
   await cluster.play('restore', source, `confirm=${contextOf(cluster)}`)
   assert.doesNotMatch(await cluster.kubectl('get namespaces'), /later/)
   await checkRelease(cluster, cluster.releases[0])
-  cluster.want(cluster.releases[0])
+  cluster.selectRelease(cluster.releases[0])
   await updateToken(cluster)
   assert.match(await cluster.play('cluster'), /^no changes on /m)
 }

@@ -14,7 +14,7 @@ export interface Topology {
 }
 
 const threeServers = ['server-1', 'server-2', 'server-3']
-const plain = (servers: string[], pool = 'agent') => ({
+const standardLayout = (servers: string[], pool = 'agent') => ({
   groups: { server: servers, [pool]: ['agent-1'] },
   servers,
   api: servers,
@@ -32,7 +32,7 @@ export const databaseHost = 'server-3'
  */
 export const topologies = {
   single: {
-    ...plain(['server-1']),
+    ...standardLayout(['server-1']),
     datastore: 'sqlite',
     steps: [
       'create',
@@ -50,7 +50,7 @@ export const topologies = {
     ],
   },
   ha: {
-    ...plain(threeServers, 'general'),
+    ...standardLayout(threeServers, 'general'),
     datastore: 'etcd',
     steps: [
       'authorities',
@@ -85,12 +85,12 @@ export const topologies = {
     steps: ['create', 'quorum', 'scale', 'backup', 'upgrade', 'token', 'rollback', 'move', 'reset'],
   },
   database: {
-    ...plain(['server-1', 'server-2']),
+    ...standardLayout(['server-1', 'server-2']),
     datastore: 'external',
     steps: ['create', 'backup', 'token', 'restore', 'upgrade', 'reset'],
   },
   init: {
-    ...plain(['server-1']),
+    ...standardLayout(['server-1']),
     datastore: 'sqlite',
     steps: ['create', 'pools', 'budget', 'limit', 'channel', 'reset', 'plugin'],
   },

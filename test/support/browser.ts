@@ -78,10 +78,10 @@ function createSender(browser: ChildProcess): Send {
       pendingCalls.get(id)?.(result ?? error)
     }
   })
-  let last = 0
+  let lastId = 0
   return (method, params = {}, sessionId) =>
     new Promise((resolve) => {
-      const id = ++last
+      const id = ++lastId
       pendingCalls.set(id, resolve)
       input.write(`${JSON.stringify({ id, method, params, sessionId })}\0`)
     })

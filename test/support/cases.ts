@@ -94,7 +94,7 @@ export function localController(folder: string): Controller {
 }
 
 /** The fixture of one case: its directories, host and controller. */
-export interface Bench {
+export interface CaseFixture {
   readonly dir: string
   readonly controllerDir: string
   readonly host: LocalHost
@@ -105,12 +105,15 @@ export interface Bench {
   close(): void | Promise<void>
 }
 
-export function bench(one: Case, shell: { argv: string[]; env: NodeJS.ProcessEnv }): Bench {
+export function createCaseFixture(
+  testCase: Case,
+  shell: { argv: string[]; env: NodeJS.ProcessEnv },
+): CaseFixture {
   const root = mkdtempSync(join(tmpdir(), 'tsplay-case-'))
   const dir = join(root, 'host')
   mkdirSync(dir)
   const controllerDir = join(root, 'controller')
-  writeFiles(controllerDir, one.files ?? {})
+  writeFiles(controllerDir, testCase.files ?? {})
   const env = { ...process.env, DIR: dir, CONTROLLER: controllerDir, HOST: 'local' }
   const sh = async (script: string) => {
     const { stdout } = await promisify(execFile)('/bin/sh', ['-eu', '-c', script], { cwd: dir, env })
@@ -152,17 +155,17 @@ function listingOf(folder: string): string {
 /** Substitutes `$DIR`, `$CONTROLLER` and `$HOST` in every string of a value. */
 export function expandPlaceholders<T>(
   value: T,
-  testBench: Pick<Bench, 'dir' | 'controllerDir'> & { readonly host: { readonly name: string } },
+  fixture: Pick<CaseFixture, 'dir' | 'controllerDir'> & { readonly host: { readonly name: string } },
 ): T {
   if (typeof value === 'string')
     return value
-      .replaceAll('$DIR', testBench.dir)
-      .replaceAll('$CONTROLLER', testBench.controllerDir)
-      .replaceAll('$HOST', testBench.host.name) as T
-  if (Array.isArray(value)) return value.map((part) => expandPlaceholders(part, testBench)) as T
+      .replaceAll('$DIR', fixture.dir)
+      .replaceAll('$CONTROLLER', fixture.controllerDir)
+      .replaceAll('$HOST', fixture.host.name) as T
+  if (Array.isArray(value)) return value.map((part) => expandPlaceholders(part, fixture)) as T
   if (typeof value !== 'object' || value === null) return value
   return Object.fromEntries(
-    Object.entries(value).map(([key, part]) => [key, expandPlaceholders(part, testBench)]),
+    Object.entries(value).map(([key, part]) => [key, expandPlaceholders(part, fixture)]),
   ) as T
 }
 
@@ -170,7 +173,7 @@ export function expandPlaceholders<T>(
 export async function runModule(
   module: AnyModule,
   raw: unknown,
-  { host, controller }: Pick<Bench, 'host' | 'controller'>,
+  { host, controller }: Pick<CaseFixture, 'host' | 'controller'>,
   apply: boolean,
 ): Promise<{ change: Change<unknown> | undefined; fields: ResultFields }> {
   const input = typeof raw === 'string' && module.freeForm ? { [module.freeForm]: raw } : raw

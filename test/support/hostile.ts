@@ -168,7 +168,7 @@ export const hostileValues = [
 ]
 
 /** Arguments that are executed by design, and so are exempt from the injection tests. */
-export const programs: Readonly<Record<string, string>> = {
+export const executedArguments: Readonly<Record<string, string>> = {
   'shell.cmd': 'the program itself',
   'shell.executable': 'what runs it',
   'script.executable': 'what runs the script',
@@ -204,8 +204,8 @@ export const programs: Readonly<Record<string, string>> = {
 }
 
 /** Whether an argument is executed by design. `validate` is a command in every module that has it. */
-export const isProgram = (module: AnyModule, name: string) =>
-  name === 'validate' || Object.hasOwn(programs, `${module.name}.${name}`)
+export const isExecutedArgument = (module: AnyModule, name: string) =>
+  name === 'validate' || Object.hasOwn(executedArguments, `${module.name}.${name}`)
 
 export interface HostileArguments {
   readonly module: AnyModule
@@ -256,15 +256,18 @@ export function argumentsWith(
 /** Returns an argument set for each argument that accepts the value, both bare and as a path in the case's directory. */
 export function hostileArguments(module: AnyModule, value: string): HostileArguments[] {
   // Files from fetch must stay inside the case's directory on the controller.
-  const places = (name: string) =>
+  const pathPrefixes = (name: string) =>
     module.name === 'fetch' && name === 'dest' ? ['$CONTROLLER/'] : ['', '$DIR/']
-  return argumentsWith(module, (name) => places(name).map((prefix) => prefix + value))
-    .filter(({ argument, args }) => !isProgram(module, argument) && refusedFor(module, args) === undefined)
+  return argumentsWith(module, (name) => pathPrefixes(name).map((prefix) => prefix + value))
+    .filter(
+      ({ argument, args }) =>
+        !isExecutedArgument(module, argument) && invalidArgumentNames(module, args) === undefined,
+    )
     .map(({ argument, args }) => ({ module, argument, args, value }))
 }
 
 /** Returns the names of the arguments that fail validation, or undefined if all are valid. */
-export function refusedFor(module: AnyModule, args: object): readonly unknown[] | undefined {
+export function invalidArgumentNames(module: AnyModule, args: object): readonly unknown[] | undefined {
   return module.args.safeParse(expandArgs(args)).error?.issues.map(({ path }) => path[0])
 }
 

@@ -11,7 +11,7 @@ import type { HostStats, HostTaskResult, RunEvent } from '../../runner/events.js
 import { filesOfRun } from './shipped-files.js'
 
 /** The result of a run, derived from its events. Diagnostics about files appear only in `stderr`. */
-export interface Ran {
+export interface PlaybookResult {
   readonly exitCode: number
   readonly events: readonly RunEvent[]
   readonly stdout: string
@@ -54,7 +54,7 @@ export async function play(
     /** Simulates Ctrl-C when this text appears in the output. */
     interruptAt?: string
   } = {},
-): Promise<Ran> {
+): Promise<PlaybookResult> {
   const dir = options.dir ?? temporaryFolder()
   const files = {
     'inventory.yaml': localInventory(options.hosts ?? 1),
@@ -78,7 +78,7 @@ export async function runInFolder(
     interruptAt,
     context,
   }: { answers?: readonly Answer[]; interruptAt?: string; context?: Partial<ProcessContext> },
-): Promise<Ran> {
+): Promise<PlaybookResult> {
   const pendingAnswers = [...(answers ?? [])]
   const stop = new AbortController()
   let stdout = ''
@@ -116,7 +116,7 @@ export async function runInFolder(
     .filter((line) => line.startsWith('{'))
     .map((line) => JSON.parse(line) as RunEvent)
     .filter((event) => event.type !== 'message' || !event.diagnostic)
-  return { exitCode, events, stdout, stderr, ...digest(events) }
+  return { exitCode, events, stdout, stderr, ...summarizeEvents(events) }
 }
 
 type Answer = string | Interrupted | null | (() => Promise<string>)
@@ -128,7 +128,7 @@ async function resolveAnswer(answer: Answer, until?: AbortSignal): Promise<strin
   return answer ?? ''
 }
 
-function digest(events: readonly RunEvent[]): Pick<Ran, 'trace' | 'messages' | 'stats'> {
+function summarizeEvents(events: readonly RunEvent[]): Pick<PlaybookResult, 'trace' | 'messages' | 'stats'> {
   const finished = events.filter((event) => event.type === 'host_finished')
   const last = events.find((event) => event.type === 'run_finished')
   return {

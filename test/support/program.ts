@@ -17,11 +17,11 @@ export function program(): Promise<string> {
 }
 
 async function bundle(path: string): Promise<string> {
-  const written = `${path}.${process.pid}`
+  const temporaryPath = `${path}.${process.pid}`
   await build({
     absWorkingDir: root,
     entryPoints: ['runner/cli.ts'],
-    outfile: written,
+    outfile: temporaryPath,
     bundle: true,
     packages: 'external',
     platform: 'node',
@@ -29,7 +29,7 @@ async function bundle(path: string): Promise<string> {
     target: 'node20',
     logLevel: 'warning',
   })
-  renameSync(written, path)
+  renameSync(temporaryPath, path)
   return path
 }
 

@@ -13,10 +13,10 @@ export function cachedFiles(): Files {
 }
 
 function memoize<T>(compute: (path: string) => T): (path: string) => T {
-  const answers = new Map<string, T>()
+  const cache = new Map<string, T>()
   return (path) => {
-    if (!answers.has(path)) answers.set(path, compute(path))
-    return answers.get(path) as T
+    if (!cache.has(path)) cache.set(path, compute(path))
+    return cache.get(path) as T
   }
 }
 

@@ -23,7 +23,7 @@ function readModules(folder: string): SourceModule[] {
 
 const modules = readModules(runner)
 
-function local(module: SourceModule): string[] {
+function localImports(module: SourceModule): string[] {
   return module.imports
     .filter((name) => name.startsWith('.'))
     .map((name) => relative(runner, resolve(runner, dirname(module.path), name)).replace(/\.js$/, '.ts'))
@@ -76,7 +76,7 @@ describe('architecture', () => {
     const violations = modules
       .filter((module) => folderOf(module.path) === folder)
       .flatMap((module) =>
-        [...local(module), ...module.imports.filter((name) => /^tsplay/.test(name))]
+        [...localImports(module), ...module.imports.filter((name) => /^tsplay/.test(name))]
           .filter((path) => !allowed.includes(folderOf(path)))
           .map((path) => `${module.path} → ${path}`),
       )
@@ -95,7 +95,7 @@ describe('architecture', () => {
   })
 
   it('has no import cycle, type imports included', () => {
-    const graph = new Map(modules.map((module) => [module.path, local(module)]))
+    const graph = new Map(modules.map((module) => [module.path, localImports(module)]))
     const cycles: string[] = []
     const done = new Set<string>()
     const visit = (path: string, chain: readonly string[]): void => {

@@ -221,7 +221,7 @@ describe('input at and beyond a limit', () => {
 
   it('rejects an archive with a path of more than 4096 characters', async () => {
     const name = Buffer.from(`${'a/'.repeat(3000)}\0`)
-    const head = (type: string, size: number): Buffer => {
+    const tarHeader = (type: string, size: number): Buffer => {
       const block = Buffer.alloc(512)
       block.write(`x${'\0'.repeat(99)}`)
       block.write(`${size.toString(8).padStart(11, '0')}\0`, 124)
@@ -237,10 +237,10 @@ describe('input at and beyond a limit', () => {
       return block
     }
     const archive = Buffer.concat([
-      head('L', name.length),
+      tarHeader('L', name.length),
       name,
       Buffer.alloc(512 - (name.length % 512)),
-      head('0', 0),
+      tarHeader('0', 0),
       Buffer.alloc(1024),
     ])
     await expect(readTar(Readable.from([archive], { objectMode: false }), () => true)).rejects.toThrow(

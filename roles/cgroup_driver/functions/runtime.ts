@@ -23,8 +23,8 @@ interface CrictlInfo {
   }
 }
 
-function driverOfCrictl(answer: string): string {
-  const { config } = JSON.parse(answer) as CrictlInfo
+function driverOfCrictl(output: string): string {
+  const { config } = JSON.parse(output) as CrictlInfo
   const isSystemd = config?.containerd?.runtimes?.runc?.options?.SystemdCgroup
   return isSystemd === undefined ? '' : isSystemd ? 'systemd' : 'cgroupfs'
 }
@@ -38,30 +38,30 @@ function driverOfContainerd(config: string): string {
 export const kubeRuntimeDriver = pure(
   ({
     container_runtime: runtime,
-    cgroup_said: answer,
+    cgroup_said: output,
   }: {
     container_runtime: string
     cgroup_said: string
   }) => {
-    if (runtime === 'docker' || answer === '') return answer.trim()
-    if (runtime === 'crio') return /^\s*cgroup_manager\s*=\s*"(\w+)"/m.exec(answer)?.[1] ?? ''
-    return runtime === 'containerd' ? driverOfContainerd(answer) : driverOfCrictl(answer)
+    if (runtime === 'docker' || output === '') return output.trim()
+    if (runtime === 'crio') return /^\s*cgroup_manager\s*=\s*"(\w+)"/m.exec(output)?.[1] ?? ''
+    return runtime === 'containerd' ? driverOfContainerd(output) : driverOfCrictl(output)
   },
 )
 
 /** Returns the contents of Docker's daemon.json with the cgroup driver set. */
 export const kubeDockerConfig = pure(
   ({
-    cgroup_docker_now: present,
+    cgroup_docker_now: currentConfig,
     kube_cgroup_driver: driver,
   }: {
     cgroup_docker_now: Settings
     kube_cgroup_driver: string
   }) => {
-    const others = ((present['exec-opts'] ?? []) as readonly string[]).filter(
+    const others = ((currentConfig['exec-opts'] ?? []) as readonly string[]).filter(
       (option) => !option.startsWith('native.cgroupdriver='),
     )
-    return { ...present, 'exec-opts': [...others, `native.cgroupdriver=${driver}`] }
+    return { ...currentConfig, 'exec-opts': [...others, `native.cgroupdriver=${driver}`] }
   },
 )
 

@@ -49,8 +49,8 @@ function withVersion(config: string): string {
 }
 
 /** Returns containerd's config.toml with the wanted settings. Edits single lines to preserve the rest of the file. */
-export function configureContainerd(present: string, wanted: ContainerdSettings): string {
-  const base = withVersion(enableCri(present))
+export function configureContainerd(currentConfig: string, wanted: ContainerdSettings): string {
+  const base = withVersion(enableCri(currentConfig))
   const { registries } = wanted
   const config = settingsFor(base, wanted).reduce(setIn, registries ? base.replace(loginBlock, '') : base)
   return registries ? withRegistries(config, registries) : config
@@ -60,16 +60,17 @@ const hasVersion3 = (config: string): boolean => /^[ \t]*version *= *[34]/m.test
 
 const loginBlock = /\n# Logins of the inventory\n.*?# End of the logins\n/s
 
-function withRegistries(present: string, { dir, logins }: Registries): string {
-  const plugin = hasVersion3(present) ? "'io.containerd.cri.v1.images'" : '"io.containerd.grpc.v1.cri"'
+function withRegistries(currentConfig: string, { dir, logins }: Registries): string {
+  const plugin = hasVersion3(currentConfig) ? "'io.containerd.cri.v1.images'" : '"io.containerd.grpc.v1.cri"'
   const table = `plugins.${plugin}.registry`
-  const path = /^["']?([^"']*)/.exec(entryPattern(table, 'config_path').exec(present)?.[2] ?? '')![1]!
-  const hasTables = /^[ \t]*\[[^#\n]*\.registry\.(mirrors|configs)\.["'\w]/m.test(present)
+  const path = /^["']?([^"']*)/.exec(entryPattern(table, 'config_path').exec(currentConfig)?.[2] ?? '')![1]!
+  const hasTables = /^[ \t]*\[[^#\n]*\.registry\.(mirrors|configs)\.["'\w]/m.test(currentConfig)
   if (dir !== null && (hasTables || ![dir, '', `${dir}:/etc/docker/certs.d`].includes(path)))
     throw new Error(
       '/etc/containerd/config.toml has its own settings of registries: move them to registries_config_yaml, or remove that variable',
     )
-  const config = dir === null ? present : setIn(present, { table, key: 'config_path', value: `"${dir}"` })
+  const config =
+    dir === null ? currentConfig : setIn(currentConfig, { table, key: 'config_path', value: `"${dir}"` })
   const lines = Object.entries(logins).flatMap(([host, fields]) => [
     `[${table}.configs.${JSON.stringify(host)}.auth]\n`,
     ...Object.entries(fields).map(([name, value]) => `  ${name} = ${JSON.stringify(value)}\n`),
@@ -112,9 +113,9 @@ const entryPattern = (table: string, key: string): RegExp =>
 
 function setIn(config: string, { table, key, value }: Setting): string {
   const line = `${key} = ${value}`
-  const present = entryPattern(table, key)
-  if (present.test(config))
-    return key === 'runtime_type' ? config : config.replace(present, (_, before: string) => before + line)
+  const entry = entryPattern(table, key)
+  if (entry.test(config))
+    return key === 'runtime_type' ? config : config.replace(entry, (_, before: string) => before + line)
   const heading = new RegExp(`${headingOf(table)}$`, 'm')
   if (heading.test(config)) return config.replace(heading, (found) => `${found}\n  ${line}`)
   return `${config.trimEnd()}\n\n[${table}]\n  ${line}\n`

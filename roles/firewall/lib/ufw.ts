@@ -35,18 +35,18 @@ export function ufwChanges(
     (allow) =>
       !rules.some(
         (rule) =>
-          rule.action === 'allow' && rule.direction === 'in' && rule.to === 'any' && same(rule, allow),
+          rule.action === 'allow' && rule.direction === 'in' && rule.to === 'any' && isSameRule(rule, allow),
       ),
   )
   const unwanted = rules.filter(
     (rule) =>
       rule.comment === comment &&
       !(rule.from === 'any' && rule.port === String(sshPort)) &&
-      !wanted.some((allow) => same(rule, allow)),
+      !wanted.some((allow) => isSameRule(rule, allow)),
   )
   return [
-    ...added.map((allow) => `allow in${words({ ...allow, to: 'any' })}`),
-    ...new Set(unwanted.map((rule) => `delete ${rule.action} in${words(rule)}`)),
+    ...added.map((allow) => `allow in${formatRule({ ...allow, to: 'any' })}`),
+    ...new Set(unwanted.map((rule) => `delete ${rule.action} in${formatRule(rule)}`)),
   ]
 }
 
@@ -66,8 +66,8 @@ function groupRules(table: readonly FirewallLine[]): readonly AllowRule[] {
   return [...rules.values()].map(({ from, proto, ports }) => ({ from, proto, port: ports.join(',') }))
 }
 
-const same = (a: AllowRule, b: AllowRule): boolean =>
+const isSameRule = (a: AllowRule, b: AllowRule): boolean =>
   a.from === b.from && a.port === b.port && a.proto === b.proto
 
-const words = ({ from, to, port, proto }: AllowRule & { readonly to: string }): string =>
+const formatRule = ({ from, to, port, proto }: AllowRule & { readonly to: string }): string =>
   `${proto === 'any' ? '' : ` proto ${proto}`} from ${from} to ${to}${port === 'any' ? '' : ` port ${port}`}`

@@ -4,7 +4,7 @@ import { type Effective, listOf } from 'tsplay/roles/k3s_cluster/lib/installatio
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** Normalizes a value to its usual form in config.yaml: YAML lists and unquoted numbers. */
-function plain(name: string, value: unknown): unknown {
+function normalizeValue(name: string, value: unknown): unknown {
   if (name.endsWith('-arg')) return [...new Set(listOf(value))]
   if (!isList(name))
     return /^[1-9]\d{0,8}$/.test(String(value)) && !/-(mode|name)$/.test(name) ? Number(value) : value
@@ -15,7 +15,7 @@ function plain(name: string, value: unknown): unknown {
 }
 
 export const plainSettings = (settings: Settings): Settings =>
-  Object.fromEntries(Object.entries(settings).map(([name, value]) => [name, plain(name, value)]))
+  Object.fromEntries(Object.entries(settings).map(([name, value]) => [name, normalizeValue(name, value)]))
 
 const environmentLine = (name: string, value: string): string =>
   `${name}=${/[\s"'\\$`]/.test(value) ? `"${value.replace(/["\\$`]/g, '\\$&')}"` : value}`

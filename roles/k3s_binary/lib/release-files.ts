@@ -73,8 +73,8 @@ function imagesOf(files: readonly string[], arch: string): string[] {
     const name = nameOf(file)
     // Skip the etcd release, which the kube_addons role reads from the same directory.
     if (!imageArchive.test(name) || /^(\.|etcd-v.*-linux-)/.test(name)) return false
-    const [, stem, built = arch] = /^(.*)[-_.](amd64|arm64|arm|s390x)\.t/.exec(name) ?? []
-    return built === arch && stem !== 'k3s-airgap-images'
+    const [, stem, archiveArch = arch] = /^(.*)[-_.](amd64|arm64|arm|s390x)\.t/.exec(name) ?? []
+    return archiveArch === arch && stem !== 'k3s-airgap-images'
   })
   return [...(found === undefined ? [] : [found]), ...others]
 }
@@ -133,6 +133,6 @@ export function alteredFiles(
   lists: readonly ChecksumList[],
   sums: readonly { readonly path: string; readonly sum: string }[],
 ): string[] {
-  const right = new Set(lists.flatMap(entriesOf).map(({ path, sum }) => `${sum} ${path}`))
-  return sums.filter(({ path, sum }) => !right.has(`${sum} ${path}`)).map(({ path }) => path)
+  const expected = new Set(lists.flatMap(entriesOf).map(({ path, sum }) => `${sum} ${path}`))
+  return sums.filter(({ path, sum }) => !expected.has(`${sum} ${path}`)).map(({ path }) => path)
 }

@@ -20,7 +20,7 @@ export const k3sEnvironmentLines = pure(
   ],
 )
 
-const written = (config: Settings, args: string, lines: readonly string[]) => ({
+const generatedConfig = (config: Settings, args: string, lines: readonly string[]) => ({
   config,
   flags: readFlags(args),
   environment: readEnvironment(lines.join('\n')),
@@ -40,7 +40,7 @@ export const k3sGivenSettings = pure(
       drop_ins: kept.drop_ins.filter(({ name }) => !name.includes('-tsplay-')),
     }
     return settingsAfter(
-      written(input.k3s_user_config, input.k3s_args, input.k3s_environment_lines),
+      generatedConfig(input.k3s_user_config, input.k3s_args, input.k3s_environment_lines),
       userSources,
     ).settings
   },
@@ -58,12 +58,15 @@ export const k3sNextSettings = pure(
     const kept = input.kube_own_facts?.k3s?.kept
     const others = kept?.drop_ins.filter(({ name }) => !name.includes('-tsplay-registration')) ?? []
     const dropIns = [{ name: '00-tsplay-registration.yaml', settings: input.k3s_registration }, ...others]
-    return settingsAfter(written(input.k3s_wanted_config, input.k3s_args, input.k3s_environment_given), {
-      environment: [],
-      flags: null,
-      ...kept,
-      drop_ins: dropIns.sort((a, b) => (a.name < b.name ? -1 : 1)),
-    })
+    return settingsAfter(
+      generatedConfig(input.k3s_wanted_config, input.k3s_args, input.k3s_environment_given),
+      {
+        environment: [],
+        flags: null,
+        ...kept,
+        drop_ins: dropIns.sort((a, b) => (a.name < b.name ? -1 : 1)),
+      },
+    )
   },
 )
 

@@ -70,7 +70,7 @@ export function planNodeNetwork(
   if (wanted.nodeIp !== null) {
     const iface = interfaceOf(network, firstOf(wanted.nodeIp))
     const isNew = current === null || (current.nodeIp !== null && current.nodeIp !== wanted.nodeIp)
-    const chosen = leavesDefault(network, iface, cluster) && cluster.flannel ? iface!.name : null
+    const chosen = isNonDefaultInterface(network, iface, cluster) && cluster.flannel ? iface!.name : null
     return {
       nodeIp: wanted.nodeIp,
       flannelIface: isNew || conflictingNode ? chosen : current.flannelIface,
@@ -79,8 +79,10 @@ export function planNodeNetwork(
   }
   if (current?.nodeIp && interfaceOf(network, firstOf(current.nodeIp))) return { ...current, problem: null }
 
-  const holder = interfaceOf(network, address)
-  const settings = leavesDefault(network, holder, cluster) ? settingsFor(holder!, address, cluster) : null
+  const inventoryInterface = interfaceOf(network, address)
+  const settings = isNonDefaultInterface(network, inventoryInterface, cluster)
+    ? settingsFor(inventoryInterface!, address, cluster)
+    : null
   if (conflictingNode === undefined) {
     const established = current !== null || others.some((other) => runsByDefaultRoute(other, cluster))
     return established || settings === null ? byDefaultRoute : { ...settings, problem: null }
@@ -101,7 +103,7 @@ export const defaultAddress = (network: HostNetwork, cluster: ClusterNetwork): s
   defaultRoute(network, cluster).address
 
 /** Whether `iface` is an interface other than that of the default route. */
-const leavesDefault = (
+const isNonDefaultInterface = (
   network: HostNetwork,
   iface: Interface | undefined,
   cluster: ClusterNetwork,
@@ -116,7 +118,7 @@ export function runsByDefaultRoute(
   cluster: ClusterNetwork,
 ): boolean {
   if (network === null || current === null || current.nodeIp !== null) return false
-  return leavesDefault(network, interfaceOf(network, address), cluster)
+  return isNonDefaultInterface(network, interfaceOf(network, address), cluster)
 }
 
 /** Returns settings with one interface address per cluster IP family, or null if the interface lacks a family. */

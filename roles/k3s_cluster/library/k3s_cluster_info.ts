@@ -30,7 +30,7 @@ const args = z.strictObject({
 
 type Args = z.output<typeof args>
 
-const listing = shellScript(
+const listScript = shellScript(
   'k3s-cluster-info',
   'probe',
   ['kubectl', 'columns', 'limit'],
@@ -89,7 +89,7 @@ async function readCluster(host: ProbeHost, args: Args): Promise<QueryResult> {
   const limit = `${Math.ceil(args.timeout)}s`
   const run = { kubectl: kubectlLine(args.kubectl), limit }
   const options = { timeoutMs: (args.timeout * 2 + 30) * 1000 }
-  const output = outputText((await host.query(listing({ ...run, columns: nodeColumns }, options))).stdout)
+  const output = outputText((await host.query(listScript({ ...run, columns: nodeColumns }, options))).stdout)
   if (!output.startsWith('nodes\n'))
     return { nodes: [], agentless: [], error: output.slice('error\n'.length).trim() || 'k3s does not answer' }
   const at = output.lastIndexOf('\nmembers\n')

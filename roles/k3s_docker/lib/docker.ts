@@ -16,7 +16,7 @@ export K3S_TOKEN
 eval "docker $words" </dev/null`,
 )
 
-const waiting = shellScript(
+const waitScript = shellScript(
   'k3s-docker-wait',
   'probe',
   ['server', 'container', 'object', 'limit'],
@@ -62,7 +62,7 @@ export function awaitObject(
   limit: number,
 ) {
   const values = { server: firstServer(cluster), container, object, limit: String(limit) }
-  return mustRun(host, waiting(values, { timeoutMs: (limit + 60) * 1000 }), `start ${container}`)
+  return mustRun(host, waitScript(values, { timeoutMs: (limit + 60) * 1000 }), `start ${container}`)
 }
 
 /** Returns the host's current Unix time in seconds. */

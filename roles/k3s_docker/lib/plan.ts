@@ -92,11 +92,11 @@ export function planCluster(request: Request, found: Found): Plan {
   if (found.network !== null && found.network.cluster !== name)
     throw refusal(`Docker has a network ${name} that tsplay has not made: set another k3s_docker_name`)
   const clusterContainers = containersOf(name, found)
-  const used = clusterContainers.filter(({ state }) => state !== 'created')
-  const usedNames = used.map((container) => container.name)
-  const fresh = used.length === 0
+  const startedContainers = clusterContainers.filter(({ state }) => state !== 'created')
+  const startedNames = startedContainers.map((container) => container.name)
+  const fresh = startedContainers.length === 0
   const settings = settingsOf(request, found, fresh)
-  if (!fresh && !usedNames.includes(firstServer(name)))
+  if (!fresh && !startedNames.includes(firstServer(name)))
     throw refusal(`the container ${firstServer(name)} is gone: ${recreateHint}`)
 
   const agents =
@@ -118,11 +118,11 @@ export function planCluster(request: Request, found: Found): Plan {
     fresh,
     wanted,
     discard: clusterContainers.filter(({ state }) => state === 'created').map((container) => container.name),
-    start: used.filter((container) => isWanted(container) && container.state !== 'running'),
-    create: wanted.filter((spec) => !usedNames.includes(spec.name)),
-    surplus: usedNames
+    start: startedContainers.filter((container) => isWanted(container) && container.state !== 'running'),
+    create: wanted.filter((spec) => !startedNames.includes(spec.name)),
+    surplus: startedNames
       .filter((each) => numberOf(each) > agents)
       .toSorted((a, b) => numberOf(b) - numberOf(a)),
-    stale: staleNodes(name, found.nodes?.keys() ?? [], usedNames),
+    stale: staleNodes(name, found.nodes?.keys() ?? [], startedNames),
   }
 }

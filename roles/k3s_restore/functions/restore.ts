@@ -113,7 +113,7 @@ export const k3sGivenToken = pure(
   ({
     hostvars,
     k3s_restore_server: server,
-    k3s_current_token: present,
+    k3s_current_token: currentToken,
   }: {
     hostvars: HostVars<{ k3s_snapshot_token_given?: TaskResult }>
     k3s_restore_server: string
@@ -121,7 +121,7 @@ export const k3sGivenToken = pure(
   }) => {
     const given = textOf(hostvars[server]!.k3s_snapshot_token_given)
     if (given === undefined || given.startsWith('K10')) return given ?? null
-    return `${(present ?? 'K10').split('::')[0]}::server:${given}`
+    return `${(currentToken ?? 'K10').split('::')[0]}::server:${given}`
   },
 )
 
@@ -139,8 +139,8 @@ export const k3sPresentToken = pure(
     k3s_servers: Hosts
   }) => {
     const kept = resumes ? textOf(hostvars[server]!.k3s_pre_restore_token_file)?.split('\n')[0] : undefined
-    const present = [server, ...servers].map((host) => textOf(hostvars[host]!.k3s_current_token_file))
-    return kept ?? present.find((text) => text !== undefined && text !== '') ?? null
+    const currentTokens = [server, ...servers].map((host) => textOf(hostvars[host]!.k3s_current_token_file))
+    return kept ?? currentTokens.find((text) => text !== undefined && text !== '') ?? null
   },
 )
 
@@ -188,7 +188,7 @@ export const k3sTokenChanges = pure(
       .flatMap((part) =>
         [...new Set(k3sReplacedTokens(input).map(part))].map((old) => [old, part(next)] as const),
       )
-      .filter(([old, now]) => old !== now && old !== '')
+      .filter(([old, replacement]) => old !== replacement && old !== '')
   },
 )
 

@@ -103,7 +103,7 @@ export function interruptedSnapshot(states: readonly string[], now: number): str
  * @param files the files in the `server` subdirectory of the data directory
  */
 export function tokenFileAt(time: number, files: readonly ServerFile[]): string | undefined {
-  const ends = files.flatMap(({ path, mtime }) => {
+  const formerTokens = files.flatMap(({ path, mtime }) => {
     const name = nameOf(path)
     if (name === '.tsplay-token-before') return [{ path, until: mtime }]
     const [, date, hours, minutes, seconds] =
@@ -111,7 +111,7 @@ export function tokenFileAt(time: number, files: readonly ServerFile[]): string 
     if (date === undefined) return []
     return [{ path, until: Date.parse(`${date}T${hours}:${minutes}:${seconds}Z`) / 1000 }]
   })
-  const earlier = ends.filter(({ until }) => until >= time).sort((a, b) => a.until - b.until)[0]
+  const earlier = formerTokens.filter(({ until }) => until >= time).sort((a, b) => a.until - b.until)[0]
   const current = ['.tsplay-token-next', 'token'].flatMap((name) =>
     files.filter(({ path }) => nameOf(path) === name),
   )[0]

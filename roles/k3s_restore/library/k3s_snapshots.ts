@@ -60,7 +60,7 @@ export const k3sSnapshotsModule = defineControl({
     const unlisted = uses_s3 && !isListed && wanted !== 'latest' ? snapshotInS3(wanted, now) : undefined
     const chosen = chooseSnapshot(all, wanted) ?? unlisted
     if (!chosen) throw new ModuleFailure(notFoundMessage(wanted, snapshots), listed)
-    const tokens = servers.find(({ host }) => host === chosen.host) ?? servers[0]
+    const tokenServer = servers.find(({ host }) => host === chosen.host) ?? servers[0]
     return {
       fields: {
         ...listed,
@@ -68,7 +68,7 @@ export const k3sSnapshotsModule = defineControl({
           chosen,
           servers.flatMap(({ files }) => files),
         ),
-        token_file: tokenFileAt(chosen.time, tokens?.files ?? []) ?? null,
+        token_file: tokenFileAt(chosen.time, tokenServer?.files ?? []) ?? null,
       },
     }
   },

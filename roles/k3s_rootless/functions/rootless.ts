@@ -62,11 +62,15 @@ export const k3sRootlessPackages = pure(({ facts }: { facts: HostFacts }) => [
 
 /** Returns the subordinate UID and GID ranges to add for the user. They start after all existing ranges. */
 export const k3sRootlessRanges = pure(
-  ({ k3s_rootless_probe_fields: seen }: { k3s_rootless_probe_fields: readonly (readonly string[])[] }) =>
+  ({
+    k3s_rootless_probe_fields: probeFields,
+  }: {
+    k3s_rootless_probe_fields: readonly (readonly string[])[]
+  }) =>
     ['subuid', 'subgid']
-      .filter((kind) => !seen.some(([found, , count]) => found === kind && Number(count) >= 65536))
+      .filter((kind) => !probeFields.some(([found, , count]) => found === kind && Number(count) >= 65536))
       .map((kind) => {
-        const ends = seen
+        const ends = probeFields
           .filter((words) => words.includes(kind))
           .map((words) => Number(words.at(-2)) + Number(words.at(-1)))
         return { kind, first: Math.max(100000, ...ends) }
@@ -75,9 +79,13 @@ export const k3sRootlessRanges = pure(
 
 /** Returns the sysctls to set. Only Debian kernels have a sysctl for unprivileged user namespaces. */
 export const k3sRootlessSysctls = pure(
-  ({ k3s_rootless_probe_fields: seen }: { k3s_rootless_probe_fields: readonly (readonly string[])[] }) => [
+  ({
+    k3s_rootless_probe_fields: probeFields,
+  }: {
+    k3s_rootless_probe_fields: readonly (readonly string[])[]
+  }) => [
     { name: 'net.ipv4.ip_forward', value: '1' },
-    ...(seen.some(([kind]) => kind === 'clone')
+    ...(probeFields.some(([kind]) => kind === 'clone')
       ? [{ name: 'kernel.unprivileged_userns_clone', value: '1' }]
       : []),
   ],

@@ -1,105 +1,109 @@
 /** A known k3s failure and its remedy. */
 interface KnownFailure {
   /** An extended regular expression (grep -E) that matches a log line. */
-  readonly says: string
-  readonly means: string
+  readonly pattern: string
+  readonly explanation: string
   /** Whether the failure is transient, so that starting k3s again will help (`true`) or might help (`'maybe'`). */
-  readonly passes?: true | 'maybe'
+  readonly transient?: true | 'maybe'
 }
 
 /** Checked in order; the first match is reported. */
 const knownFailures: readonly KnownFailure[] = [
   {
-    says: 'critical configuration( value)? mismatch',
-    means:
+    pattern: 'critical configuration( value)? mismatch',
+    explanation:
       'the settings of this server differ from the settings of the other servers: use the same server_config_yaml and variables for all servers',
   },
   {
-    says: 'newer than datastore',
-    means:
+    pattern: 'newer than datastore',
+    explanation:
       'some files of this server are newer than the data of the cluster, for example after a restore: delete the files that the message names; k3s gets them from the cluster',
   },
   {
-    says: 'Node password rejected',
-    means:
+    pattern: 'Node password rejected',
+    explanation:
       'the cluster already has another node with this name, for example this host before it was reinstalled: remove the old node (remove-node.yaml -e node=NAME), or set another node-name for this host',
   },
   {
-    says: 'token CA hash does not match',
-    means:
+    pattern: 'token CA hash does not match',
+    explanation:
       'the token belongs to another cluster: check the token, and which cluster answers at the address in the message',
   },
   {
-    says: 'different token|encrypted with|token is not valid|invalid token|Unauthorized|not authorized|403 Forbidden',
-    means: 'the cluster rejects the token: check that it is the token of this cluster',
+    pattern:
+      'different token|encrypted with|token is not valid|invalid token|Unauthorized|not authorized|403 Forbidden',
+    explanation: 'the cluster rejects the token: check that it is the token of this cluster',
   },
   {
-    says: 'no bootstrap data found in datastore',
-    means:
+    pattern: 'no bootstrap data found in datastore',
+    explanation:
       'the first start of this server was interrupted before it stored the keys of the cluster: if the cluster is new, run reset.yaml and cluster.yaml again; otherwise check the token',
   },
   {
-    says: 'duplicate node name found',
-    means:
+    pattern: 'duplicate node name found',
+    explanation:
       'etcd has a member of another server with this name: remove the old node (remove-node.yaml -e node=NAME), or set another node-name for this host',
   },
   {
-    says: 'not a member of the etcd cluster|tombstone file has been detected',
-    means:
+    pattern: 'not a member of the etcd cluster|tombstone file has been detected',
+    explanation:
       'this server was removed from the cluster: reset its host (reset.yaml --limit HOST), then run scale.yaml, and it joins again',
   },
   {
-    says: 'containerd exited',
-    passes: 'maybe',
-    means: 'containerd stopped: see agent/containerd/containerd.log in the data directory of k3s',
+    pattern: 'containerd exited',
+    transient: 'maybe',
+    explanation: 'containerd stopped: see agent/containerd/containerd.log in the data directory of k3s',
   },
   {
-    says: 'flag provided but not defined|Incorrect Usage|unknown flag',
-    means:
+    pattern: 'flag provided but not defined|Incorrect Usage|unknown flag',
+    explanation:
       'this k3s release does not support one of its arguments: check extra_server_args, extra_agent_args and the settings in config.yaml',
   },
   {
-    says: 'unknown flannel backend',
-    means: 'flannel-backend has a value that this k3s release does not support: check server_config_yaml',
+    pattern: 'unknown flannel backend',
+    explanation:
+      'flannel-backend has a value that this k3s release does not support: check server_config_yaml',
   },
   {
-    says: 'unable to create new content in namespace|identity transformer tried to read encrypted data',
-    means:
+    pattern: 'unable to create new content in namespace|identity transformer tried to read encrypted data',
+    explanation:
       'Secrets were encrypted with a key that this server does not have: set secrets-encryption as it was, or restore a backup',
   },
   {
-    says: 'configured to not run on a host using cgroup v1',
-    means: 'this release needs cgroup v2: boot the host with it, or set kubelet-arg: [fail-cgroupv1=false]',
+    pattern: 'configured to not run on a host using cgroup v1',
+    explanation:
+      'this release needs cgroup v2: boot the host with it, or set kubelet-arg: [fail-cgroupv1=false]',
   },
   {
-    says: 'address already in use',
-    passes: 'maybe',
-    means: 'another program holds a port that k3s needs: stop it',
+    pattern: 'address already in use',
+    transient: 'maybe',
+    explanation: 'another program holds a port that k3s needs: stop it',
   },
-  { says: 'no space left', means: 'a disk is full' },
+  { pattern: 'no space left', explanation: 'a disk is full' },
   {
-    says: 'memory cgroup|cgroup.*memory|failed to find memory',
-    means:
+    pattern: 'memory cgroup|cgroup.*memory|failed to find memory',
+    explanation:
       'the kernel has no memory controller; on a Raspberry Pi add cgroup_memory=1 cgroup_enable=memory to cmdline.txt and reboot',
   },
-  { says: '[Ee]xec format error', means: 'the binary is for another CPU architecture' },
+  { pattern: '[Ee]xec format error', explanation: 'the binary is for another CPU architecture' },
   {
-    says: 'too many learner|unhealthy cluster|etcd cluster',
-    means: 'another server is joining or down: wait for it, or repair it first',
-    passes: true,
+    pattern: 'too many learner|unhealthy cluster|etcd cluster',
+    explanation: 'another server is joining or down: wait for it, or repair it first',
+    transient: true,
   },
   {
-    says: 'connection refused|connection reset|socket disconnected|socket hang up|unexpected EOF|: EOF|ECONNRESET|i/o timeout|no route to host|deadline exceeded|ECONNREFUSED|EHOSTUNREACH|ETIMEDOUT',
-    passes: 'maybe',
-    means:
+    pattern:
+      'connection refused|connection reset|socket disconnected|socket hang up|unexpected EOF|: EOF|ECONNRESET|i/o timeout|no route to host|deadline exceeded|ECONNREFUSED|EHOSTUNREACH|ETIMEDOUT',
+    transient: 'maybe',
+    explanation:
       'no server answers at the address of the cluster: check that a server runs, and that no firewall blocks this host',
   },
 ]
 
-const patternFor = (passes: KnownFailure['passes']): string =>
+const patternFor = (transient: KnownFailure['transient']): string =>
   knownFailures
-    .filter((failure) => failure.passes === passes)
-    .map(({ says }) => says)
+    .filter((failure) => failure.transient === transient)
+    .map(({ pattern: says }) => says)
     .join('|')
 
 /** Extended regular expressions that match errors in the log. */
@@ -144,11 +148,11 @@ const isConsequence = (line: string): boolean => /context canceled|server is sto
 export function explainFailure(lines: readonly string[]): Explanation {
   const errors = lines.filter((line) => new RegExp(logPatterns.errors).test(line))
   const findKnownFailure = (candidates: readonly string[]) =>
-    knownFailures.find(({ says }) => candidates.some((line) => new RegExp(says).test(line)))
+    knownFailures.find(({ pattern: says }) => candidates.some((line) => new RegExp(says).test(line)))
   // The fatal line names the cause; earlier errors may be unrelated, or caused by the shutdown.
   const fatal = errors.findLast((line) => /level=fatal|"level":"fatal"|Shutdown request received/.test(line))
   const cause = (fatal === undefined ? undefined : findKnownFailure([fatal])) ?? findKnownFailure(errors)
   const causes = errors.filter((line) => !isConsequence(line))
   const shown = [...new Set((causes.length > 0 ? causes : errors).map(formatLogLine))]
-  return { cause: cause?.means ?? null, errors: shown.slice(-5) }
+  return { cause: cause?.explanation ?? null, errors: shown.slice(-5) }
 }

@@ -19,7 +19,7 @@ interface Note {
   readonly since: Release
   /** Whether k3s fails to start until the problem is fixed. */
   readonly blocks: boolean
-  readonly concerns: (upgrade: Upgrade) => boolean
+  readonly appliesTo: (upgrade: Upgrade) => boolean
   readonly text: string
 }
 
@@ -28,7 +28,7 @@ const notes: readonly Note[] = [
   {
     since: 'v1.35.0+k3s1',
     blocks: true,
-    concerns: ({ agent, cgroup, kubeletArgs, to }) =>
+    appliesTo: ({ agent, cgroup, kubeletArgs, to }) =>
       agent && cgroup === 1 && refusesCgroupV1(to, kubeletArgs),
     text:
       'kubelet does not start on a host with cgroup v1: boot with systemd.unified_cgroup_hierarchy=1, ' +
@@ -37,7 +37,7 @@ const notes: readonly Note[] = [
   {
     since: 'v1.36.2+k3s1',
     blocks: false,
-    concerns: ({ disabled }) => !disabled.includes('traefik'),
+    appliesTo: ({ disabled }) => !disabled.includes('traefik'),
     text:
       'Traefik comes with chart v40, which renames the provider kubernetesIngressNginx to kubernetesIngressNGINX: ' +
       'change it in your HelmChartConfig',
@@ -45,7 +45,7 @@ const notes: readonly Note[] = [
   {
     since: 'v1.37.0+k3s1',
     blocks: false,
-    concerns: ({ disabled }) => !disabled.includes('traefik'),
+    appliesTo: ({ disabled }) => !disabled.includes('traefik'),
     text:
       'k3s installs the CRDs of the Gateway API with its chart gateway-api-crd, and takes over existing ones: ' +
       'stop other tools from managing them',
@@ -54,7 +54,7 @@ const notes: readonly Note[] = [
 
 /** Returns the problems and warnings that apply to a node. Blocking notes apply even if it already runs the release. */
 export function notesOn(upgrade: Upgrade): { problems: string[]; warnings: string[] } {
-  const reached = notes.filter((note) => !isOlder(upgrade.to, note.since) && note.concerns(upgrade))
+  const reached = notes.filter((note) => !isOlder(upgrade.to, note.since) && note.appliesTo(upgrade))
   const crossed = reached.filter(({ since }) => upgrade.from !== null && isOlder(upgrade.from, since))
   const line = ({ since, text }: Note) => `from ${since} on, ${text}`
   return {

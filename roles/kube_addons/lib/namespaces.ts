@@ -59,7 +59,7 @@ export function namespaceSource(name: string, request: NamespaceRequest | null):
     labels: { ...podSecurityLabels(pod_security), ...labels },
     ...(annotations && { annotations }),
   }
-  const inside = (kind: string, object: string, spec: object): ClusterObject => ({
+  const namespacedObject = (kind: string, object: string, spec: object): ClusterObject => ({
     apiVersion: 'v1',
     kind,
     metadata: { name: object, namespace: name },
@@ -71,8 +71,8 @@ export function namespaceSource(name: string, request: NamespaceRequest | null):
     state: 'present',
     objects: [
       { apiVersion: 'v1', kind: 'Namespace', metadata },
-      ...(quota ? [inside('ResourceQuota', 'quota', { hard: quota })] : []),
-      ...(limits ? [inside('LimitRange', 'limits', { limits: limitItems(limits) })] : []),
+      ...(quota ? [namespacedObject('ResourceQuota', 'quota', { hard: quota })] : []),
+      ...(limits ? [namespacedObject('LimitRange', 'limits', { limits: limitItems(limits) })] : []),
     ],
   }
 }

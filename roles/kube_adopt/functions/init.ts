@@ -32,11 +32,11 @@ export const kubeInventoryText = pure(
     const addresses = facts.network.interfaces.flatMap(({ ipv4, ipv6 }) => [...ipv4, ...ipv6])
     const localNode = description.nodes.find(({ server, address }) => server && addresses.includes(address))
     // Do not use api_endpoint or another local address for the server: it may be a virtual address.
-    const isOwnName =
+    const keepsHostname =
       !addresses.includes(input.inventory_hostname) &&
       description.variables.api_endpoint !== input.inventory_hostname
     const nodes = description.nodes.map((node) =>
-      node === localNode && isOwnName ? { ...node, address: input.inventory_hostname } : node,
+      node === localNode && keepsHostname ? { ...node, address: input.inventory_hostname } : node,
     )
     return inventoryText({ ...description, nodes }, input.kube_login)
   },

@@ -54,11 +54,11 @@ function chainOf(
   return undefined
 }
 
-const titleOf = ({ subject }: X509Certificate): string => `'${subject.replaceAll('\n', ', ')}'`
+const quotedSubject = ({ subject }: X509Certificate): string => `'${subject.replaceAll('\n', ', ')}'`
 
 function checkChain(file: string, chain: readonly X509Certificate[], now: number): void {
   for (const [depth, link] of chain.entries()) {
-    const where = `${file}: ${titleOf(link)}`
+    const where = `${file}: ${quotedSubject(link)}`
     if (!link.ca)
       throw new CaFileError(`${where} is no CA: it needs basicConstraints CA:true, and keyUsage keyCertSign`)
     if (Date.parse(link.validTo) < now) throw new CaFileError(`${where} expired on ${link.validTo}`)
@@ -95,7 +95,7 @@ export function readAuthorities(given: Given, layout: Layout, now: number) {
   const certificatesOf = (file: string) => certificatesIn(file, given.get(file)!)
   const [root] = certificatesOf(rootFile)
   if (!isIssuedBy(root, root))
-    throw new CaFileError(`${rootFile} is no root: ${titleOf(root)} is not a self-signed CA`)
+    throw new CaFileError(`${rootFile} is no root: ${quotedSubject(root)} is not a self-signed CA`)
   const intermediates = intermediateFiles.filter((file) => given.has(file)).flatMap(certificatesOf)
 
   const authorities = layout.names.map((name): Authority => {
@@ -104,7 +104,7 @@ export function readAuthorities(given: Given, layout: Layout, now: number) {
     refuseRootKey(`${name}.key`, [key], root)
     if (!certificate.checkPrivateKey(key))
       throw new CaFileError(
-        `${name}.key is not the key of ${titleOf(certificate)}, the first certificate in ${name}.crt`,
+        `${name}.key is not the key of ${quotedSubject(certificate)}, the first certificate in ${name}.crt`,
       )
     const chain = chainOf(certificate, root, [...issuers, ...intermediates])
     if (!chain)

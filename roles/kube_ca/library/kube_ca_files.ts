@@ -49,13 +49,18 @@ export const kubeCaFilesModule = defineControl({
     for (const name of fileNames(layout).filter((name) => existsSync(join(folder, name))))
       given.set(name, textOf(await control.files.readFile(join(folder, name))))
     try {
-      const read = readAuthorities(given, layout, Date.now())
-      const others = otherAuthorities(read, present)
-      if (others.length > 0)
+      const authorities = readAuthorities(given, layout, Date.now())
+      const differingFiles = otherAuthorities(authorities, present)
+      if (differingFiles.length > 0)
         throw new CaFileError(
-          `${control.host} already has other CAs in ${layout.dir} (${others.join(', ')}). To keep them, remove cluster_ca_dir. ${layout.advice}`,
+          `${control.host} already has other CAs in ${layout.dir} (${differingFiles.join(', ')}). To keep them, remove cluster_ca_dir. ${layout.advice}`,
         )
-      return { fields: { warnings: trustWarnings(read), files: with_keys ? hostFiles(read, layout) : [] } }
+      return {
+        fields: {
+          warnings: trustWarnings(authorities),
+          files: with_keys ? hostFiles(authorities, layout) : [],
+        },
+      }
     } catch (error) {
       throw error instanceof CaFileError
         ? new ModuleFailure(`cluster_ca_dir ${folder}: ${error.message}`)

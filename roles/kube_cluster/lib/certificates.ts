@@ -42,7 +42,9 @@ export function certificateExpiry(nodes: readonly CertificateFiles[], now: numbe
 export const firstToExpire = <Row extends Expiry>(all: readonly Row[]): Row[] =>
   all.filter(
     (row) =>
-      row === all.filter(isLike(row)).reduce((first, other) => (other.days < first.days ? other : first)),
+      row ===
+      all.filter(hasSameHostAndKind(row)).reduce((first, other) => (other.days < first.days ? other : first)),
   )
 
-const isLike = (row: Expiry) => (other: Expiry) => other.host === row.host && other.isCa === row.isCa
+const hasSameHostAndKind = (row: Expiry) => (other: Expiry) =>
+  other.host === row.host && other.isCa === row.isCa

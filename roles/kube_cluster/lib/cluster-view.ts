@@ -67,7 +67,7 @@ export function viewCluster(
     ({ name, agent }) => !agent && answers.has(name) && !nodes.some(({ host }) => host === name),
   )
   const others = serversWithoutNode.map(({ name, addresses }) => ({
-    ...withoutNode,
+    ...agentlessDefaults,
     name: name.toLowerCase(),
     host: name,
     addresses,
@@ -75,7 +75,7 @@ export function viewCluster(
   return { answering: [...answers.keys()], nodes: [...nodes, ...others] }
 }
 
-const withoutNode = {
+const agentlessDefaults = {
   cordoned: false,
   ready: true,
   voter: false,
@@ -93,7 +93,7 @@ function agentlessNode(
   const addresses = [member.address]
   const voter = !member.learner
   const host = hostOf({ name, addresses }, hosts)
-  return { ...withoutNode, name, host, addresses, ready: healthy, voter, etcd: true, member }
+  return { ...agentlessDefaults, name, host, addresses, ready: healthy, voter, etcd: true, member }
 }
 
 /** Finds the inventory host of a node by name, falling back to its addresses. */

@@ -37,13 +37,13 @@ function withEntry(list: readonly NamedEntry[] | null | undefined, entry: NamedE
 }
 
 /** Adds the cluster to a kubeconfig, preserving all other content. */
-export function addCluster(present: Kubeconfig, access: ClusterAccess): Kubeconfig {
+export function addCluster(existing: Kubeconfig, access: ClusterAccess): Kubeconfig {
   const { server, admin, person, use } = access
   const name = person?.name ?? access.name
   const cluster = { ...(admin.clusters?.[0]?.cluster as object | undefined), server }
   // Preserve the namespace that the user has set on an existing context.
   const context = {
-    ...(present.contexts?.find((entry) => entry.name === name)?.context as object | undefined),
+    ...(existing.contexts?.find((entry) => entry.name === name)?.context as object | undefined),
     ...{ cluster: access.name, user: name },
     ...(person?.namespace && { namespace: person.namespace }),
   }
@@ -52,10 +52,10 @@ export function addCluster(present: Kubeconfig, access: ClusterAccess): Kubeconf
     kind: 'Config',
     preferences: {},
     'current-context': name,
-    ...present,
+    ...existing,
     ...(use && { 'current-context': name }),
-    clusters: withEntry(present.clusters, { name: access.name, cluster }),
-    users: withEntry(present.users, { name, user: person ? person.credentials : admin.users?.[0]?.user }),
-    contexts: withEntry(present.contexts, { name, context }),
+    clusters: withEntry(existing.clusters, { name: access.name, cluster }),
+    users: withEntry(existing.users, { name, user: person ? person.credentials : admin.users?.[0]?.user }),
+    contexts: withEntry(existing.contexts, { name, context }),
   }
 }

@@ -85,11 +85,11 @@ function stepFailure(args: NodeArgs, step: NodeStep | undefined, output: Complet
   const stderrTail = stderr.split('\n').slice(-8).join('\n')
   const headline = `could not ${step?.description ?? `change node ${args.name}`}`
   const [pods = '', budgets = ''] = outputText(output.stdout).split('=== budgets\n')
-  const held = step?.drains ? heldPods(stderr, pods, budgets) : []
-  if (held.length === 0) return new ModuleFailure(`${headline}: ${stderrTail}`, { rc: code, stderr })
+  const blockedPods = step?.drains ? heldPods(stderr, pods, budgets) : []
+  if (blockedPods.length === 0) return new ModuleFailure(`${headline}: ${stderrTail}`, { rc: code, stderr })
   const advice =
     'Add replicas on other nodes so that the budget allows an eviction, or change the options of the drain (cluster_drain in the k3s playbooks): ' +
     'a longer timeout, a pod_selector without these pods, or disable_eviction to ignore budgets.'
-  const message = `${headline} within ${args.drain?.timeout} s:\n${heldText(held)}\n${advice}\nkubectl printed: ${stderrTail}`
-  return new ModuleFailure(message, { rc: code, stderr, held })
+  const message = `${headline} within ${args.drain?.timeout} s:\n${heldText(blockedPods)}\n${advice}\nkubectl printed: ${stderrTail}`
+  return new ModuleFailure(message, { rc: code, stderr, held: blockedPods })
 }

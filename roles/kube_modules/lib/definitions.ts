@@ -36,11 +36,11 @@ export const yamlDocuments = (text: string, where: string): unknown[] =>
   text
     .split(/^---(?:[ \t].*)?$/m)
     .filter((part) => part.trim() !== '')
-    .map((part) => parsed(part, where))
+    .map((part) => parseDocument(part, where))
 
 const isWord = (value: unknown): value is string => typeof value === 'string' && /^[^-]/.test(value)
 
-function parsed(text: string, where: string): unknown {
+function parseDocument(text: string, where: string): unknown {
   try {
     const value = fromYaml(text)
     if (typeof value === 'string') throw new Error('text is not a Kubernetes object; use src for a file')

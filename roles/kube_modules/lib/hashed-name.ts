@@ -10,7 +10,7 @@ export function withHashedName(object: KubeObject): KubeObject {
   if (kind !== 'ConfigMap' && kind !== 'Secret') return object
   const field = metadata.name === '' ? 'generateName' : 'name'
   const hashed = { data, kind, [field]: metadata[field], ...(kind === 'Secret' && { type }) }
-  const text = `{${Object.entries(hashed).map(member)}}`.replace(
+  const text = `{${Object.entries(hashed).map(serializeMember)}}`.replace(
     /[\u007f-\uffff]/g,
     (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
   )
@@ -20,8 +20,8 @@ export function withHashedName(object: KubeObject): KubeObject {
 }
 
 /** Serializes a JSON member with sorted keys. Builds the text directly, because JavaScript objects list integer keys first. */
-function member([key, value]: [string, unknown]): string {
+function serializeMember([key, value]: [string, unknown]): string {
   if (typeof value !== 'object' || value === null) return `${JSON.stringify(key)}:${JSON.stringify(value)}`
   const sorted = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))
-  return `${JSON.stringify(key)}:{${sorted.map(member)}}`
+  return `${JSON.stringify(key)}:{${sorted.map(serializeMember)}}`
 }

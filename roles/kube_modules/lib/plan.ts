@@ -128,13 +128,13 @@ function taintSteps({ name, taints }: NodeArgs, node: NodeInfo): NodeStep[] {
 
 function difference(args: NodeArgs, node: NodeInfo, pods: readonly string[]) {
   const subject = `node ${node.name}`
-  const now = describeNode({
+  const currentText = describeNode({
     unschedulable: node.unschedulable,
     labels: pick(args.labels, node.labels),
     annotations: pick(args.annotations, node.annotations),
     taints: node.taints,
   })
-  const before = now + (args.drain ? lines('pod', pods) : '')
+  const before = currentText + (args.drain ? lines('pod', pods) : '')
   if (args.state === 'absent') return { subject, before, after: '' }
   const { drain, schedulable = !node.unschedulable, labels, annotations } = args
   const taints = args.taints ? [...node.taints.filter(isSystemTaint), ...args.taints] : node.taints

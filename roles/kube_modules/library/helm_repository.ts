@@ -84,21 +84,23 @@ export const helmRepository = defineModule({
   },
   diff(args, known): Change<undefined> | undefined {
     const { name, repo_url = '', repo_state, force_update } = args
-    const now = known.get(name)
+    const currentUrl = known.get(name)
     if (repo_state === 'absent') {
-      if (now === undefined) return undefined
+      if (currentUrl === undefined) return undefined
       return { summary: [`remove the repository ${name}`], data: undefined }
     }
-    if (!force_update && now?.replace(/\/+$/, '') === repo_url.replace(/\/+$/, '')) return undefined
-    if (now !== undefined && !force_update)
+    if (!force_update && currentUrl?.replace(/\/+$/, '') === repo_url.replace(/\/+$/, '')) return undefined
+    if (currentUrl !== undefined && !force_update)
       throw new ModuleFailure(
-        `the repository ${name} has the URL ${now}`,
+        `the repository ${name} has the URL ${currentUrl}`,
         {},
         'force_update: true replaces it',
       )
     return {
       summary: [`add the repository ${name}`],
-      differences: [{ subject: name, before: now === undefined ? '' : `${now}\n`, after: `${repo_url}\n` }],
+      differences: [
+        { subject: name, before: currentUrl === undefined ? '' : `${currentUrl}\n`, after: `${repo_url}\n` },
+      ],
       data: undefined,
     }
   },

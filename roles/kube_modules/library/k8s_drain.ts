@@ -41,7 +41,7 @@ type Args = z.output<typeof args>
 interface State {
   readonly exists: boolean
   /** Whether the node has to be cordoned or uncordoned. */
-  readonly marks: boolean
+  readonly togglesCordon: boolean
   readonly eviction: Eviction
 }
 
@@ -56,14 +56,14 @@ async function readPods(client: Client, args: Args): Promise<KubeObject[]> {
 const readEviction = async (client: Client, args: Args): Promise<Eviction> =>
   planEviction(args.state === 'drain' ? await readPods(client, args) : [], args.delete_options)
 
-const markVerb = ({ state }: Args): string => (state === 'uncordon' ? 'uncordon' : 'cordon')
+const cordonVerb = ({ state }: Args): string => (state === 'uncordon' ? 'uncordon' : 'cordon')
 
-const refusal = ({ name }: Args, { obstacles }: Eviction): ModuleFailure =>
+const drainError = ({ name }: Args, { obstacles }: Eviction): ModuleFailure =>
   new ModuleFailure(`cannot drain node ${name}: ${obstacles.join('; ')}`)
 
 /** Builds the task result. `result` uses the wording of kubernetes.core, because playbooks match on it. */
-function fieldsOf(args: Args, marks: boolean, { pods, warnings }: Eviction): ResultFields {
-  const marked = `${marks ? '' : 'already '}marked ${args.state === 'uncordon' ? '' : 'un'}schedulable`
+function fieldsOf(args: Args, togglesCordon: boolean, { pods, warnings }: Eviction): ResultFields {
+  const marked = `${togglesCordon ? '' : 'already '}marked ${args.state === 'uncordon' ? '' : 'un'}schedulable`
   return {
     result: `node ${args.name} ${marked}.${pods.length > 0 ? ` ${pods.length} Pod(s) deleted from node.` : ''}`,
     ...(warnings.length > 0 && { warnings }),
@@ -89,35 +89,38 @@ export const k8sDrain = defineModule({
     const client = clientOf(host, args)
     const [node] = (await getKind(client, ['node', args.name, '--ignore-not-found'])) ?? []
     const isCordoned = (node?.spec as { unschedulable?: boolean } | undefined)?.unschedulable === true
-    const marks = isCordoned === (args.state === 'uncordon')
-    return { exists: node !== undefined, marks, eviction: await readEviction(client, args) }
+    const togglesCordon = isCordoned === (args.state === 'uncordon')
+    return { exists: node !== undefined, togglesCordon, eviction: await readEviction(client, args) }
   },
-  diff(args, { exists, marks, eviction }): Change<boolean> | undefined {
+  diff(args, { exists, togglesCordon: marks, eviction }): Change<boolean> | undefined {
     const { name } = args
     if (!exists) return { summary: [`${args.state} node ${name}`], requires: [`node:${name}`], data: true }
-    if (eviction.obstacles.length > 0) throw refusal(args, eviction)
+    if (eviction.obstacles.length > 0) throw drainError(args, eviction)
     const summary = [
-      ...(marks ? [`${markVerb(args)} node ${name}`] : []),
+      ...(marks ? [`${cordonVerb(args)} node ${name}`] : []),
       ...eviction.pods.map((pod) => `evict pod ${podName(pod)}`),
     ]
     return summary.length === 0 ? undefined : { summary, data: marks }
   },
-  async apply(host, args, { data: marks }) {
+  async apply(host, args, { data: togglesCordon }) {
     const client = clientOf(host, args)
-    if (marks) await setCordon(client, markVerb(args), args.name)
+    if (togglesCordon) await setCordon(client, cordonVerb(args), args.name)
     // Read the pods again, because more may have been scheduled before the node was cordoned.
     const eviction = await readEviction(client, args)
     if (eviction.obstacles.length > 0) {
-      if (marks) await setCordon(client, 'uncordon', args.name)
-      throw refusal(args, eviction)
+      if (togglesCordon) await setCordon(client, 'uncordon', args.name)
+      throw drainError(args, eviction)
     }
     for (const pod of eviction.pods) await evict(client, pod, args.delete_options)
     const remaining = (await waitForRemoval(client, args, eviction.pods)).map(podName)
     const timeoutWarnings =
       remaining.length > 0 ? [`timeout reached while pods were still running: ${remaining.join(', ')}`] : []
-    return fieldsOf(args, marks, { ...eviction, warnings: [...eviction.warnings, ...timeoutWarnings] })
+    return fieldsOf(args, togglesCordon, {
+      ...eviction,
+      warnings: [...eviction.warnings, ...timeoutWarnings],
+    })
   },
-  result: (args, { marks, eviction }) => fieldsOf(args, marks, eviction),
+  result: (args, { togglesCordon: marks, eviction }) => fieldsOf(args, marks, eviction),
 })
 
 async function setCordon(client: Client, verb: string, node: string): Promise<void> {

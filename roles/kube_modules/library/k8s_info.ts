@@ -76,7 +76,7 @@ export const k8sInfo = defineModule({
       host,
       args,
       () => read(host, args),
-      (now) => areReady(args, now),
+      (objects) => areReady(args, objects),
     )
     if (areReady(args, found)) return fieldsOf(args, found)
     const timeoutText = `waited ${args.wait_timeout} s for ${subjectOf(args)}`

@@ -61,18 +61,22 @@ const countField = ({ kind }: KubeObject): string => (kind === 'Job' ? 'parallel
 function planScaling(args: Args, live: KubeObject): Scaling {
   const spec = (live.spec ?? {}) as Readonly<Record<string, unknown>>
   const count = spec[countField(live)]
-  const same = { changed: false, result: live, ...(args.wait && { duration: 0 }) }
-  if (count === undefined) return { ...same, error: `${labelOf(live)} has no replicas` }
+  const unchanged = { changed: false, result: live, ...(args.wait && { duration: 0 }) }
+  if (count === undefined) return { ...unchanged, error: `${labelOf(live)} has no replicas` }
   const version = live.metadata.resourceVersion
   if ((args.resource_version ?? version) !== version)
     return {
-      ...same,
+      ...unchanged,
       warning: `${labelOf(live)} has the resource version ${version}, not ${args.resource_version}`,
     }
   if ((args.current_replicas ?? count) !== count)
-    return { ...same, warning: `${labelOf(live)} has ${count} replicas, not ${args.current_replicas}` }
-  if (count === args.replicas) return same
-  return { ...same, changed: true, result: { ...live, spec: { ...spec, [countField(live)]: args.replicas } } }
+    return { ...unchanged, warning: `${labelOf(live)} has ${count} replicas, not ${args.current_replicas}` }
+  if (count === args.replicas) return unchanged
+  return {
+    ...unchanged,
+    changed: true,
+    result: { ...live, spec: { ...spec, [countField(live)]: args.replicas } },
+  }
 }
 
 function fieldsOf(scalings: readonly Scaling[]): ResultFields {

@@ -5,7 +5,7 @@ import { byCluster, type Distribution, foundOf, otherDistribution } from './owne
 type Hosts = readonly (readonly [name: string, Installations | null])[]
 
 /** Formats a list of hosts, abbreviating it if there are more than ten. */
-const listed = (names: readonly string[]): string =>
+const formatNames = (names: readonly string[]): string =>
   names.length <= 10 ? names.join(', ') : `${names.slice(0, 9).join(', ')} and ${names.length - 9} more`
 
 /** Returns one line per cluster found on the hosts, followed by lines for the remaining hosts. */
@@ -36,9 +36,9 @@ export function describeHosts(hosts: Hosts, distribution: Distribution): string[
       : []),
     ...clusters.map(
       (group) =>
-        `the cluster with the CA ${group[0]!.cluster.ca.slice(0, 12)}: ${listed(group.map(({ name }) => name))}`,
+        `the cluster with the CA ${group[0]!.cluster.ca.slice(0, 12)}: ${formatNames(group.map(({ name }) => name))}`,
     ),
-    ...[...rest].map(([kind, names]) => `${kind}: ${listed(names)}`),
+    ...[...rest].map(([kind, names]) => `${kind}: ${formatNames(names)}`),
   ]
 }
 

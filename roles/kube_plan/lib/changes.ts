@@ -22,7 +22,7 @@ function valuesOf(leaves: readonly Leaf[]): Map<string, string> {
   return values
 }
 
-function shown(name: string, value: string | undefined): string | null {
+function maskedValue(name: string, value: string | undefined): string | null {
   if (value === undefined) return null
   const start = `${name.split(/[. ]/).at(-1)}: `
   return maskText(`${start}${value}`).slice(start.length)
@@ -33,5 +33,9 @@ export function leafChanges(present: readonly Leaf[], wanted: readonly Leaf[]): 
   const [before, after] = [valuesOf(present), valuesOf(wanted)]
   return [...new Set([...before.keys(), ...after.keys()])]
     .filter((name) => before.get(name) !== after.get(name))
-    .map((name) => ({ name, before: shown(name, before.get(name)), after: shown(name, after.get(name)) }))
+    .map((name) => ({
+      name,
+      before: maskedValue(name, before.get(name)),
+      after: maskedValue(name, after.get(name)),
+    }))
 }

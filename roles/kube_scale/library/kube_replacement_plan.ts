@@ -37,18 +37,18 @@ export const kubeReplacementPlanModule = defineControl({
   }),
   readOnly: true,
   run({ answers, errors, hosts, server_group: serverGroup, active, joined, ...request }) {
-    const refusal = (problem: string) =>
+    const planError = (problem: string) =>
       new ModuleFailure(`${problem}. ${joined ? 'No node was removed' : 'Nothing was changed'}`)
     const servers = hosts.filter(({ server }) => server).map(({ name }) => name)
     const agents = hosts.filter(({ server }) => !server).map(({ name }) => name)
     const pool = dividePool({ ...request, serverGroup, servers, agents })
-    if ('problem' in pool) throw refusal(pool.problem)
+    if ('problem' in pool) throw planError(pool.problem)
     if (answers === undefined) return {}
     const { answering, nodes } = viewOf(answers, hosts)
-    if (answering.length === 0) throw refusal(silentServers(servers, errors))
+    if (answering.length === 0) throw planError(silentServers(servers, errors))
     const plan = { old: pool.old, successors: chooseSuccessors(pool, nodes) }
     const problem = successorsProblem(plan, nodes, active, joined)
-    if (problem !== undefined) throw refusal(problem)
+    if (problem !== undefined) throw planError(problem)
     const names = new Map(nodes.map((node) => [node.host, node.name]))
     const leave = plan.old.filter((host) => names.has(host))
     return {

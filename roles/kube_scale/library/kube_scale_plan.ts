@@ -70,12 +70,12 @@ export const kubeScalePlanModule = defineControl({
     const servers = hosts.filter(({ server }) => server).map(({ name }) => name)
     const agents = hosts.filter(({ server }) => !server).map(({ name }) => name)
     const chosen = choosePool({ groups, serverGroup, servers, agents, pool, replicas })
-    if ('problem' in chosen) throw refusal(chosen.problem)
+    if ('problem' in chosen) throw planError(chosen.problem)
     const conflict = sizesProblem(rest.sizes, { groups, agents, pool, replicas })
-    if (conflict !== undefined) throw refusal(conflict)
+    if (conflict !== undefined) throw planError(conflict)
     if (answers === undefined) return {}
     const view = viewOf(answers, hosts)
-    if (view.answering.length === 0) throw refusal(silentServers(servers, rest.errors))
+    if (view.answering.length === 0) throw planError(silentServers(servers, rest.errors))
     const lines = reportPools({ ...view, groups, serverGroup, agentGroup, agents, pool })
     if (rest.report) return { fields: { lines }, says: lines }
     const unwanted = beyondSize(
@@ -94,7 +94,7 @@ export const kubeScalePlanModule = defineControl({
         })
     const { release, external_database: externalDatabase } = rest
     const problem = joinProblem({ ...view, join: plan.join, servers, release, externalDatabase })
-    if (problem !== undefined) throw refusal(problem)
+    if (problem !== undefined) throw planError(problem)
     if (
       replicas !== null &&
       replicas < chosen.candidates.length &&
@@ -129,4 +129,4 @@ const describeChanges = ({ join, leave, unlisted }: ScalePlan, prune: boolean): 
     : []),
 ]
 
-const refusal = (problem: string) => new ModuleFailure(`${problem}. Nothing was changed`)
+const planError = (problem: string) => new ModuleFailure(`${problem}. Nothing was changed`)

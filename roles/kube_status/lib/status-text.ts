@@ -24,7 +24,11 @@ function rowOf(host: ClusterStatus['hosts'][number]): string[] {
 type Reachable = Exclude<ClusterStatus['hosts'][number], { reachable: false }>
 
 /** Summarizes a value across hosts: `firewall: ufw`, or `firewall: ufw on 3 hosts, none on agent-1`. */
-function common(name: string, hosts: ClusterStatus['hosts'], read: (host: Reachable) => string | null) {
+function summarizeValue(
+  name: string,
+  hosts: ClusterStatus['hosts'],
+  read: (host: Reachable) => string | null,
+) {
   const byValue = new Map<string, string[]>()
   for (const host of hosts) {
     const value = host.reachable ? read(host) : null
@@ -70,10 +74,10 @@ export function statusLines(
       ? `etcd: ${options.etcd ? 'no members found' : `none, the data is in ${data}`}`
       : `etcd: ${etcd.voting} of ${etcd.members} members vote (quorum: ${etcd.quorum})`,
     pods.length === 0 ? 'pods: all are running' : `pods: ${pods.length} not running`,
-    ...common('cgroup driver', hosts, ({ cgroup_driver: driver, runtime }) =>
+    ...summarizeValue('cgroup driver', hosts, ({ cgroup_driver: driver, runtime }) =>
       driver === null ? null : `${driver}${runtime === options.distribution ? '' : ` (${runtime})`}`,
     ),
-    ...common('firewall', hosts, ({ firewall }) => firewall),
+    ...summarizeValue('firewall', hosts, ({ firewall }) => firewall),
     ...status.warnings.map((warning) => `warning: ${warning}`),
     ...end,
   ]

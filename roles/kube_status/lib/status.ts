@@ -94,10 +94,10 @@ type Node = ReturnType<typeof nodeOf>
 /** Returns the days until the first non-CA certificate expires, or null if there is none. */
 function daysLeft(text: string, now: Date): number | null {
   const pems = text.match(/-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g) ?? []
-  const ends = pems
+  const expiryTimes = pems
     .map((pem) => new X509Certificate(pem))
     .flatMap(({ ca, validTo }) => (ca ? [] : Date.parse(validTo)))
-  return ends.length === 0 ? null : Math.floor((Math.min(...ends) - now.getTime()) / 86_400_000)
+  return expiryTimes.length === 0 ? null : Math.floor((Math.min(...expiryTimes) - now.getTime()) / 86_400_000)
 }
 
 function hostOf(

@@ -75,8 +75,13 @@ export function optionProblems(options: UserOptions): string[] {
 }
 
 /** Warns if a role applies cluster-wide without `all_namespaces`. For backward compatibility, this is not an error. */
-export function optionWarnings({ user, role, namespace, all_namespaces: isMeant }: UserOptions): string[] {
-  if (role === null || namespace !== null || isMeant) return []
+export function optionWarnings({
+  user,
+  role,
+  namespace,
+  all_namespaces: allNamespaces,
+}: UserOptions): string[] {
+  if (role === null || namespace !== null || allNamespaces) return []
   return [
     `${user} gets the role ${role} in ALL namespaces, kube-system included. To limit it, add -e namespace=NAME; if that is intended, add -e all_namespaces=true`,
   ]

@@ -31,7 +31,7 @@ const serverScript =
  * The client script. It sends the requests in parallel with retries, and writes the failures to the termination message (at most
  * 4096 bytes), which the API reports even if the node's kubelet is unreachable.
  */
-const probe = `
+const clientScript = `
 try() { # LINE URL EXPECTED
   for pause in 1 2 4 0; do
     answer=$(timeout 5 wget -q -O - "$2" 2>/dev/null)
@@ -88,7 +88,9 @@ export function clientObjects(
     const words = nodeProbes.map(
       ({ check, node: target, url }) => `${check === 'pods' ? target : '-'},${url}`,
     )
-    return pod(setup, `client-${at}`, node, probe, { env: [{ name: 'PROBES', value: words.join(' ') }] })
+    return pod(setup, `client-${at}`, node, clientScript, {
+      env: [{ name: 'PROBES', value: words.join(' ') }],
+    })
   })
 }
 

@@ -94,25 +94,27 @@ export function surprises({ reading, wanted }: Candidate, { mode }: AdoptionRequ
 function matchingParts({ reading, wanted }: Candidate): (keyof NodeState)[] {
   const [found, next] = [reading.settings, maskSecrets(wanted)].map(serverVariables) as [Variables, Variables]
   type Variables = ReturnType<typeof serverVariables>
-  const has = (pick: (variables: Variables) => Settings): boolean =>
+  const matches = (pick: (variables: Variables) => Settings): boolean =>
     isEmpty(without(pick(found), pick(next))) && isEmpty(without(pick(next), pick(found)))
   const patches = ({ kubeadm_patches: all }: Variables, target: RegExp) => ({
     kubeadm_patches: all.filter((patch) => target.test(patch.target)),
   })
-  const hasConfig = has((each) => omit(each, ['kubeadm_patches', 'kubeadm_proxy_config', 'kubeadm_files']))
-  const hasProxy = has((each) => each.kubeadm_proxy_config)
+  const hasConfig = matches((each) =>
+    omit(each, ['kubeadm_patches', 'kubeadm_proxy_config', 'kubeadm_files']),
+  )
+  const hasProxy = matches((each) => each.kubeadm_proxy_config)
   const hasFiles = isEmpty(next.kubeadm_files)
   const isExact = reading.losses.length === 0
   const parts = {
-    control_plane: hasConfig && hasFiles && isExact && has((each) => patches(each, /^(kube-|etcd)/)),
+    control_plane: hasConfig && hasFiles && isExact && matches((each) => patches(each, /^(kube-|etcd)/)),
     etcd:
       !reading.losses.some((loss) => loss.includes('/etcd.yaml')) &&
       isSame(found.kubeadm_image_repository, next.kubeadm_image_repository) &&
-      has((each) => ({ etcd: each.kubeadm_cluster_config.etcd, ...patches(each, /^etcd$/) })),
+      matches((each) => ({ etcd: each.kubeadm_cluster_config.etcd, ...patches(each, /^etcd$/) })),
     mounted:
       hasFiles &&
-      has((each) => ({ certSANs: (each.kubeadm_cluster_config.apiServer as Settings)?.certSANs })),
-    cluster: hasConfig && hasProxy && has((each) => patches(each, /^corednsdeployment$/)),
+      matches((each) => ({ certSANs: (each.kubeadm_cluster_config.apiServer as Settings)?.certSANs })),
+    cluster: hasConfig && hasProxy && matches((each) => patches(each, /^corednsdeployment$/)),
     proxy: hasProxy,
   }
   return Object.entries(parts).flatMap(([part, isMatching]) => (isMatching ? (part as keyof NodeState) : []))

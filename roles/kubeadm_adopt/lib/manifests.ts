@@ -28,18 +28,18 @@ function flagEdits({ target, actual, generated, section, node }: Manifests, igno
   const changed = Object.entries(flags).filter(
     ([name, value]) => name in listed || !isSame(value, defaultFlags[name]),
   )
-  const customFlags = changed.filter(
+  const nodeSpecificFlags = changed.filter(
     ([name, value]) =>
       !isSame(value, listed[name]) &&
       (name === 'name' || String(value).includes(node.advertise ?? node.name)),
   )
-  const patch = argumentList(Object.fromEntries(customFlags)).map(({ name, value }) => ({
+  const patch = argumentList(Object.fromEntries(nodeSpecificFlags)).map(({ name, value }) => ({
     op: 'add',
     path: '/spec/containers/0/command/-',
     value: `--${name}=${value}`,
   }))
   return {
-    extraArgs: Object.fromEntries(changed.filter((entry) => !customFlags.includes(entry))),
+    extraArgs: Object.fromEntries(changed.filter((entry) => !nodeSpecificFlags.includes(entry))),
     patches: patch.length > 0 ? [{ target, type: 'json', patch }] : [],
     removed: Object.keys(defaultFlags).filter((name) => !(name in flags) && !(name in listed)),
   }
@@ -85,12 +85,12 @@ function dataVolumes(pod: StaticPod): string[] {
 }
 
 function etcdImage(image: string, defaultImage: string): Settings {
-  const [actualParts, other] = [image, defaultImage].map(
+  const [actualParts, defaultParts] = [image, defaultImage].map(
     (each) => /^(.*)\/etcd:(.+)$/.exec(each)?.slice(1) ?? [],
   )
   return {
-    ...(actualParts![0] === other![0] ? {} : { imageRepository: actualParts![0] }),
-    ...(actualParts![1] === other![1] ? {} : { imageTag: actualParts![1] }),
+    ...(actualParts![0] === defaultParts![0] ? {} : { imageRepository: actualParts![0] }),
+    ...(actualParts![1] === defaultParts![1] ? {} : { imageTag: actualParts![1] }),
   }
 }
 
@@ -102,7 +102,7 @@ export function manifestSettings(given: Manifests): {
 } {
   const { target, actual, generated, section } = given
   const file = `/etc/kubernetes/manifests/${target}.yaml`
-  const [image, usualImage] = [actual, generated].map(({ spec }) => spec.containers[0].image) as [
+  const [image, defaultImage] = [actual, generated].map(({ spec }) => spec.containers[0].image) as [
     string,
     string,
   ]
@@ -122,14 +122,16 @@ export function manifestSettings(given: Manifests): {
   return {
     section: {
       ...section,
-      ...(hasEtcdImage ? etcdImage(image, usualImage) : {}),
+      ...(hasEtcdImage ? etcdImage(image, defaultImage) : {}),
       extraArgs: flags.extraArgs,
       ...(target === 'etcd' ? {} : { extraVolumes: volumes }),
     },
     patches: [...(isEmpty(patch) ? [] : [{ target, patch }]), ...flags.patches],
     losses: [
       ...flags.removed.map((name) => `${file} lacks the flag --${name}, which kubeadm would add again`),
-      ...(hasEtcdImage || image === usualImage ? [] : [`${file} has the image ${image}, not ${usualImage}`]),
+      ...(hasEtcdImage || image === defaultImage
+        ? []
+        : [`${file} has the image ${image}, not ${defaultImage}`]),
     ],
   }
 }

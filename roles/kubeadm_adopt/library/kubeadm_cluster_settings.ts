@@ -5,7 +5,7 @@ import { emitFunctions, readTexts } from 'tsplay/roles/kubeadm_cluster/lib/node-
 import { readCluster } from '../lib/cluster.js'
 import { maskSecrets } from '../lib/secrets.js'
 
-const listing = shellScript(
+const listScript = shellScript(
   'kubeadm-cluster-settings',
   'probe',
   ['kubectl', 'bin', 'kubelets'],
@@ -55,7 +55,7 @@ export const kubeadmClusterSettings = defineModule({
       .describe('Also ask the kubelet of each node for its flags and its configuration.'),
   }),
   async probe(host, args) {
-    const script = listing(
+    const script = listScript(
       { kubectl: kubectlLine(args.kubectl), bin: args.bin, kubelets: yesNo(args.kubelets) },
       { timeoutMs: 600_000 },
     )

@@ -13,7 +13,7 @@ import { obstaclesOf } from '../lib/obstacles.js'
 import { maskSecrets } from '../lib/secrets.js'
 import type { ClusterReading } from '../lib/types.js'
 
-const files = shellScript(
+const filesScript = shellScript(
   'kubeadm-node-files',
   'probe',
   [],
@@ -68,7 +68,7 @@ export const kubeadmNodeSettings = defineModule({
   }),
   async probe(host, args) {
     const cluster = args.cluster as unknown as ClusterReading
-    const texts = readTexts(outputLines((await host.query(files({}))).stdout))
+    const texts = readTexts(outputLines((await host.query(filesScript({}))).stdout))
     const node = foundNode(texts)
     const isComparable = node.server && obstaclesOf(texts, node, cluster).length === 0
     return maskSecrets(

@@ -80,7 +80,7 @@ export const socketOf = (flags: Flags, config: Settings): string =>
   lastOf(flags, 'container-runtime-endpoint') ??
   String(config.containerRuntimeEndpoint || 'unix:///run/containerd/containerd.sock')
 
-const certifiedName = (pem: string | undefined): string | undefined =>
+const nodeNameFromCertificate = (pem: string | undefined): string | undefined =>
   pem ? /^CN=system:node:(.+)$/m.exec(new X509Certificate(pem).subject)?.[1] : undefined
 
 /** Parses a node's files. Collects errors instead of throwing, because status.yaml and reset.yaml still need the facts. */
@@ -98,7 +98,9 @@ export function foundNode(texts: Texts): Found {
   const flags = flagsOf(command)
   const [api, etcd] = ['kube-apiserver', 'etcd'].map((name) => attempt(() => staticPod(texts, name)))
   const name =
-    attempt(() => certifiedName(texts.client)) ?? lastOf(flags, 'hostname-override') ?? texts.hostname
+    attempt(() => nodeNameFromCertificate(texts.client)) ??
+    lastOf(flags, 'hostname-override') ??
+    texts.hostname
   return {
     name: (name ?? '').toLowerCase(),
     server: texts[manifestPath('kube-apiserver')] !== undefined || etcd !== undefined,

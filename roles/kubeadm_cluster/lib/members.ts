@@ -28,7 +28,7 @@ export const etcdFunction = `etcd() {
 }
 `
 
-const listing = shellScript(
+const listScript = shellScript(
   'kubeadm-members',
   'probe',
   [],
@@ -73,7 +73,7 @@ export interface MemberList {
 
 /** Lists the members through the server's local etcd, and checks the health of each. */
 export async function readMembers(host: ProbeHost): Promise<MemberList> {
-  const output = outputText((await host.query(listing({}))).stdout)
+  const output = outputText((await host.query(listScript({}))).stdout)
   const raw = parseList(output)
   if (raw.length === 0)
     return {

@@ -4,7 +4,7 @@ import { kubectl, kubectlFunction, kubectlLine } from 'tsplay/roles/kube_modules
 import { combineAnswers, nodeColumns } from '../lib/cluster-info.js'
 import { readMembers } from '../lib/members.js'
 
-const listing = shellScript(
+const listScript = shellScript(
   'kubeadm-cluster-info',
   'probe',
   ['kubectl', 'columns', 'limit'],
@@ -17,7 +17,7 @@ else
 fi`,
 )
 
-const unanswered = (error: string) => ({ answered: false, error, nodes: [], agentless: [], members: [] })
+const errorResult = (error: string) => ({ answered: false, error, nodes: [], agentless: [], members: [] })
 
 export const kubeadmClusterInfo = defineModule({
   name: 'kubeadm_cluster_info',
@@ -35,16 +35,16 @@ export const kubeadmClusterInfo = defineModule({
   }),
   async probe(host, args) {
     const { stdout } = await host.query(
-      listing({
+      listScript({
         kubectl: kubectlLine(args.kubectl),
         columns: nodeColumns,
         limit: `${Math.ceil(args.timeout)}s`,
       }),
     )
     const [head = 'error', ...lines] = outputLines(stdout)
-    if (head === 'error') return unanswered(lines.join(' ') || 'the API does not answer')
+    if (head === 'error') return errorResult(lines.join(' ') || 'the API does not answer')
     const { members, error } = args.etcd ? await readMembers(host) : { members: [], error: null }
-    if (error !== null) return unanswered(error)
+    if (error !== null) return errorResult(error)
     return { answered: true, error, ca: head.slice(0, 64), members, ...combineAnswers(lines, members) }
   },
   neverChanges: true,

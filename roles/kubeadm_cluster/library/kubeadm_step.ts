@@ -55,7 +55,7 @@ exit "$code"`,
 )
 
 /** Matches harmless warnings: kubeadm prints one in every upgrade, and one whenever the API endpoint has its own port. */
-const expected = /^Using temporary directory|port specified in controlPlaneEndpoint/
+const harmlessWarning = /^Using temporary directory|port specified in controlPlaneEndpoint/
 
 const linesOf = (values: Args['after']): string =>
   Object.entries(values)
@@ -100,7 +100,10 @@ export const kubeadmStep = defineModule({
     )
     const [began, ...warnings] = outputLines(stdout)
     if (code === 0)
-      return { began: Number(began), warnings: [...new Set(warnings)].filter((each) => !expected.test(each)) }
+      return {
+        began: Number(began),
+        warnings: [...new Set(warnings)].filter((each) => !harmlessWarning.test(each)),
+      }
     throw new ModuleFailure(
       `${src ?? 'the record'} failed:\n${outputText(stderr)}`,
       { rc: code },

@@ -14,7 +14,7 @@ export const kubeadmAirgapDir = pure(
 
 const serverImagePattern = /^(etcd|kube-(apiserver|controller-manager|scheduler))\b/
 
-function program(dir: string, name: string) {
+function binaryWithChecksum(dir: string, name: string) {
   const src = join(dir, name)
   const missing = [src, `${src}.sha256`].find((file) => !existsSync(file))
   if (missing) throw new Error(`airgap_dir lacks ${missing}: download it from dl.k8s.io`)
@@ -35,7 +35,7 @@ export function kubeadmAirgapFiles(input: {
 }) {
   if (input.kubeadm_airgap_dir === null) return { programs: [], images: [] }
   const dir = join(input.kubeadm_airgap_dir, input.facts.arch)
-  const programs = ['kubeadm', ...input.kubeadm_node_programs].map((name) => program(dir, name))
+  const programs = ['kubeadm', ...input.kubeadm_node_programs].map((name) => binaryWithChecksum(dir, name))
   const images = readdirSync(dir)
     .filter((name) => name.endsWith('.tar') && (input.kube_is_server || !serverImagePattern.test(name)))
     .map((name) => {

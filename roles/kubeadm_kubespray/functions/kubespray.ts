@@ -39,7 +39,7 @@ export const kubeadmKubesprayGroups = pure(({ groups }: { groups: Groups }) =>
 )
 
 /** Matches connection variables, special variables and tsplay's own variables, which are never reported as unused. */
-const others = new RegExp(
+const neverReportedPattern = new RegExp(
   `^(${[
     '(ansible|inventory|playbook|role|tsplay|k3s|firewall|preflight|node_prep|container_runtime|cgroup_driver|api)(_.*)?',
     'kubeadm_(?!certificate_key|patches_dir|feature_gates|upload|join|init|upgrade).*',
@@ -74,27 +74,27 @@ export const kubeadmFromKubespray = pure(
     const servers = serversOf(groups)
     const { etcd = servers } = groups
     // kubespray often has two servers and three etcd members. With two members, etcd would tolerate no failure.
-    const advised = servers.length % 2 === 0 && etcd.length % 2 === 1 ? etcd : servers
+    const recommendedHosts = servers.length % 2 === 0 && etcd.length % 2 === 1 ? etcd : servers
     if (etcd.toSorted().join() !== servers.toSorted().join())
       problems.push(
-        `the group etcd differs from kube_control_plane, but etcd runs on the servers: give both groups the hosts ${advised.join(', ')}. ` +
+        `the group etcd differs from kube_control_plane, but etcd runs on the servers: give both groups the hosts ${recommendedHosts.join(', ')}. ` +
           'For an etcd that you run yourself, remove the group, and set etcd.external in kubeadm_cluster_config',
       )
-    const different = differences(reader(servers[0]!))
+    const differenceWarnings = differences(reader(servers[0]!))
     const unused = nodes.map((host) => {
       const names = Object.getOwnPropertyNames(hostvars[host]).filter(
-        (name) => !used.has(name) && !others.test(name),
+        (name) => !used.has(name) && !neverReportedPattern.test(name),
       )
       return unusedVariables(names, hostvars[host]!)
     })
-    const listed = (text: string, kind: 'features' | 'settings') => {
+    const unusedWarning = (text: string, kind: 'features' | 'settings') => {
       const names = [...new Set(unused.flatMap((each) => each[kind]))].sort()
       return names.length === 0 ? [] : [`${text}: ${names.join(', ')}`]
     }
     const warnings = [
-      ...listed('these features are on, but tsplay does not install them', 'features'),
-      ...different,
-      ...listed('these variables of the inventory do not configure the cluster', 'settings'),
+      ...unusedWarning('these features are on, but tsplay does not install them', 'features'),
+      ...differenceWarnings,
+      ...unusedWarning('these variables of the inventory do not configure the cluster', 'settings'),
     ].map((text) => `warning: ${text}`)
     return { hosts, problems, warnings }
   },

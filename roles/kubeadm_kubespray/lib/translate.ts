@@ -35,10 +35,13 @@ function component(
 
 /** Translates the kubespray variables of a host to tsplay variables. The fallback values are kubespray's defaults. */
 export function translate(host: string, read: Read): Settings {
-  const given = read<{ address?: string; port?: number } | undefined>('loadbalancer_apiserver', undefined)
+  const configuredBalancer = read<{ address?: string; port?: number } | undefined>(
+    'loadbalancer_apiserver',
+    undefined,
+  )
   const address = virtualAddress(read)
   // Ignore the configured port with a virtual IP, because HAProxy cannot share a port with the API server.
-  const balancer: typeof given = address === undefined ? given : { address }
+  const balancer: typeof configuredBalancer = address === undefined ? configuredBalancer : { address }
   const auditSettings = audit(read)
   const etcdDir = read<string>('etcd_data_dir', '/var/lib/etcd')
   const vxlanMode = read<string>('calico_vxlan_mode', 'Always')

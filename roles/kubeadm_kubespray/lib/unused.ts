@@ -52,7 +52,7 @@ const defaults: Settings = {
  * Variables that are never evaluated. The sample inventory derives some from other variables, and evaluating one of them
  * writes a file. The rest belong to unsupported network plugins.
  */
-const skipped =
+const neverEvaluatedPattern =
   /^(kubeadm_certificate_key|credentials_dir|kube_apiserver_ip|metallb_speaker_enabled|skydns_server.*|(kube_ovn|macvlan)_.*|enable_nat_default_gateway)$/
 
 const isSwitch = (name: string): boolean => /^(enable|deploy)_|_enabled$/.test(name)
@@ -69,7 +69,7 @@ export function unusedVariables(names: readonly string[], variables: Settings) {
       return undefined
     }
   }
-  const listed = names.filter((name) => !skipped.test(name))
+  const listed = names.filter((name) => !neverEvaluatedPattern.test(name))
   const features = listed.filter((name) => isSwitch(name) && isOn(textOf(name)))
   const isDefault = (name: string) =>
     name in defaults ? textOf(name) === String(defaults[name]) : isSwitch(name) && textOf(name) === 'false'

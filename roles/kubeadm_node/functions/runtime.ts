@@ -21,12 +21,12 @@ export const kubeadmRuntimeEnvironment = pure(
     kube_networks: { pods: readonly string[]; services: readonly string[]; domain: string }
   }): string => {
     const { pods, services, domain } = input.kube_networks
-    const given = [
+    const variables = [
       ...Object.entries(input.kubeadm_download_environment),
       ...(input.extra_service_envs ?? []).flatMap(readLine),
     ]
     const linesOf = (prefix: string) =>
-      given
+      variables
         .filter(([name]) => new RegExp(`^${prefix}(https?|no)_proxy$`, 'i').test(name))
         .map(([name, value]) => `${name.slice(prefix.length).toUpperCase()}=${value}`)
     const localAddresses = [

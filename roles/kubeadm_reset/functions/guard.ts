@@ -12,8 +12,8 @@ export const kubeadmResetProblem = pure(
     kube_addresses: Readonly<Record<string, string>>
     hostvars: HostVars<{ kubeadm_hostname: Text; facts?: Partial<HostFacts> }>
   }): Text => {
-    const { ansible_play_hosts_all: wiped, kubeadm_servers: servers } = input
-    const remaining = servers.filter((host) => !wiped.includes(host))
+    const { ansible_play_hosts_all: hostsToReset, kubeadm_servers: servers } = input
+    const remaining = servers.filter((host) => !hostsToReset.includes(host))
     if (remaining.length === 0) return null
     const clusterInfo = input.kubeadm_remaining.results?.find(({ answered }) => answered)
     if (clusterInfo === undefined)
@@ -24,7 +24,7 @@ export const kubeadmResetProblem = pure(
       ...clusterInfo.nodes!.flatMap(({ name, addresses }) => [name, ...addresses]),
       ...clusterInfo.members!.flatMap(({ name, address }) => [name, address]),
     ]
-    const members = wiped.filter((host) => {
+    const members = hostsToReset.filter((host) => {
       const { kubeadm_hostname: name, facts } = input.hostvars[host]!
       const names = [
         facts?.kubeadm?.found?.name ?? name ?? facts?.hostname ?? host,

@@ -25,7 +25,7 @@ async function readYaml(host: ProbeHost, path: string | undefined): Promise<obje
   return fromYaml(outputText((await host.query(read({ path }))).stdout)) ?? {}
 }
 
-const refusal = (problem: string) => new ModuleFailure(`${problem}. Nothing was changed`)
+const createCheckFailure = (problem: string) => new ModuleFailure(`${problem}. Nothing was changed`)
 
 export const nodeConformanceHostModule = defineModule({
   name: 'node_conformance_host',
@@ -39,15 +39,17 @@ export const nodeConformanceHostModule = defineModule({
   args: z.strictObject({}),
   async probe(host) {
     const lines = outputLines((await host.query(probeScript({}, { timeoutMs: 60_000 }))).stdout)
-    const all = (key: string) =>
+    const valuesOf = (key: string) =>
       lines.filter((line) => line.startsWith(`${key} `)).map((line) => line.slice(key.length + 1))
-    const [[cluster], missing, argv] = [all('cluster'), all('lacks'), all('arg')]
+    const [[cluster], missing, argv] = [valuesOf('cluster'), valuesOf('lacks'), valuesOf('arg')]
     if (cluster !== undefined)
-      throw refusal(
+      throw createCheckFailure(
         `this host is in a cluster (it has ${cluster}), which the test would disturb: use verify.yaml there`,
       )
     if (missing.length > 0)
-      throw refusal(`the test needs ${missing.join(', ')}: see the README of the role node_conformance`)
+      throw createCheckFailure(
+        `the test needs ${missing.join(', ')}: see the README of the role node_conformance`,
+      )
     const kubeconfig: { clusters?: { cluster?: { server?: string } }[] } = await readYaml(
       host,
       flagOf(argv, 'kubeconfig'),
@@ -57,12 +59,12 @@ export const nodeConformanceHostModule = defineModule({
       argv,
       config,
       servers: (kubeconfig.clusters ?? []).flatMap((entry) => entry.cluster?.server ?? []),
-      listening: all('port').map((hex) => Number.parseInt(hex, 16)),
+      listening: valuesOf('port').map((hex) => Number.parseInt(hex, 16)),
     })
-    if ('problem' in kubelet) throw refusal(kubelet.problem)
+    if ('problem' in kubelet) throw createCheckFailure(kubelet.problem)
     if ((await host.run(isDirectory({ path: kubelet.manifests }))).code !== 0)
-      throw refusal(`the test needs the directory of static pods: create ${kubelet.manifests}`)
-    return { ...kubelet, time: all('time')[0] }
+      throw createCheckFailure(`the test needs the directory of static pods: create ${kubelet.manifests}`)
+    return { ...kubelet, time: valuesOf('time')[0] }
   },
   neverChanges: true,
   diff: () => undefined,

@@ -45,8 +45,8 @@ function translate(vars: Readonly<Record<string, unknown>>): unknown {
   const read = (name: string): unknown => {
     if (name === 'hostvars')
       return new Proxy({}, { get: (_, host) => translate((vars.hostvars as never)[host]) })
-    const earlier = vars[legacyNames[name] ?? name.replace(/^kube_/, 'k3s_')]
-    return earlier === undefined ? vars[name] : earlier
+    const legacyValue = vars[legacyNames[name] ?? name.replace(/^kube_/, 'k3s_')]
+    return legacyValue === undefined ? vars[name] : legacyValue
   }
   return new Proxy({}, { get: (_, name) => read(String(name)) })
 }

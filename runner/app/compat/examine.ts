@@ -27,7 +27,7 @@ export interface Findings {
   readonly warnings: readonly Diagnostic[]
   readonly requirements: readonly MissingRequirements[]
   /** Includes whose content is only known at run time. */
-  readonly unread: readonly Span[]
+  readonly unresolvedIncludes: readonly Span[]
 }
 
 type Options = PlanOptions & { readonly python: Python }
@@ -78,7 +78,9 @@ export function examine(given: Options): Findings {
     ),
     warnings: warnings.filter((one) => !failsWhenReached(one)),
     requirements: requirementsOf(main.plan, options),
-    unread: dynamicIncludes.filter((include) => !includesRoleFile(include)).map(({ task }) => task.span),
+    unresolvedIncludes: dynamicIncludes
+      .filter((include) => !includesRoleFile(include))
+      .map(({ task }) => task.span),
   }
 }
 
@@ -90,10 +92,10 @@ interface LoadResult {
 
 function load(options: Options): LoadResult {
   let plan: Plan | undefined
-  const loaded = (found: readonly Diagnostic[]): LoadResult => ({
+  const loaded = (diagnostics: readonly Diagnostic[]): LoadResult => ({
     plan,
     tasks: plan?.plays.flatMap(allTasks) ?? [],
-    found,
+    found: diagnostics,
   })
   const onRead = (read: Plan): void => {
     plan = read

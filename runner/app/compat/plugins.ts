@@ -5,7 +5,7 @@ import { isJinja } from '../../expression/language.js'
 import { locator } from '../../expression/locate.js'
 import type { JinjaPlugins } from '../../expression/plugins.js'
 import { conditionKeys } from '../../plan/read/language.js'
-import { holdsVariables, type SourceFile, type Span } from '../../source.js'
+import { isVariableFile, type SourceFile, type Span } from '../../source.js'
 import type { Node } from '../../syntax/node.js'
 import { parseYaml } from '../../syntax/yaml.js'
 
@@ -26,7 +26,7 @@ function usesOfFile(file: SourceFile): LocatedUse[] {
   const { path, text } = file
   if (path.endsWith('.j2') || (isJinja(file) && path.includes('/templates/')))
     return usesOfText(text, { file, start: 0, end: text.length }, false)
-  const root = isJinja(file) || holdsVariables(file) ? parseYaml(file, () => undefined) : undefined
+  const root = isJinja(file) || isVariableFile(file) ? parseYaml(file, () => undefined) : undefined
   return root ? usesOfNode(root, false) : []
 }
 
@@ -37,7 +37,7 @@ function usesOfNode(node: Node, isCondition: boolean): LocatedUse[] {
     const isTemplate = /\{[{%]/.test(node.value)
     return isTemplate || isCondition ? usesOfText(node.value, node.span, !isTemplate) : []
   }
-  const isTask = isJinja(node.span.file) && !holdsVariables(node.span.file)
+  const isTask = isJinja(node.span.file) && !isVariableFile(node.span.file)
   return node.entries.flatMap(({ key, value }) => usesOfNode(value, isTask && conditionKeys.has(key)))
 }
 

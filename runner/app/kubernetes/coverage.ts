@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { chmodSync, mkdirSync, readdirSync, statSync, symlinkSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { type Restriction, refused } from '../../disk.js'
+import { notSentErrorCode, type Restriction } from '../../disk.js'
 import { RefusedValueError } from '../../expression/compiled.js'
 import { isBelow, type ProjectFile } from './bundle.js'
 
@@ -36,9 +36,9 @@ function namesIn(dir: string): string[] | null {
 
 export function unsentNames(files: readonly ProjectFile[]): Coverage['unsent'] {
   const known = knownPaths(files)
-  const plain = new Set(files.filter(({ content }) => content).map(({ path }) => path))
+  const regularFiles = new Set(files.filter(({ content }) => content).map(({ path }) => path))
   const entries = [...known]
-    .filter((path) => !plain.has(path))
+    .filter((path) => !regularFiles.has(path))
     .map((dir) => [dir, namesIn(dir)?.filter((name) => !known.has(join(dir, name)))] as const)
     .filter(([, names]) => names?.length !== 0)
   return Object.fromEntries(
@@ -48,7 +48,7 @@ export function unsentNames(files: readonly ProjectFile[]): Coverage['unsent'] {
 
 function refuse(message: string, path: string): never {
   const error = new RefusedValueError(`${message}: add --send ${path}`)
-  throw Object.assign(error, { code: refused })
+  throw Object.assign(error, { code: notSentErrorCode })
 }
 
 /**
@@ -95,11 +95,14 @@ export function createRestriction(
       const placeholder = use === 'link' ? (links.get(path) ?? directories.get(path)) : directories.get(path)
       return use === 'link' || use === 'status' ? (placeholder ?? given) : given
     }
-    let top = path
-    while (!known.has(dirname(top))) top = dirname(top)
-    const names = unsent[dirname(top)]
-    if (names === null || names?.includes(digestOf(basename(top))))
-      refuse(`${top} was not sent to the pods`, top === path ? path : `${path}, or a directory above it`)
+    let firstUnknownPath = path
+    while (!known.has(dirname(firstUnknownPath))) firstUnknownPath = dirname(firstUnknownPath)
+    const names = unsent[dirname(firstUnknownPath)]
+    if (names === null || names?.includes(digestOf(basename(firstUnknownPath))))
+      refuse(
+        `${firstUnknownPath} was not sent to the pods`,
+        firstUnknownPath === path ? path : `${path}, or a directory above it`,
+      )
     return given
   }
 }

@@ -33,37 +33,39 @@ function onAbort(signal: AbortSignal, listener: () => void): void {
 }
 
 /** Reads the logs of the pods until each shard has ended or is lost. */
-export async function followJob(following: FollowOptions, shards: readonly number[]): Promise<void> {
-  const { kubectl, job, listener } = following
-  let open = shards.map((shard) => new ShardFollower(shard, following))
-  onAbort(following.stop, () =>
+export async function followJob(options: FollowOptions, shards: readonly number[]): Promise<void> {
+  const { kubectl, job, listener } = options
+  let activeFollowers = shards.map((shard) => new ShardFollower(shard, options))
+  onAbort(options.stop, () =>
     stopJob(kubectl, job).catch(({ message }: Error) =>
       listener.warn(`the Job cannot be stopped: ${message}`),
     ),
   )
-  onAbort(following.abort, () => {
-    for (const follower of open) follower.abort()
+  onAbort(options.abort, () => {
+    for (const follower of activeFollowers) follower.abort()
   })
   let lastResponseAt = performance.now()
   const started = lastResponseAt
-  while (open.length > 0) {
+  while (activeFollowers.length > 0) {
     try {
       const pods = await list<Pod>(kubectl, 'pods', `--selector=${runLabel}=${job}`)
       lastResponseAt = performance.now()
       const byShard = new Map(pods.map((pod) => [shardOfPod(pod), pod]))
-      const isBusy = open.some((follower) => follower.isRunning)
+      const isBusy = activeFollowers.some((follower) => follower.isRunning)
       const isMissingPods =
-        !isBusy && lastResponseAt - started > 5000 && open.some(({ shard }) => !byShard.has(shard))
+        !isBusy && lastResponseAt - started > 5000 && activeFollowers.some(({ shard }) => !byShard.has(shard))
       const creationError = isMissingPods ? await creationProblem(kubectl, job) : undefined
-      for (const follower of open) follower.update(byShard.get(follower.shard), isBusy, creationError)
+      for (const follower of activeFollowers)
+        follower.update(byShard.get(follower.shard), isBusy, creationError)
     } catch (error) {
       if (!(error instanceof KubectlError)) throw error
       listener.warn(`the pods cannot be listed: ${error.message}`)
       if (performance.now() - lastResponseAt > startTimeoutMs)
-        for (const follower of open) follower.lose('may still run, but the cluster does not answer')
+        for (const follower of activeFollowers)
+          follower.lose('may still run, but the cluster does not answer')
     }
-    await Promise.race([sleep(pollMs), Promise.all(open.map(({ ended }) => ended))])
-    open = open.filter(({ isOver }) => !isOver)
+    await Promise.race([sleep(pollMs), Promise.all(activeFollowers.map(({ ended }) => ended))])
+    activeFollowers = activeFollowers.filter(({ isOver }) => !isOver)
   }
 }
 
@@ -78,11 +80,11 @@ async function creationProblem(kubectl: Kubectl, job: string): Promise<string | 
   return event?.message
 }
 
-const deleted: PodState = { kind: 'gone', text: 'was deleted', patienceMs: 3000 }
+const deleted: PodState = { kind: 'gone', text: 'was deleted', timeoutMs: 3000 }
 
 class ShardFollower {
-  private readonly over = new AbortController()
-  readonly ended = new Promise((resolve) => this.over.signal.addEventListener('abort', resolve))
+  private readonly finished = new AbortController()
+  readonly ended = new Promise((resolve) => this.finished.signal.addEventListener('abort', resolve))
   private pod: string | undefined
   private state = waitingState(undefined)
   /** The time of the last state change or event. */
@@ -90,7 +92,7 @@ class ShardFollower {
   private isReading = false
   private nextPacket = 0
   /** The last log lines that are not events, or the last kubectl error. */
-  private remarks: string[] = []
+  private errorDetails: string[] = []
 
   constructor(
     readonly shard: number,
@@ -98,7 +100,7 @@ class ShardFollower {
   ) {}
 
   get isOver(): boolean {
-    return this.over.signal.aborted
+    return this.finished.signal.aborted
   }
 
   get isRunning(): boolean {
@@ -113,8 +115,8 @@ class ShardFollower {
     if (state.kind !== this.state.kind || (state.kind === 'waiting' && isBusy)) this.since = performance.now()
     this.state = state
     this.pod ??= pod?.metadata.name
-    if (state.obstacle) this.following.listener.warn(`a pod cannot start yet: ${state.obstacle}`)
-    if (performance.now() - this.since >= state.patienceMs) this.lose(state.text)
+    if (state.waitingReason) this.following.listener.warn(`a pod cannot start yet: ${state.waitingReason}`)
+    if (performance.now() - this.since >= state.timeoutMs) this.lose(state.text)
     else if (state.kind !== 'waiting' && state.kind !== 'gone' && !this.isReading) void this.read(state)
   }
 
@@ -135,17 +137,17 @@ class ShardFollower {
       'interrupt',
     ]
     this.following.kubectl.run(args).catch(({ message }: Error) => {
-      this.remarks = [`it cannot be interrupted: ${message}`]
+      this.errorDetails = [`it cannot be interrupted: ${message}`]
     })
   }
 
   lose(text: string): void {
     if (this.isOver) return
     const { kubectl, listener } = this.following
-    this.over.abort()
+    this.finished.abort()
     listener.lose(
       this.shard,
-      [`its pod ${this.pod ? `${this.pod} ` : ''}${text}`, ...this.remarks].join('\n'),
+      [`its pod ${this.pod ? `${this.pod} ` : ''}${text}`, ...this.errorDetails].join('\n'),
     )
     // Delete the pod now, so that it cannot start unobserved. If this fails, the final cleanup deletes it.
     if (this.pod !== undefined)
@@ -156,20 +158,20 @@ class ShardFollower {
   private async read(state: PodState): Promise<void> {
     const args = ['logs', '--follow', `pod/${this.pod}`, `--container=${mainContainer}`]
     this.isReading = true
-    this.remarks = []
+    this.errorDetails = []
     try {
-      await this.following.kubectl.follow(args, (line) => this.take(line), this.over.signal)
+      await this.following.kubectl.follow(args, (line) => this.handleLine(line), this.finished.signal)
       if (state.kind === 'ended') this.lose(state.text)
     } catch (error) {
       if (!(error instanceof KubectlError)) throw error
-      this.remarks = [`its log cannot be read: ${error.message}`]
+      this.errorDetails = [`its log cannot be read: ${error.message}`]
     }
     this.isReading = false
   }
 
-  private take(line: string): void {
+  private handleLine(line: string): void {
     const { key, listener } = this.following
-    if (!isPacket(line)) this.remarks = [...this.remarks.slice(-4), line.slice(0, 300)]
+    if (!isPacket(line)) this.errorDetails = [...this.errorDetails.slice(-4), line.slice(0, 300)]
     const packet = isPacket(line) ? openPacket(line, key) : undefined
     if (!packet || packet.number < this.nextPacket || this.isOver) return
     if (packet.number > this.nextPacket)
@@ -179,6 +181,6 @@ class ShardFollower {
     this.nextPacket = packet.number + 1
     this.since = performance.now()
     listener.handle(this.shard, packet.events)
-    if (packet.events.some(({ type }) => type === 'run_finished')) this.over.abort()
+    if (packet.events.some(({ type }) => type === 'run_finished')) this.finished.abort()
   }
 }

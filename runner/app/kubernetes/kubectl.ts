@@ -62,11 +62,11 @@ function start(
   createInterface({ input: child.stdout }).on('line', onLine)
   return new Promise((resolve, reject) => {
     child.on('error', ({ code, message }: NodeJS.ErrnoException) => {
-      const known = {
+      const messagesByCode = {
         ENOENT: 'kubectl is not in PATH',
         ABORT_ERR: 'kubectl got no answer from the API in time',
       }
-      reject(new KubectlError(known[code as keyof typeof known] ?? message))
+      reject(new KubectlError(messagesByCode[code as keyof typeof messagesByCode] ?? message))
     })
     child.on('close', (code) => {
       if (code === 0) resolve()

@@ -7,9 +7,9 @@ interface Entry {
   readonly key: string
   readonly task: TaskInfo
   /** The entries that any shard started immediately before this one. */
-  readonly before: Set<Entry>
+  readonly predecessors: Set<Entry>
   /** The shards that have started this entry or a later one. */
-  readonly reached: Set<number>
+  readonly reachedBy: Set<number>
   readonly running: Set<number>
 }
 
@@ -66,8 +66,8 @@ export class TaskMerger {
     const entry: Entry = this.unfinished.get(key) ?? {
       key,
       task: { ...task, id: this.nextId() },
-      before: new Set(),
-      reached: new Set(),
+      predecessors: new Set(),
+      reachedBy: new Set(),
       running: new Set(),
     }
     const { last } = cursor
@@ -75,8 +75,8 @@ export class TaskMerger {
     this.unfinished.set(key, entry)
     entry.running.add(shard)
     if (last) {
-      entry.before.add(last)
-      for (const other of entry.reached) this.finish(markReached(last, other))
+      entry.predecessors.add(last)
+      for (const other of entry.reachedBy) this.finish(markReached(last, other))
     }
     this.finish(markReached(entry, shard))
     return entry
@@ -84,7 +84,7 @@ export class TaskMerger {
 
   /** Finishes each of these entries that all shards have passed. */
   private finish(entries: readonly Entry[]): void {
-    for (const { key, task, before, reached, running } of entries) {
+    for (const { key, task, predecessors: before, reachedBy: reached, running } of entries) {
       if (running.size > 0 || ![...this.cursors.keys()].every((shard) => reached.has(shard))) continue
       before.clear()
       if (this.unfinished.delete(key)) this.emit({ type: 'task_finished', task })
@@ -94,10 +94,10 @@ export class TaskMerger {
 
 /** Marks an entry and its predecessors as reached by a shard. @returns the newly reached entries, earliest first */
 function markReached(entry: Entry, shard: number): Entry[] {
-  const found = new Set(entry.reached.has(shard) ? [] : [entry])
+  const found = new Set(entry.reachedBy.has(shard) ? [] : [entry])
   for (const each of found) {
-    each.reached.add(shard)
-    for (const earlier of each.before) if (!earlier.reached.has(shard)) found.add(earlier)
+    each.reachedBy.add(shard)
+    for (const earlier of each.predecessors) if (!earlier.reachedBy.has(shard)) found.add(earlier)
   }
   return [...found].reverse()
 }

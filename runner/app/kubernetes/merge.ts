@@ -13,11 +13,11 @@ interface ShardRun {
   readonly plays: boolean[]
   /** The events of plays that have not been shown yet. */
   readonly queue: RunEvent[]
-  hasBegun: boolean
-  isOver: boolean
+  hasStarted: boolean
+  isFinished: boolean
   end?: Finished
   /** The reason why the shard did not finish. */
-  loss?: string
+  lostReason?: string
 }
 
 interface ShownPlay {
@@ -33,7 +33,7 @@ interface ShownPlay {
 export class RunMerger implements ShardListener {
   private readonly runs = new Map<number, ShardRun>()
   /** Statistics counted from events, used for shards that never send their recap. */
-  private readonly counted = new Map<string, HostStats>()
+  private readonly fallbackStats = new Map<string, HostStats>()
   private readonly reported = new Set<string>()
   private play: ShownPlay | undefined
   /** All plays before this index have been shown. */
@@ -54,13 +54,13 @@ export class RunMerger implements ShardListener {
           hosts: [],
           plays: [],
           queue: [],
-          hasBegun: false,
-          isOver: false,
+          hasStarted: false,
+          isFinished: false,
         }
         this.runs.set(shard, run)
         run.plays[index] = true
-        if (!this.counted.has(host)) run.hosts.push(host)
-        this.counted.set(host, emptyStats())
+        if (!this.fallbackStats.has(host)) run.hosts.push(host)
+        this.fallbackStats.set(host, emptyStats())
       }
   }
 
@@ -71,13 +71,13 @@ export class RunMerger implements ShardListener {
 
   handle(shard: number, events: readonly RunEvent[]): void {
     const run = this.runs.get(shard)!
-    run.hasBegun = true
+    run.hasStarted = true
     for (const event of events) {
       if (event.type === 'message') this.emitOnce(event)
       else if (event.type === 'run_finished') run.end = event
       else if (event.type !== 'run_started') run.queue.push(event)
     }
-    run.isOver = run.end !== undefined
+    run.isFinished = run.end !== undefined
     if (run.end?.exitCode === exitCodes.interrupted && !this.stop.aborted)
       this.lose(shard, 'its pod was stopped')
     else this.advance()
@@ -85,9 +85,9 @@ export class RunMerger implements ShardListener {
 
   lose(shard: number, reason: string): void {
     const run = this.runs.get(shard)!
-    run.isOver = true
-    if (run.hasBegun || !this.stop.aborted) {
-      run.loss = reason
+    run.isFinished = true
+    if (run.hasStarted || !this.stop.aborted) {
+      run.lostReason = reason
       this.emitOnce({
         type: 'message',
         level: 'error',
@@ -106,18 +106,18 @@ export class RunMerger implements ShardListener {
     const runs = this.shards.map((shard) => ({ shard, ...this.runs.get(shard)! }))
     const stats = Object.fromEntries(
       runs.flatMap(({ hosts, end }) =>
-        hosts.map((host) => [host, end?.stats[host] ?? this.counted.get(host)!]),
+        hosts.map((host) => [host, end?.stats[host] ?? this.fallbackStats.get(host)!]),
       ),
     )
-    const lost = runs.filter(({ loss }) => loss !== undefined)
+    const lost = runs.filter(({ lostReason: loss }) => loss !== undefined)
     const play = 'Lost shards'
     if (lost.length > 0) this.emit({ type: 'play_started', play, hosts: lost.flatMap(({ hosts }) => hosts) })
-    for (const { shard, hosts, loss } of lost) {
+    for (const { shard, hosts, lostReason: loss } of lost) {
       this.reportLoss(shard, hosts, loss!)
       for (const host of hosts) if (!hasFailed(stats[host]!)) stats[host]!.failed++
     }
     if (lost.length > 0) this.emit({ type: 'play_finished', play, durationMs: 0 })
-    return { stats, complete: runs.every(({ loss, end }) => loss !== undefined || end?.complete) }
+    return { stats, complete: runs.every(({ lostReason: loss, end }) => loss !== undefined || end?.complete) }
   }
 
   private reportLoss(shard: number, hosts: readonly string[], message: string): void {
@@ -154,14 +154,14 @@ export class RunMerger implements ShardListener {
     const [first] = runs.flatMap(({ start }) => start ?? []).sort((a, b) => a.index! - b.index!)
     if (!first) return undefined
     const index = first.index!
-    const waiting = runs.filter(({ run, start }) => !start && !run.isOver)
+    const waiting = runs.filter(({ run, start }) => !start && !run.isFinished)
     if (waiting.some(({ run }) => run.plays.slice(this.nextIndex, index).some(Boolean))) return undefined
     this.nextIndex = index + 1
     const started = runs.filter(({ start }) => start?.index === index)
     const expected = waiting.filter(({ run }) => run.plays[index])
     const active = new Set([
       ...started.flatMap(({ start }) => start!.hosts),
-      ...expected.flatMap(({ run }) => run.hosts.filter((host) => !hasFailed(this.counted.get(host)!))),
+      ...expected.flatMap(({ run }) => run.hosts.filter((host) => !hasFailed(this.fallbackStats.get(host)!))),
     ])
     const hosts = this.plays[index]!.filter((host) => active.has(host))
     this.emit({ type: 'play_started', play: first.play, hosts })
@@ -179,12 +179,12 @@ export class RunMerger implements ShardListener {
     const events = run.queue.splice(0, nextPlayIndex === -1 ? run.queue.length : nextPlayIndex)
     for (const event of events) {
       if (event.type === 'host_finished') {
-        const stats = this.counted.get(event.result.host)
+        const stats = this.fallbackStats.get(event.result.host)
         if (stats) countResult(stats, event.result, false)
       }
       if ('task' in event) play.tasks.handle(shard, event)
     }
-    if (nextPlayIndex === -1 && !run.isOver && events.at(-1)?.type !== 'play_finished') return
+    if (nextPlayIndex === -1 && !run.isFinished && events.at(-1)?.type !== 'play_finished') return
     play.shards.delete(shard)
     play.tasks.leave(shard)
   }

@@ -20,14 +20,14 @@ function argumentOf({ action: { argumentNames, parts } }: Task, name: string): s
   return typeof value === 'string' && !/^[/~]/.test(value) ? value : undefined
 }
 
-const varsOf = (task: Task): string | undefined => argumentOf(task, 'file') ?? argumentOf(task, 'dir')
+const varsPathOf = (task: Task): string | undefined => argumentOf(task, 'file') ?? argumentOf(task, 'dir')
 const includesVars = ({ action }: Task): boolean => action.module.name === 'include_vars'
 
 /** Returns the file or directory that a task references by a constant relative path, if any. */
 function referencedPaths(task: Task, playbookDir: string): string[] {
   const pushes = task.action.module.name === 'synchronize' && argumentOf(task, 'mode') !== 'pull'
   const { path, folders } = sourceOf(task, playbookDir) ?? {
-    path: includesVars(task) ? varsOf(task) : pushes ? argumentOf(task, 'src') : undefined,
+    path: includesVars(task) ? varsPathOf(task) : pushes ? argumentOf(task, 'src') : undefined,
     folders: searchFolders(pushes ? 'files' : 'vars', task, playbookDir),
   }
   const candidates = path === undefined ? [] : folders.map((dir) => resolve(dir, path))
@@ -44,7 +44,7 @@ export function neededPaths(plan: Plan, options: AppOptions, cwd: string) {
   }
   const code = findProjectCode(project, shippedFolder('roles', disk))
   const roles = new Set(plan.plays.flatMap(allTasks).flatMap(({ role }) => role?.path ?? []))
-  const computesVars = (task: Task) => includesVars(task) && varsOf(task) === undefined
+  const hasDynamicVarsPath = (task: Task) => includesVars(task) && varsPathOf(task) === undefined
   const candidates = [
     ...[...roles].flatMap((dir) =>
       (disk.list(dir) ?? [])
@@ -56,7 +56,7 @@ export function neededPaths(plan: Plan, options: AppOptions, cwd: string) {
       role === undefined ? dirname(path) : [...kinds, 'lib'].map((name) => join(path, '../..', name)),
     ),
     ...plan.plays.flatMap((play) =>
-      [...playbookSubdirs, ...(allTasks(play).some(computesVars) ? ['vars'] : [])].map((name) =>
+      [...playbookSubdirs, ...(allTasks(play).some(hasDynamicVarsPath) ? ['vars'] : [])].map((name) =>
         join(play.playbookDir, name),
       ),
     ),

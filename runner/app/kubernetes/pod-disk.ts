@@ -19,27 +19,29 @@ export function openPodDisk(
 ): { readonly files: Files; loaded(): void } {
   const disk = diskFiles()
   restrictDisk(createRestriction(sent, request.coverage, dirname(shippedFolder('roles', disk)), scratch))
-  const answers = new Map(Object.entries(request.inventories))
+  const inventoryOutputs = new Map(Object.entries(request.inventories))
   let isLoading = true
-  const exempt =
+  const unrestrictedWhileLoading =
     <T>(access: (path: string) => T) =>
     (path: string): T =>
       isLoading ? unrestricted(() => access(path)) : access(path)
   // Also list the dynamic inventories, for which only the output was sent.
   const list = (dir: string) => {
     const entries = disk.list(dir)
-    const added = [...answers.keys()]
+    const added = [...inventoryOutputs.keys()]
       .filter((path) => isLoading && dirname(path) === resolve(dir) && !disk.isFile(path))
       .map((path) => ({ name: basename(path), isDirectory: false }))
     return entries && [...entries, ...added]
   }
   const files: Files = {
     ...disk,
-    inventoryAnswers: answers,
-    read: exempt(disk.read),
-    list: exempt(list),
-    isFile: exempt((path) => (isLoading && answers.has(resolve(path))) || disk.isFile(path)),
-    isDirectory: exempt(disk.isDirectory),
+    inventoryAnswers: inventoryOutputs,
+    read: unrestrictedWhileLoading(disk.read),
+    list: unrestrictedWhileLoading(list),
+    isFile: unrestrictedWhileLoading(
+      (path) => (isLoading && inventoryOutputs.has(resolve(path))) || disk.isFile(path),
+    ),
+    isDirectory: unrestrictedWhileLoading(disk.isDirectory),
   }
   return {
     files,

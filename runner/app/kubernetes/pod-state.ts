@@ -35,9 +35,9 @@ export interface PodState {
   /** Completes the sentence "its pod …". */
   readonly text: string
   /** The shard is considered lost if this state lasts that long without an event. */
-  readonly patienceMs: number
+  readonly timeoutMs: number
   /** The reason why the pod is waiting, if it is worth reporting. */
-  readonly obstacle?: string | undefined
+  readonly waitingReason?: string | undefined
 }
 
 export const startTimeoutMs = 300_000
@@ -47,7 +47,7 @@ export const shardOfPod = ({ metadata }: Pod): number =>
 
 export function waitingState(obstacle: string | undefined): PodState {
   const text = `did not start within ${startTimeoutMs / 1000} s${obstacle ? `: ${obstacle}` : ''}`
-  return { kind: 'waiting', text, patienceMs: startTimeoutMs, obstacle }
+  return { kind: 'waiting', text, timeoutMs: startTimeoutMs, waitingReason: obstacle }
 }
 
 const explain = (...parts: readonly (StatusReason | undefined)[]): string =>
@@ -67,34 +67,34 @@ export function stateOf({ metadata, status = {} }: Pod): PodState {
   const disruption = conditions.find(({ type }) => type === 'DisruptionTarget')
   const falseCondition = (type: string) =>
     conditions.find((each) => each.type === type && each.status === 'False')
-  if (failedInit) return { kind: 'gone', text: `could not start: ${explain(failedInit)}`, patienceMs: 0 }
+  if (failedInit) return { kind: 'gone', text: `could not start: ${explain(failedInit)}`, timeoutMs: 0 }
   if (main?.terminated) {
     const explanation = explain(main.terminated, disruption ?? status)
     const text = `ended with exit code ${main.terminated.exitCode}${explanation && ` (${explanation})`}`
-    return { kind: 'ended', text, patienceMs: 30_000 }
+    return { kind: 'ended', text, timeoutMs: 30_000 }
   }
   if (status.phase === 'Failed')
     return {
       kind: 'gone',
       text: `failed: ${explain(disruption ?? status) || 'it was deleted'}`,
-      patienceMs: 5000,
+      timeoutMs: 5000,
     }
   if (!main?.running) {
     const waiting = [...initContainerStatuses, ...containerStatuses]
       .map(({ state }) => state?.waiting)
       .find((each) => each?.reason !== undefined && !startupReasons.includes(each.reason))
     if (fatalReasons.includes(waiting?.reason ?? ''))
-      return { kind: 'gone', text: `could not start: ${explain(waiting)}`, patienceMs: 0 }
+      return { kind: 'gone', text: `could not start: ${explain(waiting)}`, timeoutMs: 0 }
     return waitingState(explain(waiting ?? falseCondition('PodScheduled')) || undefined)
   }
   const grace = metadata.deletionGracePeriodSeconds
-  if (grace !== undefined) return { kind: 'ending', text: 'was deleted', patienceMs: (grace + 30) * 1000 }
+  if (grace !== undefined) return { kind: 'ending', text: 'was deleted', timeoutMs: (grace + 30) * 1000 }
   // If Ready is false but ContainersReady is not, the control plane has marked the pod because its node stopped responding.
   if (falseCondition('Ready') && !falseCondition('ContainersReady'))
     return {
       kind: 'silent',
       text: 'is on a node that does not answer, and may still run',
-      patienceMs: 60_000,
+      timeoutMs: 60_000,
     }
-  return { kind: 'running', text: 'runs', patienceMs: Number.POSITIVE_INFINITY }
+  return { kind: 'running', text: 'runs', timeoutMs: Number.POSITIVE_INFINITY }
 }

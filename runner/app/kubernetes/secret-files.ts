@@ -14,11 +14,11 @@ const assignment =
   /(?:passw(?:or)?d|secret|token|(?:api|access|secret)_?key)["']?[ \t]*[:=][ \t]*["']?[^\s"'{<$]{6}/i
 
 /** Templates, tasks and code. They often mention secrets by name, but get the values from variables. */
-const code = /\.(?:j2|ejs|ts|js|mjs|py)$|\/(?:tasks|handlers|templates)\/[^/]+$/
+const codePathPattern = /\.(?:j2|ejs|ts|js|mjs|py)$|\/(?:tasks|handlers|templates)\/[^/]+$/
 
 export function looksSecret({ path, content }: ProjectFile): boolean {
   if (content === undefined) return false
   const text = content.toString('latin1')
   if (secretText.test(text) || isVaulted(text) || sopsFormat({ path, text })) return true
-  return !code.test(path) && (secretName.test(basename(path)) || assignment.test(text))
+  return !codePathPattern.test(path) && (secretName.test(basename(path)) || assignment.test(text))
 }

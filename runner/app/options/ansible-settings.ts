@@ -60,7 +60,7 @@ export const noSettings: AnsibleSettings = {
 type Kind = 'text' | 'number' | 'flag' | 'path' | 'paths' | 'sources' | 'list'
 
 /** The supported settings by their ansible.cfg names, each with the equivalent tsplay option if there is one. */
-const used: Readonly<Record<string, { kind: Kind; option?: string; env?: string }>> = {
+const supportedSettings: Readonly<Record<string, { kind: Kind; option?: string; env?: string }>> = {
   'defaults.inventory': { kind: 'sources', option: 'inventory' },
   'defaults.roles_path': { kind: 'paths' },
   'defaults.collections_path': { kind: 'paths' },
@@ -123,11 +123,11 @@ const oldNames: Readonly<Record<string, string>> = {
 export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): AnsibleSettings {
   const warnings: Diagnostic[] = []
   const file = findConfig(env, cwd, (warning) => warnings.push(warning))
-  const written = file ? readConfig(file) : []
+  const fileSettings = file ? readConfig(file) : []
   const found = new Map(
-    written.map((one) => [canonicalName(one), { ...one, from: dirname(file!.path) }] as const),
+    fileSettings.map((one) => [canonicalName(one), { ...one, from: dirname(file!.path) }] as const),
   )
-  const unused = written.filter((one) => isIgnored({ ...one, value: unquoted(one.value) }))
+  const unused = fileSettings.filter((one) => isIgnored({ ...one, value: unquoted(one.value) }))
   if (unused.length > 0)
     warnings.push({
       code: 'option',
@@ -141,7 +141,7 @@ export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): Ansibl
   const options: Record<string, string | boolean | string[]> = {}
   const values = new Map<string, string | boolean | string[]>()
   const origins: Record<string, string> = {}
-  for (const [name, { kind, option, env: variable }] of Object.entries(used)) {
+  for (const [name, { kind, option, env: variable }] of Object.entries(supportedSettings)) {
     const variableName = `ANSIBLE_${variable ?? name.replace(/^.*\./, '').toUpperCase()}`
     const fromEnv = env[variableName]
     const setting = found.get(name)
@@ -157,7 +157,7 @@ export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): Ansibl
     if (option) options[option] = value
     origins[option ?? name] = fromEnv === undefined ? formatPosition(setting!.span) : variableName
   }
-  const listed = (name: string) => values.get(name) as string[] | undefined
+  const listSetting = (name: string) => values.get(name) as string[] | undefined
   const text = (name: string) => values.get(name) as string | undefined
   const cacheFolder = text('defaults.fact_caching_connection')
   const checks = ['defaults.host_key_checking', 'ssh_connection.host_key_checking']
@@ -166,11 +166,11 @@ export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): Ansibl
     checksHostKeys: !checks.some((name) => values.get(name) === false),
     sshArgs: text('ssh_connection.ssh_args'),
     port: text('defaults.remote_port'),
-    rolePaths: listed('defaults.roles_path') ?? defaultDirs('roles'),
-    collectionPaths: listed('defaults.collections_path') ?? defaultDirs('collections'),
+    rolePaths: listSetting('defaults.roles_path') ?? defaultDirs('roles'),
+    collectionPaths: listSetting('defaults.collections_path') ?? defaultDirs('collections'),
     hasVarsPlugins:
-      (listed('defaults.vars_plugins') ?? []).some((folder) => existsSync(folder)) ||
-      (listed('defaults.vars_plugins_enabled') ?? []).some(
+      (listSetting('defaults.vars_plugins') ?? []).some((folder) => existsSync(folder)) ||
+      (listSetting('defaults.vars_plugins_enabled') ?? []).some(
         (name) => !/(?:host_group_vars|\bsops)$/.test(name),
       ),
     warnings,
@@ -191,10 +191,10 @@ export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): Ansibl
           '.ansible/plugins',
           name === 'library' ? 'modules' : name.replace('_plugins', ''),
         )
-        return [name, listed(`defaults.${name}`) ?? [defaultDir]]
+        return [name, listSetting(`defaults.${name}`) ?? [defaultDir]]
       }),
     ),
-    precedence: listed('defaults.precedence'),
+    precedence: listSetting('defaults.precedence'),
     playDefaults: playDefaultsOf(values),
     ignoredInventories: ignoredInventories(values),
     shown: {
@@ -220,8 +220,8 @@ const isIgnored = (setting: Setting): boolean =>
   !isHarmless(setting) &&
   (setting.key === 'fact_caching' ||
     !(
-      Object.hasOwn(used, canonicalName(setting)) ||
-      Object.keys(used).some((name) => name.endsWith(`.${setting.key}`))
+      Object.hasOwn(supportedSettings, canonicalName(setting)) ||
+      Object.keys(supportedSettings).some((name) => name.endsWith(`.${setting.key}`))
     ))
 
 const unquoted = (text: string): string => text.replace(/^(["'])(.*)\1$/s, '$2')

@@ -4,7 +4,7 @@ const word =
 
 const escaped = /\\(?:U([\da-fA-F]{8})|u([\da-fA-F]{4})|x([\da-fA-F]{2})|([0-7]{1,3})|([\\'"abfnrtv]))/g
 
-const letters: Readonly<Record<string, string>> = {
+const escapeCharacters: Readonly<Record<string, string>> = {
   a: '\u0007',
   b: '\b',
   f: '\f',
@@ -33,7 +33,7 @@ export function readKeyValues(text: string): [string, string][] | undefined {
 
 function decodeEscapes(text: string): string {
   return text.replaceAll(escaped, (_, long, short, byte, octal, letter) => {
-    if (letter !== undefined) return letters[letter] ?? letter
+    if (letter !== undefined) return escapeCharacters[letter] ?? letter
     const hexadecimal = long ?? short ?? byte
     return String.fromCodePoint(hexadecimal ? Number.parseInt(hexadecimal, 16) : Number.parseInt(octal, 8))
   })

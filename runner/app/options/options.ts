@@ -64,12 +64,12 @@ export function readOptions(
   const fields = Object.entries<OptionRow>(runOptions).map(([name, row]) => {
     const { type, read } = row
     const origin = Object.hasOwn(given, name) ? undefined : ansible.origins?.[name]
-    const written = values[name as keyof typeof runOptions]
+    const rawValue = values[name as keyof typeof runOptions]
     const value = read
-      ? (read as Read)(written, origin ? `${name} (${origin})` : `--${name}`, problems)
+      ? (read as Read)(rawValue, origin ? `${name} (${origin})` : `--${name}`, problems)
       : type === 'boolean'
-        ? (written ?? false)
-        : written
+        ? (rawValue ?? false)
+        : rawValue
     return [fieldOf(name, row), value]
   })
   const run = Object.fromEntries(fields) as RunFields

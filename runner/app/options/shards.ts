@@ -13,7 +13,7 @@ const kubernetesOptions = [
   'print-manifests',
 ]
 
-const refused: Readonly<Record<string, string>> = {
+const incompatibleOptions: Readonly<Record<string, string>> = {
   shard: 'the Job runs all shards',
   resume: 'pods keep no record of their tasks; use --limit @failed',
   step: 'pods cannot ask questions',
@@ -42,7 +42,7 @@ export function kubernetesProblems(given: Values, ansible: AnsibleSettings): Dia
     ...(given.image
       ? []
       : [problem('--on kubernetes requires --image IMAGE', 'build it with the Containerfile of tsplay')]),
-    ...Object.entries(refused)
+    ...Object.entries(incompatibleOptions)
       .filter(([name]) => has(name))
       .map(([name, why]) => problem(`--${name} cannot be used with --on kubernetes: ${why}`)),
     ...secretFiles

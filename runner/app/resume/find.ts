@@ -30,19 +30,19 @@ export interface PreviousRun {
  * @throws InputError if the run cannot be resumed, with the reason and a hint
  */
 export function findPreviousRun(folder: string | undefined, wanted: string, current: StartLine): PreviousRun {
-  if (folder === undefined) throw problem('no run is recorded: the journal is off', again)
+  if (folder === undefined) throw problem('no run is recorded: the journal is off', rerunHint)
   const run = wanted === 'last' ? lastRun(folder, current) : namedRun(folder, wanted)
   const lines = readProgress(folder, run) as ResumeLine[] | undefined
   const [start] = lines ?? []
   if (!lines || start?.type !== 'start' || !(start.v <= resumeVersion))
-    throw problem(`the journal of ${run} does not have what is needed to continue it`, again)
-  if (!isSame(start, current))
+    throw problem(`the journal of ${run} does not have what is needed to continue it`, rerunHint)
+  if (!hasSameInputs(start, current))
     throw problem(
       `${run} ran ${start.playbooks.join(' ')} with ${start.inventories.join(' ')}`,
       'give the same playbook and inventory',
     )
   if (lines.some((line) => line.type === 'end' && line.exitCode === 0))
-    throw problem(`nothing is left to do: ${run} ended without a failure`, again)
+    throw problem(`nothing is left to do: ${run} ended without a failure`, rerunHint)
   const progress = lines.filter((line) => isProgress(line))
   const hosts = readRecords(progress)
   const hidden = new Set([...hosts.values()].flatMap(({ done }) => done.flatMap((step) => step.hidden ?? [])))
@@ -74,7 +74,7 @@ export function resumeMessage({ run, changed, hosts }: PreviousRun): {
   return { level: 'info', text: `continuing ${run}; tasks that are done: ${shown.join(', ') || 'none'}` }
 }
 
-const again = 'run the playbook without --resume: finished tasks change nothing'
+const rerunHint = 'run the playbook without --resume: finished tasks change nothing'
 
 const isProgress = (line: ResumeLine): line is ProgressLine =>
   line.type === 'begun' || line.type === 'done' || line.type === 'back'
@@ -92,17 +92,17 @@ function lastRun(folder: string, current: StartLine): string {
     const start = lines?.[0]
     if (start?.type === 'start') {
       if (isOtherShard(start, current)) continue
-      if (isSame(start, current)) return run
+      if (hasSameInputs(start, current)) return run
       const end = lines!.at(-1)
       const hasChanged = end?.type !== 'end' || end.changed
       if (hasChanged && start.inventories.join() === current.inventories.join())
         throw problem(
           `${start.playbooks.join(' ')} has changed hosts since (${run})`,
-          `${again}. to continue a run anyway, use --resume RUN; tsplay journal --list shows all runs`,
+          `${rerunHint}. to continue a run anyway, use --resume RUN; tsplay journal --list shows all runs`,
         )
     } else if (isOldRun(folder, run, current)) return run
   }
-  throw problem('no run of this playbook and inventory is recorded', again)
+  throw problem('no run of this playbook and inventory is recorded', rerunHint)
 }
 
 /** Whether this is a run of the same playbooks that an older tsplay release recorded. */
@@ -119,7 +119,7 @@ function namedRun(folder: string, wanted: string): string {
   return run
 }
 
-const isSame = (a: StartLine, b: StartLine): boolean =>
+const hasSameInputs = (a: StartLine, b: StartLine): boolean =>
   a.playbooks.join() === b.playbooks.join() && a.inventories.join() === b.inventories.join()
 
 /** Whether the runs are different shards of the same split, and so have different hosts. */

@@ -43,14 +43,15 @@ export function prepareResume(request: Request): {
   if (!isRecorded && options.resume === undefined)
     return { past: undefined, limit: options.limit, record: () => undefined }
   const requested = startOf(request)
-  const past = options.resume === undefined ? undefined : findPreviousRun(folder, options.resume, requested)
-  const start = { ...requested, limit: requested.limit ?? past?.limit }
+  const previousRun =
+    options.resume === undefined ? undefined : findPreviousRun(folder, options.resume, requested)
+  const start = { ...requested, limit: requested.limit ?? previousRun?.limit }
   return {
-    past,
+    past: previousRun,
     limit: start.limit,
     record(run) {
       const location = isRecorded && run !== undefined ? { folder, run } : undefined
-      return location || past ? createResumeRecord(location, start, past, watch) : undefined
+      return location || previousRun ? createResumeRecord(location, start, previousRun, watch) : undefined
     },
   }
 }
@@ -92,7 +93,7 @@ interface RecordLocation {
 function createResumeRecord(
   location: RecordLocation | undefined,
   start: StartLine,
-  past: PreviousRun | undefined,
+  previousRun: PreviousRun | undefined,
   watch: WatchedFiles['watch'],
 ): ResumeRecord {
   let file: JournalFile | undefined
@@ -107,9 +108,10 @@ function createResumeRecord(
       return
     }
     write(start)
-    for (const line of past?.lines ?? []) if (line.type !== 'file' || past!.changed.length === 0) write(line)
-    if (past && past.changed.length > 0)
-      for (const host of past.hosts.keys()) write({ type: 'back', host, keep: 0 })
+    for (const line of previousRun?.lines ?? [])
+      if (line.type !== 'file' || previousRun!.changed.length === 0) write(line)
+    if (previousRun && previousRun.changed.length > 0)
+      for (const host of previousRun.hosts.keys()) write({ type: 'back', host, keep: 0 })
     watch((path) => write({ type: 'file', path, stamp: stampOf(path) }))
   }
   const end = ({ exitCode, stats }: Extract<RunEvent, { type: 'run_finished' }>): void => {
@@ -123,7 +125,7 @@ function createResumeRecord(
   }
   begin()
   return {
-    progress: createProgress(past?.hosts ?? new Map(), comparePaths, write),
+    progress: createProgress(previousRun?.hosts ?? new Map(), comparePaths, write),
     handle(event) {
       if (event.type === 'run_started') hasStarted = true
       if (event.type === 'run_finished') end(event)

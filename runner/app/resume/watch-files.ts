@@ -5,13 +5,13 @@ import type { Files } from '../../syntax/files.js'
 /** A file system wrapper that reports each accessed file once `watch` has been called. */
 export interface WatchedFiles {
   readonly files: Files
-  watch(seen: (path: string) => void): void
+  watch(listener: (path: string) => void): void
 }
 
 export function watchFiles(files: Files): WatchedFiles {
-  let seen: ((path: string) => void) | undefined
+  let onAccess: ((path: string) => void) | undefined
   const trackAccess = (path: string, exists: boolean): boolean => {
-    if (exists) seen?.(path)
+    if (exists) onAccess?.(path)
     return exists
   }
   return {
@@ -26,7 +26,7 @@ export function watchFiles(files: Files): WatchedFiles {
     },
     watch(listener) {
       const known = new Set<string>()
-      seen = (path) => {
+      onAccess = (path) => {
         if (!known.has(path)) listener(path)
         known.add(path)
       }

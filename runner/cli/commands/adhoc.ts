@@ -41,7 +41,7 @@ const task = {
 /** The options of `tsplay adhoc`, modelled on `ansible`: the task options and the run options that apply to one task. */
 export const adhocTable = { ...task, ...common } as const
 
-const refused = {
+const unsupportedOptionHints = {
   o: 'hosts with the same result share one entry',
   'one-line': 'hosts with the same result share one entry',
   t: '--output jsonl prints the results for programs',
@@ -49,7 +49,7 @@ const refused = {
   'playbook-dir': 'change to that directory first',
 }
 
-const page = (): string => `Usage: tsplay adhoc PATTERN -i INVENTORY [-m MODULE] [-a ARGS] [OPTIONS]
+const helpPage = (): string => `Usage: tsplay adhoc PATTERN -i INVENTORY [-m MODULE] [-a ARGS] [OPTIONS]
        tsplay PATTERN -i INVENTORY -m MODULE [-a ARGS] [OPTIONS]
 
 Run one module on the hosts that match PATTERN.
@@ -84,7 +84,7 @@ export function adhocRun(
   disk: Files = diskFiles(),
   ansible = readAnsibleSettings(process.env, cwd),
 ): AdhocRun {
-  const { values, positionals } = parseArguments('tsplay adhoc', argv, adhocTable, refused)
+  const { values, positionals } = parseArguments('tsplay adhoc', argv, adhocTable, unsupportedOptionHints)
   const {
     'module-name': module = 'command',
     args = '',
@@ -95,7 +95,7 @@ export function adhocRun(
   } = values
   const name = `adhoc ${module}`
   const options = { ...readOptions(rest, [name], ansible), showsResults: true }
-  if (options.help) return { options, help: page }
+  if (options.help) return { options, help: helpPage }
   const [pattern, ...others] = positionals
   const example = "tsplay adhoc all -i inventory.yaml -a 'uptime'"
   if (pattern === undefined) throw usage('no hosts given', example)

@@ -38,7 +38,7 @@ export async function compatCommand(
     const version = findings.python.size > 0 ? python.ansible.installation.version : ''
     const text = [
       ...sections(findings, options.warnings, version),
-      verdict(findings, options.inventories.length > 0),
+      formatConclusion(findings, options.inventories.length > 0),
     ]
     stdout.write(`${text.join('\n\n').replaceAll(`${cwd}/`, '')}\n`)
     return findings.blockers.length > 0 ? exitCodes.badInput : exitCodes.ok
@@ -69,7 +69,7 @@ function sections(findings: Findings, settingWarnings: readonly Diagnostic[], ve
       `  ${command}`,
     ]),
     'Not examined, because only the run knows what they include': [
-      ...new Set(findings.unread.map(formatPosition)),
+      ...new Set(findings.unresolvedIncludes.map(formatPosition)),
     ],
   }
   return Object.entries(all)
@@ -84,7 +84,7 @@ function linesOf(diagnostic: Diagnostic): string[] {
 
 const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
 
-function verdict({ blockers, conditional }: Findings, hasInventory: boolean): string {
+function formatConclusion({ blockers, conditional }: Findings, hasInventory: boolean): string {
   const isIncomplete = blockers.some(isUnreadable)
   return [
     blockers.length > 0 ? `It will not run: ${pluralize(blockers.length, 'blocker')}.` : 'No blocker.',

@@ -93,7 +93,7 @@ export function candidates(typedWords: readonly string[], context: CommandContex
   const current = words.at(-1) ?? ''
   const isAdhoc = words[0] === 'adhoc'
   const table: Readonly<Record<string, OptionRow>> = isAdhoc ? adhocTable : optionTable
-  const [, prefix = '', started = current] = /^(--[\w-]+=)(.*)$/s.exec(current) ?? []
+  const [, prefix = '', partialWord = current] = /^(--[\w-]+=)(.*)$/s.exec(current) ?? []
   const option = findOption(prefix ? prefix.slice(0, -1) : words.at(-2), table)
   const found = option
     ? valuesOf(option, words, context)
@@ -101,8 +101,8 @@ export function candidates(typedWords: readonly string[], context: CommandContex
       ? Object.entries(table).map(([name, { help }]): Candidate => [`--${name}`, help])
       : operands(words, context)
   // In a comma-separated list, complete only the last item.
-  const list = option && /^(limit|tags|skip-tags)$/.test(option) ? (/^.*,/.exec(started)?.[0] ?? '') : ''
-  const rest = started.slice(list.length)
+  const list = option && /^(limit|tags|skip-tags)$/.test(option) ? (/^.*,/.exec(partialWord)?.[0] ?? '') : ''
+  const rest = partialWord.slice(list.length)
   return found
     .filter(([word]) => word.startsWith(rest))
     .map(([word, meaning]) => [`${prefix}${list}${word}`, meaning] as const)

@@ -25,12 +25,13 @@ export function configCommand(
     .filter(([name]) => !nonSettingOptions.test(name))
     .map(([name, row]): [string, string, string] => {
       const given = values[name as keyof typeof values]
-      if (given !== undefined) return [name, shown(name, given), 'command line']
-      const other = ansible.options[name]
-      if (other !== undefined) return [name, shown(name, other), ansible.origins?.[name] ?? 'Ansible']
+      if (given !== undefined) return [name, formatSetting(name, given), 'command line']
+      const ansibleValue = ansible.options[name]
+      if (ansibleValue !== undefined)
+        return [name, formatSetting(name, ansibleValue), ansible.origins?.[name] ?? 'Ansible']
       if (name === 'journal') return [name, journalFolder() ?? 'none', journalOrigin(env)]
       const variable = name === 'keep-connections' && env.TSPLAY_KEEP_CONNECTIONS && 'TSPLAY_KEEP_CONNECTIONS'
-      return [name, shown(name, options[fieldOf(name, row)]), variable || 'default']
+      return [name, formatSetting(name, options[fieldOf(name, row)]), variable || 'default']
     })
   rows.push([
     'roles path',
@@ -57,7 +58,7 @@ const fallbacks: Readonly<Record<string, string>> = {
 }
 
 /** Formats a setting's value. Extra variables may be secret, so only their count is shown. */
-function shown(name: string, value: unknown): string {
+function formatSetting(name: string, value: unknown): string {
   if (name === 'extra-vars') return `${value instanceof Map ? value.size : (value as unknown[]).length} given`
   if (value === undefined && Object.hasOwn(fallbacks, name)) return fallbacks[name]!
   if (value === undefined || (Array.isArray(value) && value.length === 0)) return '-'

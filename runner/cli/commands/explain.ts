@@ -18,7 +18,13 @@ import { type Layer, type LayerName, layerDocs, type Variable } from '../../vars
 import { magicVariables } from '../../vars/magic.js'
 import type { HostScope } from '../../vars/scope.js'
 import { parseArguments } from '../arguments.js'
-import { type CommandContext, createVaultFiles, pythonFor, readInventories, refuse } from './options.js'
+import {
+  type CommandContext,
+  createVaultFiles,
+  pythonFor,
+  readInventories,
+  reportDiagnostics,
+} from './options.js'
 import { toPythonJson } from './python.js'
 
 const options = {
@@ -57,7 +63,7 @@ export async function explainCommand(argv: readonly string[], context: CommandCo
     templateExtraVars: values['template-extra-vars'] ?? false,
   }
   const { extraVars, warnings } = withExtraVars({ ...given, extraVars: new Map(), warnings: [] }, files)
-  refuse(warnings, context)
+  reportDiagnostics(warnings, context)
   const { inventory, plays } = await load(values.inventory ?? [], playbook, extraVars, { ...context, files })
   const [host, ...others] = resolvePattern(inventory, pattern)
   if (host === undefined || others.length > 0)
@@ -78,7 +84,7 @@ export async function explainCommand(argv: readonly string[], context: CommandCo
       texts.set(text, role === undefined ? text : `role ${role}:\n${text}`)
   }
   context.stdout.write(
-    texts.size > 0 ? [...texts.values()].join('\n') : describeOther(host, name, wanted[0]!.scope),
+    texts.size > 0 ? [...texts.values()].join('\n') : describeMagicOrUndefined(host, name, wanted[0]!.scope),
   )
   return exitCodes.ok
 }
@@ -155,15 +161,17 @@ async function load(
 function describe(name: string, scope: HostScope, isSecret: boolean): string | undefined {
   const found = scope.explain(name)
   if (!found) return undefined
-  const isHidden = isSecret || [found.winner, ...found.hidden].some(isVaulted)
+  const isHidden = isSecret || [found.winner, ...found.overridden].some(isVaulted)
   const value = (text: () => string): string => (isHidden ? '(secret)' : text())
   // Deduplicate by location, because a role that is loaded several times defines its variables each time.
-  const hidden = new Map(found.hidden.map((variable) => [placeOf(variable), variable]))
-  hidden.delete(placeOf(found.winner))
+  const overridden = new Map(found.overridden.map((variable) => [formatOrigin(variable), variable]))
+  overridden.delete(formatOrigin(found.winner))
   const lines = [
     `${name} = ${value(() => currentValue(name, scope))}`,
-    `  set by ${placeOf(found.winner)}`,
-    ...[...hidden].map(([origin, variable]) => `  hides ${origin}: ${value(() => shown(variable))}`),
+    `  set by ${formatOrigin(found.winner)}`,
+    ...[...overridden].map(
+      ([origin, variable]) => `  hides ${origin}: ${value(() => formatRawValue(variable))}`,
+    ),
   ]
   return `${lines.join('\n')}\n`
 }
@@ -171,7 +179,7 @@ function describe(name: string, scope: HostScope, isSecret: boolean): string | u
 const isVaulted = ({ value: { written } }: Variable): boolean =>
   JSON.stringify(written ?? null).includes('$ANSIBLE_VAULT;')
 
-function describeOther(host: string, name: string, scope: HostScope): string {
+function describeMagicOrUndefined(host: string, name: string, scope: HostScope): string {
   const isMagic = Object.hasOwn(magicVariables, name)
   const doc = isMagic ? magicVariables[name as keyof typeof magicVariables] : undefined
   if (doc && name !== 'hostvars' && scope.lookup(name))
@@ -191,7 +199,7 @@ function currentValue(name: string, scope: HostScope): string {
   }
 }
 
-function shown({ value }: Variable): string {
+function formatRawValue({ value }: Variable): string {
   const written = value.constant ? value.constant.value : value.written
   return written instanceof Secret ? '(secret)' : indented(written)
 }
@@ -202,7 +210,7 @@ function indented(value: unknown): string {
     : (JSON.stringify(value) ?? 'undefined')
 }
 
-function placeOf({ origin }: Variable): string {
+function formatOrigin({ origin }: Variable): string {
   const { layer, span, note } = origin
   const location = span ? `${formatPosition(span)}, ` : ''
   return `${location}${note ? `${note}, ` : ''}${layer} (${layerDocs[layer]})`

@@ -85,11 +85,11 @@ export async function initCommand(
       throw usage(`no servers given: ${error.message}`, 'tsplay init --server 10.0.0.11 --agent 10.0.0.21')
     })
   const isInteractive = values.server === undefined
-  const servers = hosts(
+  const servers = parseHosts(
     values.server ?? [await promptUser('Servers (names or addresses, with spaces between them)')],
   )
   if (servers.length === 0) throw usage('a cluster needs at least one server', 'tsplay init --server HOST')
-  const agents = hosts(
+  const agents = parseHosts(
     values.agent ?? (isInteractive ? [await promptUser('Agents (none: press Enter)')] : []),
   )
   const user = values.user ?? (isInteractive ? await promptUser('User to log in as (root: press Enter)') : '')
@@ -127,21 +127,21 @@ async function releaseLines(
   given: Readonly<Partial<Record<'distribution' | 'k3s-version' | 'kubeadm-version', string | undefined>>>,
   askRelease: () => Promise<string>,
 ): Promise<string[]> {
-  const { 'k3s-version': ofK3s, 'kubeadm-version': ofKubeadm } = given
-  const distribution = given.distribution ?? (ofKubeadm === undefined ? 'k3s' : 'kubeadm')
+  const { 'k3s-version': k3sVersion, 'kubeadm-version': kubeadmVersion } = given
+  const distribution = given.distribution ?? (kubeadmVersion === undefined ? 'k3s' : 'kubeadm')
   if (!['k3s', 'kubeadm'].includes(distribution))
     throw usage(`--distribution must be k3s or kubeadm, not '${distribution}'`)
-  if ((distribution === 'k3s' ? ofKubeadm : ofK3s) !== undefined)
+  if ((distribution === 'k3s' ? kubeadmVersion : k3sVersion) !== undefined)
     throw usage(`a cluster of ${distribution} takes its release from --${distribution}-version`)
   if (distribution === 'k3s')
-    return [ofK3s === undefined ? 'k3s_channel: stable' : `k3s_version: ${JSON.stringify(ofK3s)}`]
-  const release = (ofKubeadm ?? (await askRelease().catch(() => ''))).trim()
+    return [k3sVersion === undefined ? 'k3s_channel: stable' : `k3s_version: ${JSON.stringify(k3sVersion)}`]
+  const release = (kubeadmVersion ?? (await askRelease().catch(() => ''))).trim()
   if (!/^v?1\.\d+\.\d+\S*$/.test(release))
     throw usage('kubeadm needs a release of Kubernetes', 'add --kubeadm-version v1.34.3')
   return [kubeadm, `kubeadm_version: ${JSON.stringify(release.replace(/^v?/, 'v'))}`]
 }
 
-function hosts(written: readonly string[]): string[] {
+function parseHosts(written: readonly string[]): string[] {
   const names = written.flatMap((text) => text.split(/[\s,]+/)).filter(Boolean)
   const invalid = names.find((name) => !isIPv6(name) && !/^(?!-)(?:[\w.-]|\[\w+:\w+\])+$/.test(name))
   if (invalid !== undefined) throw usage(`'${invalid}' is not a host name or address`)

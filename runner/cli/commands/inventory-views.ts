@@ -6,14 +6,14 @@ import { sortedEntries, toPythonText } from './python.js'
 type Values = Record<string, unknown>
 
 /** Returns a variable's value. Templates are left unevaluated, as in `ansible-inventory`. */
-function written({ value }: Variable): unknown {
+function rawValueOf({ value }: Variable): unknown {
   return value.constant ? value.constant.value : value.written
 }
 
 function valuesOf(names: Iterable<string>, find: (name: string) => Variable | undefined): Values {
   const pairs = [...names].flatMap((name) => {
     const variable = find(name)
-    return variable ? [[name, written(variable)] as const] : []
+    return variable ? [[name, rawValueOf(variable)] as const] : []
   })
   return Object.fromEntries(pairs)
 }
@@ -56,12 +56,12 @@ export function yamlView(inventory: Inventory, hosts: readonly string[]): Values
     const group = inventory.groups.get(name)
     const children = Object.fromEntries([...(group?.children ?? [])].map((child) => [child, format(child)]))
     const directHosts = name === 'all' ? [] : [...(group?.hosts ?? [])].filter((host) => wanted.has(host))
-    const inside = directHosts.map((host) => {
+    const hostEntries = directHosts.map((host) => {
       const values = seen.has(host) ? {} : hostValues(inventory, host)
       seen.add(host)
       return [host, values] as const
     })
-    const parts = { children, hosts: Object.fromEntries(inside) }
+    const parts = { children, hosts: Object.fromEntries(hostEntries) }
     return Object.fromEntries(Object.entries(parts).filter(([, part]) => Object.keys(part).length > 0))
   }
   return { all: format('all') }

@@ -39,7 +39,12 @@ export function journalCommand(argv: readonly string[], context: JournalContext)
   if (run === undefined) throw usage(`no run ${wanted} is recorded`, 'tsplay journal --list shows all runs')
   const events = readJournal(folder, run)
   show(`${run}  ${titleOf(events)}\n`)
-  const reporter = createPlainReporter({ colour: context.colour, verbosity: 0, listsAll: true, write: show })
+  const reporter = createPlainReporter({
+    colour: context.colour,
+    verbosity: 0,
+    listsUnchanged: true,
+    write: show,
+  })
   for (const event of events) reporter.handle(event)
   if (!hasEnded(events)) show(`\n${describeLastTask(events)}\n`)
   return exitCodes.ok

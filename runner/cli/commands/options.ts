@@ -35,7 +35,7 @@ export function readInventories(
     report: (one) => found.push(one),
     plugins: pythonFor(files, cwd).inventory,
   })
-  refuse(found, { stderr })
+  reportDiagnostics(found, { stderr })
   return inventory
 }
 
@@ -51,7 +51,10 @@ export const createVaultFiles = (vault: VaultSources, cwd: string): Files =>
   )
 
 /** Prints warnings to stderr. @throws InputError with all diagnostics if any of them is an error */
-export function refuse(found: readonly Diagnostic[], { stderr }: Pick<CommandContext, 'stderr'>): void {
+export function reportDiagnostics(
+  found: readonly Diagnostic[],
+  { stderr }: Pick<CommandContext, 'stderr'>,
+): void {
   if (found.some(({ severity }) => severity !== 'warning')) throw new InputError(found)
   if (found.length > 0) stderr.write(`${new InputError(found).message}\n`)
 }

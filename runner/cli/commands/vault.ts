@@ -52,8 +52,8 @@ export async function vaultCommand(
   { stdout, cwd, ask }: CommandContext & { readonly ask: Ask },
 ): Promise<number> {
   const { values, positionals } = parseArguments('tsplay vault', argv, table)
-  const [written, ...others] = positionals
-  const verb = verbs.find((each) => each === written?.replace('_', '-'))
+  const [verbArgument, ...others] = positionals
+  const verb = verbs.find((each) => each === verbArgument?.replace('_', '-'))
   if (values.help || !verb) {
     stdout.write(page)
     return values.help ? exitCodes.ok : exitCodes.badInput

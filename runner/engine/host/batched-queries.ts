@@ -59,13 +59,13 @@ function createIdAssigner(): (object: object) => number {
 }
 
 function runGroup(group: Group, batch: BatchedQuery, run: Run): void {
-  const text = [...group.values()]
+  const entries = [...group.values()]
   const outcomes = outcomesOf(
-    text.map(({ query }) => query),
+    entries.map(({ query }) => query),
     batch,
     run,
   )
-  for (const [at, { settle }] of text.entries()) {
+  for (const [at, { settle }] of entries.entries()) {
     const outcome = outcomes.then((all) => all[at]!())
     for (const each of settle) each(outcome)
   }

@@ -7,11 +7,11 @@ import { createLimit } from '../limits.js'
 /** One connection per host and target, opened on first use and reused for the whole run. */
 export interface Connections {
   /** Returns the connection to a target. @throws ConnectError, which is cached and thrown again on later calls */
-  to(target: Target): Promise<Connection>
+  get(target: Target): Promise<Connection>
   /** Replaces a connection that was lost or could not be opened. Concurrent callers share the new connection. */
-  again(target: Target, lost: Connection | undefined): Promise<Connection>
+  replace(target: Target, lost: Connection | undefined): Promise<Connection>
   /** Retries for up to 30 seconds to reconnect to a host whose connection was lost. @throws ConnectError */
-  back(target: Target): Promise<Connection>
+  reconnect(target: Target): Promise<Connection>
   /** Closes all connections to a host. The next use reconnects. */
   closeHost(name: string): Promise<void>
   /** Closes each connection or keeps it for the next run, within a few seconds. No connection can be opened afterwards. */
@@ -65,26 +65,26 @@ export function createConnections(transport: Transport, abort: AbortSignal): Con
   }
 
   return {
-    to(target) {
+    get(target) {
       const key = keyOf(target)
       const entry = current.get(key) ?? open(target)
       current.set(key, entry)
       return entry.connection
     },
-    async again(target, lost) {
+    async replace(target, lost) {
       const key = keyOf(target)
       const entry = current.get(key)
       const isLost = entry && (await entry.connection.catch(() => lost)) === lost
       // Another caller that lost the same connection may already have replaced it.
       if (isLost && current.get(key) === entry) current.delete(key)
-      return this.to(target)
+      return this.get(target)
     },
-    async back(target) {
+    async reconnect(target) {
       const until = Date.now() + reconnectTimeoutMs
       for (;;) {
         const entry = current.get(keyOf(target))
         try {
-          const connection = await this.to(target)
+          const connection = await this.get(target)
           if (connection.isOpen !== false || Date.now() >= until) return connection
         } catch (error) {
           if (Date.now() >= until || signal.aborted) throw error

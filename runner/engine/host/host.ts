@@ -47,7 +47,7 @@ export interface HostRun {
   /** True if the run or play is ending early: `rescue` sections are skipped, but `always` sections still run. */
   stopping?: boolean
   /** True if the connection was lost and the host may reconnect to run the enclosing `always` sections. */
-  returning?: boolean
+  mayReconnect?: boolean
   /** The last failure in a block with a `rescue`. As in Ansible, it stays visible after the rescue. */
   readonly failure?: Failure | undefined
 }

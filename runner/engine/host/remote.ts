@@ -45,17 +45,17 @@ export function createRemote(first: Connection | undefined, options: RemoteOptio
   const runOptions: RunOptions = { become, taskOf, signal, stop }
   const timeBudget = createTimeBudget(options.timeoutMs)
   const send = (to: Connection, script: Query): Promise<Outcome> =>
-    live(options.onOutput, runOptions, (live) => options.ask(to, script, live))
+    runWithLiveOutput(options.onOutput, runOptions, (live) => options.ask(to, script, live))
   const run = async (script: Query): Promise<Completed> => {
     const prepared = prepare(script, options, timeBudget.ms())
     const open = connection ?? (await options.connect(undefined, prepared.timeoutMs))
     connection = open
     const outcome = await send(open, prepared)
     if (outcome.kind !== 'lost' || (outcome.sent && !script.repeatable))
-      return completed(timeBudget.spend(outcome, script))
+      return requireExited(timeBudget.spend(outcome, script))
     const next = await options.connect(open, prepared.timeoutMs)
     connection = next
-    return completed(timeBudget.spend(await send(next, prepared), script))
+    return requireExited(timeBudget.spend(await send(next, prepared), script))
   }
   return {
     name: options.name,
@@ -78,8 +78,8 @@ export function createRemote(first: Connection | undefined, options: RemoteOptio
     },
     async cleanUp(script) {
       // Ignore the task's timeout and interrupts, or the temporary files would never be removed.
-      const order = { ...script, environment: options.environment, timeoutMs: cleanUpMs }
-      const done = connection?.run(order, { become: options.become }).catch(() => undefined)
+      const cleanupScript = { ...script, environment: options.environment, timeoutMs: cleanUpMs }
+      const done = connection?.run(cleanupScript, { become: options.become }).catch(() => undefined)
       await Promise.race([done, sleep(cleanUpMs, undefined, { ref: false })])
     },
     async upload(content: Readable | Buffer, path: string) {
@@ -87,7 +87,7 @@ export function createRemote(first: Connection | undefined, options: RemoteOptio
       connection ??= await options.connect(undefined, remainingMs)
       // Lock first, or another run could remove the upload as a stale file. The wait does not count toward the timeout.
       const locked = options.exclusive ? await connection.lock?.(runOptions) : undefined
-      if (locked) completed(locked)
+      if (locked) requireExited(locked)
       const limit = remainingMs === undefined ? undefined : AbortSignal.timeout(Math.ceil(remainingMs))
       const signal = limit ? AbortSignal.any([options.signal, limit]) : options.signal
       const started = performance.now()
@@ -95,7 +95,7 @@ export function createRemote(first: Connection | undefined, options: RemoteOptio
       timeBudget.took(performance.now() - started)
       if (outcome.kind === 'aborted' && limit?.aborted && !options.signal.aborted)
         throw timeoutError(options.timeoutMs!)
-      const result = completed(outcome)
+      const result = requireExited(outcome)
       if (result.code === 0) return
       const stderr = result.stderr.toString('utf8').trim()
       throw new ModuleFailure(`cannot write ${path}: ${stderr || `exit code ${result.code}`}`, {
@@ -119,8 +119,8 @@ function createTimeBudget(limitMs: number | undefined) {
       if (spent >= limitMs) throw timeoutError(limitMs)
       return limitMs - spent
     },
-    took(ms: number): void {
-      spent += ms
+    took(remainingMs: number): void {
+      spent += remainingMs
     },
     /** Deducts a script's run time. If the task's timeout stopped the script, the outcome reports that full timeout. */
     spend(outcome: Outcome, script: Script): Outcome {
@@ -136,7 +136,7 @@ function timeoutError(afterMs: number): HostError {
 }
 
 /** Runs a script and streams its output line by line. An unterminated last line is flushed at the end. */
-async function live(
+async function runWithLiveOutput(
   onOutput: RemoteOptions['onOutput'],
   options: RunOptions,
   run: (options: RunOptions) => Promise<Outcome>,
@@ -165,7 +165,7 @@ function shorter(a: number | undefined, b: number | undefined): number | undefin
 }
 
 /** @throws HostError if the script ended without an exit code */
-function completed(outcome: Outcome): Completed {
+function requireExited(outcome: Outcome): Completed {
   switch (outcome.kind) {
     case 'exited':
       return outcome

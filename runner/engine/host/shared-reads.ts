@@ -10,7 +10,7 @@ const maxChunks = 32
 /** An open file, shared by one or more readers. */
 interface SharedFile {
   readonly handle: Promise<FileHandle>
-  readonly pieces: Map<number, Promise<Buffer>>
+  readonly chunks: Map<number, Promise<Buffer>>
   readers: number
 }
 
@@ -22,14 +22,14 @@ export function createSharedReads(): (path: string) => Readable {
   const files = new Map<string, SharedFile>()
 
   async function* readChunks(path: string): AsyncGenerator<Buffer> {
-    const file = files.get(path) ?? { handle: open(path), pieces: new Map(), readers: 0 }
+    const file = files.get(path) ?? { handle: open(path), chunks: new Map(), readers: 0 }
     files.set(path, file)
     file.readers++
     try {
       for (let index = 0, last = chunkBytes; last === chunkBytes; index++) {
-        const piece = await chunkAt(file, index)
-        last = piece.length
-        if (last > 0) yield piece
+        const chunk = await chunkAt(file, index)
+        last = chunk.length
+        if (last > 0) yield chunk
       }
     } finally {
       if (--file.readers === 0) {
@@ -42,14 +42,14 @@ export function createSharedReads(): (path: string) => Readable {
   return (path) => Readable.from(readChunks(path), { objectMode: false, highWaterMark: chunkBytes })
 }
 
-function chunkAt({ handle, pieces }: SharedFile, index: number): Promise<Buffer> {
+function chunkAt({ handle, chunks: pieces }: SharedFile, index: number): Promise<Buffer> {
   const known = pieces.get(index)
   if (known) return known
-  const piece = handle.then((file) => readChunk(file, index * chunkBytes))
-  pieces.set(index, piece)
+  const chunk = handle.then((file) => readChunk(file, index * chunkBytes))
+  pieces.set(index, chunk)
   const [oldest] = pieces.keys()
   if (pieces.size > maxChunks) pieces.delete(oldest!)
-  return piece
+  return chunk
 }
 
 /** Reads a full chunk. The result is shorter only at the end of the file. */

@@ -7,8 +7,8 @@ import { EvaluationError } from '../../expression/compiled.js'
  */
 export function splitIntoBatches<T>(hosts: readonly T[], sizes: readonly number[]): T[][] {
   const batches: T[][] = []
-  for (let from = 0, turn = 0; from < hosts.length; turn++) {
-    const size = sizes[Math.min(turn, sizes.length - 1)] ?? 0
+  for (let from = 0, batchIndex = 0; from < hosts.length; batchIndex++) {
+    const size = sizes[Math.min(batchIndex, sizes.length - 1)] ?? 0
     const take = size > 0 ? size : hosts.length
     batches.push(hosts.slice(from, from + take))
     from += take

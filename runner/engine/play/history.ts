@@ -21,15 +21,15 @@ export interface Dependencies {
 
 /** Tracks the changes in a batch, to decide whether a prefetched result is still valid. */
 export interface History {
-  readonly moment: Snapshot
+  readonly snapshot: Snapshot
   /** Records an arbitrary change, which invalidates all earlier results. */
   changed(): void
   variablesSet(names: readonly string[]): void
   /** Records that a task wrote only these files. @returns whether an earlier task had written any of them */
-  filesWritten(task: Task, names: readonly string[]): boolean
+  recordFilesWritten(task: Task, names: readonly string[]): boolean
   /** Whether a file that the result depends on was written after the snapshot. */
   isOverwritten(since: Snapshot, dependencies: Dependencies): boolean
-  holds(since: Snapshot, dependencies: Dependencies): boolean
+  isStillValid(since: Snapshot, dependencies: Dependencies): boolean
 }
 
 /** @param effects counts calls with side effects, such as a `pipe` lookup; each one is treated as a change */
@@ -52,7 +52,7 @@ export function createHistory(effects: Effects): History {
     return false
   }
   return {
-    get moment() {
+    get snapshot() {
       return { changes: changes + effects.count, variables, files }
     },
     changed() {
@@ -62,7 +62,7 @@ export function createHistory(effects: Effects): History {
       if (names.length > 0) variables++
       for (const name of names) setAt.set(name, variables)
     },
-    filesWritten(task, names) {
+    recordFilesWritten(task, names) {
       files++
       const isRewritten = names.some((name) => (writtenAt.get(name)?.task ?? task) !== task)
       for (const name of names) writtenAt.set(name, { task, at: files })
@@ -72,7 +72,7 @@ export function createHistory(effects: Effects): History {
       if (since.files === files) return false
       return read?.some((name) => (writtenAt.get(name)?.at ?? 0) > since.files) ?? true
     },
-    holds(since, dependencies) {
+    isStillValid(since, dependencies) {
       const isSame = since.changes === changes + effects.count && !this.isOverwritten(since, dependencies)
       return isSame && !hasVariableChanged(since, dependencies)
     },

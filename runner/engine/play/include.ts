@@ -50,7 +50,7 @@ export function performInclude(
         hideVariables(run, (view) => scopeIn(view).extend(layers), names)
       const scope = scopeIn(run)
       const condition = !task.loop && firstFalse(task.keywords.when, scope, 'when')
-      if (!condition) iterations = loadIterations(hide, checked(run, include), scope, host)
+      if (!condition) iterations = loadIterations(hide, withShardCheck(run, include), scope, host)
     }
     if (iterations.length === 0) status = 'skipped'
   } catch (error) {
@@ -73,7 +73,7 @@ export function performInclude(
 }
 
 /** In a sharded run, wraps a dynamic include so that its tasks are checked when they are loaded. */
-function checked({ shard }: Run, include: Include): Include {
+function withShardCheck({ shard }: Run, include: Include): Include {
   const { load } = include
   if (!shard || !load) return include
   const read: typeof load.read = (names) => {
@@ -118,7 +118,7 @@ function loadIteration(
   layers: readonly Layer[],
   round: number,
 ): Iteration {
-  const included = include.load ? loaded(include.load, scope) : include
+  const included = include.load ? loadDynamicInclude(include.load, scope) : include
   expose(host, included)
   hide(included.secrets, layers)
   return { layers, included, round }
@@ -160,7 +160,7 @@ export function shareIterations(
 }
 
 /** Loads an include whose name is only known at run time. @throws ModuleFailure listing the errors in the file */
-function loaded({ names, read }: NonNullable<Include['load']>, scope: HostScope): Included {
+function loadDynamicInclude({ names, read }: NonNullable<Include['load']>, scope: HostScope): Included {
   const values = Object.fromEntries(names.map(([key, name]) => [key, String(name.evaluate(scope))]))
   try {
     return read(values)

@@ -46,7 +46,7 @@ export function createLookahead(
       return condition ? skippedByCondition(condition) : undefined
     },
     isEmpty: ({ task, layers }, watch) => loopItems(task, scopeOf(task, layers, watch)).items.length === 0,
-    doneBy({ task, layers }, watch) {
+    executorOf({ task, layers }, watch) {
       const { run_once, delegate_to, throttle } = task.keywords
       if (throttle || (run_once && run_once.constant?.value !== true)) return 'unknown'
       if (run_once && host !== batch.hosts.find(({ state }) => state === 'active')) return 'another'

@@ -107,7 +107,7 @@ export async function runPlay(
   for (const host of names.map((name) => run.hosts.get(name)!)) {
     if (host.state === 'finished') setState(host, 'active')
     host.stopping = false
-    host.returning = false
+    host.mayReconnect = false
     if (host.exposed.size > 0) updateHost(host, { exposed: new Set() })
     host.roles.begun.clear()
     host.roles.done.clear()

@@ -4,7 +4,7 @@ import { canPrefetch } from '../../modules/kit/module.js'
 import type { Include, PlanNode, Task } from '../../plan/plays.js'
 import { isSameList, type Layer } from '../../vars/layers.js'
 import { allNames, type OnVariable } from '../../vars/scope.js'
-import { freshMs } from '../freshness.js'
+import { maxPrefetchAgeMs } from '../freshness.js'
 import type { HostRun } from '../host/host.js'
 import type { TaskOutcome } from '../task/task.js'
 import type { Attempt, ItemOutcome } from '../task/task-run.js'
@@ -16,7 +16,7 @@ export interface Prefetcher {
   /** Returns the prefetched attempt for this step, unless it may be stale. */
   take(step: Step, task: Task, host: HostRun): Promise<Attempt> | undefined
   /** Returns the result of a step that was found to be skipped, unless the inputs of its conditions have changed. */
-  takeLeftOut(step: Step, what: Task | Include, host: HostRun): ItemOutcome | undefined
+  takeSkipResult(step: Step, what: Task | Include, host: HostRun): ItemOutcome | undefined
   /** Prefetches the tasks that follow the running task, up to the first one that is not read-only. */
   start(step: Step, task: Task, host: HostRun, lookahead: Lookahead): void
   /** Records that a task has finished on a host. */
@@ -46,7 +46,7 @@ export interface Lookahead {
   /** Whether the task's loop has no items. @throws EvaluationError if the loop cannot be evaluated */
   isEmpty(upcoming: UpcomingTask, watch: Watch): boolean
   /** Returns who runs the task: this host, `another` host (`run_once`), or `unknown`, which prevents prefetching. */
-  doneBy(upcoming: UpcomingTask, watch: Watch): 'host' | 'another' | 'unknown'
+  executorOf(upcoming: UpcomingTask, watch: Watch): 'host' | 'another' | 'unknown'
   begin(upcoming: UpcomingTask, watch: Watch): Promise<Attempt>
 }
 
@@ -73,7 +73,7 @@ interface PrefetchEntry {
 interface HostPrefetchState {
   readonly changes: number
   /** The maximum number of tasks in flight on the host, including the current one. */
-  readonly width: number
+  readonly windowSize: number
   readonly begun: Map<Task | Include, PrefetchEntry>
 }
 
@@ -82,11 +82,11 @@ const initialWindow = 4
 /** A host that has run this many tasks without any change starts with the largest window. */
 const steadyTaskCount = 4
 /** The largest window. It bounds both the queue of a session and the work that one change can waste. */
-const maxBatch = 16
+const maxWindow = 16
 /** The maximum number of prefetched attempts across all hosts of a batch. Each one uses a few KiB of memory. */
 const maxAttempts = 2000
 /** The maximum number of upcoming tasks to inspect. It exceeds the window because most of them are skipped. */
-const maxSeen = 100
+const maxInspectedTasks = 100
 
 /**
  * Sends the read-only probes of upcoming tasks in advance, so that a series of unchanged tasks costs one round trip in total.
@@ -103,29 +103,31 @@ export function createPrefetcher(
   effects: Effects,
   now: () => number = () => performance.now(),
 ): Prefetcher {
-  const maxPerHost = Math.min(maxBatch, Math.floor(maxAttempts / hosts))
+  const maxPerHost = Math.min(maxWindow, Math.floor(maxAttempts / hosts))
   const stateByHost = new Map<HostRun, HostPrefetchState>()
   const history = createHistory(effects)
   /** Counts the changes that invalidated prefetched results, or could have. After one, the window shrinks. */
   let changes = 0
 
   const isFresh = (entry: PrefetchEntry): boolean =>
-    entry.effects.count === 0 && now() - entry.at < freshMs && history.holds(entry.since, entry)
+    entry.effects.count === 0 &&
+    now() - entry.at < maxPrefetchAgeMs &&
+    history.isStillValid(entry.since, entry)
 
   return {
-    takeLeftOut({ layers }, what, host) {
-      const waiting = stateByHost.get(host)?.begun
-      const entry = waiting?.get(what)
+    takeSkipResult({ layers }, what, host) {
+      const entries = stateByHost.get(host)?.begun
+      const entry = entries?.get(what)
       if (!entry?.leftOut || !isSameList(entry.layers, layers)) return undefined
-      waiting!.delete(what)
+      entries!.delete(what)
       entry.isTaken = true
       return entry.blockedBy === undefined && isFresh(entry) ? entry.leftOut : undefined
     },
     take({ layers }, task, host) {
-      const waiting = stateByHost.get(host)?.begun
-      const entry = waiting?.get(task)
+      const entries = stateByHost.get(host)?.begun
+      const entry = entries?.get(task)
       if (!entry || !isSameList(entry.layers, layers)) return undefined
-      waiting!.delete(task)
+      entries!.delete(task)
       entry.isTaken = true
       if (history.isOverwritten(entry.since, entry)) changes++
       return entry.blockedBy === undefined && isFresh(entry) ? entry.attempt : undefined
@@ -133,18 +135,18 @@ export function createPrefetcher(
     start({ remaining }, task, host, lookahead) {
       if (!remaining || isControl(task)) return
       const before = stateByHost.get(host)
-      const width = Math.min(maxPerHost, nextWindowSize(before, changes, host))
-      const begun = new Map([...(before?.begun ?? [])].filter(([, each]) => isFresh(each)))
-      stateByHost.set(host, { changes, width, begun })
+      const windowSize = Math.min(maxPerHost, nextWindowSize(before, changes, host))
+      const entries = new Map([...(before?.begun ?? [])].filter(([, each]) => isFresh(each)))
+      stateByHost.set(host, { changes, windowSize, begun: entries })
       const newEntry = (layers: readonly Layer[]): PrefetchEntry => ({
         layers,
         at: now(),
-        since: history.moment,
+        since: history.snapshot,
         files: [],
         names: new Set(),
         effects: new ForbiddenEffects(),
       })
-      if (onlyReads(task)) prefetchUpcoming(remaining, task, width, begun, lookahead, newEntry)
+      if (onlyReads(task)) prefetchUpcoming(remaining, task, windowSize, entries, lookahead, newEntry)
     },
     finished(task, { result, applied, wrote }) {
       const { status } = result
@@ -152,7 +154,7 @@ export function createPrefetcher(
       const isSkipped = status === 'skipped'
       const isStateUnchanged = isSkipped || ((onlyReads(task) || isControl(task)) && succeeded)
       const hasWritten = applied && wrote !== undefined && succeeded
-      if (hasWritten ? history.filesWritten(task, wrote) : applied && status === 'changed') changes++
+      if (hasWritten ? history.recordFilesWritten(task, wrote) : applied && status === 'changed') changes++
       if (hasWritten || (isStateUnchanged && !applied)) history.variablesSet(variablesSetBy(task, isSkipped))
       else history.changed()
     },
@@ -172,15 +174,15 @@ const notYetSet = new EvaluationError('an earlier task sets the variable', {
 function prefetchUpcoming(
   remaining: RemainingNodes,
   task: Task,
-  width: number,
-  begun: Map<Task | Include, PrefetchEntry>,
+  windowSize: number,
+  entries: Map<Task | Include, PrefetchEntry>,
   lookahead: Lookahead,
   newEntry: (layers: readonly Layer[]) => PrefetchEntry,
 ): void {
   /** The variables that unfinished tasks will set, each with the position of the first such task. */
   const pendingVariables = new Map<string, number>()
   let position = 0
-  const passTask = (passed: Task, isSkipped = false): void => {
+  const advancePast = (passed: Task, isSkipped = false): void => {
     position++
     for (const name of variablesSetBy(passed, isSkipped))
       if (!pendingVariables.has(name)) pendingVariables.set(name, position)
@@ -198,24 +200,24 @@ function prefetchUpcoming(
     }
     return { onVariable, effects: each.effects }
   }
-  passTask(task)
+  advancePast(task)
   const expandInclude = (include: Include, layers: readonly Layer[]) => {
-    const known = begun.get(include)
+    const known = entries.get(include)
     if (known && isSameList(known.layers, layers)) return known.children
     const each = newEntry(layers)
     const children = orElse([], () => lookahead.included(include, layers, createWatch(each)))
     if (each.effects.count > 0) return undefined
     if (children && 'status' in children) each.leftOut = children
     each.children = each.leftOut ? [] : (children as readonly PlanNode[] | undefined)
-    begun.set(include, each)
+    entries.set(include, each)
     return each.children
   }
-  let waiting = 1
+  let inFlight = 1
   let seen = 0
   for (const upcoming of tasksAfter(remaining, expandInclude)) {
-    if (waiting >= width || ++seen > maxSeen) return
+    if (inFlight >= windowSize || ++seen > maxInspectedTasks) return
     const { task: next, layers } = upcoming
-    const known = begun.get(next)
+    const known = entries.get(next)
     const isKnown = known !== undefined && isSameList(known.layers, layers)
     const each = isKnown ? known : newEntry(layers)
     if (!isKnown) {
@@ -232,19 +234,19 @@ function prefetchUpcoming(
           () => undefined,
         )
       }
-      if (each.attempt || each.leftOut || each.blockedBy !== undefined) begun.set(next, each)
+      if (each.attempt || each.leftOut || each.blockedBy !== undefined) entries.set(next, each)
     }
-    if (each.attempt && each.blockedBy === undefined) waiting++
-    passTask(next, each.leftOut !== undefined)
+    if (each.attempt && each.blockedBy === undefined) inFlight++
+    advancePast(next, each.leftOut !== undefined)
   }
 }
 
 /** Records the files that a task depends on. For a loop, it waits until all items have been probed. */
-function noteFiles(entry: PrefetchEntry, { reads, items }: Attempt): void {
+function noteFiles(entry: PrefetchEntry, { filesRead: reads, items }: Attempt): void {
   entry.files = reads
   if (!items) return
   const note = (all: readonly Attempt[]): void => {
-    const names = all.map((item) => item.reads)
+    const names = all.map((item) => item.filesRead)
     if (names.every((each) => each !== undefined)) entry.files = names.flat()
   }
   Promise.all(items).then(note, () => undefined)
@@ -261,7 +263,7 @@ function decidePrefetch(upcoming: UpcomingTask, lookahead: Lookahead, watch: Wat
   if (skipped) return skipped
   if (isControl(task)) return 'nothing'
   if (!onlyReads(task)) return task.loop && lookahead.isEmpty(upcoming, watch) ? 'nothing' : 'stop'
-  const executor = lookahead.doneBy(upcoming, watch)
+  const executor = lookahead.executorOf(upcoming, watch)
   return executor === 'host' ? 'begin' : executor === 'another' ? 'nothing' : 'stop'
 }
 
@@ -275,8 +277,8 @@ function orElse<T>(fallback: T, compute: () => T): T {
 }
 
 function nextWindowSize(before: HostPrefetchState | undefined, changes: number, { stats }: HostRun): number {
-  if (!before) return stats.changed === 0 && stats.ok >= steadyTaskCount ? maxBatch : initialWindow
-  return before.changes === changes ? Math.min(maxBatch, before.width * 2) : 1
+  if (!before) return stats.changed === 0 && stats.ok >= steadyTaskCount ? maxWindow : initialWindow
+  return before.changes === changes ? Math.min(maxWindow, before.windowSize * 2) : 1
 }
 
 /** Whether the task runs on the controller and has no effect other than setting variables. */

@@ -18,10 +18,10 @@ export function createResumableStepper(run: Run, batch: Batch, controllers: Cont
   const stepper = createStepper(run, batch, controllers)
   const { progress } = run
   if (!progress) return stepper
-  const print = (task: Task): string => fingerprintOf(task, batch.play)
+  const fingerprint = (task: Task): string => fingerprintOf(task, batch.play)
 
   const record = (step: Step, task: Task, host: HostRun, values: SetValues, done: StepOutcome) =>
-    progress.done(host.name, step.path, recordOf(run, step, task, print(task), host, values, done))
+    progress.done(host.name, step.path, recordOf(run, step, task, fingerprint(task), host, values, done))
 
   /** Notifies the handlers that the earlier run left pending, once the host reaches a play that defines them. */
   const notifyPending = (host: HostRun): void => {
@@ -39,14 +39,15 @@ export function createResumableStepper(run: Run, batch: Batch, controllers: Cont
     async perform(step, host, info) {
       const { what } = step
       if (what.kind !== 'task' || isFactTask(what)) return stepper.perform(step, host, info)
-      if (host.state !== 'active' || host.stopping || host.returning) {
+      if (host.state !== 'active' || host.stopping || host.mayReconnect) {
         // The run or the play has ended for this host, so only `always` sections still run.
         if (step.failedBlock) progress.returnTo(host.name, step.failedBlock)
         return stepper.perform(step, host, info)
       }
-      const isRepeated = progress.next(host.name, print(what)) !== undefined
+      const isRepeated = progress.next(host.name, fingerprint(what)) !== undefined
       notifyPending(host)
-      if (!isRepeated && (what.notify.length > 0 || what.register)) progress.begin(host.name, print(what))
+      if (!isRepeated && (what.notify.length > 0 || what.register))
+        progress.begin(host.name, fingerprint(what))
       const before = host.variables
       const outcome = await stepper.perform(step, host, info)
       if (!isTaskComplete(what, taskEndState(run, step, outcome, host))) {
@@ -64,14 +65,14 @@ export function createResumableStepper(run: Run, batch: Batch, controllers: Cont
       const values = first ? valuesSet(run, what, first, before!) : {}
       for (const host of to)
         if (isTaskComplete(what, taskEndState(run, step, done, host))) {
-          if (progress.next(host.name, print(what))) progress.pass(host.name, step.path)
+          if (progress.next(host.name, fingerprint(what))) progress.pass(host.name, step.path)
           else record(step, what, host, values, done)
         }
     },
-    async recall(group) {
+    async restoreCompleted(group) {
       const done = new Map<(typeof group)[number], StepOutcome>()
       for (const each of group) {
-        const outcome = await resumeStep(run, batch, controllers, progress, each, print)
+        const outcome = await resumeStep(run, batch, controllers, progress, each, fingerprint)
         if (outcome) done.set(each, outcome)
       }
       const [first] = done
@@ -115,14 +116,14 @@ async function resumeStep(
   controllers: ControllerFactory,
   progress: Progress,
   { step, host }: HostStep,
-  print: (task: Task) => string,
+  fingerprint: (task: Task) => string,
 ): Promise<StepOutcome | undefined> {
   const { what } = step
   if (!progress.isBehind(host.name) || what.kind === 'meta') return undefined
   if (what.kind === 'include') return performQuietly(run, batch, controllers, step, host)
-  const past = isFactTask(what) ? undefined : progress.next(host.name, print(what))
-  if (!past) return undefined
-  const mode = resumeModeOf(what, past)
+  const previousRecord = isFactTask(what) ? undefined : progress.next(host.name, fingerprint(what))
+  if (!previousRecord) return undefined
+  const mode = resumeModeOf(what, previousRecord)
   if (mode === 'run') return undefined
   if (mode === 'evaluate') {
     const outcome = await performQuietly(run, batch, controllers, step, host)
@@ -130,7 +131,7 @@ async function resumeStep(
     return outcome
   }
   progress.pass(host.name, step.path)
-  return restore(batch, what, past, host)
+  return restore(batch, what, previousRecord, host)
 }
 
 /** Repeats a controller-only step, and reports it only if it fails this time. */
@@ -153,21 +154,22 @@ async function performQuietly(
   return outcome
 }
 
-function restore(batch: Batch, task: Task, past: StepRecord, host: HostRun): StepOutcome {
+function restore(batch: Batch, task: Task, previousRecord: StepRecord, host: HostRun): StepOutcome {
   const before = { variables: host.variables, included: host.included }
-  for (const [name, value] of Object.entries(past.vars ?? {})) setVariable(host, name, constant(value))
-  for (const name of past.hidden ?? []) setVariable(host, name, missingValue(name))
-  const waiting = new Set(past.notified)
+  for (const [name, value] of Object.entries(previousRecord.vars ?? {}))
+    setVariable(host, name, constant(value))
+  for (const name of previousRecord.hidden ?? []) setVariable(host, name, missingValue(name))
+  const waiting = new Set(previousRecord.notified)
   for (const handler of handlersOf(batch).map(taskOfHandler))
     if (waiting.has(keyOf(handler))) host.notified.add(handler)
-  beginRole(host, task.role, past.status)
-  if (past.failure) updateHost(host, { failure: past.failure })
+  beginRole(host, task.role, previousRecord.status)
+  if (previousRecord.failure) updateHost(host, { failure: previousRecord.failure })
   return {
-    result: { failed: past.failed === true },
-    status: past.status,
+    result: { failed: previousRecord.failed === true },
+    status: previousRecord.status,
     before,
     removed: false,
-    fatal: past.endsBlock ? 'block' : undefined,
+    fatal: previousRecord.endsBlock ? 'block' : undefined,
   }
 }
 
@@ -202,7 +204,7 @@ function recordOf(
   run: Run,
   step: Step,
   task: Task,
-  print: string,
+  fingerprint: string,
   host: HostRun,
   values: SetValues,
   { status = 'ok', result, fatal }: StepOutcome,
@@ -210,7 +212,7 @@ function recordOf(
   const failure = result.failed ? host.failure : undefined
   const failureValues = failure && splitValues(run.redactor, task, { result: failure.result })
   return {
-    task: print,
+    task: fingerprint,
     status,
     ...values,
     ...(result.failed && { failed: true }),

@@ -54,7 +54,7 @@ export interface Stepper {
   /** Discards the prefetched results. Call it after a step was handled outside this stepper. */
   invalidate(): void
   /** Returns the outcomes of the hosts that completed this step in the resumed run. They do not run it again. */
-  recall?<T extends HostStep>(group: readonly T[]): Promise<Map<T, StepOutcome>>
+  restoreCompleted?<T extends HostStep>(group: readonly T[]): Promise<Map<T, StepOutcome>>
 }
 
 /** A host and its current step. */
@@ -107,10 +107,13 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
   }
   const performTask = async (step: Step, task: Task, host: HostRun, info: TaskInfo): Promise<StepOutcome> => {
     const before = { variables: host.variables, included: host.included }
-    const leftOut = prefetcher.takeLeftOut(step, task, host)
-    const begun = leftOut ? undefined : prefetcher.take(step, task, host)
-    const running = runTask(contextOf(task, host, info, step.always, { begun, leftOut }), step.layers)
-    if (run.options.prefetch && !begun && !leftOut)
+    const skipResult = prefetcher.takeSkipResult(step, task, host)
+    const prefetched = skipResult ? undefined : prefetcher.take(step, task, host)
+    const running = runTask(
+      contextOf(task, host, info, step.always, { begun: prefetched, leftOut: skipResult }),
+      step.layers,
+    )
+    if (run.options.prefetch && !prefetched && !skipResult)
       prefetcher.start(
         step,
         task,
@@ -139,7 +142,7 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
       if (what.kind === 'task') return performTask(step, what, host, info)
       if (what.kind === 'include') {
         const exposed = host.exposed
-        const isSkipped = prefetcher.takeLeftOut(step, what, host) !== undefined
+        const isSkipped = prefetcher.takeSkipResult(step, what, host) !== undefined
         const result = performInclude(run, batch, step, what, host, info, isSkipped)
         if (result.failed || host.exposed !== exposed) prefetcher.invalidate()
         else if (what.task.register) prefetcher.variablesSet([what.task.register])
@@ -206,7 +209,7 @@ function concludeTask(
   if (failed && !step.rescuable) setState(host, 'failed')
   // A host that was reachable earlier may reconnect for `always` tasks.
   if (unreachable) {
-    host.returning = !locked && !host.returning && host.stats.ok > 0
+    host.mayReconnect = !locked && !host.mayReconnect && host.stats.ok > 0
     setState(host, 'unreachable')
   }
   // In Ansible, a failure with `run_once` also stops the hosts that are not at this task.

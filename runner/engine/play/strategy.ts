@@ -67,7 +67,7 @@ async function walkLinear(
   let aborted = false
   while (!run.abort.aborted) {
     const isEnding = run.stop.aborted || aborted
-    active = active.filter((cursor) => !(isEnding || cursor.host.returning) || skipToEnding(run, cursor))
+    active = active.filter((cursor) => !(isEnding || cursor.host.mayReconnect) || skipToCleanup(run, cursor))
     if (active.length === 0) break
     const path = active.map(({ step }) => step.path).reduce((a, b) => (comparePaths(a, b) <= 0 ? a : b))
     const group = active.filter(({ step }) => comparePaths(step.path, path) === 0)
@@ -102,7 +102,7 @@ type Slot = (work: () => Promise<StepOutcome | undefined>) => Promise<StepOutcom
 const skipped: StepOutcome = { result: { failed: false }, removed: false }
 
 /** Returns the `run_once` outcome for the other hosts. They fail if the executing host was unreachable, and skip includes. */
-function shared(done: StepOutcome): StepOutcome {
+function sharedOutcome(done: StepOutcome): StepOutcome {
   if (done.removed && done.unreachable) return { ...done, removed: false, result: { failed: true } }
   return done.result.iterations ? { ...done, result: { failed: done.result.failed } } : done
 }
@@ -115,11 +115,11 @@ async function performGroup(
   group: readonly HostCursor[],
   slot?: Slot,
 ): Promise<Map<HostCursor, StepOutcome>> {
-  const recalled = (await stepper.recall?.(group)) ?? new Map<HostCursor, StepOutcome>()
-  const pending = recalled.size === 0 ? group : group.filter((cursor) => !recalled.has(cursor))
-  const done = pending.length === 0 ? recalled : await performNow(run, stepper, pending, slot)
+  const restored = (await stepper.restoreCompleted?.(group)) ?? new Map<HostCursor, StepOutcome>()
+  const pending = restored.size === 0 ? group : group.filter((cursor) => !restored.has(cursor))
+  const done = pending.length === 0 ? restored : await performNow(run, stepper, pending, slot)
   run.inventory.finishTask()
-  const all = recalled.size === 0 ? done : new Map([...recalled, ...done])
+  const all = restored.size === 0 ? done : new Map([...restored, ...done])
   for (const { host } of all.keys()) host.steps++
   const { step } = group[0]!
   if (step.what.kind !== 'include' || !isJinja(step.what.task.span.file)) return all
@@ -167,7 +167,7 @@ async function performNow(
       others.map((cursor) => cursor.host),
       only,
     )
-    return new Map([[first!, only], ...others.map((cursor) => [cursor, shared(only)] as const)])
+    return new Map([[first!, only], ...others.map((cursor) => [cursor, sharedOutcome(only)] as const)])
   }
   return new Map(
     workers.flatMap((cursor, index) => {
@@ -194,8 +194,8 @@ async function walkFree(
   const slot: Slot = isPinned ? (work) => work() : run.forks
   const walkOne = async (cursor: HostCursor): Promise<void> => {
     for (let active = true; active && !run.abort.aborted; ) {
-      const isEnding = run.stop.aborted || aborted || cursor.host.returning
-      if (isEnding && !skipToEnding(run, cursor)) return
+      const isEnding = run.stop.aborted || aborted || cursor.host.mayReconnect
+      if (isEnding && !skipToCleanup(run, cursor)) return
       const outcome = (await performGroup(run, batch, stepper, [cursor], slot)).get(cursor)
       if (!outcome) continue
       aborted ||= outcome.fatal === 'play'
@@ -210,7 +210,7 @@ async function walkFree(
 
 /** Passes the step's result to the walk and moves to the next step. Returns false if the host has finished the play. */
 function advance(cursor: HostCursor, removed: boolean, result: StepResult): boolean {
-  if (removed && cursor.host.returning) {
+  if (removed && cursor.host.mayReconnect) {
     // Modules that probe first are safe to retry. A command may already have run, so the `always` section skips it.
     if (cursor.step.always && !isCommand(cursor.step)) return true
     return advance(cursor, false, { failed: !cursor.step.always })
@@ -227,9 +227,9 @@ function isCommand({ what }: Step): boolean {
 }
 
 /** Skips ahead to the next `always` task or forced handler. Returns false if there is none. */
-function skipToEnding(run: Run, cursor: HostCursor): boolean {
+function skipToCleanup(run: Run, cursor: HostCursor): boolean {
   cursor.host.stopping = true
-  const forcesHandlers = !run.stop.aborted && !cursor.host.returning
+  const forcesHandlers = !run.stop.aborted && !cursor.host.mayReconnect
   while (!cursor.step.always && !(cursor.step.forced && forcesHandlers))
     if (!advance(cursor, false, { failed: true })) return false
   return isActive(cursor)
@@ -251,7 +251,7 @@ function failWithOthers(cursor: HostCursor, failure: HostRun['failure']): boolea
 
 /** Whether the host can still run steps. A failed host can, because it must run the enclosing `always` sections. */
 function isActive({ host }: HostCursor): boolean {
-  return host.state === 'active' || host.state === 'failed' || host.returning === true
+  return host.state === 'active' || host.state === 'failed' || host.mayReconnect === true
 }
 
 /** Whether failures exceed `max_fail_percentage`. Unreachable hosts count as failed (see docs/come-from-ansible.md). */

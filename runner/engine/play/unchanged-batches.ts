@@ -13,8 +13,8 @@ class NotReadOnly extends Error {}
 /** A trial's read of a variable from a host in another batch. */
 interface HostVarRead {
   readonly host: string
-  readonly ask: (variables: object) => unknown
-  readonly answer: unknown
+  readonly read: (variables: object) => unknown
+  readonly value: unknown
 }
 
 interface Trial {
@@ -23,7 +23,7 @@ interface Trial {
   readonly copies: readonly HostRun[]
   readonly events: RunEvent[]
   readonly progress: ((progress: Progress) => void)[]
-  readonly looks: HostVarRead[]
+  readonly hostVarReads: HostVarRead[]
   isUnchanged: boolean
 }
 
@@ -42,13 +42,13 @@ export async function finishUnchanged(
   const trials = batches.map(createTrial)
   await Promise.all(
     trials.map(async (trial, index) => {
-      const refuse = (): never => {
+      const abortTrial = (): never => {
         trial.isUnchanged = false
         limit = Math.min(limit, index)
         throw new NotReadOnly()
       }
       try {
-        const view = readOnlyRun(run, trial, refuse, () => index > limit)
+        const view = readOnlyRun(run, trial, abortTrial, () => index > limit)
         const isLast = await runBatch(view, { ...trial.batch, hosts: trial.copies }, index)
         if (isLast || run.stop.aborted) trial.isUnchanged = false
       } catch (error) {
@@ -60,7 +60,7 @@ export async function finishUnchanged(
   let done = 0
   for (const trial of trials) {
     if (!trial.isUnchanged || !areReadsValid(run, trial)) break
-    keep(run, trial)
+    commitTrial(run, trial)
     done++
   }
   return done
@@ -90,28 +90,28 @@ function createTrial(batch: Batch): Trial {
       stats: { ...host.stats },
     }),
   )
-  return { batch, copies, events: [], progress: [], looks: [], isUnchanged: true }
+  return { batch, copies, events: [], progress: [], hostVarReads: [], isUnchanged: true }
 }
 
 /** Returns a read-only view of the run for a trial. The hosts of other batches keep their state from before the trial. */
-function readOnlyRun(run: Run, trial: Trial, refuse: () => never, isOver: () => boolean): Run {
-  const { copies, events, looks } = trial
+function readOnlyRun(run: Run, trial: Trial, abortTrial: () => never, isDiscarded: () => boolean): Run {
+  const { copies, events, hostVarReads: looks } = trial
   const batchHosts = new Set(copies.map(({ name }) => name))
   return {
     ...run,
     hosts: new Map([...run.hosts, ...copies.map((copy) => [copy.name, copy] as const)]),
     emit(event) {
       // Never throw for output: it arrives in a connection callback, where an exception would close the connection.
-      if (event.type !== 'host_output' && (isOver() || hasSideEffects(event))) refuse()
+      if (event.type !== 'host_output' && (isDiscarded() || hasSideEffects(event))) abortTrial()
       events.push(event)
     },
-    appliers: { for: () => async () => refuse() },
-    effects: { before: refuse, count: 0 },
+    appliers: { for: () => async () => abortTrial() },
+    effects: { before: abortTrial, count: 0 },
     progress: run.progress && recordingProgress(run.progress, trial.progress),
     trial: {
-      refuse,
-      onLook(host, read, value) {
-        if (!batchHosts.has(host)) looks.push({ host, ask: read, answer: value })
+      abort: abortTrial,
+      onHostVarRead(host, read, value) {
+        if (!batchHosts.has(host)) looks.push({ host, read: read, value: value })
       },
     },
   }
@@ -139,12 +139,12 @@ function recordingProgress(progress: Progress, calls: Trial['progress']): Progre
 }
 
 /** Whether the trial's `hostvars` reads are still valid. An earlier batch may have changed those variables since. */
-function areReadsValid(run: Run, { batch, looks }: Trial): boolean {
+function areReadsValid(run: Run, { batch, hostVarReads: looks }: Trial): boolean {
   const hostvars = taskScope(run, batch, batch.hosts[0]!).lookup(hostVarsName)!.value as Readonly<
     Record<string, object>
   >
   try {
-    return looks.every(({ host, ask, answer }) => isSame(ask(hostvars[host]!), answer))
+    return looks.every(({ host, read: ask, value: answer }) => isSame(ask(hostvars[host]!), answer))
   } catch {
     return false
   }
@@ -155,7 +155,7 @@ function isSame(a: unknown, b: unknown): boolean {
 }
 
 /** Commits a trial, as if the batch had run normally. */
-function keep(run: Run, { batch, copies, events, progress }: Trial): void {
+function commitTrial(run: Run, { batch, copies, events, progress }: Trial): void {
   for (const [index, host] of batch.hosts.entries()) updateHost(host, copies[index]!)
   for (const record of progress) record(run.progress!)
   for (const event of events) run.emit(event)

@@ -27,7 +27,7 @@ export interface Progress {
 
 /** @param write appends a line to this run's record, which starts with all lines of the earlier run */
 export function createProgress(
-  past: ReadonlyMap<string, HostRecord>,
+  previousRecords: ReadonlyMap<string, HostRecord>,
   comparePaths: (a: readonly number[], b: readonly number[]) => number,
   write: (line: ProgressLine) => void,
 ): Progress {
@@ -38,7 +38,7 @@ export function createProgress(
     paths.set(host, found)
     return found
   }
-  const recordOf = (host: string): HostRecord => past.get(host) ?? emptyRecord()
+  const recordOf = (host: string): HostRecord => previousRecords.get(host) ?? emptyRecord()
   const isBehind = (host: string): boolean => pathsOf(host).length < recordOf(host).done.length
   let lastVars: StepRecord['vars']
   return {
@@ -56,7 +56,7 @@ export function createProgress(
     begin: (host, task) => write({ type: 'begun', host, task }),
     done(host, path, step) {
       pathsOf(host).push(path)
-      past.get(host)?.doubtful.delete(step.task)
+      previousRecords.get(host)?.doubtful.delete(step.task)
       const { vars, ...rest } = step
       write(
         vars && vars === lastVars
@@ -69,11 +69,11 @@ export function createProgress(
       const keep = pathsOf(host).findIndex((each) => comparePaths(each, path) >= 0)
       if (keep < 0) return
       pathsOf(host).length = keep
-      const record = past.get(host)
+      const record = previousRecords.get(host)
       if (record) record.done = record.done.slice(0, keep)
       write({ type: 'back', host, keep })
     },
-    isDoubtful: (host, task) => past.get(host)?.doubtful.has(task) ?? false,
+    isDoubtful: (host, task) => previousRecords.get(host)?.doubtful.has(task) ?? false,
     takePending(host, isKnown) {
       const { pending } = recordOf(host)
       if (pending.size === 0) return []

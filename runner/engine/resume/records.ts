@@ -66,14 +66,14 @@ export function readRecords(lines: readonly ProgressLine[]): Map<string, HostRec
 /** Discards all but the first `keep` tasks, but remembers which ones changed the host and which handlers they notified. */
 export function truncateRecord(record: HostRecord, keep: number): void {
   const dropped = record.done.slice(keep)
-  for (const handler of waiting(record.done)) record.pending.add(handler)
-  for (const handler of waiting(record.done.slice(0, keep))) record.pending.delete(handler)
+  for (const handler of pendingHandlers(record.done)) record.pending.add(handler)
+  for (const handler of pendingHandlers(record.done.slice(0, keep))) record.pending.delete(handler)
   record.done = record.done.slice(0, keep)
   for (const { task, status } of dropped) if (status === 'changed') record.doubtful.add(task)
 }
 
 /** Returns the handlers that are still pending after these tasks. */
-function waiting(done: readonly StepRecord[]): ReadonlySet<string> {
+function pendingHandlers(done: readonly StepRecord[]): ReadonlySet<string> {
   const handlers = new Set<string>()
   for (const { handler, notified = [] } of done) {
     if (handler !== undefined) handlers.delete(handler)

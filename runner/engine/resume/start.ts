@@ -61,14 +61,14 @@ export function differentOptions(run: StartLine, current: StartLine, hidden: Rea
     ['--skip-tags', run.skipTags.join(), current.skipTags.join()],
     ['--start-at-task', run.startAtTask ?? '', current.startAtTask ?? ''],
   ] as const
-  const options = choices.flatMap(([name, was, is]) =>
-    was === is ? [] : [was === '' ? `no ${name}` : `${name} ${JSON.stringify(was)}`],
+  const options = choices.flatMap(([name, previous, now]) =>
+    previous === now ? [] : [previous === '' ? `no ${name}` : `${name} ${JSON.stringify(previous)}`],
   )
   const names = new Set([...Object.keys(run.extraVars), ...Object.keys(current.extraVars)])
   const variables = [...names].flatMap((name) => {
-    const [was, is] = [run.extraVars[name], current.extraVars[name]]
-    if (was === is || (was === undefined && hidden.has(name))) return []
-    return [was === undefined ? `no -e ${name}` : `-e ${name}=… with its value of then`]
+    const [previous, now] = [run.extraVars[name], current.extraVars[name]]
+    if (previous === now || (previous === undefined && hidden.has(name))) return []
+    return [previous === undefined ? `no -e ${name}` : `-e ${name}=… with its value of then`]
   })
   return [...options, ...variables]
 }

@@ -5,7 +5,7 @@ import type { Files } from '../../syntax/files.js'
 import type { Run } from '../context.js'
 import { playHosts } from '../play/play.js'
 import { nodeProblems, playProblems, type ShardMode } from './keywords.js'
-import { readProblems, resultsOf } from './results.js'
+import { readProblems, variablesSetByPlays } from './results.js'
 
 const maxShown = 5
 
@@ -24,7 +24,10 @@ export function checkShards(run: Run, mode: ShardMode, files: Files): Diagnostic
   const selected = plan.plays
     .map((play) => ({ play, hosts: hostsOf(run, play) }))
     .filter(({ hosts }) => hosts?.length !== 0)
-  const given = { results: resultsOf(selected.map(({ play }) => play)), extraVars: options.extraVars }
+  const given = {
+    results: variablesSetByPlays(selected.map(({ play }) => play)),
+    extraVars: options.extraVars,
+  }
   const problems = selected.flatMap(({ play }) => {
     const playErrors = playProblems(play)
     if (playErrors.length > 0) return playErrors

@@ -5,9 +5,14 @@ import { allNames } from '../../vars/scope.js'
 import type { Run, ShardGuard } from '../context.js'
 import { truncateProblems } from './check.js'
 import { controllerProblem, nodeProblems } from './keywords.js'
-import { foreignResultProblem, liveHostsProblem, resultsOf, resultsOfTasks } from './results.js'
+import {
+  foreignResultProblem,
+  liveHostsProblem,
+  variablesSetByPlays,
+  variablesSetByTasks,
+} from './results.js'
 
-function refuse({ message, hint }: Diagnostic): never {
+function throwShardProblem({ message, hint }: Diagnostic): never {
   throw new RefusedValueError(message, undefined, hint)
 }
 
@@ -21,24 +26,24 @@ export function createShardGuard(
   hosts: readonly (readonly string[] | undefined)[],
 ): ShardGuard {
   const selected = new Set(hosts.flat())
-  const results = resultsOf(plan.plays.filter((_, index) => hosts[index]?.length !== 0))
+  const results = variablesSetByPlays(plan.plays.filter((_, index) => hosts[index]?.length !== 0))
   const guard: ShardGuard = {
-    refuseLiveHosts: (name) => refuse(liveHostsProblem(name)),
+    rejectLiveHostList: (name) => throwShardProblem(liveHostsProblem(name)),
     checkIncluded(nodes) {
       const problems = nodeProblems(nodes, options.isInPod ? 'pod' : 'process')
       if (problems.length > 0) throw new InputError(truncateProblems(problems))
-      for (const name of resultsOfTasks(nodes.flatMap(tasksOf))) results.add(name)
+      for (const name of variablesSetByTasks(nodes.flatMap(tasksOf))) results.add(name)
     },
     checkLocal() {
-      if (options.isInPod) refuse(controllerProblem())
+      if (options.isInPod) throwShardProblem(controllerProblem())
     },
-    lookingAt(run, reader, { name: other }) {
+    hostVarsView(run, reader, { name: other }) {
       if (other === reader.name || !selected.has(other)) return run
       const checkRead = (name: string): void => {
-        if (name === allNames) refuse(foreignResultProblem('hostvars', other))
+        if (name === allNames) throwShardProblem(foreignResultProblem('hostvars', other))
         // Computed variable names are not known statically, so look for them among the reading host's own variables.
         if (results.has(name) || reader.variables.has(name) || reader.included.has(name))
-          refuse(foreignResultProblem(name, other))
+          throwShardProblem(foreignResultProblem(name, other))
       }
       const onVariable = (name: string): void => {
         run.onVariable?.(name)

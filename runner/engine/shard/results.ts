@@ -13,16 +13,16 @@ import { stackOf } from '../../vars/stack.js'
 import { shardProblem } from './keywords.js'
 
 /** Returns the variables that these tasks set on a host. A shard has their values only for its own hosts. */
-export function resultsOfTasks(tasks: readonly Task[]): string[] {
+export function variablesSetByTasks(tasks: readonly Task[]): string[] {
   return [
     ...namesSetBy(tasks),
     ...(tasks.some(({ action }) => givesFacts(action.module.name)) ? ['facts'] : []),
   ]
 }
 
-export function resultsOf(plays: readonly Play[]): Set<string> {
+export function variablesSetByPlays(plays: readonly Play[]): Set<string> {
   const gathers = plays.some(({ gatherFacts }) => gatherFacts !== false)
-  return new Set([...resultsOfTasks(plays.flatMap(allTasks)), ...(gathers ? ['facts'] : [])])
+  return new Set([...variablesSetByTasks(plays.flatMap(allTasks)), ...(gathers ? ['facts'] : [])])
 }
 
 export const foreignResultProblem = (
@@ -37,7 +37,7 @@ export const foreignResultProblem = (
   )
 
 /** The magic variables that exclude failed hosts. */
-const liveHosts = ['ansible_play_hosts', 'ansible_play_batch', 'play_hosts']
+const liveHostLists = ['ansible_play_hosts', 'ansible_play_batch', 'play_hosts']
 
 export const liveHostsProblem = (name: string, span?: Diagnostic['span']): Diagnostic => ({
   ...shardProblem(`reading '${name}'`, 'a shard does not see the failures of other shards', span),
@@ -45,7 +45,7 @@ export const liveHostsProblem = (name: string, span?: Diagnostic['span']): Diagn
 })
 
 /** Matches `hostvars[HOST].NAME`, `hostvars[HOST]['NAME']`, `hostvars.HOST.NAME` and `map('extract', hostvars, 'NAME')`. */
-const member =
+const hostvarsMemberPattern =
   /\bhostvars(?:\.\w+|\[(?!\s*inventory_hostname\s*\])(?:[^[\]]|\[[^\]]*\])+\]|(?<=extract['"],\s*hostvars),\s*\[?(?=\s*['"]))(?:\??\.|\[?\s*['"])(\w+)/g
 
 /** Returns the variables that a value may read. Jinja's `names` lists only unconditional reads, so this scans the source. */
@@ -60,12 +60,12 @@ function namesIn({ names, span, constant }: Compiled): ReadonlySet<string> {
 function readsOfValue(value: Compiled, results: ReadonlySet<string>): Diagnostic[] {
   const { span, place } = value
   const names = namesIn(value)
-  const live = liveHosts.filter((name) => names.has(name))
+  const live = liveHostLists.filter((name) => names.has(name))
   const problems = live.map((name) => liveHostsProblem(name, place?.(name) ?? span))
   if (!names.has('hostvars') || !span) return problems
   for (const { 0: text, 1: name = '', index } of span.file.text
     .slice(span.start, span.end)
-    .matchAll(member)) {
+    .matchAll(hostvarsMemberPattern)) {
     const isFact = name === 'ansible_facts' || factNameOf(name) !== undefined
     const start = span.start + index
     if (results.has(name) || (isFact && results.has('facts')))

@@ -5,7 +5,7 @@ import { type ApplyHost, type Completed, HostError, ModuleFailure } from '../../
 import type { Task } from '../../plan/plays.js'
 import { ConnectError, type Script } from '../../transport/transport.js'
 import type { Applier } from './applier.js'
-import { asCount, type Effective } from './keywords.js'
+import { asCount, type EffectiveKeywords } from './keywords.js'
 import type { Planned } from './module.js'
 
 /** The `async` and `poll` settings of a task whose script runs as a background job on the host. */
@@ -33,7 +33,7 @@ export function backgroundOf(task: Task, scope: Scope): Background | undefined {
 }
 
 /** Treats `async` as a `timeout` for a module that cannot run in the background. */
-export function withAsyncLimit(effective: Effective, task: Task, scope: Scope): Effective {
+export function withAsyncLimit(effective: EffectiveKeywords, task: Task, scope: Scope): EffectiveKeywords {
   const isWaitedFor = task.async && task.action.kind === 'module' && !task.action.module.canDetach
   const limitMs = isWaitedFor ? 1000 * (asCount(task.async, 'async', scope) ?? 0) : 0
   return limitMs > 0

@@ -5,7 +5,7 @@ import type { Target } from '../../transport/transport.js'
 import { createHostRun } from '../host/host.js'
 import { createRemote } from '../host/remote.js'
 import { taskScope } from '../variables/scope.js'
-import { connectionOf, type Effective, environmentOf, readsOnly } from './keywords.js'
+import { connectionOf, type EffectiveKeywords, environmentOf, readsOnly } from './keywords.js'
 import type { TaskRun } from './task-run.js'
 
 /**
@@ -17,7 +17,7 @@ import type { TaskRun } from './task-run.js'
 export async function openHost(
   context: TaskRun,
   scope: Scope,
-  effective: Effective,
+  effective: EffectiveKeywords,
   quiet = false,
 ): Promise<ApplyHost> {
   const { run, batch, host, task } = context
@@ -30,8 +30,8 @@ export async function openHost(
   const { action } = task
   const awaitsHost = action.kind !== 'control' && action.module.awaitsHost
   const canOverlap = name !== host.name && action.kind === 'module' && action.module.canOverlap
-  const isReturning = host.returning && name === host.name
-  const open = () => (isReturning ? run.connections.back(target) : run.connections.to(target))
+  const isReconnecting = host.mayReconnect && name === host.name
+  const open = () => (isReconnecting ? run.connections.reconnect(target) : run.connections.get(target))
   const connection = awaitsHost ? undefined : await open()
   const onOutput = effective.noLog || quiet ? undefined : context.onOutput
   return createRemote(connection, {
@@ -47,7 +47,7 @@ export async function openHost(
     stop: context.stop,
     store: run.store,
     ask: run.queryHost,
-    connect: (lost, withinMs) => run.connections.again(capConnectTimeout(target, withinMs), lost),
+    connect: (lost, withinMs) => run.connections.replace(capConnectTimeout(target, withinMs), lost),
     exclusive: !readsOnly(task),
     onOutput,
   })

@@ -5,7 +5,7 @@ import { HostError, ModuleFailure } from '../../modules/kit/module.js'
 import type { Action } from '../../plan/plays.js'
 import { listHost } from '../variables/magic.js'
 import { includeVars } from './include-vars.js'
-import { conditionText, type Effective, firstFalse } from './keywords.js'
+import { conditionText, type EffectiveKeywords, firstFalse } from './keywords.js'
 import { validateFor } from './module.js'
 import type { ItemOutcome, TaskRun } from './task-run.js'
 
@@ -17,7 +17,7 @@ export async function runControl(
   action: ControlAction,
   values: unknown,
   scope: Scope,
-  effective: Effective,
+  effective: EffectiveKeywords,
 ): Promise<ItemOutcome> {
   const { run, batch, host } = context
   const result = await action.module.run(validateFor(action, values, isJinja(context.task.span.file)), {
@@ -32,20 +32,20 @@ export async function runControl(
     files: context.controllerFor(scope),
     includeVariables: (request) => includeVars(context, request, scope),
     addToInventory(name, groups, { parents = [], vars = new Map() }) {
-      run.trial?.refuse()
+      run.trial?.abort()
       const added = run.inventory.add({ host: name, groups, parents, vars })
       if (added && isJinja(batch.play.span.file)) listHost(batch, added)
     },
     addStats(data, { perHost, aggregate }) {
-      run.trial?.refuse()
+      run.trial?.abort()
       run.customStats.add(perHost ? host.name : undefined, data, aggregate)
     },
     setSummary(summary) {
-      run.trial?.refuse()
+      run.trial?.abort()
       run.summaries.set(summary.title, summary)
     },
     prompt: async (text, options) => {
-      run.trial?.refuse()
+      run.trial?.abort()
       // After an interrupt, `always` sections still run, but they must not prompt the user.
       if (run.stop.aborted && !context.stop.aborted) return ''
       try {
@@ -71,11 +71,11 @@ export async function runControl(
 /** Sleeps for `ms`, up to the task's timeout. If `text` is given, shows it as a prompt, and Enter ends the wait early. */
 async function sleepWithin(
   context: TaskRun,
-  { timeoutMs = Number.POSITIVE_INFINITY }: Effective,
+  { timeoutMs = Number.POSITIVE_INFINITY }: EffectiveKeywords,
   ms: number,
   text: string | undefined,
 ): Promise<void> {
-  context.run.trial?.refuse()
+  context.run.trial?.abort()
   const limitMs = Math.min(ms, timeoutMs)
   const until = AbortSignal.timeout(limitMs)
   if (text !== undefined && (await tryPrompt(context, text, until))) {

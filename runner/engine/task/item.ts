@@ -13,7 +13,7 @@ import { backgroundOf, inBackground, withAsyncLimit } from './background.js'
 import { openHost } from './connect.js'
 import { runControl } from './control.js'
 import { namesOf, writtenNames } from './files.js'
-import { conditionText, type Effective, evaluateKeywords, firstFalse } from './keywords.js'
+import { conditionText, type EffectiveKeywords, evaluateKeywords, firstFalse } from './keywords.js'
 import { applyOrPredict, type Planned, planModule, validateFor } from './module.js'
 import { runPython } from './python.js'
 import type { Attempt, ItemOutcome, TaskRun } from './task-run.js'
@@ -21,7 +21,7 @@ import { unknownCause } from './unknown.js'
 
 /** Evaluates one item's condition, keywords and arguments, then probes and diffs. Read-only, so it can be prefetched. */
 export async function beginItem(context: TaskRun, scope: Scope, label: string | undefined): Promise<Attempt> {
-  let effective: Effective | undefined
+  let effective: EffectiveKeywords | undefined
   try {
     const skipped = firstFalse(context.task.keywords.when, scope, 'when')
     if (skipped) return finishedAttempt(skippedItem(label, conditionText(skipped)))
@@ -45,10 +45,13 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     const resolvedValues = await (mayBeAnsible(file) ? withHostPaths(action.module, values, host) : values)
     const args = validateFor(action, await expandHomes(resolvedValues, host, homes), isJinja(file))
     const found = await planModule(action.module, args, host, context.controllerFor(scope))
-    const direct = context.run.appliers.for(effective.checkMode, context.task)
-    const applier = direct && background ? inBackground(direct, background, found, context.kill) : direct
+    const foregroundApplier = context.run.appliers.for(effective.checkMode, context.task)
+    const applier =
+      foregroundApplier && background
+        ? inBackground(foregroundApplier, background, found, context.kill)
+        : foregroundApplier
     // A job with `poll: 0` has no result yet.
-    const planned = direct && background?.poll === 0 ? { ...found, fields: {} } : found
+    const planned = foregroundApplier && background?.poll === 0 ? { ...found, fields: {} } : found
     return moduleAttempt(context, action.module, { planned, host, applier }, effective, label)
   } catch (error) {
     // Everything above is read-only, so nothing was applied.
@@ -71,13 +74,13 @@ export async function prefetchItem(
 function finishedAttempt(outcome: ItemOutcome, failed = false): Attempt {
   const { effective } = outcome
   const finish = async (): Promise<ItemOutcome> => outcome
-  return failed ? { effective, finish, failed } : { effective, finish, reads: [] }
+  return failed ? { effective, finish, failed } : { effective, finish, filesRead: [] }
 }
 
 /** Creates the attempt for an item without a probe. All of its work is deferred to `finish`. */
 function deferredAttempt(
-  work: (effective: Effective) => Promise<ItemOutcome>,
-  effective: Effective,
+  work: (effective: EffectiveKeywords) => Promise<ItemOutcome>,
+  effective: EffectiveKeywords,
   label: string | undefined,
 ): Attempt {
   const finish = async (): Promise<ItemOutcome> => ({ ...(await work(effective)), label, effective })
@@ -95,7 +98,7 @@ function moduleAttempt(
   context: TaskRun,
   module: AnyModule,
   { planned, host, applier }: PendingChange,
-  effective: Effective,
+  effective: EffectiveKeywords,
   label: string | undefined,
 ): Attempt {
   const finish = async (): Promise<ItemOutcome> => {
@@ -124,7 +127,7 @@ function moduleAttempt(
   const reads = planned.filesRead && namesOf(planned.filesRead)
   return {
     effective,
-    reads,
+    filesRead: reads,
     waits: planned.change?.waits !== undefined,
     finish: () => catchItemErrors(label, effective, finish),
   }
@@ -147,16 +150,16 @@ function rejectRunOnce({ batch, task }: TaskRun): void {
 
 async function catchItemErrors(
   label: string | undefined,
-  effective: Effective | undefined,
+  effective: EffectiveKeywords | undefined,
   work: () => Promise<ItemOutcome>,
 ): Promise<ItemOutcome> {
   try {
     return await work()
   } catch (error) {
     const failed = failedItem(label, error)
-    const isLate =
+    const isTaskTimeout =
       error instanceof HostError && error.kind === 'timedOut' && effective?.timeoutMs !== undefined
-    const result = isLate
+    const result = isTaskTimeout
       ? { ...failed.result, timedout: { period: effective.timeoutMs! / 1000 } }
       : failed.result
     return { ...failed, result, effective }
@@ -245,7 +248,7 @@ function isSkippedCommand({ run, task }: TaskRun, values: unknown): boolean {
   return !creates && !removes
 }
 
-function skippedCommand(label: string | undefined, effective: Effective): ItemOutcome {
+function skippedCommand(label: string | undefined, effective: EffectiveKeywords): ItemOutcome {
   const message = 'not run: check_mode is true'
   const result = {
     skipped: true,

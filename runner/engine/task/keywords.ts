@@ -7,7 +7,7 @@ import type { Become, Target } from '../../transport/transport.js'
 import type { ConnectionOptions } from '../context.js'
 
 /** The keywords of a task, evaluated for one host. */
-export interface Effective {
+export interface EffectiveKeywords {
   readonly checkMode: boolean
   readonly diff: boolean
   readonly noLog: boolean
@@ -36,7 +36,7 @@ export function evaluateKeywords(
   keywords: Keywords,
   scope: Scope,
   defaults: { check: boolean; diff: boolean },
-): Effective {
+): EffectiveKeywords {
   const flag = (value: Compiled | undefined, name: string, fallback: boolean): boolean =>
     value ? asFlag(value.evaluate(scope), name, value) : fallback
   const seconds = asCount(keywords.timeout, 'timeout', scope)

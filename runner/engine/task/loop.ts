@@ -48,7 +48,7 @@ export async function runLoop(
     if (task.until || task.retries) return runner.repeat(itemScope, label)
     let attempt = prefetched.has(index) ? await prefetched.take(index) : undefined
     if (!attempt) {
-      const begun = beginItem(context, itemScope, label)
+      const pendingAttempt = beginItem(context, itemScope, label)
       if (canPrefetchItems(context) && !prefetched.has(index + 1) && index + 1 < items.length) {
         const view = { ...context, run: { ...run, effects: new ForbiddenEffects() } }
         prefetched.set(
@@ -56,7 +56,7 @@ export async function runLoop(
           prefetchItems(view, runner.scopeIn(view), items, index + 1, prefetched.window - 1),
         )
       }
-      attempt = await begun
+      attempt = await pendingAttempt
     }
     const outcome = await attempt.finish()
     prefetched.finished(attempt, outcome)
@@ -189,8 +189,8 @@ export function loopItems(
   try {
     return { items: listOf(loop!, scope) }
   } catch (error) {
-    const leftOut = findFalseCondition(keywords.when, scope)
-    if (leftOut) return { items: [], leftOut }
+    const falseCondition = findFalseCondition(keywords.when, scope)
+    if (falseCondition) return { items: [], leftOut: falseCondition }
     throw error
   }
 }

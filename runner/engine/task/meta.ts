@@ -27,7 +27,7 @@ export async function performMeta(
   scope: Scope,
 ): Promise<MetaResult> {
   if (firstFalse(meta.when, scope, 'when')) return { skipped: true, removed: false }
-  if (!affectsHostOnly.has(meta.action)) run.trial?.refuse()
+  if (!affectsHostOnly.has(meta.action)) run.trial?.abort()
   const isEnd = meta.action === 'end_batch' || meta.action === 'end_play'
   if (isEnd) for (const other of batch.hosts) if (other.state === 'active') setState(other, 'finished')
   if (meta.action === 'end_host' && host.state === 'active') setState(host, 'finished')

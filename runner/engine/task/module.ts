@@ -70,7 +70,7 @@ export function validate(
   throw new ModuleFailure(`${module.name}: ${problems.join('; ')}`)
 }
 
-const constants = new WeakMap<object, object>()
+const validatedArgsCache = new WeakMap<object, object>()
 
 /** Validates the arguments of an action. Constant arguments are the same on all hosts, so their result is cached. */
 export function validateFor(action: Action, given: unknown, isAnsible: boolean): unknown {
@@ -78,8 +78,9 @@ export function validateFor(action: Action, given: unknown, isAnsible: boolean):
   if (!action.args.constant || typeof given !== 'object' || given === null)
     return validate(action.module, given, isAnsible, isControl)
   const known =
-    constants.get(given) ?? Object.freeze(validate(action.module, given, isAnsible, isControl) as object)
-  constants.set(given, known)
+    validatedArgsCache.get(given) ??
+    Object.freeze(validate(action.module, given, isAnsible, isControl) as object)
+  validatedArgsCache.set(given, known)
   return known
 }
 
@@ -98,11 +99,11 @@ export async function applyOrPredict(
 ): Promise<ModuleOutcome> {
   const { change, fields } = planned
   if (!change) {
-    const same = { summary: [], differences: [], fields }
+    const unchanged = { summary: [], differences: [], fields }
     // Some modules report a task that `creates` makes unnecessary as skipped.
     return fields.skipped === true
-      ? { ...same, status: 'skipped', message: String(fields.msg) }
-      : { ...same, status: 'ok' }
+      ? { ...unchanged, status: 'skipped', message: String(fields.msg) }
+      : { ...unchanged, status: 'ok' }
   }
   const { summary, differences = [] } = change
   checkRequirements(change.requires ?? [], applier ? [] : earlier, fields)
@@ -133,8 +134,8 @@ async function findMissing(
     return (await module.findMissing?.(host, args, change)) ?? []
   } catch (error) {
     if (error instanceof Unpredictable) throw new UnknownError(error.message, error.message)
-    const opaque = earlier.findLast((change) => change.provides.includes('*'))
-    throw opaque && error instanceof ModuleFailure ? new UnknownError(opaque.task) : error
+    const wildcardChange = earlier.findLast((change) => change.provides.includes('*'))
+    throw wildcardChange && error instanceof ModuleFailure ? new UnknownError(wildcardChange.task) : error
   }
 }
 
@@ -162,8 +163,8 @@ function checkRequirements(
   const found = state === 'absent' && path !== undefined ? { path, dest, state } : {}
   for (const resource of requires) {
     if (earlier.some((change) => change.provides.includes(resource))) continue
-    const opaque = earlier.findLast((change) => change.provides.includes('*'))
-    if (opaque) throw new UnknownError(opaque.task)
+    const wildcardChange = earlier.findLast((change) => change.provides.includes('*'))
+    if (wildcardChange) throw new UnknownError(wildcardChange.task)
     const reason = reasonFor(resource)
     throw new ModuleFailure(reason, {
       ...found,

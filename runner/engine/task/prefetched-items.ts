@@ -1,5 +1,5 @@
 import type { Effects } from '../../expression/compiled.js'
-import { freshMs } from '../freshness.js'
+import { maxPrefetchAgeMs } from '../freshness.js'
 import type { Attempt, ItemOutcome } from './task-run.js'
 
 /** The maximum number of items prefetched at once. It bounds memory use and the session's queue. */
@@ -20,7 +20,7 @@ export class PrefetchedItems {
     this.#attempts = new Map(attempts.map((attempt, offset) => [from + offset, attempt]))
     this.#written = new Set()
     this.#effectCount = this.effects.count
-    this.#expires = performance.now() + freshMs
+    this.#expires = performance.now() + maxPrefetchAgeMs
     this.window = Math.min(maxWindow, this.window * 2)
   }
 
@@ -41,7 +41,7 @@ export class PrefetchedItems {
     for (const name of wrote ?? []) this.#written.add(name)
   }
 
-  #isValid({ reads }: Attempt): boolean {
+  #isValid({ filesRead: reads }: Attempt): boolean {
     if (this.effects.count !== this.#effectCount) return false
     if (this.#written.size === 0) return true
     return performance.now() < this.#expires && (reads?.every((name) => !this.#written.has(name)) ?? false)

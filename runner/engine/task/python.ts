@@ -4,7 +4,7 @@ import { localNames } from '../../inventory/inventory.js'
 import { callModule } from '../../python/call.js'
 import type { PythonModule } from '../../python/modules.js'
 import { openHost, scopeOfTarget } from './connect.js'
-import type { Effective } from './keywords.js'
+import type { EffectiveKeywords } from './keywords.js'
 import type { ItemOutcome, TaskRun } from './task-run.js'
 import { UnknownError } from './unknown.js'
 
@@ -17,10 +17,10 @@ export async function runPython(
   module: PythonModule,
   args: unknown,
   scope: Scope,
-  effective: Effective,
+  effective: EffectiveKeywords,
 ): Promise<Omit<ItemOutcome, 'label' | 'effective'>> {
   const { run, title } = context
-  run.trial?.refuse()
+  run.trial?.abort()
   const host = await openHost(context, scope, effective, true)
   const interpreter = scopeOfTarget(context, scope, host.name).lookup('ansible_python_interpreter')?.value
   const { checkMode, diff, noLog } = effective

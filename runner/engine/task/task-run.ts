@@ -6,7 +6,7 @@ import type { Span } from '../../source.js'
 import type { IncludedVars, VarsRequest } from '../../vars/include.js'
 import type { Batch, Run } from '../context.js'
 import type { HostRun } from '../host/host.js'
-import type { Effective } from './keywords.js'
+import type { EffectiveKeywords } from './keywords.js'
 
 /** The context of one task on one host, shared by all items of its loop. */
 export interface TaskRun {
@@ -40,11 +40,11 @@ export interface Notification {
 
 /** An item that has either finished or has a change ready to apply. */
 export interface Attempt {
-  readonly effective?: Effective | undefined
+  readonly effective?: EffectiveKeywords | undefined
   /** True if preparing or probing the item failed. */
   readonly failed?: true
   /** The names of the files that the probe read. Undefined if it may depend on any other host state. */
-  readonly reads?: readonly string[] | undefined
+  readonly filesRead?: readonly string[] | undefined
   /** True if applying only waits. The host may change during the wait. */
   readonly waits?: boolean
   /** The prefetched items of a loop. If this is set, the other fields are unused. */
@@ -60,7 +60,7 @@ export interface ItemOutcome extends ItemResult {
   readonly wrote?: readonly string[] | undefined
   /** True if check mode only predicted the change, so the module's result is unknown. */
   readonly predicted?: boolean
-  readonly effective?: Effective | undefined
+  readonly effective?: EffectiveKeywords | undefined
   /** The `notify` names that depend on the loop item, evaluated for this item. */
   readonly notifies?: readonly Notification[] | undefined
   /** The variables (`set_fact`) or facts (`setup`) to set on the host. */

@@ -10,7 +10,7 @@ import { createHostRun, type HostRun, isUnreachableOrLocked, setVariable, update
 import { mayChange } from '../resume/rules.js'
 import { taskScope, varsFilesOf } from '../variables/scope.js'
 import { beginItem, failedItem, prefetchItem } from './item.js'
-import { asCount, type Effective, firstFalse } from './keywords.js'
+import { asCount, type EffectiveKeywords, firstFalse } from './keywords.js'
 import { prefetchLoop, runLoop } from './loop.js'
 import { hideOutcome } from './redact.js'
 import { hasChanged, registeredValue, withResult } from './registered.js'
@@ -23,7 +23,7 @@ export interface TaskOutcome {
   readonly result: HostTaskResult
   /** The result for display. With `no_log`, it contains no arguments or output. */
   readonly shown: HostTaskResult
-  readonly effective: Effective | undefined
+  readonly effective: EffectiveKeywords | undefined
   /** True if the host was changed or may have been. */
   readonly applied: boolean
   /** The names of the changed files. Undefined if anything else on the host may have changed. */
@@ -42,14 +42,14 @@ export async function runTask(context: TaskRun, includes: readonly Layer[]): Pro
   const noLog = outcomes.some((outcome) => outcome.effective?.noLog)
   if (noLog) for (const outcome of outcomes) hideOutcome(run.redactor, outcome)
   storeResults(context, outcomes, status)
-  const failing =
+  const isIgnored =
     (status === 'failed' && (effective?.ignoreErrors ?? ignoresErrors(context, includes))) ||
     (status === 'unreachable' && (effective?.ignoreUnreachable ?? false))
   const result: HostTaskResult = {
     host: host.name,
     delegate: effective?.delegate,
     status,
-    ignored: failing ?? false,
+    ignored: isIgnored ?? false,
     items: outcomes.map(publicItem),
     durationMs: performance.now() - started,
   }
@@ -148,7 +148,7 @@ async function runWithRetries(
       host: host.name,
       left: retries - attempt + 1,
       delayMs,
-      message: outcome.effective?.noLog ? hidden : retryReason(outcome, unmet, context.title),
+      message: outcome.effective?.noLog ? noLogPlaceholder : retryReason(outcome, unmet, context.title),
     })
     await delay(delayMs, undefined, { signal: stop }).catch(() => undefined)
     if (stop.aborted) return { ...outcome, status: 'failed', message: 'interrupted' }
@@ -258,10 +258,10 @@ function mergeFacts(host: HostRun, facts: object, groups: unknown): void {
 }
 
 /** Returns the host that receives a task's facts: the delegate with `delegate_facts`, otherwise the task's host. */
-function factsOwner({ run, host }: TaskRun, effective: Effective | undefined): HostRun {
+function factsOwner({ run, host }: TaskRun, effective: EffectiveKeywords | undefined): HostRun {
   const name = effective?.delegateFacts ? effective.delegate : undefined
   if (name === undefined || name === host.name) return host
-  run.trial?.refuse()
+  run.trial?.abort()
   const found = run.hosts.get(name) ?? createHostRun(name)
   run.hosts.set(name, found)
   return found
@@ -309,7 +309,7 @@ function publicItem(outcome: ItemOutcome): ItemResult {
 }
 
 /** The placeholder for the output of a `no_log` task. */
-const hidden = 'output hidden (no_log)'
+const noLogPlaceholder = 'output hidden (no_log)'
 
 function censor(result: HostTaskResult): HostTaskResult {
   return {
@@ -320,8 +320,8 @@ function censor(result: HostTaskResult): HostTaskResult {
       ...(isUnreachableOrLocked(status) && { hint }),
       summary: [],
       differences: [],
-      message: isUnreachableOrLocked(status) ? message : status === 'failed' ? hidden : undefined,
-      result: { censored: hidden },
+      message: isUnreachableOrLocked(status) ? message : status === 'failed' ? noLogPlaceholder : undefined,
+      result: { censored: noLogPlaceholder },
     })),
   }
 }

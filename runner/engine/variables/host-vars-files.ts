@@ -15,7 +15,7 @@ interface CacheEntry {
 }
 
 const noFiles: FilesOfHost = { layers: new Map() }
-const known = new WeakMap<readonly HostVarsFile[], WeakMap<HostRun, CacheEntry>>()
+const cache = new WeakMap<readonly HostVarsFile[], WeakMap<HostRun, CacheEntry>>()
 
 /**
  * Loads the `vars_files` whose names depend on the host, keyed by the placeholder layer they replace. As in Ansible, a name
@@ -23,8 +23,8 @@ const known = new WeakMap<readonly HostVarsFile[], WeakMap<HostRun, CacheEntry>>
  */
 export function filesOfHost(files: readonly HostVarsFile[], host: HostRun, scope: () => Scope): FilesOfHost {
   if (files.length === 0) return noFiles
-  const byHost = known.get(files) ?? new WeakMap<HostRun, CacheEntry>()
-  known.set(files, byHost)
+  const byHost = cache.get(files) ?? new WeakMap<HostRun, CacheEntry>()
+  cache.set(files, byHost)
   const last = byHost.get(host)
   if (last && last.facts === host.facts) return last.found
   const found = readAll(files, host, scope())

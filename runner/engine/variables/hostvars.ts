@@ -12,7 +12,7 @@ export type ScopeOfHost = (host: HostRun, run: Run, isForJinja: boolean) => Host
 /** Creates the `hostvars` object. Each host's variables are looked up lazily. */
 export function hostVariables(run: Run, reader: HostRun, scopeOf: ScopeOfHost): object {
   const newView = (host: HostRun): object =>
-    viewOf(run.shard?.lookingAt(run, reader, host) ?? run, host, scopeOf)
+    viewOf(run.shard?.hostVarsView(run, reader, host) ?? run, host, scopeOf)
   const views = new Map<string, object>()
   return lazyView({
     names() {
@@ -75,7 +75,7 @@ function viewOf(run: Run, host: HostRun, scopeOf: ScopeOfHost): object {
   return lazyView({
     names() {
       const names = listed('')
-      trial?.onLook(host.name, Reflect.ownKeys, names)
+      trial?.onHostVarRead(host.name, Reflect.ownKeys, names)
       return names
     },
     has(key) {
@@ -83,15 +83,16 @@ function viewOf(run: Run, host: HostRun, scopeOf: ScopeOfHost): object {
       shard?.checkRead?.(nameIn(key))
       // `'facts' in hostvars[host]` must report whether facts were gathered, because reading missing facts throws.
       const exists = nameIn(key) === 'facts' ? host.facts !== undefined : namesFor(key).has(nameIn(key))
-      if (key === 'facts') trackHostRead({ host: host.name, name: key, was: exists, isPresence: true })
+      if (key === 'facts')
+        trackHostRead({ host: host.name, name: key, recordedValue: exists, isPresence: true })
       else markVolatile()
-      trial?.onLook(host.name, (variables) => key in variables, exists)
+      trial?.onHostVarRead(host.name, (variables) => key in variables, exists)
       return exists
     },
     get(key) {
       const value = key === hostOnlyPrefix ? listed(key) : read(nameIn(key), languageScopeFor(key))
-      trackHostRead({ host: host.name, name: key, was: value })
-      trial?.onLook(host.name, (variables) => Reflect.get(variables, key), value)
+      trackHostRead({ host: host.name, name: key, recordedValue: value })
+      trial?.onHostVarRead(host.name, (variables) => Reflect.get(variables, key), value)
       return value
     },
   })

@@ -75,7 +75,7 @@ type AlwaysName = Exclude<
   keyof typeof roleVariables | keyof typeof failureVariables | ExternalName
 >
 
-const always: Readonly<Record<AlwaysName, Computed>> = {
+const alwaysDefined: Readonly<Record<AlwaysName, Computed>> = {
   inventory_hostname: ({ host }) => host.name,
   inventory_hostname_short: ({ host }) => host.name.split('.')[0],
   group_names: ({ run, host }) => run.inventory.current.groupNames(host.name),
@@ -119,7 +119,7 @@ export class MagicVariables implements Magic, MagicContext {
 
   get(name: string): (() => unknown) | undefined {
     if (this.parts.isOutsidePlay && playVarPattern.test(name)) return undefined
-    const compute = getOwn(always, name)
+    const compute = getOwn(alwaysDefined, name)
     if (compute) return () => compute(this)
     if (name.startsWith(defaultPrefix))
       return () => this.defaultOf(name.slice(defaultPrefix.length) as DefaultedName)
@@ -133,7 +133,7 @@ export class MagicVariables implements Magic, MagicContext {
 
   has(name: string): boolean {
     return (
-      Object.hasOwn(always, name) ||
+      Object.hasOwn(alwaysDefined, name) ||
       name.startsWith(defaultPrefix) ||
       (this.parts.role !== undefined && Object.hasOwn(roleVariables, name)) ||
       (this.host.failure !== undefined && Object.hasOwn(failureVariables, name))
@@ -155,7 +155,11 @@ export class MagicVariables implements Magic, MagicContext {
   }
 
   keys(): string[] {
-    const tables = [always, this.parts.role ? roleVariables : {}, this.host.failure ? failureVariables : {}]
+    const tables = [
+      alwaysDefined,
+      this.parts.role ? roleVariables : {},
+      this.host.failure ? failureVariables : {},
+    ]
     const names = tables.flatMap((table) => Object.keys(table))
     return this.parts.isOutsidePlay ? names.filter((name) => !playVarPattern.test(name)) : names
   }
@@ -175,7 +179,7 @@ const remainingCache = new WeakMap<Batch['hosts'], RemainingHosts>()
 
 /** Returns the hosts that have not failed and, in a Jinja play, have not finished early. The lists are cached per batch. */
 function remainingHosts({ run, batch }: MagicContext, variable: MagicName): RemainingHosts {
-  run.shard?.refuseLiveHosts(variable)
+  run.shard?.rejectLiveHostList(variable)
   const last = remainingCache.get(batch.hosts)
   if (last && isUnchangedSince(last.revision)) return last
   const ended = isJinja(batch.play.span.file) ? batch.hosts.filter(({ state }) => state === 'finished') : []

@@ -24,7 +24,13 @@ export function stackFor(
   { layers = none, ofIncludes = none, environment = play.keywords.environment, isOutsidePlay }: ScopeParts,
   layersOfPlay: () => readonly Layer[],
 ): Stack {
-  const seen = { play, playVars: playVars.size === 0 ? noValues : playVars, layers, ofIncludes, environment }
+  const context = {
+    play,
+    playVars: playVars.size === 0 ? noValues : playVars,
+    layers,
+    ofIncludes,
+    environment,
+  }
   const inventory = stackOf(run.inventory.current.layersFor(host.name))
   const hostStack =
     host.included.size > 0
@@ -32,10 +38,10 @@ export function stackFor(
       : inventory
   if (isOutsidePlay) return new JoinedStack(newStack([extraVarsOf(run)]), hostStack)
   const isShared =
-    host.exposed.size === 0 && seen.play.varsFilesOfHosts.length === 0 && seen.ofIncludes.length === 0
+    host.exposed.size === 0 && context.play.varsFilesOfHosts.length === 0 && context.ofIncludes.length === 0
   const taskStack = isShared
-    ? sharedStack(run, seen)
-    : newStack(contextLayers(run, seen, [...layersOfPlay(), ...host.exposed]))
+    ? sharedStack(run, context)
+    : newStack(contextLayers(run, context, [...layersOfPlay(), ...host.exposed]))
   return new JoinedStack(taskStack, hostStack)
 }
 

@@ -46,7 +46,7 @@ export function analyse(root: AnyNode, options: WalkOptions = {}): Analysis {
 }
 
 function visit(node: AnyNode, outer: BoundNames, walk: Walk): void {
-  refuse(node, walk)
+  reportForbidden(node, walk)
   const names = bindingsOf(node)
   for (const name of names)
     if (walk.options.reserved?.has(name)) report(walk, node, `${name} is reserved for templates`)
@@ -79,7 +79,7 @@ function references(node: AnyNode): AnyNode[] {
   }
 }
 
-const refused: Readonly<Record<string, string>> = {
+const forbiddenNodeMessages: Readonly<Record<string, string>> = {
   AwaitExpression: 'await cannot be used here',
   ForAwaitStatement: 'await cannot be used here',
   ImportExpression: 'import() cannot be used here',
@@ -93,8 +93,8 @@ const refused: Readonly<Record<string, string>> = {
   ExportAllDeclaration: 'export cannot be used here',
 }
 
-function refuse(node: AnyNode, walk: Walk): void {
-  const message = refused[node.type]
+function reportForbidden(node: AnyNode, walk: Walk): void {
+  const message = forbiddenNodeMessages[node.type]
   if (message) report(walk, node, message)
   if ('async' in node && node.async) report(walk, node, 'async functions cannot be used here')
 }

@@ -8,7 +8,7 @@ import { helperNames } from '../helpers.js'
 import { type Locate, locator } from '../locate.js'
 import { cacheIfReadsHostvars } from '../variable-cache.js'
 import { type Analysis, analyse } from './analyse.js'
-import { allowedGlobals, refusedName, varsName } from './names.js'
+import { allowedGlobals, forbiddenGlobalMessage, varsName } from './names.js'
 import { explainError, lazyCode, resolveName } from './run.js'
 
 /**
@@ -16,12 +16,12 @@ import { explainError, lazyCode, resolveName } from './run.js'
  * @returns `undefined` if the expression has errors
  */
 export function compileExpression(text: string, span: Span, report: Report): Compiled | undefined {
-  return compiled(span, report, (each) =>
+  return compileCached(span, report, (each) =>
     cacheIfReadsHostvars(compileAt(text, span, locator(text, span), each), text),
   )
 }
 
-const compiled = reportingMemo<Span, Compiled | undefined>((span) => span.file)
+const compileCached = reportingMemo<Span, Compiled | undefined>((span) => span.file)
 
 /** Compiles an expression with a custom mapping from offsets to locations, as needed inside a template tag. */
 export function compileAt(text: string, span: Span, locate: Locate, report: Report): Compiled | undefined {
@@ -56,7 +56,7 @@ function readCode(text: string, span: Span, locate: Locate, report: Report): Cod
   const { starts, bare } = read
   const problems = [...read.findings]
   for (const [name, start] of starts) {
-    const message = name === 'include' ? 'include works in template files only' : refusedName(name)
+    const message = name === 'include' ? 'include works in template files only' : forbiddenGlobalMessage(name)
     if (message) problems.push({ message, start, end: start + name.length })
   }
   for (const { message, hint, start, end } of problems)
@@ -128,7 +128,7 @@ function parse(text: string, locate: Locate, report: Report): Expression | undef
     const rest = text.slice(tree.end)
     const trailing = /^(?:\s|\/\/.*|\/\*[\s\S]*?\*\/)*/.exec(rest)![0].length
     if (trailing < rest.length)
-      return fail('the expression ends before this', tree.end + trailing, wordHint(text))
+      return fail('the expression ends before this', tree.end + trailing, jinjaSyntaxHint(text))
     if (tree.type === 'SequenceExpression')
       return fail(
         'expected one expression, not several separated by commas',
@@ -138,7 +138,11 @@ function parse(text: string, locate: Locate, report: Report): Expression | undef
     return tree
   } catch (error) {
     const { message, at } = syntaxError(error)
-    return fail(message, Math.min(at, Math.max(0, text.length - 1)), wordHint(text) ?? reservedHint(text))
+    return fail(
+      message,
+      Math.min(at, Math.max(0, text.length - 1)),
+      jinjaSyntaxHint(text) ?? reservedHint(text),
+    )
   }
 }
 
@@ -148,7 +152,7 @@ export function syntaxError(error: unknown): { message: string; at: number } {
   return { message: error.message.replace(/ \(\d+:\d+\)$/, ''), at: error.pos as number }
 }
 
-const words: readonly [RegExp, string][] = [
+const jinjaSyntaxHints: readonly [RegExp, string][] = [
   [/\bis not defined\b/, 'write: vars.NAME === undefined'],
   [/\bis defined\b/, 'write: vars.NAME !== undefined'],
   [/\bnot in\b/, 'write: !list.includes(x)'],
@@ -159,8 +163,8 @@ const words: readonly [RegExp, string][] = [
 ]
 
 /** Suggests the JavaScript equivalent of Jinja syntax found in the text. */
-function wordHint(text: string): string | undefined {
-  return words.find(([pattern]) => pattern.test(text))?.[1]
+function jinjaSyntaxHint(text: string): string | undefined {
+  return jinjaSyntaxHints.find(([pattern]) => pattern.test(text))?.[1]
 }
 
 /** Reserved words that are unlikely to start an expression. Variables with these names are accessed through `vars`. */

@@ -53,7 +53,7 @@ export const ownFactsName = 'facts (variable)'
 export const defaultPrefix = 'default of '
 
 /** Returns an error message if expressions may not use this global. */
-export function refusedName(name: string): string | undefined {
+export function forbiddenGlobalMessage(name: string): string | undefined {
   if (!forbiddenGlobals.has(name)) return undefined
   return `${name} cannot be used here: expressions see variables and facts, not the program that runs them`
 }

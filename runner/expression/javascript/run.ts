@@ -70,7 +70,7 @@ function varsView(scope: Scope): object {
     return found && toReadOnly(found.value)
   }
   const has = (name: string | symbol) => typeof name === 'string' && [...scope.names()].includes(name)
-  const refuse = (): never => {
+  const throwReadOnly = (): never => {
     throw new EvaluationError('variables cannot be changed')
   }
   return new Proxy(Object.create(null) as object, {
@@ -79,10 +79,10 @@ function varsView(scope: Scope): object {
     ownKeys: () => [...new Set(scope.names())],
     getOwnPropertyDescriptor: (_, name) =>
       has(name) ? { value: get(name), enumerable: true, configurable: true, writable: false } : undefined,
-    set: refuse,
-    defineProperty: refuse,
-    deleteProperty: refuse,
-    setPrototypeOf: refuse,
+    set: throwReadOnly,
+    defineProperty: throwReadOnly,
+    deleteProperty: throwReadOnly,
+    setPrototypeOf: throwReadOnly,
   })
 }
 

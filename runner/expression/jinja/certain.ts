@@ -2,7 +2,7 @@ import type { Arguments, Expression, Statement } from './parse/nodes.js'
 import { globalNames } from './run/globals.js'
 
 /** Names that Jinja itself defines, including those inside loops and macros. */
-const provided = [...globalNames, 'loop', 'caller', 'varargs', 'kwargs']
+const builtInNames = [...globalNames, 'loop', 'caller', 'varargs', 'kwargs']
 /** Filters and tests that accept an undefined operand. */
 const undefinedTolerant = /(?:^|\.)(?:default|d|mandatory|type_debug|defined|undefined)$/
 
@@ -20,7 +20,7 @@ export interface UnconditionalUses {
 export function unconditionalUses(tree: readonly Statement[] | Expression): UnconditionalUses {
   const names = new Map<string, number>()
   const functions = new Map<string, number>()
-  const bound = new Set(provided)
+  const bound = new Set(builtInNames)
   const visit = (node: Expression): void => {
     if (node.kind === 'name' && !bound.has(node.name) && !names.has(node.name)) names.set(node.name, node.at)
     if (node.kind === 'filter' || node.kind === 'test') functions.set(`${node.kind} ${node.name}`, node.at)

@@ -12,7 +12,7 @@ import { keyringFor } from '../vault.js'
 import { controller } from './controller.js'
 import { hasDefault } from './defaults.js'
 import { ansibleConstant, ansibleFact, ansibleFacts, isPlainFact, possibleFactOf } from './facts.js'
-import { factsIn, type HostVariables, withFacts } from './hostvars.js'
+import { type HostVariables, readOrUndefined, withFacts } from './hostvars.js'
 import type { LookupContext } from './lookups/define.js'
 import { findFile, readClearText } from './lookups/read.js'
 import { hasLookup, lookupOf } from './lookups.js'
@@ -150,7 +150,7 @@ function variable(scope: Scope, name: string): { readonly value: unknown } | und
   if (isPlainFact(name)) return lookupFact(scope, name)
   const fact = possibleFactOf(name)
   if (name !== 'ansible_facts' && fact === undefined) return undefined
-  const facts = factsIn(() => scope.lookup('facts')?.value)
+  const facts = readOrUndefined(() => scope.lookup('facts')?.value)
   if (fact === undefined && scope.functions?.plugins?.hasModules())
     return {
       value: {
@@ -169,6 +169,8 @@ function defaultConnection(scope: Scope): string {
 }
 
 function lookupFact(scope: Scope, name: string): { readonly value: unknown } | undefined {
-  const facts = factsIn(() => scope.lookup('facts')?.value) as Readonly<Record<string, unknown>> | undefined
+  const facts = readOrUndefined(() => scope.lookup('facts')?.value) as
+    | Readonly<Record<string, unknown>>
+    | undefined
   return facts && Object.hasOwn(facts, name) ? { value: facts[name] } : undefined
 }

@@ -55,8 +55,10 @@ const filters: Readonly<Record<string, (x: string, a: string) => string>> = {
 
 function translateDefault(x: string, a: string): string {
   const [fallback = '', flag] = a.split(/,\s*(?=[Tt]rue$)/)
-  const absent = path.test(x) ? `vars.${x.replace(/\.(?=\w)/g, '?.').replace(/\[/g, '?.[')}` : `(${x})`
-  return `${absent} ${flag ? '||' : '??'} ${fallback === '' ? "''" : fallback}`
+  const optionalAccess = path.test(x)
+    ? `vars.${x.replace(/\.(?=\w)/g, '?.').replace(/\[/g, '?.[')}`
+    : `(${x})`
+  return `${optionalAccess} ${flag ? '||' : '??'} ${fallback === '' ? "''" : fallback}`
 }
 
 /** Translates a path or a literal followed by simple filters. Anything else has no safe translation. */

@@ -9,7 +9,7 @@ export type HostVariables = Readonly<Record<string, Variables | undefined>>
 export const hostOnlyPrefix = 'host:'
 
 /** Returns undefined if `read` fails to evaluate: in Ansible, ungathered facts are undefined, and templates test for that. */
-export function factsIn<T>(read: () => T): T | undefined {
+export function readOrUndefined<T>(read: () => T): T | undefined {
   try {
     return read()
   } catch (error) {
@@ -32,12 +32,12 @@ function hostView(variables: Variables, hasModules: boolean): Variables {
   const readVariable = (name: string): unknown => variables[prefix + name]
   const variableNames = () =>
     (prefix ? readVariable('') : Object.getOwnPropertyNames(variables)) as readonly string[]
-  const facts = (): unknown => factsIn(() => variables.facts)
+  const facts = (): unknown => readOrUndefined(() => variables.facts)
   const allFacts = (): object => ({
     ...(hasModules && moduleFacts(variableNames(), readVariable)),
     ...(facts() !== undefined && ansibleFacts(facts())),
   })
-  const provided = (name: string): unknown => {
+  const derivedValue = (name: string): unknown => {
     if (name === 'ansible_facts') return allFacts()
     if (name === 'ansible_connection' && readVariable('inventory_hostname') === 'localhost')
       return readVariable('ansible_host') === undefined ? 'local' : undefined
@@ -49,15 +49,15 @@ function hostView(variables: Variables, hasModules: boolean): Variables {
   }
   const get = (name: string): unknown => {
     const value = readVariable(name)
-    return value === undefined ? provided(name) : value
+    return value === undefined ? derivedValue(name) : value
   }
   // Ansible evaluates a variable only when it is used, so one that fails here must not fail the whole mapping.
-  const isDefined = (name: string): boolean => factsIn(() => get(name)) !== undefined
+  const isDefined = (name: string): boolean => readOrUndefined(() => get(name)) !== undefined
   const factNames = (): string[] => ['facts', ...Object.keys(allFacts())].map((name) => `ansible_${name}`)
   return lazyView({
     names: () =>
       [...new Set([...variableNames().filter((name) => name !== 'facts'), ...factNames()])].filter(isDefined),
-    has: (name) => prefix + name in variables || provided(name) !== undefined,
+    has: (name) => prefix + name in variables || derivedValue(name) !== undefined,
     get,
   })
 }

@@ -37,13 +37,13 @@ export function storedPassword(file: string, options: Mapping, keyring: Keyring,
   const encrypt = options.encrypt || null
   if (!(Number(length) >= 1)) fail('lookup: length must be a number above zero')
   const path = resolve(folder, file.replace(/^~(?=\/)/, controller.home))
-  const isKept = path !== '/dev/null'
-  const stored = isKept && existsSync(path) ? readClearText(path, keyring).replace(/\n+$/, '') : undefined
+  const isStored = path !== '/dev/null'
+  const stored = isStored && existsSync(path) ? readClearText(path, keyring).replace(/\n+$/, '') : undefined
   const [, password = '', salt = undefined] = /^(.*?)(?: salt=(\S+)(?: ident=\S+)?)?$/s.exec(
     stored ?? newPassword(Number(length), alphabet(chars), seed),
   )!
   const effectiveSalt = salt ?? (encrypt === null ? undefined : randomSalt())
-  if (isKept && (stored === undefined || effectiveSalt !== salt)) {
+  if (isStored && (stored === undefined || effectiveSalt !== salt)) {
     if (stored !== undefined && isVaulted(readFileSync(path, 'utf8')))
       fail(`lookup: a salt cannot be added to the vault ${path}`)
     makeDirectory(dirname(checkAccess(path, 'write')))

@@ -29,7 +29,7 @@ export interface WebRequest {
 }
 
 /** Templates are evaluated synchronously and Node.js has no synchronous HTTP client, so a child process runs this script. */
-const reader = `
+const fetchScript = `
 const { url, headers, seconds } = JSON.parse(require('fs').readFileSync(0, 'utf8'))
 fetch(url, { headers, signal: AbortSignal.timeout(seconds * 1000) }).then(async (answer) => {
   if (!answer.ok) throw new Error('HTTP ' + answer.status)
@@ -47,7 +47,7 @@ export function fetchText({
   checksCertificate,
 }: WebRequest): string {
   try {
-    return execFileSync(process.execPath, ['--no-warnings', '-e', reader], {
+    return execFileSync(process.execPath, ['--no-warnings', '-e', fetchScript], {
       input: JSON.stringify({ url, headers, seconds }),
       encoding: 'utf8',
       stdio: ['pipe', 'pipe', 'pipe'],

@@ -18,7 +18,9 @@ export function randomString(options: Mapping): string {
     return Array.from({ length: Math.max(0, count) }, () => characters[randomBelow(characters.length)]!)
   }
   const sets = characterSets(options)
-  const all = options.override_all ? toText(options.override_all) : sets.map(({ own }) => own).join('')
+  const all = options.override_all
+    ? toText(options.override_all)
+    : sets.map(({ enabledCharacters: own }) => own).join('')
   const requiredChars = options.override_all
     ? []
     : minimumCounts(sets, options).flatMap((each) => pick(...each))
@@ -29,21 +31,21 @@ export function randomString(options: Mapping): string {
 
 interface CharacterSet {
   /** The name of the option that sets the minimum count for this set. */
-  readonly least: string
+  readonly minOption: string
   readonly characters: string
   /** The characters if the set is enabled, otherwise ''. */
-  readonly own: string
+  readonly enabledCharacters: string
 }
 
 function characterSets(options: Mapping): CharacterSet[] {
   const similar = truth(options.ignore_similar_chars ?? false)
     ? toText(options.similar_chars ?? 'il1LoO0')
     : ''
-  const set = (option: string, least: string, characters: string): CharacterSet => {
+  const set = (option: string, minOption: string, characters: string): CharacterSet => {
     const allowed = [...characters].filter((one) => !similar.includes(one)).join('')
     const chosen =
       option === 'special' && options.override_special ? toText(options.override_special) : allowed
-    return { least, characters: chosen, own: truth(options[option] ?? true) ? chosen : '' }
+    return { minOption, characters: chosen, enabledCharacters: truth(options[option] ?? true) ? chosen : '' }
   }
   return [
     set('upper', 'min_upper', lower.toUpperCase()),
@@ -57,7 +59,7 @@ function characterSets(options: Mapping): CharacterSet[] {
 function minimumCounts(sets: readonly CharacterSet[], options: Mapping): [string, number][] {
   return ['min_numeric', 'min_lower', 'min_upper', 'min_special'].flatMap((minOption) => {
     const count = Number(toText(options[minOption] ?? 0))
-    const { characters } = sets.find((set) => set.least === minOption)!
+    const { characters } = sets.find((set) => set.minOption === minOption)!
     return count > 0 ? [[characters, count] as [string, number]] : []
   })
 }

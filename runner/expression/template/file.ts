@@ -80,6 +80,6 @@ function includeFile(
 }
 
 function isInside(path: string, root: string, files: Files): boolean {
-  const real = (each: string) => resolve(files.realPath?.(each) ?? each)
-  return resolve(path).startsWith(resolve(root) + sep) && real(path).startsWith(real(root) + sep)
+  const realPathOf = (each: string) => resolve(files.realPath?.(each) ?? each)
+  return resolve(path).startsWith(resolve(root) + sep) && realPathOf(path).startsWith(realPathOf(root) + sep)
 }

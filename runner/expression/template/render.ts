@@ -4,7 +4,7 @@ import type { Span } from '../../source.js'
 import type { Compiled, Scope } from '../compiled.js'
 import { type Analysis, analyse } from '../javascript/analyse.js'
 import { syntaxError, variableNames } from '../javascript/compile.js'
-import { allowedGlobals, refusedName, templateNames } from '../javascript/names.js'
+import { allowedGlobals, forbiddenGlobalMessage, templateNames } from '../javascript/names.js'
 import { explainError, lazyCode, resolveName } from '../javascript/run.js'
 import type { Locate } from '../locate.js'
 import type { IncludeFile } from './include.js'
@@ -37,11 +37,11 @@ export function compileTags(template: TemplateText, report: Report): Compiled | 
   const generated = generate(text, tags)
   const tree = parseGenerated(generated, text, fail)
   if (!tree) return undefined
-  const analysis = analyse(tree, { isOwnAssignment, reserved: templateNames })
+  const analysis = analyse(tree, { isOwnAssignment: isLineAssignment, reserved: templateNames })
   const at = (offset: number) => generated.toTemplate(offset)
   for (const { message, start, end, hint } of analysis.findings) fail(message, at(start), at(end), hint)
   for (const [name, node] of analysis.free) {
-    const message = refusedName(name)
+    const message = forbiddenGlobalMessage(name)
     if (message) fail(message, at(node.start), at(node.start) + name.length)
   }
   const included = checkIncludes(tree, template, (message, node, hint) =>
@@ -66,7 +66,7 @@ function parseGenerated(generated: Generated, text: string, fail: Fail): AnyNode
 }
 
 /** Matches `__line = 7`, which the generated code uses to track the current line. */
-function isOwnAssignment(node: AnyNode): boolean {
+function isLineAssignment(node: AnyNode): boolean {
   if (node.type !== 'AssignmentExpression' || node.left.type !== 'Identifier') return false
   return node.left.name === '__line' && node.right.type === 'Literal'
 }
@@ -178,9 +178,9 @@ function lineSpan(
   const lineTags = tags.filter((tag) => tag.start >= start && tag.start <= end && tag.kind !== 'comment')
   const [tag] = lineTags
   if (tag && lineTags.length === 1) return { span: locate(tag.start, tag.end), code: tag.code }
-  const shown = lines[line - 1] ?? ''
-  const indent = shown.length - shown.trimStart().length
-  return { span: locate(start + indent, end), code: shown }
+  const lineText = lines[line - 1] ?? ''
+  const indent = lineText.length - lineText.trimStart().length
+  return { span: locate(start + indent, end), code: lineText }
 }
 
 function overlay(scope: Scope, extra: Readonly<Record<string, unknown>>): Scope {

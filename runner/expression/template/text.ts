@@ -39,7 +39,7 @@ export function compileText(
   if (!text.includes('<%') && !text.includes('%>')) return constant(text, span)
   const locate = locator(text, span)
   const outputTags = plainOutputTags(text)
-  if (!outputTags) return compileOther({ text, span, locate }, report)
+  if (!outputTags) return compileWithEjs({ text, span, locate }, report)
   const [tag] = outputTags
   return tag!.start === 0 && tag!.end === text.length
     ? compileSingle(tag!, span, locate, report)
@@ -47,7 +47,7 @@ export function compileText(
 }
 
 /** Compiles a string whose tags need EJS. A single output tag such as `<%= x -%>` still keeps the type of its value. */
-function compileOther(template: TemplateText, report: Report): Compiled | undefined {
+function compileWithEjs(template: TemplateText, report: Report): Compiled | undefined {
   const { text, span, locate } = template
   const { tags, problems } = findTags(text)
   const [tag] = tags

@@ -19,7 +19,7 @@ export function compileNode(node: Node, report: Report, options: TextOptions = {
   // Do not cache constants.
   if (node.kind === 'scalar' && (node.mark || options.jinja === 'data' || !mayHoldTemplate(node.value)))
     return node.mark ? compileMarked(node) : constant(scalarValue(node, options), node.span)
-  return compiled[options.jinja ?? 'error'](node, report, (each) => compileOnce(node, each, options))
+  return memoByJinjaMode[options.jinja ?? 'error'](node, report, (each) => compileOnce(node, each, options))
 }
 
 /** Preserves whole-number floats for Jinja, which, like Python, distinguishes `8.0` from `8`. */
@@ -34,7 +34,7 @@ function mayHoldTemplate(value: unknown): boolean {
 }
 
 const fileOf = (node: Node) => node.span.file
-const compiled = {
+const memoByJinjaMode = {
   error: reportingMemo<Node, Compiled>(fileOf),
   inventory: reportingMemo<Node, Compiled>(fileOf),
   data: reportingMemo<Node, Compiled>(fileOf),

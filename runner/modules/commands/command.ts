@@ -103,9 +103,14 @@ export const command = defineModule({
   async apply(host, args) {
     const line = (args.expand_argument_vars ? joinExpandedWords : joinWords)(wordsOf(args))
     const words = args.cmd instanceof Secret ? new Secret(line) : line
-    const shown = args.cmd instanceof Secret ? '***' : wordsOf(args)
+    const displayedCommand = args.cmd instanceof Secret ? '***' : wordsOf(args)
     try {
-      return await runCommand(host, args, shown, script({ chdir: args.chdir ?? '', words }, stdinOf(args)))
+      return await runCommand(
+        host,
+        args,
+        displayedCommand,
+        script({ chdir: args.chdir ?? '', words }, stdinOf(args)),
+      )
     } catch (error) {
       throw startFailure(error, wordsOf(args)[0]!) ?? error
     }

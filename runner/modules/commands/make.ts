@@ -35,7 +35,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-const run = `enter_chdir || exit 1
+const setUpMake = `enter_chdir || exit 1
 if [ -z "$make" ]; then make=$(command -v gmake) || make='make'; fi
 command -v "$make" >/dev/null 2>&1 || { echo 'make is not installed on this host' >&2; exit 127; }
 eval "set -- $words"
@@ -48,7 +48,7 @@ const probeScript = shellScript(
   ['chdir', 'make', 'words'],
   `${enterChdir}${findPath}fs_expand "$chdir"
 fs_find "$fs_path" || { echo missing; exit 0; }
-${run}LC_ALL=C
+${setUpMake}LC_ALL=C
 export LC_ALL
 cmd_output=$("$make" "$@" -q 2>&1 >/dev/null)
 printf '%s\\n%s\\n' "$?" "$cmd_output"`,
@@ -58,7 +58,7 @@ const applyScript = shellScript(
   'apply-make',
   'apply',
   ['chdir', 'make', 'words'],
-  `${enterChdir}${run}"$make" "$@"`,
+  `${enterChdir}${setUpMake}"$make" "$@"`,
 )
 
 function wordsOf({ target, targets, file, params, jobs }: Args): string[] {
@@ -92,9 +92,9 @@ export const make = defineModule({
   },
   diff(args, { queryStatus, outputLines }): Change<readonly string[]> | undefined {
     if (queryStatus === '0') return undefined
-    const shown = ['make', ...wordsOf(args)].join(' ')
+    const commandLine = ['make', ...wordsOf(args)].join(' ')
     return {
-      summary: [`run ${shown}`],
+      summary: [`run ${commandLine}`],
       ...(queryStatus === 'missing' ? { requires: [`file:${args.chdir}`] } : {}),
       provides: ['*'],
       data: outputLines,

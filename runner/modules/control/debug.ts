@@ -27,10 +27,11 @@ export const debugModule = defineControl({
       const reason = 'Verbosity threshold not met.'
       return { skipped: reason, fields: { skipped: true, skipped_reason: reason } }
     }
-    if (args.var !== undefined) return { fields: { value: args.var, msg: args.var }, says: shown(args.var) }
+    if (args.var !== undefined)
+      return { fields: { value: args.var, msg: args.var }, says: toDisplayValue(args.var) }
     const msg = args.msg ?? 'Hello world!'
-    return { fields: { msg }, says: shown(msg) }
+    return { fields: { msg }, says: toDisplayValue(msg) }
   },
 })
 
-const shown = (value: unknown): unknown => (value instanceof Float ? String(value) : value)
+const toDisplayValue = (value: unknown): unknown => (value instanceof Float ? String(value) : value)

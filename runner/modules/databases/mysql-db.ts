@@ -4,7 +4,7 @@ import { bool, name, path, text, textList } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { isCommand, joinWords, splitShellWords } from '../kit/shell-words.js'
 import { defineDatabaseModule, type Plan } from './lib/define.js'
-import { unpack } from './lib/dump-files.js'
+import { compressionFunctions } from './lib/dump-files.js'
 import {
   callMysql,
   mysqlAliases,
@@ -61,7 +61,7 @@ const transferScript = shellScript(
   'move-mysql',
   'apply',
   [...mysqlVars, 'target', 'state', 'words'],
-  `${callMysql}${unpack}fs_expand "$target"
+  `${callMysql}${compressionFunctions}fs_expand "$target"
 target=$fs_path
 eval "set -- $words"
 if [ "$state" = import ]; then
@@ -96,7 +96,7 @@ export const mysqlDb = defineDatabaseModule({
       dump: `dump ${names.join(', ')} to ${target}`,
       import: `import ${target} to ${names.join(', ')}`,
     })[state],
-  questions: ({ name: names }) => [
+  queries: ({ name: names }) => [
     `SELECT SCHEMA_NAME AS name FROM information_schema.SCHEMATA WHERE SCHEMA_NAME IN (${names.map(mysqlText).join(', ')})`,
   ],
   read: (_args, [rows = []]): State => ({ found: new Set(rows.map((row) => String(row.name))) }),
@@ -111,21 +111,21 @@ export const mysqlDb = defineDatabaseModule({
         statements: toDrop.map((one) => `DROP DATABASE ${mysqlName(one)}`),
       }
     }
-    const fresh = state === 'dump' || names[0] === 'all' ? [] : names.filter((one) => !exists(one))
+    const toCreate = state === 'dump' || names[0] === 'all' ? [] : names.filter((one) => !exists(one))
     const isTransfer = state !== 'present'
-    if (fresh.length === 0 && !isTransfer) return undefined
+    if (toCreate.length === 0 && !isTransfer) return undefined
     const options = [
       encoding === '' ? '' : ` CHARACTER SET ${mysqlText(encoding)}`,
       collation === '' ? '' : ` COLLATE ${mysqlText(collation)}`,
     ].join('')
     return {
       summary: [
-        ...fresh.map((one) => `create the database ${one}`),
+        ...toCreate.map((one) => `create the database ${one}`),
         ...(isTransfer ? [`${state} ${state === 'dump' ? names.join(', ') : args.target}`] : []),
       ],
-      statements: fresh.map((one) => `CREATE DATABASE ${mysqlName(one)}${options}`),
+      statements: toCreate.map((one) => `CREATE DATABASE ${mysqlName(one)}${options}`),
       provides: [
-        ...fresh.map((one) => `database:${one}`),
+        ...toCreate.map((one) => `database:${one}`),
         ...(state === 'dump' ? [`file:${args.target}`] : []),
       ],
     }

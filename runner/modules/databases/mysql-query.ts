@@ -50,12 +50,12 @@ const coerceNumber = (value: unknown) =>
 function resultsOf(
   { query: executed_queries }: Args,
   statements: readonly string[],
-  answers: readonly Row[][],
+  resultSets: readonly Row[][],
   mark: string,
 ): Results {
   const rows: Row[][] = [[]]
   const counts: number[] = []
-  for (const resultSet of answers) {
+  for (const resultSet of resultSets) {
     const [first] = resultSet
     if (first && mark in first) {
       const count = Number(first[mark])

@@ -108,7 +108,7 @@ export const mysqlUser = defineDatabaseModule({
   aliases: { ...mysqlAliases, user: 'name' },
   client: mysqlClient,
   title: (args) => `${args.state === 'absent' ? 'remove' : 'set'} the user ${displayName(args)}`,
-  questions: ({ name: user, host, host_all, priv }) => [
+  queries: ({ name: user, host, host_all, priv }) => [
     `SELECT * FROM mysql.user WHERE User = ${mysqlText(user)}`,
     "SELECT PLUGIN_NAME FROM information_schema.PLUGINS WHERE PLUGIN_NAME = 'mysql_native_password' AND PLUGIN_STATUS = 'ACTIVE'",
     'SELECT VERSION() AS version',
@@ -154,8 +154,9 @@ const dropStep = (user: string, host: string): Step => ({
 function createSteps(args: Args, state: State): Step[] {
   if (args.host_all) throw new ModuleFailure(`there is no user ${args.name}: host_all cannot create one`)
   const account = accountOf(args.name, args.host.toLowerCase())
-  const known = new Set(state.accounts.map((one) => JSON.stringify([one.plugin, hashIn(one)])))
-  const [plugin, hash] = known.size === 1 ? (JSON.parse([...known][0]!) as [string, string]) : ['', '']
+  const existingCredentials = new Set(state.accounts.map((one) => JSON.stringify([one.plugin, hashIn(one)])))
+  const [plugin, hash] =
+    existingCredentials.size === 1 ? (JSON.parse([...existingCredentials][0]!) as [string, string]) : ['', '']
   const authClause =
     args.update_password === 'on_new_username' && plugin !== ''
       ? ` IDENTIFIED WITH ${plugin} AS ${mysqlText(hash)}`
@@ -174,13 +175,13 @@ function createSteps(args: Args, state: State): Step[] {
 
 function alterSteps(args: Args, state: State, account: Row): Step[] {
   const accountSql = accountOf(args.name, String(account.host))
-  const shown = `${args.name}@${account.host}`
+  const accountName = `${args.name}@${account.host}`
   const tlsClause = requireClause(wantedTls(args))
   return [
     ...(args.update_password === 'always' && authDiffers(args, account)
       ? [
           {
-            summary: `set the password of ${shown}`,
+            summary: `set the password of ${accountName}`,
             statements: [`ALTER USER ${accountSql}${identifiedBy(args, state)}`],
           },
         ]
@@ -190,7 +191,7 @@ function alterSteps(args: Args, state: State, account: Row): Step[] {
       ? []
       : [
           {
-            summary: `require ${tlsClause} of ${shown}`,
+            summary: `require ${tlsClause} of ${accountName}`,
             statements: [`ALTER USER ${accountSql} REQUIRE ${tlsClause}`],
           },
         ]),

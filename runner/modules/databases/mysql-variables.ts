@@ -26,7 +26,7 @@ type Args = z.output<typeof args>
 interface State {
   readonly value: string | undefined
   /** The persisted value, or undefined if there is none. */
-  readonly kept: string | undefined
+  readonly persisted: string | undefined
 }
 
 const isNumber = (value: string) => /^-?\d+(\.\d+)?$/.test(value)
@@ -52,7 +52,7 @@ export const mysqlVariables = defineDatabaseModule({
   aliases: mysqlAliases,
   client: mysqlClient,
   title: ({ variable, value }) => (value === undefined ? `read ${variable}` : `set ${variable} to ${value}`),
-  questions: ({ variable, mode }) => [
+  queries: ({ variable, mode }) => [
     `SHOW GLOBAL VARIABLES WHERE Variable_name = ${mysqlText(variable)}`,
     ...(mode === 'global'
       ? []
@@ -60,19 +60,19 @@ export const mysqlVariables = defineDatabaseModule({
           `SELECT VARIABLE_VALUE AS value FROM performance_schema.persisted_variables WHERE VARIABLE_NAME = ${mysqlText(variable)}`,
         ]),
   ],
-  read: (_args, [now = [], kept = []]): State => ({
-    value: now[0] && String(now[0].Value ?? ''),
-    kept: kept[0] && String(kept[0].value ?? ''),
+  read: (_args, [current = [], persisted = []]): State => ({
+    value: current[0] && String(current[0].Value ?? ''),
+    persisted: persisted[0] && String(persisted[0].value ?? ''),
   }),
   plan({ variable, value, mode }, state): Plan | undefined {
     if (state.value === undefined) throw new ModuleFailure(`the server has no variable ${variable}`)
     if (value === undefined) return undefined
     const isSet = mode === 'persist_only' || normalize(value) === normalize(state.value)
-    const isKept = mode === 'global' || normalize(value) === normalize(state.kept)
-    if (isSet && isKept) return undefined
+    const isPersisted = mode === 'global' || normalize(value) === normalize(state.persisted)
+    if (isSet && isPersisted) return undefined
     return {
       summary: [
-        `set ${variable} to ${value}, was ${mode === 'persist_only' ? (state.kept ?? 'unset') : state.value}`,
+        `set ${variable} to ${value}, was ${mode === 'persist_only' ? (state.persisted ?? 'unset') : state.value}`,
       ],
       statements: [`SET ${mode.toUpperCase()} ${variable} = ${isNumber(value) ? value : mysqlText(value)}`],
     }

@@ -6,7 +6,7 @@ import { bool, int, name, path, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { isCommand, joinWords, splitShellWords } from '../kit/shell-words.js'
 import { defineDatabaseModule, type Plan, type Row } from './lib/define.js'
-import { unpack } from './lib/dump-files.js'
+import { compressionFunctions } from './lib/dump-files.js'
 import {
   loginPg,
   pgName,
@@ -66,7 +66,7 @@ const transferScript = shellScript(
   'move-postgresql',
   'apply',
   [...pgVars, 'target', 'program', 'words'],
-  `${loginPg}${unpack}fs_expand "$target"
+  `${loginPg}${compressionFunctions}fs_expand "$target"
 target=$fs_path
 command -v "$program" >/dev/null 2>&1 || { printf '%s\\n' "$program is not installed on this host" >&2; exit 1; }
 eval "set -- $words"
@@ -94,7 +94,7 @@ export const postgresqlDb = defineDatabaseModule({
   aliases: { ...postgresqlAliases, db: 'name' },
   client: postgresqlClient,
   title: (args) => titleOf(args),
-  questions: ({ name: db, encoding = '' }) => [
+  queries: ({ name: db, encoding = '' }) => [
     `SELECT pg_get_userbyid(datdba) AS owner, pg_encoding_to_char(encoding) AS encoding, encoding = pg_char_to_encoding(${pgText(encoding)}) AS same_encoding, datcollate AS lc_collate, datctype AS lc_ctype, datconnlimit AS conn_limit, spcname AS tablespace, coalesce(shobj_description(d.oid, 'pg_database'), '') AS comment, current_setting('server_version_num')::int AS version FROM pg_database d JOIN pg_tablespace t ON t.oid = d.dattablespace WHERE datname = ${pgText(db)}`,
   ],
   read: (_args, [rows = []]): State => ({ found: rows[0] }),
@@ -174,7 +174,7 @@ function dropStatements({ name: db, force }: Args, { version }: Row): string[] {
 
 /** @throws ModuleFailure if the encoding or locale differs, because neither can be changed after creation */
 function checkImmutable(args: Args, found: Row): void {
-  const refuse = (what: string) => {
+  const throwImmutableError = (what: string) => {
     const key = what as 'encoding' | 'lc_collate' | 'lc_ctype'
     throw new ModuleFailure(
       `the database ${args.name} has ${what} ${found[key]}, not ${args[key]}: it cannot be changed`,
@@ -182,9 +182,9 @@ function checkImmutable(args: Args, found: Row): void {
       'dump the database, remove it, and restore it into a new one',
     )
   }
-  if (args.encoding !== undefined && !found.same_encoding) refuse('encoding')
+  if (args.encoding !== undefined && !found.same_encoding) throwImmutableError('encoding')
   for (const key of ['lc_collate', 'lc_ctype'] as const)
-    if (args[key] !== undefined && args[key] !== found[key]) refuse(key)
+    if (args[key] !== undefined && args[key] !== found[key]) throwImmutableError(key)
 }
 
 function changes(args: Args, found: Row): (readonly [phrase: string, statement: string])[] {

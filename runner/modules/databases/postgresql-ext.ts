@@ -21,7 +21,7 @@ type Args = z.output<typeof args>
 
 interface State {
   readonly installed: Row | undefined
-  readonly usual: string | undefined
+  readonly defaultVersion: string | undefined
   readonly versions: readonly string[]
 }
 
@@ -41,17 +41,17 @@ export const postgresqlExt = defineDatabaseModule({
   client: postgresqlClient,
   title: ({ name: ext, login_db, state }) =>
     `${state === 'absent' ? 'remove' : 'install'} the extension ${ext} in ${login_db}`,
-  questions: ({ name: ext }) => [
+  queries: ({ name: ext }) => [
     `SELECT extversion AS version, coalesce(obj_description(oid, 'pg_extension'), '') AS comment FROM pg_extension WHERE extname = ${pgText(ext)}`,
     `SELECT default_version AS version FROM pg_available_extensions WHERE name = ${pgText(ext)}`,
     `SELECT version FROM pg_available_extension_versions WHERE name = ${pgText(ext)}`,
   ],
-  read: (_args, [installed = [], defaultVersion = [], versions = []]): State => ({
+  read: (_args, [installed = [], defaultRows = [], versions = []]): State => ({
     installed: installed[0],
-    usual: defaultVersion[0]?.version as string | undefined,
+    defaultVersion: defaultRows[0]?.version as string | undefined,
     versions: versions.map(({ version }) => String(version)),
   }),
-  plan(args, { installed, usual, versions }): Plan | undefined {
+  plan(args, { installed, defaultVersion: usual, versions }): Plan | undefined {
     const { name: ext, version, cascade, comment } = args
     const cascadeClause = cascade ? ' CASCADE' : ''
     if (args.state === 'absent')
@@ -68,21 +68,21 @@ export const postgresqlExt = defineDatabaseModule({
         {},
         'many extensions have a package of their own, such as postgresql-contrib',
       )
-    const to = wanted === undefined || version === 'latest' ? '' : pgText(wanted)
+    const versionLiteral = wanted === undefined || version === 'latest' ? '' : pgText(wanted)
     const steps = [
       ...(installed
         ? []
         : [
             [
               this.title(args),
-              `CREATE EXTENSION ${pgName(ext)}${args.schema ? ` SCHEMA ${pgName(args.schema)}` : ''}${to && ` VERSION ${to}`}${cascadeClause}`,
+              `CREATE EXTENSION ${pgName(ext)}${args.schema ? ` SCHEMA ${pgName(args.schema)}` : ''}${versionLiteral && ` VERSION ${versionLiteral}`}${cascadeClause}`,
             ],
           ]),
       ...(installed && wanted !== undefined && wanted !== installed.version
         ? [
             [
               `update the extension ${ext} from ${installed.version} to ${wanted}`,
-              `ALTER EXTENSION ${pgName(ext)} UPDATE${to && ` TO ${to}`}`,
+              `ALTER EXTENSION ${pgName(ext)} UPDATE${versionLiteral && ` TO ${versionLiteral}`}`,
             ],
           ]
         : []),

@@ -132,7 +132,7 @@ export const postgresqlPrivs = defineDatabaseModule({
   },
   client: postgresqlClient,
   title: titleOf,
-  questions: (args) => [
+  queries: (args) => [
     `SELECT current_user::text AS user, session_user::text AS session, ARRAY(SELECT rolname::text FROM pg_roles WHERE rolname IN (${[...args.roles, ...args.target_roles, ...(args.type === 'group' ? objectsOf(args) : [])].map(pgText).join(', ')})) AS roles`,
     args.type === 'group'
       ? `SELECT pg_get_userbyid(roleid) AS name, pg_get_userbyid(member) AS member, bool_or(admin_option) AS admin FROM pg_auth_members GROUP BY 1, 2`
@@ -140,8 +140,8 @@ export const postgresqlPrivs = defineDatabaseModule({
         ? defaultAclQuery(schemaOf(args))
         : objectsQuery(args.type, schemaOf(args), isAllInSchema(args) ? undefined : objectsOf(args)),
   ],
-  read(_args, [about = [], rows = []]): State {
-    const { roles, user, session } = about[0] ?? {}
+  read(_args, [roleRows = [], rows = []]): State {
+    const { roles, user, session } = roleRows[0] ?? {}
     return { roles: new Set(roles as readonly string[]), user: String(user), session: String(session), rows }
   },
   plan(args, state): Plan | undefined {

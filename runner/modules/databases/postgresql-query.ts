@@ -24,7 +24,7 @@ function literal(value: unknown): string {
 }
 
 /** Hex-encodes a statement so that psql sends it verbatim, without interpreting backslash commands or variables. */
-const sent = (statement: string) =>
+const encodeStatement = (statement: string) =>
   `SELECT convert_from(decode('${Buffer.from(statement).toString('hex')}', 'hex'), 'UTF8') \\gexec`
 
 const start = 'tsplay: start of a statement'
@@ -40,9 +40,9 @@ function session(args: Args, statements: readonly string[]): string[] {
     ...statements
       .map(readStatement)
       .flatMap(({ before, sql }) => [
-        ...(before === '' ? [] : [sent(before)]),
+        ...(before === '' ? [] : [encodeStatement(before)]),
         `\\echo '${start}'`,
-        sent(sql),
+        encodeStatement(sql),
         `\\echo '${end}'`,
       ]),
     '\\set QUIET on',

@@ -62,7 +62,7 @@ export const postgresqlUser = defineDatabaseModule({
   aliases: { ...postgresqlAliases, user: 'name', db: 'login_db', fail_on_role: 'fail_on_user' },
   client: postgresqlClient,
   title: titleOf,
-  questions: ({ name: role, expires }) => {
+  queries: ({ name: role, expires }) => {
     const expiryMatchesSql =
       expires === undefined ? 'true' : `rolvaliduntil IS NOT DISTINCT FROM ${pgText(expires)}::timestamptz`
     const roleQuery = (table: string) =>
@@ -134,12 +134,12 @@ const passwordPart = (password: NonNullable<Args['password']>) =>
 
 function changes(args: Args, role: Row): Part[] {
   const { name: user, password, expires, conn_limit } = args
-  const differs = args.role_attr_flags.filter(
+  const changedFlags = args.role_attr_flags.filter(
     (flag) => role[flags[flag.replace(/^NO/, '')]!] !== !flag.startsWith('NO'),
   )
-  const attributes = differs.map((flag): Part => [`set ${flag} for ${user}`, flag])
+  const attributes = changedFlags.map((flag): Part => [`set ${flag} for ${user}`, flag])
   if (args.no_password_changes) return attributes
-  const isKnown =
+  const passwordMatches =
     password === undefined ||
     isPostgresqlPassword(
       (role.rolpassword as string) ?? null,
@@ -148,7 +148,7 @@ function changes(args: Args, role: Row): Part[] {
       String(role.encryption),
     )
   return [
-    ...(isKnown ? [] : [[`set the password of ${user}`, passwordPart(password)] as const]),
+    ...(passwordMatches ? [] : [[`set the password of ${user}`, passwordPart(password)] as const]),
     ...attributes,
     ...(role.is_until
       ? []

@@ -5,8 +5,8 @@ import type { Partition, PartitionTable } from './partition-table.js'
 
 export interface DiskState {
   /** The table in the unit that the task requested. */
-  readonly shown: PartitionTable
-  readonly bytes: PartitionTable
+  readonly inRequestedUnit: PartitionTable
+  readonly inBytes: PartitionTable
   readonly signature: Signature
 }
 
@@ -25,15 +25,16 @@ export const partitionOf = (args: Args, { partitions }: PartitionTable): Partiti
 /** @throws ModuleFailure if data would be lost without `force` */
 export function planLayout(args: Args, state: DiskState): Change<Layout> | undefined {
   const { device, number, label } = args
-  const { table } = state.bytes.disk
-  const partition = partitionOf(args, state.bytes)
+  const { table } = state.inBytes.disk
+  const partition = partitionOf(args, state.inBytes)
   if (args.state === 'info') return undefined
   if (args.state === 'absent') {
     // parted shows a file system on the whole device as a partition.
     if (!partition || (table === 'loop' && label !== 'loop')) return undefined
     return { summary: [`remove partition ${number} of ${device}`], data: { words: ['rm', `${number}`] } }
   }
-  if (table === label && partition) return args.resize ? planResize(args, state.bytes, partition) : undefined
+  if (table === label && partition)
+    return args.resize ? planResize(args, state.inBytes, partition) : undefined
   // An old partition table may survive on a device that is now used whole as a volume.
   const existingContent = table === label ? state.signature.type : contentOf(state)
   if (existingContent !== undefined && !args.force) {
@@ -44,10 +45,10 @@ export function planLayout(args: Args, state: DiskState): Change<Layout> | undef
       keep + lossHint,
     )
   }
-  return planCreation(args, table === label ? state.bytes.partitions : undefined)
+  return planCreation(args, table === label ? state.inBytes.partitions : undefined)
 }
 
-function contentOf({ signature, bytes: { disk, partitions } }: DiskState): string | undefined {
+function contentOf({ signature, inBytes: { disk, partitions } }: DiskState): string | undefined {
   if (signature.type !== undefined) return signature.type
   if (partitions.length > 0) return `a ${disk.table} table with partitions`
   return disk.table === 'unknown' && signature.table
@@ -112,16 +113,16 @@ function bytesOf(unit: string): number {
 export function attributeCommands(args: Args, partition: Partition | undefined): string[][] {
   if (args.state !== 'present') return []
   const number = `${args.number}`
-  const now = partition?.flags ?? []
+  const currentFlags = partition?.flags ?? []
   const wanted = new Set(args.flags)
   // In a GPT, `esp` and `boot` are the same flag.
   if (wanted.has('esp')) wanted.add('boot')
   if (wanted.has('boot') && args.label === 'gpt') wanted.add('esp')
-  const flagsToClear = wanted.size === 0 ? [] : now.filter((flag) => !wanted.has(flag))
+  const flagsToClear = wanted.size === 0 ? [] : currentFlags.filter((flag) => !wanted.has(flag))
   return [
     ...(args.name === undefined || args.name === partition?.name ? [] : [['name', number, `"${args.name}"`]]),
     // Clear flags before setting any, because flags that encode the partition type reset each other.
     ...flagsToClear.map((flag) => ['set', number, flag, 'off']),
-    ...[...wanted].filter((flag) => !now.includes(flag)).map((flag) => ['set', number, flag, 'on']),
+    ...[...wanted].filter((flag) => !currentFlags.includes(flag)).map((flag) => ['set', number, flag, 'on']),
   ]
 }

@@ -60,10 +60,10 @@ async function read(host: ProbeHost, { device, unit }: Args): Promise<State> {
   const printed = outputText((await host.query(probeScript({ device, unit }))).stdout)
   const missing = readMissing(printed, device)
   if (missing) return { missing }
-  const [shown = '', bytes = '', signature = ''] = printed.split(/^===$\n?/m)
+  const [inRequestedUnit = '', bytes = '', signature = ''] = printed.split(/^===$\n?/m)
   return {
-    shown: readPartitionTable(shown),
-    bytes: readPartitionTable(bytes),
+    inRequestedUnit: readPartitionTable(inRequestedUnit),
+    inBytes: readPartitionTable(bytes),
     signature: readSignature(signature),
   }
 }
@@ -76,7 +76,7 @@ function plan(args: Args, state: State): Change<Plan> | undefined {
   }
   const layout = planLayout(args, state)
   const isNew = layout?.data.words.includes('mkpart')
-  const attributes = attributeCommands(args, isNew ? undefined : partitionOf(args, state.bytes))
+  const attributes = attributeCommands(args, isNew ? undefined : partitionOf(args, state.inBytes))
   if (!layout && attributes.length === 0) return undefined
   return {
     ...layout,
@@ -116,12 +116,12 @@ export const parted = defineModule({
     // Compare attributes after the layout change, because parted sets some flags of a new partition itself.
     const afterLayout = await run(before, layout)
     const after = await run(afterLayout, {
-      words: attributeCommands(args, partitionOf(args, afterLayout.bytes)).flat(),
+      words: attributeCommands(args, partitionOf(args, afterLayout.inBytes)).flat(),
     })
-    return { ...after.shown, script, changed: !isDeepStrictEqual(before, after) }
+    return { ...after.inRequestedUnit, script, changed: !isDeepStrictEqual(before, after) }
   },
   result: (args, state) => ({
-    ...('missing' in state ? {} : state.shown),
+    ...('missing' in state ? {} : state.inRequestedUnit),
     script: args.state === 'info' ? ['unit', args.unit, 'print'] : [],
   }),
 })

@@ -36,8 +36,12 @@ export function readSwaps(lines: readonly string[]) {
     const [, path, kind, size, used, priority] = /^(\/\S+)\s+(\S+)\s+(\d+)\s+(\d+)\s+(-?\d+)/.exec(line) ?? []
     if (path === undefined) return []
     const mb = (kib = '0') => Math.floor(Number(kib) / 1024)
-    const plain = path.replace(/\\([0-7]{3})/g, (_all, code) => String.fromCharCode(Number.parseInt(code, 8)))
-    return [{ path: plain, kind: kind!, size_mb: mb(size), used_mb: mb(used), priority: Number(priority) }]
+    const unescapedPath = path.replace(/\\([0-7]{3})/g, (_all, code) =>
+      String.fromCharCode(Number.parseInt(code, 8)),
+    )
+    return [
+      { path: unescapedPath, kind: kind!, size_mb: mb(size), used_mb: mb(used), priority: Number(priority) },
+    ]
   })
 }
 
@@ -46,13 +50,13 @@ export function readCpu(count: string | null, lines: readonly string[]) {
   const values = (key: string) =>
     lines.filter((line) => line.startsWith(key)).map((line) => line.slice(line.indexOf(':') + 1).trim())
   const sockets = new Set(values('physical id')).size || null
-  const each = Number(values('cpu cores')[0] ?? 0)
+  const coresPerSocket = Number(values('cpu cores')[0] ?? 0)
   return {
     count: Number(count ?? 0),
     vendor: values('vendor_id')[0] ?? null,
     flags: (values('flags')[0] ?? values('Features')[0] ?? '').split(' ').filter((flag) => flag !== ''),
     model: values('model name')[0] ?? null,
-    cores: sockets && each ? sockets * each : null,
+    cores: sockets && coresPerSocket ? sockets * coresPerSocket : null,
     sockets,
   }
 }

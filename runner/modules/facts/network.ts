@@ -60,18 +60,18 @@ function addressesOf(lines: readonly string[], family: 'inet' | 'inet6'): string
 
 /** Returns the default route with the lowest metric. */
 function readDefault(interfaces: readonly Interface[], routes: readonly string[], family: 'ipv4' | 'ipv6') {
-  const word = (line: string, key: string) => new RegExp(`\\b${key} (\\S+)`).exec(line)?.[1]
-  const metric = (line: string) => Number(word(line, 'metric') ?? 0)
+  const valueAfter = (line: string, key: string) => new RegExp(`\\b${key} (\\S+)`).exec(line)?.[1]
+  const metric = (line: string) => Number(valueAfter(line, 'metric') ?? 0)
   const route = routes.filter((line) => line.startsWith('default')).sort((a, b) => metric(a) - metric(b))[0]
   if (route === undefined) return { address: null, interface: null, gateway: null }
-  const name = word(route, 'dev') ?? null
+  const name = valueAfter(route, 'dev') ?? null
   const localAddress = interfaces
     .find((candidate) => candidate.name === name)
     ?.[family].find((address) => !address.startsWith('fe80:'))
   return {
-    address: word(route, 'src') ?? localAddress ?? null,
+    address: valueAfter(route, 'src') ?? localAddress ?? null,
     interface: name,
-    gateway: word(route, 'via') ?? null,
+    gateway: valueAfter(route, 'via') ?? null,
   }
 }
 

@@ -15,7 +15,7 @@ import { readLocal } from './local.js'
 import { readNetwork } from './network.js'
 import { readOs } from './os.js'
 import type { FactSections, RoleFacts } from './role-facts.js'
-import { readFirewall, readProtection } from './services.js'
+import { readFirewall, readSecurityModules } from './services.js'
 
 /** The non-empty output lines of the facts script, by section name. */
 export type Sections = ReadonlyMap<string, readonly string[]>
@@ -98,7 +98,7 @@ function readMin({ all, first }: FactSections) {
     fqdn: first('fqdn') ?? first('hostname'),
     machine_id: first('machine_id'),
     boot_id: first('boot_id'),
-    ...readProtection(first('selinux'), first('apparmor')),
+    ...readSecurityModules(first('selinux'), first('apparmor')),
     user: {
       ...{ ...ids, home, path: first('path') ?? '' },
       ...{ comment: account[4] ?? '', shell: account[6] ?? '' },

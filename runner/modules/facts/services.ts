@@ -1,5 +1,5 @@
 /** Returns the SELinux mode (`enforcing`, `permissive` or `disabled`) and whether AppArmor is enabled. */
-export function readProtection(enforce: string | null, apparmor: string | null) {
+export function readSecurityModules(enforce: string | null, apparmor: string | null) {
   const selinux = enforce === '1' ? 'enforcing' : enforce === '0' ? 'permissive' : 'disabled'
   return { selinux, apparmor: apparmor === 'Y' }
 }

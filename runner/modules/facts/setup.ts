@@ -47,7 +47,7 @@ function filterFacts(facts: object, globs: readonly string[]) {
 
 /** Creates the `setup` module, extended with the fact groups that the run's roles define. */
 export function createSetup(roleGroups: ReadonlyMap<string, RoleFacts>) {
-  const known = [...factGroups, ...roleGroups.keys()]
+  const availableGroups = [...factGroups, ...roleGroups.keys()]
   const script = factsScript(roleGroups)
   return defineModule({
     name: 'setup',
@@ -61,9 +61,9 @@ export function createSetup(roleGroups: ReadonlyMap<string, RoleFacts>) {
         '- name: Gather the cheapest facts\n  setup: { gather_subset: min }',
       ],
     },
-    args: argsFor(known),
+    args: argsFor(availableGroups),
     async probe(host, args: Args) {
-      const groups = groupsOf(args.gather_subset, known)
+      const groups = groupsOf(args.gather_subset, availableGroups)
       const values = {
         groups: groups.join(' '),
         fact_path: args.fact_path,
@@ -77,7 +77,7 @@ export function createSetup(roleGroups: ReadonlyMap<string, RoleFacts>) {
     diff: () => undefined,
     apply: async () => ({}),
     result: ({ gather_subset, filter }, facts) => {
-      const wanted = groupsOf(gather_subset, known)
+      const wanted = groupsOf(gather_subset, availableGroups)
       if (filter.length === 0) return { facts, gather_subset: wanted }
       return filterFacts(facts, filter)
     },

@@ -72,7 +72,7 @@ type Args = z.output<typeof args> & {
 }
 
 interface State {
-  readonly answer: FileProbeResult
+  readonly probed: FileProbeResult
   readonly sums: ResultFields
   /** The fragments, or undefined if the directory does not exist. */
   readonly pieces: readonly Fragment[] | undefined
@@ -123,14 +123,14 @@ export const assemble = defineModule({
   prepare: (args, controller) => prepare(args, withDecryption(controller, args)),
   ansibleDefaults: ansibleChecksum,
   async probe(host, args: Args): Promise<State> {
-    const [answer, pieces] = await Promise.all([
+    const [probed, fragments] = await Promise.all([
       probeFile(host, { path: args.dest, contentLimit: maxDiffBytes, policy: needsPolicyContext(args) }),
       args.pieces ?? probeFragments(host, args.src),
     ])
-    const sums = await reportedSums(args.checksum_algorithm, contentOf(joinFragments(args, pieces ?? [])))
-    return { answer, pieces, sums }
+    const sums = await reportedSums(args.checksum_algorithm, contentOf(joinFragments(args, fragments ?? [])))
+    return { probed, pieces: fragments, sums }
   },
-  diff(args, { answer, pieces }): Change<FileChanges> | undefined {
+  diff(args, { probed: answer, pieces }): Change<FileChanges> | undefined {
     const { backup } = args
     const content = contentOf(joinFragments(args, pieces ?? []))
     const validate = validatorOf(args.validate)
@@ -155,7 +155,11 @@ export const assemble = defineModule({
     if (requires?.includes(`file:${args.src}`)) throw new ModuleFailure(`${args.src} does not exist`)
     return withoutWriteChecksum(args, await applyFile(host, data))
   },
-  result: (args, { answer, sums }) => ({ src: args.src, ...fileFields(answer.path, answer.file), ...sums }),
+  result: (args, { probed: answer, sums }) => ({
+    src: args.src,
+    ...fileFields(answer.path, answer.file),
+    ...sums,
+  }),
 })
 
 async function prepare(args: Args, controller: Controller): Promise<Args> {
@@ -164,32 +168,32 @@ async function prepare(args: Args, controller: Controller): Promise<Args> {
   const names = await readdir(folder).catch(() => {
     throw new ModuleFailure(`${folder} is not a directory`)
   })
-  const pieces: Fragment[] = []
+  const fragments: Fragment[] = []
   for (const name of names)
     if ((await stat(join(folder, name))).isFile())
-      pieces.push({ name, content: await controller.readFile(join(folder, name)) })
-  return { ...args, pieces }
+      fragments.push({ name, content: await controller.readFile(join(folder, name)) })
+  return { ...args, pieces: fragments }
 }
 
 async function probeFragments(host: ProbeHost, src: string): Promise<Fragment[] | undefined> {
   const reader = new Reader((await host.query(script({ src, limit: `${limit}` }))).stdout)
-  if (reader.must('state of the folder') === 'absent') return undefined
-  const pieces: Fragment[] = []
+  if (reader.requireLine('state of the folder') === 'absent') return undefined
+  const fragments: Fragment[] = []
   for (let size = reader.line(); size !== undefined; size = reader.line()) {
-    const name = reader.must('name of a piece')
-    pieces.push({ name, content: reader.take(Number(size)) })
+    const name = reader.requireLine('name of a piece')
+    fragments.push({ name, content: reader.take(Number(size)) })
   }
-  return pieces
+  return fragments
 }
 
 function joinFragments({ regexp, ignore_hidden, delimiter }: Args, all: readonly Fragment[]): Buffer {
   const pattern = regexp === undefined ? undefined : expressionOf(regexp)
-  const pieces = all
+  const fragments = all
     .filter(({ name }) => (!pattern || pattern.test(name)) && !(ignore_hidden && name.startsWith('.')))
     .sort((a, b) => Buffer.compare(Buffer.from(a.name), Buffer.from(b.name)))
   const separator = delimiter?.replaceAll('\\n', '\n') ?? ''
   const parts: Buffer[] = []
-  for (const { content } of pieces) {
+  for (const { content } of fragments) {
     const last = parts.at(-1)
     if (last !== undefined) {
       if (last.length > 0 && last.at(-1) !== 10) parts.push(Buffer.from('\n'))

@@ -82,8 +82,8 @@ function messageOf(args: Args, probed: FileProbeResult): string {
   const after = withBlock(args, lines, wanted)
   const isSame = after.length === lines.length && after.every((line, at) => line === lines[at])
   if (isSame) return editMessage(args, probed, '')
-  const done = wanted.length === 0 ? 'Block removed' : 'Block inserted'
-  return editMessage(args, probed, probed.file.kind === 'absent' ? 'File created' : done)
+  const textChange = wanted.length === 0 ? 'Block removed' : 'Block inserted'
+  return editMessage(args, probed, probed.file.kind === 'absent' ? 'File created' : textChange)
 }
 
 const markers = ({ marker, marker_begin, marker_end }: Args) => ({

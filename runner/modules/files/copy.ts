@@ -47,7 +47,7 @@ type Args = z.output<typeof args> & {
 }
 
 type State =
-  | { readonly kind: 'file'; readonly answer: FileProbeResult; readonly sums?: ResultFields | undefined }
+  | { readonly kind: 'file'; readonly probed: FileProbeResult; readonly sums?: ResultFields | undefined }
   | { readonly kind: 'tree'; readonly wanted: WantedTree; readonly tree: TreeState }
 type Changes = FileChanges | { readonly kind: 'tree'; readonly work: TreeChanges }
 
@@ -97,7 +97,7 @@ export const copy = defineModule({
       policy,
       large,
     }
-    if (from === undefined) return { kind: 'file', answer: await probeFile(host, request), sums: args.sums }
+    if (from === undefined) return { kind: 'file', probed: await probeFile(host, request), sums: args.sums }
     const [source, checksum] = await Promise.all([
       // A trailing slash selects the content of the directory.
       probeRemote(host, { ...request, base: from.endsWith('/') ? '' : base }, args.local_follow ?? false),
@@ -114,11 +114,11 @@ export const copy = defineModule({
         checksum: found,
         expected_checksum: args.checksum,
       })
-    if (state.kind === 'file') return withMask(planCopy(args, state.answer), args.diff_mask)
+    if (state.kind === 'file') return withMask(planCopy(args, state.probed), args.diff_mask)
     const change = withMask(planTree(args, state.wanted, state.tree), args.diff_mask)
     return change && { ...change, data: { kind: 'tree', work: change.data } }
   },
-  filesRead: (state) => (state.kind === 'file' ? pathsRead(state.answer) : undefined),
+  filesRead: (state) => (state.kind === 'file' ? pathsRead(state.probed) : undefined),
   filesWritten: ({ data }) => (data.kind === 'tree' ? undefined : filePathsWritten(data)),
   findMissing: (host, args) => missingOwners(host, args),
   async apply(host, args, { data }) {
@@ -132,7 +132,7 @@ export const copy = defineModule({
     const src = args.src === undefined ? {} : { src: args.src }
     if (state.kind === 'tree')
       return { ...src, dest: state.tree.root, path: state.tree.root, state: 'directory' }
-    return { ...src, ...fileFields(state.answer.path, state.answer.file), ...state.sums }
+    return { ...src, ...fileFields(state.probed.path, state.probed.file), ...state.sums }
   },
 })
 

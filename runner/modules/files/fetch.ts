@@ -25,13 +25,13 @@ const args = z.strictObject({
 type Args = z.output<typeof args>
 
 interface State {
-  readonly answer: FileProbeResult
+  readonly probed: FileProbeResult
   /** The destination path on the controller. */
   readonly target: string
   /** The directory that the destination must stay inside. */
   readonly root: string
   /** The hex SHA-256 of the controller's copy, or undefined if there is none. */
-  readonly local: string | undefined
+  readonly localSha256: string | undefined
   readonly sums: ResultFields
 }
 
@@ -54,18 +54,18 @@ export const fetch = defineModule({
       ? args
       : { ...args, dest: `${outputDirectory}/${args.dest}` },
   async probe(host, args: Args): Promise<State> {
-    const { root, target } = placeOf(args, host.name)
+    const { root, target } = resolveDestination(args, host.name)
     const probed = await probeFile(host, { path: args.src, follow: true })
     const local = await sumOf(target)
     return {
-      answer: probed,
+      probed: probed,
       root,
       target,
-      local,
+      localSha256: local,
       sums: local === undefined ? {} : await sumsOf(args, target, local),
     }
   },
-  diff(args, { answer, target, root, local }): Change<FetchSpec> | undefined {
+  diff(args, { probed: answer, target, root, localSha256: local }): Change<FetchSpec> | undefined {
     const { file } = answer
     if (file.kind === 'absent') {
       if (!args.fail_on_missing) return undefined
@@ -96,7 +96,7 @@ export const fetch = defineModule({
     const sums = await sumsOf(args, data.target, data.sha256!)
     return { dest: data.target, ...sums, remote_checksum: sums.checksum }
   },
-  result: (args, { target, answer, sums }) => ({
+  result: (args, { target, probed: answer, sums }) => ({
     src: args.src,
     dest: target,
     ...sums,
@@ -109,7 +109,7 @@ const sumsOf = async (args: Args, target: string, sha256: string): Promise<Resul
   args.checksum_algorithm === 'sha256' ? { checksum: sha256 } : ansibleSums(createReadStream(target))
 
 /** Resolves the destination. @throws ModuleFailure if `src` or the host name would escape `dest` */
-function placeOf({ dest, src, flat }: Args, host: string): { root: string; target: string } {
+function resolveDestination({ dest, src, flat }: Args, host: string): { root: string; target: string } {
   const parts = src.replace(/^~/, '').split('/')
   if (parts.includes('..')) throw new ModuleFailure(`src must not contain '..': ${src}`)
   const expanded = dest.startsWith('~/') ? join(process.env.HOME ?? '/', dest.slice(2)) : dest

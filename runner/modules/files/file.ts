@@ -57,8 +57,8 @@ const args = z
   })
   .superRefine((value, context) => {
     const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
-    const places = [value.path, value.dest, value.name].filter((v) => v !== undefined)
-    if (places.length !== 1) context.addIssue({ code: 'custom', message: 'path is required' })
+    const givenPaths = [value.path, value.dest, value.name].filter((v) => v !== undefined)
+    if (givenPaths.length !== 1) context.addIssue({ code: 'custom', message: 'path is required' })
     const isLink = value.state === 'link' || value.state === 'hard'
     if (!isLink && value.state !== undefined && value.src !== undefined)
       issue('can only be used with state: link or hard', 'src')
@@ -70,7 +70,7 @@ const args = z
         issue(`must be now, preserve, or a date in the format ${format}`, name)
     }
     if (value.recurse && needsPolicyContext(value)) issue('cannot be _default with recurse', 'recurse')
-    if (value.state === 'absent' && /^\/+$/.test(places[0] ?? '')) issue('/ cannot be removed', 'path')
+    if (value.state === 'absent' && /^\/+$/.test(givenPaths[0] ?? '')) issue('/ cannot be removed', 'path')
   })
 
 type Args = z.output<typeof args>

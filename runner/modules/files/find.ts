@@ -110,7 +110,7 @@ export const find = defineModule({
     )
     const skipped = skippedOf(stderr, searchPaths)
     const reader = new Reader(stdout)
-    const now = Number(reader.must('time'))
+    const now = Number(reader.requireLine('time'))
     const all: FoundEntry[] = []
     for (let line = reader.line(); line !== undefined; line = reader.line()) all.push(readEntry(line, reader))
     let files = all.filter((found) => isWanted(args, found, now))
@@ -174,9 +174,13 @@ function readEntry(head: string, reader: Reader): FoundEntry {
     ...[number, number, number, number, number, number, number, number, number],
   ]
   const bits = Number.parseInt(raw, 16)
-  const [owner, group] = [reader.must('owner'), reader.must('group')]
-  let path = reader.must('name')
-  for (let more = reader.must('end of an entry'); more !== '//'; more = reader.must('end of an entry'))
+  const [owner, group] = [reader.requireLine('owner'), reader.requireLine('group')]
+  let path = reader.requireLine('name')
+  for (
+    let more = reader.requireLine('end of an entry');
+    more !== '//';
+    more = reader.requireLine('end of an entry')
+  )
     path += `\n${more}`
   return {
     path: path.replace('//', '/'),

@@ -26,7 +26,10 @@ import { needsPolicyContext } from './lib/selinux-context.js'
 import { validateArg, validatorOf } from './lib/validate.js'
 import { readUrl, webGet } from './lib/web-get.js'
 
-const web = text.refine((v) => /^(https?|ftp|file):\/\/\S+$/.test(v) && URL.canParse(v), 'must be a URL')
+const urlSchema = text.refine(
+  (v) => /^(https?|ftp|file):\/\/\S+$/.test(v) && URL.canParse(v),
+  'must be a URL',
+)
 
 function isChecksum(checksum: string): boolean {
   const { algorithm, value } = splitChecksum(checksum)
@@ -45,7 +48,7 @@ function splitChecksum(checksum: string): { readonly algorithm: Algorithm; reado
 
 const args = z
   .strictObject({
-    url: web.describe('URL to download. The host needs curl or wget.'),
+    url: urlSchema.describe('URL to download. The host needs curl or wget.'),
     via: z
       .enum(['host', 'controller'])
       .default('host')
@@ -138,12 +141,12 @@ export const getUrl = defineModule({
   async probe(host, args: Args) {
     const destination = { path: args.dest, base: urlBasename(args.url) }
     const { algorithm } = splitChecksum(args.checksum ?? 'sha256:')
-    const [answer, controllerDownload, sum] = await Promise.all([
+    const [probed, nonSha256Sum, sum] = await Promise.all([
       probeFile(host, { ...destination, policy: needsPolicyContext(args), large: true }),
       algorithm === 'sha256' ? '' : probeChecksum(host, destination, algorithm),
       wantedSum(host, args),
     ])
-    return { answer, here: controllerDownload || answer.file.sha256, sum }
+    return { answer: probed, here: nonSha256Sum || probed.file.sha256, sum }
   },
   diff(args, { answer, here, sum }) {
     const { backup, force } = args
@@ -183,16 +186,16 @@ const headersOf = ({ headers, http_agent: agent }: Args) =>
 const urlBasename = (url: string) =>
   decodeURIComponent(url.replace(/[?#].*$/, '').replace(/^.*\//s, '')) || 'index.html'
 
-function downloadOf(args: Args, url: string, sum: Checksum | undefined, kept?: string): Download {
+function downloadOf(args: Args, url: string, sum: Checksum | undefined, existingSha256?: string): Download {
   const { timeout, url_username: user, url_password: password } = args
   // Send credentials and headers only to the server of `url`.
   const isSameHost = new URL(url).host === new URL(args.url).host
   const pair = user === undefined ? undefined : `${reveal(user)}:${reveal(password ?? '')}`
-  const hidden = [user, password].some((one) => one instanceof Secret)
+  const isSecret = [user, password].some((one) => one instanceof Secret)
   return {
-    ...{ url, timeout, sum, sha256: kept ?? (sum?.algorithm === 'sha256' ? sum.hex : '') },
+    ...{ url, timeout, sum, sha256: existingSha256 ?? (sum?.algorithm === 'sha256' ? sum.hex : '') },
     headers: isSameHost ? headersOf(args) : {},
-    user: isSameHost && pair !== undefined && hidden ? new Secret(pair) : isSameHost ? pair : undefined,
+    user: isSameHost && pair !== undefined && isSecret ? new Secret(pair) : isSameHost ? pair : undefined,
     validateCerts: args.validate_certs,
     useProxy: args.use_proxy,
     caPath: args.ca_path,

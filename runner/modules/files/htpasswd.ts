@@ -51,7 +51,7 @@ export const htpasswd = editsSharedFile({
     if (isAbsent && !create) return missingFile(probed.path, `add ${user} to ${probed.path}`)
     const before = probedLines(probed)
     const isUserLine = (line: string) => line.startsWith(`${user}:`)
-    const others = (lines: readonly string[]) => lines.filter((line) => line.trim() !== '')
+    const withoutBlankLines = (lines: readonly string[]) => lines.filter((line) => line.trim() !== '')
     const plain = reveal(password ?? '')
     const at = before.lines.findIndex(isUserLine)
     const hashMatches = at >= 0 && isHashOf(before.lines[at]!.slice(user.length + 1), plain)
@@ -60,21 +60,21 @@ export const htpasswd = editsSharedFile({
       state === 'absent'
         ? at < 0
           ? before.lines
-          : others(before.lines.filter((one) => !isUserLine(one)))
+          : withoutBlankLines(before.lines.filter((one) => !isUserLine(one)))
         : hashMatches
           ? before.lines
           : at < 0
-            ? [...others(before.lines), line]
-            : others(before.lines.map((one, index) => (index === at ? line : one)))
+            ? [...withoutBlankLines(before.lines), line]
+            : withoutBlankLines(before.lines.map((one, index) => (index === at ? line : one)))
     const change = planEdit(fileArgs(args), probed, before, after)
-    const hidden = (text: string) => text.replace(/^([^:\n]+):.*$/gm, '$1:***')
+    const maskHashes = (text: string) => text.replace(/^([^:\n]+):.*$/gm, '$1:***')
     return (
       change && {
         ...change,
         differences: (change.differences ?? []).map((one) => ({
           ...one,
-          before: hidden(one.before),
-          after: hidden(one.after),
+          before: maskHashes(one.before),
+          after: maskHashes(one.after),
         })),
       }
     )

@@ -114,8 +114,8 @@ function resultFields(args: Args, probed: FileProbeResult): ResultFields {
     return { msg: editMessage(args, probed, found > 0 ? `${found} line(s) removed` : ''), found }
   }
   const isSame = after.length === lines.length && after.every((line, at) => line === lines[at])
-  const done = isSame ? '' : after.length > lines.length ? 'line added' : 'line replaced'
-  return { msg: editMessage(args, probed, done) }
+  const message = isSame ? '' : after.length > lines.length ? 'line added' : 'line replaced'
+  return { msg: editMessage(args, probed, message) }
 }
 
 type LineMatcher = (line: string) => boolean
@@ -151,8 +151,8 @@ function withLine(args: Args, lines: readonly string[]): readonly string[] {
     )
     return newLines.some((_, i) => matchesAt(newLines, at - i)) ? lines : lines.toSpliced(at, 1, ...newLines)
   }
-  const own = linesOf(wanted)
-  if (args.backrefs || lines.some((_, start) => matchesAt(own, start))) return lines
+  const wantedLines = linesOf(wanted)
+  if (args.backrefs || lines.some((_, start) => matchesAt(wantedLines, start))) return lines
   return lines.toSpliced(
     insertionIndex(args, lines, args.firstmatch) ?? lines.length,
     0,

@@ -78,15 +78,15 @@ export const stat = defineModule({
     const { path, follow, get_checksum, checksum_algorithm: algorithm } = args
     const ifReadable = get_checksum === 'if readable'
     const usesProbeHash = algorithm === 'sha256' && !ifReadable
-    const [answer, other, mime] = await Promise.all([
+    const [probed, otherChecksum, mime] = await Promise.all([
       probeFile(host, { path, follow, hash: get_checksum && usesProbeHash }),
       get_checksum && !usesProbeHash ? probeChecksum(host, { path, follow, ifReadable }, algorithm) : '',
       args.get_mime ? mimeOf(host, path) : {},
     ])
-    const real =
-      answer.file.kind === 'link' && !follow && (await host.query(realPathScript({ path: answer.path })))
-    const link = real && real.stdout.length > 0 ? { lnk_source: outputText(real.stdout) } : {}
-    return { ...answer, more: { ...mime, ...link }, checksum: other || undefined, user: host.user }
+    const realPath =
+      probed.file.kind === 'link' && !follow && (await host.query(realPathScript({ path: probed.path })))
+    const link = realPath && realPath.stdout.length > 0 ? { lnk_source: outputText(realPath.stdout) } : {}
+    return { ...probed, more: { ...mime, ...link }, checksum: otherChecksum || undefined, user: host.user }
   },
   neverChanges: true,
   diff: () => undefined,
@@ -100,10 +100,10 @@ export const stat = defineModule({
   }),
 })
 
-function fieldsOf(path: string, file: FileState, other: string | undefined, user: string) {
+function fieldsOf(path: string, file: FileState, otherChecksum: string | undefined, user: string) {
   const bits = Number.parseInt(file.mode, 8)
   const { mode, size, uid, gid, mtime, atime, ctime, nlink, inode, sha256, target, kind } = file
-  const checksum = other ?? sha256
+  const checksum = otherChecksum ?? sha256
   // Access is estimated from the mode, without looking up the user's groups. Root can read and write everything.
   const hasPermission = (bit: number) =>
     user === 'root' || (bits & (file.owner === user ? bit << 6 : bit | (bit << 3))) !== 0

@@ -74,7 +74,7 @@ export const tempfile = defineModule({
     const values = { folder: args.path ?? '', prefix, suffix, state }
     const { stdout } = await mustRun(host, script(values), `create a temporary ${state}`)
     const reader = new Reader(stdout)
-    const createdPath = reader.must('path')
+    const createdPath = reader.requireLine('path')
     return fileFields(createdPath, readState(reader))
   },
   result: (args) => ({ path: null, state: args.state }),

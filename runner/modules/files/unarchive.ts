@@ -128,7 +128,7 @@ async function probe(host: ProbeHost, args: Args): Promise<State> {
   const guard = await probeGuards(host, { creates: args.creates })
   if (guard.skip !== undefined) return { skip: guard.skip }
   if (!canListEarly(args)) return {}
-  const all = args.local?.manifest ?? (await listed(host, args.src))
+  const all = args.local?.manifest ?? (await listRemoteArchive(host, args.src))
   if (!all) return { missing: [`file:${args.src}`] }
   checkNames(all)
   return compare(host, args, selectEntries(all, selectionOf(args)))
@@ -142,8 +142,9 @@ async function compare(
   src = args.local ? '' : args.src,
 ): Promise<State> {
   const { owner, group, mode } = args
-  const setsTopAttributes = manifest.namesTop && [owner, group, mode].some((one) => one !== undefined)
-  const entries = setsTopAttributes ? [...manifest.entries, top] : manifest.entries
+  const setsTopAttributes =
+    manifest.includesTopDirectory && [owner, group, mode].some((one) => one !== undefined)
+  const entries = setsTopAttributes ? [...manifest.entries, rootEntry] : manifest.entries
   const fileEntries = entries.filter(({ kind }) => kind === 'file')
   const lines = (list: readonly Entry[]) => list.map((entry) => entry.path).join('\n')
   const values = {
@@ -164,7 +165,7 @@ async function compare(
 }
 
 /** The entry for the destination directory itself. */
-const top: Entry = { kind: 'directory', path: '.', raw: '.', size: 0, target: '' }
+const rootEntry: Entry = { kind: 'directory', path: '.', raw: '.', size: 0, target: '' }
 
 /** Returns the selected member names as shell words, or '' if all are selected. Escapes them for unzip, which expands globs. */
 function rawWords({ src, include, exclude, extra_opts }: Args, fileEntries: readonly Entry[]): string {
@@ -173,11 +174,11 @@ function rawWords({ src, include, exclude, extra_opts }: Args, fileEntries: read
   return joinWords(/\.zip$/i.test(src) ? rawNames.map((raw) => raw.replace(/[[\]*?\\]/g, '\\$&')) : rawNames)
 }
 
-async function listed(host: ProbeHost, src: string): Promise<Manifest | undefined> {
+async function listRemoteArchive(host: ProbeHost, src: string): Promise<Manifest | undefined> {
   const printed = outputText((await host.query(listArchive({ src }))).stdout)
-  const [packer, ...lines] = printed.split('\n')
-  if (packer === 'absent') return undefined
-  return { entries: packer === 'zip' ? readZipListing(lines) : readListing(lines), sha256: '' }
+  const [format, ...lines] = printed.split('\n')
+  if (format === 'absent') return undefined
+  return { entries: format === 'zip' ? readZipListing(lines) : readListing(lines), sha256: '' }
 }
 
 function isSame(entry: Entry, line: string, { owner, group, mode }: Args): boolean {
@@ -188,8 +189,8 @@ function isSame(entry: Entry, line: string, { owner, group, mode }: Args): boole
   if (group !== undefined && group !== groupName && group !== gid) return false
   const bits = Number.parseInt(raw, 16)
   const kind = bits >> 12
-  const now = (bits & 0o7777).toString(8).padStart(4, '0')
-  if (mode !== undefined && modeAfter(mode, now, kind === 4) !== now) return false
+  const currentMode = (bits & 0o7777).toString(8).padStart(4, '0')
+  if (mode !== undefined && modeAfter(mode, currentMode, kind === 4) !== currentMode) return false
   if (entry.kind === 'directory') return kind === 4
   return entry.kind === 'file' ? kind === 8 && Number(size) === entry.size : true
 }
@@ -216,7 +217,7 @@ async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined):
     sha: local?.sha256 ?? '',
     temp: src === args.src ? 'no' : 'yes',
     names: manifest.entries.flatMap(({ raw, path }) => [normalizePath(raw), path]).join('\n'),
-    top: yesNo(manifest.namesTop ?? false),
+    top: yesNo(manifest.includesTopDirectory ?? false),
     whole: yesNo(include.length === 0 && exclude.length === 0),
     keep_newer: yesNo(args.keep_newer),
     options: joinWords(readOptions(args.extra_opts).passed),
@@ -238,7 +239,7 @@ async function wouldChange(host: ApplyHost, args: Args, manifest: Manifest, src:
 /** Lists an archive after its transfer to the host, and removes the upload on failure. */
 async function listUploaded(host: ApplyHost, args: Args, src: string): Promise<Manifest> {
   try {
-    const all = await listed(host, src)
+    const all = await listRemoteArchive(host, src)
     if (!all) throw new ModuleFailure(`${redactUrl(args.src)} was not transferred`)
     checkNames(all)
     return selectEntries(all, selectionOf(args))

@@ -3,7 +3,7 @@ import { outputText } from '../kit/outcome.js'
 import { shellScript } from '../kit/script.js'
 
 /** The configuration that a setting belongs to: the permanent one or the running one. */
-export type Side = 'permanent' | 'runtime'
+export type ConfigScope = 'permanent' | 'runtime'
 
 /** The desired state of a firewalld setting or zone. */
 export interface FirewalldSpec {
@@ -14,7 +14,7 @@ export interface FirewalldSpec {
   /** The setting's value, or '' for an on/off setting. */
   readonly value: string
   readonly wanted: boolean
-  readonly sides: readonly Side[]
+  readonly scopes: readonly ConfigScope[]
   readonly target: string
   /** The timeout in seconds, or 0 for none. */
   readonly timeout: number
@@ -23,7 +23,7 @@ export interface FirewalldSpec {
 export interface FirewalldState {
   readonly running: boolean
   /** Whether the setting is enabled in each configuration. For a zone, whether it exists in the permanent one. */
-  readonly set: Readonly<Partial<Record<Side, boolean>>>
+  readonly enabled: Readonly<Partial<Record<ConfigScope, boolean>>>
   /** The zone's permanent target, if it was queried. */
   readonly target: string
 }
@@ -70,8 +70,8 @@ if [ "$runtime" = yes ]; then query \${zone:+"--zone=$zone"} "$setting"; fi`,
 
 /** Queries firewalld in one round trip. */
 export async function probeFirewalld(host: ProbeHost, spec: FirewalldSpec): Promise<FirewalldState> {
-  const { zone, element, value, sides, target } = spec
-  const yesNo = (side: Side) => (sides.includes(side) ? 'yes' : 'no')
+  const { zone, element, value, scopes: sides, target } = spec
+  const yesNo = (side: ConfigScope) => (sides.includes(side) ? 'yes' : 'no')
   const sideFlags = {
     permanent: yesNo('permanent'),
     runtime: yesNo('runtime'),
@@ -80,13 +80,13 @@ export async function probeFirewalld(host: ProbeHost, spec: FirewalldSpec): Prom
   const { stdout } = await host.query(script({ zone, element, value, ...sideFlags }))
   const answers = outputText(stdout).split('\n').filter(Boolean)
   if (answers.some((line) => line === 'absent' || line === 'stopped'))
-    return { running: false, set: {}, target: '' }
+    return { running: false, enabled: {}, target: '' }
   if (element === '')
-    return { running: true, set: { permanent: answers[0] === 'yes' }, target: answers[1] ?? '' }
+    return { running: true, enabled: { permanent: answers[0] === 'yes' }, target: answers[1] ?? '' }
   const given = (['permanent', 'runtime'] as const).filter((side) => sides.includes(side))
   const set = Object.fromEntries(given.map((side, at) => [side, answers[at] === 'yes']))
   if (answers.length < given.length) throw new ModuleFailure('firewall-cmd printed nothing')
-  return { running: true, set, target: '' }
+  return { running: true, enabled: set, target: '' }
 }
 
 /** Plans the firewall-cmd calls. */
@@ -104,7 +104,7 @@ export function planFirewalld(
     }
   const work = element === '' ? zoneCommands(spec, state) : elementCommands(spec, state)
   if (work.length === 0) return undefined
-  const sides = spec.sides.filter((side) => state.set[side] !== wanted)
+  const sides = spec.scopes.filter((side) => state.enabled[side] !== wanted)
   const line = (on: boolean) => `${on ? subject : `no ${subject}`}\n`
   return {
     summary: [
@@ -116,15 +116,15 @@ export function planFirewalld(
 }
 
 function zoneCommands({ zone, wanted, target }: FirewalldSpec, state: FirewalldState): string[][] {
-  const exists = state.set.permanent === true
+  const exists = state.enabled.permanent === true
   const baseOptions = ['--permanent', `--zone=${zone}`]
   if (target !== '') {
-    const make = exists || !wanted ? [] : [['--permanent', `--new-zone=${zone}`]]
+    const createZone = exists || !wanted ? [] : [['--permanent', `--new-zone=${zone}`]]
     const wantedTarget = wanted ? target : 'default'
     return exists || wanted
       ? state.target === wantedTarget
-        ? make
-        : [...make, [...baseOptions, `--set-target=${wantedTarget}`]]
+        ? createZone
+        : [...createZone, [...baseOptions, `--set-target=${wantedTarget}`]]
       : []
   }
   if (exists === wanted) return []
@@ -134,8 +134,8 @@ function zoneCommands({ zone, wanted, target }: FirewalldSpec, state: FirewalldS
 function elementCommands(spec: FirewalldSpec, state: FirewalldState): string[][] {
   const { zone, element, value, wanted, timeout } = spec
   const verb = `--${wanted ? 'add' : 'remove'}-${element}${value === '' ? '' : `=${value}`}`
-  return spec.sides
-    .filter((side) => state.set[side] !== wanted)
+  return spec.scopes
+    .filter((side) => state.enabled[side] !== wanted)
     .map((side) => [
       ...(side === 'permanent' ? ['--permanent'] : []),
       ...(zone === '' ? [] : [`--zone=${zone}`]),

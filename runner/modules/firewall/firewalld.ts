@@ -5,11 +5,11 @@ import { bool, int, name, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { joinWords } from '../kit/shell-words.js'
 import {
+  type ConfigScope,
   type FirewalldChanges,
   type FirewalldSpec,
   planFirewalld,
   probeFirewalld,
-  type Side,
 } from './firewalld-plan.js'
 import { isAddress } from './ufw/address.js'
 
@@ -82,7 +82,7 @@ function specOf(args: Args): FirewalldSpec {
   const kind = kinds.find((key) => args[key] !== undefined)
   const value = kind === undefined || kind === 'masquerade' ? '' : args[kind]!
   const immediate = args.immediate || !args.permanent
-  const sides: Side[] = [
+  const sides: ConfigScope[] = [
     ...(args.permanent ? (['permanent'] as const) : []),
     ...(immediate ? (['runtime'] as const) : []),
   ]
@@ -94,7 +94,7 @@ function specOf(args: Args): FirewalldSpec {
     element: kind?.replaceAll('_', '-') ?? '',
     value,
     wanted,
-    sides: zoneOnly ? ['permanent'] : sides,
+    scopes: zoneOnly ? ['permanent'] : sides,
     target: args.target ?? '',
     timeout: args.timeout,
   }

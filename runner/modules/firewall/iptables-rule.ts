@@ -54,11 +54,11 @@ export function ruleWords(args: RuleArgs, version: 4 | 6): string[] {
     ? list('--state', args.ctstate)
     : extension('conntrack', list('--ctstate', args.ctstate))
   return [
-    ...one('-p', args.protocol),
-    ...one('-s', args.source),
-    ...one('-d', args.destination),
-    ...one('-i', args.in_interface),
-    ...one('-o', args.out_interface),
+    ...option('-p', args.protocol),
+    ...option('-s', args.source),
+    ...option('-d', args.destination),
+    ...option('-i', args.in_interface),
+    ...option('-o', args.out_interface),
     ...(/^(false|no)$/i.test(args.fragment ?? 'no')
       ? []
       : args.fragment?.startsWith('!')
@@ -68,15 +68,24 @@ export function ruleWords(args: RuleArgs, version: 4 | 6): string[] {
     ...args.match.flatMap((name) => ['-m', name]),
     ...(flags ? ['--tcp-flags', flags.flags.join(','), flags.flags_set.join(',')] : []),
     ...(syn === 'ignore' ? [] : syn === 'match' ? ['--syn'] : ['!', '--syn']),
-    ...one('--source-port', args.source_port),
-    ...one('--destination-port', args.destination_port),
-    ...one(version === 4 ? '--icmp-type' : '--icmpv6-type', args.icmp_type),
+    ...option('--source-port', args.source_port),
+    ...option('--destination-port', args.destination_port),
+    ...option(version === 4 ? '--icmp-type' : '--icmpv6-type', args.icmp_type),
     ...extension('multiport', list('--dports', args.destination_ports)),
     ...states,
-    ...extension('iprange', [...one('--src-range', args.src_range), ...one('--dst-range', args.dst_range)]),
-    ...extension('set', set === undefined ? [] : [...one('--match-set', set), args.match_set_flags ?? 'src']),
-    ...extension('limit', [...one('--limit', args.limit), ...one('--limit-burst', args.limit_burst)]),
-    ...extension('owner', [...one('--uid-owner', args.uid_owner), ...one('--gid-owner', args.gid_owner)]),
+    ...extension('iprange', [
+      ...option('--src-range', args.src_range),
+      ...option('--dst-range', args.dst_range),
+    ]),
+    ...extension(
+      'set',
+      set === undefined ? [] : [...option('--match-set', set), args.match_set_flags ?? 'src'],
+    ),
+    ...extension('limit', [...option('--limit', args.limit), ...option('--limit-burst', args.limit_burst)]),
+    ...extension('owner', [
+      ...option('--uid-owner', args.uid_owner),
+      ...option('--gid-owner', args.gid_owner),
+    ]),
     ...extension('comment', args.comment === undefined ? [] : ['--comment', args.comment]),
     ...targetWords(args),
   ]
@@ -93,22 +102,22 @@ function targetWords(args: RuleArgs): string[] {
           ? 'DSCP'
           : undefined
   return [
-    ...one('-j', args.jump ?? implied),
-    ...one('-g', args.goto),
-    ...one('--gateway', args.gateway),
+    ...option('-j', args.jump ?? implied),
+    ...option('-g', args.goto),
+    ...option('--gateway', args.gateway),
     ...(log_prefix === undefined ? [] : ['--log-prefix', log_prefix]),
-    ...one('--log-level', log_level),
-    ...one('--to-source', args.to_source),
-    ...one('--to-destination', args.to_destination),
-    ...one('--to-ports', args.to_ports),
-    ...one('--reject-with', reject_with),
-    ...one('--set-dscp', mark),
-    ...one('--set-dscp-class', markClass),
+    ...option('--log-level', log_level),
+    ...option('--to-source', args.to_source),
+    ...option('--to-destination', args.to_destination),
+    ...option('--to-ports', args.to_ports),
+    ...option('--reject-with', reject_with),
+    ...option('--set-dscp', mark),
+    ...option('--set-dscp-class', markClass),
   ]
 }
 
 /** Returns an option and its value. A leading `!` in the value negates the option. */
-function one(flag: string, value: Text): string[] {
+function option(flag: string, value: Text): string[] {
   if (value === undefined) return []
   return value.startsWith('!') ? ['!', flag, value.slice(1).trim()] : [flag, value]
 }

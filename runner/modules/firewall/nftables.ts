@@ -85,5 +85,9 @@ export const nftables = defineModule({
     await applyNftables(host, specOf(args), data)
     return { rules: data.rules }
   },
-  result: (_args, { kept, service, included }) => ({ rules: kept, service: service || null, included }),
+  result: (_args, { savedRules: kept, service, included }) => ({
+    rules: kept,
+    service: service || null,
+    included,
+  }),
 })

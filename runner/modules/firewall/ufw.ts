@@ -55,11 +55,13 @@ const args = z
     const given = [value.rule, value.state, value.default ?? value.policy, value.logging]
     if (given.every((v) => v === undefined))
       context.addIssue({ code: 'custom', message: 'set rule, state, default or logging' })
-    const all = [value.port, value.to_port, value.from_port].filter((v) => v !== undefined && v !== 'any')
+    const givenPorts = [value.port, value.to_port, value.from_port].filter(
+      (v) => v !== undefined && v !== 'any',
+    )
     const proto = value.protocol ?? value.proto
-    if (all.some((v) => /[:,]/.test(v!)) && proto !== 'tcp' && proto !== 'udp')
+    if (givenPorts.some((v) => /[:,]/.test(v!)) && proto !== 'tcp' && proto !== 'udp')
       issue('ranges and lists need proto: tcp or udp', 'port')
-    if (value.name !== undefined && all.length > 0) issue('cannot be used together with port', 'name')
+    if (value.name !== undefined && givenPorts.length > 0) issue('cannot be used together with port', 'name')
     if (value.comment?.includes("'")) issue("must not contain '", 'comment')
     if (value.insert !== undefined && value.insert < 1) issue('must be 1 or more', 'insert')
   })
@@ -75,7 +77,7 @@ function specOf(args: Args): UfwSpec {
     logging,
     insert,
     delete: args.delete,
-    policy: policy && { policy, direction: sideOf(direction) },
+    policy: policy && { policy, direction: policyDirection(direction) },
     rule: args.rule && {
       action: args.rule,
       route: args.route,
@@ -95,7 +97,7 @@ function specOf(args: Args): UfwSpec {
   }
 }
 
-const sideOf = (direction: Args['direction']) =>
+const policyDirection = (direction: Args['direction']) =>
   direction === 'routed'
     ? 'routed'
     : direction === 'out' || direction === 'outgoing'

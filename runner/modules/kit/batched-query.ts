@@ -10,7 +10,7 @@ export interface Query extends Script {
 
 /** A kind of query that is cheaper in a batch, because each program is started once for all queries. */
 export interface BatchedQuery {
-  join(questions: readonly Script[]): BatchScript
+  join(queries: readonly Script[]): BatchScript
 }
 
 export interface BatchScript {

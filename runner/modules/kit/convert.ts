@@ -11,16 +11,16 @@ type Values = Readonly<Record<string, unknown>>
 export function coerceAnsibleArgs(schema: z.ZodType, values: unknown): unknown {
   if (typeof values !== 'object' || values === null || Array.isArray(values)) return values
   let current = values as Values
-  for (const name of refused(schema, current)) {
+  for (const name of rejectedNames(schema, current)) {
     const converted = conversionsOf(current[name])
       .map((conversion) => withValue(current, name, conversion))
-      .find((candidate) => !refused(schema, candidate).has(name))
+      .find((candidate) => !rejectedNames(schema, candidate).has(name))
     if (converted) current = converted
   }
   return current
 }
 
-function refused(schema: z.ZodType, values: Values): ReadonlySet<string> {
+function rejectedNames(schema: z.ZodType, values: Values): ReadonlySet<string> {
   const parsed = schema.safeParse(values)
   const names = parsed.success ? [] : problemsOf(parsed.error).map(({ path }) => String(path[0] ?? ''))
   return new Set(names.filter((name) => Object.hasOwn(values, name)))
@@ -40,7 +40,7 @@ function conversionsOf(value: unknown): unknown[] {
   if (typeof value === 'number') return [String(value), [value]]
   if (typeof value === 'string') {
     const words = value.split(',').map((word) => word.trim())
-    return [value.trim(), ...mappingIn(value), words]
+    return [value.trim(), ...parseMapping(value), words]
   }
   if (Array.isArray(value)) {
     const flat = value.flat(9).filter((each) => each !== null && each !== '')
@@ -50,7 +50,7 @@ function conversionsOf(value: unknown): unknown[] {
 }
 
 /** Parses a mapping written as `{"a": 1}` or `a=1, b=2`. */
-function mappingIn(value: string): unknown[] {
+function parseMapping(value: string): unknown[] {
   if (/^\s*\{/.test(value)) {
     try {
       return [parseLimitedJson(value)]

@@ -159,16 +159,18 @@ export function docText(module: AnyModule, width = 80): string {
       ...wrap(row.description, width - 6).map((line) => `      ${line}`),
     ]
   })
-  const refused = Object.entries(unsupportedArguments[name] ?? {}).map(([argument, reason]) => [
+  const unsupported = Object.entries(unsupportedArguments[name] ?? {}).map(([argument, reason]) => [
     `  ${argument}`,
     ...wrap(reason, width - 6).map((line) => `      ${line}`),
   ])
-  const free = module.freeForm ? [`The short form \`${name}: text\` sets ${module.freeForm}.`, ''] : []
+  const freeFormNote = module.freeForm
+    ? [`The short form \`${name}: text\` sets ${module.freeForm}.`, '']
+    : []
   return `${[
     `${name}: ${doc.summary}`,
     '',
     ...(doc.description ? [...wrap(doc.description, width), ''] : []),
-    ...free,
+    ...freeFormNote,
     ...(rows.length > 0 ? ['arguments:', ...rows.flat(), ''] : ['This module has no arguments.', '']),
     ...(ignored.length > 0
       ? [
@@ -177,7 +179,7 @@ export function docText(module: AnyModule, width = 80): string {
           '',
         ]
       : []),
-    ...(refused.length > 0 ? ['not supported, unlike in Ansible:', ...refused.flat(), ''] : []),
+    ...(unsupported.length > 0 ? ['not supported, unlike in Ansible:', ...unsupported.flat(), ''] : []),
     'examples:',
     ...doc.examples.flatMap((example) => [
       '',
@@ -224,11 +226,11 @@ export function docMarkdown(module: AnyModule, aliases: readonly string[] = []):
     aliases.length > 0
       ? `Alias${aliases.length > 1 ? 'es' : ''}: ${aliases.map((alias) => `\`${alias}\``).join(', ')}.`
       : ''
-  const free = module.freeForm ? `The short form \`${name}: text\` sets \`${module.freeForm}\`.` : ''
+  const freeFormNote = module.freeForm ? `The short form \`${name}: text\` sets \`${module.freeForm}\`.` : ''
   const parts = [
     `## ${name}`,
     `${doc.summary}.`,
-    ...[doc.description ?? '', aliasNote, free].filter((part) => part !== ''),
+    ...[doc.description ?? '', aliasNote, freeFormNote].filter((part) => part !== ''),
     rows.length > 0 ? table.join('\n') : 'This module has no arguments.',
     ...(ignored.length > 0
       ? [`Accepted without effect: ${ignored.map((one) => `\`${one}\``).join(', ')}.`]

@@ -40,22 +40,22 @@ export async function withHostPaths(module: WithPaths, args: unknown, host: Prob
   const [printed = '', ...expanded] = stdout.toString('utf8').split('\0')
   const expand = (value: string): string => expanded[toExpand.indexOf(value)] ?? value
   const { chdir } = args as Values
-  const start = printed.slice(0, -1)
-  const inner = typeof chdir === 'string' && chdir !== '' ? inside(start, expand(chdir)) : start
+  const cwd = printed.slice(0, -1)
+  const baseDirectory = typeof chdir === 'string' && chdir !== '' ? resolveAgainst(cwd, expand(chdir)) : cwd
   return mapPaths(module, args, (value, kind, name) =>
-    kind === 'text' ? expand(value) : inside(name === 'chdir' ? start : inner, expand(value)),
+    kind === 'text' ? expand(value) : resolveAgainst(name === 'chdir' ? cwd : baseDirectory, expand(value)),
   )
 }
 
 /** Resolves relative paths against a placeholder directory, so that arguments can be validated before the run. */
 export function withSamplePaths(module: WithPaths, args: Values): Values {
   return mapPaths(module, args, (value, kind) =>
-    kind === 'text' ? value : inside('/a/b/c', value),
+    kind === 'text' ? value : resolveAgainst('/a/b/c', value),
   ) as Values
 }
 
 /** Joins a directory and a relative path. Resolves only leading dots, because `..` after a symlink is not the lexical parent. */
-function inside(directory: string, path: string): string {
+function resolveAgainst(directory: string, path: string): string {
   if (!isRelative(path)) return path
   const [dots] = /^(?:\.\.?(?:\/+|$))*/.exec(path)!
   const start = dots === '' ? directory : posix.join(directory, dots)
@@ -89,10 +89,10 @@ function mapPaths(
 export const ifRemote = (remote_src: unknown): 'path' | undefined =>
   bool.safeParse(remote_src).data ? 'path' : undefined
 
-const known = new WeakMap<z.ZodType, ReadonlyMap<string, Kind>>()
+const kindCache = new WeakMap<z.ZodType, ReadonlyMap<string, Kind>>()
 
 function kindsOf(schema: z.ZodType): ReadonlyMap<string, Kind> {
-  const found = known.get(schema)
+  const found = kindCache.get(schema)
   if (found) return found
   let object = schema
   while (object instanceof z.ZodPipe) object = object.def.in as z.ZodType
@@ -101,7 +101,7 @@ function kindsOf(schema: z.ZodType): ReadonlyMap<string, Kind> {
     const kind = kindOf(field) ?? (name === 'creates' || name === 'removes' ? 'text' : undefined)
     if (kind) kinds.set(name, kind)
   }
-  known.set(schema, kinds)
+  kindCache.set(schema, kinds)
   return kinds
 }
 

@@ -22,9 +22,9 @@ function linesOf(text: string): string[] {
 }
 
 /** Returns `rc`, `stdout`, `stderr` and their `_lines` variants. */
-export function outputFields(completed: Completed, strips = true) {
-  const stdout = strips ? outputText(completed.stdout) : completed.stdout.toString('utf8')
-  const stderr = strips ? outputText(completed.stderr) : completed.stderr.toString('utf8')
+export function outputFields(completed: Completed, stripNewlines = true) {
+  const stdout = stripNewlines ? outputText(completed.stdout) : completed.stdout.toString('utf8')
+  const stderr = stripNewlines ? outputText(completed.stderr) : completed.stderr.toString('utf8')
   return {
     rc: completed.code,
     stdout,

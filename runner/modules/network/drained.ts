@@ -38,7 +38,7 @@ export function addressesInProc(address: string, littleEndian: boolean): string[
 }
 
 /** The variables that the `drained` shell function reads. */
-export interface Drain {
+export interface DrainVars {
   /** Newline-separated address globs, for little-endian and big-endian hosts. */
   readonly localLittle: string
   readonly localBig: string
@@ -95,12 +95,12 @@ done`,
 )
 
 const isAddress = (name: string) => isIPv4(name) || isIPv6(name)
-const known: Readonly<Record<string, readonly string[]>> = { localhost: ['127.0.0.1', '::1'] }
+const builtinAddresses: Readonly<Record<string, readonly string[]>> = { localhost: ['127.0.0.1', '::1'] }
 
 /** Resolves names on the host, in a separate round trip. Literal addresses need no lookup. */
 async function addressesOf(host: ProbeHost, names: readonly string[]): Promise<string[]> {
-  const given = names.flatMap((name) => known[name] ?? (isAddress(name) ? [name] : []))
-  const unresolved = names.filter((name) => !isAddress(name) && !known[name])
+  const given = names.flatMap((name) => builtinAddresses[name] ?? (isAddress(name) ? [name] : []))
+  const unresolved = names.filter((name) => !isAddress(name) && !builtinAddresses[name])
   if (unresolved.length === 0) return given
   const { stdout } = await host.query(resolveScript({ names: unresolved.join('\n') }))
   const found = stdout
@@ -111,14 +111,14 @@ async function addressesOf(host: ProbeHost, names: readonly string[]): Promise<s
 }
 
 /** @throws ModuleFailure if the host cannot resolve a name */
-export async function drainOf(
+export async function resolveDrainVars(
   host: ProbeHost,
   args: {
     readonly host: string
     readonly exclude_hosts: readonly string[]
     readonly active_connection_states: readonly (keyof typeof states)[]
   },
-): Promise<Drain> {
+): Promise<DrainVars> {
   const local = await addressesOf(host, [args.host])
   const remote = await addressesOf(host, args.exclude_hosts)
   const lines = (list: readonly string[], little: boolean) =>

@@ -13,7 +13,7 @@ import type { Change, ProbeHost } from '../kit/module.js'
 import { defineModule } from '../kit/module.js'
 import { shellScript } from '../kit/script.js'
 import { parseResponse, type UriResponse } from './uri/answer.js'
-import { type Args, args, reads } from './uri/args.js'
+import { type Args, args, isReadOnly } from './uri/args.js'
 import { configOf } from './uri/request.js'
 
 // curl reads its configuration from stdin, so that secrets do not appear in the process list.
@@ -59,7 +59,7 @@ export const uri = defineModule({
   async probe(host, args: Args): Promise<State> {
     const { skip } = await probeGuards(host, args)
     if (skip !== undefined) return { skip }
-    if (!reads(args)) return {}
+    if (!isReadOnly(args)) return {}
     const response = parseResponse(args, await host.run(readScript(valuesOf(args), runOptions(args))))
     return args.dest === undefined
       ? { answer: response }

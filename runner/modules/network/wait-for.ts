@@ -5,7 +5,7 @@ import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
 import { outputText } from '../kit/outcome.js'
 import { path, port, seconds, text, textList } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
-import { connectionStates, type Drain, drainedFunction, drainOf } from './drained.js'
+import { connectionStates, type DrainVars, drainedFunction, resolveDrainVars } from './drained.js'
 
 const isHost = (v: string) => /^[A-Za-z0-9][A-Za-z0-9._:%-]*$|^::/.test(v)
 const state = z.enum(connectionStates as [(typeof connectionStates)[number]])
@@ -124,7 +124,7 @@ const subjectOf = ({ port, host, path, search_regex }: Args) =>
         ? `${search_regex} in ${path}`
         : path
 
-function scriptFor(args: Args, limit: number, delay: number, drain: Drain | undefined) {
+function scriptFor(args: Args, limit: number, delay: number, drain: DrainVars | undefined) {
   const values = {
     host: args.host,
     port: args.port === undefined ? '' : `${args.port}`,
@@ -148,7 +148,7 @@ interface State {
   readonly met: boolean
   /** The line that matched `search_regex`. */
   readonly line?: string
-  readonly drain: Drain | undefined
+  readonly drain: DrainVars | undefined
 }
 
 /** Waits for a port, a path, or the draining of a port's connections. */
@@ -165,12 +165,12 @@ export const waitFor = defineModule({
   args,
   canOverlap: true,
   async probe(host, args: Args): Promise<State> {
-    const drain = args.state === 'drained' ? await drainOf(host, args) : undefined
+    const drain = args.state === 'drained' ? await resolveDrainVars(host, args) : undefined
     if (args.port === undefined && args.path === undefined) return { met: true, drain }
     const { stdout } = await host.query(scriptFor(args, 0, 0, drain))
     return { ...parseOutput(stdout), drain }
   },
-  diff(args, { met, drain }): Change<Drain | undefined> | undefined {
+  diff(args, { met, drain }): Change<DrainVars | undefined> | undefined {
     const waitsFirst = args.delay > 0 || (args.port === undefined && args.path === undefined)
     if (met && !waitsFirst) return undefined
     const summary = [`wait for ${subjectOf(args)} (${args.state})`]

@@ -77,7 +77,7 @@ fi`,
 
 interface State {
   /** The keys in each keyring file, by path. */
-  readonly rings: ReadonlyMap<string, readonly KeyringPart[]>
+  readonly keyrings: ReadonlyMap<string, readonly KeyringPart[]>
   /** The keys in the source, or undefined if it was not read. */
   readonly wanted: readonly KeyringPart[] | undefined
   readonly missing: boolean
@@ -98,9 +98,11 @@ export const aptKey = defineModule({
   args,
   async probe(host, args: Args) {
     // Skip the download if a key with this ID is already installed.
-    const known = args.id === undefined ? undefined : await queryKeyrings(host, args, false)
+    const installed = args.id === undefined ? undefined : await queryKeyrings(host, args, false)
     const state =
-      known && keyringsWithKey(args, known).length > 0 ? known : await queryKeyrings(host, args, true)
+      installed && keyringsWithKey(args, installed).length > 0
+        ? installed
+        : await queryKeyrings(host, args, true)
     const answers = await Promise.all(
       targetKeyrings(args, state).map((path) =>
         probeFile(host, { path, follow: true, contentLimit: 1024 * 1024 }),
@@ -133,31 +135,36 @@ export const aptKey = defineModule({
   result: ({ id = null }) => ({ id, key_id: id === null ? null : normalizeId(id) }),
 })
 
-async function queryKeyrings(host: ProbeHost, args: Args, fetches: boolean): Promise<State> {
-  const url = fetches ? (args.url ?? serverUrl(args)) : ''
-  const values = { keyring: args.keyring ?? '', file: fetches ? (args.file ?? '') : '', url, timeout: '10' }
+async function queryKeyrings(host: ProbeHost, args: Args, readSource: boolean): Promise<State> {
+  const url = readSource ? (args.url ?? serverUrl(args)) : ''
+  const values = {
+    keyring: args.keyring ?? '',
+    file: readSource ? (args.file ?? '') : '',
+    url,
+    timeout: '10',
+  }
   const web = webOptions({ url, sha256: '', headers: {}, validateCerts: args.validate_certs })
   const printed = (await host.query(probeScript({ ...values, ...web }))).stdout.toString('latin1')
   const parts = printed.split(/^=== /m).slice(1)
   const rings = new Map<string, readonly KeyringPart[]>()
-  let content = fetches && args.data !== undefined ? Buffer.from(args.data) : undefined
+  let content = readSource && args.data !== undefined ? Buffer.from(args.data) : undefined
   for (const part of parts) {
     const at = part.indexOf('\n')
-    const [where, body] = [part.slice(0, at), Buffer.from(part.slice(at + 1), 'base64')]
-    if (where === 'key') content = body
-    else if (where !== 'missing') rings.set(where, readRing(body, where))
+    const [label, body] = [part.slice(0, at), Buffer.from(part.slice(at + 1), 'base64')]
+    if (label === 'key') content = body
+    else if (label !== 'missing') rings.set(label, readRing(body, label))
   }
   const subject = args.url ?? args.file ?? args.keyserver ?? 'data'
   const wanted = content && splitKeyring(keyringBytes(content), subject)
   if (wanted?.length === 0) throw new ModuleFailure(`${subject} contains no OpenPGP key`)
   if (wanted && args.id !== undefined && !wanted.some((key) => hasId(key, args.id!)))
     throw new ModuleFailure(`${subject} contains the key ${wanted[0]!.fingerprint}, not ${args.id}`)
-  return { rings, wanted, missing: printed.includes('=== missing\n') }
+  return { keyrings: rings, wanted, missing: printed.includes('=== missing\n') }
 }
 
 /** Parses a keyring. A GnuPG keybox is treated as empty, because apt cannot read that format. */
-const readRing = (body: Buffer, where: string) =>
-  isKeybox(body) ? [] : splitKeyring(keyringBytes(body), where)
+const readRing = (body: Buffer, path: string) =>
+  isKeybox(body) ? [] : splitKeyring(keyringBytes(body), path)
 
 /** Returns the key server's HTTP lookup URL. `hkp://` defaults to port 11371. */
 function serverUrl({ keyserver, id }: Args): string {
@@ -177,9 +184,9 @@ const isRequestedKey = ({ id }: Args, { wanted }: Pick<State, 'wanted'>, key: Ke
 /** Returns the keyring files that contain any of the requested keys. */
 function keyringsWithKey(args: Args, state: State): string[] {
   if (args.id === undefined && state.wanted === undefined) return []
-  return [...state.rings]
+  return [...state.keyrings]
     .filter(([, keys]) => keys.some((key) => isRequestedKey(args, state, key)))
-    .map(([where]) => where)
+    .map(([path]) => path)
 }
 
 /** Returns the keyring files to change. */
@@ -193,11 +200,11 @@ function targetKeyrings(args: Args, state: State): string[] {
 /** Returns the keys to add to or remove from a keyring, and the resulting file change. */
 function editRing(args: Args, state: State, probed: FileProbeResult) {
   const { path, content } = probed
-  const now = state.rings.get(path) ?? []
-  const trusted = [...state.rings.values()].flat().map((key) => key.fingerprint)
+  const currentKeys = state.keyrings.get(path) ?? []
+  const trusted = [...state.keyrings.values()].flat().map((key) => key.fingerprint)
   const keys =
     args.state === 'absent'
-      ? now.filter((key) => isRequestedKey(args, state, key))
+      ? currentKeys.filter((key) => isRequestedKey(args, state, key))
       : (state.wanted ?? []).filter((key) => !trusted.includes(key.fingerprint))
   if (content && isKeybox(content))
     throw new ModuleFailure(
@@ -205,11 +212,12 @@ function editRing(args: Args, state: State, probed: FileProbeResult) {
       {},
       'set keyring to another file',
     )
-  const rest = args.state === 'absent' ? now.filter((key) => !keys.includes(key)) : [...now, ...keys]
+  const keysAfter =
+    args.state === 'absent' ? currentKeys.filter((key) => !keys.includes(key)) : [...currentKeys, ...keys]
   const change = planTextFile(
     { mode: '0644' },
     probed,
-    rest.length === 0 ? undefined : encodeKeyring(path, rest),
+    keysAfter.length === 0 ? undefined : encodeKeyring(path, keysAfter),
   )
   return { subject: path, ids: keys.map((key) => key.fingerprint), change }
 }

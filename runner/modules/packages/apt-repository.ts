@@ -87,8 +87,8 @@ export const aptRepository = editsSharedFile({
       paths.map((path) => probeFile(host, { path, follow: true, contentLimit: 1024 * 1024 })),
     )
   },
-  diff(args, answers): Change<{ files: TextFileChanges[]; answers: FileProbeResult[] }> | undefined {
-    const changes = answers.flatMap((answer) => planList(args, answer) ?? [])
+  diff(args, probedFiles): Change<{ files: TextFileChanges[]; probedFiles: FileProbeResult[] }> | undefined {
+    const changes = probedFiles.flatMap((answer) => planList(args, answer) ?? [])
     if (changes.length === 0) return undefined
     return {
       ...changes[0],
@@ -97,14 +97,14 @@ export const aptRepository = editsSharedFile({
         ...(args.update_cache ? ['update the package lists'] : []),
       ],
       differences: changes.flatMap(({ differences = [] }) => differences),
-      data: { files: changes.map(({ data }) => data), answers },
+      data: { files: changes.map(({ data }) => data), probedFiles },
     }
   },
   async findMissing(host, { repo, state, update_cache }) {
     if (state === 'present' && update_cache) await checkReachable(host, repo)
     return []
   },
-  async apply(host, args, { data: { files, answers } }) {
+  async apply(host, args, { data: { files, probedFiles: answers } }) {
     for (const file of files) await applyTextFile(host, file)
     if (!args.update_cache) return {}
     const spec = { ...defaultSpec, ...args, use: 'apt', names: [], state: 'present' } as const

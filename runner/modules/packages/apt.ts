@@ -71,8 +71,9 @@ const args = z
   .superRefine((value, context) => {
     const names = [value.name, value.pkg, value.package].filter((v) => v !== undefined)
     const { update_cache, cache_valid_time, upgrade, autoremove, clean, autoclean, state } = value
-    const lists = update_cache || cache_valid_time !== undefined
-    const isSystemWide = lists || upgrade !== 'no' || autoremove || clean || autoclean || state === 'fixed'
+    const updatesCache = update_cache || cache_valid_time !== undefined
+    const isSystemWide =
+      updatesCache || upgrade !== 'no' || autoremove || clean || autoclean || state === 'fixed'
     if (names.length > 1 || (names.length === 0 && !isSystemWide && value.deb === undefined))
       context.addIssue({ code: 'custom', message: 'name is required' })
     if (value.deb !== undefined && (upgrade !== 'no' || ['absent', 'removed', 'build-dep'].includes(state)))
@@ -94,14 +95,14 @@ function specOf(args: Args): PackageSpec {
   const { state, force } = args
   const names = args.name ?? args.pkg ?? args.package ?? []
   const fixesBroken = state === 'fixed' && names.length === 0 && args.deb === undefined
-  const plain =
+  const baseState =
     state === 'absent' || state === 'removed' ? 'absent' : state === 'latest' ? 'latest' : 'present'
   return {
     ...defaultSpec,
     ...args,
     use: 'apt',
     names,
-    state: plain,
+    state: baseState,
     buildDep: state === 'build-dep',
     upgrade: fixesBroken ? 'install' : verbs[args.upgrade],
     update_cache: args.update_cache || args.cache_valid_time !== undefined,

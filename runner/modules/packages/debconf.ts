@@ -97,15 +97,17 @@ export const debconf = defineModule({
     if (question === undefined) return undefined
     const value = joined(given)
     const isSecret = vtype === 'password' || typeof value !== 'string'
-    const now = answers.get(question)
-    if (Array.isArray(given) && now?.split(', ').sort().join(', ') === given.toSorted().join(', '))
+    const current = answers.get(question)
+    if (Array.isArray(given) && current?.split(', ').sort().join(', ') === given.toSorted().join(', '))
       return undefined
-    if (vtype === 'password' ? password === sha256(reveal(value)) : now === normalize(vtype, reveal(value)))
+    if (
+      vtype === 'password' ? password === sha256(reveal(value)) : current === normalize(vtype, reveal(value))
+    )
       return undefined
     const shown = isSecret ? '' : value
     return {
       summary: [`answer ${question}${isSecret ? '' : ` with ${JSON.stringify(shown)}`}`],
-      differences: isSecret ? [] : [{ subject: question, before: `${now ?? ''}\n`, after: `${shown}\n` }],
+      differences: isSecret ? [] : [{ subject: question, before: `${current ?? ''}\n`, after: `${shown}\n` }],
       data: undefined,
     }
   },

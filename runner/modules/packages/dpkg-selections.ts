@@ -46,12 +46,12 @@ export const dpkgSelections = defineModule({
     const printed = outputText((await host.query(probeScript({ name: args.name }))).stdout)
     return printed.split(/\s+/)[1] ?? 'not present'
   },
-  diff({ name, selection }, now): Change<undefined> | undefined {
-    if (now === selection) return undefined
+  diff({ name, selection }, current): Change<undefined> | undefined {
+    if (current === selection) return undefined
     return {
-      summary: [`${name}: ${now} → ${selection}`],
-      ...(now === 'not present' ? { requires: [`package:${name}`] } : {}),
-      differences: [{ subject: name, before: `${now}\n`, after: `${selection}\n` }],
+      summary: [`${name}: ${current} → ${selection}`],
+      ...(current === 'not present' ? { requires: [`package:${name}`] } : {}),
+      differences: [{ subject: name, before: `${current}\n`, after: `${selection}\n` }],
       data: undefined,
     }
   },
@@ -60,5 +60,5 @@ export const dpkgSelections = defineModule({
     await mustRun(host, applyScript({ name, selection }), `select ${selection} for ${name}`)
     return {}
   },
-  result: ({ selection }, now) => ({ before: now, after: selection }),
+  result: ({ selection }, current) => ({ before: current, after: selection }),
 })

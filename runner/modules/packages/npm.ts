@@ -126,7 +126,7 @@ export const npm = defineModule({
   diff(args, state): Change<readonly string[]> | undefined {
     const steps = state.npm
       ? stepsFor(args, state)
-      : [[args.state === 'absent' ? 'uninstall' : 'install', subjectOf(args)]]
+      : [[args.state === 'absent' ? 'uninstall' : 'install', packageSpecOf(args)]]
     if (steps.length === 0) return undefined
     const [command = '', ...subjects] = steps[0]!.filter((one) => one !== '')
     return {
@@ -139,7 +139,7 @@ export const npm = defineModule({
     }
   },
   async findMissing(host, args, { data, requires }) {
-    const name = subjectOf(args)
+    const name = packageSpecOf(args)
     if (requires?.length || data[0] === 'uninstall' || /[/:]/.test(name.replace(/^@[^/]+\//, ''))) return []
     const words = joinWords(['view', ...registryOf(args), name, 'version'])
     const values = { npm: npmOf(args), path: args.path ?? '', words, name, without: '0' }
@@ -160,7 +160,7 @@ const objectOf = (text: string) => (text.trim() === '' ? {} : (readJson('npm', t
 
 const npmOf = ({ executable = 'npm' }: Args) => joinWords(splitShellWords(executable))
 const registryOf = ({ registry }: Args) => (registry === undefined ? [] : ['--registry', registry])
-const subjectOf = ({ name = '', version }: Args) =>
+const packageSpecOf = ({ name = '', version }: Args) =>
   version === undefined || name === '' ? name : `${name}@${version}`
 
 const optionsOf = (args: Args): string[] => [
@@ -185,7 +185,7 @@ function stepsFor(args: Args, { installed, outdated }: State): string[][] {
       ? [...installed.values()].some((one) => !isInstalled(one)) || installed.size === 0
       : !isInstalled(installed.get(name)) ||
         (version !== undefined && installed.get(name)?.version !== version)
-  if (needsInstall) return [['install', subjectOf(args)]]
+  if (needsInstall) return [['install', packageSpecOf(args)]]
   const isOutdated =
     state === 'latest' &&
     version === undefined &&

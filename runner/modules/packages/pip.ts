@@ -160,7 +160,7 @@ const valuesOf = ({ chdir = '', virtualenv = '', executable = '', break_system_p
 })
 
 /** Returns the pip arguments that name the packages to install. */
-function subjectsOf(args: Args): string[] {
+function requirementArgs(args: Args): string[] {
   if (args.requirements !== undefined) return ['-r', args.requirements]
   const names = requirementsOf(args.name!).map(({ text }) => text)
   const version =
@@ -191,14 +191,14 @@ export const pip = defineModule({
   },
   args,
   async probe(host, args: Args): Promise<PipState> {
-    const mode = probeMode({ ...args, names: subjectsOf(args) })
-    const words = mode === 'ask' ? joinWords([...optionsOf(args), ...subjectsOf(args)]) : ''
+    const mode = probeMode({ ...args, names: requirementArgs(args) })
+    const words = mode === 'ask' ? joinWords([...optionsOf(args), ...requirementArgs(args)]) : ''
     return readPip(outputText((await host.query(probeScript({ ...valuesOf(args), words }))).stdout))
   },
   diff(args, state): Change<readonly string[]> | undefined {
-    const subjects = subjectsOf(args)
-    const lacking = state.lacking({ ...args, names: subjects })
-    if (lacking.length === 0) return undefined
+    const subjects = requirementArgs(args)
+    const toChange = state.packagesToChange({ ...args, names: subjects })
+    if (toChange.length === 0) return undefined
     const verb = args.state === 'absent' ? 'remove' : 'install'
     const words =
       args.state === 'absent'
@@ -206,7 +206,7 @@ export const pip = defineModule({
             'uninstall',
             '-y',
             ...uninstallOptions(args),
-            ...(args.requirements === undefined ? lacking : subjects),
+            ...(args.requirements === undefined ? toChange : subjects),
           ]
         : ['install', ...optionsOf(args), ...subjects]
     return {
@@ -214,7 +214,7 @@ export const pip = defineModule({
         ...(state.pip || args.virtualenv === undefined
           ? []
           : [`create the virtual environment ${args.virtualenv}`]),
-        ...lacking.map((one) => `${verb} ${one}`),
+        ...toChange.map((one) => `${verb} ${one}`),
       ],
       ...(state.pip || args.virtualenv !== undefined ? {} : { requires: ['command:pip3'] }),
       provides: ['*'],
@@ -223,9 +223,9 @@ export const pip = defineModule({
   },
   async findMissing(host, args, { data, requires }) {
     // If the probe did a dry run, it has already reported any missing package.
-    const usesDryRun = probeMode({ ...args, names: subjectsOf(args) }) === 'ask'
+    const usesDryRun = probeMode({ ...args, names: requirementArgs(args) }) === 'ask'
     if (requires?.length || data[0] !== 'install' || usesDryRun) return []
-    const words = joinWords([...splitShellWords(args.extra_args), ...subjectsOf(args)])
+    const words = joinWords([...splitShellWords(args.extra_args), ...requirementArgs(args)])
     const output = outputText((await host.query(missingScript({ ...valuesOf(args), words }))).stdout)
     if (output === 'untold') throw new Unpredictable('the pip of this host cannot tell what it would install')
     if (output !== '') throw new ModuleFailure(output)

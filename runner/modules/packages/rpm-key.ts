@@ -125,19 +125,23 @@ async function probe(host: ProbeHost, args: Args): Promise<State> {
   return queryKeys(host, args, true)
 }
 
-async function queryKeys(host: ProbeHost, { key, validate_certs }: Args, wanted: boolean): Promise<State> {
-  const url = wanted && isUrl(key) ? key : ''
-  const file = wanted && isPath(key) ? key : ''
+async function queryKeys(
+  host: ProbeHost,
+  { key, validate_certs }: Args,
+  readSource: boolean,
+): Promise<State> {
+  const url = readSource && isUrl(key) ? key : ''
+  const file = readSource && isPath(key) ? key : ''
   const web = webOptions({ url, sha256: '', headers: {}, validateCerts: validate_certs })
   const { stdout } = await host.query(probeScript({ file, url, timeout: '10', ...web }))
   const printed = stdout.toString('utf8')
-  const [known = '', text] = printed.split(/^=== key\n/m, 2)
-  const imported = known.split(/^package /m).flatMap((part) => {
+  const [rpmOutput = '', text] = printed.split(/^=== key\n/m, 2)
+  const imported = rpmOutput.split(/^package /m).flatMap((part) => {
     const [name = ''] = part.split('\n')
     if (!name.startsWith('gpg-pubkey-')) return []
     return [{ package: name, fingerprint: readKeys(part, `rpm’s ${name}`)[0]!.fingerprint }]
   })
-  if (/^=== missing$/m.test(known)) return { imported, missing: true }
+  if (/^=== missing$/m.test(rpmOutput)) return { imported, missing: true }
   return { imported, ...(text === undefined ? {} : { wanted: { text, keys: readKeys(text, key) } }) }
 }
 
@@ -178,13 +182,13 @@ function plan(args: Args, state: State): Change<Changes> | undefined {
       'to import it, set key to a file or URL',
     )
   }
-  const lacking = wanted.keys.filter(
+  const toImport = wanted.keys.filter(
     (key) => !imported.some(({ fingerprint }) => fingerprint === key.fingerprint),
   )
-  if (lacking.length === 0) return undefined
+  if (toImport.length === 0) return undefined
   return {
-    summary: lacking.map(({ fingerprint }) => `import the key ${fingerprint}`),
-    differences: [{ subject, before: '', after: lines(lacking) }],
+    summary: toImport.map(({ fingerprint }) => `import the key ${fingerprint}`),
+    differences: [{ subject, before: '', after: lines(toImport) }],
     data: { key: wanted.text, remove: [] },
   }
 }

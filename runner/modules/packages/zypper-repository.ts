@@ -77,7 +77,7 @@ export function readRepos(text: string): ZypperRepo[] {
 }
 
 interface State {
-  readonly known: readonly ZypperRepo[]
+  readonly existing: readonly ZypperRepo[]
   /** The repository defined by `repo`, if that is a .repo file. */
   readonly fromFile: ZypperRepo | undefined
 }
@@ -101,9 +101,9 @@ export const zypperRepository = defineModule({
     const [known = '', wanted = ''] = outputText((await host.query(script)).stdout).split(/^=== wanted$/m)
     const [fromFile] = readRepos(wanted)
     if (isFile && !fromFile) throw new ModuleFailure(`the file ${repo} defines no repository`)
-    return { known: readRepos(known), fromFile }
+    return { existing: readRepos(known), fromFile }
   },
-  diff(args, { known, fromFile }): Change<string> | undefined {
+  diff(args, { existing: known, fromFile }): Change<string> | undefined {
     const wanted = fromFile ? withOverrides(fromFile, args) : wantedRepo(args)
     const found = known.filter(
       (one) => one.alias === wanted.alias || (wanted.url !== '' && one.url === wanted.url),
@@ -124,10 +124,15 @@ export const zypperRepository = defineModule({
         {},
         'to replace them, set overwrite_multiple: true',
       )
-    const [now] = found
-    if (found.length === 1 && isSame(now!, wanted, args)) return undefined
+    const [current] = found
+    if (found.length === 1 && isSame(current!, wanted, args)) return undefined
     const commands = [...remove, addCommand(args, wanted), ...refreshCommand(args, wanted)]
-    return changeOf([`${now ? 'change' : 'add'} the repository ${wanted.alias}`], found, [wanted], commands)
+    return changeOf(
+      [`${current ? 'change' : 'add'} the repository ${wanted.alias}`],
+      found,
+      [wanted],
+      commands,
+    )
   },
   async apply(host, args, { data }) {
     const script = { ...applyScript({ commands: data }), timeoutMs: 600_000 }
@@ -158,14 +163,14 @@ const wantedRepo = (args: Args): ZypperRepo => ({
 })
 
 /** Compares two repositories. The description and the priority are compared only if the task sets them. */
-const isSame = (now: ZypperRepo, wanted: ZypperRepo, { description, priority }: Args) =>
-  now.alias === wanted.alias &&
-  now.url === wanted.url &&
-  now.enabled === wanted.enabled &&
-  now.autorefresh === wanted.autorefresh &&
-  now.gpgcheck === wanted.gpgcheck &&
-  (description === undefined || now.name === wanted.name) &&
-  (priority === undefined || now.priority === wanted.priority)
+const isSame = (current: ZypperRepo, wanted: ZypperRepo, { description, priority }: Args) =>
+  current.alias === wanted.alias &&
+  current.url === wanted.url &&
+  current.enabled === wanted.enabled &&
+  current.autorefresh === wanted.autorefresh &&
+  current.gpgcheck === wanted.gpgcheck &&
+  (description === undefined || current.name === wanted.name) &&
+  (priority === undefined || current.priority === wanted.priority)
 
 const addCommand = ({ repo, priority }: Args, wanted: ZypperRepo) => [
   ...['zypper', '--non-interactive', 'addrepo', '--name', wanted.name],

@@ -163,16 +163,16 @@ exit 0`,
 
 /** Batches the probes of system units into one `systemctl show` call. */
 const batch: BatchedQuery = {
-  join(questions) {
-    const { script, mark } = buildBatchScript(unitsScript, questions)
+  join(queries) {
+    const { script, mark } = buildBatchScript(unitsScript, queries)
     // systemctl separates the units with empty lines.
-    const answers = (stdout: Buffer): Buffer[] | undefined => {
-      const [showOutput, ...files] = splitBatchOutput(stdout, mark, questions.length + 1) ?? []
+    const splitOutput = (stdout: Buffer): Buffer[] | undefined => {
+      const [showOutput, ...files] = splitBatchOutput(stdout, mark, queries.length + 1) ?? []
       const units = showOutput?.toString('utf8').split('\n\n') ?? []
-      if (units.length !== questions.length) return undefined
+      if (units.length !== queries.length) return undefined
       return units.map((unit, at) => Buffer.from(`${unit}\n${files[at]}`))
     }
-    return { script, answers }
+    return { script, answers: splitOutput }
   },
 }
 

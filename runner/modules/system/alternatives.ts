@@ -26,7 +26,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-const tool = `PATH=$PATH:/usr/sbin:/sbin
+const findTool = `PATH=$PATH:/usr/sbin:/sbin
 LC_ALL=C
 export PATH LC_ALL
 if command -v update-alternatives >/dev/null 2>&1; then alternatives=update-alternatives
@@ -41,7 +41,7 @@ const probeScript = shellScript(
   'probe-alternatives',
   'probe',
   ['name'],
-  `${tool}${findPath}fs_find "/var/lib/dpkg/alternatives/$name" || fs_find "/var/lib/alternatives/$name" || exit 0
+  `${findTool}${findPath}fs_find "/var/lib/dpkg/alternatives/$name" || fs_find "/var/lib/alternatives/$name" || exit 0
 if [ "$alternatives" = update-alternatives ] && "$alternatives" --query "$name" 2>/dev/null; then exit 0; fi
 "$alternatives" --display "$name" | sed -n \\
   -e 's/^.* status is \\(auto\\|manual\\).*/Status: \\1/p' \\
@@ -53,7 +53,7 @@ const applyScript = shellScript(
   'apply-alternatives',
   'apply',
   ['name', 'path', 'link', 'priority', 'steps'],
-  `${tool}for step in $steps; do
+  `${findTool}for step in $steps; do
   case $step in
     install) "$alternatives" --install "$link" "$name" "$path" "$priority" >&2 || exit 1 ;;
     set) "$alternatives" --set "$name" "$path" >&2 || exit 1 ;;
@@ -67,7 +67,7 @@ interface State {
   readonly link: string
   readonly value: string
   readonly status: string
-  readonly known: readonly string[]
+  readonly registered: readonly string[]
 }
 
 /** Manages the program that a generic name links to (update-alternatives). */
@@ -86,12 +86,12 @@ export const alternatives = defineModule({
     const field = (key: string) =>
       lines.find((line) => line.startsWith(`${key}: `))?.slice(key.length + 2) ?? ''
     const known = lines.flatMap((line) => (line.startsWith('Alternative: ') ? [line.slice(13)] : []))
-    return { link: field('Link'), value: field('Value'), status: field('Status'), known }
+    return { link: field('Link'), value: field('Value'), status: field('Status'), registered: known }
   },
   diff(args, state) {
     const { name, path = '' } = args
-    const isKnown = state.known.includes(path)
-    const install = !isKnown && path !== '' && args.state !== 'absent' ? ['install'] : []
+    const isRegistered = state.registered.includes(path)
+    const install = !isRegistered && path !== '' && args.state !== 'absent' ? ['install'] : []
     const link = args.link ?? state.link
     if (install.length > 0 && link === '')
       throw new ModuleFailure(`link is required for the new group ${name}`)
@@ -99,7 +99,7 @@ export const alternatives = defineModule({
       present: install,
       selected: [...install, ...(state.value === path && state.status === 'manual' ? [] : ['set'])],
       auto: [...install, ...(state.status === 'auto' || state.status === '' ? [] : ['auto'])],
-      absent: isKnown ? ['remove'] : [],
+      absent: isRegistered ? ['remove'] : [],
     }[args.state]
     if (steps.length === 0) return undefined
     return {

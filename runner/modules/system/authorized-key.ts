@@ -47,7 +47,7 @@ const args = z
 
 type Args = z.output<typeof args>
 
-const find = `LC_ALL=C
+const findKeyFile = `LC_ALL=C
 export LC_ALL
 if command -v getent >/dev/null 2>&1; then
   entry=$(getent passwd -- "$user") || [ $? -eq 2 ] || exit 1
@@ -74,7 +74,7 @@ const probeScript = shellScript(
   'probe-authorized-keys',
   'probe',
   ['user', 'path'],
-  `${find}${findPath}[ -n "$entry" ] || { echo nobody; exit 0; }
+  `${findKeyFile}${findPath}[ -n "$entry" ] || { echo nobody; exit 0; }
 # Do not follow symlinks, because the user controls these paths and the task may run as root.
 if [ -L "$file" ] || [ -L "$dir" ]; then refuse "a link is not followed: $file"; fi
 fs_find "$file" || { printf 'absent\\n%s\\n' "$file"; exit 0; }
@@ -89,7 +89,7 @@ const applyScript = shellScript(
   'write-authorized-keys',
   'apply',
   ['user', 'path', 'content', 'make', 'expect'],
-  `${find}${dropTempFiles}${reportDiskFull}${inheritAttributes}${replaceFile}[ -n "$entry" ] || refuse "no user $user"
+  `${findKeyFile}${dropTempFiles}${reportDiskFull}${inheritAttributes}${replaceFile}[ -n "$entry" ] || refuse "no user $user"
 umask 077
 if [ ! -d "$dir" ]; then
   [ "$make" = yes ] || refuse "no such directory: $dir"
@@ -145,11 +145,11 @@ export const authorizedKey = editsSharedFile({
       keysOf(host, args),
     ])
     const reader = new Reader(stdout)
-    const head = reader.must('state of the file')
+    const head = reader.requireLine('state of the file')
     if (head === 'nobody') return { key, file: '', lines: undefined, sum: '' }
-    const file = reader.must('path')
+    const file = reader.requireLine('path')
     if (head === 'absent') return { key, file, lines: [], sum: 'absent' }
-    reader.must('mode')
+    reader.requireLine('mode')
     const bytes = reader.rest()
     const { lines } = splitLines(decodeText(bytes))
     return { key, file, lines, sum: createHash('sha256').update(bytes).digest('hex') }

@@ -78,19 +78,19 @@ export const capabilities = defineModule({
     )
     return kind === 'absent' ? undefined : readCapabilities(rest.join('\n'))
   },
-  diff(args, now): Change<string> | undefined {
+  diff(args, current): Change<string> | undefined {
     const [name = '', sets = ''] = args.capability.split(/[+=]/)
-    if (!now && args.state === 'absent') return undefined
-    const isUpToDate = args.state === 'present' ? now?.get(name) === setsOf(sets) : !now?.has(name)
+    if (!current && args.state === 'absent') return undefined
+    const isUpToDate = args.state === 'present' ? current?.get(name) === setsOf(sets) : !current?.has(name)
     if (isUpToDate) return undefined
-    const after = new Map(now ?? [])
+    const after = new Map(current ?? [])
     if (args.state === 'present') after.set(name, setsOf(sets))
     else after.delete(name)
     const action = args.state === 'present' ? `add ${args.capability} to` : `remove ${name} from`
     return {
       summary: [`${action} ${args.path}`],
-      differences: [{ subject: args.path, before: linesOf(now ?? new Map()), after: linesOf(after) }],
-      ...(now ? {} : { requires: [`file:${args.path}`] }),
+      differences: [{ subject: args.path, before: linesOf(current ?? new Map()), after: linesOf(after) }],
+      ...(current ? {} : { requires: [`file:${args.path}`] }),
       data: [...after].map(([one, letters]) => `${one}=${letters}`).join(' '),
     }
   },

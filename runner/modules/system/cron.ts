@@ -104,7 +104,7 @@ printf '%s' "$saved"`,
 )
 
 type State =
-  | { readonly kind: 'file'; readonly answer: FileProbeResult }
+  | { readonly kind: 'file'; readonly probed: FileProbeResult }
   | { readonly kind: 'table'; readonly lines: readonly string[] }
   | { readonly kind: 'none' }
 type Changes =
@@ -130,7 +130,7 @@ export const cron = editsSharedFile({
     if (args.cron_file !== undefined)
       return {
         kind: 'file',
-        answer: await probeFile(host, { path: fileOf(args), contentLimit: 1024 * 1024 }),
+        probed: await probeFile(host, { path: fileOf(args), contentLimit: 1024 * 1024 }),
       }
     const { stdout } = await host.query(probeScript({ user: args.user ?? '' }))
     const [head, ...lines] = decodeText(stdout)
@@ -148,14 +148,14 @@ export const cron = editsSharedFile({
             data: { before: '', table: '' },
           }
     if (state.kind === 'file') {
-      const before = probedLines(state.answer)
-      const after = editCrontab({ ...args, runner: args.user ?? 'root' }, before.lines)
-      const change = planEdit({ backup: args.backup }, state.answer, before, after)
+      const before = probedLines(state.probed)
+      const after = editCrontab({ ...args, userField: args.user ?? 'root' }, before.lines)
+      const change = planEdit({ backup: args.backup }, state.probed, before, after)
       const isEmpty = after.every((line) => line.trim() === '')
       return change && { ...change, data: { file: change.data, isEmpty } }
     }
     const body = (all: readonly string[]) => all.map((line) => `${line}\n`).join('')
-    const [before, after] = [body(state.lines), body(editCrontab({ ...args, runner: '' }, state.lines))]
+    const [before, after] = [body(state.lines), body(editCrontab({ ...args, userField: '' }, state.lines))]
     if (after === before) return undefined
     return {
       summary: [`change the crontab of ${args.user ?? 'this user'}`],
@@ -184,7 +184,7 @@ export const cron = editsSharedFile({
   },
   result(args, state) {
     const lines =
-      state.kind === 'file' ? probedLines(state.answer).lines : 'lines' in state ? state.lines : []
-    return { name: args.name, state: args.state, ...namesIn(editCrontab({ ...args, runner: '' }, lines)) }
+      state.kind === 'file' ? probedLines(state.probed).lines : 'lines' in state ? state.lines : []
+    return { name: args.name, state: args.state, ...namesIn(editCrontab({ ...args, userField: '' }, lines)) }
   },
 })

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { aliveSeconds, lockHolderFunctions } from '../../transport/session/lock-holder.js'
+import { lockHolderFunctions, maxSilenceSeconds } from '../../transport/session/lock-holder.js'
 import { defineModule, ModuleFailure } from '../kit/module.js'
 import { mustRun } from '../kit/outcome.js'
 import { bool } from '../kit/schema.js'
@@ -22,7 +22,7 @@ interface HeldLock {
 }
 
 /** Lists the held locks, except this run's own. For root, it includes the locks of all users. */
-const find = shellScript(
+const findLocksScript = shellScript(
   'find-locks',
   'probe',
   [],
@@ -44,7 +44,7 @@ for file in "$@"; do
 done`,
 )
 
-const release = shellScript(
+const releaseLockScript = shellScript(
   'release-lock',
   'apply',
   ['shell', 'file', 'force'],
@@ -85,7 +85,7 @@ function parseLocks(text: string): HeldLock[] {
 
 /** @throws ModuleFailure if the run that holds the lock may still be connected */
 function assertStale({ owner, silence }: HeldLock): void {
-  if (silence !== undefined && silence >= aliveSeconds) return
+  if (silence !== undefined && silence >= maxSilenceSeconds) return
   const reason = silence === undefined ? 'it may still be connected' : 'it is still connected'
   throw new ModuleFailure(
     `the lock is held by ${owner}: ${reason}`,
@@ -106,7 +106,7 @@ export const hostLock = defineModule({
   },
   args,
   ignoresLock: true,
-  probe: async (host) => parseLocks((await host.query(find({}))).stdout.toString('utf8')),
+  probe: async (host) => parseLocks((await host.query(findLocksScript({}))).stdout.toString('utf8')),
   diff({ force }: Args, locks: readonly HeldLock[]) {
     if (locks.length === 0) return undefined
     if (!force) for (const lock of locks) assertStale(lock)
@@ -114,7 +114,7 @@ export const hostLock = defineModule({
   },
   async apply(host, { force }, { data }) {
     for (const { file, shell } of data)
-      await mustRun(host, release({ file, shell, force: force ? 'yes' : 'no' }), `release ${file}`)
+      await mustRun(host, releaseLockScript({ file, shell, force: force ? 'yes' : 'no' }), `release ${file}`)
     return {}
   },
   result: (_args, locks) => ({ owners: locks.map(({ owner }) => owner) }),

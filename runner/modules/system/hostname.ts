@@ -56,14 +56,14 @@ exit 0`,
 )
 
 interface State {
-  readonly now: string
-  readonly answer: FileProbeResult
+  readonly current: string
+  readonly probed: FileProbeResult
 }
 interface Changes {
   /** The change to /etc/hostname, if it differs. */
   readonly file?: FileChanges
   /** Whether the running hostname must be changed. */
-  readonly set: boolean
+  readonly setRunning: boolean
 }
 
 /** Sets the hostname. */
@@ -80,9 +80,9 @@ export const hostname = defineModule({
   canPrefetch: true,
   async probe(host, _args: Args): Promise<State> {
     const reader = new Reader((await host.query(probeScript({ path }))).stdout)
-    return { now: reader.must('name'), answer: readText(reader, path) }
+    return { current: reader.requireLine('name'), probed: readText(reader, path) }
   },
-  diff(args, { now, answer }): Change<Changes> | undefined {
+  diff(args, { current: now, probed: answer }): Change<Changes> | undefined {
     const atBoot = nameAtBoot(answer)
     const file = atBoot === args.name ? undefined : planText({ backup: false }, answer, `${args.name}\n`)
     const set = now !== args.name
@@ -96,12 +96,12 @@ export const hostname = defineModule({
           after: `now ${args.name}\nat boot ${args.name}\n`,
         },
       ],
-      data: { set, ...(file ? { file: file.data } : {}) },
+      data: { setRunning: set, ...(file ? { file: file.data } : {}) },
     }
   },
   async apply(host, args, { data }) {
     if (data.file) await applyFile(host, data.file)
-    if (!data.set) return {}
+    if (!data.setRunning) return {}
     const { stdout } = await mustRun(host, setScript({ name: args.name }), `set the hostname ${args.name}`)
     const fqdn = outputText(stdout) || args.name
     const [ansible_hostname = ''] = args.name.split('.')

@@ -61,8 +61,8 @@ export const knownHosts = editsSharedFile({
   diff(args, probed) {
     if (probed.file.kind === 'absent' && args.state === 'absent') return undefined
     const before = probedLines(probed)
-    const plain = { backup: false, ...(probed.file.kind === 'absent' ? { mode: '0600' } : {}) }
-    return planEdit(plain, probed, before, linesAfter(args, before.lines))
+    const fileOptions = { backup: false, ...(probed.file.kind === 'absent' ? { mode: '0600' } : {}) }
+    return planEdit(fileOptions, probed, before, linesAfter(args, before.lines))
   },
   apply: (host, _args, { data }) => applyFile(host, data),
   result: (args, probed) => ({
@@ -88,7 +88,7 @@ function linesAfter(args: Args, lines: readonly string[]): readonly string[] {
     if (args.state === 'absent') return !entry.key.equals(wanted.key)
     // A host may have several revoked keys and certificate authorities, so keep the other ones.
     if ((entry.revoked || entry.authority) && !entry.key.equals(wanted.key)) return true
-    const same = !found && !needsOtherForm(args, line) && entry.key.equals(wanted.key)
+    const same = !found && !needsHashChange(args, line) && entry.key.equals(wanted.key)
     found ||= same
     return same
   })
@@ -101,7 +101,7 @@ function linesAfter(args: Args, lines: readonly string[]): readonly string[] {
 const namesOf = (line: string): string => /^\s*(?:@\S+\s+)?(\S*)/.exec(line)![1]!
 
 /** Returns whether `hash_host` requires hashing or unhashing a line's name. Name lists and patterns cannot be hashed. */
-function needsOtherForm({ hash_host, key = '' }: Args, line: string): boolean {
+function needsHashChange({ hash_host, key = '' }: Args, line: string): boolean {
   if (namesOf(line).startsWith('|')) return hash_host === false && !namesOf(key).startsWith('|')
   return hash_host === true && !/[,*?]/.test(namesOf(line))
 }

@@ -48,7 +48,7 @@ interface State {
   readonly installed: readonly string[]
   /** The lines of the system's SUPPORTED list, each with a locale and its character set. */
   readonly supported: readonly string[]
-  readonly answer: FileProbeResult
+  readonly probed: FileProbeResult
 }
 
 /** Generates or removes locales. */
@@ -71,10 +71,10 @@ export const localeGen = editsSharedFile({
     return {
       installed: linesOfKind('installed'),
       supported: linesOfKind('supported'),
-      answer: readText(reader, file),
+      probed: readText(reader, file),
     }
   },
-  diff(args, { installed, supported, answer }): Change<FileChanges | undefined> | undefined {
+  diff(args, { installed, supported, probed: answer }): Change<FileChanges | undefined> | undefined {
     const isInstalled = (name: string) => installed.some((one) => sameLocale(one, name))
     const names = args.name.filter((name) => isInstalled(name) !== (args.state === 'present'))
     if (names.length === 0) return undefined

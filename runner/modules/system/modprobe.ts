@@ -126,7 +126,7 @@ export const modprobe = defineModule({
   async probe(host, args: Args): Promise<State> {
     const files = filesOf(args.name)
     const reader = new Reader((await host.query(probeScript({ name: args.name, ...files }))).stdout)
-    const loaded = reader.must('state of the module') === 'loaded'
+    const loaded = reader.requireLine('state of the module') === 'loaded'
     return { loaded, loads: readText(reader, files.loads), options: readText(reader, files.options) }
   },
   diff(args, state): Change<Changes> | undefined {
@@ -168,12 +168,12 @@ function planFiles(args: Args, { loads, options }: State): Change<TextFileChange
     [loads, (lines: readonly string[]) => withModule(lines, args.name, present)],
     [options, (lines: readonly string[]) => withOptions(lines, args.name, params)],
   ] as const
-  return wanted.flatMap(([answer, edit]) => {
-    const before = probedLines(answer)
+  return wanted.flatMap(([probed, edit]) => {
+    const before = probedLines(probed)
     const after = edit(before.lines)
     if (after.length === before.lines.length && after.every((line, at) => line === before.lines[at]))
       return []
     const body = after.length === 0 ? undefined : joinLines(before, after)
-    return planTextFile({}, answer, body) ?? []
+    return planTextFile({}, probed, body) ?? []
   })
 }

@@ -135,7 +135,7 @@ export const mount = editsSharedFile({
       probeFile(host, { path: args.fstab, follow: true, contentLimit: 1024 * 1024 }),
       host.query(mountsScript({})),
     ])
-    const mounted = readMounts(stdout.toString('utf8')).findLast((one) => one.path === placeOf(args))
+    const mounted = readMounts(stdout.toString('utf8')).findLast((one) => one.path === mountPointOf(args))
     return { answer, mounted }
   },
   diff(args, state): Change<Changes> | undefined {
@@ -161,7 +161,7 @@ export const mount = editsSharedFile({
   },
   async apply(host, args, { data }) {
     const { src = '', fstype = '' } = args
-    const values = { path: placeOf(args), src, fstype, opts: optsOf(args), step: data.step }
+    const values = { path: mountPointOf(args), src, fstype, opts: optsOf(args), step: data.step }
     // Mount before writing fstab, because an entry that cannot be mounted would block the next boot.
     if (data.step !== '') await mustRun(host, applyScript(values), `${data.step} ${args.path}`)
     const saved = data.file ? await applyFile(host, data.file) : {}
@@ -176,7 +176,7 @@ export const mount = editsSharedFile({
   }),
 })
 
-const placeOf = ({ path }: Args) => path.replace(/\/+$/, '')
+const mountPointOf = ({ path }: Args) => path.replace(/\/+$/, '')
 const optsOf = ({ opts, boot }: Args) =>
   boot || opts.split(',').includes('noauto') ? opts : `${opts},noauto`
 
@@ -186,22 +186,22 @@ function planFstab(args: Args, probed: FileProbeResult): Change<FileChanges> | u
   const before = probedLines(probed)
   const entry =
     state === 'mounted' || state === 'present'
-      ? { src, path: placeOf(args), fstype, opts: optsOf(args), dump: `${dump}`, passno: `${passno}` }
+      ? { src, path: mountPointOf(args), fstype, opts: optsOf(args), dump: `${dump}`, passno: `${passno}` }
       : undefined
   return planEdit(
     { backup: args.backup },
     probed,
     before,
-    editFstab(before.lines, placeOf(args), entry, args.src),
+    editFstab(before.lines, mountPointOf(args), entry, args.src),
   )
 }
 
-function stepFor(args: Args, mounted: MountPoint | undefined, differs: boolean): string {
+function stepFor(args: Args, mounted: MountPoint | undefined, fstabChanged: boolean): string {
   switch (args.state) {
     case 'mounted':
     case 'ephemeral':
       if (!mounted || !isSame(args, mounted)) return 'mount'
-      return differs || (args.state === 'ephemeral' && lacksOption(args.opts, mounted)) ? 'remount' : ''
+      return fstabChanged || (args.state === 'ephemeral' && lacksOption(args.opts, mounted)) ? 'remount' : ''
     case 'remounted':
       return mounted ? 'remount' : 'mount'
     case 'unmounted':

@@ -10,7 +10,7 @@ import { shellScript } from '../kit/script.js'
 import { withoutEffect } from '../kit/without-effect.js'
 import { keyVars, makeKey, readPublic, readPublicKey, showKey } from './lib/ssh-keys.js'
 
-const sizes = { rsa: 4096, dsa: 1024, ecdsa: 256, ed25519: 256 } as const
+const defaultSizes = { rsa: 4096, dsa: 1024, ecdsa: 256, ed25519: 256 } as const
 
 const args = z
   .strictObject({
@@ -99,12 +99,12 @@ interface State {
   readonly path: string
   readonly kind: 'there' | 'public only' | 'absent'
   /** The mode, owner and group of both files as printed by `stat`, or '' for a missing file. */
-  readonly files: readonly string[]
+  readonly fileStats: readonly string[]
   readonly size: number
   readonly type: string
   readonly fingerprint: string
   /** The public key derived from the private key, or '' if that cannot be read. */
-  readonly derived: string
+  readonly derivedPublicKey: string
   readonly public: string
 }
 
@@ -134,11 +134,11 @@ export const opensshKeypair = defineModule({
     return {
       path,
       kind: kind as State['kind'],
-      files: [private_, public_],
+      fileStats: [private_, public_],
       size: Number(size),
       type: type.toLowerCase(),
       fingerprint,
-      derived,
+      derivedPublicKey: derived,
       public: pub,
     }
   },
@@ -164,7 +164,7 @@ export const opensshKeypair = defineModule({
   result: (args, state) => fieldsOf(args, state.fingerprint, state.public),
 })
 
-const sizeOf = ({ type, size }: Args) => (type === 'ed25519' ? 256 : (size ?? sizes[type]))
+const sizeOf = ({ type, size }: Args) => (type === 'ed25519' ? 256 : (size ?? defaultSizes[type]))
 
 const fieldsOf = (args: Args, fingerprint: string, key: string) => ({
   filename: args.path,
@@ -184,21 +184,21 @@ function plan(args: Args, state: State): Change<Changes> | undefined {
   })
   if (args.state === 'absent')
     return state.kind === 'absent' ? undefined : change(`remove the key pair ${state.path}`, 'remove')
-  if (state.kind !== 'there' || mayReplace(args, state))
+  if (state.kind !== 'there' || shouldRegenerate(args, state))
     return change(`generate the key pair ${state.path}`, 'generate')
-  const now = readPublicKey(state.public)
-  const comment = args.comment ?? now.comment
-  const wanted = `${readPublicKey(state.derived).key} ${comment}`.trim()
-  if (state.derived !== '' && wanted !== state.public.trim())
+  const current = readPublicKey(state.public)
+  const comment = args.comment ?? current.comment
+  const wanted = `${readPublicKey(state.derivedPublicKey).key} ${comment}`.trim()
+  if (state.derivedPublicKey !== '' && wanted !== state.public.trim())
     return change(`write the public key ${state.path}.pub`, 'public', wanted)
-  return state.files.every((file) => hasAttributes(args, file))
+  return state.fileStats.every((file) => hasAttributes(args, file))
     ? undefined
     : change(`set owner and mode of ${state.path}`, '')
 }
 
-function mayReplace({ regenerate, force, ...args }: Args, state: State): boolean {
+function shouldRegenerate({ regenerate, force, ...args }: Args, state: State): boolean {
   if (force || regenerate === 'always') return true
-  if (state.derived === '') {
+  if (state.derivedPublicKey === '') {
     if (regenerate === 'full_idempotence') return true
     throw new ModuleFailure(
       `${state.path} cannot be read: it has another passphrase, or is not a private key`,
@@ -214,10 +214,10 @@ function mayReplace({ regenerate, force, ...args }: Args, state: State): boolean
 
 function hasAttributes({ owner, group, mode }: Args, file: string): boolean {
   const [bits = '', user, uid, groupName, gid] = file.split(' ')
-  const now = bits.padStart(4, '0')
+  const currentMode = bits.padStart(4, '0')
   return (
     (owner === undefined || owner === user || owner === uid) &&
     (group === undefined || group === groupName || group === gid) &&
-    (mode === undefined || modeAfter(mode, now, false) === now)
+    (mode === undefined || modeAfter(mode, currentMode, false) === currentMode)
   )
 }

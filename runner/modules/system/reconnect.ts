@@ -35,23 +35,23 @@ export async function pollHost(
   { timeout, pause, attempt }: RetryOptions,
 ): Promise<Completed> {
   const end = Date.now() + timeout * 1000
-  let last = 'it did not answer'
-  let refused = 0
+  let lastError = 'it did not answer'
+  let authFailures = 0
   for (;;) {
     const remainingMs = end - Date.now()
-    if (remainingMs <= 0) throw new ModuleFailure(`the host was not back after ${timeout} s: ${last}`)
+    if (remainingMs <= 0) throw new ModuleFailure(`the host was not back after ${timeout} s: ${lastError}`)
     const timeoutMs = Math.ceil(Math.min(attempt * 1000, remainingMs))
     try {
       const result = await host.run({ ...script, repeatable: true, timeoutMs })
       if (accepts(result)) return result
-      last =
+      lastError =
         result.code === 0
           ? 'it does not answer yet'
           : result.stderr.toString('utf8').trim() || `exit code ${result.code}`
     } catch (error) {
-      if (error instanceof ConnectError && error.code === 'auth') refused += 1
-      if (!isTransient(error) || refused >= authTries) throw error
-      last = error.message
+      if (error instanceof ConnectError && error.code === 'auth') authFailures += 1
+      if (!isTransient(error) || authFailures >= authTries) throw error
+      lastError = error.message
     }
     await sleep(Math.min(pause * 1000, Math.max(0, end - Date.now())))
   }

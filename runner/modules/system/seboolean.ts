@@ -36,9 +36,9 @@ if [ "$persistent" = yes ]; then setsebool -P "$name" "$value"; else setsebool "
 )
 
 interface State {
-  readonly now: boolean
+  readonly current: boolean
   /** The persisted value, or undefined if it was never set in the policy store. */
-  readonly kept: boolean | undefined
+  readonly persisted: boolean | undefined
 }
 
 /** Manages SELinux booleans. */
@@ -54,13 +54,13 @@ export const seboolean = defineModule({
   async probe(host, args: Args): Promise<State> {
     const ignore = args.ignore_selinux_state ? 'yes' : 'no'
     const printed = outputText((await host.query(probeScript({ name: args.name, ignore }))).stdout)
-    const kept = /^kept (\w+)/m.exec(printed)?.[1]
+    const persisted = /^kept (\w+)/m.exec(printed)?.[1]
     return {
-      now: /--> on/.test(printed),
-      kept: kept === undefined ? undefined : kept === '1' || kept === 'on',
+      current: /--> on/.test(printed),
+      persisted: persisted === undefined ? undefined : persisted === '1' || persisted === 'on',
     }
   },
-  diff({ name, state, persistent }, { now, kept }): Change<undefined> | undefined {
+  diff({ name, state, persistent }, { current: now, persisted: kept }): Change<undefined> | undefined {
     if (now === state && (!persistent || kept === state)) return undefined
     const word = (value: boolean) => (value ? 'on' : 'off')
     return {

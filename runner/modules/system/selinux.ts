@@ -35,8 +35,8 @@ setenforce "$value"`,
 )
 
 interface State {
-  readonly answer: FileProbeResult
-  readonly now: 'enforcing' | 'permissive' | 'disabled'
+  readonly probed: FileProbeResult
+  readonly current: 'enforcing' | 'permissive' | 'disabled'
 }
 
 interface Changes {
@@ -55,7 +55,8 @@ function withSetting(lines: readonly string[], key: string, value: string | unde
 }
 
 /** Returns whether a reboot is required, which is the only way to enable or disable SELinux. */
-const needsReboot = ({ state }: Args, now: State['now']) => (state === 'disabled') !== (now === 'disabled')
+const needsReboot = ({ state }: Args, current: State['current']) =>
+  (state === 'disabled') !== (current === 'disabled')
 
 /** Manages the SELinux mode. */
 export const selinux = defineModule({
@@ -74,9 +75,12 @@ export const selinux = defineModule({
       host.query(probeScript({ root: '/sys/fs/selinux' })),
     ])
     const enforce = /^enforce (\d)/.exec(stdout.toString('utf8'))?.[1]
-    return { answer, now: enforce === undefined ? 'disabled' : enforce === '1' ? 'enforcing' : 'permissive' }
+    return {
+      probed: answer,
+      current: enforce === undefined ? 'disabled' : enforce === '1' ? 'enforcing' : 'permissive',
+    }
   },
-  diff(args, { answer, now }): Change<Changes> | undefined {
+  diff(args, { probed: answer, current: now }): Change<Changes> | undefined {
     if (answer.file.kind === 'absent') {
       if (args.state === 'disabled' && now === 'disabled') return undefined
       throw new ModuleFailure(`SELinux is not installed on this host: ${args.configfile} does not exist`)
@@ -84,14 +88,14 @@ export const selinux = defineModule({
     const before = probedLines(answer)
     const after = withSetting(withSetting(before.lines, 'SELINUX', args.state), 'SELINUXTYPE', args.policy)
     const file = planEdit({ backup: false }, answer, before, after)
-    const live = now !== 'disabled' && args.state !== 'disabled' && now !== args.state
-    const enforce = live ? (args.state === 'enforcing' ? '1' : '0') : ''
+    const switchesMode = now !== 'disabled' && args.state !== 'disabled' && now !== args.state
+    const enforce = switchesMode ? (args.state === 'enforcing' ? '1' : '0') : ''
     if (!file && enforce === '') return undefined
     return {
-      summary: [...(file?.summary ?? []), ...(live ? [`${now} → ${args.state}`] : [])],
+      summary: [...(file?.summary ?? []), ...(switchesMode ? [`${now} → ${args.state}`] : [])],
       differences: [
         ...(file?.differences ?? []),
-        ...(live ? [{ subject: 'SELinux', before: `${now}\n`, after: `${args.state}\n` }] : []),
+        ...(switchesMode ? [{ subject: 'SELinux', before: `${now}\n`, after: `${args.state}\n` }] : []),
       ],
       data: { enforce, ...(file ? { file: file.data } : {}) },
     }
@@ -102,7 +106,7 @@ export const selinux = defineModule({
       await mustRun(host, setScript({ value: data.enforce }), `set SELinux to ${args.state}`)
     return {}
   },
-  result: (args, { now }) => ({
+  result: (args, { current: now }) => ({
     state: now,
     configfile: args.configfile,
     policy: args.policy ?? null,

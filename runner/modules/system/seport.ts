@@ -64,7 +64,7 @@ function readPorts(printed: string): PortType[] {
 interface State {
   readonly all: readonly PortType[]
   /** The entries to compare against: all of them, or only the local customizations if `local` is set. */
-  readonly counted: readonly PortType[]
+  readonly compared: readonly PortType[]
 }
 
 /** Manages the SELinux types of ports. */
@@ -82,9 +82,9 @@ export const seport = defineModule({
     const values = { ignore: args.ignore_selinux_state ? 'yes' : 'no', local: args.local ? 'yes' : 'no' }
     const printed = outputText((await host.query(probeScript(values))).stdout)
     const [all = '', local] = printed.split(/^local$/m)
-    return { all: readPorts(all), counted: readPorts(local ?? all) }
+    return { all: readPorts(all), compared: readPorts(local ?? all) }
   },
-  diff(args, { all, counted }): Change<string> | undefined {
+  diff(args, { all, compared: counted }): Change<string> | undefined {
     const { proto, setype, state } = args
     const has = (port: string) =>
       counted.some((one) => one.type === setype && one.proto === proto && one.ports.includes(port))

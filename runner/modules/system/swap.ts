@@ -13,7 +13,7 @@ import { bool, name, path } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { editsSharedFile } from '../kit/shared-file.js'
 import { joinWords } from '../kit/shell-words.js'
-import { addSwapLine, readSwapState, type SwapState, stopSwapLines } from './lib/swap.js'
+import { addSwapLine, disableSwapLines, readSwapState, type SwapState } from './lib/swap.js'
 
 const args = z
   .strictObject({
@@ -125,7 +125,7 @@ swapon -- "$path"`,
 
 interface Changes {
   readonly file?: FileChanges
-  readonly off?: readonly string[]
+  readonly unitsToMask?: readonly string[]
   readonly on?: { readonly make: boolean }
 }
 
@@ -145,18 +145,18 @@ export const swap = editsSharedFile({
     ],
   },
   args,
-  async probe(host, args: Args): Promise<{ answer: FileProbeResult; swap: SwapState }> {
+  async probe(host, args: Args): Promise<{ probed: FileProbeResult; swap: SwapState }> {
     const [answer, { stdout }] = await Promise.all([
       probeFile(host, { path: args.fstab, follow: true, contentLimit: 1024 * 1024 }),
       host.query(probeScript({ path: args.path })),
     ])
-    return { answer, swap: readSwapState(stdout.toString('utf8')) }
+    return { probed: answer, swap: readSwapState(stdout.toString('utf8')) }
   },
-  diff(args, { answer, swap }): Change<Changes> | undefined {
+  diff(args, { probed: answer, swap }): Change<Changes> | undefined {
     const before = probedLines(answer)
     const after =
       args.state === 'absent'
-        ? stopSwapLines(before.lines, args.remove_lines)
+        ? disableSwapLines(before.lines, args.remove_lines)
         : addSwapLine(before.lines, args.path)
     const file = planEdit({ backup: args.backup }, answer, before, after)
     const work = args.state === 'absent' ? planOff(args, swap) : planOn(args, swap)
@@ -186,8 +186,8 @@ export const swap = editsSharedFile({
       await mustRun(host, { ...onScript(values), timeoutMs: 30 * 60_000 }, `swap to ${args.path}`)
     }
     const saved = data.file ? await applyFile(host, data.file) : {}
-    if (data.off) {
-      const units = joinWords(data.off)
+    if (data.unitsToMask) {
+      const units = joinWords(data.unitsToMask)
       await mustRun(host, { ...offScript({ units }), timeoutMs: 30 * 60_000 }, 'turn swap off')
     }
     return 'backup_file' in saved ? { backup_file: saved.backup_file } : {}
@@ -204,16 +204,16 @@ function planOff(
   const masked = mask ? units : []
   if (active.length === 0 && masked.length === 0) return undefined
   const summary = [...active.map((one) => `swap ${one.path} off`), ...masked.map((unit) => `mask ${unit}`)]
-  return { summary, data: { off: masked } }
+  return { summary, data: { unitsToMask: masked } }
 }
 
 function planOn(
   args: Args,
   { active, fileBytes }: SwapState,
 ): { summary: string[]; data: Changes } | undefined {
-  const make = fileBytes !== mibOf(args.size!) * 1024 * 1024
+  const create = fileBytes !== mibOf(args.size!) * 1024 * 1024
   const isActive = active.some((one) => one.path === args.path)
-  if (isActive && !make) return undefined
-  const summary = [...(make ? [`make ${args.path} (${args.size})`] : []), `swap to ${args.path}`]
-  return { summary, data: { on: { make } } }
+  if (isActive && !create) return undefined
+  const summary = [...(create ? [`make ${args.path} (${args.size})`] : []), `swap to ${args.path}`]
+  return { summary, data: { on: { make: create } } }
 }

@@ -104,8 +104,8 @@ export const sysctl = editsSharedFile({
       probeScript({ path: args.sysctl_file ?? '', file: kernelFile(args.name) }),
     )
     const reader = new Reader(stdout)
-    const path = reader.must('file for the next boot')
-    const value = normalize(reader.must('value'))
+    const path = reader.requireLine('file for the next boot')
+    const value = normalize(reader.requireLine('value'))
     return { answer: readText(reader, path), value: value === '' ? undefined : value }
   },
   diff(args, { answer, value }): Change<Changes> | undefined {
@@ -113,7 +113,7 @@ export const sysctl = editsSharedFile({
     const matches = (line: string) => line.replace(/\s*=.*$/s, '').trim() === args.name && line.includes('=')
     const found = before.lines.filter(matches)
     const wanted = args.state === 'absent' ? [] : [`${args.name}=${normalize(args.value!)}`]
-    const kept =
+    const isPersisted =
       found.length === wanted.length && found.every((l) => normalize(l.replace(/\s*=\s*/, '=')) === wanted[0])
     const at = before.lines.findIndex(matches)
     const others = before.lines.filter((line) => !matches(line))
@@ -122,13 +122,16 @@ export const sysctl = editsSharedFile({
       args.state === 'present' &&
       (args.sysctl_set || args.reload === true) &&
       value !== normalize(args.value!)
-    const unknown = set && value === undefined
-    if (unknown && args.ignoreerrors && kept) return undefined
+    const isUnknownSetting = set && value === undefined
+    if (isUnknownSetting && args.ignoreerrors && isPersisted) return undefined
     const content = contentOf(joinLines(before, after))
-    const run = set && !(unknown && args.ignoreerrors) ? setLine(args) : ''
-    const file = kept
+    const applyCommand = set && !(isUnknownSetting && args.ignoreerrors) ? setCommand(args) : ''
+    const file = isPersisted
       ? undefined
-      : planFile({ attributes: {}, content, follow: true, edited: true, finish: run, parents: true }, answer)
+      : planFile(
+          { attributes: {}, content, follow: true, edited: true, finish: applyCommand, parents: true },
+          answer,
+        )
     if (!file && !set) return undefined
     const runtime = set ? [`set ${args.name} = ${normalize(args.value!)}`] : []
     return {
@@ -141,7 +144,7 @@ export const sysctl = editsSharedFile({
       ],
       requires: [
         ...(file?.requires ?? []),
-        ...(unknown && !args.ignoreerrors ? [`sysctl:${args.name}`] : []),
+        ...(isUnknownSetting && !args.ignoreerrors ? [`sysctl:${args.name}`] : []),
       ],
       provides: file?.provides ?? [],
       data: { set, ...(file ? { file: file.data } : {}) },
@@ -160,5 +163,5 @@ export const sysctl = editsSharedFile({
   result: (args, { value }) => ({ name: args.name, value: value ?? null }),
 })
 
-const setLine = ({ name: setting, value = '' }: Args) =>
+const setCommand = ({ name: setting, value = '' }: Args) =>
   `printf '%s\\n' ${quote(normalize(value)).toString()} >${quote(kernelFile(setting)).toString()}`

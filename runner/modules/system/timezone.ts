@@ -47,7 +47,7 @@ interface State {
   readonly link: string
   /** Whether the zone is installed on the host. */
   readonly known: boolean
-  readonly answer: FileProbeResult
+  readonly probed: FileProbeResult
 }
 interface Changes {
   readonly link: boolean
@@ -68,21 +68,21 @@ export const timezone = defineModule({
   async probe(host, args: Args): Promise<State> {
     const zone = `${folder}/${args.name}`
     const reader = new Reader((await host.query(probeScript({ path, zone }))).stdout)
-    const link = reader.must('zone')
-    const known = reader.must('file of the zone') === 'known'
-    return { link, known, answer: readText(reader, path) }
+    const link = reader.requireLine('zone')
+    const known = reader.requireLine('file of the zone') === 'known'
+    return { link, known, probed: readText(reader, path) }
   },
-  diff(args, { link, known, answer }): Change<Changes> | undefined {
+  diff(args, { link, known, probed: answer }): Change<Changes> | undefined {
     const zone = link.replace(/^.*\/zoneinfo\//, '')
-    const [named = ''] = probedLines(answer).lines
+    const [zoneInFile = ''] = probedLines(answer).lines
     const file =
-      answer.file.kind === 'absent' || named === args.name
+      answer.file.kind === 'absent' || zoneInFile === args.name
         ? undefined
         : planText({ backup: false }, answer, `${args.name}\n`)
     if (zone === args.name && !file) return undefined
     return {
-      summary: [`time zone ${zone || named || 'none'} → ${args.name}`],
-      differences: [{ subject: 'time zone', before: `${zone || named}\n`, after: `${args.name}\n` }],
+      summary: [`time zone ${zone || zoneInFile || 'none'} → ${args.name}`],
+      differences: [{ subject: 'time zone', before: `${zone || zoneInFile}\n`, after: `${args.name}\n` }],
       ...(known ? {} : { requires: [`file:${folder}/${args.name}`] }),
       data: { link: zone !== args.name, ...(file ? { file: file.data } : {}) },
     }

@@ -16,14 +16,14 @@ function findCopies(reader: Reader): { readonly path: string; readonly original:
 }
 
 /** Returns an error for each role copy that an error mentions. If none is mentioned but a shipped file fails, reports all copies. */
-export function blameCopies(found: readonly Diagnostic[], reader: Reader): Diagnostic[] {
+export function diagnoseRoleCopies(found: readonly Diagnostic[], reader: Reader): Diagnostic[] {
   const errors = found.filter(({ severity }) => severity !== 'warning')
   const copies = findCopies(reader)
-  const named = copies.filter(({ path }) =>
+  const referenced = copies.filter(({ path }) =>
     errors.some(({ span, message }) => `${span?.file.path} ${message}`.includes(`${path}/`)),
   )
   const isShippedBroken = errors.some(({ span }) => span && isShipped(span.file.path, reader))
-  return (named.length === 0 && isShippedBroken ? copies : named).map(({ path, original }) => ({
+  return (referenced.length === 0 && isShippedBroken ? copies : referenced).map(({ path, original }) => ({
     code: 'role-copy',
     message: `${path} replaces the shipped role ${original}, and does not work with this release`,
     hint: `if it is a copy from an earlier release, move it away, copy ${original} again, and repeat your changes`,

@@ -18,7 +18,7 @@ export function checkCycles(
 ): void {
   const taskLayers = new Set(tasks.flatMap((task) => task.layers))
   const all = [...hosts.flatMap((host) => inventory.layersFor(host)), ...layers, ...taskLayers]
-  const suspects = cycleCandidates(namesOf(new Set(all)))
+  const suspects = cycleCandidates(dependencyGraph(new Set(all)))
   if (suspects.size === 0) return
   const layerSets = [
     [],
@@ -34,7 +34,7 @@ function definesAny(layer: Layer, names: ReadonlySet<string>): boolean {
 }
 
 /** Maps each variable to the variables that any of its definitions references. */
-function namesOf(layers: Iterable<Layer>): Map<string, Set<string>> {
+function dependencyGraph(layers: Iterable<Layer>): Map<string, Set<string>> {
   const dependencies = new Map<string, Set<string>>()
   for (const layer of layers)
     for (const [name, { value }] of layer.vars) {

@@ -14,7 +14,7 @@ import {
   type Play,
   type Task,
 } from '../plays.js'
-import { nearestWins } from '../read/inherit.js'
+import { overridableKeywords } from '../read/inherit.js'
 import { staticScopes } from '../read/static-scope.js'
 import { checkCycles } from './cycles.js'
 import { checkDelegate } from './delegate.js'
@@ -112,12 +112,12 @@ function checkHosts(
   const scopeOf = staticScopes(inventory, layers, { functions, effects: new ForbiddenEffects('volatile') })
   const known = hostsOf(play, inventory, scopeOf('localhost'), report)
   const hosts = known.names ?? []
-  const late = new Set([...produced, ...play.prompts.map((prompt) => prompt.name)])
-  for (const layer of play.varsFilesOfHosts.flatMap((file) => file.possible)) addNames(layer, late)
-  for (const name of extraVars.keys()) late.delete(name)
+  const runtimeNames = new Set([...produced, ...play.prompts.map((prompt) => prompt.name)])
+  for (const layer of play.varsFilesOfHosts.flatMap((file) => file.possible)) addNames(layer, runtimeNames)
+  for (const name of extraVars.keys()) runtimeNames.delete(name)
   // A file name may depend on the answer to a prompt.
   if (play.prompts.length === 0) checkVarsFiles(play.varsFilesOfHosts, hosts, scopeOf, report)
-  checkSpecs(play.nodes, { inventory, hosts, layers, late, report })
+  checkSpecs(play.nodes, { inventory, hosts, layers, runtimeNames, report })
   checkCycles(tasks, hosts, layers, inventory, report)
   return known
 }
@@ -146,7 +146,9 @@ function checkPlay(
   checkPlayValues(play, report)
   checkStrategy(play, tasks, report)
   checkLayers([...play.layers, ...play.varsFilesOfHosts.flatMap((file) => file.possible)], anywhere, report)
-  const answers = notifyTargetsOf([play, ...includesIn(play.nodes)].flatMap(({ handlers }) => handlers ?? []))
+  const notifyTargets = notifyTargetsOf(
+    [play, ...includesIn(play.nodes)].flatMap(({ handlers }) => handlers ?? []),
+  )
   const checked = new Set<Layer>()
   const seen = new Set<Keywords>()
   // Adjacent tasks usually share their layers and keywords, so check those only when they change.
@@ -166,7 +168,7 @@ function checkPlay(
     checkTask(task, names, report)
     checkTaskValues(task, seen, report)
     checkNames([templateOf(task, play.playbookDir, files, report)], names, report)
-    checkNotify(task, answers, report)
+    checkNotify(task, notifyTargets, report)
   }
 }
 
@@ -226,7 +228,7 @@ export function valuesOf(task: Task): (Compiled | undefined)[] {
 function checkKeywords(keywords: Keywords, names: KnownNames, report: Report): void {
   checkNames(keywords.environment, names, report)
   checkNames(keywords.when, names, report)
-  for (const name of nearestWins) if (keywords[name]) checkNames([keywords[name]], names, report)
+  for (const name of overridableKeywords) if (keywords[name]) checkNames([keywords[name]], names, report)
 }
 
 /** Returns every task of a play, including handlers. */

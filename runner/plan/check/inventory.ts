@@ -35,12 +35,12 @@ export function checkInventory(
   report: Report,
 ): void {
   const connection = [...values.keys()].filter((name) => name.startsWith('ansible_'))
-  const left = new Set([...known.used, ...connection])
-  for (const name of left)
+  const pending = new Set([...known.used, ...connection])
+  for (const name of pending)
     for (const value of values.get(name) ?? []) {
       for (const problem of value.problems?.(plugins) ?? []) report(problem)
       if (value.names.size === 0) continue
       checkNames([value], known, report)
-      for (const needed of value.names) left.add(needed)
+      for (const needed of value.names) pending.add(needed)
     }
 }

@@ -19,7 +19,7 @@ export interface SpecChecks {
   /** The play's layers and the extra variables. */
   readonly layers: readonly Layer[]
   /** Variables set by tasks or prompts, whose values are only known at run time. */
-  readonly late: ReadonlySet<string>
+  readonly runtimeNames: ReadonlySet<string>
   readonly report: Report
 }
 
@@ -34,7 +34,7 @@ export function checkSpecs(nodes: readonly PlanNode[], checks: SpecChecks): void
     const { argument_spec } = task.action.args.constant!.value as {
       argument_spec: Readonly<Record<string, ArgumentOption>>
     }
-    const options = Object.entries(argument_spec).filter(([name]) => !checks.late.has(name))
+    const options = Object.entries(argument_spec).filter(([name]) => !checks.runtimeNames.has(name))
     const scopeOf = staticScopes(checks.inventory, [...checks.layers, ...task.layers])
     for (const host of checks.hosts) {
       const context = { host, scope: scopeOf(host), task, checked }
@@ -83,10 +83,12 @@ function checkVariable(name: string, option: ArgumentOption, context: CheckConte
   const raw = value.span?.file.text.slice(value.span.start, value.span.end)
   const isText = ['str', 'path'].includes(option.type ?? 'str')
   if (!isText || !losesDigits(value.constant.value, raw ?? '')) return
-  const read = option.no_log ? 'it as another number' : `${raw} as the number ${String(value.constant.value)}`
+  const parsedAs = option.no_log
+    ? 'it as another number'
+    : `${raw} as the number ${String(value.constant.value)}`
   report({
     code: 'bad-argument',
-    message: `variable '${name}' is text, and YAML reads ${read}`,
+    message: `variable '${name}' is text, and YAML reads ${parsedAs}`,
     span,
     hint: option.no_log ? 'quote it' : `quote it: "${raw}"`,
   })

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { deferred, type Report } from '../../errors.js'
+import { downgradeToWarnings, type Report } from '../../errors.js'
 import { type Compiled, compileTemplate } from '../../expression/index.js'
 import { isJinja, markJinja } from '../../expression/language.js'
 import { isJinjaTemplate } from '../../expression/template/file.js'
@@ -27,5 +27,5 @@ export function templateOf(
   // Ansible reads a template only when a host reaches its task.
   if (isJinjaTemplate(file, true)) markJinja(file)
   const mayBeSkipped = task.keywords.when.length > 0 || task.keywords.ignore_errors || task.isConditional
-  return compileTemplate(file, mayBeSkipped ? deferred(report) : report, { files })
+  return compileTemplate(file, mayBeSkipped ? downgradeToWarnings(report) : report, { files })
 }

@@ -96,18 +96,18 @@ export function checkPlayValues(play: Play, report: Report): void {
 /** Rejects `run_once` and `max_fail_percentage` outside the linear strategy, since both need hosts to run in lockstep. */
 export function checkStrategy(play: Play, tasks: readonly Task[], report: Report): void {
   if (play.strategy === 'linear') return
-  const refuse = (name: string, { span }: { readonly span?: Span | undefined }): void =>
+  const reportUnsupported = (name: string, { span }: { readonly span?: Span | undefined }): void =>
     report({
       code: 'unsupported-key',
       message: `'${name}' cannot be used with 'strategy: ${play.strategy}', because hosts do not wait for each other`,
       span,
       hint: "use 'strategy: linear' for the play",
     })
-  if (play.maxFailPercentage) refuse('max_fail_percentage', play.maxFailPercentage)
-  const once = new Set(tasks.flatMap(({ keywords }) => keywords.run_once ?? []))
-  for (const each of once) if (each.constant?.value === true) refuse('run_once', each)
+  if (play.maxFailPercentage) reportUnsupported('max_fail_percentage', play.maxFailPercentage)
+  const runOnceValues = new Set(tasks.flatMap(({ keywords }) => keywords.run_once ?? []))
+  for (const each of runOnceValues) if (each.constant?.value === true) reportUnsupported('run_once', each)
   for (const { action, span } of tasks)
-    if (action.kind === 'control' && action.module.once) refuse(action.module.name, { span })
+    if (action.kind === 'control' && action.module.once) reportUnsupported(action.module.name, { span })
 }
 
 function check(name: string, compiled: Compiled | undefined, rule: Rule, report: Report): void {

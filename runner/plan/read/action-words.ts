@@ -43,7 +43,7 @@ const firstWord = /^\s*((?:\{\{.*?\}\}|<%.*?%>|\S)+)\s*(.*)$/s
 /** Parses a templated module name, as in `action: "{{ manager }} name=git"`. `withName` substitutes the evaluated name. */
 export function computedModule(
   entry: MappingEntry,
-): { readonly name: Node; named(name: string): MappingEntry } | undefined {
+): { readonly name: Node; withName(name: string): MappingEntry } | undefined {
   if (!isAction(entry.key)) return undefined
   const { value } = entry
   const written = value.kind === 'mapping' ? nodeOf(value, 'module') : value
@@ -55,7 +55,7 @@ export function computedModule(
     const entries = value.entries.map((each) => (each.value === written ? { ...each, value: node } : each))
     return { ...entry, value: { ...value, entries } }
   }
-  return { name: textNode(word, written.span), named: entryFor }
+  return { name: textNode(word, written.span), withName: entryFor }
 }
 
 export function moduleEntry(entry: MappingEntry, reader: Reader): MappingEntry | undefined {

@@ -36,7 +36,7 @@ export function readAction(
   ].map((source) =>
     'kind' in source
       ? computedArguments(found, readValue(source, reader))
-      : plainArguments(found, source, reader),
+      : resolveAliases(found, source, reader),
   )
   const computed = sources.filter((source) => 'evaluate' in source)
   const args = sources.reduceRight<MappingEntry[]>(
@@ -141,7 +141,7 @@ function entryArguments(
   return []
 }
 
-function plainArguments(
+function resolveAliases(
   { module }: FoundModule,
   args: readonly MappingEntry[],
   reader: Reader,

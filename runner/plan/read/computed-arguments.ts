@@ -28,7 +28,7 @@ export function mergeArguments(sources: readonly Compiled[]): Compiled {
 export function computedArguments(found: FoundModule, value: Compiled): Compiled {
   const { module } = found
   const aliases = new Map(Object.entries(('aliases' in module && module.aliases) || {}))
-  const code =
+  const codeArguments =
     found.kind === 'control' ? [...(found.module.conditions ?? []), ...(found.module.expressions ?? [])] : []
   const evaluate = (scope: Scope): unknown => {
     const given = value.evaluate(scope)
@@ -42,7 +42,7 @@ export function computedArguments(found: FoundModule, value: Compiled): Compiled
     for (const [key, each] of Object.entries(given)) {
       const name = aliases.get(key) ?? key
       if (each === omit) continue
-      if (code.includes(name))
+      if (codeArguments.includes(name))
         throw new EvaluationError(
           `the argument '${name}' is code and cannot be computed`,
           value.span,

@@ -1,4 +1,4 @@
-import { type Diagnostic, deferred, type Report } from '../../errors.js'
+import { type Diagnostic, downgradeToWarnings, type Report } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
 import { compileExpression, compileJinjaExpression, compileNode, isJinja } from '../../expression/index.js'
 import type { Library } from '../../modules/library.js'
@@ -175,5 +175,5 @@ export function readValue(node: Node, reader: Reader): Compiled {
 /** Returns a reader that downgrades errors to warnings. */
 export const withErrorsAsWarnings = (reader: Reader): Reader => ({
   ...reader,
-  report: deferred(reader.report),
+  report: downgradeToWarnings(reader.report),
 })

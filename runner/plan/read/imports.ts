@@ -93,8 +93,16 @@ export function readRoleEntry(
       : context.keywords,
     layers: params ? [...context.layers, params] : context.layers,
   })
-  const ask = { key: `${role.path} ${entryKey(node)}`, again: role.allowDuplicates }
-  return readRoleTasks({ role, vars, parameters: params }, ask, node.span, inner, reader, true, dependents)
+  const invocation = { key: `${role.path} ${entryKey(node)}`, again: role.allowDuplicates }
+  return readRoleTasks(
+    { role, vars, parameters: params },
+    invocation,
+    node.span,
+    inner,
+    reader,
+    true,
+    dependents,
+  )
 }
 
 /** Returns the key for detecting duplicate entries. Unlike Ansible, it covers all keywords, not just `tags` and `when`. */
@@ -121,7 +129,7 @@ function roleParameters(mapping: MappingNode, withVars: boolean, reader: Reader)
 /** @param dependents the chain of roles that reached this one only through `dependencies`, for detecting cycles */
 function readRoleTasks(
   use: RoleUse,
-  ask: RoleInvocation,
+  invocation: RoleInvocation,
   span: Span,
   context: ParseContext,
   reader: Reader,
@@ -149,7 +157,7 @@ function readRoleTasks(
       isJinja: role.isJinja,
       collections: role.collections,
       parents: context.role ? [context.role, ...context.role.parents] : [],
-      ask,
+      ask: invocation,
     },
     layers: role.isJinja
       ? ansibleLayers(context.layers, parents, before, use)
@@ -161,7 +169,7 @@ function readRoleTasks(
     ...(isValidated ? specCheck(role, span, inner, reader) : []),
     ...(role.tasks ? readTaskFile(role.tasks, span, inner, reader) : []),
   ]
-  const roleBlock: Block = { kind: 'block', order, span, block, rescue: [], always: [], ask }
+  const roleBlock: Block = { kind: 'block', order, span, block, rescue: [], always: [], ask: invocation }
   const handlers = role.isJinja ? readHandlers(role, span, inner, reader) : []
   return {
     nodes: [...dependencies.flatMap((found) => found.nodes), roleBlock],

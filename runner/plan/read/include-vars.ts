@@ -19,18 +19,18 @@ export function includedNames(
 ): readonly string[] | undefined {
   if (action.module !== includeVarsModule) return undefined
   const part = (name: string): Compiled | undefined => action.parts[action.argumentNames.indexOf(name)]
-  const where = part('file') ?? part('dir')
+  const pathArg = part('file') ?? part('dir')
   const folders = searchFolders('vars', task, playbookDir)
   const name = part('name')
   if (!action.args.constant)
-    return name ? [String(name.constant?.value)] : guessedNames(where, folders, reader)
+    return name ? [String(name.constant?.value)] : guessedNames(pathArg, folders, reader)
   const parsed = includeVarsModule.args.safeParse(action.args.constant.value)
   if (!parsed.success) return []
   const args = parsed.data as IncludeVarsArgs
   const isCreatedLater = [args.file, args.dir].some(
     (path) => path && isAbsolute(path) && !exists(path, reader),
   )
-  const report: Reader['report'] = (diagnostic) => reader.report({ span: where?.span, ...diagnostic })
+  const report: Reader['report'] = (diagnostic) => reader.report({ span: pathArg?.span, ...diagnostic })
   const vars = isCreatedLater
     ? undefined
     : readIncludedVars(args, folders, namesOnly(reader.files), report).vars
@@ -43,8 +43,8 @@ function exists(path: string, { files }: Reader): boolean {
 }
 
 /** Guesses the variables of a computed file name: those of all files in the directory given by its constant prefix. */
-function guessedNames(where: Compiled | undefined, folders: readonly string[], reader: Reader): string[] {
-  const written = typeof where?.written === 'string' ? where.written : ''
+function guessedNames(pathArg: Compiled | undefined, folders: readonly string[], reader: Reader): string[] {
+  const written = typeof pathArg?.written === 'string' ? pathArg.written : ''
   const start = written.slice(0, Math.max(0, written.indexOf('<%')))
   const dir = start.includes('/') ? dirname(`${start}x`) : '.'
   // Read copies, so that task files in the directory are not marked as variable files.
@@ -57,7 +57,7 @@ function guessedNames(where: Compiled | undefined, folders: readonly string[], r
     .filter(({ path }) => reader.files.isDirectory(path))
   return found.flatMap(({ path, isOwn }) => [
     ...readIncludedVars(
-      anyFile(path, isOwn ? 0 : 1),
+      allFilesRequest(path, isOwn ? 0 : 1),
       folders,
       { ...namesOnly(reader.files), read },
       () => undefined,
@@ -66,7 +66,7 @@ function guessedNames(where: Compiled | undefined, folders: readonly string[], r
 }
 
 /** A request for all variable files in a directory. Only `vars` directories are searched recursively (depth 0). */
-const anyFile = (dir: string, depth: number) => ({
+const allFilesRequest = (dir: string, depth: number) => ({
   dir,
   depth,
   ignore_files: [],

@@ -24,10 +24,10 @@ export const noKeywords: Keywords = {
 }
 
 /** Keywords for which a child's value replaces the inherited one. */
-export const nearestWins = [...inheritable, 'delegate_to', 'delegate_facts'] as const
+export const overridableKeywords = [...inheritable, 'delegate_to', 'delegate_facts'] as const
 
-const nearestWinsSet: ReadonlySet<string> = new Set(nearestWins)
-const isNearestWins = (key: string): key is (typeof nearestWins)[number] => nearestWinsSet.has(key)
+const overridableSet: ReadonlySet<string> = new Set(overridableKeywords)
+const isOverridable = (key: string): key is (typeof overridableKeywords)[number] => overridableSet.has(key)
 
 /**
  * Combines the keywords of a play, block, role or task with the inherited ones.
@@ -37,15 +37,16 @@ export function inheritKeywords(
   mapping: MappingNode,
   outer: Keywords,
   reader: Reader,
-  where?: StaticContext,
+  staticVars?: StaticContext,
 ): Keywords {
   const overrides: { -readonly [K in keyof Keywords]?: Keywords[K] } = {}
   for (const { key, value } of mapping.entries) {
-    if (isNearestWins(key)) overrides[key] = readValue(value, reader)
+    if (isOverridable(key)) overrides[key] = readValue(value, reader)
     else if (key === 'environment') overrides.environment = [...outer.environment, readValue(value, reader)]
     else if (key === 'when') overrides.when = [...outer.when, ...readConditions(value, reader)]
     else if (key === 'notify') overrides.notify = readNames(value, reader)
-    else if (key === 'tags') overrides.tags = [...new Set([...outer.tags, ...readTags(value, reader, where)])]
+    else if (key === 'tags')
+      overrides.tags = [...new Set([...outer.tags, ...readTags(value, reader, staticVars)])]
     else if (key === 'module_defaults')
       overrides.module_defaults = readModuleDefaults(
         value,
@@ -58,11 +59,13 @@ export function inheritKeywords(
 }
 
 /** Parses tags from a list or a comma-separated string. */
-function readTags(node: Node, reader: Reader, where: StaticContext | undefined): string[] {
+function readTags(node: Node, reader: Reader, staticVars: StaticContext | undefined): string[] {
   const nodes = node.kind === 'sequence' ? node.items : [node]
   return nodes.flatMap((item) => {
     const text =
-      (where && isTemplate(item) ? tagOf(item, where, reader) : expectText(item, 'a tag', reader)) ?? ''
+      (staticVars && isTemplate(item)
+        ? tagOf(item, staticVars, reader)
+        : expectText(item, 'a tag', reader)) ?? ''
     return text
       .split(',')
       .map((tag) => tag.trim())
@@ -71,10 +74,13 @@ function readTags(node: Node, reader: Reader, where: StaticContext | undefined):
 }
 
 /** Evaluates a templated tag in a Jinja file. A tag that cannot be evaluated before the run is dropped with a warning. */
-function tagOf(node: Node, where: StaticContext, reader: Reader): string | undefined {
+function tagOf(node: Node, staticVars: StaticContext, reader: Reader): string | undefined {
   if (!isJinja(node.span.file)) return expectText(node, 'a tag', reader)
   const problems: Diagnostic[] = []
-  const tag = staticText(node, 'a tag', where, { ...reader, report: (problem) => problems.push(problem) })
+  const tag = staticText(node, 'a tag', staticVars, {
+    ...reader,
+    report: (problem) => problems.push(problem),
+  })
   for (const { hint: _, ...problem } of problems.slice(0, 1))
     reader.report({ ...problem, severity: 'warning', hint: 'this tag is ignored' })
   return tag

@@ -106,10 +106,10 @@ export const supported: Readonly<Record<KeywordContext, ReadonlySet<string>>> = 
   ]),
 }
 
-const reading = 'read it in a task and register its output'
+const registerHint = 'read it in a task and register its output'
 
 /** Unsupported Ansible keywords, each with a hint that gives the reason or an alternative. */
-export const refused: ReadonlyMap<string, string> = new Map(
+export const unsupportedKeywords: ReadonlyMap<string, string> = new Map(
   Object.entries({
     become_exe: 'not supported: put the program of the become method into the PATH of the host',
     become_flags: 'not supported: configure sudo in sudoers',
@@ -117,12 +117,12 @@ export const refused: ReadonlyMap<string, string> = new Map(
     with_config: 'not supported: use a variable',
     with_csvfile: `put the list into a file of variables, and name it in vars_files`,
     with_env: "use an expression: loop: <%= [env('NAME')] %>",
-    with_file: `not supported: ${reading} (command with delegate_to: localhost)`,
+    with_file: `not supported: ${registerHint} (command with delegate_to: localhost)`,
     with_ini: 'write a file of variables, and name it in vars_files',
     with_inventory_hostnames: 'use an expression: loop: <%= groups.NAME %>',
-    with_lines: `${reading}: loop: <%= result.stdout_lines %>`,
+    with_lines: `${registerHint}: loop: <%= result.stdout_lines %>`,
     with_password: 'ask for it with vars_prompt, or keep it in a file of variables',
-    with_pipe: `${reading}: loop: <%= result.stdout_lines %>`,
+    with_pipe: `${registerHint}: loop: <%= result.stdout_lines %>`,
     with_random_choice: 'not supported: with a random choice, a second run would make changes',
     with_template: 'render it with the module template',
     with_unvault: 'not supported: vars_files, copy and template decrypt files themselves',

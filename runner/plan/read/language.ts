@@ -58,7 +58,7 @@ function detectJinja(files: readonly SourceFile[], { report }: Reader): boolean 
   const marked = files.map(markedLanguage).find(Boolean)
   if (marked) return marked === 'jinja'
   const roots = files.map((file) => parseYaml(file, () => undefined))
-  const first = new Map(roots.flatMap((root) => signsIn(root, '')).reverse())
+  const first = new Map(roots.flatMap((root) => markersIn(root, '')).reverse())
   const isInJinja = languageMarkers.find((sign) => first.has(sign))?.startsWith('jinja')
   const [span, jinjaSpan] = [
     first.get('javascript text'),
@@ -73,19 +73,19 @@ function detectJinja(files: readonly SourceFile[], { report }: Reader): boolean 
   return isInJinja
 }
 
-function signsIn(node: Node | undefined, key: string): (readonly [LanguageMarker, Span])[] {
-  if (node?.kind === 'sequence') return node.items.flatMap((item) => signsIn(item, key))
+function markersIn(node: Node | undefined, key: string): (readonly [LanguageMarker, Span])[] {
+  if (node?.kind === 'sequence') return node.items.flatMap((item) => markersIn(item, key))
   if (node?.kind === 'mapping')
     return node.entries.flatMap(({ key: inner, keySpan, value }) => [
       ...(inner.startsWith('ansible.builtin.') ? [['jinja style', keySpan] as const] : []),
-      ...signsIn(value, inner),
+      ...markersIn(value, inner),
     ])
   if (typeof node?.value !== 'string' || node.mark || key.endsWith('description')) return []
-  const sign = signOfText(node.value, key)
+  const sign = markerOfText(node.value, key)
   return sign ? [[sign, node.span]] : []
 }
 
-function signOfText(text: string, key: string): LanguageMarker | undefined {
+function markerOfText(text: string, key: string): LanguageMarker | undefined {
   if (findJinja(text)) return 'jinja code'
   if (conditionKeys.has(key) || key === 'var')
     return text.startsWith('<%') ? 'javascript code' : markerOfCondition(text)

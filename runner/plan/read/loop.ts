@@ -29,23 +29,23 @@ export function readLoop(task: MappingNode, context: ParseContext, reader: Reade
     folders,
     subfolders: name === 'first_found' ? subfoldersFor(task) : ['files', 'templates'],
   }
-  const terms = name === 'first_found' ? candidatesOf(first.value, reader) : value
+  const terms = name === 'first_found' ? compileCandidates(first.value, reader) : value
   return {
-    ...partsOf(value),
+    ...metadataOf(value),
     evaluate: (scope) => [...loopLookup(name, terms.evaluate(scope), scope, first.value.span, search)],
   }
 }
 
 /** Compiles the terms of `with_first_found`. A candidate that uses an undefined variable is skipped. */
-function candidatesOf(node: Node, reader: Reader): Pick<Compiled, 'evaluate'> {
+function compileCandidates(node: Node, reader: Reader): Pick<Compiled, 'evaluate'> {
   if (node.kind === 'mapping') {
-    const entries = node.entries.map(({ key, value }) => [key, candidatesOf(value, reader)] as const)
+    const entries = node.entries.map(({ key, value }) => [key, compileCandidates(value, reader)] as const)
     return {
       evaluate: (scope) => Object.fromEntries(entries.map(([key, each]) => [key, each.evaluate(scope)])),
     }
   }
   if (node.kind === 'sequence') {
-    const items = node.items.map((item) => candidatesOf(item, reader))
+    const items = node.items.map((item) => compileCandidates(item, reader))
     return { evaluate: (scope) => items.map((item) => item.evaluate(scope)) }
   }
   const value = readValue(node, reader)
@@ -70,7 +70,7 @@ function subfoldersFor({ entries }: MappingNode): string[] {
 }
 
 /** Returns a value's static metadata (referenced names and source location), to copy to a derived value. */
-const partsOf = ({ names, span, place }: Compiled) => ({ names, span, place })
+const metadataOf = ({ names, span, place }: Compiled) => ({ names, span, place })
 
 const defaultLoopControl: LoopControl = { loopVar: 'item' }
 

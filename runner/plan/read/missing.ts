@@ -13,7 +13,7 @@ import { isLoop, supported } from './keywords.js'
 import { isTemplate } from './structure.js'
 
 /** Strips the collection prefix from `with_…` keys that name a built-in lookup. */
-export function withPlainLoops(task: MappingNode): MappingNode {
+export function withShortLoopNames(task: MappingNode): MappingNode {
   if (!task.entries.some(({ key }) => key.startsWith('with_') && key.includes('.'))) return task
   const shortLookupName = (name: string) =>
     [name.replace(/^.*\./, '')].find((short) => hasLookup(short)) ?? name
@@ -32,7 +32,7 @@ export function withPlainLoops(task: MappingNode): MappingNode {
 export function deferMissing(task: MappingNode, context: ParseContext, reader: Reader): MappingNode {
   if (!isJinja(task.span.file) || !isConditional(task, context)) return task
   const action = task.entries.find(({ key }) => !supported.handler.has(key) && !isLoop(key))
-  const problem = action && missingIn(action, task, reader)
+  const problem = action && describeUnsupported(action, task, reader)
   if (!problem) return task
   reader.report({
     code: 'unsupported-key',
@@ -47,8 +47,8 @@ export function deferMissing(task: MappingNode, context: ParseContext, reader: R
     keySpan,
     value: { kind: 'mapping', entries: [{ key: 'msg', keySpan, value: message }], span: keySpan },
   }
-  const others = new Set(['args', 'async', 'poll'])
-  const entries = task.entries.filter(({ key }) => !others.has(key))
+  const droppedKeys = new Set(['args', 'async', 'poll'])
+  const entries = task.entries.filter(({ key }) => !droppedKeys.has(key))
   return { ...task, entries: entries.map((entry) => (entry === action ? fail : entry)) }
 }
 
@@ -87,7 +87,7 @@ const hasItems = (key: string, list: Node): boolean =>
   )
 
 /** Describes the unsupported feature that a task needs. Returns undefined if there is none, or for a probable typo. */
-function missingIn(action: MappingEntry, task: MappingNode, reader: Reader): string | undefined {
+function describeUnsupported(action: MappingEntry, task: MappingNode, reader: Reader): string | undefined {
   const name = shortName(action.key)
   if (name.startsWith('include_') && directives.has(name)) {
     const refused = task.entries.find(

@@ -37,7 +37,7 @@ export interface ImportContext {
 }
 
 /** A parsed play, before it is associated with a playbook from the command line. */
-export type ReadPlay = Omit<Play, 'playbook'>
+export type ParsedPlay = Omit<Play, 'playbook'>
 
 /** Parses one play of a playbook in `dir`, including everything that it imports. */
 export function readPlay(
@@ -45,7 +45,7 @@ export function readPlay(
   dir: string,
   outer: ImportContext,
   reader: Reader,
-): ReadPlay | undefined {
+): ParsedPlay | undefined {
   checkKeys(written, 'play', reader)
   const defaults = mayBeAnsible(written.span.file) ? reader.playDefaults : undefined
   const mapping = withDefaults(written, defaults?.keywords ?? {}, reader)
@@ -56,10 +56,10 @@ export function readPlay(
   }
   const playLayers = playVars(mapping, reader)
   const files = readVarsFiles(nodeOf(mapping, 'vars_files'), dir, reader)
-  const known = [...playLayers, ...files.layers, ...outer.layers]
+  const variableLayers = [...playLayers, ...files.layers, ...outer.layers]
   const parts: PlayParts = {
     context: () => context,
-    known,
+    known: variableLayers,
     layers: [],
     secrets: new Set(),
     handlers: [],
@@ -97,8 +97,8 @@ export function readPlay(
     serial: readSerial(nodeOf(mapping, 'serial'), reader),
     gatherTimeout: value('gather_timeout'),
     gathering: readGatheringAction(mapping, context.keywords, reader),
-    strategy: readWord('strategy', mapping, strategies, reader),
-    order: readWord('order', mapping, hostOrders, reader),
+    strategy: readChoice('strategy', mapping, strategies, reader),
+    order: readChoice('order', mapping, hostOrders, reader),
     maxFailPercentage: value('max_fail_percentage'),
     forceHandlers: value('force_handlers'),
     keywords: context.keywords,
@@ -106,11 +106,11 @@ export function readPlay(
       ...publicRoles.flatMap(ownVariables),
       ...imported.flatMap((each) => each.layers),
       ...parts.layers,
-      ...known,
+      ...variableLayers,
     ],
     mergesMappings: defaults?.mergesMappings,
     roleNames,
-    varsFilesOfHosts: files.ofHosts,
+    varsFilesOfHosts: files.perHost,
     prompts: readPrompts(nodeOf(mapping, 'vars_prompt'), reader),
     nodes,
     handlers: parts.handlers,
@@ -191,7 +191,7 @@ function readSerial(node: Node | undefined, reader: Reader): Compiled[] {
 }
 
 /** Parses a keyword whose value must be one of `known`. The first value is the default. */
-function readWord<T extends string>(
+function readChoice<T extends string>(
   key: string,
   mapping: MappingNode,
   known: readonly T[],

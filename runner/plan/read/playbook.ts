@@ -8,7 +8,7 @@ import { shortName } from './action-names.js'
 import { type Reader, readValue } from './context.js'
 import { inheritKeywords, noKeywords } from './inherit.js'
 import { detectFileLanguage } from './language.js'
-import { type ImportContext, playVars, type ReadPlay, readPlay } from './play.js'
+import { type ImportContext, type ParsedPlay, playVars, readPlay } from './play.js'
 import { combinations, readPossibleValues, staticConditionValue } from './possible-values.js'
 import { movedPlaybook, playbookFiles } from './role/find.js'
 import { staticText } from './static-text.js'
@@ -26,11 +26,11 @@ interface Origin {
 }
 
 /** Loads the plays of a playbook that the command line names. */
-export const readEntryPoint = (path: string, reader: Reader, inventory?: Inventory): ReadPlay[] =>
+export const readEntryPoint = (path: string, reader: Reader, inventory?: Inventory): ParsedPlay[] =>
   readPlaybook(path, reader, { chain: [], imported: { keywords: noKeywords, layers: [] }, inventory })
 
 /** Loads the plays of a playbook, and inlines the plays of imported playbooks. */
-function readPlaybook(path: string, outer: Reader, origin: Origin): ReadPlay[] {
+function readPlaybook(path: string, outer: Reader, origin: Origin): ParsedPlay[] {
   let reader = outer
   let dir = dirname(path)
   const file = reader.files.read(path)
@@ -50,7 +50,7 @@ function readPlaybook(path: string, outer: Reader, origin: Origin): ReadPlay[] {
     if (!isBroken) reader.report({ code: 'structure', message })
     return []
   }
-  const plays: ReadPlay[] = []
+  const plays: ParsedPlay[] = []
   for (const item of expectList(node, 'a playbook', reader)) {
     const written = asMapping(item, 'a play', reader.report)
     if (!written) continue
@@ -74,7 +74,7 @@ function readPlaybook(path: string, outer: Reader, origin: Origin): ReadPlay[] {
         }
       continue
     }
-    const mapping = withPlainNames(written)
+    const mapping = withNormalizedKeys(written)
     const name = nodeOf(mapping, 'import_playbook')
     if (name) {
       if (staticConditionValue(mapping, reader) === false) continue
@@ -93,7 +93,7 @@ function readPlaybook(path: string, outer: Reader, origin: Origin): ReadPlay[] {
 }
 
 /** Normalizes keys: `ansible.builtin.import_playbook` to `import_playbook`, and the legacy `user` to `remote_user`. */
-function withPlainNames(mapping: MappingNode): MappingNode {
+function withNormalizedKeys(mapping: MappingNode): MappingNode {
   const entries = mapping.entries.map((entry) =>
     shortName(entry.key) === 'import_playbook'
       ? { ...entry, key: 'import_playbook' }
@@ -121,7 +121,7 @@ function importedPath(name: string, dir: string, reader: Reader): string {
 }
 
 /** Loads an `import_playbook`: once for each possible value of the variables in its name. */
-function readImport(node: Node, reader: Reader, origin: Origin & { readonly dir: string }): ReadPlay[] {
+function readImport(node: Node, reader: Reader, origin: Origin & { readonly dir: string }): ParsedPlay[] {
   const { chain, imported, dir } = origin
   return combinations(isTemplate(node) ? readValue(node, reader).names : [], reader).flatMap((values) => {
     const name = staticText(

@@ -3,13 +3,18 @@ import { isJinja } from '../../expression/language.js'
 import type { AnyModule } from '../../modules/kit/module.js'
 import { unsupportedReason } from '../../modules/kit/unsupported-arguments.js'
 import { findModule } from '../../modules/registry.js'
-import { isPythonModule, type PythonModule, type Refusal, type Search } from '../../python/modules.js'
+import {
+  isPythonModule,
+  type ModuleSearchContext,
+  type PythonModule,
+  type UnavailableModule,
+} from '../../python/modules.js'
 import type { MappingEntry, MappingNode } from '../../syntax/node.js'
 import { readAction } from './action.js'
 import { actionNames, type FoundModule, lookUpModule, shortName } from './action-names.js'
 import { isAction, moduleEntry } from './action-words.js'
 import { type ParseContext, type Reader, recordErrors } from './context.js'
-import { isLoop, refused, supported } from './keywords.js'
+import { isLoop, supported, unsupportedKeywords } from './keywords.js'
 import { givenArguments, isUnknownArgument } from './missing.js'
 import { roleFolder } from './role/find.js'
 import { collectionsOf, nodeOf } from './structure.js'
@@ -36,7 +41,7 @@ export function withPython(task: MappingNode, context: ParseContext, reader: Rea
   return { ...(customModule ? withModule(undefined) : reader), report }
 }
 
-const searchOf = (task: MappingNode, context: ParseContext, reader: Reader): Search => ({
+const searchOf = (task: MappingNode, context: ParseContext, reader: Reader): ModuleSearchContext => ({
   collections: [...collectionsOf(task, reader), ...(context.collections ?? [])],
   role: context.role?.path,
 })
@@ -83,7 +88,7 @@ function actionOf(task: MappingNode, reader: Reader): MappingEntry | undefined {
   const actionKeyword = task.entries.find(({ key }) => isAction(key))
   if (actionKeyword) return moduleEntry(actionKeyword, { ...reader, report: () => undefined })
   const others = task.entries.filter(
-    ({ key }) => !supported.handler.has(key) && !isLoop(key) && !refused.has(key),
+    ({ key }) => !supported.handler.has(key) && !isLoop(key) && !unsupportedKeywords.has(key),
   )
   return others.length < 2
     ? others[0]
@@ -96,7 +101,7 @@ function findPythonModule(
   task: MappingNode,
   context: ParseContext,
   reader: Reader,
-): PythonModule | Refusal | undefined {
+): PythonModule | UnavailableModule | undefined {
   const found = lookUpModule(action.key, reader.library)
   if (
     found
@@ -127,7 +132,11 @@ function unsupportedValues(found: FoundModule, action: MappingEntry, task: Mappi
 }
 
 /** Adds the reason from Ansible to a diagnostic about a missing module or argument. */
-function withReason(problem: Diagnostic, action: MappingEntry, { reason, hint }: Refusal): Diagnostic {
+function withReason(
+  problem: Diagnostic,
+  action: MappingEntry,
+  { reason, hint }: UnavailableModule,
+): Diagnostic {
   const isModuleProblem =
     problem.span === action.keySpan && ['unknown-module', 'unsupported-key'].includes(problem.code)
   if (!isModuleProblem && problem.code !== 'unknown-argument') return problem

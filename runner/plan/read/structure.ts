@@ -6,7 +6,7 @@ import { asSequence, entryOf, isNull } from '../../syntax/read.js'
 import { jinjaVariableProblem, variableProblem } from '../../vars/variables.js'
 import { isOtherModule } from './ansible-modules.js'
 import type { Reader } from './context.js'
-import { type KeywordContext, refused, supported } from './keywords.js'
+import { type KeywordContext, supported, unsupportedKeywords } from './keywords.js'
 
 /** Returns the items of a list. A missing or null node is treated as an empty list. */
 export function expectList(node: Node | undefined, what: string, reader: Reader): readonly Node[] {
@@ -83,12 +83,12 @@ export function checkKeys(
   for (const { key, keySpan } of mapping.entries) {
     if (supported[place].has(key) || others.has(key)) continue
     if (loops && isPluginLoop(key, { span: keySpan }, reader)) continue
-    if (refused.has(key)) {
+    if (unsupportedKeywords.has(key)) {
       reader.report({
         code: 'unsupported-key',
         message: `'${key}' is a keyword of Ansible's that tsplay does not support`,
         span: keySpan,
-        hint: refused.get(key),
+        hint: unsupportedKeywords.get(key),
       })
       continue
     }

@@ -28,7 +28,7 @@ import { extendContext, inheritKeywords } from './inherit.js'
 import { supported } from './keywords.js'
 import { detectFileLanguage } from './language.js'
 import { readLoop, readLoopControl } from './loop.js'
-import { checkFunctions, deferMissing, lenientReader, withPlainLoops } from './missing.js'
+import { checkFunctions, deferMissing, lenientReader, withShortLoopNames } from './missing.js'
 import { withPython } from './python.js'
 import { checkSource } from './search.js'
 import {
@@ -76,7 +76,7 @@ export function readTaskFile(path: string, span: Span, context: ParseContext, re
 function readTaskOrBlock(written: MappingNode, context: ParseContext, outer: Reader): PlanNode[] {
   if (nodeOf(written, 'block')) return [readBlock(written, context, outer)]
   const { reader, errors } = recordErrors(withPython(written, context, outer))
-  const mapping = deferMissing(withPlainLoops(written), context, reader)
+  const mapping = deferMissing(withShortLoopNames(written), context, reader)
   const place = context.handler ? 'handler' : 'task'
   checkKeys(mapping, place, reader, actionNames(reader.library))
   const found = actionEntry(mapping, reader)

@@ -15,7 +15,7 @@ import { tag, tagPattern } from './tag-pattern.js'
 
 export interface VarsFiles {
   readonly layers: readonly Layer[]
-  readonly ofHosts: readonly HostVarsFile[]
+  readonly perHost: readonly HostVarsFile[]
 }
 
 /** Loads a play's `vars_files`. Each entry is a name, or a list of names of which the first existing file is used. */
@@ -24,7 +24,7 @@ export function readVarsFiles(node: Node | undefined, dir: string, reader: Reade
   const perHostFiles = found.flatMap((each) => (each && 'place' in each ? [each] : []))
   return {
     layers: found.flatMap((each) => (each ? ['place' in each ? each.place : each] : [])),
-    ofHosts: perHostFiles,
+    perHost: perHostFiles,
   }
 }
 
@@ -75,7 +75,7 @@ function readPerHostFile(item: Node, nodes: readonly Node[], dir: string, reader
       if (path === undefined)
         throw new EvaluationError(`the file of variables does not exist: ${texts.join(', ')}`, item.span)
       const known = layers.get(path)
-      const layer = known ? currentLayer(known, current) : layerOf(path, current, refuse)
+      const layer = known ? currentLayer(known, current) : layerOf(path, current, throwOnError)
       layers.set(path, layer)
       return layer
     },
@@ -83,7 +83,7 @@ function readPerHostFile(item: Node, nodes: readonly Node[], dir: string, reader
 }
 
 /** Throws on errors found at run time. Errors in files that already existed were reported before the run. */
-const refuse: Report = ({ message, span, hint, severity }) => {
+const throwOnError: Report = ({ message, span, hint, severity }) => {
   if (severity !== 'warning') throw new EvaluationError(message, span, hint)
 }
 
@@ -128,7 +128,7 @@ function withSource(layer: Layer, path: string, files: Files): Layer {
 function currentLayer(layer: Layer, files: Files): Layer {
   const source = sources.get(layer)
   const now = source && files.read(source.path)
-  return now && now.text !== source.text ? layerOf(source.path, files, refuse) : layer
+  return now && now.text !== source.text ? layerOf(source.path, files, throwOnError) : layer
 }
 
 /** Returns the play with its `vars_files` reloaded, since an earlier play may have written them. @throws EvaluationError */

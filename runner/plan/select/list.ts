@@ -34,15 +34,19 @@ export function listPlan(plan: Plan, listing: Listing): string {
   return [...new Set(plan.playbooks)]
     .map((name) => {
       const plays = plan.plays.filter(({ playbook }) => playbook === name)
-      return `\nplaybook: ${name}\n${plays.map((play, index) => listed(play, index, listing)).join('')}`
+      return `\nplaybook: ${name}\n${plays.map((play, index) => formatPlay(play, index, listing)).join('')}`
     })
     .join('')
 }
 
-function listed(play: Play, index: number, { hosts, tasks, tags, isBrief = () => false }: Listing): string {
+function formatPlay(
+  play: Play,
+  index: number,
+  { hosts, tasks, tags, isBrief = () => false }: Listing,
+): string {
   const names = hosts?.(play)
   const lists = [
-    ...(tasks ? ['    tasks:', ...play.nodes.flatMap((node) => lines(node, '      ', isBrief))] : []),
+    ...(tasks ? ['    tasks:', ...play.nodes.flatMap((node) => nodeLines(node, '      ', isBrief))] : []),
     ...(tags ? [`      TASK TAGS: [${[...tagsOf(play.nodes)].sort().join(', ')}]`] : []),
   ]
   return [
@@ -55,7 +59,7 @@ function listed(play: Play, index: number, { hosts, tasks, tags, isBrief = () =>
     .concat('\n')
 }
 
-function lines(node: PlanNode, indent: string, isBrief: (task: Task) => boolean): string[] {
+function nodeLines(node: PlanNode, indent: string, isBrief: (task: Task) => boolean): string[] {
   const line = (title: string, role: RoleInfo | undefined, tags: readonly string[]): string =>
     `${indent}${role ? `${role.name} : ` : ''}${title}\tTAGS: [${[...tags].sort().join(', ')}]`
   const lineOf = (task: Task): string => line(titleOf(task), task.role, task.keywords.tags)
@@ -66,13 +70,15 @@ function lines(node: PlanNode, indent: string, isBrief: (task: Task) => boolean)
       return node.action.module === validateArgumentSpecModule && isBrief(node) ? [] : [lineOf(node)]
     case 'include': {
       const { task, children } = node
-      const inside = (at: string): string[] => children.flatMap((child) => lines(child, at, isBrief))
+      const inside = (at: string): string[] => children.flatMap((child) => nodeLines(child, at, isBrief))
       if (!isBrief(task)) return [lineOf(task), ...inside(`${indent}  `)]
       if (task.keywords.when.length === 0 && children.length > 0) return inside(indent)
       const title = [titleOf(task), ...(task.name ? [] : task.action.parts.map(asWritten))].join(' ')
       return [line(title, task.role, task.keywords.tags)]
     }
     case 'block':
-      return [...node.block, ...node.rescue, ...node.always].flatMap((child) => lines(child, indent, isBrief))
+      return [...node.block, ...node.rescue, ...node.always].flatMap((child) =>
+        nodeLines(child, indent, isBrief),
+      )
   }
 }

@@ -7,7 +7,7 @@ import { pageStyle } from './html-style.js'
 import { type CreateReport, detailOf } from './report-file.js'
 
 /** The maximum length of one result's details, and of all details together, in characters. */
-const [longestDetail, mostDetails] = [20_000, 32 * 1024 * 1024]
+const [maxDetailLength, maxTotalDetailLength] = [20_000, 32 * 1024 * 1024]
 
 /** The task statuses, plus `ignored` for a failure that does not stop the play. */
 const statuses: readonly string[] = [
@@ -41,7 +41,7 @@ export const createHtmlReport: CreateReport = (now) => {
   const taskIds = new Map<string, number>()
   const rows: Row[] = []
   const messages: string[] = []
-  let [title, begun, kept] = ['', now(), 0]
+  let [title, startedAt, totalDetailLength] = ['', now(), 0]
   let ended: Extract<RunEvent, { type: 'run_finished' }> | undefined
   let isCheck = false
 
@@ -57,29 +57,29 @@ export const createHtmlReport: CreateReport = (now) => {
   const detailIndex = (result: HostTaskResult): number => {
     const text = detailOf(result)
     if (text === '') return -1
-    const truncated = text.length > longestDetail ? `${text.slice(0, longestDetail)}…` : text
-    if (kept > mostDetails)
-      return details.of('the report reached its maximum size: later results are missing')
+    const truncated = text.length > maxDetailLength ? `${text.slice(0, maxDetailLength)}…` : text
+    if (totalDetailLength > maxTotalDetailLength)
+      return details.indexOf('the report reached its maximum size: later results are missing')
     const { length } = details.all
-    const index = details.of(sanitize(truncated))
-    if (details.all.length > length) kept += truncated.length
+    const index = details.indexOf(sanitize(truncated))
+    if (details.all.length > length) totalDetailLength += truncated.length
     return index
   }
 
   return {
     handle(event) {
       if (event.type === 'run_started') {
-        begun = now()
+        startedAt = now()
         isCheck = event.check
         title = event.playbooks.join(' ')
       } else if (event.type === 'play_started') {
         plays.push(sanitize(event.play))
-        for (const host of event.hosts) hosts.of(host)
+        for (const host of event.hosts) hosts.indexOf(host)
       } else if (event.type === 'host_finished') {
         const { result, task } = event
-        const start = Math.max(0, now() - begun - result.durationMs)
+        const start = Math.max(0, now() - startedAt - result.durationMs)
         rows.push([
-          hosts.of(result.host),
+          hosts.indexOf(result.host),
           taskIndex(task),
           statuses.indexOf(result.ignored ? 'ignored' : result.status),
           Math.round(start),
@@ -93,8 +93,8 @@ export const createHtmlReport: CreateReport = (now) => {
       pageOf(title, {
         title,
         check: isCheck,
-        started: new Date(begun).toISOString(),
-        durationMs: Math.round(ended?.durationMs ?? now() - begun),
+        started: new Date(startedAt).toISOString(),
+        durationMs: Math.round(ended?.durationMs ?? now() - startedAt),
         exitCode: ended?.exitCode ?? null,
         next: ended?.next ?? null,
         summaries: (ended?.summaries ?? []).map(({ title, lines }) => ({
@@ -113,12 +113,12 @@ export const createHtmlReport: CreateReport = (now) => {
 }
 
 /** Creates a table that gives each distinct value an index, in insertion order. */
-function createInterner<T>(): { readonly all: readonly T[]; of(value: T): number } {
+function createInterner<T>(): { readonly all: readonly T[]; indexOf(value: T): number } {
   const indexes = new Map<T, number>()
   const all: T[] = []
   return {
     all,
-    of(value) {
+    indexOf(value) {
       const known = indexes.get(value)
       if (known !== undefined) return known
       indexes.set(value, all.length)

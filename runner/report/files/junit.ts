@@ -44,7 +44,7 @@ function suiteXml(suite: Suite, id: number): string {
     errors: suite.errors,
     time: seconds(suite.durationMs),
   }
-  return `<testsuite${written(attributes)}>
+  return `<testsuite${formatAttributes(attributes)}>
 <properties/>
 ${suite.cases.join('')}<system-out/>
 <system-err/>
@@ -55,7 +55,7 @@ ${suite.cases.join('')}<system-out/>
 function caseOf(task: TaskInfo, result: HostTaskResult): string {
   const attributes = { name: taskTitle(task), classname: result.host, time: seconds(result.durationMs) }
   const body = outcome(task, result)
-  return `<testcase${written(attributes)}${body === '' ? '/>' : `>${body}</testcase>`}\n`
+  return `<testcase${formatAttributes(attributes)}${body === '' ? '/>' : `>${body}</testcase>`}\n`
 }
 
 /** Returns the outcome element of a test case. Ignored failures count as passed, since the run continued as intended. */
@@ -65,12 +65,12 @@ function outcome(task: TaskInfo, result: HostTaskResult): string {
   if (status === 'skipped' || status === 'unknown') return '<skipped/>'
   if (ignored || status === 'ok' || status === 'changed') return ''
   const element = status === 'failed' ? 'failure' : 'error'
-  return `<${element}${written({ type: status, message })}>${xmlText(`${detailOf(result)}\ntask: ${task.at}`)}</${element}>`
+  return `<${element}${formatAttributes({ type: status, message })}>${xmlText(`${detailOf(result)}\ntask: ${task.at}`)}</${element}>`
 }
 
 const seconds = (ms: number): string => (ms / 1000).toFixed(3)
 
-const written = (attributes: Readonly<Record<string, string | number>>): string =>
+const formatAttributes = (attributes: Readonly<Record<string, string | number>>): string =>
   Object.entries(attributes)
     .map(([name, value]) => ` ${name}="${xmlText(String(value)).replaceAll('\n', '&#10;')}"`)
     .join('')

@@ -40,11 +40,11 @@ export function encrypt(
   salt: Buffer = randomBytes(32),
 ): Envelope {
   const keys = keysOf(password, salt)
-  const missing = 16 - (content.length % 16)
+  const padLength = 16 - (content.length % 16)
   const cipher = createCipheriv('aes-256-ctr', keys.key, keys.iv)
   const ciphertext = Buffer.concat([
     cipher.update(content),
-    cipher.update(Buffer.alloc(missing, missing)),
+    cipher.update(Buffer.alloc(padLength, padLength)),
     cipher.final(),
   ])
   return { id, salt, hmac: hmacOf(keys, ciphertext), ciphertext }

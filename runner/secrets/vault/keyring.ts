@@ -24,7 +24,7 @@ export interface Unlocked {
 export class Keyring {
   private readonly revealed: Revealed[] = []
   private listener: ((revealed: Revealed) => void) | undefined
-  private readonly known = new Map<string, Unlocked>()
+  private readonly cache = new Map<string, Unlocked>()
 
   constructor(readonly keys: VaultKey[]) {}
 
@@ -33,14 +33,14 @@ export class Keyring {
    * @throws Error if no password decrypts it
    */
   unlock(text: string): Unlocked {
-    const known = this.known.get(text)
+    const known = this.cache.get(text)
     if (known) return known
     const envelope = readEnvelope(text)
     const sorted = [...this.keys].sort((a, b) => Number(b.id === envelope.id) - Number(a.id === envelope.id))
     for (const key of sorted) {
       const content = decrypt(envelope, key.password.reveal())
       if (!content) continue
-      this.known.set(text, { content, key })
+      this.cache.set(text, { content, key })
       return { content, key }
     }
     const label = envelope.id === undefined ? '' : ` with the label '${envelope.id}'`

@@ -12,7 +12,7 @@ export interface BecomeCommand {
 interface Handshake {
   readonly become: Become
   /** The marker printed on stdout once privilege escalation has succeeded. */
-  readonly granted: string
+  readonly successMarker: string
   /** Matches the password prompt on stderr. */
   readonly prompt: RegExp
 }
@@ -31,20 +31,20 @@ export function becomeCommand(become: Become | undefined, program?: string): Bec
   const user = `'${checkedUser(become.user)}'`
   if (become.method === 'sudo' && !become.password)
     return { command: `exec env LC_ALL=C sudo -n -H -u ${user} -- ${plain}`, handshake: undefined }
-  const word = randomBytes(8).toString('hex')
-  const granted = `granted-${word}`
-  const words = `'echo ${granted}; ${program ?? 'exec /bin/sh'}'`
-  const shell = `/bin/sh -c ${words}`
+  const nonce = randomBytes(8).toString('hex')
+  const granted = `granted-${nonce}`
+  const quotedProgram = `'echo ${granted}; ${program ?? 'exec /bin/sh'}'`
+  const shell = `/bin/sh -c ${quotedProgram}`
   if (become.method === 'sudo') {
-    const prompt = `password-${word}:`
+    const prompt = `password-${nonce}:`
     const command = `exec env LC_ALL=C sudo -S -p '${prompt}' -H -u ${user} -- ${shell}`
-    return { command, handshake: { become, granted, prompt: new RegExp(prompt, 'g') } }
+    return { command, handshake: { become, successMarker: granted, prompt: new RegExp(prompt, 'g') } }
   }
-  const handshake: Handshake = { become, granted, prompt: /[^\n]*[Pp]assword[^\n]*: ?$/g }
+  const handshake: Handshake = { become, successMarker: granted, prompt: /[^\n]*[Pp]assword[^\n]*: ?$/g }
   if (become.method === 'su')
-    return { command: `exec env LC_ALL=C su -s /bin/sh -c ${words} ${user}`, handshake }
+    return { command: `exec env LC_ALL=C su -s /bin/sh -c ${quotedProgram} ${user}`, handshake }
   if (!become.password) return { command: `exec doas -n -u ${user} ${shell}`, handshake }
-  return { command: `exec /bin/sh -c '${doasProgram}' sh ${user} ${words}`, handshake }
+  return { command: `exec /bin/sh -c '${doasProgram}' sh ${user} ${quotedProgram}`, handshake }
 }
 
 /**
@@ -71,7 +71,7 @@ function checkedUser(user: string): string {
  * @throws ConnectError 'become'
  */
 export function awaitGranted(channel: Channel, handshake: Handshake, timeoutMs: number): Promise<void> {
-  const { become, granted, prompt } = handshake
+  const { become, successMarker: granted, prompt } = handshake
   return new Promise((resolve, reject) => {
     let stdout = ''
     let stderr = ''

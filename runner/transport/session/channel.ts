@@ -30,7 +30,7 @@ export interface Remote {
   lostReason(): string | undefined
   close(): Promise<void>
   /** The maximum number of persistent shells per user. The default is small, because sshd limits sessions per connection. */
-  readonly mostShells?: number | undefined
+  readonly maxShells?: number | undefined
   /** Leaves the connection open for the next run. Call it only when nothing is running on it. */
   leave?(): Promise<void>
   /** The seconds of silence after which the controller is certain to have dropped the connection. Absent means never. */

@@ -17,7 +17,7 @@ import { onAbort } from './on-abort.js'
 import { openSession } from './open.js'
 import { sameGroups } from './same-groups.js'
 import type { Session, SessionOptions } from './session.js'
-import { ShellChoice } from './shell-choice.js'
+import { ShellScheduler } from './shell-choice.js'
 import { uploadFile, uploadInChunks } from './upload.js'
 
 /** Options of a host connection. Tests override the output limit and the grace period. */
@@ -40,10 +40,10 @@ interface UserShell {
   session: Session | undefined
 }
 
-const killMs = 15_000
+const killTimeoutMs = 15_000
 /** The timeout for releasing a dead run's lock. It is long because that run's connection must first be silent for a while. */
-const releaseMs = 60_000
-const removeMs = 4000
+const releaseTimeoutMs = 60_000
+const removeTimeoutMs = 4000
 const sessionTries = 3
 const sessionLimitTries = 5
 const sessionLimitPauseMs = 100
@@ -56,9 +56,9 @@ export class HostConnection implements Connection {
   readonly user: string
   readonly #remote: Remote
   readonly #options: ConnectionOptions
-  readonly #another: ((signal: AbortSignal) => Promise<Remote>) | undefined
-  readonly #lanes = new Map<string, UserShell>()
-  readonly #choices = new Map<string, ShellChoice>()
+  readonly #reconnect: ((signal: AbortSignal) => Promise<Remote>) | undefined
+  readonly #shells = new Map<string, UserShell>()
+  readonly #schedulers = new Map<string, ShellScheduler>()
   readonly #closing = new AbortController()
   /** Shells that hold the run's lock. */
   readonly #locked = new WeakSet<Session>()
@@ -75,7 +75,7 @@ export class HostConnection implements Connection {
     this.user = user
     this.#remote = remote
     this.#options = options
-    this.#another = reconnect
+    this.#reconnect = reconnect
   }
 
   get isOpen(): boolean {
@@ -85,18 +85,18 @@ export class HostConnection implements Connection {
   async run(script: Script, options: RunOptions = {}): Promise<Outcome> {
     this.#mayHaveChanged ||= script.exclusive === true
     const { become, taskOf = '' } = options
-    const choice = this.#choiceFor(userOf(become))
+    const scheduler = this.#schedulerFor(userOf(become))
     for (let tries = 0; tries < sessionTries; tries++) {
       if (options.signal?.aborted) return { kind: 'aborted' }
-      const shell = choice.take(taskOf)
+      const shell = scheduler.acquire(taskOf)
       try {
         const outcome = await this.#runIn(shell, script, options)
         if (outcome.kind !== 'notStarted') return outcome
       } catch (error) {
         if (shell === 0 || !isRefusedChannel(error)) throw error
-        choice.refused(shell)
+        scheduler.markRefused(shell)
       } finally {
-        choice.done(shell, taskOf)
+        scheduler.release(shell, taskOf)
       }
     }
     const reason = this.#lostReason() ?? 'the shell on the host ended before the script could start'
@@ -115,16 +115,16 @@ export class HostConnection implements Connection {
     return outcome
   }
 
-  #choiceFor(user: string): ShellChoice {
-    const choice = this.#choices.get(user) ?? new ShellChoice(this.#remote.mostShells)
-    this.#choices.set(user, choice)
-    return choice
+  #schedulerFor(user: string): ShellScheduler {
+    const scheduler = this.#schedulers.get(user) ?? new ShellScheduler(this.#remote.maxShells)
+    this.#schedulers.set(user, scheduler)
+    return scheduler
   }
 
   async lock(options: RunOptions = {}): Promise<Outcome | undefined> {
     if (!this.#options.lock) return undefined
     const user = userOf(options.become)
-    for (const userShell of this.#lanes.values())
+    for (const userShell of this.#shells.values())
       if (userShell.user === user && userShell.session?.alive && this.#locked.has(userShell.session))
         return undefined
     return this.run({ body: ':', exclusive: true }, options)
@@ -135,15 +135,15 @@ export class HostConnection implements Connection {
     return this.#unlessLost(async () => {
       // Opening the shell first also verifies the become password, which must not be tried on two channels.
       const session = await this.#session(options.become)
-      session.removeAtEnd(path)
+      session.removeOnExit(path)
       try {
         const outcome = await this.#send(content, path, options)
         // A failed upload wrote nothing, so an existing file at this path must not be removed.
-        if (outcome.kind === 'exited' && outcome.code !== 0) session.keep(path)
-        else if (outcome.kind !== 'exited') await this.#removePart(path, options.become)
+        if (outcome.kind === 'exited' && outcome.code !== 0) session.cancelRemoval(path)
+        else if (outcome.kind !== 'exited') await this.#removePartialUpload(path, options.become)
         return outcome
       } catch (error) {
-        await this.#removePart(path, options.become)
+        await this.#removePartialUpload(path, options.become)
         throw error
       }
     })
@@ -159,10 +159,10 @@ export class HostConnection implements Connection {
   }
 
   /** Removes a partial upload. Deliberately ignores the abort signal that interrupted the upload. */
-  async #removePart(path: string, become: Become | undefined): Promise<void> {
+  async #removePartialUpload(path: string, become: Become | undefined): Promise<void> {
     if (this.#lostReason() !== undefined) return
     const removed = this.run({ body: 'rm -f -- "$path"', vars: { path } }, { become }).catch(() => undefined)
-    await Promise.race([removed, sleep(removeMs, undefined, { ref: false })])
+    await Promise.race([removed, sleep(removeTimeoutMs, undefined, { ref: false })])
   }
 
   async close(): Promise<void> {
@@ -171,7 +171,7 @@ export class HostConnection implements Connection {
   }
 
   async leave(): Promise<void> {
-    const keepsOpen = this.#remote.leave && this.isOpen && (await this.#hasItsGroups())
+    const keepsOpen = this.#remote.leave && this.isOpen && (await this.#hasCurrentGroups())
     this.#end()
     await (keepsOpen ? this.#remote.leave!() : this.#remote.close())
   }
@@ -179,14 +179,14 @@ export class HostConnection implements Connection {
   #end(): void {
     this.#closed = true
     this.#closing.abort()
-    for (const userShell of this.#lanes.values()) void userShell.session?.close()
+    for (const userShell of this.#shells.values()) void userShell.session?.close()
   }
 
   /** Whether the login still has its user's current groups. Group membership is fixed at login time. */
-  async #hasItsGroups(): Promise<boolean> {
+  async #hasCurrentGroups(): Promise<boolean> {
     if (this.user === 'root' || !this.#mayHaveChanged) return true
     // Reuse any idle shell: opening a new one would take longer than the rest of the shutdown.
-    const open = [...this.#lanes.values()].find(({ session }) => session?.idle)
+    const open = [...this.#shells.values()].find(({ session }) => session?.idle)
     const outcome = await this.run(sameGroups(this.user), { become: open?.become })
     return outcome.kind === 'exited' && outcome.code === 0
   }
@@ -215,7 +215,7 @@ export class HostConnection implements Connection {
   #session(become: Become | undefined, shell = 0): Promise<Session> {
     const user = userOf(become)
     const key = `${user} ${shell}`
-    const known = this.#lanes.get(key)
+    const known = this.#shells.get(key)
     if (known && known.session?.alive !== false) return known.opened
     // Open further shells only after the first one has verified the password.
     const opened =
@@ -223,7 +223,7 @@ export class HostConnection implements Connection {
         ? this.#open(become)
         : this.#session(become).then(() => openSession(this.#remote, become, this.#sessionOptions(become)))
     const userShell: UserShell = { user, become, opened, session: undefined }
-    this.#lanes.set(key, userShell)
+    this.#shells.set(key, userShell)
     userShell.opened.then(
       (session) => {
         userShell.session = session
@@ -231,7 +231,7 @@ export class HostConnection implements Connection {
       (error: unknown) => {
         // Cache a become failure, because a second password attempt could lock the account.
         const refused = error instanceof ConnectError && error.code === 'become'
-        if (!refused && this.#lanes.get(key) === userShell) this.#lanes.delete(key)
+        if (!refused && this.#shells.get(key) === userShell) this.#shells.delete(key)
       },
     )
     return userShell.opened
@@ -248,7 +248,7 @@ export class HostConnection implements Connection {
         return await openSession(this.#remote, become, options)
       } catch (error) {
         if (!isRefusedChannel(error) || tries >= sessionLimitTries) throw error
-        const idle = [...this.#lanes.values()].flatMap(({ session }) => (session?.idle ? [session] : []))
+        const idle = [...this.#shells.values()].flatMap(({ session }) => (session?.idle ? [session] : []))
         await Promise.all(idle.map((session) => session.close()))
         await sleep(sessionLimitPauseMs)
       }
@@ -263,26 +263,26 @@ export class HostConnection implements Connection {
     return {
       ...this.#options,
       lock,
-      kill: (victim) => this.#elsewhere(killScript(victim), become, killMs),
-      onHeld: (holder) => void this.#release(holder, become),
+      kill: (victim) => this.#runInSecondShell(killScript(victim), become, killTimeoutMs),
+      onLockWait: (holder) => void this.#releaseStaleLock(holder, become),
     }
   }
 
   /** Releases the lock of a local run whose process has exited, if the host has not yet noticed the broken connection. */
-  async #release(holder: LockHolder, become: Become | undefined): Promise<void> {
+  async #releaseStaleLock(holder: LockHolder, become: Become | undefined): Promise<void> {
     if (!hasEnded(holder)) return
-    await this.#elsewhere(releaseScript(holder, this.#options.lock?.folder), become, releaseMs)
+    await this.#runInSecondShell(releaseScript(holder, this.#options.lock?.folder), become, releaseTimeoutMs)
   }
 
   /** Runs a script in a second shell of the same user. Uses a second connection if sshd refuses another session. */
-  async #elsewhere(script: Script, become: Become | undefined, ms: number): Promise<boolean> {
+  async #runInSecondShell(script: Script, become: Become | undefined, ms: number): Promise<boolean> {
     try {
       return await runOnce(this.#remote, script, become, ms)
     } catch (error) {
-      if (!isRefusedChannel(error) || !this.#another) return false
+      if (!isRefusedChannel(error) || !this.#reconnect) return false
     }
     try {
-      const remote = await this.#another(this.#closing.signal)
+      const remote = await this.#reconnect(this.#closing.signal)
       const close = onAbort(this.#closing.signal, () => void remote.close())
       const isDone = await runOnce(remote, script, become, ms).catch(() => false)
       close()

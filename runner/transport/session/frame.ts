@@ -1,7 +1,7 @@
 import { latin1, quoteLatin1 } from '../quote.js'
 import type { Script } from '../transport.js'
 import { type HostLock, lockGuard, renderLock } from './host-lock.js'
-import { leftoverFunctions, sweep } from './leftovers.js'
+import { leftoverFunctions, staleFileCleanup } from './leftovers.js'
 import { assignments } from './script.js'
 import { splitBody } from './shared-functions.js'
 
@@ -63,8 +63,8 @@ tsplay_say '\\001%s:0:b:%s\\n' "$tsplay_nonce" "$$" >&2
  * Renders the prelude. The nonce (32 hex digits) is sent on stdin, because other users of the host could read it in argv.
  * With `sweeps`, the shell also removes files left by earlier runs.
  */
-export function renderPrelude(nonce: string, sweeps = false): Buffer {
-  return Buffer.from(`tsplay_nonce=${nonce}\n${preludeBody}${sweeps ? sweep : ''}`)
+export function renderPrelude(nonce: string, removeStaleUploads = false): Buffer {
+  return Buffer.from(`tsplay_nonce=${nonce}\n${preludeBody}${removeStaleUploads ? staleFileCleanup : ''}`)
 }
 
 /** Tracks the script bodies that a shell has already received. There is one per session. */
@@ -73,7 +73,7 @@ export interface BodyCache {
   /** The shared function definitions that were already sent. */
   readonly functions: Set<string>
   /** Whether the code that acquires the run's lock was already sent. */
-  lockTaken?: boolean
+  lockCodeSent?: boolean
 }
 
 /** Bodies are constants, so there are few. This limit guards against a caller that builds them dynamically. */
@@ -98,8 +98,8 @@ export function renderFrame(script: Script, sequence: number, bodies: BodyCache,
     if (cached) bodies.names.set(script.body, name)
   }
   const locks = lock !== undefined && script.exclusive === true
-  if (locks && !bodies.lockTaken) {
-    bodies.lockTaken = true
+  if (locks && !bodies.lockCodeSent) {
+    bodies.lockCodeSent = true
     frame += renderLock(lock)
   }
   const hasInput = script.stdin !== undefined && script.stdin.length > 0

@@ -1,5 +1,5 @@
 import { ConnectError, type Outcome } from '../transport.js'
-import { aliveSeconds, lockHolderFunctions, machineId } from './lock-holder.js'
+import { lockHolderFunctions, machineId, maxSilenceSeconds } from './lock-holder.js'
 import { assignments } from './script.js'
 
 /** The lock that a run acquires on each host that it changes. It excludes other runs until this run disconnects. */
@@ -81,7 +81,7 @@ fi
 `
 
 /** Explains why locking is unavailable, given the value of the `u` marker. */
-export function unlockedReason(value: number): string {
+export function lockUnavailableReason(value: number): string {
   return value === 1
     ? 'it has no flock'
     : 'one of the users that tasks run as can write neither to /tmp/.tsplay-UID nor to /run/user/UID'
@@ -106,18 +106,18 @@ export function renderLock(lock: HostLock): string {
   return `${assignments({ body: '', vars })}${lockBody}`
 }
 
-const refusedCode = 113
+const lockedExitCode = 113
 
 /** Prefix of each exclusive script. It exits early if the lock was not acquired. */
-export const lockGuard = `[ -z "$tsplay_held" ] || { printf '%s\\n' "$tsplay_held" >&2; exit ${refusedCode}; }\n`
+export const lockGuard = `[ -z "$tsplay_held" ] || { printf '%s\\n' "$tsplay_held" >&2; exit ${lockedExitCode}; }\n`
 
 /** @throws ConnectError 'locked' if the script exited because another run holds the lock */
 export function checkLock(outcome: Outcome, { run }: HostLock): void {
-  if (outcome.kind !== 'exited' || outcome.code !== refusedCode) return
+  if (outcome.kind !== 'exited' || outcome.code !== lockedExitCode) return
   const output = outcome.stderr.toString('utf8')
   if (!output.startsWith(`${run} `)) return
   const [owner = '', idleSeconds = ''] = output.slice(run.length + 1).split('\n')
-  const isSilent = Number(idleSeconds) > aliveSeconds
+  const isSilent = Number(idleSeconds) > maxSilenceSeconds
   throw new ConnectError(
     'locked',
     `the host is locked by another run: ${owner.trim()}${isSilent ? `; its connection has been silent for ${idleSeconds} s` : ''}`,

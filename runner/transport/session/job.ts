@@ -24,7 +24,7 @@ export interface Job {
   /** Whether the stop signal has fired. A stopped job does not wait for the lock. */
   stopped: boolean
   /** The reason why the job is being killed. */
-  ending: 'timedOut' | 'aborted' | undefined
+  killReason: 'timedOut' | 'aborted' | undefined
   timer: NodeJS.Timeout | undefined
 }
 
@@ -49,15 +49,15 @@ export function newJob(
     code: undefined,
     stderrEnded: false,
     stopped: false,
-    ending: undefined,
+    killReason: undefined,
     timer: undefined,
   }
 }
 
 /** Returns the outcome of a killed job, or undefined if the job was not killed. */
 export function killedOutcome(job: Job): Outcome | undefined {
-  if (job.ending === 'aborted') return { kind: 'aborted' }
-  if (job.ending === 'timedOut')
+  if (job.killReason === 'aborted') return { kind: 'aborted' }
+  if (job.killReason === 'timedOut')
     return { kind: 'timedOut', afterMs: job.script.timeoutMs ?? 0, ...output(job.stdout, job.stderr) }
   return undefined
 }

@@ -9,7 +9,7 @@ export const listTemplate = '/var/tmp/.tsplay-left.XXXXXXXXXX'
 /** Marks an upload that stays in place until the shell exits. Other uploads are moved to their destination right away. */
 export const persistentSuffix = '.lasting'
 
-const lists = listTemplate.replace(/X+$/, '*')
+const listGlob = listTemplate.replace(/X+$/, '*')
 
 /**
  * Shell functions that track uploads. A persistent shell lists its uploads in a file and removes them on any exit.
@@ -36,7 +36,7 @@ tsplay_note() {
   printf '%s\\n' "$tsplay_self" "$@" 2>/dev/null >"$tsplay_list"
 }
 tsplay_sweep() {
-  for tsplay_old in ${lists}; do
+  for tsplay_old in ${listGlob}; do
     [ -n "$(find "$tsplay_old" -prune -type f -user "$(id -u)")" ] || continue
     {
       read -r tsplay_pid tsplay_since
@@ -58,7 +58,7 @@ trap '[ -z "$tsplay_parts$tsplay_list" ] || { eval "rm -f -- $tsplay_parts" && r
 `
 
 /** Removes files left by earlier runs. Runs in the background, so a hung disk blocks nothing, and forks only if a list exists. */
-export const sweep = `for tsplay_old in ${lists}; do
+export const staleFileCleanup = `for tsplay_old in ${listGlob}; do
   if [ -f "$tsplay_old" ]; then
     tsplay_sweep </dev/null >/dev/null 2>&1 &
     break
@@ -67,7 +67,7 @@ done
 `
 
 /** Renders the command that sets the files to remove when the shell exits. */
-export function renderParts(paths: Iterable<string>): Buffer {
+export function renderCleanupList(paths: Iterable<string>): Buffer {
   const words = [...paths].map(quoteLatin1).join(' ')
   return Buffer.from(`tsplay_parts=${quoteLatin1(Buffer.from(words, 'latin1'))}\ntsplay_note\n`, 'latin1')
 }

@@ -18,7 +18,7 @@ export function localRemote(shell = '/bin/sh'): Remote {
       return channel
     },
     lostReason: () => undefined,
-    mostShells: maxShells,
+    maxShells: maxShells,
     close: async () => {
       for (const child of children) {
         closeStreams(child)

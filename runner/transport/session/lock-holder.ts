@@ -63,7 +63,7 @@ tsplay_release() (
 `
 
 /** A connection that is silent for this many seconds is presumed dead. Keepalives are sent every 15 seconds. */
-export const aliveSeconds = 40
+export const maxSilenceSeconds = 40
 
 /** Kills the shell of a run whose controller process has exited, once its connection has been silent for `aliveSeconds`. */
 const releaseBody = `${lockHolderFunctions}tsplay_folder=$folder
@@ -74,9 +74,9 @@ IFS= read -r line <"$file" || exit 1
 holder=$(sed -n 2p "$file")
 shell=\${holder##* }
 round=0
-while [ "$round" -lt ${aliveSeconds + 5} ]; do
+while [ "$round" -lt ${maxSilenceSeconds + 5} ]; do
   round=$((round + 1))
-  tsplay_release "$shell" "$file" ${aliveSeconds} ${aliveSeconds} && exit 0
+  tsplay_release "$shell" "$file" ${maxSilenceSeconds} ${maxSilenceSeconds} && exit 0
   [ -e "/proc/$shell" ] || exit 0
   sleep 1
 done

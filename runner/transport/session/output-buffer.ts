@@ -4,16 +4,16 @@ import type { Output } from '../transport.js'
 export class OutputBuffer {
   readonly #chunks: Buffer[] = []
   /** The remaining capacity. Negative once bytes have been dropped. */
-  #room: number
+  #remaining: number
 
   constructor(limit: number) {
-    this.#room = limit
+    this.#remaining = limit
   }
 
   add(chunk: Buffer): void {
     // Copy the bytes, because a view would keep the whole network buffer alive.
-    if (this.#room > 0) this.#chunks.push(Buffer.from(chunk.subarray(0, this.#room)))
-    this.#room -= chunk.length
+    if (this.#remaining > 0) this.#chunks.push(Buffer.from(chunk.subarray(0, this.#remaining)))
+    this.#remaining -= chunk.length
   }
 
   bytes(): Buffer {
@@ -21,7 +21,7 @@ export class OutputBuffer {
   }
 
   get truncated(): boolean {
-    return this.#room < 0
+    return this.#remaining < 0
   }
 }
 

@@ -48,8 +48,8 @@ export class Reaper {
     if (!head) return
     // The first job may not have begun because the shell is waiting for the lock.
     const isWaiting = jobs.length > 1 || head.state !== 'begun'
-    if (isWaiting && jobs.every((job) => job.ending === 'aborted')) await this.#killShell()
-    else if (head.ending !== undefined && head.state === 'begun') await this.killJob(head)
+    if (isWaiting && jobs.every((job) => job.killReason === 'aborted')) await this.#killShell()
+    else if (head.killReason !== undefined && head.state === 'begun') await this.killJob(head)
   }
 
   async killJob(job: Job): Promise<void> {

@@ -2,15 +2,15 @@ import { randomBytes } from 'node:crypto'
 import { ConnectError, type RunOptions, type Script } from '../transport.js'
 import type { Channel, ChannelEnd } from './channel.js'
 import { type BodyCache, renderFrame, renderPrelude } from './frame.js'
-import { type HostLock, unlockedReason } from './host-lock.js'
+import { type HostLock, lockUnavailableReason } from './host-lock.js'
 import { type Job, killedOutcome, newJob, type SessionOutcome } from './job.js'
-import { persistentSuffix, renderParts } from './leftovers.js'
+import { persistentSuffix, renderCleanupList } from './leftovers.js'
 import type { LockHolder } from './lock-holder.js'
 import { type Marker, markerReader } from './markers.js'
 import { onAbort } from './on-abort.js'
 import { output } from './output-buffer.js'
 import { type KillOptions, Reaper } from './reaper.js'
-import { endOutcome, isKnown, noShellError } from './session-end.js'
+import { endOutcome, hasExitStatus, noShellError } from './session-end.js'
 
 export interface SessionOptions extends KillOptions {
   /** The maximum number of bytes to keep of each output stream of a script. */
@@ -22,7 +22,7 @@ export interface SessionOptions extends KillOptions {
   /** Called with the reason if the shell cannot use locking. */
   readonly onUnlocked?: ((reason: string) => void) | undefined
   /** Called with the current holder when the shell starts waiting for the lock. */
-  readonly onHeld?: ((holder: LockHolder) => void) | undefined
+  readonly onLockWait?: ((holder: LockHolder) => void) | undefined
   /** How long to wait for an aborted script to exit, in ms. */
   readonly abortGraceMs?: number
   /** How long to wait for the shell to become ready, in ms. */
@@ -34,10 +34,10 @@ export interface SessionOptions extends KillOptions {
 const defaultOutputLimit = 10 * 1024 * 1024
 /** The maximum number of bytes of pipelined frames. Further scripts stay queued, where they can still be cancelled. */
 const writeAheadBytes = 1024 * 1024
-const maxNoiseLength = 2048
+const maxLoginOutputLength = 2048
 const closeGraceMs = 1000
 /** The number of uploads that the shell tracks. Older ones have already been moved to their destinations. */
-const maxParts = 100
+const maxTrackedUploads = 100
 
 /**
  * A persistent /bin/sh. Scripts are sent as pipelined frames, and their output returns between markers that contain a
@@ -53,18 +53,18 @@ export class Session {
   /** The unfinished jobs in order: begun or written jobs first, then queued ones. */
   #jobs: Job[] = []
   #sequence = 0
-  #aheadBytes = 0
-  readonly #sizes = new Map<number, number>()
-  readonly #parts = new Set<string>()
+  #pipelinedBytes = 0
+  readonly #frameSizes = new Map<number, number>()
+  readonly #partialUploads = new Set<string>()
   #pid = 0
   #readyStreams = 0
-  #noise = ''
+  #loginOutput = ''
   #ended = false
   #current: Job | undefined
   #waitsForLock = false
   readonly #reaper: Reaper
   readonly #readyTimer: NodeJS.Timeout
-  #tooSlow = false
+  #startupTimedOut = false
 
   constructor(channel: Channel, options: SessionOptions) {
     this.#channel = channel
@@ -81,7 +81,7 @@ export class Session {
     channel.stderr.resume()
     channel.stdin.write(renderPrelude(this.#nonce, options.sweeps))
     this.#readyTimer = setTimeout(() => {
-      this.#tooSlow = true
+      this.#startupTimedOut = true
       channel.close()
     }, options.readyTimeoutMs ?? 30_000)
     void channel.ended.then((end) => this.#onEnd(end))
@@ -144,17 +144,17 @@ export class Session {
   }
 
   /** Registers a file for removal when the shell exits for any reason, including a lost connection. */
-  removeAtEnd(path: string): void {
-    this.#parts.add(path)
-    const transient = [...this.#parts].filter((part) => !part.endsWith(persistentSuffix))
-    if (transient.length > maxParts) this.#parts.delete(transient[0]!)
-    this.#channel.stdin.write(renderParts(this.#parts))
+  removeOnExit(path: string): void {
+    this.#partialUploads.add(path)
+    const transient = [...this.#partialUploads].filter((part) => !part.endsWith(persistentSuffix))
+    if (transient.length > maxTrackedUploads) this.#partialUploads.delete(transient[0]!)
+    this.#channel.stdin.write(renderCleanupList(this.#partialUploads))
   }
 
   /** Cancels `removeAtEnd` for a file that this run did not create. */
-  keep(path: string): void {
-    this.#parts.delete(path)
-    this.#channel.stdin.write(renderParts(this.#parts))
+  cancelRemoval(path: string): void {
+    this.#partialUploads.delete(path)
+    this.#channel.stdin.write(renderCleanupList(this.#partialUploads))
   }
 
   /**
@@ -173,14 +173,14 @@ export class Session {
   #pump(): void {
     for (const job of [...this.#jobs]) {
       if (job.state !== 'queued') continue
-      if (this.#aheadBytes >= writeAheadBytes) return
+      if (this.#pipelinedBytes >= writeAheadBytes) return
       try {
         const sequence = ++this.#sequence
         const frame = renderFrame(job.script, sequence, this.#bodies, this.#options.lock)
         job.sequence = sequence
         job.state = 'written'
-        this.#aheadBytes += frame.length
-        this.#sizes.set(sequence, frame.length)
+        this.#pipelinedBytes += frame.length
+        this.#frameSizes.set(sequence, frame.length)
         this.#channel.stdin.write(frame)
       } catch (error) {
         this.#drop(job)
@@ -192,10 +192,10 @@ export class Session {
   #reader(stream: 'stdout' | 'stderr'): (chunk: Buffer) => void {
     let ready = false
     return markerReader(this.#nonce, {
-      data: (bytes) => (ready ? this.#onData(stream, bytes) : this.#onNoise(bytes)),
+      data: (bytes) => (ready ? this.#onData(stream, bytes) : this.#onLoginOutput(bytes)),
       marker: (marker) => {
-        if (marker.kind === 'u') this.#options.onUnlocked?.(unlockedReason(marker.value))
-        else if (marker.kind === 'l') this.#onHeld(marker)
+        if (marker.kind === 'u') this.#options.onUnlocked?.(lockUnavailableReason(marker.value))
+        else if (marker.kind === 'l') this.#onLockWait(marker)
         else if (marker.sequence === 0) {
           ready = true
           this.#readyStreams++
@@ -206,14 +206,14 @@ export class Session {
     })
   }
 
-  #onHeld({ sequence: startedAt, value: pid }: Marker): void {
+  #onLockWait({ sequence: startedAt, value: pid }: Marker): void {
     this.#waitsForLock = true
-    this.#options.onHeld?.({ pid, startedAt })
+    this.#options.onLockWait?.({ pid, startedAt })
     for (const job of this.#jobs) if (job.stopped) this.#abort(job)
   }
 
-  #onNoise(bytes: Buffer): void {
-    this.#noise = (this.#noise + bytes.toString('latin1')).slice(-maxNoiseLength)
+  #onLoginOutput(bytes: Buffer): void {
+    this.#loginOutput = (this.#loginOutput + bytes.toString('latin1')).slice(-maxLoginOutputLength)
   }
 
   #onData(stream: 'stdout' | 'stderr', bytes: Buffer): void {
@@ -242,7 +242,7 @@ export class Session {
     job.pid = pid
     this.#current = job
     const { timeoutMs } = job.script
-    if (job.ending !== undefined) void this.#reaper.killMarked()
+    if (job.killReason !== undefined) void this.#reaper.killMarked()
     else if (timeoutMs !== undefined) job.timer = setTimeout(() => this.#expire(job), timeoutMs)
   }
 
@@ -256,12 +256,12 @@ export class Session {
 
   #drop(job: Job): void {
     this.#jobs = this.#jobs.filter((each) => each !== job)
-    this.#aheadBytes -= this.#sizes.get(job.sequence) ?? 0
-    this.#sizes.delete(job.sequence)
+    this.#pipelinedBytes -= this.#frameSizes.get(job.sequence) ?? 0
+    this.#frameSizes.delete(job.sequence)
   }
 
   #expire(job: Job): void {
-    job.ending ??= 'timedOut'
+    job.killReason ??= 'timedOut'
     void this.#reaper.killJob(job)
   }
 
@@ -277,14 +277,14 @@ export class Session {
       job.settle({ kind: 'aborted' })
       return
     }
-    job.ending ??= 'aborted'
+    job.killReason ??= 'aborted'
     // One Ctrl-C aborts many jobs, so defer the kill until all of them are marked.
     setImmediate(() => void this.#reaper.killMarked())
   }
 
   /** Settles a job. For a killed job, waits until all its processes have exited, not just its subshell. */
   #settle(job: Job, outcome: SessionOutcome): void {
-    if (job.ending === undefined) job.settle(outcome)
+    if (job.killReason === undefined) job.settle(outcome)
     else void this.#reaper.done.then(() => job.settle(outcome))
   }
 
@@ -296,9 +296,9 @@ export class Session {
     for (const job of jobs) {
       const outcome = killedOutcome(job)
       if (outcome) this.#settle(job, outcome)
-      else if (this.#tooSlow) job.fail(new ConnectError('shell', 'the host started no shell in time'))
-      else if (this.#readyStreams < 2 && isKnown(end))
-        job.fail((this.#options.refusal ?? noShellError)(end, this.#noise))
+      else if (this.#startupTimedOut) job.fail(new ConnectError('shell', 'the host started no shell in time'))
+      else if (this.#readyStreams < 2 && hasExitStatus(end))
+        job.fail((this.#options.refusal ?? noShellError)(end, this.#loginOutput))
       else job.settle(endOutcome(job, end))
     }
   }

@@ -81,7 +81,7 @@ const legacy: Readonly<Record<AlgorithmKind, readonly string[]>> = {
 }
 
 /** Moves algorithms whose key type is in known_hosts to the front. The `ssh-rsa` key type covers several algorithms. */
-export function knownFirst(names: readonly string[], known: readonly string[]): string[] {
+export function preferKnownTypes(names: readonly string[], known: readonly string[]): string[] {
   const isKnown = (type: string): boolean => known.includes(type.startsWith('rsa-') ? 'ssh-rsa' : type)
   return [...names.filter(isKnown), ...names.filter((type) => !isKnown(type))]
 }

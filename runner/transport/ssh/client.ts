@@ -2,7 +2,7 @@ import type { Duplex } from 'node:stream'
 import ssh2, { type Client, type ConnectConfig } from 'ssh2'
 import { onAbort } from '../session/on-abort.js'
 import { ConnectError } from '../transport.js'
-import { applyList, knownFirst, supported } from './algorithms.js'
+import { applyList, preferKnownTypes, supported } from './algorithms.js'
 import { authentication } from './authentication.js'
 import { authError, connectError, type RawError } from './errors.js'
 import { certificateAlgorithm } from './keys/certificate.js'
@@ -38,7 +38,7 @@ export function handshake(
   // Each pending channel adds a `close` listener, so many listeners do not indicate a leak.
   client.setMaxListeners(0)
   let hooks: LoginHooks | undefined
-  let refused: ConnectError | undefined
+  let hostKeyError: ConnectError | undefined
   const auth = authentication(settings, loaded.identities, () => hooks!)
   return new Promise((resolve, reject) => {
     const { signal } = options
@@ -53,13 +53,16 @@ export function handshake(
       client.destroy()
       link.stream.destroy()
       const rejectWith = (stderrText?: string): void =>
-        reject(refused ?? reasonOf(settings, auth.tried, loaded.problems, withStderr(error, stderrText)))
+        reject(
+          hostKeyError ??
+            toConnectError(settings, auth.tried, loaded.problems, withStderr(error, stderrText)),
+        )
       if (link.stderrText) void link.stderrText().then(rejectWith)
       else rejectWith()
     }
     const interrupt = (): void => fail(new ConnectError('closed', 'connecting was interrupted'))
     const timeout = Object.assign(new Error('timed out'), { level: 'client-timeout' })
-    const timer = stopwatch(Math.max(options.timeoutMs, 1), () => fail(timeout))
+    const timer = restartableTimer(Math.max(options.timeoutMs, 1), () => fail(timeout))
     const unwatch = signal && onAbort(signal, interrupt)
     if (signal?.aborted) return interrupt()
     client.on('error', (error) => {
@@ -75,8 +78,8 @@ export function handshake(
     client.connect({
       ...connectionOf(link.stream, settings, options),
       hostVerifier: (key: Buffer) => {
-        refused = check.verify(key)
-        return refused === undefined
+        hostKeyError = check.verify(key)
+        return hostKeyError === undefined
       },
       authHandler: auth.handler,
       algorithms: algorithmsFor(settings, check.knownTypes, options.warn),
@@ -118,7 +121,7 @@ export function keepaliveOf(
 }
 
 /** Starts a timer that can be stopped and restarted. Each start resets it to the full duration. */
-function stopwatch(ms: number, fire: () => void): { start(): void; stop(): void } {
+function restartableTimer(ms: number, fire: () => void): { start(): void; stop(): void } {
   let timer = setTimeout(fire, ms)
   return {
     start: () => {
@@ -136,7 +139,7 @@ function withStderr(error: RawError, stderrText: string | undefined): RawError {
   })
 }
 
-function reasonOf(
+function toConnectError(
   settings: Settings,
   tried: readonly string[],
   problems: readonly string[],
@@ -166,7 +169,7 @@ function algorithmsFor(
   knownTypes: readonly string[],
   warn: (text: string) => void,
 ): Record<string, string[]> {
-  const chosen = (kind: keyof Settings['algorithms']): string[] => {
+  const selectAlgorithms = (kind: keyof Settings['algorithms']): string[] => {
     const { names, unmet } = applyList(kind, settings.algorithms[kind])
     if (unmet)
       warn(
@@ -174,12 +177,15 @@ function algorithmsFor(
       )
     return names
   }
-  const hostKeys = chosen('hostkeyalgorithms')
-  const set = settings.algorithms.hostkeyalgorithms
+  const hostKeys = selectAlgorithms('hostkeyalgorithms')
+  const configured = settings.algorithms.hostkeyalgorithms
   return {
-    cipher: chosen('ciphers'),
-    serverHostKey: set === undefined || /^[-+]/.test(set) ? knownFirst(hostKeys, knownTypes) : hostKeys,
-    ...(settings.algorithms.kexalgorithms === undefined ? {} : { kex: chosen('kexalgorithms') }),
-    ...(settings.algorithms.macs === undefined ? {} : { hmac: chosen('macs') }),
+    cipher: selectAlgorithms('ciphers'),
+    serverHostKey:
+      configured === undefined || /^[-+]/.test(configured)
+        ? preferKnownTypes(hostKeys, knownTypes)
+        : hostKeys,
+    ...(settings.algorithms.kexalgorithms === undefined ? {} : { kex: selectAlgorithms('kexalgorithms') }),
+    ...(settings.algorithms.macs === undefined ? {} : { hmac: selectAlgorithms('macs') }),
   }
 }

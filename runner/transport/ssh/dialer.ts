@@ -43,7 +43,7 @@ export function createDialer(given: DialerOptions): Dialer {
   const interactiveKeys = passphrases(options.ask, parseKey)
   const batchModeKeys = passphrases(undefined, parseKey)
   const readKeyFile = keyFileReader(parseKey)
-  const shared = createHopPool()
+  const hopPool = createHopPool()
 
   const logIn = async ({ settings, via }: Route, signal?: AbortSignal): Promise<Client> => {
     const loaded = await loadCredentials(
@@ -64,7 +64,7 @@ export function createDialer(given: DialerOptions): Dialer {
 
   /** Connects to a jump host. It is shared, so this ignores the abort signal of any single host. */
   const acquireHop = (route: Route): Promise<Hop> =>
-    shared.to(JSON.stringify(route), async () => {
+    hopPool.acquire(JSON.stringify(route), async () => {
       const { settings } = route
       try {
         const client = await logIn(route)
@@ -130,9 +130,9 @@ async function connectWithRetry(
     } catch (error) {
       // Jitter prevents the hosts behind one bastion from all retrying at once.
       const pause = 200 * 2 ** Math.min(tried - 1, 4) * (0.5 + Math.random())
-      const again = error instanceof ConnectError && mayRetry(error) && !signal?.aborted
+      const isRetryable = error instanceof ConnectError && mayRetry(error) && !signal?.aborted
       if (
-        !again ||
+        !isRetryable ||
         tried >= (settings.connectionAttempts ?? maxAttemptsFor(error)) ||
         Date.now() + pause >= deadline
       )

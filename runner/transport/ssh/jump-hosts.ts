@@ -12,9 +12,9 @@ export interface Hop {
 }
 
 /** A reference-counted pool of jump host connections. A connection closes when its last user releases it. */
-export interface Hops {
+export interface HopPool {
   /** @throws ConnectError if connecting to the jump host fails */
-  to(key: string, open: () => Promise<OpenHop>): Promise<Hop>
+  acquire(key: string, open: () => Promise<OpenHop>): Promise<Hop>
 }
 
 export interface OpenHop {
@@ -27,10 +27,10 @@ interface SharedHop {
   users: number
 }
 
-export function createHopPool(): Hops {
+export function createHopPool(): HopPool {
   const open = new Map<string, SharedHop>()
   return {
-    async to(key, connect) {
+    async acquire(key, connect) {
       const shared = open.get(key) ?? { opened: connect(), users: 0 }
       open.set(key, shared)
       shared.users++
@@ -40,10 +40,10 @@ export function createHopPool(): Hops {
       try {
         const hop = await shared.opened
         hop.client.once('close', forget)
-        let given = true
+        let isHeld = true
         const release = (): void => {
-          if (!given) return
-          given = false
+          if (!isHeld) return
+          isHeld = false
           if (--shared.users > 0) return
           forget()
           hop.client.end()

@@ -58,20 +58,20 @@ const defaultMethods: readonly LoginMethod[] = ['publickey', 'password', 'keyboa
 export function resolveSettings(target: Target, context: ConfigContext): Settings {
   const given = [...givenLines(target), ...(target.sshArgs ?? [])]
   const values = evaluateConfig(target.address, given, target.configFile, context)
-  const one = (keyword: string): string | undefined => values.get(keyword)?.[0]
-  const flag = (keyword: string): boolean | undefined => toFlag(one(keyword) ?? '')
+  const firstValue = (keyword: string): string | undefined => values.get(keyword)?.[0]
+  const flag = (keyword: string): boolean | undefined => toFlag(firstValue(keyword) ?? '')
   const beforeUser: TokenSource = {
     ...context,
     alias: target.address,
     address: hostNameOf({ values, alias: target.address }),
-    port: Number(one('port') ?? 22),
+    port: Number(firstValue('port') ?? 22),
     user: '',
-    hostKeyAlias: one('hostkeyalias')?.toLowerCase(),
+    hostKeyAlias: firstValue('hostkeyalias')?.toLowerCase(),
     jump: jumpsOf(values).at(-1) ?? '',
   }
-  const tokens = { ...beforeUser, user: userOf(one('user'), target, beforeUser) }
+  const tokens = { ...beforeUser, user: userOf(firstValue('user'), target, beforeUser) }
   const { address, port, user } = tokens
-  const command = one('proxycommand')
+  const command = firstValue('proxycommand')
   return {
     name: target.name,
     alias: target.address,
@@ -85,16 +85,17 @@ export function resolveSettings(target: Target, context: ConfigContext): Setting
     hostKeyAlias: tokens.hostKeyAlias,
     ...knownHostsOf(values, tokens),
     hashKnownHosts: flag('hashknownhosts') ?? false,
-    hostKeyPolicy: toPolicy(one('stricthostkeychecking') ?? '') ?? 'strict',
+    hostKeyPolicy: toPolicy(firstValue('stricthostkeychecking') ?? '') ?? 'strict',
     algorithms: {
-      hostkeyalgorithms: one('hostkeyalgorithms'),
-      ciphers: one('ciphers'),
-      kexalgorithms: one('kexalgorithms'),
-      macs: one('macs'),
+      hostkeyalgorithms: firstValue('hostkeyalgorithms'),
+      ciphers: firstValue('ciphers'),
+      kexalgorithms: firstValue('kexalgorithms'),
+      macs: firstValue('macs'),
     },
-    ...timing(one, target.connectTimeoutMs),
-    family: ({ inet: 4, inet6: 6 }[one('addressfamily')?.toLowerCase() ?? ''] as 4 | 6 | undefined) ?? 0,
-    bindAddress: one('bindaddress'),
+    ...timing(firstValue, target.connectTimeoutMs),
+    family:
+      ({ inet: 4, inet6: 6 }[firstValue('addressfamily')?.toLowerCase() ?? ''] as 4 | 6 | undefined) ?? 0,
+    bindAddress: firstValue('bindaddress'),
     proxyCommand:
       command === undefined || command.toLowerCase() === 'none' ? undefined : expandTokens(command, tokens),
     jumps: jumpsOf(values),
@@ -203,12 +204,12 @@ function knownHostsOf(
 
 /** ServerAliveInterval 0, OpenSSH's default, does not disable keepalives here, because a silent host would hang the run. */
 function timing(
-  one: (keyword: string) => string | undefined,
+  firstValue: (keyword: string) => string | undefined,
   givenTimeoutMs: number | undefined,
 ): Pick<Settings, 'connectTimeoutMs' | 'connectionAttempts' | 'keepaliveMs' | 'keepaliveCount'> {
   const milliseconds = (keyword: string): number | undefined =>
-    (toSeconds(one(keyword) ?? '') || 0) * 1000 || undefined
-  const count = (keyword: string): number | undefined => Number(one(keyword) ?? 0) || undefined
+    (toSeconds(firstValue(keyword) ?? '') || 0) * 1000 || undefined
+  const count = (keyword: string): number | undefined => Number(firstValue(keyword) ?? 0) || undefined
   return {
     connectTimeoutMs: givenTimeoutMs ?? milliseconds('connecttimeout') ?? defaultTimeoutMs,
     connectionAttempts: count('connectionattempts'),

@@ -1,6 +1,6 @@
 import type { Bench } from '../bench.js'
 import { checkRecap } from '../lib/recap.js'
-import { median, withTarget } from '../lib/statistics.js'
+import { formatAndCheck, median } from '../lib/statistics.js'
 import { table } from '../page.js'
 import { measureTsplay } from '../process.js'
 import { withLightCluster } from './light-cluster.js'
@@ -82,11 +82,11 @@ async function measure(
 
 /** Returns two table cells: the measured values, and the growth from 50 to 500 hosts, excluding the fixed cost. */
 function cells(what: string, values: readonly number[], digits: number): string[] {
-  const [least, few, many] = values as [number, number, number]
+  const [smallest, medium, largest] = values as [number, number, number]
   // Extrapolate to zero hosts, because the smallest cluster also has a per-host cost.
-  const start = least - ((few - least) * sizes[0]) / (sizes[1] - sizes[0])
+  const fixedCost = smallest - ((medium - smallest) * sizes[0]) / (sizes[1] - sizes[0])
   return [
     values.map((value) => value.toFixed(digits)).join(', '),
-    withTarget(what, (many - start) / (few - start), '≤', 12, 1),
+    formatAndCheck(what, (largest - fixedCost) / (medium - fixedCost), '≤', 12, 1),
   ]
 }

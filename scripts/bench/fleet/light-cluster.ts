@@ -26,18 +26,18 @@ export async function withLightCluster<T>(
 ): Promise<T> {
   const state = readState(labDir())!
   const servers = state.hosts.filter(({ kind }) => kind === 'server')
-  const [joiner, carrier] = bed.hosts
+  const [joiningAgent, sharedAgent] = bed.hosts
     .slice(-2)
     .map(({ name }) => state.hosts.find((host) => host.name === name)!)
   const inventoryOf = (name: string, hosts: typeof servers): string[] => [
     '-i',
     bed.write(name, renderInventory(labDir(), { ...state, hosts })),
   ]
-  const kubectl = (words: string): Promise<string> => bed.onHost('server-1', `k3s kubectl ${words}`)
+  const kubectl = (args: string): Promise<string> => bed.onHost('server-1', `k3s kubectl ${args}`)
   const put = (host: string, path: string, text: string): Promise<string> =>
     bed.onHost(host, `mkdir -p "$(dirname ${path})" && cat >${path} <<'TSPLAY'\n${text}\nTSPLAY`)
 
-  for (const { name } of [...servers, carrier!]) {
+  for (const { name } of [...servers, sharedAgent!]) {
     await bed.fresh(name)
     await put(name, '/etc/tsplay-lab/k3s-faults.json', knobs)
   }
@@ -45,9 +45,9 @@ export async function withLightCluster<T>(
     '-i',
     bed.write('settings.yaml', JSON.stringify({ all: { vars: { server_config_yaml: podNetwork } } })),
   ]
-  await runTsplay([...inventoryOf('real.yaml', [...servers, carrier!]), ...settings, 'cluster.yaml'])
-  await put(carrier!.name, script, readFileSync(new URL('light-agent.sh', import.meta.url), 'utf8'))
-  const node = await kubectl(`get node ${carrier!.name} -o json`)
+  await runTsplay([...inventoryOf('real.yaml', [...servers, sharedAgent!]), ...settings, 'cluster.yaml'])
+  await put(sharedAgent!.name, script, readFileSync(new URL('light-agent.sh', import.meta.url), 'utf8'))
+  const node = await kubectl(`get node ${sharedAgent!.name} -o json`)
 
   const resize = async (hosts: number, knownHosts: string): Promise<string[]> => {
     const agents = manyHosts(hosts - servers.length)
@@ -58,7 +58,9 @@ export async function withLightCluster<T>(
     const missing = agents.filter(({ name }) => !present.includes(name))
     for (let at = 0; at < missing.length; at += 20) {
       const items = missing.slice(at, at + 20).map(({ name, address }) => {
-        const copy = JSON.parse(node.replaceAll(carrier!.name, name).replaceAll(carrier!.address, address))
+        const copy = JSON.parse(
+          node.replaceAll(sharedAgent!.name, name).replaceAll(sharedAgent!.address, address),
+        )
         return { ...copy, metadata: { ...copy.metadata, uid: undefined, resourceVersion: undefined } }
       })
       await put('server-1', '/run/nodes.json', JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
@@ -79,10 +81,10 @@ export async function withLightCluster<T>(
     ]
   }
   const newAgent = async (): Promise<string[]> => {
-    await bed.fresh(joiner!.name)
-    await kubectl(`delete node ${joiner!.name} --ignore-not-found`)
-    await kubectl(`-n kube-system delete secret ${joiner!.name}.node-password.k3s --ignore-not-found`)
-    return inventoryOf('joiner.yaml', [joiner!])
+    await bed.fresh(joiningAgent!.name)
+    await kubectl(`delete node ${joiningAgent!.name} --ignore-not-found`)
+    await kubectl(`-n kube-system delete secret ${joiningAgent!.name}.node-password.k3s --ignore-not-found`)
+    return inventoryOf('joiner.yaml', [joiningAgent!])
   }
   return withManyHosts(
     bed,

@@ -20,7 +20,7 @@ export function slope(points: readonly Point[]): number {
 }
 
 /** Formats a measured value for the docs. A missed target causes a warning on the terminal, and is not noted in the docs. */
-export function withTarget(
+export function formatAndCheck(
   what: string,
   value: number,
   rule: '≤' | '≥',

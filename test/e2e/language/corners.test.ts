@@ -101,14 +101,17 @@ async function runTsplayCase(corner: CornerCase): Promise<RunOutcome> {
 
 describe('tsplay behaves like ansible-playbook', () => {
   test.each(corners)('$group: $name', async (corner) => {
-    const [theirs, mine] = [recording.answer(nameOf(corner), inputsOf(corner)), await runTsplayCase(corner)]
+    const [ansibleOutcome, tsplayOutcome] = [
+      recording.answer(nameOf(corner), inputsOf(corner)),
+      await runTsplayCase(corner),
+    ]
     const compared = (['trace', 'stats', 'exitCode'] as const).filter((part) => !(part in corner.differs))
     for (const [part, why] of Object.entries(corner.differs))
-      expect(mine[part as keyof RunOutcome], `is said to differ: ${why}`).not.toEqual(
-        theirs[part as keyof RunOutcome],
+      expect(tsplayOutcome[part as keyof RunOutcome], `is said to differ: ${why}`).not.toEqual(
+        ansibleOutcome[part as keyof RunOutcome],
       )
     const pickCompared = ({ ...parts }: RunOutcome) =>
       Object.fromEntries(compared.map((part) => [part, parts[part]]))
-    expect(pickCompared(mine)).toEqual(pickCompared(theirs))
+    expect(pickCompared(tsplayOutcome)).toEqual(pickCompared(ansibleOutcome))
   })
 })

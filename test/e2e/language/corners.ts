@@ -41,11 +41,11 @@ export function filesOf(corner: CornerCase, tool: 'ansible' | 'tsplay'): Record<
     ...corner.files,
     'play.yaml': corner.play,
   }
-  const written = (text: string) =>
+  const translateTags = (text: string) =>
     text.replaceAll(/\{\{ (.+?)(?: <=> (.+?))? \}\}/g, (_, jinja: string, js = jinja) =>
       tool === 'ansible' ? `{{ ${jinja} }}` : `<%= ${js} %>`,
     )
-  return Object.fromEntries(Object.entries(files).map(([path, text]) => [path, written(text)]))
+  return Object.fromEntries(Object.entries(files).map(([path, text]) => [path, translateTags(text)]))
 }
 
 /** The result of one task on one host, in a format common to both tools. */

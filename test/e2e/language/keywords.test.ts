@@ -93,7 +93,7 @@ describe('the options of ansible-playbook', () => {
 })
 
 describe('host, task and tag listings match those of ansible-playbook', () => {
-  const one = `- name: first play
+  const firstPlaybook = `- name: first play
   hosts: web
   gather_facts: false
   tags: [p]
@@ -108,14 +108,14 @@ describe('host, task and tag listings match those of ansible-playbook', () => {
 `
   const files = {
     'i.yaml': 'web: { hosts: { h1: } }\n',
-    'one.yaml': one,
+    'one.yaml': firstPlaybook,
     'two.yaml': '- { hosts: all, gather_facts: false }\n',
     'roles/r/tasks/main.yaml': '- { name: in role, debug: }\n',
   }
 
-  const kinds = [['--list-hosts'], ['--list-hosts', '--list-tasks', '--list-tags']]
+  const listOptions = [['--list-hosts'], ['--list-hosts', '--list-tasks', '--list-tags']]
   const listings = new Recording<string>('listings')
-  const words = ['-i', 'i.yaml', 'one.yaml', 'two.yaml']
+  const baseArgs = ['-i', 'i.yaml', 'one.yaml', 'two.yaml']
   beforeAll(() => {
     if (!isRecording) return
     const cwd = mkdtempSync(join(tmpdir(), 'tsplay-listings-'))
@@ -124,14 +124,14 @@ describe('host, task and tag listings match those of ansible-playbook', () => {
       writeFileSync(join(cwd, name), text)
     }
     const list = (kind: readonly string[]) =>
-      execFileSync('ansible-playbook', [...words, ...kind], { cwd, encoding: 'utf8' })
-    listings.write(kinds.map((kind) => [kind.join(' '), files, list(kind)]))
+      execFileSync('ansible-playbook', [...baseArgs, ...kind], { cwd, encoding: 'utf8' })
+    listings.write(listOptions.map((kind) => [kind.join(' '), files, list(kind)]))
     rmSync(cwd, { recursive: true })
   })
 
-  it.each(kinds.map((kind) => ({ kind, name: kind.join(' ') })))('$name', async ({ kind, name }) => {
+  it.each(listOptions.map((kind) => ({ kind, name: kind.join(' ') })))('$name', async ({ kind, name }) => {
     const dir = temporaryFolder(files)
-    const args = [...words, ...kind]
+    const args = [...baseArgs, ...kind]
     let tsplayOutput = ''
     const neverAborted = new AbortController().signal
     const stdout = { write: (text: string) => (tsplayOutput += text) }

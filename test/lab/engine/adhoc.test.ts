@@ -25,12 +25,12 @@ const command = fc.record({
   check: fc.constantFrom(false, false, false, true),
 })
 /** Checks that the third command does not also apply the second, which ran in check mode. */
-const opening = [
+const initialCommands = [
   { on: ['agent-1'], action: 'mkdir', name: 'a', check: false },
   { on: ['agent-1'], action: 'delete', name: 'a', check: true },
   { on: ['server-1'], action: 'create', name: 'b', check: false },
 ] as const
-const commands = [...opening, ...fc.sample(command, runs(5))]
+const commands = [...initialCommands, ...fc.sample(command, runs(5))]
 
 it.each([[[]], [['--keep-connections', '60']]])(
   `runs ${commands.length} ad hoc commands exactly as given: %j`,

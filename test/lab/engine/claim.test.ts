@@ -89,7 +89,7 @@ it('warns once about a host that cannot be locked, and still changes it', async 
 })
 
 /** Leaves a stale lock on `host`: kills a run while its packets are dropped, so the host never sees the disconnect. */
-async function leaveLock(host: string, other: string): Promise<void> {
+async function leaveStaleLock(host: string, other: string): Promise<void> {
   const path = folder.write(
     `left-${host}.yaml`,
     `- hosts: ${host}
@@ -119,7 +119,7 @@ async function leaveLock(host: string, other: string): Promise<void> {
   await lab.exec(other, 'pkill -fx "sleep 300"', 'root')
 }
 
-const changeOf = (host: string) =>
+const writeChangePlaybook = (host: string) =>
   folder.write(
     `change-${host}.yaml`,
     `- hosts: ${host}\n  gather_facts: false\n  tasks: [{ command: 'true' }]\n`,
@@ -130,19 +130,19 @@ const tsplay = (...args: readonly string[]) => run(process.execPath, [program, .
 // Each test waits for almost a minute, so they run concurrently on separate hosts.
 describe.concurrent('a stale host lock', () => {
   it('is released by the next run on the same machine', async () => {
-    await leaveLock('server-1', 'agent-1')
-    const next = await tsplay(...inventory, '--lock-wait', '90', changeOf('server-1'))
+    await leaveStaleLock('server-1', 'agent-1')
+    const next = await tsplay(...inventory, '--lock-wait', '90', writeChangePlaybook('server-1'))
     expect(next.code, next.stdout).toBe(0)
   })
 
   it('is released by tsplay unlock if its holder is an idle connection from another machine', async () => {
     const host = 'server-2'
-    await leaveLock(host, 'agent-2')
+    await leaveStaleLock(host, 'agent-2')
     // Rewrite the file in place: sed -i would create a new file, which is not locked.
     const fakeOtherController =
       'line=$(sed "2s/^[0-9a-f]*/0123456789abcdef/" /run/.tsplay.lock) && echo "$line" >/run/.tsplay.lock'
     expect(await lab.exec(host, fakeOtherController, 'root')).toMatchObject({ code: 0 })
-    const change = changeOf(host)
+    const change = writeChangePlaybook(host)
     const locked = await tsplay(...inventory, '--lock-wait', '1', change)
     expect([locked.code, locked.stdout]).toEqual([5, expect.stringContaining('tsplay unlock HOST')])
     const earlyUnlock = await tsplay('unlock', ...inventory, host)

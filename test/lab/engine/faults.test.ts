@@ -10,7 +10,7 @@ import { configFolder } from '../transport/files.js'
 import { faults } from './faults/kinds.js'
 import { playbook, prepareHost, restoreHost } from './faults/playbook.js'
 import { seededRandom } from './faults/random.js'
-import { type Running, start } from './faults/runs.js'
+import { type RunningProcess, start } from './faults/runs.js'
 
 /**
  * The number of runs, each with one fault at a random moment. `npm run test:faults` does 200, the nightly job runs each kind
@@ -40,19 +40,19 @@ function writeSource(version: string): void {
   const large = Buffer.alloc(8 * 1024 * 1024, version)
   writeFileSync(join(source, 'large'), large)
   for (const name of ['tree/one', 'tree/deep/two']) writeFileSync(join(source, name), version)
-  sums.set(createHash('sha256').update(large).digest('hex'), version)
+  versionByChecksum.set(createHash('sha256').update(large).digest('hex'), version)
 }
-const sums = new Map<string, string>()
+const versionByChecksum = new Map<string, string>()
 
-const run = (version: string, vars: Readonly<Record<string, string>> = {}): Running =>
+const run = (version: string, vars: Readonly<Record<string, string>> = {}): RunningProcess =>
   start([
     ...['-i', `${lab.dir}/inventory.yaml`, '--output', 'plain', '--lock-wait', '90', path],
     ...Object.entries({ ...vars, version, source }).flatMap(([name, value]) => ['-e', `${name}=${value}`]),
   ])
 
 /** Returns the exit code of a run. On timeout, kills the run and throws an error with its output. */
-async function waitForExit(seconds: number, running: Running): Promise<number | null> {
-  const code = await Promise.race([running.ended, sleep(seconds * 1000).then(() => 'hangs' as const)])
+async function waitForExit(seconds: number, running: RunningProcess): Promise<number | null> {
+  const code = await Promise.race([running.exitCode, sleep(seconds * 1000).then(() => 'hangs' as const)])
   if (code !== 'hangs') return code
   running.kill('SIGKILL')
   throw new Error(`it still runs after ${seconds} s:\n${running.output()}`)
@@ -81,7 +81,7 @@ describe('a playbook that stops a service and replaces its files, with an inject
       writeSource(version)
       const running = run(version, fault.vars)
       await sleep(seededRandom(seed)() * durationMs)
-      await fault.inject({ lab, host: faultyHost, running, again: () => run(version) })
+      await fault.inject({ lab, host: faultyHost, running, startSecondRun: () => run(version) })
       const code = await waitForExit(30, running)
       // The code is null if the signal arrives during startup.
       expect([0, 2, 4, 130, null], running.output()).toContain(code)
@@ -89,16 +89,16 @@ describe('a playbook that stops a service and replaces its files, with an inject
       const poll = { timeout: 20_000, interval: 500 }
       const findLeftovers =
         "find / /srv/faults -xdev '(' -name '.tsplay.*' -o -name '.tsplay-left.*' ')' -not -name .tsplay.lock -not -path '/proc/*'"
-      if (fault.keepsParts) {
+      if (fault.leavesTempFiles) {
         const other = start(['adhoc', faultyHost, '-i', `${lab.dir}/inventory.yaml`, '-m', 'ping'])
         expect(await waitForExit(30, other), other.output()).toBe(0)
       }
       await expect.poll(() => runOnFaultyHost(findLeftovers), poll).toBe('')
       await expect.poll(() => runOnFaultyHost('flock -n /run/.tsplay.lock echo free'), poll).toBe('free')
       const sum = (await runOnFaultyHost('sha256sum </srv/faults/large')).split(' ')[0]!
-      expect([...sums.keys()], 'the large file is whole').toContain(sum)
+      expect([...versionByChecksum.keys()], 'the large file is whole').toContain(sum)
       expect(await runOnFaultyHost('cat /srv/faults/small'), 'the small file is whole').toMatch(/^v\d+$/)
-      if (!fault.kills)
+      if (!fault.killsRun)
         expect(await runOnFaultyHost('systemctl is-active tsplay-faults'), running.output()).toBe('active')
 
       const next = run(version)

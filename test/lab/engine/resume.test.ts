@@ -7,7 +7,7 @@ import { processesOf } from '../process.js'
 import { sleep } from '../run.js'
 import { configFolder } from '../transport/files.js'
 import { seededRandom } from './faults/random.js'
-import { type Running, start } from './faults/runs.js'
+import { type RunningProcess, start } from './faults/runs.js'
 
 /**
  * Each run is killed at a random moment, on the controller or on the host, and resumed once. TSPLAY_RESUMES sets the number of
@@ -64,14 +64,14 @@ const lab = openLab(ourLabDir())
 const folder = configFolder(lab)
 const path = folder.write('resume.yaml', playbook)
 
-const run = (host: string, version: string, ...more: readonly string[]): Running =>
+const run = (host: string, version: string, ...more: readonly string[]): RunningProcess =>
   start([
     ...['-i', `${lab.dir}/inventory.yaml`, '--output', 'plain', '--lock-wait', '90', '--limit', host],
     ...['--journal', join(folder.home, `journal-${host}`), '-e', `version=${version}`, ...more, path],
   ])
 
-async function waitForExit(seconds: number, running: Running): Promise<number | null> {
-  const code = await Promise.race([running.ended, sleep(seconds * 1000).then(() => 'hangs' as const)])
+async function waitForExit(seconds: number, running: RunningProcess): Promise<number | null> {
+  const code = await Promise.race([running.exitCode, sleep(seconds * 1000).then(() => 'hangs' as const)])
   if (code !== 'hangs') return code
   running.kill('SIGKILL')
   throw new Error(`it still runs after ${seconds} s:\n${running.output()}`)
@@ -90,7 +90,7 @@ function killSessions(host: string): void {
 }
 const read = (pid: number, name: string): string => readFileSync(`/proc/${pid}/${name}`, 'utf8')
 
-async function kill(kind: (typeof kinds)[number], host: string, running: Running): Promise<void> {
+async function kill(kind: (typeof kinds)[number], host: string, running: RunningProcess): Promise<void> {
   if (kind === 'tsplay') running.kill('SIGKILL')
   if (kind === 'sessions') killSessions(host)
   if (kind === 'power') {
@@ -100,11 +100,11 @@ async function kill(kind: (typeof kinds)[number], host: string, running: Running
   }
 }
 
-const wanted = (host: string, version: string): string => {
+const expectedState = (host: string, version: string): string => {
   const files = [1, 2, 3, 4, 5, 6].map((item) => `${item} ${host} ${version}`)
   return [version, version, version, ...files, `${version} 0`, 'up', `${host} ${version}`].join('\n')
 }
-const found = `cd /srv/resume; cat conf loaded compiled file-?; tail -n 1 versions; cat up; echo; cat done`
+const printStateCommand = `cd /srv/resume; cat conf loaded compiled file-?; tail -n 1 versions; cat up; echo; cat done`
 
 let durationMs = 3000
 beforeAll(async () => {
@@ -135,13 +135,14 @@ it.concurrent.each(
       await kill(kind, host, killed)
       const code = await waitForExit(90, killed)
       const resumed = run(host, version, '--resume')
-      const end = await waitForExit(90, resumed)
+      const resumedCode = await waitForExit(90, resumed)
       // The run may have finished before the kill, or may have reconnected.
-      const alreadyFinished = code === 0 && end === 1 && resumed.output().includes('nothing is left to do')
-      const state = (await lab.exec(host, found, 'root')).stdout.trim()
+      const alreadyFinished =
+        code === 0 && resumedCode === 1 && resumed.output().includes('nothing is left to do')
+      const state = (await lab.exec(host, printStateCommand, 'root')).stdout.trim()
       const last = run(host, version)
       const lastCode = await waitForExit(90, last)
-      const converged = (end === 0 || alreadyFinished) && state === wanted(host, version)
+      const converged = (resumedCode === 0 || alreadyFinished) && state === expectedState(host, version)
       if (!converged || lastCode !== 0 || /changed=[1-9]/.test(last.output()))
         failures.push(
           [

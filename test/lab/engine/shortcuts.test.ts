@@ -45,7 +45,7 @@ async function observe(playbook: object[], prefetch: boolean, hosts: Connection[
     )
   await onHosts(prepare)
   const cwd = temporaryFolder({ 'text.j2': '{{ text }}\n', 'a-x': 'old', 'b-x': 'old' })
-  const lost: string[] = []
+  const unreachableHosts: string[] = []
   const statuses: Record<string, string[]> = { a: [], b: [] }
   const { exitCode, stats } = await run({
     cwd,
@@ -55,13 +55,13 @@ async function observe(playbook: object[], prefetch: boolean, hosts: Connection[
     onEvent(event) {
       if (event.type !== 'host_finished') return
       const { host, items, status } = event.result
-      if (status === 'unreachable') lost.push(`${host}: ${items.at(-1)?.message}`)
+      if (status === 'unreachable') unreachableHosts.push(`${host}: ${items.at(-1)?.message}`)
       statuses[host]!.push(
         `${event.task.id} ${event.task.module}: ${items.map(({ status, says }) => [status, says])}`,
       )
     },
   })
-  expect([0, 2], lost.join()).toContain(exitCode)
+  expect([0, 2], unreachableHosts.join()).toContain(exitCode)
   const local = readdirSync(cwd).map((name) => [name, readFileSync(join(cwd, name), 'utf8')])
   return { exitCode, stats, statuses, local, remote: await onHosts(snapshot) }
 }

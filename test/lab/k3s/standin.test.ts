@@ -12,9 +12,9 @@ const faults = '/etc/tsplay-lab/k3s-faults.json'
 const db = '/var/lib/rancher/k3s/server/db'
 const joinUrl = (): string => `server: https://${address('server-1')}:6443\n`
 
-const ready = async (from: string, node: string): Promise<string> =>
+const readyStatus = async (from: string, node: string): Promise<string> =>
   kubectl(from, `get node ${node} -o jsonpath='{.status.conditions[?(@.type=="Ready")].status}'`)
-const voter = async (node: string): Promise<string> =>
+const voterStatus = async (node: string): Promise<string> =>
   kubectl('server-1', `get node ${node} -o jsonpath='{.status.conditions[?(@.type=="EtcdIsVoter")].status}'`)
 const journal = async (name: string, unit = 'k3s'): Promise<string> =>
   (await sh(name, `journalctl -u ${unit} -n 400 -o cat --no-pager`)).text
@@ -64,13 +64,13 @@ describe('the first server', () => {
       'v1-k3s/config 403, v1-k3s/server-bootstrap 200, db/info 200, api/v1/nodes 401',
     ],
     ['a request with a wrong token', '-u node:wrong', 'v1-k3s/config 401'],
-  ])('responds to %s as k3s does', async (_who, login, answers) => {
-    const paths = answers.split(', ').map((answer) => answer.split(' ')[0])
+  ])('responds to %s as k3s does', async (_who, login, expectedStatuses) => {
+    const paths = expectedStatuses.split(', ').map((answer) => answer.split(' ')[0])
     const { text } = await sh(
       'server-1',
       `for p in ${paths.join(' ')}; do curl -sk ${login} -w "$p %{http_code}\\n" -o /dev/null https://${address('server-1')}:6443/$p; done`,
     )
-    expect(text.trim().split('\n')).toEqual(answers.split(', '))
+    expect(text.trim().split('\n')).toEqual(expectedStatuses.split(', '))
   })
 
   it('lists the etcd members to a local client without credentials', async () => {
@@ -96,7 +96,7 @@ describe('joining', () => {
     const logs = (await Promise.all(['server-2', 'server-3'].map((name) => journal(name)))).join('')
     expect(logs).toContain('etcdserver: too many learner members in cluster')
     await eventually(async () =>
-      expect(await Promise.all(servers.map(voter))).toEqual(['True', 'True', 'True']),
+      expect(await Promise.all(servers.map(voterStatus))).toEqual(['True', 'True', 'True']),
     )
     await sh('server-1', `rm ${faults}`)
   })
@@ -106,7 +106,7 @@ describe('joining', () => {
     const config = `${joinUrl()}token: ${token}\nnode-label: [pool=gpu]\nnode-taint: ["gpu=true:NoSchedule"]\n`
     await install('agent-1', 'agent', config)
     expect((await sh('agent-1', 'systemctl start k3s-agent')).text).toBe('')
-    await eventually(async () => expect(await ready('server-3', 'agent-1')).toBe('True'))
+    await eventually(async () => expect(await readyStatus('server-3', 'agent-1')).toBe('True'))
     expect(
       await kubectl(
         'server-2',
@@ -158,7 +158,7 @@ describe('joining', () => {
     const token = (await sh('server-1', 'k3s token create --ttl 10m')).text.trim()
     await install('agent-2', 'agent', `${joinUrl()}token: ${token}\n`)
     await sh('agent-2', 'rm -rf /etc/rancher/node; systemctl start k3s-agent')
-    await eventually(async () => expect(await ready('server-1', 'agent-2')).toBe('True'))
+    await eventually(async () => expect(await readyStatus('server-1', 'agent-2')).toBe('True'))
   })
 })
 
@@ -221,7 +221,7 @@ describe('a running cluster', () => {
       ),
     )
     await sh('agent-2', 'rm /var/lib/rancher/k3s/agent/etc/containerd/*.tmpl; systemctl restart k3s-agent')
-    await eventually(async () => expect(await ready('server-1', 'agent-2')).toBe('True'))
+    await eventually(async () => expect(await readyStatus('server-1', 'agent-2')).toBe('True'))
   })
 
   it('hangs at startup while a fault is injected', async () => {
@@ -246,7 +246,7 @@ describe('a running cluster', () => {
   it('stops cleanly on systemctl stop', async () => {
     const { text } = await sh('agent-2', 'systemctl stop k3s-agent; systemctl show -P Result k3s-agent')
     expect(text).toBe('success\n')
-    await eventually(async () => expect(await ready('server-1', 'agent-2')).toBe('Unknown'))
+    await eventually(async () => expect(await readyStatus('server-1', 'agent-2')).toBe('Unknown'))
     await sh('agent-2', 'systemctl start k3s-agent')
   })
 })
@@ -267,9 +267,9 @@ describe('etcd', () => {
   it('stays available when the first server loses power, and lets agents restart', async () => {
     await kubectl('server-2', 'create namespace before')
     await lab.cut('server-1')
-    await eventually(async () => expect(await ready('server-2', 'server-1')).toBe('Unknown'), 40_000)
+    await eventually(async () => expect(await readyStatus('server-2', 'server-1')).toBe('Unknown'), 40_000)
     await sh('agent-1', 'systemctl restart k3s-agent')
-    expect(await ready('server-2', 'agent-1')).toBe('True')
+    expect(await readyStatus('server-2', 'agent-1')).toBe('True')
     await lab.boot('server-1')
     await sh('server-1', 'systemctl start k3s')
     await eventually(async () =>
@@ -283,7 +283,7 @@ describe('etcd', () => {
     )
     expect(await kubectl('server-1', 'get nodes')).toMatch(/Error from server: etcdserver: /)
     await Promise.all(['server-2', 'server-3'].map((name) => sh(name, 'systemctl start k3s')))
-    await eventually(async () => expect(await ready('server-1', 'server-3')).toBe('True'))
+    await eventually(async () => expect(await readyStatus('server-1', 'server-3')).toBe('True'))
   })
 
   it('removes the member of a deleted node, which rejoins when k3s is restarted', async () => {
@@ -293,7 +293,7 @@ describe('etcd', () => {
     )
     expect(await kubectl('server-3', 'get --raw /readyz')).not.toBe('ok')
     await sh('server-3', 'systemctl restart k3s')
-    await eventually(async () => expect(await voter('server-3')).toBe('True'))
+    await eventually(async () => expect(await voterStatus('server-3')).toBe('True'))
     expect((await sh('server-3', `ls -d ${db}/etcd-backup-*`)).code).toBe(0)
   })
 
@@ -323,7 +323,7 @@ describe('operations', () => {
         await kubectl('server-1', "get node server-1 -o jsonpath='{.status.nodeInfo.kubeletVersion}'"),
       ).toBe(newVersion),
     )
-    expect(await ready('server-1', 'server-2')).toBe('True')
+    expect(await readyStatus('server-1', 'server-2')).toBe('True')
   })
 
   it('checks and rotates certificates', async () => {
@@ -382,7 +382,7 @@ describe('operations', () => {
       ),
     ])
     await sh('server-2', `cd ${db}/..; rm -rf tls cred; systemctl start k3s`)
-    await eventually(async () => expect(await voter('server-2')).toBe('True'))
+    await eventually(async () => expect(await voterStatus('server-2')).toBe('True'))
   })
 
   it('servers cannot read each other’s Secrets if encryption is enabled through a restart', async () => {
@@ -436,7 +436,7 @@ describe('operations', () => {
     )
     await sh('server-1', "echo 'cluster-init: true' >> /etc/rancher/k3s/config.yaml; systemctl restart k3s")
     expect(await kubectl('server-1', 'get namespace kept -o name')).toBe('namespace/kept\n')
-    await eventually(async () => expect(await voter('server-1')).toBe('True'))
+    await eventually(async () => expect(await voterStatus('server-1')).toBe('True'))
   })
 })
 
@@ -461,7 +461,7 @@ describe('other cluster topologies', () => {
     await sh('agent-2', 'systemctl stop k3s-agent; rm -rf /var/lib/rancher')
     await install('agent-2', 'agent', `${joinUrl()}token: for-agents\n`)
     await sh('agent-2', 'systemctl start k3s-agent')
-    await eventually(async () => expect(await ready('server-1', 'agent-2')).toBe('True'))
+    await eventually(async () => expect(await readyStatus('server-1', 'agent-2')).toBe('True'))
     await install('server-3', 'server', `${joinUrl()}token: for-agents\nagent-token: for-agents\n`)
     expect((await sh('server-3', 'timeout 10 k3s server 2>&1')).text).toContain('not authorized')
   })
@@ -472,7 +472,7 @@ describe('other cluster topologies', () => {
     expect((await sh('server-3', 'timeout 8 systemctl start k3s')).code).toBe(124)
     expect(await journal('server-3')).toContain('Retrying etcd cluster join')
     await sh('server-1', 'iptables -D INPUT -p tcp --dport 2379 -j DROP')
-    await eventually(async () => expect(await voter('server-3')).toBe('True'))
+    await eventually(async () => expect(await voterStatus('server-3')).toBe('True'))
   })
 })
 

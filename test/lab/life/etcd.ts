@@ -12,7 +12,7 @@ export interface EtcdWatch {
    * known voters still vote. Nothing is asserted until the first write succeeds. `round` must be unique, and calls are serialized.
    * Polls for up to `timeout` ms: an election or a server start takes seconds, whereas a lost quorum never recovers.
    */
-  holds(round: string, timeout?: number): Promise<void>
+  expectHealthy(round: string, timeout?: number): Promise<void>
   /** Stops expecting a deliberately removed server to be a voter. */
   forget(server: string): void
 }
@@ -102,9 +102,9 @@ export const watchEtcd = (lab: Lab, servers: readonly string[]): EtcdWatch => {
     for (const voter of await currentVoters()) voters.add(voter)
   }
   let last = Promise.resolve()
-  const holds = (round: string, timeout = 60_000): Promise<void> => {
+  const expectHealthy = (round: string, timeout = 60_000): Promise<void> => {
     last = last.catch(() => undefined).then(() => check(round, timeout))
     return last
   }
-  return { holds, forget: (server) => void voters.delete(server) }
+  return { expectHealthy, forget: (server) => void voters.delete(server) }
 }

@@ -21,7 +21,7 @@ import { type EtcdWatch, watchEtcd } from './etcd.js'
 // A cut connection often ends the run, so a test needs many runs to get through all tasks.
 vi.setConfig({ testTimeout: 900_000 })
 
-const [from, to, beyond] = ['v1.33.10+k3s1', 'v1.34.2+k3s1', 'v1.35.0+k3s1'] as const
+const [from, to, nextMinor] = ['v1.33.10+k3s1', 'v1.34.2+k3s1', 'v1.35.0+k3s1'] as const
 const servers = ['server-1', 'server-2', 'server-3']
 const hosts = [...servers, 'agent-1']
 const noChanges = Object.fromEntries(hosts.map((name) => [name, 0]))
@@ -49,12 +49,12 @@ const inventoryAt = (version: string): string => {
   return writeInventory(lab, 'faults', data)
 }
 /** Sets or clears the injected faults of a host. */
-const fault = (name: string, faults: Record<string, unknown> = {}): void =>
+const setFaults = (name: string, faults: Record<string, unknown> = {}): void =>
   k3s.write(name, faultFile, JSON.stringify({ faults, knobs }))
-const fresh = async (): Promise<void> => {
+const resetHosts = async (): Promise<void> => {
   for (const { name, root } of lab.hosts.filter((host) => hosts.includes(host.name))) {
     if (existsSync(join(root, 'etc/rancher'))) await lab.fresh(name)
-    fault(name)
+    setFaults(name)
   }
 }
 /** Returns each node's version from the API, prefixed with its status if it is not Ready. */
@@ -98,11 +98,11 @@ const cutAtEveryTask = async (
       const names = nth % 3 === 2 ? [taskHosts[nth % taskHosts.length]!] : hosts
       if (nth % 3 !== 0) await sleep(15)
       names.forEach(cutConnections)
-      await etcd.holds(`${playbook}-${nth}`)
+      await etcd.expectHealthy(`${playbook}-${nth}`)
     }
     const onEvent = (event: RunEvent): void => {
-      if (event.type !== 'task_started' || interruptedTasks.has(placeOf(event.task))) return
-      const check = cutAt(placeOf(event.task), event.hosts)
+      if (event.type !== 'task_started' || interruptedTasks.has(taskKey(event.task))) return
+      const check = cutAt(taskKey(event.task), event.hosts)
       check.catch(() => undefined) // awaited after the run
       checks.push(check)
     }
@@ -113,7 +113,7 @@ const cutAtEveryTask = async (
   }
   throw new Error(`${playbook}.yaml did not come to its end: ${interruptedTasks.size} tasks`)
 }
-const placeOf = ({ at, name }: TaskInfo): string => `${at} ${name}`
+const taskKey = ({ at, name }: TaskInfo): string => `${at} ${name}`
 
 /** Asserts that no temporary files remain. It polls because a disconnected script may still be cleaning up. */
 const expectNoPartialFiles = async (): Promise<void> => {
@@ -129,9 +129,9 @@ beforeAll(async () => {
   lab = openLab(ourLabDir())
   k3s = k3sHosts(lab)
   etcd = watchEtcd(lab, servers)
-  await fresh()
+  await resetHosts()
 })
-afterAll(fresh)
+afterAll(resetHosts)
 
 describe('a cut connection', () => {
   it('at any task of cluster.yaml is repaired by a rerun', async () => {
@@ -150,7 +150,7 @@ describe('a cut connection', () => {
     expect(failures(last)).toBe('')
     expect(cuts).toBeGreaterThan(30)
     expect(await nodes()).toEqual(allAtVersion(to))
-    await etcd.holds('upgraded')
+    await etcd.expectHealthy('upgraded')
     await expectNoPartialFiles()
     expect(changes(await play(inventory, 'upgrade'))).toEqual(noChanges)
   })
@@ -158,28 +158,30 @@ describe('a cut connection', () => {
 
 describe('an upgrade', () => {
   it('stops at a server that starts but does not become ready', async () => {
-    fault('server-1', { 'node-ready': { mode: 'fail', message: 'the runtime is down', version: beyond } })
-    const ran = await play(inventoryAt(beyond), 'upgrade', '-e', 'k3s_ready_timeout=8')
-    expect(await nodes()).toEqual({ ...allAtVersion(to), 'server-1': `NotReady ${beyond}` })
-    await etcd.holds('unhealthy')
+    setFaults('server-1', {
+      'node-ready': { mode: 'fail', message: 'the runtime is down', version: nextMinor },
+    })
+    const ran = await play(inventoryAt(nextMinor), 'upgrade', '-e', 'k3s_ready_timeout=8')
+    expect(await nodes()).toEqual({ ...allAtVersion(to), 'server-1': `NotReady ${nextMinor}` })
+    await etcd.expectHealthy('unhealthy')
     expect(ran.code).toBe(2)
     expect(failures(ran)).toMatch(/Report the failure on server-1: .*waited/)
   })
 
   it('does not roll back a minor upgrade even on request, because the data may have changed', async () => {
     const options = ['-e', 'k3s_upgrade_rollback=true', '-e', 'k3s_ready_timeout=8']
-    const ran = await play(inventoryAt(beyond), 'upgrade', ...options)
+    const ran = await play(inventoryAt(nextMinor), 'upgrade', ...options)
     expect(ran.code).toBe(2)
     expect(failures(ran)).toMatch(/Report the failure on server-1: .*waited/)
-    expect(await nodes()).toEqual({ ...allAtVersion(to), 'server-1': `NotReady ${beyond}` })
-    fault('server-1')
-    await expect.poll(nodes, { timeout: 30_000 }).toEqual({ ...allAtVersion(to), 'server-1': beyond })
-    await etcd.holds('not-rolled-back')
+    expect(await nodes()).toEqual({ ...allAtVersion(to), 'server-1': `NotReady ${nextMinor}` })
+    setFaults('server-1')
+    await expect.poll(nodes, { timeout: 30_000 }).toEqual({ ...allAtVersion(to), 'server-1': nextMinor })
+    await etcd.expectHealthy('not-rolled-back')
   })
 
   it('resumes on a rerun after being aborted with a second Ctrl-C', async () => {
     const [stop, abort] = [new AbortController(), new AbortController()]
-    const killed = await playWatched(inventoryAt(beyond), 'upgrade', [], {
+    const killed = await playWatched(inventoryAt(nextMinor), 'upgrade', [], {
       stop: stop.signal,
       abort: abort.signal,
       onEvent: (event) => {
@@ -190,12 +192,12 @@ describe('an upgrade', () => {
       },
     })
     expect(killed.code, failures(killed)).toBe(130)
-    await etcd.holds('killed')
-    const done = await play(inventoryAt(beyond), 'upgrade')
+    await etcd.expectHealthy('killed')
+    const done = await play(inventoryAt(nextMinor), 'upgrade')
     expect(failures(done)).toBe('')
-    expect(await nodes()).toEqual(allAtVersion(beyond))
-    await etcd.holds('taken-up')
-    expect(changes(await play(inventoryAt(beyond), 'cluster'))).toEqual(noChanges)
+    expect(await nodes()).toEqual(allAtVersion(nextMinor))
+    await etcd.expectHealthy('taken-up')
+    expect(changes(await play(inventoryAt(nextMinor), 'cluster'))).toEqual(noChanges)
   })
 })
 
@@ -203,16 +205,16 @@ describe('a node that cannot join', () => {
   it('fails the run with the reason after the timeout, and joins once repaired', async () => {
     const shortTimeout = ['-e', 'k3s_start_timeout=12']
     for (const name of ['agent-1', 'server-3']) {
-      const removed = await play(inventoryAt(beyond), 'remove-node', '-e', `node=${name}`)
+      const removed = await play(inventoryAt(nextMinor), 'remove-node', '-e', `node=${name}`)
       expect(failures(removed)).toBe('')
       etcd.forget(name)
-      fault(name, { join: { mode: 'stuck' } })
+      setFaults(name, { join: { mode: 'stuck' } })
     }
     for (const [name, unit] of [
       ['server-3', 'k3s'],
       ['agent-1', 'k3s-agent'],
     ] as const) {
-      const stuck = await play(inventoryAt(beyond), 'scale', ...shortTimeout)
+      const stuck = await play(inventoryAt(nextMinor), 'scale', ...shortTimeout)
       expect(stuck.code).toBe(2)
       expect(failures(stuck)).toMatch(
         new RegExp(
@@ -224,27 +226,27 @@ describe('a node that cannot join', () => {
         Object.fromEntries(
           hosts
             .filter((host) => host !== 'agent-1' && (host !== 'server-3' || name !== host))
-            .map((host) => [host, beyond]),
+            .map((host) => [host, nextMinor]),
         ),
       )
-      await etcd.holds(`stuck-${name}`)
-      fault(name)
+      await etcd.expectHealthy(`stuck-${name}`)
+      setFaults(name)
     }
-    expect(failures(await play(inventoryAt(beyond), 'scale'))).toBe('')
-    expect(await nodes()).toEqual(allAtVersion(beyond))
-    await etcd.holds('joined')
+    expect(failures(await play(inventoryAt(nextMinor), 'scale'))).toBe('')
+    expect(await nodes()).toEqual(allAtVersion(nextMinor))
+    await etcd.expectHealthy('joined')
   })
 })
 
 describe('the etcd monitor', () => {
   it('detects lost data and a lost quorum', async () => {
-    await etcd.holds('before-the-loss')
+    await etcd.expectHealthy('before-the-loss')
     await k3s.kubectl('server-1', 'delete namespace precious')
-    await expect(etcd.holds('lost', 1000)).rejects.toThrow('nothing: it is lost')
+    await expect(etcd.expectHealthy('lost', 1000)).rejects.toThrow('nothing: it is lost')
     await k3s.kubectl('server-1', 'create namespace precious')
     await k3s.kubectl('server-1', 'label namespace precious round=lost')
-    await etcd.holds('found')
+    await etcd.expectHealthy('found')
     await Promise.all(['server-2', 'server-3'].map((name) => k3s.sh(name, 'systemctl stop k3s')))
-    await expect(etcd.holds('alone', 1000)).rejects.toThrow('no server answers')
+    await expect(etcd.expectHealthy('alone', 1000)).rejects.toThrow('no server answers')
   })
 })

@@ -81,7 +81,7 @@ interface Status {
   pods_not_running: unknown[]
 }
 /** Expects status.yaml to report every host as Ready at the inventory's version and every server as a voter, except `troubled`. */
-const expectStatus = async (troubled: Record<string, string[]> = {}): Promise<void> => {
+const expectStatus = async (expectedProblems: Record<string, string[]> = {}): Promise<void> => {
   const file = join(lab.dir, 'life-status.json')
   rmSync(file, { force: true })
   await expectSuccess('status', '-e', `status_file=${file}`)
@@ -89,15 +89,18 @@ const expectStatus = async (troubled: Record<string, string[]> = {}): Promise<vo
   const hosts = [...desired.servers, ...desired.workers]
   const version = desired.vars.k3s_version
   expect(
-    status.hosts.map((each) => (troubled[each.host] ? [each.host, each.problems] : [each.host, each])),
+    status.hosts.map((each) =>
+      expectedProblems[each.host] ? [each.host, each.problems] : [each.host, each],
+    ),
   ).toEqual(
     hosts.map((host) => [
       host,
-      troubled[host] ?? expect.objectContaining({ version, ready: true, problems: [], drift: [] }),
+      expectedProblems[host] ?? expect.objectContaining({ version, ready: true, problems: [], drift: [] }),
     ]),
   )
   // A single server uses SQLite instead of etcd.
-  const members = desired.servers.length === 1 ? 0 : desired.servers.filter((host) => !troubled[host]).length
+  const members =
+    desired.servers.length === 1 ? 0 : desired.servers.filter((host) => !expectedProblems[host]).length
   expect(status.etcd).toEqual(
     members === 0 ? null : { members, voting: members, quorum: Math.floor(members / 2) + 1 },
   )
@@ -127,17 +130,17 @@ const namespaces = async (): Promise<string[]> =>
   (await k3s.kubectl('server-1', 'get namespaces -o name'))
     .split('\n')
     .flatMap((line) => /^namespace\/((?:before|after)-.*)$/.exec(line)?.[1] ?? [])
-const make = async (namespace: string): Promise<void> => {
+const createNamespace = async (namespace: string): Promise<void> => {
   expect(await k3s.kubectl('server-1', `create namespace ${namespace}`)).toContain('created')
 }
 
 /** Whether this file started its own lab. It needs six hosts, and other tests rely on the shared lab having five. */
-let isOwn = false
+let hasPrivateLab = false
 
 beforeAll(async () => {
   lab = openLab(ourLabDir())
-  isOwn = !lab.hosts.some(({ name }) => name === 'agent-3')
-  if (isOwn) {
+  hasPrivateLab = !lab.hosts.some(({ name }) => name === 'agent-3')
+  if (hasPrivateLab) {
     lab = await labUp({ nodes: 6, servers: 3 }, undefined, `${ourLabDir()}-life`)
   }
   k3s = k3sHosts(lab)
@@ -147,14 +150,14 @@ beforeAll(async () => {
   }
 })
 afterAll(async () => {
-  if (isOwn && process.env.TSPLAY_LAB_KEEP !== '1') await labDown(lab.dir)
+  if (hasPrivateLab && process.env.TSPLAY_LAB_KEEP !== '1') await labDown(lab.dir)
 })
 
-let broken: string | undefined
+let failedTestName: string | undefined
 beforeEach((context) => {
-  if (broken !== undefined) context.skip(`the life of the cluster ended at: ${broken}`)
+  if (failedTestName !== undefined) context.skip(`the life of the cluster ended at: ${failedTestName}`)
   context.onTestFailed(() => {
-    broken = context.task.name
+    failedTestName = context.task.name
   })
 })
 
@@ -162,7 +165,7 @@ describe.sequential('the life cycle of a cluster', () => {
   it('installs a single server', async () => {
     await expectConverges('cluster')
     await expectStatus()
-    await make('before-backup')
+    await createNamespace('before-backup')
   })
 
   it('expands to three servers and two agents', async () => {
@@ -220,7 +223,7 @@ describe.sequential('the life cycle of a cluster', () => {
     await expectSuccess('backup', '-e', `backup_dir=${folder}`)
     const [backupName = ''] = readdirSync(join(folder, 'tsplay-lab'))
     const backup = join(folder, 'tsplay-lab', backupName)
-    await make('after-backup')
+    await createNamespace('after-backup')
     await Promise.all(['server-2', 'server-3'].map(powerOff))
     await expectSuccess(
       'restore',
@@ -239,24 +242,24 @@ describe.sequential('the life cycle of a cluster', () => {
   })
 
   it('rotates the certificates', async () => {
-    const serials = () =>
+    const certificateHashes = () =>
       Promise.all(
         ['server-1', 'agent-1'].map(async (name) => {
           const { text } = await k3s.sh(name, 'sha256sum </var/lib/rancher/k3s/agent/client-kubelet.crt')
           return text
         }),
       )
-    const before = await serials()
+    const before = await certificateHashes()
     shortenTimers('server-2', { 'cert-rotate': { mode: 'fail', message: 'not today' } })
     const failed = await play(inventory(), 'certificates', '-e', 'rotate=true')
     expect(failures(failed)).toContain('Rotate the certificates on server-2')
-    const midwaySerials = await serials()
-    expect([midwaySerials[0] === before[0], midwaySerials[1] === before[1]]).toEqual([false, true])
+    const midwayHashes = await certificateHashes()
+    expect([midwayHashes[0] === before[0], midwayHashes[1] === before[1]]).toEqual([false, true])
     shortenTimers('server-2')
     await expectSuccess('certificates', '-e', 'rotate=true')
-    const after = await serials()
+    const after = await certificateHashes()
     // A host that was already rotated keeps its certificates.
-    expect([after[0] === midwaySerials[0], after[1] === midwaySerials[1]]).toEqual([true, false])
+    expect([after[0] === midwayHashes[0], after[1] === midwayHashes[1]]).toEqual([true, false])
     await expectNoChanges('certificates')
     await expectConverges('cluster')
     await expectStatus()

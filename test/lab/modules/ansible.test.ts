@@ -18,7 +18,7 @@ import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'
 import { connectLabHost, type LabModuleHost } from './hosts.js'
 
-interface TwinCase {
+interface ComparisonCase {
   readonly name: string
   readonly setup?: string
   readonly task: Readonly<Record<string, unknown>>
@@ -32,10 +32,10 @@ interface TwinCase {
 type Outcome = Readonly<Record<string, unknown>>
 type Result = Readonly<Record<string, unknown>> & { readonly changed?: boolean; readonly failed?: boolean }
 
-const cases: TwinCase[] = parse(readFileSync(join(import.meta.dirname, 'ansible-cases.yaml'), 'utf8'))
+const cases: ComparisonCase[] = parse(readFileSync(join(import.meta.dirname, 'ansible-cases.yaml'), 'utf8'))
 /** Ansible's host is only used by `npm run record`. */
-const twins = { ansible: 'server-1', tsplay: 'server-2' } as const
-type Tool = keyof typeof twins
+const hostByTool = { ansible: 'server-1', tsplay: 'server-2' } as const
+type Tool = keyof typeof hostByTool
 const tools: readonly Tool[] = isRecording ? ['ansible', 'tsplay'] : ['tsplay']
 const recording = new Recording<Outcome>('modules')
 
@@ -68,7 +68,7 @@ const setups = cases.map(({ setup = ':' }, at) => {
 })
 
 /** Returns a script that prints the output of `state`, then the metadata, checksums and symlink targets of the case's files. */
-const fingerprint = ({ state = ':' }: TwinCase, at: number) => `cd ${home}/${at} || exit
+const fingerprint = ({ state = ':' }: ComparisonCase, at: number) => `cd ${home}/${at} || exit
 (
 ${state}
 ) 2>&1
@@ -91,8 +91,8 @@ afterAll(async () => {
 })
 
 async function prepare(tool: Tool, packages: readonly string[]) {
-  await lab.fresh(twins[tool])
-  hosts[tool] = await connectLabHost(lab, twins[tool])
+  await lab.fresh(hostByTool[tool])
+  hosts[tool] = await connectLabHost(lab, hostByTool[tool])
   const wanted = ['unzip', 'xz-utils', 'cron', 'git', ...packages].join(' ')
   const output = await sh(
     tool,
@@ -127,9 +127,9 @@ const archive = Buffer.from(
 
 function playOf(tool: Tool, wanted: readonly number[]): unknown {
   const { port } = web.address() as AddressInfo
-  const { address } = lab.hosts.find(({ name }) => name === twins[tool])!
+  const { address } = lab.hosts.find(({ name }) => name === hostByTool[tool])!
   const gateway = address.replace(/\.\d+$/, '.1')
-  const places = (text: string, at: number) =>
+  const expandPlaceholders = (text: string, at: number) =>
     text
       .replaceAll('$DIR', `${home}/${at}`)
       .replaceAll('$URL', `http://${gateway}:${port}`)
@@ -137,12 +137,12 @@ function playOf(tool: Tool, wanted: readonly number[]): unknown {
       .replaceAll('$FETCH', join(root, tool, 'fetched', `${at}`))
   const tasks = wanted.map((at) => ({
     name: cases[at]!.name,
-    ...(JSON.parse(places(JSON.stringify(cases[at]!.task), at)) as object),
+    ...(JSON.parse(expandPlaceholders(JSON.stringify(cases[at]!.task), at)) as object),
     register: `r${at}`,
     ignore_errors: true,
   }))
   const all = wanted.map((at) => `r${at}`).join(', ')
-  const keep = {
+  const saveResultsTask = {
     name: 'keep the results',
     copy: {
       content: tool === 'ansible' ? `{{ [${all}] | to_json }}` : `<%= JSON.stringify([${all}]) %>`,
@@ -152,10 +152,18 @@ function playOf(tool: Tool, wanted: readonly number[]): unknown {
     become: false,
     vars: { ansible_connection: 'local' },
   }
-  return [{ name: 'twins', hosts: twins[tool], gather_facts: false, become: true, tasks: [...tasks, keep] }]
+  return [
+    {
+      name: 'twins',
+      hosts: hostByTool[tool],
+      gather_facts: false,
+      become: true,
+      tasks: [...tasks, saveResultsTask],
+    },
+  ]
 }
 
-const at = (value: unknown, key: string): unknown =>
+const valueAtPath = (value: unknown, key: string): unknown =>
   key.split('.').reduce<unknown>((part, name) => (part as Record<string, unknown> | undefined)?.[name], value)
 
 /** Runs all cases, then reruns those that changed something and should be idempotent. */
@@ -167,10 +175,10 @@ async function run(tool: Tool): Promise<Outcome[]> {
   const program = cases.map((one, at) => `(${fingerprint(one, at)})`).join('\n')
   const states = (await sh(tool, program)).split('=== end\n')
   const rerunCases = [...first].flatMap(([at, { changed, failed }]) => {
-    const runs = Object.keys(cases[at]!.task).some((key) =>
+    const isCommand = Object.keys(cases[at]!.task).some((key) =>
       ['command', 'shell', 'raw', 'script'].includes(key),
     )
-    return changed && !failed && !runs ? [at] : []
+    return changed && !failed && !isCommand ? [at] : []
   })
   const again = await play(tool, rerunCases)
   return cases.map(({ returns = [] }, index) => {
@@ -180,7 +188,7 @@ async function run(tool: Tool): Promise<Outcome[]> {
       failed: result.failed ?? false,
       again: again.get(index)?.changed ?? false,
       state: states[index]!,
-      ...Object.fromEntries(returns.map((key) => [key, at(result, key)])),
+      ...Object.fromEntries(returns.map((key) => [key, valueAtPath(result, key)])),
     }
   })
 }

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import type { Completed } from '../../../runner/modules/kit/module.js'
 import { quote } from '../../../runner/transport/quote.js'
 import type { Script } from '../../../runner/transport/transport.js'
-import { type Bench, type Case, localController, writeFiles } from '../../support/cases.js'
+import { type Case, type CaseFixture, localController, writeFiles } from '../../support/cases.js'
 import type { LabModuleHost } from './hosts.js'
 
 /** The parent of the case directories on a host. It is not /tmp, which is a separate mount that the controller cannot see. */
@@ -17,7 +17,7 @@ export interface LabBenchHost {
 }
 
 /** Creates a case's directory on a lab host. The controller's files are on the host too, so the setup script can add to them. */
-export async function labBench(one: Case, { host, root }: LabBenchHost): Promise<Bench> {
+export async function labBench(one: Case, { host, root }: LabBenchHost): Promise<CaseFixture> {
   const base = `${home}/${count++}`
   const dir = `${base}/host`
   const log = { runs: 0, uploads: 0 }

@@ -23,8 +23,8 @@ beforeAll(async () => {
   await lab.fresh(name)
   host = await connectLabHost(lab, name)
   // Before the databases are installed, check mode predicts a change that requires their clients.
-  const early = await play('postgresql_db', { name: 'shop' }, false)
-  expect(early.change?.requires).toEqual(['command:psql'])
+  const predicted = await play('postgresql_db', { name: 'shop' }, false)
+  expect(predicted.change?.requires).toEqual(['command:psql'])
   expect((await play('mysql_db', { name: 'shop' }, false)).change?.requires).toEqual(['command:mysql'])
   const packages = ['mariadb-server', 'postgresql', 'busybox']
   await play('apt', { name: packages, update_cache: true, install_recommends: false })
@@ -244,8 +244,8 @@ describe.each(slowTestShells)('under %s', (shell) => {
     await expect(play('postgresql_ext', { name: 'none', login_db: 'postgres' })).rejects.toThrow(
       'is not available',
     )
-    const early = await play('postgresql_ext', { name: 'pg_trgm', login_db: 'none' }, false)
-    expect(early.change?.requires).toEqual(['database:none'])
+    const predicted = await play('postgresql_ext', { name: 'pg_trgm', login_db: 'none' }, false)
+    expect(predicted.change?.requires).toEqual(['database:none'])
   })
 })
 

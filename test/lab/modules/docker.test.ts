@@ -35,7 +35,7 @@ const settings = {
   run_args: [],
 }
 const labels = { 'tsplay.k3s.cluster': 'a', 'tsplay.k3s.settings': JSON.stringify(settings) }
-const given = async () => (await lab.exec('server-1', 'sudo cat /root/given')).stdout
+const readDockerArguments = async () => (await lab.exec('server-1', 'sudo cat /root/given')).stdout
 
 beforeAll(async () => {
   lab = openLab(ourLabDir())
@@ -61,13 +61,13 @@ describe.each(shellNames)('under %s', (shell) => {
     await expect(runOn(host, 'k3s_docker_cluster', args, true)).rejects.toThrow(
       /a-agent-1: .* within 1 s.*\nthe last line/,
     )
-    const [token, ...words] = (await given()).trimEnd().split('\n')
+    const [token, ...words] = (await readDockerArguments()).trimEnd().split('\n')
     expect([token, words.at(-1), words.join().includes('the-token')]).toEqual(['the-token', "it's $a", false])
   })
 
   test('k3s_docker_remove removes containers with their volumes', async () => {
     await runOn(host, 'k3s_docker_remove', { name: 'a' }, true)
-    expect(await given()).toBe('rm --force --volumes a-server-1\n')
+    expect(await readDockerArguments()).toBe('rm --force --volumes a-server-1\n')
   })
 
   test('node_conformance_host lists the missing requirements', () =>

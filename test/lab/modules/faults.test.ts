@@ -112,7 +112,14 @@ mkdir -p /root/pieces && cd /root && yes 'new line' | head -n 20000 >f && tar -c
   afterAll(() => sh(`umount ${folders.join(' ')} ${dir}; rm -rf /root/pieces`))
 
   test.each(writerCases)('%s keeps the old file and leaves no temporary file', async (_name, writer) => {
-    const { module, args, folder: place = dir, file = 'f', full, oldLine = 'old line' } = writer
+    const {
+      module,
+      args,
+      folder: place = dir,
+      file = 'f',
+      needsFullDisk: full,
+      oldLine = 'old line',
+    } = writer
     await sh(`cd ${dir} && rm -rf ./* ./.[!.]* && yes '${oldLine}' | head -n 4500 >${file}
 ${full ? 'head -c 65536 /dev/zero >full 2>/dev/null || :' : ''}`)
     const error = await failure(module, args(site))
@@ -217,17 +224,17 @@ cd /root && yes 'new line' | head -n 20000 >f && tar -cf x.tar f && mv f pieces`
       '%s leaves the old or the new file, and the next run converges',
       async (_name, writer) => {
         const { module, args, file = 'f' } = writer
-        const order = args(site)
+        const moduleArgs = args(site)
         await sh(`cd ${dir} && rm -rf ./* && yes 'old line' | head -n 4500 >${file}
 ${cutAtRename}`)
-        const error = await failure(module, order)
+        const error = await failure(module, moduleArgs)
         expect(error.message).toContain('the connection was lost')
         const files = () => sh(`ls -A -I '*~' ${dir}`)
         await expect.poll(files, { timeout: 10_000 }).toBe(`${file}\n`)
         const after = await sumOnHost(file)
         await host.close()
         host = await connectLabHost(lab, name)
-        await run(module, order)
+        await run(module, moduleArgs)
         expect([sumOf(old), await sumOnHost(file)]).toContain(after)
         expect(await files()).toBe(`${file}\n`)
       },

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { isNightly } from '../../nightly.js'
-import { type Bench, expandPlaceholders, runModule } from '../../support/cases.js'
+import { type CaseFixture, expandPlaceholders, runModule } from '../../support/cases.js'
 import { type HostileArguments, hostileArguments, hostileValues } from '../../support/hostile.js'
 import { modules } from '../../support/library.js'
 import { openLab } from '../lab.js'
@@ -74,7 +74,10 @@ describe.each(isNightly ? ['server-1', 'box-1'] : ['server-1'])('on %s', (name) 
 })
 
 /** Runs a module with a hostile argument. Failures are expected, but shell syntax errors are not. */
-async function runHostile({ module, argument, args, value }: HostileArguments, bench: Bench): Promise<void> {
+async function runHostile(
+  { module, argument, args, value }: HostileArguments,
+  bench: CaseFixture,
+): Promise<void> {
   const shouldApply = safeToApply.has(module.name)
   await runModule(module, expandPlaceholders(args, bench), bench, shouldApply).catch((error: Error) => {
     const broken = /Syntax error|unexpected EOF|not a valid identifier/

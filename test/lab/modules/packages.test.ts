@@ -231,11 +231,11 @@ describe.each(shellNames)('rpm_key under %s', (shell) => {
 test('fails on an inaccessible package file or key instead of treating it as absent', async () => {
   await sh('mkdir -p /srv/shut && chmod 700 /srv/shut')
   const user = await connectLabHost(lab, 'server-1', false)
-  const asks = [
+  const tasks = [
     ['dnf', { name: '/srv/shut/a.rpm' }],
     ['rpm_key', { key: '/srv/shut/key.asc', state: 'absent' }],
   ] as const
-  for (const [name, args] of asks)
+  for (const [name, args] of tasks)
     await expect(runOn(user, name, args, false)).rejects.toThrow('permission denied: /srv/shut')
   await user.close()
 })

@@ -149,7 +149,7 @@ const rows: readonly Row[] = [
 
 /** The modules without a row, each with the reason. */
 const unlisted: Readonly<Record<string, string>> = {
-  ...from('asks programs that this host does not have, and fails without them', [
+  ...exempt('asks programs that this host does not have, and fails without them', [
     ...['apk', 'dnf', 'pacman', 'zypper', 'rpm_key', 'zypper_repository', 'seboolean', 'seport', 'selinux'],
     ...['firewalld', 'helm', 'helm_repository', 'k8s', 'k8s_info', 'k8s_manifest', 'k8s_node', 'k8s_wait'],
     ...['k3s_docker_cluster', 'k3s_docker_remove', 'node_conformance_host'],
@@ -158,18 +158,18 @@ const unlisted: Readonly<Record<string, string>> = {
     ...['mysql_variables', 'postgresql_db', 'postgresql_ext', 'postgresql_privs', 'postgresql_query'],
     ...['postgresql_user', 'kubeadm_cluster_info', 'kubeadm_leave', 'kubeadm_quorum', 'kubeadm_step'],
   ]),
-  ...from('refuses nothing but wrong arguments, which are found before the run', [
+  ...exempt('refuses nothing but wrong arguments, which are found before the run', [
     ...['apt_repository', 'deb822_repository', 'yum_repository', 'debconf', 'dpkg_selections', 'hostname'],
     ...['known_hosts', 'nftables', 'host_lock', 'reboot', 'synchronize', 'htpasswd'],
   ]),
-  ...from('only reads, and tells what is there', [
+  ...exempt('only reads, and tells what is there', [
     ...['inspect', 'k3s_key_check', 'kube_installation'],
     ...['kubeadm_cluster_settings', 'kubeadm_node_settings', 'kubeadm_setting_changes'],
     ...['find', 'stat', 'ping', 'setup', 'package_facts', 'service_facts', 'k3s_log', 'wait_for_connection'],
   ]),
 }
 
-function from(reason: string, names: readonly string[]): Record<string, string> {
+function exempt(reason: string, names: readonly string[]): Record<string, string> {
   return Object.fromEntries(names.map((module) => [module, reason]))
 }
 

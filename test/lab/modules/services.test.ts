@@ -56,9 +56,9 @@ systemctl daemon-reload`)
   })
 
   test('returns the same results for batched and single unit queries', async () => {
-    const order = { daemon_reload: false, daemon_reexec: false, no_block: false, force: false, timeout: 1 }
+    const spec = { daemon_reload: false, daemon_reexec: false, no_block: false, force: false, timeout: 1 }
     const names = ['ssh.service', 'no-such.service', 'getty@tty7.service', 'dbus.socket', 'multi-user.target']
-    const probe = (unit: string) => probeUnit(host, { ...order, unit, scope: 'system' })
+    const probe = (unit: string) => probeUnit(host, { ...spec, unit, scope: 'system' })
     const unbatched = []
     for (const name of names) unbatched.push(await probe(name))
     const all = Promise.all(names.map(probe))
@@ -80,8 +80,8 @@ systemctl daemon-reload`)
       'loginctl enable-linger debian; for i in 1 2 3 4 5 6 7 8 9; do [ -e /run/user/1000/systemd ] && break; sleep 1; done',
     )
     await sh(`mkdir -p ~/.config/systemd/user; ${unit} >~/.config/systemd/user/lab-u.service`, debian)
-    const order = { name: 'lab-u', state: 'started', enabled: true, daemon_reload: true, scope: 'user' }
-    await converges('systemd', order, debian)
+    const startedArgs = { name: 'lab-u', state: 'started', enabled: true, daemon_reload: true, scope: 'user' }
+    await converges('systemd', startedArgs, debian)
     expect(await sh('XDG_RUNTIME_DIR=/run/user/$(id -u) systemctl --user is-active lab-u', debian)).toBe(
       'active',
     )

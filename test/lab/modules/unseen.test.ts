@@ -57,7 +57,7 @@ const apt = '/etc/apt/sources.list.d'
 const k3sService = validArguments().find(({ module }) => module.name === 'k3s_service_state')!.args
 
 /** Tasks for a user who cannot access `inaccessibleDir`, or `place` if the module uses a fixed path. */
-const hidden: readonly (readonly [module: string, args: object, place?: string])[] = [
+const inaccessibleCases: readonly (readonly [module: string, args: object, place?: string])[] = [
   ['copy', { src: 'text', dest: f }],
   ['copy', { src: f, dest: '/tmp/unseen', remote_src: true }],
   ['template', { src: 'text', dest: f }],
@@ -182,12 +182,12 @@ const exemptModules: Readonly<Record<string, string>> = {
 }
 
 test('every module has a case or an exemption', () => {
-  const covered = new Set([...hidden.map(([module]) => module), ...Object.keys(exemptModules)])
+  const covered = new Set([...inaccessibleCases.map(([module]) => module), ...Object.keys(exemptModules)])
   expect(Object.keys(modules).filter((module) => !covered.has(module))).toEqual([])
   expect([...covered].filter((module) => !Object.hasOwn(modules, module))).toEqual([])
 })
 
-const cases = hidden.map(([module, args, place]) => ({ module, args, place }))
+const cases = inaccessibleCases.map(([module, args, place]) => ({ module, args, place }))
 
 test.each(cases)('$module $args fails on an inaccessible path', async ({ module, args, place }) => {
   if (place) await sh(`mkdir -p ${place}; stat -c %a ${place} >/srv/unseen/mode && chmod go= ${place}`)

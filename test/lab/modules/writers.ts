@@ -14,7 +14,7 @@ export interface Writer {
   /** The line that fills the old file, for modules that refuse to replace arbitrary data. */
   readonly oldLine?: string
   /** True if the new file is so small that the disk must be filled completely. */
-  readonly full?: true
+  readonly needsFullDisk?: true
 }
 
 const f = `${dir}/f`
@@ -67,7 +67,7 @@ export const writers: readonly Writer[] = [
     module: 'nftables',
     args: () => ({ comment: 'a', rule: 'accept', chain: 'input', dest: `${f}.nft` }),
     file: 'f.nft',
-    full: true,
+    needsFullDisk: true,
   },
   {
     module: 'apt_repository',
@@ -80,7 +80,7 @@ export const writers: readonly Writer[] = [
     args: () => ({ name: 'f', uris: 'http://a.example/', suites: 'b', components: 'main' }),
     folder: aptLists,
     file: 'f.sources',
-    full: true,
+    needsFullDisk: true,
   },
   {
     module: 'yum_repository',
@@ -92,7 +92,7 @@ export const writers: readonly Writer[] = [
     args: () => ({ name: 'overlay', persistent: 'present' }),
     folder: '/etc/modules-load.d',
     file: 'overlay.conf',
-    full: true,
+    needsFullDisk: true,
   },
 ]
 

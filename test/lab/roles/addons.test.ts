@@ -240,11 +240,11 @@ describe('addons', () => {
     const changed = await play(inventoryOf(wanted, agentVars), 'cluster', '--diff')
     expect(failures(changed)).toBe('')
     expect(changed.output).not.toMatch(/level: |anna/)
-    const [anew, bare] = await readHostStates()
-    expect(anew).toMatch(/^600 audit.yaml\napi[\s\S]*level: Request\n\d/)
-    expect(bare).toMatch(/^\d+\n/)
+    const [serverAfter, agentAfter] = await readHostStates()
+    expect(serverAfter).toMatch(/^600 audit.yaml\napi[\s\S]*level: Request\n\d/)
+    expect(agentAfter).toMatch(/^\d+\n/)
     const started = (text = '') => /^\d{3,}$/m.exec(text)?.[0]
-    expect(Number(started(anew))).toBeGreaterThan(Number(started(server)))
+    expect(Number(started(serverAfter))).toBeGreaterThan(Number(started(server)))
   })
 
   it('are removed when no longer requested, except for objects that store data', async () => {

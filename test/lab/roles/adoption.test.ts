@@ -13,7 +13,7 @@ import { changes, failures, play, readInventory, writeInventory } from './play.j
 const lab = openLab(ourLabDir())
 const k3s = k3sHosts(lab)
 const hosts = ['server-1', 'agent-1']
-const written = join(lab.dir, 'adopted.yaml')
+const generatedInventory = join(lab.dir, 'adopted.yaml')
 const releases = ['-e', `airgap_dir=${join(lab.dir, 'k3s')}`]
 const token = 'hush-hush-token'
 
@@ -55,7 +55,7 @@ function minimalInventory(vars: object = {}, servers = ['server-1']): string {
 const units = () =>
   Promise.all(hosts.map((host) => sh(host, 'cat /etc/systemd/system/k3s*.service*  2>/dev/null || :')))
 const processes = () => Promise.all(hosts.map((host) => sh(host, 'systemctl show -P MainPID k3s k3s-agent')))
-const identity = () =>
+const readClusterIdentity = () =>
   Promise.all([
     k3s.kubectl('server-1', "get nodes -o 'jsonpath={.items[*].metadata.name} {.items[*].metadata.uid}'"),
     k3s.kubectl('server-1', "get secret canary -o 'jsonpath={.data.a}'"),
@@ -85,7 +85,7 @@ beforeAll(async () => {
   await install('agent-1', 'k3s-agent', 'agent', words, `K3S_URL='https://${k3s.address('server-1')}:6443'\n`)
   const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'canary' }, data: { a: btoa('kept') } }
   await sh('server-1', `echo '${JSON.stringify(secret)}' | k3s kubectl apply -f -`)
-  original = await identity()
+  original = await readClusterIdentity()
   expect(original).toEqual([expect.stringMatching(/^server-1 worker /), btoa('kept')])
 })
 afterAll(() => Promise.all([...hosts, 'server-2'].map((name) => lab.fresh(name))))
@@ -136,7 +136,7 @@ it('upgrade.yaml takes an etcd snapshot and changes only the release', async () 
   k3s.write('server-1', '/etc/rancher/k3s/config.yaml.d/90-own.yaml', 'kubelet-arg+: [fail-cgroupv1=false]\n')
   const before = await units()
   expect(failures(await play(minimalInventory({ k3s_version: newVersion }), 'upgrade', ...releases))).toBe('')
-  expect([await units(), await identity()]).toEqual([before, original])
+  expect([await units(), await readClusterIdentity()]).toEqual([before, original])
   expect(await k3s.kubectl('server-1', 'get nodes --no-headers')).toMatch(/v1\.35\.0.*\n.*v1\.35\.0/)
   expect(await sh('server-1', 'ls /srv/k3s/server/db/snapshots; ls /etc/rancher/k3s')).toMatch(
     /^before-v1\.35(?!.*config\.yaml$)/m,
@@ -144,7 +144,7 @@ it('upgrade.yaml takes an etcd snapshot and changes only the release', async () 
 })
 
 it('init --from writes an inventory that lets cluster.yaml adopt the nodes', async () => {
-  rmSync(written, { force: true })
+  rmSync(generatedInventory, { force: true })
   const login = [
     '--private-key',
     join(lab.dir, 'id_ed25519'),
@@ -157,11 +157,11 @@ it('init --from writes an inventory that lets cluster.yaml adopt the nodes', asy
     '--from',
     `debian@${k3s.address('server-1')}`,
     ...login,
-    written,
+    generatedInventory,
   ])
   expect(init.code, init.stdout + init.stderr).toBe(0)
   expect(await processes()).toEqual(before)
-  const text = readFileSync(written, 'utf8')
+  const text = readFileSync(generatedInventory, 'utf8')
   expect(text).not.toContain(token)
   expect(parse(text).k3s_cluster).toMatchObject({
     children: {
@@ -174,15 +174,15 @@ it('init --from writes an inventory that lets cluster.yaml adopt the nodes', asy
   })
 
   const [unit] = await units()
-  expect(failures(await play(written, 'cluster'))).toBe('')
-  expect(await identity()).toEqual(original)
+  expect(failures(await play(generatedInventory, 'cluster'))).toBe('')
+  expect(await readClusterIdentity()).toEqual(original)
   expect(await sh('server-1', 'cat /etc/rancher/k3s/before-tsplay/*/etc/systemd/system/k3s.service*')).toBe(
     unit,
   )
   expect(await sh('server-1', 'cat /etc/systemd/system/k3s.service.env')).toContain(
     'CONTAINERD_HTTPS_PROXY=http://127.0.0.1:3128',
   )
-  expect(changes(await play(written, 'cluster'))).toEqual({ 'server-1': 0, worker: 0 })
+  expect(changes(await play(generatedInventory, 'cluster'))).toEqual({ 'server-1': 0, worker: 0 })
 })
 
 it('cluster.yaml refuses to change the data directory of an adopted server', async () => {
@@ -195,7 +195,7 @@ it('cluster.yaml refuses to change the data directory of an adopted server', asy
 it('cluster.yaml rejects an unknown k3s setting before any restart', async () => {
   const before = await processes()
   const refused = await play(
-    written,
+    generatedInventory,
     'cluster',
     '-e',
     JSON.stringify({ agent_config_yaml: { 'kublet-arg': ['max-pods=50'] } }),
@@ -209,11 +209,19 @@ it('restore.yaml installs the release of the snapshot, even if the saved binary 
   const snapshot = await sh('server-1', 'ls /srv/k3s/server/db/snapshots')
   expect(
     failures(
-      await play(written, 'restore', '-e', `snapshot=${snapshot}`, '-e', 'confirm=k3s-ansible', ...releases),
+      await play(
+        generatedInventory,
+        'restore',
+        '-e',
+        `snapshot=${snapshot}`,
+        '-e',
+        'confirm=k3s-ansible',
+        ...releases,
+      ),
     ),
   ).toBe('')
   expect(await sh('server-1', 'k3s --version')).toContain(oldVersion)
-  expect(await identity()).toEqual(original)
+  expect(await readClusterIdentity()).toEqual(original)
 })
 
 it('facts and status.yaml report the version of a binary that was overwritten in place', async () => {
@@ -221,17 +229,19 @@ it('facts and status.yaml report the version of a binary that was overwritten in
     'agent-1',
     `cp /usr/local/bin/k3s-${newVersion} /usr/local/bin/k3s; touch /etc/rancher/k3s/.tsplay-loaded`,
   )
-  expect((await play(written, 'status')).output).toContain(`${newVersion} is installed, but not running`)
+  expect((await play(generatedInventory, 'status')).output).toContain(
+    `${newVersion} is installed, but not running`,
+  )
   const playbook = join(lab.dir, 'installed.yaml')
   const tasks = [{ assert: { that: `facts.k3s.installed === '${newVersion}'` } }]
   writeFileSync(playbook, JSON.stringify([{ hosts: 'worker', become: true, tasks }]))
-  expect(failures(await play(written, playbook))).toBe('')
+  expect(failures(await play(generatedInventory, playbook))).toBe('')
 })
 
 it('discard_settings allows existing settings to be dropped', async () => {
   await install('agent-1', 'k3s-agent', 'agent', ['--node-name', 'worker', '--snapshotter', 'native'], '')
   const accepted = await play(
-    written,
+    generatedInventory,
     'cluster',
     '--limit',
     'worker',

@@ -50,7 +50,7 @@ const agentLabels = (): Promise<string> =>
   k3s.kubectl('server-2', 'get node agent-1 --show-labels --no-headers')
 const agentTaints = (): Promise<string> =>
   k3s.kubectl('server-2', "get node agent-1 -o jsonpath='{.spec.taints[*].key}'")
-const started = (name: string) => sh(name, 'systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent')
+const startTime = (name: string) => sh(name, 'systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent')
 const expectSuccess = (ran: PlayResult): void => expect(failures(ran)).toBe('')
 
 // An idle machine needs about a tenth of this.
@@ -91,9 +91,9 @@ describe('a cluster with dedicated server roles', () => {
     const unknown = await play(inventoryOf({ k3s_channel: 'v1.3' }), 'cluster', '--limit', 'server-1')
     expect(failures(unknown)).toMatch(/has no channel v1.3/)
     expectSuccess(await play(inventoryOf({}, agent), 'cluster'))
-    const known = await k3s.kubectl('server-2', 'get nodes --no-headers')
-    expect(known.trim().split('\n')).toHaveLength(3)
-    expect(known.match(new RegExp(` Ready .*${release.replace('+', '\\+')}`, 'g'))).toHaveLength(3)
+    const nodeList = await k3s.kubectl('server-2', 'get nodes --no-headers')
+    expect(nodeList.trim().split('\n')).toHaveLength(3)
+    expect(nodeList.match(new RegExp(` Ready .*${release.replace('+', '\\+')}`, 'g'))).toHaveLength(3)
     const again = await play(inventoryOf({}, agent), 'cluster')
     expectSuccess(again)
     expect(changes(again)).toEqual(noChanges)
@@ -129,7 +129,7 @@ describe('a cluster with dedicated server roles', () => {
   it('sets and updates labels and taints without a restart', async () => {
     expect(await agentLabels()).toMatch(/pool=gpu.*zone=a|zone=a.*pool=gpu/)
     expect(await agentTaints()).toBe('gpu')
-    const before = await started('agent-1')
+    const before = await startTime('agent-1')
     const later = {
       ...agent,
       cluster_node_labels: { ...labels, pool: null, disk: 'ssd' },
@@ -139,7 +139,7 @@ describe('a cluster with dedicated server roles', () => {
     expect(await agentLabels()).not.toContain('pool=')
     expect(await agentLabels()).toContain('disk=ssd')
     expect(await agentTaints()).toBe('')
-    expect(await started('agent-1')).toBe(before)
+    expect(await startTime('agent-1')).toBe(before)
     expect(changes(await play(inventoryOf({}, later), 'cluster'))).toEqual(noChanges)
   })
 

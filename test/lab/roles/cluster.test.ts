@@ -21,7 +21,7 @@ const resetHosts = () => Promise.all(nodes.map((name) => lab.fresh(name)))
 const addressOf = (name: string): string => lab.hosts.find((host) => host.name === name)!.address
 const canConnect = async (from: string, to: string, port: number): Promise<boolean> =>
   (await lab.exec(from, `timeout 2 bash -c '</dev/tcp/${addressOf(to)}/${port}'`)).code === 0
-const ready = async (): Promise<string[]> => {
+const readyNodes = async (): Promise<string[]> => {
   const { stdout } = await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')
   return stdout.split('\n').flatMap((line) => (/^\S+\s+Ready\s/.test(line) ? [line.split(/\s+/)[0]!] : []))
 }
@@ -56,7 +56,7 @@ describe('a new cluster', () => {
     const installed = await play(lab.inventoryPath, 'cluster')
     expect(failures(installed)).toBe('')
     expect(installed.code).toBe(0)
-    expect(await ready()).toEqual([...nodes].sort())
+    expect(await readyNodes()).toEqual([...nodes].sort())
     token = (await lab.exec('server-1', 'sudo cut -d : -f 4 /var/lib/rancher/k3s/server/token')).stdout.trim()
     expect(installed.output).not.toContain(token)
   })
@@ -92,7 +92,7 @@ describe('a new cluster', () => {
     await runOnAll('sudo systemctl stop k3s k3s-agent 2>/dev/null')
     const started = await play(lab.inventoryPath, 'cluster')
     expect(failures(started)).toBe('')
-    expect(await ready()).toEqual([...nodes].sort())
+    expect(await readyNodes()).toEqual([...nodes].sort())
   })
 
   it('keeps the token out of command lines and readable only by root', async () => {
@@ -116,15 +116,15 @@ describe('a new cluster', () => {
 
 describe('a configuration change', () => {
   it('restarts only the node whose files changed since k3s started', async () => {
-    const started = 'systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent | tr "\\n" " "'
-    const before = await runOnAll(started)
+    const startTimeCommand = 'systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent | tr "\\n" " "'
+    const before = await runOnAll(startTimeCommand)
     await lab.exec(
       'agent-1',
       'sudo mkdir -p /etc/rancher/k3s/config.yaml.d && echo "node-label+: [a=b]" | sudo tee /etc/rancher/k3s/config.yaml.d/a.yaml',
     )
     const restarted = await play(lab.inventoryPath, 'cluster')
     expect(failures(restarted)).toBe('')
-    const after = await runOnAll(started)
+    const after = await runOnAll(startTimeCommand)
     expect(nodes.filter((name) => before[name] !== after[name])).toEqual(['agent-1'])
     expect(changes(await play(lab.inventoryPath, 'cluster'))).toEqual(noChanges)
   })
@@ -149,16 +149,16 @@ describe('a configuration change', () => {
       const after = await times()
       const newest = (all: typeof before) => all.map((node) => Math.max(...node.times))
       expect(newest(after).map((time, index) => time > newest(before)[index]!)).toEqual(nodes.map(() => true))
-      const down = (index: number) => Math.min(...after[index]!.times)
+      const stopTime = (index: number) => Math.min(...after[index]!.times)
       const readyTime = (index: number) => newest(after)[index]!
       for (const index of [1, 2])
-        expect(down(index), `${servers[index]}`).toBeGreaterThan(readyTime(index - 1))
-      for (const index of [3, 4]) expect(down(index), `${nodes[index]}`).toBeGreaterThan(readyTime(2))
+        expect(stopTime(index), `${servers[index]}`).toBeGreaterThan(readyTime(index - 1))
+      for (const index of [3, 4]) expect(stopTime(index), `${nodes[index]}`).toBeGreaterThan(readyTime(2))
       const read = await runOnAll(
         'sudo stat -c %a /etc/rancher/k3s/registries.yaml; sudo cat /etc/rancher/k3s/registries.yaml',
       )
       for (const name of nodes) expect(read[name]).toMatch(/^600\n[\s\S]*https:\/\/a\.example/)
-      expect(await ready()).toEqual([...nodes].sort())
+      expect(await readyNodes()).toEqual([...nodes].sort())
       expect(changes(await play(path, 'cluster'))).toEqual(noChanges)
     })
 
@@ -174,7 +174,7 @@ describe('a configuration change', () => {
       expect(await lab.exec('server-2', 'systemctl is-active k3s')).toMatchObject({ code: 0 })
       const repaired = await play(lab.inventoryPath, 'cluster')
       expect(failures(repaired)).toBe('')
-      expect(await ready()).toEqual([...nodes].sort())
+      expect(await readyNodes()).toEqual([...nodes].sort())
     })
 })
 
@@ -210,7 +210,7 @@ describe('reset.yaml', () => {
     expect([unconfirmed.code, unconfirmed.events.map(({ type }) => type)]).toEqual([1, ['message']])
     const wrongConfirm = await play(lab.inventoryPath, 'reset', '-e', 'confirm=another')
     expect(wrongConfirm.code).toBe(2)
-    expect(await ready()).toEqual([...nodes].sort())
+    expect(await readyNodes()).toEqual([...nodes].sort())
   })
 
   it('removes all of k3s and nothing else', async () => {
@@ -250,7 +250,7 @@ describe('reset.yaml', () => {
     expect(shards.flatMap(({ stats }) => Object.keys(stats)).sort()).toEqual([...nodes].sort())
     const installed = await play(lab.inventoryPath, 'cluster')
     expect(failures(installed)).toBe('')
-    expect(await ready()).toEqual([...nodes].sort())
+    expect(await readyNodes()).toEqual([...nodes].sort())
     const repeated = changedTasks(installed).filter((task) => shards.flatMap(changedTasks).includes(task))
     expect(repeated).toEqual([])
     expect(changes(await play(lab.inventoryPath, 'prepare', '--shard', '1/1'))).toEqual(noChanges)

@@ -66,9 +66,9 @@ describe('servers with an external datastore', () => {
   it('form a cluster on Debian’s etcd without a local database', async () => {
     const installRun = await play(inventory(), 'cluster')
     expect(failures(installRun)).toBe('')
-    const known = await k3s.kubectl('server-2', 'get nodes --no-headers')
-    expect(known.match(/ Ready /g)).toHaveLength(3)
-    expect(known).not.toContain('etcd')
+    const nodeList = await k3s.kubectl('server-2', 'get nodes --no-headers')
+    expect(nodeList.match(/ Ready /g)).toHaveLength(3)
+    expect(nodeList).not.toContain('etcd')
     const config = await sh(
       'server-2',
       'cat /etc/rancher/k3s/config.yaml; stat -c %a /etc/rancher/k3s/config.yaml',

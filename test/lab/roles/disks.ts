@@ -3,7 +3,7 @@ import type { Lab } from '../lab.js'
 import { run } from '../run.js'
 
 /** The paths that change on their own: logs, the state of systemd, its timers and sudo, and the data of k3s and its pods. */
-const ownWrites =
+const volatilePaths =
   /^(var\/tmp\/systemd-private-|var\/lib\/apt\/daily_lock|(var\/(log|backups|lib\/(systemd|private|sudo|dbus|logrotate|rancher|kubelet|cni|containerd|docker))|run|tmp)(\/|$))/
 
 /**
@@ -20,7 +20,7 @@ const snapshotDisks = async (lab: Lab, names: readonly string[]): Promise<Map<st
       if (code !== 0 && !/No such file/.test(stderr)) throw new Error(stderr)
       return stdout
         .split('\n')
-        .filter((line) => line !== '' && !ownWrites.test(line))
+        .filter((line) => line !== '' && !volatilePaths.test(line))
         .map((line) => [`${name} /${line.split('\t')[0]}`, line.split('\t')[1]!] as const)
     }),
   )

@@ -170,9 +170,9 @@ describe('the firewall role with ufw, firewalld and nftables', () => {
 
   it('keeps the rules for a node that --limit excludes', async () => {
     await setSecondAddress(agent, true)
-    const seen = await runRole(inventoryOf([agent]))
-    expect(failures(seen)).toBe('')
-    for (const name of Object.values(servers)) expect(changes(seen)[name]).toBeGreaterThan(0)
+    const fullRun = await runRole(inventoryOf([agent]))
+    expect(failures(fullRun)).toBe('')
+    for (const name of Object.values(servers)) expect(changes(fullRun)[name]).toBeGreaterThan(0)
     const limitedRun = await runRole(inventoryOf([agent]), 'main', '--limit', Object.values(servers).join())
     expect(failures(limitedRun)).toBe('')
     expect(Object.values(changes(limitedRun))).toEqual([0, 0, 0])

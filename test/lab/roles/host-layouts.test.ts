@@ -60,18 +60,19 @@ it('reset wipes the k3s disks and Cilium interfaces, but preserves volume data',
 })
 
 it('enabling IPv6 forwarding preserves router advertisements, and reset restores the settings', async () => {
-  const accepted = 'cd /proc/sys/net/ipv6/conf; cat up.7/accept_ra managed/accept_ra all/forwarding | xargs'
+  const printIpv6Settings =
+    'cd /proc/sys/net/ipv6/conf; cat up.7/accept_ra managed/accept_ra all/forwarding | xargs'
   await sh(`sysctl -qw net.ipv6.conf.all.forwarding=0; ip link add up.7 type veth peer name managed
     sysctl -qw net.ipv6.conf.up/7.accept_ra=1 net.ipv6.conf.managed.accept_ra=0`)
   const vars = { server_config_yaml: { 'cluster-cidr': '10.42.0.0/16,fd00:42::/56' } }
   await runRole('node_prep', vars)
-  expect(await sh(accepted)).toBe('2 0 1')
+  expect(await sh(printIpv6Settings)).toBe('2 0 1')
   expect(await sh('cat /etc/sysctl.d/90-tsplay-k3s.conf')).toMatch(
     /up\/7\.accept_ra = 2\n[\s\S]*all\.forwarding/,
   )
   expect(await runRole('node_prep', vars)).toBe(0)
   await runRole('k3s_reset')
-  expect(await sh(accepted)).toBe('1 0 0')
+  expect(await sh(printIpv6Settings)).toBe('1 0 0')
 })
 
 it('preflight rejects a read-only k3s_bin_dir and an IPv4-only node in a dual-stack cluster', async () => {
@@ -102,7 +103,7 @@ it('airgap_dir uploads the custom images that match the architecture of the host
 
 it.each(['host', 'controller'])(
   'the %s retries an interrupted download from a mirror URL containing {tag}',
-  async (by) => {
+  async (downloader) => {
     let transfers = 0
     const mirror = createServer(({ url = '' }, response) => {
       if (!url.startsWith('/v1.34.2-k3s1/')) response.writeHead(404).end()
@@ -113,14 +114,14 @@ it.each(['host', 'controller'])(
     const address = k3sHosts(lab).address(host).replace(/\d+$/, '1')
     await once(mirror.listen(0, address), 'listening')
     onTestFinished(() => void mirror.close())
-    if (by === 'controller') await sh('rm -f /usr/bin/curl /usr/bin/wget')
+    if (downloader === 'controller') await sh('rm -f /usr/bin/curl /usr/bin/wget')
     await runRole('k3s_binary', {
       airgap_dir: null,
-      k3s_bin_dir: `/opt/${by}`,
+      k3s_bin_dir: `/opt/${downloader}`,
       k3s_mirror: `http://${address}:${(mirror.address() as AddressInfo).port}/{tag}`,
       extra_install_envs: { no_proxy: address },
     })
-    expect([await sh(`/opt/${by}/k3s`), transfers]).toEqual([`k3s version ${version}`, 2])
+    expect([await sh(`/opt/${downloader}/k3s`), transfers]).toEqual([`k3s version ${version}`, 2])
   },
 )
 

@@ -42,13 +42,15 @@ it.each(['9.6', '10.0'] as const)(
   async (version) => {
     await sh(rocky(version))
     const touched = await watchDisks(lab(), [host])
-    const refusal = failures(await play(inventory(), 'cluster'))
-    expect(refusal.includes('containernetworking-plugins: set kubeadm_install: packages')).toBe(
+    const failureText = failures(await play(inventory(), 'cluster'))
+    expect(failureText.includes('containernetworking-plugins: set kubeadm_install: packages')).toBe(
       version === '10.0',
     )
     // Ignore /var and /root, where dnf updates its cache and its database.
     expect((await touched()).filter((path) => !/ \/(var|root)\b/.test(path))).toEqual([])
-    const remedy = /set (containerd_packages: \S+) and (container_runtime_repository: \{.*?\})/.exec(refusal)!
+    const remedy = /set (containerd_packages: \S+) and (container_runtime_repository: \{.*?\})/.exec(
+      failureText,
+    )!
     const settings = {
       ...parse(remedy.slice(1).join('\n')),
       kubeadm_install: version === '10.0' ? 'packages' : 'binaries',

@@ -61,7 +61,7 @@ const optionsOf = (host: string): Record<string, string[]> => ({
 const playbooks = Object.keys(optionsOf(''))
 /** The playbooks that never touch an agent, or only one that is a node of the cluster. */
 const serverPlaybooks = ['backup', 'kubeconfig', 'secrets-encryption', 'snapshots', 'verify', 'remove-node']
-const onlyK3s = ['secrets-encryption', 'snapshots', 'start', 'stop', 'token']
+const k3sOnlyPlaybooks = ['secrets-encryption', 'snapshots', 'start', 'stop', 'token']
 
 async function expectRefusal(
   inventory: string,
@@ -85,12 +85,12 @@ it('the table covers every playbook that operates on a cluster', () => {
 })
 
 describe('with k3s', () => {
-  const foreign = {
+  const refusalsByHost = {
     'server-2': /server-2 belongs to another cluster, so it is left alone: its CA is not that of server-1/,
     'server-3': /server-3 has kubeadm, but the inventory is for k3s, so it is left alone/,
     'agent-2': /the k3s of agent-2 cannot be read, so it is left alone: .*config.yaml is not a mapping/,
   }
-  const names = Object.keys(foreign)
+  const names = Object.keys(refusalsByHost)
   let before: string[]
 
   beforeAll(async () => {
@@ -106,7 +106,11 @@ describe('with k3s', () => {
 
   it.each(playbooks)('%s.yaml refuses a foreign or unreadable server', async (playbook) => {
     expectNoChanges(
-      await expectRefusal(inventoryOf(['server-1', ...names], ['agent-1', 'successor']), playbook, foreign),
+      await expectRefusal(
+        inventoryOf(['server-1', ...names], ['agent-1', 'successor']),
+        playbook,
+        refusalsByHost,
+      ),
     )
   })
 
@@ -114,13 +118,13 @@ describe('with k3s', () => {
     '%s.yaml refuses a foreign or unreadable agent',
     async (playbook) => {
       expectNoChanges(
-        await expectRefusal(inventoryOf(['server-1'], ['agent-1', ...names]), playbook, foreign),
+        await expectRefusal(inventoryOf(['server-1'], ['agent-1', ...names]), playbook, refusalsByHost),
       )
     },
   )
 
   it.each(names)('replace.yaml refuses %s as a successor', async (name) => {
-    const reason = { [name]: foreign[name as keyof typeof foreign] }
+    const reason = { [name]: refusalsByHost[name as keyof typeof refusalsByHost] }
     expectNoChanges(await expectRefusal(inventoryOf(['server-1'], ['agent-1', name]), 'replace', reason))
   })
 
@@ -131,7 +135,7 @@ describe('with k3s', () => {
 
   it('--limit does not bypass the cluster identity check', async () => {
     const run = await play(inventoryOf(['server-1'], ['agent-1', 'server-2']), 'stop', '--limit', 'server-2')
-    expect(failures(run)).toMatch(foreign['server-2'])
+    expect(failures(run)).toMatch(refusalsByHost['server-2'])
   })
 
   it.each(['scale', 'cluster', 'status'])(
@@ -143,14 +147,14 @@ describe('with k3s', () => {
       )
       expect(failures(run)).toBe('')
       if (playbook === 'scale')
-        for (const reason of Object.values(foreign)) expect(run.output).toMatch(reason)
+        for (const reason of Object.values(refusalsByHost)) expect(run.output).toMatch(reason)
       for (const name of names) expect(changes(run)[name] ?? 0).toBe(0)
     },
   )
 
   it('status.yaml reports foreign hosts', async () => {
     const run = await play(inventoryOf(['server-1'], ['agent-1', ...names]), 'status')
-    for (const reason of Object.values(foreign)) expect(run.output).toMatch(reason)
+    for (const reason of Object.values(refusalsByHost)) expect(run.output).toMatch(reason)
   })
 
   it('the refused runs have not changed any host', async () => {
@@ -175,7 +179,7 @@ describe('with k3s', () => {
     expect(
       failures(await play(inventoryOf(['server-2'], ['agent-1'], { cluster_context: 'prod' }), 'scale')),
     ).toBe('')
-    const moved = await fingerprints(['agent-1'])
+    const fingerprintsAfterMove = await fingerprints(['agent-1'])
     const reason = { 'agent-1': /agent-1 belongs to another cluster/ }
     expectNoChanges(await expectRefusal(inventoryOf(['server-1'], ['agent-1']), 'remove-node', reason))
     expectNoChanges(
@@ -185,7 +189,7 @@ describe('with k3s', () => {
         reason,
       ),
     )
-    expect(await fingerprints(['agent-1'])).toEqual(moved)
+    expect(await fingerprints(['agent-1'])).toEqual(fingerprintsAfterMove)
   })
 
   it('reset.yaml lists each cluster before asking for confirmation, then wipes them all', async () => {
@@ -203,12 +207,12 @@ describe('with k3s', () => {
 
 // No real cluster is needed: the check only reads files and runs before any kubeadm step.
 describe('with kubeadm', () => {
-  const foreign = {
+  const refusalsByHost = {
     'server-2': /server-2 belongs to another cluster, so it is left alone/,
     'server-3': /server-3 has k3s, but the inventory is for kubeadm, so it is left alone/,
     'agent-2': /the kubeadm of agent-2 cannot be read, so it is left alone/,
   }
-  const names = Object.keys(foreign)
+  const names = Object.keys(refusalsByHost)
   const vars = {
     distribution: 'kubeadm',
     kubeadm_version: 'v1.34.3',
@@ -216,7 +220,7 @@ describe('with kubeadm', () => {
     airgap_dir: undefined,
     token: undefined,
   }
-  const kubeadmPlaybooks = playbooks.filter((name) => !onlyK3s.includes(name))
+  const kubeadmPlaybooks = playbooks.filter((name) => !k3sOnlyPlaybooks.includes(name))
 
   beforeAll(async () => {
     await Promise.all(hosts.map((name) => lab.fresh(name)))
@@ -237,7 +241,7 @@ describe('with kubeadm', () => {
       await expectRefusal(
         inventoryOf(['server-1', ...names], ['agent-1', 'successor'], vars),
         playbook,
-        foreign,
+        refusalsByHost,
       ),
     )
   })
@@ -246,7 +250,7 @@ describe('with kubeadm', () => {
     '%s.yaml refuses a foreign or unreadable agent',
     async (playbook) => {
       expectNoChanges(
-        await expectRefusal(inventoryOf(['server-1'], ['agent-1', ...names], vars), playbook, foreign),
+        await expectRefusal(inventoryOf(['server-1'], ['agent-1', ...names], vars), playbook, refusalsByHost),
       )
     },
   )

@@ -14,7 +14,7 @@ const resetHosts = () => Promise.all(hosts.map((host) => lab.fresh(host)))
 const inventory = readInventory(lab)
 const { vars, children } = inventory.k3s_cluster
 children.server.hosts = { 'server-1': children.server.hosts['server-1']! }
-const [first, second] = [children.agent.hosts['agent-1']!, children.agent.hosts['agent-2']!]
+const [firstAgent, secondAgent] = [children.agent.hosts['agent-1']!, children.agent.hosts['agent-2']!]
 vars.cluster_agents_at_once = 2
 
 async function run(playbook: string, ...args: string[]): Promise<PlayResult> {
@@ -29,7 +29,7 @@ const stepsOf = (played: PlayResult): string[] =>
   (summaryOf(played).data as Plan).steps.map(({ action, nodes }) => `${action} ${nodes.join(' ')}`)
 
 /** Returns the PID of k3s on each host. */
-const processes = () => Promise.all(hosts.map((host) => sh(host, 'systemctl show -P MainPID k3s k3s-agent')))
+const k3sPids = () => Promise.all(hosts.map((host) => sh(host, 'systemctl show -P MainPID k3s k3s-agent')))
 
 beforeAll(resetHosts)
 afterAll(resetHosts)
@@ -55,14 +55,14 @@ describe('the plan lists exactly the nodes that the run restarts, and hides secr
     ],
     [
       'after changing the arguments of one agent',
-      first,
+      firstAgent,
       { extra_agent_args: '--kubelet-arg max-pods=200' },
       ['agent-1'],
       'kubelet-arg: (not set) → max-pods=200',
     ],
     [
       'after adding a node label',
-      second,
+      secondAgent,
       { cluster_node_labels: { disk: 'ssd' } },
       [],
       'label disk: (not set) → ssd',
@@ -83,21 +83,21 @@ describe('the plan lists exactly the nodes that the run restarts, and hides secr
     ],
     [
       'after changing the service environment',
-      second,
+      secondAgent,
       { extra_service_envs: ['API_TOKEN=S3CRET-2'] },
       ['agent-2'],
       'API_TOKEN: (not set) → ***',
     ],
     [
       'after changing the registries',
-      first,
+      firstAgent,
       { registries_config_yaml: 'configs: { r.example: { auth: { password: S3CRET-3 } } }' },
       ['agent-1'],
       'registries.yaml changes',
     ],
     [
       'after changing k3s_files',
-      second,
+      secondAgent,
       { k3s_files: { 'key.txt': 'S3CRET-4' } },
       ['agent-2'],
       'files/key.txt changes',
@@ -118,10 +118,10 @@ describe('the plan lists exactly the nodes that the run restarts, and hides secr
     ],
   ])('%s', async (_, target, edit, restarted, line) => {
     Object.assign(target, edit)
-    const before = await processes()
+    const before = await k3sPids()
     const checked = await run('cluster', '--check', '--diff')
     const applied = await run('cluster', '--diff')
-    const after = await processes()
+    const after = await k3sPids()
     const { lines, data } = summaryOf(checked)
     const planned = (data as Plan).steps.filter(({ action }) => action !== 'drain')
     expect(hosts.filter((_, at) => before[at] !== after[at])).toEqual(restarted)

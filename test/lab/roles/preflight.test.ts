@@ -18,7 +18,7 @@ const inventoryWith = (vars: Record<string, unknown>, without: readonly string[]
   return writeInventory(lab, 'preflight', inventory)
 }
 /** Returns the failure messages by host. */
-const refusals = ({ events }: PlayResult): Record<string, string> =>
+const failuresByHost = ({ events }: PlayResult): Record<string, string> =>
   Object.fromEntries(
     events.flatMap((event) =>
       event.type === 'host_finished' && event.result.status === 'failed'
@@ -62,7 +62,7 @@ it('reports every invalid cluster setting in the inventory', async () => {
     'cluster',
   )
   expect(refused.code).toBe(2)
-  const first = refusals(refused)['server-1']
+  const first = failuresByHost(refused)['server-1']
   for (const part of [
     /memory: \d+ MiB, but a server needs 100000000 MiB/,
     /disk: \d+ MiB are free on \/\S+, but a node needs 100000000 MiB/,
@@ -74,7 +74,7 @@ it('reports every invalid cluster setting in the inventory', async () => {
     /endpoint: this host cannot resolve api_endpoint api\.no-such-name\.invalid/,
   ])
     expect(first).toMatch(part)
-  expect(refusals(refused)['agent-1']).not.toContain('memory:')
+  expect(failuresByHost(refused)['agent-1']).not.toContain('memory:')
   expect(changes(refused)).toEqual({ 'server-1': 0, 'server-2': 0, 'agent-1': 0, 'agent-2': 0 })
   expect(await touched()).toEqual([])
 })
@@ -87,7 +87,9 @@ it('detects a nonexistent release from the controller', async () => {
     const vars = { k3s_version: 'v1.99.0+k3s1', k3s_mirror: mirror, airgap_dir: null }
     const touched = await watchDisks(lab, nodes)
     const refused = await play(inventoryWith(vars), 'cluster')
-    expect(refusals(refused)['server-1']).toContain(`there is no v1.99.0+k3s1 at ${mirror}/v1.99.0%2Bk3s1`)
+    expect(failuresByHost(refused)['server-1']).toContain(
+      `there is no v1.99.0+k3s1 at ${mirror}/v1.99.0%2Bk3s1`,
+    )
     expect(Object.values(changes(refused))).toEqual([0, 0, 0, 0, 0])
     expect(await touched()).toEqual([])
   } finally {
@@ -125,7 +127,7 @@ it('reports each unsuitable host with its reasons, and changes no host', async (
   const touched = await watchDisks(lab, nodes)
   const refused = await play(inventoryWith({}), 'cluster')
   expect(refused.code).toBe(2)
-  const problems = refusals(refused)
+  const problems = failuresByHost(refused)
   expect(problems['server-2']).toContain("hostname: 'server-1' is also the name of server-1")
   expect(problems['server-3']).toMatch(/ports: k3s needs port 6443\/tcp, but \S+ uses it/)
   expect(problems['server-1']).not.toContain('clock:')
@@ -142,7 +144,9 @@ it('reports each unsuitable host with its reasons, and changes no host', async (
     inventoryWith({ preflight_skip: ['identity', 'clock', 'route', 'reach', 'ports', 'hostname'] }),
     'preflight',
   )
-  expect(refusals(skipped)).toEqual({ 'agent-2': expect.stringMatching(/^(leftovers: [^;]*(; )?){4}$/) })
+  expect(failuresByHost(skipped)).toEqual({
+    'agent-2': expect.stringMatching(/^(leftovers: [^;]*(; )?){4}$/),
+  })
 })
 
 it('uses the inventory addresses if several nodes share a default-route address', async () => {

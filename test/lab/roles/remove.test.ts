@@ -11,8 +11,8 @@ import { changes, failures, type PlayResult, play } from './play.js'
 const nodes = ['server-1', 'server-2', 'server-3', 'agent-1', 'agent-2']
 let lab: Lab
 
-const kubectl = async (words: string, server = 'server-2'): Promise<string> =>
-  (await lab.exec(server, `sudo k3s kubectl ${words}`)).stdout.trim()
+const kubectl = async (args: string, server = 'server-2'): Promise<string> =>
+  (await lab.exec(server, `sudo k3s kubectl ${args}`)).stdout.trim()
 const nodeStatuses = async (server = 'server-2'): Promise<string[]> =>
   (await kubectl('get nodes --no-headers', server))
     .split('\n')
@@ -24,7 +24,7 @@ const remove = (node: string, ...args: string[]) =>
   play(lab.inventoryPath, 'remove-node', '-e', `node=${node}`, ...args)
 /** Returns the failures of a run, or '' if it succeeded. A successful run may still have failed to query a server. */
 const errorsOf = (run: PlayResult): string => (run.code === 0 ? '' : failures(run))
-const started = async (name: string): Promise<string> =>
+const serviceStartTimes = async (name: string): Promise<string> =>
   (await lab.exec(name, 'systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent | tr "\\n" " "'))
     .stdout
 
@@ -37,7 +37,7 @@ const allowedNodes = async (name: string): Promise<string[]> => {
 }
 
 /** A pod on agent-2 with a disruption budget that blocks its eviction. */
-const pinned = `apiVersion: apps/v1
+const pinnedPodManifest = `apiVersion: apps/v1
 kind: Deployment
 metadata: { name: pinned }
 spec:
@@ -55,7 +55,7 @@ spec: { minAvailable: 1, selector: { matchLabels: { app: pinned } } }
 
 /** Starts removing agent-2, waits until its node is cordoned, and then stops the run with `signal`. */
 const runInterrupted = async (signal: 'SIGINT' | 'SIGKILL'): Promise<number | null> => {
-  const words = [
+  const args = [
     '-i',
     lab.inventoryPath,
     'playbooks/remove-node.yaml',
@@ -64,7 +64,7 @@ const runInterrupted = async (signal: 'SIGINT' | 'SIGKILL'): Promise<number | nu
     '--output',
     'plain',
   ]
-  const child = spawn(process.execPath, [program, ...words], {
+  const child = spawn(process.execPath, [program, ...args], {
     cwd: fileURLToPath(new URL('../../..', import.meta.url)),
     stdio: ['ignore', 'ignore', 'pipe'],
   })
@@ -94,7 +94,7 @@ beforeAll(async () => {
   )
   await Promise.all(nodes.map((name) => lab.exec(name, 'sudo sh -c "ufw allow 22/tcp; ufw --force enable"')))
   expect(failures(await play(lab.inventoryPath, 'cluster'))).toBe('')
-  await lab.exec('server-1', `sudo k3s kubectl apply -f - <<'EOF'\n${pinned}\nEOF`)
+  await lab.exec('server-1', `sudo k3s kubectl apply -f - <<'EOF'\n${pinnedPodManifest}\nEOF`)
 })
 
 afterAll(() => Promise.all(nodes.map((name) => lab.fresh(name))))
@@ -110,9 +110,11 @@ describe('removing an agent', () => {
 
   it('aborts if a disruption budget blocks the drain, and leaves the node in service', async () => {
     expect(await waitFor(async () => (await kubectl('get pods')).includes('Running'), 20_000, 300)).toBe(true)
-    const kept = await remove('agent-2', '-e', 'cluster_drain_timeout=2')
-    expect(kept.code).toBe(2)
-    expect(failures(kept)).toMatch(/still work: agent-2 [\s\S]*PodDisruptionBudget \S+ of pod default\//)
+    const blockedRun = await remove('agent-2', '-e', 'cluster_drain_timeout=2')
+    expect(blockedRun.code).toBe(2)
+    expect(failures(blockedRun)).toMatch(
+      /still work: agent-2 [\s\S]*PodDisruptionBudget \S+ of pod default\//,
+    )
     expect(await nodeStatuses()).toContain('agent-2 Ready')
     expect(await lab.exec('agent-2', 'systemctl is-active k3s-agent')).toMatchObject({ code: 0 })
   })
@@ -157,13 +159,13 @@ describe('removing a server', () => {
   it('is refused if etcd would lose its quorum, and reports the member counts', async () => {
     await lab.cut('server-3')
     await waitForNodeStatus('server-3 NotReady')
-    const written = await watchDisks(lab, ['server-1', 'server-2', 'agent-1'])
+    const changedPaths = await watchDisks(lab, ['server-1', 'server-2', 'agent-1'])
     const refused = await remove('server-2', '-e', 'force=true')
     expect(refused.code).toBe(2)
     expect(failures(refused)).toMatch(
       /1 of 2 etcd members would work, and 2 are needed; not working: server-3/,
     )
-    expect([Math.max(...Object.values(changes(refused))), await written()]).toEqual([0, []])
+    expect([Math.max(...Object.values(changes(refused))), await changedPaths()]).toEqual([0, []])
     expect(await lab.exec('server-2', 'systemctl is-active k3s')).toMatchObject({ code: 0 })
   })
 
@@ -174,7 +176,7 @@ describe('removing a server', () => {
   })
 
   it('keeps the other nodes running without a restart when the first server is removed', async () => {
-    const before = [await started('server-2'), await started('agent-1')]
+    const before = [await serviceStartTimes('server-2'), await serviceStartTimes('agent-1')]
     const removed = await remove('server-1')
     expect(errorsOf(removed)).toBe('')
     expect(await nodeStatuses()).toEqual(['agent-1 Ready', 'server-2 Ready'])
@@ -185,7 +187,7 @@ describe('removing a server', () => {
       ['agent-1'],
       ['server-2'],
     ])
-    expect([await started('server-2'), await started('agent-1')]).toEqual(before)
+    expect([await serviceStartTimes('server-2'), await serviceStartTimes('agent-1')]).toEqual(before)
   })
 
   it('changes nothing on a second run', async () => {
@@ -195,11 +197,11 @@ describe('removing a server', () => {
   })
 
   it('is refused for the last server', async () => {
-    const written = await watchDisks(lab, ['server-1', 'server-2', 'agent-1'])
+    const changedPaths = await watchDisks(lab, ['server-1', 'server-2', 'agent-1'])
     const refused = await remove('server-2')
     expect(refused.code).toBe(2)
     expect(failures(refused)).toMatch(/last server.*reset\.yaml/)
-    expect([Math.max(...Object.values(changes(refused))), await written()]).toEqual([0, []])
+    expect([Math.max(...Object.values(changes(refused))), await changedPaths()]).toEqual([0, []])
     expect(await nodeStatuses()).toEqual(['agent-1 Ready', 'server-2 Ready'])
   })
 

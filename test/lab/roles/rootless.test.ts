@@ -11,10 +11,12 @@ let lab: Lab
 
 /** Writes a single-server inventory. The stand-in uses ~/.rancher as its root directory and creates no network interfaces. */
 const inventory = (): string => {
-  const one = readInventory(lab)
-  one.k3s_cluster.children.server.hosts = { 'server-1': one.k3s_cluster.children.server.hosts['server-1']! }
-  one.k3s_cluster.children.agent.hosts = {}
-  Object.assign(one.k3s_cluster.vars, {
+  const singleServer = readInventory(lab)
+  singleServer.k3s_cluster.children.server.hosts = {
+    'server-1': singleServer.k3s_cluster.children.server.hosts['server-1']!,
+  }
+  singleServer.k3s_cluster.children.agent.hosts = {}
+  Object.assign(singleServer.k3s_cluster.vars, {
     k3s_rootless_args: '--disable=traefik',
     k3s_rootless_environment: {
       K3S_ROOTLESS_MTU: 1400,
@@ -23,7 +25,7 @@ const inventory = (): string => {
     },
     server_config_yaml: 'write-kubeconfig: /home/debian/.kube/k3s.yaml\n',
   })
-  return writeInventory(lab, 'rootless', one)
+  return writeInventory(lab, 'rootless', singleServer)
 }
 
 /** Writes a playbook that runs parts of the role without its initial check, because the lab cannot delegate cgroups. */
@@ -38,8 +40,8 @@ const playbookWith = (...parts: object[]): string => {
   writeFileSync(path, stringify([{ hosts: 'server', become: true, roles: ['k3s_cluster'], tasks }]))
   return path
 }
-const user = () => playbookWith({ include_role: { name: 'k3s_rootless', tasks_from: 'user' } })
-const service = () =>
+const userPlaybook = () => playbookWith({ include_role: { name: 'k3s_rootless', tasks_from: 'user' } })
+const servicePlaybook = () =>
   playbookWith(
     { include_role: { name: 'k3s_binary' } },
     { include_role: { name: 'k3s_rootless', tasks_from: 'service' } },
@@ -66,13 +68,13 @@ describe('rootless k3s', () => {
 
   it('changes nothing in check mode', async () => {
     const touched = await watchDisks(lab, ['server-1'])
-    for (const part of [user(), service()])
+    for (const part of [userPlaybook(), servicePlaybook()])
       expect(failures(await play(inventory(), part, '--check', '--diff'))).toBe('')
     expect(await touched()).toEqual([])
   })
 
   it('does the setup that requires root, and reports controllers that systemd does not delegate', async () => {
-    const applied = await play(inventory(), user())
+    const applied = await play(inventory(), userPlaybook())
     expect(failures(applied)).toMatch(
       /systemd does not delegate cpu, cpuset, memory, pids to debian yet.*reboot server-1/,
     )
@@ -84,18 +86,18 @@ describe('rootless k3s', () => {
     expect(
       await exec('command -v newuidmap; systemctl is-active user@1000.service; ls /var/lib/systemd/linger'),
     ).toBe('/usr/bin/newuidmap\nactive\ndebian')
-    expect(changes(await play(inventory(), user()))).toEqual({ 'server-1': 0 })
+    expect(changes(await play(inventory(), userPlaybook()))).toEqual({ 'server-1': 0 })
   })
 
   it('runs as a user service that starts at boot', async () => {
-    const applied = await play(inventory(), service())
+    const applied = await play(inventory(), servicePlaybook())
     expect(failures(applied)).toBe('')
     expect(await exec('KUBECONFIG=~/.kube/k3s.yaml k3s kubectl get nodes')).toMatch(/server-1 +Ready/)
     const ctl = 'XDG_RUNTIME_DIR=/run/user/$(id -u) systemctl --user'
     expect(await exec(`ps -o user= -p $(${ctl} show -P MainPID k3s-rootless)`)).toBe('debian')
     expect(await exec(`${ctl} is-enabled k3s-rootless`)).toBe('enabled')
     expect(await exec('stat -c %a ~/.config/k3s/config.yaml')).toBe('600')
-    expect(changes(await play(inventory(), service()))).toEqual({ 'server-1': 0 })
+    expect(changes(await play(inventory(), servicePlaybook()))).toEqual({ 'server-1': 0 })
   })
 
   it('uses the unit from the k3s documentation', async () => {

@@ -20,17 +20,17 @@ let corrupt = false
 /** Writes an inventory with one SQLite server, no token, agents that use distribution runtimes, and a mirror for k3s. */
 const inventoryOf = (
   version: string,
-  docker: Record<string, unknown> = {},
-  others: Record<string, Record<string, unknown>> = {},
-  more: Record<string, unknown> = {},
+  dockerHostVars: Record<string, unknown> = {},
+  varsByHost: Record<string, Record<string, unknown>> = {},
+  groupVars: Record<string, unknown> = {},
 ): string => {
   const inventory: ClusterInventory = readInventory(lab)
   const { server, agent } = inventory.k3s_cluster.children
   const crio = server.hosts['server-2']
-  server.hosts = { 'server-1': { ...server.hosts['server-1'], ...others['server-1'] } }
+  server.hosts = { 'server-1': { ...server.hosts['server-1'], ...varsByHost['server-1'] } }
   agent.hosts = {
-    'agent-1': { ...agent.hosts['agent-1'], extra_agent_args: '--docker', ...docker },
-    'agent-2': { ...agent.hosts['agent-2'], container_runtime: 'containerd', ...others['agent-2'] },
+    'agent-1': { ...agent.hosts['agent-1'], extra_agent_args: '--docker', ...dockerHostVars },
+    'agent-2': { ...agent.hosts['agent-2'], container_runtime: 'containerd', ...varsByHost['agent-2'] },
     'server-2': { ...crio, container_runtime: 'crio', crio_packages: [] },
   }
   const { airgap_dir: _, token: __, ...vars } = inventory.k3s_cluster.vars
@@ -42,7 +42,7 @@ const inventoryOf = (
     kubeconfig: join(lab.dir, 'kube', 'config'),
     registries_config_yaml: 'mirrors:\n  docker.io: { endpoint: ["https://mirror.example.com"] }\n',
     extra_service_envs: ['HTTPS_PROXY=http://me:hunter22@proxy.example.com'],
-    ...more,
+    ...groupVars,
   }
   return writeInventory(lab, 'runtimes', inventory)
 }
@@ -62,7 +62,7 @@ esac
 `
 const crioUnit =
   '[Service]\nExecStartPre=rm -f /run/crio-loaded\nExecStart=/usr/local/bin/crio\n[Install]\nWantedBy=multi-user.target\n'
-const putCrio = async (): Promise<void> => {
+const installFakeCrio = async (): Promise<void> => {
   const files = {
     '/usr/local/bin/crio': crio,
     '/etc/systemd/system/crio.service': crioUnit,
@@ -75,10 +75,10 @@ const putCrio = async (): Promise<void> => {
     )
   await lab.exec('server-2', 'sudo chmod 755 /usr/local/bin/crio && sudo systemctl start crio')
 }
-const kubectl = async (words: string): Promise<string> =>
-  (await lab.exec('server-1', `sudo k3s kubectl ${words}`)).stdout
+const kubectl = async (args: string): Promise<string> =>
+  (await lab.exec('server-1', `sudo k3s kubectl ${args}`)).stdout
 /** A Deployment with enough replicas to put pods on every node. */
-const busy = `apiVersion: apps/v1
+const deploymentManifest = `apiVersion: apps/v1
 kind: Deployment
 metadata: { name: busy, namespace: busy }
 spec:
@@ -94,7 +94,7 @@ beforeAll(async () => {
   lab = openLab(ourLabDir())
   k3s = k3sHosts(lab)
   await resetHosts()
-  await putCrio()
+  await installFakeCrio()
   mirror = createServer((request, response) => {
     const path = normalize(decodeURIComponent(request.url ?? '/'))
     readFile(join(lab.dir, 'k3s', path)).then(
@@ -146,40 +146,40 @@ describe('distribution runtimes', () => {
     const { stdout } = await lab.exec('agent-1', `sudo sh -c 'tr "\\0" "\\n" </proc/${pid}/environ'`)
     const unproxied = /^NO_PROXY=(.*)$/m.exec(stdout)?.[1]?.split(',')
     const addresses = nodes.map((name) => lab.hosts.find((host) => host.name === name)!.address)
-    const inside = ['10.42.0.0/16', '10.43.0.0/16', '.svc', '.cluster.local']
-    expect(unproxied).toEqual(['localhost', '127.0.0.0/8', '::1', ...addresses, ...inside])
+    const clusterDestinations = ['10.42.0.0/16', '10.43.0.0/16', '.svc', '.cluster.local']
+    expect(unproxied).toEqual(['localhost', '127.0.0.0/8', '::1', ...addresses, ...clusterDestinations])
   })
 
   const drain = ['-e', 'cgroup_driver_drain=true']
   const cgroupfs = { cgroup_driver: 'cgroupfs' }
-  const refusal = async (inventory: string, ...args: string[]): Promise<string> => {
+  const expectRefusal = async (inventory: string, ...args: string[]): Promise<string> => {
     const touched = await watchDisks(lab, nodes)
-    const started = () =>
+    const serviceStartTimes = () =>
       Promise.all(
         nodes.map((name) =>
           lab.exec(name, 'systemctl show -P ActiveEnterTimestampMonotonic docker k3s k3s-agent'),
         ),
       )
-    const before = await started()
+    const before = await serviceStartTimes()
     const refused = await play(inventory, 'cluster', ...args)
     expect([refused.code, changes(refused)]).toEqual([2, noChanges])
     expect(await touched()).toEqual([])
-    expect(await started()).toEqual(before)
+    expect(await serviceStartTimes()).toEqual(before)
     return failures(refused)
   }
 
   it('refuse a driver change while pods are running, and change nothing', async () => {
-    expect(await refusal(inventoryOf('v1.33.10+k3s1', cgroupfs))).toMatch(
+    expect(await expectRefusal(inventoryOf('v1.33.10+k3s1', cgroupfs))).toMatch(
       /driver of docker would change while k3s runs.*set cgroup_driver_drain: true to drain the node first/,
     )
-    expect(await refusal(inventoryOf('v1.33.10+k3s1', cgroupfs), ...drain)).toMatch(
+    expect(await expectRefusal(inventoryOf('v1.33.10+k3s1', cgroupfs), ...drain)).toMatch(
       /driver of docker would change, and for this, the node must be drained.*run the playbook with --limit agent-1, then/,
     )
   })
 
   it('refuse a runtime change while pods are running, before installing anything', async () => {
     const other = { 'server-1': { container_runtime: 'docker' }, 'agent-2': { container_runtime: 'k3s' } }
-    const message = await refusal(inventoryOf('v1.33.10+k3s1', {}, other))
+    const message = await expectRefusal(inventoryOf('v1.33.10+k3s1', {}, other))
     expect(message).toMatch(
       /on server-1: the runtime would change from k3s's own containerd to docker while k3s runs/,
     )
@@ -192,7 +192,10 @@ describe('distribution runtimes', () => {
   it('change their driver after a requested drain, and uncordon the node', async () => {
     const pods = () => kubectl('get pods -n busy -o wide --no-headers')
     await kubectl('create namespace busy')
-    await lab.exec('server-1', `echo ${Buffer.from(busy).toString('base64')} | base64 -d >/tmp/busy.yaml`)
+    await lab.exec(
+      'server-1',
+      `echo ${Buffer.from(deploymentManifest).toString('base64')} | base64 -d >/tmp/busy.yaml`,
+    )
     await kubectl('apply -f /tmp/busy.yaml')
     await expect.poll(pods, { timeout: 20_000 }).toMatch(/Running.* agent-1 /)
     const change = (docker: Record<string, unknown>) =>
@@ -239,34 +242,41 @@ describe('a download', () => {
   })
 
   it('of a different version replaces the binary on all nodes', async () => {
-    const written = ['registries.yaml', 'config.yaml.d/05-tsplay-host.yaml']
+    const managedFiles = ['registries.yaml', 'config.yaml.d/05-tsplay-host.yaml']
     const path = (name: string) => `/etc/rancher/k3s/${name}`
-    const host = '# Kept by tsplay from the inventory.\\nprotect-kernel-defaults: true\\n'
+    const hostDropIn = '# Kept by tsplay from the inventory.\\nprotect-kernel-defaults: true\\n'
     const userRegistries = 'mirrors: { mine: {} }'
-    await lab.exec('agent-2', `printf '${host}' | sudo tee ${path(written[1]!)}`)
-    await lab.exec('agent-1', `echo '${userRegistries}' | sudo tee ${path(written[0]!)}`)
+    await lab.exec('agent-2', `printf '${hostDropIn}' | sudo tee ${path(managedFiles[1]!)}`)
+    await lab.exec('agent-1', `echo '${userRegistries}' | sudo tee ${path(managedFiles[0]!)}`)
     const upgraded = await play(
       inventoryOf('v1.34.2+k3s1', {}, {}, { registries_config_yaml: null }),
       'cluster',
     )
     expect(failures(upgraded)).toBe('')
     const listRemaining = (name: string) =>
-      lab.exec(name, `cd /etc/rancher/k3s && sudo ls ${written.join(' ')} 2>/dev/null`)
+      lab.exec(name, `cd /etc/rancher/k3s && sudo ls ${managedFiles.join(' ')} 2>/dev/null`)
     expect((await listRemaining('agent-2')).stdout).toBe('')
     expect((await listRemaining('server-1')).stdout).toBe('')
-    expect((await lab.exec('agent-1', `sudo cat ${path(written[0]!)}`)).stdout).toBe(`${userRegistries}\n`)
+    expect((await lab.exec('agent-1', `sudo cat ${path(managedFiles[0]!)}`)).stdout).toBe(
+      `${userRegistries}\n`,
+    )
     const { stdout } = await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')
     expect(stdout.match(/ Ready .* v1\.34\.2\+k3s1/g)).toHaveLength(4)
   })
 })
 
 describe('the effective runtime configuration', () => {
-  const plain = { registries_config_yaml: null }
+  const noRegistries = { registries_config_yaml: null }
 
   it('is verified after k3s starts, and includes the NVIDIA runtime after a restart', async () => {
     const userConfig = '/etc/rancher/k3s/config.yaml.d/99-mine.yaml'
     await k3s.sh('agent-2', `echo 'kubelet-arg: [cgroup-driver=cgroupfs]' >${userConfig}`)
-    const early = await play(inventoryOf('v1.34.2+k3s1', {}, {}, plain), 'cluster', '--limit', 'agent-2')
+    const early = await play(
+      inventoryOf('v1.34.2+k3s1', {}, {}, noRegistries),
+      'cluster',
+      '--limit',
+      'agent-2',
+    )
     expect(failures(early)).toContain('the cgroup driver of containerd would change while k3s runs')
     expect(changes(early)).toEqual({ 'agent-2': 0 })
     // A setting that is created during service startup cannot be detected in advance.
@@ -279,7 +289,7 @@ describe('the effective runtime configuration', () => {
       `mkdir -p ${dirname(runtime)} && printf '#!/bin/sh\n' >${runtime} && chmod +x ${runtime}`,
     )
     const ran = await play(
-      inventoryOf('v1.34.2+k3s1', {}, { 'server-1': { nvidia_runtime: true } }, plain),
+      inventoryOf('v1.34.2+k3s1', {}, { 'server-1': { nvidia_runtime: true } }, noRegistries),
       'cluster',
     )
     expect(failures(ran)).toMatch(
@@ -303,16 +313,18 @@ describe('the effective runtime configuration', () => {
   it('includes the NVIDIA RuntimeClass, which the role adds only if k3s lacks it', async () => {
     const path = join(lab.dir, 'runtimes-play.yaml')
     await writeFile(path, '- hosts: server-1\n  become: true\n  roles: [container_runtime]\n')
-    const changed = async (version: string) =>
-      changes(await play(inventoryOf(version, {}, { 'server-1': { nvidia_runtime: true } }, plain), path))
+    const runAndCountChanges = async (version: string) =>
+      changes(
+        await play(inventoryOf(version, {}, { 'server-1': { nvidia_runtime: true } }, noRegistries), path),
+      )
     const handler = () => kubectl('get runtimeclass nvidia -o jsonpath={.handler}')
     const manifest = 'ls /var/lib/rancher/k3s/server/manifests/tsplay-runtime-class.yaml'
     expect(await handler()).toBe('nvidia')
     await kubectl('delete runtimeclass nvidia')
-    expect(await changed('v1.28.15+k3s1')).toEqual({ 'server-1': 1 })
+    expect(await runAndCountChanges('v1.28.15+k3s1')).toEqual({ 'server-1': 1 })
     await expect.poll(handler, { timeout: 20_000 }).toBe('nvidia')
-    expect(await changed('v1.28.15+k3s1')).toEqual({ 'server-1': 0 })
-    expect(await changed('v1.34.2+k3s1')).toEqual({ 'server-1': 1 })
+    expect(await runAndCountChanges('v1.28.15+k3s1')).toEqual({ 'server-1': 0 })
+    expect(await runAndCountChanges('v1.34.2+k3s1')).toEqual({ 'server-1': 1 })
     expect((await k3s.sh('server-1', manifest)).code).not.toBe(0)
   })
 })

@@ -8,7 +8,7 @@ const hosts = ['server-1', 'agent-1', 'agent-2', 'server-3']
 let lab: Lab
 let inventory: string
 
-const cluster = async (): Promise<string[]> =>
+const nodeStatuses = async (): Promise<string[]> =>
   (await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')).stdout
     .trim()
     .split('\n')
@@ -18,7 +18,7 @@ const scale = (...words: string[]): Promise<PlayResult> =>
 const errorsOf = (run: PlayResult): string => (run.code === 0 ? '' : failures(run))
 
 /** Expects the run to fail without changing any host, and returns its failure messages. */
-const refused = async (...words: string[]): Promise<string> => {
+const expectRefusal = async (...words: string[]): Promise<string> => {
   const touched = await watchDisks(lab, hosts)
   const run = await scale(...words)
   expect(await touched()).toEqual([])
@@ -42,7 +42,7 @@ const tasksOn = (run: PlayResult, host: string): string[] => [
 ]
 
 const faults = { faults: { drain: { mode: 'fail', message: 'a pod stays' } } }
-const drainFails = `mkdir -p /etc/tsplay-lab; echo ${JSON.stringify(JSON.stringify(faults))} >/etc/tsplay-lab/k3s-faults.json`
+const injectDrainFailure = `mkdir -p /etc/tsplay-lab; echo ${JSON.stringify(JSON.stringify(faults))} >/etc/tsplay-lab/k3s-faults.json`
 
 beforeAll(async () => {
   lab = openLab(ourLabDir())
@@ -99,14 +99,16 @@ describe('a new host that conflicts with the cluster', () => {
     const date = '#!/bin/sh\nexec /usr/bin/date -d "+90 seconds" "$@"\n'
     const { stdout: id } = await lab.exec('agent-1', 'cat /etc/machine-id')
     const { stdout: machineId } = await lab.exec('agent-2', 'cat /etc/machine-id')
-    const differ = [
+    const createConflicts = [
       'hostname agent-1',
       `echo ${id.trim()} >/etc/machine-id`,
       `printf %s ${Buffer.from(date).toString('base64')} | base64 -d >/usr/local/bin/date`,
       'chmod 755 /usr/local/bin/date',
     ]
-    expect(await lab.exec('agent-2', `sudo sh -c '${differ.join(' && ')}'`)).toMatchObject({ code: 0 })
-    const message = await refused('pool=gpu', 'replicas=1')
+    expect(await lab.exec('agent-2', `sudo sh -c '${createConflicts.join(' && ')}'`)).toMatchObject({
+      code: 0,
+    })
+    const message = await expectRefusal('pool=gpu', 'replicas=1')
     await lab.exec(
       'agent-2',
       `sudo sh -c 'hostname agent-2; echo ${machineId.trim()} >/etc/machine-id; rm /usr/local/bin/date'`,
@@ -119,12 +121,17 @@ describe('a new host that conflicts with the cluster', () => {
   it('is rejected if the pod network is full, the token is wrong or the release is too old', async () => {
     const dropIn = '/etc/rancher/k3s/config.yaml.d/small.yaml'
     await lab.exec('server-1', `echo 'cluster-cidr: 10.42.0.0/23' | sudo tee ${dropIn}`)
-    const small = await refused('pool=gpu', 'replicas=1')
+    const fullNetworkError = await expectRefusal('pool=gpu', 'replicas=1')
     await lab.exec('server-1', `sudo rm ${dropIn}`)
-    expect(small).toMatch(
+    expect(fullNetworkError).toMatch(
       /networks: cluster-cidr 10\.42\.0\.0\/23 has room for 2 nodes with a \/24 each, not for 3/,
     )
-    const message = await refused('pool=gpu', 'replicas=1', 'token=mistyped', 'k3s_version=v1.28.9+k3s1')
+    const message = await expectRefusal(
+      'pool=gpu',
+      'replicas=1',
+      'token=mistyped',
+      'k3s_version=v1.28.9+k3s1',
+    )
     expect(message).toContain('the token in the inventory is not the token of the cluster')
     expect(message).toMatch(
       /agent-2 would run v1\.28\.9\+k3s1, more than three minor releases older than v1\.\S+ of server server-1/,
@@ -137,7 +144,7 @@ describe('a pool', () => {
   it('joins one host without reconfiguring k3s on the other nodes', async () => {
     const joined = await scale('pool=gpu', 'replicas=1')
     expect(errorsOf(joined)).toBe('')
-    expect(await cluster()).toEqual(['agent-1 Ready', 'agent-2 Ready', 'server-1 Ready'])
+    expect(await nodeStatuses()).toEqual(['agent-1 Ready', 'agent-2 Ready', 'server-1 Ready'])
     expect(tasksOn(joined, 'agent-1')).toEqual(['Gather facts', 'kube_remove', 'firewall'])
     expect(tasksOn(joined, 'server-3')).toEqual([])
     expect(joined.output).toMatch(/gpu: 0 of 0 nodes Ready/)
@@ -160,21 +167,24 @@ describe('a pool', () => {
 
   it('grows to the inventory size, and removes its last node only after a successful drain', async () => {
     expect(errorsOf(await scale())).toBe('')
-    expect(await cluster()).toContain('gpu-2 Ready')
+    expect(await nodeStatuses()).toContain('gpu-2 Ready')
     const address = lab.hosts.find((host) => host.name === 'server-3')!.address
     const pod =
       '{ apiVersion: v1, kind: Pod, metadata: { name: a }, spec: { nodeName: gpu-2, containers: [{ name: a, image: a }] } }'
     await lab.exec('server-1', `printf '%s\\n' --- '${pod}' | sudo k3s kubectl apply -f -`)
-    await lab.exec('server-1', `sudo sh -c '${drainFails}'`)
-    const kept = await scale('pool=gpu', 'replicas=1')
+    await lab.exec('server-1', `sudo sh -c '${injectDrainFailure}'`)
+    const failedDrainRun = await scale('pool=gpu', 'replicas=1')
     await lab.exec('server-1', 'sudo rm /etc/tsplay-lab/k3s-faults.json')
-    expect([kept.code, failures(kept)]).toEqual([2, expect.stringMatching(/still work: gpu-2 /)])
-    expect(await cluster()).toContain('gpu-2 Ready')
+    expect([failedDrainRun.code, failures(failedDrainRun)]).toEqual([
+      2,
+      expect.stringMatching(/still work: gpu-2 /),
+    ])
+    expect(await nodeStatuses()).toContain('gpu-2 Ready')
     expect(await lab.exec('server-3', 'systemctl is-active k3s-agent')).toMatchObject({ code: 0 })
     expect((await lab.exec('agent-1', 'sudo ufw status')).stdout).toContain(address)
     const scaledDown = await scale('pool=gpu', 'replicas=1')
     expect(errorsOf(scaledDown)).toBe('')
-    expect(await cluster()).toEqual(['agent-1 Ready', 'agent-2 Ready', 'server-1 Ready'])
+    expect(await nodeStatuses()).toEqual(['agent-1 Ready', 'agent-2 Ready', 'server-1 Ready'])
     expect((await lab.exec('server-3', 'ls -d /etc/rancher /usr/local/bin/k3s')).code).not.toBe(0)
     expect((await lab.exec('agent-1', 'sudo ufw status')).stdout).not.toContain(address)
   })
@@ -191,29 +201,29 @@ describe('a pool', () => {
 
 describe('a node that is missing from the inventory', () => {
   it('prevents a new host from using its name', async () => {
-    const text = readInventory(lab)
-    const { server, agent } = text.k3s_cluster.children
+    const data = readInventory(lab)
+    const { server, agent } = data.k3s_cluster.children
     agent.hosts = { 'agent-1': agent.hosts['agent-1']!, spare: server.hosts['server-3']! }
     server.hosts = { 'server-1': server.hosts['server-1']! }
-    inventory = writeInventory(lab, 'fewer', text)
+    inventory = writeInventory(lab, 'fewer', data)
     await lab.exec('server-3', 'sudo hostname agent-2')
-    expect(await refused()).toContain("hostname: the cluster already has a node 'agent-2'")
+    expect(await expectRefusal()).toContain("hostname: the cluster already has a node 'agent-2'")
     await lab.exec('server-3', 'sudo hostname server-3')
   })
 
   it('is reported, and removed only with prune=true', async () => {
-    const text = readInventory(lab)
-    const { server, agent } = text.k3s_cluster.children
+    const data = readInventory(lab)
+    const { server, agent } = data.k3s_cluster.children
     server.hosts = { 'server-1': server.hosts['server-1']! }
     agent.hosts = { 'agent-1': agent.hosts['agent-1']! }
-    inventory = writeInventory(lab, 'fewer', text)
+    inventory = writeInventory(lab, 'fewer', data)
     await lab.cut('agent-2')
     const unprunedRun = await scale()
     expect(errorsOf(unprunedRun)).toBe('')
     expect(unprunedRun.output).toContain('not in the inventory: agent-2; to remove them, add -e prune=true')
-    expect(await cluster()).toHaveLength(3)
+    expect(await nodeStatuses()).toHaveLength(3)
     expect(errorsOf(await scale('prune=true', 'cluster_drain_timeout=10'))).toBe('')
-    expect(await cluster()).toEqual(['agent-1 Ready', 'server-1 Ready'])
+    expect(await nodeStatuses()).toEqual(['agent-1 Ready', 'server-1 Ready'])
   })
 })
 
@@ -226,7 +236,7 @@ describe('replace.yaml', () => {
     const words = ['pool=agent', 'old=agent-1,agent-2', 'replicas=1'].flatMap((word) => ['-e', word])
     const run = await play(writeInventory(lab, 'replaced', data), 'replace', ...words)
     expect(errorsOf(run)).toBe('')
-    expect(await cluster()).toEqual(['server-1 Ready', 'server-3 Ready'])
+    expect(await nodeStatuses()).toEqual(['server-1 Ready', 'server-3 Ready'])
     expect(run.output).toMatch(/2 of 2 nodes Ready: agent-1, server-3/)
     expect((await lab.exec('agent-1', 'ls -d /etc/rancher')).code).not.toBe(0)
   })

@@ -56,7 +56,7 @@ const pickSshVars = (vars: Record<string, unknown>) =>
   Object.fromEntries(Object.entries(vars).filter(([name]) => name.startsWith('ansible_ssh')))
 
 /** Writes a copy of a bundled inventory that uses the lab's hosts and load balancer. Returns its path. */
-function shipped(name: string, hosts: Readonly<Record<string, string>>): string {
+function writeShippedInventory(name: string, hosts: Readonly<Record<string, string>>): string {
   const text = readFileSync(`${root}/inventories/${name}.yaml`, 'utf8')
   const inventory = parse(text) as Record<string, Group & { vars: Record<string, unknown> }>
   const cluster = withHosts(inventory.k3s_cluster!, hosts) as Group & { vars: Record<string, unknown> }
@@ -104,13 +104,13 @@ describe('a bundled inventory creates its cluster, and a second run changes noth
       ['agent-1'],
       1,
     ],
-  ] as const)('%s.yaml', async (name, hosts, served, count) => {
-    backends = [...served]
-    const inventory = shipped(name, hosts)
+  ] as const)('%s.yaml', async (name, hosts, apiServers, count) => {
+    backends = [...apiServers]
+    const inventory = writeShippedInventory(name, hosts)
     const installed = await play(inventory, 'cluster')
     expect(failures(installed)).toBe('')
-    const known = await k3s.kubectl(served[0], 'get nodes --no-headers')
-    expect(known.match(/ Ready /g), known).toHaveLength(count)
+    const nodeList = await k3s.kubectl(apiServers[0], 'get nodes --no-headers')
+    expect(nodeList.match(/ Ready /g), nodeList).toHaveLength(count)
     const again = await play(inventory, 'cluster', '--output', 'plain')
     expect(again.code, again.output).toBe(0)
     expect(again.output).toMatch(/^no changes on /m)

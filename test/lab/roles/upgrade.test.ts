@@ -11,7 +11,11 @@ import { program } from '../program.js'
 import { watchDisks } from './disks.js'
 import { changes, failures, type PlayResult, play, readInventory, root, writeInventory } from './play.js'
 
-const [from, to, beyond] = ['v1.33.10+k3s1', 'v1.34.2+k3s1', 'v1.35.0+k3s1'] as const
+const [initialVersion, nextVersion, newestVersion] = [
+  'v1.33.10+k3s1',
+  'v1.34.2+k3s1',
+  'v1.35.0+k3s1',
+] as const
 const nodes = ['server-1', 'server-2', 'server-3', 'agent-1', 'agent-2']
 const noChanges = Object.fromEntries(nodes.map((name) => [name, 0]))
 const faultFile = '/etc/tsplay-lab/k3s-faults.json'
@@ -36,8 +40,8 @@ const inventoryAt = (
     ...cgroupV1,
     ...vars,
   })
-  for (const { hosts: known } of [children.server, children.agent])
-    for (const name of Object.keys(known)) Object.assign(known[name]!, hosts[name])
+  for (const { hosts: groupHosts } of [children.server, children.agent])
+    for (const name of Object.keys(groupHosts)) Object.assign(groupHosts[name]!, hosts[name])
   return writeInventory(lab, 'upgrade', inventory)
 }
 const resetHosts = () => Promise.all(nodes.map((name) => lab.fresh(name)))
@@ -52,21 +56,21 @@ const versions = async (): Promise<Record<string, string>> => {
     }),
   )
 }
-const all = (version: string) => Object.fromEntries(nodes.map((name) => [name, version]))
+const onEveryNode = (version: string) => Object.fromEntries(nodes.map((name) => [name, version]))
 /** Returns the hosts of each agent batch, in order. */
 const batches = ({ events }: PlayResult) =>
   events.flatMap((event) =>
     event.type === 'batch_started' && event.hosts[0]?.startsWith('agent') ? [event.hosts] : [],
   )
 /** Returns the start times of all k3s services, to detect restarts. */
-const started = async (): Promise<string> => {
-  const answers = await Promise.all(
+const serviceStartTimes = async (): Promise<string> => {
+  const results = await Promise.all(
     nodes.map((name) => lab.exec(name, 'systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent')),
   )
-  return answers.map(({ stdout }) => stdout.trim()).join()
+  return results.map(({ stdout }) => stdout.trim()).join()
 }
 /** A pod on server-1 with a disruption budget that blocks its eviction. */
-const guarded = `apiVersion: apps/v1
+const guardedPodManifest = `apiVersion: apps/v1
 kind: Deployment
 metadata: { name: guarded, namespace: precious }
 spec:
@@ -99,21 +103,21 @@ beforeAll(async () => {
   k3s = k3sHosts(lab)
   etcd = watchEtcd(lab, nodes.slice(0, 3))
   await resetHosts()
-  const installed = await play(inventoryAt(from), 'cluster')
+  const installed = await play(inventoryAt(initialVersion), 'cluster')
   expect(failures(installed)).toBe('')
-  await etcd.holds('made')
+  await etcd.expectHealthy('made')
 })
 
 afterAll(resetHosts)
 
 describe('validation before an upgrade', () => {
-  const refused = async (inventory: string): Promise<string> => {
-    const before = await started()
+  const expectRefusal = async (inventory: string): Promise<string> => {
+    const before = await serviceStartTimes()
     const touched = await watchDisks(lab, nodes)
     const ran = await play(inventory, 'cluster')
     expect(await touched()).toEqual([])
     expect([ran.code, changes(ran)]).toEqual([2, noChanges])
-    expect(await started()).toBe(before)
+    expect(await serviceStartTimes()).toBe(before)
     return failures(ran)
   }
 
@@ -121,31 +125,31 @@ describe('validation before an upgrade', () => {
     // The release files must exist, or the run would fail before it connects. Their content is never read.
     const older = 'v1.33.5+k3s1'
     const releases = join(lab.dir, 'releases')
-    for (const release of [from, to, beyond, older]) {
+    for (const release of [initialVersion, nextVersion, newestVersion, older]) {
       mkdirSync(join(releases, release), { recursive: true })
       writeFileSync(join(releases, release, 'k3s'), '')
     }
     const invalidInventory = (config: string): string =>
       inventoryAt(
-        from,
+        initialVersion,
         {
           airgap_dir: releases,
           token: 'mistyped',
           server_config_yaml: `cluster-cidr: 10.99.0.0/16\nsecrets-encryption: true\n${config}`,
         },
         {
-          'server-1': { k3s_version: beyond },
+          'server-1': { k3s_version: newestVersion },
           'server-3': { k3s_network_policy: false, k3s_version: older },
-          'agent-1': { k3s_version: to },
+          'agent-1': { k3s_version: nextVersion },
         },
       )
     // Host problems are reported before version problems.
-    expect(await refused(invalidInventory(''))).toContain(
+    expect(await expectRefusal(invalidInventory(''))).toContain(
       'server-1: cgroup: this host uses cgroup v1, and kubelet of v1.35.0+k3s1 does not start with it',
     )
-    const message = await refused(invalidInventory(kubelet))
+    const message = await expectRefusal(invalidInventory(kubelet))
     rmSync(releases, { recursive: true })
-    for (const words of [
+    for (const expectedText of [
       'server-1 runs v1.33.10+k3s1 and would skip a minor release on its way to v1.35.0+k3s1: upgrade to v1.34 first',
       'server-2 would run v1.33.10+k3s1 and server-1 v1.35.0+k3s1: servers must not differ by more than one minor release',
       'agent-1 would run v1.34.2+k3s1, newer than v1.33.10+k3s1 of server server-2: upgrade the servers first',
@@ -155,61 +159,62 @@ describe('validation before an upgrade', () => {
       'the servers run without secrets-encryption',
       'the token in the inventory is not the token of the cluster',
     ])
-      expect(message).toContain(words)
+      expect(message).toContain(expectedText)
     expect(message).not.toContain('mistyped')
   })
 
   it('rejects a binary with the wrong checksum or version', async () => {
     const altered = join(lab.dir, 'altered')
-    cpSync(join(lab.dir, 'k3s', to), altered, { recursive: true })
+    cpSync(join(lab.dir, 'k3s', nextVersion), altered, { recursive: true })
     writeFileSync(join(altered, 'k3s'), '#!/bin/sh\necho evil\n')
-    const one = () => play(inventoryAt(to, { airgap_dir: altered }), 'upgrade', '--limit', 'server-1')
-    const listed = await one()
-    expect(changes(listed)).toEqual({ 'server-1': 0 })
-    expect(failures(listed)).toMatch(/wrong checksum: .*altered\/k3s/)
+    const upgradeFirstServer = () =>
+      play(inventoryAt(nextVersion, { airgap_dir: altered }), 'upgrade', '--limit', 'server-1')
+    const runWithChecksums = await upgradeFirstServer()
+    expect(changes(runWithChecksums)).toEqual({ 'server-1': 0 })
+    expect(failures(runWithChecksums)).toMatch(/wrong checksum: .*altered\/k3s/)
     rmSync(join(altered, 'sha256sum-amd64.txt'))
-    const unlisted = await one()
+    const runWithoutChecksums = await upgradeFirstServer()
     rmSync(altered, { recursive: true })
-    expect(failures(unlisted)).toContain('not k3s v1.34.2+k3s1: its --version prints: evil')
-    expect((await lab.exec('server-1', 'ls /usr/local/bin')).stdout).not.toContain(to)
-    expect(await versions()).toEqual(all(from))
-    await etcd.holds('checksum-wrong')
+    expect(failures(runWithoutChecksums)).toContain('not k3s v1.34.2+k3s1: its --version prints: evil')
+    expect((await lab.exec('server-1', 'ls /usr/local/bin')).stdout).not.toContain(nextVersion)
+    expect(await versions()).toEqual(onEveryNode(initialVersion))
+    await etcd.expectHealthy('checksum-wrong')
   })
 })
 
 describe('an upgrade with failures', () => {
   it('leaves a node unchanged if a disruption budget blocks the drain', async () => {
-    k3s.write('server-1', '/root/guarded.yaml', guarded)
+    k3s.write('server-1', '/root/guarded.yaml', guardedPodManifest)
     await kubectl('apply -f /root/guarded.yaml')
     await expect.poll(() => kubectl('get pods -n precious'), { timeout: 20_000 }).toContain('Running')
-    const stopped = await play(inventoryAt(to, { cluster_drain: { timeout: 3 } }), 'upgrade')
+    const stopped = await play(inventoryAt(nextVersion, { cluster_drain: { timeout: 3 } }), 'upgrade')
     expect(failures(stopped)).toMatch(/could not drain node server-1[\s\S]*disruption budget/)
     expect(stopped.code).toBe(2)
-    expect(await versions()).toEqual(all(from))
-    await etcd.holds('pods-may-not-go')
+    expect(await versions()).toEqual(onEveryNode(initialVersion))
+    await etcd.expectHealthy('pods-may-not-go')
     await kubectl('delete -f /root/guarded.yaml')
   })
 
   it('keeps the old release if the disk is full', async () => {
     // An earlier test may already have uploaded the new binary.
-    await k3s.sh('agent-2', `rm -f /usr/local/bin/k3s-${to}`)
+    await k3s.sh('agent-2', `rm -f /usr/local/bin/k3s-${nextVersion}`)
     const backUpBinaries =
       'size=$(du -sk /usr/local/bin | cut -f1); mkdir /tmp/old; cp -a /usr/local/bin/. /tmp/old'
     const mount =
       'mount -t tmpfs -o size=$((size + 40))k tmpfs /usr/local/bin; cp -a /tmp/old/. /usr/local/bin'
     await k3s.sh('agent-2', `${backUpBinaries}; ${mount}`)
-    const stopped = await play(inventoryAt(to), 'upgrade')
+    const stopped = await play(inventoryAt(nextVersion), 'upgrade')
     expect((await k3s.sh('agent-2', 'umount /usr/local/bin; systemctl is-active k3s-agent')).text).toBe(
       'active\n',
     )
     expect(failures(stopped)).toMatch(/agent-2: .*No space left on device/)
-    expect(await versions()).toEqual(all(from))
-    await etcd.holds('disk-full')
+    expect(await versions()).toEqual(onEveryNode(initialVersion))
+    await etcd.expectHealthy('disk-full')
   })
 
   it('stops at a server that fails to start, without losing quorum or data', async () => {
-    breakStart('server-2', to, 'illegal instruction')
-    const stopped = await play(inventoryAt(to, shortTimeouts), 'upgrade')
+    breakStart('server-2', nextVersion, 'illegal instruction')
+    const stopped = await play(inventoryAt(nextVersion, shortTimeouts), 'upgrade')
     expect(stopped.code).toBe(2)
     expect(failures(stopped)).toMatch(
       /Report the failure on server-2: could not restart k3s\.service[\s\S]*last errors of k3s:[\s\S]*illegal instruction[\s\S]*Nothing else was changed\. Once this is repaired, the same command continues from here/,
@@ -217,13 +222,13 @@ describe('an upgrade with failures', () => {
     const { 'server-2': broken, ...others } = await versions()
     expect(others).toEqual({
       ...others,
-      'server-1': to,
-      'server-3': from,
-      'agent-1': from,
-      'agent-2': from,
+      'server-1': nextVersion,
+      'server-3': initialVersion,
+      'agent-1': initialVersion,
+      'agent-2': initialVersion,
     })
-    expect(broken).not.toBe(to)
-    await etcd.holds('server-down')
+    expect(broken).not.toBe(nextVersion)
+    await etcd.expectHealthy('server-down')
     expect(await kubectl('get nodes')).not.toContain('SchedulingDisabled')
     const { text } = await k3s.sh(
       'server-2',
@@ -233,26 +238,33 @@ describe('an upgrade with failures', () => {
   })
 
   it('does not roll a server back to the previous minor release, and names the snapshot to restore', async () => {
-    breakStart('server-2', to)
-    const stopped = await play(inventoryAt(to, { ...shortTimeouts, k3s_upgrade_rollback: true }), 'upgrade')
+    breakStart('server-2', nextVersion)
+    const stopped = await play(
+      inventoryAt(nextVersion, { ...shortTimeouts, k3s_upgrade_rollback: true }),
+      'upgrade',
+    )
     expect(stopped.code).toBe(2)
     expect(stopped.output).toMatch(
-      new RegExp(`restore the snapshot .* with ${from.replace('+', '\\+')} \\(restore\\.yaml\\)`),
+      new RegExp(`restore the snapshot .* with ${initialVersion.replace('+', '\\+')} \\(restore\\.yaml\\)`),
     )
     expect(failures(stopped)).not.toContain('runs again')
-    expect((await k3s.sh('server-2', 'k3s --version')).text).toContain(to)
-    expect(await versions()).toMatchObject({ 'server-1': to, 'server-3': from })
+    expect((await k3s.sh('server-2', 'k3s --version')).text).toContain(nextVersion)
+    expect(await versions()).toMatchObject({ 'server-1': nextVersion, 'server-3': initialVersion })
   })
 
   it('resumes on a rerun, and rolls back an agent that fails to start', async () => {
     await lab.exec('server-2', `sudo rm ${faultFile}`)
-    breakStart('agent-1', to)
+    breakStart('agent-1', nextVersion)
     const rollbackVars = { ...shortTimeouts, k3s_upgrade_rollback: true, cluster_agents_at_once: 1 }
-    const stopped = await play(inventoryAt(to, rollbackVars), 'upgrade')
-    expect(failures(stopped)).toContain(`k3s ${from} runs again`)
+    const stopped = await play(inventoryAt(nextVersion, rollbackVars), 'upgrade')
+    expect(failures(stopped)).toContain(`k3s ${initialVersion} runs again`)
     expect(batches(stopped)).toEqual([['agent-1']])
-    expect(await versions()).toEqual({ ...all(to), 'agent-1': from, 'agent-2': from })
-    await etcd.holds('rolled-back')
+    expect(await versions()).toEqual({
+      ...onEveryNode(nextVersion),
+      'agent-1': initialVersion,
+      'agent-2': initialVersion,
+    })
+    await etcd.expectHealthy('rolled-back')
     expect(await kubectl('get nodes')).not.toContain('SchedulingDisabled')
   })
 
@@ -267,19 +279,19 @@ describe('an upgrade with failures', () => {
       'server-1',
       `echo '{"apiVersion":"v1","kind":"Pod",${unmanagedPod.slice(1)}' | k3s kubectl apply -f -`,
     )
-    const done = await play(inventoryAt(to, { cluster_agents_at_once: 2 }, zones), 'upgrade')
+    const done = await play(inventoryAt(nextVersion, { cluster_agents_at_once: 2 }, zones), 'upgrade')
     expect(failures(done)).toBe('')
     expect(done.output).toContain('default/bare would be deleted for good')
     expect(await kubectl('get pod bare')).toContain('Running')
     expect(batches(done)).toEqual([['agent-2'], ['agent-1']])
-    expect(await versions()).toEqual(all(to))
-    await etcd.holds('upgraded')
+    expect(await versions()).toEqual(onEveryNode(nextVersion))
+    await etcd.expectHealthy('upgraded')
     const kept = await k3s.sh(
       'server-1',
-      `ls /var/lib/rancher/k3s/server/db/snapshots; stat -c %a /var/lib/rancher/k3s/server/tsplay/token-${from}; ls /usr/local/bin`,
+      `ls /var/lib/rancher/k3s/server/db/snapshots; stat -c %a /var/lib/rancher/k3s/server/tsplay/token-${initialVersion}; ls /usr/local/bin`,
     )
     expect(kept.text).toMatch(/^before-v1.34.2-k3s1[\s\S]*\n600\n/)
-    expect(kept.text).toContain(`k3s-${from}`)
+    expect(kept.text).toContain(`k3s-${initialVersion}`)
   })
 })
 
@@ -292,8 +304,8 @@ if (isNightly)
       signal: NodeJS.Signals,
     ): Promise<number | null> =>
       new Promise((resolve) => {
-        const words = [program, '-i', inventory, 'playbooks/upgrade.yaml']
-        const child = spawn(process.execPath, [...words, '--output', 'jsonl'], { cwd: root })
+        const args = [program, '-i', inventory, 'playbooks/upgrade.yaml']
+        const child = spawn(process.execPath, [...args, '--output', 'jsonl'], { cwd: root })
         let output = ''
         child.stdout.on('data', (chunk: Buffer) => {
           output += chunk
@@ -304,32 +316,35 @@ if (isNightly)
       })
 
     it('uncordons the drained node after Ctrl-C', async () => {
-      const code = await runInterrupted(inventoryAt(beyond), 'Drain the node', 'SIGINT')
+      const code = await runInterrupted(inventoryAt(newestVersion), 'Drain the node', 'SIGINT')
       expect(code).toBe(130)
-      await etcd.holds('interrupted')
+      await etcd.expectHealthy('interrupted')
       expect(await kubectl('get nodes')).not.toContain('SchedulingDisabled')
     })
 
     it('resumes on a rerun after being killed during a restart', async () => {
-      await runInterrupted(inventoryAt(beyond), '"Start k3s"', 'SIGKILL')
+      await runInterrupted(inventoryAt(newestVersion), '"Start k3s"', 'SIGKILL')
       // Kill the second run too, while all agents are restarting.
-      const allAtOnceInventory = inventoryAt(beyond, {
+      const allAtOnceInventory = inventoryAt(newestVersion, {
         cluster_agents_at_once: '100%',
         cluster_upgrade_drain: 'never',
       })
       await runInterrupted(allAtOnceInventory, /"Start k3s".*"hosts":\["agent-/, 'SIGKILL')
-      await etcd.holds('cut')
+      await etcd.expectHealthy('cut')
       const versionsAfter = await versions()
       // Match only the version: the first server is not uncordoned until the whole upgrade has finished.
       for (const name of ['server-1', 'server-2', 'server-3'])
-        expect(versionsAfter[name]).toMatch(new RegExp(`${beyond.replace(/[.+]/g, '\\$&')}$`))
+        expect(versionsAfter[name]).toMatch(new RegExp(`${newestVersion.replace(/[.+]/g, '\\$&')}$`))
       const done = await play(allAtOnceInventory, 'upgrade')
       expect(failures(done)).toBe('')
-      expect(await versions()).toEqual(all(beyond))
+      expect(await versions()).toEqual(onEveryNode(newestVersion))
       const releases = (name: string) => lab.exec(name, 'ls /usr/local/bin')
       for (const name of ['server-1', 'agent-1'])
-        expect((await releases(name)).stdout.match(/k3s-v.*/g)).toEqual([`k3s-${to}`, `k3s-${beyond}`])
+        expect((await releases(name)).stdout.match(/k3s-v.*/g)).toEqual([
+          `k3s-${nextVersion}`,
+          `k3s-${newestVersion}`,
+        ])
       expect(await kubectl('get nodes --show-labels')).not.toMatch(/SchedulingDisabled|tsplay.dev\/cordoned/)
-      expect(changes(await play(inventoryAt(beyond), 'cluster'))).toEqual(noChanges)
+      expect(changes(await play(inventoryAt(newestVersion), 'cluster'))).toEqual(noChanges)
     })
   })

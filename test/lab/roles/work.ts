@@ -3,7 +3,7 @@ import { HostConnection } from '../../../runner/transport/session/connection.js'
 import { type PlayResult, playWatched, root } from './play.js'
 
 /** The work of a run, in counts. Only `roundTrips` varies a little with the timing of answers. */
-interface Work {
+interface WorkCounts {
   /** The files of the shipped roles and playbooks that the run loads, without their TypeScript. */
   readonly files: number
   /** The results of tasks on all hosts, including skipped ones. */
@@ -15,7 +15,10 @@ interface Work {
 }
 
 /** Runs a shipped playbook and counts its work. */
-export async function playCounted(inventory: string, playbook: string): Promise<PlayResult & { work: Work }> {
+export async function playCounted(
+  inventory: string,
+  playbook: string,
+): Promise<PlayResult & { work: WorkCounts }> {
   const hosts = new Map<HostConnection, { pending: number; roundTrips: number }>()
   const { run } = HostConnection.prototype
   let scripts = 0

@@ -45,7 +45,7 @@ async function connectAs(user: string): Promise<Connection> {
 const asRoot = (overrides: Partial<Become> = {}): { become: Become } => ({
   become: { method: 'sudo', user: 'root', ...overrides },
 })
-const failures = async (program: 'sudo' | 'su'): Promise<number> => {
+const countAuthFailures = async (program: 'sudo' | 'su'): Promise<number> => {
   const host = await connectAs('debian')
   const body = `journalctl -q -o cat --since -1hour _COMM=${program} | grep -c "authentication failure" || true`
   return Number((await exited(host, { body }, asRoot())).stdout)
@@ -104,7 +104,7 @@ describe('sudo', () => {
   })
 
   it.each(['tsp-asks', 'tsp-lecture'])('tries a wrong password only once, as %s', async (user) => {
-    const before = await failures('sudo')
+    const before = await countAuthFailures('sudo')
     const host = await connectAs(user)
     const options = asRoot({ password: new Secret('wrong') })
     const refused = { code: 'become', message: 'sudo rejected the password to become root' }
@@ -112,7 +112,7 @@ describe('sudo', () => {
     await expect(host.run(whoami, options)).rejects.toMatchObject(refused)
     await expect(host.upload(Buffer.from('x'), '/tmp/tsp-never', options)).rejects.toMatchObject(refused)
     expect((await exited(host, whoami)).stdout).toMatch(user)
-    expect(await failures('sudo')).toBe(before + 1)
+    expect(await countAuthFailures('sudo')).toBe(before + 1)
   })
 
   it.each([
@@ -157,14 +157,14 @@ describe('su', () => {
     const su = (passwordText: string): { become: Become } =>
       asRoot({ method: 'su', user: 'tsp-asks', password: new Secret(passwordText) })
     expect((await exited(host, { body: 'id -un' }, su(password))).stdout).toBe('tsp-asks\n')
-    const before = await failures('su')
+    const before = await countAuthFailures('su')
     const other = await connectAs('debian')
     for (let times = 0; times < 2; times++)
       await expect(other.run({ body: 'id -un' }, su('wrong'))).rejects.toMatchObject({
         code: 'become',
         message: 'su rejected the password to become tsp-asks',
       })
-    expect(await failures('su')).toBe(before + 1)
+    expect(await countAuthFailures('su')).toBe(before + 1)
   })
 
   it('needs no password from root, even if the target user has no login shell', async () => {

@@ -35,8 +35,8 @@ afterAll(async () => {
 /** Returns the Node.js arguments for a run against the test sshd. The key and known_hosts paths are relative. */
 function commandLine(tasks: string, options: readonly string[] = []) {
   const args = `ansible_ssh_common_args: "-F none -o UserKnownHostsFile=./known_hosts -o HostKeyAlias=${address}"`
-  const where = `ansible_host: ${address}, ansible_port: ${sshd.port}, ansible_user: debian`
-  const inventory = folder.write('hosts.yaml', `all: { hosts: { box: { ${where}, ${args} } } }\n`)
+  const connectionVars = `ansible_host: ${address}, ansible_port: ${sshd.port}, ansible_user: debian`
+  const inventory = folder.write('hosts.yaml', `all: { hosts: { box: { ${connectionVars}, ${args} } } }\n`)
   const playbook = folder.write('play.yaml', `- hosts: all\n  gather_facts: false\n  tasks:\n${tasks}`)
   return [
     program,
@@ -68,7 +68,7 @@ const keeperPid = async () =>
   )
 
 /** Runs a playbook and returns the client port of its SSH connection, which identifies the connection. */
-const port = async (...options: string[]) =>
+const runAndGetClientPort = async (...options: string[]) =>
   /came from (\d+)/.exec(
     await play(
       `    - setup:\n    - debug: { msg: "came from {{ ansible_env.SSH_CONNECTION.split(' ')[1] }}" }\n`,
@@ -78,27 +78,27 @@ const port = async (...options: string[]) =>
 
 describe('a run shortly after the previous one', () => {
   it('reuses the connection, through a socket that only the user can open', async () => {
-    const first = await port()
+    const first = await runAndGetClientPort()
     expect(first).toBeDefined()
-    expect(await port()).toBe(first)
-    expect(await port()).toBe(first)
+    expect(await runAndGetClientPort()).toBe(first)
+    expect(await runAndGetClientPort()).toBe(first)
     const [socket] = readdirSync(sockets)
     expect([statSync(sockets).mode & 0o777, statSync(join(sockets, socket!)).mode & 0o77]).toEqual([0o700, 0])
   })
 
   it('reuses the connection after a run that made changes with become', async () => {
-    const first = await port()
+    const first = await runAndGetClientPort()
     await play('    - { copy: { content: kept, dest: /tmp/kept-as-root }, become: true }\n')
-    expect(await port()).toBe(first)
+    expect(await runAndGetClientPort()).toBe(first)
   })
 
   it('opens a new connection while another run is using the kept one', async () => {
-    const first = await port()
+    const first = await runAndGetClientPort()
     const slow = play(
       '    - { shell: "touch /tmp/kept-begun; while [ -e /tmp/kept-begun ]; do sleep 0.1; done; set -- $SSH_CONNECTION; echo came from $2" }\n',
     )
     await sshd.root('until [ -e /tmp/kept-begun ]; do sleep 0.1; done')
-    const other = await port()
+    const other = await runAndGetClientPort()
     await sshd.root('rm /tmp/kept-begun')
     expect(await slow).toContain(`came from ${first}`)
     expect(other).not.toBe(first)
@@ -127,27 +127,27 @@ describe('a run shortly after the previous one', () => {
   })
 
   it('replaces a kept connection that no longer responds', async () => {
-    const first = await port()
+    const first = await runAndGetClientPort()
     await sshd.root("pkill -STOP -f '[s]shd: debian'")
-    const second = await port()
+    const second = await runAndGetClientPort()
     await sshd.root("pkill -KILL -f '[s]shd: debian'")
     expect(second).not.toBe(first)
     // The second connection was closed by the host, rather than left hanging.
-    expect(await port()).not.toBe(second)
+    expect(await runAndGetClientPort()).not.toBe(second)
   })
 })
 
 describe('a new login', () => {
   it('is made with --keep-connections 0, which also stops the keeper', async () => {
-    const first = await port()
-    expect(await port('--keep-connections', '0')).not.toBe(first)
+    const first = await runAndGetClientPort()
+    expect(await runAndGetClientPort('--keep-connections', '0')).not.toBe(first)
     await expect.poll(() => readdirSync(sockets)).toEqual([])
   })
 
   it('is made after reset_connection as the first task', async () => {
-    const first = await port()
+    const first = await runAndGetClientPort()
     await play('    - meta: reset_connection\n')
-    expect(await port()).not.toBe(first)
+    expect(await runAndGetClientPort()).not.toBe(first)
   })
 
   it('is required after a host key is revoked, after the key file is deleted, and in another project', async () => {
@@ -168,11 +168,11 @@ describe('a new login', () => {
   })
 
   it('is made after the keeper is killed', async () => {
-    const first = await port()
+    const first = await runAndGetClientPort()
     process.kill(await keeperPid(), 'SIGKILL')
-    const second = await port()
+    const second = await runAndGetClientPort()
     expect(second).not.toBe(first)
-    expect(await port()).toBe(second)
+    expect(await runAndGetClientPort()).toBe(second)
   })
 })
 
@@ -236,8 +236,8 @@ describe('the keeper', () => {
     )
     const args = `-F ${config} -J jump -o UserKnownHostsFile=./known_hosts -o HostKeyAlias=${address}`
     const options = ['-e', JSON.stringify({ ansible_ssh_common_args: args })]
-    const first = await port(...options)
-    expect(await port(...options, '--keep-connections', '1')).toBe(first)
+    const first = await runAndGetClientPort(...options)
+    expect(await runAndGetClientPort(...options, '--keep-connections', '1')).toBe(first)
     await expect.poll(() => readdirSync(sockets)).toEqual([])
   })
 })

@@ -12,7 +12,7 @@ const lab = openLab(ourLabDir())
 const host = lab.hosts.filter(({ kind }) => kind === 'server').at(-1)!
 const password = "d'oas $x"
 const users = { fish: '/usr/bin/fish', tcsh: '/usr/bin/tcsh', doas: '/bin/bash' }
-const noisy = 'echo noise of a login\necho more of it >/dev/stderr\n'
+const noisyStartupScript = 'echo noise of a login\necho more of it >/dev/stderr\n'
 
 /** Installs fish, tcsh and doas, creates a user for each, and configures doas. `cleanupScript` undoes this. */
 const setupScript = `set -e
@@ -41,12 +41,12 @@ true`
 const open: Connection[] = []
 let sshd: TestSshd
 async function connectAs(user: string, port = 22): Promise<Connection> {
-  const known = `HostKeyAlias=${host.address}`
+  const aliasOption = `HostKeyAlias=${host.address}`
   const connection = await createTransport().connect(
     targetOf(lab, host.name, {
       user,
       port,
-      sshArgs: [{ keyword: 'hostkeyalias', words: [known.slice(13)], place: 'test' }],
+      sshArgs: [{ keyword: 'hostkeyalias', words: [aliasOption.slice(13)], place: 'test' }],
     }),
   )
   open.push(connection)
@@ -55,7 +55,10 @@ async function connectAs(user: string, port = 22): Promise<Connection> {
 
 beforeAll(async () => {
   const root = await connectAs('root')
-  const done = await exited(root, { body: `${cleanupScript}\n${setupScript}`, vars: { password, noisy } })
+  const done = await exited(root, {
+    body: `${cleanupScript}\n${setupScript}`,
+    vars: { password, noisy: noisyStartupScript },
+  })
   if (done.code !== 0) throw new Error(done.stderr)
   await root.close()
   sshd = await startSshd(lab, host.name, ['Banner /etc/tsp-banner', 'MaxSessions 1'])

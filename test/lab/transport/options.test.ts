@@ -52,7 +52,7 @@ const sshOptions = (knownHosts = folder.knownHosts): string[] => [
   `--ssh-extra-args=-p ${sshd.port}`,
 ]
 
-const words = (args: readonly string[], hosts = inventory): string[] => [
+const commandLine = (args: readonly string[], hosts = inventory): string[] => [
   program,
   '-i',
   hosts,
@@ -64,11 +64,11 @@ const words = (args: readonly string[], hosts = inventory): string[] => [
 ]
 
 const tsplay = (...args: string[]): Promise<CommandResult> =>
-  run(process.execPath, words(args), { timeoutMs: 100_000 })
+  run(process.execPath, commandLine(args), { timeoutMs: 100_000 })
 
 /** Runs tsplay in a pseudo-terminal and answers its prompts. `seen` is true if any process exposed the password. */
 function onTerminal(args: readonly string[], answers: Readonly<Record<string, string>>) {
-  const command = [process.execPath, ...words(args)].map((word) => quote(word).toString()).join(' ')
+  const command = [process.execPath, ...commandLine(args)].map((word) => quote(word).toString()).join(' ')
   const child = spawn('script', ['-qfec', `stty cols 200 rows 50; ${command}`, '/dev/null'], {
     env: { ...process.env, SSH_AUTH_SOCK: '', NO_COLOR: '1', TERM: 'xterm', CI: '' },
   })
@@ -114,7 +114,7 @@ describe('connection options', () => {
   it.each([
     ['debian', 'sudo', 'daemon'],
     ['root', 'su', 'debian'],
-  ])('-b, --become-method and --become-user: %s uses %s to become %s', async (login, method, becomes) => {
+  ])('-b, --become-method and --become-user: %s uses %s to become %s', async (login, method, becomeUser) => {
     const ran = await tsplay(
       ...[
         '-u',
@@ -125,16 +125,16 @@ describe('connection options', () => {
         '--become-method',
         method,
         '--become-user',
-        becomes,
+        becomeUser,
         '-vv',
       ],
     )
-    expect(ran.stdout).toContain(`I am ${becomes} and ${login}`)
+    expect(ran.stdout).toContain(`I am ${becomeUser} and ${login}`)
     expect(ran.code).toBe(0)
   })
 
   it('--host-key-checking controls how an unknown host key is handled', async () => {
-    const unknown = (policy: string) =>
+    const runWithUnknownKey = (policy: string) =>
       tsplay(
         ...['-u', 'debian', '--private-key', key, ...sshOptions(`${folder.home}/unknown`)],
         '--host-key-checking',
@@ -142,13 +142,13 @@ describe('connection options', () => {
         '--output',
         'plain',
       )
-    const strict = await unknown('strict')
+    const strict = await runWithUnknownKey('strict')
     expect([strict.code, strict.stdout]).toEqual([4, expect.stringContaining('is not known: ')])
-    const off = await unknown('off')
+    const off = await runWithUnknownKey('off')
     expect([off.code, off.stderr]).toEqual([0, expect.stringContaining('host key checking is off')])
-    expect((await unknown('strict')).code).toBe(4)
-    expect((await unknown('accept-new')).code).toBe(0)
-    expect((await unknown('strict')).code).toBe(0)
+    expect((await runWithUnknownKey('strict')).code).toBe(4)
+    expect((await runWithUnknownKey('accept-new')).code).toBe(0)
+    expect((await runWithUnknownKey('strict')).code).toBe(0)
   })
 
   it('-k and -K prompt once for all hosts and never expose the password', async () => {
@@ -196,17 +196,17 @@ describe('connection options', () => {
   it('reads ansible_become_password from a variable file or the environment', async () => {
     const hosts = folder.write('own/hosts.yaml', 'all: { hosts: { one: {} } }\n')
     const login = ['-u', user, '--key-file', key, '-e', '{"becoming": true}', '-vv']
-    const given = async (value: string): Promise<CommandResult> => {
+    const runWithPassword = async (value: string): Promise<CommandResult> => {
       folder.write('own/group_vars/all/secret.yaml', `ansible_become_password: ${value}\n`)
-      const ran = await run(process.execPath, words(login, hosts), { timeoutMs: 100_000 })
+      const ran = await run(process.execPath, commandLine(login, hosts), { timeoutMs: 100_000 })
       expect(ran.stdout + ran.stderr).not.toContain(password)
       return ran
     }
     process.env.TSPLAY_TEST_WORD = password
     try {
       for (const value of [JSON.stringify(password), "<%= env('TSPLAY_TEST_WORD') %>"])
-        expect((await given(value)).stdout).toContain(`I am ${user} and root`)
-      const refused = await given("<%= env('TSPLAY_TEST_NONE', 'no') %>")
+        expect((await runWithPassword(value)).stdout).toContain(`I am ${user} and root`)
+      const refused = await runWithPassword("<%= env('TSPLAY_TEST_NONE', 'no') %>")
       expect(refused.stdout).toContain('sudo rejected the password to become root')
       expect(refused.code).toBe(2)
     } finally {

@@ -31,7 +31,7 @@ afterAll(async () => {
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, index) => index)
 
 /** The tolerance for the login, whose number of round trips varies with packet timing. */
-const login = 3
+const loginTolerance = 3
 
 /** Returns the number of round trips for a run of these tasks, including an initial task that connects. */
 async function countRoundTrips(tasks: readonly string[]): Promise<number> {
@@ -75,7 +75,7 @@ describe('round trips', { timeout: 240_000 }, () => {
       `file: { path: ${remoteDir}, state: directory }`,
       'command: "true"',
     ])
-    expect(await countRoundTrips(tasks)).toBeLessThanOrEqual(baseline + tasks.length + login)
+    expect(await countRoundTrips(tasks)).toBeLessThanOrEqual(baseline + tasks.length + loginTolerance)
   })
 
   it('a task with changes needs two round trips', async () => {
@@ -84,7 +84,7 @@ describe('round trips', { timeout: 240_000 }, () => {
       `lineinfile: { path: ${remoteDir}/lines, create: true, line: line ${n} }`,
       `file: { path: ${remoteDir}/folder-${n}, state: directory, mode: "0755" }`,
     ])
-    expect(await countRoundTrips(tasks)).toBeLessThanOrEqual(baseline + 2 * tasks.length + login)
+    expect(await countRoundTrips(tasks)).toBeLessThanOrEqual(baseline + 2 * tasks.length + loginTolerance)
   })
 
   it('consecutive tasks that write different files need one round trip each', async () => {
@@ -93,16 +93,18 @@ describe('round trips', { timeout: 240_000 }, () => {
       ...numbers(8).map((n) => `copy: { dest: ${remoteDir}/other-${n}, content: new, mode: "0644" }`),
     ]
     // The prefetch adds one round trip.
-    expect(await countRoundTrips(tasks)).toBeLessThanOrEqual(baseline + tasks.length + 1 + login)
+    expect(await countRoundTrips(tasks)).toBeLessThanOrEqual(baseline + tasks.length + 1 + loginTolerance)
   })
 
   it('a loop of 100 items without changes needs one round trip', async () => {
     const loop = `{ copy: { dest: "${remoteDir}/same-<%= item %>", content: same }, loop: [${numbers(100).join(', ')}] }`
-    expect(await countRoundTrips([loop, loop, loop, loop, loop])).toBeLessThanOrEqual(baseline + 5 + login)
+    expect(await countRoundTrips([loop, loop, loop, loop, loop])).toBeLessThanOrEqual(
+      baseline + 5 + loginTolerance,
+    )
   })
 
   it('a loop that writes files needs one round trip per item', async () => {
     const loop = `{ copy: { dest: "${remoteDir}/looped-<%= item %>", content: new }, loop: [${numbers(12).join(', ')}] }`
-    expect(await countRoundTrips([loop])).toBeLessThanOrEqual(baseline + 1 + 12 + login)
+    expect(await countRoundTrips([loop])).toBeLessThanOrEqual(baseline + 1 + 12 + loginTolerance)
   })
 })

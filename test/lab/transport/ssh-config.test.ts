@@ -225,8 +225,8 @@ ${common}`
     const target = inventoryTarget('far', scopeOf(vars))
     const transport = createTransport({ home: folder.home })
     expect(await failure(transport.connect(target))).toMatchObject({ code: 'host-key-unknown' })
-    const free = inventoryTarget('far', scopeOf(vars), { hostKeyPolicy: 'off' })
-    const host = await transport.connect(free)
+    const uncheckedTarget = inventoryTarget('far', scopeOf(vars), { hostKeyPolicy: 'off' })
+    const host = await transport.connect(uncheckedTarget)
     open.push(host)
     expect(await hostname(host)).toBe(`${targetHost.name}\ndebian\n`)
   })
@@ -299,8 +299,8 @@ describe('ProxyCommand', () => {
 
 describe('IPv6', () => {
   it('connects to an address with a zone, and looks up the host key by address and port', async () => {
-    const device = (await import('node:os')).networkInterfaces()
-    const bridge = Object.entries(device).find(([, found]) =>
+    const interfaces = (await import('node:os')).networkInterfaces()
+    const bridge = Object.entries(interfaces).find(([, found]) =>
       found?.some(({ address }) =>
         jumpHost.address.startsWith(`${address.split('.').slice(0, 3).join('.')}.`),
       ),

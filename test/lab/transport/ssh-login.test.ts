@@ -24,7 +24,7 @@ const keygen = (...args: string[]): void => {
 const kinds = ['ed25519', 'ecdsa', 'rsa'] as const
 
 let sshd: TestSshd
-let authority: TestSshd
+let caSshd: TestSshd
 const open: Connection[] = []
 const agents: ChildProcess[] = []
 
@@ -38,7 +38,7 @@ beforeAll(async () => {
   keygen('-t', 'ed25519', '-N', 'open sesame', '-f', path('locked'))
   const trusted = readFileSync(path('ca.pub'), 'utf8').trim()
   const locked = readFileSync(path('locked.pub'), 'utf8').trim()
-  authority = await startSshd(lab, agent, [
+  caSshd = await startSshd(lab, agent, [
     'AuthorizedKeysFile /run/%u-none',
     'TrustedUserCAKeys /run/tsp-ca.pub',
     'AllowAgentForwarding no',
@@ -54,7 +54,7 @@ afterEach(async () => {
 })
 afterAll(async () => {
   await sshd.root('rm -f /run/tsp-ca.pub /run/tsp-locked.pub /run/tsp-any.pub')
-  await Promise.all([sshd.stop(), authority.stop()])
+  await Promise.all([sshd.stop(), caSshd.stop()])
   folder.remove()
 })
 
@@ -94,9 +94,9 @@ async function startAgent(...keys: string[]): Promise<string> {
 
 describe('user certificates', () => {
   it.each(kinds)('are found next to the key file: %s', async (kind) => {
-    const host = await connect(authority, { identityFiles: [path(kind)] })
+    const host = await connect(caSshd, { identityFiles: [path(kind)] })
     expect((await exited(host, 'id -un')).stdout).toBe('debian\n')
-    expect(await authority.log()).toMatch(new RegExp(`Accepted publickey .*ID tsp-${kind}`))
+    expect(await caSshd.log()).toMatch(new RegExp(`Accepted publickey .*ID tsp-${kind}`))
   })
 
   it('can be set with CertificateFile', async () => {
@@ -104,7 +104,7 @@ describe('user certificates', () => {
     folder.write('elsewhere/key', readFileSync(path('ed25519'), 'utf8'))
     const config = `CertificateFile ~/elsewhere/me-cert.pub`
     const host = await connect(
-      authority,
+      caSshd,
       { identityFiles: [path('elsewhere/key')] },
       config.replace('~', folder.home),
     )
@@ -113,14 +113,12 @@ describe('user certificates', () => {
 
   it.each(kinds)('are read from the agent: %s', async (kind) => {
     const socket = await startAgent(kind)
-    const host = await connect(authority, { identityFiles: [] }, `IdentityAgent ${socket}`)
+    const host = await connect(caSshd, { identityFiles: [] }, `IdentityAgent ${socket}`)
     expect((await exited(host, 'id -un')).stdout).toBe('debian\n')
   })
 
   it('for another user are rejected, and named in the error', async () => {
-    await expect(
-      connect(authority, { identityFiles: [path('ed25519')], user: 'root' }),
-    ).rejects.toMatchObject({
+    await expect(connect(caSshd, { identityFiles: [path('ed25519')], user: 'root' })).rejects.toMatchObject({
       code: 'auth',
       message: expect.stringMatching(/the server rejected certificate .*ed25519-cert.pub, key .*ed25519/),
     })
@@ -128,7 +126,7 @@ describe('user certificates', () => {
 })
 
 describe('a key', () => {
-  const written: readonly (readonly [string, readonly string[]])[] = [
+  const keyFormats: readonly (readonly [string, readonly string[]])[] = [
     ['ed25519', []],
     ['ecdsa', ['-b', '256']],
     ['ecdsa', ['-b', '521']],
@@ -139,11 +137,11 @@ describe('a key', () => {
     ['rsa', ['-b', '2048', '-m', 'PKCS8']],
   ]
 
-  it.each(written)('of type %s %j logs in, both unencrypted and encrypted', async (kind, how) => {
+  it.each(keyFormats)('of type %s %j logs in, both unencrypted and encrypted', async (kind, keygenArgs) => {
     const [plain, locked] = ['any', 'any-locked'].map((name) => path(name)) as [string, string]
     for (const file of [plain, locked]) {
       rmSync(file, { force: true })
-      keygen('-t', kind, ...how, '-N', file === locked ? 'open sesame' : '', '-f', file)
+      keygen('-t', kind, ...keygenArgs, '-N', file === locked ? 'open sesame' : '', '-f', file)
     }
     const keys = [plain, locked].map((file) => readFileSync(`${file}.pub`, 'utf8').trim())
     await sshd.root(`printf '%s\\n' '${keys.join("' '")}' >/run/tsp-any.pub`)
@@ -175,7 +173,7 @@ describe('an encrypted key', () => {
     }
     const transport = createTransport({ home: folder.home, ask })
     await expect(
-      connect(authority, { identityFiles: [path('locked')] }, '', {}, transport),
+      connect(caSshd, { identityFiles: [path('locked')] }, '', {}, transport),
     ).rejects.toMatchObject({
       code: 'auth',
     })
@@ -225,7 +223,7 @@ describe('an encrypted key', () => {
   })
 })
 
-const socketOnHost = 'test -n "$SSH_AUTH_SOCK" && echo lent || echo none'
+const checkAgentSocket = 'test -n "$SSH_AUTH_SOCK" && echo lent || echo none'
 
 describe('the default keys', () => {
   it('are read from ~/.ssh if no key is configured', async () => {
@@ -244,15 +242,15 @@ describe('the default keys', () => {
 describe('IdentitiesOnly', () => {
   it('offers only the configured key, even if the agent has others', async () => {
     const socket = await startAgent('rsa', 'ecdsa')
-    const refused = async (): Promise<number> => (await sshd.log()).split('Failed publickey').length
+    const countRejectedKeys = async (): Promise<number> => (await sshd.log()).split('Failed publickey').length
     const wrongKey = { identityFiles: [path('ed25519')] }
-    const before = await refused()
+    const before = await countRejectedKeys()
     await expect(connect(sshd, wrongKey, `IdentityAgent ${socket}`)).rejects.toMatchObject({ code: 'auth' })
     // Three keys, each with a certificate.
-    expect(await refused()).toBe(before + 6)
+    expect(await countRejectedKeys()).toBe(before + 6)
     const identitiesOnly = `IdentityAgent ${socket}\nIdentitiesOnly yes`
     await expect(connect(sshd, wrongKey, identitiesOnly)).rejects.toMatchObject({ code: 'auth' })
-    expect(await refused()).toBe(before + 8)
+    expect(await countRejectedKeys()).toBe(before + 8)
   })
 })
 
@@ -260,7 +258,7 @@ describe('the agent', () => {
   it('is forwarded only with ForwardAgent', async () => {
     const socket = await startAgent('rsa')
     const unforwarded = await connect(sshd, {}, `IdentityAgent ${socket}`)
-    expect((await exited(unforwarded, socketOnHost)).stdout).toBe('none\n')
+    expect((await exited(unforwarded, checkAgentSocket)).stdout).toBe('none\n')
     const forwarded = await connect(sshd, {}, `IdentityAgent ${socket}\nForwardAgent yes`)
     const listed = await exited(forwarded, 'ssh-add -L')
     expect(listed.stdout).toContain(readFileSync(path('rsa.pub'), 'utf8').split(' ')[1])
@@ -268,8 +266,8 @@ describe('the agent', () => {
 
   it('is not forwarded to a host that forbids it, and the login still succeeds', async () => {
     const socket = await startAgent('ed25519')
-    const host = await connect(authority, { identityFiles: [] }, `IdentityAgent ${socket}\nForwardAgent yes`)
-    expect((await exited(host, socketOnHost)).stdout).toBe('none\n')
+    const host = await connect(caSshd, { identityFiles: [] }, `IdentityAgent ${socket}\nForwardAgent yes`)
+    expect((await exited(host, checkAgentSocket)).stdout).toBe('none\n')
   })
 })
 

@@ -94,12 +94,12 @@ describe.each(['agent', 'busybox'] as const)('a real %s host', (kind) => {
 })
 
 describe('host keys', () => {
-  const refusal = async (overrides: Partial<Target>): Promise<unknown> =>
+  const connectionError = async (overrides: Partial<Target>): Promise<unknown> =>
     connect(agent, overrides).then(
       () => 'connected',
       (error: unknown) => error,
     )
-  const known = (): string[] => {
+  const knownHostLines = (): string[] => {
     const { address, knownHostsFiles } = targetOf(lab, agent)
     return readFileSync(knownHostsFiles[0]!, 'utf8')
       .split('\n')
@@ -108,7 +108,7 @@ describe('host keys', () => {
 
   it('are rejected if unknown, until accept-new records them', async () => {
     const file = join(folder, 'fresh', 'known_hosts')
-    expect(await refusal({ knownHostsFiles: [file] })).toMatchObject({ code: 'host-key-unknown' })
+    expect(await connectionError({ knownHostsFiles: [file] })).toMatchObject({ code: 'host-key-unknown' })
     await connect(agent, { knownHostsFiles: [file], hostKeyPolicy: 'accept-new' })
     await connect(agent, { knownHostsFiles: [file] })
   })
@@ -121,16 +121,19 @@ describe('host keys', () => {
       file,
       `${targetOf(lab, agent).address} ssh-ed25519 ${Buffer.concat([type, other]).toString('base64')}\n`,
     )
-    expect(await refusal({ knownHostsFiles: [file], hostKeyPolicy: 'accept-new' })).toMatchObject({
+    expect(await connectionError({ knownHostsFiles: [file], hostKeyPolicy: 'accept-new' })).toMatchObject({
       code: 'host-key-changed',
     })
   })
 
   it('are rejected under strict and accept-new if known_hosts marks them as revoked', async () => {
     const file = join(folder, 'marked')
-    writeFileSync(file, `${known().join('\n')}\n@revoked * ${known()[0]!.split(' ').slice(1).join(' ')}\n`)
+    writeFileSync(
+      file,
+      `${knownHostLines().join('\n')}\n@revoked * ${knownHostLines()[0]!.split(' ').slice(1).join(' ')}\n`,
+    )
     for (const hostKeyPolicy of ['strict', 'accept-new'] as const)
-      expect(await refusal({ knownHostsFiles: [file], hostKeyPolicy })).toMatchObject({
+      expect(await connectionError({ knownHostsFiles: [file], hostKeyPolicy })).toMatchObject({
         code: 'host-key-revoked',
         message: expect.stringContaining(file),
       })
@@ -139,18 +142,20 @@ describe('host keys', () => {
   it('are rejected if RevokedHostKeys lists them or cannot be read', async () => {
     const list = (file: string) => [{ keyword: 'revokedhostkeys', words: [file], place: 'test' }]
     const file = join(folder, 'revoked')
-    writeFileSync(file, `# old\n${known()[0]!.split(' ').slice(1).join(' ')} stolen\n`)
-    expect(await refusal({ sshArgs: list(file) })).toMatchObject({
+    writeFileSync(file, `# old\n${knownHostLines()[0]!.split(' ').slice(1).join(' ')} stolen\n`)
+    expect(await connectionError({ sshArgs: list(file) })).toMatchObject({
       code: 'host-key-revoked',
       message: expect.stringContaining(`is revoked by ${file}: ssh-ed25519 SHA256:`),
     })
-    expect(await refusal({ sshArgs: list('/nowhere/list') })).toMatchObject({ code: 'host-key-revoked' })
+    expect(await connectionError({ sshArgs: list('/nowhere/list') })).toMatchObject({
+      code: 'host-key-revoked',
+    })
     writeFileSync(file, '# none\n')
-    expect(await refusal({ sshArgs: list(file) })).toBe('connected')
+    expect(await connectionError({ sshArgs: list(file) })).toBe('connected')
   })
 
   it('are negotiated in the type that known_hosts has', async () => {
-    const lines = known()
+    const lines = knownHostLines()
     expect(lines.length).toBeGreaterThan(0)
     for (const line of lines) {
       const file = join(folder, `only-${line.split(' ')[1]}`)
@@ -195,17 +200,17 @@ describe('a real sshd', () => {
     expect((await exited(host, { body: 'cat "$path"; rm "$path"', vars: { path } })).stdout).toBe('x')
   })
 
-  const counted = 'echo once >>"$file"; echo begun; sleep 300'
+  const longRunningScript = 'echo once >>"$file"; echo begun; sleep 300'
   /** Returns a shell command that waits up to a minute until the file is non-empty. */
-  const written = (file: string): string =>
+  const waitUntilWritten = (file: string): string =>
     `tries=0; while ! [ -s ${file} ]; do tries=$((tries + 1)); [ $tries -lt 600 ] || exit 1; sleep 0.1; done`
   const startScript = async (host: Connection, file: string) => {
-    let begun = false
+    let hasStarted = false
     const onOutput = (): void => {
-      begun = true
+      hasStarted = true
     }
-    const running = host.run({ body: counted, vars: { file } }, { onOutput })
-    await eventually(() => begun)
+    const running = host.run({ body: longRunningScript, vars: { file } }, { onOutput })
+    await eventually(() => hasStarted)
     return running
   }
 
@@ -214,9 +219,12 @@ describe('a real sshd', () => {
     const host = await connectTo(server)
     const file = `/tmp/tsp-${randomBytes(4).toString('hex')}`
     const running = startScript(host, file)
-    await server.root(`${written(file)}; systemctl kill -s KILL ${server.unit}`)
+    await server.root(`${waitUntilWritten(file)}; systemctl kill -s KILL ${server.unit}`)
     expect(await running).toMatchObject({ kind: 'lost', sent: true })
-    expect(await host.run({ body: counted, vars: { file } })).toMatchObject({ kind: 'lost', sent: false })
+    expect(await host.run({ body: longRunningScript, vars: { file } })).toMatchObject({
+      kind: 'lost',
+      sent: false,
+    })
     expect(await server.root(`cat ${file}; rm ${file}`)).toBe('once\n')
   })
 
@@ -227,7 +235,7 @@ describe('a real sshd', () => {
     const file = `/tmp/tsp-${randomBytes(4).toString('hex')}`
     const running = startScript(host, file)
     const rule = `-p tcp --dport ${server.port} -j DROP`
-    await server.root(`${written(file)}; iptables -I INPUT ${rule}`)
+    await server.root(`${waitUntilWritten(file)}; iptables -I INPUT ${rule}`)
     try {
       expect(await running).toMatchObject({ kind: 'lost', sent: true, reason: 'the host stopped answering' })
     } finally {

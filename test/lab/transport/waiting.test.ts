@@ -14,20 +14,20 @@ const folder = configFolder(lab)
 const startMarker = `${folder.home}/begun`
 
 /** Runs a playbook with wait_for_connection through the CLI. The playbook creates the file `begun` just before it waits. */
-function wait(args: string, over = '') {
+function wait(args: string, extraSshArgs = '') {
   const vars = `ansible_host: ${host.address}, ansible_user: debian, ansible_ssh_private_key_file: ${lab.dir}/id_ed25519`
-  const known = `-F none -o UserKnownHostsFile=${folder.knownHosts}`
+  const knownHostsArgs = `-F none -o UserKnownHostsFile=${folder.knownHosts}`
   const inventory = folder.write(
     'hosts.yaml',
-    `all: { hosts: { box: { ${vars}, ansible_ssh_common_args: "${known} ${over}" } } }\n`,
+    `all: { hosts: { box: { ${vars}, ansible_ssh_common_args: "${knownHostsArgs} ${extraSshArgs}" } } }\n`,
   )
   const playbook = folder.write(
     'play.yaml',
     `- hosts: all\n  gather_facts: false\n  tasks:\n    - { command: touch ${startMarker}, delegate_to: localhost }\n    - { name: boot, wait_for_connection: { ${args} }, register: waited }\n` +
       '    - { name: then, command: uptime, changed_when: false }\n    - debug: { msg: "waited <%= waited.elapsed >= 1 %>" }\n',
   )
-  const words = [program, '-i', inventory, playbook, '-vv']
-  return run(process.execPath, words, { timeoutMs: 200_000 })
+  const argv = [program, '-i', inventory, playbook, '-vv']
+  return run(process.execPath, argv, { timeoutMs: 200_000 })
 }
 
 beforeAll(() => lab.cut(host.name))

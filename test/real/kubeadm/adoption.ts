@@ -7,8 +7,8 @@ import { importImages, installContainerd, makeRepository, serve } from './reposi
 
 /** Returns the settings of the running kubelets and the control plane, excluding versions. */
 async function effectiveSettings(cluster: Cluster): Promise<string[]> {
-  const kubelets = `for node in $(${cluster.kubectlLine} get nodes -o name); do
-    ${cluster.kubectlLine} get --raw /api/v1/nodes/\${node#*/}/proxy/configz | grep -oE '"(maxPods|podPidsLimit|failSwapOn)":[^,]*'; echo $node
+  const kubelets = `for node in $(${cluster.kubectlCommand} get nodes -o name); do
+    ${cluster.kubectlCommand} get --raw /api/v1/nodes/\${node#*/}/proxy/configz | grep -oE '"(maxPods|podPidsLimit|failSwapOn)":[^,]*'; echo $node
   done`
   const manifests =
     "cd /etc/kubernetes/manifests && grep -E 'cpu: 90m|--(bind-address|data-dir|leader-elect-|audit)' *.yaml | sort"
@@ -37,7 +37,7 @@ export async function adopt(cluster: Cluster): Promise<void> {
   const observed = async () => [await effectiveSettings(cluster), await cluster.onAll(processes)]
   const [before, files] = [await observed(), await cluster.onAll(listing)]
   await cluster.refuses(/Merge these lines.*dataDir: \/srv\/etcd.*kubeadm_hostname: own-agent-1/, 'cluster')
-  await cluster.describe()
+  await cluster.regenerateInventory()
   await cluster.play('cluster', '--check')
   await cluster.play('backup')
   assert.deepEqual(await cluster.onAll(listing), files)

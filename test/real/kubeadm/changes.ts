@@ -58,10 +58,10 @@ export async function upgrade(cluster: Cluster): Promise<void> {
     agent,
     "systemd-run --collect --unit=steps sh -c 'tail -F /run/tsplay-kubeadm/log >/srv/steps'",
   )
-  const answers: string[] = []
+  const responses: string[] = []
   let isDone = false
   const polling = (async () => {
-    for (; !isDone; await sleep(500)) answers.push(await requestCanary(cluster, first))
+    for (; !isDone; await sleep(500)) responses.push(await requestCanary(cluster, first))
   })()
   try {
     await cluster.kill('upgrade', first, apiManifest, new RegExp(release))
@@ -71,9 +71,9 @@ export async function upgrade(cluster: Cluster): Promise<void> {
     await polling
   }
   console.log(
-    `the Deployment answered ${answers.filter((each) => each === secret).length} of ${answers.length} requests`,
+    `the Deployment answered ${responses.filter((each) => each === secret).length} of ${responses.length} requests`,
   )
-  assert.deepEqual(new Set(answers), new Set([secret]))
+  assert.deepEqual(new Set(responses), new Set([secret]))
   const kubelets = await cluster.kubectl("get nodes -o 'jsonpath={.items[*].status.nodeInfo.kubeletVersion}'")
   assert.deepEqual(new Set(kubelets.split(' ')), new Set([release]))
   assert.doesNotMatch(await cluster.kubectl("get pods -n kube-system -o 'jsonpath={..image}'"), /:v1\.33/)
@@ -111,10 +111,10 @@ export async function certificates(cluster: Cluster): Promise<void> {
 }
 
 export async function reboot(cluster: Cluster): Promise<void> {
-  const starts = () => cluster.onAll('cut -d " " -f 22 /proc/1/stat')
-  const before = await starts()
+  const bootTimes = () => cluster.onAll('cut -d " " -f 22 /proc/1/stat')
+  const before = await bootTimes()
   await cluster.play('reboot')
-  for (const start of await starts()) assert.ok(!before.includes(start))
+  for (const start of await bootTimes()) assert.ok(!before.includes(start))
 }
 
 export async function addons(cluster: Cluster): Promise<void> {

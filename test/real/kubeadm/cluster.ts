@@ -27,7 +27,7 @@ export class Cluster {
     mkdirSync(this.dir, { mode: 0o700 })
     this.save(readCluster(this.lab.inventoryPath))
     this.set({ firewall_enable: true, cluster_drain: { timeout: 120 }, kubeadm_timeout: 180 })
-    this.place(servers, agents)
+    this.setGroups(servers, agents)
   }
 
   get vars(): Record<string, unknown> {
@@ -50,14 +50,14 @@ export class Cluster {
     this.save({ ...readCluster(this.inventory), vars: { ...this.vars, ...vars } })
   }
 
-  setHost(agent: string, vars: object): void {
+  setHostVars(agent: string, vars: object): void {
     const cluster = readCluster(this.inventory)
     Object.assign(cluster.children!.agent!.hosts![agent] as object, vars)
     this.save(cluster)
   }
 
   /** Replaces the inventory with the output of `tsplay init --from`, keeping the lab's host names. */
-  async describe(): Promise<void> {
+  async regenerateInventory(): Promise<void> {
     const [file, vars] = [join(this.dir, 'described.yaml'), this.vars]
     const addressOf = (name: string) => this.lab.hosts.find((host) => host.name === name)!.address
     const login = [
@@ -84,7 +84,7 @@ export class Cluster {
     this.save(cluster)
   }
 
-  place(server: readonly string[], agent: readonly string[]): void {
+  setGroups(server: readonly string[], agent: readonly string[]): void {
     const cluster = readCluster(this.inventory)
     placeHosts(this.lab, cluster, { server, agent })
     this.save(cluster)
@@ -139,13 +139,13 @@ export class Cluster {
   }
 
   /** The kubectl command for use on a server. It connects through the virtual address. */
-  get kubectlLine(): string {
+  get kubectlCommand(): string {
     const viaVip = `k3s kubectl --server=https://${this.vars.api_vip}:8443`
     return this.vars.distribution === 'k3s' ? viaVip : 'kubectl --kubeconfig=/etc/kubernetes/admin.conf'
   }
 
   kubectl(words: string, server = this.servers[0]!): Promise<string> {
-    return this.sh(server, `${this.kubectlLine} ${words}`)
+    return this.sh(server, `${this.kubectlCommand} ${words}`)
   }
 
   private save(cluster: Group): void {

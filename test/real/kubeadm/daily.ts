@@ -44,7 +44,7 @@ export async function verify(cluster: Cluster): Promise<void> {
 /** Adds and removes an agent. Removal must respect the disruption budget and keep the data of a mounted volume. */
 export async function scale(cluster: Cluster): Promise<void> {
   const { servers, agents } = cluster
-  cluster.place(servers, [...agents, 'agent-2'])
+  cluster.setGroups(servers, [...agents, 'agent-2'])
   await cluster.play('scale')
   await cluster.kubectl(`cordon ${agents.join(' ')}`)
   await cluster.kubectl('rollout restart deployment/canary')
@@ -65,7 +65,7 @@ export async function scale(cluster: Cluster): Promise<void> {
     `mkdir -p /srv/volume ${volume} && echo kept >/srv/volume/data && mount --bind /srv/volume ${volume}`,
   )
   await cluster.play('scale', 'pool=agent', `replicas=${agents.length}`)
-  cluster.place(servers, agents)
+  cluster.setGroups(servers, agents)
   assert.equal(await cluster.sh('agent-2', 'cat /srv/volume/data'), 'kept')
   assert.equal(await cluster.sh('agent-2', leftovers(cluster)), '')
 }

@@ -29,11 +29,11 @@ export async function failover(cluster: Cluster): Promise<void> {
   const powerCut = lab.cut(holder)
   const start = Date.now()
   await powerCut
-  const request = `${cluster.kubectlLine} get --raw /api/v1/namespaces/default --request-timeout=1s`
+  const request = `${cluster.kubectlCommand} get --raw /api/v1/namespaces/default --request-timeout=1s`
   assert.ok(await waitFor(async () => (await k3sHosts(lab).sh(other, request)).code === 0, 120_000))
   console.log(`the API answered ${((Date.now() - start) / 1000).toFixed(1)} s after ${holder} was cut off`)
 
-  cluster.place(servers, [...agents, 'agent-2'])
+  cluster.setGroups(servers, [...agents, 'agent-2'])
   await cluster.play('scale', `--limit=!${holder}`)
   assert.match(await cluster.kubectl('get node agent-2', other), / Ready /)
   if (cluster.vars.distribution === 'kubeadm')
@@ -61,7 +61,7 @@ export async function replace(cluster: Cluster): Promise<void> {
 export async function shrink(cluster: Cluster): Promise<void> {
   for (const host of cluster.servers.slice(0, -1)) {
     await cluster.play('remove-node', `node=${host}`)
-    cluster.place(cluster.servers.slice(1), cluster.agents)
+    cluster.setGroups(cluster.servers.slice(1), cluster.agents)
     const { address } = cluster.lab.hosts.find(({ name }) => name === host)!
     for (const server of cluster.servers)
       assert.ok(!cluster.read(server, '/etc/haproxy/tsplay-api.cfg').includes(`${address}:`))

@@ -82,7 +82,7 @@ for name in ${lightHosts.join(' ')}; do userdel -f "$name"; done; rm -rf /srv/li
   }
 
   /** Returns the light hosts that have this file in their home directory. */
-  having(file: string): string[] {
+  hostsWithFile(file: string): string[] {
     return lightHosts.filter((name) => existsSync(join(this.host(machine).root, 'srv', name, file)))
   }
 
@@ -91,7 +91,7 @@ for name in ${lightHosts.join(' ')}; do userdel -f "$name"; done; rm -rf /srv/li
     return join(this.cluster.dir, 'fleet-kubeconfig')
   }
 
-  inPods(shards: number): string[] {
+  podOptions(shards: number): string[] {
     return ['--on=kubernetes', `--shards=${shards}`, `--image=${this.image}`, `--namespace=${namespace}`]
   }
 
@@ -130,8 +130,8 @@ for name in ${lightHosts.join(' ')}; do userdel -f "$name"; done; rm -rf /srv/li
   }
 
   /** Waits until every light host has this file. */
-  async reach(file: string, run: StartedRun): Promise<void> {
-    const existsOnAll = () => this.having(file).length === lightHosts.length
+  async waitForFile(file: string, run: StartedRun): Promise<void> {
+    const existsOnAll = () => this.hostsWithFile(file).length === lightHosts.length
     assert.ok(
       await waitFor(existsOnAll, 120_000),
       `not all hosts have ${file}:\n${run.output().slice(-3000)}`,

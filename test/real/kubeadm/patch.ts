@@ -16,24 +16,24 @@ export async function patch(cluster: Cluster): Promise<void> {
   assert.match(await cluster.play('patch', '--check'), /updates: lab-tool 2\s+held back: containerd-lab 2/)
   assert.deepEqual(await cluster.onAll(listing), files)
 
-  const starts = () => cluster.onAll('cut -d " " -f 22 /proc/1/stat')
-  const before = await starts()
-  const answers: string[] = []
+  const bootTimes = () => cluster.onAll('cut -d " " -f 22 /proc/1/stat')
+  const before = await bootTimes()
+  const responses: string[] = []
   let isDone = false
   const polling = (async () => {
-    for (; !isDone; await sleep(500)) answers.push(await requestCanary(cluster, server))
+    for (; !isDone; await sleep(500)) responses.push(await requestCanary(cluster, server))
   })()
   const output = await cluster.play('patch').finally(() => {
     isDone = true
     return polling
   })
   console.log(
-    `the Deployment answered ${answers.filter((each) => each === secret).length} of ${answers.length} requests`,
+    `the Deployment answered ${responses.filter((each) => each === secret).length} of ${responses.length} requests`,
   )
-  assert.deepEqual(new Set(answers), new Set([secret]))
+  assert.deepEqual(new Set(responses), new Set([secret]))
   assert.equal(output.match(/drain node/g)?.length, 2)
   assert.deepEqual(
-    (await starts()).map((start, at) => start !== before[at]),
+    (await bootTimes()).map((start, at) => start !== before[at]),
     [false, true],
   )
   assert.deepEqual(new Set(await cluster.onAll(updatedVersions)), new Set(['containerd-lab 1,lab-tool 2,']))

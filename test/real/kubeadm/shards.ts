@@ -64,7 +64,7 @@ const project = {
   password: secrets.vault,
 }
 
-const site = (out: string): string[] => [
+const siteArgs = (out: string): string[] => [
   ...['-i', 'hosts.yaml', '-i', 'terraform.tfstate', 'site.yaml', '--vault-password-file=password'],
   ...['-e', `out=${out} given=${secrets.given}`],
 ]
@@ -85,19 +85,19 @@ const normalizeOutput = (output: string): string =>
   output.replace(/^(?:info: the Job| {4}).*\n|,? +[\d.]+ s$/gm, '')
 
 async function checkMatchesUnsharded(fleet: Fleet): Promise<void> {
-  const one = await fleet.start(site('one')).expectExit(0)
-  const shardedOutput = await fleet.start([...site('three'), ...fleet.inPods(3)]).expectExit(0)
-  assert.equal(normalizeOutput(shardedOutput), normalizeOutput(one))
+  const unshardedOutput = await fleet.start(siteArgs('one')).expectExit(0)
+  const shardedOutput = await fleet.start([...siteArgs('three'), ...fleet.podOptions(3)]).expectExit(0)
+  assert.equal(normalizeOutput(shardedOutput), normalizeOutput(unshardedOutput))
   assert.equal(await filesOf(fleet, 'three'), await filesOf(fleet, 'one'))
-  assert.deepEqual(fleet.having('three/done'), lightHosts)
+  assert.deepEqual(fleet.hostsWithFile('three/done'), lightHosts)
   await checkNoLeftovers(fleet)
 }
 
 /** Starts a run in pods and blocks all hosts in the same task until /run/hold is removed. */
 async function startBlockedRun(fleet: Fleet, out: string): Promise<StartedRun> {
   await fleet.sh('touch /run/hold')
-  const run = fleet.start([...site(out), ...fleet.inPods(3)])
-  await fleet.reach(`${out}/begun`, run)
+  const run = fleet.start([...siteArgs(out), ...fleet.podOptions(3)])
+  await fleet.waitForFile(`${out}/begun`, run)
   // Simulate `kubectl config use-context` in another terminal.
   writeFileSync(
     fleet.kubeconfig,
@@ -118,9 +118,9 @@ async function checkPods(fleet: Fleet, pod: string): Promise<void> {
     /MARKER/,
   )
   const script = `id -u; for dir in / ${fleet.dir}; do touch $dir/new; done 2>&1; ls ${fleet.dir}`
-  const seen = await kubectl(fleet, `exec ${pod} --container=tsplay -- sh -c '${script}'`)
+  const podOutput = await kubectl(fleet, `exec ${pod} --container=tsplay -- sh -c '${script}'`)
   assert.match(
-    seen,
+    podOutput,
     /^65532\n(.*Read-only file system\n){2}done.txt\nfiles\nhosts.yaml\nroles\nsecret.yaml\nsite.yaml\ntasks\nvars$/,
   )
 }
@@ -154,12 +154,14 @@ async function checkLostPods(fleet: Fleet): Promise<void> {
   assert.ok(output.includes(`failed ${hostList(first!)}  its pod `), output)
   assert.ok(output.includes(`failed ${hostList(second!)}  its pod was stopped`), output)
   assert.match(output, /ended with exit code 137[\s\S]*--limit @failed\n$/)
-  assert.deepEqual(fleet.having('lost/done'), third)
+  assert.deepEqual(fleet.hostsWithFile('lost/done'), third)
   await checkNoLeftovers(fleet)
 
-  const again = await fleet.start([...site('lost'), ...fleet.inPods(3), '--limit=@failed']).expectExit(0)
+  const again = await fleet
+    .start([...siteArgs('lost'), ...fleet.podOptions(3), '--limit=@failed'])
+    .expectExit(0)
   assert.deepEqual(again.match(/^light-\d+(?= +:)/gm), [...first!, ...second!].sort())
-  assert.deepEqual(fleet.having('lost/done'), lightHosts)
+  assert.deepEqual(fleet.hostsWithFile('lost/done'), lightHosts)
 }
 
 /** Checks that Ctrl-C lets running tasks and `always` sections finish, and that a second Ctrl-C does not. */
@@ -175,17 +177,17 @@ async function checkInterrupt(fleet: Fleet): Promise<void> {
     if (out === 'twice') run.interrupt()
     else await fleet.sh('rm /run/hold')
     assert.doesNotMatch(await run.expectExit(130), /is lost/)
-    assert.deepEqual(fleet.having(`${out}/done`), [])
-    assert.deepEqual(fleet.having(`${out}/cleaned`), out === 'once' ? lightHosts : [])
+    assert.deepEqual(fleet.hostsWithFile(`${out}/done`), [])
+    assert.deepEqual(fleet.hostsWithFile(`${out}/cleaned`), out === 'once' ? lightHosts : [])
     await checkNoLeftovers(fleet)
   }
 }
 
 /** Checks that `synchronize` with `delete` is refused in a pod that has only part of the project. */
 async function checkPartialProject(fleet: Fleet): Promise<void> {
-  const run = fleet.start(['-i', 'hosts.yaml', 'partial.yaml', '-e', 'out=one', ...fleet.inPods(1)])
+  const run = fleet.start(['-i', 'hosts.yaml', 'partial.yaml', '-e', 'out=one', ...fleet.podOptions(1)])
   assert.match(await run.expectExit(2), /changed light-1[\s\S]*have only a part of .*add --send/)
-  assert.deepEqual(fleet.having('one/done'), lightHosts)
+  assert.deepEqual(fleet.hostsWithFile('one/done'), lightHosts)
 }
 
 /** Checks that the bundled playbook and roles in the image make no changes on prepared nodes. */
@@ -196,7 +198,7 @@ async function checkShippedPlaybook(fleet: Fleet): Promise<void> {
     'prepare.yaml',
     '-e',
     '{airgap_dir: null}',
-    ...fleet.inPods(2),
+    ...fleet.podOptions(2),
   ]
   assert.match(await fleet.start(words).expectExit(0), /no changes on 2 hosts/)
 }
@@ -230,7 +232,7 @@ export async function abandoned(cluster: Cluster): Promise<void> {
       'patch.yaml':
         'spec: { activeDeadlineSeconds: 40, template: { spec: { nodeSelector: { pool: absent } } } }',
     })
-    const run = fleet.start([...site('abandoned'), ...fleet.inPods(1), '--job-patch=patch.yaml'])
+    const run = fleet.start([...siteArgs('abandoned'), ...fleet.podOptions(1), '--job-patch=patch.yaml'])
     assert.ok(await waitFor(() => run.output().includes('a pod cannot start yet'), 120_000), run.output())
     run.kill()
     assert.match(await kubectl(fleet, 'get secrets --output=name'), /tsplay-/)

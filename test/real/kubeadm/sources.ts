@@ -46,8 +46,8 @@ async function joinFrom(
     // Without airgap_dir, the images must be imported beforehand.
     await installContainerd(cluster, spare)
     await importImages(cluster, spare)
-    cluster.place(servers, [...agents, spare])
-    cluster.setHost(spare, {
+    cluster.setGroups(servers, [...agents, spare])
+    cluster.setHostVars(spare, {
       airgap_dir: null,
       ...varsOf(url),
     })
@@ -55,7 +55,7 @@ async function joinFrom(
     await cluster.sh(spare, check)
     assert.match(await cluster.play('cluster'), /no changes on/)
     await cluster.play('remove-node', `node=${spare}`)
-    cluster.place(servers, agents)
+    cluster.setGroups(servers, agents)
     assert.equal(await cluster.sh(spare, leftovers(cluster)), '')
   } finally {
     close()

@@ -27,7 +27,7 @@ export class Bench {
   }
 
   /** Writes an inventory with a single host, and returns the options that select it. */
-  only(host: string): string[] {
+  singleHostArgs(host: string): string[] {
     const { key, knownHosts } = labFiles(this.lab.dir)
     const login = {
       ansible_host: this.address(host),
@@ -63,7 +63,7 @@ export type Steps = Readonly<Record<string, (bench: Bench) => Promise<void>>>
 
 /** Installs Debian's Docker and gives the `debian` user access. Needs the package mirror, so call it before isolating the lab. */
 export async function installDocker(bench: Bench, host: string): Promise<void> {
-  const become = ['adhoc', host, ...bench.only(host), '--become']
+  const become = ['adhoc', host, ...bench.singleHostArgs(host), '--become']
   const packages = 'name=docker.io,docker-cli,busybox-static update_cache=true install_recommends=false'
   await bench.tsplay(0, ...become, '-m', 'apt', '-a', packages)
   await bench.sh(host, 'usermod -aG docker debian')

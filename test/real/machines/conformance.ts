@@ -28,7 +28,7 @@ const pod = (name: string, image: string) =>
   })
 
 /** A stub with the interface of the upstream node test. It leaves behind an image and a static pod, which the kubelet runs. */
-const test = `#!/bin/sh
+const stubTestScript = `#!/bin/sh
 echo "$FOCUS,$SKIP,$TEST_ARGS" >/var/result/given
 mkdir /var/result/logs && echo report >/var/result/logs/junit.xml
 [ "$FOCUS" != None ] || { echo 'Ran 0 of 2 Specs in 0.1 seconds'; exit 0; }
@@ -42,7 +42,7 @@ echo 'SUCCESS! -- 2 Passed | 0 Failed | 0 Pending | 0 Skipped'
 `
 
 const files = {
-  '/var/lib/lab/root/test': test,
+  '/var/lib/lab/root/test': stubTestScript,
   '/etc/test-pods/own.json': pod('own', 'pause:3.10'),
   '/etc/crictl.yaml': 'runtime-endpoint: unix:///run/containerd/containerd.sock',
   '/etc/containerd/config.toml': `version = 2
@@ -80,7 +80,7 @@ systemctl daemon-reload
 systemctl start kubelet`
 
 const command = (bench: Bench, vars: object) => [
-  ...bench.only(host),
+  ...bench.singleHostArgs(host),
   ...['conformance.yaml', '-e', JSON.stringify({ conformance_image: image, ...vars })],
 ]
 const play = (bench: Bench, code: number, vars: object, ...options: string[]) =>

@@ -19,7 +19,7 @@ const host = 'server-1'
  * Builds an image with the layout of the official one from the files of a k3s release. Its entry point stops the kubelet from
  * changing this machine's kernel settings and from using public name servers.
  */
-const assemble = `set -e
+const buildImageScript = `set -e
 cd /var/lib/image
 mkdir root && tar -C root -xf base.tar
 ./k3s --data-dir "$PWD/unpacked" crictl --version
@@ -51,7 +51,7 @@ const settings = (bench: Bench) => ({
 const play = (bench: Bench, code: number, vars: object, ...options: string[]) =>
   bench.tsplay(
     code,
-    ...bench.only(host),
+    ...bench.singleHostArgs(host),
     'docker.yaml',
     '-e',
     JSON.stringify({ kubeconfig: join(bench.dir, 'kubeconfig'), ...vars }),
@@ -60,7 +60,8 @@ const play = (bench: Bench, code: number, vars: object, ...options: string[]) =>
 
 const kubectl = (bench: Bench, words: string) =>
   bench.sh(host, `docker exec -i k3s-server-1 kubectl ${words}`)
-const objects = (bench: Bench) => bench.sh(host, 'docker ps -aq; docker volume ls -q; docker network ls -q')
+const listDockerObjects = (bench: Bench) =>
+  bench.sh(host, 'docker ps -aq; docker volume ls -q; docker network ls -q')
 const kubeconfig = (bench: Bench) => parse(readFileSync(join(bench.dir, 'kubeconfig'), 'utf8'))
 
 interface NodeList {
@@ -94,7 +95,7 @@ async function checkNodes(bench: Bench, ...names: string[]): Promise<void> {
   )
 }
 
-const other = { name: 'other', cluster: { server: 'https://192.0.2.1' } }
+const unrelatedCluster = { name: 'other', cluster: { server: 'https://192.0.2.1' } }
 
 export const docker: Steps = {
   async prepare(bench) {
@@ -107,13 +108,13 @@ export const docker: Steps = {
     for (const file of readdirSync(folder))
       cpSync(join(folder, file), join(work, file), { dereference: true })
     cpSync((await baseLayer(bench.dir, await systemdImage(console.error, 13))).file, join(work, 'base.tar'))
-    await bench.sh(host, `tag=${release.replace('+', '-')}\n${assemble}`)
-    writeFileSync(join(bench.dir, 'kubeconfig'), JSON.stringify({ clusters: [other] }))
+    await bench.sh(host, `tag=${release.replace('+', '-')}\n${buildImageScript}`)
+    writeFileSync(join(bench.dir, 'kubeconfig'), JSON.stringify({ clusters: [unrelatedCluster] }))
   },
 
   /** Checks that check mode and rejected settings create no Docker objects. */
   async guards(bench) {
-    const before = await objects(bench)
+    const before = await listDockerObjects(bench)
     assert.match(await play(bench, 0, settings(bench), '--check', '--diff'), /create from \S+ k3s-server-1/)
     assert.match(await play(bench, 2, {}), /a new cluster needs a release/)
     assert.match(
@@ -128,13 +129,13 @@ export const docker: Steps = {
       await play(bench, 0, { k3s_docker_name: 'bridge', k3s_docker_state: 'absent' }),
       /no changes on/,
     )
-    assert.equal(await objects(bench), before)
+    assert.equal(await listDockerObjects(bench), before)
     assert.match(
       await play(bench, 2, { ...settings(bench), k3s_docker_server_args: '--nope' }),
       /ends again and again/,
     )
     await play(bench, 0, { k3s_docker_state: 'absent' })
-    assert.equal(await objects(bench), before)
+    assert.equal(await listDockerObjects(bench), before)
   },
 
   async create(bench) {
@@ -194,7 +195,7 @@ export const docker: Steps = {
       '',
     )
     const { clusters, users, contexts } = kubeconfig(bench)
-    assert.deepEqual([clusters, users, contexts], [[other], [], []])
+    assert.deepEqual([clusters, users, contexts], [[unrelatedCluster], [], []])
     assert.match(await play(bench, 0, { k3s_docker_state: 'absent' }), /no changes on/)
   },
 

@@ -92,10 +92,10 @@ async function expectNoDowntime(bench: Bench, work: (events: () => string) => Pr
   )
   const before = (await pool(bench)).length
   await eventually(async () => assert.ok(events().split('\n').length > before))
-  const answers: string[] = []
+  const responses: string[] = []
   let done = false
   const polling = (async () => {
-    for (; !done; await sleep(200)) answers.push(await requestDeployment(bench))
+    for (; !done; await sleep(200)) responses.push(await requestDeployment(bench))
   })()
   try {
     await work(events)
@@ -106,8 +106,8 @@ async function expectNoDowntime(bench: Bench, work: (events: () => string) => Pr
     await bench.sh('server-1', 'systemctl stop watch || :')
   }
   const fewest = Math.min(...usableNodeCounts(events()).slice(before - 1))
-  const failed = answers.filter((response) => response !== 'hello\n')
-  console.log(`  ${answers.length} requests, ${failed.length} failed; at least ${fewest} usable nodes`)
+  const failed = responses.filter((response) => response !== 'hello\n')
+  console.log(`  ${responses.length} requests, ${failed.length} failed; at least ${fewest} usable nodes`)
   assert.deepEqual(failed, [])
   assert.ok(fewest >= blue.length, events())
 }

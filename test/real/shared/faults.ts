@@ -21,12 +21,12 @@ chmod +x "$file.new"; mv "$file.new" "$file"`
   return { make, repair: `${find}; mv /opt/unwrapped/${program} "$file"` }
 }
 
-const liftLimits = `for name in memory.memsw.limit_in_bytes memory.limit_in_bytes memory.max; do
+const raiseMemoryLimits = `for name in memory.memsw.limit_in_bytes memory.limit_in_bytes memory.max; do
   find /sys/fs/cgroup/ -name $name -exec grep -lx 33554432 {} + | while read -r file; do echo 1G >"$file"; done
 done`
 
 /** Returns scripts that switch containerd's cgroup driver. The kubelet keeps its driver, which causes a mismatch. */
-function otherDriver(cluster: AnyCluster) {
+function cgroupDriverMismatch(cluster: AnyCluster) {
   const flip =
     "sed -i 's/SystemdCgroup = true/SystemdCgroup = was/; s/SystemdCgroup = false/SystemdCgroup = true/; s/SystemdCgroup = was/SystemdCgroup = false/'"
   const config = '/var/lib/rancher/k3s/agent/etc/containerd/config'
@@ -49,11 +49,11 @@ const faultsOf = (cluster: AnyCluster): Record<string, Fault> => ({
     reported: 'pods on NODE cannot use volumes',
   },
   memory: {
-    ...wrapProgram('runc', '*" start "*', liftLimits),
+    ...wrapProgram('runc', '*" start "*', raiseMemoryLimits),
     reported: 'NODE does not enforce memory limits',
   },
   cgroups: {
-    ...otherDriver(cluster),
+    ...cgroupDriverMismatch(cluster),
     reported: 'the kubelet on NODE uses the cgroup driver \\w+, but the runtime uses',
   },
 })

@@ -29,13 +29,13 @@ function statusOf(
   verb: 'list' | 'create',
   namespace: string,
 ) {
-  const written = Object.entries(files).map(([name, text]) => `echo '${text}' >${name}`)
+  const writeCommands = Object.entries(files).map(([name, text]) => `echo '${text}' >${name}`)
   const body =
     verb === 'create' ? `-H 'Content-Type: application/json' -d '{"metadata":{"generateName":"a-"}}'` : ''
   // Send the request from the agent, because the firewall allows only nodes to reach the API.
   return cluster.sh(
     cluster.hosts.at(-1)!,
-    `cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT; ${written.join('; ')}
+    `cd "$(mktemp -d)"; trap 'rm -r "$PWD"' EXIT; ${writeCommands.join('; ')}
 curl -sS --noproxy '*' -m 30 -o /dev/null -w '%{http_code}' --cacert cacert --cert cert --key key ${body} ${server}/api/v1/namespaces/${namespace}/configmaps`,
   )
 }

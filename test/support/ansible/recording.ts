@@ -48,10 +48,10 @@ export class Recording<T> {
   }
 
   /** Writes the results of all cases. A case without a new result keeps its recorded one. */
-  write(answers: Iterable<readonly [question: string, input: unknown, answer: T | undefined]>): void {
-    const entries = [...answers].map(([question, input, answer]) => [
-      question,
-      { asked: digest(input), answer: answer ?? this.answer(question, input) },
+  write(results: Iterable<readonly [question: string, input: unknown, answer: T | undefined]>): void {
+    const entries = [...results].map(([caseName, input, answer]) => [
+      caseName,
+      { asked: digest(input), answer: answer ?? this.answer(caseName, input) },
     ])
     Object.assign(this.#recorded, { answers: Object.fromEntries(entries) })
     writeFileSync(this.#path, `${JSON.stringify(this.#recorded, null, 1)}\n`)

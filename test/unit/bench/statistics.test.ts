@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { median, slope, withTarget } from '../../../scripts/bench/lib/statistics.js'
+import { formatAndCheck, median, slope } from '../../../scripts/bench/lib/statistics.js'
 
 describe('median', () => {
   it('returns the middle value of unsorted input', () => {
@@ -26,7 +26,7 @@ describe('withTarget', () => {
   it('warns about a missed target, and returns only the formatted value', () => {
     const missed: string[] = []
     const show = (...args: [number, '≤' | '≥', number, number?]) =>
-      withTarget('time', args[0], args[1], args[2], args[3], (text) => missed.push(text))
+      formatAndCheck('time', args[0], args[1], args[2], args[3], (text) => missed.push(text))
     expect([show(1.3, '≤', 1.3), show(60, '≥', 60, 1)]).toEqual(['1.30', '60.0'])
     expect(missed).toEqual([])
     expect([show(1.31, '≤', 1.3), show(59.9, '≥', 60, 1)]).toEqual(['1.31', '59.9'])

@@ -69,6 +69,6 @@ it.each([
   [['-i', 'x', 'cluster.yaml'], false],
   [['-i', 'x', 'cluster.yaml', '--ssh-common-args', '-m hmac-sha2-256'], false],
   [['-i', 'x', 'cluster.yaml', '--ask-pass'], false],
-])('detects an ad hoc command line in the style of `ansible`: %j', (argv, known) => {
-  expect(isAdhoc(argv)).toBe(known)
+])('detects an ad hoc command line in the style of `ansible`: %j', (argv, expected) => {
+  expect(isAdhoc(argv)).toBe(expected)
 })

@@ -9,8 +9,8 @@ import { temporaryFolder } from '../../support/playbook.js'
 
 it('sets only flags that this version of V8 supports', () => {
   const known = spawnSync(process.execPath, ['--v8-options'], { encoding: 'utf8' }).stdout
-  const [flag, usual] = optimizingFlags[Number.parseInt(process.versions.node, 10)] ?? []
-  if (flag !== undefined) expect(known).toContain(`default: --${flag}=${usual}`)
+  const [flag, defaultValue] = optimizingFlags[Number.parseInt(process.versions.node, 10)] ?? []
+  if (flag !== undefined) expect(known).toContain(`default: --${flag}=${defaultValue}`)
 })
 
 it('caches compiled code in a private directory', () => {
@@ -20,14 +20,14 @@ it('caches compiled code in a private directory', () => {
   const text = '(() => 42)'
   const script = new Script(text)
   let compiled = 1000
-  const keep = createCacheWriter(script, path, () => compiled)
+  const writeCache = createCacheWriter(script, path, () => compiled)
   compiled = 1100
-  keep()
+  writeCache()
   expect(readdirSync(join(home, 'cache/tsplay'))).toEqual([])
   compiled = 2000
   const others = ['notes.txt', 'a.code', 'b', 'c', 'd', 'e'].map((name) => join(home, 'cache/tsplay', name))
   for (const other of others) writeFileSync(other, '')
-  keep()
+  writeCache()
   expect(others.every((other) => existsSync(other))).toBe(true)
   const cachedData = readFileSync(path)
   expect(new Script(text, { cachedData }).cachedDataRejected).toBe(false)

@@ -8,7 +8,7 @@ import { exitCodes } from '../../../runner/exit-codes.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
 /** Reads the passwords with scripted answers. Returns them along with the prompts that were shown. */
-async function given(argv: readonly string[], answers: readonly string[] = []) {
+async function readWithAnswers(argv: readonly string[], answers: readonly string[] = []) {
   const asked: string[] = []
   const passwords = await readPasswords(parseOptions(argv), async (question) => {
     const answer = answers[asked.push(question) - 1]
@@ -20,30 +20,33 @@ async function given(argv: readonly string[], answers: readonly string[] = []) {
 
 describe('passwords', () => {
   it('are prompted for in order, and the become password defaults to the SSH password', async () => {
-    expect(await given(['-k', '-K'], ['one', ''])).toEqual({
+    expect(await readWithAnswers(['-k', '-K'], ['one', ''])).toEqual({
       connection: 'one',
       become: 'one',
       asked: ['SSH password', 'BECOME password [the SSH password]'],
     })
-    expect(await given(['-k', '-K'], ['one', 'two'])).toMatchObject({ connection: 'one', become: 'two' })
-    expect(await given(['-K'], ['two'])).toEqual({ become: 'two', asked: ['BECOME password'] })
-    expect(await given(['-k'], ['one'])).toEqual({ connection: 'one', asked: ['SSH password'] })
-    expect(await given([])).toEqual({ asked: [] })
+    expect(await readWithAnswers(['-k', '-K'], ['one', 'two'])).toMatchObject({
+      connection: 'one',
+      become: 'two',
+    })
+    expect(await readWithAnswers(['-K'], ['two'])).toEqual({ become: 'two', asked: ['BECOME password'] })
+    expect(await readWithAnswers(['-k'], ['one'])).toEqual({ connection: 'one', asked: ['SSH password'] })
+    expect(await readWithAnswers([])).toEqual({ asked: [] })
   })
 
   it('are read from the first line of a file', async () => {
     const file = join(temporaryFolder({ word: ' a b \r\nmore\n' }), 'word')
-    expect(await given(['--conn-pass-file', file])).toMatchObject({ connection: ' a b ' })
-    expect(await given(['--become-password-file', file])).toMatchObject({ become: ' a b ' })
+    expect(await readWithAnswers(['--conn-pass-file', file])).toMatchObject({ connection: ' a b ' })
+    expect(await readWithAnswers(['--become-password-file', file])).toMatchObject({ become: ' a b ' })
     writeFileSync(file, '\nlater\n')
-    await expect(given(['--become-password-file', file])).rejects.toThrow('the first line of')
-    await expect(given(['--connection-password-file', `${file}.no`])).rejects.toThrow(
+    await expect(readWithAnswers(['--become-password-file', file])).rejects.toThrow('the first line of')
+    await expect(readWithAnswers(['--connection-password-file', `${file}.no`])).rejects.toThrow(
       'cannot be read (ENOENT)',
     )
   })
 
   it('abort the run if there is no terminal or the user presses Ctrl-C', async () => {
-    await expect(given(['-k'])).rejects.toThrow(
+    await expect(readWithAnswers(['-k'])).rejects.toThrow(
       /--ask-pass: there is no terminal[\s\S]*--connection-password-file/,
     )
     const broken = readPasswords(parseOptions(['-K']), () => Promise.reject(new Interrupted()))

@@ -156,10 +156,11 @@ describe('tsplay completion', () => {
       'site.yml': `- hosts: all\n  roles: [r]\n  tasks: [{ import_tasks: "{{ lookup('pipe', 'touch ran') }}" }]\n`,
     })
     writeFileSync(join(folder, 'hosts'), `#!/bin/sh\ntouch ${folder}/ran\n`, { mode: 0o755 })
-    const words = (...given: string[]) => candidates(given, commandContext(folder)).map(([word]) => word)
-    expect(words('doc', 'ow')).toEqual(['own'])
-    expect(words('site.yml', '--tags', 'o')).toEqual(['of-role'])
-    expect(words('-i', join(folder, 'hosts'), '-l', '')).toEqual(['@failed'])
+    const completionsFor = (...given: string[]) =>
+      candidates(given, commandContext(folder)).map(([word]) => word)
+    expect(completionsFor('doc', 'ow')).toEqual(['own'])
+    expect(completionsFor('site.yml', '--tags', 'o')).toEqual(['of-role'])
+    expect(completionsFor('-i', join(folder, 'hosts'), '-l', '')).toEqual(['@failed'])
     expect(existsSync(join(folder, 'ran'))).toBe(false)
   })
 

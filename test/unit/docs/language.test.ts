@@ -7,7 +7,7 @@ interface Example {
   readonly playbook: string
   readonly files: Readonly<Record<string, string>>
   readonly args: readonly string[]
-  readonly says: readonly string[]
+  readonly expectedOutput: readonly string[]
 }
 
 const page = readFileSync(new URL('../../../docs/language.md', import.meta.url), 'utf8')
@@ -20,16 +20,16 @@ function exampleOf(section: string): Example[] {
     text: text!,
   }))
   const fileNameOf = (text: string) => /^# (\S+\.yaml)\n/.exec(text)?.[1]
-  const written = fences.filter(({ kind }) => kind === 'yaml').map(({ text }) => text)
-  const playbook = written.find((text) => !fileNameOf(text))
+  const yamlBlocks = fences.filter(({ kind }) => kind === 'yaml').map(({ text }) => text)
+  const playbook = yamlBlocks.find((text) => !fileNameOf(text))
   if (!playbook) return []
-  const files = written.flatMap((text) => (fileNameOf(text) ? [[fileNameOf(text)!, text] as const] : []))
+  const files = yamlBlocks.flatMap((text) => (fileNameOf(text) ? [[fileNameOf(text)!, text] as const] : []))
   const args = /^# arguments: (.*)\n/.exec(playbook)?.[1]?.split(' ') ?? []
-  const says = fences
+  const expectedOutput = fences
     .find(({ kind }) => kind === '')!
     .text.trim()
     .split('\n')
-  return [{ title, playbook, files: Object.fromEntries(files), args, says }]
+  return [{ title, playbook, files: Object.fromEntries(files), args, expectedOutput }]
 }
 
 const examples = page.split(/^## /m).slice(1).flatMap(exampleOf)
@@ -37,7 +37,7 @@ const examples = page.split(/^## /m).slice(1).flatMap(exampleOf)
 describe('the examples in docs/language.md', () => {
   it('cover every section', () => expect(examples.length).toBe([...page.matchAll(/^## /gm)].length))
 
-  it.each(examples)('$title', async ({ playbook, files, args, says }) => {
+  it.each(examples)('$title', async ({ playbook, files, args, expectedOutput: says }) => {
     const ran = await play(playbook, { files, args, hosts: 3 })
     expect(ran.stderr).toBe('')
     expect([...ran.messages].sort()).toEqual([...says].sort())

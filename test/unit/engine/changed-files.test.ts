@@ -5,33 +5,33 @@ const show = (what: string) => `    - debug: { msg: "<%= ${what} %>" }\n`
 
 /** Runs a task that reads controller files, modifies the files, then runs the task again. */
 async function runAroundEdit(
-  use: string,
-  result: string,
+  task: string,
+  resultExpression: string,
   files: Readonly<Record<string, string>>,
 ): Promise<string> {
   const dir = temporaryFolder({ ...files, out: '' })
   const names = Object.keys(files).join(' ')
   const change = `    - shell: sed -i s/one/two/ ${names}\n      args: { chdir: "${dir}" }\n`
-  const tasks = use + show(result)
+  const tasks = task + show(resultExpression)
   const ran = await play(`- hosts: web\n  gather_facts: false\n  tasks:\n${tasks}${change}${tasks}`, { dir })
   expect(ran.stderr).toBe('')
   return ran.messages.map((line) => line.replace('h1: ', '')).join(' ')
 }
 
-const written = "readFile(playbook_dir + '/out').trim()"
+const readOutputFile = "readFile(playbook_dir + '/out').trim()"
 
 it.each([
-  ['copy', 'copy: { src: own, dest: "<%= playbook_dir %>/out" }', written, { own: 'one' }],
+  ['copy', 'copy: { src: own, dest: "<%= playbook_dir %>/out" }', readOutputFile, { own: 'one' }],
   [
     'template',
     'template: { src: own.ejs, dest: "<%= playbook_dir %>/out" }',
-    written,
+    readOutputFile,
     { 'own.ejs': 'one <%= 1 %>' },
   ],
   [
     'template with an include',
     'template: { src: own.ejs, dest: "<%= playbook_dir %>/out" }',
-    written,
+    readOutputFile,
     { 'own.ejs': "<%= include('inner') %>", 'inner.ejs': 'one' },
   ],
   ['include_vars', 'include_vars: own.yaml', 'value', { 'own.yaml': 'value: one\n' }],
@@ -62,9 +62,9 @@ it('still renders a template of a Jinja role as Jinja after the file changes', a
 /** Runs two plays with the same `vars_files`. The first play runs a command on that file. */
 function playsWith(name: string, command: string) {
   const dir = temporaryFolder({ 'own-h1.yaml': 'value: one\n' })
-  const each = `- hosts: web\n  gather_facts: false\n  vars_files: ["${name}"]\n  tasks:\n${show('value')}`
+  const playText = `- hosts: web\n  gather_facts: false\n  vars_files: ["${name}"]\n  tasks:\n${show('value')}`
   const change = `    - shell: ${command} own-h1.yaml\n      args: { chdir: "${dir}" }\n`
-  return play(`${each}${change}${each}`, { dir })
+  return play(`${playText}${change}${playText}`, { dir })
 }
 
 it('keeps the variables of a vars_files entry after the file is deleted', async () => {

@@ -29,9 +29,9 @@ interface Query {
   readonly argv: readonly string[]
 }
 
-const questions: readonly Query[] = inventories.flatMap(({ name, sources, files, plainGraph }, index) => {
+const queries: readonly Query[] = inventories.flatMap(({ name, sources, files, plainGraph }, index) => {
   const home = write(name, files)
-  const given = sources.flatMap((source) => [
+  const sourceArgs = sources.flatMap((source) => [
     '-i',
     existsSync(join(home, source)) ? join(home, source) : source,
   ])
@@ -39,7 +39,7 @@ const questions: readonly Query[] = inventories.flatMap(({ name, sources, files,
     name: `${name}: ${words.join(' ')}`,
     files,
     home,
-    argv: [...given, ...words],
+    argv: [...sourceArgs, ...words],
   })
   const graph = makeQuery('--graph', ...(plainGraph ? [] : ['--vars']))
   const host = /^ {12}"([^"]+)": \{$/m.exec(runTsplayInventory(makeQuery('--list')))?.[1]
@@ -57,12 +57,12 @@ const recording = new Recording<string>('inventories')
 beforeAll(async () => {
   if (!isRecording) return
   const folderOf = (at: number): string => join(dir, 'asked', String(at))
-  const commands = questions.map(
+  const commands = queries.map(
     ({ argv, home }, at) => [folderOf(at), { argv: ['ansible-inventory', ...argv], cwd: home }] as const,
   )
   const outputs = await runAnsible(new Map(commands), { ANSIBLE_LOCALHOST_WARNING: 'False' })
   recording.write(
-    questions.map(({ name, files }, at) => {
+    queries.map(({ name, files }, at) => {
       const { code, stdout, stderr } = outputs.get(folderOf(at))!
       if (code !== 0) throw new Error(`${name}: ${stderr}`)
       return [name, files, stdout]
@@ -71,7 +71,7 @@ beforeAll(async () => {
 }, 900_000)
 
 describe('the output matches ansible-inventory', () => {
-  it.each(questions)('$name', (query) => {
+  it.each(queries)('$name', (query) => {
     expect(runTsplayInventory(query)).toBe(recording.answer(query.name, query.files))
   })
 })

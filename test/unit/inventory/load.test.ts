@@ -199,7 +199,7 @@ describe('precedence', () => {
       layer: 'inventory-group-vars-all',
       note: 'group_vars/all.yml',
     })
-    expect(found?.hidden[0]?.origin).toMatchObject({ layer: 'inventory-group-vars', note: 'g' })
+    expect(found?.overridden[0]?.origin).toMatchObject({ layer: 'inventory-group-vars', note: 'g' })
   })
 })
 

@@ -10,7 +10,7 @@ function target(vars: Readonly<Record<string, unknown>>, options: TargetOptions 
 }
 
 /** Returns the ssh arguments of a target as ssh_config lines. */
-const set = (vars: Readonly<Record<string, unknown>>): string[] =>
+const sshConfigLines = (vars: Readonly<Record<string, unknown>>): string[] =>
   (target(vars).sshArgs ?? []).map(({ keyword, words }) => [keyword, ...words].join(' '))
 
 describe('targetOf', () => {
@@ -79,7 +79,7 @@ describe('targetOf', () => {
         "-o UserKnownHostsFile='/tmp/k /tmp/l' -oStrictHostKeyChecking=accept-new -i ~/other -o ControlMaster=auto -C",
       ansible_ssh_extra_args: `-J a,b@c:23 -F /etc/other -A -6 -o 'ProxyCommand=nc -X "5 %h" %p'`,
     }
-    expect(set(vars)).toEqual([
+    expect(sshConfigLines(vars)).toEqual([
       'userknownhostsfile /tmp/k /tmp/l',
       'stricthostkeychecking accept-new',
       'identityfile ~/other',

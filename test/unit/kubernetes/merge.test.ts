@@ -11,7 +11,7 @@ const hosts = ['h1', 'h2', 'h3', 'h4', 'h5', 'h6']
 const plays = [['h1'], hosts, hosts]
 const hostsOf = (shard: number) => hosts.filter((host) => shardOf(host, 3) === shard)
 
-const book = `- { name: First, hosts: h1, gather_facts: false, tasks: [{ debug: { msg: alone } }] }
+const playbook = `- { name: First, hosts: h1, gather_facts: false, tasks: [{ debug: { msg: alone } }] }
 - name: Same name
   hosts: all
   gather_facts: false
@@ -36,7 +36,7 @@ async function record(): Promise<void> {
   if (recorded.length > 0) return
   const dir = temporaryFolder()
   const options = [[], ['--shard=1/3'], ['--shard=2/3'], ['--shard=3/3']]
-  recorded = (await Promise.all(options.map((args) => play(book, { dir, hosts: 6, files, args })))).map(
+  recorded = (await Promise.all(options.map((args) => play(playbook, { dir, hosts: 6, files, args })))).map(
     ({ events }) => events,
   )
 }
@@ -46,7 +46,7 @@ function setUpMerger(stop = new AbortController().signal) {
   return { events, merger: new RunMerger(plays, 3, stop, (event) => events.push(event)) }
 }
 
-function view(events: readonly RunEvent[]): string {
+function renderOutput(events: readonly RunEvent[]): string {
   let text = ''
   const reporter = createPlainReporter({ colour: false, verbosity: 0, write: (part) => (text += part) })
   for (const event of events) if (event.type !== 'run_finished') reporter.handle(event)
@@ -60,7 +60,7 @@ describe('RunMerger', () => {
 
   it('produces the output and recap of an unsharded run, in any order of arrival', async () => {
     await record()
-    const [whole = []] = recorded
+    const [unshardedEvents = []] = recorded
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.integer({ min: 1, max: 3 }), fc.nat(12)), { maxLength: 80 }),
@@ -69,13 +69,13 @@ describe('RunMerger', () => {
           const pending = recorded.map((each) => [...each])
           for (const [shard, count] of [...turns, [3, 999], [1, 999], [2, 999]] as const)
             if (pending[shard]!.length > 0) merger.handle(shard, pending[shard]!.splice(0, count))
-          expect(whole.at(-1)).toMatchObject({ ...merger.finish(), complete: true })
+          expect(unshardedEvents.at(-1)).toMatchObject({ ...merger.finish(), complete: true })
           const sorted = (text: string) =>
             text
               .replace(/6 hosts|5 hosts/g, 'hosts')
               .split('▶')
               .map((part) => part.split('\n').sort())
-          expect(sorted(view(events))).toEqual(sorted(view(whole)))
+          expect(sorted(renderOutput(events))).toEqual(sorted(renderOutput(unshardedEvents)))
         },
       ),
     )
@@ -92,8 +92,8 @@ describe('RunMerger', () => {
     merger.lose(2, 'its pod was evicted')
     const { stats } = merger.finish()
     for (const host of hostsOf(2)) expect(stats[host]).toMatchObject({ failed: 1, ok: host === 'h1' ? 2 : 1 })
-    expect(view(events)).toMatch(/shard 2\/3 is lost[\s\S]*last[\s\S]*Lost shards/)
-    expect(view(events)).toContain(`failed ${hostsOf(2).join(' ')}  its pod was evicted`)
+    expect(renderOutput(events)).toMatch(/shard 2\/3 is lost[\s\S]*last[\s\S]*Lost shards/)
+    expect(renderOutput(events)).toContain(`failed ${hostsOf(2).join(' ')}  its pod was evicted`)
   })
 
   it('produces the correct recap if part of a log is missing', async () => {

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import { mountPoints } from '../../../runner/app/kubernetes/manifests.js'
 import { type Pod, stateOf } from '../../../runner/app/kubernetes/pod-state.js'
 
-const main = (state: object) => ({ containerStatuses: [{ name: 'tsplay', state }] })
-const init = (state: object) => ({ initContainerStatuses: [{ name: 'unpack', state }] })
+const mainContainer = (state: object) => ({ containerStatuses: [{ name: 'tsplay', state }] })
+const initContainer = (state: object) => ({ initContainerStatuses: [{ name: 'unpack', state }] })
 const falseCondition = (type: string, more = {}) => ({ type, status: 'False', ...more })
 
 it.each<[Pod['status'], string, string]>([
@@ -13,25 +13,36 @@ it.each<[Pod['status'], string, string]>([
     'waiting',
     ': Insufficient cpu',
   ],
-  [init({ waiting: { reason: 'ImagePullBackOff' } }), 'waiting', ': ImagePullBackOff'],
-  [init({ waiting: { reason: 'InvalidImageName' } }), 'gone', 'could not start: InvalidImageName'],
+  [initContainer({ waiting: { reason: 'ImagePullBackOff' } }), 'waiting', ': ImagePullBackOff'],
+  [initContainer({ waiting: { reason: 'InvalidImageName' } }), 'gone', 'could not start: InvalidImageName'],
   [
-    init({ terminated: { exitCode: 1, reason: 'Error', message: 'other version\n' } }),
+    initContainer({ terminated: { exitCode: 1, reason: 'Error', message: 'other version\n' } }),
     'gone',
     'start: other version',
   ],
-  [{ ...init({ terminated: { exitCode: 0 } }), ...main({ running: {} }) }, 'running', 'runs'],
   [
-    { ...main({ running: {} }), conditions: [falseCondition('Ready'), falseCondition('ContainersReady')] },
+    { ...initContainer({ terminated: { exitCode: 0 } }), ...mainContainer({ running: {} }) },
     'running',
     'runs',
   ],
   [
-    { ...main({ running: {} }), conditions: [falseCondition('Ready')] },
+    {
+      ...mainContainer({ running: {} }),
+      conditions: [falseCondition('Ready'), falseCondition('ContainersReady')],
+    },
+    'running',
+    'runs',
+  ],
+  [
+    { ...mainContainer({ running: {} }), conditions: [falseCondition('Ready')] },
     'silent',
     'a node that does not answer',
   ],
-  [main({ terminated: { exitCode: 137, reason: 'OOMKilled' } }), 'ended', 'exit code 137 (OOMKilled)'],
+  [
+    mainContainer({ terminated: { exitCode: 137, reason: 'OOMKilled' } }),
+    'ended',
+    'exit code 137 (OOMKilled)',
+  ],
   [
     { phase: 'Failed', reason: 'Evicted', message: 'low on memory' },
     'gone',

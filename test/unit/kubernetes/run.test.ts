@@ -52,7 +52,7 @@ function onKubernetes({ book = site, key = true, args = [], files, ...options }:
   })
 }
 
-async function printed(options: Options) {
+async function printManifests(options: Options) {
   const ran = await onKubernetes({ ...options, args: ['--print-manifests', ...(options.args ?? [])] })
   expect(ran.exitCode, ran.stderr).toBe(0)
   const [secret, job] = parseAllDocuments(ran.stdout).map((document) => document.toJS())
@@ -88,7 +88,11 @@ describe('the Secret', () => {
       'roles/r/.env': '',
     }
     const book = '- hosts: all\n  roles: [r]\n  tasks: [{ copy: { src: conf/app.ini, dest: /a } }]\n'
-    const { names, files } = await printed({ book, files: { ...sent, ...others }, args: ['--send=more'] })
+    const { names, files } = await printManifests({
+      book,
+      files: { ...sent, ...others },
+      args: ['--send=more'],
+    })
     expect(names).toEqual(
       [...Object.keys(sent), 'home/.ssh/known_hosts', 'inventory.yaml', 'key', 'play.yaml'].sort(),
     )
@@ -117,7 +121,7 @@ describe('the Secret', () => {
       'roles/unused/files/data': 'MARKER',
     }
     const tasks = `copy: { src: named.key, dest: /a } }, { include_vars: named-secrets.yml }, { debug: { msg: "{{ lookup('file', 'vars/looked-up.yml') }}" }`
-    const { names, files, request, stderr } = await printed({
+    const { names, files, request, stderr } = await printManifests({
       book: site.replace('ping:', tasks),
       files: { ...sent, ...others },
       args: ['-i', join(dir, 'state')],
@@ -132,7 +136,7 @@ describe('the Secret', () => {
   })
 
   it('contains the answers to prompts, which stay out of the Job', async () => {
-    const { request, job } = await printed({
+    const { request, job } = await printManifests({
       book: site.replace('  tasks', '  vars_prompt: [{ name: pin }]\n  tasks'),
       files: { key: keyOf('typed-passphrase') },
       args: ['-J', '-K', '-e', 'token=typed-token'],
@@ -151,7 +155,7 @@ describe('the Secret', () => {
       other: keyOf(),
     }
     expect((await onKubernetes({ files })).stderr).toContain(`hint: add --send ${dir}/other`)
-    expect((await printed({ files, args: ['--send=other'] })).names).toContain('other')
+    expect((await printManifests({ files, args: ['--send=other'] })).names).toContain('other')
   })
 })
 
@@ -220,7 +224,10 @@ describe('with an API server', () => {
 
   it('prints valid manifests with the example patch from the docs applied', async () => {
     const [, patch = ''] = /```yaml\n([^`]*)/.exec(readFileSync('docs/large-fleets.md', 'utf8'))!
-    const { text, job } = await printed({ files: { 'patch.yaml': patch }, args: ['--job-patch=patch.yaml'] })
+    const { text, job } = await printManifests({
+      files: { 'patch.yaml': patch },
+      args: ['--job-patch=patch.yaml'],
+    })
     expect(job.spec).toMatchObject({ completions: 2, parallelism: 10 })
     expect(job.spec.template.spec.containers).toMatchObject([
       { image: 'tsplay:1', resources: { requests: { memory: '1Gi' } } },

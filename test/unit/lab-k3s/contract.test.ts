@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { buildConfig } from '../../lab/k3s/src/config/config.js'
 import { serverFlags } from '../../lab/k3s/src/config/flags.js'
-import { goReason } from '../../lab/k3s/src/core/goErrors.js'
-import { inNamespace } from '../../lab/k3s/src/kubectl/apply.js'
+import { goErrorMessage } from '../../lab/k3s/src/core/goErrors.js'
+import { filterByNamespace } from '../../lab/k3s/src/kubectl/apply.js'
 import { parseArgs } from '../../lab/k3s/src/kubectl/flags.js'
-import { cgroupRefusal } from '../../lab/k3s/src/node/cgroup.js'
+import { cgroupV1Error } from '../../lab/k3s/src/node/cgroup.js'
 import { ruleText } from '../../lab/k3s/src/node/iptables.js'
 import { defaultInterface } from '../../lab/k3s/src/node/route.js'
 import { bucketOf, bucketProblem } from '../../lab/k3s/src/operations/bucket.js'
@@ -23,8 +23,8 @@ describe('the kubelet on cgroup v1', () => {
     ['v1.35.0+k3s1', ['--kubelet-arg=fail-cgroupv1=false'], false],
     ['v1.34.2+k3s1', ['--kubelet-arg=fail-cgroupv1=true'], true],
   ])('%s with %j refuses to start: %s', (release, args, refuses) => {
-    expect(cgroupRefusal(config(...args), release, false) !== undefined).toBe(refuses)
-    expect(cgroupRefusal(config(...args), release, true)).toBeUndefined()
+    expect(cgroupV1Error(config(...args), release, false) !== undefined).toBe(refuses)
+    expect(cgroupV1Error(config(...args), release, true)).toBeUndefined()
   })
 })
 
@@ -100,7 +100,7 @@ it.each([
 
 it('formats a connection error as Go does', () => {
   const error = Object.assign(new Error('connect ECONNREFUSED 127.0.0.1:6443'), { code: 'ECONNREFUSED' })
-  expect(goReason(error, '127.0.0.1:6443')).toBe('dial tcp 127.0.0.1:6443: connect: connection refused')
+  expect(goErrorMessage(error, '127.0.0.1:6443')).toBe('dial tcp 127.0.0.1:6443: connect: connection refused')
 })
 
 it('picks the default route with the lowest metric, as ChooseHostInterface does', () => {
@@ -121,10 +121,10 @@ it('rejects objects whose namespace conflicts with -n, and keeps the others', ()
     metadata: { name, ...(namespace === undefined ? {} : { namespace }) },
   })
   const objects = [config('a'), config('b', 'kube-system')]
-  const { fit, problems } = inNamespace(parseArgs(['-n', 'default']), objects)
+  const { accepted: fit, problems } = filterByNamespace(parseArgs(['-n', 'default']), objects)
   expect(fit.map(({ metadata }) => metadata.name)).toEqual(['a'])
   expect(problems).toEqual([
     'error: the namespace from the provided object "kube-system" does not match the namespace "default". You must pass \'--namespace=kube-system\' to perform this operation.',
   ])
-  expect(inNamespace(parseArgs([]), objects).problems).toEqual([])
+  expect(filterByNamespace(parseArgs([]), objects).problems).toEqual([])
 })

@@ -5,14 +5,14 @@ import { request } from '../../lab/k3s/src/core/http.js'
 import { presentedChain } from '../../lab/k3s/src/core/presented.js'
 import { issue, type Pair } from '../../lab/k3s/src/pki/issue.js'
 
-const text = (...pairs: Pair[]): string => pairs.map(({ cert }) => cert).join('')
+const concatCertificates = (...pairs: Pair[]): string => pairs.map(({ cert }) => cert).join('')
 
 /** A bundle like that of k3s's rotate-default-ca-certs.sh: a new root, self-signed and cross-signed, and an intermediate CA. */
 const old = issue({ commonName: 'old-root', days: 9 })
 const root = issue({ commonName: 'new-root', days: 9 })
 const cross = issue({ commonName: 'new-root', days: 9, ca: old, isCa: true, key: root.key })
 const next = issue({ commonName: 'new-ca', days: 9, ca: root, isCa: true })
-const bundle = text(next, root, cross, old)
+const bundle = concatCertificates(next, root, cross, old)
 
 it('a server with the new CAs and a server with the old CA trust each other', async () => {
   const leaf = (ca: Pair, all: string): Pair => {

@@ -173,10 +173,10 @@ describe('nodes', () => {
 
   it('keep the transition time of a condition whose status is unchanged', () => {
     const first = setCondition(pod('x'), { type: 'Ready', status: 'False', reason: 'A', message: '' })
-    const at = first.status.conditions[0].lastTransitionTime
+    const transitionTime = first.status.conditions[0].lastTransitionTime
     const second = setCondition(first, { type: 'Ready', status: 'False', reason: 'B', message: '' })
     expect(second.status.conditions).toHaveLength(1)
-    expect(second.status.conditions[0].lastTransitionTime).toBe(at)
+    expect(second.status.conditions[0].lastTransitionTime).toBe(transitionTime)
     expect(setCondition(second, { type: 'Ready', status: 'False', reason: 'B', message: '' })).toBe(second)
   })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { openSecret, type Provider, sealSecret } from '../../lab/k3s/src/api/secretCipher.js'
-import { showStatus } from '../../lab/k3s/src/commands/encrypt.js'
+import { formatStatus } from '../../lab/k3s/src/commands/encrypt.js'
 import { canEnableLater } from '../../lab/k3s/src/operations/encryption.js'
 import { newKey } from '../../lab/k3s/src/operations/encryptionFile.js'
 
@@ -43,7 +43,7 @@ it.each([
 })
 
 it('prints the status in the format of k3s', () => {
-  expect(showStatus({ stage: '', activekey: '' })).toBe(
+  expect(formatStatus({ stage: '', activekey: '' })).toBe(
     'Encryption Status: Disabled, no configuration file found\n',
   )
   const status = {
@@ -53,7 +53,7 @@ it('prints the status in the format of k3s', () => {
     hashmatch: true,
     inactivekeys: ['XSalsa20-POLY1305 secretboxkey'],
   }
-  expect(showStatus(status)).toBe(`Encryption Status: Enabled
+  expect(formatStatus(status)).toBe(`Encryption Status: Enabled
 Current Rotation Stage: start
 Server Encryption Hashes: All hashes match
 

@@ -47,17 +47,17 @@ describe('tokens', () => {
     const root = issue({ commonName: 'new-root', days: 9 })
     const cross = issue({ commonName: 'new-root', days: 9, ca: old, isCa: true, key: root.key })
     const next = issue({ commonName: 'new-ca', days: 9, ca: root, isCa: true })
-    const der = (pair: { cert: string }): string =>
+    const derHash = (pair: { cert: string }): string =>
       createHash('sha256').update(new X509Certificate(pair.cert).raw).digest('hex')
     const text = (...pairs: { cert: string }[]): string => pairs.map(({ cert }) => cert).join('')
 
     it('uses the root that signed the first certificate, at any position', () => {
-      expect(hashCa(text(next, root, cross, old))).toBe(der(root))
-      expect(hashCa(text(next, old, cross, root))).toBe(der(root))
+      expect(hashCa(text(next, root, cross, old))).toBe(derHash(root))
+      expect(hashCa(text(next, old, cross, root))).toBe(derHash(root))
     })
 
     it('uses the old root if the new one is only cross-signed', () => {
-      expect(hashCa(text(next, cross, old))).toBe(der(old))
+      expect(hashCa(text(next, cross, old))).toBe(derHash(old))
     })
 
     it('uses the PEM text if the first certificate does not chain to a root', () => {

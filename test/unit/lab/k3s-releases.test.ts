@@ -13,7 +13,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { linkReleases, parseK3s } from '../../lab/k3s-releases.js'
 
 let folder: string
-const release = (version: string): void => {
+const writeRelease = (version: string): void => {
   mkdirSync(join(folder, version), { recursive: true })
   writeFileSync(join(folder, version, 'k3s'), version)
 }
@@ -27,7 +27,7 @@ describe('--k3s', () => {
     expect(parseK3s('v1.34.8+k3s1')).toEqual({ versions: ['v1.34.8+k3s1'] }))
 
   it('accepts a directory of releases, and sorts them by version', () => {
-    for (const version of ['v1.35.5+k3s1', 'v1.34.10+k3s1', 'v1.34.8+k3s1']) release(version)
+    for (const version of ['v1.35.5+k3s1', 'v1.34.10+k3s1', 'v1.34.8+k3s1']) writeRelease(version)
     mkdirSync(join(folder, 'v1.33.0+k3s1'))
     mkdirSync(join(folder, 'sources'))
     expect(parseK3s(folder)).toEqual({
@@ -44,7 +44,7 @@ describe('--k3s', () => {
 
 describe('linkReleases', () => {
   it('replaces stand-ins with symlinks to releases, and later removes only the symlinks', () => {
-    release('v1.34.8+k3s1')
+    writeRelease('v1.34.8+k3s1')
     const targetDir = join(folder, 'lab')
     const releaseDir = join(targetDir, 'v1.34.8+k3s1')
     mkdirSync(releaseDir, { recursive: true })

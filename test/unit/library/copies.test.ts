@@ -22,10 +22,10 @@ it.each([
 })
 
 it('prefers a copy under the current name', async () => {
-  const says = (msg: string) => `- debug: { msg: ${msg} }\n`
+  const debugTask = (msg: string) => `- debug: { msg: ${msg} }\n`
   const files = {
-    'roles/k3s_status/tasks/main.yaml': says('former'),
-    'roles/kube_status/tasks/main.yaml': says('current'),
+    'roles/k3s_status/tasks/main.yaml': debugTask('former'),
+    'roles/kube_status/tasks/main.yaml': debugTask('current'),
   }
   const ran = await play('- { hosts: h1, gather_facts: false, roles: [kube_status] }\n', { files })
   expect(ran.messages).toEqual(['h1: current'])

@@ -5,9 +5,9 @@ import { runDoc } from '../../../runner/cli/commands/doc.js'
 import { play, temporaryFolder } from '../../support/playbook.js'
 
 const page = readFileSync(resolve(import.meta.dirname, '../../../docs/custom-modules.md'), 'utf8')
-const written = (language: string) => new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``).exec(page)![1]!
-const example = written('ts')
-const playbook = written('yaml')
+const codeBlock = (language: string) => new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``).exec(page)![1]!
+const example = codeBlock('ts')
+const playbook = codeBlock('yaml')
 
 test('the example module from the docs is idempotent and supports check mode', async () => {
   const dir = temporaryFolder({ k3s: 'A=1\nOPTIONS="-q"\n', 'library/default_value.ts': example })

@@ -5,7 +5,7 @@ import { run } from '../../../runner/index.js'
 import { play, temporaryFolder } from '../../support/playbook.js'
 
 const root = resolve(import.meta.dirname, '../../..')
-const printing = (expression: string) =>
+const debugPlaybook = (expression: string) =>
   `- hosts: h1\n  gather_facts: false\n  tasks:\n    - debug: { msg: "<%= ${expression} %>" }\n`
 const twice = "import { pure } from 'tsplay'\nexport const twice = pure((n: number) => 2 * n)\n"
 
@@ -24,13 +24,15 @@ it('makes a role function available in tasks, variables, templates and host patt
 })
 
 it('reports a misspelt function before the run', async () => {
-  const ran = await play(printing('twise(1)'), { files: { 'roles/r/functions/numbers.ts': twice } })
+  const ran = await play(debugPlaybook('twise(1)'), { files: { 'roles/r/functions/numbers.ts': twice } })
   expect([ran.exitCode, ran.stderr]).toEqual([1, expect.stringContaining("did you mean 'twice'?")])
 })
 
 it('prefers a variable to a function of the same name', async () => {
   const files = { 'roles/r/functions/numbers.ts': twice }
-  expect((await play(printing('twice'), { files, args: ['-e', 'twice=yes'] })).messages).toEqual(['h1: yes'])
+  expect((await play(debugPlaybook('twice'), { files, args: ['-e', 'twice=yes'] })).messages).toEqual([
+    'h1: yes',
+  ])
 })
 
 it('calls an impure function exactly once, when its task runs', async () => {
@@ -60,7 +62,7 @@ it('keeps the functions of concurrent runs separate', async () => {
 })
 
 it('rejects duplicate function and fact group names', async () => {
-  const ran = await play(printing('1'), {
+  const ran = await play(debugPlaybook('1'), {
     files: {
       'roles/a/functions/f.ts': 'export const k3sUrl = () => 1, quote = () => 1, both = () => 1',
       'roles/b/functions/f.ts': 'export const both = () => 2',
@@ -84,7 +86,7 @@ it('uses the edited function of a copied role, which imports from other shipped 
   appendFileSync(join(dir, 'roles/kube_scale/lib/scale.ts'), '// Edited.\n')
   const file = join(dir, 'roles/k3s_reset/functions/reset.ts')
   writeFileSync(file, readFileSync(file, 'utf8').replace("'k3s-agent'", "'edited'"))
-  const call = printing('k3sResetServices({ k3s_reset_owned_items: [] }).join()')
+  const call = debugPlaybook('k3sResetServices({ k3s_reset_owned_items: [] }).join()')
   expect((await play(call, { dir })).messages).toEqual(['h1: k3s,edited'])
   expect((await play(call)).messages).toEqual(['h1: k3s,k3s-agent'])
 })
@@ -92,7 +94,7 @@ it('uses the edited function of a copied role, which imports from other shipped 
 it('picks up a change in lib/ of a copied role', async () => {
   const dir = temporaryFolder()
   cpSync(join(root, 'roles/k3s_cluster'), join(dir, 'roles/k3s_cluster'), { recursive: true })
-  const call = () => play(printing("k3sArgs('a  b')"), { dir })
+  const call = () => play(debugPlaybook("k3sArgs('a  b')"), { dir })
   expect((await call()).messages).toEqual(['h1: a b'])
   const file = join(dir, 'roles/k3s_cluster/lib/flags.ts')
   writeFileSync(file, readFileSync(file, 'utf8').replace('.trim()', '.toUpperCase()'))

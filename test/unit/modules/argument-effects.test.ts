@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { expect, test } from 'vitest'
 import { argumentsOf } from '../../../runner/modules/kit/doc.js'
-import { refusedFor } from '../../support/hostile.js'
+import { invalidArgumentNames } from '../../support/hostile.js'
 import { findModule, modules } from '../../support/library.js'
 
 /** Arguments that no code reads, as `argument` or `module.argument`, keyed by the reason why ignoring them is safe. */
@@ -95,6 +95,6 @@ test.each<[string, object, object]>([
   ['ufw', { rule: 'allow', port: 22, state: 'enabled' }, { rule: undefined }],
   ['zypper', { state: 'dist-upgrade' }, { name: 'a' }],
 ])('%s with %j rejects %o instead of ignoring an argument', (name, valid, added) => {
-  expect(refusedFor(findModule(name)!, valid)).toBeUndefined()
-  expect(refusedFor(findModule(name)!, { ...valid, ...added })).toEqual(Object.keys(added))
+  expect(invalidArgumentNames(findModule(name)!, valid)).toBeUndefined()
+  expect(invalidArgumentNames(findModule(name)!, { ...valid, ...added })).toEqual(Object.keys(added))
 })

@@ -5,7 +5,7 @@ import { readCases } from '../../support/cases.js'
 import { modules } from '../../support/library.js'
 
 const root = resolve(import.meta.dirname, '../../..')
-const read = readCases(resolve(root, 'test/cases'))
+const caseFiles = readCases(resolve(root, 'test/cases'))
 
 /** Modules without case files: the prerequisite that a case file cannot provide, and the test that covers them instead. */
 const testedElsewhere: Readonly<Record<string, readonly [why: string, test: string]>> = {
@@ -79,7 +79,8 @@ const notOnBusybox: Readonly<Record<string, string>> = {
   uri: 'busybox has no curl',
 }
 
-const casesOf = (name: string) => read.filter(({ module }) => module === name).flatMap(({ cases }) => cases)
+const casesOf = (name: string) =>
+  caseFiles.filter(({ module }) => module === name).flatMap(({ cases }) => cases)
 
 test.each(Object.keys(modules))('%s has cases for both kinds of host, or a listed exemption', (name) => {
   const cases = casesOf(name)
@@ -105,5 +106,5 @@ test('every exemption and case file refers to an existing module', () => {
   expect(
     [...Object.keys(testedElsewhere), ...Object.keys(notOnBusybox)].filter((name) => !(name in modules)),
   ).toEqual([])
-  expect(read.map(({ module }) => module).filter((name) => !(name in modules))).toEqual([])
+  expect(caseFiles.map(({ module }) => module).filter((name) => !(name in modules))).toEqual([])
 })

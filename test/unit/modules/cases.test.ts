@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { afterAll, describe, test } from 'vitest'
-import { bench, type Case, readCases, shells } from '../../support/cases.js'
+import { type Case, createCaseFixture, readCases, shells } from '../../support/cases.js'
 import { playCase } from '../../support/play-case.js'
 
 const folder = fileURLToPath(new URL('../../cases', import.meta.url))
@@ -17,7 +17,7 @@ describe.concurrent('cases', () => {
   for (const { module: name, cases } of readCases(folder))
     for (const one of cases.filter(({ needs }) => needs === undefined))
       test.concurrent(`${name}: ${one.name}`, async () => {
-        const testBench = bench(one, shellFor(one))
+        const testBench = createCaseFixture(one, shellFor(one))
         try {
           await playCase(name, one, testBench)
         } finally {

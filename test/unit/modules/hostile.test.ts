@@ -2,23 +2,23 @@ import { describe, expect, test } from 'vitest'
 import { argumentsOf } from '../../../runner/modules/kit/doc.js'
 import {
   argumentsWith,
+  executedArguments,
   hostileValues,
-  isProgram,
-  programs,
-  refusedFor,
+  invalidArgumentNames,
+  isExecutedArgument,
   validArguments,
 } from '../../support/hostile.js'
 import { findModule, modules } from '../../support/library.js'
 
 /** Arguments with file content, which may contain any byte. */
-const contents = ['copy.content']
+const contentArguments = ['copy.content']
 
 test.each(validArguments())('$module.name: the baseline arguments are valid', ({ module, args }) => {
-  expect(refusedFor(module, args)).toBeUndefined()
+  expect(invalidArgumentNames(module, args)).toBeUndefined()
 })
 
 test('every exemption refers to an existing argument', () => {
-  for (const name of [...Object.keys(programs), ...contents]) {
+  for (const name of [...Object.keys(executedArguments), ...contentArguments]) {
     const [module = '', argument] = name.split('.')
     expect(argumentsOf(findModule(module)!).map((row) => row.name)).toContain(argument)
   }
@@ -28,22 +28,25 @@ describe.each(Object.values(modules))('$name', (module) => {
   test.each(hostileValues)(
     'every argument either accepts %j or is named in the validation error',
     (value) => {
-      const seen = new Set<string>()
+      const coveredArguments = new Set<string>()
       const all = argumentsWith(module, () => [value, `$DIR/${value}`]).filter(
-        ({ argument }) => !isProgram(module, argument),
+        ({ argument }) => !isExecutedArgument(module, argument),
       )
       for (const { argument, args } of all) {
-        const refused = refusedFor(module, args)
-        if (refused === undefined || refused.includes(argument)) seen.add(argument)
+        const invalidArguments = invalidArgumentNames(module, args)
+        if (invalidArguments === undefined || invalidArguments.includes(argument))
+          coveredArguments.add(argument)
       }
-      expect([...new Set(all.map(({ argument }) => argument))].filter((name) => !seen.has(name))).toEqual([])
+      expect(
+        [...new Set(all.map(({ argument }) => argument))].filter((name) => !coveredArguments.has(name)),
+      ).toEqual([])
     },
   )
 
   test('rejects a NUL byte in any argument, and names the argument', () => {
     for (const { argument, args } of argumentsWith(module, () => ['a\0b', '/a\0b'])) {
-      if (contents.includes(`${module.name}.${argument}`)) continue
-      expect(refusedFor(module, args), JSON.stringify(args)).toContain(argument)
+      if (contentArguments.includes(`${module.name}.${argument}`)) continue
+      expect(invalidArgumentNames(module, args), JSON.stringify(args)).toContain(argument)
     }
   })
 })

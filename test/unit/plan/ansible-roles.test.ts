@@ -25,9 +25,9 @@ it('distinguishes an unsupported module from a misspelt one', async () => {
     - ${name}: { name: x }
       when: false
 `
-  const lacking = await play(task('zypper_repository_info'))
-  expect(lacking).toMatchObject({ exitCode: 0, messages: ['h1: reached'] })
-  expect(lacking.stderr).toContain('there is no module zypper_repository_info')
+  const unsupported = await play(task('zypper_repository_info'))
+  expect(unsupported).toMatchObject({ exitCode: 0, messages: ['h1: reached'] })
+  expect(unsupported.stderr).toContain('there is no module zypper_repository_info')
   const misspelt = await play(task('zypper_repositry'))
   expect(misspelt.exitCode).toBe(1)
   expect(misspelt.stderr).toContain("did you mean 'zypper_repository'?")

@@ -153,7 +153,7 @@ it('hashes a vars_prompt answer with encrypt', async () => {
 describe('ansible.cfg', () => {
   const run = (settings: string, playbook: string, files = {}) =>
     play(playbook, { dir: temporaryFolder({ 'ansible.cfg': `[defaults]\n${settings}`, ...files }), hosts: 2 })
-  const shown = (value: string) =>
+  const debugPlay = (value: string) =>
     `- { hosts: h1, vars: { x: { b: 2 } }, tasks: [debug: { msg: "{{ ${value} }}" }] }`
 
   it.each([
@@ -163,9 +163,9 @@ describe('ansible.cfg', () => {
     ['gathering = explicit', 'x | list | join', 'b'],
     ['gathering = explicit\nremote_user = ops\nremote_port = 2', 'ansible_user ~ ansible_port', 'ops2'],
   ])('with %j, evaluates %s correctly', async (settings, value, wanted) => {
-    expect((await run(settings, shown(value), { 'group_vars/all.yml': 'x: { a: 1 }' })).messages).toEqual([
-      `h1: ${wanted}`,
-    ])
+    expect((await run(settings, debugPlay(value), { 'group_vars/all.yml': 'x: { a: 1 }' })).messages).toEqual(
+      [`h1: ${wanted}`],
+    )
   })
 
   it('sets the shell unless the task overrides it', async () => {

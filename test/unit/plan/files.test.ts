@@ -4,7 +4,7 @@ import { play } from '../../support/playbook.js'
 const web = '- hosts: web\n  gather_facts: false\n'
 const show = (expression: string) => `    - debug: { msg: "<%= ${expression} %>" }\n`
 
-async function shown(
+async function debugMessages(
   playbook: string,
   files: Readonly<Record<string, string>>,
   args: readonly string[] = [],
@@ -24,7 +24,7 @@ describe('variable files', () => {
       'roles/r/vars/main.json': '{"c": "json"}',
       'roles/r/tasks/main.yml': `- debug: { msg: "<%= a + b + c %>" }\n`,
     }
-    expect(await shown('  roles: [r]\n', files)).toEqual(['onetwojson'])
+    expect(await debugMessages('  roles: [r]\n', files)).toEqual(['onetwojson'])
   })
 
   it('vars_files may contain Jinja, and a nested list selects the first existing file', async () => {
@@ -34,7 +34,7 @@ describe('variable files', () => {
       'd.yaml': 'y: <%= own + 2 %>\n',
     }
     const playbook = `  vars_files: [[a.yaml, b.yaml, c.yaml], d.yaml]\n  tasks:\n${show('x + y')}`
-    expect(await shown(playbook, files)).toEqual(['5'])
+    expect(await debugMessages(playbook, files)).toEqual(['5'])
   })
 
   it('vars_files fails if no file of a nested list exists', async () => {
@@ -49,7 +49,7 @@ describe('variable files', () => {
       'group_vars/web.yaml': 'x: "{{ own }}"\n',
       'host_vars/h1/a.yaml': 'y: "{{ x }}-{{ own }}"\n',
     }
-    expect(await shown(`  tasks:\n${show('y')}`, files)).toEqual(['1-1'])
+    expect(await debugMessages(`  tasks:\n${show('y')}`, files)).toEqual(['1-1'])
   })
 })
 
@@ -62,11 +62,13 @@ describe('variables whose names are reserved or invalid in JavaScript', () => {
 
   it('are accessible through vars, and by name in Jinja', async () => {
     const files = { 'group_vars/all.yaml': `${yaml.join('')}j: "{{ class + package + default + env }}"\n` }
-    expect(await shown(`  tasks:\n${show(`[${sum}, vars.class, j].join(' ')`)}`, files)).toEqual(['36 1 10'])
+    expect(await debugMessages(`  tasks:\n${show(`[${sum}, vars.class, j].join(' ')`)}`, files)).toEqual([
+      '36 1 10',
+    ])
   })
 
   it('may come from -e', async () => {
-    expect(await shown(`  tasks:\n${show('vars.class')}`, {}, ['-e', 'class=x'])).toEqual(['x'])
+    expect(await debugMessages(`  tasks:\n${show('vars.class')}`, {}, ['-e', 'class=x'])).toEqual(['x'])
   })
 
   it('produce a hint to use vars if the name is a JavaScript keyword', async () => {
@@ -104,6 +106,6 @@ describe('short forms of arguments', () => {
     }
     const playbook =
       '  tasks:\n    - include_tasks: file=a.yaml\n    - include_role: name=r tasks_from=other\n'
-    expect(await shown(playbook, files)).toEqual(['file', 'role'])
+    expect(await debugMessages(playbook, files)).toEqual(['file', 'role'])
   })
 })

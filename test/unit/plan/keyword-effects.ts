@@ -1,4 +1,4 @@
-import type { Ran } from '../../support/playbook.js'
+import type { PlaybookResult } from '../../support/playbook.js'
 
 /** A test case for a keyword: a run whose outcome would differ if the engine ignored the keyword. */
 export interface Effect {
@@ -9,7 +9,7 @@ export interface Effect {
   readonly answers?: readonly string[]
   readonly interruptAt?: string
   /** Extracts the value to compare with `want`. */
-  readonly seen: (ran: Ran) => unknown
+  readonly seen: (ran: PlaybookResult) => unknown
   readonly want: unknown
 }
 
@@ -19,14 +19,14 @@ const play = (rest: string) =>
 const tasks = (...lines: readonly string[]) =>
   `${head}  tasks:\n${lines.map((line) => `    - ${line}\n`).join('')}`
 
-const messages = (ran: Ran) => ran.messages
-const statuses = (ran: Ran) => ran.trace.map((line) => line.replace(/^.* (\w+: \w+)$/, '$1'))
-const exit = (ran: Ran) => ran.exitCode
-const items = (ran: Ran) =>
+const messages = (ran: PlaybookResult) => ran.messages
+const statuses = (ran: PlaybookResult) => ran.trace.map((line) => line.replace(/^.* (\w+: \w+)$/, '$1'))
+const exit = (ran: PlaybookResult) => ran.exitCode
+const items = (ran: PlaybookResult) =>
   ran.events.flatMap((event) => (event.type === 'host_finished' ? event.result.items : []))
 const expectMessages = (...want: readonly string[]) => ({ seen: messages, want })
 const failingTask = 'command: "false"'
-const changes = 'command: "true"'
+const changingTask = 'command: "true"'
 const debugTask = (text: string) => `debug: { msg: "${text}" }`
 
 /** Tasks that wait for the async job registered as `r`, then remove its files. */
@@ -67,7 +67,11 @@ const taskEffects: Readonly<Record<string, Effect>> = {
     seen: exit,
     want: 2,
   },
-  changed_when: { playbook: tasks(`{ ${changes}, changed_when: false }`), seen: statuses, want: ['h1: ok'] },
+  changed_when: {
+    playbook: tasks(`{ ${changingTask}, changed_when: false }`),
+    seen: statuses,
+    want: ['h1: ok'],
+  },
   check_mode: {
     playbook: tasks(
       '{ copy: { content: a, dest: <%= playbook_dir %>/x }, check_mode: true }',
@@ -83,7 +87,7 @@ const taskEffects: Readonly<Record<string, Effect>> = {
     want: 0,
   },
   delay: {
-    playbook: tasks(`{ ${changes}, until: false, retries: 1, delay: 60 }`),
+    playbook: tasks(`{ ${changingTask}, until: false, retries: 1, delay: 60 }`),
     interruptAt: '"retrying"',
     seen: (ran) => ran.events.flatMap((event) => (event.type === 'retrying' ? [event.delayMs] : [])),
     want: [60_000],
@@ -97,7 +101,7 @@ const taskEffects: Readonly<Record<string, Effect>> = {
     ...expectMessages('h1: none', 'h2: a'),
   },
   delegate_to: {
-    playbook: tasks(`{ ${changes}, delegate_to: localhost }`),
+    playbook: tasks(`{ ${changingTask}, delegate_to: localhost }`),
     seen: (ran) =>
       ran.events.flatMap((event) => (event.type === 'host_finished' ? [event.result.delegate] : [])),
     want: ['localhost'],
@@ -114,7 +118,7 @@ const taskEffects: Readonly<Record<string, Effect>> = {
     ),
     ...expectMessages('h1: a'),
   },
-  failed_when: { playbook: tasks(`{ ${changes}, failed_when: true }`), seen: exit, want: 2 },
+  failed_when: { playbook: tasks(`{ ${changingTask}, failed_when: true }`), seen: exit, want: 2 },
   ignore_errors: { playbook: tasks(`{ ${failingTask}, ignore_errors: true }`), seen: exit, want: 0 },
   ignore_unreachable: {
     playbook: tasks('{ command: id, ignore_unreachable: true }', '{ debug: { msg: a } }'),
@@ -122,7 +126,7 @@ const taskEffects: Readonly<Record<string, Effect>> = {
     ...expectMessages('h1: a'),
   },
   listen: {
-    playbook: `${tasks(`{ ${changes}, notify: topic }`)}  handlers: [{ ${debugTask('a')}, listen: topic }]\n`,
+    playbook: `${tasks(`{ ${changingTask}, notify: topic }`)}  handlers: [{ ${debugTask('a')}, listen: topic }]\n`,
     ...expectMessages('h1: a'),
   },
   local_action: {
@@ -154,7 +158,7 @@ const taskEffects: Readonly<Record<string, Effect>> = {
     want: false,
   },
   notify: {
-    playbook: `${tasks(`{ ${changes}, notify: h }`)}  handlers: [{ name: h, ${debugTask('a')} }]\n`,
+    playbook: `${tasks(`{ ${changingTask}, notify: h }`)}  handlers: [{ name: h, ${debugTask('a')} }]\n`,
     ...expectMessages('h1: a'),
   },
   poll: {
@@ -170,12 +174,12 @@ const taskEffects: Readonly<Record<string, Effect>> = {
     ...expectMessages('h1: a'),
   },
   retries: {
-    playbook: tasks(`{ ${changes}, until: false, retries: 2, delay: 0 }`),
+    playbook: tasks(`{ ${changingTask}, until: false, retries: 2, delay: 0 }`),
     seen: (ran) => ran.events.filter((event) => event.type === 'retrying').length,
     want: 2,
   },
   run_once: {
-    playbook: tasks(`{ ${changes}, run_once: true }`),
+    playbook: tasks(`{ ${changingTask}, run_once: true }`),
     hosts: 2,
     seen: statuses,
     want: ['h1: changed'],
@@ -196,7 +200,7 @@ const taskEffects: Readonly<Record<string, Effect>> = {
   },
   timeout: { playbook: tasks('{ command: sleep 2, timeout: 0.2 }'), seen: exit, want: 2 },
   until: {
-    playbook: tasks(`{ ${changes}, until: false, retries: 1, delay: 0 }`),
+    playbook: tasks(`{ ${changingTask}, until: false, retries: 1, delay: 0 }`),
     seen: exit,
     want: 2,
   },
@@ -307,7 +311,7 @@ const playEffects: Readonly<Record<string, Effect>> = {
   },
   force_handlers: {
     playbook: play(
-      `  force_handlers: true\n  tasks: [{ ${changes}, notify: h }, { ${failingTask} }]\n  handlers: [{ name: h, ${debugTask('a')} }]\n`,
+      `  force_handlers: true\n  tasks: [{ ${changingTask}, notify: h }, { ${failingTask} }]\n  handlers: [{ name: h, ${debugTask('a')} }]\n`,
     ),
     ...expectMessages('h1: a'),
   },
@@ -328,7 +332,9 @@ const playEffects: Readonly<Record<string, Effect>> = {
     want: 2,
   },
   handlers: {
-    playbook: play(`  tasks: [{ ${changes}, notify: h }]\n  handlers: [{ name: h, ${debugTask('a')} }]\n`),
+    playbook: play(
+      `  tasks: [{ ${changingTask}, notify: h }]\n  handlers: [{ name: h, ${debugTask('a')} }]\n`,
+    ),
     ...expectMessages('h1: a'),
   },
   hosts: {
@@ -349,7 +355,7 @@ const playEffects: Readonly<Record<string, Effect>> = {
     ...expectMessages(),
   },
   order: {
-    playbook: play(`  order: reverse_inventory\n  tasks: [{ ${changes}, run_once: true }]\n`),
+    playbook: play(`  order: reverse_inventory\n  tasks: [{ ${changingTask}, run_once: true }]\n`),
     hosts: 2,
     seen: statuses,
     want: ['h2: changed'],

@@ -5,7 +5,7 @@ import { connectionOf } from '../../../runner/engine/task/keywords.js'
 import { constant } from '../../../runner/expression/index.js'
 import type { Keywords } from '../../../runner/plan/plays.js'
 import { noKeywords } from '../../../runner/plan/read/inherit.js'
-import { type KeywordContext, refused, supported } from '../../../runner/plan/read/keywords.js'
+import { type KeywordContext, supported, unsupportedKeywords } from '../../../runner/plan/read/keywords.js'
 import { createScope } from '../../../runner/vars/scope.js'
 import { play } from '../../support/playbook.js'
 import { effects } from './keyword-effects.js'
@@ -21,15 +21,15 @@ function removeKeyword(word: string, playbook: string): string {
   return stringify(strip(parse(playbook)))
 }
 
-const words = [
+const supportedKeywords = [
   ...new Set((Object.keys(supported) as KeywordContext[]).flatMap((place) => [...supported[place]])),
 ]
 
 describe('supported keywords', () => {
   it('every keyword has a test case', () => {
     const others = ['become_method', 'become_user', 'port', 'remote_user']
-    expect(words.filter((word) => !effects[word] && !others.includes(word))).toEqual([])
-    expect(Object.keys(effects).filter((word) => !words.includes(word))).toEqual([])
+    expect(supportedKeywords.filter((word) => !effects[word] && !others.includes(word))).toEqual([])
+    expect(Object.keys(effects).filter((word) => !supportedKeywords.includes(word))).toEqual([])
   })
 
   it('port and remote_user set the connection target', () => {
@@ -63,8 +63,8 @@ describe('supported keywords', () => {
 })
 
 describe('unsupported keywords', () => {
-  it.each([...refused])('rejects %s with the hint: %s', async (word, reason) => {
-    expect(words).not.toContain(word)
+  it.each([...unsupportedKeywords])('rejects %s with the hint: %s', async (word, reason) => {
+    expect(supportedKeywords).not.toContain(word)
     // `user` is also a module name, so test it as a play keyword.
     const inPlay = `- { hosts: web, ${word}: x }\n`
     const inTask = `- hosts: web\n  tasks: [{ debug: { msg: a }, ${word}: x }]\n# tsplay: javascript\n`

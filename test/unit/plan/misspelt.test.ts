@@ -29,9 +29,9 @@ it.each([
   const ran = await play(site, { files: { ...files, 'inventory.yaml': inventory } })
   expect(warnings(ran.stderr)).toEqual(expected)
   expect(ran.exitCode).toBe(0)
-  const given = await play(site, { files, args: ['-e', `${name}=1`] })
-  expect(warnings(given.stderr)).toEqual(expected)
-  expect(given.stderr).toMatch(expected.length > 0 ? /^warning: -e: nothing uses/ : /^$/)
+  const withExtraVar = await play(site, { files, args: ['-e', `${name}=1`] })
+  expect(warnings(withExtraVar.stderr)).toEqual(expected)
+  expect(withExtraVar.stderr).toMatch(expected.length > 0 ? /^warning: -e: nothing uses/ : /^$/)
 })
 
 describe('playbook options', () => {

@@ -34,36 +34,36 @@ const places: Readonly<
 }
 
 const value = (compiled: Compiled | undefined) => compiled?.constant?.value
-const single = (name: keyof Task['keywords'], text: string, want: unknown) =>
+const scalarKeyword = (name: keyof Task['keywords'], text: string, want: unknown) =>
   [`${name}: ${text}`, (task: Task) => value(task.keywords[name] as Compiled), want] as const
 
 /** For each inherited keyword: its YAML text, a function that reads it from a task, and the expected value. */
 const inherited: Readonly<Record<string, readonly [string, (task: Task) => unknown, unknown]>> = {
-  any_errors_fatal: single('any_errors_fatal', 'true', true),
-  become: single('become', 'true', true),
-  become_method: single('become_method', 'su', 'su'),
-  become_user: single('become_user', 'u', 'u'),
-  check_mode: single('check_mode', 'true', true),
-  connection: single('connection', 'local', 'local'),
-  delegate_facts: single('delegate_facts', 'true', true),
-  delegate_to: single('delegate_to', 'localhost', 'localhost'),
-  diff: single('diff', 'true', true),
+  any_errors_fatal: scalarKeyword('any_errors_fatal', 'true', true),
+  become: scalarKeyword('become', 'true', true),
+  become_method: scalarKeyword('become_method', 'su', 'su'),
+  become_user: scalarKeyword('become_user', 'u', 'u'),
+  check_mode: scalarKeyword('check_mode', 'true', true),
+  connection: scalarKeyword('connection', 'local', 'local'),
+  delegate_facts: scalarKeyword('delegate_facts', 'true', true),
+  delegate_to: scalarKeyword('delegate_to', 'localhost', 'localhost'),
+  diff: scalarKeyword('diff', 'true', true),
   environment: ['environment: { X: a }', (task) => task.keywords.environment.map(value), [{ X: 'a' }]],
-  ignore_errors: single('ignore_errors', 'true', true),
-  ignore_unreachable: single('ignore_unreachable', 'true', true),
+  ignore_errors: scalarKeyword('ignore_errors', 'true', true),
+  ignore_unreachable: scalarKeyword('ignore_unreachable', 'true', true),
   module_defaults: [
     'module_defaults: { ping: { data: a } }',
     (task) => task.keywords.module_defaults.get('ping')?.map(({ key }) => key),
     ['data'],
   ],
-  no_log: single('no_log', 'true', true),
+  no_log: scalarKeyword('no_log', 'true', true),
   notify: [`notify: <%= 'h' %>`, (task) => task.keywords.notify.length, 1],
-  port: single('port', '2222', 2222),
-  remote_user: single('remote_user', 'u', 'u'),
-  run_once: single('run_once', 'true', true),
+  port: scalarKeyword('port', '2222', 2222),
+  remote_user: scalarKeyword('remote_user', 'u', 'u'),
+  run_once: scalarKeyword('run_once', 'true', true),
   tags: ['tags: [t]', (task) => task.keywords.tags, ['t']],
-  throttle: single('throttle', '1', 1),
-  timeout: single('timeout', '1', 1),
+  throttle: scalarKeyword('throttle', '1', 1),
+  timeout: scalarKeyword('timeout', '1', 1),
   vars: ['vars: { probed: a }', (task) => task.layers.some(({ vars }) => vars.has('probed')), true],
   when: ['when: false', (task) => task.keywords.when.map(value), [false]],
 }
@@ -82,7 +82,7 @@ const notInherited: Readonly<Record<KeywordContext, readonly string[]>> = {
   loop_control: [...supported.loop_control],
 }
 
-function probe(files: Readonly<Record<string, string>>): Task {
+function loadDebugTask(files: Readonly<Record<string, string>>): Task {
   const disk = diskFiles()
   const read = (path: string) => {
     const text = files[path.replace('/probe/', '')]
@@ -117,11 +117,11 @@ describe('keyword inheritance', () => {
   const cases = Object.entries(places).flatMap(([place, write]) =>
     Object.entries(inherited)
       .filter(([word]) => supported[place as KeywordContext].has(word))
-      .map(([word, [text, seen, want]]) => [word, place, write(text), seen, want] as const),
+      .map(([word, [text, readValue, want]]) => [word, place, write(text), readValue, want] as const),
   )
 
-  it.each(cases)('a task inherits %s from a %s', (_, _place, files, seen, want) => {
-    expect(seen(probe(files))).toEqual(want)
+  it.each(cases)('a task inherits %s from a %s', (_, _place, files, readValue, want) => {
+    expect(readValue(loadDebugTask(files))).toEqual(want)
   })
 
   it('every supported keyword is covered', () => {

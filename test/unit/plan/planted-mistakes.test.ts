@@ -9,26 +9,26 @@ const ha = 'inventories/ha.yaml'
 /** Returns a function that appends text to a file. */
 const append = (text: string) => (old: string) => `${old}\n${text}\n`
 /** Appends an invalid task to a role. */
-const task = (what: string, lines: string, at: string, says: RegExp): Mistake => ({
-  what,
+const task = (description: string, lines: string, at: string, expectedMessage: RegExp): Mistake => ({
+  description,
   files: { [tasks]: append(`- name: planted\n${lines.replace(/^/gm, '  ')}`) },
   at: [tasks, at],
-  says,
+  expectedMessage,
 })
 /** Appends an invalid play to the playbook. */
-const play = (what: string, lines: string, at: string, says: RegExp): Mistake => ({
-  what,
+const play = (description: string, lines: string, at: string, expectedMessage: RegExp): Mistake => ({
+  description,
   files: { [playbook]: append(`- name: planted\n${lines.replace(/^/gm, '  ')}`) },
   at: [playbook, at],
-  says,
+  expectedMessage,
 })
 /** Appends an invalid variable to the inventory, where it belongs to the cluster group and applies to all its roles. */
-const vars = (what: string, line: string, at: string, says: RegExp): Mistake => ({
-  what,
+const vars = (description: string, line: string, at: string, expectedMessage: RegExp): Mistake => ({
+  description,
   args: ['-i', ha, 'cluster.yaml'],
   files: { [ha]: append(`    ${line}`) },
   at: [ha, at],
-  says,
+  expectedMessage,
 })
 
 const mistakes: readonly Mistake[] = [
@@ -132,17 +132,17 @@ const mistakes: readonly Mistake[] = [
   task('a tag that is not closed', 'debug: { msg: "a <%= k3s_version" }', '<%= k3s_version"', /not closed/),
   // YAML
   {
-    what: 'a tab',
+    description: 'a tab',
     files: { [tasks]: append('- name: planted\n\tdebug: { msg: a }') },
     at: [tasks, '\tdebug'],
-    says: /[Tt]ab/,
+    expectedMessage: /[Tt]ab/,
   },
   task('a duplicate key', 'debug: { msg: a }\nname: again', 'name: again', /occurs twice/),
   {
-    what: 'a second document',
+    description: 'a second document',
     files: { [tasks]: append('---\n- debug: { msg: a }') },
     at: [tasks, '---'],
-    says: /second document/,
+    expectedMessage: /second document/,
   },
   task(
     'an unquoted colon',
@@ -192,22 +192,22 @@ const mistakes: readonly Mistake[] = [
     /file of variables does not exist/,
   ),
   {
-    what: 'an undefined name in a template',
+    description: 'an undefined name in a template',
     files: {
       'roles/k3s_binary/templates/planted.ejs': 'a\nb <%= k3s_verson %>\n',
       [tasks]: append('- template: { src: planted.ejs, dest: /a }'),
     },
     at: ['roles/k3s_binary/templates/planted.ejs', 'k3s_verson'],
-    says: /did you mean 'k3s_version'/,
+    expectedMessage: /did you mean 'k3s_version'/,
   },
   {
-    what: 'JavaScript in a template that does not parse',
+    description: 'JavaScript in a template that does not parse',
     files: {
       'roles/k3s_binary/templates/planted.ejs': 'a\n<% if (true { %>\n<% } %>\n',
       [tasks]: append('- template: { src: planted.ejs, dest: /a }'),
     },
     at: ['roles/k3s_binary/templates/planted.ejs', '{ %>'],
-    says: /Unexpected token/,
+    expectedMessage: /Unexpected token/,
   },
   // Cycles
   vars(
@@ -218,14 +218,14 @@ const mistakes: readonly Mistake[] = [
   ),
   task('a role that imports itself', 'import_role: { name: k3s_binary }', 'k3s_binary', /imports itself/),
   {
-    what: 'files that import each other',
+    description: 'files that import each other',
     files: {
       'roles/k3s_binary/tasks/a.yaml': '- import_tasks: b.yaml\n',
       'roles/k3s_binary/tasks/b.yaml': '- import_tasks: a.yaml\n',
       [tasks]: append('- import_tasks: a.yaml'),
     },
     at: ['roles/k3s_binary/tasks/b.yaml', 'a.yaml'],
-    says: /imports itself/,
+    expectedMessage: /imports itself/,
   },
   // Invalid keyword values
   task('an unknown become_method', 'command: "true"\nbecome_method: sudoo', 'sudoo', /did you mean 'sudo'/),
@@ -308,10 +308,10 @@ const mistakes: readonly Mistake[] = [
     /nothing defines the variable 'k3s_verson'/,
   ),
   {
-    what: 'an inventory with a list of hosts',
+    description: 'an inventory with a list of hosts',
     files: { [ha]: 'server:\n  hosts: [a, b]\n' },
     at: [ha, '[a, b]'],
-    says: /mapping/,
+    expectedMessage: /mapping/,
   },
   // Errors in tasks that would not run
   task(
@@ -334,26 +334,30 @@ const mistakes: readonly Mistake[] = [
   ),
   // The command line
   {
-    what: 'an unknown tag',
+    description: 'an unknown tag',
     args: ['-i', ha, '--tags', 'firewal', 'cluster.yaml'],
-    says: /--tags: nothing in the playbooks has the tag 'firewal'/,
+    expectedMessage: /--tags: nothing in the playbooks has the tag 'firewal'/,
   },
   {
-    what: 'an unknown group in --limit',
+    description: 'an unknown group in --limit',
     exitCode: 6,
     args: ['-i', ha, '--limit', 'servr', 'cluster.yaml'],
-    says: /did you mean server/,
+    expectedMessage: /did you mean server/,
   },
   {
-    what: 'an unknown task',
+    description: 'an unknown task',
     args: ['-i', ha, '--start-at-task', 'nope nope', 'cluster.yaml'],
-    says: /--start-at-task/,
+    expectedMessage: /--start-at-task/,
   },
-  { what: 'an unknown playbook', args: ['-i', ha, 'clutser.yaml'], says: /no playbook 'clutser.yaml'/ },
   {
-    what: 'a missing inventory',
+    description: 'an unknown playbook',
+    args: ['-i', ha, 'clutser.yaml'],
+    expectedMessage: /no playbook 'clutser.yaml'/,
+  },
+  {
+    description: 'a missing inventory',
     args: ['-i', 'inventories/none.yaml', 'cluster.yaml'],
-    says: /no inventory/,
+    expectedMessage: /no inventory/,
   },
 ]
 
@@ -361,14 +365,16 @@ const shipped = copyShipped()
 afterAll(() => rmSync(shipped.dir, { recursive: true, force: true }))
 
 describe('errors injected into the shipped roles and playbooks', () => {
-  it.each(mistakes.map((mistake) => [mistake.what, mistake] as const))(
+  it.each(mistakes.map((mistake) => [mistake.description, mistake] as const))(
     'reports %s before connecting',
     { timeout: 30_000 },
     async (_, mistake) => {
-      const { exitCode, stdout, stderr, place } = await runPlanted(shipped, mistake)
+      const { exitCode, stdout, stderr, expectedPrefix: place } = await runPlanted(shipped, mistake)
       expect(stderr).toContain(place ?? 'error: ')
       const start = place ? stderr.indexOf(place) : 0
-      expect(stderr.slice(start, stderr.indexOf('\n\n', start) + 1 || undefined)).toMatch(mistake.says)
+      expect(stderr.slice(start, stderr.indexOf('\n\n', start) + 1 || undefined)).toMatch(
+        mistake.expectedMessage,
+      )
       expect(stdout).toBe('')
       expect(exitCode).toBe(mistake.exitCode ?? 1)
     },
@@ -382,7 +388,7 @@ describe('errors injected into the shipped roles and playbooks', () => {
       const playbooks = entries.filter(({ isDirectory }) => !isDirectory).map(({ name }) => name)
       for (const name of playbooks) {
         const args = ['-i', `inventories/${inventory}.yaml`, '--syntax-check', name]
-        expect(await runPlanted(shipped, { what: '', args, says: /./ })).toMatchObject({
+        expect(await runPlanted(shipped, { description: '', args, expectedMessage: /./ })).toMatchObject({
           exitCode: 0,
           stderr: '',
           stdout: '',

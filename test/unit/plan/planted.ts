@@ -10,14 +10,14 @@ import { cachedFiles } from '../../support/shipped-files.js'
 
 /** An error to inject into the shipped files, with the message that it must produce. */
 export interface Mistake {
-  readonly what: string
+  readonly description: string
   /** The content of new files, or functions that edit existing ones, by path. */
   readonly files?: Readonly<Record<string, string | ((text: string) => string)>>
   /** Defaults to `-i inventories/ha.yaml rootless.yaml`, the smallest playbook that uses `k3s_binary`, to keep each case fast. */
   readonly args?: readonly string[]
   /** The file and the text in it that the message must point to. Omitted for command-line errors. */
   readonly at?: readonly [file: string, text: string]
-  readonly says: RegExp
+  readonly expectedMessage: RegExp
   /** Defaults to 1. */
   readonly exitCode?: number
 }
@@ -61,7 +61,7 @@ interface Outcome {
   readonly stdout: string
   readonly stderr: string
   /** The expected start of the message: `file:line:column: error: `. */
-  readonly place: string | undefined
+  readonly expectedPrefix: string | undefined
 }
 
 export async function runPlanted(shipped: ShippedCopy, mistake: Mistake): Promise<Outcome> {
@@ -83,7 +83,7 @@ export async function runPlanted(shipped: ShippedCopy, mistake: Mistake): Promis
     exitCode,
     stdout,
     stderr: stderr.replaceAll(`${shipped.dir}/`, ''),
-    place: placeOf(files, shipped, mistake),
+    expectedPrefix: expectedPrefixOf(files, shipped, mistake),
   }
 }
 
@@ -97,7 +97,7 @@ async function tryRun(args: readonly string[], context: Parameters<typeof runApp
   }
 }
 
-function placeOf(files: Files, { dir }: ShippedCopy, { at }: Mistake): string | undefined {
+function expectedPrefixOf(files: Files, { dir }: ShippedCopy, { at }: Mistake): string | undefined {
   if (!at) return undefined
   const file = files.read(join(dir, at[0]))!
   const start = file.text.lastIndexOf(at[1])

@@ -12,10 +12,10 @@ describe.skipIf(!hasAnsible)('example Ansible projects', () => {
     useAnsible()
     const dir = temporaryFolder()
     cpSync(join(projects, name), dir, { recursive: true })
-    const written = existsSync(join(dir, 'args'))
+    const argsText = existsSync(join(dir, 'args'))
       ? readFileSync(join(dir, 'args'), 'utf8')
       : '-i node, -c local'
-    const args = written
+    const args = argsText
       .split(/\s+/)
       .map((word) => (word && existsSync(join(dir, word)) ? join(dir, word) : word))
     const { exitCode, stderr, events } = await runInFolder(dir, [...args.filter(Boolean), 'play.yml'], {})

@@ -25,7 +25,7 @@ describe('without Ansible', () => {
 
 describe('with an Ansible that cannot start', () => {
   /** Installs an Ansible whose Python creates a marker file and fails. Returns the path of the marker. */
-  function broken(): string {
+  function installBrokenAnsible(): string {
     const bin = temporaryFolder({
       python3: '#!/bin/sh\n: >"$0.started"\necho no module named ansible >&2\nexit 1\n',
     })
@@ -36,7 +36,7 @@ describe('with an Ansible that cannot start', () => {
   }
 
   it('does not start Python for native tasks or the shipped playbooks', async () => {
-    const started = broken()
+    const started = installBrokenAnsible()
     const dir = pythonProject(['library', 'filter_plugins'])
     const tasks = `
     - ansible.builtin.file: { path: "${dir}/{{ item | upper }}", state: touch }
@@ -54,7 +54,7 @@ describe('with an Ansible that cannot start', () => {
   })
 
   it('reports the stderr of Python before the run', async () => {
-    const started = broken()
+    const started = installBrokenAnsible()
     const { exitCode, stderr } = await play(playOf('\n    - note: { path: /a }'))
     expect(exitCode).toBe(1)
     expect(stderr).toMatch(
@@ -76,8 +76,8 @@ describe.skipIf(!hasAnsible)('with Ansible', () => {
       loop: [c, d]`
     const ran = await play(playOf(tasks, '  serial: 1\n  roles: [greeter]\n'), { dir, hosts: 2 })
     expect(ran.exitCode, ran.stderr).toBe(0)
-    const ofHost = ['before', '/a', '/b', 'c', 'd']
-    expect(lines(dir, 'log')).toEqual([...ofHost, ...ofHost])
+    const logLinesPerHost = ['before', '/a', '/b', 'c', 'd']
+    expect(lines(dir, 'log')).toEqual([...logLinesPerHost, ...logLinesPerHost])
   })
 
   it('supports check mode, and reports unknown for a module without it', async () => {

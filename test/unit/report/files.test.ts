@@ -102,7 +102,7 @@ describe.runIf(chromium)('--report html in a browser', () => {
     onTestFinished(page.close)
     return page
   }
-  const tasks = 'document.querySelectorAll("#tasks details").length'
+  const countTasksScript = 'document.querySelectorAll("#tasks details").length'
   const search = (text: string) =>
     `document.getElementById('search').value = ${JSON.stringify(text)}; document.getElementById('search').dispatchEvent(new Event('input'))`
 
@@ -123,7 +123,7 @@ describe.runIf(chromium)('--report html in a browser', () => {
     await page.evaluate(search('NO ANSWER'))
     await expect.poll(shown).toBe('1 of 5, 1 task')
     await page.evaluate(search('nothing like this'))
-    await expect.poll(() => page.evaluate(tasks)).toBe(0)
+    await expect.poll(() => page.evaluate(countTasksScript)).toBe(0)
   })
 
   it('begins with the summaries', async () => {
@@ -137,39 +137,44 @@ describe.runIf(chromium)('--report html in a browser', () => {
   })
 
   it('groups tasks by play, and initially shows only changed and failed tasks', async () => {
-    const [start, begin, one, ...rest] = eventsOf([])
-    const { task } = one as Extract<RunEvent, { type: 'task_started' }>
+    const [runStarted, playStarted, taskStarted, ...rest] = eventsOf([])
+    const { task } = taskStarted as Extract<RunEvent, { type: 'task_started' }>
     const playOf = (name: string, ...statuses: HostTaskResult['status'][]): RunEvent[] => [
-      { ...begin, play: name } as RunEvent,
+      { ...playStarted, play: name } as RunEvent,
       ...statuses.map((status, id): RunEvent => {
         const info = { ...task, id, name: status, role: undefined }
         return { type: 'host_finished', task: info, result: result('a', { status }) }
       }),
     ]
-    const listed = `[...document.querySelectorAll('#tasks h3, #tasks summary b')].map((each) => each.innerText).join('; ')`
+    const listTasksScript = `[...document.querySelectorAll('#tasks h3, #tasks summary b')].map((each) => each.innerText).join('; ')`
     const check = playOf('Check', 'ok')
     const page = await open([
-      start!,
+      runStarted!,
       ...check,
       ...playOf('Join', 'skipped', 'changed'),
       ...playOf('Join', 'failed'),
       ...rest,
     ])
-    expect(await page.evaluate(listed)).toBe('Join 1 of 2 tasks; changed copy; Join 1 task; failed copy')
+    expect(await page.evaluate(listTasksScript)).toBe(
+      'Join 1 of 2 tasks; changed copy; Join 1 task; failed copy',
+    )
     await page.evaluate('document.getElementById("notable").click()')
-    expect(await page.evaluate(listed)).toBe(
+    expect(await page.evaluate(listTasksScript)).toBe(
       'Check 1 task; ok copy; Join 2 tasks; skipped copy; changed copy; Join 1 task; failed copy',
     )
     await page.evaluate(`document.getElementById("notable").click(); ${search('skipped')}`)
-    await expect.poll(() => page.evaluate(listed)).toBe('Join 1 task; skipped copy')
-    const unchanged = await open([start!, ...check, ...rest])
-    expect(await unchanged.evaluate(listed)).toBe('Check 1 task; ok copy')
+    await expect.poll(() => page.evaluate(listTasksScript)).toBe('Join 1 task; skipped copy')
+    const unchanged = await open([runStarted!, ...check, ...rest])
+    expect(await unchanged.evaluate(listTasksScript)).toBe('Check 1 task; ok copy')
   })
 
   it('shows 1,000 hosts with 50 tasks', async () => {
     const hosts = Array.from({ length: 1000 }, (_, at) => `web-${at}`)
-    const [start, begin, one, ...rest] = eventsOf(hosts.map((host) => result(host)))
-    const info = (id: number) => ({ ...(one as Extract<RunEvent, { type: 'task_started' }>).task, id })
+    const [runStarted, playStarted, taskStarted, ...rest] = eventsOf(hosts.map((host) => result(host)))
+    const info = (id: number) => ({
+      ...(taskStarted as Extract<RunEvent, { type: 'task_started' }>).task,
+      id,
+    })
     const finished = (id: number): RunEvent[] =>
       hosts.map((host): RunEvent => {
         const done: HostTaskResult = result(
@@ -179,12 +184,12 @@ describe.runIf(chromium)('--report html in a browser', () => {
         return { type: 'host_finished', task: info(id), result: done }
       })
     const page = await open([
-      start!,
-      begin!,
+      runStarted!,
+      playStarted!,
       ...Array.from({ length: 50 }, (_, id) => finished(id)).flat(),
       ...rest.slice(-2),
     ])
-    expect(await page.evaluate(tasks)).toBe(50)
+    expect(await page.evaluate(countTasksScript)).toBe(50)
     // Failures that differ only in the host name share one entry.
     expect(await page.evaluate('document.querySelectorAll("#failures .entry").length')).toBe(7)
     expect(await page.evaluate('document.querySelector("#failures pre").textContent')).toContain('3 of …')

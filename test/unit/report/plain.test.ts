@@ -77,17 +77,21 @@ describe('the plain reporter', () => {
   })
 
   it('groups failures that differ only by host', () => {
-    const lost = (host: string, address: string) =>
+    const unreachableResult = (host: string, address: string) =>
       result(host, { status: 'unreachable', summary: [], message: `${host} (${address}:22) does not answer` })
-    const text = renderResults([lost('db', '10.0.0.1'), lost('web', '10.0.0.2')])
+    const text = renderResults([unreachableResult('db', '10.0.0.1'), unreachableResult('web', '10.0.0.2')])
     expect(text).toContain('✖ unreachable db web  … (…:22) does not answer\n')
-    expect(renderResults([lost('db', '10.0.0.1')])).toContain('db (10.0.0.1:22) does not answer')
+    expect(renderResults([unreachableResult('db', '10.0.0.1')])).toContain('db (10.0.0.1:22) does not answer')
   })
 
   it('keeps the addresses in the indented lines of a failure', () => {
-    const refused = (host: string, address: string) =>
+    const failedResult = (host: string, address: string) =>
       result(host, { status: 'failed', summary: [], message: `${host} needs:\n  node-ip: ${address}` })
-    const text = renderResults([refused('a', '10.0.0.1'), refused('b', '10.0.0.1'), refused('c', '10.0.0.2')])
+    const text = renderResults([
+      failedResult('a', '10.0.0.1'),
+      failedResult('b', '10.0.0.1'),
+      failedResult('c', '10.0.0.2'),
+    ])
     expect(text).toContain('✖ failed a b  … needs:\n          node-ip: 10.0.0.1\n')
     expect(text).toContain('✖ failed c  c needs:\n          node-ip: 10.0.0.2\n')
   })

@@ -6,14 +6,14 @@ const variables = variableFiles('k3s_agent')
 
 /** Returns the batch sizes. Each letter of `agents` is one agent's zone; lowercase means that the agent is not running yet. */
 async function batches(agents: string, atOnce: number | string): Promise<number[]> {
-  const places = [...agents].map((letter) => ({
+  const placements = [...agents].map((letter) => ({
     zone: letter.toUpperCase(),
     runs: letter === letter.toUpperCase(),
   }))
   const given = {
-    k3s_agent_placements: places,
+    k3s_agent_placements: placements,
     cluster_agents_at_once: atOnce,
-    k3s_agents: places.map((_, index) => `a${index}`),
+    k3s_agents: placements.map((_, index) => `a${index}`),
     kube_wanted_labels: {},
     cluster_zone_label: 'zone',
   }

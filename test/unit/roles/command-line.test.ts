@@ -9,7 +9,7 @@ const root = resolve(import.meta.dirname, '../../..')
 const names = (folder: string) => readdirSync(resolve(root, folder)).filter((name) => !name.startsWith('.'))
 
 /** A sample command-line value for each non-string type. */
-const words: Readonly<Record<string, string>> = { bool: 'yes', int: '5', float: '5.5' }
+const sampleValues: Readonly<Record<string, string>> = { bool: 'yes', int: '5', float: '5.5' }
 
 /** Returns all non-string role variables, each with a string value as passed by `-e name=value`. */
 function typedVarSamples(): Map<string, string> {
@@ -17,7 +17,7 @@ function typedVarSamples(): Map<string, string> {
   for (const role of shippedRoles()) {
     const spec = readFileSync(resolve(root, 'roles', role, 'meta/argument_specs.yaml'), 'utf8')
     for (const [, name, type] of spec.matchAll(/^ {6}(\w+): \{ type: (bool|int|float)\b(?!.*choices)/gm))
-      given.set(name!, words[type!]!)
+      given.set(name!, sampleValues[type!]!)
   }
   return given
 }

@@ -10,7 +10,7 @@ const files = readdirSync(roles, { recursive: true, encoding: 'utf8' }).filter((
 )
 const namesIn = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, name]) => name!)
 
-const shared = [
+const sharedRoles = [
   ...['preflight', 'node_prep', 'container_runtime', 'cgroup_driver', 'firewall', 'api_vip'],
   ...['kube_ca', 'kube_node', 'kube_patch', 'kube_remove', 'kube_scale', 'kube_status', 'kube_verify'],
 ]
@@ -36,11 +36,11 @@ for (const name of [
 ])
   k3sNames.delete(name)
 
-it.each(shared)('%s depends only on kube_distribution', (role) => {
+it.each(sharedRoles)('%s depends only on kube_distribution', (role) => {
   expect(parse(read(`${role}/meta/main.yaml`))).toEqual({ dependencies: ['kube_distribution'] })
 })
 
-it.each([...shared, 'kube_cluster'])('%s uses no name defined by a k3s role', (role) => {
+it.each([...sharedRoles, 'kube_cluster'])('%s uses no name defined by a k3s role', (role) => {
   const used = files
     .filter((path) => path.startsWith(`${role}/`) && !path.includes('/meta/'))
     .flatMap((path) =>
@@ -61,10 +61,10 @@ it.each(['k3s', 'kubeadm'])('%s defines exactly the variables that the shared ro
 })
 
 it('kube_distribution includes every kubeadm step', () => {
-  const reached = readdirSync(`${roles}kube_distribution/tasks`).filter((step) =>
+  const includedSteps = readdirSync(`${roles}kube_distribution/tasks`).filter((step) =>
     read(`kube_distribution/tasks/${step}`).includes('kubeadm_distribution'),
   )
-  expect(readdirSync(`${roles}kubeadm_distribution/tasks`)).toEqual(reached)
+  expect(readdirSync(`${roles}kubeadm_distribution/tasks`)).toEqual(includedSteps)
 })
 
 it('k3s has a task file for each step, and the README lists them', () => {

@@ -29,7 +29,7 @@ const load = (
     extraVars: new Map(),
     files: filesOfRun(),
     cwd,
-    defers,
+    allowDeferral: defers,
   })
 
 /** Returns comparable fingerprints of the nodes, including inherited settings. Loads any deferred includes. */
@@ -44,10 +44,12 @@ function describeNodes(nodes: readonly PlanNode[], play: Play): unknown[] {
   })
 }
 
-function waiting(nodes: readonly PlanNode[]): Include[] {
+function deferredIncludes(nodes: readonly PlanNode[]): Include[] {
   return nodes.flatMap((node) => {
-    if (node.kind === 'block') return waiting([...node.block, ...node.rescue, ...node.always])
-    return node.kind === 'include' ? [...(node.load?.summary ? [node] : []), ...waiting(node.children)] : []
+    if (node.kind === 'block') return deferredIncludes([...node.block, ...node.rescue, ...node.always])
+    return node.kind === 'include'
+      ? [...(node.load?.summary ? [node] : []), ...deferredIncludes(node.children)]
+      : []
   })
 }
 
@@ -63,7 +65,7 @@ describe('deferred includes', () => {
 
   it('are used for more than 30 includes of cluster.yaml', () => {
     const { plays } = load('cluster.yaml', true).plan
-    expect(waiting(plays.flatMap(({ nodes }) => nodes)).length).toBeGreaterThan(30)
+    expect(deferredIncludes(plays.flatMap(({ nodes }) => nodes)).length).toBeGreaterThan(30)
   })
 
   it('are loaded eagerly if a role was edited after the build', () => {
@@ -75,7 +77,7 @@ describe('deferred includes', () => {
     summarized.digest = before!
     const { plays } = load('cluster.yaml', true).plan
     summarized.digest = digest
-    expect(waiting(plays.flatMap(({ nodes }) => nodes))).toEqual([])
+    expect(deferredIncludes(plays.flatMap(({ nodes }) => nodes))).toEqual([])
   })
 
   it('are loaded eagerly in user playbooks', () => {
@@ -83,7 +85,7 @@ describe('deferred includes', () => {
     expect(load(`${cwd}/mine.yaml`, true, { cwd }).plan.plays).toEqual([])
     const projectDir = temporaryFolder({ 'mine.yaml': '- hosts: all\n  roles: [container_runtime]\n' })
     const { plays } = load(`${projectDir}/mine.yaml`, true, { cwd: projectDir }).plan
-    expect(waiting(plays.flatMap(({ nodes }) => nodes))).toEqual([])
+    expect(deferredIncludes(plays.flatMap(({ nodes }) => nodes))).toEqual([])
   })
 
   const hosts = 'server: { hosts: { s1: { ansible_host: 192.0.2.1 } } }'

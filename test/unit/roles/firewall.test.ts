@@ -53,18 +53,18 @@ interface Plan {
 }
 
 /** Returns the firewall plan for host a. */
-function planned(hosts: Readonly<Record<'a' | 'b', HostFixture>>, read: object = {}): Plan {
+function planned(hosts: Readonly<Record<'a' | 'b', HostFixture>>, existing: object = {}): Plan {
   const cluster = onEach(['k3s_cluster', 'firewall'], hosts, 'firewall_cluster').a
-  const args = kubeFirewallPlanModule.args.parse({ cluster, comment, ...read })
+  const args = kubeFirewallPlanModule.args.parse({ cluster, comment, ...existing })
   return (kubeFirewallPlanModule.run(args, {} as never) as { fields: unknown }).fields as Plan
 }
 
 /** Returns the sources that server a allows, by port, in a run that excludes server b. */
-function allowedSources(read: object, vars: Record<string, unknown> = {}): Record<string, string[]> {
+function allowedSources(existing: object, vars: Record<string, unknown> = {}): Record<string, string[]> {
   const run = { groups: { server: ['a', 'b', 'c'] }, ansible_play_hosts: ['a', 'c'] }
   const facts = (address: string) => ({ hostname: 'h', network: { default_ipv4: { address } } })
-  const node = (host: string, inside: string, own = {}) => ({
-    vars: { ansible_host: host, ...own },
+  const node = (host: string, inside: string, extraVars = {}) => ({
+    vars: { ansible_host: host, ...extraVars },
     magic: { ...run, facts: facts(inside) },
   })
   const hosts = {
@@ -72,32 +72,32 @@ function allowedSources(read: object, vars: Record<string, unknown> = {}): Recor
     b: { vars: { ansible_host: otherNode.outside }, magic: { ...run, facts: {} } },
     c: node('192.0.2.13', '10.0.0.13'),
   }
-  return byPort(planned(hosts, read))
+  return byPort(planned(hosts, existing))
 }
 const byPort = ({ table }: Plan) =>
   Object.fromEntries(table.map(({ ports, from }) => [ports[0]!, [...from].sort()]))
-const seen = ['10.0.0.13', '192.0.2.13']
-const nodes = [...seen, otherNode.outside].sort()
+const addressesOfC = ['10.0.0.13', '192.0.2.13']
+const nodes = [...addressesOfC, otherNode.outside].sort()
 const all = [...nodes, otherNode.inside].sort()
 
-describe.each(Object.entries(existingRules))('with %s, a node excluded from the run', (_, read) => {
+describe.each(Object.entries(existingRules))('with %s, a node excluded from the run', (_, existing) => {
   it('stays allowed at the address that an earlier run found in its facts', () => {
-    expect(allowedSources(read)).toEqual({ '2379-2380/tcp': all, '6443/tcp': all, '10250/tcp': all })
+    expect(allowedSources(existing)).toEqual({ '2379-2380/tcp': all, '6443/tcp': all, '10250/tcp': all })
   })
 
   it('loses an address that is listed in firewall_gone', () => {
-    const afterRemoval = allowedSources(read, { firewall_gone: [otherNode.inside] })
+    const afterRemoval = allowedSources(existing, { firewall_gone: [otherNode.inside] })
     expect(afterRemoval).toEqual({ '2379-2380/tcp': nodes, '6443/tcp': nodes, '10250/tcp': nodes })
   })
 
   it('is allowed only at its known addresses if it is listed in firewall_seen', () => {
-    expect(allowedSources(read, { firewall_seen: ['a', 'b', 'c'] })).toMatchObject({ '10250/tcp': nodes })
+    expect(allowedSources(existing, { firewall_seen: ['a', 'b', 'c'] })).toMatchObject({ '10250/tcp': nodes })
   })
 })
 
 describe('the addresses of a node', () => {
   const network = { default_ipv4: { address: '10.0.0.12' }, default_ipv6: { address: '2001:db8::12' } }
-  const from = (vars: Record<string, unknown>, all: Record<string, unknown> = {}) => {
+  const allowedAddresses = (vars: Record<string, unknown>, all: Record<string, unknown> = {}) => {
     const magic = { groups: { server: ['a', 'b'] }, ansible_play_hosts: ['a', 'b'] }
     const hosts = {
       a: { vars: all, magic: { ...magic, facts: { hostname: 'a' } } },
@@ -132,20 +132,20 @@ describe('the addresses of a node', () => {
       ['10.9.0.2', '203.0.113.2'],
     ],
   ])('are %s', (_, vars, all, expected) => {
-    expect(from(vars, all)).toEqual(expected)
+    expect(allowedAddresses(vars, all)).toEqual(expected)
   })
 })
 
 describe('the firewall of a server', () => {
   const facts = { hostname: 'h', network: { default_ipv4: { address: null } } }
   const magic = { groups: { server: ['a', 'b'] }, ansible_play_hosts: ['a', 'b'], facts }
-  const plan = (vars: Record<string, unknown>, read = {}) =>
+  const plan = (vars: Record<string, unknown>, existing = {}) =>
     planned(
       {
         a: { vars: { ansible_host: '192.0.2.11', ...vars }, magic },
         b: { vars: { ansible_host: '192.0.2.12', ...vars }, magic },
       },
-      read,
+      existing,
     )
 
   it.each([

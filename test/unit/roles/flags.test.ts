@@ -15,9 +15,9 @@ const inventory = JSON.stringify({
 /** Evaluates role variables on a host, with `given` passed as extra variables. */
 async function values(host: string, names: readonly string[], given: object): Promise<unknown[]> {
   const tasks = [{ debug: { msg: `<%= toJson([${names.join(', ')}]) %>` } }]
-  const book = [{ hosts: 'k3s_cluster', vars_files: files, tasks }]
+  const playbook = [{ hosts: 'k3s_cluster', vars_files: files, tasks }]
   const args = ['--limit', host, '-e', JSON.stringify(given)]
-  const ran = await play(JSON.stringify(book), { args, files: { 'inventory.yaml': inventory } })
+  const ran = await play(JSON.stringify(playbook), { args, files: { 'inventory.yaml': inventory } })
   expect(ran.exitCode, ran.stderr + ran.stdout).toBe(0)
   return JSON.parse(ran.messages[0]!.replace(`${host}: `, ''))
 }
@@ -84,7 +84,7 @@ describe('a new server in a run that excludes the running servers', () => {
     const k3s = installation({ ...service, ...(config && { '/etc/rancher/k3s/config.yaml': config }) })
     return { k3s_settings_server: k3s }
   }
-  const refusals = async (given: object) => {
+  const problemsWith = async (given: object) => {
     const [settings] = await values('s2', ['k3s_upgrade_settings'], { k3s_upgrade_hosts: ['s2'], ...given })
     return settingsProblems({ name: 's2', ...(settings as Omit<SettingsCheck, 'name'>) })
   }
@@ -96,17 +96,17 @@ describe('a new server in a run that excludes the running servers', () => {
 
   it('must have the same settings as the running servers', async () => {
     const desired = { server_config_yaml: 'flannel-backend: none\n', k3s_network_policy: false }
-    expect(await refusals({ ...desired, ...running('flannel-backend: none\n', unit('')) })).toEqual([
+    expect(await problemsWith({ ...desired, ...running('flannel-backend: none\n', unit('')) })).toEqual([
       mismatchMessage('disable-network-policy'),
     ])
-    expect(await refusals({ ...desired, ...running('disable: [servicelb]\n', unit('')) })).toEqual([
+    expect(await problemsWith({ ...desired, ...running('disable: [servicelb]\n', unit('')) })).toEqual([
       mismatchMessage('disable-network-policy'),
       mismatchMessage('flannel-backend'),
       mismatchMessage('servicelb in disable'),
       's2 would deploy servicelb, which s1 disables: add them to disable in server_config_yaml',
     ])
     const matchingState = running('flannel-backend: none\ndisable-network-policy: true\n', unit(''))
-    expect(await refusals({ ...desired, ...matchingState })).toEqual([])
+    expect(await problemsWith({ ...desired, ...matchingState })).toEqual([])
   })
 
   it.each([
@@ -132,8 +132,8 @@ describe('a new server in a run that excludes the running servers', () => {
     ],
   ])('is also compared with their command-line flags: %s', async (_, text, script) => {
     const given = { extra_server_args: '--cluster-cidr=10.50.0.0/16 --flannel-backend=none' }
-    expect(await refusals({ ...given, ...running('', text, script) })).toEqual([])
-    expect(await refusals(running('', text, script))).toEqual([
+    expect(await problemsWith({ ...given, ...running('', text, script) })).toEqual([])
+    expect(await problemsWith(running('', text, script))).toEqual([
       'cluster-cidr of the cluster is 10.50.0.0/16, and k3s cannot change it to 10.42.0.0/16 in an existing cluster',
       mismatchMessage('flannel-backend'),
     ])

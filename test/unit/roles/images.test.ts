@@ -9,7 +9,7 @@ import { temporaryFolder } from '../../support/playbook.js'
 const script = fileURLToPath(new URL('../../../roles/k3s_binary/files/import-images.sh', import.meta.url))
 
 /** A fake runtime CLI that logs its arguments and stdin. */
-const program = `#!/bin/sh
+const fakeRuntime = `#!/bin/sh
 echo "$(basename "$0") $*" >>"$SEEN"
 case $* in load) cat >>"$SEEN" ;; esac
 exit "\${FAILS:-0}"
@@ -17,9 +17,9 @@ exit "\${FAILS:-0}"
 
 describe.each(shells())('import-images.sh under $name', ({ argv, env, close }) => {
   afterAll(close)
-  const host = (...names: string[]) => {
+  const createRunner = (...names: string[]) => {
     const dir = temporaryFolder({
-      ...Object.fromEntries(names.map((name) => [`bin/${name}`, program])),
+      ...Object.fromEntries(names.map((name) => [`bin/${name}`, fakeRuntime])),
       'a.tar': 'images\n',
     })
     for (const name of names) chmodSync(join(dir, 'bin', name), 0o755)
@@ -42,15 +42,15 @@ describe.each(shells())('import-images.sh under $name', ({ argv, env, close }) =
       'ctr',
       'ctr --address /run/containerd/containerd.sock --namespace k8s.io images import a.tar\n',
     ],
-  ])('imports images into %s with %s only once', (runtime, name, seen) => {
-    const run = host(name)
+  ])('imports images into %s with %s only once', (runtime, name, expectedLog) => {
+    const run = createRunner(name)
     expect(run(runtime)).toMatchObject({ status: 0, said: 'imported a.tar' })
     expect(run(runtime)).toMatchObject({ status: 0, said: '' })
-    expect(run(runtime).seen()).toBe(seen)
+    expect(run(runtime).seen()).toBe(expectedLog)
   })
 
   test('retries a failed import on the next run', () => {
-    const run = host('ctr')
+    const run = createRunner('ctr')
     expect(run('containerd', { FAILS: '1' })).toMatchObject({ status: 1 })
     expect(run('containerd')).toMatchObject({ status: 0, said: 'imported a.tar' })
   })

@@ -11,8 +11,8 @@ const playbooks = readdirSync(resolve(root, 'playbooks')).filter((name) => name.
 /** Runs `tsplay PLAYBOOK --list-hosts` with an inventory. */
 async function listHosts(playbook: string, inventory: string) {
   const dir = temporaryFolder()
-  const book = `- import_playbook: ${resolve(root, 'playbooks', playbook)}\n`
-  return play(book, { dir, files: { 'inventory.yaml': inventory }, args: ['--list-hosts'] })
+  const importingPlaybook = `- import_playbook: ${resolve(root, 'playbooks', playbook)}\n`
+  return play(importingPlaybook, { dir, files: { 'inventory.yaml': inventory }, args: ['--list-hosts'] })
 }
 
 describe('a single-server inventory without an agent group or ansible_user', () => {
@@ -51,7 +51,7 @@ all: { vars: { ansible_connection: local } }
 server: { hosts: { s1: }, vars: { disk: fast } }
 agent: { hosts: { a1: }, vars: { rack: r7 } }
 ${groups}`
-  const book = JSON.stringify([
+  const debugPlaybook = JSON.stringify([
     {
       hosts: 'server,agent',
       roles: ['k3s_cluster'],
@@ -67,7 +67,7 @@ ${groups}`
 `
     const dir = temporaryFolder()
     symlinkSync(resolve(root, 'roles'), resolve(dir, 'roles'))
-    const ran = await play(book, { dir, files: { 'inventory.yaml': inventory(vars) } })
+    const ran = await play(debugPlaybook, { dir, files: { 'inventory.yaml': inventory(vars) } })
     expect(ran.exitCode, ran.stdout + ran.stderr).toBe(0)
     expect(ran.messages).toEqual([
       's1: --node-label disk=fast disk=fast',

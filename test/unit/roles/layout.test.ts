@@ -6,7 +6,7 @@ import { diskFiles } from '../../../runner/syntax/files.js'
 import { play, runInFolder, temporaryFolder } from '../../support/playbook.js'
 
 const root = resolve(import.meta.dirname, '../../..')
-const nodes = (vars: string) =>
+const inventoryWith = (vars: string) =>
   `all:\n  vars: { ansible_connection: local, ${vars} }\nserver: { hosts: { a: {} } }\n`
 
 /** Returns the files of the package that loading a playbook reads. */
@@ -25,8 +25,8 @@ function filesRead(playbook: string, files: Record<string, string>) {
 
 describe('a run loads only the files of its distribution', () => {
   it.each(['cluster.yaml', 'upgrade.yaml', 'scale.yaml', 'restore.yaml', 'reset.yaml'])('%s', (playbook) => {
-    const k3sFiles = filesRead(playbook, { 'inventory.yaml': nodes('') })
-    const kubeadmFiles = filesRead(playbook, { 'inventory.yaml': nodes('distribution: kubeadm') })
+    const k3sFiles = filesRead(playbook, { 'inventory.yaml': inventoryWith('') })
+    const kubeadmFiles = filesRead(playbook, { 'inventory.yaml': inventoryWith('distribution: kubeadm') })
     expect(k3sFiles.filter((path) => /kubeadm(?!_kubespray)/.test(path))).toEqual([])
     expect(kubeadmFiles.filter((path) => /k3s/.test(path))).toEqual([])
     expect(k3sFiles.join()).toContain('parts/k3s/')
@@ -42,7 +42,7 @@ describe('a run loads only the files of its distribution', () => {
 
   it('loads both distributions for a user playbook, because it may change the inventory', () => {
     const site = `- import_playbook: ${root}/playbooks/backup.yaml\n`
-    const read = filesRead('site.yaml', { 'inventory.yaml': nodes(''), 'site.yaml': site })
+    const read = filesRead('site.yaml', { 'inventory.yaml': inventoryWith(''), 'site.yaml': site })
     expect(read.filter((path) => /parts\/.*backup/.test(path))).toHaveLength(2)
   })
 })
@@ -52,7 +52,7 @@ it('refuses every part as an entry point', () => {
   const files = parts.filter((name) => name.endsWith('.yaml'))
   expect(files.length).toBeGreaterThan(30)
   for (const name of files)
-    expect(() => filesRead(`parts/${name}`, { 'inventory.yaml': nodes('') }), name).toThrow(
+    expect(() => filesRead(`parts/${name}`, { 'inventory.yaml': inventoryWith('') }), name).toThrow(
       /cannot run alone/,
     )
 })
@@ -68,7 +68,7 @@ it('imports each moved playbook by its former path', () => {
   const moved = JSON.parse(readFileSync(`${root}/roles/tsplay_aliases/playbooks.json`, 'utf8'))
   const site = Object.keys(moved).map((name) => `- import_playbook: ${root}/playbooks/${name}\n`)
   // The entry points define these variables for their parts.
-  const inventory = nodes(
+  const inventory = inventoryWith(
     'kubeadm_mode: cluster, k3s_encryption_pass: 1, k3s_person: {}, k3s_person_file: a, k3s_person_options: {}',
   )
   const read = filesRead('site.yaml', { 'inventory.yaml': inventory, 'site.yaml': site.join('') })
@@ -82,8 +82,8 @@ describe('a renamed setting', () => {
   tasks:
     - debug: { msg: "<%= [cluster_agents_at_once, k3s_agents_at_once, hostvars.a.cluster_agents_at_once].join(' ') %>" }
 `
-  const run = (vars: string, args: string[] = [], book = show) =>
-    play(book, { files: { 'inventory.yaml': nodes(vars) }, args })
+  const run = (vars: string, args: string[] = [], playbookText = show) =>
+    play(playbookText, { files: { 'inventory.yaml': inventoryWith(vars) }, args })
 
   it.each([
     ['', '25%'],
@@ -99,13 +99,13 @@ describe('a renamed setting', () => {
   it.each([
     ['kube_node_labels', 'cluster_node_labels'],
     ['k3s_node_lables', 'k3s_node_labels'],
-  ])('is suggested for the unused variable %s', async (name, meant) => {
-    expect((await run(`${name}: {}`)).stderr).toContain(`did you mean '${meant}'?`)
+  ])('is suggested for the unused variable %s', async (name, suggestion) => {
+    expect((await run(`${name}: {}`)).stderr).toContain(`did you mean '${suggestion}'?`)
   })
 
   it('prefers the old name in set_fact to the new name in the inventory', async () => {
-    const book = show.replace('  tasks:\n', '  tasks:\n    - set_fact: { k3s_agents_at_once: 7 }\n')
-    expect((await run('cluster_agents_at_once: 4', [], book)).messages).toEqual(['a: 7 7 7'])
+    const withSetFact = show.replace('  tasks:\n', '  tasks:\n    - set_fact: { k3s_agents_at_once: 7 }\n')
+    expect((await run('cluster_agents_at_once: 4', [], withSetFact)).messages).toEqual(['a: 7 7 7'])
   })
 
   it.each([

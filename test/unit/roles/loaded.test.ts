@@ -41,8 +41,8 @@ it('restarts k3s only for changes to files that it reads at startup', async () =
     probeTask,
     show,
   ])
-  const book = [{ hosts: 'h1', gather_facts: false, vars, tasks: [probeTask, show, ...changes] }]
-  const { messages, stderr } = await play(JSON.stringify(book))
+  const playbook = [{ hosts: 'h1', gather_facts: false, vars, tasks: [probeTask, show, ...changes] }]
+  const { messages, stderr } = await play(JSON.stringify(playbook))
   expect(messages, stderr).toHaveLength(1 + settings.length + others.length)
   const restarts = messages.slice(1).map((message, at) => message !== messages[at])
   expect([...settings, ...others].filter((_, at) => restarts[at])).toEqual(settings)

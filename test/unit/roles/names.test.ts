@@ -22,10 +22,10 @@ it('no role registers a result under the name of a variable of another role', ()
   const registered = collect(/^[^/]+\/tasks\//, (text) =>
     [...text.matchAll(/^\s*register: (\w+)/gm)].map(([, name]) => name!),
   )
-  const collisions = [...registered].flatMap(([name, by]) =>
+  const collisions = [...registered].flatMap(([name, registeringRoles]) =>
     [...(variables.get(name) ?? [])]
-      .filter((role) => [...by].some((other) => other !== role))
-      .map((role) => `${name}: a variable of ${role}, registered by ${[...by].join(', ')}`),
+      .filter((role) => [...registeringRoles].some((other) => other !== role))
+      .map((role) => `${name}: a variable of ${role}, registered by ${[...registeringRoles].join(', ')}`),
   )
   expect(registered.size).toBeGreaterThan(50)
   expect(collisions).toEqual([])

@@ -103,11 +103,12 @@ it('handles old iptables, loadable kernel modules, CIS settings and NetworkManag
   const cis = { node_prep_probe: probeResult, node_prep_cis: true }
   const userOverride = { node_prep_probe: probeResult, k3s_user_config: { 'prefer-bundled-bin': false } }
   const newer = { node_prep_probe: { stdout_lines: ['iptables v1.8.9'] } }
-  const [[settings, files], [ofOwn], [ofNewer]] = (await values(names, cis, userOverride, newer)) as [
-    unknown[],
-    unknown[],
-    unknown[],
-  ]
+  const [[settings, files], [overriddenSettings], [newerIptablesSettings]] = (await values(
+    names,
+    cis,
+    userOverride,
+    newer,
+  )) as [unknown[], unknown[], unknown[]]
   expect(settings).toEqual({ 'prefer-bundled-bin': true, 'protect-kernel-defaults': true })
   const lines = Object.fromEntries(
     (files as { path: string; lines: string[] }[]).map(({ path, lines }) => [path, lines]),
@@ -115,7 +116,7 @@ it('handles old iptables, loadable kernel modules, CIS settings and NetworkManag
   expect(lines['/etc/modules-load.d/tsplay-k3s.conf']).toEqual(['br_netfilter'])
   expect(lines['/etc/sysctl.d/90-tsplay-k3s.conf']).toContain('vm.overcommit_memory = 1')
   expect(lines['/etc/NetworkManager/conf.d/tsplay-k3s.conf']![1]).toContain('interface-name:flannel*')
-  expect([ofOwn, ofNewer]).toEqual([{}, {}])
+  expect([overriddenSettings, newerIptablesSettings]).toEqual([{}, {}])
 })
 
 it('enables IPv6 forwarding only for an IPv6 pod network', async () => {

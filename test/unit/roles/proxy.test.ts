@@ -30,21 +30,21 @@ async function environment(given: Partial<typeof cluster>): Promise<string[]> {
   // The same expression as in k3s_cluster.
   const lines = '<%= k3sEnvironmentLines({ extra_install_envs, extra_service_envs }) %>'
   const vars = { ...cluster, ...given, k3s_environment_given: lines }
-  const book = [{ hosts: 'h1', gather_facts: false, vars, vars_files: [file], tasks }]
-  const ran = await play(JSON.stringify(book), { files: { 'inventory.yaml': JSON.stringify(inventory) } })
+  const playbook = [{ hosts: 'h1', gather_facts: false, vars, vars_files: [file], tasks }]
+  const ran = await play(JSON.stringify(playbook), { files: { 'inventory.yaml': JSON.stringify(inventory) } })
   expect(ran.exitCode, ran.stderr + ran.stdout).toBe(0)
   return JSON.parse(ran.messages[0]!.replace(/^h1: /, ''))
 }
 const proxy = 'HTTPS_PROXY=http://proxy.example.com:3128'
 const loopback = 'localhost,127.0.0.0/8,::1'
 const nodes = '192.0.2.11,10.0.0.12,192.0.2.12'
-const inside = '10.42.0.0/16,10.43.0.0/16,.svc,.cluster.local'
+const clusterRanges = '10.42.0.0/16,10.43.0.0/16,.svc,.cluster.local'
 
 describe('the environment of k3s behind a proxy', () => {
   it('adds all cluster addresses to NO_PROXY', async () => {
     expect(await environment({ extra_service_envs: [proxy] })).toEqual([
       proxy,
-      `NO_PROXY=${loopback},${nodes},k3s.example.com,${inside}`,
+      `NO_PROXY=${loopback},${nodes},k3s.example.com,${clusterRanges}`,
     ])
   })
 
@@ -72,7 +72,7 @@ describe('the environment of k3s behind a proxy', () => {
     const given = ['CONTAINERD_HTTP_PROXY=http://p:1', 'NO_PROXY=registry.local']
     expect(await environment({ extra_service_envs: given })).toEqual([
       ...given,
-      `CONTAINERD_NO_PROXY=registry.local,${loopback},${nodes},k3s.example.com,${inside}`,
+      `CONTAINERD_NO_PROXY=registry.local,${loopback},${nodes},k3s.example.com,${clusterRanges}`,
     ])
   })
 

@@ -49,31 +49,36 @@ describe.each(shells())('a reset with OpenRC, under $name', ({ argv, env, close 
     const text = `#!/bin/sh\n[ "$*" = "k3s status" ] || exit 1\nexit ${status}\n`
     spawnSync('sh', ['-c', 'cat >"$0" && chmod +x "$0"', join(programs, 'rc-service')], { input: text })
   }
-  const ours = [
+  const managedFiles = [
     'files etc/runlevels/default/k3s',
     'files etc/logrotate.d/k3s',
     'files var/log/k3s.log',
     'files var/log/k3s.log.1',
     'files etc/init.d/k3s',
   ]
-  const theirs = ['left settings etc/conf.d/k3s', 'left settings var/log/k3s-audit.log']
-  const last = 'files etc/rancher/k3s'
+  const userFiles = ['left settings etc/conf.d/k3s', 'left settings var/log/k3s-audit.log']
+  const configDirLine = 'files etc/rancher/k3s'
 
   test('finds the service, its logs and its logrotate file, and reports the files of the user', () => {
     openrc(0)
-    expect(runProbe(temporaryFolder(files))).toEqual(['service k3s', ...ours, ...theirs, last])
+    expect(runProbe(temporaryFolder(files))).toEqual([
+      'service k3s',
+      ...managedFiles,
+      ...userFiles,
+      configDirLine,
+    ])
     openrc(3)
-    expect(runProbe(temporaryFolder(files))).toEqual([...ours, ...theirs, last])
+    expect(runProbe(temporaryFolder(files))).toEqual([...managedFiles, ...userFiles, configDirLine])
   })
 
   test('keeps logs and removes user settings on request', () => {
     openrc(3)
     const found = runProbe(temporaryFolder(files), 'logs', 'settings')
     expect(found).toEqual([
-      ...ours.filter((line) => !line.includes('k3s.log')),
+      ...managedFiles.filter((line) => !line.includes('k3s.log')),
       'files etc/conf.d/k3s',
       'files var/log/k3s-audit.log',
-      last,
+      configDirLine,
     ])
   })
 
@@ -171,7 +176,7 @@ describe.each(shells())('the original state of a runtime file, under $name', ({ 
     expect([status, stderr]).toEqual([0, ''])
     return stdout
   }
-  const remember = script.replace('k3s_reset/files/host.sh', 'node_prep/files/remember.sh')
+  const rememberScript = script.replace('k3s_reset/files/host.sh', 'node_prep/files/remember.sh')
   /** Sets up a host whose file has the content `before`, or does not exist. */
   const host = (before?: string) => {
     const dir = temporaryFolder(before === undefined ? {} : { 'daemon.json': before })
@@ -180,9 +185,9 @@ describe.each(shells())('the original state of a runtime file, under $name', ({ 
     return {
       file,
       /** Simulates the role: records the original, then writes the file unless `cut` interrupts the run. */
-      becomes: (text: string, cut = false): void => {
-        run(remember, record, `file ${file} ${createHash('sha256').update(text).digest('hex')}`)
-        if (!cut) writeFileSync(file, text)
+      becomes: (text: string, interrupted = false): void => {
+        run(rememberScript, record, `file ${file} ${createHash('sha256').update(text).digest('hex')}`)
+        if (!interrupted) writeFileSync(file, text)
       },
       /** Returns the action that a reset would take for the file. */
       found: (): string =>
@@ -212,12 +217,12 @@ describe.each(shells())('the original state of a runtime file, under $name', ({ 
   })
 
   test('is not restored if the user has edited the file', () => {
-    for (const theirs of [1, 2]) {
+    for (const editAfterRun of [1, 2]) {
       const { file, becomes, found } = host('{}')
       becomes('once')
-      if (theirs === 1) writeFileSync(file, 'mine')
+      if (editAfterRun === 1) writeFileSync(file, 'mine')
       becomes('twice')
-      if (theirs === 2) writeFileSync(file, 'mine')
+      if (editAfterRun === 2) writeFileSync(file, 'mine')
       expect(found()).toBe('left runtime file')
     }
   })

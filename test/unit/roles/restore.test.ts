@@ -56,14 +56,14 @@ describe.each(shells())('reset-etcd.sh under $name', ({ argv, env, close }) => {
         env: { ...env, ...options.env, SEEN: join(dir, 'seen'), DATA: join(dir, 'data') },
       },
     )
-    const seen = (name: string) =>
+    const readRecorded = (name: string) =>
       existsSync(join(dir, 'seen', name)) ? readFileSync(join(dir, 'seen', name), 'utf8').trim() : undefined
     return {
       status,
       stderr,
-      words: seen('words')?.replaceAll(dir, ''),
-      config: seen('config'),
-      data: seen('data'),
+      words: readRecorded('words')?.replaceAll(dir, ''),
+      config: readRecorded('config'),
+      data: readRecorded('data'),
       left: readdirSync(join(dir, 'data')),
     }
   }

@@ -138,7 +138,7 @@ disabled_plugins = [
 
 describe('runtime-in-use.sh', () => {
   const unit = (words: string) => ({ service: `[Service]\nExecStart=/usr/local/bin/k3s agent ${words}\n` })
-  const installed =
+  const installerUnit =
     "[Service]\nExecStart=/usr/local/bin/k3s \\\n    agent \\\n\t'--container-runtime-endpoint' \\\n\t'unix:///a' \\\n"
 
   it.each<[string, Record<string, string>, string]>([
@@ -158,7 +158,7 @@ describe('runtime-in-use.sh', () => {
     ],
     ['docker on the command line', unit('--node-ip 10.0.0.1 --docker'), 'uses docker\n'],
     ['a socket on the command line', unit('--container-runtime-endpoint=unix:///a'), 'uses unix:///a\n'],
-    ['a socket in the unit written by the k3s installer', { service: installed }, 'uses unix:///a\n'],
+    ['a socket in the unit written by the k3s installer', { service: installerUnit }, 'uses unix:///a\n'],
     [
       'the cgroup driver of the embedded containerd',
       {
@@ -277,13 +277,13 @@ describe('the embedded containerd', () => {
 })
 
 /** Runs the role in check mode with the given variables. */
-const checked = (given: Record<string, unknown>) => {
+const runInCheckMode = (given: Record<string, unknown>) => {
   const dir = temporaryFolder()
   symlinkSync(roles, join(dir, 'roles'))
   const groups = 'server: { hosts: { h1: { ansible_connection: local } } }\nagent: { hosts: {} }\n'
-  const book = '- hosts: server\n  roles: [container_runtime]\n'
+  const playbook = '- hosts: server\n  roles: [container_runtime]\n'
   const args = ['--check', '-e', JSON.stringify(given)]
-  return play(book, { dir, args, files: { 'inventory.yaml': groups } })
+  return play(playbook, { dir, args, files: { 'inventory.yaml': groups } })
 }
 const repository = { name: 'r', url: 'https://r.example.com' }
 
@@ -302,7 +302,7 @@ it.each([
     'kubelet-arg sets cgroup-driver=systemd, but cgroup_driver is cgroupfs: both must be the same',
   ],
 ])('rejects invalid settings before any change: %j', async (given, message) => {
-  const ran = await checked(given)
+  const ran = await runInCheckMode(given)
   expect(ran.exitCode, ran.stderr).toBe(2)
   expect(ran.stdout).toContain(message)
   expect(ran.trace.filter((line) => !/: (?:ok|skipped)$/.test(line))).toEqual([

@@ -12,7 +12,7 @@ const inventory = `k3s_cluster:
     agent: { hosts: { a1: , a2:  } }
   vars: { ansible_connection: local, api_endpoint: s1 }
 `
-const known = (name: string, server: boolean) => ({
+const clusterNode = (name: string, server: boolean) => ({
   name,
   cordoned: false,
   ready: true,
@@ -22,7 +22,11 @@ const known = (name: string, server: boolean) => ({
   version: 'v1.34.2+k3s1',
   addresses: ['10.0.0.1'],
 })
-const queryResult = { answered: true, nodes: [known('s1', true), known('a1', false)], agentless: [] }
+const queryResult = {
+  answered: true,
+  nodes: [clusterNode('s1', true), clusterNode('a1', false)],
+  agentless: [],
+}
 
 /** s1 and s2 respond and report two nodes; s3 is down. */
 const playbook = `- hosts: k3s_cluster

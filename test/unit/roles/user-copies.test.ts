@@ -13,7 +13,7 @@ const copy = config('127.0.0.1')
 
 describe.each(shells())('user-copies.sh under $name', ({ argv, env, close }) => {
   afterAll(close)
-  const found = (files: Record<string, string>): string[] => {
+  const findCopies = (files: Record<string, string>): string[] => {
     const home = temporaryFolder(files)
     const [command, ...rest] = argv
     const { status, stdout, stderr } = spawnSync(command!, [...rest, script], {
@@ -28,18 +28,16 @@ describe.each(shells())('user-copies.sh under $name', ({ argv, env, close }) => 
   }
 
   test('finds the kubeconfig copy, its backups, and their directory if it is otherwise empty', () => {
-    expect(found({ '.kube/config': copy, '.kube/config.12.2026-12-23@12:50:55~': config('[::1]') })).toEqual([
-      '.kube/config',
-      '.kube/config.12.2026-12-23@12:50:55~',
-      '.kube',
-    ])
+    expect(
+      findCopies({ '.kube/config': copy, '.kube/config.12.2026-12-23@12:50:55~': config('[::1]') }),
+    ).toEqual(['.kube/config', '.kube/config.12.2026-12-23@12:50:55~', '.kube'])
   })
 
   test('ignores kubeconfigs of other clusters and unrelated files', () => {
     const several = config('127.0.0.1', 'k3s.example.com')
-    expect(found({ '.kube/config': several, '.kube/config.12~': config('192.0.2.1') })).toEqual([])
-    expect(found({ '.kube/config': copy, '.kube/mine': copy })).toEqual(['.kube/config'])
-    expect(found({ '.kube/config': copy, '.kube/.cache/x': '' })).toEqual(['.kube/config'])
-    expect(found({})).toEqual([])
+    expect(findCopies({ '.kube/config': several, '.kube/config.12~': config('192.0.2.1') })).toEqual([])
+    expect(findCopies({ '.kube/config': copy, '.kube/mine': copy })).toEqual(['.kube/config'])
+    expect(findCopies({ '.kube/config': copy, '.kube/.cache/x': '' })).toEqual(['.kube/config'])
+    expect(findCopies({})).toEqual([])
   })
 })

@@ -9,33 +9,33 @@ import { startProgram } from '../../support/program.js'
 import { type Faults, serverPassword, type TestServer, testServer } from '../transport/ssh-server.js'
 
 /** Generates a secret. Each of the twenty below takes a different path through a run, and none may leak in any encoding. */
-const word = (name: string) => `${name}-${randomBytes(9).toString('hex')}`
+const randomSecret = (name: string) => `${name}-${randomBytes(9).toString('hex')}`
 const key = `-----BEGIN PRIVATE KEY-----
 ${randomBytes(48).toString('base64')}
 ${randomBytes(48).toString('base64')}
 ${randomBytes(31).toString('base64')}
 -----END PRIVATE KEY-----`
 const secrets = {
-  option: word("it's & a"),
+  option: randomSecret("it's & a"),
   pin: String(100_000_000 + (randomBytes(4).readUInt32BE() % 800_000_000)),
   key,
-  inDict: word('dict'),
-  inList: word('list'),
+  inDict: randomSecret('dict'),
+  inList: randomSecret('list'),
   login: serverPassword,
-  become: word('become'),
-  named: word('named'),
-  argument: word('argument'),
-  failing: word('failing'),
-  stdin: word('stdin'),
-  environment: word('env'),
-  item: word('item'),
-  content: word('content'),
-  token: word('token'),
-  line: word('line'),
-  fact: word('fact'),
-  urlToken: word('url'),
-  urlPassword: word('basic'),
-  retried: word('retried'),
+  become: randomSecret('become'),
+  named: randomSecret('named'),
+  argument: randomSecret('argument'),
+  failing: randomSecret('failing'),
+  stdin: randomSecret('stdin'),
+  environment: randomSecret('env'),
+  item: randomSecret('item'),
+  content: randomSecret('content'),
+  token: randomSecret('token'),
+  line: randomSecret('line'),
+  fact: randomSecret('fact'),
+  urlToken: randomSecret('url'),
+  urlPassword: randomSecret('basic'),
+  retried: randomSecret('retried'),
 }
 
 let server: Server

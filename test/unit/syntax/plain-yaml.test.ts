@@ -56,8 +56,8 @@ function expectSame(text: string): boolean {
 
 describe('the fast parser for a subset of YAML', () => {
   it('agrees with the full parser, and handles most of the YAML files in the repository', () => {
-    const read = texts.filter(expectSame)
-    expect(read.length).toBeGreaterThan(texts.length / 2)
+    const parsedByFastParser = texts.filter(expectSame)
+    expect(parsedByFastParser.length).toBeGreaterThan(texts.length / 2)
   })
 
   it.each([
@@ -106,15 +106,15 @@ describe('the fast parser for a subset of YAML', () => {
   it('folds block scalars like the full parser', () => {
     const line = fc.constantFrom('  a', '  b c', '    d', '     e', '', '', '   ', 'x: y')
     const lines = fc.array(line, { minLength: 1, maxLength: 9 })
-    let read = 0
+    let fastParseCount = 0
     fc.assert(
       fc.property(lines, fc.constantFrom('>', '>-', '|', '|-'), (each, mark) => {
-        if (expectSame(`k: ${mark}\n${each.join('\n')}\n`)) read++
+        if (expectSame(`k: ${mark}\n${each.join('\n')}\n`)) fastParseCount++
       }),
       { numRuns: runs(500) },
     )
     // The input is random. Half the typical count is enough to show that the fast parser did not always fall back.
-    expect(read).toBeGreaterThan(50)
+    expect(fastParseCount).toBeGreaterThan(50)
   })
 
   it('never disagrees with the full parser on random input', () => {

@@ -56,7 +56,7 @@ describe('precedence', () => {
       .extend([layer('task-vars', { v: '4' })])
       .explain('v')
     expect(found?.winner.origin.layer).toBe('extra-vars')
-    expect(found?.hidden.map(({ origin }) => origin.layer)).toEqual([
+    expect(found?.overridden.map(({ origin }) => origin.layer)).toEqual([
       'task-vars',
       'play-vars',
       'role-defaults',

@@ -14,22 +14,22 @@ type Method<Self> = (
 const text = (value: unknown): string => toText(value)
 const optionalText = (value: unknown): string | undefined =>
   value === undefined || value === null ? undefined : toText(value)
-const count = (value: unknown, fallback: number): number =>
+const numberOrDefault = (value: unknown, fallback: number): number =>
   typeof value === 'number' ? value : value instanceof Float ? value.value : fallback
-const anyOf = (parts: unknown): string[] => [parts].flat().map(toText)
+const toTextList = (parts: unknown): string[] => [parts].flat().map(toText)
 
 /** The Python string methods that templates can call. */
 const stringMethods: Readonly<Record<string, Method<string>>> = {
   capitalize: (self) => capitalize(self),
   center: (self, [width, fill]) => {
-    const space = Math.max(0, count(width, 0) - self.length)
+    const space = Math.max(0, numberOrDefault(width, 0) - self.length)
     return self
       .padStart(self.length + Math.floor(space / 2), optionalText(fill))
       .padEnd(self.length + space, optionalText(fill))
   },
   count: (self, [part]) => self.split(text(part)).length - 1,
-  endswith: (self, [parts]) => anyOf(parts).some((part) => self.endsWith(part)),
-  find: (self, [part, from]) => self.indexOf(text(part), count(from, 0)),
+  endswith: (self, [parts]) => toTextList(parts).some((part) => self.endsWith(part)),
+  find: (self, [part, from]) => self.indexOf(text(part), numberOrDefault(from, 0)),
   format: (self, positional, named) => formatBraces(self, positional, named),
   index: (self, [part]) => requireIndex(self.indexOf(text(part)), part),
   isalnum: (self) => /^[\p{L}\p{N}]+$/u.test(self),
@@ -41,33 +41,34 @@ const stringMethods: Readonly<Record<string, Method<string>>> = {
   isspace: (self) => /^\s+$/.test(self),
   isupper: (self) => self !== self.toLowerCase() && self === self.toUpperCase(),
   join: (self, [items]) => toList(items).map(toText).join(self),
-  ljust: (self, [width, fill]) => self.padEnd(count(width, 0), optionalText(fill)),
+  ljust: (self, [width, fill]) => self.padEnd(numberOrDefault(width, 0), optionalText(fill)),
   lower: (self) => self.toLowerCase(),
-  lstrip: (self, [signs]) => strip(self, optionalText(signs), 'start'),
+  lstrip: (self, [chars]) => strip(self, optionalText(chars), 'start'),
   partition: (self, [part]) => partition(self, text(part), self.indexOf(text(part))),
   removeprefix: (self, [part]) => (self.startsWith(text(part)) ? self.slice(text(part).length) : self),
   removesuffix: (self, [part]) =>
     text(part) !== '' && self.endsWith(text(part)) ? self.slice(0, -text(part).length) : self,
-  replace: (self, [from, to, maxCount]) => replaceText(self, text(from), text(to), count(maxCount, -1)),
+  replace: (self, [from, to, maxCount]) =>
+    replaceText(self, text(from), text(to), numberOrDefault(maxCount, -1)),
   rfind: (self, [part]) => self.lastIndexOf(text(part)),
-  rjust: (self, [width, fill]) => self.padStart(count(width, 0), optionalText(fill)),
+  rjust: (self, [width, fill]) => self.padStart(numberOrDefault(width, 0), optionalText(fill)),
   rpartition: (self, [part]) => {
     const at = self.lastIndexOf(text(part))
     return at < 0 ? ['', '', self] : partition(self, text(part), at)
   },
   rsplit: (self, [by, maxSplit], named) =>
-    splitAtEnd(self, optionalText(by ?? named.sep), count(maxSplit ?? named.maxsplit, -1)),
-  rstrip: (self, [signs]) => strip(self, optionalText(signs), 'end'),
+    splitAtEnd(self, optionalText(by ?? named.sep), numberOrDefault(maxSplit ?? named.maxsplit, -1)),
+  rstrip: (self, [chars]) => strip(self, optionalText(chars), 'end'),
   split: (self, [by, maxSplit], named) =>
-    splitText(self, optionalText(by ?? named.sep), count(maxSplit ?? named.maxsplit, -1)),
+    splitText(self, optionalText(by ?? named.sep), numberOrDefault(maxSplit ?? named.maxsplit, -1)),
   splitlines: (self, [keepsEnds], named) =>
     self === ''
       ? []
       : truth(keepsEnds ?? named.keepends ?? false)
         ? self.split(/(?<=\n|\r(?!\n))/)
         : self.replace(/(?:\r\n|\r|\n)$/, '').split(/\r\n|\r|\n/),
-  startswith: (self, [parts]) => anyOf(parts).some((part) => self.startsWith(part)),
-  strip: (self, [signs]) => strip(self, optionalText(signs), 'both'),
+  startswith: (self, [parts]) => toTextList(parts).some((part) => self.startsWith(part)),
+  strip: (self, [chars]) => strip(self, optionalText(chars), 'both'),
   swapcase: (self) =>
     [...self].map((char) => (char === char.toLowerCase() ? char.toUpperCase() : char.toLowerCase())).join(''),
   title: (self) => titleCase(self),
@@ -75,7 +76,7 @@ const stringMethods: Readonly<Record<string, Method<string>>> = {
   zfill: (self, [width]) =>
     self.replace(
       /^([-+]?)(.*)$/s,
-      (_, sign: string, rest: string) => sign + rest.padStart(count(width, 0) - sign.length, '0'),
+      (_, sign: string, rest: string) => sign + rest.padStart(numberOrDefault(width, 0) - sign.length, '0'),
     ),
 }
 
@@ -104,9 +105,9 @@ const listMethods: Readonly<Record<string, Method<unknown[]>>> = {
       self.findIndex((each) => isEqual(each, item)),
       item,
     ),
-  insert: (self, [at, item]) => discardResult(requireMutable(self).splice(count(at, 0), 0, item)),
+  insert: (self, [at, item]) => discardResult(requireMutable(self).splice(numberOrDefault(at, 0), 0, item)),
   pop: (self, [at]) =>
-    requireMutable(self).splice(count(at, -1), 1)[0] ?? fail('pop: the item does not exist'),
+    requireMutable(self).splice(numberOrDefault(at, -1), 1)[0] ?? fail('pop: the item does not exist'),
   remove: (self, [item]) =>
     discardResult(
       requireMutable(self).splice(

@@ -5,10 +5,10 @@ import { randomSalt, type ShaCryptKind, shaCrypt } from './sha-crypt.js'
 const defaultRounds: Readonly<Record<ShaCryptKind, number>> = { sha256: 535_000, sha512: 656_000 }
 
 /** Cache of hashes. Each takes about a second to compute, and a template may request the same one repeatedly. */
-const known = new Map<string, string>()
+const hashCache = new Map<string, string>()
 
 /** Clears the cache. Call it at the end of a run, because the keys contain passwords. */
-export const clearPasswordHashes = (): void => known.clear()
+export const clearPasswordHashes = (): void => hashCache.clear()
 
 /** The algorithm names that Ansible and passlib accept. */
 const kinds: Readonly<Record<string, ShaCryptKind>> = {
@@ -40,7 +40,7 @@ export function passwordHash(
     fail('password_hash: rounds must be from 1000 to 999999999')
   const effectiveSalt = salt ?? randomSalt(saltSize)
   const key = JSON.stringify([kind, password, effectiveSalt, rounds])
-  const hash = known.get(key) ?? shaCrypt(kind, password, effectiveSalt, rounds ?? defaultRounds[kind])
-  if (salt !== undefined) known.set(key, hash)
+  const hash = hashCache.get(key) ?? shaCrypt(kind, password, effectiveSalt, rounds ?? defaultRounds[kind])
+  if (salt !== undefined) hashCache.set(key, hash)
   return hash
 }

@@ -10,7 +10,7 @@ const operators: Readonly<Record<string, (order: number) => boolean>> = {
   '>': (order) => order > 0,
   '>=': (order) => order >= 0,
 }
-const words: Readonly<Record<string, string>> = {
+const operatorAliases: Readonly<Record<string, string>> = {
   ...{ '=': '==', eq: '==', ne: '!=', '<>': '!=' },
   ...{ lt: '<', le: '<=', gt: '>', ge: '>=' },
 }
@@ -29,7 +29,7 @@ export const versionOrders: Readonly<Record<string, (a: string, b: string) => nu
 
 /** Implements the `version` test. */
 export function isVersion(a: unknown, b: unknown, operator: string, kind: string): boolean {
-  const compare = operators[words[operator] ?? operator]
+  const compare = operators[operatorAliases[operator] ?? operator]
   if (!compare) return fail(`version: unknown operator ${operator}`)
   const [x, y] = [toText(a), toText(b)]
   if (x === '') fail('version: the version value cannot be empty')
@@ -76,9 +76,9 @@ function prereleaseOrder(a: string | undefined, b: string | undefined): number {
     const other = y[index]
     if (other === undefined) return 1
     if (part === other) continue
-    const [isNumber, isOther] = [part, other].map((each) => /^\d+$/.test(each))
-    if (isNumber && isOther) return Number(part) - Number(other)
-    if (isNumber !== isOther) return isNumber ? -1 : 1
+    const [isNumber, isOtherNumber] = [part, other].map((each) => /^\d+$/.test(each))
+    if (isNumber && isOtherNumber) return Number(part) - Number(other)
+    if (isNumber !== isOtherNumber) return isNumber ? -1 : 1
     return part < other ? -1 : 1
   }
   return x.length - y.length

@@ -1,5 +1,5 @@
 /** Patterns of plain scalars that YAML 1.1 parses as non-strings: booleans, null, numbers and timestamps. */
-const otherTypes = [
+const nonStringPatterns = [
   /^(?:yes|Yes|YES|no|No|NO|true|True|TRUE|false|False|FALSE|on|On|ON|off|Off|OFF)$/,
   /^(?:~|null|Null|NULL||<<|=)$/,
   /^[-+]?(?:0b[01_]+|0[0-7_]+|0|[1-9][0-9_]*|0x[0-9a-fA-F_]+|[1-9][0-9_]*(?::[0-5]?[0-9])+)$/,
@@ -9,7 +9,8 @@ const otherTypes = [
   /^\d{4}-\d\d?-\d\d?(?:[Tt]|[ \t]+)\d\d?:\d\d:\d\d(?:\.\d*)?(?:[ \t]*(?:Z|[-+]\d\d?(?::\d\d)?))?$/,
 ]
 
-export const isOtherType = (text: string): boolean => otherTypes.some((pattern) => pattern.test(text))
+export const parsesAsNonString = (text: string): boolean =>
+  nonStringPatterns.some((pattern) => pattern.test(text))
 
 /** Returns the scalar styles that PyYAML's rules allow for a string. */
 export function analyseScalar(text: string, inFlow: boolean): { isPlain: boolean; isSingleQuoted: boolean } {

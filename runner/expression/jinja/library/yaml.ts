@@ -1,6 +1,6 @@
 import { floatText, numberText } from '../values/text.js'
 import { defined, Float, fail, isMapping } from '../values/values.js'
-import { analyseScalar, isOtherType } from './yaml-scalars.js'
+import { analyseScalar, parsesAsNonString } from './yaml-scalars.js'
 
 export interface YamlOptions {
   readonly indent: number
@@ -63,7 +63,7 @@ class YamlWriter {
   }
 
   /** Indents to the column, starting a new line unless the current one contains only indentation. */
-  private goTo(column: number): void {
+  private indentTo(column: number): void {
     const fitsOnLine =
       this.isIndentation && (this.column < column || (this.column === column && this.isSeparated))
     if (!fitsOnLine) this.newLine()
@@ -73,13 +73,16 @@ class YamlWriter {
     }
   }
 
-  private sign(text: string, { needsBlank = false, isSeparator = false, isIndentation = false } = {}): void {
+  private writeIndicator(
+    text: string,
+    { needsBlank = false, isSeparator = false, isIndentation = false } = {},
+  ): void {
     this.put(this.isSeparated || !needsBlank ? text : ` ${text}`)
     this.isSeparated = isSeparator
     this.isIndentation &&= isIndentation
   }
 
-  private deeper(indent: number, inFlow: boolean): number {
+  private nestedIndent(indent: number, inFlow: boolean): number {
     return indent < 0 ? (inFlow ? this.indent : 0) : indent + this.indent
   }
 
@@ -103,54 +106,54 @@ class YamlWriter {
   }
 
   private flow(value: readonly unknown[] | Readonly<Record<string, unknown>>, context: NodeContext): void {
-    const indent = this.deeper(context.indent, true)
+    const indent = this.nestedIndent(context.indent, true)
     const inner = { indent, inFlow: true }
     const isList = Array.isArray(value)
-    this.sign(isList ? '[' : '{', { needsBlank: true, isSeparator: true })
+    this.writeIndicator(isList ? '[' : '{', { needsBlank: true, isSeparator: true })
     const items = isList
       ? value.map((item) => [undefined, item] as const)
       : this.entries(value as Readonly<Record<string, unknown>>)
     for (const [index, [key, item]] of items.entries()) {
-      if (index > 0) this.sign(',')
-      if (this.column > this.width) this.goTo(indent)
+      if (index > 0) this.writeIndicator(',')
+      if (this.column > this.width) this.indentTo(indent)
       if (key !== undefined) {
         this.scalar(key, { ...inner, isKey: true })
-        this.sign(':')
+        this.writeIndicator(':')
       }
       this.node(item, inner)
     }
-    this.sign(isList ? ']' : '}')
+    this.writeIndicator(isList ? ']' : '}')
   }
 
   private sequence(items: readonly unknown[], context: NodeContext): void {
     // A list that is a mapping value is not indented: its dashes align with the key.
     const isIndentless = context.isMappingValue && !this.isIndentation
-    const indent = isIndentless ? context.indent : this.deeper(context.indent, false)
+    const indent = isIndentless ? context.indent : this.nestedIndent(context.indent, false)
     for (const item of items) {
-      this.goTo(indent)
-      this.sign('-', { needsBlank: true, isIndentation: true })
+      this.indentTo(indent)
+      this.writeIndicator('-', { needsBlank: true, isIndentation: true })
       this.node(item, { indent, inFlow: false })
     }
   }
 
   private mapping(value: Readonly<Record<string, unknown>>, context: NodeContext): void {
-    const indent = this.deeper(context.indent, false)
+    const indent = this.nestedIndent(context.indent, false)
     for (const [key, item] of this.entries(value)) {
-      this.goTo(indent)
+      this.indentTo(indent)
       const isSimple = key.length < 128 && !key.includes('\n')
-      if (!isSimple) this.sign('?', { needsBlank: true, isIndentation: true })
+      if (!isSimple) this.writeIndicator('?', { needsBlank: true, isIndentation: true })
       this.scalar(key, { indent, inFlow: false, isKey: isSimple })
-      if (!isSimple) this.goTo(indent)
-      this.sign(':', { isIndentation: !isSimple })
+      if (!isSimple) this.indentTo(indent)
+      this.writeIndicator(':', { isIndentation: !isSimple })
       this.node(item, { indent, inFlow: false, isMappingValue: true })
     }
   }
 
   private scalar(value: unknown, { indent, inFlow, isKey = false }: NodeContext): void {
-    const inner = this.deeper(indent, true)
+    const inner = this.nestedIndent(indent, true)
     const { isPlain, isSingleQuoted } = typeof value === 'string' ? analyseScalar(value, inFlow) : anyStyle
     if (typeof value !== 'string') this.plain(plainText(value), inner, false)
-    else if (isPlain && !isOtherType(value)) this.plain(value, inner, !isKey)
+    else if (isPlain && !parsesAsNonString(value)) this.plain(value, inner, !isKey)
     else if (isSingleQuoted && !(isKey && value.includes('\n'))) this.singleQuoted(value, inner, !isKey)
     else this.doubleQuoted(value, inner, !isKey)
   }
@@ -166,7 +169,7 @@ class YamlWriter {
   }
 
   private singleQuoted(text: string, indent: number, mayBreak: boolean): void {
-    this.sign("'", { needsBlank: true })
+    this.writeIndicator("'", { needsBlank: true })
     const parts = text.replaceAll("'", "''").split(/( +|\n+)/)
     for (const [index, part] of parts.entries()) {
       const isInside = parts.slice(0, index).some(Boolean) && parts.slice(index + 1).some(Boolean)
@@ -176,29 +179,29 @@ class YamlWriter {
       } else if (part === ' ' && mayBreak && this.column > this.width && isInside) this.breakLine(indent)
       else this.put(part)
     }
-    this.sign("'")
+    this.writeIndicator("'")
   }
 
   private breakLine(indent: number): void {
-    this.goTo(indent)
+    this.indentTo(indent)
     this.isSeparated = false
     this.isIndentation = false
   }
 
   /** Writes a double-quoted scalar. Escapes special characters and folds long lines at spaces, as libyaml does. */
   private doubleQuoted(text: string, indent: number, mayBreak: boolean): void {
-    this.sign('"', { needsBlank: true })
+    this.writeIndicator('"', { needsBlank: true })
     const chars = [...text]
-    let wasBlank = false
-    for (const [index, sign] of chars.entries()) {
+    let wasSpace = false
+    for (const [index, char] of chars.entries()) {
       const isInside = index > 0 && index < chars.length - 1
-      if (sign === ' ' && mayBreak && isInside && !wasBlank && this.column > this.width) {
+      if (char === ' ' && mayBreak && isInside && !wasSpace && this.column > this.width) {
         this.breakLine(indent)
         if (chars[index + 1] === ' ') this.put('\\')
-      } else this.put(escapeOf(sign) ?? sign)
-      wasBlank = sign === ' '
+      } else this.put(escapeOf(char) ?? char)
+      wasSpace = char === ' '
     }
-    this.sign('"')
+    this.writeIndicator('"')
   }
 }
 

@@ -33,7 +33,7 @@ export const lookup = (options: string, run: LookupDefinition['run']): LookupDef
 })
 
 /** Defines a lookup whose terms may have inline options, as in `'user section=db'`. They override keyword options. */
-export function lookupWithWords(
+export function lookupWithInlineOptions(
   options: string,
   run: (term: string, options: Mapping, at: LookupContext) => readonly unknown[],
 ): LookupDefinition {

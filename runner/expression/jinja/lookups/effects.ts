@@ -4,7 +4,7 @@ import { fetchText, outputOf } from '../programs.js'
 import { randomString } from '../random-string.js'
 import { toText } from '../values/text.js'
 import { fail, type Mapping, toMapping } from '../values/values.js'
-import { flag, type Lookups, lookup, lookupWithWords } from './define.js'
+import { flag, type Lookups, lookup, lookupWithInlineOptions } from './define.js'
 
 const lines = (text: string): string[] => (text === '' ? [] : text.replace(/\r?\n$/, '').split(/\r?\n/))
 
@@ -13,7 +13,7 @@ export const effectLookups: Lookups = {
   lines: lookup('', (terms, _, { folders }) =>
     terms.flatMap((command) => lines(outputOf(toText(command), folders.at(-1)))),
   ),
-  password: lookupWithWords('length chars seed encrypt', (file, options, { folders, keyring }) => [
+  password: lookupWithInlineOptions('length chars seed encrypt', (file, options, { folders, keyring }) => [
     storedPassword(file, options, keyring, folders.at(-1)),
   ]),
   pipe: lookup('', (terms, _, { folders }) =>

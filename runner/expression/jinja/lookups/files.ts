@@ -6,7 +6,7 @@ import { ansibleDelimiters, JinjaSyntaxError } from '../parse/delimiters.js'
 import { readTemplate } from '../run/template.js'
 import { toText } from '../values/text.js'
 import { fail, isMapping, type Mapping, toMapping, Undefined, ValueError } from '../values/values.js'
-import { flag, type LookupContext, type Lookups, lookup, lookupWithWords } from './define.js'
+import { flag, type LookupContext, type Lookups, lookup, lookupWithInlineOptions } from './define.js'
 import { iniOptions, iniValues } from './ini.js'
 import { candidates, findFile, readClearText, readSopsText } from './read.js'
 
@@ -32,7 +32,7 @@ export const fileLookups: Lookups = {
     terms.flat(1).flatMap((pattern) => matchingFiles(toText(pattern), at)),
   ),
   first_found: lookup('files paths skip', firstFound),
-  ini: lookupWithWords(iniOptions, (key, options, at) =>
+  ini: lookupWithInlineOptions(iniOptions, (key, options, at) =>
     iniValues(read(at, 'files', options.file ?? 'ansible.ini'), key, options),
   ),
   'community.sops.sops': lookup('rstrip output_type', (terms, options, at) => {

@@ -10,34 +10,34 @@ export const sequenceOptions = ['start', 'end', 'count', 'stride', 'format']
  * @throws ValueError
  */
 export function sequenceItems(term: unknown, options: Mapping): string[] {
-  const termOptions = isMapping(term) ? term : sequenceWords(toText(term).trim())
+  const termOptions = isMapping(term) ? term : parseSequenceTerm(toText(term).trim())
   checkOptions('sequence', termOptions, sequenceOptions)
-  const words = {
+  const settings = {
     ...options,
     ...Object.fromEntries(Object.entries(termOptions).filter(([, value]) => value !== undefined)),
   }
-  if (words.count !== undefined && words.end !== undefined) fail('a sequence takes either end or count')
-  const number = (key: string, fallback: number): number => Number(words[key] ?? fallback)
+  if (settings.count !== undefined && settings.end !== undefined) fail('a sequence takes either end or count')
+  const number = (key: string, fallback: number): number => Number(settings[key] ?? fallback)
   const stride = number('stride', 1)
   const start = number('start', 1)
   const end =
-    words.count === undefined ? number('end', Number.NaN) : start + (number('count', 0) - 1) * stride
+    settings.count === undefined ? number('end', Number.NaN) : start + (number('count', 0) - 1) * stride
   if (![start, end, stride].every(Number.isInteger))
     throw new ValueError(
       'a sequence needs start=, end= or count=, stride= and format=',
       'for example: start=1 end=5 format=node%02d',
     )
   if (stride === 0) return []
-  if (words.count === undefined && (end - start) / stride < 0)
+  if (settings.count === undefined && (end - start) / stride < 0)
     throw new ValueError(`a sequence cannot count from ${start} to ${end} in steps of ${stride}`)
   const length = Math.max(0, Math.floor((end - start) / stride) + 1)
-  const format = String(words.format ?? '%d')
+  const format = String(settings.format ?? '%d')
   return Array.from({ length }, (_, index) => formatPercent(format, [start + index * stride]))
 }
 
 const shortSequence = /^(?:(\w+)-)?(\w+)(?:\/(\w+))?(?::(.+))?$/
 
-function sequenceWords(text: string): Record<string, unknown> {
+function parseSequenceTerm(text: string): Record<string, unknown> {
   const [short, start, end, stride, format] = shortSequence.exec(text) ?? []
   if (short !== undefined) return { start, end, stride, format }
   return Object.fromEntries(text.split(/\s+/).map((word) => word.split(/=(.*)/s)))

@@ -44,7 +44,7 @@ export class ExpressionParser {
     const { token } = this
     if (token.type !== type || (value !== undefined && token.value !== value))
       throw new JinjaSyntaxError(
-        `expected ${value ?? tokenDescriptions[type]}, not ${shown(token)}`,
+        `expected ${value ?? tokenDescriptions[type]}, not ${describeToken(token)}`,
         token.at,
       )
     this.index++
@@ -183,7 +183,7 @@ export class ExpressionParser {
       if (value === '{') return this.mapping(at)
     }
     this.index--
-    throw new JinjaSyntaxError(`a value is missing before ${shown(this.token)}`, at)
+    throw new JinjaSyntaxError(`a value is missing before ${describeToken(this.token)}`, at)
   }
 
   /** Concatenates adjacent string literals. */
@@ -343,7 +343,7 @@ const tokenDescriptions: Readonly<Record<Token['type'], string>> = {
   end: 'the end of the text',
 }
 
-const shown = ({ type, value }: Token): string =>
+const describeToken = ({ type, value }: Token): string =>
   type === 'close' || type === 'end' || type === 'text' ? tokenDescriptions[type] : value
 
 /** Recognizes `true`, `false` and `none`, in lowercase or capitalized. `TRUE` is an ordinary name. */

@@ -7,7 +7,7 @@ export interface Token {
   readonly at: number
 }
 
-const word =
+const tokenPattern =
   /\s+|[\p{L}_][\p{L}\p{N}_]*|\d[\d_]*(?:\.\d[\d_]*)?(?:[eE][+-]?\d+)?|"(?:\\[\s\S]|[^"\\])*"|'(?:\\[\s\S]|[^'\\])*'|\*\*|\/\/|==|!=|<=|>=|[-+*/%~|.,:()[\]{}<>=]/uy
 
 /** The end of a line statement, including an optional colon and any blank lines that follow. */
@@ -15,9 +15,9 @@ const lineEnd = /:?\s*(?:\n|$)/y
 
 interface OpeningDelimiter {
   readonly kind: 'comment' | 'statement' | 'print'
-  readonly mark: string
+  readonly delimiter: string
   /** Matches the prefix of a line statement or line comment. Unset for ordinary tags. */
-  readonly ofLine?: RegExp
+  readonly linePattern?: RegExp
   /** The cached position of the next occurrence. Searching again after each tag would take quadratic time. */
   next: number
 }
@@ -29,7 +29,7 @@ class Lexer {
   /** The offset of the next literal text. */
   private at: number
   /** Whether the previous tag ended with `-`. */
-  private strips = false
+  private stripsLeadingWhitespace = false
 
   constructor(
     private readonly source: string,
@@ -38,9 +38,9 @@ class Lexer {
   ) {
     this.at = start
     this.openings = [
-      { kind: 'comment', mark: delimiters.comment_start_string, next: -1 },
-      { kind: 'statement', mark: delimiters.block_start_string, next: -1 },
-      { kind: 'print', mark: delimiters.variable_start_string, next: -1 },
+      { kind: 'comment', delimiter: delimiters.comment_start_string, next: -1 },
+      { kind: 'statement', delimiter: delimiters.block_start_string, next: -1 },
+      { kind: 'print', delimiter: delimiters.variable_start_string, next: -1 },
       ...lineOpening('statement', '^[ \\t\\v]*', delimiters.line_statement_prefix),
       ...lineOpening('comment', '(?:^|(?<=\\S))[^\\S\\r\\n]*', delimiters.line_comment_prefix),
     ]
@@ -49,7 +49,7 @@ class Lexer {
   /** @throws JinjaSyntaxError */
   read(): Token[] {
     for (let next = this.nextOpening(); next; next = this.nextOpening())
-      if (next.opening.ofLine) this.readLine(next.opening, next.at)
+      if (next.opening.linePattern) this.readLine(next.opening, next.at)
       else this.readTag(next.opening, next.at)
     this.pushText(this.source.length, '', 'print')
     this.tokens.push({ type: 'end', value: '', at: this.source.length })
@@ -66,21 +66,21 @@ class Lexer {
       const at = opening.next
       if (at === Number.POSITIVE_INFINITY) continue
       const isBefore =
-        !best || at < best.at || (at === best.at && opening.mark.length > best.opening.mark.length)
+        !best || at < best.at || (at === best.at && opening.delimiter.length > best.opening.delimiter.length)
       if (isBefore) best = { opening, at }
     }
     return best
   }
 
-  private find({ mark, ofLine }: OpeningDelimiter): number {
+  private find({ delimiter: mark, linePattern: ofLine }: OpeningDelimiter): number {
     if (!ofLine) return this.source.indexOf(mark, this.at)
     ofLine.lastIndex = this.at
     return ofLine.exec(this.source)?.index ?? -1
   }
 
-  private readLine({ kind, mark }: OpeningDelimiter, at: number): void {
+  private readLine({ kind, delimiter: mark }: OpeningDelimiter, at: number): void {
     this.pushText(at, '', 'print')
-    this.strips = false
+    this.stripsLeadingWhitespace = false
     const inside = this.source.indexOf(mark, at) + mark.length
     if (kind === 'comment') {
       const end = this.source.indexOf('\n', inside)
@@ -88,7 +88,7 @@ class Lexer {
       return
     }
     this.tokens.push({ type: 'statement', value: mark, at })
-    const end = this.readWords(inside, (cursor) => {
+    const end = this.readTokens(inside, (cursor) => {
       lineEnd.lastIndex = cursor
       return lineEnd.test(this.source)
     })
@@ -96,7 +96,7 @@ class Lexer {
     this.at = lineEnd.lastIndex
   }
 
-  private readTag({ kind, mark }: OpeningDelimiter, at: number): void {
+  private readTag({ kind, delimiter: mark }: OpeningDelimiter, at: number): void {
     const sign = signAt(this.source, at + mark.length)
     this.pushText(at, sign, kind)
     const inside = at + mark.length + sign.length
@@ -109,7 +109,7 @@ class Lexer {
 
   private pushText(end: number, sign: string, before: OpeningDelimiter['kind']): void {
     let value = this.source.slice(this.at, end)
-    if (this.strips) value = value.trimStart()
+    if (this.stripsLeadingWhitespace) value = value.trimStart()
     if (sign === '-') value = value.trimEnd()
     else if (sign === '' && before !== 'print' && this.delimiters.lstrip_blocks)
       value = this.withoutIndentation(value)
@@ -160,7 +160,7 @@ class Lexer {
   private readInside(kind: 'statement' | 'print', from: number): void {
     const close =
       kind === 'statement' ? this.delimiters.block_end_string : this.delimiters.variable_end_string
-    const end = this.readWords(from, (cursor) =>
+    const end = this.readTokens(from, (cursor) =>
       this.source.startsWith(close, cursor + signAt(this.source, cursor).length),
     )
     const sign = signAt(this.source, end)
@@ -169,13 +169,13 @@ class Lexer {
   }
 
   /** Reads tokens up to the first closing delimiter outside of brackets, and returns its position. */
-  private readWords(from: number, isEnd: (cursor: number) => boolean): number {
+  private readTokens(from: number, isEnd: (cursor: number) => boolean): number {
     let cursor = from
     for (let depth = 0; ; ) {
       if (depth === 0 && isEnd(cursor)) return cursor
-      word.lastIndex = cursor
-      const value = word.exec(this.source)?.[0]
-      if (value === undefined) throw this.unreadable(cursor)
+      tokenPattern.lastIndex = cursor
+      const value = tokenPattern.exec(this.source)?.[0]
+      if (value === undefined) throw this.createSyntaxError(cursor)
       if (/^[([{]$/.test(value)) depth++
       if (/^[)\]}]$/.test(value)) depth--
       const type = typeOf(value)
@@ -184,7 +184,7 @@ class Lexer {
     }
   }
 
-  private unreadable(at: number): JinjaSyntaxError {
+  private createSyntaxError(at: number): JinjaSyntaxError {
     if (at >= this.source.length) return new JinjaSyntaxError('this tag is not closed', at - 1)
     const isQuote = /["']/.test(this.source[at]!)
     return new JinjaSyntaxError(isQuote ? 'this string is not closed' : `unexpected '${this.source[at]}'`, at)
@@ -192,7 +192,7 @@ class Lexer {
 
   private endTag(kind: OpeningDelimiter['kind'], end: number, sign: string): void {
     this.at = end
-    this.strips = sign === '-'
+    this.stripsLeadingWhitespace = sign === '-'
     const trims = sign === '' && kind !== 'print' && this.delimiters.trim_blocks
     if (trims && this.source[this.at] === '\n') this.at++
   }
@@ -205,7 +205,9 @@ export function tokenize(source: string, given: Delimiters): { tokens: Token[]; 
 }
 
 const lineOpening = (kind: OpeningDelimiter['kind'], before: string, mark: string): OpeningDelimiter[] =>
-  mark === '' ? [] : [{ kind, mark, ofLine: new RegExp(before + escaped(mark), 'gm'), next: -1 }]
+  mark === ''
+    ? []
+    : [{ kind, delimiter: mark, linePattern: new RegExp(before + escaped(mark), 'gm'), next: -1 }]
 
 const signAt = (text: string, at: number): string => (text[at] === '-' || text[at] === '+' ? text[at]! : '')
 

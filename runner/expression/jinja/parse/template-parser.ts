@@ -173,7 +173,7 @@ class TemplateParser extends ExpressionParser {
   readInclude(at: number): readonly Statement[] {
     const template = this.expression()
     const isOptional = this.take('ignore')
-    this.skipContextWords()
+    this.skipModifiers()
     return [{ kind: 'include', template, isOptional, at }]
   }
 
@@ -181,7 +181,7 @@ class TemplateParser extends ExpressionParser {
     const template = this.expression()
     this.expect('name', 'as')
     const as = this.expect('name').value
-    this.skipContextWords()
+    this.skipModifiers()
     return [{ kind: 'import', template, as, names: [], at }]
   }
 
@@ -194,7 +194,7 @@ class TemplateParser extends ExpressionParser {
       const { value } = this.expect('name')
       names.push([value, this.take('as') ? this.expect('name').value : value])
     } while (this.take(','))
-    this.skipContextWords()
+    this.skipModifiers()
     return [{ kind: 'import', template, as: undefined, names, at }]
   }
 
@@ -214,7 +214,7 @@ class TemplateParser extends ExpressionParser {
   }
 
   /** Skips the modifiers `missing`, `with context` and `without context`. */
-  private skipContextWords(): void {
+  private skipModifiers(): void {
     while (this.token.type === 'name') this.index++
     this.expect('close')
   }

@@ -31,7 +31,7 @@ type ExpressionOf<Kind extends Expression['kind']> = Extract<Expression, { reado
 /** The internal variable that passes the rendered body of a block to its filters. */
 export const pipedName = '|'
 
-const makers: { readonly [Kind in Expression['kind']]: (node: ExpressionOf<Kind>) => Evaluate } = {
+const compilers: { readonly [Kind in Expression['kind']]: (node: ExpressionOf<Kind>) => Evaluate } = {
   constant({ value, isFloat, isInCondition }) {
     if (isInCondition) return makeTerm({ kind: 'constant', value, at: 0 })
     const constant = isFloat ? float(value as number) : value
@@ -44,11 +44,11 @@ const makers: { readonly [Kind in Expression['kind']]: (node: ExpressionOf<Kind>
   piped: () => (frame) => frame.find(pipedName)?.value,
   attribute(node) {
     const object = makeExpression(node.object)
-    return (frame) => member(object(frame), node.key, true, shown(node))
+    return (frame) => member(object(frame), node.key, true, formatExpression(node))
   },
   item(node) {
     const [object, key] = [makeExpression(node.object), makeExpression(node.key)]
-    return (frame) => member(object(frame), defined(key(frame)), false, shown(node))
+    return (frame) => member(object(frame), defined(key(frame)), false, formatExpression(node))
   },
   slice(node) {
     const object = makeExpression(node.object)
@@ -133,7 +133,7 @@ const makers: { readonly [Kind in Expression['kind']]: (node: ExpressionOf<Kind>
       if (callable instanceof Undefined) return callable
       if (callable instanceof RecursiveLoop) return callable.repeat(args(frame).positional[0])
       if (typeof callable !== 'function')
-        return fail(`${shown(node.callee)} is not a function, but ${typeName(callable)}`)
+        return fail(`${formatExpression(node.callee)} is not a function, but ${typeName(callable)}`)
       frame.step()
       const { positional, named } = args(frame)
       return withErrorOffset(node.at, () => (callable as Callable)(positional, named))
@@ -152,7 +152,7 @@ function withErrorOffset<T>(at: number, run: () => T): T {
 }
 
 export function makeExpression(node: Expression): Evaluate {
-  return (makers[node.kind] as (node: Expression) => Evaluate)(node)
+  return (compilers[node.kind] as (node: Expression) => Evaluate)(node)
 }
 
 function nameValue(frame: Frame, name: string): unknown {
@@ -175,7 +175,7 @@ function makeTolerant(node: Expression): Evaluate {
       return evaluate(frame)
     } catch (error) {
       if (error instanceof UndefinedError) return error.undefinedValue
-      if (error instanceof UndefinedValueError) return new Undefined(shown(node), false, error)
+      if (error instanceof UndefinedValueError) return new Undefined(formatExpression(node), false, error)
       throw error
     }
   }
@@ -212,18 +212,18 @@ function makeArguments(
 }
 
 /** Formats an expression as source text for error messages. */
-function shown(node: Expression): string {
+function formatExpression(node: Expression): string {
   switch (node.kind) {
     case 'name':
       return node.name
     case 'constant':
       return typeof node.value === 'string' ? `'${node.value}'` : String(node.value)
     case 'attribute':
-      return `${shown(node.object)}.${node.key}`
+      return `${formatExpression(node.object)}.${node.key}`
     case 'item':
-      return `${shown(node.object)}[${shown(node.key)}]`
+      return `${formatExpression(node.object)}[${formatExpression(node.key)}]`
     case 'call':
-      return `${shown(node.callee)}(…)`
+      return `${formatExpression(node.callee)}(…)`
     default:
       return 'this value'
   }

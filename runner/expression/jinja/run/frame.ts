@@ -45,7 +45,7 @@ export class Frame {
     private readonly budget: { steps: number } = outer?.budget ?? { steps: 0 },
   ) {}
 
-  inner(names?: Map<string, unknown>): Frame {
+  createChild(names?: Map<string, unknown>): Frame {
     return new Frame(this.context, this, names)
   }
 

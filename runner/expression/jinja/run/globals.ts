@@ -71,13 +71,13 @@ function now(positional: readonly unknown[], named: Readonly<Record<string, unkn
 function lookupFunction(frame: Frame, isQuery: boolean): Callable {
   return ([plugin, ...terms], { wantlist = false, errors = 'strict', ...options }) => {
     const name = toText(plugin)
-    const find = frame.context.lookup?.(name)
-    if (!find) throw new ValueError(`unknown lookup ${name}`, frame.context.plugins?.()?.remedy(name))
+    const lookup = frame.context.lookup?.(name)
+    if (!lookup) throw new ValueError(`unknown lookup ${name}`, frame.context.plugins?.()?.remedy(name))
     if (!['strict', 'warn', 'ignore'].includes(toText(errors)))
       fail('lookup: errors must be one of strict, warn, ignore')
     // Check outside of `attempt`, so that an unsupported option cannot turn into an empty result.
-    if (find.options) checkOptions(`the lookup ${name}`, options, find.options)
-    const items = attempt(() => find.run(terms, options), errors !== 'strict')
+    if (lookup.options) checkOptions(`the lookup ${name}`, options, lookup.options)
+    const items = attempt(() => lookup.run(terms, options), errors !== 'strict')
     if (!items && errors === 'warn')
       frame.context.warn?.(`the lookup ${name} failed; errors='strict' shows why`)
     if (isQuery || truth(wantlist)) return items ?? []

@@ -3,7 +3,7 @@ import { toList, truth } from '../values/values.js'
 import { makeExpression } from './expression.js'
 import type { Frame } from './frame.js'
 import { changedFunction, Loop, RecursiveLoop } from './loop-members.js'
-import { assign, joined, type MakeBody, type Print } from './printing.js'
+import { assign, type MakeBody, type Print, renderBody } from './printing.js'
 
 /** Thrown by `{% break %}` and `{% continue %}`. */
 export class Jump {
@@ -19,21 +19,21 @@ export function makeLoop(node: Extract<Statement, { readonly kind: 'for' }>, mak
   const select = (frame: Frame, all: readonly unknown[]): readonly unknown[] =>
     filter
       ? all.filter((item) => {
-          const inner = frame.inner()
+          const inner = frame.createChild()
           assign(inner, node.targets, item)
           return truth(filter(inner))
         })
       : all
 
-  const repeat = (frame: Frame, value: unknown, depth: number, pieces: unknown[]): void => {
+  const runLoop = (frame: Frame, value: unknown, depth: number, pieces: unknown[]): void => {
     const selected = select(frame, toList(value))
     if (selected.length === 0) otherwise(frame, pieces)
     const changed = changedFunction()
     const recurse = (nestedItems: unknown): unknown =>
-      joined((_, printed) => repeat(frame, nestedItems, depth + 1, printed), frame)
+      renderBody((_, printed) => runLoop(frame, nestedItems, depth + 1, printed), frame)
     for (const [index, item] of selected.entries()) {
       frame.step()
-      const inner = frame.inner()
+      const inner = frame.createChild()
       assign(inner, node.targets, item)
       const loopArgs = [selected, index, depth, changed] as const
       inner.names.set(
@@ -48,5 +48,5 @@ export function makeLoop(node: Extract<Statement, { readonly kind: 'for' }>, mak
       }
     }
   }
-  return (frame, pieces) => repeat(frame, items(frame), 1, pieces)
+  return (frame, pieces) => runLoop(frame, items(frame), 1, pieces)
 }

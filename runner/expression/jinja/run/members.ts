@@ -8,11 +8,11 @@ import { defined, isMapping, Members, numberOf, toList, Undefined } from '../val
  * Evaluates `object.key` or `object[key]`. If a mapping has both a method and a key with that name (such as `items`), dot
  * access returns the method and subscript access returns the value.
  */
-export function member(object: unknown, key: unknown, isAttribute: boolean, shown: string): unknown {
+export function member(object: unknown, key: unknown, isAttribute: boolean, displayName: string): unknown {
   // A member of an undefined value is also undefined. Errors name the first undefined part of the path.
   if (object instanceof Undefined) return object
   const found = object instanceof Members ? object.member(keyOf(key)) : itemOrMethod(object, key, isAttribute)
-  return found === undefined ? new Undefined(shown) : found
+  return found === undefined ? new Undefined(displayName) : found
 }
 
 /** Returns an item or a method. A null item exists, so it does not fall back to a method. */

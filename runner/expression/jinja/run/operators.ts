@@ -55,13 +55,13 @@ export function calculate(operator: string, a: unknown, b: unknown): unknown {
 /** Performs exact arithmetic on integers beyond 2^53. */
 function bigIntArithmetic(operator: string, x: bigint | undefined, y: bigint | undefined): unknown {
   if (x === undefined || y === undefined || (operator === '**' && y < 0)) return undefined
-  const rest = (): bigint => ((x % y) + y) % y
+  const remainder = (): bigint => ((x % y) + y) % y
   const operations = {
     '+': () => x + y,
     '-': () => x - y,
     '*': () => x * y,
-    '//': () => (x - rest()) / y,
-    '%': rest,
+    '//': () => (x - remainder()) / y,
+    '%': remainder,
     '**': () => x ** y,
   }
   return integer(operations[operator as keyof typeof operations]())

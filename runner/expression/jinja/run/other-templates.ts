@@ -18,7 +18,7 @@ export function includeTemplate(node: StatementOf<'include'>, makeBody: MakeBody
   return (frame, pieces) => {
     const names = [template(frame)].flat().map(toText)
     const source = names.map((name) => frame.context.readTemplate?.(name)).find((text) => text !== undefined)
-    if (source !== undefined) return print(source, makeBody, frame.inner(), pieces)
+    if (source !== undefined) return print(source, makeBody, frame.createChild(), pieces)
     if (!node.isOptional) fail(`there is no template ${names.join(' or ')}`)
   }
 }
@@ -29,7 +29,7 @@ export function importTemplate(node: StatementOf<'import'>, makeBody: MakeBody):
     const name = toText(template(frame))
     const source = frame.context.readTemplate?.(name)
     if (source === undefined) return fail(`there is no template ${name}`)
-    const inner = frame.inner()
+    const inner = frame.createChild()
     print(source, makeBody, inner, [])
     if (node.as !== undefined) frame.names.set(node.as, new Namespace(inner.names))
     for (const [from, to] of node.names)

@@ -13,7 +13,7 @@ export type MakeBody = (statements: readonly Statement[]) => Print
  * Renders a body and combines its output as ansible-core 2.19 does: a single piece keeps its type, several pieces are
  * joined into a string, and no output is null.
  */
-export function joined(print: Print, frame: Frame): unknown {
+export function renderBody(print: Print, frame: Frame): unknown {
   const pieces: unknown[] = []
   print(frame, pieces)
   const isSinglePiece = pieces.length === 1

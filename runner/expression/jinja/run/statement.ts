@@ -5,11 +5,11 @@ import { makeExpression, pipedName } from './expression.js'
 import type { Frame } from './frame.js'
 import { Jump, makeLoop } from './loop.js'
 import { importTemplate, includeTemplate } from './other-templates.js'
-import { assign, joined, type MakeBody, type Print } from './printing.js'
+import { assign, type MakeBody, type Print, renderBody } from './printing.js'
 
 type StatementOf<Kind extends Statement['kind']> = Extract<Statement, { readonly kind: Kind }>
 
-const makers: { readonly [Kind in Statement['kind']]: (node: StatementOf<Kind>) => Print } = {
+const compilers: { readonly [Kind in Statement['kind']]: (node: StatementOf<Kind>) => Print } = {
   text:
     ({ text }) =>
     (_, pieces) =>
@@ -44,14 +44,16 @@ const makers: { readonly [Kind in Statement['kind']]: (node: StatementOf<Kind>) 
     const print = makeBody(node.body)
     const filters = node.filters && makeExpression(node.filters)
     return (frame) => {
-      const text = joined(print, frame.inner())
-      frame.names.set(node.target, filters ? filters(frame.inner(new Map([[pipedName, text]]))) : text)
+      const text = renderBody(print, frame.createChild())
+      frame.names.set(node.target, filters ? filters(frame.createChild(new Map([[pipedName, text]]))) : text)
     }
   },
   'filter-block'(node) {
     const [print, filters] = [makeBody(node.body), makeExpression(node.filters)]
     return (frame, pieces) =>
-      void pieces.push(filters(frame.inner(new Map([[pipedName, joined(print, frame.inner())]]))))
+      void pieces.push(
+        filters(frame.createChild(new Map([[pipedName, renderBody(print, frame.createChild())]]))),
+      )
   },
   macro(node) {
     const make = makeMacro(node.parameters, node.body)
@@ -65,13 +67,13 @@ const makers: { readonly [Kind in Statement['kind']]: (node: StatementOf<Kind>) 
     const caller = { kind: 'name', name: callerName, at: node.at } as const
     const args = { ...call.args, named: [...call.args.named, ['caller', caller] as const] }
     const value = makeExpression({ ...call, args })
-    return (frame, pieces) => void pieces.push(value(frame.inner(new Map([[callerName, make(frame)]]))))
+    return (frame, pieces) => void pieces.push(value(frame.createChild(new Map([[callerName, make(frame)]]))))
   },
   with(node) {
     const variables = node.variables.map(([name, value]) => [name, makeExpression(value)] as const)
     const print = makeBody(node.body)
     return (frame, pieces) =>
-      print(frame.inner(new Map(variables.map(([name, value]) => [name, value(frame)]))), pieces)
+      print(frame.createChild(new Map(variables.map(([name, value]) => [name, value(frame)]))), pieces)
   },
   do(node) {
     const value = makeExpression(node.value)
@@ -88,7 +90,7 @@ const callerName = '|caller'
 
 export const makeBody: MakeBody = (statements) => {
   const parts = statements.map((statement) =>
-    (makers[statement.kind] as (node: Statement) => Print)(statement),
+    (compilers[statement.kind] as (node: Statement) => Print)(statement),
   )
   return (frame, pieces) => {
     for (const part of parts) part(frame, pieces)
@@ -101,10 +103,10 @@ function makeMacro(
 ): (outer: Frame) => Callable {
   const print = makeBody(statements)
   const fallbacks = parameters.map(({ fallback }) => fallback && makeExpression(fallback))
-  const known = new Set(parameters.map(({ name }) => name))
+  const parameterNames = new Set(parameters.map(({ name }) => name))
   return (outer) => (positional, named) => {
-    const others = Object.entries(named).filter(([name]) => !known.has(name) && name !== 'caller')
-    const frame = outer.inner(
+    const others = Object.entries(named).filter(([name]) => !parameterNames.has(name) && name !== 'caller')
+    const frame = outer.createChild(
       new Map<string, unknown>([
         ['varargs', positional.slice(parameters.length)],
         ['kwargs', Object.fromEntries(others)],

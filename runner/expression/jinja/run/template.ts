@@ -5,7 +5,7 @@ import { parseExpression, parseTemplate } from '../parse/template-parser.js'
 import { defined, Float, fail, isMapping, Members } from '../values/values.js'
 import { makeExpression } from './expression.js'
 import { type Context, Frame } from './frame.js'
-import { joined } from './printing.js'
+import { renderBody } from './printing.js'
 import { makeBody } from './statement.js'
 
 /** A parsed template or condition: its syntax tree for static checks, and a function that evaluates it. */
@@ -26,13 +26,15 @@ export function readTemplate(
   const tree = parseTemplate(source.replace(/\n$/, ''), given)
   const ending = delimitersOf(source, given).delimiters.newline_sequence
   const print = makeBody(tree)
-  const wanted = newlinesAtEnd(source)
+  const trailingNewlines = newlinesAtEnd(source)
   return {
     tree,
     render(context) {
-      const value = toData(joined(print, new Frame(context)))
-      if (typeof value !== 'string' || wanted === 0) return value
-      return value + ending.repeat(Math.max(0, wanted - newlinesAtEnd(value.replaceAll(ending, '\n'))))
+      const value = toData(renderBody(print, new Frame(context)))
+      if (typeof value !== 'string' || trailingNewlines === 0) return value
+      return (
+        value + ending.repeat(Math.max(0, trailingNewlines - newlinesAtEnd(value.replaceAll(ending, '\n'))))
+      )
     },
   }
 }

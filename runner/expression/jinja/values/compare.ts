@@ -64,12 +64,12 @@ export function unique(
   items: readonly unknown[],
   by: (item: unknown) => unknown = (item) => item,
 ): unknown[] {
-  const plain = new Set<unknown>()
+  const seenStrings = new Set<unknown>()
   const others: unknown[] = []
   return items.filter((item) => {
     const value = defined(by(item))
     // Use a Set for strings, to avoid quadratic time on long lists of names.
-    if (typeof value === 'string') return !plain.has(value) && plain.add(value) !== undefined
+    if (typeof value === 'string') return !seenStrings.has(value) && seenStrings.add(value) !== undefined
     return !others.some((other) => isEqual(other, value)) && others.push(value) > 0
   })
 }

@@ -1,7 +1,7 @@
 import { toText } from './text.js'
 import { fail } from './values.js'
 
-const kept = new Map<string, RegExp>()
+const regexCache = new Map<string, RegExp>()
 
 /**
  * Translates a Python regular expression to JavaScript.
@@ -11,23 +11,23 @@ const kept = new Map<string, RegExp>()
 export function toRegex(source: unknown, flags = ''): RegExp {
   const text = toText(source)
   const key = `${flags}/${text}`
-  const known = kept.get(key)
-  if (known) {
-    known.lastIndex = 0
-    return known
+  const cached = regexCache.get(key)
+  if (cached) {
+    cached.lastIndex = 0
+    return cached
   }
   const compiled = translate(text, flags)
-  if (kept.size > 500) kept.clear()
-  kept.set(key, compiled)
+  if (regexCache.size > 500) regexCache.clear()
+  regexCache.set(key, compiled)
   return compiled
 }
 
 function translate(text: string, flags: string): RegExp {
-  let all = flags
+  let allFlags = flags
   const pattern = text
     .replace(/^\(\?([aiLmsux]+)\)/, (_, inlineFlags: string) => {
       if (inlineFlags.includes('x')) fail('the flag (?x) of regular expressions is not supported')
-      all += inlineFlags.replace(/[^ims]/g, '')
+      allFlags += inlineFlags.replace(/[^ims]/g, '')
       return ''
     })
     .replace(/\(\?P</g, '(?<')
@@ -35,9 +35,9 @@ function translate(text: string, flags: string): RegExp {
     .replace(/\\A/g, '(?<![\\s\\S])')
     .replace(/\\Z/g, '(?![\\s\\S])')
     // In Python, `$` also matches before a trailing newline.
-    .replace(/(?<!\\)\$$/, all.includes('m') ? '$' : '(?=\\n?(?![\\s\\S]))')
+    .replace(/(?<!\\)\$$/, allFlags.includes('m') ? '$' : '(?=\\n?(?![\\s\\S]))')
   try {
-    return new RegExp(pattern, [...new Set(all)].join(''))
+    return new RegExp(pattern, [...new Set(allFlags)].join(''))
   } catch (error) {
     return fail(`'${text}' is not a regular expression: ${(error as Error).message.replace(/^.*: /, '')}`)
   }

@@ -41,13 +41,13 @@ export async function startJob(
   host: ProbeHost,
   job: string,
   script: Script,
-  note: JobMetadata,
+  metadata: JobMetadata,
 ): Promise<string> {
   const values = {
     job,
     program: renderScript(script),
-    keeper: renderScript(supervisorScript({ job, limit: String(note.limit) })),
-    about: JSON.stringify(note),
+    keeper: renderScript(supervisorScript({ job, limit: String(metadata.limit) })),
+    about: JSON.stringify(metadata),
   }
   const stdin = script.stdin === undefined ? {} : { stdin: script.stdin }
   const { stdout } = await mustRun(host, startScript(values, stdin), 'start the job')
@@ -72,15 +72,15 @@ export function readJob(completed: Completed): JobReport {
   const state = lines.get('state')
   if (state === 'absent') return { state }
   const folder = lines.get('folder') ?? ''
-  const note = parseMetadata(lines.get('about') ?? '')
-  if (state === 'running' || state === 'lost') return { state, folder, note }
+  const metadata = parseMetadata(lines.get('about') ?? '')
+  if (state === 'running' || state === 'lost') return { state, folder, note: metadata }
   const code = Number(lines.get('code'))
   if (state !== 'finished' || !Number.isInteger(code))
     throw new ModuleFailure(`the directory ${folder} of the job is damaged`)
   return {
     state,
     folder,
-    note,
+    note: metadata,
     startMs: 1000 * Number(lines.get('started')),
     endMs: 1000 * Number(lines.get('ended')),
     expired: lines.has('expired'),
@@ -104,14 +104,14 @@ function expiredMessage(job: string, { limit }: JobMetadata): string {
 
 /** Returns the Ansible-compatible result fields of a job. @throws ModuleFailure if the job failed or does not exist */
 export function jobFields(job: string, report: JobReport): ResultFields {
-  const known = { ansible_job_id: job, started: true }
+  const commonFields = { ansible_job_id: job, started: true }
   if (report.state === 'absent')
     throw new ModuleFailure(
       `could not find the job ${job}`,
-      { ...known, finished: true },
+      { ...commonFields, finished: true },
       'jobs are stored in the home directory of the user who started them: use the same become_user',
     )
-  const base = { ...known, results_file: report.folder, ...report.note.fields }
+  const base = { ...commonFields, results_file: report.folder, ...report.note.fields }
   if (report.state !== 'finished') {
     if (report.state === 'running') return { ...base, finished: false, stdout: '', stderr: '' }
     throw new ModuleFailure(`the job ${job} is gone: it was stopped, or the host was rebooted`, {

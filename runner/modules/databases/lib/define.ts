@@ -26,7 +26,7 @@ export const isUnavailable = (result: object): result is Unavailable => 'missing
 /** Access to one kind of database through its command-line client on the host. */
 export interface Client<L> {
   /** Runs read-only statements in one round trip and returns one result per statement. */
-  ask(host: ProbeHost, login: L, statements: readonly string[]): Promise<readonly Row[][] | Unavailable>
+  query(host: ProbeHost, login: L, statements: readonly string[]): Promise<readonly Row[][] | Unavailable>
   /** Runs statements in order and stops at the first failure. */
   run(host: ApplyHost, login: L, statements: readonly string[], action: string): Promise<void>
 }
@@ -39,10 +39,10 @@ export interface Plan {
   readonly provides?: readonly Resource[]
 }
 
-export interface Work {
+export interface ChangeData {
   readonly statements: readonly string[]
   /** The reason the change cannot be applied. */
-  readonly refusal?: string
+  readonly unavailableReason?: string
 }
 
 interface DatabaseModule<L, A extends L, S> {
@@ -53,13 +53,13 @@ interface DatabaseModule<L, A extends L, S> {
   readonly client: Client<L>
   /** Returns the summary to show if the database is not available yet, such as `create the database x`. */
   title(args: A): string
-  questions(args: A): readonly string[]
+  queries(args: A): readonly string[]
   read(args: A, results: readonly Row[][]): S
   plan(args: A, state: S): Plan | undefined
   /** `state` is undefined if the database was unavailable. */
   result?(args: A, state: S | undefined): ResultFields
   /** Overrides the default apply step, for changes that need more than SQL statements. */
-  apply?(host: ApplyHost, args: A, plan: Work): Promise<ResultFields>
+  apply?(host: ApplyHost, args: A, plan: ChangeData): Promise<ResultFields>
 }
 
 /** Defines a module that reads and changes a database with SQL statements. */
@@ -72,11 +72,11 @@ export function defineDatabaseModule<L, A extends L, S extends object>(module: D
     aliases,
     async probe(host, values: A): Promise<S | Unavailable> {
       const result = await withRedactedErrors(values, () =>
-        client.ask(host, values, module.questions(values)),
+        client.query(host, values, module.queries(values)),
       )
       return isUnavailable(result) ? result : module.read(values, result)
     },
-    diff(values, state): Change<Work> | undefined {
+    diff(values, state): Change<ChangeData> | undefined {
       if (isUnavailable(state)) return unavailable(module.title(values), state)
       const plan = module.plan(values, state)
       if (!plan) return undefined
@@ -85,7 +85,7 @@ export function defineDatabaseModule<L, A extends L, S extends object>(module: D
     },
     apply: (host, values, { data, requires = [] }) =>
       withRedactedErrors(values, async () => {
-        if (data.refusal !== undefined) throw new ModuleFailure(data.refusal)
+        if (data.unavailableReason !== undefined) throw new ModuleFailure(data.unavailableReason)
         if (requires.length > 0)
           throw new ModuleFailure(`${requires.map(describeResource).join(', ')} does not exist`)
         if (module.apply) return module.apply(host, values, data)
@@ -99,10 +99,10 @@ export function defineDatabaseModule<L, A extends L, S extends object>(module: D
 const describeResource = (resource: Resource) => resource.replace(':', ' ')
 
 /** Returns the change for a task whose database is not available yet. */
-export const unavailable = (title: string, { missing, message }: Unavailable): Change<Work> => ({
+export const unavailable = (title: string, { missing, message }: Unavailable): Change<ChangeData> => ({
   summary: [title],
   requires: [missing],
-  data: { statements: [], refusal: message },
+  data: { statements: [], unavailableReason: message },
 })
 
 const isPassword = (name: string) => /password|plugin_auth_string/.test(name)

@@ -2,7 +2,7 @@
  * Defines two shell functions. `packed FILE COMMAND…` writes the command's stdout to the file, which is replaced only on
  * success. `unpacked FILE COMMAND…` feeds the file to the command's stdin. The file extension selects the compression.
  */
-export const unpack = `packer() {
+export const compressionFunctions = `packer() {
   case $1 in
     *.gz) packer=gzip ;;
     *.bz2) packer=bzip2 ;;

@@ -23,16 +23,16 @@ const allOfMysql8 = (
 ).split(',')
 
 /** Splits a list such as `SELECT (b, a), INSERT` into privileges with sorted columns. Drops `USAGE`, which grants nothing. */
-function listed(text: string): string[] {
+function parsePrivilegeList(text: string): string[] {
   const words = text.split(/,(?![^(]*\))/).map((word) => word.trim().replace(/\s+/g, ' '))
   return words.flatMap((word) => {
     const [, plain = '', columns] = /^([^(]*?)\s*(?:\((.*)\))?$/.exec(word) ?? []
     const name = plain.toUpperCase()
     if (name === 'USAGE' || name === '') return []
-    const known = privilegeAliases[name] ?? name
-    if (columns === undefined) return [known]
+    const canonicalName = privilegeAliases[name] ?? name
+    if (columns === undefined) return [canonicalName]
     const names = columns.split(',').map((column) => column.trim().replaceAll('`', ''))
-    return [`${known} (${names.sort().map(mysqlName).join(', ')})`]
+    return [`${canonicalName} (${names.sort().map(mysqlName).join(', ')})`]
   })
 }
 
@@ -43,7 +43,7 @@ export function readGrants(rows: readonly Row[]): Grants {
     const line = String(Object.values(row)[0])
     const [, privileges = '', on = '', rest = ''] = /^GRANT (.+?) ON (.+?) TO (.*)$/s.exec(line) ?? []
     if (on === '' || privileges === 'PROXY') continue
-    const names = listed(privileges)
+    const names = parsePrivilegeList(privileges)
     if (/ WITH GRANT OPTION/.test(rest)) names.push('GRANT')
     if (on === '*.*' && allOfMysql8.every((name) => names.includes(name)))
       names.splice(0, names.length, 'ALL', ...names.filter((name) => name === 'GRANT'))
@@ -69,7 +69,7 @@ export function readPrivileges(text: string | Readonly<Record<string, string>>):
             return [part.slice(0, at), part.slice(at + 1)]
           })
       : Object.entries(text)
-  return new Map(pairs.map(([on, names]) => [quotedObject(on.trim()), listed(names)]))
+  return new Map(pairs.map(([on, names]) => [quotedObject(on.trim()), parsePrivilegeList(names)]))
 }
 
 function quotedObject(on: string): string {

@@ -77,7 +77,7 @@ type Login = Omit<MysqlLogin, 'connect_timeout'> & { readonly connect_timeout?: 
 
 export function mysqlValues(args: Login): Record<(typeof mysqlVars)[number], ScriptValue> {
   const { login_password: password, config_file: config } = args
-  const words = {
+  const loginOptions = {
     user: args.login_user,
     socket: args.login_unix_socket,
     host: args.login_unix_socket === undefined ? args.login_host : undefined,
@@ -87,7 +87,7 @@ export function mysqlValues(args: Login): Record<(typeof mysqlVars)[number], Scr
     'ssl-cert': args.client_cert,
     'ssl-key': args.client_key,
   }
-  const given = Object.entries(words).flatMap(([key, value]) =>
+  const given = Object.entries(loginOptions).flatMap(([key, value]) =>
     value === undefined ? [] : [`--${key}=${value}`],
   )
   return {
@@ -106,7 +106,7 @@ const findClient = `mysql_client=$(command -v mariadb || command -v mysql) ||
 /** Defines a shell filter that removes the echoed statement from client errors, because it may contain a password. */
 const quietErrors = `mysql_quiet() { sed '/^--------------$/,/^--------------$/d'; }
 `
-const words = '--xml --binary-mode --default-character-set=utf8mb4'
+const clientOptions = '--xml --binary-mode --default-character-set=utf8mb4'
 
 // A stopped server and a user without grants are valid probe results, not errors.
 const queryScript = shellScript(
@@ -114,7 +114,7 @@ const queryScript = shellScript(
   'probe',
   [...mysqlVars, 'local'],
   `${callMysql}${quietErrors}mysql_client=$(command -v mariadb || command -v mysql) || { printf '\\n=== no client\\n'; exit 0; }
-{ cmd_output=$(mysql_call "$mysql_client" ${words} 2>&1 >&4); code=$?; } 4>&1
+{ cmd_output=$(mysql_call "$mysql_client" ${clientOptions} 2>&1 >&4); code=$?; } 4>&1
 cmd_output=$(printf '%s\\n' "$cmd_output" | mysql_quiet)
 [ "$code" -ne 0 ] || exit 0
 case $cmd_output in
@@ -129,7 +129,7 @@ const runScript = shellScript(
   'run-mysql',
   'apply',
   mysqlVars,
-  `${callMysql}${quietErrors}${findClient}{ cmd_output=$(mysql_call "$mysql_client" ${words} 2>&1 >&4); code=$?; } 4>&1
+  `${callMysql}${quietErrors}${findClient}{ cmd_output=$(mysql_call "$mysql_client" ${clientOptions} 2>&1 >&4); code=$?; } 4>&1
 printf '%s\\n' "$cmd_output" | mysql_quiet >&2
 exit "$code"`,
 )
@@ -197,7 +197,7 @@ export async function runMysql(
 
 /** The client for MySQL and MariaDB. */
 export const mysqlClient: Client<MysqlLogin> = {
-  ask: (host, args, statements) => queryMysql(host, args, [resetSqlMode, ...statements]),
+  query: (host, args, statements) => queryMysql(host, args, [resetSqlMode, ...statements]),
   async run(host, args, statements, action) {
     await runMysql(host, args, [resetSqlMode, ...statements], action)
   },

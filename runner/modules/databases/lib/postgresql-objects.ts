@@ -8,7 +8,7 @@ interface Kind {
   readonly from: string
   readonly columns: readonly [name: string, acl: string, owner: string]
   readonly schema?: string
-  readonly only?: string
+  readonly condition?: string
 }
 
 const relationKind = (letter: string, sql: string, kinds: string): Kind => ({
@@ -17,16 +17,16 @@ const relationKind = (letter: string, sql: string, kinds: string): Kind => ({
   from: 'pg_class',
   columns: ['relname', 'relacl', 'relowner'],
   schema: 'relnamespace',
-  only: `relkind IN (${kinds})`,
+  condition: `relkind IN (${kinds})`,
 })
 
-const routineKind = (sql: string, only: string): Kind => ({
+const routineKind = (sql: string, condition: string): Kind => ({
   letter: 'f',
   sql,
   from: 'pg_proc',
   columns: ['oid::regprocedure::text', 'proacl', 'proowner'],
   schema: 'pronamespace',
-  only,
+  condition,
 })
 
 const simpleKind = (letter: string, sql: string, from: string, prefix: string, owner: string): Kind => ({
@@ -74,9 +74,9 @@ export function objectsQuery(
   schema: string | undefined,
   names: readonly string[] | undefined,
 ): string {
-  const { letter, from, columns, schema: namespace, only }: Kind = objectKinds[kind]
+  const { letter, from, columns, schema: namespace, condition: only }: Kind = objectKinds[kind]
   const [name, acl, owner] = columns
-  const listed = (values: readonly string[]) => values.map(pgText).join(', ')
+  const literalList = (values: readonly string[]) => values.map(pgText).join(', ')
   const conditions = [
     ...(only === undefined ? [] : [only]),
     ...(namespace === undefined || schema === undefined
@@ -88,7 +88,7 @@ export function objectsQuery(
         ? [
             `oid IN (${names.map((one) => `${pgText(objectName(kind, schema, one))}::regprocedure`).join(', ')})`,
           ]
-        : [`${name} IN (${listed(names)})`]),
+        : [`${name} IN (${literalList(names)})`]),
   ]
   const defaultAcl = `acldefault('${letter}', ${owner})`
   return `SELECT ${name} AS name, ${acl} IS NULL AS fresh, (SELECT json_agg(${entry}) FROM aclexplode(coalesce(${acl}, ${defaultAcl}))) AS entries, ARRAY(SELECT privilege_type FROM aclexplode(${defaultAcl}) WHERE grantee = ${owner}) AS everything FROM ${from} WHERE ${conditions.join(' AND ') || 'true'}`

@@ -75,9 +75,9 @@ export function readResult(
             record.split(fieldEnd).map((value, at) => [names[at], value === nullMark ? null : value]),
           ),
   )
-  const counted = isChange(verb) ? verb.replace('INSERT', 'INSERT 0') : 'SELECT'
+  const tagPrefix = isChange(verb) ? verb.replace('INSERT', 'INSERT 0') : 'SELECT'
   return {
     rows,
-    status: tag?.[1] ?? (/^(SHOW|EXPLAIN|CALL)$/.test(verb) ? verb : `${counted} ${rows.length}`),
+    status: tag?.[1] ?? (/^(SHOW|EXPLAIN|CALL)$/.test(verb) ? verb : `${tagPrefix} ${rows.length}`),
   }
 }

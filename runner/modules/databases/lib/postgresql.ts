@@ -95,7 +95,7 @@ export function pgValues(args: PostgresqlLogin): Record<(typeof pgVars)[number],
 
 const isLocal = ({ login_host: host }: PostgresqlLogin) => host === undefined || host === 'localhost'
 
-const words =
+const psqlOptions =
   '--no-psqlrc --no-password --quiet --tuples-only --no-align --set=ON_ERROR_STOP=1 --set=VERBOSITY=terse'
 
 const queryScript = shellScript(
@@ -103,7 +103,7 @@ const queryScript = shellScript(
   'probe',
   [...pgVars, 'local'],
   `${loginPg}command -v psql >/dev/null 2>&1 || { echo 'no client'; exit 0; }
-{ cmd_output=$(psql ${words} 2>&1 >&3); code=$?; } 3>&1
+{ cmd_output=$(psql ${psqlOptions} 2>&1 >&3); code=$?; } 3>&1
 [ "$code" -ne 0 ] || exit 0
 case $code/$cmd_output in
   2/*' database '*' does not exist'*) echo 'no database'; exit 0 ;;
@@ -119,7 +119,7 @@ const runScript = shellScript(
   'apply',
   pgVars,
   `${loginPg}command -v psql >/dev/null 2>&1 || { echo 'psql is not installed on this host' >&2; exit 1; }
-psql ${words}`,
+psql ${psqlOptions}`,
 )
 
 const setRoleStatements = ({ session_role: role }: PostgresqlLogin) =>
@@ -165,9 +165,9 @@ const asJson = (query: string) =>
 
 /** The PostgreSQL client. Each query is a SELECT without a semicolon, or a psql backslash command. */
 export const postgresqlClient: Client<PostgresqlLogin> = {
-  async ask(host, args, questions) {
+  async query(host, args, queries) {
     const mark = `tsplay ${randomBytes(12).toString('hex')}`
-    const input = questions.flatMap((one) => (one.startsWith('\\') ? [one] : [asJson(one), `\\echo ${mark}`]))
+    const input = queries.flatMap((one) => (one.startsWith('\\') ? [one] : [asJson(one), `\\echo ${mark}`]))
     const result = await queryPsql(host, args, input)
     if (typeof result !== 'string') return result
     return result.split(`${mark}\n`).slice(0, -1).map(rowsIn)

@@ -76,7 +76,7 @@ export function defineQueryModule<A extends QueryArgs>({
       return isUnavailable(result) ? result : { read: result }
     },
     diff({ query }, state) {
-      const title = `run ${query.map(shown).join('; ')}`
+      const title = `run ${query.map(abbreviateStatement).join('; ')}`
       if (isUnavailable(state)) return { ...unavailable(title, state), data: undefined }
       return state.read ? undefined : { summary: [title], data: undefined }
     },
@@ -136,7 +136,7 @@ export function isReadOnly(statement: string, dialect: Dialect): boolean {
 }
 
 /** Shortens a statement for the task summary. */
-const shown = (statement: string): string => {
+const abbreviateStatement = (statement: string): string => {
   const line = statement.trim().replace(/\s+/g, ' ')
   return line.length > 60 ? `${line.slice(0, 57)}...` : line
 }

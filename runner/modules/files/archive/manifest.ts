@@ -21,7 +21,7 @@ export interface Manifest {
   /** The hex SHA-256 of the concatenated content of the selected regular files, or '' if not yet known. */
   readonly sha256: string
   /** Whether the archive includes its top directory. Ansible then applies the owner and mode to the destination too. */
-  readonly namesTop?: boolean
+  readonly includesTopDirectory?: boolean
 }
 
 /** PATH_MAX on Linux. */
@@ -69,9 +69,9 @@ export function readListing(lines: readonly string[]): Entry[] {
  * not distinguish symlinks from files.
  */
 export function readZipListing(lines: readonly string[]): Entry[] {
-  const rule = (line: string) => /^\s*-+(\s+-+)*\s*$/.test(line)
-  const from = lines.findIndex(rule)
-  const to = lines.findLastIndex(rule)
+  const isSeparator = (line: string) => /^\s*-+(\s+-+)*\s*$/.test(line)
+  const from = lines.findIndex(isSeparator)
+  const to = lines.findLastIndex(isSeparator)
   if (from < 0 || to <= from) throw new ModuleFailure(`unzip printed ${JSON.stringify(lines.join('\n'))}`)
   return lines.slice(from + 1, to).map((line) => {
     const match = /^\s*(\d+)\s+[\d-]+\s+\d\d:\d\d(?::\d\d)?\s{1,3}(.*)$/s.exec(line)
@@ -82,7 +82,7 @@ export function readZipListing(lines: readonly string[]): Entry[] {
   })
 }
 
-const block = 512
+const blockSize = 512
 
 /**
  * Reads a plain or gzipped tar archive with bounded memory. Supports ustar, GNU long names and pax paths.
@@ -101,10 +101,10 @@ export async function readTar(source: Readable, isSelected: (raw: string) => boo
 async function readEntries(source: Readable, isSelected: (raw: string) => boolean): Promise<Manifest> {
   const hash = createHash('sha256')
   const entries: Entry[] = []
-  const reader = new Blocks(await decompress(source))
+  const reader = new BlockReader(await decompress(source))
   let longNames: { path?: string; target?: string } = {}
   for (;;) {
-    const head = await reader.take(block)
+    const head = await reader.take(blockSize)
     if (head === undefined && entries.length === 0) throw notTarError()
     if (head === undefined || head.every((byte) => byte === 0)) break
     const { type, path, target, size } = readHeader(head)
@@ -121,8 +121,8 @@ async function readEntries(source: Readable, isSelected: (raw: string) => boolea
     if (entries.length >= maxEntries)
       throw new ModuleFailure(`the archive holds more than ${maxEntries} files`)
     const clean = normalizePath(raw)
-    const counts = kind === 'file' && isSelected(raw)
-    await reader.pass(size, counts ? (chunk) => hash.update(chunk) : () => undefined)
+    const isHashed = kind === 'file' && isSelected(raw)
+    await reader.streamContent(size, isHashed ? (chunk) => hash.update(chunk) : () => undefined)
     if (type !== 'g' && clean !== '' && clean !== '.')
       entries.push({
         kind,
@@ -184,41 +184,41 @@ function readPax(text: string): { path?: string; target?: string } {
 }
 
 /** Reads exact byte counts from a stream. */
-class Blocks {
+class BlockReader {
   readonly #chunks: AsyncIterator<Buffer>
-  #rest: Buffer = Buffer.alloc(0)
+  #buffer: Buffer = Buffer.alloc(0)
 
   constructor(source: AsyncIterable<Buffer>) {
     this.#chunks = source[Symbol.asyncIterator]()
   }
 
   async take(count: number): Promise<Buffer | undefined> {
-    while (this.#rest.length < count) {
+    while (this.#buffer.length < count) {
       const next = await this.#chunks.next()
       if (next.done) return undefined
-      this.#rest = Buffer.concat([this.#rest, next.value])
+      this.#buffer = Buffer.concat([this.#buffer, next.value])
     }
-    const taken = this.#rest.subarray(0, count)
-    this.#rest = this.#rest.subarray(count)
+    const taken = this.#buffer.subarray(0, count)
+    this.#buffer = this.#buffer.subarray(count)
     return taken
   }
 
   /** Passes `size` bytes to `use` in chunks, then skips the block padding. */
-  async pass(size: number, use: (chunk: Buffer) => void): Promise<void> {
+  async streamContent(size: number, use: (chunk: Buffer) => void): Promise<void> {
     for (let left = size; left > 0; ) {
       const piece = await this.take(Math.min(left, 64 * 1024))
       if (!piece) throw new ModuleFailure('the archive is cut short')
       use(piece)
       left -= piece.length
     }
-    const padding = (block - (size % block)) % block
+    const padding = (blockSize - (size % blockSize)) % blockSize
     if (padding > 0) await this.take(padding)
   }
 
   async content(size: number): Promise<Buffer> {
     if (size > 1024 * 1024) throw new ModuleFailure('the archive has a name that is too long')
     const parts: Buffer[] = []
-    await this.pass(size, (chunk) => parts.push(chunk))
+    await this.streamContent(size, (chunk) => parts.push(chunk))
     return Buffer.concat(parts)
   }
 }

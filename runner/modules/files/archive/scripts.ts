@@ -2,7 +2,7 @@ import { shellScript } from '../../kit/script.js'
 import { expandHome, findPath, replacePath } from '../lib/fragments.js'
 import { keepContext } from '../lib/selinux-context.js'
 import { dropTempFiles, removeStaleTempFiles, reportDiskFull } from '../lib/temp-files.js'
-import { removeParts } from '../lib/upload.js'
+import { removeStaleUploads } from '../lib/upload.js'
 
 /**
  * Sets `$packer` to `zip` or the name of the decompressor, and defines `unpack OPTIONS`, which runs tar on `$archive`.
@@ -109,7 +109,7 @@ export const extract = shellScript(
     'parent_mode',
     'keep_newer',
   ],
-  `${expandHome}${replacePath}${keepContext}${removeStaleTempFiles}${dropTempFiles}${removeParts}${reportDiskFull}${findArchive}stage=''
+  `${expandHome}${replacePath}${keepContext}${removeStaleTempFiles}${dropTempFiles}${removeStaleUploads}${reportDiskFull}${findArchive}stage=''
 trap '[ "$temp" != yes ] || fs_drop "$archive"; fs_drop "$stage"' EXIT
 trap 'exit 143' HUP INT TERM
 fail() {

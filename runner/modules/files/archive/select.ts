@@ -60,8 +60,8 @@ export function selectEntries(manifest: Manifest, selection: Selection): Manifes
   const entries = manifest.entries
     .filter(({ raw }) => isSelected(raw, selection))
     .map((entry): Entry => ({ ...entry, path: stripComponents(entry.raw, strip) }))
-  const namesTop = manifest.entries.some(
+  const includesTopDirectory = manifest.entries.some(
     ({ kind, raw }) => raw.startsWith('./') || (kind === 'directory' && stripComponents(raw, strip) === ''),
   )
-  return { ...manifest, entries, namesTop }
+  return { ...manifest, entries, includesTopDirectory }
 }

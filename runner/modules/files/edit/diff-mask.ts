@@ -25,7 +25,7 @@ export function withMask<T>(
 ): Change<T> | undefined {
   if (!change || sources.length === 0) return change
   const masked = (text: string): string =>
-    sources.reduce((shown, source) => shown.replace(new RegExp(source, 'gim'), '***'), text)
+    sources.reduce((result, source) => result.replace(new RegExp(source, 'gim'), '***'), text)
   const differences = (change.differences ?? []).map((each) => ({
     ...each,
     before: masked(each.before),

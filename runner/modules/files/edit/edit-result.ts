@@ -7,14 +7,16 @@ import type { FileProbeResult } from '../lib/probe.js'
  * Returns the `msg` of Ansible's editing modules, which describes text and attribute changes, or '' if nothing changes.
  * @param textChange a description such as `line added`, or '' if the text is unchanged
  */
-export function editMessage(args: WantedAttributes, { file }: FileProbeResult, done: string): string {
+export function editMessage(args: WantedAttributes, { file }: FileProbeResult, textChange: string): string {
   const isNew = file.kind === 'absent'
   const state = isNew ? { ...file, kind: 'file' as const, mode: newMode(false) } : file
   const { phrases } = attributesAfter(attributesOf(args), state)
   // The ownership of a new file is unknown until it exists.
   const attributesDiffer = isNew ? phrases.some((phrase) => phrase.startsWith('mode')) : phrases.length > 0
   const changes =
-    done === '' && isNew ? [] : [done, attributesDiffer ? 'ownership, perms or SE linux context changed' : '']
+    textChange === '' && isNew
+      ? []
+      : [textChange, attributesDiffer ? 'ownership, perms or SE linux context changed' : '']
   return changes.filter((text) => text !== '').join(' and ')
 }
 

@@ -23,8 +23,8 @@ export function downloadLocally(spec: Download, store = new RunStore()): Promise
   const { url, sha256, sum, headers, user } = spec
   const headerPairs = Object.entries(headers).map(([name, value]) => [name, reveal(value)])
   const key = JSON.stringify([url, sha256, sum, headerPairs, reveal(user ?? '')])
-  const known = fetched.get(key)
-  if (known) return known
+  const cached = fetched.get(key)
+  if (cached) return cached
   const content = request(spec, store.get(temporaryFolder))
   fetched.set(key, content)
   content.catch(() => fetched.delete(key))
@@ -37,7 +37,7 @@ async function request(spec: Download, folder: string): Promise<Content> {
   const checksumHash = createHash(spec.sum?.algorithm ?? 'sha256')
   let size = 0
   const idleTimer = createIdleTimer(spec)
-  const count = new Transform({
+  const hashingStream = new Transform({
     transform(chunk: Buffer, _encoding, done) {
       idleTimer.refresh()
       hash.update(chunk)
@@ -48,7 +48,7 @@ async function request(spec: Download, folder: string): Promise<Content> {
   })
   try {
     const body = await bodyOf(spec, idleTimer.signal)
-    await pipeline(body, count, createWriteStream(path, { flags: 'wx', mode: 0o600 }))
+    await pipeline(body, hashingStream, createWriteStream(path, { flags: 'wx', mode: 0o600 }))
   } catch (error) {
     rmSync(path, { force: true })
     throw failure(spec, idleTimer.signal.aborted ? idleTimer.signal.reason : error)
@@ -74,9 +74,9 @@ function createIdleTimer({ timeout }: Download) {
 }
 
 async function bodyOf({ url, headers, user }: Download, signal: AbortSignal): Promise<Readable> {
-  const sent = new Headers(Object.entries(headers).map(([name, value]) => [name, reveal(value)]))
-  for (const line of basicAuth(user)) sent.set('authorization', line.slice(line.indexOf(' ') + 1))
-  const response = await fetch(url, { headers: sent, signal })
+  const requestHeaders = new Headers(Object.entries(headers).map(([name, value]) => [name, reveal(value)]))
+  for (const line of basicAuth(user)) requestHeaders.set('authorization', line.slice(line.indexOf(' ') + 1))
+  const response = await fetch(url, { headers: requestHeaders, signal })
   if (!response.ok) throw new Error(`${response.status} ${response.statusText}`.trim())
   return response.body ? Readable.fromWeb(response.body as never) : Readable.from([])
 }

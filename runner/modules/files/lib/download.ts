@@ -67,9 +67,9 @@ export function webOptions({
       value === undefined ? [] : [[key, value]],
     ),
   ]
-  const written = options.map(([key, value]) => `${key} = "${value.replace(/["\\]/g, '\\$&')}"\n`)
-  const config = ['globoff\n', ...written].join('')
-  const words = [
+  const configLines = options.map(([key, value]) => `${key} = "${value.replace(/["\\]/g, '\\$&')}"\n`)
+  const config = ['globoff\n', ...configLines].join('')
+  const wgetOptions = [
     ...certificates.flatMap(([, option, value]) => (value === undefined ? [] : [`--${option}=${value}`])),
     ...(validateCerts ? [] : ['--no-check-certificate']),
   ]
@@ -78,7 +78,7 @@ export function webOptions({
     verify: validateCerts && url.startsWith('https:') && !checksumSuffices ? 'yes' : 'no',
     use_proxy: useProxy ? 'yes' : 'no',
     curl_config: hide(validateCerts ? config : `${config}insecure\n`),
-    wget_options: joinWords(words),
+    wget_options: joinWords(wgetOptions),
     wget_headers: hide([...lines, ...basicAuth(user)].join('\n')),
   }
 }

@@ -87,17 +87,21 @@ export function planGit(args: GitArgs, state: GitState): Change<GitChanges> | un
       'force: true discards them',
     )
   const head = args.bare ? state.named : state.head
-  const isMoved = head === undefined || !head.startsWith(target.commit)
+  const needsUpdate = head === undefined || !head.startsWith(target.commit)
   const summary = [
     ...(state.url === repo ? [] : [`fetch from ${repo} instead of ${state.url ?? 'nowhere'}`]),
-    ...(isMoved ? [`update ${dest} to ${version === 'HEAD' ? target.commit.slice(0, 12) : version}`] : []),
+    ...(needsUpdate
+      ? [`update ${dest} to ${version === 'HEAD' ? target.commit.slice(0, 12) : version}`]
+      : []),
     ...state.changed.map((file) => `discard the changes of ${file.replace(/^\S+ +/, '')}`),
     ...state.submodules.map((line) => `update the submodule ${line.split(' ')[1] ?? ''}`),
   ]
   if (summary.length === 0) return undefined
   return {
     summary,
-    differences: isMoved ? [{ subject: dest, before: `${head ?? ''}\n`, after: `${target.commit}\n` }] : [],
+    differences: needsUpdate
+      ? [{ subject: dest, before: `${head ?? ''}\n`, after: `${target.commit}\n` }]
+      : [],
     provides,
     data: { step: 'fetch', ...data },
   }

@@ -8,14 +8,14 @@ export interface PathProbe {
   /** Sets `$path` using only `vars`, and `$hash`, which is `no` if the SHA-256 is not needed. Must print nothing. */
   readonly place: string
   /** Prints the result. Its first call of fs_state must be for `$path`. */
-  readonly tell: string
+  readonly printResult: string
 }
 
 /**
  * Batches many path queries into one script. It runs `stat` and `sha256sum` once for all existing paths, then prints each result
  * as an individual query would. Symlinks and large files are rare and are handled one at a time.
  */
-export function batchedPathProbe(name: string, { vars, place, tell }: PathProbe): BatchedQuery {
+export function batchedPathProbe(name: string, { vars, place, printResult: tell }: PathProbe): BatchedQuery {
   const script = shellScript(
     name,
     'probe',

@@ -4,7 +4,7 @@ import { batchedPathProbe, type PathProbe } from './path-queries.js'
 import { keepContext, setContext } from './selinux-context.js'
 import { dropTempFiles } from './temp-files.js'
 
-const files = `${expandHome}${findPath}${printState}`
+const fileFunctions = `${expandHome}${findPath}${printState}`
 
 const vars = ['path', 'src', 'recurse', 'policy'] as const
 
@@ -14,7 +14,7 @@ const pathProbe: PathProbe = {
 fs_expand "$path"
 path=$fs_path
 [ "$path" = / ] || path=\${path%/}`,
-  tell: `printf '%s\\n' "\${HOME-}"
+  printResult: `printf '%s\\n' "\${HOME-}"
 fs_state "$path" no no
 if [ -L "$path" ]; then fs_state "$path" yes no; fi
 if [ -n "$src" ]; then
@@ -41,9 +41,9 @@ const probePathScript = shellScript(
   'probe-path',
   'probe',
   vars,
-  `${files}
+  `${fileFunctions}
 ${pathProbe.place}
-${pathProbe.tell}`,
+${pathProbe.printResult}`,
 )
 
 const batch = batchedPathProbe('probe-paths', pathProbe)
@@ -86,7 +86,7 @@ export const makeDirectory = shellScript(
   'make-directory',
   'apply',
   ['path', 'mode', 'owner', 'group', 'label'],
-  `${files}${keepContext}${setContext}${makeParents}
+  `${fileFunctions}${keepContext}${setContext}${makeParents}
 fs_expand "$path"
 make "$fs_path"
 fs_state "$fs_path" yes no`,
@@ -100,7 +100,7 @@ export const setRecursively = shellScript(
   'set-below',
   'apply',
   ['path', 'modes', 'owner', 'group', 'label', 'links'],
-  `${files}${setContext}
+  `${fileFunctions}${setContext}
 fs_expand "$path"
 path=$fs_path
 if [ -n "$owner" ]; then find "$path/" -exec chown -h -- "$owner" {} + || exit 1; fi
@@ -138,7 +138,7 @@ export const touchPath = shellScript(
   'touch-path',
   'apply',
   ['path', 'mode', 'owner', 'group', 'label', 'times'],
-  `${files}${keepContext}${setContext}${setOwnership}
+  `${fileFunctions}${keepContext}${setContext}${setOwnership}
 fs_expand "$path"
 path=$fs_path
 if [ -e "$path" ]; then
@@ -162,7 +162,7 @@ export const makeLink = shellScript(
   'make-link',
   'apply',
   ['path', 'src', 'kind', 'force', 'owner', 'group', 'label'],
-  `${files}${replacePath}${keepContext}${setContext}${dropTempFiles}${setOwnership}
+  `${fileFunctions}${replacePath}${keepContext}${setContext}${dropTempFiles}${setOwnership}
 fs_temp=''
 trap 'fs_drop "$fs_temp"' EXIT
 trap 'exit 143' HUP INT TERM

@@ -58,7 +58,7 @@ if [ -n "$base" ]; then
 fi
 [ "$path" = / ] || path=\${path%/}
 if [ "$into" = yes ]; then path=\${path%/}/$base; fi`,
-  tell: `printf '%s\\n%s\\n' "\${HOME-}" "$into"
+  printResult: `printf '%s\\n%s\\n' "\${HOME-}" "$into"
 if [ -n "$from" ]; then
   fs_expand "$from"
   fs_state "$fs_path" yes yes
@@ -73,7 +73,7 @@ fi`,
 }
 
 export const fileProgram = `${fileProbe.place}
-${fileProbe.tell}`
+${fileProbe.printResult}`
 
 const script = shellScript(
   'probe-file',
@@ -116,16 +116,21 @@ export async function probeFile(host: ProbeHost, request: FileProbeRequest): Pro
 /** Parses the output of `fileProgram`. */
 export function readFileProbe(reader: Reader, request: FileProbeRequest): FileProbeResult {
   const { path, base = '', from = '', contentLimit = 0 } = request
-  const home = reader.must('home')
-  const isDirectoryDest = reader.must('kind of the destination') === 'yes'
+  const home = reader.requireLine('home')
+  const isDirectoryDest = reader.requireLine('kind of the destination') === 'yes'
   const source = from === '' ? {} : { source: readState(reader) }
   const file = readState(reader)
   const content = reader.line() === 'content' ? reader.rest() : undefined
   const contentField = content && content.length <= contentLimit ? { content } : {}
-  return { path: placeOf(path, home, isDirectoryDest ? base : undefined), file, ...contentField, ...source }
+  return {
+    path: resolveDestination(path, home, isDirectoryDest ? base : undefined),
+    file,
+    ...contentField,
+    ...source,
+  }
 }
 
-function placeOf(path: string, home: string, base: string | undefined): string {
+function resolveDestination(path: string, home: string, base: string | undefined): string {
   const expanded = path === '~' || path.startsWith('~/') ? home + path.slice(1) : path
   const bare = expanded === '/' ? '/' : expanded.replace(/\/$/, '')
   return base === undefined ? bare : `${bare === '/' ? '' : bare}/${base}`

@@ -33,11 +33,11 @@ export function plannedContext(
   if (state.kind === 'absent')
     return { label: join(parts.map((part) => (part === '_default' ? '' : part))), phrases: [] }
   if (state.context === undefined) return { label: '', phrases: [] }
-  const [now, policy] = [split(state.context), split(state.policy)]
+  const [current, policy] = [split(state.context), split(state.policy)]
   const targetParts = parts.map((part, at) => (part === '_default' ? policy[at] : part))
-  const label = join(targetParts.map((part, at) => (part === now[at] ? '' : part)))
+  const label = join(targetParts.map((part, at) => (part === current[at] ? '' : part)))
   if (label === '') return { label, phrases: [] }
-  const after = now.map((part, at) => targetParts[at] || part).join(':')
+  const after = current.map((part, at) => targetParts[at] || part).join(':')
   return { label, phrases: [`context ${state.context} → ${after}`] }
 }
 

@@ -75,7 +75,7 @@ export class Reader {
   }
 
   /** Returns the next line, or throws at the end of the output. */
-  must(what: string): string {
+  requireLine(what: string): string {
     const line = this.line()
     if (line === undefined) throw new ModuleFailure(`the host's answer ends before the ${what}`)
     return line
@@ -110,15 +110,15 @@ export const kindOf = (bits: number): FileKind => kinds[bits >> 12] ?? 'file'
 
 /** Parses the output of `fs_state` (see `printState`). */
 export function readState(reader: Reader): FileState {
-  const first = reader.must('state of a file')
+  const first = reader.requireLine('state of a file')
   if (first === 'absent') {
-    const parent = reader.must('parent') === 'parent=yes'
+    const parent = reader.requireLine('parent') === 'parent=yes'
     reader.line()
     return { ...absent, parent }
   }
   if (first !== 'there')
     throw new ModuleFailure(`the host answered ${JSON.stringify(first)} for the state of a file`)
-  const line = reader.must('state of a file')
+  const line = reader.requireLine('state of a file')
   if (!/^[0-9a-f]+(?: -?\d+){10}$/.test(line)) throw new ModuleFailure(`stat printed ${JSON.stringify(line)}`)
   const numbers = line.split(' ')
   const raw = Number.parseInt(numbers[0]!, 16)
@@ -131,8 +131,8 @@ export function readState(reader: Reader): FileState {
     mode: (raw & 0o7777).toString(8).padStart(4, '0'),
     uid,
     gid,
-    owner: nameOr(reader.must('owner'), uid),
-    group: nameOr(reader.must('group'), gid),
+    owner: nameOr(reader.requireLine('owner'), uid),
+    group: nameOr(reader.requireLine('group'), gid),
     size: at(4),
     mtime: at(5),
     nlink: at(6),
@@ -152,7 +152,11 @@ const nameOr = (name: string, id: number) => (name === 'UNKNOWN' || name === '' 
 type Extras = { -readonly [K in 'toDirectory' | 'sha256' | 'target' | 'context' | 'policy']?: FileState[K] }
 
 function addExtras(state: Extras, reader: Reader): void {
-  for (let line = reader.must('end of the state'); line !== ''; line = reader.must('end of the state')) {
+  for (
+    let line = reader.requireLine('end of the state');
+    line !== '';
+    line = reader.requireLine('end of the state')
+  ) {
     if (/^[0-9a-f]{64} [ *]-$/.test(line)) state.sha256 = line.slice(0, 64)
     else if (line.startsWith('link=')) state.target = line.slice(5)
     else if (line.startsWith('more=')) state.target = `${state.target}\n${line.slice(5)}`

@@ -46,7 +46,7 @@ export async function removeUpload(host: ApplyHost, temp: string): Promise<void>
  * `fs_parts UPLOAD` removes other runs' uploads for the same target path, unless a process has them open. This is safe because
  * only one run at a time changes a host.
  */
-export const removeParts = sharedFunctions(`fs_parts() {
+export const removeStaleUploads = sharedFunctions(`fs_parts() {
   case \${1##*/} in .tsplay.????????????-????????-??????????) ;; *) return 0 ;; esac
   fs_run=\${1%-*}
   for fs_part in "\${fs_run%-*}"-*; do

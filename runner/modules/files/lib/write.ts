@@ -15,7 +15,7 @@ import { fileFields } from './result.js'
 import { keepContext, setContext } from './selinux-context.js'
 import { type FileState, Reader, readState } from './state.js'
 import { dropTempFiles, removeStaleTempFiles, reportDiskFull } from './temp-files.js'
-import { removeParts, uploadInto } from './upload.js'
+import { removeStaleUploads, uploadInto } from './upload.js'
 import { webGet } from './web-get.js'
 
 /** A source file on the host. */
@@ -88,7 +88,7 @@ as_wanted() {
  */
 const writeProgram = (
   fill: string,
-) => `${attributeFunctions}${expandHome}${findPath}${printState}${keepContext}${setContext}${inheritAttributes}${replaceFile}${removeStaleTempFiles}${dropTempFiles}${removeParts}${reportDiskFull}fail() {
+) => `${attributeFunctions}${expandHome}${findPath}${printState}${keepContext}${setContext}${inheritAttributes}${replaceFile}${removeStaleTempFiles}${dropTempFiles}${removeStaleUploads}${reportDiskFull}fail() {
   printf '%s\\n' "$1" >&2
   exit 1
 }
@@ -190,8 +190,8 @@ export async function writeFile(host: ApplyHost, spec: WriteSpec): Promise<Resul
   }
   const completed = await mustRun(host, await scriptFor(host, spec), `write ${path}`)
   const reader = new Reader(completed.stdout)
-  const saved = reader.must('backup') === 'saved'
-  const checksum = reader.must('checksum')
+  const saved = reader.requireLine('backup') === 'saved'
+  const checksum = reader.requireLine('checksum')
   const state = readState(reader)
   const backup = saved ? { backup_file: reader.rest().toString('utf8') } : {}
   return { ...fileFields(path, state), checksum, ...backup }
@@ -262,7 +262,9 @@ function creationUmask(
 ): string {
   const bits = Number.parseInt(mode, 8)
   const isOwnedByUser = (owner === '' || owner === user) && (group === '' || group === user)
-  const isFile = (bits & 0o600) === 0o600 && (bits & ~0o666) === 0
-  const isForGroup = group !== '' && ((bits >> 3) & ~bits & 7) !== 0
-  return isOwnedByUser && isFile && !isForGroup ? (0o666 & ~bits).toString(8).padStart(3, '0') : ''
+  const isPlainFileMode = (bits & 0o600) === 0o600 && (bits & ~0o666) === 0
+  const grantsGroupAccess = group !== '' && ((bits >> 3) & ~bits & 7) !== 0
+  return isOwnedByUser && isPlainFileMode && !grantsGroupAccess
+    ? (0o666 & ~bits).toString(8).padStart(3, '0')
+    : ''
 }

@@ -11,14 +11,14 @@ import { planTimes } from './times.js'
 
 /** Plans the changes to a path. @throws ModuleFailure if the path exists with an incompatible type */
 export function planPath(given: PathSpec, state: PathState): Change<PathChanges> | undefined {
-  const spec = completed(given, state)
+  const spec = withDefaults(given, state)
   const change = planState(spec, state)
   if (spec.state === 'absent' || change?.data.kind === 'missing') return change
   return inSequence(change, planTimes(state.path, spec, state.sameTimes ?? {}))
 }
 
 /** Fills in defaults. Without `state` a path keeps its type, and without `src` a link keeps its target. */
-function completed(spec: PathSpec, { path, file, followed }: PathState): PathSpec {
+function withDefaults(spec: PathSpec, { path, file, followed }: PathState): PathSpec {
   if (spec.state === undefined && spec.recurse) return { ...spec, state: 'directory' }
   if (spec.state === undefined && spec.src !== undefined) {
     if (file.kind === 'link') return { ...spec, state: 'link' }
@@ -31,7 +31,7 @@ function completed(spec: PathSpec, { path, file, followed }: PathState): PathSpe
 }
 
 /** Returns the `touch` options for the timestamps that `state: touch` sets to the current time. */
-function timesOf({ follow, access_time, modification_time }: PathSpec): string {
+function touchOptions({ follow, access_time, modification_time }: PathSpec): string {
   const isNow = (time: string | undefined) => time === undefined || time === 'now'
   const letters = `${isNow(access_time) ? 'a' : ''}${isNow(modification_time) ? 'm' : ''}`
   return letters && `-c${letters === 'am' ? '' : letters}${follow ? '' : 'h'}`
@@ -132,7 +132,7 @@ function descendantModes(mode: string | undefined, all: readonly Descendant[]): 
 
 function planTouch(spec: PathSpec, state: PathState): Change<PathChanges> | undefined {
   const { path, followed } = state
-  const times = timesOf(spec)
+  const times = touchOptions(spec)
   const preserve = times === ''
   const { set, phrases } = attributesAfter(spec, followed)
   if (followed.kind !== 'absent' && preserve && phrases.length === 0) return undefined
@@ -150,10 +150,10 @@ function planTouch(spec: PathSpec, state: PathState): Change<PathChanges> | unde
 function planLink(spec: PathSpec, kind: 'link' | 'hard', state: PathState): Change<PathChanges> | undefined {
   const { path, file, source } = state
   const src = spec.src!
-  const isLinked = kind === 'link' ? file.kind === 'link' && file.target === src : isSame(file, source)
+  const isLinked = kind === 'link' ? file.kind === 'link' && file.target === src : isSameInode(file, source)
   const { set, phrases } = attributesAfter({ ...spec, mode: undefined }, file)
   if (isLinked && (kind === 'hard' || phrases.length === 0)) return undefined
-  if (!isLinked) refuseToReplace(spec, kind, state)
+  if (!isLinked) assertReplaceable(spec, kind, state)
   const absolute = src.startsWith('/') ? src : `${parentOf(path)}/${src}`
   const missing = source?.kind === 'absent' && (!spec.force || kind === 'hard') ? [`file:${absolute}`] : []
   const parent = file.parent ? [] : [`file:${parentOf(path)}`]
@@ -172,10 +172,10 @@ function planLink(spec: PathSpec, kind: 'link' | 'hard', state: PathState): Chan
 }
 
 /** As in Ansible, replacing a file or directory with a link requires `force`, and the directory must be empty. */
-function refuseToReplace(
+function assertReplaceable(
   { force, src }: PathSpec,
   kind: 'link' | 'hard',
-  { path, file, isFull }: PathState,
+  { path, file, hasEntries: isFull }: PathState,
 ): void {
   if (file.kind === 'absent' || file.kind === 'link') return
   if (file.kind === 'directory' && kind === 'hard') throw new ModuleFailure(`${path} is a directory`)
@@ -188,7 +188,7 @@ function refuseToReplace(
   if (isFull) throw new ModuleFailure(`${path} is a directory that is not empty`)
 }
 
-function isSame(file: FileState, source: FileState | undefined): boolean {
+function isSameInode(file: FileState, source: FileState | undefined): boolean {
   return (
     source !== undefined &&
     file.inode === source.inode &&

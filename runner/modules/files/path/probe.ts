@@ -41,7 +41,7 @@ export interface PathState {
   readonly source?: FileState
   readonly below: readonly Descendant[]
   /** Whether the path is a non-empty directory. Checked only if a link is to replace it. */
-  readonly isFull: boolean
+  readonly hasEntries: boolean
   readonly sameTimes?: SameTimes
 }
 
@@ -63,12 +63,12 @@ async function probeState(host: ProbeHost, spec: PathSpec): Promise<PathState> {
     probePath({
       path,
       src,
-      recurse: depthOf(spec),
+      recurse: recurseMode(spec),
       policy: yesNo(needsPolicyContext(spec)),
     }),
   )
   const reader = new Reader(stdout)
-  const home = reader.must('home')
+  const home = reader.requireLine('home')
   const full = path === '~' || path.startsWith('~/') ? home + path.slice(1) : path
   const file = readState(reader)
   const followed = file.kind === 'link' ? readState(reader) : file
@@ -84,7 +84,7 @@ async function probeState(host: ProbeHost, spec: PathSpec): Promise<PathState> {
     followed,
     ...source,
     below,
-    isFull: hasEntries,
+    hasEntries: hasEntries,
   }
 }
 
@@ -105,7 +105,7 @@ function readDescendant(line: string): Descendant {
 export const setsTarget = ({ state, follow, mode, owner, group }: PathSpec): boolean =>
   state === 'hard' || (follow && (mode ?? owner ?? group) !== undefined)
 
-function depthOf({ state, force, recurse, followsBelow }: PathSpec): string {
+function recurseMode({ state, force, recurse, followsBelow }: PathSpec): string {
   if (state === 'link' && force) return 'content'
   return recurse && followsBelow ? 'links' : yesNo(recurse)
 }

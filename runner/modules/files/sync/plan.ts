@@ -20,7 +20,7 @@ export interface SyncState {
   readonly exists: boolean
   readonly found: ReadonlyMap<string, RemoteEntry>
   /** Every path below the synchronized directory. Listed only with `delete`. */
-  readonly all: readonly string[]
+  readonly allPaths: readonly string[]
 }
 
 /** The changes, in the order in which they are applied. Paths are relative to the root. */
@@ -57,11 +57,11 @@ export async function querySyncState(
   const [home = '', state, ...lines] = stdout.toString('utf8').split('\n')
   const expanded = dest === '~' || dest.startsWith('~/') ? home + dest.slice(1) : dest
   const root = expanded.replace(/\/+$/, '') || '/'
-  if (state === 'absent') return { root, exists: false, found: new Map(), all: [] }
+  if (state === 'absent') return { root, exists: false, found: new Map(), allPaths: [] }
   if (state !== 'there') throw new ModuleFailure(`the host answered ${JSON.stringify(state)}`)
   const [stats = [], sums = [], links = [], all = []] = sections(lines)
   const shaOf = new Map(sums.map(readSum))
-  const targetOf = new Map(pairs(links).map(([path, target]) => [plain(path), target]))
+  const targetOf = new Map(pairs(links).map(([path, target]) => [normalizeEntryPath(path), target]))
   const found = new Map(
     stats.map((line): [string, RemoteEntry] => {
       const { path, ...rest } = readStat(line)
@@ -72,11 +72,11 @@ export async function querySyncState(
     root,
     exists: true,
     found,
-    all: all.map(plain).filter((path) => path !== source.prefix && path !== ''),
+    allPaths: all.map(normalizeEntryPath).filter((path) => path !== source.prefix && path !== ''),
   }
 }
 
-export const plain = (path: string) => path.replace(/^\.\/?/, '').replace(/\/+$/, '')
+export const normalizeEntryPath = (path: string) => path.replace(/^\.\/?/, '').replace(/\/+$/, '')
 
 /** Splits lines into sections at empty lines. This is unambiguous because no path is empty. */
 export function sections(lines: readonly string[]): string[][] {
@@ -90,9 +90,9 @@ export const pairs = (lines: readonly string[]) =>
 
 // If a name contains a backslash, GNU sha256sum doubles it and prefixes the line with a backslash.
 export function readSum(line: string): [string, string] {
-  const marked = line.startsWith('\\')
+  const isEscaped = line.startsWith('\\')
   const [, sum = '', name = ''] = /^\\?([0-9a-f]{64}) [ *](.*)$/s.exec(line) ?? []
-  return [plain(marked ? name.replaceAll('\\\\', '\\') : name), sum]
+  return [normalizeEntryPath(isEscaped ? name.replaceAll('\\\\', '\\') : name), sum]
 }
 
 export function readStat(line: string) {
@@ -101,7 +101,7 @@ export function readStat(line: string) {
   const bits = Number.parseInt(raw, 16)
   const kind = ({ 4: 'directory', 8: 'file', 10: 'link' } as const)[bits >> 12] ?? 'other'
   const mode = (bits & 0o7777).toString(8).padStart(4, '0')
-  return { path: plain(name), kind, mode, size: Number(size), mtime: Number(mtime) } as const
+  return { path: normalizeEntryPath(name), kind, mode, size: Number(size), mtime: Number(mtime) } as const
 }
 
 /**
@@ -173,39 +173,43 @@ export function planSync(
   }
 }
 
-function differs(entry: SyncEntry, now: RemoteEntry | undefined, { checksum }: SyncOptions): boolean {
-  if (entry.kind !== now?.kind) return true
-  if (entry.kind === 'link') return entry.target !== now.target
+function differs(entry: SyncEntry, current: RemoteEntry | undefined, { checksum }: SyncOptions): boolean {
+  if (entry.kind !== current?.kind) return true
+  if (entry.kind === 'link') return entry.target !== current.target
   if (entry.kind === 'directory') return false
-  if (entry.size !== now.size) return true
-  return checksum ? entry.sha256 !== now.sha256 : entry.mtime !== now.mtime
+  if (entry.size !== current.size) return true
+  return checksum ? entry.sha256 !== current.sha256 : entry.mtime !== current.mtime
 }
 
 /** Returns an entry's mode. Without `perms`, existing entries keep theirs, and new ones get the source mode with umask 022. */
-function modeFor({ kind, mode }: SyncEntry, now: RemoteEntry | undefined, { perms }: SyncOptions): string {
+function modeFor(
+  { kind, mode }: SyncEntry,
+  current: RemoteEntry | undefined,
+  { perms }: SyncOptions,
+): string {
   if (perms) return mode
-  if (now?.kind === kind) return now.mode
+  if (current?.kind === kind) return current.mode
   return (Number.parseInt(mode, 8) & 0o755).toString(8).padStart(4, '0')
 }
 
 /** Returns whether an entry needs a separate chmod. New files do not, because they are sent with their modes. */
-function modeDiffers(entry: SyncEntry, now: RemoteEntry | undefined, options: SyncOptions): boolean {
+function modeDiffers(entry: SyncEntry, current: RemoteEntry | undefined, options: SyncOptions): boolean {
   if (entry.kind === 'link') return false
-  if (now?.kind !== entry.kind) return entry.kind === 'directory'
-  return now.mode !== modeFor(entry, now, options)
+  if (current?.kind !== entry.kind) return entry.kind === 'directory'
+  return current.mode !== modeFor(entry, current, options)
 }
 
 /** Returns the entry's path if it must be removed first. @throws ModuleFailure if removal is not allowed */
 function conflictsToRemove(
   entry: SyncEntry,
-  now: RemoteEntry | undefined,
+  current: RemoteEntry | undefined,
   mayRemove: boolean,
   root: string,
 ): string[] {
-  if (now === undefined || (now.kind === 'directory') === (entry.kind === 'directory')) return []
+  if (current === undefined || (current.kind === 'directory') === (entry.kind === 'directory')) return []
   if (!mayRemove)
     throw new ModuleFailure(
-      `${root}/${entry.path} is a ${now.kind} on the host, and a ${entry.kind} here`,
+      `${root}/${entry.path} is a ${current.kind} on the host, and a ${entry.kind} here`,
       {},
       'delete: true removes files that are in the way',
     )
@@ -225,7 +229,7 @@ function survivingEntries({ entries }: SyncSource, { found }: SyncState): Readon
 /** Returns the topmost destination paths that are not in the source. Excluded paths are never returned. */
 function extraneousPaths(
   { entries, prefix }: SyncSource,
-  { all }: SyncState,
+  { allPaths: all }: SyncState,
   exclude: readonly string[],
 ): string[] {
   const wanted = new Set([prefix, ...entries.map(({ path }) => path)])

@@ -13,7 +13,7 @@ import { shellScript, yesNo } from '../../kit/script.js'
 import { fetchFile, makeSafeDirectory, sumOf } from '../lib/bring.js'
 import { expandHome, findPath } from '../lib/fragments.js'
 import { isExcluded } from './exclude.js'
-import { pairs, plain, type RemoteEntry, readStat, readSum, sections } from './plan.js'
+import { normalizeEntryPath, pairs, type RemoteEntry, readStat, readSum, sections } from './plan.js'
 
 const script = shellScript(
   'probe-pull',
@@ -68,7 +68,7 @@ export interface PullOptions {
 }
 
 export interface PullState {
-  readonly isThere: boolean
+  readonly sourceExists: boolean
   /** The destination directory on the controller. */
   readonly root: string
   /** The entries that differ, with each directory before its content. */
@@ -82,10 +82,10 @@ export async function queryPullState(host: ProbeHost, options: PullOptions): Pro
   const { src, dest, checksum, exclude } = options
   const values = { src, hash: yesNo(checksum), follow: yesNo(options.copy_links) }
   const [kind, ...lines] = (await host.query(script(values))).stdout.toString('utf8').split('\n')
-  if (kind === 'absent') return { isThere: false, root: dest, differing: [], remove: [] }
+  if (kind === 'absent') return { sourceExists: false, root: dest, differing: [], remove: [] }
   const [stats = [], sums = [], links = []] = sections(lines)
   const shaOf = new Map(sums.map(readSum))
-  const targetOf = new Map(pairs(links).map(([path, target]) => [plain(path), target]))
+  const targetOf = new Map(pairs(links).map(([path, target]) => [normalizeEntryPath(path), target]))
   const found = stats.map(readStat).map((one): Entry => {
     const source = `${src.replace(/\/+$/, '')}/${one.path}`
     return { ...one, source, sha256: shaOf.get(one.path), target: targetOf.get(one.path) }
@@ -108,7 +108,7 @@ export async function queryPullState(host: ProbeHost, options: PullOptions): Pro
   const top: Entry[] = isNew
     ? [{ path: '', source: src, kind: 'directory', mode: '0755', size: 0, mtime: 0 }]
     : []
-  return { isThere: true, root, differing: [...top, ...differing], remove }
+  return { sourceExists: true, root, differing: [...top, ...differing], remove }
 }
 
 /** Handles a single file. It goes into `dest` if that is a directory or ends in a slash; otherwise `dest` is its new name. */
@@ -118,7 +118,7 @@ async function singleFileState(options: PullOptions, entry: Entry): Promise<Pull
   const target = isFolder ? join(dest, basename(src)) : dest
   const isDifferent = await differs(target, entry, options)
   return {
-    isThere: true,
+    sourceExists: true,
     root: dirname(target),
     differing: isDifferent ? [{ ...entry, source: src, path: basename(target) }] : [],
     remove: [],
@@ -128,13 +128,15 @@ async function singleFileState(options: PullOptions, entry: Entry): Promise<Pull
 const tryLstat = (path: string) => lstat(path).catch(() => undefined)
 
 async function differs(target: string, entry: Entry, { checksum, perms }: PullOptions): Promise<boolean> {
-  const now = await tryLstat(target)
-  if (now === undefined) return true
-  if (entry.kind === 'link') return !now.isSymbolicLink() || (await readlink(target)) !== entry.target
-  if (perms && (now.mode & 0o7777) !== Number.parseInt(entry.mode, 8)) return true
-  if (entry.kind === 'directory') return !now.isDirectory()
-  if (!now.isFile() || now.size !== entry.size) return true
-  return checksum ? (await sumOf(target)) !== entry.sha256 : Math.floor(now.mtimeMs / 1000) !== entry.mtime
+  const current = await tryLstat(target)
+  if (current === undefined) return true
+  if (entry.kind === 'link') return !current.isSymbolicLink() || (await readlink(target)) !== entry.target
+  if (perms && (current.mode & 0o7777) !== Number.parseInt(entry.mode, 8)) return true
+  if (entry.kind === 'directory') return !current.isDirectory()
+  if (!current.isFile() || current.size !== entry.size) return true
+  return checksum
+    ? (await sumOf(target)) !== entry.sha256
+    : Math.floor(current.mtimeMs / 1000) !== entry.mtime
 }
 
 /** Returns the topmost paths in the local directory that do not exist on the host. */
@@ -164,12 +166,12 @@ async function extraneousPaths(
 }
 
 export function planPull({ src, dest }: PullOptions, state: PullState): Change<PullState> | undefined {
-  const { isThere, root, differing, remove } = state
+  const { sourceExists: isThere, root, differing, remove } = state
   if (!isThere) return { summary: [`fetch ${src} to ${dest}`], requires: [`file:${src}`], data: state }
-  const other = differing.find(({ kind }) => kind === 'other')
-  if (other)
+  const specialFile = differing.find(({ kind }) => kind === 'other')
+  if (specialFile)
     throw new ModuleFailure(
-      `${src}${other.path} is not a file, directory or link`,
+      `${src}${specialFile.path} is not a file, directory or link`,
       {},
       'exclude leaves it out',
     )
@@ -188,7 +190,7 @@ export async function applyPull(
   { src, perms }: PullOptions,
   state: PullState,
 ): Promise<ResultFields> {
-  const { isThere, root, differing, remove } = state
+  const { sourceExists: isThere, root, differing, remove } = state
   if (!isThere) throw new ModuleFailure(`${src} does not exist on the host`)
   for (const path of remove) await rm(join(root, path), { recursive: true, force: true })
   makeDirectory(root, 0o777)
@@ -196,20 +198,20 @@ export async function applyPull(
     const target = join(root, entry.path)
     // Do not let a symlink received from the host redirect writes outside the destination.
     await makeSafeDirectory(root, target)
-    const now = await tryLstat(target)
+    const current = await tryLstat(target)
     if (entry.kind === 'directory') {
-      if (now && !now.isDirectory()) await rm(target)
-      if (!now?.isDirectory()) await mkdir(target)
+      if (current && !current.isDirectory()) await rm(target)
+      if (!current?.isDirectory()) await mkdir(target)
     } else if (entry.kind === 'link') {
-      if (now) await rm(target, { recursive: true })
+      if (current) await rm(target, { recursive: true })
       await symlink(entry.target!, target)
     } else {
-      if (now?.isDirectory()) throw new ModuleFailure(`${target} on the controller is a directory`)
+      if (current?.isDirectory()) throw new ModuleFailure(`${target} on the controller is a directory`)
       await fetchFile(host, entry.source, { target, root, sha256: entry.sha256, size: entry.size })
       await utimes(target, entry.mtime, entry.mtime)
     }
     if (entry.kind === 'file')
-      await chmod(target, perms || !now ? Number.parseInt(entry.mode, 8) : now.mode & 0o7777)
+      await chmod(target, perms || !current ? Number.parseInt(entry.mode, 8) : current.mode & 0o7777)
   }
   // Set directory modes last, because they may remove write permission.
   if (perms)

@@ -2,7 +2,7 @@ import { shellScript } from '../../kit/script.js'
 import { expandHome, findPath, replacePath } from '../lib/fragments.js'
 import { keepContext } from '../lib/selinux-context.js'
 import { dropTempFiles, removeStaleTempFiles, reportDiskFull } from '../lib/temp-files.js'
-import { removeParts } from '../lib/upload.js'
+import { removeStaleUploads } from '../lib/upload.js'
 
 /**
  * Probes the destination paths of `entries`. Prints the home directory and `absent` or `there`, followed by sections that are
@@ -80,7 +80,7 @@ export const applySync = shellScript(
   'apply-sync',
   'apply',
   ['root', 'temp', 'sha', 'clear', 'folders', 'files', 'links', 'modes', 'remove'],
-  `${keepContext}${replacePath}${removeStaleTempFiles}${dropTempFiles}${removeParts}${reportDiskFull}fail() {
+  `${keepContext}${replacePath}${removeStaleTempFiles}${dropTempFiles}${removeStaleUploads}${reportDiskFull}fail() {
   printf '%s\\n' "$1" >&2
   exit 1
 }

@@ -65,9 +65,9 @@ export async function probeRemote(
 ): Promise<RemoteSource> {
   const { stdout } = await host.query(script({ ...fileValues(request), links: yesNo(followsLinks) }))
   const reader = new Reader(stdout)
-  if (reader.must('kind of the source') === 'file')
+  if (reader.requireLine('kind of the source') === 'file')
     return { kind: 'file', answer: readFileProbe(reader, request) }
-  const home = reader.must('home')
+  const home = reader.requireLine('home')
   const { path, base = '', from = '' } = request
   const place = (path.startsWith('~') ? home + path.slice(1) : path).replace(/\/$/, '')
   const source = (from.startsWith('~') ? home + from.slice(1) : from).replace(/\/+$/, '')
@@ -82,18 +82,18 @@ function readTree(reader: Reader, at: { place: string; base: string; source: str
   const links: [WantedTree['links'][number], FileState][] = []
   for (let entry = reader.line(); entry !== undefined; entry = reader.line()) {
     const relativePath = entry === '.' ? '' : entry.slice(2)
-    const [source, now] = [readState(reader), readState(reader)]
+    const [source, current] = [readState(reader), readState(reader)]
     const path = [at.base, relativePath].filter((part) => part !== '').join('/') || '.'
     const { kind, mode, size, sha256 = '', target = '' } = source
-    if (kind === 'directory') folders.push([{ path, mode }, now])
-    else if (kind === 'link') links.push([{ path, target }, now])
+    if (kind === 'directory') folders.push([{ path, mode }, current])
+    else if (kind === 'link') links.push([{ path, target }, current])
     else if (kind === 'file') {
       const content = { from: `${at.source}/${relativePath}`, sha256, size }
-      files.push([{ path, content, mode, keepMode: true }, now])
+      files.push([{ path, content, mode, keepMode: true }, current])
     } else throw new ModuleFailure(`${at.source}/${relativePath} is a ${kind}, which cannot be copied`)
   }
   const wanted = <T>(pairs: readonly [T, FileState][]): T[] => pairs.map(([one]) => one)
-  const found = (pairs: readonly [unknown, FileState][]): FileState[] => pairs.map(([, now]) => now)
+  const found = (pairs: readonly [unknown, FileState][]): FileState[] => pairs.map(([, current]) => current)
   return {
     kind: 'tree',
     wanted: { folders: wanted(folders), files: wanted(files), links: wanted(links) },

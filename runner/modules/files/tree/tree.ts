@@ -132,7 +132,7 @@ export async function probeTree(
     .join('\n')
   const { stdout } = await host.query(probeScript({ root, entries, policy: policy ? 'yes' : 'no' }))
   const reader = new Reader(stdout)
-  const home = reader.must('home')
+  const home = reader.requireLine('home')
   const expandedRoot = (root.startsWith('~') ? home + root.slice(1) : root).replace(/\/$/, '')
   const states = (count: number) => Array.from({ length: count }, () => readState(reader))
   return {
@@ -213,7 +213,7 @@ function planLinks(args: TreeArgs, tree: WantedTree, state: TreeState): Change<P
     return (
       planPath(
         { ...spec, path: linkPath },
-        { path: linkPath, file, followed: file, below: [], isFull: false },
+        { path: linkPath, file, followed: file, below: [], hasEntries: false },
       ) ?? []
     )
   })

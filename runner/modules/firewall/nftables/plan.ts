@@ -31,8 +31,8 @@ export function planNftables(spec: NftSpec, state: NftState): Change<NftChanges>
     return undefined
   }
   const after = present
-    ? withRule(state.kept, wanted)
-    : state.kept.filter((rule) => rule.comment !== wanted.comment)
+    ? withRule(state.savedRules, wanted)
+    : state.savedRules.filter((rule) => rule.comment !== wanted.comment)
   const body = after.length === 0 ? undefined : renderTable(table, spec.priority, after)
   const sameFile = body === state.file
   const inKernel = body === undefined ? state.loaded === undefined : sameNames(namesOf(after), state.loaded)

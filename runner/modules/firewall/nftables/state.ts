@@ -14,7 +14,7 @@ export interface NftState {
   readonly service: string
   /** The content of the table file, or undefined if it does not exist. `savedRules` lists its rules. */
   readonly file: string | undefined
-  readonly kept: readonly NftRule[]
+  readonly savedRules: readonly NftRule[]
   /** The names (see `namesOf`) of the rules loaded in the kernel, or undefined if the table does not exist. */
   readonly loaded: readonly string[] | undefined
 }
@@ -74,7 +74,7 @@ export function readNftables(text: string, dest: string): NftState {
     included: includes.some((path) => includeTargets.has(path)),
     service: value('service') ?? '',
     file,
-    kept: readTable(file ?? ''),
+    savedRules: readTable(file ?? ''),
     loaded: kernel === undefined ? undefined : namesOf(readTable(kernel)),
   }
 }

@@ -19,9 +19,9 @@ export function normalizeAddress(value: string): string {
   if (!network) return value
   const { address, length } = network
   if (length === 0) return 'any'
-  const hidden = BigInt(widths[address.version] - length)
-  const text = writeAddress({ ...address, value: (address.value >> hidden) << hidden })
-  return hidden === 0n ? text : `${text}/${length}`
+  const hostBits = BigInt(widths[address.version] - length)
+  const text = writeAddress({ ...address, value: (address.value >> hostBits) << hostBits })
+  return hostBits === 0n ? text : `${text}/${length}`
 }
 
 /** Returns whether the value is a valid ufw address or network. */
@@ -41,8 +41,8 @@ function readNetwork(value: string): Network | undefined {
 }
 
 function maskLength(mask: string): number | undefined {
-  const read = readAddress(mask)
-  const bits = read?.version === 4 ? read.value.toString(2).padStart(32, '0') : ''
+  const parsed = readAddress(mask)
+  const bits = parsed?.version === 4 ? parsed.value.toString(2).padStart(32, '0') : ''
   return /^1*0*$/.test(bits) && bits !== '' ? bits.replaceAll('0', '').length : undefined
 }
 

@@ -72,12 +72,12 @@ function ruleStep(spec: UfwSpec, state: UfwState): string[][] {
     return found.some((other) => other.action === rule.action)
       ? [['--force', ...command, 'delete', ...words]]
       : []
-  const needed = family === 4 ? [false] : family === 6 ? [true] : state.ipv6 ? [false, true] : [false]
+  const neededV6Flags = family === 4 ? [false] : family === 6 ? [true] : state.ipv6 ? [false, true] : [false]
   const hasSameAction = (other: Rule) =>
     other.action === rule.action &&
     other.log === rule.log &&
     (rule.comment === '' || other.comment === rule.comment)
-  if (needed.every((v6) => found.some((other) => other.v6 === v6 && hasSameAction(other)))) return []
+  if (neededV6Flags.every((v6) => found.some((other) => other.v6 === v6 && hasSameAction(other)))) return []
   // ufw numbers the IPv6 rules after the IPv4 rules.
   const familyCount = state.rules.filter((other) => other.v6 === (family === 6)).length
   const count = family === 6 && familyCount > 0 ? state.rules.length : familyCount
@@ -94,19 +94,19 @@ function normalizeRule(rule: Omit<Rule, 'v6'>): Omit<Rule, 'v6'> {
 function diffSides({ rule, delete: remove, policy, state: wanted, logging }: UfwSpec, state: UfwState) {
   const before: string[] = []
   const after: string[] = []
-  const add = (label: string, old: string | undefined, now: string | undefined) => {
-    if (old !== undefined) before.push(`${label}${old}\n`)
-    if (now !== undefined) after.push(`${label}${now}\n`)
+  const add = (label: string, oldValue: string | undefined, newValue: string | undefined) => {
+    if (oldValue !== undefined) before.push(`${label}${oldValue}\n`)
+    if (newValue !== undefined) after.push(`${label}${newValue}\n`)
   }
   if (policy) add(`default ${policy.direction} `, state.policies[policy.direction], policy.policy)
   if (logging) add('logging ', state.logging, logging)
   if (rule) {
     const wantedRule = normalizeRule(rule)
     const found = state.rules.find((other) => isSameRule(other, wantedRule))
-    const now = remove
+    const newText = remove
       ? undefined
       : ruleWords({ ...wantedRule, comment: rule.comment || (found?.comment ?? '') }, true).join(' ')
-    add('', found && ruleWords(found, true).join(' '), now)
+    add('', found && ruleWords(found, true).join(' '), newText)
   }
   if (wanted)
     add(

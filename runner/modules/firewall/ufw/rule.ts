@@ -49,7 +49,7 @@ function readTuple(body: string, v6: boolean): Rule {
   const [head = '', proto = 'any', port = 'any', to = '', fromPort = 'any', from = ''] = words
   const apps = words.length >= 9 ? words.slice(6, 8) : []
   const [, route, action = '', log = ''] = /^(route:)?([a-z]+)(?:_(log(?:-all)?))?$/.exec(head) ?? []
-  const side = words.at(-1) ?? 'in'
+  const directionField = words.at(-1) ?? 'in'
   return {
     action: action as Rule['action'],
     log: log as Rule['log'],
@@ -60,15 +60,15 @@ function readTuple(body: string, v6: boolean): Rule {
     to: normalizeAddress(to),
     from: normalizeAddress(from),
     app: apps.map((app) => (app === '-' ? '' : app.replaceAll('%20', ' '))).find((app) => app !== '') ?? '',
-    ...readSide(side),
+    ...readDirection(directionField),
     comment,
     v6,
   }
 }
 
 /** Parses a direction field such as `in`, `out_eth0` or, for routes, `in_eth0!out_eth1`. */
-function readSide(side: string): Pick<Rule, 'direction' | 'interface' | 'interfaceOut'> {
-  const parts = side
+function readDirection(field: string): Pick<Rule, 'direction' | 'interface' | 'interfaceOut'> {
+  const parts = field
     .split('!')
     .map((part) => ({ out: part.startsWith('out'), name: part.replace(/^(in|out)_?/, '') }))
   const first = parts[0]!
@@ -91,13 +91,13 @@ export function ruleWords(rule: Omit<Rule, 'v6'>, withComment: boolean): string[
   const on = rule.interface === '' ? [rule.direction] : [rule.direction, 'on', rule.interface]
   const out = rule.interfaceOut === '' ? [] : ['out', 'on', rule.interfaceOut]
   const comment = withComment && rule.comment !== '' ? ['comment', rule.comment] : []
-  const side = rule.route && rule.interface === '' && rule.interfaceOut === '' ? [] : [...on, ...out]
+  const directionArgs = rule.route && rule.interface === '' && rule.interfaceOut === '' ? [] : [...on, ...out]
   const proto = rule.proto === 'any' || rule.app !== '' ? [] : ['proto', rule.proto]
   const port = (value: string) => (value === 'any' ? [] : ['port', value])
   const target = rule.app === '' ? port(rule.port) : ['app', rule.app]
   return [
     rule.action,
-    ...side,
+    ...directionArgs,
     ...log,
     ...proto,
     'from',

@@ -40,12 +40,12 @@ export async function probeUfw(host: ProbeHost, root = '/etc'): Promise<UfwState
   return readUfw(new Reader(stdout))
 }
 
-const verbs: Readonly<Record<string, string>> = { ACCEPT: 'allow', DROP: 'deny', REJECT: 'reject' }
+const policyNames: Readonly<Record<string, string>> = { ACCEPT: 'allow', DROP: 'deny', REJECT: 'reject' }
 
 /** Parses the output of the probe script. */
 export function readUfw(reader: Reader): UfwState {
-  const installed = reader.must('state of ufw') === 'there'
-  const chains = installed && reader.must('chains of ufw') === 'chains'
+  const installed = reader.requireLine('state of ufw') === 'there'
+  const hasChains = installed && reader.requireLine('chains of ufw') === 'chains'
   const sections = new Map<string, string[]>()
   let current: string[] = []
   for (let line = reader.line(); line !== undefined; line = reader.line()) {
@@ -61,13 +61,13 @@ export function readUfw(reader: Reader): UfwState {
     }),
   )
   const policy = (key: string, fallback: string) =>
-    verbs[settings.get(`DEFAULT_${key}_POLICY`) ?? fallback] ?? 'deny'
+    policyNames[settings.get(`DEFAULT_${key}_POLICY`) ?? fallback] ?? 'deny'
   const rules = (file: string, v6: boolean) => readRules((sections.get(file) ?? []).join('\n'), v6)
   const enabled = settings.get('ENABLED')?.toLowerCase() === 'yes'
   return {
     installed,
     enabled,
-    active: enabled && chains,
+    active: enabled && hasChains,
     ipv6: settings.get('IPV6')?.toLowerCase() !== 'no',
     logging: settings.get('LOGLEVEL') ?? 'low',
     policies: {

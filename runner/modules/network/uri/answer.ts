@@ -21,7 +21,7 @@ export function parseResponse(args: Args, completed: Completed): UriResponse {
       },
     )
   }
-  const cut = completed.stdout.lastIndexOf(10)
+  const trailerStart = completed.stdout.lastIndexOf(10)
   const [
     status = '',
     type = '',
@@ -30,9 +30,9 @@ export function parseResponse(args: Args, completed: Completed): UriResponse {
     location = '',
     headerBytes = '0',
     seconds = '0',
-  ] = completed.stdout.toString('utf8', cut + 1).split('\t')
+  ] = completed.stdout.toString('utf8', trailerStart + 1).split('\t')
   const headers = completed.stdout.toString('latin1', 0, Number(headerBytes))
-  const body = completed.stdout.subarray(Number(headerBytes), Math.max(0, cut))
+  const body = completed.stdout.subarray(Number(headerBytes), Math.max(0, trailerStart))
   const content = body.toString('utf8')
   const fields = {
     ...headerFields(headers),

@@ -98,4 +98,4 @@ export type Args = z.output<typeof args> & {
 }
 
 /** Returns whether the request method is read-only. */
-export const reads = ({ method }: Args) => method === 'GET' || method === 'HEAD' || method === 'OPTIONS'
+export const isReadOnly = ({ method }: Args) => method === 'GET' || method === 'HEAD' || method === 'OPTIONS'

@@ -1,6 +1,6 @@
 import { Secret } from '../../../secrets/secret.js'
 import { reveal } from '../../kit/schema.js'
-import { type Args, reads } from './args.js'
+import { type Args, isReadOnly } from './args.js'
 
 /** The maximum size of a response body in bytes. */
 const limit = 2 * 1024 * 1024
@@ -8,8 +8,8 @@ const limit = 2 * 1024 * 1024
 /** Builds the curl configuration, with one option per line and quoted values. */
 export function configOf(args: Args): string | Secret {
   const { headers, url_username: user = args.user, url_password: password = args.password } = args
-  const sent = bodyOf(args)
-  const hasBody = sent !== undefined || args.src !== undefined
+  const body = bodyOf(args)
+  const hasBody = body !== undefined || args.src !== undefined
   const type = { json: 'application/json', 'form-urlencoded': 'application/x-www-form-urlencoded', raw: '' }[
     args.body_format
   ]
@@ -31,7 +31,7 @@ export function configOf(args: Args): string | Secret {
     ...(user === undefined
       ? []
       : [['user', `${reveal(user)}:${reveal(password ?? '')}`] as [string, string]]),
-    ...(sent === undefined ? [] : [['data-raw', reveal(sent)] as [string, string]]),
+    ...(body === undefined ? [] : [['data-raw', reveal(body)] as [string, string]]),
     ...(
       [
         ['data-binary', args.src && `@${args.remote_src ? args.src : '/dev/fd/3'}`],
@@ -44,14 +44,14 @@ export function configOf(args: Args): string | Secret {
   ]
   const flags = [
     args.method === 'HEAD' ? 'head' : 'include',
-    ...(args.follow_redirects === 'all' || (args.follow_redirects === 'safe' && reads(args))
+    ...(args.follow_redirects === 'all' || (args.follow_redirects === 'safe' && isReadOnly(args))
       ? ['location']
       : []),
     ...(args.validate_certs ? [] : ['insecure']),
   ]
-  const written = [...options.map(([key, value]) => `${key} = ${quoted(reveal(value))}`), ...flags].join('\n')
-  const values = [...Object.values(headers), user, password, sent, args.http_agent]
-  return values.some((value) => value instanceof Secret) ? new Secret(`${written}\n`) : `${written}\n`
+  const config = [...options.map(([key, value]) => `${key} = ${quoted(reveal(value))}`), ...flags].join('\n')
+  const values = [...Object.values(headers), user, password, body, args.http_agent]
+  return values.some((value) => value instanceof Secret) ? new Secret(`${config}\n`) : `${config}\n`
 }
 
 const escapes: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t', '\v': '\\v' }

@@ -81,7 +81,7 @@ eval "$main"
 exit 0`,
 )
 
-const installMs = 30 * 60_000
+const installTimeoutMs = 30 * 60_000
 
 /** @throws ModuleFailure with the package manager's error output */
 export async function applyPackages(
@@ -90,17 +90,19 @@ export async function applyPackages(
   work: PackageChanges,
 ): Promise<ResultFields> {
   const commands = commandsOf(spec, work)
-  const script = applyScript(valuesOf(commands, spec, work), { timeoutMs: installMs })
+  const script = applyScript(valuesOf(commands, spec, work), { timeoutMs: installTimeoutMs })
   const fields = outputFields(await host.run(script))
-  const rest = { ...fields, cache_updated: work.update }
-  if (fields.rc === 0) return { ...rest, ...(changedNothing(fields.stdout, commands) && { changed: false }) }
+  const result = { ...fields, cache_updated: work.update }
+  if (fields.rc === 0)
+    return { ...result, ...(changedNothing(fields.stdout, commands) && { changed: false }) }
   const errorLines = fields.stdout_lines.filter((line) =>
     /^[EW]: |error|warning|dpkg:|fail|not found|locked/i.test(line),
   )
   const printed = (errorLines.length > 0 ? errorLines : fields.stdout_lines).slice(-5)
   const verb = spec.state === 'absent' ? 'remove' : 'install'
   const action = work.names.length ? `${verb} ${work.names.join(' ')}` : 'update the packages'
-  const unknown = /Unable to locate package|no installation candidate|No match for argument|not found/i
+  const unknownPackagePattern =
+    /Unable to locate package|no installation candidate|No match for argument|not found/i
   const reason = printed.join('\n') || fields.stderr || `exit code ${fields.rc}`
   const message = `could not ${action} (${work.manager}): ${reason}`
   // Append Ansible's wording, because playbooks search `msg` for it.
@@ -108,9 +110,9 @@ export async function applyPackages(
   throw new ModuleFailure(
     message,
     missing === undefined
-      ? rest
-      : { ...rest, msg: `${message} (No package matching '${missing}' is available)` },
-    unknown.test(fields.stdout) && !work.update
+      ? result
+      : { ...result, msg: `${message} (No package matching '${missing}' is available)` },
+    unknownPackagePattern.test(fields.stdout) && !work.update
       ? 'to update the package lists first, set update_cache: true'
       : undefined,
   )

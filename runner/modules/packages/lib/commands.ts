@@ -28,7 +28,7 @@ function apt(spec: PackageSpec, { names, pending }: PackageChanges): Commands {
   // The apply script waits for the lock itself, because apt waits for only one of its locks and restarts the wait per command.
   const tool = ['apt-get', '-y', '-q', '-o', 'DPkg::Lock::Timeout=0']
   const dpkg = spec.dpkg_options.split(',').map((option) => `--${option}`)
-  const kept = dpkg.flatMap((option) => ['-o', `Dpkg::Options::=${option}`])
+  const dpkgOptions = dpkg.flatMap((option) => ['-o', `Dpkg::Options::=${option}`])
   const recommends = spec.install_recommends
   const options = [
     ...when(recommends !== undefined, `--${recommends ? '' : 'no-'}install-recommends`),
@@ -37,16 +37,16 @@ function apt(spec: PackageSpec, { names, pending }: PackageChanges): Commands {
     ...when(spec.autoremove, '--auto-remove'),
     ...spec.options,
   ]
-  const run = (...words: readonly string[]) => [...tool, ...kept, ...options, ...words]
+  const run = (...words: readonly string[]) => [...tool, ...dpkgOptions, ...options, ...words]
   const verb = spec.state === 'absent' ? (spec.purge ? 'purge' : 'remove') : 'install'
   const bulkVerb = spec.upgrade ?? (spec.buildDep ? 'build-dep' : 'autoremove')
-  const subjects = spec.buildDep ? ['--', ...spec.names] : []
+  const buildDepArgs = spec.buildDep ? ['--', ...spec.names] : []
   return {
     update: [...tool, 'update'],
     main: [
       ...when(names.length > 0, 'x').map(() => run(verb, '--', ...names)),
       ...when(pending, 'x').map(() =>
-        run(...aptUpgrade(bulkVerb), ...when(spec.purge, '--purge'), ...subjects),
+        run(...aptUpgrade(bulkVerb), ...when(spec.purge, '--purge'), ...buildDepArgs),
       ),
       ...(spec.clean ? [[...tool, spec.clean]] : []),
     ],
@@ -92,12 +92,13 @@ function dnf(spec: PackageSpec, { manager, names, pending }: PackageChanges): Co
       ? [['upgrade', '--', ...repoPackages.map(rpmName)]]
       : []
   const install = names.length > 0 ? [[verb, '--', ...packages]] : []
-  const down = spec.allow_downgrade && manager === 'yum' ? [['downgrade', '--', ...packages]] : []
+  const downgradeCommands =
+    spec.allow_downgrade && manager === 'yum' ? [['downgrade', '--', ...packages]] : []
   return {
     update: [...tool, 'makecache', ...when(manager === 'dnf', '--refresh'), ...fetchOptions],
     main: [
       ...install,
-      ...(names.length > 0 ? [...upgradeCommands, ...down] : []),
+      ...(names.length > 0 ? [...upgradeCommands, ...downgradeCommands] : []),
       ...(pending ? [[spec.upgrade ?? 'autoremove']] : []),
     ].map(([command = '', ...words]) => [
       ...tool,
@@ -118,11 +119,11 @@ function zypper(spec: PackageSpec, { names, pending }: PackageChanges): Commands
     spec.state === 'absent'
       ? when(spec.autoremove, '--clean-deps')
       : ['--auto-agree-with-licenses', ...spec.options]
-  const down = when(spec.allow_downgrade && verb === 'install', '--oldpackage')
+  const downgradeOptions = when(spec.allow_downgrade && verb === 'install', '--oldpackage')
   return {
     update: [...tool, 'refresh'],
     main: [
-      ...(names.length > 0 ? [[...tool, verb, ...verbOptions, ...down, '--', ...names]] : []),
+      ...(names.length > 0 ? [[...tool, verb, ...verbOptions, ...downgradeOptions, '--', ...names]] : []),
       ...(pending ? [[...tool, upgradeVerb, ...verbOptions]] : []),
     ],
     locked: 'System management is locked',

@@ -15,10 +15,10 @@ const block = /-----BEGIN PGP PUBLIC KEY BLOCK-----(.*?)-----END PGP PUBLIC KEY 
  * Parses the keys in armored text, which may contain several blocks.
  * @throws ModuleFailure if the text contains no complete key
  */
-export function readKeys(text: string, where: string): OpenPgpKey[] {
-  const keys = [...text.matchAll(block)].flatMap(([, armored = '']) => keysOf(dearmor(armored), where))
+export function readKeys(text: string, source: string): OpenPgpKey[] {
+  const keys = [...text.matchAll(block)].flatMap(([, armored = '']) => keysOf(dearmor(armored), source))
   if (keys.length === 0)
-    throw new ModuleFailure(`${where} has no armored OpenPGP key`, {}, 'export it with gpg --armor --export')
+    throw new ModuleFailure(`${source} has no armored OpenPGP key`, {}, 'export it with gpg --armor --export')
   return keys
 }
 
@@ -33,8 +33,8 @@ function dearmor(armored: string): Buffer {
 const publicKey = 6
 const publicSubkey = 14
 
-const keysOf = (bytes: Buffer, where: string): OpenPgpKey[] =>
-  splitKeyring(bytes, where).map(({ fingerprint, subkeys }) => ({ fingerprint, subkeys }))
+const keysOf = (bytes: Buffer, source: string): OpenPgpKey[] =>
+  splitKeyring(bytes, source).map(({ fingerprint, subkeys }) => ({ fingerprint, subkeys }))
 
 /** A key together with the bytes of all its packets. */
 export interface KeyringPart extends OpenPgpKey {
@@ -42,9 +42,9 @@ export interface KeyringPart extends OpenPgpKey {
 }
 
 /** Splits a binary keyring into keys. @throws ModuleFailure if the keyring is truncated */
-export function splitKeyring(bytes: Buffer, where: string): KeyringPart[] {
+export function splitKeyring(bytes: Buffer, source: string): KeyringPart[] {
   const keys: { fingerprint: string; subkeys: string[]; from: number }[] = []
-  for (const { tag, body, from } of packets(bytes, where)) {
+  for (const { tag, body, from } of packets(bytes, source)) {
     if (tag === publicKey) keys.push({ fingerprint: fingerprintOf(body), subkeys: [], from })
     else if (tag === publicSubkey) keys.at(-1)?.subkeys.push(fingerprintOf(body))
   }
@@ -70,33 +70,35 @@ function fingerprintOf(body: Buffer): string {
   return createHash('sha256').update(head).update(body).digest('hex').toUpperCase()
 }
 
-function* packets(bytes: Buffer, where: string): Generator<{ tag: number; body: Buffer; from: number }> {
+function* packets(bytes: Buffer, source: string): Generator<{ tag: number; body: Buffer; from: number }> {
   let at = 0
   while (at < bytes.length) {
     const head = bytes[at]!
-    const isNew = (head & 0x40) !== 0
-    const { from, length } = isNew ? newLength(bytes, at + 1) : oldLength(bytes, at + 1, head & 3)
+    const isNewFormat = (head & 0x40) !== 0
+    const { from, length } = isNewFormat
+      ? readNewFormatLength(bytes, at + 1)
+      : readOldFormatLength(bytes, at + 1, head & 3)
     if ((head & 0x80) === 0 || !(from + length <= bytes.length))
-      throw new ModuleFailure(`${where} has an incomplete OpenPGP key`)
+      throw new ModuleFailure(`${source} has an incomplete OpenPGP key`)
     const body = bytes.subarray(from, from + length)
-    yield { tag: isNew ? head & 0x3f : (head >> 2) & 0xf, body, from: at }
+    yield { tag: isNewFormat ? head & 0x3f : (head >> 2) & 0xf, body, from: at }
     at = from + length
   }
 }
 
 /** Reads a big-endian integer, or returns NaN if the input is truncated. */
-const number = (bytes: Buffer, at: number, size: number) =>
+const readUInt = (bytes: Buffer, at: number, size: number) =>
   at + size <= bytes.length ? bytes.readUIntBE(at, size) : Number.NaN
 
-function newLength(bytes: Buffer, at: number): { from: number; length: number } {
-  const first = number(bytes, at, 1)
+function readNewFormatLength(bytes: Buffer, at: number): { from: number; length: number } {
+  const first = readUInt(bytes, at, 1)
   if (first < 192) return { from: at + 1, length: first }
-  if (first < 224) return { from: at + 2, length: ((first - 192) << 8) + number(bytes, at + 1, 1) + 192 }
-  return { from: at + 5, length: first === 255 ? number(bytes, at + 1, 4) : Number.NaN }
+  if (first < 224) return { from: at + 2, length: ((first - 192) << 8) + readUInt(bytes, at + 1, 1) + 192 }
+  return { from: at + 5, length: first === 255 ? readUInt(bytes, at + 1, 4) : Number.NaN }
 }
 
-function oldLength(bytes: Buffer, at: number, kind: number): { from: number; length: number } {
+function readOldFormatLength(bytes: Buffer, at: number, kind: number): { from: number; length: number } {
   if (kind === 3) return { from: at, length: bytes.length - at }
   const size = [1, 2, 4][kind]!
-  return { from: at + size, length: number(bytes, at, size) }
+  return { from: at + size, length: readUInt(bytes, at, size) }
 }

@@ -5,7 +5,7 @@ interface Requirement {
   readonly text: string
   /** The normalized name, or undefined for a path or URL. */
   readonly name: string | undefined
-  readonly rules: string
+  readonly specifiers: string
 }
 
 /** Normalizes a package name according to PEP 503. */
@@ -14,20 +14,20 @@ const normalizeName = (name: string) => name.replaceAll(/[-_.]+/g, '-').toLowerC
 function readRequirement(text: string): Requirement {
   const [, name, rules = ''] =
     /^([A-Za-z0-9][A-Za-z0-9._-]*)(?:\[[^\]]*\])?\s*((?:[<>=!~][^;@]*)?)$/.exec(text.trim()) ?? []
-  return { text, name: name === undefined ? undefined : normalizeName(name), rules }
+  return { text, name: name === undefined ? undefined : normalizeName(name), specifiers: rules }
 }
 
 /** Parses requirements from a list that was split at every comma, rejoining pieces such as `a>1` and `<2`. */
 export function requirementsOf(names: readonly string[]): Requirement[] {
-  const whole: string[] = []
+  const joined: string[] = []
   for (const part of names) {
-    const last = whole.at(-1)
+    const last = joined.at(-1)
     const isOpen = last?.includes('[') && !last.includes(']')
     if (last !== undefined && (isOpen || /^\s*[<>=!~]/.test(part)))
-      whole[whole.length - 1] = `${last},${part}`
-    else whole.push(part)
+      joined[joined.length - 1] = `${last},${part}`
+    else joined.push(part)
   }
-  return whole.map(readRequirement)
+  return joined.map(readRequirement)
 }
 
 interface PipArgs {
@@ -44,7 +44,7 @@ export function probeMode({ state, requirements, editable, names, extra_args }: 
   if (state === 'absent' || state === 'forcereinstall') return 'list'
   const isPlain =
     names.every((text) => readRequirement(text).name !== undefined && !text.includes('[')) &&
-    !decidingOption.test(extra_args)
+    !needsDryRunPattern.test(extra_args)
   return state === 'latest' || requirements !== undefined || editable || !isPlain ? 'ask' : 'list'
 }
 
@@ -52,7 +52,7 @@ export interface PipState {
   /** Whether pip is installed. */
   readonly pip: boolean
   /** Returns the packages to install or remove, named as in the task. */
-  lacking(args: PipArgs): readonly string[]
+  packagesToChange(args: PipArgs): readonly string[]
 }
 
 /** Parses the probe's output: a `name==version` line per package, and the result of pip's dry run if there was one. */
@@ -68,7 +68,7 @@ export function readPip(printed: string): PipState {
   const hasDryRunResult = !lines.includes('would not tell')
   return {
     pip: !lines.includes('no pip'),
-    lacking(args) {
+    packagesToChange(args) {
       const subjects = args.names.filter((one) => one !== '-r' && one !== '-e')
       if (args.state === 'absent')
         return subjects.filter((one) => {
@@ -83,7 +83,7 @@ export function readPip(printed: string): PipState {
       if (probeMode(args) === 'ask')
         return wouldInstall ? wouldInstall.split(' ') : hasDryRunResult ? [] : subjects
       return subjects.filter((one) => {
-        const { name = '', rules } = readRequirement(one)
+        const { name = '', specifiers: rules } = readRequirement(one)
         const version = installed.get(name)
         return version === undefined || satisfiesSpecifiers(version, rules) !== true
       })
@@ -92,5 +92,5 @@ export function readPip(printed: string): PipState {
 }
 
 /** With these options, pip may install something although the named packages are installed. */
-const decidingOption =
+const needsDryRunPattern =
   /(?:^|\s)(?:-[qv]*[UIcert]|--(?:upgrade|force|ignore-installed|constraint|editable|requirement|target|prefix|root|python))/

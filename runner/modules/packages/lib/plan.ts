@@ -30,7 +30,7 @@ export function planPackages(spec: PackageSpec, state: PackageState): PlannedPac
     summary: [
       ...(update ? ['update the package lists'] : []),
       ...names.map((name) => `${verbOf(spec)} ${name}`),
-      ...pending.map(phrase),
+      ...pending.map(describePending),
       ...(cleans ? [`remove ${state.fetched} fetched package files`] : []),
     ],
     differences: differences(spec, state, names, pending),
@@ -54,7 +54,7 @@ const missingManager = (use: PackageSpec['use']) =>
 const verbOf = ({ state }: PackageSpec) =>
   ({ present: 'install', latest: 'install or upgrade', absent: 'remove' })[state]
 
-function phrase({ name, before, after }: PendingChange): string {
+function describePending({ name, before, after }: PendingChange): string {
   if (after === null) return `remove ${name}`
   return before === null ? `install ${name}` : `upgrade ${name}`
 }

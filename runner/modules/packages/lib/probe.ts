@@ -85,15 +85,15 @@ function simulationArgs({ upgrade, buildDep, autoremove, names, deb, options }: 
 /** Parses the output of the probe script. */
 export function readPackages(text: string): PackageState {
   const installed = new Map<string, string>()
-  const remains = new Set<string>()
+  const residual = new Set<string>()
   const provided = new Set<string>()
   const candidates = new Map<string, string>()
   const pending: PendingChange[] = []
   const missing = new Set<string>()
   let manager: PackageState['manager'] = 'none'
   let listsAge = Number.POSITIVE_INFINITY
-  let fetched = 0
-  let subject = ''
+  let cachedFiles = 0
+  let currentPackage = ''
   let deb: PackageState['deb']
   const readers: Readonly<Record<string, (words: readonly string[], line: string) => void>> = {
     manager: ([name = 'none']) => {
@@ -106,15 +106,15 @@ export function readPackages(text: string): PackageState {
       if (status === 'installed') {
         installed.set(name, version)
         installed.set(`${name}:${architecture}`, version)
-      } else if (status !== 'not-installed') remains.add(name)
+      } else if (status !== 'not-installed') residual.add(name)
     },
     provides: (_words, line) => {
       for (const part of line.slice('provides '.length).split(','))
         provided.add(part.trim().replace(/[ (:].*/, ''))
     },
     candidate: ([name = '', version = '']) => candidates.set(name, version),
-    deb: ([name = '', version = '', known = '']) => {
-      deb = { name, version, installed: known }
+    deb: ([name = '', version = '', comparison = '']) => {
+      deb = { name, version, installed: comparison }
     },
     // Skip duplicates, because two repositories may offer the same version.
     will: (_words, line) => {
@@ -122,31 +122,31 @@ export function readPackages(text: string): PackageState {
       if (!pending.some(({ name, after }) => name === next.name && after === next.after)) pending.push(next)
     },
     fetched: ([count]) => {
-      fetched = Number(count)
+      cachedFiles = Number(count)
     },
     missing: (_words, line) => missing.add(line.slice('missing '.length)),
     'Candidate:': ([version = '']) => {
-      if (version !== '(none)') candidates.set(subject, version)
+      if (version !== '(none)') candidates.set(currentPackage, version)
     },
   }
   const lines = text.split('\n')
   for (const line of lines) {
     const [kind = '', ...words] = line.trim().split(/\s+/)
     if (Object.hasOwn(readers, kind)) readers[kind]!(words, line.trim())
-    else if (/^\S+:$/.test(line)) subject = line.slice(0, -1)
+    else if (/^\S+:$/.test(line)) currentPackage = line.slice(0, -1)
   }
-  const blind = lines.includes('blind')
+  const noPackageLists = lines.includes('blind')
   const found = {
     manager,
     installed,
-    remains,
+    remains: residual,
     provided,
     candidates,
     pending,
     missing,
-    blind,
+    blind: noPackageLists,
     listsAge,
-    fetched,
+    fetched: cachedFiles,
   }
   return deb ? { ...found, deb } : found
 }

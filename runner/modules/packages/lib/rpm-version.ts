@@ -3,8 +3,8 @@ export function compareRpmVersions(left: string, right: string): number {
   const a = segments(left)
   const b = segments(right)
   for (let at = 0; at < Math.max(a.length, b.length); at += 1) {
-    const spec = compareSegments(a[at] ?? '', b[at] ?? '')
-    if (spec !== 0) return spec
+    const order = compareSegments(a[at] ?? '', b[at] ?? '')
+    if (order !== 0) return order
   }
   return 0
 }

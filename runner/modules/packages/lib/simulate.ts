@@ -38,40 +38,40 @@ export function simulationOf(spec: PackageSpec, work: PackageChanges): readonly 
 
 interface OutputPatterns {
   /** Matches the error for an unavailable package, capturing its name and, if only that is missing, its version. */
-  readonly unknown: RegExp
+  readonly unknownPackage: RegExp
   /** Matches the message that there are no package lists yet. */
   readonly blind?: RegExp
 }
 
 const rpm: OutputPatterns = {
-  unknown: /^(?:No match for argument: (\S+)|No package (\S+) available)/gm,
+  unknownPackage: /^(?:No match for argument: (\S+)|No package (\S+) available)/gm,
   blind: /no cache for repo|cache-only|cached metadata|cacheonly/i,
 }
 
-const answers: Readonly<Record<ManagerName, OutputPatterns>> = {
+const outputPatterns: Readonly<Record<ManagerName, OutputPatterns>> = {
   apt: {
-    unknown:
+    unknownPackage:
       /^E: (?:Unable to locate package (\S+)|Package '?([^\s']+)'? has no installation candidate|Version '(?<version>[^']+)' for '(?<name>[^']+)' was not found)/gm,
   },
   dnf: rpm,
   yum: rpm,
   zypper: {
-    unknown: /^(?:No provider of '([^']+)' found|Package '([^']+)' not found)/gm,
+    unknownPackage: /^(?:No provider of '([^']+)' found|Package '([^']+)' not found)/gm,
     blind: /No repositories defined|not cached|metadata not found in local cache/i,
   },
   pacman: {
-    unknown: /^error: target not found: (\S+)/gm,
+    unknownPackage: /^error: target not found: (\S+)/gm,
     blind: /^warning: database file for '[^']+' does not exist/m,
   },
   apk: {
-    unknown: /^ {2}(\S+) \((?:no such package|missing)\):/gm,
+    unknownPackage: /^ {2}(\S+) \((?:no such package|missing)\):/gm,
     blind: /^WARNING: .*(?:APKINDEX|opening )/m,
   },
 }
 
 /** Parses a simulation's output into the unavailable packages, and whether the package lists are missing. */
 export function readSimulation(manager: ManagerName, text: string): { missing: string[]; isBlind: boolean } {
-  const { unknown, blind } = answers[manager]
+  const { unknownPackage: unknown, blind } = outputPatterns[manager]
   const missing = [...text.matchAll(unknown)].map(({ 1: one, 2: other, groups }) =>
     groups?.version === undefined ? (one ?? other ?? '') : `${groups.name}=${groups.version}`,
   )

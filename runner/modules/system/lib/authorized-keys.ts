@@ -15,15 +15,15 @@ interface KeyLine {
   readonly comment: string
 }
 
-const keyRule =
+const keyPattern =
   /(?:^|\s)((?:ssh-(?:rsa|dss|ed25519)|ecdsa-sha2-nistp(?:256|384|521)|sk-(?:ssh-ed25519|ecdsa-sha2-nistp256)@openssh\.com)(?:-cert-v01@openssh\.com)?)\s+([A-Za-z0-9+/]+=*)(?:\s+(.*))?$/
 
 /** Parses a line of authorized_keys. Returns undefined for comments and lines without a key. */
 function readKey(line: string): KeyLine | undefined {
   if (/^\s*(#|$)/.test(line)) return undefined
   // Mask quoted strings while searching for the key, because options may contain spaces or even a key type name.
-  const hidden = line.replace(/"(?:[^"\\]|\\.)*"/g, (quoted) => '"'.repeat(quoted.length))
-  const match = keyRule.exec(hidden)
+  const masked = line.replace(/"(?:[^"\\]|\\.)*"/g, (quoted) => '"'.repeat(quoted.length))
+  const match = keyPattern.exec(masked)
   if (!match) return undefined
   const start = match.index + (match[0].length - match[0].trimStart().length)
   const options = line.slice(0, start).trim()
@@ -49,16 +49,16 @@ export function mergeKeys(spec: KeySpec, lines: readonly string[]): string[] {
   if (spec.state === 'absent') return lines.filter((line) => !ids.has(keyId(line) ?? ''))
   const seen = new Set<string>()
   const kept = lines.flatMap((line) => {
-    const now = readKey(line)
-    const want = wanted.find(({ id }) => id === now?.id)
-    if (!now || !want) return spec.exclusive ? [] : [line]
-    if (seen.has(now.id)) return []
-    seen.add(now.id)
-    const options = spec.key_options ?? (want.options || now.options)
-    const comment = spec.comment ?? (want.comment || now.comment)
-    return options === now.options && comment === now.comment
+    const current = readKey(line)
+    const want = wanted.find(({ id }) => id === current?.id)
+    if (!current || !want) return spec.exclusive ? [] : [line]
+    if (seen.has(current.id)) return []
+    seen.add(current.id)
+    const options = spec.key_options ?? (want.options || current.options)
+    const comment = spec.comment ?? (want.comment || current.comment)
+    return options === current.options && comment === current.comment
       ? [line]
-      : [lineOf({ ...now, options, comment })]
+      : [lineOf({ ...current, options, comment })]
   })
   const added = wanted.filter(({ id }, at) => !seen.has(id) && wanted.findIndex((w) => w.id === id) === at)
   return [...kept, ...added.map(lineOf)]

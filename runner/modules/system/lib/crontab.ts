@@ -12,7 +12,7 @@ export interface CronSpec {
   readonly disabled: boolean
   readonly env: boolean
   /** The user field of a job in /etc/cron.d, or '' in a user's crontab. */
-  readonly runner: string
+  readonly userField: string
 }
 
 /** Adds, updates or removes the entry. A job is identified by the `#Ansible:` comment above it. */
@@ -36,7 +36,7 @@ function jobLine({
   day,
   month,
   weekday,
-  runner,
+  userField: runner,
   job = '',
   disabled,
 }: CronSpec): string {

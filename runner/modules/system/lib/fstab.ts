@@ -42,7 +42,7 @@ export function editFstab(
   const { fstype, opts, dump, passno } = entry
   const wanted = [entry.src, path, fstype, opts, dump, passno]
   const [only] = found
-  if (found.length === 1 && same(words(only!), wanted)) return lines
+  if (found.length === 1 && sameFields(words(only!), wanted)) return lines
   const line = wanted.map(encode).join(' ')
   const at = lines.findIndex(matches)
   const others = lines.filter((one) => !matches(one))
@@ -50,8 +50,8 @@ export function editFstab(
 }
 
 /** Compares fstab fields. The last two are optional and default to 0. */
-function same(now: readonly string[], wanted: readonly string[]): boolean {
-  return wanted.every((word, at) => word === (now[at] ?? (at >= 4 ? '0' : undefined)))
+function sameFields(current: readonly string[], wanted: readonly string[]): boolean {
+  return wanted.every((word, at) => word === (current[at] ?? (at >= 4 ? '0' : undefined)))
 }
 
 /** Returns whether a mount has another tmpfs size or lacks a requested option. Checks only options the kernel always reports. */

@@ -20,9 +20,9 @@ export function setLimit(lines: readonly string[], limit: Limit): readonly strin
   if (!lines.some(matches)) return [...lines, lineOf(limit, limit.value, limit.comment)]
   const after = lines.map((line) => {
     if (!matches(line)) return line
-    const now = readWords(line)[3]!
-    const value = chooseValue(limit, now)
-    return value === now ? line : lineOf(limit, value, limit.comment ?? /#(.*)/.exec(line)?.[1])
+    const current = readWords(line)[3]!
+    const value = chooseValue(limit, current)
+    return value === current ? line : lineOf(limit, value, limit.comment ?? /#(.*)/.exec(line)?.[1])
   })
   return after.every((line, at) => line === lines[at]) ? lines : after
 }
@@ -32,12 +32,12 @@ const readWords = (line: string) => line.replace(/#.*/, '').trim().split(/\s+/)
 const lineOf = ({ domain, type, item }: Limit, value: string, comment: string | undefined) =>
   [domain, type, item, value, ...(comment ? [`#${comment}`] : [])].join('\t')
 
-function chooseValue({ item, value, use_max, use_min }: Limit, now: string): string {
+function chooseValue({ item, value, use_max, use_min }: Limit, current: string): string {
   const numericValue = (one: string) =>
     item !== 'nice' && item !== 'priority' && /^(unlimited|infinity|-1)$/.test(one)
       ? Number.POSITIVE_INFINITY
       : Number(one)
-  if (use_max && numericValue(now) >= numericValue(value)) return now
-  if (use_min && numericValue(now) <= numericValue(value)) return now
+  if (use_max && numericValue(current) >= numericValue(value)) return current
+  if (use_min && numericValue(current) <= numericValue(value)) return current
   return value
 }

@@ -1,12 +1,13 @@
 import { ModuleFailure } from '../../kit/module.js'
 
 /** Compares locale names with normalized character sets, because `locale -a` prints de_DE.UTF-8 as `de_DE.utf8`. */
-export const sameLocale = (one: string, other: string): boolean => plain(one) === plain(other)
+export const sameLocale = (one: string, other: string): boolean =>
+  normalizeLocale(one) === normalizeLocale(other)
 
-function plain(name: string): string {
-  const [, head = '', set, modifier = ''] = /^([^.@]*)(?:\.([^@]*))?(@.*)?$/.exec(name) ?? []
-  if (set === undefined) return head + modifier
-  const letters = set.toLowerCase().replaceAll(/[^a-z0-9]/g, '')
+function normalizeLocale(name: string): string {
+  const [, head = '', charset, modifier = ''] = /^([^.@]*)(?:\.([^@]*))?(@.*)?$/.exec(name) ?? []
+  if (charset === undefined) return head + modifier
+  const letters = charset.toLowerCase().replaceAll(/[^a-z0-9]/g, '')
   return `${head}.${/^\d+$/.test(letters) ? 'iso' : ''}${letters}${modifier}`
 }
 
@@ -18,22 +19,22 @@ export function localeLines(
   lines: readonly string[],
   supported: readonly string[],
   names: readonly string[],
-  on: boolean,
+  enable: boolean,
 ): readonly string[] {
   const nameIn = (line: string) => /^\s*#?\s*(\S+)\s+\S+\s*$/.exec(line)?.[1]
   const known = new Set([...lines, ...supported].map(nameIn))
   const unknown = names.filter((name) => !known.has(name))
-  if (on && unknown.length > 0) throw new ModuleFailure(`this host has no locale ${unknown.join(', ')}`)
+  if (enable && unknown.length > 0) throw new ModuleFailure(`this host has no locale ${unknown.join(', ')}`)
   const after = lines.map((line) => {
     const name = nameIn(line)
     if (name === undefined || !names.includes(name)) return line
     const entry = line.replace(/^\s*#?\s*/, '')
-    return on ? entry : `# ${entry}`
+    return enable ? entry : `# ${entry}`
   })
   const listed = new Set(lines.map(nameIn))
   const added = supported.filter((line) => {
     const name = nameIn(line)
-    return on && name !== undefined && names.includes(name) && !listed.has(name)
+    return enable && name !== undefined && names.includes(name) && !listed.has(name)
   })
   return [...after, ...added]
 }

@@ -36,7 +36,7 @@ export function editPam(lines: readonly string[], edit: PamEdit): readonly strin
   }
   if (state === 'absent') return lines.filter((line) => !matchesRule(line))
   if (state !== 'before' && state !== 'after')
-    return lines.map((line) => (matchesRule(line) ? changed(line, readRule(line)!, edit) : line))
+    return lines.map((line) => (matchesRule(line) ? editLine(line, readRule(line)!, edit) : line))
   const { type = '', control = '', module = '' } = edit.wanted
   const added: Rule = { type, control, module, arguments: wordsOf(edit.arguments ?? []) }
   return lines.flatMap((line, at) => {
@@ -49,27 +49,27 @@ export function editPam(lines: readonly string[], edit: PamEdit): readonly strin
 
 const isActiveLine = (line: string) => !/^\s*(#|$)/.test(line)
 
-function changed(line: string, now: Rule, { state, wanted, arguments: given }: PamEdit): string {
+function editLine(line: string, current: Rule, { state, wanted, arguments: given }: PamEdit): string {
   const words = wordsOf(given ?? [])
   const next: Rule = {
-    type: wanted.type ?? now.type,
-    control: wanted.control ?? now.control,
-    module: wanted.module ?? now.module,
-    arguments: given === undefined ? now.arguments : words,
+    type: wanted.type ?? current.type,
+    control: wanted.control ?? current.control,
+    module: wanted.module ?? current.module,
+    arguments: given === undefined ? current.arguments : words,
   }
   const after: Rule = {
     updated: next,
-    args_present: { ...now, arguments: withArguments(now.arguments, words) },
-    args_absent: { ...now, arguments: now.arguments.filter((one) => !words.includes(one)) },
+    args_present: { ...current, arguments: withArguments(current.arguments, words) },
+    args_absent: { ...current, arguments: current.arguments.filter((one) => !words.includes(one)) },
   }[state as 'updated' | 'args_present' | 'args_absent']
-  const isKept = isSame(after, now) && after.arguments.join(' ') === now.arguments.join(' ')
-  return isKept ? line : writeRule(after)
+  const isUnchanged = isSame(after, current) && after.arguments.join(' ') === current.arguments.join(' ')
+  return isUnchanged ? line : writeRule(after)
 }
 
 /** Adds module arguments. `key=value` replaces an existing value of the same key. */
-function withArguments(now: readonly string[], words: readonly string[]): string[] {
+function withArguments(current: readonly string[], words: readonly string[]): string[] {
   const keyOf = (word: string) => word.replace(/=.*/s, '=')
-  const result = [...now]
+  const result = [...current]
   for (const word of words) {
     const at = result.findIndex((one) => (word.includes('=') ? keyOf(one) === keyOf(word) : one === word))
     if (at < 0) result.push(word)
@@ -88,7 +88,7 @@ function readRule(line: string): Rule | undefined {
 /** Splits texts into words. A word in brackets may contain spaces. */
 const wordsOf = (texts: readonly string[]) => texts.flatMap((text) => text.match(/\[[^\]]*\]|\S+/g) ?? [])
 
-const plain = (control: string) =>
+const normalizeControl = (control: string) =>
   control
     .replaceAll(/\s*=\s*/g, '=')
     .replaceAll(/\s+/g, ' ')
@@ -96,7 +96,9 @@ const plain = (control: string) =>
     .replace(' ]', ']')
 
 const isSame = (one: RuleName, other: RuleName) =>
-  one.type === other.type && plain(one.control) === plain(other.control) && one.module === other.module
+  one.type === other.type &&
+  normalizeControl(one.control) === normalizeControl(other.control) &&
+  one.module === other.module
 
 const writeRule = ({ type, control, module, arguments: words }: Rule) =>
-  [`${type.padEnd(10)} ${plain(control)}`, module, ...words].join(' ')
+  [`${type.padEnd(10)} ${normalizeControl(control)}`, module, ...words].join(' ')

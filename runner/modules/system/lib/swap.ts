@@ -26,7 +26,7 @@ const fields = (line: string) => (line.trim().startsWith('#') ? [] : line.trim()
 const isSwap = (line: string) => fields(line)[2] === 'swap'
 
 /** Comments out or removes the swap lines of fstab. Returns the same array if there are none. */
-export function stopSwapLines(lines: readonly string[], remove: boolean): readonly string[] {
+export function disableSwapLines(lines: readonly string[], remove: boolean): readonly string[] {
   if (!lines.some(isSwap)) return lines
   return lines.flatMap((line) => (!isSwap(line) ? [line] : remove ? [] : [`# ${line}`]))
 }

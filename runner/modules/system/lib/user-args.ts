@@ -12,7 +12,7 @@ import {
   text,
 } from '../../kit/schema.js'
 
-const plain = name.refine((v) => !v.includes(':'), 'must have no colon')
+const passwdField = name.refine((v) => !v.includes(':'), 'must have no colon')
 
 /** Checks for a crypt(3) hash or a lock marker. A plaintext password must be rejected, as /etc/shadow would expose it. */
 const isHash = (value: string) => /^(!{0,2}\$[0-9a-z]+\$[^:]+|[!*]+)$/.test(value)
@@ -27,7 +27,7 @@ export const userArgs = z.strictObject({
   append: bool.default(false).describe('Add the user to `groups` without removing it from others.'),
   shell: program.optional(),
   home: path.optional(),
-  comment: plain.optional(),
+  comment: passwdField.optional(),
   create_home: bool.default(true),
   move_home: bool.default(false).describe('Move the contents of the home directory if `home` changes.'),
   password: secretLine

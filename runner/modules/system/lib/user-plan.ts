@@ -151,8 +151,8 @@ function planPasswordAging(args: UserArgs, shadow: Shadow | undefined): Step[] {
     ['-W', 'days of warning before the password expires', args.password_expire_warn, shadow?.warn],
     ['-I', 'days until the account is disabled', args.password_expire_account_disable, shadow?.inactive],
   ] as const
-  return ages.flatMap(([flag, label, wanted, now]) =>
-    wanted === undefined || `${wanted}` === now
+  return ages.flatMap(([flag, label, wanted, current]) =>
+    wanted === undefined || `${wanted}` === current
       ? []
       : [
           {
@@ -169,10 +169,13 @@ function optionsOf(args: UserArgs, account: Account | undefined): Step[] {
     label: string,
     flag: string,
     wanted: string | number | undefined,
-    now: string | number | undefined,
+    current: string | number | undefined,
   ) => {
-    if (wanted === undefined || wanted === now) return
-    options.push({ phrase: `${label} ${now ?? ''} → ${wanted} of ${args.name}`, words: [flag, `${wanted}`] })
+    if (wanted === undefined || wanted === current) return
+    options.push({
+      phrase: `${label} ${current ?? ''} → ${wanted} of ${args.name}`,
+      words: [flag, `${wanted}`],
+    })
   }
   add('uid', '-u', args.uid, account?.uid)
   if (args.non_unique && options.length > 0) options.push({ phrase: 'as another has', words: ['-o'] })
@@ -183,11 +186,12 @@ function optionsOf(args: UserArgs, account: Account | undefined): Step[] {
   if (account && args.move_home && options.some(({ words }) => words[0] === '-d'))
     options.push({ phrase: `move what is in it`, words: ['-m'] })
   add('comment', '-c', args.comment, account?.comment)
-  const now = account?.groups ?? []
+  const currentGroups = account?.groups ?? []
   if (args.groups === undefined) return options
-  const wanted = [...new Set([...(args.append ? now : []), ...args.groups.map(groupName)])]
-  const others = wanted.filter((one) => one !== account?.group)
-  const same = others.length === now.length && others.every((one) => now.includes(one))
-  if (!same) add('groups', '-G', wanted.join(','), now.join(','))
+  const wanted = [...new Set([...(args.append ? currentGroups : []), ...args.groups.map(groupName)])]
+  const supplementary = wanted.filter((one) => one !== account?.group)
+  const same =
+    supplementary.length === currentGroups.length && supplementary.every((one) => currentGroups.includes(one))
+  if (!same) add('groups', '-G', wanted.join(','), currentGroups.join(','))
   return options
 }

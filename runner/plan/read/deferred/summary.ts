@@ -19,17 +19,17 @@ export function findSummary(
   const { deferral } = reader
   const { file, start } = task.span
   if (!deferral || task.keywords.when.length === 0 || !file.path.startsWith(deferral.root)) return undefined
-  const known = shippedIncludes.get(`${file.path.slice(deferral.root.length)}:${start}`)
-  if (!known) return undefined
-  const roles = splitNames(known.roles)
+  const include = shippedIncludes.get(`${file.path.slice(deferral.root.length)}:${start}`)
+  if (!include) return undefined
+  const roles = splitNames(include.roles)
   const isShipped = (role: string) => roleFolder(role, context, reader) === `${deferral.root}roles/${role}`
   if (!roles.every(isShipped)) return undefined
   const roleVariableNames = (kind: keyof ShippedRole) =>
     roles.flatMap((role) => splitNames(shippedRoles.get(role)?.[kind] ?? ''))
   const names = {
-    sets: splitNames(known.sets),
-    defines: [...splitNames(known.defines), ...roleVariableNames('defines')],
-    uses: [...splitNames(known.uses), ...roleVariableNames('uses')],
+    sets: splitNames(include.sets),
+    defines: [...splitNames(include.defines), ...roleVariableNames('defines')],
+    uses: [...splitNames(include.uses), ...roleVariableNames('uses')],
     options: roleVariableNames('options'),
   }
   if ([...names.sets, ...names.defines].some(deferral.isNeeded)) return undefined

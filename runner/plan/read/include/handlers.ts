@@ -2,7 +2,7 @@ import { isJinja } from '../../../expression/language.js'
 import type { Handler, Include, Meta, PlanNode, Task } from '../../plays.js'
 import type { Reader } from '../context.js'
 import { noKeywords } from '../inherit.js'
-import { markerOf } from './late.js'
+import { placeholderAction } from './late.js'
 
 /** Converts nodes to handlers. As in Ansible, each task of a block is a handler, and `rescue` and `always` are dropped. */
 export function onlyHandlers(nodes: readonly PlanNode[], reader: Reader): Handler[] {
@@ -26,7 +26,7 @@ function metaHandler(meta: Meta, reader: Reader): Include {
   const { name, order, layers, role, span, listen = [] } = meta
   const task: Task = {
     ...{ kind: 'task', id: reader.nextId(), order, name, layers, role, span: span!, listen },
-    action: markerOf('meta', []),
+    action: placeholderAction('meta', []),
     keywords: noKeywords,
     loopControl: { loopVar: 'item' },
     notify: [],

@@ -27,7 +27,7 @@ import { ownLayers, readTaskFile, taskFrame } from '../tasks.js'
 import { toMappingForm, withArgs, withRoleAsName } from './arguments.js'
 import { readComputedAction } from './computed-action.js'
 import { isInherited, takesKeyword } from './keywords.js'
-import { markerOf, memoizeRead, type Names, readLate } from './late.js'
+import { memoizeRead, type Names, placeholderAction, readLate } from './late.js'
 
 /** The parsed arguments of an import or include. */
 interface Request {
@@ -38,7 +38,7 @@ interface Request {
   /** Whether the role's argument spec is validated before its first task. */
   readonly isValidated: boolean
   /** Whether the role runs again on a host that already ran it (`allow_duplicates`). */
-  readonly isRepeated: boolean
+  readonly allowDuplicates: boolean
   /** The `vars` passed to the role. Invocations with different variables are not duplicates. */
   readonly vars: unknown
   readonly layer?: Layer | undefined
@@ -129,7 +129,7 @@ function readRequest(
       apply: undefined,
       isPublic: undefined,
       isValidated: true,
-      isRepeated: true,
+      allowDuplicates: true,
       vars: undefined,
       span: value.span,
     }
@@ -156,8 +156,8 @@ function readRequest(
     const node = nodeOf(mapping, key)
     return node && asBoolean(node, `'${key}'`, reader.report)
   }
-  const isRepeated = flag('allow_duplicates') ?? true
-  if (!isRepeated && task.entries.some(({ key }) => isLoop(key)))
+  const allowDuplicates = flag('allow_duplicates') ?? true
+  if (!allowDuplicates && task.entries.some(({ key }) => isLoop(key)))
     reader.report({
       code: 'unsupported-key',
       message: `'allow_duplicates: false' cannot be used in a loop: every item includes the role again`,
@@ -170,7 +170,7 @@ function readRequest(
     apply: apply && asMapping(apply, "'apply'", reader.report),
     isPublic: flag('public'),
     isValidated: flag('rolespec_validate') ?? true,
-    isRepeated,
+    allowDuplicates,
     vars: vars && toPlain(vars),
     span: names[0]![1].span,
   }
@@ -203,7 +203,7 @@ function readInclude(
   const parts = request.names.map(([key, node]) => [key, readValue(node, reader)] as const)
   const task: Task = {
     ...frame,
-    action: markerOf(
+    action: placeholderAction(
       name,
       parts.map(([, part]) => part),
     ),
@@ -223,8 +223,8 @@ function readInclude(
   if (names && !mustLoadLate(request, names, inner, reader)) {
     // Ansible loads an include only when a host reaches it, so errors in a conditional one are only warnings here.
     const isOptional = isConditional && isJinja(request.span.file)
-    const { reader: now, errors } = recordErrors(isOptional ? withErrorsAsWarnings(reader) : reader)
-    const included = readIncluded(request, names, inner, now)
+    const { reader: eagerReader, errors } = recordErrors(isOptional ? withErrorsAsWarnings(reader) : reader)
+    const included = readIncluded(request, names, inner, eagerReader)
     if (!isOptional || errors.length === 0) return { ...base, ...included }
   }
   const read = memoizeRead((values) =>
@@ -265,9 +265,12 @@ function readNow(
     const isPublic =
       request.isPublic ?? (isImport && !(isJinja(request.span.file) && reader.playDefaults?.hasPrivateRoles))
     const { span, isValidated } = request
-    const ask = { key: JSON.stringify(['include', names, request.vars]), again: request.isRepeated }
+    const invocation = {
+      key: JSON.stringify(['include', names, request.vars]),
+      again: request.allowDuplicates,
+    }
     return importRole(
-      { names, span, isPublic, isImport, isValidated, ask, vars: request.layer },
+      { names, span, isPublic, isImport, isValidated, ask: invocation, vars: request.layer },
       inner,
       reader,
     )
@@ -278,8 +281,8 @@ function readNow(
 
 /** Resolves a task file against the current directory, the role, the including files and finally the playbook. */
 function taskFile(file: string, inner: ParseContext, reader: Reader): string {
-  const ofRole = inner.role ? [resolve(inner.role.path, 'tasks'), inner.role.path] : []
-  const folders = [inner.dir, ...ofRole, ...inner.chain.map(dirname).reverse(), inner.playbookDir]
+  const roleDirs = inner.role ? [resolve(inner.role.path, 'tasks'), inner.role.path] : []
+  const folders = [inner.dir, ...roleDirs, ...inner.chain.map(dirname).reverse(), inner.playbookDir]
   const path = folders.map((dir) => resolve(dir, file)).find((candidate) => reader.files.isFile(candidate))
   return path ?? resolve(inner.dir, file)
 }

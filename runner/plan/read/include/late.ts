@@ -19,17 +19,17 @@ export function readLate(reader: Reader, read: (reader: Reader) => Included): In
 
 /** Memoizes `read`, so that each include is loaded once for all hosts. */
 export function memoizeRead(read: (names: Names) => Included): (names: Names) => Included {
-  const known = new Map<string, Included>()
+  const cache = new Map<string, Included>()
   return (names) => {
     const key = JSON.stringify(names)
-    const included = known.get(key) ?? read(names)
-    known.set(key, included)
+    const included = cache.get(key) ?? read(names)
+    cache.set(key, included)
     return included
   }
 }
 
 /** Returns the no-op action that is displayed for an `include_…`. The strategy performs the actual include. */
-export function markerOf(name: string, parts: readonly Compiled[]): Task['action'] {
+export function placeholderAction(name: string, parts: readonly Compiled[]): Task['action'] {
   const module = defineControl({
     name,
     doc: { summary: 'Run tasks of another file or role', examples: [] },

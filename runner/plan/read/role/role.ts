@@ -50,7 +50,7 @@ export function readRole(
     path,
     defaults: spec ? { ...defaults, types: spec.types } : defaults,
     spec,
-    tasks: formerTasks(path, ownName, from.tasks_from, reader) ?? file('tasks'),
+    tasks: aliasTaskFile(path, ownName, from.tasks_from, reader) ?? file('tasks'),
     handlers: file('handlers'),
   }
   // A missing file must be reported at each use.
@@ -81,7 +81,7 @@ function readShared(key: string, path: string, span: Span, outer: Reader, from: 
   if (meta) checkFields(meta, metaFields, "a role's meta", reader)
   const duplicates = meta && nodeOf(meta, 'allow_duplicates')
   const added = meta ? [] : addedDefaults(path, reader)
-  const namesMeta = added.length > 0 ? metaOf(aliasFolder(reader), reader) : meta
+  const aliasMeta = added.length > 0 ? metaOf(aliasFolder(reader), reader) : meta
   const parts = {
     isJinja: inJinja,
     variants: new Map<string, Role>(),
@@ -89,7 +89,7 @@ function readShared(key: string, path: string, span: Span, outer: Reader, from: 
     specs: readArgumentSpecs(path, meta, reader),
     defaults: {
       ...layerOf([...added, ...variableFiles(path, 'defaults', from, span, reader)], 'role-defaults', reader),
-      aliases: namesMeta && readAliases(namesMeta, reader),
+      aliases: aliasMeta && readAliases(aliasMeta, reader),
     },
     vars: layerOf(variableFiles(path, 'vars', from, span, reader), 'role-vars', reader),
     dependencies: expectList(meta && nodeOf(meta, 'dependencies'), "'dependencies'", reader),
@@ -101,12 +101,12 @@ function readShared(key: string, path: string, span: Span, outer: Reader, from: 
 
 /** Loads a role's meta file. Drops YAML warnings in `galaxy_info`, such as 2.10 parsed as 2.1, since runs never use it. */
 function metaOf(path: string, reader: Reader): MappingNode | undefined {
-  const traps: Diagnostic[] = []
+  const yamlWarnings: Diagnostic[] = []
   const report: Report = (problem) =>
-    problem.code === 'yaml-trap' ? void traps.push(problem) : reader.report(problem)
+    problem.code === 'yaml-trap' ? void yamlWarnings.push(problem) : reader.report(problem)
   const meta = mainMapping(path, 'meta', { ...reader, report })
   const info = meta && nodeOf(meta, 'galaxy_info')?.span
-  for (const trap of traps) if (!info || !trap.span || !isWithin(trap.span, info)) reader.report(trap)
+  for (const trap of yamlWarnings) if (!info || !trap.span || !isWithin(trap.span, info)) reader.report(trap)
   return meta
 }
 
@@ -127,7 +127,7 @@ function readAliases(meta: MappingNode, reader: Reader): Layer['aliases'] {
 const isWithin = (inner: Span, outer: Span): boolean => inner.start >= outer.start && inner.end <= outer.end
 
 /** Returns the alias task file for a former name of a shipped role or of one of its task files. */
-function formerTasks(path: string, role: string, wanted = 'main', reader: Reader): string | undefined {
+function aliasTaskFile(path: string, role: string, wanted = 'main', reader: Reader): string | undefined {
   const aliases = aliasFolder(reader)
   const file = resolve(aliases, 'tasks', role, `${wanted.replace(/\.yaml$/, '')}.yaml`)
   const aliasApplies = basename(path) !== role || dirname(path) === dirname(aliases)

@@ -14,7 +14,7 @@ export type Kind =
   | 'agent'
 
 /** The supported keywords, in lowercase. identityfile and certificatefile accumulate; for the others, the first value wins. */
-export const honoured: Readonly<Record<string, Kind>> = {
+export const supportedKeywords: Readonly<Record<string, Kind>> = {
   addressfamily: 'family',
   batchmode: 'flag',
   bindaddress: 'text',
@@ -85,7 +85,7 @@ const unsupported = new Set(
 
 /** Classifies a keyword as `honoured`, `ignorable` (safe to skip), `missed` (valid in ssh but unsupported) or `unknown`. */
 export function classifyKeyword(keyword: string): 'honoured' | 'ignorable' | 'missed' | 'unknown' {
-  if (Object.hasOwn(honoured, keyword)) return 'honoured'
+  if (Object.hasOwn(supportedKeywords, keyword)) return 'honoured'
   if (unsupported.has(keyword)) return 'missed'
   return ignorable.has(keyword) ? 'ignorable' : 'unknown'
 }
@@ -132,7 +132,7 @@ export function toSeconds(value: string): number | undefined {
 /** Validates the arguments of a keyword, and returns an error message if they are invalid. */
 export function valueProblem(keyword: string, words: readonly string[]): string | undefined {
   const [value = ''] = words
-  const kind = honoured[keyword]
+  const kind = supportedKeywords[keyword]
   if (words.length === 0 || (value === '' && kind !== 'paths')) return 'has no value'
   if (words.length > 1 && kind !== 'list' && kind !== 'paths')
     return `takes one value, not '${words.join(' ')}'`

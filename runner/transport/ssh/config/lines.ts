@@ -1,5 +1,5 @@
 import { type ConfigLine, ConnectError } from '../../transport.js'
-import { canonical, honoured } from './keywords.js'
+import { canonical, supportedKeywords } from './keywords.js'
 
 /**
  * Parses an ssh_config file as OpenSSH does. A line is a keyword, spaces or one `=`, then words with quotes and backslashes.
@@ -19,7 +19,7 @@ export function configLine(raw: string, place: string): ConfigLine | undefined {
   if (!match) return undefined
   const keyword = canonical(match[1]!)
   const rest = text.slice(match[0].length)
-  if (honoured[keyword] === 'command') return { keyword, words: rest === '' ? [] : [rest], place }
+  if (supportedKeywords[keyword] === 'command') return { keyword, words: rest === '' ? [] : [rest], place }
   const words = splitWords(rest)
   if (!words) throw new ConnectError('config', `${place}: a quote is not closed`)
   return { keyword, words, place }

@@ -14,7 +14,7 @@ export function keeperSockets(): string[] {
   const user = process.getuid?.()
   if (user === undefined) return []
   const folder = candidateFolders(process.env, user).find(
-    (each) => existsSync(each) && isOwnFolder(each, user),
+    (each) => existsSync(each) && ensurePrivateDirectory(each, user),
   )
   if (folder === undefined) return []
   return readdirSync(folder)
@@ -29,11 +29,11 @@ export function keeperSockets(): string[] {
 export function socketFolder(env: NodeJS.ProcessEnv = process.env): string | undefined {
   const user = process.getuid?.()
   if (user === undefined) return undefined
-  return candidateFolders(env, user).find((folder) => isOwnFolder(folder, user))
+  return candidateFolders(env, user).find((folder) => ensurePrivateDirectory(folder, user))
 }
 
 /** Creates the directory if needed. Returns false if it belongs to another user or is accessible to others. */
-export function isOwnFolder(folder: string, user: number): boolean {
+export function ensurePrivateDirectory(folder: string, user: number): boolean {
   try {
     mkdirSync(folder, { mode: 0o700 })
     // The umask may also have cleared some of the owner's permissions.

@@ -30,7 +30,7 @@ export class Pool {
       if (!entry.idleTimer || entry.destination !== destination) continue
       clearTimeout(entry.idleTimer)
       entry.idleTimer = undefined
-      if (entry.fingerprint === fingerprint && (await answers(login))) return login
+      if (entry.fingerprint === fingerprint && (await isResponsive(login))) return login
       void this.#close(login)
     }
     const login = await logIn()
@@ -75,7 +75,7 @@ export class Pool {
 }
 
 /** Pings the server. ssh2 has no ping, so this cancels a nonexistent forwarding, a no-op that every server replies to. */
-function answers({ client, remote }: Login): Promise<boolean> {
+function isResponsive({ client, remote }: Login): Promise<boolean> {
   return new Promise<boolean>((resolve) => {
     setTimeout(resolve, pingTimeoutMs, false).unref()
     client.unforwardIn('127.0.0.1', 1, () => setImmediate(() => resolve(remote.lostReason() === undefined)))

@@ -7,7 +7,7 @@ import { socketFolder, socketPrefix } from './folder.js'
 /** The keeper's bundle, built from main.ts. */
 const program = fileURLToPath(new URL('./keeper.cjs', import.meta.url))
 
-const startMs = 20_000
+const startTimeoutMs = 20_000
 /** The socket path limit on macOS, where longer paths are silently truncated. */
 const maxPathBytes = 103
 /** The keeper inherits only the variables that Node.js needs, because others may contain secrets. */
@@ -50,7 +50,7 @@ export async function startKeeper(path: string): Promise<void> {
   await new Promise((resolve, reject) => {
     child.once('error', reject).once('exit', resolve)
     child.stdout?.once('data', resolve)
-    setTimeout(resolve, startMs).unref()
+    setTimeout(resolve, startTimeoutMs).unref()
   })
   child.stdout?.destroy()
   child.unref()

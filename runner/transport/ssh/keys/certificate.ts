@@ -6,7 +6,7 @@ import { sshString, typeOfKey, type WireReader, wireReader } from './wire.js'
 export interface Certificate {
   /** The plain public key, in the form used in known_hosts. */
   readonly key: Buffer
-  readonly ofHost: boolean
+  readonly isHostCertificate: boolean
   /** Names or patterns. An empty list matches every host. */
   readonly principals: readonly string[]
   /** In seconds since the Unix epoch. */
@@ -64,22 +64,22 @@ export function parseCertificate(blob: Buffer): Certificate | undefined {
     const count = fieldsOfKey[type]
     if (count === undefined) return undefined
     const fields = Array.from({ length: count }, () => sshString(reader.string()))
-    time(reader) // serial number
+    readUint64(reader) // serial number
     const kind = reader.number()
     reader.string() // key ID
     const names = wireReader(reader.string())
     const principals: string[] = []
-    while (names.more()) principals.push(names.string().toString('utf8'))
-    const [validAfter, validBefore] = [time(reader), time(reader)]
+    while (names.hasMore()) principals.push(names.string().toString('utf8'))
+    const [validAfter, validBefore] = [readUint64(reader), readUint64(reader)]
     const criticalOptions = reader.string()
     reader.string() // extensions
     reader.string() // reserved
     const authority = reader.string()
     const signature = reader.string()
-    if (reader.more()) return undefined
+    if (reader.hasMore()) return undefined
     return {
       key: Buffer.concat([sshString(type), ...fields]),
-      ofHost: kind === 2,
+      isHostCertificate: kind === 2,
       principals,
       validAfter,
       validBefore,
@@ -94,7 +94,7 @@ export function parseCertificate(blob: Buffer): Certificate | undefined {
 }
 
 /** Reads a uint64. Precision above 2^53 is lost, but such timestamps mean "forever" anyway. */
-function time(reader: WireReader): number {
+function readUint64(reader: WireReader): number {
   return reader.number() * 2 ** 32 + reader.number()
 }
 
@@ -102,7 +102,7 @@ function time(reader: WireReader): number {
 export function certificateProblem(certificate: Certificate, host: string, now: number): string | undefined {
   const { principals, validAfter, validBefore, criticalOptions } = certificate
   const seconds = Math.floor(now / 1000)
-  if (!certificate.ofHost) return 'it is for a user, not for a host'
+  if (!certificate.isHostCertificate) return 'it is for a user, not for a host'
   if (!signedByAuthority(certificate)) return 'its signature is wrong'
   if (seconds < validAfter) return `it is only valid from ${new Date(validAfter * 1000).toISOString()}`
   if (seconds >= validBefore) return `it expired on ${new Date(validBefore * 1000).toISOString()}`
@@ -149,22 +149,25 @@ const curves: Readonly<Record<string, readonly [width: number, name: string]>> =
 function publicKeyOf(blob: Buffer): KeyObject {
   const reader = wireReader(blob)
   const type = reader.string().toString('latin1')
-  const word = (bytes: Buffer): string => bytes.toString('base64url')
+  const base64url = (bytes: Buffer): string => bytes.toString('base64url')
   const curve = curves[type]
   if (curve) {
     reader.string() // curve name, already implied by the type
     const [width, crv] = curve
     const point = reader.string()
     if (point[0] !== 4 || point.length !== 1 + 2 * width) throw new RangeError('not a plain point')
-    const [x, y] = [word(point.subarray(1, 1 + width)), word(point.subarray(1 + width))]
+    const [x, y] = [base64url(point.subarray(1, 1 + width)), base64url(point.subarray(1 + width))]
     return createPublicKey({ format: 'jwk', key: { kty: 'EC', crv, x, y } })
   }
   if (type === 'ssh-ed25519')
-    return createPublicKey({ format: 'jwk', key: { kty: 'OKP', crv: 'Ed25519', x: word(reader.string()) } })
+    return createPublicKey({
+      format: 'jwk',
+      key: { kty: 'OKP', crv: 'Ed25519', x: base64url(reader.string()) },
+    })
   const [e, n] = [reader.string(), reader.string()]
   return createPublicKey({
     format: 'jwk',
-    key: { kty: 'RSA', e: word(stripSignByte(e)), n: word(stripSignByte(n)) },
+    key: { kty: 'RSA', e: base64url(stripSignByte(e)), n: base64url(stripSignByte(n)) },
   })
 }
 

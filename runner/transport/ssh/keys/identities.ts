@@ -87,14 +87,14 @@ async function agentSigners(socket: string | undefined, problems: string[]): Pro
 
 function fileSigner(
   file: string,
-  given: boolean,
+  isConfigured: boolean,
   key: KeyFile,
   agent: readonly Signer[],
   passphrases: Passphrases,
   problems: string[],
 ): Signer | undefined {
   const agentKey = 'blob' in key && key.blob ? agent.find(({ blob }) => blob.equals(key.blob!)) : undefined
-  const rank = given ? ranks.named : agentKey ? ranks.defaultInAgent : ranks.default
+  const rank = isConfigured ? ranks.named : agentKey ? ranks.defaultInAgent : ranks.default
   const label = `key ${file}`
   if (key.kind === 'bad') {
     problems.push(key.problem)
@@ -106,10 +106,11 @@ function fileSigner(
     problems.push(`${file} has only the public key; the private key must be in this file or in an agent`)
     return undefined
   }
-  const refusal = passphrases.refusal(file)
-  if (refusal || !key.blob) {
+  const promptProblem = passphrases.promptProblem(file)
+  if (promptProblem || !key.blob) {
     problems.push(
-      refusal ?? `the key file ${file} is encrypted, and there is no public key next to it (${file}.pub)`,
+      promptProblem ??
+        `the key file ${file} is encrypted, and there is no public key next to it (${file}.pub)`,
     )
     return undefined
   }

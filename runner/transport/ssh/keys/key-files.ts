@@ -67,7 +67,7 @@ async function parseKeyFile(file: string, data: Buffer, parseKey: ParseKey): Pro
   const parsed = first(parseKey(data))
   if (parsed instanceof Error && /passphrase|encrypted/i.test(parsed.message))
     return { kind: 'encrypted', blob: openSshBlob(data) ?? (await readPublicBlob(`${file}.pub`)), data }
-  if (!parsed || parsed instanceof Error || !parsed.isPrivateKey()) return noKey(file)
+  if (!parsed || parsed instanceof Error || !parsed.isPrivateKey()) return invalidKeyFile(file)
   return { kind: 'private', blob: parsed.getPublicSSH(), key: createPrivateKey(parsed.getPrivatePEM()) }
 }
 
@@ -83,10 +83,10 @@ async function readPkcs8(file: string, data: Buffer): Promise<KeyFile> {
     return { kind: 'encrypted', blob: await readPublicBlob(`${file}.pub`), data }
   const key = openPkcs8(data)
   const blob = key && publicBlobOf(key)
-  return blob ? { kind: 'private', blob, key } : noKey(file)
+  return blob ? { kind: 'private', blob, key } : invalidKeyFile(file)
 }
 
-function noKey(file: string): KeyFile {
+function invalidKeyFile(file: string): KeyFile {
   return { kind: 'bad', problem: `the key file ${file} is not a private key, or has an unsupported format` }
 }
 

@@ -5,7 +5,7 @@ import { decryptKey, type ParseKey } from './key-files.js'
 /** Unlocks encrypted keys. The user is prompted at most once per key and run, even if the passphrase is wrong. */
 export interface Passphrases {
   /** Returns an error message if prompting is not possible. */
-  refusal(file: string): string | undefined
+  promptProblem(file: string): string | undefined
   /** @throws Error if the key cannot be unlocked; later calls throw the same error */
   unlock(file: string, data: Buffer): Promise<KeyObject>
 }
@@ -14,15 +14,15 @@ export function passphrases(ask: Ask | undefined, parseKey: ParseKey): Passphras
   const unlocked = new Map<string, Promise<KeyObject>>()
   let promptQueue: Promise<unknown> = Promise.resolve()
   const unlock = async (file: string, data: Buffer): Promise<KeyObject> => {
-    const word = await ask!(`Passphrase of ${file}`, { private: true }).catch((error: Error) => {
+    const passphrase = await ask!(`Passphrase of ${file}`, { private: true }).catch((error: Error) => {
       throw new Error(`${encryptedKeyMessage(file)} (${error.message})`)
     })
-    const key = decryptKey(data, word, parseKey)
+    const key = decryptKey(data, passphrase, parseKey)
     if (!key) throw new Error(`wrong passphrase for the key file ${file}`)
     return key
   }
   return {
-    refusal: (file) => (ask ? undefined : encryptedKeyMessage(file)),
+    promptProblem: (file) => (ask ? undefined : encryptedKeyMessage(file)),
     unlock(file, data) {
       const known = unlocked.get(file)
       if (known) return known

@@ -20,7 +20,7 @@ export interface WireReader {
   string(): Buffer
   number(): number
   /** Whether any bytes remain. */
-  more(): boolean
+  hasMore(): boolean
 }
 
 export function wireReader(bytes: Buffer, start = 0): WireReader {
@@ -31,7 +31,7 @@ export function wireReader(bytes: Buffer, start = 0): WireReader {
   }
   return {
     number,
-    more: () => at < bytes.length,
+    hasMore: () => at < bytes.length,
     string() {
       const length = number()
       if (at + length > bytes.length) throw new RangeError('the message is cut short')

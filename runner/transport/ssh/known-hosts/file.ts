@@ -85,36 +85,37 @@ export function knownHostsCache(): KnownHostsCache {
     return known
   }
   return {
-    linesFor: async (paths, name) => (await Promise.all(paths.map(load))).flatMap((lines) => lines.for(name)),
+    linesFor: async (paths, name) =>
+      (await Promise.all(paths.map(load))).flatMap((lines) => lines.lookup(name)),
     add: async (entry) => (await load(entry.file)).add(entry),
   }
 }
 
 /** The entries of one file, indexed by name. A lookup scans only the wildcard and hashed entries. */
 interface IndexedLines {
-  for(name: string): KnownHost[]
+  lookup(name: string): KnownHost[]
   add(entry: KnownHost): void
 }
 
 function buildIndex(entries: readonly KnownHost[]): IndexedLines {
   const lines: KnownHost[] = []
   const byName = new Map<string, number[]>()
-  const others: number[] = []
+  const patternEntries: number[] = []
   const add = (entry: KnownHost): void => {
     const index = lines.push(entry) - 1
-    if (entry.names.some((name) => /^\||[*?!]/.test(name))) others.push(index)
+    if (entry.names.some((name) => /^\||[*?!]/.test(name))) patternEntries.push(index)
     else
       for (const name of new Set(entry.names.map((each) => each.toLowerCase()))) {
-        const places = byName.get(name)
-        if (places) places.push(index)
+        const indexes = byName.get(name)
+        if (indexes) indexes.push(index)
         else byName.set(name, [index])
       }
   }
   for (const entry of entries) add(entry)
   return {
     add,
-    for(name) {
-      const matching = others.filter((index) => matchesHost(lines[index]!, name))
+    lookup(name) {
+      const matching = patternEntries.filter((index) => matchesHost(lines[index]!, name))
       return [...(byName.get(name) ?? []), ...matching].sort((a, b) => a - b).map((index) => lines[index]!)
     },
   }

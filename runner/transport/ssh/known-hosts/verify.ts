@@ -20,10 +20,10 @@ export type HostKeySettings = Pick<
 /** The known_hosts entries and the revoked keys that apply to one host. */
 export interface KnownKeys {
   /** The entries for the host's name, which includes the port if it is not 22. */
-  readonly named: readonly KnownHost[]
+  readonly exact: readonly KnownHost[]
   /** The entries for the name without the port. As in OpenSSH, they are accepted for any port. */
   readonly portless: readonly KnownHost[]
-  readonly banned: { readonly file: string; readonly keys: readonly Buffer[] } | undefined
+  readonly revocationList: { readonly file: string; readonly keys: readonly Buffer[] } | undefined
 }
 
 /** @throws ConnectError if a file cannot be read */
@@ -33,9 +33,9 @@ export async function knownKeys(settings: HostKeySettings, cache: KnownHostsCach
   const name = lookupName(settings)
   const hasPort = settings.hostKeyAlias === undefined && name.startsWith('[')
   return {
-    named: await cache.linesFor(files, name),
+    exact: await cache.linesFor(files, name),
     portless: hasPort ? await cache.linesFor(files, settings.address.toLowerCase()) : [],
-    banned: file === undefined ? undefined : { file, keys: await revokedKeys(file) },
+    revocationList: file === undefined ? undefined : { file, keys: await revokedKeys(file) },
   }
 }
 
@@ -44,20 +44,20 @@ export function lookupName({ hostKeyAlias, address, port }: HostKeySettings): st
   return hostKeyAlias ?? knownHostName(address, port)
 }
 
-const trusts = (entry: KnownHost): boolean => !entry.revoked && !entry.authority
+const isTrustedKey = (entry: KnownHost): boolean => !entry.revoked && !entry.authority
 
 /** Returns the types of the trusted keys. */
-export function knownTypes({ named, portless }: KnownKeys): string[] {
-  const exactEntries = named.filter(trusts)
+export function knownTypes({ exact: named, portless }: KnownKeys): string[] {
+  const exactEntries = named.filter(isTrustedKey)
   return [
     ...new Set(
-      (exactEntries.length > 0 ? exactEntries : portless.filter(trusts)).map(({ keyType }) => keyType),
+      (exactEntries.length > 0 ? exactEntries : portless.filter(isTrustedKey)).map(({ keyType }) => keyType),
     ),
   ]
 }
 
 /** Returns the trusted certificate authorities. */
-export function authorities({ named, portless }: KnownKeys): KnownHost[] {
+export function authorities({ exact: named, portless }: KnownKeys): KnownHost[] {
   return [...named, ...portless].filter((entry) => entry.authority)
 }
 
@@ -107,16 +107,19 @@ function verifyKey(key: Buffer, known: KnownKeys): HostKeyVerdict {
   const where = revokedBy(key, known)
   if (where !== undefined) return { kind: 'revoked', where }
   const same = (entry: KnownHost): boolean => entry.key.equals(key)
-  const exactEntries = known.named.filter(trusts)
+  const exactEntries = known.exact.filter(isTrustedKey)
   if (exactEntries.some(same)) return { kind: 'known' }
   const [other] = exactEntries
   if (other)
     return { kind: 'changed', entry: exactEntries.find(({ keyType }) => keyType === typeOfKey(key)) ?? other }
-  return { kind: known.portless.filter(trusts).some(same) ? 'known' : 'new' }
+  return { kind: known.portless.filter(isTrustedKey).some(same) ? 'known' : 'new' }
 }
 
 /** Returns the file, and the line if known, that revokes a key. */
-function revokedBy(key: Buffer, { named, portless, banned }: KnownKeys): string | undefined {
+function revokedBy(
+  key: Buffer,
+  { exact: named, portless, revocationList: banned }: KnownKeys,
+): string | undefined {
   if (banned?.keys.some((one) => one.equals(key))) return banned.file
   const entry = [...named, ...portless].find((one) => one.revoked && one.key.equals(key))
   return entry && `${entry.file}:${entry.line}`

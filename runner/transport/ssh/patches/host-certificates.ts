@@ -66,8 +66,8 @@ function verifyWithCertifiedKey(exchange: Exchange): void {
   Object.defineProperties(exchange, {
     _hostKey: {
       get: () => (hashed && blob ? plainKey(blob) : blob),
-      set: (shown: Buffer | undefined) => {
-        blob = shown
+      set: (presented: Buffer | undefined) => {
+        blob = presented
         negotiated.serverHostKey = algorithm
       },
     },

@@ -76,7 +76,7 @@ export function hookLogin(client: Client, onWaiting: (begins: boolean) => void):
       algorithm: publicAlgorithm(typeOfKey(identity.blob), algorithm),
     }
     const send = (signature?: Buffer): void =>
-      sendAs(protocol, renderRequest(request, signature), () =>
+      sendWithPayload(protocol, renderRequest(request, signature), () =>
         original.call(protocol, user, placeholderKey()),
       )
     const data = Buffer.concat([
@@ -101,19 +101,19 @@ export function hookLogin(client: Client, onWaiting: (begins: boolean) => void):
 /** An agent with one key. The data to sign is prefixed with the algorithm name by `hookLogin`. */
 class OneKeyAgent extends ssh2.BaseAgent {
   readonly #identity: Identity
-  readonly #known: WeakMap<object, Identity>
-  readonly #waiting: (begins: boolean) => void
+  readonly #identitiesByKey: WeakMap<object, Identity>
+  readonly #onWaiting: (begins: boolean) => void
 
   constructor(identity: Identity, known: WeakMap<object, Identity>, onWaiting: (begins: boolean) => void) {
     super()
     this.#identity = identity
-    this.#known = known
-    this.#waiting = onWaiting
+    this.#identitiesByKey = known
+    this.#onWaiting = onWaiting
   }
 
   override getIdentities(callback: (error?: Error, keys?: ssh2.ParsedKey[]) => void): void {
     const key = Object.create(placeholderKey()) as ssh2.ParsedKey
-    this.#known.set(key, this.#identity)
+    this.#identitiesByKey.set(key, this.#identity)
     callback(undefined, [key])
   }
 
@@ -122,10 +122,10 @@ class OneKeyAgent extends ssh2.BaseAgent {
     const callback = args.at(-1) as (error?: Error, signature?: Buffer) => void
     const length = tagged.readUInt32BE(0)
     const algorithm = tagged.toString('latin1', 4, 4 + length)
-    this.#waiting(true)
+    this.#onWaiting(true)
     this.#identity
       .sign(tagged.subarray(4 + length), algorithm)
-      .finally(() => this.#waiting(false))
+      .finally(() => this.#onWaiting(false))
       .then(
         (signature) => callback(undefined, signature),
         (error: Error) => callback(error),
@@ -173,7 +173,7 @@ function renderRequest(
 }
 
 /** Calls `send`, but replaces the packet that it builds with `payload`. */
-function sendAs(protocol: Protocol, payload: Buffer, send: () => void): void {
+function sendWithPayload(protocol: Protocol, payload: Buffer, send: () => void): void {
   const { write } = protocol._packetRW
   const original = write.finalize
   write.finalize = () => {

@@ -18,7 +18,7 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
     mkdirSync(join(folder, subdir), { recursive: true, mode: 0o700 })
     return join(folder, subdir)
   }
-  const folderOf = (cas: Record<string, Pair>, subdir = ''): string => {
+  const writeCaFiles = (cas: Record<string, Pair>, subdir = ''): string => {
     const folder = emptyFolder(subdir)
     for (const [name, { cert, key }] of Object.entries(cas)) {
       writeFileSync(join(folder, `${name}.crt`), cert)
@@ -30,13 +30,13 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
   /** Returns the distinct server CAs that the nodes use. */
   const activeCas = async (): Promise<string[]> => {
     const file = '/var/lib/rancher/k3s/agent/server-ca.crt'
-    const found = await cluster.everywhere(`cat ${tls}/server-ca.crt 2>/dev/null || cat ${file}`)
+    const found = await cluster.runOnAll(`cat ${tls}/server-ca.crt 2>/dev/null || cat ${file}`)
     return [...new Set(Object.values(found))]
   }
   /** Returns the distinct CA hashes in the tokens on all nodes. */
   const tokenCaHashes = async (): Promise<string[]> => {
     const files = '/etc/rancher/k3s/config.yaml /var/lib/rancher/k3s/server/token'
-    const found = await cluster.everywhere(`grep -oh "K10[0-9a-f]*" ${files} 2>/dev/null`)
+    const found = await cluster.runOnAll(`grep -oh "K10[0-9a-f]*" ${files} 2>/dev/null`)
     return [...new Set(Object.values(found).flatMap((text) => text.split('\n')))]
   }
   const expectConverged = async (): Promise<void> => {
@@ -54,9 +54,9 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
     })
 
     it('rejects any CA from a different root unless confirmed', async () => {
-      const present = { cert: await read(`${tls}/server-ca.crt`), key: await read(`${tls}/server-ca.key`) }
-      const folder = folderOf({
-        'server-ca': present,
+      const currentCa = { cert: await read(`${tls}/server-ca.crt`), key: await read(`${tls}/server-ca.key`) }
+      const folder = writeCaFiles({
+        'server-ca': currentCa,
         'client-ca': issue({ commonName: 'another', days: 30 }),
       })
       const written = await watchDisks(cluster.lab, hosts)
@@ -72,12 +72,12 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
       const intermediate = issue({ commonName: 'below the root', ca: root, isCa: true, days: 300 })
       // k3s's own script writes the files to tls/, so ca_dir is the parent directory.
       const folder = join(
-        folderOf({ 'server-ca': { ...intermediate, cert: intermediate.cert + root.cert } }, 'tls'),
+        writeCaFiles({ 'server-ca': { ...intermediate, cert: intermediate.cert + root.cert } }, 'tls'),
         '..',
       )
       const before = await tokenCaHashes()
       await runInCheckMode(cluster, 'certificates', [`ca_dir=${folder}`])
-      const repair = cluster.breakStart('server-3')
+      const repair = cluster.injectStartFault('server-3')
       const failed = await cluster.run('certificates', '-e', `ca_dir=${folder}`)
       expect(failures(failed)).toContain('Restart k3s on server-3')
       expect(changes(failed)['agent-1']).toBe(0)
@@ -95,7 +95,7 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
 
     it('installs a CA from a different root on all servers at once when confirmed', async () => {
       const other = issue({ commonName: 'another', days: 300 })
-      const folder = folderOf({ 'server-ca': other })
+      const folder = writeCaFiles({ 'server-ca': other })
       const confirmedArgs = ['-e', `ca_dir=${folder}`, '-e', 'force=true', '-e', 'confirm=tsplay-lab']
       const ran = await cluster.run('certificates', ...confirmedArgs)
       expect(failures(ran)).toBe('')
@@ -113,7 +113,7 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
 
     it('adds a service account key, keeps the current one, and continues after an interruption', async () => {
       const [before = ''] = await serviceKeys()
-      const repair = cluster.breakStart('server-3')
+      const repair = cluster.injectStartFault('server-3')
       const failed = await cluster.run('certificates', '-e', 'service_account_key=true')
       expect(failures(failed)).toContain('on server-3')
       await repair()
@@ -140,12 +140,12 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
 
     it('rotates the certificates of all nodes and deletes the old keys', async () => {
       const file = '/var/lib/rancher/k3s/agent/client-kubelet.crt'
-      const before = await cluster.everywhere(`sha256sum <${file}`)
+      const before = await cluster.runOnAll(`sha256sum <${file}`)
       const ran = await cluster.run('certificates', '-e', 'rotate=true')
       expect(failures(ran)).toBe('')
-      const after = await cluster.everywhere(`sha256sum <${file}`)
+      const after = await cluster.runOnAll(`sha256sum <${file}`)
       expect(hosts.filter((name) => after[name] === before[name])).toEqual([])
-      const old = await cluster.everywhere('ls -d /var/lib/rancher/k3s/*/tls-* 2>/dev/null')
+      const old = await cluster.runOnAll('ls -d /var/lib/rancher/k3s/*/tls-* 2>/dev/null')
       expect(Object.values(old).join('')).toBe('')
     })
   })

@@ -27,13 +27,13 @@ export const runInCheckMode = async (
   name: string,
   words: readonly string[],
 ): Promise<PlayResult> => {
-  const before = await cluster.started()
+  const before = await cluster.startTimes()
   const touched = await watchDisks(cluster.lab, hosts)
   const given = words.flatMap((word) => ['-e', word])
   const checked = await cluster.run(name, '--check', '--diff', ...given)
   expect(failures(checked)).toBe('')
   expect(await touched()).toEqual([])
-  expect(await cluster.started()).toEqual(before)
+  expect(await cluster.startTimes()).toEqual(before)
   return checked
 }
 

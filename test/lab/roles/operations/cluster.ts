@@ -32,14 +32,14 @@ export interface OperatedCluster {
   /** Returns the Ready nodes, as reported by server-2. */
   ready(): Promise<string[]>
   /** Runs a command on every host. */
-  everywhere(command: string): Promise<Record<string, string>>
+  runOnAll(command: string): Promise<Record<string, string>>
   /** Returns the start time of k3s on each host. */
-  started(): Promise<Record<string, string>>
+  startTimes(): Promise<Record<string, string>>
   /**
    * Makes k3s fail or start slowly on a host until the returned function is called. The default fault is a permanent
    * error, which fails a run immediately.
    */
-  breakStart(name: string, fault?: Record<string, unknown>): () => Promise<unknown>
+  injectStartFault(name: string, fault?: Record<string, unknown>): () => Promise<unknown>
 }
 
 const faultFile = '/etc/tsplay-lab/k3s-faults.json'
@@ -59,7 +59,7 @@ export function operatedCluster(): OperatedCluster {
     Object.assign(data.k3s_cluster.vars, vars)
     return writeInventory(lab, 'operations', data)
   }
-  const everywhere = async (command: string): Promise<Record<string, string>> =>
+  const runOnAll = async (command: string): Promise<Record<string, string>> =>
     Object.fromEntries(
       await Promise.all(hosts.map(async (name) => [name, (await k3s.sh(name, command)).text.trim()])),
     )
@@ -75,9 +75,9 @@ export function operatedCluster(): OperatedCluster {
       (await kubectl('get nodes --no-headers'))
         .split('\n')
         .flatMap((line) => (/^\S+\s+Ready\s/.test(line) ? [line.split(/\s+/)[0]!] : [])),
-    everywhere,
-    started: () => everywhere('systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent'),
-    breakStart: (name, fault = { mode: 'fail', message: 'write token: no space left on device' }) => {
+    runOnAll,
+    startTimes: () => runOnAll('systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent'),
+    injectStartFault: (name, fault = { mode: 'fail', message: 'write token: no space left on device' }) => {
       k3s.write(name, faultFile, JSON.stringify({ faults: { start: fault } }))
       return () => k3s.sh(name, `rm ${faultFile}`)
     },

@@ -12,15 +12,15 @@ import {
   startPods,
 } from './cluster.js'
 
-const active = 'systemctl is-active k3s k3s-agent | grep -c "^active"'
-const all = (value: string) => Object.fromEntries(hosts.map((name) => [name, value]))
+const countActiveServices = 'systemctl is-active k3s k3s-agent | grep -c "^active"'
+const onEveryHost = (value: string) => Object.fromEntries(hosts.map((name) => [name, value]))
 
 export const describePower = (cluster: OperatedCluster): void => {
   describe('stop.yaml, start.yaml and reboot.yaml', () => {
     it('stop and start the cluster idempotently, and kill pods only on request', async () => {
       await cluster.k3s.sh('agent-1', startPods)
       expect(failures(await cluster.run('stop'))).toBe('')
-      expect(await cluster.everywhere(active)).toEqual(all('0'))
+      expect(await cluster.runOnAll(countActiveServices)).toEqual(onEveryHost('0'))
       expect((await cluster.k3s.sh('agent-1', listRemainingPods)).text).toBe(' 6001 6002 6003')
       expect(changes(await cluster.run('stop'))).toEqual(noChanges)
       expect(failures(await cluster.run('stop', '-e', 'kill=true'))).toBe('')
@@ -31,7 +31,7 @@ export const describePower = (cluster: OperatedCluster): void => {
     })
 
     it('reboot one server at a time, and continue with the remaining hosts after an interrupt', async () => {
-      const bootIds = () => cluster.everywhere('cat /proc/sys/kernel/random/boot_id')
+      const bootIds = () => cluster.runOnAll('cat /proc/sys/kernel/random/boot_id')
       const before = await bootIds()
       const stop = new AbortController()
       const interrupted = await playWatched(cluster.inventory(), 'reboot', [], {
@@ -49,7 +49,7 @@ export const describePower = (cluster: OperatedCluster): void => {
       const after = await bootIds()
       expect(hosts.filter((name) => after[name] !== midwayBootIds[name])).toEqual(hosts.slice(1))
       expect(await cluster.ready()).toEqual([...hosts].sort())
-      expect(await cluster.everywhere('ls -A /etc/rancher/k3s | grep rebooted')).toEqual(all(''))
+      expect(await cluster.runOnAll('ls -A /etc/rancher/k3s | grep rebooted')).toEqual(onEveryHost(''))
     })
 
     if (isNightly)
@@ -59,7 +59,7 @@ export const describePower = (cluster: OperatedCluster): void => {
           const script = patched.includes(name) ? offerUpdates(name === 'agent-1') : offerNoUpdates
           expect(await cluster.k3s.sh(name, script)).toMatchObject({ code: 0 })
         }
-        const bootIds = () => cluster.everywhere('cat /proc/sys/kernel/random/boot_id')
+        const bootIds = () => cluster.runOnAll('cat /proc/sys/kernel/random/boot_id')
         const before = await bootIds()
         expect(failures(await cluster.run('patch'))).toBe('')
         const after = await bootIds()
@@ -69,7 +69,7 @@ export const describePower = (cluster: OperatedCluster): void => {
             'containerd-lab 1,lab-tool 2,',
           )
         expect(await cluster.kubectl('get nodes')).not.toContain('SchedulingDisabled')
-        await cluster.everywhere('rm /etc/apt/apt.conf.d/99-updates')
+        await cluster.runOnAll('rm /etc/apt/apt.conf.d/99-updates')
       })
   })
 }

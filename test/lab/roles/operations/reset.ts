@@ -3,16 +3,15 @@ import { watchDisks } from '../disks.js'
 import { changes, failures, type PlayResult } from '../play.js'
 import { hosts, listRemainingPods, type OperatedCluster, servers, startPods } from './cluster.js'
 
-const boot = '/boot/firmware/cmdline.txt'
+const cmdlineFile = '/boot/firmware/cmdline.txt'
 /** Prints the files and the sysctl that node_prep set. */
-const prepared =
+const printPreparedState =
   'ls /etc/sysctl.d/90-tsplay-k3s.conf /etc/modules-load.d/tsplay-k3s.conf 2>/dev/null; sysctl -n net.ipv4.ip_forward'
 
 /** Tests reset.yaml, which destroys the cluster. IP forwarding was off on agent-1 before the installation. */
 export const describeReset = (cluster: OperatedCluster): void => {
   const { lab, k3s } = cluster
-  const reset = (...words: string[]): Promise<PlayResult> =>
-    cluster.run('reset', '-e', 'confirm=yes', ...words)
+  const reset = (...args: string[]): Promise<PlayResult> => cluster.run('reset', '-e', 'confirm=yes', ...args)
 
   describe('a reset of some hosts', () => {
     it('is refused for nodes that still belong to the remaining cluster', async () => {
@@ -27,29 +26,32 @@ export const describeReset = (cluster: OperatedCluster): void => {
     })
 
     it('works for a node that was deleted from the cluster, and restores its original settings', async () => {
-      const files = `mkdir -p /boot/firmware; echo before >${boot}.before-tsplay; echo after >${boot}`
-      const record = `echo "boot ${boot} $(sha256sum <${boot} | cut -d ' ' -f 1)" >>/etc/rancher/k3s/.tsplay-host`
-      expect((await k3s.sh('agent-1', `${files}; ${record}; ${prepared}`)).text).toMatch(/sysctl\.d.*\n1\n$/)
+      const files = `mkdir -p /boot/firmware; echo before >${cmdlineFile}.before-tsplay; echo after >${cmdlineFile}`
+      const record = `echo "boot ${cmdlineFile} $(sha256sum <${cmdlineFile} | cut -d ' ' -f 1)" >>/etc/rancher/k3s/.tsplay-host`
+      expect((await k3s.sh('agent-1', `${files}; ${record}; ${printPreparedState}`)).text).toMatch(
+        /sysctl\.d.*\n1\n$/,
+      )
       await cluster.kubectl('delete node agent-1')
       const done = await reset('--limit', 'agent-1')
       expect(failures(done)).toBe('')
       expect(
-        (await k3s.sh('agent-1', `ls -d /etc/rancher /var/lib/rancher; ls ${boot}.before-tsplay`)).text,
+        (await k3s.sh('agent-1', `ls -d /etc/rancher /var/lib/rancher; ls ${cmdlineFile}.before-tsplay`))
+          .text,
       ).not.toMatch(/^\//m)
-      expect((await k3s.sh('agent-1', `${prepared}; cat ${boot}`)).text).toBe('0\nbefore\n')
+      expect((await k3s.sh('agent-1', `${printPreparedState}; cat ${cmdlineFile}`)).text).toBe('0\nbefore\n')
       expect(await cluster.ready()).toEqual(servers)
     })
   })
 
   describe('a reset of all hosts', () => {
     /** The unit of an agent that another playbook has installed. */
-    const older = '/etc/systemd/system/k3s-node.service'
-    const foreign = [
+    const foreignUnit = '/etc/systemd/system/k3s-node.service'
+    const createForeignState = [
       'mkdir -p /srv/data "/var/lib/kubelet/pods/x/a volume" /var/lib/kubelet/pods/y /etc/cni/net.d',
       'echo precious >/srv/data/file',
       'echo theirs >/etc/cni/net.d/10-other.conf',
       'echo precious >/var/lib/rancher/k3s/mine',
-      `printf '[Service]\\nExecStart=/usr/local/bin/k3s agent --server https://127.0.0.1:1 --token x\\n[Install]\\nWantedBy=multi-user.target\\n' >${older}`,
+      `printf '[Service]\\nExecStart=/usr/local/bin/k3s agent --server https://127.0.0.1:1 --token x\\n[Install]\\nWantedBy=multi-user.target\\n' >${foreignUnit}`,
       'systemctl enable --now k3s-node 2>/dev/null',
       'mount --bind /srv/data "/var/lib/kubelet/pods/x/a volume"',
       'mount -t tmpfs tmpfs /var/lib/kubelet/pods/y',
@@ -59,7 +61,7 @@ export const describeReset = (cluster: OperatedCluster): void => {
       'iptables -A INPUT -p tcp --dport 9999 -m comment --comment "like KUBE-LEFT and CNI-" -j ACCEPT',
     ]
     /** Simulates a volume whose server is down, so that unmounting it hangs. */
-    const hangs = [
+    const makeUnmountHang = [
       'mkdir -p /var/lib/kubelet/pods/z/far',
       'mount -t tmpfs tmpfs /var/lib/kubelet/pods/z/far',
       'echo precious >/var/lib/kubelet/pods/z/far/file',
@@ -76,9 +78,9 @@ export const describeReset = (cluster: OperatedCluster): void => {
     })
 
     it('keeps mounted data and unrelated files, and lists the leftovers by category', async () => {
-      expect((await k3s.sh('server-2', foreign.join(' && '))).text).toBe('')
+      expect((await k3s.sh('server-2', createForeignState.join(' && '))).text).toBe('')
       await k3s.sh('server-2', startPods)
-      expect((await k3s.sh('server-3', hangs.join(' && '))).text).toBe('')
+      expect((await k3s.sh('server-3', makeUnmountHang.join(' && '))).text).toBe('')
       const done = await reset('-e', 'k3s_umount_timeout=1')
       expect(failures(done)).toBe(
         'Check that nothing is left on server-3: not removed from this host: files: /var/lib/kubelet; mounts: /var/lib/kubelet/pods/z/far',
@@ -103,7 +105,7 @@ export const describeReset = (cluster: OperatedCluster): void => {
       const rules = (await k3s.sh('server-2', 'iptables-save')).text
       expect(rules).toContain('like KUBE-LEFT and CNI-')
       expect(rules).not.toMatch(/:KUBE-|-j KUBE-|KUBE-ROUTER/)
-      const service = `systemctl is-active k3s-node; ls ${older}; pgrep -f 'k3s agent'`
+      const service = `systemctl is-active k3s-node; ls ${foreignUnit}; pgrep -f 'k3s agent'`
       expect((await k3s.sh('server-2', service)).text).toMatch(/^inactive\nls: [^\n]*\n$/)
     })
 

@@ -7,7 +7,7 @@ import { changedTasks, failures, type PlayResult, playWatched } from '../play.js
 import { runInCheckMode } from './check.js'
 import { batches, hosts, type OperatedCluster, servers } from './cluster.js'
 
-const server = '/var/lib/rancher/k3s/server'
+const serverDir = '/var/lib/rancher/k3s/server'
 
 /** Converts a backup to the zipped format that earlier releases wrote when k3s compressed its snapshots. */
 const compress = async (backup: string): Promise<void> => {
@@ -45,21 +45,21 @@ export const describeRestore = (cluster: OperatedCluster): void => {
       const [backupName = ''] = readdirSync(join(folder, 'tsplay-lab'))
       await compress(join(folder, 'tsplay-lab', backupName))
       const backup = `backup=${join(folder, 'tsplay-lab', backupName)}`
-      const words = ['-e', backup]
+      const backupArgs = ['-e', backup]
       await cluster.kubectl('create namespace after-backup')
       // Rotating the token or the encryption key leaves a file like this, newer than the backup, on every server.
-      await cluster.k3s.sh('server-2', `mkdir -p ${server}/cred && echo newer >${server}/cred/passwd`)
+      await cluster.k3s.sh('server-2', `mkdir -p ${serverDir}/cred && echo newer >${serverDir}/cred/passwd`)
       await runInCheckMode(cluster, 'restore', [backup, 'confirm=tsplay-lab'])
       // Only the first run needs the confirmation, because a started restore must be finished.
       const interruptPoints: [string, string, string[]][] = [
         ['Reset etcd to the restored data', 'server-1', ['-e', 'confirm=tsplay-lab']],
         ['Join the cluster', 'server-2', []],
       ]
-      for (const [task, host, more] of interruptPoints) {
-        const interrupted = await interruptAt([...words, ...more], task, host)
+      for (const [task, host, extraArgs] of interruptPoints) {
+        const interrupted = await interruptAt([...backupArgs, ...extraArgs], task, host)
         expect([task, interrupted.code]).toEqual([task, 130])
       }
-      const done = await cluster.run('restore', ...words)
+      const done = await cluster.run('restore', ...backupArgs)
       expect(failures(done)).toBe('')
       expect(batches(done)).toEqual(expect.arrayContaining(servers))
       expect(await cluster.ready()).toEqual([...hosts].sort())
@@ -71,8 +71,8 @@ export const describeRestore = (cluster: OperatedCluster): void => {
       // The user's kubeconfig is a copy from before the CA was replaced.
       expect(changedTasks(again).filter((name) => name !== 'Write the kubeconfig of the user')).toEqual([])
       // The real k3s would refuse to start with the newer file.
-      expect((await cluster.k3s.sh('server-2', `cat ${server}/cred/passwd`)).text).not.toBe('newer\n')
-      const listings = await cluster.everywhere(
+      expect((await cluster.k3s.sh('server-2', `cat ${serverDir}/cred/passwd`)).text).not.toBe('newer\n')
+      const listings = await cluster.runOnAll(
         'ls -A /etc/rancher/k3s /var/lib/rancher/k3s/server 2>/dev/null',
       )
       expect(Object.values(listings).join()).not.toMatch(/before-2|tsplay-restore/)

@@ -10,7 +10,7 @@ export const describeSecrets = (cluster: OperatedCluster): void => {
   describe('token.yaml', () => {
     it('gives every node the new token without printing it, and leaves nothing for cluster.yaml to change', async () => {
       const path = join(cluster.lab.dir, 'token')
-      const repair = cluster.breakStart('server-3')
+      const repair = cluster.injectStartFault('server-3')
       const failed = await cluster.run('token', '-e', `save_token=${path}`)
       expect(failed.code).toBe(2)
       const nextTokens = await Promise.all(
@@ -25,17 +25,17 @@ export const describeSecrets = (cluster: OperatedCluster): void => {
       // The path of the token file is not secret.
       expect(rotated.output).toMatch(/set the new token in the inventory.*k3s\/server\/token on server-/)
       expect(await cluster.ready()).toEqual([...hosts].sort())
-      const written = await watchDisks(cluster.lab, hosts)
-      const old = await cluster.run('cluster')
-      expect(failures(old)).toMatch(/the token in the inventory is not the token of the cluster/)
-      expect([changes(old), await written()]).toEqual([noChanges, []])
+      const changedPaths = await watchDisks(cluster.lab, hosts)
+      const oldTokenRun = await cluster.run('cluster')
+      expect(failures(oldTokenRun)).toMatch(/the token in the inventory is not the token of the cluster/)
+      expect([changes(oldTokenRun), await changedPaths()]).toEqual([noChanges, []])
       cluster.vars.token = token
       const recheck = await cluster.run('cluster', '--check')
       expect(failures(recheck)).toBe('')
       expect(changes(recheck)).toMatchObject({ 'agent-1': 0 })
-      const kept = await cluster.k3s.sh('server-1', 'ls -a /var/lib/rancher/k3s/server')
-      expect(kept.text).toMatch(/token-until-\d{4}/)
-      expect(kept.text).not.toContain('tsplay-token')
+      const serverListing = await cluster.k3s.sh('server-1', 'ls -a /var/lib/rancher/k3s/server')
+      expect(serverListing.text).toMatch(/token-until-\d{4}/)
+      expect(serverListing.text).not.toContain('tsplay-token')
     })
   })
 
@@ -43,15 +43,15 @@ export const describeSecrets = (cluster: OperatedCluster): void => {
     it('re-enables encryption on all servers, even after a failed restart', async () => {
       expect((await cluster.k3s.sh('server-1', 'k3s secrets-encrypt disable')).text).toContain('disabled')
       await Promise.all(servers.map((name) => cluster.k3s.sh(name, 'systemctl restart k3s')))
-      const written = await watchDisks(cluster.lab, hosts)
+      const changedPaths = await watchDisks(cluster.lab, hosts)
       const refused = await cluster.run('secrets-encryption', '-e', 'rotate=true')
       expect(failures(refused)).toMatch(/Secrets are not encrypted.*-e enable=true/)
-      expect(await written()).toEqual([])
-      const repair = cluster.breakStart('server-3')
+      expect(await changedPaths()).toEqual([])
+      const repair = cluster.injectStartFault('server-3')
       const failed = await cluster.run('secrets-encryption', '-e', 'enable=true')
       expect(failures(failed)).toContain('Restart k3s on server-3')
       await repair()
-      const undoSlowStart = cluster.breakStart('server-3', { mode: 'slow', ms: 3000 })
+      const undoSlowStart = cluster.injectStartFault('server-3', { mode: 'slow', ms: 3000 })
       const failedRotation = await cluster.run('secrets-encryption', '-e', 'rotate=true')
       expect(failures(failedRotation)).toMatch(
         /interrupted while it turned encryption on: finish it first, with -e enable=true/,

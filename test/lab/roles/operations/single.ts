@@ -13,7 +13,7 @@ import { readStatus } from './status.js'
 const host = 'agent-2'
 
 /** Disables systemd's start rate limit, which the fast k3s stand-in would hit. */
-const startOften = `mkdir -p /etc/systemd/system/k3s.service.d
+const disableStartLimit = `mkdir -p /etc/systemd/system/k3s.service.d
 printf '[Unit]\\nStartLimitIntervalSec=0\\n' >/etc/systemd/system/k3s.service.d/often.conf
 systemctl daemon-reload`
 
@@ -34,16 +34,16 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
       })
       return writeInventory(lab, 'single', data)
     }
-    const run = (playbook: string, ...words: string[]) =>
-      play(inventory(), playbook, ...words.flatMap((word) => ['-e', word]))
+    const run = (playbook: string, ...extraVars: string[]) =>
+      play(inventory(), playbook, ...extraVars.flatMap((word) => ['-e', word]))
     const listBackups = (): string[] => readdirSync(join(folder, 'small')).sort()
-    const kubectl = (words: string): Promise<string> => k3s.kubectl(host, words)
+    const kubectl = (args: string): Promise<string> => k3s.kubectl(host, args)
 
     it('is backed up only with sqlite=stop, and old backups are pruned', async () => {
       rmSync(folder, { recursive: true, force: true })
       await lab.fresh(host)
       expect(failures(await run('cluster'))).toBe('')
-      await k3s.sh(host, startOften)
+      await k3s.sh(host, disableStartLimit)
       await kubectl('create namespace before-backup')
       const refused = await run('backup', `backup_dir=${folder}`)
       expect(failures(refused)).toMatch(/in SQLite.*-e sqlite=stop/)
@@ -67,9 +67,9 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
       'is restarted and keeps no copy of its secrets when Ctrl-C interrupts a backup at "%s"',
       async (task) => {
         const stop = new AbortController()
-        const words = ['-e', `backup_dir=${folder}`, '-e', 'sqlite=stop']
+        const args = ['-e', `backup_dir=${folder}`, '-e', 'sqlite=stop']
         await expect.poll(() => kubectl('get nodes'), { timeout: 60_000 }).toContain(' Ready ')
-        const ran = await playWatched(inventory(), 'backup', words, {
+        const ran = await playWatched(inventory(), 'backup', args, {
           stop: stop.signal,
           onEvent: (event) => {
             if (event.type === 'task_started' && event.task.name === task) stop.abort()
@@ -121,10 +121,10 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
       await kubectl('create namespace after-backup')
       // Skip the hidden, incomplete backup that an interrupted run left.
       const backup = join(folder, 'small', listBackups().find((name) => !name.startsWith('.'))!)
-      const written = await watchDisks(lab, [host])
+      const changedPaths = await watchDisks(lab, [host])
       const refused = await run('restore', `backup=${backup}`)
       expect(failures(refused)).toMatch(/the cluster works: agent-2 answered.*-e confirm=small/)
-      expect(await written()).toEqual([])
+      expect(await changedPaths()).toEqual([])
       await lab.fresh(host)
       expect(failures(await run('cluster'))).toBe('')
       expect(await kubectl('get namespaces')).not.toContain('before-backup')

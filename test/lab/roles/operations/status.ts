@@ -35,8 +35,8 @@ export const readStatus = async (
 
 export const describeStatus = (cluster: OperatedCluster): void => {
   const { lab, k3s } = cluster
-  const currentStatus = (...more: string[]) =>
-    readStatus(lab.dir, (...words) => cluster.run('status', ...more, ...words))
+  const currentStatus = (...extraArgs: string[]) =>
+    readStatus(lab.dir, (...words) => cluster.run('status', ...extraArgs, ...words))
 
   describe('status.yaml', () => {
     it('shows the nodes, roles, versions, voters, certificates, cgroup drivers and firewalls of a healthy cluster', async () => {
@@ -78,10 +78,10 @@ export const describeStatus = (cluster: OperatedCluster): void => {
       await Promise.all([cluster.kubectl('uncordon agent-1'), k3s.sh('agent-1', `rm ${userConfig}`)])
       expect(played.code).toBe(2)
       expect(status.nodes_not_in_inventory).toEqual(['server-3'])
-      const agents = status.hosts.at(-1)!
-      expect(agents.problems).toEqual(['cordoned'])
-      expect(agents.kubelet_cgroup_driver).toBe('systemd')
-      expect(agents.drift).toEqual([
+      const agentStatus = status.hosts.at(-1)!
+      expect(agentStatus.problems).toEqual(['cordoned'])
+      expect(agentStatus.kubelet_cgroup_driver).toBe('systemd')
+      expect(agentStatus.drift).toEqual([
         'the inventory sets v1.35.0+k3s1',
         'its configuration changed after it started',
       ])

@@ -5,11 +5,11 @@ import type { Connection, Outcome, RunOptions, Script } from '../../../../runner
 
 /** A batch of queries that each echo one word. */
 const batch: BatchedQuery = {
-  join: (questions) => ({
-    script: { body: 'all', vars: { words: questions.map(({ vars }) => vars!.word).join(' ') } },
+  join: (queries) => ({
+    script: { body: 'all', vars: { words: queries.map(({ vars }) => vars!.word).join(' ') } },
     answers: (stdout) => {
       const answers = stdout.toString().split(' ')
-      return answers.length === questions.length ? answers.map((answer) => Buffer.from(answer)) : undefined
+      return answers.length === queries.length ? answers.map((answer) => Buffer.from(answer)) : undefined
     },
   }),
 }
@@ -46,10 +46,10 @@ const outputsOf = async (outcomes: Promise<Outcome>[]) =>
 const bodies = () => sent.map(({ body }) => body)
 
 test('merges concurrent queries of the same kind into one script and removes duplicates', async () => {
-  const [ask, host] = [createQueryHost(), fakeConnection(echo)]
-  const first = ['a', 'b', 'a'].map((word) => ask(host, makeQuery(word), {}))
+  const [runQuery, host] = [createQueryHost(), fakeConnection(echo)]
+  const first = ['a', 'b', 'a'].map((word) => runQuery(host, makeQuery(word), {}))
   expect(await outputsOf(first)).toEqual(['a', 'b', 'a'])
-  expect(await outputsOf([ask(host, makeQuery('c'), {})])).toEqual(['c'])
+  expect(await outputsOf([runQuery(host, makeQuery('c'), {})])).toEqual(['c'])
   expect(sent.map(({ body, vars }) => [body, vars])).toEqual([
     ['all', { words: 'a b' }],
     ['one', { word: 'c' }],
@@ -57,11 +57,11 @@ test('merges concurrent queries of the same kind into one script and removes dup
 })
 
 test('divides the run time of the batch among its queries', async () => {
-  const [ask, host] = [
+  const [runQuery, host] = [
     createQueryHost(),
     fakeConnection((script) => ({ ...echo(script), ranMs: 10 }) as Outcome),
   ]
-  const outcomes = await Promise.all(['a', 'b'].map((word) => ask(host, makeQuery(word), {})))
+  const outcomes = await Promise.all(['a', 'b'].map((word) => runQuery(host, makeQuery(word), {})))
   expect(outcomes.map((outcome) => outcome.kind === 'exited' && outcome.ranMs)).toEqual([5, 5])
 })
 
@@ -73,26 +73,26 @@ const unbatchableCases: [string, Partial<Script>, RunOptions][] = [
   ['streaming output', {}, { onOutput: () => undefined }],
 ]
 test.each(unbatchableCases)('does not batch a query with %s', async (_what, more, options) => {
-  const [ask, host] = [createQueryHost(), fakeConnection(echo)]
-  await outputsOf([ask(host, makeQuery('a'), {}), ask(host, makeQuery('b', more), options)])
+  const [runQuery, host] = [createQueryHost(), fakeConnection(echo)]
+  await outputsOf([runQuery(host, makeQuery('a'), {}), runQuery(host, makeQuery('b', more), options)])
   expect(bodies()).toEqual(['one', 'one'])
 })
 
 test('does not batch queries for different hosts, of different kinds, or without a batch definition', async () => {
-  const [ask, host] = [createQueryHost(), fakeConnection(echo)]
+  const [runQuery, host] = [createQueryHost(), fakeConnection(echo)]
   await outputsOf([
-    ask(host, makeQuery('a'), {}),
-    ask(fakeConnection(echo), makeQuery('b'), {}),
-    ask(host, { ...makeQuery('c'), batch: { ...batch } }, {}),
-    ask(host, { body: 'one', vars: { word: 'd' } }, {}),
+    runQuery(host, makeQuery('a'), {}),
+    runQuery(fakeConnection(echo), makeQuery('b'), {}),
+    runQuery(host, { ...makeQuery('c'), batch: { ...batch } }, {}),
+    runQuery(host, { body: 'one', vars: { word: 'd' } }, {}),
   ])
   expect(bodies()).toEqual(['one', 'one', 'one', 'one'])
 })
 
 test('passes the environment and the timeout to the batched script', async () => {
-  const [ask, host] = [createQueryHost(), fakeConnection(echo)]
+  const [runQuery, host] = [createQueryHost(), fakeConnection(echo)]
   const runOptions = { environment: { A: 'b' }, timeoutMs: 5 }
-  await outputsOf(['a', 'b'].map((word) => ask(host, makeQuery(word, runOptions), {})))
+  await outputsOf(['a', 'b'].map((word) => runQuery(host, makeQuery(word, runOptions), {})))
   expect(sent).toMatchObject([{ body: 'all', ...runOptions }])
 })
 
@@ -120,8 +120,8 @@ test('reports a lost connection to every query in the batch', async () => {
 })
 
 test('rejects a query that contains NUL without affecting the others', async () => {
-  const [ask, host] = [createQueryHost(), fakeConnection(echo)]
-  const good = ask(host, makeQuery('a'), {})
-  await expect(ask(host, makeQuery('b\0'), {})).rejects.toThrow('NUL')
+  const [runQuery, host] = [createQueryHost(), fakeConnection(echo)]
+  const good = runQuery(host, makeQuery('a'), {})
+  await expect(runQuery(host, makeQuery('b\0'), {})).rejects.toThrow('NUL')
   expect(await outputsOf([good])).toEqual(['a'])
 })

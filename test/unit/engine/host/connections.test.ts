@@ -5,7 +5,7 @@ import type { Connection, Target, Transport } from '../../../../runner/transport
 const target: Target = { name: 'h', connection: 'ssh', address: 'h', identityFiles: [] }
 
 /** A fake transport that completes connections on demand and tracks which ones are still open. */
-function counted() {
+function createFakeTransport() {
   const open = new Set<Connection>()
   const waiting: (() => void)[] = []
   const transport: Transport = {
@@ -33,18 +33,18 @@ function counted() {
 const create = (transport: Transport) => createConnections(transport, new AbortController().signal)
 
 it('refuses to connect after the run has ended', async () => {
-  const { transport, waiting } = counted()
+  const { transport, waiting } = createFakeTransport()
   const connections = create(transport)
   await connections.close()
-  await expect(connections.to(target)).rejects.toThrow('the run has ended')
-  await expect(connections.again(target, undefined)).rejects.toThrow('the run has ended')
+  await expect(connections.get(target)).rejects.toThrow('the run has ended')
+  await expect(connections.replace(target, undefined)).rejects.toThrow('the run has ended')
   expect(waiting).toEqual([])
 })
 
 it('closes a connection that finishes opening after the run has ended', async () => {
-  const { transport, open, opened } = counted()
+  const { transport, open, opened } = createFakeTransport()
   const connections = create(transport)
-  const pending = connections.to(target)
+  const pending = connections.get(target)
   pending.catch(() => undefined)
   await new Promise((resolve) => setImmediate(resolve))
   await connections.close()
@@ -55,12 +55,12 @@ it('closes a connection that finishes opening after the run has ended', async ()
 })
 
 it('shares one reconnect among concurrent callers and leaks no connection', async () => {
-  const { transport, open, opened } = counted()
+  const { transport, open, opened } = createFakeTransport()
   const connections = create(transport)
-  const first = connections.to(target)
+  const first = connections.get(target)
   await opened()
   const lost = await first
-  const again = Promise.all([1, 2, 3].map(() => connections.again(target, lost)))
+  const again = Promise.all([1, 2, 3].map(() => connections.replace(target, lost)))
   await opened()
   expect(new Set(await again).size).toBe(1)
   expect(open.size).toBe(2)

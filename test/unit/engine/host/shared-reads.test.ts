@@ -16,7 +16,7 @@ function fileOf(bytes: number): { path: string; content: Buffer } {
 }
 
 /** Counts this process's open descriptors for a file. */
-const opened = (path: string): number =>
+const countOpenDescriptors = (path: string): number =>
   readdirSync('/proc/self/fd').filter((fd) => {
     try {
       return readlinkSync(`/proc/self/fd/${fd}`) === path
@@ -33,7 +33,7 @@ describe('createSharedReads', () => {
       const stream = createSharedReads()
       for (const got of await Promise.all([1, 2, 3].map(() => buffer(stream(path)))))
         expect(got.equals(content)).toBe(true)
-      expect(opened(path)).toBe(0)
+      expect(countOpenDescriptors(path)).toBe(0)
     },
   )
 
@@ -43,16 +43,16 @@ describe('createSharedReads', () => {
     const slow = stream(path)
     const first = (await slow.iterator({ destroyOnReturn: false }).next()).value as Buffer
     expect((await buffer(stream(path))).equals(content)).toBe(true)
-    expect(opened(path)).toBe(1)
+    expect(countOpenDescriptors(path)).toBe(1)
     expect(Buffer.concat([first, await buffer(slow)]).equals(content)).toBe(true)
-    expect(opened(path)).toBe(0)
+    expect(countOpenDescriptors(path)).toBe(0)
   })
 
   it('closes the file when a reader stops early, and rejects for a missing file', async () => {
     const { path } = fileOf(2 * mebibyte)
     const stream = createSharedReads()
     for await (const piece of stream(path)) if (piece) break
-    await expect.poll(() => opened(path)).toBe(0)
+    await expect.poll(() => countOpenDescriptors(path)).toBe(0)
     await expect(buffer(stream(`${path}-none`))).rejects.toThrow('ENOENT')
     await expect(buffer(stream(`${path}-none`))).rejects.toThrow('ENOENT')
   })

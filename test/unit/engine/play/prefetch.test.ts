@@ -30,10 +30,10 @@ exports.note = defineModule({
 /** Runs the tasks and returns the result with the log: `a` means that task a was probed, `+a` that it made a change. */
 async function runAndReadLog(
   tasks: readonly string[],
-  more: Readonly<Record<string, string>> = {},
+  files: Readonly<Record<string, string>> = {},
   hosts = 1,
 ) {
-  const dir = temporaryFolder({ 'library/note.js': noteModule, ...more })
+  const dir = temporaryFolder({ 'library/note.js': noteModule, ...files })
   const log = join(dir, 'log')
   const ran = await play(
     `- hosts: web\n  gather_facts: false\n  module_defaults: { note: { log: ${log} } }\n  tasks:\n${tasks.map((task) => `    - ${task}\n`).join('')}`,
@@ -371,7 +371,7 @@ describe('createPrefetcher', () => {
         included: () => [],
         leftOut: () => undefined,
         isEmpty: () => false,
-        doneBy: () => 'host',
+        executorOf: () => 'host',
         async begin({ task: { id } }, { onVariable }) {
           started.push(id)
           onVariable(`asked${id}`)

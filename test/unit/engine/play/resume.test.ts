@@ -1,13 +1,13 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { play, type Ran, temporaryFolder } from '../../../support/playbook.js'
+import { type PlaybookResult, play, temporaryFolder } from '../../../support/playbook.js'
 
 /** Creates a directory for running and resuming a playbook. Each task that runs appends a line to the file `ran`. */
 function createFixture(files: Readonly<Record<string, string>> = {}) {
   const dir = temporaryFolder(files)
   const journal = join(dir, 'journal')
-  const run = (playbook: string, ...args: string[]): Promise<Ran> =>
+  const run = (playbook: string, ...args: string[]): Promise<PlaybookResult> =>
     play(playbook, { dir, hosts: 2, args: ['--journal', journal, ...args] })
   const records = (): string[] => readdirSync(journal).filter((name) => name.endsWith('.resume.jsonl'))
   return {
@@ -252,23 +252,23 @@ export const always = defineModule({
   it('explains why a run cannot be resumed', async () => {
     const fixture = createFixture()
     const site = playbook([loggingTask('one'), gate])
-    const refused = async (text: string, ...args: string[]): Promise<void> => {
+    const expectRefusal = async (text: string, ...args: string[]): Promise<void> => {
       const { exitCode, stderr } = await fixture.resume(site, ...args)
       expect(stderr).toContain(text)
       expect(exitCode).toBe(1)
     }
-    await refused('no run of this playbook and inventory is recorded')
+    await expectRefusal('no run of this playbook and inventory is recorded')
     await fixture.run(site, '--check')
-    await refused('no run of this playbook and inventory is recorded')
+    await expectRefusal('no run of this playbook and inventory is recorded')
     await fixture.run(site, '-e', 'pin=1234', '--limit', 'h1')
     expect(fixture.record()).not.toContain('1234')
-    await refused('to continue it, give -e pin=… with its value of then')
-    await refused('give no --tags', '--tags', 'all', '-e', 'pin=1234')
+    await expectRefusal('to continue it, give -e pin=… with its value of then')
+    await expectRefusal('give no --tags', '--tags', 'all', '-e', 'pin=1234')
     expect(Object.keys((await fixture.resume(site, '-e', 'pin=1234')).stats)).toEqual(['h1'])
     const run = readdirSync(fixture.journal).findLast((name) => name.endsWith('.resume.jsonl'))
     writeFileSync(join(fixture.journal, run!), '')
-    await refused('does not have what is needed to continue it')
-    await refused('no run 2020-01-01 is recorded', '2020-01-01')
+    await expectRefusal('does not have what is needed to continue it')
+    await expectRefusal('no run 2020-01-01 is recorded', '2020-01-01')
   })
 })
 
@@ -280,28 +280,28 @@ describe('a run_once result in the journal', () => {
     - command: test -e <%= playbook_dir %>/open-h1
     - debug: { msg: <%= once.stdout %> }
 `
-  const fail = async () => {
-    const ground = createFixture()
+  const runUntilFailure = async () => {
+    const fixture = createFixture()
     const run = (...args: string[]) =>
-      play(site, { dir: ground.dir, hosts: 4, args: ['--journal', ground.journal, ...args] })
+      play(site, { dir: fixture.dir, hosts: 4, args: ['--journal', fixture.journal, ...args] })
     await run()
-    expect(ground.ran()).toBe('once')
-    ground.open('h1')
+    expect(fixture.ran()).toBe('once')
+    fixture.open('h1')
     const expectResumed = async () => {
       expect((await run('--resume')).messages.toSorted()).toEqual([1, 2, 3, 4].map((n) => `h${n}: shared-2`))
-      expect(ground.ran()).toBe('')
+      expect(fixture.ran()).toBe('')
     }
-    return { ground, expectResumed }
+    return { ground: fixture, expectResumed }
   }
 
   it('is not stored once per host, but is restored on all hosts', async () => {
-    const { ground, expectResumed } = await fail()
+    const { ground, expectResumed } = await runUntilFailure()
     expect(ground.record().match(/"stdout":"shared-2"/g)).toHaveLength(2)
     await expectResumed()
   })
 
   it('can be read from format 1, which stores it once per host', async () => {
-    const { ground, expectResumed } = await fail()
+    const { ground, expectResumed } = await runUntilFailure()
     const lines = ground
       .record()
       .trim()

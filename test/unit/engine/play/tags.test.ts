@@ -13,7 +13,7 @@ const tasks = `- hosts: web
     - { debug: { msg: both }, tags: [never, always] }
 `
 
-async function chosen(args: string, playbook = tasks): Promise<string> {
+async function runForMessages(args: string, playbook = tasks): Promise<string> {
   const ran = await play(playbook, { args: args.split(' ').filter(Boolean) })
   expect(ran.stderr).toBe('')
   return ran.messages.map((line) => line.slice('h1: '.length)).join(' ')
@@ -36,7 +36,7 @@ describe('tags', () => {
     ['--skip-tags tagged', 'plain'],
     ['--tags a,b --skip-tags always', 'a ab never-a'],
   ])('%s runs: %s', async (args, expected) => {
-    expect(await chosen(args)).toBe(expected)
+    expect(await runForMessages(args)).toBe(expected)
   })
 
   it.each([
@@ -84,12 +84,12 @@ describe('tags', () => {
   tasks: [{ debug: { msg: task }, tags: a }]
   handlers: [{ name: h, debug: { msg: handler }, tags: nothing }]
 `
-    expect(await chosen('--tags a', playbook)).toBe('handler task')
+    expect(await runForMessages('--tags a', playbook)).toBe('handler task')
     const explicit = playbook
       .replace('pre_tasks:', 'tasks:')
       .replace('  tasks: [{ debug: { msg: task }, tags: a }]\n', '')
     expect(
-      await chosen(
+      await runForMessages(
         '--tags a',
         explicit.replace(
           'notify: h }',
@@ -129,8 +129,8 @@ describe('tags', () => {
   it('are exposed as ansible_run_tags and ansible_skip_tags', async () => {
     const playbook =
       '- hosts: web\n  gather_facts: false\n  tasks: [{ debug: { msg: "<%= ansible_run_tags.join() %>/<%= ansible_skip_tags.join() %>" }, tags: [a, b] }]\n'
-    expect(await chosen('--tags a,b', playbook)).toBe('a,b/')
-    expect(await chosen('', playbook)).toBe('all/')
+    expect(await runForMessages('--tags a,b', playbook)).toBe('a,b/')
+    expect(await runForMessages('', playbook)).toBe('all/')
   })
 })
 

@@ -12,7 +12,7 @@ const playbook = (action: string, when: string) => `- hosts: web
   tasks: [{ debug: { msg: next } }]
 `
 
-async function rest(action: string, when: string): Promise<string> {
+async function messagesAfterMeta(action: string, when: string): Promise<string> {
   const { messages } = await play(playbook(action, when), { hosts: 3 })
   expect(messages.filter((line) => line.endsWith('next'))).toEqual(['h1: next', 'h2: next', 'h3: next'])
   return messages.filter((line) => line.endsWith('rest')).join(' ')
@@ -20,10 +20,10 @@ async function rest(action: string, when: string): Promise<string> {
 
 describe('meta', () => {
   it('ends the play for one host, one batch or all hosts', async () => {
-    expect(await rest('end_host', 'own === 1')).toBe('h2: rest h3: rest')
-    expect(await rest('end_batch', 'own === 2')).toBe('h3: rest')
-    expect(await rest('end_play', 'own === 1')).toBe('')
-    expect(await rest('end_play', 'false')).toBe('h1: rest h2: rest h3: rest')
+    expect(await messagesAfterMeta('end_host', 'own === 1')).toBe('h2: rest h3: rest')
+    expect(await messagesAfterMeta('end_batch', 'own === 2')).toBe('h3: rest')
+    expect(await messagesAfterMeta('end_play', 'own === 1')).toBe('')
+    expect(await messagesAfterMeta('end_play', 'false')).toBe('h1: rest h2: rest h3: rest')
   })
 
   it('clear_host_errors restores failed hosts for the next play', async () => {

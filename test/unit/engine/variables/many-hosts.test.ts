@@ -5,8 +5,8 @@ import { withFacts } from '../../../../runner/expression/jinja/hostvars.js'
 import { play } from '../../../support/playbook.js'
 
 const hosts = 20
-const all = (name: string) => `groups.web.map(host => hostvars[host].${name} ?? '-').join('')`
-const last = "when: inventory_hostname === 'h20'"
+const joinedFromAllHosts = (name: string) => `groups.web.map(host => hostvars[host].${name} ?? '-').join('')`
+const onLastHost = "when: inventory_hostname === 'h20'"
 
 /** Runs a playbook with and without --no-prefetch, checks that the results match, and returns the messages of h9. */
 async function messagesOf(playbook: string, files: Record<string, string> = {}): Promise<string[]> {
@@ -26,7 +26,7 @@ describe('a value that reads many hosts', () => {
   gather_facts: false
   vars:
     derived: "<%= ${derived} %>"
-    shown: "<%= ${all('derived')} %>"
+    shown: "<%= ${joinedFromAllHosts('derived')} %>"
   tasks:
 ${[show, show, ...tasks, show].map((task) => `    ${task.replaceAll('\n', '\n    ')}`).join('\n')}
 `
@@ -37,26 +37,26 @@ ${[show, show, ...tasks, show].map((task) => `    ${task.replaceAll('\n', '\n   
   }
 
   it.each([
-    ['set_fact', 'vars.size ?? 0', `- { set_fact: { size: 1 }, ${last} }`],
-    ['register', 'vars.size?.rc === 0 ? 1 : 0', `- { command: 'true', register: size, ${last} }`],
-    ['include_vars', 'vars.size ?? 0', `- { include_vars: more.yaml, ${last} }`],
+    ['set_fact', 'vars.size ?? 0', `- { set_fact: { size: 1 }, ${onLastHost} }`],
+    ['register', 'vars.size?.rc === 0 ? 1 : 0', `- { command: 'true', register: size, ${onLastHost} }`],
+    ['include_vars', 'vars.size ?? 0', `- { include_vars: more.yaml, ${onLastHost} }`],
     [
       'including a public role',
       'vars.size ?? 0',
-      `- { include_role: { name: more, public: true }, ${last} }`,
+      `- { include_role: { name: more, public: true }, ${onLastHost} }`,
     ],
     [
       'gathering facts',
       "'facts' in hostvars[inventory_hostname] ? 1 : 0",
-      `- { setup: { gather_subset: min }, ${last} }`,
+      `- { setup: { gather_subset: min }, ${onLastHost} }`,
     ],
     ['add_host', 'vars.size ?? 0', '- add_host: { name: h20, size: 1 }'],
-    ['group_by', "group_names.includes('big') ? 1 : 0", `- { group_by: { key: big }, ${last} }`],
-    ['a failure', 'ansible_play_hosts.includes(inventory_hostname) ? 0 : 1', `- { fail: {}, ${last} }`],
+    ['group_by', "group_names.includes('big') ? 1 : 0", `- { group_by: { key: big }, ${onLastHost} }`],
+    ['a failure', 'ansible_play_hosts.includes(inventory_hostname) ? 0 : 1', `- { fail: {}, ${onLastHost} }`],
     [
       'a rescue',
       'vars.ansible_failed_task ? 1 : 0',
-      `- block: [{ fail: {}, ${last} }]\n  rescue: [meta: noop]`,
+      `- block: [{ fail: {}, ${onLastHost} }]\n  rescue: [meta: noop]`,
     ],
   ])('is recomputed after %s on one host', async (_, derived, task) => {
     const zeros = '0'.repeat(hosts - 1)
@@ -69,7 +69,7 @@ ${[show, show, ...tasks, show].map((task) => `    ${task.replaceAll('\n', '\n   
 
   it('is recomputed when a file that one host reads changes', async () => {
     const derived = "own === 20 ? readFile(playbook_dir + '/f') : ''"
-    const task = `- { copy: { content: new, dest: '<%= playbook_dir %>/f' }, ${last} }`
+    const task = `- { copy: { content: new, dest: '<%= playbook_dir %>/f' }, ${onLastHost} }`
     expect(await messagesOf(playbookWith(derived, task), { f: 'old' })).toEqual(['old', 'old', 'new'])
   })
 
@@ -87,7 +87,7 @@ ${[show, show, ...tasks, show].map((task) => `    ${task.replaceAll('\n', '\n   
     const playbook = `- hosts: web
   gather_facts: false
   serial: 4
-  vars: { shown: "<%= ${all('done')} %>" }
+  vars: { shown: "<%= ${joinedFromAllHosts('done')} %>" }
   tasks:
     - debug: { msg: <%= shown %> }
     - set_fact: { done: x }
@@ -132,7 +132,7 @@ export const count = pure(() => ++calls)`
     const playbook = `- hosts: web
   gather_facts: false
   tasks:
-    - debug: { msg: "<%= count(${all('own')}) %>" }
+    - debug: { msg: "<%= count(${joinedFromAllHosts('own')}) %>" }
 `
     const { messages } = await play(playbook, {
       hosts,

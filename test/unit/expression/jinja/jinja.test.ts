@@ -168,7 +168,7 @@ describe('sandboxing', () => {
 })
 
 describe('errors', () => {
-  const at = (text: string) => tree(`v: ${text}\n`, { jinja: 'inventory' }).messages
+  const compileErrors = (text: string) => tree(`v: ${text}\n`, { jinja: 'inventory' }).messages
 
   it.each([
     ['"a {{ x y }}"', '1:12 expected the end of the tag, not y'],
@@ -179,7 +179,7 @@ describe('errors', () => {
     ['"{{ x }} <%= y %>"', []],
     ['"{{ x"', []],
   ])('checks the syntax of %s', (text, message) => {
-    expect(at(text)).toEqual([message].flat())
+    expect(compileErrors(text)).toEqual([message].flat())
   })
 
   it.each([

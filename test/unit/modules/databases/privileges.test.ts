@@ -10,13 +10,13 @@ import { changesTarget } from '../../../../runner/modules/databases/lib/postgres
 const grants = (...lines: string[]) => readGrants(lines.map((line) => ({ Grants: line })))
 
 describe('MySQL privileges', () => {
-  const now = grants(
+  const currentGrants = grants(
     "GRANT USAGE ON *.* TO `a`@`localhost` IDENTIFIED BY PASSWORD '*1'",
     'GRANT SELECT, INSERT (`b`, `a`) ON `shop`.`items` TO `a`@`localhost` WITH GRANT OPTION',
     'GRANT `role` TO `a`@`localhost`',
   )
-  const steps = (priv: string, how: 'set' | 'append' | 'subtract' = 'set') =>
-    planGrants(now, readPrivileges(priv), how).flatMap((step) => grantStatement(step, 'a'))
+  const steps = (priv: string, mode: 'set' | 'append' | 'subtract' = 'set') =>
+    planGrants(currentGrants, readPrivileges(priv), mode).flatMap((step) => grantStatement(step, 'a'))
 
   test('existing privileges match in any order and case', () => {
     expect(steps('shop.items:insert (A,b),GRANT,select')).toEqual([])

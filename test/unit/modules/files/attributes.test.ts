@@ -97,7 +97,7 @@ describe.skipIf(arch() !== 'x64')('an edited file', () => {
 
 describe('a new file', () => {
   const modes = ['0600', '0640', '0644', '0664', '0666', '0400', '0444', '0755', '2755', '4711']
-  const copies = (dir: string, more = '') => `
+  const copyPlaybook = (dir: string, more = '') => `
 - hosts: web
   gather_facts: false
   tasks:
@@ -111,7 +111,7 @@ describe('a new file', () => {
 
   it('gets the requested mode', async () => {
     const dir = temporaryFolder()
-    expect((await play(copies(dir))).exitCode).toBe(0)
+    expect((await play(copyPlaybook(dir))).exitCode).toBe(0)
     expect(modesIn(dir)).toEqual(modes)
   })
 
@@ -119,7 +119,7 @@ describe('a new file', () => {
     const dir = temporaryFolder()
     const rules = acl([owner, 7], [user, 7, 65534], [group, 7], [mask, 7], [other, 0])
     setAttribute(dir, 'system.posix_acl_default', rules)
-    expect((await play(copies(dir))).exitCode).toBe(0)
+    expect((await play(copyPlaybook(dir))).exitCode).toBe(0)
     expect(modesIn(dir)).toEqual(modes)
   })
 
@@ -132,8 +132,8 @@ describe('a new file', () => {
         chownSync(join(dir, name), 0, 65534)
         chmodSync(join(dir, name), 0o2755)
       }
-      expect((await play(copies(join(dir, 'said'), ', owner: root, group: root'))).exitCode).toBe(0)
-      expect((await play(copies(join(dir, 'inherited')))).exitCode).toBe(0)
+      expect((await play(copyPlaybook(join(dir, 'said'), ', owner: root, group: root'))).exitCode).toBe(0)
+      expect((await play(copyPlaybook(join(dir, 'inherited')))).exitCode).toBe(0)
       for (const mode of modes) {
         expect(statSync(join(dir, 'said', mode)).gid).toBe(0)
         expect(statSync(join(dir, 'inherited', mode)).gid).toBe(65534)

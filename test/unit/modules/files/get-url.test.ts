@@ -26,7 +26,7 @@ import { localHost } from '../../../support/local-host.js'
 const dir = mkdtempSync(join(tmpdir(), 'tsplay-web-'))
 const bytes = Buffer.from('a\0b\nc')
 const sum = createHash('sha256').update(bytes).digest('hex')
-let seen: string[] = []
+let requests: string[] = []
 let base: string
 /** A URL that is reachable only through a proxy. */
 const proxyOnlyUrl = 'http://no.such.invalid/file'
@@ -54,7 +54,7 @@ const handleRequest: RequestListener = ({ url, headers }, response) => {
     capturedArguments = readProcessArguments()
     return response.end(bytes)
   }
-  seen.push(`${url} ${headers.authorization ?? '-'} ${headers['x-a'] ?? '-'}`)
+  requests.push(`${url} ${headers.authorization ?? '-'} ${headers['x-a'] ?? '-'}`)
   if (url === '/sums') return response.end(`${'0'.repeat(64)}  other\n${sum}  ./file\n`)
   if (url === '/late') return response.write('a')
   if (url === '/file' || url === proxyOnlyUrl) return response.end(bytes)
@@ -77,7 +77,7 @@ beforeAll(async () => {
   httpsBase = `https://127.0.0.1:${await listen(tls)}`
 })
 beforeEach(() => {
-  seen = []
+  requests = []
   rmSync(join(dir, 'to'), { recursive: true, force: true })
   mkdirSync(join(dir, 'to'))
 })
@@ -96,13 +96,15 @@ const login = { url_username: 'u', url_password: new Secret('p"\\w'), headers: {
 test.each(['md5', 'sha1', 'sha224', 'sha384', 'sha512'])(
   'verifies a %s checksum on the host and on the controller',
   async (algorithm) => {
-    const right = `${algorithm}:${createHash(algorithm).update(bytes).digest('hex')}`
-    const wrongChecksum = right.replace(/[0-9a-f]/g, (digit, at) => (at > algorithm.length ? '0' : digit))
+    const correctChecksum = `${algorithm}:${createHash(algorithm).update(bytes).digest('hex')}`
+    const wrongChecksum = correctChecksum.replace(/[0-9a-f]/g, (digit, at) =>
+      at > algorithm.length ? '0' : digit,
+    )
     for (const via of ['host', 'controller']) {
-      const order = { via, url: `${base}/file`, dest: join(dir, 'to', via) }
-      await expect(get({ ...order, checksum: wrongChecksum })).rejects.toThrow(`${algorithm} is `)
-      expect((await get({ ...order, checksum: right })).change).toBeDefined()
-      expect((await get({ ...order, checksum: right })).change).toBeUndefined()
+      const downloadArgs = { via, url: `${base}/file`, dest: join(dir, 'to', via) }
+      await expect(get({ ...downloadArgs, checksum: wrongChecksum })).rejects.toThrow(`${algorithm} is `)
+      expect((await get({ ...downloadArgs, checksum: correctChecksum })).change).toBeDefined()
+      expect((await get({ ...downloadArgs, checksum: correctChecksum })).change).toBeUndefined()
     }
     expect(readdirSync(join(dir, 'to'))).toEqual(['controller', 'host'])
   },
@@ -119,20 +121,20 @@ test.each(['host', 'controller'])(
       dest: join(dir, 'to/file'),
     })
     expect(readFileSync(join(dir, 'to/file'))).toEqual(bytes)
-    expect(seen).toEqual([`/file ${basic} it's $(id)`])
+    expect(requests).toEqual([`/file ${basic} it's $(id)`])
     const checked = { url: `${base}/file`, via, checksum: `sha256:${base}/sums`, mode: '0640' }
     const other = checked.checksum.replace('127.0.0.1', 'localhost')
-    seen = []
+    requests = []
     expect((await get({ ...checked, ...login }, false)).change?.summary).toEqual([
       `create ${join(dir, 'to/f')}`,
     ])
-    expect(seen).toEqual([`/sums ${basic} it's $(id)`])
+    expect(requests).toEqual([`/sums ${basic} it's $(id)`])
     await get(checked)
     expect(statSync(join(dir, 'to/f')).mode & 0o777).toBe(0o640)
     expect((await get(checked)).change).toBeUndefined()
-    seen = []
+    requests = []
     await get({ ...checked, ...login, checksum: other })
-    expect(seen[0]).toBe('/sums - -')
+    expect(requests[0]).toBe('/sums - -')
   },
 )
 
@@ -173,7 +175,7 @@ describe('without curl', () => {
     const file = { url: `${base}/file`, checksum: `sha256:${base}/sums` }
     await get({ ...file, ...login }, true, host())
     expect(readFileSync(join(dir, 'to/f'))).toEqual(bytes)
-    expect(seen).toEqual([`/sums ${basic} it's $(id)`, `/file ${basic} it's $(id)`])
+    expect(requests).toEqual([`/sums ${basic} it's $(id)`, `/file ${basic} it's $(id)`])
     const notFound = await get({ url: `${base}/none`, force: true }, true, host()).catch((e) => e)
     expect(notFound.message).toMatch(/could not fetch \S+\/none: .*404/)
     expect(readFileSync(join(dir, 'to/f'))).toEqual(bytes)
@@ -202,7 +204,7 @@ describe('without curl', () => {
     expect((await get(args, true, busyboxHost()).catch((e) => e)).message).toContain(
       'verifies no certificate',
     )
-    expect(seen).toEqual([])
+    expect(requests).toEqual([])
     expect((await get({ url: `${httpsBase}/file` }, true, gnuHost()).catch((e) => e)).message).toMatch(
       /certificate/,
     )
@@ -219,7 +221,7 @@ describe('without curl', () => {
         localHost(busybox!.argv, { ...busybox!.env, ...proxy }),
       ]
       for (const host of hosts) await get({ url: proxyOnlyUrl, force: true }, true, host)
-      expect(seen).toEqual(hosts.map(() => `${proxyOnlyUrl} - -`))
+      expect(requests).toEqual(hosts.map(() => `${proxyOnlyUrl} - -`))
       for (const host of hosts)
         await expect(get({ url: proxyOnlyUrl, force: true, use_proxy: false }, true, host)).rejects.toThrow(
           /resolve|bad address/,
@@ -228,7 +230,7 @@ describe('without curl', () => {
         runModule(uri, { url: proxyOnlyUrl, ...more }, { host: hosts[0] } as never, true)
       expect((await runUri({})).fields.status).toBe(200)
       await expect(runUri({ use_proxy: false })).rejects.toThrow(/resolve/)
-      expect(seen).toHaveLength(hosts.length + 1)
+      expect(requests).toHaveLength(hosts.length + 1)
     },
   )
 })
@@ -245,7 +247,7 @@ test('the controller downloads once for all hosts, and not at all if the host ha
   for (const name of ['a', 'b', 'c']) await get({ ...file, dest: join(dir, 'to', name) }, true, host)
   host.store.close()
   await get({ ...file, dest: join(dir, 'to/a') }, true, host)
-  expect(seen).toEqual(['/file - once'])
+  expect(requests).toEqual(['/file - once'])
 })
 
 test('force replaces an existing file, and backup keeps the old one', async () => {

@@ -10,14 +10,14 @@ import { localHost } from '../../../support/local-host.js'
 const dir = mkdtempSync(join(tmpdir(), 'tsplay-large-'))
 const bytes = Buffer.alloc(5 * 1024 * 1024, 'k3s\0')
 writeFileSync(join(dir, 'large'), bytes)
-const program = (folder: string, text: string): string => {
+const writeOpensslStub = (folder: string, text: string): string => {
   mkdirSync(join(dir, folder))
   writeFileSync(join(dir, folder, 'openssl'), `#!/bin/sh\n${text}\n`, { mode: 0o755 })
   return join(dir, folder)
 }
 /** A marker file that the failing openssl stub creates when it is called. */
 const called = join(dir, 'called')
-const failing = program('failing', `: >'${called}'; echo 0123 half; exit 1`)
+const failingStubDir = writeOpensslStub('failing', `: >'${called}'; echo 0123 half; exit 1`)
 
 const available = shells()
 afterAll(() => {
@@ -28,7 +28,7 @@ afterAll(() => {
 describe.each(available)('$name', ({ argv, env }) => {
   const hosts = {
     'with what the host has': localHost(argv, env),
-    'with an openssl that fails': localHost(argv, { ...env, PATH: `${failing}:${env.PATH}` }),
+    'with an openssl that fails': localHost(argv, { ...env, PATH: `${failingStubDir}:${env.PATH}` }),
   }
   test.each(Object.entries(hosts))('%s, copying a large file is idempotent', async (_how, host) => {
     const args = { src: 'large', dest: join(dir, 'to'), mode: '0600' }
@@ -42,10 +42,10 @@ describe.each(available)('$name', ({ argv, env }) => {
 
   test('the checksum for large files equals the regular checksum', async () => {
     for (const host of Object.values(hosts)) {
-      const [large, any] = await Promise.all(
+      const [large, regular] = await Promise.all(
         [true, false].map((large) => probeFile(host, { path: join(dir, 'large'), large })),
       )
-      expect(large!.file.sha256).toBe(any!.file.sha256)
+      expect(large!.file.sha256).toBe(regular!.file.sha256)
     }
     expect(readFileSync(called, 'utf8')).toBe('')
   })

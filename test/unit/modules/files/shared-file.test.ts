@@ -3,13 +3,13 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-const hosts = 8
+const hostCount = 8
 /** An inventory whose hosts are all local, so they edit the same file: either directly or delegated to `hub`. */
 const inventory = (delegate: string) =>
   JSON.stringify({
     web: {
       vars: { ansible_connection: 'local' },
-      hosts: Object.fromEntries(Array.from({ length: hosts }, (_, at) => [`h${at + 1}`, null])),
+      hosts: Object.fromEntries(Array.from({ length: hostCount }, (_, at) => [`h${at + 1}`, null])),
     },
     ...(delegate === 'hub' && { other: { hosts: { hub: { ansible_connection: 'local' } } } }),
   })
@@ -31,7 +31,7 @@ it.each([
   for (const delegate of ['hub', '']) {
     const dir = temporaryFolder(isPresent ? { shared: 'first\n' } : {})
     const keys = Object.fromEntries(
-      Array.from({ length: hosts }, (_, at) => [`h${at + 1}`, key(`h${at + 1}`)]),
+      Array.from({ length: hostCount }, (_, at) => [`h${at + 1}`, key(`h${at + 1}`)]),
     )
     const ran = await play(
       `
@@ -45,9 +45,9 @@ it.each([
       { files: { 'inventory.yaml': inventory(delegate) } },
     )
     expect(ran.exitCode).toBe(0)
-    expect(ran.trace.filter((line) => line.endsWith('changed'))).toHaveLength(hosts)
+    expect(ran.trace.filter((line) => line.endsWith('changed'))).toHaveLength(hostCount)
     const text = readFileSync(join(dir, 'shared'), 'utf8')
-    for (let at = 1; at <= hosts; at++) expect(text).toMatch(new RegExp(`\\bh${at}\\b`))
+    for (let at = 1; at <= hostCount; at++) expect(text).toMatch(new RegExp(`\\bh${at}\\b`))
     expect(readdirSync(dir)).toEqual(['shared'])
   }
 })

@@ -12,11 +12,11 @@ afterAll(() => {
 })
 
 /** Runs the module in check mode with a stub of firewall-cmd. Returns the change and the calls to the stub. */
-async function runInCheckMode(shell: (typeof available)[number], answers: string, args: object) {
+async function runInCheckMode(shell: (typeof available)[number], stubBody: string, args: object) {
   const dir = temporaryFolder()
   const path = join(dir, 'firewall-cmd')
   const calls = join(dir, 'calls')
-  writeFileSync(path, `#!/bin/sh\necho "$*" >>${calls}\n${answers}\n`, { mode: 0o755 })
+  writeFileSync(path, `#!/bin/sh\necho "$*" >>${calls}\n${stubBody}\n`, { mode: 0o755 })
   writeFileSync(calls, '')
   const host = localHost(shell.argv, { ...shell.env, PATH: `${dir}:${shell.env.PATH}:/usr/bin:/bin` })
   const { change } = await runModule(firewalld, args, { host, controller: localController(dir) }, false)

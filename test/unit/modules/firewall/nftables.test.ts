@@ -74,7 +74,7 @@ describe('readNftables', () => {
     )
     expect(state.included).toBe(true)
     expect(state.loaded).toEqual(['forward no way', 'input web', 'input ssh é'])
-    expect(state.kept).toHaveLength(3)
+    expect(state.savedRules).toHaveLength(3)
   })
 })
 

@@ -39,7 +39,7 @@ test.each([
   ['::/0', 'any'],
   ['fd00::/8', 'fd00::/8'],
   ['128.0.0.1/1', '128.0.0.0/1'],
-])('normalizes %s to %s', (given, kept) => expect(normalizeAddress(given)).toBe(kept))
+])('normalizes %s to %s', (given, normalized) => expect(normalizeAddress(given)).toBe(normalized))
 
 describe('ufw.diff', () => {
   const state = (rules = '', rules6 = '', extra = 'ENABLED=yes\nLOGLEVEL=low') =>

@@ -39,15 +39,15 @@ const sumOfPlain = execFileSync('sha256sum', [join(dir, 'plain')], { encoding: '
 
 /** Collects the query that each probe would send, without running it. */
 async function collectQueries(probes: ((host: ProbeHost) => Promise<unknown>)[]): Promise<Query[]> {
-  const questions: Query[] = []
+  const queries: Query[] = []
   const host = {
     query: (query: Query) => {
-      questions.push(query)
+      queries.push(query)
       return Promise.reject(new Error('asked'))
     },
   } as unknown as ProbeHost
   for (const probe of probes) await probe(host).catch(() => undefined)
-  return questions
+  return queries
 }
 
 const probeOptions: Omit<FileProbeRequest, 'path'>[] = [
@@ -57,8 +57,8 @@ const probeOptions: Omit<FileProbeRequest, 'path'>[] = [
   { contentLimit: 2, base: 'plain' },
   { hash: false },
 ]
-const fileProbes = [0, 1, 2].flatMap((turn) =>
-  paths.map((path, at) => (host: ProbeHost) => probeFile(host, { path, ...probeOptions[(at + turn) % 5] })),
+const fileProbes = [0, 1, 2].flatMap((offset) =>
+  paths.map((path, at) => (host: ProbeHost) => probeFile(host, { path, ...probeOptions[(at + offset) % 5] })),
 )
 const pathProbes = paths.flatMap((path) =>
   [false, true].map(
@@ -90,26 +90,26 @@ describe.each(available)('$name', ({ argv, env }) => {
     ['files', fileProbes],
     ['paths', pathProbes],
   ])('%s: a batched script returns the same output as the individual queries', async (_what, probes) => {
-    const questions = (await collectQueries(probes)).filter(isSmall)
-    const { script, answers } = questions[0]!.batch!.join(questions)
+    const queries = (await collectQueries(probes)).filter(isSmall)
+    const { script, answers } = queries[0]!.batch!.join(queries)
     const batched = answers((await host.query(script)).stdout)
-    const unbatched = await Promise.all(questions.map((query) => host.query(query)))
+    const unbatched = await Promise.all(queries.map((query) => host.query(query)))
     expect(batched!.map(String)).toEqual(unbatched.map(({ stdout }) => stdout.toString()))
   })
 
   test('one path that cannot be inspected fails the whole batch', async () => {
-    const questions = await collectQueries([
+    const queries = await collectQueries([
       (probeHost) => probeFile(probeHost, { path: join(dir, 'plain') }),
       (probeHost) => probeFile(probeHost, { path: join(dir, 'plain/below') }),
     ])
-    const { script } = questions[0]!.batch!.join(questions)
+    const { script } = queries[0]!.batch!.join(queries)
     await expect(host.query(script)).rejects.toThrow('not a directory')
   })
 })
 
 test('rejects batch output that is truncated or has the wrong number of parts', async () => {
-  const questions = await collectQueries(fileProbes.slice(0, 2))
-  const { answers, script } = questions[0]!.batch!.join(questions)
+  const queries = await collectQueries(fileProbes.slice(0, 2))
+  const { answers, script } = queries[0]!.batch!.join(queries)
   const end = `\n${script.vars!.mark}\n`
   expect(answers(Buffer.from(`a${end}b${end}`))!.map(String)).toEqual(['a', 'b'])
   for (const text of ['', `a${end}`, `a${end}b`, `a${end}b${end}c${end}`, `a${end}b${end}c`])
@@ -117,15 +117,21 @@ test('rejects batch output that is truncated or has the wrong number of parts', 
 })
 
 test('does not batch queries for a unit pattern, a user unit or no unit', async () => {
-  const order = { daemon_reload: false, daemon_reexec: false, no_block: false, force: false, timeout: 1 }
+  const unitOptions = {
+    daemon_reload: false,
+    daemon_reexec: false,
+    no_block: false,
+    force: false,
+    timeout: 1,
+  }
   const units = [
     { unit: 'a.service', scope: 'system' as const },
     { unit: 'a*', scope: 'system' as const },
     { unit: 'a.service', scope: 'user' as const },
     { unit: undefined, scope: 'system' as const },
   ]
-  const questions = await collectQueries(
-    units.map((unit) => (host: ProbeHost) => probeUnit(host, { ...order, ...unit })),
+  const queries = await collectQueries(
+    units.map((unit) => (host: ProbeHost) => probeUnit(host, { ...unitOptions, ...unit })),
   )
-  expect(questions.map(({ batch }) => batch !== undefined)).toEqual([true, false, false, false])
+  expect(queries.map(({ batch }) => batch !== undefined)).toEqual([true, false, false, false])
 })

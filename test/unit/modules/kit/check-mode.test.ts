@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-const status = async (...tasks: string[]) => {
+const runInCheckMode = async (...tasks: string[]) => {
   const { trace, stdout } = await play(
     `
 - hosts: web
@@ -30,13 +30,13 @@ test.each([
   ],
   [`tempfile: { path: "${dir}/none/such" }`, 'none/such does not exist'],
 ])('a task that would fail in a real run also fails in check mode: %s', async (task, message) => {
-  const { statuses, stdout } = await status(task)
+  const { statuses, stdout } = await runInCheckMode(task)
   expect(statuses).toEqual(['failed'])
   expect(stdout).toContain(message)
 })
 
 test('wait_for reports unknown if its condition is not met yet', async () => {
-  const { statuses, stdout } = await status(
+  const { statuses, stdout } = await runInCheckMode(
     `wait_for: { path: "${dir}/none", timeout: 1 }`,
     'wait_for: { path: /, delay: 1 }',
     'wait_for: { timeout: 1 }',
@@ -46,7 +46,7 @@ test('wait_for reports unknown if its condition is not met yet', async () => {
 })
 
 test('accepts an existing or numeric owner', async () => {
-  const { statuses } = await status(
+  const { statuses } = await runInCheckMode(
     `copy: { content: x, dest: "${dir}/x", owner: root, group: "12345" }`,
     `copy: { content: x, dest: "${dir}/y", owner: "12345" }`,
   )
@@ -54,7 +54,7 @@ test('accepts an existing or numeric owner', async () => {
 })
 
 test('accepts an owner that an earlier task would create', async () => {
-  const { statuses } = await status(
+  const { statuses } = await runInCheckMode(
     'user: { name: tsplay-new-user }',
     `copy: { content: x, dest: "${join(temporaryFolder(), 'x')}", owner: tsplay-new-user }`,
   )

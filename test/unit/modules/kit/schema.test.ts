@@ -20,7 +20,7 @@ describe('modes', () => {
     ['4755', '4755'],
     [0o1777, '1777'],
     ['u=rwX,g=rX', 'u=rwX,g=rX'],
-  ])('parses %s as %s', (given, kept) => expect(mode.parse(given)).toBe(kept))
+  ])('parses %s as %s', (given, normalized) => expect(mode.parse(given)).toBe(normalized))
   test.each([644, 755, 600, '888', 'rw', '', 'u=q', -1])('rejects %s', (given) =>
     expect(mode.safeParse(given).success).toBe(false),
   )

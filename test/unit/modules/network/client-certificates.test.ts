@@ -36,7 +36,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-const play = (module: string, args: object) =>
+const applyModule = (module: string, args: object) =>
   runModule(
     findModule(module)!,
     args,
@@ -45,10 +45,18 @@ const play = (module: string, args: object) =>
   )
 
 test('uri and get_url send a client certificate and the user agent', async () => {
-  const shown = { client_cert: cert, client_key: key, ca_path: cert, http_agent: 'one two', use_proxy: false }
-  expect((await play('uri', { url, return_content: true, ...shown })).fields.content).toBe('one two')
+  const clientOptions = {
+    client_cert: cert,
+    client_key: key,
+    ca_path: cert,
+    http_agent: 'one two',
+    use_proxy: false,
+  }
+  expect((await applyModule('uri', { url, return_content: true, ...clientOptions })).fields.content).toBe(
+    'one two',
+  )
   const dest = join(folder, 'got')
-  await play('get_url', { url, dest, ...shown })
+  await applyModule('get_url', { url, dest, ...clientOptions })
   expect(readFileSync(dest, 'utf8')).toBe('one two')
-  await expect(play('uri', { url, ca_path: cert, use_proxy: false })).rejects.toThrow('failed')
+  await expect(applyModule('uri', { url, ca_path: cert, use_proxy: false })).rejects.toThrow('failed')
 })

@@ -11,7 +11,7 @@ import { localController, runModule } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
 import { temporaryFolder } from '../../../support/playbook.js'
 
-const seen: string[] = []
+const requests: string[] = []
 let base: string
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ2iYxyZ7mVv8vN1y3rXk5pP0h1fY0bO7tVq9zq0bXyZ'
 
@@ -23,7 +23,7 @@ const textOf = async (request: IncomingMessage) => {
 
 const server = createServer(async (request, response) => {
   const { method, url, headers } = request
-  seen.push(
+  requests.push(
     `${method} ${url} ${headers.authorization ?? ''} ${headers['x-a'] ?? ''} ${await textOf(request)}`,
   )
   if (url === '/keys') return response.end(`${key}\r\n`)
@@ -80,12 +80,12 @@ test('a POST reports a change, is skipped in check mode, and sends shell metacha
     url_username: 'u',
     url_password: new Secret('p"w'),
   }
-  seen.length = 0
+  requests.length = 0
   expect((await runUri(args, false)).change?.summary).toEqual([`POST ${base}/json`])
-  expect(seen).toEqual([])
+  expect(requests).toEqual([])
   await runUri(args)
   const basic = Buffer.from('u:p"w').toString('base64')
-  expect(seen).toEqual([`POST /json Basic ${basic} "; rm ${JSON.stringify(args.body)}`])
+  expect(requests).toEqual([`POST /json Basic ${basic} "; rm ${JSON.stringify(args.body)}`])
 })
 
 test('fails if the connection is refused, and rejects malformed or non-HTTP URLs', async () => {
@@ -105,30 +105,30 @@ test('honours follow_redirects', async () => {
   })
   const sent = { url: `${base}/moved`, method: 'POST', body: 'x', status_code: [200, 302] }
   expect((await runUri(sent)).fields).toMatchObject({ status: 302 })
-  seen.length = 0
+  requests.length = 0
   expect((await runUri({ ...sent, follow_redirects: 'all' })).fields).toMatchObject({ redirected: true })
-  expect(seen).toEqual(['POST /moved   x', 'GET /json   '])
+  expect(requests).toEqual(['POST /moved   x', 'GET /json   '])
 })
 
 test('sends a form body, and supports PUT, DELETE and HEAD', async () => {
-  seen.length = 0
+  requests.length = 0
   const body = { a: 'b c&', list: [1, 2] }
   await runUri({ url: `${base}/json`, method: 'PUT', body_format: 'form-urlencoded', body })
   await runUri({ url: `${base}/json`, method: 'DELETE', user: 'u', password: 'p' })
   expect((await runUri({ url: `${base}/json`, method: 'HEAD' })).change).toBeUndefined()
   const auth = `Basic ${Buffer.from('u:p').toString('base64')}`
-  expect(seen).toEqual(['PUT /json   a=b+c%26&list=1&list=2', `DELETE /json ${auth}  `, 'HEAD /json   '])
+  expect(requests).toEqual(['PUT /json   a=b+c%26&list=1&list=2', `DELETE /json ${auth}  `, 'HEAD /json   '])
   expect(uri.args.safeParse({ url: base, user: 'a', url_username: 'a' }).success).toBe(false)
 })
 
 test('creates and removes skip the request', async () => {
-  seen.length = 0
+  requests.length = 0
   const args = { url: `${base}/json`, method: 'POST' }
   expect((await runUri({ ...args, creates: '/etc/passwd' })).fields).toMatchObject({
     msg: 'request not sent: /etc/passwd exists',
   })
   await runUri({ ...args, removes: '/no/such' })
-  expect(seen).toEqual([])
+  expect(requests).toEqual([])
 })
 
 test('writes the response body to dest, and is idempotent', async () => {
@@ -144,7 +144,7 @@ test('writes the response body to dest, and is idempotent', async () => {
 test.each([false, true])('src is sent as the body, with remote_src %s', async (remote_src) => {
   const src = join(temporaryFolder({ body: 'a\0b\n' }), 'body')
   await runUri({ url: `${base}/json`, method: 'PUT', src, remote_src })
-  expect(seen.at(-1)).toBe('PUT /json   a\0b\n')
+  expect(requests.at(-1)).toBe('PUT /json   a\0b\n')
 })
 
 test('fails on a missing remote src instead of sending an empty body', async () => {

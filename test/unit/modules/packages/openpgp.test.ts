@@ -13,8 +13,8 @@ test('computes the same fingerprints as gpg', () => {
 })
 
 test('ignores armor headers and CRLF line endings', () => {
-  const withHead = keyOne.text.replace('BLOCK-----\n', 'BLOCK-----\nVersion: rpm-4.18\nComment: a=b\n')
-  expect(fingerprints(withHead.replaceAll('\n', '\r\n'))).toEqual([keyOne.fingerprint])
+  const withHeaders = keyOne.text.replace('BLOCK-----\n', 'BLOCK-----\nVersion: rpm-4.18\nComment: a=b\n')
+  expect(fingerprints(withHeaders.replaceAll('\n', '\r\n'))).toEqual([keyOne.fingerprint])
 })
 
 test.each([

@@ -263,7 +263,7 @@ test.each([
 
 describe('apt-get command lines', () => {
   /** Returns the script variables, including the command lines, that `apply` would run with. */
-  const lines = async (raw: object, state = 'manager apt\nlists 100 90000\n') => {
+  const scriptVariables = async (raw: object, state = 'manager apt\nlists 100 90000\n') => {
     const args = apt.args.parse(raw)
     const change = apt.diff(args, readPackages(state))
     let vars: Script['vars'] = {}
@@ -290,13 +290,13 @@ describe('apt-get command lines', () => {
 
   test('name: * with state: latest equals upgrade: safe', async () => {
     const pending = 'manager apt\nlists 100 90000\nwill Inst a [1] (2 Debian:12 [amd64])\n'
-    const { main } = await lines({ name: '*', state: 'latest' }, pending)
+    const { main } = await scriptVariables({ name: '*', state: 'latest' }, pending)
     expect(main).toMatch(/^work apt-get [^\n]* --with-new-pkgs upgrade \|\| exit 1$/)
-    expect((await lines({ upgrade: 'safe' }, pending)).main).toBe(main)
+    expect((await scriptVariables({ upgrade: 'safe' }, pending)).main).toBe(main)
   })
 
   test('passes dpkg_options, and expands force to the --allow options', async () => {
-    const { main, repair } = await lines({ name: 'a', dpkg_options: 'force-confnew', force: true })
+    const { main, repair } = await scriptVariables({ name: 'a', dpkg_options: 'force-confnew', force: true })
     expect(main).toContain('-o Dpkg::Options::=--force-confnew ')
     expect(main).not.toContain('confold')
     for (const option of ['downgrades', 'change-held-packages', 'unauthenticated'])
@@ -305,18 +305,18 @@ describe('apt-get command lines', () => {
   })
 
   test('cache_valid_time implies update_cache, as in Ansible', async () => {
-    expect(await lines({ name: 'a', cache_valid_time: 3600 })).toMatchObject({
+    expect(await scriptVariables({ name: 'a', cache_valid_time: 3600 })).toMatchObject({
       retries: '5',
       max_delay: '12',
     })
-    expect((await lines({ name: 'a', cache_valid_time: 3600 })).update).toContain(' update')
-    expect((await lines({ name: 'a', cache_valid_time: 99_999 })).update).toBe('')
-    expect((await lines({ name: 'a' })).update).toBe('')
+    expect((await scriptVariables({ name: 'a', cache_valid_time: 3600 })).update).toContain(' update')
+    expect((await scriptVariables({ name: 'a', cache_valid_time: 99_999 })).update).toBe('')
+    expect((await scriptVariables({ name: 'a' })).update).toBe('')
   })
 
   test('cleans the cache after installing, and skips cleaning an empty cache', async () => {
-    const { main } = await lines({ name: 'a', clean: true }, 'manager apt\nfetched 0\n')
+    const { main } = await scriptVariables({ name: 'a', clean: true }, 'manager apt\nfetched 0\n')
     expect(main!.indexOf('install')).toBeLessThan(main!.indexOf(' clean'))
-    expect(await lines({ clean: true }, 'manager apt\nfetched 0\n')).toEqual({})
+    expect(await scriptVariables({ clean: true }, 'manager apt\nfetched 0\n')).toEqual({})
   })
 })

@@ -38,7 +38,7 @@ test('comma-separated version specifiers belong to the preceding name', () => {
 })
 
 /** A pip stub that keeps its installed packages in a text file. */
-const standIn = `#!/bin/sh
+const pipStub = `#!/bin/sh
 state=\${0%/*}/packages
 case "$1 $2" in
   'list '*) cat "$state" ;;
@@ -60,9 +60,9 @@ describe.each(shellNames)('under %s', (name) => {
   const { argv, env } = available.find((shell) => shell.name === name)!
   const virtualenv = join(root, `it's ${name}`)
   const host = localHost(argv, { ...env, PATH: `${env.PATH}:${process.env.PATH}` })
-  const play = (args: object, apply = false) =>
+  const runPip = (args: object, apply = false) =>
     runModule(pip, { virtualenv, ...args }, { host, controller: {} as never }, apply)
-  const summary = async (args: object, apply = false) => (await play(args, apply)).change?.summary
+  const summary = async (args: object, apply = false) => (await runPip(args, apply)).change?.summary
 
   test('compares installed packages, predicts with a dry run, and reports the result', async () => {
     const create = `create the virtual environment ${virtualenv}`
@@ -70,16 +70,16 @@ describe.each(shellNames)('under %s', (name) => {
     expect(existsSync(virtualenv)).toBe(false)
     mkdirSync(join(virtualenv, 'bin'), { recursive: true })
     writeFileSync(join(virtualenv, 'bin/activate'), '')
-    writeFileSync(join(virtualenv, 'bin/pip3'), standIn, { mode: 0o755 })
+    writeFileSync(join(virtualenv, 'bin/pip3'), pipStub, { mode: 0o755 })
     writeFileSync(join(virtualenv, 'bin/packages'), 'One==1\n')
     expect(await summary({ name: 'one<1.2' })).toBeUndefined()
     expect(await summary({ name: 'one', version: '2' })).toEqual(['install one==2'])
     expect(await summary({ name: 'one', state: 'latest' })).toEqual(['install one-2'])
-    expect((await play({ name: 'one', state: 'latest' }, true)).fields.changed).toBe(true)
+    expect((await runPip({ name: 'one', state: 'latest' }, true)).fields.changed).toBe(true)
     expect(await summary({ name: 'one', state: 'latest' })).toBeUndefined()
     expect(await summary({ requirements: '/x.txt' })).toBeUndefined()
     expect(await summary({ name: ['one', 'two'], state: 'absent' })).toEqual(['remove one'])
-    await expect(play({ name: 'none' }, true)).rejects.toThrow('pip install failed: ERROR: No matching')
+    await expect(runPip({ name: 'none' }, true)).rejects.toThrow('pip install failed: ERROR: No matching')
   })
 })
 
@@ -102,14 +102,14 @@ test('installs and removes packages in a real virtual environment', { timeout: 3
   const requirements = join(root, 'requirements.txt')
   writeFileSync(requirements, 'bb\n')
   const common = { virtualenv, virtualenv_command: 'python3 -m venv', extra_args: `-q --no-index -f ${root}` }
-  const play = (args: object) =>
+  const runPip = (args: object) =>
     runModule(pip, { ...common, ...args }, { host, controller: {} as never }, true)
-  expect((await play({ name: 'pip' })).change).toBeDefined()
-  expect((await play({ requirements })).fields).toMatchObject({
+  expect((await runPip({ name: 'pip' })).change).toBeDefined()
+  expect((await runPip({ requirements })).fields).toMatchObject({
     changed: true,
     stdout: expect.stringContaining('installed bb-1'),
   })
-  expect((await play({ name: 'bb[x]' })).fields.stdout).toContain('Successfully installed aa-1')
-  expect((await play({ name: 'bb[x]' })).change).toBeUndefined()
-  expect((await play({ requirements, state: 'absent' })).fields.stdout).toContain('uninstalled bb-1')
+  expect((await runPip({ name: 'bb[x]' })).fields.stdout).toContain('Successfully installed aa-1')
+  expect((await runPip({ name: 'bb[x]' })).change).toBeUndefined()
+  expect((await runPip({ requirements, state: 'absent' })).fields.stdout).toContain('uninstalled bb-1')
 })

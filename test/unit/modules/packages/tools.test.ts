@@ -9,7 +9,7 @@ import { runModule, shells } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
 
 /** Stubs that log their arguments to a file. */
-const standIns = {
+const stubs = {
   zypper: 'echo "$*" >>"$STATE/log"',
   npm: `case $1 in
   list) cat "$STATE/list"; exit 1 ;;
@@ -20,7 +20,7 @@ esac`,
 
 const available = shells()
 const root = mkdtempSync(join(tmpdir(), 'tsplay-tools-'))
-for (const [name, body] of Object.entries(standIns))
+for (const [name, body] of Object.entries(stubs))
   writeFileSync(join(root, name), `#!/bin/sh\n${body}\n`, { mode: 0o755 })
 afterAll(() => {
   for (const shell of available) shell.close()
@@ -35,7 +35,7 @@ describe.each(shellNames)('under %s', (name) => {
     host: localHost(argv, { ...env, PATH: `${root}:${env.PATH}`, STATE }),
     controller: {} as never,
   }
-  const log = () => {
+  const takeLog = () => {
     const text = readFileSync(join(STATE, 'log'), 'utf8')
     rmSync(join(STATE, 'log'))
     return text
@@ -43,19 +43,23 @@ describe.each(shellNames)('under %s', (name) => {
 
   test('npm installs, upgrades and removes packages', async () => {
     writeFileSync(join(STATE, 'list'), '{}')
-    const play = (args: object, apply = false) => runModule(npm, { global: true, ...args }, context, apply)
-    expect((await play({ name: 'one' })).change?.summary).toEqual(['npm install one'])
-    await play({ name: 'one', production: true }, true)
-    expect(log()).toBe('install --global --omit=dev one\n')
-    expect((await play({ name: 'one' })).change).toBeUndefined()
-    expect((await play({ name: 'one', version: '1.0.0' })).change).toBeUndefined()
-    expect((await play({ name: 'one', version: '1.5.0' })).change?.summary).toEqual(['npm install one@1.5.0'])
-    expect((await play({ name: 'one', state: 'latest' })).change?.summary).toEqual(['npm install one@latest'])
-    expect((await play({ name: 'one', state: 'absent' })).change?.summary).toEqual(['npm uninstall one'])
-    expect((await play({ name: 'two', state: 'absent' })).change).toBeUndefined()
+    const runNpm = (args: object, apply = false) => runModule(npm, { global: true, ...args }, context, apply)
+    expect((await runNpm({ name: 'one' })).change?.summary).toEqual(['npm install one'])
+    await runNpm({ name: 'one', production: true }, true)
+    expect(takeLog()).toBe('install --global --omit=dev one\n')
+    expect((await runNpm({ name: 'one' })).change).toBeUndefined()
+    expect((await runNpm({ name: 'one', version: '1.0.0' })).change).toBeUndefined()
+    expect((await runNpm({ name: 'one', version: '1.5.0' })).change?.summary).toEqual([
+      'npm install one@1.5.0',
+    ])
+    expect((await runNpm({ name: 'one', state: 'latest' })).change?.summary).toEqual([
+      'npm install one@latest',
+    ])
+    expect((await runNpm({ name: 'one', state: 'absent' })).change?.summary).toEqual(['npm uninstall one'])
+    expect((await runNpm({ name: 'two', state: 'absent' })).change).toBeUndefined()
     const path = join(STATE, 'new')
-    await play({ global: false, path, name: 'one', version: '1.0.0' }, true)
-    expect(log()).toBe('install one@1.0.0\n')
+    await runNpm({ global: false, path, name: 'one', version: '1.0.0' }, true)
+    expect(takeLog()).toBe('install one@1.0.0\n')
   })
 
   test('zypper_repository adds a repository from a URL or a .repo file', async () => {
@@ -67,7 +71,7 @@ describe.each(shellNames)('under %s', (name) => {
     }
     const { change } = await runModule(zypperRepository, args, context, true)
     expect(change?.summary).toEqual(['add the repository a'])
-    expect(log()).toBe(
+    expect(takeLog()).toBe(
       "--non-interactive addrepo --name it's a --gpgcheck --refresh https://example.org/$releasever/ a\n" +
         '--non-interactive --gpg-auto-import-keys refresh --force -r a\n',
     )
@@ -87,7 +91,7 @@ test('zypper_repository detects unchanged, changed and duplicate repositories', 
     '[a]\nname=a\nenabled=1\nautorefresh=1\nbaseurl=https://example.org/a/\ntype=NONE\ngpgcheck=1\n'
   const summary = (args: object, known = readRepos(text)) => {
     const parsed = zypperRepository.args.parse({ name: 'a', repo: 'https://example.org/a', ...args })
-    return zypperRepository.diff(parsed, { known, fromFile: undefined })?.summary
+    return zypperRepository.diff(parsed, { existing: known, fromFile: undefined })?.summary
   }
   expect(summary({})).toBeUndefined()
   expect(summary({ priority: 50 })).toEqual(['change the repository a'])

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync 
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import { addSwapLine, readSwapState, stopSwapLines } from '../../../../runner/modules/system/lib/swap.js'
+import { addSwapLine, disableSwapLines, readSwapState } from '../../../../runner/modules/system/lib/swap.js'
 import { swap } from '../../../../runner/modules/system/swap.js'
 import { localController, runModule, shells } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
@@ -16,14 +16,14 @@ const fstab = [
 ]
 
 test('comments out, removes and adds swap lines in fstab', () => {
-  expect(stopSwapLines(fstab, false)).toEqual([
+  expect(disableSwapLines(fstab, false)).toEqual([
     ...fstab.slice(0, 2),
     '# /dev/sda2  none\tswap sw 0 0',
     fstab[3],
   ])
-  expect(stopSwapLines(fstab, true)).toEqual([...fstab.slice(0, 2), fstab[3]])
+  expect(disableSwapLines(fstab, true)).toEqual([...fstab.slice(0, 2), fstab[3]])
   const withoutSwap = fstab.slice(0, 2)
-  expect(stopSwapLines(withoutSwap, false)).toBe(withoutSwap)
+  expect(disableSwapLines(withoutSwap, false)).toBe(withoutSwap)
   expect(addSwapLine(fstab, '/swap').at(-1)).toBe('/swap none swap sw 0 0')
   expect(addSwapLine(fstab, '/dev/sda2')).toBe(fstab)
 })
@@ -80,10 +80,10 @@ describe.each(available.filter(({ name }) => name !== 'busybox'))('under $name',
     await runModule(swap, args, context, true)
     expect([statSync(path).size, statSync(path).mode & 0o777]).toEqual([1024 * 1024, 0o600])
     expect(readFileSync(table, 'utf8')).toBe(`UUID=1 / ext4 defaults 0 1\n${path} none swap sw 0 0\n`)
-    const used = readFileSync(log, 'utf8')
+    const toolCalls = readFileSync(log, 'utf8')
     // The old file stays in use until the new one is ready. Busybox has a built-in swapoff, which does not log.
-    expect(used).toMatch(new RegExp(`mkswap ${path}.tsplay\n(swapoff -- ${path}\n)?swapon -- ${path}\n`))
-    expect(used).not.toMatch(/swapoff.*mkswap/s)
+    expect(toolCalls).toMatch(new RegExp(`mkswap ${path}.tsplay\n(swapoff -- ${path}\n)?swapon -- ${path}\n`))
+    expect(toolCalls).not.toMatch(/swapoff.*mkswap/s)
     expect((await runModule(swap, args, context, false)).change?.summary).toEqual([`swap to ${path}`])
     await runModule(swap, { state: 'absent', fstab: table, remove_lines: true }, context, true)
     expect(readFileSync(table, 'utf8')).toBe('UUID=1 / ext4 defaults 0 1\n')

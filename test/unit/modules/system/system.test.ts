@@ -5,7 +5,7 @@ import { editCrontab } from '../../../../runner/modules/system/lib/crontab.js'
 import { timezone } from '../../../../runner/modules/system/timezone.js'
 
 const job = (raw: Record<string, unknown>, lines: string[] = [], runner = '') =>
-  editCrontab({ ...cron.args.parse({ name: 'a', job: 'run %', ...raw }), runner }, lines)
+  editCrontab({ ...cron.args.parse({ name: 'a', job: 'run %', ...raw }), userField: runner }, lines)
 
 test('cron identifies a job by the comment above it', () => {
   const other = ['#Ansible: b', '* * * * * x']

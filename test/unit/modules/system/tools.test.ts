@@ -9,7 +9,7 @@ import { runModule, shells } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
 
 /** Stubs for tools that may be missing or would modify this machine. Each keeps its state in a file under $STATE. */
-const standIns = {
+const stubs = {
   getsebool: `value=$(cat "$STATE/$1" 2>/dev/null) || { echo "Error getting active value for $1" >&2; exit 1; }
 echo "$1 --> $value"`,
   setsebool: `if [ "$1" = -P ]; then shift; echo kept >>"$STATE/log"; fi
@@ -26,7 +26,7 @@ const available = shells()
 const root = mkdtempSync(join(tmpdir(), 'tsplay-tools-'))
 const bin = join(root, 'bin')
 mkdirSync(bin)
-for (const [name, body] of Object.entries(standIns))
+for (const [name, body] of Object.entries(stubs))
   writeFileSync(join(bin, name), `#!/bin/sh\n${body}\n`, { mode: 0o755 })
 symlinkSync('/usr/bin/make', join(bin, 'make'))
 afterAll(() => {
@@ -42,26 +42,26 @@ describe.each(shellNames)('under %s', (name) => {
     host: localHost(argv, { ...env, PATH: `${bin}:${env.PATH}`, STATE }),
     controller: {} as never,
   }
-  const play = (module: string, args: object, apply: boolean) =>
+  const runNamedModule = (module: string, args: object, apply: boolean) =>
     runModule(findModule(module)!, args, context, apply)
 
   /** Asserts that check mode predicts the change, a real run makes it, and nothing is left to change afterwards. */
-  const converges = async (module: string, args: object, summary: string[]) => {
-    expect((await play(module, args, false)).change?.summary).toEqual(summary)
-    expect((await play(module, args, true)).change?.summary).toEqual(summary)
-    expect((await play(module, args, false)).change).toBeUndefined()
+  const expectConvergence = async (module: string, args: object, summary: string[]) => {
+    expect((await runNamedModule(module, args, false)).change?.summary).toEqual(summary)
+    expect((await runNamedModule(module, args, true)).change?.summary).toEqual(summary)
+    expect((await runNamedModule(module, args, false)).change).toBeUndefined()
   }
 
   test('seboolean sets a boolean, and fails if it is unknown or SELinux is disabled', async () => {
     writeFileSync(join(STATE, 'a_bool'), 'off\n')
     const args = { name: 'a_bool', state: true, ignore_selinux_state: true }
-    await converges('seboolean', args, ['SELinux boolean a_bool off → on'])
-    await play('seboolean', { ...args, persistent: true }, true)
+    await expectConvergence('seboolean', args, ['SELinux boolean a_bool off → on'])
+    await runNamedModule('seboolean', { ...args, persistent: true }, true)
     expect(readFileSync(join(STATE, 'log'), 'utf8')).toBe('kept\n')
-    await expect(play('seboolean', { ...args, name: 'none' }, false)).rejects.toThrow(
+    await expect(runNamedModule('seboolean', { ...args, name: 'none' }, false)).rejects.toThrow(
       'Error getting active value',
     )
-    await expect(play('seboolean', { name: 'a_bool', state: true }, false)).rejects.toThrow(
+    await expect(runNamedModule('seboolean', { name: 'a_bool', state: true }, false)).rejects.toThrow(
       'SELinux is disabled',
     )
     rmSync(join(STATE, 'log'))
@@ -73,7 +73,7 @@ describe.each(shellNames)('under %s', (name) => {
       'ssh_port_t                     tcp      22\nhttp_port_t tcp 80, 8022\n',
     )
     const args = { ports: ['22', '8022'], proto: 'tcp', setype: 'ssh_port_t', ignore_selinux_state: true }
-    await converges('seport', args, ['add tcp port 8022 to ssh_port_t'])
+    await expectConvergence('seport', args, ['add tcp port 8022 to ssh_port_t'])
     expect(readFileSync(join(STATE, 'log'), 'utf8')).toBe('port -m -t ssh_port_t -p tcp 8022\n')
     rmSync(join(STATE, 'log'))
   })
@@ -81,26 +81,26 @@ describe.each(shellNames)('under %s', (name) => {
   test('capabilities adds and removes a capability, and keeps the others', async () => {
     const path = join(STATE, 'program')
     const args = { path, capability: 'cap_net_raw+ep' }
-    expect((await play('capabilities', args, false)).change?.requires).toEqual([`file:${path}`])
-    await expect(play('capabilities', args, true)).rejects.toThrow('does not exist')
+    expect((await runNamedModule('capabilities', args, false)).change?.requires).toEqual([`file:${path}`])
+    await expect(runNamedModule('capabilities', args, true)).rejects.toThrow('does not exist')
     writeFileSync(path, '')
     writeFileSync(join(STATE, 'caps'), 'cap_chown=i\n')
-    await converges('capabilities', args, [`add cap_net_raw+ep to ${path}`])
+    await expectConvergence('capabilities', args, [`add cap_net_raw+ep to ${path}`])
     expect(readFileSync(join(STATE, 'caps'), 'utf8')).toBe('cap_chown=i cap_net_raw=ep\n')
-    await converges('capabilities', { ...args, state: 'absent' }, [`remove cap_net_raw from ${path}`])
+    await expectConvergence('capabilities', { ...args, state: 'absent' }, [`remove cap_net_raw from ${path}`])
   })
 
   test('make builds an outdated target, and reports a failure', async () => {
     const chdir = join(STATE, 'source')
-    expect((await play('make', { chdir }, false)).change?.requires).toEqual([`file:${chdir}`])
+    expect((await runNamedModule('make', { chdir }, false)).change?.requires).toEqual([`file:${chdir}`])
     mkdirSync(chdir)
     writeFileSync(join(chdir, 'Makefile'), 'a:\n\techo "$(X)" >a\nbad:\n\tfalse\n')
     chmodSync(chdir, 0o700)
-    await converges('make', { chdir, target: 'a', params: { X: "it's $$(id)" } }, [
+    await expectConvergence('make', { chdir, target: 'a', params: { X: "it's $$(id)" } }, [
       "run make a X=it's $$(id)",
     ])
     expect(readFileSync(join(chdir, 'a'), 'utf8')).toMatch(/^it's /)
-    await expect(play('make', { chdir, target: 'bad' }, true)).rejects.toThrow('make bad failed in')
+    await expect(runNamedModule('make', { chdir, target: 'bad' }, true)).rejects.toThrow('make bad failed in')
   })
 })
 

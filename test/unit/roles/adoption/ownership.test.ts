@@ -14,7 +14,7 @@ import {
 } from './installation.js'
 
 const ca = `${dataDir}/agent/server-ca.crt`
-const former = (name: string) => ({
+const formerCaFile = (name: string) => ({
   '/etc/rancher/k3s/.tsplay-former-cas': `${readIdentity(pem(name), '')!.ca}\n`,
 })
 const host = (files: Record<string, string>, more: string[] = [], others: string[] = []): Installations => ({
@@ -34,7 +34,7 @@ const ownerAmong = (servers: readonly (Installations | null)[], local: Installat
   )
 
 describe('ownerOf', () => {
-  const joining = (address: string) =>
+  const agentJoinedTo = (address: string) =>
     host({ [unitPath]: installerUnit('agent', ['-s', `https://${address}:6443`]), [ca]: pem('a') })
 
   it.each([
@@ -92,7 +92,7 @@ describe('ownerOf', () => {
     ],
     [
       'a node that still has the CA from before a restore',
-      [host({ [ca]: pem('backup'), ...former('a') })],
+      [host({ [ca]: pem('backup'), ...formerCaFile('a') })],
       node('a'),
       'this',
       true,
@@ -100,7 +100,7 @@ describe('ownerOf', () => {
     [
       'a server whose CA was moved aside by a restore',
       [node('a')],
-      host({ ...tsplayFiles(), ...former('a') }),
+      host({ ...tsplayFiles(), ...formerCaFile('a') }),
       'this',
       true,
     ],
@@ -112,12 +112,18 @@ describe('ownerOf', () => {
       false,
     ],
     ['the second of two servers with different CAs', [node('a'), node('b')], node('b'), 'other', false],
-    ['an agent when k3s is not installed on any server', [host({})], joining('192.0.2.1'), 'other', false],
-    ['an agent whose servers are down', [null], joining('192.0.2.1'), 'this', false],
+    [
+      'an agent when k3s is not installed on any server',
+      [host({})],
+      agentJoinedTo('192.0.2.1'),
+      'other',
+      false,
+    ],
+    ['an agent whose servers are down', [null], agentJoinedTo('192.0.2.1'), 'this', false],
     [
       'an agent that joined an unknown address, while the servers are down',
       [null],
-      joining('192.0.2.9'),
+      agentJoinedTo('192.0.2.9'),
       'unreadable',
       false,
     ],

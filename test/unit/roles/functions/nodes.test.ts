@@ -136,9 +136,9 @@ it('lists the remaining hosts and the hosts that were not cleaned up', () => {
 
 it('finds missing and obsolete nftables rules, and always includes the first rule', () => {
   const close = [1, 2, 3].map((at) => ({ comment: `c${at}`, rule: `r${at}` }))
-  const present = { rules: [close[0]!, close[1]!, { comment: 'c3', rule: 'old' }] }
+  const existing = { rules: [close[0]!, close[1]!, { comment: 'c3', rule: 'old' }] }
   const plan = { nftables: { close } }
-  expect(kubeMissingRules(vars({ firewall_plan: plan, firewall_nft_now: present }))).toEqual([
+  expect(kubeMissingRules(vars({ firewall_plan: plan, firewall_nft_now: existing }))).toEqual([
     close[0],
     close[2],
   ])

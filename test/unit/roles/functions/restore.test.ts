@@ -54,9 +54,9 @@ describe('restore tokens', () => {
     ['y', 'K10a::server:x', 'K10a::server:y'],
     ['y', null, 'K10::server:y'],
     [undefined, null, null],
-  ])('expands the given token %j using the current token %j', (text, present, expected) => {
+  ])('expands the given token %j using the current token %j', (text, currentToken, expected) => {
     const hostvars = { s1: { k3s_snapshot_token_given: text === undefined ? undefined : { text } } }
-    const given = { hostvars, k3s_restore_server: 's1', k3s_current_token: present }
+    const given = { hostvars, k3s_restore_server: 's1', k3s_current_token: currentToken }
     expect(k3sGivenToken(vars(given))).toBe(expected)
   })
 
@@ -80,8 +80,8 @@ describe('restore tokens', () => {
   })
 
   it('replaces the password and the CA hash only if they differ', () => {
-    const changes = (present: string | null, next: string | null) =>
-      k3sTokenChanges(vars({ k3s_current_token: present, k3s_restore_token: next, k3s_servers: [] }))
+    const changes = (currentToken: string | null, next: string | null) =>
+      k3sTokenChanges(vars({ k3s_current_token: currentToken, k3s_restore_token: next, k3s_servers: [] }))
     expect(changes('K10a::server:x', 'K10b::server:y')).toEqual([
       ['x', 'y'],
       ['K10a', 'K10b'],

@@ -58,8 +58,8 @@ it.each([
     ['s1', 's2'],
     null,
   ],
-])('selects the server to query: %s', (_, hostvars, own, expected) => {
-  const run = { ansible_play_hosts: own, ansible_play_hosts_all: own }
+])('selects the server to query: %s', (_, hostvars, playHosts, expected) => {
+  const run = { ansible_play_hosts: playHosts, ansible_play_hosts_all: playHosts }
   expect(k3sUpgradeApiHost(vars({ k3s_api_servers: ['s1', 's2'], hostvars, ...run }))).toBe(expected)
 })
 

@@ -6,11 +6,21 @@ import { plannedChanges } from '../../../../roles/kubeadm_adopt/lib/planned.js'
 import { refusalOf } from '../../../../roles/kubeadm_adopt/lib/refusal.js'
 import { foundNode, manifestPath } from '../../../../roles/kubeadm_cluster/lib/found.js'
 import type { Texts } from '../../../../roles/kubeadm_cluster/lib/node-files.js'
-import { candidate, cluster, clusterNode, document, edited, filesOf, read, request } from './foreign.js'
+import {
+  candidate,
+  cluster,
+  clusterNode,
+  document,
+  edited,
+  filesOf,
+  readForeignNode,
+  request,
+} from './foreign.js'
 import { fresh, joined, plan } from './given.js'
 
-const linesOf = (refusal: string | null) => parse(/^(vars|hosts):\n(^( |hosts:).*\n?)+/m.exec(refusal!)![0])
-const flag = (name: string, text: string) => edited(name, /( +)- (etcd|kube-.*)\n/, `$&$1- ${text}\n`)
+const suggestedInventory = (refusal: string | null) =>
+  parse(/^(vars|hosts):\n(^( |hosts:).*\n?)+/m.exec(refusal!)![0])
+const withFlag = (name: string, text: string) => edited(name, /( +)- (etcd|kube-.*)\n/, `$&$1- ${text}\n`)
 const withClusterConfig = (config: object) => ({ vars: { kubeadm_cluster_config: config } })
 const withHostVars = (variables: object) => ({ hosts: { s1: variables } })
 const proxied = edited(
@@ -23,7 +33,7 @@ describe('the suggested inventory lines', () => {
   it.each<[string, Texts, object]>([
     [
       'an added flag',
-      flag('kube-apiserver', '--event-ttl=2h'),
+      withFlag('kube-apiserver', '--event-ttl=2h'),
       withClusterConfig({ apiServer: { extraArgs: { 'event-ttl': '2h' } } }),
     ],
     [
@@ -43,7 +53,7 @@ describe('the suggested inventory lines', () => {
     ],
     [
       'a flag that contains the address of the server',
-      flag('etcd', '--listen-metrics-urls=http://192.0.2.11:2381'),
+      withFlag('etcd', '--listen-metrics-urls=http://192.0.2.11:2381'),
       withHostVars({
         kubeadm_patches: [
           {
@@ -93,13 +103,13 @@ describe('the suggested inventory lines', () => {
       withHostVars({ kubeadm_install: 'binaries', kubeadm_bin_dir: '/usr/bin' }),
     ],
   ])('cover %s', (_, edits, lines) => {
-    expect(linesOf(refusalOf(request([candidate('s1', edits)])))).toEqual(lines)
+    expect(suggestedInventory(refusalOf(request([candidate('s1', edits)])))).toEqual(lines)
   })
 
   it('omit settings that stay in the kubelet ConfigMap, unless the inventory changes them', () => {
     expect(refusalOf(request([candidate('s1'), candidate('a1')]))).toBeNull()
     const changed = candidate('s1', {}, { kubelet: { maxPods: 20, podPidsLimit: 9 } })
-    expect(linesOf(refusalOf(request([changed])))).toEqual(
+    expect(suggestedInventory(refusalOf(request([changed])))).toEqual(
       withHostVars({ kubeadm_kubelet_config: { maxPods: 150, podPidsLimit: 9 } }),
     )
   })
@@ -135,7 +145,9 @@ describe('discard_settings', () => {
       { network: 'flannel', cluster: { ...document, controlPlaneEndpoint: 'api:6443' } },
     )
     const refusal = refusalOf(request([node], { discard: true }))
-    expect(linesOf(refusal)).toEqual({ vars: { api_endpoint: '192.0.2.11', kubeadm_pod_network: 'none' } })
+    expect(suggestedInventory(refusal)).toEqual({
+      vars: { api_endpoint: '192.0.2.11', kubeadm_pod_network: 'none' },
+    })
     expect(refusal).not.toMatch(/discard_settings/)
   })
 
@@ -230,7 +242,7 @@ it('describes a cluster with the settings of each kubelet and without secrets', 
   ]
   const description = describeCluster({
     cluster: { ...cluster, nodes },
-    ...{ server: read('s1', proxied), recorded: null, nftables: false },
+    ...{ server: readForeignNode('s1', proxied), recorded: null, nftables: false },
   })
   expect(description.variables).toEqual({
     ...{
@@ -263,7 +275,7 @@ it('lists the settings that an adoption changes, with secrets masked', () => {
   const changes = (node: Candidate) => plannedChanges(node, request([node]))
   expect(changes(candidate('s1'))).toEqual([])
   expect(
-    changes(candidate('s1', flag('kube-apiserver', '--event-ttl=2h'), { kubelet: { maxPods: 77 } })),
+    changes(candidate('s1', withFlag('kube-apiserver', '--event-ttl=2h'), { kubelet: { maxPods: 77 } })),
   ).toEqual([
     { name: 'kubeadm_cluster_config.apiServer.extraArgs.event-ttl', before: '2h', after: null },
     { name: 'kubeadm_kubelet_config.maxPods', before: '150', after: '77' },

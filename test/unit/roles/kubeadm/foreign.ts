@@ -79,7 +79,7 @@ export const cluster = {
   nodes: [clusterNode('s1'), clusterNode('a1')],
 } as unknown as ClusterReading
 
-export function read(name: string, changes: Texts = {}, reading = cluster) {
+export function readForeignNode(name: string, changes: Texts = {}, reading = cluster) {
   const texts = filesOf(name, changes)
   return maskSecrets(readNode(texts, foundNode(texts), reading, manifests))
 }
@@ -92,7 +92,13 @@ export const candidate = (
   edits: Texts = {},
   inventory: Partial<NodeSettings> = {},
 ): Candidate => ({
-  ...{ host: name, reading: read(name, edits), schedulable: false, vip: false, closes_ports: false },
+  ...{
+    host: name,
+    reading: readForeignNode(name, edits),
+    schedulable: false,
+    vip: false,
+    closes_ports: false,
+  },
   wanted: settings(name, {
     install: 'packages',
     bin: '/usr/bin',

@@ -9,9 +9,9 @@ const shipped = (name: string) =>
 /** Nothing listens on this port, so any attempt to connect marks the host unreachable. */
 const login = { ansible_host: '127.0.0.1', ansible_port: 1 }
 
-async function run(book: string, inventory: object, files: Record<string, string> = {}) {
+async function run(playbook: string, inventory: object, files: Record<string, string> = {}) {
   const all = { 'inventory.yaml': JSON.stringify(inventory), ...files }
-  const ran = await play(book, { dir: temporaryFolder(), files: all, args: ['--timeout', '1'] })
+  const ran = await play(playbook, { dir: temporaryFolder(), files: all, args: ['--timeout', '1'] })
   return { ...ran, text: (ran.stdout + ran.stderr).replace(/\s+/g, ' ') }
 }
 

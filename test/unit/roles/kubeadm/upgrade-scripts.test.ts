@@ -49,8 +49,9 @@ it.each([
 ])('upgrade.sh repeats only a failed health check: %s, %d times', (error, failures, attempts, status) => {
   const cwd = temporaryFolder({ log: '' })
   const path = new URL('../../../../roles/kubeadm_node/files/upgrade.sh', import.meta.url)
-  const idle = 'wait_until wait_for_leaders wait_for_components forget_manifests keep_manifests rm'.split(' ')
-  const program = `${idle.map((name) => `${name}() { :; }`).join('\n')}
+  const stubbedCommands =
+    'wait_until wait_for_leaders wait_for_components forget_manifests keep_manifests rm'.split(' ')
+  const program = `${stubbedCommands.map((name) => `${name}() { :; }`).join('\n')}
 request_limit=30
 upgrade() { echo '${error}' >>log; [ "$(wc -l <log)" -gt ${failures} ]; }
 ${readFileSync(path, 'utf8').replace('/run/tsplay-kubeadm/', '')}`

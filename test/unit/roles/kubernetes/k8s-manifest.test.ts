@@ -17,10 +17,15 @@ test('ignores fields added by the cluster, and detects differences in the given 
     metadata: { name: 'a' },
     spec: { list: [{ a: 1 }], gone: null },
   }
-  const now = { ...wanted, metadata: { name: 'a', uid: 'u' }, spec: { list: [{ a: 1, b: 2 }] }, status: {} }
-  expect(covers(wanted, now)).toBe(true)
-  expect(covers(wanted, { ...now, spec: { list: [{ a: 2 }] } })).toBe(false)
-  expect(covers(wanted, { ...now, spec: { list: [{ a: 1 }, { a: 1 }] } })).toBe(false)
+  const liveObject = {
+    ...wanted,
+    metadata: { name: 'a', uid: 'u' },
+    spec: { list: [{ a: 1, b: 2 }] },
+    status: {},
+  }
+  expect(covers(wanted, liveObject)).toBe(true)
+  expect(covers(wanted, { ...liveObject, spec: { list: [{ a: 2 }] } })).toBe(false)
+  expect(covers(wanted, { ...liveObject, spec: { list: [{ a: 1 }, { a: 1 }] } })).toBe(false)
 })
 
 test('compares a Secret in its stored encoding, and never shows its data', () => {

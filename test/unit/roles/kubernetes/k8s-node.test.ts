@@ -43,11 +43,12 @@ test('does not mistake Object.prototype keys for labels or annotations', () => {
 })
 
 test('rejects annotations with state absent, invalid keys, and a drain without a timeout', () => {
-  const refused = (args: object) => k8sNode.args.safeParse({ name: 'a', ...args }).error?.issues[0]?.message
-  expect(refused({ state: 'absent', annotations: { a: 'b' } })).toContain('annotations')
-  expect(refused({ state: 'absent', drain: {} })).toBeUndefined()
-  expect(refused({ drain: { timeout: 0 } })).toContain('forever')
-  expect(refused({ annotations: { '-x': 'b' } })).toBeDefined()
+  const validationMessage = (args: object) =>
+    k8sNode.args.safeParse({ name: 'a', ...args }).error?.issues[0]?.message
+  expect(validationMessage({ state: 'absent', annotations: { a: 'b' } })).toContain('annotations')
+  expect(validationMessage({ state: 'absent', drain: {} })).toBeUndefined()
+  expect(validationMessage({ drain: { timeout: 0 } })).toContain('forever')
+  expect(validationMessage({ annotations: { '-x': 'b' } })).toBeDefined()
 })
 
 const pod = (name: string, namespace: string, labels: object) => ({ metadata: { name, namespace, labels } })
@@ -70,9 +71,11 @@ test('reports pods blocked from eviction with their disruption budgets', () => {
     budget('db', 'default', { matchLabels: { app: 'db' } }),
     budget('web', 'other', { matchLabels: { app: 'web' } }),
   )
-  const held = heldPods(drainOutput, pods, budgets)
-  expect(held).toEqual([{ pod: 'default/web-1', budgets: ['web'] }])
-  expect(heldText(held)).toBe('the PodDisruptionBudget web of pod default/web-1 does not allow its eviction')
+  const blockedPods = heldPods(drainOutput, pods, budgets)
+  expect(blockedPods).toEqual([{ pod: 'default/web-1', budgets: ['web'] }])
+  expect(heldText(blockedPods)).toBe(
+    'the PodDisruptionBudget web of pod default/web-1 does not allow its eviction',
+  )
   expect(heldText(heldPods(drainOutput, pods, ''))).toBe(
     'the PodDisruptionBudget of pod default/web-1 does not allow its eviction',
   )

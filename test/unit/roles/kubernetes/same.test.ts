@@ -20,7 +20,7 @@ const run = promisify(execFile)
 /** A module, its arguments, and the fields of its result to compare besides `changed` and `failed`. */
 type Step = readonly [module: string, args: object, ...fields: string[]]
 
-const map = (name: string, data: object, labels = {}) => ({
+const configMap = (name: string, data: object, labels = {}) => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: { name, labels },
@@ -34,21 +34,21 @@ const deployment = {
   metadata: { name: 'web' },
   spec: { replicas: 1, selector: { matchLabels: { a: 'b' } }, template: pod },
 }
-const object = ['method', 'result.data', 'result.metadata.labels']
+const objectFields = ['method', 'result.data', 'result.metadata.labels']
 
-const objects: readonly Step[] = [
-  ['k8s', { definition: map('a', { x: '1', y: '2' }, { set: 'one' }) }, ...object],
-  ['k8s', { definition: map('a', { x: '1' }) }, ...object],
-  ['k8s', { definition: map('a', { x: '3' }) }, ...object],
-  ['k8s', { definition: map('a', { y: null }), merge_type: ['merge'] }, ...object],
-  ['k8s', { definition: map('a', { z: '4' }, { set: 'one' }), force: true }, ...object],
-  ['k8s', { definition: map('b', { x: '1', y: '2' }), apply: true }, ...object],
-  ['k8s', { definition: map('b', { x: '1' }), apply: true }, ...object],
-  ['k8s', { definition: map('b', { x: '1' }), apply: true }, ...object],
-  ['k8s', { definition: map('c', { x: '1' }), state: 'patched' }],
-  ['k8s', { definition: [map('d', {}), map('e', {})] }, 'result.results[1].result.metadata.name'],
-  ['k8s', { definition: map('f', { x: '1' }), append_hash: true }, 'result.metadata.name'],
-  ['k8s', { definition: map('Not A Name', {}) }],
+const objectSteps: readonly Step[] = [
+  ['k8s', { definition: configMap('a', { x: '1', y: '2' }, { set: 'one' }) }, ...objectFields],
+  ['k8s', { definition: configMap('a', { x: '1' }) }, ...objectFields],
+  ['k8s', { definition: configMap('a', { x: '3' }) }, ...objectFields],
+  ['k8s', { definition: configMap('a', { y: null }), merge_type: ['merge'] }, ...objectFields],
+  ['k8s', { definition: configMap('a', { z: '4' }, { set: 'one' }), force: true }, ...objectFields],
+  ['k8s', { definition: configMap('b', { x: '1', y: '2' }), apply: true }, ...objectFields],
+  ['k8s', { definition: configMap('b', { x: '1' }), apply: true }, ...objectFields],
+  ['k8s', { definition: configMap('b', { x: '1' }), apply: true }, ...objectFields],
+  ['k8s', { definition: configMap('c', { x: '1' }), state: 'patched' }],
+  ['k8s', { definition: [configMap('d', {}), configMap('e', {})] }, 'result.results[1].result.metadata.name'],
+  ['k8s', { definition: configMap('f', { x: '1' }), append_hash: true }, 'result.metadata.name'],
+  ['k8s', { definition: configMap('Not A Name', {}) }],
   ['k8s_info', configMapRef('a'), 'api_found', 'resources[0].data', 'resources | length'],
   ['k8s_info', configMapRef('none'), 'api_found', 'resources'],
   [
@@ -79,17 +79,17 @@ const objects: readonly Step[] = [
 const repository = { binary_path: '{{ helm }}', name: 'local' }
 const release = { binary_path: '{{ helm }}', name: 'web', release_namespace: '{{ space }}' }
 const chart = { ...release, chart_ref: 'local/web' }
-const status = ['status.status', 'status.revision', 'status.chart', 'status.name', "status['values']"]
+const statusFields = ['status.status', 'status.revision', 'status.chart', 'status.name', "status['values']"]
 
-const releases: readonly Step[] = [
+const releaseSteps: readonly Step[] = [
   ['helm_repository', { ...repository, repo_url: '{{ url }}' }],
   ['helm_repository', { ...repository, repo_url: '{{ url }}' }],
   ['helm_repository', { ...repository, repo_url: '{{ url }}/other' }],
-  ['helm', { ...chart, values: { a: 'one' } }, ...status],
-  ['helm', { ...chart, values: { a: 'one' } }, ...status],
-  ['helm', { ...chart, values: { a: 'two' } }, ...status],
+  ['helm', { ...chart, values: { a: 'one' } }, ...statusFields],
+  ['helm', { ...chart, values: { a: 'one' } }, ...statusFields],
+  ['helm', { ...chart, values: { a: 'two' } }, ...statusFields],
   ['helm', { ...chart, chart_version: '9.9.9' }],
-  ['helm_info', release, ...status],
+  ['helm_info', release, ...statusFields],
   ['helm', { ...release, state: 'absent' }],
   ['helm', { ...release, state: 'absent' }],
   ['helm_repository', { ...repository, state: 'absent' }],
@@ -111,7 +111,7 @@ function playbookOf(steps: readonly Step[]): string {
   return JSON.stringify([{ hosts: 'localhost', gather_facts: false, tasks: [...tasks, save] }])
 }
 
-const playbook = playbookOf([...objects, ...releases])
+const playbook = playbookOf([...objectSteps, ...releaseSteps])
 
 /** Runs the playbook in a separate namespace and home directory, with a loopback chart repository. */
 async function resultsOf(

@@ -8,37 +8,45 @@ const ca = (commonName: string, issuer?: Pair): Pair =>
 const chain = (...all: Pair[]): string => all.map(({ cert }) => cert).join('')
 
 describe('continuesCa', () => {
-  const present = ca('present')
+  const currentRoot = ca('present')
   const other = ca('other')
-  const intermediate = ca('below', present)
+  const intermediate = ca('below', currentRoot)
   it.each([
-    ['accepts a CA signed by the current root', chain(intermediate, present), present.cert, true],
+    ['accepts a CA signed by the current root', chain(intermediate, currentRoot), currentRoot.cert, true],
     [
       'accepts an unchanged CA with its chain',
-      chain(intermediate, present),
-      chain(intermediate, present),
+      chain(intermediate, currentRoot),
+      chain(intermediate, currentRoot),
       true,
     ],
-    ['rejects a CA signed by a different root', chain(ca('x', other), other), present.cert, false],
-    ['rejects a single certificate, as k3s does', intermediate.cert, present.cert, false],
+    ['rejects a CA signed by a different root', chain(ca('x', other), other), currentRoot.cert, false],
+    ['rejects a single certificate, as k3s does', intermediate.cert, currentRoot.cert, false],
     [
       'rejects an unrelated root that is merely bundled with the current one',
-      chain(other, present),
-      present.cert,
+      chain(other, currentRoot),
+      currentRoot.cert,
       false,
     ],
-    ['rejects an empty bundle', '', present.cert, false],
-  ])('%s', (_, next, now, expected) => {
-    expect(continuesCa({ next, present: now })).toBe(expected)
+    ['rejects an empty bundle', '', currentRoot.cert, false],
+  ])('%s', (_, next, current, expected) => {
+    expect(continuesCa({ next, present: current })).toBe(expected)
   })
 
   it('accepts a new root cross-signed by the current one, as the k3s script creates it', () => {
     // One key with two certificates: the self-signed new root, and the same root signed by the old one.
     const fresh = ca('new root')
-    const crossSigned = issue({ commonName: 'new root', days: 30, isCa: true, ca: present, key: fresh.key })
+    const crossSigned = issue({
+      commonName: 'new root',
+      days: 30,
+      isCa: true,
+      ca: currentRoot,
+      key: fresh.key,
+    })
     const leaf = ca('leaf', fresh)
-    expect(continuesCa({ next: chain(leaf, fresh, crossSigned, present), present: present.cert })).toBe(true)
-    expect(continuesCa({ next: chain(leaf, fresh, present), present: present.cert })).toBe(false)
+    expect(
+      continuesCa({ next: chain(leaf, fresh, crossSigned, currentRoot), present: currentRoot.cert }),
+    ).toBe(true)
+    expect(continuesCa({ next: chain(leaf, fresh, currentRoot), present: currentRoot.cert })).toBe(false)
   })
 })
 

@@ -81,15 +81,17 @@ it('distinguishes permanent k3s exits from those caused by load or by another se
 
 it('treats a rejected agent as a permanent failure, and startup errors as transient', () => {
   const final = new RegExp(logPatterns.final)
-  const at = 'Failed to validate connection to cluster at https://a:6443: '
-  expect(line('error', `${at}token CA hash does not match the Cluster CA certificate hash`)).toMatch(final)
+  const messagePrefix = 'Failed to validate connection to cluster at https://a:6443: '
+  expect(
+    line('error', `${messagePrefix}token CA hash does not match the Cluster CA certificate hash`),
+  ).toMatch(final)
   expect(
     line(
       'info',
       'Waiting to retrieve agent configuration; server is not ready: /v1-k3s/config: 401 Unauthorized',
     ),
   ).toMatch(final)
-  expect(line('error', `${at}connect: connection refused`)).not.toMatch(final)
+  expect(line('error', `${messagePrefix}connect: connection refused`)).not.toMatch(final)
   expect('E1218 03:40:47.1 1 reflector.go:1] Failed to watch *v1.Node: Unauthorized').not.toMatch(final)
 })
 

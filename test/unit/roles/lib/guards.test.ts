@@ -61,9 +61,12 @@ it('starts nodes together only if all servers are known to be new', () => {
     k3s_servers: servers,
     k3s_api_servers: servers,
   }
-  const startsEarlyWith = (first: object | null) =>
+  const startsEarlyWith = (firstServerFacts: object | null) =>
     k3sStartsEarly(
-      vars({ ...given, hostvars: { s1: { kube_own_facts: first }, s2: { kube_own_facts: facts } } }),
+      vars({
+        ...given,
+        hostvars: { s1: { kube_own_facts: firstServerFacts }, s2: { kube_own_facts: facts } },
+      }),
     )
   expect([facts, { ...facts, k3s: { role: 'server' } }, null].map(startsEarlyWith)).toEqual([
     true,

@@ -24,7 +24,7 @@ it('creates a kubeconfig if there is none', () => {
 })
 
 it('keeps other entries, their order, the current context and the namespace', () => {
-  const present = {
+  const existing = {
     'current-context': 'mine',
     contexts: [
       { name: 'shop', context: { cluster: 'old', user: 'old', namespace: 'front' } },
@@ -34,11 +34,11 @@ it('keeps other entries, their order, the current context and the namespace', ()
     users: [{ name: 'shop', user: { token: 'old' } }],
     extensions: [{ name: 'x' }],
   }
-  const merged = addCluster(present, access)
+  const merged = addCluster(existing, access)
   expect(merged).toMatchObject({ 'current-context': 'mine', extensions: [{ name: 'x' }] })
   expect(merged.contexts).toEqual([
     { name: 'shop', context: { cluster: 'shop', user: 'shop', namespace: 'front' } },
-    present.contexts[1],
+    existing.contexts[1],
   ])
   expect(merged.users).toEqual([{ name: 'shop', user: { 'client-key-data': 'KEY' } }])
   expect(addCluster(merged, access)).toEqual(merged)

@@ -14,9 +14,9 @@ const numbers = (from: number, count: number) => Array.from({ length: count }, (
 
 describe('CIDR blocks', () => {
   it('cover exactly the given addresses', () => {
-    const runs = fc.array(fc.tuple(fc.nat(400), fc.nat(100)), { maxLength: 4 })
+    const addressRanges = fc.array(fc.tuple(fc.nat(400), fc.nat(100)), { maxLength: 4 })
     fc.assert(
-      fc.property(runs, fc.nat(511), (given, removed) => {
+      fc.property(addressRanges, fc.nat(511), (given, removed) => {
         const wanted = new Set(given.flatMap(([from, count]) => numbers(from, count)))
         const blocks = compact([...wanted].map(address)).flatMap((block) =>
           without(block, [address(removed)]),

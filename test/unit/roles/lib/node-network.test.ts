@@ -13,8 +13,8 @@ const none = { nodeIp: null, flannelIface: null }
 const hostNetwork = (interfaces: Readonly<Record<string, readonly string[]>>): HostNetwork => {
   const all = Object.entries(interfaces).map(([name, addresses]) => ({ name, addresses }))
   const first = all[0]!
-  const route = (isOwn: (address: string) => boolean) => ({
-    address: first.addresses.find(isOwn) ?? null,
+  const route = (matchesFamily: (address: string) => boolean) => ({
+    address: first.addresses.find(matchesFamily) ?? null,
     interface: first.name,
   })
   return {

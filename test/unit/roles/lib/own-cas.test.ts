@@ -9,8 +9,8 @@ import type { HostFile, Layout } from '../../../../roles/kube_ca/lib/authorities
 import { kubeCaFilesModule } from '../../../../roles/kube_ca/library/kube_ca_files.js'
 import { issue, type Pair } from '../../../lab/k3s/src/pki/issue.js'
 
-const top = mkdtempSync(join(tmpdir(), 'tsplay-cas-'))
-afterAll(() => rmSync(top, { recursive: true }))
+const tempDir = mkdtempSync(join(tmpdir(), 'tsplay-cas-'))
+afterAll(() => rmSync(tempDir, { recursive: true }))
 
 const ca = (commonName: string, issuer?: Pair, more = {}): Pair =>
   issue({ commonName, days: 30, isCa: true, ...(issuer && { ca: issuer }), ...more })
@@ -36,7 +36,7 @@ const layout: Layout = {
 }
 
 async function read(changed: Files, { chains = true, present = '', folder = '' } = {}) {
-  const base = mkdtempSync(join(top, 'case-'))
+  const base = mkdtempSync(join(tempDir, 'case-'))
   for (const [name, content] of Object.entries({ ...good, ...changed })) {
     const path = join(base, 'pki', folder, name)
     mkdirSync(dirname(path), { recursive: true })
@@ -130,10 +130,10 @@ it.each<[string, Files, RegExp]>([
 })
 
 it('rejects a chain that exceeds the path length of the root', async () => {
-  writeFileSync(join(top, 'root.key'), root.key)
+  writeFileSync(join(tempDir, 'root.key'), root.key)
   const limited = (length: number) => {
     const words = `req -x509 -key root.key -subj /CN=root -config /dev/null -addext basicConstraints=critical,CA:true,pathlen:${length}`
-    return read({ 'root-ca.crt': execFileSync('openssl', words.split(' '), { cwd: top }) })
+    return read({ 'root-ca.crt': execFileSync('openssl', words.split(' '), { cwd: tempDir }) })
   }
   await expect(limited(1)).rejects.toThrow(
     /ca.crt: 'CN=root' has pathlen:1, but the chain has 2 CAs below it/,

@@ -56,17 +56,20 @@ describe('the node list', () => {
       }),
     )
     const nodes = parseNodes(line('s1', 'Ready=True,', 'true'))
-    const [left] = membersWithoutNode(members, nodes)
-    expect(left).toEqual({ name: 'other-00000000', address: 'fd00::2', learner: true })
+    const [agentlessMember] = membersWithoutNode(members, nodes)
+    expect(agentlessMember).toEqual({ name: 'other-00000000', address: 'fd00::2', learner: true })
     expect(membersWithoutNode(members, nodes)).toHaveLength(1)
     const hosts = [{ name: 'edge', server: true, agent: false, addresses: ['fd00::2'] }]
-    const view = viewCluster(new Map([['s1', { nodes, agentless: [{ ...left!, healthy: false }] }]]), hosts)
+    const view = viewCluster(
+      new Map([['s1', { nodes, agentless: [{ ...agentlessMember!, healthy: false }] }]]),
+      hosts,
+    )
     expect(view.nodes[1]).toMatchObject({
       name: 'other',
       host: 'edge',
       etcd: true,
       ready: false,
-      member: left,
+      member: agentlessMember,
     })
     expect(parseMembers('404 page not found')).toEqual([])
   })

@@ -77,10 +77,10 @@ describe('the token of a snapshot', () => {
   const files = ['token', 'token-until-2026-02-01T000000Z', 'token-until-2026-03-01T000000Z'].map((name) =>
     file(`/server/${name}`),
   )
-  const at = (month: number, day = 15) => Date.UTC(2026, month - 1, day) / 1000
+  const epochSeconds = (month: number, day = 15) => Date.UTC(2026, month - 1, day) / 1000
 
   it('is the one that was valid when the snapshot was taken', () => {
-    expect([1, 2, 3].map((month) => tokenFileAt(at(month), files))).toEqual([
+    expect([1, 2, 3].map((month) => tokenFileAt(epochSeconds(month), files))).toEqual([
       '/server/token-until-2026-02-01T000000Z',
       '/server/token-until-2026-03-01T000000Z',
       '/server/token',
@@ -90,10 +90,10 @@ describe('the token of a snapshot', () => {
   it('depends on the snapshot time while a token rotation is in progress', () => {
     const changing = [
       ...files,
-      file('/server/.tsplay-token-before', at(4)),
-      file('/server/.tsplay-token-next', at(4)),
+      file('/server/.tsplay-token-before', epochSeconds(4)),
+      file('/server/.tsplay-token-next', epochSeconds(4)),
     ]
-    expect([tokenFileAt(at(4, 1), changing), tokenFileAt(at(4, 20), changing)]).toEqual([
+    expect([tokenFileAt(epochSeconds(4, 1), changing), tokenFileAt(epochSeconds(4, 20), changing)]).toEqual([
       '/server/.tsplay-token-before',
       '/server/.tsplay-token-next',
     ])

@@ -26,9 +26,11 @@ const entries = yamlFiles.flatMap(({ path, text }) =>
 
 it('every time limit and number of retries follows cluster_timeout_factor', () => {
   // A value may name another limit, because the definition of that one is checked too.
-  const stretched = /cluster_timeout_factor|_timeout\b(?! \?\? \d+ %>)|kube_verify_retries/
+  const scaledByFactor = /cluster_timeout_factor|_timeout\b(?! \?\? \d+ %>)|kube_verify_retries/
   const limits = entries.filter(({ key }) => /timeout$|retries$/.test(key))
-  const fixed = limits.filter(({ value }) => value !== null && value !== 0 && !stretched.test(String(value)))
+  const fixed = limits.filter(
+    ({ value }) => value !== null && value !== 0 && !scaledByFactor.test(String(value)),
+  )
   expect(limits.length).toBeGreaterThan(200)
   expect(fixed.map(({ path, key, value }) => `${path}: ${key}: ${value}`)).toEqual([])
 })
@@ -79,14 +81,14 @@ it.each([
 ])(
   'the factor stretches the defaults, and keeps the limits of the user: %s %j',
   async (vars, args, limits) => {
-    const book = `- hosts: server
+    const playbook = `- hosts: server
   gather_facts: false
   roles: [kube_distribution]
   tasks:
     - debug: { msg: <%= kubeadm_timeout %> <%= hostvars.a.kube_drain.timeout %> }
 `
     const inventory = `server:\n  hosts: { a: { ansible_connection: local, distribution: kubeadm, ${vars} } }\n`
-    const { messages, stderr } = await play(book, { files: { 'inventory.yaml': inventory }, args })
+    const { messages, stderr } = await play(playbook, { files: { 'inventory.yaml': inventory }, args })
     expect(messages, stderr).toEqual([`a: ${limits}`])
   },
 )

@@ -20,13 +20,17 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
       waitSeconds,
       folder,
     })
-    const open = (hostLock: HostLock, onUnlocked?: (why: string) => void): Session => {
-      const session = openShell(shell, { lock: hostLock, onUnlocked })
+    const open = (hostLock: HostLock, onLockUnavailable?: (why: string) => void): Session => {
+      const session = openShell(shell, { lock: hostLock, onUnlocked: onLockUnavailable })
       onTestFinished(() => session.close())
       return session
     }
     /** Runs an exclusive script and returns its stdout, or the lock error if it was refused. */
-    const change = async (session: Session, hostLock: HostLock, body = 'echo done'): Promise<string> => {
+    const runExclusive = async (
+      session: Session,
+      hostLock: HostLock,
+      body = 'echo done',
+    ): Promise<string> => {
       const outcome = await session.run({ body, exclusive: true })
       if (outcome.kind !== 'exited') throw new Error(`expected an exit, got ${JSON.stringify(outcome)}`)
       try {
@@ -41,13 +45,13 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
       const folder = temporaryFolder()
       const [first, second] = [lock(folder, '1-a'), lock(folder, '2-b')]
       const [holder, other] = [open(first), open(second)]
-      expect(await change(holder, first, 'sleep 60 >/dev/null 2>&1 & echo $!')).toMatch(/^\d+\n$/)
-      expect(await change(other, second)).toBe("the host is locked by another run: é's 1-a")
-      expect(await change(other, second)).toBe("the host is locked by another run: é's 1-a")
+      expect(await runExclusive(holder, first, 'sleep 60 >/dev/null 2>&1 & echo $!')).toMatch(/^\d+\n$/)
+      expect(await runExclusive(other, second)).toBe("the host is locked by another run: é's 1-a")
+      expect(await runExclusive(other, second)).toBe("the host is locked by another run: é's 1-a")
       expect(await other.run({ body: 'exit 3' })).toMatchObject({ kind: 'exited', code: 3 })
       // The background process that the script left running must not keep the lock.
       await holder.close()
-      expect(await change(open(second), second)).toBe('done\n')
+      expect(await runExclusive(open(second), second)).toBe('done\n')
       expect(readFileSync(`${folder}/.tsplay.lock`, 'utf8')).toMatch(
         /^2-b é's 2-b\n[0-9a-f]{16} \d+ 0 \d+\n$/,
       )
@@ -55,23 +59,27 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
 
     it('is shared by all shells of a run', async () => {
       const hostLock = lock(temporaryFolder(), '1-a')
-      expect(await change(open(hostLock), hostLock)).toBe('done\n')
-      expect(await change(open(hostLock), hostLock)).toBe('done\n')
+      expect(await runExclusive(open(hostLock), hostLock)).toBe('done\n')
+      expect(await runExclusive(open(hostLock), hostLock)).toBe('done\n')
     })
 
     it('blocks a run until it is released if that run is older or has a wait timeout', async () => {
       const folder = temporaryFolder()
-      const [held, older, patient] = [lock(folder, '5-a'), lock(folder, '4-b'), lock(folder, '6-c', 60)]
+      const [held, older, lockWithTimeout] = [
+        lock(folder, '5-a'),
+        lock(folder, '4-b'),
+        lock(folder, '6-c', 60),
+      ]
       const holder = open(held)
-      await change(holder, held)
+      await runExclusive(holder, held)
       const ran: string[] = []
-      const waiting = [older, patient].map(async (hostLock) => {
+      const waiting = [older, lockWithTimeout].map(async (hostLock) => {
         const session = open(hostLock)
-        ran.push(await change(session, hostLock))
+        ran.push(await runExclusive(session, hostLock))
         await session.close()
       })
       // By the time this third run has given up, both waiting runs have tried the lock at least once.
-      await change(open(lock(folder, '7-d')), lock(folder, '7-d'))
+      await runExclusive(open(lock(folder, '7-d')), lock(folder, '7-d'))
       expect(ran).toEqual([])
       await holder.close()
       await Promise.all(waiting)
@@ -80,10 +88,10 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
 
     it('stops waiting when the run is aborted', async () => {
       const folder = temporaryFolder()
-      const [held, patient] = [lock(folder, '1-a'), lock(folder, '2-b', 600)]
-      await change(open(held), held)
+      const [held, lockWithTimeout] = [lock(folder, '1-a'), lock(folder, '2-b', 600)]
+      await runExclusive(open(held), held)
       const abort = new AbortController()
-      const waiting = open(patient).run({ body: 'true', exclusive: true }, { signal: abort.signal })
+      const waiting = open(lockWithTimeout).run({ body: 'true', exclusive: true }, { signal: abort.signal })
       await setTimeout(500)
       abort.abort()
       const timedOut = setTimeout(10_000, 'still waits', { ref: false })
@@ -95,19 +103,19 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
       const warn = (why: string): number => warnings.push(why)
       const hostLock = lock('/nonexistent', '1-a')
       const unlockedSession = open(hostLock, warn)
-      expect(await change(unlockedSession, hostLock)).toBe('done\n')
-      expect(await change(unlockedSession, hostLock)).toBe('done\n')
+      expect(await runExclusive(unlockedSession, hostLock)).toBe('done\n')
+      expect(await runExclusive(unlockedSession, hostLock)).toBe('done\n')
       const locked = lock(temporaryFolder(), '1-a')
-      expect(await change(open(locked, warn), locked)).toBe('done\n')
+      expect(await runExclusive(open(locked, warn), locked)).toBe('done\n')
       expect(warnings).toEqual([expect.stringContaining('/run/user/UID')])
     })
 
     it('is not acquired for read-only scripts', async () => {
       const folder = temporaryFolder()
-      const reads = open(lock(folder, '1-a'))
-      await reads.run({ body: 'true' })
+      const readOnlySession = open(lock(folder, '1-a'))
+      await readOnlySession.run({ body: 'true' })
       expect(() => readFileSync(`${folder}/.tsplay.lock`)).toThrow('ENOENT')
-      await eventually(() => reads.idle)
+      await eventually(() => readOnlySession.idle)
     })
   },
 )

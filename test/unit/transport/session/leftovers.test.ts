@@ -9,38 +9,41 @@ import { eventually, exited, openShell, shells } from '../shells.js'
 describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))(
   'cleanup of partial uploads in $name',
   ({ shell }) => {
-    const open = (sweeps = false) => {
-      const session = openShell(shell, { sweeps })
+    const open = (removeStaleUploads = false) => {
+      const session = openShell(shell, { sweeps: removeStaleUploads })
       onTestFinished(() => session.close())
       return session
     }
-    const part = (folder: string, name = '.tsplay.part'): string => {
+    const writePartialUpload = (folder: string, name = '.tsplay.part'): string => {
       writeFileSync(join(folder, name), 'part')
       return join(folder, name)
     }
 
     it('sweeps the uploads of a killed shell, but not those of a live shell', async () => {
       const folder = temporaryFolder()
-      const [left, used] = [part(folder, ".tsplay.it's left"), part(folder, '.tsplay.used')]
+      const [staleUpload, activeUpload] = [
+        writePartialUpload(folder, ".tsplay.it's left"),
+        writePartialUpload(folder, '.tsplay.used'),
+      ]
       const [killed, living] = [open(), open()]
-      killed.removeAtEnd(left)
-      living.removeAtEnd(used)
+      killed.removeOnExit(staleUpload)
+      living.removeOnExit(activeUpload)
       await exited(living, 'true')
       expect(await killed.run({ body: 'kill -KILL $$; sleep 5' })).not.toMatchObject({ kind: 'exited' })
       open()
       const next = open(true)
-      await eventually(() => !existsSync(left))
+      await eventually(() => !existsSync(staleUpload))
       await exited(next, 'true')
-      expect(existsSync(used)).toBe(true)
+      expect(existsSync(activeUpload)).toBe(true)
       await living.close()
       expect(readdirSync(folder)).toEqual([])
     })
 
     it('removes uploads when an abort kills a shell that has queued scripts', async () => {
       const folder = temporaryFolder()
-      const tempFile = part(folder)
+      const tempFile = writePartialUpload(folder)
       const session = open()
-      session.removeAtEnd(tempFile)
+      session.removeOnExit(tempFile)
       const abort = new AbortController()
       const options = { signal: abort.signal, onOutput: () => abort.abort() }
       const scripts = ['echo begun; sleep 600', 'touch "$folder/next"'].map((body) => ({
@@ -54,7 +57,7 @@ describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))(
 
     it('sweeps files that a script could not remove from a read-only file system', async () => {
       const folder = temporaryFolder()
-      const tempFile = part(folder)
+      const tempFile = writePartialUpload(folder)
       const readOnly = `rm() { return 1; }\n${dropTempFiles}cd "$folder" && fs_drop '' ./.tsplay.part`
       await exited(open(), { body: readOnly, vars: { folder } })
       open(true)
@@ -63,7 +66,7 @@ describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))(
 
     it('removes only tsplay temporary files, even if the cleanup list names other files', async () => {
       const folder = temporaryFolder()
-      const [file, last] = [part(folder, 'file'), part(folder)]
+      const [file, last] = [writePartialUpload(folder, 'file'), writePartialUpload(folder)]
       const readOnly = `rm() { return 1; }\n${dropTempFiles}fs_drop "$file" "$last"`
       await exited(open(), { body: readOnly, vars: { file, last } })
       open(true)

@@ -5,11 +5,11 @@ import { runs } from '../../../support/properties.js'
 
 const nonce = '0123456789abcdef0123456789abcdef'
 const beginMarker = `\u0001${nonce}:7:b:4321\n`
-const end = `\u0001${nonce}:7:e:3\n`
+const endMarker = `\u0001${nonce}:7:e:3\n`
 
 function read(chunks: readonly Buffer[]): { data: string; markers: Marker[]; largestWait: number } {
   const markers: Marker[] = []
-  let [data, fed, largestWait] = ['', 0, 0]
+  let [data, bytesFed, maxBuffered] = ['', 0, 0]
   const feed = markerReader(nonce, {
     data: (bytes) => {
       data += bytes.toString('latin1')
@@ -18,22 +18,22 @@ function read(chunks: readonly Buffer[]): { data: string; markers: Marker[]; lar
   })
   for (const chunk of chunks) {
     feed(chunk)
-    fed += chunk.length
-    largestWait = Math.max(largestWait, fed - data.length)
+    bytesFed += chunk.length
+    maxBuffered = Math.max(maxBuffered, bytesFed - data.length)
   }
-  return { data, markers, largestWait }
+  return { data, markers, largestWait: maxBuffered }
 }
 
 describe('markerReader', () => {
   it('finds markers across any chunk boundaries', () => {
-    const text = `noise${beginMarker}a\u0001b\u0001${nonce.slice(0, 9)}${end}tail`
+    const text = `noise${beginMarker}a\u0001b\u0001${nonce.slice(0, 9)}${endMarker}tail`
     const cuts = fc.uniqueArray(fc.integer({ min: 1, max: text.length - 1 }), { maxLength: 30 })
     fc.assert(
       fc.property(cuts, (at) => {
-        const places = [0, ...at.sort((a, b) => a - b), text.length]
-        const chunks = places
+        const boundaries = [0, ...at.sort((a, b) => a - b), text.length]
+        const chunks = boundaries
           .slice(1)
-          .map((to, index) => Buffer.from(text.slice(places[index], to), 'latin1'))
+          .map((to, index) => Buffer.from(text.slice(boundaries[index], to), 'latin1'))
         const { data, markers } = read(chunks)
         expect(data).toBe(`noisea\u0001b\u0001${nonce.slice(0, 9)}tail`)
         expect(markers).toEqual([

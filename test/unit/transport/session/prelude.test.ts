@@ -10,14 +10,14 @@ const nobody = 65534
 it.runIf(process.getuid?.() === 0)(
   'changes to the home directory if the working directory is not accessible',
   () => {
-    const closed = mkdtempSync(join(tmpdir(), 'tsplay-closed-'))
+    const privateDir = mkdtempSync(join(tmpdir(), 'tsplay-closed-'))
     const pwd = (uid: number) =>
       spawnSync('sh', {
-        ...{ cwd: closed, uid, gid: uid, env: { PATH: process.env.PATH, HOME: '/usr' } },
+        ...{ cwd: privateDir, uid, gid: uid, env: { PATH: process.env.PATH, HOME: '/usr' } },
         input: Buffer.concat([renderPrelude('0'.repeat(32)), Buffer.from('pwd\n')]),
       }).stdout.toString()
     expect(pwd(nobody)).toMatch(/\n\/usr\n$/)
-    expect(pwd(0)).toMatch(new RegExp(`\n${closed}\n$`))
-    rmdirSync(closed)
+    expect(pwd(0)).toMatch(new RegExp(`\n${privateDir}\n$`))
+    rmdirSync(privateDir)
   },
 )

@@ -5,7 +5,7 @@ import { afterEach, expect, it } from 'vitest'
 import { createTransport } from '../../../../runner/transport/index.js'
 import { HostConnection } from '../../../../runner/transport/session/connection.js'
 import { localRemote } from '../../../../runner/transport/session/local.js'
-import { ShellChoice } from '../../../../runner/transport/session/shell-choice.js'
+import { ShellScheduler } from '../../../../runner/transport/session/shell-choice.js'
 import type { Connection } from '../../../../runner/transport/transport.js'
 import { exited } from '../shells.js'
 import { type TestServer, testServer } from '../ssh-server.js'
@@ -21,19 +21,21 @@ afterEach(async () => {
 })
 
 it("sends a host's scripts to the same shell while one of them is in flight", () => {
-  const choice = new ShellChoice(3)
-  expect([choice.take('a'), choice.take('a'), choice.take('b'), choice.take('a')]).toEqual([0, 0, 1, 0])
-  choice.done(1, 'b')
-  expect([choice.take('c'), choice.take('b')]).toEqual([1, 2])
+  const choice = new ShellScheduler(3)
+  expect([choice.acquire('a'), choice.acquire('a'), choice.acquire('b'), choice.acquire('a')]).toEqual([
+    0, 0, 1, 0,
+  ])
+  choice.release(1, 'b')
+  expect([choice.acquire('c'), choice.acquire('b')]).toEqual([1, 2])
 })
 
 it('uses the shell with the fewest hosts once the limit is reached', () => {
-  const choice = new ShellChoice(3)
-  expect(['a', 'b', 'c', 'd', 'e'].map((host) => choice.take(host))).toEqual([0, 1, 2, 0, 1])
-  choice.refused(2)
-  expect(choice.take('f')).toBe(0)
-  choice.done(2, 'c')
-  expect(choice.take('c')).toBe(1)
+  const choice = new ShellScheduler(3)
+  expect(['a', 'b', 'c', 'd', 'e'].map((host) => choice.acquire(host))).toEqual([0, 1, 2, 0, 1])
+  choice.markRefused(2)
+  expect(choice.acquire('f')).toBe(0)
+  choice.release(2, 'c')
+  expect(choice.acquire('c')).toBe(1)
 })
 
 /** Runs scripts for two hosts that can only succeed if they run concurrently. */

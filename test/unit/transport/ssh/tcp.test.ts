@@ -10,8 +10,10 @@ it('sets TCP_NODELAY on the socket', async () => {
   const { port } = server.address() as AddressInfo
   const socket = await openTcp({ address: '127.0.0.1', port } as Settings, 5000)
   // Node has no getter for this option, so read its private symbol.
-  const kept = Object.getOwnPropertySymbols(socket).find(({ description }) => description === 'kSetNoDelay')!
-  expect(Reflect.get(socket, kept)).toBe(true)
+  const noDelaySymbol = Object.getOwnPropertySymbols(socket).find(
+    ({ description }) => description === 'kSetNoDelay',
+  )!
+  expect(Reflect.get(socket, noDelaySymbol)).toBe(true)
   socket.destroy()
   server.close()
 })

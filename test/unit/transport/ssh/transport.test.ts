@@ -214,8 +214,8 @@ describe('connecting', () => {
     })
     const port = await portOf(slow)
     const sshArgs = [{ keyword: 'hostkeyalias', words: ['slow'], place: 'test' }]
-    const to = { ...server.target, port, sshArgs, hostKeyPolicy: 'accept-new' } as const
-    const host = await createTransport().connect(to)
+    const slowTarget = { ...server.target, port, sshArgs, hostKeyPolicy: 'accept-new' } as const
+    const host = await createTransport().connect(slowTarget)
     expect((await exited(host, 'echo in')).stdout).toBe('in\n')
     await host.close()
     slow.close()
@@ -245,12 +245,12 @@ describe('a connection', () => {
   it('reports which scripts may have run when it drops, and reruns none', async () => {
     const host = await connect()
     await exited(host, 'true')
-    let begun = false
+    let hasStarted = false
     const onOutput = (): void => {
-      begun = true
+      hasStarted = true
     }
     const running = host.run({ body: 'echo begun; sleep 5' }, { onOutput })
-    await eventually(() => begun)
+    await eventually(() => hasStarted)
     server.cut()
     expect(await running).toMatchObject({ kind: 'lost', sent: true })
     expect(await host.run({ body: 'echo again' })).toMatchObject({ kind: 'lost', sent: false })

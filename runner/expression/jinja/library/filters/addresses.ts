@@ -13,7 +13,7 @@ interface Block extends Address {
 const width = ({ version }: Address): number => (version === 4 ? 32 : 128)
 const size = (block: Block): bigint => 1n << BigInt(width(block) - block.prefix)
 const network = (block: Block): bigint => block.value - (block.value % size(block))
-const at = ({ version }: Address, value: bigint): string => writeAddress({ version, value })
+const formatAddress = ({ version }: Address, value: bigint): string => writeAddress({ version, value })
 
 function readBlock(value: unknown): Block | undefined {
   if (typeof value !== 'string') return undefined
@@ -35,29 +35,30 @@ function prefixOf(mask: string): number | undefined {
 /** The queries of `ipaddr('name')`. A query that does not apply to the address returns null. */
 const queries: Readonly<Record<string, (block: Block, written: string) => unknown>> = {
   '': (_, written) => written,
-  address: (block) => (isNetwork(block) && size(block) > 2n ? null : at(block, block.value)),
+  address: (block) => (isNetwork(block) && size(block) > 2n ? null : formatAddress(block, block.value)),
   bool: () => true,
-  broadcast: (block) => (size(block) > 2n ? at(block, network(block) + size(block) - 1n) : null),
-  first_usable: (block) => at(block, network(block) + (size(block) > 2n ? 1n : 0n)),
+  broadcast: (block) => (size(block) > 2n ? formatAddress(block, network(block) + size(block) - 1n) : null),
+  first_usable: (block) => formatAddress(block, network(block) + (size(block) > 2n ? 1n : 0n)),
   host: (block) =>
-    isNetwork(block) && size(block) > 2n ? null : `${at(block, block.value)}/${block.prefix}`,
-  'host/prefix': (block) => (isNetwork(block) ? null : `${at(block, block.value)}/${block.prefix}`),
+    isNetwork(block) && size(block) > 2n ? null : `${formatAddress(block, block.value)}/${block.prefix}`,
+  'host/prefix': (block) =>
+    isNetwork(block) ? null : `${formatAddress(block, block.value)}/${block.prefix}`,
   int: (block) => (block.hasPrefix ? `${block.value}/${block.prefix}` : Number(block.value)),
-  last_usable: (block) => at(block, network(block) + size(block) - (size(block) > 2n ? 2n : 1n)),
-  net: (block) => (isNetwork(block) ? `${at(block, network(block))}/${block.prefix}` : null),
-  netmask: (block) => at(block, (1n << BigInt(width(block))) - size(block)),
-  network: (block) => at(block, network(block)),
-  'network/prefix': (block) => `${at(block, network(block))}/${block.prefix}`,
+  last_usable: (block) => formatAddress(block, network(block) + size(block) - (size(block) > 2n ? 2n : 1n)),
+  net: (block) => (isNetwork(block) ? `${formatAddress(block, network(block))}/${block.prefix}` : null),
+  netmask: (block) => formatAddress(block, (1n << BigInt(width(block))) - size(block)),
+  network: (block) => formatAddress(block, network(block)),
+  'network/prefix': (block) => `${formatAddress(block, network(block))}/${block.prefix}`,
   prefix: (block) => block.prefix,
   private: (block, written) => (isPrivate(block) ? written : null),
   public: (block, written) => (isPrivate(block) ? null : written),
   range_usable: (block) => `${queries.first_usable!(block, '')}-${queries.last_usable!(block, '')}`,
   revdns: (block) =>
     block.version === 4
-      ? `${at(block, block.value).split('.').reverse().join('.')}.in-addr.arpa.`
+      ? `${formatAddress(block, block.value).split('.').reverse().join('.')}.in-addr.arpa.`
       : reverseNibbles(block),
   size: (block) => Number(size(block)),
-  subnet: (block) => `${at(block, network(block))}/${block.prefix}`,
+  subnet: (block) => `${formatAddress(block, network(block))}/${block.prefix}`,
   type: (block) => (isNetwork(block) ? 'network' : 'address'),
   version: (block) => block.version,
 }
@@ -102,7 +103,7 @@ function query(value: unknown, queryArg: unknown, version?: 4 | 6): unknown {
   const block = readBlock(value)
   if (!block || (version !== undefined && block.version !== version)) return false
   const index = typeof queryArg === 'string' ? undefined : numberOf(queryArg)
-  if (index !== undefined) return `${at(block, nth(block, index))}/${block.prefix}`
+  if (index !== undefined) return `${formatAddress(block, nth(block, index))}/${block.prefix}`
   const name = toText(queryArg)
   const known = aliases[name] ?? name
   if (Object.hasOwn(queries, known)) return queries[known]!(block, toText(value))
@@ -119,24 +120,24 @@ function subnet(value: unknown, given: CallArguments): unknown {
   const block = readBlock(value)
   if (!block) return false
   const [wanted, index] = [toText(given.get('query', '')), given.get('index', null)]
-  if (wanted === '') return `${at(block, network(block))}/${block.prefix}`
+  if (wanted === '') return `${formatAddress(block, network(block))}/${block.prefix}`
   const prefix = Number(wanted)
   if (!Number.isInteger(prefix)) return fail(`ipsubnet: '${wanted}' is not a prefix length`)
   const step = 1n << BigInt(width(block) - prefix)
   if (index === null)
     return prefix >= block.prefix
       ? String(size(block) / step)
-      : `${at(block, block.value - (block.value % step))}/${prefix}`
+      : `${formatAddress(block, block.value - (block.value % step))}/${prefix}`
   const offset = BigInt(toNumber(index)) * step
   const start = network(block) + (offset < 0n ? size(block) : 0n) + offset
-  return start >= network(block) + size(block) ? false : `${at(block, start)}/${prefix}`
+  return start >= network(block) + size(block) ? false : `${formatAddress(block, start)}/${prefix}`
 }
 
 function wrap(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(wrap)
   const block = readBlock(value)
   return block?.version === 6
-    ? `[${at(block, block.value)}]${block.hasPrefix ? `/${block.prefix}` : ''}`
+    ? `[${formatAddress(block, block.value)}]${block.hasPrefix ? `/${block.prefix}` : ''}`
     : value
 }
 
@@ -144,7 +145,7 @@ export const addressFilters: Readonly<Record<string, Definition>> = {
   ipaddr: define('query', (value, given) => query(value, given.get('query', ''))),
   ipmath: define('amount', (value, given) => {
     const block = readBlock(value) ?? fail(`ipmath: ${toText(value)} is not an address`)
-    return at(block, block.value + BigInt(given.number('amount', 0)))
+    return formatAddress(block, block.value + BigInt(given.number('amount', 0)))
   }),
   ipsubnet: define('query index', subnet),
   ipv4: define('query', (value, given) => query(value, given.get('query', ''), 4)),

@@ -110,7 +110,7 @@ function asSet(items: readonly unknown[]): unknown[] {
 
 const maxItems = 1_000_000
 
-function bounded(items: Iterable<unknown[]>): unknown[][] {
+function collectWithinLimit(items: Iterable<unknown[]>): unknown[][] {
   const found: unknown[][] = []
   for (const item of items)
     if (found.push(item) > maxItems) fail(`the result would have more than ${maxItems} items`)
@@ -140,7 +140,7 @@ export const listFilters: Readonly<Record<string, Definition>> = {
     })
   }),
   combinations: define('size', (value, given) =>
-    bounded(choices(toList(value), given.number('size', 2), false)),
+    collectWithinLimit(choices(toList(value), given.number('size', 2), false)),
   ),
   count: length,
   difference: define('other', (value, given) => asSet(difference(value, given.get('other')))),
@@ -161,11 +161,11 @@ export const listFilters: Readonly<Record<string, Definition>> = {
       return found instanceof Undefined ? (given.get('default') ?? defined(found)) : found
     }
     const isCaseSensitive = given.flag('case_sensitive')
-    const same = (item: unknown) => foldCase(groupKey(item), isCaseSensitive)
-    const items = [...toList(value)].sort((a, b) => order(same(a), same(b)))
-    return unique(items, same).map((first) => [
+    const comparisonKey = (item: unknown) => foldCase(groupKey(item), isCaseSensitive)
+    const items = [...toList(value)].sort((a, b) => order(comparisonKey(a), comparisonKey(b)))
+    return unique(items, comparisonKey).map((first) => [
       groupKey(first),
-      items.filter((item) => isEqual(same(item), same(first))),
+      items.filter((item) => isEqual(comparisonKey(item), comparisonKey(first))),
     ])
   }),
   intersect: define('other', (value, given) =>
@@ -196,7 +196,9 @@ export const listFilters: Readonly<Record<string, Definition>> = {
   max: define('case_sensitive attribute', extreme(1)),
   min: define('case_sensitive attribute', extreme(-1)),
   permutations: define('size', (value, given) =>
-    bounded(choices(toList(value), toNumber(given.get('size', null) ?? toList(value).length), true)),
+    collectWithinLimit(
+      choices(toList(value), toNumber(given.get('size', null) ?? toList(value).length), true),
+    ),
   ),
   product: define('* repeat', (value, given) => {
     const lists = Array.from({ length: given.number('repeat', 1) }, () =>
@@ -239,11 +241,11 @@ export const listFilters: Readonly<Record<string, Definition>> = {
   }),
   slice: define('slices fill_with', (value, given) => {
     const [items, count, fill] = [toList(value), given.number('slices', 1), given.get('fill_with', null)]
-    const [size, more] = [Math.floor(items.length / count), items.length % count]
+    const [size, remainder] = [Math.floor(items.length / count), items.length % count]
     return Array.from({ length: count }, (_, column) => {
-      const from = column * size + Math.min(column, more)
-      const part = items.slice(from, from + size + (column < more ? 1 : 0))
-      return fill !== null && column >= more ? [...part, fill] : part
+      const from = column * size + Math.min(column, remainder)
+      const part = items.slice(from, from + size + (column < remainder ? 1 : 0))
+      return fill !== null && column >= remainder ? [...part, fill] : part
     })
   }),
   duplicates: define('', (value) => {

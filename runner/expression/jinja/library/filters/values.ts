@@ -24,7 +24,7 @@ const orDefault = define(
 )
 
 /** Parses a number for the `int` and `float` filters. Returns undefined if the value is not numeric. */
-function parsed(value: unknown): number | undefined {
+function parseNumber(value: unknown): number | undefined {
   const number = numberOf(value)
   if (number !== undefined || typeof value !== 'string') return number
   const text = value.trim().replaceAll('_', '')
@@ -42,7 +42,7 @@ function toInteger(value: unknown, base: number): number | Float | undefined {
   if (base === 10 && typeof value === 'string' && /^\s*-?\d{16,}\s*$/.test(value))
     return integer(BigInt(value))
   if (base === 10 || typeof value !== 'string') {
-    const number = parsed(value)
+    const number = parseNumber(value)
     return number === undefined ? undefined : Math.trunc(number)
   }
   const found = Number.parseInt(value.trim().replace(/^0[xob]/i, ''), base)
@@ -80,7 +80,7 @@ export const valueFilters: Readonly<Record<string, Definition>> = {
     return `${(bytes / step ** power).toFixed(1)} ${isBinary ? `${units[power]}i` : units[power]!.toLowerCase().replace(/[^k]/, (unit) => unit.toUpperCase())}B`
   }),
   float: define('default', (value, given) => {
-    const number = parsed(value) ?? notFinite.get(String(value).trim().toLowerCase())
+    const number = parseNumber(value) ?? notFinite.get(String(value).trim().toLowerCase())
     return number === undefined ? given.get('default', new Float(0)) : float(number)
   }),
   human_readable: define('isbits unit', (value, given) => {

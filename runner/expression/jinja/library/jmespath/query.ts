@@ -63,7 +63,7 @@ function numeric(predicate: (a: number, b: number) => boolean) {
 export function readQuery(text: string): Query {
   const parser = new Parser(tokensOf(text), text)
   const query = parser.expression(0)
-  parser.end()
+  parser.expectEnd()
   return query
 }
 
@@ -75,29 +75,29 @@ class Parser {
     private readonly text: string,
   ) {}
 
-  end(): void {
-    if (this.at < this.tokens.length) this.refuse()
+  expectEnd(): void {
+    if (this.at < this.tokens.length) this.throwSyntaxError()
   }
 
   /** Parses an expression, consuming operators while their binding power exceeds `minPower`. */
   expression(minPower: number): Query {
     const first = this.tokens[this.at++]
-    if (!first) return this.refuse()
-    let left = this.start(first)
+    if (!first) return this.throwSyntaxError()
+    let left = this.parsePrefix(first)
     for (
       let symbol = this.sign();
       symbol !== undefined && minPower < (bindingPower[symbol] ?? 0);
       symbol = this.sign()
     ) {
       this.at++
-      left = this.continuation(symbol, left)
+      left = this.parseInfix(symbol, left)
     }
     return left
   }
 
-  private start({ kind, value }: Token): Query {
+  private parsePrefix({ kind, value }: Token): Query {
     if (kind === 'literal') return () => value
-    if (kind === 'name') return this.takes('(') ? this.call(String(value)) : memberOf(String(value))
+    if (kind === 'name') return this.accept('(') ? this.call(String(value)) : memberOf(String(value))
     switch (value) {
       case '@':
         return identity
@@ -111,7 +111,7 @@ class Parser {
       }
       case '(': {
         const query = this.expression(0)
-        this.must(')')
+        this.expect(')')
         return query
       }
       case '*': {
@@ -124,16 +124,16 @@ class Parser {
         return this.isIndex() ? this.index(identity) : this.list()
       case '[]':
       case '[?':
-        return this.continuation(value, identity)
+        return this.parseInfix(value, identity)
       default:
-        return this.refuse()
+        return this.throwSyntaxError()
     }
   }
 
-  private continuation(symbol: string, left: Query): Query {
+  private parseInfix(symbol: string, left: Query): Query {
     switch (symbol) {
       case '.': {
-        if (this.takes('*')) {
+        if (this.accept('*')) {
           const rest = this.rest(bindingPower['.']!)
           return (input) => project(valuesOf(left(input)), rest)
         }
@@ -161,7 +161,7 @@ class Parser {
       }
       case '[?': {
         const condition = this.expression(0)
-        this.must(']')
+        this.expect(']')
         const rest = this.sign() === '[]' ? identity : this.rest(bindingPower['[?']!)
         return (input) => {
           const items = left(input)
@@ -171,7 +171,7 @@ class Parser {
       case '[':
         return this.index(left)
       default: {
-        const compare = comparisons[symbol] ?? this.refuse()
+        const compare = comparisons[symbol] ?? this.throwSyntaxError()
         const right = this.expression(bindingPower[symbol]!)
         return (input) => compare(left(input), right(input))
       }
@@ -186,12 +186,12 @@ class Parser {
       this.at++
       return this.afterDot(minPower)
     }
-    return symbol === '[' || symbol === '[?' ? this.expression(minPower) : this.refuse()
+    return symbol === '[' || symbol === '[?' ? this.expression(minPower) : this.throwSyntaxError()
   }
 
   private afterDot(minPower: number): Query {
-    if (this.takes('[')) return this.list()
-    return this.takes('{') ? this.mapping() : this.expression(minPower)
+    if (this.accept('[')) return this.list()
+    return this.accept('{') ? this.mapping() : this.expression(minPower)
   }
 
   private isIndex(): boolean {
@@ -202,17 +202,17 @@ class Parser {
 
   /** Parses `[0]`, `[1:3]` or `[*]`. */
   private index(left: Query): Query {
-    if (this.takes('*')) {
-      this.must(']')
+    if (this.accept('*')) {
+      this.expect(']')
       const rest = this.rest(bindingPower['*']!)
       return (input) => project(left(input), rest)
     }
     const bounds: (number | undefined)[] = [undefined]
-    while (!this.takes(']')) {
+    while (!this.accept(']')) {
       const token = this.tokens[this.at++]
       if (token?.kind === 'number') bounds[bounds.length - 1] = token.value as number
       else if (token?.value === ':' && bounds.length < 3) bounds.push(undefined)
-      else this.refuse()
+      else this.throwSyntaxError()
     }
     if (bounds.length === 1)
       return (input) => {
@@ -224,15 +224,15 @@ class Parser {
   }
 
   private list(): Query {
-    const queries = this.listed(']', () => this.expression(0))
+    const queries = this.parseCommaSeparated(']', () => this.expression(0))
     return (input) => (input === null ? null : queries.map((query) => query(input)))
   }
 
   private mapping(): Query {
-    const entries = this.listed('}', () => {
+    const entries = this.parseCommaSeparated('}', () => {
       const key = this.tokens[this.at++]
-      if (key?.kind !== 'name') return this.refuse()
-      this.must(':')
+      if (key?.kind !== 'name') return this.throwSyntaxError()
+      this.expect(':')
       return [String(key.value), this.expression(0)] as const
     })
     return (input) =>
@@ -240,7 +240,7 @@ class Parser {
   }
 
   private call(name: string): Query {
-    const args = this.takes(')') ? [] : this.listed(')', () => this.expression(0))
+    const args = this.accept(')') ? [] : this.parseCommaSeparated(')', () => this.expression(0))
     return (input) =>
       callFunction(
         name,
@@ -248,10 +248,10 @@ class Parser {
       )
   }
 
-  private listed<T>(end: string, read: () => T): T[] {
+  private parseCommaSeparated<T>(end: string, read: () => T): T[] {
     const items = [read()]
-    while (this.takes(',')) items.push(read())
-    this.must(end)
+    while (this.accept(',')) items.push(read())
+    this.expect(end)
     return items
   }
 
@@ -260,17 +260,17 @@ class Parser {
     return token?.kind === 'sign' ? String(token.value) : undefined
   }
 
-  private takes(symbol: string): boolean {
+  private accept(symbol: string): boolean {
     if (this.sign() !== symbol) return false
     this.at++
     return true
   }
 
-  private must(symbol: string): void {
-    if (!this.takes(symbol)) this.refuse()
+  private expect(symbol: string): void {
+    if (!this.accept(symbol)) this.throwSyntaxError()
   }
 
-  private refuse(): never {
+  private throwSyntaxError(): never {
     const token = this.tokens[this.at] ?? this.tokens.at(-1)
     return fail(
       `json_query: ${token ? `'${String(token.value)}' is not expected` : 'the query is empty'} in ${this.text}`,

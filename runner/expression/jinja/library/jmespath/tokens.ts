@@ -7,19 +7,19 @@ export interface Token {
   readonly value: unknown
 }
 
-const rule =
+const tokenPattern =
   /\s+|([A-Za-z_]\w*)|"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|`((?:[^`\\]|\\.)*)`|(-?\d+)|(\[\?|\[\]|&&|\|\||==|!=|<=|>=|[.*[\],:{}()&|!<>@])/y
 
 export function tokensOf(text: string): Token[] {
   const tokens: Token[] = []
-  rule.lastIndex = 0
-  while (rule.lastIndex < text.length) {
-    const at = rule.lastIndex
-    const match = rule.exec(text)
+  tokenPattern.lastIndex = 0
+  while (tokenPattern.lastIndex < text.length) {
+    const at = tokenPattern.lastIndex
+    const match = tokenPattern.exec(text)
     if (!match) return fail(`json_query: unexpected '${text[at]}' at position ${at + 1} in ${text}`)
     const [, name, quoted, raw, json, number, sign] = match
     if (name !== undefined) tokens.push({ kind: 'name', value: name })
-    else if (quoted !== undefined) tokens.push({ kind: 'name', value: parsed(`"${quoted}"`) })
+    else if (quoted !== undefined) tokens.push({ kind: 'name', value: parseJsonOrFail(`"${quoted}"`) })
     else if (raw !== undefined) tokens.push({ kind: 'literal', value: raw.replaceAll("\\'", "'") })
     else if (json !== undefined) tokens.push({ kind: 'literal', value: literal(json.replaceAll('\\`', '`')) })
     else if (number !== undefined) tokens.push({ kind: 'number', value: Number(number) })
@@ -28,7 +28,7 @@ export function tokensOf(text: string): Token[] {
   return tokens
 }
 
-function parsed(json: string): unknown {
+function parseJsonOrFail(json: string): unknown {
   try {
     return parseLimitedJson(json)
   } catch {

@@ -29,7 +29,7 @@ export interface ServerContext {
   critical: CriticalConfig
   store: Store
   /** The time of the last heartbeat, by node name. Populated only on the leader. */
-  beats: Map<string, number>
+  heartbeatTimes: Map<string, number>
   /** Whether /readyz reports success. */
   ready: boolean
 }

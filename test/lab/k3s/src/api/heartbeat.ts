@@ -60,7 +60,7 @@ export async function handleHeartbeat(context: ServerContext, beat: Heartbeat): 
   const kv = localKv(context.store)
   const node = getObject(kv, nodes, undefined, beat.node)
   if (node !== undefined) {
-    await context.store.atLeader('/beat', { node: beat.node })
+    await context.store.forwardToLeader('/beat', { node: beat.node })
     if (JSON.stringify(withStatus(node, beat)) !== JSON.stringify(node))
       await changeObject(context.store, nodes, undefined, beat.node, (old) => withStatus(old, beat))
   }

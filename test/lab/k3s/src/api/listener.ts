@@ -26,14 +26,14 @@ interface Result {
  * runs kube-apiserver. Returns a function that stops the listeners.
  */
 export async function serveApi(context: ServerContext, address: string | undefined): Promise<() => void> {
-  const places = [
+  const endpoints = [
     { port: context.port, ...(address === undefined ? {} : { host: address }) },
     ...(context.config.bool('disable-apiserver')
       ? []
       : [{ port: context.config.int('apiserver-port', context.port + 1), host: '127.0.0.1' }]),
   ]
   const stops: (() => void)[] = []
-  for (const endpoint of places) stops.push(await serve(context, endpoint))
+  for (const endpoint of endpoints) stops.push(await serve(context, endpoint))
   return () => {
     for (const stop of stops) stop()
   }
@@ -73,8 +73,8 @@ async function handleRequest(
   try {
     result = await route(context, incoming)
   } catch (error) {
-    const known = error instanceof ApiError ? error : new ApiError(500, 'InternalError', reason(error))
-    result = { status: known.status, body: statusOf(known) }
+    const apiError = error instanceof ApiError ? error : new ApiError(500, 'InternalError', reason(error))
+    result = { status: apiError.status, body: statusOf(apiError) }
     if (!(error instanceof ApiError)) log('error', `${incoming.method} ${incoming.url}: ${reason(error)}`)
   }
   const text = typeof result.body === 'string' ? result.body : JSON.stringify(result.body)

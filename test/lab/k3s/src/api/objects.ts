@@ -26,11 +26,11 @@ export function listObjects(kv: Kv, resource: Resource, namespace?: string): Kub
   return [...kv.data.keys()]
     .filter((key) => key.startsWith(prefix))
     .sort()
-    .map((key) => shown(kv, key))
+    .map((key) => readObject(kv, key))
 }
 
 /** Decodes a stored value, decrypting it if it is an encrypted Secret. @throws ApiError 500 if decryption fails */
-function opened(key: string, value: unknown): KubeObject {
+function decodeObject(key: string, value: unknown): KubeObject {
   try {
     return openSecret(value) as KubeObject
   } catch (error) {
@@ -43,9 +43,9 @@ function opened(key: string, value: unknown): KubeObject {
 }
 
 /** Returns an object with its resourceVersion. Stored values are immutable, so a shallow copy suffices and keeps polling fast. */
-function shown(kv: Kv, key: string): KubeObject {
+function readObject(kv: Kv, key: string): KubeObject {
   const entry = kv.data.get(key)
-  const object = opened(key, entry?.value)
+  const object = decodeObject(key, entry?.value)
   return { ...object, metadata: { ...object.metadata, resourceVersion: String(entry?.mod ?? 0) } }
 }
 
@@ -57,7 +57,7 @@ export function getObject(
   name: string,
 ): KubeObject | undefined {
   const key = keyOf(resource, namespace, name)
-  return kv.data.has(key) ? shown(kv, key) : undefined
+  return kv.data.has(key) ? readObject(kv, key) : undefined
 }
 
 function toStoredObject(object: KubeObject): KubeObject {
@@ -65,7 +65,7 @@ function toStoredObject(object: KubeObject): KubeObject {
   return { ...object, metadata }
 }
 
-const sealed = (resource: Resource, object: KubeObject): unknown =>
+const encodeObject = (resource: Resource, object: KubeObject): unknown =>
   resource === secrets ? sealSecret(object) : object
 
 /** Stores a new object. @throws ApiError 409 if it already exists */
@@ -81,14 +81,14 @@ export async function createObject(
     metadata.name = metadata.generateName + randomUUID().slice(0, 5)
   metadata.uid = randomUUID()
   metadata.creationTimestamp = new Date().toISOString().replace(/\.\d+Z$/, 'Z')
-  const ready = toStoredObject({ ...object, metadata })
-  if (resource.plural === 'pods') ready.status ??= { phase: 'Pending' }
+  const stored = toStoredObject({ ...object, metadata })
+  if (resource.plural === 'pods') stored.status ??= { phase: 'Pending' }
   await update<unknown>(store, keyOf(resource, metadata.namespace, metadata.name), (old) => {
     if (old !== undefined)
       throw new ApiError(409, 'AlreadyExists', `${resource.plural} "${metadata.name}" already exists`)
-    return sealed(resource, ready)
+    return encodeObject(resource, stored)
   })
-  return ready
+  return stored
 }
 
 /** Updates an object. @throws ApiError 404 if it does not exist */
@@ -103,8 +103,8 @@ export async function changeObject(
   const key = keyOf(resource, namespace, name)
   await update<unknown>(store, key, (old) => {
     if (old === undefined) throw notFound(resource, name)
-    result = toStoredObject(change(opened(key, old)))
-    return sealed(resource, result)
+    result = toStoredObject(change(decodeObject(key, old)))
+    return encodeObject(resource, result)
   })
   if (result === undefined) throw new Unavailable('etcdserver: request timed out')
   return result

@@ -31,7 +31,7 @@ export interface Resource {
 }
 
 /** Columns: kind, plural, apiVersion, scope (`n` for namespaced), short names. */
-const known: Resource[] = `
+const knownResources: Resource[] = `
 Node nodes v1 - no
 Namespace namespaces v1 - ns
 PersistentVolume persistentvolumes v1 - pv
@@ -89,14 +89,14 @@ ETCDSnapshotFile etcdsnapshotfiles k3s.cattle.io/v1 -
 /** Finds a resource by any name that kubectl accepts: `node`, `nodes`, `no`, `nodes.v1`, `Deployment.apps`. */
 export function findResource(word: string): Resource | undefined {
   const name = word.toLowerCase().split('.')[0] ?? ''
-  return known.find(
+  return knownResources.find(
     (item) => item.plural === name || item.kind.toLowerCase() === name || item.short.includes(name),
   )
 }
 
 /** Returns the resource for a kind. Unknown (custom) kinds are assumed to be namespaced. */
 export function resourceOf(apiVersion: string, kind: string): Resource {
-  const exact = known.find((item) => item.kind === kind && item.apiVersion === apiVersion)
+  const exact = knownResources.find((item) => item.kind === kind && item.apiVersion === apiVersion)
   if (exact !== undefined) return exact
   const lower = kind.toLowerCase()
   const plural = /[^aeiou]y$/.test(lower)
@@ -109,7 +109,7 @@ export function resourceOf(apiVersion: string, kind: string): Resource {
 
 /** Returns the resource for the API version and plural in a REST path. */
 export function resourceByPath(apiVersion: string, plural: string): Resource {
-  const exact = known.find(
+  const exact = knownResources.find(
     (item) => item.plural === plural && groupOf(item.apiVersion) === groupOf(apiVersion),
   )
   return exact ?? { kind: '', plural, apiVersion, namespaced: true, short: [] }
@@ -139,6 +139,6 @@ export function pathOf(resource: Resource, namespace?: string, name?: string): s
   return `${base}${scope}/${resource.plural}${name === undefined ? '' : `/${name}`}`
 }
 
-export const nodes = known[0] as Resource
+export const nodes = knownResources[0] as Resource
 export const pods = findResource('pods') as Resource
 export const secrets = findResource('secrets') as Resource

@@ -51,7 +51,7 @@ export function sealSecret(object: unknown, list: readonly Provider[] = provider
   return `k8s:enc:${first.kind}:v1:${first.key.name}:${Buffer.concat([iv, tag, data]).toString('base64')}`
 }
 
-function unknownKey(list: readonly Provider[], kind: string | undefined): string {
+function unknownKeyMessage(list: readonly Provider[], kind: string | undefined): string {
   const label = { aescbc: 'AES', secretbox: 'Secretbox' }[kind ?? ''] ?? ''
   return keysOf(list).some((each) => each.kind === kind)
     ? `no matching key was found for the provided ${label} transformer`
@@ -62,12 +62,12 @@ function unknownKey(list: readonly Provider[], kind: string | undefined): string
 export function openSecret(value: unknown, list: readonly Provider[] = providers): unknown {
   if (typeof value !== 'string') return value
   const [, kind, name = '', text = ''] = /^k8s:enc:(\w+):v1:(.*):([^:]*)$/.exec(value) ?? []
-  const known = keysOf(list).find((each) => each.kind === kind && each.key.name === name)
-  if (known === undefined) throw new Error(unknownKey(list, kind))
-  const { name: cipherName, ivBytes, tagBytes } = ciphers[known.kind]
+  const matchingKey = keysOf(list).find((each) => each.kind === kind && each.key.name === name)
+  if (matchingKey === undefined) throw new Error(unknownKeyMessage(list, kind))
+  const { name: cipherName, ivBytes, tagBytes } = ciphers[matchingKey.kind]
   const bytes = Buffer.from(text, 'base64')
   const iv = bytes.subarray(0, ivBytes)
-  const decipher = createDecipheriv(cipherName as 'chacha20-poly1305', secretOf(known.key), iv, {
+  const decipher = createDecipheriv(cipherName as 'chacha20-poly1305', secretOf(matchingKey.key), iv, {
     authTagLength: 16,
   })
   if (tagBytes > 0) decipher.setAuthTag(bytes.subarray(ivBytes, ivBytes + tagBytes))
@@ -76,7 +76,7 @@ export function openSecret(value: unknown, list: readonly Provider[] = providers
     return JSON.parse(data.toString('utf8'))
   } catch {
     throw new Error(
-      known.kind === 'aescbc'
+      matchingKey.kind === 'aescbc'
         ? 'invalid padding on input'
         : 'output array was not large enough for encryption',
     )

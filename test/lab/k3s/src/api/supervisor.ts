@@ -22,7 +22,7 @@ interface Route {
 const nodeGroups = [agentGroup, 'system:nodes', bootstrapGroup]
 
 /** Returns the member list as JSON in etcd's format, plus a `standIn` field for other stand-in servers. */
-function info(context: ServerContext): string {
+function memberListJson(context: ServerContext): string {
   const members = memberList(context.store)
   const response = {
     members: members.map(({ id, name, address, learner }) => ({
@@ -42,7 +42,7 @@ const encryption = { who: 'server', component: 'secret-encrypt' } as const
 
 /** The routes of k3s's pkg/server/handlers/router.go and pkg/etcd, plus two that only the stand-in's kubelets use. */
 const routes: Record<string, Route> = {
-  '/db/info': { who: 'local', run: info },
+  '/db/info': { who: 'local', run: memberListJson },
   '/db/snapshot': {
     who: 'server',
     component: 'etcd-snapshot',

@@ -58,7 +58,7 @@ export async function agent(argv: readonly string[]): Promise<void> {
     base,
     supervisor,
     learn: balancer.learn,
-    lost: balancer.rotate,
+    onServerUnreachable: balancer.rotate,
   })
   onStop(() => {
     stopKubelet()

@@ -25,7 +25,7 @@ function selectedServices(config: Config, action: string): string[] {
 }
 
 const levels = { OK: 'info', WARNING: 'warning', EXPIRED: 'error', 'NOT YET VALID': 'error' } as const
-const ends = {
+const statusPhrases = {
   OK: 'is ok, expires at',
   WARNING: 'will expire within 120 days at',
   EXPIRED: 'expired at',
@@ -39,7 +39,7 @@ const shortDate = (iso: string): string => {
 
 function table(rows: readonly Row[]): string {
   const titles = ['FILENAME', 'SUBJECT', 'USAGES', 'EXPIRES', 'RESIDUAL TIME', 'STATUS']
-  const lines = titles.map((title) => '-'.repeat(title.length))
+  const underlines = titles.map((title) => '-'.repeat(title.length))
   const cells = rows.map((row) => [
     row.Filename,
     row.Subject,
@@ -48,7 +48,7 @@ function table(rows: readonly Row[]): string {
     formatRemaining(row.ResidualTime),
     row.Status,
   ])
-  return `\n${renderTable([titles, lines, ...cells])}`
+  return `\n${renderTable([titles, underlines, ...cells])}`
 }
 
 async function check(config: Config): Promise<void> {
@@ -62,7 +62,7 @@ async function check(config: Config): Promise<void> {
     for (const row of rows)
       log(
         levels[row.Status],
-        `${row.Filename}: certificate ${row.Subject} (${row.Usages.join(',')}) ${ends[row.Status]} ${row.ExpiryTime}`,
+        `${row.Filename}: certificate ${row.Subject} (${row.Usages.join(',')}) ${statusPhrases[row.Status]} ${row.ExpiryTime}`,
       )
 }
 

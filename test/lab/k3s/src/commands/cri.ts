@@ -93,16 +93,16 @@ export async function crictl(argv: readonly string[]): Promise<void> {
   if (words[0] === '--version' || argv.includes('--version'))
     return void process.stdout.write(`crictl version ${version}\n`)
   requireRuntime()
-  const driver = await usesSystemdCgroup()
+  const isSystemdDriver = await usesSystemdCgroup()
   switch (words[0]) {
     case 'info':
       return printJson({
         status: { conditions: [{ type: 'RuntimeReady', status: true, reason: '', message: '' }] },
-        config: { containerd: { runtimes: { runc: { options: { SystemdCgroup: driver } } } } },
+        config: { containerd: { runtimes: { runc: { options: { SystemdCgroup: isSystemdDriver } } } } },
         note: standInNotice,
       })
     case 'runtime-config':
-      return printJson({ linux: { cgroupDriver: driver ? 'SYSTEMD' : 'CGROUPFS' } })
+      return printJson({ linux: { cgroupDriver: isSystemdDriver ? 'SYSTEMD' : 'CGROUPFS' } })
     case 'pods':
       return printPods(quiet, json)
     case 'ps':

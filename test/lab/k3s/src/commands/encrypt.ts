@@ -8,7 +8,7 @@ import { requestServer, runSubcommand, type Subcommand, serverToken } from './lo
 const path = '/v1-k3s/encrypt'
 
 /** Formats the output of `secrets-encrypt status` as k3s does. */
-export function showStatus(status: EncryptionStatus): string {
+export function formatStatus(status: EncryptionStatus): string {
   if (status.enable === undefined) return 'Encryption Status: Disabled, no configuration file found\n'
   const rows = [
     ...(status.activekey === '' ? [] : [[' *', ...status.activekey.split(' ')]]),
@@ -22,7 +22,7 @@ ${rows.length === 0 ? '' : `\n${renderTable(table, 2)}`}
 `
 }
 
-const access = (config: Config) => ({
+const serverAndToken = (config: Config) => ({
   server: config.str('server'),
   token: serverToken(config, config.str('token')),
 })
@@ -31,32 +31,32 @@ async function status(config: Config): Promise<void> {
   const found = await requestServer<EncryptionStatus>({
     method: 'GET',
     path: `${path}/status`,
-    ...access(config),
+    ...serverAndToken(config),
   })
   const json = (config.str('output') ?? '').toLowerCase() === 'json'
-  process.stdout.write(json ? `${JSON.stringify(found, null, '\t')}\n` : showStatus(found))
+  process.stdout.write(json ? `${JSON.stringify(found, null, '\t')}\n` : formatStatus(found))
 }
 
 /** Defines a subcommand that sends `body` to the server and prints `done` on success. `more` lists additional flags. */
-const change = (
+const changeCommand = (
   verb: string,
   usage: string,
   body: EncryptionRequest,
-  done: string,
-  more = '',
+  successMessage: string,
+  extraFlags = '',
 ): Subcommand => ({
   name: `secrets-encrypt ${verb}`,
   usage,
-  flags: [...encryptFlags, ...(more === '' ? [] : flagTable(more))],
+  flags: [...encryptFlags, ...(extraFlags === '' ? [] : flagTable(extraFlags))],
   run: async (config) => {
     const flags = { force: config.bool('force'), skip: config.bool('skip') }
     await requestServer({
       method: 'PUT',
       path: `${path}/config`,
       body: { ...body, ...flags },
-      ...access(config),
+      ...serverAndToken(config),
     })
-    process.stdout.write(`${done}\n`)
+    process.stdout.write(`${successMessage}\n`)
   },
 })
 
@@ -68,30 +68,30 @@ const commands: Subcommand[] = [
     flags: [...encryptFlags, ...flagTable('output,o:string')],
     run: status,
   },
-  change('enable', 'Enable secrets encryption', { enable: true }, 'secrets-encryption enabled'),
-  change('disable', 'Disable secrets encryption', { enable: false }, 'secrets-encryption disabled'),
-  change(
+  changeCommand('enable', 'Enable secrets encryption', { enable: true }, 'secrets-encryption enabled'),
+  changeCommand('disable', 'Disable secrets encryption', { enable: false }, 'secrets-encryption disabled'),
+  changeCommand(
     'prepare',
     'Prepare for encryption keys rotation',
     { stage: 'prepare' },
     'prepare completed successfully',
     force,
   ),
-  change(
+  changeCommand(
     'rotate',
     'Rotate secrets encryption keys',
     { stage: 'rotate' },
     'rotate completed successfully',
     force,
   ),
-  change(
+  changeCommand(
     'reencrypt',
     'Reencrypt all data with new encryption key',
     { stage: 'reencrypt_active' },
     'reencryption started',
     `${force} skip:bool`,
   ),
-  change(
+  changeCommand(
     'rotate-keys',
     'Dynamically rotates secrets encryption keys and re-encrypt secrets',
     { stage: 'rotate_keys' },

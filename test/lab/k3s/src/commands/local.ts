@@ -8,7 +8,7 @@ import { connect, hostPort, serverUrl } from '../node/access.js'
 
 /** A subcommand such as `token list`. An alias such as `ls` is a separate entry. */
 export interface Subcommand extends Command {
-  reads?: ConfigFileMode
+  configFileMode?: ConfigFileMode
   /** The name of a required flag. */
   needs?: string
   run(config: Config): Promise<void> | void
@@ -30,7 +30,7 @@ export async function runSubcommand(
     )
   }
   if (found === undefined) throw new CommandError(`No help topic for '${verb}'`, 3)
-  const config = await loadConfig(found, rest, found.reads)
+  const config = await loadConfig(found, rest, found.configFileMode)
   if (found.needs !== undefined && !config.has(found.needs)) {
     process.stdout.write(`${helpOf(found)}\n`)
     throw new Fatal(`Required flag "${found.needs}" not set`)

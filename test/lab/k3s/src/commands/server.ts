@@ -22,7 +22,7 @@ import { configuredToken } from '../node/access.js'
 import { nodeIp, nodeName } from '../node/identity.js'
 import { startKubelet } from '../node/kubelet.js'
 import { saveShared } from '../operations/bootstrap.js'
-import { showEncryption } from '../operations/encryptionStatus.js'
+import { publishEncryptionStage } from '../operations/encryptionStatus.js'
 import { writeKubeconfig } from '../operations/kubeconfig.js'
 import { stageManifests } from '../operations/manifests.js'
 import { prepareServer } from '../operations/prepareServer.js'
@@ -82,7 +82,7 @@ function newContext(config: Config, dirs: Dirs, port: number): ServerContext {
     agentToken: configuredToken(config, 'agent-token'),
     critical: criticalValues(config),
     store: undefined as never,
-    beats: new Map(),
+    heartbeatTimes: new Map(),
     ready: false,
   }
 }
@@ -121,7 +121,7 @@ export async function server(argv: readonly string[]): Promise<void> {
   const stopControllers = startControllers(context)
   const closePorts = openLocalPorts(portsOf(context))
   const stopKubelet = config.bool('disable-agent') ? () => undefined : await startServerNode(context, argv)
-  if (!config.bool('disable-agent')) await showEncryption(context)
+  if (!config.bool('disable-agent')) await publishEncryptionStage(context)
   onStop(async () => {
     stopControllers()
     closePorts()

@@ -65,7 +65,7 @@ const command = (verb: string, usage: string, run: Subcommand['run']): Subcomman
   name: `etcd-snapshot ${verb}`,
   usage,
   flags: [...snapshotFlags, ...(run === list ? flagTable('output,o:string') : [])],
-  reads: 'known',
+  configFileMode: 'known',
   run,
 })
 

@@ -21,7 +21,7 @@ export interface Config {
  */
 export type ConfigFileMode = 'known' | 'all' | 'nothing'
 
-function view(values: Values, rest: string[]): Config {
+function createConfig(values: Values, rest: string[]): Config {
   const last = (name: string): string | undefined => values.get(name)?.at(-1)
   return {
     str: (name) => (last(name) === '' ? undefined : last(name)),
@@ -47,7 +47,7 @@ export function buildConfig(
     if (value === undefined || value === '' || values.has(flag.name)) continue
     for (const part of flag.kind === 'list' ? value.split(',') : [value]) setValue(values, flag, part)
   }
-  return view(values, rest)
+  return createConfig(values, rest)
 }
 
 function configFile(argv: readonly string[]): string {
@@ -62,11 +62,11 @@ function configFile(argv: readonly string[]): string {
 export async function loadConfig(
   command: Command,
   argv: readonly string[],
-  reads: ConfigFileMode = 'nothing',
+  fileMode: ConfigFileMode = 'nothing',
 ): Promise<Config> {
   // Report command-line errors before reading the file.
   parseArguments(command, argv)
-  const all = reads === 'nothing' ? [] : await fileArguments(configFile(argv))
-  const fromFile = reads === 'known' ? withoutUnknown(command.flags, all) : all
+  const all = fileMode === 'nothing' ? [] : await fileArguments(configFile(argv))
+  const fromFile = fileMode === 'known' ? withoutUnknown(command.flags, all) : all
   return buildConfig(command, fromFile, argv, process.env)
 }

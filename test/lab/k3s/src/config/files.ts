@@ -7,7 +7,7 @@ import type { Flag } from './flags.js'
 
 type Yaml = Record<string, unknown>
 
-function texts(value: unknown): string[] {
+function toStrings(value: unknown): string[] {
   if (Array.isArray(value)) return value.map((item) => String(item ?? ''))
   return [String(value ?? '')]
 }
@@ -19,7 +19,7 @@ export function mergeDocuments(documents: readonly Yaml[]): Map<string, string[]
     for (const [key, value] of Object.entries(document)) {
       const name = key.replace(/\+$/, '')
       const old = key.endsWith('+') ? (merged.get(name) ?? []) : []
-      merged.set(name, [...old, ...texts(value)])
+      merged.set(name, [...old, ...toStrings(value)])
     }
   return merged
 }

@@ -29,7 +29,7 @@ export async function releaseLease(context: ServerContext): Promise<void> {
 }
 
 /** Handles the loss of the datastore. The lease holder cannot renew and exits, like k3s. Other servers keep running. */
-export function loseLease(context: ServerContext): void {
+export function handleLeaseLoss(context: ServerContext): void {
   if (leaseOf(context)?.holder !== context.nodeName) return
   setTimeout(
     () => {

@@ -27,7 +27,7 @@ export async function reconcileNodeLifecycle(context: ServerContext): Promise<vo
   const all = listObjects(kv, nodes)
   for (const node of all) {
     const name = node.metadata.name
-    const last = Math.max(context.beats.get(name) ?? 0, since)
+    const last = Math.max(context.heartbeatTimes.get(name) ?? 0, since)
     if (Date.now() - last > grace && !isUnknown(node))
       await changeObject(context.store, nodes, undefined, name, markUnreachable)
     if (node.spec?.podCIDR === undefined) await assignCidr(context, all, name)

@@ -9,7 +9,7 @@ import { log, reason } from '../core/log.js'
 import { localKv } from '../store/store.js'
 
 const addons = findResource('addons') as Resource
-const seen = new Map<string, string>()
+const processedChecksums = new Map<string, string>()
 
 function manifestFiles(directory: string): string[] {
   if (!fs.existsSync(directory)) return []
@@ -56,15 +56,15 @@ export async function deployManifests(context: ServerContext): Promise<void> {
     if (fs.existsSync(`${file}.skip`)) continue
     const text = readText(file) ?? ''
     const checksum = createHash('sha256').update(text).digest('hex')
-    if (seen.get(file) === checksum) continue
+    if (processedChecksums.get(file) === checksum) continue
     try {
       for (const object of await parseObjects(text)) await applyObject(context, object)
-      seen.set(file, checksum)
+      processedChecksums.set(file, checksum)
       await recordAddon(context, path.basename(file).replace(/\.\w+$/, ''), file, checksum)
     } catch (error) {
       if (error instanceof ApiError && error.status === 409) continue
       log('error', `Failed to process config: failed to process ${file}: ${reason(error)}`)
-      if (!/timed out|leader/.test(reason(error))) seen.set(file, checksum)
+      if (!/timed out|leader/.test(reason(error))) processedChecksums.set(file, checksum)
     }
   }
 }

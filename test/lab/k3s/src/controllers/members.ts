@@ -14,11 +14,12 @@ const removeAnnotation = 'etcd.k3s.cattle.io/remove'
 const removedAnnotation = 'etcd.k3s.cattle.io/removed-node-name'
 
 /** Manages etcd members as k3s does: the leader promotes learners and reports their status, the lease holder removes members. */
-export async function members(context: ServerContext): Promise<void> {
+export async function reconcileMembers(context: ServerContext): Promise<void> {
   if (context.store.kind !== 'etcd') return
   for (const member of memberList(context.store)) {
-    if (member.learner && mayPromote(context, member)) await change(context, { ...member, learner: false })
-    else await report(context, member)
+    if (member.learner && mayPromote(context, member))
+      await updateMember(context, { ...member, learner: false })
+    else await reportVoterStatus(context, member)
   }
   await recordEtcdVersion(context)
   if (await holdsLease(context)) await reconcileRemovals(context)
@@ -32,7 +33,7 @@ async function reconcileRemovals(context: ServerContext): Promise<void> {
     else if (node?.metadata.annotations?.[removeAnnotation] === 'true')
       await removeAnnotated(context, member, node)
     else if (node !== undefined && member.registered !== true)
-      await change(context, { ...member, registered: true })
+      await updateMember(context, { ...member, registered: true })
   }
   await finishRemovals(context)
 }
@@ -66,7 +67,7 @@ function mayPromote(context: ServerContext, member: Member): boolean {
   return Date.now() - member.since >= wait && context.store.replica.hasCaughtUp(member.id)
 }
 
-async function change(context: ServerContext, member: Member): Promise<void> {
+async function updateMember(context: ServerContext, member: Member): Promise<void> {
   const mod = localKv(context.store).data.get(membersKey)?.mod ?? 0
   const value = memberList(context.store).map((item) => (item.id === member.id ? member : item))
   await context.store.txn({ guards: { [membersKey]: mod }, set: { [membersKey]: value } })
@@ -76,10 +77,10 @@ async function change(context: ServerContext, member: Member): Promise<void> {
 /** Removes a member. If that would break the quorum, returns the reason instead. */
 async function remove(context: ServerContext, member: Member): Promise<string | undefined> {
   const all = memberList(context.store)
-  const refusal = removeMemberProblem(all, context.store.replica.live(), member.id)
-  if (refusal !== undefined) {
-    warnOnce(`failed to remove etcd member ${member.name}: ${refusal}`)
-    return refusal
+  const problem = removeMemberProblem(all, context.store.replica.live(), member.id)
+  if (problem !== undefined) {
+    warnOnce(`failed to remove etcd member ${member.name}: ${problem}`)
+    return problem
   }
   const kv = localKv(context.store)
   const mod = kv.data.get(membersKey)?.mod ?? 0
@@ -98,10 +99,10 @@ async function remove(context: ServerContext, member: Member): Promise<string | 
 /** Removes an annotated member. The last voter cannot leave, so its annotation is cleared and may be set again. */
 async function removeAnnotated(context: ServerContext, member: Member, node: KubeObject): Promise<void> {
   const voters = memberList(context.store).filter((item) => !item.learner)
-  const refusal = await remove(context, member)
-  if (refusal === undefined) return markRemoved(context, node.metadata.name, member.name)
+  const problem = await remove(context, member)
+  if (problem === undefined) return markRemoved(context, node.metadata.name, member.name)
   if (voters.length > 1) return
-  log('error', `etcd member removal rejected, clearing remove annotation: ${refusal}`)
+  log('error', `etcd member removal rejected, clearing remove annotation: ${problem}`)
   await changeAnnotations(context, node.metadata.name, { [removeAnnotation]: undefined })
 }
 
@@ -127,7 +128,7 @@ async function changeAnnotations(
   })
 }
 
-async function report(context: ServerContext, member: Member): Promise<void> {
+async function reportVoterStatus(context: ServerContext, member: Member): Promise<void> {
   const node = getObject(localKv(context.store), nodes, undefined, member.nodeName)
   if (node === undefined) return
   const condition = member.learner

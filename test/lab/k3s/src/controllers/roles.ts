@@ -17,7 +17,7 @@ function withRoles(node: KubeObject, context: ServerContext): KubeObject {
 }
 
 /** Reconciles the role labels and etcd annotations of this server's Node. */
-export async function roles(context: ServerContext): Promise<void> {
+export async function reconcileRoles(context: ServerContext): Promise<void> {
   const node = getObject(localKv(context.store), nodes, undefined, context.nodeName)
   if (node === undefined || JSON.stringify(withRoles(node, context)) === JSON.stringify(node)) return
   await changeObject(context.store, nodes, undefined, context.nodeName, (old) => withRoles(old, context))

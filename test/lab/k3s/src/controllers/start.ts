@@ -4,8 +4,8 @@ import { log, reason } from '../core/log.js'
 import { Conflict, Unavailable } from '../store/kv.js'
 import { reconcileNodeLifecycle } from './lifecycle.js'
 import { deployManifests } from './manifests.js'
-import { members } from './members.js'
-import { roles } from './roles.js'
+import { reconcileMembers } from './members.js'
+import { reconcileRoles } from './roles.js'
 import { schedule } from './schedule.js'
 import { reconcileWorkloads } from './workloads.js'
 
@@ -35,9 +35,9 @@ function startLoop(context: ServerContext, onAllServers: boolean, run: Controlle
 /** Starts all control loops, and returns a function that stops them. Most run only while this server is the leader. */
 export function startControllers(context: ServerContext): () => void {
   const stops = [
-    startLoop(context, true, roles, 500),
+    startLoop(context, true, reconcileRoles, 500),
     startLoop(context, true, deployManifests, knobs().manifestsMs),
-    ...[reconcileNodeLifecycle, members, reconcileWorkloads, schedule].map((run) =>
+    ...[reconcileNodeLifecycle, reconcileMembers, reconcileWorkloads, schedule].map((run) =>
       startLoop(context, false, run, intervalMs),
     ),
   ]

@@ -1,5 +1,5 @@
 import https from 'node:https'
-import { goReason } from './goErrors.js'
+import { goErrorMessage } from './goErrors.js'
 import { type Reply, request } from './http.js'
 
 /** A non-2xx response. The message comes from its Status body, or else is the URL and the status code. */
@@ -56,7 +56,7 @@ export function createClient(base: string, credentials: Credentials): Client {
       ...(authorization === undefined ? {} : { headers: { authorization } }),
     }).catch((error: unknown) => {
       const verb = method[0] + method.slice(1).toLowerCase()
-      throw new Error(`${verb} ${JSON.stringify(url)}: ${goReason(error, new URL(url).host)}`)
+      throw new Error(`${verb} ${JSON.stringify(url)}: ${goErrorMessage(error, new URL(url).host)}`)
     })
     if (reply.status >= 200 && reply.status < 300) return reply.text
     throw httpError(url, reply)

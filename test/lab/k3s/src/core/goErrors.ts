@@ -8,7 +8,7 @@ const dialErrors: Record<string, string> = {
 }
 
 /** Translates a failed request to `host:port` into the message of Go's network library, which k3s prints. */
-export function goReason(error: unknown, host: string): string {
+export function goErrorMessage(error: unknown, host: string): string {
   const code = (error as NodeJS.ErrnoException).code ?? ''
   const text = reason(error)
   if (dialErrors[code] !== undefined) return `dial tcp ${host}: ${dialErrors[code]}`

@@ -37,7 +37,7 @@ export async function objectsOf(args: Args): Promise<KubeObject[]> {
 }
 
 /** Returns the resource, namespace and display label of an object. Its own namespace takes precedence over -n. */
-export function placeOf(
+export function locateObject(
   args: Args,
   object: KubeObject,
 ): { resource: Resource; namespace: string; label: string } {
@@ -48,27 +48,27 @@ export function placeOf(
 }
 
 /** Filters out objects whose namespace conflicts with -n. kubectl processes the others, then fails with these errors. */
-export function inNamespace(
+export function filterByNamespace(
   args: Args,
   objects: readonly KubeObject[],
-): { fit: KubeObject[]; problems: string[] } {
+): { accepted: KubeObject[]; problems: string[] } {
   const wanted = flag(args, 'namespace')
-  const other = (object: KubeObject): boolean =>
+  const hasOtherNamespace = (object: KubeObject): boolean =>
     wanted !== undefined &&
     resourceOf(object.apiVersion, object.kind).namespaced &&
     (object.metadata.namespace ?? wanted) !== wanted
-  const problems = objects.filter(other).map(({ metadata: { namespace } }) => {
+  const problems = objects.filter(hasOtherNamespace).map(({ metadata: { namespace } }) => {
     const [theirs, ours] = [JSON.stringify(namespace), JSON.stringify(wanted)]
     return `error: the namespace from the provided object ${theirs} does not match the namespace ${ours}. You must pass '--namespace=${namespace}' to perform this operation.`
   })
-  return { fit: objects.filter((object) => !other(object)), problems }
+  return { accepted: objects.filter((object) => !hasOtherNamespace(object)), problems }
 }
 
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /** Implements `kubectl apply -f`. */
 export async function apply(connection: Connection, args: Args): Promise<void> {
-  const { fit, problems } = inNamespace(args, await objectsOf(args))
+  const { accepted: fit, problems } = filterByNamespace(args, await objectsOf(args))
   const items: unknown[] = []
   for (const object of fit) items.push(await applyOne(connection, args, object))
   if (flag(args, 'output') === 'json')
@@ -77,7 +77,7 @@ export async function apply(connection: Connection, args: Args): Promise<void> {
 }
 
 async function applyOne(connection: Connection, args: Args, given: KubeObject): Promise<unknown> {
-  const { resource, namespace, label } = placeOf(args, given)
+  const { resource, namespace, label } = locateObject(args, given)
   const path = pathOf(resource, namespace, given.metadata.name)
   const old = await connection.call<KubeObject>('GET', path).catch((error: unknown) => {
     if (error instanceof ServerError && error.status === 404) return undefined
@@ -119,9 +119,9 @@ export async function create(connection: Connection, args: Args): Promise<void> 
     isNamespace && name !== undefined
       ? [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }]
       : await objectsOf(args)
-  const { fit, problems } = inNamespace(args, objects)
+  const { accepted: fit, problems } = filterByNamespace(args, objects)
   for (const object of fit) {
-    const { resource, namespace, label } = placeOf(args, object)
+    const { resource, namespace, label } = locateObject(args, object)
     await connection.call('POST', pathOf(resource, namespace), object)
     process.stdout.write(`${label} created\n`)
   }

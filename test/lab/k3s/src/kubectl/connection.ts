@@ -41,7 +41,7 @@ function readPem(entry: Record<string, string>, name: string): string | undefine
 /** Connects to the cluster of the current context. Without a kubeconfig, fails as kubectl does for localhost:8080. */
 export async function openConnection(args: Args): Promise<Connection> {
   const text = readConfig(args)
-  if (text === undefined) throw refused('localhost:8080')
+  if (text === undefined) throw connectionRefusedError('localhost:8080')
   const config = await parseKubeconfig(text)
   const contextName = flag(args, 'context') ?? config['current-context']
   const context = config.contexts?.find((item) => item.name === contextName)?.context as
@@ -88,7 +88,7 @@ function connection(
   return { server, ca, raw, call }
 }
 
-function refused(host: string): CommandError {
+function connectionRefusedError(host: string): CommandError {
   return new CommandError(
     `The connection to the server ${host} was refused - did you specify the right host or port?`,
   )
@@ -96,7 +96,7 @@ function refused(host: string): CommandError {
 
 function toCommandError(error: unknown, host: string): CommandError {
   const code = (error as NodeJS.ErrnoException).code
-  if (code === 'ECONNREFUSED') return refused(host)
+  if (code === 'ECONNREFUSED') return connectionRefusedError(host)
   if (/self-signed|unable to verify|certificate/.test(reason(error)))
     return new CommandError(
       'Unable to connect to the server: tls: failed to verify certificate: x509: certificate signed by unknown authority',

@@ -1,6 +1,6 @@
 import { pathOf, type Resource } from '../api/resources.js'
 import { CommandError } from '../core/log.js'
-import { inNamespace, objectsOf, placeOf } from './apply.js'
+import { filterByNamespace, locateObject, objectsOf } from './apply.js'
 import { type Connection, ServerError } from './connection.js'
 import { type Args, flag, isOn } from './flags.js'
 import { fetchObjects, namespaceOf, parseResourceQueries } from './get.js'
@@ -9,10 +9,10 @@ import { fetchObjects, namespaceOf, parseResourceQueries } from './get.js'
 export async function remove(connection: Connection, args: Args): Promise<void> {
   const problems: string[] = []
   if (args.flags.has('filename')) {
-    const selection = inNamespace(args, await objectsOf(args))
+    const selection = filterByNamespace(args, await objectsOf(args))
     problems.push(...selection.problems)
-    for (const object of selection.fit) {
-      const { resource, namespace } = placeOf(args, object)
+    for (const object of selection.accepted) {
+      const { resource, namespace } = locateObject(args, object)
       await removeOne(connection, args, resource, namespace, object.metadata.name, problems)
     }
   } else {

@@ -48,7 +48,7 @@ async function editMap(
   connection: Connection,
   args: Args,
   field: 'labels' | 'annotations',
-  done: string,
+  pastTenseVerb: string,
 ): Promise<void> {
   const changes = parseChanges(args.words.filter(isChange))
   const { resource, objects } = await resolveTargets(
@@ -69,10 +69,10 @@ async function editMap(
     const word = differs
       ? field === 'labels' && Object.keys(changes.set).length === 0
         ? 'unlabeled'
-        : done
+        : pastTenseVerb
       : field === 'labels'
         ? 'not labeled'
-        : done
+        : pastTenseVerb
     process.stdout.write(`${resource.kind.toLowerCase()}/${object.metadata.name} ${word}\n`)
   }
 }

@@ -1,6 +1,6 @@
 import { findResource, type KubeObject, pathOf, type Resource, resourceOf } from '../api/resources.js'
 import { CommandError, sleep } from '../core/log.js'
-import { objectsOf, placeOf } from './apply.js'
+import { locateObject, objectsOf } from './apply.js'
 import { type Connection, ServerError, statusError } from './connection.js'
 import { type Args, durationMs, flag, isOn } from './flags.js'
 import { renderJsonPath, select } from './jsonpath.js'
@@ -17,8 +17,8 @@ export function requireResource(word: string): Resource {
   const found = findResource(word)
   if (found !== undefined) return found
   // Custom resources, such as `Cron.v1.lab.example` or `crons.lab.example`.
-  const [, kind = '', version = '', ofKind = ''] = /^([A-Z]\w*)\.(v\d\w*)\.(.+)$/.exec(word) ?? []
-  if (kind !== '') return resourceOf(`${ofKind}/${version}`, kind)
+  const [, kind = '', version = '', kindGroup = ''] = /^([A-Z]\w*)\.(v\d\w*)\.(.+)$/.exec(word) ?? []
+  if (kind !== '') return resourceOf(`${kindGroup}/${version}`, kind)
   const [, plural = '', group = ''] = /^([a-z]+)\.([a-z0-9-]+(?:\.[a-z0-9-]+)+)$/.exec(word) ?? []
   if (plural !== '') return { kind: '', plural, apiVersion: `${group}/v1`, namespaced: true, short: [] }
   if (/^[A-Z]/.test(word)) return resourceOf('v1', word)
@@ -91,7 +91,7 @@ async function getFiles(connection: Connection, args: Args): Promise<void> {
   const missing: string[] = []
   const groups: { resource: Resource; objects: KubeObject[] }[] = []
   for (const object of await objectsOf(args)) {
-    const { resource, namespace } = placeOf(args, object)
+    const { resource, namespace } = locateObject(args, object)
     const scope = { words: [], flags: new Map([['namespace', [namespace]]]) }
     groups.push({
       resource,

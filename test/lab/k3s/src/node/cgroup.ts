@@ -68,7 +68,7 @@ export function checkCgroups(): void {
 const isUnified = (): boolean => readText('/sys/fs/cgroup/cgroup.controllers') !== undefined
 
 /** Returns the kubelet's startup error, if any: since v1.35 it rejects cgroup v1 unless `fail-cgroupv1=false` is set. */
-export function cgroupRefusal(
+export function cgroupV1Error(
   config: Config,
   release: string = version,
   unified: boolean = isUnified(),

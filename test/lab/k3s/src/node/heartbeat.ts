@@ -21,10 +21,10 @@ export async function sendHeartbeat(
     const reply = await api.call<HeartbeatReply>(
       'POST',
       '/v1-k3s/heartbeat',
-      { ...beat, first: !reported },
+      { ...beat, first: !hasSentHeartbeat },
       4000,
     )
-    reported = true
+    hasSentHeartbeat = true
     options.learn?.(reply.servers)
     writePods(reply.pods)
     if (compareVersions(version, reply.version) > 0)
@@ -34,11 +34,11 @@ export async function sendHeartbeat(
       )
   } catch (error) {
     log('error', `Failed to update node status: ${reason(error)}`)
-    options.lost?.()
+    options.onServerUnreachable?.()
   }
 }
 
-let reported = false
+let hasSentHeartbeat = false
 
 /** Records the pods of this node for crictl. The file survives a stop of k3s, as containers do. */
 function writePods(list: HeartbeatReply['pods']): void {
@@ -81,11 +81,11 @@ async function notReadyReason(
   }
 }
 
-let known: { at: number; driver: Promise<string> } | undefined
+let driverCache: { at: number; driver: Promise<string> } | undefined
 
 /** Caches the runtime's driver for five seconds, because each query spawns a process. */
 function cachedRuntimeDriver(config: Config, file: string): Promise<string> {
-  if (known === undefined || Date.now() - known.at > 5000)
-    known = { at: Date.now(), driver: runtimeDriver(config, file) }
-  return known.driver
+  if (driverCache === undefined || Date.now() - driverCache.at > 5000)
+    driverCache = { at: Date.now(), driver: runtimeDriver(config, file) }
+  return driverCache.driver
 }

@@ -16,21 +16,21 @@ export function nodeName(config: Config): string {
   return fullName
 }
 
-function kept(file: string, make: () => string, mode: number): string {
-  const known = readText(hostPath(file))?.trim()
-  if (known !== undefined && known !== '') return known
-  const fresh = make()
-  writeFile(hostPath(file), fresh, mode)
-  return fresh
+function readOrCreate(file: string, make: () => string, mode: number): string {
+  const existing = readText(hostPath(file))?.trim()
+  if (existing !== undefined && existing !== '') return existing
+  const generated = make()
+  writeFile(hostPath(file), generated, mode)
+  return generated
 }
 
 function nodeId(): string {
-  return kept('/etc/rancher/node/id', () => randomBytes(4).toString('hex'), 0o600)
+  return readOrCreate('/etc/rancher/node/id', () => randomBytes(4).toString('hex'), 0o600)
 }
 
 /** Returns the password that identifies this host to the cluster. It is generated on first use. */
 export function nodePassword(): string {
-  return kept('/etc/rancher/node/password', () => randomBytes(16).toString('hex'), 0o600)
+  return readOrCreate('/etc/rancher/node/password', () => randomBytes(16).toString('hex'), 0o600)
 }
 
 /** Returns the node's address: node-ip, or else the address of flannel-iface or of the interface with the default route. */

@@ -10,7 +10,7 @@ export interface RuleOptions {
 }
 
 const comment = (text: string): string => `-m comment --comment "${text}"`
-const fresh = '-m conntrack --ctstate NEW'
+const newConnection = '-m conntrack --ctstate NEW'
 
 /** The chains and rules of kube-proxy and the kubelet in a cluster without Services. */
 const kubeProxy = {
@@ -23,16 +23,16 @@ const kubeProxy = {
 :KUBE-PROXY-CANARY - [0:0]
 :KUBE-PROXY-FIREWALL - [0:0]
 :KUBE-SERVICES - [0:0]
--A INPUT ${fresh} ${comment('kubernetes load balancer firewall')} -j KUBE-PROXY-FIREWALL
+-A INPUT ${newConnection} ${comment('kubernetes load balancer firewall')} -j KUBE-PROXY-FIREWALL
 -A INPUT ${comment('kubernetes health check service ports')} -j KUBE-NODEPORTS
--A INPUT ${fresh} ${comment('kubernetes externally-visible service portals')} -j KUBE-EXTERNAL-SERVICES
+-A INPUT ${newConnection} ${comment('kubernetes externally-visible service portals')} -j KUBE-EXTERNAL-SERVICES
 -A INPUT -j KUBE-FIREWALL
--A FORWARD ${fresh} ${comment('kubernetes load balancer firewall')} -j KUBE-PROXY-FIREWALL
+-A FORWARD ${newConnection} ${comment('kubernetes load balancer firewall')} -j KUBE-PROXY-FIREWALL
 -A FORWARD ${comment('kubernetes forwarding rules')} -j KUBE-FORWARD
--A FORWARD ${fresh} ${comment('kubernetes service portals')} -j KUBE-SERVICES
--A FORWARD ${fresh} ${comment('kubernetes externally-visible service portals')} -j KUBE-EXTERNAL-SERVICES
--A OUTPUT ${fresh} ${comment('kubernetes load balancer firewall')} -j KUBE-PROXY-FIREWALL
--A OUTPUT ${fresh} ${comment('kubernetes service portals')} -j KUBE-SERVICES
+-A FORWARD ${newConnection} ${comment('kubernetes service portals')} -j KUBE-SERVICES
+-A FORWARD ${newConnection} ${comment('kubernetes externally-visible service portals')} -j KUBE-EXTERNAL-SERVICES
+-A OUTPUT ${newConnection} ${comment('kubernetes load balancer firewall')} -j KUBE-PROXY-FIREWALL
+-A OUTPUT ${newConnection} ${comment('kubernetes service portals')} -j KUBE-SERVICES
 -A OUTPUT -j KUBE-FIREWALL
 -A KUBE-FORWARD -m conntrack --ctstate INVALID -j DROP
 `,

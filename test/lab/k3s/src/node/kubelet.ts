@@ -6,7 +6,7 @@ import { knobs } from '../core/faults.js'
 import { nodePorts, openLocalPorts } from '../core/localPorts.js'
 import { shutDown } from '../core/log.js'
 import { logNodeStart } from '../core/startLog.js'
-import { cgroupRefusal, checkCgroups, kubeletDriver } from './cgroup.js'
+import { cgroupV1Error, checkCgroups, kubeletDriver } from './cgroup.js'
 import { writeContainerdConfig, writeRuntimeFiles } from './containerd.js'
 import { sendHeartbeat } from './heartbeat.js'
 import { startNetwork } from './network.js'
@@ -19,9 +19,9 @@ function serveKubelet(registration: RegistrationReply): Promise<() => void> {
   const server = https.createServer(
     { cert, key, ca: registration.clientCa, requestCert: true, rejectUnauthorized: false },
     (incoming, outgoing) => {
-      const known = (incoming.socket as import('node:tls').TLSSocket).authorized
-      outgoing.writeHead(known ? 200 : 401)
-      outgoing.end(known ? 'ok' : 'Unauthorized')
+      const isAuthorized = (incoming.socket as import('node:tls').TLSSocket).authorized
+      outgoing.writeHead(isAuthorized ? 200 : 401)
+      outgoing.end(isAuthorized ? 'ok' : 'Unauthorized')
     },
   )
   return new Promise((resolve, reject) => {
@@ -49,21 +49,21 @@ export async function startKubelet(options: KubeletOptions): Promise<() => void>
   checkCgroups()
   const containerdConfig = writeContainerdConfig(options.config, options.agentDir)
   kubeletDriver(options.config)
-  const given = await registerUntilDone(options)
-  writeCertificates(options, given)
+  const registration = await registerUntilDone(options)
+  writeCertificates(options, registration)
   writeRuntimeFiles(options.config, options.agentDir)
-  const refusal = cgroupRefusal(options.config)
-  if (refusal !== undefined) shutDown(`kubelet exited: ${refusal}`)
+  const startupError = cgroupV1Error(options.config)
+  if (startupError !== undefined) shutDown(`kubelet exited: ${startupError}`)
   logNodeStart(options.name, options.agentDir)
   const api = createClient(options.base, {
-    ca: given.serverCa,
-    cert: given.client.cert,
-    key: given.client.key,
+    ca: registration.serverCa,
+    cert: registration.client.cert,
+    key: registration.client.key,
   })
-  await startNetwork(given.network, options.agentDir)
-  const stopServer = await serveKubelet(given)
-  const closePorts = openLocalPorts(portsOf(options.config, given))
-  await ensureNode(options, api, given.network.backend)
+  await startNetwork(registration.network, options.agentDir)
+  const stopServer = await serveKubelet(registration)
+  const closePorts = openLocalPorts(portsOf(options.config, registration))
+  await ensureNode(options, api, registration.network.backend)
   const started = Date.now()
   let running = true
   let next: NodeJS.Timeout | undefined

@@ -50,7 +50,7 @@ export async function startLoadBalancer(
   port: number,
 ): Promise<LoadBalancer> {
   let order = [...new Set([first, ...readCachedServers(agentDir)])]
-  const open = new Set<net.Socket>()
+  const openSockets = new Set<net.Socket>()
   const connectUpstream = async (): Promise<net.Socket | undefined> => {
     for (let i = 0; i < order.length; i += 1) {
       const address = order[0] ?? ''
@@ -64,8 +64,8 @@ export async function startLoadBalancer(
   }
   const server = net.createServer((client) => {
     client.on('error', () => client.destroy())
-    open.add(client)
-    client.on('close', () => open.delete(client))
+    openSockets.add(client)
+    client.on('close', () => openSockets.delete(client))
     void connectUpstream().then((upstream) => {
       if (upstream === undefined) return client.destroy()
       upstream.on('error', () => client.destroy())
@@ -90,11 +90,11 @@ export async function startLoadBalancer(
     },
     rotate: () => {
       order = [...order.slice(1), ...order.slice(0, 1)]
-      for (const socket of open) socket.destroy()
+      for (const socket of openSockets) socket.destroy()
     },
     stop: () => {
       server.close()
-      for (const socket of open) socket.destroy()
+      for (const socket of openSockets) socket.destroy()
     },
   }
 }

@@ -15,5 +15,5 @@ export interface KubeletOptions {
   /** Called with the list of servers from each heartbeat reply. */
   learn?: (servers: string[]) => void
   /** Called when the server does not respond. */
-  lost?: () => void
+  onServerUnreachable?: () => void
 }

@@ -55,7 +55,7 @@ export async function registerUntilDone(options: KubeletOptions): Promise<Regist
     } catch (error) {
       const message = error instanceof HttpError && error.status === 403 ? rejectionMessage : reason(error)
       log('info', `Waiting to retrieve agent configuration; server is not ready: ${message}`)
-      options.lost?.()
+      options.onServerUnreachable?.()
       await sleep(2000)
     }
   }
@@ -90,7 +90,7 @@ export async function ensureNode(options: KubeletOptions, api: Client, backend: 
       return
     } catch (error) {
       log('error', `Unable to register node ${name} with API server: ${reason(error)}`)
-      options.lost?.()
+      options.onServerUnreachable?.()
       await sleep(1000)
     }
   }

@@ -27,7 +27,7 @@ function setValue(kv: Kv, key: string, value: unknown): void {
   kv.data.set(key, { value, mod: kv.rev, created: kv.data.get(key)?.created ?? kv.rev })
 }
 
-function refuse(config: Config, dirs: Dirs, from: string | undefined): void {
+function requireTokenForRestore(config: Config, dirs: Dirs, from: string | undefined): void {
   const tokenFile = path.join(dirs.server, 'token')
   if (from !== undefined && config.str('token') === undefined && !fs.existsSync(tokenFile))
     throw new Fatal(`${tokenFile} does not exist, please pass --token to complete the restoration`)
@@ -92,7 +92,7 @@ function install(config: Config, dirs: Dirs, kv: Kv, restored: boolean): void {
 /** Implements `k3s server --cluster-reset`: makes this server the only member, using its own data or a snapshot. */
 export async function clusterReset(config: Config, dirs: Dirs): Promise<void> {
   const from = config.str('cluster-reset-restore-path')
-  refuse(config, dirs, from)
+  requireTokenForRestore(config, dirs, from)
   const secret = serverSecret(config, dirs)
   let kv: Kv
   try {

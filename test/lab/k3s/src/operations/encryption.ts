@@ -8,7 +8,7 @@ import { requireCore } from '../core/notify.js'
 import { compareVersions, version } from '../core/version.js'
 import { saveShared } from './bootstrap.js'
 import { type KeyType, keyTypeOf, newKey, readProviders, writeProviders } from './encryptionFile.js'
-import { enterStage, hasKeys, requireStage, showEncryption } from './encryptionStatus.js'
+import { enterStage, hasKeys, publishEncryptionStage, requireStage } from './encryptionStatus.js'
 import { encryptionFile, readShared } from './sharedFiles.js'
 
 /** A request to either advance to a rotation stage, or to enable or disable encryption. */
@@ -31,7 +31,7 @@ function keysOf(providers: readonly Provider[]): Keys {
 }
 
 /** Writes the keys with the configured type first, activates them and saves them to the datastore. */
-async function load(context: ServerContext, keys: Keys, enable: boolean): Promise<void> {
+async function activateKeys(context: ServerContext, keys: Keys, enable: boolean): Promise<void> {
   const type = keyTypeOf(context.config)
   const other: KeyType = type === 'aescbc' ? 'secretbox' : 'aescbc'
   const primary: Provider = { [type]: { keys: keys[type] } }
@@ -51,13 +51,13 @@ async function reencrypt(context: ServerContext, skip: boolean): Promise<void> {
   for (const { metadata } of all)
     await changeObject(context.store, secrets, metadata.namespace, metadata.name, (old) => old)
   log('info', `reencrypted ${all.length} secrets`)
-  if (skip) return showEncryption(context)
+  if (skip) return publishEncryptionStage(context)
   const type = keyTypeOf(context.config)
   const other: KeyType = type === 'aescbc' ? 'secretbox' : 'aescbc'
   const keys = keysOf(readProviders(context.dirs.server) ?? [])
   if (keys[type].length > 1) keys[type].pop()
   else keys[other].pop()
-  await load(context, keys, true)
+  await activateKeys(context, keys, true)
   await enterStage(context, 'reencrypt_finished')
   await saveShared(context, true)
 }
@@ -83,21 +83,24 @@ async function enable(context: ServerContext, wanted: boolean): Promise<void> {
   const type = keyTypeOf(context.config)
   if (wanted && keysOf(providers)[type].length === 0)
     throw new Error(`cannot enable secrets encryption with ${type} key type, no keys found`)
-  await load(context, keysOf(providers), wanted)
+  await activateKeys(context, keysOf(providers), wanted)
   await reencrypt(context, true)
 }
 
 const stableStages = ['start', 'reencrypt_finished']
 
-async function step(context: ServerContext, { stage, force, skip }: EncryptionRequest): Promise<void> {
-  const before = {
+async function advanceStage(
+  context: ServerContext,
+  { stage, force, skip }: EncryptionRequest,
+): Promise<void> {
+  const allowedStages = {
     prepare: stableStages,
     rotate: ['prepare'],
     reencrypt_active: ['rotate'],
     rotate_keys: stableStages,
   }
   if (stage === undefined) throw new Error('unknown stage requested')
-  if (force !== true || stage === 'rotate_keys') requireStage(context, before[stage])
+  if (force !== true || stage === 'rotate_keys') requireStage(context, allowedStages[stage])
   const type = keyTypeOf(context.config)
   if (type === 'secretbox' && stage !== 'rotate_keys')
     throw new Error(
@@ -115,7 +118,7 @@ async function step(context: ServerContext, { stage, force, skip }: EncryptionRe
   } else
     keys[type] =
       stage === 'prepare' ? [...keys[type], fresh] : [...keys[type].slice(-1), ...keys[type].slice(0, -1)]
-  await load(context, keys, true)
+  await activateKeys(context, keys, true)
   if (stage === 'rotate_keys') return reencrypt(context, false)
   await enterStage(context, stage)
   await saveShared(context, true)
@@ -129,7 +132,7 @@ export async function handleEncryptionRequest(
   requireCore()
   await applyFault('secrets-encrypt', context.nodeName)
   await context.store.read()
-  if (request.enable === undefined) await step(context, request)
+  if (request.enable === undefined) await advanceStage(context, request)
   else await enable(context, request.enable)
   return null
 }

@@ -36,7 +36,7 @@ async function annotate(context: ServerContext, hash: string): Promise<void> {
 }
 
 /** Annotates this server's Node with the stage and hash of the configuration that it has loaded. */
-export async function showEncryption(context: ServerContext): Promise<void> {
+export async function publishEncryptionStage(context: ServerContext): Promise<void> {
   const hash = readStage(context.dirs.server)
   if (context.config.bool('secrets-encryption') && hash !== undefined) await annotate(context, hash)
 }

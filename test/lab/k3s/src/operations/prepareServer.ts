@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { ServerContext } from '../api/context.js'
-import { loseLease } from '../controllers/lease.js'
+import { handleLeaseLoss } from '../controllers/lease.js'
 import { Fatal, log, reason } from '../core/log.js'
 import { configuredToken } from '../node/access.js'
 import { ensureCas, ensureLeaves } from '../pki/serverPki.js'
@@ -21,7 +21,7 @@ import { writeUsers } from './users.js'
 /** Returns the handler for requests that other servers forward to the leader. */
 function leaderRoutes(context: ServerContext): (route: string, body: unknown) => Promise<unknown> {
   return async (route, body) => {
-    if (route === '/beat') context.beats.set((body as { node: string }).node, Date.now())
+    if (route === '/beat') context.heartbeatTimes.set((body as { node: string }).node, Date.now())
     return { ok: true }
   }
 }
@@ -112,9 +112,9 @@ export async function prepareServer(context: ServerContext): Promise<() => Promi
   writeLocalFiles(context)
   // k3s writes an etcd member name even if it uses SQLite.
   if (!isRestart && !isJoining) localMember(dirs.db, context.nodeName, context.nodeIp)
-  const learn = server === undefined ? undefined : () => fetchMembers(context, server)
-  if (isJoining && config.bool('disable-etcd') && learn !== undefined)
-    return () => openRemote(dirs.tls, dirs.db, learn)
+  const listMembers = server === undefined ? undefined : () => fetchMembers(context, server)
+  if (isJoining && config.bool('disable-etcd') && listMembers !== undefined)
+    return () => openRemote(dirs.tls, dirs.db, listMembers)
   return () =>
     openStore({
       kind: isRestart || isJoining || config.bool('cluster-init') ? 'etcd' : 'sqlite',
@@ -123,8 +123,8 @@ export async function prepareServer(context: ServerContext): Promise<() => Promi
       nodeName: context.nodeName,
       address: context.nodeIp,
       handle: leaderRoutes(context),
-      onRemoved: () => loseLease(context),
-      ...(learn === undefined ? {} : { join: learn }),
+      onRemoved: () => handleLeaseLoss(context),
+      ...(listMembers === undefined ? {} : { join: listMembers }),
     })
 }
 

@@ -8,7 +8,10 @@ import { caNames } from '../pki/serverPki.js'
 export type SharedFiles = Record<string, { time: number; content: string }>
 
 const skewSeconds = 3
-const always = [...caNames.flatMap((name) => [`tls/${name}.crt`, `tls/${name}.key`]), 'tls/service.key']
+const caAndKeyFiles = [
+  ...caNames.flatMap((name) => [`tls/${name}.crt`, `tls/${name}.key`]),
+  'tls/service.key',
+]
 export const passwdFile = 'cred/passwd'
 export const encryptionFile = 'cred/encryption-config.json'
 export const encryptionStateFile = 'cred/encryption-state.json'
@@ -16,7 +19,7 @@ export const encryptionStateFile = 'cred/encryption-state.json'
 /** Returns the paths of k3s's ControlRuntimeBootstrap, including the encryption files only if encryption is enabled. */
 export function bootstrapPaths(encryption: boolean): string[] {
   return [
-    ...always,
+    ...caAndKeyFiles,
     passwdFile,
     'cred/ipsec.psk',
     ...(encryption ? [encryptionFile, encryptionStateFile] : []),

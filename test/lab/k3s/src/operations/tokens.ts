@@ -15,10 +15,10 @@ import { serverPassword } from './users.js'
  */
 export function serverSecret(config: Config, dirs: Dirs): string {
   // A reset creates its users before it reads the datastore, so it uses cred/passwd instead of server/token.
-  const kept = config.bool('cluster-reset')
+  const storedSecret = config.bool('cluster-reset')
     ? serverPassword(dirs.server)
     : readText(path.join(dirs.server, 'token'))?.trim()
-  const text = configuredToken(config) ?? kept
+  const text = configuredToken(config) ?? storedSecret
   if (text === undefined) return randomBytes(16).toString('hex')
   const password = passwordOf(text)
   if (password === undefined)

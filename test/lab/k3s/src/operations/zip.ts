@@ -10,7 +10,7 @@ function crc32(data: Buffer): number {
   return (crc ^ 0xffffffff) >>> 0
 }
 
-const numbers = (...list: [value: number, bytes: 2 | 4][]): Buffer =>
+const packIntegers = (...list: [value: number, bytes: 2 | 4][]): Buffer =>
   Buffer.concat(
     list.map(([value, bytes]) => {
       const part = Buffer.alloc(bytes)
@@ -22,9 +22,9 @@ const numbers = (...list: [value: number, bytes: 2 | 4][]): Buffer =>
 /** Creates a zip archive with a single file, as k3s does for a compressed snapshot. */
 export function createZip(name: string, content: Buffer): Buffer {
   const data = deflateRawSync(content)
-  const title = Buffer.from(name)
+  const nameBytes = Buffer.from(name)
   // Fields: version needed, flags, method (deflate), time, date (1980-01-01), CRC, both sizes, name length, extra length.
-  const facts = numbers(
+  const commonFields = packIntegers(
     [20, 2],
     [0, 2],
     [8, 2],
@@ -33,17 +33,25 @@ export function createZip(name: string, content: Buffer): Buffer {
     [crc32(content), 4],
     [data.length, 4],
     [content.length, 4],
-    [title.length, 2],
+    [nameBytes.length, 2],
     [0, 2],
   )
-  const local = Buffer.concat([numbers([0x04034b50, 4]), facts, title, data])
+  const local = Buffer.concat([packIntegers([0x04034b50, 4]), commonFields, nameBytes, data])
   const central = Buffer.concat([
-    numbers([0x02014b50, 4], [20, 2]),
-    facts,
-    numbers([0, 2], [0, 2], [0, 2], [0, 4], [0, 4]),
-    title,
+    packIntegers([0x02014b50, 4], [20, 2]),
+    commonFields,
+    packIntegers([0, 2], [0, 2], [0, 2], [0, 4], [0, 4]),
+    nameBytes,
   ])
-  const end = numbers([0x06054b50, 4], [0, 4], [1, 2], [1, 2], [central.length, 4], [local.length, 4], [0, 2])
+  const end = packIntegers(
+    [0x06054b50, 4],
+    [0, 4],
+    [1, 2],
+    [1, 2],
+    [central.length, 4],
+    [local.length, 4],
+    [0, 2],
+  )
   return Buffer.concat([local, central, end])
 }
 

@@ -16,8 +16,8 @@ export async function removeMember(store: Store, id: string): Promise<void> {
 export async function addMember(raft: Raft, member: Member): Promise<RaftReply> {
   const members = raft.members
   if (members.some((known) => known.id === member.id)) return { ok: true }
-  const refusal = addMemberProblem(members, raft.live(), member.nodeName)
-  if (refusal !== undefined) return { ok: false, error: refusal }
+  const problem = addMemberProblem(members, raft.live(), member.nodeName)
+  if (problem !== undefined) return { ok: false, error: problem }
   const mod = raft.kv.data.get(membersKey)?.mod ?? 0
   const value = [...members, { ...member, learner: true, since: Date.now() }]
   await raft.write({ guards: { [membersKey]: mod }, set: { [membersKey]: value } })

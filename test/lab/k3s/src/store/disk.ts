@@ -23,7 +23,7 @@ const compactBytes = 2 * 1024 * 1024
 /** The datastore's files: a snapshot and a write-ahead log of later changes. Each change is synced to disk. */
 export class Disk {
   private fd: number | undefined
-  private logged = 0
+  private walBytes = 0
 
   /** The files are in `server/db/etcd` for etcd, and are `server/db/state.db` and its siblings for SQLite. */
   constructor(
@@ -50,7 +50,7 @@ export class Disk {
     return kv
   }
 
-  loadHard(): HardState {
+  loadHardState(): HardState {
     const text = readText(this.hardFile)
     return text === undefined ? { term: 0, votedFor: '' } : (JSON.parse(text) as HardState)
   }
@@ -64,8 +64,8 @@ export class Disk {
     const line = `${JSON.stringify(change)}\n`
     fs.writeSync(this.fd, line)
     fs.fdatasyncSync(this.fd)
-    this.logged += line.length
-    if (this.logged > compactBytes) this.install(kv)
+    this.walBytes += line.length
+    if (this.walBytes > compactBytes) this.install(kv)
   }
 
   /** Writes the state as the new snapshot, and truncates the log. */
@@ -75,7 +75,7 @@ export class Disk {
     if (this.fd !== undefined) fs.closeSync(this.fd)
     this.fd = fs.openSync(this.walFile, 'w', 0o600)
     fs.fdatasyncSync(this.fd)
-    this.logged = 0
+    this.walBytes = 0
   }
 }
 

@@ -36,7 +36,7 @@ class ExternalState {
   members: Member[] = []
   leaderSince = 0
   private stateMod = '0'
-  private heard = 0
+  private lastContactAt = 0
   private readonly beats = new Map<string, string>()
 
   constructor(
@@ -46,15 +46,15 @@ class ExternalState {
 
   /** Leadership expires with the lease: without contact to the database, another server may have taken over. */
   get isLeader(): boolean {
-    return this.leaderSince > 0 && Date.now() - this.heard < leaseSeconds * 1000
+    return this.leaderSince > 0 && Date.now() - this.lastContactAt < leaseSeconds * 1000
   }
 
   async pull(): Promise<Kv> {
     const requestedAt = Date.now()
     const found = new Map((await this.gateway.list(prefix)).map((each) => [each.key, each]))
-    this.heard = requestedAt
+    this.lastContactAt = requestedAt
     const state = found.get(stateKey)
-    if (state !== undefined && Number(state.mod) > Number(this.stateMod)) this.take(state)
+    if (state !== undefined && Number(state.mod) > Number(this.stateMod)) this.loadState(state)
     const entriesUnder = (folder: string): KeyValue[] =>
       [...found.values()].filter((each) => each.key.startsWith(`${prefix}${folder}/`))
     this.members = entriesUnder('servers').map(({ key, value }) => {
@@ -64,16 +64,16 @@ class ExternalState {
     const isLeader = found.get(leaderKey)?.value === this.options.nodeName
     if (isLeader !== this.leaderSince > 0) this.leaderSince = isLeader ? Date.now() : 0
     for (const { key, mod } of entriesUnder('beats'))
-      if (this.beats.get(key) !== mod) await this.hear(key, mod)
+      if (this.beats.get(key) !== mod) await this.recordHeartbeat(key, mod)
     return this.kv
   }
 
-  private take({ value, mod }: KeyValue): void {
+  private loadState({ value, mod }: KeyValue): void {
     Object.assign(this.kv, fromSnapshot(JSON.parse(value) as Snapshot))
     this.stateMod = mod
   }
 
-  private async hear(key: string, mod: string): Promise<void> {
+  private async recordHeartbeat(key: string, mod: string): Promise<void> {
     this.beats.set(key, mod)
     await this.options.handle('/beat', { node: key.slice(`${prefix}beats/`.length) })
   }
@@ -102,10 +102,10 @@ async function renewMembership(
   lease: string,
 ): Promise<string> {
   const alive = lease !== '' && (await gateway.keepAlive(lease))
-  const kept = alive ? lease : await gateway.grant(leaseSeconds)
-  if (!alive) await gateway.put({ key: `${prefix}servers/${nodeName}`, value: address, lease: kept })
-  await gateway.put({ key: leaderKey, value: nodeName, lease: kept, ifMod: '0' })
-  return kept
+  const activeLease = alive ? lease : await gateway.grant(leaseSeconds)
+  if (!alive) await gateway.put({ key: `${prefix}servers/${nodeName}`, value: address, lease: activeLease })
+  await gateway.put({ key: leaderKey, value: nodeName, lease: activeLease, ifMod: '0' })
+  return activeLease
 }
 
 /** Opens an external etcd as the datastore, and waits until it responds. */
@@ -149,7 +149,7 @@ export async function openExternal(options: ExternalOptions): Promise<Store> {
     },
     read: () => shared.pull(),
     txn: (txn) => shared.txn(txn),
-    atLeader: async <T>(route: string, body: unknown): Promise<T> => {
+    forwardToLeader: async <T>(route: string, body: unknown): Promise<T> => {
       if (shared.isLeader) return (await options.handle(route, body)) as T
       if (route !== '/beat') throw new Unavailable(`${route} is asked of the one that leads`)
       const { node } = body as { node: string }

@@ -38,7 +38,7 @@ const prefixEnd = (prefix: string): string =>
 /** @param endpoints comma-separated URLs such as `http://host:2379`, as in `datastore-endpoint` */
 export function etcdGateway(endpoints: string): Gateway {
   const call = async <T>(path: string, body: unknown): Promise<T> => {
-    let last = ''
+    let lastError = ''
     for (const endpoint of endpoints.split(',')) {
       const url = `${endpoint.trim().replace(/\/$/, '')}/v3/${path}`
       try {
@@ -48,12 +48,12 @@ export function etcdGateway(endpoints: string): Gateway {
           signal: AbortSignal.timeout(3000),
         })
         if (reply.ok) return (await reply.json()) as T
-        last = `${url}: ${reply.status} ${await reply.text()}`
+        lastError = `${url}: ${reply.status} ${await reply.text()}`
       } catch (error) {
-        last = `${url}: ${reason(error instanceof Error ? (error.cause ?? error) : error)}`
+        lastError = `${url}: ${reason(error instanceof Error ? (error.cause ?? error) : error)}`
       }
     }
-    throw new Unavailable(last)
+    throw new Unavailable(lastError)
   }
   return {
     async list(prefix) {

@@ -3,7 +3,7 @@ import { type Member, membersOf, removeMemberProblem } from './members.js'
 import type { PeerHandler } from './peer.js'
 import type { Raft } from './raft.js'
 
-const shown = (member: Member): unknown => ({
+const toEtcdMember = (member: Member): unknown => ({
   ID: memberNumber(member.id),
   name: member.name,
   peerURLs: [`https://${member.address}:2380`],
@@ -12,7 +12,7 @@ const shown = (member: Member): unknown => ({
 })
 
 /** Returns an error response in the format of etcd's JSON gateway. */
-const failed = (message: string): unknown => ({ error: message, code: 9, message })
+const errorResponse = (message: string): unknown => ({ error: message, code: 9, message })
 
 /**
  * Implements the member API of etcd's JSON gateway, which k3s serves on 127.0.0.1:2382 to clients with etcd's client
@@ -22,18 +22,18 @@ export function gatewayRoutes(raft: Raft, remove: (id: string) => Promise<void>)
   return async (route, body) => {
     const members = membersOf(raft.kv)
     if (route === '/health') return { health: 'true', reason: '' }
-    if (route === '/v3/cluster/member/list') return { members: members.map(shown) }
+    if (route === '/v3/cluster/member/list') return { members: members.map(toEtcdMember) }
     if (route === '/v3/maintenance/status') {
       const leader = raft.leaderMember()
       return { leader: leader === undefined ? '0' : memberNumber(leader.id), raftIndex: String(raft.kv.rev) }
     }
-    if (route !== '/v3/cluster/member/remove') return failed('Not Found')
+    if (route !== '/v3/cluster/member/remove') return errorResponse('Not Found')
     const member = members.find(({ id }) => memberNumber(id) === String((body as { ID?: unknown }).ID))
-    if (member === undefined) return failed('etcdserver: member not found')
+    if (member === undefined) return errorResponse('etcdserver: member not found')
     const alive = new Set([...raft.live(), ...(raft.isLeader ? [] : members.map(({ id }) => id))])
-    const refusal = removeMemberProblem(members, alive, member.id)
-    if (refusal !== undefined) return failed(refusal)
+    const problem = removeMemberProblem(members, alive, member.id)
+    if (problem !== undefined) return errorResponse(problem)
     await remove(member.id)
-    return { members: members.filter(({ id }) => id !== member.id).map(shown) }
+    return { members: members.filter(({ id }) => id !== member.id).map(toEtcdMember) }
   }
 }

@@ -11,7 +11,7 @@ import type { Raft } from './raft.js'
 export interface JoinOptions {
   dbDir: string
   self: Member
-  learn: () => Promise<Member[]>
+  fetchMembers: () => Promise<Member[]>
   client: PeerClient
   raft: Raft
 }
@@ -19,7 +19,13 @@ export interface JoinOptions {
 const retryableErrors = /too many learner|unhealthy cluster/
 
 /** Joins as a learner and waits for the cluster state, retrying until accepted. Exits on a duplicate name, as k3s does. */
-export async function joinMembers({ dbDir, self, learn, client, raft }: JoinOptions): Promise<void> {
+export async function joinMembers({
+  dbDir,
+  self,
+  fetchMembers: learn,
+  client,
+  raft,
+}: JoinOptions): Promise<void> {
   await applyFault('join', self.nodeName)
   const selfEntry = `${self.name}=https://${self.address}:2380`
   for (;;) {
@@ -55,7 +61,7 @@ async function requestJoin(members: Member[], client: PeerClient, self: Member):
   const problems: string[] = []
   for (const member of members) {
     try {
-      await client.ask(member.address, '/health', {}, 2000)
+      await client.callClientPort(member.address, '/health', {}, 2000)
       const reply = await client.call<RaftReply>(member.address, '/members', self, 5000)
       if (reply.ok) return
       problems.push(reply.error ?? 'etcdserver: request timed out')

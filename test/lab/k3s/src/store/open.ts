@@ -105,7 +105,7 @@ async function startEtcd(
   let stopServer = (): void => undefined
   let isRemoved = false
   // etcd stops, while k3s keeps running without a datastore and can no longer serve requests.
-  const removed = (): void => {
+  const handleRemoval = (): void => {
     if (isRemoved) return
     isRemoved = true
     writeTombstone(options.dbDir)
@@ -117,7 +117,7 @@ async function startEtcd(
   const clusterId = (): unknown => kv.data.get(clusterKey)?.value
   const send: Send = (member, message, timeoutMs) =>
     client.call<RaftReply>(member.address, '/raft', { cluster: clusterId(), message }, timeoutMs)
-  const raft = new Raft(self.id, kv, disk, send, removed)
+  const raft = new Raft(self.id, kv, disk, send, handleRemoval)
   const handlePeerRequest: PeerHandler = async (route, body) => {
     if (route === '/raft') {
       const { cluster, message } = body as { cluster: unknown; message: Message }
@@ -141,8 +141,8 @@ async function startEtcd(
   logEtcdStart(self.name, options.address)
   raft.start()
   if (fresh && options.join !== undefined)
-    await joinMembers({ dbDir: options.dbDir, self, learn: options.join, client, raft })
-  else if (membersOf(kv).every((member) => member.id !== self.id)) removed()
+    await joinMembers({ dbDir: options.dbDir, self, fetchMembers: options.join, client, raft })
+  else if (membersOf(kv).every((member) => member.id !== self.id)) handleRemoval()
   return store
 }
 
@@ -162,7 +162,7 @@ function createStore(
       return raft.kv
     },
     txn: (txn) => runTxn(raft, txn),
-    atLeader: async <T>(route: string, body: unknown): Promise<T> => {
+    forwardToLeader: async <T>(route: string, body: unknown): Promise<T> => {
       if (raft.isLeader || client === undefined) return (await handle(route, body)) as T
       const leader = raft.leaderMember()
       if (leader === undefined) throw new Error('etcdserver: no leader')

@@ -82,7 +82,7 @@ export async function servePeers(
 export interface PeerClient {
   call<T>(address: string, route: string, body: unknown, timeoutMs: number): Promise<T>
   /** Like `call`, but on the client port 2379. */
-  ask<T>(address: string, route: string, body: unknown, timeoutMs: number): Promise<T>
+  callClientPort<T>(address: string, route: string, body: unknown, timeoutMs: number): Promise<T>
   stop(): void
 }
 
@@ -101,5 +101,5 @@ export function peerClient(tlsDir: string): PeerClient {
       })
       return JSON.parse(reply.text) as T
     }
-  return { call: post(peerPort, peer), ask: post(clientPort, client), stop: () => agent.destroy() }
+  return { call: post(peerPort, peer), callClientPort: post(clientPort, client), stop: () => agent.destroy() }
 }

@@ -7,12 +7,12 @@ const maxRetainedChanges = 400
 /** The leader's view of the other members: the revision that each has reached, and when it last responded. */
 export class Progress {
   private readonly matched = new Map<string, number>()
-  private readonly acked = new Map<string, number>()
+  private readonly lastAckAt = new Map<string, number>()
   /** The sequence number of the latest request that each member has answered. */
-  private readonly answered = new Map<string, number>()
-  private readonly busy = new Set<string>()
+  private readonly lastAckedRequest = new Map<string, number>()
+  private readonly inFlight = new Set<string>()
   /** The sequence number of the last request. Timestamps could not order two requests within one millisecond. */
-  private asked = 0
+  private lastRequestId = 0
   private recent: Change[] = []
   leading = false
 
@@ -24,22 +24,22 @@ export class Progress {
   ) {}
 
   /** Starts a term as leader. Resets the progress of the peers, and assumes that they are live because they just voted. */
-  lead(peers: readonly Member[]): void {
+  startTerm(peers: readonly Member[]): void {
     this.matched.clear()
-    this.acked.clear()
-    for (const peer of peers) this.acked.set(peer.id, Date.now() - this.timing.electionMs)
+    this.lastAckAt.clear()
+    for (const peer of peers) this.lastAckAt.set(peer.id, Date.now() - this.timing.electionMs)
     this.recent = []
     this.leading = true
   }
 
   /** Remembers a recent change, so that a member that is slightly behind does not need a full snapshot. */
-  note(change: Change): void {
+  retainChange(change: Change): void {
     this.recent = [...this.recent.slice(1 - maxRetainedChanges), change]
   }
 
   live(): Set<string> {
     const since = Date.now() - this.timing.electionMs * 1.5
-    return new Set([this.id, ...[...this.acked].filter(([, at]) => at > since).map(([id]) => id)])
+    return new Set([this.id, ...[...this.lastAckAt].filter(([, at]) => at > since).map(([id]) => id)])
   }
 
   /** Whether a member has persisted the given revision. */
@@ -54,14 +54,14 @@ export class Progress {
   /** Whether a majority has responded within the last `ms`. */
   quorumWithin(ms: number): boolean {
     const since = Date.now() - ms
-    return this.majority((member) => member.id === this.id || (this.acked.get(member.id) ?? 0) > since)
+    return this.majority((member) => member.id === this.id || (this.lastAckAt.get(member.id) ?? 0) > since)
   }
 
   /** Returns a predicate that becomes true once a majority has answered a request sent after this call. */
   confirmation(): () => boolean {
-    const { asked } = this
+    const { lastRequestId: asked } = this
     return () =>
-      this.majority((member) => member.id === this.id || (this.answered.get(member.id) ?? 0) > asked)
+      this.majority((member) => member.id === this.id || (this.lastAckedRequest.get(member.id) ?? 0) > asked)
   }
 
   private majority(test: (member: Member) => boolean): boolean {
@@ -74,24 +74,24 @@ export class Progress {
    * this leader was removed or that there is a newer term.
    */
   async replicate(peer: Member, term: number): Promise<RaftReply | undefined> {
-    if (this.busy.has(peer.id)) return undefined
-    this.busy.add(peer.id)
+    if (this.inFlight.has(peer.id)) return undefined
+    this.inFlight.add(peer.id)
     try {
       while (this.leading) {
-        const requestId = ++this.asked
+        const requestId = ++this.lastRequestId
         const reply = await this.send(peer, this.nextMessage(peer, term), this.timing.electionMs * 1.5)
         if (reply.removed === true || (!reply.ok && (reply.term ?? 0) > term)) return reply
         // An error, such as a cluster ID mismatch, does not count as an acknowledgement.
         if (reply.error !== undefined) return undefined
-        this.acked.set(peer.id, Date.now())
-        this.answered.set(peer.id, requestId)
+        this.lastAckAt.set(peer.id, Date.now())
+        this.lastAckedRequest.set(peer.id, requestId)
         this.matched.set(peer.id, reply.ok ? (reply.rev ?? 0) : -1)
         if (this.matched.get(peer.id) === this.kv.rev) return undefined
       }
     } catch {
       // The peer is unreachable. The next tick retries.
     } finally {
-      this.busy.delete(peer.id)
+      this.inFlight.delete(peer.id)
     }
     return undefined
   }

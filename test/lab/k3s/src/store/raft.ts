@@ -19,13 +19,13 @@ import { Progress } from './progress.js'
  * the missing entries. Elections, terms, votes and majority commits work as in Raft.
  */
 export class Raft {
-  private hard: HardState
+  private hardState: HardState
   private leader = ''
   private role: 'follower' | 'leader' = 'follower'
-  private heard = 0
+  private lastLeaderContactAt = 0
   private deadline = 0
   private readonly progress: Progress
-  private tail: Promise<unknown> = Promise.resolve()
+  private writeQueue: Promise<unknown> = Promise.resolve()
   private timer: NodeJS.Timeout | undefined
   private electing = false
   /** The time this server became leader, in ms since the epoch, or 0 if it is not the leader. */
@@ -40,8 +40,8 @@ export class Raft {
     readonly timing: Timing = labTiming,
   ) {
     this.progress = new Progress(id, kv, send, timing)
-    this.hard = disk.loadHard()
-    if (kv.term > this.hard.term) this.hard = { term: kv.term, votedFor: '' }
+    this.hardState = disk.loadHardState()
+    if (kv.term > this.hardState.term) this.hardState = { term: kv.term, votedFor: '' }
   }
 
   start(): void {
@@ -58,7 +58,7 @@ export class Raft {
   /** Stops taking part in the cluster permanently. */
   retire(): void {
     this.stop()
-    this.follow(this.hard.term, '')
+    this.follow(this.hardState.term, '')
   }
 
   get isLeader(): boolean {
@@ -95,9 +95,9 @@ export class Raft {
 
   private replicateAll(): void {
     for (const peer of this.peers())
-      void this.progress.replicate(peer, this.hard.term).then((reply) => {
+      void this.progress.replicate(peer, this.hardState.term).then((reply) => {
         if (reply?.removed === true) this.onRemoved()
-        else if ((reply?.term ?? 0) > this.hard.term) this.follow(reply?.term ?? 0, '')
+        else if ((reply?.term ?? 0) > this.hardState.term) this.follow(reply?.term ?? 0, '')
       })
   }
 
@@ -107,7 +107,7 @@ export class Raft {
 
   private tick(): void {
     if (this.role === 'leader') {
-      if (!this.progress.quorumWithin(this.timing.electionMs * 2)) this.follow(this.hard.term, '')
+      if (!this.progress.quorumWithin(this.timing.electionMs * 2)) this.follow(this.hardState.term, '')
       else this.replicateAll()
     } else if (Date.now() > this.deadline && !this.electing) {
       this.electing = true
@@ -123,12 +123,12 @@ export class Raft {
     this.progress.leading = false
     this.leaderSince = 0
     this.leader = leader
-    if (term > this.hard.term) this.saveHard({ term, votedFor: '' })
+    if (term > this.hardState.term) this.saveHard({ term, votedFor: '' })
     this.resetDeadline()
   }
 
   private saveHard(state: HardState): void {
-    this.hard = state
+    this.hardState = state
     this.disk.saveHard(state)
   }
 
@@ -137,23 +137,23 @@ export class Raft {
     this.resetDeadline()
     if (self === undefined || self.learner) {
       // A non-voter cannot be elected, but still polls: the response is how a removed member learns of its removal.
-      if (this.members.length > 0) await this.poll(true)
+      if (this.members.length > 0) await this.requestVotes(true)
       return
     }
-    if (!(await this.poll(true))) return
-    this.saveHard({ term: this.hard.term + 1, votedFor: this.id })
+    if (!(await this.requestVotes(true))) return
+    this.saveHard({ term: this.hardState.term + 1, votedFor: this.id })
     this.leader = ''
-    if (!(await this.poll(false))) return
+    if (!(await this.requestVotes(false))) return
     this.role = 'leader'
     this.leader = this.id
     this.leaderSince = Date.now()
-    this.progress.lead(this.peers())
-    log('info', `etcd: ${this.id} became leader at term ${this.hard.term}`)
+    this.progress.startTerm(this.peers())
+    log('info', `etcd: ${this.id} became leader at term ${this.hardState.term}`)
     await this.write({}).catch((error: unknown) => log('warning', `etcd: ${reason(error)}`))
   }
 
-  private async poll(isPreVote: boolean): Promise<boolean> {
-    const term = isPreVote ? this.hard.term + 1 : this.hard.term
+  private async requestVotes(isPreVote: boolean): Promise<boolean> {
+    const term = isPreVote ? this.hardState.term + 1 : this.hardState.term
     const message: Message = {
       kind: 'vote',
       term,
@@ -171,11 +171,11 @@ export class Raft {
         const reply = await this.send(peer, message, this.timing.electionMs * 0.8).catch(() => undefined)
         if (reply?.removed === true) this.onRemoved()
         if (reply?.ok === true && !peer.learner) granted += 1
-        if (!isPreVote && reply?.term !== undefined && reply.term > this.hard.term)
+        if (!isPreVote && reply?.term !== undefined && reply.term > this.hardState.term)
           this.follow(reply.term, '')
       }),
     )
-    return granted >= votesNeeded && (isPreVote || this.hard.term === term)
+    return granted >= votesNeeded && (isPreVote || this.hardState.term === term)
   }
 
   /** Handles a message from another member. */
@@ -203,8 +203,8 @@ export class Raft {
   }
 
   private onAppend(message: Extract<Message, { kind: 'append' | 'install' }>): RaftReply {
-    if (message.term < this.hard.term) return { ok: false, term: this.hard.term, rev: -1 }
-    this.heard = Date.now()
+    if (message.term < this.hardState.term) return { ok: false, term: this.hardState.term, rev: -1 }
+    this.lastLeaderContactAt = Date.now()
     this.follow(message.term, message.from)
     if (message.kind === 'install') {
       const next = fromSnapshot(message.snapshot)
@@ -220,19 +220,19 @@ export class Raft {
     const last = message.changes.at(-1)
     const expected = last === undefined ? { term: message.prevTerm, rev: message.prevRev } : last
     const same = this.kv.term === expected.term && this.kv.rev === expected.rev
-    return same ? { ok: true, rev: this.kv.rev } : { ok: false, term: this.hard.term, rev: -2 }
+    return same ? { ok: true, rev: this.kv.rev } : { ok: false, term: this.hardState.term, rev: -2 }
   }
 
   private onVote(message: Extract<Message, { kind: 'vote' }>): RaftReply {
-    const term = this.hard.term
-    const hasLeader = this.isLeader || Date.now() - this.heard < this.timing.electionMs
+    const term = this.hardState.term
+    const hasLeader = this.isLeader || Date.now() - this.lastLeaderContactAt < this.timing.electionMs
     if (hasLeader || message.term < term) return { ok: false, term }
-    const newer =
+    const isUpToDate =
       message.lastTerm > this.kv.term || (message.lastTerm === this.kv.term && message.lastRev >= this.kv.rev)
-    if (message.pre) return { ok: newer, term }
+    if (message.pre) return { ok: isUpToDate, term }
     if (message.term > term) this.follow(message.term, '')
-    const free = this.hard.votedFor === '' || this.hard.votedFor === message.from
-    if (!newer || !free) return { ok: false, term: this.hard.term }
+    const canVote = this.hardState.votedFor === '' || this.hardState.votedFor === message.from
+    if (!isUpToDate || !canVote) return { ok: false, term: this.hardState.term }
     this.saveHard({ term: message.term, votedFor: message.from })
     this.resetDeadline()
     return { ok: true, term: message.term }
@@ -240,7 +240,7 @@ export class Raft {
 
   /** Serves a linearizable read, as etcd does by default: a majority must confirm this leader after the request arrived. */
   private async onRead(): Promise<RaftReply> {
-    await this.tail.catch(() => undefined)
+    await this.writeQueue.catch(() => undefined)
     const confirmed = this.progress.confirmation()
     this.replicateAll()
     if (!(await this.waitFor(() => !this.isLeader || confirmed(), this.timing.requestMs)) || !this.isLeader)
@@ -259,8 +259,8 @@ export class Raft {
 
   /** Commits a transaction as leader. Resolves with the revision once a majority of voters has persisted it. */
   write(txn: Txn): Promise<number> {
-    const done = this.tail.catch(() => undefined).then(() => this.commit(txn))
-    this.tail = done.catch(() => undefined)
+    const done = this.writeQueue.catch(() => undefined).then(() => this.commit(txn))
+    this.writeQueue = done.catch(() => undefined)
     return done
   }
 
@@ -268,7 +268,7 @@ export class Raft {
     if (!this.isLeader) throw new Unavailable('etcdserver: leader changed')
     checkGuards(this.kv, txn)
     const change: Change = {
-      term: this.hard.term,
+      term: this.hardState.term,
       rev: this.kv.rev + 1,
       prevTerm: this.kv.term,
       prevRev: this.kv.rev,
@@ -277,7 +277,7 @@ export class Raft {
     }
     applyChange(this.kv, change)
     this.disk.append(change, this.kv)
-    this.progress.note(change)
+    this.progress.retainChange(change)
     this.replicateAll()
     if (
       !(await this.waitFor(

@@ -23,14 +23,14 @@ export function clientRoutes(store: Store): PeerHandler {
         : { ok: true, snapshot: toSnapshot(kv) }
     }
     if (route === '/txn') {
-      const refused = (error: unknown): RaftReply => {
+      const conflictReply = (error: unknown): RaftReply => {
         if (error instanceof Conflict) return { ok: false, conflict: true, error: error.message }
         throw error
       }
-      return store.txn(body as Txn).then(() => ({ ok: true }), refused)
+      return store.txn(body as Txn).then(() => ({ ok: true }), conflictReply)
     }
     const { to, what } = body as { to: string; what: unknown }
-    return store.atLeader(to, what)
+    return store.forwardToLeader(to, what)
   }
 }
 
@@ -50,20 +50,20 @@ export async function openRemote(
     () => Promise.reject(new Error('no etcd here')),
     () => undefined,
   )
-  let known = await fetchMembers()
+  let knownMembers = await fetchMembers()
   const request = async <T extends RaftReply>(route: string, body: unknown): Promise<T> => {
-    let last = 'etcdserver: no leader'
-    for (const member of known) {
-      const reply = await client.ask<T>(member.address, route, body, 4000).catch(() => undefined)
+    let lastError = 'etcdserver: no leader'
+    for (const member of knownMembers) {
+      const reply = await client.callClientPort<T>(member.address, route, body, 4000).catch(() => undefined)
       if (reply?.ok === true || reply?.conflict === true) return reply
-      last = reply?.error ?? last
+      lastError = reply?.error ?? lastError
     }
-    throw new Unavailable(last)
+    throw new Unavailable(lastError)
   }
   const pull = async (): Promise<typeof kv> => {
     const { snapshot } = await request<PullReply>('/read', { term: kv.term, rev: kv.rev })
     if (snapshot !== undefined) Object.assign(kv, fromSnapshot(snapshot))
-    known = membersOf(kv)
+    knownMembers = membersOf(kv)
     return kv
   }
   let running = true
@@ -79,7 +79,7 @@ export async function openRemote(
       const reply = await request('/txn', txn)
       if (!reply.ok) throw new Conflict(reply.error ?? 'conflict')
     },
-    atLeader: async <T>(to: string, what: unknown) => (await request('/forward', { to, what })) as T,
+    forwardToLeader: async <T>(to: string, what: unknown) => (await request('/forward', { to, what })) as T,
     stop: () => {
       running = false
       client.stop()

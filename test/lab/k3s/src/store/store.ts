@@ -26,7 +26,7 @@ export interface Store {
   /** Applies a conditional write. @throws Conflict, Unavailable */
   txn(txn: Txn): Promise<void>
   /** Forwards a request that only the leader can handle, such as recording a heartbeat or adding a member. */
-  atLeader<T>(route: string, body: unknown): Promise<T>
+  forwardToLeader<T>(route: string, body: unknown): Promise<T>
   stop(): void
 }
 

@@ -16,14 +16,14 @@ import { shells } from '../../../../support/cases.js'
 import { localHost } from '../../../../support/local-host.js'
 import { temporaryFolder } from '../../../../support/playbook.js'
 
-const kinds = shells()
+const availableShells = shells()
 afterAll(() => {
-  for (const shell of kinds) shell.close()
+  for (const shell of availableShells) shell.close()
 })
 
-const note = { fields: { cmd: 'x' }, limit: 20 }
+const metadata = { fields: { cmd: 'x' }, limit: 20 }
 
-describe.each(kinds)('an async job under $name', ({ argv, env }) => {
+describe.each(availableShells)('an async job under $name', ({ argv, env }) => {
   it('runs in the background, and reports its exit code and output', async () => {
     const host = localHost(argv, { ...env, HOME: temporaryFolder() })
     const job = newJobId()
@@ -33,13 +33,13 @@ describe.each(kinds)('an async job under $name', ({ argv, env }) => {
       vars: { word: "it's" },
       stdin: 'in ',
     }
-    const folder = await startJob(host, job, script, note)
+    const folder = await startJob(host, job, script, metadata)
     let report = await queryJob(host, job)
     for (let tries = 0; report.state === 'running' && tries < 200; tries++) {
       await delay(10)
       report = await queryJob(host, job)
     }
-    expect(report).toMatchObject({ state: 'finished', folder, note, expired: false })
+    expect(report).toMatchObject({ state: 'finished', folder, note: metadata, expired: false })
     const { completed } = report as Extract<typeof report, { state: 'finished' }>
     expect([completed.code, `${completed.stdout}`, `${completed.stderr}`]).toEqual([4, "in it's\n", 'err\n'])
     expect(() => jobFields(job, report)).toThrow('non-zero return code')
@@ -61,7 +61,7 @@ describe.each(kinds)('an async job under $name', ({ argv, env }) => {
   it('is reported as lost if its supervisor died', async () => {
     const home = temporaryFolder()
     const host = localHost(argv, { ...env, HOME: home })
-    const folder = await startJob(host, 'j1', { body: 'sleep 5' }, note)
+    const folder = await startJob(host, 'j1', { body: 'sleep 5' }, metadata)
     const supervisorPid = readFileSync(join(folder, 'keeper'), 'utf8').trim()
     execFileSync('kill', ['-KILL', '--', `-${supervisorPid}`])
     const report = await queryJob(host, 'j1')
@@ -75,15 +75,15 @@ describe('readJob', () => {
     readJob({ code: 0, stdout: Buffer.from(stdout), stderr: Buffer.alloc(0), truncated: false })
 
   it('keeps the output of a job verbatim, including empty lines', () => {
-    const head = `state finished\nfolder /f\nstarted 1\nended 2\ncode 0\nabout ${JSON.stringify(note)}\n\n`
+    const head = `state finished\nfolder /f\nstarted 1\nended 2\ncode 0\nabout ${JSON.stringify(metadata)}\n\n`
     const report = parseOutput(`${head}\nstate lost\n\n`)
-    expect(report).toMatchObject({ state: 'finished', startMs: 1000, endMs: 2000, note })
+    expect(report).toMatchObject({ state: 'finished', startMs: 1000, endMs: 2000, note: metadata })
     expect(`${(report as { completed?: { stdout: Buffer } }).completed?.stdout}`).toBe('\nstate lost\n\n')
   })
 
   it('rejects malformed output', () => {
     expect(() => parseOutput('state running\nfolder /f\nabout {\n\n')).toThrow('cannot be read')
-    expect(() => parseOutput(`state finished\nfolder /f\nabout ${JSON.stringify(note)}\n\n`)).toThrow(
+    expect(() => parseOutput(`state finished\nfolder /f\nabout ${JSON.stringify(metadata)}\n\n`)).toThrow(
       'damaged',
     )
   })

@@ -14,14 +14,14 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 const login = userInfo().username
 const hasSsh = spawnSync('ssh', ['-V']).status === 0
-let files = 0
+let fileCount = 0
 
 function resolve(
   config: string,
   alias = 'web',
   overrides: Partial<Target> = {},
-): { settings: Settings; file: string; told: string[] } {
-  const file = join(folder, `config-${files++}`)
+): { settings: Settings; file: string; warnings: string[] } {
+  const file = join(folder, `config-${fileCount++}`)
   writeFileSync(file, config)
   const warnings: string[] = []
   const context = {
@@ -39,7 +39,7 @@ function resolve(
     configFile: file,
     ...overrides,
   }
-  return { settings: resolveSettings(target, context), file, told: warnings }
+  return { settings: resolveSettings(target, context), file, warnings: warnings }
 }
 
 /** Resolves a config file with `ssh -G`. */

@@ -61,10 +61,10 @@ describe.skipIf(!hasAgent)('loadIdentities with an agent', () => {
 describe.skipIf(!hasAgent)('a key file', () => {
   it('is parsed once for all hosts, and again after it is replaced', async () => {
     const dir = temporaryFolder()
-    const make = (name: string) =>
+    const generateKey = (name: string) =>
       execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', join(dir, name)])
-    make('a')
-    make('b')
+    generateKey('a')
+    generateKey('b')
     let parsed = 0
     const read = keyFileReader((data, passphrase) => {
       parsed++

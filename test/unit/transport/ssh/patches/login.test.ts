@@ -26,7 +26,7 @@ describe('the ssh2 login patch', () => {
   ])('sends a valid signature in the first request with a %s key %j', async (type, more) => {
     const file = join(folder, `${type}${more.join('')}`)
     expect(spawnSync('ssh-keygen', ['-q', '-t', type, ...more, '-N', '', '-f', file]).status).toBe(0)
-    const seen: string[] = []
+    const attempts: string[] = []
     const server = new ssh2.Server({ hostKeys: [readFileSync(file)] }, (client) => {
       client.on('error', () => {})
       client.on('authentication', (context) => {
@@ -36,7 +36,7 @@ describe('the ssh2 login patch', () => {
         if (key instanceof Error || plain instanceof Error) return context.reject()
         const { signature, blob, hashAlgo } = context
         const good = signature && blob && plain.verify(blob, signature, hashAlgo) === true
-        seen.push(signature ? (good ? 'signed' : 'forged') : 'asked')
+        attempts.push(signature ? (good ? 'signed' : 'forged') : 'asked')
         if (good) context.accept()
         else context.reject()
       })
@@ -52,7 +52,7 @@ describe('the ssh2 login patch', () => {
       hostKeyPolicy: 'off',
       configFile: 'none',
     })
-    expect(seen).toEqual(['signed'])
+    expect(attempts).toEqual(['signed'])
     await connection.close()
     await new Promise((resolve) => server.close(resolve))
   })
