@@ -15,7 +15,7 @@ function findCopies(reader: Reader): { readonly path: string; readonly original:
   })
 }
 
-/** Returns an error for each role copy that an error mentions. If none is mentioned but a shipped file fails, reports all copies. */
+/** Reports the role copies that the errors mention, or all copies if none is mentioned but a shipped file has errors. */
 export function diagnoseRoleCopies(found: readonly Diagnostic[], reader: Reader): Diagnostic[] {
   const errors = found.filter(({ severity }) => severity !== 'warning')
   const copies = findCopies(reader)

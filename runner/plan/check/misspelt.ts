@@ -55,7 +55,7 @@ export function checkMisspelt(settings: Settings, report: Report): void {
   }
 }
 
-/** Searches the source for `vars.NAME` and `hostvars[host].NAME`, which `used` omits. Ignores bare names, which may be comments. */
+/** Searches the source for `vars.NAME` and `hostvars[host].NAME`, which `used` omits. Bare names may be in comments. */
 function isRead(name: string, files: ReadonlySet<SourceFile>): boolean {
   const word = name.replace(/\W/g, '\\$&')
   const pattern = new RegExp(

@@ -40,7 +40,7 @@ export function checkNotify(task: Task, { names, patterns }: NotifyTargets, repo
       message: `no handler '${text}' is defined in this play`,
       span: name.span,
       hint: guess && `did you mean '${guess}'?`,
-      // Only a warning, because Ansible roles may notify other roles' handlers. The task fails at run time if it reports a change.
+      // Only a warning, because Ansible roles may notify other roles' handlers. The task fails later if it reports a change.
       ...(name.span && isJinja(name.span.file) && { severity: 'warning' }),
     })
   }

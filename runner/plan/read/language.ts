@@ -53,7 +53,7 @@ export function detectFileLanguage(file: SourceFile, reader: Reader, outer: bool
 export const isShipped = (path: string, { shipped }: Reader): boolean =>
   shipped.some((folder) => path.startsWith(`${folder}/`))
 
-/** Whether the files use Jinja, by a `# tsplay:` line or else by their syntax. Warns if the choice changes the meaning of `<%`. */
+/** Whether the files use Jinja, by a `# tsplay:` line or by their syntax. Warns if the choice changes the meaning of `<%`. */
 function detectJinja(files: readonly SourceFile[], { report }: Reader): boolean | undefined {
   const marked = files.map(markedLanguage).find(Boolean)
   if (marked) return marked === 'jinja'
