@@ -1,6 +1,6 @@
 /**
- * Action plugins run inside Ansible's engine, so tsplay cannot run them. The plugins listed here only call their module,
- * unless the task uses the argument that their function returns.
+ * Action plugins run inside Ansible's engine, so tsplay cannot run them. The plugins listed here merely call their module.
+ * Each entry's function returns the task argument, if any, that needs the plugin itself.
  */
 const passthroughActions: readonly (readonly [RegExp, (given: readonly string[]) => string | undefined])[] = [
   [/^ansible\.builtin\.(?:command|dnf)$/, () => undefined],

@@ -84,7 +84,7 @@ export class Ansible {
     if (kind === 'playbook') this.#playbookDirs.add(folder)
   }
 
-  /** Calls a function in controller.py. @throws PluginError, or any error thrown by a callback in `questions` */
+  /** Calls a function in controller.py. @throws PluginError, or any error thrown by one of the `callbacks` */
   request<T>(name: string, values: object, callbacks: PluginCallbacks = {}): T {
     const running = this.#start()
     const folders = [...this.#folders].slice(running.folders)

@@ -129,6 +129,6 @@ const internalArguments = (name: string, version: string, { checkMode, diff, noL
   _ansible_no_log: noLog,
   _ansible_module_name: name,
   _ansible_version: version,
-  // The module creates a private directory there if needed. Use /tmp because a become user may have no home directory.
+  // The module creates its private temporary directory here. /tmp is used because a become user may have no home directory.
   _ansible_remote_tmp: '/tmp',
 })

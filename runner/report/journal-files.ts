@@ -59,7 +59,7 @@ export function openProgress(folder: string, run: string, fail: (reason: string)
   return batchWrites(openFile(progressPath(folder, run), run, fail), (text) => unchangedRecord.test(text))
 }
 
-/** Batches writes. @param mayWait whether a text may be lost if the process is killed, and so can wait for the next tick */
+/** Batches writes. @param mayWait whether a text can wait for the next tick, at the risk of being lost on a kill */
 function batchWrites(file: JournalFile, mayWait: (text: string) => boolean): JournalFile {
   let buffered = ''
   let isUrgent = false

@@ -15,7 +15,7 @@ import { hostCount, hostList } from './host-list.js'
 import { closingLine, customLines, nextLine, recapLines, summaryLines } from './recap.js'
 import { resultLines } from './results.js'
 
-/** listr2 lays out all lines below a play on every frame. Beyond this many, it is restarted and they are printed directly. */
+/** The line limit per drawing. listr2 lays out every line on each frame, so above it, listr2 is restarted. */
 const maxDrawnLines = 300
 
 export interface TtyOptions {

@@ -6,7 +6,7 @@ export interface ScalarNode {
   readonly value: string | number | boolean | null
   /** Only `plain` scalars have their type inferred. */
   readonly style: 'plain' | 'quoted' | 'block'
-  /** The undecoded source text, which hints quote. */
+  /** The undecoded source text, for quoting in hints. */
   readonly raw: string
   readonly span: Span
   /** Ansible's tags: `!vault` marks encrypted text, and `!unsafe` marks text that is never a template. */

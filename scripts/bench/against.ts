@@ -110,6 +110,6 @@ async function measure({ args, prepare, recap }: Scenario, build: Build): Promis
   return { wall: seconds, cpu: usage.cpuSeconds }
 }
 
-/** Runs the build in `root` with a new login. Some releases would keep their connections by default. */
+/** Runs the build in `root`. Forces a fresh SSH login, because some releases keep connections open by default. */
 const runIn = (root: string, args: readonly string[]) =>
   measureTsplay([...args, '--output', 'plain'], { cwd: root, env: { TSPLAY_KEEP_CONNECTIONS: '0' } })

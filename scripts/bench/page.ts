@@ -23,7 +23,7 @@ export function writeSection(name: string, body: string): void {
   write(pageOf(name), name, `\nMeasured on ${machine()}.\n\n${body.trim()}\n`)
 }
 
-/** Writes a figure into a sentence of the README. */
+/** Writes a measured value between its markers in the README. */
 export function writeFigure(name: string, figure: string): void {
   write('README.md', name, figure)
 }

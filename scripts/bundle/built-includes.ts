@@ -63,7 +63,7 @@ function exposesVariables({ task, children, exposes }: Include): boolean {
   return exposes.length > 0 || children.some((node) => nodeExposesVariables(node, isRole))
 }
 
-/** Like `brings`, for any node. Every role is wrapped in a block; `isIncluded` marks the block directly below an include. */
+/** Like `exposesVariables`, for any node. Each role is wrapped in a block; `isIncluded` marks an include's direct child. */
 function nodeExposesVariables(node: PlanNode, isIncluded = false): boolean {
   if (node.kind === 'include') return exposesVariables(node)
   if (node.kind !== 'block') return false

@@ -21,13 +21,13 @@ function scaleOptimizerLimit(factor: number): void {
   if (known) setFlagsFromString(`--${known[0]}=${factor * known[1]}`)
 }
 
-/** Delays optimization. In a run of a second or two, it uses a quarter of the CPU time and gains nothing. */
+/** Delays V8's optimizing compiler, which takes a quarter of the CPU time of a one- or two-second run and gains nothing. */
 const delayOptimization = (): void => scaleOptimizerLimit(10)
 
 /** Restores V8's default, which suits longer runs. */
 export const restoreOptimization = (): void => scaleOptimizerLimit(1)
 
-/** A run that takes longer than this either has many hosts or is waiting. */
+/** The duration after which normal optimization resumes. Longer runs either have many hosts or are mostly waiting. */
 const shortRunMs = 2000
 
 /** Schedules the return to normal optimization, in case the run turns out to be long. Call it at the start of a run. */

@@ -84,7 +84,7 @@ beforeAll(async () => {
   for (const file of files.split('\0'))
     if (lstatSync(join(root, file), { throwIfNoEntry: false })?.isFile())
       cpSync(join(root, file), join(checkout, file))
-  // Only the stand-in's own kubectl can talk to the stand-in.
+  // The simulated k3s works only with its built-in kubectl.
   copyFileSync(join(lab.dir, 'k3s', lab.releases[0]!, 'k3s'), join(home, 'k3s'))
   mkdirSync(join(prefix, 'bin'), { recursive: true })
   writeFileSync(
@@ -99,7 +99,7 @@ afterAll(async () => {
 })
 
 it('the README commands work, from a checkout to kubectl get nodes', () => {
-  // The README expects that ssh already works.
+  // The README assumes that SSH access is already set up.
   copyFileSync(join(lab.dir, 'known_hosts'), join(home, '.ssh/known_hosts'))
   runBlocks(checkout, [install])
   expect(readyNodes(runBlocks(join(home, 'readme'), quickStart))).toHaveLength(3)

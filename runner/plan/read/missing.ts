@@ -26,8 +26,8 @@ export function withShortLoopNames(task: MappingNode): MappingNode {
 }
 
 /**
- * Replaces a conditional task that needs an unsupported module or argument with a `fail` task, and warns. Ansible roles contain
- * tasks for many systems, so this is an error before the run only if every host would reach the task.
+ * Replaces a conditional task that needs an unsupported module or argument with a `fail` task, and warns. Ansible roles
+ * contain tasks for many systems, so only unconditional tasks are rejected before the run.
  */
 export function deferMissing(task: MappingNode, context: ParseContext, reader: Reader): MappingNode {
   if (!isJinja(task.span.file) || !isConditional(task, context)) return task
@@ -58,7 +58,7 @@ export function lenientReader(task: MappingNode, context: ParseContext, reader: 
   return withErrorsAsWarnings(reader)
 }
 
-/** Reports unknown filters and tests that the arguments are certain to use. */
+/** Reports unknown filters and tests in a task's arguments, if they would always be evaluated. */
 export function checkFunctions(node: Node, reader: Reader): void {
   if (node.kind === 'mapping') for (const { value } of node.entries) checkFunctions(value, reader)
   else if (node.kind === 'sequence') for (const item of node.items) checkFunctions(item, reader)

@@ -19,9 +19,9 @@ interface Origin {
   /** The playbooks that import it, outermost first. */
   readonly chain: readonly string[]
   readonly imported: ImportContext
-  /** The `playbook_dir` of the importing playbook. A part keeps it. */
+  /** The `playbook_dir` of the importing playbook. An import-only playbook (`part` in its header) inherits it. */
   readonly dir?: string
-  /** Only for the first playbook of the run: no play can have changed the inventory yet. */
+  /** Set only for the first playbook of the run, because no play can have changed the inventory before it. */
   readonly inventory?: Inventory | undefined
 }
 

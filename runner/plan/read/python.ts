@@ -20,9 +20,9 @@ import { roleFolder } from './role/find.js'
 import { collectionsOf, nodeOf } from './structure.js'
 
 /**
- * Returns a reader that resolves a task's module to a Python module if needed: when the project overrides it, or when tsplay
- * lacks the module, an argument or a value that the user's Ansible supports. If Ansible cannot run it either, the reader adds
- * the reason to the task's errors.
+ * Returns a reader that resolves a task's module to a Python module in two cases: the project overrides the module, or the
+ * task needs a module, argument or value that only the user's Ansible supports. If Ansible cannot run the task either, the
+ * reader adds the reason to the task's errors.
  */
 export function withPython(task: MappingNode, context: ParseContext, reader: Reader): Reader {
   const action = actionOf(task, reader)
@@ -58,7 +58,7 @@ function findCustomModule(action: MappingEntry, task: MappingNode, context: Pars
   return isPythonModule(found) ? found : { reason: "the project's own module needs Ansible", ...found }
 }
 
-/** Picks `apt` or `dnf` for a `package` task with an argument that only one of them has, since Ansible forwards it. */
+/** Picks `apt` or `dnf` for a `package` task if only one of them accepts its arguments. Ansible forwards such arguments. */
 function managerFor(action: MappingEntry, task: MappingNode, reader: Reader): string | undefined {
   if (shortName(action.key) !== 'package' || !isJinja(task.span.file)) return undefined
   const found = lookUpModule(action.key, reader.library)!

@@ -61,7 +61,7 @@ tsplay_say '\\001%s:0:b:%s\\n' "$tsplay_nonce" "$$" >&2
 
 /**
  * Renders the prelude. The nonce (32 hex digits) is sent on stdin, because other users of the host could read it in argv.
- * With `sweeps`, the shell also removes files left by earlier runs.
+ * With `removeStaleUploads`, the shell also removes files left by earlier runs.
  */
 export function renderPrelude(nonce: string, removeStaleUploads = false): Buffer {
   return Buffer.from(`tsplay_nonce=${nonce}\n${preludeBody}${removeStaleUploads ? staleFileCleanup : ''}`)

@@ -65,7 +65,7 @@ tsplay_release() (
 /** A connection that is silent for this many seconds is presumed dead. Keepalives are sent every 15 seconds. */
 export const maxSilenceSeconds = 40
 
-/** Kills the shell of a run whose controller process has exited, once its connection has been silent for `aliveSeconds`. */
+/** Kills the shell of a run whose controller has exited, once its connection has been silent for `maxSilenceSeconds`. */
 const releaseBody = `${lockHolderFunctions}tsplay_folder=$folder
 tsplay_place
 file=$tsplay_folder/.tsplay.lock

@@ -38,7 +38,7 @@ export class Reaper {
   }
 
   /**
-   * Kills the jobs that are marked as ending. If all jobs are aborted, kills the shell, so that pipelined scripts never start.
+   * Kills the jobs that have a kill reason. If all jobs are aborted, kills the shell, so that pipelined scripts never start.
    * Otherwise a job that has not started yet is killed when it starts.
    */
   async killMarked(): Promise<void> {

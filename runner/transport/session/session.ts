@@ -151,7 +151,7 @@ export class Session {
     this.#channel.stdin.write(renderCleanupList(this.#partialUploads))
   }
 
-  /** Cancels `removeAtEnd` for a file that this run did not create. */
+  /** Cancels `removeOnExit` for a file that this run did not create. */
   cancelRemoval(path: string): void {
     this.#partialUploads.delete(path)
     this.#channel.stdin.write(renderCleanupList(this.#partialUploads))

@@ -14,7 +14,7 @@ import type { Settings } from './settings.js'
 export interface LoginFiles {
   /** Returns the settings of a host, followed by those of its jump hosts. @throws ConnectError */
   settingsOf(target: Target): Settings[]
-  /** Returns the non-secret files behind the settings resolved so far: ssh_config, known_hosts and certificates. */
+  /** Returns the non-secret files used by the hosts resolved so far: ssh_config, known_hosts and certificates. */
   publicFiles(): string[]
 }
 

@@ -3,7 +3,7 @@ import { shippedFolder } from '../../../library/shipped-folder.js'
 import type { Files } from '../../../syntax/files.js'
 import type { Task } from '../../plays.js'
 
-/** Maps `ROLE_PATH/../OTHER/FILE` to the shipped role OTHER, for a copy of a shipped role whose neighbour was not copied. */
+/** Resolves `ROLE_PATH/../OTHER/FILE` in the shipped roles, for users who copied a shipped role but not its sibling OTHER. */
 export function shippedNeighbourPath(path: string, { role }: Task, files: Files): string | undefined {
   const parent = role && `${role.path}/../`
   if (!parent || !path.startsWith(parent)) return undefined

@@ -110,7 +110,7 @@ function metaOf(path: string, reader: Reader): MappingNode | undefined {
   return meta
 }
 
-/** Parses `former_names`. Maps each of a variable's two names to both, the current one first. */
+/** Parses `former_names` into a map from either name of a renamed variable to the pair `[current, former]`. */
 function readAliases(meta: MappingNode, reader: Reader): Layer['aliases'] {
   const node = nodeOf(meta, 'former_names')
   if (!node) return undefined
@@ -134,7 +134,7 @@ function aliasTaskFile(path: string, role: string, wanted = 'main', reader: Read
   return aliasApplies && reader.files.isFile(file) ? file : undefined
 }
 
-/** Returns the defaults that replace the dependencies of a shipped role, for a copy that predates its meta file. */
+/** Returns extra defaults files for an old copy of a shipped role. It has no meta file, so its dependencies are not loaded. */
 function addedDefaults(path: string, reader: Reader): string[] {
   const own = resolve(aliasFolder(reader), 'copies', `${basename(path)}.yaml`)
   return reader.files.isFile(own) ? [resolve(aliasFolder(reader), 'defaults/main.yaml'), own] : []

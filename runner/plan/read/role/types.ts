@@ -19,7 +19,7 @@ export interface Role extends Pick<RoleInfo, 'name' | 'path' | 'isJinja' | 'coll
 export interface SharedParts
   extends Pick<Role, 'isJinja' | 'collections' | 'defaults' | 'vars' | 'dependencies' | 'allowDuplicates'> {
   readonly specs: EntryPoints | undefined
-  /** The role for each name, `tasks_from` and `handlers_from` read so far. Their uses share one layer of defaults. */
+  /** Cached roles, keyed by name, `tasks_from` and `handlers_from`. All uses of one variant share its defaults layer. */
   readonly variants: Map<string, Role>
 }
 

@@ -17,7 +17,7 @@ export interface KeeperClient {
   close(): Promise<void>
 }
 
-/** Limited because each connection uses several file descriptors in both processes. */
+/** The connection limit. Each connection uses several file descriptors in both the run and the keeper. */
 const maxConnections = 256
 
 export function keeperClient(idleMs: number, { ask, warn }: DialerOptions): KeeperClient {

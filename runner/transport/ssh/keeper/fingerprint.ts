@@ -2,7 +2,7 @@ import { statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { Route } from '../route.js'
 
-/** Whether the keeper can handle a route. Passwords stay in the run, and a ProxyCommand needs the run's environment and tty. */
+/** Whether the keeper can handle a route. It never receives passwords, and lacks the environment and tty for a ProxyCommand. */
 export function canKeep({ settings, via }: Route): boolean {
   return settings.password === undefined && settings.proxyCommand === undefined && (!via || canKeep(via))
 }
