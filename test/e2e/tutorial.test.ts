@@ -105,7 +105,7 @@ it('the README commands work, from a checkout to kubectl get nodes', () => {
   expect(readyNodes(runBlocks(join(home, 'readme'), quickStart))).toHaveLength(3)
 }, 900_000)
 
-it('the commands in the text of the README work on that cluster', () => {
+it("the README's inline commands work on the same cluster", () => {
   const readme = readFileSync(join(root, 'README.md'), 'utf8').replaceAll('10.0.0.11', addressOf('server-1'))
   const commands = [...readme.matchAll(/`(tsplay \S+ [^`]+)`/g)].map(([, command = '']) => command)
   const folder = join(home, 'inline')
