@@ -57,7 +57,7 @@ export interface TraceLine {
   readonly says: readonly unknown[]
 }
 
-/** Groups the results by host. Skips includes and `meta` tasks, which the tools report differently. */
+/** Groups results by host. Skips includes and `meta`, which the tools report differently. Includes still count in the recap. */
 export function traceOf(lines: readonly TraceLine[]): RunOutcome['trace'] {
   const trace: Record<string, string[]> = {}
   for (const { host, task, module, status, says } of lines) {
