@@ -5,8 +5,9 @@ import type { HostRecord, LabState } from './state.js'
 import { addressOf } from './subnet.js'
 
 /**
- * The lab's options. `nodes` counts servers and agents (default 5), `servers` is the share of servers, and `busybox` adds more
- * hosts. `k3s` selects a real k3s (default: TSPLAY_LAB_K3S): a directory of releases, or a version for tsplay to download.
+ * The lab's options. `nodes` is the number of servers and agents (default 5), of which `servers` are servers. `busybox` is the
+ * number of additional busybox hosts. `k3s` selects a real k3s (default: TSPLAY_LAB_K3S): a directory of releases, or a version
+ * for tsplay to download.
  */
 export interface LabOptions {
   nodes?: number | undefined

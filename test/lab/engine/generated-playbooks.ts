@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 
-// Playbooks for the hosts a and b. They use few names, so that tasks often touch the same file. Their results do not depend on
-// which host is faster: hosts share a counter only with `serial: 1`, and a delegated task goes to the other host.
+// Playbooks for the hosts `a` and `b`. They use few file names, so that tasks often touch the same file. Results do not depend
+// on which host is faster: hosts share a counter only with `serial: 1`, and a delegated task goes to the other host.
 
 const name = fc.constantFrom('one', 'two', 'link', 'sub/one')
 const path = name.map((each) => `{{ root }}/${each}`)

@@ -11,7 +11,7 @@ import { type RunningProcess, start } from './faults/runs.js'
 
 /**
  * Each run is killed at a random moment, on the controller or on the host, and resumed once. TSPLAY_RESUMES sets the number of
- * runs; the default is one per entry of this list. A seed determines the kind and its relative time within the run. Set
+ * runs; the default is one per entry of `kinds`. A seed determines the kind of kill and its relative time within the run. Set
  * TSPLAY_RESUME_SEED to repeat one seed or a range (`21-60`). The seeds are split among the hosts, which run concurrently.
  */
 const kinds = ['tsplay', 'sessions', 'tsplay', 'sessions', 'power'] as const

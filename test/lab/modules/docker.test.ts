@@ -6,7 +6,7 @@ import { runOn } from './converge.js'
 import type { LabModuleHost } from './hosts.js'
 import { connectWithShell, shellNames } from './shells.js'
 
-// Tests the scripts of these modules under each shell, with a fake docker. test/real/machines uses the real one.
+// Tests the scripts of the Docker modules under each shell, with a fake docker. test/real/machines uses real Docker.
 let lab: Lab
 let host: LabModuleHost
 

@@ -19,7 +19,7 @@ import { dir, inEtc, writers } from './writers.js'
 const name = 'agent-2'
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-faults-'))
 
-/** Both exceed the free space on the small disk. `text` is sent inline in a script, `large` over a separate channel. */
+/** `text` and `large` exceed the free space on the small disk. `text` is sent inline in a script, `large` over its own channel. */
 const text = `${'new line\n'.repeat(8000)}`
 const large = randomBytes(3_000_000)
 const old = `${'old line\n'.repeat(4500)}`
@@ -170,7 +170,7 @@ const killSshSessions = `for p in $(pgrep -x sshd); do
   [ "$(ps -o ppid= -p "$p" | tr -d ' ')" = 1 ] || echo "$p"
 done | xargs -r kill -9 2>/dev/null || :`
 
-/** Cuts all connections. Errors are ignored because this one is cut too. */
+/** Cuts all connections. Errors are ignored because the connection that runs the command is cut too. */
 const disconnect = () =>
   watcher.run({ body: killSshSessions }).then(
     () => undefined,

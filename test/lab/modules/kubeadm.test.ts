@@ -7,7 +7,7 @@ import { runOn } from './converge.js'
 import type { LabModuleHost } from './hosts.js'
 import { connectWithShell, shellNames } from './shells.js'
 
-// Tests the scripts of these modules on a host without a cluster. test/real/kubeadm uses a real cluster.
+// Tests the scripts of the kubeadm modules on a host without a cluster. test/real/kubeadm uses a real cluster.
 let lab: Lab
 let host: LabModuleHost
 

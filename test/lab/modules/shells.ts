@@ -7,7 +7,7 @@ import { connectLabHost, type LabModuleHost } from './hosts.js'
 /** The /bin/sh of Debian, Red Hat and busybox systems. */
 export const shellNames = ['dash', 'bash', 'busybox'] as const
 
-/** For slow tests: CI runs them under one shell. */
+/** The shells for slow tests: all of them in the nightly run, otherwise only dash. */
 export const slowTestShells = isNightly ? shellNames : shellNames.slice(0, 1)
 
 /** Sets /bin/sh on a lab host and opens a new connection, since an existing one keeps running the old shell. */

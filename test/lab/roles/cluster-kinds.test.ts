@@ -53,7 +53,7 @@ const agentTaints = (): Promise<string> =>
 const startTime = (name: string) => sh(name, 'systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent')
 const expectSuccess = (ran: PlayResult): void => expect(failures(ran)).toBe('')
 
-// An idle machine needs about a tenth of this.
+// The timeouts are generous: an idle machine needs about a tenth of them.
 vi.setConfig({ testTimeout: 300_000, hookTimeout: 600_000 })
 
 beforeAll(async () => {

@@ -72,7 +72,7 @@ describe('a new cluster', () => {
   it('needs a bounded amount of work for a run without changes', async () => {
     const { code, work } = await playCounted(lab.inventoryPath, 'cluster')
     expect(code).toBe(0)
-    // Every user pays for growth here, so raise a bound only on purpose.
+    // Higher counts slow down every run, so raise these limits only deliberately.
     const bounds = { files: 190, tasks: 1000, scripts: 110, roundTrips: 15 }
     for (const name of Object.keys(bounds) as (keyof typeof bounds)[]) {
       expect(work[name], name).toBeGreaterThan(0)

@@ -29,7 +29,7 @@ const snapshotDisks = async (lab: Lab, names: readonly string[]): Promise<Map<st
 
 /**
  * Takes a snapshot of the hosts' disks from the controller. The returned function lists the paths created, changed or deleted
- * since then, as `host path`, ignoring those that match `ownWrites`.
+ * since then, as `host path`, ignoring those that match `volatilePaths`.
  */
 export const watchDisks = async (lab: Lab, names: readonly string[]): Promise<() => Promise<string[]>> => {
   const before = await snapshotDisks(lab, names)

@@ -12,7 +12,7 @@ import { changes, failures, play } from './play.js'
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const tsplay = (...args: string[]) => run(process.execPath, [program, ...args], { cwd: root })
 
-// An idle machine needs about a tenth of this.
+// The timeout is generous: an idle machine needs about a tenth of it.
 vi.setConfig({ testTimeout: 300_000 })
 
 describe('the example inventories', () => {

@@ -40,8 +40,7 @@ export async function authenticate(
   return undefined
 }
 
-/** Authenticates the users in server/cred/passwd. If an agent token is set, `node` accepts only that token. */
-
+/** Authenticates the users in server/cred/passwd. If an agent token is set, the user `node` must present that token. */
 function authenticateBasic(context: ServerContext, text: string): User {
   const colon = text.indexOf(':')
   const [user, password] = [text.slice(0, colon), text.slice(colon + 1)]

@@ -19,7 +19,10 @@ async function checkReachable(host: string, port: number): Promise<void> {
   await once(socket, 'connect', { signal: AbortSignal.timeout(2000) }).finally(() => socket.destroy())
 }
 
-/** Simulates an etcd-only server, which forwards kubectl to another API server, where it is not local. @throws ApiError */
+/**
+ * Simulates an etcd-only server, which forwards kubectl requests to another API server. A forwarded request is not local, so
+ * /db/info is forbidden. @throws ApiError
+ */
 export async function requireOtherApi({ store, port }: ServerContext, path: string): Promise<void> {
   const addresses = (localKv(store).data.get(addressesKey)?.value ?? []) as string[]
   await Promise.any(addresses.map((address) => checkReachable(address, port))).catch(() => {

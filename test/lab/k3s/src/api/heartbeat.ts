@@ -33,7 +33,7 @@ interface Condition {
   lastTransitionTime?: string
 }
 
-/** Sets a condition, keeping its transition time if the status is unchanged. `anew` also updates an identical condition. */
+/** Sets a condition, keeping its transition time if the status is unchanged. `force` also updates an identical condition. */
 export function setCondition(object: KubeObject, wanted: Condition, force = false): KubeObject {
   const old: Condition[] = object.status?.conditions ?? []
   const before = old.find((condition) => condition.type === wanted.type)

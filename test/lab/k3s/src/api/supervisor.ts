@@ -8,7 +8,7 @@ import { ApiError } from './objects.js'
 import { registerNode } from './register.js'
 import { errorWithId, forbidden } from './status.js'
 
-/** The access level of a route: the server token; nodes, including joining ones; or the server token and any local client. */
+/** Who may call a route. `server`: the server token. `node`: any node, even a joining one. `local`: `server` or a local client. */
 type AccessLevel = 'server' | 'node' | 'local'
 
 interface Route {

@@ -37,7 +37,7 @@ async function status(config: Config): Promise<void> {
   process.stdout.write(json ? `${JSON.stringify(found, null, '\t')}\n` : formatStatus(found))
 }
 
-/** Defines a subcommand that sends `body` to the server and prints `done` on success. `more` lists additional flags. */
+/** Defines a subcommand that sends `body` to the server and then prints `successMessage`. */
 const changeCommand = (
   verb: string,
   usage: string,

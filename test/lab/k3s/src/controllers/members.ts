@@ -38,7 +38,7 @@ async function reconcileRemovals(context: ServerContext): Promise<void> {
   await finishRemovals(context)
 }
 
-/** Annotates the Node of a former leader that removed itself and could no longer record it, as k3s does. */
+/** Annotates the Node of a former leader as removed, as k3s does. A leader that removes itself cannot write the annotation. */
 async function finishRemovals(context: ServerContext): Promise<void> {
   for (const node of listObjects(localKv(context.store), nodes)) {
     const { annotations = {}, name } = node.metadata

@@ -20,7 +20,7 @@ export function driverInConfig(toml: string): Driver {
   return /^\s*SystemdCgroup\s*=\s*true/m.test(toml) ? 'systemd' : 'cgroupfs'
 }
 
-/** Returns the kubelet's driver: from kubelet-arg, or else k3s's default. k3s does not match it to an external runtime. */
+/** Returns the kubelet's driver: from kubelet-arg, or else k3s's default, which ignores the driver of an external runtime. */
 export function kubeletDriver(config: Config, env: NodeJS.ProcessEnv = process.env): Driver {
   const given = config.list('kubelet-arg').map((arg) => /^(?:--)?cgroup-driver=(.*)$/.exec(arg)?.[1])
   const driver = given.filter((value) => value !== undefined).at(-1)

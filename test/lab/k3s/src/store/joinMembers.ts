@@ -7,7 +7,7 @@ import type { RaftReply } from './messages.js'
 import type { PeerClient } from './peer.js'
 import type { Raft } from './raft.js'
 
-/** The parameters of a join. `self` is the joining member, and `learn` fetches the current members. */
+/** The parameters of a join. `self` is the joining member. */
 export interface JoinOptions {
   dbDir: string
   self: Member

@@ -70,8 +70,8 @@ export class Progress {
   }
 
   /**
-   * Brings one member up to date, with one request in flight at a time. Resolves with the member's response only if it says that
-   * this leader was removed or that there is a newer term.
+   * Brings one member up to date, with one request in flight at a time. Resolves with the member's response only if it reports
+   * that this leader was removed or that there is a newer term.
    */
   async replicate(peer: Member, term: number): Promise<RaftReply | undefined> {
     if (this.inFlight.has(peer.id)) return undefined
