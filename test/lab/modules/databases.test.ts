@@ -260,7 +260,7 @@ test('mysql_user sets a password together with a plugin', async () => {
   await login('two')
 })
 
-test('mysql_db does not use the socket of a server with another port', async () => {
+test('mysql_db does not use the local socket if login_port differs from the server’s port', async () => {
   await expect(play('mysql_db', { name: 'x', state: 'absent', login_port: 3307 })).rejects.toThrow(
     'login_port is 3307',
   )

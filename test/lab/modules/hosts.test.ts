@@ -185,7 +185,7 @@ describe('ufw', () => {
 })
 
 describe('package', () => {
-  test('installs, accepts a version or latest, and removes', async () => {
+  test('installs a package, reports no change for its version or latest, and removes it', async () => {
     await converges('apt', { name: ['tree', 'netbase'], update_cache: true, install_recommends: false })
     expect(await sh('command -v tree')).toBe('/usr/bin/tree')
     // biome-ignore lint/suspicious/noTemplateCurlyInString: dpkg's own format.

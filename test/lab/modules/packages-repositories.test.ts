@@ -30,7 +30,7 @@ afterAll(async () => {
   await host?.close()
 })
 
-test('adds a source line, sees its package, and removes the line', async () => {
+test('adds a source line, which makes its package available, and removes the line', async () => {
   const repo = 'deb [trusted=yes] file:/srv/apt ./'
   await converges('apt_repository', { repo, filename: 'lab' })
   expect(await sh('apt-cache policy lab-repo')).toContain('Candidate: 1.0')

@@ -69,7 +69,7 @@ describe('a new cluster', () => {
     expect([check.code, changes(check)]).toEqual([0, noChanges])
   })
 
-  it('needs a bounded amount of work for a run without changes', async () => {
+  it('stays within the limits for files, tasks, scripts and round trips on a run without changes', async () => {
     const { code, work } = await playCounted(lab.inventoryPath, 'cluster')
     expect(code).toBe(0)
     // Higher counts slow down every run, so raise these limits only deliberately.
@@ -130,7 +130,7 @@ describe('a configuration change', () => {
   })
 
   if (isNightly)
-    it('to the registries restarts one server at a time, then the agents', async () => {
+    it('restarts one server at a time, then the agents, if the registries change', async () => {
       const inventory = readInventory(lab)
       inventory.k3s_cluster.vars.registries_config_yaml = {
         mirrors: { 'docker.io': { endpoint: ['https://a.example'] } },
@@ -163,7 +163,7 @@ describe('a configuration change', () => {
     })
 
   if (isNightly)
-    it('that breaks k3s fails with the journal and leaves the other servers running', async () => {
+    it('fails with the journal and leaves the other servers running if it breaks k3s', async () => {
       const inventory = readInventory(lab)
       inventory.k3s_cluster.vars.server_config_yaml = 'flannel-backend: nonsense\n'
       const failed = await play(writeInventory(lab, 'broken', inventory), 'cluster')
@@ -186,7 +186,7 @@ describe('the firewall', () => {
     expect(await canConnect('agent-1', 'agent-2', 10250)).toBe(true)
   })
 
-  it('removes the rules for a departed node and keeps the rules of the user', async () => {
+  it('removes the rules for a node that left the inventory and keeps user-defined rules', async () => {
     const inventory = readInventory(lab)
     delete inventory.k3s_cluster.children.agent.hosts['agent-2']
     const afterDeparture = await play(writeInventory(lab, 'left', inventory), 'cluster')
@@ -242,7 +242,7 @@ describe('reset.yaml', () => {
     expect(changes(await play(lab.inventoryPath, 'reset', '-e', 'confirm=tsplay-lab'))).toEqual(noChanges)
   })
 
-  it('leaves hosts that can be prepared in shards and form a new cluster', async () => {
+  it('allows a sharded prepare and a fresh install afterwards', async () => {
     const shards = await Promise.all(
       ['1/2', '2/2'].map((shard) => play(lab.inventoryPath, 'prepare', '--shard', shard)),
     )

@@ -36,7 +36,7 @@ describe.each(isNightly ? ['68c8ba1', '21e45395'] : ['21e45395'])(
     })
     afterAll(resetHosts)
 
-    it('create a cluster that the shipped playbook does not change', async () => {
+    it('create a cluster on which the current cluster.yaml reports no changes', async () => {
       await run('cluster')
       expect(Object.values(changes(await play(inventory, 'cluster')))).toEqual([0, 0, 0])
     })

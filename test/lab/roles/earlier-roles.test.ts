@@ -41,7 +41,7 @@ const nightlyCopies: readonly Copy[] = [
 ]
 
 it.each(isNightly ? [...copies, ...nightlyCopies] : copies)(
-  'a copy from %s of %j creates a cluster',
+  'a project with files copied from commit %s (%j) creates a cluster',
   async (commit, paths) => {
     await freshHosts()
     const cwd = copyFromRelease(commit, mkdtempSync(join(projects, 'project-')), paths)

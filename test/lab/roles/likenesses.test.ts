@@ -38,7 +38,7 @@ beforeEach(() => lab().fresh(host))
 afterAll(() => lab().fresh(host))
 
 it.each(['9.6', '10.0'] as const)(
-  'Rocky %s: preflight refuses missing packages, and prints the settings',
+  'Rocky %s: preflight fails on missing packages and prints the settings that fix it',
   async (version) => {
     await sh(rocky(version))
     const touched = await watchDisks(lab(), [host])

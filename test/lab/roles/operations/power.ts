@@ -53,7 +53,7 @@ export const describePower = (cluster: OperatedCluster): void => {
     })
 
     if (isNightly)
-      it('is patched where there are updates, and rebooted where they need it', async () => {
+      it('patch.yaml installs available updates, and reboots only the hosts that need it', async () => {
         const patched = ['server-2', 'agent-1']
         for (const name of hosts) {
           const script = patched.includes(name) ? offerUpdates(name === 'agent-1') : offerNoUpdates
