@@ -80,7 +80,10 @@ interface Status {
   nodes_not_in_inventory: string[]
   pods_not_running: unknown[]
 }
-/** Expects status.yaml to report each host as Ready at the inventory's version (and a server as a voter), or with its problems. */
+/**
+ * Expects status.yaml to report every host as Ready at the inventory's version, and every server as a voter. Hosts in
+ * `expectedProblems` must report those problems instead.
+ */
 const expectStatus = async (expectedProblems: Record<string, string[]> = {}): Promise<void> => {
   const file = join(lab.dir, 'life-status.json')
   rmSync(file, { force: true })

@@ -19,7 +19,7 @@ import { dir, inEtc, writers } from './writers.js'
 const name = 'agent-2'
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-faults-'))
 
-/** `text` and `large` exceed the free space on the small disk. `text` is sent inline in a script, `large` over its own channel. */
+/** `text` and `large` exceed the small disk's free space. `text` is sent inline in a script, `large` over a separate channel. */
 const text = `${'new line\n'.repeat(8000)}`
 const large = randomBytes(3_000_000)
 const old = `${'old line\n'.repeat(4500)}`
