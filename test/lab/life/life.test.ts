@@ -80,10 +80,7 @@ interface Status {
   nodes_not_in_inventory: string[]
   pods_not_running: unknown[]
 }
-/**
- * Expects status.yaml to report every host as Ready at the inventory's version, and every server as a voter. Hosts in
- * `expectedProblems` must report those problems instead.
- */
+/** Expects status.yaml to report Ready hosts at the inventory's version and voting servers, apart from `expectedProblems`. */
 const expectStatus = async (expectedProblems: Record<string, string[]> = {}): Promise<void> => {
   const file = join(lab.dir, 'life-status.json')
   rmSync(file, { force: true })

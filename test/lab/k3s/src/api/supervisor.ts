@@ -8,7 +8,7 @@ import { ApiError } from './objects.js'
 import { registerNode } from './register.js'
 import { errorWithId, forbidden } from './status.js'
 
-/** Who may call a route. `server`: the server token. `node`: any node, even a joining one. `local`: also any local client. */
+/** Who may call a route. `server`: the server token. `node`: any node. `local`: the server token or any local client. */
 type AccessLevel = 'server' | 'node' | 'local'
 
 interface Route {
