@@ -42,7 +42,7 @@ async function runProject(project: string): Promise<Results> {
 
 async function main(): Promise<void> {
   const missing = missingRequirements()
-  // Builds the lab's images while other tests run. If that fails, the lab reports it.
+  // Build the lab's images while other tests run. A failure is ignored here, because the lab setup reports it later.
   if (missing.length === 0) spawn('npx', ['tsx', 'test/lab/prepare.ts'], { stdio: 'ignore' }).unref()
   const results: Results[] = []
   for (const stage of process.argv.slice(2)) {

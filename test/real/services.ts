@@ -65,7 +65,7 @@ export async function installDatabase(lab: Lab): Promise<void> {
   assert.equal(code, 0, text)
 }
 
-/** Sets each host's name server to its own address. With no name server or a loopback one, k3s would use a public server. */
+/** Sets each host's name server to its own address. If none or a loopback address were set, k3s would use a public one. */
 export function removeNameServers(lab: Lab, hosts: readonly string[]): void {
   const { write, address } = k3sHosts(lab)
   for (const host of hosts) write(host, '/etc/resolv.conf', `nameserver ${address(host)}\n`, 0o644)

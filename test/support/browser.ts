@@ -62,7 +62,7 @@ export async function openPage(url: string): Promise<Page> {
   }
 }
 
-// biome-ignore lint/suspicious/noExplicitAny: the answers of the browser's protocol.
+// biome-ignore lint/suspicious/noExplicitAny: DevTools responses are untyped.
 type Send = (method: string, params?: object, sessionId?: string) => Promise<any>
 
 /** Implements the DevTools pipe protocol: NUL-terminated JSON messages on file descriptors 3 and 4. */

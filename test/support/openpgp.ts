@@ -1,4 +1,4 @@
-/** Two public keys in `gpg --armor --export` format, with their fingerprints. Nobody has the secret keys. */
+/** Two public keys in `gpg --armor --export` format, with their fingerprints. The secret keys were not kept. */
 export const keyOne = {
   fingerprint: '60C945F2B3B426C0D4DF52D36D86D4A850EBA226',
   text: `-----BEGIN PGP PUBLIC KEY BLOCK-----

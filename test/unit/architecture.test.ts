@@ -141,7 +141,7 @@ describe('architecture', () => {
         ),
       ].some(([, names]) => reads.test(names!)),
     )
-    // This file tests host paths, and only to turn off an optimization.
+    // The one exception checks whether a host path also exists on the controller, only to disable an optimization.
     expect(direct).toEqual(['runner/engine/task/files.ts'])
   })
 

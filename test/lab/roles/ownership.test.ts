@@ -59,7 +59,7 @@ const optionsOf = (host: string): Record<string, string[]> => ({
   verify: [],
 })
 const playbooks = Object.keys(optionsOf(''))
-/** The playbooks that never touch an agent, or only one that is a node of the cluster. */
+/** The playbooks that never touch a foreign agent: they run only on servers, or only on nodes of the cluster. */
 const serverPlaybooks = ['backup', 'kubeconfig', 'secrets-encryption', 'snapshots', 'verify', 'remove-node']
 const k3sOnlyPlaybooks = ['secrets-encryption', 'snapshots', 'start', 'stop', 'token']
 

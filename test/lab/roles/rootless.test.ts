@@ -48,7 +48,7 @@ const servicePlaybook = () =>
   )
 const exec = async (command: string): Promise<string> => (await lab.exec('server-1', command)).stdout.trim()
 
-// An idle machine needs a tenth of this time.
+// On an idle machine, the tests take about a tenth of this timeout.
 vi.setConfig({ testTimeout: 300_000 })
 
 beforeAll(async () => {

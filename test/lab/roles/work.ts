@@ -2,15 +2,15 @@ import { vi } from 'vitest'
 import { HostConnection } from '../../../runner/transport/session/connection.js'
 import { type PlayResult, playWatched, root } from './play.js'
 
-/** The work of a run, in counts. Only `roundTrips` varies a little with the timing of answers. */
+/** Counters for the work of a run. All are deterministic except `roundTrips`, which varies slightly with response timing. */
 interface WorkCounts {
-  /** The files of the shipped roles and playbooks that the run loads, without their TypeScript. */
+  /** The number of role and playbook files that the run loads, excluding TypeScript files. */
   readonly files: number
-  /** The results of tasks on all hosts, including skipped ones. */
+  /** The number of task results on all hosts, including skipped tasks. */
   readonly tasks: number
-  /** The scripts sent to all hosts. */
+  /** The number of scripts sent to all hosts. */
   readonly scripts: number
-  /** The largest number of times that one host was sent a script while it had none to answer. */
+  /** The highest number of round trips to one host. A round trip starts when a script is sent while none is pending. */
   readonly roundTrips: number
 }
 
@@ -36,7 +36,7 @@ export async function playCounted(
   const onRead = (path: string): void => {
     if (path.startsWith(`${root}roles/`) || path.startsWith(`${root}playbooks/`)) files.add(path)
   }
-  // Prefetched answers expire, so a slow machine would send more scripts.
+  // Freeze the clock: prefetched results expire, so a slow machine would otherwise send more scripts.
   const clock = vi.spyOn(performance, 'now').mockReturnValue(0)
   const result = await playWatched(inventory, playbook, [], { onRead })
   clock.mockRestore()

@@ -1,4 +1,5 @@
-// A likeness is a Debian host with the os-release and some traits of another system. Each function returns a script for that host.
+// A "likeness" is a Debian host that imitates another distribution: its os-release and some of its behaviour.
+// Each function returns a setup script for such a host.
 
 export const install = (names: string): string =>
   `{ apt-get update -q && apt-get install -qy --no-install-recommends ${names}; } </dev/null >/dev/null`
@@ -6,14 +7,14 @@ export const install = (names: string): string =>
 export const osRelease = (id: string, like: string, version: string): string =>
   `rm /etc/os-release; printf 'ID=${id}\\nID_LIKE="${like}"\\nVERSION_ID="${version}"\\n' >/etc/os-release`
 
-/** Ubuntu's resolv.conf names only the stub of systemd-resolved, which pods cannot reach. */
+/** Ubuntu's resolv.conf lists only the stub resolver of systemd-resolved, which pods cannot reach. */
 const stubResolver = `servers=$(sed -n 's/^nameserver //p' /etc/resolv.conf | xargs)
 ${install('systemd-resolved needrestart')}
 printf '[Resolve]\\nDNS=%s\\nFallbackDNS=\\nLLMNR=no\\nMulticastDNS=no\\n' "$servers" >/etc/systemd/resolved.conf
 systemctl restart systemd-resolved
 ln -sf ../run/systemd/resolve/stub-resolv.conf /etc/resolv.conf`
 
-/** Ubuntu 22.04 has the CNI plugins 0.9.1, which end at CNI 0.4.0. Debian 11 has 0.9.0. */
+/** Ubuntu 22.04 ships CNI plugins 0.9.1, which support the CNI spec only up to 0.4.0. Debian 11's 0.9.0 stands in for them. */
 const oldCniPlugins = `sed -n '1s/ trixie / bullseye /p' /etc/apt/sources.list >/etc/apt/sources.list.d/likeness.list
 printf 'Package: %s\\nPin: release n=bullseye\\nPin-Priority: %s\\n\\n' containernetworking-plugins 1001 '*' -1 >/etc/apt/preferences.d/likeness
 apt-get update -q >/dev/null`
@@ -26,7 +27,7 @@ ${stubResolver}
 ${version === '22.04' ? oldCniPlugins : automaticRestarts}
 ${osRelease('ubuntu', 'debian', version)}`
 
-/** Rocky has no containerd. Version 9 has the CNI plugins, and version 10 has dropped them. */
+/** Rocky has no containerd package. Rocky 9 packages the CNI plugins, but Rocky 10 does not. */
 export const rocky = (version: '9.6' | '10.0'): string => `${install('dnf createrepo-c rpm')}
 mv /usr/bin/apt-get /usr/bin/apt-get.hidden
 mkdir -p /srv/rpm /etc/yum.repos.d && cd /srv/rpm

@@ -1,10 +1,10 @@
-/** A script that takes the sources of apt from a host, until /etc/apt/apt.conf.d/99-updates is deleted. */
+/** A script that disables all apt sources on a host. Delete /etc/apt/apt.conf.d/99-updates to restore them. */
 export const offerNoUpdates = `mkdir -p /srv/updates/sources
 printf 'Dir::Etc::sourcelist "/dev/null";\\nDir::Etc::sourceparts "/srv/updates/sources";\\n' >/etc/apt/apt.conf.d/99-updates`
 
 /**
- * A script that gives a host updates from a repository of its own, and no other source: of `lab-tool`, and of `containerd-lab`, which
- * must be held back. With `reboots`, the update of `lab-tool` asks for a reboot.
+ * Returns a script that replaces a host's apt sources with a local repository. The repository has updates for `lab-tool` and
+ * for `containerd-lab`, which must be held back. If `reboots` is true, updating `lab-tool` marks the host as needing a reboot.
  */
 export const offerUpdates = (reboots: boolean): string => `set -e
 mkdir -p /srv/updates && cd /srv/updates
@@ -21,5 +21,5 @@ done; done
 ${offerNoUpdates}
 echo 'deb [trusted=yes] file:/srv/updates ./' >sources/lab.list`
 
-/** Prints `containerd-lab 1,lab-tool 2,` after the updates. */
+/** A command that prints the versions of both packages. After patching, the output is `containerd-lab 1,lab-tool 2,`. */
 export const updatedVersions = `dpkg-query -W -f '\${Package} \${Version},' containerd-lab lab-tool`

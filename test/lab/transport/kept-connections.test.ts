@@ -132,7 +132,7 @@ describe('a run shortly after the previous one', () => {
     const second = await runAndGetClientPort()
     await sshd.root("pkill -KILL -f '[s]shd: debian'")
     expect(second).not.toBe(first)
-    // The second connection was closed by the host, rather than left hanging.
+    // This time the host closed the kept connection instead of hanging. It must be replaced too.
     expect(await runAndGetClientPort()).not.toBe(second)
   })
 })

@@ -31,7 +31,7 @@ async function playWithPackages(cluster: Cluster, playbook: string): Promise<voi
   }
 }
 
-/** Checks that an incomplete inventory is rejected, and that with the one from `init --from` only the kubelets restart. */
+/** Checks that an incomplete inventory is rejected, and that the inventory from `init --from` restarts only the kubelets. */
 export async function adopt(cluster: Cluster): Promise<void> {
   const processes = "pgrep -x 'containerd|etcd|kube-apiserver|kube-controller|kube-proxy|httpd'"
   const observed = async () => [await effectiveSettings(cluster), await cluster.onAll(processes)]

@@ -12,7 +12,7 @@ import type { Cluster } from './cluster.js'
 
 const program = resolve(import.meta.dirname, '../../../dist/runner/cli.cjs')
 
-/** A lab host outside the cluster. Each light host is a user account on it, with a separate home directory and lock. */
+/** A lab host outside the cluster. It simulates many "light" hosts as user accounts, each with a home directory and a lock. */
 const machine = 'agent-2'
 const unit = 'fleet-sshd'
 export const namespace = `fleet-${process.pid}`

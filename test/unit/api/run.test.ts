@@ -62,7 +62,7 @@ it('still supports the signature that takes command-line options', async () => {
   const parts: string[] = []
   const { signal } = new AbortController()
   const stream = { write: (text: string) => void parts.push(text) }
-  // Only the options of the first release.
+  // Pass only options that existed in the first release.
   const options = {
     playbooks: ['play.yaml'],
     inventories: [join(dir, 'inventory.yaml')],

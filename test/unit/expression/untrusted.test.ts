@@ -10,7 +10,7 @@ const evil = [
   "<%- include('/etc/passwd') %>",
   '%>',
   '<%%',
-  // biome-ignore lint/suspicious/noTemplateCurlyInString: it is to look like one.
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: the string must look like a template literal.
   '${process.exit(1)}',
   '{{ 7 * 7 }}',
   "{{ ''.__class__.__mro__ }}",

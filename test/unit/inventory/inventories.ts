@@ -2,7 +2,7 @@ interface Example {
   readonly name: string
   readonly files: Readonly<Record<string, string>>
   readonly sources: readonly string[]
-  /** Compare `--graph` without variables, which JavaScript cannot represent exactly (tuples, the order of numeric keys). */
+  /** Whether to compare `--graph` without `--vars`, because JavaScript cannot represent tuples or the order of numeric keys. */
   readonly plainGraph?: true
 }
 

@@ -50,7 +50,7 @@ export const describeRestore = (cluster: OperatedCluster): void => {
       // Rotating the token or the encryption key leaves a file like this, newer than the backup, on every server.
       await cluster.k3s.sh('server-2', `mkdir -p ${serverDir}/cred && echo newer >${serverDir}/cred/passwd`)
       await runInCheckMode(cluster, 'restore', [backup, 'confirm=tsplay-lab'])
-      // Only the first run needs the confirmation, because a started restore must be finished.
+      // Only the first run needs the confirmation. Later runs continue the restore without asking.
       const interruptPoints: [string, string, string[]][] = [
         ['Reset etcd to the restored data', 'server-1', ['-e', 'confirm=tsplay-lab']],
         ['Join the cluster', 'server-2', []],

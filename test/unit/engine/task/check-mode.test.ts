@@ -110,7 +110,7 @@ describe('check mode', () => {
 
 describe('values that look like code', () => {
   it('are never evaluated, whatever their source', async () => {
-    // biome-ignore lint/suspicious/noTemplateCurlyInString: it is to look like one.
+    // biome-ignore lint/suspicious/noTemplateCurlyInString: the string must look like a template literal.
     const evil = '<%= process.exit(1) %> ${1+1} {{ 7*7 }}'
     const ran = await play(
       `- hosts: web

@@ -78,7 +78,7 @@ const differences: Readonly<Record<string, unknown>> = {
   '{{ "yes" if no_ }}': '',
 }
 
-/** The template must fail with an error of Jinja, not with a crash such as a TypeError. */
+/** Asserts that the template fails with a Jinja error, not with a crash such as a TypeError. */
 function expectRefusal(kind: Kind, text: string): void {
   const isJinjaError = (error: unknown) =>
     [ValueError, UndefinedError, JinjaSyntaxError].some((type) => error instanceof type)
