@@ -154,7 +154,7 @@ describe('host keys', () => {
     expect(await connectionError({ sshArgs: list(file) })).toBe('connected')
   })
 
-  it('are negotiated in the type that known_hosts has', async () => {
+  it('are negotiated using the key type listed in known_hosts', async () => {
     const lines = knownHostLines()
     expect(lines.length).toBeGreaterThan(0)
     for (const line of lines) {
@@ -214,7 +214,7 @@ describe('a real sshd', () => {
     return running
   }
 
-  it('that dies during a script causes a lost result, and the script is not retried', async () => {
+  it('that dies during a script makes the outcome `lost`, and the script is not retried', async () => {
     const server = await sshd()
     const host = await connectTo(server)
     const file = `/tmp/tsp-${randomBytes(4).toString('hex')}`

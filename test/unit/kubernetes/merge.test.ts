@@ -111,7 +111,7 @@ describe('RunMerger', () => {
   })
 })
 
-it('a log packet cannot be opened with the wrong key or from a truncated line', () => {
+it('a log packet cannot be decrypted with the wrong key or from a truncated line', () => {
   const key = createKey()
   const packet = { number: 3, events: [{ type: 'message', level: 'info', text: 'grüß' }] } as const
   const line = sealPacket(packet, key)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { play } from '../../../support/playbook.js'
 
-it('a satisfied creates reports skipped for script and ok for command, as in Ansible', async () => {
+it('if the `creates` path exists, script reports skipped and command reports ok, as in Ansible', async () => {
   const ran = await play(
     `- hosts: web
   gather_facts: false

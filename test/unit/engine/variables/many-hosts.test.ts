@@ -73,7 +73,7 @@ ${[show, show, ...tasks, show].map((task) => `    ${task.replaceAll('\n', '\n   
     expect(await messagesOf(playbookWith(derived, task), { f: 'old' })).toEqual(['old', 'old', 'new'])
   })
 
-  it('runs a lookup behind `hostvars` once for each use', async () => {
+  it('reruns a lookup each time its variable is read through `hostvars`', async () => {
     const playbook = `- hosts: h9
   gather_facts: false
   vars: { shown: "{{ hostvars.h1.next }}" }

@@ -119,7 +119,7 @@ describe('Jinja in inventories', () => {
     expect(compiled?.evaluate(scopeOf({ omit }))).toEqual({ a: 1 })
   })
 
-  it('keeps the unevaluated source in written', () => {
+  it('keeps the unevaluated source in the `written` field', () => {
     expect(tree('a: "{{ x }}"\nb: 1\n', { jinja: 'inventory' }).compiled?.written).toEqual({
       a: '{{ x }}',
       b: 1,
