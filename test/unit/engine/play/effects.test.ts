@@ -158,7 +158,7 @@ it('reports no clock offset when the playbook is slow to load', async () => {
 })
 
 it('reports the results of a serial batch whose speculative run was cancelled', async () => {
-  // The first batch's command cancels all speculative runs while the second batch is waiting for its probe.
+  // Batches first run concurrently as a trial. The command of h1 cancels the trial while h2 is waiting for its probe.
   const command = { cmd: 'true', creates: "{{ omit if own == 1 else '/' }}" }
   const { trace } = await runTasks([{ debug: { msg: 'first' } }, { command }], { serial: 1 }, { hosts: 2 })
   expect(trace).toEqual(['debug h1: ok', 'command h1: changed', 'debug h2: ok', 'command h2: ok'])
