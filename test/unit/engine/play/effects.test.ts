@@ -157,7 +157,7 @@ it('reports no clock offset when the playbook is slow to load', async () => {
   expect(messages).toEqual(['h1: 0'])
 })
 
-it('reports the results of a serial batch whose speculative run was cancelled', async () => {
+it('reports the results of a serial batch whose trial run was cancelled', async () => {
   // Batches first run concurrently as a trial. The command of h1 cancels the trial while h2 is waiting for its probe.
   const command = { cmd: 'true', creates: "{{ omit if own == 1 else '/' }}" }
   const { trace } = await runTasks([{ debug: { msg: 'first' } }, { command }], { serial: 1 }, { hosts: 2 })
