@@ -94,7 +94,7 @@ describe('replication', () => {
     await runTxn(nodes.get(first) as Raft, { set: { y: 1 } })
     kill(second)
     kill(third)
-    // Ask immediately, before the leader steps down.
+    // Send the requests immediately, before the leader steps down.
     await expect(barrier(nodes.get(first) as Raft)).rejects.toBeInstanceOf(Unavailable)
     await expect(runTxn(nodes.get(first) as Raft, { set: { y: 2 } })).rejects.toBeInstanceOf(Unavailable)
     boot(second)

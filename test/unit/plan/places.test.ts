@@ -5,7 +5,7 @@ import type { PlanNode, Task } from '../../../runner/plan/plays.js'
 import { type KeywordContext, supported } from '../../../runner/plan/read/keywords.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 
-/** For each place, builds a playbook with a single debug task and the keyword at that place. */
+/** For each keyword context, builds a playbook with a single debug task and the keyword in that context. */
 const places: Readonly<
   Record<Exclude<KeywordContext, 'loop_control'>, (keyword: string) => Record<string, string>>
 > = {

@@ -184,7 +184,7 @@ describe.each(shells())('the original state of a runtime file, under $name', ({ 
     const words = ['data', 'data', 'units', 'bin'].map((name) => join(dir, name))
     return {
       file,
-      /** Simulates the role: records the original, then writes the file unless `cut` interrupts the run. */
+      /** Simulates the role: records the original, then writes the file unless the run is interrupted. */
       becomes: (text: string, interrupted = false): void => {
         run(rememberScript, record, `file ${file} ${createHash('sha256').update(text).digest('hex')}`)
         if (!interrupted) writeFileSync(file, text)

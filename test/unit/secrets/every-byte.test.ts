@@ -8,7 +8,7 @@ import { play, temporaryFolder } from '../../support/playbook.js'
 import { startProgram } from '../../support/program.js'
 import { type Faults, serverPassword, type TestServer, testServer } from '../transport/ssh-server.js'
 
-/** Generates a secret. Each of the twenty below takes a different path through a run, and none may leak in any encoding. */
+/** Generates a secret. The twenty secrets below take different paths through a run, and none may leak in any encoding. */
 const randomSecret = (name: string) => `${name}-${randomBytes(9).toString('hex')}`
 const key = `-----BEGIN PRIVATE KEY-----
 ${randomBytes(48).toString('base64')}

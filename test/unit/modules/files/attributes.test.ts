@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
-/** Sets an extended attribute with perl, which every Debian has. Node.js has no API for it, and setfattr may be missing. */
+/** Sets an extended attribute with Perl, which Debian always installs. Node.js has no API for it, and setfattr may be missing. */
 const setAttribute = (path: string, name: string, value: Buffer) =>
   execFileSync('perl', [
     '-e',

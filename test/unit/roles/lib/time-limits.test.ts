@@ -25,7 +25,7 @@ const entries = yamlFiles.flatMap(({ path, text }) =>
 )
 
 it('every time limit and number of retries follows cluster_timeout_factor', () => {
-  // A value may name another limit, because the definition of that one is checked too.
+  // A value may refer to another timeout variable, because that variable's definition is checked too.
   const scaledByFactor = /cluster_timeout_factor|_timeout\b(?! \?\? \d+ %>)|kube_verify_retries/
   const limits = entries.filter(({ key }) => /timeout$|retries$/.test(key))
   const fixed = limits.filter(
@@ -36,7 +36,7 @@ it('every time limit and number of retries follows cluster_timeout_factor', () =
 })
 
 it('no task or play relies on the default time limit of its module', () => {
-  // Not `service` and `systemd`: systemd gives up long before their default.
+  // `service` and `systemd` are exempt: systemd times out long before the default timeout of these modules.
   const modules = {
     timeout: /^(k8s_(node|manifest|wait)|\w+_cluster_info|k3s_start|kubeadm_leave|wait_for|uri|get_url)$/,
     lock_timeout: /^(package|apt|dnf)$/,
@@ -58,7 +58,7 @@ it('only the known commands have a fixed time limit', () => {
   const files = [...yamlFiles, ...filesOf('roles', /\.(sh|ts)$/)].filter(({ text }) => fixed.test(text))
   expect(files.map(({ path }) => path).sort()).toEqual(
     [
-      // These requests are repeated, or their failure is ignored.
+      // These requests are retried, or their failure is ignored.
       'roles/k3s_docker/lib/docker.ts',
       'roles/kube_modules/lib/k8s-apply.ts',
       'roles/kube_verify/lib/objects.ts',

@@ -5,7 +5,7 @@ import { dropTempFiles } from '../../../../runner/modules/files/lib/temp-files.j
 import { temporaryFolder } from '../../../support/playbook.js'
 import { eventually, exited, openShell, shells } from '../shells.js'
 
-/** Sessions of concurrent tests may also sweep these files, so the tests cannot assert that they exist before a sweep. */
+/** Sessions of concurrent tests may also remove these files, so the tests cannot assert that they exist before the cleanup. */
 describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))(
   'cleanup of partial uploads in $name',
   ({ shell }) => {
