@@ -15,13 +15,13 @@ it.each([
   ['21e45395', 'k3s_status', 'status.yaml'],
   ['198d1ad6', 'k3s_addons', 'addons.yaml'],
   ['198d1ad6', 'k3s_person', 'kubeconfig.yaml'],
-])('uses a copy from %s under the former name %s in %s', (commit, role, playbook) => {
+])('uses a role copied from commit %s under its former name %s in %s', (commit, role, playbook) => {
   const cwd = copyFromRelease(commit, temporaryFolder(), [`roles/${role}`])
   const tasks = load(cwd, playbook).plays.flatMap(allTasks)
   expect(tasks.map((task) => task.role?.path)).toContain(`${cwd}/roles/${role}`)
 })
 
-it('prefers a copy under the current name', async () => {
+it('prefers a role copy with the current name to one with the former name', async () => {
   const debugTask = (msg: string) => `- debug: { msg: ${msg} }\n`
   const files = {
     'roles/k3s_status/tasks/main.yaml': debugTask('former'),
@@ -35,24 +35,27 @@ it.each([
   ['21e45395', 'k3s_verify', 'verify.yaml', 'kube_verify'],
   ['21e45395', 'k3s_upgrade', 'upgrade.yaml', 'k3s_upgrade'],
   ['198d1ad6', 'node_prep', 'cluster.yaml', 'node_prep'],
-])('names the copy from %s of %s that does not fit %s', (commit, role, playbook, shipped) => {
-  const cwd = copyFromRelease(commit, temporaryFolder(), [`roles/${role}`])
-  expect(() => load(cwd, playbook)).toThrow(`${cwd}/roles/${role} replaces the shipped role ${shipped}`)
-})
+])(
+  'reports that a copy from commit %s of the role %s is incompatible with %s',
+  (commit, role, playbook, shipped) => {
+    const cwd = copyFromRelease(commit, temporaryFolder(), [`roles/${role}`])
+    expect(() => load(cwd, playbook)).toThrow(`${cwd}/roles/${role} replaces the shipped role ${shipped}`)
+  },
+)
 
-it('names only the copy that an error points to', () => {
+it('reports only the role copy that causes the error', () => {
   const cwd = copyFromRelease('21e45395', temporaryFolder(), ['roles/k3s_binary', 'roles/firewall'])
   expect(() => load(cwd, 'cluster.yaml')).toThrow(/^(?!.*firewall replaces).*k3s_binary replaces/s)
 })
 
-it('does not call a role a copy if the run uses no shipped role', async () => {
+it('does not report a role as a copy if the run uses no shipped role', async () => {
   const files = { 'roles/firewall/tasks/main.yaml': '- debug: { msg: <%= missing %> }\n' }
   const { stderr } = await play('- { hosts: h1, roles: [firewall] }\n', { files })
   expect(stderr).toContain('[undefined-variable]')
   expect(stderr).not.toContain('[role-copy]')
 })
 
-it('lets a copy read a file of a shipped role beside it', async () => {
+it('lets a copied role read a file of a shipped role through a relative path', async () => {
   const task =
     '- copy: { src: <%= role_path %>/../k3s_server/files/user-copies.sh, dest: <%= playbook_dir %>/out }\n'
   const dir = temporaryFolder({ 'roles/k3s_reset/tasks/main.yaml': task })

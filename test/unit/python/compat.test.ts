@@ -79,7 +79,7 @@ No blocker.
   },
 )
 
-it('qualifies "No blocker" if a conditional task would fail', async () => {
+it('adds a caveat to "No blocker" if a conditional task would fail', async () => {
   const dir = temporaryFolder({
     't.j2': '{% if %}',
     'site.yml': `- hosts: all

@@ -47,7 +47,7 @@ describe('a run loads only the files of its distribution', () => {
   })
 })
 
-it('refuses every part as an entry point', () => {
+it('refuses to run any playbook in parts/ directly', () => {
   const parts = readdirSync(`${root}/playbooks/parts`, { recursive: true, encoding: 'utf8' })
   const files = parts.filter((name) => name.endsWith('.yaml'))
   expect(files.length).toBeGreaterThan(30)
@@ -57,7 +57,7 @@ it('refuses every part as an entry point', () => {
     )
 })
 
-it('gives a part the playbook_dir of the importing playbook', async () => {
+it('sets playbook_dir in a playbook part to the directory of the importing playbook', async () => {
   const part =
     '- part: Shows it.\n- { hosts: h1, gather_facts: false, tasks: [debug: { msg: <%= playbook_dir %> }] }\n'
   const dir = temporaryFolder({ 'parts/a.yaml': part })

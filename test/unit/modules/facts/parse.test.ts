@@ -103,7 +103,7 @@ test('parses interfaces and DNS settings, and picks the default route with the l
   })
 })
 
-test('reads the default route from the kernel table if ip is missing', () => {
+test('reads the default route from the kernel table if the ip command is missing', () => {
   const table = [
     'Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT',
     'eth0\t00000000\t0101A8C0\t0003\t0\t0\t202\t00000000\t0\t0\t0',

@@ -104,7 +104,7 @@ describe('ufw.diff', () => {
     expect(plan({ rule: 'deny', from_ip: '10.9.0.0/16', insert: 1 }, both)?.[0]).toMatch(/^insert 1 deny/)
     expect(plan({ rule: 'deny', from_ip: '10.9.0.0/16', insert: 3 }, both)?.[0]).toMatch(/^deny/)
   })
-  test('requires the ufw command if it is not installed', () => {
+  test('reports the ufw command as a requirement if it is not installed', () => {
     const none = readUfw(new Reader(Buffer.from('absent\n')))
     expect(ufw.diff(ufw.args.parse({ rule: 'allow', port: 22 }), none)?.requires).toEqual(['command:ufw'])
   })

@@ -121,7 +121,7 @@ test('sends a form body, and supports PUT, DELETE and HEAD', async () => {
   expect(uri.args.safeParse({ url: base, user: 'a', url_username: 'a' }).success).toBe(false)
 })
 
-test('creates and removes skip the request', async () => {
+test('the `creates` and `removes` arguments skip the request', async () => {
   requests.length = 0
   const args = { url: `${base}/json`, method: 'POST' }
   expect((await runUri({ ...args, creates: '/etc/passwd' })).fields).toMatchObject({

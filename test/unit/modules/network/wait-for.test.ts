@@ -5,7 +5,7 @@ import { waitFor } from '../../../../runner/modules/network/wait-for.js'
 import { runModule } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
 
-test('search_regex matches a line that the port sends', async () => {
+test('search_regex matches a line received from the port', async () => {
   const server = createServer((socket) => socket.end('SSH-2.0-OpenSSH_9.2\r\n')).listen(0, '127.0.0.1')
   onTestFinished(() => void server.close())
   await once(server, 'listening')

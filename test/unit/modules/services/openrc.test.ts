@@ -36,7 +36,7 @@ test('changes only the requested runlevel', () => {
   expect(plan({ enabled: true, runlevel: 'boot' }, 'there', 'status 0', 'runlevel boot')).toBeUndefined()
 })
 
-test('requires a missing service only if it must be started', () => {
+test('reports a missing service as a requirement only if it must be started', () => {
   expect(plan({ state: 'stopped', enabled: false }, 'absent')).toBeUndefined()
   expect(plan({ state: 'started' }, 'absent')?.requires).toEqual(['file:/etc/init.d/sshd'])
 })

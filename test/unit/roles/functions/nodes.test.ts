@@ -114,7 +114,7 @@ it('builds the removal arguments and addresses of a leaving node', () => {
 it.each([
   ['s1', 's3'],
   ['s3', 's1'],
-])('points %s at %s after a server is removed', (host, expected) => {
+])('makes %s use the server %s after another server is removed', (host, expected) => {
   expect(k3sNewServer(vars({ kube_removal: removal, inventory_hostname: host }))).toBe(expected)
 })
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { kubePendingUpdates } from '../../../../roles/kube_patch/functions/updates.js'
 
-it('names the updates, and those that are held back', () => {
+it('lists pending and held-back updates', () => {
   expect(kubePendingUpdates(['any curl 8.1', 'any runc 1.3', 'update curl 8.1'], '', false)).toEqual({
     names: ['curl'],
     report: ['updates: curl 8.1', 'held back: runc 1.3'],

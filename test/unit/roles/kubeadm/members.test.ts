@@ -48,7 +48,7 @@ const leave = (host: ApplyHost, node: object, timeout = 1) =>
     data: undefined,
   })
 
-it('removes a member once by its exact ID even if the request times out, then deletes its node', async () => {
+it('sends one removal request with the exact member ID, even if it times out, then deletes the node', async () => {
   const { host, requests } = server()
   expect(await leave(host, identity('s3'), 20)).toMatchObject({ stdout_lines: ['gone s3'] })
   expect(requests).toEqual(['{"ID":"18293746556473829103"}', 'delete s3'])

@@ -64,7 +64,7 @@ describe('a server', () => {
     ).toEqual(['s3'])
   })
 
-  it('only restarts its kubelet if just its node is missing', () => {
+  it('restarts its kubelet instead of rejoining if only its Node object is missing', () => {
     const planned = plan([joined('s1')], { answers: [queryResult('s1', [], [member('s1')])] })
     expect(planned).toMatchObject({ join_servers: [], server_kubelets: ['s1'] })
   })
@@ -106,7 +106,7 @@ describe('changes', () => {
     ).toEqual(['s3', 's1', 's2'])
   })
 
-  it('repair the only server while its API is down', () => {
+  it('are applied to the only server even if its API is down', () => {
     expect(plan([joined('s1', audit)], { answers: [] })).toMatchObject({ configure: ['s1'], problems: '' })
   })
 

@@ -46,15 +46,20 @@ it.each([
   ['[ERROR CreateJob]', 2, 3, 0],
   ['[ERROR CreateJob]', 9, 5, 1],
   ['[ERROR ImagePull]', 2, 1, 1],
-])('upgrade.sh repeats only a failed health check: %s, %d times', (error, failures, attempts, status) => {
-  const cwd = temporaryFolder({ log: '' })
-  const path = new URL('../../../../roles/kubeadm_node/files/upgrade.sh', import.meta.url)
-  const stubbedCommands =
-    'wait_until wait_for_leaders wait_for_components forget_manifests keep_manifests rm'.split(' ')
-  const program = `${stubbedCommands.map((name) => `${name}() { :; }`).join('\n')}
+])(
+  'upgrade.sh retries only after a failed health check: %s, %d failures',
+  (error, failures, attempts, status) => {
+    const cwd = temporaryFolder({ log: '' })
+    const path = new URL('../../../../roles/kubeadm_node/files/upgrade.sh', import.meta.url)
+    const stubbedCommands =
+    'wait_until wait_for_leaders wait_for_components forget_manifests keep_manifests rm'.split(
+      ' ',
+    )
+    const program = `${stubbedCommands.map((name) => `${name}() { :; }`).join('\n')}
 request_limit=30
 upgrade() { echo '${error}' >>log; [ "$(wc -l <log)" -gt ${failures} ]; }
 ${readFileSync(path, 'utf8').replace('/run/tsplay-kubeadm/', '')}`
-  expect(spawnSync('sh', ['-ec', program], { cwd }).status).toBe(status)
-  expect(readFileSync(`${cwd}/log`, 'utf8')).toBe(`${error}\n`.repeat(attempts))
-})
+    expect(spawnSync('sh', ['-ec', program], { cwd }).status).toBe(status)
+    expect(readFileSync(`${cwd}/log`, 'utf8')).toBe(`${error}\n`.repeat(attempts))
+  },
+)

@@ -96,7 +96,7 @@ describe('secrets-encryption', () => {
     ['v1.35.0+k3s1', false],
     ['v1.35.0+k3s3', true],
     ['v1.36.0+k3s1', true],
-  ])('%s can enable it later: %s', (release, expected) => {
+  ])('can be enabled on a running cluster in %s: %s', (release, expected) => {
     expect(canEnableLater(release)).toBe(expected)
   })
 
@@ -107,7 +107,7 @@ describe('secrets-encryption', () => {
     ['v1.31.1+k3s1', true],
     ['v1.29.9+k3s1', false],
     ['v1.34.1+k3s1', true],
-  ])('%s has rotate-keys: %s', (release, expected) => {
+  ])('supports rotate-keys in %s: %s', (release, expected) => {
     expect(hasRotateKeys(release)).toBe(expected)
   })
 })

@@ -47,7 +47,7 @@ it.each([
   })
 })
 
-it('creates a long signing request that OpenSSL verifies', () => {
+it('creates a signing request with a long subject that OpenSSL verifies', () => {
   const groups = ['a', 'b', 'c', 'd'].map((letter) => letter.repeat(64))
   const { request: input } = newSigningRequest('zoë', groups)
   const { stdout, stderr } = spawnSync(

@@ -65,7 +65,7 @@ describe('snapshots', () => {
     expect([chooseSnapshot(all, 'y'), chooseSnapshot([], 'latest')]).toEqual([undefined, undefined])
   })
 
-  it('are resumed for one day after an interrupted restore', () => {
+  it('of an interrupted restore are reused for up to one day', () => {
     const states = ['', '2026-12-18T05:00:00Z reset 100', 'snapshot-x-s1-1790000000 reset 1000']
     expect(interruptedSnapshot(states, 2000)).toBe('x-s1-1790000000')
     expect(interruptedSnapshot(states, 90_000)).toBeUndefined()

@@ -24,7 +24,7 @@ const entries = yamlFiles.flatMap(({ path, text }) =>
   ),
 )
 
-it('every time limit and number of retries follows cluster_timeout_factor', () => {
+it('every time limit and retry count scales with cluster_timeout_factor', () => {
   // A value may refer to another timeout variable, because that variable's definition is checked too.
   const scaledByFactor = /cluster_timeout_factor|_timeout\b(?! \?\? \d+ %>)|kube_verify_retries/
   const limits = entries.filter(({ key }) => /timeout$|retries$/.test(key))

@@ -19,7 +19,7 @@ describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))(
       return join(folder, name)
     }
 
-    it('sweeps the uploads of a killed shell, but not those of a live shell', async () => {
+    it('removes the uploads of a killed shell, but not those of a live shell', async () => {
       const folder = temporaryFolder()
       const [staleUpload, activeUpload] = [
         writePartialUpload(folder, ".tsplay.it's left"),
@@ -55,7 +55,7 @@ describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))(
       expect(readdirSync(folder)).toEqual([])
     })
 
-    it('sweeps files that a script could not remove from a read-only file system', async () => {
+    it('later removes files that a script could not remove from a read-only file system', async () => {
       const folder = temporaryFolder()
       const tempFile = writePartialUpload(folder)
       const readOnly = `rm() { return 1; }\n${dropTempFiles}cd "$folder" && fs_drop '' ./.tsplay.part`

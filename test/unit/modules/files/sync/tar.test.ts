@@ -14,7 +14,7 @@ const file = (content: string, size = content.length) => ({
   stream: () => Readable.from([Buffer.from(content)]),
 })
 
-test('names entries by index, and preserves their sizes', async () => {
+test('uses the index of each entry as its name, and preserves sizes', async () => {
   const { entries } = await readTar(tarOf([file(''), file('a'), file('b'.repeat(512))]).stream, () => true)
   expect(entries.map(({ path, size, kind }) => [path, size, kind])).toEqual([
     ['0', 0, 'file'],

@@ -177,7 +177,7 @@ describe.skipIf(!hasSsh)('agreement with ssh -G', () => {
 })
 
 describe('ssh_config', () => {
-  it('is overridden by the target, whose keys come first', () => {
+  it("is overridden by the target's settings, and the target's identity files come first", () => {
     const { settings } = resolve('Port 1\nUser u\nIdentityFile /b\nStrictHostKeyChecking no\n', 'web', {
       port: 2,
       user: 'me',
