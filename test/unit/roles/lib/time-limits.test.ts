@@ -79,7 +79,7 @@ it.each([
   ['', ['-e', 'cluster_timeout_factor=3'], '900 900'],
   ['cluster_timeout_factor: 3, kubeadm_timeout: 7, cluster_drain: { timeout: 8 }', [], '7 8'],
 ])(
-  'the factor stretches the defaults, and keeps the limits of the user: %s %j',
+  'cluster_timeout_factor multiplies default timeouts, but not those set by the user: %s %j',
   async (vars, args, limits) => {
     const playbook = `- hosts: server
   gather_facts: false
