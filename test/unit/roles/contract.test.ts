@@ -29,6 +29,8 @@ const k3sNames = new Set(
 // Both the shared roles and the k3s roles define these names.
 for (const name of [
   'cluster_drain_timeout',
+  'cluster_timeout_factor',
+  'kube_drain',
   'min_days',
   'kube_idle_files',
   'node_prep_advertised',
