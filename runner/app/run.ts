@@ -68,21 +68,24 @@ function emitDiagnostics(
   for (const diagnostic of found) reporter.handle(diagnosticEvent(diagnostic))
 }
 
-async function loadAndRun(given: AppOptions, context: ProcessContext): Promise<ExitCode> {
-  if (given.playbooks.length === 0) throw usage('no playbook given', 'tsplay -i inventory.yaml cluster.yaml')
+async function loadAndRun(originalOptions: AppOptions, context: ProcessContext): Promise<ExitCode> {
+  if (originalOptions.playbooks.length === 0)
+    throw usage('no playbook given', 'tsplay -i inventory.yaml cluster.yaml')
   // Every running script adds a listener, so disable Node's listener leak warning.
   setMaxListeners(0, context.stop, context.abort)
-  const keyring = await readKeyring(given.vault ?? {}, context.ask ?? askTerminal, (text) =>
+  const keyring = await readKeyring(originalOptions.vault ?? {}, context.ask ?? askTerminal, (text) =>
     context.stderr.write(`warning: ${text}\n`),
   )
   const read = new Map<string, string>()
   const disk = context.files ?? diskFiles()
-  const { files, watch } = watchFiles(vaultedFiles(given.on ? recordingFiles(disk, read) : disk, keyring))
-  const python = createPython({ ...given.ansible, cwd: context.cwd, files })
+  const { files, watch } = watchFiles(
+    vaultedFiles(originalOptions.on ? recordingFiles(disk, read) : disk, keyring),
+  )
+  const python = createPython({ ...originalOptions.ansible, cwd: context.cwd, files })
   try {
     return await planAndRun(
-      withExtraVars(given, files),
-      { files, watch, keyring, python, read, originalOptions: given },
+      withExtraVars(originalOptions, files),
+      { files, watch, keyring, python, read, originalOptions },
       context,
     )
   } finally {
@@ -181,7 +184,7 @@ function select(plan: Plan, options: AppOptions, warn: (warnings: readonly Diagn
 
 async function execute(
   plan: Plan,
-  { files, watch, keyring, python, read, originalOptions: given }: Sources,
+  { files, watch, keyring, python, read, originalOptions }: Sources,
   options: AppOptions,
   context: ProcessContext,
 ): Promise<ExitCode> {
@@ -241,7 +244,7 @@ async function execute(
     if (options.on) {
       const { runOnKubernetes } = await import('./kubernetes/run.js')
       const inventories = Object.fromEntries(files.inventoryAnswers!)
-      return await runOnKubernetes(run, { options: given, keyring, read, inventories }, context)
+      return await runOnKubernetes(run, { options: originalOptions, keyring, read, inventories }, context)
     }
     return await executeRun(record ? { ...run, progress: record.progress } : run, files)
   } finally {

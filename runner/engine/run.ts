@@ -42,11 +42,11 @@ export async function executeRun(fullRun: Run, files: Files): Promise<ExitCode> 
     playbooks: run.plan.playbooks,
     ...(shard && { shard: shardName(shard) }),
   })
-  const { targetedHosts: played, isComplete } = await runPlays(run, hosts, limits, answers, files)
+  const { targetedHosts, isComplete } = await runPlays(run, hosts, limits, answers, files)
   const stats = Object.fromEntries(
     hostsIn(
       shard,
-      [...run.hosts.keys()].filter((name) => played.has(name)),
+      [...run.hosts.keys()].filter((name) => targetedHosts.has(name)),
     ).map((name) => [name, run.hosts.get(name)!.stats]),
   )
   const exitCode = run.stop.aborted ? exitCodes.interrupted : exitCodeOf(Object.values(stats), run.options)

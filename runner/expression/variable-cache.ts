@@ -148,8 +148,8 @@ function isValid({ dependencies }: CacheEntry, scope: Scope, cache: Cache): bool
 /** Repeats the reads and returns whether all values are unchanged. @throws if evaluating a variable throws */
 export function readsAreCurrent(reads: readonly HostRead[], hostvars: unknown): boolean {
   const hosts = hostvars as Readonly<Record<string, Readonly<Record<string, unknown>>>>
-  return reads.every(({ host, name, recordedValue: was, isPresence }) =>
-    isSame(isPresence ? name in hosts[host]! : hosts[host]?.[name], was),
+  return reads.every(({ host, name, recordedValue, isPresence }) =>
+    isSame(isPresence ? name in hosts[host]! : hosts[host]?.[name], recordedValue),
   )
 }
 

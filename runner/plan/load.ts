@@ -153,7 +153,7 @@ function loadWithLibrary(
     seenKeys.add(key)
   }
   let id = 0
-  const { files, stopCaching: forget } = cacheFileLookups(options.files)
+  const { files, stopCaching } = cacheFileLookups(options.files)
   const extraVars = extraLayer(options.extraVars)
   const reader: Reader = {
     files,
@@ -219,7 +219,7 @@ function loadWithLibrary(
   const sources = playbooks.flatMap(({ path }) => files.read(path) ?? [])
   const layers = [...inventoryLayers(inventory), ...plays.flatMap((play) => play.layers)]
   checkVariableTags(sources, layers, report)
-  forget()
+  stopCaching()
   const errors = found.filter((diagnostic) => diagnostic.severity !== 'warning')
   // A pattern that matches no host has a dedicated exit code.
   const onlyPatternErrors = errors.every((diagnostic) => diagnostic.code === 'pattern')

@@ -26,7 +26,7 @@ export interface TransportOptions extends ConnectionOptions {
 export function createTransport(options: TransportOptions = {}): Transport {
   const login = loginName()
   // A dry run takes no lock and removes no stale files.
-  const session = { ...options, sweeps: options.lock !== undefined }
+  const session = { ...options, removeStaleUploads: options.lock !== undefined }
   const warn = deduplicate(options.warn ?? (() => undefined))
   let ssh: Promise<SshTransport> | undefined
   return {
@@ -55,7 +55,7 @@ export function createTransport(options: TransportOptions = {}): Transport {
       const onLockUnavailable = (reason: string): void =>
         warn(`${target.name}: not locked against other runs: ${reason}`)
       const reconnect = async (closed: AbortSignal) => (await transport.connect(target, closed)).remote
-      return new HostConnection(remote, user, { ...session, onUnlocked: onLockUnavailable }, reconnect)
+      return new HostConnection(remote, user, { ...session, onLockUnavailable: onLockUnavailable }, reconnect)
     },
     async closeKept(host) {
       const { closeKeptConnections } = await import('./ssh/keeper/control.js')

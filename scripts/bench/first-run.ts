@@ -20,7 +20,7 @@ export const firstRun: Bench = {
         const { seconds, stdout } = await runTsplay(['-i', inventory, 'cluster.yaml', '--output', 'jsonl'])
         const starts = timeline(stdout).filter(({ task }) => serviceStartTask.test(task.name))
         if (starts.length === 0)
-          throw new Error('no task of cluster.yaml starts k3s: ownStart has an old name')
+          throw new Error('no task of cluster.yaml starts k3s: update serviceStartTask')
         const startupSeconds = starts.reduce((sum, ran) => sum + ran.seconds, 0)
         console.log(
           `first-run: ${seconds.toFixed(1)} s, of it ${startupSeconds.toFixed(1)} s the services' own start`,

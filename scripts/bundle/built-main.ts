@@ -13,10 +13,10 @@ const getProgram = (): BuiltProgram => {
 
 /** Replaces runner/cli/main.ts in the build. */
 export const main: BuiltProgram['program']['main'] = async (argv) => {
-  const { program, saveCodeCache: keepCode } = getProgram()
+  const { program, saveCodeCache } = getProgram()
   optimizeIfLong()
   const exitCode = await program.main(argv)
-  keepCode()
+  saveCodeCache()
   return exitCode
 }
 

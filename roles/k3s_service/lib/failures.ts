@@ -103,7 +103,7 @@ const knownFailures: readonly KnownFailure[] = [
 const patternFor = (transient: KnownFailure['transient']): string =>
   knownFailures
     .filter((failure) => failure.transient === transient)
-    .map(({ pattern: says }) => says)
+    .map(({ pattern }) => pattern)
     .join('|')
 
 /** Extended regular expressions that match errors in the log. */
@@ -148,7 +148,7 @@ const isConsequence = (line: string): boolean => /context canceled|server is sto
 export function explainFailure(lines: readonly string[]): Explanation {
   const errors = lines.filter((line) => new RegExp(logPatterns.errors).test(line))
   const findKnownFailure = (candidates: readonly string[]) =>
-    knownFailures.find(({ pattern: says }) => candidates.some((line) => new RegExp(says).test(line)))
+    knownFailures.find(({ pattern }) => candidates.some((line) => new RegExp(pattern).test(line)))
   // The fatal line names the cause; earlier errors may be unrelated, or caused by the shutdown.
   const fatal = errors.findLast((line) => /level=fatal|"level":"fatal"|Shutdown request received/.test(line))
   const cause = (fatal === undefined ? undefined : findKnownFailure([fatal])) ?? findKnownFailure(errors)

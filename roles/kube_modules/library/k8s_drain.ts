@@ -92,15 +92,15 @@ export const k8sDrain = defineModule({
     const togglesCordon = isCordoned === (args.state === 'uncordon')
     return { exists: node !== undefined, togglesCordon, eviction: await readEviction(client, args) }
   },
-  diff(args, { exists, togglesCordon: marks, eviction }): Change<boolean> | undefined {
+  diff(args, { exists, togglesCordon, eviction }): Change<boolean> | undefined {
     const { name } = args
     if (!exists) return { summary: [`${args.state} node ${name}`], requires: [`node:${name}`], data: true }
     if (eviction.obstacles.length > 0) throw drainError(args, eviction)
     const summary = [
-      ...(marks ? [`${cordonVerb(args)} node ${name}`] : []),
+      ...(togglesCordon ? [`${cordonVerb(args)} node ${name}`] : []),
       ...eviction.pods.map((pod) => `evict pod ${podName(pod)}`),
     ]
-    return summary.length === 0 ? undefined : { summary, data: marks }
+    return summary.length === 0 ? undefined : { summary, data: togglesCordon }
   },
   async apply(host, args, { data: togglesCordon }) {
     const client = clientOf(host, args)
@@ -120,7 +120,7 @@ export const k8sDrain = defineModule({
       warnings: [...eviction.warnings, ...timeoutWarnings],
     })
   },
-  result: (args, { togglesCordon: marks, eviction }) => fieldsOf(args, marks, eviction),
+  result: (args, { togglesCordon, eviction }) => fieldsOf(args, togglesCordon, eviction),
 })
 
 async function setCordon(client: Client, verb: string, node: string): Promise<void> {

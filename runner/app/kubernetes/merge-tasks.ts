@@ -84,9 +84,9 @@ export class TaskMerger {
 
   /** Finishes each of these entries that all shards have passed. */
   private finish(entries: readonly Entry[]): void {
-    for (const { key, task, predecessors: before, reachedBy: reached, running } of entries) {
-      if (running.size > 0 || ![...this.cursors.keys()].every((shard) => reached.has(shard))) continue
-      before.clear()
+    for (const { key, task, predecessors, reachedBy, running } of entries) {
+      if (running.size > 0 || ![...this.cursors.keys()].every((shard) => reachedBy.has(shard))) continue
+      predecessors.clear()
       if (this.unfinished.delete(key)) this.emit({ type: 'task_finished', task })
     }
   }

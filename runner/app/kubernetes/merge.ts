@@ -109,15 +109,15 @@ export class RunMerger implements ShardListener {
         hosts.map((host) => [host, end?.stats[host] ?? this.fallbackStats.get(host)!]),
       ),
     )
-    const lost = runs.filter(({ lostReason: loss }) => loss !== undefined)
+    const lost = runs.filter(({ lostReason }) => lostReason !== undefined)
     const play = 'Lost shards'
     if (lost.length > 0) this.emit({ type: 'play_started', play, hosts: lost.flatMap(({ hosts }) => hosts) })
-    for (const { shard, hosts, lostReason: loss } of lost) {
-      this.reportLoss(shard, hosts, loss!)
+    for (const { shard, hosts, lostReason } of lost) {
+      this.reportLoss(shard, hosts, lostReason!)
       for (const host of hosts) if (!hasFailed(stats[host]!)) stats[host]!.failed++
     }
     if (lost.length > 0) this.emit({ type: 'play_finished', play, durationMs: 0 })
-    return { stats, complete: runs.every(({ lostReason: loss, end }) => loss !== undefined || end?.complete) }
+    return { stats, complete: runs.every(({ lostReason, end }) => lostReason !== undefined || end?.complete) }
   }
 
   private reportLoss(shard: number, hosts: readonly string[], message: string): void {

@@ -45,9 +45,9 @@ export const startTimeoutMs = 300_000
 export const shardOfPod = ({ metadata }: Pod): number =>
   Number(metadata.annotations?.['batch.kubernetes.io/job-completion-index']) + 1
 
-export function waitingState(obstacle: string | undefined): PodState {
-  const text = `did not start within ${startTimeoutMs / 1000} s${obstacle ? `: ${obstacle}` : ''}`
-  return { kind: 'waiting', text, timeoutMs: startTimeoutMs, waitingReason: obstacle }
+export function waitingState(waitingReason: string | undefined): PodState {
+  const text = `did not start within ${startTimeoutMs / 1000} s${waitingReason ? `: ${waitingReason}` : ''}`
+  return { kind: 'waiting', text, timeoutMs: startTimeoutMs, waitingReason }
 }
 
 const explain = (...parts: readonly (StatusReason | undefined)[]): string =>

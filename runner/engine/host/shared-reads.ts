@@ -42,13 +42,13 @@ export function createSharedReads(): (path: string) => Readable {
   return (path) => Readable.from(readChunks(path), { objectMode: false, highWaterMark: chunkBytes })
 }
 
-function chunkAt({ handle, chunks: pieces }: SharedFile, index: number): Promise<Buffer> {
-  const known = pieces.get(index)
+function chunkAt({ handle, chunks }: SharedFile, index: number): Promise<Buffer> {
+  const known = chunks.get(index)
   if (known) return known
   const chunk = handle.then((file) => readChunk(file, index * chunkBytes))
-  pieces.set(index, chunk)
-  const [oldest] = pieces.keys()
-  if (pieces.size > maxChunks) pieces.delete(oldest!)
+  chunks.set(index, chunk)
+  const [oldest] = chunks.keys()
+  if (chunks.size > maxChunks) chunks.delete(oldest!)
   return chunk
 }
 

@@ -24,7 +24,7 @@ export interface History {
   readonly snapshot: Snapshot
   /** Records an arbitrary change, which invalidates all earlier results. */
   changed(): void
-  variablesSet(names: readonly string[]): void
+  recordVariablesSet(names: readonly string[]): void
   /** Records that a task wrote only these files. @returns whether an earlier task had written any of them */
   recordFilesWritten(task: Task, names: readonly string[]): boolean
   /** Whether a file that the result depends on was written after the snapshot. */
@@ -58,7 +58,7 @@ export function createHistory(effects: Effects): History {
     changed() {
       changes++
     },
-    variablesSet(names) {
+    recordVariablesSet(names) {
       if (names.length > 0) variables++
       for (const name of names) setAt.set(name, variables)
     },

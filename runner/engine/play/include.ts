@@ -44,7 +44,7 @@ export function performInclude(
     if (step.path.length > 2 * maxDepth)
       throw new ModuleFailure(`includes are nested more than ${maxDepth} deep: does a file include itself?`)
     if (!isSkipped) {
-      const parts = { role: task.role, layers: task.layers, ofIncludes: step.layers }
+      const parts = { role: task.role, layers: task.layers, includeLayers: step.layers }
       const scopeIn = (view: Run): HostScope => taskScope(view, batch, host, parts)
       const hide: HideSecrets = (names, layers) =>
         hideVariables(run, (view) => scopeIn(view).extend(layers), names)

@@ -27,7 +27,7 @@ export function createLookahead(
     { role, layers }: Pick<Task, 'role' | 'layers'>,
     extraLayers: readonly Layer[],
     watch: Watch,
-  ) => taskScope({ ...run, ...watch }, batch, host, { role, layers, ofIncludes: extraLayers })
+  ) => taskScope({ ...run, ...watch }, batch, host, { role, layers, includeLayers: extraLayers })
   /** Returns the first false `when` condition of a task, if any. */
   const falseCondition = (task: Task, layers: readonly Layer[], watch: Watch) => {
     const { when } = task.keywords
@@ -41,7 +41,7 @@ export function createLookahead(
       if (condition) return skippedByCondition(condition)
       return load ? load.read({}).children : children
     },
-    leftOut({ task, layers }, watch) {
+    skipResult({ task, layers }, watch) {
       const condition = falseCondition(task, layers, watch)
       return condition ? skippedByCondition(condition) : undefined
     },

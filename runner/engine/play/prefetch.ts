@@ -22,7 +22,7 @@ export interface Prefetcher {
   /** Records that a task has finished on a host. */
   finished(task: Task, outcome: Pick<TaskOutcome, 'result' | 'applied' | 'wrote'>): void
   /** Records that these variables were set on some host. */
-  variablesSet(names: readonly string[]): void
+  recordVariablesSet(names: readonly string[]): void
   /** Discards all prefetched results, for example after a meta action. */
   invalidate(): void
 }
@@ -42,7 +42,7 @@ export interface Lookahead {
     watch: Watch,
   ): readonly PlanNode[] | ItemOutcome | undefined
   /** Returns the result of a task if it is skipped. @throws EvaluationError if its conditions cannot be evaluated */
-  leftOut(upcoming: UpcomingTask, watch: Watch): ItemOutcome | undefined
+  skipResult(upcoming: UpcomingTask, watch: Watch): ItemOutcome | undefined
   /** Whether the task's loop has no items. @throws EvaluationError if the loop cannot be evaluated */
   isEmpty(upcoming: UpcomingTask, watch: Watch): boolean
   /** Returns who runs the task: this host, `another` host (`run_once`), or `unknown`, which prevents prefetching. */
@@ -63,7 +63,7 @@ interface PrefetchEntry {
   readonly effects: ForbiddenEffects
   isTaken?: true
   /** The result of a skipped task, which needs no query to the host. */
-  leftOut?: ItemOutcome
+  skipResult?: ItemOutcome
   attempt?: Promise<Attempt>
   /** The nodes that an include expands to. */
   children?: readonly PlanNode[] | undefined
@@ -118,10 +118,10 @@ export function createPrefetcher(
     takeSkipResult({ layers }, what, host) {
       const entries = stateByHost.get(host)?.begun
       const entry = entries?.get(what)
-      if (!entry?.leftOut || !isSameList(entry.layers, layers)) return undefined
+      if (!entry?.skipResult || !isSameList(entry.layers, layers)) return undefined
       entries!.delete(what)
       entry.isTaken = true
-      return entry.blockedBy === undefined && isFresh(entry) ? entry.leftOut : undefined
+      return entry.blockedBy === undefined && isFresh(entry) ? entry.skipResult : undefined
     },
     take({ layers }, task, host) {
       const entries = stateByHost.get(host)?.begun
@@ -155,10 +155,11 @@ export function createPrefetcher(
       const isStateUnchanged = isSkipped || ((onlyReads(task) || isControl(task)) && succeeded)
       const hasWritten = applied && wrote !== undefined && succeeded
       if (hasWritten ? history.recordFilesWritten(task, wrote) : applied && status === 'changed') changes++
-      if (hasWritten || (isStateUnchanged && !applied)) history.variablesSet(variablesSetBy(task, isSkipped))
+      if (hasWritten || (isStateUnchanged && !applied))
+        history.recordVariablesSet(variablesSetBy(task, isSkipped))
       else history.changed()
     },
-    variablesSet: history.variablesSet,
+    recordVariablesSet: history.recordVariablesSet,
     invalidate: history.changed,
   }
 }
@@ -207,8 +208,8 @@ function prefetchUpcoming(
     const each = newEntry(layers)
     const children = orElse([], () => lookahead.included(include, layers, createWatch(each)))
     if (each.effects.count > 0) return undefined
-    if (children && 'status' in children) each.leftOut = children
-    each.children = each.leftOut ? [] : (children as readonly PlanNode[] | undefined)
+    if (children && 'status' in children) each.skipResult = children
+    each.children = each.skipResult ? [] : (children as readonly PlanNode[] | undefined)
     entries.set(include, each)
     return each.children
   }
@@ -224,7 +225,7 @@ function prefetchUpcoming(
       const watch = createWatch(each)
       const decision = orElse<PrefetchDecision>('nothing', () => decidePrefetch(upcoming, lookahead, watch))
       if (decision === 'stop' || each.effects.count > 0) return
-      if (typeof decision === 'object') each.leftOut = decision
+      if (typeof decision === 'object') each.skipResult = decision
       else if (decision === 'begin') {
         each.files = undefined
         each.attempt = lookahead.begin(upcoming, watch)
@@ -234,16 +235,16 @@ function prefetchUpcoming(
           () => undefined,
         )
       }
-      if (each.attempt || each.leftOut || each.blockedBy !== undefined) entries.set(next, each)
+      if (each.attempt || each.skipResult || each.blockedBy !== undefined) entries.set(next, each)
     }
     if (each.attempt && each.blockedBy === undefined) inFlight++
-    advancePast(next, each.leftOut !== undefined)
+    advancePast(next, each.skipResult !== undefined)
   }
 }
 
 /** Records the files that a task depends on. For a loop, it waits until all items have been probed. */
-function noteFiles(entry: PrefetchEntry, { filesRead: reads, items }: Attempt): void {
-  entry.files = reads
+function noteFiles(entry: PrefetchEntry, { filesRead, items }: Attempt): void {
+  entry.files = filesRead
   if (!items) return
   const note = (all: readonly Attempt[]): void => {
     const names = all.map((item) => item.filesRead)
@@ -259,7 +260,7 @@ function decidePrefetch(upcoming: UpcomingTask, lookahead: Lookahead, watch: Wat
   const { task } = upcoming
   // A task that only reads variables is too cheap to be worth prefetching.
   if (isControl(task) && variablesSetBy(task).length === 0) return 'nothing'
-  const skipped = task.loop ? undefined : lookahead.leftOut(upcoming, watch)
+  const skipped = task.loop ? undefined : lookahead.skipResult(upcoming, watch)
   if (skipped) return skipped
   if (isControl(task)) return 'nothing'
   if (!onlyReads(task)) return task.loop && lookahead.isEmpty(upcoming, watch) ? 'nothing' : 'stop'
@@ -303,6 +304,6 @@ function factsSetBy(action: Task['action']): readonly string[] | undefined {
 
 /** Whether the task is read-only when the host is already in the desired state. */
 function onlyReads({ action, until, retries, async: background }: Task): boolean {
-  const reads = action.kind === 'module' && canPrefetch(action.module)
-  return reads && !until && !retries && !background
+  const filesRead = action.kind === 'module' && canPrefetch(action.module)
+  return filesRead && !until && !retries && !background
 }

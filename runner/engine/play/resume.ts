@@ -41,7 +41,7 @@ export function createResumableStepper(run: Run, batch: Batch, controllers: Cont
       if (what.kind !== 'task' || isFactTask(what)) return stepper.perform(step, host, info)
       if (host.state !== 'active' || host.stopping || host.mayReconnect) {
         // The run or the play has ended for this host, so only `always` sections still run.
-        if (step.failedBlock) progress.returnTo(host.name, step.failedBlock)
+        if (step.failedBlock) progress.rewindTo(host.name, step.failedBlock)
         return stepper.perform(step, host, info)
       }
       const isRepeated = progress.next(host.name, fingerprint(what)) !== undefined
@@ -51,7 +51,7 @@ export function createResumableStepper(run: Run, batch: Batch, controllers: Cont
       const before = host.variables
       const outcome = await stepper.perform(step, host, info)
       if (!isTaskComplete(what, taskEndState(run, step, outcome, host))) {
-        if (step.failedBlock) progress.returnTo(host.name, step.failedBlock)
+        if (step.failedBlock) progress.rewindTo(host.name, step.failedBlock)
       } else if (isRepeated) progress.pass(host.name, step.path)
       else record(step, what, host, valuesSet(run, what, host, before), outcome)
       return outcome

@@ -18,7 +18,7 @@ export function scopeOf(
   { role, layers }: Pick<Task | Meta, 'role' | 'layers'>,
   host: HostRun,
 ): HostScope {
-  return taskScope(run, batch, host, { role, layers, ofIncludes: step.layers })
+  return taskScope(run, batch, host, { role, layers, includeLayers: step.layers })
 }
 
 /** The fields of a task or meta action that are needed to evaluate `any_errors_fatal`. */

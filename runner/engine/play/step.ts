@@ -82,7 +82,7 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
     host: HostRun,
     info: TaskInfo,
     always: boolean,
-    { begun, leftOut }: Pick<TaskRun, 'begun' | 'leftOut'> = {},
+    { begun, skipResult }: Pick<TaskRun, 'begun' | 'skipResult'> = {},
     ownRun = run,
   ): TaskRun => {
     const streams = task.action.kind === 'module' && task.action.module.freeForm !== undefined
@@ -92,9 +92,9 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
       host,
       task,
       begun,
-      leftOut,
+      skipResult,
       title: info.name,
-      mayHaveChanged: run.progress?.isDoubtful(host.name, fingerprintOf(task, batch.play)) ?? false,
+      mayHaveChanged: run.progress?.mayHaveChanged(host.name, fingerprintOf(task, batch.play)) ?? false,
       // Only a second interrupt stops `always` tasks.
       stop: always ? run.abort : run.stop,
       kill: always ? run.abort : run.kill,
@@ -110,7 +110,7 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
     const skipResult = prefetcher.takeSkipResult(step, task, host)
     const prefetched = skipResult ? undefined : prefetcher.take(step, task, host)
     const running = runTask(
-      contextOf(task, host, info, step.always, { begun: prefetched, leftOut: skipResult }),
+      contextOf(task, host, info, step.always, { begun: prefetched, skipResult }),
       step.layers,
     )
     if (run.options.prefetch && !prefetched && !skipResult)
@@ -145,7 +145,7 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
         const isSkipped = prefetcher.takeSkipResult(step, what, host) !== undefined
         const result = performInclude(run, batch, step, what, host, info, isSkipped)
         if (result.failed || host.exposed !== exposed) prefetcher.invalidate()
-        else if (what.task.register) prefetcher.variablesSet([what.task.register])
+        else if (what.task.register) prefetcher.recordVariablesSet([what.task.register])
         const isFatal = result.failed && evaluateFatal(run, batch, step, what.task, host)
         return { result, removed: false, fatal: isFatal ? fatalScope(step) : undefined }
       }

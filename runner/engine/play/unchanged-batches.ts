@@ -95,7 +95,7 @@ function createTrial(batch: Batch): Trial {
 
 /** Returns a read-only view of the run for a trial. The hosts of other batches keep their state from before the trial. */
 function readOnlyRun(run: Run, trial: Trial, abortTrial: () => never, isDiscarded: () => boolean): Run {
-  const { copies, events, hostVarReads: looks } = trial
+  const { copies, events, hostVarReads } = trial
   const batchHosts = new Set(copies.map(({ name }) => name))
   return {
     ...run,
@@ -111,7 +111,7 @@ function readOnlyRun(run: Run, trial: Trial, abortTrial: () => never, isDiscarde
     trial: {
       abort: abortTrial,
       onHostVarRead(host, read, value) {
-        if (!batchHosts.has(host)) looks.push({ host, read: read, value: value })
+        if (!batchHosts.has(host)) hostVarReads.push({ host, read: read, value: value })
       },
     },
   }
@@ -129,22 +129,22 @@ function recordingProgress(progress: Progress, calls: Trial['progress']): Progre
   return {
     isBehind: () => false,
     next: () => undefined,
-    isDoubtful: (host, task) => progress.isDoubtful(host, task),
+    mayHaveChanged: (host, task) => progress.mayHaveChanged(host, task),
     takePending: () => [],
     pass: (...args) => void calls.push((to) => to.pass(...args)),
     begin: (...args) => void calls.push((to) => to.begin(...args)),
     done: (...args) => void calls.push((to) => to.done(...args)),
-    returnTo: (...args) => void calls.push((to) => to.returnTo(...args)),
+    rewindTo: (...args) => void calls.push((to) => to.rewindTo(...args)),
   }
 }
 
 /** Whether the trial's `hostvars` reads are still valid. An earlier batch may have changed those variables since. */
-function areReadsValid(run: Run, { batch, hostVarReads: looks }: Trial): boolean {
+function areReadsValid(run: Run, { batch, hostVarReads }: Trial): boolean {
   const hostvars = taskScope(run, batch, batch.hosts[0]!).lookup(hostVarsName)!.value as Readonly<
     Record<string, object>
   >
   try {
-    return looks.every(({ host, read: ask, value: answer }) => isSame(ask(hostvars[host]!), answer))
+    return hostVarReads.every(({ host, read, value }) => isSame(read(hostvars[host]!), value))
   } catch {
     return false
   }

@@ -18,9 +18,9 @@ export interface Progress {
   begin(host: string, task: string): void
   done(host: string, path: readonly number[], step: StepRecord): void
   /** Discards the host's progress from `path` on, so that a resumed run restarts there. */
-  returnTo(host: string, path: readonly number[]): void
+  rewindTo(host: string, path: readonly number[]): void
   /** Whether an earlier run may have applied this task's change and ended before acting on it. */
-  isDoubtful(host: string, task: string): boolean
+  mayHaveChanged(host: string, task: string): boolean
   /** Removes and returns the known handlers that the earlier run left pending. */
   takePending(host: string, isKnown: (handler: string) => boolean): readonly string[]
 }
@@ -65,7 +65,7 @@ export function createProgress(
       )
       lastVars = vars ?? lastVars
     },
-    returnTo(host, path) {
+    rewindTo(host, path) {
       const keep = pathsOf(host).findIndex((each) => comparePaths(each, path) >= 0)
       if (keep < 0) return
       pathsOf(host).length = keep
@@ -73,7 +73,7 @@ export function createProgress(
       if (record) record.done = record.done.slice(0, keep)
       write({ type: 'back', host, keep })
     },
-    isDoubtful: (host, task) => previousRecords.get(host)?.doubtful.has(task) ?? false,
+    mayHaveChanged: (host, task) => previousRecords.get(host)?.doubtful.has(task) ?? false,
     takePending(host, isKnown) {
       const { pending } = recordOf(host)
       if (pending.size === 0) return []

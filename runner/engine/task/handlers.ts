@@ -102,7 +102,7 @@ function renderName(
 ): string | undefined {
   if (!name || name.constant) return name && String(name.constant!.value)
   try {
-    return String(name.evaluate(taskScope(run, batch, host, { role, layers, ofIncludes: around })))
+    return String(name.evaluate(taskScope(run, batch, host, { role, layers, includeLayers: around })))
   } catch (error) {
     if (error instanceof EvaluationError) return undefined
     throw error

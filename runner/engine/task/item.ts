@@ -124,10 +124,10 @@ function moduleAttempt(
       effective,
     }
   }
-  const reads = planned.filesRead && namesOf(planned.filesRead)
+  const filesRead = planned.filesRead && namesOf(planned.filesRead)
   return {
     effective,
-    filesRead: reads,
+    filesRead,
     waits: planned.change?.waits !== undefined,
     finish: () => catchItemErrors(label, effective, finish),
   }

@@ -30,8 +30,8 @@ export async function runLoop(
   runner: ItemRunner,
 ): Promise<ItemOutcome[]> {
   const { run, task, stop } = context
-  const { items, leftOut } = loopItems(task, scope)
-  if (leftOut) return [skippedItem(undefined, conditionText(leftOut))]
+  const { items, falseCondition } = loopItems(task, scope)
+  if (falseCondition) return [skippedItem(undefined, conditionText(falseCondition))]
   const pauseMs = Number(task.loopControl.pause?.evaluate(scope) ?? 0) * 1000
   const prefetched = new PrefetchedItems(run.effects)
   // Await only if the loop was prefetched. Otherwise its scripts must be sent at once, before those of later tasks.
@@ -185,12 +185,12 @@ function prepare(context: TaskRun, scope: HostScope, items: readonly unknown[], 
 export function loopItems(
   { loop, keywords }: Pick<Task, 'loop' | 'keywords'>,
   scope: Scope,
-): { readonly items: readonly unknown[]; readonly leftOut?: Compiled } {
+): { readonly items: readonly unknown[]; readonly falseCondition?: Compiled } {
   try {
     return { items: listOf(loop!, scope) }
   } catch (error) {
     const falseCondition = findFalseCondition(keywords.when, scope)
-    if (falseCondition) return { items: [], leftOut: falseCondition }
+    if (falseCondition) return { items: [], falseCondition }
     throw error
   }
 }

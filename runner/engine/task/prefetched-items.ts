@@ -41,10 +41,12 @@ export class PrefetchedItems {
     for (const name of wrote ?? []) this.#written.add(name)
   }
 
-  #isValid({ filesRead: reads }: Attempt): boolean {
+  #isValid({ filesRead }: Attempt): boolean {
     if (this.effects.count !== this.#effectCount) return false
     if (this.#written.size === 0) return true
-    return performance.now() < this.#expires && (reads?.every((name) => !this.#written.has(name)) ?? false)
+    return (
+      performance.now() < this.#expires && (filesRead?.every((name) => !this.#written.has(name)) ?? false)
+    )
   }
 
   #discard(): void {

@@ -29,7 +29,7 @@ export interface TaskRun {
   /** The prefetched attempt, if any. */
   readonly begun?: Promise<Attempt> | undefined
   /** The task's result, if prefetching already found that it is skipped. */
-  readonly leftOut?: ItemOutcome | undefined
+  readonly skipResult?: ItemOutcome | undefined
 }
 
 /** A notified handler name or topic, with its source location. */

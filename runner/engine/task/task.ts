@@ -75,7 +75,7 @@ export function scopeOfTask({ run, batch, host, task }: TaskRun, includes: reado
   return taskScope(run, batch, host, {
     role: task.role,
     layers: task.layers,
-    ofIncludes: includes,
+    includeLayers: includes,
     file: task.span.file.path,
     environment: task.keywords.environment,
     remoteUser: task.keywords.remote_user,
@@ -83,11 +83,11 @@ export function scopeOfTask({ run, batch, host, task }: TaskRun, includes: reado
 }
 
 async function allItems(context: TaskRun, includes: readonly Layer[]): Promise<ItemOutcome[]> {
-  const { task, run, batch, host, leftOut } = context
+  const { task, run, batch, host, skipResult } = context
   const { problem } = varsFilesOf(run, batch, host)
   if (problem) return [failedItem(undefined, problem)]
   // `retries` and `delay` are validated even for a skipped task, so it cannot return early if they are set.
-  if (leftOut && !task.retries && !task.delay) return [leftOut]
+  if (skipResult && !task.retries && !task.delay) return [skipResult]
   const scope = scopeOfTask(context, includes)
   try {
     if (!task.loop) return [await runWithRetries(context, scope, scope, undefined)]

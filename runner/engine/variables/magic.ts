@@ -19,7 +19,7 @@ export interface ScopeParts {
   /** The variable layers of the task and of everything that encloses it. */
   readonly layers?: readonly Layer[]
   /** The variable layers of the enclosing includes. */
-  readonly ofIncludes?: readonly Layer[]
+  readonly includeLayers?: readonly Layer[]
   /** The values of the `environment` keyword, outermost first. */
   readonly environment?: readonly Compiled[] | undefined
   /** The task's `remote_user` keyword. */

@@ -9,7 +9,7 @@ import type { ScopeParts } from './magic.js'
 /** The parts of a task's context that define variables. */
 interface StackContext extends Pick<Batch, 'play' | 'playVars'> {
   readonly layers: readonly Layer[]
-  readonly ofIncludes: readonly Layer[]
+  readonly includeLayers: readonly Layer[]
   readonly environment: readonly Compiled[]
 }
 
@@ -21,14 +21,14 @@ export function stackFor(
   run: Run,
   { play, playVars }: Batch,
   host: HostRun,
-  { layers = none, ofIncludes = none, environment = play.keywords.environment, isOutsidePlay }: ScopeParts,
+  { layers = none, includeLayers = none, environment = play.keywords.environment, isOutsidePlay }: ScopeParts,
   layersOfPlay: () => readonly Layer[],
 ): Stack {
   const context = {
     play,
     playVars: playVars.size === 0 ? noValues : playVars,
     layers,
-    ofIncludes,
+    includeLayers,
     environment,
   }
   const inventory = stackOf(run.inventory.current.layersFor(host.name))
@@ -38,7 +38,9 @@ export function stackFor(
       : inventory
   if (isOutsidePlay) return new JoinedStack(newStack([extraVarsOf(run)]), hostStack)
   const isShared =
-    host.exposed.size === 0 && context.play.varsFilesOfHosts.length === 0 && context.ofIncludes.length === 0
+    host.exposed.size === 0 &&
+    context.play.varsFilesOfHosts.length === 0 &&
+    context.includeLayers.length === 0
   const taskStack = isShared
     ? sharedStack(run, context)
     : newStack(contextLayers(run, context, [...layersOfPlay(), ...host.exposed]))
@@ -78,7 +80,7 @@ function contextLayers(run: Run, context: StackContext, playLayers: readonly Lay
     ...playLayers,
     layerOf('vars-prompt', context.playVars),
     ...context.layers,
-    ...context.ofIncludes,
+    ...context.includeLayers,
     extraVarsOf(run),
   ]
 }

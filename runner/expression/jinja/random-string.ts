@@ -20,7 +20,7 @@ export function randomString(options: Mapping): string {
   const sets = characterSets(options)
   const all = options.override_all
     ? toText(options.override_all)
-    : sets.map(({ enabledCharacters: own }) => own).join('')
+    : sets.map(({ enabledCharacters }) => enabledCharacters).join('')
   const requiredChars = options.override_all
     ? []
     : minimumCounts(sets, options).flatMap((each) => pick(...each))

@@ -51,7 +51,7 @@ export const postgresqlExt = defineDatabaseModule({
     defaultVersion: defaultRows[0]?.version as string | undefined,
     versions: versions.map(({ version }) => String(version)),
   }),
-  plan(args, { installed, defaultVersion: usual, versions }): Plan | undefined {
+  plan(args, { installed, defaultVersion, versions }): Plan | undefined {
     const { name: ext, version, cascade, comment } = args
     const cascadeClause = cascade ? ' CASCADE' : ''
     if (args.state === 'absent')
@@ -61,8 +61,8 @@ export const postgresqlExt = defineDatabaseModule({
           statements: [`DROP EXTENSION ${pgName(ext)}${cascadeClause}`],
         }
       )
-    const wanted = version === 'latest' ? usual : version
-    if (!installed && (usual === undefined || (wanted !== undefined && !versions.includes(wanted))))
+    const wanted = version === 'latest' ? defaultVersion : version
+    if (!installed && (defaultVersion === undefined || (wanted !== undefined && !versions.includes(wanted))))
       throw new ModuleFailure(
         `the extension ${ext}${version === undefined ? '' : ` ${version}`} is not available on this host`,
         {},

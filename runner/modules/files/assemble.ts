@@ -130,21 +130,21 @@ export const assemble = defineModule({
     const sums = await reportedSums(args.checksum_algorithm, contentOf(joinFragments(args, fragments ?? [])))
     return { probed, pieces: fragments, sums }
   },
-  diff(args, { probed: answer, pieces }): Change<FileChanges> | undefined {
+  diff(args, { probed, pieces }): Change<FileChanges> | undefined {
     const { backup } = args
     const content = contentOf(joinFragments(args, pieces ?? []))
     const validate = validatorOf(args.validate)
-    const change = planFile({ attributes: attributesOf(args), content, backup, validate }, answer)
+    const change = planFile({ attributes: attributesOf(args), content, backup, validate }, probed)
     if (pieces) return change
     const missing = [`file:${args.src}`]
     return change
       ? { ...change, requires: [...(change.requires ?? []), ...missing] }
       : {
-          summary: [`assemble ${answer.path}`],
+          summary: [`assemble ${probed.path}`],
           requires: missing,
           data: {
             kind: 'attributes',
-            path: answer.path,
+            path: probed.path,
             set: onlyMode(''),
             follow: false,
           },
@@ -155,9 +155,9 @@ export const assemble = defineModule({
     if (requires?.includes(`file:${args.src}`)) throw new ModuleFailure(`${args.src} does not exist`)
     return withoutWriteChecksum(args, await applyFile(host, data))
   },
-  result: (args, { probed: answer, sums }) => ({
+  result: (args, { probed, sums }) => ({
     src: args.src,
-    ...fileFields(answer.path, answer.file),
+    ...fileFields(probed.path, probed.file),
     ...sums,
   }),
 })

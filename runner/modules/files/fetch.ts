@@ -56,34 +56,34 @@ export const fetch = defineModule({
   async probe(host, args: Args): Promise<State> {
     const { root, target } = resolveDestination(args, host.name)
     const probed = await probeFile(host, { path: args.src, follow: true })
-    const local = await sumOf(target)
+    const localSha256 = await sumOf(target)
     return {
       probed: probed,
       root,
       target,
-      localSha256: local,
-      sums: local === undefined ? {} : await sumsOf(args, target, local),
+      localSha256,
+      sums: localSha256 === undefined ? {} : await sumsOf(args, target, localSha256),
     }
   },
-  diff(args, { probed: answer, target, root, localSha256: local }): Change<FetchSpec> | undefined {
-    const { file } = answer
+  diff(args, { probed, target, root, localSha256 }): Change<FetchSpec> | undefined {
+    const { file } = probed
     if (file.kind === 'absent') {
       if (!args.fail_on_missing) return undefined
       return {
-        summary: [`fetch ${answer.path}`],
-        requires: [`file:${answer.path}`],
+        summary: [`fetch ${probed.path}`],
+        requires: [`file:${probed.path}`],
         data: { target, root, sha256: '', size: 0 },
       }
     }
     if (file.kind === 'directory' && !args.fail_on_missing) return undefined
-    if (file.kind !== 'file') throw new ModuleFailure(`${answer.path} is a ${file.kind}, not a file`)
-    if (file.sha256 === local) return undefined
+    if (file.kind !== 'file') throw new ModuleFailure(`${probed.path} is a ${file.kind}, not a file`)
+    if (file.sha256 === localSha256) return undefined
     return {
-      summary: [`fetch ${answer.path} to ${target}`],
+      summary: [`fetch ${probed.path} to ${target}`],
       differences: [
         {
           subject: target,
-          before: local === undefined ? '' : `sha256 ${local}\n`,
+          before: localSha256 === undefined ? '' : `sha256 ${localSha256}\n`,
           after: `${file.size} bytes, sha256 ${file.sha256}\n`,
         },
       ],
@@ -96,12 +96,12 @@ export const fetch = defineModule({
     const sums = await sumsOf(args, data.target, data.sha256!)
     return { dest: data.target, ...sums, remote_checksum: sums.checksum }
   },
-  result: (args, { target, probed: answer, sums }) => ({
+  result: (args, { target, probed, sums }) => ({
     src: args.src,
     dest: target,
     ...sums,
-    ...(answer.file.kind === 'directory' ? { msg: 'it is a directory on the host' } : {}),
-    ...(answer.file.kind === 'absent' ? { msg: 'the file is not on the host' } : {}),
+    ...(probed.file.kind === 'directory' ? { msg: 'it is a directory on the host' } : {}),
+    ...(probed.file.kind === 'absent' ? { msg: 'the file is not on the host' } : {}),
   }),
 })
 

@@ -70,8 +70,8 @@ if [ "$runtime" = yes ]; then query \${zone:+"--zone=$zone"} "$setting"; fi`,
 
 /** Queries firewalld in one round trip. */
 export async function probeFirewalld(host: ProbeHost, spec: FirewalldSpec): Promise<FirewalldState> {
-  const { zone, element, value, scopes: sides, target } = spec
-  const yesNo = (side: ConfigScope) => (sides.includes(side) ? 'yes' : 'no')
+  const { zone, element, value, scopes, target } = spec
+  const yesNo = (side: ConfigScope) => (scopes.includes(side) ? 'yes' : 'no')
   const sideFlags = {
     permanent: yesNo('permanent'),
     runtime: yesNo('runtime'),
@@ -83,10 +83,10 @@ export async function probeFirewalld(host: ProbeHost, spec: FirewalldSpec): Prom
     return { running: false, enabled: {}, target: '' }
   if (element === '')
     return { running: true, enabled: { permanent: answers[0] === 'yes' }, target: answers[1] ?? '' }
-  const given = (['permanent', 'runtime'] as const).filter((side) => sides.includes(side))
-  const set = Object.fromEntries(given.map((side, at) => [side, answers[at] === 'yes']))
+  const given = (['permanent', 'runtime'] as const).filter((side) => scopes.includes(side))
+  const enabled = Object.fromEntries(given.map((side, at) => [side, answers[at] === 'yes']))
   if (answers.length < given.length) throw new ModuleFailure('firewall-cmd printed nothing')
-  return { running: true, enabled: set, target: '' }
+  return { running: true, enabled, target: '' }
 }
 
 /** Plans the firewall-cmd calls. */
@@ -104,11 +104,11 @@ export function planFirewalld(
     }
   const work = element === '' ? zoneCommands(spec, state) : elementCommands(spec, state)
   if (work.length === 0) return undefined
-  const sides = spec.scopes.filter((side) => state.enabled[side] !== wanted)
+  const scopes = spec.scopes.filter((side) => state.enabled[side] !== wanted)
   const line = (on: boolean) => `${on ? subject : `no ${subject}`}\n`
   return {
     summary: [
-      `${wanted ? 'enable' : 'disable'} ${subject}${sides.length > 0 ? ` (${sides.join(', ')})` : ''}`,
+      `${wanted ? 'enable' : 'disable'} ${subject}${scopes.length > 0 ? ` (${scopes.join(', ')})` : ''}`,
     ],
     differences: [{ subject: `firewalld ${zone}`.trim(), before: line(!wanted), after: line(wanted) }],
     data: work,

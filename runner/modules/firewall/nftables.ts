@@ -85,8 +85,8 @@ export const nftables = defineModule({
     await applyNftables(host, specOf(args), data)
     return { rules: data.rules }
   },
-  result: (_args, { savedRules: kept, service, included }) => ({
-    rules: kept,
+  result: (_args, { savedRules, service, included }) => ({
+    rules: savedRules,
     service: service || null,
     included,
   }),

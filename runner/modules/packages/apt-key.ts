@@ -146,20 +146,20 @@ async function queryKeyrings(host: ProbeHost, args: Args, readSource: boolean): 
   const web = webOptions({ url, sha256: '', headers: {}, validateCerts: args.validate_certs })
   const printed = (await host.query(probeScript({ ...values, ...web }))).stdout.toString('latin1')
   const parts = printed.split(/^=== /m).slice(1)
-  const rings = new Map<string, readonly KeyringPart[]>()
+  const keyrings = new Map<string, readonly KeyringPart[]>()
   let content = readSource && args.data !== undefined ? Buffer.from(args.data) : undefined
   for (const part of parts) {
     const at = part.indexOf('\n')
     const [label, body] = [part.slice(0, at), Buffer.from(part.slice(at + 1), 'base64')]
     if (label === 'key') content = body
-    else if (label !== 'missing') rings.set(label, readRing(body, label))
+    else if (label !== 'missing') keyrings.set(label, readRing(body, label))
   }
   const subject = args.url ?? args.file ?? args.keyserver ?? 'data'
   const wanted = content && splitKeyring(keyringBytes(content), subject)
   if (wanted?.length === 0) throw new ModuleFailure(`${subject} contains no OpenPGP key`)
   if (wanted && args.id !== undefined && !wanted.some((key) => hasId(key, args.id!)))
     throw new ModuleFailure(`${subject} contains the key ${wanted[0]!.fingerprint}, not ${args.id}`)
-  return { keyrings: rings, wanted, missing: printed.includes('=== missing\n') }
+  return { keyrings, wanted, missing: printed.includes('=== missing\n') }
 }
 
 /** Parses a keyring. A GnuPG keybox is treated as empty, because apt cannot read that format. */

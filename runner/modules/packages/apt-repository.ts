@@ -104,17 +104,17 @@ export const aptRepository = editsSharedFile({
     if (state === 'present' && update_cache) await checkReachable(host, repo)
     return []
   },
-  async apply(host, args, { data: { files, probedFiles: answers } }) {
+  async apply(host, args, { data: { files, probedFiles } }) {
     for (const file of files) await applyTextFile(host, file)
     if (!args.update_cache) return {}
     const spec = { ...defaultSpec, ...args, use: 'apt', names: [], state: 'present' } as const
     try {
       await applyPackages(host, spec, { manager: 'apt', names: [], update: true, pending: false })
     } catch (error) {
-      for (const answer of answers) await restoreFile(host, answer)
+      for (const answer of probedFiles) await restoreFile(host, answer)
       throw error instanceof ModuleFailure
         ? new ModuleFailure(
-            [error.message, ...answers.map(({ path }) => `${path} was restored`)].join('\n'),
+            [error.message, ...probedFiles.map(({ path }) => `${path} was restored`)].join('\n'),
             error.fields,
           )
         : error

@@ -98,14 +98,14 @@ export const zypperRepository = defineModule({
     const url = isFile && /^https?:/.test(repo) ? repo : ''
     const values = { file: isFile && url === '' ? repo : '', url, timeout: '10' }
     const script = probeScript({ ...values, ...webOptions({ url, sha256: '', headers: {} }) })
-    const [known = '', wanted = ''] = outputText((await host.query(script)).stdout).split(/^=== wanted$/m)
+    const [existing = '', wanted = ''] = outputText((await host.query(script)).stdout).split(/^=== wanted$/m)
     const [fromFile] = readRepos(wanted)
     if (isFile && !fromFile) throw new ModuleFailure(`the file ${repo} defines no repository`)
-    return { existing: readRepos(known), fromFile }
+    return { existing: readRepos(existing), fromFile }
   },
-  diff(args, { existing: known, fromFile }): Change<string> | undefined {
+  diff(args, { existing, fromFile }): Change<string> | undefined {
     const wanted = fromFile ? withOverrides(fromFile, args) : wantedRepo(args)
-    const found = known.filter(
+    const found = existing.filter(
       (one) => one.alias === wanted.alias || (wanted.url !== '' && one.url === wanted.url),
     )
     const remove = found.map((one) => ['zypper', '--non-interactive', 'removerepo', one.alias])

@@ -85,8 +85,8 @@ export const alternatives = defineModule({
     const lines = outputText((await host.query(probeScript({ name: args.name }))).stdout).split('\n')
     const field = (key: string) =>
       lines.find((line) => line.startsWith(`${key}: `))?.slice(key.length + 2) ?? ''
-    const known = lines.flatMap((line) => (line.startsWith('Alternative: ') ? [line.slice(13)] : []))
-    return { link: field('Link'), value: field('Value'), status: field('Status'), registered: known }
+    const registered = lines.flatMap((line) => (line.startsWith('Alternative: ') ? [line.slice(13)] : []))
+    return { link: field('Link'), value: field('Value'), status: field('Status'), registered }
   },
   diff(args, state) {
     const { name, path = '' } = args

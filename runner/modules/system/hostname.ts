@@ -82,21 +82,21 @@ export const hostname = defineModule({
     const reader = new Reader((await host.query(probeScript({ path }))).stdout)
     return { current: reader.requireLine('name'), probed: readText(reader, path) }
   },
-  diff(args, { current: now, probed: answer }): Change<Changes> | undefined {
-    const atBoot = nameAtBoot(answer)
-    const file = atBoot === args.name ? undefined : planText({ backup: false }, answer, `${args.name}\n`)
-    const set = now !== args.name
-    if (!file && !set) return undefined
+  diff(args, { current, probed }): Change<Changes> | undefined {
+    const atBoot = nameAtBoot(probed)
+    const file = atBoot === args.name ? undefined : planText({ backup: false }, probed, `${args.name}\n`)
+    const setRunning = current !== args.name
+    if (!file && !setRunning) return undefined
     return {
       summary: [`set the hostname ${args.name}`],
       differences: [
         {
           subject: 'hostname',
-          before: `now ${now}\nat boot ${atBoot}\n`,
+          before: `now ${current}\nat boot ${atBoot}\n`,
           after: `now ${args.name}\nat boot ${args.name}\n`,
         },
       ],
-      data: { setRunning: set, ...(file ? { file: file.data } : {}) },
+      data: { setRunning, ...(file ? { file: file.data } : {}) },
     }
   },
   async apply(host, args, { data }) {

@@ -74,16 +74,16 @@ export const localeGen = editsSharedFile({
       probed: readText(reader, file),
     }
   },
-  diff(args, { installed, supported, probed: answer }): Change<FileChanges | undefined> | undefined {
+  diff(args, { installed, supported, probed }): Change<FileChanges | undefined> | undefined {
     const isInstalled = (name: string) => installed.some((one) => sameLocale(one, name))
     const names = args.name.filter((name) => isInstalled(name) !== (args.state === 'present'))
     if (names.length === 0) return undefined
     const verb = args.state === 'present' ? 'generate' : 'remove'
     const summary = names.map((name) => `${verb} the locale ${name}`)
-    if (answer.file.kind === 'absent') return { summary, requires: [`file:${file}`], data: undefined }
-    const before = probedLines(answer)
+    if (probed.file.kind === 'absent') return { summary, requires: [`file:${file}`], data: undefined }
+    const before = probedLines(probed)
     const after = localeLines(before.lines, supported, names, args.state === 'present')
-    const edited = planEdit({ backup: false }, answer, before, after)
+    const edited = planEdit({ backup: false }, probed, before, after)
     return { summary, differences: edited?.differences ?? [], data: edited?.data }
   },
   async apply(host, args, { data, requires }) {

@@ -127,9 +127,8 @@ export const opensshKeypair = defineModule({
   args,
   async probe(host, args: Args): Promise<State> {
     const script = probeScript({ path: args.path, key_passphrase: args.passphrase ?? '' })
-    const [path = '', kind, private_ = '', public_ = '', keyInfo = '', derived = '', pub = ''] = outputText(
-      (await host.query(script)).stdout,
-    ).split('\n')
+    const [path = '', kind, private_ = '', public_ = '', keyInfo = '', derivedPublicKey = '', pub = ''] =
+      outputText((await host.query(script)).stdout).split('\n')
     const [, size = '0', fingerprint = '', type = ''] = /^(\d+) (\S+) .*\((\S+)\)$/.exec(keyInfo) ?? []
     return {
       path,
@@ -138,7 +137,7 @@ export const opensshKeypair = defineModule({
       size: Number(size),
       type: type.toLowerCase(),
       fingerprint,
-      derivedPublicKey: derived,
+      derivedPublicKey,
       public: pub,
     }
   },

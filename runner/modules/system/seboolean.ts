@@ -60,14 +60,14 @@ export const seboolean = defineModule({
       persisted: persisted === undefined ? undefined : persisted === '1' || persisted === 'on',
     }
   },
-  diff({ name, state, persistent }, { current: now, persisted: kept }): Change<undefined> | undefined {
-    if (now === state && (!persistent || kept === state)) return undefined
+  diff({ name, state, persistent }, { current, persisted }): Change<undefined> | undefined {
+    if (current === state && (!persistent || persisted === state)) return undefined
     const word = (value: boolean) => (value ? 'on' : 'off')
     return {
       summary: [
-        `SELinux boolean ${name} ${word(now)} → ${word(state)}${persistent ? ', after reboots too' : ''}`,
+        `SELinux boolean ${name} ${word(current)} → ${word(state)}${persistent ? ', after reboots too' : ''}`,
       ],
-      differences: [{ subject: name, before: `${word(now)}\n`, after: `${word(state)}\n` }],
+      differences: [{ subject: name, before: `${word(current)}\n`, after: `${word(state)}\n` }],
       data: undefined,
     }
   },

@@ -70,32 +70,32 @@ export const selinux = defineModule({
   },
   args,
   async probe(host, args: Args): Promise<State> {
-    const [answer, { stdout }] = await Promise.all([
+    const [probed, { stdout }] = await Promise.all([
       probeFile(host, { path: args.configfile, follow: true, contentLimit: 1024 * 1024 }),
       host.query(probeScript({ root: '/sys/fs/selinux' })),
     ])
     const enforce = /^enforce (\d)/.exec(stdout.toString('utf8'))?.[1]
     return {
-      probed: answer,
+      probed,
       current: enforce === undefined ? 'disabled' : enforce === '1' ? 'enforcing' : 'permissive',
     }
   },
-  diff(args, { probed: answer, current: now }): Change<Changes> | undefined {
-    if (answer.file.kind === 'absent') {
-      if (args.state === 'disabled' && now === 'disabled') return undefined
+  diff(args, { probed, current }): Change<Changes> | undefined {
+    if (probed.file.kind === 'absent') {
+      if (args.state === 'disabled' && current === 'disabled') return undefined
       throw new ModuleFailure(`SELinux is not installed on this host: ${args.configfile} does not exist`)
     }
-    const before = probedLines(answer)
+    const before = probedLines(probed)
     const after = withSetting(withSetting(before.lines, 'SELINUX', args.state), 'SELINUXTYPE', args.policy)
-    const file = planEdit({ backup: false }, answer, before, after)
-    const switchesMode = now !== 'disabled' && args.state !== 'disabled' && now !== args.state
+    const file = planEdit({ backup: false }, probed, before, after)
+    const switchesMode = current !== 'disabled' && args.state !== 'disabled' && current !== args.state
     const enforce = switchesMode ? (args.state === 'enforcing' ? '1' : '0') : ''
     if (!file && enforce === '') return undefined
     return {
-      summary: [...(file?.summary ?? []), ...(switchesMode ? [`${now} → ${args.state}`] : [])],
+      summary: [...(file?.summary ?? []), ...(switchesMode ? [`${current} → ${args.state}`] : [])],
       differences: [
         ...(file?.differences ?? []),
-        ...(switchesMode ? [{ subject: 'SELinux', before: `${now}\n`, after: `${args.state}\n` }] : []),
+        ...(switchesMode ? [{ subject: 'SELinux', before: `${current}\n`, after: `${args.state}\n` }] : []),
       ],
       data: { enforce, ...(file ? { file: file.data } : {}) },
     }
@@ -106,10 +106,10 @@ export const selinux = defineModule({
       await mustRun(host, setScript({ value: data.enforce }), `set SELinux to ${args.state}`)
     return {}
   },
-  result: (args, { current: now }) => ({
-    state: now,
+  result: (args, { current }) => ({
+    state: current,
     configfile: args.configfile,
     policy: args.policy ?? null,
-    reboot_required: needsReboot(args, now),
+    reboot_required: needsReboot(args, current),
   }),
 })

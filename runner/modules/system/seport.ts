@@ -84,10 +84,10 @@ export const seport = defineModule({
     const [all = '', local] = printed.split(/^local$/m)
     return { all: readPorts(all), compared: readPorts(local ?? all) }
   },
-  diff(args, { all, compared: counted }): Change<string> | undefined {
+  diff(args, { all, compared }): Change<string> | undefined {
     const { proto, setype, state } = args
     const has = (port: string) =>
-      counted.some((one) => one.type === setype && one.proto === proto && one.ports.includes(port))
+      compared.some((one) => one.type === setype && one.proto === proto && one.ports.includes(port))
     const ports = args.ports.filter((port) => has(port) !== (state === 'present'))
     if (ports.length === 0) return undefined
     const isKnown = (port: string) => all.some((one) => one.proto === proto && one.ports.includes(port))

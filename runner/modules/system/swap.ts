@@ -146,19 +146,19 @@ export const swap = editsSharedFile({
   },
   args,
   async probe(host, args: Args): Promise<{ probed: FileProbeResult; swap: SwapState }> {
-    const [answer, { stdout }] = await Promise.all([
+    const [probed, { stdout }] = await Promise.all([
       probeFile(host, { path: args.fstab, follow: true, contentLimit: 1024 * 1024 }),
       host.query(probeScript({ path: args.path })),
     ])
-    return { probed: answer, swap: readSwapState(stdout.toString('utf8')) }
+    return { probed, swap: readSwapState(stdout.toString('utf8')) }
   },
-  diff(args, { probed: answer, swap }): Change<Changes> | undefined {
-    const before = probedLines(answer)
+  diff(args, { probed, swap }): Change<Changes> | undefined {
+    const before = probedLines(probed)
     const after =
       args.state === 'absent'
         ? disableSwapLines(before.lines, args.remove_lines)
         : addSwapLine(before.lines, args.path)
-    const file = planEdit({ backup: args.backup }, answer, before, after)
+    const file = planEdit({ backup: args.backup }, probed, before, after)
     const work = args.state === 'absent' ? planOff(args, swap) : planOn(args, swap)
     if (!file && !work) return undefined
     return {

@@ -72,13 +72,13 @@ export const timezone = defineModule({
     const known = reader.requireLine('file of the zone') === 'known'
     return { link, known, probed: readText(reader, path) }
   },
-  diff(args, { link, known, probed: answer }): Change<Changes> | undefined {
+  diff(args, { link, known, probed }): Change<Changes> | undefined {
     const zone = link.replace(/^.*\/zoneinfo\//, '')
-    const [zoneInFile = ''] = probedLines(answer).lines
+    const [zoneInFile = ''] = probedLines(probed).lines
     const file =
-      answer.file.kind === 'absent' || zoneInFile === args.name
+      probed.file.kind === 'absent' || zoneInFile === args.name
         ? undefined
-        : planText({ backup: false }, answer, `${args.name}\n`)
+        : planText({ backup: false }, probed, `${args.name}\n`)
     if (zone === args.name && !file) return undefined
     return {
       summary: [`time zone ${zone || zoneInFile || 'none'} → ${args.name}`],

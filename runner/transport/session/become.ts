@@ -32,15 +32,15 @@ export function becomeCommand(become: Become | undefined, program?: string): Bec
   if (become.method === 'sudo' && !become.password)
     return { command: `exec env LC_ALL=C sudo -n -H -u ${user} -- ${plain}`, handshake: undefined }
   const nonce = randomBytes(8).toString('hex')
-  const granted = `granted-${nonce}`
-  const quotedProgram = `'echo ${granted}; ${program ?? 'exec /bin/sh'}'`
+  const successMarker = `granted-${nonce}`
+  const quotedProgram = `'echo ${successMarker}; ${program ?? 'exec /bin/sh'}'`
   const shell = `/bin/sh -c ${quotedProgram}`
   if (become.method === 'sudo') {
     const prompt = `password-${nonce}:`
     const command = `exec env LC_ALL=C sudo -S -p '${prompt}' -H -u ${user} -- ${shell}`
-    return { command, handshake: { become, successMarker: granted, prompt: new RegExp(prompt, 'g') } }
+    return { command, handshake: { become, successMarker, prompt: new RegExp(prompt, 'g') } }
   }
-  const handshake: Handshake = { become, successMarker: granted, prompt: /[^\n]*[Pp]assword[^\n]*: ?$/g }
+  const handshake: Handshake = { become, successMarker, prompt: /[^\n]*[Pp]assword[^\n]*: ?$/g }
   if (become.method === 'su')
     return { command: `exec env LC_ALL=C su -s /bin/sh -c ${quotedProgram} ${user}`, handshake }
   if (!become.password) return { command: `exec doas -n -u ${user} ${shell}`, handshake }
@@ -71,7 +71,7 @@ function checkedUser(user: string): string {
  * @throws ConnectError 'become'
  */
 export function awaitGranted(channel: Channel, handshake: Handshake, timeoutMs: number): Promise<void> {
-  const { become, successMarker: granted, prompt } = handshake
+  const { become, successMarker, prompt } = handshake
   return new Promise((resolve, reject) => {
     let stdout = ''
     let stderr = ''
@@ -92,7 +92,7 @@ export function awaitGranted(channel: Channel, handshake: Handshake, timeoutMs: 
     }
     const onStdout = (chunk: Buffer): void => {
       stdout = (stdout + chunk.toString('latin1')).slice(-4096)
-      if (stdout.includes(`${granted}\n`)) finish()
+      if (stdout.includes(`${successMarker}\n`)) finish()
     }
     const onStderr = (chunk: Buffer): void => {
       stderr = (stderr + chunk.toString('latin1')).slice(-4096)

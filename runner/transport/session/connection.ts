@@ -27,9 +27,9 @@ export interface ConnectionOptions {
   /** The lock that the run acquires on each host that it changes. */
   readonly lock?: HostLock | undefined
   /** Whether to remove partial uploads left by earlier runs. */
-  readonly sweeps?: boolean | undefined
+  readonly removeStaleUploads?: boolean | undefined
   /** Called with the reason if a shell cannot use locking. */
-  readonly onUnlocked?: ((reason: string) => void) | undefined
+  readonly onLockUnavailable?: ((reason: string) => void) | undefined
 }
 
 /** A persistent shell of one become user. The entry exists while the shell is still opening. */

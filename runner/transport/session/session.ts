@@ -18,9 +18,9 @@ export interface SessionOptions extends KillOptions {
   /** The lock that the run acquires before changing the host. If absent, the host is not locked. */
   readonly lock?: HostLock | undefined
   /** Whether to remove partial uploads left by earlier runs. */
-  readonly sweeps?: boolean | undefined
+  readonly removeStaleUploads?: boolean | undefined
   /** Called with the reason if the shell cannot use locking. */
-  readonly onUnlocked?: ((reason: string) => void) | undefined
+  readonly onLockUnavailable?: ((reason: string) => void) | undefined
   /** Called with the current holder when the shell starts waiting for the lock. */
   readonly onLockWait?: ((holder: LockHolder) => void) | undefined
   /** How long to wait for an aborted script to exit, in ms. */
@@ -79,7 +79,7 @@ export class Session {
     channel.stderr.on('data', this.#reader('stderr'))
     channel.stdout.resume()
     channel.stderr.resume()
-    channel.stdin.write(renderPrelude(this.#nonce, options.sweeps))
+    channel.stdin.write(renderPrelude(this.#nonce, options.removeStaleUploads))
     this.#readyTimer = setTimeout(() => {
       this.#startupTimedOut = true
       channel.close()
@@ -194,7 +194,7 @@ export class Session {
     return markerReader(this.#nonce, {
       data: (bytes) => (ready ? this.#onData(stream, bytes) : this.#onLoginOutput(bytes)),
       marker: (marker) => {
-        if (marker.kind === 'u') this.#options.onUnlocked?.(lockUnavailableReason(marker.value))
+        if (marker.kind === 'u') this.#options.onLockUnavailable?.(lockUnavailableReason(marker.value))
         else if (marker.kind === 'l') this.#onLockWait(marker)
         else if (marker.sequence === 0) {
           ready = true

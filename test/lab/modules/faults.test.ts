@@ -112,16 +112,9 @@ mkdir -p /root/pieces && cd /root && yes 'new line' | head -n 20000 >f && tar -c
   afterAll(() => sh(`umount ${folders.join(' ')} ${dir}; rm -rf /root/pieces`))
 
   test.each(writerCases)('%s keeps the old file and leaves no temporary file', async (_name, writer) => {
-    const {
-      module,
-      args,
-      folder: place = dir,
-      file = 'f',
-      needsFullDisk: full,
-      oldLine = 'old line',
-    } = writer
+    const { module, args, folder: place = dir, file = 'f', needsFullDisk, oldLine = 'old line' } = writer
     await sh(`cd ${dir} && rm -rf ./* ./.[!.]* && yes '${oldLine}' | head -n 4500 >${file}
-${full ? 'head -c 65536 /dev/zero >full 2>/dev/null || :' : ''}`)
+${needsFullDisk ? 'head -c 65536 /dev/zero >full 2>/dev/null || :' : ''}`)
     const error = await failure(module, args(site))
     expect(error.message).toContain('No space left on device')
     expect(error.message).toContain(place)

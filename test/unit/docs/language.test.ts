@@ -37,10 +37,10 @@ const examples = page.split(/^## /m).slice(1).flatMap(exampleOf)
 describe('the examples in docs/language.md', () => {
   it('cover every section', () => expect(examples.length).toBe([...page.matchAll(/^## /gm)].length))
 
-  it.each(examples)('$title', async ({ playbook, files, args, expectedOutput: says }) => {
+  it.each(examples)('$title', async ({ playbook, files, args, expectedOutput }) => {
     const ran = await play(playbook, { files, args, hosts: 3 })
     expect(ran.stderr).toBe('')
-    expect([...ran.messages].sort()).toEqual([...says].sort())
+    expect([...ran.messages].sort()).toEqual([...expectedOutput].sort())
     expect(ran.exitCode).toBe(0)
   })
 })

@@ -121,8 +121,8 @@ it('rejects objects whose namespace conflicts with -n, and keeps the others', ()
     metadata: { name, ...(namespace === undefined ? {} : { namespace }) },
   })
   const objects = [config('a'), config('b', 'kube-system')]
-  const { accepted: fit, problems } = filterByNamespace(parseArgs(['-n', 'default']), objects)
-  expect(fit.map(({ metadata }) => metadata.name)).toEqual(['a'])
+  const { accepted, problems } = filterByNamespace(parseArgs(['-n', 'default']), objects)
+  expect(accepted.map(({ metadata }) => metadata.name)).toEqual(['a'])
   expect(problems).toEqual([
     'error: the namespace from the provided object "kube-system" does not match the namespace "default". You must pass \'--namespace=kube-system\' to perform this operation.',
   ])

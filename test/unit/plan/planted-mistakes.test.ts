@@ -369,9 +369,9 @@ describe('errors injected into the shipped roles and playbooks', () => {
     'reports %s before connecting',
     { timeout: 30_000 },
     async (_, mistake) => {
-      const { exitCode, stdout, stderr, expectedPrefix: place } = await runPlanted(shipped, mistake)
-      expect(stderr).toContain(place ?? 'error: ')
-      const start = place ? stderr.indexOf(place) : 0
+      const { exitCode, stdout, stderr, expectedPrefix } = await runPlanted(shipped, mistake)
+      expect(stderr).toContain(expectedPrefix ?? 'error: ')
+      const start = expectedPrefix ? stderr.indexOf(expectedPrefix) : 0
       expect(stderr.slice(start, stderr.indexOf('\n\n', start) + 1 || undefined)).toMatch(
         mistake.expectedMessage,
       )

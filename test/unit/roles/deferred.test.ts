@@ -20,7 +20,7 @@ afterAll(loadIncludesEagerly)
 
 const load = (
   playbook: string,
-  defers: boolean,
+  allowDeferral: boolean,
   { inventory = `${root}/inventories/ha.yaml`, cwd = root } = {},
 ) =>
   loadPlan({
@@ -29,7 +29,7 @@ const load = (
     extraVars: new Map(),
     files: filesOfRun(),
     cwd,
-    allowDeferral: defers,
+    allowDeferral,
   })
 
 /** Returns comparable fingerprints of the nodes, including inherited settings. Loads any deferred includes. */
@@ -89,12 +89,16 @@ describe('deferred includes', () => {
   })
 
   const hosts = 'server: { hosts: { s1: { ansible_host: 192.0.2.1 } } }'
-  const problemsOf = (defers: boolean, variables: string, files: Readonly<Record<string, string>> = {}) => {
+  const problemsOf = (
+    allowDeferral: boolean,
+    variables: string,
+    files: Readonly<Record<string, string>> = {},
+  ) => {
     const cwd = temporaryFolder({ 'hosts.yaml': `${hosts}\nall: { vars: { ${variables} } }\n`, ...files })
     const texts = (found: readonly Diagnostic[]) =>
       found.map(({ message, hint, severity }) => [message.replaceAll(cwd, ''), hint, severity])
     try {
-      return texts(load('cluster.yaml', defers, { inventory: `${cwd}/hosts.yaml`, cwd }).warnings)
+      return texts(load('cluster.yaml', allowDeferral, { inventory: `${cwd}/hosts.yaml`, cwd }).warnings)
     } catch (error) {
       if (error instanceof InputError) return texts(error.diagnostics)
       throw error

@@ -72,22 +72,22 @@ class Lexer {
     return best
   }
 
-  private find({ delimiter: mark, linePattern: ofLine }: OpeningDelimiter): number {
-    if (!ofLine) return this.source.indexOf(mark, this.at)
-    ofLine.lastIndex = this.at
-    return ofLine.exec(this.source)?.index ?? -1
+  private find({ delimiter, linePattern }: OpeningDelimiter): number {
+    if (!linePattern) return this.source.indexOf(delimiter, this.at)
+    linePattern.lastIndex = this.at
+    return linePattern.exec(this.source)?.index ?? -1
   }
 
-  private readLine({ kind, delimiter: mark }: OpeningDelimiter, at: number): void {
+  private readLine({ kind, delimiter }: OpeningDelimiter, at: number): void {
     this.pushText(at, '', 'print')
     this.stripsLeadingWhitespace = false
-    const inside = this.source.indexOf(mark, at) + mark.length
+    const inside = this.source.indexOf(delimiter, at) + delimiter.length
     if (kind === 'comment') {
       const end = this.source.indexOf('\n', inside)
       this.at = end < 0 ? this.source.length : end
       return
     }
-    this.tokens.push({ type: 'statement', value: mark, at })
+    this.tokens.push({ type: 'statement', value: delimiter, at })
     const end = this.readTokens(inside, (cursor) => {
       lineEnd.lastIndex = cursor
       return lineEnd.test(this.source)
@@ -96,13 +96,13 @@ class Lexer {
     this.at = lineEnd.lastIndex
   }
 
-  private readTag({ kind, delimiter: mark }: OpeningDelimiter, at: number): void {
-    const sign = signAt(this.source, at + mark.length)
+  private readTag({ kind, delimiter }: OpeningDelimiter, at: number): void {
+    const sign = signAt(this.source, at + delimiter.length)
     this.pushText(at, sign, kind)
-    const inside = at + mark.length + sign.length
+    const inside = at + delimiter.length + sign.length
     if (kind === 'comment') this.skipComment(inside, at)
     else if (kind === 'print' || !this.readRaw(inside, at)) {
-      this.tokens.push({ type: kind, value: mark, at })
+      this.tokens.push({ type: kind, value: delimiter, at })
       this.readInside(kind, inside)
     }
   }
@@ -204,10 +204,14 @@ export function tokenize(source: string, given: Delimiters): { tokens: Token[]; 
   return { tokens: new Lexer(source, delimiters, start).read(), delimiters }
 }
 
-const lineOpening = (kind: OpeningDelimiter['kind'], before: string, mark: string): OpeningDelimiter[] =>
-  mark === ''
+const lineOpening = (
+  kind: OpeningDelimiter['kind'],
+  before: string,
+  delimiter: string,
+): OpeningDelimiter[] =>
+  delimiter === ''
     ? []
-    : [{ kind, delimiter: mark, linePattern: new RegExp(before + escaped(mark), 'gm'), next: -1 }]
+    : [{ kind, delimiter, linePattern: new RegExp(before + escaped(delimiter), 'gm'), next: -1 }]
 
 const signAt = (text: string, at: number): string => (text[at] === '-' || text[at] === '+' ? text[at]! : '')
 

@@ -74,11 +74,11 @@ export function objectsQuery(
   schema: string | undefined,
   names: readonly string[] | undefined,
 ): string {
-  const { letter, from, columns, schema: namespace, condition: only }: Kind = objectKinds[kind]
+  const { letter, from, columns, schema: namespace, condition }: Kind = objectKinds[kind]
   const [name, acl, owner] = columns
   const literalList = (values: readonly string[]) => values.map(pgText).join(', ')
   const conditions = [
-    ...(only === undefined ? [] : [only]),
+    ...(condition === undefined ? [] : [condition]),
     ...(namespace === undefined || schema === undefined
       ? []
       : [`${namespace} = (SELECT oid FROM pg_namespace WHERE nspname = ${pgText(schema)})`]),

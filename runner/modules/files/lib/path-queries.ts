@@ -15,7 +15,7 @@ export interface PathProbe {
  * Batches many path queries into one script. It runs `stat` and `sha256sum` once for all existing paths, then prints each result
  * as an individual query would. Symlinks and large files are rare and are handled one at a time.
  */
-export function batchedPathProbe(name: string, { vars, place, printResult: tell }: PathProbe): BatchedQuery {
+export function batchedPathProbe(name: string, { vars, place, printResult }: PathProbe): BatchedQuery {
   const script = shellScript(
     name,
     'probe',
@@ -76,7 +76,7 @@ while [ "$i" -lt "$count" ]; do
     # GNU coreutils prefixes the checksum with a backslash if the file name contains one.
     fs_sum=\${fs_sum#\\\\}
   fi
-${tell}
+${printResult}
   printf '\\n%s\\n' "$mark"
 done
 exit 0`,

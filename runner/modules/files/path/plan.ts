@@ -175,7 +175,7 @@ function planLink(spec: PathSpec, kind: 'link' | 'hard', state: PathState): Chan
 function assertReplaceable(
   { force, src }: PathSpec,
   kind: 'link' | 'hard',
-  { path, file, hasEntries: isFull }: PathState,
+  { path, file, hasEntries }: PathState,
 ): void {
   if (file.kind === 'absent' || file.kind === 'link') return
   if (file.kind === 'directory' && kind === 'hard') throw new ModuleFailure(`${path} is a directory`)
@@ -185,7 +185,7 @@ function assertReplaceable(
       { dest: path, src },
       'force: true replaces it with the link',
     )
-  if (isFull) throw new ModuleFailure(`${path} is a directory that is not empty`)
+  if (hasEntries) throw new ModuleFailure(`${path} is a directory that is not empty`)
 }
 
 function isSameInode(file: FileState, source: FileState | undefined): boolean {

@@ -59,7 +59,7 @@ export async function querySyncState(
   const root = expanded.replace(/\/+$/, '') || '/'
   if (state === 'absent') return { root, exists: false, found: new Map(), allPaths: [] }
   if (state !== 'there') throw new ModuleFailure(`the host answered ${JSON.stringify(state)}`)
-  const [stats = [], sums = [], links = [], all = []] = sections(lines)
+  const [stats = [], sums = [], links = [], allPaths = []] = sections(lines)
   const shaOf = new Map(sums.map(readSum))
   const targetOf = new Map(pairs(links).map(([path, target]) => [normalizeEntryPath(path), target]))
   const found = new Map(
@@ -72,7 +72,7 @@ export async function querySyncState(
     root,
     exists: true,
     found,
-    allPaths: all.map(normalizeEntryPath).filter((path) => path !== source.prefix && path !== ''),
+    allPaths: allPaths.map(normalizeEntryPath).filter((path) => path !== source.prefix && path !== ''),
   }
 }
 
@@ -229,17 +229,17 @@ function survivingEntries({ entries }: SyncSource, { found }: SyncState): Readon
 /** Returns the topmost destination paths that are not in the source. Excluded paths are never returned. */
 function extraneousPaths(
   { entries, prefix }: SyncSource,
-  { allPaths: all }: SyncState,
+  { allPaths }: SyncState,
   exclude: readonly string[],
 ): string[] {
   const wanted = new Set([prefix, ...entries.map(({ path }) => path)])
-  const folders = new Set(all.map((path) => path.slice(0, Math.max(0, path.lastIndexOf('/')))))
+  const folders = new Set(allPaths.map((path) => path.slice(0, Math.max(0, path.lastIndexOf('/')))))
   const isKept = (path: string) =>
     isExcluded(path, folders.has(path), exclude) ||
     path.split('/').some((name) => name.startsWith('.tsplay.'))
-  const keptAncestors = new Set(all.filter(isKept).flatMap(ancestorsOf))
+  const keptAncestors = new Set(allPaths.filter(isKept).flatMap(ancestorsOf))
   const toRemove = new Set(
-    all.filter((path) => !wanted.has(path) && !isKept(path) && !keptAncestors.has(path)),
+    allPaths.filter((path) => !wanted.has(path) && !isKept(path) && !keptAncestors.has(path)),
   )
   for (const path of toRemove)
     if (path.includes('\ufffd'))

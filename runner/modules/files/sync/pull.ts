@@ -166,8 +166,8 @@ async function extraneousPaths(
 }
 
 export function planPull({ src, dest }: PullOptions, state: PullState): Change<PullState> | undefined {
-  const { sourceExists: isThere, root, differing, remove } = state
-  if (!isThere) return { summary: [`fetch ${src} to ${dest}`], requires: [`file:${src}`], data: state }
+  const { sourceExists, root, differing, remove } = state
+  if (!sourceExists) return { summary: [`fetch ${src} to ${dest}`], requires: [`file:${src}`], data: state }
   const specialFile = differing.find(({ kind }) => kind === 'other')
   if (specialFile)
     throw new ModuleFailure(
@@ -190,8 +190,8 @@ export async function applyPull(
   { src, perms }: PullOptions,
   state: PullState,
 ): Promise<ResultFields> {
-  const { sourceExists: isThere, root, differing, remove } = state
-  if (!isThere) throw new ModuleFailure(`${src} does not exist on the host`)
+  const { sourceExists, root, differing, remove } = state
+  if (!sourceExists) throw new ModuleFailure(`${src} does not exist on the host`)
   for (const path of remove) await rm(join(root, path), { recursive: true, force: true })
   makeDirectory(root, 0o777)
   for (const entry of differing) {

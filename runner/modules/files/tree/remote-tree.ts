@@ -14,7 +14,7 @@ import type { TreeState, WantedTree } from './tree.js'
 
 /** A probed source on the host: a file, or a directory tree together with the state of its destination. */
 export type RemoteSource =
-  | { readonly kind: 'file'; readonly answer: FileProbeResult }
+  | { readonly kind: 'file'; readonly probed: FileProbeResult }
   | { readonly kind: 'tree'; readonly wanted: WantedTree; readonly tree: TreeState }
 
 const script = shellScript(
@@ -66,7 +66,7 @@ export async function probeRemote(
   const { stdout } = await host.query(script({ ...fileValues(request), links: yesNo(followsLinks) }))
   const reader = new Reader(stdout)
   if (reader.requireLine('kind of the source') === 'file')
-    return { kind: 'file', answer: readFileProbe(reader, request) }
+    return { kind: 'file', probed: readFileProbe(reader, request) }
   const home = reader.requireLine('home')
   const { path, base = '', from = '' } = request
   const place = (path.startsWith('~') ? home + path.slice(1) : path).replace(/\/$/, '')

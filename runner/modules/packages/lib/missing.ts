@@ -27,14 +27,14 @@ export async function missingPackages(
   const words = simulationOf(spec, work)
   if (!words) return []
   const text = (await host.query(script({ words: joinWords(words) }))).stdout.toString('utf8')
-  const { missing, isBlind } = readSimulation(work.manager, text)
+  const { missing, packageListsMissing } = readSimulation(work.manager, text)
   // Report other errors only for apt, because only there are they certain to recur in a real run.
   const errors = work.manager === 'apt' ? text.split('\n').filter((line) => line.startsWith('E: ')) : []
   if (work.update && (missing.length > 0 || errors.length > 0))
     throw new Unpredictable(
       `the package lists are updated first: they do not have ${missing.join(', ') || errors[0]} yet`,
     )
-  if (isBlind)
+  if (packageListsMissing)
     throw new Unpredictable(
       `this host has no package lists yet, so ${work.manager} cannot look up the packages`,
     )

@@ -12,9 +12,9 @@ interface Requirement {
 const normalizeName = (name: string) => name.replaceAll(/[-_.]+/g, '-').toLowerCase()
 
 function readRequirement(text: string): Requirement {
-  const [, name, rules = ''] =
+  const [, name, specifiers = ''] =
     /^([A-Za-z0-9][A-Za-z0-9._-]*)(?:\[[^\]]*\])?\s*((?:[<>=!~][^;@]*)?)$/.exec(text.trim()) ?? []
-  return { text, name: name === undefined ? undefined : normalizeName(name), specifiers: rules }
+  return { text, name: name === undefined ? undefined : normalizeName(name), specifiers }
 }
 
 /** Parses requirements from a list that was split at every comma, rejoining pieces such as `a>1` and `<2`. */
@@ -83,9 +83,9 @@ export function readPip(printed: string): PipState {
       if (probeMode(args) === 'ask')
         return wouldInstall ? wouldInstall.split(' ') : hasDryRunResult ? [] : subjects
       return subjects.filter((one) => {
-        const { name = '', specifiers: rules } = readRequirement(one)
+        const { name = '', specifiers } = readRequirement(one)
         const version = installed.get(name)
-        return version === undefined || satisfiesSpecifiers(version, rules) !== true
+        return version === undefined || satisfiesSpecifiers(version, specifiers) !== true
       })
     },
   }

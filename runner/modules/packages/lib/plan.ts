@@ -21,7 +21,7 @@ export function planPackages(spec: PackageSpec, state: PackageState): PlannedPac
   const pending = isSystemWide && spec.deb === undefined ? state.pending : []
   const wantsLatest = spec.state === 'latest' || spec.upgrade !== undefined
   const update =
-    (spec.update_cache && state.listsAge >= spec.cache_valid_time) || (wantsLatest && state.blind)
+    (spec.update_cache && state.listsAge >= spec.cache_valid_time) || (wantsLatest && state.noPackageLists)
   const isUpdateUseful = names.length > 0 || wantsLatest || spec.buildDep || spec.names.length === 0
   const cleans = spec.clean !== undefined && state.fetched > 0
   if (names.length === 0 && pending.length === 0 && !(update && isUpdateUseful) && !cleans) return undefined
@@ -122,7 +122,7 @@ function differs(spec: PackageSpec, state: PackageState, name: string): boolean 
   }
   if (wanted !== 'latest') return false
   const candidate = state.candidates.get(bare)
-  return state.blind || (candidate !== undefined && candidate !== version)
+  return state.noPackageLists || (candidate !== undefined && candidate !== version)
 }
 
 /** Returns the forms in which a version can be requested: with or without its epoch and its release. */

@@ -144,7 +144,7 @@ export function readPackages(text: string): PackageState {
     candidates,
     pending,
     missing,
-    blind: noPackageLists,
+    noPackageLists,
     listsAge,
     fetched: cachedFiles,
   }

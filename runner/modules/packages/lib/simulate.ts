@@ -40,12 +40,12 @@ interface OutputPatterns {
   /** Matches the error for an unavailable package, capturing its name and, if only that is missing, its version. */
   readonly unknownPackage: RegExp
   /** Matches the message that there are no package lists yet. */
-  readonly blind?: RegExp
+  readonly noPackageLists?: RegExp
 }
 
 const rpm: OutputPatterns = {
   unknownPackage: /^(?:No match for argument: (\S+)|No package (\S+) available)/gm,
-  blind: /no cache for repo|cache-only|cached metadata|cacheonly/i,
+  noPackageLists: /no cache for repo|cache-only|cached metadata|cacheonly/i,
 }
 
 const outputPatterns: Readonly<Record<ManagerName, OutputPatterns>> = {
@@ -57,23 +57,26 @@ const outputPatterns: Readonly<Record<ManagerName, OutputPatterns>> = {
   yum: rpm,
   zypper: {
     unknownPackage: /^(?:No provider of '([^']+)' found|Package '([^']+)' not found)/gm,
-    blind: /No repositories defined|not cached|metadata not found in local cache/i,
+    noPackageLists: /No repositories defined|not cached|metadata not found in local cache/i,
   },
   pacman: {
     unknownPackage: /^error: target not found: (\S+)/gm,
-    blind: /^warning: database file for '[^']+' does not exist/m,
+    noPackageLists: /^warning: database file for '[^']+' does not exist/m,
   },
   apk: {
     unknownPackage: /^ {2}(\S+) \((?:no such package|missing)\):/gm,
-    blind: /^WARNING: .*(?:APKINDEX|opening )/m,
+    noPackageLists: /^WARNING: .*(?:APKINDEX|opening )/m,
   },
 }
 
 /** Parses a simulation's output into the unavailable packages, and whether the package lists are missing. */
-export function readSimulation(manager: ManagerName, text: string): { missing: string[]; isBlind: boolean } {
-  const { unknownPackage: unknown, blind } = outputPatterns[manager]
-  const missing = [...text.matchAll(unknown)].map(({ 1: one, 2: other, groups }) =>
+export function readSimulation(
+  manager: ManagerName,
+  text: string,
+): { missing: string[]; packageListsMissing: boolean } {
+  const { unknownPackage, noPackageLists } = outputPatterns[manager]
+  const missing = [...text.matchAll(unknownPackage)].map(({ 1: one, 2: other, groups }) =>
     groups?.version === undefined ? (one ?? other ?? '') : `${groups.name}=${groups.version}`,
   )
-  return { missing: [...new Set(missing)], isBlind: blind?.test(text) ?? false }
+  return { missing: [...new Set(missing)], packageListsMissing: noPackageLists?.test(text) ?? false }
 }

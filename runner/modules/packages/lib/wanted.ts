@@ -92,7 +92,7 @@ export interface PackageState {
   /** The requested package files that do not exist. */
   readonly missing: ReadonlySet<string>
   /** Whether the host has no package lists yet, so that the latest versions are unknown. */
-  readonly blind: boolean
+  readonly noPackageLists: boolean
   /** The age of the package lists in seconds, or Infinity if they were never fetched. */
   readonly listsAge: number
 }

@@ -36,12 +36,12 @@ function jobLine({
   day,
   month,
   weekday,
-  userField: runner,
+  userField,
   job = '',
   disabled,
 }: CronSpec): string {
   const when = special_time ? `@${special_time}` : [minute, hour, day, month, weekday].join(' ')
-  return `${disabled ? '#' : ''}${[when, runner, job].filter((part) => part !== '').join(' ')}`
+  return `${disabled ? '#' : ''}${[when, userField, job].filter((part) => part !== '').join(' ')}`
 }
 
 function editVariable({ name, job = '', state }: CronSpec, lines: readonly string[]): readonly string[] {

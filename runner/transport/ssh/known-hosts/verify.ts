@@ -47,8 +47,8 @@ export function lookupName({ hostKeyAlias, address, port }: HostKeySettings): st
 const isTrustedKey = (entry: KnownHost): boolean => !entry.revoked && !entry.authority
 
 /** Returns the types of the trusted keys. */
-export function knownTypes({ exact: named, portless }: KnownKeys): string[] {
-  const exactEntries = named.filter(isTrustedKey)
+export function knownTypes({ exact, portless }: KnownKeys): string[] {
+  const exactEntries = exact.filter(isTrustedKey)
   return [
     ...new Set(
       (exactEntries.length > 0 ? exactEntries : portless.filter(isTrustedKey)).map(({ keyType }) => keyType),
@@ -57,8 +57,8 @@ export function knownTypes({ exact: named, portless }: KnownKeys): string[] {
 }
 
 /** Returns the trusted certificate authorities. */
-export function authorities({ exact: named, portless }: KnownKeys): KnownHost[] {
-  return [...named, ...portless].filter((entry) => entry.authority)
+export function authorities({ exact, portless }: KnownKeys): KnownHost[] {
+  return [...exact, ...portless].filter((entry) => entry.authority)
 }
 
 export type HostKeyVerdict =
@@ -116,11 +116,8 @@ function verifyKey(key: Buffer, known: KnownKeys): HostKeyVerdict {
 }
 
 /** Returns the file, and the line if known, that revokes a key. */
-function revokedBy(
-  key: Buffer,
-  { exact: named, portless, revocationList: banned }: KnownKeys,
-): string | undefined {
-  if (banned?.keys.some((one) => one.equals(key))) return banned.file
-  const entry = [...named, ...portless].find((one) => one.revoked && one.key.equals(key))
+function revokedBy(key: Buffer, { exact, portless, revocationList }: KnownKeys): string | undefined {
+  if (revocationList?.keys.some((one) => one.equals(key))) return revocationList.file
+  const entry = [...exact, ...portless].find((one) => one.revoked && one.key.equals(key))
   return entry && `${entry.file}:${entry.line}`
 }

@@ -115,5 +115,5 @@ export const faults: Readonly<Record<string, Fault>> = {
     vars: { endless: 'true' },
     inject: async ({ running }) => void (await running.exitCode),
   },
-  'two operators': { inject: async ({ startSecondRun: again }) => void (await again().exitCode) },
+  'two operators': { inject: async ({ startSecondRun }) => void (await startSecondRun().exitCode) },
 }

@@ -17,6 +17,6 @@ export function start(args: readonly string[]): RunningProcess {
     stream.on('data', (chunk: Buffer) => {
       text = (text + chunk.toString('utf8')).slice(-20_000)
     })
-  const ended = once(child, 'exit').then(([code]) => code as number | null)
-  return { kill: (signal) => void child.kill(signal), exitCode: ended, output: () => text }
+  const exitCode = once(child, 'exit').then(([code]) => code as number | null)
+  return { kill: (signal) => void child.kill(signal), exitCode, output: () => text }
 }

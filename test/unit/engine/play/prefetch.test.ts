@@ -369,7 +369,7 @@ describe('createPrefetcher', () => {
       const started: number[] = []
       prefetcher.start(stepAt(at), nodes[at]!, host, {
         included: () => [],
-        leftOut: () => undefined,
+        skipResult: () => undefined,
         isEmpty: () => false,
         executorOf: () => 'host',
         async begin({ task: { id } }, { onVariable }) {
@@ -430,10 +430,10 @@ describe('createPrefetcher', () => {
     expect(read(0)).toEqual([1, 2, 3, 4])
     prefetcher.finished(nodes[0], ok)
     expect([take(1), take(2), take(3)]).toEqual([true, false, true])
-    // A result is also discarded when variablesSet reports one of its variables.
+    // A result is also discarded when recordVariablesSet reports one of its variables.
     nodes[4] = task(4, 'other')
     expect(read(4)).toHaveLength(7)
-    prefetcher.variablesSet(['asked5'])
+    prefetcher.recordVariablesSet(['asked5'])
     expect([take(5), take(6)]).toEqual([false, true])
   })
 })

@@ -142,7 +142,7 @@ export const count = pure(() => ++calls)`
   })
 
   it('is validated once per batch, and again after one of its inputs is set', () => {
-    const reads = Array.from({ length: hosts }, () => ({ host: 'h', name: 'size', was: 1 }))
+    const reads = Array.from({ length: hosts }, () => ({ host: 'h', name: 'size', recordedValue: 1 }))
     const run = { options: { prefetch: true }, inventory: {}, secretNames: new Set() }
     const hostvarsIn = vi.fn(({ onVariable }) => {
       onVariable('needed')

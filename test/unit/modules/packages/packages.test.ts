@@ -216,7 +216,7 @@ describe.each(shells())('the apk database under $name', ({ argv, env, close }) =
     ])
     expect([...state.provided]).toEqual(['openssl-libs', 'libressl'])
     expect([...state.candidates]).toEqual([['libcrypto3', '3.3.2-r1']])
-    expect(state.blind).toBe(true)
+    expect(state.noPackageLists).toBe(true)
   })
 
   test('fails if the database is unreadable', async () => {

@@ -32,14 +32,14 @@ it.each([
   ['pacman', 'error: target not found: a\nerror: target not found: b\n', ['a', 'b']],
   ['apk', 'ERROR: unable to select packages:\n  a (no such package):\n    required by: world[a]\n', ['a']],
 ] as const)('parses the missing packages from the output of %s', (manager, text, missing) => {
-  expect(readSimulation(manager, text)).toEqual({ missing, isBlind: false })
+  expect(readSimulation(manager, text)).toEqual({ missing, packageListsMissing: false })
 })
 
 it.each([
   ['dnf', "Error: Cache-only enabled but no cache for 'lab'"],
   ['pacman', "warning: database file for 'lab' does not exist (use '-Sy' to download)\n"],
 ] as const)('detects that %s has no package lists yet', (manager, text) => {
-  expect(readSimulation(manager, text).isBlind).toBe(true)
+  expect(readSimulation(manager, text).packageListsMissing).toBe(true)
 })
 
 it.each([

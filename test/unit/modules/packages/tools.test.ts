@@ -89,9 +89,9 @@ test('zypper_repository detects unchanged, changed and duplicate repositories', 
   // The file that `zypper addrepo` writes.
   const text =
     '[a]\nname=a\nenabled=1\nautorefresh=1\nbaseurl=https://example.org/a/\ntype=NONE\ngpgcheck=1\n'
-  const summary = (args: object, known = readRepos(text)) => {
+  const summary = (args: object, existing = readRepos(text)) => {
     const parsed = zypperRepository.args.parse({ name: 'a', repo: 'https://example.org/a', ...args })
-    return zypperRepository.diff(parsed, { existing: known, fromFile: undefined })?.summary
+    return zypperRepository.diff(parsed, { existing, fromFile: undefined })?.summary
   }
   expect(summary({})).toBeUndefined()
   expect(summary({ priority: 50 })).toEqual(['change the repository a'])

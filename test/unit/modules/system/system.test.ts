@@ -4,8 +4,8 @@ import { cron } from '../../../../runner/modules/system/cron.js'
 import { editCrontab } from '../../../../runner/modules/system/lib/crontab.js'
 import { timezone } from '../../../../runner/modules/system/timezone.js'
 
-const job = (raw: Record<string, unknown>, lines: string[] = [], runner = '') =>
-  editCrontab({ ...cron.args.parse({ name: 'a', job: 'run %', ...raw }), userField: runner }, lines)
+const job = (raw: Record<string, unknown>, lines: string[] = [], userField = '') =>
+  editCrontab({ ...cron.args.parse({ name: 'a', job: 'run %', ...raw }), userField }, lines)
 
 test('cron identifies a job by the comment above it', () => {
   const other = ['#Ansible: b', '* * * * * x']

@@ -21,7 +21,7 @@ describe.skipIf(!hasFlock).each(shells.map((shell) => ({ name: shell.join(' '), 
       folder,
     })
     const open = (hostLock: HostLock, onLockUnavailable?: (why: string) => void): Session => {
-      const session = openShell(shell, { lock: hostLock, onUnlocked: onLockUnavailable })
+      const session = openShell(shell, { lock: hostLock, onLockUnavailable: onLockUnavailable })
       onTestFinished(() => session.close())
       return session
     }

@@ -10,7 +10,7 @@ describe.each(shells.map((shell) => ({ name: shell.join(' '), shell })))(
   'cleanup of partial uploads in $name',
   ({ shell }) => {
     const open = (removeStaleUploads = false) => {
-      const session = openShell(shell, { sweeps: removeStaleUploads })
+      const session = openShell(shell, { removeStaleUploads: removeStaleUploads })
       onTestFinished(() => session.close())
       return session
     }

@@ -7,7 +7,7 @@ const nonce = '0123456789abcdef0123456789abcdef'
 const beginMarker = `\u0001${nonce}:7:b:4321\n`
 const endMarker = `\u0001${nonce}:7:e:3\n`
 
-function read(chunks: readonly Buffer[]): { data: string; markers: Marker[]; largestWait: number } {
+function read(chunks: readonly Buffer[]): { data: string; markers: Marker[]; maxBuffered: number } {
   const markers: Marker[] = []
   let [data, bytesFed, maxBuffered] = ['', 0, 0]
   const feed = markerReader(nonce, {
@@ -21,7 +21,7 @@ function read(chunks: readonly Buffer[]): { data: string; markers: Marker[]; lar
     bytesFed += chunk.length
     maxBuffered = Math.max(maxBuffered, bytesFed - data.length)
   }
-  return { data, markers, largestWait: maxBuffered }
+  return { data, markers, maxBuffered: maxBuffered }
 }
 
 describe('markerReader', () => {
@@ -56,7 +56,7 @@ describe('markerReader', () => {
   it('buffers only bytes that could start a marker', () => {
     expect(read([Buffer.from('abc'), Buffer.from('\u0001xyz')])).toMatchObject({
       data: 'abc\u0001xyz',
-      largestWait: 0,
+      maxBuffered: 0,
     })
   })
 })

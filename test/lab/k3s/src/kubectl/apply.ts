@@ -68,9 +68,9 @@ const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /** Implements `kubectl apply -f`. */
 export async function apply(connection: Connection, args: Args): Promise<void> {
-  const { accepted: fit, problems } = filterByNamespace(args, await objectsOf(args))
+  const { accepted, problems } = filterByNamespace(args, await objectsOf(args))
   const items: unknown[] = []
-  for (const object of fit) items.push(await applyOne(connection, args, object))
+  for (const object of accepted) items.push(await applyOne(connection, args, object))
   if (flag(args, 'output') === 'json')
     process.stdout.write(`${JSON.stringify({ apiVersion: 'v1', kind: 'List', items })}\n`)
   if (problems.length > 0) throw new CommandError(problems.join('\n'))
@@ -119,8 +119,8 @@ export async function create(connection: Connection, args: Args): Promise<void> 
     isNamespace && name !== undefined
       ? [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }]
       : await objectsOf(args)
-  const { accepted: fit, problems } = filterByNamespace(args, objects)
-  for (const object of fit) {
+  const { accepted, problems } = filterByNamespace(args, objects)
+  for (const object of accepted) {
     const { resource, namespace, label } = locateObject(args, object)
     await connection.call('POST', pathOf(resource, namespace), object)
     process.stdout.write(`${label} created\n`)

@@ -55,7 +55,7 @@ export class Disk {
     return text === undefined ? { term: 0, votedFor: '' } : (JSON.parse(text) as HardState)
   }
 
-  saveHard(state: HardState): void {
+  saveHardState(state: HardState): void {
     writeFile(this.hardFile, JSON.stringify(state))
   }
 

@@ -19,18 +19,12 @@ export interface JoinOptions {
 const retryableErrors = /too many learner|unhealthy cluster/
 
 /** Joins as a learner and waits for the cluster state, retrying until accepted. Exits on a duplicate name, as k3s does. */
-export async function joinMembers({
-  dbDir,
-  self,
-  fetchMembers: learn,
-  client,
-  raft,
-}: JoinOptions): Promise<void> {
+export async function joinMembers({ dbDir, self, fetchMembers, client, raft }: JoinOptions): Promise<void> {
   await applyFault('join', self.nodeName)
   const selfEntry = `${self.name}=https://${self.address}:2380`
   for (;;) {
     try {
-      const members = await learn()
+      const members = await fetchMembers()
       const names = members.map((member) => `${member.name}=https://${member.address}:2380`)
       log('info', `Adding member ${selfEntry} to etcd cluster [${names.join(' ')}]`)
       await requestJoin(members, client, self)

@@ -59,9 +59,11 @@ export class Progress {
 
   /** Returns a predicate that becomes true once a majority has answered a request sent after this call. */
   confirmation(): () => boolean {
-    const { lastRequestId: asked } = this
+    const { lastRequestId } = this
     return () =>
-      this.majority((member) => member.id === this.id || (this.lastAckedRequest.get(member.id) ?? 0) > asked)
+      this.majority(
+        (member) => member.id === this.id || (this.lastAckedRequest.get(member.id) ?? 0) > lastRequestId,
+      )
   }
 
   private majority(test: (member: Member) => boolean): boolean {

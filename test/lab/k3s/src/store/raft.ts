@@ -123,13 +123,13 @@ export class Raft {
     this.progress.leading = false
     this.leaderSince = 0
     this.leader = leader
-    if (term > this.hardState.term) this.saveHard({ term, votedFor: '' })
+    if (term > this.hardState.term) this.saveHardState({ term, votedFor: '' })
     this.resetDeadline()
   }
 
-  private saveHard(state: HardState): void {
+  private saveHardState(state: HardState): void {
     this.hardState = state
-    this.disk.saveHard(state)
+    this.disk.saveHardState(state)
   }
 
   private async campaign(): Promise<void> {
@@ -141,7 +141,7 @@ export class Raft {
       return
     }
     if (!(await this.requestVotes(true))) return
-    this.saveHard({ term: this.hardState.term + 1, votedFor: this.id })
+    this.saveHardState({ term: this.hardState.term + 1, votedFor: this.id })
     this.leader = ''
     if (!(await this.requestVotes(false))) return
     this.role = 'leader'
@@ -233,7 +233,7 @@ export class Raft {
     if (message.term > term) this.follow(message.term, '')
     const canVote = this.hardState.votedFor === '' || this.hardState.votedFor === message.from
     if (!isUpToDate || !canVote) return { ok: false, term: this.hardState.term }
-    this.saveHard({ term: message.term, votedFor: message.from })
+    this.saveHardState({ term: message.term, votedFor: message.from })
     this.resetDeadline()
     return { ok: true, term: message.term }
   }
