@@ -21,16 +21,16 @@ const asService = ({ unit: name, restart, timeout }: Args) =>
 const script = shellScript(
   'k3s-start',
   'apply',
-  ['unit', 'verb', 'limit', 'errors', 'final', 'lasting', 'passing'],
+  ['unit', 'verb', 'limit', 'errors', 'repeated', 'permanent', 'transient'],
   `${logFunctions}find_init
-say() { echo "$1"; log_errors; exit 0; }
+exit_with() { echo "$1"; log_errors; exit 0; }
 start() {
   exec >/dev/null 2>&1 </dev/null
   if [ "$init" = systemd ]; then exec systemctl "$verb" -- "$unit"; else exec rc-service "$unit" "$verb"; fi
 }
-is_crash_looping() { [ "$(log_since | grep -E -e "$errors" | grep -cE -e "$final")" -ge 3 ]; }
-end=$(($(date +%s) + limit))
-late() { [ "$(date +%s)" -ge "$end" ]; }
+is_crash_looping() { [ "$(log_since | grep -E -e "$errors" | grep -cE -e "$repeated")" -ge 3 ]; }
+deadline=$(($(date +%s) + limit))
+is_past_deadline() { [ "$(date +%s)" -ge "$deadline" ]; }
 if [ "$init" = systemd ]; then
   # daemon-reload is slow, so run it once, and only if needed.
   properties=LoadState,NeedDaemonReload,UnitFileState
@@ -47,31 +47,31 @@ last_errors() {
 }
 mark=$(log_mark)
 began=$(date +%s)
-ends=0
+failed_starts=0
 while :; do
   start & job=$!
   count=0
   while kill -0 "$job" 2>/dev/null; do
     count=$((count + 1))
-    if late; then kill "$job"; say late; fi
-    if [ $((count % 10)) -eq 0 ] && is_crash_looping; then kill "$job"; say hopeless; fi
+    if is_past_deadline; then kill "$job"; exit_with timeout; fi
+    if [ $((count % 10)) -eq 0 ] && is_crash_looping; then kill "$job"; exit_with crash_loop; fi
     sleep 0.3
   done
   if wait "$job"; then break; fi
-  late && say late
+  is_past_deadline && exit_with timeout
   # The last lines of k3s reach the journal with a delay.
   sleep 1
   cmd_output=$(last_errors)
-  if printf '%s' "$cmd_output" | grep -qE -e "$lasting"; then say ended; fi
-  if ! printf '%s' "$cmd_output" | grep -qE -e "$passing"; then ends=$((ends + 1)); fi
-  [ "$ends" -lt 3 ] || say ended
+  if printf '%s' "$cmd_output" | grep -qE -e "$permanent"; then exit_with exited; fi
+  if ! printf '%s' "$cmd_output" | grep -qE -e "$transient"; then failed_starts=$((failed_starts + 1)); fi
+  [ "$failed_starts" -lt 3 ] || exit_with exited
   sleep 5
   verb=start
 done
 # OpenRC does not wait until k3s is up.
 if [ "$init" = openrc ] && [ -f "$log" ]; then
-  until log_since | grep -q 'is up and running' || late; do
-    is_crash_looping && say hopeless
+  until log_since | grep -q 'is up and running' || is_past_deadline; do
+    is_crash_looping && exit_with crash_loop
     sleep 1
   done
 fi
@@ -80,9 +80,9 @@ echo "$began"`,
 )
 
 const failureReasons: Readonly<Record<string, (timeout: number) => string>> = {
-  late: (timeout) => `in ${timeout} s`,
-  hopeless: () => 'because it keeps logging the same error',
-  ended: () => 'because it ended',
+  timeout: (timeout) => `in ${timeout} s`,
+  crash_loop: () => 'because it keeps logging the same error',
+  exited: () => 'because it ended',
 }
 
 export const k3sStart = defineModule({
@@ -90,7 +90,7 @@ export const k3sStart = defineModule({
   doc: {
     summary: 'Start k3s, and wait until it runs or its log shows that it cannot start',
     description:
-      'It also starts at boot. k3s itself tries for ever where the cluster refuses it; this ends as soon as that is certain. If k3s ends for ' +
+      'Also enables the service. k3s retries forever if the cluster rejects it, so the module fails as soon as the log shows that. If k3s exits for ' +
       'another reason, it is started up to three times. `began` of the result is the time of the start, as `since` of `k8s_wait` takes it. ' +
       'A failure has the fields of `k3s_log`.',
     examples: ['- name: Restart the agent\n  k3s_start: { unit: k3s-agent, restart: true }'],
@@ -112,8 +112,8 @@ export const k3sStart = defineModule({
   async apply(host, { unit, timeout }, { data: action }) {
     // If a start is already in progress, `systemctl start` waits for it.
     const verb = action === 'wait' ? 'start' : action
-    const { final, lasting, passing } = logPatterns
-    const values = { unit, verb, limit: `${Math.ceil(timeout)}`, final, lasting, passing }
+    const { final: repeated, lasting: permanent, passing: transient } = logPatterns
+    const values = { unit, verb, limit: `${Math.ceil(timeout)}`, repeated, permanent, transient }
     const completed = await host.run(
       script({ ...values, ...logValues }, { timeoutMs: (timeout + 60) * 1000 }),
     )
