@@ -17,7 +17,7 @@ export interface SystemFacts {
   readonly network?: NetworkFacts
 }
 
-/** The installation facts that every distribution provides, in `facts.k3s` or `facts.kubeadm`. */
+/** The installation facts that every distribution provides in its own fact group. */
 export interface Installed {
   readonly role: 'server' | 'agent' | null
   readonly service: string | null

@@ -140,7 +140,7 @@ const isProvided = (name: string): boolean =>
   /^template_(?:host|path|fullpath|destpath|uid|mtime|run_date)$/.test(name) ||
   ansibleConstant(name) !== undefined
 
-/** Maps Ansible's names to the tsplay variables they depend on: facts to `facts`, the connection to the host name. */
+/** Returns the tsplay variables behind Ansible's names, such as `facts` for a fact name. */
 function variableNames(names: Iterable<string>): Set<string> {
   const variables = [...names].filter((name) => !isProvided(name))
   return new Set(variables.map((name) => tsplayName(name)))

@@ -214,7 +214,7 @@ describe('a real sshd', () => {
     return running
   }
 
-  it('that dies during a script makes the outcome `lost`, and the script is not retried', async () => {
+  it('that dies during a script makes the outcome lost, and the script is not retried', async () => {
     const server = await sshd()
     const host = await connectTo(server)
     const file = `/tmp/tsp-${randomBytes(4).toString('hex')}`
