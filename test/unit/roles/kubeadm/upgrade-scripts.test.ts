@@ -52,9 +52,7 @@ it.each([
     const cwd = temporaryFolder({ log: '' })
     const path = new URL('../../../../roles/kubeadm_node/files/upgrade.sh', import.meta.url)
     const stubbedCommands =
-    'wait_until wait_for_leaders wait_for_components forget_manifests keep_manifests rm'.split(
-      ' ',
-    )
+      'wait_until wait_for_leaders wait_for_components forget_manifests keep_manifests rm'.split(' ')
     const program = `${stubbedCommands.map((name) => `${name}() { :; }`).join('\n')}
 request_limit=30
 upgrade() { echo '${error}' >>log; [ "$(wc -l <log)" -gt ${failures} ]; }
