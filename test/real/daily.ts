@@ -6,7 +6,7 @@ import type { Cluster } from './cluster.js'
 import { leftovers } from './leftovers.js'
 
 /** Checks that playbooks skip a spare host until its pool grows. The host then joins, with a label that is set through the API. */
-export async function testPools(cluster: Cluster): Promise<void> {
+export async function pools(cluster: Cluster): Promise<void> {
   const { pool, agent, spare } = cluster.topology
   cluster.setGroups({ [pool]: [spare, agent] })
   assert.match(await cluster.play('upgrade'), /so this host is skipped/)
@@ -37,7 +37,7 @@ function hooks(cluster: Cluster): string[] {
   })
 }
 
-/** Checks that a failed hook or a disruption budget blocks node removal, and a pod selector unblocks it. Needs `testPools`. */
+/** Checks that a failed hook or a disruption budget blocks node removal, and a pod selector unblocks it. Needs `pools`. */
 export async function budget(cluster: Cluster): Promise<void> {
   const { pool, spare } = cluster.topology
   await cluster.kubectl(`apply -f - <<END
@@ -111,7 +111,7 @@ spec:
 `
 
 /** Creates a cluster without flannel, and checks that a network plugin in `cluster_manifests` makes it Ready. Run after `reset`. */
-export async function testPlugin(cluster: Cluster): Promise<void> {
+export async function plugin(cluster: Cluster): Promise<void> {
   const faults = '/etc/tsplay-lab/k3s-faults.json'
   if (!isRealK3s(cluster))
     await cluster.onAll(
