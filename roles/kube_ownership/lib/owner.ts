@@ -113,6 +113,6 @@ export function ownerOf(name: string, host: Installations | null, targetCluster:
   if (joins(host, targetCluster.distribution, targetCluster.endpoints)) return { ...member, removable: false }
   return notOwned(
     'unreadable',
-    `the cluster of ${name} is unknown, so the host is left alone: no server was read, and it joins no address of the inventory`,
+    `the cluster of ${name} is unknown, so it is left alone: no server was read, and it joins no address of the inventory`,
   )
 }

@@ -44,6 +44,7 @@ const optionsOf = (host: string): Record<string, string[]> => ({
   certificates: ['-e', 'rotate=true'],
   cluster: [],
   kubeconfig: ['-e', `kubeconfig=${lab.dir}/ownership.kubeconfig`],
+  patch: [],
   preflight: [],
   reboot: [],
   'remove-node': ['-e', `node=${host}`],
@@ -161,18 +162,24 @@ describe('with k3s', () => {
     expect(await fingerprints(hosts)).toEqual(before)
   })
 
-  it.each(playbooks)('%s.yaml accepts the hosts of this cluster, and an empty one', async (playbook) => {
-    if (playbook === playbooks[0]) await lab.fresh('agent-2')
-    const run = await play(
-      inventoryOf(['server-1'], ['agent-1', 'agent-2']),
-      playbook,
-      '--check',
-      ...optionsOf('agent-1')[playbook]!,
-    )
-    const plays = run.events.flatMap((event) => (event.type === 'play_started' ? [event.play] : []))
-    expect(plays.slice(0, -1)).toContain('Detect which cluster each host belongs to')
-    expect(run.output).not.toContain('so it is left alone')
-  })
+  // patch.yaml would download package lists. operations.test.ts runs it with a local repository.
+  const offlinePlaybooks = playbooks.filter((name) => name !== 'patch')
+
+  it.each(offlinePlaybooks)(
+    '%s.yaml accepts the hosts of this cluster, and an empty one',
+    async (playbook) => {
+      if (playbook === playbooks[0]) await lab.fresh('agent-2')
+      const run = await play(
+        inventoryOf(['server-1'], ['agent-1', 'agent-2']),
+        playbook,
+        '--check',
+        ...optionsOf('agent-1')[playbook]!,
+      )
+      const plays = run.events.flatMap((event) => (event.type === 'play_started' ? [event.play] : []))
+      expect(plays.slice(0, -1)).toContain('Detect which cluster each host belongs to')
+      expect(run.output).not.toContain('so it is left alone')
+    },
+  )
 
   it('refuses to remove a listed node whose host has since joined another cluster', async () => {
     await lab.fresh('agent-1')
