@@ -107,7 +107,7 @@ it('the README commands work, from a checkout to kubectl get nodes', () => {
 
 it("the README's inline commands work on the same cluster", () => {
   const readme = readFileSync(join(root, 'README.md'), 'utf8').replaceAll('10.0.0.11', addressOf('server-1'))
-  const commands = [...readme.matchAll(/`(tsplay \S+ [^`]+)`/g)].map(([, command = '']) => command)
+  const commands = [...readme.matchAll(/`(tsplay [^\s`]+ [^`]+)`/g)].map(([, command = '']) => command)
   const folder = join(home, 'inline')
   mkdirSync(folder)
   writeFileSync(join(folder, 'inventory'), `${addressOf('agent-1')} ansible_user=debian\n`)
