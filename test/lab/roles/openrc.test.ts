@@ -25,9 +25,10 @@ const playbookWith = (...tasks: object[]): string => {
     become: true,
     gather_facts: true,
     module_defaults,
-    vars: { k3s_config: {}, k3s_state: {} },
+    vars: { k3s_config: {} },
     roles: ['k3s_cluster'],
-    tasks,
+    // An upgrade registers k3s_state before it copies the database.
+    tasks: [{ set_fact: { k3s_state: {} } }, ...tasks],
   }
   writeFileSync(path, stringify([one]))
   return path
