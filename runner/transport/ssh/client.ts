@@ -11,7 +11,6 @@ import type { HostKeyCheck } from './known-hosts/host-key.js'
 import { enableHostCertificates } from './patches/host-certificates.js'
 import { skipHostKeyProofs } from './patches/host-keys.js'
 import { hookLogin, type LoginHooks } from './patches/login.js'
-import { sendWholePackets } from './patches/whole-packets.js'
 import type { Settings } from './settings.js'
 
 export interface HandshakeOptions {
@@ -84,7 +83,6 @@ export function handshake(
       authHandler: auth.handler,
       algorithms: algorithmsFor(settings, check.knownTypes, options.warn),
     } as unknown as ConnectConfig)
-    sendWholePackets(client, link.stream)
     skipHostKeyProofs(client)
     if (check.hasAuthority) enableHostCertificates(client, certificatesFor(settings))
     hooks = hookLogin(client, (begins) => (begins ? timer.stop() : timer.start()))

@@ -6,8 +6,8 @@ interface ClientInternals {
 }
 
 /**
- * Ignores the host keys that OpenSSH announces after login. ssh2 would make the host sign with each of them, which costs
- * more than the login itself, and tsplay does not support UpdateHostKeys.
+ * Ignores the host keys that OpenSSH announces after login. ssh2 would make the host sign with each of them, and the
+ * connection fails on some servers (mscdex/ssh2#1437). tsplay does not support UpdateHostKeys.
  * Call it immediately after `client.connect`.
  */
 export function skipHostKeyProofs(client: Client): void {
