@@ -106,13 +106,12 @@ export function createPrefetcher(
   const maxPerHost = Math.min(maxWindow, Math.floor(maxAttempts / hosts))
   const stateByHost = new Map<HostRun, HostPrefetchState>()
   const history = createHistory(effects)
-  /** Counts the changes that invalidated prefetched results, or could have. After one, the window shrinks. */
+  /** Counts expired results, and changes that invalidated results or could have. After one, the window shrinks. */
   let changes = 0
 
+  const hasExpired = (entry: PrefetchEntry): boolean => now() - entry.at >= maxPrefetchAgeMs
   const isFresh = (entry: PrefetchEntry): boolean =>
-    entry.effects.count === 0 &&
-    now() - entry.at < maxPrefetchAgeMs &&
-    history.isStillValid(entry.since, entry)
+    entry.effects.count === 0 && !hasExpired(entry) && history.isStillValid(entry.since, entry)
 
   return {
     takeSkipResult({ layers }, what, host) {
@@ -129,7 +128,7 @@ export function createPrefetcher(
       if (!entry || !isSameList(entry.layers, layers)) return undefined
       entries!.delete(task)
       entry.isTaken = true
-      if (history.isOverwritten(entry.since, entry)) changes++
+      if (hasExpired(entry) || history.isOverwritten(entry.since, entry)) changes++
       return entry.blockedBy === undefined && isFresh(entry) ? entry.attempt : undefined
     },
     start({ remaining }, task, host, lookahead) {

@@ -409,6 +409,15 @@ describe('createPrefetcher', () => {
     expect(read(23)).toEqual([24])
   })
 
+  it('resets the window after a result has expired', () => {
+    const { read, take, clock } = setUp()
+    expect(read(0)).toEqual([1, 2, 3])
+    clock.now = 10_000
+    expect(take(1)).toBe(false)
+    expect(read(1)).toEqual([])
+    expect(read(2)).toEqual([3])
+  })
+
   it('uses a smaller window for more hosts, to limit memory', () => {
     const many = setUp(500)
     expect(many.read(0)).toHaveLength(3)
