@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { sha256Of } from '../../lab/kubeadm/images.js'
 import { stateOf } from '../../lab/lab.js'
 import { runOrThrow } from '../../lab/run.js'
+import { eventually } from '../canaries.js'
 import type { Cluster } from './cluster.js'
 import { filesOf } from './repository.js'
 
@@ -58,6 +59,10 @@ export async function registry(cluster: Cluster): Promise<void> {
   const dir = join(cluster.dir, 'registry')
   const { url, close } = await startRegistry(cluster, dir)
   const processes = () => cluster.onAll('pgrep -x "etcd|kube-apiserver|kube-proxy|httpd"')
+  // The pods of verify.yaml run httpd too, and may still be ending.
+  await eventually(async () =>
+    assert.doesNotMatch((await cluster.onAll('pgrep -ax httpd; exit 0')).join(), /\/tmp\/www/),
+  )
   const before = await processes()
   const settings = {
     extra_install_envs: { HTTPS_PROXY: url },
