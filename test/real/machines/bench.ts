@@ -5,15 +5,18 @@ import { k3sHosts } from '../../lab/k3s/hosts.js'
 import type { Lab } from '../../lab/lab.js'
 import { labFiles } from '../../lab/paths.js'
 import { run } from '../../lab/run.js'
+import type { Scenario } from '../scenario.js'
 
 export const program = resolve(import.meta.dirname, '../../../dist/runner/cli.cjs')
+
+export const benchDir = (labDir: string): string => join(labDir, 'machines')
 
 /** A test fixture: a lab and a working directory for tsplay. */
 export class Bench {
   readonly dir: string
 
   constructor(readonly lab: Lab) {
-    this.dir = join(lab.dir, 'machines')
+    this.dir = benchDir(lab.dir)
     mkdirSync(this.dir, { recursive: true, mode: 0o700 })
   }
 
@@ -60,6 +63,9 @@ export class Bench {
 }
 
 export type Steps = Readonly<Record<string, (bench: Bench) => Promise<void>>>
+
+export const withBench = (steps: Steps): Scenario['steps'] =>
+  Object.fromEntries(Object.entries(steps).map(([name, step]) => [name, (lab: Lab) => step(new Bench(lab))]))
 
 /** Installs Debian's Docker and gives the `debian` user access. Needs the package mirror, so call it before isolating the lab. */
 export async function installDocker(bench: Bench, host: string): Promise<void> {
