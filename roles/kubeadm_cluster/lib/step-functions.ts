@@ -79,6 +79,22 @@ restart() {
   done
   for each; do wait_for_successor "$each" "$processes"; done
 }
+# remove_pods RUNTIME: removes the containers of all pods, and ends their processes. Stop the kubelet first.
+remove_pods() {
+  case $1 in
+    containerd)
+      for id in $(ctr --namespace k8s.io containers list --quiet); do
+        ctr --namespace k8s.io tasks delete --force "$id" || true
+        ctr --namespace k8s.io containers delete "$id"
+      done
+      ;;
+    docker) docker ps --all --quiet --filter label=io.kubernetes.pod.uid | xargs -r docker rm --force ;;
+    crio) crictl --runtime-endpoint unix:///var/run/crio/crio.sock rmp --all --force ;;
+  esac
+  systemctl stop kubepods.slice || true
+  # The driver cgroupfs has no slice.
+  grep -ls '^[^/]*:/kubepods/' /proc/[0-9]*/cgroup | cut -d / -f 3 | while read -r each; do kill -9 "$each" || true; done
+}
 # Saved copies of the manifests are used to detect manual edits.
 forget_manifests() {
   rm -rf /etc/kubernetes/tsplay/manifests

@@ -31,7 +31,12 @@ fi
 # Delete the kubeconfigs first, or kubeadm would wait for the API.
 rm -f /etc/kubernetes/*.conf /etc/kubernetes/manifests/*.yaml
 if command -v kubeadm >/dev/null; then kubeadm reset phase cleanup-node "--cri-socket=$1"; fi
-systemctl stop kubepods.slice 2>/dev/null || true
+# kubeadm only warns if it cannot remove a pod. CRI-O may lack crictl, so only the processes of its pods are ended.
+case $1 in
+  */run/containerd/containerd.sock) remove_pods containerd ;;
+  */cri-dockerd.sock) remove_pods docker ;;
+  *) remove_pods other ;;
+esac
 for component in $etcd kube-apiserver kube-controller-manager kube-scheduler kube-proxy; do
   for process in $(process_of "$component"); do kill -9 "$process" || true; done
   wait_until "$component has ended" is_stopped "$component"
