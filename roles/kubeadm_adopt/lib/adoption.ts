@@ -1,6 +1,6 @@
 import { combine } from 'tsplay/kit'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { wantedState } from 'tsplay/roles/kubeadm_cluster/lib/state.js'
+import { addonTargets, wantedState } from 'tsplay/roles/kubeadm_cluster/lib/state.js'
 import type { NodeSettings, NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
 import { isEmpty, isSame, omit, without } from './data.js'
 import { maskSecrets } from './secrets.js'
@@ -114,7 +114,7 @@ function matchingParts({ reading, wanted }: Candidate): (keyof NodeState)[] {
     mounted:
       hasFiles &&
       matches((each) => ({ certSANs: (each.kubeadm_cluster_config.apiServer as Settings)?.certSANs })),
-    cluster: hasConfig && hasProxy && matches((each) => patches(each, /^corednsdeployment$/)),
+    cluster: hasConfig && hasProxy && matches((each) => patches(each, addonTargets)),
     proxy: hasProxy,
   }
   return Object.entries(parts).flatMap(([part, isMatching]) => (isMatching ? (part as keyof NodeState) : []))

@@ -43,10 +43,10 @@ const reserved = {
   },
 } as const
 
-const targets =
-  'kube-apiserver kube-controller-manager kube-scheduler etcd kubeletconfiguration corednsdeployment'.split(
-    ' ',
-  )
+const targets = [
+  ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'],
+  ...['kubeletconfiguration', 'corednsdeployment', 'kubeproxydaemonset'],
+]
 
 const isPatch = ({ target, type = 'strategic', patch }: Patch): boolean =>
   targets.includes(target) && ['strategic', 'merge', 'json'].includes(type) && patch !== undefined
@@ -75,6 +75,10 @@ export function inventoryProblems(host: HostVariables): string[] {
       'etcd.local.dataDir of kubeadm_cluster_config must be an absolute path without spaces',
     !host.kubeadm_patches.every(isPatch) &&
       `each item of kubeadm_patches needs a patch and a target (${targets.join(', ')}), and can have the type strategic, merge or json`,
+    !invalidRelease &&
+      minorOf(host.kubeadm_release!) < 37 &&
+      host.kubeadm_patches.some(({ target }) => target === 'kubeproxydaemonset') &&
+      'kubeadm ignores the target kubeproxydaemonset before v1.37: remove it from kubeadm_patches, or upgrade first',
     ...Object.keys(host.kubeadm_files).map(
       (name) => !/^\w[\w.-]*$/.test(name) && `'${name}' in kubeadm_files is not a file name`,
     ),

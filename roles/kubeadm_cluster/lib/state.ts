@@ -35,6 +35,9 @@ export function fixedSettings(node: NodeSettings): Record<string, string> {
   }
 }
 
+/** The patch targets that are objects in the cluster, not files on a node. */
+export const addonTargets = /^(corednsdeployment|kubeproxydaemonset)$/
+
 /** Returns the state that a node records once all inventory settings are applied. */
 export function wantedState(node: NodeSettings): NodeState {
   const { cluster, files, proxy } = node
@@ -53,7 +56,7 @@ export function wantedState(node: NodeSettings): NodeState {
     control_plane: digest(cluster, files, patchesOf(/^(kube-|etcd)/)),
     etcd: digest(cluster.etcd, cluster.imageRepository, patchesOf(/^etcd$/)),
     mounted: digest(files, cluster.apiServer.certSANs),
-    cluster: digest(cluster, proxy, patchesOf(/^corednsdeployment$/)),
+    cluster: digest(cluster, proxy, patchesOf(addonTargets)),
     proxy: digest(proxy),
   }
 }

@@ -38,6 +38,7 @@ describe('validation before connecting', () => {
     [{ kubeadm_cluster_config: { networking: {} } }, 'cannot set networking'],
     [{ kubeadm_kubelet_config: { cgroupDriver: 'cgroupfs' } }, 'use cgroup_driver'],
     [{ kubeadm_patches: [{ target: 'apiserver', patch: {} }] }, 'each item of kubeadm_patches'],
+    [{ kubeadm_patches: [{ target: 'kubeproxydaemonset', patch: {} }] }, 'kubeproxydaemonset before v1.37'],
     [{ kubeadm_version: 'v1.37.1', kubeadm_kubelet_args: { containerd: '/a' } }, 'remove containerd'],
     [{ airgap_dir: 'missing' }, 'airgap_dir has no directory'],
     [

@@ -208,3 +208,11 @@ describe('nodes with the state that release 0.3.0 recorded', () => {
     )
   })
 })
+
+it.each(['corednsdeployment', 'kubeproxydaemonset'])(
+  'a patch for %s is uploaded, and restarts no server',
+  (target) => {
+    const hosts = [joined('s1', { patches: [{ target, patch: { spec: { minReadySeconds: 1 } } }] })]
+    expect(plan(hosts)).toMatchObject({ upload: ['s1'], configure: [], problems: '' })
+  },
+)
