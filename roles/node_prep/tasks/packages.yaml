@@ -1,4 +1,13 @@
 - include_role: { name: kube_distribution, tasks_from: repositories }
 
+- name: Detect an immutable system
+  inspect: { src: immutable.sh, argv: <%= node_prep_all_packages %> }
+  register: node_prep_immutable
+
+- name: Report the packages that an immutable system lacks
+  fail: { msg: "tsplay cannot install packages on an immutable system: run `<%= node_prep_immutable.stdout_lines.join(' ') %>` on this host, and reboot it" }
+  when: node_prep_immutable.stdout_lines.length > 1
+
 - name: Install missing packages
   package: { name: <%= node_prep_all_packages %>, update_cache: true, lock_timeout: <%= cluster_package_lock_timeout %> }
+  when: node_prep_immutable.stdout === ''

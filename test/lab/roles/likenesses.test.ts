@@ -59,6 +59,19 @@ it.each(['9.6', '10.0'] as const)(
   },
 )
 
+it.each([
+  ['rpm-ostree install', 'touch /run/ostree-booted'],
+  ['transactional-update pkg install', 'ln -s /bin/false /usr/sbin/transactional-update'],
+])('an immutable system: node_prep advises `%s`, and accepts the result', async (command, marker) => {
+  await sh(`${rocky('9.6')}\n${marker}\nmount --rbind /usr /usr; mount -o remount,bind,ro /usr`)
+  const playbook = playbookOf('node_prep')
+  expect(failures(await play(inventory(), playbook))).toContain(
+    `run \`${command} containernetworking-plugins\``,
+  )
+  await sh('rpm -i --force-debian /srv/rpm/RPMS/*/*.rpm')
+  expect(failures(await play(inventory(), playbook))).toBe('')
+})
+
 it('Ubuntu: the run waits for cloud-init and the dpkg lock, and creates /etc/containerd', async () => {
   await sh(`${osRelease('ubuntu', 'debian', '22.04')}
 echo 'path-exclude=/etc/containerd*' >/etc/dpkg/dpkg.cfg.d/likeness
