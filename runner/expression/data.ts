@@ -55,18 +55,22 @@ function sealArray(value: readonly unknown[], depth: number): object {
 function sealObject(value: object, depth: number): object {
   const prototype = Object.getPrototypeOf(value)
   if (prototype !== null && prototype !== Object.prototype) throw notDataError(value)
-  const entries = Object.entries(value).map(([key, inner]) => [key, seal(inner, depth + 1)] as const)
-  const descriptors = Object.getOwnPropertyDescriptors(value)
-  const same =
-    !types.isProxy(value) &&
-    entries.every(([key, inner]) => Object.is(inner, descriptors[key]?.value) && !descriptors[key]?.get)
+  const entries = Object.entries(value)
+  let same = !isLazy(value)
+  for (const entry of entries) {
+    const inner = seal(entry[1], depth + 1)
+    same &&= Object.is(inner, entry[1])
+    entry[1] = inner
+  }
   return Object.freeze(same ? value : Object.fromEntries(entries))
 }
 
 /** Whether the value computes its members on access, as `hostvars` does. Such views must not be traversed. */
 export function isLazy(value: unknown): boolean {
   if (value === null || typeof value !== 'object' || sealed.has(value)) return false
-  return types.isProxy(value) || Object.values(Object.getOwnPropertyDescriptors(value)).some(({ get }) => get)
+  return (
+    types.isProxy(value) || Object.keys(value).some((key) => Object.getOwnPropertyDescriptor(value, key)!.get)
+  )
 }
 
 /** Returns the value with its secrets in plaintext. Expressions need this: `'a' + secret` must not yield `a***`. */

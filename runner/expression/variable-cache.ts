@@ -58,7 +58,11 @@ export function getOrCompute(cache: Cache, key: object, scope: Scope, compute: (
   const outer = activeTracker
   try {
     activeTracker = undefined
-    const entry = validEntry(cache, key, scope) ?? newEntry(scope, compute)
+    const own = cache.own.get(key)
+    if (own && isValid(own, scope, cache)) return own.known
+    const latest = cache.latest?.get(key)
+    const entry =
+      latest && latest !== own && isValid(latest, scope, cache) ? latest : newEntry(scope, compute)
     if (entry.dependencies) {
       cache.own.set(key, entry)
       cache.latest?.set(key, entry)
@@ -72,13 +76,6 @@ export function getOrCompute(cache: Cache, key: object, scope: Scope, compute: (
   } finally {
     activeTracker = outer
   }
-}
-
-function validEntry(cache: Cache, key: object, scope: Scope): CacheEntry | undefined {
-  const hostEntry = cache.own.get(key)
-  if (hostEntry && isValid(hostEntry, scope, cache)) return hostEntry
-  const latest = cache.latest?.get(key)
-  return latest && latest !== hostEntry && isValid(latest, scope, cache) ? latest : undefined
 }
 
 function newEntry(

@@ -19,9 +19,9 @@ export function createJournal(write: (line: string) => void): Reporter {
     `{"v":${eventVersion},"time":"${new Date().toISOString()}",${JSON.stringify(event).slice(1)}\n`
   return {
     handle(event) {
-      const text = event.type === 'host_output' ? undefined : line(trimEvent(event))
       const isEnd = event.type === 'run_finished'
-      if (text === undefined || (written > maxCharacters && !isEnd)) return
+      if (event.type === 'host_output' || (written > maxCharacters && !isEnd)) return
+      const text = line(trimEvent(event))
       written += text.length
       write(
         written > maxCharacters && !isEnd

@@ -113,7 +113,9 @@ class VariableScope implements HostScope {
   lookup(name: string): Known | undefined {
     const { onVariable } = this.source
     try {
-      if (onVariable) for (const each of this.namesOf(name) ?? [name]) onVariable(each)
+      const names = onVariable && this.namesOf(name)
+      if (names) for (const each of names) onVariable(each)
+      else onVariable?.(name)
       const known = this.find(name)
       if (name !== hostVarsName) trackRead(this, name, known)
       return known

@@ -32,14 +32,18 @@ export function newStack(layers: readonly Layer[]): Stack {
   return new SortedStack(layers)
 }
 
+/** Fewer layers are searched on each lookup. That includes those of a host, where stored answers would take 20 KiB. */
+const minLayersToMemoize = 8
+
 class SortedStack implements Stack {
   readonly layers: readonly Layer[]
   private readonly typedLayers: readonly Layer[]
   private readonly aliases: Layer['aliases']
-  private readonly winners = new Map<string, Definition | undefined>()
+  private readonly winners: Map<string, Definition | undefined> | undefined
 
   constructor(layers: readonly Layer[]) {
     this.layers = layers.length < 2 ? layers : [...layers].sort((a, b) => rankOf(a.name) - rankOf(b.name))
+    this.winners = layers.length < minLayersToMemoize ? undefined : new Map()
     this.typedLayers = this.layers.filter((layer) => layer.types)
     const aliases = [...new Set(layers.flatMap((layer) => layer.aliases ?? []))]
     this.aliases = aliases.length > 1 ? new Map(aliases.flatMap((each) => [...each])) : aliases[0]
@@ -50,6 +54,7 @@ class SortedStack implements Stack {
   }
 
   winnerOf(name: string): Definition | undefined {
+    if (!this.winners) return this.search(name)
     const known = this.winners.get(name)
     if (known !== undefined || this.winners.has(name)) return known
     const winner = this.search(name)

@@ -183,7 +183,7 @@ function roleOf(node: PlanNode): RoleInfo | undefined {
 
 function stepOf(what: Task | Include | Meta, context: WalkContext, path = [what.order]): Step {
   const { layers, rescuable, always, forced, failedBlock, remaining } = context
-  const fullPath = [...context.prefix, ...path]
+  const fullPath = context.prefix.concat(path)
   return { what, path: fullPath, layers, rescuable, always, forced, handler: false, failedBlock, remaining }
 }
 
