@@ -167,13 +167,11 @@ export const planOptionsOf = (options: AppOptions, files: Files, cwd: string): P
   collectionPaths: options.ansible?.collectionPaths ?? [],
 })
 
-/** Whether the options need the whole plan, as listing, checking, selecting tasks and sharding do. */
+/** Whether the options need the whole plan, as listing, selecting tasks and sharding do. */
 function needsWholePlan(options: AppOptions): boolean {
-  const { syntaxCheck, listHosts, listTasks, listTags, tags, skipTags, startAtTask } = options
+  const { listHosts, listTasks, listTags, tags, skipTags, startAtTask } = options
   const hasSelection = tags.length > 0 || skipTags.length > 0 || startAtTask !== undefined
-  return (
-    syntaxCheck || listHosts || listTasks || listTags || hasSelection || Boolean(options.shard ?? options.on)
-  )
+  return listHosts || listTasks || listTags || hasSelection || Boolean(options.shard ?? options.on)
 }
 
 /** Applies the tag options and `--start-at-task`. @throws InputError for an unknown tag or task */

@@ -1,8 +1,10 @@
 import { dirname, resolve } from 'node:path'
 import { type Diagnostic, InputError } from '../errors.js'
 import { exitCodes } from '../exit-codes.js'
+import { namesOf } from '../expression/compiled.js'
 import { isJinja } from '../expression/index.js'
 import { loadInventory } from '../inventory/index.js'
+import { readRenames } from '../library/copies.js'
 import { shippedDigest } from '../library/digest.js'
 import { loadLibrary } from '../library/load.js'
 import { shippedFolder } from '../library/shipped-folder.js'
@@ -117,7 +119,8 @@ export function loadPlan(given: PlanOptions): LoadedPlan {
     ...projectLibrary,
     functions: { ...projectLibrary.functions, plugins: options.python.jinja },
   }
-  if (!options.allowDeferral || !areShipped(options)) return loadWithLibrary(options, library)
+  if (!options.allowDeferral || library.hasCopies || !areShipped(options))
+    return loadWithLibrary(options, library)
   const root = `${dirname(shippedFolder('playbooks', options.files))}/`
   // The build-time summaries are stale if the shipped roles were edited after the build.
   if (shippedDigest(root) !== summarized.digest) return loadWithLibrary(options, library)
@@ -168,6 +171,7 @@ function loadWithLibrary(
     collectionPaths: [...(options.collectionPaths ?? []), resolve(options.cwd, 'collections')],
     library,
     python: options.python,
+    renamedRoles: readRenames('roles', shippedFolder('roles', options.files), files),
     roles: new Map(),
     usedRoles: new Set(),
     playbookOptions: new Set(),
@@ -200,8 +204,10 @@ function loadWithLibrary(
     plugins: options.python.inventory,
     playbookDir: playbooks[0] && dirname(playbooks[0].path),
   })
-  const isNeeded = neededBy(() => [extraVars, ...inventoryLayers(inventory)])
-  const deferral: Deferral | undefined = root === undefined ? undefined : { root, isNeeded }
+  const deferral: Deferral | undefined =
+    root === undefined
+      ? undefined
+      : { root, neededNames: neededBy([extraVars, ...inventoryLayers(inventory)]) }
   const plays = playbooks.flatMap(({ name, path }, index) =>
     readEntryPoint(path, { ...reader, deferral }, index === 0 ? inventory : undefined).map((play) => ({
       ...play,
@@ -239,16 +245,10 @@ function loadWithLibrary(
 const isWholeFloat = ({ code, span }: Diagnostic): boolean =>
   code === 'yaml-trap' && span !== undefined && /^\d+\.0$/.test(span.file.text.slice(span.start, span.end))
 
-/** Returns a predicate that tests whether any variable in these layers references a name. */
-function neededBy(layers: () => readonly Layer[]): Deferral['isNeeded'] {
-  let names: ReadonlySet<string> | undefined
-  return (name) => {
-    names ??= new Set(
-      layers().flatMap(({ vars }) => [...vars.values()].flatMap(({ value }) => [...value.names])),
-    )
-    return names.has(name)
-  }
-}
+/** Returns the names that the variables in these layers reference. */
+const neededBy = (layers: readonly Layer[]): string[] => [
+  ...namesOf(layers.flatMap(({ vars }) => [...vars.values()].map(({ value }) => value))),
+]
 
 export function isUnreadable({ code, severity }: Diagnostic): boolean {
   return severity !== 'warning' && ['yaml', 'missing-role', 'cycle'].includes(code)

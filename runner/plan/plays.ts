@@ -218,11 +218,20 @@ export interface Meta {
 export type PlanNode = Task | Block | Include | Meta
 
 /** Flattens nodes into their tasks, includes and meta actions. Includes that are not loaded yet are not expanded. */
-export const allNodes = (nodes: readonly PlanNode[]): PlanNode[] =>
-  nodes.flatMap((node) => {
-    if (node.kind === 'include') return [node, ...allNodes([...node.children, ...(node.handlers ?? [])])]
-    return node.kind === 'block' ? allNodes([...node.block, ...node.rescue, ...node.always]) : [node]
-  })
+export function allNodes(nodes: readonly PlanNode[]): PlanNode[] {
+  const found: PlanNode[] = []
+  const visit = (node: PlanNode): void => {
+    if (node.kind === 'block') for (const part of [node.block, node.rescue, node.always]) part.forEach(visit)
+    else found.push(node)
+    if (node.kind === 'include') for (const part of [node.children, node.handlers]) part?.forEach(visit)
+  }
+  nodes.forEach(visit)
+  return found
+}
+
+/** Returns the distinct layers of these tasks. Most tasks share their list of layers. */
+export const layersOfTasks = (tasks: readonly Task[]): ReadonlySet<Layer> =>
+  new Set([...new Set(tasks.map((task) => task.layers))].flat())
 
 export const includesIn = (nodes: readonly PlanNode[]): Include[] =>
   allNodes(nodes).filter((node) => node.kind === 'include')

@@ -2,24 +2,23 @@ import type { Report } from '../../errors.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
-import type { Task } from '../plays.js'
+import { layersOfTasks, type Task } from '../plays.js'
 import { staticScopes } from '../read/static-scope.js'
 
 /**
- * Reports circular variable references. A cycle depends on which definitions win on a host, so this first finds candidates
- * across all definitions, and then confirms only those on each host.
+ * Reports circular variable references. A cycle depends on which definitions win on a host, so each suspect is confirmed there.
+ * @param suspects the result of `cycleSuspects`
  */
 export function checkCycles(
+  suspects: ReadonlySet<string>,
   tasks: readonly Task[],
   hosts: readonly string[],
   layers: readonly Layer[],
   inventory: Inventory,
   report: Report,
 ): void {
-  const taskLayers = new Set(tasks.flatMap((task) => task.layers))
-  const all = [...hosts.flatMap((host) => inventory.layersFor(host)), ...layers, ...taskLayers]
-  const suspects = cycleCandidates(dependencyGraph(new Set(all)))
   if (suspects.size === 0) return
+  const taskLayers = layersOfTasks(tasks)
   const layerSets = [
     [],
     ...[...taskLayers].filter((layer) => definesAny(layer, suspects)).map((layer) => [layer]),
@@ -34,10 +33,10 @@ function definesAny(layer: Layer, names: ReadonlySet<string>): boolean {
 }
 
 /** Maps each variable to the variables that any of its definitions references. */
-function dependencyGraph(layers: Iterable<Layer>): Map<string, Set<string>> {
+function dependencyGraph(layers: readonly Layer[]): Map<string, Set<string>> {
   const dependencies = new Map<string, Set<string>>()
-  for (const layer of layers)
-    for (const [name, { value }] of layer.vars) {
+  for (const vars of new Set(layers.map((layer) => layer.vars)))
+    for (const [name, { value }] of vars) {
       if (value.names.size === 0) continue
       const known = dependencies.get(name) ?? new Set()
       for (const needed of value.names) known.add(needed)
@@ -47,7 +46,8 @@ function dependencyGraph(layers: Iterable<Layer>): Map<string, Set<string>> {
 }
 
 /** Returns the names that can reach a cycle, by repeatedly removing names with no remaining dependencies. */
-function cycleCandidates(dependencies: Map<string, Set<string>>): Set<string> {
+export function cycleSuspects(layers: readonly Layer[]): Set<string> {
+  const dependencies = dependencyGraph(layers)
   const remaining = new Map(
     [...dependencies].map(([name, needed]) => [
       name,

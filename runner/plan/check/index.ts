@@ -9,6 +9,7 @@ import {
   allNodes,
   includesIn,
   type Keywords,
+  layersOfTasks,
   type Plan,
   type PlanNode,
   type Play,
@@ -16,7 +17,7 @@ import {
 } from '../plays.js'
 import { overridableKeywords } from '../read/inherit.js'
 import { staticScopes } from '../read/static-scope.js'
-import { checkCycles } from './cycles.js'
+import { checkCycles, cycleSuspects } from './cycles.js'
 import { checkDelegate } from './delegate.js'
 import { checkAbsentGroups, hostsOf, type KnownHosts } from './hosts.js'
 import { checkInventory, inventoryLayers, inventoryValues } from './inventory.js'
@@ -48,12 +49,17 @@ export function checkPlan(plan: Plan, options: CheckOptions): void {
   const values = inventoryValues(inventory)
   const names = [...magicNames, environmentName, ...options.extraVars.keys(), ...values.keys()]
   const tasks = new Map(plan.plays.map((play) => [play, allTasks(play)]))
-  const produced = new Set<string>()
-  for (const task of [...tasks.values()].flat()) addProduced(task, produced)
+  const planTasks = [...tasks.values()].flat()
+  const produced = namesSetBy(planTasks)
   const allNames = new Set([...names, ...produced])
-  const hasDynamicHosts = [...tasks.values()]
-    .flat()
-    .some((task) => inventoryModules.has(task.action.module.name))
+  const hasDynamicHosts = planTasks.some((task) => inventoryModules.has(task.action.module.name))
+  const suspects = cycleSuspects([
+    ...inventory,
+    ...plan.inventory.layersFor('localhost'),
+    ...plan.plays.flatMap((play) => play.layers),
+    ...layersOfTasks(planTasks),
+    extraLayer(options.extraVars),
+  ])
   const used = new Set<string>()
   const hosts: KnownHosts[] = []
   for (const play of plan.plays) {
@@ -70,17 +76,25 @@ export function checkPlan(plan: Plan, options: CheckOptions): void {
     if (options.hasInventory) checkInventory(values, anywhere, plan.library.functions.plugins, options.report)
     for (const name of inPlay.used) used.add(name)
     if (!options.hasInventory) continue
-    hosts.push(checkHosts(play, all, plan, produced, hasDynamicHosts ? onlyRoleValues(options) : options))
+    hosts.push(
+      checkHosts(
+        play,
+        all,
+        plan,
+        { produced, suspects },
+        hasDynamicHosts ? onlyRoleValues(options) : options,
+      ),
+    )
   }
   const { report } = options
   if (!hasDynamicHosts) checkAbsentGroups(hosts, report)
-  checkMisspelt({ ...options, inventory, tasks: [...tasks.values()].flat(), used }, report)
+  checkMisspelt({ ...options, inventory, tasks: planTasks, used }, report)
 }
 
 /** Extends `known` with the variables of all tasks, because a variable's references are resolved where it is used. */
 function withLayers(known: KnownNames, tasks: readonly Task[]): KnownNames {
   const names = new Set<string>()
-  for (const layer of new Set(tasks.flatMap((task) => task.layers))) addNames(layer, names)
+  for (const layer of layersOfTasks(tasks)) addNames(layer, names)
   return {
     used: known.used,
     has: (name) => known.has(name) || names.has(name),
@@ -104,7 +118,7 @@ function checkHosts(
   play: Play,
   tasks: readonly Task[],
   { inventory, library: { functions } }: Plan,
-  produced: ReadonlySet<string>,
+  { produced, suspects }: Readonly<Record<'produced' | 'suspects', ReadonlySet<string>>>,
   { extraVars, report }: CheckOptions,
 ): KnownHosts {
   for (const task of tasks) checkDelegate(task, inventory, report)
@@ -118,7 +132,7 @@ function checkHosts(
   // A file name may depend on the answer to a prompt.
   if (play.prompts.length === 0) checkVarsFiles(play.varsFilesOfHosts, hosts, scopeOf, report)
   checkSpecs(play.nodes, { inventory, hosts, layers, runtimeNames, report })
-  checkCycles(tasks, hosts, layers, inventory, report)
+  checkCycles(suspects, tasks, hosts, layers, inventory, report)
   return known
 }
 
@@ -149,7 +163,7 @@ function checkPlay(
   const notifyTargets = notifyTargetsOf(
     [play, ...includesIn(play.nodes)].flatMap(({ handlers }) => handlers ?? []),
   )
-  const checked = new Set<Layer>()
+  const checked = new Set(play.layers.map(({ vars }) => vars))
   const seen = new Set<Keywords>()
   // Adjacent tasks usually share their layers and keywords, so check those only when they change.
   let layers: readonly Layer[] | undefined
@@ -160,7 +174,7 @@ function checkPlay(
     if (layersChanged) {
       layers = task.layers
       names = extendNames(inPlay, layers)
-      const fresh = layers.filter((layer) => !checked.has(layer) && checked.add(layer))
+      const fresh = layers.filter(({ vars }) => !checked.has(vars) && checked.add(vars))
       checkLayers(fresh, anywhere, report)
     }
     if (layersChanged || task.keywords !== keywords) checkKeywords(task.keywords, names, report)
@@ -222,7 +236,7 @@ export function valuesOf(task: Task): (Compiled | undefined)[] {
   ]
   const conditions = action.kind === 'control' ? Object.values(action.conditions) : []
   const lists = [loopControl.breakWhen, task.notify, task.changedWhen, task.failedWhen, task.until]
-  return [singleValues, action.parts, ...conditions, ...lists].flat()
+  return singleValues.concat(action.parts, ...conditions, ...lists)
 }
 
 function checkKeywords(keywords: Keywords, names: KnownNames, report: Report): void {

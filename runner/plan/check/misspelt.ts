@@ -2,7 +2,7 @@ import { editDistance, type Report } from '../../errors.js'
 import { validateArgumentSpecModule } from '../../modules/control/validate-argument-spec.js'
 import type { SourceFile, Span } from '../../source.js'
 import type { Layer } from '../../vars/layers.js'
-import type { Task } from '../plays.js'
+import { layersOfTasks, type Task } from '../plays.js'
 
 /** The variables that the user sets, and the code that may read them. */
 interface Settings {
@@ -23,7 +23,8 @@ interface Settings {
  */
 export function checkMisspelt(settings: Settings, report: Report): void {
   const { inventory, extraVars, extraVarsOfFiles, playbookOptions, formerNames, tasks, used } = settings
-  const options = new Set([...playbookOptions, ...tasks.flatMap(optionsOf)])
+  const specs = [...new Set(tasks.map(specOf))]
+  const options = new Set([...playbookOptions, ...specs.flatMap((spec) => Object.keys(spec ?? {}))])
   if (options.size === 0) return
   const renamed = [...formerNames].filter(([name]) => options.has(name))
   for (const former of formerNames.values()) options.add(former)
@@ -64,15 +65,14 @@ function isRead(name: string, files: ReadonlySet<SourceFile>): boolean {
   return [...files].some(({ text }) => pattern.test(text))
 }
 
-/** Returns the options in the argument spec that a task validates. */
-function optionsOf({ action }: Task): string[] {
-  if (action.module !== validateArgumentSpecModule || action.kind !== 'control') return []
-  const args = action.args.constant?.value as { readonly argument_spec?: object } | undefined
-  return Object.keys(args?.argument_spec ?? {})
+/** Returns the argument spec that a task validates. */
+function specOf({ action }: Task): object | undefined {
+  if (action.module !== validateArgumentSpecModule || action.kind !== 'control') return undefined
+  return (action.args.constant?.value as { readonly argument_spec?: object } | undefined)?.argument_spec
 }
 
 function filesOf(tasks: readonly Task[], inventory: ReadonlySet<Layer>): ReadonlySet<SourceFile> {
-  const layers = new Set([...inventory, ...tasks.flatMap((task) => task.layers)])
+  const layers = new Set([...inventory, ...layersOfTasks(tasks)])
   const spans = [...layers].flatMap((layer) => [...layer.vars.values()].map(({ origin }) => origin.span))
   return new Set([...tasks.map(({ span }) => span), ...spans].flatMap((span) => span?.file ?? []))
 }

@@ -5,7 +5,7 @@ import {
   checkOption,
   validateArgumentSpecModule,
 } from '../../modules/control/validate-argument-spec.js'
-import type { Layer, Variable } from '../../vars/layers.js'
+import { isSameList, type Layer, type Variable } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
 import { typedValue } from '../../vars/typed.js'
 import type { PlanNode, Task } from '../plays.js'
@@ -29,18 +29,31 @@ export interface SpecChecks {
  */
 export function checkSpecs(nodes: readonly PlanNode[], checks: SpecChecks): void {
   const checked = new Set<Variable>()
+  const lastLayers = new Map<object, readonly Layer[]>()
   for (const task of nodes.flatMap(unconditionalTasks)) {
     if (task.action.module !== validateArgumentSpecModule || task.action.parts.length > 0) continue
     const { argument_spec } = task.action.args.constant!.value as {
       argument_spec: Readonly<Record<string, ArgumentOption>>
     }
+    // Many roles share a dependency. Its result can differ only if other layers define its options.
+    const layers = definingLayers(task, Object.keys(argument_spec), checks.layers)
+    const last = lastLayers.get(argument_spec)
+    if (last && isSameList(last, layers)) continue
+    lastLayers.set(argument_spec, layers)
     const options = Object.entries(argument_spec).filter(([name]) => !checks.runtimeNames.has(name))
-    const scopeOf = staticScopes(checks.inventory, [...checks.layers, ...task.layers])
+    const scopeOf = staticScopes(checks.inventory, [...checks.layers, ...layers])
     for (const host of checks.hosts) {
       const context = { host, scope: scopeOf(host), task, checked }
       for (const [name, option] of options) checkVariable(name, option, context, checks.report)
     }
   }
+}
+
+/** Returns the layers of a task that define these variables, or that declare aliases. */
+function definingLayers(task: Task, names: readonly string[], playLayers: readonly Layer[]): Layer[] {
+  const tables = new Set(playLayers.concat(task.layers).flatMap(({ aliases }) => aliases ?? []))
+  const allNames = names.concat(...[...tables].map((table) => names.flatMap((name) => table.get(name) ?? [])))
+  return task.layers.filter(({ vars, aliases }) => aliases || allNames.some((name) => vars.has(name)))
 }
 
 /** Returns the tasks that run unconditionally: those that do not depend on a condition, a loop or a failure. */

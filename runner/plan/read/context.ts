@@ -15,8 +15,8 @@ import type { SharedParts } from './role/types.js'
 export interface Deferral {
   /** The package directory, with a trailing slash. */
   readonly root: string
-  /** Whether one of the user's variables references this name. */
-  isNeeded(name: string): boolean
+  /** The names that the user's variables reference. */
+  readonly neededNames: readonly string[]
 }
 
 /** The state and services shared while a plan is loaded. */
@@ -33,6 +33,8 @@ export interface Reader {
   readonly shipped: readonly string[]
   /** The search path for collections, after the `collections` directory next to the playbook. */
   readonly collectionPaths: readonly string[]
+  /** The current names of renamed shipped roles, by their former names. */
+  readonly renamedRoles: ReadonlyMap<string, string>
   /** The cache of roles that loaded without errors, keyed by directory and variable files. */
   readonly roles: Map<string, SharedParts>
   /** Collects the directories of the roles that are used. */

@@ -115,6 +115,15 @@ describe('deferred includes', () => {
     expect(found).toEqual(problemsOf(false, variables))
   })
 
+  it('do not hide that a copied role has an incompatible module', () => {
+    const module = `import { defineControl, z } from 'tsplay'
+      export default defineControl({ name: 'k8s_manifest', doc: { summary: 'Apply', examples: [] }, args: z.strictObject({}), run: () => ({}) })`
+    const files = { 'roles/kube_modules/library/k8s_manifest.ts': module }
+    const found = problemsOf(true, '', files)
+    expect(JSON.stringify(found)).toContain('k8s_manifest')
+    expect(found).toEqual(problemsOf(false, '', files))
+  })
+
   it('do not hide an error in a user role that overrides a shipped one', () => {
     const files = { 'roles/kube_addons/tasks/asked.yaml': '- copi: {}\n' }
     const found = problemsOf(true, '', files)

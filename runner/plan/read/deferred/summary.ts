@@ -1,6 +1,6 @@
 import { constant } from '../../../expression/compiled.js'
 import { validateArgumentSpecModule } from '../../../modules/control/validate-argument-spec.js'
-import type { Layer } from '../../../vars/layers.js'
+import type { Layer, Variable } from '../../../vars/layers.js'
 import type { IncludeSummary, Task } from '../../plays.js'
 import type { ParseContext, Reader } from '../context.js'
 import { noKeywords } from '../inherit.js'
@@ -24,25 +24,41 @@ export function findSummary(
   const roles = splitNames(include.roles)
   const isShipped = (role: string) => roleFolder(role, context, reader) === `${deferral.root}roles/${role}`
   if (!roles.every(isShipped)) return undefined
-  const roleVariableNames = (kind: keyof ShippedRole) =>
+  const parts = [include, ...roles.flatMap((role) => shippedRoles.get(role) ?? [])]
+  const layers = parts.map(layerOf)
+  const sets = splitNames(include.sets)
+  const isDefined = (name: string) => sets.includes(name) || layers.some(({ vars }) => vars.has(name))
+  if (deferral.neededNames.some(isDefined)) return undefined
+  const namesOfRoles = (kind: keyof ShippedRole) =>
     roles.flatMap((role) => splitNames(shippedRoles.get(role)?.[kind] ?? ''))
-  const names = {
-    sets: splitNames(include.sets),
-    defines: [...splitNames(include.defines), ...roleVariableNames('defines')],
-    uses: [...splitNames(include.uses), ...roleVariableNames('uses')],
-    options: roleVariableNames('options'),
-  }
-  if ([...names.sets, ...names.defines].some(deferral.isNeeded)) return undefined
   return {
-    task: summaryTask(task, names),
-    secrets: roleVariableNames('secrets'),
+    task: summaryTask(task, layers, {
+      sets,
+      uses: splitNames(include.uses),
+      options: namesOfRoles('options'),
+    }),
+    secrets: namesOfRoles('secrets'),
   }
 }
 
-/** Creates a layer with placeholder values. Only the names matter, since cycles with user variables are already ruled out. */
-function layerOf(names: readonly string[]): Layer {
-  const placeholder = { value: constant(null), origin: { layer: 'role-vars' } } as const
-  return { name: 'role-vars', vars: new Map(names.map((name) => [name, placeholder])) }
+type Variables = Pick<ShippedRole, 'defines' | 'uses'>
+
+const placeholderLayers = new WeakMap<Variables, Layer>()
+
+/**
+ * Returns a layer with placeholder values. Only the names matter, since cycles with user variables are already ruled out.
+ * An unnamed variable holds the references. All includes of a role share its layer, so that each play checks it once.
+ */
+function layerOf(variables: Variables): Layer {
+  const known = placeholderLayers.get(variables)
+  if (known) return known
+  const origin = { layer: 'role-vars' } as const
+  const placeholder: Variable = { value: constant(null), origin }
+  const vars = new Map(splitNames(variables.defines).map((name) => [name, placeholder]))
+  vars.set('', { value: { names: new Set(splitNames(variables.uses)), evaluate: () => undefined }, origin })
+  const layer = { name: origin.layer, vars }
+  placeholderLayers.set(variables, layer)
+  return layer
 }
 
 /** Splits a space-separated list of names from shipped-includes.ts. */
@@ -51,12 +67,8 @@ export const splitNames = (text: string): string[] => (text === '' ? [] : text.s
 /** Creates a synthetic task that sets, uses and validates the same variables as the deferred tasks, for the plan checks. */
 function summaryTask(
   { id, order, layers, role, span }: Omit<Task, 'action'>,
-  {
-    sets,
-    defines,
-    uses,
-    options,
-  }: Readonly<Record<'sets' | 'defines' | 'uses' | 'options', readonly string[]>>,
+  added: readonly Layer[],
+  { sets, uses, options }: Readonly<Record<'sets' | 'uses' | 'options', readonly string[]>>,
 ): Task {
   return {
     kind: 'task',
@@ -74,7 +86,7 @@ function summaryTask(
     loopControl: { loopVar: 'item' },
     notify: [],
     produces: sets,
-    layers: [...layers, layerOf(defines)],
+    layers: [...layers, ...added],
     role,
     span,
     listen: [],

@@ -28,12 +28,14 @@ export function memoizeRead(read: (names: Names) => Included): (names: Names) =>
   }
 }
 
+const noArguments = z.strictObject({})
+
 /** Returns the no-op action that is displayed for an `include_…`. The strategy performs the actual include. */
 export function placeholderAction(name: string, parts: readonly Compiled[]): Task['action'] {
   const module = defineControl({
     name,
     doc: { summary: 'Run tasks of another file or role', examples: [] },
-    args: z.strictObject({}),
+    args: noArguments,
     run: () => ({}),
   })
   return { kind: 'control', module, args: constant({}), argumentNames: [], parts, conditions: {} }

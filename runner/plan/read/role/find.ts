@@ -21,17 +21,18 @@ function roleFolders({ playbookDir, role }: RoleSearchContext, reader: Reader): 
 /** Returns a role's directory, or undefined if it is not found. `namespace.collection.role` is looked up in collections. */
 export function roleFolder(name: string, context: RoleSearchContext, reader: Reader): string | undefined {
   const names = [name, ...(context.collections ?? []).map((collection) => `${collection}.${name}`)]
-  const renames = renameTable('roles', reader)
+  const { renamedRoles, files } = reader
+  for (const each of names)
+    for (const path of collectionPaths(each, 'roles', context.playbookDir, reader.collectionPaths))
+      if (files.isDirectory(path)) return path
   // A copy of a shipped role may have its former name.
-  const formerNames = [...renames.keys()].filter((former) => renames.get(former) === name)
-  const found = [
-    ...names.flatMap((each) => collectionPaths(each, 'roles', context.playbookDir, reader.collectionPaths)),
-    ...roleFolders(context, reader).flatMap((folder) =>
-      [name, ...formerNames].map((each) => resolve(folder, each)),
-    ),
-  ].find((candidate) => reader.files.isDirectory(candidate))
-  if (found) return found
-  const current = renames.get(name)
+  const formerNames = [...renamedRoles.keys()].filter((former) => renamedRoles.get(former) === name)
+  for (const folder of roleFolders(context, reader))
+    for (const each of [name, ...formerNames]) {
+      const path = resolve(folder, each)
+      if (files.isDirectory(path)) return path
+    }
+  const current = renamedRoles.get(name)
   return current && roleFolder(current, context, reader)
 }
 
@@ -39,13 +40,12 @@ export function roleFolder(name: string, context: RoleSearchContext, reader: Rea
 export const aliasFolder = ({ rolePaths }: Reader): string =>
   resolve(rolePaths.at(-1) ?? '', 'tsplay_aliases')
 
-const renameTable = (table: 'roles' | 'playbooks', reader: Reader): Map<string, string> =>
-  readRenames(table, dirname(aliasFolder(reader)), reader.files)
-
 /** Returns the current path of a shipped playbook that has moved. */
 export function movedPlaybook(path: string, reader: Reader): string | undefined {
   const folder = resolve(aliasFolder(reader), '../../playbooks')
-  const moved = renameTable('playbooks', reader).get(relative(folder, path))
+  const moved = readRenames('playbooks', dirname(aliasFolder(reader)), reader.files).get(
+    relative(folder, path),
+  )
   return moved && resolve(folder, moved)
 }
 

@@ -15,8 +15,12 @@ export const ownVariables = (role: Role): Layer[] => [role.defaults, role.vars]
 
 /** Appends the layers of these roles. A repeated role keeps only its last occurrence, which is the one that wins. */
 export function withRoles(outer: readonly Layer[], roles: readonly Role[]): Layer[] {
-  const all = [...outer, ...roles.flatMap(ownVariables)]
-  return all.filter(({ vars }, at) => all.findLastIndex((other) => other.vars === vars) === at)
+  const byVariables = new Map<Layer['vars'], Layer>()
+  for (const layer of outer.concat(...roles.map(ownVariables))) {
+    byVariables.delete(layer.vars)
+    byVariables.set(layer.vars, layer)
+  }
+  return [...byVariables.values()]
 }
 
 /**
