@@ -19,16 +19,17 @@ export interface Project {
   readonly files: Files
 }
 
-/** Finds a project's code: `library/` next to the playbooks and in the current directory, and the code of its roles. */
-export function findProjectCode(
-  { playbooks = [], cwd, rolePaths = [], files }: Project,
-  shipped: string,
-): CodeFile[] {
+function playbookDirsOf({ playbooks = [], cwd, files }: Project): string[] {
   const candidates = playbooks.flatMap((name) => [resolve(cwd, name), resolve(cwd, 'playbooks', name)])
-  const playbookDirs = candidates.filter((path) => files.isFile(path)).map((path) => dirname(path))
+  return candidates.filter((path) => files.isFile(path)).map((path) => dirname(path))
+}
+
+/** Returns the parent directory of each role of a project, by the role's name. */
+export function findProjectRoles(project: Project, shipped: string): ReadonlyMap<string, string> {
+  const { cwd, rolePaths = [], files } = project
   // Follow the role search order, so that the first of two roles with the same name is used.
   const folders = new Set([
-    ...playbookDirs.map((dir) => resolve(dir, 'roles')),
+    ...playbookDirsOf(project).map((dir) => resolve(dir, 'roles')),
     ...rolePaths,
     resolve(cwd, 'roles'),
   ])
@@ -36,9 +37,17 @@ export function findProjectCode(
   const roles = new Map<string, string>()
   for (const folder of folders)
     for (const role of rolesIn(folder, files)) if (!roles.has(role)) roles.set(role, folder)
+  return roles
+}
+
+/** Finds a project's code: `library/` next to the playbooks and in the current directory, and the code of its roles. */
+export function findProjectCode(project: Project, shipped: string): CodeFile[] {
+  const { cwd, files } = project
   return [
-    ...[...new Set([...playbookDirs, resolve(cwd)])].flatMap((dir) => codeIn(dir, 'library', files)),
-    ...[...roles].flatMap(([role, folder]) => findRoleCode(folder, role, files)),
+    ...[...new Set([...playbookDirsOf(project), resolve(cwd)])].flatMap((dir) =>
+      codeIn(dir, 'library', files),
+    ),
+    ...[...findProjectRoles(project, shipped)].flatMap(([role, folder]) => findRoleCode(folder, role, files)),
   ]
 }
 

@@ -31,7 +31,7 @@ export function loadLibrary(project: Project): Library {
     role !== undefined && replacedRole(role, folder, project.files) !== undefined
   // A copy may redefine the names of any shipped role, because code moves between roles from one release to the next.
   verifyCode(projectCode, (file) => (isCopy(file) ? [] : shipped), project.files)
-  return { ...createLibrary([...shipped, ...projectCode]), hasCopies: projectCode.some(isCopy) }
+  return createLibrary([...shipped, ...projectCode])
 }
 
 export const shippedLibrary = (): Library => createLibrary(loadShipped(shippedFolder('roles', diskFiles())))

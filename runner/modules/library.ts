@@ -6,8 +6,6 @@ import { canonicalName, findModule, modules } from './registry.js'
 
 /** The code that playbooks and roles add to a run. */
 export interface Library {
-  /** Whether a modified copy of a shipped role replaces shipped code. */
-  readonly hasCopies?: boolean
   /** Lazy loaders for the modules. Includes `setup`, extended with the roles' fact groups. */
   readonly modules: ReadonlyMap<string, () => AnyModule | ControlModule>
   readonly functions: RoleFunctions

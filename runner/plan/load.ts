@@ -4,8 +4,9 @@ import { exitCodes } from '../exit-codes.js'
 import { namesOf } from '../expression/compiled.js'
 import { isJinja } from '../expression/index.js'
 import { loadInventory } from '../inventory/index.js'
-import { readRenames } from '../library/copies.js'
+import { readRenames, replacedRole } from '../library/copies.js'
 import { shippedDigest } from '../library/digest.js'
+import { findProjectRoles } from '../library/find.js'
 import { loadLibrary } from '../library/load.js'
 import { shippedFolder } from '../library/shipped-folder.js'
 import type { Library } from '../modules/library.js'
@@ -119,7 +120,7 @@ export function loadPlan(given: PlanOptions): LoadedPlan {
     ...projectLibrary,
     functions: { ...projectLibrary.functions, plugins: options.python.jinja },
   }
-  if (!options.allowDeferral || library.hasCopies || !areShipped(options))
+  if (!options.allowDeferral || !areShipped(options) || hasRoleCopies(options))
     return loadWithLibrary(options, library)
   const root = `${dirname(shippedFolder('playbooks', options.files))}/`
   // The build-time summaries are stale if the shipped roles were edited after the build.
@@ -139,6 +140,14 @@ function areShipped(options: PlanOptions): boolean {
   const folder = shippedFolder('playbooks', options.files)
   return options.playbooks.every((name) =>
     findPlaybook(name, options, () => undefined).startsWith(`${folder}/`),
+  )
+}
+
+/** Whether the project replaces a shipped role. Its code and variables may not fit the tasks that the build has checked. */
+function hasRoleCopies(options: PlanOptions): boolean {
+  const shipped = shippedFolder('roles', options.files)
+  return [...findProjectRoles(options, shipped).keys()].some((role) =>
+    replacedRole(role, shipped, options.files),
   )
 }
 

@@ -7,6 +7,7 @@ import { shippedDigest } from '../../../runner/library/digest.js'
 import { loadPlan } from '../../../runner/plan/load.js'
 import type { Include, PlanNode, Play } from '../../../runner/plan/plays.js'
 import { summarized } from '../../../runner/plan/read/deferred/shipped-includes.js'
+import { diskFiles } from '../../../runner/syntax/files.js'
 import { summarizeIncludes } from '../../../scripts/bundle/built-includes.js'
 import { deferIncludes, loadIncludesEagerly } from '../../support/deferred-includes.js'
 import { temporaryFolder } from '../../support/playbook.js'
@@ -27,7 +28,8 @@ const load = (
     inventories: [inventory],
     playbooks: [playbook],
     extraVars: new Map(),
-    files: filesOfRun(),
+    // Shared files keep their parsed tasks, which would ignore the modules of a project.
+    files: cwd === root ? filesOfRun() : diskFiles(),
     cwd,
     allowDeferral,
   })
@@ -78,6 +80,15 @@ describe('deferred includes', () => {
     const { plays } = load('cluster.yaml', true).plan
     summarized.digest = digest
     expect(deferredIncludes(plays.flatMap(({ nodes }) => nodes))).toEqual([])
+  })
+
+  it.each([
+    ['firewall', false],
+    ['my_application', true],
+  ])('with a project role named %s, are deferred: %s', (role, isDeferred) => {
+    const cwd = temporaryFolder({ [`roles/${role}/tasks/main.yaml`]: '[]\n' })
+    const { plays } = load('status.yaml', true, { cwd }).plan
+    expect(deferredIncludes(plays.flatMap(({ nodes }) => nodes)).length > 0).toBe(isDeferred)
   })
 
   it('are loaded eagerly in user playbooks', () => {
