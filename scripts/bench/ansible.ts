@@ -57,7 +57,7 @@ async function mitogenSettings(): Promise<Record<string, string>> {
 }
 
 /** Stops the ssh masters whose control sockets are in a directory, then deletes the directory. */
-export async function stopControlMasters(folder: string): Promise<void> {
+async function stopControlMasters(folder: string): Promise<void> {
   const sockets = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isSocket())
   await Promise.all(
     sockets.map(({ name }) =>

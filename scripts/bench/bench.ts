@@ -4,8 +4,5 @@ import type { TestBed } from './test-bed.js'
 export interface Bench {
   /** The name used on the command line and for the section in the docs. */
   readonly name: string
-  /** The measurement, which runs either on the hosts of a dedicated lab or on the controller alone. */
-  readonly run:
-    | { readonly on: 'lab'; measure(bed: TestBed): Promise<string> }
-    | { readonly on: 'controller'; measure(): Promise<string> }
+  measure(bed: TestBed): Promise<string>
 }

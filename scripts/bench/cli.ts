@@ -1,35 +1,14 @@
 import { parseArgs } from 'node:util'
-import { addAgent } from './add-agent.js'
 import { compareWith } from './against.js'
 import type { Bench } from './bench.js'
-import { evaluations } from './evaluations.js'
-import { firstRun } from './first-run.js'
 import { fleet } from './fleet/fleet.js'
-import { languages } from './languages.js'
 import { mix } from './mix.js'
 import { writeSection } from './page.js'
-import { roundTrips } from './round-trips.js'
 import { scale } from './scale.js'
 import { secondRun } from './second-run.js'
-import { startUp } from './start-up.js'
 import { withTestBed } from './test-bed.js'
-import { trueCommand } from './true.js'
-import { upload } from './upload.js'
 
-const benches: readonly Bench[] = [
-  startUp,
-  evaluations,
-  roundTrips,
-  mix,
-  languages,
-  trueCommand,
-  scale,
-  upload,
-  firstRun,
-  secondRun,
-  addAgent,
-  fleet,
-]
+const benches: readonly Bench[] = [mix, secondRun, scale, fleet]
 
 /** Returns the named benchmarks, or all if no name is given. @throws Error for an unknown name */
 function selectBenches(names: readonly string[]): readonly Bench[] {
@@ -46,10 +25,8 @@ function report(name: string, section: string): void {
 
 async function main(names: readonly string[]): Promise<void> {
   const wanted = selectBenches(names)
-  for (const { name, run } of wanted) if (run.on === 'controller') report(name, await run.measure())
-  if (wanted.every(({ run }) => run.on === 'controller')) return
   await withTestBed(async (bed) => {
-    for (const { name, run } of wanted) if (run.on === 'lab') report(name, await run.measure(bed))
+    for (const { name, measure } of wanted) report(name, await measure(bed))
   })
 }
 

@@ -69,21 +69,3 @@ async function listen(server: Server): Promise<number> {
   if (address === null || typeof address === 'string') throw new Error('the proxy has no port')
   return address.port
 }
-
-/** Measures the round-trip time through a proxy, in ms. It exceeds twice the delay, because timers fire late. */
-export async function measureRoundTrip(delayMs: number): Promise<number> {
-  const echo = createServer({ noDelay: true }, (socket) => socket.pipe(socket))
-  const proxy = await startDelayProxy({ host: '127.0.0.1', port: await listen(echo) }, delayMs)
-  const socket = connect({ host: '127.0.0.1', port: proxy.port, noDelay: true })
-  const times: number[] = []
-  for (let i = 0; i < 20; i++) {
-    const sent = performance.now()
-    socket.write('.')
-    await once(socket, 'data')
-    times.push(performance.now() - sent)
-  }
-  socket.destroy()
-  await proxy.close()
-  echo.close()
-  return times.sort((a, b) => a - b)[times.length / 2]!
-}

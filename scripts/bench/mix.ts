@@ -11,7 +11,7 @@ import { type Finished, keepsConnections, runProcess, runTsplay, warmConnections
 import { checkResults, renderDeploy, renderPyinfraInventory, runPyinfra } from './pyinfra.js'
 import type { TestBed } from './test-bed.js'
 
-export interface Contender {
+interface Contender {
   readonly name: string
   /** The number of rounds, each with a first and a second run. */
   readonly rounds: number
@@ -23,7 +23,7 @@ export interface Contender {
 }
 
 /** The duration of each run, in seconds. */
-export interface Times {
+interface Times {
   readonly first: number[]
   readonly second: number[]
 }
@@ -31,24 +31,22 @@ export interface Times {
 const [withKeeper, defaultRun, bareLoop] = ['tsplay --keep-connections', 'tsplay', 'bare ssh2 loop']
 /** tsplay and the bare loop need more rounds, because they differ by less than the variation between runs. */
 const preciseRounds = 11
+const peerRounds = 3
 const ansible = peerTitle('ansible-core')
 
 /** Measures a first and second run of the task mix on ten hosts: tsplay, pyinfra, Ansible, Mitogen and a bare ssh2 loop. */
 export const mix: Bench = {
   name: 'mix',
-  run: {
-    on: 'lab',
-    async measure(bed) {
-      await installPeers()
-      const contenders = await contendersOn(bed)
-      const times = new Map(contenders.map(({ name }) => [name, { first: [], second: [] } as Times]))
-      const rounds = Math.max(...contenders.map(({ rounds }) => rounds))
-      // Alternate between the contenders, so that temporary load affects all equally.
-      for (let round = 0; round < rounds; round++)
-        for (const contender of contenders)
-          if (round < contender.rounds) await timeContender(bed, contender, times.get(contender.name)!)
-      return describe(contenders, times)
-    },
+  async measure(bed) {
+    await installPeers()
+    const contenders = await contendersOn(bed)
+    const times = new Map(contenders.map(({ name }) => [name, { first: [], second: [] } as Times]))
+    const rounds = Math.max(...contenders.map(({ rounds }) => rounds))
+    // Alternate between the contenders, so that temporary load affects all equally.
+    for (let round = 0; round < rounds; round++)
+      for (const contender of contenders)
+        if (round < contender.rounds) await timeContender(bed, contender, times.get(contender.name)!)
+    return describe(contenders, times)
   },
 }
 
@@ -72,21 +70,21 @@ async function contendersOn(bed: TestBed): Promise<Contender[]> {
     { name: bareLoop, rounds: preciseRounds, run: () => runProcess(['node', bare, bareInput]) },
     {
       name: peerTitle('pyinfra'),
-      rounds: 3,
+      rounds: peerRounds,
       run: () => runPyinfra(pyinfraHosts, deploy, bed.hosts.length),
       check: ({ stderr }, changed) => checkResults(stderr, tasks, bed.hosts.length, changed),
     },
     {
       name: `Ansible with ${peerTitle('mitogen')}`,
-      rounds: 2,
+      rounds: peerRounds,
       run: () => runAnsible(args, { forks: 50, mitogen: true }),
     },
-    { name: ansible, rounds: 1, run: () => runAnsible(args, { forks: 50 }) },
+    { name: ansible, rounds: peerRounds, run: () => runAnsible(args, { forks: 50 }) },
   ]
 }
 
 /** Cleans the hosts, then times the first and the second run of one contender. */
-export async function timeContender(bed: TestBed, contender: Contender, times: Times): Promise<void> {
+async function timeContender(bed: TestBed, contender: Contender, times: Times): Promise<void> {
   await Promise.all(bed.hosts.map(({ name }) => bed.onHost(name, `rm -rf ${mixFolder}`)))
   await contender.prepare?.()
   const changes = mixChanges(mixTasks()) * bed.hosts.length

@@ -12,15 +12,9 @@ export function replaceBetween(text: string, name: string, body: string): string
   return `${text.slice(0, from + start.length)}${body}${text.slice(to)}`
 }
 
-const mainSections = ['mix', 'second-run', 'true', 'scale', 'fleet']
-
-/** Returns the docs page that contains the section of a benchmark. */
-export const pageOf = (name: string): string =>
-  mainSections.includes(name) ? 'docs/benchmarks.md' : 'docs/benchmark-details.md'
-
 /** Writes the section of a benchmark, with a description of the machine. */
 export function writeSection(name: string, body: string): void {
-  write(pageOf(name), name, `\nMeasured on ${machine()}.\n\n${body.trim()}\n`)
+  write('docs/benchmarks.md', name, `\nMeasured on ${machine()}.\n\n${body.trim()}\n`)
 }
 
 /** Writes a measured value between its markers in the README. */

@@ -5,8 +5,6 @@ export interface Usage {
   readonly cpuSeconds: number
   /** The peak resident memory. */
   readonly residentKiB: number
-  /** The data read from disk, excluding page cache hits. */
-  readonly diskKiB: number
 }
 
 /** A finished process. `seconds` is measured from just before the spawn until its output is closed. */
@@ -25,7 +23,7 @@ export interface ProcessOptions {
 }
 
 /** The command line that starts the built tsplay. */
-export const tsplay = ['node', 'dist/runner/cli.cjs'] as const
+const tsplay = ['node', 'dist/runner/cli.cjs'] as const
 
 /** Options for runs that reuse the connections of the previous run. */
 export const keepsConnections = { env: { TSPLAY_KEEP_CONNECTIONS: '60' } }
@@ -81,11 +79,10 @@ export function runUnchecked(command: readonly string[], options: ProcessOptions
 
 const usageMark = 'tsplay-bench-usage '
 /** A preload script that prints the resource usage of the process to stderr on exit. */
-const usageHook = `import { readFileSync, writeSync } from 'node:fs'
+const usageHook = `import { writeSync } from 'node:fs'
 process.on('exit', () => {
   const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage()
-  const disk = /^read_bytes: (\\d+)$/m.exec(readFileSync('/proc/self/io', 'utf8'))[1] / 1024
-  writeSync(2, '\\n${usageMark}' + [(userCPUTime + systemCPUTime) / 1e6, maxRSS, disk].join(' ') + '\\n')
+  writeSync(2, '\\n${usageMark}' + [(userCPUTime + systemCPUTime) / 1e6, maxRSS].join(' ') + '\\n')
 })`
 
 /** Runs the built tsplay, and keeps its connections open for the next run. */
@@ -106,7 +103,7 @@ export async function measureTsplay(
   const hook = `data:text/javascript,${encodeURIComponent(usageHook)}`
   const [node, ...rest] = tsplay
   const finished = await runProcess([node, '--import', hook, ...rest, ...args], options)
-  const [, cpu, resident, disk] = new RegExp(`${usageMark}(\\S+) (\\d+) (\\d+)`).exec(finished.stderr) ?? []
-  const usage = { cpuSeconds: Number(cpu), residentKiB: Number(resident), diskKiB: Number(disk) }
+  const [, cpu, resident] = new RegExp(`${usageMark}(\\S+) (\\d+)`).exec(finished.stderr) ?? []
+  const usage = { cpuSeconds: Number(cpu), residentKiB: Number(resident) }
   return { ...finished, usage }
 }

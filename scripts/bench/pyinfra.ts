@@ -6,11 +6,6 @@ import { type Finished, runProcess } from './process.js'
 /** Formats a value as a Python literal. JSON strings, numbers and objects are valid Python. */
 const literal = (value: unknown): string => JSON.stringify(value)
 
-/** Replaces `*` in known_hosts with the list of hosts, because paramiko does not support wildcards. */
-export function withoutWildcards(knownHosts: string, hosts: readonly BenchHost[]): string {
-  return knownHosts.replace(/^\*/gm, hosts.map(({ address, port }) => `[${address}]:${port}`).join(','))
-}
-
 export function renderPyinfraInventory(hosts: readonly BenchHost[], access: Access): string {
   const lines = hosts.map(({ name, address, port }) => {
     const data = {

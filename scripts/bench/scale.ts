@@ -6,7 +6,7 @@ import { withManyHosts } from './many-hosts.js'
 import { table } from './page.js'
 import { measureTsplay, runTsplay } from './process.js'
 
-const counts = [100, 250, 1000, 5000]
+const counts = [100, 1000]
 
 interface Measurement {
   readonly hosts: number
@@ -15,27 +15,24 @@ interface Measurement {
   readonly residentKiB: number
 }
 
-/** Runs 20 tasks on 100 to 5,000 hosts. Measures the controller's cost per host, and whether it grows with the host count. */
+/** Runs 20 tasks on 100 and 1,000 hosts. Measures the controller's cost per host, and whether it grows with the host count. */
 export const scale: Bench = {
   name: 'scale',
-  run: {
-    on: 'lab',
-    measure: (bed) =>
-      withManyHosts(bed, async (inventoryOf) => {
-        const playbook = bed.write('scale.yaml', renderPlaybook(scaleTasks()))
-        // All addresses are one machine, so apply the changes first. The measured runs then all do the same work.
-        await runTsplay(['-i', inventoryOf(1), playbook, '--output', 'plain'])
-        const measured: Measurement[] = []
-        for (const hosts of counts) {
-          const args = ['-i', inventoryOf(hosts), playbook, '--output', 'plain']
-          const { seconds, stdout, usage } = await measureTsplay(args, { timeoutMs: 1_800_000 })
-          checkRecap(stdout, hosts, 0)
-          measured.push({ hosts, seconds, ...usage })
-          console.log(`${hosts} hosts: ${seconds.toFixed(2)} s`)
-        }
-        return describe(measured)
-      }),
-  },
+  measure: (bed) =>
+    withManyHosts(bed, async (inventoryOf) => {
+      const playbook = bed.write('scale.yaml', renderPlaybook(scaleTasks()))
+      // All addresses are one machine, so apply the changes first. The measured runs then all do the same work.
+      await runTsplay(['-i', inventoryOf(1), playbook, '--output', 'plain'])
+      const measured: Measurement[] = []
+      for (const hosts of counts) {
+        const args = ['-i', inventoryOf(hosts), playbook, '--output', 'plain']
+        const { seconds, stdout, usage } = await measureTsplay(args, { timeoutMs: 1_800_000 })
+        checkRecap(stdout, hosts, 0)
+        measured.push({ hosts, seconds, ...usage })
+        console.log(`${hosts} hosts: ${seconds.toFixed(2)} s`)
+      }
+      return describe(measured)
+    }),
 }
 
 function scaleTasks(): MixTask[] {

@@ -21,31 +21,28 @@ const variants: readonly { readonly name: string; readonly options: ProcessOptio
 /** Measures a run of cluster.yaml that changes nothing, on three servers and two agents. */
 export const secondRun: Bench = {
   name: 'second-run',
-  run: {
-    on: 'lab',
-    async measure(bed) {
-      const args = ['cluster.yaml', '--output', 'plain', '-i', bed.write('cluster.yaml', fiveHosts())]
-      checkRecap((await runTsplay(args)).stdout, 5, 'any') // Creates the cluster if it does not exist.
-      const near = await medians(args, rounds.near)
-      const far = await delayedMedians(bed, args, farMs)
-      const farther = await delayedMedians(bed, args, fartherMs)
-      writeFigure('second-run', `${near[0]!.toFixed(1)} s`)
-      const rows = variants.map(({ name }, index) => [
-        name,
-        near[index]!.toFixed(2),
-        far[index]!.toFixed(2),
-        farther[index]!.toFixed(2),
-        formatAndCheck(
-          `${name}, round trips`,
-          ((farther[index]! - far[index]!) * 1000) / (fartherMs - farMs),
-          '≤',
-          15,
-          0,
-        ),
-      ])
-      const head = ['', 'no delay, s', `${farMs} ms, s`, `${fartherMs} ms, s`, 'round trips in a row']
-      return `${table(head, rows)}\n\nMedians of ${rounds.near} runs; with a delay, of ${rounds.far}.`
-    },
+  async measure(bed) {
+    const args = ['cluster.yaml', '--output', 'plain', '-i', bed.write('cluster.yaml', fiveHosts())]
+    checkRecap((await runTsplay(args)).stdout, 5, 'any') // Creates the cluster if it does not exist.
+    const near = await medians(args, rounds.near)
+    const far = await delayedMedians(bed, args, farMs)
+    const farther = await delayedMedians(bed, args, fartherMs)
+    writeFigure('second-run', `${near[0]!.toFixed(1)} s`)
+    const rows = variants.map(({ name }, index) => [
+      name,
+      near[index]!.toFixed(2),
+      far[index]!.toFixed(2),
+      farther[index]!.toFixed(2),
+      formatAndCheck(
+        `${name}, round trips`,
+        ((farther[index]! - far[index]!) * 1000) / (fartherMs - farMs),
+        '≤',
+        15,
+        0,
+      ),
+    ])
+    const head = ['', 'no delay, s', `${farMs} ms, s`, `${fartherMs} ms, s`, 'round trips in a row']
+    return `${table(head, rows)}\n\nMedians of ${rounds.near} runs; with a delay, of ${rounds.far}.`
   },
 }
 
@@ -85,7 +82,7 @@ async function delayedMedians(bed: TestBed, args: readonly string[], roundTripMs
 }
 
 /** Renders the lab inventory, limited to three servers and two agents. */
-export function fiveHosts(): string {
+function fiveHosts(): string {
   const state = readState(labDir())!
   const firstHosts = (kind: string, count: number) =>
     state.hosts.filter((host) => host.kind === kind).slice(0, count)

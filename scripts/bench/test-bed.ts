@@ -1,7 +1,9 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import type { Lab } from '../../test/lab/lab.js'
+import { type Lab, labDown, labUp } from '../../test/lab/lab.js'
+import { labDir, labFiles } from '../../test/lab/paths.js'
+import { readState } from '../../test/lab/state.js'
 import type { Access, BenchHost } from './lib/inventory.js'
 
 /** Ten hosts in a dedicated lab, with Python for Ansible, and a temporary directory for the files of a benchmark. */
@@ -17,8 +19,6 @@ export interface TestBed {
   onHost(name: string, command: string): Promise<string>
   /** Resets a host to its initial state. */
   fresh(name: string): Promise<void>
-  /** Grows the lab to this many hosts: three servers, and agents. The new hosts stay until the lab is taken down. */
-  grow(nodes: number): Promise<void>
   /** Returns credentials that accept the host key of this host at any address and port, for proxies and extra addresses. */
   accessAs(name: string): Access
 }
@@ -30,28 +30,18 @@ export interface TestBed {
 export async function withTestBed<T>(work: (bed: TestBed) => Promise<T>): Promise<T> {
   process.env.TSPLAY_LAB_DIR ??= resolve(import.meta.dirname, '../../.lab/bench')
   process.env.TSPLAY_LAB_PACKAGES ??= 'python3'
-  // Imported lazily, so that benchmarks without hosts do not need the lab's dependencies.
-  const { labDown, labUp } = await import('../../test/lab/lab.js')
-  const { labDir } = await import('../../test/lab/paths.js')
-  const { readState } = await import('../../test/lab/state.js')
   const wasUp = readState(labDir()) !== undefined
   const folder = mkdtempSync(join(tmpdir(), 'tsb-'))
   try {
-    return await work(
-      await createTestBed(
-        (nodes) => labUp({ nodes, servers: 3 }, (line) => console.error(`lab: ${line}`)),
-        folder,
-      ),
-    )
+    const lab = await labUp({ nodes: 10, servers: 3 }, (line) => console.error(`lab: ${line}`))
+    return await work(createTestBed(lab, folder))
   } finally {
     rmSync(folder, { recursive: true, force: true })
     if (!wasUp) await labDown()
   }
 }
 
-async function createTestBed(up: (nodes: number) => Promise<Lab>, folder: string): Promise<TestBed> {
-  const lab = await up(10)
-  const { labFiles } = await import('../../test/lab/paths.js')
+function createTestBed(lab: Lab, folder: string): TestBed {
   const { key, knownHosts } = labFiles(lab.dir)
   const hosts = lab.hosts.slice(0, 10).map(({ name, address }) => ({ name, address, port: 22 }))
   const write = (name: string, text: string): string => {
@@ -70,9 +60,6 @@ async function createTestBed(up: (nodes: number) => Promise<Lab>, folder: string
       throw new Error(`${name}: ${command} ended with ${code}: ${stderr}`)
     },
     fresh: (name) => lab.fresh(name),
-    async grow(nodes) {
-      await up(nodes)
-    },
     accessAs(name) {
       const { address } = hosts.find((host) => host.name === name)!
       const lines = readFileSync(knownHosts, 'utf8').split('\n')

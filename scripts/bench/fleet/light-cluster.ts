@@ -6,29 +6,20 @@ import { manyHosts, withManyHosts } from '../many-hosts.js'
 import { runTsplay } from '../process.js'
 import type { TestBed } from '../test-bed.js'
 
-/** Three servers with the k3s stand-in, and many "light" agents: extra addresses of one real agent, sharing its files. */
-export interface LightCluster {
-  /** Registers or deletes Nodes until the cluster has this many hosts. Returns the inventory arguments. */
-  resize(hosts: number): Promise<string[]>
-  /** Resets a real host, and returns the arguments that add it to the inventory. */
-  newAgent(): Promise<string[]>
-}
+/** Registers or deletes Nodes until the cluster has this many hosts. Returns the inventory arguments. */
+type Resize = (hosts: number) => Promise<string[]>
 
 const script = '/usr/local/sbin/tsplay-light-agent'
 /** Light agents send no heartbeats, so the stand-in must not mark them NotReady. */
 const knobs = JSON.stringify({ knobs: { nodeGraceMs: 86_400_000, heartbeatMs: 86_400_000 } })
-/** A pod network large enough for 1,024 nodes. */
-const podNetwork = { 'cluster-cidr': '10.44.0.0/14' }
+/** A pod network large enough for 4,096 nodes. */
+const podNetwork = { 'cluster-cidr': '10.48.0.0/12' }
 
-export async function withLightCluster<T>(
-  bed: TestBed,
-  work: (cluster: LightCluster) => Promise<T>,
-): Promise<T> {
+/** Three servers with the k3s stand-in, and many "light" agents: extra addresses of one real agent, sharing its files. */
+export async function withLightCluster<T>(bed: TestBed, work: (resize: Resize) => Promise<T>): Promise<T> {
   const state = readState(labDir())!
   const servers = state.hosts.filter(({ kind }) => kind === 'server')
-  const [joiningAgent, sharedAgent] = bed.hosts
-    .slice(-2)
-    .map(({ name }) => state.hosts.find((host) => host.name === name)!)
+  const sharedAgent = state.hosts.find(({ name }) => name === bed.hosts.at(-1)!.name)!
   const inventoryOf = (name: string, hosts: typeof servers): string[] => [
     '-i',
     bed.write(name, renderInventory(labDir(), { ...state, hosts })),
@@ -37,7 +28,7 @@ export async function withLightCluster<T>(
   const put = (host: string, path: string, text: string): Promise<string> =>
     bed.onHost(host, `mkdir -p "$(dirname ${path})" && cat >${path} <<'TSPLAY'\n${text}\nTSPLAY`)
 
-  for (const { name } of [...servers, sharedAgent!]) {
+  for (const { name } of [...servers, sharedAgent]) {
     await bed.fresh(name)
     await put(name, '/etc/tsplay-lab/k3s-faults.json', knobs)
   }
@@ -45,9 +36,9 @@ export async function withLightCluster<T>(
     '-i',
     bed.write('settings.yaml', JSON.stringify({ all: { vars: { server_config_yaml: podNetwork } } })),
   ]
-  await runTsplay([...inventoryOf('real.yaml', [...servers, sharedAgent!]), ...settings, 'cluster.yaml'])
-  await put(sharedAgent!.name, script, readFileSync(new URL('light-agent.sh', import.meta.url), 'utf8'))
-  const node = await kubectl(`get node ${sharedAgent!.name} -o json`)
+  await runTsplay([...inventoryOf('real.yaml', [...servers, sharedAgent]), ...settings, 'cluster.yaml'])
+  await put(sharedAgent.name, script, readFileSync(new URL('light-agent.sh', import.meta.url), 'utf8'))
+  const node = await kubectl(`get node ${sharedAgent.name} -o json`)
 
   const resize = async (hosts: number, knownHosts: string): Promise<string[]> => {
     const agents = manyHosts(hosts - servers.length)
@@ -59,7 +50,7 @@ export async function withLightCluster<T>(
     for (let at = 0; at < missing.length; at += 20) {
       const items = missing.slice(at, at + 20).map(({ name, address }) => {
         const copy = JSON.parse(
-          node.replaceAll(sharedAgent!.name, name).replaceAll(sharedAgent!.address, address),
+          node.replaceAll(sharedAgent.name, name).replaceAll(sharedAgent.address, address),
         )
         return { ...copy, metadata: { ...copy.metadata, uid: undefined, resourceVersion: undefined } }
       })
@@ -80,15 +71,9 @@ export async function withLightCluster<T>(
       bed.write(`light-${hosts}.yaml`, JSON.stringify(inventory)),
     ]
   }
-  const newAgent = async (): Promise<string[]> => {
-    await bed.fresh(joiningAgent!.name)
-    await kubectl(`delete node ${joiningAgent!.name} --ignore-not-found`)
-    await kubectl(`-n kube-system delete secret ${joiningAgent!.name}.node-password.k3s --ignore-not-found`)
-    return inventoryOf('joiner.yaml', [joiningAgent!])
-  }
   return withManyHosts(
     bed,
-    (_, { knownHosts }) => work({ resize: (hosts) => resize(hosts, knownHosts), newAgent }),
+    (_, { knownHosts }) => work((hosts) => resize(hosts, knownHosts)),
     `ForceCommand sh ${script}\n`,
   )
 }

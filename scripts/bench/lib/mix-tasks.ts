@@ -44,18 +44,6 @@ export function renderPlaybook(tasks: readonly MixTask[], hosts = 'all'): string
   return [`- hosts: ${hosts}`, '  gather_facts: false', '  tasks:', ...lines, ''].join('\n')
 }
 
-/** Like `renderPlaybook`, but with the directory as a template variable and a condition on every task. */
-export function renderTemplated(tasks: readonly MixTask[], language: 'jinja' | 'javascript'): string {
-  const [folder, condition] =
-    language === 'jinja'
-      ? ['{{ folder }}', "inventory_hostname != 'none' and folder is defined"]
-      : ['<%= folder %>', "inventory_hostname !== 'none' && folder !== undefined"]
-  return renderPlaybook(tasks)
-    .replaceAll(/^( {4}- \{.*) \}$/gm, `$1, when: "${condition}" }`)
-    .replaceAll(new RegExp(`(?<=: )${mixFolder}([^,]*)`, 'g'), `"${folder}$1"`)
-    .replace('  tasks:', `  vars: { folder: ${mixFolder} }\n  tasks:`)
-}
-
 function renderTask(task: MixTask): string {
   switch (task.kind) {
     case 'copy':

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
 import { afterEach, describe, expect, it } from 'vitest'
-import { type DelayProxy, measureRoundTrip, startDelayProxy } from '../../../scripts/bench/delay-proxy.js'
+import { type DelayProxy, startDelayProxy } from '../../../scripts/bench/delay-proxy.js'
 
 let server: Server
 let proxy: DelayProxy
@@ -56,10 +56,5 @@ describe('the delay proxy', () => {
     const ended = once(socket.resume(), 'end')
     await proxy.close()
     await ended
-  })
-
-  it('measures its round-trip time', async () => {
-    await connectViaProxy(1, () => {})
-    expect(await measureRoundTrip(20)).toBeGreaterThanOrEqual(39)
   })
 })

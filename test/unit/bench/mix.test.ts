@@ -3,12 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { bareTask } from '../../../scripts/bench/bare-scripts.js'
 import { renderInventory } from '../../../scripts/bench/lib/inventory.js'
-import {
-  mixChanges,
-  mixTasks,
-  renderPlaybook,
-  renderTemplated,
-} from '../../../scripts/bench/lib/mix-tasks.js'
+import { mixChanges, mixTasks, renderPlaybook } from '../../../scripts/bench/lib/mix-tasks.js'
 import { checkRecap, readRecap } from '../../../scripts/bench/lib/recap.js'
 import { runProcess, runUnchecked } from '../../../scripts/bench/process.js'
 import { play } from '../../support/playbook.js'
@@ -33,12 +28,9 @@ describe('the task mix', () => {
   })
 })
 
-it.each(['jinja', 'javascript'] as const)('the task mix in %s passes the syntax check', async (language) => {
-  const text = renderTemplated(mixTasks(), language)
-  const folder = language === 'jinja' ? '{{ folder }}' : '<%= folder %>'
-  expect(text.split(folder)).toHaveLength(36)
-  expect(text.match(/, when: /g)).toHaveLength(50)
-  expect(await play(text, { args: ['--syntax-check'] })).toMatchObject({ exitCode: 0, stderr: '' })
+it('the task mix passes the syntax check', async () => {
+  const ran = await play(renderPlaybook(mixTasks()), { args: ['--syntax-check'] })
+  expect(ran).toMatchObject({ exitCode: 0, stderr: '' })
 })
 
 describe('bareTask, run through a real sh', () => {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { pageOf, replaceBetween, table } from '../../../scripts/bench/page.js'
+import { replaceBetween, table } from '../../../scripts/bench/page.js'
 
 const page = 'before\n<!-- a -->\nold\n<!-- /a -->\nbetween\n<!-- ab -->\n<!-- /ab -->\n'
 
@@ -13,8 +13,8 @@ describe('replaceBetween', () => {
   it('throws if the markers are missing', () =>
     expect(() => replaceBetween(page, 'b', 'new')).toThrow("no place 'b'"))
 
-  const sections = ['mix', 'round-trips', 'true', 'scale', 'upload', 'start-up', 'second-run']
-  const places = sections.map((name) => [pageOf(name), name] as const)
+  const sections = ['mix', 'second-run', 'scale', 'fleet']
+  const places = sections.map((name) => ['docs/benchmarks.md', name] as const)
   const figures = ['second-run', 'mix'].map((name) => ['README.md', name] as const)
   it.each([...places, ...figures])('%s has markers for %s', (file, name) => {
     const text = readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8')

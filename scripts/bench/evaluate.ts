@@ -1,3 +1,0 @@
-import { measureEvaluations } from './language-kinds.js'
-
-console.log(measureEvaluations())
