@@ -5,8 +5,8 @@ import { connect, createServer, type Server, type Socket } from 'node:net'
 export interface DelayProxy {
   readonly port: number
   /**
-   * Returns how often the client sent data after having received some. For a client that waits for each response, this is the
-   * number of round trips, regardless of machine load. A response that arrives while the client is still sending also counts.
+   * Returns the length of the longest chain of requests in which each was sent after a reply to the one before. Requests that
+   * are in flight together count once, however their packets are split.
    */
   trips(): number
   close(): Promise<void>
@@ -22,17 +22,32 @@ export async function startDelayProxy(
 ): Promise<DelayProxy> {
   const open = new Set<Socket>()
   let trips = 0
-  let serverReplied = true
+  /** The number of the last round trip that has reached the server, and of the last one that has returned. */
+  let arrived = 0
+  let answered = 0
   const server = createServer({ allowHalfOpen: true, noDelay: true }, (client) => {
     const upstream = connect({ ...target, allowHalfOpen: true, noDelay: true })
     client.on('data', () => {
-      if (serverReplied) trips++
-      serverReplied = false
+      trips = answered + 1
+      setTimeout(
+        (trip) => {
+          arrived = trip
+        },
+        delayMs,
+        trips,
+      )
     })
-    relay(client, upstream, delayMs, open, () => {})
-    relay(upstream, client, delayMs, open, () => {
-      serverReplied = true
-    })
+    upstream.on('data', () =>
+      setTimeout(
+        (trip) => {
+          answered = trip
+        },
+        delayMs,
+        arrived,
+      ),
+    )
+    relay(client, upstream, delayMs, open)
+    relay(upstream, client, delayMs, open)
   })
   const port = await listen(server)
   return {
@@ -46,7 +61,7 @@ export async function startDelayProxy(
 }
 
 /** Forwards data with a delay. Timers of equal duration fire in the order they were set, so the bytes stay in order. */
-function relay(from: Socket, to: Socket, delayMs: number, open: Set<Socket>, onForwarded: () => void): void {
+function relay(from: Socket, to: Socket, delayMs: number, open: Set<Socket>): void {
   open.add(from)
   const later = (work: () => void): void => {
     setTimeout(work, delayMs)
@@ -54,7 +69,6 @@ function relay(from: Socket, to: Socket, delayMs: number, open: Set<Socket>, onF
   from.on('data', (chunk: Buffer) =>
     later(() => {
       if (to.writable) to.write(chunk)
-      onForwarded()
     }),
   )
   from.on('end', () => later(() => to.end()))

@@ -33,7 +33,7 @@ const numbers = (count: number): number[] => Array.from({ length: count }, (_, i
 /** The tolerance for the login, whose number of round trips varies with packet timing. */
 const loginTolerance = 3
 
-/** Returns the number of round trips for a run of these tasks, including an initial task that connects. */
+/** Returns the number of round trips for a run of these tasks, including two initial tasks. */
 async function countRoundTrips(tasks: readonly string[]): Promise<number> {
   const key = readFileSync(folder.knownHosts, 'utf8')
     .split('\n')
@@ -50,7 +50,8 @@ async function countRoundTrips(tasks: readonly string[]): Promise<number> {
       '- hosts: all',
       '  gather_facts: false',
       '  tasks:',
-      '    - command: "true"',
+      // They connect, and let the prefetch window grow to its full size. A change would shrink it.
+      ...numbers(2).map(() => '    - { command: "true", changed_when: false }'),
       ...tasks.map((task) => `    - ${task}`),
       '',
     ].join('\n'),
