@@ -1,12 +1,11 @@
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { dirname, join, resolve } from 'node:path'
+import { join, resolve } from 'node:path'
 import { type BuildOptions, build, type Plugin } from 'esbuild'
 import { loadersSource } from '../../runner/library/compile.js'
 import { findShippedCode } from '../../runner/library/shipped-code.js'
 import { builtIncludes } from './built-includes.js'
-import { lazyRegistry } from './lazy-modules.js'
 
 /**
  * Bundles the program into a single file, program.cjs, and generates its V8 code cache (see built-program.ts). Otherwise, reading
@@ -66,18 +65,6 @@ const withRoleCode: Plugin = {
   },
 }
 
-/** Makes each module load on first use. */
-const withLazyModules: Plugin = {
-  name: 'with-lazy-modules',
-  setup({ onLoad }) {
-    onLoad({ filter: /\/runner\/modules\/(registry|control\/index)\.ts$/ }, ({ path }) => ({
-      contents: lazyRegistry(readFileSync(path, 'utf8')),
-      loader: 'ts',
-      resolveDir: dirname(path),
-    }))
-  },
-}
-
 /** Makes the CLI entry point load the bundled program instead of the source. */
 const builtProgram: Plugin = {
   name: 'built-program',
@@ -96,13 +83,10 @@ const common = {
   logLevel: 'warning',
 } satisfies BuildOptions
 
-/** Shims `import.meta.url`, which CommonJS lacks, and `performance.now`, which would load Node's profiling modules. */
+/** Shims `import.meta.url`, which CommonJS lacks. */
 const cjsShims = {
-  define: { 'import.meta.url': 'ownUrl', 'performance.now': 'ownTime' },
-  banner: {
-    js: `const ownUrl = require('node:url').pathToFileURL(__filename).href;
-const ownTime = () => { const [seconds, rest] = process.hrtime(); return seconds * 1000 + rest / 1e6 };`,
-  },
+  define: { 'import.meta.url': 'ownUrl' },
+  banner: { js: "const ownUrl = require('node:url').pathToFileURL(__filename).href;" },
 } satisfies BuildOptions
 
 await build({
@@ -115,7 +99,7 @@ await build({
   minifyWhitespace: true,
   lineLimit: 160,
   external: ['esbuild', 'cpu-features'],
-  plugins: [englishOnly, ssh2NativeAddon, withoutHttp, withIncludes, withRoleCode, withLazyModules],
+  plugins: [englishOnly, ssh2NativeAddon, withoutHttp, withIncludes, withRoleCode],
   // A script with a code cache can use require, but not import().
   supported: { 'dynamic-import': false },
 })

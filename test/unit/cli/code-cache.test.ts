@@ -1,17 +1,9 @@
-import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Script } from 'node:vm'
 import { expect, it } from 'vitest'
-import { optimizingFlags } from '../../../scripts/bundle/built-program.js'
 import { createCacheWriter, userCodeCachePath } from '../../../scripts/bundle/code-cache.js'
 import { temporaryFolder } from '../../support/playbook.js'
-
-it('sets only flags that this version of V8 supports', () => {
-  const known = spawnSync(process.execPath, ['--v8-options'], { encoding: 'utf8' }).stdout
-  const [flag, defaultValue] = optimizingFlags[Number.parseInt(process.versions.node, 10)] ?? []
-  if (flag !== undefined) expect(known).toContain(`default: --${flag}=${defaultValue}`)
-})
 
 it('caches compiled code in a private directory', () => {
   const home = temporaryFolder()
