@@ -20,7 +20,7 @@ export async function runBatches(run: Run, batches: readonly Batch[], runBatch: 
   let failedTrials = 0
   while (next < batches.length && !run.stop.aborted) {
     const first = next
-    const candidates = batches.slice(first, first + maxConcurrentBatches)
+    const candidates = withinForks(batches.slice(first, first + maxConcurrentBatches), run.options.forks)
     if (run.options.prefetch && candidates.length > 1 && failedTrials < maxFailedTrials) {
       next += await finishUnchanged(run, candidates, (view, batch, index) =>
         runOne(view, batch, first + index),
@@ -34,4 +34,14 @@ export async function runBatches(run: Run, batches: readonly Batch[], runBatch: 
     next++
   }
   return false
+}
+
+/** Returns the leading batches that occupy all forks. More would only wait, and a trial keeps all its results in memory. */
+function withinForks(batches: readonly Batch[], forks: number): readonly Batch[] {
+  let hosts = 0
+  const last = batches.findIndex((batch) => {
+    hosts += batch.hosts.length
+    return hosts >= forks
+  })
+  return last < 0 ? batches : batches.slice(0, last + 1)
 }

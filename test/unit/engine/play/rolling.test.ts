@@ -42,6 +42,13 @@ describe('a play with serial', () => {
     expect(stats.h3).toMatchObject({ ok: 2, changed: 0 })
   })
 
+  it('probes only as many batches at once as occupy the forks', async () => {
+    const probe = (name: string) =>
+      `- shell: echo ${name} <%= own %> >><%= log %>\n  changed_when: false\n  check_mode: false\n`
+    const { log } = await runRolling(probe('first') + probe('second'), { args: ['--forks', '2'] })
+    expect(log.slice(4)).toEqual(['first 3', 'second 3'])
+  })
+
   it('applies changes to one host at a time, once each', async () => {
     const { log, trace } = await runRolling(
       `- name: Restart
