@@ -9,5 +9,5 @@ else
   exit 0
 fi
 for name; do
-  rpm -q --quiet --whatprovides "$name" >/dev/null || rpm -q --quiet "$name" >/dev/null || echo "$name"
+  rpm -q --quiet --whatprovides -- "$name" >/dev/null || rpm -q --quiet -- "$name" >/dev/null || echo "$name"
 done
