@@ -98,7 +98,8 @@ export const changesInventory = (node: PlanNode): boolean =>
   allNodes([node]).some((each) => {
     if (each.kind === 'task')
       return each.action.module === addHostModule || each.action.module === groupByModule
-    if (each.kind === 'include') return each.load !== undefined && !each.load.summary
+    if (each.kind === 'include')
+      return each.load !== undefined && (each.load.summary?.changesInventory ?? true)
     return each.kind === 'meta' && each.action === 'refresh_inventory'
   })
 

@@ -157,6 +157,7 @@ export interface Included {
 export interface IncludeSummary {
   /** A synthetic task that represents all included tasks when variable names are checked. */
   readonly task: Task
+  readonly changesInventory: boolean
   /** See `Included.secrets`. */
   readonly secrets: readonly string[]
 }

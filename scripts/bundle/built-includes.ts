@@ -38,7 +38,7 @@ export function summarizeIncludes(root: string): Summaries {
       const nodes = [...play.nodes, ...play.handlers]
       for (const layer of nodes.flatMap(tasksOf).flatMap((task) => task.layers)) layers.add(layer)
       for (const include of nodes.flatMap(includesOf)) {
-        if (include.load || exposesVariables(include) || changesInventory(include)) continue
+        if (include.load || exposesVariables(include) || tasksOf(include).some(changesInventory)) continue
         const { file, start } = include.task.span
         const key = `${relative(root, file.path)}:${start}`
         includes.set(key, mergeSummaries(summarize(include, play, root), includes.get(key)))
@@ -83,6 +83,7 @@ function summarize(include: Include, play: Play, root: string): ShippedInclude {
   // Tasks inherit keywords of the include, such as `when`. These differ between call sites, so exclude their variables.
   const includeUses = used([include.task], [])
   return {
+    changesInventory: changesInventory(include),
     sets: joinNames(namesSetBy(tasks)),
     defines: joinNames(nonRoleLayers.flatMap(namesIn)),
     uses: joinNames([...used(tasks, nonRoleLayers)].filter((name) => !includeUses.has(name))),
@@ -121,6 +122,7 @@ function mergeSummaries(one: ShippedInclude, other = one): ShippedInclude {
   const mergeNames = (key: 'sets' | 'defines' | 'uses' | 'roles') =>
     joinNames([one[key], other[key]].flatMap(splitNames))
   return {
+    changesInventory: one.changesInventory || other.changesInventory,
     sets: mergeNames('sets'),
     defines: mergeNames('defines'),
     uses: mergeNames('uses'),

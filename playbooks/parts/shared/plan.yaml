@@ -2,6 +2,6 @@
 - part: In check mode, shows the steps that earlier plays have recorded.
 
 - name: Show the plan
-  hosts: "<%= ansible_check_mode ? kube_hosts : [] %>"
+  hosts: "<%= vars.ansible_check_mode ? kube_hosts : [] %>"
   gather_facts: false
   roles: [kube_plan]

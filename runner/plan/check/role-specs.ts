@@ -28,6 +28,7 @@ export interface SpecChecks {
  * variables. Computed values are checked at run time.
  */
 export function checkSpecs(nodes: readonly PlanNode[], checks: SpecChecks): void {
+  if (checks.hosts.length === 0) return
   const checked = new Set<Variable>()
   const lastLayers = new Map<object, readonly Layer[]>()
   for (const task of nodes.flatMap(unconditionalTasks)) {
@@ -56,12 +57,13 @@ function definingLayers(task: Task, names: readonly string[], playLayers: readon
   return task.layers.filter(({ vars, aliases }) => aliases || allNames.some((name) => vars.has(name)))
 }
 
-/** Returns the tasks that run unconditionally: those that do not depend on a condition, a loop or a failure. */
+/** Returns the tasks that do not depend on a condition, a loop or a failure. Loads their deferred includes. */
 function unconditionalTasks(node: PlanNode): Task[] {
   if (node.kind === 'task') return node.keywords.when.length === 0 ? [node] : []
   if (node.kind === 'block') return [...node.block, ...node.always].flatMap(unconditionalTasks)
   if (node.kind !== 'include' || node.task.loop || node.task.keywords.when.length > 0) return []
-  return node.children.flatMap(unconditionalTasks)
+  const { children } = node.load?.summary ? node.load.read({}) : node
+  return children.flatMap(unconditionalTasks)
 }
 
 interface CheckContext {

@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { fingerprintOf } from '../../../runner/engine/resume/fingerprint.js'
+import { changesInventory } from '../../../runner/engine/run.js'
 import { type Diagnostic, InputError } from '../../../runner/errors.js'
 import { shippedDigest } from '../../../runner/library/digest.js'
 import { loadPlan } from '../../../runner/plan/load.js'
@@ -61,6 +62,7 @@ describe('deferred includes', () => {
     const plays = load(playbook, true).plan.plays
     for (const [at, play] of plays.entries()) {
       expect(describeNodes(play.nodes, play)).toEqual(describeNodes(eagerPlays[at]!.nodes, eagerPlays[at]!))
+      expect(play.nodes.map(changesInventory)).toEqual(eagerPlays[at]!.nodes.map(changesInventory))
       expect([...play.secrets]).toEqual(expect.arrayContaining([...eagerPlays[at]!.secrets]))
     }
   })
@@ -120,6 +122,7 @@ describe('deferred includes', () => {
     ['a misspelt variable', 'agent_tokne: a', /did you mean 'agent_token'/],
     ['a circular reference between variables', 'cluster_charts: "<%= k3s_addons_charts %>"', /circular/],
     ['a value of the wrong type', 'api_port: [a]', /api_port/],
+    ['a wrong type for an optional play', 'api_vip: 192.0.2.9, api_vip_timeout: soon', /api_vip_timeout/],
   ])('do not hide an error: %s', (_, variables, expected) => {
     const found = problemsOf(true, variables)
     expect(JSON.stringify(found)).toMatch(expected)

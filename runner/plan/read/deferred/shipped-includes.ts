@@ -11,6 +11,8 @@ export interface ShippedInclude extends VariableNames {
   readonly sets: string
   /** The roles that it runs. Their variables are listed separately, in `shippedRoles`. */
   readonly roles: string
+  /** Whether it may add hosts or groups, as any include with a computed name may. */
+  readonly changesInventory: boolean
 }
 
 /** The summary of a shipped role's variables. */
@@ -22,7 +24,7 @@ export interface ShippedRole extends VariableNames {
 }
 
 /**
- * The conditional includes in the shipped playbooks and roles, keyed by file and offset, and their roles, keyed by name.
+ * The includes in the shipped playbooks and roles, keyed by file and offset, and their roles, keyed by name.
  * The build fills both maps (scripts/bundle/built-includes.ts). Most runs skip most of these includes, and loading them
  * eagerly would take a large share of the startup time.
  */

@@ -2,28 +2,23 @@ import { constant } from '../../../expression/compiled.js'
 import { validateArgumentSpecModule } from '../../../modules/control/validate-argument-spec.js'
 import type { Layer, Variable } from '../../../vars/layers.js'
 import type { IncludeSummary, Task } from '../../plays.js'
-import type { ParseContext, Reader } from '../context.js'
+import type { Deferral } from '../context.js'
 import { noKeywords } from '../inherit.js'
-import { roleFolder } from '../role/find.js'
 import { type ShippedRole, shippedIncludes, shippedRoles } from './shipped-includes.js'
 
 /**
- * Returns the summary of an include if loading it can be deferred. That requires that the include and all its roles are shipped,
+ * Returns the summary of an include if loading it can be deferred. That requires that the include is shipped,
  * and that no user variable references its variables, which could form a cycle.
  */
 export function findSummary(
   task: Omit<Task, 'action'>,
-  context: ParseContext,
-  reader: Reader,
+  deferral: Deferral | undefined,
 ): IncludeSummary | undefined {
-  const { deferral } = reader
   const { file, start } = task.span
-  if (!deferral || task.keywords.when.length === 0 || !file.path.startsWith(deferral.root)) return undefined
+  if (!deferral || !file.path.startsWith(deferral.root)) return undefined
   const include = shippedIncludes.get(`${file.path.slice(deferral.root.length)}:${start}`)
   if (!include) return undefined
   const roles = splitNames(include.roles)
-  const isShipped = (role: string) => roleFolder(role, context, reader) === `${deferral.root}roles/${role}`
-  if (!roles.every(isShipped)) return undefined
   const parts = [include, ...roles.flatMap((role) => shippedRoles.get(role) ?? [])]
   const layers = parts.map(layerOf)
   const sets = splitNames(include.sets)
@@ -31,12 +26,10 @@ export function findSummary(
   if (deferral.neededNames.some(isDefined)) return undefined
   const namesOfRoles = (kind: keyof ShippedRole) =>
     roles.flatMap((role) => splitNames(shippedRoles.get(role)?.[kind] ?? ''))
+  const options = namesOfRoles('options')
   return {
-    task: summaryTask(task, layers, {
-      sets,
-      uses: splitNames(include.uses),
-      options: namesOfRoles('options'),
-    }),
+    task: summaryTask(task, layers, { sets, uses: splitNames(include.uses), options }),
+    changesInventory: include.changesInventory,
     secrets: namesOfRoles('secrets'),
   }
 }

@@ -212,7 +212,7 @@ function readInclude(
   const names = parts.every(([, part]) => part.constant)
     ? Object.fromEntries(parts.map(([key, part]) => [key, String(part.constant!.value)]))
     : undefined
-  const summary = names && findSummary(frame, inner, reader)
+  const summary = names && findSummary(frame, reader.deferral)
   if (summary) {
     for (const secret of summary.secrets) context.play.secrets.add(secret)
     const read = memoizeRead(() =>
