@@ -2,10 +2,11 @@
 - part: Starts the nodes, and restarts those whose configuration or binary has changed.
 
 # A new cluster starts in parallel once its first server is up; etcd admits one member at a time. Later plays wait for each node.
+# The starts of servers are staggered: of two simultaneous requests to join, etcd drops one, and k3s repeats it only after 20 s.
 - name: Start the servers of a new cluster
   hosts: <%= k3s_early_servers %>
   become: true
-  serial: [1, 100%]
+  serial: 1
   any_errors_fatal: true
   roles: [{ role: k3s_server, vars: { k3s_start_only: true } }]
 

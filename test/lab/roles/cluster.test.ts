@@ -59,6 +59,10 @@ describe('a new cluster', () => {
     expect(await readyNodes()).toEqual([...nodes].sort())
     token = (await lab.exec('server-1', 'sudo cut -d : -f 4 /var/lib/rancher/k3s/server/token')).stdout.trim()
     expect(installed.output).not.toContain(token)
+    const starts = installed.events.flatMap((event) =>
+      event.type === 'task_started' && event.task.name === 'Start k3s in the background' ? [event.hosts] : [],
+    )
+    expect(starts).toEqual([['server-1'], ['server-2'], ['server-3'], ['agent-1', 'agent-2']])
   })
 
   it('does not change on a second run', async () => {
