@@ -15,10 +15,19 @@ export interface Recipe {
   script: string
 }
 
+/** The packages of a minimal cloud image. It has Python, because cloud-init needs it. */
 const PACKAGES = [
-  'systemd systemd-sysv dbus openssh-server iproute2 iptables nftables sudo procps kmod ufw curl ca-certificates',
+  'systemd systemd-sysv dbus openssh-server iproute2 sudo procps kmod ca-certificates python3',
   'iputils-ping netbase openssl libstdc++6 less',
 ].flatMap((line) => line.split(' '))
+
+const OPTIONAL_PACKAGES = ['curl', 'iptables', 'nftables', 'ufw'] as const
+
+/** A package that the image has downloaded but not installed. See `Lab.install`. */
+export type OptionalPackage = (typeof OPTIONAL_PACKAGES)[number]
+
+/** The directory on a host with an optional package and its dependencies. */
+export const packageDir = (name: string): string => `/opt/tsplay-lab/packages/${name}`
 
 /** The setup common to all hosts. Keys, address and machine ID are written on each host's first boot. */
 const SCRIPT = `set -eu
@@ -33,6 +42,10 @@ printf '[Unit]\\nAfter=systemd-user-sessions.service\\n' >/etc/systemd/system/ss
 systemctl enable systemd-networkd.service
 # The apt timers would take the apt lock in the middle of a test.
 systemctl mask apt-daily.timer apt-daily-upgrade.timer console-getty.service
+for name in ${OPTIONAL_PACKAGES.join(' ')}; do
+  mkdir -p "${packageDir('$name')}/partial"
+  apt-get install -qq --download-only --no-install-recommends -o "Dir::Cache::archives=${packageDir('$name')}" "$name"
+done
 rm -f /etc/ssh/ssh_host_* /etc/machine-id /var/lib/dbus/machine-id /etc/resolv.conf /etc/hostname
 mkdir -p /opt/tsplay-lab
 : >/opt/tsplay-lab/node

@@ -3,7 +3,7 @@ import pLimit from 'p-limit'
 import { busyboxImage } from './busybox.js'
 import { LabError } from './errors.js'
 import { bootHost, stopHost, wipeHost } from './host.js'
-import { type Debian, debianOf, systemdImage } from './image.js'
+import { type Debian, debianOf, type OptionalPackage, packageDir, systemdImage } from './image.js'
 import { renderInventory } from './inventory.js'
 import { linkReleases, oldestFirst, parseK3s } from './k3s-releases.js'
 import { ensureLabKey, writeKnownHosts } from './keys.js'
@@ -53,6 +53,8 @@ export interface Lab {
   cut(name: string): Promise<void>
   /** Boots a stopped host and waits for sshd. Leaves a running host alone. */
   boot(name: string): Promise<void>
+  /** Installs packages that a bare host lacks, without the network. They stay until `fresh`. UFW starts inactive. */
+  install(name: string, ...packages: OptionalPackage[]): Promise<void>
   /** Runs a shell command on a host with the system's ssh, as `debian` (busybox: `root`) or as `user`. */
   exec(name: string, command: string, user?: string): Promise<CommandResult>
 }
@@ -210,6 +212,16 @@ const fresh = (dir: string, name: string, debian?: Debian): Promise<void> =>
     await bootHost(dir, stateOf(dir), host)
   })
 
+const exec = (dir: string, name: string, command: string, user?: string): Promise<CommandResult> =>
+  run('ssh', [...sshArguments(dir, hostOf(dir, name), user), command], { timeoutMs: 300_000 })
+
+const install = async (dir: string, name: string, packages: OptionalPackage[]): Promise<void> => {
+  const dpkg = 'DEBIAN_FRONTEND=noninteractive dpkg --install --skip-same-version --force-unsafe-io'
+  const script = packages.map((each) => `${dpkg} ${packageDir(each)}/*.deb`).join(' && ')
+  const { code, stderr } = await exec(dir, name, script, 'root')
+  if (code !== 0) throw new LabError(`could not install ${packages.join(', ')} on ${name}: ${stderr}`)
+}
+
 const releasesOf = (dir: string): string[] => {
   const { k3s } = labFiles(dir)
   return stateOf(dir).k3s?.versions ?? (existsSync(k3s) ? oldestFirst(readdirSync(k3s)) : [])
@@ -224,6 +236,6 @@ export const openLab = (dir: string = labDir()): Lab => ({
   fresh: (name, debian) => fresh(dir, name, debian),
   cut: (name) => locked(dir, () => stopHost(hostOf(dir, name))),
   boot: (name) => locked(dir, () => bootHost(dir, stateOf(dir), hostOf(dir, name))),
-  exec: (name, command, user) =>
-    run('ssh', [...sshArguments(dir, hostOf(dir, name), user), command], { timeoutMs: 300_000 }),
+  install: (name, ...packages) => install(dir, name, packages),
+  exec: (name, command, user) => exec(dir, name, command, user),
 })

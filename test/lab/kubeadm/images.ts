@@ -11,6 +11,7 @@ import {
 } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { parseLdd } from '../busybox.js'
+import { packageDir } from '../image.js'
 import { runOrThrow } from '../run.js'
 
 /** No registry listens on this port, so a missing image can never be pulled. */
@@ -58,10 +59,19 @@ export async function addBusybox(root: string): Promise<void> {
     symlinkSync('busybox', join(root, 'bin', name))
 }
 
+/** Copies a host image into `work`, and unpacks iptables in the copy. */
+async function withIptables(work: string, image: string): Promise<string> {
+  const copy = join(work, 'debian')
+  await runOrThrow('cp', ['-a', image, copy])
+  await runOrThrow('chroot', [copy, 'sh', '-c', `dpkg --unpack ${packageDir('iptables')}/*.deb`])
+  return copy
+}
+
 /** Builds the base layer of all images: busybox, plus glibc and iptables from the host image. */
-export const baseLayer = (work: string, debian: string): Promise<Layer> =>
+export const baseLayer = (work: string, image: string): Promise<Layer> =>
   makeLayer(work, async (root) => {
     await addBusybox(root)
+    const debian = await withIptables(work, image)
     const iptables = '/usr/sbin/xtables-nft-multi'
     const extensions = (await runOrThrow('chroot', [debian, 'sh', '-c', 'echo /usr/lib/*/xtables'])).trim()
     const shared = ['libm.so.6', 'libpthread.so.0', 'libdl.so.2', 'libresolv.so.2'].map((name) =>
@@ -81,6 +91,7 @@ export const baseLayer = (work: string, debian: string): Promise<Layer> =>
     for (const family of ['iptables', 'ip6tables'])
       for (const suffix of ['', '-save', '-restore'])
         symlinkSync('xtables-nft-multi', join(root, 'usr/sbin', family + suffix))
+    rmSync(debian, { recursive: true })
     await runOrThrow('install', ['-d', '-m', '1777', join(root, 'tmp')])
   })
 
