@@ -8,7 +8,7 @@ firewall_open_file: /etc/nftables.d/tsplay-open.nft
 
 # firewall_to_enable is the firewall to enable; firewall_kinds lists the firewalls to configure.
 firewall_active: <%= ['ufw', 'firewalld', 'nftables'].filter(kind => facts.firewall[kind] === 'active') %>
-firewall_installed: <%= ['ufw', 'firewalld', 'nftables'].find(kind => facts.firewall[kind] !== 'absent') %>
+firewall_installed: <%= ['ufw', 'firewalld', 'nftables'].find(kind => facts.firewall[kind] !== 'absent') ?? null %>
 firewall_os_default: "<%= { debian: 'ufw', redhat: 'firewalld', suse: 'firewalld' }[facts.os.family] ?? 'nftables' %>"
 firewall_to_enable: >-
   <%= !firewall_enable || firewall_active.length > 0 ? null : firewall_kind ?? firewall_installed ?? firewall_os_default %>
