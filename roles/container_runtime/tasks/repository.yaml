@@ -1,3 +1,12 @@
+- name: Look for curl or wget
+  inspect: { script: command -v curl || command -v wget || true }
+  when: facts.package_manager === 'apt' && /^(https?|ftp):/.test(container_runtime_repository.key ?? '')
+  register: container_runtime_downloader
+
+- name: Install curl to download the signing key
+  apt: { name: curl, update_cache: true, lock_timeout: <%= cluster_package_lock_timeout %> }
+  when: container_runtime_downloader.stdout === ''
+
 - name: Add the apt repository of the runtime
   deb822_repository:
     name: <%= container_runtime_repository.name %>

@@ -3,15 +3,13 @@
     that: k3s_release !== null
     fail_msg: set k3s_version or k3s_channel, or airgap_dir with the files of a release
 
-- name: Look for curl or wget
-  inspect: { script: command -v curl || command -v wget || true }
-  register: k3s_downloader
+- import_tasks: downloader.yaml
 
 - name: Download k3s
   get_url:
     url: <%= k3s_release_url %>/<%= k3s_binary_name %>
     checksum: sha256:<%= k3s_release_url %>/<%= k3s_checksums %>
-    via: "<%= k3s_downloader.stdout === '' ? 'controller' : 'host' %>"
+    via: <%= k3s_downloader.stdout %>
     dest: <%= k3s_release_path %>
     mode: '0755'
     timeout: <%= 30 * cluster_timeout_factor %>

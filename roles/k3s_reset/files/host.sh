@@ -9,7 +9,8 @@ action=$1 data=$2 location=$3 unit_dir=$4 bin=$5 keep=,$6, also=,$7, timeout_sec
 record=$root/etc/rancher/k3s/.tsplay-host
 # Lists the data directories while a removal is in progress. Deleted when the removal is complete.
 reset_marker=$root/etc/rancher/.tsplay-reset
-PATH=$PATH:/usr/sbin:/sbin
+# On a host without iptables, k3s has made its rules with the programs that it bundles.
+PATH=$PATH:/usr/sbin:/sbin:$data/data/current/bin:$data/data/current/bin/aux
 
 should_keep() {
   case $keep in *",$1,"*) return 0 ;; esac

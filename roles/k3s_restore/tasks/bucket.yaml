@@ -4,12 +4,18 @@
   no_log: true
   register: k3s_bucket_request
 
+- name: Look for curl
+  inspect: { script: command -v curl || true }
+  register: k3s_bucket_client
+
 - name: List the snapshots in S3 without k3s
   uri:
     url: <%= k3s_bucket_request.url %>
     return_content: true
     timeout: <%= 30 * cluster_timeout_factor %>
     validate_certs: <%= k3s_s3_settings['skip-ssl-verify'] !== true %>
+  delegate_to: "<%= k3s_bucket_client.stdout === '' ? 'localhost' : inventory_hostname %>"
+  become: false
   no_log: true
   failed_when: false
   when: k3s_bucket_request.url !== null && inventory_hostname === k3s_restore_servers[0]

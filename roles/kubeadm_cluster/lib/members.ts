@@ -28,19 +28,34 @@ export const etcdFunction = `etcd() {
 }
 `
 
+/** Like `etcdFunction`, but only for reading. A cluster that is not adopted yet may lack curl, so `$kubectl` then sends the requests. */
+const readFunction = `${etcdFunction}command -v curl >/dev/null 2>&1 || etcd() {
+  pki=/etc/kubernetes/pki/etcd verb=get
+  for word; do
+    case $word in -d) verb='create --filename=-' ;; esac
+    case $word in https://*) path=/\${word#https://*/} ;; *) continue ;; esac
+    # shellcheck disable=SC2086 # the words of the verb
+    set -- $verb --raw "$path" --kubeconfig=/dev/null "--server=\${word%"$path"}" --tls-server-name=localhost \\
+      "--request-timeout=\${limit}s" "--certificate-authority=$pki/ca.crt" \\
+      "--client-certificate=$pki/healthcheck-client.crt" "--client-key=$pki/healthcheck-client.key"
+    echo '{}' | eval "NO_PROXY='*' $kubectl \\"\\$@\\"" 2>&1 || return
+  done
+}
+`
+
 const listScript = shellScript(
   'kubeadm-members',
   'probe',
-  ['limit'],
-  `${etcdFunction}etcd -d '{}' https://127.0.0.1:2379/v3/cluster/member/list
+  ['limit', 'kubectl'],
+  `${readFunction}etcd -d '{}' https://127.0.0.1:2379/v3/cluster/member/list
 [ $? != 7 ] || grep -qsx etcd /proc/[0-9]*/comm || echo stopped`,
 )
 
 const healthScript = shellScript(
   'kubeadm-member-health',
   'probe',
-  ['urls', 'limit'],
-  `${etcdFunction}set -f
+  ['urls', 'limit', 'kubectl'],
+  `${readFunction}set -f
 for url in $urls; do
   printf '%s %s\\n' "$url" "$(etcd --globoff --fail-early "$url/health" "$url/version" | tr -d '\\n')" &
 done
@@ -74,10 +89,15 @@ export interface MemberList {
 /**
  * Lists the members through the server's local etcd, and checks the health of each.
  * @param timeout the time limit of each request, in seconds
+ * @param kubectl the quoted command that runs kubectl
  */
-export async function readMembers(host: ProbeHost, timeout: number): Promise<MemberList> {
+export async function readMembers(
+  host: ProbeHost,
+  timeout: number,
+  kubectl = 'kubectl',
+): Promise<MemberList> {
   const limit = String(Math.ceil(timeout))
-  const output = outputText((await host.query(listScript({ limit }))).stdout)
+  const output = outputText((await host.query(listScript({ limit, kubectl }))).stdout)
   const raw = parseList(output)
   if (raw.length === 0)
     return {
@@ -86,7 +106,7 @@ export async function readMembers(host: ProbeHost, timeout: number): Promise<Mem
       stopped: /^stopped$/m.test(output),
     }
   const urls = raw.flatMap(({ clientURLs }) => clientURLs?.[0] ?? []).join(' ')
-  const lines = outputText((await host.query(healthScript({ urls, limit }))).stdout).split('\n')
+  const lines = outputText((await host.query(healthScript({ urls, limit, kubectl }))).stdout).split('\n')
   const members = raw.map(
     ({ ID: id, name = '', peerURLs = [], clientURLs = [], isLearner: learner = false }) => {
       const healthLine = lines.find((line) => line.startsWith(`${clientURLs[0]} `)) ?? ''

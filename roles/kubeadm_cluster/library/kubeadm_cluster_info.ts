@@ -44,7 +44,7 @@ export const kubeadmClusterInfo = defineModule({
     const [head = 'error', ...lines] = outputLines(stdout)
     if (head === 'error') return errorResult(lines.join(' ') || 'the API does not answer')
     const { members, error } = args.etcd
-      ? await readMembers(host, args.timeout)
+      ? await readMembers(host, args.timeout, kubectlLine(args.kubectl))
       : { members: [], error: null }
     if (error !== null) return errorResult(error)
     return { answered: true, error, ca: head.slice(0, 64), members, ...combineAnswers(lines, members) }
