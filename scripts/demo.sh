@@ -46,7 +46,7 @@ case $k3s in
     ;;
 esac
 
-heading "2. Hosts: $hosts (systemd, sshd, apt, ufw; the first time an image is built, about a minute)"
+heading "2. Hosts: $hosts (systemd, sshd, apt; the first time an image is built, about a minute)"
 echo "They run $description."
 TSPLAY_LAB_K3S='' npx tsx test/lab/cli.ts up "$@"
 

@@ -217,7 +217,9 @@ const exec = (dir: string, name: string, command: string, user?: string): Promis
 
 const install = async (dir: string, name: string, packages: OptionalPackage[]): Promise<void> => {
   const dpkg = 'DEBIAN_FRONTEND=noninteractive dpkg --install --skip-same-version --force-unsafe-io'
-  const script = packages.map((each) => `${dpkg} ${packageDir(each)}/*.deb`).join(' && ')
+  const script = packages
+    .map((each) => `{ dpkg --status ${each} | grep -q 'ok installed' || ${dpkg} ${packageDir(each)}/*.deb; }`)
+    .join(' && ')
   const { code, stderr } = await exec(dir, name, script, 'root')
   if (code !== 0) throw new LabError(`could not install ${packages.join(', ')} on ${name}: ${stderr}`)
 }

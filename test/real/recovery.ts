@@ -60,6 +60,7 @@ export async function token(cluster: Cluster): Promise<void> {
   const output = await cluster.play('token')
   const next = await password(cluster)
   assert.ok(!output.includes(old) && !output.includes(next), 'a token is in the output')
+  await Promise.all(cluster.topology.servers.map((host) => cluster.lab.install(host, 'curl')))
   const curlWithToken = (token: string) =>
     `curl -s --cacert ${server}/tls/server-ca.crt -o /dev/null -w '%{http_code} ' -u node:${token} https://127.0.0.1:6443/v1-k3s/config`
   for (const codes of await cluster.onAll(

@@ -100,6 +100,7 @@ async function leaveStaleLock(host: string, other: string): Promise<void> {
   tasks: [{ command: sleep 300 }]
 `,
   )
+  await lab.install(host, 'iptables')
   const args = [program, '-i', `${lab.dir}/inventory.yaml`, path]
   const child = spawn(process.execPath, args, { stdio: 'ignore' })
   const isSleeping = async () => (await lab.exec(other, 'pgrep -fx "sleep 300"')).code === 0

@@ -60,6 +60,7 @@ async function waitForExit(seconds: number, running: RunningProcess): Promise<nu
 
 let durationMs = 3000
 beforeAll(async () => {
+  await lab.install(faultyHost, 'iptables')
   await Promise.all(hosts.map((host) => lab.exec(host, prepareHost, 'root')))
   writeSource('v0')
   const startedAt = Date.now()

@@ -25,6 +25,7 @@ function eventually(check: () => Promise<void>, timeout = 20_000): Promise<void>
 
 beforeAll(async () => {
   await Promise.all(allNodes.map((name) => lab.fresh(name)))
+  await Promise.all(allNodes.map((name) => lab.install(name, 'curl', 'iptables')))
 })
 
 describe('the first server', () => {

@@ -94,6 +94,7 @@ afterAll(async () => {
 
 async function prepare(tool: Tool, packages: readonly string[]) {
   await lab.fresh(hostByTool[tool])
+  await lab.install(hostByTool[tool], 'curl', 'iptables')
   hosts[tool] = await connectLabHost(lab, hostByTool[tool])
   const wanted = ['unzip', 'xz-utils', 'cron', 'git', ...packages].join(' ')
   const output = await sh(

@@ -35,6 +35,7 @@ let onHalfSent: () => Promise<void> = async () => undefined
 beforeAll(async () => {
   lab = openLab(ourLabDir())
   await lab.fresh(name)
+  await lab.install(name, 'curl', 'nftables')
   host = await connectLabHost(lab, name)
   watcher = await connectLabHost(lab, name)
   writeFileSync(join(folder, 'text'), text)

@@ -52,6 +52,7 @@ describe.each(isNightly ? ['server-1', 'box-1'] : ['server-1'])('on %s', (name) 
   beforeAll(async () => {
     const lab = openLab(ourLabDir())
     await lab.fresh(name)
+    if (name !== 'box-1') await lab.install(name, 'curl', 'iptables', 'nftables', 'ufw')
     host = await connectLabHost(lab, name)
     root = lab.hosts.find((one) => one.name === name)!.root
   })

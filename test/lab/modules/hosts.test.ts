@@ -22,6 +22,7 @@ let controller: Controller
 beforeAll(async () => {
   lab = await openLab(ourLabDir())
   await lab.fresh('server-1')
+  await lab.install('server-1', 'curl', 'iptables', 'ufw')
   server = await connectLabHost(lab, 'server-1')
   box = await connectLabHost(lab, 'box-1')
   folder = mkdtempSync(join(tmpdir(), 'tsplay-lab-modules-'))

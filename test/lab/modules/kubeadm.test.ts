@@ -24,6 +24,7 @@ const state = async () => (await lab.exec('server-1', 'sudo cat /etc/kubernetes/
 beforeAll(async () => {
   lab = openLab(ourLabDir())
   await lab.fresh('server-1')
+  await lab.install('server-1', 'curl')
 })
 afterAll(() => lab.fresh('server-1'))
 

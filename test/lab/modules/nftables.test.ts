@@ -10,8 +10,8 @@ let host: LabModuleHost
 beforeAll(async () => {
   lab = openLab(ourLabDir())
   await lab.fresh('server-1')
+  await lab.install('server-1', 'nftables')
   host = await connectLabHost(lab, 'server-1')
-  await play('apt', { name: 'nftables', update_cache: true, install_recommends: false }, true)
   await sh(
     'nft add table inet others; nft add chain inet others c; nft add rule inet others c counter accept',
   )

@@ -18,6 +18,7 @@ const converges = (name: string, args: unknown) => convergesOn(host, name, args)
 beforeAll(async () => {
   const lab = openLab(ourLabDir())
   await lab.fresh('server-1')
+  await lab.install('server-1', 'curl')
   host = await connectLabHost(lab, 'server-1')
   await sh(`mkdir -p /srv/apt /root/deb/DEBIAN && cd /srv/apt
     printf '%s\\n' 'Package: lab-repo' 'Version: 1.0' 'Architecture: all' 'Maintainer: x <x@example.org>' 'Description: x' \\

@@ -59,6 +59,7 @@ const cleanRpm = 'rpm -e tsplay-b; rpm -e tsplay-a; rm -rf /var/cache/zypp/solv'
 beforeAll(async () => {
   lab = openLab(ourLabDir())
   await lab.fresh('server-1')
+  await lab.install('server-1', 'curl')
   host = await connectLabHost(lab, 'server-1')
   // The static busybox would run its own rpm applet instead of the real rpm.
   const tools = 'dnf zypper pacman-package-manager makepkg createrepo-c rpm libarchive-tools busybox'.split(

@@ -27,6 +27,7 @@ let site: string
 beforeAll(async () => {
   const lab = openLab(ourLabDir())
   await lab.fresh(name)
+  await lab.install(name, 'curl', 'iptables', 'ufw')
   const { address } = lab.hosts.find((one) => one.name === name)!
   host = await connectLabHost(lab, name)
   for (const file of ['text', 'run.sh', 'x.tar', 'x.zip']) writeFileSync(join(folder, file), '')

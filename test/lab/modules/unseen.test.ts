@@ -28,6 +28,7 @@ const sh = async (command: string) => (await root.query({ body: command })).stdo
 beforeAll(async () => {
   lab = openLab(ourLabDir())
   await lab.fresh(name)
+  await lab.install(name, 'curl')
   root = await connectLabHost(lab, name)
   user = await connectLabHost(lab, name, false)
   mkdirSync(join(folder, 'sync'))

@@ -77,6 +77,7 @@ describe('a systemd host', () => {
   })
 
   it('has its own firewall', async () => {
+    await Promise.all(['agent-1', 'agent-2'].map((name) => lab.install(name, 'ufw')))
     const enable = 'sudo ufw allow 22/tcp && sudo ufw --force enable && sudo ufw status'
     expect((await lab.exec('agent-2', enable)).stdout).toMatch(/Status: active[\s\S]*22\/tcp\s+ALLOW/)
     expect((await lab.exec('agent-2', 'echo still here')).stdout).toBe('still here\n')

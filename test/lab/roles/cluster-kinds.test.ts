@@ -144,6 +144,7 @@ describe('a cluster with dedicated server roles', () => {
   })
 
   it('times out and reports the likely cause when a node does not start', async () => {
+    await lab.install('agent-1', 'iptables')
     await sh('agent-1', 'systemctl stop k3s-agent; iptables -I OUTPUT -p tcp --dport 6443 -j REJECT')
     const stuck = await play(inventoryOf({ k3s_start_timeout: 8 }, agent), 'cluster', '--limit', 'agent-1')
     await sh('agent-1', 'iptables -D OUTPUT -p tcp --dport 6443 -j REJECT')

@@ -29,6 +29,7 @@ const readyNodes = async (): Promise<string[]> => {
 beforeAll(async () => {
   lab = openLab(ourLabDir())
   await resetHosts()
+  await Promise.all(nodes.map((name) => lab.install(name, 'ufw')))
   await runOnAll('sudo sh -c "ufw allow 22/tcp; ufw allow 8080/tcp comment mine; ufw --force enable"')
 })
 

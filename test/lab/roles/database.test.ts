@@ -36,6 +36,7 @@ beforeAll(async () => {
   lab = openLab(ourLabDir())
   k3s = k3sHosts(lab)
   await resetHosts()
+  await Promise.all([lab.install(database, 'curl'), lab.install('server-1', 'ufw')])
   const url = (address: string) => `http://${address}:2379`
   const options = `--listen-client-urls ${url('0.0.0.0')} --advertise-client-urls ${url(k3s.address(database))}`
   const installed = await k3s.sh(

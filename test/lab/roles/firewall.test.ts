@@ -116,6 +116,7 @@ const install = (name: string) =>
 beforeAll(async () => {
   lab = openLab(ourLabDir())
   await Promise.all(nodes.map((name) => lab.fresh(name)))
+  await lab.install(servers.ufw, 'ufw')
   const program = listenerScript.replaceAll('\n', ' ').replaceAll("'", '"')
   await Promise.all([
     sudo(servers.ufw, 'ufw allow 22/tcp && ufw --force enable'),

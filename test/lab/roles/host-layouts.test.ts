@@ -41,6 +41,7 @@ beforeAll(() => lab.fresh(host))
 afterAll(() => lab.fresh(host))
 
 it('reset wipes the k3s disks and Cilium interfaces, but preserves volume data', async () => {
+  await lab.install(host, 'iptables')
   const disks = '/srv/k3s/server/db /srv/k3s/agent /srv/k3s/storage /var/lib/kubelet'
   await sh(`mkdir -p /etc/rancher/k3s /var/lib/rancher /srv/volume; ln -s /srv/k3s /var/lib/rancher/k3s
     for disk in ${disks}; do mkdir -p $disk; mount -t tmpfs disk $disk; touch $disk/.old; done
@@ -101,7 +102,7 @@ it('airgap_dir uploads the custom images that match the architecture of the host
   expect(await sh('ls /var/lib/rancher/k3s/agent/images')).toBe('app.tar\nshared.tar.zst')
 })
 
-it.each(['host', 'controller'])(
+it.each(['controller', 'host'])(
   'the %s retries an interrupted download from a mirror URL containing {tag}',
   async (downloader) => {
     let transfers = 0
@@ -114,7 +115,7 @@ it.each(['host', 'controller'])(
     const address = k3sHosts(lab).address(host).replace(/\d+$/, '1')
     await once(mirror.listen(0, address), 'listening')
     onTestFinished(() => void mirror.close())
-    if (downloader === 'controller') await sh('rm -f /usr/bin/curl /usr/bin/wget')
+    if (downloader === 'host') await lab.install(host, 'curl')
     await runRole('k3s_binary', {
       airgap_dir: null,
       k3s_bin_dir: `/opt/${downloader}`,
@@ -126,6 +127,7 @@ it.each(['host', 'controller'])(
 )
 
 it('firewall_enable starts nftables and adds allow rules to its existing tables in one run', async () => {
+  await lab.install(host, 'nftables')
   await sh(
     `printf '%s\\n' 'flush ruleset' 'table inet filter {' 'chain forward { type filter hook forward priority 0; policy drop; }' '}' >/etc/nftables.conf`,
   )

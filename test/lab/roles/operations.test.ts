@@ -20,6 +20,7 @@ const cluster = operatedCluster()
 
 beforeAll(async () => {
   await Promise.all(hosts.map((name) => cluster.lab.fresh(name)))
+  if (isNightly) await cluster.lab.install('server-2', 'iptables')
   await cluster.k3s.sh('agent-1', 'sysctl -q -w net.ipv4.ip_forward=0')
   expect(failures(await cluster.run('cluster'))).toBe('')
   expect(await cluster.kubectl('create namespace precious')).toContain('created')

@@ -31,7 +31,10 @@ const stepsOf = (played: PlayResult): string[] =>
 /** Returns the PID of k3s on each host. */
 const k3sPids = () => Promise.all(hosts.map((host) => sh(host, 'systemctl show -P MainPID k3s k3s-agent')))
 
-beforeAll(resetHosts)
+beforeAll(async () => {
+  await resetHosts()
+  await lab.install('agent-1', 'iptables')
+})
 afterAll(resetHosts)
 
 it('plans a new cluster, and prints the kubectl commands after creating it', async () => {

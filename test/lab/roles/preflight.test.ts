@@ -104,6 +104,7 @@ const leftovers = [
 ]
 
 it('reports each unsuitable host with its reasons, and changes no host', async () => {
+  await lab.install('agent-1', 'iptables')
   // Lab hosts share the kernel's clock, so simulate clock skew with a wrapper around `date`.
   const date = '#!/bin/sh\nexec /usr/bin/date -d "+90 seconds" "$@"\n'
   await Promise.all([

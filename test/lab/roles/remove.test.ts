@@ -92,6 +92,7 @@ beforeAll(async () => {
       ),
     ),
   )
+  await Promise.all(nodes.map((name) => lab.install(name, 'ufw')))
   await Promise.all(nodes.map((name) => lab.exec(name, 'sudo sh -c "ufw allow 22/tcp; ufw --force enable"')))
   expect(failures(await play(lab.inventoryPath, 'cluster'))).toBe('')
   await lab.exec('server-1', `sudo k3s kubectl apply -f - <<'EOF'\n${pinnedPodManifest}\nEOF`)

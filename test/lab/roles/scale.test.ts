@@ -65,9 +65,10 @@ beforeAll(async () => {
   inventory = writeInventory(lab, 'pools', data)
   expect(failures(await play(inventory, 'cluster', '--limit', 'server-1,agent-1'))).toBe('')
   await Promise.all(
-    ['server-1', 'agent-1', 'agent-2', 'server-3'].map((name) =>
-      lab.exec(name, 'sudo sh -c "ufw allow 22/tcp; ufw --force enable"'),
-    ),
+    ['server-1', 'agent-1', 'agent-2', 'server-3'].map(async (name) => {
+      await lab.install(name, 'ufw')
+      await lab.exec(name, 'sudo sh -c "ufw allow 22/tcp; ufw --force enable"')
+    }),
   )
 })
 

@@ -229,6 +229,7 @@ describe('a real sshd', () => {
   })
 
   it('behind a network that drops all packets is reported lost after unanswered keepalives', async () => {
+    await lab.install(agent, 'iptables')
     const server = await sshd()
     // Long enough for the script to start on a busy machine before the keepalive times out.
     const host = await connectTo(server, 'serveraliveinterval 2', 'serveralivecountmax 3')

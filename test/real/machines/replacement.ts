@@ -117,6 +117,7 @@ export const replacement: Steps = {
   async create(bench) {
     const { lab } = bench
     if (!isKubeadm(bench)) {
+      await Promise.all(lab.hosts.map(({ name }) => lab.install(name, 'ufw')))
       await isolateNetwork(lab.dir, stateOf(lab.dir))
       removeNameServers(lab, [...server, ...blue, ...green])
     }

@@ -42,6 +42,7 @@ curl -sS --noproxy '*' -m 30 -o /dev/null -w '%{http_code}' --cacert cacert --ce
 
 /** Checks that a user has access to one namespace only, and loses it after revocation. */
 export async function person(cluster: AnyCluster): Promise<void> {
+  await cluster.lab.install(cluster.hosts.at(-1)!, 'curl')
   await cluster.kubectl(`apply -f - <<END\napiVersion: v1\nkind: Namespace\nmetadata: { name: shop }\nEND`)
   await cluster.play('kubeconfig', ...alice, 'role=edit')
   const userKubeconfig = kubeconfigOf(cluster)
