@@ -81,6 +81,8 @@ export interface Task {
   readonly id: number
   /** The position in the play. The linear strategy uses it to keep hosts in lockstep. */
   readonly order: number
+  /** Whether the task is in a role or playbook of tsplay. */
+  readonly isShipped?: boolean
   readonly name?: Compiled | undefined
   readonly action: Action
   readonly keywords: Keywords

@@ -97,7 +97,8 @@ export function createRedactor(names: Iterable<string> = []): Redactor {
 }
 
 /** Collects the strings and numbers in a value, with surrounding whitespace trimmed. */
-function textsOf(value: unknown): string[] {
+export function textsOf(value: unknown): string[] {
+  if (Buffer.isBuffer(value)) return [value.toString('utf8').trim()]
   if (value instanceof Secret) return [value.reveal().trim()]
   if (typeof value === 'string' || typeof value === 'number') return [String(value).trim()]
   if (value instanceof Number) return [`${Number(value)}`]

@@ -10,8 +10,7 @@
   check_mode: false
   changed_when: false
   failed_when: false
-  # Exit on the last attempt, because `failed_when` does not suppress the failure when the retries run out.
-  until: cgroup_kubelet.rc === 0 || (cgroup_kubelet.attempts ?? 1) > (vars.cgroup_kubelet_retries ?? 10 * cluster_timeout_factor)
+  until: cgroup_kubelet.rc === 0
   retries: <%= vars.cgroup_kubelet_retries ?? 10 * cluster_timeout_factor %>
   delay: 1
   register: cgroup_kubelet

@@ -27,7 +27,7 @@
       command: { argv: "<%= [...k3s_person_kubectl, 'get', k3s_person_requested.stdout, '--output=jsonpath={.status.certificate}'] %>" }
       changed_when: false
       failed_when: false
-      until: k3s_person_signed.stdout !== '' || k3s_person_signed.attempts > cluster_api_timeout
+      until: k3s_person_signed.stdout !== ''
       retries: <%= cluster_api_timeout %>
       delay: 1
       register: k3s_person_signed

@@ -28,9 +28,9 @@
   command:
     argv: "<%= [...kube_verify_kubectl, '-n', cluster_verify_namespace, 'get', 'pods,services', '-o', 'json'] %>"
   changed_when: false
+  # The next stage reports which pods are late and why.
   failed_when: false
-  # The last attempt always succeeds, so that the next stage can report which pods are late and why.
-  until: kube_pods_are_ready || kube_verify_state.attempts > kube_verify_retries
+  until: kube_pods_are_ready
   when: kube_verify_stage !== 'result'
   retries: <%= kube_verify_retries %>
   delay: 2

@@ -5,9 +5,8 @@
   run_once: true
   changed_when: false
   failed_when: false
-  # Exit at the timeout, because `failed_when` does not suppress the failure when the retries run out.
-  until: kubeadm_dns.rc === 0 || (kubeadm_dns.attempts ?? 1) > kubeadm_timeout / 2
-  retries: <%= kubeadm_timeout %>
+  until: kubeadm_dns.rc === 0
+  retries: <%= Math.floor(kubeadm_timeout / 2) %>
   delay: 2
   register: kubeadm_dns
 

@@ -5,6 +5,7 @@ import type { Target } from '../../transport/transport.js'
 import { createHostRun } from '../host/host.js'
 import { createRemote } from '../host/remote.js'
 import { taskScope } from '../variables/scope.js'
+import { rememberData, watchHost } from './hidden.js'
 import { connectionOf, type EffectiveKeywords, environmentOf, readsOnly } from './keywords.js'
 import type { TaskRun } from './task-run.js'
 
@@ -34,12 +35,12 @@ export async function openHost(
   const open = () => (isReconnecting ? run.connections.reconnect(target) : run.connections.get(target))
   const connection = awaitsHost ? undefined : await open()
   const onOutput = effective.noLog || quiet ? undefined : context.onOutput
-  return createRemote(connection, {
+  const remote = createRemote(connection, {
     name,
     user: connection?.user ?? target.user ?? '',
     become,
     taskOf: canOverlap ? host.name : undefined,
-    environment: environmentOf(task.keywords, scope),
+    environment: rememberData(effective, environmentOf(task.keywords, scope)),
     directory:
       target.connection === 'local' && mayBeAnsible(task.span.file) ? batch.play.playbookDir : undefined,
     timeoutMs: effective.timeoutMs,
@@ -51,6 +52,7 @@ export async function openHost(
     exclusive: !readsOnly(task),
     onOutput,
   })
+  return watchHost(effective, remote)
 }
 
 /** Returns the scope that provides the connection variables: the task's scope, or the delegate's. */

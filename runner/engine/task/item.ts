@@ -13,6 +13,7 @@ import { backgroundOf, inBackground, withAsyncLimit } from './background.js'
 import { openHost } from './connect.js'
 import { runControl } from './control.js'
 import { namesOf, writtenNames } from './files.js'
+import { rememberData, watchController } from './hidden.js'
 import { conditionText, type EffectiveKeywords, evaluateKeywords, firstFalse } from './keywords.js'
 import { applyOrPredict, type Planned, planModule, validateFor } from './module.js'
 import { runPython } from './python.js'
@@ -22,6 +23,7 @@ import { unknownCause } from './unknown.js'
 /** Evaluates one item's condition, keywords and arguments, then probes and diffs. Read-only, so it can be prefetched. */
 export async function beginItem(context: TaskRun, scope: Scope, label: string | undefined): Promise<Attempt> {
   let effective: EffectiveKeywords | undefined
+  let unevaluated = true
   try {
     const skipped = firstFalse(context.task.keywords.when, scope, 'when')
     if (skipped) return finishedAttempt(skippedItem(label, conditionText(skipped)))
@@ -29,7 +31,8 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     effective = withAsyncLimit(effective, context.task, scope)
     if (effective.runOnce) rejectRunOnce(context)
     const { action } = context.task
-    const values = action.args.evaluate(scope)
+    const values = rememberData(effective, action.args.evaluate(scope))
+    unevaluated = false
     if (action.kind === 'control')
       return deferredAttempt(runControl.bind(null, context, action, values, scope), effective, label)
     if (effective.checkMode && isSkippedCommand(context, values))
@@ -44,7 +47,12 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     // Await in both branches, so that the probes of different tasks are sent in task order.
     const resolvedValues = await (mayBeAnsible(file) ? withHostPaths(action.module, values, host) : values)
     const args = validateFor(action, await expandHomes(resolvedValues, host, homes), isJinja(file))
-    const found = await planModule(action.module, args, host, context.controllerFor(scope))
+    const found = await planModule(
+      action.module,
+      args,
+      host,
+      watchController(effective, context.controllerFor(scope)),
+    )
     const foregroundApplier = context.run.appliers.for(effective.checkMode, context.task)
     const applier =
       foregroundApplier && background
@@ -55,7 +63,7 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     return moduleAttempt(context, action.module, { planned, host, applier }, effective, label)
   } catch (error) {
     // Everything above is read-only, so nothing was applied.
-    return finishedAttempt({ ...failedItem(label, error), applied: false, effective }, true)
+    return finishedAttempt({ ...failedItem(label, error), applied: false, unevaluated, effective }, true)
   }
 }
 
@@ -203,6 +211,7 @@ export function failedItem(label: string | undefined, error: unknown): ItemOutco
       ...base,
       status: 'failed',
       message: error.message,
+      safeMessage: error.message,
       hint: error.hint,
       result: { msg: error.message },
     }
@@ -223,17 +232,33 @@ export function failedItem(label: string | undefined, error: unknown): ItemOutco
       result: { msg: error.message, ...error.fields },
     }
   if (error instanceof HostError)
-    return { ...base, status: 'failed', message: error.message, result: { msg: error.message } }
+    return {
+      ...base,
+      status: 'failed',
+      message: error.message,
+      safeMessage: error.message,
+      result: { msg: error.message },
+    }
   // An error in a controller file that is read at run time. Fail the task, as exit code 1 promises that nothing changed.
   if (error instanceof InputError) {
-    const { message, hint } = error.diagnostics[0]!
-    return { ...base, status: 'failed', message, hint, result: { msg: message } }
+    const { message, hint, span } = error.diagnostics[0]!
+    const safeMessage = `${span ? formatPosition(span) : 'a file of the controller'} has an error`
+    return { ...base, status: 'failed', message, safeMessage, hint, result: { msg: message } }
   }
   if (error instanceof EvaluationError) {
     const message = error.span ? `${formatPosition(error.span)}: ${error.message}` : error.message
-    return { ...base, status: 'failed', message, hint: error.hint, result: { msg: message } }
+    const safeMessage = withoutValues(error)
+    return { ...base, status: 'failed', message, safeMessage, hint: error.hint, result: { msg: message } }
   }
   throw error
+}
+
+/** Describes an evaluation error by its position. The name of an undefined variable is shown if the file spells it out. */
+function withoutValues({ message, span }: EvaluationError): string {
+  if (!span) return 'an expression cannot be evaluated'
+  const [, name] = /^nothing defines the variable (\w+)$/.exec(message) ?? []
+  const isNamed = name !== undefined && span.file.text.slice(span.start, span.end).includes(name)
+  return `${formatPosition(span)}: ${isNamed ? message : 'the expression cannot be evaluated'}`
 }
 
 /** Whether `check_mode: true` skips a command in a real run, as in Ansible. Reporting it as changed would trigger handlers. */

@@ -8,8 +8,10 @@ import type { ItemOutcome } from './task-run.js'
 const outputFields = ['content', 'text', 'stdout', 'stderr']
 
 /** Masks the output and facts of a `no_log` task, so that they cannot appear in a diff or in another task's message. */
-export function hideOutcome(redactor: Redactor, { result, facts }: ItemOutcome): void {
-  for (const field of outputFields) redactor.addOutput(result[field])
+export function hideOutcome(redactor: Redactor, { result, facts }: ItemOutcome, reason = ''): void {
+  // An error that the reason quotes in full has no secret.
+  const isReason = (field: string) => field === 'stderr' && reason.includes(String(result[field]))
+  for (const field of outputFields) if (!isReason(field)) redactor.addOutput(result[field])
   redactor.addOutput(facts)
 }
 

@@ -23,7 +23,7 @@ export function registeredValue(context: TaskRun, outcome: ItemOutcome): unknown
   const { task, title } = context
   const flags = {
     changed: hasChanged(outcome),
-    failed: outcome.status === 'failed',
+    failed: outcome.status === 'failed' || outcome.exhausted === true,
     ...optionalFlags(task, {
       skipped: outcome.status === 'skipped',
       unreachable: isUnreachableOrLocked(outcome.status),

@@ -60,6 +60,12 @@ export interface ItemOutcome extends ItemResult {
   readonly wrote?: readonly string[] | undefined
   /** True if check mode only predicted the change, so the module's result is unknown. */
   readonly predicted?: boolean
+  /** The reason for a failure without any value, if the engine and not the module has found it. `no_log` shows it. */
+  readonly safeMessage?: string | undefined
+  /** True if `when`, a keyword or an argument could not be evaluated, so the module did not run. */
+  readonly unevaluated?: boolean
+  /** True if the retries ran out, but `failed_when` is false. The task passes and registers `failed`, as in Ansible. */
+  readonly exhausted?: true
   readonly effective?: EffectiveKeywords | undefined
   /** The `notify` names that depend on the loop item, evaluated for this item. */
   readonly notifies?: readonly Notification[] | undefined

@@ -3,12 +3,14 @@ import { types } from 'node:util'
 import type { HostTaskResult, ItemResult, TaskStatus } from '../../events.js'
 import { booleanOf } from '../../expression/booleans.js'
 import { type Compiled, constant, type Scope } from '../../expression/compiled.js'
+import { isJinja } from '../../expression/language.js'
 import { givesFacts } from '../../modules/facts/groups.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
 import { createHostRun, type HostRun, isUnreachableOrLocked, setVariable, updateHost } from '../host/host.js'
 import { mayChange } from '../resume/rules.js'
 import { taskScope, varsFilesOf } from '../variables/scope.js'
+import { censor, explainHidden, noLogPlaceholder } from './hidden.js'
 import { beginItem, failedItem, prefetchItem } from './item.js'
 import { asCount, type EffectiveKeywords, firstFalse } from './keywords.js'
 import { prefetchLoop, runLoop } from './loop.js'
@@ -39,8 +41,7 @@ export async function runTask(context: TaskRun, includes: readonly Layer[]): Pro
   const outcomes = await allItems(context, includes)
   const effective = outcomes.find((outcome) => outcome.effective)?.effective
   const status = overallStatus(outcomes)
-  const noLog = outcomes.some((outcome) => outcome.effective?.noLog)
-  if (noLog) for (const outcome of outcomes) hideOutcome(run.redactor, outcome)
+  const noLog = outcomes.some((outcome) => outcome.effective?.noLog ?? isHidden(context, includes))
   storeResults(context, outcomes, status)
   const isIgnored =
     (status === 'failed' && (effective?.ignoreErrors ?? ignoresErrors(context, includes))) ||
@@ -53,11 +54,15 @@ export async function runTask(context: TaskRun, includes: readonly Layer[]): Pro
     items: outcomes.map(publicItem),
     durationMs: performance.now() - started,
   }
+  const shown = noLog ? censor(context.task, result, outcomes) : result
+  if (noLog)
+    for (const [at, outcome] of outcomes.entries())
+      hideOutcome(run.redactor, outcome, shown.items[at]!.message)
   const applied = outcomes.some((outcome) => outcome.applied)
   const written = outcomes.filter((outcome) => outcome.applied).map(({ wrote }) => wrote)
   const wrote = written.every((names) => names !== undefined) ? written.flat() : undefined
   const notifies = outcomes.flatMap((outcome) => outcome.notifies ?? [])
-  return { result, shown: noLog ? censor(result) : result, effective, applied, wrote, notifies }
+  return { result, shown, effective, applied, wrote, notifies }
 }
 
 /** Evaluates `ignore_errors` for a task that failed in its `when` or `loop`, before its keywords were evaluated. */
@@ -67,6 +72,16 @@ function ignoresErrors(context: TaskRun, includes: readonly Layer[]): boolean {
     return booleanOf(value?.evaluate(scopeOfTask(context, includes))) ?? false
   } catch {
     return false
+  }
+}
+
+/** Evaluates `no_log` for an item that was skipped or failed before its keywords were evaluated. Hides it if in doubt. */
+function isHidden(context: TaskRun, includes: readonly Layer[]): boolean {
+  const value = context.task.keywords.no_log
+  try {
+    return value !== undefined && booleanOf(value.evaluate(scopeOfTask(context, includes))) !== false
+  } catch {
+    return true
   }
 }
 
@@ -116,8 +131,9 @@ async function runWithRetries(
   label: string | undefined,
 ): Promise<ItemOutcome> {
   const { task, run, host, stop } = context
-  const repeats = task.until !== undefined || task.retries !== undefined
-  const retries = repeats ? (asCount(task.retries, 'retries', scope) ?? 3) : 0
+  const retries = asCount(task.retries, 'retries', scope) ?? (task.until || task.retries ? 3 : 0)
+  // Ansible ignores `until` with `retries: 0`. JavaScript checks it once, so that a timeout of 0 does not disable a guard.
+  const repeats = retries > 0 || (task.until !== undefined && !isJinja(task.span.file))
   const delayMs = 1000 * (asCount(task.delay, 'delay', scope) ?? 5)
   for (let attempt = 1; ; attempt++) {
     const finished = await (await prefetchedOrNew(context, itemScope, label)).finish()
@@ -135,25 +151,40 @@ async function runWithRetries(
     }
     const done = task.until ? unmet === undefined : outcome.status !== 'failed'
     if (done || outcome.effective?.checkMode) return outcome
-    if (attempt > retries)
-      return {
-        ...outcome,
-        status: 'failed',
-        message: outcome.message ?? `\`until\` is still false after ${attempt} attempts`,
-        result: { ...outcome.result, attempts: Math.max(1, retries), changed: hasChanged(outcome) },
-      }
+    if (attempt > retries) return giveUp(context, isFatal(context, finished) ? finished : outcome, retries)
     run.emit({
       type: 'retrying',
       task: { id: task.id, name: context.title, module: task.action.module.name, at: '', handler: false },
       host: host.name,
       left: retries - attempt + 1,
       delayMs,
-      message: outcome.effective?.noLog ? noLogPlaceholder : retryReason(outcome, unmet, context.title),
+      message: outcome.effective?.noLog
+        ? hiddenRetryReason(context, outcome)
+        : retryReason(outcome, unmet, context.title),
     })
     await delay(delayMs, undefined, { signal: stop }).catch(() => undefined)
-    if (stop.aborted) return { ...outcome, status: 'failed', message: 'interrupted' }
+    if (stop.aborted) return { ...outcome, status: 'failed', ...ownReason('interrupted') }
   }
 }
+
+/** Ends an item whose retries have run out. If it has `failed_when`, that alone decides whether it fails, as in Ansible. */
+function giveUp({ task }: TaskRun, outcome: ItemOutcome, retries: number): ItemOutcome {
+  const result = { ...outcome.result, attempts: Math.max(1, retries), changed: hasChanged(outcome) }
+  if (outcome.status === 'failed') return { ...outcome, result }
+  if (task.failedWhen) return { ...outcome, result, exhausted: true }
+  const reason = ownReason(`\`until\` is still false after ${retries + 1} attempts`)
+  return { ...outcome, ...reason, status: 'failed', result }
+}
+
+/** Whether a failure stays one when the retries run out, whatever `failed_when` says. In Ansible, a timeout does too. */
+const isFatal = ({ task }: TaskRun, { status, unevaluated, result }: ItemOutcome): boolean =>
+  status === 'failed' && (unevaluated === true || ('timedout' in result && isJinja(task.span.file)))
+
+/** A reason that contains no values. */
+const ownReason = (message: string) => ({ message, safeMessage: message })
+
+const hiddenRetryReason = ({ task }: TaskRun, outcome: ItemOutcome): string =>
+  outcome.status === 'failed' ? explainHidden(task, outcome).message! : noLogPlaceholder
 
 const withAttempts = (outcome: ItemOutcome, attempts: number): ItemOutcome => ({
   ...outcome,
@@ -197,6 +228,7 @@ async function evaluateStatus(
 ): Promise<ItemOutcome> {
   const { changedWhen, failedWhen } = context.task
   if ((!changedWhen && !failedWhen) || !['ok', 'changed', 'failed'].includes(outcome.status)) return outcome
+  if (outcome.unevaluated && isJinja(context.task.span.file)) return outcome
   try {
     const outcomeScope = withResult(context, scope, outcome)
     const failed = failedWhen
@@ -207,10 +239,10 @@ async function evaluateStatus(
       : hasChanged(outcome)
     const result = failedWhen ? { ...outcome.result, failed_when_result: failed } : outcome.result
     if (failed) {
-      const message = outcome.message ?? (failedWhen && '`failed_when` is true')
-      return { ...outcome, status: 'failed', message, result: { ...result, changed } }
+      const reason = failedWhen && outcome.message === undefined && ownReason('`failed_when` is true')
+      return { ...outcome, ...reason, status: 'failed', result: { ...result, changed } }
     }
-    const { message: _, ...clean } = outcome
+    const { message: _, safeMessage: _safe, ...clean } = outcome
     return { ...clean, result, status: changed ? 'changed' : 'ok' }
   } catch (error) {
     return { ...failedItem(outcome.label, error), applied: outcome.applied, effective: outcome.effective }
@@ -283,12 +315,13 @@ const loopMessages: Partial<Record<TaskStatus, string>> = {
 
 /** Returns the value that `register` stores for a loop. As in Ansible, the items are under `results`. */
 function loopResult(values: readonly unknown[], outcomes: readonly ItemOutcome[], status: TaskStatus) {
+  const failed = status === 'failed' || outcomes.some(({ exhausted }) => exhausted)
   const result = {
     results: values,
     changed: outcomes.some(hasChanged),
-    failed: status === 'failed',
+    failed,
     skipped: status === 'skipped',
-    msg: loopMessages[status] ?? 'All items completed',
+    msg: loopMessages[failed ? 'failed' : status] ?? 'All items completed',
     ...(outcomes.length === 0 && { skipped_reason: 'No items in the list' }),
   }
   // Expressions pass a proxy through untouched, which keeps the unknown fields inside it unknown.
@@ -306,22 +339,4 @@ function publicItem(outcome: ItemOutcome): ItemResult {
   const { label, status, message, hint, summary, says, result, effective } = outcome
   const differences = effective?.diff ? outcome.differences : []
   return { label, status, message, hint, summary, differences, says, result }
-}
-
-/** The placeholder for the output of a `no_log` task. */
-const noLogPlaceholder = 'output hidden (no_log)'
-
-function censor(result: HostTaskResult): HostTaskResult {
-  return {
-    ...result,
-    items: result.items.map(({ status, message, hint }) => ({
-      status,
-      // Connection errors are safe to show, because the task's arguments were never sent.
-      ...(isUnreachableOrLocked(status) && { hint }),
-      summary: [],
-      differences: [],
-      message: isUnreachableOrLocked(status) ? message : status === 'failed' ? noLogPlaceholder : undefined,
-      result: { censored: noLogPlaceholder },
-    })),
-  }
 }

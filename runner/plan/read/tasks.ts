@@ -26,7 +26,7 @@ import {
 import { includedNames } from './include-vars.js'
 import { extendContext, inheritKeywords } from './inherit.js'
 import { supported } from './keywords.js'
-import { detectFileLanguage } from './language.js'
+import { detectFileLanguage, isShipped } from './language.js'
 import { readLoop, readLoopControl } from './loop.js'
 import { checkFunctions, deferMissing, lenientReader, withShortLoopNames } from './missing.js'
 import { withPython } from './python.js'
@@ -200,6 +200,7 @@ export function taskFrame(
     kind: 'task',
     id,
     order: id,
+    isShipped: isShipped(mapping.span.file.path, reader),
     name: value('name'),
     keywords,
     loop: readLoop(mapping, context, reader),

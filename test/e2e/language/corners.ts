@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'yaml'
+import { retryCorners } from './retry-corners.js'
 
 /** A corner case of the playbook language: one playbook that is run by both Ansible and tsplay. */
 export interface CornerCase {
@@ -26,11 +27,12 @@ export interface RunOutcome {
 const folder = join(import.meta.dirname, 'corners')
 
 export function readCornerCases(): CornerCase[] {
-  return readdirSync(folder).flatMap((file) => {
+  const written = readdirSync(folder).flatMap((file) => {
     const read = parse(readFileSync(join(folder, file), 'utf8')) as Omit<CornerCase, 'group'>[]
-    const defaults = { group: file.replace('.yaml', ''), hosts: 1, args: [], files: {}, differs: {} }
-    return read.map((corner) => ({ ...defaults, ...corner }))
+    return read.map((corner) => ({ group: file.replace('.yaml', ''), ...corner }))
   })
+  const defaults = { hosts: 1, args: [], files: {}, differs: {} }
+  return [...written, ...retryCorners].map((corner) => ({ ...defaults, ...corner }))
 }
 
 /** Returns the files of a corner case in the syntax of the given tool. */

@@ -3,6 +3,7 @@ import { labDown, labUp, openLab } from '../../lab/lab.js'
 import { labDir } from '../../lab/paths.js'
 import { sharedSteps } from '../shared/steps.js'
 import * as adoption from './adoption.js'
+import { apiDown } from './api-down.js'
 import { checkCanaries } from './canaries.js'
 import * as changes from './changes.js'
 import { Cluster } from './cluster.js'
@@ -18,6 +19,7 @@ import { ubuntu } from './ubuntu.js'
 const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...{ check, create, again, plan, verify, scale, reset, prepare, shards, abandoned, plain, registry, patch },
   ubuntu,
+  'api-down': apiDown,
   ...adoption,
   ...changes,
   ...failures,
@@ -33,7 +35,7 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
   },
   single: {
     servers: 1,
-    steps: 'create abandoned addons registry certificates driver reboot patch backup restore move',
+    steps: 'create abandoned addons registry certificates driver reboot patch api-down backup restore move',
   },
   ubuntu: { servers: 1, steps: 'ubuntu again verify registry patch upgrade' },
   access: {

@@ -136,3 +136,29 @@
       tasks:
         - { name: add, set_fact: { sum: "{{ sum | int + item <=> sum + item }}" }, loop: [1, 2, 3] }
         - { name: told, debug: { msg: "{{ sum | string <=> String(sum) }}" } }
+
+- name: failed_when decides whether a task fails when the retries run out
+  play: |
+    - hosts: web
+      gather_facts: false
+      handlers: [{ name: handler, debug: { msg: notified } }]
+      tasks:
+        - { name: never, command: 'false', register: asked, until: asked.rc == 0, retries: 1, delay: 0, failed_when: false, notify: handler }
+        - { name: told, debug: { msg: "{{ asked.attempts }} {{ asked.failed | to_json <=> asked.failed }}" } }
+        - { name: items, command: "sh -c 'exit {{ item }}'", loop: [0, 1, 2], register: asked, until: asked.rc == 0, retries: 1, delay: 0, failed_when: asked.rc > 2 }
+        - { name: told, debug: { msg: "{{ asked.msg }} {{ asked.results[0].failed | to_json <=> asked.results[0].failed }}" } }
+        - { name: items, command: "sh -c 'exit {{ item }}'", loop: [1, 3], register: asked, until: asked.rc == 0, retries: 1, delay: 0, failed_when: asked.rc > 2 }
+
+# Tags without spaces stay Jinja for tsplay, too.
+- name: failed_when does not hide an error in the arguments or in until
+  play: |
+    - hosts: web
+      gather_facts: false
+      vars: { empty: {} }
+      tasks:
+        - { name: arguments, command: "echo {{empty.a.b}}", failed_when: false, ignore_errors: true }
+        - { name: repeated, command: "echo {{empty.a.b}}", until: false, retries: 1, delay: 0, failed_when: false, ignore_errors: true }
+        - { name: condition, command: 'true', when: empty.a.b == 1, failed_when: false, ignore_errors: true }
+        - { name: items, command: "echo {{empty.a.b}}", loop: [1], failed_when: false, ignore_errors: true }
+        - { name: until, command: 'true', until: empty.a.b == 1, retries: 1, delay: 0, failed_when: false, ignore_errors: true }
+        - { name: timeout, command: sleep 3, timeout: 1, until: false, retries: 1, delay: 0, failed_when: false, ignore_errors: true }

@@ -56,3 +56,8 @@ describe('task retries', () => {
     expect(ran.events).toContainEqual(expect.objectContaining({ type: 'retrying', message: why }))
   })
 })
+
+it('checks until once with retries: 0 in JavaScript, so that a timeout of 0 keeps a guard', async () => {
+  const task = "{ command: 'true', register: asked, until: asked.rc === 1, retries: 0 }"
+  expect((await play(`- hosts: web\n  gather_facts: false\n  tasks: [${task}]\n`)).exitCode).toBe(2)
+})

@@ -1,0 +1,35 @@
+import { readdirSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { eventually } from '../canaries.js'
+import type { Cluster } from './cluster.js'
+
+/** Leaves the only API server as a run with a misspelt flag does. */
+async function breakApi(cluster: Cluster, flag: string): Promise<void> {
+  const [server] = cluster.servers as [string]
+  await cluster.sh(
+    server,
+    String.raw`cd /etc/kubernetes && rm -rf tsplay/manifests && sed -i '/^control_plane /d' tsplay/state &&
+sed 's/^\( *\)- kube-apiserver$/&\n\1- ${flag}/' manifests/kube-apiserver.yaml >broken.yaml &&
+grep -qe ${flag} broken.yaml && mv broken.yaml manifests/kube-apiserver.yaml`,
+  )
+  // Kill it, because an API server waits up to a minute for its watches to end.
+  const isDown = `pkill -9 -x kube-apiserver
+grep -rqse ${flag} /var/log/pods/kube-system_kube-apiserver-* && ! ${cluster.kubectlCommand} get --raw /readyz --request-timeout=2s`
+  await eventually(() => cluster.sh(server, isDown))
+}
+
+/** Repairs and restores a cluster with one server while its API is down. */
+export async function apiDown(cluster: Cluster): Promise<void> {
+  const shortWait = 'cluster_api_timeout=6'
+  const backups = join(cluster.dir, 'api-down')
+  await cluster.play('backup', `backup_dir=${backups}`)
+  const manifest = readdirSync(backups, { recursive: true, encoding: 'utf8' }).find((path) =>
+    path.endsWith('/manifest.json'),
+  )
+  await breakApi(cluster, '--first-typo')
+  await cluster.play('cluster', shortWait)
+  await cluster.kubectl('delete secret canary')
+  await breakApi(cluster, '--second-typo')
+  await cluster.play('restore', `backup=${dirname(join(backups, manifest!))}`, shortWait)
+  await cluster.kubectl('get secret canary')
+}
