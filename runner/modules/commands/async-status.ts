@@ -22,7 +22,8 @@ export const asyncStatus = defineModule({
     summary: 'Get the status of an asynchronous task',
     description:
       'For tasks that were started with `async` and `poll: 0`. Run it as the same user: the state of jobs is in ' +
-      '`~/.tsplay_async`. The task fails if the job failed or exceeded its time limit. It never reports a change.',
+      '`~/.tsplay_async`, or in /var/tmp if the home is not writable. The task fails if the job failed or ' +
+      'exceeded its time limit. It never reports a change.',
     examples: [
       `- name: Wait for the task
   async_status: { jid: <%= long.ansible_job_id %> }

@@ -42,29 +42,40 @@ type Args = z.output<typeof args> & {
 const script = shellScript(
   'run-script',
   'apply',
-  ['chdir', 'executable', 'program', 'words'],
+  ['chdir', 'executable', 'interpreter', 'program', 'words'],
   `umask 077
 folder=''
 trap '[ -z "$folder" ] || rm -rf -- "$folder"' EXIT
 trap 'exit 143' HUP INT TERM
-put_script() { printf '%s' "$program" >"$folder/script" && chmod 700 "$folder/script"; }
+put_script() {
+  [ -z "$folder" ] || rm -rf -- "$folder"
+  folder=$(mktemp -d "$1/.tsplay.XXXXXX") && printf '%s' "$program" >"$folder/script" && chmod 700 "$folder/script"
+}
 can_run() {
   [ -n "$executable" ] || { printf '#!/bin/sh\\n' >"$folder/try" && chmod 700 "$folder/try" && "$folder/try"; }
 }
-# Fall back to the home directory if /tmp is full or mounted noexec.
-if ! { folder=$(mktemp -d) && put_script && can_run; } 2>/dev/null; then
-  [ -z "$folder" ] || rm -rf -- "$folder"
-  folder=$(mktemp -d "\${HOME:?}/.tsplay.XXXXXX") && put_script || exit 1
+temp=\${TMPDIR:-/tmp} home=\${HOME:-/var/tmp}
+if { { put_script "$temp" && can_run; } || { put_script "$home" && can_run; }; } 2>/dev/null; then
+  interpreter=''
+else
+  # Both directories are full, read-only or mounted noexec. An interpreter only needs to read the file.
+  { put_script "$temp" || put_script "$home" || put_script /dev/shm; } 2>/dev/null || put_script /var/tmp || exit 1
 fi
 umask 022
 ${textLocale}${enterChdir}enter_chdir || exit 127
-eval "set -- $words"
-if [ -n "$executable" ]; then
-  "$executable" "$folder/script" "$@"
-else
-  "$folder/script" "$@"
-fi`,
+if [ -n "$executable" ]; then set -- "$executable"; else eval "set -- $interpreter"; fi
+set -- "$@" "$folder/script"
+eval "set -- \\"\\$@\\" $words"
+"$@"`,
 )
+
+/** Returns the command that the kernel would start for a program: its interpreter with at most one argument. None for a binary. */
+export function interpreterOf(program: Buffer): string[] {
+  const head = program.subarray(0, 256).toString('utf8')
+  const [, path, argument] = /^#![ \t]*(\S+)[ \t]*([^\n]*)/.exec(head) ?? []
+  if (path === undefined) return head.includes('\0') ? [] : ['/bin/sh']
+  return [path, argument!.trim()].filter((word) => word !== '')
+}
 
 /** Runs a script from the controller on the host. */
 export const runScript = defineModule({
@@ -72,8 +83,8 @@ export const runScript = defineModule({
   doc: {
     summary: 'Run a local script on the host',
     description:
-      'The script is copied to the host and removed afterwards. The task always reports a change, unless `creates` or ' +
-      '`removes` skips it.',
+      'The script is copied to the host and removed afterwards. If /tmp and the home directory are mounted noexec, its ' +
+      'interpreter reads it. The task always reports a change, unless `creates` or `removes` skips it.',
     examples: [
       '- name: Run the benchmark script\n  script: { cmd: measure.sh --fast, creates: /var/lib/measured }',
     ],
@@ -101,6 +112,7 @@ export const runScript = defineModule({
     const values = {
       chdir: args.chdir ?? '',
       executable: args.executable ?? '',
+      interpreter: joinWords(interpreterOf(args.program!)),
       program: args.program!,
       words,
     }

@@ -1,10 +1,17 @@
 import { shellScript } from '../../kit/script.js'
 
-const findJobDirectory = `case "$HOME" in
-  /*) ;;
-  *) echo "no home folder to keep jobs in: HOME is '$HOME'" >&2; exit 1 ;;
-esac
-folder=$HOME/.tsplay_async/$job`
+/** Jobs are in the home directory, or else in a directory in /var/tmp that must belong to the user. */
+const jobDirectories = `case "$HOME" in /*) jobs=$HOME/.tsplay_async ;; *) jobs='' ;; esac
+use_spare() {
+  jobs=/var/tmp/.tsplay_async-$(id -u)
+  [ ! -e "$jobs" ] || [ -n "$(find "$jobs" -prune -type d -user "$(id -u)")" ] ||
+    { echo "cannot keep jobs in $jobs: it is not a directory of this user" >&2; exit 1; }
+}`
+
+/** Sets `folder` to the directory of an existing job. */
+const findJobDirectory = `${jobDirectories}
+if [ -z "$jobs" ] || [ ! -e "$jobs/$job" ]; then use_spare; fi
+folder=$jobs/$job`
 
 /**
  * Supervises the job from a separate session. The program gets its own session too, so that all its processes can be stopped
@@ -53,11 +60,16 @@ export const startScript = shellScript(
   'async-start',
   'apply',
   ['job', 'program', 'keeper', 'about'],
-  `${findJobDirectory}
+  `${jobDirectories}
 command -v setsid >/dev/null 2>&1 || { echo 'async needs the program setsid (util-linux) on the host' >&2; exit 1; }
 mask=$(umask)
 umask 077
-{ [ -d "$HOME/.tsplay_async" ] || mkdir "$HOME/.tsplay_async"; } && mkdir "$folder" || exit 1
+if ! { [ -n "$jobs" ] && { [ -d "$jobs" ] || mkdir "$jobs"; } && mkdir "$jobs/$job"; } 2>/dev/null; then
+  mkdir "/var/tmp/.tsplay_async-$(id -u)" 2>/dev/null
+  use_spare
+  mkdir "$jobs/$job" || exit 1
+fi
+folder=$jobs/$job
 printf '%s' "$program" >"$folder/program" &&
   printf '%s\\n' "$about" >"$folder/about" &&
   cat >"$folder/input" &&

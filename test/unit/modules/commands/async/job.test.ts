@@ -8,6 +8,7 @@ import {
   newJobId,
   queryJob,
   readJob,
+  removeJob,
   startJob,
 } from '../../../../../runner/modules/commands/async/job.js'
 import { supervisorScript } from '../../../../../runner/modules/commands/async/scripts.js'
@@ -43,6 +44,15 @@ describe.each(availableShells)('an async job under $name', ({ argv, env }) => {
     const { completed } = report as Extract<typeof report, { state: 'finished' }>
     expect([completed.code, `${completed.stdout}`, `${completed.stderr}`]).toEqual([4, "in it's\n", 'err\n'])
     expect(() => jobFields(job, report)).toThrow('non-zero return code')
+  })
+
+  it.each(['/proc/missing', ''])('runs if HOME is %j', async (HOME) => {
+    const host = localHost(argv, { ...env, HOME })
+    const job = newJobId()
+    await startJob(host, job, { body: 'exit 4' }, metadata)
+    await expect.poll(() => queryJob(host, job)).toMatchObject({ completed: { code: 4 } })
+    await removeJob(host, job)
+    expect((await queryJob(host, job)).state).toBe('absent')
   })
 
   it('has its exit code and output recorded by the supervisor script', () => {
