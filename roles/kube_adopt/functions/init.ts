@@ -25,6 +25,8 @@ export const kubeInventoryText = pure(
   (input: {
     kube_description: Description
     kube_login: Settings
+    kube_new_name: string
+    kube_installation: Installations
     inventory_hostname: string
     facts: InterfaceFacts
   }) => {
@@ -38,7 +40,10 @@ export const kubeInventoryText = pure(
     const nodes = description.nodes.map((node) =>
       node === localNode && keepsHostname ? { ...node, address: input.inventory_hostname } : node,
     )
-    return inventoryText({ ...description, nodes }, input.kube_login)
+    // A cluster that tsplay already operates may have backups and contexts with the default name.
+    const { k3s, kubeadm } = input.kube_installation
+    const name = k3s.managed || kubeadm.ours ? {} : { cluster_context: input.kube_new_name }
+    return inventoryText({ ...description, nodes }, { ...name, ...input.kube_login })
   },
 )
 

@@ -1,6 +1,6 @@
 - name: Write the inventory
   copy:
-    content: <%= kubeInventoryText({ kube_description, kube_login, inventory_hostname, facts }) %>
+    content: <%= kubeInventoryText({ kube_description, kube_login, kube_new_name, kube_installation, inventory_hostname, facts }) %>
     dest: <%= kube_inventory_file %>
     force: false
   delegate_to: localhost

@@ -5,6 +5,7 @@ import { type AppOptions, readOptions } from '../../app/options/options.js'
 import { usage } from '../../errors.js'
 import { shippedFolder } from '../../library/shipped-folder.js'
 import { diskFiles, type Files, withFile } from '../../syntax/files.js'
+import { clusterName } from './init-name.js'
 
 /** The options that are saved in the generated inventory, with their variable names. Passwords are never saved. */
 const variableOfOption = {
@@ -63,6 +64,7 @@ export function initRun(
       extraVars: new Map<string, unknown>([
         ['kube_inventory_file', path],
         ['kube_login', login],
+        ['kube_new_name', clusterName(path, [host])],
       ]),
     },
     files: withFile(disk, inventory, { path: inventory, text }),

@@ -8,6 +8,7 @@ import type { Ask } from '../../transport/transport.js'
 import { parseArguments } from '../arguments.js'
 import { optionLines } from '../help.js'
 import { initRun } from './init-from.js'
+import { clusterName } from './init-name.js'
 import type { CommandContext } from './options.js'
 
 const initOptions = {
@@ -109,7 +110,10 @@ export async function initCommand(
     ? '    # A free address in the subnet of the servers keeps the API available if one fails:\n    # api_vip: ADDRESS\n'
     : ''
   const text =
-    inventoryText(servers, agents, user || 'root', release) + (vip ? `    api_vip: ${vip}\n` : vipHint)
+    inventoryText(servers, agents, user || 'root', [
+      `cluster_context: ${clusterName(path, servers)}`,
+      ...release,
+    ]) + (vip ? `    api_vip: ${vip}\n` : vipHint)
   writeFileSync(path, text, { flag: 'wx' })
   if (servers.length === 2)
     stderr.write('warning: a cluster of two servers stops if one of them fails: use one server or three\n')
@@ -152,12 +156,12 @@ function inventoryText(
   servers: readonly string[],
   agents: readonly string[],
   user: string,
-  release: readonly string[],
+  settings: readonly string[],
 ): string {
   const list = (names: readonly string[]): string =>
     names.length === 0 ? ' {}' : `\n${names.map((name) => `        ${JSON.stringify(name)}:`).join('\n')}`
   return `# tsplay -i THIS_FILE cluster.yaml
-${release.includes(kubeadm) ? 'kubernetes' : 'k3s_cluster'}:
+${settings.includes(kubeadm) ? 'kubernetes' : 'k3s_cluster'}:
   children:
     server:
       hosts:${list(servers)}
@@ -165,6 +169,6 @@ ${release.includes(kubeadm) ? 'kubernetes' : 'k3s_cluster'}:
       hosts:${list(agents)}
   vars:
     ansible_user: ${JSON.stringify(user)}
-${user === 'root' ? '' : '    ansible_become: true\n'}    ${release.join('\n    ')}
+${user === 'root' ? '' : '    ansible_become: true\n'}    ${settings.join('\n    ')}
 `
 }

@@ -215,7 +215,7 @@ it('restore.yaml installs the release of the snapshot, even if the saved binary 
         '-e',
         `snapshot=${snapshot}`,
         '-e',
-        'confirm=k3s-ansible',
+        `confirm=${parse(readFileSync(generatedInventory, 'utf8')).k3s_cluster.vars.cluster_context}`,
         ...releases,
       ),
     ),

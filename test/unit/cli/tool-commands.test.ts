@@ -55,6 +55,17 @@ describe('tsplay init', () => {
     expect(warnings).toEqual([])
   })
 
+  it('gives each cluster its own name', async () => {
+    const cwd = temporaryFolder({ 'a/Shop 1/.keep': '', 'b/Shop 1/.keep': '' })
+    const names = []
+    for (const file of ['prod.yaml', 'a/Shop 1/inventory.yaml', 'b/Shop 1/inventory.yaml']) {
+      await initCommand(['--server', '10.0.0.1', file], { ...commandContext(cwd), ask: noTerminal })
+      names.push(/^ {4}cluster_context: (.*)$/m.exec(readFileSync(join(cwd, file), 'utf8'))?.[1])
+    }
+    expect(names.join(' ')).toMatch(/^prod-[a-z]{4} shop-1-[a-z]{4} shop-1-[a-z]{4}$/)
+    expect(names[1]).not.toBe(names[2])
+  })
+
   it('writes an inventory for kubeadm', async () => {
     const cwd = temporaryFolder()
     const options = ['--server', '10.0.0.11', '--distribution', 'kubeadm']
