@@ -5,6 +5,7 @@
   options:
     kubeconfig: the file (~/.kube/config; for a person, kubeconfigs/USER@CLUSTER.yaml next to the inventory)
     use_context: 'true: make the cluster the current context'
+    replace_context: 'true: replace the entries of another cluster with the same name'
     user: write the kubeconfig of this person instead
     role: the ClusterRole to bind, such as view, edit or admin
     namespace: where the role applies

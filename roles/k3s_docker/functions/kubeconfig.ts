@@ -1,20 +1,22 @@
 import { pure } from 'tsplay'
-import type { Kubeconfig, NamedEntry } from 'tsplay/roles/kube_kubeconfig/lib/kubeconfig.js'
+import { fromYaml } from 'tsplay/kit'
+import { inventoryDigest } from 'tsplay/roles/kube_cluster/lib/inventory-digest.js'
+import type { TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { identityOf, type Kubeconfig, removeCluster } from 'tsplay/roles/kube_kubeconfig/lib/kubeconfig.js'
 
-/** Returns the kubeconfig without this cluster's cluster, user and context entries, or null if it has none of them. */
+/** Returns the kubeconfig without this cluster's entries, or null if it has none of them. */
 export const k3sDockerOtherContexts = pure(
-  (input: { k3s_kubeconfig_old: Kubeconfig; k3s_docker_context: string }): Kubeconfig | null => {
-    const { k3s_kubeconfig_old: present, k3s_docker_context: name } = input
-    const { clusters, users, contexts } = present
-    if (![clusters, users, contexts].some((list) => list?.some((entry) => entry.name === name))) return null
-    const others = (list: readonly NamedEntry[] | null | undefined) =>
-      (list ?? []).filter((entry) => entry.name !== name)
-    return {
-      ...present,
-      ...(present['current-context'] === name && { 'current-context': '' }),
-      clusters: others(clusters),
-      users: others(users),
-      contexts: others(contexts),
-    }
+  (input: {
+    k3s_kubeconfig_old: Kubeconfig
+    k3s_docker_context: string
+    k3s_docker_admin?: TaskResult
+    ansible_inventory_sources?: readonly string[]
+  }): Kubeconfig | null => {
+    const { k3s_docker_admin: admin } = input
+    return removeCluster(input.k3s_kubeconfig_old, {
+      name: input.k3s_docker_context,
+      identity: admin?.rc === 0 ? identityOf((fromYaml(admin.stdout) ?? {}) as Kubeconfig) : null,
+      inventory: inventoryDigest(input.ansible_inventory_sources ?? []),
+    })
   },
 )

@@ -5,11 +5,6 @@
 # Read the kubeconfig early, so that a corrupt file stops the run before any change.
 - import_role: { name: kube_kubeconfig, tasks_from: read }
 
-- name: Validate the kubeconfig on the controller
-  assert:
-    that: typeof k3s_kubeconfig_old === 'object' && !Array.isArray(k3s_kubeconfig_old)
-    fail_msg: "<%= kubeconfig %> is not a kubeconfig: name another file with -e kubeconfig=FILE. Nothing was changed"
-
 - name: Start the containers
   k3s_docker_cluster: { cluster: <%= k3s_docker_request %>, shrink: <%= ansible_check_mode %>, timeout: <%= k3s_docker_timeout %> }
   register: k3s_docker

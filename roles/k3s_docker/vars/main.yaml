@@ -17,4 +17,4 @@ k3s_docker_request:
   run_args: <%= k3s_docker_run_args %>
 
 # The controller's kubeconfig without this cluster, or null if it does not contain the cluster.
-k3s_docker_other_contexts: <%= k3sDockerOtherContexts({ k3s_kubeconfig_old, k3s_docker_context }) %>
+k3s_docker_other_contexts: <%= k3sDockerOtherContexts({ k3s_kubeconfig_old, k3s_docker_context, k3s_docker_admin, ansible_inventory_sources }) %>

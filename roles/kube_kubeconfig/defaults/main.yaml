@@ -1,2 +1,3 @@
 kubeconfig: ~/.kube/config
 use_context: false
+replace_context: false

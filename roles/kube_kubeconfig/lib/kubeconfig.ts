@@ -1,3 +1,9 @@
+import { X509Certificate } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
+import { type Identity, isSameCluster, readIdentity } from 'tsplay/roles/kube_cluster/lib/identity.js'
+
+type Fields = Readonly<Record<string, unknown>>
+
 /** An entry of a list in a kubeconfig: `{ name, cluster | user | context }`. */
 export interface NamedEntry {
   readonly name: string
@@ -17,9 +23,13 @@ export interface ClusterAccess {
   readonly name: string
   /** The URL of its API. */
   readonly server: string
-  /** The kubeconfig that k3s writes on a server. */
+  /** The kubeconfig of a server. */
   readonly admin: Kubeconfig
-  /** If set, this person's user and context are added instead of the administrator's. */
+  /** The text of the server's `formerCasFile`. */
+  readonly formerCas?: string | undefined
+  /** The digest of the inventory. */
+  readonly inventory: string
+  /** If set, this person's user and context are added instead of the administrator's. `name` is USER@CLUSTER. */
   readonly person?: {
     readonly name: string
     readonly namespace: string | null
@@ -27,35 +37,170 @@ export interface ClusterAccess {
   } | null
   /** Whether to switch to the new context. A kubeconfig without `current-context` is always switched. */
   readonly use: boolean
+  /** Whether to replace the entries with this name, whoever wrote them. */
+  readonly replace?: boolean | undefined
 }
 
-/** Adds or updates an entry. An existing entry keeps its position and any fields that the new one does not set. */
+/** The extension of a cluster's entry that names the inventory that wrote it. */
+const clusterExtension = 'tsplay.dev/cluster'
+/** The extension of a person's entry. */
+export const userExtension = 'tsplay.dev/user'
+/** The administrators of k3s and kubeadm. */
+const administrators = /^CN=(system:admin|kubernetes-admin)$/m
+
+type Kind = 'cluster' | 'user' | 'context'
+
+/** Returns the fields of the entry with this name, or undefined if there is none. */
+function fieldsOf(config: Kubeconfig, kind: Kind, name: string): Fields | undefined {
+  const entry = config[`${kind}s`]?.find((each) => each.name === name)
+  return entry && { ...(entry[kind] as Fields | undefined) }
+}
+
+const firstOf = (config: Kubeconfig, kind: Kind): Fields => ({
+  ...(config[`${kind}s`]?.[0]?.[kind] as Fields),
+})
+const decode = (data: unknown): string => Buffer.from(String(data ?? ''), 'base64').toString()
+const extensionsOf = (fields: Fields | undefined): readonly NamedEntry[] =>
+  Array.isArray(fields?.extensions) ? fields.extensions : []
+const extensionOf = (fields: Fields | undefined, name: string) =>
+  extensionsOf(fields).find((each) => each?.name === name)?.extension as Fields | undefined
+
+/** Returns the identity of the first cluster of a kubeconfig. */
+export const identityOf = (config: Kubeconfig, formerCas?: string): Identity | null =>
+  readIdentity(decode(firstOf(config, 'cluster')['certificate-authority-data']), formerCas)
+
+function hasCaOf(cluster: Fields | undefined, identity: Identity | null): boolean {
+  const found = readIdentity(decode(cluster?.['certificate-authority-data']), undefined)
+  return found !== null && identity !== null && isSameCluster(found, identity)
+}
+
+/** Whether a user's entry has the certificate of a distribution's administrator. */
+export function isAdministrator(user: Fields): boolean {
+  try {
+    return administrators.test(new X509Certificate(decode(user['client-certificate-data'])).subject)
+  } catch {
+    return false
+  }
+}
+
+/** Whether `name` is `base`, or `base` with the suffix that a cluster gets if its name is taken. */
+export const isNameOf = (name: unknown, base: string): name is string =>
+  typeof name === 'string' && name.startsWith(base) && /^(-[0-9a-f]{8})?$/.test(name.slice(base.length))
+
+const userNameOf = ({ name: base, person }: ClusterAccess, name: string): string =>
+  person ? person.name + name.slice(base.length) : name
+
+/**
+ * Returns whose the entries with this name are. `rebuilt`: tsplay wrote them for the same inventory and address, where a cluster
+ * with another CA now answers.
+ */
+function ownerOf(
+  config: Kubeconfig,
+  access: ClusterAccess,
+  name: string,
+): 'none' | 'this' | 'rebuilt' | 'other' {
+  const userName = userNameOf(access, name)
+  const cluster = fieldsOf(config, 'cluster', name)
+  const user = fieldsOf(config, 'user', userName)
+  const context = fieldsOf(config, 'context', userName)
+  if (context && (context.cluster !== name || context.user !== userName)) return 'other'
+  // `kubectl config delete-cluster` leaves the user and the context.
+  if (!cluster) return !user || isDeepStrictEqual(user, firstOf(access.admin, 'user')) ? 'none' : 'other'
+  if (user && !(access.person ? extensionOf(user, userExtension) : isAdministrator(user))) return 'other'
+  if (hasCaOf(cluster, identityOf(access.admin, access.formerCas))) return 'this'
+  const isRebuilt =
+    cluster.server === access.server && extensionOf(cluster, clusterExtension)?.inventory === access.inventory
+  return isRebuilt ? 'rebuilt' : 'other'
+}
+
+/** Chooses the name of the cluster's entries: the one that it has, its own, or its own with the start of its CA's digest. */
+function chooseName(config: Kubeconfig, access: ClusterAccess): string {
+  if (access.replace) return access.name
+  const used = (config.clusters ?? []).map(({ name }) => name).filter((name) => isNameOf(name, access.name))
+  const suffixed = `${access.name}-${identityOf(access.admin)?.ca.slice(0, 8)}`
+  const isUsable = (name: string) => ownerOf(config, access, name) !== 'other'
+  const name = [...used.sort(), access.name, suffixed].find(isUsable)
+  if (name !== undefined) return name
+  throw new Error(`the names ${access.name} and ${suffixed} are taken: set another cluster_context`)
+}
+
+/** Adds or updates an entry. An existing entry keeps its position. */
 function withEntry(list: readonly NamedEntry[] | null | undefined, entry: NamedEntry): NamedEntry[] {
   const all = list ?? []
   if (!all.some(({ name }) => name === entry.name)) return [...all, entry]
   return all.map((other) => (other.name === entry.name ? { ...other, ...entry } : other))
 }
 
-/** Adds the cluster to a kubeconfig, preserving all other content. */
-export function addCluster(existing: Kubeconfig, access: ClusterAccess): Kubeconfig {
+export interface Addition {
+  readonly kubeconfig: Kubeconfig
+  /** The name of the context. */
+  readonly context: string
+  /** What the user must know about the name, or null. */
+  readonly warning: string | null
+}
+
+/** Adds the cluster to a kubeconfig. Entries of other clusters and of the user stay. @throws if no name is free */
+export function addCluster(existing: Kubeconfig, access: ClusterAccess): Addition {
   const { server, admin, person, use } = access
-  const name = person?.name ?? access.name
-  const cluster = { ...(admin.clusters?.[0]?.cluster as object | undefined), server }
-  // Preserve the namespace that the user has set on an existing context.
+  const name = chooseName(existing, access)
+  const userName = userNameOf(access, name)
+  const owner = ownerOf(existing, access, name)
+  // Keep the fields that the user has added to this cluster's entries, such as proxy-url and namespace.
+  const kept = (kind: Kind, entry: string) =>
+    owner === 'other' ? undefined : fieldsOf(existing, kind, entry)
+  const cluster: Fields = { ...kept('cluster', name), ...firstOf(admin, 'cluster'), server }
+  const extension = { name: clusterExtension, extension: { inventory: access.inventory } }
+  const marked = isDeepStrictEqual(cluster, kept('cluster', name))
+    ? cluster
+    : { ...cluster, extensions: withEntry(extensionsOf(cluster), extension) }
+  const user = { ...kept('user', userName), ...(person?.credentials ?? firstOf(admin, 'user')) }
   const context = {
-    ...(existing.contexts?.find((entry) => entry.name === name)?.context as object | undefined),
-    ...{ cluster: access.name, user: name },
+    ...kept('context', userName),
+    ...{ cluster: name, user: userName },
     ...(person?.namespace && { namespace: person.namespace }),
   }
-  return {
-    apiVersion: 'v1',
-    kind: 'Config',
-    preferences: {},
-    'current-context': name,
+  const kubeconfig = {
+    ...{ apiVersion: 'v1', kind: 'Config', preferences: {}, 'current-context': userName },
     ...existing,
-    ...(use && { 'current-context': name }),
-    clusters: withEntry(existing.clusters, { name: access.name, cluster }),
-    users: withEntry(existing.users, { name, user: person ? person.credentials : admin.users?.[0]?.user }),
-    contexts: withEntry(existing.contexts, { name, context }),
+    ...(use && { 'current-context': userName }),
+    clusters: withEntry(existing.clusters, { name, cluster: marked }),
+    users: withEntry(existing.users, { name: userName, user }),
+    contexts: withEntry(existing.contexts, { name: userName, context }),
+  }
+  const warning =
+    owner === 'rebuilt'
+      ? `the cluster was built again, so the context ${userName} has a new CA. The former file is kept next to the kubeconfig`
+      : owner === 'none' && name !== access.name
+        ? `other entries in the kubeconfig have the name ${access.name}, so the context of this cluster is ${userName}`
+        : null
+  return { kubeconfig, context: userName, warning }
+}
+
+/** Returns the kubeconfig without the administrator's entries of a cluster, or null if it has none. */
+export function removeCluster(
+  existing: Kubeconfig,
+  cluster: { readonly name: string; readonly identity: Identity | null; readonly inventory: string },
+): Kubeconfig | null {
+  const names = (existing.clusters ?? [])
+    .map(({ name }) => name)
+    .filter((name) => {
+      const fields = fieldsOf(existing, 'cluster', name)
+      // Without a running server, the CA is unknown.
+      const isOurs = cluster.identity
+        ? hasCaOf(fields, cluster.identity)
+        : extensionOf(fields, clusterExtension)?.inventory === cluster.inventory
+      return isNameOf(name, cluster.name) && isOurs
+    })
+  if (names.length === 0) return null
+  const isOurContext = (name: string) =>
+    names.includes(name) && fieldsOf(existing, 'context', name)?.cluster === name
+  const isOurUser = (name: string) =>
+    names.includes(name) && isAdministrator(fieldsOf(existing, 'user', name)!)
+  return {
+    ...existing,
+    ...(isOurContext(existing['current-context'] ?? '') && { 'current-context': '' }),
+    clusters: existing.clusters!.filter(({ name }) => !names.includes(name)),
+    users: (existing.users ?? []).filter(({ name }) => !isOurUser(name)),
+    contexts: (existing.contexts ?? []).filter(({ name }) => !isOurContext(name)),
   }
 }

@@ -1,5 +1,6 @@
-import { defineControl, z } from 'tsplay'
+import { defineControl, ModuleFailure, z } from 'tsplay'
 import { bool, text } from 'tsplay/kit'
+import { inventoryDigest } from 'tsplay/roles/kube_cluster/lib/inventory-digest.js'
 import { addCluster } from '../lib/kubeconfig.js'
 
 const entries = z.array(z.looseObject({ name: text })).nullish()
@@ -14,7 +15,8 @@ export const k3sKubeconfigModule = defineControl({
   name: 'k3s_kubeconfig',
   doc: {
     summary: 'Add a cluster to a kubeconfig',
-    description: 'Returns the merged data as `kubeconfig`, and writes no file. Use it with `no_log`.',
+    description:
+      'Returns the merged data as `kubeconfig`, the name of the `context`, and a `warning` or null. It writes no file. Use it with `no_log`.',
     examples: [
       '- k3s_kubeconfig: { name: shop, server: "https://192.0.2.1:6443", admin: "<%= admin %>" }\n  no_log: true\n  register: merged',
     ],
@@ -34,7 +36,19 @@ export const k3sKubeconfigModule = defineControl({
       .describe('A person to add instead of the administrator.'),
     present: kubeconfig.default({}).describe('The existing kubeconfig.'),
     use: bool.default(false).describe('Make it the current context.'),
+    former_cas: z
+      .string()
+      .default('')
+      .describe('The digests of the CAs that the cluster had before, one per line.'),
+    replace: bool.default(false).describe('Replace the entries with this name, whoever wrote them.'),
   }),
   readOnly: true,
-  run: ({ present, ...access }) => ({ fields: { kubeconfig: addCluster(present, access) } }),
+  run({ present, former_cas: formerCas, ...access }, { scope }) {
+    const inventory = inventoryDigest(scope.lookup('ansible_inventory_sources')!.value as string[])
+    try {
+      return { fields: { ...addCluster(present, { ...access, formerCas, inventory }) } }
+    } catch (error) {
+      throw new ModuleFailure((error as Error).message)
+    }
+  },
 })

@@ -4,3 +4,4 @@ argument_specs:
     options:
       kubeconfig: { type: path, default: ~/.kube/config, description: 'The kubeconfig on the controller. The cluster is added as the context cluster_context.' }
       use_context: { type: bool, default: false, description: 'Make the cluster the current context. In a new file, this is always done.' }
+      replace_context: { type: bool, default: false, description: 'Replace the entries named cluster_context, also if they are of another cluster.' }

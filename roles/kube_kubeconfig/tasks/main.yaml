@@ -4,10 +4,13 @@
   failed_when: k3s_admin_file.failed && !ansible_check_mode
   register: k3s_admin_file
 
+- name: Read the former CAs of the cluster
+  inspect: { script: '[ ! -e "$1" ] || cat "$1"', argv: [<%= kube_paths.config %>/.tsplay-former-cas] }
+  register: k3s_former_cas
+
 - name: Add the cluster to the kubeconfig of the controller
   delegate_to: localhost
   become: false
-  no_log: true
   when: k3s_admin_file.text !== undefined
   block:
     - import_tasks: read.yaml
@@ -17,9 +20,12 @@
         name: <%= cluster_context %>
         server: <%= vars.k3s_url ?? kubeUrl({ api_endpoint, api_port }) %>
         admin: <%= fromYaml(k3s_admin_file.text) %>
+        former_cas: <%= k3s_former_cas.stdout %>
         person: <%= vars.k3s_kubeconfig_person ?? null %>
         present: <%= k3s_kubeconfig_old %>
         use: <%= use_context %>
+        replace: <%= replace_context %>
+      no_log: true
       register: k3s_kubeconfig_new
 
     - import_tasks: write.yaml

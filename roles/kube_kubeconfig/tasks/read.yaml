@@ -2,7 +2,6 @@
 - name: Read the kubeconfig of the controller
   delegate_to: localhost
   become: false
-  no_log: true
   block:
     - name: Check whether the kubeconfig exists
       stat: { path: <%= k3s_kubeconfig_path %>, follow: true }
@@ -10,5 +9,12 @@
 
     - name: Read the existing kubeconfig
       slurp: { src: <%= k3s_kubeconfig_path %> }
-      when: k3s_kubeconfig_stat.stat?.exists === true
+      when: k3s_kubeconfig_stat.stat?.isreg === true
+      no_log: true
       register: k3s_kubeconfig_now
+
+    - name: Check that the file is a kubeconfig
+      assert:
+        that: k3s_kubeconfig_problem === null
+        fail_msg: "<%= k3s_kubeconfig_path %> is not a kubeconfig, so it is left alone: <%= k3s_kubeconfig_problem ?? '' %>. Name another file with -e kubeconfig=FILE"
+        quiet: true

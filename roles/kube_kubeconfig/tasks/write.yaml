@@ -2,20 +2,24 @@
 - name: Write the kubeconfig of the controller
   delegate_to: localhost
   become: false
-  no_log: true
   block:
     - name: Create the kubeconfig directory
       file: { path: <%= dirname(k3s_kubeconfig_path) %>, state: directory }
 
     - name: Write the kubeconfig
       copy:
-        content: "<%= toYaml(k3s_kubeconfig_new.kubeconfig) + '\\n' %>"
+        content: <%= kubeKubeconfigText(k3s_kubeconfig_now.text ?? '', k3s_kubeconfig_new.kubeconfig) %>
         dest: <%= k3s_kubeconfig_path %>
         mode: '0600'
         follow: true
         backup: true
+      no_log: true
       when: toYaml(k3s_kubeconfig_new.kubeconfig) !== toYaml(k3s_kubeconfig_old)
 
     - name: Restrict the kubeconfig to its owner
       file: { path: <%= k3s_kubeconfig_path %>, mode: '0600' }
       when: k3s_kubeconfig_stat.stat?.exists === true
+
+    - name: Warn about the name of the context
+      set_summary: { title: Warning about the kubeconfig, lines: [<%= k3s_kubeconfig_new.warning %>] }
+      when: (k3s_kubeconfig_new.warning ?? null) !== null

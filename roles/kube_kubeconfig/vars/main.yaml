@@ -1,3 +1,4 @@
 k3s_kubeconfig_path: <%= kubeControllerPath(kubeconfig) %>
 # The existing kubeconfig on the controller.
 k3s_kubeconfig_old: <%= fromYaml(k3s_kubeconfig_now.text ?? '') ?? {} %>
+k3s_kubeconfig_problem: <%= kubeKubeconfigProblem({ k3s_kubeconfig_stat, k3s_kubeconfig_now }) %>

@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { Kubeconfig } from 'tsplay/roles/kube_kubeconfig/lib/kubeconfig.js'
+import { isNameOf, type Kubeconfig } from 'tsplay/roles/kube_kubeconfig/lib/kubeconfig.js'
 import {
   type ClusterObject,
   findObject,
@@ -38,8 +38,11 @@ export const k3sPersonPlan = (request: UserRequest, objects: Objects) => ({
 export function k3sPersonKey(request: UserRequest, objects: Objects, present: Kubeconfig, name: string) {
   const ca =
     findObject(objects, 'ConfigMap', 'extension-apiserver-authentication')?.data?.['client-ca-file'] ?? ''
-  const entry = present.users?.find((user) => user.name === name)?.user as Credentials | undefined
-  if (isCurrent(entry, request, ca, Date.now())) return { credentials: entry, key: null, object: null }
+  const entry = present.users
+    ?.filter((user) => isNameOf(user.name, name))
+    .map(({ user }) => user as Credentials | undefined)
+    .find((each) => isCurrent(each, request, ca, Date.now()))
+  if (entry) return { credentials: entry, key: null, object: null }
   const { key, request: pem } = newSigningRequest(request.user, request.groups)
   const object = {
     apiVersion: 'certificates.k8s.io/v1',

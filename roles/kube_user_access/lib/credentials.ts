@@ -1,5 +1,6 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { isIssuedBy } from 'tsplay/roles/kube_cluster/lib/certificates.js'
+import { userExtension } from 'tsplay/roles/kube_kubeconfig/lib/kubeconfig.js'
 import type { UserRequest } from './request.js'
 
 /** The entry of a user in a kubeconfig. */
@@ -12,7 +13,6 @@ export interface Credentials {
   }[]
 }
 
-const extensionName = 'tsplay.dev/user'
 /** Serializes the request for the kubeconfig entry. The certificate may have a shorter lifetime than was requested. */
 const requestText = ({ user, groups, seconds }: UserRequest): string =>
   [user, groups.join(), `${seconds}s`].join('/')
@@ -31,7 +31,7 @@ export function credentialsOf(request: UserRequest, certificate: string, key: st
   return {
     'client-certificate-data': certificate,
     'client-key-data': Buffer.from(key).toString('base64'),
-    extensions: [{ name: extensionName, extension: { request: requestText(request) } }],
+    extensions: [{ name: userExtension, extension: { request: requestText(request) } }],
   }
 }
 
@@ -43,7 +43,7 @@ export function isCurrent(
   now: number,
 ): entry is Credentials {
   if (
-    entry?.extensions?.find(({ name }) => name === extensionName)?.extension.request !== requestText(request)
+    entry?.extensions?.find(({ name }) => name === userExtension)?.extension.request !== requestText(request)
   )
     return false
   try {

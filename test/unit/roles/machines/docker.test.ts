@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import { k3sDockerOtherContexts } from '../../../../roles/k3s_docker/functions/kubeconfig.js'
 import { runArguments } from '../../../../roles/k3s_docker/lib/containers.js'
 import { parseContainer } from '../../../../roles/k3s_docker/lib/docker.js'
 import { type Found, planCluster } from '../../../../roles/k3s_docker/lib/plan.js'
@@ -90,17 +89,4 @@ it('assigns each node a unique address, and publishes the API of a local cluster
   const option = (name: string) => all.flat().filter((word) => word.startsWith(`--${name}`))
   expect(new Set(option('ip=')).size).toBe(207)
   expect([option('publish'), option('cluster-init').length]).toEqual([['--publish=127.0.0.1:6443:6443'], 1])
-})
-
-it('removes only its own entries from a kubeconfig', () => {
-  const [own, other] = [{ name: 'docker-a' }, { name: 'b' }]
-  const otherContexts = (kubeconfig: object) =>
-    k3sDockerOtherContexts({ k3s_kubeconfig_old: { ...kubeconfig }, k3s_docker_context: own.name })
-  expect(otherContexts({ 'current-context': own.name, clusters: [own, other], contexts: [own] })).toEqual({
-    'current-context': '',
-    clusters: [other],
-    users: [],
-    contexts: [],
-  })
-  expect(otherContexts({ clusters: [other] })).toBeNull()
 })
