@@ -1,18 +1,7 @@
 #!/bin/sh
-# Prints the user's current and old copies of the k3s kubeconfig, recognized by having a single cluster on localhost.
-# Also prints ~/.kube, last, if it contains nothing else.
-cd ~/.kube 2>/dev/null || exit 0
-has_other_files=no
-for file in * .[!.]*; do
-  [ -e "$file" ] || continue
-  case $file in
-    config | config.*~)
-      if [ "$(grep -c '^ *server: ' "$file")" = 1 ] && grep -qE '^ *server: https://(127\.0\.0\.1|\[::1\]):' "$file"; then
-        echo "$HOME/.kube/$file"
-        continue
-      fi
-      ;;
-  esac
-  has_other_files=yes
+# For users' copies of the role k3s_reset from 0.3.0 and earlier: prints the recorded copy of the kubeconfig, and its record.
+cd ~/.kube 2>/dev/null && [ -r .tsplay ] || exit 0
+for file in config tsplay-k3s.yaml; do
+  if [ -f "$file" ] && [ "$(sha256sum <"$file" | cut -d ' ' -f 1)" = "$(cat .tsplay)" ]; then echo "$PWD/$file"; fi
 done
-if [ "$has_other_files" = no ]; then echo "$HOME/.kube"; fi
+echo "$PWD/.tsplay"

@@ -13,6 +13,3 @@ k3s_token_placeholder: (the token of <%= k3s_token_source_host %>, once it runs)
 k3s_starts_etcd: >-
   <%= k3s_is_first_server && !k3s_joins && (k3s_wants_etcd || (k3s_has_etcd && facts.k3s.settings['cluster-init'] === true)) %>
 k3s_config: <%= k3sServerConfig({ k3s_server_token, k3s_joins, k3s_join_url, k3s_starts_etcd, k3s_wanted_config }) %>
-
-# Points kubectl to the login user's kubeconfig.
-k3s_bashrc_line: 'export KUBECONFIG=~/.kube/config # Added by tsplay'
