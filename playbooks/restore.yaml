@@ -9,6 +9,7 @@
     from: the server whose data to use, if too few servers remain for a majority
     lost: permanently lost servers, separated by commas
     confirm: the name of the cluster, if it still works
+    other_cluster: 'true: allow a backup of another cluster'
     delete_stale: 'true: delete nodes whose hosts are lost or not in the inventory'
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -8,7 +8,8 @@ k3s_is_backup_server: <%= inventory_hostname === k3s_backup_server %>
 k3s_backup_time: <%= new Date(hostvars[k3s_backup_server].facts.time.epoch * 1000).toISOString().slice(0, 19) %>Z
 k3s_backup_cluster_dir: <%= kubeControllerPath(backup_dir) %>/<%= cluster_context %>
 k3s_backup_name: <%= k3s_backup_time.replaceAll(':', '') %>
-k3s_backup_staging_dir: <%= k3s_backup_cluster_dir %>/.<%= k3s_backup_name %>.part
+k3s_backup_identity: <%= hostvars[k3s_backup_server].facts.k3s.cluster %>
+k3s_backup_staging_dir: <%= k3s_backup_cluster_dir %>/<%= kubeBackupStagingName(k3s_backup_name, k3s_backup_identity) %>
 k3s_backup_hosts: <%= k3s_servers.filter(host => ansible_play_hosts.includes(host)) %>
 
 # The names and checksums of the collected files, parsed from the output of sha256sum.
@@ -18,6 +19,7 @@ k3s_backup_files: <%= k3sBackupFiles({ k3s_backup_hosts, hostvars }) %>
 k3s_backup_manifest:
   format: 1
   cluster: <%= cluster_context %>
+  origin: <%= kubeBackupOrigin(k3s_backup_identity, { ansible_inventory_sources, kube_servers, kube_addresses }) %>
   time: <%= k3s_backup_time %>
   version: <%= hostvars[k3s_backup_server].facts.k3s.installed %>
   datastore: <%= k3s_backup_kind %>

@@ -43,4 +43,4 @@ argument_specs:
       k3s_kube_proxy: { type: bool, default: true, description: 'Whether kube-proxy runs. Some network plugins replace it.' }
       k3s_upgrade_rollback: { type: bool, default: false, description: 'Whether a node returns to its previous release if the new one does not start.' }
       k3s_upgrade_snapshot: { type: bool, default: true, description: 'Save the data before an upgrade, and refuse the upgrade if that is not possible.' }
-      k3s_upgrade_fetch: { type: path, description: 'Directory on the controller to copy the snapshot and the token to before an upgrade.' }
+      k3s_upgrade_fetch: { type: path, description: 'Directory on the controller to copy the snapshot and the token to before an upgrade. If it has another token for that host and release, they go into a new subdirectory.' }

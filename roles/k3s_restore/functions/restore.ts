@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import type { HostFacts } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import { isSame, type Origin, originProblem } from 'tsplay/roles/kube_backup/lib/origin.js'
 import { isOlder } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import type { Hosts, HostVars, Settings, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
@@ -25,21 +26,26 @@ export const k3sRestoreProblem = pure(
   },
 )
 
-/** Returns the error message for a backup that cannot be restored to this cluster. */
+/** Returns why a backup cannot be restored to this cluster, or null. */
 export const k3sBackupProblem = pure(
-  ({
-    k3s_restore_manifest: manifest,
-    cluster_context: name,
-    k3s_backup_damaged: damaged,
-  }: {
-    k3s_restore_manifest: { cluster: string } | null
+  (input: {
+    k3s_restore_manifest: { cluster: string; datastore?: string; origin?: Origin }
     cluster_context: string
     k3s_backup_damaged: readonly string[]
-  }) => {
-    if (manifest?.cluster !== name)
-      return `the backup belongs to the cluster ${manifest?.cluster}, but this cluster is ${name}`
+    k3s_servers: Hosts
+    k3s_restore_target: Origin
+    other_cluster: boolean
+  }): Text => {
+    const { k3s_restore_manifest: manifest, k3s_restore_target: target, k3s_backup_damaged: damaged } = input
     if (damaged.length > 0) return `damaged or missing in the backup: ${damaged.join(', ')}`
-    return 'a backup of SQLite can only be restored to a cluster of one server'
+    if (manifest.datastore === 'sqlite' && input.k3s_servers.length > 1)
+      return 'a backup of SQLite can only be restored to a cluster of one server'
+    if (input.other_cluster || isSame(manifest.origin?.identity ?? null, target.identity)) return null
+    if (manifest.cluster === input.cluster_context) return originProblem(manifest.origin ?? null, target)
+    return (
+      `the backup belongs to the cluster ${manifest.cluster}, but this cluster is ${input.cluster_context}. ` +
+      'To restore it anyway, add -e other_cluster=true'
+    )
   },
 )
 

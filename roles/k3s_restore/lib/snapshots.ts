@@ -73,6 +73,25 @@ export const snapshotInS3 = (name: string, now: number): Snapshot => ({
   time: timeIn(name) ?? now,
 })
 
+/**
+ * Returns the snapshots that these nodes took, or that are in a server's data directory. A bucket or another directory may also
+ * have those of other clusters. k3s names a snapshot NAME-NODE-TIME.
+ */
+export function ownSnapshots(all: readonly Snapshot[], nodes: readonly string[]): Snapshot[] {
+  const isOfNode = (name: string, node: string): boolean => {
+    const stem = name.replace(/-\d{10}(\.zip)?$/, '')
+    // With the names that k3s and upgrade.yaml give, the node is known exactly: server-1 is not test-server-1.
+    const known = /^(?:etcd-snapshot|on-demand|before-v.+?-k3s\d+)-(.+)$/.exec(stem)?.[1]
+    return known === undefined
+      ? stem.endsWith(`-${node}`)
+      : known.replace(/-[0-9a-f]{8}$/, '') === node || known === node
+  }
+  return all.filter(
+    ({ name, path }) =>
+      /\/server\/(db\/snapshots|tsplay)\/[^/]+$/.test(path) || nodes.some((node) => isOfNode(name, node)),
+  )
+}
+
 /** Servers take scheduled snapshots simultaneously, so snapshots less than this many seconds apart are equally recent. */
 const toleranceSeconds = 60
 

@@ -6,6 +6,7 @@ import { databaseCopies, withRelease } from '../lib/saved-data.js'
 import {
   chooseSnapshot,
   interruptedSnapshot,
+  ownSnapshots,
   type Snapshot,
   snapshotInS3,
   snapshotsInS3,
@@ -41,10 +42,17 @@ export const k3sSnapshotsModule = defineControl({
       .default(false)
       .describe('Whether k3s also stores snapshots in S3. A snapshot that is not listed may be there.'),
     choose: text.optional().describe('Name of the snapshot to select, or `latest`.'),
+    nodes: z
+      .array(text)
+      .optional()
+      .describe('The node names of the servers. `latest` selects only their snapshots.'),
+    new_machines: bool
+      .default(false)
+      .describe('Whether `latest` may select any snapshot if these nodes took none.'),
     now: int.default(0).describe('The current time of the servers, in seconds since 1970.'),
   }),
   once: true,
-  run({ servers, s3, bucket, uses_s3, choose, now }) {
+  run({ servers, s3, bucket, uses_s3, choose, nodes, new_machines, now }) {
     const all = [
       ...servers.flatMap(({ host, directory, files }) => snapshotsOnDisk(host, directory, files)),
       ...servers.flatMap(({ host, files }) => databaseCopies(host, files)),
@@ -58,7 +66,13 @@ export const k3sSnapshotsModule = defineControl({
     const wanted = choose === 'latest' ? (interruptedSnapshot(states, now) ?? choose) : choose
     const isListed = s3 !== '' || bucket !== ''
     const unlisted = uses_s3 && !isListed && wanted !== 'latest' ? snapshotInS3(wanted, now) : undefined
-    const chosen = chooseSnapshot(all, wanted) ?? unlisted
+    const own = wanted === 'latest' && nodes ? ownSnapshots(all, nodes) : all
+    if (own.length === 0 && all.length > 0 && !new_machines)
+      throw new ModuleFailure(
+        `no server of this cluster took one of the snapshots, so they may be of another cluster. To restore the newest, add -e snapshot=${snapshots[0]!.name}`,
+        listed,
+      )
+    const chosen = chooseSnapshot(own.length > 0 ? own : all, wanted) ?? unlisted
     if (!chosen) throw new ModuleFailure(notFoundMessage(wanted, snapshots), listed)
     const tokenServer = servers.find(({ host }) => host === chosen.host) ?? servers[0]
     return {

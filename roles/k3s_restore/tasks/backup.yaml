@@ -16,10 +16,7 @@
 
 - name: Check that the backup is complete and belongs to this cluster
   assert:
-    that:
-      - k3s_restore_manifest.cluster === cluster_context
-      - k3s_backup_damaged.length === 0
-      - k3s_restore_kind === 'etcd' || k3s_servers.length === 1
-    fail_msg: <%= k3s_backup_problem %>
+    that: k3s_backup_problem === null
+    fail_msg: <%= k3s_backup_problem ?? '' %>
     quiet: true
   when: k3s_is_restore_server

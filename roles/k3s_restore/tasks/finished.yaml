@@ -30,10 +30,10 @@
 - name: Delete the old data
   shell: |
     cd <%= quote(k3s_data_dir) %>/server || exit
-    rm -rf -- *.<%= quote(k3s_restore_suffix) %> db/etcd-old-*
-    # k3s copies the old certificates when it resets etcd.
-    for copy in tls-[0-9]*; do
-      if [ "${copy#tls-}" -ge <%= Number(k3s_restore_started_at) %> ]; then rm -rf -- "$copy"; fi
+    rm -rf -- *.<%= quote(k3s_restore_suffix) %>
+    # k3s copies the old data and certificates when it resets etcd. Earlier copies may be the user's.
+    for copy in db/etcd-old-[0-9]* tls-[0-9]*; do
+      if [ "${copy##*-}" -ge <%= Number(k3s_restore_started_at) %> ]; then rm -rf -- "$copy"; fi
     done 2>/dev/null
     exit 0
   when: "!ansible_check_mode"

@@ -27,5 +27,7 @@
     bucket: <%= hostvars[k3s_restore_servers[0]].k3s_bucket_listing?.content ?? '' %>
     uses_s3: <%= k3s_uses_s3 %>
     choose: <%= snapshot ?? omit %>
+    nodes: <%= k3s_snapshot_nodes %>
+    new_machines: <%= snapshot_token_file !== null %>
     now: <%= facts.time.epoch %>
   register: k3s_snapshot_choice

@@ -21,6 +21,8 @@ k3s_restore_data: >-
 # Restoring from a k3s snapshot.
 k3s_snapshot_dir: <%= k3s_settings['etcd-snapshot-dir'] ?? k3s_data_dir + '/server/db/snapshots' %>
 k3s_snapshot_servers: <%= k3sSnapshotServers({ k3s_restore_servers, hostvars, k3s_snapshot_dir }) %>
+k3s_snapshot_nodes: >-
+  <%= k3s_servers.map(host => ansible_play_hosts.includes(host) ? hostvars[host].k3s_node_name : host.toLowerCase()) %>
 k3s_snapshot: >-
   <%= snapshot === null ? null : hostvars[k3s_restore_servers[0]].k3s_snapshot_choice?.chosen ?? null %>
 k3s_snapshot_token_path: <%= hostvars[k3s_restore_servers[0]].k3s_snapshot_choice?.token_file ?? null %>
@@ -88,7 +90,8 @@ k3s_stale_nodes: <%= k3s_restored_nodes.map(node => node.name).filter(name => !k
 k3s_restore_problem: <%= k3sRestoreProblem({ k3s_external_database, backup, from, snapshot, k3s_servers }) %>
 k3s_restore_roles_problem: >-
   <%= k3sRestoreRolesProblem({ k3s_restore_server, k3s_restore_api_host, k3s_restore_kind, k3s_servers, hostvars }) %>
-k3s_backup_problem: <%= k3sBackupProblem({ k3s_restore_manifest, cluster_context, k3s_backup_damaged }) %>
+k3s_backup_problem: <%= k3sBackupProblem({ k3s_restore_manifest, cluster_context, k3s_backup_damaged, k3s_servers, k3s_restore_target, other_cluster }) %>
+k3s_restore_target: <%= kubeBackupOrigin(facts.k3s.cluster, { ansible_inventory_sources, kube_servers, kube_addresses }) %>
 k3s_restore_report: >-
   <%= k3sRestoreReport({
     from, k3s_restore_time, k3s_stale_nodes, delete_stale, k3s_restore_token, k3s_token_given, token, k3s_server_data_dir,

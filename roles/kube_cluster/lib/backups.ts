@@ -8,12 +8,14 @@ export interface BackupFolder {
   readonly keep: number
 }
 
-/** Returns the backups to delete. Only directories with the timestamp names of `backup.yaml` are considered. */
+/** Whether a directory has a name that `backup.yaml` gives. */
+export const isBackupName = (name: string): boolean => /^\d{4}-\d\d-\d\dT\d{6}Z(-\d+)?$/.test(name)
+
+/** Returns the backups to delete. Renamed ones stay. */
 export function expiredBackups({ names, newest, keep }: BackupFolder): string[] {
   if (keep === 0) return []
   return names
-    .filter((name) => /^\d{4}-\d\d-\d\dT\d{6}Z(-\d+)?$/.test(name) && name !== newest)
-    .sort()
-    .reverse()
+    .filter((name) => isBackupName(name) && name !== newest)
+    .sort((a, b) => b.localeCompare(a, 'en', { numeric: true }))
     .slice(keep - 1)
 }

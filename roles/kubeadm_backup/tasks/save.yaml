@@ -1,3 +1,7 @@
+- name: Read the identity of the cluster
+  kube_installation: { gather_timeout: <%= cluster_facts_timeout %> }
+  register: kubeadm_backup_source
+
 - name: Take a snapshot of etcd, and save it with the keys
   kubeadm_step:
     src: save.sh

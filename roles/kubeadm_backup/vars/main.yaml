@@ -1,11 +1,13 @@
 kubeadm_backup_time: <%= new Date(facts.time.epoch * 1000).toISOString().slice(0, 19) %>Z
 kubeadm_backup_cluster_dir: <%= kubeControllerPath(backup_dir) %>/<%= cluster_context %>
 kubeadm_backup_name: <%= kubeadm_backup_time.replaceAll(':', '') %>
-kubeadm_backup_staging_dir: <%= kubeadm_backup_cluster_dir %>/.<%= kubeadm_backup_name %>.part
+kubeadm_backup_identity: <%= vars.kubeadm_backup_source?.kubeadm.cluster ?? null %>
+kubeadm_backup_staging_dir: <%= kubeadm_backup_cluster_dir %>/<%= kubeBackupStagingName(kubeadm_backup_name, kubeadm_backup_identity) %>
 kubeadm_backup_manifest:
   format: 1
   distribution: kubeadm
   cluster: <%= cluster_context %>
+  origin: <%= kubeBackupOrigin(kubeadm_backup_identity, { ansible_inventory_sources, kube_servers, kube_addresses }) %>
   time: <%= kubeadm_backup_time %>
   version: <%= kubeadm_found?.api_release ?? facts.kubeadm.state.api_release %>
   server: <%= inventory_hostname %>

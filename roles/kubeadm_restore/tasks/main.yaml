@@ -2,6 +2,13 @@
 
 - include_role: { name: kubeadm_cluster, tasks_from: wake }
 
+- name: Check that the backup belongs to this cluster
+  assert:
+    that: kubeadm_origin_problem === null
+    fail_msg: <%= kubeadm_origin_problem ?? '' %>. Nothing was changed
+    quiet: true
+  when: kube_is_server && !toBool(vars.other_cluster ?? false)
+
 - name: Check that the backup is compatible with the host
   assert:
     that: kubeadm_restore_problems.length === 0

@@ -4,3 +4,5 @@ kubeadm_restore_problems: >-
   <%= kubeadmRestoreProblems({ kubeadm_restore_manifest, kubeadm_wanted, facts, kubeadm_answering, cluster_context, confirm: kubeadm_confirmed }) %>
 kubeadm_confirmed: "<%= ansible_check_mode ? cluster_context : vars.confirm ?? null %>"
 kubeadm_restore_members: <%= kubeadmRestoredMembers({ kubeadm_servers, hostvars }) %>
+kubeadm_restore_target: <%= kubeBackupOrigin(vars.kube_owner?.cluster ?? null, { ansible_inventory_sources, kube_servers, kube_addresses }) %>
+kubeadm_origin_problem: <%= kubeBackupOriginProblem(kubeadm_restore_manifest.origin ?? null, kubeadm_restore_target) %>

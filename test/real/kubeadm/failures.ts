@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { appendFileSync, cpSync, readdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { appendFileSync, cpSync, readdirSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
 import { hasCgroupV1 } from '../../lab/inventory.js'
 import { k3sHosts } from '../../lab/k3s/hosts.js'
 import { parseK3s } from '../../lab/k3s-releases.js'
@@ -75,6 +75,18 @@ const latestBackup = (cluster: Cluster): string => {
 
 export async function backup(cluster: Cluster): Promise<void> {
   await cluster.play('backup')
+  // The copy stands for another cluster's backup in the same directory.
+  const foreign = join(latestBackup(cluster), '../2000-01-01T000000Z')
+  cpSync(latestBackup(cluster), foreign, { recursive: true })
+  writeFileSync(
+    join(foreign, 'manifest.json'),
+    JSON.stringify({ origin: { identity: { ca: 'other', related: [] } } }),
+  )
+  await cluster.play('backup', 'keep=1')
+  assert.deepEqual(
+    readdirSync(dirname(foreign)).sort(),
+    [foreign, latestBackup(cluster)].map((path) => basename(path)),
+  )
   const damaged = join(cluster.dir, 'damaged')
   cpSync(latestBackup(cluster), damaged, { recursive: true })
   appendFileSync(join(damaged, 'snapshot'), 'x')

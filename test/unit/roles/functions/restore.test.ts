@@ -28,16 +28,26 @@ it.each([
   expect(k3sRestoreProblem(vars({ ...none, ...given }))).toMatch(expected)
 })
 
+const identity = { ca: 'a', related: [] }
 it.each([
+  [{}, null],
   [
     { k3s_restore_manifest: { cluster: 'other' } },
     'the backup belongs to the cluster other, but this cluster is mine',
   ],
+  [{ k3s_restore_manifest: { cluster: 'other' }, other_cluster: true }, null],
+  [{ k3s_restore_manifest: { cluster: 'renamed', origin: { identity } } }, null],
   [{ k3s_backup_damaged: ['db.tar'] }, 'damaged or missing in the backup: db.tar'],
-  [{}, 'a backup of SQLite can only be restored to a cluster of one server'],
+  [{ k3s_servers: ['a', 'b'] }, 'a backup of SQLite can only be restored to a cluster of one server'],
 ])('explains why a backup cannot be restored: %j', (given, expected) => {
-  const good = { k3s_restore_manifest: { cluster: 'mine' }, cluster_context: 'mine', k3s_backup_damaged: [] }
-  expect(k3sBackupProblem(vars({ ...good, ...given }))).toBe(expected)
+  const good = {
+    k3s_restore_manifest: { cluster: 'mine', datastore: 'sqlite' },
+    k3s_restore_target: { identity },
+    k3s_servers: ['a'],
+    cluster_context: 'mine',
+    k3s_backup_damaged: [],
+  }
+  expect(k3sBackupProblem(vars({ ...good, ...given }))).toEqual(expected && expect.stringContaining(expected))
 })
 
 describe('restore tokens', () => {

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import {
   chooseSnapshot,
   interruptedSnapshot,
+  ownSnapshots,
   snapshotsInS3,
   snapshotsOnDisk,
   tokenFileAt,
@@ -27,6 +28,14 @@ describe('snapshots', () => {
       ['etcd-snapshot-s1-1790000000', 1_790_000_000],
       ['mine', 7],
     ])
+  })
+
+  it('of other clusters in a shared place are left out', () => {
+    const own = ['etcd-snapshot-s1-1790000000.zip', 'before-v1.35.0-k3s1-s1-1790000000', 'mine-s1-1790000000']
+    const others = ['etcd-snapshot-test-s1-1790000900', 'on-demand-s10-1790000900', 'unknown']
+    const local = snapshotsOnDisk('s1', '/k3s/server/db/snapshots', [file('/k3s/server/db/snapshots/copied')])
+    const found = ownSnapshots([...disk('s1', ...own, ...others), ...local], ['s1'])
+    expect(found.map(({ name }) => name)).toEqual([...own, 'copied'])
   })
 
   it('in S3 are read from the k3s listing, excluding incomplete ones', () => {

@@ -1,0 +1,40 @@
+import { defineControl, z } from 'tsplay'
+import { int, path, readdirSync, text } from 'tsplay/kit'
+import { identityArgument } from 'tsplay/roles/kube_cluster/lib/identity-argument.js'
+import { identityOfBackup } from '../lib/origin.js'
+import { planPruning } from '../lib/pruning.js'
+
+export const kubeExpiredBackups = defineControl({
+  name: 'kube_expired_backups',
+  doc: {
+    summary: 'Select the old backups of a cluster',
+    description: 'Returns `expired`, a list of names, and `report`. Deletes nothing.',
+    examples: [
+      '- kube_expired_backups: { directory: /srv/backups/shop, newest: 2026-03-02T040000Z, identity: "<%= facts.k3s.cluster %>", keep: 1 }\n  register: backups',
+    ],
+  },
+  args: z.strictObject({
+    directory: path.describe('The directory of the backups on the controller.'),
+    newest: text.describe('The newest backup, which is always kept.'),
+    identity: identityArgument.describe('The CAs of the cluster.'),
+    keep: int
+      .refine((count) => count >= 0, 'must not be negative')
+      .describe('Number of backups to keep; 0: all.'),
+  }),
+  run({ directory, ...cluster }) {
+    const directories = readdirSync(directory, { withFileTypes: true })
+      .filter((entry) => entry.isDirectory())
+      .map(({ name }) => ({ name, identity: identityOfBackup(`${directory}/${name}`) }))
+    const { expired, foreign } = planPruning({ directories, ...cluster, now: Date.now() })
+    const report = [
+      `${directory}/${cluster.newest}`,
+      'the backup contains the keys of the cluster. Keep it secret',
+      ...(foreign.length > 0
+        ? [
+            `never deleted, because they lack the CA of this cluster: ${foreign.length} of the backups in ${directory}`,
+          ]
+        : []),
+    ]
+    return { fields: { expired, report } }
+  },
+})
