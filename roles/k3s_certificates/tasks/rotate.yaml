@@ -36,8 +36,12 @@
 - include_role: { name: k3s_server, tasks_from: kubeconfigs }
   when: kube_is_server
 
-# Each rotation makes k3s copy the old files to a tls-TIME directory, which it never deletes.
+# Each rotation makes k3s copy the old files to a tls-TIME directory, which it never deletes. Earlier copies may be the user's.
 - name: Delete the old keys and certificates
-  shell: rm -rf -- <%= quote(k3s_data_dir) %>/server/tls-[0-9]* <%= quote(k3s_data_dir) %>/agent/tls-[0-9]*
+  shell: |
+    cd <%= quote(k3s_data_dir) %> || exit
+    for copy in server/tls-[0-9]* agent/tls-[0-9]*; do
+      if [ "${copy#*/tls-}" -ge <%= Number(facts.time.epoch) %> ] 2>/dev/null; then rm -rf -- "$copy" || exit; fi
+    done
   changed_when: false
   when: "!ansible_check_mode"

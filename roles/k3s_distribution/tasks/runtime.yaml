@@ -27,7 +27,7 @@
 
 # Registries may hold passwords.
 - name: Write registries.yaml, the runtime settings and the containerd template
-  copy: { content: <%= item.content %>, dest: <%= item.dest %>, mode: '0600', owner: root, group: root }
+  copy: { content: <%= item.content %>, dest: <%= item.dest %>, mode: '0600', owner: root, group: root, backup: <%= facts.k3s.role === null %> }
   loop: <%= container_runtime_files %>
   loop_control: { label: <%= item.dest %> }
   no_log: true

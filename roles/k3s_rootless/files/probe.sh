@@ -2,11 +2,18 @@
 # Checks the prerequisites of rootless k3s that facts do not cover. Read-only.
 # Usage: probe.sh USER [SECONDS], where SECONDS is how long to wait for the user's systemd instance to start.
 # Prints one finding per line: uid N, home PATH, controllers WORDS, subuid / subgid FIRST COUNT, userns N, clone N, confined,
-# module NAME, linger
+# module NAME, linger, foreign PATH
 user=$1 seconds_left=${2:-0}
 uid=$(id -u "$user" 2>/dev/null) || exit 0
 echo "uid $uid"
-echo "home $(getent passwd "$user" | cut -d : -f 6)"
+home=$(getent passwd "$user" | cut -d : -f 6)
+echo "home $home"
+# The user's files that the role or k3s would replace. k3s writes its kubeconfig at every start.
+unit=$home/.config/systemd/user/k3s-rootless.service
+for file in "$unit" "$home/.config/k3s/config.yaml"; do
+  [ ! -e "$file" ] || grep -q '^# Written by tsplay' "$file" || echo "foreign $file"
+done
+[ ! -e "$home/.kube/k3s.yaml" ] || [ -e "$unit" ] || [ -e "$home/.rancher/k3s" ] || echo "foreign $home/.kube/k3s.yaml"
 # The cgroup controllers that systemd delegates to the user. The file is missing until the user's systemd instance starts.
 controllers_file=/sys/fs/cgroup/user.slice/user-$uid.slice/user@$uid.service/cgroup.controllers
 while [ ! -r "$controllers_file" ] && [ "$seconds_left" -gt 0 ]; do

@@ -46,7 +46,13 @@ export const k3sRootlessProblems = pure(
         'every user of the host could read a token in k3s_rootless_args: set it in server_config_yaml',
       ],
     ]
-    return checks.flatMap(([isProblem, text]) => (isProblem ? [text] : []))
+    const foreign = input.k3s_rootless_probe_fields.filter(([kind]) => kind === 'foreign')
+    return [
+      ...checks.flatMap(([isProblem, text]) => (isProblem ? [text] : [])),
+      ...foreign.map(
+        ([, ...path]) => `tsplay did not write ${path.join(' ')}, and would replace it: move it away`,
+      ),
+    ]
   },
 )
 

@@ -28,6 +28,7 @@
     content: "[Service]\nDelegate=cpu cpuset io memory pids\n"
     dest: /etc/systemd/system/user@.service.d/delegate.conf
     mode: '0644'
+    backup: true
   when: k3s_rootless_undelegated.length > 0
 
 - name: Reload systemd

@@ -14,12 +14,11 @@
   when: k3s_is_adopted && vars.k3s_former_files === undefined
 
 - name: Create the configuration directories
-  file: { path: <%= item.path %>, state: <%= item.state ?? 'directory' %>, mode: '0755' }
-  loop:
-    - { path: <%= k3s_config_dir %> }
-    - { path: <%= k3s_config_dir %>/config.yaml.d }
-    - { path: <%= k3s_files_dir %>, state: "<%= Object.keys(k3s_files).length > 0 ? 'directory' : 'absent' %>" }
-  loop_control: { label: <%= item.path %> }
+  file: { path: <%= item %>, state: directory, mode: '0755' }
+  loop: "<%= [k3s_config_dir, k3s_config_dir + '/config.yaml.d', ...(Object.keys(k3s_files).length > 0 ? [k3s_files_dir] : [])] %>"
+
+- include_tasks: files.yaml
+  when: Object.keys(k3s_files).length > 0 || facts.k3s.files.length > 0
 
 - import_role: { name: k3s_cluster, tasks_from: node-network }
 
@@ -30,6 +29,8 @@
     mode: '0600'
     owner: root
     group: root
+    # The user may have written the file before k3s was installed.
+    backup: <%= facts.k3s.role === null && !facts.k3s.managed && vars.k3s_config_file === undefined %>
     diff_mask: <%= kubeSecretPatterns() %>
   register: k3s_config_file
 
@@ -52,17 +53,6 @@
   loop_control: { label: <%= item.dest %> }
   no_log: true
   register: k3s_secret_files
-
-- name: Clean up the k3s_files directory
-  when: Object.keys(k3s_files).length > 0
-  block:
-    - name: List the k3s_files directory
-      find: { paths: <%= k3s_files_dir %>, hidden: true }
-      register: k3s_user_files
-
-    - name: Delete files that are no longer in k3s_files
-      file: { path: <%= item %>, state: absent }
-      loop: <%= k3s_user_files.files.map(file => file.path).filter(path => !Object.keys(k3s_files).includes(basename(path))) %>
 
 - import_role: { name: k3s_scripts }
 

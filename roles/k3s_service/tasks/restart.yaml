@@ -40,7 +40,7 @@
       when: k3s_changes_release && !ansible_check_mode
       block:
         - name: Find older releases
-          find: { paths: <%= k3s_bin_dir %>, patterns: ['k3s-v*'] }
+          find: { paths: <%= k3s_bin_dir %>, patterns: ['^k3s-v\d+\.\d+\.\d+(-rc\d+)?[+-]k3s\d+$'], use_regex: true }
           register: k3s_old_releases
 
         - name: Delete older releases

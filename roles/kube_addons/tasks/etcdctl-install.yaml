@@ -39,6 +39,10 @@
     - name: Unpack etcd
       unarchive: { src: <%= k3s_etcdctl_temp_dir.path %>/etcd.tar.gz, dest: <%= k3s_etcdctl_temp_dir.path %>, remote_src: true }
 
+    - name: Check whether tsplay installed the present etcdctl
+      stat: { path: <%= k3s_bin_dir %>/k3s-etcdctl, get_checksum: false }
+      register: k3s_etcdctl_wrapper
+
     - name: Install etcdctl
       copy:
         src: <%= k3s_etcdctl_temp_dir.path %>/<%= k3s_etcdctl_name %>/etcdctl
@@ -47,6 +51,7 @@
         mode: '0755'
         owner: root
         group: root
+        backup: <%= !k3s_etcdctl_wrapper.stat.exists %>
         validate: "%s version"
 
   always:

@@ -62,7 +62,11 @@ export function serverObjects(setup: VerifySetup, nodes: readonly string[]): rea
   const metadata = { name: serviceName, namespace: setup.namespace, labels: { app: serviceName } }
   const account = { name: 'verify', namespace: setup.namespace }
   return [
-    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: setup.namespace } },
+    {
+      apiVersion: 'v1',
+      kind: 'Namespace',
+      metadata: { name: setup.namespace, labels: { 'tsplay.dev/verify': 'true' } },
+    },
     {
       apiVersion: 'v1',
       kind: 'ServiceAccount',

@@ -4,6 +4,21 @@
   changed_when: false
   register: kube_verify_nodes
 
+- name: Refuse to delete a namespace of the user
+  when: cluster_verify_namespace !== 'tsplay-verify'
+  block:
+    - name: Read the test namespace
+      command: { argv: "<%= [...kube_verify_kubectl, 'get', 'namespace', cluster_verify_namespace, '--ignore-not-found', '-o', 'json'] %>" }
+      check_mode: false
+      changed_when: false
+      register: kube_verify_found
+
+    - name: Check that an earlier test made the namespace
+      assert:
+        that: kube_verify_found.stdout === '' || fromJson(kube_verify_found.stdout).metadata.labels?.['tsplay.dev/verify'] === 'true'
+        fail_msg: "the namespace <%= cluster_verify_namespace %> exists, and the test would delete it: set cluster_verify_namespace to a new name"
+        quiet: true
+
 - include_role: { name: kube_distribution, tasks_from: test-image }
   when: cluster_verify_image === null
 

@@ -1,4 +1,10 @@
 # Switches the programs in kubeadm_activated to the release that the inventory sets.
+- name: Keep the user's programs with the same names
+  script: keep-programs.sh <%= [kubeadm_bin_dir, ...kubeadm_activated].map(quote).join(' ') %>
+  when: kubeadm_install === 'binaries' && !kubeadm_state.joined && !kubeadm_state.adopted
+  register: kubeadm_kept_programs
+  changed_when: (kubeadm_kept_programs.stdout ?? '') !== ''
+
 - name: Link the binaries
   file: { path: '<%= kubeadm_bin_dir %>/<%= item %>', src: '<%= kubeadm_release_dir %>/<%= item %>', state: link, force: true }
   loop: <%= kubeadm_activated %>

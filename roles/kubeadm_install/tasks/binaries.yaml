@@ -20,7 +20,7 @@
   loop_control: { label: <%= item.name %> }
 
 - name: Write the kubelet unit
-  copy: { src: kubelet.service, dest: /etc/systemd/system/kubelet.service, mode: '0644' }
+  copy: { src: kubelet.service, dest: /etc/systemd/system/kubelet.service, mode: '0644', backup: <%= !kubeadm_state.joined %> }
   when: "!kubeadm_state.adopted"
 
 - name: Create the symlink directory

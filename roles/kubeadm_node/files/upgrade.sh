@@ -4,6 +4,7 @@
 wait_until 'the API is ready' kubectl --kubeconfig /etc/kubernetes/admin.conf "--request-timeout=${request_limit:?}s" get --raw /readyz
 wait_for_leaders
 forget_manifests
+earlier_backups=$(echo /etc/kubernetes/tmp/kubeadm-backup-etcd-*)
 # kubeadm first runs a Job, and waits only 15 s for it. A slow kubelet, or one that has not reconnected to the API yet, needs longer.
 attempt=1
 until upgrade "$@"; do
@@ -13,5 +14,7 @@ done
 wait_for_components
 wait_for_leaders
 keep_manifests
-# Delete kubeadm's etcd backups: they are large, and inconsistent because etcd was running during the copy.
-rm -rf /etc/kubernetes/tmp/kubeadm-backup-etcd-*
+# Delete kubeadm's etcd backups of this upgrade: they are large, and inconsistent because etcd was running during the copy.
+for backup in /etc/kubernetes/tmp/kubeadm-backup-etcd-*; do
+  case " $earlier_backups " in *" $backup "*) ;; *) rm -rf -- "$backup" ;; esac
+done

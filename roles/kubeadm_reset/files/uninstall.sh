@@ -25,6 +25,7 @@ fi
 
 for link in "$1/kubeadm" "$1/kubelet" "$1/kubectl" /opt/cni/bin/*; do
   case $(readlink "$link" || true) in /opt/tsplay-kubeadm/* | /usr/lib/cni/* | /usr/libexec/cni/*) rm -f -- "$link" ;; esac
+  if [ -e "$link.before-tsplay" ] && [ ! -e "$link" ]; then mv -- "$link.before-tsplay" "$link"; fi
 done
 rm -f /etc/cni/net.d/10-flannel.conflist /etc/cni/net.d/10-calico.conflist /etc/cni/net.d/calico-kubeconfig /etc/cni/net.d/*-cilium.conf* \
   /opt/cni/bin/flannel /opt/cni/bin/calico* /opt/cni/bin/cilium-cni \

@@ -59,11 +59,14 @@ afterAll(() => lab.fresh('server-1'))
 
 describe('rootless k3s', () => {
   it('fails without changes if cgroups cannot be delegated', async () => {
+    await lab.exec('server-1', 'mkdir .kube && echo mine >.kube/k3s.yaml')
     const touched = await watchDisks(lab, ['server-1'])
     const refused = await play(inventory(), 'rootless')
     expect([refused.code, changes(refused)]).toEqual([2, { 'server-1': 0 }])
     expect(failures(refused)).toMatch(/server-1 uses cgroup v1.*nothing was changed/)
+    expect(failures(refused)).toContain('tsplay did not write /home/debian/.kube/k3s.yaml')
     expect(await touched()).toEqual([])
+    await lab.exec('server-1', 'rm -r .kube')
   })
 
   it('changes nothing in check mode', async () => {

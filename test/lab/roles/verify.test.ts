@@ -29,4 +29,9 @@ it('reports nodes where pods do not start, lists the skipped checks, and deletes
   )
   const { stdout } = await lab.exec('server-1', 'sudo k3s kubectl get namespaces')
   expect(stdout).not.toContain('tsplay-verify')
+
+  await lab.exec('server-1', 'sudo k3s kubectl create namespace shop')
+  const refused = await play(path, 'verify', '-e', 'cluster_verify_timeout=4 cluster_verify_namespace=shop')
+  expect((await lab.exec('server-1', 'sudo k3s kubectl get namespaces')).stdout).toContain('shop')
+  expect(failures(refused)).toContain('the namespace shop exists')
 })

@@ -23,6 +23,7 @@ k3s_fixed_files:
   - { src: environment.ejs, dest: <%= k3s_env_file %>, mode: '0600', read: true, used: true }
   - { src: registration.yaml.ejs, dest: '<%= k3s_config_dir %>/config.yaml.d/<%= k3s_registration_file %>', mode: '0600', read: false, used: true }
   - { src: psa.yaml.ejs, dest: <%= k3s_admission_file %>, mode: '0600', read: true, used: '<%= kube_is_server && k3s_pod_security !== null %>' }
+k3s_files_record: <%= k3s_config_dir %>/.tsplay-files
 k3s_extra_files: >-
   <%= Object.entries(k3s_files).map(([name, content]) => ({ src: 'file.ejs', dest: `${k3s_files_dir}/${name}`, mode: '0600', read: true, content })) %>
 k3s_secret_templates: [environment.ejs, file.ejs]
