@@ -98,6 +98,7 @@ async function runQuietly(options: RunOptions): Promise<RunResult> {
       cwd,
       files,
       journal: options.journal && resolve(cwd, options.journal),
+      canAsk: options.ask !== undefined,
       ask: options.ask ?? (() => Promise.reject(new Error('run() was called without `ask`'))),
       interrupt: () => undefined,
       stop: signal,

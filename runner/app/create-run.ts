@@ -79,6 +79,7 @@ export function createRun(plan: Plan, options: AppOptions, context: ProcessConte
     secretNames: new Set(),
     effects: new AllowedEffects((text) => parts.emit({ type: 'message', level: 'warning', text })),
     ask: parts.ask,
+    canAsk: context.canAsk ?? (context.ask !== undefined || process.stdin.isTTY === true),
     hosts,
     inventory: createLiveInventory(plan.inventory, hosts),
     customStats: createCustomStats(),

@@ -22,6 +22,8 @@ export interface ProcessContext {
   readonly warn?: ((warning: Diagnostic) => void) | undefined
   /** Prompts the user. Defaults to the terminal. */
   readonly ask?: Ask | undefined
+  /** Whether a user can answer. Defaults to true with `ask` or a terminal. */
+  readonly canAsk?: boolean | undefined
   /** Set in a pod of `--on kubernetes`. `checkPlan` throws an InputError if the plan differs from the controller's. */
   readonly pod?: { checkPlan(plan: Plan): void } | undefined
   /** Triggers an interrupt. Called when the user presses Ctrl-C at a prompt. */

@@ -100,6 +100,8 @@ export interface Run {
   readonly secretNames: Set<string>
   readonly effects: Effects
   readonly ask: Ask
+  /** Whether a user can answer a prompt. */
+  readonly canAsk: boolean
   readonly hosts: Map<string, HostRun>
   /** The current hosts and groups, including changes made during the run. */
   readonly inventory: LiveInventory

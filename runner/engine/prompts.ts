@@ -7,9 +7,17 @@ import type { Run } from './context.js'
 import { playScope } from './play/play.js'
 import { firstFalse } from './task/keywords.js'
 
-/** Prompts for a play's `vars_prompt` variables, at most once per variable and run. */
-export async function askAll(run: Run, play: Play, answers: Map<string, unknown>): Promise<void> {
-  for (const prompt of play.prompts) {
+/**
+ * Prompts for a play's `vars_prompt` variables, at most once per variable and run. Without a terminal, a deferred prompt is
+ * treated like the others, so that it fails before any host is contacted.
+ */
+export async function askAll(
+  run: Run,
+  play: Play,
+  answers: Map<string, unknown>,
+  deferred = false,
+): Promise<void> {
+  for (const prompt of play.prompts.filter((each) => (each.deferred && run.canAsk) === deferred)) {
     const scope = playScope(run, play)
     const known = run.options.extraVars.has(prompt.name) || answers.has(prompt.name)
     if (known || withInputErrors(() => firstFalse(prompt.when, scope, 'when'))) continue

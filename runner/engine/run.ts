@@ -63,7 +63,7 @@ export async function executeRun(fullRun: Run, files: Files): Promise<ExitCode> 
   return exitCode
 }
 
-/** Resolves the hosts and limits of each play, and shows all prompts. @throws InputError */
+/** Resolves the hosts and limits of each play, and shows the prompts that are not deferred. @throws InputError */
 export async function beforeRun(run: Run) {
   const { plays } = run.plan
   const hosts = withInputErrors(() => plays.map((_, index) => knownHosts(run, index)))
@@ -107,13 +107,13 @@ async function runPlays(
   run: Run,
   hosts: readonly (readonly string[] | undefined)[],
   limits: readonly PlayLimits[],
-  answers: ReadonlyMap<string, unknown>,
+  answers: Map<string, unknown>,
   files: Files,
 ): Promise<{ readonly targetedHosts: ReadonlySet<string>; readonly isComplete: boolean }> {
   const controllers = createControllers(files)
   const targetedHosts = new Set(hosts.flatMap((names) => names ?? []))
   for (const [index, planned] of run.plan.plays.entries()) {
-    const { play, problem } = currentPlay(planned, files)
+    const { play, problem: unreadable } = currentPlay(planned, files)
     const isNewPlaybook = index > 0 && play.playbook !== run.plan.plays[index - 1]!.playbook
     if (isNewPlaybook && hasFailed(run, targetedHosts)) {
       reportSkipped(run, index - 1)
@@ -132,6 +132,8 @@ async function runPlays(
     }
     hideSecrets(run, play, names)
     if (active.length === 0) continue
+    const problem = unreadable ?? (await askDeferred(run, play, answers))
+    if (run.stop.aborted) return { targetedHosts, isComplete: false }
     if (problem) failHosts(run, active, problem)
     const given = { index, playVars: answers, ...limits[index]! }
     if (problem || (await runPlay(run, play, names, given, controllers)).aborted) {
@@ -140,6 +142,21 @@ async function runPlays(
     }
   }
   return { targetedHosts, isComplete: true }
+}
+
+/** Shows the deferred prompts of a play. A missing answer fails the play's hosts, because earlier plays have run. */
+async function askDeferred(
+  run: Run,
+  play: Play,
+  answers: Map<string, unknown>,
+): Promise<EvaluationError | undefined> {
+  try {
+    await askAll(run, play, answers, true)
+    return undefined
+  } catch (error) {
+    if (error instanceof InputError) return new EvaluationError(error.diagnostics[0]!.message, play.span)
+    throw error
+  }
 }
 
 /** Whether the pattern matches hosts that `--limit` excludes. */

@@ -239,7 +239,7 @@ export const layersOfTasks = (tasks: readonly Task[]): ReadonlySet<Layer> =>
 export const includesIn = (nodes: readonly PlanNode[]): Include[] =>
   allNodes(nodes).filter((node) => node.kind === 'include')
 
-/** A `vars_prompt` entry. It is asked before any host is contacted, unless `-e` sets the variable. */
+/** A `vars_prompt` entry. It is asked before any host is contacted, unless it is deferred or `-e` sets the variable. */
 export interface Prompt {
   readonly name: string
   readonly prompt: Compiled
@@ -253,6 +253,8 @@ export interface Prompt {
     | undefined
   /** The prompt is shown only if all conditions are true. This is a tsplay extension. */
   readonly when: readonly Compiled[]
+  /** Whether to ask when the play starts, after the output of earlier plays. This is a tsplay extension. */
+  readonly deferred: boolean
   readonly span: Span
 }
 

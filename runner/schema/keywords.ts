@@ -101,7 +101,7 @@ export const keywordDocs: Readonly<Record<string, readonly [Schema, string]>> = 
   vars_files: [{ type: ['array', 'string', 'null'] }, 'Files with variables.'],
   vars_prompt: [
     { type: ['array', 'null'], items: { type: 'object', required: ['name'] } },
-    'Variables to ask for before the run.',
+    'Variables to ask for before the run; with `deferred: true`, when the play starts.',
   ],
   when: [conditions, 'Run only if this is true.'],
 }

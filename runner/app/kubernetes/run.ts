@@ -110,7 +110,9 @@ async function pack(
   const ask: Run['ask'] = async (question, askOptions) =>
     (answers[question] = await run.ask(question, askOptions))
   const asShard = { ...run.options, shard: { index: 1, count: options.shards! } }
-  const hosts = (await beforeRun({ ...run, ask, options: asShard })).hosts.map((names) => names!)
+  const hosts = (await beforeRun({ ...run, ask, canAsk: false, options: asShard })).hosts.map(
+    (names) => names!,
+  )
   const login = await checkLogins({ ...run, ask }, hosts, explicitPaths(options, cwd))
   const resolved = Object.keys(inventories)
   const project = collectProject({ plan: run.plan, options, cwd, read, resolved, login })

@@ -14,6 +14,7 @@ const promptKeys = [
   'confirm',
   'unsafe',
   'when',
+  'deferred',
   'encrypt',
   'salt',
   'salt_size',
@@ -32,6 +33,7 @@ export function readPrompts(node: Node | undefined, reader: Reader): Prompt[] {
     const fallback = nodeOf(mapping, 'default')
     const isPrivate = nodeOf(mapping, 'private')
     const confirm = nodeOf(mapping, 'confirm')
+    const deferred = nodeOf(mapping, 'deferred')
     const when = nodeOf(mapping, 'when')
     return [
       {
@@ -41,6 +43,7 @@ export function readPrompts(node: Node | undefined, reader: Reader): Prompt[] {
         private: (isPrivate && asBoolean(isPrivate, "'private'", reader.report)) ?? true,
         confirm: (confirm && asBoolean(confirm, "'confirm'", reader.report)) ?? false,
         when: when ? readConditions(when, reader) : [],
+        deferred: (deferred && asBoolean(deferred, "'deferred'", reader.report)) ?? false,
         hashing: hashingOf(mapping, reader),
         span: mapping.span,
       },

@@ -30,6 +30,21 @@ describe('vars_prompt', () => {
     expect(ran).toMatchObject({ exitCode: exitCodes.interrupted, messages: [], stderr: 'interrupted' })
   })
 
+  describe('with deferred', () => {
+    const first = '- { hosts: web, gather_facts: false, tasks: [debug: { msg: first }] }\n'
+    const deferred = first + playbook(', deferred: true')
+
+    it('asks after the earlier plays', async () => {
+      expect((await play(deferred, { answers: ['a'] })).messages).toEqual(['h1: first', 'h1: a'])
+      const interrupted = await play(deferred, { answers: [new Interrupted()] })
+      expect(interrupted).toMatchObject({ exitCode: exitCodes.interrupted, messages: ['h1: first'] })
+    })
+
+    it('fails before the first play without a terminal', async () => {
+      expect(await play(deferred)).toMatchObject({ exitCode: exitCodes.badInput, messages: [] })
+    })
+  })
+
   it('fails after five mismatched confirmations even if it has a default', async () => {
     const answers = Array.from({ length: 20 }, (_, index) => `${index}`)
     const ran = await play(playbook(', confirm: true, default: x'), { answers })
