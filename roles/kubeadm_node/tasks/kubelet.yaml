@@ -5,6 +5,7 @@
 - include_role: { name: kubeadm_cluster, tasks_from: quorum }
 
 - include_tasks: drain.yaml
+  vars: { kube_stops_pods: <%= kubeadm_changes_driver %> }
   when: kubeadm_needs_drain
 
 - name: Change the cgroup driver

@@ -18,6 +18,7 @@
     - include_role: { name: kubeadm_cluster, tasks_from: quorum }
 
     - include_tasks: drain.yaml
+      vars: { kube_stops_pods: true }
       when: toBool(vars.drain ?? false)
 
     - include_role: { name: kube_patch, tasks_from: install }
