@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
     Copies a snapshot of the cluster, its token and its configuration to this machine.
+    The data of volumes is not in it.
     Only you can read the directory, BACKUP_DIR/CLUSTER/TIME. restore.yaml -e backup=DIRECTORY restores it.
   options:
     backup_dir: directory for backups (backups/ next to the inventory)
@@ -16,3 +17,10 @@
   vars: { kube_configures: false, kube_reads: servers }
 
 - import_playbook: parts/<%= kube_distribution %>/backup.yaml
+
+- name: List the data that the backup leaves out
+  hosts: <%= server_group %>
+  become: true
+  gather_facts: false
+  tasks:
+    - import_role: { name: kube_volumes, tasks_from: backup }

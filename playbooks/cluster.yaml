@@ -5,6 +5,7 @@
   options:
     kubeconfig: also add the cluster to this kubeconfig of the controller
     discard_settings: 'true: accept that settings of a node that tsplay did not configure are lost'
+    discard_volumes: 'true: let a reinstalled host replace a node that had volumes'
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -7,6 +7,7 @@
     old: the hosts or groups to replace, separated by commas
     replicas: the size of a pool that has none in cluster_pool_sizes
     force: 'true: continue if draining takes too long'
+    discard_volumes: 'true: accept the loss of volumes whose data is on the nodes that leave'
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

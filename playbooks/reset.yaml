@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
     Removes the cluster from its hosts, including its data.
-    It asks for the name of the cluster. With --limit, it resets only hosts that are no longer nodes: run remove-node.yaml first.
+    It shows the cluster, its hosts and its volumes, and asks for the name of the cluster.
+    With --limit, it resets only hosts that are no longer nodes: run remove-node.yaml first.
   options:
     confirm: 'yes, or the name of the cluster: do not ask'
-    force: 'true: with --limit, also reset hosts that are still nodes'
+    force: 'true: also reset hosts that the remaining nodes need, or that belong to another cluster'
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
@@ -14,11 +15,12 @@
   hosts: <%= kube_hosts %>
   become: true
   gather_facts: false
+  any_errors_fatal: true
   vars: { kube_configures: false }
-  roles: [kube_ownership]
+  roles: [kube_ownership, kube_reset]
   tasks:
     - name: Show the installations that the reset removes
-      debug: { msg: <%= kube_reset_report.found %> }
+      debug: { msg: "<%= ['cluster: ' + cluster_context, ...kube_reset_report.found, ...kube_reset_plan.lines] %>" }
       run_once: true
 
 - name: Confirm the removal
@@ -32,15 +34,14 @@
         This removes the cluster and all its data. To continue, type the name of the cluster (cluster_context). In scripts, add
         -e confirm=yes
       private: false
+      deferred: true
       when: vars.confirm === undefined && !ansible_check_mode
-  vars:
-    name_of_cluster: <%= vars.cluster_context ?? 'k3s-ansible' %>
   roles: [kube_distribution]
   tasks:
     - name: Check the name of the cluster
       assert:
-        that: "['yes', true, name_of_cluster].includes(vars.confirm) || vars.typed_name === name_of_cluster"
-        fail_msg: the answer is not the name of the cluster. Nothing was changed
+        that: "['yes', true, cluster_context].includes(vars.confirm) || vars.typed_name === cluster_context"
+        fail_msg: the answer is not the name of the cluster, <%= cluster_context %>. Nothing was changed
       run_once: true
       when: vars.confirm !== undefined || !ansible_check_mode
 

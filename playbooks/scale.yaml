@@ -4,10 +4,11 @@
     Existing nodes are not restarted. Without options, it adds new hosts and applies cluster_pool_sizes.
   options:
     pool: the group of agents to resize
-    replicas: the number of nodes of the pool; the last hosts leave first
+    replicas: the number of nodes of the pool; the last hosts without volumes leave first
     prune: 'true: also remove nodes that are not in the inventory'
     force: 'true: continue if draining takes too long'
     discard_settings: 'true: accept that settings of a node that tsplay did not configure are lost'
+    discard_volumes: 'true: accept the loss of volumes whose data is on the nodes that leave'
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

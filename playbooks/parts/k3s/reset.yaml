@@ -7,9 +7,11 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - import_role: { name: k3s_reset, tasks_from: guard }
-      vars: { k3s_reset_force: "<%= vars.force ?? false %>" }
-      run_once: true
+    - import_role: { name: k3s_reset, tasks_from: switches }
+
+    # Copies of earlier versions of reset.yaml have not run the checks.
+    - include_role: { name: kube_reset }
+      when: vars.kube_reset_plan === undefined
 
 - name: Remove k3s
   hosts: <%= k3s_hosts %>

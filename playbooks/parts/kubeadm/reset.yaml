@@ -9,7 +9,9 @@
   any_errors_fatal: true
   roles: [kubeadm_cluster]
   tasks:
-    - include_role: { name: kubeadm_reset, tasks_from: guard }
+    # Copies of earlier versions of reset.yaml have not run the checks.
+    - include_role: { name: kube_reset }
+      when: vars.kube_reset_plan === undefined
 
 - name: Remove Kubernetes
   hosts: <%= kubeadm_hosts %>

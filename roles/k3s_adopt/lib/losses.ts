@@ -27,21 +27,23 @@ const isIdentity = ({ name, before, after }: SettingChange): boolean =>
   ['data-dir', 'node-name'].includes(name) ||
   (name === 'datastore-endpoint' && (before === undefined || after === undefined))
 
-/** Returns the changes that need confirmation. On a node that tsplay manages, these are only changes to a server's identity. */
+/** Returns the changes that need confirmation. On a node that tsplay manages, these are only a new node name and changes to a server's identity. */
 export function lostSettings({ actual, next, hostname, url, servers }: Takeover): SettingChange[] {
   const withDefaults = ({ settings, environment }: Effective): Effective => ({
     environment,
     settings: {
       'data-dir': defaultDataDir,
       ...settings,
-      'node-name': String(settings['node-name'] ?? hostname).toLowerCase(),
+      'node-name': String(settings['node-name'] ?? actual.node ?? hostname).toLowerCase(),
     },
   })
   const changes = settingChanges(withDefaults(actual), withDefaults(next)).filter(
     ({ kind, name }) => kind === 'variable' || !joinSettings.includes(name),
   )
-  if (actual.managed)
-    return actual.role === 'server' && actual.cluster !== null ? changes.filter(isIdentity) : []
+  if (actual.managed) {
+    if (actual.role === 'server') return actual.cluster === null ? [] : changes.filter(isIdentity)
+    return changes.filter(({ name }) => name === 'node-name' && actual.node !== null)
+  }
   // Switching the join URL between servers is harmless, but switching away from a load balancer is a loss.
   const [joined, wanted] = [endpointOf(actual.server), endpointOf(url)]
   const changesServer =

@@ -8,6 +8,8 @@
 - name: Back up the SQLite database while k3s is stopped
   when: k3s_is_backup_server && k3s_backup_kind === 'sqlite'
   block:
+    - include_role: { name: k3s_node_name }
+
     - name: Stop k3s
       service: { name: <%= k3s_unit %>, state: stopped }
 

@@ -1,3 +1,5 @@
+- include_role: { name: k3s_node_name }
+
 - name: Stop k3s
   service: { name: <%= k3s_unit %>, state: stopped, timeout: <%= k3s_stop_timeout %> }
 

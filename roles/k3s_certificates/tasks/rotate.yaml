@@ -11,6 +11,8 @@
 
     - include_role: { name: k3s_power, tasks_from: spare.yaml }
 
+    - include_role: { name: k3s_node_name }
+
     - name: Rotate the certificates while k3s is stopped
       block:
         - name: Stop k3s

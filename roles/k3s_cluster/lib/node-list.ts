@@ -9,7 +9,8 @@ export const nodeColumns = [
   '{.metadata.labels.node-role\\.kubernetes\\.io/control-plane}',
   '{.metadata.labels.node-role\\.kubernetes\\.io/etcd}',
   '{.metadata.annotations.etcd\\.k3s\\.cattle\\.io/removed-node-name}',
-  '{.status.nodeInfo.kubeletVersion}{"\\n"}{end}',
+  '{.status.nodeInfo.kubeletVersion}',
+  '{.status.nodeInfo.machineID}{"\\n"}{end}',
 ].join('{"\\t"}')
 
 /** Parses the output of `nodeColumns`. */
@@ -17,8 +18,8 @@ export function parseNodes(text: string): KnownNode[] {
   return text
     .split('\n')
     .map((line) => line.split('\t'))
-    .filter((fields) => fields.length === 8)
-    .map(([name, cordoned, conditions, addresses, controlPlane, etcd, removed, version]) => ({
+    .filter((fields) => fields.length >= 8)
+    .map(([name, cordoned, conditions, addresses, controlPlane, etcd, removed, version, machine]) => ({
       name: name!,
       cordoned: cordoned === 'true',
       ready: conditions!.includes('Ready=True,'),
@@ -27,6 +28,7 @@ export function parseNodes(text: string): KnownNode[] {
       etcd: etcd === 'true' && removed === '',
       version: version || null,
       addresses: addresses!.split(',').filter((address) => address !== ''),
+      ...(machine ? { machine } : {}),
     }))
 }
 

@@ -1,5 +1,7 @@
 # Servers are installed one at a time, but a stopped server can start only if etcd has a quorum. Failures are ignored here:
 # the installation that follows either fixes the server's configuration or reports the error.
+- include_role: { name: k3s_node_name }
+
 - name: Start the stopped servers at the same time
   k3s_start: { unit: <%= k3s_unit %>, timeout: <%= vars.k3s_start_timeout ?? 300 * cluster_timeout_factor %> }
   when: facts.k3s.role === 'server' && facts.k3s.service !== 'active'

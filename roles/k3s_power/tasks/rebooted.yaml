@@ -26,6 +26,10 @@
 - import_tasks: spare.yaml
   when: k3s_maintenance_due
 
+- include_role: { name: k3s_node_name }
+  vars: { k3s_reboots: true }
+  when: k3s_maintenance_due
+
 - name: Reboot the host, and always uncordon its node
   block:
     - name: Cordon the node

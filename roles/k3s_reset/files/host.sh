@@ -39,7 +39,7 @@ mount_points() {
 resolve_path() {
   readlink -f -- "$1" 2>/dev/null || printf '%s\n' "$1"
 }
-real_data=$(resolve_path "$data") real_kubelet=$(resolve_path "$root/var/lib/kubelet")
+real_data=$(resolve_path "$data") real_kubelet=$(resolve_path "$root/var/lib/kubelet") real_pods=$(resolve_path "$root/var/lib/kubelet/pods")
 [ -e "$data" ] || real_data=$(resolve_path "$location")
 
 # Whether a mount point is a dedicated disk for k3s data. Such a disk is emptied instead of unmounted, because the next boot
@@ -74,12 +74,52 @@ END
   return 1
 }
 
-# Prints the paths that exist. A directory that contains a disk is replaced by its entries, except for `storage`: a disk there
-# holds persistent volumes and is not emptied.
+# The user's links from a directory of k3s to another disk.
+links=$(
+  for path in "$root"/var/lib/kubelet "$root"/var/lib/kubelet/pods "$root"/var/lib/cni "$root"/var/log/pods "$root"/var/log/containers; do
+    if [ -L "$path" ] && [ -d "$path" ]; then printf '%s\n' "$path"; fi
+  done
+  for part in agent agent/containerd agent/images data storage server server/db server/db/etcd server/db/snapshots; do
+    for path in "$data/$part" "$location/$part"; do
+      if [ -L "$path" ] && [ -d "$path" ]; then printf '%s\n' "$path"; fi
+    done
+  done
+)
+
+# contains_link DIRECTORY: whether DIRECTORY is one of these links, or has one below it.
+contains_link() {
+  while IFS= read -r link; do
+    case $link/ in "$1"/*) return 0 ;; esac
+  done <<END
+$links
+END
+  return 1
+}
+
+# Whether the target of a link evidently serves other purposes: a system or home directory, or the parent of other data of k3s.
+is_shared_target() {
+  target=$(resolve_path "$1")
+  case ${target#"$root"} in /home/*/* | /var/lib/?* | /var/log/?*) ;; /home/* | /var/* | /usr/*) return 0 ;; /*/*) ;; *) return 0 ;; esac
+  while IFS= read -r other; do
+    case $other in '' | "$1" | "$1"/*) continue ;; esac
+    case $(resolve_path "$other")/ in "$target"/*) return 0 ;; esac
+  done <<END
+$data
+$links
+END
+  return 1
+}
+
+# Prints the paths that exist. A directory that contains a disk or one of the links is replaced by its entries. A disk or link
+# at `storage`, and a link at `snapshots` or `images`, holds the user's data, and is not emptied.
 existing() {
   for path; do
     case $path in */lost+found) continue ;; esac
-    if contains_mount "$path" "$disks"; then
+    if [ -L "$path" ] && contains_link "$path"; then
+      case $path in */storage | */snapshots | */images) continue ;; esac
+      if (is_shared_target "$path"); then (existing "$path"/* "$path"/.[!.]* "$path"/..?*) | if_requested linked
+      else (existing "$path"/* "$path"/.[!.]* "$path"/..?*); fi
+    elif contains_link "$path" || contains_mount "$path" "$disks"; then
       [ "$(resolve_path "$path")" = "$real_data/storage" ] || (existing "$path"/* "$path"/.[!.]* "$path"/..?*)
     elif [ -e "$path" ] || [ -L "$path" ]; then printf '%s\n' "$path"; fi
   done
@@ -254,7 +294,7 @@ processes() {
     # shellcheck disable=SC2012 # the names are numbers
     ls -l /proc/[0-9]*/exe 2>/dev/null | while IFS= read -r line; do
       case ${line#* -> } in
-        "$data"/data/*/bin/* | "$location"/data/*/bin/* | "$bin"/k3s | "$bin/k3s (deleted)")
+        "$real_data"/data/*/bin/* | "$data"/data/*/bin/* | "$location"/data/*/bin/* | "$bin"/k3s | "$bin/k3s (deleted)")
           process=${line%/exe -> *} && echo "${process##*/}"
           ;;
       esac
@@ -267,7 +307,7 @@ mounts() {
     if is_data_disk "$path"; then continue; fi
     case $path in
       /run/k3s | /run/k3s/* | "$real_data"/agent/* | "$real_data"/data/* | "$real_data"/server/* | "$real_data"/storage/*) printf '%s\n' "$path" ;;
-      "$real_kubelet" | "$real_kubelet"/* | /run/netns/cni-*) printf '%s\n' "$path" | filter_shared ;;
+      "$real_kubelet" | "$real_kubelet"/* | "$real_pods"/* | /run/netns/cni-*) printf '%s\n' "$path" | filter_shared ;;
       /run/cilium/*) printf '%s\n' "$path" | filter_plugin cilium ;;
     esac
   done | LC_ALL=C sort -r
@@ -443,7 +483,8 @@ remove() {
 # Deletes the in-progress marker and the directories that are now empty.
 finish() {
   for folder in "$data" "$location"; do
-    if [ -L "$folder" ] && grep -qxF -e "$folder" "$reset_marker"; then rm -f -- "$folder"; else rmdir -- "$folder"; fi
+    # tsplay links the data directory only to k3s_server_location. Any other link is the user's.
+    if [ "$(readlink "$folder")" = "$location" ] && grep -qxF -e "$folder" "$reset_marker"; then rm -f -- "$folder"; else rmdir -- "$folder"; fi
   done
   rm -f -- "$reset_marker"
   rmdir "$root/etc/rancher" "$root/var/lib/rancher"

@@ -1,9 +1,8 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 const keepChoices = ['logs', 'password', 'releases', 'user', 'firewall', 'host']
 const extras = [
-  ...['settings', 'forwarding', 'boot', 'runtime', 'kubelet', 'cni'],
+  ...['settings', 'forwarding', 'boot', 'runtime', 'kubelet', 'linked', 'cni'],
   ...['calico', 'cilium', 'kube-router', 'weave'],
 ]
 
@@ -38,20 +37,4 @@ export const k3sResetRest = pure(
     }
     return [...groups].map(([kind, names]) => `${kind}: ${names.join(', ')}`).join('; ')
   },
-)
-
-/** Returns the hosts in this run that are still nodes of the cluster. */
-export const k3sResetMembers = pure(
-  (input: {
-    ansible_play_hosts_all: Hosts
-    k3s_reset_nodes: readonly (readonly string[])[]
-    kube_addresses: Readonly<Record<string, string>>
-    hostvars: HostVars<{ ansible_host?: string }>
-  }) =>
-    input.ansible_play_hosts_all.filter((host) => {
-      const names = [host.toLowerCase(), input.kube_addresses[host], input.hostvars[host]!.ansible_host]
-      return input.k3s_reset_nodes.some((node) =>
-        names.some((name) => name !== undefined && node.includes(name)),
-      )
-    }),
 )

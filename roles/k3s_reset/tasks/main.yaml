@@ -13,6 +13,9 @@
   changed_when: false
   register: k3s_reset_scan
 
+- include_role: { name: kube_reset, tasks_from: wiping }
+  when: k3s_reset_owned_items.length > 0
+
 - import_tasks: user.yaml
   when: "!k3s_reset_keep.includes('user')"
 
@@ -24,11 +27,7 @@
 - import_role: { name: k3s_cluster, tasks_from: pods }
   when: k3s_reset_owned_items.length > 0 && !k3s_reset_unowned_items.some(item => item.startsWith('kubelet '))
 
-- name: Plan the wipe
-  kube_plan_step: { action: wipe }
-  when: ansible_check_mode && k3s_reset_owned_items.length > 0
-
-- name: Remove k3s
+- name: Delete k3s with its containers, configuration, certificates, datastore and local volumes
   script: host.sh remove <%= k3s_reset_arguments %>
   when: k3s_reset_owned_items.length > 0
   register: k3s_reset_result

@@ -17,9 +17,3 @@ k3s_reset_services: <%= k3sResetServices({ k3s_reset_owned_items }) %>
 k3s_reset_leftovers: <%= k3s_reset_result.stdout_lines %>
 # Formatted as "files: /a, /b; mounts: /c".
 k3s_reset_leftovers_by_kind: <%= k3sResetRest({ k3s_reset_leftovers }) %>
-
-# For runs with --limit: the remaining servers, and the hosts to wipe that they still list as nodes.
-k3s_reset_remaining_servers: <%= k3s_servers.filter(host => !ansible_play_hosts_all.includes(host)) %>
-k3s_reset_responses: <%= (vars.k3s_reset_node_queries?.results ?? []).filter(result => result.rc === 0) %>
-k3s_reset_nodes: <%= k3s_reset_responses.slice(0, 1).flatMap(result => result.stdout.split('\n')).map(line => line.trim().split(' ')) %>
-k3s_reset_members: <%= k3sResetMembers({ ansible_play_hosts_all, k3s_reset_nodes, kube_addresses, hostvars }) %>

@@ -25,7 +25,7 @@
   delegate_to: <%= k3s_restore_api_host %>
   run_once: true
   loop: <%= k3s_stale_nodes %>
-  when: delete_stale
+  when: k3s_deletes_stale
 
 - name: Delete the old data
   shell: |

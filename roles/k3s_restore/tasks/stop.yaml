@@ -1,4 +1,6 @@
 - include_role: { name: kube_ownership, tasks_from: remember-ca }
 
+- include_role: { name: k3s_node_name }
+
 - include_role: { name: k3s_power, tasks_from: stopped.yaml }
   when: k3s_restore_needs_stop

@@ -86,6 +86,8 @@ k3s_rejoin_file: <%= k3s_config_dir %>/config.yaml.d/99-tsplay-rejoin.yaml
 k3s_inventory_names: <%= k3s_nodes.filter(host => !k3s_lost.includes(host)).map(host => hostvars[host].k3s_restore_node_name ?? host.toLowerCase()) %>
 k3s_restored_nodes: <%= fromJson(vars.k3s_nodes_after?.stdout || '{"items":[]}').items.map(node => node.metadata) %>
 k3s_stale_nodes: <%= k3s_restored_nodes.map(node => node.name).filter(name => !k3s_inventory_names.includes(name)) %>
+# A host that was not read, and has no node of its name, may be any of these nodes.
+k3s_deletes_stale: <%= delete_stale && k3s_nodes.every(host => k3s_lost.includes(host) || hostvars[host].k3s_restore_node_name || k3s_restored_nodes.some(node => node.name === host.toLowerCase())) %>
 # Messages.
 k3s_restore_problem: <%= k3sRestoreProblem({ k3s_external_database, backup, from, snapshot, k3s_servers }) %>
 k3s_restore_roles_problem: >-
@@ -94,7 +96,7 @@ k3s_backup_problem: <%= k3sBackupProblem({ k3s_restore_manifest, cluster_context
 k3s_restore_target: <%= kubeBackupOrigin(facts.k3s.cluster, { ansible_inventory_sources, kube_servers, kube_addresses }) %>
 k3s_restore_report: >-
   <%= k3sRestoreReport({
-    from, k3s_restore_time, k3s_stale_nodes, delete_stale, k3s_restore_token, k3s_token_given, token, k3s_server_data_dir,
+    from, k3s_restore_time, k3s_stale_nodes, delete_stale: k3s_deletes_stale, k3s_restore_token, k3s_token_given, token, k3s_server_data_dir,
     k3s_restore_server, k3s_restore_release, k3s_version
   }) %>
 # The tokens that the servers had before the restore.

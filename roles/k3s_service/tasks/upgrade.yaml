@@ -1,4 +1,6 @@
 # Switches to the target release without writing any configuration.
+- include_role: { name: k3s_node_name }
+
 - import_tasks: state.yaml
 
 # A node set up by another installer has no record of its loaded files, which is not in itself a reason to restart it.

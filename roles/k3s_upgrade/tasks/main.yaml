@@ -12,6 +12,10 @@
 - include_tasks: query-cluster.yaml
   when: k3s_api_host !== null
 
+- include_role: { name: kube_volumes, tasks_from: joining }
+  vars: { kube_volumes_host: <%= k3s_api_host %> }
+  when: facts.k3s.cluster === null && k3s_seen_nodes[k3s_node_name] !== undefined
+
 - include_tasks: query-settings.yaml
   when: k3s_settings_host !== null
 

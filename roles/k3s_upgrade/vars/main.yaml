@@ -36,7 +36,7 @@ k3s_upgrade_settings: >-
   }) %>
 # Skip the check on agents that tsplay manages, where the inventory is authoritative. A role mismatch is reported separately.
 k3s_may_lose_settings: >-
-  <%= facts.k3s.role === (kube_is_server ? 'server' : 'agent') && !k3s_keeps_settings && (kube_is_server || !facts.k3s.managed) %>
+  <%= facts.k3s.role === (kube_is_server ? 'server' : 'agent') && !k3s_keeps_settings && (kube_is_server || !facts.k3s.managed || facts.k3s.node !== k3s_node_name) %>
 
 k3s_upgrade_membership:
   installed: <%= facts.k3s.role %>

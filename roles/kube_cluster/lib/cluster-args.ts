@@ -11,7 +11,9 @@ const node = z.looseObject({
   etcd: bool,
   version: text.nullable(),
   addresses: z.array(text),
+  machine: text.nullish(),
 })
+const identity = z.strictObject({ node: text, machine: text.nullable(), joined: bool })
 const agentless = z.looseObject({ name, address: text, learner: bool, healthy: bool })
 
 export const answersArgument = z
@@ -19,7 +21,15 @@ export const answersArgument = z
   .describe('The nodes and etcd members, from each server that answered, with its `host`.')
 
 export const hostsArgument = z
-  .array(z.strictObject({ name, server: bool, agent: bool, addresses: z.array(text) }))
+  .array(
+    z.strictObject({
+      name,
+      server: bool,
+      agent: bool,
+      addresses: z.array(text),
+      identity: identity.nullish(),
+    }),
+  )
   .describe('The servers and agents of the inventory.')
 
 export const groupsArgument = z.record(z.string(), z.array(text)).describe('The groups of the inventory.')

@@ -1,3 +1,7 @@
+import { type InventoryHost, matchHosts } from './host-match.js'
+
+export type { InventoryHost }
+
 /** A node, as the API reports it. */
 export interface KnownNode {
   readonly name: string
@@ -11,6 +15,8 @@ export interface KnownNode {
   readonly etcd: boolean
   readonly version: string | null
   readonly addresses: readonly string[]
+  /** The machine ID of its host. */
+  readonly machine?: string | null | undefined
 }
 
 /** A member of etcd. */
@@ -19,15 +25,6 @@ export interface EtcdMember {
   readonly name: string
   readonly address: string
   readonly learner: boolean
-}
-
-/** An inventory host that is a node or will become one. */
-export interface InventoryHost {
-  readonly name: string
-  readonly server: boolean
-  /** Whether it runs pods, and therefore has a Node object. */
-  readonly agent: boolean
-  readonly addresses: readonly string[]
 }
 
 /** A server's result from the distribution's `nodes` step. */
@@ -58,10 +55,8 @@ export function viewCluster(
 ): ClusterView {
   const [first] = answers.values()
   if (first === undefined) return { answering: [], nodes: [] }
-  const nodes = [
-    ...first.nodes.map((node) => ({ ...node, host: hostOf(node, hosts), member: null })),
-    ...first.agentless.map((member) => agentlessNode(member, hosts)),
-  ]
+  const listed = first.nodes.map((node) => ({ ...node, member: null }))
+  const nodes = matchHosts([...listed, ...first.agentless.map(agentlessNode)], hosts)
   // With an external database there are no etcd members, so an agentless server is only detected by its own response.
   const serversWithoutNode = hosts.filter(
     ({ name, agent }) => !agent && answers.has(name) && !nodes.some(({ host }) => host === name),
@@ -85,23 +80,8 @@ const agentlessDefaults = {
   member: null,
 } as const
 
-function agentlessNode(
-  { healthy, ...member }: ServerAnswer['agentless'][number],
-  hosts: readonly InventoryHost[],
-) {
+function agentlessNode({ healthy, ...member }: ServerAnswer['agentless'][number]): Omit<ClusterNode, 'host'> {
   const name = member.name.slice(0, -9) || member.address
   const addresses = [member.address]
-  const voter = !member.learner
-  const host = hostOf({ name, addresses }, hosts)
-  return { ...agentlessDefaults, name, host, addresses, ready: healthy, voter, etcd: true, member }
+  return { ...agentlessDefaults, name, addresses, ready: healthy, voter: !member.learner, etcd: true, member }
 }
-
-/** Finds the inventory host of a node by name, falling back to its addresses. */
-export const hostOf = (
-  { name, addresses }: Pick<KnownNode, 'name' | 'addresses'>,
-  hosts: readonly InventoryHost[],
-) =>
-  (
-    hosts.find((host) => host.name.toLowerCase() === name) ??
-    hosts.find((host) => host.addresses.some((address) => addresses.includes(address)))
-  )?.name ?? null

@@ -1,16 +1,14 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Installations } from '../lib/installations.js'
+import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
+import {
+  type InstallationResult,
+  type Installations,
+  type InstallationVars,
+  installationsOf,
+  readHosts,
+} from '../lib/installations.js'
 import { type Cluster, type Distribution, findCluster, joins, ownerOf } from '../lib/owner.js'
 import { describeHosts, remainingData } from '../lib/reset-report.js'
-
-/** The registered result of kube_installation. It has no installations if the host was unreachable. */
-type Result = Partial<Installations> | undefined
-type InstallationVars = HostVars<{ kube_installation?: Result }>
-
-const installationsOf = (result: Result) => (result?.k3s === undefined ? null : (result as Installations))
-const readHosts = (names: Hosts, hostvars: InstallationVars) =>
-  names.map((name) => [name, installationsOf(hostvars[name]!.kube_installation)] as const)
 
 /** Identifies the inventory's cluster from the servers that were read. */
 export const kubeFindCluster = pure(
@@ -23,7 +21,7 @@ export const kubeFindCluster = pure(
     findCluster(input.kube_distribution, readHosts(input.kube_servers, input.hostvars), input.kube_api_names),
 )
 
-export const kubeOwner = pure((name: string, result: Result, cluster: Cluster) =>
+export const kubeOwner = pure((name: string, result: InstallationResult, cluster: Cluster) =>
   ownerOf(name, installationsOf(result), cluster),
 )
 

@@ -1,13 +1,16 @@
 import type { Installation } from 'tsplay/roles/k3s_cluster/lib/installation/read.js'
 import { readHostFiles } from 'tsplay/roles/kube_cluster/lib/host-files.js'
 import { formerCasFile, type Identity, readIdentity } from 'tsplay/roles/kube_cluster/lib/identity.js'
-import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { nodeNameIn } from 'tsplay/roles/kube_cluster/lib/node-name.js'
+import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** The properties of an installation that determine its owner. */
 export interface Found {
   /** Whether a node service is installed on the host. */
   readonly present: boolean
   readonly cluster: Identity | null
+  /** The name of the node, or null if it is the host name. */
+  readonly node: Text
   /** The URL that the node joins. */
   readonly server: Text
   /** Whether tsplay wrote the files on the host. */
@@ -21,16 +24,37 @@ export interface Installations {
   readonly k3s: Installation
   readonly kubeadm: Found & { readonly control_plane: boolean }
   readonly other: Text
+  readonly hostname: string
+  readonly machine_id: Text
 }
 
-const dir = '/etc/kubernetes'
+/** The registered result of kube_installation. It has no installations if the host was unreachable. */
+export type InstallationResult = Partial<Installations> | undefined
 
-/** The probe script; requires `print_file`. It prints only the server address from kubelet.conf, which may contain a key. */
+export const installationsOf = (result: InstallationResult): Installations | null =>
+  result?.k3s === undefined ? null : (result as Installations)
+
+/** Pairs each host with its installations, or with null if it was not read. */
+export const readHosts = (names: Hosts, hostvars: InstallationVars) =>
+  names.map((name) => [name, installationsOf(hostvars[name]!.kube_installation)] as const)
+
+export type InstallationVars = HostVars<{ kube_installation?: InstallationResult }>
+
+const dir = '/etc/kubernetes'
+const kubeletCertificate = '/var/lib/kubelet/pki/kubelet-client-current.pem'
+
+/** The probe script; requires `print_file`. It prints only parts of kubelet.conf and of the kubelet's certificate file, which contain keys. */
 export const kubeadmScript = `for part in pki/ca.crt tsplay/${formerCasFile}; do print_file "${dir}/$part"; done
 for part in kubelet.conf manifests/kube-apiserver.yaml tsplay tsplay/state; do
   [ ! -e "${dir}/$part" ] || echo "exists $part"
 done
 [ ! -r ${dir}/kubelet.conf ] || sed -n 's/^ *server: */server /p' ${dir}/kubelet.conf
+if [ -r ${kubeletCertificate} ]; then
+  echo 'file ${kubeletCertificate}'
+  sed -n '/BEGIN CERTIFICATE/,/END CERTIFICATE/s/^/|/p' ${kubeletCertificate}
+fi
+echo "hostname $(uname -n)"
+print_file /etc/machine-id
 for other in rke2:rke2-server rke2:rke2-agent k0s:k0scontroller k0s:k0sworker MicroK8s:snap.microk8s.daemon-kubelite; do
   [ ! -e "/etc/systemd/system/multi-user.target.wants/\${other#*:}.service" ] || echo "other \${other%:*}"
 done`
@@ -46,17 +70,22 @@ export function readOthers(lines: readonly string[]): Omit<Installations, 'k3s'>
       present: isNode || has('tsplay/state'),
       control_plane: has('manifests/kube-apiserver.yaml'),
       cluster,
+      node: nodeNameIn(files.get(kubeletCertificate)),
       server: values('server')[0] ?? null,
       ours: has('tsplay'),
       problem: isUnknown ? `it is a node, but has no readable ${dir}/pki/ca.crt` : null,
     },
     other: values('other')[0] ?? null,
+    hostname: (values('hostname')[0] ?? '').toLowerCase(),
+    machine_id: files.get('/etc/machine-id')?.trim() || null,
   }
 }
 
 export function foundOfK3s({
   role,
   cluster,
+  node,
+  settings,
   server,
   managed,
   prepared,
@@ -68,6 +97,7 @@ export function foundOfK3s({
   return {
     present: role !== null,
     cluster,
+    node: node ?? settings['node-name']?.toString().toLowerCase() ?? null,
     server,
     ours: managed || (prepared && role === null),
     // Invalid files are not a problem on a managed node: the next cluster.yaml rewrites them.

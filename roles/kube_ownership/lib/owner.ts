@@ -1,4 +1,5 @@
 import { endpointOf } from 'tsplay/roles/kube_cluster/lib/address.js'
+import type { HostIdentity } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import { type Identity, isSameCluster } from 'tsplay/roles/kube_cluster/lib/identity.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { type Found, foundOfK3s, type Installations } from './installations.js'
@@ -115,4 +116,12 @@ export function ownerOf(name: string, host: Installations | null, targetCluster:
     'unreadable',
     `the cluster of ${name} is unknown, so it is left alone: no server was read, and it joins no address of the inventory`,
   )
+}
+
+/** Returns which node a host says it is, or null if the host could not be read. */
+export function identityOf(host: Installations | null, targetCluster: Cluster): HostIdentity | null {
+  const { state } = ownerOf('', host, targetCluster)
+  if (host === null || state === 'unreadable') return null
+  const node = foundOf(host, targetCluster.distribution).node ?? host.hostname
+  return { node, machine: host.machine_id, joined: state === 'this' }
 }

@@ -24,7 +24,7 @@ export const kubeInstallation = defineModule({
   doc: {
     summary: 'Read which Kubernetes a host has, and the identity of its cluster',
     description:
-      'Returns `k3s`, which equals `facts.k3s`, `kubeadm`, and in `other` the name of any other distribution. Needs root, and changes nothing.',
+      'Returns `k3s`, which equals `facts.k3s`, `kubeadm`, in `other` the name of any other distribution, `hostname` and `machine_id`. Needs root, and changes nothing.',
     examples: ['- kube_installation: {}\n  register: kube_installation'],
   },
   args: z.strictObject({

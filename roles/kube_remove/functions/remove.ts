@@ -1,5 +1,7 @@
 import { pure } from 'tsplay'
 import type { ClusterInfo, Hosts, HostVars, Removal, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { type InstallationResult, readHosts } from 'tsplay/roles/kube_ownership/lib/installations.js'
+import { type Distribution, findCluster, identityOf } from 'tsplay/roles/kube_ownership/lib/owner.js'
 
 /** Returns the results of the servers that responded, in inventory order. */
 export const kubeAnswers = pure(
@@ -53,10 +55,20 @@ export const kubeInventoryHosts = pure(
   (input: {
     kube_nodes: Hosts
     kube_servers: Hosts
-    hostvars: HostVars<{ ansible_host?: string; kube_is_node: boolean }>
+    hostvars: HostVars<{
+      ansible_host?: string
+      kube_is_node: boolean
+      kube_installation?: InstallationResult
+    }>
     kube_addresses: Readonly<Record<string, string>>
-  }) =>
-    input.kube_nodes.map((name) => {
+    kube_distribution?: Distribution
+  }) => {
+    const cluster = findCluster(
+      input.kube_distribution ?? 'k3s',
+      readHosts(input.kube_servers, input.hostvars),
+      [],
+    )
+    return readHosts(input.kube_nodes, input.hostvars).map(([name, installations]) => {
       const server = input.kube_servers.includes(name)
       const addresses = [
         ...String(input.kube_addresses[name]).split(','),
@@ -67,8 +79,10 @@ export const kubeInventoryHosts = pure(
         server,
         agent: !server || input.hostvars[name]!.kube_is_node,
         addresses: [...new Set(addresses)],
+        identity: identityOf(installations, cluster),
       }
-    }),
+    })
+  },
 )
 
 /** Returns the cluster's hosts after the change. Includes agentless servers, since the API may not list one that is down. */

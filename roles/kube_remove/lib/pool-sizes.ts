@@ -28,11 +28,44 @@ export function sizesProblem(
   return undefined
 }
 
-/** Returns the hosts that exceed the size of their pool. Existing nodes have priority, then hosts in inventory order. */
-export const beyondSize = (sizes: PoolSizes, groups: Groups, nodes: readonly string[]): string[] =>
-  sizes.flatMap(([name, size]) =>
-    groups[name]!.toSorted((a, b) => Number(nodes.includes(b)) - Number(nodes.includes(a))).slice(size),
-  )
+/** Counts the volumes that are lost if these hosts leave. */
+export type Losses = (hosts: readonly string[]) => number
+
+/**
+ * Returns the hosts of a pool beyond its size. Existing nodes have priority, then those with volumes, then hosts in inventory order.
+ * @param nodes the hosts that are nodes
+ * @param earlier the hosts beyond the size of other pools
+ */
+export function surplusHosts(
+  pool: readonly string[],
+  size: number,
+  nodes: readonly string[],
+  losses: Losses,
+  earlier: readonly string[] = [],
+): string[] {
+  const staying = pool.filter((host) => nodes.includes(host))
+  const others = pool.filter((host) => !nodes.includes(host)).slice(Math.max(0, size - staying.length))
+  const leaving: string[] = []
+  while (staying.length > size) {
+    const before = losses([...earlier, ...leaving])
+    // The index -1, if each host would lose a volume, selects the last one.
+    const at = staying.findLastIndex((host) => losses([...earlier, ...leaving, host]) === before)
+    leaving.unshift(...staying.splice(at, 1))
+  }
+  return [...leaving, ...others]
+}
+
+/** Returns the hosts that exceed the declared size of their pool. */
+export function beyondSize(
+  sizes: PoolSizes,
+  groups: Groups,
+  nodes: readonly string[],
+  losses: Losses = () => 0,
+): string[] {
+  const surplus: string[] = []
+  for (const [name, size] of sizes) surplus.push(...surplusHosts(groups[name]!, size, nodes, losses, surplus))
+  return surplus
+}
 
 /**
  * Returns the spare hosts when no server responds. In an existing cluster, an unreachable host may be a node, so it has

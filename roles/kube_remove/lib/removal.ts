@@ -1,19 +1,23 @@
 import type { ClusterNode, ClusterView, InventoryHost } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import { joinedAs } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import { membersOf, quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
+import { lossProblem, lostVolumes } from 'tsplay/roles/kube_volumes/lib/loss.js'
+import type { Volume } from 'tsplay/roles/kube_volumes/lib/volumes.js'
+import { findLeaving, type LeavingNode } from './leaving.js'
 
 export interface RemovalRequest extends ClusterView {
   readonly hosts: readonly InventoryHost[]
-  /** The nodes to remove, by node name or inventory name. */
+  /** The nodes to remove, as `findLeaving` takes them. */
   readonly names: readonly string[]
   /** Whether to proceed even if one more failure would stop the cluster. Losing the quorum is never allowed. */
   readonly force: boolean
   /** The errors of servers that did not respond, keyed by host. */
   readonly errors?: Readonly<Record<string, string>>
-}
-
-export interface LeavingNode extends ClusterNode {
-  /** Whether the node is already deleted. Its host may still need a reset. */
-  readonly absent: boolean
+  /** Hosts without a node that the run also wipes. */
+  readonly idle?: readonly string[]
+  readonly volumes?: readonly Volume[]
+  /** Whether the user accepts the loss of volumes. */
+  readonly discard?: boolean
 }
 
 export interface RemovalPlan {
@@ -26,20 +30,16 @@ export interface RemovalPlan {
    * quorum; the service is then only prevented from restarting.
    */
   readonly stopFirst: boolean
+  readonly lost: readonly Volume[]
 }
 
 /** Plans a removal, or returns the problem that prevents it. */
 export function planRemoval(request: RemovalRequest): { plan: RemovalPlan } | { problem: string } {
   const { nodes, answering, hosts, names, force, errors = {} } = request
-  const found = names.map((name) => findNode(name, nodes, hosts))
-  const unknown = names.filter((_, at) => found[at] === undefined)
-  if (unknown.length > 0) {
-    const known = nodes.map(({ name }) => name).join(', ')
-    return {
-      problem: `no node and no host of the inventory is called ${unknown.join(', ')}; the nodes are ${known || 'not known, since no server answers'}`,
-    }
-  }
-  const leave = found.filter((node) => node !== undefined)
+  const found = names.map((name) => findLeaving(name, nodes, hosts))
+  const refused = found.filter((each) => 'problem' in each)
+  if (refused.length > 0) return { problem: refused.map(({ problem }) => problem).join('. ') }
+  const leave = found.filter((each): each is LeavingNode => !('problem' in each))
   const stay = nodes.filter((node) => !leave.some(({ name }) => name === node.name))
   const apiHost = answering.find((host) => !leave.some((node) => node.host === host))
   const servers = leave.filter(({ server }) => server).map(({ name }) => name)
@@ -55,7 +55,10 @@ export function planRemoval(request: RemovalRequest): { plan: RemovalPlan } | { 
         'a majority of the servers works. Start them (start.yaml), or restore the cluster (restore.yaml)',
     }
   }
-  const problem = leave.some(({ etcd }) => etcd) ? quorumProblem(stay, force) : undefined
+  const lost = lostVolumes(request.volumes ?? [], emptiedNodes(leave, request))
+  const problem =
+    (leave.some(({ etcd }) => etcd) ? quorumProblem(stay, force) : undefined) ??
+    (request.discard ? undefined : lossProblem(lost))
   if (problem !== undefined) return { problem }
   const healthy = membersOf(stay).healthy.length
   return {
@@ -63,38 +66,25 @@ export function planRemoval(request: RemovalRequest): { plan: RemovalPlan } | { 
       apiHost,
       leave: leave.toSorted((a, b) => Number(a.ready) - Number(b.ready)),
       stopFirst: healthy >= quorumOf(membersOf(nodes).all.length) || !leave.some(({ etcd }) => etcd),
+      lost,
     },
   }
+}
+
+/** Returns the nodes whose data goes away. A host whose Node was deleted still has its volumes until it is wiped. */
+function emptiedNodes(leave: readonly LeavingNode[], { hosts, idle = [] }: RemovalRequest): string[] {
+  const wiped = hosts.filter(
+    ({ name }) => idle.includes(name) || leave.some(({ host, absent }) => absent && host === name),
+  )
+  return [
+    ...leave.filter(({ absent }) => !absent).map(({ name }) => name),
+    ...wiped.flatMap((host) => joinedAs(host) ?? []),
+  ]
 }
 
 /** Formats a host with its error, if any: `server-1: connection refused`. */
 export const withReason = (host: string, errors: Readonly<Record<string, string>>): string =>
   errors[host] === undefined ? host : `${host}: ${errors[host]}`
-
-function findNode(
-  name: string,
-  nodes: readonly ClusterNode[],
-  hosts: readonly InventoryHost[],
-): LeavingNode | undefined {
-  const node = nodes.find((each) => each.name === name.toLowerCase() || each.host === name)
-  if (node !== undefined) return { ...node, absent: false }
-  const host = hosts.find((each) => each.name === name)
-  return (
-    host && {
-      name: name.toLowerCase(),
-      host: name,
-      absent: true,
-      server: host.server,
-      addresses: host.addresses,
-      cordoned: false,
-      ready: false,
-      voter: false,
-      etcd: false,
-      version: null,
-      member: null,
-    }
-  )
-}
 
 /** Checks that the remaining members have a quorum and, unless `force` is set, that all of them are healthy. */
 function quorumProblem(stay: readonly ClusterNode[], force: boolean): string | undefined {

@@ -41,7 +41,8 @@ export const kubeSpareHostsModule = defineControl({
     const problems = surplus
       .filter((host) => nodes.includes(host))
       .map(
-        (host) => `${host}: its pool has more nodes than cluster_pool_sizes declares; scale.yaml removes it`,
+        (host) =>
+          `${host}: its pool has more nodes than cluster_pool_sizes declares; scale.yaml removes the surplus`,
       )
     return { fields: { spare, problems }, says: [`spare hosts: ${spare.join(', ') || 'none'}`, ...problems] }
   },

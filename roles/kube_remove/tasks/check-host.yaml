@@ -7,6 +7,13 @@
   ignore_unreachable: true
   register: kube_leaving_facts
 
+- include_role: { name: kube_reset, tasks_from: identified }
+  when: kube_leaving_facts.unreachable !== true
+
+- name: Check that the installation belongs to the node
+  fail: { msg: "<%= kube_owner.reason %>. Remove it from the inventory, and name the node. Nothing was changed" }
+  when: kube_owner.reason !== null
+
 # A cluster shows a node as Ready for almost a minute after its host has gone down.
 - name: Wait until the node is NotReady
   k8s_wait: { node: <%= kube_leaving_node.name %>, ready: false, kubectl: <%= kube_kubectl %>, timeout: <%= cluster_not_ready_timeout %> }

@@ -36,22 +36,32 @@
       register: kube_drained
 
     - name: Plan the drains
-      kube_plan_step: { action: drain, nodes: <%= kube_removal_drains.map(node => node.host ?? node.name) %> }
+      kube_plan_step: { action: drain, nodes: <%= kube_removal_drains.map(node => node.name) %> }
       when: ansible_check_mode && inventory_hostname === ansible_play_batch[0]
 
     # Check the successors again, because a drain can take minutes.
     - include_tasks: await-successors.yaml
       when: kube_remove_successors.length > 0
 
+    # A volume may have been created, or a replica may have failed, since the plan.
+    - include_role: { name: kube_volumes, tasks_from: leaving }
+      vars:
+        kube_volumes_host: <%= kube_removal.api_host %>
+        kube_volumes_leaving: <%= kube_removal.leave.filter(node => !node.absent).map(node => node.name) %>
+      when: "!ansible_check_mode"
+
     - name: Stop the service on the hosts being removed
       script: "service.sh <%= kube_removal.stop_first ? 'stop' : 'hold' %> <%= kube_units.map(quote).join(' ') %>"
-      when: kube_leaving_node !== null && !kube_not_drained.includes(kube_leaving_node.name)
+      when: kube_leaving_host_known && !kube_not_drained.includes(kube_leaving_node.name)
       ignore_unreachable: true
       changed_when: ansible_check_mode || /^changed/m.test(kube_leaving_stopped.stdout ?? '')
       register: kube_leaving_stopped
 
     - name: Plan the removal of the nodes
-      kube_plan_step: { action: leave, nodes: <%= kube_removal.leave.filter(node => !node.absent).map(node => node.host ?? node.name) %> }
+      kube_plan_step:
+        action: leave
+        nodes: <%= kube_removal.leave.filter(node => !node.absent).map(node => node.name) %>
+        note: "<%= kube_removal.lost?.length > 0 ? 'loses the volumes ' + kube_removal.lost.join(', ') : null %>"
       when: ansible_check_mode && inventory_hostname === ansible_play_batch[0]
 
     - include_role: { name: kube_distribution, tasks_from: leave }
@@ -64,7 +74,7 @@
 
     - name: Stop the service after its etcd member is removed
       script: service.sh stop <%= kube_units.map(quote).join(' ') %>
-      when: "!kube_removal.stop_first && kube_leaving_node !== null && kube_removed_names.includes(kube_leaving_node.name)"
+      when: "!kube_removal.stop_first && kube_leaving_host_known && kube_removed_names.includes(kube_leaving_node.name)"
       ignore_unreachable: true
       changed_when: false
 

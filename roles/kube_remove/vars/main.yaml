@@ -4,7 +4,10 @@ kube_answers: >-
 kube_answer_errors: <%= kubeAnswerErrors({ kube_api_servers, hostvars }) %>
 # The servers to query if no server in this run responds.
 kube_outside_servers: <%= kubeOutsideServers({ kube_api_servers, hostvars, ansible_play_hosts_all }) %>
-kube_inventory_hosts: <%= kubeInventoryHosts({ kube_nodes, kube_servers, hostvars, kube_addresses }) %>
+kube_inventory_hosts: <%= kubeInventoryHosts({ kube_nodes, kube_servers, hostvars, kube_addresses, kube_distribution }) %>
+
+# The hosts without a node that scale.yaml wipes.
+kube_remove_idle: <%= vars.kube_scale?.idle ?? [] %>
 
 # This host's node if it is being removed, otherwise null.
 kube_leaving_node: <%= kube_removal.leave.find(node => node.host === inventory_hostname) ?? null %>
@@ -14,6 +17,8 @@ kube_leaving_conditions: <%= vars.kube_leaving_down?.seen ?? ' Ready=True' %>
 kube_leaving_still_running: <%= vars.kube_leaving_facts?.unreachable === true && kube_leaving_node.ready && kube_leaving_conditions.includes(' Ready=True') %>
 
 kube_leaving_host_reachable: <%= kube_leaving_node !== null && vars.kube_leaving_facts?.unreachable !== true %>
+# A host that could not be read was matched by its name or address, and may be another machine.
+kube_leaving_host_known: <%= kube_leaving_host_reachable && vars.kube_owner?.state !== 'unreachable' %>
 
 kube_removal_drains: >-
   <%= kubeRemovalDrains({ kube_removal, hostvars, k3s_drain: kube_drain, k3s_drain_timeout: cluster_drain_timeout }) %>

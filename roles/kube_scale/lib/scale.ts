@@ -1,4 +1,6 @@
 import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import { type InventoryHost, joinedAs, unidentifiedHosts } from 'tsplay/roles/kube_cluster/lib/host-match.js'
+import { type Losses, surplusHosts } from 'tsplay/roles/kube_remove/lib/pool-sizes.js'
 
 export interface ScaleRequest {
   readonly nodes: readonly Pick<ClusterNode, 'name' | 'host' | 'ready'>[]
@@ -10,6 +12,7 @@ export interface ScaleRequest {
   readonly unwanted?: readonly string[]
   /** The hosts that may join or leave (--limit). Default: all. */
   readonly limit?: readonly string[] | undefined
+  readonly losses?: Losses
 }
 
 /** Hosts, grouped by their scaling action. */
@@ -24,20 +27,21 @@ export interface ScalePlan {
   readonly unlisted: readonly string[]
 }
 
-/** Plans the smallest change: existing nodes are preferred, and the last hosts in inventory order are removed first. */
+/** Plans the smallest change: existing nodes are preferred, and the last hosts without volumes are removed first. */
 export function planScale({
   nodes,
   candidates,
   replicas = candidates.length,
   unwanted = [],
   limit = candidates,
+  losses = () => 0,
 }: ScaleRequest): ScalePlan {
   const nodeOf = new Map(nodes.flatMap((node) => (node.host === null ? [] : [[node.host, node] as const])))
   const members = candidates.filter((host) => nodeOf.has(host))
   const others = candidates.filter((host) => !nodeOf.has(host))
-  const wanted = new Set(
-    [...members, ...others].filter((host) => !unwanted.includes(host)).slice(0, replicas),
-  )
+  const eligible = candidates.filter((host) => !unwanted.includes(host))
+  const surplus = surplusHosts(eligible, replicas, members, losses, unwanted)
+  const wanted = new Set(eligible.filter((host) => !surplus.includes(host)))
   // A member that is not Ready joins again: the run that added it may have been interrupted.
   const join = candidates.filter(
     (host) => limit.includes(host) && wanted.has(host) && !nodeOf.get(host)?.ready,
@@ -50,4 +54,25 @@ export function planScale({
     idle: others.filter((host) => !wanted.has(host)),
     unlisted: nodes.filter((node) => node.host === null).map((node) => node.name),
   }
+}
+
+/** Returns an error message if the plan would prune or wipe something whose identity is in doubt. */
+export function identityProblem(
+  { unlisted, idle }: ScalePlan,
+  nodes: ScaleRequest['nodes'],
+  hosts: readonly InventoryHost[],
+  prune: boolean,
+): string | undefined {
+  const unknown = unidentifiedHosts(nodes, hosts)
+  if (prune && unlisted.length > 0 && unknown.length > 0)
+    return (
+      `prune cannot tell whether ${unlisted.join(', ')} is in the inventory, because ${unknown.join(', ')} could not be read. ` +
+      'Make the hosts reachable and include them in --limit, or run remove-node.yaml for each node'
+    )
+  for (const host of hosts.filter(({ name }) => idle.includes(name))) {
+    const node = nodes.find(({ name }) => name === joinedAs(host))
+    if (node)
+      return `${host.name} and ${node.host} have both joined as ${node.name}. Correct the inventory, or run reset.yaml --limit ${host.name}`
+  }
+  return undefined
 }

@@ -10,17 +10,18 @@ import {
 } from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
 import { choosePool } from 'tsplay/roles/kube_remove/lib/pool.js'
 import { beyondSize, sizesProblem } from 'tsplay/roles/kube_remove/lib/pool-sizes.js'
+import { lossCounter, volumesArgument } from 'tsplay/roles/kube_volumes/lib/loss.js'
 import { joinAddress, joinProblem, silentServers } from '../lib/joining.js'
 import { reportPools } from '../lib/pool-report.js'
 import { planJoins } from '../lib/replacement.js'
-import { planScale, type ScalePlan } from '../lib/scale.js'
+import { identityProblem, planScale, type ScalePlan } from '../lib/scale.js'
 
 export const kubeScalePlanModule = defineControl({
   name: 'kube_scale_plan',
   doc: {
     summary: 'Plan which hosts join a cluster and which leave it',
     description:
-      'Changes as few nodes as possible: existing nodes stay, and the last hosts of the inventory leave first. Returns lists of hosts: ' +
+      'Changes as few nodes as possible: existing nodes stay, and the last hosts without volumes leave first. Returns lists of hosts: ' +
       '`join`, `leave`, `stay` and `idle`; `unlisted`: nodes that are not in the inventory; `action`: what happens to each ' +
       'host. Without `answers`, it only checks `pool` and `replicas`; with `report`, it only shows the nodes. Changes nothing.',
     examples: [
@@ -33,6 +34,7 @@ export const kubeScalePlanModule = defineControl({
     hosts: hostsArgument,
     groups: groupsArgument,
     sizes: sizesArgument,
+    volumes: volumesArgument,
     limit: z.array(text).optional().describe('The hosts that may join or leave. Default: all.'),
     server_group: name.default('server').describe('The group of the servers.'),
     agent_group: name.default('agent').describe('The group of the agents.'),
@@ -78,10 +80,12 @@ export const kubeScalePlanModule = defineControl({
     if (view.answering.length === 0) throw planError(silentServers(servers, rest.errors))
     const lines = reportPools({ ...view, groups, serverGroup, agentGroup, agents, pool })
     if (rest.report) return { fields: { lines }, says: lines }
+    const losses = lossCounter(rest.volumes, view.nodes)
     const unwanted = beyondSize(
       rest.sizes,
       groups,
       view.nodes.flatMap(({ host }) => host ?? []),
+      losses,
     )
     const plan = rest.replacement
       ? planJoins(rest.replacement, view.nodes)
@@ -89,11 +93,14 @@ export const kubeScalePlanModule = defineControl({
           ...view,
           ...chosen,
           unwanted,
+          losses,
           limit: rest.limit,
           replicas: replicas ?? undefined,
         })
     const { release, external_database: externalDatabase } = rest
-    const problem = joinProblem({ ...view, join: plan.join, servers, release, externalDatabase })
+    const problem =
+      identityProblem(plan, view.nodes, hosts, rest.prune) ??
+      joinProblem({ ...view, join: plan.join, servers, release, externalDatabase })
     if (problem !== undefined) throw planError(problem)
     if (
       replicas !== null &&

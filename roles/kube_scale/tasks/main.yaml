@@ -1,3 +1,7 @@
+- include_role: { name: kube_volumes }
+  vars: { kube_volumes_host: '<%= kube_answers[0].host %>' }
+  when: kube_answers.length > 0 && (cluster_scale_replicas !== null || kube_declared_sizes.length > 0)
+
 - name: Plan which hosts join and leave
   kube_scale_plan:
     answers: <%= kube_answers %>
@@ -7,6 +11,7 @@
     server_group: <%= server_group %>
     agent_group: <%= agent_group %>
     sizes: <%= kube_declared_sizes %>
+    volumes: <%= vars.kube_volume_list?.volumes ?? [] %>
     limit: "<%= vars.ansible_limit ? ansible_play_hosts_all : omit %>"
     pool: <%= cluster_scale_pool %>
     replicas: <%= cluster_scale_replicas %>

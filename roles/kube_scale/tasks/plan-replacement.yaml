@@ -17,4 +17,4 @@
   register: kube_replacement
 
 - import_role: { name: kube_remove, tasks_from: plan }
-  vars: { cluster_remove_names: <%= kube_replacement.leave %> }
+  vars: { cluster_remove_names: "<%= kube_replacement.leave.map(name => 'host/' + name) %>" }

@@ -3,7 +3,7 @@ kube_scale_hosts: >-
   <%= kube_nodes.map(host => ({ name: host, server: kube_servers.includes(host), agent: true, addresses: [] })) %>
 
 # The nodes to remove: those that leave the pool and, with prune, those that are not in the inventory.
-kube_scale_removals: "<%= [...(cluster_scale_prune ? kube_scale.unlisted : []), ...kube_scale.leave] %>"
+kube_scale_removals: "<%= [...(cluster_scale_prune ? kube_scale.unlisted : []).map(name => 'node/' + name), ...kube_scale.leave.map(name => 'host/' + name)] %>"
 
 # Whether the firewalls of the nodes need a change.
 kube_scale_removed_hosts: <%= (vars.kube_removed_nodes ?? []).map(node => node.host) %>

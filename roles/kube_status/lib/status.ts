@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto'
-import { hostOf as findHost, type InventoryHost } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import { type InventoryHost, matchHosts } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import { zoneWarnings } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 
 /** The data that this run has collected from a host. */
@@ -182,10 +182,12 @@ export function statusOf(request: StatusRequest) {
   const { cluster, items, asked, now } = request
   const nodes = items?.filter(({ kind }) => kind === 'Node').map((item) => nodeOf(item, request)) ?? null
   const hosts = request.hosts.map((view) => hostOf(view, nodes, request))
-  const unlisted = (nodes ?? [])
-    .filter((node) => findHost(node, request.others ?? []) === null)
-    .map(({ name }) => name)
-    .filter((name) => !hosts.some((host) => (host.reachable ? host.name : host.host.toLowerCase()) === name))
+  const unclaimed = (nodes ?? []).filter(
+    ({ name }) => !hosts.some((host) => (host.reachable ? host.name : host.host.toLowerCase()) === name),
+  )
+  const unlisted = matchHosts(unclaimed, request.others ?? []).flatMap(({ name, host }) =>
+    host === null ? name : [],
+  )
   const pods = (items ?? []).filter((item) => item.kind === 'Pod' && !isHealthyPod(item)).map(podOf)
   const members = [
     ...(nodes ?? []).filter(({ voter }) => voter !== null),

@@ -22,6 +22,12 @@ export const kubeadmDefaultRuntime = pure(
   },
 )
 
+/** Returns the node name that tsplay recorded at the join, or null. */
+export const kubeadmJoinedName = pure(
+  ({ kube_own_facts: facts }: { kube_own_facts: Partial<HostFacts> | null }): Text =>
+    JSON.parse(facts?.kubeadm?.state.fixed ?? '{}').kubeadm_hostname ?? null,
+)
+
 /** Returns the node's address: the inventory address if it is local, else the default route's address. Skips `api_vip`. */
 export const kubeadmDefaultAddress = pure(
   (input: {

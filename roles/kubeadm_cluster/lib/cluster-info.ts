@@ -15,15 +15,16 @@ export const nodeColumns = [
   '{.status.conditions[?(@.type=="Ready")].status}',
   '{.status.addresses[*].address}',
   '{.status.nodeInfo.kubeletVersion}',
-  '{.metadata.labels}{"\\n"}{end}',
+  '{.metadata.labels}',
+  '{.status.nodeInfo.machineID}{"\\n"}{end}',
 ].join('{"\\t"}')
 
 /** Merges the nodes and the etcd members. Voter status comes from etcd, because a node stays Ready while its member is down. */
 export function combineAnswers(lines: readonly string[], members: readonly Member[]): ServerAnswer {
   const nodes = lines
     .map((line) => line.split('\t'))
-    .filter((fields) => fields.length === 6)
-    .map(([name = '', cordoned, ready, list = '', version, labels = '']): KnownNode => {
+    .filter((fields) => fields.length >= 6)
+    .map(([name = '', cordoned, ready, list = '', version, labels = '', machine]): KnownNode => {
       const addresses = list.split(' ').filter(Boolean)
       const member = members.find((each) => isMemberOf(each, { name, addresses }))
       return {
@@ -35,6 +36,7 @@ export function combineAnswers(lines: readonly string[], members: readonly Membe
         server: member !== undefined || labels.includes('"node-role.kubernetes.io/control-plane"'),
         etcd: member !== undefined,
         voter: member !== undefined && votes(member),
+        ...(machine ? { machine } : {}),
       }
     })
   const agentless = members

@@ -1,6 +1,6 @@
-import { X509Certificate } from 'node:crypto'
 import { posix } from 'node:path'
 import { combine } from 'tsplay/kit'
+import { nodeNameIn } from 'tsplay/roles/kube_cluster/lib/node-name.js'
 import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { defaultEtcdDir } from './documents.js'
 import { dataOf, type Flags, flagsOf, kubeletCommand, lastOf, type Texts } from './node-files.js'
@@ -80,9 +80,6 @@ export const socketOf = (flags: Flags, config: Settings): string =>
   lastOf(flags, 'container-runtime-endpoint') ??
   String(config.containerRuntimeEndpoint || 'unix:///run/containerd/containerd.sock')
 
-const nodeNameFromCertificate = (pem: string | undefined): string | undefined =>
-  pem ? /^CN=system:node:(.+)$/m.exec(new X509Certificate(pem).subject)?.[1] : undefined
-
 /** Parses a node's files. Collects errors instead of throwing, because status.yaml and reset.yaml still need the facts. */
 export function foundNode(texts: Texts): Found {
   const errors: string[] = []
@@ -97,10 +94,7 @@ export function foundNode(texts: Texts): Found {
   const command = attempt(() => kubeletCommand(texts)) ?? []
   const flags = flagsOf(command)
   const [api, etcd] = ['kube-apiserver', 'etcd'].map((name) => attempt(() => staticPod(texts, name)))
-  const name =
-    attempt(() => nodeNameFromCertificate(texts.client)) ??
-    lastOf(flags, 'hostname-override') ??
-    texts.hostname
+  const name = nodeNameIn(texts.client) ?? lastOf(flags, 'hostname-override') ?? texts.hostname
   return {
     name: (name ?? '').toLowerCase(),
     server: texts[manifestPath('kube-apiserver')] !== undefined || etcd !== undefined,

@@ -19,5 +19,9 @@
   run_once: true
   register: kubeadm_plan
 
+- include_role: { name: kube_volumes, tasks_from: joining }
+  vars: { kube_volumes_host: <%= kubeadm_api_host %> }
+  when: "!kubeadm_is_joined && facts.kubeadm.ca === null && kubeadm_answers.some(answer => answer.nodes.some(node => node.name === kubeadm_node_name))"
+
 - include_role: { name: kubeadm_addons, tasks_from: helm }
   when: kubeadm_plan.init.includes(inventory_hostname) && (vars.cluster_charts ?? []).length > 0

@@ -37,12 +37,12 @@ for file in /etc/containerd/certs.d/*/hosts.toml; do
   rm -- "$file"
   rmdir -- "${file%/*}" 2>/dev/null || true
 done
-rm -rf --one-file-system /opt/tsplay-kubeadm /var/lib/tsplay-kubeadm /var/lib/cni /var/lib/calico /run/flannel
-for folder in /var/log/pods /var/log/containers; do
+rm -rf --one-file-system /opt/tsplay-kubeadm /var/lib/tsplay-kubeadm /var/lib/calico /run/flannel
+for folder in /var/lib/cni /var/log/pods /var/log/containers; do
   [ ! -d "$folder" ] || find "$folder/" -xdev -mindepth 1 -delete
 done
 [ ! -d /usr/libexec/kubernetes ] || find /usr/libexec/kubernetes -depth -type d -empty -delete
-rmdir /var/lib/etcd /var/lib/kubelet /var/log/pods /var/log/containers /opt/cni/bin /opt/cni /etc/systemd/system/kubelet.service.d 2>/dev/null || true
+rmdir /var/lib/cni /var/lib/etcd /var/lib/kubelet /var/log/pods /var/log/containers /opt/cni/bin /opt/cni /etc/systemd/system/kubelet.service.d 2>/dev/null || true
 systemctl daemon-reload
 systemctl reset-failed kubelet 2>/dev/null || true
 

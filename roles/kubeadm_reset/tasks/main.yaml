@@ -14,12 +14,10 @@
 - name: Remove Kubernetes
   when: kubeadm_installed.stat.exists || facts.kubeadm.foreign
   block:
+    - include_role: { name: kube_reset, tasks_from: wiping }
+
     - include_tasks: clean.yaml
       when: facts.kubeadm.role !== null
-
-    - name: Plan the wipe
-      kube_plan_step: { action: wipe }
-      when: ansible_check_mode
 
     - include_tasks: packages.yaml
       when: kubeadm_install === 'packages'

@@ -52,6 +52,8 @@ export interface RunHooks {
   onEvent?: (event: RunEvent) => void
   /** Called with the path of each file that the run loads. */
   onRead?: (path: string) => void
+  /** Answers a prompt. It gets the output so far. Without it, there is no terminal. */
+  answer?: (output: string) => string
   /** `stop` simulates the first Ctrl-C and `abort` the second. */
   stop?: AbortSignal
   abort?: AbortSignal
@@ -70,7 +72,7 @@ export const playWatched = async (
   inventory: string,
   playbook: string,
   args: readonly string[],
-  { onEvent, onRead, stop, abort, cwd = root }: RunHooks = {},
+  { onEvent, onRead, answer, stop, abort, cwd = root }: RunHooks = {},
 ): Promise<PlayResult> => {
   const path = playbook.startsWith('/') ? playbook : `playbooks/${playbook}.yaml`
   const events: RunEvent[] = []
@@ -99,6 +101,7 @@ export const playWatched = async (
       colour: false,
       cwd,
       files: { ...files, read },
+      ask: answer && (async () => answer(output)),
       interrupt: () => undefined,
       stop: withTimeout(stop),
       abort: withTimeout(abort),

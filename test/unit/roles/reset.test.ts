@@ -1,8 +1,17 @@
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, describe, expect, test } from 'vitest'
 import { shells } from '../../support/cases.js'
@@ -41,7 +50,7 @@ describe.each(shells())('a reset with OpenRC, under $name', ({ argv, env, close 
     expect([status, stderr]).toEqual([0, ''])
     return stdout
       .split('\n')
-      .filter((line) => /^(service|files|left settings) /.test(line))
+      .filter((line) => /^(service|files|left settings|left linked) /.test(line))
       .map((line) => line.replace(`${dir}/`, ''))
   }
   /** Installs a fake rc-service that reports this status for k3s: 0 is running, 3 is stopped. */
@@ -79,6 +88,32 @@ describe.each(shells())('a reset with OpenRC, under $name', ({ argv, env, close 
       'files etc/conf.d/k3s',
       'files var/log/k3s-audit.log',
       configDirLine,
+    ])
+  })
+
+  test('keeps links to other disks, and empties their targets unless those hold volumes or other data', () => {
+    const dir = temporaryFolder({
+      'data/server/token': '',
+      'mnt/ssd/etcd/member': '',
+      'mnt/ssd/volumes/pvc-1/file': '',
+      'mnt/ssd/kubelet/state': '',
+      'srv/photos': '',
+    })
+    const links = {
+      'data/server/db': 'mnt/ssd/etcd',
+      'data/storage': 'mnt/ssd/volumes',
+      'var/lib/kubelet': 'mnt/ssd/kubelet',
+      'var/log/pods': 'srv',
+    }
+    for (const [link, target] of Object.entries(links)) {
+      mkdirSync(dirname(join(dir, link)), { recursive: true })
+      symlinkSync(join(dir, target), join(dir, link))
+    }
+    expect(runProbe(dir)).toEqual([
+      'files data/server/db/member',
+      'files data/server/token',
+      'files var/lib/kubelet/state',
+      'left linked var/log/pods/photos',
     ])
   })
 

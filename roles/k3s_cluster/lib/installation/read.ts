@@ -2,9 +2,10 @@ import { basename } from 'node:path'
 import { fromYaml } from 'tsplay/kit'
 import { type HostFiles, readHostFiles } from 'tsplay/roles/kube_cluster/lib/host-files.js'
 import { formerCasFile, type Identity, readIdentity } from 'tsplay/roles/kube_cluster/lib/identity.js'
+import { nodeNameIn } from 'tsplay/roles/kube_cluster/lib/node-name.js'
 import type { Installed, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { flagsOf } from '../flags.js'
-import { configDir, defaultConfigFile, defaultDataDir } from './script.js'
+import { configDir, defaultConfigFile, defaultDataDir, registrationFile } from './script.js'
 import { maskOf, maskSecrets } from './secrets.js'
 import { type EnvironmentPart, mergeEnvironment, readOpenRc, readUnit, type Service } from './service.js'
 import { type Effective, listOf, mergeSources } from './settings.js'
@@ -25,6 +26,9 @@ export interface Installation extends Installed, Effective {
   readonly data_dir: string
   readonly datastore: 'etcd' | 'sqlite' | 'external' | null
   readonly cluster: Identity | null
+  /** The name under which the host has joined, or null. */
+  readonly node: Text
+  readonly config_file: string
   /** Other data directories on the host that contain a datastore. */
   readonly other_data: readonly string[]
   /** The configuration sources that tsplay preserves. `flags` is null unless a drop-in overrides the command. */
@@ -115,7 +119,15 @@ export function readInstallation(lines: readonly string[]): Installation {
   const configFile = environment.K3S_CONFIG_FILE || String(flags.config ?? defaultConfigFile)
   const configs = configFiles(configFile, host)
   const effective = mergeSources({ environment, files: configs.map(({ settings }) => settings ?? {}), flags })
-  const settings = maskSecrets(effective.settings)
+  // The name that tsplay keeps for the node is no setting of the user.
+  const keptName = configs.find(({ path }) => basename(path) === registrationFile)?.settings?.['node-name']
+  const settings = maskSecrets(
+    Object.fromEntries(
+      Object.entries(effective.settings).filter(
+        ([name, value]) => name !== 'node-name' || value !== keptName,
+      ),
+    ),
+  )
 
   const dataDir = String(settings['data-dir'] ?? defaultDataDir)
   const datastoreIn = (dir: string) => {
@@ -156,6 +168,10 @@ export function readInstallation(lines: readonly string[]): Installation {
     datastore:
       service?.role === 'server' && settings['datastore-endpoint'] ? 'external' : datastoreIn(dataDir),
     cluster: readIdentity(ca, files.get(`${configDir}/${formerCasFile}`)),
+    node:
+      nodeNameIn(files.get(`${dataDir}/agent/client-kubelet.crt`)) ??
+      (ca && keptName ? String(keptName) : null),
+    config_file: configFile,
     other_data: [...new Set(values('data'))].filter((dir) => !isDataDir(dir) && datastoreIn(dir) !== null),
     kept: keptSources(service, keepsName, host),
     sources: [...(service?.paths ?? []), ...configs.map(({ path }) => path)],

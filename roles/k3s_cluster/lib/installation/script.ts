@@ -3,6 +3,8 @@ import { formerCasFile } from 'tsplay/roles/kube_cluster/lib/identity.js'
 
 export const configDir = '/etc/rancher/k3s'
 export const defaultConfigFile = `${configDir}/config.yaml`
+/** The drop-in with the name, labels and taints of the node. A change of this file restarts nothing. */
+export const registrationFile = '00-tsplay-registration.yaml'
 export const defaultDataDir = '/var/lib/rancher/k3s'
 
 /**
@@ -67,6 +69,7 @@ print_data() {
   done
   print_file "$1/server/tls/server-ca.crt"
   print_file "$1/agent/server-ca.crt"
+  print_file "$1/agent/client-kubelet.crt"
 }
 text=$(print_units; print_config ${defaultConfigFile})
 k3s=

@@ -8,6 +8,8 @@ kubeadm_found: <%= kube_own_facts?.kubeadm?.found ?? null %>
 # The recorded state of this host, or the initial state that kubeadm_adopt has computed in this run.
 kubeadm_state: <%= vars.kubeadm_adoption?.states?.[inventory_hostname] ?? facts.kubeadm.state %>
 kubeadm_is_joined: <%= facts.kubeadm.foreign || facts.kubeadm.state.joined !== undefined %>
+# A node keeps the name that it joined with, also if the host name changes.
+kubeadm_wanted_name: <%= (kubeadm_hostname ?? kubeadmJoinedName({ kube_own_facts }) ?? facts.hostname).toLowerCase() %>
 kubeadm_bin: "<%= kubeadm_install === 'packages' ? '/usr/bin' : kubeadm_bin_dir %>"
 kubeadm_port_in_use: <%= (kubeadm_found && (kubeadm_found.port ?? hostvars[kubeadm_servers[0]].kubeadm_found?.port)) ?? kubeadm_listen_port %>
 kubeadm_etcd_dir: <%= kube_own_facts?.kubeadm?.etcd_dir ?? kubeadmEtcdDir(kubeadm_cluster_config) %>
@@ -29,7 +31,7 @@ kubeadm_cluster_document: >-
 # All settings that determine the configuration of this node (NodeSettings in lib/types.ts).
 kubeadm_settings:
   server: <%= kube_is_server %>
-  name: <%= (kubeadm_hostname ?? facts.hostname).toLowerCase() %>
+  name: <%= kubeadm_wanted_name %>
   addresses: <%= kubeadm_node_ip %>
   advertise: <%= kubeadm_advertise_address %>
   port: <%= kubeadm_listen_port %>

@@ -7,7 +7,7 @@ kubeadm_etcd_servers: <%= kubeadm_servers %>
 kubeadm_has_etcd: <%= !kubeadm_external_database %>
 kubeadm_external_database: <%= kubeadm_found?.external_etcd ?? hostvars[kubeadm_servers[0]].kubeadm_cluster_config.etcd?.external !== undefined %>
 kubeadm_is_node: true
-kubeadm_node_name: <%= (kubeadm_found?.name ?? kubeadm_hostname ?? facts.hostname).toLowerCase() %>
+kubeadm_node_name: <%= kubeadm_found?.name ?? kubeadm_wanted_name %>
 kubeadm_default_endpoint: <%= kube_addresses[kubeadm_servers[0]].split(',')[0] %>
 kubeadm_default_port: <%= kubeadm_listen_port %>
 kubeadm_default_name: kubernetes

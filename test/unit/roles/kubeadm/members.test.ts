@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { viewCluster } from '../../../../roles/kube_cluster/lib/cluster-view.js'
 import { planRemoval } from '../../../../roles/kube_remove/lib/removal.js'
+import { limitProblem } from '../../../../roles/kube_reset/lib/guard.js'
 import { readMembers, spareProblem } from '../../../../roles/kubeadm_cluster/lib/members.js'
 import { kubeadmLeave } from '../../../../roles/kubeadm_cluster/library/kubeadm_leave.js'
-import { kubeadmResetProblem } from '../../../../roles/kubeadm_reset/functions/guard.js'
 import type { ApplyHost } from '../../../../runner/library/api.js'
 import { addressOf, member, queryResult } from './given.js'
 
@@ -97,14 +97,15 @@ it('treats an unhealthy member as down when planning a removal, even if its node
 })
 
 it('refuses to reset a host that is an etcd member without a node', () => {
-  const problem = kubeadmResetProblem({
-    kubeadm_remaining: {
-      results: [{ ...queryResult('s1', ['s1'], [member('s1'), member('s2')]), answered: true }],
-    },
-    kubeadm_servers: ['s1', 's2'],
-    ansible_play_hosts_all: ['s2'],
-    kube_addresses: { s2: addressOf('s2') },
-    hostvars: { s2: { kubeadm_hostname: 'renamed' } },
+  const host = (name: string, node: string) => ({
+    ...{ name, server: true, agent: true, addresses: [addressOf(name)] },
+    identity: { node, machine: null, joined: true },
   })
-  expect(problem).toMatch(/s2: still a node or an etcd member/)
+  const problem = limitProblem({
+    hosts: [host('s1', 's1'), host('s2', 'renamed')],
+    wiped: ['s2'],
+    answers: new Map([['s1', queryResult('s1', ['s1'], [member('s1'), member('s2')])]]),
+    externalDatabase: false,
+  })
+  expect(problem).toMatch(/s2: still a node of the remaining cluster/)
 })

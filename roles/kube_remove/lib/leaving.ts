@@ -1,0 +1,70 @@
+import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import { type InventoryHost, joinedAs } from 'tsplay/roles/kube_cluster/lib/host-match.js'
+
+export interface LeavingNode extends ClusterNode {
+  /** Whether the node is already deleted. Its host may still need a reset. */
+  readonly absent: boolean
+}
+
+type Found = LeavingNode | { readonly problem: string }
+
+/** Finds the node that a name means: NAME of a node or of an inventory host, node/NAME, or host/NAME. */
+export function findLeaving(
+  text: string,
+  nodes: readonly ClusterNode[],
+  hosts: readonly InventoryHost[],
+): Found {
+  const [, kind, name = ''] = /^(?:(node|host)\/)?(.*)$/s.exec(text)!
+  const node = kind === 'host' ? undefined : nodes.find((each) => each.name === name.toLowerCase())
+  const host = kind === 'node' ? undefined : hosts.find((each) => each.name === name)
+  const nodeOfHost = host && (nodes.find((each) => each.host === host.name)?.name ?? joinedAs(host))
+  if (node && nodeOfHost !== undefined && nodeOfHost !== node.name)
+    return {
+      problem: `${name} is the name of a node, and of the host of the node ${nodeOfHost}: say node/${name} or host/${name}`,
+    }
+  if (node) return checkMachine(node, hosts)
+  const meant =
+    host ?? (kind === 'host' ? undefined : hosts.find((each) => joinedAs(each) === name.toLowerCase()))
+  if (meant) return ofHost(meant, nodes, hosts)
+  const known = nodes.map((each) => each.name).join(', ') || 'not known, since no server answers'
+  return { problem: `no node and no host of the inventory is called ${name}; the nodes are ${known}` }
+}
+
+const anotherMachine = (host: string, node: string) => ({
+  problem: `${host} has joined as ${node}, but that node runs on a machine with another machine ID. Correct the address of ${host}, or run reset.yaml --limit ${host}`,
+})
+
+/** A Ready node reports its current machine, so a host with its name and another ID is a former or a copied machine. */
+function checkMachine(node: ClusterNode, hosts: readonly InventoryHost[]): Found {
+  const { identity } = hosts.find(({ name }) => name === node.host) ?? {}
+  const differs = identity?.joined && identity.machine && node.machine && identity.machine !== node.machine
+  return differs && node.ready ? anotherMachine(node.host!, node.name) : { ...node, absent: false }
+}
+
+function ofHost(host: InventoryHost, nodes: readonly ClusterNode[], hosts: readonly InventoryHost[]): Found {
+  const node = nodes.find((each) => each.host === host.name)
+  if (node) return checkMachine(node, hosts)
+  const name = joinedAs(host) ?? host.name.toLowerCase()
+  if (nodes.some((each) => each.name === name))
+    return host.identity?.joined
+      ? anotherMachine(host.name, name)
+      : { problem: `${host.name} is no node: the node ${name} runs on another host` }
+  const unlisted = nodes.filter((each) => each.host === null).map((each) => each.name)
+  if (!host.identity && unlisted.length > 0)
+    return {
+      problem: `${host.name} cannot be read, so its node is unknown. Name the node instead; these have no known host: ${unlisted.join(', ')}`,
+    }
+  return {
+    name,
+    host: host.name,
+    absent: true,
+    server: host.server,
+    addresses: host.addresses,
+    cordoned: false,
+    ready: false,
+    voter: false,
+    etcd: false,
+    version: null,
+    member: null,
+  }
+}

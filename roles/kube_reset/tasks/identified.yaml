@@ -1,0 +1,5 @@
+# Runs on a host that answers, before it is stopped or wiped.
+- name: Check that the host was identified
+  fail:
+    msg: <%= inventory_hostname %> did not answer when the run was planned, so it is unknown which node it is. It was left alone. Repeat the command
+  when: vars.kube_owner?.state === 'unreachable'

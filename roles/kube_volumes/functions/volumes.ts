@@ -1,0 +1,27 @@
+import { pure } from 'tsplay'
+import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { describeVolume, lossProblem, lostVolumes } from '../lib/loss.js'
+import type { Volume } from '../lib/volumes.js'
+
+/** Returns the refusal to take these nodes out of the cluster, or null if no volume is lost. */
+export const kubeVolumeLoss = pure(
+  (volumes: readonly Volume[], nodes: readonly string[]): Text =>
+    lossProblem(lostVolumes(volumes, nodes)) ?? null,
+)
+
+/** Returns the refusal to let an empty host take the name of a node with volumes, or null. Zonal disks do not depend on the host. */
+export const kubeReplacedVolumes = pure(
+  ({ volumes, nodes }: { volumes: readonly Volume[]; nodes: readonly string[] }, name: string): Text => {
+    const onHosts = volumes.filter(({ kind }) => kind !== 'zone')
+    return (nodes.includes(name) && lossProblem(lostVolumes(onHosts, [name]))) || null
+  },
+)
+
+/** Names the volumes that a backup leaves out. `volumes` is undefined if they could not be read. */
+export const kubeBackupOmissions = pure(({ volumes }: { volumes?: readonly Volume[] }): string => {
+  const text = 'the backup has no data of volumes'
+  if (volumes === undefined) return `${text}, and they could not be listed`
+  return volumes.length === 0
+    ? `${text}; the cluster has none`
+    : `${text}. Back these up separately: ${volumes.map(describeVolume).join(', ')}`
+})

@@ -1,0 +1,135 @@
+import { isZonal, meetsAffinity, namedNodes, type Term } from './affinity.js'
+
+/** The fields of a PersistentVolume that locate its data. */
+export interface PersistentVolume {
+  readonly metadata: {
+    readonly name: string
+    readonly creationTimestamp?: string
+    readonly annotations?: Readonly<Record<string, string>>
+  }
+  readonly spec: {
+    readonly claimRef?: { readonly namespace?: string; readonly name: string }
+    readonly persistentVolumeReclaimPolicy?: string
+    readonly nodeAffinity?: { readonly required?: { readonly nodeSelectorTerms: readonly Term[] } }
+    readonly local?: { readonly path: string }
+    readonly hostPath?: { readonly path: string }
+    readonly csi?: { readonly driver: string; readonly volumeHandle: string }
+  }
+  readonly status?: { readonly phase?: string }
+}
+
+/** The fields of a Longhorn replica that tell whether it has the data. */
+export interface Replica {
+  readonly spec: {
+    readonly volumeName: string
+    readonly nodeID?: string
+    readonly healthyAt?: string
+    readonly lastHealthyAt?: string
+    readonly failedAt?: string
+  }
+}
+
+export interface StorageNode {
+  readonly name: string
+  readonly labels: Readonly<Record<string, string>>
+  readonly created: string
+  /** Whether the node is Ready and not cordoned. */
+  readonly usable: boolean
+}
+
+/** A volume with data, and the nodes that it depends on. */
+export interface Volume {
+  readonly name: string
+  /** NAMESPACE/NAME of its claim, or null. */
+  readonly claim: string | null
+  readonly released: boolean
+  /** `node`: the data is on its nodes. `zone`: any node of the zone can attach it. `shared`: it names no node. */
+  readonly kind: 'node' | 'zone' | 'longhorn' | 'shared'
+  /** The directory on the node, if the volume has one. */
+  readonly path: string | null
+  /** The nodes that have the data, or that can attach it. */
+  readonly nodes: readonly string[]
+  /** The part of `nodes` that can keep the volume if others leave. */
+  readonly keepers: readonly string[]
+}
+
+export const isLonghorn = ({ spec }: PersistentVolume): boolean => spec.csi?.driver === 'driver.longhorn.io'
+
+const isReleased = ({ status }: PersistentVolume): boolean =>
+  ['Released', 'Failed'].includes(status?.phase ?? '')
+
+/** Only a volume with the policy Delete and without a current claim is known to hold nothing that the user wants. */
+const holdsData = (volume: PersistentVolume): boolean =>
+  volume.spec.persistentVolumeReclaimPolicy !== 'Delete' ||
+  (volume.spec.claimRef !== undefined && !isReleased(volume))
+
+/** Returns the nodes with the data. A node that meets the affinity only by a shared label or as a later replacement has none. */
+function holdersOf(
+  { metadata }: PersistentVolume,
+  terms: readonly Term[],
+  nodes: readonly StorageNode[],
+): string[] {
+  const matching = nodes.filter((node) => meetsAffinity(terms, node))
+  const selected = metadata.annotations?.['local.path.provisioner/selected-node']
+  const candidates = [
+    matching.filter(({ name }) => name === selected),
+    matching.filter(({ created }) => created <= (metadata.creationTimestamp ?? '')),
+    matching,
+  ]
+  const found = candidates.find((list) => list.length > 0)
+  return found?.map(({ name }) => name) ?? (selected === undefined ? namedNodes(terms) : [selected])
+}
+
+function locate(volume: PersistentVolume, path: string | null, nodes: readonly StorageNode[]) {
+  const terms = volume.spec.nodeAffinity?.required?.nodeSelectorTerms
+  if (terms === undefined) return { kind: 'shared', nodes: [], keepers: [] } as const
+  const zonal = path === null && isZonal(terms)
+  const names = zonal
+    ? nodes.filter((node) => meetsAffinity(terms, node)).map(({ name }) => name)
+    : holdersOf(volume, terms, nodes)
+  return { kind: zonal ? 'zone' : 'node', nodes: names, keepers: names } as const
+}
+
+/** As in Longhorn, a replica on a cordoned node keeps nothing. If all replicas have failed, each may be needed for a salvage. */
+function locateReplicas(name: string, replicas: readonly Replica[], nodes: readonly StorageNode[]) {
+  const own = replicas.map(({ spec }) => spec).filter(({ volumeName }) => volumeName === name)
+  const nodesOf = (specs: typeof own) => [...new Set(specs.flatMap(({ nodeID }) => nodeID || []))]
+  const healthy = nodesOf(own.filter(({ healthyAt, failedAt }) => healthyAt && !failedAt))
+  return {
+    kind: 'longhorn',
+    nodes: healthy.length > 0 ? healthy : nodesOf(own.filter((spec) => spec.healthyAt || spec.lastHealthyAt)),
+    keepers: healthy.filter((each) => nodes.some((node) => node.name === each && node.usable)),
+  } as const
+}
+
+/** Lists the volumes that hold data, including Longhorn volumes without a PersistentVolume. */
+export function volumesOf(
+  volumes: readonly PersistentVolume[],
+  replicas: readonly Replica[],
+  nodes: readonly StorageNode[],
+): Volume[] {
+  const listed = volumes.filter(holdsData).map((volume) => {
+    const { claimRef: claim, local, hostPath, csi } = volume.spec
+    const path = (local ?? hostPath)?.path ?? null
+    return {
+      name: volume.metadata.name,
+      claim: claim === undefined ? null : `${claim.namespace ?? 'default'}/${claim.name}`,
+      released: isReleased(volume),
+      path,
+      ...(isLonghorn(volume)
+        ? locateReplicas(csi!.volumeHandle, replicas, nodes)
+        : locate(volume, path, nodes)),
+    }
+  })
+  const handles = new Set(volumes.filter(isLonghorn).map(({ spec }) => spec.csi!.volumeHandle))
+  const unlisted = [...new Set(replicas.map(({ spec }) => spec.volumeName))]
+    .filter((name) => !handles.has(name))
+    .map((name) => ({
+      name,
+      claim: null,
+      released: false,
+      path: null,
+      ...locateReplicas(name, replicas, nodes),
+    }))
+  return [...listed, ...unlisted]
+}

@@ -1,0 +1,8 @@
+- import_tasks: main.yaml
+  when: "!kube_discards_volumes"
+
+- name: Check that no volume is lost
+  fail: { msg: "<%= kube_volume_loss %>. No node was removed" }
+  vars: { kube_volume_loss: "<%= kubeVolumeLoss(kube_volume_list.volumes ?? [], kube_volumes_leaving) %>" }
+  run_once: true
+  when: kube_volume_loss !== null

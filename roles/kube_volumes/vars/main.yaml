@@ -1,0 +1,1 @@
+kube_discards_volumes: <%= toBool(vars.discard_volumes ?? false) %>

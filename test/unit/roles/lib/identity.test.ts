@@ -1,0 +1,128 @@
+import { describe, expect, it } from 'vitest'
+import { type InventoryHost, viewCluster } from '../../../../roles/kube_cluster/lib/cluster-view.js'
+import { findLeaving } from '../../../../roles/kube_remove/lib/leaving.js'
+import { limitProblem } from '../../../../roles/kube_reset/lib/guard.js'
+import { identityProblem, planScale } from '../../../../roles/kube_scale/lib/scale.js'
+
+const node = (name: string, more = {}) => ({
+  ...{ name, addresses: [`ip-${name}`], machine: `id-${name}`, version: 'v1.34.1' },
+  ...{ cordoned: false, ready: true, voter: false, server: false, etcd: false },
+  ...more,
+})
+const unread = (name: string, address = 'alias') => ({
+  name,
+  server: false,
+  agent: true,
+  addresses: [address],
+})
+const joined = (name: string, as: string, address?: string, machine = `id-${as}`): InventoryHost => ({
+  ...unread(name, address),
+  identity: { node: as, machine, joined: true },
+})
+const empty = (name: string, hostname: string, address?: string): InventoryHost => ({
+  ...unread(name, address),
+  identity: { node: hostname, machine: 'new', joined: false },
+})
+const answersOf = (nodes: ReturnType<typeof node>[], server = 's') =>
+  new Map([[server, { nodes, agentless: [] }]])
+const viewOf = (nodes: ReturnType<typeof node>[], hosts: InventoryHost[]) =>
+  viewCluster(answersOf(nodes), hosts).nodes
+
+describe('the host of a node', () => {
+  it.each<[string, InventoryHost[], (string | null)[]]>([
+    ['is the one that has joined as it', [joined('w1', 'b'), joined('w2', 'a')], ['w2', 'w1']],
+    ['is not the one with its name', [joined('a', 'b'), joined('b', 'a')], ['b', 'a']],
+    ['is not another node at its address', [joined('w', 'b', 'ip-a')], [null, 'w']],
+    ['is not an empty host at its address', [empty('w', 'c', 'ip-a')], [null, null]],
+    ['is the original, not its copy', [joined('copy', 'a', 'x', 'other'), joined('w', 'a')], ['w', null]],
+    ['is a reinstalled host with its name', [empty('w', 'a'), empty('B', 'c')], ['w', 'B']],
+    ['is guessed for hosts that are down', [unread('A'), unread('w', 'ip-b')], ['A', 'w']],
+    ['is never guessed against an answer', [unread('a', 'ip-a'), joined('w', 'a')], ['w', null]],
+    ['has only one node', [unread('a', 'ip-b')], ['a', null]],
+  ])('%s', (_, hosts, expected) => {
+    expect(viewOf([node('a'), node('b')], hosts).map(({ host }) => host)).toEqual(expected)
+  })
+})
+
+describe('the node to remove', () => {
+  const find = (text: string, hosts: InventoryHost[], nodes = [node('a'), node('b')]) =>
+    findLeaving(text, viewOf(nodes, hosts), hosts)
+  const problem = (pattern: RegExp) => ({ problem: expect.stringMatching(pattern) })
+
+  it('is named by its node or its host', () => {
+    for (const text of ['w', 'a', 'A', 'host/w', 'node/a'])
+      expect(find(text, [joined('w', 'a')])).toMatchObject({ name: 'a', host: 'w', absent: false })
+  })
+
+  it('needs a prefix if a node and the host of another node share a name', () => {
+    const hosts = [joined('a', 'b')]
+    expect(find('a', hosts)).toEqual(problem(/say node\/a or host\/a/))
+    expect(find('node/a', hosts)).toMatchObject({ name: 'a', host: null })
+    expect(find('host/a', hosts)).toMatchObject({ name: 'b', host: 'a' })
+  })
+
+  it('has the name from its host after its Node was deleted', () => {
+    for (const text of ['w', 'c'])
+      expect(find(text, [joined('w', 'c')])).toMatchObject({ name: 'c', absent: true })
+  })
+
+  it('is never a node that runs on another machine', () => {
+    const former = joined('former', 'a', 'x', 'other')
+    expect(find('former', [former])).toEqual(problem(/another machine ID/))
+    expect(find('former', [former, joined('w', 'a')])).toEqual(problem(/another machine ID/))
+    expect(find('host/a', [empty('a', 'a'), joined('w', 'a')])).toEqual(problem(/a is no node/))
+  })
+
+  it('is unknown for an unreachable host only while some node has no host', () => {
+    expect(find('w', [unread('w')])).toEqual(problem(/w cannot be read.*a, b$/))
+    expect(find('w', [unread('w')], [])).toMatchObject({ absent: true })
+  })
+})
+
+describe('scaling', () => {
+  const problemOf = (hosts: InventoryHost[], replicas: number, prune: boolean) => {
+    const nodes = viewOf([node('a'), node('b')], hosts)
+    const plan = planScale({ nodes, candidates: hosts.map(({ name }) => name), replicas })
+    return identityProblem(plan, nodes, hosts, prune)
+  }
+
+  it('prunes only if every host is accounted for', () => {
+    expect(problemOf([joined('w1', 'a'), unread('w2')], 2, true)).toMatch(/cannot tell whether b .* w2/)
+    expect(problemOf([joined('w1', 'a'), unread('w2')], 2, false)).toBeUndefined()
+    expect(problemOf([joined('w1', 'a'), empty('w2', 'c')], 2, true)).toBeUndefined()
+  })
+
+  it('does not wipe a second host of a node as a leftover', () => {
+    expect(problemOf([joined('w1', 'a'), joined('w2', 'a')], 1, false)).toMatch(
+      /w2 and w1 have both joined as a/,
+    )
+  })
+})
+
+describe('a reset with --limit', () => {
+  const server = (host: InventoryHost) => ({ ...host, server: true })
+  const [s, t, w] = [server(joined('s', 'a')), server(joined('t', 'c')), joined('w', 'b')]
+  const problemOf = (hosts: InventoryHost[], wiped: string[], answers = answersOf([node('a'), node('b')])) =>
+    limitProblem({ hosts, wiped, answers, externalDatabase: false })
+
+  it('refuses the only server, also while its API is down', () => {
+    expect(problemOf([s, w], ['s'])).toMatch(/destroys the datastore of the nodes that --limit excludes: b\./)
+    expect(problemOf([s, w], ['s'], new Map())).toMatch(/destroys the datastore .*: w\./)
+  })
+
+  it('accepts the only server if the other hosts are no nodes', () => {
+    expect(problemOf([s, unread('spare')], ['s'], answersOf([node('a')]))).toBeUndefined()
+  })
+
+  it('refuses a node, and accepts a former one', () => {
+    expect(problemOf([s, w], ['w'])).toMatch(/^w: still a node/)
+    expect(problemOf([s, joined('w', 'gone', 'ip-b')], ['w'])).toBeUndefined()
+  })
+
+  it('believes only the servers that remain', () => {
+    expect(problemOf([s, t], ['t'], answersOf([node('c')], 't'))).toMatch(/none of s answers/)
+    expect(
+      problemOf([s, t], ['t'], new Map([...answersOf([node('c')], 't'), ...answersOf([node('a')])])),
+    ).toBeUndefined()
+  })
+})

@@ -1,0 +1,178 @@
+import { describe, expect, it } from 'vitest'
+import { beyondSize } from '../../../../roles/kube_remove/lib/pool-sizes.js'
+import { planRemoval } from '../../../../roles/kube_remove/lib/removal.js'
+import { volumeLines } from '../../../../roles/kube_reset/lib/volumes.js'
+import { planScale } from '../../../../roles/kube_scale/lib/scale.js'
+import { kubeReplacedVolumes } from '../../../../roles/kube_volumes/functions/volumes.js'
+import { meetsAffinity } from '../../../../roles/kube_volumes/lib/affinity.js'
+import { describeVolume, lossCounter, lostVolumes } from '../../../../roles/kube_volumes/lib/loss.js'
+import { type PersistentVolume, type Replica, volumesOf } from '../../../../roles/kube_volumes/lib/volumes.js'
+
+const hostname = 'kubernetes.io/hostname'
+const zone = 'topology.kubernetes.io/zone'
+const node = (name: string, labels = {}, more = {}) => ({
+  ...{ name, labels: { [hostname]: name, ...labels }, created: '2026-01-01T00:00:00Z', usable: true },
+  ...more,
+})
+const on = (key: string, ...values: string[]) => ({
+  nodeAffinity: {
+    required: { nodeSelectorTerms: [{ matchExpressions: [{ key, operator: 'In', values }] }] },
+  },
+})
+const pv = (name: string, spec: object, phase = 'Bound', annotations = {}): PersistentVolume => ({
+  metadata: { name: `pvc-${name}`, creationTimestamp: '2026-02-01T00:00:00Z', annotations },
+  spec: { claimRef: { namespace: 'shop', name }, persistentVolumeReclaimPolicy: 'Delete', ...spec },
+  status: { phase },
+})
+const local = (name: string, host: string) =>
+  pv(name, {
+    local: { path: `/var/lib/rancher/k3s/storage/pvc-${name}_shop_${name}` },
+    ...on(hostname, host),
+  })
+const longhorn = pv('media', { csi: { driver: 'driver.longhorn.io', volumeHandle: 'v' } })
+const replica = (nodeID: string, more = {}): Replica => ({
+  spec: { volumeName: 'v', nodeID, healthyAt: 't', ...more },
+})
+const abc = [node('a'), node('b'), node('c')]
+const lost = (volumes: PersistentVolume[], leaving: string[], nodes = abc, replicas: Replica[] = []) =>
+  lostVolumes(volumesOf(volumes, replicas, nodes), leaving).map(describeVolume)
+
+it.each([
+  ['In', ['5'], true, false],
+  ['NotIn', ['5'], false, true],
+  ['Exists', [], true, false],
+  ['DoesNotExist', [], false, true],
+  ['Gt', ['4'], true, false],
+  ['Lt', ['5'], false, false],
+])('an affinity with the operator %s', (operator, values, withLabel, without) => {
+  const terms = [{}, { matchExpressions: [{ key: 'size', operator, values }] }]
+  expect([node('a', { size: '5' }), node('b')].map((each) => meetsAffinity(terms, each))).toEqual([
+    withLabel,
+    without,
+  ])
+})
+
+describe('a volume with a node affinity', () => {
+  it('is lost with its node only', () => {
+    expect(lost([local('orders', 'a')], ['a'])).toEqual(['shop/orders on a'])
+    expect(lost([local('orders', 'a')], ['b', 'c'])).toEqual([])
+  })
+
+  it('is found by the label or the field of the node', () => {
+    const field = { matchFields: [{ key: 'metadata.name', operator: 'In', values: ['a.example'] }] }
+    const byField = pv('logs', { nodeAffinity: { required: { nodeSelectorTerms: [field] } } })
+    expect(
+      lost([local('orders', 'a'), byField], ['a.example'], [node('a.example', { [hostname]: 'a' })]),
+    ).toHaveLength(2)
+  })
+
+  it('counts if it is released or unclaimed, unless its policy is Delete', () => {
+    const retained = { persistentVolumeReclaimPolicy: 'Retain', ...on(hostname, 'a') }
+    const volumes = [
+      pv('old', retained, 'Released'),
+      pv('free', { ...retained, claimRef: undefined }, 'Available'),
+      pv('deleted', on(hostname, 'a'), 'Released'),
+      pv('empty', { ...on(hostname, 'a'), claimRef: undefined }, 'Available'),
+    ]
+    expect(lost(volumes, ['a'])).toEqual(['shop/old (released) on a', 'pvc-free (no claim) on a'])
+  })
+
+  it('is not kept by a replacement with the same label', () => {
+    const spec = { hostPath: { path: '/data' }, ...on('disk', 'one') }
+    const later = node('b', { disk: 'one' }, { created: '2026-03-01T00:00:00Z' })
+    expect(lost([pv('orders', spec)], ['a'], [node('a', { disk: 'one' }), later])).toHaveLength(1)
+    const selected = pv('orders', spec, 'Bound', { 'local.path.provisioner/selected-node': 'a' })
+    expect(lost([selected], ['a'], [node('a', { disk: 'one' }), node('b', { disk: 'one' })])).toHaveLength(1)
+  })
+
+  it('is not kept by a reinstalled host with the same name', () => {
+    const volumes = volumesOf([local('orders', 'a')], [], abc)
+    expect(kubeReplacedVolumes({ volumes, nodes: ['a'] }, 'a')).toContain('shop/orders on a')
+    expect(kubeReplacedVolumes({ volumes, nodes: ['a', 'b'] }, 'b')).toBeNull()
+  })
+
+  it('for a zone is lost with the last node of the zone', () => {
+    const nodes = [
+      node('a', { [zone]: 'x' }),
+      node('b', { [zone]: 'x' }, { created: '2026-03-01T00:00:00Z' }),
+      node('c'),
+    ]
+    expect(lost([pv('disk', on(zone, 'x'))], ['a'], nodes)).toEqual([])
+    expect(lost([pv('disk', on(zone, 'x'))], ['a', 'b'], nodes)).toEqual(['shop/disk'])
+  })
+
+  it('is lost with a host whose Node was deleted', () => {
+    const identity = { node: 'gone', machine: null, joined: true }
+    const request = {
+      ...{ nodes: [], answering: ['s'], force: true, volumes: volumesOf([local('orders', 'gone')], [], abc) },
+      hosts: [{ name: 'w', server: false, agent: true, addresses: [], identity }],
+    }
+    for (const target of [{ names: ['w'] }, { names: [], idle: ['w'] }]) {
+      expect(planRemoval({ ...request, ...target })).toEqual({
+        problem: expect.stringContaining('shop/orders on gone'),
+      })
+      expect(planRemoval({ ...request, ...target, discard: true })).toHaveProperty('plan.lost.length', 1)
+    }
+  })
+})
+
+it('a volume without an affinity depends on no node', () => {
+  expect(lost([pv('share', {})], ['a', 'b', 'c'])).toEqual([])
+})
+
+describe('a volume of Longhorn', () => {
+  it.each<[string, Replica[], string[], number]>([
+    ['survives on another replica', [replica('a'), replica('b')], ['a'], 0],
+    ['is lost with all replicas', [replica('a'), replica('b')], ['a', 'b'], 1],
+    ['is not kept by a failed replica', [replica('a'), replica('b', { failedAt: 't' })], ['a'], 1],
+    ['is not kept by a rebuilding replica', [replica('a'), replica('b', { healthyAt: '' })], ['a'], 1],
+    ['is not kept by a cordoned or dead node', [replica('a'), replica('down')], ['a'], 1],
+    ['does not need a failed replica', [replica('a', { failedAt: 't' }), replica('b')], ['a'], 0],
+    ['needs a failed replica if it has no other', [replica('a', { failedAt: 't' })], ['a'], 1],
+  ])('%s', (_, replicas, leaving, count) => {
+    expect(lost([longhorn], leaving, [...abc, node('down', {}, { usable: false })], replicas)).toHaveLength(
+      count,
+    )
+  })
+})
+
+describe('scaling down', () => {
+  const nodes = ['a', 'b', 'c'].map((name) => ({ name, host: `host-${name}`, ready: true }))
+  const candidates = nodes.map(({ host }) => host)
+  const lossesOf = (volumes: PersistentVolume[], replicas: Replica[] = []) =>
+    lossCounter(volumesOf(volumes, replicas, abc), nodes)
+
+  it('removes the last nodes without volumes', () => {
+    const losses = lossesOf([local('orders', 'c')])
+    expect(planScale({ nodes, candidates, replicas: 2, losses }).leave).toEqual(['host-b'])
+    expect(beyondSize([['pool', 1]], { pool: candidates }, candidates, losses)).toEqual(['host-a', 'host-b'])
+  })
+
+  it('leaves one replica of Longhorn', () => {
+    const losses = lossesOf([longhorn], [replica('b'), replica('c')])
+    expect(planScale({ nodes, candidates, replicas: 1, losses }).leave).toEqual(['host-c', 'host-a'])
+  })
+})
+
+describe('the volumes of a reset', () => {
+  const directories = ['orders', 'lost'].map(
+    (name) => `deleted /var/lib/rancher/k3s/storage/pvc-${name}_shop_${name}`,
+  )
+  const hosts = [{ name: 'w', node: 'a', directories: [...directories, 'kept /x/storage/disk'] }]
+
+  it('are split into deleted and remaining ones', () => {
+    const volumes = [
+      local('orders', 'a'),
+      local('other', 'b'),
+      pv('db', { local: { path: '/srv/db' }, ...on(hostname, 'a') }),
+    ]
+    expect(volumeLines(hosts, volumesOf(volumes, [], abc))).toEqual([
+      'these volumes are deleted: shop/orders on a; shop/lost on w',
+      'these volumes leave the cluster, and their files stay: disk on w, in /x/storage/disk; shop/db on a, in /srv/db',
+    ])
+  })
+
+  it('are read from the hosts if the API is down', () => {
+    expect(volumeLines(hosts, undefined).join()).toMatch(/deleted: shop\/orders on w; .*could not be read/)
+  })
+})
