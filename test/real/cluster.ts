@@ -100,6 +100,10 @@ export class Cluster {
     this.save(cluster)
   }
 
+  setAgents(names: readonly string[]): void {
+    this.setGroups({ [this.topology.pool]: names })
+  }
+
   async freshHosts(hosts = this.hosts): Promise<void> {
     for (const host of hosts) await this.lab.fresh(host)
     removeNameServers(this.lab, hosts)

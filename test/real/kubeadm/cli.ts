@@ -37,6 +37,7 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
     servers: 1,
     steps: 'create abandoned addons registry certificates driver reboot patch api-down backup restore move',
   },
+  'in-use': { servers: 1, steps: 'create again verify volumes reinstalled renamed reset' },
   ubuntu: { servers: 1, steps: 'ubuntu again verify registry patch upgrade' },
   access: {
     servers: 1,

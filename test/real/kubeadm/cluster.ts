@@ -90,6 +90,10 @@ export class Cluster {
     this.save(cluster)
   }
 
+  setAgents(names: readonly string[]): void {
+    this.setGroups(this.servers, names)
+  }
+
   /** Runs a playbook, asserts success and returns its output. Each of `words` is an option or a NAME=VALUE variable. */
   play(playbook: string, ...words: string[]): Promise<string> {
     return this.expectExit(0, playbook, words)

@@ -7,6 +7,7 @@ export interface AnyCluster {
   readonly hosts: readonly string[]
   readonly vars: Record<string, unknown>
   set(vars: Record<string, unknown>): void
+  setAgents(names: readonly string[]): void
   play(playbook: string, ...words: string[]): Promise<string>
   refuses(reason: RegExp, playbook: string, ...words: string[]): Promise<void>
   sh(host: string, script: string): Promise<string>

@@ -1,7 +1,18 @@
 import { authorities, chain } from './authorities.js'
 import { faults } from './faults.js'
+import { reinstalled, renamed, volumes } from './in-use.js'
 import { groups, person } from './person.js'
 import { zones } from './zones.js'
 
 /** The steps shared by the k3s and kubeadm tests. */
-export const sharedSteps = { authorities, chain, person, groups, faults, zones }
+export const sharedSteps = {
+  authorities,
+  chain,
+  person,
+  groups,
+  faults,
+  zones,
+  volumes,
+  renamed,
+  reinstalled,
+}

@@ -1,0 +1,95 @@
+import assert from 'node:assert/strict'
+import { eventually } from '../canaries.js'
+import { type AnyCluster, isKubeadm } from './cluster.js'
+
+const directoryOf = (cluster: AnyCluster) =>
+  isKubeadm(cluster) ? '/srv/orders' : '/var/lib/rancher/k3s/storage/pvc-1_default_orders'
+const imageOf = (cluster: AnyCluster) =>
+  cluster.kubectl("get deployment canary -o 'jsonpath={.spec.template.spec.containers[0].image}'")
+const nodeNames = (cluster: AnyCluster) =>
+  cluster.kubectl("get nodes -o 'jsonpath={.items[*].metadata.name}'")
+const readOrder = (cluster: AnyCluster) => cluster.kubectl('exec orders -- cat /data/order')
+
+/** Binds a claim to a directory of a node, and starts a pod without a controller that writes a file there. */
+async function createVolume(cluster: AnyCluster, node: string): Promise<void> {
+  await cluster.sh(node, `mkdir -p ${directoryOf(cluster)}`)
+  await cluster.kubectl(`apply -f - <<'END'
+apiVersion: v1
+kind: PersistentVolume
+metadata: { name: orders-disk }
+spec:
+  capacity: { storage: 1Gi }
+  accessModes: [ReadWriteOnce]
+  storageClassName: ''
+  local: { path: ${directoryOf(cluster)} }
+  nodeAffinity:
+    required: { nodeSelectorTerms: [matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [${node}] }]] }
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: { name: orders }
+spec: { accessModes: [ReadWriteOnce], storageClassName: '', volumeName: orders-disk, resources: { requests: { storage: 1Gi } } }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: orders }
+spec:
+  terminationGracePeriodSeconds: 1
+  volumes: [{ name: data, persistentVolumeClaim: { claimName: orders } }]
+  containers:
+    - name: main
+      image: "${await imageOf(cluster)}"
+      command: [sh, -c, 'echo one >>/data/order; exec sleep 86400']
+      volumeMounts: [{ name: data, mountPath: /data }]
+END`)
+  await eventually(async () => assert.equal(await readOrder(cluster), 'one'))
+}
+
+const deleteVolume = (cluster: AnyCluster) =>
+  cluster.kubectl('delete pod/orders pvc/orders pv/orders-disk --ignore-not-found --force')
+
+/** A file in a local volume survives a scale-down of its pool, and its node leaves only with discard_volumes. */
+export async function volumes(cluster: AnyCluster): Promise<void> {
+  cluster.setAgents(['agent-1', 'agent-2'])
+  await cluster.play('scale')
+  await createVolume(cluster, 'agent-2')
+  await cluster.play('scale', 'pool=agent', 'replicas=1')
+  assert.doesNotMatch(await nodeNames(cluster), /agent-1/)
+  await cluster.refuses(/would be lost: default\/orders on agent-2/, 'remove-node', 'node=agent-2')
+  assert.equal(await readOrder(cluster), 'one')
+  assert.match(await cluster.play('backup', 'sqlite=stop'), /no data of volumes.*default\/orders on agent-2/s)
+  assert.match(await cluster.play('reset', '--check'), /these volumes .*default\/orders on agent-2/s)
+
+  await cluster.play('scale')
+  await cluster.play('remove-node', 'node=agent-2', 'discard_volumes=true')
+  assert.doesNotMatch(await nodeNames(cluster), /agent-2/)
+  cluster.setAgents(['agent-1'])
+  await deleteVolume(cluster)
+}
+
+/** A node keeps its name after a change of the host name and a restart. */
+export async function renamed(cluster: AnyCluster): Promise<void> {
+  const before = await nodeNames(cluster)
+  const unit = isKubeadm(cluster) ? 'kubelet' : 'k3s-agent'
+  await cluster.sh('agent-1', `echo 127.0.1.1 agent-1.lab.example >>/etc/hosts; hostname agent-1.lab.example && systemctl restart ${unit}`)
+  assert.match(await cluster.play('cluster'), /no changes on/)
+  assert.match(await cluster.play('scale', 'prune=true'), /no changes on/)
+  assert.equal(await nodeNames(cluster), before)
+}
+
+/** A reboot with a drain spares a pod without a controller, and an empty host does not take the place of its node. */
+export async function reinstalled(cluster: AnyCluster): Promise<void> {
+  cluster.setAgents(['agent-1', 'agent-2'])
+  await cluster.play('scale')
+  await createVolume(cluster, 'agent-2')
+  await cluster.refuses(/declare no controller/, 'reboot', 'drain=true', '--limit=agent-2')
+  assert.equal(await readOrder(cluster), 'one')
+
+  await cluster.lab.fresh('agent-2')
+  await cluster.refuses(/would replace the node agent-2.*default\/orders/, 'cluster')
+  await eventually(async () => assert.match(await cluster.kubectl('get node agent-2'), /NotReady/))
+  cluster.setAgents(['agent-1'])
+  await cluster.refuses(/would be lost: default\/orders on agent-2/, 'scale', 'prune=true')
+  await cluster.play('scale', 'prune=true', 'discard_volumes=true')
+  await deleteVolume(cluster)
+}
