@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Upgrades every node to another release, and changes nothing else.
+    Upgrades every node to another release. The only setting that it applies is one of the inventory that the release needs.
     Servers come first, one at a time, then agents in batches (cluster_agents_at_once). Before the first change, everything is checked, and
     a snapshot is saved. After a failure or an interruption, the same command continues.
   options:

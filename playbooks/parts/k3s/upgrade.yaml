@@ -16,12 +16,16 @@
   hosts: <%= k3s_hosts %>
   become: true
   any_errors_fatal: true
+  vars: { k3s_adds_needed_settings: true }
   pre_tasks:
     - name: Check that a release is given
       assert:
         that: (vars.k3s_version ?? vars.k3s_channel ?? null) !== null
         fail_msg: "k3s_version is not set: add -e k3s_version=v1.37.1+k3s1, or set k3s_channel in the inventory"
   roles: [k3s_upgrade, k3s_binary]
+  tasks:
+    - include_role: { name: k3s_upgrade, tasks_from: settings }
+      when: vars.k3s_needed_kubelet_args?.length > 0
 
 - name: Upgrade the servers, one at a time
   hosts: <%= k3s_servers %>

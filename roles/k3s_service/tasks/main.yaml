@@ -34,6 +34,10 @@
     diff_mask: <%= kubeSecretPatterns() %>
   register: k3s_config_file
 
+- name: Delete the settings of an upgrade, which config.yaml now has
+  file: { path: <%= k3s_config_dir %>/config.yaml.d/zz-tsplay-upgrade.yaml, state: absent }
+  when: facts.k3s.sources?.some(path => path.endsWith('/zz-tsplay-upgrade.yaml')) === true
+
 - name: Write the service files
   template: &file
     src: <%= item.src %>

@@ -11,6 +11,7 @@ import type {
   TaskResult,
   Text,
 } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { neededKubeletArgs } from '../lib/cgroup-v1.js'
 
 /** Returns a server whose API is expected to respond, or null if no cluster can be running. */
 export const k3sUpgradeApiHost = pure(
@@ -214,3 +215,5 @@ export const k3sUpgradeSaver = pure(
     return member?.name ?? null
   },
 )
+
+export const k3sNeededKubeletArgs = pure(neededKubeletArgs)

@@ -33,7 +33,7 @@ const notes: readonly Note[] = [
       agent && cgroup === 1 && refusesCgroupV1(to, kubeletArgs),
     text:
       'kubelet does not start on a host with cgroup v1: boot with systemd.unified_cgroup_hierarchy=1, ' +
-      "or add 'fail-cgroupv1=false' to kubelet-arg of server_config_yaml and agent_config_yaml, and apply it with cluster.yaml",
+      "or add 'fail-cgroupv1=false' to kubelet-arg of server_config_yaml and agent_config_yaml",
   },
   {
     since: 'v1.36.2+k3s1',

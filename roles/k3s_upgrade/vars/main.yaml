@@ -16,6 +16,15 @@ k3s_server_releases: <%= k3sServerReleases({ k3s_servers, k3s_upgrade_hosts, hos
 k3s_other_releases: >-
   <%= k3sOtherReleases({ k3s_seen_nodes, k3s_server_releases, hostvars, k3s_server_versions: vars.k3s_server_versions }) %>
 
+# What settings.yaml adds to a node that otherwise keeps its settings. A play that runs it sets k3s_adds_needed_settings.
+k3s_needed_kubelet_args: "<%= k3s_may_add_settings ? k3sNeededKubeletArgs(k3s_kubelet_settings) : [] %>"
+k3s_may_add_settings: <%= vars.k3s_adds_needed_settings === true && k3s_keeps_settings && k3s_is_node && k3s_release !== null %>
+k3s_kubelet_settings:
+  cgroup: <%= facts.cgroup?.version ?? null %>
+  release: <%= k3s_release %>
+  actual: <%= k3s_settings %>
+  given: <%= k3s_given_settings %>
+
 # Input for the k3s_upgrade_check module, describing this node and its servers.
 k3s_upgrade_node:
   name: <%= inventory_hostname %>
@@ -25,7 +34,7 @@ k3s_upgrade_node:
   from: <%= k3s_running %>
   to: <%= k3s_release %>
   cgroup: <%= facts.cgroup?.version ?? null %>
-  kubelet_args: <%= [k3s_settings['kubelet-arg'] ?? []].flat() %>
+  kubelet_args: <%= [k3s_settings['kubelet-arg'] ?? [], k3s_needed_kubelet_args].flat() %>
   disabled: <%= [...k3s_disabled, ...[k3s_server_settings.disable ?? []].flat().flatMap(names => names.split(','))] %>
 k3s_server_config: "<%= k3sMasked(k3s_keeps_settings ? k3s_settings : vars.k3s_next.settings) %>"
 k3s_settings_server: "<%= k3s_settings_host === null ? null : hostvars[k3s_settings_host].k3s_actual %>"

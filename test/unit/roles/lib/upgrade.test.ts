@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { neededKubeletArgs } from '../../../../roles/k3s_upgrade/lib/cgroup-v1.js'
 import { type ChangeRequest, checkChange, type NodeChange } from '../../../../roles/k3s_upgrade/lib/check.js'
 import { etcdOf, etcdProblem } from '../../../../roles/k3s_upgrade/lib/etcd.js'
 import { notesOn } from '../../../../roles/k3s_upgrade/lib/notes.js'
@@ -170,5 +171,26 @@ describe('rollback to the previous release', () => {
     const problem = rollbackProblem(server, from, to)
     expect(problem === undefined).toBe(possible)
     if (!possible) expect(problem).toContain('restore.yaml')
+  })
+})
+
+describe('the kubelet arguments that an upgrade adds', () => {
+  const allowed = { 'kubelet-arg': ['max-pods=9', '--fail-cgroupv1=false'] }
+  const node = { cgroup: 1, release: 'v1.35.0+k3s1', actual: {}, given: allowed }
+
+  it('are only those that the release needs', () => {
+    expect(neededKubeletArgs(node)).toEqual(['fail-cgroupv1=false'])
+  })
+
+  it.each([
+    { cgroup: 2 },
+    { release: 'v1.34.2+k3s1' },
+    { given: {} },
+    { given: { 'kubelet-arg': 'config=/etc/kubelet.yaml' } },
+    { actual: allowed },
+    { actual: { 'kubelet-arg': 'fail-cgroupv1=true' } },
+    { actual: { config: '/srv/k3s.yaml' } },
+  ])('are none with %j', (change) => {
+    expect(neededKubeletArgs({ ...node, ...change })).toEqual([])
   })
 })
