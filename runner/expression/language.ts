@@ -20,36 +20,16 @@ export function languageIn(text: string): 'javascript' | 'jinja' | undefined {
 export const markedLanguage = ({ text }: SourceFile): 'javascript' | 'jinja' | undefined =>
   /^# tsplay: (javascript|jinja)\s*$/m.exec(text)?.[1] as 'javascript' | 'jinja' | undefined
 
-/**
- * Evidence for a language, strongest first. `code` is invalid in the other language, `text` is a tag that Jinja would
- * treat as literal text, and `style` is valid in both languages but typical of one.
- */
-export const languageMarkers = [
-  'javascript code',
-  'jinja code',
-  'javascript text',
-  'jinja style',
-  'javascript style',
-] as const
-export type LanguageMarker = (typeof languageMarkers)[number]
+/** The Jinja files that JavaScript could run too. Earlier releases read them as JavaScript. */
+const guessedFiles = new WeakSet<SourceFile>()
 
-const conditionMarkers: readonly (readonly [RegExp, LanguageMarker])[] = [
-  [/===|!==|&&|\|\||=>|\?\.|\?\?|![\w(]|\.includes\(/, 'javascript code'],
-  [/(?<![.\w])(?:is|and|or|not|True|False|None)\b|\|\s*[a-z_]/, 'jinja code'],
-  [/\.(?:startswith|endswith|lower|upper|strip|splitlines)\(/, 'jinja code'],
-  [/\.length\b/, 'javascript code'],
-  [/\sin\s|\bansible_\w+|\bgroup_names\b|\.find\('x'/, 'jinja style'],
-  [/\bfacts[.[]|\b(?:null|undefined|typeof)\b|\?|\.(?:skipped|unreachable)\b/, 'javascript style'],
-  [/(?<!\w)(?!(?:lookup|query|q|range|get|split|count|keys|values|items)\()\w+\(/, 'javascript style'],
-]
-
-/** Returns the language evidence in a bare condition, ignoring the contents of string literals. */
-export function markerOfCondition(condition: string): LanguageMarker | undefined {
-  const code = condition.replace(/"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'/g, (text) =>
-    text.length > 2 ? "'x'" : "''",
-  )
-  return conditionMarkers.find(([pattern]) => pattern.test(code))?.[1]
+export function markGuessed(file: SourceFile): void {
+  guessedFiles.add(file)
 }
+
+export const isGuessed = (file: SourceFile): boolean => guessedFiles.has(file)
+
+export const javascriptHint = `For JavaScript, add the line '# tsplay: javascript' to the file; '# tsplay: jinja' ends this warning`
 
 const mayBeAnsibleCache = new WeakMap<SourceFile, boolean>()
 

@@ -320,7 +320,7 @@ export interface Play {
   readonly nodes: readonly PlanNode[]
   /** The handlers in definition order: first those of roles, then the play's. */
   readonly handlers: readonly Handler[]
-  /** The variables whose values are masked (`no_log: true` in a role's argument spec). */
+  /** The variables whose values are masked (`no_log: true` in a role's argument spec), and those with `partlySecret`. */
   readonly secrets: ReadonlySet<string>
   readonly playbookDir: string
   readonly span: Span
@@ -333,3 +333,6 @@ export interface Plan {
   readonly playbooks: readonly string[]
   readonly library: Library
 }
+
+/** In a list of secret variables, `NAME.*` means the secrets in the value, such as the password of a URL. */
+export const partlySecret = '.*'

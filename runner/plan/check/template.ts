@@ -1,8 +1,9 @@
-import { resolve } from 'node:path'
+import { basename, resolve } from 'node:path'
 import { downgradeToWarnings, type Report } from '../../errors.js'
 import { type Compiled, compileTemplate } from '../../expression/index.js'
-import { isJinja, markJinja } from '../../expression/language.js'
-import { isJinjaTemplate } from '../../expression/template/file.js'
+import { isGuessed, isJinja, javascriptHint, markedLanguage, markJinja } from '../../expression/language.js'
+import { ejsNames, isJinjaTemplate } from '../../expression/template/file.js'
+import type { SourceFile } from '../../source.js'
 import type { Files } from '../../syntax/files.js'
 import type { Task } from '../plays.js'
 import { searchFolders } from '../read/search.js'
@@ -23,9 +24,29 @@ export function templateOf(
     .map((dir) => resolve(dir, src))
     .find((candidate) => files.isFile(candidate))
   const file = path === undefined ? undefined : files.read(path)
+  if (file) checkOtherTags(file, task, files, report)
   if (!file || !isJinja(task.span.file)) return file && compileTemplate(file, report, { files })
   // Ansible reads a template only when a host reaches its task.
   if (isJinjaTemplate(file, true)) markJinja(file)
   const mayBeSkipped = task.keywords.when.length > 0 || task.keywords.ignore_errors || task.isConditional
   return compileTemplate(file, mayBeSkipped ? downgradeToWarnings(report) : report, { files })
+}
+
+/** Warns if a template is rendered in one language, and has tags that the other could render. */
+function checkOtherTags(file: SourceFile, { span }: Task, files: Files, report: Report): void {
+  const start = file.text.indexOf('<%')
+  if (start < 0 || markedLanguage(span.file) === 'jinja' || !isJinjaTemplate(file, isJinja(span.file))) return
+  // Among files that are certainly Ansible's, only the name suggests that the tags are not for another program.
+  const isAnsible = isJinja(span.file) && !isGuessed(span.file)
+  if ((isAnsible && file.path.endsWith('.j2')) || !ejsNames(file, files)) return
+  const mustRename = isAnsible || file.path.endsWith('.j2')
+  report({
+    code: 'template',
+    severity: 'warning',
+    message: `<% %> in ${basename(file.path)} is kept as text, because the template is read as Jinja`,
+    span,
+    hint: [mustRename && 'For EJS, name the template *.ejs', isJinja(span.file) && javascriptHint]
+      .filter(Boolean)
+      .join('. '),
+  })
 }

@@ -8,6 +8,7 @@ import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { isNull } from '../../syntax/read.js'
 import type { Layer } from '../../vars/layers.js'
 import type { Handler, Keywords, PlanNode, PlayDefaults, RoleInfo } from '../plays.js'
+import { withComparison } from './language/differences.js'
 import type { RoleUse } from './role/layers.js'
 import type { SharedParts } from './role/types.js'
 
@@ -150,7 +151,10 @@ export function readExpression(node: Node, reader: Reader, isCondition = false):
     return undefined
   }
   const text = typeof node.value === 'string' ? node.value : node.raw
-  if (isJinja(node.span.file)) return compileJinjaExpression(text, node.span, reader.report, { isCondition })
+  if (isJinja(node.span.file)) {
+    const compiled = compileJinjaExpression(text, node.span, reader.report, { isCondition })
+    return compiled && isCondition ? withComparison(compiled, text, node) : compiled
+  }
   const tag = /^\s*<%=([\s\S]*)%>\s*$/.exec(text)
   if (tag) {
     reader.report({

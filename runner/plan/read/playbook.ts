@@ -38,7 +38,7 @@ function readPlaybook(path: string, outer: Reader, origin: Origin): ParsedPlay[]
     reader.report({ code: 'missing-file', message: `the playbook does not exist: ${path}` })
     return []
   }
-  detectFileLanguage(file, reader, true)
+  detectFileLanguage(file, reader)
   reader.python.ansible.addFolder(dirname(path), 'playbook')
   let isBroken = false
   const node = parseYaml(file, (diagnostic) => {

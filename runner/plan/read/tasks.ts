@@ -1,7 +1,7 @@
 import { dirname } from 'node:path'
 import type { Report } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
-import { isJinja, markJinja, mayBeAnsible } from '../../expression/language.js'
+import { markJinja, mayBeAnsible } from '../../expression/language.js'
 import { addHostModule } from '../../modules/control/add-host.js'
 import type { Span } from '../../source.js'
 import { reportingMemo } from '../../syntax/memo.js'
@@ -65,7 +65,11 @@ export function readTaskFile(path: string, span: Span, context: ParseContext, re
   const isRoleFile = ['tasks', 'handlers'].some((folder) =>
     path.startsWith(`${context.role?.path}/${folder}/`),
   )
-  if (!isRoleFile) detectFileLanguage(file, reader, isJinja(span.file))
+  if (!isRoleFile)
+    detectFileLanguage(file, reader, {
+      file: span.file,
+      folders: [context.role?.path ?? [], context.playbookDir].flat(),
+    })
   else if (context.role!.isJinja) markJinja(file)
   const node = parseYaml(file, reader.report)
   return node

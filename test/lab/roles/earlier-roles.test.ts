@@ -38,6 +38,7 @@ const nightlyCopies: readonly Copy[] = [
   ['198d1ad6', ['playbooks']],
   ...eachRole('21e45395', ['cgroup_driver', 'k3s_agent', 'k3s_server', 'node_prep', 'preflight']),
   ...eachRole('198d1ad6', ['k3s_addons', 'k3s_distribution', 'k3s_server', 'k3s_service', 'kube_cluster']),
+  ['198d1ad6', ['roles/node_prep', 'roles/container_runtime']],
 ]
 
 it.each(isNightly ? [...copies, ...nightlyCopies] : copies)(

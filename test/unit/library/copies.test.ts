@@ -15,7 +15,9 @@ it.each([
   ['21e45395', 'k3s_status', 'status.yaml'],
   ['198d1ad6', 'k3s_addons', 'addons.yaml'],
   ['198d1ad6', 'k3s_person', 'kubeconfig.yaml'],
-])('uses a role copied from commit %s under its former name %s in %s', (commit, role, playbook) => {
+  ['198d1ad6', 'node_prep', 'cluster.yaml'],
+  ['198d1ad6', 'container_runtime', 'cluster.yaml'],
+])('uses a role copied from commit %s as %s in %s', (commit, role, playbook) => {
   const cwd = copyFromRelease(commit, temporaryFolder(), [`roles/${role}`])
   const tasks = load(cwd, playbook).plays.flatMap(allTasks)
   expect(tasks.map((task) => task.role?.path)).toContain(`${cwd}/roles/${role}`)
@@ -33,8 +35,7 @@ it('prefers a role copy with the current name to one with the former name', asyn
 
 it.each([
   ['21e45395', 'k3s_verify', 'verify.yaml', 'kube_verify'],
-  ['21e45395', 'k3s_upgrade', 'upgrade.yaml', 'k3s_upgrade'],
-  ['198d1ad6', 'node_prep', 'cluster.yaml', 'node_prep'],
+  ['198d1ad6', 'k3s_cluster', 'cluster.yaml', 'k3s_cluster'],
 ])(
   'reports that a copy from commit %s of the role %s is incompatible with %s',
   (commit, role, playbook, shipped) => {
@@ -44,8 +45,9 @@ it.each([
 )
 
 it('reports only the role copy that causes the error', () => {
-  const cwd = copyFromRelease('21e45395', temporaryFolder(), ['roles/k3s_binary', 'roles/firewall'])
-  expect(() => load(cwd, 'cluster.yaml')).toThrow(/^(?!.*firewall replaces).*k3s_binary replaces/s)
+  const broken = temporaryFolder({ 'roles/preflight/tasks/main.yaml': '- debug: { msg: <%= missing %> }\n' })
+  const cwd = copyFromRelease('21e45395', broken, ['roles/firewall'])
+  expect(() => load(cwd, 'cluster.yaml')).toThrow(/^(?!.*firewall replaces).*preflight replaces/s)
 })
 
 it('does not report a role as a copy if the run uses no shipped role', async () => {

@@ -4,6 +4,7 @@ import type { MappingNode, Node } from '../../../syntax/node.js'
 import { asMapping, isNull } from '../../../syntax/read.js'
 import { parseYaml } from '../../../syntax/yaml.js'
 import { isConverted } from '../../../vars/typed.js'
+import { partlySecret } from '../../plays.js'
 import type { Reader } from '../context.js'
 import { checkFields, nodeOf } from '../structure.js'
 import { readOptions } from './options.js'
@@ -38,12 +39,20 @@ export function readArgumentSpecs(
   return specs?.entries.map(({ key, value }) => [key, optionsOf(key, value, reader)] as const)
 }
 
+/** Lists the secret variables of a role. In a shipped role, any option that takes text may hold a secret. */
+export const secretsOf = (
+  options: readonly (readonly [name: string, option: { no_log?: boolean; type?: string }])[],
+  isShipped: boolean,
+): string[] =>
+  options.flatMap(([name, { no_log, type = 'str' }]) => [
+    ...(no_log ? [name] : []),
+    ...(isShipped && ['str', 'list', 'dict', 'raw'].includes(type) ? [`${name}${partlySecret}`] : []),
+  ])
+
 /** Returns the spec of an entry point. As in Ansible, that is the task file named by `tasks_from`, or `main`. */
-export function specFor(all: EntryPoints, tasksFrom: string | undefined): ArgumentSpec {
+export function specFor(all: EntryPoints, tasksFrom: string | undefined, isShipped: boolean): ArgumentSpec {
   const entryPoint = basename(tasksFrom ?? 'main').replace(/\.(?:ya?ml|json)$/, '')
-  const secrets = all.flatMap(([, options]) =>
-    Object.entries(options).flatMap(([name, option]) => (option.no_log ? [name] : [])),
-  )
+  const secrets = all.flatMap(([, options]) => secretsOf(Object.entries(options), isShipped))
   const options = all.find(([name]) => name === entryPoint)?.[1] ?? {}
   const types = [...all.map(([, each]) => each), options]
     .flatMap((each) => Object.entries(each))

@@ -1,7 +1,7 @@
 import { basename, dirname, resolve } from 'node:path'
 import { type Diagnostic, didYouMean, type Report } from '../../../errors.js'
-import { isJinja } from '../../../expression/language.js'
 import { filesBelow } from '../../../inventory/vars-files.js'
+import { replacedRole } from '../../../library/copies.js'
 import type { Span } from '../../../source.js'
 import type { MappingNode } from '../../../syntax/node.js'
 import { asBoolean, asMapping } from '../../../syntax/read.js'
@@ -31,9 +31,10 @@ export function readRole(
   reader: Reader,
   from: RoleFiles = {},
 ): Role | undefined {
-  const path = findRole(name, span, context, reader)
-  if (!path) return undefined
-  reader.usedRoles.add(path)
+  const found = findRole(name, span, context, reader)
+  if (!found) return undefined
+  reader.usedRoles.add(found)
+  const path = (isShipped(span.file.path, reader) && originalWith(from.tasks_from, found, reader)) || found
   if (!isShipped(path, reader)) reader.python.ansible.addFolder(path, 'role')
   const key = JSON.stringify([path, from.vars_from, from.defaults_from])
   const parts = reader.roles.get(key) ?? readShared(key, path, span, reader, from)
@@ -42,7 +43,7 @@ export function readRole(
   if (known) return known
   const { specs, defaults, variants, ...shared } = parts
   const ownName = name.includes('/') ? basename(name) : name
-  const spec = specs && specFor(specs, from.tasks_from)
+  const spec = specs && specFor(specs, from.tasks_from, isShipped(path, reader))
   const file = (folder: Folder) => roleFile(path, folder, from[`${folder}_from`], span, reader)
   const role = {
     ...shared,
@@ -59,6 +60,15 @@ export function readRole(
   return role
 }
 
+/** Returns the shipped role that `path` replaces, if only that has the task file. A copy from an earlier release lacks new ones. */
+function originalWith(taskFile: string | undefined, path: string, reader: Reader): string | undefined {
+  if (taskFile === undefined || isShipped(path, reader)) return undefined
+  const shipped = dirname(aliasFolder(reader))
+  const name = replacedRole(basename(path), shipped, reader.files)
+  const has = (role: string) => findRoleFile(role, 'tasks', taskFile, reader) !== undefined
+  return name !== undefined && !has(path) && has(resolve(shipped, name)) ? resolve(shipped, name) : undefined
+}
+
 /** The allowed keys of a role's meta file. `galaxy_info` is for Ansible Galaxy, `collections` for finding Python modules. */
 export const metaFields = [
   'dependencies',
@@ -70,7 +80,7 @@ export const metaFields = [
 ]
 
 function readShared(key: string, path: string, span: Span, outer: Reader, from: RoleFiles): SharedParts {
-  const inJinja = detectRoleLanguage(path, outer, isJinja(span.file))
+  const inJinja = detectRoleLanguage(path, outer, span.file)
   let isClean = true
   const report: Report = (diagnostic) => {
     isClean = false
@@ -142,6 +152,16 @@ function addedDefaults(path: string, reader: Reader): string[] {
 
 type Folder = 'tasks' | 'vars' | 'defaults' | 'handlers'
 
+const findRoleFile = (
+  rolePath: string,
+  folder: Folder,
+  name: string,
+  { files }: Reader,
+): string | undefined =>
+  ['', '.yaml', '.yml', '.json']
+    .map((end) => resolve(rolePath, folder, `${name}${end}`))
+    .find((path) => files.isFile(path))
+
 /** Resolves the `wanted` file and reports an error if it is missing. Defaults to the optional `main` file. */
 function roleFile(
   rolePath: string,
@@ -151,8 +171,7 @@ function roleFile(
   reader: Reader,
 ): string | undefined {
   if (wanted === undefined) return mainFile(rolePath, folder, reader)
-  const candidates = ['', '.yaml', '.yml', '.json'].map((end) => resolve(rolePath, folder, `${wanted}${end}`))
-  const found = candidates.find((candidate) => reader.files.isFile(candidate))
+  const found = findRoleFile(rolePath, folder, wanted, reader)
   if (found) return found
   const known = (reader.files.list(resolve(rolePath, folder)) ?? []).map((entry) =>
     entry.name.replace(/\.\w+$/, ''),
