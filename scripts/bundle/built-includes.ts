@@ -7,6 +7,7 @@ import { namesSetBy, namesUsedBy, tasksOf } from '../../runner/plan/check/index.
 import type { Include, PlanNode, Play, Task } from '../../runner/plan/plays.js'
 import type { ShippedInclude, ShippedRole } from '../../runner/plan/read/deferred/shipped-includes.js'
 import { splitNames } from '../../runner/plan/read/deferred/summary.js'
+import { secretsOf } from '../../runner/plan/read/role/argument-spec.js'
 import { diskFiles } from '../../runner/syntax/files.js'
 import type { Layer } from '../../runner/vars/layers.js'
 import { shippedPlans } from './shipped-plans.js'
@@ -140,7 +141,7 @@ function summarizeRole(name: string, layers: ReadonlySet<Layer>, root: string): 
     defines: joinNames(roleLayers.flatMap(namesIn)),
     uses: joinNames(namesUsedBy([], roleLayers, root, diskFiles())),
     options: joinNames(options.map(([option]) => option)),
-    secrets: joinNames(options.flatMap(([option, { no_log }]) => (no_log ? [option] : []))),
+    secrets: joinNames(secretsOf(options, true)),
   }
 }
 

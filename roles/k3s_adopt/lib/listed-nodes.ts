@@ -1,5 +1,5 @@
 import { flagsOf } from 'tsplay/roles/k3s_cluster/lib/flags.js'
-import { maskOf, maskSecrets } from 'tsplay/roles/k3s_cluster/lib/installation/secrets.js'
+import { maskEnvironment, maskOf, maskSecrets } from 'tsplay/roles/k3s_cluster/lib/installation/secrets.js'
 import { type Effective, mergeSources } from 'tsplay/roles/k3s_cluster/lib/installation/settings.js'
 import type { NodeObject } from 'tsplay/roles/kube_cluster/lib/types.js'
 
@@ -35,7 +35,7 @@ function annotatedSettings({ metadata: { annotations = {} } }: Node): Effective 
     files: [],
     flags: flagsOf(words.map(normalizeMask)),
   })
-  return { settings: maskSecrets(merged.settings), environment: maskSecrets(merged.environment) }
+  return { settings: maskSecrets(merged.settings), environment: maskEnvironment(merged.environment) }
 }
 
 const addressOf = (node: Node | undefined, type: string) =>

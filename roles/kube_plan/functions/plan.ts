@@ -3,7 +3,6 @@ import { pure } from 'tsplay'
 import { joinWords } from 'tsplay/kit'
 import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
 import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { secretPatterns } from '../lib/masks.js'
 import { planOf, type Recorded } from '../lib/plan.js'
 import { planLines } from '../lib/text.js'
 
@@ -25,7 +24,8 @@ export const kubePlanSummary = pure(
   },
 )
 
-export const kubeSecretPatterns = pure(() => secretPatterns)
+/** The `diff_mask` of files with settings. It keeps their secrets hidden in a user's copy of the role, too. */
+export const kubeSecretPatterns = pure(() => ['[:secrets:]'])
 
 const shellWord = (word: string): string => (/^[\w@+=:,./-]+$/.test(word) ? word : joinWords([word]))
 

@@ -1,4 +1,4 @@
-import { maskText } from './masks.js'
+import { maskSecrets } from 'tsplay/kit'
 import type { Setting } from './plan.js'
 
 export type Leaf = readonly [name: string, value: string]
@@ -24,8 +24,8 @@ function valuesOf(leaves: readonly Leaf[]): Map<string, string> {
 
 function maskedValue(name: string, value: string | undefined): string | null {
   if (value === undefined) return null
-  const start = `${name.split(/[. ]/).at(-1)}: `
-  return maskText(`${start}${value}`).slice(start.length)
+  const [key = '', parent = ''] = name.split(/[. ]/).reverse()
+  return (maskSecrets(parent, { [key]: value }) as Record<string, string>)[key]!
 }
 
 /** Returns the leaves that differ, with secrets masked. */

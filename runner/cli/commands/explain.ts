@@ -9,7 +9,9 @@ import type { Inventory } from '../../inventory/inventory.js'
 import { tasksOf } from '../../plan/check/index.js'
 import { loadPlan } from '../../plan/load.js'
 import type { PlanNode, Play } from '../../plan/plays.js'
+import { partlySecret } from '../../plan/plays.js'
 import { staticScopes } from '../../plan/read/static-scope.js'
+import { maskText } from '../../secrets/rule/in-text.js'
 import { Secret } from '../../secrets/secret.js'
 import { formatPosition } from '../../source.js'
 import type { Files } from '../../syntax/files.js'
@@ -74,12 +76,12 @@ export async function explainCommand(argv: readonly string[], context: CommandCo
       role: each.role,
       scope: scope.extend(each.layers),
     }))
-    return [{ role: undefined, scope }, ...inRoles].map((view) => ({ ...view, isSecret: secrets.has(name) }))
+    return [{ role: undefined, scope }, ...inRoles].map((view) => ({ ...view, secrets }))
   })
   const wanted = values.role === undefined ? views : filterByRole(values.role, views)
   const texts = new Map<string, string>()
-  for (const { role, scope, isSecret } of wanted) {
-    const text = describe(name, scope, isSecret)
+  for (const { role, scope, secrets } of wanted) {
+    const text = describe(name, scope, secrets)
     if (text !== undefined && !texts.has(text))
       texts.set(text, role === undefined ? text : `role ${role}:\n${text}`)
   }
@@ -158,11 +160,12 @@ async function load(
 }
 
 /** Formats a variable's value and definitions. Returns undefined if the scope does not define it. */
-function describe(name: string, scope: HostScope, isSecret: boolean): string | undefined {
+function describe(name: string, scope: HostScope, secrets: ReadonlySet<string>): string | undefined {
   const found = scope.explain(name)
   if (!found) return undefined
-  const isHidden = isSecret || [found.winner, ...found.overridden].some(isVaulted)
-  const value = (text: () => string): string => (isHidden ? '(secret)' : text())
+  const isHidden = secrets.has(name) || [found.winner, ...found.overridden].some(isVaulted)
+  const value = (text: () => string): string =>
+    isHidden ? '(secret)' : secrets.has(`${name}${partlySecret}`) ? maskText(text()) : text()
   // Deduplicate by location, because a role that is loaded several times defines its variables each time.
   const overridden = new Map(found.overridden.map((variable) => [formatOrigin(variable), variable]))
   overridden.delete(formatOrigin(found.winner))

@@ -7,6 +7,7 @@ import { createRemote } from '../host/remote.js'
 import { taskScope } from '../variables/scope.js'
 import { rememberData, watchHost } from './hidden.js'
 import { connectionOf, type EffectiveKeywords, environmentOf, readsOnly } from './keywords.js'
+import { liveOutputOf } from './shipped-output.js'
 import type { TaskRun } from './task-run.js'
 
 /**
@@ -34,7 +35,7 @@ export async function openHost(
   const isReconnecting = host.mayReconnect && name === host.name
   const open = () => (isReconnecting ? run.connections.reconnect(target) : run.connections.get(target))
   const connection = awaitsHost ? undefined : await open()
-  const onOutput = effective.noLog || quiet ? undefined : context.onOutput
+  const onOutput = effective.noLog || quiet ? undefined : liveOutputOf(context)
   const remote = createRemote(connection, {
     name,
     user: connection?.user ?? target.user ?? '',

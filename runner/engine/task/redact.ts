@@ -1,7 +1,10 @@
-import { EvaluationError, type Scope } from '../../expression/compiled.js'
+import { EvaluationError } from '../../expression/compiled.js'
 import { ForbiddenEffects } from '../../expression/effects.js'
+import { partlySecret } from '../../plan/plays.js'
 import type { Redactor } from '../../secrets/redact.js'
+import type { HostScope } from '../../vars/scope.js'
 import type { Run } from '../context.js'
+import { hideValue } from '../variables/secrets.js'
 import type { ItemOutcome } from './task-run.js'
 
 /** The result fields that contain file content or command output, as opposed to status. */
@@ -31,13 +34,16 @@ export const connectionPasswords = [
  * Masks the values of these variables. A variable whose evaluation has side effects is masked later, when a task computes it.
  * Evaluation errors are ignored here, and reported by the task that uses the variable.
  */
-export function hideVariables(run: Run, scopeIn: (run: Run) => Scope, names: readonly string[]): void {
+export function hideVariables(run: Run, scopeIn: (run: Run) => HostScope, names: readonly string[]): void {
   if (names.length === 0) return
   const scope = scopeIn({ ...run, effects: new ForbiddenEffects('volatile') })
-  for (const name of names) {
-    run.secretNames.add(name)
+  for (const entry of names) {
+    const name = entry.endsWith(partlySecret) ? entry.slice(0, -partlySecret.length) : entry
+    // No default has a secret, and some take long to compute.
+    if (name !== entry && (scope.winner(name)?.origin.layer ?? 'role-defaults') === 'role-defaults') continue
+    run.secretNames.add(entry)
     try {
-      run.redactor.add(scope.lookup(name)?.value)
+      hideValue(run, name, scope.lookup(name)?.value)
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error
     }

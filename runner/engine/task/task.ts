@@ -17,6 +17,7 @@ import { prefetchLoop, runLoop } from './loop.js'
 import { hideOutcome } from './redact.js'
 import { hasChanged, registeredValue, withResult } from './registered.js'
 import { retryReason } from './retry-reason.js'
+import { maskShipped } from './shipped-output.js'
 import type { Attempt, ItemOutcome, Notification, TaskRun } from './task-run.js'
 import { UnknownError } from './unknown.js'
 
@@ -54,7 +55,11 @@ export async function runTask(context: TaskRun, includes: readonly Layer[]): Pro
     items: outcomes.map(publicItem),
     durationMs: performance.now() - started,
   }
-  const shown = noLog ? censor(context.task, result, outcomes) : result
+  const shown = noLog
+    ? censor(context.task, result, outcomes)
+    : context.task.isShipped
+      ? maskShipped(result)
+      : result
   if (noLog)
     for (const [at, outcome] of outcomes.entries())
       hideOutcome(run.redactor, outcome, shown.items[at]!.message)

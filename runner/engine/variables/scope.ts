@@ -8,6 +8,7 @@ import { type FilesOfHost, filesOfHost } from './host-vars-files.js'
 import { hostVariables } from './hostvars.js'
 import { extraVarsOf, layerOf } from './layers.js'
 import { MagicVariables, type ScopeParts, scopesOfHosts } from './magic.js'
+import { hideValue } from './secrets.js'
 import { stackFor } from './stacks.js'
 
 /** Creates the scope with all variables that are visible to a task on a host. */
@@ -25,7 +26,7 @@ export function taskScope(run: Run, batch: Batch, host: HostRun, parts: ScopePar
     onVariable: run.onVariable,
     effects: run.effects,
     functions: run.plan.library.functions,
-    onComputed: (name, value) => run.secretNames.has(name) && run.redactor.add(value),
+    onComputed: (name, value) => hideValue(run, name, value),
     mergesMappings: batch.play.mergesMappings,
     set: host.variables,
   })

@@ -12,6 +12,7 @@ import * as failures from './failures.js'
 import { patch } from './patch.js'
 import { plain } from './plain.js'
 import { registry } from './registry.js'
+import { secrets } from './secrets.js'
 import { abandoned, prepare, shards } from './shards.js'
 import * as sources from './sources.js'
 import { ubuntu } from './ubuntu.js'
@@ -20,6 +21,7 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...{ check, create, again, plan, verify, scale, reset, prepare, shards, abandoned, plain, registry, patch },
   ubuntu,
   'api-down': apiDown,
+  secrets,
   ...adoption,
   ...changes,
   ...failures,
@@ -35,7 +37,8 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
   },
   single: {
     servers: 1,
-    steps: 'create abandoned addons registry certificates driver reboot patch api-down backup restore move',
+    steps:
+      'create abandoned addons secrets registry certificates driver reboot patch api-down backup restore move',
   },
   'in-use': { servers: 1, steps: 'create again verify volumes reinstalled renamed reset' },
   ubuntu: { servers: 1, steps: 'ubuntu again verify registry patch upgrade' },

@@ -1,7 +1,7 @@
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { isList } from '../flags.js'
 import type { Installation } from './read.js'
-import { isMasked, maskSecrets } from './secrets.js'
+import { isMasked, maskEnvironment, maskSecrets } from './secrets.js'
 import { mergeEnvironment } from './service.js'
 import { type Effective, type Environment, listOf, mergeSources } from './settings.js'
 
@@ -66,7 +66,7 @@ function compare(kind: SettingChange['kind'], before: Settings, after: Settings)
 /** Returns the settings and environment variables that differ. */
 export const settingChanges = (before: Effective, after: Effective): SettingChange[] => [
   ...compare('setting', maskSecrets(before.settings), maskSecrets(after.settings)),
-  ...compare('variable', maskSecrets(before.environment), maskSecrets(after.environment)),
+  ...compare('variable', maskEnvironment(before.environment), maskEnvironment(after.environment)),
 ]
 
 export function showValue(value: unknown): string {

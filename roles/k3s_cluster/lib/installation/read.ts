@@ -6,7 +6,7 @@ import { nodeNameIn } from 'tsplay/roles/kube_cluster/lib/node-name.js'
 import type { Installed, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { flagsOf } from '../flags.js'
 import { configDir, defaultConfigFile, defaultDataDir, registrationFile } from './script.js'
-import { maskOf, maskSecrets } from './secrets.js'
+import { maskEnvironment, maskOf, maskSecrets } from './secrets.js'
 import { type EnvironmentPart, mergeEnvironment, readOpenRc, readUnit, type Service } from './service.js'
 import { type Effective, listOf, mergeSources } from './settings.js'
 
@@ -103,7 +103,7 @@ function keptSources(
       .map(({ path, settings = {} }) => ({ name: basename(path), settings: maskSecrets(settings) })),
     environment: parts.map(({ fate, values }) => ({
       fate,
-      values: fate === 'kept' ? maskSecrets(values) : {},
+      values: fate === 'kept' ? maskEnvironment(values) : {},
     })),
     flags: keepsName && service?.overridden ? maskSecrets(flagsOf(service.words ?? [])) : null,
   }
@@ -163,7 +163,7 @@ export function readInstallation(lines: readonly string[]): Installation {
     prepared: values('exists').some((path) => /\/\.tsplay-(host|reset)$/.test(path)),
     problem: problems[0] ?? null,
     settings,
-    environment: maskSecrets(effective.environment),
+    environment: maskEnvironment(effective.environment),
     data_dir: dataDir,
     datastore:
       service?.role === 'server' && settings['datastore-endpoint'] ? 'external' : datastoreIn(dataDir),

@@ -1,6 +1,10 @@
 import { z } from 'zod'
+import { maskText } from '../../../secrets/rule/in-text.js'
 import type { Change } from '../../kit/module.js'
 import { text } from '../../kit/schema.js'
+
+/** Stands for all that tsplay recognizes as a secret. */
+const usualSecrets = '[:secrets:]'
 
 function isPattern(source: string): boolean {
   try {
@@ -15,7 +19,7 @@ export const diffMask = z
   .default([])
   .describe(
     'Regular expressions of JavaScript for secrets in the old and the new text. `--diff` shows each match as `***`. ' +
-      '`^` and `$` match at each line, and case is ignored.',
+      '`^` and `$` match at each line, and case is ignored. `[:secrets:]` stands for [the usual secrets](../inventory.md#secrets-in-output).',
   )
 
 /** Returns the change with all pattern matches masked in its diffs. */
@@ -25,7 +29,11 @@ export function withMask<T>(
 ): Change<T> | undefined {
   if (!change || sources.length === 0) return change
   const masked = (text: string): string =>
-    sources.reduce((result, source) => result.replace(new RegExp(source, 'gim'), '***'), text)
+    sources.reduce(
+      (result, source) =>
+        source === usualSecrets ? maskText(result) : result.replace(new RegExp(source, 'gim'), '***'),
+      text,
+    )
   const differences = (change.differences ?? []).map((each) => ({
     ...each,
     before: masked(each.before),

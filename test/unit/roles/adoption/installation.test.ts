@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { settingChanges, settingsAfter } from '../../../../roles/k3s_cluster/lib/installation/changes.js'
-import { isSecret } from '../../../../roles/k3s_cluster/lib/installation/secrets.js'
+import { maskSecrets } from '../../../../roles/k3s_cluster/lib/installation/secrets.js'
 import {
   configPath,
   dataDir,
@@ -156,7 +156,7 @@ it.each([
   ['pause-image', 'registry:5000/pause:3.6@sha256:abc'],
   ['HTTP_PROXY', 'http://proxy:3128'],
 ])('does not treat %s=%s as a secret', (name, value) => {
-  expect(isSecret(name, value)).toBe(false)
+  expect(maskSecrets({ [name]: value })).toEqual({ [name]: value })
 })
 
 describe('settingChanges', () => {
@@ -198,14 +198,14 @@ describe('settingChanges', () => {
       const { kept } = installation({
         [unit]: `${installerUnit('agent', [], name)}Environment=A=dropped\n`,
         [`${unit}.env`]: 'B=replaced\n',
-        [`${unit}.d/own.conf`]: '[Service]\nEnvironment=C=kept\n',
+        [`${unit}.d/own.conf`]: '[Service]\nEnvironment=TZ=kept\n',
         [`${configPath}.d/own.yaml`]: 'node-label+: [b=2]\n',
       })
       return settingsAfter({ config: { 'node-label': ['a=1'] }, flags: {}, environment: { D: 'new' } }, kept)
     }
     expect(adopted('k3s-agent')).toEqual({
       settings: { 'node-label': ['a=1', 'b=2'] },
-      environment: { C: 'kept', D: 'new' },
+      environment: { TZ: 'kept', D: 'new' },
     })
     expect(adopted('k3s-node').environment).toEqual({ D: 'new' })
   })

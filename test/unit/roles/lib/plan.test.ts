@@ -1,6 +1,5 @@
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { kubeAccessCommands, kubePlanSummary } from '../../../../roles/kube_plan/functions/plan.js'
-import { maskText } from '../../../../roles/kube_plan/lib/masks.js'
 import type { Recorded } from '../../../../roles/kube_plan/lib/plan.js'
 import { settingChanges } from '../../../../roles/kubeadm_node/lib/setting-changes.js'
 
@@ -61,50 +60,6 @@ it('prints the commands for using kubectl', () => {
   expect(kubeAccessCommands({ ...given, kubeconfig: '/k' })).toEqual([
     '  kubectl --kubeconfig /k --context shop get nodes',
   ])
-})
-
-describe('diff masks', () => {
-  it.each([
-    'token: HIDE',
-    '"agent-token": "HIDE HIDE"',
-    '# token: HIDE',
-    '{ token: HIDE }',
-    'etcd-s3-secret-key: >-\n  HIDE\n  HIDE',
-    'etcd-s3-access-key:\n  HIDE',
-    'vpn-auth: name=tailscale,joinKey=HIDE',
-    'datastore-endpoint: postgres://k3s:HIDE@HIDE@db:5432/k3s',
-    'datastore-endpoint: mysql://k3s:HIDE@tcp(db:3306)/k3s',
-    'datastore-endpoint: k3s:HIDE@tcp(db:3306)/k3s',
-    'kube-apiserver-arg:\n  - oidc-client-secret=HIDE HIDE',
-    '- name: oidc-client-secret\n  value: HIDE',
-    'ExecStart=/bin/k3s server --token HIDE --agent-token=HIDE -t HIDE',
-    "ExecStart=/bin/k3s \\\n\t'--token' \\\n\t'HIDE HIDE' \\\n\t'--agent-token=HIDE HIDE' \\",
-    'Environment="K3S_TOKEN=HIDE HIDE" AWS_SECRET_ACCESS_KEY=HIDE',
-    'Environment=HTTPS_PROXY=http://me:HIDE@proxy:3128',
-    "command_args=\"server --token 'HIDE'",
-  ])('hide the secret in %j, and keep the next line', (text) => {
-    const shown = maskText(`${text}\ndisable: traefik\n`)
-    expect(shown).not.toContain('HIDE')
-    expect(shown).toMatch(/\*\*\*[^\n]*\n(.*\n)*disable: traefik\n$/)
-  })
-
-  it('keep the other words of a line', () => {
-    expect(maskText("k3s server --token abc --disable traefik '--agent-token=x' --debug")).toBe(
-      "k3s server --token *** --disable traefik '--agent-token=***' --debug",
-    )
-  })
-
-  it.each([
-    'secrets-encryption: true',
-    'token-file: /etc/token',
-    'server: https://192.0.2.1:6443',
-    'pause-image: registry:5000/pause:3@sha256:abc',
-    '  - anonymous-auth=false',
-    'ExecStart=/bin/k3s server --secrets-encryption --disable traefik --datastore-keyfile=/k',
-    'Environment=K3S_TOKEN_FILE=/etc/token',
-  ])('leave %j unchanged', (text) => {
-    expect(maskText(text)).toBe(text)
-  })
 })
 
 it('lists the changed settings of kubeadm, without secrets', () => {

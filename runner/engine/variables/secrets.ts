@@ -1,0 +1,18 @@
+import { partlySecret } from '../../plan/plays.js'
+import { secretsIn } from '../../secrets/rule/in-data.js'
+import type { Run } from '../context.js'
+
+/** The values that have been searched. All hosts and plays share most of them. */
+const searched = new WeakMap<Run['redactor'], Set<unknown>>()
+
+/** Masks the value of a secret variable, or the secrets in the value of one that is partly secret. */
+export function hideValue({ redactor, secretNames }: Run, name: string, value: unknown): void {
+  if (secretNames.has(name)) redactor.add(value)
+  if (!secretNames.has(`${name}${partlySecret}`)) return
+  const known = searched.get(redactor) ?? new Set()
+  searched.set(redactor, known)
+  const key = typeof value === 'string' ? `${name} ${value}` : value
+  if (known.has(key)) return
+  known.add(key)
+  redactor.addOutput(secretsIn(name, value))
+}

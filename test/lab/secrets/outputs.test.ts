@@ -1,0 +1,88 @@
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { allReports, assertNoMarkers, k3sSecrets } from '../../support/planted-secrets.js'
+import { k3sHosts } from '../k3s/hosts.js'
+import { openLab } from '../lab.js'
+import { ourLabDir } from '../ours.js'
+import { program } from '../program.js'
+import { readInventory, writeInventory } from '../roles/play.js'
+import { run } from '../run.js'
+
+const lab = openLab(ourLabDir())
+const k3s = k3sHosts(lab)
+const address = k3s.address('server-1')
+const folder = join(lab.dir, 'outputs')
+const freshHosts = () => Promise.all(['server-1', 'agent-1'].map((host) => lab.fresh(host)))
+const { vars: login, children } = readInventory(lab).k3s_cluster
+
+/** Runs the program with all reports, and saves its own output next to them. */
+async function tsplay(name: string, exitCode: number, ...words: string[]): Promise<string> {
+  const { code, stdout, stderr } = await run(
+    process.execPath,
+    [program, ...words, ...(name === 'init' ? ['-vv'] : allReports(folder, name))],
+    {
+      timeoutMs: 280_000,
+    },
+  )
+  writeFileSync(join(folder, `${name}.txt`), stdout + stderr)
+  expect(code, (stdout + stderr).slice(-3000)).toBe(exitCode)
+  return stdout + stderr
+}
+
+const inventory = (vars: Record<string, unknown>): string =>
+  `--inventory=${writeInventory(lab, 'secrets', {
+    k3s_cluster: {
+      children: {
+        server: { hosts: { 'server-1': children.server.hosts['server-1']! } },
+        agent: { hosts: { 'agent-1': children.agent.hosts['agent-1']! } },
+      },
+      vars: { ...login, ...vars },
+    },
+  })}`
+
+beforeAll(async () => {
+  rmSync(folder, { recursive: true, force: true })
+  mkdirSync(folder)
+  await freshHosts()
+})
+afterAll(freshHosts)
+
+it('shows no secret of the inventory or of the hosts in any output', async () => {
+  const first = inventory(k3sSecrets(1, address))
+  await tsplay('create', 0, first, 'cluster.yaml', '--output=jsonl')
+  expect((await k3s.sh('server-1', 'grep -r PLANT1s3proxy /etc/rancher/k3s')).code).toBe(0)
+
+  // From here on, the markers of the first round are only on the hosts.
+  const second = inventory({ ...k3sSecrets(2, address), k3s_disable: ['servicelb'] })
+  const plan = await tsplay('check', 0, second, 'cluster.yaml', '--check')
+  expect(plan).toContain('disable: (not set) → servicelb')
+  expect(plan).toContain('MYSQL_PWD: *** → ***')
+  expect(plan).toMatch(/rootPassword: \*\*\*/)
+  await tsplay('status', 0, second, 'status.yaml', `--extra-vars=status_file=${folder}/status.json`)
+
+  const described = join(folder, 'described.yaml')
+  const ssh = [
+    `--private-key=${login.ansible_ssh_private_key_file}`,
+    `--ssh-common-args=${login.ansible_ssh_common_args}`,
+  ]
+  await tsplay('init', 0, 'init', `--from=debian@${address}`, ...ssh, described)
+  expect(readFileSync(described, 'utf8')).toContain('MYSQL_PWD')
+
+  await tsplay('change', 0, second, 'cluster.yaml', '--output=jsonl')
+
+  const url = `http://bob:PLANT3url@${address}:1/a.yaml?token=PLANT3query`
+  await tsplay(
+    'download',
+    2,
+    inventory({ ...k3sSecrets(2, address), cluster_manifests: [url] }),
+    'addons.yaml',
+  )
+  await tsplay(
+    'type',
+    1,
+    inventory({ extra_install_envs: ['A=PLANT3type'], token: ['PLANT3list'] }),
+    'cluster.yaml',
+  )
+  assertNoMarkers(folder)
+})
