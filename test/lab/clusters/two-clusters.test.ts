@@ -151,3 +151,13 @@ it("reset.yaml leaves the user's kubeconfig, and the rebuilt cluster keeps its c
   await succeed('prod', 'backup', { backup_dir: join(folder, 'backups'), keep: 1 })
   expect(readdirSync(backups)).toHaveLength(3)
 })
+
+it('restore.yaml puts a backup into the rebuilt cluster, which then owns the backups with both CAs', async () => {
+  const [ofTest, former] = readdirSync(backups)
+  const before = written()
+  await succeed('prod', 'restore', { backup: join(backups, former!), confirm: 'k3s-ansible', kubeconfig })
+  expect(written().contexts).toEqual(before.contexts)
+  expect(written().clusters[1]).not.toEqual(before.clusters[1])
+  await succeed('prod', 'backup', { backup_dir: join(folder, 'backups'), keep: 1 })
+  expect(readdirSync(backups)).toEqual([ofTest, expect.any(String)])
+})
