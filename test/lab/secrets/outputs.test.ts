@@ -1,7 +1,8 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { allReports, assertNoMarkers, k3sSecrets } from '../../support/planted-secrets.js'
+import { sha256 } from '../../../runner/expression/helpers/text.js'
+import { allReports, assertNoMarkers, k3sSecrets, kubeadmSecrets } from '../../support/planted-secrets.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
@@ -48,7 +49,29 @@ beforeAll(async () => {
 })
 afterAll(freshHosts)
 
-it('shows no secret of the inventory or of the hosts in any output', async () => {
+// The step `secrets` of test/real/kubeadm covers a running cluster.
+it('shows no secret in the plan of a new kubeadm cluster', async () => {
+  // Check mode runs none of the programs.
+  const release = join(lab.dir, 'placeholders/v1.34.3', process.arch === 'x64' ? 'amd64' : process.arch)
+  mkdirSync(release, { recursive: true })
+  for (const name of ['kubeadm', 'kubelet', 'kubectl']) {
+    writeFileSync(join(release, name), name)
+    writeFileSync(join(release, `${name}.sha256`), sha256(name))
+  }
+  const vars = {
+    ...kubeadmSecrets(1, address),
+    ...{ distribution: 'kubeadm', kubeadm_version: 'v1.34.3', kubeadm_pod_network: 'bridge' },
+    airgap_dir: join(lab.dir, 'placeholders'),
+    kubeadm_kubelet_args: { 'api-key': 'PLANT1kubelet' },
+    kubeadm_mirror: `https://PLANT1mirror@${address}`,
+  }
+  expect(await tsplay('kubeadm', 0, inventory(vars), 'cluster.yaml', '--check')).toMatch(
+    /name: LICENSE\n.*value: \*\*\*/,
+  )
+  assertNoMarkers(folder)
+})
+
+it('shows no secret of a k3s cluster or its inventory in any output', async () => {
   const first = inventory(k3sSecrets(1, address))
   await tsplay('create', 0, first, 'cluster.yaml', '--output=jsonl')
   expect((await k3s.sh('server-1', 'grep -r PLANT1s3proxy /etc/rancher/k3s')).code).toBe(0)
