@@ -101,7 +101,7 @@ export const diagnosticCodes = {
       'Copy the shipped role again and repeat your changes, or also copy the playbooks and the other roles of the earlier release. If the role is unrelated, rename it.',
     files: {
       'site.yaml': '- hosts: all\n  roles: [container_runtime]\n',
-      'roles/k3s_distribution/tasks/main.yaml': '[]\n',
+      'roles/k3s_distribution/tasks/runtime.yaml': '- k3s_former_module: {}\n',
     },
     prints:
       'error: roles/k3s_distribution replaces the shipped role k3s_distribution, and does not work with this release [role-copy]',
