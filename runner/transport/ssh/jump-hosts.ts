@@ -106,7 +106,8 @@ export function forward(hop: Hop, settings: Settings, timeoutMs: number): Promis
       clearTimeout(timer)
       hop.client.removeListener('close', onClose)
       if (error) reject(forwardError(error, hop, settings))
-      else resolve(channel)
+      // A jump host reports only the end of the input. ssh2 then stops its keepalives, and would wait forever for `close`.
+      else resolve(channel.once('end', () => channel.close()))
     })
   })
 }
