@@ -9,10 +9,11 @@ import type {
   SystemFacts,
   TaskResult,
   Text,
-  UfwRule,
 } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { compact, maxSingleSources } from '../lib/blocks.js'
 import { addressesOf, type GivenPeer, readPeer } from '../lib/sources.js'
+import { type SshAccess, sshAccess } from '../lib/ssh.js'
+import { type UfwRule, ufwAdmits } from '../lib/ufw.js'
 
 /** Returns the nodes as firewall peers, excluding `inventory_hostname` if it is given. */
 export const kubeFirewallPeers = pure(
@@ -128,19 +129,15 @@ export const kubeOutdatedRules = pure(
       .filter((comment) => !plan.nftables.close.some((wanted) => wanted.comment === comment)),
 )
 
-/** Whether ufw allows SSH, by port or by application name. */
-export const kubeAllowsSsh = pure(
+export const kubeSshAccess = pure(sshAccess)
+
+/** Returns the ports of SSH that the rules of an inactive ufw would not admit. */
+export const kubeBlockedSshPorts = pure(
   ({
     firewall_now: present,
-    firewall_ssh_port: port,
+    firewall_ssh: ssh,
   }: {
     firewall_now: { rules: readonly UfwRule[] }
-    firewall_ssh_port: number
-  }) =>
-    present.rules.some(
-      (rule) =>
-        ['allow', 'limit'].includes(rule.action) &&
-        rule.direction === 'in' &&
-        (['ssh', 'openssh'].includes(rule.app.toLowerCase()) || rule.port.split(',').includes(String(port))),
-    ),
+    firewall_ssh: SshAccess
+  }) => ssh.needed.filter((port) => !ufwAdmits(present.rules, port, ssh.session)),
 )

@@ -1,6 +1,7 @@
 import { ipVersion } from 'tsplay/kit'
 import { type FirewallLine, vrrp } from './open-ports.js'
 import type { AllowedSource } from './sources.js'
+import { rangesWithout } from './ssh.js'
 
 /** A firewalld rich rule with the action `accept`. */
 export interface RichRule {
@@ -21,8 +22,23 @@ export type Policies = Readonly<Record<string, readonly RichRule[]>>
 const emptyRule: RichRule = { family: null, source: null, destination: null, port: null, protocol: null }
 const familyOf = (source: string): string => `ipv${ipVersion(source.split('/')[0])}`
 
+/** Returns the rules that let a network of pods or services reach the host. The user's zones decide about SSH. */
+function networkRules(source: string, sshPorts: readonly number[]): RichRule[] {
+  const all = { ...emptyRule, family: familyOf(source), source }
+  if (sshPorts.length === 0) return [all]
+  return [
+    ...rangesWithout('1-65535', sshPorts).map((port) => ({ ...all, port, protocol: 'tcp' })),
+    ...['udp', 'sctp'].map((protocol) => ({ ...all, port: '1-65535', protocol })),
+    { ...all, protocol: all.family === 'ipv6' ? 'ipv6-icmp' : 'icmp' },
+  ]
+}
+
 /** Builds the rules of both policies. */
-export function richRules(table: readonly FirewallLine[], networks: readonly string[]): Policies {
+export function richRules(
+  table: readonly FirewallLine[],
+  networks: readonly string[],
+  sshPorts: readonly number[],
+): Policies {
   const rules = table.flatMap((line) =>
     line.from.flatMap((from) =>
       line.ports.map((each): RichRule => {
@@ -36,10 +52,7 @@ export function richRules(table: readonly FirewallLine[], networks: readonly str
   )
   const byText = new Map(rules.map((rule) => [richText(rule), rule]))
   return {
-    [inputPolicy]: [
-      ...byText.values(),
-      ...networks.map((source) => ({ ...emptyRule, family: familyOf(source), source })),
-    ],
+    [inputPolicy]: [...byText.values(), ...networks.flatMap((source) => networkRules(source, sshPorts))],
     [forwardPolicy]: networks.flatMap((cidr) => [
       { ...emptyRule, family: familyOf(cidr), source: cidr },
       { ...emptyRule, family: familyOf(cidr), destination: cidr },

@@ -46,7 +46,11 @@ export function closingRules(
 }
 
 /** Builds the accept rules to add to other tables, as `input RULE` and `forward RULE`. */
-export function openingRules(table: readonly FirewallLine[], networks: readonly string[]): readonly string[] {
+export function openingRules(
+  table: readonly FirewallLine[],
+  networks: readonly string[],
+  sshPorts: readonly number[],
+): readonly string[] {
   const input = table.flatMap((line) =>
     portSets(line).flatMap((ports) => {
       if (line.from.includes('any')) return [`input ${ports} accept`]
@@ -64,7 +68,9 @@ export function openingRules(table: readonly FirewallLine[], networks: readonly 
       `forward ${word} daddr ${cidr} accept`,
     ]
   })
-  return [...input, ...networkRules]
+  // The user's rules decide whether pods reach SSH.
+  const ssh = sshPorts.length === 0 ? [] : [`input tcp dport { ${sshPorts.join(', ')} } return`]
+  return [...input, ...ssh, ...networkRules]
 }
 
 const families = [

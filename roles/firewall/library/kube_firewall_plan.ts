@@ -5,6 +5,7 @@ import { allowedByFirewalld, firewalldChanges, richRules } from '../lib/firewall
 import { allowedByNftables, closingRules, openingRules } from '../lib/nftables.js'
 import { type FirewallRequest, firewallTable } from '../lib/open-ports.js'
 import { readPeer } from '../lib/sources.js'
+import { withoutSsh } from '../lib/ssh.js'
 import { allowedByUfw, ufwChanges } from '../lib/ufw.js'
 
 const texts = z.array(text)
@@ -54,6 +55,11 @@ const args = z.strictObject({
     .describe('The nodes and networks of the cluster. Without it, all rules of tsplay are removed.'),
   comment: text.describe('Comment that identifies the rules of tsplay.'),
   ssh_port: port.default(22).describe('Port of sshd, which stays open.'),
+  ssh_ports: z
+    .array(port)
+    .default([])
+    .describe('All ports of sshd. No range and no rule for pods opens them.'),
+  ufw_version: text.default('').describe('The output of `ufw version`.'),
   ufw: z
     .array(
       z.looseObject({
@@ -87,25 +93,38 @@ export const kubeFirewallPlanModule = defineControl({
   },
   args,
   readOnly: true,
-  run({ cluster, comment, ssh_port: sshPort, ufw, firewalld, nftables }) {
+  run({
+    cluster,
+    comment,
+    ssh_port: sshPort,
+    ssh_ports: sshPorts,
+    ufw_version: version,
+    ufw,
+    firewalld,
+    nftables,
+  }) {
     const allowed = [
       ...allowedByUfw(ufw ?? [], comment),
       ...allowedByFirewalld(firewalld ?? ''),
       ...allowedByNftables(nftables ?? []),
     ]
-    const table = cluster === undefined ? [] : firewallTable({ ...requestOf(cluster), allowed })
+    const lines = cluster === undefined ? [] : firewallTable({ ...requestOf(cluster), allowed })
+    const table = lines.map((line) => ({
+      ...line,
+      ports: line.ports.flatMap((each) => withoutSsh(each, sshPorts)),
+    }))
     const networks = cluster?.networks ?? []
-    const ufwOptions = { comment, sshPort }
+    const ufwOptions = { comment, sshPort, sshPorts, version }
     const fields: Record<string, unknown> = { table }
     if (ufw !== undefined) fields.ufw = ufwChanges(table, networks, ufw, ufwOptions)
     if (firewalld !== undefined) {
-      const policies = richRules(table, networks)
+      const policies = richRules(table, networks, sshPorts)
       fields.firewalld = { policies, changes: firewalldChanges(policies, firewalld) }
     }
     if (nftables !== undefined)
       fields.nftables = {
         close: closingRules(table, networks, ufwOptions),
-        open: openingRules(table, networks),
+        open: openingRules(table, networks, sshPorts),
       }
     return { fields }
   },

@@ -5,6 +5,17 @@
   vars:
     firewall_unknown: <%= firewall_unknown_peers.filter(host => host !== inventory_hostname) %>
 
+- import_tasks: access.yaml
+
+- name: Start again after an interrupted trial
+  when: firewall_access.stdout_lines.includes('trial') && !ansible_check_mode
+  block:
+    - name: Turn the unconfirmed firewall off
+      script: trial.sh undo
+
+    - name: Refresh the firewall facts
+      setup: { gather_subset: ['!all', '!min', firewall], gather_timeout: <%= cluster_facts_timeout %> }
+
 - include_role: { name: kube_distribution, tasks_from: ports }
 
 - name: Resolve the name of the load balancer
@@ -14,6 +25,11 @@
   failed_when: false
   when: firewall_balancer_name !== ''
   register: firewall_resolved
+
+# Debian starts it on installation, when only port 22 is open.
+- name: Keep firewalld from starting
+  command: systemctl mask firewalld
+  when: firewall_to_enable === 'firewalld' && facts.firewall.firewalld === 'absent'
 
 - name: Install the firewall
   package: { name: <%= firewall_to_enable %>, update_cache: true, lock_timeout: <%= cluster_package_lock_timeout %> }

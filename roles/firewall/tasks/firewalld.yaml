@@ -1,9 +1,4 @@
-- name: Allow SSH before firewalld starts
-  command: { argv: [firewall-offline-cmd, --add-port=<%= firewall_ssh_port %>/tcp] }
-  when: firewall_to_enable === 'firewalld'
-
-- name: Enable firewalld
-  systemd: { name: firewalld, state: started, enabled: true }
+- include_tasks: enable.yaml
   when: firewall_to_enable === 'firewalld'
 
 - name: Read the firewalld policies
@@ -17,6 +12,7 @@
   kube_firewall_plan:
     cluster: <%= firewall_cluster %>
     comment: <%= firewall_comment %>
+    ssh_ports: <%= firewall_ssh.ports %>
     firewalld: <%= firewall_policies.stdout %>
   register: firewall_plan
 

@@ -6,7 +6,8 @@
   kube_firewall_plan:
     cluster: <%= firewall_cluster %>
     comment: <%= firewall_comment %>
-    ssh_port: <%= firewall_ssh_port %>
+    ssh_port: <%= firewall_ssh.needed[0] %>
+    ssh_ports: <%= firewall_ssh.ports %>
     nftables: <%= firewall_nft_now.rules %>
   register: firewall_plan
 
@@ -30,8 +31,7 @@
   loop: <%= kubeOutdatedRules({ firewall_plan, firewall_nft }) %>
 
 # The service loads the other tables, so it starts before they are read.
-- name: Enable nftables
-  systemd: { name: nftables, state: started, enabled: true }
+- include_tasks: enable.yaml
   when: firewall_to_enable === 'nftables'
 
 - name: Find cluster traffic that other tables block

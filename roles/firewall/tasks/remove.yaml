@@ -1,4 +1,6 @@
 # Removes this role's rules from every firewall on the host. The SSH rule and unrelated rules are kept.
+- import_tasks: access.yaml
+
 - name: Read the ufw rules
   ufw: { state: "<%= facts.firewall.ufw === 'active' ? 'enabled' : 'disabled' %>" }
   check_mode: true
@@ -10,6 +12,7 @@
   kube_firewall_plan:
     comment: <%= firewall_comment %>
     ssh_port: <%= firewall_ssh_port %>
+    ssh_ports: <%= firewall_ssh.ports %>
     ufw: <%= firewall_now.rules ?? [] %>
   register: firewall_plan
 

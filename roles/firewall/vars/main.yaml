@@ -2,9 +2,12 @@
 # All distributions use these k3s names, because existing hosts already have rules under them.
 firewall_comment: tsplay k3s
 firewall_ssh_port: <%= Number(vars.ansible_port ?? 22) %>
+firewall_ssh: <%= kubeSshAccess(vars.firewall_access?.stdout_lines ?? [], firewall_ssh_port) %>
 firewall_nft_table: tsplay-k3s
 firewall_nft_file: /etc/nftables.d/tsplay-k3s.nft
 firewall_open_file: /etc/nftables.d/tsplay-open.nft
+# Its name sorts before that of firewall_open_file, whose jumps must come first in their chains.
+firewall_ssh_file: /etc/nftables.d/tsplay-access.nft
 
 # firewall_to_enable is the firewall to enable; firewall_kinds lists the firewalls to configure.
 firewall_active: <%= ['ufw', 'firewalld', 'nftables'].filter(kind => facts.firewall[kind] === 'active') %>

@@ -143,7 +143,7 @@ describe('the firewall role with ufw, firewalld and nftables', () => {
     const applied = await runRole(inventoryOf([agent]))
     expect(failures(applied)).toBe('')
     expect(changes(applied)).toMatchObject({ [agent]: 0 })
-    expect(await sudo(agent, 'ufw status')).toContain('inactive')
+    expect(await sudo(agent, 'command -v ufw nft firewall-cmd || echo none')).toBe('none\n')
     const [server, other, outside] = await Promise.all([
       reachedBy(servers.ufw),
       reachedBy(agent),

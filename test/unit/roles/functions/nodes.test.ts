@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import {
-  kubeAllowsSsh,
   kubeLoadBalancers,
   kubeMissingRules,
   kubeOutdatedRules,
@@ -144,17 +143,6 @@ it('finds missing and obsolete nftables rules, and always includes the first rul
   ])
   const written = { results: [{}, { rules: [...close, { comment: 'gone', rule: 'r' }] }] }
   expect(kubeOutdatedRules(vars({ firewall_plan: plan, firewall_nft: written }))).toEqual(['gone'])
-})
-
-it.each([
-  [{ app: 'OpenSSH', port: '' }, true],
-  [{ app: '', port: '80,2222' }, true],
-  [{ app: '', port: '22' }, false],
-  [{ app: '', port: '2222', action: 'deny' }, false],
-  [{ app: '', port: '2222', direction: 'out' }, false],
-])('detects whether ufw allows SSH on port 2222: %j', (rule, expected) => {
-  const rules = [{ action: 'allow', direction: 'in', ...rule }]
-  expect(kubeAllowsSsh(vars({ firewall_now: { rules }, firewall_ssh_port: 2222 }))).toBe(expected)
 })
 
 it('resolves load balancer addresses and finds peers without an address', () => {
