@@ -110,6 +110,7 @@ describe('architecture', () => {
   it.each([
     ['ssh2', /^transport\/ssh\//],
     ['yaml', /^syntax\//],
+    ['smol-toml', /^syntax\/toml\.ts$/],
     ['ejs', /^expression\/template\/tags\.ts$/],
     ['acorn', /^expression\//],
     ['listr2', /^report\/tty\.ts$/],

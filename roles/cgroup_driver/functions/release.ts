@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import type { TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { pauseImageOf } from '../lib/containerd-config.js'
 
 const withoutTag = (image: string): string => image.replace(/:[^/]*$/, '')
 
@@ -10,9 +11,7 @@ export const kubePauseImage = pure(
     cluster_pause_image?: Text
     kube_runtime: { pause_image: string; pause_follows_release?: boolean }
   }): string => {
-    const configured = /^\s*sandbox(?:_image)?\s*=\s*["']([^"']+)/m.exec(
-      input.cgroup_containerd_file?.text ?? '',
-    )?.[1]
+    const configured = pauseImageOf(input.cgroup_containerd_file?.text ?? '')
     const wanted = input.kube_runtime.pause_image
     const isReplaced =
       configured === undefined ||

@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { configureContainerd, type Registries } from '../lib/containerd-config.js'
+import { configureContainerd, hasLogins, type Registries } from '../lib/containerd-config.js'
 
 /** The commands that print the cgroup driver of each runtime. */
 const queries: Readonly<Record<string, readonly string[]>> = {
@@ -49,6 +49,12 @@ export const kubeRuntimeDriver = pure(
   },
 )
 
+/** Whether `slurp` has returned the text of a file, or found none. Any other file must not be taken for an empty one. */
+export const kubeIsReadOrMissing = pure(
+  ({ text, msg = '' }: { text?: string; msg?: string }) =>
+    text !== undefined || msg.includes('no such file: '),
+)
+
 /** Returns the contents of Docker's daemon.json with the cgroup driver set. */
 export const kubeDockerConfig = pure(
   ({
@@ -82,6 +88,8 @@ export const kubeContainerdConfig = pure(
       registries: input.cgroup_registries,
     }),
 )
+
+export const kubeContainerdHasLogins = pure(hasLogins)
 
 /** Renders the CRI-O drop-in. Keeps the current pause image if no new one is set. */
 export const kubeCrioConfig = pure(

@@ -1,3 +1,6 @@
+import { isTomlTable, parseToml, type TomlTable, type TomlValue, tomlValue } from 'tsplay/kit'
+import { isSameData, lineBreakOf, openTable, removeItems, setValue, valueAt } from './toml-edit.js'
+
 export interface ContainerdSettings {
   readonly driver: string
   /** The directories of the CNI plugins and of their configuration. */
@@ -16,107 +19,120 @@ export interface Registries {
   readonly logins: Readonly<Record<string, Readonly<Record<string, string>>>>
 }
 
-interface Setting {
-  readonly table: string
-  readonly key: string
-  readonly value: string
+type Setting = readonly [table: string, key: string, value: TomlValue]
+
+const file = '/etc/containerd/config.toml'
+
+/** The names of the CRI plugin. Docker's packages disable it, but the kubelet needs it. */
+const criPlugins = [
+  'cri',
+  'io.containerd.grpc.v1.cri',
+  'io.containerd.cri.v1.runtime',
+  'io.containerd.cri.v1.images',
+]
+
+const loginBlock = /\r?\n# Logins of the inventory\r?\n.*?# End of the logins\r?\n/s
+
+function readConfig(config: string): TomlTable {
+  try {
+    return parseToml(config)
+  } catch (error) {
+    throw new Error(`${file} is not valid TOML (${(error as Error).message}): correct it, or move it away`)
+  }
 }
 
-const criPlugin =
-  /^\s*["'](cri|io\.containerd\.grpc\.v1\.cri|io\.containerd\.cri\.v1\.(runtime|images))["']\s*$/
-
-/** Removes the CRI plugin from `disabled_plugins`. Docker's packages disable it, but the kubelet needs it. */
-const enableCri = (config: string): string =>
-  config.replace(
-    /^([ \t]*disabled_plugins[ \t]*=[ \t]*\[)([^\]]*)/m,
-    (_, head: string, list: string) =>
-      head +
-      list
-        .split(',')
-        .filter((item) => !criPlugin.test(item))
-        .join(','),
-  )
+const isEmpty = (value: TomlValue | undefined): boolean => Object.keys(value ?? {}).length === 0
 
 /** Converts a file without a version (implicitly 1) to version 2. Throws if it names plugins, as their names differ in 2. */
 function withVersion(config: string): string {
-  if (/^[ \t]*version *= *[234]/m.test(config)) return config
-  const settings = config.replace(/^[ \t]*#.*$/gm, '')
-  if (/^[ \t]*(version *=|\[*plugins\b|\w+_plugins *= *\[\s*[^\s\]])/m.test(settings))
-    throw new Error(
-      '/etc/containerd/config.toml has the format of version 1: move the file away, or convert it with containerd config migrate',
-    )
-  return `version = 2\n${config.trim() === '' ? '' : config}`
+  const { version, plugins, disabled_plugins: disabled, required_plugins: required } = parseToml(config)
+  if (version === 2n || version === 3n || version === 4n) return config
+  if (version === undefined && [plugins, disabled, required].every(isEmpty))
+    return setValue(config, '', 'version', 2n)
+  throw new Error(
+    `${file} has the format of version ${version ?? 1}, not 2, 3 or 4: move the file away, or convert it with containerd config migrate`,
+  )
 }
 
-/** Returns containerd's config.toml with the wanted settings. Edits single lines to preserve the rest of the file. */
-export function configureContainerd(currentConfig: string, wanted: ContainerdSettings): string {
-  const base = withVersion(enableCri(currentConfig))
-  const { registries } = wanted
-  const config = settingsFor(base, wanted).reduce(setIn, registries ? base.replace(loginBlock, '') : base)
-  return registries ? withRegistries(config, registries) : config
+/** Returns the tables of the CRI plugin, which version 3 has split in two. */
+function criTables(data: TomlTable) {
+  const single = 'plugins."io.containerd.grpc.v1.cri"'
+  return data.version === 2n
+    ? { runtime: single, images: single }
+    : { runtime: "plugins.'io.containerd.cri.v1.runtime'", images: "plugins.'io.containerd.cri.v1.images'" }
 }
 
-const hasVersion3 = (config: string): boolean => /^[ \t]*version *= *[34]/m.test(config)
-
-const loginBlock = /\n# Logins of the inventory\n.*?# End of the logins\n/s
-
-function withRegistries(currentConfig: string, { dir, logins }: Registries): string {
-  const plugin = hasVersion3(currentConfig) ? "'io.containerd.cri.v1.images'" : '"io.containerd.grpc.v1.cri"'
-  const table = `plugins.${plugin}.registry`
-  const path = /^["']?([^"']*)/.exec(entryPattern(table, 'config_path').exec(currentConfig)?.[2] ?? '')![1]!
-  const hasTables = /^[ \t]*\[[^#\n]*\.registry\.(mirrors|configs)\.["'\w]/m.test(currentConfig)
-  if (dir !== null && (hasTables || ![dir, '', `${dir}:/etc/docker/certs.d`].includes(path)))
-    throw new Error(
-      '/etc/containerd/config.toml has its own settings of registries: move them to registries_config_yaml, or remove that variable',
-    )
-  const config =
-    dir === null ? currentConfig : setIn(currentConfig, { table, key: 'config_path', value: `"${dir}"` })
-  const lines = Object.entries(logins).flatMap(([host, fields]) => [
-    `[${table}.configs.${JSON.stringify(host)}.auth]\n`,
-    ...Object.entries(fields).map(([name, value]) => `  ${name} = ${JSON.stringify(value)}\n`),
-  ])
-  return lines.length === 0
-    ? config
-    : `${config}\n# Logins of the inventory\n${lines.join('')}# End of the logins\n`
-}
-
-function settingsFor(config: string, { driver, binDir, confDir, pauseImage }: ContainerdSettings): Setting[] {
-  const isVersion3 = hasVersion3(config)
-  const cri = isVersion3 ? "plugins.'io.containerd.cri.v1.runtime'" : 'plugins."io.containerd.grpc.v1.cri"'
-  const runc = `${cri}.containerd.runtimes.runc`
-  const cni = `${cri}.cni`
-  const hasBinDirs = /^[ \t]*bin_dirs[ \t]*=/m.test(config)
-  const image = isVersion3
-    ? { table: "plugins.'io.containerd.cri.v1.images'.pinned_images", key: 'sandbox' }
-    : { table: cri, key: 'sandbox_image' }
+function settingsFor(
+  data: TomlTable,
+  { driver, binDir, confDir, pauseImage }: ContainerdSettings,
+): Setting[] {
+  const { runtime, images } = criTables(data)
+  const runc = `${runtime}.containerd.runtimes.runc`
+  const cni = `${runtime}.cni`
+  const image: Setting =
+    data.version === 2n
+      ? [images, 'sandbox_image', pauseImage]
+      : [`${images}.pinned_images`, 'sandbox', pauseImage]
   return [
-    { table: runc, key: 'runtime_type', value: '"io.containerd.runc.v2"' },
-    { table: `${runc}.options`, key: 'SystemdCgroup', value: String(driver === 'systemd') },
-    hasBinDirs
-      ? { table: cni, key: 'bin_dirs', value: `["${binDir}"]` }
-      : { table: cni, key: 'bin_dir', value: `"${binDir}"` },
-    { table: cni, key: 'conf_dir', value: `"${confDir}"` },
-    ...(pauseImage === '' ? [] : [{ ...image, value: `"${pauseImage}"` }]),
+    [runc, 'runtime_type', valueAt(data, `${runc}.runtime_type`) ?? 'io.containerd.runc.v2'],
+    [`${runc}.options`, 'SystemdCgroup', driver === 'systemd'],
+    valueAt(data, `${cni}.bin_dirs`) === undefined ? [cni, 'bin_dir', binDir] : [cni, 'bin_dirs', [binDir]],
+    [cni, 'conf_dir', confDir],
+    ...(pauseImage === '' ? [] : [image]),
   ]
 }
 
-/** Returns a pattern that matches a TOML table header with single or double quotes. */
-const headingOf = (table: string): string =>
-  `^[ \\t]*[[]${table.replace(/\./g, '\\.').replace(/["']/g, '["\']')}\\][ \\t]*`
+function withRegistries(currentConfig: string, { dir, logins }: Registries): string {
+  if (dir === null) return currentConfig
+  const data = parseToml(currentConfig)
+  const table = `${criTables(data).images}.registry`
+  const [path = '', ...tables] = ['config_path', 'mirrors', 'configs'].map((key) =>
+    valueAt(data, `${table}.${key}`),
+  )
+  if (!tables.every(isEmpty) || ![dir, '', `${dir}:/etc/docker/certs.d`].includes(String(path)))
+    throw new Error(
+      `${file} has its own settings of registries: move them to registries_config_yaml, or remove that variable`,
+    )
+  const config = setValue(currentConfig, table, 'config_path', dir)
+  const lines = Object.entries(logins).flatMap(([host, fields]) => [
+    `[${table}.configs.${tomlValue(host)}.auth]`,
+    ...Object.entries(fields).map(([name, value]) => `  ${name} = ${tomlValue(value)}`),
+  ])
+  if (lines.length === 0) return config
+  const opened = openTable(config, `${table}.configs`)
+  return [opened, '# Logins of the inventory', ...lines, '# End of the logins', ''].join(lineBreakOf(config))
+}
 
-/** Returns a pattern that captures the text from a table's header up to a key, and the key's value. */
-const entryPattern = (table: string, key: string): RegExp =>
-  new RegExp(
-    `(${headingOf(table)}\\n(?:(?![ \\t]*\\[)[^\\n]*\\n)*?[ \\t]*)${key}[ \\t]*=[ \\t]*([^\\n]*)`,
-    'm',
+/** Returns containerd's config.toml with the wanted settings. The rest of the text stays, and so does a file that already has them. */
+export function configureContainerd(currentConfig: string, wanted: ContainerdSettings): string {
+  const current = readConfig(currentConfig)
+  const { registries } = wanted
+  const byteOrderMark = currentConfig.startsWith('\uFEFF') ? '\uFEFF' : ''
+  const text = currentConfig.slice(byteOrderMark.length)
+  const own = registries ? text.replace(loginBlock, '') : text
+  const base = withVersion(removeItems(own, 'disabled_plugins', criPlugins))
+  const edited = settingsFor(parseToml(base), wanted).reduce(
+    (config, each) => setValue(config, ...each),
+    base,
+  )
+  const config = registries ? withRegistries(edited, registries) : edited
+  return isSameData(parseToml(config), current) ? currentConfig : byteOrderMark + config
+}
+
+/** Returns the values of the keys with one of the names, at any depth. */
+function valuesNamed(value: TomlValue, names: readonly string[]): TomlValue[] {
+  if (!isTomlTable(value)) return []
+  return Object.entries(value).flatMap(([key, each]) =>
+    names.includes(key) ? [each] : valuesNamed(each, names),
+  )
+}
+
+/** Returns the sandbox image of a config.toml of any version, if it sets one. */
+export const pauseImageOf = (config: string): string | undefined =>
+  valuesNamed(readConfig(config), ['sandbox', 'sandbox_image']).find(
+    (image): image is string => typeof image === 'string' && image !== '',
   )
 
-function setIn(config: string, { table, key, value }: Setting): string {
-  const line = `${key} = ${value}`
-  const entry = entryPattern(table, key)
-  if (entry.test(config))
-    return key === 'runtime_type' ? config : config.replace(entry, (_, before: string) => before + line)
-  const heading = new RegExp(`${headingOf(table)}$`, 'm')
-  if (heading.test(config)) return config.replace(heading, (found) => `${found}\n  ${line}`)
-  return `${config.trimEnd()}\n\n[${table}]\n  ${line}\n`
-}
+/** Whether a config.toml has the credentials of a registry. */
+export const hasLogins = (config: string): boolean =>
+  !valuesNamed(readConfig(config), ['auth', 'auths']).every(isEmpty)

@@ -9,5 +9,5 @@
   copy:
     content: <%= cgroup_containerd_wanted %>
     dest: /etc/containerd/config.toml
-    mode: "<%= /\\.auth\\]/.test(cgroup_containerd_wanted) ? '0600' : '0644' %>"
-    diff_mask: ['(?<=^[ \t]*(password|auth|identitytoken)[ \t]*=).*']
+    mode: "<%= kubeContainerdHasLogins(cgroup_containerd_wanted) ? '0600' : cgroup_containerd_now === '' ? '0644' : omit %>"
+    diff_mask: ['(?<=\b(password|auths?|identitytoken|[Aa]uthorization)["'']?[ \t]*=).*']

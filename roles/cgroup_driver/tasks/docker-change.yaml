@@ -7,7 +7,7 @@
   file: { path: /etc/docker, state: directory }
 
 - name: Write the Docker configuration
-  copy: { content: <%= cgroup_docker_text %>, dest: /etc/docker/daemon.json, mode: '0644' }
+  copy: { content: <%= cgroup_docker_text %>, dest: /etc/docker/daemon.json, mode: "<%= cgroup_docker_file.text === undefined ? '0644' : omit %>" }
 
 - name: Restart Docker
   service: { name: docker, state: restarted }

@@ -65,8 +65,10 @@ export function hostsFiles({ mirrors, configs }: RegistrySettings, copied: reado
   }
   return Object.keys({ ...mirrors, ...configs }).map((host) => {
     const endpoints = (mirrors?.[host] ?? mirrors?.['*'])?.endpoint ?? []
+    // TOML allows each table once, however the endpoint is spelled.
+    const tables = new Map(endpoints.map(mirrorLines).map((table) => [table[0], table]))
     // containerd 1.6 requires the `host` table, even if it is empty.
-    const lines = [header, ...tlsOf(host), '[host]', ...endpoints.flatMap(mirrorLines)]
+    const lines = [header, ...tlsOf(host), '[host]', ...[...tables.values()].flat()]
     return {
       dest: `${hostsDir}/${host === '*' ? '_default' : host}/hosts.toml`,
       content: `${lines.join('\n')}\n`,
