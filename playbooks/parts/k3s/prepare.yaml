@@ -7,6 +7,7 @@
   gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
   any_errors_fatal: true
+  vars: { cgroup_driver_postpones: true }
   pre_tasks:
     - include_role: { name: k3s_binary, tasks_from: files }
       when: airgap_dir !== null && k3s_version !== null

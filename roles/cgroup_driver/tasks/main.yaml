@@ -8,6 +8,12 @@
 - include_tasks: refuse.yaml
   when: vars.cgroup_look === undefined
 
+- include_tasks: due.yaml
+  when: cgroup_is_postponed
+
+- include_tasks: containerd-read.yaml
+  when: cgroup_runtime_changes && container_runtime === 'containerd'
+
 - include_tasks: vacate.yaml
   when: cgroup_runtime_changes
 
@@ -15,7 +21,7 @@
   when: container_runtime === 'docker'
 
 - include_tasks: containerd.yaml
-  when: container_runtime === 'containerd'
+  when: container_runtime === 'containerd' && !cgroup_is_postponed
 
 - include_tasks: crio.yaml
-  when: container_runtime === 'crio'
+  when: container_runtime === 'crio' && !cgroup_is_postponed

@@ -23,12 +23,15 @@ cgroup_change_description: >-
   the <%= cgroup_runtime_changes ? 'runtime would change from ' + cgroup_runtime_names.join(' to ') : 'cgroup driver of ' + container_runtime + ' would change' %>
 cgroup_runtime_names: <%= [cgroup_current_runtime, kube_runtime_wanted].map(name => name || kube_distribution + "'s own containerd") %>
 
+# With cgroup_driver_postpones, the playbook applies new settings of a running node later, in turn with the other nodes.
+cgroup_keeps_running: <%= kube_installed.service === 'active' && !cgroup_runtime_changes && ['', kube_cgroup_driver].includes(cgroup_current_driver) %>
+cgroup_is_postponed: <%= vars.cgroup_driver_postpones === true && ['containerd', 'crio'].includes(container_runtime) && cgroup_keeps_running %>
+
 # Use `vars.`, because these variables are also in scope in preflight, which does not read the file.
 cgroup_docker_now: <%= fromJson(vars.cgroup_docker_file.text?.trim() || '{}') %>
 cgroup_docker_wanted: <%= kubeDockerConfig({ cgroup_docker_now, kube_cgroup_driver }) %>
 cgroup_docker_text: <%= toJson(cgroup_docker_wanted, 2) + '\n' %>
 
-# containerd's configuration is edited line by line to preserve the rest of the file.
 cgroup_containerd_now: <%= vars.cgroup_containerd_file?.text ?? '' %>
 cgroup_containerd_wanted: >-
   <%= kubeContainerdConfig({

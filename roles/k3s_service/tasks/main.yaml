@@ -60,6 +60,9 @@
 
 - import_role: { name: k3s_scripts }
 
+- include_role: { name: cgroup_driver, tasks_from: restart }
+  when: vars.cgroup_restart_due === true
+
 - import_tasks: state.yaml
 
 - include_tasks: start-early.yaml

@@ -1,10 +1,11 @@
+# With kube_drained_before, cgroup_driver has checked the quorum, drained the node and stopped it.
 - include_role: { name: k3s_cluster, tasks_from: quorum }
-  when: "!ansible_check_mode && k3s_is_voter && facts.k3s.service === 'active'"
+  when: "!ansible_check_mode && k3s_is_voter && facts.k3s.service === 'active' && !vars.kube_drained_before"
 
 - name: Restart the node
   block:
     - include_role: { name: kube_node, tasks_from: drain }
-      when: k3s_needs_drain
+      when: k3s_needs_drain && !vars.kube_drained_before
 
     - name: Replace the binary
       when: k3s_release_path !== k3s_binary_path && (facts.k3s.installed !== k3s_release || k3s_is_airgap)

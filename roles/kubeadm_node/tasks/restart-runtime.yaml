@@ -1,16 +1,1 @@
-# Containers keep running while the runtime restarts, so the node is not drained.
-- name: Plan the restart
-  kube_plan_step: { action: restart, note: <%= container_runtime %> }
-  when: ansible_check_mode
-
-- include_role: { name: cgroup_driver }
-
-# containerd starts even if its CRI plugin rejects the settings.
-- name: Check the containerd CRI plugin
-  inspect: { script: "ctr plugins list | grep -E '(\\.cri\\.| cri ).* error'; exit 0" }
-  when: container_runtime === 'containerd'
-  register: kubeadm_failed_plugins
-
-- name: Fail if the CRI plugin did not start
-  fail: { msg: 'the CRI plugin of containerd did not start: see journalctl -u containerd' }
-  when: (kubeadm_failed_plugins.stdout ?? '') !== ''
+- include_role: { name: cgroup_driver, tasks_from: restart }

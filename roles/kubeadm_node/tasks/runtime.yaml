@@ -22,12 +22,12 @@
 - include_role: { name: cgroup_driver }
   when: "!kubeadm_state.joined"
 
-# A change of the cgroup driver is applied later, when the kubelet restarts.
 - name: Plan the restart of the runtime
-  when: kubeadm_state.joined !== undefined && !kubeadm_changes_driver && container_runtime !== 'docker'
+  when: kubeadm_state.joined !== undefined && container_runtime !== 'docker'
   block:
     - include_role: { name: cgroup_driver, tasks_from: due }
 
+    # A change of the cgroup driver is applied later, when the kubelet restarts.
     - name: Select the nodes that need a runtime restart
       group_by: { key: kubeadm_outdated_runtimes }
-      when: cgroup_restart_due || (vars.kubeadm_proxy_written?.changed ?? false)
+      when: "!kubeadm_changes_driver && (cgroup_restart_due || (vars.kubeadm_proxy_written?.changed ?? false))"

@@ -1,0 +1,21 @@
+# Applies the settings that due.yaml has found. The caller takes one batch of nodes at a time.
+# Containers keep running while the runtime restarts, so the node is not drained.
+- name: Plan the restart
+  kube_plan_step: { action: restart, note: <%= container_runtime %> }
+  when: ansible_check_mode
+
+- include_tasks: containerd.yaml
+  when: container_runtime === 'containerd'
+
+- include_tasks: crio.yaml
+  when: container_runtime === 'crio'
+
+# containerd starts even if its CRI plugin rejects the settings.
+- name: Check the containerd CRI plugin
+  inspect: { script: "ctr plugins list | grep -E '(\\.cri\\.| cri ).* error'; exit 0" }
+  when: container_runtime === 'containerd'
+  register: cgroup_failed_plugins
+
+- name: Fail if the CRI plugin did not start
+  fail: { msg: 'the CRI plugin of containerd did not start: see journalctl -u containerd' }
+  when: (cgroup_failed_plugins.stdout ?? '') !== ''

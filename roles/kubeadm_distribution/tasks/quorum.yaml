@@ -1,0 +1,1 @@
+- include_role: { name: kubeadm_cluster, tasks_from: quorum }
