@@ -70,6 +70,8 @@ export const kubeInventoryHosts = pure(
     )
     return readHosts(input.kube_nodes, input.hostvars).map(([name, installations]) => {
       const server = input.kube_servers.includes(name)
+      // The settings of a server that is down may need its facts.
+      const isDown = installations === null && input.hostvars[name]!.kube_installation !== undefined
       const addresses = [
         ...String(input.kube_addresses[name]).split(','),
         input.hostvars[name]!.ansible_host ?? name,
@@ -77,7 +79,7 @@ export const kubeInventoryHosts = pure(
       return {
         name,
         server,
-        agent: !server || input.hostvars[name]!.kube_is_node,
+        agent: !server || isDown || input.hostvars[name]!.kube_is_node,
         addresses: [...new Set(addresses)],
         identity: identityOf(installations, cluster),
       }

@@ -60,11 +60,15 @@ export function planRemoval(request: RemovalRequest): { plan: RemovalPlan } | { 
     (leave.some(({ etcd }) => etcd) ? quorumProblem(stay, force) : undefined) ??
     (request.discard ? undefined : lossProblem(lost))
   if (problem !== undefined) return { problem }
+  // Another node may have the address of a dead one by now. Its etcd member and its firewall rules must stay.
+  const kept = new Set(stay.flatMap(({ addresses }) => addresses))
   const healthy = membersOf(stay).healthy.length
   return {
     plan: {
       apiHost,
-      leave: leave.toSorted((a, b) => Number(a.ready) - Number(b.ready)),
+      leave: leave
+        .map((node) => ({ ...node, addresses: node.addresses.filter((address) => !kept.has(address)) }))
+        .toSorted((a, b) => Number(a.ready) - Number(b.ready)),
       stopFirst: healthy >= quorumOf(membersOf(nodes).all.length) || !leave.some(({ etcd }) => etcd),
       lost,
     },

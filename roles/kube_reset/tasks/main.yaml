@@ -7,8 +7,10 @@
   when: kube_owner.state !== 'unreachable' && kube_own_facts === null
 
 # The remaining servers decide whether a host is still needed, so they are asked even if a server of this run answers.
-- include_role: { name: kube_remove, tasks_from: query-nodes }
+# Settings may need the facts of a server that is down. That counts as no answer.
+- import_role: { name: kube_remove, tasks_from: query-nodes }
   vars: { kube_outside_servers: "<%= kube_api_servers.filter(host => !ansible_play_hosts_all.includes(host)) %>" }
+  ignore_errors: true
 
 - include_role: { name: kube_volumes, tasks_from: directories }
   when: kube_owner.state !== 'unreachable'
@@ -26,9 +28,9 @@
     answers: <%= kube_reset_answers %>
     hosts: <%= kubeInventoryHosts({ kube_nodes, kube_servers, hostvars, kube_addresses, kube_distribution }) %>
     wiped: "<%= Object.fromEntries(ansible_play_hosts_all.map(host => [host, hostvars[host].kube_volume_directories?.stdout_lines ?? []])) %>"
-    foreign: <%= kubeForeignNodes({ kube_distribution, kube_servers, ansible_play_hosts, hostvars, kube_server_names, api_endpoint }) %>
+    foreign: <%= kube_foreign_nodes %>
     volumes: <%= kube_volume_list.volumes ?? omit %>
-    external_database: <%= kube_external_database %>
+    external_database: <%= Boolean(vars.ansible_limit) && vars.kube_external_database %>
     force: <%= toBool(vars.kube_reset_force ?? vars.force ?? false) %>
   run_once: true
   register: kube_reset_plan

@@ -21,12 +21,15 @@ export const nodeColumns = [
 
 /** Merges the nodes and the etcd members. Voter status comes from etcd, because a node stays Ready while its member is down. */
 export function combineAnswers(lines: readonly string[], members: readonly Member[]): ServerAnswer {
-  const nodes = lines
-    .map((line) => line.split('\t'))
-    .filter((fields) => fields.length >= 6)
-    .map(([name = '', cordoned, ready, list = '', version, labels = '', machine]): KnownNode => {
+  const rows = lines.map((line) => line.split('\t')).filter((fields) => fields.length >= 6)
+  // A member with the name of a node is no other node's, even if that one has had its address.
+  const unnamed = members.filter((member) => !rows.some(([name]) => name === member.name))
+  const nodes = rows.map(
+    ([name = '', cordoned, ready, list = '', version, labels = '', machine]): KnownNode => {
       const addresses = list.split(' ').filter(Boolean)
-      const member = members.find((each) => isMemberOf(each, { name, addresses }))
+      const member =
+        members.find((each) => each.name === name) ??
+        unnamed.find((each) => isMemberOf(each, { name, addresses }))
       return {
         name,
         addresses,
@@ -38,7 +41,8 @@ export function combineAnswers(lines: readonly string[], members: readonly Membe
         voter: member !== undefined && votes(member),
         ...(machine ? { machine } : {}),
       }
-    })
+    },
+  )
   const agentless = members
     .filter((member) => !nodes.some((node) => isMemberOf(member, node)))
     .map(({ id, name, address, learner, healthy }) => ({

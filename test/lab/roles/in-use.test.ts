@@ -245,6 +245,15 @@ describe('reset.yaml', () => {
     expect(await refusal('reset', 'confirm=yes', `--limit=${host}`)).toMatch(message)
   })
 
+  it('plans the other hosts while a server whose settings need its facts is down', async () => {
+    writeAliases('control')
+    const settings = { server_config_yaml: { 'node-ip': '<%= facts.network.default_ipv4.address %>' } }
+    writeFileSync(join(lab.dir, 'in-use-facts.json'), JSON.stringify(settings))
+    const { output } = await run('reset', `@${lab.dir}/in-use-facts.json`, '--check')
+    writeAliases()
+    expect(output).toMatch(/unreachable: control.*could not be read.*wipe worker1/s)
+  })
+
   it('shows the cluster, its hosts and its volumes before it asks, and keeps links to a data disk', async () => {
     await addVolume('mail', 'red', 'agent-1')
     await k3s.sh('agent-1', 'touch /var/lib/kubelet/state')

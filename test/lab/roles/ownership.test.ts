@@ -199,6 +199,12 @@ describe('with k3s', () => {
     expect(await fingerprints(['agent-1'])).toEqual(fingerprintsAfterMove)
   })
 
+  it('reset.yaml refuses a node of a cluster without a server in the inventory', async () => {
+    const run = await play(inventoryOf(['server-1'], ['agent-1']), 'reset', '-e', 'confirm=yes')
+    expect(failures(run)).toContain('agent-1: a node of another cluster answers at this address')
+    expectNoChanges(run)
+  })
+
   it('reset.yaml lists each cluster before asking for confirmation, then wipes them all', async () => {
     const inventory = inventoryOf(['server-1', 'server-2'], ['agent-1', 'agent-2'])
     const unconfirmed = await play(inventory, 'reset', '-e', 'confirm=no')

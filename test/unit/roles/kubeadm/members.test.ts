@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { viewCluster } from '../../../../roles/kube_cluster/lib/cluster-view.js'
 import { planRemoval } from '../../../../roles/kube_remove/lib/removal.js'
 import { limitProblem } from '../../../../roles/kube_reset/lib/guard.js'
+import { combineAnswers } from '../../../../roles/kubeadm_cluster/lib/cluster-info.js'
 import { readMembers, spareProblem } from '../../../../roles/kubeadm_cluster/lib/members.js'
 import { kubeadmLeave } from '../../../../roles/kubeadm_cluster/library/kubeadm_leave.js'
 import type { ApplyHost } from '../../../../runner/library/api.js'
@@ -108,4 +109,14 @@ it('refuses to reset a host that is an etcd member without a node', () => {
     externalDatabase: false,
   })
   expect(problem).toMatch(/s2: still a node of the remaining cluster/)
+})
+
+it('keeps the member of a server that has the address of a dead node', () => {
+  const row = (name: string, ready: string, host: string) =>
+    [name, '', ready, addressOf(host), 'v1.34.3', '{}'].join('\t')
+  const rows = [row('s1', 'True', 's1'), row('dead', 'Unknown', 's2'), row('s2', 'True', 's2')]
+  const view = viewCluster(new Map([['s1', combineAnswers(rows, [member('s1'), member('s2')])]]), [])
+  expect(planRemoval({ ...view, hosts: [], names: ['dead'], force: false })).toMatchObject({
+    plan: { leave: [{ name: 'dead', etcd: false, addresses: [] }] },
+  })
 })
