@@ -29,7 +29,10 @@ apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: { name: orders }
 spec: { accessModes: [ReadWriteOnce], storageClassName: '', volumeName: orders-disk, resources: { requests: { storage: 1Gi } } }
----
+END`)
+  // The scheduler may not retry a pod whose claim is bound just after it arrives.
+  await cluster.kubectl("wait pvc/orders '--for=jsonpath={.status.phase}=Bound' --timeout=60s")
+  await cluster.kubectl(`apply -f - <<'END'
 apiVersion: v1
 kind: Pod
 metadata: { name: orders }
