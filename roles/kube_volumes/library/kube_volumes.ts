@@ -21,7 +21,10 @@ const script = shellScript(
   'probe',
   ['kubectl', 'words'],
   `${kubectlFunction}${retryFunction}eval "set -- $words"
-retry kube get "$@"`,
+{ errors=$(retry kube get "$@" 2>&1 >&3) && exit 0; } 3>&1
+case $errors in *'have a resource type "replicas"'*) exit 0 ;; esac
+printf 'the volumes of the cluster cannot be read: %s\\n' "$(printf '%s\\n' "$errors" | tail -n 1)" >&2
+exit 1`,
 )
 
 const nodeColumns = [
@@ -32,9 +35,9 @@ const nodeColumns = [
   '{.metadata.labels}{"\\n"}{end}',
 ].join('{"\\t"}')
 
-/** Runs `kubectl get`. Returns null if the cluster has no such resource. @throws ModuleFailure */
-async function get(host: ProbeHost, given: Args, ...words: string[]): Promise<Buffer | null> {
-  const { code, stdout, stderr } = await host.query(
+/** Runs `kubectl get`. The output is empty if the cluster has no Longhorn, and so no resource `replicas`. */
+async function get(host: ProbeHost, given: Args, ...words: string[]): Promise<Buffer> {
+  const { stdout } = await host.query(
     script(
       {
         kubectl: kubectlLine(given.kubectl),
@@ -43,14 +46,10 @@ async function get(host: ProbeHost, given: Args, ...words: string[]): Promise<Bu
       { timeoutMs: (given.timeout * 2 + 30) * 1000 },
     ),
   )
-  if (code === 0) return stdout
-  const reason = outputLines(stderr).at(-1) ?? `exit code ${code}`
-  if (reason.includes('have a resource type "replicas"')) return null
-  throw new ModuleFailure(`the volumes of the cluster cannot be read: ${reason}`)
+  return stdout
 }
 
-const itemsOf = <Item>(json: Buffer | null): Item[] =>
-  json === null ? [] : JSON.parse(outputText(json)).items
+const itemsOf = <Item>(json: Buffer): Item[] => (json.length === 0 ? [] : JSON.parse(outputText(json)).items)
 
 function parseNode(line: string): StorageNode {
   const [name = '', created = '', cordoned, ready, labels] = line.split('\t')
@@ -74,11 +73,9 @@ export const kubeVolumes = defineModule({
   async probe(host, given: Args) {
     const volumes = itemsOf<PersistentVolume>(await get(host, given, 'persistentvolumes', '-o', 'json'))
     const replicas = await get(host, given, 'replicas.longhorn.io', '--all-namespaces', '-o', 'json')
-    if (replicas === null && volumes.some(isLonghorn))
+    if (replicas.length === 0 && volumes.some(isLonghorn))
       throw new ModuleFailure('the cluster has volumes of Longhorn, but their replicas cannot be read')
-    const nodes = outputLines((await get(host, given, 'nodes', '-o', `jsonpath=${nodeColumns}`))!).map(
-      parseNode,
-    )
+    const nodes = outputLines(await get(host, given, 'nodes', '-o', `jsonpath=${nodeColumns}`)).map(parseNode)
     return {
       volumes: volumesOf(volumes, itemsOf<Replica>(replicas), nodes),
       nodes: nodes.map(({ name }) => name),
