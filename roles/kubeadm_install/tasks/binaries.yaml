@@ -1,7 +1,8 @@
 - name: Download the binaries
   get_url:
     url: <%= kubeadm_download %>
-    checksum: sha256:<%= kubeadm_download %>.sha256
+    # Check mode has not installed curl on a bare host.
+    checksum: "<%= ansible_check_mode && facts.kubeadm.missing.includes('curl') ? omit : `sha256:${kubeadm_download}.sha256` %>"
     dest: <%= kubeadm_release_dir %>/<%= item %>
     mode: '0755'
     timeout: <%= 30 * cluster_timeout_factor %>
