@@ -208,7 +208,7 @@ files() {
     esac
   done
   existing "$bin"/k3s "$bin"/k3s-killall.sh "$bin"/k3s-uninstall.sh "$bin"/k3s-agent-uninstall.sh
-  should_keep releases || existing "$bin"/k3s-v[0-9]*
+  should_keep releases || existing "$bin"/k3s-v[0-9]*.[0-9]*.[0-9]*[+-]k3s[0-9]*
   existing "$root"/run/k3s "$root"/run/flannel
   for folder in "$data" "$location"; do
     if is_data_dir "$folder"; then

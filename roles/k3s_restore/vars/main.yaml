@@ -87,7 +87,8 @@ k3s_inventory_names: <%= k3s_nodes.filter(host => !k3s_lost.includes(host)).map(
 k3s_restored_nodes: <%= fromJson(vars.k3s_nodes_after?.stdout || '{"items":[]}').items.map(node => node.metadata) %>
 k3s_stale_nodes: <%= k3s_restored_nodes.map(node => node.name).filter(name => !k3s_inventory_names.includes(name)) %>
 # A host that was not read, and has no node of its name, may be any of these nodes.
-k3s_deletes_stale: <%= delete_stale && k3s_nodes.every(host => k3s_lost.includes(host) || hostvars[host].k3s_restore_node_name || k3s_restored_nodes.some(node => node.name === host.toLowerCase())) %>
+k3s_deletes_stale: <%= delete_stale && k3s_unnamed_hosts.every(host => k3s_restored_nodes.some(node => node.name === host.toLowerCase())) %>
+k3s_unnamed_hosts: <%= k3s_nodes.filter(host => !k3s_lost.includes(host) && hostvars[host].k3s_restore_node_name === undefined) %>
 # Messages.
 k3s_restore_problem: <%= k3sRestoreProblem({ k3s_external_database, backup, from, snapshot, k3s_servers }) %>
 k3s_restore_roles_problem: >-

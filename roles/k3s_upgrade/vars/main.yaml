@@ -43,9 +43,10 @@ k3s_upgrade_settings: >-
     k3s_server_config, k3s_servers, inventory_hostname, ansible_play_hosts, hostvars, k3s_has_cluster, k3s_settings_host,
     k3s_settings_server, k3s_upgrade_hosts
   }) %>
-# Skip the check on agents that tsplay manages, where the inventory is authoritative. A role mismatch is reported separately.
+# Skip the check on agents that tsplay manages, where the inventory is authoritative for all but the node name. A role mismatch is reported separately.
 k3s_may_lose_settings: >-
-  <%= facts.k3s.role === (kube_is_server ? 'server' : 'agent') && !k3s_keeps_settings && (kube_is_server || !facts.k3s.managed || facts.k3s.node !== k3s_node_name) %>
+  <%= facts.k3s.role === (kube_is_server ? 'server' : 'agent') && !k3s_keeps_settings && !k3s_is_known_agent %>
+k3s_is_known_agent: <%= !kube_is_server && facts.k3s.managed && facts.k3s.node === k3s_node_name %>
 
 k3s_upgrade_membership:
   installed: <%= facts.k3s.role %>

@@ -19,8 +19,9 @@
   when: kube_node_before.node !== null
   # Pods without a controller would be lost. In that case the drain is skipped, and all pods keep running during the restart.
   # A caller that stops the pods anyway sets kube_stops_pods.
-  failed_when: >-
-    kube_node_drained.failed && (cluster_upgrade_drain === 'always' || vars.kube_stops_pods === true || !/declare no controller/.test(kube_node_drained.stderr ?? ''))
+  failed_when:
+    - kube_node_drained.failed
+    - cluster_upgrade_drain === 'always' || vars.kube_stops_pods === true || !/declare no controller/.test(kube_node_drained.stderr ?? '')
   register: kube_node_drained
 
 - name: Report why the node was not drained

@@ -12,7 +12,7 @@ import {
   playWatched,
   readInventory,
   writeInventory,
-} from './play.js'
+} from '../roles/play.js'
 
 // A cluster with volumes, whose inventory names, SSH aliases, host names and node names all differ. The tests build on each other.
 const lab = openLab(ourLabDir())

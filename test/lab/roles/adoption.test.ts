@@ -107,7 +107,8 @@ it('cluster.yaml refuses a minimal inventory, and prints the missing lines', asy
       '    - CONTAINERD_HTTPS_PROXY=http://127.0.0.1:3128',
     ].join('\n'),
   )
-  expect(failures(refused)).toContain('node-name: worker → agent-1')
+  // The node keeps its name without a setting.
+  expect(failures(refused)).not.toContain('node-name')
   expect(refused.output).not.toContain(token)
   expect([changes(refused), await Promise.all([units(), processes()])]).toEqual([
     { 'server-1': 0, 'agent-1': 0 },
