@@ -9,7 +9,8 @@
   environment: <%= kubeadm_download_environment %>
   vars: { kubeadm_download: '<%= kubeadm_mirror %>/<%= kubeadm_release %>/bin/linux/<%= facts.arch %>/<%= item %>' }
   loop: <%= kubeadm_missing_programs %>
-  when: kubeadm_airgap_dir === null
+  # In check mode, node_prep has not installed curl, which reads the checksums.
+  when: kubeadm_airgap_dir === null && !(ansible_check_mode && facts.kubeadm.missing.includes('curl'))
 
 - name: Copy the binaries
   copy:

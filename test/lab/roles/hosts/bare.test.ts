@@ -8,7 +8,7 @@ import { afterAll, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { k3sHosts } from '../../k3s/hosts.js'
 import { openLab } from '../../lab.js'
 import { ourLabDir } from '../../ours.js'
-import { failures, play } from '../play.js'
+import { failures, play, readInventory, writeInventory } from '../play.js'
 
 // The optional steps on a host without curl and iptables. life/life.test.ts runs the main ones on such hosts.
 const host = 'server-1'
@@ -40,6 +40,23 @@ async function serve(contentOf: (url: string) => Buffer | string): Promise<strin
 
 beforeEach(() => lab.fresh(host))
 afterAll(() => lab.fresh(host))
+
+it('a kubeadm cluster with downloaded binaries is predicted in check mode', async () => {
+  const inventory = readInventory(lab)
+  const { children, vars } = inventory.k3s_cluster
+  children.server.hosts = { [host]: children.server.hosts[host]! }
+  children.agent.hosts = {}
+  const { airgap_dir: _, k3s_version: __, ...login } = vars
+  inventory.k3s_cluster.vars = {
+    ...login,
+    distribution: 'kubeadm',
+    kubeadm_version: 'v1.33.4',
+    kubeadm_install: 'binaries',
+    kubeadm_mirror: await serve(() => 'a'.repeat(64)),
+    kubeadm_pod_network: 'bridge',
+  }
+  expect(failures(await play(writeInventory(lab, 'bare-kubeadm', inventory), 'cluster', '--check'))).toBe('')
+})
 
 it('reset removes the rules that k3s has made with its own iptables', async () => {
   await lab.install(host, 'iptables')
