@@ -9,8 +9,7 @@
   environment: <%= kubeadm_download_environment %>
   vars: { kubeadm_download: '<%= kubeadm_mirror %>/<%= kubeadm_release %>/bin/linux/<%= facts.arch %>/<%= item %>' }
   loop: <%= kubeadm_missing_programs %>
-  # In check mode, node_prep has not installed curl, which reads the checksums.
-  when: kubeadm_airgap_dir === null && !(ansible_check_mode && facts.kubeadm.missing.includes('curl'))
+  when: kubeadm_airgap_dir === null
 
 - name: Copy the binaries
   copy:

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { installerUnit, pem, unitPath } from '../../unit/roles/adoption/installation.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
@@ -45,5 +45,18 @@ describe.each(shellNames)('under %s', (shell) => {
       other: null,
     })
     expect(JSON.stringify(fields)).not.toContain('hush')
+  })
+
+  test('k3s_user_kubeconfig adds and removes its copy beside the kubeconfig of the user', async () => {
+    const files = async () => (await lab.exec('server-1', 'tail -n +1 .kube/* .bashrc')).stdout
+    await lab.exec('server-1', 'mkdir -p .kube && echo "# mine" >.kube/config')
+    const before = await files()
+    const host = await connectWithShell(lab, 'server-1', shell, false)
+    onTestFinished(() => host.close())
+    const admin = 'apiVersion: v1\nkind: Config\n'
+    await runOn(host, 'k3s_user_kubeconfig', { admin }, true)
+    expect(await files()).toMatch(/# mine\n[\s\S]*tsplay-k3s.yaml <==\napiVersion/)
+    await runOn(host, 'k3s_user_kubeconfig', { admin, state: 'absent' }, true)
+    expect(await files()).toBe(before)
   })
 })

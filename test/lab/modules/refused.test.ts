@@ -154,7 +154,7 @@ const unlisted: Readonly<Record<string, string>> = {
     ...['apk', 'dnf', 'pacman', 'zypper', 'rpm_key', 'zypper_repository', 'seboolean', 'seport', 'selinux'],
     ...['firewalld', 'helm', 'helm_repository', 'k8s', 'k8s_info', 'k8s_manifest', 'k8s_node', 'k8s_wait'],
     ...['k3s_docker_cluster', 'k3s_docker_remove', 'node_conformance_host'],
-    ...['helm_info', 'k8s_drain', 'k8s_scale'],
+    ...['helm_info', 'k8s_drain', 'k8s_scale', 'kube_volumes'],
     ...['k3s_cluster_info', 'k3s_command', 'k3s_start', 'mysql_db', 'mysql_query', 'mysql_user'],
     ...['mysql_variables', 'postgresql_db', 'postgresql_ext', 'postgresql_privs', 'postgresql_query'],
     ...['postgresql_user', 'kubeadm_cluster_info', 'kubeadm_leave', 'kubeadm_quorum', 'kubeadm_step'],
@@ -162,6 +162,9 @@ const unlisted: Readonly<Record<string, string>> = {
   ...exempt('refuses nothing but wrong arguments, which are found before the run', [
     ...['apt_repository', 'deb822_repository', 'yum_repository', 'debconf', 'dpkg_selections', 'hostname'],
     ...['known_hosts', 'nftables', 'host_lock', 'reboot', 'synchronize', 'htpasswd'],
+  ]),
+  ...exempt('warns instead of failing, because kubectl for the login user is optional', [
+    'k3s_user_kubeconfig',
   ]),
   ...exempt('only reads, and tells what is there', [
     ...['inspect', 'k3s_key_check', 'kube_installation'],

@@ -15,10 +15,11 @@ export async function connectWithShell(
   lab: Lab,
   name: string,
   shell: (typeof shellNames)[number],
+  asRoot = true,
 ): Promise<LabModuleHost> {
   const { root } = lab.hosts.find((host) => host.name === name)!
   const busybox = join(root, 'usr/bin/busybox')
   if (!existsSync(busybox)) copyFileSync('/usr/bin/busybox', busybox)
   await lab.exec(name, `sudo ln -sf ${shell} /bin/sh`)
-  return connectLabHost(lab, name)
+  return connectLabHost(lab, name, asRoot)
 }

@@ -157,6 +157,8 @@ const exemptModules: Readonly<Record<string, string>> = {
   k8s_manifest: 'asks the cluster: test/lab/modules/k8s.test.ts has a kubectl that fails',
   k8s_node: 'as k8s_manifest',
   k8s_wait: 'as k8s_manifest',
+  k3s_user_kubeconfig: 'takes no path, and warns of a home that it cannot use',
+  kube_volumes: 'asks the cluster',
   kubeadm_cluster_info: 'asks the cluster',
   kube_installation: 'takes no path, and names a file that it may not read in its result',
   kubeadm_cluster_settings: 'asks the cluster',

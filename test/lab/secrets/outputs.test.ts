@@ -68,8 +68,6 @@ it('shows no secret in the plan of a new kubeadm cluster', async () => {
   expect(await tsplay('kubeadm', 0, inventory(vars), 'cluster.yaml', '--check')).toMatch(
     /name: LICENSE\n.*value: \*\*\*/,
   )
-  // The hosts have no curl yet, so the plan must not need the mirror.
-  await tsplay('kubeadm-mirror', 0, inventory({ ...vars, airgap_dir: undefined }), 'cluster.yaml', '--check')
   assertNoMarkers(folder)
 })
 

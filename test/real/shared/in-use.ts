@@ -74,7 +74,10 @@ export async function volumes(cluster: AnyCluster): Promise<void> {
 export async function renamed(cluster: AnyCluster): Promise<void> {
   const before = await nodeNames(cluster)
   const unit = isKubeadm(cluster) ? 'kubelet' : 'k3s-agent'
-  await cluster.sh('agent-1', `echo 127.0.1.1 agent-1.lab.example >>/etc/hosts; hostname agent-1.lab.example && systemctl restart ${unit}`)
+  await cluster.sh(
+    'agent-1',
+    `echo 127.0.1.1 agent-1.lab.example >>/etc/hosts; hostname agent-1.lab.example && systemctl restart ${unit}`,
+  )
   assert.match(await cluster.play('cluster'), /no changes on/)
   assert.match(await cluster.play('scale', 'prune=true'), /no changes on/)
   assert.equal(await nodeNames(cluster), before)

@@ -37,6 +37,7 @@ for (const name of [
   'min_days',
   'kube_idle_files',
   'node_prep_advertised',
+  'node_prep_selinux_key',
   'registries_config_yaml',
 ])
   k3sNames.delete(name)

@@ -1,0 +1,78 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { shellNames } from '../../../lab/modules/shells.js'
+import { useApiServer } from '../../../support/kubernetes.js'
+
+// The tests build on each other: the cluster first has no Longhorn.
+const { run, kubectl, setStatus, home } = useApiServer()
+
+async function apply(...items: object[]): Promise<void> {
+  const file = join(home(), 'objects.json')
+  writeFileSync(file, items.map((item) => JSON.stringify(item)).join('\n'))
+  await kubectl('apply', '--validate=false', '-f', file)
+}
+
+const node = (name: string) => ({
+  apiVersion: 'v1',
+  kind: 'Node',
+  metadata: { name, labels: { disk: name } },
+})
+const volume = (name: string, spec: object) => ({
+  ...{ apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name } },
+  spec: {
+    capacity: { storage: '1Gi' },
+    accessModes: ['ReadWriteOnce'],
+    claimRef: { namespace: 'shop', name },
+    ...spec,
+  },
+})
+const read = async (shell = 'dash', command = 'kubectl') =>
+  (await run('kube_volumes', { kubectl: command }, { shell })).fields
+
+test.each(shellNames)('kube_volumes finds the node of a local volume, under %s', async (shell) => {
+  const nodeSelectorTerms = [{ matchExpressions: [{ key: 'disk', operator: 'In', values: ['a'] }] }]
+  await apply(
+    node('a'),
+    node('b'),
+    volume('orders', { local: { path: '/srv' }, nodeAffinity: { required: { nodeSelectorTerms } } }),
+  )
+  expect(await read(shell)).toMatchObject({
+    nodes: ['a', 'b'],
+    volumes: [{ claim: 'shop/orders', kind: 'node', path: '/srv', nodes: ['a'] }],
+  })
+})
+
+test('kube_volumes fails if it cannot read the volumes, or the replicas of Longhorn', async () => {
+  await expect(read('dash', 'kubectl --as=nobody')).rejects.toThrow(
+    /volumes of the cluster cannot be read.*forbidden/,
+  )
+  await apply(volume('media', { csi: { driver: 'driver.longhorn.io', volumeHandle: 'v' } }))
+  await expect(read()).rejects.toThrow('their replicas cannot be read')
+})
+
+test('kube_volumes counts the replicas of Longhorn on Ready nodes', async () => {
+  const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
+  await apply({
+    ...{ apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition' },
+    metadata: { name: 'replicas.longhorn.io' },
+    spec: {
+      ...{ group: 'longhorn.io', scope: 'Namespaced', names: { kind: 'Replica', plural: 'replicas' } },
+      versions: [{ name: 'v1beta2', served: true, storage: true, schema }],
+    },
+  })
+  await kubectl('wait', '--for=condition=Established', 'crd/replicas.longhorn.io')
+  const replica = (nodeID: string) => ({
+    ...{
+      apiVersion: 'longhorn.io/v1beta2',
+      kind: 'Replica',
+      metadata: { name: nodeID, namespace: 'kube-system' },
+    },
+    spec: { volumeName: 'v', nodeID, healthyAt: '2026-01-01T00:00:00Z', failedAt: '' },
+  })
+  await apply(replica('a'), replica('b'))
+  await setStatus('node/b', { conditions: [{ type: 'Ready', status: 'True' }] })
+  expect((await read()).volumes).toContainEqual(
+    expect.objectContaining({ claim: 'shop/media', kind: 'longhorn', nodes: ['a', 'b'], keepers: ['b'] }),
+  )
+})
