@@ -2,7 +2,7 @@ import { pure } from 'tsplay'
 import { toYaml } from 'tsplay/kit'
 import { k3sChannelRelease } from 'tsplay/roles/k3s_cluster/functions/release-choice.js'
 import type { HostFacts, PodSecurity, ServiceFile } from 'tsplay/roles/k3s_cluster/lib/types.js'
-import type { Settings, Text, UfwRule } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 // These functions exist for users' copies of older roles. The shipped roles implement the same logic in vars/.
 
@@ -181,20 +181,3 @@ export const k3sStateOfLines = pure((result?: { stdout_lines?: readonly string[]
   const [digest, loaded, stage] = result.stdout_lines
   return { outdated: digest !== loaded, ready: stage === 'ready' }
 })
-
-/** Whether ufw allows SSH, by port or by application name. */
-export const k3sAllowsSsh = pure(
-  ({
-    firewall_now: present,
-    firewall_ssh_port: port,
-  }: {
-    firewall_now: { rules: readonly UfwRule[] }
-    firewall_ssh_port: number
-  }) =>
-    present.rules.some(
-      (rule) =>
-        ['allow', 'limit'].includes(rule.action) &&
-        rule.direction === 'in' &&
-        (['ssh', 'openssh'].includes(rule.app.toLowerCase()) || rule.port.split(',').includes(String(port))),
-    ),
-)

@@ -6,6 +6,7 @@ import {
   kubeRuntimeQuery,
 } from 'tsplay/roles/cgroup_driver/functions/runtime.js'
 import {
+  kubeAllowsSsh,
   kubeFirewallPeers,
   kubeLoadBalancers,
   kubeMissingRules,
@@ -54,6 +55,7 @@ function translate(vars: Readonly<Record<string, unknown>>): unknown {
 const withLegacyNames = (call: (input: never) => unknown) =>
   pure((vars: Readonly<Record<string, unknown>>) => call(translate(vars) as never))
 
+export const k3sAllowsSsh = withLegacyNames(kubeAllowsSsh)
 export const k3sAnswerErrors = withLegacyNames(kubeAnswerErrors)
 export const k3sAnswers = withLegacyNames(kubeAnswers)
 export const k3sBootFiles = withLegacyNames(kubeBootFiles)

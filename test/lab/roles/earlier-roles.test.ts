@@ -11,7 +11,8 @@ import { changes, failures, playWatched, readInventory, root, writeInventory } f
 
 const lab = openLab(ourLabDir())
 const projects = mkdtempSync(join(tmpdir(), 'tsplay-copies-'))
-const freshHosts = () => Promise.all(['server-1', 'agent-1'].map((host) => lab.fresh(host)))
+const hosts = ['server-1', 'agent-1']
+const freshHosts = () => Promise.all(hosts.map((host) => lab.fresh(host)))
 let inventory: string
 
 beforeAll(() => {
@@ -36,6 +37,7 @@ const copies: readonly Copy[] = [
 ]
 const nightlyCopies: readonly Copy[] = [
   ['198d1ad6', ['playbooks']],
+  ['768b2395', ['playbooks']],
   ...eachRole('21e45395', ['cgroup_driver', 'k3s_agent', 'k3s_server', 'node_prep', 'preflight']),
   ...eachRole('198d1ad6', ['k3s_addons', 'k3s_distribution', 'k3s_server', 'k3s_service', 'kube_cluster']),
   ['198d1ad6', ['roles/node_prep', 'roles/container_runtime']],
@@ -45,6 +47,8 @@ it.each(isNightly ? [...copies, ...nightlyCopies] : copies)(
   'a project with files copied from commit %s (%j) creates a cluster',
   async (commit, paths) => {
     await freshHosts()
+    // The earlier roles need a firewall program.
+    if (paths.includes('roles')) await Promise.all(hosts.map((host) => lab.install(host, 'nftables')))
     const cwd = copyFromRelease(commit, mkdtempSync(join(projects, 'project-')), paths)
     const playbook = join(paths.includes('playbooks') ? cwd : root, 'playbooks/cluster.yaml')
     const run = () => playWatched(inventory, playbook, [], { cwd })
