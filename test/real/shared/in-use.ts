@@ -12,7 +12,7 @@ const readOrder = (cluster: AnyCluster) => cluster.kubectl('exec orders -- cat /
 
 /** Binds a claim to a directory of a node, and starts a pod without a controller that writes a file there. */
 async function createVolume(cluster: AnyCluster, node: string): Promise<void> {
-  await cluster.sh(node, `mkdir -p ${directoryOf(cluster)}`)
+  await cluster.sh(node, `rm -rf ${directoryOf(cluster)} && mkdir -p ${directoryOf(cluster)}`)
   await cluster.kubectl(`apply -f - <<'END'
 apiVersion: v1
 kind: PersistentVolume
