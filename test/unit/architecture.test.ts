@@ -193,7 +193,7 @@ function expressionsIn(text: string): { readonly source: string; readonly line: 
 
 describe('roles and playbooks', () => {
   /** Whether the expression is a call that only passes variables. Such a call may have any length. */
-  const isPlainCall = (source: string) => /^\w+\(\{(\s*\w+(: (vars\.)?\w+)?,?)+\s*\}\)$/.test(source)
+  const isPlainCall = (source: string) => /^\w+\(\{(\s*\w+\b(: (vars\.)?\w+\b)?,?)+\s*\}\)$/.test(source)
 
   it('import only tsplay, Node.js and shipped roles, and no two roles import each other', () => {
     const edges = readModules(join(root, 'roles')).flatMap(({ path, imports }) =>
