@@ -6,7 +6,7 @@
   become: true
   gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
-  gather_subset: [min]
+  gather_subset: [min, kubeadm]
   vars: { kubeadm_selected: <%= kube_joining %> }
   roles: [kubeadm_cluster]
   tasks:
