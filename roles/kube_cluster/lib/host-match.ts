@@ -23,6 +23,7 @@ export interface Registered {
   readonly name: string
   readonly addresses: readonly string[]
   readonly machine?: string | null | undefined
+  readonly ready?: boolean
   /** Set for an etcd member without a Node object. */
   readonly member?: object | null
 }
@@ -42,9 +43,12 @@ const rules: readonly ((host: InventoryHost, node: Registered) => boolean)[] = [
   (host, node) => !host.identity && host.name.toLowerCase() === node.name,
   (host, node) =>
     (!host.identity || (!!node.member && host.server && host.identity.joined)) && sharesAddress(host, node),
-  // A reinstalled host takes the place of its former node.
+  // A reinstalled host takes the place of its former node. A working node elsewhere only has the same host name.
+  (host, node) => host.identity?.joined === false && host.name.toLowerCase() === node.name,
   (host, node) =>
-    host.identity?.joined === false && [host.name.toLowerCase(), host.identity.node].includes(node.name),
+    host.identity?.joined === false &&
+    host.identity.node === node.name &&
+    (!node.ready || sharesAddress(host, node)),
 ]
 
 /** Adds to each node its inventory host, or null. No host gets two nodes. */
