@@ -28,7 +28,8 @@ const harmlessVariable = new RegExp(
   'i',
 )
 
-const isEmptyOrFlag = /^(?:true|false|null|~|\{\}|\[\]|\*\*\*|)$/i
+/** Also matches the placeholders of check mode, such as "(the token of a, once it runs)". */
+const isEmptyOrFlag = /^(?:true|false|null|~|\{\}|\[\]|\*\*\*|\(the [^()]+\)|)$/i
 const isPathOrQuantity = /^(?:\/[\w./-]*|(?:[\d.]+[hms])+|\d{1,4}|(?:true|false),.*)$/
 
 /** Turns `a.adminPassword` and `ADMIN_PASSWORD` into `admin-password`. */

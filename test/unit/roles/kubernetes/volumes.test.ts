@@ -44,8 +44,8 @@ test.each(shellNames)('kube_volumes finds the node of a local volume, under %s',
 })
 
 test('kube_volumes fails if it cannot read the volumes, or the replicas of Longhorn', async () => {
-  await expect(read('dash', 'kubectl --as=nobody')).rejects.toThrow(
-    /volumes of the cluster cannot be read.*forbidden/,
+  await expect(read('dash', 'kubectl --token=wrong')).rejects.toThrow(
+    /volumes of the cluster cannot be read.*logged in/,
   )
   await apply(volume('media', { csi: { driver: 'driver.longhorn.io', volumeHandle: 'v' } }))
   await expect(read()).rejects.toThrow('their replicas cannot be read')
