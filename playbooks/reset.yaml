@@ -41,7 +41,7 @@
     - name: Check the name of the cluster
       assert:
         that: "['yes', true, cluster_context].includes(vars.confirm) || vars.typed_name === cluster_context"
-        fail_msg: the answer is not the name of the cluster, <%= cluster_context %>. Nothing was changed
+        fail_msg: the answer is not the name of the cluster. Nothing was changed. Its name is <%= cluster_context %>
       run_once: true
       when: vars.confirm !== undefined || !ansible_check_mode
 

@@ -5,7 +5,7 @@ import type { Volume } from 'tsplay/roles/kube_volumes/lib/volumes.js'
 /** A host to reset. */
 export interface WipedHost {
   readonly name: string
-  /** The name of its node, if it has one. */
+  /** The name of its node, if it has one. It is a guess for a host that could not be read. */
   readonly node: string | undefined
   /** The output of kube_volumes/files/directories.sh. */
   readonly directories: readonly string[]

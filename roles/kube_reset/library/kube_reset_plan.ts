@@ -44,7 +44,11 @@ export const kubeResetPlanModule = defineControl({
       )
     const wipedHosts = hosts
       .filter((host) => Object.hasOwn(wiped, host.name))
-      .map((host) => ({ name: host.name, node: joinedAs(host), directories: wiped[host.name]! }))
+      .map((host) => ({
+        name: host.name,
+        node: host.identity ? joinedAs(host) : host.name.toLowerCase(),
+        directories: wiped[host.name]!,
+      }))
     return {
       fields: { lines: [...volumeLines(wipedHosts, volumes), ...problems.map((text) => `forced: ${text}`)] },
     }

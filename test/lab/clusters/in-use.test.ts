@@ -249,7 +249,7 @@ describe('reset.yaml', () => {
     writeAliases('control')
     const settings = { server_config_yaml: { 'node-ip': '<%= facts.network.default_ipv4.address %>' } }
     writeFileSync(join(lab.dir, 'in-use-facts.json'), JSON.stringify(settings))
-    const { output } = await run('reset', `@${lab.dir}/in-use-facts.json`, '--check')
+    const { output } = await run('reset', `@${lab.dir}/in-use-facts.json`, '--template-extra-vars', '--check')
     writeAliases()
     expect(output).toMatch(/unreachable: control.*could not be read.*wipe worker1/s)
   })
