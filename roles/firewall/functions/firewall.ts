@@ -148,7 +148,7 @@ export const kubeAllowsSsh = pure(
     firewall_now: present,
     firewall_ssh_port: port,
   }: {
-    firewall_now: { rules: readonly UfwRule[] }
+    firewall_now: { rules: readonly (UfwRule & { app: string })[] }
     firewall_ssh_port: number
   }) =>
     present.rules.some(

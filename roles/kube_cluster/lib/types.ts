@@ -96,13 +96,6 @@ export interface NftRule {
   readonly rule: string
 }
 
-export interface UfwRule {
-  readonly action: string
-  readonly direction: string
-  readonly app: string
-  readonly port: string
-}
-
 /** The result of the module kube_removal_plan. */
 export interface Removal {
   readonly api_host: string

@@ -21,10 +21,11 @@ const script = shellScript(
   'probe',
   ['kubectl', 'words'],
   `${kubectlFunction}${retryFunction}eval "set -- $words"
-{ errors=$(retry kube get "$@" 2>&1 >&3) && exit 0; } 3>&1
-case $errors in *'have a resource type "replicas"'*) exit 0 ;; esac
-printf 'the volumes of the cluster cannot be read: %s\\n' "$(printf '%s\\n' "$errors" | tail -n 1)" >&2
-exit 1`,
+if ! { errors=$(retry kube get "$@" 2>&1 >&3); } 3>&1; then
+  case $errors in *'have a resource type "replicas"'*) exit 0 ;; esac
+  printf 'the volumes of the cluster cannot be read: %s\\n' "$(printf '%s\\n' "$errors" | tail -n 1)" >&2
+  exit 1
+fi`,
 )
 
 const nodeColumns = [
