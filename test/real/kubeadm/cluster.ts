@@ -26,7 +26,12 @@ export class Cluster {
     rmSync(this.dir, { recursive: true, force: true })
     mkdirSync(this.dir, { mode: 0o700 })
     this.save(readCluster(this.lab.inventoryPath))
-    this.set({ firewall_enable: true, cluster_drain: { timeout: 120 }, kubeadm_timeout: 180 })
+    this.set({
+      firewall_enable: true,
+      firewall_kind: 'ufw',
+      cluster_drain: { timeout: 120 },
+      kubeadm_timeout: 180,
+    })
     this.setGroups(servers, agents)
   }
 
