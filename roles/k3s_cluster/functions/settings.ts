@@ -3,6 +3,7 @@ import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { readFlags } from '../lib/flags.js'
 import { settingsAfter } from '../lib/installation/changes.js'
 import type { Installation } from '../lib/installation/read.js'
+import { registrationFile } from '../lib/installation/script.js'
 import { isMasked, maskSecrets } from '../lib/installation/secrets.js'
 import { readEnvironment } from '../lib/installation/service.js'
 import { type Effective, listOf, mergeSources } from '../lib/installation/settings.js'
@@ -57,7 +58,7 @@ export const k3sNextSettings = pure(
   }): Effective => {
     const kept = input.kube_own_facts?.k3s?.kept
     const others = kept?.drop_ins.filter(({ name }) => !name.includes('-tsplay-registration')) ?? []
-    const dropIns = [{ name: '00-tsplay-registration.yaml', settings: input.k3s_registration }, ...others]
+    const dropIns = [{ name: registrationFile, settings: input.k3s_registration }, ...others]
     return settingsAfter(
       generatedConfig(input.k3s_wanted_config, input.k3s_args, input.k3s_environment_given),
       {
