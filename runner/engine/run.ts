@@ -1,6 +1,8 @@
 import { InputError } from '../errors.js'
 import { type ExitCode, exitCodeOf, exitCodes } from '../exit-codes.js'
-import { EvaluationError } from '../expression/compiled.js'
+import { type Compiled, EvaluationError } from '../expression/compiled.js'
+import { hostVarsName } from '../expression/javascript/names.js'
+import { isJinja } from '../expression/language.js'
 import { resolvePattern } from '../inventory/index.js'
 import { addHostModule } from '../modules/control/add-host.js'
 import { groupByModule } from '../modules/control/group-by.js'
@@ -75,8 +77,8 @@ export async function beforeRun(run: Run) {
 }
 
 /**
- * Resolves the hosts of a play before the run. Returns undefined if the pattern has an unknown name that an earlier play
- * may add, through `add_host`, `group_by`, `refresh_inventory` or a dynamic include.
+ * Resolves the hosts of a play before the run. Returns undefined if the pattern reads a value that an earlier play may set, or
+ * has an unknown name that one may add, through `add_host`, `group_by`, `refresh_inventory` or a dynamic include.
  */
 function knownHosts(run: Run, index: number): readonly string[] | undefined {
   const { plays } = run.plan
@@ -90,6 +92,7 @@ function knownHosts(run: Run, index: number): readonly string[] | undefined {
     return mayGrow && hasAbsent ? undefined : names
   } catch (error) {
     if (mayGrow && error instanceof InputError) return undefined
+    if (error instanceof EvaluationError && index > 0 && readsHostVars(run, plays[index]!)) return undefined
     throw error
   }
 }
@@ -120,6 +123,10 @@ async function runPlays(
       return { targetedHosts, isComplete: false }
     }
     const names = currentHosts(run, play, hosts[index])
+    if (names instanceof EvaluationError) {
+      failHosts(run, activeHosts(run, [...targetedHosts]), names)
+      return { targetedHosts, isComplete: false }
+    }
     for (const name of names) targetedHosts.add(name)
     const active = activeHosts(run, names)
     if (run.stop.aborted) return { targetedHosts, isComplete: false }
@@ -199,15 +206,40 @@ function reportSkipped({ plan, emit }: Run, failed: number): void {
   emit({ type: 'message', level: 'warning', text: `${playbook} failed: ${[...rest].join(', ')} skipped` })
 }
 
-/** Returns a play's hosts, resolving them again if the inventory has changed. An unknown name then matches no host. */
-function currentHosts(run: Run, play: Play, known: readonly string[] | undefined): readonly string[] {
-  if (known && !run.inventory.hasChanged) return known
+/**
+ * Returns a play's hosts, resolving them again if they depend on the run. An unknown name then matches no host.
+ * An error in the expression is returned, so that it fails the run.
+ */
+function currentHosts(
+  run: Run,
+  play: Play,
+  known: readonly string[] | undefined,
+): readonly string[] | EvaluationError {
+  if (known && !run.inventory.hasChanged && !readsHostVars(run, play)) return known
   try {
     return playHosts(run, play)
   } catch (error) {
-    if (error instanceof InputError || error instanceof EvaluationError) return []
+    if (error instanceof InputError) return []
+    if (error instanceof EvaluationError) return error
     throw error
   }
+}
+
+/** Whether a play's `hosts` reads `hostvars`, directly or through variables. Its value may then change during the run. */
+function readsHostVars(run: Run, play: Play): boolean {
+  // Shards cannot read each other's hosts.
+  if (run.options.shard) return false
+  const names = new Set(namesIn(play.hosts))
+  for (const name of names)
+    for (const { vars } of play.layers) for (const read of namesIn(vars.get(name)?.value)) names.add(read)
+  return names.has(hostVarsName)
+}
+
+/** Returns the names that a value may read. A Jinja file lists none, so each word of its text counts. */
+function namesIn(value: Compiled | undefined): Iterable<string> {
+  const span = value?.constant ? undefined : value?.span
+  if (!span || !isJinja(span.file)) return value?.names ?? []
+  return span.file.text.slice(span.start, span.end).match(/\w+/g) ?? []
 }
 
 /** Registers connection passwords and the roles' secret variables, so that all further output masks them. */

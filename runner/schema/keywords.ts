@@ -87,7 +87,10 @@ export const keywordDocs: Readonly<Record<string, readonly [Schema, string]>> = 
   role: [text, 'Name of the role.'],
   roles: [{ $ref: '#/definitions/roles' }, 'Roles to run, in this order.'],
   run_once: [boolean, 'Run on the first host of the batch only.'],
-  serial: [list(number), 'Hosts in a batch: a number, a percentage, or a list of them.'],
+  serial: [
+    { anyOf: [list(number), { type: 'array', items: { type: 'array', items: text } }] },
+    'Hosts in a batch: a number, a percentage, or a list of them. Or a list of hosts for each batch.',
+  ],
   strategy: [
     orTemplate({ enum: strategies.flatMap((name) => [name, `ansible.builtin.${name}`]) }),
     'Whether hosts wait for each other after each task.',

@@ -12,7 +12,7 @@ import { hostsIn } from '../shard/split.js'
 import { failedItem } from '../task/item.js'
 import { asFlag, describe, titleOf } from '../task/keywords.js'
 import { taskScope } from '../variables/scope.js'
-import { batchSizes, splitIntoBatches } from './batches.js'
+import { listedBatches, readSerial, splitIntoBatches } from './batches.js'
 import { createResumableStepper } from './resume.js'
 import { type RunBatch, runBatches } from './rolling.js'
 import { runStrategy, type StrategyResult } from './strategy.js'
@@ -125,12 +125,15 @@ function batchesOf(
   scope: Scope,
 ): HostRun[][] | undefined {
   try {
-    const sizes = batchSizes(play.serial, names.length, scope)
-    if (!isJinja(play.span.file) || run.shard) return splitIntoBatches(active, sizes)
-    // In Ansible, a host that failed in an earlier play keeps its place in a batch.
-    return splitIntoBatches(names, sizes)
-      .map((each) => activeHosts(run, each))
-      .filter((each) => each.length > 0)
+    const serial = readSerial(play.serial, names.length, scope)
+    if ('sizes' in serial && (!isJinja(play.span.file) || run.shard))
+      return splitIntoBatches(active, serial.sizes)
+    // With lists, and in Ansible, a host that failed in an earlier play keeps its place in a batch.
+    const batches =
+      'lists' in serial
+        ? listedBatches(names, serial.lists, play.serial[0]!)
+        : splitIntoBatches(names, serial.sizes)
+    return batches.map((each) => activeHosts(run, each)).filter((each) => each.length > 0)
   } catch (error) {
     failHosts(run, active, error)
     return undefined

@@ -165,7 +165,7 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
 }
 
 /** Copies the registered result of a step, and the variables and facts that it set. */
-function copyResult(what: Task | Include, from: HostRun, to: HostRun, { before }: StepOutcome): void {
+function copyResult(what: Task | Include, from: HostRun, to: HostRun, { before, status }: StepOutcome): void {
   const { register } = what.kind === 'include' ? what.task : what
   for (const [name, each] of from.variables)
     if (name === register || (before && before.variables.get(name) !== each))
@@ -173,7 +173,7 @@ function copyResult(what: Task | Include, from: HostRun, to: HostRun, { before }
   if (!before || what.kind === 'include') return
   const included = [...from.included].filter(([name, each]) => before.included.get(name) !== each)
   if (included.length > 0) includeVariables(to, included)
-  if (from.facts && factModules.has(what.action.module.name)) {
+  if (status !== 'skipped' && from.facts && factModules.has(what.action.module.name)) {
     updateHost(to, { facts: from.facts })
     for (const group of from.factGroups) to.factGroups.add(group)
   }

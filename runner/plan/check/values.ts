@@ -26,6 +26,7 @@ const countOrPercent: Rule = (value) => {
 }
 
 const batch: Rule = (value) =>
+  (Array.isArray(value) && value.every(Array.isArray)) ||
   (Array.isArray(value) ? value : [value]).every((size) =>
     /^(?:-?\d+|\d+(?:\.\d+)?%)$/.test(String(size).trim()),
   )

@@ -187,7 +187,8 @@ function readGatheringAction(mapping: MappingNode, keywords: Keywords, reader: R
 
 function readSerial(node: Node | undefined, reader: Reader): Compiled[] {
   if (!node) return []
-  return (node.kind === 'sequence' ? node.items : [node]).map((item) => readValue(item, reader))
+  const isSizes = node.kind === 'sequence' && node.items.every(({ kind }) => kind !== 'sequence')
+  return (isSizes ? node.items : [node]).map((item) => readValue(item, reader))
 }
 
 /** Parses a keyword whose value must be one of `known`. The first value is the default. */

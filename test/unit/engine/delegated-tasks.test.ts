@@ -54,3 +54,20 @@ it.each([
     'meet.sh': `#!/bin/sh\n${barrierScript}`,
   })
 })
+
+it.each(['when: false', 'loop: []'])(
+  'a setup that runs once and is skipped shares no facts: %s',
+  async (keyword) => {
+    const ran = await play(
+      `- hosts: web
+  gather_facts: false
+  tasks:
+    - { setup: { gather_subset: [min] }, when: own === 1 }
+    - { setup: { gather_subset: [min] }, run_once: true, ${keyword} }
+    - debug: { msg: "<%= 'facts' in hostvars[inventory_hostname] %>" }
+`,
+      { hosts: 2 },
+    )
+    expect(ran.messages).toEqual(['h1: true', 'h2: false'])
+  },
+)
