@@ -7,9 +7,7 @@
 
 - import_playbook: parts/shared/kubespray.yaml
 
-- import_playbook: parts/shared/pools.yaml
-
-- import_playbook: parts/shared/ownership.yaml
+- import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false }
 
 - import_playbook: parts/<%= kube_distribution %>/addons.yaml

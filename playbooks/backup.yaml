@@ -13,7 +13,7 @@
 
 - import_playbook: parts/shared/kubespray.yaml
 
-- import_playbook: parts/shared/ownership.yaml
+- import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false, kube_reads: servers }
 
 - import_playbook: parts/<%= kube_distribution %>/backup.yaml

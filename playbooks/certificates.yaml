@@ -8,7 +8,7 @@
     service_account_key: 'true: create a new signing key for service account tokens'
     force: 'true: install CAs that are not signed by the current root CA'
     confirm: the name of the cluster, if new CAs disconnect all nodes at once
-    batch: number or percentage of agents to restart at the same time (25%)
+    batch: the most agents to restart at the same time, as a number or percentage (cluster_agents_at_once)
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
@@ -18,9 +18,7 @@
   vars: { k3s_needs_all_servers: "<%= (vars.ca_dir ?? null) !== null || toBool(vars.service_account_key ?? false) %>" }
   when: kube_distribution === 'k3s'
 
-- import_playbook: parts/shared/pools.yaml
-
-- import_playbook: parts/shared/ownership.yaml
+- import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false }
 
 - import_playbook: parts/<%= kube_distribution %>/certificates.yaml

@@ -15,9 +15,7 @@
 
 - import_playbook: parts/shared/own-cas.yaml
 
-- import_playbook: parts/shared/pools.yaml
-
-- import_playbook: parts/shared/ownership.yaml
+- import_playbook: parts/shared/survey.yaml
 
 - import_playbook: parts/<%= kube_distribution %>/prepare.yaml
   vars: { kubeadm_mode: cluster }
@@ -25,5 +23,3 @@
 - import_playbook: parts/shared/api-vip.yaml
 
 - import_playbook: parts/<%= kube_distribution %>/cluster.yaml
-
-- import_playbook: parts/shared/plan.yaml

@@ -28,7 +28,7 @@
   tasks:
     - include_role: { name: kube_user_access, tasks_from: options }
 
-- import_playbook: parts/shared/ownership.yaml
+- import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false, kube_reads: servers }
 
 - import_playbook: parts/<%= kube_distribution %>/kubeconfig.yaml

@@ -9,8 +9,6 @@
 
 - import_playbook: parts/shared/own-cas.yaml
 
-- import_playbook: parts/shared/pools.yaml
-
-- import_playbook: parts/shared/ownership.yaml
+- import_playbook: parts/shared/survey.yaml
 
 - import_playbook: parts/<%= kube_distribution %>/preflight.yaml

@@ -4,16 +4,14 @@
     A server reboots only while all other etcd members work. After a failure or an interruption, the same command continues.
   options:
     drain: 'true: drain each node first'
-    batch: number or percentage of agents to reboot at the same time (25%)
+    batch: the most agents to reboot at the same time, as a number or percentage (cluster_agents_at_once)
     min_uptime: skip hosts that have been up for fewer seconds
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
 - import_playbook: parts/shared/kubespray.yaml
 
-- import_playbook: parts/shared/pools.yaml
-
-- import_playbook: parts/shared/ownership.yaml
+- import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false }
 
-- import_playbook: parts/<%= kube_distribution %>/reboot.yaml
+- import_playbook: parts/shared/reboot.yaml

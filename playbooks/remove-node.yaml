@@ -11,7 +11,7 @@
 
 - import_playbook: parts/shared/kubespray.yaml
 
-- import_playbook: parts/shared/ownership.yaml
+- import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false, kube_refuses: servers }
 
 - name: Plan the removal
@@ -30,7 +30,6 @@
         cluster_remove_names: <%= [String(vars.node)] %>
         cluster_remove_force: <%= toBool(vars.force ?? false) %>
 
-    - import_role: { name: kube_remove, tasks_from: query-nodes }
     - import_role: { name: kube_remove, tasks_from: plan }
 
     - name: Check that the limit includes the host to remove
@@ -93,5 +92,3 @@
   gather_facts: false
   tasks:
     - import_role: { name: kube_remove, tasks_from: report }
-
-- import_playbook: parts/shared/plan.yaml

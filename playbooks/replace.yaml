@@ -25,7 +25,7 @@
   tasks:
     - import_role: { name: kube_scale, tasks_from: check-replacement }
 
-- import_playbook: parts/shared/ownership.yaml
+- import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false, kube_refuses: servers }
 
 - name: Plan the replacement
@@ -85,5 +85,3 @@
   tasks:
     - import_role: { name: kube_remove, tasks_from: report }
     - import_role: { name: kube_remove, tasks_from: check-removed }
-
-- import_playbook: parts/shared/plan.yaml

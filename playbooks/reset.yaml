@@ -20,7 +20,7 @@
   roles: [kube_ownership, kube_reset]
   tasks:
     - name: Show the installations that the reset removes
-      debug: { msg: "<%= ['cluster: ' + cluster_context, ...kube_reset_report.found, ...kube_reset_plan.lines] %>" }
+      debug: { msg: "<%= ['cluster: ' + cluster_context, ...kube_reset_report.found, ...kube_reset_volumes] %>" }
       run_once: true
 
 - name: Confirm the removal
@@ -52,5 +52,3 @@
   gather_facts: false
   tasks:
     - import_role: { name: kube_ownership, tasks_from: remaining-data }
-
-- import_playbook: parts/shared/plan.yaml

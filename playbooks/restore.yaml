@@ -19,9 +19,7 @@
 - import_playbook: parts/k3s/all-servers.yaml
   when: kube_distribution === 'k3s'
 
-- import_playbook: parts/shared/pools.yaml
-
-- import_playbook: parts/shared/ownership.yaml
+- import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false, kube_restores: true }
 
 - import_playbook: parts/<%= kube_distribution %>/restore.yaml

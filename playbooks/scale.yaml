@@ -26,7 +26,7 @@
   tasks:
     - import_role: { name: kube_scale, tasks_from: check-pool }
 
-- import_playbook: parts/shared/ownership.yaml
+- import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false, kube_refuses: servers }
 
 - name: Plan the change
@@ -36,7 +36,6 @@
   any_errors_fatal: true
   vars: *request
   tasks:
-    - import_role: { name: kube_remove, tasks_from: query-nodes }
     - import_role: { name: kube_scale }
 
     - import_role: { name: kube_ownership, tasks_from: require }
@@ -46,11 +45,9 @@
       vars: { cluster_remove_names: <%= kube_scale_removals %> }
 
 # The plays below select their hosts from the groups kube_join, kube_leave, kube_stay and kube_idle.
-- name: Gather facts of the joining hosts and the existing nodes
+- name: Drop the unreachable hosts
   hosts: <%= kube_checked_nodes %>
   become: true
-  gather_facts: true
-  gather_timeout: <%= cluster_facts_timeout %>
   roles: [kube_distribution]
 
 - name: Check the joining hosts
@@ -140,5 +137,3 @@
     - import_role: { name: kube_remove, tasks_from: query-nodes }
     - import_role: { name: kube_scale, tasks_from: report }
     - import_role: { name: kube_remove, tasks_from: check-removed }
-
-- import_playbook: parts/shared/plan.yaml

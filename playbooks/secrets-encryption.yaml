@@ -14,14 +14,12 @@
 - import_playbook: parts/k3s/all-servers.yaml
   vars: { k3s_needs_all_servers: "<%= toBool(vars.enable ?? false) || toBool(vars.rotate ?? false) %>" }
 
-- import_playbook: parts/shared/ownership.yaml
+- import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false, kube_reads: servers }
 
 - name: Plan the steps
   hosts: <%= k3s_server_hosts %>
   become: true
-  gather_facts: true
-  gather_timeout: <%= cluster_facts_timeout %>
   any_errors_fatal: true
   roles: [k3s_secrets_encryption]
 
@@ -38,6 +36,6 @@
 - name: Show the result
   hosts: <%= k3s_server_hosts %>
   become: true
-  roles: [k3s_health]
+  roles: [k3s_cluster]
   tasks:
     - include_role: { name: k3s_secrets_encryption, tasks_from: show }

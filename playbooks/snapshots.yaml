@@ -8,14 +8,12 @@
 - import_playbook: parts/kubeadm/unsupported.yaml
   when: kube_distribution === 'kubeadm'
 
-- import_playbook: parts/shared/ownership.yaml
+- import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false, kube_reads: servers }
 
 - name: Snapshots
   hosts: <%= k3s_server_hosts %>
   become: true
-  gather_facts: true
-  gather_timeout: <%= cluster_facts_timeout %>
-  roles: [k3s_health]
+  roles: [k3s_cluster]
   tasks:
     - include_role: { name: k3s_restore, tasks_from: list.yaml }

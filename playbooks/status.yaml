@@ -9,15 +9,10 @@
 
 - import_playbook: parts/shared/kubespray.yaml
 
-- import_playbook: parts/shared/pools.yaml
-
-- import_playbook: parts/shared/ownership.yaml
-  vars: { kube_configures: false, kube_refuses: none }
+- import_playbook: parts/shared/survey.yaml
+  vars: { kube_configures: false, kube_refuses: none, kube_survey_facts: ['!hardware'] }
 
 - name: Show the status
   hosts: <%= kube_hosts %>
   become: true
-  gather_facts: true
-  gather_timeout: <%= cluster_facts_timeout %>
-  gather_subset: [min]
   roles: [kube_status]

@@ -10,21 +10,24 @@
 - import_playbook: parts/kubeadm/unsupported.yaml
   when: kube_distribution === 'kubeadm'
 
-- import_playbook: parts/shared/pools.yaml
-
-- import_playbook: parts/shared/ownership.yaml
+- import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false }
 
-- name: Stop the agents
-  hosts: <%= k3s_agents %>
+- name: Plan the stop
+  hosts: <%= k3s_hosts %>
   become: true
-  gather_facts: true
-  gather_timeout: <%= cluster_facts_timeout %>
+  tasks:
+    - import_role: { name: k3s_power, tasks_from: plan }
+      vars: { power: stopped }
+
+- name: Stop the agents
+  vars: { kube_phase: power-agents }
+  hosts: <%= kube_phase_hosts %>
+  become: true
   roles: [{ role: k3s_power, power: stopped }]
 
 - name: Stop the servers
-  hosts: <%= k3s_server_hosts %>
+  vars: { kube_phase: power-servers }
+  hosts: <%= kube_phase_hosts %>
   become: true
-  gather_facts: true
-  gather_timeout: <%= cluster_facts_timeout %>
   roles: [{ role: k3s_power, power: stopped }]

@@ -5,7 +5,7 @@
   options:
     new_token_file: a file with the new token (k3s generates one)
     save_token: a file to save the new token in
-    batch: number or percentage of agents to restart at the same time (25%)
+    batch: the most agents to restart at the same time, as a number or percentage (cluster_agents_at_once)
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
@@ -14,43 +14,35 @@
 
 - import_playbook: parts/k3s/all-servers.yaml
 
-- import_playbook: parts/shared/pools.yaml
-
-- import_playbook: parts/shared/ownership.yaml
+- import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false }
+
+- name: Plan the restarts
+  hosts: <%= k3s_hosts %>
+  become: true
+  tasks:
+    - import_role: { name: k3s_token, tasks_from: plan }
 
 - name: Change the token
   hosts: <%= k3s_server_hosts %>
   become: true
-  gather_facts: true
-  gather_timeout: <%= cluster_facts_timeout %>
   any_errors_fatal: true
   roles: [k3s_token]
 
-- name: Restart the servers with the new token, one at a time
-  hosts: <%= k3s_server_hosts %>
+- name: Restart the nodes with the new token
+  vars: { kube_phase: token }
+  hosts: <%= kube_phase_hosts %>
+  serial: <%= kube_phase_batches %>
   become: true
-  serial: 1
   any_errors_fatal: true
-  roles: [k3s_health]
   tasks:
-    - include_role: { name: k3s_token, tasks_from: node.yaml }
+    - import_role: { name: k3s_token, tasks_from: node }
 
-- name: Restart the agents with the new token
-  hosts: <%= k3s_agents %>
-  become: true
-  gather_facts: true
-  gather_timeout: <%= cluster_facts_timeout %>
-  serial: <%= vars.batch ?? '25%' %>
-  any_errors_fatal: true
-  roles: [k3s_health]
-  tasks:
-    - include_role: { name: k3s_token, tasks_from: node.yaml }
-
+# Until every node has the new token, the servers keep the old one for the next run.
 - name: Finish the token change
-  hosts: <%= k3s_server_hosts %>
+  hosts: <%= k3s_hosts %>
   become: true
   any_errors_fatal: true
-  roles: [k3s_health]
   tasks:
-    - include_role: { name: k3s_token, tasks_from: finished.yaml }
+    - import_role: { name: k3s_token, tasks_from: finished }
+      when: kube_is_server && kube_no_host_failed

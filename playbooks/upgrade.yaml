@@ -14,11 +14,7 @@
 
 - import_playbook: parts/<%= kube_distribution %>/check.yaml
 
-- import_playbook: parts/shared/pools.yaml
-
-- import_playbook: parts/shared/ownership.yaml
+- import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false }
 
 - import_playbook: parts/<%= kube_distribution %>/upgrade.yaml
-
-- import_playbook: parts/shared/plan.yaml

@@ -10,8 +10,8 @@
 
 - import_playbook: parts/shared/kubespray.yaml
 
-- import_playbook: parts/shared/ownership.yaml
-  vars: { kube_configures: false, kube_refuses: servers }
+- import_playbook: parts/shared/survey.yaml
+  vars: { kube_configures: false, kube_refuses: servers, kube_survey_facts: ['!hardware'] }
 
 - name: Read the container runtimes
   hosts: <%= kube_hosts %>

@@ -30,26 +30,32 @@ const providedModules: Readonly<Record<string, unknown>> = {
 /**
  * Bundles the files and their imports, without type checking. All files see the first file's path as `__filename`.
  * @param shipped the directory that `tsplay/roles` resolves to
+ * @param copies the directories that `tsplay/roles/NAME` resolves to instead, by NAME
  * @throws InputError for syntax errors and missing imports
  */
-export function compile(found: readonly CodeFile[], shipped: string, files: Files): readonly Loader[] {
+export function compile(
+  found: readonly CodeFile[],
+  shipped: string,
+  files: Files,
+  copies: ReadonlyMap<string, string> = new Map(),
+): readonly Loader[] {
   const [first] = found
   if (!first) return []
   const dir = dirname(first.path)
   const module = { exports: [] as Loader[] }
   const projectRequire = createRequire(first.path)
-  const run = compileFunction(
-    bundle(found, shipped, files),
-    ['require', 'module', '__filename', '__dirname'],
-    {
-      filename: first.path,
-    },
-  )
+  const alias = Object.fromEntries([
+    ['tsplay/roles', shipped],
+    ...[...copies].map(([role, path]) => [`tsplay/roles/${role}`, path]),
+  ])
+  const run = compileFunction(bundle(found, alias, files), ['require', 'module', '__filename', '__dirname'], {
+    filename: first.path,
+  })
   run((name: string) => providedModules[name] ?? projectRequire(name), module, first.path, dir)
   return module.exports
 }
 
-function bundle(found: readonly CodeFile[], shipped: string, files: Files): string {
+function bundle(found: readonly CodeFile[], alias: Record<string, string>, files: Files): string {
   const { buildSync } = createRequire(import.meta.url)('esbuild') as typeof import('esbuild')
   try {
     return buildSync({
@@ -60,7 +66,7 @@ function bundle(found: readonly CodeFile[], shipped: string, files: Files): stri
       format: 'cjs',
       platform: 'node',
       target: 'node20',
-      alias: { 'tsplay/roles': shipped },
+      alias,
       external: ['tsplay'],
       logLevel: 'silent',
     }).outputFiles[0]!.text

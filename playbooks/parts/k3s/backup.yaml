@@ -4,6 +4,5 @@
 - name: Back up the cluster
   hosts: <%= k3s_server_hosts %>
   become: true
-  gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
   roles: [k3s_backup]

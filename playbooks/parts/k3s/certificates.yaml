@@ -4,88 +4,62 @@
 - name: Certificates
   hosts: <%= k3s_hosts %>
   become: true
-  gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
   roles: [k3s_certificates]
   tasks:
-    - include_role: { name: k3s_certificates, tasks_from: table.yaml }
-      when: "!toBool(vars.rotate ?? false) && ca_dir === null && !service_account_key"
+    - include_role: { name: k3s_certificates, tasks_from: table }
+      when: "!k3s_rotates && !k3s_ca_requested"
+
+    - include_role: { name: k3s_certificates, tasks_from: plan, apply: { any_errors_fatal: true } }
+      when: k3s_rotates || k3s_ca_requested
 
 - name: Save new CAs and keys in the datastore
   hosts: <%= k3s_server_hosts %>
   become: true
   any_errors_fatal: true
-  pre_tasks: &only_new_ca
-    - meta: end_play
-      when: (vars.ca_dir ?? null) === null && !toBool(vars.service_account_key ?? false)
-  roles: [k3s_health]
   tasks:
-    - include_role: { name: k3s_certificates, tasks_from: new-ca.yaml }
+    - import_role: { name: k3s_certificates, tasks_from: new-ca }
+      when: k3s_ca_requested
 
 - name: Install the new CAs and keys on the first server
-  hosts: <%= k3s_server_hosts %>
+  vars: { kube_phase: ca-first }
+  hosts: <%= kube_phase_hosts %>
+  serial: <%= kube_phase_batches %>
   become: true
   any_errors_fatal: true
-  pre_tasks: *only_new_ca
-  roles: [k3s_health]
   tasks:
-    - include_role: { name: k3s_certificates, tasks_from: first.yaml }
+    - import_role: { name: k3s_certificates, tasks_from: first-ca }
 
-- name: Install the new CAs and keys on the other servers, one at a time
-  hosts: <%= k3s_server_hosts %>
+- name: Install the new CAs and keys on the other nodes
+  vars: { kube_phase: ca }
+  hosts: <%= kube_phase_hosts %>
+  serial: <%= kube_phase_batches %>
   become: true
-  serial: 1
   any_errors_fatal: true
-  pre_tasks: *only_new_ca
-  roles: [k3s_health]
   tasks:
-    - include_role: { name: k3s_certificates, tasks_from: install-ca.yaml }
-
-- name: Install the new CAs and keys on the agents
-  hosts: <%= k3s_agents %>
-  become: true
-  serial: <%= vars.batch ?? '25%' %>
-  any_errors_fatal: true
-  pre_tasks: *only_new_ca
-  roles: [k3s_health]
-  tasks:
-    - include_role: { name: k3s_certificates, tasks_from: install-ca.yaml }
+    - import_role: { name: k3s_certificates, tasks_from: install-ca }
 
 - name: Finish the installation of CAs and keys
   hosts: <%= k3s_server_hosts %>
   become: true
   any_errors_fatal: true
-  pre_tasks: *only_new_ca
-  roles: [k3s_cluster]
   tasks:
-    - include_role: { name: k3s_certificates, tasks_from: finish-ca.yaml }
+    - import_role: { name: k3s_certificates, tasks_from: finish-ca }
+      when: k3s_ca_requested
 
-- name: Rotate the certificates of servers, one at a time
-  hosts: <%= k3s_server_hosts %>
+- name: Rotate the certificates
+  vars: { kube_phase: k3s-certificates }
+  hosts: <%= kube_phase_hosts %>
+  serial: <%= kube_phase_batches %>
   become: true
-  serial: 1
   any_errors_fatal: true
-  pre_tasks: &only_rotation
-    - meta: end_play
-      when: "!toBool(vars.rotate ?? false)"
-  roles: [k3s_health]
-  tasks: &rotate
-    - include_role: { name: k3s_certificates, tasks_from: rotate.yaml }
-
-- name: Rotate the certificates of agents
-  hosts: <%= k3s_agents %>
-  become: true
-  serial: <%= vars.batch ?? '25%' %>
-  any_errors_fatal: true
-  pre_tasks: *only_rotation
-  roles: [k3s_health]
-  tasks: *rotate
+  tasks:
+    - import_role: { name: k3s_certificates, tasks_from: rotate }
 
 - name: Finish the rotation
-  hosts: <%= k3s_hosts %>
+  vars: { kube_phase: k3s-certificates }
+  hosts: <%= kube_phase_hosts %>
   become: true
   any_errors_fatal: true
-  pre_tasks: *only_rotation
-  roles: [k3s_health]
   tasks:
-    - include_role: { name: k3s_certificates, tasks_from: finished.yaml }
+    - import_role: { name: k3s_certificates, tasks_from: finished }

@@ -1,6 +1,19 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Starts the nodes, and restarts those whose configuration or binary has changed.
 
+- name: Plan the changes
+  hosts: <%= k3s_hosts %>
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - include_role: { name: k3s_server, tasks_from: compare }
+      when: kube_is_server
+
+    - include_role: { name: k3s_agent, tasks_from: compare }
+      when: "!kube_is_server"
+
+    - import_role: { name: k3s_upgrade, tasks_from: plan }
+
 # A new cluster starts in parallel once its first server is up; etcd admits one member at a time. Later plays wait for each node.
 # The starts of servers are staggered: of two simultaneous requests to join, etcd drops one, and k3s repeats it only after 20 s.
 - name: Start the servers of a new cluster
@@ -16,19 +29,27 @@
   any_errors_fatal: true
   roles: [{ role: k3s_agent, vars: { k3s_start_only: true } }]
 
-- name: Install the servers, one at a time
-  hosts: <%= k3s_servers %>
+- name: Save the data before an upgrade
+  vars: { kube_phase: k3s-snapshot }
+  hosts: <%= kube_phase_hosts %>
   become: true
-  serial: 1
   any_errors_fatal: true
-  pre_tasks:
-    - include_role: { name: k3s_upgrade, tasks_from: save }
+  tasks:
+    - import_role: { name: k3s_upgrade, tasks_from: save }
+
+- name: Install the servers, one at a time
+  vars: { kube_phase: k3s-servers }
+  hosts: <%= kube_phase_hosts %>
+  serial: <%= kube_phase_batches %>
+  become: true
+  any_errors_fatal: true
   roles: [k3s_server]
 
 - name: Install the agents in batches
-  hosts: <%= k3s_agents_by_zone %>
+  vars: { kube_phase: k3s-agents }
+  hosts: <%= kube_phase_hosts %>
+  serial: <%= kube_phase_batches %>
   become: true
-  serial: <%= k3s_agent_batches %>
   any_errors_fatal: true
   roles: [k3s_agent]
 
@@ -38,6 +59,7 @@
   roles: [k3s_cluster]
   tasks:
     - include_role: { name: kube_node }
+      vars: { kube_nodes_are_current: <%= !kubeHasSteps(kube_plan) %> }
 
     - include_role: { name: kube_addons, tasks_from: asked }
 

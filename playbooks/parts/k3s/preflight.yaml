@@ -4,9 +4,8 @@
 - name: Check the hosts
   hosts: <%= k3s_hosts %>
   become: true
-  gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
-  vars: { preflight_check_config: true }
+  vars: { preflight_check_config: true, cgroup_driver_postpones: true }
   roles: [preflight, k3s_upgrade]
   post_tasks:
     - name: Report success

@@ -4,7 +4,6 @@
 - name: Prepare the nodes
   hosts: <%= k3s_hosts %>
   become: true
-  gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
   any_errors_fatal: true
   vars: { cgroup_driver_postpones: true }

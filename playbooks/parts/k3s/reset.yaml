@@ -11,7 +11,7 @@
 
     # Copies of earlier versions of reset.yaml have not run the checks.
     - include_role: { name: kube_reset }
-      when: vars.kube_reset_plan === undefined
+      when: vars.kube_reset_volumes === undefined
 
 - name: Remove k3s
   hosts: <%= k3s_hosts %>

@@ -4,7 +4,6 @@
 - name: Query the servers
   hosts: <%= k3s_remaining_servers %>
   become: true
-  gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
   roles: [k3s_cluster]
 
@@ -17,9 +16,8 @@
 - name: Check and stop the agents
   hosts: <%= k3s_agents %>
   become: true
-  gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
-  roles: [k3s_health]
+  roles: [k3s_cluster]
   tasks:
     - import_role: { name: k3s_restore, tasks_from: release.yaml }
       any_errors_fatal: true
@@ -31,8 +29,7 @@
   hosts: <%= k3s_remaining_servers %>
   become: true
   any_errors_fatal: true
-  vars: &api_is_down { k3s_health_skipped: true }
-  roles: [k3s_health]
+  roles: [k3s_cluster]
   tasks:
     - include_role: { name: k3s_restore, tasks_from: stop.yaml }
 
@@ -40,8 +37,7 @@
   hosts: <%= k3s_remaining_servers %>
   become: true
   any_errors_fatal: true
-  vars: *api_is_down
-  roles: [k3s_health]
+  roles: [k3s_cluster]
   tasks:
     - include_role: { name: k3s_restore, tasks_from: data.yaml }
 
@@ -50,15 +46,14 @@
   become: true
   serial: 1
   any_errors_fatal: true
-  vars: *api_is_down
-  roles: [k3s_health]
+  roles: [k3s_cluster]
   tasks:
     - include_role: { name: k3s_restore, tasks_from: join.yaml }
 
 - name: Start the agents
   hosts: <%= k3s_agents %>
   become: true
-  roles: [k3s_health]
+  roles: [k3s_cluster]
   tasks:
     - include_role: { name: k3s_restore, tasks_from: agent.yaml }
       when: facts.k3s.role !== null
@@ -67,6 +62,6 @@
   hosts: <%= k3s_remaining_servers %>
   become: true
   any_errors_fatal: true
-  roles: [k3s_health]
+  roles: [k3s_cluster]
   tasks:
     - include_role: { name: k3s_restore, tasks_from: finished.yaml }

@@ -2,10 +2,10 @@
 - part: Joins the hosts that scale.yaml has selected.
 
 - name: Join servers, one at a time
-  hosts: <%= kube_joining_servers.filter(host => k3s_nodes.includes(host)) %>
+  vars: { kube_phase: k3s-servers }
+  hosts: <%= kube_phase_hosts %>
+  serial: <%= kube_phase_batches %>
   become: true
-  gather_facts: false
-  serial: 1
   any_errors_fatal: true
   roles:
     - role: k3s_server
@@ -14,10 +14,10 @@
         k3s_join_address: <%= kube_scale.join_address %>
 
 - name: Join agents
-  hosts: <%= kube_joining_agents.filter(host => k3s_nodes.includes(host)) %>
+  vars: { kube_phase: k3s-agents }
+  hosts: <%= kube_phase_hosts %>
+  serial: <%= kube_phase_batches %>
   become: true
-  gather_facts: false
-  serial: 50
   roles:
     - role: k3s_agent
       vars: *join

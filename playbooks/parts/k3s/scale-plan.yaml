@@ -15,3 +15,6 @@
         k3s_first_server: <%= kube_scale.api_host %>
         k3s_api_host: <%= kube_scale.api_host %>
         k3s_upgrade_hosts: <%= kube_joining.filter(host => ansible_play_hosts.includes(host)) %>
+  tasks:
+    - import_role: { name: kube_plan, tasks_from: joins }
+      vars: { kube_joins: "<%= k3sJoinPhases(kube_spec, kube_state, kube_joining, hostvars) %>" }

@@ -4,7 +4,6 @@
 - name: Find the hosts with k3s installed
   hosts: <%= k3s_hosts %>
   become: true
-  gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
   any_errors_fatal: true
   roles: [k3s_cluster]
@@ -27,18 +26,39 @@
     - include_role: { name: k3s_upgrade, tasks_from: settings }
       when: vars.k3s_needed_kubelet_args?.length > 0
 
-- name: Upgrade the servers, one at a time
-  hosts: <%= k3s_servers %>
+- name: Plan the changes
+  hosts: <%= k3s_hosts %>
   become: true
-  serial: 1
+  any_errors_fatal: true
+  vars: { k3s_keeps_marks: true }
+  tasks:
+    - import_role: { name: k3s_service, tasks_from: compare }
+      vars: { k3s_keeps_files: true }
+
+    - import_role: { name: k3s_upgrade, tasks_from: plan }
+
+- name: Save the data before an upgrade
+  vars: { kube_phase: k3s-snapshot }
+  hosts: <%= kube_phase_hosts %>
+  become: true
+  any_errors_fatal: true
+  tasks:
+    - import_role: { name: k3s_upgrade, tasks_from: save }
+
+- name: Upgrade the servers, one at a time
+  vars: { kube_phase: k3s-servers }
+  hosts: <%= kube_phase_hosts %>
+  serial: <%= kube_phase_batches %>
+  become: true
   any_errors_fatal: true
   tasks:
     - import_role: { name: k3s_server, tasks_from: upgrade }
 
 - name: Upgrade the agents in batches
-  hosts: <%= k3s_agents_by_zone %>
+  vars: { kube_phase: k3s-agents }
+  hosts: <%= kube_phase_hosts %>
+  serial: <%= kube_phase_batches %>
   become: true
-  serial: <%= k3s_agent_batches %>
   any_errors_fatal: true
   tasks:
     - import_role: { name: k3s_agent, tasks_from: upgrade }

@@ -4,17 +4,13 @@
 - name: Test the cluster
   hosts: <%= k3s_server_hosts %>
   become: true
-  gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
   gather_subset: [min]
-  roles: [k3s_health]
+  roles: [k3s_cluster]
   tasks:
-    - name: Check that a server answers
-      assert:
-        that: k3s_answering.length > 0
-        fail_msg: "no server answers, so the network cannot be tested: run status.yaml"
-      run_once: true
+    - include_role: { name: kube_survey, tasks_from: require-answer }
+      vars: { kube_answer_needed: ', so the network cannot be tested' }
 
     - name: Test the nodes and the network
       include_role: { name: kube_verify }
-      when: inventory_hostname === k3s_answering[0]
+      when: inventory_hostname === kube_answering[0]

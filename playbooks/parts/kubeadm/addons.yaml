@@ -4,13 +4,12 @@
 - name: Apply the addons
   hosts: <%= kubeadm_hosts %>
   become: true
-  gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
   roles: [kube_distribution]
   tasks:
     - include_role: { name: kubeadm_cluster, tasks_from: require-adopted }
 
-    - include_role: { name: kubeadm_cluster, tasks_from: require-answer }
+    - include_role: { name: kube_survey, tasks_from: require-answer }
 
     - include_role: { name: kubeadm_addons }
       vars: { kubeadm_prunes: true }

@@ -4,11 +4,10 @@
 - name: Back up the cluster
   hosts: <%= kubeadm_servers %>
   become: true
-  gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
   roles: [kubeadm_cluster]
   tasks:
-    - include_role: { name: kubeadm_cluster, tasks_from: require-answer }
+    - include_role: { name: kube_survey, tasks_from: require-answer }
 
     - include_role: { name: kubeadm_backup }
       when: inventory_hostname === kubeadm_api_host

@@ -17,7 +17,6 @@
 - name: Read the certificates
   hosts: <%= kubeadm_hosts %>
   become: true
-  gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
   roles: [kubeadm_cluster]
   tasks:
@@ -26,30 +25,15 @@
     - include_role: { name: kubeadm_certificates, tasks_from: table }
       when: "!toBool(vars.rotate ?? false)"
 
-# Renew all servers at once: etcd members with expired certificates cannot regain quorum one at a time.
-- name: Renew expired certificates
-  hosts: "<%= toBool(vars.rotate ?? false) ? kubeadm_servers : [] %>"
+    - include_role: { name: kubeadm_certificates, tasks_from: plan }
+      when: toBool(vars.rotate ?? false)
+
+- name: Renew the certificates
+  vars: { kube_phase: kubeadm-certificates }
+  hosts: <%= kube_phase_hosts %>
+  serial: <%= kube_phase_batches %>
   become: true
-  gather_facts: false
   any_errors_fatal: true
   roles: [kubeadm_cluster]
   tasks:
-    - meta: end_host
-      when: "!kubeadm_is_joined"
-
     - include_role: { name: kubeadm_certificates, tasks_from: renew }
-      vars: { kubeadm_renews_expired: true }
-
-- name: Renew the certificates of servers, one at a time
-  hosts: "<%= toBool(vars.rotate ?? false) ? kubeadm_servers : [] %>"
-  become: true
-  gather_facts: false
-  serial: 1
-  any_errors_fatal: true
-  roles: [kubeadm_cluster]
-  tasks:
-    - meta: end_host
-      when: "!kubeadm_is_joined"
-
-    - include_role: { name: kubeadm_certificates, tasks_from: renew }
-      vars: { kubeadm_renews_expired: false }

@@ -12,6 +12,7 @@
   roles: [kube_distribution]
   tasks:
     - include_role: { name: kubeadm_addons }
+      vars: { kube_nodes_are_current: <%= !kubeHasSteps(kube_plan) %> }
 
     - include_role: { name: kube_kubeconfig }
       when: inventory_hostname === kubeadm_api_host && (vars.kubeconfig ?? null) !== null

@@ -2,20 +2,20 @@
 - part: Joins the hosts that the plan names.
 
 - name: Join servers, one at a time
-  hosts: <%= kubeadm_steps.join_servers ?? [] %>
+  vars: { kube_phase: kubeadm-join-servers }
+  hosts: <%= kube_phase_hosts %>
+  serial: <%= kube_phase_batches %>
   become: true
-  gather_facts: false
-  serial: 1
   any_errors_fatal: true
   roles: [kubeadm_cluster]
   tasks:
     - include_role: { name: kubeadm_node, tasks_from: join }
 
 - name: Join agents
-  hosts: <%= kubeadm_steps.join_agents ?? [] %>
+  vars: { kube_phase: kubeadm-join-agents }
+  hosts: <%= kube_phase_hosts %>
+  serial: <%= kube_phase_batches %>
   become: true
-  gather_facts: false
-  serial: 50
   roles: [kubeadm_cluster]
   tasks:
     - include_role: { name: kubeadm_node, tasks_from: join }

@@ -4,7 +4,6 @@
 - name: Check the hosts
   hosts: <%= kubeadm_hosts %>
   become: true
-  gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
   roles: [kube_distribution]
   tasks:

@@ -4,7 +4,6 @@
 - name: Check the nodes and plan the steps
   hosts: <%= kubeadm_hosts %>
   become: true
-  gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
   any_errors_fatal: true
   roles: [kube_distribution]
@@ -13,9 +12,6 @@
       vars: { cgroup_driver_rolls: true }
 
     - include_role: { name: kubeadm_cluster, tasks_from: plan }
-
-    - name: Store the plan for later plays
-      group_by: { key: kubeadm_planned }
 
 - name: Prepare the nodes
   hosts: <%= kubeadm_hosts %>

@@ -4,14 +4,13 @@
 - name: Check that the hosts are safe to reset
   hosts: <%= kubeadm_hosts %>
   become: true
-  gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
   any_errors_fatal: true
   roles: [kubeadm_cluster]
   tasks:
     # Copies of earlier versions of reset.yaml have not run the checks.
     - include_role: { name: kube_reset }
-      when: vars.kube_reset_plan === undefined
+      when: vars.kube_reset_volumes === undefined
 
 - name: Remove Kubernetes
   hosts: <%= kubeadm_hosts %>

@@ -14,7 +14,6 @@
 - name: Check the hosts, and unpack the snapshot
   hosts: <%= kubeadm_hosts %>
   become: true
-  gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
   any_errors_fatal: true
   roles: [kubeadm_cluster]

@@ -4,7 +4,6 @@
 - name: Update the pod network
   hosts: <%= kube_future_nodes.filter(host => kubeadm_nodes.includes(host)) %>
   become: true
-  gather_facts: true
   gather_timeout: <%= cluster_facts_timeout %>
   gather_subset: [min, kubeadm]
   vars: { kubeadm_selected: <%= kube_joining %> }

@@ -2,7 +2,7 @@
 - part: Joins the hosts that scale.yaml has selected.
 
 - name: Install Kubernetes on the joining hosts
-  hosts: <%= [...kubeadm_steps.join_servers ?? [], ...kubeadm_steps.join_agents ?? []] %>
+  hosts: <%= kube_joining.filter(host => kubeadm_nodes.includes(host)) %>
   become: true
   gather_facts: false
   roles: [kubeadm_cluster]

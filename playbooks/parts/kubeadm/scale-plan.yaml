@@ -14,6 +14,3 @@
     - include_role: { name: kubeadm_install, tasks_from: offered }
 
     - include_role: { name: kubeadm_cluster, tasks_from: plan }
-
-    - name: Store the plan for later plays
-      group_by: { key: kubeadm_planned }

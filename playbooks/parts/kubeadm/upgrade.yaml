@@ -16,4 +16,3 @@
       when: "!kubeadm_is_joined"
 
     - include_role: { name: kube_node }
-      vars: { kube_api_servers: [<%= kubeadm_api_host %>] }

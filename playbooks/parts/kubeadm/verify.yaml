@@ -7,7 +7,7 @@
   gather_facts: false
   roles: [kubeadm_cluster]
   tasks:
-    - include_role: { name: kubeadm_cluster, tasks_from: require-answer }
+    - include_role: { name: kube_survey, tasks_from: require-answer }
 
     - include_role: { name: kube_verify }
       when: inventory_hostname === kubeadm_api_host

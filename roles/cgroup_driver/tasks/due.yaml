@@ -1,14 +1,15 @@
-# Sets cgroup_restart_due to whether the role would restart containerd or CRI-O. Changes nothing.
+# Sets cgroup_postponed to what the role would do: `pods` stop, a `restart` of the runtime, or null. Changes nothing.
 - include_tasks: containerd-read.yaml
   when: container_runtime === 'containerd'
 
 - include_tasks: crio-read.yaml
   when: container_runtime === 'crio'
 
-- import_tasks: unread.yaml
+- include_tasks: unread.yaml
+  when: "['containerd', 'crio'].includes(container_runtime)"
 
-- name: Decide whether the runtime must restart
-  set_fact: { cgroup_restart_due: <%= cgroup_changed_files.stdout !== '' || cgroup_config_differs %> }
+- name: Decide what the runtime needs
+  set_fact: { cgroup_postponed: "<%= cgroup_stops_pods ? 'pods' : cgroup_needs_restart ? 'restart' : null %>" }
   vars:
-    cgroup_config_differs: >-
-      <%= container_runtime === 'crio' ? cgroup_crio_wanted !== cgroup_crio_current : cgroup_containerd_wanted !== cgroup_containerd_now %>
+    cgroup_needs_restart: <%= ['containerd', 'crio'].includes(container_runtime) && (vars.cgroup_changed_files.stdout !== '' || vars.cgroup_differs) %>
+    cgroup_differs: "<%= container_runtime === 'crio' ? cgroup_crio_wanted !== cgroup_crio_current : cgroup_containerd_wanted !== cgroup_containerd_now %>"

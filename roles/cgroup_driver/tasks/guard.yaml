@@ -8,7 +8,7 @@
 
 - name: Check that only one node changes at a time
   assert:
-    that: kube_installed.service !== 'active' || ansible_play_hosts.length === 1 || vars.cgroup_driver_rolls === true
+    that: kube_installed.service !== 'active' || ansible_play_hosts.length === 1 || vars.cgroup_driver_rolls === true || vars.cgroup_driver_postpones === true
     fail_msg: >-
       <%= cgroup_change_description %>, and for this, the node must be drained. Only one node can be drained at a time:
       run the playbook with --limit <%= inventory_hostname %>, then with the next host

@@ -11,17 +11,5 @@
 - include_tasks: due.yaml
   when: cgroup_is_postponed
 
-- include_tasks: containerd-read.yaml
-  when: cgroup_runtime_changes && container_runtime === 'containerd'
-
-- include_tasks: vacate.yaml
-  when: cgroup_runtime_changes
-
-- include_tasks: docker.yaml
-  when: container_runtime === 'docker'
-
-- include_tasks: containerd.yaml
-  when: container_runtime === 'containerd' && !cgroup_is_postponed
-
-- include_tasks: crio.yaml
-  when: container_runtime === 'crio' && !cgroup_is_postponed
+- include_tasks: change.yaml
+  when: "!cgroup_is_postponed && (cgroup_runtime_changes || !kube_own_runtime)"

@@ -20,5 +20,4 @@
   when: kube_installed.service === 'active' && !kube_own_runtime
 
 - include_tasks: guard.yaml
-  when: >-
-    cgroup_runtime_changes || (kube_installed.service === 'active' && !kube_own_runtime && !['', kube_cgroup_driver].includes(cgroup_current_driver))
+  when: cgroup_stops_pods

@@ -1,9 +1,4 @@
-# Applies the settings that due.yaml has found. The caller takes one batch of nodes at a time.
-# Containers keep running while the runtime restarts, so the node is not drained.
-- name: Plan the restart
-  kube_plan_step: { action: restart, note: <%= container_runtime %> }
-  when: ansible_check_mode
-
+# Applies the settings that due.yaml has found. Containers keep running while the runtime restarts.
 - include_tasks: containerd.yaml
   when: container_runtime === 'containerd'
 
@@ -19,3 +14,6 @@
 - name: Fail if the CRI plugin did not start
   fail: { msg: 'the CRI plugin of containerd did not start: see journalctl -u containerd' }
   when: (cgroup_failed_plugins.stdout ?? '') !== ''
+
+- name: Record that nothing is postponed
+  set_fact: { cgroup_postponed: null }

@@ -3,15 +3,8 @@
 - name: Evict the pods and stop the service
   when: kube_installed.service === 'active' && vars.kube_drained_before !== true
   block:
-    - include_role: { name: kube_distribution, tasks_from: quorum }
-
-    - include_role: { name: kube_node, tasks_from: before }
-      vars: { cluster_node_action: restart }
-      when: cluster_before_node !== null
-
-    - include_role: { name: kube_node, tasks_from: drain }
-      vars: { kube_stops_pods: true }
-      when: kube_is_node && kube_members.length > 1
+    - import_role: { name: kube_rolling, tasks_from: open }
+      vars: { kube_change: { action: restart, stops: pods, drain: true, note: container runtime or cgroup driver } }
 
     - name: Stop the service
       service: { name: <%= kube_unit %>, state: stopped }

@@ -24,8 +24,9 @@ cgroup_change_description: >-
 cgroup_runtime_names: <%= [cgroup_current_runtime, kube_runtime_wanted].map(name => name || kube_distribution + "'s own containerd") %>
 
 # With cgroup_driver_postpones, the playbook applies new settings of a running node later, in turn with the other nodes.
-cgroup_keeps_running: <%= kube_installed.service === 'active' && !cgroup_runtime_changes && ['', kube_cgroup_driver].includes(cgroup_current_driver) %>
-cgroup_is_postponed: <%= vars.cgroup_driver_postpones === true && ['containerd', 'crio'].includes(container_runtime) && cgroup_keeps_running %>
+cgroup_is_postponed: <%= vars.cgroup_driver_postpones === true && kube_installed.service === 'active' && (cgroup_runtime_changes || !kube_own_runtime) %>
+cgroup_stops_pods: >-
+  <%= cgroup_runtime_changes || (kube_installed.service === 'active' && !kube_own_runtime && !['', kube_cgroup_driver].includes(cgroup_current_driver)) %>
 
 # Use `vars.`, because these variables are also in scope in preflight, which does not read the file.
 cgroup_docker_now: <%= fromJson(vars.cgroup_docker_file.text?.trim() || '{}') %>

@@ -5,5 +5,5 @@
   delegate_to: <%= k3s_first_server %>
   run_once: true
   no_log: true
-  failed_when: k3s_tokens.failed && !ansible_check_mode
+  failed_when: k3s_tokens.failed && !ansible_check_mode && vars.k3s_token_is_optional !== true
   register: k3s_tokens

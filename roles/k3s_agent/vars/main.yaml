@@ -7,11 +7,7 @@ k3s_agent_token: >-
 k3s_config: >-
   <%= combine({ 'token': k3s_agent_token, 'server': k3s_join_url }, k3s_node_config) %>
 
-# The batches of a rolling change. Agents are processed in the order of k3s_agents_by_zone.
-k3s_agent_zone: <%= kube_wanted_labels[cluster_zone_label] ?? '' %>
-k3s_agent_is_running: <%= facts.k3s.service === 'active' %>
-k3s_agent_zones: <%= unique(k3s_agents.map(host => hostvars[host].k3s_agent_zone)).toSorted() %>
-k3s_agents_by_zone: <%= k3s_agent_zones.flatMap(zone => k3s_agents.filter(host => hostvars[host].k3s_agent_zone === zone)) %>
-k3s_agent_placements: >-
-  <%= ansible_play_hosts.map(host => ({ zone: hostvars[host].k3s_agent_zone, runs: hostvars[host].k3s_agent_is_running })) %>
-k3s_agent_batches: <%= k3sBatches(k3s_agent_placements, cluster_agents_at_once, k3s_agents.length) %>
+# The batches for a play of your own. They need no facts: an agent that was not read counts as running.
+k3s_agent_turns: <%= kubeAgentBatches(kube_spec, kube_state, k3s_agents) %>
+k3s_agents_by_zone: <%= k3s_agent_turns.flat() %>
+k3s_agent_batches: <%= k3s_agent_turns %>

@@ -4,11 +4,11 @@ import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/
 /** Returns the server to back up: preferably a responding one with a datastore, otherwise any etcd server. */
 export const k3sBackupServer = pure(
   ({
-    k3s_answering: answering,
+    kube_answering: answering,
     k3s_backup_kinds: kinds,
     k3s_servers: servers,
   }: {
-    k3s_answering: Hosts
+    kube_answering: Hosts
     k3s_backup_kinds: Readonly<Record<string, string>>
     k3s_servers: Hosts
   }) =>

@@ -1,3 +1,6 @@
+- include_role: { name: kube_survey, tasks_from: api }
+  when: kube_cluster_info === null
+
 - name: Refuse to back up an external database
   assert:
     that: "!k3s_external_database"

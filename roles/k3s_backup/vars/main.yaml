@@ -1,7 +1,7 @@
 # The datastore type of each server, used to choose the server to back up.
 k3s_backup_kinds: >-
   <%= Object.fromEntries(k3s_servers.map(host => [host, hostvars[host].k3s_datastore?.stdout?.trim() ?? 'none'])) %>
-k3s_backup_server: <%= k3sBackupServer({ k3s_answering, k3s_backup_kinds, k3s_servers }) %>
+k3s_backup_server: <%= k3sBackupServer({ kube_answering, k3s_backup_kinds, k3s_servers }) %>
 k3s_backup_kind: <%= k3s_backup_kinds[k3s_backup_server] ?? 'none' %>
 k3s_is_backup_server: <%= inventory_hostname === k3s_backup_server %>
 
@@ -26,5 +26,5 @@ k3s_backup_manifest:
   server: <%= k3s_backup_server %>
   servers: <%= k3s_servers %>
   agents: <%= k3s_agents %>
-  nodes: <%= k3s_known_nodes.map(node => node.metadata.name) %>
+  nodes: <%= kube_known_nodes.map(node => node.name) %>
   files: <%= k3s_backup_files %>

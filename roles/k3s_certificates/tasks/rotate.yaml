@@ -5,32 +5,11 @@
 - name: Generate new keys and certificates
   when: k3s_rotation_stat.stat?.exists !== true
   block:
-    - include_role: { name: kube_node, tasks_from: before }
-      vars: { cluster_node_action: restart }
-      when: cluster_before_node !== null
-
-    - include_role: { name: k3s_power, tasks_from: spare.yaml }
-
-    - include_role: { name: k3s_node_name }
-
-    - name: Rotate the certificates while k3s is stopped
-      block:
-        - name: Stop k3s
-          service: { name: <%= k3s_unit %>, state: stopped, timeout: <%= k3s_stop_timeout %> }
-
-        - name: Rotate the certificates
-          k3s_command: { argv: [certificate, rotate], installation: <%= k3s_installation %> }
-          timeout: <%= 120 * cluster_timeout_factor %>
-      always:
-        - name: Start k3s
-          k3s_start: { unit: <%= k3s_unit %>, timeout: <%= k3s_start_timeout %> }
-          register: k3s_started
-
-    - include_role: { name: k3s_power, tasks_from: ready.yaml }
-
-    - include_role: { name: kube_node, tasks_from: after }
-      vars: { cluster_node_action: restart }
-      when: cluster_after_node !== null
+    - include_role: { name: kube_rolling }
+      vars:
+        kube_change: { action: restart, stops: service, note: new certificates }
+        kube_apply: { role: k3s_certificates, tasks: renew }
+        kube_since: <%= k3s_started.began ?? null %>
 
     - name: Write the rotation marker
       copy: { content: '', dest: <%= k3s_rotation_file %>, mode: '0600' }

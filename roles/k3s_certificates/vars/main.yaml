@@ -1,4 +1,6 @@
 k3s_certificate_nodes: <%= k3sCertificateNodes({ k3s_nodes, hostvars }) %>
+k3s_rotates: <%= toBool(vars.rotate ?? false) %>
+k3s_ca_requested: <%= ca_dir !== null || service_account_key %>
 k3s_rotation_file: <%= k3s_config_dir %>/.tsplay-rotated
 
 # The CA and key files that can be replaced, relative to server/tls.

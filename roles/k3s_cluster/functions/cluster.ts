@@ -141,3 +141,23 @@ export const k3sEtcdHost = pure(
         host !== input.inventory_hostname && input.hostvars[host]!.k3s_server_role !== 'control-plane',
     ) ?? input.k3s_first_server,
 )
+
+/** Whether an etcd member runs no kubelet. The settings of an unreachable server may need its facts, so they are not read. */
+export const k3sHasAgentlessMembers = pure(
+  (
+    servers: Hosts,
+    hostvars: HostVars<{
+      k3s_agentless?: boolean
+      k3s_is_voter?: boolean
+      k3s_is_node?: boolean
+      kube_installation?: { unreachable?: boolean }
+    }>,
+  ) =>
+    servers
+      .map((host) => hostvars[host]!)
+      .some((server) =>
+        server.kube_installation?.unreachable
+          ? server.k3s_agentless
+          : server.k3s_is_voter && !server.k3s_is_node,
+      ),
+)

@@ -1,12 +1,6 @@
 import { pure } from 'tsplay'
-import type {
-  Chart,
-  Hosts,
-  HostVars,
-  NodeObject,
-  Settings,
-  Text,
-} from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import type { Chart, Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { AddonObject, ManifestSource } from '../lib/types.js'
 
 const runtimeSettings: Readonly<Record<string, object>> = {
@@ -46,19 +40,10 @@ export const k3sNetworkConfig = pure(
   },
 )
 
-/** Returns the names of the nodes that were Ready at the last query. */
-export const k3sReadyNodes = pure((input: { k3s_seen_nodes: Readonly<Record<string, NodeObject>> }) =>
-  Object.values(input.k3s_seen_nodes)
-    .filter(({ status }) =>
-      status.conditions?.some((each) => each.type === 'Ready' && each.status === 'True'),
-    )
-    .map(({ metadata }) => metadata.name),
-)
-
-/** Whether the network plugin is still to be installed: flannel is off, and no node was Ready when the run began. */
-export const k3sAwaitsNetwork = pure(
-  (input: { k3s_server_settings: Settings; k3s_seen_nodes: Readonly<Record<string, NodeObject>> }) =>
-    input.k3s_server_settings['flannel-backend'] === 'none' && k3sReadyNodes(input).length === 0,
+/** Whether the network plugin is still to be installed: flannel is off, and no node is Ready. */
+export const k3sLacksNetwork = pure(
+  (settings: Settings, nodes: readonly KnownNode[]) =>
+    settings['flannel-backend'] === 'none' && !nodes.some(({ ready }) => ready),
 )
 
 /** Whether the inventory has charts or manifests, any of which could install a network plugin. */

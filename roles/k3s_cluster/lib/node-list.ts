@@ -1,4 +1,5 @@
 import type { EtcdMember, KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import { readMarks } from 'tsplay/roles/kube_cluster/lib/marks.js'
 
 /** A template for `kubectl get nodes -o jsonpath=` that prints one line per node. Full node objects are about 10 KB each. */
 export const nodeColumns = [
@@ -10,7 +11,10 @@ export const nodeColumns = [
   '{.metadata.labels.node-role\\.kubernetes\\.io/etcd}',
   '{.metadata.annotations.etcd\\.k3s\\.cattle\\.io/removed-node-name}',
   '{.status.nodeInfo.kubeletVersion}',
-  '{.status.nodeInfo.machineID}{"\\n"}{end}',
+  '{.status.nodeInfo.machineID}',
+  '{.metadata.labels}',
+  '{.spec.taints}',
+  '{.metadata.annotations.etcd\\.k3s\\.cattle\\.io/node-address}{"\\n"}{end}',
 ].join('{"\\t"}')
 
 /** Parses the output of `nodeColumns`. */
@@ -19,17 +23,33 @@ export function parseNodes(text: string): KnownNode[] {
     .split('\n')
     .map((line) => line.split('\t'))
     .filter((fields) => fields.length >= 8)
-    .map(([name, cordoned, conditions, addresses, controlPlane, etcd, removed, version, machine]) => ({
-      name: name!,
-      cordoned: cordoned === 'true',
-      ready: conditions!.includes('Ready=True,'),
-      voter: conditions!.includes('EtcdIsVoter=True,'),
-      server: controlPlane === 'true' || etcd === 'true',
-      etcd: etcd === 'true' && removed === '',
-      version: version || null,
-      addresses: addresses!.split(',').filter((address) => address !== ''),
-      ...(machine ? { machine } : {}),
-    }))
+    .map(
+      ([
+        name,
+        cordoned,
+        conditions,
+        addresses,
+        controlPlane,
+        etcd,
+        removed,
+        version,
+        machine,
+        labels,
+        taints,
+        member,
+      ]) => ({
+        name: name!,
+        cordoned: cordoned === 'true',
+        ready: conditions!.includes('Ready=True,'),
+        voter: conditions!.includes('EtcdIsVoter=True,'),
+        server: controlPlane === 'true' || etcd === 'true',
+        etcd: etcd === 'true' && removed === '',
+        version: version || null,
+        addresses: [...new Set([...addresses!.split(','), member ?? ''])].filter((address) => address !== ''),
+        ...(machine ? { machine } : {}),
+        ...readMarks(labels, taints),
+      }),
+    )
 }
 
 /** Parses the etcd members from a server's `/db/info`. Returns an empty list if it has no embedded etcd or did not respond. */

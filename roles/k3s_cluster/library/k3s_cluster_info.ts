@@ -56,7 +56,7 @@ const pingScript = shellScript(
 done`,
 )
 
-type QueryResult = ServerAnswer & { readonly error: string | null }
+type QueryResult = ServerAnswer & { readonly error: string | null; readonly responds?: boolean }
 
 export const k3sClusterInfo = defineModule({
   name: 'k3s_cluster_info',
@@ -82,7 +82,7 @@ export const k3sClusterInfo = defineModule({
   neverChanges: true,
   diff: () => undefined,
   apply: async () => ({}),
-  result: (_args, { nodes, agentless, error }) => ({ answered: error === null, error, nodes, agentless }),
+  result: (_args, found) => ({ answered: found.error === null, ...found }),
 })
 
 async function readCluster(host: ProbeHost, args: Args): Promise<QueryResult> {
@@ -96,7 +96,7 @@ async function readCluster(host: ProbeHost, args: Args): Promise<QueryResult> {
   const nodes = parseNodes(output.slice(0, at))
   const info = output.slice(at + 9)
   const error = membersProblem(info, nodes, args.agentless)
-  if (error !== undefined) return { nodes: [], agentless: [], error }
+  if (error !== undefined) return { nodes, agentless: [], error, responds: true }
   const members = parseMembers(info)
   const membersToCheck = args.without === undefined ? membersWithoutNode(members, nodes) : members
   const checked = await withHealth(host, membersToCheck, run, args)

@@ -1,3 +1,4 @@
 dependencies:
   - kube_cluster
+  - kube_state
   - tsplay_aliases

@@ -2,7 +2,7 @@
 - name: Wait until the network plugin makes the node Ready
   k8s_wait: { node: <%= k3s_node_name %>, ready: true, kubectl: <%= k3s_kubectl %>, timeout: <%= vars.k3s_ready_timeout ?? 300 * cluster_timeout_factor %> }
   delegate_to: <%= k3s_kubectl_host %>
-  when: k3s_is_node && !k3sReadyNodes({ k3s_seen_nodes }).includes(k3s_node_name) && k3s_may_install_network
+  when: k3s_is_node && kube_known_node?.ready !== true && k3s_may_install_network
 
 - name: Report that the cluster needs a network plugin
   debug: { msg: "flannel-backend is none, so the nodes are NotReady until you install a network plugin, for example with cluster_charts" }

@@ -9,3 +9,5 @@
 
 - name: Refresh the k3s facts
   setup: { gather_subset: ['!all', '!min', k3s], gather_timeout: <%= cluster_facts_timeout %> }
+
+- import_role: { name: kube_survey, tasks_from: api }

@@ -9,3 +9,7 @@
   failed_when: false
   when: kube_is_server && vars.k3s_health_skipped !== true
   register: k3s_health_nodes
+
+# Copies of earlier playbooks list this role to make the other roles see the cluster as it is now.
+- include_role: { name: kube_survey, tasks_from: api }
+  when: kube_is_server && vars.k3s_health_skipped !== true

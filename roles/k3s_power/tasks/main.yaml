@@ -13,5 +13,5 @@
 - include_tasks: restarted.yaml
   when: power === 'restarted'
 
-- include_tasks: rebooted.yaml
+- include_role: { name: kube_reboot }
   when: power === 'rebooted'

@@ -4,4 +4,8 @@
   k3s_start: { unit: <%= k3s_unit %>, timeout: <%= k3s_start_timeout %> }
   register: k3s_started
 
+# The servers may have started since the survey.
+- include_role: { name: kube_survey, tasks_from: api }
+  when: "!kube_is_server && kube_api_host === null"
+
 - import_tasks: ready.yaml

@@ -1,2 +1,2 @@
 dependencies:
-  - k3s_health
+  - k3s_cluster

@@ -1,3 +1,6 @@
+- include_role: { name: kube_survey, tasks_from: api }
+  when: kube_cluster_info === null
+
 - import_tasks: snapshots.yaml
 
 - name: Show the snapshots

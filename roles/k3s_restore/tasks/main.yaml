@@ -20,6 +20,9 @@
     quiet: true
   run_once: true
 
+- include_role: { name: kube_survey, tasks_from: api }
+  when: kube_cluster_info === null
+
 - name: Read the progress of an interrupted restore
   slurp: { src: <%= k3s_restore_progress_file %> }
   failed_when: false
@@ -53,9 +56,9 @@
 
 - name: Refuse to restore over a working cluster without confirmation
   assert:
-    that: k3s_answering.length === 0 || k3s_restore_resumes || confirm === cluster_context || ansible_check_mode
+    that: k3s_restore_answering.length === 0 || k3s_restore_resumes || confirm === cluster_context || ansible_check_mode
     fail_msg: >-
-      the cluster works: <%= k3s_answering.join(', ') %> answered. A restore stops it for some minutes, and all changes since
+      the cluster works: <%= k3s_restore_answering.join(', ') %> answered. A restore stops it for some minutes, and all changes since
       <%= k3s_restore_time ?? 'the other servers were lost' %> are lost. To restore it anyway, add -e confirm=<%= cluster_context %>
     quiet: true
   run_once: true
@@ -83,3 +86,6 @@
   set_fact:
     k3s_restore_node_name: <%= k3s_node_name %>
     k3s_restore_started_at: "<%= (k3s_restore_resumes ? k3s_restore_states[k3s_restore_server][2] : undefined) ?? facts.time.epoch %>"
+
+- import_role: { name: kube_plan, tasks_from: make }
+  vars: { kube_request: "<%= kubeRestoreRequest(k3s_restore_servers, kubeInstalled(kube_state, k3s_agents), k3s_restore_time) %>" }

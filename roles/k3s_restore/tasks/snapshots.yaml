@@ -14,16 +14,16 @@
   timeout: <%= k3s_reset_timeout %>
   check_mode: false
   changed_when: false
-  when: k3s_uses_s3 && inventory_hostname === k3s_answering[0]
+  when: k3s_uses_s3 && inventory_hostname === k3s_restore_answering[0]
   register: k3s_snapshots_s3
 
 - import_tasks: bucket.yaml
-  when: k3s_uses_s3 && k3s_answering.length === 0
+  when: k3s_uses_s3 && k3s_restore_answering.length === 0
 
 - name: Merge the snapshot lists
   k3s_snapshots:
     servers: <%= k3s_snapshot_servers %>
-    s3: <%= hostvars[k3s_answering[0]]?.k3s_snapshots_s3?.stdout ?? '' %>
+    s3: <%= hostvars[k3s_restore_answering[0]]?.k3s_snapshots_s3?.stdout ?? '' %>
     bucket: <%= hostvars[k3s_restore_servers[0]].k3s_bucket_listing?.content ?? '' %>
     uses_s3: <%= k3s_uses_s3 %>
     choose: <%= snapshot ?? omit %>

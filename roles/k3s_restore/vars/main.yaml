@@ -1,5 +1,6 @@
 k3s_lost: <%= lost.filter(host => host !== '') %>
 k3s_restore_servers: <%= k3s_servers.filter(host => !k3s_lost.includes(host)) %>
+k3s_restore_answering: <%= kube_answering.filter(host => k3s_restore_servers.includes(host) && ansible_play_hosts_all.includes(host)) %>
 # The server that the data is restored on. The other servers then join it.
 k3s_restore_server: <%= from ?? k3s_snapshot?.host ?? k3s_restore_servers[0] %>
 k3s_is_restore_server: <%= inventory_hostname === k3s_restore_server %>

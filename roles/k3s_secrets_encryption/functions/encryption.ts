@@ -1,5 +1,7 @@
 import { pure } from 'tsplay'
-import type { HostVars, NodeObject, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, HostVars, NodeObject, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
+import type { EncryptionStep } from '../lib/secrets-encryption.js'
 
 /** Whether an earlier run already ran this `enable` step. It must not be repeated while the encryption config has no key. */
 export const k3sEncryptionStepDone = pure(
@@ -45,4 +47,22 @@ export const k3sEncryptionRestarts = pure(
     if (hashes[input.k3s_node_name] !== wanted) return true
     return input.inventory_hostname === first && Object.values(hashes).some((hash) => hash !== wanted)
   },
+)
+
+/** Returns one phase for each step. The first of the servers runs the command, and restarts first. */
+export const k3sEncryptionRequest = pure(
+  (steps: readonly EncryptionStep[], servers: Hosts): Request => ({
+    phases: steps.map(({ command }, at) => ({
+      name: `encryption-${at + 1}`,
+      changes: servers.map(
+        (host): Change => ({
+          host,
+          action: 'restart',
+          stops: 'service',
+          note: `after secrets-encrypt ${command[0]}`,
+          warning: 'Secrets are encrypted with a new key: back up the cluster afterwards',
+        }),
+      ),
+    })),
+  }),
 )

@@ -1,8 +1,4 @@
-- name: Check that a server answers
-  assert:
-    that: k3s_answering.length > 0
-    fail_msg: "no server answers: run status.yaml, and start the servers with start.yaml"
-    quiet: true
+- import_role: { name: kube_survey, tasks_from: require-answer }
 
 - name: Choose the server that runs the commands
   set_fact:
@@ -25,3 +21,7 @@
     interrupted: <%= hostvars[k3s_encryption_primary].k3s_encryption_marker.stat.exists %>
     configured: <%= String(k3s_server_settings['secrets-encryption'] ?? false) === 'true' %>
   register: k3s_encryption_plan
+
+- include_role: { name: kube_plan, tasks_from: make }
+  vars: { kube_request: "<%= k3sEncryptionRequest(k3s_encryption_plan.steps, unique([k3s_encryption_primary, ...k3s_servers])) %>" }
+  when: enable || rotate

@@ -7,7 +7,7 @@ k3s_encryption_prepared: <%= k3s_encryption.rc !== 0 && k3s_encryption_config.rc
 
 # The server that runs the commands. It stays the same for the whole run.
 k3s_encryption_primary: >-
-  <%= k3s_servers.map(host => hostvars[host].k3s_encryption_server).find(host => host !== undefined) ?? k3s_answering[0] %>
+  <%= k3s_servers.map(host => hostvars[host].k3s_encryption_server).find(host => host !== undefined) ?? kube_answering[0] %>
 # A marker on that server while encryption is being enabled, which the k3s rotation stage does not reveal.
 k3s_encryption_file: <%= k3s_config_dir %>/.tsplay-encryption
 

@@ -3,5 +3,5 @@
   loop: <%= [k3s_server_data_dir + '/server/token'] %>
   delegate_to: <%= k3s_token_source_host %>
   no_log: true
-  failed_when: k3s_tokens.failed && !ansible_check_mode
+  failed_when: k3s_tokens.failed && !ansible_check_mode && vars.k3s_token_is_optional !== true
   register: k3s_tokens

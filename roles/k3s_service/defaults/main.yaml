@@ -1,3 +1,6 @@
 k3s_start_timeout: <%= 300 * cluster_timeout_factor %>
 k3s_ready_timeout: <%= 300 * cluster_timeout_factor %>
 k3s_endpoint_timeout: <%= 30 * cluster_timeout_factor %>
+
+# Internal: an upgrade writes no configuration.
+k3s_keeps_files: false

@@ -1,13 +1,6 @@
 import { pure } from 'tsplay'
-import type { HostFacts, ServiceFile } from 'tsplay/roles/k3s_cluster/lib/types.js'
-import type {
-  Hosts,
-  HostVars,
-  LoopResult,
-  Settings,
-  TaskResult,
-  Text,
-} from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { HostFacts } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import type { Hosts, HostVars, Settings, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** Returns the cluster's own addresses, which must bypass the proxy. */
 export const k3sUnproxied = pure(
@@ -36,45 +29,6 @@ export const k3sUnproxied = pure(
   },
 )
 
-/** Whether k3s must restart because a file that it reads at startup has changed, in this run or since its last start. */
-export const k3sRestart = pure(
-  (input: {
-    k3s_state: { outdated: boolean }
-    k3s_started_early?: boolean
-    node_prep_written?: LoopResult<{ path: string }>
-    node_prep_gone?: LoopResult<string>
-    k3s_config_file?: TaskResult
-    k3s_copied?: LoopResult
-    k3s_fetched?: TaskResult
-    k3s_runtime_files?: TaskResult
-    k3s_runtime_gone?: TaskResult
-    k3s_unit_files?: LoopResult<ServiceFile>
-    k3s_secret_files?: TaskResult
-    k3s_nvidia?: TaskResult
-  }) => {
-    const { outdated } = input.k3s_state
-    if (input.k3s_started_early) return outdated
-    const hostFiles = [
-      ...(input.node_prep_written?.results ?? []).map(({ changed, item }) => ({ changed, path: item.path })),
-      ...(input.node_prep_gone?.results ?? []).map(({ changed, item }) => ({ changed, path: item })),
-    ]
-    return (
-      outdated ||
-      [
-        input.k3s_config_file,
-        input.k3s_secret_files,
-        input.k3s_copied?.results?.[0],
-        input.k3s_fetched,
-        input.k3s_runtime_files,
-        input.k3s_runtime_gone,
-      ].some((result) => result?.changed === true) ||
-      (input.k3s_unit_files?.results ?? []).some(({ changed, item }) => changed && item.read) ||
-      input.k3s_nvidia?.stdout === 'unseen' ||
-      hostFiles.some(({ changed, path }) => changed && /\/config\.yaml\.d\/|\.service\.d\//.test(path))
-    )
-  },
-)
-
 /** Whether the cgroup drivers of the runtime and kubelet may differ. k3s keeps them consistent unless the user overrides one. */
 export const k3sDriversMayDiffer = pure(
   (input: {
@@ -99,50 +53,6 @@ export const k3sChangesRelease = pure(
   },
 )
 
-const minorOf = (release: string | null) => (release ?? '').split('.').slice(0, 2).join('.')
-
-/** Whether the node is drained before k3s restarts. */
-export const k3sDrains = pure(
-  (input: {
-    k3s_is_node: boolean
-    kube_members: Hosts
-    k3s_changes_release: boolean
-    facts: HostFacts
-    cluster_upgrade_drain: string
-    k3s_from_release: Text
-    k3s_release: Text
-    kube_drained_before?: boolean
-  }) => {
-    if (!input.k3s_is_node || input.kube_members.length < 2) return false
-    // An interrupted upgrade has already drained the node.
-    if (input.kube_drained_before === true) return true
-    if (!input.k3s_changes_release || input.facts.k3s.service !== 'active') return false
-    const { cluster_upgrade_drain: drain } = input
-    return (
-      drain === 'always' ||
-      (drain === 'auto' && minorOf(input.k3s_from_release) !== minorOf(input.k3s_release))
-    )
-  },
-)
-
-/** Whether an API server is available to query this node's status. A cluster's first servers may start before any API does. */
-export const k3sCanAsk = pure(
-  (input: {
-    k3s_is_node: boolean
-    k3s_kubectl_host: string
-    inventory_hostname: string
-    kube_is_server: boolean
-    hostvars: HostVars<{ kube_own_facts: HostFacts | null }>
-  }) => {
-    if (input.k3s_kubectl_host === input.inventory_hostname) return true
-    if (!input.k3s_is_node) return false
-    return (
-      !input.kube_is_server ||
-      input.hostvars[input.k3s_kubectl_host]!.kube_own_facts?.k3s.service === 'active'
-    )
-  },
-)
-
 /** Returns the error message for a failed start, including the remedy. */
 export const k3sFailure = pure(
   (input: {
@@ -153,8 +63,6 @@ export const k3sFailure = pure(
     k3s_rolled_back?: TaskResult
   }) => {
     const { msg, stderr } = input.ansible_failed_result ?? {}
-    // After a failed drain, k3s is unchanged and the message already names the pods.
-    if (msg?.startsWith('could not drain')) return msg
     const last = (stderr ?? '').trim().split('\n').at(-1)!
     return [
       `${(msg ?? `${input.k3s_unit} does not run`).split('\n')[0]}${last === '' ? '' : `: ${last}`}`,

@@ -1,57 +1,30 @@
-# With kube_drained_before, cgroup_driver has checked the quorum, drained the node and stopped it.
-- include_role: { name: k3s_cluster, tasks_from: quorum }
-  when: "!ansible_check_mode && k3s_is_voter && facts.k3s.service === 'active' && !vars.kube_drained_before"
+- import_tasks: state.yaml
 
-- name: Restart the node
+- name: Replace the binary
+  when: k3s_release_path !== k3s_binary_path && (facts.k3s.installed !== k3s_release || k3s_is_airgap)
   block:
-    - include_role: { name: kube_node, tasks_from: drain }
-      when: k3s_needs_drain && !vars.kube_drained_before
+    - name: Keep the previous release
+      file: { path: '<%= k3s_binary_path %>-<%= facts.k3s.installed %>', src: <%= k3s_binary_path %>, state: hard, force: true }
+      when: facts.k3s.installed !== null && facts.k3s.installed !== k3s_release
 
-    - name: Replace the binary
-      when: k3s_release_path !== k3s_binary_path && (facts.k3s.installed !== k3s_release || k3s_is_airgap)
-      block:
-        - name: Keep the previous release
-          file: { path: '<%= k3s_binary_path %>-<%= facts.k3s.installed %>', src: <%= k3s_binary_path %>, state: hard, force: true }
-          when: facts.k3s.installed !== null && facts.k3s.installed !== k3s_release
+    - include_role: { name: k3s_upgrade, tasks_from: database }
+      when:
+        - k3s_upgrade_snapshot && facts.k3s.role === 'server' && !k3s_has_etcd && !k3s_external_database
+        - k3s_from_release === facts.k3s.installed && ![null, k3s_release].includes(k3s_from_release)
 
-        - include_role: { name: k3s_upgrade, tasks_from: database }
-          when:
-            - k3s_upgrade_snapshot && facts.k3s.role === 'server' && !k3s_has_etcd && !k3s_external_database
-            - k3s_from_release === facts.k3s.installed && ![null, k3s_release].includes(k3s_from_release)
+    # If this run is interrupted before the node is Ready, a later run needs this record to roll back.
+    - name: Record the previous release
+      copy: { content: "<%= facts.k3s.installed + '\\n' %>", dest: <%= k3s_left_file %>, mode: '0600' }
+      diff: false
+      when: k3s_changes_release && k3s_previous_release === null
+      register: k3s_left
 
-                # If this run is interrupted before the node is Ready, a later run needs this record to roll back.
-        - name: Record the previous release
-          copy: { content: "<%= facts.k3s.installed + '\\n' %>", dest: <%= k3s_left_file %>, mode: '0600' }
-          diff: false
-          when: k3s_changes_release && k3s_previous_release === null
-          register: k3s_left
+    - name: Switch to the new release
+      file: { path: <%= k3s_binary_path %>, src: <%= k3s_release_path %>, state: hard, force: true }
+      register: k3s_switched
 
-        - name: Switch to the new release
-          file: { path: <%= k3s_binary_path %>, src: <%= k3s_release_path %>, state: hard, force: true }
-          register: k3s_switched
+- import_tasks: start.yaml
 
-    - import_tasks: start.yaml
-
-    - include_role: { name: cgroup_driver, tasks_from: agree }
-      when: k3s_is_node && k3s_can_query_api && k3s_drivers_may_differ && !ansible_check_mode
-
-    - import_tasks: ready.yaml
-
-    - name: Delete releases older than the previous one
-      when: k3s_changes_release && !ansible_check_mode
-      block:
-        - name: Find older releases
-          find: { paths: <%= k3s_bin_dir %>, patterns: ['^k3s-v\d+\.\d+\.\d+(-rc\d+)?[+-]k3s\d+$'], use_regex: true }
-          register: k3s_old_releases
-
-        - name: Delete older releases
-          file: { path: <%= item %>, state: absent }
-          loop: >-
-            <%= k3s_old_releases.files.map(file => file.path).filter(path => ![k3s_release_path, k3s_binary_path + '-' + k3s_from_release].includes(path)) %>
-
-  rescue:
-    - import_tasks: failed.yaml
-
-  always:
-    - include_role: { name: kube_node, tasks_from: uncordon }
-      when: k3s_needs_drain
+- include_role: { name: cgroup_driver, tasks_from: agree }
+  vars: { cgroup_asked_host: <%= kube_turn.wait.host %> }
+  when: k3s_is_node && kube_turn.wait !== null && k3s_drivers_may_differ && !ansible_check_mode

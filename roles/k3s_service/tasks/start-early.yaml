@@ -1,11 +1,24 @@
 # Starts a node of a new cluster. The next invocation of this role waits until the node is Ready and reports any failure.
+- import_tasks: configure.yaml
+
+- import_tasks: state.yaml
+
 - name: Start the first server
   when: k3s_is_first_server
   block:
     - import_tasks: start.yaml
 
     # k3s reports startup before the kubelet parses its arguments. Servers that join with an invalid one would break etcd quorum.
-    - import_tasks: ready.yaml
+    - name: Wait until the first server is Ready
+      k8s_wait:
+        api: true
+        node: "<%= k3s_is_node ? k3s_node_name : omit %>"
+        ready: "<%= k3s_is_node ? true : omit %>"
+        without_network: <%= k3s_is_node && k3s_awaits_network %>
+        kubectl: <%= k3s_kubectl %>
+        timeout: <%= k3s_ready_timeout %>
+        sleep: 0.5
+      when: k3s_api_servers.includes(inventory_hostname)
   rescue:
     - import_tasks: failed.yaml
 

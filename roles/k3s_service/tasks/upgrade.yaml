@@ -1,8 +1,11 @@
 # Switches to the target release without writing any configuration.
-- include_role: { name: k3s_node_name }
+- name: Upgrade the node
+  vars: { k3s_keeps_files: true }
+  block:
+    - include_role: { name: k3s_node_name }
 
-- import_tasks: state.yaml
+    - include_tasks: compare.yaml
+      when: kube_may_change
 
-# A node set up by another installer has no record of its loaded files, which is not in itself a reason to restart it.
-- import_tasks: run.yaml
-  when: facts.k3s.managed || k3s_previous_release !== null || facts.k3s.installed !== k3s_release || k3s_running !== k3s_release
+    - include_tasks: change.yaml
+      when: kube_may_change && k3s_due.change.action !== 'none'

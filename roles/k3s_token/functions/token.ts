@@ -1,5 +1,7 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, LoopResult, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
+import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 
 /** Returns the server that rotates the token: the one that an interrupted run used, otherwise any responding server. */
 export const k3sTokenServer = pure(
@@ -8,7 +10,7 @@ export const k3sTokenServer = pure(
     hostvars: HostVars<{ k3s_token_selected_server?: string }>
     k3s_token_servers_with_old: Hosts
     k3s_token_servers_with_new: Hosts
-    k3s_answering: Hosts
+    kube_answering: Hosts
   }) => {
     const { k3s_token_servers_with_old: withOldToken, k3s_token_servers_with_new: withNewToken } = input
     const tokenHosts = input.k3s_servers.map((host) => input.hostvars[host]!.k3s_token_selected_server)
@@ -17,7 +19,7 @@ export const k3sTokenServer = pure(
       withOldToken.find((host) => withNewToken.includes(host)) ??
       withOldToken[0] ??
       withNewToken[0] ??
-      input.k3s_answering[0]
+      input.kube_answering[0]
     )
   },
 )
@@ -67,3 +69,16 @@ export const k3sRotationProblem = pure((input: { k3s_token_test_results?: LoopRe
   if (!isUnauthorized(old?.stderr)) return 'gave no answer to the old token, which may still be valid'
   return isUnauthorized(next?.stderr) ? 'refuses the new token' : null
 })
+
+/** Returns the restarts of a token change. A given token may be the one that the cluster has. */
+export const k3sTokenRequest = pure(
+  (state: State, hosts: Hosts, { given, batch }: { given: boolean; batch: Request['batch'] }): Request => {
+    const warning = 'earlier snapshots need the old token, which the servers keep in server/token-until-TIME'
+    const changes = hosts.flatMap((host): Change[] => {
+      const role = state.hosts[host]?.role
+      const condition = role === 'agent' || given ? 'if it has the old token' : undefined
+      return role ? [{ host, action: 'restart', stops: 'service', condition, warning }] : []
+    })
+    return { batch, phases: [{ name: 'token', changes }] }
+  },
+)

@@ -6,11 +6,8 @@
       for all servers, without --limit
     quiet: true
 
-- name: Check that a server answers
-  assert:
-    that: k3s_answering.length > 0
-    fail_msg: "no server answers, but the token can only be changed while a server runs: run status.yaml, and start the servers with start.yaml"
-    quiet: true
+- import_role: { name: kube_survey, tasks_from: require-answer }
+  vars: { kube_answer_needed: ', but the token can only be changed while a server runs' }
 
 - name: Check whether a token change was interrupted
   stat: { path: <%= k3s_token_before_file %> }

@@ -10,7 +10,7 @@ k3s_token_old_source_file: >-
 k3s_token_pending_file: <%= k3s_config_dir %>/.tsplay-token-pending
 
 # The server that rotates the token: the one used by an interrupted run, otherwise any that responds.
-k3s_token_server: <%= k3sTokenServer({ k3s_servers, hostvars, k3s_token_servers_with_old, k3s_token_servers_with_new, k3s_answering }) %>
+k3s_token_server: <%= k3sTokenServer({ k3s_servers, hostvars, k3s_token_servers_with_old, k3s_token_servers_with_new, kube_answering }) %>
 k3s_token_servers_with_old: <%= k3s_servers.filter(host => hostvars[host].k3s_token_before_stat?.stat?.exists === true) %>
 k3s_token_servers_with_new: <%= k3s_servers.filter(host => hostvars[host].k3s_token_next_stat?.stat?.exists === true) %>
 k3s_token_rotation_in_progress: <%= [...k3s_token_servers_with_old, ...k3s_token_servers_with_new].includes(k3s_token_server) %>

@@ -1,16 +1,8 @@
 import { pure } from 'tsplay'
 import type { Installation } from 'tsplay/roles/k3s_cluster/lib/installation/read.js'
 import type { HostFacts, ServerRelease } from 'tsplay/roles/k3s_cluster/lib/types.js'
-import { parseRelease } from 'tsplay/roles/k3s_cluster/lib/version.js'
-import type {
-  Hosts,
-  HostVars,
-  LoopResult,
-  NodeObject,
-  Settings,
-  TaskResult,
-  Text,
-} from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { neededKubeletArgs } from '../lib/cgroup-v1.js'
 
 /** Returns a server whose API is expected to respond, or null if no cluster can be running. */
@@ -45,66 +37,6 @@ export const k3sServerReleases = pure(
         return { name: host, from, to }
       })
       .filter(({ to }) => to !== null),
-)
-
-/** Returns the releases of the servers outside this run, which do not change. */
-export const k3sOtherReleases = pure(
-  (input: {
-    k3s_seen_nodes: Readonly<Record<string, NodeObject>>
-    k3s_server_releases: readonly ServerRelease[]
-    hostvars: HostVars<{ k3s_node_name: string }>
-    k3s_server_versions?: LoopResult<string>
-  }): ServerRelease[] => {
-    const serverNames = new Set(
-      input.k3s_server_releases.map(({ name }) => input.hostvars[name]!.k3s_node_name),
-    )
-    const nodes = Object.values(input.k3s_seen_nodes)
-      .filter(({ metadata: { labels } }) => labels['node-role.kubernetes.io/control-plane'] !== undefined)
-      .filter(({ metadata }) => !serverNames.has(metadata.name))
-      .map(({ metadata, status: { nodeInfo } }) => ({
-        name: metadata.name,
-        from: nodeInfo.kubeletVersion,
-        to: nodeInfo.kubeletVersion,
-      }))
-    // Also use the output of `k3s --version`, because agentless servers are not nodes and the API may be down.
-    const queriedReleases = (input.k3s_server_versions?.results ?? []).flatMap(({ item: name, stdout }) => {
-      const release = parseRelease(stdout)
-      return release === null || nodes.some(({ to }) => to === release)
-        ? []
-        : [{ name, from: release, to: release }]
-    })
-    return [...nodes, ...queriedReleases]
-  },
-)
-
-/** Returns an error for each unknown release that prevents the version skew check. */
-export const k3sUnknownReleases = pure(
-  (input: {
-    inventory_hostname: string
-    facts: HostFacts
-    k3s_running: Text
-    k3s_release: Text
-    k3s_other_releases: readonly ServerRelease[]
-    hostvars: HostVars<{ k3s_is_node: boolean }>
-    kube_node_list?: TaskResult
-    k3s_server_versions?: LoopResult<string>
-  }): string[] => {
-    const { k3s_running: from, k3s_release: to } = input
-    if (from === to) return []
-    if (from === null && input.facts.k3s.service === 'active')
-      return [
-        `k3s runs on ${input.inventory_hostname}, but its release cannot be read: check k3s --version there`,
-      ]
-    // Adding a node restarts nothing, so knowing the release of one server is enough.
-    if (from === null && input.k3s_other_releases.length > 0) return []
-    const isListed = (host: string) => input.kube_node_list?.rc === 0 && input.hostvars[host]!.k3s_is_node
-    return (input.k3s_server_versions?.results ?? [])
-      .filter(({ item, rc }) => rc !== 0 && !isListed(item))
-      .map(
-        ({ item }) =>
-          `the release of server ${item} cannot be read: repair it, or remove it from the inventory`,
-      )
-  },
 )
 
 /** Returns the configs to compare: those of this server, of another server in this run, and of a running server. */
@@ -143,14 +75,10 @@ export const k3sUpgradeSettings = pure(
   },
 )
 
-/** Returns the etcd member with this host's name or address, or null if there is none. */
-export const k3sFormerMember = pure(
-  (input: { k3s_seen_nodes: Readonly<Record<string, NodeObject>>; k3s_node_name: string; address: string }) =>
-    Object.values(input.k3s_seen_nodes).find(
-      ({ metadata: { name, labels, annotations } }) =>
-        labels['node-role.kubernetes.io/etcd'] !== undefined &&
-        (name === input.k3s_node_name || annotations?.['etcd.k3s.cattle.io/node-address'] === input.address),
-    )?.metadata.name ?? null,
+/** Returns the etcd member with this name or address, or null if there is none. */
+export const k3sMemberAt = pure(
+  (nodes: readonly KnownNode[], name: string, address: string): Text =>
+    nodes.find((node) => node.etcd && (node.name === name || node.addresses.includes(address)))?.name ?? null,
 )
 
 /** Compares two tokens. `given` may be just the password, or the full K10<CA hash>::server:<password>. */
@@ -175,44 +103,6 @@ export const k3sTokenProblems = pure(
       `the token in the inventory is not the token of the cluster, which is on ${input.k3s_api_host}: ` +
         'set the token of the cluster in the inventory; to change it, run token.yaml',
     ]
-  },
-)
-
-/** Whether to back up the data now: this is the first server of an upgrade, and no server has the new release yet. */
-export const k3sUpgradeSaves = pure(
-  (input: {
-    inventory_hostname: string
-    k3s_external_database: boolean
-    k3s_server_releases: readonly ServerRelease[]
-    k3s_other_releases: readonly ServerRelease[]
-    hostvars: HostVars<{ facts: HostFacts }>
-  }) => {
-    const { k3s_server_releases: servers } = input
-    if (input.inventory_hostname !== servers[0]?.name || input.k3s_external_database) return false
-    const target = servers.find(({ from, to }) => from !== null && from !== to)?.to
-    if (target === undefined) return false
-    const installed = servers.flatMap(({ name }) => {
-      const { role, installed } = input.hostvars[name]!.facts.k3s
-      return role === 'server' ? [installed] : []
-    })
-    return ![...installed, ...input.k3s_other_releases.map(({ from }) => from)].includes(target)
-  },
-)
-
-/** Returns the server that backs up the data: a running etcd member in this run, or the SQLite server itself. */
-export const k3sUpgradeSaver = pure(
-  (input: {
-    k3s_has_etcd: boolean
-    inventory_hostname: string
-    k3s_server_releases: readonly ServerRelease[]
-    hostvars: HostVars<{ k3s_is_voter: boolean; facts: HostFacts }>
-  }) => {
-    if (!input.k3s_has_etcd) return input.inventory_hostname
-    const member = input.k3s_server_releases.find(({ name }) => {
-      const host = input.hostvars[name]!
-      return host.k3s_is_voter && host.facts.k3s.service === 'active'
-    })
-    return member?.name ?? null
   },
 )
 

@@ -3,7 +3,7 @@ import {
   switchProblem,
 } from 'tsplay/roles/k3s_secrets_encryption/lib/secrets-encryption.js'
 import type { Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
-import { type NodeRelease, skewProblems } from 'tsplay/roles/kube_cluster/lib/version-skew.js'
+import type { NodeRelease } from 'tsplay/roles/kube_cluster/lib/version-skew.js'
 import { changesEtcd, etcdProblem } from './etcd.js'
 import { encryptsSecrets, type SettingsCheck, settingsProblems } from './matching-settings.js'
 import { notesOn, type Upgrade } from './notes.js'
@@ -54,7 +54,9 @@ export function checkChange({ node, place, servers, settings, encryption }: Chan
   return {
     problems: [
       ...problems,
-      ...skewProblems({ name, from, to, server }, servers),
+      ...(from === null && place?.running
+        ? [`k3s runs on ${name}, but its release cannot be read: check k3s --version there`]
+        : []),
       ...etcdProblems(node, servers),
       ...notes.problems.map((problem) => `${name}: ${problem}`),
     ],

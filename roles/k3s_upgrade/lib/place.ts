@@ -41,9 +41,5 @@ export function placeProblems(place: Place): string[] {
   const isUnlisted = node !== null && clusterNodes.length > 0 && !clusterNodes.includes(node)
   if (server && installed === 'server' && place.running && isUnlisted)
     problems.push(`${name} is a server of another cluster: reset it first, or remove it from the inventory`)
-  if (installed !== null && (installed === 'server') !== server)
-    problems.push(
-      `${name} is installed as ${installed} and cannot become ${server ? 'a server' : 'an agent'}: reset it first`,
-    )
   return problems
 }

@@ -87,7 +87,7 @@ export const k3sUpgradeCheckModule = defineControl({
   doc: {
     summary: 'Check whether a node can change to another release or configuration of k3s',
     description:
-      'Fails with a list of all problems: version skew, the upgrade path of etcd, cgroup v1, settings that must be the same on ' +
+      'Fails with a list of all problems: the upgrade path of etcd, cgroup v1, settings that must be the same on ' +
       'all servers, and the encryption of Secrets. Returns `warnings` about the new release. Changes nothing.',
     examples: [
       '- k3s_upgrade_check:\n    node: { name: s1, server: true, etcd: true, agent: true, from: v1.33.10+k3s1, to: v1.34.8+k3s1 }\n    servers: []\n  register: check',

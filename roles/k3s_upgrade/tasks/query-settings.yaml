@@ -1,3 +1,16 @@
+- name: Read the tokens of a running server
+  slurp: { src: <%= item %> }
+  loop:
+    - <%= k3s_server_data_dir %>/server/token
+    - <%= k3s_server_data_dir %>/server/agent-token
+  delegate_to: <%= k3s_settings_host %>
+  run_once: true
+  no_log: true
+  check_mode: false
+  failed_when: false
+  when: k3s_api_host !== null
+  register: k3s_tokens
+
 # The config contains the keys, so only its state is printed. If `identity` is the first provider, Secrets are not encrypted.
 # `new` means that k3s has not created a cluster on this host.
 - name: Check whether Secrets are encrypted

@@ -1,6 +1,6 @@
 # A rollback needs the old release, a snapshot from that time, and the token that decrypts the snapshot.
 - name: Save the data before an upgrade
-  when: k3s_upgrade_snapshot && k3s_upgrade_needs_backup
+  when: kube_phase === 'k3s-snapshot' || (kube_phase === null && k3s_upgrade_saves && inventory_hostname === k3s_server_releases[0].name)
   block:
     - name: Check that a snapshot can be taken
       assert:

@@ -13,8 +13,7 @@ k3s_upgrade_hosts: <%= ansible_play_hosts %>
 # The current and target release of each server in this run.
 k3s_server_releases: <%= k3sServerReleases({ k3s_servers, k3s_upgrade_hosts, hostvars }) %>
 # The releases of the servers outside this run, which do not change.
-k3s_other_releases: >-
-  <%= k3sOtherReleases({ k3s_seen_nodes, k3s_server_releases, hostvars, k3s_server_versions: vars.k3s_server_versions }) %>
+k3s_other_releases: <%= kubeOtherServers(kube_spec, kube_state, k3s_upgrade_hosts) %>
 
 # What settings.yaml adds to a node that otherwise keeps its settings. A play that runs it sets k3s_adds_needed_settings.
 k3s_needed_kubelet_args: "<%= k3s_may_add_settings ? k3sNeededKubeletArgs(k3s_kubelet_settings) : [] %>"
@@ -53,24 +52,17 @@ k3s_upgrade_membership:
   running: <%= facts.k3s.service === 'active' %>
   first: <%= k3s_is_first_server %>
   running_servers: <%= kube_running_servers %>
-  cluster_nodes: "<%= inventory_hostname === k3s_api_host ? [] : Object.keys(k3s_seen_nodes) %>"
+  cluster_nodes: "<%= inventory_hostname === kube_api_host ? [] : kube_known_nodes.map(node => node.name) %>"
   node: "<%= k3s_is_node ? k3s_node_name : null %>"
-  member: "<%= k3sFormerMember({ k3s_seen_nodes, k3s_node_name, address: kube_addresses[inventory_hostname] }) %>"
+  member: <%= k3sMemberAt(kube_known_nodes, k3s_node_name, kube_addresses[inventory_hostname]) %>
   node_id: <%= k3s_settings['with-node-id'] === true %>
 
 k3s_server_token_text: <%= vars.k3s_tokens?.results?.[0]?.text?.trim() ?? null %>
 k3s_token_problems: >-
   <%= k3sTokenProblems({ k3s_external_database, k3s_token_given, k3s_servers, k3s_server_token_text, token, k3s_api_host }) %>
 
-# True on the first server of an upgrade, while no server runs the new release yet.
-k3s_upgrade_needs_backup: <%= k3sUpgradeSaves({ inventory_hostname, k3s_external_database, k3s_server_releases, k3s_other_releases, hostvars }) %>
-k3s_snapshot_host: <%= k3sUpgradeSaver({ k3s_has_etcd, inventory_hostname, k3s_server_releases, hostvars }) %>
+# Whether the run begins with a snapshot, and the server that takes it.
+k3s_upgrade_saves: <%= k3s_upgrade_snapshot && !k3s_external_database && k3sBeginsUpgrade(kube_state, k3s_server_releases, k3s_other_releases) %>
+k3s_snapshot_host: <%= k3sSnapshotHost(kube_spec, kube_state, k3s_server_releases) %>
 k3s_snapshot_host_dir: <%= hostvars[k3s_snapshot_host].k3s_data_dir %>/server
 k3s_saved_token: <%= k3s_snapshot_host_dir %>/tsplay/token-<%= hostvars[k3s_snapshot_host].facts.k3s.installed %>
-
-# Errors for unknown releases that prevent the version skew check.
-k3s_unknown_releases: >-
-  <%= k3sUnknownReleases({
-    inventory_hostname, facts, k3s_running, k3s_release, k3s_other_releases, hostvars, kube_node_list: vars.kube_node_list,
-    k3s_server_versions: vars.k3s_server_versions
-  }) %>

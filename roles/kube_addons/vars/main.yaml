@@ -1,7 +1,7 @@
 # Internal variables: do not set them.
 k3s_addons_requested: <%= [cluster_manifests, cluster_charts, k3s_traefik_values, cluster_namespaces].some(given => given !== null) %>
-# The server to run kubectl on. Prefers one whose API responded to k3s_health.
-k3s_addons_speaker: <%= kube_api_servers.find(host => hostvars[host].k3s_health_nodes?.rc === 0) ?? kube_api_servers[0] %>
+# The server to run kubectl on. Prefers one that has answered the survey.
+k3s_addons_speaker: <%= kube_api_host ?? kube_api_servers[0] %>
 
 # The manifests, normalized to mappings with file, url or objects.
 k3s_addons_sources: <%= k3sManifestSources({ cluster_manifests }) %>

@@ -17,6 +17,9 @@ export interface KnownNode {
   readonly addresses: readonly string[]
   /** The machine ID of its host. */
   readonly machine?: string | null | undefined
+  readonly labels?: Readonly<Record<string, string>> | undefined
+  /** As `key=value:Effect`, without those that Kubernetes sets itself. */
+  readonly taints?: readonly string[] | undefined
 }
 
 /** A member of etcd. */

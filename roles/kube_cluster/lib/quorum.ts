@@ -26,6 +26,22 @@ export function restartProblem(name: string, nodes: readonly Member[]): string |
     : `etcd also needs ${down.join(', ')}, which is not Ready or does not vote yet`
 }
 
+/** Checks that the remaining members have a quorum and, unless `force` is set, that all of them are healthy. */
+export function removalProblem(stay: readonly Member[], force: boolean): string | undefined {
+  const { all, healthy, unhealthy } = membersOf(stay)
+  const quorum = quorumOf(all.length)
+  const lost = healthy.length < quorum
+  if (!lost && (unhealthy.length === 0 || force)) return undefined
+  const down = unhealthy.map(({ name }) => name).join(', ')
+  return (
+    `${healthy.length} of ${all.length} etcd members would work, and ${quorum} are needed; not working: ${down}. ` +
+    (lost
+      ? 'The cluster would stop, so force is not possible. '
+      : 'The next failure would stop the cluster; to continue anyway, add -e force=true. ') +
+    `Repair or remove ${down} first`
+  )
+}
+
 /** Warns about each zone whose failure would break the etcd quorum. `zones` has each member's zone, or null if unknown. */
 export function zoneWarnings(zones: readonly (string | null)[]): string[] {
   const { length: members } = zones

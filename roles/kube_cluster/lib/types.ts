@@ -107,6 +107,9 @@ export interface Removal {
 /** A server's result from the distribution's `nodes` step. */
 export interface ClusterInfo {
   readonly answered?: boolean
+  /** Whether it listed the nodes, even if it could not list the etcd members. */
+  readonly responds?: boolean
+  readonly unreachable?: boolean
   readonly error?: string
   readonly msg?: string
 }

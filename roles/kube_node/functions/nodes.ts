@@ -1,19 +1,38 @@
 import { pure } from 'tsplay'
-import type { NodeObject } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Change, Phase } from 'tsplay/roles/kube_state/lib/request.js'
+import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
+import type { State } from 'tsplay/roles/kube_state/lib/state.js'
+import { markChanges } from '../lib/marks.js'
+
+export const kubeMarkChanges = pure(markChanges)
+
+/** Returns the phase that sets the labels and taints of the hosts' nodes. */
+export const kubeMarksPhase = pure((spec: Spec, state: State, hosts: Hosts): Phase => {
+  const [wanted, nodes] = [new Set(hosts), new Map(state.nodes.map((node) => [node.name, node]))]
+  const changes = spec.nodes
+    .filter(({ host, kubelet }) => kubelet && wanted.has(host) && state.hosts[host]?.role)
+    .map(({ host, marks }): Change => {
+      const { settings } = markChanges(nodes.get(state.hosts[host]!.node) ?? null, marks)
+      const isUnknown =
+        state.answers.length === 0 && (marks.taints !== null || Object.keys(marks.labels).length > 0)
+      const warning = isUnknown ? 'no server answers, so changes of labels and taints are unknown' : undefined
+      return { host, action: 'none', settings, warning }
+    })
+  return {
+    name: 'marks',
+    changes: changes.filter(({ settings, warning }) => settings!.length > 0 || warning),
+  }
+})
 
 /** Formats one line per node with its name, readiness, roles and release. */
-export const kubeNodeLines = pure(
-  ({ kube_listed_nodes: nodes }: { kube_listed_nodes: readonly NodeObject[] }) =>
-    nodes.map(({ metadata: { name, labels = {} }, status }) => {
-      const isReady = status.conditions?.some((each) => each.type === 'Ready' && each.status === 'True')
+export const kubeNodeTable = pure(
+  (nodes: readonly Pick<KnownNode, 'name' | 'ready' | 'version' | 'labels'>[]) =>
+    nodes.map(({ name, ready, version, labels = {} }) => {
       const roles = Object.keys(labels).flatMap(
         (key) => /^node-role\.kubernetes\.io\/(.*)/.exec(key)?.[1] ?? [],
       )
-      return [
-        name,
-        isReady ? 'Ready' : 'NotReady',
-        roles.join(',') || 'agent',
-        status.nodeInfo.kubeletVersion,
-      ].join('  ')
+      return [name, ready ? 'Ready' : 'NotReady', roles.join(',') || 'agent', version].join('  ')
     }),
 )

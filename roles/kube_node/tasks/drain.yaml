@@ -1,20 +1,7 @@
-# The label marks a node as cordoned by an upgrade, so that a later run can uncordon it if this one is interrupted.
-- name: Read the state of the node
-  k8s_node: { name: <%= kube_node_name %>, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
-  delegate_to: <%= kube_other_api_host %>
-  register: kube_node_before
-
-- name: Mark the node as being upgraded
-  k8s_node: { name: <%= kube_node_name %>, kubectl: <%= kube_kubectl %>, labels: { tsplay.dev/cordoned: upgrade }, timeout: <%= 60 * cluster_timeout_factor %> }
-  delegate_to: <%= kube_other_api_host %>
-  when: kube_node_before.node !== null && !kube_node_before.node.unschedulable
-
-- name: Plan the drain
-  kube_plan_step: { action: drain }
-  when: ansible_check_mode && kube_node_before.node !== null
+- import_tasks: cordon.yaml
 
 - name: Drain the node
-  k8s_node: { name: <%= kube_node_name %>, kubectl: <%= kube_kubectl %>, drain: <%= kube_drain %>, timeout: <%= 60 * cluster_timeout_factor %> }
+  k8s_node: { name: <%= kube_node_name %>, kubectl: <%= kube_kubectl %>, drain: <%= kube_drain_options %>, timeout: <%= 60 * cluster_timeout_factor %> }
   delegate_to: <%= kube_other_api_host %>
   when: kube_node_before.node !== null
   # Pods without a controller would be lost. In that case the drain is skipped, and all pods keep running during the restart.

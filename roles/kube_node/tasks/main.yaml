@@ -1,29 +1,24 @@
 # Updates the labels and taints of registered nodes, and uncordons nodes that an interrupted upgrade left cordoned.
-- include_tasks: read-nodes.yaml
-  when: "!kube_node_list_current"
+- include_role: { name: kube_survey, tasks_from: api }
+  when: vars.kube_nodes_are_current !== true
+
+- name: Check that a server answers
+  fail: { msg: "no server answers: <%= Object.values(kube_answer_errors).join('; ') %>" }
+  run_once: true
+  when: kube_api_host === null && !ansible_check_mode
 
 - name: Set the labels and taints of the node
   k8s_node:
     name: <%= kube_node_name %>
     kubectl: <%= kube_kubectl %>
-    labels: <%= kube_node_changes.labels %>
-    taints: <%= kube_taints ?? omit %>
-    schedulable: "<%= kube_node_changes.schedulable ? true : omit %>"
+    labels: <%= kube_mark_changes.labels %>
+    taints: <%= kube_mark_changes.taints ?? omit %>
+    schedulable: "<%= kube_mark_changes.schedulable ? true : omit %>"
     timeout: <%= 60 * cluster_timeout_factor %>
-  delegate_to: <%= kube_api_servers[0] %>
-  vars: &changes
-    kube_taints: >-
-      <%= kubeWantedTaints({ k3s_node_taints: cluster_node_taints, kube_own_taints, kube_listed_nodes, kube_node_name }) %>
-    kube_node_changes: >-
-      <%= kubeNodeChanges({ kube_listed_nodes, kube_node_name, kube_wanted_labels, k3s_node_taints: kube_taints }) %>
-  when: kube_node_changes.differs
-
-- name: Plan the labels and taints
-  kube_plan_step: { settings: "<%= kubeNodeSettings({ kube_listed_nodes, kube_node_name, kube_node_changes, kube_taints }) %>" }
-  vars: *changes
-  when: ansible_check_mode && kube_node_changes.differs
+  delegate_to: <%= kube_api_host ?? inventory_hostname %>
+  when: kube_mark_changes.settings.length > 0
 
 - name: Show the nodes
-  debug: { msg: "<%= kubeNodeLines({ kube_listed_nodes }) %>" }
+  debug: { msg: <%= kubeNodeTable(kube_known_nodes) %> }
   run_once: true
-  when: kube_node_list.rc === 0
+  when: kube_api_host !== null

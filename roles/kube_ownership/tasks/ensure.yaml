@@ -1,4 +1,4 @@
-# Entry point for roles that may run without playbooks/parts/shared/ownership.yaml.
+# Entry point for roles that may run without playbooks/parts/shared/survey.yaml.
 - include_tasks: main.yaml
   when: vars.kube_owner === undefined
 

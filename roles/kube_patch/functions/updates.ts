@@ -17,5 +17,5 @@ export const kubePendingUpdates = pure((lines: readonly string[], reason: string
     ...(held.length > 0 ? [`held back: ${listOf(held)}`] : []),
     ...(reason === '' ? [] : [`needs a reboot: ${reason}`]),
   ]
-  return { names, report, due: names.length > 0 || reason !== '' || isUnfinished }
+  return { names, reason, report, due: names.length > 0 || reason !== '' || isUnfinished }
 })

@@ -1,43 +1,100 @@
-import { relative } from 'node:path'
 import { pure } from 'tsplay'
-import { joinWords } from 'tsplay/kit'
-import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
-import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { planOf, type Recorded } from '../lib/plan.js'
+import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Change, Phase } from 'tsplay/roles/kube_state/lib/request.js'
+import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
+import type { State } from 'tsplay/roles/kube_state/lib/state.js'
+import { agentLimit, batchesOf } from '../lib/batches.js'
+import { clusterOf } from '../lib/cluster.js'
+import type { Plan } from '../lib/plan.js'
+import { entriesOf, type Recorded, type Summary, summaryOf } from '../lib/summary.js'
 import { planLines } from '../lib/text.js'
+import type { Turn } from '../lib/turns.js'
 
-/** Builds the set_summary arguments from the steps that the hosts have recorded. */
+/** The result of the module kube_plan. It has no batches if the task failed. */
+type Registered = Partial<Plan> & { readonly time?: number }
+
+type Planned = HostVars<{ kube_plan?: Registered; kube_plan_steps?: readonly Recorded[] }>
+
+function latestPlan(hosts: Hosts, hostvars: Planned): Registered {
+  let latest: Registered = {}
+  for (const host of hosts) {
+    const plan = hostvars[host]!.kube_plan
+    if ((plan?.time ?? 0) > (latest.time ?? 0)) latest = plan!
+  }
+  return latest
+}
+
+/** Returns the batches of a phase of the latest plan, as lists of hosts. */
+export const kubeBatches = pure((phase: string, hosts: Hosts, hostvars: Planned): string[][] =>
+  (latestPlan(hosts, hostvars).batches ?? [])
+    .filter((batch) => batch.phase === phase)
+    .map(({ turns }) => turns.map(({ host }) => host)),
+)
+
+/** Returns the turn of a host in a phase, or null. */
+export const kubeTurn = pure((plan: Registered | undefined, phase: string, host: string): Turn | null => {
+  for (const batch of plan?.batches ?? []) {
+    const turn = batch.phase === phase && batch.turns.find((each) => each.host === host)
+    if (turn) return turn
+  }
+  return null
+})
+
+/** Whether a plan has a step. */
+export const kubeHasSteps = pure(({ batches = [] }: Registered): boolean =>
+  batches.some(({ turns }) => turns.some(({ action }) => action !== 'none')),
+)
+
+/** Returns a phase in which each of the hosts gets the same change. */
+export const kubePhase = pure(
+  (name: string, hosts: Hosts, change: Omit<Change, 'host'>): Phase => ({
+    name,
+    changes: hosts.map((host) => ({ ...change, host })),
+  }),
+)
+
+/** Returns a phase with the change that each host has in a variable. A host without one has no turn. */
+export const kubePhaseOf = pure(
+  (
+    name: string,
+    hosts: Hosts,
+    hostvars: HostVars<Record<string, Change | null | undefined>>,
+    variable: string,
+  ): Phase => ({
+    name,
+    changes: hosts.flatMap((host) => hostvars[host]![variable] ?? []),
+  }),
+)
+
+/** Builds the set_summary arguments from the latest plan, and from the steps that hosts have recorded outside it. */
 export const kubePlanSummary = pure(
-  (input: {
-    hostvars: HostVars<{ kube_plan_steps?: readonly Recorded[] }>
-    ansible_play_hosts_all: Hosts
-    ansible_play_hosts: Hosts
-  }) => {
+  (input: { hostvars: Planned; ansible_play_hosts_all: Hosts; ansible_play_hosts: Hosts }) => {
     const { ansible_play_hosts_all: all, hostvars } = input
     const active = new Set(input.ansible_play_hosts)
-    const recorded = all.flatMap((host) => hostvars[host]!.kube_plan_steps ?? [])
-    const plan = planOf(
-      recorded,
-      all.filter((host) => !active.has(host)),
-    )
-    return { title: 'Plan', lines: planLines(plan), data: plan }
+    const { batches = [], warnings = [], time = 0 } = latestPlan(all, hostvars)
+    const planned = entriesOf(batches, time)
+    const keyOf = ({ action, nodes, note }: Recorded): string => JSON.stringify([action, nodes, note])
+    // A copy of an earlier playbook plans a node again in its turn.
+    const keys = new Set(planned.map(keyOf))
+    const recorded = all
+      .flatMap((host) => hostvars[host]!.kube_plan_steps ?? [])
+      .filter((entry) => !keys.has(keyOf(entry)))
+    const failed = all.filter((host) => !active.has(host))
+    const data: Summary = { ...summaryOf([...recorded, ...planned]), warnings, failed }
+    return { title: 'Plan', lines: planLines(data), data }
   },
 )
 
-/** The `diff_mask` of files with settings. It keeps their secrets hidden in a user's copy of the role, too. */
-export const kubeSecretPatterns = pure(() => ['[:secrets:]'])
-
-const shellWord = (word: string): string => (/^[\w@+=:,./-]+$/.test(word) ? word : joinWords([word]))
-
-/** Returns the commands that show how to use kubectl. If `kubeconfig` is set, the run has already written that file. */
-export const kubeAccessCommands = pure(
-  (input: { ansible_inventory_sources: readonly string[]; cluster_context: string; kubeconfig?: Text }) => {
-    const shown = (path: string) => (path.startsWith(`${process.cwd()}/`) ? relative('.', path) : path)
-    const inventories = input.ansible_inventory_sources.flatMap((source) => ['-i', shown(source)])
-    const file = input.kubeconfig ? ['--kubeconfig', shown(kubeControllerPath(input.kubeconfig))] : []
-    return [
-      ...(input.kubeconfig ? [] : [['tsplay', ...inventories, 'kubeconfig.yaml']]),
-      ['kubectl', ...file, '--context', input.cluster_context, 'get', 'nodes'],
-    ].map((words) => `  ${words.map(shellWord).join(' ')}`)
-  },
+/** Whether a change needs precautions that its planned turn lacks. */
+export const kubeExceedsTurn = pure(
+  ({ stops, keepsKubelet = false }: Change, { change }: Turn): boolean =>
+    stops !== undefined && (change.stops === undefined || (change.keepsKubelet === true && !keepsKubelet)),
 )
+
+/** Returns batches in which these agents may restart. An agent that was not read counts as running. */
+export const kubeAgentBatches = pure((spec: Spec, state: State, agents: Hosts): string[][] => {
+  const cluster = clusterOf(spec, state)
+  const paced = { ...cluster, isRunning: (host: string) => state.hosts[host]?.running ?? true }
+  const changes = agents.map((host): Change => ({ host, action: 'restart' }))
+  return batchesOf(paced, changes, agentLimit(cluster, {})).map((batch) => batch.map(({ host }) => host))
+})

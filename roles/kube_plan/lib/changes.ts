@@ -1,5 +1,5 @@
 import { maskSecrets } from 'tsplay/kit'
-import type { Setting } from './plan.js'
+import type { Setting } from 'tsplay/roles/kube_state/lib/request.js'
 
 export type Leaf = readonly [name: string, value: string]
 

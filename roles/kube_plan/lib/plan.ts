@@ -1,70 +1,62 @@
-/** `none` records only settings. `unknown` is a placeholder for a decision that check mode may be unable to make. */
-export const actions = [
-  'create',
-  'join',
-  'adopt',
-  'drain',
-  'restart',
-  'start',
-  'reboot',
-  'configure',
-  'leave',
-  'wipe',
-  'unknown',
-  'none',
-] as const
-
-/** A changed setting with its old and new value. Both are omitted for a file whose content is hidden. */
-export interface Setting {
-  readonly name: string
-  readonly before?: string | null | undefined
-  readonly after?: string | null | undefined
-}
-
-/** One entry of the variable `kube_plan_steps` of a host. */
-export interface Recorded {
-  readonly action: (typeof actions)[number]
-  readonly nodes: readonly string[]
-  readonly note: string | null
-  readonly settings: readonly Setting[]
-  /** The timestamp that orders entries across hosts. */
-  readonly time: number
-  /** Identifies the batch. Entries with the same action and batch are merged into one step. */
-  readonly batch: string
-}
+import { changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
+import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
+import type { State } from 'tsplay/roles/kube_state/lib/state.js'
+import { describeVolume } from 'tsplay/roles/kube_volumes/lib/loss.js'
+import { limitProblems } from './batches.js'
+import { clusterOf } from './cluster.js'
+import { drainWarnings } from './rules/drains.js'
+import { ownershipProblems, roleProblems } from './rules/ownership.js'
+import { removalProblems, restartProblems } from './rules/quorum.js'
+import { resetProblems } from './rules/reset.js'
+import { releaseProblems } from './rules/skew.js'
+import { needsVolumes, volumeLosses } from './rules/volumes.js'
+import { type Batch, schedule } from './turns.js'
 
 export interface Plan {
-  readonly settings: readonly (Setting & { readonly nodes: readonly string[] })[]
-  readonly steps: readonly Pick<Recorded, 'action' | 'nodes' | 'note'>[]
-  /** Hosts that failed or were unreachable, so that their steps may be missing. */
-  readonly failed: readonly string[]
+  /** In the order of their execution. */
+  readonly batches: readonly Batch[]
+  /** The reasons why the plan must not run. */
+  readonly problems: readonly string[]
+  readonly warnings: readonly string[]
+  /** The parts of the state that the rules lack. The caller reads them, and plans again. */
+  readonly needs: readonly ('volumes' | 'pods')[]
 }
 
-/** Merges entries with equal keys, in the order of their first occurrence. */
-function merge<T extends { readonly nodes: readonly string[] }>(
-  all: readonly T[],
-  keyOf: (entry: T) => unknown[],
-): T[] {
-  const merged = new Map<string, { first: T; nodes: Set<string> }>()
-  for (const entry of all) {
-    const key = JSON.stringify(keyOf(entry))
-    if (!merged.has(key)) merged.set(key, { first: entry, nodes: new Set() })
-    for (const node of entry.nodes) merged.get(key)!.nodes.add(node)
-  }
-  return [...merged.values()].map(({ first, nodes }) => ({ ...first, nodes: [...nodes] }))
-}
-
-export function planOf(recorded: readonly Recorded[], failed: readonly string[]): Plan {
-  const inOrder = recorded.toSorted((a, b) => a.time - b.time)
-  const settings = inOrder.flatMap(({ nodes, settings }) =>
-    settings.map((setting) => ({ ...setting, nodes })),
-  )
-  const steps = inOrder.filter(({ action, nodes }) => action !== 'none' && nodes.length > 0)
+/** Applies every rule to the changes that an operation asks for. */
+export function planOf(spec: Spec, state: State, request: Request): Plan {
+  const cluster = clusterOf(spec, state)
+  const batches = schedule(cluster, request)
+  const drained = batches.flatMap(({ turns }) => turns).filter(({ drain }) => drain)
+  const volumes = volumeLosses(cluster, request)
+  const reset = resetProblems(cluster, request)
+  const problems = [
+    ...limitProblems(cluster, request),
+    ...ownershipProblems(cluster, request),
+    ...roleProblems(cluster, request),
+    ...releaseProblems(cluster, request),
+    ...restartProblems(cluster, batches),
+    ...removalProblems(cluster, request),
+    ...volumes.problems,
+    ...(reset.length > 0 && !request.force
+      ? [`${reset.join('. ')}. -e force=true resets the hosts anyway`]
+      : []),
+  ]
+  const warnings = [
+    ...changesOf(request).flatMap(({ warning }) => warning ?? []),
+    ...(volumes.lost.length > 0
+      ? [`these volumes are lost: ${volumes.lost.map(describeVolume).join(', ')}`]
+      : []),
+    ...drained.flatMap((turn) => drainWarnings(cluster, turn)),
+    ...reset.map((problem) => `forced: ${problem}`),
+  ]
+  const needs = [
+    ...(state.volumes === undefined && needsVolumes(cluster, request) ? (['volumes'] as const) : []),
+    ...(state.pods === undefined && drained.length > 0 ? (['pods'] as const) : []),
+  ]
   return {
-    settings: merge(settings, ({ name, before, after }) => [name, before, after, before === undefined]),
-    steps: merge(steps, ({ batch, action, note }) => [batch, action, note]).map(
-      ({ action, nodes, note }) => ({ action, nodes, note }),
-    ),
-    failed,
+    batches,
+    problems: [...new Set(problems)],
+    warnings: [...new Set(warnings)],
+    needs: state.answers.length > 0 ? needs : [],
   }
 }

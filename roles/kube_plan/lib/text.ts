@@ -1,7 +1,11 @@
-import type { Plan, Setting } from './plan.js'
+import type { Setting } from 'tsplay/roles/kube_state/lib/request.js'
+import type { Summary } from './summary.js'
 
 const verbs: Readonly<Record<string, string>> = {
   create: 'create the cluster on',
+  snapshot: 'save the data on',
+  update: 'update the packages of',
+  wait: 'wait for',
   leave: 'remove',
   unknown: 'perhaps restart',
 }
@@ -9,7 +13,7 @@ const verbs: Readonly<Record<string, string>> = {
 const settingText = ({ name, before, after }: Setting): string =>
   before === undefined ? `${name} changes` : `${name}: ${before ?? '(not set)'} → ${after ?? '(not set)'}`
 
-function settingLines({ settings }: Plan): string[] {
+function settingLines({ settings }: Summary): string[] {
   const byNodes = new Map<string, string[]>()
   for (const setting of settings) {
     const nodes = setting.nodes.join(', ')
@@ -18,7 +22,7 @@ function settingLines({ settings }: Plan): string[] {
   return [...byNodes].flatMap(([nodes, lines]) => [`Settings of ${nodes}`, ...lines])
 }
 
-function stepLines({ steps }: Plan): string[] {
+function stepLines({ steps }: Summary): string[] {
   if (steps.length === 0) return ['No node joins, restarts or leaves.']
   const lines = steps.map(
     ({ action, nodes, note }, at) =>
@@ -27,8 +31,9 @@ function stepLines({ steps }: Plan): string[] {
   return ['Steps', ...lines]
 }
 
-export const planLines = (plan: Plan): string[] => [
+export const planLines = (plan: Summary): string[] => [
   ...(plan.failed.length > 0 ? [`Incomplete: the check failed on ${plan.failed.join(', ')}.`] : []),
   ...settingLines(plan),
   ...stepLines(plan),
+  ...(plan.warnings.length > 0 ? ['Warnings', ...plan.warnings.map((text) => `  ${text}`)] : []),
 ]

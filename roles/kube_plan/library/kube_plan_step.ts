@@ -1,6 +1,7 @@
 import { defineControl, z } from 'tsplay'
 import { bool, text } from 'tsplay/kit'
-import { actions, type Recorded } from '../lib/plan.js'
+import { actions } from 'tsplay/roles/kube_state/lib/request.js'
+import { withEntries } from '../lib/record.js'
 
 const value = z.string().nullable().optional()
 
@@ -8,8 +9,8 @@ export const kubePlanStep = defineControl({
   name: 'kube_plan_step',
   doc: {
     summary: 'Record a step or changed settings for the plan of check mode',
-    description: 'The task belongs next to the one that does the step, under the same condition.',
-    examples: ['- kube_plan_step: { action: restart, note: kubelet }\n  when: ansible_check_mode'],
+    description: 'For the roles that prepare a host, which run before the plan is made.',
+    examples: ['- kube_plan_step: { action: reboot }\n  when: ansible_check_mode'],
   },
   args: z.strictObject({
     action: z.enum(actions).default('none').describe('The step. `none` records only settings.'),
@@ -24,15 +25,8 @@ export const kubePlanStep = defineControl({
       ),
   }),
   sets: ['kube_plan_steps'],
-  run({ nodes, decides, ...step }, { host, scope }) {
-    const read = (name: string): unknown => scope.lookup(name)?.value
-    const earlier = (read('kube_plan_steps') ?? []) as readonly Recorded[]
-    const batch = `${read('ansible_play_name')} ${(read('ansible_play_batch') as readonly string[])[0]}`
-    const recorded: Recorded = { ...step, nodes: nodes ?? [host], time: performance.now(), batch }
-    return {
-      facts: {
-        kube_plan_steps: [...earlier.filter(({ action }) => !decides || action !== 'unknown'), recorded],
-      },
-    }
+  run({ nodes, decides, ...step }, control) {
+    const steps = withEntries(control, [{ ...step, nodes: nodes ?? [control.host] }])
+    return { facts: { kube_plan_steps: steps.filter(({ action }) => !decides || action !== 'unknown') } }
   },
 })

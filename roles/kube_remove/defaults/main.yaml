@@ -8,6 +8,8 @@ cluster_successor_timeout: <%= 300 * cluster_timeout_factor %>
 # Internal: the tasks set these during a run.
 kube_removal: { api_host: null, leave: [], nodes: [], answering: [], stop_first: true }
 kube_removed_nodes: []
+kube_join_phases: []
+kube_remove_wipes: true
 kube_not_removed: []
 # Nodes that must be Ready while others leave.
 kube_remove_successors: []

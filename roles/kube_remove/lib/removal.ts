@@ -1,23 +1,13 @@
-import type { ClusterNode, ClusterView, InventoryHost } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
-import { joinedAs } from 'tsplay/roles/kube_cluster/lib/host-match.js'
+import type { ClusterView, InventoryHost } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { membersOf, quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
-import { lossProblem, lostVolumes } from 'tsplay/roles/kube_volumes/lib/loss.js'
-import type { Volume } from 'tsplay/roles/kube_volumes/lib/volumes.js'
 import { findLeaving, type LeavingNode } from './leaving.js'
 
 export interface RemovalRequest extends ClusterView {
   readonly hosts: readonly InventoryHost[]
   /** The nodes to remove, as `findLeaving` takes them. */
   readonly names: readonly string[]
-  /** Whether to proceed even if one more failure would stop the cluster. Losing the quorum is never allowed. */
-  readonly force: boolean
   /** The errors of servers that did not respond, keyed by host. */
   readonly errors?: Readonly<Record<string, string>>
-  /** Hosts without a node that the run also wipes. */
-  readonly idle?: readonly string[]
-  readonly volumes?: readonly Volume[]
-  /** Whether the user accepts the loss of volumes. */
-  readonly discard?: boolean
 }
 
 export interface RemovalPlan {
@@ -30,12 +20,11 @@ export interface RemovalPlan {
    * quorum; the service is then only prevented from restarting.
    */
   readonly stopFirst: boolean
-  readonly lost: readonly Volume[]
 }
 
-/** Plans a removal, or returns the problem that prevents it. */
+/** Finds the nodes to remove, and a server that remains. The rules on the quorum and on volumes are in kube_plan. */
 export function planRemoval(request: RemovalRequest): { plan: RemovalPlan } | { problem: string } {
-  const { nodes, answering, hosts, names, force, errors = {} } = request
+  const { nodes, answering, hosts, names, errors = {} } = request
   const found = names.map((name) => findLeaving(name, nodes, hosts))
   const refused = found.filter((each) => 'problem' in each)
   if (refused.length > 0) return { problem: refused.map(({ problem }) => problem).join('. ') }
@@ -55,11 +44,6 @@ export function planRemoval(request: RemovalRequest): { plan: RemovalPlan } | { 
         'a majority of the servers works. Start them (start.yaml), or restore the cluster (restore.yaml)',
     }
   }
-  const lost = lostVolumes(request.volumes ?? [], emptiedNodes(leave, request))
-  const problem =
-    (leave.some(({ etcd }) => etcd) ? quorumProblem(stay, force) : undefined) ??
-    (request.discard ? undefined : lossProblem(lost))
-  if (problem !== undefined) return { problem }
   // Another node may have the address of a dead one by now. Its etcd member and its firewall rules must stay.
   const kept = new Set(stay.flatMap(({ addresses }) => addresses))
   const healthy = membersOf(stay).healthy.length
@@ -70,38 +54,10 @@ export function planRemoval(request: RemovalRequest): { plan: RemovalPlan } | { 
         .map((node) => ({ ...node, addresses: node.addresses.filter((address) => !kept.has(address)) }))
         .toSorted((a, b) => Number(a.ready) - Number(b.ready)),
       stopFirst: healthy >= quorumOf(membersOf(nodes).all.length) || !leave.some(({ etcd }) => etcd),
-      lost,
     },
   }
-}
-
-/** Returns the nodes whose data goes away. A host whose Node was deleted still has its volumes until it is wiped. */
-function emptiedNodes(leave: readonly LeavingNode[], { hosts, idle = [] }: RemovalRequest): string[] {
-  const wiped = hosts.filter(
-    ({ name }) => idle.includes(name) || leave.some(({ host, absent }) => absent && host === name),
-  )
-  return [
-    ...leave.filter(({ absent }) => !absent).map(({ name }) => name),
-    ...wiped.flatMap((host) => joinedAs(host) ?? []),
-  ]
 }
 
 /** Formats a host with its error, if any: `server-1: connection refused`. */
 export const withReason = (host: string, errors: Readonly<Record<string, string>>): string =>
   errors[host] === undefined ? host : `${host}: ${errors[host]}`
-
-/** Checks that the remaining members have a quorum and, unless `force` is set, that all of them are healthy. */
-function quorumProblem(stay: readonly ClusterNode[], force: boolean): string | undefined {
-  const { all, healthy, unhealthy } = membersOf(stay)
-  const quorum = quorumOf(all.length)
-  const lost = healthy.length < quorum
-  if (!lost && (unhealthy.length === 0 || force)) return undefined
-  const down = unhealthy.map(({ name }) => name).join(', ')
-  return (
-    `${healthy.length} of ${all.length} etcd members would work, and ${quorum} are needed; not working: ${down}. ` +
-    (lost
-      ? 'The cluster would stop, so force is not possible. '
-      : 'The next failure would stop the cluster; to continue anyway, add -e force=true. ') +
-    `Repair or remove ${down} first`
-  )
-}

@@ -1,4 +1,5 @@
-- import_tasks: query-nodes.yaml
+- include_tasks: query-nodes.yaml
+  when: kube_cluster_info === null
 
 - name: Check the hosts for an installation if no server responds
   stat: { path: <%= kube_paths.config_file %> }

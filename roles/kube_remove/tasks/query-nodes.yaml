@@ -2,4 +2,4 @@
 - include_role: { name: kube_ownership }
   when: vars.kube_owner === undefined || kube_joining.includes(inventory_hostname)
 
-- include_role: { name: kube_distribution, tasks_from: nodes }
+- include_role: { name: kube_survey, tasks_from: read }

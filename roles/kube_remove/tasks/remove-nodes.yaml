@@ -35,10 +35,6 @@
       ignore_errors: true
       register: kube_drained
 
-    - name: Plan the drains
-      kube_plan_step: { action: drain, nodes: <%= kube_removal_drains.map(node => node.name) %> }
-      when: ansible_check_mode && inventory_hostname === ansible_play_batch[0]
-
     # Check the successors again, because a drain can take minutes.
     - include_tasks: await-successors.yaml
       when: kube_remove_successors.length > 0
@@ -56,13 +52,6 @@
       ignore_unreachable: true
       changed_when: ansible_check_mode || /^changed/m.test(kube_leaving_stopped.stdout ?? '')
       register: kube_leaving_stopped
-
-    - name: Plan the removal of the nodes
-      kube_plan_step:
-        action: leave
-        nodes: <%= kube_removal.leave.filter(node => !node.absent).map(node => node.name) %>
-        note: "<%= kube_removal.lost?.length > 0 ? 'loses the volumes ' + kube_removal.lost.join(', ') : null %>"
-      when: ansible_check_mode && inventory_hostname === ansible_play_batch[0]
 
     - include_role: { name: kube_distribution, tasks_from: leave }
   always:

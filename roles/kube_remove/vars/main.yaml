@@ -1,14 +1,3 @@
-# The results of the servers that answered, in the order of the inventory.
-kube_answers: >-
-  <%= kubeAnswers({ kube_api_servers, hostvars, kube_outside_info: vars.kube_outside_info }) %>
-kube_answer_errors: <%= kubeAnswerErrors({ kube_api_servers, hostvars }) %>
-# The servers to query if no server in this run responds.
-kube_outside_servers: <%= kubeOutsideServers({ kube_api_servers, hostvars, ansible_play_hosts_all }) %>
-kube_inventory_hosts: <%= kubeInventoryHosts({ kube_nodes, kube_servers, hostvars, kube_addresses, kube_distribution }) %>
-
-# The hosts without a node that scale.yaml wipes.
-kube_remove_idle: <%= vars.kube_scale?.idle ?? [] %>
-
 # This host's node if it is being removed, otherwise null.
 kube_leaving_node: <%= kube_removal.leave.find(node => node.host === inventory_hostname) ?? null %>
 
@@ -23,8 +12,7 @@ kube_leaving_host_known: <%= kube_leaving_host_reachable && vars.kube_owner?.sta
 kube_removal_drains: >-
   <%= kubeRemovalDrains({ kube_removal, hostvars, k3s_drain: kube_drain, k3s_drain_timeout: cluster_drain_timeout }) %>
 # The nodes that an interrupted removal has left cordoned.
-kube_abandoned_names: >-
-  <%= (vars.kube_cordons?.results ?? []).filter(result => result.node?.labels['tsplay.dev/cordoned'] === 'removal').map(result => result.item) %>
+kube_abandoned_names: <%= kube_removal.nodes.filter(node => node.cordoned && node.labels?.['tsplay.dev/cordoned'] === 'removal').map(node => node.name) %>
 # The nodes that the removal cordons. Nodes that were cordoned by someone else are never uncordoned.
 kube_drained_names: <%= kube_removal_drains.filter(node => !node.cordoned || kube_abandoned_names.includes(node.name)).map(node => node.name) %>
 kube_drain_failures: "<%= cluster_remove_force ? [] : (vars.kube_drained?.results ?? []).filter(result => result.failed) %>"

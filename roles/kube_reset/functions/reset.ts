@@ -1,9 +1,12 @@
 import { pure } from 'tsplay'
 import { isSameCluster } from 'tsplay/roles/kube_cluster/lib/identity.js'
-import type { Hosts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { type InstallationVars, readHosts } from 'tsplay/roles/kube_ownership/lib/installations.js'
 import { type Distribution, foundOf } from 'tsplay/roles/kube_ownership/lib/owner.js'
-import { deletedClaims } from '../lib/volumes.js'
+import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
+import type { State } from 'tsplay/roles/kube_state/lib/state.js'
+import type { Volume } from 'tsplay/roles/kube_volumes/lib/volumes.js'
+import { deletedClaims, volumeLines } from '../lib/volumes.js'
 
 /** Returns the hosts that are nodes of another cluster than any of the servers. Without a server's cluster, there are none. */
 export const kubeOtherNodes = pure(
@@ -30,3 +33,41 @@ export const kubeDeletedVolumes = pure((directories: readonly string[]): Text =>
   const claims = deletedClaims(directories)
   return claims.length === 0 ? null : `deletes the volumes ${claims.join(', ')}`
 })
+
+type Scanned = HostVars<{ kube_volume_directories?: TaskResult }>
+
+const directoriesOf = (hostvars: Scanned, host: string) =>
+  hostvars[host]!.kube_volume_directories?.stdout_lines ?? []
+
+/** Returns the changes of a reset. */
+export const kubeResetRequest = pure(
+  (
+    state: State,
+    hosts: Hosts,
+    hostvars: Scanned,
+    { force, ...reset }: NonNullable<Request['reset']> & { force: boolean },
+  ): Request => {
+    const changes = hosts.map(
+      (host): Change => ({
+        host,
+        action: 'wipe',
+        note: kubeDeletedVolumes(directoriesOf(hostvars, host)),
+        condition: state.hosts[host]?.role ? undefined : 'if it has leftovers',
+        exempt: 'the cluster is removed',
+      }),
+    )
+    return { phases: [{ name: 'wipe', changes }], force, reset }
+  },
+)
+
+/** Names the volumes that a reset deletes or leaves. `volumes` is undefined if they could not be read. */
+export const kubeResetVolumes = pure(
+  (state: State, hosts: Hosts, hostvars: Scanned, volumes?: readonly Volume[]): string[] => {
+    const wiped = hosts.map((name) => {
+      const identity = state.hosts[name]?.identity
+      const node = identity ? (identity.joined ? identity.node : undefined) : name.toLowerCase()
+      return { name, node, directories: directoriesOf(hostvars, name) }
+    })
+    return volumeLines(wiped, volumes)
+  },
+)

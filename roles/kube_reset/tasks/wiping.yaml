@@ -6,7 +6,3 @@
 - name: Show the volumes that the wipe deletes
   debug: { msg: <%= kube_deleted_volumes %> }
   when: kube_deleted_volumes !== null
-
-- name: Plan the wipe
-  kube_plan_step: { action: wipe, note: <%= kube_deleted_volumes %> }
-  when: ansible_check_mode

@@ -1,5 +1,3 @@
-kube_reset_answers: >-
-  <%= kubeAnswers({ kube_api_servers, hostvars, kube_outside_info: vars.kube_outside_info }) %>
 kube_deleted_volumes: <%= kubeDeletedVolumes(kube_volume_directories.stdout_lines) %>
 kube_other_nodes: <%= kubeOtherNodes({ kube_distribution, kube_servers, ansible_play_hosts, hostvars }) %>
 # A node that joins an address of the inventory is left from an earlier cluster of the same servers.

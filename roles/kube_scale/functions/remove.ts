@@ -1,5 +1,7 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
+import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 
 /** Returns the former nodes that were unreachable, and therefore were not cleaned up. */
 export const kubeNotCleaned = pure(
@@ -18,3 +20,13 @@ export const kubeNotCleaned = pure(
       return facts?.unreachable === true || files?.unreachable === true
     }),
 )
+
+/** Returns the joining hosts that have not failed, and still have no node. */
+export const kubeWithoutNode = pure((spec: Spec, state: State, joining: Hosts, active: Hosts): Hosts => {
+  const nodes = new Set(state.nodes.map(({ host }) => host))
+  return spec.nodes
+    .filter(
+      ({ host, kubelet }) => kubelet && joining.includes(host) && active.includes(host) && !nodes.has(host),
+    )
+    .map(({ host }) => host)
+})

@@ -31,7 +31,7 @@
     cluster: <%= cluster_context %>
     distribution: <%= kube_distribution %>
     hosts: <%= kube_status_hosts %>
-    others: <%= kubeInventoryHosts({ kube_nodes, kube_servers, hostvars, kube_addresses }).filter(host => !ansible_play_hosts_all.includes(host.name)) %>
+    others: <%= kube_inventory_hosts.filter(host => !ansible_play_hosts_all.includes(host.name)) %>
     problems: <%= [...vars.kube_pools?.problems ?? [], ...kube_status_members.problems ?? []] %>
     said: <%= kube_status_said %>
     asked: <%= kube_servers.some(host => ansible_play_hosts_all.includes(host)) %>

@@ -9,14 +9,6 @@ export const kubeVolumeLoss = pure(
     lossProblem(lostVolumes(volumes, nodes)) ?? null,
 )
 
-/** Returns the refusal to let an empty host take the name of a node with volumes, or null. Zonal disks do not depend on the host. */
-export const kubeReplacedVolumes = pure(
-  ({ volumes, nodes }: { volumes: readonly Volume[]; nodes: readonly string[] }, name: string): Text => {
-    const onHosts = volumes.filter(({ kind }) => kind !== 'zone')
-    return (nodes.includes(name) && lossProblem(lostVolumes(onHosts, [name]))) || null
-  },
-)
-
 /** Names the volumes that a backup leaves out. `volumes` is undefined if they could not be read. */
 export const kubeBackupOmissions = pure(({ volumes }: { volumes?: readonly Volume[] }): string => {
   const text = 'the backup has no data of volumes'

@@ -1,13 +1,14 @@
-- include_role: { name: kubeadm_cluster, tasks_from: query }
+- include_role: { name: kube_survey, tasks_from: api }
+  when: vars.kube_nodes_are_current !== true
 
 - name: Install the network and the addons
-  when: kubeadm_answering.length > 0 || !ansible_check_mode
+  when: kube_answering.length > 0 || !ansible_check_mode
   block:
     - include_tasks: bridge.yaml
       when: kubeadm_pod_network === 'bridge'
 
     - include_role: { name: kube_node }
-      vars: { kube_api_servers: [<%= kubeadm_api_host %>] }
+      vars: { kube_nodes_are_current: true }
 
     - include_tasks: plugin.yaml
       when: kubeadm_default_manifests[kubeadm_pod_network] !== undefined

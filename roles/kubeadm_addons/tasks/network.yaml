@@ -1,5 +1,5 @@
 # Updates the pod network after nodes have joined or left.
-- include_role: { name: kubeadm_cluster, tasks_from: query }
+- include_role: { name: kube_survey, tasks_from: api }
 
 - include_tasks: bridge.yaml
   when: kubeadm_pod_network === 'bridge' && !facts.kubeadm.foreign

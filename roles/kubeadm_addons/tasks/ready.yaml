@@ -7,5 +7,4 @@
     kubectl: <%= kubeadm_kubectl %>
     timeout: <%= kubeadm_timeout %>
   delegate_to: <%= kubeadm_api_host %>
-  when: "!ansible_check_mode && (vars.kubeadm_ready_since !== undefined || !kubeadm_ready_nodes.includes(kubeadm_node_name))"
-  vars: { kubeadm_ready_nodes: "<%= (kubeadm_answers[0]?.nodes ?? []).filter(node => node.ready).map(node => node.name) %>" }
+  when: "!ansible_check_mode && (vars.kubeadm_ready_since !== undefined || kube_known_node?.ready !== true)"

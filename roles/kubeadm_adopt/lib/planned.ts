@@ -1,7 +1,7 @@
 import { combine } from 'tsplay/kit'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { leafChanges, leavesOf } from 'tsplay/roles/kube_plan/lib/changes.js'
-import type { Setting } from 'tsplay/roles/kube_plan/lib/plan.js'
+import type { Setting } from 'tsplay/roles/kube_state/lib/request.js'
 import type { AdoptionRequest, Candidate } from './adoption.js'
 import { omit } from './data.js'
 import { maskSecrets } from './secrets.js'

@@ -1,7 +1,7 @@
-# Checks the nodes that tsplay has not configured, and sets kubeadm_adoption. Run tasks/query.yaml of kubeadm_cluster first.
+# Checks the nodes that tsplay has not configured, and sets kubeadm_adoption. It needs the survey.
 - name: Check that a server answers
   assert:
-    that: kubeadm_answering.length > 0
+    that: kube_answering.length > 0
     fail_msg: >-
       tsplay has not configured this node, and can read its settings only while a server answers: see status.yaml. Nothing was changed
     quiet: true

@@ -2,6 +2,7 @@ import { pure } from 'tsplay'
 import { certificateExpiry, firstToExpire } from 'tsplay/roles/kube_cluster/lib/certificates.js'
 import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
 import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
 
 /** Returns the expiry table, the certificates that expire within `minDays`, and the hosts that have an expired certificate. */
 export const kubeadmExpiry = pure(
@@ -25,4 +26,18 @@ export const kubeadmExpiry = pure(
       expired: rows.filter(({ days }) => days < 0).map(({ host }) => host),
     }
   },
+)
+
+/** Returns the change that renews the certificates of a server. */
+export const kubeadmRenewal = pure(
+  (host: string, hasExpired: boolean): Change => ({
+    host,
+    action: 'restart',
+    stops: 'service',
+    keepsKubelet: true,
+    note: 'control plane, with new certificates',
+    exempt: hasExpired
+      ? 'members with expired certificates cannot regain the quorum one at a time'
+      : undefined,
+  }),
 )

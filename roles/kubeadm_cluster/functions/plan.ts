@@ -1,7 +1,9 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars, Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Phase } from 'tsplay/roles/kube_state/lib/request.js'
 import { etcdProblem } from '../lib/guards.js'
 import { type HostVariables, inventoryProblems, k3sOnlyVariables } from '../lib/inventory.js'
+import { controlPlaneChange, kubeletChange, runtimeChange } from '../lib/phases.js'
 import type { PlannedHost } from '../lib/plan.js'
 import type { HostFacts, NodeState } from '../lib/types.js'
 
@@ -15,59 +17,52 @@ export const kubeadmK3sVariables = pure(k3sOnlyVariables)
 
 export const kubeadmEtcdProblem = pure(etcdProblem)
 
-type QueryResult = { readonly answered?: boolean }
-
-/** Returns the results of the servers that responded, in inventory order. */
-export const kubeadmAnswers = pure(
+export const kubeadmPlannedHost = pure(
   (input: {
-    kubeadm_servers: Hosts
-    hostvars: HostVars<{ kubeadm_info?: QueryResult }>
-    kubeadm_outside_info?: { results?: readonly (QueryResult & { item: string })[] }
-  }) =>
-    [
-      ...input.kubeadm_servers.map((host) => ({ ...input.hostvars[host]!.kubeadm_info, host })),
-      ...(input.kubeadm_outside_info?.results ?? []).map((result) => ({ ...result, host: result.item })),
-    ].filter(({ answered }) => answered === true),
+    inventory_hostname: string
+    facts: HostFacts
+    kubeadm_state: Partial<NodeState>
+    kubeadm_wanted: NodeState
+    kubeadm_node_name: string
+    kubeadm_node_ip: string
+  }): PlannedHost => ({
+    host: input.inventory_hostname,
+    server: input.kubeadm_wanted.role === 'server',
+    name: input.kubeadm_node_name,
+    addresses: input.kubeadm_node_ip.split(','),
+    facts: { ...input.facts.kubeadm, state: input.kubeadm_state },
+    wanted: input.kubeadm_wanted,
+  }),
 )
 
-/** Builds the `hosts` argument of the kubeadm_plan module. */
-export const kubeadmPlannedHosts = pure(
-  (input: {
-    kubeadm_nodes: Hosts
-    ansible_play_hosts: Hosts
-    hostvars: HostVars<{
-      facts: HostFacts
-      kubeadm_state: Partial<NodeState>
-      kubeadm_wanted: NodeState
-      kubeadm_node_name: string
-      kubeadm_node_ip: string
-      kube_wanted_labels: Settings
-      cluster_zone_label: string
-    }>
-  }) =>
-    input.kubeadm_nodes
-      .filter((host) => input.ansible_play_hosts.includes(host))
-      .map((host): PlannedHost => {
-        const hostVars = input.hostvars[host]!
-        return {
-          host,
-          server: hostVars.kubeadm_wanted.role === 'server',
-          name: hostVars.kubeadm_node_name,
-          addresses: hostVars.kubeadm_node_ip.split(','),
-          zone: String(hostVars.kube_wanted_labels[hostVars.cluster_zone_label] ?? ''),
-          facts: { ...hostVars.facts.kubeadm, state: hostVars.kubeadm_state },
-          wanted: hostVars.kubeadm_wanted,
-        }
-      }),
+export const kubeadmHostsInRun = pure(
+  (nodes: Hosts, run: Hosts, hostvars: HostVars<{ kubeadm_planned_host: PlannedHost }>) =>
+    nodes.filter((host) => run.includes(host)).map((host) => hostvars[host]!.kubeadm_planned_host),
 )
+
+/** Whether a host had to wait for a step of an earlier run. */
+export const kubeadmHasWaited = pure(
+  (hosts: Hosts, hostvars: HostVars<{ kubeadm_waited?: { skipped: boolean } }>) =>
+    hosts.some((host) => hostvars[host]!.kubeadm_waited?.skipped === false),
+)
+
+export const kubeadmControlPlaneChange = pure(controlPlaneChange)
+export const kubeadmKubeletChange = pure(kubeletChange)
+export const kubeadmRuntimeChange = pure(runtimeChange)
 
 /** Picks the space-separated `keys` from the wanted state, for the kubeadm_step module. */
 export const kubeadmParts = pure((state: NodeState, keys: string) =>
   Object.fromEntries(keys.split(' ').map((key) => [key, state[key as keyof NodeState]])),
 )
 
-/** Returns the hosts and batch sizes for restarting runtimes: servers one at a time, then agents in batches. */
-export const kubeadmRuntimeTurns = pure((outdated: Hosts, servers: Hosts, atOnce: string | number) => {
-  const first = servers.filter((host) => outdated.includes(host))
-  return { hosts: [...new Set([...first, ...outdated])], batches: [...first.map(() => 1), atOnce] }
-})
+/** Adds the hosts whose runtime must restart to the phases. */
+export const kubeadmWithRuntimes = pure(
+  (
+    phases: readonly Phase[],
+    hosts: Hosts,
+    hostvars: HostVars<{ kubeadm_restarts_runtime?: boolean }>,
+  ): Phase[] => {
+    const changes = hosts.filter((host) => hostvars[host]!.kubeadm_restarts_runtime).map(runtimeChange)
+    return phases.map((phase) => (phase.name === 'kubeadm-runtime' ? { ...phase, changes } : phase))
+  },
+)

@@ -1,4 +1,5 @@
 import type { KnownNode, ServerAnswer } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import { readMarks } from 'tsplay/roles/kube_cluster/lib/marks.js'
 import { isMemberOf, type Member, votes } from './members.js'
 
 /** The cluster state that one server reports. */
@@ -16,7 +17,8 @@ export const nodeColumns = [
   '{.status.addresses[*].address}',
   '{.status.nodeInfo.kubeletVersion}',
   '{.metadata.labels}',
-  '{.status.nodeInfo.machineID}{"\\n"}{end}',
+  '{.status.nodeInfo.machineID}',
+  '{.spec.taints}{"\\n"}{end}',
 ].join('{"\\t"}')
 
 /** Merges the nodes and the etcd members. Voter status comes from etcd, because a node stays Ready while its member is down. */
@@ -25,7 +27,7 @@ export function combineAnswers(lines: readonly string[], members: readonly Membe
   // A member with the name of a node is no other node's, even if that one has had its address.
   const unnamed = members.filter((member) => !rows.some(([name]) => name === member.name))
   const nodes = rows.map(
-    ([name = '', cordoned, ready, list = '', version, labels = '', machine]): KnownNode => {
+    ([name = '', cordoned, ready, list = '', version, labels = '', machine, taints]): KnownNode => {
       const addresses = list.split(' ').filter(Boolean)
       const member =
         members.find((each) => each.name === name) ??
@@ -40,6 +42,7 @@ export function combineAnswers(lines: readonly string[], members: readonly Membe
         etcd: member !== undefined,
         voter: member !== undefined && votes(member),
         ...(machine ? { machine } : {}),
+        ...readMarks(labels, taints),
       }
     },
   )

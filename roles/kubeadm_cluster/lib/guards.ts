@@ -1,6 +1,5 @@
 import { versionCompare } from 'tsplay/kit'
 import { minorOfEtcd, missedEtcdStep } from 'tsplay/roles/kube_cluster/lib/etcd.js'
-import { skewProblems } from 'tsplay/roles/kube_cluster/lib/version-skew.js'
 import type { Member } from './members.js'
 import { differs, type Plan, type PlannedHost, type PlanRequest } from './plan.js'
 
@@ -92,29 +91,25 @@ function driftProblems(host: PlannedHost, { force }: PlanRequest, plan: Plan): s
   )
 }
 
+/** kubeadm joins a node only with the release of the servers. */
 function releaseProblems({ hosts, mode }: PlanRequest, plan: Plan): string[] {
-  const changing = hosts
-    .filter(({ host, facts }) => joiners(plan).includes(host) || (mode !== 'scale' && facts.state.joined))
-    .map(({ name, server, wanted, facts: { state } }) => ({
-      name,
-      server,
-      from: (server ? state.api_release : state.release) ?? null,
-      to: wanted.release,
-    }))
-  const others = (plan.answer?.nodes ?? [])
-    .filter(({ name, server, version }) => server && version && !changing.some((node) => node.name === name))
-    .map(({ name, version }) => ({ name, from: version, to: version! }))
-  const servers = [...changing.filter(({ server }) => server), ...others]
-  const joining = hosts.filter(({ host }) => joiners(plan).includes(host))
-  return [
-    ...changing.flatMap((node) => skewProblems(node, servers)),
-    ...joining.flatMap(({ host, wanted }) => {
-      const other = servers.find(({ to }) => to !== wanted.release)
-      return other
-        ? `${host} would join with ${wanted.release}, but ${other.name} runs ${other.to}: set kubeadm_version to that`
-        : []
-    }),
+  const changing = hosts.filter(
+    ({ host, facts }) => joiners(plan).includes(host) || (mode !== 'scale' && facts.state.joined),
+  )
+  const servers = [
+    ...changing.filter(({ server }) => server).map(({ name, wanted }) => ({ name, version: wanted.release })),
+    ...(plan.answer?.nodes ?? []).filter(
+      ({ name, server, version }) => server && version && !changing.some((node) => node.name === name),
+    ),
   ]
+  return hosts
+    .filter(({ host }) => joiners(plan).includes(host))
+    .flatMap(({ host, wanted }) => {
+      const other = servers.find(({ version }) => version !== wanted.release)
+      return other
+        ? `${host} would join with ${wanted.release}, but ${other.name} runs ${other.version}: set kubeadm_version to that`
+        : []
+    })
 }
 
 function serverProblems({ hosts }: PlanRequest): string[] {

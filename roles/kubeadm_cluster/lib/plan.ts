@@ -1,4 +1,3 @@
-import { agentsAtOnce, batchSizes } from 'tsplay/roles/kube_cluster/lib/batches.js'
 import type { ClusterInfo } from './cluster-info.js'
 import { isMemberOf } from './members.js'
 import type { KubeadmFacts, NodeState } from './types.js'
@@ -9,7 +8,6 @@ export interface PlannedHost {
   readonly server: boolean
   readonly name: string
   readonly addresses: readonly string[]
-  readonly zone: string
   readonly facts: KubeadmFacts
   readonly wanted: NodeState
 }
@@ -24,7 +22,6 @@ export interface PlanRequest {
   readonly joinable: readonly string[] | null
   readonly answers: readonly (ClusterInfo & { readonly host: string })[]
   readonly etcd: boolean
-  readonly atOnce: string | number
   /** Whether to discard manual edits to the manifests. */
   readonly force: boolean
 }
@@ -47,7 +44,6 @@ export interface Plan {
   readonly restarts_proxy: boolean
   readonly server_kubelets: readonly string[]
   readonly agent_kubelets: readonly string[]
-  readonly batches: readonly number[]
   readonly join_servers: readonly string[]
   readonly join_agents: readonly string[]
 }
@@ -93,7 +89,7 @@ function needsKubelet(
   return isUnregistered || isEdited || differs(host, 'release', 'kubelet', 'kubelet_patches', 'driver')
 }
 
-/** Plans the steps. `planProblems` decides whether they may run. */
+/** Decides which hosts need each step. `planProblems` has the rules of kubeadm, and kube_plan those of every cluster. */
 export function planCluster(request: PlanRequest): Plan {
   const { mode, hosts, joinable, answers, etcd, force } = request
   const init = mode === 'cluster' ? findInitServer(request) : undefined
@@ -120,8 +116,7 @@ export function planCluster(request: PlanRequest): Plan {
   const applyHost = isUpgradeNew ? (interrupted ?? upgrade[0]) : undefined
   const etcdChanges = configure.filter((host) => etcd && differs(host, 'etcd'))
   const kubelets = members.filter((host) => needsKubelet(host, mode, clusterInfo))
-  const agents = kubelets.filter(({ server }) => !server).sort((a, b) => a.zone.localeCompare(b.zone))
-  const limit = agentsAtOnce(request.atOnce, members.length - servers.length)
+  const agents = kubelets.filter(({ server }) => !server)
   return {
     init: names(init ? [init] : []),
     api_host: init?.host ?? clusterInfo?.host ?? servers[0]?.host ?? request.servers[0]!,
@@ -138,10 +133,6 @@ export function planCluster(request: PlanRequest): Plan {
     restarts_proxy: servers.some((host) => differs(host, 'proxy')),
     server_kubelets: names(servers.filter((host) => kubelets.includes(host))),
     agent_kubelets: names(agents),
-    batches: batchSizes(
-      agents.map(({ zone }) => ({ zone, runs: true })),
-      limit,
-    ),
     join_servers: names(joining.filter(({ server }) => server)),
     join_agents: names(joining.filter(({ server }) => !server)),
   }

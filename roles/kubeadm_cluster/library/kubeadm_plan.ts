@@ -1,16 +1,17 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
 import { bool, text } from 'tsplay/kit'
 import { planProblems } from '../lib/guards.js'
+import { phasesOf } from '../lib/phases.js'
 import { type PlanRequest, planCluster } from '../lib/plan.js'
 
 export const kubeadmPlan = defineControl({
   name: 'kubeadm_plan',
   doc: {
-    summary: 'Plan the steps that bring a kubeadm cluster to its inventory',
+    summary: 'Find the changes that bring a kubeadm cluster to its inventory',
     description:
-      'Returns the hosts of each step. Fails if a step could lose data, settings or the quorum. Changes nothing.',
+      'Returns the hosts of each step, and the same as `phases` for `kube_plan`. Fails if a step could lose data or settings. Changes nothing.',
     examples: [
-      '- kubeadm_plan: { mode: cluster, hosts: "<%= hosts %>", servers: "<%= kubeadm_servers %>", answers: "<%= kubeadm_answers %>" }\n  register: plan',
+      '- kubeadm_plan: { mode: cluster, hosts: "<%= hosts %>", servers: "<%= kubeadm_servers %>", answers: "<%= kube_answers %>" }\n  register: plan',
     ],
   },
   args: z.strictObject({
@@ -22,15 +23,14 @@ export const kubeadmPlan = defineControl({
       .array(z.looseObject({}))
       .describe('The results of `kubeadm_cluster_info`, each with its `host`.'),
     etcd: bool.default(true).describe('Whether the servers run etcd.'),
-    at_once: text.default('25%').describe('How many agents restart at the same time.'),
     force: bool.default(false).describe('Discard edits of the manifests of the control plane.'),
   }),
   readOnly: true,
-  run({ at_once: atOnce, ...given }) {
-    const request = { ...given, atOnce } as unknown as PlanRequest
+  run(given) {
+    const request = given as unknown as PlanRequest
     const plan = planCluster(request)
     const problems = planProblems(request, plan)
     if (problems.length > 0) throw new ModuleFailure(`${problems.join('; ')}. Nothing was changed`)
-    return { fields: { ...plan } }
+    return { fields: { ...plan, phases: phasesOf(request.hosts, plan) } }
   },
 })

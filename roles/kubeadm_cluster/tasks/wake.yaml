@@ -1,9 +1,10 @@
-# Waits for unfinished steps, starts stopped kubelets, and then reads the cluster state.
+# Waits for unfinished steps, starts stopped kubelets, and asks the API again if that may have changed its answer.
 - name: Wait for a step still running from an earlier run
   command: { argv: [flock, -w, '<%= kubeadm_timeout * 10 %>', /run/tsplay-kubeadm/lock, 'true'] }
   check_mode: false
   changed_when: false
   when: facts.kubeadm.busy
+  register: kubeadm_waited
 
 - name: Refresh the kubeadm facts
   setup: { gather_subset: ['!all', '!min', kubeadm], gather_timeout: <%= cluster_facts_timeout %> }
@@ -15,5 +16,6 @@
   when: kubeadm_was_started && !facts.kubeadm.foreign && (vars.kubeadm_selected ?? ansible_play_hosts_all).includes(inventory_hostname)
   vars: { kubeadm_was_started: "<%= facts.kubeadm.state.joined !== undefined || (facts.kubeadm.holds_ports && facts.kubeadm.has_data) %>" }
 
-- import_tasks: query.yaml
+- include_role: { name: kube_survey, tasks_from: api }
   vars: { kubeadm_wait_for_api: <%= facts.kubeadm.state.joined !== undefined && !ansible_check_mode %> }
+  when: kube_cluster_info === null || kube_answers.length < kube_servers.length || kubeadmHasWaited(ansible_play_hosts, hostvars)

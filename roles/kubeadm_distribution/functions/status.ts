@@ -19,17 +19,17 @@ export const kubeadmStatusText = pure(
 /** Returns the etcd membership and the problems of the servers, for the distribution's `members` step. */
 export const kubeadmStatusMembers = pure(
   (input: {
-    kubeadm_answers: readonly ClusterInfo[]
+    kube_answers: readonly ClusterInfo[]
     kubeadm_has_etcd: boolean
     kubeadm_servers: Hosts
     ansible_play_hosts: Hosts
     hostvars: HostVars<{
       facts: HostFacts
       kubeadm_wanted: NodeState
-      kubeadm_info?: { error: string | null }
+      kube_cluster_info?: { error: string | null }
     }>
   }) => {
-    const { nodes = [], agentless = [] } = input.kubeadm_answers[0] ?? {}
+    const { nodes = [], agentless = [] } = input.kube_answers[0] ?? {}
     const serverProblems = input.kubeadm_servers
       .filter((host) => input.ansible_play_hosts.includes(host))
       .flatMap((host) => {
@@ -37,7 +37,7 @@ export const kubeadmStatusMembers = pure(
         const { state, edited, found } = hostVars.facts.kubeadm
         return [
           state.begun && `the step ${state.begun} is unfinished: repeat its playbook`,
-          (state.joined || found) && hostVars.kubeadm_info?.error,
+          (state.joined || found) && hostVars.kube_cluster_info?.error,
           ...(found?.errors ?? []),
           state.joined &&
             state.control_plane !== hostVars.kubeadm_wanted.control_plane &&

@@ -1,6 +1,7 @@
-- include_role: { name: kubeadm_cluster, tasks_from: query }
+- include_role: { name: kube_survey, tasks_from: api }
+  when: kube_cluster_info === null
 
 - name: Collect the status of the etcd members
   set_fact:
-    kube_status_members: <%= kubeadmStatusMembers({ kubeadm_answers, kubeadm_has_etcd, kubeadm_servers, ansible_play_hosts, hostvars }) %>
+    kube_status_members: <%= kubeadmStatusMembers({ kube_answers, kubeadm_has_etcd, kubeadm_servers, ansible_play_hosts, hostvars }) %>
   run_once: true

@@ -4,7 +4,11 @@
 
 - name: Read the nodes from the servers
   kubeadm_cluster_info: &query { kubectl: <%= kubeadm_kubectl %>, etcd: <%= kubeadm_has_etcd %>, timeout: <%= 10 * cluster_timeout_factor %> }
-  when: kube_is_server
+  when: kube_is_server && vars.kube_is_empty !== true
+  until: kube_cluster_info.answered === true || vars.kubeadm_wait_for_api !== true
+  retries: <%= Math.ceil(cluster_api_timeout / 3) %>
+  delay: 3
+  failed_when: false
   ignore_unreachable: true
   register: kube_cluster_info
 

@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
 import { fromYaml } from 'tsplay/kit'
 import { type Leaf, leafChanges, leavesOf } from 'tsplay/roles/kube_plan/lib/changes.js'
-import type { Setting } from 'tsplay/roles/kube_plan/lib/plan.js'
+import type { Setting } from 'tsplay/roles/kube_state/lib/request.js'
 
 /** Ignored keys; the plan shows the release separately. InitConfiguration is skipped too, as it only affects new nodes. */
 const ignored = /^(apiVersion|kind|kubernetesVersion)$/

@@ -1,37 +1,4 @@
-- include_role: { name: kube_node, tasks_from: before }
-  vars: { cluster_node_action: "<%= kubeadm_plan.upgrade.includes(inventory_hostname) ? 'upgrade' : 'restart' %>" }
-  when: cluster_before_node !== null
-
-- include_role: { name: kubeadm_cluster, tasks_from: quorum }
-
-- name: Plan the restart
-  kube_plan_step: { action: restart, note: control plane, settings: <%= kubeadm_planned_settings %> }
-  when: ansible_check_mode
-
-- name: Upgrade the control plane
-  kubeadm_step:
-    src: upgrade.sh
-    argv: "<%= kubeadm_plan.applies === inventory_hostname ? ['apply', kubeadm_release, '--yes'] : ['node'] %>"
-    before: { begun: upgrade }
-    after: { begun: null, api_release: <%= kubeadm_release %> }
-    installation: <%= kubeadm_installation %>
-  when: kubeadm_plan.upgrade.includes(inventory_hostname)
-
-- name: Apply the settings
-  when: "!kubeadm_plan.upgrade.includes(inventory_hostname)"
-  block:
-    - import_tasks: mounted-files.yaml
-
-    - name: Configure the control plane
-      kubeadm_step:
-        src: configure.sh
-        argv: <%= kubeadm_changed_parts %>
-        before: <%= Object.fromEntries(['control_plane', ...kubeadm_changed_parts].map(part => [part, null])) %>
-        after: <%= kubeadmParts(kubeadm_wanted, 'control_plane etcd mounted') %>
-        installation: <%= kubeadm_installation %>
-      vars:
-        kubeadm_changed_parts: <%= ['etcd', 'mounted'].filter(part => kubeadm_state[part] !== kubeadm_wanted[part]) %>
-
-- include_role: { name: kube_node, tasks_from: after }
-  vars: { cluster_node_action: "<%= kubeadm_plan.upgrade.includes(inventory_hostname) ? 'upgrade' : 'restart' %>" }
-  when: cluster_after_node !== null
+- import_role: { name: kube_rolling }
+  vars:
+    kube_change: <%= kubeadmControlPlaneChange(kubeadm_planned_host) %>
+    kube_apply: { role: kubeadm_node, tasks: restart-control-plane }

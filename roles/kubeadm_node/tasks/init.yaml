@@ -5,10 +5,6 @@
 - include_role: { name: kube_ca }
   when: kube_has_own_cas
 
-- name: Plan the cluster creation
-  kube_plan_step: { action: create, note: <%= kubeadm_release %> }
-  when: ansible_check_mode
-
 - name: Create the cluster
   kubeadm_step:
     src: init.sh

@@ -42,10 +42,6 @@
 - import_tasks: bootstrap.yaml
   when: "!ansible_check_mode"
 
-- name: Plan the join
-  kube_plan_step: { action: join, note: <%= kubeadm_release %> }
-  when: ansible_check_mode
-
 - name: Join the cluster
   kubeadm_step:
     src: join.sh

@@ -1,1 +1,4 @@
-- include_role: { name: cgroup_driver, tasks_from: restart }
+- import_role: { name: kube_rolling }
+  vars:
+    kube_change: <%= kubeadmRuntimeChange(inventory_hostname) %>
+    kube_apply: { role: cgroup_driver, tasks: restart }

@@ -1,4 +1,4 @@
-# Configures the runtime of a new host. An existing node is added to kubeadm_outdated_runtimes for a later rolling restart.
+# Configures the runtime of a new host. That of an existing node restarts later, in its turn.
 - name: Look up the kubeadm pause image
   command:
     argv: ['<%= kubeadm_paths.bin %>/kubeadm', config, images, list, '--kubernetes-version=<%= kubeadm_release %>', '--image-repository=<%= kubeadm_image_repository %>']
@@ -28,6 +28,5 @@
     - include_role: { name: cgroup_driver, tasks_from: due }
 
     # A change of the cgroup driver is applied later, when the kubelet restarts.
-    - name: Select the nodes that need a runtime restart
-      group_by: { key: kubeadm_outdated_runtimes }
-      when: "!kubeadm_changes_driver && (cgroup_restart_due || (vars.kubeadm_proxy_written?.changed ?? false))"
+    - name: Decide whether the runtime restarts
+      set_fact: { kubeadm_restarts_runtime: "<%= !kubeadm_changes_driver && (cgroup_postponed !== null || (vars.kubeadm_proxy_written?.changed ?? false)) %>" }

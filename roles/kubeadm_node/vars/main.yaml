@@ -3,16 +3,10 @@ kubeadm_mounted_files: <%= kubeadmMountedFiles({ kubeadm_settings }) %>
 
 kubeadm_is_upgrade: <%= facts.kubeadm.installed !== kubeadm_release %>
 kubeadm_changes_driver: <%= kubeadm_state.driver !== kube_cgroup_driver %>
-kubeadm_needs_drain: <%= kubeadmDrains({ kubeadm_wanted, kubeadm_state, cluster_upgrade_drain, kubeadm_hosts }) %>
-# The server that drains this node. Prefer another server, because the local API server may restart.
-kubeadm_other_server: <%= kubeadm_answering.find(host => host !== inventory_hostname) ?? kubeadm_api_host %>
 
 # The state to record after a join. A new server gets its settings from the ConfigMaps, which may be older than the inventory.
 kubeadm_joined_state: >-
   <%= kubeadmJoinedState({ kubeadm_wanted, kubeadm_plan: vars.kubeadm_plan, hostvars }) %>
-
-kubeadm_planned_settings: >-
-  <%= facts.kubeadm.installed === kubeadm_release ? [] : [{ name: 'release', before: facts.kubeadm.installed, after: kubeadm_release }] %>
 
 kubeadm_runtime_environment: >-
   <%= kubeadmRuntimeEnvironment({

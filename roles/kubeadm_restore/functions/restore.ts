@@ -21,7 +21,7 @@ export const kubeadmRestoreProblems = pure(
     kubeadm_restore_manifest: { format?: number; version: string; settings: Settings }
     kubeadm_wanted: NodeState
     facts: HostFacts
-    kubeadm_answering: Hosts
+    kube_answering: Hosts
     cluster_context: string
     confirm?: unknown
   }): string[] => {
@@ -35,7 +35,7 @@ export const kubeadmRestoreProblems = pure(
     const release = [wanted.release, state.release, isServer ? state.api_release : wanted.release].find(
       (each) => each !== backup.version,
     )
-    const needsConfirmation = input.kubeadm_answering.length > 0 && state.begun !== 'restore' && isServer
+    const needsConfirmation = input.kube_answering.length > 0 && state.begun !== 'restore' && isServer
     return [
       release !== undefined &&
         `the backup is of ${backup.version}, not of ${release}: run reset.yaml, then cluster.yaml with kubeadm_version ${backup.version}`,

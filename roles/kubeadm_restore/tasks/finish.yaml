@@ -19,6 +19,6 @@
 - name: Show nodes that are not in the inventory
   debug: { msg: "the backup has nodes that this run has not restored: <%= kubeadm_stale.join(', ') %>. scale.yaml -e prune=true removes those that are not in the inventory" }
   vars:
-    kubeadm_stale: <%= kubeadm_answers[0].nodes.map(node => node.name).filter(name => !ansible_play_hosts.some(host => hostvars[host].kubeadm_node_name === name)) %>
+    kubeadm_stale: <%= kube_answers[0].nodes.map(node => node.name).filter(name => !ansible_play_hosts.some(host => hostvars[host].kubeadm_node_name === name)) %>
   run_once: true
   when: "!ansible_check_mode && kubeadm_stale.length > 0"

@@ -15,6 +15,9 @@
     fail_msg: <%= kubeadm_restore_problems.join('; ') %>. Nothing was changed
     quiet: true
 
+- import_role: { name: kube_plan, tasks_from: make }
+  vars: { kube_request: "<%= kubeRestoreRequest(kubeadm_servers, kubeInstalled(kube_state, kubeadm_agents), kubeadm_restore_manifest.time) %>" }
+
 # Unpack first, so that an unreadable snapshot fails the run while the cluster is still up.
 - name: Unpack the snapshot
   when: kube_is_server

@@ -1,7 +1,7 @@
 kubeadm_backup_dir: <%= kubeControllerPath(vars.backup) %>
 kubeadm_restore_manifest: <%= fromJson(readFile(kubeadm_backup_dir + '/manifest.json')) %>
 kubeadm_restore_problems: >-
-  <%= kubeadmRestoreProblems({ kubeadm_restore_manifest, kubeadm_wanted, facts, kubeadm_answering, cluster_context, confirm: kubeadm_confirmed }) %>
+  <%= kubeadmRestoreProblems({ kubeadm_restore_manifest, kubeadm_wanted, facts, kube_answering, cluster_context, confirm: kubeadm_confirmed }) %>
 kubeadm_confirmed: "<%= ansible_check_mode ? cluster_context : vars.confirm ?? null %>"
 kubeadm_restore_members: <%= kubeadmRestoredMembers({ kubeadm_servers, hostvars }) %>
 kubeadm_restore_target: <%= kubeBackupOrigin(vars.kube_owner?.cluster ?? null, { ansible_inventory_sources, kube_servers, kube_addresses }) %>

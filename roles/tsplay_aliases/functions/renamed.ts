@@ -17,13 +17,7 @@ import { k3sEnvironmentLines } from 'tsplay/roles/k3s_cluster/functions/settings
 import { kubeCgroupDriver, kubeKubeletDriver } from 'tsplay/roles/kube_cluster/functions/cgroups.js'
 import { kubeRunningServers } from 'tsplay/roles/kube_cluster/functions/hosts.js'
 import { kubeKubeletLabels, kubeWantedLabels } from 'tsplay/roles/kube_cluster/functions/labels.js'
-import {
-  kubeAnswerErrors,
-  kubeAnswers,
-  kubeInventoryHosts,
-  kubeNodeHosts,
-  kubeOutsideServers,
-} from 'tsplay/roles/kube_remove/functions/remove.js'
+import { kubeNodeHosts } from 'tsplay/roles/kube_remove/functions/remove.js'
 import { kubeNotCleaned } from 'tsplay/roles/kube_scale/functions/remove.js'
 import {
   kubeStatusAnswers,
@@ -32,6 +26,7 @@ import {
 } from 'tsplay/roles/kube_status/functions/status.js'
 import { kubePodsAreDone } from 'tsplay/roles/kube_verify/functions/verify.js'
 import { kubeBootFiles, kubeHostPackages, kubeKernelSettings } from 'tsplay/roles/node_prep/functions/host.js'
+import { kubeAnswerErrors, kubeAnswers, kubeInventoryHosts, kubeOutsideServers } from './former-decisions.js'
 
 /** Former names that differ in more than the prefix. */
 const legacyNames: Readonly<Record<string, string>> = {

@@ -1,11 +1,12 @@
 import { defineControl, z } from 'tsplay'
-import { kubeNodeChanges } from 'tsplay/roles/kube_cluster/functions/labels.js'
+import { taintTexts } from 'tsplay/roles/kube_cluster/lib/marks.js'
 import type { NodeObject } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { kubeNodeLines } from 'tsplay/roles/kube_node/functions/nodes.js'
+import { kubeNodeTable } from 'tsplay/roles/kube_node/functions/nodes.js'
+import { markChanges } from 'tsplay/roles/kube_node/lib/marks.js'
 
 export const former = defineControl({
   name: 'k3s_node_changes',
-  doc: { summary: 'Former name of the function kubeNodeChanges', examples: [] },
+  doc: { summary: 'Former name of the function kubeMarkChanges', examples: [] },
   args: z.looseObject({}),
   readOnly: true,
   run(args) {
@@ -15,12 +16,17 @@ export const former = defineControl({
       labels: Record<string, unknown>
       taints?: string[]
     }
-    const changes = kubeNodeChanges({
-      kube_listed_nodes: given.nodes,
-      kube_node_name: given.name,
-      kube_wanted_labels: given.labels,
-      k3s_node_taints: given.taints ?? null,
-    })
-    return { fields: { ...changes, lines: kubeNodeLines({ kube_listed_nodes: given.nodes }) } }
+    const nodes = given.nodes.map(({ metadata, spec, status }) => ({
+      ...metadata,
+      taints: taintTexts(spec?.taints ?? []),
+      ready: status.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') ?? false,
+      version: status.nodeInfo.kubeletVersion,
+    }))
+    const marks = { labels: given.labels, taints: given.taints ?? null, ownTaints: {} }
+    const { labels, schedulable, settings } = markChanges(
+      nodes.find(({ name }) => name === given.name) ?? null,
+      marks,
+    )
+    return { fields: { labels, schedulable, differs: settings.length > 0, lines: kubeNodeTable(nodes) } }
   },
 })

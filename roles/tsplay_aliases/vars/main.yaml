@@ -17,3 +17,10 @@ k3s_scale_removals: <%= vars.kube_scale_removals ?? null %>
 kube_idle_files: <%= vars.k3s_idle_files ?? null %>
 # Earlier copies of k3s_service register k3s_loaded instead.
 k3s_state: <%= k3sStateOfLines(vars.k3s_loaded) %>
+
+k3s_answering: <%= kube_answering %>
+kubeadm_answers: <%= kube_answers %>
+kubeadm_answering: <%= kube_answering %>
+# The steps of kubeadm, with the batches of the plan.
+kubeadm_steps: <%= kubeadmFormerSteps(kube_nodes, hostvars) %>
+kubeadm_runtime_turns: <%= kubeadmFormerRuntimeTurns(kube_spec, kube_state, hostvars) %>

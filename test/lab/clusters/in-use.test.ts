@@ -230,8 +230,8 @@ describe('a node with a volume', () => {
 
   it('leaves with discard_volumes, and the plan names the loss', async () => {
     const { output } = await succeed('remove-node', 'node=blue', 'discard_volumes=true', '--check')
-    expect(output).toContain('remove blue from the cluster (loses the volumes shop/orders on blue)')
-    expect(output).toContain('wipe worker3 (deletes the volumes shop/orders)')
+    expect(output).toContain('these volumes are lost: shop/orders on blue')
+    expect(output).toContain('deletes the volumes shop/orders')
     await succeed('remove-node', 'node=blue', 'discard_volumes=true')
     expect([await nodes(), await hasK3s('server-2')]).toEqual([['red Ready', 'white Ready'], false])
   })

@@ -7,7 +7,7 @@ import { copyFromRelease, earlierReleases } from '../../support/releases.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { changes, failures, playWatched, readInventory, root, writeInventory } from './play.js'
+import { changes, failures, play, playWatched, readInventory, root, writeInventory } from './play.js'
 
 const lab = openLab(ourLabDir())
 const projects = mkdtempSync(join(tmpdir(), 'tsplay-copies-'))
@@ -40,6 +40,7 @@ const nightlyCopies: readonly Copy[] = [
   ['768b2395', ['playbooks']],
   ...eachRole('21e45395', ['cgroup_driver', 'k3s_agent', 'k3s_server', 'node_prep', 'preflight']),
   ...eachRole('198d1ad6', ['k3s_addons', 'k3s_distribution', 'k3s_server', 'k3s_service', 'kube_cluster']),
+  ...eachRole('768b2395', ['firewall', 'container_runtime', 'cgroup_driver', 'node_prep']),
   ['198d1ad6', ['roles/node_prep', 'roles/container_runtime']],
 ]
 
@@ -59,6 +60,14 @@ it.each(isNightly ? [...copies, ...nightlyCopies] : copies)(
       expect(created.output, 'a task of the copy').toContain(`${cwd}/${path}/`)
     const nodes = await k3sHosts(lab).sh('server-1', 'k3s kubectl get nodes --no-headers')
     expect(nodes.text.match(/ Ready /g)).toHaveLength(2)
+    if (commit === '768b2395' && paths.includes('roles')) {
+      const pids = () =>
+        Promise.all(hosts.map((host) => k3sHosts(lab).sh(host, 'systemctl show -P MainPID k3s k3s-agent')))
+      const before = await pids()
+      expect(failures(await play(inventory, 'cluster'))).toBe('')
+      expect(await pids(), 'the current cluster.yaml restarts nothing').toEqual(before)
+      return
+    }
     if (!isNightly) return
     expect(Object.values(changes(await run()))).toEqual([0, 0])
     // The role k3s_token of 21e45395 is faulty: it does not restart the first server, which then rejects the new token.

@@ -176,7 +176,7 @@ describe('with k3s', () => {
         ...optionsOf('agent-1')[playbook]!,
       )
       const plays = run.events.flatMap((event) => (event.type === 'play_started' ? [event.play] : []))
-      expect(plays.slice(0, -1)).toContain('Detect which cluster each host belongs to')
+      expect(plays.slice(0, -1)).toContain('Survey the cluster')
       expect(run.output).not.toContain('so it is left alone')
     },
   )

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { Plan } from '../../../roles/kube_plan/lib/plan.js'
+import type { Summary } from '../../../roles/kube_plan/lib/summary.js'
 import { leftovers } from '../../real/leftovers.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
@@ -26,7 +26,7 @@ async function run(playbook: string, ...args: string[]): Promise<PlayResult> {
 const summaryOf = ({ events }: PlayResult) =>
   events.find((event) => event.type === 'run_finished')!.summaries![0]!
 const stepsOf = (played: PlayResult): string[] =>
-  (summaryOf(played).data as Plan).steps.map(({ action, nodes }) => `${action} ${nodes.join(' ')}`)
+  (summaryOf(played).data as Summary).steps.map(({ action, nodes }) => `${action} ${nodes.join(' ')}`)
 
 /** Returns the PID of k3s on each host. */
 const k3sPids = () => Promise.all(hosts.map((host) => sh(host, 'systemctl show -P MainPID k3s k3s-agent')))
@@ -126,7 +126,7 @@ describe('the plan lists exactly the nodes that the run restarts, and hides secr
     const applied = await run('cluster', '--diff')
     const after = await k3sPids()
     const { lines, data } = summaryOf(checked)
-    const planned = (data as Plan).steps.filter(({ action }) => action !== 'drain')
+    const planned = (data as Summary).steps.filter(({ action }) => !['drain', 'snapshot'].includes(action))
     expect(hosts.filter((_, at) => before[at] !== after[at])).toEqual(restarted)
     expect(planned.flatMap(({ action, nodes }) => nodes.map((node) => `${action} ${node}`))).toEqual(
       restarted.map((node) => `restart ${node}`),

@@ -33,7 +33,7 @@ const tasksOn = (run: PlayResult, host: string): string[] => [
       event.type === 'host_finished' &&
       event.result.host === host &&
       event.result.status !== 'skipped' &&
-      event.task.role !== 'kube_ownership' &&
+      !['kube_ownership', 'kube_survey'].includes(event.task.role ?? '') &&
       !['validate_argument_spec', 'group_by', 'include_role'].includes(event.task.module)
         ? [event.task.role ?? event.task.name]
         : [],
@@ -146,7 +146,7 @@ describe('a pool', () => {
     const joined = await scale('pool=gpu', 'replicas=1')
     expect(errorsOf(joined)).toBe('')
     expect(await nodeStatuses()).toEqual(['agent-1 Ready', 'agent-2 Ready', 'server-1 Ready'])
-    expect(tasksOn(joined, 'agent-1')).toEqual(['Gather facts', 'kube_remove', 'firewall'])
+    expect(tasksOn(joined, 'agent-1')).toEqual(['kube_remove', 'firewall'])
     expect(tasksOn(joined, 'server-3')).toEqual([])
     expect(joined.output).toMatch(/gpu: 0 of 0 nodes Ready/)
     expect(joined.output).toMatch(/gpu: 1 of 1 nodes Ready: agent-2/)

@@ -13,6 +13,7 @@ const namesIn = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].m
 const sharedRoles = [
   ...['preflight', 'node_prep', 'container_runtime', 'cgroup_driver', 'firewall', 'api_vip'],
   ...['kube_ca', 'kube_node', 'kube_patch', 'kube_remove', 'kube_scale', 'kube_status', 'kube_verify'],
+  ...['kube_plan', 'kube_reboot', 'kube_rolling', 'kube_survey'],
 ]
 
 /** The names of all k3s roles, variables, results, functions and modules, including aliases. */
@@ -66,16 +67,16 @@ it.each(['k3s', 'kubeadm'])('%s defines exactly the variables that the shared ro
   )
 })
 
-it('kube_distribution includes every kubeadm step', () => {
-  const includedSteps = readdirSync(`${roles}kube_distribution/tasks`).filter((step) =>
-    read(`kube_distribution/tasks/${step}`).includes('kubeadm_distribution'),
+const steps = readdirSync(`${roles}kube_distribution/tasks`)
+
+it.each(['k3s', 'kubeadm'])('kube_distribution includes every step of %s', (distribution) => {
+  const included = steps.filter((step) =>
+    read(`kube_distribution/tasks/${step}`).includes(`${distribution}_distribution`),
   )
-  expect(readdirSync(`${roles}kubeadm_distribution/tasks`)).toEqual(includedSteps)
+  expect(readdirSync(`${roles}${distribution}_distribution/tasks`)).toEqual(included)
 })
 
-it('k3s has a task file for each step, and the README lists them', () => {
-  const steps = readdirSync(`${roles}kube_distribution/tasks`)
-  expect(readdirSync(`${roles}k3s_distribution/tasks`)).toEqual(steps)
+it('the README lists the steps', () => {
   const listed = namesIn(read('kube_distribution/README.md'), /^\| `([a-z-]+)` \|/gm)
   expect(listed.map((step) => `${step}.yaml`).sort()).toEqual(steps.toSorted())
 })

@@ -123,31 +123,23 @@ k3s_server_switches: >-
 k3s_disabled: <%= unique([...k3s_disable, ...[k3s_user_server_config['disable'] ?? []].flat()]) %>
 k3s_is_voter: <%= kube_is_server && k3s_has_etcd && k3s_server_role !== 'control-plane' %>
 # Whether etcd has members that are not Kubernetes nodes.
-k3s_has_agentless_members: <%= k3s_servers.some(host => hostvars[host].k3s_is_voter && !hostvars[host].k3s_is_node) %>
+k3s_has_agentless_members: <%= k3sHasAgentlessMembers(k3s_etcd_servers, hostvars) %>
+k3s_query_timeout: <%= vars.k3s_health_timeout ?? 15 * cluster_timeout_factor %>
 
-# The nodes that k3s_upgrade read from the API, keyed by name, and the release running on this host.
-k3s_seen_nodes: >-
-  <%= k3sSeenNodes({ kube_node_list: vars.kube_node_list }) %>
-k3s_running: <%= k3s_seen_nodes[k3s_node_name]?.status.nodeInfo.kubeletVersion ?? facts.k3s.installed %>
+# The release running on this host.
+k3s_running: <%= kube_known_node?.version ?? facts.k3s.installed %>
 
 # The newest release of k3s_channel. Available after tasks/channel.yaml has run.
 k3s_channel_release: >-
   <%= k3sChannelRelease({ k3s_channel, k3s_channels: vars.k3s_channels }) %>
 # For clusters without flannel: whether a network plugin is missing, and whether the inventory might install one.
-k3s_awaits_network: <%= k3sAwaitsNetwork({ k3s_server_settings, k3s_seen_nodes }) %>
+k3s_awaits_network: <%= k3sLacksNetwork(k3s_server_settings, kube_known_nodes) %>
 k3s_may_install_network: <%= k3sMayInstallNetwork({ k3s_servers, hostvars }) %>
 # Whether this node of a new cluster starts without waiting for the others to be Ready.
 k3s_starts_early: >-
   <%= k3sStartsEarly({ inventory_hostname, ansible_check_mode, facts, hostvars, k3s_nodes, k3s_servers, k3s_api_servers }) %>
 k3s_early_servers: <%= k3s_servers.filter(host => groups.k3s_new_cluster?.includes(host)) %>
 k3s_early_agents: <%= k3s_agents.filter(host => groups.k3s_new_cluster?.includes(host)) %>
-# The release that a joining node inherits from the cluster.
-k3s_cluster_release: >-
-  <%= k3sInheritedRelease({ facts, groups, k3s_channel, k3s_servers, hostvars, k3s_server_versions: vars.k3s_server_versions }) %>
-# The hosts that were already Ready and on which this run has not started k3s.
-k3s_unchanged_ready_hosts: >-
-  <%= ansible_play_hosts.filter(host => hostvars[host].k3s_state?.ready && !hostvars[host].k3s_started) %>
-
 # Settings derived from the results of node_prep. The user's settings take precedence.
 k3s_host_settings: >-
   <%= k3sHostSettings({

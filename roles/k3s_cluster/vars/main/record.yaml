@@ -75,4 +75,3 @@ k3s_host_packages: "<%= vars.node_prep_is_selinux && !k3s_skips_selinux ? ['cont
 
 k3s_own_labels: <%= k3s_servicelb_labels %>
 k3s_own_taints: {}
-k3s_node_list_current: <%= vars.kube_node_list?.rc === 0 && k3s_unchanged_ready_hosts.length === ansible_play_hosts.length %>

@@ -11,7 +11,7 @@ k3s_is_airgap: <%= (vars.airgap_dir ?? null) !== null %>
 
 # The address and port through which the node joins the cluster.
 k3s_joined_at: >-
-  <%= k3s_keeps_settings ? null : /^https:\/\/\[?(.+?)\]?:([0-9]+)$/.exec(k3s_config.server ?? '')?.slice(1) ?? null %>
+  <%= k3s_keeps_settings ? null : /^https:\/\/\[?(.+?)\]?:([0-9]+)$/.exec(vars.k3s_config?.server ?? '')?.slice(1) ?? null %>
 
 k3s_env_file: >-
   <%= k3s_openrc ? k3s_config_dir + '/' + k3s_unit + '.env' : systemd_dir + '/' + k3s_unit + '.service.env' %>
@@ -32,15 +32,26 @@ k3s_service_files: <%= [...k3s_fixed_files.filter(file => file.used), ...k3s_ext
 # The kube-apiserver admission config, which sets the default Pod Security Standard for namespaces.
 k3s_admission: <%= k3sAdmission({ k3s_pod_security }) %>
 
-# Must also work for roles that change files themselves and include only state.yaml, so all task results are optional.
-k3s_restart: >-
-  <%= k3sRestart({
-    k3s_state: vars.k3s_state, k3s_started_early: vars.k3s_started_early, node_prep_written: vars.node_prep_written,
-    node_prep_gone: vars.node_prep_gone, k3s_config_file: vars.k3s_config_file, k3s_copied: vars.k3s_copied,
-    k3s_fetched: vars.k3s_fetched, k3s_runtime_files: vars.k3s_runtime_files, k3s_runtime_gone: vars.k3s_runtime_gone,
-    k3s_unit_files: vars.k3s_unit_files, k3s_secret_files: vars.k3s_secret_files, k3s_nvidia: vars.k3s_nvidia
-  }) %>
-k3s_needs_start: <%= k3s_restart || vars.k3s_started_early === true || !k3s_state.running %>
+# The input of k3sDue: see lib/change.ts. upgrade.yaml sets k3s_keeps_files.
+k3s_found:
+  actual: <%= facts.k3s %>
+  service: <%= vars.k3s_state %>
+  release: <%= k3s_running %>
+  files: <%= k3sOutdatedFiles(hostvars[inventory_hostname], vars.k3s_compared, k3s_release) %>
+  unregistered: <%= k3s_is_node && kube_api_host !== null && kube_known_node === null %>
+  runtime: "<%= k3s_keeps_files ? null : vars.cgroup_postponed ?? null %>"
+k3s_wanted:
+  host: <%= inventory_hostname %>
+  release: <%= k3s_release %>
+  settings: "<%= k3s_keeps_files ? null : vars.k3s_next_settings %>"
+  creates: <%= k3s_is_first_server && k3s_joined_at === null %>
+  etcd: <%= k3s_has_etcd %>
+  withoutNetwork: <%= k3s_awaits_network %>
+  saves: <%= k3s_upgrade_snapshot %>
+k3s_next_settings: >-
+  <%= k3sNextSettings({ k3s_wanted_config: vars.k3s_config, k3s_registration, k3s_args, k3s_environment_given: k3s_environment, kube_own_facts }) %>
+k3s_restart: <%= vars.k3s_due.start === 'restart' || vars.k3s_state.outdated %>
+
 # k3s keeps the cgroup drivers of its containerd and kubelet consistent, unless the user overrides one.
 k3s_drivers_may_differ: >-
   <%= k3sDriversMayDiffer({
@@ -49,13 +60,6 @@ k3s_drivers_may_differ: >-
   }) %>
 # Whether a running node, or one with a failed or interrupted upgrade, is switching to a different release.
 k3s_changes_release: <%= k3sChangesRelease({ k3s_from_release, k3s_previous_release, k3s_release, facts }) %>
-k3s_needs_drain: >-
-  <%= k3sDrains({
-    k3s_is_node, kube_members, k3s_changes_release, facts, cluster_upgrade_drain, k3s_from_release, k3s_release,
-    kube_drained_before: vars.kube_drained_before
-  }) %>
-# Whether an API server is available to query. A cluster's first servers may start before any API does.
-k3s_can_query_api: <%= k3sCanAsk({ k3s_is_node, k3s_kubectl_host, inventory_hostname, kube_is_server, hostvars }) %>
 
 k3s_failure: >-
   <%= k3sFailure({

@@ -70,8 +70,5 @@ kube_own_labels: <%= vars[kube_distribution + '_own_labels'] %>
 # Taints that the distribution sets (true) or removes (false), regardless of the inventory.
 kube_own_taints: <%= vars[kube_distribution + '_own_taints'] %>
 
-# Whether kube_node_list, a result of `kubectl get nodes -o json`, exists and is still valid.
-kube_node_list_current: <%= vars[kube_distribution + '_node_list_current'] %>
-
 # The fact group of the distribution: { installed, role, unit, service }.
 kube_installed: <%= facts[kube_distribution] %>

@@ -56,11 +56,10 @@ kubeadm_settings:
 # The state that this host should have after the run (NodeState in lib/types.ts).
 kubeadm_wanted: <%= kubeadmWantedState({ kubeadm_settings }) %>
 
-# The results of tasks/query.yaml and tasks/plan.yaml.
-kubeadm_answers: >-
-  <%= kubeadmAnswers({ kubeadm_servers, hostvars, kubeadm_outside_info: vars.kubeadm_outside_info }) %>
-kubeadm_answering: <%= kubeadm_answers.map(answer => answer.host) %>
-kubeadm_api_host: <%= vars.kubeadm_plan?.api_host ?? kubeadm_answering[0] ?? kubeadm_servers[0] %>
-kubeadm_steps: <%= hostvars[groups.kubeadm_planned?.[0] ?? '']?.kubeadm_plan ?? {} %>
-kubeadm_runtime_turns: <%= kubeadmRuntimeTurns(groups.kubeadm_outdated_runtimes ?? [], kubeadm_servers, cluster_agents_at_once) %>
+kubeadm_ready_timeout: <%= kubeadm_timeout %>
+
+# This host for the module kubeadm_plan, whose result is kubeadm_plan.
+kubeadm_planned_host: >-
+  <%= kubeadmPlannedHost({ inventory_hostname, facts, kubeadm_state, kubeadm_wanted, kubeadm_node_name, kubeadm_node_ip }) %>
+kubeadm_api_host: <%= vars.kubeadm_plan?.api_host ?? vars.kube_api_host ?? kubeadm_servers[0] %>
 kubeadm_installation: { bin: <%= kubeadm_paths.bin %>, kubectl: <%= kubeadm_kubectl %>, etcd_dir: <%= kubeadm_etcd_dir %>, timeout: <%= kubeadm_timeout %> }

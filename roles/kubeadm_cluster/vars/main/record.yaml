@@ -23,7 +23,7 @@ kubeadm_kubectl_argv:
   - --server=https://127.0.0.1:<%= kubeadm_port_in_use %>
   - --tls-server-name=kubernetes
   - --cache-dir=/run/tsplay-kubeadm/cache
-kubeadm_kubectl_host: "<%= kubeadm_answering.includes(inventory_hostname) ? inventory_hostname : kubeadm_api_host %>"
+kubeadm_kubectl_host: "<%= kube_answering.includes(inventory_hostname) ? inventory_hostname : kubeadm_api_host %>"
 kubeadm_unit: kubelet
 kubeadm_units: [kubelet]
 
@@ -63,4 +63,3 @@ kubeadm_host_packages: <%= kubeadmHostPackages({ facts, kubeadm_install }) %>
 
 kubeadm_own_labels: "<%= kube_is_server ? { 'node-role.kubernetes.io/control-plane': '' } : {} %>"
 kubeadm_own_taints: "<%= kube_is_server ? { 'node-role.kubernetes.io/control-plane:NoSchedule': !kubeadm_runs_pods } : {} %>"
-kubeadm_node_list_current: false

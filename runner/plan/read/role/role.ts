@@ -38,15 +38,18 @@ export function readRole(
   if (!isShipped(path, reader)) reader.python.ansible.addFolder(path, 'role')
   const key = JSON.stringify([path, from.vars_from, from.defaults_from])
   const parts = reader.roles.get(key) ?? readShared(key, path, span, reader, from)
-  const variant = JSON.stringify([name, from.tasks_from, from.handlers_from])
+  const variant = JSON.stringify([name, found, from.tasks_from, from.handlers_from])
   const known = parts.variants.get(variant)
   if (known) return known
   const { specs, defaults, variants, ...shared } = parts
   const ownName = name.includes('/') ? basename(name) : name
   const spec = specs && specFor(specs, from.tasks_from, isShipped(path, reader))
   const file = (folder: Folder) => roleFile(path, folder, from[`${folder}_from`], span, reader)
+  // A task file of the original runs with the values of the copy.
+  const copy = path === found ? undefined : readRole(name, span, context, reader)
   const role = {
     ...shared,
+    ...(copy && { vars: { ...shared.vars, vars: new Map([...shared.vars.vars, ...copy.vars.vars]) } }),
     name: ownName,
     path,
     defaults: spec ? { ...defaults, types: spec.types } : defaults,

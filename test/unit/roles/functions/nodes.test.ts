@@ -24,13 +24,14 @@ import {
   k3sManifestSources,
   k3sUnclearManifests,
 } from '../../../../roles/kube_addons/functions/addons.js'
-import {
-  kubeAnswerErrors,
-  kubeAnswers,
-  kubeNodeHosts,
-  kubeOutsideServers,
-} from '../../../../roles/kube_remove/functions/remove.js'
+import { kubeNodeHosts } from '../../../../roles/kube_remove/functions/remove.js'
 import { kubeNotCleaned } from '../../../../roles/kube_scale/functions/remove.js'
+import {
+  kubeFullAnswers,
+  kubeQueryErrors,
+  kubeQueryResults,
+  kubeUnaskedServers,
+} from '../../../../roles/kube_state/functions/answers.js'
 import { kubePodsAreDone } from '../../../../roles/kube_verify/functions/verify.js'
 import { vars } from './given.js'
 
@@ -76,15 +77,17 @@ it('sets a level and a version for each Pod Security admission mode', () => {
 
 it('queries servers outside the run if none in the run responds', () => {
   const hostvars = { s1: { kube_cluster_info: { answered: false, error: 'down' } }, s2: {} }
-  const given = { kube_api_servers: ['s1', 's2'], hostvars, ansible_play_hosts_all: ['s1'] }
-  expect(kubeOutsideServers(vars(given))).toEqual(['s2'])
-  expect(kubeAnswerErrors(vars(given))).toEqual({ s1: 'down' })
-  const outside = { results: [{ item: 's2', answered: true }] }
-  expect(kubeAnswers(vars({ ...given, kube_outside_info: outside }))).toEqual([
-    { item: 's2', answered: true, host: 's2' },
-  ])
+  const servers = ['s1', 's2']
+  expect(kubeUnaskedServers(servers, vars(hostvars), ['s1'])).toEqual(['s2'])
+  const results = kubeQueryResults(
+    servers,
+    vars(hostvars),
+    vars({ results: [{ item: 's2', answered: true }] }),
+  )
+  expect(kubeQueryErrors(results)).toEqual({ s1: 'down' })
+  expect(kubeFullAnswers(results, servers)).toEqual([{ item: 's2', answered: true, host: 's2' }])
   const answers = { ...hostvars, s1: { kube_cluster_info: { answered: true } } }
-  expect(kubeOutsideServers(vars({ ...given, hostvars: answers }))).toEqual([])
+  expect(kubeUnaskedServers(servers, vars(answers), ['s1'])).toEqual([])
 })
 
 const leaving = {
@@ -186,7 +189,7 @@ it('resumes a token change on the server of the interrupted run', () => {
     hostvars: { s1: {}, s2: {} },
     k3s_token_servers_with_old: [],
     k3s_token_servers_with_new: [],
-    k3s_answering: ['s1'],
+    kube_answering: ['s1'],
   }
   expect(k3sTokenServer(vars(given))).toBe('s1')
   expect(k3sTokenServer(vars({ ...given, k3s_token_servers_with_new: ['s2'] }))).toBe('s2')

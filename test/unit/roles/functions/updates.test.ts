@@ -4,6 +4,7 @@ import { kubePendingUpdates } from '../../../../roles/kube_patch/functions/updat
 it('lists pending and held-back updates', () => {
   expect(kubePendingUpdates(['any curl 8.1', 'any runc 1.3', 'update curl 8.1'], '', false)).toEqual({
     names: ['curl'],
+    reason: '',
     report: ['updates: curl 8.1', 'held back: runc 1.3'],
     due: true,
   })

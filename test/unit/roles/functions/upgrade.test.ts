@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import {
-  k3sOtherReleases,
   k3sServerReleases,
   k3sTokenProblems,
   k3sUpgradeApiHost,
-  k3sUpgradeSaves,
   k3sUpgradeSettings,
 } from '../../../../roles/k3s_upgrade/functions/upgrade.js'
 import { vars } from './given.js'
@@ -63,12 +61,7 @@ it.each([
   expect(k3sUpgradeApiHost(vars({ k3s_api_servers: ['s1', 's2'], hostvars, ...run }))).toBe(expected)
 })
 
-it('assumes that servers outside the run keep their release', () => {
-  const node = (name: string, labels: object) => ({
-    metadata: { name, labels },
-    status: { nodeInfo: { kubeletVersion: 'v1' } },
-  })
-  const server = { 'node-role.kubernetes.io/control-plane': 'true' }
+it('lists the releases of the servers of the run', () => {
   const hostvars = {
     s1: { k3s_running: 'v1', k3s_release: 'v2', k3s_node_name: 'n1' },
     s2: { k3s_running: null, k3s_release: null, k3s_node_name: 'n2' },
@@ -77,40 +70,6 @@ it('assumes that servers outside the run keep their release', () => {
     vars({ k3s_servers: ['s1', 's2', 's3'], k3s_upgrade_hosts: ['s1', 's2'], hostvars }),
   )
   expect(serverReleases).toEqual([{ name: 's1', from: 'v1', to: 'v2' }])
-  const seen = { n1: node('n1', server), n3: node('n3', server), a1: node('a1', {}) }
-  expect(
-    k3sOtherReleases(vars({ k3s_seen_nodes: seen, k3s_server_releases: serverReleases, hostvars })),
-  ).toEqual([{ name: 'n3', from: 'v1', to: 'v1' }])
-})
-
-it.each([
-  [
-    'no server upgraded yet',
-    [
-      ['v1', 'v2'],
-      ['v1', 'v2'],
-    ],
-    true,
-  ],
-  [
-    'first server already upgraded',
-    [
-      ['v2', 'v2'],
-      ['v1', 'v2'],
-    ],
-    false,
-  ],
-  ['new cluster', [[null, 'v2']], false],
-  ['unchanged release', [['v2', 'v2']], false],
-])('saves a snapshot only before the first server is upgraded: %s', (_, releases, expected) => {
-  const servers = releases.map(([from, to], at) => ({ name: `s${at + 1}`, from, to }))
-  const hostvars = Object.fromEntries(
-    servers.map(({ name, from }) => [name, { facts: { k3s: { role: 'server', installed: from } } }]),
-  )
-  const given = { inventory_hostname: 's1', k3s_server_releases: servers, k3s_other_releases: [], hostvars }
-  expect(k3sUpgradeSaves(vars(given))).toBe(expected)
-  expect(k3sUpgradeSaves(vars({ ...given, inventory_hostname: 's2' }))).toBe(false)
-  expect(k3sUpgradeSaves(vars({ ...given, k3s_other_releases: [{ from: 'v2' }] }))).toBe(false)
 })
 
 it('compares settings with another server in the run, or with a running server', () => {

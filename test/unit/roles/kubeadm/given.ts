@@ -44,7 +44,7 @@ export const fresh = (
   facts: Partial<KubeadmFacts> = {},
   changes: Partial<NodeSettings> = {},
 ): PlannedHost => ({
-  ...{ host: name, name, server: name.startsWith('s'), addresses: [addressOf(name)], zone: '' },
+  ...{ host: name, name, server: name.startsWith('s'), addresses: [addressOf(name)] },
   wanted: wantedState(settings(name, changes)),
   facts: {
     ...{
@@ -119,7 +119,7 @@ export const queryResult = (
 export function plan(hosts: PlannedHost[], changes: Partial<PlanRequest> = {}) {
   const nodes = hosts.filter(({ facts }) => facts.state.joined).map(({ name }) => name)
   const request: PlanRequest = {
-    ...{ mode: 'cluster', hosts, joinable: null, etcd: true, atOnce: '25%', force: false },
+    ...{ mode: 'cluster', hosts, joinable: null, etcd: true, force: false },
     servers: hosts.filter(({ server }) => server).map(({ host }) => host),
     answers: nodes.filter((name) => name.startsWith('s')).map((name) => queryResult(name, nodes)),
     ...changes,

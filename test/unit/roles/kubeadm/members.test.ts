@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import { viewCluster } from '../../../../roles/kube_cluster/lib/cluster-view.js'
+import { removalProblem } from '../../../../roles/kube_cluster/lib/quorum.js'
+import { limitProblem } from '../../../../roles/kube_plan/lib/rules/reset.js'
 import { planRemoval } from '../../../../roles/kube_remove/lib/removal.js'
-import { limitProblem } from '../../../../roles/kube_reset/lib/guard.js'
 import { combineAnswers } from '../../../../roles/kubeadm_cluster/lib/cluster-info.js'
 import { readMembers, spareProblem } from '../../../../roles/kubeadm_cluster/lib/members.js'
 import { kubeadmLeave } from '../../../../roles/kubeadm_cluster/library/kubeadm_leave.js'
@@ -92,9 +93,7 @@ it('treats an unhealthy member as down when planning a removal, even if its node
     ]),
     hosts,
   )
-  expect(planRemoval({ ...view, hosts, names: ['s3'], force: true })).toEqual({
-    problem: expect.stringMatching(/1 of 2 etcd members/),
-  })
+  expect(removalProblem(view.nodes.slice(0, 2), true)).toMatch(/1 of 2 etcd members/)
 })
 
 it('refuses to reset a host that is an etcd member without a node', () => {
@@ -116,7 +115,7 @@ it('keeps the member of a server that has the address of a dead node', () => {
     [name, '', ready, addressOf(host), 'v1.34.3', '{}'].join('\t')
   const rows = [row('s1', 'True', 's1'), row('dead', 'Unknown', 's2'), row('s2', 'True', 's2')]
   const view = viewCluster(new Map([['s1', combineAnswers(rows, [member('s1'), member('s2')])]]), [])
-  expect(planRemoval({ ...view, hosts: [], names: ['dead'], force: false })).toMatchObject({
+  expect(planRemoval({ ...view, hosts: [], names: ['dead'] })).toMatchObject({
     plan: { leave: [{ name: 'dead', etcd: false, addresses: [] }] },
   })
 })

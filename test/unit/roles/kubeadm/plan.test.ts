@@ -110,17 +110,6 @@ describe('changes', () => {
     expect(plan([joined('s1', audit)], { answers: [] })).toMatchObject({ configure: ['s1'], problems: '' })
   })
 
-  it('restart agents of one zone at a time', () => {
-    const agents = ['a1', 'a2', 'a3'].map((name, at) => ({
-      ...joined(name, { driver: 'cgroupfs' }),
-      zone: 'bab'[at]!,
-    }))
-    expect(plan([joined('s1'), ...agents], { atOnce: 5 })).toMatchObject({
-      agent_kubelets: ['a2', 'a1', 'a3'],
-      batches: [1, 2],
-    })
-  })
-
   it('do not overwrite an edited manifest unless forced', () => {
     const hosts = [joined('s1', next, { edited: ['kube-apiserver.yaml'] })]
     expect(plan(hosts).problems).toMatch(/kube-apiserver.yaml was edited/)
@@ -163,15 +152,8 @@ describe('an upgrade', () => {
   })
 
   it.each([
-    [[joined('s1', { release: 'v1.35.0' })], {}, /skip a minor/],
-    [[joined('s1', { release: 'v1.32.9' })], {}, /cannot go back/],
     [[joined('s1', { ...next, ...audit })], {}, /would change together/],
     [[joined('s1', next)], { servers: threeServers }, /needs all servers/],
-    [
-      [joined('a1', next)],
-      { servers: ['s1'], answers: [queryResult('s1', ['s1', 'a1'])] },
-      /upgrade the servers first/,
-    ],
     [[joined('s1', next), fresh('a1', {}, next)], { mode: 'scale' as const }, /s1 runs v1.33.4/],
   ])('is rejected: %#', (hosts, changes, reason) => {
     expect(plan(hosts, changes).problems).toMatch(reason)

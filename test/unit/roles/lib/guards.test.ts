@@ -3,7 +3,6 @@ import { k3sStartsEarly } from '../../../../roles/k3s_cluster/functions/cluster.
 import { membersProblem } from '../../../../roles/k3s_cluster/lib/node-list.js'
 import { databaseCopies, withRelease } from '../../../../roles/k3s_restore/lib/saved-data.js'
 import { k3sRotationProblem } from '../../../../roles/k3s_token/functions/token.js'
-import { k3sOtherReleases, k3sUnknownReleases } from '../../../../roles/k3s_upgrade/functions/upgrade.js'
 import type { KnownNode } from '../../../../roles/kube_cluster/lib/cluster-view.js'
 import { vars } from '../functions/given.js'
 
@@ -30,25 +29,6 @@ it.each([
   [{ rc: 1, stderr: 'connection refused' }, { rc: 0 }, expect.stringContaining('may still be valid')],
 ])('verifies a token rotation from the responses %j and %j', (old, next, problem) => {
   expect(k3sRotationProblem(vars({ k3s_token_test_results: { results: [old, next] } }))).toEqual(problem)
-})
-
-it('refuses an upgrade while the release of a server is unknown', () => {
-  const given = {
-    k3s_running: 'v1.33.1+k3s1',
-    k3s_release: 'v1.34.1+k3s1',
-    kube_node_list: { rc: 0 },
-    k3s_server_versions: { results: [{ item: 'node' }, { item: 'agentless' }] },
-    hostvars: { node: { k3s_is_node: true }, agentless: { k3s_is_node: false } },
-  }
-  expect(k3sUnknownReleases(vars(given))).toEqual([expect.stringContaining('server agentless')])
-  expect(k3sUnknownReleases(vars({ ...given, kube_node_list: { rc: 1 } }))).toHaveLength(2)
-  expect(k3sUnknownReleases(vars({ ...given, k3s_release: given.k3s_running }))).toEqual([])
-})
-
-it('reads the release of an agentless server', () => {
-  const results = [{ item: 's1', stdout: 'k3s version v1.33.1+k3s1 (0a1b2c3d)' }]
-  const given = { k3s_seen_nodes: {}, k3s_server_releases: [], k3s_server_versions: { results } }
-  expect(k3sOtherReleases(vars(given))).toMatchObject([{ name: 's1', to: 'v1.33.1+k3s1' }])
 })
 
 it('starts nodes together only if all servers are known to be new', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type InventoryHost, viewCluster } from '../../../../roles/kube_cluster/lib/cluster-view.js'
+import { limitProblem } from '../../../../roles/kube_plan/lib/rules/reset.js'
 import { findLeaving } from '../../../../roles/kube_remove/lib/leaving.js'
-import { limitProblem } from '../../../../roles/kube_reset/lib/guard.js'
 import { identityProblem, planScale } from '../../../../roles/kube_scale/lib/scale.js'
 
 const node = (name: string, more = {}) => ({

@@ -1,32 +1,28 @@
 import { describe, expect, it } from 'vitest'
-import { kubeNodeChanges } from '../../../../roles/kube_cluster/functions/labels.js'
-import type { NodeObject } from '../../../../roles/kube_cluster/lib/types.js'
-import { kubeNodeLines } from '../../../../roles/kube_node/functions/nodes.js'
+import { readMarks } from '../../../../roles/kube_cluster/lib/marks.js'
+import { kubeMarkChanges, kubeNodeTable } from '../../../../roles/kube_node/functions/nodes.js'
 
 interface WantedNode {
   labels: Record<string, unknown>
   taints?: string[]
 }
 
-const nodeChanges = (node: NodeObject, { labels, taints }: WantedNode) =>
-  kubeNodeChanges({
-    kube_listed_nodes: [node],
-    kube_node_name: 'a1',
-    kube_wanted_labels: labels,
-    k3s_node_taints: taints ?? null,
+const node = (labels: Record<string, string>, taints: [string, string, string][] = []) =>
+  readMarks(
+    JSON.stringify(labels),
+    JSON.stringify(taints.map(([key, value, effect]) => ({ key, value, effect }))),
+  )
+
+function nodeChanges(present: ReturnType<typeof node>, wanted: WantedNode) {
+  const { labels, schedulable, settings } = kubeMarkChanges(present, {
+    taints: null,
+    ownTaints: {},
+    ...wanted,
   })
-const nodeLine = (node: NodeObject) => kubeNodeLines({ kube_listed_nodes: [node] })[0]
+  return { labels, schedulable, differs: settings.length > 0 }
+}
 
-const node = (labels: Record<string, string>, taints: [string, string, string][] = []): NodeObject => ({
-  metadata: { name: 'a1', labels },
-  spec: { taints: taints.map(([key, value, effect]) => ({ key, value, effect })) },
-  status: {
-    conditions: [{ type: 'Ready', status: 'True' }],
-    nodeInfo: { kubeletVersion: 'v1.35.5+k3s1' },
-  },
-})
-
-describe('kubeNodeChanges', () => {
+describe('kubeMarkChanges', () => {
   const gpu = node({ pool: 'gpu', 'kubernetes.io/os': 'linux' }, [
     ['gpu', 'true', 'NoSchedule'],
     ['own', '', 'NoExecute'],
@@ -54,9 +50,11 @@ describe('kubeNodeChanges', () => {
 })
 
 it('formats a node with its readiness, roles and release', () => {
-  expect(nodeLine(node({}))).toBe('a1  Ready  agent  v1.35.5+k3s1')
   const labels = { 'node-role.kubernetes.io/control-plane': 'true', 'node-role.kubernetes.io/etcd': 'true' }
-  expect(nodeLine({ ...node(labels), status: { nodeInfo: { kubeletVersion: 'v1' } } })).toBe(
-    'a1  NotReady  control-plane,etcd  v1',
-  )
+  expect(
+    kubeNodeTable([
+      { name: 'a1', ready: true, version: 'v2' },
+      { name: 's1', ready: false, version: 'v1', labels },
+    ]),
+  ).toEqual(['a1  Ready  agent  v2', 's1  NotReady  control-plane,etcd  v1'])
 })

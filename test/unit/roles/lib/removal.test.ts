@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { membersWithoutNode, parseMembers, parseNodes } from '../../../../roles/k3s_cluster/lib/node-list.js'
 import { type ClusterNode, viewCluster } from '../../../../roles/kube_cluster/lib/cluster-view.js'
-import { quorumOf, restartProblem } from '../../../../roles/kube_cluster/lib/quorum.js'
+import { quorumOf, removalProblem, restartProblem } from '../../../../roles/kube_cluster/lib/quorum.js'
 import { planRemoval } from '../../../../roles/kube_remove/lib/removal.js'
 import { reportRemoval } from '../../../../roles/kube_remove/lib/removal-report.js'
 
@@ -23,13 +23,12 @@ const agent = (name: string, more: Partial<ClusterNode> = {}) =>
   server(name, { server: false, etcd: false, voter: false, ...more })
 const hostsOf = (nodes: readonly ClusterNode[]) =>
   nodes.map(({ name, server, member }) => ({ name, server, agent: member === null, addresses: [] }))
-const remove = (nodes: ClusterNode[], names: string[], force = false) =>
+const remove = (nodes: ClusterNode[], names: string[]) =>
   planRemoval({
     nodes,
     hosts: hostsOf(nodes),
     answering: nodes.filter((node) => node.server && node.ready).map(({ name }) => name),
     names,
-    force,
   })
 const threeServers = [server('s1'), server('s2'), server('s3')]
 
@@ -87,9 +86,7 @@ describe('a removal', () => {
   it('counts and removes the etcd members of agentless servers', () => {
     const member = { name: 's3-0a1b2c3d', address: '10.0.0.3', learner: false }
     const down = server('s3', { ready: false, member })
-    expect(remove([...threeServers.slice(0, 2), down], ['s2'], true)).toMatchObject({
-      problem: expect.stringMatching(/1 of 2 etcd members would work, and 2 are needed; not working: s3/),
-    })
+    expect(removalProblem([server('s1'), down], true)).toMatch(/1 of 2 etcd members would work/)
     expect(remove([...threeServers.slice(0, 2), down], ['s3'])).toMatchObject({
       plan: { leave: [{ member }] },
     })
@@ -112,10 +109,10 @@ describe('a removal', () => {
         (ready, at, force) => {
           const nodes = ready.map((up, index) => server(`s${index}`, { ready: up }))
           const name = `s${at % nodes.length}`
-          const found = remove(nodes, [name], force)
+          const found = remove(nodes, [name])
           const remaining = nodes.filter((node) => node.name !== name)
           const healthy = remaining.filter((node) => node.ready).length
-          if ('problem' in found) return
+          if ('problem' in found || removalProblem(remaining, force)) return
           expect(healthy).toBeGreaterThanOrEqual(quorumOf(remaining.length))
           if (found.plan.stopFirst) expect(healthy).toBeGreaterThanOrEqual(quorumOf(nodes.length))
           if (!force) expect(healthy).toBe(remaining.length)

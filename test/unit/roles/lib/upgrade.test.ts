@@ -129,10 +129,10 @@ describe('version skew', () => {
   })
 
   it('suggests a remedy if a server would skip a minor version or be downgraded', () => {
-    expect(check({ from: 'v1.33.10+k3s1', to: 'v1.35.0+k3s1' }).problems[0]).toContain(
-      'upgrade to v1.34 first',
-    )
-    expect(check({ from: 'v1.34.2+k3s1', to: 'v1.34.1+k3s1' }).problems[0]).toContain('restore.yaml')
+    const problemOf = (from: string, to: string) =>
+      skewProblems({ name: 's1', server: true, from, to }, [])[0]
+    expect(problemOf('v1.33.10+k3s1', 'v1.35.0+k3s1')).toContain('upgrade to v1.34 first')
+    expect(problemOf('v1.34.2+k3s1', 'v1.34.1+k3s1')).toContain('restore.yaml')
   })
 })
 
@@ -152,8 +152,6 @@ describe('the role and cluster membership of a host', () => {
     [{ installed: null, running: false, first: true }, true, [/would create a second cluster next to s2/]],
     [{ clusterNodes: ['x1', 'x2'] }, true, [/is a server of another cluster: reset it first/]],
     [{ clusterNodes: ['x1', 'x2'], node: null }, true, []],
-    [{}, false, [/is installed as server and cannot become an agent/]],
-    [{ installed: 'agent' }, true, [/is installed as agent and cannot become a server/]],
     [{ nodeId: true }, true, [/with-node-id.*use node-name instead/]],
   ])('are validated: %j', (given, server, expected) => {
     const { problems } = check({ server, from: null, to: null }, { place: { ...place, ...given } })

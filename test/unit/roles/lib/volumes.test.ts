@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { beyondSize } from '../../../../roles/kube_remove/lib/pool-sizes.js'
-import { planRemoval } from '../../../../roles/kube_remove/lib/removal.js'
 import { volumeLines } from '../../../../roles/kube_reset/lib/volumes.js'
 import { planScale } from '../../../../roles/kube_scale/lib/scale.js'
-import { kubeReplacedVolumes } from '../../../../roles/kube_volumes/functions/volumes.js'
 import { meetsAffinity } from '../../../../roles/kube_volumes/lib/affinity.js'
 import { describeVolume, lossCounter, lostVolumes } from '../../../../roles/kube_volumes/lib/loss.js'
 import { type PersistentVolume, type Replica, volumesOf } from '../../../../roles/kube_volumes/lib/volumes.js'
@@ -85,12 +83,6 @@ describe('a volume with a node affinity', () => {
     expect(lost([selected], ['a'], [node('a', { disk: 'one' }), node('b', { disk: 'one' })])).toHaveLength(1)
   })
 
-  it('is not kept by a reinstalled host with the same name', () => {
-    const volumes = volumesOf([local('orders', 'a')], [], abc)
-    expect(kubeReplacedVolumes({ volumes, nodes: ['a'] }, 'a')).toContain('shop/orders on a')
-    expect(kubeReplacedVolumes({ volumes, nodes: ['a', 'b'] }, 'b')).toBeNull()
-  })
-
   it('for a zone is lost with the last node of the zone', () => {
     const nodes = [
       node('a', { [zone]: 'x' }),
@@ -99,20 +91,6 @@ describe('a volume with a node affinity', () => {
     ]
     expect(lost([pv('disk', on(zone, 'x'))], ['a'], nodes)).toEqual([])
     expect(lost([pv('disk', on(zone, 'x'))], ['a', 'b'], nodes)).toEqual(['shop/disk'])
-  })
-
-  it('is lost with a host whose Node was deleted', () => {
-    const identity = { node: 'gone', machine: null, joined: true }
-    const request = {
-      ...{ nodes: [], answering: ['s'], force: true, volumes: volumesOf([local('orders', 'gone')], [], abc) },
-      hosts: [{ name: 'w', server: false, agent: true, addresses: [], identity }],
-    }
-    for (const target of [{ names: ['w'] }, { names: [], idle: ['w'] }]) {
-      expect(planRemoval({ ...request, ...target })).toEqual({
-        problem: expect.stringContaining('shop/orders on gone'),
-      })
-      expect(planRemoval({ ...request, ...target, discard: true })).toHaveProperty('plan.lost.length', 1)
-    }
   })
 })
 

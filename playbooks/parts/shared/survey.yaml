@@ -1,0 +1,23 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Reads the hosts and the API, and stops the run if a host belongs to another cluster.
+
+# kube_reads: all or servers            the hosts to read; default all
+# kube_refuses: all, servers or none    the hosts that must be empty or belong to this cluster; default all
+# kube_configures: false                roles use the settings of installed nodes, not those of the inventory
+- name: Survey the cluster
+  hosts: "<%= vars.kube_reads === 'servers' ? server_group : kube_hosts %>"
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  vars: { kube_refused: "<%= vars.kube_refuses ?? 'all' %>" }
+  roles: [kube_survey]
+  tasks:
+    # Puts the hosts that cluster_pool_sizes does not need into the group kube_spare.
+    - include_role: { name: kube_remove, tasks_from: find-spare }
+      when: kube_declared_sizes.length > 0 && vars.kube_reads !== 'servers' && kube_refused !== 'servers'
+
+    - import_role: { name: kube_ownership, tasks_from: require }
+      when: "kube_is_server ? kube_refused !== 'none' : kube_refused === 'all' && !kube_spare.includes(inventory_hostname)"
+
+    - import_role: { name: kube_ownership, tasks_from: report }
+      when: kube_refused === 'none' && !kube_spare.includes(inventory_hostname)

@@ -1,0 +1,14 @@
+- include_role: { name: k3s_node_name }
+
+- name: Rotate the certificates while k3s is stopped
+  block:
+    - name: Stop k3s
+      service: { name: <%= k3s_unit %>, state: stopped, timeout: <%= k3s_stop_timeout %> }
+
+    - name: Rotate the certificates
+      k3s_command: { argv: [certificate, rotate], installation: <%= k3s_installation %> }
+      timeout: <%= 120 * cluster_timeout_factor %>
+  always:
+    - name: Start k3s
+      k3s_start: { unit: <%= k3s_unit %>, timeout: <%= k3s_start_timeout %> }
+      register: k3s_started

@@ -1,0 +1,22 @@
+import { pure } from 'tsplay'
+import type { Installed } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
+
+/** Returns the change of a host in stop.yaml or start.yaml. */
+export const k3sPowerChange = pure(
+  (
+    host: string,
+    { service }: Installed,
+    { power, kill }: { power: 'stopped' | 'started'; kill: boolean },
+  ): Change => {
+    if (power === 'started')
+      return { host, action: service === 'active' ? 'none' : 'start', exempt: 'the cluster starts' }
+    const runs = service === 'active' || service === 'activating'
+    return {
+      host,
+      action: runs || kill ? 'stop' : 'none',
+      note: kill ? 'with its pods' : null,
+      exempt: 'the cluster stops',
+    }
+  },
+)

@@ -1,0 +1,139 @@
+import { settingChanges, showValue } from 'tsplay/roles/k3s_cluster/lib/installation/changes.js'
+import type { Installation } from 'tsplay/roles/k3s_cluster/lib/installation/read.js'
+import { type Effective, listOf } from 'tsplay/roles/k3s_cluster/lib/installation/settings.js'
+import { rollbackProblem } from 'tsplay/roles/k3s_upgrade/lib/rollback.js'
+import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Change, Setting } from 'tsplay/roles/kube_state/lib/request.js'
+
+/** The result of the module k3s_service_state. */
+interface ServiceState {
+  readonly outdated: boolean
+  readonly ready: boolean
+  readonly running: boolean
+  readonly previous_release: Text
+}
+
+/** What a host has. */
+export interface Found {
+  readonly actual: Installation
+  readonly service: ServiceState
+  /** The release of the running node. */
+  readonly release: Text
+  /** The files that k3s reads at its start, and that differ from the inventory or that the host roles have changed. */
+  readonly files: readonly string[]
+  /** Whether the API answers, and lacks the node. */
+  readonly unregistered: boolean
+  /** What cgroup_driver has postponed: a `restart` of the runtime, or a change that stops the `pods`. */
+  readonly runtime: 'restart' | 'pods' | null
+}
+
+/** What a host should have. */
+export interface Wanted {
+  readonly host: string
+  readonly release: Text
+  /** Null if the run writes no configuration. */
+  readonly settings: Effective | null
+  /** Whether a new host creates the cluster. */
+  readonly creates: boolean
+  readonly etcd: boolean
+  readonly withoutNetwork: boolean
+  /** Whether an upgrade copies a SQLite database first. */
+  readonly saves: boolean
+}
+
+export interface Due {
+  readonly change: Change
+  /** What the service needs. With `start`, it restarts only if it has not loaded its files. */
+  readonly start: 'start' | 'restart' | null
+}
+
+/** Labels and taints are changed through the API. */
+const registrationSettings = ['node-label', 'node-taint']
+/** Matches the files whose changes are already listed as settings. */
+const settingsFilePattern = /\.service$|\.env$|\/init\.d\//
+
+function changedSettings({ actual, files }: Found, { settings: planned }: Wanted): Setting[] {
+  const shown = (value: unknown): Text => (listOf(value).length === 0 ? null : showValue(value))
+  const settings = (planned ? settingChanges(actual, planned) : [])
+    .filter(({ name }) => !registrationSettings.includes(name))
+    .map(({ name, before, after }) => ({ name, before: shown(before), after: shown(after) }))
+  const isListed = (path: string) =>
+    settings.length > 0 && (settingsFilePattern.test(path) || path.endsWith('/config.yaml'))
+  return [...settings, ...files.filter((path) => !isListed(path)).map((name) => ({ name }))]
+}
+
+/** Names a step that the next run cannot take back. */
+function oneWayWarning(
+  { actual }: Found,
+  { host, etcd }: Wanted,
+  release: Change['release'],
+): string | undefined {
+  if (etcd && actual.datastore === 'sqlite')
+    return `${host} moves its data from SQLite to etcd. It cannot go back to SQLite`
+  if (!release?.from || !rollbackProblem(actual.role === 'server', release.to, release.from)) return undefined
+  return `the servers cannot go back from ${release.to} to ${release.from}, except by a restore`
+}
+
+/** Decides what k3s needs on a host. */
+export function dueOf(found: Found, wanted: Wanted): Due {
+  const { actual, service, runtime } = found
+  const from = service.previous_release ?? found.release
+  const release = wanted.release === null ? undefined : { from, to: wanted.release }
+  const base = { host: wanted.host, release, withoutNetwork: wanted.withoutNetwork }
+  if (actual.role === null)
+    return {
+      start: 'start',
+      change: { ...base, action: wanted.creates ? 'create' : 'join', note: wanted.release },
+    }
+
+  const upgrades = release !== undefined && (from !== release.to || actual.installed !== release.to)
+  // A node of another installer has no record of its loaded files. That is no reason for an upgrade to restart it.
+  if (wanted.settings === null && !actual.managed && !upgrades)
+    return { start: null, change: { ...base, action: 'none' } }
+
+  const isActive = actual.service === 'active'
+  const restarts =
+    service.outdated ||
+    (upgrades && actual.installed !== release.to) ||
+    found.files.length > 0 ||
+    runtime === 'pods' ||
+    (isActive && found.unregistered)
+  if (!restarts && service.running) {
+    const ofRuntime = {
+      action: 'restart',
+      stops: 'service',
+      keepsKubelet: service.ready,
+      note: 'container runtime',
+    } as const
+    const idle = service.ready
+      ? { action: 'none' as const }
+      : { action: 'wait' as const, note: 'an interrupted run has started it' }
+    return { start: null, change: { ...base, ...(runtime === null ? idle : ofRuntime) } }
+  }
+
+  const settings = [
+    ...(upgrades ? [{ name: 'release', before: from, after: release.to }] : []),
+    ...changedSettings(found, wanted),
+  ]
+  const described = { ...base, settings, warning: oneWayWarning(found, wanted, release) }
+  if (!restarts || !(isActive || actual.service === 'activating'))
+    return { start: 'start', change: { ...described, action: 'start' } }
+  const outage =
+    runtime === 'pods' ? ({ stops: 'pods', drain: true } as const) : ({ stops: 'service' } as const)
+  const note = restartNote(found, wanted, settings.length > 0, upgrades)
+  return { start: 'restart', change: { ...described, ...outage, action: 'restart', note } }
+}
+
+function restartNote(
+  { actual, unregistered, runtime }: Found,
+  wanted: Wanted,
+  hasSettings: boolean,
+  upgrades: boolean,
+): Text {
+  if (upgrades && wanted.saves && actual.datastore === 'sqlite')
+    return 'k3s stops while its database is copied'
+  if (wanted.settings !== null && !actual.managed) return 'adoption'
+  if (runtime === 'pods') return 'container runtime or cgroup driver'
+  if (hasSettings) return null
+  return unregistered ? 'the cluster has no such node' : 'its files differ from those at its last start'
+}

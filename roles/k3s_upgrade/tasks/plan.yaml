@@ -1,0 +1,11 @@
+# Plans the changes that k3s_service has found on the hosts. upgrade.yaml sets k3s_keeps_marks.
+- import_role: { name: kube_plan, tasks_from: make }
+  vars:
+    kube_plan_stage: prepared
+    kube_request:
+      converges: true
+      phases:
+        - "<%= kubePhase('k3s-snapshot', k3s_upgrade_saves ? [k3s_snapshot_host ?? k3s_server_releases[0].name] : [], { action: 'snapshot' }) %>"
+        - <%= k3sPhase('k3s-servers', k3s_servers, ansible_play_hosts, hostvars) %>
+        - <%= k3sPhase('k3s-agents', k3s_agents, ansible_play_hosts, hostvars) %>
+        - "<%= kubeMarksPhase(kube_spec, kube_state, vars.k3s_keeps_marks ? [] : ansible_play_hosts) %>"

@@ -1,0 +1,8 @@
+import { z } from 'tsplay'
+import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
+import type { State } from 'tsplay/roles/kube_state/lib/state.js'
+
+/** A value that typed code has built, and that is too large to validate again. */
+export const typed = <T>(description: string) => z.unknown().describe(description) as z.ZodType<T>
+
+export const clusterArguments = { spec: typed<Spec>('`kube_spec`'), state: typed<State>('`kube_state`') }

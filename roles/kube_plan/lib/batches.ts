@@ -1,0 +1,70 @@
+import { agentsAtOnce, batchSizes } from 'tsplay/roles/kube_cluster/lib/batches.js'
+import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
+import type { Cluster } from './cluster.js'
+
+/** Returns how many running agents a batch may have. As with `serial`, `-e batch=0` sets no limit. */
+export function agentLimit({ spec, state }: Cluster, { batch }: Pick<Request, 'batch'>): number {
+  const agents = spec.nodes.filter(
+    ({ host, server, spare }) => !server && !spare && state.hosts[host]?.role !== null,
+  )
+  const limit = agentsAtOnce(batch ?? spec.agentsAtOnce, agents.length)
+  return (batch ?? null) !== null && limit <= 0 ? Number.POSITIVE_INFINITY : limit
+}
+
+/** Refuses a limit that is no number and no percentage. */
+export function limitProblems({ spec }: Cluster, { batch }: Pick<Request, 'batch'>): string[] {
+  const [name, limit] =
+    (batch ?? null) === null ? ['cluster_agents_at_once', spec.agentsAtOnce] : ['batch', batch]
+  return /^(-?\d+|\d+(\.\d+)?%)$/.test(String(limit).trim())
+    ? []
+    : [`${name} must be a number or a percentage, not '${limit}'`]
+}
+
+/** Splits the changes of a phase into batches: servers one at a time, then agents. */
+export function batchesOf(cluster: Cluster, changes: readonly Change[], limit: number): Change[][] {
+  const isPaced = ({ exempt, action }: Change): boolean =>
+    exempt === undefined && !['configure', 'leave', 'wipe'].includes(action)
+  const [paced, together] = [changes.filter(isPaced), changes.filter((change) => !isPaced(change))]
+  const isServer = ({ host }: Change): boolean => cluster.specOf(host)!.server
+  const agents = paced.filter((change) => !isServer(change))
+  const isRunning = ({ host, action }: Change): boolean => action !== 'join' && cluster.isRunning(host)
+  return [
+    ...(together.length > 0 ? [together] : []),
+    ...serverOrder(cluster, paced.filter(isServer)).map((change) => [change]),
+    // A copy of a role may change a node that the plan leaves alone, so such nodes are paced too.
+    ...agentBatches(
+      cluster,
+      agents.filter((change) => isRunning(change) && change.action === 'none'),
+      limit,
+    ),
+    // New capacity comes before the restarts.
+    ...agentBatches(
+      cluster,
+      agents.filter((change) => !isRunning(change)),
+      null,
+    ),
+    ...agentBatches(
+      cluster,
+      agents.filter((change) => isRunning(change) && change.action !== 'none'),
+      limit,
+    ),
+  ]
+}
+
+/** Stopped etcd members come first, because the others need them to restart. New servers join a cluster that has the new settings. */
+function serverOrder({ lostMembers }: Cluster, changes: readonly Change[]): Change[] {
+  const rank = ({ host, action }: Change): number =>
+    action === 'create' || lostMembers.some((member) => member.host === host) ? 0 : action === 'join' ? 2 : 1
+  return changes.toSorted((a, b) => rank(a) - rank(b))
+}
+
+/** @param limit null for agents that are not running, which cause no downtime */
+function agentBatches(cluster: Cluster, changes: readonly Change[], limit: number | null): Change[][] {
+  const placed = changes.map((change) => ({
+    change,
+    zone: cluster.zoneOf(change.host),
+    runs: limit !== null,
+  }))
+  if (limit !== null) placed.sort((a, b) => a.zone.localeCompare(b.zone))
+  return batchSizes(placed, limit ?? 0).map((size) => placed.splice(0, size).map(({ change }) => change))
+}

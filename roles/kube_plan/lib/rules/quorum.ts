@@ -1,0 +1,30 @@
+import { removalProblem } from 'tsplay/roles/kube_cluster/lib/quorum.js'
+import { changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
+import type { Cluster } from '../cluster.js'
+import { type Batch, startsNode } from '../turns.js'
+
+/** Refuses to stop a working etcd member while another is lost, unless an earlier turn starts or removes that one. */
+export function restartProblems({ lostMembers }: Cluster, batches: readonly Batch[]): string[] {
+  let lost = lostMembers
+  for (const { host, node, quorum, change } of batches.flatMap(({ turns }) => turns)) {
+    if (quorum && lost.length > 0)
+      return [
+        `${node} cannot be stopped now: etcd also needs ${lost.map(({ name }) => name).join(', ')}, which is not Ready or does not vote yet. ` +
+          'Start it, or remove it with remove-node.yaml',
+      ]
+    if (change.action === 'leave') lost = lost.filter(({ name }) => name !== node)
+    else if (startsNode(change)) lost = lost.filter((member) => member.host !== host)
+  }
+  return []
+}
+
+/** Refuses a removal after which etcd has no quorum or, without `force`, an unhealthy member. */
+export function removalProblems({ state }: Cluster, request: Request): string[] {
+  const leaving = new Set(changesOf(request).flatMap(({ action, node }) => (action === 'leave' ? node! : [])))
+  if (!state.nodes.some(({ name, etcd }) => etcd && leaving.has(name))) return []
+  const problem = removalProblem(
+    state.nodes.filter(({ name }) => !leaving.has(name)),
+    request.force === true,
+  )
+  return problem === undefined ? [] : [problem]
+}

@@ -1,0 +1,71 @@
+import {
+  type InventoryHost,
+  type ServerAnswer,
+  viewCluster,
+} from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import { changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
+import { inventoryHosts } from 'tsplay/roles/kube_state/lib/state.js'
+import type { Cluster } from '../cluster.js'
+
+export interface ResetRequest {
+  readonly hosts: readonly InventoryHost[]
+  /** The hosts to reset. */
+  readonly wiped: readonly string[]
+  /** The answers of the servers, by host. */
+  readonly answers: ReadonlyMap<string, ServerAnswer>
+  readonly externalDatabase: boolean
+}
+
+/** Returns the reasons against a reset. `force` turns them into warnings. */
+export function resetProblems({ spec, state }: Cluster, request: Request): string[] {
+  if (!request.reset) return []
+  const { foreign, externalDatabase } = request.reset
+  const wiped = changesOf(request).map(({ host }) => host)
+  const answers = new Map(state.answers.map((answer) => [answer.host, answer]))
+  return [
+    limitProblem({ hosts: inventoryHosts(spec, state), wiped, answers, externalDatabase }),
+    foreign.length > 0 &&
+      `${foreign.join(', ')}: a node of another cluster answers at this address. Correct the inventory`,
+  ].filter((problem) => typeof problem === 'string')
+}
+
+/** Returns the harm that a reset of some hosts does to the rest of the cluster, or undefined if it does none. */
+export function limitProblem(request: ResetRequest): string | undefined {
+  const { hosts, wiped, answers } = request
+  const remaining = hosts.filter(({ name }) => !wiped.includes(name))
+  if (remaining.length === 0) return undefined
+  const servers = remaining.filter(({ server }) => server).map(({ name }) => name)
+  const installed = hosts.filter(({ name, identity }) => wiped.includes(name) && identity?.joined !== false)
+  const wipedServers = installed.filter(({ server }) => server).map(({ name }) => name)
+  if (servers.length === 0)
+    return wipedServers.length === 0 ? undefined : strandedProblem(wipedServers, request)
+
+  const { answering, nodes } = viewCluster(
+    new Map([...answers].filter(([host]) => servers.includes(host))),
+    hosts,
+  )
+  if (answering.length === 0)
+    return wipedServers.length === 0
+      ? undefined
+      : `none of ${servers.join(', ')} answers, so it is unknown whether their cluster needs ${wipedServers.join(', ')}`
+  const members = installed.map(({ name }) => name).filter((name) => nodes.some(({ host }) => host === name))
+  return members.length === 0
+    ? undefined
+    : `${members.join(', ')}: still a node of the remaining cluster. The cluster would keep the node and its etcd member. ` +
+        'To remove a node from the cluster and reset its host, run remove-node.yaml -e node=NAME'
+}
+
+/** All servers are reset. Without their answer, each host outside the limit may be a node. */
+function strandedProblem(
+  servers: readonly string[],
+  { hosts, wiped, answers, externalDatabase }: ResetRequest,
+) {
+  const { answering, nodes } = viewCluster(answers, hosts)
+  const stranded =
+    answering.length > 0
+      ? nodes.filter(({ host }) => host === null || !wiped.includes(host)).map(({ name }) => name)
+      : hosts.map(({ name }) => name).filter((name) => !wiped.includes(name))
+  if (stranded.length === 0) return undefined
+  const loss = externalDatabase ? 'removes the last API server' : 'destroys the datastore'
+  return `a reset of ${servers.join(', ')} ${loss} of the nodes that --limit excludes: ${stranded.join(', ')}. Reset them too`
+}

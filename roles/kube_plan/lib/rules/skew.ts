@@ -1,0 +1,42 @@
+import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
+import { type NodeRelease, skewProblems } from 'tsplay/roles/kube_cluster/lib/version-skew.js'
+import { changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
+import { otherReleases } from 'tsplay/roles/kube_state/lib/state.js'
+import type { Cluster } from '../cluster.js'
+
+/** Checks the releases after the changes against the version skew policy. The first change of a server is that of its API. */
+export function releaseProblems({ spec, state, specOf }: Cluster, request: Request): string[] {
+  const changed = new Map<string, NodeRelease & { server: boolean }>()
+  for (const { host, release } of changesOf(request))
+    if (release && !changed.has(host))
+      changed.set(host, { name: host, server: specOf(host)!.server, ...release })
+  const moving = [...changed.values()].filter(({ from, to }) => from !== to)
+  const others = otherReleases(spec, state, [...changed.keys()])
+  const servers = [...changed.values(), ...others].filter(({ server }) => server)
+  const unknown = spec.nodes.filter(
+    ({ host, server }) =>
+      server && state.hosts[host]?.role !== null && !servers.some(({ name }) => name === host),
+  )
+  // A new node restarts nothing, so the release of one server is enough.
+  const needsAll =
+    moving.some(({ from }) => from !== null) || (moving.length > 0 && !servers.some(({ from }) => from))
+  const upgraded = moving.filter(({ server }) => server)
+  // Agents change last, so each runs its present release beside the new servers for a time.
+  const agents = [...changed.values(), ...others].flatMap(({ name, server, from }) =>
+    server || from === null ? [] : { name, from },
+  )
+  const leftBehind = agents.flatMap(({ name, from }) => {
+    const newer = upgraded.find(({ to }) => minorOf(to) - minorOf(from) > 3)
+    return newer
+      ? `${name} runs ${from}, more than three minor releases older than ${newer.to} of server ${newer.name}: upgrade it first, with --limit`
+      : []
+  })
+  return [
+    ...[...changed.values()].flatMap((node) => skewProblems(node, servers)),
+    ...leftBehind,
+    ...(needsAll ? unknown : []).map(
+      ({ host }) =>
+        `the release of server ${host} cannot be read: repair it, or remove it from the inventory`,
+    ),
+  ]
+}

@@ -1,0 +1,44 @@
+import { type Change, changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
+import { lossProblem, lostVolumes } from 'tsplay/roles/kube_volumes/lib/loss.js'
+import type { Volume } from 'tsplay/roles/kube_volumes/lib/volumes.js'
+import type { Cluster } from '../cluster.js'
+
+/** Returns the nodes whose data goes away. A host whose Node was deleted has its volumes until it is wiped. A reset names them itself. */
+function emptiedNodes({ state }: Cluster, request: Request): string[] {
+  return (request.reset ? [] : changesOf(request)).flatMap(({ host, action, node }) => {
+    const identity = state.hosts[host]?.identity
+    return action === 'leave' ? node! : action === 'wipe' && identity?.joined ? identity.node : []
+  })
+}
+
+/** Returns the joins of empty hosts that take the name of a node. They meet its node affinity, and have none of its data. */
+const replacements = ({ state, nodeOf }: Cluster, request: Request): Change[] =>
+  changesOf(request).filter(
+    ({ host, action }) =>
+      action === 'join' && state.hosts[host]?.identity?.joined === false && nodeOf(host) !== undefined,
+  )
+
+export const needsVolumes = (cluster: Cluster, request: Request): boolean =>
+  emptiedNodes(cluster, request).length + replacements(cluster, request).length > 0
+
+/** Zonal disks do not depend on a host. */
+const onHosts = (volumes: readonly Volume[]): Volume[] => volumes.filter(({ kind }) => kind !== 'zone')
+
+/** Returns the volumes that the request loses, with the refusals that apply without `discardVolumes`. */
+export function volumeLosses(cluster: Cluster, request: Request): { lost: Volume[]; problems: string[] } {
+  const { volumes = [] } = cluster.state
+  const removed = lostVolumes(
+    request.beforeJoins ? onHosts(volumes) : volumes,
+    emptiedNodes(cluster, request),
+  )
+  const replaced = replacements(cluster, request).map((change) => {
+    const node = cluster.nodeName(change)
+    const cause = `${change.host} has no installation, and would replace the node ${node}, so `
+    return { cause, lost: lostVolumes(onHosts(volumes), [node]) }
+  })
+  const losses = [{ cause: '', lost: removed }, ...replaced].filter(({ lost }) => lost.length > 0)
+  return {
+    lost: losses.flatMap(({ lost }) => lost),
+    problems: request.discardVolumes ? [] : losses.map(({ cause, lost }) => cause + lossProblem(lost)),
+  }
+}

@@ -1,0 +1,83 @@
+import type { Change, Setting } from 'tsplay/roles/kube_state/lib/request.js'
+import type { Batch, Turn } from './turns.js'
+
+export interface Step {
+  readonly action: Change['action']
+  readonly nodes: readonly string[]
+  readonly note: string | null
+  /** Set if only the run can decide whether the step is needed. The note has the condition. */
+  readonly conditional?: true
+}
+
+/** A plan, as `--check` prints it. */
+export interface Summary {
+  readonly settings: readonly (Setting & { readonly nodes: readonly string[] })[]
+  readonly steps: readonly Step[]
+  readonly warnings: readonly string[]
+  /** Hosts that failed or were unreachable, so that their steps may be missing. */
+  readonly failed: readonly string[]
+}
+
+/** One entry of the variable `kube_plan_steps` of a host: a step outside the plan. */
+export interface Recorded extends Step {
+  readonly settings: readonly Setting[]
+  /** The timestamp that orders entries across hosts. */
+  readonly time: number
+  /** Identifies the batch. Entries with the same action and batch are merged into one step. */
+  readonly batch: string
+}
+
+/** Merges entries with equal keys, in the order of their first occurrence. */
+function merge<T extends { readonly nodes: readonly string[] }>(
+  all: readonly T[],
+  keyOf: (entry: T) => unknown[],
+): T[] {
+  const merged = new Map<string, { first: T; nodes: Set<string> }>()
+  for (const entry of all) {
+    const key = JSON.stringify(keyOf(entry))
+    if (!merged.has(key)) merged.set(key, { first: entry, nodes: new Set() })
+    for (const node of entry.nodes) merged.get(key)!.nodes.add(node)
+  }
+  return [...merged.values()].map(({ first, nodes }) => ({ ...first, nodes: [...nodes] }))
+}
+
+function entryOf({ host, node, action, change }: Turn): Omit<Recorded, 'time' | 'batch'> {
+  const { note, condition, exempt, settings = [] } = change
+  const notes = [note, condition, exempt && `all at once: ${exempt}`].filter(Boolean)
+  return {
+    action,
+    nodes: [action === 'leave' ? node : host],
+    note: notes.join('; ') || null,
+    settings,
+    ...(condition !== undefined && { conditional: true }),
+  }
+}
+
+/** Lists the turns of the batches as entries. The drains of a batch come first. */
+export const entriesOf = (batches: readonly Batch[], time: number): Recorded[] =>
+  batches.flatMap(({ turns }, at) => {
+    const drains = turns
+      .filter(({ drain }) => drain)
+      .map((turn) => ({ action: 'drain' as const, nodes: entryOf(turn).nodes, note: null, settings: [] }))
+    return [...drains, ...turns.map(entryOf)].map((entry) => ({ ...entry, time, batch: `${time} ${at}` }))
+  })
+
+/** Merges the entries of a batch into steps, and equal settings of several nodes. */
+export function summaryOf(entries: readonly Recorded[]): Pick<Summary, 'settings' | 'steps'> {
+  const inOrder = entries.toSorted((a, b) => a.time - b.time)
+  const settings = inOrder.flatMap(({ nodes, settings }) =>
+    settings.map((setting) => ({ ...setting, nodes })),
+  )
+  const steps = inOrder.filter(({ action, nodes }) => action !== 'none' && nodes.length > 0)
+  return {
+    settings: merge(settings, ({ name, before, after }) => [name, before, after, before === undefined]),
+    steps: merge(steps, ({ batch, action, note }) => [batch, action, note]).map(
+      ({ action, nodes, note, conditional }) => ({
+        action,
+        nodes,
+        note,
+        ...(conditional && { conditional }),
+      }),
+    ),
+  }
+}

@@ -1,0 +1,33 @@
+import { defineControl, z } from 'tsplay'
+import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
+import { clusterArguments, typed } from '../lib/arguments.js'
+import { clusterOf } from '../lib/cluster.js'
+import { withEntries } from '../lib/record.js'
+import { entriesOf } from '../lib/summary.js'
+import { schedule } from '../lib/turns.js'
+
+export const kubeOwnTurn = defineControl({
+  name: 'kube_own_turn',
+  doc: {
+    summary: 'Plan the change of one node, in a play that has its own batches',
+    description: 'Sets `kube_own_turn`, and records its steps for the plan of check mode.',
+    examples: [
+      '- kube_own_turn: { spec: "<%= kube_spec %>", state: "<%= kube_state %>", change: { action: restart, stops: service } }',
+    ],
+  },
+  args: z.strictObject({
+    ...clusterArguments,
+    change: typed<Omit<Change, 'host'>>('See `Change` in kube_state/lib/request.ts.'),
+  }),
+  sets: ['kube_own_turn', 'kube_plan_steps'],
+  run({ spec, state, change }, control) {
+    const phases = [{ name: 'own', changes: [{ ...change, host: control.host }] }]
+    const batches = schedule(clusterOf(spec, state), { phases })
+    return {
+      facts: {
+        kube_own_turn: batches[0]!.turns[0],
+        kube_plan_steps: withEntries(control, entriesOf(batches, 0)),
+      },
+    }
+  },
+})

@@ -1,0 +1,45 @@
+import { defineControl, ModuleFailure, z } from 'tsplay'
+import { bool } from 'tsplay/kit'
+import type { Request } from 'tsplay/roles/kube_state/lib/request.js'
+import type { State } from 'tsplay/roles/kube_state/lib/state.js'
+import { clusterArguments, typed } from '../lib/arguments.js'
+import { planOf } from '../lib/plan.js'
+import { now } from '../lib/record.js'
+
+export const kubePlan = defineControl({
+  name: 'kube_plan',
+  doc: {
+    summary: 'Plan the changes of an operation',
+    description:
+      'Returns `batches`, `warnings`, and `needs`: the parts of the state to read before planning again. Fails if a rule refuses a change. Changes nothing.',
+    examples: [
+      '- kube_plan: { spec: "<%= kube_spec %>", state: "<%= kube_state %>", request: { phases: [] } }\n  register: kube_plan',
+    ],
+  },
+  args: z.strictObject({
+    ...clusterArguments,
+    request: typed<Request>('The changes, by phase: see `Request` in kube_state/lib/request.ts.'),
+    volumes: typed<State['volumes']>('The volumes of the cluster.').optional(),
+    pods: typed<State['pods']>('The pods that hold up a drain.').optional(),
+    discard_volumes: bool.default(false).describe('Accept the loss of volumes.'),
+    stage: z
+      .enum(['check', 'first', 'prepared'])
+      .default('first')
+      .describe(
+        '`check`: only return the `problems`, because another plan follows. `prepared`: the hosts have been prepared.',
+      ),
+  }),
+  readOnly: true,
+  run({ spec, state, request, volumes, pods, discard_volumes: discardVolumes, stage }) {
+    const known = { ...state, volumes, pods: stage === 'check' ? [] : pods }
+    const plan = planOf(spec, known, { ...request, discardVolumes })
+    if (stage === 'check') return { fields: { ...plan, time: 0 } }
+    const { problems, warnings, needs } = plan
+    const outcome = stage === 'prepared' ? 'No node was restarted' : 'Nothing was changed'
+    if (problems.length > 0) throw new ModuleFailure(`${problems.join('; ')}. ${outcome}`, { problems })
+    return {
+      fields: { ...plan, time: now() },
+      ...(needs.length === 0 && warnings.length > 0 && { says: warnings }),
+    }
+  },
+})

@@ -1,0 +1,4 @@
+- import_tasks: decide.yaml
+
+- import_tasks: main.yaml
+  when: ansible_check_mode

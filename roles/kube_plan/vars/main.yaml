@@ -1,0 +1,6 @@
+kube_plan_arguments:
+  spec: <%= kube_spec %>
+  state: <%= kube_state %>
+  request: <%= kube_request %>
+  stage: <%= kube_plan_stage %>
+  discard_volumes: <%= vars.discard_volumes ?? false %>

@@ -1,0 +1,35 @@
+import { pure } from 'tsplay'
+import type { KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import { cordonLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
+import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
+
+interface Found {
+  readonly installed: boolean
+  /** Whether an interrupted run has rebooted the host. */
+  readonly rebooted: boolean
+  /** Whether the host has been up for `min_uptime`. */
+  readonly due: boolean
+  /** The result of kube_patch, or null for a plain reboot. */
+  readonly updates: {
+    readonly due: boolean
+    readonly names: readonly string[]
+    readonly reason?: string
+  } | null
+  readonly drain: boolean
+}
+
+/** Returns the change of a host in reboot.yaml or patch.yaml, or null if it is left alone. */
+export const kubeRebootChange = pure((host: string, node: KnownNode | null, found: Found): Change | null => {
+  const { installed, rebooted, updates, drain } = found
+  if (!installed) return null
+  if (updates?.due ?? (found.due && !rebooted)) {
+    const note = updates?.names.length ? `${updates.names.length} to update` : null
+    const outage = { host, stops: 'pods', drain, note } as const
+    if (updates === null || updates.reason) return { ...outage, action: 'reboot' }
+    return { ...outage, action: 'update', condition: 'reboots if the updates need it' }
+  }
+  const isUnfinished = (rebooted && updates === null) || node?.labels?.[cordonLabel] === 'reboot'
+  return isUnfinished
+    ? { host, action: 'wait', resumes: 'reboot', note: 'an interrupted run has rebooted it' }
+    : null
+})

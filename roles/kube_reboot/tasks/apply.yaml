@@ -1,0 +1,23 @@
+- include_role: { name: kube_patch, tasks_from: install }
+  when: kube_updates?.due === true
+
+- name: Reboot the node
+  when: kube_reboot_change.action !== 'wait' && (kube_updates === null || vars.kube_patch_reboot.stdout !== '')
+  block:
+    - include_role: { name: kube_distribution, tasks_from: before-reboot }
+
+    - name: Reboot the host
+      reboot:
+        reboot_timeout: <%= cluster_reboot_timeout %>
+        test_command: "<%= facts.init === 'openrc' ? 'rc-service ' + kube_unit + ' status' : 'systemctl is-active --quiet ' + kube_unit %>"
+
+    - name: Record that the host was rebooted
+      shell: umask 077; mkdir -p "${file%/*}" && cat /proc/sys/kernel/random/boot_id >"$file"
+      environment: { file: <%= kube_reboot_file %> }
+      changed_when: false
+
+- include_role: { name: kube_distribution, tasks_from: after-reboot }
+
+- name: Read the boot time
+  inspect: { script: 'echo "$(($(date +%s) - $(cut -d . -f 1 /proc/uptime)))"' }
+  register: kube_boot_time

@@ -1,0 +1,22 @@
+- include_role: { name: kube_survey, tasks_from: api }
+  when: kube_cluster_info === null
+
+- name: Check that the cluster is up and the node is registered
+  assert:
+    that: kube_api_host !== null && (kube_known_node !== null || !kube_is_node || kube_installed.role === null)
+    fail_msg: "<%= kube_api_host === null ? kube_no_answer : 'the cluster has no node ' + kube_node_name + ': run cluster.yaml' %>"
+    quiet: true
+  vars: { kube_no_answer: 'no server answers: a reboot could stop the rest of the cluster. Look at status.yaml, and start the servers' }
+  any_errors_fatal: true
+
+# A record older than twelve hours is ignored.
+- name: Check whether an interrupted run has rebooted the host
+  inspect: { script: '[ "$(cat "$1" 2>/dev/null)" != "$(cat /proc/sys/kernel/random/boot_id)" ] || find "$1" -mmin -720', argv: [<%= kube_reboot_file %>] }
+  register: kube_rebooted
+
+- name: Decide whether the host reboots
+  set_fact:
+    kube_reboot_change: >-
+      <%= kubeRebootChange(inventory_hostname, kube_known_node, {
+        installed: kube_installed.role !== null, rebooted: kube_rebooted.stdout !== '', due: facts.uptime_s >= min_uptime, updates: kube_updates, drain
+      }) %>

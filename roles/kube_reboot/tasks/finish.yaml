@@ -1,0 +1,3 @@
+- name: Remove the reboot marker
+  file: { path: <%= kube_reboot_file %>, state: absent }
+  changed_when: false

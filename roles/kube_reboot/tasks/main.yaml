@@ -1,0 +1,12 @@
+- include_tasks: compare.yaml
+  when: kube_phase === null
+
+- include_role: { name: kube_rolling }
+  vars:
+    kube_change: <%= kube_reboot_change %>
+    kube_apply: { role: kube_reboot, tasks: apply }
+    kube_since: <%= Number(vars.kube_boot_time.stdout) %>
+  when: kube_reboot_change !== null
+
+- include_role: { name: kube_patch, tasks_from: finish }
+  when: kube_updates?.due === true

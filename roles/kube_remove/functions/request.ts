@@ -1,0 +1,46 @@
+import { pure } from 'tsplay'
+import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Change, Phase, Request } from 'tsplay/roles/kube_state/lib/request.js'
+import type { LeavingNode } from '../lib/leaving.js'
+
+interface Options {
+  /** The result of kube_scale_plan, if the playbook scales. */
+  readonly scale: { readonly stay: Hosts; readonly idle: Hosts } | undefined
+  /** The phases that come before the removal. */
+  readonly earlier: readonly Phase[]
+  readonly wipes: boolean
+  readonly force: boolean
+  readonly beforeJoins: boolean
+}
+
+/** Returns the changes of a removal. Only a host that was read, and that belongs to this cluster, is wiped. */
+export const kubeRemovalRequest = pure(
+  (
+    leave: readonly LeavingNode[],
+    hostvars: HostVars<{ kube_owner?: { removable: boolean } }>,
+    options: Options,
+  ): Request => {
+    const { scale, earlier, force, beforeJoins } = options
+    const leaving = leave
+      .filter(({ absent }) => !absent)
+      .map(
+        ({ name, host, ready, version }): Change => ({
+          host: host ?? name,
+          node: name,
+          action: 'leave',
+          drain: ready && version !== null,
+        }),
+      )
+    const former = options.wipes ? [...leave.flatMap(({ host }) => host ?? []), ...(scale?.idle ?? [])] : []
+    const wiped = [...new Set(former)].filter((host) => hostvars[host]!.kube_owner?.removable)
+    // A node that is replaced stays until its successors have joined.
+    const stay = (scale?.stay ?? []).filter((host) => !former.includes(host))
+    const phases: Phase[] = [
+      ...earlier,
+      { name: 'stay', changes: stay.map((host) => ({ host, action: 'none' })) },
+      { name: 'leave', changes: leaving },
+      { name: 'wipe', changes: wiped.map((host) => ({ host, action: 'wipe' })) },
+    ]
+    return { phases, force, beforeJoins, converges: scale !== undefined }
+  },
+)

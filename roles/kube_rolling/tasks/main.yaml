@@ -1,0 +1,27 @@
+- import_tasks: turn.yaml
+
+- name: Change the node
+  block:
+    - include_tasks: vacate.yaml
+      when: kube_turn.stops !== null
+
+    - name: Apply the change, and wait for the node
+      block:
+        - import_role: { name: <%= kube_apply.role %>, tasks_from: <%= kube_apply.tasks %> }
+
+        # Until the kubelet reports again, the API shows the status from before the restart.
+        - name: Wait until the node is Ready
+          k8s_wait: "<%= { ...kubeWaitArguments(kube_turn, kube_since), kubectl: kube_kubectl, timeout: kube_ready_timeout } %>"
+          delegate_to: <%= kube_turn.wait?.host ?? inventory_hostname %>
+          when: kube_turn.wait !== null && !ansible_check_mode
+      rescue:
+        - import_role: { name: <%= kube_undo.role %>, tasks_from: <%= kube_undo.tasks %> }
+  always:
+    # With kube_drained_before, cgroup_driver has drained the node after the survey.
+    - include_role: { name: kube_node, tasks_from: uncordon }
+      vars: { kube_other_api_host: <%= kube_turn.api_host %> }
+      when: kube_turn.uncordon || (kube_is_node && vars.kube_drained_before === true)
+
+- include_role: { name: kube_node, tasks_from: after }
+  vars: { cluster_node_action: <%= kube_turn.hook %> }
+  when: cluster_after_node !== null && kube_turn.hook !== null

@@ -1,0 +1,46 @@
+import { pure } from 'tsplay'
+import type { ClusterInfo, Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+type Result = ClusterInfo & { readonly host: string }
+
+type Surveyed = HostVars<{ kube_cluster_info?: ClusterInfo | null }>
+
+/** Returns the result of each server. `outside` has those of the servers that a host of the batch has asked. */
+export const kubeQueryResults = pure(
+  (
+    servers: Hosts,
+    hostvars: Surveyed,
+    outside?: { results?: readonly (ClusterInfo & { item: string })[] } | null,
+  ): Result[] =>
+    servers.map((host) => ({
+      ...(outside?.results?.find(({ item }) => item === host) ?? hostvars[host]!.kube_cluster_info),
+      host,
+    })),
+)
+
+/** Returns the results of the API servers that listed the nodes and the etcd members. */
+export const kubeFullAnswers = pure((results: readonly Result[], apiServers: Hosts) =>
+  results.filter(({ host, answered }) => answered === true && apiServers.includes(host)),
+)
+
+/** Returns the result of the first API server that listed the nodes, or null. */
+export const kubeFirstAnswer = pure((results: readonly Result[], apiServers: Hosts): Result | null => {
+  const ofApi = results.filter(({ host }) => apiServers.includes(host))
+  return ofApi.find(({ answered }) => answered) ?? ofApi.find(({ responds }) => responds) ?? null
+})
+
+/** Returns the servers that listed the nodes. An etcd-only server passes the request on, and cannot list the members. */
+export const kubeAnswering = pure((results: readonly Result[]) =>
+  results.filter(({ answered, responds }) => answered || responds).map(({ host }) => host),
+)
+
+export const kubeQueryErrors = pure((results: readonly Result[]) =>
+  Object.fromEntries(results.flatMap(({ host, error, msg }) => (error || msg ? [[host, error ?? msg]] : []))),
+)
+
+/** Returns the API servers outside the batch, unless one of the batch has answered. */
+export const kubeUnaskedServers = pure((servers: Hosts, hostvars: Surveyed, batch: Hosts) =>
+  servers.some((host) => batch.includes(host) && hostvars[host]!.kube_cluster_info?.answered)
+    ? []
+    : servers.filter((host) => !batch.includes(host) && !hostvars[host]!.kube_cluster_info?.unreachable),
+)

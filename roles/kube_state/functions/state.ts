@@ -1,0 +1,68 @@
+import { pure } from 'tsplay'
+import { type KnownNode, viewCluster } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import type { Hosts, HostVars, Installed } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { type InstallationResult, readHosts } from 'tsplay/roles/kube_ownership/lib/installations.js'
+import { findCluster, identityOf, type Owner } from 'tsplay/roles/kube_ownership/lib/owner.js'
+import type { Spec } from '../lib/spec.js'
+import { type HostState, inventoryHosts, otherReleases, type State } from '../lib/state.js'
+
+interface SurveyedHost {
+  facts: { hostname: string } & Partial<Record<Spec['distribution'], Installed & { holds_ports?: boolean }>>
+  kube_installation?: InstallationResult
+  kube_node_name?: string
+  kube_owner?: Owner
+  /** Set by cgroup_driver once it has stopped the service. */
+  kube_drained_before?: boolean
+}
+
+/** Builds the state from the results of the survey. */
+export const kubeState = pure(
+  (spec: Spec, answers: State['answers'], hostvars: HostVars<SurveyedHost>): State => {
+    const servers = spec.nodes.filter(({ server }) => server).map(({ host }) => host)
+    const cluster = findCluster(spec.distribution, readHosts(servers, hostvars), [])
+    const read = spec.nodes.map(({ host }) => host).filter((host) => 'facts' in hostvars[host]!)
+    const hosts = Object.fromEntries(
+      readHosts(read, hostvars).map(([host, installations]): [string, HostState] => {
+        const {
+          facts,
+          kube_node_name: node,
+          kube_owner: owner,
+          kube_drained_before: isStopped,
+        } = hostvars[host]!
+        const found = facts[spec.distribution]
+        return [
+          host,
+          {
+            role: found?.role ?? null,
+            // The control plane of kubeadm keeps running without its kubelet.
+            running: found?.holds_ports ?? (found?.service === 'active' && isStopped !== true),
+            release: found?.installed ?? null,
+            node: node ?? facts.hostname.toLowerCase(),
+            identity: identityOf(installations, cluster),
+            foreign: owner?.state === 'other' || owner?.state === 'unreadable' ? owner.reason : null,
+          },
+        ]
+      }),
+    )
+    const byHost = new Map(answers.map((answer) => [answer.host, answer]))
+    return { hosts, answers, nodes: viewCluster(byHost, inventoryHosts(spec, { hosts })).nodes }
+  },
+)
+
+export const kubeHostsOf = pure(inventoryHosts)
+
+/** Returns the node with this name, or null. */
+export const kubeFindNode = pure(
+  (nodes: readonly KnownNode[], name: string): KnownNode | null =>
+    nodes.find((node) => node.name === name) ?? null,
+)
+
+/** Returns those of the hosts that have an installation. */
+export const kubeInstalled = pure(
+  (state: State, hosts: Hosts): Hosts => hosts.filter((host) => state.hosts[host]?.role),
+)
+
+/** Returns the releases of the servers that are none of these hosts. */
+export const kubeOtherServers = pure((spec: Spec, state: State, hosts: Hosts) =>
+  otherReleases(spec, state, hosts).flatMap(({ server, ...release }) => (server ? [release] : [])),
+)

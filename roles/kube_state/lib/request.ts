@@ -1,0 +1,66 @@
+import type { Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
+import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+/** `none` is no step. `wait` finishes a step of an interrupted run. Only copies of earlier roles record `unknown`. */
+export const actions = [
+  ...['create', 'join', 'adopt', 'snapshot', 'drain', 'restart', 'start', 'stop', 'reboot', 'update', 'wait'],
+  ...['configure', 'restore', 'leave', 'wipe', 'unknown', 'none'],
+] as const
+
+/** A changed setting with its old and new value. Both are omitted for a file whose content is hidden. */
+export interface Setting {
+  readonly name: string
+  readonly before?: string | null | undefined
+  readonly after?: string | null | undefined
+}
+
+/** What an operation wants to do to one host. The plan decides whether it may, when, and with which precautions. */
+export interface Change {
+  /** For a node that leaves and has no host, the name of the node. */
+  readonly host: string
+  readonly action: (typeof actions)[number]
+  /** What stops on a running node. Pods keep running while only its `service` restarts. Default: nothing. */
+  readonly stops?: 'service' | 'pods' | undefined
+  /** Whether to drain the node. By default, only a change of the release does, as `cluster_upgrade_drain` says. */
+  readonly drain?: boolean
+  /** Set if only the control plane or the runtime restarts. */
+  readonly keepsKubelet?: boolean
+  /** Whether the node counts as Ready if it only lacks its network plugin. */
+  readonly withoutNetwork?: boolean
+  readonly release?: { readonly from: Release | null; readonly to: Release } | undefined
+  /** The reason why the hosts change at the same time, without regard to the quorum and the zones. */
+  readonly exempt?: string | undefined
+  /** Makes the step conditional: "if it has the old token". */
+  readonly condition?: string | undefined
+  /** The step that `wait` finishes. Default: a restart. */
+  readonly resumes?: 'reboot'
+  /** The node that leaves. */
+  readonly node?: string
+  readonly note?: Text | undefined
+  readonly settings?: readonly Setting[]
+  /** Names what cannot be undone, or what the plan cannot know. */
+  readonly warning?: string | undefined
+}
+
+/** The changes that one play executes. */
+export interface Phase {
+  readonly name: string
+  readonly changes: readonly Change[]
+}
+
+export interface Request {
+  /** In the order of their plays. */
+  readonly phases: readonly Phase[]
+  /** Whether the operation brings its hosts to the inventory, so that each must be installed in its role. */
+  readonly converges?: boolean
+  /** `-e batch`, which replaces `cluster_agents_at_once`. */
+  readonly batch?: string | number | null | undefined
+  readonly force?: boolean
+  readonly discardVolumes?: boolean
+  /** Whether nodes will still join that can attach the zonal disks of those that leave. */
+  readonly beforeJoins?: boolean
+  /** Set for a reset. `foreign` has the hosts of a cluster that has no server in the inventory. */
+  readonly reset?: { readonly foreign: readonly string[]; readonly externalDatabase: boolean }
+}
+
+export const changesOf = ({ phases }: Request): Change[] => phases.flatMap(({ changes }) => changes)

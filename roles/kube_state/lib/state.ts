@@ -1,0 +1,69 @@
+import type { ClusterNode, ServerAnswer } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import type { HostIdentity, InventoryHost } from 'tsplay/roles/kube_cluster/lib/host-match.js'
+import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { NodeRelease } from 'tsplay/roles/kube_cluster/lib/version-skew.js'
+import type { Volume } from 'tsplay/roles/kube_volumes/lib/volumes.js'
+import type { Spec } from './spec.js'
+
+/** A host that the survey has read. */
+export interface HostState {
+  /** The role of its installation, or null if it has none. */
+  readonly role: 'server' | 'agent' | null
+  readonly running: boolean
+  readonly release: Text
+  /** The name that its node has, or will get. */
+  readonly node: string
+  readonly identity: HostIdentity | null
+  /** The reason why the host must be left alone, or null. */
+  readonly foreign: Text
+}
+
+/** A pod that a drain cannot simply evict. */
+export interface HeldPod {
+  readonly node: string
+  /** NAMESPACE/NAME */
+  readonly name: string
+  readonly controlled: boolean
+  /** The disruption budgets that cover the pod, and allow no disruption now. */
+  readonly budgets: readonly string[]
+}
+
+/** What the hosts and the API have now. */
+export interface State {
+  /** An unreachable host has no entry, nor has an agent outside the run. */
+  readonly hosts: Readonly<Record<string, HostState | undefined>>
+  /** The answers of the API servers, in the order of the inventory. Empty if the API is down. */
+  readonly answers: readonly (ServerAnswer & { readonly host: string })[]
+  /** The nodes and the agentless servers of the first answer. */
+  readonly nodes: readonly ClusterNode[]
+  /** These two are read only if a plan needs them. */
+  readonly volumes?: readonly Volume[] | undefined
+  readonly pods?: readonly HeldPod[] | undefined
+}
+
+/** Returns the hosts of the inventory with their identities, as `matchHosts` takes them. */
+export const inventoryHosts = ({ nodes }: Spec, { hosts }: Pick<State, 'hosts'>): InventoryHost[] =>
+  nodes.map(({ host, server, kubelet, addresses }) => ({
+    name: host,
+    server,
+    agent: kubelet,
+    addresses,
+    identity: hosts[host]?.identity ?? null,
+  }))
+
+/** Returns the release of each node that is none of these hosts. It is that of the kubelet, or else that of the installation. */
+export function otherReleases(
+  spec: Spec,
+  state: State,
+  hosts: readonly string[],
+): (NodeRelease & { readonly server: boolean })[] {
+  const found = new Map<string, { server: boolean; release: string }>()
+  for (const { host, server } of spec.nodes) {
+    const { role = null, release = null, foreign } = state.hosts[host] ?? {}
+    if (role !== null && release !== null && !foreign) found.set(host, { server, release })
+  }
+  for (const { name, host, server, version } of state.nodes)
+    if (version !== null) found.set(host ?? name, { server, release: version })
+  for (const host of hosts) found.delete(host)
+  return [...found].map(([name, { server, release }]) => ({ name, server, from: release, to: release }))
+}

@@ -1,0 +1,1 @@
+- include_role: { name: kube_distribution, tasks_from: nodes }

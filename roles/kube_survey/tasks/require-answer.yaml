@@ -1,0 +1,9 @@
+- include_tasks: api.yaml
+  when: kube_cluster_info === null
+
+- name: Check that a server answers
+  assert:
+    that: kube_answering.length > 0
+    fail_msg: "no server answers<%= vars.kube_answer_needed ?? '' %>: run status.yaml"
+    quiet: true
+  run_once: true

@@ -1,0 +1,22 @@
+import { pure } from 'tsplay'
+import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { HostFacts, NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
+
+/**
+ * Returns the state to record after a node has joined. kubeadm configures a new server from the cluster's ConfigMaps.
+ * If the ConfigMaps may differ from the inventory, the settings hashes stay unset, so cluster.yaml applies the settings later.
+ */
+export const kubeadmJoinedState = pure(
+  (input: {
+    kubeadm_wanted: NodeState
+    kubeadm_plan: { api_host: string; init: Hosts; upload: Hosts }
+    hostvars: HostVars<{ kube_own_facts: Partial<HostFacts> | null; kubeadm_state: Partial<NodeState> }>
+  }) => {
+    const { kubeadm_wanted: wanted, kubeadm_plan: plan } = input
+    const server = input.hostvars[plan.api_host]!
+    const uploaded = server.kube_own_facts?.kubeadm && server.kubeadm_state.cluster
+    const isCurrent = plan.init.length + plan.upload.length > 0 || uploaded === wanted.cluster
+    const unknown = { control_plane: null, etcd: null, mounted: null, cluster: null, proxy: null }
+    return { ...wanted, begun: null, ...(isCurrent && wanted.role === 'server' ? {} : unknown) }
+  },
+)

@@ -1,0 +1,6 @@
+- include_tasks: check-etcd.yaml
+  when: "!ansible_check_mode"
+
+- include_role: { name: kubeadm_backup, tasks_from: save }
+  vars: { kubeadm_saved_in: /var/lib/tsplay-kubeadm/before-upgrade }
+  when: kube_planned_turn.action === 'snapshot'

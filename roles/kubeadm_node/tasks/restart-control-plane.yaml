@@ -1,0 +1,23 @@
+- name: Upgrade the control plane
+  kubeadm_step:
+    src: upgrade.sh
+    argv: "<%= kubeadm_plan.applies === inventory_hostname ? ['apply', kubeadm_release, '--yes'] : ['node'] %>"
+    before: { begun: upgrade }
+    after: { begun: null, api_release: <%= kubeadm_release %> }
+    installation: <%= kubeadm_installation %>
+  when: kubeadm_plan.upgrade.includes(inventory_hostname)
+
+- name: Apply the settings
+  when: "!kubeadm_plan.upgrade.includes(inventory_hostname)"
+  block:
+    - import_tasks: mounted-files.yaml
+
+    - name: Configure the control plane
+      kubeadm_step:
+        src: configure.sh
+        argv: <%= kubeadm_changed_parts %>
+        before: <%= Object.fromEntries(['control_plane', ...kubeadm_changed_parts].map(part => [part, null])) %>
+        after: <%= kubeadmParts(kubeadm_wanted, 'control_plane etcd mounted') %>
+        installation: <%= kubeadm_installation %>
+      vars:
+        kubeadm_changed_parts: <%= ['etcd', 'mounted'].filter(part => kubeadm_state[part] !== kubeadm_wanted[part]) %>

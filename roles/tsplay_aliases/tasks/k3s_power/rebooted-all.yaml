@@ -1,0 +1,1 @@
+- import_role: { name: kube_reboot, tasks_from: finish }

@@ -1,0 +1,1 @@
+- import_role: { name: kube_survey, tasks_from: require-answer }
