@@ -4,7 +4,7 @@ import type { MappingEntry, Node } from './node.js'
 
 /**
  * Deduplicates the entries of a mapping and reports each duplicate key. In an inventory, a variable file or a Jinja file, a
- * duplicate is only a warning and the last value wins, as in Ansible.
+ * duplicate is only a warning and the last value wins, as in Ansible. So is a repetition of the same scalar in a file that may be Ansible's.
  */
 export function dedupeEntries(entries: readonly MappingEntry[], report: Report): readonly MappingEntry[] {
   const seen = new Map<string, MappingEntry>()
@@ -13,7 +13,14 @@ export function dedupeEntries(entries: readonly MappingEntry[], report: Report):
     const first = seen.get(key)
     seen.set(key, entry)
     if (first) {
-      const isWarning = isVariableFile(keySpan.file) || looksLikeAnsible(keySpan.file.text)
+      const isRepetition =
+        first.value.kind === 'scalar' &&
+        entry.value.kind === 'scalar' &&
+        first.value.value === entry.value.value
+      const isWarning =
+        (isRepetition && !isJavaScript(keySpan.file.text)) ||
+        isVariableFile(keySpan.file) ||
+        looksLikeAnsible(keySpan.file.text)
       const message = `the key ${JSON.stringify(key)} occurs twice in this mapping`
       const firstLocation = `the first is at ${formatPosition(first.keySpan)}`
       report({
@@ -61,3 +68,5 @@ function mergeSources(node: Node, report: Report): (readonly MappingEntry[])[] {
 /** Guesses from the text whether a file is Ansible's, because parsing happens before its language is detected. */
 const looksLikeAnsible = (text: string): boolean =>
   !text.includes('<%') && /\{\{|\bansible\.builtin\./.test(text)
+
+const isJavaScript = (text: string): boolean => /<%|^# tsplay: javascript/m.test(text)

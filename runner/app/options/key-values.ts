@@ -16,7 +16,7 @@ const escapeCharacters: Readonly<Record<string, string>> = {
 
 /**
  * Parses `a=1 b="two words"` like Ansible's `parse_kv`. It expands Python backslash escapes, then strips the quotes around
- * each value. All values are strings.
+ * each value. All values are strings. It skips options among the pairs, such as the `-o` that Packer passes.
  * @returns the pairs, or undefined if a word is not a pair or a quote is unclosed
  */
 export function readKeyValues(text: string): [string, string][] | undefined {
@@ -25,10 +25,11 @@ export function readKeyValues(text: string): [string, string][] | undefined {
   for (const each of text.match(word) ?? []) {
     const decoded = decodeEscapes(each)
     const at = decoded.indexOf('=', 1)
+    if (at < 0 && /^-[a-zA-Z]$/.test(decoded)) continue
     if (at < 0) return undefined
     pairs.push([decoded.slice(0, at).trim(), unquoted(decoded.slice(at + 1).trim())])
   }
-  return pairs.length > 0 ? pairs : undefined
+  return pairs.length > 0 || text.trim() === '' ? pairs : undefined
 }
 
 function decodeEscapes(text: string): string {

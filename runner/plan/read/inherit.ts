@@ -2,15 +2,9 @@ import type { Diagnostic } from '../../errors.js'
 import { isJinja } from '../../expression/index.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import type { Keywords } from '../plays.js'
-import {
-  type ParseContext,
-  type Reader,
-  readConditions,
-  readNames,
-  readValue,
-  type StaticContext,
-} from './context.js'
+import { type ParseContext, type Reader, readNames, readValue, type StaticContext } from './context.js'
 import { inheritable } from './keywords.js'
+import { readWhen } from './missing.js'
 import { readModuleDefaults } from './module-defaults.js'
 import { staticText } from './static-text.js'
 import { expectText, isTemplate } from './structure.js'
@@ -43,7 +37,7 @@ export function inheritKeywords(
   for (const { key, value } of mapping.entries) {
     if (isOverridable(key)) overrides[key] = readValue(value, reader)
     else if (key === 'environment') overrides.environment = [...outer.environment, readValue(value, reader)]
-    else if (key === 'when') overrides.when = [...outer.when, ...readConditions(value, reader)]
+    else if (key === 'when') overrides.when = [...outer.when, ...readWhen(value, mapping, reader)]
     else if (key === 'notify') overrides.notify = readNames(value, reader)
     else if (key === 'tags')
       overrides.tags = [...new Set([...outer.tags, ...readTags(value, reader, staticVars)])]

@@ -1,4 +1,5 @@
 import { didYouMean } from '../../errors.js'
+import { type Compiled, EvaluationError } from '../../expression/compiled.js'
 import { hasLookup, isJinja } from '../../expression/index.js'
 import { unsupportedReason } from '../../modules/kit/unsupported-arguments.js'
 import type { Span } from '../../source.js'
@@ -6,7 +7,14 @@ import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { argumentNames } from './action-arguments.js'
 import { actionNames, directives, type FoundModule, lookUpModule, shortName } from './action-names.js'
 import { isOtherModule } from './ansible-modules.js'
-import { type ParseContext, type Reader, readValue, withErrorsAsWarnings } from './context.js'
+import {
+  type ParseContext,
+  type Reader,
+  readConditions,
+  readValue,
+  recordErrors,
+  withErrorsAsWarnings,
+} from './context.js'
 import { argumentWords } from './free-form.js'
 import { takesKeyword } from './include/keywords.js'
 import { isLoop, supported } from './keywords.js'
@@ -74,9 +82,24 @@ const isConditional = (task: MappingNode, context: ParseContext): boolean =>
   context.handler ||
   context.keywords.when.length > 0 ||
   context.keywords.ignore_errors !== undefined ||
-  task.entries.some(
-    ({ key, value }) => key === 'when' || key === 'ignore_errors' || (isLoop(key) && !hasItems(key, value)),
-  )
+  task.entries.some(({ key }) => key === 'when' || key === 'ignore_errors') ||
+  mayHaveNoItems(task)
+
+const mayHaveNoItems = (task: MappingNode): boolean =>
+  task.entries.some(({ key, value }) => isLoop(key) && !hasItems(key, value))
+
+/** Parses `when`. If the loop of an Ansible task may be empty, a syntax error is a warning, and fails each item. */
+export function readWhen(node: Node, task: MappingNode, reader: Reader): Compiled[] {
+  if (!isJinja(task.span.file) || !mayHaveNoItems(task)) return readConditions(node, reader)
+  const { reader: lenient, errors } = recordErrors(withErrorsAsWarnings(reader))
+  const conditions = readConditions(node, lenient)
+  const [error] = errors
+  if (!error) return conditions
+  const evaluate = (): never => {
+    throw new EvaluationError(error.message, error.span)
+  }
+  return [{ names: new Set(), span: node.span, evaluate }]
+}
 
 /** Whether the loop is guaranteed to have at least one item. */
 const hasItems = (key: string, list: Node): boolean =>

@@ -42,6 +42,8 @@ describe('options', () => {
     ['a="two\nlines"\n b=\'\' c=', { a: 'two\nlines', b: '', c: '' }],
     ['a=x\\ny b=C:\\\\x c="\\u00e9\\x41\\101"', { a: 'x\ny', b: 'C:\\x', c: 'éAA' }],
     ['a={{ b }} b={"k":1} c=[1,2] d=#x', { a: '{{ b }}', b: '{"k":1}', c: '[1,2]', d: '#x' }],
+    ['name=demo -o IdentitiesOnly=yes', { name: 'demo', IdentitiesOnly: 'yes' }],
+    ['', {}],
   ])('parses %j as Ansible does', (text, values) => {
     expect(Object.fromEntries(parseOptions(['-e', text]).extraVars)).toEqual(values)
   })
