@@ -1,5 +1,6 @@
 import { types } from 'node:util'
 import { Secret } from '../secrets/secret.js'
+import { entriesOf, mappingOf } from '../syntax/key-order.js'
 import { EvaluationError } from './compiled.js'
 import { Float } from './float.js'
 
@@ -55,14 +56,14 @@ function sealArray(value: readonly unknown[], depth: number): object {
 function sealObject(value: object, depth: number): object {
   const prototype = Object.getPrototypeOf(value)
   if (prototype !== null && prototype !== Object.prototype) throw notDataError(value)
-  const entries = Object.entries(value)
+  const entries = entriesOf(value)
   let same = !isLazy(value)
   for (const entry of entries) {
     const inner = seal(entry[1], depth + 1)
     same &&= Object.is(inner, entry[1])
     entry[1] = inner
   }
-  return Object.freeze(same ? value : Object.fromEntries(entries))
+  return Object.freeze(same ? value : mappingOf(entries))
 }
 
 /** Whether the value computes its members on access, as `hostvars` does. Such views must not be traversed. */
@@ -86,7 +87,7 @@ export function reveal(value: unknown): unknown {
 function revealInside(value: object): object {
   const plain = Array.isArray(value)
     ? value.map(reveal)
-    : Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, reveal(inner)]))
+    : mappingOf(entriesOf(value).map(([key, inner]) => [key, reveal(inner)]))
   sealed.add(Object.freeze(plain))
   return plain
 }

@@ -1,3 +1,5 @@
+import { entriesOf, mappingOf } from '../syntax/key-order.js'
+
 /** Whether this process has created a `Float`. Most runs create none and can skip searching their data. */
 let isUsed = false
 
@@ -42,14 +44,23 @@ export const toBigInt = (value: unknown): bigint | undefined =>
       ? BigInt(value as number)
       : undefined
 
-/** `JSON.parse` that keeps the digits of large integers. */
+const keyMark = '__tsplay_key_'
+
+/** `JSON.parse` that keeps the digits of large integers, and the order of keys that are digits. */
 // biome-ignore lint/suspicious/noExplicitAny: as in the reviver of JSON.parse
 export function parseJson(text: string, revive?: (value: any) => unknown): unknown {
-  if (!/\d{16}/.test(text)) return JSON.parse(text, revive && ((_, value) => revive(value)))
-  const marked = text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|[-\d][\d.eE+-]*/g, (token) =>
-    /^-?\d{16,}$/.test(token) ? `{"__tsplay_integer":"${token}"}` : token,
+  if (!/\d{16}|"\d+"\s*:/.test(text)) return JSON.parse(text, revive && ((_, value) => revive(value)))
+  const marked = text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"(?:\s*:)?|[-\d][\d.eE+-]*/g, (token) =>
+    /^-?\d{16,}$/.test(token)
+      ? `{"__tsplay_integer":"${token}"}`
+      : token.replace(/^"(?=\d+"\s*:)/, `"${keyMark}`),
   )
-  return JSON.parse(marked, (_, value) => {
+  return JSON.parse(marked, (_, parsed) => {
+    const hasMarks =
+      typeof parsed === 'object' && Object.keys(parsed ?? {}).some((key) => key.startsWith(keyMark))
+    const value: typeof parsed = hasMarks
+      ? mappingOf(Object.entries(parsed).map(([key, inner]) => [key.replace(keyMark, ''), inner]))
+      : parsed
     if (/^-?\d+$/.test(value?.__tsplay_integer)) return integer(BigInt(value.__tsplay_integer))
     return revive ? revive(value) : value
   })
@@ -71,12 +82,12 @@ export function withoutFloats(value: unknown): unknown {
 function withoutFloatsInside(value: object): unknown {
   const prototype: unknown = Object.getPrototypeOf(value)
   if (!Array.isArray(value) && prototype !== null && prototype !== Object.prototype) return value
-  const entries = Object.entries(value).map(([key, inner]) => [key, inner, withoutFloats(inner)] as const)
+  const entries = entriesOf(value).map(([key, inner]) => [key, inner, withoutFloats(inner)] as const)
   if (entries.every(([, inner, clear]) => Object.is(inner, clear))) return value
   return Object.freeze(
     Array.isArray(value)
       ? entries.map(([, , inner]) => inner)
-      : Object.fromEntries(entries.map(([key, , inner]) => [key, inner])),
+      : mappingOf(entries.map(([key, , inner]) => [key, inner])),
   )
 }
 

@@ -2,11 +2,15 @@ export type PluginKind = 'filter' | 'test' | 'lookup'
 
 type NamedArguments = Readonly<Record<string, unknown>>
 
-/** The search path and the variables that a lookup can read from the calling task. */
-export interface LookupEnvironment {
-  readonly folders: readonly string[]
+/** The variables that a plugin can read from the calling task. */
+export interface PluginVariables {
   variable(name: string): { readonly value: unknown } | undefined
   names(): Iterable<string>
+}
+
+interface LookupEnvironment extends PluginVariables {
+  /** The search path for files. */
+  readonly folders: readonly string[]
 }
 
 /** The filters, tests and lookups of the user's Ansible. Methods start Python, and throw a PluginError if a plugin fails. */
@@ -22,6 +26,7 @@ export interface JinjaPlugins {
     value: unknown,
     positional: readonly unknown[],
     named: NamedArguments,
+    variables: PluginVariables,
   ): unknown
   lookup(
     name: string,

@@ -1,3 +1,5 @@
+import { mappingOf } from '../syntax/key-order.js'
+
 /** Thrown if the text is not a Python literal. */
 class NotALiteralError extends Error {}
 
@@ -88,14 +90,14 @@ class LiteralParser {
   }
 
   private pairs(): object {
-    const pairs: [string, unknown][] = []
+    const pairs: [unknown, unknown][] = []
     while (this.at < this.text.length && this.text[this.at] !== '}') {
       const key = this.value()
       if (!this.eat(':') || (typeof key === 'object' && key !== null)) throw new NotALiteralError()
-      pairs.push([key === null ? 'null' : String(key), this.value()])
+      pairs.push([typeof key === 'number' ? key : String(key), this.value()])
       if (!this.eat(',')) break
     }
-    return Object.fromEntries(pairs)
+    return mappingOf(pairs)
   }
 
   private number(): number | undefined {

@@ -117,7 +117,7 @@ export class Ansible {
     const all: PluginCallbacks = { ...callbacks, decrypt: (text) => this.#decrypt(text) }
     // If a callback throws, the plugin gets an empty reply and continues. Afterwards, the first error is rethrown.
     const errors: unknown[] = []
-    let line = toJson({ request, with: values })
+    let line = toJson({ request, with: values }, true)
     for (;;) {
       const { value, error, question, argument } = fromJson(process.exchange(line)) as Reply
       if (question === undefined) {
@@ -126,7 +126,7 @@ export class Ansible {
         return value
       }
       try {
-        line = toJson({ value: all[question]?.(argument) })
+        line = toJson({ value: all[question]?.(argument) }, true)
       } catch (problem) {
         errors.push(problem)
         line = '{}'

@@ -26,6 +26,7 @@ from ansible.parsing import vault
 from ansible.parsing.dataloader import DataLoader
 from ansible.plugins import loader as plugins
 from ansible.utils.collection_loader import AnsibleCollectionConfig
+from jinja2 import runtime
 
 files = DataLoader()
 
@@ -50,6 +51,8 @@ def plain(value):
     if type(value).__name__ in ('EncryptedString', 'AnsibleVaultEncryptedUnicode'):
         return str(value)
     if isinstance(value, collections.abc.Mapping):
+        if any(isinstance(key, int) for key in value):
+            return {'__tsplay_pairs': [[key if isinstance(key, int) else str(key), plain(inner)] for key, inner in value.items()]}
         return {str(key): plain(inner) for key, inner in value.items()}
     if isinstance(value, collections.abc.Iterable):
         return [plain(inner) for inner in value]
@@ -64,7 +67,7 @@ def send(**message):
 def serve():
     """Serves requests until tsplay sends the answer to a question, and returns that answer."""
     for line in incoming:
-        message = json.loads(line)
+        message = json.loads(line, object_hook=lambda each: dict(each.get('__tsplay_pairs', each)))
         if 'request' not in message:
             return message
         before = signal.signal(signal.SIGINT, signal.default_int_handler)
@@ -212,9 +215,20 @@ def has_plugin(kind, name):
 def call_function(kind, name, value, positional, named):
     if not re.fullmatch(r'[\w.]+', name):
         raise ValueError('this is not the name of a plugin')
-    variables = as_data({'value': value, 'positional': positional, 'named': named})
-    text = '{{ [value %s %s(*positional, **named)] }}' % ('|' if kind == 'filter' else 'is', name)
-    return template.Templar(loader=files, variables=variables).template(as_code(text))[0]
+    variables = as_data({'tsplay_call': [value, positional, named]})
+    text = '{{ [tsplay_call[0] %s %s(*tsplay_call[1], **tsplay_call[2])] }}' % ('|' if kind == 'filter' else 'is', name)
+    resolve = runtime.Context.resolve_or_missing
+
+    def resolve_in_task(context, key):
+        found = resolve(context, key)
+        return Variables().get(key, found) if found is runtime.missing else found
+
+    # A plugin with `pass_context` reads the variables of the task. Ansible's templar takes only a dict, which cannot be lazy.
+    runtime.Context.resolve_or_missing = resolve_in_task
+    try:
+        return template.Templar(loader=files, variables=variables).template(as_code(text))[0]
+    finally:
+        runtime.Context.resolve_or_missing = resolve
 
 
 def call_lookup(name, terms, options, folders):
@@ -280,7 +294,9 @@ def read_variables(folder, hosts, groups):
     """Runs the vars plugins, except host_group_vars and sops, which tsplay implements itself."""
     from ansible.inventory.group import Group
     from ansible.inventory.host import Host
-    from ansible.vars.plugins import get_plugin_vars
+    from ansible.vars import plugins as vars_plugins
+    # Newer releases lack this function, which also calls the former entry points of a plugin.
+    get_plugin_vars = getattr(vars_plugins, 'get_plugin_vars', lambda loader, plugin, *args: plugin.get_vars(loader, *args))
     own = ('host_group_vars', 'ansible.builtin.host_group_vars', 'community.sops.sops')
     enabled = {name: plugins.vars_loader.get(name) for name in constants.VARIABLE_PLUGINS_ENABLED if name and name not in own}
     for name, plugin in enabled.items():

@@ -1,5 +1,5 @@
 import { checkAccess } from '../disk.js'
-import { type JinjaPlugins, PluginError } from '../expression/plugins.js'
+import { type JinjaPlugins, PluginError, type PluginVariables } from '../expression/plugins.js'
 import type { InventoryPlugins } from '../inventory/plugin-source.js'
 import { type Ansible, ansibleInstallHint } from './ansible.js'
 
@@ -12,6 +12,11 @@ export function installHint(ansible: Ansible, name: string): string | undefined 
     `install or update its collection: ansible-galaxy collection install --upgrade ${collection}`
   )
 }
+
+const callbacksOf = ({ variable, names }: PluginVariables) => ({
+  variable: (key: string) => [variable(key)].flatMap((known) => (known ? [known.value] : [])),
+  names: () => [...names()],
+})
 
 export function jinjaPlugins(ansible: Ansible, found: Set<string>, hasModules: () => boolean): JinjaPlugins {
   const failures = new Map<string, string>()
@@ -29,18 +34,15 @@ export function jinjaPlugins(ansible: Ansible, found: Set<string>, hasModules: (
     },
     isOwn: (kind, name) => ansible.own.has(kind, name),
     remedy: (name) => failures.get(name) ?? installHint(ansible, name),
-    call: (kind, name, value, positional, named) =>
-      ansible.request('call_function', { kind, name, value: value ?? null, positional, named }),
-    lookup(name, terms, options, { folders, variable, names }) {
+    call: (kind, name, value, positional, named, variables) =>
+      ansible.request(
+        'call_function',
+        { kind, name, value: value ?? null, positional, named },
+        callbacksOf(variables),
+      ),
+    lookup(name, terms, options, { folders, ...variables }) {
       checkAccess(folders.at(-1) ?? '.', 'program')
-      return ansible.request(
-        'call_lookup',
-        { name, terms, options, folders },
-        {
-          variable: (key) => [variable(key)].flatMap((known) => (known ? [known.value] : [])),
-          names: () => [...names()],
-        },
-      )
+      return ansible.request('call_lookup', { name, terms, options, folders }, callbacksOf(variables))
     },
     interpreter: () => (ansible.isInstalled ? ansible.interpreter : undefined),
     hasModules,

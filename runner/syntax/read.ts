@@ -1,4 +1,5 @@
 import { didYouMean, type Report } from '../errors.js'
+import { mappingOf } from './key-order.js'
 import type { MappingEntry, MappingNode, Node, ScalarNode, SequenceNode } from './node.js'
 
 /** Returns the node if it is a mapping. Otherwise reports an error about `what`. */
@@ -46,7 +47,13 @@ export function isNull(node: Node): node is ScalarNode {
 export function toPlain(node: Node): unknown {
   if (node.kind === 'scalar') return node.value
   if (node.kind === 'sequence') return node.items.map(toPlain)
-  return Object.fromEntries(node.entries.map(({ key, value }) => [key, toPlain(value)]))
+  return mappingOf(node.entries.map((entry) => [typedKey(entry), toPlain(entry.value)]))
+}
+
+/** Returns the key of an entry, as a number if it is a decimal integer without quotes. */
+export function typedKey({ key, keySpan: { file, start, end } }: MappingEntry): string | number {
+  const isInteger = key < ':' && /^(?:0|-?[1-9]\d{0,14})$/.test(key)
+  return isInteger && file.text.slice(start, end) === key ? Number(key) : key
 }
 
 /** Reports each key that is not in `known`, with a suggestion. */

@@ -1,6 +1,6 @@
 import { extname, isAbsolute, join, resolve } from 'node:path'
 import { didYouMean, type Report } from '../errors.js'
-import { toRegex } from '../expression/jinja/values/regex.js'
+import { expressionOf } from '../expression/javascript/regex.js'
 import type { Files } from '../syntax/files.js'
 import type { Variable } from './layers.js'
 import { loadVariables } from './load.js'
@@ -76,8 +76,8 @@ function filesOf(
     report({ code: 'missing-file', message: `no directory of variables '${dir}' in ${folders.join(', ')}` })
     return []
   }
-  const matching = request.files_matching === undefined ? undefined : toRegex(request.files_matching)
-  const ignored = request.ignore_files.map((pattern) => toRegex(`${pattern}$`))
+  const matching = request.files_matching === undefined ? undefined : expressionOf(request.files_matching)
+  const ignored = request.ignore_files.map((pattern) => expressionOf(`${pattern}$`))
   const listFiles = (folder: string, level: number): string[] => {
     const entries = (files.list(folder) ?? []).toSorted((a, b) => (a.name < b.name ? -1 : 1))
     const fileNames = entries.filter(({ isDirectory }) => !isDirectory).map(({ name }) => name)

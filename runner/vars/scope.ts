@@ -10,6 +10,7 @@ import type { RoleFunctions } from '../expression/functions.js'
 import { hostVarsName, ownFactsName } from '../expression/javascript/names.js'
 import { isMapping } from '../expression/jinja/values/values.js'
 import { type Cache, getOrCompute, markVolatile, trackRead } from '../expression/variable-cache.js'
+import { entriesOf, mappingOf, nameOfKey } from '../syntax/key-order.js'
 import { type AliasPair, type Layer, rankOf, type Variable } from './layers.js'
 import { factsName } from './magic.js'
 import { type Definition, newStack, type Stack, stackOf } from './stack.js'
@@ -81,11 +82,11 @@ export function createSharingScope(source: ScopeSource): HostScope {
 /** Merges mappings recursively. For all other values, `strong` wins. */
 export function mergeDeeply(weak: unknown, strong: unknown): unknown {
   if (!isMapping(weak) || !isMapping(strong)) return strong
-  const both = Object.entries(strong).map(([key, value]) => [
+  const both = entriesOf(strong).map(([key, value]): [unknown, unknown] => [
     key,
-    Object.hasOwn(weak, key) ? mergeDeeply(weak[key], value) : value,
+    Object.hasOwn(weak, nameOfKey(key)) ? mergeDeeply(weak[nameOfKey(key)], value) : value,
   ])
-  return { ...weak, ...Object.fromEntries(both) }
+  return mappingOf([...entriesOf(weak), ...both])
 }
 
 const setRank = rankOf('set-fact')

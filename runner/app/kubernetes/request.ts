@@ -69,7 +69,7 @@ export function sentOptions({ extraVars, ansible, ...options }: AppOptions): Sen
 }
 
 export function receivedOptions({ plain, extraVars, ignoredInventories }: SentOptions): AppOptions {
-  const ignored = ignoredInventories === undefined ? undefined : new RegExp(ignoredInventories)
+  const ignored = ignoredInventories === undefined ? undefined : new RegExp(ignoredInventories, 'u')
   return {
     ...plain,
     ...(plain.ansible && { ansible: { ...plain.ansible, ignoredInventories: ignored } }),

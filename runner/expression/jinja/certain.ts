@@ -1,8 +1,8 @@
-import type { Arguments, Expression, Statement } from './parse/nodes.js'
+import { type Arguments, allStatements, type Expression, type Statement } from './parse/nodes.js'
 import { globalNames } from './run/globals.js'
 
 /** Names that Jinja itself defines, including those inside loops and macros. */
-const builtInNames = [...globalNames, 'loop', 'caller', 'varargs', 'kwargs']
+const builtInNames = [...globalNames, 'loop', 'caller', 'varargs', 'kwargs', 'self', 'super']
 /** Filters and tests that accept an undefined operand. */
 const undefinedTolerant = /(?:^|\.)(?:default|d|mandatory|type_debug|defined|undefined)$/
 
@@ -34,8 +34,9 @@ export function unconditionalUses(tree: readonly Statement[] | Expression): Unco
       for (const name of binds) bound.add(name)
     }
   }
-  if (Array.isArray(tree)) walk(tree as readonly Statement[])
-  else visit(tree as Expression)
+  if (!Array.isArray(tree)) visit(tree as Expression)
+  // The parent decides which parts of a child template run, and may set their variables.
+  else if (!allStatements(tree).some(({ kind }) => kind === 'extends')) walk(tree)
   return { names, functions }
 }
 
@@ -67,6 +68,7 @@ function partsOfStatement(node: Statement): Parts {
     case 'import':
       return { binds: [...(node.as === undefined ? [] : [node.as]), ...node.names.map(([, name]) => name)] }
     case 'filter-block':
+    case 'block':
       return { body: node.body }
     case 'with':
       return { reads: node.variables.map(([, value]) => value) }

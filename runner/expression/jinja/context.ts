@@ -42,6 +42,7 @@ export function contextOf(scope: Scope, file: SourceFile, search?: Search): Cont
     )
   const context: Context = {
     variable: (name) => factOverDefault(scope, name) ?? variable(scope, name) ?? fromPython(scope, name),
+    variableNames: () => scope.names(),
     isOwn: (kind, name) => scope.functions?.plugins?.isOwn(kind, name) ?? false,
     beforeCall: (kind, name) => beforeCall(scope, kind, name),
     beforeVolatile: () => beforeImpure(scope, 'volatile'),

@@ -1,14 +1,16 @@
+import { entriesOf, mappingOf } from '../../syntax/key-order.js'
 import type { Context } from './run/frame.js'
 import { isEqual } from './values/compare.js'
+import { toRegex } from './values/regex.js'
 import { toText } from './values/text.js'
-import { fail, isMapping, type Mapping, mappingOf, toList, truth, ValueError } from './values/values.js'
+import { fail, isMapping, type Mapping, toList, truth, ValueError } from './values/values.js'
 
 type Matches = (name: string, pattern: string) => boolean
 
 const patternTypes: Readonly<Record<string, Matches>> = {
   prefix: (name, pattern) => name.startsWith(pattern),
   suffix: (name, pattern) => name.endsWith(pattern),
-  regex: (name, pattern) => new RegExp(pattern).test(name),
+  regex: (name, pattern) => toRegex(pattern).test(name),
 }
 
 /**
@@ -65,8 +67,8 @@ function hostsOf(groups: readonly string[], context: Context): Source[] {
 }
 
 function merge(ours: Mapping, theirs: Mapping, isStrict: boolean): Mapping {
-  const all = new Map(Object.entries(ours))
-  for (const [key, value] of Object.entries(theirs)) {
+  const all = new Map(entriesOf(ours))
+  for (const [key, value] of entriesOf(theirs)) {
     const old = all.get(key)
     if (isMapping(value)) all.set(key, merge(isMapping(old) ? old : {}, value, isStrict))
     else if (Array.isArray(value) && Array.isArray(old)) all.set(key, [...old, ...value])

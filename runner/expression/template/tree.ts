@@ -1,7 +1,8 @@
 import type { Report } from '../../errors.js'
+import { mappingOf } from '../../syntax/key-order.js'
 import { reportingMemo } from '../../syntax/memo.js'
 import type { MappingEntry, Node, ScalarNode } from '../../syntax/node.js'
-import { toPlain } from '../../syntax/read.js'
+import { toPlain, typedKey } from '../../syntax/read.js'
 import { type Compiled, constant, namesOf, type Scope } from '../compiled.js'
 import { seal } from '../data.js'
 import { Float } from '../float.js'
@@ -66,9 +67,11 @@ function compileItems(node: Node & { kind: 'sequence' }, report: Report, options
 
 function compileEntries(node: Node & { kind: 'mapping' }, report: Report, options: TextOptions): Compiled {
   if (options.jinja !== 'data') for (const entry of node.entries) checkKey(entry, report)
-  const entries = node.entries.map(({ key, value }) => [key, compileNode(value, report, options)] as const)
+  const entries = node.entries.map(
+    (entry) => [typedKey(entry), compileNode(entry.value, report, options)] as const,
+  )
   const build = (scope: Scope) =>
-    Object.fromEntries(
+    mappingOf(
       entries
         .map(([key, value]) => [key, value.evaluate(scope)] as const)
         .filter(([, value]) => value !== omit),

@@ -1,3 +1,4 @@
+import { entriesOf } from '../../../syntax/key-order.js'
 import { floatText, numberText } from '../values/text.js'
 import { defined, Float, isMapping } from '../values/values.js'
 
@@ -30,7 +31,9 @@ export function dumpJson(value: unknown, options: JsonOptions = {}, level = ''):
       '[]',
     )
   if (isMapping(value)) {
-    const entries = Object.entries(value)
+    const entries = entriesOf(value).map(
+      ([key, item]) => [typeof key === 'string' ? key : dumpJson(key), item] as const,
+    )
     if (options.sortKeys) entries.sort(([a], [b]) => (a < b ? -1 : 1))
     return enclose(
       entries.map(([key, item]) => quoted(key) + colon + dumpJson(item, options, inner)),

@@ -1,4 +1,5 @@
-import { isEqual, keyOf } from '../values/compare.js'
+import { deleteKey, entriesOf, hasKey, keysOf, mappingOf, setKey } from '../../../syntax/key-order.js'
+import { asKey, isEqual, keyOf } from '../values/compare.js'
 import { toText } from '../values/text.js'
 import { type Callable, Float, fail, isMapping, toList, toMapping, truth } from '../values/values.js'
 import { checkOptions } from './define.js'
@@ -122,34 +123,29 @@ const listMethods: Readonly<Record<string, Method<unknown[]>>> = {
 }
 
 const set = (self: object, key: unknown, value: unknown): void =>
-  void Object.defineProperty(requireMutable(self), keyOf(key), {
-    value,
-    enumerable: true,
-    configurable: true,
-    writable: true,
-  })
+  setKey(requireMutable(self), asKey(key), value)
 
 const mappingMethods: Readonly<Record<string, Method<Record<string, unknown>>>> = {
-  copy: (self) => ({ ...self }),
-  get: (self, [key, fallback = null]) => (Object.hasOwn(self, keyOf(key)) ? self[keyOf(key)] : fallback),
-  items: (self) => Object.entries(self),
-  keys: (self) => Object.keys(self),
+  copy: (self) => mappingOf(entriesOf(self)),
+  get: (self, [key, fallback = null]) => (hasKey(self, asKey(key)) ? self[keyOf(key)] : fallback),
+  items: (self) => entriesOf(self),
+  keys: (self) => keysOf(self),
   pop: (self, [key, fallback]) => {
-    const value = Object.hasOwn(self, keyOf(key)) ? self[keyOf(key)] : fallback
+    const value = hasKey(self, asKey(key)) ? self[keyOf(key)] : fallback
     if (value === undefined) return fail(`there is no key ${toText(key)}`)
-    delete requireMutable(self)[keyOf(key)]
+    if (hasKey(requireMutable(self), asKey(key))) deleteKey(self, asKey(key))
     return value
   },
   setdefault: (self, [key, fallback = null]) => {
-    if (!Object.hasOwn(self, keyOf(key))) set(self, key, fallback)
+    if (!hasKey(self, asKey(key))) set(self, key, fallback)
     return self[keyOf(key)]
   },
   update: (self, [more], named) => {
-    for (const [key, value] of Object.entries({ ...(more === undefined ? {} : toMapping(more)), ...named }))
+    for (const [key, value] of [more === undefined ? {} : toMapping(more), named].flatMap(entriesOf))
       set(self, key, value)
     return null
   },
-  values: (self) => Object.values(self),
+  values: (self) => entriesOf(self).map(([, value]) => value),
 }
 
 /** Method names grouped by their maximum argument count: one, two, three. Other methods, except `format`, accept none. */

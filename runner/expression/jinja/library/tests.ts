@@ -137,7 +137,7 @@ const table: Readonly<Record<string, Definition>> = {
     const type = given.choice('match_type', ['search', 'match', 'fullmatch'])
     if (type !== 'fullmatch') return regexTest(type === 'match')(value, given)
     const { source, flags } = toRegex(given.get('pattern', ''), `y${regexFlags(given)}`)
-    return new RegExp(`(?:${source})(?![\\s\\S])`, flags).test(toText(value))
+    return new RegExp(`(?:${source})$`, flags).test(toText(value))
   }),
   sameas: define('other', (value, given) => Object.is(value, given.get('other'))),
   started: resultTest('started', (result) => flag(result.started ?? 1)),

@@ -1,3 +1,5 @@
+import { entriesOf } from '../../../syntax/key-order.js'
+import { sortedEntries } from '../values/compare.js'
 import { floatText, numberText } from '../values/text.js'
 import { defined, Float, fail, isMapping } from '../values/values.js'
 import { analyseScalar, parsesAsNonString } from './yaml-scalars.js'
@@ -100,9 +102,8 @@ class YamlWriter {
     else this.mapping(value as Readonly<Record<string, unknown>>, context)
   }
 
-  private entries(value: Readonly<Record<string, unknown>>): [string, unknown][] {
-    const entries = Object.entries(value)
-    return this.options.sortKeys ? entries.sort(([a], [b]) => (a < b ? -1 : 1)) : entries
+  private entries(value: Readonly<Record<string, unknown>>): [unknown, unknown][] {
+    return this.options.sortKeys ? sortedEntries(value) : entriesOf(value)
   }
 
   private flow(value: readonly unknown[] | Readonly<Record<string, unknown>>, context: NodeContext): void {
@@ -140,7 +141,7 @@ class YamlWriter {
     const indent = this.nestedIndent(context.indent, false)
     for (const [key, item] of this.entries(value)) {
       this.indentTo(indent)
-      const isSimple = key.length < 128 && !key.includes('\n')
+      const isSimple = typeof key !== 'string' || (key.length < 128 && !key.includes('\n'))
       if (!isSimple) this.writeIndicator('?', { needsBlank: true, isIndentation: true })
       this.scalar(key, { indent, inFlow: false, isKey: isSimple })
       if (!isSimple) this.indentTo(indent)

@@ -1,3 +1,4 @@
+import { entriesOf, keysOf } from '../../../syntax/key-order.js'
 import { attributeOf } from '../library/attribute.js'
 import { checkOptions } from '../library/define.js'
 import { toText } from '../values/text.js'
@@ -7,12 +8,12 @@ import { sequenceItems, sequenceOptions } from './sequence.js'
 
 /** Flattens a list by one level, and wraps any other value in a list. */
 const flat = (value: unknown): unknown[] => (Array.isArray(value) ? value.flat(1) : [value])
-const asList = (value: unknown): unknown[] => (isMapping(value) ? Object.keys(value) : [value].flat(1))
+const asList = (value: unknown): unknown[] => (isMapping(value) ? keysOf(value) : [value].flat(1))
 
 /** Lookups that only rearrange their terms. */
 export const listLookups: Lookups = {
   dict: lookup('', (terms) =>
-    terms.flatMap((term) => Object.entries(toMapping(term)).map(([key, value]) => ({ key, value }))),
+    terms.flatMap((term) => entriesOf(toMapping(term)).map(([key, value]) => ({ key, value }))),
   ),
   flattened: lookup('', (terms) =>
     terms.flat(Number.POSITIVE_INFINITY).filter((item) => item !== null && item !== 'None'),

@@ -112,6 +112,16 @@ export type Statement = { readonly at: number } & (
     }
   | { readonly kind: 'jump'; readonly isBreak: boolean }
   | { readonly kind: 'do'; readonly value: Expression }
+  | { readonly kind: 'extends'; readonly template: Expression }
+  | {
+      readonly kind: 'block'
+      readonly name: string
+      /** Whether the body sees the variables of enclosing loops. */
+      readonly isScoped: boolean
+      /** Whether a child template must override the block. */
+      readonly isRequired: boolean
+      readonly body: readonly Statement[]
+    }
   | { readonly kind: 'include'; readonly template: Expression; readonly isOptional: boolean }
   | {
       readonly kind: 'import'
@@ -122,3 +132,16 @@ export type Statement = { readonly at: number } & (
       readonly names: readonly (readonly [string, string])[]
     }
 )
+
+export type Block = Extract<Statement, { readonly kind: 'block' }>
+
+/** Returns the statements of a template at any depth. */
+export const allStatements = (statements: readonly Statement[]): Statement[] =>
+  statements.flatMap((node) => [
+    node,
+    ...allStatements([
+      ...('body' in node ? node.body : []),
+      ...(node.kind === 'for' ? node.otherwise : []),
+      ...(node.kind === 'if' ? node.branches.flatMap(({ body }) => body) : []),
+    ]),
+  ])

@@ -33,6 +33,7 @@ type StatementReader = (this: TemplateParser, at: number) => readonly Statement[
 class TemplateParser extends ExpressionParser {
   /** The number of enclosing `for` loops. */
   private loops = 0
+  private readonly blockNames = new Set<string>()
 
   /** Parses statements until a tag starts with one of the keywords in `ends`. That keyword is not consumed. */
   statements(ends: readonly string[]): Statement[] {
@@ -198,12 +199,20 @@ class TemplateParser extends ExpressionParser {
     return [{ kind: 'import', template, as: undefined, names, at }]
   }
 
-  /** Template inheritance is not supported, so a block is rendered in place. */
-  readBlock(): readonly Statement[] {
-    this.expect('name')
+  readExtends(at: number): readonly Statement[] {
+    const template = this.expression()
+    this.expect('close')
+    return [{ kind: 'extends', template, at }]
+  }
+
+  readBlock(at: number): readonly Statement[] {
+    const name = this.expect('name').value
+    if (this.blockNames.has(name)) throw new JinjaSyntaxError(`the block ${name} is defined twice`, at)
+    this.blockNames.add(name)
+    const [isScoped, isRequired] = [this.take('scoped'), this.take('required')]
     const body = this.body('endblock')
     this.end('endblock')
-    return body
+    return [{ kind: 'block', name, isScoped, isRequired, body, at }]
   }
 
   readAutoescape(): readonly Statement[] {
@@ -252,6 +261,7 @@ const readers: Readonly<Record<string, StatementReader>> = {
   include: TemplateParser.prototype.readInclude,
   import: TemplateParser.prototype.readImport,
   from: TemplateParser.prototype.readFrom,
+  extends: TemplateParser.prototype.readExtends,
   block: TemplateParser.prototype.readBlock,
   autoescape: TemplateParser.prototype.readAutoescape,
 }

@@ -81,11 +81,12 @@ function pluginOf({ context }: Frame, kind: 'filter' | 'test', name: string): De
     throw hasFunction(kind, name)
       ? new ValueError(`this use of the ${kind} ${name} needs Ansible`, plugins?.remedy(name))
       : missingFunction(kind, name, plugins)
+  const variables = { variable: context.variable, names: () => context.variableNames?.() ?? [] }
   return {
     takesUndefined: false,
     parameters: [],
     call: (value, positional, named) =>
-      inPython(kind, name, () => plugins.call(kind, name, value, positional, named)),
+      inPython(kind, name, () => plugins.call(kind, name, value, positional, named, variables)),
   }
 }
 

@@ -1,13 +1,13 @@
+import { mappingOf } from '../../../syntax/key-order.js'
 import { UndefinedValueError } from '../../compiled.js'
 import type { Arguments, Expression } from '../parse/nodes.js'
-import { keyOf } from '../values/compare.js'
+import { asKey } from '../values/compare.js'
 import {
   type Callable,
   defined,
   fail,
   float,
   Missing,
-  mappingOf,
   toList,
   toMapping,
   truth,
@@ -65,7 +65,7 @@ const compilers: { readonly [Kind in Expression['kind']]: (node: ExpressionOf<Ki
   },
   mapping({ entries }) {
     const parts = entries.map(([key, value]) => [makeExpression(key), makeExpression(value)] as const)
-    return (frame) => mappingOf(parts.map(([key, value]) => [keyOf(key(frame)), value(frame)]))
+    return (frame) => mappingOf(parts.map(([key, value]) => [asKey(key(frame)), value(frame)]))
   },
   conditional(node) {
     const [test, yes, no] = [

@@ -1,6 +1,7 @@
 import type { JinjaPlugins } from '../../plugins.js'
 import type { CallKind } from '../../purity.js'
 import type { Controller } from '../library/define.js'
+import { ansibleDelimiters, type Delimiters } from '../parse/delimiters.js'
 import { ValueError } from '../values/values.js'
 
 export type Options = Readonly<Record<string, unknown>>
@@ -15,6 +16,7 @@ export interface Lookup {
 /** The environment of a template: its variables and its access to the controller. */
 export interface Context {
   variable(name: string): { readonly value: unknown } | undefined
+  variableNames?(): Iterable<string>
   /** @throws if the function must not run now */
   beforeCall?(kind: CallKind, name: string): void
   /** @throws if files, the clock or random numbers must not be read now */
@@ -36,17 +38,33 @@ export interface Context {
 /** The limit on loop iterations and calls, far above what a real template needs. */
 const maxSteps = 1_000_000
 
-/** The lexical scope of a template block. */
+/** Appends the output of a template node to `pieces`. */
+export type Print = (frame: Frame, pieces: unknown[]) => void
+
+/** The state that a template shares with the templates that it extends. */
+export interface Page {
+  /** The syntax, which also applies to parents and included templates. */
+  readonly delimiters: Delimiters
+  /** The definitions of each block, those of children first. */
+  readonly blocks: Map<string, Print[]>
+  /** The scope that blocks see: the top level, or the place of the enclosing `scoped` block. */
+  scope?: Frame
+  /** Set by `{% extends %}`: the body of the parent, and the output that no longer takes text. */
+  parent?: { readonly print: Print; readonly output: unknown[] } | undefined
+}
+
+/** The lexical scope of a part of a template. */
 export class Frame {
   constructor(
     readonly context: Context,
+    readonly page: Page = { delimiters: ansibleDelimiters, blocks: new Map() },
     private readonly outer?: Frame,
     readonly names: Map<string, unknown> = new Map(),
     private readonly budget: { steps: number } = outer?.budget ?? { steps: 0 },
   ) {}
 
-  createChild(names?: Map<string, unknown>): Frame {
-    return new Frame(this.context, this, names)
+  createChild(names?: Map<string, unknown>, page = this.page): Frame {
+    return new Frame(this.context, page, this, names)
   }
 
   /** Looks up a name that the template itself has set. */

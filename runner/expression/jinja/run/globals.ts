@@ -1,12 +1,13 @@
+import { entriesOf, mappingOf } from '../../../syntax/key-order.js'
 import { UndefinedValueError } from '../../compiled.js'
 import { checkOptions } from '../library/define.js'
 import { formatTime } from '../library/time.js'
+import { asKey } from '../values/compare.js'
 import { toText } from '../values/text.js'
 import {
   type Callable,
   fail,
   isMapping,
-  mappingOf,
   Namespace,
   toList,
   toNumber,
@@ -33,7 +34,7 @@ const functions: Readonly<Record<string, Callable>> = {
     if (length > maxRange) fail(`range: more than ${maxRange} numbers`)
     return Array.from({ length }, (_, index) => start + index * step)
   },
-  dict: (positional, named) => ({ ...asObject(positional[0]), ...named }),
+  dict: (positional, named) => mappingOf([...entriesOf(asObject(positional[0])), ...entriesOf(named)]),
   joiner(positional, named) {
     const separator = toText(positional[0] ?? named.sep ?? ', ')
     let calls = 0
@@ -53,9 +54,7 @@ const asObject = (value: unknown = {}): object =>
         toList(value)
           .map(toList)
           .map((pair) =>
-            pair.length === 2
-              ? [toText(pair[0]), pair[1]]
-              : fail('dict: each item must be a key and a value'),
+            pair.length === 2 ? [asKey(pair[0]), pair[1]] : fail('dict: each item must be a key and a value'),
           ),
       )
 

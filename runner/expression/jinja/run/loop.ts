@@ -1,9 +1,9 @@
 import type { Statement } from '../parse/nodes.js'
 import { toList, truth } from '../values/values.js'
 import { makeExpression } from './expression.js'
-import type { Frame } from './frame.js'
+import type { Frame, Print } from './frame.js'
 import { changedFunction, Loop, RecursiveLoop } from './loop-members.js'
-import { assign, type MakeBody, type Print, renderBody } from './printing.js'
+import { assign, type MakeBody, renderBody } from './printing.js'
 
 /** Thrown by `{% break %}` and `{% continue %}`. */
 export class Jump {

@@ -2,10 +2,7 @@ import { omit } from '../../omit.js'
 import type { Statement } from '../parse/nodes.js'
 import { toText } from '../values/text.js'
 import { fail, Missing, toList } from '../values/values.js'
-import type { Frame } from './frame.js'
-
-/** Appends the output of a template node to `pieces`. */
-export type Print = (frame: Frame, pieces: unknown[]) => void
+import type { Frame, Print } from './frame.js'
 
 export type MakeBody = (statements: readonly Statement[]) => Print
 

@@ -2,21 +2,24 @@ import type { Parameter, Statement } from '../parse/nodes.js'
 import { toText } from '../values/text.js'
 import { type Callable, defined, fail, Missing, Namespace, truth, Undefined } from '../values/values.js'
 import { makeExpression, pipedName } from './expression.js'
-import type { Frame } from './frame.js'
+import type { Frame, Print } from './frame.js'
+import { isMuted, placeBlock } from './inheritance.js'
 import { Jump, makeLoop } from './loop.js'
-import { importTemplate, includeTemplate } from './other-templates.js'
-import { assign, type MakeBody, type Print, renderBody } from './printing.js'
+import { extendTemplate, importTemplate, includeTemplate } from './other-templates.js'
+import { assign, type MakeBody, renderBody } from './printing.js'
 
 type StatementOf<Kind extends Statement['kind']> = Extract<Statement, { readonly kind: Kind }>
 
 const compilers: { readonly [Kind in Statement['kind']]: (node: StatementOf<Kind>) => Print } = {
   text:
     ({ text }) =>
-    (_, pieces) =>
-      void pieces.push(text),
+    (frame, pieces) => {
+      if (!isMuted(frame, pieces)) pieces.push(text)
+    },
   print(node) {
     const value = makeExpression(node.value)
     return (frame, pieces) => {
+      if (isMuted(frame, pieces)) return
       const printed = value(frame)
       pieces.push(printed instanceof Missing ? printed : defined(printed))
     }
@@ -82,6 +85,8 @@ const compilers: { readonly [Kind in Statement['kind']]: (node: StatementOf<Kind
   jump: (node) => () => {
     throw new Jump(node.isBreak)
   },
+  extends: (node) => extendTemplate(node, makeBody),
+  block: placeBlock,
   include: (node) => includeTemplate(node, makeBody),
   import: (node) => importTemplate(node, makeBody),
 }

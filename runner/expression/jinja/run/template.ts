@@ -1,3 +1,4 @@
+import { entriesOf, mappingOf } from '../../../syntax/key-order.js'
 import { omit } from '../../omit.js'
 import { ansibleDelimiters, type Delimiters, delimitersOf } from '../parse/delimiters.js'
 import type { Expression, Statement } from '../parse/nodes.js'
@@ -5,6 +6,7 @@ import { parseExpression, parseTemplate } from '../parse/template-parser.js'
 import { defined, Float, fail, isMapping, Members } from '../values/values.js'
 import { makeExpression } from './expression.js'
 import { type Context, Frame } from './frame.js'
+import { makeTemplate } from './other-templates.js'
 import { renderBody } from './printing.js'
 import { makeBody } from './statement.js'
 
@@ -24,13 +26,14 @@ export function readTemplate(
 ): Template<readonly Statement[]> {
   const given = { ...ansibleDelimiters, ...options }
   const tree = parseTemplate(source.replace(/\n$/, ''), given)
-  const ending = delimitersOf(source, given).delimiters.newline_sequence
-  const print = makeBody(tree)
+  const { delimiters } = delimitersOf(source, given)
+  const ending = delimiters.newline_sequence
+  const print = makeTemplate(tree, makeBody)
   const trailingNewlines = newlinesAtEnd(source)
   return {
     tree,
     render(context) {
-      const value = toData(renderBody(print, new Frame(context)))
+      const value = toData(renderBody(print, new Frame(context, { delimiters, blocks: new Map() })))
       if (typeof value !== 'string' || trailingNewlines === 0) return value
       return (
         value + ending.repeat(Math.max(0, trailingNewlines - newlinesAtEnd(value.replaceAll(ending, '\n'))))
@@ -68,6 +71,6 @@ function toData(value: unknown): unknown {
   // Drop list items and mapping entries whose value is `omit`.
   if (Array.isArray(value)) return value.filter((item) => item !== omit).map(toData)
   if (!isMapping(value)) return value
-  const entries = Object.entries(value).filter(([, inner]) => inner !== omit)
-  return Object.fromEntries(entries.map(([key, inner]) => [key, toData(inner)]))
+  const entries = entriesOf(value).filter(([, inner]) => inner !== omit)
+  return mappingOf(entries.map(([key, inner]) => [key, toData(inner)]))
 }

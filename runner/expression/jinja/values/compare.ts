@@ -1,3 +1,4 @@
+import { entriesOf, hasKey, keysOf, nameOfKey } from '../../../syntax/key-order.js'
 import { LargeInteger } from '../../float.js'
 import { toText } from './text.js'
 import { defined, fail, isMapping, Members, numberOf, typeName } from './values.js'
@@ -18,10 +19,10 @@ export function isEqual(a: unknown, b: unknown): boolean {
   if (Array.isArray(a))
     return Array.isArray(b) && a.length === b.length && a.every((item, index) => isEqual(item, b[index]))
   if (!isMapping(a) || !isMapping(b)) return a === b
-  const keys = Object.keys(a)
+  const keys = keysOf(a)
   return (
     keys.length === Object.keys(b).length &&
-    keys.every((key) => Object.hasOwn(b, key) && isEqual(a[key], b[key]))
+    keys.every((key) => hasKey(b, key) && isEqual(a[keyOf(key)], b[keyOf(key)]))
   )
 }
 
@@ -52,12 +53,23 @@ export function contains(container: unknown, item: unknown): boolean {
       ? container.includes(item)
       : fail(`only text can be in a text, not ${typeName(item)}`)
   if (Array.isArray(container)) return container.some((each) => isEqual(each, item))
-  if (isMapping(container)) return Object.hasOwn(container, keyOf(item))
+  if (isMapping(container)) return hasKey(container, asKey(item))
   return fail(`'in' needs a list, a mapping or text on its right side, not ${typeName(container)}`)
 }
 
-/** Converts a value to a mapping key. Keys are always strings, whatever their type was in YAML. */
-export const keyOf = (value: unknown): string => (typeof value === 'string' ? value : toText(value))
+/** Converts a value to a mapping key. Scalars keep their types, and other values become text. */
+export const asKey = (value: unknown): unknown =>
+  typeof value === 'string' || value === null || numberOf(value) !== undefined ? value : toText(value)
+
+/** Returns the name of the property for a key. */
+export const keyOf = (value: unknown): string => nameOfKey(asKey(value))
+
+/** Returns the entries of a mapping, sorted by key. Keys of different types are sorted as text. */
+export function sortedEntries(mapping: object): [unknown, unknown][] {
+  const entries = entriesOf(mapping)
+  const areNumbers = entries.every(([key]) => numberOf(key) !== undefined)
+  return entries.sort(([a], [b]) => (areNumbers ? order(a, b) : order(keyOf(a), keyOf(b))))
+}
 
 /** Removes duplicates, keeping the first occurrence. */
 export function unique(

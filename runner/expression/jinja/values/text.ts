@@ -1,4 +1,5 @@
 import { types } from 'node:util'
+import { entriesOf } from '../../../syntax/key-order.js'
 import { defined, Float, fail, isMapping, Members, Missing } from './values.js'
 
 /** Python's `str(value)`. */
@@ -15,7 +16,7 @@ export function representation(value: unknown): string {
   if (value instanceof Float) return floatText(value)
   if (Array.isArray(value)) return `[${value.map(representation).join(', ')}]`
   if (isMapping(value)) {
-    const entries = Object.entries(value).map(([key, inner]) => `${quoted(key)}: ${representation(inner)}`)
+    const entries = entriesOf(value).map(([key, inner]) => `${representation(key)}: ${representation(inner)}`)
     return `{${entries.join(', ')}}`
   }
   if (value instanceof Missing) return ''

@@ -1,4 +1,5 @@
 import { types } from 'node:util'
+import { keysOf } from '../../../syntax/key-order.js'
 import { Float, LargeInteger } from '../../float.js'
 
 /**
@@ -115,7 +116,7 @@ export function toList(value: unknown): readonly unknown[] {
   if (value instanceof Missing) return []
   defined(value)
   if (typeof value === 'string') return [...value]
-  if (isMapping(value)) return Object.keys(value)
+  if (isMapping(value)) return keysOf(value)
   return fail(`expected a list, not ${typeName(value)} ${brief(value)}`)
 }
 
@@ -146,9 +147,4 @@ export function truth(value: unknown): boolean {
   if (value instanceof Float) return value.value !== 0
   if (isMapping(value)) return Object.keys(value).length > 0
   return Boolean(value)
-}
-
-/** Creates a mapping from entries. `__proto__` is treated as an ordinary key. */
-export function mappingOf(entries: Iterable<readonly [string, unknown]>): Record<string, unknown> {
-  return Object.fromEntries(entries)
 }

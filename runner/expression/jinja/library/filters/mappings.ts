@@ -1,4 +1,5 @@
-import { contains, keyOf, order } from '../../values/compare.js'
+import { entriesOf, mappingOf } from '../../../../syntax/key-order.js'
+import { asKey, contains, isEqual, keyOf, order } from '../../values/compare.js'
 import { toRegex } from '../../values/regex.js'
 import { toText } from '../../values/text.js'
 import {
@@ -6,10 +7,10 @@ import {
   fail,
   isMapping,
   type Mapping,
-  mappingOf,
   toList,
   toMapping,
   Undefined,
+  UndefinedError,
 } from '../../values/values.js'
 import { attributeOf } from '../attribute.js'
 import { type Definition, define } from '../define.js'
@@ -29,9 +30,21 @@ const listMerges: Readonly<Record<string, Merge>> = {
   prepend_rp: (ours, theirs) => [...theirs, ...without(ours, theirs)],
 }
 
+/** An undefined member counts as a difference, because the merge may replace it. */
+function areEqual(ours: Mapping, theirs: Mapping): boolean {
+  try {
+    return isEqual(ours, theirs)
+  } catch (error) {
+    if (error instanceof UndefinedError) return false
+    throw error
+  }
+}
+
 function mergeMappings(ours: Mapping, theirs: Mapping, isRecursive: boolean, mergeLists: Merge): Mapping {
-  const all = new Map(Object.entries(ours))
-  for (const [key, value] of Object.entries(theirs)) {
+  // Ansible does not merge equal mappings: the second one's order counts, and lists are not appended.
+  if (areEqual(ours, theirs)) return mappingOf(entriesOf(theirs))
+  const all = new Map(entriesOf(ours))
+  for (const [key, value] of entriesOf(theirs)) {
     const old = all.get(key)
     if (isRecursive && isMapping(old) && isMapping(value))
       all.set(key, mergeMappings(old, value, isRecursive, mergeLists))
@@ -56,8 +69,8 @@ const keyFilter = (isKept: boolean): Definition =>
     const matches = keyMatchers[given.choice('matching_parameter', Object.keys(keyMatchers))]!
     const filter = (each: unknown) =>
       mappingOf(
-        Object.entries(toMapping(each)).filter(
-          ([key]) => targets.some((target) => matches(key, target)) === isKept,
+        entriesOf(toMapping(each)).filter(
+          ([key]) => targets.some((target) => matches(keyOf(key), target)) === isKept,
         ),
       )
     return Array.isArray(value) ? value.map(filter) : filter(value)
@@ -77,11 +90,11 @@ export const mappingFilters: Readonly<Record<string, Definition>> = {
       )
   }),
   dict: define('', (value) =>
-    mappingOf(toList(value).map((pair) => [keyOf(toList(pair)[0]), toList(pair)[1]])),
+    mappingOf(toList(value).map((pair) => [asKey(toList(pair)[0]), toList(pair)[1]])),
   ),
   dict2items: define('key_name value_name', (value, given) => {
     const [key, inner] = [given.text('key_name', 'key'), given.text('value_name', 'value')]
-    return Object.entries(toMapping(value)).map(([name, each]) => ({ [key]: name, [inner]: each }))
+    return entriesOf(toMapping(value)).map(([name, each]) => ({ [key]: name, [inner]: each }))
   }),
   dictsort: define('case_sensitive by reverse', (value, given) => {
     const sortIndex = given.choice('by', ['key', 'value']) === 'value' ? 1 : 0
@@ -91,7 +104,7 @@ export const mappingFilters: Readonly<Record<string, Definition>> = {
       typeof pair[sortIndex] === 'string' && !isCaseSensitive
         ? (pair[sortIndex] as string).toLowerCase()
         : pair[sortIndex]
-    return Object.entries(toMapping(value)).sort((a, b) => sign * order(sortKey(a), sortKey(b)))
+    return entriesOf(toMapping(value)).sort((a, b) => sign * order(sortKey(a), sortKey(b)))
   }),
   extract: define('container morekeys', (value, given) => {
     const moreKeys = given.get('morekeys', null)
@@ -102,20 +115,20 @@ export const mappingFilters: Readonly<Record<string, Definition>> = {
       return inner === undefined ? new Undefined(`the member ${toText(key)}`) : inner
     }, given.get('container'))
   }),
-  items: define('', (value) => Object.entries(toMapping(value))),
+  items: define('', (value) => entriesOf(toMapping(value))),
   items2dict: define('key_name value_name', (value, given) => {
     const [key, inner] = [given.text('key_name', 'key'), given.text('value_name', 'value')]
     return mappingOf(
-      toList(value).map((item) => [keyOf(requireAttribute(item, key)), requireAttribute(item, inner)]),
+      toList(value).map((item) => [asKey(requireAttribute(item, key)), requireAttribute(item, inner)]),
     )
   }),
   json_query: define('expr', (value, given) => readQuery(given.text('expr'))(value)),
   keep_keys: keyFilter(true),
   rekey_on_member: define('key duplicates', (value, given) => {
     const mayOverwrite = given.choice('duplicates', ['error', 'overwrite']) === 'overwrite'
-    const found = new Map<string, unknown>()
-    for (const item of isMapping(value) ? Object.values(value) : toList(value)) {
-      const key = keyOf(requireAttribute(item, given.text('key')))
+    const found = new Map<unknown, unknown>()
+    for (const item of isMapping(value) ? entriesOf(value).map(([, each]) => each) : toList(value)) {
+      const key = asKey(requireAttribute(item, given.text('key')))
       if (found.has(key) && !mayOverwrite) fail(`rekey_on_member: the key ${key} is not unique`)
       found.set(key, item)
     }
@@ -123,7 +136,7 @@ export const mappingFilters: Readonly<Record<string, Definition>> = {
   }),
   remove_keys: keyFilter(false),
   xmlattr: define('autospace', (value, given) =>
-    Object.entries(toMapping(value))
+    entriesOf(toMapping(value))
       .filter(([, each]) => each !== null && !(each instanceof Undefined))
       .map(([key, each]) => ` ${key}="${given.host.filter('escape', each, [], {})}"`)
       .join('')

@@ -1,3 +1,4 @@
+import { entriesOf } from '../../../../syntax/key-order.js'
 import { toText } from '../../values/text.js'
 import { fail, isMapping, toList, toNumber } from '../../values/values.js'
 import { comment } from '../comment.js'
@@ -91,7 +92,7 @@ export const textFilters: Readonly<Record<string, Definition>> = {
         (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`,
       )
     if (!isMapping(value) && !Array.isArray(value)) return encode(value).replaceAll('%2F', '/')
-    const pairs = isMapping(value) ? Object.entries(value) : value.map(toList)
+    const pairs = isMapping(value) ? entriesOf(value) : value.map(toList)
     return pairs.map((pair) => pair.map((part) => encode(part).replaceAll('%20', '+')).join('=')).join('&')
   }),
   urldecode: define('', (value) => decodeURIComponent(toText(value).replaceAll('+', ' '))),
