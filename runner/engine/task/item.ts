@@ -4,7 +4,13 @@ import { isJinja, mayBeAnsible } from '../../expression/language.js'
 import { toAnsibleResult } from '../../modules/kit/ansible-result.js'
 import { expandHomes } from '../../modules/kit/homes.js'
 import { withHostPaths } from '../../modules/kit/host-paths.js'
-import { type AnyModule, type ApplyHost, HostError, ModuleFailure } from '../../modules/kit/module.js'
+import {
+  type AnyModule,
+  type ApplyHost,
+  HostError,
+  ModuleFailure,
+  type ResultFields,
+} from '../../modules/kit/module.js'
 import { isPythonModule } from '../../python/modules.js'
 import { formatPosition } from '../../source.js'
 import { ConnectError } from '../../transport/transport.js'
@@ -15,7 +21,7 @@ import { runControl } from './control.js'
 import { namesOf, writtenNames } from './files.js'
 import { rememberData, watchController } from './hidden.js'
 import { conditionText, type EffectiveKeywords, evaluateKeywords, firstFalse } from './keywords.js'
-import { applyOrPredict, type Planned, planModule, validateFor } from './module.js'
+import { applyOrPredict, type Planned, planModule, predictInRealRun, validateFor } from './module.js'
 import { runPython } from './python.js'
 import type { Attempt, ItemOutcome, TaskRun } from './task-run.js'
 import { unknownCause } from './unknown.js'
@@ -35,8 +41,8 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     unevaluated = false
     if (action.kind === 'control')
       return deferredAttempt(runControl.bind(null, context, action, values, scope), effective, label)
-    if (effective.checkMode && isSkippedCommand(context, values))
-      return finishedAttempt(skippedCommand(label, effective))
+    const unpredicted = effective.checkMode ? skippedResult(context, values) : undefined
+    if (unpredicted) return finishedAttempt(skippedInCheckMode(label, effective, unpredicted))
     if (action.module.probeHasEffects) context.run.effects.before('effect')
     if (isPythonModule(action.module))
       return deferredAttempt(runPython.bind(null, context, action.module, values, scope), effective, label)
@@ -110,9 +116,16 @@ function moduleAttempt(
   label: string | undefined,
 ): Attempt {
   const finish = async (): Promise<ItemOutcome> => {
-    const outcome = await applyOrPredict(module, planned, host, applier, context.host.planned)
-    const { status, message, summary, differences, fields } = outcome
+    const outcome =
+      applier || context.run.options.check
+        ? await applyOrPredict(module, planned, host, applier, context.host.planned)
+        : await predictInRealRun(module, planned, host, context.host.planned)
+    const { status, message, summary, differences } = outcome
     const changed = status === 'changed'
+    // Ansible playbooks read `rc` and `stdout` of a predicted command.
+    const lacksOutput =
+      changed && !applier && !context.run.options.check && commandModules.includes(module.name)
+    const fields = lacksOutput ? { ...noOutput, ...outcome.fields } : outcome.fields
     if (changed && planned.change && !applier)
       context.host.planned.push({ task: context.title, provides: planned.change.provides ?? [] })
     const isApplied = changed && applier !== undefined
@@ -261,28 +274,33 @@ function withoutValues({ message, span }: EvaluationError): string {
   return `${formatPosition(span)}: ${isNamed ? message : 'the expression cannot be evaluated'}`
 }
 
-/** Whether `check_mode: true` skips a command in a real run, as in Ansible. Reporting it as changed would trigger handlers. */
-function isSkippedCommand({ run, task }: TaskRun, values: unknown): boolean {
-  if (
-    run.options.check ||
-    !isJinja(task.span.file) ||
-    !['command', 'shell', 'script'].includes(task.action.module.name)
-  )
-    return false
-  const { creates, removes } = values as Readonly<Record<string, unknown>>
-  return !creates && !removes
+const commandModules = ['command', 'shell', 'script']
+const modulesWithoutCheckMode = ['fetch', 'tempfile', 'uri', 'wait_for', 'wait_for_connection']
+
+/**
+ * Returns the result fields of a task that `check_mode: true` skips in a real run, as in Ansible. Reporting it as changed
+ * would trigger handlers.
+ */
+function skippedResult({ run, task }: TaskRun, values: unknown): ResultFields | undefined {
+  if (run.options.check || !isJinja(task.span.file)) return undefined
+  const { name } = task.action.module
+  if (modulesWithoutCheckMode.includes(name)) return {}
+  const { creates, removes } = values as ResultFields
+  return commandModules.includes(name) && !creates && !removes ? noOutput : undefined
 }
 
-function skippedCommand(label: string | undefined, effective: EffectiveKeywords): ItemOutcome {
+const noOutput = { rc: 0, stdout: '', stderr: '', stdout_lines: [], stderr_lines: [] }
+
+function skippedInCheckMode(
+  label: string | undefined,
+  effective: EffectiveKeywords,
+  fields: ResultFields,
+): ItemOutcome {
   const message = 'not run: check_mode is true'
-  const result = {
-    skipped: true,
-    msg: message,
-    rc: 0,
-    stdout: '',
-    stderr: '',
-    stdout_lines: [],
-    stderr_lines: [],
+  return {
+    ...skippedItem(label, message),
+    message,
+    result: { skipped: true, msg: message, ...fields },
+    effective,
   }
-  return { ...skippedItem(label, message), message, result, effective }
 }

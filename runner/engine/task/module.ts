@@ -1,5 +1,8 @@
+import { posix } from 'node:path'
 import type { ItemResult } from '../../events.js'
 import { floatsAs } from '../../expression/float.js'
+import { isMapping } from '../../expression/jinja/values/values.js'
+import { asAnsibleTask, isAnsibleTask } from '../../modules/kit/ansible-task.js'
 import { coerceAnsibleArgs } from '../../modules/kit/convert.js'
 import {
   type AnyModule,
@@ -75,11 +78,12 @@ const validatedArgsCache = new WeakMap<object, object>()
 /** Validates the arguments of an action. Constant arguments are the same on all hosts, so their result is cached. */
 export function validateFor(action: Action, given: unknown, isAnsible: boolean): unknown {
   const isControl = action.kind === 'control'
-  if (!action.args.constant || typeof given !== 'object' || given === null)
-    return validate(action.module, given, isAnsible, isControl)
-  const known =
-    validatedArgsCache.get(given) ??
-    Object.freeze(validate(action.module, given, isAnsible, isControl) as object)
+  const parse = (): unknown => {
+    const args = validate(action.module, given, isAnsible, isControl)
+    return isAnsible && !isControl && isMapping(args) ? asAnsibleTask(args) : args
+  }
+  if (!action.args.constant || typeof given !== 'object' || given === null) return parse()
+  const known = validatedArgsCache.get(given) ?? Object.freeze(parse() as object)
   validatedArgsCache.set(given, known)
   return known
 }
@@ -122,6 +126,34 @@ export async function applyOrPredict(
   }
 }
 
+/**
+ * Predicts the change of a task with `check_mode: true` in a real run. Its outcome is never unknown, because ordinary tasks
+ * depend on it: if there is no prediction, the task is skipped.
+ * @throws ModuleFailure, HostError
+ */
+export async function predictInRealRun(
+  module: AnyModule,
+  planned: Planned,
+  host: ApplyHost,
+  earlier: readonly PlannedChange[],
+): Promise<ModuleOutcome> {
+  const assumed = isAnsibleTask(Object(planned.args)) ? [uncheckedByAnsible(planned)] : earlier
+  try {
+    return await applyOrPredict(module, planned, host, undefined, assumed)
+  } catch (error) {
+    if (!(error instanceof UnknownError)) throw error
+    const { message } = error
+    return { status: 'skipped', message, summary: [], differences: [], fields: { msg: message } }
+  }
+}
+
+/** Returns the prerequisites that Ansible's check mode takes for granted: the parent directory, the owner and the groups. */
+function uncheckedByAnsible({ args, fields }: Planned): PlannedChange {
+  const { owner, group, groups } = args as ResultFields
+  const accounts = [`user:${owner}`, ...[group, groups].flat().map((name) => `group:${name}`)]
+  return { task: '', provides: [`file:${posix.dirname(String(fields.path ?? fields.dest))}`, ...accounts] }
+}
+
 /** Returns the resources that a change needs and the host lacks. @throws UnknownError if an earlier task might fix a failure */
 async function findMissing(
   module: AnyModule,
@@ -144,7 +176,7 @@ function predict({ change, fields }: Planned, earlier: readonly PlannedChange[])
   const { summary = [], differences = [], waits } = change ?? {}
   const last = earlier.at(-1)
   if (waits === true) {
-    if (last) throw new UnknownError(last.task)
+    if (last?.task) throw new UnknownError(last.task)
     throw new UnknownError(summary.join(', '), `check mode does not ${summary.join(', ')}`)
   }
   return { status: waits ? 'ok' : 'changed', summary, differences, fields }

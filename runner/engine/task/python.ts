@@ -47,7 +47,8 @@ export async function runPython(
         level: 'warning',
         text: `${host.name}: the fact ${name} does not replace the variable of the inventory, as it would in Ansible`,
       })
-  if (checkMode && status === 'changed') context.host.planned.push({ task: title, provides: ['*'] })
+  if (run.options.check && checkMode && status === 'changed')
+    context.host.planned.push({ task: title, provides: ['*'] })
   return {
     status,
     message: status === 'failed' || status === 'skipped' ? messageOf(fields.msg, status) : undefined,

@@ -31,9 +31,9 @@ export function registeredValue(context: TaskRun, outcome: ItemOutcome): unknown
   }
   if (outcome.status === 'unknown')
     return partlyKnown(itemOf(task, outcome), String(outcome.result.unknown_because))
-  // Ansible playbooks use `check_mode: true` in a real run to read a module's prediction.
-  const wantsPrediction = !context.run.options.check && isJinja(task.span.file)
-  if (outcome.predicted && !wantsPrediction) return partlyKnown({ ...itemOf(task, outcome), ...flags }, title)
+  // Playbooks use `check_mode: true` in a real run to read a module's prediction.
+  if (outcome.predicted && context.run.options.check)
+    return partlyKnown({ ...itemOf(task, outcome), ...flags }, title)
   return { ...outcome.result, ...flags }
 }
 

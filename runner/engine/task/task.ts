@@ -140,6 +140,8 @@ async function runWithRetries(
   // Ansible ignores `until` with `retries: 0`. JavaScript checks it once, so that a timeout of 0 does not disable a guard.
   const repeats = retries > 0 || (task.until !== undefined && !isJinja(task.span.file))
   const delayMs = 1000 * (asCount(task.delay, 'delay', scope) ?? 5)
+  // In a real run, Ansible retries a task with `check_mode: true` like any other.
+  const retriesPredictions = !run.options.check && isJinja(task.span.file)
   for (let attempt = 1; ; attempt++) {
     const finished = await (await prefetchedOrNew(context, itemScope, label)).finish()
     // Conditions such as `changed_when` may read `attempts`.
@@ -149,13 +151,13 @@ async function runWithRetries(
     let unmet: Compiled | undefined
     try {
       // A predicted change has no result for `until` to check.
-      if (task.until && !outcome.predicted)
+      if (task.until && (retriesPredictions || !outcome.predicted))
         unmet = firstFalse(task.until, withResult(context, itemScope, outcome), 'until')
     } catch (error) {
       return failedItem(outcome.label, error)
     }
     const done = task.until ? unmet === undefined : outcome.status !== 'failed'
-    if (done || outcome.effective?.checkMode) return outcome
+    if (done || (outcome.effective?.checkMode && !retriesPredictions)) return outcome
     if (attempt > retries) return giveUp(context, isFatal(context, finished) ? finished : outcome, retries)
     run.emit({
       type: 'retrying',

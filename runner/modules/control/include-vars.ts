@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { expressionOf } from '../kit/expressions.js'
+import { expressionOf } from '../../expression/javascript/regex.js'
 import { bool, int, textList } from '../kit/schema.js'
 import { defineControl } from './control.js'
 

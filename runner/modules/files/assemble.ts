@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { z } from 'zod'
 import { readdir, stat } from '../../disk.js'
 import { singleDiff } from '../kit/ansible-result.js'
-import { expressionOf } from '../kit/expressions.js'
+import { patternOf } from '../kit/expressions.js'
 import { ifRemote } from '../kit/host-paths.js'
 import {
   type Change,
@@ -38,9 +38,7 @@ const args = z
     src: text.describe('Directory that contains the fragments.'),
     dest: path.describe('File to create from the fragments.'),
     delimiter: text.optional().describe('Text to insert between fragments; `\\n` is a newline.'),
-    regexp: text
-      .optional()
-      .describe('Use only fragments whose file name matches this JavaScript regular expression.'),
+    regexp: text.optional().describe('Use only fragments whose file name matches this regular expression.'),
     ignore_hidden: bool.default(false).describe('Ignore fragments whose names begin with a dot.'),
     remote_src: bool
       .default(true)
@@ -186,10 +184,11 @@ async function probeFragments(host: ProbeHost, src: string): Promise<Fragment[] 
   return fragments
 }
 
-function joinFragments({ regexp, ignore_hidden, delimiter }: Args, all: readonly Fragment[]): Buffer {
-  const pattern = regexp === undefined ? undefined : expressionOf(regexp)
+function joinFragments(args: Args, all: readonly Fragment[]): Buffer {
+  const { regexp, ignore_hidden, delimiter } = args
+  const pattern = regexp === undefined ? undefined : patternOf(args, regexp)
   const fragments = all
-    .filter(({ name }) => (!pattern || pattern.test(name)) && !(ignore_hidden && name.startsWith('.')))
+    .filter(({ name }) => (!pattern || pattern.first(name)) && !(ignore_hidden && name.startsWith('.')))
     .sort((a, b) => Buffer.compare(Buffer.from(a.name), Buffer.from(b.name)))
   const separator = delimiter?.replaceAll('\\n', '\n') ?? ''
   const parts: Buffer[] = []

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { expressionOf } from '../kit/expressions.js'
+import { patternOf } from '../kit/expressions.js'
 import { bool, name, reveal, secretText } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
 import {
@@ -14,6 +14,7 @@ import {
   probeEdit,
 } from './edit/edit.js'
 import { editMessage } from './edit/edit-result.js'
+import type { Lines } from './edit/lines.js'
 import { applyFile } from './lib/apply.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { filePathsWritten, pathsRead } from './lib/other-files.js'
@@ -62,7 +63,7 @@ export const blockinfile = editsSharedFile({
     if (probed.file.kind === 'absent' && !args.create)
       return missingFile(probed.path, `add a block to ${probed.path}`)
     const before = probedLines(probed)
-    return planEdit(args, probed, before, withBlock(args, before.lines, wanted))
+    return planEdit(args, probed, before, withBlock(args, before, wanted))
   },
   filesRead: pathsRead,
   filesWritten: ({ data }) => filePathsWritten(data),
@@ -77,9 +78,10 @@ export const blockinfile = editsSharedFile({
 
 /** Returns the same `msg` as Ansible. */
 function messageOf(args: Args, probed: FileProbeResult): string {
-  const { lines } = probedLines(probed)
+  const before = probedLines(probed)
+  const { lines } = before
   const wanted = blockOf(args)
-  const after = withBlock(args, lines, wanted)
+  const after = withBlock(args, before, wanted)
   const isSame = after.length === lines.length && after.every((line, at) => line === lines[at])
   if (isSame) return editMessage(args, probed, '')
   const textChange = wanted.length === 0 ? 'Block removed' : 'Block inserted'
@@ -99,13 +101,14 @@ function blockOf(args: Args): string[] {
   return [begin, ...block.split('\n'), end]
 }
 
-function withBlock(args: Args, lines: readonly string[], wanted: readonly string[]): readonly string[] {
+function withBlock(args: Args, before: Lines, wanted: readonly string[]): readonly string[] {
+  const { lines } = before
   const { begin, end } = markers(args)
   const found = [lines.lastIndexOf(begin), lines.lastIndexOf(end)].sort((a, b) => a - b)
   const [first = -1, last = -1] = found
   if (first < 0 && wanted.length === 0) return lines
   const others = first < 0 ? lines : lines.toSpliced(first, last - first + 1)
-  const at = first < 0 ? (blockPosition(args, lines) ?? lines.length) : first
+  const at = first < 0 ? (blockPosition(args, before) ?? lines.length) : first
   const isText = (line: string | undefined) => line !== undefined && line !== ''
   const blankLine = (isEnabled: boolean, neighbour: string | undefined) =>
     wanted.length > 0 && isEnabled && isText(neighbour) ? [''] : []
@@ -119,11 +122,12 @@ function withBlock(args: Args, lines: readonly string[], wanted: readonly string
 }
 
 /** Returns the insertion index. A pattern with `(?m)` is matched against the whole file instead of each line. */
-function blockPosition(args: Args, lines: readonly string[]): number | undefined {
+function blockPosition(args: Args, before: Lines): number | undefined {
+  const { lines } = before
   const source = args.insertafter ?? args.insertbefore ?? ''
-  if (!/^\(\?[a-z]*m[a-z]*\)/.test(source)) return insertionIndex(args, lines)
+  if (!/^\(\?[a-z]*m[a-z]*\)/.test(source)) return insertionIndex(args, before)
   const text = `${lines.join('\n')}\n`
-  const match = expressionOf(source).exec(text)
+  const match = patternOf(args, source).first(text)
   if (!match) return undefined
   const lineAt = (offset: number) => text.slice(0, offset).split('\n').length - 1
   return args.insertafter === undefined

@@ -1,5 +1,5 @@
 import { matchesGlob } from '../../glob.js'
-import { expressionOf, posixExpression } from '../kit/expressions.js'
+import { patternOf, posixExpression } from '../kit/expressions.js'
 import { defineModule, ModuleFailure, type ProbeHost } from '../kit/module.js'
 import { outputLines } from '../kit/outcome.js'
 import { shellScript } from '../kit/script.js'
@@ -198,7 +198,7 @@ function isWanted(args: Args, found: FoundEntry, now: number): boolean {
   if (!args.hidden && base.startsWith('.')) return false
   const matches = (pattern: string) =>
     args.use_regex
-      ? expressionOf(pattern === '*' ? '.*' : pattern, 'y').test(base)
+      ? patternOf(args, pattern === '*' ? '.*' : pattern, 'y').first(base) !== null
       : matchesGlob(pattern, base)
   if (!args.patterns.some(matches) || args.excludes.some(matches)) return false
   if (!hasMode(args, found.mode) || !meetsLimit(args.age, now - found[args.age_stamp], ageUnits)) return false

@@ -1,6 +1,8 @@
+import { basename } from 'node:path'
 import { text as readText } from 'node:stream/consumers'
 import { z } from 'zod'
 import { Secret } from '../../secrets/secret.js'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { defineModule, ModuleFailure, type ProbeHost } from '../kit/module.js'
 import { outputText } from '../kit/outcome.js'
 import { attributes, bool, path, reveal, seconds, secretLine, text } from '../kit/schema.js'
@@ -20,7 +22,7 @@ import {
 import { downloadLocally } from './lib/download-here.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { type FileChanges, planFile } from './lib/plan.js'
-import { probeFile } from './lib/probe.js'
+import { type FileProbeResult, probeFile } from './lib/probe.js'
 import { fileFields } from './lib/result.js'
 import { needsPolicyContext } from './lib/selinux-context.js'
 import { validateArg, validatorOf } from './lib/validate.js'
@@ -76,7 +78,11 @@ const args = z
     validate_certs: bool.default(true),
     ca_path: path.optional().describe('File on the host with trusted CA certificates.'),
     timeout: seconds.default(10).describe('Seconds to wait for the connection and for data.'),
-    force: bool.default(false).describe('Without `checksum`: download an existing file again.'),
+    force: bool
+      .default(false)
+      .describe(
+        'Without `checksum`: download an existing file again. In Jinja, that also happens unless the server reports it as not modified.',
+      ),
     backup: bool
       .default(false)
       .describe('Keep a copy of the previous file in the same directory, with the time in its name.'),
@@ -122,6 +128,32 @@ cmd_output=$(printf '%s' "$curl_config" | curl -sSLI --connect-timeout "$timeout
 case $cmd_output in 404 | 410) printf 'the server answered %s\\n' "$cmd_output" ;; esac`,
 )
 
+// Prints 304 if the server answers a conditional request with that status. Otherwise the transfer ends at its first bytes.
+const conditionalScript = shellScript(
+  'ask-if-modified',
+  'probe',
+  ['url', 'timeout', ...webVars],
+  `${webGet}if command -v curl >/dev/null 2>&1; then
+  web_proxy
+  printf '%s' "$curl_config" |
+    curl -sL --connect-timeout "$timeout" --max-time 30 --max-filesize 1 -K - -o /dev/null -w '%{http_code}' || :
+elif { web_get - | head -c 1 >/dev/null; } 2>&1 | grep -Eq '(ERROR|HTTP/[0-9.]+) 304'; then
+  echo 304
+fi`,
+)
+
+/** Whether Ansible would download an existing file again: if `dest` is its directory, or the server has a newer one. */
+async function isStale(host: ProbeHost, args: Args, { path, file }: FileProbeResult): Promise<boolean> {
+  if (!isAnsibleTask(args) || args.checksum || args.force || args.via !== 'host' || file.kind !== 'file')
+    return false
+  if (basename(args.dest) !== basename(path) || args.dest.endsWith('/') || !/^https?:/.test(args.url))
+    return true
+  const { timeout, ...spec } = downloadOf(args, args.url, undefined)
+  const headers = { 'If-Modified-Since': new Date(file.mtime * 1000).toUTCString(), ...spec.headers }
+  const values = { url: args.url, timeout: `${Math.ceil(timeout)}`, ...webOptions({ ...spec, headers }) }
+  return outputText((await host.query(conditionalScript(values))).stdout) !== '304'
+}
+
 /** Downloads a file to the host. */
 export const getUrl = defineModule({
   name: 'get_url',
@@ -146,12 +178,16 @@ export const getUrl = defineModule({
       algorithm === 'sha256' ? '' : probeChecksum(host, destination, algorithm),
       wantedSum(host, args),
     ])
-    return { answer: probed, here: nonSha256Sum || probed.file.sha256, sum }
+    return {
+      answer: probed,
+      here: nonSha256Sum || probed.file.sha256,
+      sum,
+      stale: await isStale(host, args, probed),
+    }
   },
-  diff(args, { answer, here, sum }) {
+  diff(args, { answer, here, sum, stale }) {
     const { backup, force } = args
-    // Without a checksum, an existing file is considered up to date unless `force` is set.
-    const isUpToDate = answer.file.kind === 'file' && (sum ? sum.hex === here : !force)
+    const isUpToDate = answer.file.kind === 'file' && (sum ? sum.hex === here : !force && !stale)
     const content = downloadOf(args, args.url, sum, isUpToDate ? (answer.file.sha256 ?? '') : undefined)
     const validate = validatorOf(args.validate)
     return planFile({ attributes: attributesOf(args), content, backup, validate }, answer)

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { bool, int, name, path, text, umask } from '../kit/schema.js'
@@ -21,7 +22,9 @@ const args = z
     dest: path.refine((v) => v !== '/', 'must not be /').describe('Directory for the clone.'),
     version: revision
       .default('HEAD')
-      .describe('Branch, tag or commit to check out. `HEAD`: the default branch of the repository.'),
+      .describe(
+        'Branch, tag or commit to check out. `HEAD`: the default branch of the repository; in Jinja, the branch that an existing clone is on.',
+      ),
     remote: name
       .refine((v) => /^[A-Za-z0-9_][A-Za-z0-9_.-]*$/.test(v), 'is not the name of a remote')
       .default('origin')
@@ -81,10 +84,11 @@ export GIT_SSH_COMMAND
 const probeScript = shellScript(
   'probe-git',
   'probe',
-  ['ssh', 'repo', 'dest', 'version', 'ref', 'remote', 'bare', 'recursive', 'asks', 'update'],
+  ['ssh', 'repo', 'dest', 'version', 'ref', 'remote', 'bare', 'recursive', 'asks', 'update', 'stays'],
   `${requireGit}command -v git >/dev/null 2>&1 || { echo 'no git'; exit 0; }
 ask() { git --no-optional-locks -C "$dest" "$@"; }
 if [ "$bare" = yes ]; then config=$dest/config; else config=$dest/.git; fi
+followed=''
 if [ -e "$config" ]; then
   [ "$update" = yes ] || asks=no
   ask rev-parse --git-dir >/dev/null || exit 1
@@ -92,6 +96,14 @@ if [ -e "$config" ]; then
   echo "named $(ask rev-parse -q --verify "$version^{commit}")"
   echo "url $(ask config --get "remote.$remote.url")"
   if [ "$bare" != yes ]; then
+    branch=$(ask symbolic-ref -q HEAD)
+    echo "branch \${branch#refs/heads/}"
+    if [ "$stays" = yes ]; then
+      followed=\${branch:-$(ask symbolic-ref -q "refs/remotes/$remote/HEAD")}
+      followed=\${followed#refs/heads/}
+      followed=\${followed#"refs/remotes/$remote/"}
+      echo "followed $followed"
+    fi
     ask status --porcelain --untracked-files=no | sed 's/^/changed /'
     if [ "$recursive" = yes ] && [ -e "$dest/.gitmodules" ]; then ask submodule status --recursive | sed -n 's/^[-+U]/submodule /p'; fi
   fi
@@ -99,7 +111,7 @@ elif [ -e "$dest" ] && [ -n "$(ls -A -- "$dest")" ]; then
   echo taken
 fi
 [ "$asks" = yes ] || exit 0
-refs=$(git ls-remote -- "$repo" "$version" "$version^{}" "$ref" "$ref^{}") || exit 1
+refs=$(git ls-remote -- "$repo" "$version" "$version^{}" "$ref" "$ref^{}" "\${followed:-$version}") || exit 1
 printf '%s\\n' "$refs" | sed 's/^/ref /'`,
 )
 
@@ -126,6 +138,8 @@ const applyScript = shellScript(
 check_out() {
   case $kind in
     head)
+      # The default branch may have changed since the clone was made.
+      if [ "$step" = fetch ]; then git remote set-head "$remote" --auto >/dev/null 2>&1; fi
       head=$(git symbolic-ref -q --short "refs/remotes/$remote/HEAD") || {
         git remote set-head "$remote" --auto >/dev/null && head=$(git symbolic-ref --short "refs/remotes/$remote/HEAD") || return 1
       }
@@ -139,7 +153,7 @@ check_out() {
         git checkout -q --force --track -b "$version" "$remote/$version"
       fi
       ;;
-    *) git checkout -q --force "$version" -- ;;
+    *) git checkout -q --force --detach "$version" -- ;;
   esac
 }
 finish() {
@@ -234,15 +248,20 @@ export const git = defineModule({
     const values = {
       ...{ repo: addressOf(args), dest, version, remote, ssh: sshCommand(args) },
       ...{ bare: yesNo(bare), recursive: yesNo(recursive), asks: yesNo(!isCommit(version)) },
-      ...{ update: yesNo(update), ref: remoteRefOf(args) },
+      ...{
+        update: yesNo(update),
+        ref: remoteRefOf(args),
+        stays: yesNo(version === 'HEAD' && isAnsibleTask(args)),
+      },
     }
     return readGit(outputText((await host.query(probeScript(values))).stdout))
   },
-  diff: (args, state): Change<GitChanges> | undefined => planGit({ ...args, repo: addressOf(args) }, state),
+  diff: (args, state): Change<GitChanges> | undefined =>
+    planGit({ ...args, repo: addressOf(args), version: state.followed ?? args.version }, state),
   async apply(host, args, { data, requires }) {
     if (requires?.length) throw new ModuleFailure('git is not installed on this host')
     const { dest, remote, refspec = '', umask = '' } = args
-    const version = data.commit ?? args.version
+    const version = data.version
     const repo = addressOf(args)
     const isBranchOrTag = data.kind === 'branch' || data.kind === 'tag'
     const depth = args.depth === undefined ? [] : ['--depth', `${args.depth}`]

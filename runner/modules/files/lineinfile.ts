@@ -1,5 +1,4 @@
 import { z } from 'zod'
-import { expressionOf } from '../kit/expressions.js'
 import type { ResultFields } from '../kit/module.js'
 import { bool, reveal, secretText, text } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
@@ -8,7 +7,6 @@ import {
   checkRegExp,
   editArgs,
   editedPath,
-  expandMatch,
   failMissing,
   insertionIndex,
   missingFile,
@@ -17,6 +15,8 @@ import {
   probeEdit,
 } from './edit/edit.js'
 import { editMessage, withBackup } from './edit/edit-result.js'
+import { linePattern } from './edit/line-pattern.js'
+import type { Lines } from './edit/lines.js'
 import { applyFile } from './lib/apply.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { filePathsWritten, pathsRead } from './lib/other-files.js'
@@ -34,7 +34,7 @@ const args = z
     regexp: text
       .optional()
       .describe(
-        'JavaScript regular expression. The last matching line is replaced; with `state: absent`, all matching lines are ' +
+        'Regular expression. The last matching line is replaced; with `state: absent`, all matching lines are ' +
           'removed.',
       ),
     search_string: text.optional().describe('Like `regexp`, but plain text that the line contains.'),
@@ -84,7 +84,7 @@ export const lineinfile = editsSharedFile({
       return missingFile(probed.path, `add a line to ${probed.path}`)
     }
     const before = probedLines(probed)
-    return planEdit(args, probed, before, editLines(args, before.lines))
+    return planEdit(args, probed, before, editLines(args, before))
   },
   filesRead: pathsRead,
   filesWritten: ({ data }) => filePathsWritten(data),
@@ -101,14 +101,15 @@ export const lineinfile = editsSharedFile({
   }),
 })
 
-const editLines = (args: Args, lines: readonly string[]): readonly string[] =>
-  args.state === 'absent' ? withoutLine(args, lines) : withLine(args, lines)
+const editLines = (args: Args, before: Lines): readonly string[] =>
+  args.state === 'absent' ? withoutLine(args, before) : withLine(args, before)
 
 /** Returns Ansible's `msg`, and with `state: absent` the number of removed lines as `found`. */
 function resultFields(args: Args, probed: FileProbeResult): ResultFields {
   if (probed.file.kind === 'absent' && args.state === 'absent') return { msg: 'file not present' }
-  const { lines } = probedLines(probed)
-  const after = editLines(args, lines)
+  const before = probedLines(probed)
+  const { lines } = before
+  const after = editLines(args, before)
   if (args.state === 'absent') {
     const found = lines.length - after.length
     return { msg: editMessage(args, probed, found > 0 ? `${found} line(s) removed` : ''), found }
@@ -118,43 +119,44 @@ function resultFields(args: Args, probed: FileProbeResult): ResultFields {
   return { msg: editMessage(args, probed, message) }
 }
 
-type LineMatcher = (line: string) => boolean
+type LineMatcher = (line: string, at: number) => boolean
 
-function matcherOf(args: Args): LineMatcher | undefined {
+function matcherOf(args: Args, before: Lines): LineMatcher | undefined {
   const { regexp, search_string } = args
   if (regexp !== undefined) {
-    const pattern = expressionOf(regexp)
-    return (line) => pattern.test(line)
+    const { matches } = linePattern(args, regexp, before)
+    return (_, at) => matches(at)
   }
   return search_string === undefined ? undefined : (line) => line.includes(search_string)
 }
 
-function withoutLine(args: Args, lines: readonly string[]): string[] {
-  const matches = matcherOf(args) ?? ((line: string) => line === reveal(args.line!))
-  return lines.filter((line) => !matches(line))
+function withoutLine(args: Args, before: Lines): string[] {
+  const matches = matcherOf(args, before) ?? ((line: string) => line === reveal(args.line!))
+  return before.lines.filter((line, at) => !matches(line, at))
 }
 
 /**
  * Follows Ansible's rules: replaces the matching line, or else inserts the line unless it already exists. Unlike Ansible, which
  * adds a multi-line value again on every run, it detects that those lines are already present.
  */
-function withLine(args: Args, lines: readonly string[]): readonly string[] {
+function withLine(args: Args, before: Lines): readonly string[] {
+  const { lines } = before
   const wanted = reveal(args.line!)
-  const matches = matcherOf(args)
+  const matches = matcherOf(args, before)
   const at =
     matches === undefined ? -1 : args.firstmatch ? lines.findIndex(matches) : lines.findLastIndex(matches)
   const matchesAt = (expected: readonly string[], start: number) =>
     expected.every((line, i) => line === lines[start + i])
   if (at >= 0) {
     const newLines = linesOf(
-      args.backrefs ? expandMatch(wanted, expressionOf(args.regexp!).exec(lines[at]!)!) : wanted,
+      args.backrefs ? linePattern(args, args.regexp!, before).expand(at, wanted) : wanted,
     )
     return newLines.some((_, i) => matchesAt(newLines, at - i)) ? lines : lines.toSpliced(at, 1, ...newLines)
   }
   const wantedLines = linesOf(wanted)
   if (args.backrefs || lines.some((_, start) => matchesAt(wantedLines, start))) return lines
   return lines.toSpliced(
-    insertionIndex(args, lines, args.firstmatch) ?? lines.length,
+    insertionIndex(args, before, args.firstmatch) ?? lines.length,
     0,
     ...wanted.split(/\r?\n/),
   )

@@ -1,13 +1,13 @@
 import { z } from 'zod'
+import { substitute } from '../../expression/jinja/values/regex.js'
 import { singleDiff } from '../kit/ansible-result.js'
-import { expressionOf } from '../kit/expressions.js'
+import { patternOf } from '../kit/expressions.js'
 import { reveal, secretText, text } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
 import {
   checkEdit,
   checkRegExp,
   editedPath,
-  expandMatch,
   failMissing,
   missingFile,
   planText,
@@ -26,7 +26,7 @@ const args = z
   .strictObject({
     ...textArgs,
     regexp: text.describe(
-      'JavaScript regular expression to search for. `^` and `$` match at the beginning and end of each line.',
+      'Regular expression to search for. `^` and `$` match at the beginning and end of each line.',
     ),
     replace: secretText
       .default('')
@@ -96,36 +96,21 @@ function editText(args: Args, body: string) {
 }
 
 function replaceMatches(args: Args, body: string): { text: string; count: number } {
-  const wanted = reveal(args.replace)
-  let count = 0
-  const text = body.replace(expressionOf(args.regexp, 'gm'), (...found: unknown[]) => {
-    count += 1
-    const groups = typeof found.at(-1) === 'object' ? (found.at(-1) as Record<string, string>) : undefined
-    const match = found.slice(
-      0,
-      found.findIndex((part) => typeof part === 'number'),
-    )
-    return expandMatch(wanted, Object.assign(match as RegExpMatchArray, { groups }))
-  })
-  return { text, count }
+  const pattern = patternOf(args, args.regexp, 'gm')
+  const matches = pattern.all(body)
+  return { text: substitute(body, matches, pattern.replacement(reveal(args.replace))), count: matches.length }
 }
 
 /** Returns the offsets of the section between `after` and `before`, or undefined if they do not match. */
-function section({ after, before }: Args, body: string): [number, number] | undefined {
-  const start = after === undefined ? { end: 0 } : findMatch(after, body, 0)
-  if (!start) return undefined
-  if (before === undefined) return [start.end, body.length]
+function section(args: Args, body: string): [number, number] | undefined {
+  const { after = '', before = '' } = args
+  const opening = patternOf(args, after, 's').first(body)
+  if (!opening) return undefined
+  const start = opening.index + opening[0].length
+  if (before === '') return [start, body.length]
+  const closing = patternOf(args, before, 'gs')
   // Without `after`, Ansible uses the last match of `before`.
-  const stop = after === undefined ? lastMatchIndex(before, body) : findMatch(before, body, start.end)?.start
-  return stop === undefined ? undefined : [start.end, stop]
+  const stop =
+    after === '' ? closing.all(body).at(-1) : Object.assign(closing.regex, { lastIndex: start }).exec(body)
+  return stop ? [start, stop.index] : undefined
 }
-
-function findMatch(source: string, body: string, from: number): { start: number; end: number } | undefined {
-  const pattern = expressionOf(source, 'gs')
-  pattern.lastIndex = from
-  const match = pattern.exec(body)
-  return match ? { start: match.index, end: match.index + match[0].length } : undefined
-}
-
-const lastMatchIndex = (source: string, body: string): number | undefined =>
-  [...body.matchAll(expressionOf(source, 'gs'))].at(-1)?.index

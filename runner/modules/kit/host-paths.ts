@@ -6,7 +6,7 @@ import { shellScript } from './script.js'
 import { joinExpandedWords } from './shell-words.js'
 
 type Values = Readonly<Record<string, unknown>>
-type WithPaths = Pick<AnyModule, 'args' | 'sourceOnHost'>
+type WithPaths = Pick<AnyModule, 'args' | 'sourceOnHost' | 'pathKeywords'>
 
 /** How an argument is resolved. `path` and `list` become absolute. `text` stays relative, for the module to resolve. */
 type Kind = 'path' | 'list' | 'text'
@@ -73,7 +73,7 @@ function mapPaths(
   const kinds = kindsOf(module.args)
   for (const [name, given] of Object.entries(result)) {
     const kind = kinds.get(name) ?? (name === 'src' ? module.sourceOnHost?.(args as Values) : undefined)
-    if (kind === undefined) continue
+    if (kind === undefined || module.pathKeywords?.includes(given as string)) continue
     const isJoined = kind === 'list' && typeof given === 'string' && given.includes(',')
     const parts: unknown[] = isJoined ? given.split(',').map((part) => part.trim()) : [given].flat()
     const changed = parts.map((part) =>

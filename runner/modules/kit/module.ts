@@ -78,7 +78,7 @@ export interface Change<C = undefined> {
   readonly provides?: readonly Resource[]
   /**
    * Set if applying only waits, so that it changes nothing and reports `ok`. `true` waits for an event that may never occur, such
-   * as an open port or a ready node, so check mode cannot predict the outcome. `time` waits for a fixed duration.
+   * as an open port or a ready node, so check mode cannot predict the outcome. `time` ends by itself, as a fixed duration does.
    */
   readonly waits?: true | 'time'
   readonly data: C
@@ -148,6 +148,8 @@ export interface AnsibleForms {
    * is not resolved against the working directory.
    */
   sourceOnHost?(given: Readonly<Record<string, unknown>>): 'path' | 'text' | undefined
+  /** Values of path arguments that are not relative paths, such as `none` for a mount point. */
+  readonly pathKeywords?: readonly string[]
   /** Returns result fields that exist only for Ansible tasks, or that have a different meaning in them. */
   ansibleFields?(fields: ResultFields, differences: readonly Difference[]): ResultFields
   /** Returns the `diff` field that Ansible tasks register in diff mode, if it is not a list of before/after pairs. */

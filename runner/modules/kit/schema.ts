@@ -160,7 +160,7 @@ export const attributes = {
   mode: mode
     .optional()
     .describe(
-      "File mode, octal (`'0644'`) or symbolic (`u=rw,g=r`). Default: 0644 for new files; existing files keep their " +
+      "File mode, octal (`'0644'`) or symbolic (`u=rw,g=r`). Default: 0644 for new files (in Jinja, as the umask says); existing files keep their " +
         'mode.',
     ),
   owner: owner.optional().describe('Owner: a user name or ID.'),

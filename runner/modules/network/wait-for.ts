@@ -1,6 +1,7 @@
 import { z } from 'zod'
+import { expressionOf } from '../../expression/javascript/regex.js'
 import { expandHome, findPath } from '../files/lib/fragments.js'
-import { expressionOf, posixExpression } from '../kit/expressions.js'
+import { posixExpression } from '../kit/expressions.js'
 import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
 import { outputText } from '../kit/outcome.js'
 import { path, port, seconds, text, textList } from '../kit/schema.js'

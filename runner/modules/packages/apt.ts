@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { bool, int, name, path } from '../kit/schema.js'
 import { withoutEffect } from '../kit/without-effect.js'
 import { commonArgs, packageList, packageModuleOf } from './lib/args.js'
@@ -29,7 +30,9 @@ const args = z
       .describe('`build-dep` installs the build dependencies. `fixed` also repairs broken dependencies.'),
     cache_valid_time: int
       .optional()
-      .describe('Maximum age of the package lists, in seconds (default 3600). Implies `update_cache`.'),
+      .describe(
+        'Maximum age of the package lists, in seconds (default 3600; in Jinja 0). Implies `update_cache`.',
+      ),
     update_cache_retries: int
       .default(5)
       .describe('Number of retries if the package lists cannot be fetched.'),
@@ -105,7 +108,9 @@ function specOf(args: Args): PackageSpec {
     state: baseState,
     buildDep: state === 'build-dep',
     upgrade: fixesBroken ? 'install' : verbs[args.upgrade],
-    update_cache: args.update_cache || args.cache_valid_time !== undefined,
+    update_cache:
+      args.update_cache ||
+      (isAnsibleTask(args) ? Boolean(args.cache_valid_time) : args.cache_valid_time !== undefined),
     cache_valid_time: args.cache_valid_time ?? defaultSpec.cache_valid_time,
     allow_downgrade: args.allow_downgrade || force,
     clean: args.clean ? 'clean' : args.autoclean ? 'autoclean' : undefined,

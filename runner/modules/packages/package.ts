@@ -41,8 +41,7 @@ export const packageModule = packageModuleOf({
     summary: 'Manage packages with the package manager of the host',
     description:
       'Supports apt, zypper, dnf, yum, pacman and apk. `latest` compares with the package lists on the host; use ' +
-      '`update_cache` to refresh them. An interrupted dpkg run is repaired first. Unlike in Ansible, ' +
-      '`cache_valid_time` is one hour by default, so that a second run changes nothing.',
+      '`update_cache` to refresh them. An interrupted dpkg run is repaired first.',
     examples: [
       '- name: Install the packages that k3s needs\n  package: { name: [iptables, curl], update_cache: true }',
       '- name: Remove the web server\n  package: { name: apache2, state: absent, purge: true }',

@@ -8,10 +8,11 @@ import { Reader } from '../files/lib/state.js'
 import { dropTempFiles, reportDiskFull } from '../files/lib/temp-files.js'
 import { decodeText, encodeText } from '../files/lib/text-bytes.js'
 import { readUrl } from '../files/lib/web-get.js'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { type Change, ModuleFailure, type ProbeHost } from '../kit/module.js'
 import { mustRun } from '../kit/outcome.js'
 import { bool, name, owner, path, text } from '../kit/schema.js'
-import { shellScript } from '../kit/script.js'
+import { shellScript, yesNo } from '../kit/script.js'
 import { editsSharedFile } from '../kit/shared-file.js'
 import { keyId, mergeKeys } from './lib/authorized-keys.js'
 
@@ -38,7 +39,11 @@ const args = z
       .optional()
       .describe('Comment that replaces the one of the key.'),
     path: path.optional().describe('Path of the file. Default: `~/.ssh/authorized_keys` of the user.'),
-    manage_dir: bool.default(true).describe('Create the directory with mode 0700 if it does not exist.'),
+    manage_dir: bool
+      .default(true)
+      .describe(
+        'Create the directory, and give it to the user with mode 0700 when the file is written. An existing directory of `path` changes only in Jinja.',
+      ),
   })
   .superRefine(({ key }, context) => {
     if (!isUrl(key) && !areKeys(key))
@@ -88,7 +93,7 @@ cat -- "$file"`,
 const applyScript = shellScript(
   'write-authorized-keys',
   'apply',
-  ['user', 'path', 'content', 'make', 'expect'],
+  ['user', 'path', 'content', 'make', 'own', 'expect'],
   `${findKeyFile}${dropTempFiles}${reportDiskFull}${inheritAttributes}${replaceFile}[ -n "$entry" ] || refuse "no user $user"
 umask 077
 if [ ! -d "$dir" ]; then
@@ -98,6 +103,10 @@ if [ ! -d "$dir" ]; then
 fi
 [ ! -L "$dir" ] || refuse "a link is not followed: $dir"
 CDPATH='' cd -P -- "$dir" || exit 1
+if [ "$own" = yes ]; then
+  [ "$(stat -c %d:%i .)" = "$(stat -c %d:%i -- "$dir")" ] || refuse "a link is not followed: $dir"
+  { chown -- "$ids" . && chmod -- 00700 .; } || [ "$(id -u)" != 0 ] || exit 1
+fi
 base=\${file##*/}
 [ ! -L "$base" ] || refuse "a link is not followed: $file"
 temp=$(mktemp ./.tsplay.XXXXXX) || exit 1
@@ -178,10 +187,12 @@ export const authorizedKey = editsSharedFile({
     if (requires?.length) throw new ModuleFailure(`the user ${args.user} does not exist`)
     const make = args.manage_dir ? 'yes' : 'no'
     const { user, path = '' } = args
+    // In tsplay's own language, an existing directory of `path` stays as it is, because users may share it.
+    const own = yesNo(args.manage_dir && (path === '' || isAnsibleTask(args)))
     const content = encodeText(data.body)
     await mustRun(
       host,
-      applyScript({ user, path, content, make, expect: data.sum }),
+      applyScript({ user, path, content, make, own, expect: data.sum }),
       `write the keys of ${args.user}`,
     )
     return {}

@@ -1,5 +1,6 @@
 import { z } from 'zod'
-import { planEdit, probedLines } from '../files/edit/edit.js'
+import { planText, probedLines } from '../files/edit/edit.js'
+import { joinLines } from '../files/edit/lines.js'
 import { applyTextFile } from '../files/edit/text-file.js'
 import { applyFile } from '../files/lib/apply.js'
 import type { FileChanges } from '../files/lib/plan.js'
@@ -150,7 +151,10 @@ export const cron = editsSharedFile({
     if (state.kind === 'file') {
       const before = probedLines(state.probed)
       const after = editCrontab({ ...args, userField: args.user ?? 'root' }, before.lines)
-      const change = planEdit({ backup: args.backup }, state.probed, before, after)
+      if (state.probed.file.kind === 'absent' && after.length === 0) return undefined
+      // cron ignores a last line without a line break.
+      const text = joinLines(before, after).replace(/(?<=[^\n])$/, '\n')
+      const change = planText({ backup: args.backup }, state.probed, text)
       const isEmpty = after.every((line) => line.trim() === '')
       return change && { ...change, data: { file: change.data, isEmpty } }
     }

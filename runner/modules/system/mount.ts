@@ -3,6 +3,7 @@ import { planEdit, probedLines } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
 import type { FileChanges } from '../files/lib/plan.js'
 import { type FileProbeResult, probeFile } from '../files/lib/probe.js'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { type Change, ModuleFailure } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { bool, int, path, text } from '../kit/schema.js'
@@ -10,11 +11,13 @@ import { shellScript } from '../kit/script.js'
 import { editsSharedFile } from '../kit/shared-file.js'
 import { editFstab, lacksOption, type MountPoint, readMounts } from './lib/fstab.js'
 
+const swapPaths = ['none', 'swap'] as const
+
 const args = z
   .strictObject({
     path: path
       .refine((v) => v.startsWith('/') && v !== '/', 'must be an absolute path, and not /')
-      .or(z.enum(['none', 'swap']))
+      .or(z.enum(swapPaths))
       .describe('Mount point. It is created if it does not exist. `none` for swap.'),
     src: text.optional().describe('Device, `UUID=…` or network path to mount.'),
     fstype: text.refine((v) => /^[A-Za-z0-9_.-]+$/.test(v), 'is not a file system type').optional(),
@@ -45,25 +48,30 @@ const args = z
 
 /** Validates a swap entry. Swap has no mount point, so only its fstab line is managed. */
 function checkSwap(
-  {
-    path,
-    src,
-    fstype,
-    state,
-  }: { path: string; src?: string | undefined; fstype?: string | undefined; state: string },
+  { path, fstype, state }: { path: string; fstype?: string | undefined; state: string },
   context: z.RefinementCtx,
 ) {
   const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
+  if (['absent', 'absent_from_fstab', 'unmounted'].includes(state)) return
   if (fstype !== undefined && fstype !== 'swap')
     issue(`${path} can only be used for swap: set a mount point`, 'path')
-  if (src === undefined) issue(`is required with path: ${path}`, 'src')
-  if (!['present', 'absent', 'absent_from_fstab'].includes(state))
+  if (state !== 'present')
     issue('swap can only be added to fstab or removed from it; to enable it, use the module swap', 'state')
 }
 
 type Args = z.output<typeof args>
 
-const mountsScript = shellScript('probe-mounts', 'probe', [], 'cat /proc/mounts')
+// The kernel lists mount points without symlinks. A listed path is not resolved, because a dead network mount would block.
+const mountsScript = shellScript(
+  'probe-mounts',
+  'probe',
+  ['path'],
+  `case $path in
+  /*) grep -qF -- " $path " /proc/mounts || path=$(readlink -f -- "$path" 2>/dev/null) ;;
+esac
+printf '%s\\000' "$path"
+cat /proc/mounts`,
+)
 
 const applyScript = shellScript(
   'apply-mount',
@@ -129,13 +137,15 @@ export const mount = editsSharedFile({
   },
   args,
   aliases: { name: 'path' },
+  pathKeywords: swapPaths,
   canPrefetch: true,
   async probe(host, args: Args): Promise<State> {
     const [answer, { stdout }] = await Promise.all([
       probeFile(host, { path: args.fstab, follow: true, contentLimit: 1024 * 1024 }),
-      host.query(mountsScript({})),
+      host.query(mountsScript({ path: mountPointOf(args) })),
     ])
-    const mounted = readMounts(stdout.toString('utf8')).findLast((one) => one.path === mountPointOf(args))
+    const [resolved, mounts = ''] = stdout.toString('utf8').split('\0')
+    const mounted = readMounts(mounts).findLast((one) => one.path === resolved)
     return { answer, mounted }
   },
   diff(args, state): Change<Changes> | undefined {
@@ -188,11 +198,13 @@ function planFstab(args: Args, probed: FileProbeResult): Change<FileChanges> | u
     state === 'mounted' || state === 'present'
       ? { src, path: mountPointOf(args), fstype, opts: optsOf(args), dump: `${dump}`, passno: `${passno}` }
       : undefined
+  // Ansible tells swap entries apart by their source only if the mount point is `none`.
+  const source = isAnsibleTask(args) && args.path === 'swap' ? undefined : args.src
   return planEdit(
     { backup: args.backup },
     probed,
     before,
-    editFstab(before.lines, mountPointOf(args), entry, args.src),
+    editFstab(before.lines, mountPointOf(args), entry, source),
   )
 }
 

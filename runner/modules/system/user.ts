@@ -42,8 +42,11 @@ const probeScript = shellScript(
   ['name', 'local', 'password', 'shadow', 'home', 'key_file'],
   `${findPath}if [ -n "$password" ] || [ "$shadow" = yes ]; then
   [ -r /etc/shadow ] || { echo 'permission denied: /etc/shadow' >&2; exit 1; }
+  if [ -n "$password" ]; then sets=yes; else sets=no; fi
   now=$(awk -F: -v name="$name" '$1 == name { print $2 }' /etc/shadow) || exit 1
-  if [ -z "$password" ] || [ "$now" = "$password" ]; then echo same; else echo other; fi
+  # A lock is not part of the hash: only password_lock removes it.
+  case $now in '!'*) password=\${password#"\${password%%[!!]*}"} now=\${now#"\${now%%[!!]*}"} ;; esac
+  if [ "$sets" = no ] || [ "$now" = "$password" ]; then echo same; else echo other; fi
 else
   echo same
 fi

@@ -1,5 +1,5 @@
 import type { ResultFields } from '../../kit/module.js'
-import { attributesAfter, attributesOf, type WantedAttributes } from '../lib/attributes.js'
+import { attributesAfter, attributesOf, umaskOf, type WantedAttributes } from '../lib/attributes.js'
 import { newMode } from '../lib/mode.js'
 import type { FileProbeResult } from '../lib/probe.js'
 
@@ -9,7 +9,7 @@ import type { FileProbeResult } from '../lib/probe.js'
  */
 export function editMessage(args: WantedAttributes, { file }: FileProbeResult, textChange: string): string {
   const isNew = file.kind === 'absent'
-  const state = isNew ? { ...file, kind: 'file' as const, mode: newMode(false) } : file
+  const state = isNew ? { ...file, kind: 'file' as const, mode: newMode(false, umaskOf(args, file)) } : file
   const { phrases } = attributesAfter(attributesOf(args), state)
   // The ownership of a new file is unknown until it exists.
   const attributesDiffer = isNew ? phrases.some((phrase) => phrase.startsWith('mode')) : phrases.length > 0

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { z } from 'zod'
-import { expressionOf } from '../../kit/expressions.js'
+import { expressionOf } from '../../../expression/javascript/regex.js'
+import { toRegex } from '../../../expression/jinja/values/regex.js'
 import type { Change, ProbeHost } from '../../kit/module.js'
 import { ModuleFailure } from '../../kit/module.js'
 import { attributes, bool, path, text } from '../../kit/schema.js'
@@ -11,6 +12,7 @@ import { editRequest, type FileProbeResult, maxEditBytes, probeFile } from '../l
 import { needsPolicyContext } from '../lib/selinux-context.js'
 import { decodeText } from '../lib/text-bytes.js'
 import { validateArg, validatorOf } from '../lib/validate.js'
+import { linePattern } from './line-pattern.js'
 import { joinLines, type Lines, splitLines } from './lines.js'
 
 /** The arguments shared by all modules that edit an existing file. */
@@ -31,12 +33,12 @@ export const editArgs = {
   insertafter: text
     .optional()
     .describe(
-      'Insert after the last line that matches this JavaScript regular expression. `EOF`: at the end of the file.',
+      'Insert after the last line that matches this regular expression. `EOF`: at the end of the file.',
     ),
   insertbefore: text
     .optional()
     .describe(
-      'Insert before the last line that matches this JavaScript regular expression. `BOF`: at the beginning of the ' +
+      'Insert before the last line that matches this regular expression. `BOF`: at the beginning of the ' +
         'file.',
     ),
   create: bool.default(false).describe('Create the file and its parent directories if they do not exist.'),
@@ -67,15 +69,18 @@ export function checkEdit(value: Partial<EditArgs>, context: z.RefinementCtx): v
   for (const key of ['insertafter', 'insertbefore'] as const) checkRegExp(value[key], key, context)
 }
 
-/** Reports an issue if `source` is not a valid regular expression. */
+/** Reports an issue if `source` is a regular expression in neither language. */
 export function checkRegExp(source: string | undefined, key: string, context: z.RefinementCtx): void {
   if (source === undefined) return
-  try {
-    expressionOf(source)
-  } catch (error) {
-    const message = `${(error as Error).message}`
-    context.addIssue({ code: 'custom', message, path: [key] })
+  const problemWith = (compile: (source: string) => RegExp): string | undefined => {
+    try {
+      return void compile(source)
+    } catch (error) {
+      return (error as Error).message
+    }
   }
+  const message = problemWith(expressionOf) && problemWith(toRegex)
+  if (message) context.addIssue({ code: 'custom', message, path: [key] })
 }
 
 export const editedPath = (args: TextArgs) => (args.path ?? args.dest ?? args.name)!
@@ -155,31 +160,13 @@ export function failMissing(path: string): never {
 }
 
 /** Returns the index at which to insert new lines, or undefined for the end of the file. */
-export function insertionIndex(
-  args: EditArgs,
-  lines: readonly string[],
-  firstMatch = false,
-): number | undefined {
+export function insertionIndex(args: EditArgs, text: Lines, firstMatch = false): number | undefined {
   const { insertafter, insertbefore } = args
   if (insertbefore === 'BOF' || insertafter === 'BOF') return 0
   const source = insertafter ?? insertbefore
   if (source === undefined || source === 'EOF') return undefined
-  const pattern = expressionOf(source)
-  const at = firstMatch
-    ? lines.findIndex((l) => pattern.test(l))
-    : lines.findLastIndex((l) => pattern.test(l))
+  const { matches } = linePattern(args, source, text)
+  const at = text.lines[firstMatch ? 'findIndex' : 'findLastIndex']((_, index) => matches(index))
   if (at < 0) return undefined
   return insertafter === undefined ? at : at + 1
-}
-
-/** Expands `\\1`, `\\g<1>`, `\\g<name>`, `\\n` and `\\t` like Python's `Match.expand`. */
-export function expandMatch(template: string, match: RegExpMatchArray): string {
-  return template.replace(
-    /\\(?:(\d{1,2})|g<(\w+)>|([nt\\]))/g,
-    (_, digits?: string, name?: string, char?: string) => {
-      if (char !== undefined) return { n: '\n', t: '\t' }[char] ?? '\\'
-      const key = digits ?? name!
-      return (/^\d+$/.test(key) ? match[Number(key)] : match.groups?.[key]) ?? ''
-    },
-  )
 }

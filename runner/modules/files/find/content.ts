@@ -1,4 +1,4 @@
-import { expressionOf } from '../../kit/expressions.js'
+import { patternOf } from '../../kit/expressions.js'
 import { ModuleFailure, type ProbeHost } from '../../kit/module.js'
 import { decodeAs } from '../edit/encoding.js'
 import { editRequest, maxEditBytes, probeFile } from '../lib/probe.js'
@@ -20,6 +20,6 @@ export async function hasContent(host: ProbeHost, args: Args, path: string): Pro
   } catch {
     return undefined
   }
-  if (args.read_whole_file) return expressionOf(args.contains!).test(text)
-  return text.split(/(?<=\n)/).some((line) => expressionOf(args.contains!, 'y').test(line))
+  const pattern = patternOf(args, args.contains!, args.read_whole_file ? '' : 'y')
+  return (args.read_whole_file ? [text] : text.split(/(?<=\n)/)).some(pattern.first)
 }

@@ -1,4 +1,5 @@
-import { modeAfter, newMode } from './mode.js'
+import { asAnsibleTask, isAnsibleTask } from '../../kit/ansible-task.js'
+import { modeAfter, newMode, usualUmask } from './mode.js'
 import { plannedContext, type WantedContext } from './selinux-context.js'
 import type { FileState } from './state.js'
 
@@ -17,16 +18,31 @@ export interface SetAttributes {
   readonly group: string
   /** The SELinux context parts returned by `plannedContext`. */
   readonly label: string
+  /** The umask for directories that are created without a mode. */
+  readonly umask: string
 }
 
 /** Returns attributes that set only the mode. */
-export const onlyMode = (mode: string): SetAttributes => ({ mode, owner: '', group: '', label: '' })
+export const onlyMode = (mode: string): SetAttributes => ({
+  mode,
+  owner: '',
+  group: '',
+  label: '',
+  umask: usualUmask,
+})
 
 /** Picks the file attributes from a module's arguments. */
 export function attributesOf(args: WantedAttributes): WantedAttributes {
   const { mode, owner, group, seuser, serole, setype, selevel } = args
-  return { mode, owner, group, seuser, serole, setype, selevel }
+  const picked = { mode, owner, group, seuser, serole, setype, selevel }
+  return isAnsibleTask(args) ? asAnsibleTask(picked) : picked
 }
+
+/** Returns the umask for new files and symbolic modes. Only Ansible tasks follow the one of the host. */
+export const umaskOf = (
+  wanted: WantedAttributes,
+  { umask = usualUmask }: Pick<FileState, 'umask'>,
+): string => (isAnsibleTask(wanted) ? umask : usualUmask)
 
 /** Returns the attributes to set on a new or existing file, and a summary phrase for each one that changes. */
 export function attributesAfter(
@@ -35,10 +51,11 @@ export function attributesAfter(
   isDirectory = state.kind === 'directory',
 ): { set: SetAttributes; phrases: string[] } {
   const current = state.kind === 'absent' || state.kind === 'link' ? undefined : state.mode
+  const umask = umaskOf(wanted, state)
   const mode =
     wanted.mode === undefined
-      ? (current ?? newMode(isDirectory))
-      : modeAfter(wanted.mode, current, isDirectory)
+      ? (current ?? newMode(isDirectory, umask))
+      : modeAfter(wanted.mode, current, isDirectory, umask)
   const phrases: string[] = []
   if (state.kind !== 'absent' && current !== undefined && current !== mode)
     phrases.push(`mode ${current} → ${mode}`)
@@ -50,7 +67,7 @@ export function attributesAfter(
   }
   const { label, phrases: relabel } = plannedContext(wanted, state)
   const isNew = current === undefined && wanted.mode === undefined
-  const set = { mode: isDirectory ? (isNew ? '' : folderMode(mode)) : mode, owner, group, label }
+  const set = { mode: isDirectory ? (isNew ? '' : folderMode(mode)) : mode, owner, group, label, umask }
   return { set, phrases: [...phrases, ...relabel] }
 }
 

@@ -86,7 +86,9 @@ fs_state() {
   fs_sha=''
   fs_file=no
   if ! fs_find "$1"; then
-    printf 'absent\\nparent=%s\\n\\n' "$fs_parent"
+    printf 'absent\\nparent=%s\\numask=' "$fs_parent"
+    umask
+    printf '\\n'
     return 0
   fi
   if [ -n "$fs_stat" ]; then
@@ -128,6 +130,8 @@ fs_state() {
     [ -d "$1" ] && printf 'todir\\n'
   fi
   fs_context "$1" "$2"
+  printf 'umask='
+  umask
   printf '\\n'
 }
 `)

@@ -1,3 +1,4 @@
+import { isAnsibleTask } from '../../kit/ansible-task.js'
 import { type Change, ModuleFailure } from '../../kit/module.js'
 
 /** The probed state of the clone and the remote repository. */
@@ -11,6 +12,10 @@ export interface GitState {
   readonly head?: string | undefined
   /** The commit that `version` resolves to in the clone. */
   readonly named?: string | undefined
+  /** The branch that is checked out. */
+  readonly branch?: string | undefined
+  /** The branch that `HEAD` means in an Ansible task: the clone's own, or the default branch at the time of cloning. */
+  readonly followed?: string | undefined
   readonly url?: string | undefined
   /** The locally modified files. `submodules` lists the submodules that are not at their recorded commit. */
   readonly changed: readonly string[]
@@ -31,6 +36,8 @@ export function readGit(printed: string): GitState {
     taken: lines.includes('taken'),
     head: one('head'),
     named: one('named'),
+    branch: one('branch'),
+    followed: one('followed'),
     url: one('url'),
     changed: all('changed'),
     submodules: all('submodule'),
@@ -45,8 +52,8 @@ export function readGit(printed: string): GitState {
 export interface GitChanges {
   readonly step: 'clone' | 'fetch'
   readonly kind: 'head' | 'branch' | 'tag' | 'commit'
-  /** The commit to check out if `version` is another kind of ref than a plain branch or tag name, such as `refs/pull/1/head`. */
-  readonly commit?: string
+  /** What to check out. It is a commit if `version` is another ref than a branch or tag, such as `refs/pull/1/head`. */
+  readonly version: string
 }
 
 interface GitArgs {
@@ -65,13 +72,13 @@ interface GitArgs {
 export function planGit(args: GitArgs, state: GitState): Change<GitChanges> | undefined {
   const { repo, dest, version } = args
   if (!state.git) {
-    const data = { step: 'clone', kind: 'head' } as const
+    const data = { step: 'clone', kind: 'head', version } as const
     return { summary: [`clone ${repo} to ${dest}`], requires: ['command:git'], provides: ['*'], data }
   }
   if (state.taken && args.clone) throw new ModuleFailure(`${dest} is not a clone, and not empty`)
   if (state.exists ? !args.update : !args.clone) return undefined
   const target = targetOf(args, state)
-  const data = { kind: target.kind, ...(target.isRef && { commit: target.commit }) }
+  const data = { kind: target.kind, version: target.isRef ? target.commit : version }
   const provides = [`file:${dest}`, '*']
   if (!state.exists)
     return {
@@ -88,11 +95,16 @@ export function planGit(args: GitArgs, state: GitState): Change<GitChanges> | un
     )
   const head = args.bare ? state.named : state.head
   const needsUpdate = head === undefined || !head.startsWith(target.commit)
+  const branch = target.kind === 'branch' ? version : undefined
+  // Ansible also leaves a branch for a tag or commit that the branch is at.
+  const isPinned = branch !== undefined || (target.kind !== 'head' && isAnsibleTask(args))
+  const needsSwitch = !needsUpdate && !args.bare && isPinned && state.branch !== branch
   const summary = [
     ...(state.url === repo ? [] : [`fetch from ${repo} instead of ${state.url ?? 'nowhere'}`]),
     ...(needsUpdate
       ? [`update ${dest} to ${version === 'HEAD' ? target.commit.slice(0, 12) : version}`]
       : []),
+    ...(needsSwitch ? [`switch ${dest} to ${version}`] : []),
     ...state.changed.map((file) => `discard the changes of ${file.replace(/^\S+ +/, '')}`),
     ...state.submodules.map((line) => `update the submodule ${line.split(' ')[1] ?? ''}`),
   ]
@@ -107,7 +119,8 @@ export function planGit(args: GitArgs, state: GitState): Change<GitChanges> | un
   }
 }
 
-interface Target extends Required<Pick<GitChanges, 'kind' | 'commit'>> {
+interface Target extends Pick<GitChanges, 'kind'> {
+  readonly commit: string
   readonly isRef?: true
 }
 

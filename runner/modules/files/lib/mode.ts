@@ -1,31 +1,39 @@
+/** The umask that tsplay's own language assumes on every host. */
+export const usualUmask = '022'
+
 /**
  * Applies `spec` to a file's mode and returns the result as four octal digits.
  * @param spec an octal or symbolic mode, as in chmod(1)
  * @param current the current mode, or undefined for a new file
  */
-export function modeAfter(spec: string, current: string | undefined, isDirectory: boolean): string {
-  const start = current === undefined || current === '' ? newMode(isDirectory) : current
+export function modeAfter(
+  spec: string,
+  current: string | undefined,
+  isDirectory: boolean,
+  umask = usualUmask,
+): string {
+  const start = current === undefined || current === '' ? newMode(isDirectory, umask) : current
   if (/^[0-7]+$/.test(spec)) return spec.padStart(4, '0')
   let bits = Number.parseInt(start, 8)
-  for (const clause of spec.split(',')) bits = applyClause(bits, clause, isDirectory)
+  for (const clause of spec.split(',')) bits = applyClause(bits, clause, isDirectory, umask)
   return bits.toString(8).padStart(4, '0')
 }
 
-/** Returns the default mode of a new file or directory, assuming the usual umask of 022. */
-export function newMode(isDirectory: boolean): string {
-  return isDirectory ? '0755' : '0644'
+/** Returns the default mode of a new file or directory. */
+export function newMode(isDirectory: boolean, umask: string): string {
+  return ((isDirectory ? 0o777 : 0o666) & ~Number.parseInt(umask, 8)).toString(8).padStart(4, '0')
 }
 
 const shifts = { u: 6, g: 3, o: 0 } as const
 type Who = keyof typeof shifts
 
-function applyClause(bits: number, clause: string, isDirectory: boolean): number {
+function applyClause(bits: number, clause: string, isDirectory: boolean, umask: string): number {
   const [, whoText = '', rest = ''] = /^([ugoa]*)(.*)$/.exec(clause) ?? []
   const everyone: Who[] = ['u', 'g', 'o']
   const classes =
     whoText === '' || whoText.includes('a') ? everyone : everyone.filter((w) => whoText.includes(w))
   // Without a `ugoa` prefix, chmod does not set the bits that the umask masks.
-  const allowed = whoText === '' ? 0o7755 : 0o7777
+  const allowed = whoText === '' ? 0o7777 & ~Number.parseInt(umask, 8) : 0o7777
   let result = bits
   for (const [, operator, permissions = ''] of rest.matchAll(/([-+=])([ugo]|[rwxXst]*)/g)) {
     const given = maskOf(result, classes, permissions, isDirectory) & allowed

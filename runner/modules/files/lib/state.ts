@@ -33,6 +33,8 @@ export interface FileState {
   readonly context?: string
   /** The context that the host's policy defines for the path, if it was requested. */
   readonly policy?: string
+  /** The octal umask of the script. */
+  readonly umask?: string
 }
 
 const emptyFields = {
@@ -113,8 +115,9 @@ export function readState(reader: Reader): FileState {
   const first = reader.requireLine('state of a file')
   if (first === 'absent') {
     const parent = reader.requireLine('parent') === 'parent=yes'
-    reader.line()
-    return { ...absent, parent }
+    const state = { ...absent, parent }
+    addExtras(state, reader)
+    return state
   }
   if (first !== 'there')
     throw new ModuleFailure(`the host answered ${JSON.stringify(first)} for the state of a file`)
@@ -149,7 +152,9 @@ export function readState(reader: Reader): FileState {
 // GNU and busybox stat print UNKNOWN for an ID without a name. A real account named UNKNOWN is not supported.
 const nameOr = (name: string, id: number) => (name === 'UNKNOWN' || name === '' ? `${id}` : name)
 
-type Extras = { -readonly [K in 'toDirectory' | 'sha256' | 'target' | 'context' | 'policy']?: FileState[K] }
+type Extras = {
+  -readonly [K in 'toDirectory' | 'sha256' | 'target' | 'context' | 'policy' | 'umask']?: FileState[K]
+}
 
 function addExtras(state: Extras, reader: Reader): void {
   for (
@@ -162,6 +167,7 @@ function addExtras(state: Extras, reader: Reader): void {
     else if (line.startsWith('more=')) state.target = `${state.target}\n${line.slice(5)}`
     else if (line.startsWith('context=')) state.context = line.slice(8)
     else if (line.startsWith('policy=')) state.policy = line.slice(7)
+    else if (line.startsWith('umask=')) state.umask = line.slice(6)
     else if (line === 'todir') state.toDirectory = true
   }
 }

@@ -185,7 +185,14 @@ fi`)}`,
 export async function writeFile(host: ApplyHost, spec: WriteSpec): Promise<ResultFields> {
   const { path, parents, before } = spec
   if (parents && !before.parent) {
-    const values = { path: parentOf(path), mode: '', owner: '', group: '', label: '' }
+    const values = {
+      path: parentOf(path),
+      mode: '',
+      owner: '',
+      group: '',
+      label: '',
+      umask: spec.attributes.umask,
+    }
     await mustRun(host, makeDirectory(values), `create ${parentOf(path)}`)
   }
   const completed = await mustRun(host, await scriptFor(host, spec), `write ${path}`)

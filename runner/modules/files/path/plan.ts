@@ -1,5 +1,5 @@
 import { type Change, ModuleFailure } from '../../kit/module.js'
-import { attributesAfter, folderMode } from '../lib/attributes.js'
+import { attributesAfter, folderMode, umaskOf } from '../lib/attributes.js'
 import { modeAfter } from '../lib/mode.js'
 import type { PathChanges } from '../lib/path-apply.js'
 import { attributeDifference, providesOf } from '../lib/plan.js'
@@ -87,10 +87,11 @@ function planDirectory(spec: PathSpec, state: PathState): Change<PathChanges> | 
   if (state.followed.kind !== 'directory')
     throw new ModuleFailure(`${path} is a ${state.file.kind}, not a directory`)
   const top = planAttributes(spec, state)
-  const differs = spec.recurse && state.below.some((below) => descendantDiffers(spec, below))
+  const umask = umaskOf(spec, state.file)
+  const differs = spec.recurse && state.below.some((below) => descendantDiffers(spec, below, umask))
   if (!differs) return top
   const { owner = '', group = '' } = spec
-  const modes = descendantModes(spec.mode, state.below)
+  const modes = descendantModes(spec.mode, state.below, umask)
   return {
     summary: [...(top?.summary ?? []), `owner or mode below ${path}`],
     differences: top?.differences ?? [],
@@ -106,7 +107,7 @@ function planDirectory(spec: PathSpec, state: PathState): Change<PathChanges> | 
   }
 }
 
-function descendantDiffers(spec: PathSpec, descendant: Descendant): boolean {
+function descendantDiffers(spec: PathSpec, descendant: Descendant, umask: string): boolean {
   const { mode, owner, group } = spec
   if (owner !== undefined && !descendant.owners.includes(owner)) return true
   if (group !== undefined && !descendant.groups.includes(group)) return true
@@ -115,14 +116,14 @@ function descendantDiffers(spec: PathSpec, descendant: Descendant): boolean {
   return (
     mode !== undefined &&
     !descendant.isLink &&
-    modeAfter(mode, descendant.mode, descendant.isDirectory) !== descendant.mode
+    modeAfter(mode, descendant.mode, descendant.isDirectory, umask) !== descendant.mode
   )
 }
 
-function descendantModes(mode: string | undefined, all: readonly Descendant[]): string {
+function descendantModes(mode: string | undefined, all: readonly Descendant[], umask: string): string {
   if (mode === undefined) return ''
   const lines = all.flatMap((below) => {
-    const after = modeAfter(mode, below.mode, below.isDirectory)
+    const after = modeAfter(mode, below.mode, below.isDirectory, umask)
     return below.isLink || after === below.mode
       ? []
       : [below.isDirectory ? `d ${below.mode} ${folderMode(after)}` : `f ${below.mode} ${after}`]

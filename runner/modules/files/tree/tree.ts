@@ -11,7 +11,7 @@ import {
 import { mustRun } from '../../kit/outcome.js'
 import { shellScript } from '../../kit/script.js'
 import { applyFile } from '../lib/apply.js'
-import { attributesOf, folderMode, type WantedAttributes } from '../lib/attributes.js'
+import { attributesOf, folderMode, umaskOf, type WantedAttributes } from '../lib/attributes.js'
 import { type Content, contentOfFile } from '../lib/content.js'
 import { expandHome, findPath, printState } from '../lib/fragments.js'
 import { modeAfter, newMode } from '../lib/mode.js'
@@ -55,6 +55,7 @@ export interface TreeState {
 export interface TreeChanges {
   readonly root: string
   readonly folders: readonly { readonly path: string; readonly mode: string }[]
+  readonly umask: string
   readonly owner: string
   readonly group: string
   /** The SELinux context parts returned by `plannedContext`. */
@@ -162,9 +163,10 @@ export function planTree(
   const files = planFiles(args, tree, state)
   const links = planLinks(args, tree, state)
   if (missing.length === 0 && files.length === 0 && links.length === 0) return undefined
+  const umask = umaskOf(args, state.folders[0] ?? {})
   const folders = missing.map(({ path, mode }) => ({
     path: path === '.' ? state.root : `${state.root}/${path}`,
-    mode: folderMode(modeAfter(args.directory_mode ?? mode ?? newMode(true), mode, true)),
+    mode: folderMode(modeAfter(args.directory_mode ?? mode ?? newMode(true, umask), mode, true, umask)),
   }))
   const changes = [...files, ...links]
   return {
@@ -176,6 +178,7 @@ export function planTree(
     ],
     data: {
       root: state.root,
+      umask,
       folders,
       owner,
       group,
@@ -228,7 +231,7 @@ function isMissing(path: string, state: FileState): boolean {
 const foldersScript = shellScript(
   'make-folders',
   'apply',
-  ['folders', 'owner', 'group', 'label'],
+  ['folders', 'owner', 'group', 'label', 'umask'],
   `${keepContext}${setContext}${makeParents}printf '%s\\n' "$folders" | while read -r mode folder; do
   [ -z "$folder" ] || make "$folder"
 done`,
@@ -236,10 +239,14 @@ done`,
 
 /** Applies the changes with one round trip for all missing directories, and one for each changed file or link. */
 export async function applyTree(host: ApplyHost, work: TreeChanges): Promise<ResultFields> {
-  const { root, owner, group, label } = work
+  const { root, owner, group, label, umask } = work
   const folders = work.folders.map(({ path, mode }) => `${mode} ${path}`).join('\n')
   if (folders !== '')
-    await mustRun(host, foldersScript({ folders, owner, group, label }), `create the directories of ${root}`)
+    await mustRun(
+      host,
+      foldersScript({ folders, owner, group, label, umask }),
+      `create the directories of ${root}`,
+    )
   for (const file of work.files) await applyFile(host, file)
   for (const link of work.links) await applyPath(host, link)
   return { dest: root, path: root, state: 'directory' }

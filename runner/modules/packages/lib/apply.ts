@@ -93,8 +93,12 @@ export async function applyPackages(
   const script = applyScript(valuesOf(commands, spec, work), { timeoutMs: installTimeoutMs })
   const fields = outputFields(await host.run(script))
   const result = { ...fields, cache_updated: work.update }
-  if (fields.rc === 0)
-    return { ...result, ...(changedNothing(fields.stdout, commands) && { changed: false }) }
+  // An update that runs every time is a change only if apt has fetched a list.
+  const isSame =
+    spec.alwaysUpdates && commands.main.length === 0
+      ? !/^Get:/m.test(fields.stdout)
+      : changedNothing(fields.stdout, commands)
+  if (fields.rc === 0) return { ...result, ...(isSame && { changed: false }) }
   const errorLines = fields.stdout_lines.filter((line) =>
     /^[EW]: |error|warning|dpkg:|fail|not found|locked/i.test(line),
   )

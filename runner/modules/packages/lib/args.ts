@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { isAnsibleTask } from '../../kit/ansible-task.js'
 import { defineModule, type ModuleDoc } from '../../kit/module.js'
 import { bool, int, nameList } from '../../kit/schema.js'
 import { applyPackages } from './apply.js'
@@ -37,7 +38,9 @@ export const commonArgs = {
   update_cache: bool
     .default(false)
     .describe('Update the package lists first if they are older than `cache_valid_time`.'),
-  cache_valid_time: int.default(3600).describe('Maximum age of the package lists, in seconds.'),
+  cache_valid_time: int
+    .default(3600)
+    .describe('Maximum age of the package lists, in seconds. In Jinja, the default is 0.'),
   lock_timeout: int.default(120).describe('Seconds to wait while another process uses the package manager.'),
 }
 
@@ -52,7 +55,7 @@ const canonicalStates = {
 export const canonicalState = (state: keyof typeof canonicalStates) => canonicalStates[state]
 
 /** Defines a package module. It only converts its arguments to a `PackageSpec`; all other steps are shared. */
-export function packageModuleOf<A>(module: {
+export function packageModuleOf<A extends object>(module: {
   readonly name: string
   readonly doc: ModuleDoc
   readonly args: z.ZodType<A>
@@ -60,7 +63,11 @@ export function packageModuleOf<A>(module: {
   spec(args: A): PackageSpec
 }) {
   const specOf = (args: A): PackageSpec => {
-    const spec = module.spec(args)
+    const given = module.spec(args)
+    const spec = {
+      ...given,
+      alwaysUpdates: isAnsibleTask(args) && given.update_cache && given.cache_valid_time === 0,
+    }
     return isEverything(spec.names) ? { ...spec, names: [], upgrade: 'upgrade' } : spec
   }
   return defineModule({
@@ -72,6 +79,7 @@ export function packageModuleOf<A>(module: {
         context.addIssue({ code: 'custom', message: '* needs state: latest', path: ['name'] })
     }),
     aliases: module.aliases ?? {},
+    ansibleDefaults: { cache_valid_time: 0 },
     canDetach: true,
     probe: (host, args: A) => probePackages(host, specOf(args)),
     diff: (args, state) => planPackages(specOf(args), state),

@@ -21,10 +21,16 @@ export function planPackages(spec: PackageSpec, state: PackageState): PlannedPac
   const pending = isSystemWide && spec.deb === undefined ? state.pending : []
   const wantsLatest = spec.state === 'latest' || spec.upgrade !== undefined
   const update =
-    (spec.update_cache && state.listsAge >= spec.cache_valid_time) || (wantsLatest && state.noPackageLists)
+    spec.alwaysUpdates ||
+    (spec.update_cache && state.listsAge >= spec.cache_valid_time) ||
+    (wantsLatest && state.noPackageLists)
   const isUpdateUseful = names.length > 0 || wantsLatest || spec.buildDep || spec.names.length === 0
   const cleans = spec.clean !== undefined && state.fetched > 0
-  if (names.length === 0 && pending.length === 0 && !(update && isUpdateUseful) && !cleans) return undefined
+  if (names.length === 0 && pending.length === 0 && !(update && isUpdateUseful) && !cleans) {
+    // As in Ansible, this update is not a change.
+    const data = { manager, names, update, pending: false }
+    return spec.alwaysUpdates ? { summary: ['update the package lists'], waits: 'time', data } : undefined
+  }
   const missing = [...state.missing]
   return {
     summary: [

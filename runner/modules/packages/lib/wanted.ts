@@ -15,6 +15,8 @@ export interface PackageSpec {
   readonly update_cache: boolean
   /** The maximum age of the package lists, in seconds. */
   readonly cache_valid_time: number
+  /** Whether to update the lists even if the task needs nothing from them, because later Ansible tasks rely on that. */
+  readonly alwaysUpdates?: boolean
   /** The time to wait for the package manager's lock, in seconds. */
   readonly lock_timeout: number
   /** Set to upgrade all installed packages. For apt, the value is the apt-get command to use. */

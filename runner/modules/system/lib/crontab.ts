@@ -22,11 +22,20 @@ export function editCrontab(spec: CronSpec, lines: readonly string[]): readonly 
 
 function editJob(spec: CronSpec, lines: readonly string[]): readonly string[] {
   const mark = `#Ansible: ${spec.name}`
-  const at = lines.indexOf(mark)
-  const entry = spec.state === 'absent' ? [] : [mark, jobLine(spec)]
-  if (at < 0) return [...lines, ...entry]
+  const job = jobLine(spec)
+  const entry = spec.state === 'absent' ? [] : [mark, job]
+  const isMark = (line: string | undefined) => line?.startsWith('#Ansible: ') ?? false
+  const first = lines.indexOf(mark)
+  if (first < 0) {
+    // Adopt the same job without a marker, or it would run twice.
+    const at = lines.findIndex((line, index) => line === job && !isMark(lines[index - 1]))
+    return at < 0 || entry.length === 0 ? [...lines, ...entry] : lines.toSpliced(at, 0, mark)
+  }
+  if (entry.length > 0 && lines[first + 1] === job) return lines
   // The job line may have been deleted manually, leaving only its marker.
-  return lines.toSpliced(at, lines[at + 1]?.startsWith('#Ansible: ') ? 1 : 2, ...entry)
+  return lines.flatMap((line, at) =>
+    line === mark ? entry : lines[at - 1] === mark && !isMark(line) ? [] : [line],
+  )
 }
 
 function jobLine({

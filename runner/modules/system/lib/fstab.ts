@@ -25,7 +25,7 @@ export function readMounts(body: string): MountPoint[] {
   })
 }
 
-/** Sets or removes the entry for a path, or for `src` in the case of swap. Returns the same array if nothing changes. */
+/** Sets or removes the entry for a path, or for `src`, if given, in the case of swap. Returns the same array if nothing changes. */
 export function editFstab(
   lines: readonly string[],
   path: string,
@@ -35,7 +35,7 @@ export function editFstab(
   const words = (line: string) => (line.trim().startsWith('#') ? [] : line.trim().split(/\s+/).map(decode))
   const matches = (line: string) => {
     const [source, mountPoint] = words(line)
-    return mountPoint === path && (path.startsWith('/') || source === src)
+    return mountPoint === path && (path.startsWith('/') || src === undefined || source === src)
   }
   const found = lines.filter(matches)
   if (!entry) return found.length === 0 ? lines : lines.filter((line) => !matches(line))

@@ -39,7 +39,7 @@ test('extracts the types and defaults of arguments', () => {
 test('prints the page of a module as text', async () => {
   const page = await docOutput('ansible.builtin.lineinfile')
   expect(page).toContain('lineinfile: Add, replace or remove a line in a text file')
-  expect(page).toContain('  regexp  (text)\n      JavaScript regular expression.')
+  expect(page).toContain('  regexp  (text)\n      Regular expression.')
   expect(page).toContain('examples:\n\n  - name: Remove swap from fstab')
   for (const line of page.split('\n')) expect(line.length).toBeLessThan(160)
 })

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
-import { expressionOf, posixExpression } from '../../../../runner/modules/kit/expressions.js'
+import { expressionOf } from '../../../../runner/expression/javascript/regex.js'
+import { posixExpression } from '../../../../runner/modules/kit/expressions.js'
 
 it.each([
   ['(?i)^#?permitrootlogin', 'PermitRootLogin yes'],

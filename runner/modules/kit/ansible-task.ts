@@ -1,0 +1,9 @@
+/**
+ * The engine sets this key in the arguments of a task in Jinja. Modules read it where Ansible and tsplay's own language give
+ * the same arguments different meanings. It is a symbol, so a spread copies it and no output shows it.
+ */
+const ansibleTask = Symbol.for('tsplay.ansibleTask')
+
+export const asAnsibleTask = <A extends object>(args: A): A => ({ ...args, [ansibleTask]: true })
+
+export const isAnsibleTask = (args: object): boolean => ansibleTask in args

@@ -1,0 +1,59 @@
+import { once } from 'node:events'
+import { readdirSync, statSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { join, resolve } from 'node:path'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { play, runInFolder, temporaryFolder } from '../../../support/playbook.js'
+
+const playbooks = resolve(import.meta.dirname, '../../../support/ansible-playbooks/local')
+const yesterday = Date.now() - 86_400_000
+
+const web = createServer(({ headers }, response) => {
+  if (Date.parse(headers['if-modified-since'] ?? '') >= yesterday) response.writeHead(304).end()
+  else response.end('new\n')
+})
+beforeAll(() => once(web.listen(0, '127.0.0.1'), 'listening').then(() => undefined))
+afterAll(() => void web.close())
+
+function useStrictUmask(): void {
+  const before = process.umask(0o077)
+  onTestFinished(() => void process.umask(before))
+}
+
+/** Each playbook asserts its own results, and passes with ansible-playbook 2.19. */
+test.each(readdirSync(playbooks).filter((name) => name.endsWith('.yaml')))('%s passes', async (name) => {
+  useStrictUmask()
+  const variables = `dir=${temporaryFolder()} url=http://127.0.0.1:${(web.address() as AddressInfo).port}`
+  const args = ['-i', 'node,', '-c', 'local', '-e', variables, join(playbooks, name)]
+  const { exitCode, stderr, trace, events } = await runInFolder(temporaryFolder(), args, {})
+  const last = events.findLast(({ type }) => type === 'host_finished')
+  expect(exitCode, stderr + JSON.stringify(last)).toBe(0)
+  expect(trace.at(-1)).toMatch(/^assert.*: ok$/)
+})
+
+test('tasks in tsplay’s own language ignore the umask and read regular expressions of JavaScript', async () => {
+  useStrictUmask()
+  const dir = temporaryFolder()
+  const { messages } = await play(`- hosts: web
+  gather_facts: false
+  tasks:
+    - lineinfile: { path: ${dir}/new/file, line: Zürich, create: true }
+    - replace: { path: ${dir}/new/file, regexp: '^\\w+[^]', replace: x }
+    - { command: cat ${dir}/new/file, register: file }
+    - debug: { msg: <%= file.stdout %> }
+`)
+  expect(messages).toEqual(['h1: xrich'])
+  expect(['new', 'new/file'].map((path) => statSync(join(dir, path)).mode & 0o777)).toEqual([0o755, 0o644])
+})
+
+test('check_mode: true in tsplay’s own language leaves no task of a real run unknown', async () => {
+  const { trace } = await play(`# tsplay: javascript
+- hosts: web
+  gather_facts: false
+  tasks:
+    - { name: wait, wait_for: { path: ${temporaryFolder()}/missing }, check_mode: true, register: probe }
+    - { name: next, debug: { msg: x }, when: '!probe.failed' }
+`)
+  expect(trace).toEqual(['wait h1: skipped', 'next h1: ok'])
+})
