@@ -32,6 +32,8 @@ export const exclusions: Readonly<Record<string, ExclusionPredicate>> = {
     isDeepStrictEqual([...ansible.lines.slice(0, -1), 'exit 2'], tsplay.lines),
   'an import in a file whose name uses a variable of the host': (_, { messages }) =>
     /'group_names' is undefined\nOrigin[\s\S]*include_tasks/.test(messages),
+  '`until` in `--check`': ({ files, options = [] }) =>
+    options.includes('--check') && JSON.stringify(files).includes('"until"'),
   'a template in the `vars` of `apply`': ({ files }) => hasTemplateInApply(files),
 }
 

@@ -35,6 +35,7 @@ const inheritedKeywords = ({ dice }: GeneratorContext): Data => ({
   ...dice.maybe(0.06, () => ({ run_once: true })),
   ...dice.maybe(0.06, () => ({ delegate_to: dice.pick([...hosts, 'localhost']) })),
   ...dice.maybe(0.06, () => ({ ignore_errors: true })),
+  ...dice.maybe(0.05, () => ({ check_mode: dice.chance(0.8) })),
 })
 
 const notify = ({ dice, handlers }: GeneratorContext, probability: number): Data =>
@@ -74,6 +75,29 @@ function failure(context: GeneratorContext): Data {
   }
 }
 
+/** Generates a task with `until`, which may also have `failed_when` and `check_mode`. */
+function retried(context: GeneratorContext): Data {
+  const { dice } = context
+  return {
+    name: context.name('retried'),
+    ...dice.pick<Data>([
+      { debug: { msg: probe(dice) } },
+      { fail: { msg: 'planned' } },
+      { assert: { that: condition(dice) } },
+    ]),
+    register: 'result',
+    until: dice.pick([condition(dice), 'result is not failed', 'result.attempts | default(0) > 1', false]),
+    retries: dice.pick([1, 2]),
+    delay: 0,
+    ...dice.maybe(0.6, () => ({
+      failed_when: dice.pick([false, false, condition(dice), 'result is failed']),
+    })),
+    ...dice.maybe(0.3, () => ({ changed_when: true, ...notify(context, 0.5) })),
+    ...dice.maybe(0.3, () => ({ check_mode: true })),
+    ...dice.maybe(0.5, () => ({ ignore_errors: true })),
+  }
+}
+
 function variableTask(context: GeneratorContext): Data {
   const { dice, files, role } = context
   const name = context.name('set')
@@ -100,7 +124,13 @@ function template(context: GeneratorContext): Data {
   files[`${role}templates/${name}.j2`] = `${probe(dice)} ${probe(dice)}\n`
   const dest = `{{ playbook_dir }}/out/${name}-{{ inventory_hostname }}`
   const when = `inventory_hostname == '${dice.pick(hosts)}'`
-  return { name, template: { src: `${name}.j2`, dest }, when, ...notify(context, 0.5) }
+  return {
+    name,
+    template: { src: `${name}.j2`, dest },
+    when,
+    ...notify(context, 0.5),
+    ...dice.maybe(0.3, () => ({ check_mode: true, register: 'result' })),
+  }
 }
 
 function block(context: GeneratorContext): Data {
@@ -190,6 +220,7 @@ function task(context: GeneratorContext): Data {
     [9, () => debug(context)],
     [2.5, () => variableTask(context)],
     [0.7, () => failure(context)],
+    [0.7, () => retried(context)],
     [1.3, () => meta(context)],
     [0.06, () => template(context)],
     [2.5 * nestingWeight, () => block(context)],
