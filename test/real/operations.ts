@@ -12,6 +12,15 @@ export async function create(cluster: Cluster): Promise<void> {
   assert.match(await cluster.play('status'), data[cluster.topology.datastore])
 }
 
+/** Checks that cluster.yaml restarts nothing. `--tsplay` and `--keep` let an earlier release create the cluster. */
+export async function again(cluster: Cluster): Promise<void> {
+  const pids = () => cluster.onAll('systemctl show -P MainPID k3s k3s-agent')
+  const before = await pids()
+  assert.match(await cluster.play('cluster', '--check'), /No node joins, restarts or leaves/)
+  await cluster.play('cluster')
+  assert.deepEqual(await pids(), before)
+}
+
 export async function verify(cluster: Cluster): Promise<void> {
   assert.match(await cluster.play('verify'), /the network between all nodes works/)
 }

@@ -14,7 +14,7 @@ k3s_ca_names: <%= k3s_ca_supported_files.filter(name => k3s_ca_paths.includes(k3
 k3s_ca_certificates: >-
   <%= k3s_ca_names.filter(name => name.endsWith('.crt') && (kube_is_server || ['server-ca.crt', 'client-ca.crt'].includes(name))) %>
 k3s_ca_pairs: >-
-  <%= k3s_ca_new.results.map((read, index) => ({ name: read.item, next: read.text, present: k3s_ca_current.results[index].text })) %>
+  <%= vars.k3s_ca_new.results.map((read, index) => ({ name: read.item, next: read.text, present: vars.k3s_ca_current.results[index].text })) %>
 # The server that saves the new files to the datastore and restarts first.
 k3s_ca_first_server: <%= k3s_servers.map(host => hostvars[host].k3s_ca_selected_server).find(host => (host ?? null) !== null) ?? null %>
 
@@ -24,10 +24,10 @@ k3s_service_key_pending: <%= k3s_servers.map(host => hostvars[host].k3s_service_
 k3s_service_key_text: >-
   <%= vars.k3s_service_key_supplied?.text ?? k3s_service_key_pending ?? hostvars[k3s_ca_first_server].k3s_service_key_generated?.text ?? null %>
 k3s_service_key_differs: >-
-  <%= kube_is_server && k3s_service_key_text !== null && k3s_service_key_stat.stat?.checksum !== sha256(k3s_service_key_text) %>
+  <%= kube_is_server && k3s_service_key_text !== null && vars.k3s_service_key_stat.stat?.checksum !== sha256(k3s_service_key_text) %>
 
 k3s_ca_outdated: >-
-  <%= [...k3s_ca_changes.outdated, ...(k3s_service_key_differs ? ['service.key'] : [])] %>
+  <%= [...vars.k3s_ca_changes.outdated, ...(k3s_service_key_differs ? ['service.key'] : [])] %>
 # Unchanged CAs are not submitted: k3s rejects a file without a chain, even one that it already uses.
 k3s_ca_unchanged: <%= k3s_ca_certificates.filter(name => !k3s_ca_outdated.includes(name)) %>
 k3s_ca_differs: <%= k3s_ca_outdated.length > 0 %>

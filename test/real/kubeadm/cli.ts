@@ -7,7 +7,7 @@ import { apiDown } from './api-down.js'
 import { checkCanaries } from './canaries.js'
 import * as changes from './changes.js'
 import { Cluster } from './cluster.js'
-import { again, check, create, plan, reset, scale, verify } from './daily.js'
+import { again, check, create, kept, plan, reset, scale, verify } from './daily.js'
 import * as failures from './failures.js'
 import { patch } from './patch.js'
 import { plain } from './plain.js'
@@ -19,6 +19,7 @@ import { ubuntu } from './ubuntu.js'
 
 const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...{ check, create, again, plan, verify, scale, reset, prepare, shards, abandoned, plain, registry, patch },
+  kept,
   ubuntu,
   'api-down': apiDown,
   secrets,

@@ -17,6 +17,15 @@ export async function create(cluster: Cluster): Promise<void> {
   await createCanaries(cluster)
 }
 
+/** Checks that cluster.yaml restarts nothing on a cluster that an earlier release has created. */
+export async function kept(cluster: Cluster): Promise<void> {
+  const pids = () => cluster.onAll('systemctl show -P MainPID kubelet containerd; pidof kube-apiserver etcd || true')
+  const before = await pids()
+  assert.match(await cluster.play('cluster', '--check'), /No node joins, restarts or leaves/)
+  await cluster.play('cluster')
+  assert.deepEqual(await pids(), before)
+}
+
 export async function again(cluster: Cluster): Promise<void> {
   assert.match(await cluster.play('cluster'), /no changes on/)
 }

@@ -13,7 +13,7 @@ const namesIn = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].m
 const sharedRoles = [
   ...['preflight', 'node_prep', 'container_runtime', 'cgroup_driver', 'firewall', 'api_vip'],
   ...['kube_ca', 'kube_node', 'kube_patch', 'kube_remove', 'kube_scale', 'kube_status', 'kube_verify'],
-  ...['kube_plan', 'kube_reboot', 'kube_rolling', 'kube_survey'],
+  ...['kube_reboot', 'kube_rolling', 'kube_survey'],
 ]
 
 /** The names of all k3s roles, variables, results, functions and modules, including aliases. */
@@ -33,9 +33,11 @@ for (const name of [
   'cluster_drain_timeout',
   'cluster_facts_timeout',
   'cluster_package_lock_timeout',
+  'cluster_reboot_timeout',
   'cluster_timeout_factor',
   'kube_drain',
   'min_days',
+  'min_uptime',
   'kube_idle_files',
   'node_prep_advertised',
   'node_prep_selinux_key',

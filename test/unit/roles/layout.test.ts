@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { relative, resolve } from 'node:path'
+import { join, relative, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { loadPlan } from '../../../runner/plan/load.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
@@ -72,7 +72,7 @@ it('imports each moved playbook by its former path', () => {
     'kubeadm_mode: cluster, k3s_encryption_pass: 1, k3s_person: {}, k3s_person_file: a, k3s_person_options: {}',
   )
   const read = filesRead('site.yaml', { 'inventory.yaml': inventory, 'site.yaml': site.join('') })
-  expect(read).toEqual(expect.arrayContaining(Object.values(moved).map((name) => `playbooks/${name}`)))
+  expect(read).toEqual(expect.arrayContaining(Object.values(moved).map((name) => join('playbooks', String(name)))))
 })
 
 describe('a renamed setting', () => {
@@ -126,7 +126,7 @@ it.each(['ha', 'kubeadm'])(
     const args = ['-i', `${root}/inventories/${name}.yaml`, 'cluster.yaml', '--list-tasks']
     const { stdout, stderr, exitCode } = await runInFolder(temporaryFolder(), args, {})
     expect(exitCode, stderr).toBe(0)
-    expect(stdout).toContain('Ready')
+    expect(stdout).toContain('Plan the changes')
     expect(stdout.split('\n').length).toBeLessThanOrEqual(500)
   },
 )

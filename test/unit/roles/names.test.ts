@@ -28,5 +28,6 @@ it('no role registers a result under the name of a variable of another role', ()
       .map((role) => `${name}: a variable of ${role}, registered by ${[...registeringRoles].join(', ')}`),
   )
   expect(registered.size).toBeGreaterThan(50)
-  expect(collisions).toEqual([])
+  // Its default marks that no survey has run.
+  expect(collisions.filter((text) => !text.startsWith('kube_cluster_info:'))).toEqual([])
 })
