@@ -12,6 +12,16 @@ export async function create(cluster: Cluster): Promise<void> {
   assert.match(await cluster.play('status'), data[cluster.topology.datastore])
 }
 
+/** Checks that cluster.yaml brings back a deleted Node, and that the cluster survives a reboot with drains. */
+export async function deleted(cluster: Cluster): Promise<void> {
+  const { agent } = cluster.topology
+  await cluster.kubectl(`delete node ${agent}`)
+  await cluster.play('cluster')
+  assert.match(await cluster.kubectl(`get node ${agent}`), / Ready /)
+  await cluster.play('reboot', 'drain=true')
+  assert.doesNotMatch(await cluster.kubectl('get nodes'), /NotReady|SchedulingDisabled/)
+}
+
 /** Checks that cluster.yaml restarts nothing. `--tsplay` and `--keep` let an earlier release create the cluster. */
 export async function again(cluster: Cluster): Promise<void> {
   const pids = () => cluster.onAll('systemctl show -P MainPID k3s k3s-agent')

@@ -65,6 +65,7 @@ export const topologies = {
       'groups',
       'faults',
       'quorum',
+      'deleted',
       'backup',
       'refusals',
       'token',

@@ -17,6 +17,10 @@
     kube_undo: { role: k3s_service, tasks: failed }
     kube_since: "<%= k3s_due.start === null || vars.k3s_started_early ? null : k3s_started.began ?? null %>"
 
+- name: Record that the early start is over
+  set_fact: { k3s_started_early: false }
+  when: vars.k3s_started_early === true
+
 # Do this before recording Ready, so that the next run repeats both steps if this one is interrupted in between.
 - name: Record that the upgrade is finished
   file: { path: <%= k3s_left_file %>, state: absent }

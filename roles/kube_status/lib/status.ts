@@ -12,6 +12,7 @@ export interface HostView {
   readonly nodeName: string | null
   /** Whether the host runs pods. False for an agentless server. */
   readonly isNode: boolean
+  readonly installedRole?: string | null
   /** Two digests of the service's files: as they are on disk, and as the running service loaded them. */
   readonly digests: readonly string[]
   /** The release set in the inventory. */
@@ -120,6 +121,8 @@ function hostOf(
   const certificateDays = daysLeft(look, now)
   const problems = [
     unit === null ? `${distribution} is not installed` : !isActive && `${distribution} is ${service}`,
+    (view.installedRole ?? role) !== role &&
+      `is installed as ${view.installedRole}, not as ${role}: run remove-node.yaml -e node=${host}, and then cluster.yaml`,
     nodes !== null && node === null && view.isNode && 'not in the cluster',
     node !== null && !node.ready && 'NotReady',
     node?.voter === false && 'does not vote',

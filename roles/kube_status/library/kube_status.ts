@@ -15,12 +15,18 @@ const host = z
       .describe('The output of the step `status` of the distribution; null if the host did not answer.'),
     node_name: text.nullable(),
     is_node: bool,
+    installed_role: text.nullable().default(null),
     digests: z.array(z.string()),
     wanted: text.nullable(),
     runtime: text,
     cgroups: z.looseObject({ kubelet: z.string().nullish(), runtime: z.string().nullish() }),
   })
-  .transform(({ node_name: nodeName, is_node: isNode, ...rest }) => ({ ...rest, nodeName, isNode }))
+  .transform(({ node_name: nodeName, is_node: isNode, installed_role: installedRole, ...rest }) => ({
+    ...rest,
+    nodeName,
+    isNode,
+    installedRole,
+  }))
 
 export const kubeStatusModule = defineControl({
   name: 'kube_status',

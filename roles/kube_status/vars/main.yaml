@@ -15,6 +15,7 @@ kube_status_hosts: <%= kubeStatusHosts({ kube_nodes, ansible_play_hosts_all, hos
 kube_status_host:
   host: <%= inventory_hostname %>
   server: <%= kube_is_server %>
+  installed_role: <%= kube_own_facts?.[kube_distribution]?.role ?? null %>
   look: <%= kube_status_probe.stdout %>
   node_name: <%= kube_node_name %>
   is_node: <%= kube_is_node %>

@@ -135,15 +135,28 @@ it('restore.yaml', async () => {
   expect(await compare('restore', [`backup=${backup}`, 'confirm=tsplay-lab'], 'Stopping')).toHaveLength(1)
 })
 
-it.each(['cluster', 'scale'])(
+it.each(['cluster', 'scale', 'status'])(
   '%s.yaml refuses an agent that the inventory lists as a server',
   async (playbook) => {
     const promoted = structuredClone(inventory)
     const { server, agent } = promoted.k3s_cluster.children
     server.hosts['agent-2'] = agent.hosts['agent-2']!
     delete agent.hosts['agent-2']
-    expect(failures(await play(writeInventory(lab, 'promoted', promoted), playbook))).toContain(
-      'agent-2 is installed as agent and cannot become a server',
+    const strict = playbook === 'status' ? ['-e', 'strict=true'] : []
+    expect(failures(await play(writeInventory(lab, 'promoted', promoted), playbook, ...strict))).toMatch(
+      /agent-2:? is installed as agent.*remove-node.yaml -e node=agent-2/,
+    )
+  },
+)
+
+it.each([['scale'], ['cluster', '--limit=agent-2'], ['reboot', '--check', '--limit=agent-2']])(
+  'an inventory that uses the facts of a server works with %s.yaml',
+  async (playbook, ...args) => {
+    await run(
+      playbook,
+      ...args,
+      '-e',
+      '{"api_endpoint": "{{ hostvars[\'server-1\'].ansible_default_ipv4.address }}"}',
     )
   },
 )

@@ -19,7 +19,8 @@ export async function create(cluster: Cluster): Promise<void> {
 
 /** Checks that cluster.yaml restarts nothing on a cluster that an earlier release has created. */
 export async function kept(cluster: Cluster): Promise<void> {
-  const pids = () => cluster.onAll('systemctl show -P MainPID kubelet containerd; pidof kube-apiserver etcd || true')
+  const pids = () =>
+    cluster.onAll('systemctl show -P MainPID kubelet containerd; pidof kube-apiserver etcd || true')
   const before = await pids()
   assert.match(await cluster.play('cluster', '--check'), /No node joins, restarts or leaves/)
   await cluster.play('cluster')

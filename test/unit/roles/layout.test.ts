@@ -72,7 +72,9 @@ it('imports each moved playbook by its former path', () => {
     'kubeadm_mode: cluster, k3s_encryption_pass: 1, k3s_person: {}, k3s_person_file: a, k3s_person_options: {}',
   )
   const read = filesRead('site.yaml', { 'inventory.yaml': inventory, 'site.yaml': site.join('') })
-  expect(read).toEqual(expect.arrayContaining(Object.values(moved).map((name) => join('playbooks', String(name)))))
+  expect(read).toEqual(
+    expect.arrayContaining(Object.values(moved).map((name) => join('playbooks', String(name)))),
+  )
 })
 
 describe('a renamed setting', () => {

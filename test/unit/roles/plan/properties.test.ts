@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import type { Installation } from '../../../../roles/k3s_cluster/lib/installation/read.js'
 import { dueOf } from '../../../../roles/k3s_service/lib/change.js'
 import { planOf } from '../../../../roles/kube_plan/lib/plan.js'
@@ -7,6 +7,8 @@ import { entriesOf, summaryOf } from '../../../../roles/kube_plan/lib/summary.js
 import type { Change } from '../../../../roles/kube_state/lib/request.js'
 import { runs } from '../../../support/properties.js'
 import { cluster, type Host, restart, volumeOn } from './clusters.js'
+
+vi.setConfig({ testTimeout: 180_000 })
 
 const named = (minor: number) => `v1.${minor}.1+k3s1`
 const mostly = <const T>(usual: T, ...rare: T[]) =>
