@@ -6,6 +6,11 @@
   k3s_start: { unit: <%= k3s_unit %>, timeout: <%= vars.k3s_start_timeout ?? 300 * cluster_timeout_factor %> }
   when: facts.k3s.role === 'server' && facts.k3s.service !== 'active'
   failed_when: false
+  register: k3s_started_together
+
+- name: Record the start for the plan
+  kube_plan_step: { action: start, note: 'all at once: etcd has no majority' }
+  when: ansible_check_mode && k3s_started_together.changed
 
 - name: Refresh the k3s facts
   setup: { gather_subset: ['!all', '!min', k3s], gather_timeout: <%= cluster_facts_timeout %> }

@@ -1,6 +1,5 @@
 # The node list from each server that responded. Also available in later plays.
-k3s_health_answers: >-
-  <%= k3sHealthAnswers({ k3s_servers, hostvars, k3s_health_outside: vars.k3s_health_outside }) %>
+k3s_health_answers: <%= k3sHealthAnswers({ k3s_servers, hostvars }) %>
 k3s_answering: <%= k3s_servers.filter(host => k3s_health_answers[host] !== undefined) %>
 # A server whose API responds, preferably this host.
 k3s_api_host: "<%= k3s_answering.includes(inventory_hostname) ? inventory_hostname : k3s_answering[0] ?? null %>"

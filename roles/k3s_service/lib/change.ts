@@ -23,6 +23,8 @@ export interface Found {
   readonly files: readonly string[]
   /** Whether the API answers, and lacks the node. */
   readonly unregistered: boolean
+  /** Whether the real run starts the service before the plan. Only check mode sets it. */
+  readonly started?: boolean
   /** What cgroup_driver has postponed: a `restart` of the runtime, or a change that stops the `pods`. */
   readonly runtime: 'restart' | 'pods' | null
 }
@@ -91,14 +93,14 @@ export function dueOf(found: Found, wanted: Wanted): Due {
   if (wanted.settings === null && !actual.managed && !upgrades)
     return { start: null, change: { ...base, action: 'none' } }
 
-  const isActive = actual.service === 'active'
+  const isActive = actual.service === 'active' || found.started === true
   const restarts =
     service.outdated ||
     (upgrades && actual.installed !== release.to) ||
     found.files.length > 0 ||
     runtime === 'pods' ||
     (isActive && found.unregistered)
-  if (!restarts && service.running) {
+  if (!restarts && (service.running || found.started)) {
     const ofRuntime = {
       action: 'restart',
       stops: 'service',

@@ -9,7 +9,7 @@ export const kubePlanStep = defineControl({
   name: 'kube_plan_step',
   doc: {
     summary: 'Record a step or changed settings for the plan of check mode',
-    description: 'For the roles that prepare a host, which run before the plan is made.',
+    description: 'For steps that come before the plan is made, such as the start of stopped servers.',
     examples: ['- kube_plan_step: { action: reboot }\n  when: ansible_check_mode'],
   },
   args: z.strictObject({

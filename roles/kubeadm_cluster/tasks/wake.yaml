@@ -15,6 +15,11 @@
   service: { name: kubelet, state: started, enabled: true }
   when: kubeadm_was_started && !facts.kubeadm.foreign && (vars.kubeadm_selected ?? ansible_play_hosts_all).includes(inventory_hostname)
   vars: { kubeadm_was_started: "<%= facts.kubeadm.state.joined !== undefined || (facts.kubeadm.holds_ports && facts.kubeadm.has_data) %>" }
+  register: kubeadm_woken
+
+- name: Record the start for the plan
+  kube_plan_step: { action: start, note: kubelet }
+  when: ansible_check_mode && kubeadm_woken.changed
 
 - include_role: { name: kube_survey, tasks_from: api }
   vars: { kubeadm_wait_for_api: <%= facts.kubeadm.state.joined !== undefined && !ansible_check_mode %> }

@@ -92,6 +92,12 @@ it('cluster.yaml with a stopped server and a new setting', async () => {
   expect(await compare('cluster')).toEqual(['server-3', 'server-1', 'server-2'])
 })
 
+it('cluster.yaml with all servers stopped and a new setting', async () => {
+  for (const server of servers) await sh(server, 'systemctl stop k3s')
+  vars.k3s_disable = ['traefik', 'servicelb']
+  expect(await compare('cluster')).toEqual([servers.join('+'), ...servers])
+})
+
 it('cluster.yaml with a deleted Node', async () => {
   await sh('server-1', 'k3s kubectl delete node agent-1')
   expect(await compare('cluster')).toEqual(['agent-1'])

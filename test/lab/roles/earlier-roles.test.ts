@@ -41,6 +41,7 @@ const nightlyCopies: readonly Copy[] = [
   ...eachRole('21e45395', ['cgroup_driver', 'k3s_agent', 'k3s_server', 'node_prep', 'preflight']),
   ...eachRole('198d1ad6', ['k3s_addons', 'k3s_distribution', 'k3s_server', 'k3s_service', 'kube_cluster']),
   ...eachRole('768b2395', ['firewall', 'container_runtime', 'cgroup_driver', 'node_prep']),
+  ...eachRole('768b2395', ['k3s_service', 'k3s_distribution', 'kube_distribution']),
   ['198d1ad6', ['roles/node_prep', 'roles/container_runtime']],
 ]
 
@@ -70,6 +71,12 @@ it.each(isNightly ? [...copies, ...nightlyCopies] : copies)(
     }
     if (!isNightly) return
     expect(Object.values(changes(await run()))).toEqual([0, 0])
+    const pid = () => k3sHosts(lab).sh('agent-1', 'systemctl show -P MainPID k3s-agent')
+    const before = await pid()
+    expect(
+      failures(await playWatched(inventory, playbook, ['-e', 'extra_agent_args=--debug'], { cwd })),
+    ).toBe('')
+    expect(await pid(), 'a new setting restarts the agent').not.toEqual(before)
     // The role k3s_token of 21e45395 is faulty: it does not restart the first server, which then rejects the new token.
     if (paths.includes('playbooks') && commit !== '21e45395')
       expect(failures(await playWatched(inventory, join(cwd, 'playbooks/token.yaml'), [], { cwd }))).toBe('')

@@ -39,6 +39,7 @@ k3s_found:
   release: <%= k3s_running %>
   files: <%= k3sOutdatedFiles(hostvars[inventory_hostname], vars.k3s_compared, k3s_release) %>
   unregistered: <%= k3s_is_node && kube_api_host !== null && kube_known_node === null %>
+  started: <%= ansible_check_mode && vars.k3s_started_together?.changed === true %>
   runtime: "<%= k3s_keeps_files ? null : vars.cgroup_postponed ?? null %>"
 k3s_wanted:
   host: <%= inventory_hostname %>
