@@ -7,5 +7,6 @@
   set_fact:
     kube_owner: <%= kubeOwner(inventory_hostname, kube_installation, kube_found_cluster) %>
     kube_keeps_settings: <%= vars.kube_configures === false %>
-    # The answer of the API is that of an earlier playbook.
+    # These are the results of an earlier playbook.
     kube_cluster_info: null
+    kube_plan: null

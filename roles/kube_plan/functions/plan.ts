@@ -13,7 +13,7 @@ import type { Turn } from '../lib/turns.js'
 /** The result of the module kube_plan. It has no batches if the task failed. */
 type Registered = Partial<Plan> & { readonly time?: number }
 
-type Planned = HostVars<{ kube_plan?: Registered; kube_plan_steps?: readonly Recorded[] }>
+type Planned = HostVars<{ kube_plan?: Registered | null; kube_plan_steps?: readonly Recorded[] }>
 
 function latestPlan(hosts: Hosts, hostvars: Planned): Registered {
   let latest: Registered = {}
@@ -32,13 +32,15 @@ export const kubeBatches = pure((phase: string, hosts: Hosts, hostvars: Planned)
 )
 
 /** Returns the turn of a host in a phase, or null. */
-export const kubeTurn = pure((plan: Registered | undefined, phase: string, host: string): Turn | null => {
-  for (const batch of plan?.batches ?? []) {
-    const turn = batch.phase === phase && batch.turns.find((each) => each.host === host)
-    if (turn) return turn
-  }
-  return null
-})
+export const kubeTurn = pure(
+  (plan: Registered | null | undefined, phase: string, host: string): Turn | null => {
+    for (const batch of plan?.batches ?? []) {
+      const turn = batch.phase === phase && batch.turns.find((each) => each.host === host)
+      if (turn) return turn
+    }
+    return null
+  },
+)
 
 /** Whether a plan has a step. */
 export const kubeHasSteps = pure(({ batches = [] }: Registered): boolean =>

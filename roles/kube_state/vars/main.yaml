@@ -17,7 +17,7 @@ kube_known_node: <%= kubeFindNode(kube_known_nodes, kube_node_name) %>
 kube_outside_servers: <%= kubeUnaskedServers(kube_api_servers, hostvars, ansible_play_batch) %>
 
 # The batches of the phase that the play executes, for `serial`, and their hosts.
-kube_phase_batches: <%= kubeBatches(kube_phase, kube_nodes, hostvars) %>
+kube_phase_batches: <%= kubeBatches(kube_phase, groups.all, hostvars) %>
 kube_phase_hosts: <%= kube_phase_batches.flat() %>
 # The turn of this host in that phase. A play without a phase plans each node alone.
 kube_planned_turn: "<%= kube_phase === null ? null : kubeTurn(vars.kube_plan, kube_phase, inventory_hostname) %>"

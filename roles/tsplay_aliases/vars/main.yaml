@@ -22,5 +22,5 @@ k3s_answering: <%= kube_answering %>
 kubeadm_answers: <%= kube_answers %>
 kubeadm_answering: <%= kube_answering %>
 # The steps of kubeadm, with the batches of the plan.
-kubeadm_steps: <%= kubeadmFormerSteps(kube_nodes, hostvars) %>
+kubeadm_steps: <%= kubeadmFormerSteps(groups.all, hostvars) %>
 kubeadm_runtime_turns: <%= kubeadmFormerRuntimeTurns(kube_spec, kube_state, hostvars) %>

@@ -61,9 +61,10 @@ async function compare(
   )
   await run(playbook, ...args)
   const journal = await logged(event, since)
+  const whole = journal.join()
   for (const { nodes, conditional } of steps) {
     const due = conditional ? nodes.filter((node) => journal.slice(0, nodes.length).includes(node)) : nodes
-    expect(journal.splice(0, due.length).sort()).toEqual(due.toSorted())
+    expect(journal.splice(0, due.length).sort(), whole).toEqual(due.toSorted())
   }
   expect(journal, 'events outside the plan').toEqual([])
   return steps.map(({ nodes }) => nodes.join('+'))
@@ -158,12 +159,8 @@ it.each(['cluster', 'scale', 'status'])(
 it.each([['scale'], ['cluster', '--limit=agent-2'], ['reboot', '--check', '--limit=agent-2']])(
   'an inventory that uses the facts of a server works with %s.yaml',
   async (playbook, ...args) => {
-    await run(
-      playbook,
-      ...args,
-      '-e',
-      '{"api_endpoint": "{{ hostvars[\'server-1\'].ansible_default_ipv4.address }}"}',
-    )
+    vars.api_endpoint = "{{ hostvars['server-1'].ansible_default_ipv4.address }}"
+    await run(playbook, ...args)
   },
 )
 

@@ -137,6 +137,17 @@ describe('the plan lists exactly the nodes that the run restarts, and hides secr
   })
 })
 
+it('only waits for a node that an interrupted run has started', async () => {
+  await sh('agent-1', "sed -i 's/^ready$/started/' /etc/rancher/k3s/.tsplay-loaded")
+  const before = await k3sPids()
+  expect(stepsOf(await run('cluster', '--check'))).toEqual(['wait agent-1'])
+  await run('cluster')
+  expect([await k3sPids(), await sh('agent-1', 'tail -n 1 /etc/rancher/k3s/.tsplay-loaded')]).toEqual([
+    before,
+    'ready',
+  ])
+})
+
 it('--diff shows config.yaml, with the token masked', async () => {
   const { output } = await run('cluster', '--check', '--diff', '-e', '{"agent_config_yaml": "debug: false"}')
   expect(output).toMatch(/"before":"[^"]*token: \*\*\*[^"]*debug: true[^"]*","after":"[^"]*debug: false/)

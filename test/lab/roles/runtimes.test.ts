@@ -172,9 +172,8 @@ describe('distribution runtimes', () => {
     expect(await expectRefusal(inventoryOf('v1.33.10+k3s1', cgroupfs))).toMatch(
       /driver of docker would change while k3s runs.*set cgroup_driver_drain: true to drain the node first/,
     )
-    expect(await expectRefusal(inventoryOf('v1.33.10+k3s1', cgroupfs), ...drain)).toMatch(
-      /driver of docker would change, and for this, the node must be drained.*run the playbook with --limit agent-1, then/,
-    )
+    const planned = await play(inventoryOf('v1.33.10+k3s1', cgroupfs), 'cluster', '--check', ...drain)
+    expect(planned.output).toMatch(/1\. drain agent-1.*2\. restart agent-1/)
   })
 
   it('refuse a runtime change while pods are running, before installing anything', async () => {
@@ -199,20 +198,20 @@ describe('distribution runtimes', () => {
     await kubectl('apply -f /tmp/busy.yaml')
     await expect.poll(pods, { timeout: 20_000 }).toMatch(/Running.* agent-1 /)
     const change = (docker: Record<string, unknown>) =>
-      play(inventoryOf('v1.33.10+k3s1', docker), 'cluster', '--limit', 'agent-1', ...drain)
+      play(inventoryOf('v1.33.10+k3s1', docker), 'cluster', ...drain)
     const changed = await change(cgroupfs)
     expect(failures(changed)).toBe('')
     const order = changed.events.flatMap((event) =>
       event.type === 'host_finished' && event.result.status === 'changed' ? [event.task.name] : [],
     )
-    expect(
-      order.filter((name) => /^(Drain the node|Stop the service|Restart Docker|Start k3s)$/.test(name)),
-    ).toEqual(['Drain the node', 'Stop the service', 'Restart Docker', 'Start k3s'])
+    expect(order.filter((name) => /^(Drain the node|Stop k3s|Restart Docker|Start k3s)$/.test(name))).toEqual(
+      ['Drain the node', 'Stop k3s', 'Restart Docker', 'Start k3s'],
+    )
     expect(await pods()).not.toMatch(/ agent-1 /)
     const driver = () => lab.exec('agent-1', "sudo docker info -f '{{.CgroupDriver}}'")
     expect((await driver()).stdout.trim()).toBe('cgroupfs')
     expect(await kubectl('get nodes --no-headers')).toMatch(/^agent-1 +Ready /m)
-    expect(changes(await change(cgroupfs))).toEqual({ 'agent-1': 0 })
+    expect(changes(await change(cgroupfs))).toMatchObject({ 'agent-1': 0 })
     expect(failures(await change({}))).toBe('')
     expect((await driver()).stdout.trim()).toBe('systemd')
     expect(await kubectl('get nodes --no-headers')).not.toContain('SchedulingDisabled')
