@@ -48,6 +48,7 @@ const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
   k3s_docker_cluster: [{ cluster: { name: 'x', image: 'x:1' } }],
   node_conformance_host: [{}],
   k3s_key_check: [{ binaries: ['/bin/true'], role: 'server', keys: ['x'] }],
+  k3s_file_state: [{ src: 'one', dest: '$DIR/g' }],
   k3s_log: [{ unit: 'x' }],
   k3s_service_state: [
     {
@@ -60,6 +61,7 @@ const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
   k8s_wait: [{ api: true }, { node: 'x', version: 'x' }],
   kubeadm_cluster_info: [{}],
   kube_installation: [{}],
+  kube_held_pods: [{}],
   kube_volumes: [{}],
   k3s_user_kubeconfig: [{ admin: 'x', state: 'absent' }],
   kubeadm_cluster_settings: [{ kubectl: '/bin/false', bin: '/bin' }],
@@ -192,6 +194,7 @@ export const executedArguments: Readonly<Record<string, string>> = {
   'helm_repository.binary_path': 'the same',
   'k8s_node.kubectl': 'the same',
   'k8s_wait.kubectl': 'the same',
+  'kube_held_pods.kubectl': 'the same',
   'kube_volumes.kubectl': 'the same',
   'kubeadm_cluster_info.kubectl': 'the same',
   'kubeadm_cluster_settings.kubectl': 'the same',

@@ -15,8 +15,11 @@
   register: kube_rebooted
 
 - name: Decide whether the host reboots
-  set_fact:
-    kube_reboot_change: >-
-      <%= kubeRebootChange(inventory_hostname, kube_known_node, {
-        installed: kube_installed.role !== null, rebooted: kube_rebooted.stdout !== '', due: facts.uptime_s >= min_uptime, updates: kube_updates, drain
-      }) %>
+  set_fact: { kube_reboot_change: "<%= kubeRebootChange(inventory_hostname, kube_known_node, kube_reboot_found) %>" }
+  vars:
+    kube_reboot_found:
+      installed: <%= kube_installed.role !== null %>
+      rebooted: <%= kube_rebooted.stdout !== '' %>
+      due: <%= facts.uptime_s >= min_uptime %>
+      updates: <%= kube_updates %>
+      drain: <%= drain %>

@@ -5,7 +5,7 @@ import type { LeavingNode } from '../lib/leaving.js'
 
 interface Options {
   /** The result of kube_scale_plan, if the playbook scales. */
-  readonly scale: { readonly stay: Hosts; readonly idle: Hosts } | undefined
+  readonly scale: { readonly stay: Hosts; readonly idle: Hosts } | null
   /** The phases that come before the removal. */
   readonly earlier: readonly Phase[]
   readonly wipes: boolean
@@ -41,6 +41,6 @@ export const kubeRemovalRequest = pure(
       { name: 'leave', changes: leaving },
       { name: 'wipe', changes: wiped.map((host) => ({ host, action: 'wipe' })) },
     ]
-    return { phases, force, beforeJoins, converges: scale !== undefined }
+    return { phases, force, beforeJoins, converges: scale !== null }
   },
 )

@@ -11,12 +11,14 @@
 
 # replace.yaml plans the removal before and after the joins. Check mode has joined nothing by then.
 - name: List the changes of the removal
-  set_fact:
-    kube_removal_request: >-
-      <%= kubeRemovalRequest(kube_removal.leave, hostvars, {
-        scale: vars.kube_scale, earlier: ansible_check_mode ? kube_join_phases : [], wipes: kube_remove_wipes, force: cluster_remove_force,
-        beforeJoins: vars.kube_replacement !== undefined && (vars.kube_scale === undefined || ansible_check_mode)
-      }) %>
+  set_fact: { kube_removal_request: "<%= kubeRemovalRequest(kube_removal.leave, hostvars, kube_removal_options) %>" }
+  vars:
+    kube_removal_options:
+      scale: <%= vars.kube_scale ?? null %>
+      earlier: "<%= ansible_check_mode ? kube_join_phases : [] %>"
+      wipes: <%= kube_remove_wipes %>
+      force: <%= cluster_remove_force %>
+      beforeJoins: <%= vars.kube_replacement !== undefined && (vars.kube_scale === undefined || ansible_check_mode) %>
   run_once: true
 
 - import_role: { name: kube_plan, tasks_from: make }

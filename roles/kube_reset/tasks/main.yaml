@@ -23,11 +23,11 @@
 
 - import_role: { name: kube_plan, tasks_from: make }
   vars:
-    kube_request: >-
-      <%= kubeResetRequest(kube_state, ansible_play_hosts_all, hostvars, {
-        foreign: kube_foreign_nodes, externalDatabase: Boolean(vars.ansible_limit) && vars.kube_external_database,
-        force: toBool(vars.kube_reset_force ?? vars.force ?? false)
-      }) %>
+    kube_request: <%= kubeResetRequest(kube_state, ansible_play_hosts_all, hostvars, kube_reset_options) %>
+    kube_reset_options:
+      foreign: <%= kube_foreign_nodes %>
+      externalDatabase: <%= Boolean(vars.ansible_limit) && vars.kube_external_database === true %>
+      force: <%= toBool(vars.kube_reset_force ?? vars.force ?? false) %>
 
 - name: Name the volumes of the hosts
   set_fact: { kube_reset_volumes: "<%= kubeResetVolumes(kube_state, ansible_play_hosts_all, hostvars, kube_volume_list.volumes) %>" }

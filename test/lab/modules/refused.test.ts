@@ -167,7 +167,7 @@ const unlisted: Readonly<Record<string, string>> = {
     'k3s_user_kubeconfig',
   ]),
   ...exempt('only reads, and tells what is there', [
-    ...['inspect', 'k3s_key_check', 'kube_installation'],
+    ...['inspect', 'k3s_file_state', 'kube_held_pods', 'k3s_key_check', 'kube_installation'],
     ...['kubeadm_cluster_settings', 'kubeadm_node_settings', 'kubeadm_setting_changes'],
     ...['find', 'stat', 'ping', 'setup', 'package_facts', 'service_facts', 'k3s_log', 'wait_for_connection'],
   ]),

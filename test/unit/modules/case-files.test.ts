@@ -26,6 +26,7 @@ const testedElsewhere: Readonly<Record<string, readonly [why: string, test: stri
   ),
   kube_installation: ['the paths of a node', 'test/lab/modules/installation.test.ts'],
   k3s_user_kubeconfig: ['the home of a user', 'test/lab/modules/installation.test.ts'],
+  kube_held_pods: ['a cluster', 'test/unit/roles/kubernetes/volumes.test.ts'],
   kube_volumes: ['a cluster', 'test/unit/roles/kubernetes/volumes.test.ts'],
   k3s_docker_cluster: ['Docker', 'test/lab/modules/docker.test.ts'],
   k3s_docker_remove: ['Docker', 'test/lab/modules/docker.test.ts'],

@@ -76,3 +76,26 @@ test('kube_volumes counts the replicas of Longhorn on Ready nodes', async () => 
     expect.objectContaining({ claim: 'shop/media', kind: 'longhorn', nodes: ['a', 'b'], keepers: ['b'] }),
   )
 })
+
+test.each(shellNames)('kube_held_pods finds a bare pod and its used-up budget, under %s', async (shell) => {
+  const metadata = { name: 'db', namespace: 'default', labels: { app: 'db' } }
+  await apply(
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default', namespace: 'default' } },
+    {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata,
+      spec: { nodeName: 'a', containers: [{ name: 'db', image: 'db' }] },
+    },
+    {
+      apiVersion: 'policy/v1',
+      kind: 'PodDisruptionBudget',
+      metadata,
+      spec: { minAvailable: 1, selector: { matchLabels: { app: 'db' } } },
+    },
+  )
+  await setStatus('pod/db', { phase: 'Running' })
+  expect((await run('kube_held_pods', { kubectl: 'kubectl' }, { shell })).fields).toEqual({
+    pods: [{ node: 'a', name: 'default/db', controlled: false, budgets: [expect.stringMatching(/db$/)] }],
+  })
+})
