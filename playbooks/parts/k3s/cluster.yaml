@@ -37,9 +37,10 @@
   tasks:
     - import_role: { name: k3s_upgrade, tasks_from: save }
 
+# Every node has a turn in these two phases. With fixed hosts, the variables of the roles are checked before connecting.
 - name: Install the servers, one at a time
   vars: { kube_phase: k3s-servers }
-  hosts: <%= kube_phase_hosts %>
+  hosts: <%= k3s_servers %>
   serial: <%= kube_phase_batches %>
   become: true
   any_errors_fatal: true
@@ -47,7 +48,7 @@
 
 - name: Install the agents in batches
   vars: { kube_phase: k3s-agents }
-  hosts: <%= kube_phase_hosts %>
+  hosts: <%= k3s_agents %>
   serial: <%= kube_phase_batches %>
   become: true
   any_errors_fatal: true

@@ -1,5 +1,5 @@
 argument_specs:
-  main:
+  main: &main
     short_description: Stops, starts, restarts and reboots nodes so that etcd keeps its majority.
     options:
       power: { type: str, choices: [stopped, started, restarted, rebooted], description: 'The state of k3s, or of the host. Required.' }
@@ -12,3 +12,4 @@ argument_specs:
       cluster_drain_timeout: { type: int, description: 'Time limit for draining a node, in seconds. Default: the timeout of cluster_drain, or 300.' }
       cluster_reboot_timeout: { type: int, default: 600, description: 'Time limit until the host is available again, in seconds.' }
       k3s_spare_timeout: { type: int, default: 180, description: Seconds to wait until all other members of etcd work. }
+  plan: *main

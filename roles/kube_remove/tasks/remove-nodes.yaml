@@ -61,6 +61,10 @@
         kube_not_removed: <%= kube_not_removed_reasons %>
       run_once: true
 
+    - name: Forget the answer of a removed server
+      set_fact: { kube_cluster_info: { answered: false } }
+      when: kube_leaving_node?.server === true && kube_removed_names.includes(kube_leaving_node.name)
+
     - name: Stop the service after its etcd member is removed
       script: service.sh stop <%= kube_units.map(quote).join(' ') %>
       when: "!kube_removal.stop_first && kube_leaving_host_known && kube_removed_names.includes(kube_leaving_node.name)"

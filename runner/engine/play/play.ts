@@ -131,7 +131,11 @@ function batchesOf(
     // With lists, and in Ansible, a host that failed in an earlier play keeps its place in a batch.
     const batches =
       'lists' in serial
-        ? listedBatches(names, serial.lists, play.serial[0]!)
+        ? listedBatches(
+            active.map(({ name }) => name),
+            serial.lists,
+            play.serial[0]!,
+          )
         : splitIntoBatches(names, serial.sizes)
     return batches.map((each) => activeHosts(run, each)).filter((each) => each.length > 0)
   } catch (error) {

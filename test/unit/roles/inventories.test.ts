@@ -41,7 +41,7 @@ describe('a host in both the server and the agent group', () => {
   it('is excluded from agent plays', async () => {
     const inventory = 'server: { hosts: { s1: } }\nagent: { hosts: { a1: , s1: } }'
     const { stdout } = await listHosts('stop.yaml', inventory)
-    expect(stdout.slice(stdout.indexOf('Stop the agents')).match(/\bs1\b/g)).toHaveLength(1)
+    expect(stdout.slice(stdout.indexOf('Plan the stop')).match(/\bs1\b/g)).toHaveLength(1)
   })
 })
 
