@@ -100,8 +100,8 @@ describe('in a running cluster', () => {
     const vars = { ...changed, cgroup_driver: 'cgroupfs', cgroup_driver_drain: true }
     await sh('server-3', 'systemctl stop k3s')
     const [before] = await pids('k3s')
-    const refused = await cluster({ ...vars, k3s_spare_timeout: 1 }, '--limit', 'server-1')
-    expect(failures(refused)).toContain('Wait until the other etcd members are healthy on server-1')
+    const refused = await cluster(vars, '--limit', 'server-1')
+    expect(failures(refused)).toContain('server-1 cannot be stopped now: etcd also needs server-3')
     expect((await pids('k3s'))[0]).toBe(before)
     await sh('server-3', 'systemctl start k3s')
     expect(failures(await cluster(vars, '--limit', 'server-1'))).toBe('')
