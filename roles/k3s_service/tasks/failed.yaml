@@ -5,7 +5,7 @@
   register: k3s_log_errors
 
 - include_role: { name: k3s_upgrade, tasks_from: rollback }
-  when: k3s_upgrade_rollback && k3s_changes_release && (vars.k3s_forgotten !== undefined || k3s_due.start === null)
+  when: k3s_upgrade_rollback && k3s_changes_release && (vars.k3s_forgotten !== undefined || vars.k3s_due?.start === null)
 
 - name: Start k3s again after the database backup
   service: { name: <%= k3s_unit %>, state: started, timeout: <%= k3s_start_timeout %> }
