@@ -8,7 +8,8 @@
   roles: [k3s_cluster]
   tasks:
     - include_role: { name: kube_survey, tasks_from: require-answer }
-      vars: { kube_answer_needed: ', so the kubeconfig would not work' }
+      # The tasks below run on a server of this run, so the answers of other servers do not count.
+      vars: { kube_answer_needed: ', so the kubeconfig would not work', kube_outside_info: null }
 
     - include_role: { name: kube_kubeconfig }
       when: inventory_hostname === kube_answering[0] && vars.k3s_person === undefined

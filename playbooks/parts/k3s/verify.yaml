@@ -9,7 +9,8 @@
   roles: [k3s_cluster]
   tasks:
     - include_role: { name: kube_survey, tasks_from: require-answer }
-      vars: { kube_answer_needed: ', so the network cannot be tested' }
+      # The tasks below run on a server of this run, so the answers of other servers do not count.
+      vars: { kube_answer_needed: ', so the network cannot be tested', kube_outside_info: null }
 
     - name: Test the nodes and the network
       include_role: { name: kube_verify }
