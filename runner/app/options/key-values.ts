@@ -1,18 +1,10 @@
+import { controlEscapes } from '../../syntax/escapes.js'
+
 /** Matches one `key=value` word. Quoted strings and `{{ … }}` may contain spaces. */
 const word =
   /(?:\{\{[\s\S]*?\}\}|\{%[\s\S]*?%\}|"(?:\\"|[^"\\]|\\(?!"))*"|'(?:\\'|[^'\\]|\\(?!'))*'|\\["']|[^\s"'])+/g
 
 const escaped = /\\(?:U([\da-fA-F]{8})|u([\da-fA-F]{4})|x([\da-fA-F]{2})|([0-7]{1,3})|([\\'"abfnrtv]))/g
-
-const escapeCharacters: Readonly<Record<string, string>> = {
-  a: '\u0007',
-  b: '\b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-  v: '\v',
-}
 
 /**
  * Parses `a=1 b="two words"` like Ansible's `parse_kv`. It expands Python backslash escapes, then strips the quotes around
@@ -34,7 +26,7 @@ export function readKeyValues(text: string): [string, string][] | undefined {
 
 function decodeEscapes(text: string): string {
   return text.replaceAll(escaped, (_, long, short, byte, octal, letter) => {
-    if (letter !== undefined) return escapeCharacters[letter] ?? letter
+    if (letter !== undefined) return controlEscapes[letter] ?? letter
     const hexadecimal = long ?? short ?? byte
     return String.fromCodePoint(hexadecimal ? Number.parseInt(hexadecimal, 16) : Number.parseInt(octal, 8))
   })

@@ -124,20 +124,17 @@ function batchesOf(
   names: readonly string[],
   scope: Scope,
 ): HostRun[][] | undefined {
+  const hostsOf = (batches: readonly string[][]): HostRun[][] =>
+    batches.map((each) => activeHosts(run, each)).filter((each) => each.length > 0)
   try {
     const serial = readSerial(play.serial, names.length, scope)
-    if ('sizes' in serial && (!isJinja(play.span.file) || run.shard))
-      return splitIntoBatches(active, serial.sizes)
-    // With lists, and in Ansible, a host that failed in an earlier play keeps its place in a batch.
-    const batches =
-      'lists' in serial
-        ? listedBatches(
-            active.map(({ name }) => name),
-            serial.lists,
-            play.serial[0]!,
-          )
-        : splitIntoBatches(names, serial.sizes)
-    return batches.map((each) => activeHosts(run, each)).filter((each) => each.length > 0)
+    if ('lists' in serial) {
+      const activeNames = active.map(({ name }) => name)
+      return hostsOf(listedBatches(activeNames, serial.lists, play.serial[0]!))
+    }
+    if (!isJinja(play.span.file) || run.shard) return splitIntoBatches(active, serial.sizes)
+    // In Ansible, a host that failed in an earlier play keeps its place in a batch.
+    return hostsOf(splitIntoBatches(names, serial.sizes))
   } catch (error) {
     failHosts(run, active, error)
     return undefined

@@ -1,4 +1,5 @@
 import { isJinja } from '../../expression/index.js'
+import { controlEscapes } from '../../syntax/escapes.js'
 import type { MappingEntry, ScalarNode } from '../../syntax/node.js'
 import { resolvePlain } from '../../syntax/scalars.js'
 
@@ -61,16 +62,6 @@ function wordNode(raw: string, node: ScalarNode): ScalarNode {
   return { ...node, value: text === raw && !isJinja(node.span.file) ? resolvePlain(raw).value : text, raw }
 }
 
-const escapes: Readonly<Record<string, string>> = {
-  a: '\x07',
-  b: '\b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-  v: '\v',
-}
-
 /** Unquotes a value. In Jinja files it also expands escapes, so `content="a\n"` ends with a newline, as in Ansible. */
 function wordText(raw: string, { span }: ScalarNode): string {
   const text = unquoted(raw)
@@ -78,7 +69,9 @@ function wordText(raw: string, { span }: ScalarNode): string {
     ? text.replace(
         /\\(?:([\\'"abfnrtv])|x([\da-fA-F]{2})|u([\da-fA-F]{4}))/g,
         (_, sign?: string, x?: string, u?: string) =>
-          sign === undefined ? String.fromCharCode(Number.parseInt(x ?? u!, 16)) : (escapes[sign] ?? sign),
+          sign === undefined
+            ? String.fromCharCode(Number.parseInt(x ?? u!, 16))
+            : (controlEscapes[sign] ?? sign),
       )
     : text
 }

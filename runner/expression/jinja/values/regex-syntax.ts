@@ -1,3 +1,5 @@
+import { controlEscapes } from '../../../syntax/escapes.js'
+
 /**
  * Translates a pattern of Python's `re` into a JavaScript pattern with the flag `u`. Groups keep their numbers.
  * @param flags any of Python's `a`, `i`, `m`, `s` and `x`
@@ -9,17 +11,6 @@ export function translatePattern(text: string, flags: string): { source: string;
   // A flag such as `(?i)` also applies to the text before it.
   if (translator.globalFlags !== flags) return translatePattern(text, translator.globalFlags)
   return { source, flags: translator.foldsReferences ? 'iu' : 'u' }
-}
-
-/** The escapes of control characters, in patterns and in replacements. */
-export const controlEscapes: Readonly<Record<string, string>> = {
-  a: '\x07',
-  b: '\b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-  v: '\v',
 }
 
 /** The contents of `\d`, `\s` and `\w`: for ASCII, and for Unicode. */

@@ -1,4 +1,5 @@
-import { controlEscapes, translatePattern } from './regex-syntax.js'
+import { controlEscapes } from '../../../syntax/escapes.js'
+import { translatePattern } from './regex-syntax.js'
 import { toText } from './text.js'
 import { fail } from './values.js'
 
