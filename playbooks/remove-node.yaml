@@ -43,48 +43,7 @@
     - import_role: { name: kube_ownership, tasks_from: require }
       when: kube_staying.includes(inventory_hostname)
 
-- name: Check the host to remove
-  hosts: <%= kube_leaving %>
-  become: true
-  gather_facts: false
-  any_errors_fatal: true
-  tasks:
-    - import_role: { name: kube_remove, tasks_from: check-host }
-
-- name: Point the remaining nodes at another server
-  hosts: <%= kube_staying %>
-  become: true
-  gather_facts: false
-  tasks:
-    - import_role: { name: kube_distribution, tasks_from: update-server-url }
-      when: kube_removal.leave[0].server
-
-- name: Remove the node from the cluster
-  hosts: <%= kube_hosts %>
-  become: true
-  gather_facts: false
-  any_errors_fatal: true
-  tasks:
-    - import_role: { name: kube_remove, tasks_from: remove-nodes }
-
-    - import_role: { name: kube_remove, tasks_from: check-removed }
-
-- name: Update the firewalls of the remaining nodes
-  hosts: <%= kube_staying %>
-  become: true
-  gather_facts: false
-  tasks:
-    - import_role: { name: kube_remove, tasks_from: update-firewall }
-
-- name: Uninstall Kubernetes from the host
-  hosts: <%= kube_leaving %>
-  become: true
-  gather_facts: false
-  tasks:
-    - import_role: { name: kube_distribution, tasks_from: wipe }
-      when: kube_leaving_facts.unreachable !== true
-
-- import_playbook: parts/<%= kube_distribution %>/routes.yaml
+- import_playbook: parts/shared/removal.yaml
 
 - name: Show the result
   hosts: <%= kube_hosts %>

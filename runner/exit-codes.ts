@@ -17,7 +17,7 @@ export const exitMeanings: Readonly<Record<ExitCode, string>> = {
   0: 'success',
   1: 'an error in files or options; no host was changed',
   2: 'a task failed on a host',
-  3: 'something would change (with --check --fail-on-change)',
+  3: 'something would change (--check --fail-on-change; apply without a yes)',
   4: 'a host was unreachable',
   5: 'another run has locked a host',
   6: 'no host matched',

@@ -42,6 +42,7 @@ export function createRun(plan: Plan, options: AppOptions, context: ProcessConte
       check: options.check,
       diff: options.diff,
       failOnChange: options.failOnChange,
+      locksFirst: options.locksFirst,
       forks: options.forks,
       limit: options.limit,
       shard: options.shard,

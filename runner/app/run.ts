@@ -5,7 +5,7 @@ import { playHosts } from '../engine/play/play.js'
 import { executeRun } from '../engine/run.js'
 import { hostsIn } from '../engine/shard/split.js'
 import { type Diagnostic, formatDiagnostic, InputError, usage } from '../errors.js'
-import type { Emit } from '../events.js'
+import type { Emit, Reporter } from '../events.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { clearPasswordHashes } from '../expression/jinja/library/password-hash.js'
 import { isJinja } from '../expression/language.js'
@@ -23,24 +23,24 @@ import { createPython, type Python } from '../python/index.js'
 import { createJournal } from '../report/journal.js'
 import { createJsonlReporter, diagnosticEvent } from '../report/jsonl.js'
 import { createRedactingEmit } from '../report/redact-events.js'
-import { createRedactor } from '../secrets/redact.js'
+import { createRedactor, type Redactor } from '../secrets/redact.js'
 import type { Keyring } from '../secrets/vault/keyring.js'
 import { diskFiles, type Files } from '../syntax/files.js'
 import { createTransport } from '../transport/index.js'
-import { connectionsFor } from './connect.js'
 import { createRun } from './create-run.js'
+import { createLogins, type Logins } from './logins.js'
 import { nextCommand } from './next-command.js'
 import { withExtraVars } from './options/extra-vars.js'
 import type { AppOptions } from './options/options.js'
 import { readKeyring } from './options/vault-keys.js'
 import { createReporter, journalOf, openLog, openReports, openRunJournal } from './outputs.js'
-import { readPasswords } from './passwords.js'
 import type { ProcessContext } from './process-context.js'
 import { askTerminal, createAsk } from './prompt.js'
 import { pythonNotice } from './python-notice.js'
 import { resumeMessage } from './resume/find.js'
 import { prepareResume } from './resume/record.js'
 import { type WatchedFiles, watchFiles } from './resume/watch-files.js'
+import type { Loaded } from './review.js'
 
 export type { ProcessContext } from './process-context.js'
 
@@ -79,13 +79,13 @@ async function loadAndRun(originalOptions: AppOptions, context: ProcessContext):
   const read = new Map<string, string>()
   const disk = context.files ?? diskFiles()
   const { files, watch } = watchFiles(
-    vaultedFiles(originalOptions.on ? recordingFiles(disk, read) : disk, keyring),
+    vaultedFiles(originalOptions.on || originalOptions.review ? recordingFiles(disk, read) : disk, keyring),
   )
   const python = createPython({ ...originalOptions.ansible, cwd: context.cwd, files })
   try {
     return await planAndRun(
       withExtraVars(originalOptions, files),
-      { files, watch, keyring, python, read, originalOptions },
+      { files, disk, watch, keyring, python, read, originalOptions },
       context,
     )
   } finally {
@@ -105,6 +105,8 @@ function recordingFiles(files: Files, texts: Map<string, string>): Files {
 
 /** The services that a run loads its input with. */
 interface Sources extends WatchedFiles {
+  /** The files as they are stored, without decryption. */
+  readonly disk: Files
   readonly keyring: Keyring
   readonly python: Python
   /** The contents of the files that were read. `--on kubernetes` sends them, and the options from before `-e` was parsed. */
@@ -143,7 +145,34 @@ async function planAndRun(options: AppOptions, sources: Sources, context: Proces
     context.stdout.write(listing(plan, options, context, files))
     return exitCodes.ok
   }
-  return execute(plan, sources, options, context)
+  return executeAll(plan, sources, options, context)
+}
+
+/** Executes the plan once, or as often as a review needs. */
+async function executeAll(
+  plan: Plan,
+  sources: Sources,
+  options: AppOptions,
+  context: ProcessContext,
+): Promise<ExitCode> {
+  const redactor = createRedactor([...plan.inventory.hosts.keys(), ...plan.inventory.groups.keys()])
+  sources.keyring.onReveal(({ values, isFile }) =>
+    isFile ? redactor.addOutput(values) : redactor.add(values),
+  )
+  const logins = createLogins(options, context)
+  const { disk, read } = sources
+  const loaded: Loaded = {
+    run: (each, itsContext, observer) =>
+      execute(plan, sources, each, itsContext, { logins, redactor, observer }),
+    editedFiles: () =>
+      [...read].flatMap(([path, text]) => (disk.isFile(path) && disk.read(path)?.text !== text ? path : [])),
+  }
+  try {
+    if (!options.review) return await loaded.run(options, context)
+    return await (await import('./review.js')).runReviewed(loaded, options, context)
+  } finally {
+    await logins.close()
+  }
 }
 
 /** True if all plays target the controller, or if an Ansible playbook starts there and so may add hosts itself. */
@@ -185,6 +214,7 @@ async function execute(
   { files, watch, keyring, python, read, originalOptions }: Sources,
   options: AppOptions,
   context: ProcessContext,
+  { logins, redactor, observer }: { logins: Logins; redactor: Redactor; observer: Reporter | undefined },
 ): Promise<ExitCode> {
   const folder = options.printManifests ? undefined : journalOf(options, context)
   const {
@@ -197,22 +227,14 @@ async function execute(
     ? []
     : [...(await openReports(options, context)), ...openLog(options, context)]
   const ask = createAsk(context, reporter, context.ask ?? askTerminal)
-  const passwords = await readPasswords(options, ask)
-  if (
-    options.hostKeyPolicy === 'off' ||
-    (!options.hostKeyPolicy && options.ansible?.checksHostKeys === false)
-  )
-    context.stderr.write(
-      'warning: host key checking is off: any machine that answers is accepted as the host\n',
-    )
-  const { inventory } = plan
-  const redactor = createRedactor([...inventory.hosts.keys(), ...inventory.groups.keys()])
-  keyring.onReveal(({ values, isFile }) => (isFile ? redactor.addOutput(values) : redactor.add(values)))
+  const warn = (text: string): void => emit({ type: 'message', level: 'warning', text })
+  const { passwords, connections } = await logins.open({ ask, warn })
   const journal = openRunJournal(folder, context)
   const record = openResumeRecord(journal?.run)
   const emitRedacted = createRedactingEmit(redactor, [
     reporter,
     ...reports,
+    ...(observer ? [observer] : []),
     ...(journal ? [createJournal(journal.write)] : []),
     ...(record ? [record] : []),
   ])
@@ -225,8 +247,6 @@ async function execute(
           }
         : event,
     )
-  const warn = (text: string): void => emit({ type: 'message', level: 'warning', text })
-  const connections = await connectionsFor(options, { ask, warn }, context.abort)
   const run = createRun(plan, { ...options, limit }, context, {
     ask,
     redactor,
@@ -249,7 +269,6 @@ async function execute(
     saveFacts?.()
     run.store.close()
     clearPasswordHashes()
-    await connections.close()
     await reporter.close?.()
     for (const report of reports) await report.close?.()
     journal?.close()

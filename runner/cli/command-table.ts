@@ -1,5 +1,6 @@
 /** The subcommands, each with its synopsis and summary. The help, shell completion and man page are generated from this. */
 export const commandTable = {
+  apply: ['-i INVENTORY [--yes] [--prune]', 'show the plan, ask, and make the cluster match the inventory'],
   adhoc: ['PATTERN -i INVENTORY [-m MODULE] [-a ARGS]', 'run one task'],
   inventory: ['-i INVENTORY --list | --graph | --host HOST', 'show hosts, groups and variables'],
   explain: [

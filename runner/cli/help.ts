@@ -32,10 +32,10 @@ export function helpPage(): string {
 
 Build and operate k3s and kubeadm clusters over SSH, or run Ansible's playbooks.
 
-  tsplay init --server HOST --agent HOST          write inventory.yaml
-  tsplay -i inventory.yaml cluster.yaml --check   show the plan
-  tsplay -i inventory.yaml cluster.yaml           create or change the cluster
-  tsplay doc                                      list the other playbooks
+  tsplay init --server HOST --agent HOST   write inventory.yaml
+  tsplay apply -i inventory.yaml           create or change the cluster
+  tsplay -i inventory.yaml status.yaml     run a playbook
+  tsplay doc                               list the playbooks
 
 A playbook is looked for in the current directory, in ./playbooks, then among
 the playbooks of tsplay.

@@ -59,6 +59,7 @@ async function startPod(argv: readonly string[]): Promise<number> {
 }
 
 async function readRun(argv: readonly string[]): Promise<RunRequest> {
+  if (argv[0] === 'apply') return (await import('./commands/apply.js')).applyRun(argv.slice(1))
   if (argv[0] === 'unlock')
     return { options: (await import('./commands/unlock.js')).unlockOptions(argv.slice(1)) }
   if (argv[0] === 'adhoc') return (await import('./commands/adhoc.js')).adhocRun(argv.slice(1), process.cwd())

@@ -29,6 +29,8 @@ export interface RunOptions {
   readonly limit?: string | undefined
   /** The subset of the selected hosts that this process runs on. */
   readonly shard?: Shard | undefined
+  /** Whether a host is locked before its first task, not before its first change. */
+  readonly locksFirst?: boolean | undefined
   readonly isInPod?: boolean | undefined
   readonly tags: readonly string[]
   readonly skipTags: readonly string[]

@@ -9,7 +9,7 @@ export function hostCount({ length }: readonly string[]): string {
 export function hostList(names: readonly string[]): string {
   // Sort the names, because results arrive in the order in which hosts finish.
   if (names.length <= maxListedHosts) return names.toSorted(compareNaturally).join(' ')
-  return `${hostCount(names)}: ${ranges(names).join(' ')}`
+  return `${hostCount(names)}: ${hostRanges(names).join(' ')}`
 }
 
 /** Sorts `web-2` before `web-10`. `Intl.Collator` is avoided because loading it takes longer than the whole report. */
@@ -25,7 +25,7 @@ function compareNaturally(a: string, b: string): number {
 }
 
 /** Compresses names with consecutive numbers into ranges. */
-function ranges(names: readonly string[]): string[] {
+export function hostRanges(names: readonly string[]): string[] {
   const families = new Map<string, { before: string; after: string; numbers: string[] }>()
   for (const name of names) {
     const [, before = name, number = '', after = ''] = /^(.*?)(\d+)(\D*)$/s.exec(name) ?? []

@@ -68,7 +68,10 @@ export class Cluster {
         'debian',
         this.inventory,
       ])
-    else this.save(readCluster(join(this.build.root, `inventories/${this.name}.yaml`)))
+    else
+      this.save(
+        readCluster(join(this.build.root, `inventories/${this.name === 'apply' ? 'ha' : this.name}.yaml`)),
+      )
     this.setGroups({})
     if (this.vars.api_endpoint) this.set({ api_endpoint: this.controller, api_port: balancerPort })
     if (this.topology.datastore === 'external') {

@@ -1,8 +1,9 @@
-import { checkCanaries } from './canaries.js'
+import { checkCanaries, checkRelease, createCanaries } from './canaries.js'
 import type { Cluster } from './cluster.js'
 import * as daily from './daily.js'
 import * as operations from './operations.js'
 import * as recovery from './recovery.js'
+import { apply, createByApply } from './shared/apply.js'
 import { sharedSteps } from './shared/steps.js'
 
 const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
@@ -10,6 +11,15 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...operations,
   ...recovery,
   ...sharedSteps,
+  async applyCreate(cluster) {
+    await createByApply(cluster)
+    await createCanaries(cluster)
+  },
+  async applyUpgrade(cluster) {
+    cluster.selectRelease(cluster.releases[1])
+    await apply(cluster)
+    await checkRelease(cluster, cluster.releases[1])
+  },
 }
 
 export const stepNames = Object.keys(steps)
@@ -17,5 +27,5 @@ export const stepNames = Object.keys(steps)
 /** Runs a step, then checks that the canary Secret and Deployment still work. */
 export async function runStep(cluster: Cluster, name: string): Promise<void> {
   await steps[name]!(cluster)
-  if (!['authorities', 'reset', 'plugin'].includes(name)) await checkCanaries(cluster)
+  if (!['authorities', 'reset', 'plugin', 'applyServer'].includes(name)) await checkCanaries(cluster)
 }

@@ -27,7 +27,7 @@ const standardLayout = (servers: string[], pool = 'agent') => ({
 export const databaseHost = 'server-3'
 
 /**
- * The test matrix. `init` uses the inventory written by `tsplay init`; the others use the files in inventories/.
+ * The test matrix. `init` uses the inventory written by `tsplay init`; `apply` uses that of `ha`; the others use the files in inventories/.
  * Each step is listed only for the topologies that affect its behaviour.
  */
 export const topologies = {
@@ -76,6 +76,19 @@ export const topologies = {
       'survivor',
       'reset',
       'typo',
+    ],
+  },
+  apply: {
+    ...standardLayout(threeServers, 'general'),
+    datastore: 'etcd',
+    steps: [
+      'applyCreate',
+      'applyMarks',
+      'applyAddons',
+      'applyUpgrade',
+      'applyPrune',
+      'applyServer',
+      'applyDead',
     ],
   },
   split: {

@@ -69,4 +69,4 @@
   roles: [k3s_cluster]
   tasks:
     - include_role: { name: kube_node }
-      vars: { kube_wanted_labels: {}, cluster_node_taints: null }
+      vars: { kube_wanted_labels: {}, cluster_node_taints: null, kube_origin: null }

@@ -44,6 +44,17 @@ export const kubeFirewallPeers = pure(
       }),
 )
 
+/** Returns the nodes without a host in the inventory as peers, except those that have been removed. */
+export const kubeUnlistedPeers = pure(
+  (nodes: readonly { name: string; server: boolean; addresses: Hosts }[], gone: Hosts): GivenPeer[] =>
+    nodes.flatMap(({ name, server, addresses }) => {
+      const ips = addresses.filter((address) => isIP(address) !== 0 && !gone.includes(address))
+      return ips.length > 0
+        ? { host: name, server, node_ips: ips, external_ips: [], address: ips[0]!, facts: null }
+        : []
+    }),
+)
+
 /** Merges a large number of agents into one peer with CIDR blocks, so that each host need not iterate over all agents. */
 export const kubeGroupedPeers = pure(
   (input: {

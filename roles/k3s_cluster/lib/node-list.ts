@@ -14,7 +14,8 @@ export const nodeColumns = [
   '{.status.nodeInfo.machineID}',
   '{.metadata.labels}',
   '{.spec.taints}',
-  '{.metadata.annotations.etcd\\.k3s\\.cattle\\.io/node-address}{"\\n"}{end}',
+  '{.metadata.annotations.etcd\\.k3s\\.cattle\\.io/node-address}',
+  '{.metadata.annotations.tsplay\\.dev/record}{"\\n"}{end}',
 ].join('{"\\t"}')
 
 /** Parses the output of `nodeColumns`. */
@@ -37,6 +38,7 @@ export function parseNodes(text: string): KnownNode[] {
         labels,
         taints,
         member,
+        record,
       ]) => ({
         name: name!,
         cordoned: cordoned === 'true',
@@ -47,6 +49,7 @@ export function parseNodes(text: string): KnownNode[] {
         version: version || null,
         addresses: [...new Set([...addresses!.split(','), member ?? ''])].filter((address) => address !== ''),
         ...(machine ? { machine } : {}),
+        ...(record ? { record } : {}),
         ...readMarks(labels, taints),
       }),
     )

@@ -1,4 +1,6 @@
+import { identityOf, labelOf, lineOf, namesOf, objectOf } from './lines.js'
 import type { AddonSource, ClusterObject } from './object.js'
+import { planRemovals, type RemovalRequest } from './removals.js'
 
 export interface AddonPlan {
   /** Namespaces and custom resource definitions. They are applied first, because other objects depend on them. */
@@ -15,22 +17,19 @@ export interface AddonPlan {
   readonly requested: readonly string[]
   /** Objects from earlier runs that are no longer requested. */
   readonly dropped: readonly string[]
+  /** The releases of Helm and the files of extra_manifests to delete. */
+  readonly releases: readonly { readonly namespace: string; readonly name: string }[]
+  readonly files: readonly string[]
+  /** The files of the record and of the inventory. Their content decides what a removal deletes. */
+  readonly known_files: readonly string[]
+  /** The names of all that is deleted because it left the inventory. */
+  readonly removed: readonly string[]
+  readonly warnings: readonly string[]
 }
 
 const baseKinds = ['Namespace', 'CustomResourceDefinition']
-/** These kinds are never deleted implicitly, because they contain data or other objects depend on them. */
-const keptKinds = [...baseKinds, 'PersistentVolume', 'PersistentVolumeClaim']
 
 const isBase = ({ kind }: ClusterObject): boolean => baseKinds.includes(kind)
-
-const lineOf = ({ apiVersion, kind, metadata }: ClusterObject, { namespace }: AddonSource): string =>
-  `${apiVersion} ${kind} ${metadata.namespace ?? namespace}/${metadata.name}`
-
-function objectOf(line: string): ClusterObject {
-  const [apiVersion = '', kind = '', path = ''] = line.split(' ')
-  const [namespace, name = ''] = path.split('/')
-  return { apiVersion, kind, metadata: { name, namespace } }
-}
 
 const filterObjects = (
   sources: readonly AddonSource[],
@@ -40,19 +39,37 @@ const filterObjects = (
     .map((source) => ({ ...source, objects: source.objects.filter(wanted) }))
     .filter(({ objects }) => objects.length > 0)
 
+type Options = Partial<Omit<RemovalRequest, 'requested' | 'dropped'>> & {
+  /** The lines of the requested releases and files. */
+  readonly others?: readonly string[]
+}
+
 /**
  * Plans the objects to apply and to delete.
- * @param recorded the objects that earlier runs applied, in the format of `AddonPlan.requested`
+ * @param recorded what earlier runs applied, in the format of `AddonPlan.requested`
  */
-export function planAddons(sources: readonly AddonSource[], recorded: readonly string[]): AddonPlan {
+export function planAddons(
+  sources: readonly AddonSource[],
+  recorded: readonly string[],
+  options: Options = {},
+): AddonPlan {
+  const linesOf = (wanted: AddonSource['state']): string[] =>
+    sources.flatMap(({ state, objects, namespace }) =>
+      state === wanted ? objects.map((object) => lineOf(object, namespace)) : [],
+    )
   const present = sources.filter(({ state }) => state === 'present')
-  const requested = present.flatMap((source) => source.objects.map((object) => lineOf(object, source))).sort()
-  const dropped = recorded.filter((line) => !requested.includes(line))
-  const kept = dropped.filter((line) => keptKinds.includes(objectOf(line).kind))
-  const absent = sources
-    .filter(({ state }) => state === 'absent')
-    .flatMap((source) => source.objects.map((object) => objectOf(lineOf(object, source))))
-  const deleted = [...dropped.filter((line) => !kept.includes(line)).map(objectOf), ...absent]
+  const [requested, absent] = [[...linesOf('present'), ...(options.others ?? [])].sort(), linesOf('absent')]
+  const listed = new Set([...requested, ...absent].map(identityOf))
+  const dropped = recorded.filter((line) => !listed.has(identityOf(line)))
+  const removals = planRemovals({
+    scope: 'objects',
+    discardData: false,
+    files: [],
+    ...options,
+    requested,
+    dropped,
+  })
+  const deleted = [...removals.objects, ...absent.map(objectOf)]
   const namespaced = present.flatMap(({ objects, namespace }) =>
     objects.map((object) => ({
       ...object,
@@ -64,9 +81,17 @@ export function planAddons(sources: readonly AddonSource[], recorded: readonly s
     bases: filterObjects(present, isBase),
     others: filterObjects(present, (object) => !isBase(object)),
     deleted: [...deleted.filter((object) => !isBase(object)), ...deleted.filter(isBase)],
-    kept,
+    kept: removals.kept,
     duplicates: [...new Set(requested.filter((line, at) => requested.indexOf(line) !== at))],
     requested,
     dropped,
+    releases: namesOf('release', removals.removed).map((path) => {
+      const [namespace = '', name = ''] = path.split('/')
+      return { namespace, name }
+    }),
+    files: namesOf('file', removals.removed),
+    known_files: namesOf('file', dropped).length > 0 ? namesOf('file', [...dropped, ...requested]) : [],
+    removed: removals.removed.map(labelOf),
+    warnings: removals.warnings,
   }
 }

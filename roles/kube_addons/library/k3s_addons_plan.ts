@@ -1,5 +1,6 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
-import { text } from 'tsplay/kit'
+import { bool, text } from 'tsplay/kit'
+import { recordedLines } from '../lib/lines.js'
 import { type NamespaceRequest, namespaceSource, podSecurityProblem } from '../lib/namespaces.js'
 import { planAddons } from '../lib/plan.js'
 
@@ -46,10 +47,24 @@ export const k3sAddonsPlanModule = defineControl({
       .default({})
       .describe('Namespaces, in the format of the variable `cluster_namespaces`.'),
     recorded: z.string().default('').describe('The ConfigMap with the objects of earlier runs, as JSON.'),
+    others: z.array(text).default([]).describe('The requested releases and files, as lines of the record.'),
+    scope: z
+      .enum(['nothing', 'objects', 'all'])
+      .default('objects')
+      .describe('What to delete if it is no longer requested.'),
+    discard_data: bool.default(false).describe('With `scope: all`, also delete objects that hold data.'),
+    holders: z
+      .array(z.strictObject({ label: text, release: text.nullable() }))
+      .optional()
+      .describe('The result of `kube_data_objects`.'),
+    files: z
+      .array(z.strictObject({ name: text, text: z.string() }))
+      .default([])
+      .describe('The files of `extra_manifests` on the servers.'),
   }),
   once: true,
   readOnly: true,
-  run({ sources, namespaces, recorded }) {
+  run({ sources, namespaces, recorded, discard_data: discardData, ...options }) {
     for (const [name, request] of Object.entries(namespaces)) {
       const problem = podSecurityProblem(request ?? {})
       if (problem !== undefined) throw new ModuleFailure(`cluster_namespaces.${name}: ${problem}`)
@@ -58,15 +73,9 @@ export const k3sAddonsPlanModule = defineControl({
       ...Object.entries(namespaces).map(([name, request]) => namespaceSource(name, request)),
       ...sources,
     ]
-    const plan = planAddons(all, recordedLines(recorded))
+    const plan = planAddons(all, recordedLines(recorded), { ...options, discardData })
     if (plan.duplicates.length > 0)
       throw new ModuleFailure(`requested more than once: ${plan.duplicates.join(', ')}. Nothing was applied`)
     return { fields: { ...plan } }
   },
 })
-
-function recordedLines(json: string): string[] {
-  if (json.trim() === '') return []
-  const { data } = JSON.parse(json) as { readonly data?: { readonly objects?: string } }
-  return (data?.objects ?? '').split('\n').filter((line) => line !== '')
-}

@@ -1,5 +1,6 @@
-# Entry point for playbooks such as cluster.yaml: it queries the cluster only if the inventory requests addons.
+# Entry point for playbooks such as cluster.yaml: they delete objects only while the inventory requests some.
 - include_tasks: objects.yaml
-  when: k3s_addons_requested
+  vars: { k3s_addons_prunes: false }
+  when: inventory_hostname === ansible_play_hosts[0]
 
 - import_tasks: host.yaml

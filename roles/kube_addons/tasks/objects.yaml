@@ -35,14 +35,14 @@
   register: k3s_addons_record
 
 - name: Plan which objects to apply and to delete
-  k3s_addons_plan:
-    sources: <%= [...k3s_addons_traefik, ...k3s_addons_charts, ...k3s_addons_manifests] %>
-    namespaces: <%= cluster_namespaces ?? {} %>
-    recorded: <%= k3s_addons_record.stdout ?? '' %>
+  k3s_addons_plan: <%= k3s_addons_arguments %>
   register: k3s_addons
 
+- include_tasks: dropped.yaml
+  when: k3s_addons.dropped.length > 0
+
 - include_tasks: apply.yaml
-  when: k3s_addons_record.rc === 0
+  when: k3s_addons_record.rc === 0 && k3s_addons.requested.length + k3s_addons.dropped.length + k3s_addons.deleted.length > 0
 
 - name: List the objects to apply once the cluster is running
   debug: { msg: <%= k3s_addons.requested %> }

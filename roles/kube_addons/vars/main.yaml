@@ -19,12 +19,16 @@ k3s_addons_manifests: <%= k3sManifests({ k3s_addons_sources, k3s_addons_texts })
 k3s_addons_charts: <%= k3sCharts({ cluster_charts }) %>
 k3s_addons_traefik: <%= k3sTraefikValues({ k3s_traefik_values }) %>
 
-# The record of applied objects, which the next run reads. `k3s_addons_lines` is set by the tasks.
-k3s_addons_record_configmap:
-  apiVersion: v1
-  kind: ConfigMap
-  metadata: { name: tsplay-addons, namespace: kube-system }
-  data: { objects: "<%= vars.k3s_addons_lines.toSorted().join('\\n') + '\\n' %>" }
+# With --limit, apply.yaml deletes no object, because the hosts that request it may be outside the limit.
+k3s_addons_scope: "<%= kube_applies ? (vars.ansible_limit ? 'nothing' : 'all') : k3s_addons_requested || k3s_addons_prunes ? 'objects' : 'nothing' %>"
+k3s_addons_arguments:
+  sources: <%= [...k3s_addons_traefik, ...k3s_addons_charts, ...k3s_addons_manifests] %>
+  namespaces: <%= cluster_namespaces ?? {} %>
+  recorded: <%= vars.k3s_addons_record.stdout ?? '' %>
+  others: <%= k3s_addons_others %>
+  scope: <%= k3s_addons_scope %>
+  discard_data: <%= vars.discard_data ?? false %>
+k3s_addons_client: { kubectl: <%= kube_kubectl %>, timeout: <%= cluster_addons_timeout %> }
 
 # The archive name follows the etcd releases.
 k3s_etcdctl_name: etcd-<%= k3s_etcdctl_version %>-linux-<%= facts.arch %>

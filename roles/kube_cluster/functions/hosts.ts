@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import { serverUrl } from '../lib/address.js'
+import type { Origin } from '../lib/node-record.js'
 import type { Hosts, HostVars, Installed } from '../lib/types.js'
 
 /** Returns the other servers in the play whose service is active. */
@@ -20,4 +21,26 @@ export const kubeRunningServers = pure(
 
 export const kubeUrl = pure((input: { api_endpoint: string; api_port: number }) =>
   serverUrl(String(input.api_endpoint), input.api_port),
+)
+
+/** The groups that the playbooks create during a run. */
+const runGroup = /^(kube_(spare|join|leave|stay|idle|removes)|k3s_new_cluster)$/
+
+/** Returns the part of a node's record that says where its host is. */
+export const kubeOrigin = pure(
+  (
+    cluster: string,
+    host: string,
+    groups: Hosts,
+    given: { ansible_host?: string; ansible_port?: string | number; ansible_user?: string },
+  ): Origin => ({
+    cluster: String(cluster),
+    login: {
+      host,
+      address: String(given.ansible_host ?? host),
+      port: Number(given.ansible_port) || null,
+      user: given.ansible_user ?? null,
+      groups: groups.filter((name) => !runGroup.test(name)),
+    },
+  }),
 )

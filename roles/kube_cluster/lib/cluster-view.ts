@@ -20,6 +20,8 @@ export interface KnownNode {
   readonly labels?: Readonly<Record<string, string>> | undefined
   /** As `key=value:Effect`, without those that Kubernetes sets itself. */
   readonly taints?: readonly string[] | undefined
+  /** The text of the annotation `tsplay.dev/record`. */
+  readonly record?: string | undefined
 }
 
 /** A member of etcd. */

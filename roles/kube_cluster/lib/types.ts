@@ -106,6 +106,7 @@ export interface Removal {
 
 /** A server's result from the distribution's `nodes` step. */
 export interface ClusterInfo {
+  readonly nodes?: readonly { readonly name: string }[]
   readonly answered?: boolean
   /** Whether it listed the nodes, even if it could not list the etcd members. */
   readonly responds?: boolean

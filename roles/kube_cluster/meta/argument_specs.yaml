@@ -18,7 +18,7 @@ argument_specs:
       cgroup_driver: { type: str, default: auto, choices: [auto, systemd, cgroupfs], description: 'The cgroup driver of kubelet and container runtime. auto: the one in kubelet-arg, else systemd on hosts with systemd.' }
       cluster_node_ip: { type: str, description: 'The address of this node for the other nodes. Default: ansible_host, if it is an address of the host; otherwise the address of the default route.' }
       cluster_node_labels: { type: dict, default: {}, description: 'Labels of the node; null removes one. Other labels stay.' }
-      cluster_node_taints: { type: list, elements: str, description: 'All taints of the node, such as key=value:NoSchedule. Without it, taints are not managed.' }
+      cluster_node_taints: { type: list, elements: str, description: 'The taints of the node, such as key=value:NoSchedule. With this list, cluster.yaml removes all others; tsplay apply removes only those that tsplay has set.' }
       cluster_zone_label: { type: str, default: topology.kubernetes.io/zone, description: 'The label with the zone of a node. Nodes of two zones are never restarted at once.' }
       cluster_node_zone: { type: str, description: 'For a host: its zone, the value of cluster_zone_label.' }
       cluster_node_region: { type: str, description: 'For a host: its region, the value of the label topology.kubernetes.io/region.' }

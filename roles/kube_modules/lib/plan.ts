@@ -20,8 +20,9 @@ export function planNode(args: NodeArgs, { node, pods }: NodeState): Change<read
   const steps = [
     ...scheduleSteps(args, node, pods),
     ...labelSteps(args, node),
-    ...annotationSteps(args, node),
     ...taintSteps(args, node),
+    // Last, so that an annotation can record the other steps.
+    ...annotationSteps(args, node),
     ...(args.state === 'absent'
       ? [{ description: `delete node ${name}`, words: ['delete', 'node', name, '--wait=true'] }]
       : []),

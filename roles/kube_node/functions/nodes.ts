@@ -2,11 +2,17 @@ import { pure } from 'tsplay'
 import type { KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Change, Phase } from 'tsplay/roles/kube_state/lib/request.js'
-import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
+import type { Marks, Spec } from 'tsplay/roles/kube_state/lib/spec.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 import { markChanges } from '../lib/marks.js'
 
 export const kubeMarkChanges = pure(markChanges)
+
+/** Returns the annotations of a node that has just joined with these labels and taints. */
+export const kubeFirstRecord = pure(
+  (labels: Marks['labels'], taints: Marks['taints'], origin: Marks['origin']) =>
+    markChanges({}, { labels, taints, ownTaints: {}, origin }).annotations,
+)
 
 /** Returns the phase that sets the labels and taints of the hosts' nodes. */
 export const kubeMarksPhase = pure((spec: Spec, state: State, hosts: Hosts): Phase => {
@@ -14,10 +20,14 @@ export const kubeMarksPhase = pure((spec: Spec, state: State, hosts: Hosts): Pha
   const changes = spec.nodes
     .filter(({ host, kubelet }) => kubelet && wanted.has(host) && state.hosts[host]?.role)
     .map(({ host, marks }): Change => {
-      const { settings } = markChanges(nodes.get(state.hosts[host]!.node) ?? null, marks)
+      const { settings, left } = markChanges(nodes.get(state.hosts[host]!.node) ?? null, marks)
       const isUnknown =
         state.answers.length === 0 && (marks.taints !== null || Object.keys(marks.labels).length > 0)
-      const warning = isUnknown ? 'no server answers, so changes of labels and taints are unknown' : undefined
+      const warning = isUnknown
+        ? 'no server answers, so changes of labels and taints are unknown'
+        : left.length > 0
+          ? `no longer in the inventory: ${left.join(', ')}. To remove that from the nodes, run tsplay apply`
+          : undefined
       return { host, action: 'none', settings, warning }
     })
   return {

@@ -13,6 +13,7 @@
     kubectl: <%= kube_kubectl %>
     labels: <%= kube_mark_changes.labels %>
     taints: <%= kube_mark_changes.taints ?? omit %>
+    annotations: <%= kube_mark_changes.annotations %>
     schedulable: "<%= kube_mark_changes.schedulable ? true : omit %>"
     timeout: <%= 60 * cluster_timeout_factor %>
   delegate_to: <%= kube_api_host ?? inventory_hostname %>

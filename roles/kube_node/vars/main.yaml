@@ -1,4 +1,10 @@
-kube_mark_changes: "<%= kubeMarkChanges(kube_known_node, { labels: kube_wanted_labels, taints: cluster_node_taints, ownTaints: kube_own_taints }) %>"
+kube_marks:
+  labels: <%= kube_wanted_labels %>
+  taints: <%= cluster_node_taints %>
+  ownTaints: <%= kube_own_taints %>
+  origin: <%= kube_origin %>
+  prunes: <%= kube_applies %>
+kube_mark_changes: <%= kubeMarkChanges(kube_known_node, kube_marks) %>
 
 # The server to run kubectl on. Prefers a server other than this host, which is about to restart. A turn has its own choice.
 kube_other_api_host: <%= kube_api_servers.find(host => host !== inventory_hostname && ansible_play_hosts_all.includes(host)) ?? kube_kubectl_host %>

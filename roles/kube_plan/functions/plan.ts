@@ -6,14 +6,19 @@ import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 import { agentLimit, batchesOf } from '../lib/batches.js'
 import { clusterOf } from '../lib/cluster.js'
 import type { Plan } from '../lib/plan.js'
-import { entriesOf, type Recorded, type Summary, summaryOf } from '../lib/summary.js'
+import { type Extras, entriesOf, type Recorded, type Summary, summaryOf } from '../lib/summary.js'
 import { planLines } from '../lib/text.js'
 import type { Turn } from '../lib/turns.js'
 
 /** The result of the module kube_plan. It has no batches if the task failed. */
 type Registered = Partial<Plan> & { readonly time?: number }
 
-type Planned = HostVars<{ kube_plan?: Registered | null; kube_plan_steps?: readonly Recorded[] }>
+type Planned = HostVars<{
+  kube_plan?: Registered | null
+  kube_earlier_plans?: readonly Registered[]
+  kube_plan_steps?: readonly Recorded[]
+  kube_plan_extras?: readonly Extras[]
+}>
 
 function latestPlan(hosts: Hosts, hostvars: Planned): Registered {
   let latest: Registered = {}
@@ -68,13 +73,16 @@ export const kubePhaseOf = pure(
   }),
 )
 
-/** Builds the set_summary arguments from the latest plan, and from the steps that hosts have recorded outside it. */
+/** Builds the set_summary arguments from the plans of the playbook, and from the steps that hosts have recorded outside it. */
 export const kubePlanSummary = pure(
   (input: { hostvars: Planned; ansible_play_hosts_all: Hosts; ansible_play_hosts: Hosts }) => {
     const { ansible_play_hosts_all: all, hostvars } = input
     const active = new Set(input.ansible_play_hosts)
-    const { batches = [], warnings = [], time = 0 } = latestPlan(all, hostvars)
-    const planned = entriesOf(batches, time)
+    const { kube_earlier_plans: earlier = [], kube_plan_extras: extras = [] } = hostvars[all[0]!]!
+    const plans = [...earlier, latestPlan(all, hostvars)]
+    const planned = plans.flatMap(({ batches = [], time = 0 }) => entriesOf(batches, time))
+    const warnings = [...new Set([...plans, ...extras].flatMap((each) => each.warnings ?? []))]
+    const objects = extras.flatMap((each) => each.objects ?? [])
     const keyOf = ({ action, nodes, note }: Recorded): string => JSON.stringify([action, nodes, note])
     // A copy of an earlier playbook plans a node again in its turn.
     const keys = new Set(planned.map(keyOf))
@@ -82,7 +90,12 @@ export const kubePlanSummary = pure(
       .flatMap((host) => hostvars[host]!.kube_plan_steps ?? [])
       .filter((entry) => !keys.has(keyOf(entry)))
     const failed = all.filter((host) => !active.has(host))
-    const data: Summary = { ...summaryOf([...recorded, ...planned]), warnings, failed }
+    const data: Summary = {
+      ...summaryOf([...recorded, ...planned]),
+      ...(objects.length > 0 && { objects }),
+      warnings,
+      failed,
+    }
     return { title: 'Plan', lines: planLines(data), data }
   },
 )

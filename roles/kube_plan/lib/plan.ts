@@ -4,6 +4,7 @@ import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 import { describeVolume } from 'tsplay/roles/kube_volumes/lib/loss.js'
 import { limitProblems } from './batches.js'
 import { clusterOf } from './cluster.js'
+import { approvalProblems } from './rules/approval.js'
 import { drainWarnings } from './rules/drains.js'
 import { ownershipProblems, roleProblems } from './rules/ownership.js'
 import { removalProblems, restartProblems } from './rules/quorum.js'
@@ -37,6 +38,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
     ...restartProblems(cluster, batches),
     ...removalProblems(cluster, request),
     ...volumes.problems,
+    ...approvalProblems(request, batches),
     ...(reset.length > 0 && !request.force
       ? [`${reset.join('. ')}. -e force=true resets the hosts anyway`]
       : []),

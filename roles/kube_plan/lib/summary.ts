@@ -9,10 +9,17 @@ export interface Step {
   readonly conditional?: true
 }
 
+/** The parts of a plan that concern no step of a node. */
+export interface Extras {
+  readonly objects?: readonly { readonly action: 'apply' | 'delete'; readonly name: string }[]
+  readonly warnings?: readonly string[]
+}
+
 /** A plan, as `--check` prints it. */
 export interface Summary {
   readonly settings: readonly (Setting & { readonly nodes: readonly string[] })[]
   readonly steps: readonly Step[]
+  readonly objects?: Extras['objects']
   readonly warnings: readonly string[]
   /** Hosts that failed or were unreachable, so that their steps may be missing. */
   readonly failed: readonly string[]

@@ -1,5 +1,6 @@
+import { hostRanges } from 'tsplay/kit'
 import type { Setting } from 'tsplay/roles/kube_state/lib/request.js'
-import type { Summary } from './summary.js'
+import type { Step, Summary } from './summary.js'
 
 const verbs: Readonly<Record<string, string>> = {
   create: 'create the cluster on',
@@ -10,30 +11,84 @@ const verbs: Readonly<Record<string, string>> = {
   unknown: 'perhaps restart',
 }
 
+/** Longer lists of nodes and of steps are shortened. The JSON output has all of them. */
+const [maxNames, maxSteps] = [8, 16]
+
+/** @param isWhole whether every node must be named, at least in a range */
+function nodeList(nodes: readonly string[], isWhole = false): string {
+  if (nodes.length <= maxNames) return nodes.join(', ')
+  const ranges = hostRanges(nodes)
+  const shown = isWhole || ranges.length <= 4 ? ranges : [...ranges.slice(0, 3), '…']
+  return `${nodes.length} nodes: ${shown.join(', ')}`
+}
+
 const settingText = ({ name, before, after }: Setting): string =>
   before === undefined ? `${name} changes` : `${name}: ${before ?? '(not set)'} → ${after ?? '(not set)'}`
 
 function settingLines({ settings }: Summary): string[] {
-  const byNodes = new Map<string, string[]>()
+  const byNodes = new Map<string, { title: string; lines: string[] }>()
   for (const setting of settings) {
-    const nodes = setting.nodes.join(', ')
-    byNodes.set(nodes, [...(byNodes.get(nodes) ?? []), `  ${settingText(setting)}`])
+    const key = setting.nodes.join(' ')
+    if (!byNodes.has(key)) byNodes.set(key, { title: `Settings of ${nodeList(setting.nodes)}`, lines: [] })
+    byNodes.get(key)!.lines.push(`  ${settingText(setting)}`)
   }
-  return [...byNodes].flatMap(([nodes, lines]) => [`Settings of ${nodes}`, ...lines])
+  return [...byNodes.values()].flatMap(({ title, lines }) => [title, ...lines])
+}
+
+/** Consecutive steps that differ only in their nodes. */
+interface Series extends Step {
+  readonly drains?: boolean
+  /** The number of nodes in each batch. */
+  readonly sizes: readonly number[]
+}
+
+/** Merges each drain with the step that follows it, and then equal batches. A larger batch begins a new series. */
+function seriesOf(steps: readonly Step[]): Series[] {
+  const all: Series[] = []
+  const drainsNext = (at: number): boolean =>
+    steps[at]?.action === 'drain' && String(steps[at].nodes) === String(steps[at + 1]?.nodes)
+  for (const [at, step] of steps.entries()) {
+    if (drainsNext(at)) continue
+    const [last, drains, size] = [all.at(-1), drainsNext(at - 1), step.nodes.length]
+    if (
+      last?.action === step.action &&
+      last.note === step.note &&
+      last.drains === drains &&
+      size <= last.sizes[0]!
+    )
+      all[all.length - 1] = { ...last, nodes: [...last.nodes, ...step.nodes], sizes: [...last.sizes, size] }
+    else all.push({ ...step, drains, sizes: [size] })
+  }
+  return all
+}
+
+function seriesText({ action, nodes, note, drains, sizes }: Series): string {
+  const list = nodeList(nodes, action === 'leave' || action === 'wipe')
+  const pace = sizes[0] === 1 ? ', one at a time' : `, in ${sizes.length} batches of up to ${sizes[0]}`
+  return [
+    `${drains ? 'drain and ' : ''}${verbs[action] ?? action} ${list}`,
+    action === 'leave' ? ' from the cluster' : '',
+    sizes.length > 1 ? pace : '',
+    note ? ` (${note})` : '',
+  ].join('')
 }
 
 function stepLines({ steps }: Summary): string[] {
   if (steps.length === 0) return ['No node joins, restarts or leaves.']
-  const lines = steps.map(
-    ({ action, nodes, note }, at) =>
-      `  ${at + 1}. ${verbs[action] ?? action} ${nodes.join(', ')}${action === 'leave' ? ' from the cluster' : ''}${note ? ` (${note})` : ''}`,
-  )
-  return ['Steps', ...lines]
+  const series = steps.length > maxSteps ? seriesOf(steps) : steps.map((step) => ({ ...step, sizes: [] }))
+  return ['Steps', ...series.map((each, at) => `  ${at + 1}. ${seriesText(each)}`)]
 }
+
+const section = (title: string, lines: readonly string[]): string[] =>
+  lines.length > 0 ? [title, ...lines.map((line) => `  ${line}`)] : []
 
 export const planLines = (plan: Summary): string[] => [
   ...(plan.failed.length > 0 ? [`Incomplete: the check failed on ${plan.failed.join(', ')}.`] : []),
   ...settingLines(plan),
   ...stepLines(plan),
-  ...(plan.warnings.length > 0 ? ['Warnings', ...plan.warnings.map((text) => `  ${text}`)] : []),
+  ...section(
+    'Objects',
+    (plan.objects ?? []).map(({ action, name }) => `${action} ${name}`),
+  ),
+  ...section('Warnings', plan.warnings),
 ]

@@ -5,6 +5,7 @@ import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 import { clusterArguments, typed } from '../lib/arguments.js'
 import { planOf } from '../lib/plan.js'
 import { now } from '../lib/record.js'
+import type { Summary } from '../lib/summary.js'
 
 export const kubePlan = defineControl({
   name: 'kube_plan',
@@ -22,6 +23,9 @@ export const kubePlan = defineControl({
     volumes: typed<State['volumes']>('The volumes of the cluster.').optional(),
     pods: typed<State['pods']>('The pods that hold up a drain.').optional(),
     discard_volumes: bool.default(false).describe('Accept the loss of volumes.'),
+    approved: typed<readonly { data?: Partial<Summary> }[]>(
+      'The summaries that `tsplay apply` has shown.',
+    ).nullish(),
     stage: z
       .enum(['check', 'first', 'prepared'])
       .default('first')
@@ -30,9 +34,13 @@ export const kubePlan = defineControl({
       ),
   }),
   readOnly: true,
-  run({ spec, state, request, volumes, pods, discard_volumes: discardVolumes, stage }) {
+  run({ spec, state, request, volumes, pods, discard_volumes: discardVolumes, approved, stage }) {
     const known = { ...state, volumes, pods: stage === 'check' ? [] : pods }
-    const plan = planOf(spec, known, { ...request, discardVolumes })
+    const plan = planOf(spec, known, {
+      ...request,
+      discardVolumes,
+      approved: approved?.flatMap(({ data }) => data?.steps ?? []),
+    })
     if (stage === 'check') return { fields: { ...plan, time: 0 } }
     const { problems, warnings, needs } = plan
     const outcome = stage === 'prepared' ? 'No node was restarted' : 'Nothing was changed'

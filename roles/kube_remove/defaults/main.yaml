@@ -10,6 +10,8 @@ kube_removal: { api_host: null, leave: [], nodes: [], answering: [], stop_first:
 kube_removed_nodes: []
 kube_join_phases: []
 kube_remove_wipes: true
+kube_remove_hosts: <%= kube_inventory_hosts %>
+kube_remove_before_joins: <%= vars.kube_replacement !== undefined && (vars.kube_scale === undefined || ansible_check_mode) %>
 kube_not_removed: []
 # Nodes that must be Ready while others leave.
 kube_remove_successors: []

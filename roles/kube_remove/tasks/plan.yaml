@@ -4,7 +4,7 @@
   kube_removal_plan:
     answers: <%= kube_answers %>
     errors: <%= kube_answer_errors %>
-    hosts: <%= kube_inventory_hosts %>
+    hosts: <%= kube_remove_hosts %>
     names: <%= cluster_remove_names.map(String) %>
   run_once: true
   register: kube_removal
@@ -18,7 +18,7 @@
       earlier: "<%= ansible_check_mode ? kube_join_phases : [] %>"
       wipes: <%= kube_remove_wipes %>
       force: <%= cluster_remove_force %>
-      beforeJoins: <%= vars.kube_replacement !== undefined && (vars.kube_scale === undefined || ansible_check_mode) %>
+      beforeJoins: <%= kube_remove_before_joins %>
   run_once: true
 
 - import_role: { name: kube_plan, tasks_from: make }

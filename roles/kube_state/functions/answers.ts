@@ -5,17 +5,19 @@ type Result = ClusterInfo & { readonly host: string }
 
 type Surveyed = HostVars<{ kube_cluster_info?: ClusterInfo | null }>
 
-/** Returns the result of each server. `outside` has those of the servers that a host of the batch has asked. */
+/** Returns the result of each server. `outside` has those of the servers that a host of the batch has asked, and `gone` the nodes that check mode has removed. */
 export const kubeQueryResults = pure(
   (
     servers: Hosts,
     hostvars: Surveyed,
     outside?: { results?: readonly (ClusterInfo & { item: string })[] } | null,
+    gone: readonly string[] = [],
   ): Result[] =>
-    servers.map((host) => ({
-      ...(outside?.results?.find(({ item }) => item === host) ?? hostvars[host]!.kube_cluster_info),
-      host,
-    })),
+    servers.map((host) => {
+      const result = outside?.results?.find(({ item }) => item === host) ?? hostvars[host]!.kube_cluster_info
+      const nodes = gone.length > 0 && result?.nodes?.filter(({ name }) => !gone.includes(name))
+      return { ...result, ...(nodes && { nodes }), host }
+    }),
 )
 
 /** Returns the results of the API servers that listed the nodes and the etcd members. */

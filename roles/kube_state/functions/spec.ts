@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { DrainSettings, NodeSpec, Spec } from '../lib/spec.js'
+import type { DrainSettings, Marks, NodeSpec, Spec } from '../lib/spec.js'
 
 /** All are absent in a play that only includes a role. */
 interface NodeVariables {
@@ -10,7 +10,9 @@ interface NodeVariables {
   cluster_node_taints?: readonly string[] | null
   cluster_upgrade_drain?: DrainSettings['policy']
   cluster_zone_label?: string
+  kube_applies?: boolean
   kube_has_etcd?: boolean
+  kube_origin?: Marks['origin']
   kube_installation?: { readonly unreachable?: boolean }
   kube_is_node?: boolean
   kube_own_taints?: Readonly<Record<string, boolean>>
@@ -51,7 +53,13 @@ export const kubeSpec = pure(
         addresses: [...new Set([...String(input.kube_addresses[host]).split(','), all.ansible_host ?? host])],
         zone: zone === null ? null : String(zone),
         drain: { policy: given.cluster_upgrade_drain ?? 'auto', options: given.cluster_drain ?? {} },
-        marks: { labels, taints: given.cluster_node_taints ?? null, ownTaints: given.kube_own_taints ?? {} },
+        marks: {
+          labels,
+          taints: given.cluster_node_taints ?? null,
+          ownTaints: given.kube_own_taints ?? {},
+          origin: given.kube_origin,
+          prunes: given.kube_applies,
+        },
       }
     })
     const agentsAtOnce = first?.cluster_agents_at_once ?? '25%'

@@ -59,6 +59,8 @@ export interface Request {
   readonly discardVolumes?: boolean
   /** Whether nodes will still join that can attach the zonal disks of those that leave. */
   readonly beforeJoins?: boolean
+  /** The steps that `tsplay apply` has shown. */
+  readonly approved?: readonly { readonly action: string; readonly nodes: readonly string[] }[] | undefined
   /** Set for a reset. `foreign` has the hosts of a cluster that has no server in the inventory. */
   readonly reset?: { readonly foreign: readonly string[]; readonly externalDatabase: boolean }
 }

@@ -1,3 +1,4 @@
+import type { Origin } from 'tsplay/roles/kube_cluster/lib/node-record.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** The labels and taints that a node should have. */
@@ -8,6 +9,10 @@ export interface Marks {
   readonly taints: readonly string[] | null
   /** Taints that the distribution sets (true) or removes (false). */
   readonly ownTaints: Readonly<Record<string, boolean>>
+  /** Without it, the record of the node stays as it is. */
+  readonly origin?: Origin | null | undefined
+  /** Whether to remove the labels and taints that left the inventory, and only those. */
+  readonly prunes?: boolean | undefined
 }
 
 export interface DrainSettings {

@@ -5,7 +5,7 @@ kube_state: <%= kubeState(kube_spec, kube_answers, hostvars) %>
 kube_inventory_hosts: <%= kubeHostsOf(kube_spec, kube_state) %>
 
 # Parts of the state that need no other agent, and so are cheap on each host.
-kube_query_results: <%= kubeQueryResults(kube_servers, hostvars, vars.kube_outside_info) %>
+kube_query_results: <%= kubeQueryResults(kube_servers, hostvars, vars.kube_outside_info, kube_assumed_gone) %>
 kube_answers: <%= kubeFullAnswers(kube_query_results, kube_api_servers) %>
 kube_answer_errors: <%= kubeQueryErrors(kube_query_results) %>
 kube_answering: <%= kubeAnswering(kube_query_results) %>

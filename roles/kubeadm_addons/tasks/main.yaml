@@ -13,13 +13,21 @@
     - include_tasks: plugin.yaml
       when: kubeadm_default_manifests[kubeadm_pod_network] !== undefined
 
+    # The role kube_addons must not see cluster_charts, which it would give to the Helm controller of k3s.
+    - name: List the charts
+      set_fact: { kubeadm_release_lines: <%= kubeReleaseLines(kubeadm_charts) %> }
+      run_once: true
+
     - include_role: { name: kube_addons, tasks_from: objects }
       vars:
         cluster_charts: null
         k3s_traefik_values: null
         k3s_addons_speaker: <%= kubeadm_api_host %>
         k3s_addons_dir: <%= inventory_dir %>
-      when: vars.kubeadm_prunes === true || (vars.cluster_manifests ?? vars.cluster_namespaces ?? null) !== null
+        k3s_addons_others: <%= kubeadm_release_lines %>
+        k3s_addons_helm: { kubeconfig: /etc/kubernetes/admin.conf, binary_path: <%= kubeadm_helm %> }
+        k3s_addons_prunes: <%= vars.kubeadm_prunes === true %>
+      when: inventory_hostname === ansible_play_hosts[0]
 
     - name: Install the charts
       helm: <%= kubeadmChart(item, kubeadm_helm) %>
@@ -27,6 +35,14 @@
       loop_control: { label: <%= item.name %> }
       delegate_to: <%= kubeadm_api_host %>
       run_once: true
+      register: kubeadm_installed_charts
+
+    - name: Name the charts that change
+      kube_plan_extras: { apply: '<%= kubeChangedCharts(kubeadm_release_lines, kubeadm_installed_charts.results) %>' }
+      run_once: true
+      when: kubeadm_installed_charts.changed
+
+    - import_role: { name: kube_plan, tasks_from: update }
 
     - import_tasks: ready.yaml
 

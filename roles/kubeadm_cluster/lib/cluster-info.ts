@@ -18,7 +18,8 @@ export const nodeColumns = [
   '{.status.nodeInfo.kubeletVersion}',
   '{.metadata.labels}',
   '{.status.nodeInfo.machineID}',
-  '{.spec.taints}{"\\n"}{end}',
+  '{.spec.taints}',
+  '{.metadata.annotations.tsplay\\.dev/record}{"\\n"}{end}',
 ].join('{"\\t"}')
 
 /** Merges the nodes and the etcd members. Voter status comes from etcd, because a node stays Ready while its member is down. */
@@ -27,7 +28,7 @@ export function combineAnswers(lines: readonly string[], members: readonly Membe
   // A member with the name of a node is no other node's, even if that one has had its address.
   const unnamed = members.filter((member) => !rows.some(([name]) => name === member.name))
   const nodes = rows.map(
-    ([name = '', cordoned, ready, list = '', version, labels = '', machine, taints]): KnownNode => {
+    ([name = '', cordoned, ready, list = '', version, labels = '', machine, taints, record]): KnownNode => {
       const addresses = list.split(' ').filter(Boolean)
       const member =
         members.find((each) => each.name === name) ??
@@ -42,6 +43,7 @@ export function combineAnswers(lines: readonly string[], members: readonly Membe
         etcd: member !== undefined,
         voter: member !== undefined && votes(member),
         ...(machine ? { machine } : {}),
+        ...(record ? { record } : {}),
         ...readMarks(labels, taints),
       }
     },

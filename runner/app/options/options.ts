@@ -46,6 +46,10 @@ export interface AppOptions extends Omit<RunFields, OptionalField>, Partial<Pick
   readonly vault?: VaultSources
   /** Whether to print every host's result instead of only changes. Used for ad hoc tasks. */
   readonly showsResults?: boolean | undefined
+  /** Runs in check mode first, and then for real: after a question, or without one. */
+  readonly review?: 'ask' | 'yes' | undefined
+  /** Locks each host before its first task, also in check mode. */
+  readonly locksFirst?: boolean | undefined
   /** Warnings about the options, such as `-e` values that YAML may have parsed differently than intended. */
   readonly warnings: readonly Diagnostic[]
 }

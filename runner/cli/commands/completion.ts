@@ -21,6 +21,7 @@ import { namesOnly } from '../../vars/load.js'
 import { commandTable } from '../command-table.js'
 import { findHeader, shippedPlaybooks } from '../playbook-docs.js'
 import { adhocTable } from './adhoc.js'
+import { applyTable } from './apply.js'
 import type { CommandContext } from './options.js'
 
 /** Each script calls `tsplay completion --for WORDS`, which completes the last word and prints one candidate per line. */
@@ -91,8 +92,8 @@ export function candidates(typedWords: readonly string[], context: CommandContex
   // bash passes `=` as a separate word.
   const words = typedWords.filter((word) => word !== '=')
   const current = words.at(-1) ?? ''
-  const isAdhoc = words[0] === 'adhoc'
-  const table: Readonly<Record<string, OptionRow>> = isAdhoc ? adhocTable : optionTable
+  const table: Readonly<Record<string, OptionRow>> =
+    words[0] === 'adhoc' ? adhocTable : words[0] === 'apply' ? applyTable : optionTable
   const [, prefix = '', partialWord = current] = /^(--[\w-]+=)(.*)$/s.exec(current) ?? []
   const option = findOption(prefix ? prefix.slice(0, -1) : words.at(-2), table)
   const found = option

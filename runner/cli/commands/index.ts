@@ -37,7 +37,7 @@ const commands: Partial<Record<CommandName, Command>> = {
 }
 
 /** The subcommands that handle `--help` themselves. */
-const commandsWithHelp: readonly string[] = ['adhoc', 'init', 'vault', 'doc', 'schema', 'completion']
+const commandsWithHelp: readonly string[] = ['apply', 'adhoc', 'init', 'vault', 'doc', 'schema', 'completion']
 
 /**
  * Returns the subcommand that a command line starts with, if any.

@@ -35,6 +35,7 @@ export async function openHost(
   const isReconnecting = host.mayReconnect && name === host.name
   const open = () => (isReconnecting ? run.connections.reconnect(target) : run.connections.get(target))
   const connection = awaitsHost ? undefined : await open()
+  if (run.options.locksFirst) await connection?.lock?.({ become, signal: context.kill, stop: context.stop })
   const onOutput = effective.noLog || quiet ? undefined : liveOutputOf(context)
   const remote = createRemote(connection, {
     name,

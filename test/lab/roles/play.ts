@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { inject } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { runApp } from '../../../runner/app/run.js'
+import { applyRun } from '../../../runner/cli/commands/apply.js'
 import { parseOptions } from '../../../runner/cli/parse-options.js'
 import { InputError } from '../../../runner/errors.js'
 import type { HostStats, RunEvent } from '../../../runner/events.js'
@@ -53,7 +54,7 @@ export interface RunHooks {
   /** Called with the path of each file that the run loads. */
   onRead?: (path: string) => void
   /** Answers a prompt. It gets the output so far. Without it, there is no terminal. */
-  answer?: (output: string) => string
+  answer?: (output: string) => string | Promise<string>
   /** `stop` simulates the first Ctrl-C and `abort` the second. */
   stop?: AbortSignal
   abort?: AbortSignal
@@ -65,7 +66,7 @@ export interface RunHooks {
 const runTimeoutMs = 280_000
 
 /**
- * Runs a shipped playbook by name, or any playbook by absolute path. It behaves like the CLI but runs in this process, which
+ * Runs a shipped playbook by name, any playbook by absolute path, or `tsplay apply` for the name `apply`. It behaves like the CLI but runs in this process, which
  * avoids starting Node.js and loading the sources each time. Never rejects.
  */
 export const playWatched = async (
@@ -95,7 +96,8 @@ export const playWatched = async (
   }
   let code: number
   try {
-    code = await runApp(parseOptions(['-i', inventory, path, '--output', 'jsonl', ...args]), {
+    const argv = ['-i', inventory, '--output', 'jsonl', ...args]
+    code = await runApp(playbook === 'apply' ? applyRun(argv).options : parseOptions([path, ...argv]), {
       stdout: { write: onOutput },
       stderr: { write: (text) => (output += text) },
       colour: false,
@@ -110,7 +112,7 @@ export const playWatched = async (
     output += String(error)
     code = error instanceof InputError ? error.exitCode : exitCodes.bug
   }
-  const last = events.find((event) => event.type === 'run_finished')
+  const last = events.findLast((event) => event.type === 'run_finished')
   return { code, output, events, stats: { ...last?.stats } }
 }
 

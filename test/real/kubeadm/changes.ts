@@ -5,7 +5,8 @@ import { combine } from '../../../runner/expression/helpers/data.js'
 import { kubeadmFolder, kubeadmReleases } from '../../lab/kubeadm/releases.js'
 import { stateOf } from '../../lab/lab.js'
 import { sleep } from '../../lab/run.js'
-import { requestCanary, secret } from './canaries.js'
+import { apply, createByApply } from '../shared/apply.js'
+import { createCanaries, requestCanary, secret } from './canaries.js'
 import type { Cluster } from './cluster.js'
 
 const apiManifest = '/etc/kubernetes/manifests/kube-apiserver.yaml'
@@ -46,12 +47,7 @@ export async function settings(cluster: Cluster): Promise<void> {
 
 /** Checks that the Deployment answers every request during an upgrade that is killed once and then repeated. */
 export async function upgrade(cluster: Cluster): Promise<void> {
-  const [, release] = kubeadmReleases
-  const isOffline = stateOf(cluster.lab.dir).kubeadm!.folder !== undefined
-  cluster.set({
-    kubeadm_version: release,
-    ...(isOffline ? { airgap_dir: await kubeadmFolder(release, console.error) } : {}),
-  })
+  const release = await selectNextRelease(cluster)
   const [first] = cluster.servers as [string]
   const [agent] = cluster.agents as [string]
   await cluster.sh(
@@ -134,4 +130,26 @@ export async function addons(cluster: Cluster): Promise<void> {
   cluster.set({ cluster_manifests: undefined })
   await cluster.play('addons')
   assert.doesNotMatch(await cluster.kubectl('get configmaps'), /addon/)
+}
+
+async function selectNextRelease(cluster: Cluster): Promise<string> {
+  const [, release] = kubeadmReleases
+  const isOffline = stateOf(cluster.lab.dir).kubeadm!.folder !== undefined
+  cluster.set({
+    kubeadm_version: release,
+    ...(isOffline ? { airgap_dir: await kubeadmFolder(release, console.error) } : {}),
+  })
+  return release
+}
+
+export async function applyCreate(cluster: Cluster): Promise<void> {
+  await createByApply(cluster)
+  await createCanaries(cluster)
+}
+
+export async function applyUpgrade(cluster: Cluster): Promise<void> {
+  const release = await selectNextRelease(cluster)
+  await apply(cluster)
+  const running = await cluster.kubectl('get nodes -o jsonpath={.items[*].status.nodeInfo.kubeletVersion}')
+  assert.deepEqual(new Set(running.split(' ')), new Set([release]))
 }

@@ -50,6 +50,10 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
   'access-ha': { servers: 3, steps: 'authorities create chain zones' },
   adopted: { servers: 1, steps: 'plain adopt upgradePackages again backup restore' },
   sources: { servers: 1, steps: 'external mirror packages chart release' },
+  apply: {
+    servers: 3,
+    steps: 'applyCreate applyMarks applyAddons applyUpgrade applyPrune applyServer applyDead',
+  },
   ha: {
     servers: 3,
     steps: 'check killed again check failover upgrade settings replace backup restore shrink reset',

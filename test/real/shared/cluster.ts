@@ -4,6 +4,7 @@ import type { Lab } from '../../lab/lab.js'
 export interface AnyCluster {
   readonly lab: Lab
   readonly dir: string
+  readonly inventory: string
   readonly hosts: readonly string[]
   readonly vars: Record<string, unknown>
   set(vars: Record<string, unknown>): void

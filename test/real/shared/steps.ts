@@ -1,3 +1,4 @@
+import { applyAddons, applyDead, applyMarks, applyPrune, applyServer } from './apply.js'
 import { authorities, chain } from './authorities.js'
 import { faults } from './faults.js'
 import { reinstalled, renamed, volumes } from './in-use.js'
@@ -15,4 +16,9 @@ export const sharedSteps = {
   volumes,
   renamed,
   reinstalled,
+  applyMarks,
+  applyAddons,
+  applyPrune,
+  applyServer,
+  applyDead,
 }

@@ -23,6 +23,7 @@ kube_joining: <%= groups.kube_join ?? [] %>
 kube_joining_servers: <%= kube_joining.filter(host => groups[server_group].includes(host)) %>
 kube_joining_agents: <%= kube_joining.filter(host => !groups[server_group].includes(host)) %>
 kube_leaving: <%= groups.kube_leave ?? [] %>
+kube_removers: "<%= groups.kube_removes ? kube_hosts : [] %>"
 kube_staying: <%= kubeStaying({ groups }) %>
 kube_future_nodes: <%= [...kube_joining, ...kube_staying] %>
 # Joining hosts are checked together with the nodes that stay.
@@ -48,5 +49,7 @@ kube_cgroup_driver: <%= kubeCgroupDriver({ cgroup_driver, kube_own_runtime, kube
 kube_drain: "<%= ({ timeout: 300 * cluster_timeout_factor, ...cluster_drain }) %>"
 
 kube_wanted_labels: <%= kubeWantedLabels({ cluster_node_zone, cluster_zone_label, cluster_node_region, kube_own_labels, cluster_node_labels }) %>
+kube_origin: <%= kubeOrigin(cluster_context, inventory_hostname, group_names, kube_login_variables) %>
+kube_login_variables: "<%= { ansible_host: vars.ansible_host, ansible_port: vars.ansible_port, ansible_user: vars.ansible_user } %>"
 # The zone of each server that is a member of etcd.
 kube_etcd_zones: "<%= kubeZones(kube_has_etcd ? kube_etcd_servers : [], hostvars, cluster_zone_label) %>"

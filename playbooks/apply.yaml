@@ -1,0 +1,99 @@
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- description: |
+    Makes the cluster match the inventory, and removes what left it.
+    `tsplay apply` runs this playbook in check mode, asks, and runs it again. On its own, it does not ask.
+  options:
+    prune_nodes: 'true: also remove the nodes that left the inventory; --prune sets it'
+    kubeconfig: also add the cluster to this kubeconfig of the controller
+    force: 'true: continue if draining a node that leaves takes too long'
+    discard_settings: 'true: accept that settings of a node that tsplay did not configure are lost'
+    discard_volumes: 'true: accept the loss of volumes whose data is on nodes that leave or were reinstalled'
+    discard_data: 'true: also delete the namespaces, volumes, claims and CRDs that left the inventory'
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
+
+- import_playbook: parts/shared/kubespray.yaml
+
+- import_playbook: parts/<%= kube_distribution %>/check.yaml
+
+- import_playbook: parts/shared/own-cas.yaml
+
+- import_playbook: parts/shared/survey.yaml
+
+- name: Find what left the inventory
+  hosts: <%= kube_hosts %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kube_prune]
+  tasks:
+    - name: Set the options
+      set_fact: { kube_applies: true, cluster_remove_force: <%= toBool(vars.force ?? false) %> }
+
+    - include_role: { name: kube_prune, tasks_from: first }
+      when: kube_dead_nodes.length > 0
+
+- import_playbook: parts/shared/removal.yaml
+
+- name: Read the cluster without the removed nodes
+  hosts: <%= kube_removers %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - import_role: { name: kube_survey, tasks_from: api }
+
+    - name: Assume the removals in check mode
+      set_fact: { kube_assumed_gone: <%= kube_removed_nodes.map(node => node.name) %> }
+      when: ansible_check_mode
+
+- import_playbook: parts/<%= kube_distribution %>/prepare.yaml
+  vars: { kubeadm_mode: cluster }
+
+- import_playbook: parts/shared/api-vip.yaml
+
+- import_playbook: parts/<%= kube_distribution %>/cluster.yaml
+
+# Working nodes leave last, so that their pods can move to those that have joined.
+- name: Find the hosts of the nodes that leave
+  hosts: <%= kube_hosts %>
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Check that every host matches the inventory
+      fail: { msg: 'a host has failed, so no node leaves: repeat the command' }
+      run_once: true
+      when: "!kube_no_host_failed"
+
+    - include_role: { name: kube_prune, tasks_from: recall }
+      when: kube_departures.departed.length + kube_departures.surplus.length > 0
+
+- name: Plan the removals
+  hosts: <%= kube_removers %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  vars: { kube_configures: false }
+  roles: [kube_survey]
+  tasks:
+    - import_role: { name: kube_prune, tasks_from: last }
+
+- import_playbook: parts/shared/removal.yaml
+
+- name: Show the result
+  hosts: <%= kube_hosts %>
+  gather_facts: false
+  tasks:
+    - import_role: { name: kube_plan, tasks_from: update }
+
+    # A step need not have a task that changes something in check mode.
+    - name: Report the steps as a change
+      assert: { that: 'true', quiet: true }
+      changed_when: true
+      run_once: true
+      when: ansible_check_mode && kubeHasSteps(kube_plan)
+
+    - name: Show what still differs from the inventory
+      set_summary: { title: Warnings, lines: <%= kube_remaining %> }
+      vars: { kube_remaining: <%= kube_plan_extras.flatMap(extras => extras.warnings) %> }
+      when: "!ansible_check_mode && kube_remaining.length > 0"

@@ -1,0 +1,20 @@
+- include_role: { name: kube_volumes }
+  vars: { kube_volumes_host: <%= kube_api_host %> }
+  when: kube_answers.length > 0 && kube_declared_sizes.length > 0
+
+- name: Find the nodes that the inventory no longer wants
+  kube_departures:
+    answers: <%= kube_answers %>
+    hosts: <%= kube_inventory_hosts %>
+    groups: <%= groups %>
+    sizes: <%= kube_declared_sizes %>
+    volumes: <%= vars.kube_volume_list?.volumes ?? [] %>
+    cluster: <%= cluster_context %>
+    prune: <%= vars.prune_nodes ?? false %>
+    limit: "<%= vars.ansible_limit ? ansible_play_hosts_all : null %>"
+  run_once: true
+  register: kube_departures
+
+- name: Name the nodes that stay
+  kube_plan_extras: { warnings: <%= kube_departures.warnings %> }
+  run_once: true

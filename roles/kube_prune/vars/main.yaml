@@ -1,0 +1,1 @@
+kube_dead_nodes: <%= kubeDeadNodes(kube_departures) %>

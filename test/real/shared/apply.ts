@@ -1,0 +1,152 @@
+import assert from 'node:assert/strict'
+import { appendFileSync, copyFileSync, writeFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { stringify } from 'yaml'
+import { run } from '../../lab/run.js'
+import { eventually } from '../canaries.js'
+import { placeHosts, readCluster } from '../inventory.js'
+import { type AnyCluster, isKubeadm } from './cluster.js'
+
+const root = resolve(import.meta.dirname, '../../..')
+
+async function tsplayApply(cluster: AnyCluster, ...options: string[]): Promise<string> {
+  const argv = ['dist/runner/cli.cjs', 'apply', '-i', cluster.inventory, '--output', 'plain', ...options]
+  const { code, stdout, stderr } = await run(process.execPath, argv, { cwd: root, timeoutMs: 1_500_000 })
+  appendFileSync(join(cluster.dir, 'playbooks.log'), `$ apply ${options.join(' ')}\n${stdout}${stderr}\n`)
+  assert.ok(code === 0, `apply ${options.join(' ')} ended with ${code}:\n${(stdout + stderr).slice(-3000)}`)
+  return stdout
+}
+
+/** Applies the inventory, and then again without a terminal, where a question would fail. Returns the first output. */
+export async function apply(cluster: AnyCluster, ...options: string[]): Promise<string> {
+  const output = await tsplayApply(cluster, '--yes', ...options)
+  const again = await tsplayApply(cluster, ...options)
+  assert.match(
+    again,
+    /would make no changes on .*\n\nPLAN\nNo node joins, restarts or leaves\.\n(Warnings|$)/,
+  )
+  return output
+}
+
+function setHosts(cluster: AnyCluster, server: string[], agent: string[]): void {
+  const group = readCluster(cluster.inventory)
+  placeHosts(cluster.lab, group, { server, [isKubeadm(cluster) ? 'agent' : 'general']: agent })
+  writeFileSync(cluster.inventory, stringify({ k3s_cluster: group }, { version: '1.1' }))
+}
+
+async function expectNodes(cluster: AnyCluster, ...names: string[]): Promise<void> {
+  await eventually(async () => {
+    const lines = (await cluster.kubectl('get nodes --no-headers')).split('\n')
+    const found = lines.map((line) => line.split(/ +/, 2).join(' '))
+    assert.deepEqual(
+      found,
+      names.toSorted().map((name) => `${name} Ready`),
+    )
+  })
+}
+
+const expectWiped = (cluster: AnyCluster, host: string) =>
+  cluster.sh(
+    host,
+    '! pgrep -x "kubelet|k3s-server|k3s-agent|etcd" && test ! -e /var/lib/rancher/k3s/agent -a ! -e /etc/kubernetes/kubelet.conf',
+  )
+
+const servers = ['server-1', 'server-2', 'server-3']
+
+/** Creates three servers, and adds two agents. */
+export async function createByApply(cluster: AnyCluster): Promise<void> {
+  setHosts(cluster, servers, [])
+  assert.match(await apply(cluster), /create the cluster on server-1/)
+  setHosts(cluster, servers, ['agent-1', 'agent-2'])
+  assert.match(await apply(cluster), /join agent-1, agent-2/)
+  await expectNodes(cluster, ...servers, 'agent-1', 'agent-2')
+}
+
+/** Changes a setting, a label and a taint, and deletes the last two. Those of others stay. */
+export async function applyMarks(cluster: AnyCluster): Promise<void> {
+  const node = async () => JSON.parse(await cluster.kubectl('get node agent-1 -o json'))
+  cluster.set({
+    cluster_node_labels: { rack: 'r1' },
+    cluster_node_taints: ['slow=true:PreferNoSchedule'],
+    ...(isKubeadm(cluster)
+      ? { kubeadm_kubelet_config: { ...(cluster.vars.kubeadm_kubelet_config as object), maxPods: 99 } }
+      : { agent_config_yaml: 'kubelet-arg: [max-pods=99]' }),
+  })
+  await cluster.kubectl('label node agent-1 theirs=yes')
+  await cluster.kubectl('taint node agent-1 theirs=yes:PreferNoSchedule')
+  await apply(cluster)
+  await eventually(async () => assert.equal((await node()).status.capacity.pods, '99'))
+  assert.equal((await node()).metadata.labels.rack, 'r1')
+  cluster.set({ cluster_node_labels: undefined, cluster_node_taints: undefined })
+  assert.match(await apply(cluster), /label rack: r1 → \(not set\)/)
+  const { metadata, spec } = await node()
+  assert.deepEqual([metadata.labels.rack, metadata.labels.theirs], [undefined, 'yes'])
+  assert.deepEqual(spec.taints, [{ key: 'theirs', value: 'yes', effect: 'PreferNoSchedule' }])
+}
+
+const claim =
+  'apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: { name: shop }\nspec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Mi } } }'
+
+/** Deletes a chart of kubeadm, or a file of extra_manifests, that has a claim. */
+export async function applyAddons(cluster: AnyCluster): Promise<void> {
+  const manifest = `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: shop }\n---\n${claim}\n`
+  const found = async () =>
+    (await cluster.kubectl('get configmap,pvc -o name')).match(/\/shop$/gm)?.length ?? 0
+  if (isKubeadm(cluster)) {
+    const host = cluster.lab.hosts.find(({ name }) => name === 'server-1')!
+    copyFileSync(join(root, '.lab-kubernetes/helm3/bin/helm'), join(host.root, 'usr/local/bin/helm'))
+    await cluster.sh(
+      'server-1',
+      `mkdir -p /srv/shop/templates && cd /srv/shop && echo '{ apiVersion: v2, name: shop, version: 1.0.0 }' >Chart.yaml && echo '${manifest}' >templates/all.yaml`,
+    )
+    cluster.set({ cluster_charts: [{ name: 'shop', chart: '/srv/shop' }] })
+  } else {
+    writeFileSync(join(cluster.dir, 'shop.yaml'), manifest)
+    cluster.set({ extra_manifests: [join(cluster.dir, 'shop.yaml')] })
+  }
+  await apply(cluster)
+  await eventually(async () => assert.equal(await found(), 2))
+  cluster.set({ cluster_charts: undefined, extra_manifests: undefined })
+  assert.match(
+    await tsplayApply(cluster, '--yes'),
+    /is kept\. To delete it with PersistentVolumeClaim default\/shop/,
+  )
+  assert.equal(await found(), 2)
+  await apply(cluster, '-e', 'discard_data=true')
+  assert.equal(await found(), 0)
+}
+
+/** Deletes the line of an agent. */
+export async function applyPrune(cluster: AnyCluster): Promise<void> {
+  setHosts(cluster, servers, ['agent-1'])
+  assert.match(await tsplayApply(cluster, '--yes'), /no longer in the inventory: agent-2/)
+  await expectNodes(cluster, ...servers, 'agent-1', 'agent-2')
+  await apply(cluster, '--prune')
+  await expectNodes(cluster, ...servers, 'agent-1')
+  await expectWiped(cluster, 'agent-2')
+}
+
+/** Replaces a working server with the former agent. */
+export async function applyServer(cluster: AnyCluster): Promise<void> {
+  setHosts(cluster, ['server-1', 'server-2', 'agent-2'], ['agent-1'])
+  assert.match(
+    await apply(cluster, '--prune'),
+    /join agent-2.*remove server-3 from the cluster.*wipe server-3/s,
+  )
+  await expectNodes(cluster, 'server-1', 'server-2', 'agent-2', 'agent-1')
+  await expectWiped(cluster, 'server-3')
+  assert.match(await cluster.play('status'), /etcd: 3 of 3 members vote/)
+}
+
+/** Replaces a dead server. Its etcd member must leave before another can join. */
+export async function applyDead(cluster: AnyCluster): Promise<void> {
+  await cluster.lab.cut('agent-2')
+  await eventually(async () => assert.match(await cluster.kubectl('get node agent-2'), /NotReady/))
+  setHosts(cluster, servers, ['agent-1'])
+  assert.match(
+    await apply(cluster, '--prune'),
+    /remove agent-2 from the cluster.*join server-3.*agent-2 was not found/s,
+  )
+  await expectNodes(cluster, ...servers, 'agent-1')
+  assert.match(await cluster.play('status'), /etcd: 3 of 3 members vote/)
+}

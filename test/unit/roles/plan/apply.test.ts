@@ -1,0 +1,272 @@
+import { describe, expect, it } from 'vitest'
+import { recordData, recordedLines } from '../../../../roles/kube_addons/lib/lines.js'
+import { planAddons } from '../../../../roles/kube_addons/lib/plan.js'
+import { readRecord, recordText } from '../../../../roles/kube_cluster/lib/node-record.js'
+import { markChanges } from '../../../../roles/kube_node/lib/marks.js'
+import { kubePlanSummary } from '../../../../roles/kube_plan/functions/plan.js'
+import { planOf } from '../../../../roles/kube_plan/lib/plan.js'
+import { kubeFormerHosts, kubeLastRemoval } from '../../../../roles/kube_prune/functions/prune.js'
+import { type DepartureRequest, planDepartures } from '../../../../roles/kube_prune/lib/departures.js'
+import type { Change } from '../../../../roles/kube_state/lib/request.js'
+import { inventoryHosts } from '../../../../roles/kube_state/lib/state.js'
+import { cluster, release, restart } from './clusters.js'
+
+const originOf = (host: string, groups = ['agent', 'gpu']) => ({
+  cluster: 'shop',
+  login: { host, address: `${host}.example`, port: null, user: 'debian', groups },
+})
+
+describe('the record of a node', () => {
+  it('opens in format 1', () => {
+    const stored =
+      '{"format":1,"cluster":"shop","login":{"host":"a1","address":"10.0.0.21","port":22,"user":"debian","groups":["agent"]},"labels":{"rack":"r1"},"taints":["gpu=true:NoSchedule"]}'
+    const { cluster, login, labels, taints } = readRecord(stored)!
+    expect(recordText({ cluster, login }, labels, taints)).toBe(stored)
+  })
+
+  it.each(['-oPort=1', 'a b', '$(a)'])('has no login with the address %s', (address) => {
+    const { cluster, login } = originOf('a1')
+    expect(readRecord(recordText({ cluster, login: { ...login, address } }, {}, []))?.login).toBeNull()
+  })
+
+  it.each([undefined, '', '{', '[]', '{"format":1}'])('is absent for %j', (text) => {
+    expect(readRecord(text)).toBeUndefined()
+  })
+})
+
+describe('labels and taints that left the inventory', () => {
+  const origin = originOf('a1')
+  const node = {
+    labels: { rack: 'r1', disk: 'edited', theirs: 'x' },
+    taints: ['gpu=true:NoSchedule', 'theirs:NoExecute'],
+    record: recordText(origin, { rack: 'r1', disk: 'ssd' }, ['gpu=true:NoSchedule']),
+  }
+  const wanted = { labels: {}, taints: null, ownTaints: {}, origin }
+
+  it("are removed by apply, unless they are another's by now", () => {
+    expect(markChanges(node, { ...wanted, prunes: true })).toMatchObject({
+      labels: { rack: null },
+      taints: ['theirs:NoExecute'],
+      annotations: { 'tsplay.dev/record': recordText(origin, {}, []) },
+      left: [],
+    })
+    expect(Object.keys(markChanges(node, { ...wanted, prunes: true }).labels)).toEqual(['rack'])
+  })
+
+  it('are otherwise named, and stay in the record', () => {
+    const { labels, taints, annotations, left } = markChanges(node, wanted)
+    expect([labels, taints, left]).toEqual([{}, null, ['label rack', 'taint gpu=true:NoSchedule']])
+    expect(annotations).toEqual({
+      'tsplay.dev/record': recordText(origin, { rack: 'r1' }, ['gpu=true:NoSchedule']),
+    })
+  })
+
+  it('stay without a record', () => {
+    const changes = markChanges({ ...node, record: undefined }, { ...wanted, prunes: true })
+    expect([changes.labels, changes.taints]).toEqual([{}, null])
+  })
+
+  it("apply replaces the value of a taint, and keeps others' taints", () => {
+    const changes = markChanges(node, { ...wanted, taints: ['gpu=false:NoSchedule'], prunes: true })
+    expect(changes.taints).toEqual(['theirs:NoExecute', 'gpu=false:NoSchedule'])
+  })
+
+  it('a taint with an empty value converges', () => {
+    const marks = { ...wanted, taints: ['a=:NoSchedule'] }
+    const record = markChanges({}, marks).annotations['tsplay.dev/record']
+    expect(markChanges({ taints: ['a:NoSchedule'], record }, marks).settings).toEqual([])
+  })
+})
+
+describe('objects that left the inventory', () => {
+  const source = (apiVersion: string, kind: string, namespace: string) =>
+    ({
+      label: '',
+      namespace,
+      state: 'present',
+      objects: [{ apiVersion, kind, metadata: { name: 'web' } }],
+    }) as const
+  const claim = { label: 'PersistentVolumeClaim shop/data', release: 'db' }
+  const [chart, helmRelease] = ['helm.cattle.io/v1 HelmChart kube-system/db', 'release shop/db']
+
+  it.each([
+    [
+      'autoscaling/v1 HorizontalPodAutoscaler default/web',
+      source('autoscaling/v2', 'HorizontalPodAutoscaler', 'default'),
+    ],
+    [
+      'rbac.authorization.k8s.io/v1 ClusterRole default/web',
+      source('rbac.authorization.k8s.io/v1', 'ClusterRole', 'tools'),
+    ],
+  ])('%s is still requested under another line', (line, requested) => {
+    expect(planAddons([requested], [line]).deleted).toEqual([])
+  })
+
+  it.each([
+    [chart, 'all', [claim], false, false],
+    [chart, 'all', [claim], true, true],
+    [chart, 'all', [{ ...claim, release: null }], false, true],
+    [chart, 'objects', [claim], false, true],
+    [chart, 'nothing', [], true, false],
+    [helmRelease, 'all', [claim], false, false],
+    [helmRelease, 'all', [], false, true],
+    [helmRelease, 'objects', [], false, false],
+    ['v1 PersistentVolumeClaim shop/data', 'all', [claim], false, false],
+    ['v1 PersistentVolumeClaim shop/data', 'objects', [claim], true, false],
+    ['v1 PersistentVolumeClaim shop/data', 'all', [claim], true, true],
+    ['v1 PersistentVolumeClaim shop/data', 'all', [], false, true],
+  ] as const)(
+    '%s in the scope %s, with the data %j and the consent %s: removed is %s',
+    (line, scope, holders, discardData, isRemoved) => {
+      const { removed, kept } = planAddons([], [line], { scope, holders, discardData })
+      expect([removed.length, kept]).toEqual(isRemoved ? [1, []] : [0, [line]])
+    },
+  )
+
+  it('a deleted file takes its objects along, except those that moved to another file', () => {
+    const map = (name: string) =>
+      `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: ${name} }\ndata:\n  api: %{KUBERNETES_API}%\n`
+    const files = [
+      { name: 'old.yaml', text: `${map('gone')}---\n${map('moved')}` },
+      { name: 'new.yaml', text: map('moved') },
+    ]
+    const plan = planAddons([], ['file old.yaml'], { scope: 'all', others: ['file new.yaml'], files })
+    expect([plan.files, plan.deleted.map(({ kind, metadata }) => `${kind} ${metadata.name}`)]).toEqual([
+      ['old.yaml'],
+      ['ConfigMap gone', 'Addon old'],
+    ])
+  })
+
+  it('the key `objects` of the record has only objects, as earlier releases expect', () => {
+    const data = recordData([helmRelease, chart, 'file a b.yaml'])
+    expect(data).toEqual({ objects: `${chart}\n`, others: `file a b.yaml\n${helmRelease}\n` })
+    expect(recordedLines(JSON.stringify({ data }))).toEqual([chart, 'file a b.yaml', helmRelease])
+  })
+})
+
+describe('nodes that left the inventory', () => {
+  const record = (host: string) => recordText(originOf(host), {}, [])
+  const { spec, state } = cluster([
+    { name: 's1', node: { record: record('s1') } },
+    'a1',
+    { name: 'a2', node: { host: null, machine: 'm2', record: record('a2') } },
+    { name: 'scaled', node: { host: null } },
+  ])
+  const [s1, a1, a2] = inventoryHosts(spec, state)
+  const plan = (more: Partial<DepartureRequest> = {}) =>
+    planDepartures({
+      nodes: state.nodes,
+      hosts: [s1!, a1!],
+      cluster: 'shop',
+      prune: true,
+      limit: null,
+      surplus: [],
+      ...more,
+    })
+
+  it.each<[Partial<DepartureRequest>, string[], string[]]>([
+    [{}, ['a2'], []],
+    [{ prune: false, surplus: ['a1'] }, [], ['a1']],
+    [{ limit: ['s1'], surplus: ['a1'] }, [], []],
+    [{ limit: ['a1'], surplus: ['a1'] }, [], ['a1']],
+  ])('with %j, the nodes %j and the surplus %j leave', (request, nodes, surplus) => {
+    const found = plan(request)
+    expect([found.departed.map(({ name }) => name), found.surplus, found.problems]).toEqual([
+      nodes,
+      surplus,
+      [],
+    ])
+    expect(found.warnings.join()).toContain('did not join or adopt them: scaled')
+  })
+
+  it('are refused for another cluster, and while an unread host may be one of them', () => {
+    expect(plan({ cluster: 'staging' }).problems.join()).toContain('belong to the cluster shop')
+    expect(
+      plan({ hosts: [s1!, a1!, { ...a2!, name: 'renamed', identity: null }] }).problems.join(),
+    ).toContain('renamed could not be read')
+  })
+
+  it('return to the groups that still exist, and an agent never to the servers', () => {
+    const departed = [{ ...plan().departed[0]!, login: originOf('a2', ['server', 'gpu', 'gone']).login }]
+    const groups = { all: ['s1'], server: ['s1'], gpu: [] }
+    expect(kubeFormerHosts({ ...plan(), departed }, ['s1'], groups, ['server', 'agent'])).toEqual([
+      { name: 'a2', groups: ['gpu', 'agent'], ansible_host: 'a2.example', ansible_user: 'debian' },
+    ])
+  })
+
+  it.each([
+    ['the node', { node: 'a2', machine: 'm2', joined: true }, true],
+    ['unreachable', null, false],
+    ['of another cluster', { node: 'a2', machine: 'm2', joined: false }, false],
+    ['another node', { node: 'a1', machine: 'm2', joined: true }, false],
+    ['a copy of the machine', { node: 'a2', machine: 'other', joined: true }, false],
+  ])('a recorded host that is %s', (_title, identity, isWiped) => {
+    const { names, hosts, warnings } = kubeLastRemoval(
+      plan(),
+      [s1!, a1!, { ...a2!, identity }],
+      ['a2'],
+      'k3s',
+    )
+    expect([names, hosts.length, warnings.length]).toEqual(
+      isWiped ? [['host/a2'], 3, 0] : [['node/a2'], 2, 1],
+    )
+  })
+})
+
+describe('an approved plan', () => {
+  const { spec, state } = cluster(['s1', 'a1', 'a2'])
+  const approved = [{ action: 'restart', nodes: ['a1'] }]
+
+  it.each<[Change, boolean]>([
+    [{ ...restart, host: 'a1' }, true],
+    [{ ...restart, host: 'a2' }, false],
+    [{ action: 'leave', host: 'a1', node: 'a1' }, false],
+    [{ action: 'wipe', host: 'a1' }, false],
+  ])('%j is allowed: %s', (change, isAllowed) => {
+    const { problems } = planOf(spec, state, { phases: [{ name: 'one', changes: [change] }], approved })
+    expect(problems).toEqual(isAllowed ? [] : [expect.stringContaining('the approved plan lacks')])
+  })
+})
+
+describe('the plan of 200 nodes with one changed setting', () => {
+  function linesOf(
+    nameOf: (at: number) => string,
+    agentsAtOnce: string | number,
+    more: Partial<Change> = {},
+  ) {
+    const agents = Array.from({ length: 197 }, (_, at) => ({ name: nameOf(at + 1), zone: 'abc'[at % 3]! }))
+    const { spec, state } = cluster(['server-1', 'server-2', 'server-3', ...agents], { agentsAtOnce })
+    const all = spec.nodes.map(({ host }) => host)
+    const settings = [{ name: 'kubelet-arg', before: null, after: 'max-pods=200' }]
+    const changes = all.map((host) => ({ ...restart, host, settings, ...more }))
+    const kube_plan = { ...planOf(spec, state, { phases: [{ name: 'all', changes }] }), time: 1 }
+    const hostvars = Object.fromEntries(all.map((host) => [host, { kube_plan }]))
+    return kubePlanSummary({ hostvars, ansible_play_hosts_all: all, ansible_play_hosts: all }).lines
+  }
+  const numbered = (at: number) => `agent-${at}`
+  const scattered = (at: number) => `node-${(at * 2654435761).toString(36)}`
+  const upgrade = { release: { from: release, to: 'v1.34.1+k3s1' } }
+
+  it.each([
+    ['numbered hosts', numbered, '25%', {}],
+    ['unrelated names', scattered, '25%', {}],
+    ['one agent at a time', scattered, 1, {}],
+    ['drains in batches of 10', numbered, 10, upgrade],
+  ])('fits 24 rows of 80 columns: %s', (_title, nameOf, agentsAtOnce, more) => {
+    const rows = linesOf(nameOf, agentsAtOnce, more).reduce(
+      (sum, line) => sum + Math.ceil(line.length / 80),
+      0,
+    )
+    expect(rows).toBeLessThanOrEqual(20)
+  })
+
+  it('names every node, and the pace', () => {
+    expect(linesOf(numbered, 10, upgrade).slice(0, 5)).toEqual([
+      'Settings of 200 nodes: server-[1:3], agent-[1:197]',
+      '  kubelet-arg: (not set) → max-pods=200',
+      'Steps',
+      '  1. drain and restart server-1, server-2, server-3, one at a time',
+      '  2. drain and restart 197 nodes: agent-[1:197], in 21 batches of up to 10',
+    ])
+  })
+})
