@@ -63,7 +63,7 @@ async function prepare(name: TopologyName): Promise<void> {
 
 /** Runs the steps of a topology and prints a row for each. Stops at the first failure, because steps depend on earlier ones. */
 async function test(name: TopologyName): Promise<void> {
-  const steps = chosen ?? topologies[name].steps
+  const steps: readonly string[] = chosen ?? topologies[name].steps
   if (steps.includes('create') || steps.includes('applyCreate')) await prepare(name)
   const cluster = open(name)
   const stop = await cluster.serve()

@@ -15,6 +15,16 @@
 - include_role: { name: k3s_adopt, tasks_from: keep }
   when: k3s_is_adopted && vars.k3s_former_files === undefined
 
+- name: Find files that this role has written
+  inspect:
+    script: grep -lF -e "$@" 2>/dev/null || true
+    argv: "<%= [container_runtime_header, '--', ...container_runtime_managed_paths] %>"
+  when: facts.k3s.role !== null
+  register: container_runtime_found
+
+- include_tasks: save-runtime.yaml
+  when: facts.k3s.role !== null && container_runtime_files.length + container_runtime_obsolete_files.length > 0 && !ansible_check_mode
+
 - name: Create the configuration directories
   file: { path: <%= item.path %>, state: directory, mode: <%= item.mode %> }
   loop: <%= container_runtime_directories %>
@@ -32,13 +42,6 @@
   loop_control: { label: <%= item.dest %> }
   no_log: true
   register: k3s_runtime_files
-
-- name: Find files that this role has written
-  inspect:
-    script: grep -lF -e "$@" 2>/dev/null || true
-    argv: "<%= [container_runtime_header, '--', ...container_runtime_managed_paths] %>"
-  when: facts.k3s.role !== null
-  register: container_runtime_found
 
 - name: Delete outdated files
   file: { path: <%= item %>, state: absent }

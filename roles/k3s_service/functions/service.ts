@@ -61,6 +61,7 @@ export const k3sFailure = pure(
     ansible_failed_result?: { msg?: string; stderr?: string }
     k3s_log_errors?: { text?: readonly string[] }
     k3s_rolled_back?: TaskResult
+    outcome?: readonly string[]
   }) => {
     const { msg, stderr } = input.ansible_failed_result ?? {}
     const last = (stderr ?? '').trim().split('\n').at(-1)!
@@ -68,6 +69,7 @@ export const k3sFailure = pure(
       `${(msg ?? `${input.k3s_unit} does not run`).split('\n')[0]}${last === '' ? '' : `: ${last}`}`,
       ...(input.k3s_log_errors?.text ?? []),
       ...(input.k3s_rolled_back?.changed === true ? [`k3s ${input.k3s_from_release} runs again`] : []),
+      ...(input.outcome ?? []),
       'Nothing else was changed. Once this is repaired, the same command continues from here.',
     ].join('\n  ')
   },

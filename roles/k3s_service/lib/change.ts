@@ -66,12 +66,20 @@ function changedSettings({ actual, files }: Found, { settings: planned }: Wanted
 
 /** Names a step that the next run cannot take back. */
 function oneWayWarning(
-  { actual }: Found,
-  { host, etcd }: Wanted,
+  { actual, files }: Found,
+  { host, etcd, settings: planned }: Wanted,
   release: Change['release'],
+  settings: readonly Setting[],
 ): string | undefined {
   if (etcd && actual.datastore === 'sqlite')
     return `${host} moves its data from SQLite to etcd. It cannot go back to SQLite`
+  const encryption = settings.some(
+    ({ name, after }) => /^secrets-encryption/.test(name) || /encryption-provider-config/.test(after ?? ''),
+  )
+  const mayHaveKeys =
+    /encryption-provider-config/.test(JSON.stringify(planned)) && files.some((path) => /\/files\//.test(path))
+  if (actual.role === 'server' && (encryption || mayHaveKeys))
+    return 'the previous settings may not read the Secrets that the servers encrypt with the new ones'
   if (!release?.from || !rollbackProblem(actual.role === 'server', release.to, release.from)) return undefined
   return `the servers cannot go back from ${release.to} to ${release.from}, except by a restore`
 }
@@ -117,7 +125,7 @@ export function dueOf(found: Found, wanted: Wanted): Due {
     ...(upgrades ? [{ name: 'release', before: from, after: release.to }] : []),
     ...changedSettings(found, wanted),
   ]
-  const described = { ...base, settings, warning: oneWayWarning(found, wanted, release) }
+  const described = { ...base, settings, warning: oneWayWarning(found, wanted, release, settings) }
   if (!restarts || !(isActive || actual.service === 'activating'))
     return { start: 'start', change: { ...described, action: 'start' } }
   const outage =

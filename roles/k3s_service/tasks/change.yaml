@@ -15,6 +15,7 @@
     kube_change: <%= k3s_due.change %>
     kube_apply: { role: k3s_service, tasks: apply }
     kube_undo: { role: k3s_service, tasks: failed }
+    kube_checkpoint: "<%= facts.k3s.role === null ? null : k3sCheckpoint(k3s_layout, facts.k3s, k3s_loaded_lines, k3s_due.change) %>"
     kube_since: "<%= k3s_due.start === null || vars.k3s_started_early ? null : vars.k3s_started.began ?? null %>"
 
 - name: Record that the early start is over

@@ -4,6 +4,9 @@
   failed_when: false
   register: k3s_log_errors
 
+- import_role: { name: kube_rolling, tasks_from: rollback }
+  vars: { kube_resume: { role: k3s_service, tasks: resume } }
+
 - include_role: { name: k3s_upgrade, tasks_from: rollback }
   when: k3s_upgrade_rollback && k3s_changes_release && (vars.k3s_forgotten !== undefined || vars.k3s_due?.start === null)
 

@@ -26,6 +26,7 @@ cluster_upgrade_drain: auto
 cluster_drain: {}
 cluster_before_node: null
 cluster_after_node: null
+cluster_rollback: true
 
 # Internal: apply.yaml sets this. It removes what left the inventory.
 kube_applies: false

@@ -28,3 +28,4 @@ argument_specs:
       cluster_drain: { type: dict, default: {}, description: 'Options of every drain: timeout (300 s), pod_selector, force, grace_period, disable_eviction and others of the module k8s_node.' }
       cluster_before_node: { type: path, description: 'Task file to run on a node before it is restarted, upgraded, rebooted or removed. Relative paths start in the directory of the inventory.' }
       cluster_after_node: { type: path, description: 'Task file to run on a node once it is Ready again, or has left the cluster.' }
+      cluster_rollback: { type: bool, default: true, description: 'Whether a node gets its previous files back if it does not work with new settings. false keeps the failed state, for debugging.' }

@@ -1,5 +1,8 @@
 - import_tasks: turn.yaml
 
+- include_tasks: save.yaml
+  when: kube_saves
+
 - name: Change the node
   block:
     - include_tasks: vacate.yaml
@@ -9,13 +12,15 @@
       block:
         - import_role: { name: <%= kube_apply.role %>, tasks_from: <%= kube_apply.tasks %> }
 
-        # Until the kubelet reports again, the API shows the status from before the restart.
-        - name: Wait until the node is Ready
-          k8s_wait: "<%= { ...kubeWaitArguments(kube_turn, kube_since), kubectl: kube_kubectl, timeout: kube_ready_timeout } %>"
-          delegate_to: <%= kube_turn.wait?.host ?? inventory_hostname %>
-          when: kube_turn.wait !== null && !ansible_check_mode
+        - import_tasks: wait.yaml
       rescue:
+        - name: Keep the failure
+          set_fact: { kube_failure: <%= ansible_failed_result %>, kube_rollback: none }
+
         - import_role: { name: <%= kube_undo.role %>, tasks_from: <%= kube_undo.tasks %> }
+
+    - include_tasks: discard.yaml
+      when: kube_saves
   always:
     # With kube_drained_before, cgroup_driver has drained the node after the survey.
     - include_role: { name: kube_node, tasks_from: uncordon }

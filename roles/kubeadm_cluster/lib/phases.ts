@@ -7,6 +7,7 @@ const releaseSettings = (before: string | undefined, after: string) =>
 
 export function controlPlaneChange({ host, facts: { state }, wanted }: PlannedHost): Change {
   const [from = null, to] = [state.api_release, wanted.release]
+  const changesEtcd = state.etcd !== undefined && state.etcd !== wanted.etcd
   const isOneWay = from !== null && minorOf(from) !== minorOf(to)
   return {
     host,
@@ -16,7 +17,11 @@ export function controlPlaneChange({ host, facts: { state }, wanted }: PlannedHo
     note: 'control plane',
     release: { from, to },
     settings: releaseSettings(state.api_release, to),
-    warning: isOneWay ? `the servers cannot go back from ${to} to ${from}, except by a restore` : undefined,
+    warning: isOneWay
+      ? `the servers cannot go back from ${to} to ${from}, except by a restore`
+      : changesEtcd
+        ? 'if the image of etcd changes, the servers cannot go back to the previous one, except by a restore'
+        : undefined,
   }
 }
 

@@ -1,6 +1,12 @@
 #!/bin/sh
 systemctl daemon-reload
 systemctl restart kubelet
+# A kubelet that rejects its settings ends at once, and its node stays Ready for 50 s.
+for _ in 1 2 3 4 5 6 7 8 9 10; do
+  sleep 0.3
+  systemctl is-active --quiet kubelet || { echo 'the kubelet has ended'; exit 1; }
+  if curl -fs --noproxy '*' --max-time 1 http://127.0.0.1:10248/healthz; then break; fi
+done
 [ -n "$(components)" ] || exit 0
 
 # A new kubelet version may assign new IDs to the static pods, and then replaces them some time after it starts.

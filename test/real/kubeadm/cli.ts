@@ -39,7 +39,7 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
   single: {
     servers: 1,
     steps:
-      'create abandoned addons secrets registry certificates driver reboot patch api-down backup restore move',
+      'create abandoned addons secrets registry certificates driver reboot patch badFlags api-down backup restore move',
   },
   'in-use': { servers: 1, steps: 'create again verify volumes reinstalled renamed reset' },
   ubuntu: { servers: 1, steps: 'ubuntu again verify registry patch upgrade' },
@@ -56,7 +56,7 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
   },
   ha: {
     servers: 3,
-    steps: 'check killed again check failover upgrade settings replace backup restore shrink reset',
+    steps: 'check killed again check failover upgrade settings badFlags replace backup restore shrink reset',
   },
 }
 

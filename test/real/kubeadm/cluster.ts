@@ -106,7 +106,12 @@ export class Cluster {
 
   /** Runs a playbook and asserts that it fails with a message that matches `reason`. */
   async refuses(reason: RegExp, playbook: string, ...words: string[]): Promise<void> {
-    assert.match((await this.expectExit(2, playbook, words)).replace(/\s+/g, ' '), reason)
+    assert.match(await this.expectFailure(playbook, ...words), reason)
+  }
+
+  /** Runs a playbook, asserts failure and returns the output as a single line. */
+  async expectFailure(playbook: string, ...words: string[]): Promise<string> {
+    return (await this.expectExit(2, playbook, words)).replace(/\s+/g, ' ')
   }
 
   /** Starts a playbook, and kills both it and kubeadm as soon as a file on the host matches `content`. */

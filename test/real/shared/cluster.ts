@@ -10,6 +10,7 @@ export interface AnyCluster {
   set(vars: Record<string, unknown>): void
   setAgents(names: readonly string[]): void
   play(playbook: string, ...words: string[]): Promise<string>
+  expectFailure(playbook: string, ...words: string[]): Promise<string>
   refuses(reason: RegExp, playbook: string, ...words: string[]): Promise<void>
   sh(host: string, script: string): Promise<string>
   onAll(script: string): Promise<string[]>

@@ -3,6 +3,7 @@ import { authorities, chain } from './authorities.js'
 import { faults } from './faults.js'
 import { reinstalled, renamed, volumes } from './in-use.js'
 import { groups, person } from './person.js'
+import { badFlags } from './rollback.js'
 import { zones } from './zones.js'
 
 /** The steps shared by the k3s and kubeadm tests. */
@@ -16,6 +17,7 @@ export const sharedSteps = {
   volumes,
   renamed,
   reinstalled,
+  badFlags,
   applyMarks,
   applyAddons,
   applyPrune,

@@ -53,6 +53,9 @@ k3s_next_settings: >-
   <%= k3sNextSettings({ k3s_wanted_config: vars.k3s_config, k3s_registration, k3s_args, k3s_environment_given: k3s_environment, kube_own_facts }) %>
 k3s_restart: <%= vars.k3s_due.start === 'restart' || vars.k3s_state.outdated %>
 
+k3s_layout: { config: <%= k3s_config_dir %>, data: <%= k3s_data_dir %>, units: <%= systemd_dir %>, unit: <%= k3s_unit %> }
+k3s_loaded_lines: "<%= [vars.k3s_state.loaded_digest, vars.k3s_state.ready ? 'ready' : null] %>"
+
 # k3s keeps the cgroup drivers of its containerd and kubelet consistent, unless the user overrides one.
 k3s_drivers_may_differ: >-
   <%= k3sDriversMayDiffer({
@@ -64,6 +67,6 @@ k3s_changes_release: <%= k3sChangesRelease({ k3s_from_release, k3s_previous_rele
 
 k3s_failure: >-
   <%= k3sFailure({
-    k3s_unit, k3s_from_release, ansible_failed_result: vars.ansible_failed_result, k3s_log_errors: vars.k3s_log_errors,
-    k3s_rolled_back: vars.k3s_rolled_back
+    k3s_unit, k3s_from_release, ansible_failed_result: vars.kube_failure, k3s_log_errors: vars.k3s_log_errors,
+    k3s_rolled_back: vars.k3s_rolled_back, outcome: kubeRollbackLines(vars.kube_rollback, vars.k3s_due.change)
   }) %>

@@ -1,0 +1,24 @@
+import { pure } from 'tsplay'
+import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
+import { runtimeFiles } from '../lib/checkpoint.js'
+
+/** Returns the runtimes whose configuration is among these paths. */
+export const kubeRestoredRuntimes = pure((paths: readonly string[], distribution: string): string[] =>
+  Object.entries(runtimeFiles(distribution)).flatMap(([service, path]) =>
+    paths.includes(path) ? service : [],
+  ),
+)
+
+/** What a rollback has achieved. `kept` means that `cluster_rollback` is off, and `none` that no file was restored. */
+type Outcome = 'done' | 'kept' | 'none' | { readonly error?: string }
+
+/** Returns the lines of a failure's message that say in which state the node is. */
+export const kubeRollbackLines = pure((outcome: Outcome, { warning }: Change): string[] => {
+  if (outcome === 'done') return ['The previous files were restored, and the node works again.']
+  if (outcome === 'kept') return ['The failed state was kept, because cluster_rollback is false.']
+  if (outcome !== 'none')
+    return [`The previous files were restored, but the node does not work: ${outcome.error?.split('\n')[0]}`]
+  return warning === undefined
+    ? []
+    : [`The change was not undone: ${warning}. To go back, run restore.yaml -e backup=DIRECTORY`]
+})

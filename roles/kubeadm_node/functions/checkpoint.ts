@@ -1,0 +1,56 @@
+import { pure } from 'tsplay'
+import { type Checkpoint, runtimeFiles } from 'tsplay/roles/kube_rolling/lib/checkpoint.js'
+import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
+import type { NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
+
+const components = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
+const keyPairs = ['apiserver', 'etcd/server', 'etcd/peer'].flatMap((name) => [
+  `pki/${name}.crt`,
+  `pki/${name}.key`,
+])
+
+/** The files of each part, and the keys of the host's state that describe them. A change deletes the first key until it has finished. */
+const parts = {
+  'control-plane': {
+    // The manifests come last, because the kubelet starts their pods at once.
+    paths: [
+      ...keyPairs,
+      'pki/tsplay',
+      'tsplay/manifests',
+      ...components.map((name) => `manifests/${name}.yaml`),
+    ].map((path) => `/etc/kubernetes/${path}`),
+    keys: ['control_plane', 'etcd', 'mounted'],
+  },
+  kubelet: {
+    paths: [
+      '/etc/systemd/system/kubelet.service.d/20-tsplay.conf',
+      '/etc/kubernetes/tsplay/kubelet/50-tsplay.conf',
+      '/var/lib/kubelet/config.yaml',
+      '/var/lib/kubelet/kubeadm-flags.env',
+    ],
+    keys: ['kubelet', 'kubelet_patches'],
+  },
+} as const
+
+/** Returns the checkpoint of a part. An upgrade and a change of the cgroup driver have none. */
+export const kubeadmCheckpoint = pure(
+  (part: keyof typeof parts, state: Partial<NodeState>, { release, stops }: Change): Checkpoint => {
+    const { paths, keys } = parts[part]
+    const isReversible = release?.from === release?.to && stops !== 'pods'
+    const mark = JSON.stringify(Object.fromEntries(keys.map((key) => [key, state[key] ?? null])))
+    return { part, paths: isReversible ? paths : [], mark: state[keys[0]] === undefined ? null : mark }
+  },
+)
+
+export const kubeadmRuntimeCheckpoint = pure(
+  (): Checkpoint => ({ part: 'runtime', paths: Object.values(runtimeFiles('kubeadm')), mark: '{}' }),
+)
+
+/** Returns the message of a failed turn. */
+export const kubeadmFailure = pure(
+  (
+    { msg = 'the change failed' }: { msg?: string },
+    errors: readonly string[],
+    outcome: readonly string[],
+  ): string => [msg, ...errors, ...outcome].join('\n'),
+)

@@ -1,0 +1,11 @@
+- name: Read the errors of the components
+  script: errors.sh <%= facts.time.epoch %>
+  changed_when: false
+  failed_when: false
+  register: kubeadm_errors
+
+- import_role: { name: kube_rolling, tasks_from: rollback }
+  vars: { kube_resume: { role: kubeadm_node, tasks: resume } }
+
+- name: Report the failure
+  fail: { msg: "<%= kubeadmFailure(kube_failure, kubeadm_errors.stdout_lines ?? [], kubeRollbackLines(kube_rollback, kube_change)) %>" }

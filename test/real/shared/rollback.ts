@@ -1,0 +1,33 @@
+import assert from 'node:assert/strict'
+import { combine } from '../../../runner/expression/helpers/data.js'
+import { type AnyCluster, isKubeadm } from './cluster.js'
+
+function badSettings(cluster: AnyCluster): Record<string, unknown>[] {
+  const { vars } = cluster
+  if (!isKubeadm(cluster))
+    return ['kube-apiserver-arg', 'kubelet-arg'].map((flag) => ({
+      extra_server_args: `${vars.extra_server_args ?? ''} --${flag}=no-such-flag=1`,
+    }))
+  const apiServer = { extraArgs: { 'no-such-flag': '1' } }
+  return [
+    { kubeadm_cluster_config: combine(vars.kubeadm_cluster_config ?? {}, { apiServer }) },
+    { kubeadm_kubelet_args: { ...(vars.kubeadm_kubelet_args as object), 'no-such-flag': '1' } },
+  ]
+}
+
+/** Gives the API server, and then the kubelet, a wrong flag. Each run must fail, and leave a cluster that matches the former inventory. */
+export async function badFlags(cluster: AnyCluster): Promise<void> {
+  const others = cluster.hosts.slice(1)
+  const script = 'systemctl show -P MainPID k3s k3s-agent kubelet; pidof kube-apiserver || true'
+  const pids = () => Promise.all(others.map((host) => cluster.sh(host, script)))
+  const before = await pids()
+  for (const settings of badSettings(cluster)) {
+    const former = Object.fromEntries(Object.keys(settings).map((name) => [name, cluster.vars[name]]))
+    cluster.set(settings)
+    assert.match(await cluster.expectFailure('cluster'), /unknown flag: --no-such-flag.*the node works again/)
+    cluster.set(former)
+    await cluster.play('status', 'strict=true')
+    assert.match(await cluster.play('cluster', '--check'), /No node joins, restarts or leaves/)
+  }
+  assert.deepEqual(await pids(), before)
+}
