@@ -23,7 +23,7 @@ import { createPython, type Python } from '../python/index.js'
 import { createJournal } from '../report/journal.js'
 import { createJsonlReporter, diagnosticEvent } from '../report/jsonl.js'
 import { createRedactingEmit } from '../report/redact-events.js'
-import { createRedactor, type Redactor } from '../secrets/redact.js'
+import { createRedactor } from '../secrets/redact.js'
 import type { Keyring } from '../secrets/vault/keyring.js'
 import { diskFiles, type Files } from '../syntax/files.js'
 import { createTransport } from '../transport/index.js'
@@ -155,15 +155,10 @@ async function executeAll(
   options: AppOptions,
   context: ProcessContext,
 ): Promise<ExitCode> {
-  const redactor = createRedactor([...plan.inventory.hosts.keys(), ...plan.inventory.groups.keys()])
-  sources.keyring.onReveal(({ values, isFile }) =>
-    isFile ? redactor.addOutput(values) : redactor.add(values),
-  )
   const logins = createLogins(options, context)
   const { disk, read } = sources
   const loaded: Loaded = {
-    run: (each, itsContext, observer) =>
-      execute(plan, sources, each, itsContext, { logins, redactor, observer }),
+    run: (each, itsContext, observer) => execute(plan, sources, each, itsContext, { logins, observer }),
     editedFiles: () =>
       [...read].flatMap(([path, text]) => (disk.isFile(path) && disk.read(path)?.text !== text ? path : [])),
   }
@@ -214,7 +209,7 @@ async function execute(
   { files, watch, keyring, python, read, originalOptions }: Sources,
   options: AppOptions,
   context: ProcessContext,
-  { logins, redactor, observer }: { logins: Logins; redactor: Redactor; observer: Reporter | undefined },
+  { logins, observer }: { logins: Logins; observer: Reporter | undefined },
 ): Promise<ExitCode> {
   const folder = options.printManifests ? undefined : journalOf(options, context)
   const {
@@ -229,6 +224,9 @@ async function execute(
   const ask = createAsk(context, reporter, context.ask ?? askTerminal)
   const warn = (text: string): void => emit({ type: 'message', level: 'warning', text })
   const { passwords, connections } = await logins.open({ ask, warn })
+  const { inventory } = plan
+  const redactor = createRedactor([...inventory.hosts.keys(), ...inventory.groups.keys()])
+  keyring.onReveal(({ values, isFile }) => (isFile ? redactor.addOutput(values) : redactor.add(values)))
   const journal = openRunJournal(folder, context)
   const record = openResumeRecord(journal?.run)
   const emitRedacted = createRedactingEmit(redactor, [

@@ -27,6 +27,31 @@ export interface Draft {
   readonly groups: Map<string, DraftGroup>
 }
 
+export const copyDraft = ({ origins, hosts, groups }: Draft): Draft => ({
+  origins: new Map(origins),
+  hosts: new Map(
+    [...hosts].map(([name, host]) => [
+      name,
+      { ...host, groups: new Set(host.groups), vars: new Map(host.vars) },
+    ]),
+  ),
+  groups: new Map(
+    [...groups].map(([name, group]) => {
+      const { parents, children, hosts, vars } = group
+      return [
+        name,
+        {
+          ...group,
+          parents: new Set(parents),
+          children: new Set(children),
+          hosts: new Set(hosts),
+          vars: new Map(vars),
+        },
+      ]
+    }),
+  ),
+})
+
 export function createDraft(): Draft {
   const draft: Draft = { origins: new Map(), hosts: new Map(), groups: new Map() }
   addChild(draft, 'all', 'ungrouped')

@@ -7,7 +7,7 @@ import { lineEndProblem } from '../syntax/line-ends.js'
 import { entryOf } from '../syntax/read.js'
 import { parseYaml } from '../syntax/yaml.js'
 import { readVariableSource } from '../vars/load.js'
-import { addChild, addHost, createDraft, type Draft, finish } from './builder.js'
+import { addChild, addHost, copyDraft, createDraft, type Draft, finish } from './builder.js'
 import { readHostKey } from './host-key.js'
 import { readIniInventory } from './ini-source.js'
 import type { Addition, LoadedInventory } from './inventory.js'
@@ -48,8 +48,16 @@ export function loadInventory(options: InventoryOptions): LoadedInventory {
   return assemble(draft, dirs, options)
 }
 
-/** Builds the inventory from the draft and the adjacent `group_vars` and `host_vars`. */
-function assemble(draft: Draft, dirs: readonly string[], options: InventoryOptions): LoadedInventory {
+/**
+ * Builds the inventory from the draft and the adjacent `group_vars` and `host_vars`.
+ * @param isCopy whether the draft belongs to one run. The loaded one stays as it is, because several runs may start from it
+ */
+function assemble(
+  draft: Draft,
+  dirs: readonly string[],
+  options: InventoryOptions,
+  isCopy = false,
+): LoadedInventory {
   const { files, report, playbookDir } = options
   const { hosts, groups } = finish(draft, report)
   const varsContext = { hosts, groups, files, report }
@@ -73,8 +81,9 @@ function assemble(draft: Draft, dirs: readonly string[], options: InventoryOptio
       options.precedence,
     ),
     grown(additions, laterReport) {
-      for (const addition of additions) addTo(draft, addition)
-      return assemble(draft, dirs, { ...options, report: laterReport })
+      const own = isCopy ? draft : copyDraft(draft)
+      for (const addition of additions) addTo(own, addition)
+      return assemble(own, dirs, { ...options, report: laterReport }, true)
     },
     reread: (laterReport) => loadInventory({ ...options, report: laterReport }),
   }

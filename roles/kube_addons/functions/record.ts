@@ -1,7 +1,6 @@
 import { pure } from 'tsplay'
 import type { Chart } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { labelOf, lineOf, recordData } from '../lib/lines.js'
-import type { ClusterObject } from '../lib/object.js'
+import { recordData } from '../lib/lines.js'
 
 /** Returns the ConfigMap that records these lines. */
 export const kubeAddonsRecord = pure((lines: readonly string[]) => ({
@@ -32,17 +31,4 @@ export const kubeServerFiles = pure((hosts: readonly string[], names: readonly s
 /** Returns the files that such a loop has found. */
 export const kubeFoundFiles = pure((results: readonly { item: { name: string }; stdout: string }[] = []) =>
   results.map(({ item, stdout }) => ({ name: item.name, text: stdout })),
-)
-
-/** Returns the names of the objects that tasks of k8s_manifest have changed. */
-export const kubeChangedObjects = pure(
-  (...results: readonly { changed_objects?: readonly ClusterObject[] }[]) =>
-    results
-      .flatMap((result) => result.changed_objects ?? [])
-      .map((object) => labelOf(lineOf(object, 'default'))),
-)
-
-/** Returns the names of the releases that a loop over their charts has changed. */
-export const kubeChangedCharts = pure((lines: readonly string[], results: readonly { changed: boolean }[]) =>
-  lines.filter((_, at) => results[at]!.changed).map(labelOf),
 )

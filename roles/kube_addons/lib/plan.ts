@@ -22,7 +22,8 @@ export interface AddonPlan {
   readonly files: readonly string[]
   /** The files of the record and of the inventory. Their content decides what a removal deletes. */
   readonly known_files: readonly string[]
-  /** The names of all that is deleted because it left the inventory. */
+  /** The names of all that is new in the inventory, and of all that is deleted because it left. */
+  readonly added: readonly string[]
   readonly removed: readonly string[]
   readonly warnings: readonly string[]
 }
@@ -60,6 +61,7 @@ export function planAddons(
   const present = sources.filter(({ state }) => state === 'present')
   const [requested, absent] = [[...linesOf('present'), ...(options.others ?? [])].sort(), linesOf('absent')]
   const listed = new Set([...requested, ...absent].map(identityOf))
+  const known = new Set(recorded)
   const dropped = recorded.filter((line) => !listed.has(identityOf(line)))
   const removals = planRemovals({
     scope: 'objects',
@@ -91,6 +93,7 @@ export function planAddons(
     }),
     files: namesOf('file', removals.removed),
     known_files: namesOf('file', dropped).length > 0 ? namesOf('file', [...dropped, ...requested]) : [],
+    added: requested.filter((line) => !known.has(line)).map(labelOf),
     removed: removals.removed.map(labelOf),
     warnings: removals.warnings,
   }

@@ -11,7 +11,6 @@
     - name: Apply namespaces and CRDs
       k8s_manifest: "<%= { ...k3s_addons_client, definition: k3s_addons.batches.bases } %>"
       when: k3s_addons.bases.length > 0
-      register: k3s_addons_based
 
     # Retry, because new CRDs, including those of k3s, take a moment to become available. Invalid objects are not retried.
     - name: Apply objects
@@ -30,7 +29,6 @@
     - name: Delete objects that are no longer requested
       k8s_manifest: "<%= { ...k3s_addons_client, definition: k3s_addons.deleted, state: 'absent' } %>"
       when: k3s_addons.deleted.length > 0
-      register: k3s_addons_deleted
 
     - name: Delete the manifests that are no longer requested
       file: { path: '<%= kube_data_dir %>/server/manifests/<%= item.name %>', state: absent }
@@ -44,12 +42,3 @@
         k3s_addons_lines: "<%= [...k3s_addons.requested, ...k3s_addons.kept] %>"
         k3s_addons_state: "<%= k3s_addons_lines.length > 0 ? 'present' : 'absent' %>"
       when: k3s_addons.removed.length + k3s_addons.deleted.length > 0
-
-- name: Name the objects that change or stay
-  kube_plan_extras:
-    apply: <%= kubeChangedObjects(k3s_addons_based, k3s_addons_applied) %>
-    delete: <%= unique([...k3s_addons.removed, ...kubeChangedObjects(k3s_addons_deleted)]) %>
-    warnings: <%= k3s_addons.warnings %>
-  run_once: true
-
-- import_role: { name: kube_plan, tasks_from: update }

@@ -41,6 +41,15 @@
 - include_tasks: dropped.yaml
   when: k3s_addons.dropped.length > 0
 
+- name: Name the objects that come, go or stay
+  when: k3s_addons.added.length + k3s_addons.dropped.length > 0
+  block:
+    - name: Add the objects to the plan
+      kube_plan_extras: { apply: <%= k3s_addons.added %>, delete: <%= k3s_addons.removed %>, warnings: <%= k3s_addons.warnings %> }
+      run_once: true
+
+    - include_role: { name: kube_plan, tasks_from: update }
+
 - include_tasks: apply.yaml
   when: k3s_addons_record.rc === 0 && k3s_addons.requested.length + k3s_addons.dropped.length + k3s_addons.deleted.length > 0
 

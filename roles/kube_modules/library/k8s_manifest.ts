@@ -88,15 +88,5 @@ export const k8sManifest = defineModule({
     }
     return { stdout_lines: lines }
   },
-  result: (args, plans) => ({
-    state: args.state,
-    resources: plans.map(({ live }) => live ?? null),
-    changed_objects: plans
-      .filter(({ changed }) => changed)
-      .map(({ object: { apiVersion, kind, metadata } }) => ({
-        apiVersion,
-        kind,
-        metadata: { name: metadata.name, namespace: metadata.namespace ?? args.namespace },
-      })),
-  }),
+  result: (args, plans) => ({ state: args.state, resources: plans.map(({ live }) => live ?? null) }),
 })

@@ -10,7 +10,7 @@ export const kubePlanExtras = defineControl({
     examples: ['- kube_plan_extras: { delete: [ConfigMap shop/prices] }\n  run_once: true'],
   },
   args: z.strictObject({
-    apply: z.array(text).default([]).describe('The objects that are created or changed.'),
+    apply: z.array(text).default([]).describe('The objects that are new in the inventory.'),
     delete: z.array(text).default([]).describe('The objects that are deleted.'),
     warnings: z.array(text).default([]).describe('What stays, although it differs from the inventory.'),
   }),

@@ -5,7 +5,10 @@ const line = text.refine((value) => !value.includes('\n'), 'must be one line')
 
 const args = z.strictObject({
   dir: path.describe('The directory of the checkpoints.'),
-  part: z.string().regex(/^[a-z-]+$/).describe('The name of the checkpoint.'),
+  part: z
+    .string()
+    .regex(/^[a-z-]+$/)
+    .describe('The name of the checkpoint.'),
   state: z.enum(['saved', 'restored', 'absent']).default('saved'),
   paths: z
     .array(line)
@@ -65,6 +68,8 @@ case $state in
       next=\${target%/*}/.tsplay.restored
       rm -rf "$next"
       cp -Rp "$saved" "$next"
+      # systemd reloads a unit only if it is newer.
+      touch "$next"
       [ ! -d "$target" ] || rm -rf "$target"
       mv -f "$next" "$target"
     done <"$dir/paths"

@@ -35,14 +35,6 @@
       loop_control: { label: <%= item.name %> }
       delegate_to: <%= kubeadm_api_host %>
       run_once: true
-      register: kubeadm_installed_charts
-
-    - name: Name the charts that change
-      kube_plan_extras: { apply: '<%= kubeChangedCharts(kubeadm_release_lines, kubeadm_installed_charts.results) %>' }
-      run_once: true
-      when: kubeadm_installed_charts.changed
-
-    - import_role: { name: kube_plan, tasks_from: update }
 
     - import_tasks: ready.yaml
 

@@ -1,4 +1,8 @@
-import { expect, it } from 'vitest'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import { runApp } from '../../../runner/app/run.js'
 import { applyRun } from '../../../runner/cli/commands/apply.js'
 
 it.each([
@@ -22,4 +26,27 @@ it.each([
   [['--resume'], '--resume cannot be used'],
 ])('tsplay apply refuses %j', (words, message) => {
   expect(() => applyRun(words)).toThrow(message)
+})
+
+it('the real run inherits no host, group or variable from check mode', async () => {
+  const dir = mkdtempSync(join(tmpdir(), 'tsplay-review-'))
+  onTestFinished(() => rmSync(dir, { recursive: true }))
+  const playbook = `
+- hosts: a
+  gather_facts: false
+  tasks:
+    - add_host: { name: b, groups: former }
+      when: ansible_check_mode
+    - add_host: { name: a, predicted: true }
+      when: ansible_check_mode
+    - group_by: { key: real }
+    - copy: { content: "<%= [groups.all, groups.former, vars.predicted].join('|') %>", dest: ${dir}/seen }
+`
+  writeFileSync(join(dir, 'apply.yaml'), playbook)
+  const [stream, { signal }] = [{ write: () => undefined }, new AbortController()]
+  const context = { stdout: stream, stderr: stream, colour: false, cwd: dir, interrupt: () => undefined }
+  const { options } = applyRun(['-i', 'a,', '-c', 'local', '--yes'])
+  const playbooks = [join(dir, 'apply.yaml')]
+  expect(await runApp({ ...options, playbooks }, { ...context, stop: signal, abort: signal })).toBe(0)
+  expect(readFileSync(join(dir, 'seen'), 'utf8')).toBe('a||')
 })
