@@ -36,6 +36,7 @@ export const processTests = [
   'transport/session/**',
   'transport/ssh/config/configurations.test.ts',
   'transport/ssh/keys/certificate.test.ts',
+  'transport/ssh/logins.test.ts',
   'transport/ssh/patches/login.test.ts',
   'transport/ssh/transport.test.ts',
 ].map((name) => `test/unit/${name}`)

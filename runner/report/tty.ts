@@ -64,6 +64,8 @@ export function createTtyReporter(options: TtyOptions): Reporter {
   let drawn: Promise<unknown> = Promise.resolve()
   /** The number of pending prompts. */
   let pendingPrompts = 0
+  const messages: string[] = []
+  let messageTimer: NodeJS.Timeout | undefined
 
   const show = (view: PlayView): void => {
     const playEnded = new Promise<void>((resolve) => {
@@ -103,10 +105,34 @@ export function createTtyReporter(options: TtyOptions): Reporter {
       play.redraw()
       return
     }
-    play.drawnLines = 0
-    play.finish()
+    printLines(lines)
+  }
+
+  /** Prints lines outside of the drawing, which then starts again below them. */
+  const printLines = (lines: readonly string[]): void => {
+    play?.finish()
     afterDrawing(() => options.write(`${lines.join('\n')}\n`))
+    if (!play) return
+    play.drawnLines = 0
     if (pendingPrompts === 0) show(play)
+  }
+
+  const showMessages = (): void => {
+    clearTimeout(messageTimer)
+    if (messages.length > 0) printLines(messages.splice(0))
+  }
+
+  /** Messages are batched briefly. They cannot wait for the end of the play: a login may need the user to open a URL. */
+  const onMessage = ({ level, text }: Extract<RunEvent, { type: 'message' }>): void => {
+    messages.push(paint(level === 'error' ? 'red' : 'yellow', sanitize(text)))
+    if (!play) showMessages()
+    else if (messages.length === 1) messageTimer = setTimeout(showMessages, 1000)
+  }
+
+  const endPlay = (): void => {
+    play?.finish()
+    play = undefined
+    showMessages()
   }
 
   /** Shows the failures collected so far. They are batched briefly, because hosts often fail together with the same error. */
@@ -173,20 +199,15 @@ export function createTtyReporter(options: TtyOptions): Reporter {
     else if (event.type === 'task_started') onTaskStarted(event)
     else if (event.type === 'host_finished') onHostFinished(event.task, event.result)
     else if (event.type === 'task_finished') onTaskFinished(event.task)
-    else if (event.type === 'play_finished') {
-      play?.finish()
-      play = undefined
-    } else if (event.type === 'message')
-      afterDrawing(() =>
-        options.write(`${paint(event.level === 'error' ? 'red' : 'yellow', sanitize(event.text))}\n`),
-      )
+    else if (event.type === 'play_finished') endPlay()
+    else if (event.type === 'message') onMessage(event)
     else if (event.type === 'run_finished') afterDrawing(() => printRecap(event))
   }
   return {
     handle,
     suspend,
     async close() {
-      play?.finish()
+      endPlay()
       await drawn
     },
   }

@@ -4,10 +4,12 @@ import { onAbort } from '../session/on-abort.js'
 import { ConnectError } from '../transport.js'
 import { applyList, preferKnownTypes, supported } from './algorithms.js'
 import { authentication } from './authentication.js'
-import { authError, connectError, type RawError } from './errors.js'
+import { connectError, type RawError } from './errors.js'
 import { certificateAlgorithm } from './keys/certificate.js'
 import type { Identities } from './keys/identities.js'
 import type { HostKeyCheck } from './known-hosts/host-key.js'
+import { loginError } from './login-errors.js'
+import { appendBanner, loginTimer } from './login-timer.js'
 import { enableHostCertificates } from './patches/host-certificates.js'
 import { skipHostKeyProofs } from './patches/host-keys.js'
 import { hookLogin, type LoginHooks } from './patches/login.js'
@@ -19,6 +21,7 @@ export interface HandshakeOptions {
   readonly keepaliveMs?: number | undefined
   readonly keepaliveCount?: number | undefined
   readonly timeoutMs: number
+  readonly isJumpHost: boolean
   readonly signal: AbortSignal | undefined
 }
 
@@ -32,43 +35,55 @@ export function handshake(
   link: { readonly stream: Duplex; readonly stderrText?: () => Promise<string> },
   options: HandshakeOptions,
 ): Promise<Client> {
-  const { check } = options
+  const { check, isJumpHost } = options
   const client = new ssh2.Client()
   // Each pending channel adds a `close` listener, so many listeners do not indicate a leak.
   client.setMaxListeners(0)
   let hooks: LoginHooks | undefined
   let hostKeyError: ConnectError | undefined
   const auth = authentication(settings, loaded.identities, () => hooks!)
+  let banner = ''
+  const toConnectError = (error: RawError, awaitsApproval: boolean): ConnectError => {
+    if (error instanceof ConnectError || !auth.hasStarted) return connectError(settings, error)
+    const known = { attempts: auth.attempts, methods: hooks!.left, problems: loaded.problems }
+    return loginError({ ...known, settings, isJumpHost, banner, awaitsApproval }, error)
+  }
+  const showBanner = (text: string): void =>
+    options.warn(`the login to ${settings.name} is waiting; the server says: ${text}`)
   return new Promise((resolve, reject) => {
     const { signal } = options
     const finish = (): void => {
       timer.stop()
+      client.removeAllListeners('banner')
       unwatch?.()
     }
     const fail = (error: RawError): void => {
+      const { awaitsApproval } = timer
       finish()
       // ssh2 may emit more errors while it closes.
       client.on('error', () => {})
       client.destroy()
       link.stream.destroy()
       const rejectWith = (stderrText?: string): void =>
-        reject(
-          hostKeyError ??
-            toConnectError(settings, auth.tried, loaded.problems, withStderr(error, stderrText)),
-        )
+        reject(hostKeyError ?? toConnectError(withStderr(error, stderrText), awaitsApproval))
       if (link.stderrText) void link.stderrText().then(rejectWith)
       else rejectWith()
     }
     const interrupt = (): void => fail(new ConnectError('closed', 'connecting was interrupted'))
     const timeout = Object.assign(new Error('timed out'), { level: 'client-timeout' })
-    const timer = restartableTimer(Math.max(options.timeoutMs, 1), () => fail(timeout))
+    const timer = loginTimer(Math.max(options.timeoutMs, 1), () => fail(timeout), showBanner)
     const unwatch = signal && onAbort(signal, interrupt)
     if (signal?.aborted) return interrupt()
     client.on('error', (error) => {
       // A signing failure is not fatal: ssh2 tries the next credential.
       if ((error as RawError).level !== 'agent') fail(error)
     })
-    client.once('close', () => fail(new Error('no SSH handshake took place')))
+    client.on('banner', (text) => {
+      if (text.trim() === '') return
+      banner = appendBanner(banner, text)
+      timer.onBanner(text)
+    })
+    client.once('close', () => fail(new Error(auth.hasStarted ? 'no reply' : 'no SSH handshake took place')))
     client.once('ready', () => {
       finish()
       client.removeAllListeners('error').removeAllListeners('close')
@@ -80,7 +95,10 @@ export function handshake(
         hostKeyError = check.verify(key)
         return hostKeyError === undefined
       },
-      authHandler: auth.handler,
+      authHandler: (...args: Parameters<typeof auth.handler>) => {
+        timer.onReply()
+        auth.handler(...args)
+      },
       algorithms: algorithmsFor(settings, check.knownTypes, options.warn),
     } as unknown as ConnectConfig)
     skipHostKeyProofs(client)
@@ -99,7 +117,7 @@ function connectionOf(
   return {
     sock: stream,
     username: settings.user,
-    // Disable ssh2's timeout. The timer in `handshake` replaces it, and pauses while the user types a passphrase.
+    // Disable ssh2's timeout. The timer in `handshake` replaces it, and pauses while the login waits for the user.
     readyTimeout: 0,
     keepaliveInterval: keepalive.intervalMs,
     keepaliveCountMax: keepalive.count,
@@ -118,41 +136,11 @@ export function keepaliveOf(
   }
 }
 
-/** Starts a timer that can be stopped and restarted. Each start resets it to the full duration. */
-function restartableTimer(ms: number, fire: () => void): { start(): void; stop(): void } {
-  let timer = setTimeout(fire, ms)
-  return {
-    start: () => {
-      clearTimeout(timer)
-      timer = setTimeout(fire, ms)
-    },
-    stop: () => clearTimeout(timer),
-  }
-}
-
 function withStderr(error: RawError, stderrText: string | undefined): RawError {
   if (!stderrText || error instanceof ConnectError) return error
   return Object.assign(new Error(`${error.message}; the ProxyCommand printed: ${stderrText}`), {
     ...error,
   })
-}
-
-function toConnectError(
-  settings: Settings,
-  tried: readonly string[],
-  problems: readonly string[],
-  error: RawError,
-): ConnectError {
-  if (error instanceof ConnectError) return error
-  if (error.level === 'client-authentication') return authError(settings, tried, problems)
-  if (tried.length === 0) return connectError(settings, error)
-  return new ConnectError(
-    'auth',
-    `${settings.name} closed the connection during the login as ${settings.user}, after ${tried.join(', ')} (${error.message})`,
-    /too many/i.test(error.message)
-      ? 'every offered key counts as an attempt: set IdentitiesOnly, or name the key with ansible_ssh_private_key_file'
-      : undefined,
-  )
 }
 
 /** Returns the certificate algorithms to offer. An explicit HostKeyAlgorithms list must name them; `+`, `-` and `^` keep all. */

@@ -9,7 +9,7 @@ import { handshake, keepaliveOf } from './client.js'
 import { mayRetry } from './errors.js'
 import { createHopPool, forward, type Hop } from './jump-hosts.js'
 import { type Identities, loadIdentities } from './keys/identities.js'
-import { keyFileReader, type ParseKey, type ReadKeyFile } from './keys/key-files.js'
+import { keyFileReader, type ParseKey } from './keys/key-files.js'
 import { passphrases } from './keys/passphrases.js'
 import { type KnownHostsCache, knownHostsCache } from './known-hosts/file.js'
 import { hostKeyCheck } from './known-hosts/host-key.js'
@@ -37,23 +37,30 @@ export type Dialer = (route: Route, signal?: AbortSignal) => Promise<Login>
 /** sshd's MaxStartups drops new connections at random, so a closed connection gets more attempts. */
 const maxAttemptsFor = (error: ConnectError): number => (error.code === 'closed' ? 5 : 3)
 
-/** Creates a function that logs in to hosts. Its logins share key files, passphrases, known_hosts files and jump hosts. */
-export function createDialer(given: DialerOptions): Dialer {
+/**
+ * Creates a function that logs in to hosts. Its logins share key files, passphrases, known_hosts files and jump hosts.
+ * @param ended ends the pending logins to jump hosts, which may be waiting for an approval
+ */
+export function createDialer(given: DialerOptions, ended: AbortSignal): Dialer {
   const options = { ...given, knownHosts: knownHostsCache() }
   const interactiveKeys = passphrases(options.ask, parseKey)
   const batchModeKeys = passphrases(undefined, parseKey)
   const readKeyFile = keyFileReader(parseKey)
   const hopPool = createHopPool()
 
-  const logIn = async ({ settings, via }: Route, signal?: AbortSignal): Promise<Client> => {
-    const loaded = await loadCredentials(
+  const logIn = async (
+    { settings, via }: Route,
+    isJumpHost: boolean,
+    signal?: AbortSignal,
+  ): Promise<Client> => {
+    const loaded = await loadIdentities(
       settings,
       settings.batchMode ? batchModeKeys : interactiveKeys,
       readKeyFile,
     )
     const hop = via && (await abortable(acquireHop(via), signal, (late) => late.release()))
     try {
-      const client = await connectWithRetry(settings, loaded, options, hop, signal)
+      const client = await connectWithRetry(settings, loaded, { ...options, isJumpHost }, hop, signal)
       client.once('close', () => hop?.release())
       return client
     } catch (error) {
@@ -67,7 +74,7 @@ export function createDialer(given: DialerOptions): Dialer {
     hopPool.acquire(JSON.stringify(route), async () => {
       const { settings } = route
       try {
-        const client = await logIn(route)
+        const client = await logIn(route, true, ended)
         client.on('error', () => {})
         return { client, settings }
       } catch (error) {
@@ -77,35 +84,12 @@ export function createDialer(given: DialerOptions): Dialer {
     })
 
   return async (route, signal) => {
-    const client = await logIn(route, signal)
+    const client = await logIn(route, false, signal)
     const { intervalMs, count } = keepaliveOf(route.settings, options)
     // Add a safety margin and time to reconnect.
     const deadAfter = Math.ceil((intervalMs * (count + 1)) / 1000) + 60
     return { client, remote: sshRemote(client, route.settings.forwardAgent !== undefined, deadAfter) }
   }
-}
-
-/** @throws ConnectError 'key-file' or 'auth' if no credentials are available */
-async function loadCredentials(
-  settings: Settings,
-  keyUnlocker: ReturnType<typeof passphrases>,
-  readKeyFile: ReadKeyFile,
-): Promise<Identities> {
-  const loaded = await loadIdentities(settings, keyUnlocker, readKeyFile)
-  const { identities, problems } = loaded
-  if (identities.length > 0 || settings.password !== undefined) return loaded
-  if (problems.length > 0) throw new ConnectError('key-file', problems.join('; '), keyHint(problems))
-  throw new ConnectError(
-    'auth',
-    `no key, agent or password available for ${settings.name}`,
-    'set a key (ansible_ssh_private_key_file), an agent (SSH_AUTH_SOCK) or a password (ansible_password)',
-  )
-}
-
-function keyHint(problems: readonly string[]): string {
-  return problems.some((problem) => problem.includes('encrypted'))
-    ? 'eval "$(ssh-agent)"; ssh-add FILE'
-    : 'check ansible_ssh_private_key_file'
 }
 
 /**
@@ -115,7 +99,7 @@ function keyHint(problems: readonly string[]): string {
 async function connectWithRetry(
   settings: Settings,
   loaded: Identities,
-  options: DialerOptions & { readonly knownHosts: KnownHostsCache },
+  options: DialerOptions & { readonly knownHosts: KnownHostsCache; readonly isJumpHost: boolean },
   hop: Hop | undefined,
   signal?: AbortSignal,
 ): Promise<Client> {

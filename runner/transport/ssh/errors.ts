@@ -54,25 +54,6 @@ function codeOf(error: RawError): ConnectErrorCode {
   return socketCodes[error.code ?? ''] ?? 'closed'
 }
 
-/** Creates the error for a rejected login. It lists the credentials that were tried and those that were unusable. */
-export function authError(
-  settings: Settings,
-  tried: readonly string[],
-  problems: readonly string[],
-): ConnectError {
-  const offered =
-    tried.length > 0
-      ? `the server rejected ${tried.join(', ')}`
-      : 'the server accepts none of the available login methods'
-  return new ConnectError(
-    'auth',
-    `${settings.name} rejects the login as ${settings.user}: ${offered}`,
-    problems.length > 0
-      ? problems.join('; ')
-      : 'check the user (ansible_user), the key and ~/.ssh/authorized_keys on the host',
-  )
-}
-
 /** Whether the host may just be busy or booting. Authentication and host key failures are never retried. */
 export function mayRetry(error: ConnectError): boolean {
   return error.code === 'refused' || error.code === 'timeout' || error.code === 'closed'

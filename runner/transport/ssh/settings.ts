@@ -177,10 +177,10 @@ function methodsOf(values: Values): LoginMethod[] {
   }
   const preferred = values.get('preferredauthentications')?.flatMap((word) => word.split(','))
   const wanted = preferred?.map((name) => name.trim()) ?? defaultMethods
-  return wanted.filter(isMethod).filter((method) => !isDisabled(switches[method]))
+  return wanted.filter(isLoginMethod).filter((method) => !isDisabled(switches[method]))
 }
 
-function isMethod(name: string): name is LoginMethod {
+export function isLoginMethod(name: string): name is LoginMethod {
   return (defaultMethods as readonly string[]).includes(name)
 }
 

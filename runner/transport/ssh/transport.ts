@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events'
 import type { Remote } from '../session/channel.js'
 import type { Target } from '../transport.js'
 import type { ConfigContext } from './config/state.js'
@@ -20,7 +21,9 @@ export interface SshTransport {
 
 export function sshTransport({ context, keepMs, ...rest }: SshOptions): SshTransport {
   const options = { ...rest, warn: context.warn }
-  const dial = createDialer(options)
+  const ended = new AbortController()
+  setMaxListeners(0, ended.signal)
+  const dial = createDialer(options, ended.signal)
   const keeper = keepMs ? keeperClient(keepMs, options) : undefined
   return {
     async connect(target, signal) {
@@ -28,6 +31,9 @@ export function sshTransport({ context, keepMs, ...rest }: SshOptions): SshTrans
       const remote = (await keeper?.lease(route)) ?? (await dial(route, signal)).remote
       return { remote, user: route.settings.user }
     },
-    close: async () => keeper?.close(),
+    async close() {
+      ended.abort()
+      await keeper?.close()
+    },
   }
 }

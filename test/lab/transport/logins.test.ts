@@ -214,7 +214,7 @@ describe('an sshd that requires a key and a password', () => {
       expect((await exited(login, 'id -un')).stdout).toBe('tsp-doas\n')
       await expect(loginWith('wrong')).rejects.toMatchObject({
         code: 'auth',
-        message: expect.stringMatching(/the server rejected key .*, password$/),
+        message: expect.stringMatching(/the server accepted key .*, but rejected password$/),
       })
       expect((await twoMethodSshd.log()).split('Failed password').length - 1).toBe(1)
     } finally {

@@ -230,7 +230,7 @@ describe('the default keys', () => {
     const { identityFiles } = targetOf(lab, agent)
     await expect(connect(sshd, { identityFiles: [] })).rejects.toMatchObject({
       code: 'auth',
-      message: expect.stringContaining('no key, agent or password available for'),
+      message: expect.stringContaining('the server requires publickey'),
     })
     folder.write('.ssh/id_rsa', readFileSync(path('rsa'), 'utf8'))
     folder.write('.ssh/id_ed25519', readFileSync(identityFiles[0]!, 'utf8'))

@@ -148,5 +148,5 @@ it('runs under a uid without a passwd entry, and without HOME', { timeout }, asy
     env,
     encoding: 'utf8',
   })
-  expect([status, stderr, stdout]).toEqual([4, '', expect.stringContaining('no key, agent or password')])
+  expect([status, stderr, stdout]).toEqual([4, '', expect.stringContaining('port 1 refused the connection')])
 })

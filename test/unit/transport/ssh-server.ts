@@ -4,7 +4,9 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer, connect as dial, type Server, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import ssh2, { type Connection, type ServerChannel } from 'ssh2'
+import { pipeline } from 'node:stream'
+import ssh2, { type AuthContext, type Connection, type ServerChannel } from 'ssh2'
+import { sshString } from '../../../runner/transport/ssh/keys/wire.js'
 import type { Target } from '../../../runner/transport/transport.js'
 import { isAuthorized, sshKeyPair } from '../../../scripts/bundle/ssh-key-pair.js'
 
@@ -17,6 +19,10 @@ export interface Faults {
   /** The accepted authentication methods. Any credential is accepted unless `refuseAll` is set. */
   readonly methods?: readonly ('publickey' | 'password' | 'keyboard-interactive')[]
   readonly refuseAll?: boolean
+  /** Answers all authentication requests instead of `methods`. */
+  readonly onLogin?: (context: AuthContext, client: Connection) => void
+  /** Forward connections to this port on loopback, as a jump host. */
+  readonly forwardsTo?: number
   /** The keyboard-interactive prompts of each round. Defaults to one password prompt. */
   readonly questions?: readonly (readonly { readonly prompt: string; readonly echo: boolean }[])[]
   /** Drop this many connections before the handshake, as MaxStartups does. */
@@ -62,6 +68,11 @@ export async function testServer(faults: Faults = {}): Promise<TestServer> {
           : isAuthorized(context, identityKey)
     })
     client.once('ready', () => isTrusted && serve(client, faults, executed, children))
+    client.on('tcpip', (accept, reject, { destPort }) => {
+      if (destPort !== faults.forwardsTo) return reject()
+      const channel = accept()
+      pipeline(channel, dial(destPort, '127.0.0.1'), channel, () => {})
+    })
     authenticate(client, faults, attempts)
   })
   await listening(server as unknown as Server)
@@ -103,6 +114,25 @@ export async function testServer(faults: Faults = {}): Promise<TestServer> {
   }
 }
 
+/** Sends a banner during the login. ssh2's API sends one only before the first request. */
+export function sendBanner(client: Connection, text: string): void {
+  const { _protocol } = client as unknown as { _protocol: Protocol }
+  const { write } = _protocol._packetRW
+  const payload = Buffer.concat([Buffer.from([userauthBanner]), sshString(text), sshString('')])
+  const packet = write.alloc(payload.length)
+  packet.set(payload, write.allocStart)
+  _protocol._cipher.encrypt(write.finalize(packet))
+}
+
+const userauthBanner = 53
+
+interface Protocol {
+  readonly _cipher: { encrypt(packet: Buffer): void }
+  readonly _packetRW: {
+    readonly write: { allocStart: number; alloc(size: number): Buffer; finalize(packet: Buffer): Buffer }
+  }
+}
+
 /** Returns an inventory with only this server, for end-to-end runs. */
 export function inventoryOf({
   address,
@@ -123,12 +153,18 @@ export function inventoryOf({
 
 function authenticate(
   client: Connection,
-  { methods = ['publickey'], refuseAll, questions = [[{ prompt: 'Password: ', echo: false }]] }: Faults,
+  {
+    methods = ['publickey'],
+    refuseAll,
+    onLogin,
+    questions = [[{ prompt: 'Password: ', echo: false }]],
+  }: Faults,
   attempts: string[],
 ): void {
   client.on('authentication', (context) => {
     const secret = context.method === 'password' ? ` ${context.password}` : ''
     attempts.push(`${context.method}${secret}`)
+    if (onLogin) return onLogin(context, client)
     const isAllowed = methods.some((method) => method === context.method) && !refuseAll
     if (!isAllowed) return context.reject([...methods])
     if (context.method !== 'keyboard-interactive') return context.accept()

@@ -21,13 +21,16 @@ export function serveRun(socket: Socket, pool: Pool, leases: Map<string, Lease>)
   const runLeases = new Set<string>()
   const ended = new AbortController()
   setMaxListeners(0, ended.signal)
-  const dial = createDialer({
-    warn: (text) => notify({ type: 'warning', text }),
-    ask: (text) =>
-      new Promise((resolve, reject) =>
-        notify({ type: 'question', question: questions.push({ resolve, reject }) - 1, text }),
-      ),
-  })
+  const dial = createDialer(
+    {
+      warn: (text) => notify({ type: 'warning', text }),
+      ask: (text) =>
+        new Promise((resolve, reject) =>
+          notify({ type: 'question', question: questions.push({ resolve, reject }) - 1, text }),
+        ),
+    },
+    ended.signal,
+  )
 
   const lease = async (id: string, request: LeaseRequest): Promise<number | undefined> => {
     const login = await pool.acquire(request, () => dial(request.route, ended.signal))

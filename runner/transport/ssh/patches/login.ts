@@ -31,8 +31,8 @@ type SignRequest = (data: Buffer, done: (signature: Buffer) => void) => void
 export interface LoginHooks {
   /** Wraps an identity in an ssh2 agent that has only this key. */
   agentOf(identity: Identity): object
-  /** The methods that the server still accepts, or null before its first reply. `partial` means that it needs another factor. */
-  readonly left: readonly string[] | null
+  /** The methods that the server still accepts, empty before its first reply. `partial` means that it needs another factor. */
+  readonly left: readonly string[]
   readonly partial: boolean
 }
 
@@ -53,7 +53,7 @@ export function hookLogin(client: Client, onWaiting: (begins: boolean) => void):
   const identities = new WeakMap<object, Identity>()
   const original = protocol.authPK
   const state = {
-    left: null as readonly string[] | null,
+    left: [] as readonly string[],
     partial: false,
     algorithms: undefined as readonly string[] | undefined,
   }

@@ -102,7 +102,7 @@ describe('an unreachable host', () => {
     const ran = await play('- hosts: h2\n  gather_facts: false\n  tasks: [{ ping: , no_log: true }]\n', {
       files,
     })
-    expect(ran.stdout).toContain('no key, agent or password available for h2')
+    expect(ran.stdout).toContain('127.0.0.1 port 1 refused the connection')
   })
 
   it('continues with ignore_unreachable', async () => {

@@ -72,9 +72,9 @@ describe('host keys', () => {
 })
 
 describe('logging in', () => {
-  it('offers the key without a probe', async () => {
+  it('offers the key with its signature at once', async () => {
     await connect()
-    expect(new Set(server.attempts)).toEqual(new Set(['publickey']))
+    expect(server.attempts).toEqual(['none', 'publickey'])
   })
 
   it('falls back to the password and sends it once', async () => {
@@ -106,7 +106,7 @@ describe('logging in', () => {
       code: 'auth',
       message: expect.stringContaining('password'),
     })
-    expect([server.attempts, server.connections]).toEqual([['password wrong'], 1])
+    expect([server.attempts, server.connections]).toEqual([['none', 'password wrong'], 1])
   })
 
   it('offers agent keys, but not one that was already offered from its file', async () => {
@@ -119,12 +119,12 @@ describe('logging in', () => {
       process.env.SSH_AUTH_SOCK = socket
       expect(spawnSync('ssh-add', ['-q', identity]).status).toBe(0)
       await (await createTransport().connect({ ...server.target, identityFiles: [] })).close()
-      expect(server.attempts).toEqual(['publickey', 'publickey'])
+      expect(server.attempts).toEqual(['none', 'publickey', 'publickey'])
       await server.close()
       server = await testServer({ refuseAll: true })
       const both = createTransport().connect(server.target)
       await expect(both).rejects.toMatchObject({ code: 'auth' })
-      expect(server.attempts).toEqual(['publickey'])
+      expect(server.attempts).toEqual(['none', 'publickey'])
     } finally {
       delete process.env.SSH_AUTH_SOCK
       agent.kill()
@@ -146,7 +146,7 @@ describe('logging in', () => {
         /no key file \/nowhere\/id; .*encrypted is encrypted.*; .*no-key is not.*; .*has only the public key/,
       ),
     })
-    expect(server.connections).toBe(0)
+    expect(server.attempts).toEqual(['none'])
   })
 
   it('does not prompt for a passphrase with BatchMode', async () => {
