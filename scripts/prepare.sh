@@ -7,8 +7,7 @@ case ${npm_config_global:-}:$PWD in
   true:*/_cacache/tmp/*)
     # npm would link the command to this directory and then delete the directory (github.com/npm/cli/issues/6984).
     echo 'npm cannot install a git URL globally if the package needs a build. Pack it first:' >&2
-    # shellcheck disable=SC2016 # It is to be typed as it stands.
-    echo '  npm install -g --ignore-scripts "./$(npm pack --silent GIT_URL)"' >&2
+    echo '  npm pack --allow-git=all GIT_URL && npm install -g --ignore-scripts ./tsplay-*.tgz' >&2
     exit 1
     ;;
 esac

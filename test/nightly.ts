@@ -10,6 +10,8 @@ export const nightlyTests = [
   'test/lab/roles/likenesses.test.ts',
   // Rebuilds the program. e2e/cli.test.ts installs the same package from a tarball.
   'test/e2e/git-install.test.ts',
+  // Compresses Node.js, and creates one more cluster.
+  'test/e2e/archive.test.ts',
   // Inject faults during operations. CI runs the same playbooks in life/life.test.ts and roles/{operations,scale,upgrade}.test.ts.
   'test/lab/life/faults.test.ts',
   'test/lab/roles/{recovery,remove}.test.ts',

@@ -34,6 +34,19 @@ jobs:
           sudo chown -R root: .
           sudo env "PATH=$PATH" CI=true bash .ci/run
 
+  oldest:
+    name: Build with the oldest supported Node.js
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20.10.0
+      - run: npm ci --ignore-scripts && npm run archive
+
   node:
     name: Node.js ${{ matrix.node }}, without root
     runs-on: ubuntu-24.04

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { type BuildOptions, build, type Plugin } from 'esbuild'
 import { loadersSource } from '../../runner/library/compile.js'
 import { findShippedCode } from '../../runner/library/shipped-code.js'
@@ -69,11 +70,13 @@ const withRoleCode: Plugin = {
 const builtProgram: Plugin = {
   name: 'built-program',
   setup({ onResolve }) {
-    onResolve({ filter: /^\.\/cli\/main\.js$/ }, () => ({ path: join(import.meta.dirname, 'built-main.ts') }))
+    onResolve({ filter: /^\.\/cli\/main\.js$/ }, () => ({ path: join(here, 'built-main.ts') }))
   },
 }
 
-const root = resolve(import.meta.dirname, '../..')
+// Node.js 20.10 has no import.meta.dirname.
+const here = fileURLToPath(new URL('.', import.meta.url))
+const root = resolve(here, '../..')
 const out = resolve(root, process.argv[2] ?? 'dist/runner')
 const common = {
   absWorkingDir: root,
@@ -135,7 +138,7 @@ await build({
 })
 const warmUp = spawnSync(
   process.execPath,
-  ['--import', 'tsx', join(import.meta.dirname, 'keep-code.ts'), join(out, 'program.cjs')],
+  ['--import', 'tsx', join(here, 'keep-code.ts'), join(out, 'program.cjs')],
   { cwd: root, encoding: 'utf8' },
 )
 if (warmUp.status !== 0) throw new Error(`the program does not run: ${warmUp.stdout}${warmUp.stderr}`)

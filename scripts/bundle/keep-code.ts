@@ -1,6 +1,7 @@
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { readProgram } from './built-program.js'
 import { codeCacheSuffix } from './code-cache.js'
 import { openWarmUpHost } from './warm-up-host.js'
@@ -24,7 +25,7 @@ process.stdout.write = (text: string | Uint8Array) => {
 try {
   const { script, program } = readProgram(path)
   for (const name of ['warm-up.yaml', 'warm-up-tasks.yaml', 'warm-up.ejs'])
-    cpSync(join(import.meta.dirname, 'warm-up', name), join(folder, name))
+    cpSync(fileURLToPath(new URL(`warm-up/${name}`, import.meta.url)), join(folder, name))
   const inventory = join(folder, 'hosts.yaml')
   const hosts = {
     here: { greeting: '{{ inventory_hostname }}', ansible_connection: 'local' },

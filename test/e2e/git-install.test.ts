@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
@@ -13,10 +13,11 @@ const run = (program: string, ...args: string[]) =>
 
 /** Tests the committed files, as a user without a checkout would get them. */
 it('installs from a git URL as described in docs/install.md', () => {
-  const packed = run('npm', 'pack', '--silent', `git+file://${root}`)
-  expect(packed.status, packed.stderr).toBe(0)
-  const file = `./${packed.stdout.trim()}`
-  const installed = run('npm', 'install', '-g', '--ignore-scripts', '--prefix', join(dir, 'prefix'), file)
+  const [, command = ''] = /^\| a git URL.*`(.+)` \|$/m.exec(
+    readFileSync(join(root, 'docs/install.md'), 'utf8'),
+  )!
+  const fromCheckout = command.replace(/git\+https:\S+/, `git+file://${root}`)
+  const installed = run('sh', '-c', `${fromCheckout} --prefix prefix`)
   expect(installed.status, installed.stderr).toBe(0)
   const tsplay = join(dir, 'prefix/bin/tsplay')
   run(tsplay, 'init', '--server', '192.0.2.1')
