@@ -28,6 +28,8 @@ async function check(
         '--output',
         output,
         '--check',
+        // An example with its own inventory must not connect to its hosts.
+        '--connection=local',
         'site.yaml',
         ...(options?.split(' ') ?? []),
       ]),
