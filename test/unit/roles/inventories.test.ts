@@ -78,7 +78,12 @@ ${groups}`
 
 describe('inventory checks', () => {
   /** A host that closes every connection, so any finding must have been reported before connecting. */
-  const host = createServer((socket) => socket.on('error', () => undefined).end())
+  const host = createServer((socket) =>
+    socket
+      .on('error', () => undefined)
+      .resume()
+      .end(),
+  )
   beforeAll(() => new Promise<void>((done) => host.listen(0, '127.0.0.1', done)))
   afterAll(() => new Promise((done) => host.close(done)))
   const inventoryWith = (vars: object) =>
