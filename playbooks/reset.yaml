@@ -16,7 +16,8 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars: { kube_configures: false }
+  # Only -e can force a reset, with either name.
+  vars: { kube_configures: false, k3s_reset_force: <%= vars.force ?? false %>, kube_reset_force: <%= k3s_reset_force %> }
   roles: [kube_ownership, kube_reset]
   tasks:
     - name: Show the installations that the reset removes
