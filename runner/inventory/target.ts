@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
 import { EvaluationError, type Scope } from '../expression/index.js'
 import { Secret } from '../secrets/secret.js'
 import {
@@ -112,10 +114,13 @@ function connectionOf(name: string, scope: Scope, options: TargetOptions): Targe
   throw new EvaluationError(`the connection ${wanted} is not supported`, undefined, 'use ssh or local')
 }
 
+/** A relative path starts in the current directory, as in Ansible. If the key is not there, it may be beside the inventory. */
 function identityFiles(scope: Scope, options: TargetOptions): string[] {
-  const keyFile =
-    readText(scope, 'ansible_ssh_private_key_file', 'ansible_private_key_file') ?? options.privateKey
-  return keyFile === undefined ? [] : [keyFile]
+  const keyFile = readText(scope, 'ansible_ssh_private_key_file', 'ansible_private_key_file')
+  if (keyFile === undefined) return options.privateKey === undefined ? [] : [options.privateKey]
+  if (/^[/~]/.test(keyFile) || existsSync(keyFile)) return [keyFile]
+  const beside = resolve(readText(scope, 'inventory_dir') ?? '.', keyFile)
+  return [existsSync(beside) ? beside : keyFile]
 }
 
 /** Returns the host key policy. `ansible_host_key_checking: false` means `off`, and the command line overrides it. */

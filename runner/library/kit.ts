@@ -1,7 +1,7 @@
 /** The API that the shipped roles import from `tsplay/kit`. Unlike `tsplay`, it may change in any release. */
 
 export { existsSync, readdir, readdirSync, readFileSync, stat, statSync } from '../disk.js'
-export { didYouMean } from '../errors.js'
+export { didYouMean, editDistance } from '../errors.js'
 export {
   cidrContains,
   cidrCount,
@@ -16,8 +16,10 @@ export { text as helperText } from '../expression/helpers/argument.js'
 export { readFile } from '../expression/helpers/controller.js'
 export { combine, fromYaml, toYaml } from '../expression/helpers/data.js'
 export { sha256 } from '../expression/helpers/text.js'
+export { markVolatile } from '../expression/variable-cache.js'
 export { versionCompare } from '../expression/versions.js'
 export { command } from '../modules/commands/command.js'
+export { type ArgumentOption, checkOption } from '../modules/control/validate-argument-spec.js'
 export { expandPath, findPath } from '../modules/files/lib/fragments.js'
 export { template } from '../modules/files/template.js'
 export type { Completed, ResultFields } from '../modules/kit/module.js'
@@ -48,3 +50,4 @@ export type { TomlTable, TomlValue } from '../syntax/toml.js'
 export { isTomlTable, parseToml, tomlKey, tomlValue } from '../syntax/toml.js'
 export { updateYaml } from '../syntax/update-yaml.js'
 export { sharedCalls } from '../transport/shared-calls.js'
+export { typedValue } from '../vars/typed.js'

@@ -5,7 +5,7 @@ k3s_binary_name: >-
 k3s_checksums: sha256sum-<%= k3s_arch %>.txt
 k3s_release_url: >-
   <%= k3sReleaseUrl({ k3s_release, k3s_mirror: vars.k3s_mirror }) %>
-k3s_airgap_root: <%= kubeControllerPath(airgap_dir ?? '.', playbook_dir) %>
+k3s_airgap_root: <%= kubeInventoryPath(airgap_dir ?? '.', playbook_dir, vars.inventory_dir) %>
 # The release to look for in airgap_dir. With null, the only release there is used.
 k3s_release_asked: <%= k3s_release %>
 k3s_images: <%= vars.k3s_airgap_files?.images ?? [] %>

@@ -6,7 +6,7 @@ k3s_rotation_file: <%= k3s_config_dir %>/.tsplay-rotated
 # The CA and key files that can be replaced, relative to server/tls.
 k3s_ca_supported_files: >-
   <%= [...['server-ca', 'client-ca', 'request-header-ca', 'etcd/server-ca', 'etcd/peer-ca'].flatMap(name => [name + '.crt', name + '.key']), 'service.key'] %>
-k3s_ca_dir: <%= kubeControllerPath(ca_dir ?? '.') %>
+k3s_ca_dir: <%= kubeOptionPath(ca_dir ?? '.', vars.inventory_dir) %>
 k3s_ca_paths: <%= (hostvars[k3s_servers[0]].k3s_ca_files?.files ?? []).map(file => file.path) %>
 k3s_ca_source_dir: >-
   <%= k3s_ca_supported_files.some(name => k3s_ca_paths.includes(k3s_ca_dir + '/tls/' + name)) ? k3s_ca_dir + '/tls' : k3s_ca_dir %>

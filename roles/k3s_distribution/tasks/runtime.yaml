@@ -31,7 +31,7 @@
   loop_control: { label: <%= item.path %> }
 
 - name: Copy the registry certificates
-  copy: { src: <%= item %>, dest: '<%= k3s_config_dir %>/registries.d/<%= basename(item) %>', mode: '0600', owner: root, group: root }
+  copy: { src: "<%= kubeCopySource(item, ansible_search_path, inventory_dir) %>", dest: '<%= k3s_config_dir %>/registries.d/<%= basename(item) %>', mode: '0600', owner: root, group: root }
   loop: <%= registry_files %>
   register: container_runtime_certificates
 

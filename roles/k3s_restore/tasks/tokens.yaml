@@ -7,7 +7,7 @@
   register: k3s_backup_token
 
 - name: Read snapshot_token_file
-  slurp: { src: <%= kubeControllerPath(snapshot_token_file) %> }
+  slurp: { src: "<%= kubeOptionPath(snapshot_token_file, inventory_dir) %>" }
   delegate_to: localhost
   become: false
   no_log: true

@@ -11,7 +11,7 @@ k3s_restore_unreachable: <%= k3s_restore_servers.filter(host => !ansible_play_ho
 
 # Restoring from a backup.
 k3s_backup_path: >-
-  <%= backup === null ? '' : kubeControllerPath(backup) %>
+  <%= backup === null ? '' : kubeOptionPath(backup, vars.inventory_dir) %>
 k3s_restore_manifest: >-
   <%= backup === null ? null : fromJson(hostvars[k3s_restore_server].k3s_manifest_file.text) %>
 k3s_backup_damaged: >-

@@ -1,5 +1,5 @@
 - name: Read the file with the new token
-  slurp: { src: <%= kubeControllerPath(new_token_file) %> }
+  slurp: { src: "<%= kubeOptionPath(new_token_file, inventory_dir) %>" }
   delegate_to: localhost
   become: false
   no_log: true

@@ -12,7 +12,7 @@
   loop: <%= ['/etc/kubernetes/tsplay/registries.d', ...kubeadm_registry_files.map(file => dirname(file.dest))] %>
 
 - name: Copy the registry certificates
-  copy: { src: <%= item %>, dest: '/etc/kubernetes/tsplay/registries.d/<%= basename(item) %>', mode: '0600' }
+  copy: { src: "<%= kubeCopySource(item, ansible_search_path, inventory_dir) %>", dest: '/etc/kubernetes/tsplay/registries.d/<%= basename(item) %>', mode: '0600' }
   loop: <%= vars.registry_files ?? [] %>
   diff: false
 

@@ -3,6 +3,7 @@ import { parseSshArgs } from '../../../runner/inventory/ssh-args.js'
 import { becomeOf, type TargetOptions, targetOf } from '../../../runner/inventory/target.js'
 import { Secret } from '../../../runner/secrets/secret.js'
 import { splitShellWords } from '../../../runner/transport/shell-words.js'
+import { temporaryFolder } from '../../support/playbook.js'
 import { failure, scopeOf } from '../expression/support.js'
 
 function target(vars: Readonly<Record<string, unknown>>, options: TargetOptions = {}, name = 'h') {
@@ -52,6 +53,17 @@ describe('targetOf', () => {
       target({}, options).connection,
       target({ ansible_connection: 'ssh' }, options).connection,
     ]).toEqual(['local', 'ssh'])
+  })
+
+  it('finds a relative key in the current directory, and otherwise beside the inventory', () => {
+    const inventory_dir = temporaryFolder({ 'keys/id': '', 'package.json': '' })
+    const keyOf = (path: string) =>
+      target({ inventory_dir, ansible_ssh_private_key_file: path }).identityFiles
+    expect(['keys/id', 'package.json', 'missing'].flatMap(keyOf)).toEqual([
+      `${inventory_dir}/keys/id`,
+      'package.json',
+      'missing',
+    ])
   })
 
   it('reads the connection variables', () => {
