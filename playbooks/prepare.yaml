@@ -2,6 +2,7 @@
 - description: |
     Installs packages, kernel settings, the container runtime, binaries and images.
     It can run in shards. It starts no node, and a host that is a node only gets the binaries and images.
+  checks: [kubeInventoryFindings]
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

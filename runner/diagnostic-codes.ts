@@ -147,6 +147,18 @@ export const diagnosticCodes = {
     },
     prints: "inventory.yaml:3:11: warning: nothing uses the variable 'k3s_versoin' [unused-variable]",
   },
+  'no-effect': {
+    meaning:
+      'A line of the inventory does not do what it seems to do. [Checks of the inventory](configure.md#checks-of-the-inventory) lists the cases.',
+    solution: 'Follow the hint, or delete the line.',
+    files: {
+      'inventory.yaml': 'server:\n  hosts: { web: }\n  vars: { node_labels: { disk: ssd } }\n',
+      'site.yaml':
+        '- description: Prepares the nodes.\n  checks: [kubeInventoryFindings]\n- hosts: server\n  roles: [kube_distribution]\n',
+    },
+    options: '--syntax-check',
+    prints: "inventory.yaml:3:11: warning: nothing uses the variable 'node_labels' [no-effect]",
+  },
   inventory: {
     meaning: 'An inventory has an entry that cannot be read, or that has no effect.',
     solution:

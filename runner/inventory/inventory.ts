@@ -1,4 +1,5 @@
 import type { Report } from '../errors.js'
+import type { Span } from '../source.js'
 import type { Layer, Variable } from '../vars/layers.js'
 
 export interface InventoryHost {
@@ -19,6 +20,8 @@ export interface Group {
   readonly depth: number
   /** The `ansible_group_priority`. Among groups of the same depth, the higher one wins. */
   readonly priority: number
+  /** Its first mention in a file. */
+  readonly span?: Span | undefined
   readonly vars: ReadonlyMap<string, Variable>
 }
 

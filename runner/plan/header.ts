@@ -1,4 +1,5 @@
 import type { Report } from '../errors.js'
+import type { Span } from '../source.js'
 import type { MappingNode, Node } from '../syntax/node.js'
 import { asMapping, entryOf } from '../syntax/read.js'
 
@@ -12,9 +13,11 @@ export interface PlaybookHeader {
   readonly isPart?: boolean
   /** For each variable, an expression for the list of values that it can have in the run. */
   readonly possibleValues?: ReadonlyMap<string, Node>
+  /** The role functions that check the inventory before the run. */
+  readonly checks?: ReadonlyMap<string, Span>
 }
 
-const fields = ['description', 'part', 'options', 'possible_values']
+const fields = ['description', 'part', 'options', 'possible_values', 'checks']
 
 /** Parses a playbook header. Returns undefined if the entry is a play or an import. */
 export function readHeader(mapping: MappingNode, report: Report): PlaybookHeader | undefined {
@@ -30,7 +33,10 @@ export function readHeader(mapping: MappingNode, report: Report): PlaybookHeader
     const listed = entryOf(mapping, key)?.value
     return (listed && asMapping(listed, `'${key}'`, report)?.entries) ?? []
   }
+  const checks = entryOf(mapping, 'checks')?.value
+  const checkNames = checks?.kind === 'sequence' ? checks.items : checks ? [checks] : []
   return {
+    checks: new Map(checkNames.map((node) => [textOf(node, 'the name of a check'), node.span])),
     description: textOf(description, part ? "'part'" : "'description'"),
     options: new Map(
       entriesOf('options').map(({ key, value }) => [key, textOf(value, `the description of '${key}'`)]),

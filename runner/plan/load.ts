@@ -19,6 +19,7 @@ import { checkAliases } from './check/aliases.js'
 import { diagnoseRoleCopies } from './check/copies.js'
 import { checkPlan } from './check/index.js'
 import { inventoryLayers } from './check/inventory.js'
+import { runChecks } from './check/role-checks.js'
 import type { Plan, PlayDefaults } from './plays.js'
 import type { Deferral, Reader } from './read/context.js'
 import { summarized } from './read/deferred/shipped-includes.js'
@@ -127,7 +128,8 @@ export function loadPlan(given: PlanOptions): LoadedPlan {
   if (shippedDigest(root) !== summarized.digest) return loadWithLibrary(options, library)
   try {
     const loaded = loadWithLibrary(options, library, root)
-    if (!loaded.warnings.some(({ code }) => code === 'unused-variable')) return loaded
+    if (!loaded.warnings.some(({ code }) => code === 'unused-variable' || code === 'bad-argument'))
+      return loaded
   } catch (error) {
     if (!(error instanceof InputError)) throw error
   }
@@ -184,6 +186,7 @@ function loadWithLibrary(
     roles: new Map(),
     usedRoles: new Set(),
     playbookOptions: new Set(),
+    checks: new Map(),
     formerNames: new Map(),
     playDefaults: options.playDefaults,
     readDirective,
@@ -230,7 +233,8 @@ function loadWithLibrary(
   if (found.some(isUnreadable)) throw new InputError([...found, ...diagnoseRoleCopies(found, reader)])
   checkAliases(reader.formerNames, inventory, extraVars, report)
   const { playbookOptions, formerNames } = reader
-  checkPlan(plan, { ...options, playbookOptions, formerNames, files, hasInventory, report })
+  const used = checkPlan(plan, { ...options, playbookOptions, formerNames, files, hasInventory, report })
+  if (hasInventory) runChecks(plan, reader, used, found)
   const sources = playbooks.flatMap(({ path }) => files.read(path) ?? [])
   const layers = [...inventoryLayers(inventory), ...plays.flatMap((play) => play.layers)]
   checkVariableTags(sources, layers, report)

@@ -86,6 +86,7 @@ const playbookHeader = (): Schema => ({
     description: keyword('string', 'The purpose of the playbook. Its first line is the summary.'),
     part: keyword('string', 'Instead of description: the purpose of a playbook that can only be imported.'),
     possible_values: keyword('object', 'For each variable, the list of values that it can have in this run.'),
+    checks: keyword('array', 'Functions of roles that check the inventory before the run.'),
     options: {
       ...keyword('object', 'The variables for -e, each with its description.'),
       additionalProperties: { type: 'string' },

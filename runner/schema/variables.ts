@@ -1,8 +1,5 @@
-import { resolve } from 'node:path'
-import { shippedFolder } from '../library/shipped-folder.js'
-import { diskFiles } from '../syntax/files.js'
-import { toPlain } from '../syntax/read.js'
-import { parseYamlData } from '../syntax/yaml.js'
+import { documentedVariables } from '../library/role-options.js'
+import type { ArgumentOption } from '../modules/control/validate-argument-spec.js'
 import { orTemplate, type Schema } from './keywords.js'
 
 /** The connection variables and their descriptions. */
@@ -21,38 +18,31 @@ const connection: Readonly<Record<string, string>> = {
   ansible_become_password: 'Password for sudo, su or doas. --ask-become-pass is safer.',
 }
 
-interface RoleOption {
-  readonly type?: string
-  readonly choices?: readonly unknown[]
-  readonly description?: string | readonly string[]
-}
-
+/** What YAML may have for each type. Text is converted to a number, a boolean or a list. */
 const types: Readonly<Record<string, Schema>> = {
+  str: { type: ['string', 'number', 'boolean'] },
+  path: { type: 'string' },
   int: { type: ['integer', 'string'], pattern: '^-?\\d+$' },
   bool: { type: ['boolean', 'string'] },
+  list: { type: ['array', 'string'] },
   dict: { type: 'object' },
 }
 
 /** Returns schemas for common inventory variables: the connection variables and those of the shipped roles. */
 export function variableSchemas(): Readonly<Record<string, Schema>> {
-  const files = diskFiles()
-  const roles = shippedFolder('roles', files)
-  const found: Record<string, Schema> = {}
-  for (const [name, description] of Object.entries(connection)) found[name] = { description }
-  const names = (files.list(roles) ?? []).map(({ name }) => name)
-  // Base roles document the shared variables, so process roles without dependencies first.
-  const hasDependencies = (role: string) => Number(files.isFile(resolve(roles, role, 'meta/main.yaml')))
-  for (const role of names.toSorted((a, b) => hasDependencies(a) - hasDependencies(b))) {
-    const file = files.read(resolve(roles, role, 'meta/argument_specs.yaml'))
-    const node = file && parseYamlData(file, () => undefined)
-    const specs = node && (toPlain(node) as { argument_specs?: Record<string, { options?: object }> })
-    for (const spec of Object.values(specs?.argument_specs ?? {}))
-      for (const [name, option] of Object.entries(spec.options ?? {})) found[name] ??= schemaOf(option)
-  }
-  return found
+  return Object.fromEntries([
+    ...Object.entries(connection).map(([name, description]) => [name, { description }]),
+    ...[...documentedVariables()].map(([name, { option }]) => [name, schemaOf(option)]),
+  ])
 }
 
-function schemaOf({ type, choices, description }: RoleOption): Schema {
-  const value = choices && type !== 'list' ? { enum: choices } : (types[type ?? ''] ?? {})
-  return { description: [description ?? ''].flat().join(' '), ...orTemplate(value) }
+function schemaOf({ type = 'str', choices, description, context }: ArgumentOption): Schema {
+  const values =
+    choices && type !== 'list'
+      ? [{ enum: choices }]
+      : (context?.types ?? [type]).map((each) => types[each] ?? {})
+  return {
+    description: [description ?? ''].flat().join(' '),
+    ...orTemplate({ anyOf: [...values, { type: 'null' }] }),
+  }
 }

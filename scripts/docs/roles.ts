@@ -52,8 +52,10 @@ function table(options: Record<string, ArgumentOption>): string {
     : `| variable | type | default | meaning |\n|---|---|---|---|\n${rows.join('')}`
 }
 
-const typeOf = ({ type = 'str', elements, choices }: ArgumentOption): string =>
-  choices ? choices.map((choice) => `\`${choice}\``).join(', ') : elements ? `${type} of ${elements}` : type
+export function typeOf({ type = 'str', elements, choices, context }: ArgumentOption): string {
+  if (choices) return choices.map((choice) => `\`${choice}\``).join(', ')
+  return context?.types?.join(' or ') ?? (elements ? `${type} of ${elements}` : type)
+}
 
 const defaultOf = ({ required, default: value }: ArgumentOption): string =>
   required ? 'required' : value === undefined ? '' : `\`${JSON.stringify(value).replace(/^"(.+)"$/, '$1')}\``

@@ -1,20 +1,19 @@
+import { documentedVariables } from '../../runner/library/role-options.js'
 import { layerDocs } from '../../runner/vars/layers.js'
 import { magicVariables } from '../../runner/vars/magic.js'
-import { optionsOf, shippedRoles } from './roles.js'
+import { typeOf } from './roles.js'
 
 /** Renders docs/variables.md: precedence, the variables that tsplay sets, and an index of all role variables. */
 export function variablesPage(): string {
   const layers = Object.entries(layerDocs).map(([, meaning], index) => `| ${index + 1} | ${meaning} |`)
   const magic = Object.entries(magicVariables).map(([name, meaning]) => `| \`${name}\` | ${meaning} |`)
-  // These roles define the shared variables. Their descriptions take precedence over those in other roles.
-  const shared = { ...optionsOf('kube_cluster'), ...optionsOf('k3s_cluster') }
-  const rolesOf = new Map<string, string[]>()
-  for (const role of shippedRoles())
-    for (const [name, option] of Object.entries(optionsOf(role))) {
-      const row = `| \`${name}\` | ${firstSentence((shared[name] ?? option).description)} |`
-      rolesOf.set(row, [...(rolesOf.get(row) ?? []), `[${role}](../roles/${role}/README.md)`])
-    }
-  const rows = [...rolesOf].map(([row, roles]) => `${row} ${roles.join(', ')} |`).toSorted()
+  const rows = [...documentedVariables()]
+    .map(([name, { option, roles }]) => {
+      const links = roles.map((role) => `[${role}](../roles/${role}/README.md)`)
+      const place = String(option.context?.place ?? '')
+      return `| \`${name}\` | ${typeOf(option)} | ${place} | ${firstSentence(option.description)} | ${links.join(', ')} |`
+    })
+    .toSorted()
   return `# Variables
 
 \`tsplay explain -i inventory.yaml HOST VARIABLE\` prints the value of a variable, the file and line that set it, and the definitions that it overrides.
@@ -35,10 +34,10 @@ No other definition replaces these.
 ${magic.join('\n')}
 
 ## Variables of the roles
-Set them in the inventory or with \`-e\`. The README of the role has the type and the default.
+Set them in the inventory or with \`-e\`. The README of the role has the default. A variable with a place has no effect elsewhere.
 
-| variable | meaning | role |
-|---|---|---|
+| variable | type | place | meaning | role |
+|---|---|---|---|---|
 ${rows.join('\n')}
 `
 }

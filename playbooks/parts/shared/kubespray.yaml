@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Translates an inventory of kubespray, and reports a missing group of servers.
+  checks: [kubeInventoryFindings]
 
 - name: Read the kubespray inventory
   hosts: "<%= kubeadmKubesprayHosts({ groups, hostvars, server_group: vars.server_group }) %>"

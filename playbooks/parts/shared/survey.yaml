@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Reads the hosts and the API, and stops the run if a host belongs to another cluster.
+  checks: [kubeInventoryFindings]
 
 # kube_reads: all or servers            the hosts to read; default all
 # kube_refuses: all, servers or none    the hosts that must be empty or belong to this cluster; default all

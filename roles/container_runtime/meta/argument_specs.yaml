@@ -2,8 +2,8 @@ argument_specs:
   main:
     short_description: 'Configures the container runtime of a node: the containerd of k3s, or another runtime.'
     options:
-      containerd_config_extra: { type: str, description: 'TOML to add to the configuration of the containerd of k3s.' }
-      containerd_config_template: { type: str, description: 'A Go template that replaces the whole configuration of the containerd of k3s.' }
+      containerd_config_extra: { type: str, context: { distribution: k3s }, description: 'TOML to add to the configuration of the containerd of k3s.' }
+      containerd_config_template: { type: str, context: { distribution: k3s }, description: 'A Go template that replaces the whole configuration of the containerd of k3s.' }
       k3s_snapshotter: { type: str, choices: [overlayfs, fuse-overlayfs, stargz, native, btrfs, zfs], description: 'The snapshotter of the containerd of k3s. stargz starts pods before their images are downloaded.' }
       cluster_pause_image: { type: str, description: 'The sandbox (pause) image, for all runtimes. Set it if hosts can only use your own registry.' }
       k3s_default_runtime: { type: str, description: 'The default runtime of pods in the containerd of k3s, such as nvidia.' }

@@ -9,21 +9,22 @@ argument_specs:
       agent_token: { type: str, no_log: true, description: "A separate secret for agents. Without it, they join with the token of the servers. It cannot change later." }
       k3s_join_token_ttl: { type: str, description: 'Create a token for each new agent that expires after this time, such as 1h.' }
       use_external_database: { type: bool, default: false, description: The servers store their data in an external database (datastore-endpoint). }
-      server_config_yaml: { type: raw, description: 'YAML for /etc/rancher/k3s/config.yaml of servers. It overrides the other variables.' }
-      agent_config_yaml: { type: raw, description: YAML for /etc/rancher/k3s/config.yaml of agents. }
-      registries_config_yaml: { type: raw, description: YAML for /etc/rancher/k3s/registries.yaml. }
-      extra_server_args: { type: str, default: '', description: 'Arguments for `k3s server`. They override server_config_yaml, and add to its lists. Lines may end with a backslash.' }
-      extra_agent_args: { type: str, default: '', description: 'Arguments for `k3s agent`. They override agent_config_yaml, and add to its lists. Lines may end with a backslash.' }
-      extra_service_envs: { type: list, elements: str, default: [], no_log: true, description: Lines KEY=VALUE for the environment of the service. }
-      extra_install_envs: { type: dict, default: {}, description: 'Variables for the installer of k3s. Only K3S_*, CONTAINERD_*, KINE_* and the proxy variables have an effect.' }
+      server_config_yaml: { type: raw, context: { types: [str, dict], place: servers }, description: 'YAML for /etc/rancher/k3s/config.yaml of servers. It overrides the other variables.' }
+      agent_config_yaml: { type: raw, context: { types: [str, dict], place: agents }, description: YAML for /etc/rancher/k3s/config.yaml of agents. }
+      registries_config_yaml: { type: raw, context: { types: [str, dict], distribution: any }, description: YAML for /etc/rancher/k3s/registries.yaml. }
+      extra_server_args: { type: str, default: '', context: { place: servers }, description: 'Arguments for `k3s server`. They override server_config_yaml, and add to its lists. Lines may end with a backslash.' }
+      extra_agent_args: { type: str, default: '', context: { place: agents }, description: 'Arguments for `k3s agent`. They override agent_config_yaml, and add to its lists. Lines may end with a backslash.' }
+      extra_service_envs: { type: list, elements: str, default: [], no_log: true, context: { distribution: any }, description: Lines KEY=VALUE for the environment of the service. }
+      extra_install_envs: { type: dict, default: {}, context: { distribution: any }, description: 'Variables for the installer of k3s. Only K3S_*, CONTAINERD_*, KINE_* and the proxy variables have an effect.' }
       k3s_server_location: { type: path, default: /var/lib/rancher/k3s, description: The data directory; /var/lib/rancher/k3s becomes a link to it. }
       systemd_dir: { type: path, default: /etc/systemd/system, description: The directory of the systemd unit. }
       k3s_files: { type: dict, default: {}, no_log: true, description: 'Files for k3s settings, such as an audit policy. The keys are file names in /etc/rancher/k3s/files, the values are text, or data that is written as YAML.' }
       k3s_bin_dir: { type: path, default: /usr/local/bin, description: 'The directory of the binary. By default, an installed k3s keeps its own.' }
       k3s_servicelb: { type: bool, description: "For a host: whether ServiceLB uses it. If any host has true or a pool, hosts without a value are not used." }
-      k3s_servicelb_pool: { type: raw, description: 'For a host: its ServiceLB pool, or a list of pools (k3s releases since September 2026). Services select a pool with the label svccontroller.k3s.cattle.io/lbpool.' }
+      k3s_servicelb_pool: { type: raw, context: { types: [str, list] }, description: 'For a host: its ServiceLB pool, or a list of pools (k3s releases since September 2026). Services select a pool with the label svccontroller.k3s.cattle.io/lbpool.' }
       k3s_pod_security:
         type: dict
+        context: { place: servers }
         description: 'The default Pod Security Standard of namespaces, for all servers: enforce, audit, warn, version, exempt_namespaces, exempt_users, exempt_runtime_classes.'
         options:
           enforce: { type: str, default: privileged, choices: [privileged, baseline, restricted], description: Pods that violate it are rejected. }
@@ -33,13 +34,13 @@ argument_specs:
           exempt_namespaces: { type: list, elements: str, default: [kube-system], description: Namespaces that are not checked. }
           exempt_users: { type: list, elements: str, default: [], description: Users that are not checked. }
           exempt_runtime_classes: { type: list, elements: str, default: [], description: Runtime classes that are not checked. }
-      k3s_datastore_endpoint: { type: str, no_log: true, description: "The URL of an external database to use instead of etcd (datastore-endpoint of k3s)." }
-      k3s_server_role: { type: str, default: all, choices: [all, etcd, control-plane], description: 'For a server: whether it runs etcd, the control plane, or both (all).' }
-      k3s_agentless: { type: bool, default: false, description: 'For a server: do not run pods on it. It is not a node then.' }
-      k3s_disable: { type: list, elements: str, default: [], description: 'Components of k3s that are not installed: traefik, servicelb, coredns, local-storage, metrics-server.' }
-      k3s_network_policy: { type: bool, default: true, description: 'Whether k3s enforces network policies.' }
-      k3s_cloud_controller: { type: bool, default: true, description: "Whether k3s's own cloud controller runs." }
-      k3s_helm_controller: { type: bool, default: true, description: Whether k3s installs charts. }
+      k3s_datastore_endpoint: { type: str, no_log: true, context: { place: servers }, description: "The URL of an external database to use instead of etcd (datastore-endpoint of k3s)." }
+      k3s_server_role: { type: str, default: all, choices: [all, etcd, control-plane], context: { place: servers }, description: 'For a server: whether it runs etcd, the control plane, or both (all).' }
+      k3s_agentless: { type: bool, default: false, context: { place: servers }, description: 'For a server: do not run pods on it. It is not a node then.' }
+      k3s_disable: { type: list, elements: str, default: [], context: { place: servers }, description: 'Components of k3s that are not installed: traefik, servicelb, coredns, local-storage, metrics-server.' }
+      k3s_network_policy: { type: bool, default: true, context: { place: servers }, description: 'Whether k3s enforces network policies.' }
+      k3s_cloud_controller: { type: bool, default: true, context: { place: servers }, description: "Whether k3s's own cloud controller runs." }
+      k3s_helm_controller: { type: bool, default: true, context: { place: servers }, description: Whether k3s installs charts. }
       k3s_kube_proxy: { type: bool, default: true, description: 'Whether kube-proxy runs. Some network plugins replace it.' }
       k3s_upgrade_rollback: { type: bool, default: false, description: 'Whether a node returns to its previous release if the new one does not start.' }
       k3s_upgrade_snapshot: { type: bool, default: true, description: 'Save the data before an upgrade, and refuse the upgrade if that is not possible.' }

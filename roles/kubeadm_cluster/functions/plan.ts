@@ -2,7 +2,7 @@ import { pure } from 'tsplay'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Phase } from 'tsplay/roles/kube_state/lib/request.js'
 import { etcdProblem } from '../lib/guards.js'
-import { type HostVariables, inventoryProblems, k3sOnlyVariables } from '../lib/inventory.js'
+import { type HostVariables, inventoryProblems } from '../lib/inventory.js'
 import { controlPlaneChange, kubeletChange, runtimeChange } from '../lib/phases.js'
 import type { PlannedHost } from '../lib/plan.js'
 import type { HostFacts, NodeState } from '../lib/types.js'
@@ -12,8 +12,6 @@ export const kubeadmInventoryProblems = pure(
     ...new Set(input.ansible_play_hosts.flatMap((host) => inventoryProblems(input.hostvars[host]!))),
   ],
 )
-
-export const kubeadmK3sVariables = pure(k3sOnlyVariables)
 
 export const kubeadmEtcdProblem = pure(etcdProblem)
 

@@ -95,19 +95,3 @@ export function inventoryProblems(host: HostVariables): string[] {
       'airgap_dir has binaries: remove it, or kubeadm_install: packages',
   ].filter((problem) => problem !== false)
 }
-
-const k3sVariablePattern = new RegExp(
-  `^(${[
-    '(agent_)?token',
-    '(server|agent)_config_yaml',
-    'extra_(server_args|agent_args|manifests)',
-    'use_external_database|user_kubectl|systemd_dir|containerd_config_.*',
-    'k3s_(version|channel.*|mirror|files|disable|bin_dir|server_(location|role)|agentless|datastore_endpoint|join_token_ttl)',
-    'k3s_(servicelb.*|traefik_values|pod_security|network_policy.*|(cloud|helm)_controller|kube_proxy|snapshotter)',
-    'k3s_(default_runtime|etcdctl_.*|upgrade_(rollback|snapshot|fetch))',
-  ].join('|')})$`,
-)
-
-/** Returns the variable names that apply only to k3s. */
-export const k3sOnlyVariables = (names: readonly string[]): string[] =>
-  [...new Set(names)].filter((name) => k3sVariablePattern.test(name)).sort()

@@ -1,14 +1,12 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { agentsOf, type Groups, serversOf } from '../lib/groups.js'
 import type { Read } from '../lib/read.js'
 import { differences, refusals } from '../lib/refusals.js'
 import { translate } from '../lib/translate.js'
 import { unusedVariables } from '../lib/unused.js'
+import { isKubesprayVariable } from '../lib/variables.js'
 
-type Groups = Readonly<Record<string, Hosts>>
-
-const serversOf = (groups: Groups): Hosts => groups.kube_control_plane ?? groups['kube-master'] ?? []
-const agentsOf = (groups: Groups): Hosts => groups.kube_node ?? groups['kube-node'] ?? []
 const nodesOf = (groups: Groups): Hosts => [...new Set([...serversOf(groups), ...agentsOf(groups)])]
 
 /**
@@ -38,13 +36,13 @@ export const kubeadmKubesprayGroups = pure(({ groups }: { groups: Groups }) =>
   })),
 )
 
-/** Matches connection variables, special variables and tsplay's own variables, which are never reported as unused. */
-const neverReportedPattern = new RegExp(
+/** Matches the variables of tsplay whose names begin like those of kubespray. */
+const ownPattern = new RegExp(
   `^(${[
-    '(ansible|inventory|playbook|role|tsplay|k3s|firewall|preflight|node_prep|container_runtime|cgroup_driver|api)(_.*)?',
-    'kubeadm_(?!certificate_key|patches_dir|feature_gates|upload|join|init|upgrade).*',
-    'groups?(_names)?|hostvars|vars|facts|omit|environment|play_hosts|distribution|airgap_dir|cluster_(?!name$).*|manage_firewall|kubeconfig',
-    'extra_(install|service)_envs|registries_config_yaml|registry_files',
+    'kubeadm_(version|pod_(network|subnet)|service_subnet|dns_domain|image_repository|listen_port|(cluster|proxy|kubelet)_config)',
+    'kubeadm_(kubelet_args|patches|files|encrypt_secrets|schedulable|hostname|advertise_address|ignore_preflight_errors|timeout)',
+    'kubeadm_(install|bin_dir|mirror|package_repository|network_manifest|calico_vxlan_mode|helm|mode)',
+    '(containerd|crio)_packages|containerd_cni_(bin|conf)_dir',
   ].join('|')})$`,
 )
 
@@ -83,7 +81,7 @@ export const kubeadmFromKubespray = pure(
     const differenceWarnings = differences(reader(servers[0]!))
     const unused = nodes.map((host) => {
       const names = Object.getOwnPropertyNames(hostvars[host]).filter(
-        (name) => !used.has(name) && !neverReportedPattern.test(name),
+        (name) => !used.has(name) && isKubesprayVariable(name) && !ownPattern.test(name),
       )
       return unusedVariables(names, hostvars[host]!)
     })

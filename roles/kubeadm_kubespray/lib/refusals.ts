@@ -61,6 +61,9 @@ export function differences(read: Read): string[] {
       `etcd_deployment_type ${etcd} has no effect: etcd runs in static pods on the servers`,
     address !== undefined &&
       `keepalived holds ${address} instead of kube-vip, and the API has the port 8443 there`,
+    address === undefined &&
+      isOn(read('kube_vip_enabled', false)) &&
+      'kube_vip_enabled has no effect without kube_vip_controlplane_enabled and kube_vip_address',
     isOn(read('kubernetes_audit', false)) &&
       !read('audit_policy_custom_rules', '') &&
       'the audit log has no bodies of requests: set audit_policy_custom_rules to log them',

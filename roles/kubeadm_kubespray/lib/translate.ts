@@ -29,7 +29,10 @@ function component(
   )
   return {
     extraArgs: { ...present(addedArgs), ...read(`kube_kubeadm_${name}_extra_args`, {}) },
-    extraVolumes: [...addedVolumes, ...volumes].map((volume) => ({ readOnly: true, ...volume })),
+    extraVolumes: [...addedVolumes, ...volumes].map(({ writable, ...volume }) => ({
+      readOnly: !isOn(writable),
+      ...volume,
+    })),
   }
 }
 
@@ -45,7 +48,7 @@ export function translate(host: string, read: Read): Settings {
   const auditSettings = audit(read)
   const etcdDir = read<string>('etcd_data_dir', '/var/lib/etcd')
   const vxlanMode = read<string>('calico_vxlan_mode', 'Always')
-  const balancerName = read('apiserver_loadbalancer_domain_name', balancer?.address)
+  const balancerName = balancer && read('apiserver_loadbalancer_domain_name', balancer.address)
   const release = read<unknown>('kube_version', undefined)
   return present({
     distribution: 'kubeadm',
@@ -61,7 +64,7 @@ export function translate(host: string, read: Read): Settings {
     node_prep_swap_off: isOn(read('kubelet_fail_swap_on', true)),
     extra_install_envs: proxyEnvironment(read),
     api_vip: address,
-    api_endpoint: balancer && balancerName,
+    api_endpoint: balancerName,
     api_port: balancer?.port,
     kubeadm_bin_dir: read('bin_dir', undefined),
     kubeadm_listen_port: read('kube_apiserver_port', undefined),
@@ -72,7 +75,7 @@ export function translate(host: string, read: Read): Settings {
     kubeadm_pod_subnet: read('kube_pods_subnet', '10.233.64.0/18'),
     kubeadm_service_subnet: read('kube_service_addresses', '10.233.0.0/18'),
     kubeadm_dns_domain: read('dns_domain', read('cluster_name', undefined)),
-    kubeadm_image_repository: read('kube_image_repo', undefined),
+    kubeadm_image_repository: read('kubeadm_image_repo', read('kube_image_repo', undefined)),
     kubeadm_encrypt_secrets: isOn(read('kube_encrypt_secret_data', false)),
     kubeadm_cluster_config: {
       apiServer: {

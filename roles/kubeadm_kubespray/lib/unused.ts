@@ -48,14 +48,14 @@ const defaults: Settings = {
   krew_root_dir: '/usr/local/krew',
 }
 
-/**
- * Variables that are never evaluated. The sample inventory derives some from other variables, and evaluating one of them
- * writes a file. The rest belong to unsupported network plugins.
- */
-const neverEvaluatedPattern =
-  /^(kubeadm_certificate_key|credentials_dir|kube_apiserver_ip|metallb_speaker_enabled|skydns_server.*|(kube_ovn|macvlan)_.*|enable_nat_default_gateway)$/
+/** The sample inventory has many settings for these network plugins. They are named as one. */
+const otherPlugins = /^(kube_ovn|macvlan)_.*/
 
-const isSwitch = (name: string): boolean => /^(enable|deploy)_|_enabled$/.test(name)
+/** Switches that are on in kubespray, and whose feature tsplay cannot turn off. */
+const alwaysOn = /^(rbac_enabled|deploy_coredns|deploy_container_engine|enable_coredns_reverse_dns_lookups)$/
+
+const isSwitch = (name: string): boolean =>
+  /^(enable|deploy)_|_enabled$/.test(name) && name !== 'enable_nat_default_gateway'
 
 /** Splits unused variables into enabled features and changed settings. Evaluates only switches and names in `defaults`. */
 export function unusedVariables(names: readonly string[], variables: Settings) {
@@ -69,9 +69,11 @@ export function unusedVariables(names: readonly string[], variables: Settings) {
       return undefined
     }
   }
-  const listed = names.filter((name) => !neverEvaluatedPattern.test(name))
-  const features = listed.filter((name) => isSwitch(name) && isOn(textOf(name)))
+  const listed = names.map((name) => name.replace(otherPlugins, '$1_*'))
+  const features = listed.filter((name) => isSwitch(name) && !alwaysOn.test(name) && isOn(textOf(name)))
   const isDefault = (name: string) =>
-    name in defaults ? textOf(name) === String(defaults[name]) : isSwitch(name) && textOf(name) === 'false'
+    name in defaults
+      ? textOf(name) === String(defaults[name])
+      : isSwitch(name) && textOf(name) === String(alwaysOn.test(name))
   return { features, settings: listed.filter((name) => !features.includes(name) && !isDefault(name)) }
 }

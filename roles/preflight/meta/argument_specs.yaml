@@ -8,8 +8,8 @@ argument_specs:
         default: []
         choices: [hostname, identity, clock, memory, disk, system, runtime, swap, cgroup, kernel, route, network, networks, servers, files, release, ports, reach, leftovers, endpoint]
         description: Checks to skip. Each problem begins with the name of its check.
-      preflight_server_memory_mb: { type: int, default: 1700, description: 'Minimum memory of a server, in MiB.' }
-      preflight_agent_memory_mb: { type: int, default: 400, description: 'Minimum memory of an agent, in MiB.' }
+      preflight_server_memory_mb: { type: int, default: 1700, context: { place: servers }, description: 'Minimum memory of a server, in MiB.' }
+      preflight_agent_memory_mb: { type: int, default: 400, context: { place: agents }, description: 'Minimum memory of an agent, in MiB.' }
       preflight_disk_mb: { type: int, default: 2000, description: 'Minimum free disk space for the data of a new node, in MiB.' }
       preflight_clock_skew_ms: { type: int, default: 2000, description: 'Maximum difference between the clock of a host and the clocks of most other hosts, in milliseconds.' }
       preflight_swap: { type: bool, default: true, description: Whether hosts may use swap. }

@@ -43,8 +43,11 @@ export interface CheckOptions {
   readonly report: Report
 }
 
-/** Runs the checks that need the whole plan, such as those for undefined variables, unknown handlers and invalid values. */
-export function checkPlan(plan: Plan, options: CheckOptions): void {
+/**
+ * Runs the checks that need the whole plan, such as those for undefined variables, unknown handlers and invalid values.
+ * @returns the variables that expressions read
+ */
+export function checkPlan(plan: Plan, options: CheckOptions): ReadonlySet<string> {
   const inventory = inventoryLayers(plan.inventory)
   const values = inventoryValues(inventory)
   const names = [...magicNames, environmentName, ...options.extraVars.keys(), ...values.keys()]
@@ -89,6 +92,7 @@ export function checkPlan(plan: Plan, options: CheckOptions): void {
   const { report } = options
   if (!hasDynamicHosts) checkAbsentGroups(hosts, report)
   checkMisspelt({ ...options, inventory, tasks: planTasks, used }, report)
+  return used
 }
 
 /** Extends `known` with the variables of all tasks, because a variable's references are resolved where it is used. */
@@ -103,7 +107,7 @@ function withLayers(known: KnownNames, tasks: readonly Task[]): KnownNames {
 }
 
 /** Modules that add hosts and groups at run time, after which a pattern may match differently. */
-const inventoryModules: ReadonlySet<string> = new Set(['add_host', 'group_by'])
+export const inventoryModules: ReadonlySet<string> = new Set(['add_host', 'group_by'])
 
 /** Reports only invalid role variables and cycles. Used when the run may add hosts, groups and variables. */
 const onlyRoleValues = (options: CheckOptions): CheckOptions => ({

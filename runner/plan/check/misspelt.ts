@@ -66,7 +66,7 @@ function isRead(name: string, files: ReadonlySet<SourceFile>): boolean {
 }
 
 /** Returns the argument spec that a task validates. */
-function specOf({ action }: Task): object | undefined {
+export function specOf({ action }: Task): object | undefined {
   if (action.module !== validateArgumentSpecModule || action.kind !== 'control') return undefined
   return (action.args.constant?.value as { readonly argument_spec?: object } | undefined)?.argument_spec
 }

@@ -58,7 +58,7 @@ function definingLayers(task: Task, names: readonly string[], playLayers: readon
 }
 
 /** Returns the tasks that do not depend on a condition, a loop or a failure. Loads their deferred includes. */
-function unconditionalTasks(node: PlanNode): Task[] {
+export function unconditionalTasks(node: PlanNode): Task[] {
   if (node.kind === 'task') return node.keywords.when.length === 0 ? [node] : []
   if (node.kind === 'block') return [...node.block, ...node.always].flatMap(unconditionalTasks)
   if (node.kind !== 'include' || node.task.loop || node.task.keywords.when.length > 0) return []

@@ -3,6 +3,7 @@ import type { Compiled } from '../../expression/compiled.js'
 import { compileExpression, compileJinjaExpression, compileNode, isJinja } from '../../expression/index.js'
 import type { Library } from '../../modules/library.js'
 import type { Python } from '../../python/index.js'
+import type { Span } from '../../source.js'
 import type { Files } from '../../syntax/files.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { isNull } from '../../syntax/read.js'
@@ -42,6 +43,8 @@ export interface Reader {
   readonly usedRoles: Set<string>
   /** Collects the options that playbooks declare. */
   readonly playbookOptions: Set<string>
+  /** Collects the functions that playbooks list in `checks`. */
+  readonly checks: Map<string, Span>
   /** The values that variables can have in this run, as the headers of the enclosing playbooks declare them. */
   readonly possibleValues?: ReadonlyMap<string, readonly unknown[]> | undefined
   /** Collects the former names of role variables, by their current names. */

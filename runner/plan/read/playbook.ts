@@ -57,6 +57,7 @@ function readPlaybook(path: string, outer: Reader, origin: Origin): ParsedPlay[]
     const header = readHeader(written, reader.report)
     if (header) {
       for (const name of header.options.keys()) reader.playbookOptions.add(name)
+      for (const [name, span] of header.checks ?? []) reader.checks.set(name, span)
       if (header.isPart && origin.dir === undefined) {
         reader.report({
           code: 'structure',

@@ -111,16 +111,6 @@ describe('inventory checks', () => {
       expect(ran.stats).toMatchObject({ s1: { unreachable: 0, failed: 1 } })
     },
   )
-
-  it('lists all unsupported variables of other playbooks in one warning', async () => {
-    const dir = temporaryFolder()
-    const vars = { kube_vip_arp: true, metal_lb_type: 'native', metal_lb_ip_range: '192.0.2.0/28' }
-    const ran = await run('cluster.yaml', dir, vars)
-    expect(ran.stdout).toMatch(
-      /no effect: kube_vip_arp \(.*api_endpoint\); metal_lb_ip_range, metal_lb_type \(/,
-    )
-    expect((await run('cluster.yaml', dir, {})).stdout).not.toContain('no effect')
-  })
 })
 
 describe('a variable from a third-party playbook', () => {

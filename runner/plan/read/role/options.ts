@@ -21,6 +21,7 @@ export const optionFields = [
   'no_log',
   'default',
   'description',
+  'context',
   'version_added',
   'removed_in_version',
   'removed_at_date',

@@ -43,7 +43,7 @@ describe('validation before connecting', () => {
     [{ airgap_dir: 'missing' }, 'airgap_dir has no directory'],
     [
       { airgap_dir: 'missing', server_config_yaml: 'a: b' },
-      'for k3s, and have no effect: server_config_yaml',
+      "'server_config_yaml' is for k3s, and has no effect",
     ],
   ])('cluster.yaml reports %j', async (vars, message) => {
     const ran = await run(shipped('cluster.yaml'), inventory(vars))

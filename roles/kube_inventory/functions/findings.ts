@@ -1,0 +1,21 @@
+import type { Check } from 'tsplay'
+import { clusterOf } from '../lib/cluster.js'
+import { groupFindings } from '../lib/groups.js'
+import { installerFindings } from '../lib/installers.js'
+import { nameFindings } from '../lib/names.js'
+import { isForOthers, placeFinding } from '../lib/places.js'
+import { valueFindings } from '../lib/values.js'
+
+export const kubeInventoryFindings: Check = (input) => {
+  const cluster = clusterOf(input)
+  const documented = input.settings.flatMap((setting) => {
+    const variable = cluster.variableOf(setting)
+    if (!variable || isForOthers(setting, variable, cluster)) return []
+    const misplaced = placeFinding(setting, variable, cluster)
+    // The user's own templates may give it an effect.
+    return misplaced && !cluster.run.userReads(setting.name)
+      ? [misplaced]
+      : valueFindings(setting, variable, cluster)
+  })
+  return [...groupFindings(cluster), ...documented, ...nameFindings(cluster), ...installerFindings(cluster)]
+}

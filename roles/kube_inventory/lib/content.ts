@@ -1,0 +1,67 @@
+import type { Setting } from 'tsplay'
+import { fromYaml } from 'tsplay/kit'
+import { isList, strayWord } from 'tsplay/roles/k3s_cluster/lib/flags.js'
+
+export interface Problem {
+  readonly message: string
+  readonly hint?: string
+  /** Whether a run can still have the intended result. */
+  readonly isTolerated?: boolean
+}
+
+const isMapping = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+
+/** Checks what a type cannot express: YAML in text, and the flags of k3s. */
+export function contentProblem(name: string, setting: Setting): Problem | undefined {
+  if (/^extra_(server|agent)_args$/.test(name)) return flagsProblem(setting)
+  if (/^(server|agent)_config_yaml$/.test(name)) return mappingProblem(setting, configProblem)
+  if (name === 'registries_config_yaml' || name === 'k3s_traefik_values') return mappingProblem(setting)
+  return undefined
+}
+
+function mappingProblem(
+  { name, value }: Setting,
+  entryProblem?: (name: string, key: string, value: unknown) => Problem | undefined,
+): Problem | undefined {
+  let data: unknown
+  try {
+    data = (typeof value === 'string' ? fromYaml(value) : value) ?? {}
+  } catch {
+    // The message of the parser would quote the text, which may have secrets. Helm may read values that tsplay cannot.
+    return { message: `the text of '${name}' is not valid YAML`, isTolerated: name === 'k3s_traefik_values' }
+  }
+  if (!isMapping(data))
+    return {
+      message: `variable '${name}' must be a mapping, or YAML text with one`,
+      hint: 'write key: value',
+    }
+  return Object.entries(data)
+    .map(([key, each]) => entryProblem?.(name, key, each))
+    .find(Boolean)
+}
+
+function configProblem(name: string, key: string, value: unknown): Problem | undefined {
+  if (!isList(key.replace(/\+$/, '')) || ![value].flat().some(isMapping)) return undefined
+  return {
+    message: `${key} in '${name}' must be a list of texts, not of mappings`,
+    hint: `write ${key}: [name=value], and quote an item that has a colon before a space`,
+  }
+}
+
+function flagsProblem({ name, value, isComputed }: Setting): Problem | undefined {
+  const stray = strayWord(String(value))
+  if (!stray) return undefined
+  const { word, flag, lost } = stray
+  const mayBeSecret =
+    isComputed ||
+    !/^[a-z][a-z.-]{0,30}$/.test(word) ||
+    /token|secret|password|key|auth|endpoint/.test(flag ?? 'token')
+  const where = `${mayBeSecret ? 'the word' : `'${word}'`} ${flag ? `after --${flag}` : 'before the first flag'}`
+  const ignored = lost.map((each) => `--${each}`).join(', ')
+  return {
+    message: `k3s stops reading '${name}' at ${where}${ignored && `, and ignores ${ignored}`}`,
+    hint: 'repeat a flag for each value, quote a value with spaces, and write a switch as --name or --name=false',
+    isTolerated: lost.length === 0,
+  }
+}

@@ -1,0 +1,96 @@
+import { translate } from './translate.js'
+
+/** The first words of the families of variables in kubespray's defaults. */
+const prefixes =
+  `alb_ingress audit_log audit_policy audit_webhook aws_ebs azure_csi calico calicoctl cert_manager cilium ciliumcli cinder
+  cni containerd coredns cri crictl crio crun csi custom_cni dns_autoscaler dnsautoscaler drain_fallback etcd
+  external_huaweicloud external_openstack external_oracle external_vsphere flannel gateway_api gcp_pd gvisor kata kube
+  kubeadm kubectl kubelet kubernetes loadbalancer_apiserver local_path local_volume macvlan metallb metrics_server multus
+  nerdctl node_feature nodelocaldns nvidia_driver nvidia_gpu openstack registry_service rh_subscription runc
+  scheduler_plugins skopeo skydns snapshot_controller typha upcloud upgrade_node vsphere youki`.split(/\s+/)
+
+/** Its other variables. */
+const names = new Set(
+  `access_ip additional_no_proxy additional_no_proxy_list additional_sysctl adduser addusers allow_ungraceful_removal
+  allow_unsupported_distribution_setup apiserver_extra_volumes apiserver_loadbalancer_domain_name argocd_admin_password
+  argocd_enabled argocd_install_checksum argocd_install_url argocd_namespace argocd_version artifacts_dir
+  authorization_modes auto_renew_certificates auto_renew_certificates_systemd_calendar azure_aad_client_id
+  azure_aad_client_secret azure_cloud azure_location azure_resource_group azure_route_table_name
+  azure_route_table_resource_group azure_security_group_name azure_security_group_resource_group azure_subnet_name
+  azure_subscription_id azure_tenant_id azure_vmtype azure_vnet_name azure_vnet_resource_group bin_dir
+  centos_fastestmirror_enabled cert_management certificates_duration certificates_key_size cloud_provider cloud_resolver
+  cluster_name container_manager container_manager_on_localhost control_plane_health_retries
+  control_plane_node_become_ready_tries controller_manager_extra_volumes coreos_auto_upgrade coreos_locksmithd_disable
+  credentials_dir debian_repo default_kubelet_config_dir delete_node_delay_seconds delete_node_retries
+  deploy_container_engine deploy_coredns deploy_netchecker disable_fapolicyd disable_host_nameservers disable_ipv6_dns
+  discovery_timeout dl_k8s_io_url dns_attempts dns_cores_per_replica dns_cpu_limit dns_cpu_requests dns_domain
+  dns_extra_tolerations dns_late dns_memory_limit dns_memory_requests dns_min_replicas dns_mode dns_nodes_per_replica
+  dns_prevent_single_point_failure dns_servers dns_timeout dns_upstream_forward_extra_opts docker_bin_dir
+  docker_cgroup_driver docker_cli_version docker_container_storage_setup docker_container_storage_setup_devs
+  docker_containerd_version docker_daemon_graph docker_debian_repo_base_url docker_debian_repo_gpgkey
+  docker_debian_repo_repokey docker_dns_options docker_dns_search_domains docker_dns_servers_strict
+  docker_fedora_repo_base_url docker_fedora_repo_gpgkey docker_image_info_command docker_image_pull_command
+  docker_image_repo docker_insecure_registries docker_iptables_enabled docker_log_opts docker_mount_flags docker_options
+  docker_orphan_clean_up docker_package_info docker_plugins docker_registry_mirrors docker_remove_packages_apt
+  docker_remove_packages_yum docker_repo_info docker_repo_key_info docker_repo_key_keyring docker_rh_repo_base_url
+  docker_rh_repo_gpgkey docker_rpm_keepcache docker_storage_options docker_ubuntu_repo_base_url docker_ubuntu_repo_gpgkey
+  docker_ubuntu_repo_repokey docker_version download_always_pull download_cache_dir download_compress download_container
+  download_defaults download_delegate download_force_cache download_keep_remote_cache download_localhost download_retries
+  download_run_once download_validate_certs downloads drain_grace_period drain_nodes drain_pod_selector drain_retries
+  drain_retry_delay_seconds drain_timeout enable_cdi enable_coredns_k8s_endpoint_pod_names enable_coredns_k8s_external
+  enable_coredns_reverse_dns_lookups enable_dns_autoscaler enable_dual_stack_networks enable_nat_default_gateway
+  enable_network_policy enable_nodelocaldns enable_nodelocaldns_secondary epel_enabled event_ttl_duration eviction_hard
+  expand_persistent_volumes external_cloud_provider external_hcloud_cloud external_huawei_cloud_controller_extra_args
+  external_huawei_cloud_controller_image_repo external_huawei_cloud_controller_image_tag fedora_coreos_packages files_repo
+  first_kube_control_plane first_kube_control_plane_address flush_iptables force_etcd_cert_refresh gcr_image_repo
+  get_helm_url github_image_repo github_url global_as_num haproxy_config_dir haproxy_image_repo haproxy_image_tag
+  helm_archive_checksum helm_download_url helm_enabled helm_version host_architecture host_os http_proxy https_proxy
+  https_proxy_cert_file ignore_assert_errors image_arch image_command_tool image_command_tool_on_localhost
+  image_info_command image_info_command_on_localhost image_pull_command image_pull_command_on_localhost ingress_alb_enabled
+  ipv4_stack ipv6_stack is_fedora_coreos k8s_image_pull_policy k8s_namespace kubeconfig_localhost
+  kubeconfig_localhost_ansible_host leave_etc_backup_files local_release_dir manual_dns_server minimal_master_memory_mb
+  minimal_node_memory_mb nameservers nat_outgoing nat_outgoing_ipv6 ndots nginx_config_dir nginx_image_repo nginx_image_tag
+  no_proxy no_proxy_exclude_workers node_taints node_volume_attach_limit nri_enabled ntp_driftfile ntp_enabled
+  ntp_filter_interface ntp_force_sync_immediately ntp_interfaces ntp_manage_config ntp_package ntp_restrict ntp_servers
+  ntp_timezone ntp_tinker_panic nvidia_accelerator_enabled nvidia_url_end oci_cloud_controller_pull_secret
+  oci_cloud_controller_pull_source oci_compartment_id oci_private_key oci_rate_limit oci_region_id
+  oci_security_list_management oci_security_lists oci_subnet1_id oci_subnet2_id oci_tenancy_id oci_use_instance_principals
+  oci_user_fingerprint oci_user_id oci_vnc_id old_dns_domains openeuler_metalink_enabled override_system_hostname
+  peer_with_calico_rr peer_with_router persistent_volumes_enabled ping_access_ip pkg_install_retries pkg_install_timeout
+  pod_infra_image_repo pod_infra_image_tag pod_infra_version podman_remove_packages_yum policy_controller_extra_tolerations
+  preinstall_selinux_state prometheus_operator_crds_download_url prometheus_operator_crds_enabled
+  prometheus_operator_crds_version proxy_disable_env proxy_env proxy_env_defaults quay_image_repo rbac_enabled
+  redhat_os_family_extensions registry_config registry_disk_size registry_enabled registry_host registry_htpasswd
+  registry_image_repo registry_image_tag registry_ingress_annotations registry_ingress_host registry_ingress_tls_secret
+  registry_namespace registry_port registry_replica_count registry_storage_access_mode registry_storage_class
+  registry_tls_secret registry_version remove_anonymous_access remove_default_searchdomains reset_restart_network
+  resolvconf_mode resolveconf_cloud_init_conf restrict_az_provisioning retry_stagger rhel_enable_repos
+  scheduler_extra_volumes searchdomains secrets_encryption_query skip_downloads skip_http_proxy_on_os_packages
+  skip_kubeadm_images snapshot_classes ssh_bastion_config_name ssl_ca_dirs storage_account_type storage_classes
+  storage_googleapis_url supplementary_addresses_in_ssl_keys supported_os_distributions sysctl_file_path
+  sysctl_ignore_unknown_keys system_cpu_reserved system_ephemeral_storage_reserved system_memory_reserved
+  system_pid_reserved system_reserved system_reserved_cgroups system_reserved_cgroups_for_service_slice system_upgrade
+  system_upgrade_autoclean system_upgrade_reboot systemd_resolved_disable_stub_listener tls_cipher_suites tls_min_version
+  ubuntu_kernel_unattended_upgrades_disabled ubuntu_repo ubuntu_stop_unattended_upgrades unsafe_show_logs
+  upgrade_cluster_setup upgrade_post_cilium_wait_timeout upstream_dns_servers use_oracle_public_repo
+  volume_cross_zone_attachment yq_binary_checksum yq_download_url yq_version yum_repo yum_repo_dir kubectl
+  loadbalancer_apiserver krew_enabled krew_root_dir ingress_nginx_enabled ingress_publish_status_address dashboard_enabled
+  deploy_netchecker cephfs_provisioner_enabled rbd_provisioner_enabled`.split(/\s+/),
+)
+
+export const isKubesprayVariable = (name: string): boolean =>
+  names.has(name) || prefixes.some((prefix) => name.startsWith(`${prefix}_`))
+
+let translated: Set<string> | undefined
+
+/** Returns the variables that each translation reads. */
+export function translatedNames(): ReadonlySet<string> {
+  if (translated) return translated
+  const found = new Set<string>()
+  translate('', (name, fallback) => {
+    found.add(name)
+    return fallback
+  })
+  translated = found
+  return found
+}

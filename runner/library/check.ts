@@ -1,0 +1,63 @@
+import type { DocumentedVariable } from './role-options.js'
+
+/** One definition of a variable in the inventory or in `-e`. A range of hosts shares one. */
+export interface Setting {
+  readonly name: string
+  /** The group that defines it. Undefined for a variable of hosts, and for `-e`. */
+  readonly group: string | undefined
+  /** The hosts that get it, unless another setting overrides it. */
+  readonly hosts: readonly string[]
+  readonly isExtra: boolean
+  /** Whether it is a template or encrypted. The run may compute another value, and the value may be a secret. */
+  readonly isComputed: boolean
+  /** A template is evaluated once, for the first host. Undefined if that needs facts, role defaults or effects. */
+  readonly value: unknown
+}
+
+/** What the playbooks of the run do. */
+export interface RunOutline {
+  /** The roles that they use. */
+  readonly roles: ReadonlySet<string>
+  /** Whether the user's own tasks add hosts or groups. */
+  readonly changesInventory: boolean
+  /** Whether any expression reads the variable. */
+  reads(name: string): boolean
+  /** Whether the inventory, `-e`, or the user's own playbooks and roles read it. */
+  userReads(name: string): boolean
+  /** Whether the user's own playbooks and roles override it. */
+  userSets(name: string): boolean
+  /** Whether `vars/` of a shipped role overrides it. */
+  isInternal(name: string): boolean
+  /** Whether a role without a condition validates it against its argument spec. */
+  validates(name: string): boolean
+}
+
+export interface CheckInput {
+  readonly settings: readonly Setting[]
+  /** Returns the setting that wins for a host. For `localhost`, that is the one that `hosts` of a play sees. */
+  settingOf(host: string, name: string): Setting | undefined
+  /** Each group with its direct parents, its direct hosts, and all its hosts. */
+  readonly groups: ReadonlyMap<
+    string,
+    Readonly<{ parents: ReadonlySet<string>; ownHosts: ReadonlySet<string>; hosts: readonly string[] }>
+  >
+  /** The variables of the shipped roles. */
+  readonly documented: ReadonlyMap<string, DocumentedVariable>
+  /** The current names of renamed variables, by their former names. */
+  readonly currentNames: ReadonlyMap<string, string>
+  readonly run: RunOutline
+}
+
+export interface Finding {
+  /** The line to show. */
+  readonly at: Setting | { readonly group: string }
+  readonly code: 'bad-argument' | 'no-effect'
+  /** An error stops the run before it connects. */
+  readonly severity: 'error' | 'warning'
+  /** It is not redacted, so it must not contain a value that may be secret. */
+  readonly message: string
+  readonly hint?: string | undefined
+}
+
+/** A role function that a playbook lists in `checks`. */
+export type Check = (input: CheckInput) => readonly Finding[]

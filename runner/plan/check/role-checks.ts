@@ -1,0 +1,87 @@
+import { type Diagnostic, didYouMean } from '../../errors.js'
+import type { Check, CheckInput, Finding } from '../../library/check.js'
+import { documentedVariables } from '../../library/role-options.js'
+import type { Span } from '../../source.js'
+import type { Plan } from '../plays.js'
+import type { Reader } from '../read/context.js'
+import { outlineOf } from './run-outline.js'
+import { readSettings, type Settings } from './settings.js'
+
+/** A finding that repeats, for example on each host, is shown at this many places. */
+const maxPlaces = 3
+
+/**
+ * Calls the role functions that the playbooks list in `checks`, and reports their findings.
+ * @param used the variables that expressions read
+ * @param earlier the diagnostics so far. A setting that already has one gets no second.
+ */
+export function runChecks(
+  plan: Plan,
+  reader: Reader,
+  used: ReadonlySet<string>,
+  earlier: readonly Diagnostic[],
+): void {
+  if (reader.checks.size === 0) return
+  const { inventory, library } = plan
+  const settings = readSettings(plan, reader.extraVars)
+  const input: CheckInput = {
+    settings: [...settings.variables.keys()],
+    settingOf: settings.settingOf,
+    groups: new Map(
+      [...inventory.groups].map(([name, { parents, hosts }]) => [
+        name,
+        { parents, ownHosts: hosts, hosts: inventory.hostsOf(name) },
+      ]),
+    ),
+    documented: documentedVariables(),
+    currentNames: new Map([...reader.formerNames].map(([name, former]) => [former, name])),
+    run: outlineOf(plan, reader, used),
+  }
+  const findings = [...reader.checks].flatMap(([name, span]) => {
+    const check = library.functions.get(name) as Check | undefined
+    try {
+      if (check) return check(input)
+      const guess = didYouMean(name, library.functions.keys())
+      const hint = guess && `did you mean '${guess}'?`
+      reader.report({ code: 'library', message: `no role has the function '${name}'`, span, hint })
+    } catch (error) {
+      reader.report({ code: 'library', message: `the check '${name}' failed: ${String(error)}`, span })
+    }
+    return []
+  })
+  const repeats = new Map<string, Finding[]>()
+  for (const finding of withoutReported(findings, settings, input.currentNames, earlier)) {
+    const key = `${finding.severity} ${finding.message}`
+    if (!repeats.get(key)?.push(finding)) repeats.set(key, [finding])
+  }
+  for (const same of repeats.values())
+    for (const [index, { at, message, ...finding }] of same.slice(0, maxPlaces).entries()) {
+      const hidden = index === maxPlaces - 1 ? same.length - maxPlaces : 0
+      const prefix = 'name' in at && at.isExtra ? '-e: ' : ''
+      reader.report({
+        ...finding,
+        message: `${prefix}${message}${hidden > 0 ? ` (here, and in ${hidden} more)` : ''}`,
+        span: 'name' in at ? settings.variables.get(at)?.origin.span : inventory.groups.get(at.group)?.span,
+      })
+    }
+}
+
+function withoutReported(
+  findings: readonly Finding[],
+  { variables }: Settings,
+  currentNames: CheckInput['currentNames'],
+  earlier: readonly Diagnostic[],
+): Finding[] {
+  const keyOf = (name = '', span?: Span) =>
+    `${currentNames.get(name) ?? name} ${span?.start} ${span?.file.path}`
+  const reported = new Set(
+    earlier
+      .filter(({ code }) => code === 'bad-argument' || code === 'unused-variable')
+      .map(({ message, span }) => keyOf(/'(\w+)/.exec(message)?.[1], span)),
+  )
+  return findings.filter(({ at }) => {
+    if (!('name' in at)) return true
+    const variable = variables.get(at)
+    return ![variable?.origin.span, variable?.value.span].some((span) => reported.has(keyOf(at.name, span)))
+  })
+}
