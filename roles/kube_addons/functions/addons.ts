@@ -1,6 +1,7 @@
 import { pure } from 'tsplay'
 import { combine, fromYaml, readFile, sha256, toYaml } from 'tsplay/kit'
 import type { AddonObject, ManifestSource } from 'tsplay/roles/k3s_cluster/lib/types.js'
+import { kubeInventoryPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
 import type { Chart, LoopResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** Normalizes each item of cluster_manifests to a mapping with `file`, `url` or `objects`. */
@@ -110,14 +111,16 @@ export const k3sAddonsProblem = pure(
 export const k3sManifestTexts = ({
   k3s_addons_sources: sources,
   playbook_dir: dir,
+  inventory_dir: inventoryDir = dir,
   k3s_addons_fetched: fetched,
 }: {
   k3s_addons_sources: readonly ManifestSource[]
   playbook_dir: string
+  inventory_dir?: string
   k3s_addons_fetched?: LoopResult<{ url: string; sha256?: string }>
 }) =>
   sources.map(({ file, url }) => {
-    if (file !== undefined) return readFile(file.startsWith('/') ? file : `${dir}/${file}`)
+    if (file !== undefined) return readFile(kubeInventoryPath(file, dir, inventoryDir))
     return (fetched?.results ?? []).find(({ item }) => item.url === url)?.content ?? ''
   })
 

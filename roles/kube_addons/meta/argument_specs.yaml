@@ -7,7 +7,7 @@ argument_specs:
         elements: raw
         description: >-
           Objects of the cluster: files of the controller, URLs, objects, or mappings of file, url (and sha256) or objects,
-          with namespace and state. Relative paths start in the directory of the playbook.
+          with namespace and state. Relative paths start in the directory of the inventory.
       cluster_charts:
         type: list
         elements: dict
@@ -20,7 +20,7 @@ argument_specs:
           namespace: { type: str, default: default, description: Namespace of the release. It is created if it does not exist. }
           values: { type: raw, description: 'The values, as a mapping or as YAML text.' }
           spec: { type: dict, default: {}, description: 'Other fields of the HelmChart spec: bootstrap, timeout, failurePolicy, authSecret, …' }
-      k3s_traefik_values: { type: raw, description: 'Values for the Traefik of k3s, as a mapping or as YAML text.' }
+      k3s_traefik_values: { type: raw, context: { types: [str, dict] }, description: 'Values for the Traefik of k3s, as a mapping or as YAML text.' }
       cluster_namespaces:
         type: dict
         description: 'Namespaces by name, each with pod_security (a standard, or enforce, audit, warn and version), quota, limits (of containers, as a mapping such as cpu: 500m; or the items of a LimitRange), labels, annotations.'
@@ -28,4 +28,4 @@ argument_specs:
       k3s_network_policy_log: { type: bool, default: false, description: 'Log packets that network policies reject. ulogd writes them to /var/log/ulog/syslogemu.log on each node.' }
       k3s_etcdctl_version: { type: str, description: 'The release of etcdctl to install on servers with etcd, such as v3.5.21. Default: it is not installed.' }
       k3s_etcdctl_mirror: { type: str, default: 'https://github.com/etcd-io/etcd/releases/download', description: 'Base URL of the downloads: <mirror>/<version>/<file>. The files are verified with SHA256SUMS.' }
-      k3s_etcdctl_dir: { type: path, description: 'A directory of the controller with etcd-VERSION-linux-ARCH.tar.gz and SHA256SUMS, instead of the mirror. Relative paths start in the directory of the playbook.' }
+      k3s_etcdctl_dir: { type: path, description: 'A directory of the controller with etcd-VERSION-linux-ARCH.tar.gz and SHA256SUMS, instead of the mirror. Relative paths start in the directory of the inventory.' }

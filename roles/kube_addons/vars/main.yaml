@@ -9,10 +9,10 @@ k3s_addons_invalid_sources: <%= k3sUnclearManifests({ k3s_addons_sources }) %>
 k3s_addons_remote: <%= k3s_addons_sources.filter(item => item.url !== undefined) %>
 k3s_addons_checksum_mismatches: >-
   <%= k3sAlteredManifests({ k3s_addons_fetched: vars.k3s_addons_fetched }) %>
-# The base directory for relative manifest paths.
+# The first directory for relative manifest paths. The second is that of the inventory.
 k3s_addons_dir: <%= playbook_dir %>
 k3s_addons_texts: >-
-  <%= k3sManifestTexts({ k3s_addons_sources, playbook_dir: k3s_addons_dir, k3s_addons_fetched: vars.k3s_addons_fetched }) %>
+  <%= k3sManifestTexts({ k3s_addons_sources, playbook_dir: k3s_addons_dir, inventory_dir, k3s_addons_fetched: vars.k3s_addons_fetched }) %>
 # The parsed objects of each manifest.
 k3s_addons_manifests: <%= k3sManifests({ k3s_addons_sources, k3s_addons_texts }) %>
 
@@ -33,7 +33,7 @@ k3s_addons_client: { kubectl: <%= kube_kubectl %>, timeout: <%= cluster_addons_t
 # The archive name follows the etcd releases.
 k3s_etcdctl_name: etcd-<%= k3s_etcdctl_version %>-linux-<%= facts.arch %>
 k3s_etcdctl_path: <%= kube_paths.bin %>/etcdctl
-k3s_etcdctl_source_dir: <%= kubeControllerPath(k3s_etcdctl_dir ?? '.', playbook_dir) %>
+k3s_etcdctl_source_dir: <%= kubeInventoryPath(k3s_etcdctl_dir ?? '.', playbook_dir, inventory_dir) %>
 k3s_etcdctl_tls: <%= kube_data_dir %>/server/tls/etcd
 k3s_addons_problem: >-
   <%= k3sAddonsProblem({ k3s_addons_invalid_sources, k3s_traefik_values, k3s_disabled: vars.k3s_disabled ?? [] }) %>

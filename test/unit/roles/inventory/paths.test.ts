@@ -51,3 +51,21 @@ it('prefers the place of earlier releases', () => {
     resolve('missing'),
   ])
 })
+
+it('finds cluster_manifests and k3s_etcdctl_dir beside the inventory', async () => {
+  const dir = temporaryFolder({
+    'plays/both.yaml': 'a',
+    'prod/both.yaml': 'b',
+    'prod/one.yaml': 'c',
+    'prod/etcd/d': '',
+  })
+  const { messages } = await run(
+    dir,
+    { cluster_manifests: ['both.yaml', 'one.yaml'], k3s_etcdctl_dir: 'etcd' },
+    [
+      { import_role: { name: 'kube_addons' }, when: false },
+      { debug: { msg: '<%= [...k3s_addons_texts, k3s_etcdctl_source_dir].join() %>' } },
+    ],
+  )
+  expect(messages).toEqual([`s1: a,c,${dir}/prod/etcd`])
+})
