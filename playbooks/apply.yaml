@@ -30,8 +30,30 @@
     - name: Set the options
       set_fact: { kube_applies: true, cluster_remove_force: <%= toBool(vars.force ?? false) %> }
 
-    - include_role: { name: kube_prune, tasks_from: first }
-      when: kube_dead_nodes.length > 0
+    - name: Select the next plays
+      group_by: { key: "kube_<%= item %>" }
+      loop: "<%= [...kube_hands_over ? ['hands_over'] : [], ...kube_dead_nodes.length > 0 ? ['removes'] : []] %>"
+      run_once: true
+
+    - include_role: { name: kube_prune, tasks_from: recall }
+      when: kube_hands_over
+
+- name: Prepare the working nodes that leave
+  hosts: "<%= groups.kube_hands_over ? kube_hosts : [] %>"
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kube_survey]
+  tasks:
+    - import_role: { name: kube_prune, tasks_from: handover }
+
+- name: Plan the removal of the nodes that are down
+  hosts: <%= kube_removers %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - import_role: { name: kube_prune, tasks_from: first }
 
 - import_playbook: parts/shared/removal.yaml
 
@@ -65,8 +87,16 @@
       run_once: true
       when: "!kube_no_host_failed"
 
-    - include_role: { name: kube_prune, tasks_from: recall }
-      when: kube_departures.departed.length + kube_departures.surplus.length > 0
+    - meta: end_play
+      when: kube_departures.departed.length + kube_departures.surplus.length === 0
+
+    - import_role: { name: kube_plan, tasks_from: keep }
+
+    - import_role: { name: kube_prune, tasks_from: recall }
+
+    - name: Select the next plays
+      group_by: { key: kube_removes }
+      run_once: true
 
 - name: Plan the removals
   hosts: <%= kube_removers %>

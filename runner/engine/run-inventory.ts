@@ -11,6 +11,8 @@ export interface LiveInventory {
   readonly hasChanged: boolean
   /** Returns the name of the host if the inventory changes. @throws ModuleFailure for an invalid name or invalid `group_vars` */
   add(addition: Addition): string | undefined
+  /** Takes back all additions of these hosts. */
+  forget(names: readonly string[]): void
   /** Call after a task has finished on all hosts. Applies the pending group memberships of existing hosts in one step. */
   finishTask(): void
   /** Reloads the inventory sources and reapplies the additions. @throws ModuleFailure if the sources have errors */
@@ -18,8 +20,9 @@ export interface LiveInventory {
 }
 
 export function createLiveInventory(loaded: LoadedInventory, hosts: Map<string, HostRun>): LiveInventory {
-  const additions: Addition[] = []
+  let additions: Addition[] = []
   const waiting: Addition[] = []
+  let base = loaded
   let current = loaded
   let hasChanged = false
   const applyChange = (change: (report: (diagnostic: Diagnostic) => void) => LoadedInventory): void => {
@@ -47,7 +50,16 @@ export function createLiveInventory(loaded: LoadedInventory, hosts: Map<string, 
     finishTask() {
       if (waiting.length > 0) applyChange((report) => current.grown(waiting.splice(0), report))
     },
-    refresh: () => applyChange((report) => current.reread(report).grown(additions, report)),
+    forget(names) {
+      additions = additions.filter(({ host }) => !names.includes(host))
+      waiting.length = 0
+      applyChange((report) => base.grown(additions, report))
+    },
+    refresh: () =>
+      applyChange((report) => {
+        base = current.reread(report)
+        return base.grown(additions, report)
+      }),
   }
 }
 

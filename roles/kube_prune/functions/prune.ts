@@ -62,6 +62,7 @@ export const kubeLastRemoval = pure(
         ...lost.filter(({ ready }) => ready).map(({ name }) => `node/${name}`),
         ...[...confirmed, ...surplus].map((host) => `host/${host}`),
       ],
+      confirmed,
       hosts: hosts.filter(({ name }) => !added.includes(name) || confirmed.includes(name)),
       warnings: lost.map(
         ({ name, login }) =>

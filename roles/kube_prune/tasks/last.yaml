@@ -1,10 +1,5 @@
-# Plans the remaining removals. The hosts that recall.yaml has added lack the earlier results.
-- name: Identify the hosts of the departed nodes
-  set_fact:
-    kube_last_removal: <%= kubeLastRemoval(kube_departures, kube_inventory_hosts, kube_former_hosts.map(host => host.name), kube_distribution) %>
-    kube_assumed_gone: <%= kube_assumed_gone %>
-    cluster_remove_force: <%= toBool(vars.force ?? false) %>
-  run_once: true
+# Plans the remaining removals.
+- import_tasks: identify.yaml
 
 - name: Name the hosts that are not wiped
   kube_plan_extras: { warnings: <%= kube_last_removal.warnings %> }

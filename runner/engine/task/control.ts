@@ -36,6 +36,10 @@ export async function runControl(
       const added = run.inventory.add({ host: name, groups, parents, vars })
       if (added && isJinja(batch.play.span.file)) listHost(batch, added)
     },
+    forgetHosts(names) {
+      run.trial?.abort()
+      run.inventory.forget(names)
+    },
     addStats(data, { perHost, aggregate }) {
       run.trial?.abort()
       run.customStats.add(perHost ? host.name : undefined, data, aggregate)

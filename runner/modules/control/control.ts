@@ -23,6 +23,8 @@ export interface Control {
   ): readonly string[]
   /** Adds a host to inventory groups for the rest of the run, creating the host and the groups if needed. */
   addToInventory(host: string, groups: readonly string[], more: AddHostOptions): void
+  /** Takes back what `addToInventory` did for these hosts. The current play keeps them. */
+  forgetHosts(hosts: readonly string[]): void
   /** Access to files on the controller. */
   readonly files: Pick<Controller, 'readFile' | 'digest'>
   /** Records custom statistics for the recap. */

@@ -131,9 +131,8 @@ describe('lines that are deleted', () => {
     }
     Object.assign(vars, added)
     expect(await apply()).toContain('apply ConfigMap default/listed')
-    await kubectl(
-      'label node agent-1 theirs=yes; k3s kubectl taint node agent-1 theirs=yes:PreferNoSchedule; k3s kubectl create configmap theirs',
-    )
+    await kubectl('label node agent-1 theirs=yes; k3s kubectl taint node agent-1 theirs=yes:PreferNoSchedule')
+    await sh('server-1', `echo '${JSON.stringify(map('theirs'))}' | k3s kubectl apply -f -`)
     await expect.poll(maps, { timeout: 20_000 }).toEqual(['extra', 'listed', 'theirs'])
     for (const name of [...Object.keys(added), 'cluster_node_labels']) delete vars[name]
     const played = await play(save(), 'cluster')

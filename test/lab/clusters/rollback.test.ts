@@ -3,7 +3,7 @@ import { isNightly } from '../../nightly.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { changedTasks, failures, play, playWatched, readInventory, writeInventory } from '../roles/play.js'
+import { failures, play, playWatched, readInventory, writeInventory } from '../roles/play.js'
 
 const lab = openLab(ourLabDir())
 const sh = async (host: string, script: string) => (await k3sHosts(lab).sh(host, script)).text.trim()
@@ -29,35 +29,38 @@ const files = () =>
     'cd /etc/rancher/k3s && sha256sum config.yaml registries.yaml files/* /etc/systemd/system/k3s.service*',
   )
 const checkpoints = () => sh('server-1', 'ls -A /etc/rancher/k3s | grep checkpoint')
-const agentPid = () => sh('agent-1', 'systemctl show -P MainPID k3s-agent')
+const pidOf = (host: string) => sh(host, 'systemctl show -P MainPID k3s k3s-agent')
 const bad = {
   extra_server_args: '--no-such-flag',
   extra_service_envs: ['GOGC=50'],
   k3s_files: { 'new.yaml': 'a: 1' },
   registries_config_yaml: 'mirrors: { second.example: {} }',
 }
-let before: string[]
+let before: string
 
 beforeAll(async () => {
   await resetHosts()
   expect(failures(await play(inventoryWith(), 'cluster'))).toBe('')
-  before = [await files(), await agentPid()]
+  before = await files()
 })
 afterAll(resetHosts)
 
 afterEach(async () => {
-  expect([await files(), await agentPid(), await checkpoints()]).toEqual([...before, ''])
+  expect([await files(), await checkpoints()]).toEqual([before, ''])
   expect(await sh('server-1', 'k3s kubectl get node server-1')).toContain(' Ready ')
 })
 
 it('a server that rejects its settings gets its files back, registries included', async () => {
+  const agent = await pidOf('agent-1')
   const played = await play(inventoryWith(bad), 'cluster')
   expect([played.code, failures(played)]).toEqual([
     2,
     expect.stringMatching(/no-such-flag.*the node works again/s),
   ])
-  const again = await play(inventoryWith(), 'cluster')
-  expect([failures(again), changedTasks(again).filter((name) => /Start k3s/.test(name))]).toEqual(['', []])
+  expect([await files(), await pidOf('agent-1')]).toEqual([before, agent])
+  const server = await pidOf('server-1')
+  expect(failures(await play(inventoryWith(), 'cluster'))).toBe('')
+  expect(await pidOf('server-1')).toBe(server)
 })
 
 it.runIf(isNightly)('the run after a killed one rolls back', async () => {
@@ -70,7 +73,7 @@ it.runIf(isNightly)('the run after a killed one rolls back', async () => {
       event.task.name === 'Read the errors from the k3s log' &&
       controller.abort(),
   })
-  expect(await files()).not.toBe(before[0])
+  expect(await files()).not.toBe(before)
   expect(failures(await play(inventoryWith(bad), 'cluster'))).toContain('the node works again')
 })
 
