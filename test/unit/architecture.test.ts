@@ -41,6 +41,7 @@ const layers = [
     'events.ts',
     'disk.ts',
     'glob.ts',
+    'host-ranges.ts',
     'json.ts',
     'version.ts',
   ],

@@ -1,3 +1,4 @@
+import { fromYaml } from 'tsplay/kit'
 import type { ClusterObject } from './object.js'
 
 /*
@@ -9,6 +10,15 @@ import type { ClusterObject } from './object.js'
 
 export const lineOf = ({ apiVersion, kind, metadata }: ClusterObject, namespace: string): string =>
   `${apiVersion} ${kind} ${metadata.namespace ?? namespace}/${metadata.name}`
+
+/** Returns the lines of a manifest of k3s, which replaces `%{NAME}%` before it parses one. */
+export const manifestLines = (text: string): string[] =>
+  text
+    .replace(/%\{\w+\}%/g, 'value')
+    .split(/^---(?=\s|$)/m)
+    .flatMap((part) => (fromYaml(part) as (ClusterObject & { items?: ClusterObject[] }) | null) ?? [])
+    .flatMap((object) => (object.kind.endsWith('List') && object.items) || [object])
+    .map((object) => lineOf(object, 'default'))
 
 export function objectOf(line: string): ClusterObject {
   const [apiVersion = '', kind = '', path = ''] = line.split(' ')

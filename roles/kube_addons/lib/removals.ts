@@ -1,5 +1,4 @@
-import { fromYaml } from 'tsplay/kit'
-import { identityOf, isObjectLine, labelOf, lineOf, namesOf, objectOf } from './lines.js'
+import { identityOf, isObjectLine, labelOf, namesOf, objectOf } from './lines.js'
 import type { ClusterObject } from './object.js'
 
 /** These kinds hold data, or other objects depend on them. */
@@ -24,8 +23,8 @@ export interface RemovalRequest {
   readonly discardData: boolean
   /** Undefined if they were not read. */
   readonly holders?: readonly Holder[] | undefined
-  /** The files of extra_manifests, as the servers have them. */
-  readonly files: readonly { readonly name: string; readonly text: string }[]
+  /** The objects in the files of extra_manifests, as the servers have them. */
+  readonly files: readonly { readonly name: string; readonly lines: readonly string[] }[]
 }
 
 export interface Removals {
@@ -36,14 +35,8 @@ export interface Removals {
   readonly warnings: readonly string[]
 }
 
-/** k3s replaces `%{NAME}%` before it parses a manifest. */
 const linesIn = ({ files }: RemovalRequest, name: string): string[] =>
-  files
-    .filter((file) => file.name === name)
-    .flatMap(({ text }) => text.replace(/%\{\w+\}%/g, 'value').split(/^---(?=\s|$)/m))
-    .flatMap((part) => (fromYaml(part) as (ClusterObject & { items?: ClusterObject[] }) | null) ?? [])
-    .flatMap((object) => (object.kind.endsWith('List') && object.items) || [object])
-    .map((object) => lineOf(object, 'default'))
+  files.flatMap((file) => (file.name === name ? file.lines : []))
 
 /** Returns the objects with data that would be deleted together with a line. */
 function dataOf(line: string, request: RemovalRequest): string[] {

@@ -58,7 +58,7 @@ export const k3sAddonsPlanModule = defineControl({
       .optional()
       .describe('The result of `kube_data_objects`.'),
     files: z
-      .array(z.strictObject({ name: text, text: z.string() }))
+      .array(z.strictObject({ name: text, lines: z.array(text) }))
       .default([])
       .describe('The files of `extra_manifests` on the servers.'),
   }),

@@ -28,7 +28,6 @@ k3s_addons_arguments:
   others: <%= k3s_addons_others %>
   scope: <%= k3s_addons_scope %>
   discard_data: <%= vars.discard_data ?? false %>
-k3s_addons_client: { kubectl: <%= kube_kubectl %>, timeout: <%= cluster_addons_timeout %> }
 
 # The archive name follows the etcd releases.
 k3s_etcdctl_name: etcd-<%= k3s_etcdctl_version %>-linux-<%= facts.arch %>

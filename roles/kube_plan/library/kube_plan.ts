@@ -25,7 +25,7 @@ export const kubePlan = defineControl({
     discard_volumes: bool.default(false).describe('Accept the loss of volumes.'),
     approved: typed<readonly { data?: Partial<Summary> }[]>(
       'The summaries that `tsplay apply` has shown.',
-    ).nullish(),
+    ).optional(),
     stage: z
       .enum(['check', 'first', 'prepared'])
       .default('first')

@@ -4,4 +4,4 @@ kube_plan_arguments:
   request: <%= kube_request %>
   stage: <%= kube_plan_stage %>
   discard_volumes: <%= vars.discard_volumes ?? false %>
-  approved: <%= vars.tsplay_approved ?? null %>
+  approved: <%= vars.tsplay_approved ?? omit %>

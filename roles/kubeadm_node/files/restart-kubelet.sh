@@ -5,7 +5,7 @@ systemctl restart kubelet
 for _ in 1 2 3 4 5 6 7 8 9 10; do
   sleep 0.3
   systemctl is-active --quiet kubelet || { echo 'the kubelet has ended'; exit 1; }
-  if curl -fs --noproxy '*' --max-time 1 http://127.0.0.1:10248/healthz; then break; fi
+  if curl -fs --noproxy '*' --max-time "${request_limit:?}" http://127.0.0.1:10248/healthz; then break; fi
 done
 [ -n "$(components)" ] || exit 0
 

@@ -68,5 +68,6 @@ k3s_changes_release: <%= k3sChangesRelease({ k3s_from_release, k3s_previous_rele
 k3s_failure: >-
   <%= k3sFailure({
     k3s_unit, k3s_from_release, ansible_failed_result: vars.kube_failure, k3s_log_errors: vars.k3s_log_errors,
-    k3s_rolled_back: vars.k3s_rolled_back, outcome: kubeRollbackLines(vars.kube_rollback, vars.k3s_due.change)
+    k3s_rolled_back: vars.k3s_rolled_back, outcome: k3s_outcome
   }) %>
+k3s_outcome: <%= kubeRollbackLines(vars.kube_rollback, vars.k3s_due.change) %>

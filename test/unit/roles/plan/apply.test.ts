@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { recordData, recordedLines } from '../../../../roles/kube_addons/lib/lines.js'
+import { manifestLines, recordData, recordedLines } from '../../../../roles/kube_addons/lib/lines.js'
 import { planAddons } from '../../../../roles/kube_addons/lib/plan.js'
 import { readRecord, recordText } from '../../../../roles/kube_cluster/lib/node-record.js'
 import { markChanges } from '../../../../roles/kube_node/lib/marks.js'
@@ -127,8 +127,8 @@ describe('objects that left the inventory', () => {
     const map = (name: string) =>
       `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: ${name} }\ndata:\n  api: %{KUBERNETES_API}%\n`
     const files = [
-      { name: 'old.yaml', text: `${map('gone')}---\n${map('moved')}` },
-      { name: 'new.yaml', text: map('moved') },
+      { name: 'old.yaml', lines: manifestLines(`${map('gone')}---\n${map('moved')}`) },
+      { name: 'new.yaml', lines: manifestLines(map('moved')) },
     ]
     const plan = planAddons([], ['file old.yaml'], { scope: 'all', others: ['file new.yaml'], files })
     expect([plan.files, plan.deleted.map(({ kind, metadata }) => `${kind} ${metadata.name}`)]).toEqual([
