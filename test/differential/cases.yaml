@@ -301,3 +301,11 @@ modules for files and settings:
           - name: sysctl
             ansible.posix.sysctl: { name: vm.swappiness, value: "1", sysctl_file: "{{ playbook_dir }}/sysctl.conf", reload: false }
             check_mode: true
+
+entries of roles that differ only in a keyword run once:
+  files:
+    site.yml:
+      - hosts: a
+        gather_facts: false
+        roles: [r, { role: r, ignore_errors: true }, { role: r, tags: t }, { role: r, vars: { v: 1 } }, { role: r, p: 1 }]
+    roles/r/tasks/main.yml: [{ name: say, debug: { msg: "{{ v | default(0) }}" } }]

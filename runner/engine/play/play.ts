@@ -214,7 +214,8 @@ function gatherFactsTask(run: Run, batch: Batch): Task | undefined {
 
 /** Whether a host has all the fact groups that the play needs. Returns false on errors, which the gathering task reports. */
 function hasAllFacts(run: Run, batch: Batch, host: HostRun): boolean {
-  if (!host.facts) return false
+  // Ansible gathers facts in every play, which matters once a task has changed the host.
+  if (!host.facts || (isJinja(batch.play.span.file) && host.stats.changed > 0)) return false
   try {
     const { module, args } = batch.play.gathering
     const wanted = module.args.safeParse(args.evaluate(taskScope(run, batch, host)))

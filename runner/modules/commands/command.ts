@@ -6,6 +6,7 @@ import { shellScript } from '../kit/script.js'
 import { joinExpandedWords, joinWords, splitShellWords, WordsError } from '../kit/shell-words.js'
 import { withoutEffect } from '../kit/without-effect.js'
 import {
+  ansibleOutput,
   displayProgram,
   enterChdir,
   guardArgs,
@@ -115,6 +116,7 @@ export const command = defineModule({
       throw startFailure(error, wordsOf(args)[0]!) ?? error
     }
   },
+  ansibleFields: ansibleOutput,
   result: (args, state) => guardResult(args.cmd instanceof Secret ? '***' : wordsOf(args), state),
 })
 

@@ -158,6 +158,16 @@ export function guardResult(cmd: unknown, state: GuardState): ResultFields {
   return { cmd, rc: 0, stdout: '', stderr: '', stdout_lines: [], stderr_lines: [], ...skipFields }
 }
 
+/** Implements `ansibleFields` for `command` and `shell`. `stdout` says why they were not run, and a form feed ends a line. */
+export function ansibleOutput({ msg, stdout: printed }: ResultFields): ResultFields {
+  if (typeof printed !== 'string') return {}
+  const stdout = String(msg).startsWith('not run: ')
+    ? String(msg).replace('not run: ', 'skipped, since ')
+    : printed
+  const lines = stdout.split(/\r\n|[\n\r\v\f\x85\u2028\u2029]/)
+  return { stdout, stdout_lines: lines.at(-1) === '' ? lines.slice(0, -1) : lines }
+}
+
 /**
  * Runs the user's command and returns its result fields.
  * @throws ModuleFailure on a non-zero exit code, with all fields and `changed`, because the command may have had an effect

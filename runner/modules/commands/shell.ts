@@ -5,6 +5,7 @@ import { program, reveal, secretText } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { joinWords } from '../kit/shell-words.js'
 import {
+  ansibleOutput,
   displayProgram,
   enterChdir,
   guardArgs,
@@ -66,6 +67,7 @@ export const shell = defineModule({
     const values = { chdir: args.chdir ?? '', executable: args.executable, program: args.cmd }
     return runCommand(host, args, displayCommand(args.cmd), script(values, stdin))
   },
+  ansibleFields: ansibleOutput,
   result: (args, state) => guardResult(displayCommand(args.cmd), state),
 })
 

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { patternOf } from '../kit/expressions.js'
 import { bool, name, reveal, secretText } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
@@ -10,6 +11,7 @@ import {
   insertionIndex,
   missingFile,
   planEdit,
+  planText,
   probedLines,
   probeEdit,
 } from './edit/edit.js'
@@ -59,7 +61,10 @@ export const blockinfile = editsSharedFile({
   probe: (host, args: Args) => probeEdit(host, args),
   diff(args, probed) {
     const wanted = blockOf(args)
-    if (probed.file.kind === 'absent' && wanted.length === 0) return undefined
+    if (probed.file.kind === 'absent' && wanted.length === 0)
+      return isAnsibleTask(args) && args.create && args.state === 'present'
+        ? planText(args, probed, '')
+        : undefined
     if (probed.file.kind === 'absent' && !args.create)
       return missingFile(probed.path, `add a block to ${probed.path}`)
     const before = probedLines(probed)

@@ -2,9 +2,9 @@ import { basename } from 'node:path'
 import type { z } from 'zod'
 import { stat as statLocal } from '../../disk.js'
 import { Secret } from '../../secrets/secret.js'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { ifRemote } from '../kit/host-paths.js'
 import {
-  type ApplyHost,
   type Change,
   type Controller,
   defineModule,
@@ -14,19 +14,19 @@ import {
 import { reveal } from '../kit/schema.js'
 import { withMask } from './edit/diff-mask.js'
 import { jsonText } from './edit/json.js'
-import { applyFile } from './lib/apply.js'
-import { attributesAfter, attributesOf, onlyMode } from './lib/attributes.js'
+import { attributesOf, onlyMode } from './lib/attributes.js'
 import { probeChecksum } from './lib/checksum.js'
 import { type Content, contentOf, contentOfFile, largeBytes, withDecryption } from './lib/content.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { filePathsWritten, pathsRead } from './lib/other-files.js'
-import { applyPath } from './lib/path-apply.js'
 import { type FileChanges, planFile } from './lib/plan.js'
-import { type FileProbeResult, maxDiffBytes, parentOf, probeFile } from './lib/probe.js'
+import { type FileProbeResult, maxDiffBytes, probeFile } from './lib/probe.js'
 import { ansibleChecksum, reportedSums, withoutWriteChecksum } from './lib/reported-sums.js'
 import { fileFields } from './lib/result.js'
 import { needsPolicyContext } from './lib/selinux-context.js'
 import { validatorOf } from './lib/validate.js'
+import type { PathState } from './path/probe.js'
+import { planAnsibleTree, probeTop } from './tree/ansible-tree.js'
 import { args } from './tree/copy-args.js'
 import { probeRemote } from './tree/remote-tree.js'
 import {
@@ -38,6 +38,7 @@ import {
   type TreeState,
   type WantedTree,
 } from './tree/tree.js'
+import { applyWithParents } from './tree/with-parents.js'
 
 type Args = z.output<typeof args> & {
   /** Added by `prepare`. */
@@ -48,7 +49,7 @@ type Args = z.output<typeof args> & {
 
 type State =
   | { readonly kind: 'file'; readonly probed: FileProbeResult; readonly sums?: ResultFields | undefined }
-  | { readonly kind: 'tree'; readonly wanted: WantedTree; readonly tree: TreeState }
+  | { readonly kind: 'tree'; readonly wanted: WantedTree; readonly tree: TreeState; readonly top?: PathState }
 type Changes = FileChanges | { readonly kind: 'tree'; readonly work: TreeChanges }
 
 /** Copies files to a host. */
@@ -103,6 +104,7 @@ export const copy = defineModule({
       probeRemote(host, { ...request, base: from.endsWith('/') ? '' : base }, args.local_follow ?? false),
       algorithmOf(args) === 'sha1' ? probeChecksum(host, { path: from, follow: true }, 'sha1') : '',
     ])
+    if (source.kind === 'tree' && isAnsibleTask(args)) return { ...source, top: await probeTop(host, args) }
     return source.kind === 'file' && checksum !== '' ? { ...source, sums: { checksum } } : source
   },
   diff(args, state): Change<Changes> | undefined {
@@ -115,7 +117,9 @@ export const copy = defineModule({
         expected_checksum: args.checksum,
       })
     if (state.kind === 'file') return withMask(planCopy(args, state.probed), args.diff_mask)
-    const change = withMask(planTree(args, state.wanted, state.tree), args.diff_mask)
+    const { wanted, tree, top } = state
+    const planned = top ? planAnsibleTree(args, wanted, tree, top) : planTree(args, wanted, tree)
+    const change = withMask(planned, args.diff_mask)
     return change && { ...change, data: { kind: 'tree', work: change.data } }
   },
   filesRead: (state) => (state.kind === 'file' ? pathsRead(state.probed) : undefined),
@@ -125,7 +129,7 @@ export const copy = defineModule({
     if (data.kind === 'tree') return applyTree(host, data.work)
     return withoutWriteChecksum(
       { checksum_algorithm: algorithmOf(args) },
-      await applySingleFile(host, args, data),
+      await applyWithParents(host, args, data),
     )
   },
   result(args, state) {
@@ -138,24 +142,16 @@ export const copy = defineModule({
 
 const algorithmOf = (args: Args): string => (args.checksum === undefined ? args.checksum_algorithm : 'sha1')
 
-async function applySingleFile(host: ApplyHost, args: Args, data: FileChanges): Promise<ResultFields> {
-  if (data.kind !== 'write' || !data.spec.parents || data.spec.before.parent) return applyFile(host, data)
-  const { set } = attributesAfter(
-    { ...attributesOf(args), mode: args.directory_mode },
-    data.spec.before,
-    true,
-  )
-  await applyPath(host, { kind: 'directory', path: parentOf(data.spec.path), set, hasParent: false })
-  return applyFile(host, { ...data, spec: { ...data.spec, parents: false } })
-}
-
 async function prepareCopy(given: Args, controller: Controller): Promise<Args> {
   const args = given.content !== undefined && given.mode === 'preserve' ? { ...given, mode: '0600' } : given
   if (args.content !== undefined) {
     const { content } = args
     if (content instanceof Secret || typeof content === 'string')
       return { ...args, wanted: contentOf(content) }
-    return { ...args, wanted: contentOf(typeof content === 'number' ? `${content}` : jsonText(content)) }
+    return {
+      ...args,
+      wanted: contentOf(typeof content === 'number' ? `${content}` : jsonText(content, isAnsibleTask(args))),
+    }
   }
   if (args.remote_src) return args
   const found = controller.find('files', args.src!)

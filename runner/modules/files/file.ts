@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import type { Difference } from '../../events.js'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { defineModule } from '../kit/module.js'
 import { attributes, bool, path, text } from '../kit/schema.js'
 import { missingOwners } from './lib/missing-owners.js'
@@ -47,8 +48,8 @@ const args = z
     follow: bool
       .optional()
       .describe(
-        'Apply owner and mode to the target of a symbolic link. Default: true for `path` itself, false for the links ' +
-          'that `recurse` finds.',
+        'Apply owner and mode to the target of a symbolic link. Default: true for `path` itself. For the links ' +
+          'that `recurse` finds, it is true only in Jinja.',
       ),
     modification_time: time('modification_time_format'),
     modification_time_format: timeFormat,
@@ -87,6 +88,10 @@ const specOf = (args: Args): PathSpec => ({
   modification_time: dateOf(args.modification_time, args.modification_time_format),
 })
 
+/** Whether the result describes a symlink instead of its target, as Ansible's does for all but `directory`. */
+const describesLink = (args: Args, { file }: PathState): boolean =>
+  isAnsibleTask(args) && file.kind === 'link' && args.state !== 'directory' && !args.recurse
+
 /** Manages directories, links, ownership and modes. */
 export const file = defineModule({
   name: 'file',
@@ -99,21 +104,31 @@ export const file = defineModule({
     ],
   },
   args,
+  ansibleDefaults: { follow: true },
   sourceOnHost: ({ state }) => (state === 'hard' ? 'path' : 'text'),
   canPrefetch: true,
   probe: (host, args: Args): Promise<PathState> => probeFilePath(host, specOf(args)),
-  diff: (args, state) => planPath(specOf(args), state),
+  diff(args, state) {
+    const change = planPath(specOf(args), state)
+    // If only the target changes, the result still describes the link.
+    const keepsResult =
+      args.state === 'link'
+        ? change?.data.kind === 'attributes'
+        : describesLink(args, state) && args.follow && args.state !== 'hard' && args.state !== 'absent'
+    return change && { ...change, data: { ...change.data, keepsResult } }
+  },
   filesRead: (state) => pathsRead(state),
   filesWritten: ({ data }) => directoryPathsWritten(data),
   findMissing: (host, args) => missingOwners(host, args),
-  async apply(host, args, { data }) {
+  async apply(host, _args, { data }) {
     const fields = await applyPath(host, data satisfies PathChanges)
-    // If only the target has changed, the result still describes the link.
-    return args.state === 'link' && data.kind === 'attributes' ? {} : fields
+    return data.keepsResult ? {} : fields
   },
   result(args, state) {
     const isLink = args.state === 'link' || args.state === 'hard'
-    const file = args.follow !== false && !isLink ? state.followed : state.file
+    const file = args.follow !== false && !isLink && !describesLink(args, state) ? state.followed : state.file
+    if (args.state === 'absent' && describesLink(args, state) && state.followed.kind === 'link')
+      return { path: state.path, state: 'absent' }
     return { ...fileFields(state.path, file), ...(isLink && { src: args.src }) }
   },
   ansibleDiff: (differences, { path }) => ({

@@ -1,4 +1,5 @@
 import { matchesGlob } from '../../glob.js'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { patternOf, posixExpression } from '../kit/expressions.js'
 import { defineModule, ModuleFailure, type ProbeHost } from '../kit/module.js'
 import { outputLines } from '../kit/outcome.js'
@@ -87,6 +88,9 @@ export const find = defineModule({
     ],
   },
   args,
+  // Ansible searches the content only with `file_type: file`.
+  prepare: async (args) =>
+    isAnsibleTask(args) && args.file_type !== 'file' ? { ...args, contains: undefined } : args,
   aliases: {
     checksum: 'checksum_algorithm',
     checksum_algo: 'checksum_algorithm',

@@ -27,6 +27,7 @@ import { fileFields } from './lib/result.js'
 import { needsPolicyContext } from './lib/selinux-context.js'
 import { validateArg, validatorOf } from './lib/validate.js'
 import { readUrl, webGet } from './lib/web-get.js'
+import { responseHeaders, servedName } from './response-headers.js'
 
 const urlSchema = text.refine(
   (v) => /^(https?|ftp|file):\/\/\S+$/.test(v) && URL.canParse(v),
@@ -128,30 +129,37 @@ cmd_output=$(printf '%s' "$curl_config" | curl -sSLI --connect-timeout "$timeout
 case $cmd_output in 404 | 410) printf 'the server answered %s\\n' "$cmd_output" ;; esac`,
 )
 
-// Prints 304 if the server answers a conditional request with that status. Otherwise the transfer ends at its first bytes.
-const conditionalScript = shellScript(
-  'ask-if-modified',
-  'probe',
-  ['url', 'timeout', ...webVars],
-  `${webGet}if command -v curl >/dev/null 2>&1; then
-  web_proxy
-  printf '%s' "$curl_config" |
-    curl -sL --connect-timeout "$timeout" --max-time 30 --max-filesize 1 -K - -o /dev/null -w '%{http_code}' || :
-elif { web_get - | head -c 1 >/dev/null; } 2>&1 | grep -Eq '(ERROR|HTTP/[0-9.]+) 304'; then
-  echo 304
-fi`,
-)
-
 /** Whether Ansible would download an existing file again: if `dest` is its directory, or the server has a newer one. */
 async function isStale(host: ProbeHost, args: Args, { path, file }: FileProbeResult): Promise<boolean> {
   if (!isAnsibleTask(args) || args.checksum || args.force || args.via !== 'host' || file.kind !== 'file')
     return false
-  if (basename(args.dest) !== basename(path) || args.dest.endsWith('/') || !/^https?:/.test(args.url))
-    return true
-  const { timeout, ...spec } = downloadOf(args, args.url, undefined)
+  if (isInDirectory(args, path) || !/^https?:/.test(args.url)) return true
+  const spec = downloadOf(args, args.url, undefined)
   const headers = { 'If-Modified-Since': new Date(file.mtime * 1000).toUTCString(), ...spec.headers }
-  const values = { url: args.url, timeout: `${Math.ceil(timeout)}`, ...webOptions({ ...spec, headers }) }
-  return outputText((await host.query(conditionalScript(values))).stdout) !== '304'
+  return !/^\s*HTTP\/\S+ 304|ERROR 304/m.test(await responseHeaders(host, { ...spec, headers }))
+}
+
+const isInDirectory = ({ dest }: Args, path: string): boolean =>
+  basename(dest) !== basename(path) || dest.endsWith('/')
+
+/** Probes the destination. In a directory, an Ansible task takes the name that the server gives. */
+async function probeDestination(
+  host: ProbeHost,
+  args: Args,
+  base = urlBasename(args.url),
+  isFinal = false,
+): Promise<{ answer: FileProbeResult; here: string | undefined }> {
+  const { algorithm } = splitChecksum(args.checksum ?? 'sha256:')
+  const destination = { path: args.dest, base, follow: isAnsibleTask(args) }
+  const [answer, otherSum] = await Promise.all([
+    probeFile(host, { ...destination, policy: needsPolicyContext(args), large: true }),
+    algorithm === 'sha256' ? '' : probeChecksum(host, destination, algorithm),
+  ])
+  const found = { answer, here: otherSum || answer.file.sha256 }
+  if (isFinal || !isAnsibleTask(args) || args.via !== 'host' || !isInDirectory(args, answer.path))
+    return found
+  const name = servedName(args.url, await responseHeaders(host, downloadOf(args, args.url, undefined)))
+  return name === base ? found : probeDestination(host, args, name, true)
 }
 
 /** Downloads a file to the host. */
@@ -171,26 +179,18 @@ export const getUrl = defineModule({
   args,
   aliases: { username: 'url_username', password: 'url_password' },
   async probe(host, args: Args) {
-    const destination = { path: args.dest, base: urlBasename(args.url) }
-    const { algorithm } = splitChecksum(args.checksum ?? 'sha256:')
-    const [probed, nonSha256Sum, sum] = await Promise.all([
-      probeFile(host, { ...destination, policy: needsPolicyContext(args), large: true }),
-      algorithm === 'sha256' ? '' : probeChecksum(host, destination, algorithm),
-      wantedSum(host, args),
-    ])
-    return {
-      answer: probed,
-      here: nonSha256Sum || probed.file.sha256,
-      sum,
-      stale: await isStale(host, args, probed),
-    }
+    const [found, sum] = await Promise.all([probeDestination(host, args), wantedSum(host, args)])
+    return { ...found, sum, stale: await isStale(host, args, found.answer) }
   },
   diff(args, { answer, here, sum, stale }) {
     const { backup, force } = args
     const isUpToDate = answer.file.kind === 'file' && (sum ? sum.hex === here : !force && !stale)
     const content = downloadOf(args, args.url, sum, isUpToDate ? (answer.file.sha256 ?? '') : undefined)
     const validate = validatorOf(args.validate)
-    return planFile({ attributes: attributesOf(args), content, backup, validate }, answer)
+    return planFile(
+      { attributes: attributesOf(args), content, backup, validate, follow: true, replacesLink: true },
+      answer,
+    )
   },
   async findMissing(host, args, { data }) {
     if (args.via === 'host' && data.kind === 'write') {
@@ -203,9 +203,19 @@ export const getUrl = defineModule({
   },
   async apply(host, args, { data, summary }) {
     const fields = await applyFile(host, await downloadOnController(host, args, data))
-    // A forced download that yields identical content is not a change.
-    const isSame =
-      data.kind === 'write' && data.spec.before.sha256 === fields.checksum && summary.length === 1
+    // A download with the same content leaves the file in place, so that only its attributes can change.
+    const isKept = data.kind === 'write' && data.spec.before.sha256 === fields.checksum
+    const isSame = isKept && summary.length === 1
+    if (isKept && !isSame)
+      Object.assign(
+        fields,
+        await applyFile(host, {
+          kind: 'attributes',
+          path: data.spec.path,
+          set: data.spec.attributes,
+          follow: true,
+        }),
+      )
     const msg = `OK (${fields.size ?? 'unknown'} bytes)`
     const statusFields = data.kind === 'write' ? { status_code: 200, msg } : {}
     return { url: args.url, ...fields, ...statusFields, ...(isSame && { changed: false }) }

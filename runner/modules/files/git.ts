@@ -264,6 +264,8 @@ export const git = defineModule({
     const version = data.version
     const repo = addressOf(args)
     const isBranchOrTag = data.kind === 'branch' || data.kind === 'tag'
+    // Ansible's clone of a tag also has the default branch.
+    const startsOnDefault = data.kind === 'tag' && isAnsibleTask(args) && !args.depth && !args.single_branch
     const depth = args.depth === undefined ? [] : ['--depth', `${args.depth}`]
     const values = {
       ...{ repo, dest, version, remote, refspec, umask, ssh: sshCommand(args) },
@@ -273,7 +275,7 @@ export const git = defineModule({
         ...depth,
         ...(args.reference === undefined ? [] : [`--reference-if-able=${args.reference}`, '--dissociate']),
         ...(args.single_branch ? ['--single-branch'] : []),
-        ...(isBranchOrTag ? ['--branch', version] : []),
+        ...(isBranchOrTag && !startsOnDefault ? ['--branch', version] : []),
       ]),
       fetch: joinWords([...depth, ...(args.bare ? ['--update-head-ok'] : [])]),
       ...{ bare: yesNo(args.bare), recursive: yesNo(args.recursive), verify: yesNo(args.verify_commit) },
@@ -283,8 +285,12 @@ export const git = defineModule({
     return { after: outputText(stdout) }
   },
   result(args, state) {
-    // With `clone: false` and no existing clone, report the commit that `version` resolves to in the remote repository.
-    const after = state.git && !state.exists && !args.clone ? targetOf(args, state).commit : state.head
+    // Report the remote's commit for `version` in Ansible's check mode, and with `clone: false` and no clone.
+    const isPredicted = isAnsibleTask(args) && (!state.exists || args.update)
+    const asksRemote = state.git && (isPredicted || (!state.exists && !args.clone))
+    const after = asksRemote
+      ? targetOf({ ...args, version: state.followed ?? args.version }, state).commit
+      : state.head
     return { before: state.head ?? null, after: after ?? null, remote_url_changed: false }
   },
 })

@@ -42,6 +42,11 @@ const args = z
     modify_inactive_option: bool
       .default(true)
       .describe('Replace a commented-out line of the option, if there is one.'),
+    follow: bool
+      .default(true)
+      .describe(
+        'If the file is a symbolic link, write to its target instead of replacing the link. In Jinja, the default is false.',
+      ),
     no_extra_spaces: bool.default(false).describe('Write `option=value` instead of `option = value`.'),
     ignore_spaces: bool.default(false).describe('Do not change lines that differ only in spaces.'),
   })
@@ -68,6 +73,7 @@ export const iniFile = editsSharedFile({
     ],
   },
   args,
+  ansibleDefaults: { follow: false },
   canPrefetch: true,
   probe: (host, args: Args) => probeEdit(host, args),
   diff(args, probed) {

@@ -90,9 +90,10 @@ function messageOf(args: Args, probed: FileProbeResult): string {
 /** Returns the edited text, the number of replacements, and whether the section between `after` and `before` was found. */
 function editText(args: Args, body: string) {
   const part = section(args, body)
-  const [from, to] = part ?? [0, 0]
+  if (!part) return { text: body, count: 0, found: false }
+  const [from, to] = part
   const { text, count } = replaceMatches(args, body.slice(from, to))
-  return { text: body.slice(0, from) + text + body.slice(to), count, found: part !== undefined }
+  return { text: body.slice(0, from) + text + body.slice(to), count, found: true }
 }
 
 function replaceMatches(args: Args, body: string): { text: string; count: number } {

@@ -1,5 +1,6 @@
 import { posix } from 'node:path'
 import { z } from 'zod'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { defineModule, type ProbeHost, type ResultFields } from '../kit/module.js'
 import { outputText } from '../kit/outcome.js'
 import { bool, path } from '../kit/schema.js'
@@ -40,7 +41,21 @@ const mimeScript = shellScript(
 if command -v file >/dev/null 2>&1; then file -b --mime-type --mime-encoding -- "$fs_path"; fi`,
 )
 
-const realPathScript = shellScript('probe-real-path', 'probe', ['path'], 'readlink -f -- "$path" || :')
+// Prints the access to a link's target, and its path.
+const realPathScript = shellScript(
+  'probe-real-path',
+  'probe',
+  ['path'],
+  `for bit in r w x; do if test "-$bit" "$path"; then printf %s "$bit"; fi; done
+echo
+readlink -f -- "$path" || :`,
+)
+
+function linkFields(printed: string): ResultFields {
+  const [access = '', ...path] = printed.split('\n')
+  const [readable, writeable, executable] = [...'rwx'].map((bit) => access.includes(bit))
+  return { readable, writeable, executable, ...(path.length > 0 && { lnk_source: path.join('\n') }) }
+}
 
 async function mimeOf(host: ProbeHost, path: string): Promise<ResultFields> {
   const printed = outputText((await host.query(mimeScript({ path }))).stdout)
@@ -75,7 +90,9 @@ export const stat = defineModule({
   },
   canPrefetch: true,
   async probe(host, args: Args) {
-    const { path, follow, get_checksum, checksum_algorithm: algorithm } = args
+    const { path, get_checksum, checksum_algorithm: algorithm } = args
+    const slash = isAnsibleTask(args) && /.\/$/.test(path) ? '/' : ''
+    const follow = args.follow || slash !== ''
     const ifReadable = get_checksum === 'if readable'
     const usesProbeHash = algorithm === 'sha256' && !ifReadable
     const [probed, otherChecksum, mime] = await Promise.all([
@@ -85,14 +102,21 @@ export const stat = defineModule({
     ])
     const realPath =
       probed.file.kind === 'link' && !follow && (await host.query(realPathScript({ path: probed.path })))
-    const link = realPath && realPath.stdout.length > 0 ? { lnk_source: outputText(realPath.stdout) } : {}
-    return { ...probed, more: { ...mime, ...link }, checksum: otherChecksum || undefined, user: host.user }
+    const link = realPath ? linkFields(outputText(realPath.stdout)) : {}
+    return {
+      ...probed,
+      path: probed.path + slash,
+      follow,
+      more: { ...mime, ...link },
+      checksum: otherChecksum || undefined,
+      user: host.user,
+    }
   },
   neverChanges: true,
   diff: () => undefined,
   apply: async () => ({}),
   // With `follow`, a path that is still reported as a link is a dangling symlink.
-  result: ({ follow }, { path, file, checksum, user, more }) => ({
+  result: (_args, { path, follow, file, checksum, user, more }) => ({
     stat:
       file.kind === 'absent' || (follow && file.kind === 'link')
         ? { exists: false }

@@ -1,6 +1,7 @@
 import { basename } from 'node:path'
 import { z } from 'zod'
 import { stat as statLocal } from '../../disk.js'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { type Controller, defineModule, type ResultFields } from '../kit/module.js'
 import { attributes, bool, localPath, modeOrPreserve, name, path, text } from '../kit/schema.js'
 import { diffMask, withMask } from './edit/diff-mask.js'
@@ -21,6 +22,7 @@ import {
 import { fileFields } from './lib/result.js'
 import { needsPolicyContext } from './lib/selinux-context.js'
 import { validateArg, validatorOf } from './lib/validate.js'
+import { applyWithParents } from './tree/with-parents.js'
 
 const delimiter = (what: string, defaultValue: string) =>
   name.optional().describe(`Jinja: text that ${what}. Default: \`${defaultValue}\`.`)
@@ -134,7 +136,11 @@ export const template = defineModule({
   filesRead: pathsRead,
   filesWritten: ({ data }) => filePathsWritten(data),
   findMissing: (host, args) => missingOwners(host, args),
-  apply: async (host, args, { data }) => withoutWriteChecksum(args, await applyFile(host, data)),
+  apply: async (host, args, { data }) =>
+    withoutWriteChecksum(
+      args,
+      await (isAnsibleTask(args) ? applyWithParents(host, args, data) : applyFile(host, data)),
+    ),
   result: (args, state) => ({ src: args.src, ...fileFields(state.path, state.file), ...args.sums }),
 })
 

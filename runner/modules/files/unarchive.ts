@@ -1,6 +1,7 @@
 import type { Readable } from 'node:stream'
 import type { z } from 'zod'
 import { probeGuards } from '../commands/creates-removes.js'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { ifRemote } from '../kit/host-paths.js'
 import {
   type ApplyHost,
@@ -110,9 +111,17 @@ export const unarchive = defineModule({
     src: redactUrl(args.src),
     dest: args.dest,
     ...(skip === undefined ? {} : { skipped: true, msg: `not unpacked: ${skip}` }),
-    ...(args.list_files ? { files: manifest?.entries.map((entry) => entry.path) ?? [] } : {}),
+    ...(args.list_files ? { files: manifest ? namesOf(args, manifest) : [] } : {}),
   }),
 })
+
+/** Returns the result field `files`. Ansible has the names as tar prints them. */
+function namesOf(args: Args, { entries, hasDot }: Manifest): string[] {
+  if (!isAnsibleTask(args)) return entries.map(({ path }) => path)
+  const { strip } = selectionOf(args)
+  const names = [...(hasDot && args.include.length === 0 ? ['./'] : []), ...entries.map(({ raw }) => raw)]
+  return names.map((name) => name.split('/').slice(strip).join('/'))
+}
 
 async function prepare(args: Args, controller: Controller): Promise<Args> {
   if (isRemote(args)) return args
@@ -156,9 +165,13 @@ async function compare(
   }
   const printed = outputText((await host.query(probeEntries(values))).stdout).split('\n')
   if (printed[0] === 'absent') return { manifest, missing: [`file:${args.dest}`] }
-  const different = entries.flatMap((entry, at) =>
-    isSame(entry, printed[at + 1] ?? '', args) ? [] : [entry.path],
-  )
+  const known = printed[0]!.split(' ').slice(1)
+  // tar restores modes and owners only for root, and Ansible then counts a difference in them.
+  const restores = isAnsibleTask(args) && host.user === 'root' && !args.keep_newer
+  const different = entries.flatMap((entry, at) => {
+    const line = printed[at + 1] ?? ''
+    return isSame(entry, line, restores ? withStored(args, entry, line, known) : args) ? [] : [entry.path]
+  })
   const sum = (at: number) => printed[entries.length + at]?.slice(0, 64)
   const sameContent = fileEntries.length === 0 || sum(1) === (src === '' ? manifest.sha256 : sum(2))
   return { manifest, different: different.length > 0 || sameContent ? different : ['other content'] }
@@ -178,7 +191,23 @@ async function listRemoteArchive(host: ProbeHost, src: string): Promise<Manifest
   const printed = outputText((await host.query(listArchive({ src }))).stdout)
   const [format, ...lines] = printed.split('\n')
   if (format === 'absent') return undefined
-  return { entries: format === 'zip' ? readZipListing(lines) : readListing(lines), sha256: '' }
+  return { ...(format === 'zip' ? { entries: readZipListing(lines) } : readListing(lines)), sha256: '' }
+}
+
+/** Adds the attributes of an entry that the task does not set. @param known the users and groups of the host */
+function withStored(args: Args, { stored }: Entry, line: string, known: readonly string[]): Args {
+  if (!stored) return args
+  const keepsOwner = !args.extra_opts.some((word) => /^(-o|--no-same-owner|--numeric-owner)$/.test(word))
+  const keepsMode = !args.extra_opts.includes('--no-same-permissions')
+  const ifKnown = (kind: string, name: string) =>
+    keepsOwner && known.includes(kind + name) ? name : undefined
+  const mode = keepsMode ? ((Number.parseInt(line, 16) & 0o7000) | stored.mode).toString(8) : undefined
+  return {
+    ...args,
+    owner: args.owner ?? ifKnown('u:', stored.owner),
+    group: args.group ?? ifKnown('g:', stored.group),
+    mode: args.mode ?? mode,
+  }
 }
 
 function isSame(entry: Entry, line: string, { owner, group, mode }: Args): boolean {
@@ -205,12 +234,12 @@ async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined):
       ? await download(host, args.src, base, args.validate_certs)
       : args.src
   const manifest = known ?? (await listUploaded(host, args, src))
-  const fields = args.list_files ? { files: manifest.entries.map((entry) => entry.path) } : {}
+  const fields = args.list_files ? { files: namesOf(args, manifest) } : {}
   if (!known && args.creates === undefined && !(await wouldChange(host, args, manifest, src))) {
     await removeUpload(host, src)
     return { ...fields, changed: false }
   }
-  const { include, exclude } = selectionOf(args)
+  const { include, exclude, strip } = selectionOf(args)
   const values = {
     ...{ src, dest, owner, group, mode },
     parent_mode: mode && parentMode(mode),
@@ -220,6 +249,8 @@ async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined):
     top: yesNo(manifest.includesTopDirectory ?? false),
     whole: yesNo(include.length === 0 && exclude.length === 0),
     keep_newer: yesNo(args.keep_newer),
+    ansible: yesNo(isAnsibleTask(args)),
+    dot: yesNo(isAnsibleTask(args) && Boolean(manifest.hasDot) && include.length === 0 && strip === 0),
     options: joinWords(readOptions(args.extra_opts).passed),
   }
   const { stdout } = await mustRun(host, extract(values), `unpack ${redactUrl(args.src)} into ${dest}`)

@@ -8,9 +8,13 @@ export function toAnsibleResult(
   differences: readonly Difference[],
   isDiffMode: boolean,
 ): ResultFields {
-  const fields = module.ansibleFields
-    ? { ...moduleFields, ...module.ansibleFields(moduleFields, differences) }
-    : moduleFields
+  const { mode } = moduleFields
+  const fields = {
+    ...moduleFields,
+    // Ansible always writes a leading zero, as in 02755.
+    ...(typeof mode === 'string' && /^[1-7][0-7]{3}$/.test(mode) && { mode: `0${mode}` }),
+    ...module.ansibleFields?.(moduleFields, differences),
+  }
   if (!isDiffMode) return fields
   if (module.ansibleDiff) return { ...fields, diff: module.ansibleDiff(differences, fields) }
   const diff = differences.map(withHeaders)

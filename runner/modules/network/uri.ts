@@ -8,6 +8,8 @@ import { type FileChanges, planFile } from '../files/lib/plan.js'
 import { maxDiffBytes, probeFile } from '../files/lib/probe.js'
 import { needsPolicyContext } from '../files/lib/selinux-context.js'
 import { webProxy } from '../files/lib/web-get.js'
+import { servedName } from '../files/response-headers.js'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { ifRemote } from '../kit/host-paths.js'
 import type { Change, ProbeHost } from '../kit/module.js'
 import { defineModule } from '../kit/module.js'
@@ -43,7 +45,7 @@ export const uri = defineModule({
     summary: 'Send an HTTP request from the host',
     description:
       'The host needs curl. GET, HEAD and OPTIONS are also sent in check mode and report a change only if they change ' +
-      'the file `dest`. Other methods always report a change and are never repeated automatically.',
+      'the file `dest`. Other methods are never repeated automatically, and report a change unless the task is in Jinja.',
     examples: [
       '- name: Wait for the registry\n  uri: { url: https://registry.example/v2/, status_code: [200, 401] }\n  register: answer\n  retries: 5\n  until: answer.status === 200',
       '- name: Send a notification\n  uri: { url: https://hooks.example/done, method: POST, body_format: json, body: { cluster: a } }',
@@ -74,7 +76,8 @@ export const uri = defineModule({
     if (data) return { ...(await applyFile(host, data)) }
     const response = parseResponse(args, await host.run(sendScript(valuesOf(args), runOptions(args))))
     const work = args.dest === undefined ? undefined : await planBody(host, args, response)
-    return { ...response.fields, ...(work ? await applyFile(host, work.data) : {}) }
+    if (work) return { ...response.fields, ...(await applyFile(host, work.data)) }
+    return isAnsibleTask(args) ? { ...response.fields, changed: false } : response.fields
   },
   result: (args, { skip, answer }) => ({
     url: args.url,
@@ -93,11 +96,13 @@ interface State extends GuardState {
 async function planBody(
   host: ProbeHost,
   args: Args,
-  { body }: UriResponse,
+  { body, headers }: UriResponse,
 ): Promise<Change<FileChanges> | undefined> {
   const { dest, url } = args
   const content = contentOf(body)
-  const base = basename(new URL(url).pathname) || 'index.html'
+  const base = isAnsibleTask(args)
+    ? servedName(url, headers)
+    : basename(new URL(url).pathname) || 'index.html'
   const request = {
     path: dest!,
     base,

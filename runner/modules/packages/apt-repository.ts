@@ -6,6 +6,7 @@ import { onlyMode } from '../files/lib/attributes.js'
 import { contentOf } from '../files/lib/content.js'
 import { type FileProbeResult, probeFile } from '../files/lib/probe.js'
 import { writeFile } from '../files/lib/write.js'
+import { inTaskOf } from '../kit/ansible-task.js'
 import { type ApplyHost, type Change, ModuleFailure } from '../kit/module.js'
 import { bool, int, mode, name } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
@@ -29,7 +30,7 @@ const args = z.strictObject({
     .describe('File name in sources.list.d, without `.list`. Default: derived from the URL.'),
   state: z.enum(['present', 'absent']).default('present'),
   update_cache: bool.default(true).describe('Update the package lists after a change.'),
-  mode: mode.default('0644').describe('Mode of a new file.'),
+  mode: mode.optional().describe('Mode of a new file. Default: 0644; in Jinja, that of the umask.'),
   update_cache_retries: int.default(0).describe('Number of retries if the package lists cannot be fetched.'),
   update_cache_retry_max_delay: int.default(12).describe('Maximum delay between retries, in seconds.'),
   ...withoutEffect('install_python_apt', 'validate_certs'),
@@ -143,5 +144,5 @@ function planList(args: Args, probed: FileProbeResult): Change<TextFileChanges> 
   const after = (args.state === 'present' ? withSource : withoutSource)(before.lines, args.repo)
   const empty = after.every((line) => line.trim() === '') && probed.path !== `${root}/sources.list`
   const attributes = probed.file.kind === 'absent' ? { mode: args.mode } : {}
-  return planTextFile(attributes, probed, empty ? undefined : joinLines(before, after))
+  return planTextFile(inTaskOf(args, attributes), probed, empty ? undefined : joinLines(before, after))
 }

@@ -113,6 +113,9 @@ function specOf(args: Args): PackageSpec {
       (isAnsibleTask(args) ? Boolean(args.cache_valid_time) : args.cache_valid_time !== undefined),
     cache_valid_time: args.cache_valid_time ?? defaultSpec.cache_valid_time,
     allow_downgrade: args.allow_downgrade || force,
+    // Ansible always installs a package file, and what it recommends only on request.
+    only_upgrade: args.only_upgrade && !(args.deb && isAnsibleTask(args)),
+    install_recommends: args.install_recommends ?? (args.deb && isAnsibleTask(args) ? false : undefined),
     clean: args.clean ? 'clean' : args.autoclean ? 'autoclean' : undefined,
     policy: args.policy_rc_d === undefined ? '' : `${args.policy_rc_d}`,
     options: [

@@ -28,7 +28,10 @@ const args = z
     baseurl: nameList.optional(),
     mirrorlist: name.optional(),
     metalink: name.optional(),
-    enabled: bool.default(true),
+    enabled: bool
+      .nullable()
+      .default(true)
+      .transform((v) => v ?? undefined),
     gpgcheck: bool.optional().describe('Verify package signatures.'),
     repo_gpgcheck: bool.optional().describe('Verify the signature of the repository metadata.'),
     gpgkey: nameList.optional().describe('URLs of the signing keys.'),
@@ -129,6 +132,7 @@ export const yumRepository = defineModule({
     ],
   },
   args,
+  ansibleDefaults: { enabled: null },
   aliases: {
     excludepkgs: 'exclude',
     ca_cert: 'sslcacert',

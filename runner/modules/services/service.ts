@@ -11,7 +11,7 @@ import {
   showOpenrc,
 } from './openrc.js'
 import { readStatus, showUnit, systemdTools, type UnitSpec, type UnitState } from './systemd-probe.js'
-import { applyUnit, planUnit, type UnitChanges } from './systemd-unit.js'
+import { applyUnit, planUnit, type UnitChanges, unitFields } from './systemd-unit.js'
 
 const args = z
   .strictObject({
@@ -37,7 +37,7 @@ const args = z
     force: bool.default(false).describe('With systemd: replace conflicting symbolic links.'),
     daemon_reexec: bool
       .default(false)
-      .describe('With systemd: restart its manager. Always reports a change.'),
+      .describe('With systemd: restart its manager. Reports a change, except in Jinja.'),
     timeout: seconds.default(300).describe('Time limit for starting or stopping, in seconds.'),
     use: z
       .union([
@@ -144,11 +144,7 @@ export const service = defineModule({
   result: (args, state) => ({
     name: args.name,
     ...(state.kind === 'systemd'
-      ? {
-          state: state.unit.status.ActiveState === 'active' ? 'started' : 'stopped',
-          enabled: state.unit.status.UnitFileState === 'enabled',
-          status: state.unit.status,
-        }
+      ? unitFields(args, state.unit.status)
       : {
           state: state.service.status === 'started' ? 'started' : 'stopped',
           enabled: state.service.runlevels.includes(args.runlevel),

@@ -1,3 +1,4 @@
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { type ApplyHost, type Change, HostError, ModuleFailure, type ResultFields } from '../kit/module.js'
 import { outputFields } from '../kit/outcome.js'
 import { shellScript, yesNo } from '../kit/script.js'
@@ -32,7 +33,10 @@ export function planUnit(spec: UnitSpec, { status }: UnitState): Change<UnitChan
       `systemd-analyze verify ${spec.unit}`,
     )
   const wantsUnit = spec.enabled === true || (spec.state !== undefined && spec.state !== 'stopped')
-  const reload = spec.daemon_reload && (status.NeedDaemonReload === 'yes' || (absent && wantsUnit))
+  // Ansible always reloads, because other units may have changed, and never counts that as a change.
+  const isAnsible = isAnsibleTask(spec)
+  const reload =
+    spec.daemon_reload && (isAnsible || status.NeedDaemonReload === 'yes' || (absent && wantsUnit))
   const masked = status.UnitFileState === 'masked' || status.LoadState === 'masked'
   const work: UnitChanges = {
     reexec: spec.daemon_reexec,
@@ -52,6 +56,7 @@ export function planUnit(spec: UnitSpec, { status }: UnitState): Change<UnitChan
       : {}),
     // A starting service may create unpredictable resources, such as a socket or a kubeconfig.
     ...(work.verb === '' || work.verb === 'stop' ? {} : { provides: ['*'] }),
+    ...(isAnsible && work.mask + work.enable + work.verb === '' && { waits: 'time' as const }),
     data: work,
   }
 }
@@ -167,7 +172,8 @@ export async function applyUnit(host: ApplyHost, spec: UnitSpec, work: UnitChang
     if (error instanceof HostError && error.kind === 'timedOut') return timeoutFailure(host, spec, verb)
     throw error
   })
-  if (completed.code === 0) return fieldsOf(spec, readStatus(completed.stdout.toString('utf8')))
+  if (completed.code === 0)
+    return unit === '' ? {} : unitFields(spec, readStatus(completed.stdout.toString('utf8')))
   const [head = '', ...rest] = completed.stdout.toString('utf8').split('\n')
   const { status, journal } = parseDiagnostics(rest.join('\n'))
   const { stderr, rc } = outputFields(completed)
@@ -202,7 +208,13 @@ function parseDiagnostics(text: string): { status: UnitStatus; journal: string[]
 
 const indented = (lines: readonly string[]) => lines.map((line) => `\n  ${line}`).join('')
 
-function fieldsOf({ unit }: UnitSpec, status: UnitStatus): ResultFields {
-  const state = status.ActiveState === 'active' ? 'started' : 'stopped'
-  return unit === undefined ? {} : { name: unit, state, enabled: status.UnitFileState === 'enabled', status }
+/** Returns the result fields. Ansible reports the `state` and `enabled` that the task asks for. */
+export function unitFields(spec: Pick<UnitSpec, 'state' | 'enabled'>, status: UnitStatus): ResultFields {
+  const asked: typeof spec = isAnsibleTask(spec) ? spec : {}
+  const isStopped = asked.state ? asked.state === 'stopped' : status.ActiveState !== 'active'
+  return {
+    state: isStopped ? 'stopped' : 'started',
+    enabled: asked.enabled ?? status.UnitFileState === 'enabled',
+    status,
+  }
 }

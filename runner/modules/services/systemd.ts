@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { defineModule } from '../kit/module.js'
 import { bool, name, seconds } from '../kit/schema.js'
 import { probeUnit, type UnitSpec } from './systemd-probe.js'
-import { applyUnit, planUnit } from './systemd-unit.js'
+import { applyUnit, planUnit, unitFields } from './systemd-unit.js'
 
 const args = z
   .strictObject({
@@ -14,9 +14,13 @@ const args = z
     masked: bool.optional().describe('Mask the unit, so that it cannot be started.'),
     daemon_reload: bool
       .default(false)
-      .describe('Reload unit files if they have changed since systemd read them.'),
+      .describe(
+        'Reload unit files if they have changed since systemd read them. Jinja always does, and counts no change.',
+      ),
     no_block: bool.default(false).describe('Do not wait until the operation completes.'),
-    daemon_reexec: bool.default(false).describe('Restart the systemd manager. Always reports a change.'),
+    daemon_reexec: bool
+      .default(false)
+      .describe('Restart the systemd manager. Reports a change, except in Jinja.'),
     force: bool.default(false).describe('Replace conflicting symbolic links.'),
     scope: z
       .enum(['system', 'user', 'global'])
@@ -76,15 +80,6 @@ export const systemd = defineModule({
   canPrefetch: true,
   probe: (host, args: Args) => probeUnit(host, specOf(args)),
   diff: (args, state) => planUnit(specOf(args), state),
-  async apply(host, args, change) {
-    const fields = await applyUnit(host, specOf(args), change.data)
-    // Like Ansible, return the name as written in the task.
-    return { ...fields, ...(fields.name === undefined ? {} : { name: givenName(args) }) }
-  },
-  result: (args, state) => ({
-    name: givenName(args) ?? null,
-    state: state.status.ActiveState === 'active' ? 'started' : 'stopped',
-    enabled: state.status.UnitFileState === 'enabled',
-    status: state.status,
-  }),
+  apply: (host, args, change) => applyUnit(host, specOf(args), change.data),
+  result: (args, { status }) => ({ name: givenName(args) ?? null, ...unitFields(args, status) }),
 })

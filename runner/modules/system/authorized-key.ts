@@ -32,7 +32,9 @@ const args = z
     exclusive: bool.default(false).describe('Remove all other keys, and comments.'),
     key_options: name
       .optional()
-      .describe('Options of the keys, such as `from="10.0.0.0/24"`. Default: existing options are kept.'),
+      .describe(
+        'Options of the keys, such as `from="10.0.0.0/24"`. Default: those in `key`. Without any, only a task in Jinja removes existing options.',
+      ),
     comment: z
       .string()
       .regex(/^[^\0\n\r]*$/)

@@ -90,7 +90,12 @@ export const group = defineModule({
     const gid = gidOf((await mustRun(host, script, `${data} group ${args.name}`)).stdout)
     return gid === undefined ? {} : { gid }
   },
-  result: (args, { gid }) => ({ name: args.name, state: args.state, gid: args.gid ?? gid ?? null }),
+  result: (args, { gid }) => ({
+    name: args.name,
+    state: args.state,
+    system: args.system,
+    gid: args.gid ?? gid ?? null,
+  }),
 })
 
 function wordsOf(

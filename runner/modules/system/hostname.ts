@@ -5,10 +5,11 @@ import { applyFile } from '../files/lib/apply.js'
 import type { FileChanges } from '../files/lib/plan.js'
 import type { FileProbeResult } from '../files/lib/probe.js'
 import { Reader } from '../files/lib/state.js'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { type Change, defineModule } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { name } from '../kit/schema.js'
-import { shellScript } from '../kit/script.js'
+import { shellScript, yesNo } from '../kit/script.js'
 import { withoutEffect } from '../kit/without-effect.js'
 
 const label = /^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?$/
@@ -39,9 +40,10 @@ fs_text "$path"`,
 const setScript = shellScript(
   'apply-hostname',
   'apply',
-  ['name'],
+  ['name', 'pretty'],
   `set_name() {
 if command -v hostnamectl >/dev/null 2>&1 && [ -d /run/systemd/system ]; then
+  [ "$pretty" = no ] || hostnamectl --pretty set-hostname -- "$name" 2>/dev/null
   hostnamectl --transient set-hostname -- "$name" 2>/dev/null && return 0
 fi
 if command -v hostname >/dev/null 2>&1; then
@@ -101,8 +103,13 @@ export const hostname = defineModule({
   },
   async apply(host, args, { data }) {
     if (data.file) await applyFile(host, data.file)
-    if (!data.setRunning) return {}
-    const { stdout } = await mustRun(host, setScript({ name: args.name }), `set the hostname ${args.name}`)
+    const isPretty = isAnsibleTask(args) && data.file !== undefined
+    if (!data.setRunning && !isPretty) return {}
+    const { stdout } = await mustRun(
+      host,
+      setScript({ name: args.name, pretty: yesNo(isPretty) }),
+      `set the hostname ${args.name}`,
+    )
     const fqdn = outputText(stdout) || args.name
     const [ansible_hostname = ''] = args.name.split('.')
     const ansible_domain = fqdn.split('.').slice(1).join('.')

@@ -6,6 +6,7 @@ import { applyFile } from '../files/lib/apply.js'
 import { probeFile } from '../files/lib/probe.js'
 import { fileFields } from '../files/lib/result.js'
 import { singleDiff } from '../kit/ansible-result.js'
+import { inTaskOf, isAnsibleTask } from '../kit/ansible-task.js'
 import { bool, name, path } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
 
@@ -61,7 +62,8 @@ export const knownHosts = editsSharedFile({
   diff(args, probed) {
     if (probed.file.kind === 'absent' && args.state === 'absent') return undefined
     const before = probedLines(probed)
-    const fileOptions = { backup: false, ...(probed.file.kind === 'absent' ? { mode: '0600' } : {}) }
+    const isPrivate = probed.file.kind === 'absent' && !isAnsibleTask(args)
+    const fileOptions = inTaskOf(args, { backup: false, ...(isPrivate && { mode: '0600' }) })
     return planEdit(fileOptions, probed, before, linesAfter(args, before.lines))
   },
   apply: (host, _args, { data }) => applyFile(host, data),

@@ -3,7 +3,7 @@ import { planEdit, probedLines } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
 import type { FileChanges } from '../files/lib/plan.js'
 import { type FileProbeResult, probeFile } from '../files/lib/probe.js'
-import { isAnsibleTask } from '../kit/ansible-task.js'
+import { inTaskOf, isAnsibleTask } from '../kit/ansible-task.js'
 import { type Change, ModuleFailure } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { bool, int, path, text } from '../kit/schema.js'
@@ -76,20 +76,21 @@ cat /proc/mounts`,
 const applyScript = shellScript(
   'apply-mount',
   'apply',
-  ['path', 'src', 'fstype', 'opts', 'step'],
+  ['path', 'src', 'fstype', 'opts', 'step', 'mask', 'table'],
   `PATH=$PATH:/usr/sbin:/sbin
-umask 022
+[ -z "$mask" ] || umask "$mask"
 case $step in
   mount)
     mkdir -p -- "$path" || exit 1
     mount -t "$fstype" -o "$opts" -- "$src" "$path" || exit 1
     ;;
-  remount) mount -o "remount,$opts" -- "$path" || exit 1 ;;
+  remount) mount \${table:+-T "$table"} -o "remount,$opts" -- "$path" || exit 1 ;;
   unmount) umount -- "$path" || exit 1 ;;
   unmount-remove)
     umount -- "$path" || exit 1
     rmdir -- "$path" 2>/dev/null || :
     ;;
+  remove) rmdir -- "$path" 2>/dev/null || : ;;
 esac`,
 )
 
@@ -154,7 +155,10 @@ export const mount = editsSharedFile({
     if (!file && step === '') return undefined
     const word = { mount: 'mount', remount: 'remount' }[step] ?? 'unmount'
     return {
-      summary: [...(file?.summary ?? []), ...(step === '' ? [] : [`${word} ${args.path}`])],
+      summary: [
+        ...(file?.summary ?? []),
+        ...(step === '' || step === 'remove' ? [] : [`${word} ${args.path}`]),
+      ],
       differences: file?.differences ?? [],
       provides: [...(file?.provides ?? []), ...(word === 'unmount' ? [] : ['*'])],
       data: { step, ...(file ? { file: file.data } : {}) },
@@ -171,7 +175,10 @@ export const mount = editsSharedFile({
   },
   async apply(host, args, { data }) {
     const { src = '', fstype = '' } = args
-    const values = { path: mountPointOf(args), src, fstype, opts: optsOf(args), step: data.step }
+    const isAnsible = isAnsibleTask(args)
+    const table = isAnsible && args.state === 'remounted' && args.fstab !== '/etc/fstab' ? args.fstab : ''
+    const mask = isAnsible ? '' : '022'
+    const values = { path: mountPointOf(args), src, fstype, opts: optsOf(args), step: data.step, mask, table }
     // Mount before writing fstab, because an entry that cannot be mounted would block the next boot.
     if (data.step !== '') await mustRun(host, applyScript(values), `${data.step} ${args.path}`)
     const saved = data.file ? await applyFile(host, data.file) : {}
@@ -196,12 +203,19 @@ function planFstab(args: Args, probed: FileProbeResult): Change<FileChanges> | u
   const before = probedLines(probed)
   const entry =
     state === 'mounted' || state === 'present'
-      ? { src, path: mountPointOf(args), fstype, opts: optsOf(args), dump: `${dump}`, passno: `${passno}` }
+      ? {
+          src,
+          path: isAnsibleTask(args) ? args.path : mountPointOf(args),
+          fstype,
+          opts: optsOf(args),
+          dump: `${dump}`,
+          passno: `${passno}`,
+        }
       : undefined
   // Ansible tells swap entries apart by their source only if the mount point is `none`.
   const source = isAnsibleTask(args) && args.path === 'swap' ? undefined : args.src
   return planEdit(
-    { backup: args.backup },
+    inTaskOf(args, { backup: args.backup }),
     probed,
     before,
     editFstab(before.lines, mountPointOf(args), entry, source),
@@ -215,11 +229,13 @@ function stepFor(args: Args, mounted: MountPoint | undefined, fstabChanged: bool
       if (!mounted || !isSame(args, mounted)) return 'mount'
       return fstabChanged || (args.state === 'ephemeral' && lacksOption(args.opts, mounted)) ? 'remount' : ''
     case 'remounted':
-      return mounted ? 'remount' : 'mount'
+      return mounted || isAnsibleTask(args) ? 'remount' : 'mount'
     case 'unmounted':
       return mounted ? 'unmount' : ''
     case 'absent':
-      return mounted ? 'unmount-remove' : ''
+      // Ansible touches the mount point only if it removes an entry from fstab.
+      if (isAnsibleTask(args) && !fstabChanged) return ''
+      return mounted ? 'unmount-remove' : isAnsibleTask(args) && args.path.startsWith('/') ? 'remove' : ''
     default:
       return ''
   }

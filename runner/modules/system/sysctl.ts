@@ -7,7 +7,8 @@ import { applyFile } from '../files/lib/apply.js'
 import { contentOf } from '../files/lib/content.js'
 import { type FileChanges, planFile } from '../files/lib/plan.js'
 import { Reader } from '../files/lib/state.js'
-import { type Change, ModuleFailure } from '../kit/module.js'
+import { inTaskOf, isAnsibleTask } from '../kit/ansible-task.js'
+import type { Change } from '../kit/module.js'
 import { mustRun } from '../kit/outcome.js'
 import { bool, name, path, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
@@ -31,7 +32,7 @@ const args = z
     reload: bool
       .optional()
       .describe(
-        '`true` applies the setting even with `sysctl_set: false`. Other settings of the file are not applied.',
+        '`true` applies the setting even with `sysctl_set: false`. In Jinja, a change also applies the other settings of the file.',
       ),
     ignoreerrors: bool.default(false).describe('Ignore settings that the kernel does not have.'),
   })
@@ -76,7 +77,15 @@ fs_text "$path"`,
 
 const setScript = shellScript('apply-sysctl', 'apply', ['file', 'value'], `printf '%s\\n' "$value" >"$file"`)
 
-type Changes = { readonly file?: FileChanges; readonly set: boolean }
+const reloadScript = shellScript(
+  'reload-sysctl',
+  'apply',
+  ['path', 'option'],
+  `PATH=$PATH:/usr/sbin:/sbin
+! command -v sysctl >/dev/null 2>&1 || sysctl \${option:+"$option"} -p "$path" >/dev/null`,
+)
+
+type Changes = { readonly file?: FileChanges; readonly set: boolean; readonly path: string }
 
 const normalize = (value: string) => value.trim().replace(/\s+/g, ' ')
 
@@ -98,6 +107,10 @@ export const sysctl = editsSharedFile({
   args,
   ansibleDefaults: { sysctl_set: false, reload: true },
   aliases: { key: 'name', val: 'value' },
+  async prepare(args: Args) {
+    const flag = isAnsibleTask(args) ? bool.safeParse(args.value).data : undefined
+    return flag === undefined ? args : { ...args, value: flag ? '1' : '0' }
+  },
   canPrefetch: true,
   async probe(host, args: Args) {
     const { stdout } = await host.query(
@@ -129,7 +142,14 @@ export const sysctl = editsSharedFile({
     const file = isPersisted
       ? undefined
       : planFile(
-          { attributes: {}, content, follow: true, edited: true, finish: applyCommand, parents: true },
+          {
+            attributes: inTaskOf(args, {}),
+            content,
+            follow: true,
+            edited: true,
+            finish: applyCommand,
+            parents: true,
+          },
           answer,
         )
     if (!file && !set) return undefined
@@ -147,18 +167,20 @@ export const sysctl = editsSharedFile({
         ...(isUnknownSetting && !args.ignoreerrors ? [`sysctl:${args.name}`] : []),
       ],
       provides: file?.provides ?? [],
-      data: { set, ...(file ? { file: file.data } : {}) },
+      data: { set, path: answer.path, ...(file ? { file: file.data } : {}) },
     }
   },
   async apply(host, args, { data }) {
-    if (data.file) return applyFile(host, data.file)
-    if (args.value === undefined) throw new ModuleFailure('the setting has no value')
-    await mustRun(
-      host,
-      setScript({ file: kernelFile(args.name), value: normalize(args.value) }),
-      `set ${args.name}`,
-    )
-    return {}
+    const fields = data.file ? await applyFile(host, data.file) : {}
+    const values = { file: kernelFile(args.name), value: normalize(args.value ?? '') }
+    if (!data.file) await mustRun(host, setScript(values), `set ${args.name}`)
+    if (args.reload && isAnsibleTask(args))
+      await mustRun(
+        host,
+        reloadScript({ path: data.path, option: args.ignoreerrors ? '-e' : '' }),
+        `load ${data.path}`,
+      )
+    return fields
   },
   result: (args, { value }) => ({ name: args.name, value: value ?? null }),
 })

@@ -1,6 +1,7 @@
 import { Secret } from '../../secrets/secret.js'
 import { findPath } from '../files/lib/fragments.js'
 import { missingAccounts, takenIds } from '../files/lib/missing-owners.js'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { defineModule, ModuleFailure, type ResultFields } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { reveal } from '../kit/schema.js'
@@ -39,10 +40,9 @@ fi`
 const probeScript = shellScript(
   'probe-user',
   'probe',
-  ['name', 'local', 'password', 'shadow', 'home', 'key_file'],
-  `${findPath}if [ -n "$password" ] || [ "$shadow" = yes ]; then
+  ['name', 'local', 'password', 'sets', 'shadow', 'home', 'key_file'],
+  `${findPath}if [ "$sets" = yes ] || [ "$shadow" = yes ]; then
   [ -r /etc/shadow ] || { echo 'permission denied: /etc/shadow' >&2; exit 1; }
-  if [ -n "$password" ]; then sets=yes; else sets=no; fi
   now=$(awk -F: -v name="$name" '$1 == name { print $2 }' /etc/shadow) || exit 1
   # A lock is not part of the hash: only password_lock removes it.
   case $now in '!'*) password=\${password#"\${password%%[!!]*}"} now=\${now#"\${now%%[!!]*}"} ;; esac
@@ -61,13 +61,25 @@ ${printAccount}`,
 const applyScript = shellScript(
   'apply-user',
   'apply',
-  ['words', 'name', 'local', 'password', 'home', 'skeleton', 'mask', 'key_file', 'makes_key', ...keyVars],
+  [
+    'words',
+    'name',
+    'local',
+    'password',
+    'sets',
+    'home',
+    'skeleton',
+    'mask',
+    'key_file',
+    'makes_key',
+    ...keyVars,
+  ],
   `${accountPrograms}${findPath}${makeKey}eval "$words" >&2 || exit 1
-if [ -n "$password" ]; then printf '%s:%s\\n' "$name" "$password" | chpasswd -e >&2 || exit 1; fi
+if [ "$sets" = yes ]; then printf '%s:%s\\n' "$name" "$password" | chpasswd -e >&2 || exit 1; fi
 # Create the missing home directory of an existing user. For a new user, useradd has already created it.
 if [ -n "$home" ] && [ ! -e "$home" ]; then
   mkdir -p -- "\${home%/*}/" && (umask 077 && mkdir -- "$home") || exit 1
-  if [ -d "\${skeleton:-/etc/skel}" ]; then cp -R -- "\${skeleton:-/etc/skel}/." "$home" || exit 1; fi
+  if [ -d "\${skeleton:-/etc/skel}" ]; then (umask 0 && cp -R -- "\${skeleton:-/etc/skel}/." "$home") || exit 1; fi
   chown -R -- "$(id -u -- "$name"):$(id -g -- "$name")" "$home" || exit 1
   mode=''
   [ -n "$mask" ] || mode=$(awk '$1 == "HOME_MODE" { print $2 }' /etc/login.defs 2>/dev/null)
@@ -108,6 +120,11 @@ export const user = defineModule({
     ],
   },
   args: userArgs,
+  async prepare(args) {
+    if (args.password === '' && !isAnsibleTask(args))
+      throw new ModuleFailure('password is empty', {}, 'set a hash, or ! or * for no password')
+    return args
+  },
   aliases: { user: 'name', createhome: 'create_home' },
   canPrefetch: true,
   ansibleFields: ({ gid }) => (gid === undefined ? {} : { group: gid }),
@@ -116,6 +133,7 @@ export const user = defineModule({
     const needsShadow = state === 'present' && shadowKeys.some((key) => args[key] !== undefined)
     const values = {
       password: state === 'present' ? hashOf(args) : '',
+      sets: yesNo(state === 'present' && args.password !== undefined),
       shadow: needsShadow ? 'yes' : 'no',
       home: args.home ?? '',
       key_file: keyFileOf(args),
@@ -150,6 +168,7 @@ export const user = defineModule({
       words: words.map(joinWords).join(' && '),
       name,
       password: setsPassword ? hashOf(args) : '',
+      sets: yesNo(setsPassword),
       home: data.home ?? '',
       skeleton: args.skeleton ?? '',
       mask: args.umask ?? '',
@@ -163,19 +182,30 @@ export const user = defineModule({
     }
     const { stdout } = await mustRun(host, applyScript(values), action)
     const lines = outputText(stdout).split('\n')
-    return { ...accountFields(readAccount(lines)), ...readKey(lines) }
+    return { ...accountFields(args, readAccount(lines)), ...readKey(lines) }
   },
   result: (args, { account, key }) => ({
     name: args.name,
     state: args.state,
-    ...accountFields(account),
+    ...accountFields(args, account),
     ...key,
   }),
 })
 
-function accountFields(account: Account | undefined): ResultFields {
+function accountFields(args: UserArgs, account: Account | undefined): ResultFields {
   const { groupNames: _, ...fields } = account ?? {}
-  return fields
+  if (!isAnsibleTask(args)) return fields
+  const { append, move_home, create_home, system, force, remove, groups } = args
+  return {
+    ...fields,
+    append,
+    move_home,
+    create_home,
+    system,
+    force,
+    remove,
+    ...(groups && { groups: groups.join(',') }),
+  }
 }
 
 /** Returns the path of the SSH key to generate, or '' if none is requested. */

@@ -1,5 +1,6 @@
 import { dirname } from 'node:path'
 import { constant } from '../../expression/compiled.js'
+import { isJinja } from '../../expression/language.js'
 import { validateArgumentSpecModule } from '../../modules/control/validate-argument-spec.js'
 import type { Span } from '../../source.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
@@ -105,11 +106,14 @@ export function readRoleEntry(
   )
 }
 
-/** Returns the key for detecting duplicate entries. Unlike Ansible, it covers all keywords, not just `tags` and `when`. */
+/** Returns the key for detecting duplicate entries. In Jinja, `tags`, `when` and `vars` are the only keywords that count. */
 function entryKey(node: Node): string {
   if (node.kind !== 'mapping') return '[]'
   const entries = node.entries
     .filter(({ key }) => key !== 'role' && key !== 'name')
+    .filter(
+      ({ key }) => !isJinja(node.span.file) || !supported.role.has(key) || /^(tags|when|vars)$/.test(key),
+    )
     .map(({ key, value }) => [key, toPlain(value)] as const)
   return JSON.stringify(entries.toSorted(([a], [b]) => (a < b ? -1 : 1)))
 }

@@ -35,9 +35,7 @@ export function readTemplate(
     render(context) {
       const value = toData(renderBody(print, new Frame(context, { delimiters, blocks: new Map() })))
       if (typeof value !== 'string' || trailingNewlines === 0) return value
-      return (
-        value + ending.repeat(Math.max(0, trailingNewlines - newlinesAtEnd(value.replaceAll(ending, '\n'))))
-      )
+      return value + ending.repeat(Math.max(0, trailingNewlines - newlinesAtEnd(value)))
     },
   }
 }

@@ -13,6 +13,8 @@ export interface Entry {
   readonly size: number
   /** The target of a symlink. */
   readonly target: string
+  /** The attributes in a tar archive. `mode` has the nine permission bits. */
+  readonly stored?: { readonly mode: number; readonly owner: string; readonly group: string }
 }
 
 /** The contents of an archive. */
@@ -22,6 +24,8 @@ export interface Manifest {
   readonly sha256: string
   /** Whether the archive includes its top directory. Ansible then applies the owner and mode to the destination too. */
   readonly includesTopDirectory?: boolean
+  /** Whether the archive has the entry `./`, whose attributes tar gives to the destination. */
+  readonly hasDot?: boolean
 }
 
 /** PATH_MAX on Linux. */
@@ -50,18 +54,26 @@ export function checkNames({ entries }: Manifest): void {
 /** Normalizes the path of an entry. */
 export const normalizePath = (path: string) => path.replace(/^(\.\/+)+/, '').replace(/\/+$/, '')
 
+function withoutDot(all: readonly Entry[]): Pick<Manifest, 'entries' | 'hasDot'> {
+  const entries = all.filter(({ path }) => path !== '' && path !== '.')
+  return { entries, hasDot: entries.length < all.length }
+}
+
 /** Parses the output of GNU or busybox `tar -tv`. */
-export function readListing(lines: readonly string[]): Entry[] {
-  return lines.flatMap((line) => {
-    const match = /^(.)\S{9,11}\s+\S+\s+([\d,]+)\s+\d{4}-\d\d-\d\d \d\d:\d\d(?::\d\d)? (.*)$/s.exec(line)
+export function readListing(lines: readonly string[]): Pick<Manifest, 'entries' | 'hasDot'> {
+  const all = lines.map((line): Entry => {
+    const match = /^(.)(\S{9,11})\s+(\S+)\s+([\d,]+)\s+\d{4}-\d\d-\d\d \d\d:\d\d(?::\d\d)? (.*)$/s.exec(line)
     if (!match) throw new ModuleFailure(`tar printed ${JSON.stringify(line)}`)
-    const [, type, size = '0', rest = ''] = match
+    const [, type, letters = '', ids = '', size = '0', rest = ''] = match
+    const [owner = '', group = ''] = ids.split('/')
+    const mode = Number.parseInt(letters.slice(0, 9).replace(/[a-z]/g, '1').replace(/\D/g, '0'), 2)
     const [name = '', target = ''] = type === 'l' ? rest.split(' -> ') : rest.split(' link to ', 1)
     const kinds = { '-': 'file', d: 'directory', l: 'link' } as const
     const kind = kinds[type as '-'] ?? 'other'
     const path = normalizePath(name)
-    return path === '' || path === '.' ? [] : [{ kind, path, raw: name, size: Number(size), target }]
+    return { kind, path, raw: name, size: Number(size), target, stored: { mode, owner, group } }
   })
+  return withoutDot(all)
 }
 
 /**
@@ -107,7 +119,7 @@ async function readEntries(source: Readable, isSelected: (raw: string) => boolea
     const head = await reader.take(blockSize)
     if (head === undefined && entries.length === 0) throw notTarError()
     if (head === undefined || head.every((byte) => byte === 0)) break
-    const { type, path, target, size } = readHeader(head)
+    const { type, path, target, size, stored } = readHeader(head)
     if (type === 'L' || type === 'K' || type === 'x') {
       const text = (await reader.content(size)).toString('utf8')
       if (type === 'x') longNames = { ...longNames, ...readPax(text) }
@@ -123,17 +135,18 @@ async function readEntries(source: Readable, isSelected: (raw: string) => boolea
     const clean = normalizePath(raw)
     const isHashed = kind === 'file' && isSelected(raw)
     await reader.streamContent(size, isHashed ? (chunk) => hash.update(chunk) : () => undefined)
-    if (type !== 'g' && clean !== '' && clean !== '.')
+    if (type !== 'g')
       entries.push({
         kind,
         path: clean,
         raw,
         size: kind === 'file' ? size : 0,
         target: longNames.target ?? target,
+        stored,
       })
     longNames = {}
   }
-  return { entries, sha256: hash.digest('hex') }
+  return { ...withoutDot(entries), sha256: hash.digest('hex') }
 }
 
 /** Returns the archive's bytes, decompressed if they are gzipped. */
@@ -172,6 +185,11 @@ function readHeader(head: Buffer) {
     type,
     path: prefix === '' ? field(0, 100) : `${prefix}/${field(0, 100)}`,
     target: field(157, 257),
+    stored: {
+      mode: Number.parseInt(field(100, 108), 8) & 0o777,
+      owner: field(265, 297),
+      group: field(297, 329),
+    },
     size,
   }
 }

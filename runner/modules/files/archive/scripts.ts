@@ -52,7 +52,7 @@ printf '%s\\n%s\\n' "$packer" "$list"`,
 )
 
 /**
- * Prints one status line per name at the destination, then the SHA-256 of the files' content. For an archive on the host, it
+ * Prints the host's users and groups, one status line per name at the destination, then the SHA-256 of the files' content. For an archive on the host, it
  * also prints the SHA-256 of the members in `raws` (shell words), or of all members if `raws` is empty.
  */
 export const probeEntries = shellScript(
@@ -63,7 +63,7 @@ export const probeEntries = shellScript(
 fs_expand "$dest"
 fs_find "$fs_path/." || { echo absent; exit 0; }
 dest=$fs_path
-echo there
+printf 'there %s\\n' "$(awk -F: '{ printf "%s:%s ", (NF > 4 ? "u" : "g"), $1 }' /etc/passwd /etc/group 2>/dev/null)"
 (
   CDPATH='' cd -- "$dest" || exit 1
   printf '%s\\n' "$names" | while IFS= read -r entry; do
@@ -108,6 +108,8 @@ export const extract = shellScript(
     'mode',
     'parent_mode',
     'keep_newer',
+    'ansible',
+    'dot',
   ],
   `${expandHome}${replacePath}${keepContext}${removeStaleTempFiles}${dropTempFiles}${removeStaleUploads}${reportDiskFull}${findArchive}stage=''
 trap '[ "$temp" != yes ] || fs_drop "$archive"; fs_drop "$stage"' EXIT
@@ -123,7 +125,7 @@ fi
 fs_expand "$dest"
 dest=\${fs_path%/}
 ${tarFunction}
-umask 022
+[ "$ansible" = yes ] || umask 022
 fs_sweep "$dest"
 if [ "$temp" = yes ]; then fs_parts "$archive"; fi
 stage=$(mktemp -d "$dest/.tsplay.XXXXXX") || exit 1
@@ -151,6 +153,11 @@ attributes_of() {
   chmod -- "00$(stat -c %a -- "$1")" "$2" || return 1
   [ "$(id -u)" -ne 0 ] || chown -- "$(stat -c %u:%g -- "$1")" "$2"
 }
+set_given() {
+  if [ -n "$owner" ]; then chown -- "$owner" "$1" || return 1; fi
+  if [ -n "$group" ]; then chgrp -- "$group" "$1" || return 1; fi
+  [ -z "$mode" ] || chmod -- "$mode" "$1"
+}
 is_kept() {
   [ "$keep_newer" = yes ] && { [ -e "$2" ] || [ -L "$2" ]; } || return 1
   { [ -d "$1" ] && [ -d "$2" ]; } || [ "$(stat -c %Y -- "$2")" -ge "$(stat -c %Y -- "$1")" ]
@@ -158,7 +165,12 @@ is_kept() {
 wrote=$(printf '%s\\n' "$names" | while IFS= read -r from && IFS= read -r to; do
   [ -e "./$from" ] || [ -L "./$from" ] || continue
   to=$dest/$to
-  if is_kept "./$from" "$to"; then continue; fi
+  if is_kept "./$from" "$to"; then
+    [ "$ansible" = yes ] && [ ! -L "$to" ] || continue
+    before=$(stat -c %a:%u:%g -- "$to") && set_given "$to" || exit 1
+    [ "$before" = "$(stat -c %a:%u:%g -- "$to")" ] || printf .
+    continue
+  fi
   printf .
   make_parent "\${to%/*}" || exit 1
   if [ -d "./$from" ] && [ ! -L "./$from" ]; then
@@ -176,8 +188,6 @@ wrote=$(printf '%s\\n' "$names" | while IFS= read -r from && IFS= read -r to; do
   fi
 done) || exit 1
 if [ "$keep_newer" = yes ] && [ -z "$wrote" ]; then echo kept; exit 0; fi
-[ "$top" = yes ] || exit 0
-if [ -n "$owner" ]; then chown -- "$owner" "$dest/." || exit 1; fi
-if [ -n "$group" ]; then chgrp -- "$group" "$dest/." || exit 1; fi
-if [ -n "$mode" ]; then chmod -- "$mode" "$dest/." || exit 1; fi`,
+if [ "$dot" = yes ]; then attributes_of . "$dest/." || exit 1; fi
+[ "$top" = no ] || set_given "$dest/."`,
 )

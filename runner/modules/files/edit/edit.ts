@@ -50,6 +50,8 @@ interface TextArgs extends WantedAttributes {
   readonly dest?: string | undefined
   readonly name?: string | undefined
   readonly backup: boolean
+  /** Whether a symlink stays when the text changes. Defaults to true. */
+  readonly follow?: boolean
   readonly validate?: string | undefined
 }
 
@@ -138,6 +140,7 @@ export function planText(
       backup,
       validate,
       follow: true,
+      replacesLink: args.follow === false,
       edited: true,
       parents: args.create ?? false,
     },

@@ -1,3 +1,4 @@
+import { isAnsibleTask } from '../../kit/ansible-task.js'
 /** The desired state of an INI option or section. */
 export interface IniSpec {
   readonly section?: string | undefined
@@ -52,10 +53,12 @@ function newLines(spec: IniSpec): string[] {
   return (values.length > 0 ? values : [null]).map((value) => lineOf(spec, option, value))
 }
 
-function withoutOption({ exclusive, values }: IniSpec, option: string, body: readonly string[]): string[] {
+function withoutOption(spec: IniSpec, option: string, body: readonly string[]): string[] {
+  const { values } = spec
+  const removesAll = spec.exclusive || (values.length === 0 && !isAnsibleTask(spec))
   return body.filter((line) => {
     const value = isComment(line) ? undefined : settingOf(line, option)
-    return value === undefined || !(exclusive || values.length === 0 || values.includes(value ?? ''))
+    return value === undefined || !(removesAll || values.includes(value ?? ''))
   })
 }
 

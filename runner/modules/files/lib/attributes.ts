@@ -1,4 +1,4 @@
-import { asAnsibleTask, isAnsibleTask } from '../../kit/ansible-task.js'
+import { inTaskOf, isAnsibleTask } from '../../kit/ansible-task.js'
 import { modeAfter, newMode, usualUmask } from './mode.js'
 import { plannedContext, type WantedContext } from './selinux-context.js'
 import type { FileState } from './state.js'
@@ -34,8 +34,7 @@ export const onlyMode = (mode: string): SetAttributes => ({
 /** Picks the file attributes from a module's arguments. */
 export function attributesOf(args: WantedAttributes): WantedAttributes {
   const { mode, owner, group, seuser, serole, setype, selevel } = args
-  const picked = { mode, owner, group, seuser, serole, setype, selevel }
-  return isAnsibleTask(args) ? asAnsibleTask(picked) : picked
+  return inTaskOf(args, { mode, owner, group, seuser, serole, setype, selevel })
 }
 
 /** Returns the umask for new files and symbolic modes. Only Ansible tasks follow the one of the host. */
@@ -43,6 +42,15 @@ export const umaskOf = (
   wanted: WantedAttributes,
   { umask = usualUmask }: Pick<FileState, 'umask'>,
 ): string => (isAnsibleTask(wanted) ? umask : usualUmask)
+
+/** Returns the wanted mode. Unlike that of chmod, Ansible's `=` also clears the special bits of a directory. */
+export function modeOf(wanted: WantedAttributes): string | undefined {
+  if (!isAnsibleTask(wanted)) return wanted.mode
+  return wanted.mode?.replace(
+    /(?<=^|,)([ugoa]*)=/g,
+    (_, who) => `${who}-s${/^[ug]+$/.test(who) ? '' : 't'},${who}=`,
+  )
+}
 
 /** Returns the attributes to set on a new or existing file, and a summary phrase for each one that changes. */
 export function attributesAfter(
@@ -55,7 +63,7 @@ export function attributesAfter(
   const mode =
     wanted.mode === undefined
       ? (current ?? newMode(isDirectory, umask))
-      : modeAfter(wanted.mode, current, isDirectory, umask)
+      : modeAfter(modeOf(wanted)!, current, isDirectory, umask)
   const phrases: string[] = []
   if (state.kind !== 'absent' && current !== undefined && current !== mode)
     phrases.push(`mode ${current} → ${mode}`)

@@ -19,7 +19,7 @@ export type PathChanges = { readonly path: string } & (
       readonly label: string
       readonly links: '-L' | '-P'
     }
-  | { readonly kind: 'touch'; readonly set: SetAttributes; readonly times: string }
+  | { readonly kind: 'touch'; readonly set: SetAttributes; readonly times: string; readonly follow: boolean }
   | {
       readonly kind: 'times'
       readonly atime: string
@@ -79,7 +79,12 @@ export async function applyPath(host: ApplyHost, work: PathChanges): Promise<Res
       return { ...(await stateAfter(host, path, script, `link ${path} to ${src}`)), src }
     }
     case 'touch':
-      return stateAfter(host, path, touchPath({ path, ...work.set, times: work.times }), `touch ${path}`)
+      return stateAfter(
+        host,
+        path,
+        touchPath({ path, ...work.set, times: work.times, follow: yesNo(work.follow) }),
+        `touch ${path}`,
+      )
     case 'directory':
       return stateAfter(host, path, makeDirectory({ path, ...work.set }), `create ${path}`)
     case 'below':

@@ -137,10 +137,11 @@ rm -rf -- "$fs_path"`,
 export const touchPath = shellScript(
   'touch-path',
   'apply',
-  ['path', 'mode', 'owner', 'group', 'label', 'times'],
+  ['path', 'mode', 'owner', 'group', 'label', 'times', 'follow'],
   `${fileFunctions}${keepContext}${setContext}${setOwnership}
 fs_expand "$path"
 path=$fs_path
+if [ "$follow" = yes ] && [ -L "$path" ] && [ -e "$path" ]; then path=$(readlink -f -- "$path") || exit 1; fi
 if [ -e "$path" ]; then
   if [ -n "$times" ]; then touch "$times" -- "$path" || exit 1; fi
 else

@@ -1,4 +1,5 @@
 import type { Difference } from '../../../events.js'
+import { isAnsibleTask } from '../../kit/ansible-task.js'
 import type { Change } from '../../kit/module.js'
 import { ModuleFailure } from '../../kit/module.js'
 import { attributesAfter, type WantedAttributes } from './attributes.js'
@@ -15,6 +16,8 @@ export interface WantedFile {
   /** If false, an existing file is left unchanged. */
   readonly force?: boolean
   readonly follow?: boolean
+  /** Whether new content replaces a symlink that the probe has followed. */
+  readonly replacesLink?: boolean
   readonly edited?: boolean
   /** Whether to create missing parent directories. */
   readonly parents?: boolean
@@ -79,7 +82,10 @@ function specOf(wanted: WantedFile, probed: FileProbeResult, attributes: WriteSp
     before: probed.file,
     backup,
     validate,
-    follow,
+    // Ansible replaces a dangling link.
+    follow:
+      follow && !wanted.replacesLink && !(probed.file.kind === 'link' && isAnsibleTask(wanted.attributes)),
+    backsUpLink: edited && isAnsibleTask(wanted.attributes),
     edited: isEdited,
     parents,
   }

@@ -35,8 +35,9 @@ fs_inherit() {
  * `absent`, or '' to skip the check. A lock on the directory makes the check and the rename atomic among concurrent editors.
  * With BACKUP `yes`, the old file is copied first and `fs_saved` is set to the copy's path. Backups are named as in Ansible,
  * and a second backup within the same second gets a different number instead of overwriting the first.
+ * If `fs_link` is set, the backup is named after that path.
  */
-export const replaceFile = sharedFunctions(`fs_saved=''
+export const replaceFile = sharedFunctions(`fs_saved='' fs_link=''
 fs_backup() {
   fs_number=$$
   fs_now=$(date +%Y-%m-%d@%H:%M:%S)
@@ -59,7 +60,7 @@ fs_is_same() {
 fs_rename() {
   fs_is_same "$2" "$3" || return $?
   # Skip the backup if the content is unchanged.
-  if [ "$4" = yes ] && [ -f "$2" ] && ! cmp -s -- "$1" "$2"; then fs_backup "$2" || return 1; fi
+  if [ "$4" = yes ] && [ -f "$2" ] && ! cmp -s -- "$1" "$2"; then fs_backup "\${fs_link:-$2}" || return 1; fi
   mv -f -- "$1" "$2"
 }
 fs_take() {

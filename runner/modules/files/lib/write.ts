@@ -32,6 +32,8 @@ export interface WriteSpec {
   /** The state of the path at the time of the probe. */
   readonly before: FileState
   readonly backup: boolean
+  /** Whether the backup is named after a symlink instead of its target. */
+  readonly backsUpLink?: boolean
   /** The shell line from `validatorOf`, or '' for no validation. */
   readonly validate: string
   readonly follow?: boolean
@@ -100,6 +102,7 @@ trap 'exit 143' TERM
 umask 077
 fs_expand "$path"
 path=$fs_path
+if [ "$backup" = link ]; then backup=yes fs_link=$path; fi
 if [ "$follow" = yes ] && [ -L "$path" ]; then path=$(readlink -f -- "$path") || fail "a dangling link: $path"; fi
 dir=\${path%/*}
 fs_sweep "$dir"
@@ -169,12 +172,17 @@ fi`),
 const fetchScript = shellScript(
   'fetch-file',
   'apply',
-  [...writeVars, 'url', 'timeout', 'summer', 'sum', ...webVars],
+  [...writeVars, 'url', 'timeout', 'summer', 'sum', 'old', ...webVars],
   `${webGet}${writeProgram(`${makeTemp}
 cmd_output=$(web_get "$fs_temp" 2>&1) || unwritten "could not fetch $(web_shown): $(web_why "$cmd_output")"
 if [ -n "$sum" ]; then
   got=$("$summer" <"$fs_temp") || exit 1
   [ "\${got%% *}" = "$sum" ] || fail "checksum mismatch: \${summer%sum} is \${got%% *}, expected $sum; $path was not changed"
+fi
+if [ -n "$old" ] && cmp -s -- "$fs_temp" "$path"; then
+  printf '\\n%s\\n' "$old"
+  fs_state "$path" yes no
+  exit 0
 fi`)}`,
 )
 
@@ -209,7 +217,11 @@ async function scriptFor(host: ApplyHost, spec: WriteSpec): Promise<Script> {
   const values = valuesOf(host, spec)
   if ('url' in content) {
     const { url, timeout, sum } = content
-    const wanted = { summer: sum ? `${sum.algorithm}sum` : '', sum: sum?.hex ?? '' }
+    const wanted = {
+      summer: sum ? `${sum.algorithm}sum` : '',
+      sum: sum?.hex ?? '',
+      old: spec.before.sha256 ?? '',
+    }
     const web = { url, timeout: `${Math.ceil(timeout)}`, ...webOptions(content) }
     return fetchScript({ ...values, ...wanted, ...web })
   }
@@ -247,7 +259,7 @@ function valuesOf(host: ApplyHost, spec: WriteSpec) {
     sha: content.sha256,
     ...attributes,
     keep,
-    backup: backup ? 'yes' : 'no',
+    backup: backup && spec.backsUpLink ? 'link' : yesNo(backup),
     validate,
     follow: follow ? 'yes' : 'no',
     large: isLarge(content) ? 'yes' : 'no',

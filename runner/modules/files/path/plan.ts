@@ -1,5 +1,6 @@
+import { isAnsibleTask } from '../../kit/ansible-task.js'
 import { type Change, ModuleFailure } from '../../kit/module.js'
-import { attributesAfter, folderMode, umaskOf } from '../lib/attributes.js'
+import { attributesAfter, folderMode, modeOf, umaskOf } from '../lib/attributes.js'
 import { modeAfter } from '../lib/mode.js'
 import type { PathChanges } from '../lib/path-apply.js'
 import { attributeDifference, providesOf } from '../lib/plan.js'
@@ -61,6 +62,9 @@ function planState(spec: PathSpec, state: PathState): Change<PathChanges> | unde
   switch (spec.state) {
     case 'absent':
       if (state.file.kind === 'absent') return undefined
+      // To Ansible, a path with a trailing slash is never a file.
+      if (isAnsibleTask(spec) && spec.path.endsWith('/') && state.followed.kind !== 'directory')
+        return undefined
       return { summary: [`remove ${state.path}`], data: { kind: 'absent', path: state.path } }
     case 'directory':
       return planDirectory(spec, state)
@@ -91,7 +95,7 @@ function planDirectory(spec: PathSpec, state: PathState): Change<PathChanges> | 
   const differs = spec.recurse && state.below.some((below) => descendantDiffers(spec, below, umask))
   if (!differs) return top
   const { owner = '', group = '' } = spec
-  const modes = descendantModes(spec.mode, state.below, umask)
+  const modes = descendantModes(modeOf(spec), state.below, umask)
   return {
     summary: [...(top?.summary ?? []), `owner or mode below ${path}`],
     differences: top?.differences ?? [],
@@ -108,7 +112,8 @@ function planDirectory(spec: PathSpec, state: PathState): Change<PathChanges> | 
 }
 
 function descendantDiffers(spec: PathSpec, descendant: Descendant, umask: string): boolean {
-  const { mode, owner, group } = spec
+  const { owner, group } = spec
+  const mode = modeOf(spec)
   if (owner !== undefined && !descendant.owners.includes(owner)) return true
   if (group !== undefined && !descendant.groups.includes(group)) return true
   if (descendant.context !== '' && plannedContext(spec, { ...descendant, kind: 'file' }).label !== '')
@@ -135,16 +140,17 @@ function planTouch(spec: PathSpec, state: PathState): Change<PathChanges> | unde
   const { path, followed } = state
   const times = touchOptions(spec)
   const preserve = times === ''
-  const { set, phrases } = attributesAfter(spec, followed)
+  const { set, phrases } = attributesAfter(spec, spec.follow ? followed : state.file)
   if (followed.kind !== 'absent' && preserve && phrases.length === 0) return undefined
   const isNew = followed.kind === 'absent'
   // Skip chmod if possible: anyone with write access can touch a file, but only its owner can set the mode.
-  const mode = isNew || phrases.length > 0 ? set.mode : ''
+  const isLink = !spec.follow && state.file.kind === 'link'
+  const mode = !isLink && (isNew || phrases.length > 0) ? set.mode : ''
   return {
     summary: [...(isNew ? [`create ${path}`] : preserve ? [] : [`touch ${path}`]), ...phrases],
     ...(followed.parent ? {} : { requires: [`file:${parentOf(path)}`] }),
     provides: providesOf(path),
-    data: { kind: 'touch', path, set: { ...set, mode }, times },
+    data: { kind: 'touch', path, set: { ...set, mode }, times, follow: spec.follow },
   }
 }
 
@@ -152,7 +158,11 @@ function planLink(spec: PathSpec, kind: 'link' | 'hard', state: PathState): Chan
   const { path, file, source } = state
   const src = spec.src!
   const isLinked = kind === 'link' ? file.kind === 'link' && file.target === src : isSameInode(file, source)
-  const { set, phrases } = attributesAfter({ ...spec, mode: undefined }, file)
+  // With `follow`, Ansible sets the owner of the target only.
+  const ownership = kind === 'link' &&
+    spec.follow &&
+    isAnsibleTask(spec) && { owner: undefined, group: undefined }
+  const { set, phrases } = attributesAfter({ ...spec, ...ownership, mode: undefined }, file)
   if (isLinked && (kind === 'hard' || phrases.length === 0)) return undefined
   if (!isLinked) assertReplaceable(spec, kind, state)
   const absolute = src.startsWith('/') ? src : `${parentOf(path)}/${src}`

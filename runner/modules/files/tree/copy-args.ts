@@ -33,7 +33,11 @@ export const args = z
     mode: modeOrPreserve
       .optional()
       .describe('File mode, octal or symbolic. `preserve`: the mode of the source file, 0600 for `content`.'),
-    directory_mode: mode.optional().describe('Mode of the directories that the task creates.'),
+    directory_mode: mode
+      .optional()
+      .describe(
+        'Mode of the directories that the task creates. In Jinja, also of existing ones below `dest`.',
+      ),
     backup: bool
       .default(false)
       .describe('Keep a copy of the previous file in the same directory, with the time in its name.'),

@@ -1,5 +1,6 @@
 import { basename, join } from 'node:path'
 import { lstat, readdir, readlink, realpath, stat } from '../../../disk.js'
+import { isAnsibleTask } from '../../kit/ansible-task.js'
 import {
   type ApplyHost,
   type Change,
@@ -29,7 +30,7 @@ export interface WantedTree {
   readonly folders: readonly {
     readonly path: string
     /** The mode to create the directory with. Undefined selects the default. */
-    readonly mode?: string
+    readonly mode?: string | undefined
   }[]
   readonly files: readonly {
     readonly path: string
@@ -61,6 +62,7 @@ export interface TreeChanges {
   /** The SELinux context parts returned by `plannedContext`. */
   readonly label: string
   readonly files: readonly FileChanges[]
+  /** Links, and attributes that are set last. */
   readonly links: readonly PathChanges[]
 }
 
@@ -144,7 +146,7 @@ export async function probeTree(
   }
 }
 
-interface TreeArgs extends WantedAttributes {
+export interface TreeArgs extends WantedAttributes {
   readonly directory_mode?: string | undefined
   readonly backup: boolean
   readonly force: boolean
@@ -152,7 +154,7 @@ interface TreeArgs extends WantedAttributes {
   readonly validate?: string | undefined
 }
 
-/** Plans copying the tree. Existing directories keep their owner and mode. */
+/** Plans copying the tree. In tsplay's own language, existing directories keep their owner and mode. */
 export function planTree(
   args: TreeArgs,
   tree: WantedTree,
@@ -161,12 +163,16 @@ export function planTree(
   const { owner = '', group = '' } = args
   const missing = tree.folders.filter(({ path }, at) => isMissing(path, state.folders[at]!))
   const files = planFiles(args, tree, state)
-  const links = planLinks(args, tree, state)
+  const links = [...planLinks(args, tree, state), ...planFolders(args, tree, state)]
   if (missing.length === 0 && files.length === 0 && links.length === 0) return undefined
   const umask = umaskOf(args, state.folders[0] ?? {})
   const folders = missing.map(({ path, mode }) => ({
     path: path === '.' ? state.root : `${state.root}/${path}`,
-    mode: folderMode(modeAfter(args.directory_mode ?? mode ?? newMode(true, umask), mode, true, umask)),
+    // `-` leaves the mode to the umask and the parent directory.
+    mode:
+      isAnsibleTask(args) && (args.directory_mode ?? mode) === undefined
+        ? '-'
+        : folderMode(modeAfter(args.directory_mode ?? mode ?? newMode(true, umask), mode, true, umask)),
   }))
   const changes = [...files, ...links]
   return {
@@ -222,6 +228,16 @@ function planLinks(args: TreeArgs, tree: WantedTree, state: TreeState): Change<P
   })
 }
 
+/** Ansible also gives the owner and `directory_mode` to the directories that exist below the destination. */
+function planFolders(args: TreeArgs, tree: WantedTree, state: TreeState): Change<PathChanges>[] {
+  return tree.folders.flatMap(({ path: name }, at) => {
+    const [file, path] = [state.folders[at]!, `${state.root}/${name}`]
+    if (!isAnsibleTask(args) || name === '.' || file.kind !== 'directory') return []
+    const spec = { ...pathDefaults, ...attributesOf(args), mode: args.directory_mode, path }
+    return planPath(spec, { path, file, followed: file, below: [], hasEntries: false }) ?? []
+  })
+}
+
 function isMissing(path: string, state: FileState): boolean {
   if (state.kind === 'absent') return true
   if (state.kind === 'directory' || state.toDirectory) return false
@@ -233,6 +249,7 @@ const foldersScript = shellScript(
   'apply',
   ['folders', 'owner', 'group', 'label', 'umask'],
   `${keepContext}${setContext}${makeParents}printf '%s\\n' "$folders" | while read -r mode folder; do
+  mode=\${mode#-}
   [ -z "$folder" ] || make "$folder"
 done`,
 )

@@ -6,6 +6,8 @@ import type { Args } from './args.js'
 export interface UriResponse {
   readonly fields: ResultFields
   readonly body: Buffer
+  /** The status lines and headers of all responses. */
+  readonly headers: string
 }
 
 /** Parses curl's output. @throws ModuleFailure if the request failed or returned an unexpected status */
@@ -36,7 +38,8 @@ export function parseResponse(args: Args, completed: Completed): UriResponse {
   const content = body.toString('utf8')
   const fields = {
     ...headerFields(headers),
-    url: effective,
+    // curl adds the credentials to a URL that it was redirected to.
+    url: effective === url ? url : effective.replace(/:\/\/[^/]*@/, '://'),
     status: Number(status),
     content_type: type,
     redirected: Number(redirects) > 0,
@@ -47,7 +50,7 @@ export function parseResponse(args: Args, completed: Completed): UriResponse {
     ...(args.return_content ? { content } : {}),
     ...jsonOf(type, content),
   }
-  if (args.status_code.includes(fields.status)) return { fields, body }
+  if (args.status_code.includes(fields.status)) return { fields, body, headers }
   const msg = `${url} returned status ${fields.status}, expected ${args.status_code.join(' or ')}`
   throw new ModuleFailure(msg, { ...fields, msg, content })
 }

@@ -1,4 +1,6 @@
 import { Secret } from '../../../secrets/secret.js'
+import { jsonText } from '../../files/edit/json.js'
+import { isAnsibleTask } from '../../kit/ansible-task.js'
 import { reveal } from '../../kit/schema.js'
 import { type Args, isReadOnly } from './args.js'
 
@@ -58,9 +60,11 @@ const escapes: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\
 const quoted = (value: string) =>
   `"${value.replace(/["\\]/g, '\\$&').replace(/[\n\r\t\v]/g, (char) => escapes[char]!)}"`
 
-function bodyOf({ body, body_format }: Args): string | Secret | undefined {
+function bodyOf(args: Args): string | Secret | undefined {
+  const { body, body_format } = args
   if (body === undefined || typeof body === 'string' || body instanceof Secret) return body
-  if (body_format !== 'form-urlencoded') return JSON.stringify(body)
+  if (body_format !== 'form-urlencoded')
+    return isAnsibleTask(args) ? jsonText(body, true) : JSON.stringify(body)
   const pairs = Array.isArray(body) ? (body as [unknown, unknown][]) : Object.entries(body)
   // A list value becomes a repeated field.
   const flat = pairs.flatMap(([key, value]) =>

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { isAnsibleTask } from '../../kit/ansible-task.js'
+import { inTaskOf, isAnsibleTask } from '../../kit/ansible-task.js'
 import { defineModule, type ModuleDoc } from '../../kit/module.js'
 import { bool, int, nameList } from '../../kit/schema.js'
 import { applyPackages } from './apply.js'
@@ -68,7 +68,7 @@ export function packageModuleOf<A extends object>(module: {
       ...given,
       alwaysUpdates: isAnsibleTask(args) && given.update_cache && given.cache_valid_time === 0,
     }
-    return isEverything(spec.names) ? { ...spec, names: [], upgrade: 'upgrade' } : spec
+    return inTaskOf(args, isEverything(spec.names) ? { ...spec, names: [], upgrade: 'upgrade' } : spec)
   }
   return defineModule({
     name: module.name,

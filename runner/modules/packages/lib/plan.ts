@@ -1,4 +1,5 @@
 import { matchesGlob } from '../../../glob.js'
+import { isAnsibleTask } from '../../kit/ansible-task.js'
 import { ModuleFailure } from '../../kit/module.js'
 import { compareRpmVersions } from './rpm-version.js'
 import {
@@ -117,12 +118,16 @@ function differs(spec: PackageSpec, state: PackageState, name: string): boolean 
   const { state: wanted, purge, only_upgrade } = spec
   const bare = bareName(name)
   const version = state.installed.get(bare)
-  if (wanted === 'absent') return version !== undefined || (purge && state.remains.has(bare))
   const requested = requestedVersion(name)
+  const isRequested = (one: string) => requested === undefined || matchesGlob(requested, one)
+  // Ansible removes a package only in the version that the task names.
+  if (wanted === 'absent' && version !== undefined)
+    return !isAnsibleTask(spec) || versionsOf(version).some(isRequested)
+  if (wanted === 'absent') return purge && state.remains.has(bare)
   if (version === undefined)
     return !only_upgrade && !(requested === undefined && state.provided.has(bare) && !state.remains.has(bare))
   if (requested !== undefined) {
-    if (versionsOf(version).some((one) => matchesGlob(requested, one))) return false
+    if (versionsOf(version).some(isRequested)) return false
     rejectDowngrade(spec, state, name, version)
     return true
   }

@@ -1,3 +1,4 @@
+import { isAnsibleTask } from '../../kit/ansible-task.js'
 /** The desired state of an authorized_keys file. */
 export interface KeySpec {
   /** The keys, one per line. */
@@ -47,6 +48,7 @@ export function mergeKeys(spec: KeySpec, lines: readonly string[]): string[] {
   })
   const ids = new Set(wanted.map(({ id }) => id))
   if (spec.state === 'absent') return lines.filter((line) => !ids.has(keyId(line) ?? ''))
+  if (isAnsibleTask(spec)) return replaceKeys(wanted, lines, spec.exclusive)
   const seen = new Set<string>()
   const kept = lines.flatMap((line) => {
     const current = readKey(line)
@@ -62,4 +64,17 @@ export function mergeKeys(spec: KeySpec, lines: readonly string[]): string[] {
   })
   const added = wanted.filter(({ id }, at) => !seen.has(id) && wanted.findIndex((w) => w.id === id) === at)
   return [...kept, ...added.map(lineOf)]
+}
+
+/** Adds keys as Ansible does: a key with other options or another comment is removed, and added again at the end. */
+function replaceKeys(wanted: readonly KeyLine[], lines: readonly string[], isExclusive: boolean): string[] {
+  const missing = new Map(wanted.map((key) => [key.id, lineOf(key)]))
+  const ids = new Set(missing.keys())
+  const kept = lines.filter((line) => {
+    const key = readKey(line)
+    if (!key || !ids.has(key.id)) return !isExclusive
+    return missing.get(key.id) === lineOf(key) && missing.delete(key.id)
+  })
+  // Ansible also writes the space before an empty comment.
+  return [...kept, ...[...missing.values()].map((line) => (readKey(line)!.comment ? line : `${line} `))]
 }

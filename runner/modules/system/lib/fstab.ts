@@ -35,12 +35,15 @@ export function editFstab(
   const words = (line: string) => (line.trim().startsWith('#') ? [] : line.trim().split(/\s+/).map(decode))
   const matches = (line: string) => {
     const [source, mountPoint] = words(line)
-    return mountPoint === path && (path.startsWith('/') || src === undefined || source === src)
+    return (
+      mountPoint?.replace(/(?<=.)\/+$/, '') === path &&
+      (path.startsWith('/') || src === undefined || source === src)
+    )
   }
   const found = lines.filter(matches)
   if (!entry) return found.length === 0 ? lines : lines.filter((line) => !matches(line))
   const { fstype, opts, dump, passno } = entry
-  const wanted = [entry.src, path, fstype, opts, dump, passno]
+  const wanted = [entry.src, entry.path, fstype, opts, dump, passno]
   const [only] = found
   if (found.length === 1 && sameFields(words(only!), wanted)) return lines
   const line = wanted.map(encode).join(' ')

@@ -27,7 +27,7 @@ export const userArgs = z.strictObject({
   append: bool.default(false).describe('Add the user to `groups` without removing it from others.'),
   shell: program.optional(),
   home: path.optional(),
-  comment: passwdField.optional(),
+  comment: passwdField.or(z.literal('')).optional(),
   create_home: bool.default(true),
   move_home: bool.default(false).describe('Move the contents of the home directory if `home` changes.'),
   password: secretLine
@@ -35,8 +35,11 @@ export const userArgs = z.strictObject({
       (v) => isHash(reveal(v)),
       'must be a hash, as printed by `openssl passwd -6`, or ! or * for no password',
     )
+    .or(z.literal(''))
     .optional()
-    .describe('Password hash, as in /etc/shadow. `!` and `*` disable password login.'),
+    .describe(
+      'Password hash, as in /etc/shadow. `!` and `*` disable password login. Only Jinja takes an empty one.',
+    ),
   update_password: z.enum(['always', 'on_create']).default('always'),
   system: bool.default(false).describe('Create a system account.'),
   skeleton: path.optional().describe('Template directory for a new home directory. Default: /etc/skel.'),

@@ -98,7 +98,7 @@ export function planUser(
   const home = args.create_home ? '-m' : '-M'
   const createOptions = [
     ...(args.system ? ['-r'] : []),
-    ...(args.skeleton ? ['-k', args.skeleton] : []),
+    ...(args.skeleton && args.create_home ? ['-k', args.skeleton] : []),
     ...(hasOwnGroup && args.group === undefined ? ['-N'] : []),
     ...loginDefaults({ UMASK: args.umask, UID_MIN: args.uid_min, UID_MAX: args.uid_max }),
   ]

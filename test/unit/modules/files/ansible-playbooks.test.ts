@@ -9,8 +9,10 @@ import { play, runInFolder, temporaryFolder } from '../../../support/playbook.js
 const playbooks = resolve(import.meta.dirname, '../../../support/ansible-playbooks/local')
 const yesterday = Date.now() - 86_400_000
 
-const web = createServer(({ headers }, response) => {
-  if (Date.parse(headers['if-modified-since'] ?? '') >= yesterday) response.writeHead(304).end()
+const web = createServer(({ headers, url }, response) => {
+  if (url === '/named') response.setHeader('Content-Disposition', 'attachment; filename="../given.txt"')
+  if (url === '/moved') response.writeHead(302, { Location: '/list' }).end()
+  else if (Date.parse(headers['if-modified-since'] ?? '') >= yesterday) response.writeHead(304).end()
   else response.end('new\n')
 })
 beforeAll(() => once(web.listen(0, '127.0.0.1'), 'listening').then(() => undefined))

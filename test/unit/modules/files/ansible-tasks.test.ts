@@ -36,7 +36,7 @@ test('file modules return the same checksum as stat', async () => {
   expect(messages).toEqual(['h1: a9993e364706816aba3e25717850c26c9cd0d89d'])
 })
 
-test('results include diffs in diff mode, four-digit modes, and the state of a missing file', async () => {
+test('results include diffs in diff mode, modes with a leading zero, and the state of a missing file', async () => {
   const { messages } = await run(
     { a: 'old' },
     '{ copy: { content: new, dest: a, mode: "0644" }, diff: true, register: copied }',
@@ -44,7 +44,7 @@ test('results include diffs in diff mode, four-digit modes, and the state of a m
     '{ file: { path: none }, ignore_errors: true, register: missing }',
     'debug: { msg: "{{ copied.diff[0].before }} {{ changed.diff.before.mode }} {{ changed.mode }} {{ missing.state }}" }',
   )
-  expect(messages).toEqual(['h1: old 0644 1600 absent'])
+  expect(messages).toEqual(['h1: old 0644 01600 absent'])
 })
 
 test('user returns the ID of the primary group', async () => {

@@ -104,7 +104,7 @@ describe('a new file', () => {
     - copy: { content: text, dest: "${dir}/{{ item }}", mode: "{{ item }}"${more} }
       loop: [${modes.map((mode) => `"${mode}"`).join(', ')}]
       register: made
-    - assert: { that: "made.results | map(attribute='mode') | list == made.results | map(attribute='item') | list" }
+    - assert: { that: "made.results | map(attribute='mode') | map('int') | list == made.results | map(attribute='item') | map('int') | list" }
 `
   const modesIn = (dir: string) =>
     modes.map((mode) => (statSync(join(dir, mode)).mode & 0o7777).toString(8).padStart(4, '0'))
