@@ -2,6 +2,7 @@
 
 Ansible is loaded once and forked for each project. Normally hosts race within a task; here each host sees the state from before
 the task, and results arrive in host order. Without `--workers`, tasks run inside the forked process, which is much faster.
+With `--modules`, each result has all its fields, and modules run as modules/fork_modules.py says.
 """
 import faulthandler
 import gc
@@ -22,6 +23,7 @@ from ansible.template import Templar, trust_as_template
 
 outcome = {'results': [], 'recap': {}, 'notes': []}
 running = {'step': 0}
+has_data = '--modules' in sys.argv
 statuses = {'v2_runner_on_ok': 'ok', 'v2_runner_on_failed': 'failed', 'v2_runner_on_unreachable': 'unreachable'}
 
 
@@ -40,6 +42,8 @@ def record(_manager, event, *args, **_options):
         items = [item for item in data.get('results', [data]) if not item.get('skipped') and not item.get('failed')]
         says = [item.get('msg') for item in items] if task.action.endswith('debug') else []
         outcome['results'].append(dict(running, task=task.name, module=task.action, host=result.host.name, status=status, says=says))
+        if has_data:
+            outcome['results'][-1]['data'] = data
         if status == 'failed' and not task.ignore_errors and has_ending(task):
             if task.any_errors_fatal or task.run_once:
                 outcome['notes'].append('fatal')
@@ -135,7 +139,8 @@ def load_plugins():
 
 def run(request):
     os.chdir(request['cwd'])
-    faulthandler.dump_traceback_later(120, exit=True, file=os.dup(2))
+    os.umask(int(request.get('umask', '022'), 8))
+    faulthandler.dump_traceback_later(280, exit=True, file=os.dup(2))
     answer = os.fdopen(os.dup(1), 'w')
     with open(request['log'], 'w') as log, open(os.devnull) as nothing:
         for source, target in ((nothing, 0), (log, 1), (log, 2)):
@@ -156,6 +161,9 @@ if '--workers' not in sys.argv:
     strategy.WorkerProcess = InlineWorker
     queue, strategy.StrategyBase._queue_task = strategy.StrategyBase._queue_task, queue_task
 load_plugins()
+if has_data and '--workers' not in sys.argv:
+    from modules import fork_modules
+    fork_modules.install()
 gc.disable()
 for line in sys.stdin:
     if os.fork() == 0:

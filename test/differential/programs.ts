@@ -13,18 +13,15 @@ const python = resolve(import.meta.dirname, '../../.lab-ansible/bin/python')
 
 export const tsplay: Program = async (cwd, args) => {
   const results: Result[] = []
-  let [step, messages, recap] = [0, '', {}]
-  const write = (text: string): void => {
-    messages += text
-  }
-  const handle = (event: RunEvent): void => {
+  let [step, recap, failures] = [0, {}, '']
+  const { exitCode, messages } = await tsplayEvents(cwd, args, (event) => {
     if (event.type === 'task_started') step++
     if (event.type === 'run_finished') recap = event.stats
-    if (event.type === 'message') write(`${event.text}\n`)
     if (event.type !== 'host_finished' || event.result.status === 'skipped') return
     const { task, result } = event
     const done = result.items.filter(({ status }) => status === 'ok' || status === 'changed')
-    for (const item of result.items) if (item.status === 'failed') write(`${task.name}: ${item.message}\n`)
+    for (const item of result.items)
+      if (item.status === 'failed') failures += `${task.name}: ${item.message}\n`
     const says = task.module === 'debug' ? done.map((item) => item.result.msg) : []
     results.push({
       step,
@@ -34,6 +31,23 @@ export const tsplay: Program = async (cwd, args) => {
       status: result.status,
       says,
     })
+  })
+  return { results, recap, exitCode, messages: messages + failures }
+}
+
+/** Runs tsplay in this process, and passes its events to `listener`. */
+export async function tsplayEvents(
+  cwd: string,
+  args: readonly string[],
+  listener: (event: RunEvent) => void,
+) {
+  let messages = ''
+  const write = (text: string): void => {
+    messages += text
+  }
+  const handle = (event: RunEvent): void => {
+    if (event.type === 'message') write(`${event.text}\n`)
+    listener(event)
   }
   const neverAborted = new AbortController().signal
   const context = {
@@ -45,12 +59,12 @@ export const tsplay: Program = async (cwd, args) => {
     abort: neverAborted,
   }
   try {
-    const options = parseOptions(args, readAnsibleSettings({}, cwd))
+    const options = parseOptions([...args], readAnsibleSettings({}, cwd))
     const exitCode = await runApp(options, { ...context, reporter: { handle }, interrupt: () => undefined })
-    return { results, recap, exitCode, messages }
+    return { exitCode, messages }
   } catch (error) {
     if (!(error instanceof InputError)) throw error
-    return { results, recap, exitCode: error.exitCode, messages: error.message }
+    return { exitCode: error.exitCode, messages: error.message }
   }
 }
 

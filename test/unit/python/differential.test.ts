@@ -5,6 +5,7 @@ import { parse } from 'yaml'
 import { compare } from '../../differential/compare.js'
 import { exclusions } from '../../differential/exclusions.js'
 import { generate } from '../../differential/generate.js'
+import { exclusions as moduleExclusions } from '../../differential/modules/exclusions.js'
 import { startAnsible } from '../../differential/programs.js'
 import type { Project } from '../../differential/project.js'
 import { compareTemplates, differs } from '../../differential/templates/compare.js'
@@ -38,6 +39,6 @@ describe.skipIf(!hasAnsible)('tsplay agrees with ansible-core', () => {
   })
 })
 
-it.each(Object.keys(exclusions))('the difference "%s" is documented', (name) => {
+it.each(Object.keys({ ...exclusions, ...moduleExclusions }))('the difference "%s" is documented', (name) => {
   expect(read('docs/come-from-ansible.md')).toContain(`\n| ${name} |`)
 })

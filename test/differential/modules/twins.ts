@@ -1,0 +1,61 @@
+import type { AddressInfo } from 'node:net'
+import type { Lab } from '../../lab/lab.js'
+import type { ModuleCase } from './case.js'
+import { type Comparison, compare, type Step } from './compare.js'
+import { generate } from './generate.js'
+import { Twin } from './host.js'
+import { ansibleOn, type Program, type TaskResult, tsplayOn } from './programs.js'
+import { startWeb } from './web.js'
+
+export interface Options {
+  /** Limits the cases to these modules. */
+  readonly modules?: readonly string[] | undefined
+  /** Lets Ansible start a worker and a Python for each task, as it usually does. */
+  readonly hasWorkers?: boolean | undefined
+}
+
+const batchSize = 200
+
+/** Runs the cases of the seeds with Ansible on server-1 and with tsplay on agent-1. Both hosts are wiped first. */
+export async function* compareModules(
+  lab: Lab,
+  seeds: readonly number[],
+  { modules, hasWorkers = false }: Options = {},
+): AsyncGenerator<Comparison> {
+  const web = await startWeb(lab.hosts[0]!.address.replace(/\d+$/, '1'))
+  try {
+    const { address, port } = web.address() as AddressInfo
+    const all = seeds.map((seed) => generate(seed, `http://${address}:${port}`))
+    const cases = all.filter(({ subject }) => modules?.includes(subject.module) ?? true)
+    const packages = [...new Set(cases.flatMap(({ subject }) => subject.packages ?? []))]
+    const [left, right] = [new Twin(lab, 'server-1'), new Twin(lab, 'agent-1')]
+    await Promise.all([left.prepare([...packages, 'python3', 'python3-apt']), right.prepare(packages)])
+    const [ansible, tsplay] = [ansibleOn(left, hasWorkers), tsplayOn(right)]
+    for (let start = 0; start < cases.length; start += batchSize) {
+      const batch = cases.slice(start, start + batchSize)
+      const [expected, actual] = await Promise.all([
+        runBatch(left, ansible, batch),
+        runBatch(right, tsplay, batch),
+      ])
+      yield* batch.map((one, at) => compare(one, expected[at]!, actual[at]!))
+    }
+  } finally {
+    web.close()
+  }
+}
+
+/** Returns four steps for each case: the starting state, check mode, the first run and the second run. */
+async function runBatch(twin: Twin, program: Program, cases: readonly ModuleCase[]): Promise<Step[][]> {
+  await twin.setUp(cases)
+  const steps = (await twin.states(cases)).map((state): Step[] => [{ status: 'ok', fields: {}, state }])
+  for (const isCheck of [true, false, false]) {
+    const results = new Map<number, TaskResult>()
+    for (const umask of new Set(cases.map((one) => one.umask))) {
+      const group = cases.filter((one) => one.umask === umask)
+      for (const [seed, result] of await program(group, umask, isCheck)) results.set(seed, result)
+    }
+    for (const [at, state] of (await twin.states(cases)).entries())
+      steps[at]!.push({ status: 'skipped', fields: {}, ...results.get(cases[at]!.seed), state })
+  }
+  return steps
+}
