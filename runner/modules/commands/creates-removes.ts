@@ -9,7 +9,7 @@ import {
 } from '../kit/module.js'
 import { outputFields, outputText, timing } from '../kit/outcome.js'
 import { bool, path, secretText, text } from '../kit/schema.js'
-import { shellScript } from '../kit/script.js'
+import { shellScript, yesNo } from '../kit/script.js'
 
 /** The arguments that `command`, `shell` and `script` share. */
 export const guardArgs = {
@@ -60,7 +60,7 @@ export interface GuardState {
 const guardScript = shellScript(
   'creates-removes',
   'probe',
-  ['chdir', 'creates', 'removes'],
+  ['chdir', 'creates', 'removes', 'dangling'],
   `${enterChdir}enter_chdir || exit 1
 fs_expand "$creates"
 creates=$fs_path
@@ -70,7 +70,7 @@ there() {
   IFS=''
   # shellcheck disable=SC2086 # glob expansion is intended
   for there_path in $1; do
-    if [ -e "$there_path" ] || [ -L "$there_path" ]; then return 0; fi
+    if [ -e "$there_path" ] || { [ "$dangling" = yes ] && [ -L "$there_path" ]; }; then return 0; fi
   done
   unset IFS
   there_dir=$1
@@ -131,11 +131,20 @@ export async function missingForCommand(
   return printed === '' ? [] : [printed]
 }
 
-/** Evaluates `creates` and `removes`. Does not contact the host if neither is set. */
-export async function probeGuards(host: ProbeHost, args: GuardArgs): Promise<GuardState> {
+/**
+ * Evaluates `creates` and `removes`. Does not contact the host if neither is set.
+ * @param countsDangling whether a link to nothing exists
+ */
+export async function probeGuards(
+  host: ProbeHost,
+  args: GuardArgs,
+  countsDangling = true,
+): Promise<GuardState> {
   const { chdir = '', creates = '', removes = '' } = args
   if (creates === '' && removes === '') return {}
-  const { stdout } = await host.query(guardScript({ chdir, creates, removes }))
+  const { stdout } = await host.query(
+    guardScript({ chdir, creates, removes, dangling: yesNo(countsDangling) }),
+  )
   const printed = stdout.toString().trim().split('\n')
   if (printed.includes('creates')) return { skip: `${creates} exists` }
   if (printed.includes('removes')) return { skip: `${removes} does not exist` }

@@ -88,9 +88,14 @@ const specOf = (args: Args): PathSpec => ({
   modification_time: dateOf(args.modification_time, args.modification_time_format),
 })
 
-/** Whether the result describes a symlink instead of its target, as Ansible's does for all but `directory`. */
+/** Whether the result describes a symlink instead of its target, as Ansible's does for all states but `directory` and `file`. */
 const describesLink = (args: Args, { file }: PathState): boolean =>
-  isAnsibleTask(args) && file.kind === 'link' && args.state !== 'directory' && !args.recurse
+  isAnsibleTask(args) &&
+  file.kind === 'link' &&
+  args.state !== 'directory' &&
+  args.state !== 'file' &&
+  !args.recurse &&
+  !specOf(args).path.endsWith('/')
 
 /** Manages directories, links, ownership and modes. */
 export const file = defineModule({

@@ -134,7 +134,7 @@ async function prepare(args: Args, controller: Controller): Promise<Args> {
 }
 
 async function probe(host: ProbeHost, args: Args): Promise<State> {
-  const guard = await probeGuards(host, { creates: args.creates })
+  const guard = await probeGuards(host, { creates: args.creates }, !isAnsibleTask(args))
   if (guard.skip !== undefined) return { skip: guard.skip }
   if (!canListEarly(args)) return {}
   const all = args.local?.manifest ?? (await listRemoteArchive(host, args.src))

@@ -59,7 +59,7 @@ export const uri = defineModule({
       ? args
       : { ...args, sent: await controller.readFile(controller.find('files', args.src)) },
   async probe(host, args: Args): Promise<State> {
-    const { skip } = await probeGuards(host, args)
+    const { skip } = await probeGuards(host, args, !isAnsibleTask(args))
     if (skip !== undefined) return { skip }
     if (!isReadOnly(args)) return {}
     const response = parseResponse(args, await host.run(readScript(valuesOf(args), runOptions(args))))

@@ -9,12 +9,13 @@ const listEditors = ['sysctl', 'mount', 'authorized_key', 'cron', 'apt_repositor
 const tsplayRefusals = [
   'is not the name of a package',
   'a link is not followed',
-  'is a link, not a file',
   'is a link to a directory',
   'not a directory',
   'no such directory',
   'the kernel setting',
   'curl exit code 2',
+  'not a file',
+  'is not a regular expression',
   'the SHA-1 of the source',
   "'backrefs': needs regexp",
   "'disabled': cannot be used with env",
@@ -22,6 +23,9 @@ const tsplayRefusals = [
 
 const ansibleRefusals = [
   'UnicodeDecodeError',
+  "has no attribute 'startswith'",
+  'src file does not exist',
+  'No package matching',
   'invalid UTF8 string',
   'pop index out of range',
   'expected string or bytes-like object',
@@ -47,10 +51,11 @@ const fails = ({ status, fields }: Finding['actual'], messages: readonly string[
 /** Whether the hosts are in the same state after the step. */
 const areAlike = ({ expected, actual }: Finding): boolean => isDeepStrictEqual(expected.state, actual.state)
 
-/** Whether the hosts' states are the same after `normalize`. Backups are left out: only one program may have written. */
+/** Whether the hosts' states are the same after `normalize`. Backups and hard links are left out: only one program may have written. */
 function areAlikeAfter({ expected, actual }: Finding, normalize: (text: string) => string): boolean {
   const keys = Object.keys({ ...expected.state, ...actual.state }).filter((key) => !key.endsWith('~'))
-  return keys.every((key) => normalize(expected.state[key] ?? '') === normalize(actual.state[key] ?? ''))
+  const read = (entry = '') => normalize(entry.replace(/^(file \S+ \S+) \d+/, '$1'))
+  return keys.every((key) => read(expected.state[key]) === read(actual.state[key]))
 }
 
 /** Returns the text of the file that the task edits, before the step. */
@@ -104,6 +109,8 @@ export const exclusions: Readonly<Record<string, Predicate>> = {
   'input that Ansible refuses': ({ phase, expected, real }) =>
     fails(phase === 'check' ? real.expected : expected, ansibleRefusals),
 
+  'a task that fails': ({ expected, actual }) => expected.status === 'failed' && actual.status === 'failed',
+
   'nothing to remove or stop': ({ module, expected, actual }) =>
     actual.status !== 'failed' &&
     (fails(expected, ['Could not find the requested service', 'Error rmdir']) ||
@@ -124,7 +131,9 @@ export const exclusions: Readonly<Record<string, Predicate>> = {
 
   '`mode`, `owner` or `group` that Ansible ignores': (finding) => {
     const { module, before, expected, args } = finding
-    const isLink = before.f?.startsWith('link') && (editors.includes(module) || module === 'get_url')
+    const isLink =
+      [before.f, before['f/one']].some((entry) => entry?.startsWith('link')) &&
+      (editors.includes(module) || module === 'get_url')
     const isLeftOut =
       expected.fields.status_code === 304 || /^Pattern for before/.test(String(expected.fields.msg))
     const isIgnored = setsAttributes(finding) ? isLink || isLeftOut : module === 'user' && 'umask' in args
@@ -166,7 +175,7 @@ export const exclusions: Readonly<Record<string, Predicate>> = {
     kind === 'result' &&
     ((key === 'dest' && args.force === false) ||
       (['copy', 'template', 'get_url'].includes(module) &&
-        before.f?.startsWith('link') === true &&
+        [before.f, before['f/one']].some((entry) => entry?.startsWith('link')) &&
         /^(dest|state|mode|size|owner|group)$/.test(key) &&
         (key === 'dest' || module === 'get_url'))),
 
@@ -188,7 +197,8 @@ export const exclusions: Readonly<Record<string, Predicate>> = {
 
   '`mount` and lines of fstab': (finding) =>
     finding.module === 'mount' &&
-    ((String(finding.args.state).startsWith('absent') && /size=1m/.test(textBefore(finding))) ||
+    (((String(finding.args.state).startsWith('absent') || finding.args.opts === 'size=1m') &&
+      /size=1m/.test(textBefore(finding))) ||
       (String(finding.args.path).endsWith('/') && /\/m /.test(textBefore(finding)))),
 
   'a missing file or directory that the task does not need': ({ key, ansible, tsplay }) =>

@@ -184,7 +184,7 @@ if [ -d "$path" ] && [ ! -L "$path" ]; then
   rmdir -- "$path" || exit 1
 fi
 name=$(mktemp -u "\${path%/*}/.tsplay.XXXXXX") || exit 1
-if [ "$kind" = hard ]; then ln -- "$real" "$name" || exit 1; else ln -s -- "$src" "$name" || exit 1; fi
+if [ "$kind" = hard ]; then ln -- "$(readlink -f -- "$real")" "$name" || exit 1; else ln -s -- "$src" "$name" || exit 1; fi
 fs_temp=$name
 own "$name"
 if [ "$kind" != hard ]; then fs_keep "$name" "$path" lnk_file || exit 1; fi

@@ -60,7 +60,7 @@ fs_is_same() {
 fs_rename() {
   fs_is_same "$2" "$3" || return $?
   # Skip the backup if the content is unchanged.
-  if [ "$4" = yes ] && [ -f "$2" ] && ! cmp -s -- "$1" "$2"; then fs_backup "\${fs_link:-$2}" || return 1; fi
+  if [ "$4" = yes ] && [ -f "$2" ] && { [ -L "$2" ] || ! cmp -s -- "$1" "$2"; }; then fs_backup "\${fs_link:-$2}" || return 1; fi
   mv -f -- "$1" "$2"
 }
 fs_take() {

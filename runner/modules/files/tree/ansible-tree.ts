@@ -40,7 +40,12 @@ export function planAnsibleTree(
   const folders = wanted.folders.map((folder) =>
     folder.path === topOf(args) && mode
       ? { ...folder, mode: modeAfter(modeOf({ ...spec, mode })!, source, true, top.file.umask) }
-      : folder,
+      : folder.path === '.' && topOf(args) !== '.' && args.dest.endsWith('/')
+        ? {
+            path: '.',
+            mode: args.directory_mode && modeAfter(args.directory_mode, undefined, true, top.file.umask),
+          }
+        : folder,
   )
   // Below a setgid directory, new directories have that bit until they are filled, so that all files get its group.
   const inherits = state.folders.some((folder) => folder.kind === 'directory' && /^[2367]/.test(folder.mode))

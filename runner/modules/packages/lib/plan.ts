@@ -120,9 +120,9 @@ function differs(spec: PackageSpec, state: PackageState, name: string): boolean 
   const version = state.installed.get(bare)
   const requested = requestedVersion(name)
   const isRequested = (one: string) => requested === undefined || matchesGlob(requested, one)
-  // Ansible removes a package only in the version that the task names.
+  // Without `purge`, Ansible removes a package only in the version that the task names.
   if (wanted === 'absent' && version !== undefined)
-    return !isAnsibleTask(spec) || versionsOf(version).some(isRequested)
+    return purge || !isAnsibleTask(spec) || versionsOf(version).some(isRequested)
   if (wanted === 'absent') return purge && state.remains.has(bare)
   if (version === undefined)
     return !only_upgrade && !(requested === undefined && state.provided.has(bare) && !state.remains.has(bare))
