@@ -186,6 +186,9 @@ export const exclusions: Readonly<Record<string, Predicate>> = {
     return finding.module === 'lineinfile' && line.includes('\n') && isThere
   },
 
+  '`file` with `state: hard` over a symbolic link to `src`': ({ args, before }) =>
+    args.state === 'hard' && /^link .*target$/.test(before.f ?? ''),
+
   '`user` with a home in a new directory': (finding) =>
     finding.module === 'user' && finding.key === 'new' && differInAttributes(finding),
 
