@@ -15,8 +15,7 @@ const script = shellScript(
 else
   wget_options="$wget_options -S"
   { web_get - | head -c 1 >/dev/null; } 2>&1
-fi
-exit 0`,
+fi || :`,
 )
 
 /** Returns the status lines and headers of a download and its redirects, or '' if the server does not answer. */
