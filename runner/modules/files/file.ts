@@ -132,7 +132,10 @@ export const file = defineModule({
   result(args, state) {
     const isLink = args.state === 'link' || args.state === 'hard'
     const file = args.follow !== false && !isLink && !describesLink(args, state) ? state.followed : state.file
-    if (args.state === 'absent' && describesLink(args, state) && state.followed.kind === 'link')
+    // To Ansible, a dangling link does not exist, and neither does a file with a trailing slash.
+    const { kind } = state.followed
+    const isUnseen = kind === 'link' || (kind !== 'directory' && specOf(args).path.endsWith('/'))
+    if (args.state === 'absent' && isAnsibleTask(args) && isUnseen)
       return { path: state.path, state: 'absent' }
     return { ...fileFields(state.path, file), ...(isLink && { src: args.src }) }
   },

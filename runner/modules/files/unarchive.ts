@@ -250,7 +250,13 @@ async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined):
     whole: yesNo(include.length === 0 && exclude.length === 0),
     keep_newer: yesNo(args.keep_newer),
     ansible: yesNo(isAnsibleTask(args)),
-    dot: yesNo(isAnsibleTask(args) && Boolean(manifest.hasDot) && include.length === 0 && strip === 0),
+    dot: yesNo(
+      isAnsibleTask(args) &&
+        Boolean(manifest.hasDot) &&
+        include.length === 0 &&
+        strip === 0 &&
+        !args.keep_newer,
+    ),
     options: joinWords(readOptions(args.extra_opts).passed),
   }
   const { stdout } = await mustRun(host, extract(values), `unpack ${redactUrl(args.src)} into ${dest}`)

@@ -106,11 +106,15 @@ async function planBody(
   const request = {
     path: dest!,
     base,
+    follow: isAnsibleTask(args),
     wantedSha: content.sha256,
     contentLimit: maxDiffBytes,
     policy: needsPolicyContext(args),
   }
-  return planFile({ attributes: attributesOf(args), content }, await probeFile(host, request))
+  return planFile(
+    { attributes: attributesOf(args), content, follow: true, replacesLink: true },
+    await probeFile(host, request),
+  )
 }
 
 const runOptions = ({ timeout, sent }: Args) => ({ timeoutMs: (timeout + 10) * 1000, stdin: sent })

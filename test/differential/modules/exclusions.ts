@@ -23,6 +23,8 @@ const tsplayRefusals = [
 
 const ansibleRefusals = [
   'UnicodeDecodeError',
+  'list index out of range',
+  'service is masked',
   "has no attribute 'startswith'",
   'src file does not exist',
   'No package matching',
@@ -133,7 +135,7 @@ export const exclusions: Readonly<Record<string, Predicate>> = {
     const { module, before, expected, args } = finding
     const isLink =
       [before.f, before['f/one']].some((entry) => entry?.startsWith('link')) &&
-      (editors.includes(module) || module === 'get_url')
+      [...editors, 'get_url', 'uri'].includes(module)
     const isLeftOut =
       expected.fields.status_code === 304 || /^Pattern for before/.test(String(expected.fields.msg))
     const isIgnored = setsAttributes(finding) ? isLink || isLeftOut : module === 'user' && 'umask' in args
@@ -188,6 +190,12 @@ export const exclusions: Readonly<Record<string, Predicate>> = {
 
   '`file` with `state: hard` over a symbolic link to `src`': ({ args, before }) =>
     args.state === 'hard' && /^link .*target$/.test(before.f ?? ''),
+
+  '`lineinfile` after a last line without a line break': (finding) =>
+    finding.module === 'lineinfile' &&
+    'insertafter' in finding.args &&
+    !textBefore(finding).endsWith('\n') &&
+    areAlikeAfter(finding, (text) => text.replace(/\r?\n/g, '')),
 
   '`user` with a home in a new directory': (finding) =>
     finding.module === 'user' && finding.key === 'new' && differInAttributes(finding),

@@ -40,7 +40,7 @@ export function planAnsibleTree(
   const folders = wanted.folders.map((folder) =>
     folder.path === topOf(args) && mode
       ? { ...folder, mode: modeAfter(modeOf({ ...spec, mode })!, source, true, top.file.umask) }
-      : folder.path === '.' && topOf(args) !== '.' && args.dest.endsWith('/')
+      : folder.path === '.' && args.dest.endsWith('/')
         ? {
             path: '.',
             mode: args.directory_mode && modeAfter(args.directory_mode, undefined, true, top.file.umask),
