@@ -94,7 +94,10 @@ export function readRoleEntry(
       : context.keywords,
     layers: params ? [...context.layers, params] : context.layers,
   })
-  const invocation = { key: `${role.path} ${entryKey(node)}`, again: role.allowDuplicates }
+  const invocation = {
+    key: `${role.path} ${entryKey(node, role.isJinja && isJinja(node.span.file))}`,
+    again: role.allowDuplicates,
+  }
   return readRoleTasks(
     { role, vars, parameters: params },
     invocation,
@@ -107,13 +110,11 @@ export function readRoleEntry(
 }
 
 /** Returns the key for detecting duplicate entries. In Jinja, `tags`, `when` and `vars` are the only keywords that count. */
-function entryKey(node: Node): string {
+function entryKey(node: Node, isAnsible: boolean): string {
   if (node.kind !== 'mapping') return '[]'
   const entries = node.entries
     .filter(({ key }) => key !== 'role' && key !== 'name')
-    .filter(
-      ({ key }) => !isJinja(node.span.file) || !supported.role.has(key) || /^(tags|when|vars)$/.test(key),
-    )
+    .filter(({ key }) => !isAnsible || !supported.role.has(key) || /^(tags|when|vars)$/.test(key))
     .map(({ key, value }) => [key, toPlain(value)] as const)
   return JSON.stringify(entries.toSorted(([a], [b]) => (a < b ? -1 : 1)))
 }

@@ -220,7 +220,7 @@ describe('the roles of a play', () => {
     expect(await runForOutput(`  roles: [${first}, { role: c, cv: 1 }, b]\n`, files, 2)).toBe(
       'c1 a h2: c1 c2 h2: c2 b h2: b',
     )
-    expect(await runForOutput('  roles: [c, { role: c, become: false }]\n', files)).toBe('c0')
+    expect(await runForOutput('  roles: [c, { role: c, become: false }]\n', files)).toBe('c0 c0')
   })
 })
 
