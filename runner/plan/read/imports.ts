@@ -95,7 +95,7 @@ export function readRoleEntry(
     layers: params ? [...context.layers, params] : context.layers,
   })
   const invocation = {
-    key: `${role.path} ${entryKey(node, role.isJinja && isJinja(node.span.file))}`,
+    key: `${role.path} ${entryKey(node, role.isJinja === true && isJinja(node.span.file))}`,
     again: role.allowDuplicates,
   }
   return readRoleTasks(

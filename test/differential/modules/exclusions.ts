@@ -14,6 +14,7 @@ const tsplayRefusals = [
   'no such directory',
   'the kernel setting',
   'curl exit code 2',
+  'cannot dereference',
   'not a file',
   'is not a regular expression',
   'the SHA-1 of the source',
@@ -23,6 +24,7 @@ const tsplayRefusals = [
 
 const ansibleRefusals = [
   'UnicodeDecodeError',
+  'A later version is already installed',
   'list index out of range',
   'service is masked',
   "has no attribute 'startswith'",
@@ -197,6 +199,11 @@ export const exclusions: Readonly<Record<string, Predicate>> = {
     !textBefore(finding).endsWith('\n') &&
     areAlikeAfter(finding, (text) => text.replace(/\r?\n/g, '')),
 
+  '`apt` with `deb` and `install_recommends`': (finding) =>
+    'deb' in finding.args &&
+    finding.args.install_recommends === true &&
+    areAlikeAfter(finding, (text) => text.replace(/\d\n$/, '')),
+
   '`user` with a home in a new directory': (finding) =>
     finding.module === 'user' && finding.key === 'new' && differInAttributes(finding),
 
@@ -218,7 +225,7 @@ export const exclusions: Readonly<Record<string, Predicate>> = {
   '`unarchive` with `owner`, `group` or `mode`, for directories without an entry in the archive': (finding) =>
     finding.module === 'unarchive' &&
     setsAttributes(finding) &&
-    /\/sub$/.test(finding.key) &&
+    (/\/sub$/.test(finding.key) || String(finding.args.extra_opts).includes('strip')) &&
     differInAttributes(finding),
 
   '`git` with another branch or a tag at the same commit': (finding) =>
