@@ -29,6 +29,7 @@ export const kubeServerFiles = pure((hosts: readonly string[], names: readonly s
 )
 
 /** Returns the files that such a loop has found. */
-export const kubeFoundFiles = pure((results: readonly { item: { name: string }; lines: readonly string[] }[] = []) =>
-  results.map(({ item, lines }) => ({ name: item.name, lines })),
+export const kubeFoundFiles = pure(
+  (results: readonly { item: { name: string }; lines: readonly string[] }[] = []) =>
+    results.map(({ item, lines }) => ({ name: item.name, lines })),
 )

@@ -1,15 +1,23 @@
 import { defineModule, ModuleFailure, z } from 'tsplay'
-import { outputText, path, shellScript } from 'tsplay/kit'
+import { findPath, outputText, path, shellScript } from 'tsplay/kit'
 import { manifestLines } from '../lib/lines.js'
 
-const script = shellScript('kube-manifest-objects', 'probe', ['file'], '[ ! -e "$file" ] || cat -- "$file"')
+const script = shellScript(
+  'kube-manifest-objects',
+  'probe',
+  ['file'],
+  `${findPath}if fs_find "$file"; then cat -- "$file"; fi`,
+)
 
 export const kubeManifestObjects = defineModule({
   name: 'kube_manifest_objects',
   doc: {
     summary: 'List the objects in a manifest on a host',
-    description: 'Returns `lines`, one for each object, and none for a missing file. The content, which may be secret, is not returned. Changes nothing.',
-    examples: ['- kube_manifest_objects: { path: /var/lib/rancher/k3s/server/manifests/shop.yaml }\n  register: found'],
+    description:
+      'Returns `lines`, one for each object, and none for a missing file. The content, which may be secret, is not returned. Changes nothing.',
+    examples: [
+      '- kube_manifest_objects: { path: /var/lib/rancher/k3s/server/manifests/shop.yaml }\n  register: found',
+    ],
   },
   args: z.strictObject({ path: path.describe('The manifest.') }),
   async probe(host, args) {
@@ -17,7 +25,9 @@ export const kubeManifestObjects = defineModule({
     try {
       return { lines: manifestLines(outputText(stdout)) }
     } catch {
-      throw new ModuleFailure(`${args.path} is no valid manifest, so its objects are unknown: correct it, or delete it`)
+      throw new ModuleFailure(
+        `${args.path} is no valid manifest, so its objects are unknown: correct it, or delete it`,
+      )
     }
   },
   neverChanges: true,

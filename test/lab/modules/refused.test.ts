@@ -154,21 +154,26 @@ const unlisted: Readonly<Record<string, string>> = {
     ...['apk', 'dnf', 'pacman', 'zypper', 'rpm_key', 'zypper_repository', 'seboolean', 'seport', 'selinux'],
     ...['firewalld', 'helm', 'helm_repository', 'k8s', 'k8s_info', 'k8s_manifest', 'k8s_node', 'k8s_wait'],
     ...['k3s_docker_cluster', 'k3s_docker_remove', 'node_conformance_host'],
-    ...['helm_info', 'k8s_drain', 'k8s_scale', 'kube_volumes'],
+    ...['helm_info', 'k8s_drain', 'k8s_scale', 'kube_volumes', 'kube_data_objects'],
     ...['k3s_cluster_info', 'k3s_command', 'k3s_start', 'mysql_db', 'mysql_query', 'mysql_user'],
     ...['mysql_variables', 'postgresql_db', 'postgresql_ext', 'postgresql_privs', 'postgresql_query'],
     ...['postgresql_user', 'kubeadm_cluster_info', 'kubeadm_leave', 'kubeadm_quorum', 'kubeadm_step'],
   ]),
   ...exempt('refuses nothing but wrong arguments, which are found before the run', [
     ...['apt_repository', 'deb822_repository', 'yum_repository', 'debconf', 'dpkg_selections', 'hostname'],
-    ...['known_hosts', 'nftables', 'host_lock', 'reboot', 'synchronize', 'htpasswd'],
+    ...['known_hosts', 'nftables', 'host_lock', 'reboot', 'synchronize', 'htpasswd', 'kube_checkpoint'],
   ]),
   ...exempt('warns instead of failing, because kubectl for the login user is optional', [
     'k3s_user_kubeconfig',
   ]),
   ...exempt('only reads, and tells what is there', [
     ...['inspect', 'k3s_file_state', 'kube_held_pods', 'k3s_key_check', 'kube_installation'],
-    ...['kubeadm_cluster_settings', 'kubeadm_node_settings', 'kubeadm_setting_changes'],
+    ...[
+      'kubeadm_cluster_settings',
+      'kubeadm_node_settings',
+      'kubeadm_setting_changes',
+      'kube_manifest_objects',
+    ],
     ...['find', 'stat', 'ping', 'setup', 'package_facts', 'service_facts', 'k3s_log', 'wait_for_connection'],
   ]),
 }

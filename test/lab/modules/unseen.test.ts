@@ -112,6 +112,7 @@ const inaccessibleCases: readonly (readonly [module: string, args: object, place
   ['openssl_dhparam', { path: f }],
   ['htpasswd', { path: f, name: 'a', password: 'b' }],
   ['make', { chdir: `${inaccessibleDir}/d` }],
+  ['kube_manifest_objects', { path: f }],
   ['k3s_service_state', { ...k3sService, config_dir: inaccessibleDir }],
 ]
 
@@ -159,6 +160,8 @@ const exemptModules: Readonly<Record<string, string>> = {
   k8s_node: 'as k8s_manifest',
   k8s_wait: 'as k8s_manifest',
   k3s_user_kubeconfig: 'takes no path, and warns of a home that it cannot use',
+  kube_checkpoint: 'has no probe',
+  kube_data_objects: 'asks the cluster',
   kube_held_pods: 'asks the cluster',
   kube_volumes: 'asks the cluster',
   kubeadm_cluster_info: 'asks the cluster',

@@ -1,0 +1,98 @@
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { localController, runModule, shells } from '../../../support/cases.js'
+import { findModule } from '../../../support/library.js'
+import { localHost } from '../../../support/local-host.js'
+
+let dir: string
+beforeEach(() => {
+  dir = mkdtempSync(join(tmpdir(), 'tsplay-node-files-'))
+})
+afterEach(() => rmSync(dir, { recursive: true }))
+
+const at = (name: string) => join(dir, name)
+const read = (name: string) => readFileSync(at(name), 'utf8')
+
+const available = shells()
+afterAll(() => {
+  for (const shell of available) shell.close()
+})
+
+describe.each(available)('under $name', ({ argv, env }) => {
+  const run = async (module: string, args: object) =>
+    (
+      await runModule(
+        findModule(module)!,
+        args,
+        { host: localHost(argv, env), controller: localController(dir) },
+        true,
+      )
+    ).fields
+  const checkpoint = (args: object) => run('kube_checkpoint', { dir, part: 'node', ...args })
+  const save = (mark: string | null) => checkpoint({ mark, paths: ['a b', 'link', 'files', 'new'].map(at) })
+
+  it('kube_checkpoint restores files, modes, link targets and directories, and deletes new files', async () => {
+    writeFileSync(at('a b'), 'old', { mode: 0o600 })
+    writeFileSync(at('target'), 'old')
+    symlinkSync('target', at('link'))
+    mkdirSync(at('files'))
+    writeFileSync(at('files/one'), 'old')
+    await save('first')
+    for (const name of ['a b', 'link', 'files/one', 'files/two', 'new']) writeFileSync(at(name), 'bad')
+    expect(await checkpoint({ state: 'restored' })).toEqual({
+      mark: 'first',
+      paths: ['a b', 'link', 'files', 'new'].map(at),
+    })
+    expect([read('a b'), read('target'), read('files/one')]).toEqual(['old', 'old', 'old'])
+    expect([statSync(at('a b')).mode & 0o777, readlinkSync(at('link'))]).toEqual([0o600, 'target'])
+    expect([readdirSync(at('files')), existsSync(at('new'))]).toEqual([['one'], false])
+    expect((await checkpoint({ state: 'restored' })).paths).toEqual([])
+  })
+
+  it.each([
+    [null, 'old'],
+    ['first', 'old'],
+    ['second', 'later'],
+  ])('after a save with the mark %s, kube_checkpoint restores the %s file', async (mark, content) => {
+    writeFileSync(at('a b'), 'old')
+    await save('first')
+    writeFileSync(at('a b'), 'later')
+    await save(mark)
+    writeFileSync(at('a b'), 'bad')
+    await checkpoint({ state: 'restored' })
+    expect(read('a b')).toBe(content)
+  })
+
+  it('a save without paths deletes the checkpoint', async () => {
+    await save('first')
+    await checkpoint({ mark: null })
+    expect([readdirSync(dir), await checkpoint({ state: 'restored' })]).toEqual([
+      [],
+      { mark: null, paths: [] },
+    ])
+  })
+
+  it('kube_manifest_objects returns names, and no content', async () => {
+    writeFileSync(
+      at('m.yaml'),
+      'apiVersion: v1\nkind: Secret\nmetadata: { name: a }\nstringData: { key: hidden }\n---\n',
+    )
+    expect(await run('kube_manifest_objects', { path: at('m.yaml') })).toEqual({
+      lines: ['v1 Secret default/a'],
+    })
+    expect(await run('kube_manifest_objects', { path: at('none.yaml') })).toEqual({ lines: [] })
+  })
+})
