@@ -14,9 +14,6 @@
 
         - import_tasks: wait.yaml
       rescue:
-        - name: Keep the failure
-          set_fact: { kube_failure: <%= ansible_failed_result %>, kube_rollback: none }
-
         - import_role: { name: <%= kube_undo.role %>, tasks_from: <%= kube_undo.tasks %> }
 
     - include_tasks: discard.yaml

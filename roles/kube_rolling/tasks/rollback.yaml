@@ -1,7 +1,6 @@
-# For the tasks of kube_undo. Restores kube_checkpoint, runs the tasks of kube_resume, and sets kube_rollback.
-- name: Keep the failed state
-  set_fact: { kube_rollback: kept }
-  when: kube_saves && !cluster_rollback
+# For the tasks of kube_undo. Restores kube_checkpoint, runs the tasks of kube_resume, and sets kube_failure and kube_rollback.
+- name: Keep the failure
+  set_fact: { kube_failure: <%= ansible_failed_result %>, kube_rollback: "<%= kube_saves && !cluster_rollback ? 'kept' : 'none' %>" }
 
 - name: Restore the previous files
   kube_checkpoint: { dir: <%= kube_paths.config %>, part: <%= kube_checkpoint.part %>, state: restored }

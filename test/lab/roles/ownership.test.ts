@@ -40,6 +40,7 @@ const fingerprints = (names: readonly string[]) =>
 /** The options that make each playbook act on the host. */
 const optionsOf = (host: string): Record<string, string[]> => ({
   addons: [],
+  apply: [],
   backup: [],
   certificates: ['-e', 'rotate=true'],
   cluster: [],
