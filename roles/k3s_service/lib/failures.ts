@@ -153,6 +153,12 @@ export function explainFailure(lines: readonly string[]): Explanation {
   const fatal = errors.findLast((line) => /level=fatal|"level":"fatal"|Shutdown request received/.test(line))
   const cause = (fatal === undefined ? undefined : findKnownFailure([fatal])) ?? findKnownFailure(errors)
   const causes = errors.filter((line) => !isConsequence(line))
-  const shown = [...new Set((causes.length > 0 ? causes : errors).map(formatLogLine))]
-  return { cause: cause?.explanation ?? null, errors: shown.slice(-5) }
+  const shown = [...new Set((causes.length > 0 ? causes : errors).map(formatLogLine))].slice(-5)
+  // In a crash loop, the next start logs more errors after the decisive one.
+  const isEvidence = (line: string): boolean => cause !== undefined && new RegExp(cause.pattern).test(line)
+  const evidence = shown.some(isEvidence) ? undefined : causes.findLast(isEvidence)
+  return {
+    cause: cause?.explanation ?? null,
+    errors: evidence === undefined ? shown : [...shown.slice(-4), formatLogLine(evidence)],
+  }
 }

@@ -110,3 +110,9 @@ it('reports the cause of a server shutdown, not the errors that follow from it',
   ])
   expect(explainFailure([etcd]).errors).toEqual(['etcd error: setting up failed.: server is stopping'])
 })
+
+it('shows the decisive error of a crash loop, although the next start has logged others', () => {
+  const fatal = 'level=error msg="Shutdown request received: kubelet exited: unknown flag: --no-such-flag"'
+  const later = [1, 2, 3, 4, 5, 6].map((number) => `level=error msg="response ${number}: starting"`)
+  expect(explainFailure([fatal, ...later]).errors).toEqual([...later.slice(2), fatal])
+})
