@@ -74,6 +74,14 @@ function runBlocks(folder: string, blocks: readonly string[]): string {
   return ran.stdout
 }
 
+/** Runs `tsplay apply` on a terminal, and answers its question. */
+const answered = (block: string): string =>
+  block.replace(
+    /^tsplay apply [^#\n]*/gm,
+    (command) =>
+      `timeout 600 sh -c 'until grep -qs "Type yes" terminal; do sleep 0.2; done; echo yes' | script -qefc '${command}' terminal >/dev/null `,
+  )
+
 /** Returns the lines of `kubectl get nodes` for Ready nodes. */
 const readyNodes = (output: string) => output.match(/^(server|agent)-\d +Ready +\S+ +\S+ +v1\.34\.2\+k3s1$/gm)
 
@@ -107,7 +115,7 @@ it('the README commands work, from a checkout to kubectl get nodes', () => {
   // The README assumes that SSH access is already set up.
   copyFileSync(join(lab.dir, 'known_hosts'), join(home, '.ssh/known_hosts'))
   runBlocks(checkout, [install])
-  expect(readyNodes(runBlocks(join(home, 'readme'), quickStart))).toHaveLength(3)
+  expect(readyNodes(runBlocks(join(home, 'readme'), quickStart.map(answered)))).toHaveLength(3)
 }, 900_000)
 
 it("the README's inline commands work on the same cluster", () => {
