@@ -79,7 +79,7 @@ const answered = (block: string): string =>
   block.replace(
     /^tsplay apply [^#\n]*/gm,
     (command) =>
-      `timeout 600 sh -c 'until grep -qs "Type yes" terminal; do sleep 0.2; done; echo yes' | script -qefc '${command}' terminal >/dev/null `,
+      `timeout 600 sh -c 'until grep -qs "Type yes" terminal; do sleep 0.2; done; echo yes' | script -qefc 'stty cols 100 rows 40; ${command}' terminal >/dev/null `,
   )
 
 /** Returns the lines of `kubectl get nodes` for Ready nodes. */
