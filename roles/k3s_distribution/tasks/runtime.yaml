@@ -22,7 +22,7 @@
   when: facts.k3s.role !== null
   register: container_runtime_found
 
-- include_role: { name: k3s_service, tasks_from: save }
+- include_role: { name: k3s_cluster, tasks_from: save }
   vars: { k3s_next_files: <%= container_runtime_files %>, k3s_deletes_files: <%= container_runtime_obsolete_files.length > 0 %> }
   when: facts.k3s.role !== null && container_runtime_files.length + container_runtime_obsolete_files.length > 0 && !ansible_check_mode
 

@@ -259,6 +259,7 @@ const modulesWithoutQuery: Readonly<Record<string, string>> = {
   k3s_command: 'the same',
   kubeadm_leave: 'the same',
   kubeadm_step: 'the same',
+  kube_checkpoint: 'the same',
   tempfile: 'always makes another one',
   wait_for_connection: 'is what waits until there is an answer',
 }

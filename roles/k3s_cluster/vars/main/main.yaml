@@ -64,6 +64,7 @@ k3s_server_data_dir: <%= k3s_server_settings['data-dir'] ?? '/var/lib/rancher/k3
 k3s_config_dir: /etc/rancher/k3s
 # The directory that `k3s_files` are written to.
 k3s_files_dir: <%= k3s_config_dir %>/files
+k3s_layout: { config: <%= k3s_config_dir %>, data: <%= k3s_data_dir %>, units: <%= systemd_dir %>, unit: <%= k3s_unit %> }
 # Records the host's original settings, so that a reset can restore them.
 k3s_host_record: <%= k3s_config_dir %>/.tsplay-host
 k3s_binary_path: <%= k3s_bin_dir %>/k3s

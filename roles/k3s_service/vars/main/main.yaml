@@ -53,7 +53,6 @@ k3s_next_settings: >-
   <%= k3sNextSettings({ k3s_wanted_config: vars.k3s_config, k3s_registration, k3s_args, k3s_environment_given: k3s_environment, kube_own_facts }) %>
 k3s_restart: <%= vars.k3s_due.start === 'restart' || vars.k3s_state.outdated %>
 
-k3s_layout: { config: <%= k3s_config_dir %>, data: <%= k3s_data_dir %>, units: <%= systemd_dir %>, unit: <%= k3s_unit %> }
 k3s_loaded_lines: "<%= [vars.k3s_state.loaded_digest, vars.k3s_state.ready ? 'ready' : null] %>"
 
 # k3s keeps the cgroup drivers of its containerd and kubelet consistent, unless the user overrides one.
@@ -70,4 +69,4 @@ k3s_failure: >-
     k3s_unit, k3s_from_release, ansible_failed_result: vars.kube_failure, k3s_log_errors: vars.k3s_log_errors,
     k3s_rolled_back: vars.k3s_rolled_back, outcome: k3s_outcome
   }) %>
-k3s_outcome: <%= kubeRollbackLines(vars.kube_rollback, vars.k3s_due.change) %>
+k3s_outcome: <%= kubeRollbackLines(vars.kube_rollback, vars.k3s_due?.change ?? {}) %>

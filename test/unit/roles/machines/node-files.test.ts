@@ -13,6 +13,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { shellNames } from '../../../lab/modules/shells.js'
 import { localController, runModule, shells } from '../../../support/cases.js'
 import { findModule } from '../../../support/library.js'
 import { localHost } from '../../../support/local-host.js'
@@ -31,7 +32,8 @@ afterAll(() => {
   for (const shell of available) shell.close()
 })
 
-describe.each(available)('under $name', ({ argv, env }) => {
+describe.each(shellNames)('under %s', (shell) => {
+  const { argv, env } = available.find(({ name }) => name === shell)!
   const run = async (module: string, args: object) =>
     (
       await runModule(

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { k3sCheckpoint } from '../../../../roles/k3s_service/functions/checkpoint.js'
+import { k3sCheckpoint } from '../../../../roles/k3s_cluster/functions/checkpoint.js'
 import { kubeRollbackLines } from '../../../../roles/kube_rolling/functions/rollback.js'
 import type { Change } from '../../../../roles/kube_state/lib/request.js'
 import { kubeadmCheckpoint } from '../../../../roles/kubeadm_node/functions/checkpoint.js'

@@ -7,7 +7,7 @@
   when: k3s_deletes_files || k3sFilesDiffer(k3s_next_files, k3s_present_sums.stdout_lines)
   block:
     - name: Read the record of the loaded files
-      inspect: { script: '[ ! -e "$1" ] || cat "$1"', argv: [<%= k3s_loaded_file %>] }
+      inspect: { script: '[ ! -e "$1" ] || cat "$1"', argv: ['<%= k3s_config_dir %>/.tsplay-loaded'] }
       register: k3s_loaded_record
 
     - import_role: { name: kube_rolling, tasks_from: save }
