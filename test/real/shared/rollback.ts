@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { combine } from '../../../runner/expression/helpers/data.js'
+import { eventually } from '../canaries.js'
 import { type AnyCluster, isKubeadm } from './cluster.js'
 
 function badSettings(cluster: AnyCluster): Record<string, unknown>[] {
@@ -26,7 +27,8 @@ export async function badFlags(cluster: AnyCluster): Promise<void> {
     cluster.set(settings)
     assert.match(await cluster.expectFailure('cluster'), /unknown flag: --no-such-flag.*the node works again/)
     cluster.set(former)
-    await cluster.play('status', 'strict=true')
+    // A restarted kubelet reports its pods as not ready until it has probed them.
+    await eventually(() => cluster.play('status', 'strict=true'))
     assert.match(await cluster.play('cluster', '--check'), /No node joins, restarts or leaves/)
   }
   assert.deepEqual(await pids(), before)
