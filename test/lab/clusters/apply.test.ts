@@ -194,69 +194,72 @@ describe('nodes that left the inventory', () => {
   })
 })
 
-describe.runIf(isNightly)('pools and servers', () => {
-  const isDown = (name: string) =>
-    waitFor(async () => (await kubectl(`get node ${name}`)).includes('NotReady'), 60_000)
+if (isNightly)
+  describe('pools and servers', () => {
+    const isDown = (name: string) =>
+      waitFor(async () => (await kubectl(`get node ${name}`)).includes('NotReady'), 60_000)
 
-  it('a pool grows and shrinks without --prune', async () => {
-    setHosts(['server-1'], ['agent-1', 'agent-2'])
-    await apply()
-    vars.cluster_pool_sizes = { agent: 1 }
-    expect(await apply()).toContain('remove agent-2 from the cluster')
-    expect([await nodes(), await isInstalled('agent-2')]).toEqual([['agent-1', 'server-1'], false])
-    await expectEmptyPlan()
-    delete vars.cluster_pool_sizes
-  })
+    it('a pool grows and shrinks without --prune', async () => {
+      setHosts(['server-1'], ['agent-1', 'agent-2'])
+      await apply()
+      vars.cluster_pool_sizes = { agent: 1 }
+      expect(await apply()).toContain('remove agent-2 from the cluster')
+      expect([await nodes(), await isInstalled('agent-2')]).toEqual([['agent-1', 'server-1'], false])
+      await expectEmptyPlan()
+      delete vars.cluster_pool_sizes
+    })
 
-  it('a node with a volume needs consent', async () => {
-    const nodeAffinity = {
-      required: {
-        nodeSelectorTerms: [
-          { matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: ['agent-1'] }] },
-        ],
-      },
-    }
-    const volume = {
-      apiVersion: 'v1',
-      kind: 'PersistentVolume',
-      metadata: { name: 'data' },
-      spec: { local: { path: '/srv' }, nodeAffinity, persistentVolumeReclaimPolicy: 'Retain' },
-    }
-    await sh('server-1', `echo '${JSON.stringify(volume)}' | k3s kubectl apply -f -`)
-    setHosts(['server-1'], ['agent-2'])
-    expect(failures(await attempt(['--yes', '--prune']))).toContain('discard_volumes')
-    expect(await isInstalled('agent-2')).toBe(false)
-    await kubectl('delete pv data')
-  })
+    it('a node with a volume needs consent', async () => {
+      const nodeAffinity = {
+        required: {
+          nodeSelectorTerms: [
+            { matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: ['agent-1'] }] },
+          ],
+        },
+      }
+      const volume = {
+        apiVersion: 'v1',
+        kind: 'PersistentVolume',
+        metadata: { name: 'data' },
+        spec: { local: { path: '/srv' }, nodeAffinity, persistentVolumeReclaimPolicy: 'Retain' },
+      }
+      await sh('server-1', `echo '${JSON.stringify(volume)}' | k3s kubectl apply -f -`)
+      setHosts(['server-1'], ['agent-2'])
+      expect(failures(await attempt(['--yes', '--prune']))).toContain('discard_volumes')
+      expect(await isInstalled('agent-2')).toBe(false)
+      await kubectl('delete pv data')
+    })
 
-  it('an unreachable host is named, with the way to wipe it', async () => {
-    await sh('agent-1', 'systemctl stop ssh.socket ssh.service')
-    expect(await apply('--prune')).toMatch(
-      /join agent-2.*remove agent-1.*still runs k3s.*reset.yaml --limit agent-1/s,
-    )
-    expect(await nodes()).toContain('agent-2')
-    await lab.fresh('agent-1')
-  })
+    it('an unreachable host is named, with the way to wipe it', async () => {
+      await sh('agent-1', 'systemctl stop ssh.socket ssh.service')
+      expect(await apply('--prune')).toMatch(
+        /join agent-2.*remove agent-1.*still runs k3s.*reset.yaml --limit agent-1/s,
+      )
+      expect(await nodes()).toContain('agent-2')
+      await lab.fresh('agent-1')
+    })
 
-  it('a stopped server leaves before its successor joins, and is wiped', async () => {
-    setHosts(['server-1', 'server-2', 'server-3'], ['agent-2'])
-    await apply('--prune')
-    await sh('server-3', 'systemctl stop k3s')
-    await isDown('server-3')
-    setHosts(['server-1', 'server-2', 'agent-1'], ['agent-2'])
-    vars.k3s_disable = ['traefik']
-    expect(await apply('--prune')).toMatch(/remove server-3.*restart server-1.*join agent-1.*wipe server-3/s)
-    expect([await nodes(), await isInstalled('server-3')]).toEqual([
-      ['agent-1', 'agent-2', 'server-1', 'server-2'],
-      false,
-    ])
-    await expectEmptyPlan()
-  })
+    it('a stopped server leaves before its successor joins, and is wiped', async () => {
+      setHosts(['server-1', 'server-2', 'server-3'], ['agent-2'])
+      await apply('--prune')
+      await sh('server-3', 'systemctl stop k3s')
+      await isDown('server-3')
+      setHosts(['server-1', 'server-2', 'agent-1'], ['agent-2'])
+      vars.k3s_disable = ['traefik']
+      expect(await apply('--prune')).toMatch(
+        /remove server-3.*restart server-1.*join agent-1.*wipe server-3/s,
+      )
+      expect([await nodes(), await isInstalled('server-3')]).toEqual([
+        ['agent-1', 'agent-2', 'server-1', 'server-2'],
+        false,
+      ])
+      await expectEmptyPlan()
+    })
 
-  it('the first server is replaced', async () => {
-    setHosts(['server-2', 'agent-1', 'server-3'], ['agent-2'])
-    expect(await apply('--prune')).toMatch(/join server-3.*remove server-1.*wipe server-1/s)
-    expect(await isInstalled('server-1')).toBe(false)
-    await expectEmptyPlan()
+    it('the first server is replaced', async () => {
+      setHosts(['server-2', 'agent-1', 'server-3'], ['agent-2'])
+      expect(await apply('--prune')).toMatch(/join server-3.*remove server-1.*wipe server-1/s)
+      expect(await isInstalled('server-1')).toBe(false)
+      await expectEmptyPlan()
+    })
   })
-})

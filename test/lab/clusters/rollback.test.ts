@@ -63,23 +63,23 @@ it('a server that rejects its settings gets its files back, registries included'
   expect(await pidOf('server-1')).toBe(server)
 })
 
-it.runIf(isNightly)('the run after a killed one rolls back', async () => {
-  const controller = new AbortController()
-  await playWatched(inventoryWith(bad), 'cluster', [], {
-    abort: controller.signal,
-    stop: controller.signal,
-    onEvent: (event) =>
-      event.type === 'task_started' &&
-      event.task.name === 'Read the errors from the k3s log' &&
-      controller.abort(),
+if (isNightly)
+  it('the run after a killed one rolls back', async () => {
+    const controller = new AbortController()
+    await playWatched(inventoryWith(bad), 'cluster', [], {
+      abort: controller.signal,
+      stop: controller.signal,
+      onEvent: (event) =>
+        event.type === 'task_started' &&
+        event.task.name === 'Read the errors from the k3s log' &&
+        controller.abort(),
+    })
+    expect(await files()).not.toBe(before)
+    expect(failures(await play(inventoryWith(bad), 'cluster'))).toContain('the node works again')
   })
-  expect(await files()).not.toBe(before)
-  expect(failures(await play(inventoryWith(bad), 'cluster'))).toContain('the node works again')
-})
 
-it.runIf(isNightly)(
-  'cluster_rollback=false keeps the failed state, which a corrected inventory repairs',
-  async () => {
+if (isNightly)
+  it('cluster_rollback=false keeps the failed state, which a corrected inventory repairs', async () => {
     const played = await play(
       inventoryWith({ ...bad, k3s_files: {} }),
       'cluster',
@@ -89,5 +89,4 @@ it.runIf(isNightly)(
     expect(failures(played)).toContain('The failed state was kept')
     expect(await sh('server-1', 'cat /etc/systemd/system/k3s.service')).toContain('--no-such-flag')
     expect(failures(await play(inventoryWith(), 'cluster'))).toBe('')
-  },
-)
+  })
