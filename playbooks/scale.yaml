@@ -121,12 +121,15 @@
 - import_playbook: parts/<%= kube_distribution %>/scale-join.yaml
 
 # Includes existing nodes, because an interrupted run may have joined them without setting their labels.
-- name: Set the reserved node labels
+- name: Set the reserved node labels, and check the pod network
   hosts: <%= kube_future_nodes %>
   become: true
   gather_facts: false
   tasks:
     - import_role: { name: kube_scale, tasks_from: labels }
+
+    - include_role: { name: kube_network_check }
+      when: kube_checks_network
 
 - name: Show the result
   hosts: <%= kube_hosts %>

@@ -14,6 +14,7 @@ npm run test:vm -- kubeadm nested || status=1
 if [ -n "${TSPLAY_REAL_K3S:-}" ]; then
   npm run test:real -- --k3s "$TSPLAY_REAL_K3S" || status=1
   npm run test:vm -- --k3s "$TSPLAY_REAL_K3S" k3s || status=1
+  npm run test:network -- --k3s "$TSPLAY_REAL_K3S" || status=1
   for scenario in docker conformance; do
     npm run test:machines -- --k3s "$TSPLAY_REAL_K3S" "$scenario" || status=1
   done

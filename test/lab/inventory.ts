@@ -58,6 +58,8 @@ export const renderInventory = (dir: string, state: LabState, cgroupV1 = hasCgro
     ...Object.entries(state.kubeadm ? kubeadmVariables(state) : k3sVars),
     ['cluster_context', 'tsplay-lab'],
     ...timeoutFactor(state),
+    // The stand-in has no pod network.
+    ...(state.k3s || state.kubeadm ? [] : [['cluster_network_check', false] as [string, unknown]]),
     ...(state.k3s && cgroupV1 ? KUBELET_ON_V1 : []),
   ]
   const text = [

@@ -4,7 +4,7 @@ import { LabError } from './errors.js'
 import { withLock } from './lock.js'
 import { labNames, MACHINE_DIR } from './paths.js'
 import { run, runOrThrow } from './run.js'
-import { type LabState, writeAtomically, writeState } from './state.js'
+import { type LabState, readState, writeAtomically, writeState } from './state.js'
 import { chooseSubnet, takenRanges } from './subnet.js'
 import { raiseSysctls, restoreSysctls } from './sysctl.js'
 
@@ -88,28 +88,25 @@ export const networkUp = async (dir: string, state: LabState): Promise<void> => 
   }
 }
 
+/** Adds a rule for the packets from the lab's bridge, until the lab is taken down. Returns a function that removes it. */
+export const filterTraffic = async (
+  dir: string,
+  state: LabState,
+  ...words: string[]
+): Promise<() => Promise<void>> => {
+  const rule = ['-i', state.bridge, '-m', 'comment', '--comment', `tsplay-lab ${state.bridge}`, ...words]
+  const filtered = { ...state, rules: [...state.rules, { table: 'filter', chain: 'FORWARD', rule }] }
+  writeState(dir, filtered)
+  await networkUp(dir, filtered)
+  return async () => {
+    await removeRule('filter', 'FORWARD', rule)
+    writeState(dir, { ...readState(dir)!, rules: state.rules })
+  }
+}
+
 /** Restricts the hosts to reaching each other and the controller, until the lab is taken down. */
 export const isolateNetwork = async (dir: string, state: LabState): Promise<void> => {
-  const { bridge } = state
-  const rule = [
-    '-i',
-    bridge,
-    '!',
-    '-o',
-    bridge,
-    '-m',
-    'comment',
-    '--comment',
-    `tsplay-lab ${bridge}`,
-    '-j',
-    'REJECT',
-  ]
-  const isolated = {
-    ...state,
-    rules: [...rulesOf(bridge, state.subnet), { table: 'filter', chain: 'FORWARD', rule }],
-  }
-  writeState(dir, isolated)
-  await networkUp(dir, isolated)
+  await filterTraffic(dir, state, '!', '-o', state.bridge, '-j', 'REJECT')
 }
 
 /** Returns the name of a host's interface on the controller. The prefix is the one that systemd-nspawn uses. */

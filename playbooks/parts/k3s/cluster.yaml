@@ -67,5 +67,8 @@
     - include_role: { name: k3s_cluster, tasks_from: network-plugin }
       when: k3s_server_settings['flannel-backend'] === 'none' && !ansible_check_mode
 
+    - include_role: { name: kube_network_check }
+      when: kube_checks_network
+
     - include_role: { name: kube_plan, tasks_from: access }
       when: k3s_is_first_server && facts.k3s.role === null && !ansible_check_mode

@@ -17,5 +17,8 @@
     - include_role: { name: kube_kubeconfig }
       when: inventory_hostname === kubeadm_api_host && (vars.kubeconfig ?? null) !== null
 
+    - include_role: { name: kube_network_check }
+      when: kube_checks_network
+
     - include_role: { name: kube_plan, tasks_from: access }
       when: kubeadm_plan.init.includes(inventory_hostname) && !ansible_check_mode

@@ -79,8 +79,11 @@ export const kubeContainerdConfig = pure(
     containerd_cni_conf_dir: string
     cgroup_pause_image: string
     cgroup_registries?: Registries
+    /** The output of `containerd --version`. */
+    cgroup_containerd_version?: string
   }) =>
     configureContainerd(input.cgroup_containerd_now, {
+      version: / v?(\d+\.\d+\.\d+)/.exec(input.cgroup_containerd_version ?? '')?.[1],
       driver: input.kube_cgroup_driver,
       binDir: input.containerd_cni_bin_dir,
       confDir: input.containerd_cni_conf_dir,

@@ -1,4 +1,4 @@
-import { isTomlTable, parseToml, type TomlTable, type TomlValue, tomlValue } from 'tsplay/kit'
+import { isTomlTable, parseToml, type TomlTable, type TomlValue, tomlValue, versionCompare } from 'tsplay/kit'
 import { isSameData, lineBreakOf, openTable, removeItems, setValue, valueAt } from './toml-edit.js'
 
 export interface ContainerdSettings {
@@ -8,6 +8,8 @@ export interface ContainerdSettings {
   readonly confDir: string
   /** The sandbox image. An empty string keeps containerd's current image. */
   readonly pauseImage: string
+  /** The version of containerd, if it is known. */
+  readonly version?: string | undefined
   /** The registry settings. If undefined, the existing ones are kept. */
   readonly registries?: Registries | undefined
 }
@@ -62,9 +64,20 @@ function criTables(data: TomlTable) {
     : { runtime: "plugins.'io.containerd.cri.v1.runtime'", images: "plugins.'io.containerd.cri.v1.images'" }
 }
 
+/**
+ * containerd 2.1 has added `bin_dirs`, and 2.4 ignores `bin_dir`, except in a file of version 2. The releases between them
+ * refuse a file with both. A working `bin_dir` stays, because a change restarts containerd.
+ */
+function pluginDirSettings(data: TomlTable, cni: string, binDir: string, version: string): Setting[] {
+  const hasSingle = Boolean(valueAt(data, `${cni}.bin_dir`))
+  const needsList = data.version !== 2n && versionCompare(version, hasSingle ? '2.4.0' : '2.1.0') >= 0
+  if (!needsList && valueAt(data, `${cni}.bin_dirs`) === undefined) return [[cni, 'bin_dir', binDir]]
+  return [[cni, 'bin_dirs', [binDir]], ...(needsList && hasSingle ? [[cni, 'bin_dir', ''] as const] : [])]
+}
+
 function settingsFor(
   data: TomlTable,
-  { driver, binDir, confDir, pauseImage }: ContainerdSettings,
+  { driver, binDir, confDir, pauseImage, version = '0' }: ContainerdSettings,
 ): Setting[] {
   const { runtime, images } = criTables(data)
   const runc = `${runtime}.containerd.runtimes.runc`
@@ -76,7 +89,7 @@ function settingsFor(
   return [
     [runc, 'runtime_type', valueAt(data, `${runc}.runtime_type`) ?? 'io.containerd.runc.v2'],
     [`${runc}.options`, 'SystemdCgroup', driver === 'systemd'],
-    valueAt(data, `${cni}.bin_dirs`) === undefined ? [cni, 'bin_dir', binDir] : [cni, 'bin_dirs', [binDir]],
+    ...pluginDirSettings(data, cni, binDir, version),
     [cni, 'conf_dir', confDir],
     ...(pauseImage === '' ? [] : [image]),
   ]

@@ -11,6 +11,11 @@
     fail_msg: "/etc/containerd/config.toml is not a readable file in UTF-8: correct it, or move it away"
     quiet: true
 
+- name: Read the version of containerd
+  inspect: { script: 'PATH=$PATH:/usr/local/bin:/usr/sbin; containerd --version 2>/dev/null; exit 0' }
+  when: /^\s*version\s*=\s*[3-9]/m.test(cgroup_containerd_now)
+  register: cgroup_containerd_program
+
 # This comes before any node is drained or stopped.
 - name: Let containerd validate its new configuration
   shell:

@@ -4,6 +4,8 @@
     fail_msg: >-
       the kernel has no memory controller (cgroup v<%= facts.cgroup.version %>), so <%= kube_distribution %> would not
       start; on a Raspberry Pi, add cgroup_memory=1 cgroup_enable=memory to cmdline.txt and reboot
+  # In check mode, node_prep has not rebooted a new Raspberry Pi.
+  when: "!(ansible_check_mode && vars.node_prep_boot_probe?.rc === 0)"
 
 - include_tasks: refuse.yaml
   when: vars.cgroup_look === undefined

@@ -37,7 +37,7 @@ cgroup_containerd_now: <%= vars.cgroup_containerd_file?.text ?? '' %>
 cgroup_containerd_wanted: >-
   <%= kubeContainerdConfig({
     cgroup_containerd_now, kube_cgroup_driver, containerd_cni_bin_dir, containerd_cni_conf_dir, cgroup_pause_image,
-    cgroup_registries: vars.cgroup_registries
+    cgroup_registries: vars.cgroup_registries, cgroup_containerd_version: vars.cgroup_containerd_program?.stdout
   }) %>
 
 cgroup_crio_path: /etc/crio/crio.conf.d/99-tsplay-<%= kube_distribution %>.conf

@@ -11,6 +11,7 @@ import type {
   Text,
 } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { compact, maxSingleSources } from '../lib/blocks.js'
+import { dropInPath, nftablesDropIn } from '../lib/service.js'
 import { addressesOf, type GivenPeer, readPeer } from '../lib/sources.js'
 import { type SshAccess, sshAccess } from '../lib/ssh.js'
 import { type UfwRule, ufwAdmits } from '../lib/ufw.js'
@@ -139,6 +140,13 @@ export const kubeOutdatedRules = pure(
       .map(({ comment }) => comment)
       .filter((comment) => !plan.nftables.close.some((wanted) => wanted.comment === comment)),
 )
+
+/** Returns the arguments of `copy` for the drop-in of the service nftables. */
+export const kubeNftablesDropIn = pure((unit: string, script: string, programs: string) => ({
+  content: nftablesDropIn(unit, (action) => `/bin/sh ${script} ${action} ${JSON.stringify(programs)}`),
+  dest: dropInPath,
+  mode: '0644',
+}))
 
 export const kubeSshAccess = pure(sshAccess)
 

@@ -1,4 +1,4 @@
-import { ipVersion } from 'tsplay/kit'
+import { cidrContains, ipVersion, isCidr } from 'tsplay/kit'
 import { type FirewallLine, vrrp } from './open-ports.js'
 import type { AllowedSource } from './sources.js'
 import { rangesWithout } from './ssh.js'
@@ -85,6 +85,30 @@ export function allowedByFirewalld(output: string): readonly AllowedSource[] {
     const [, from, port] = /source address="([^"]*)" port port="([^"]*)"/.exec(rule) ?? []
     return from === undefined || port === undefined ? [] : [{ from, ports: [port] }]
   })
+}
+
+const podZone = 'tsplay-pods'
+
+/**
+ * Returns the sources of tsplay's zone, and whether firewalld must reload for them. firewalld 2 applies no policy between
+ * interfaces without a zone, such as cni0 and flannel.1, unless their addresses have one. A source can have only one zone.
+ * @param output the output of `firewall-cmd --list-all-zones`
+ */
+export function podZoneOf(
+  networks: readonly string[],
+  output: string,
+): { sources: string[]; reloads: boolean } {
+  const zones = output.split(/^(?=\S)/m).map((part) => ({
+    isOurs: part.split(/\s/)[0] === podZone,
+    sources: (/^ +sources:(.*)$/m.exec(part)?.[1] ?? '').split(' ').filter(Boolean),
+  }))
+  const taken = zones.flatMap(({ isOurs, sources }) => (isOurs ? [] : sources)).filter(isCidr)
+  const isVersion2 = /^ +ingress-priority:/m.test(output)
+  const sources = isVersion2
+    ? networks.filter((cidr) => !taken.some((other) => cidrContains(other, cidr)))
+    : []
+  const running = zones.find(({ isOurs }) => isOurs)?.sources ?? []
+  return { sources, reloads: String([...sources].sort()) !== String(running.sort()) }
 }
 
 /** Returns the changes for the running firewalld: `reload` for a new policy, or `POLICY add|remove RULE`. */

@@ -1,7 +1,7 @@
 import { defineControl, z } from 'tsplay'
 import { bool, ipVersion, isCidr, port, text } from 'tsplay/kit'
 import { portsArgument, portsText } from 'tsplay/roles/kube_cluster/lib/ports.js'
-import { allowedByFirewalld, firewalldChanges, richRules } from '../lib/firewalld.js'
+import { allowedByFirewalld, firewalldChanges, podZoneOf, richRules } from '../lib/firewalld.js'
 import { allowedByNftables, closingRules, openingRules } from '../lib/nftables.js'
 import { type FirewallRequest, firewallTable } from '../lib/open-ports.js'
 import { readPeer } from '../lib/sources.js'
@@ -75,6 +75,7 @@ const args = z.strictObject({
     .optional()
     .describe('The rules of ufw, as module `ufw` reports them.'),
   firewalld: text.optional().describe('The output of `firewall-cmd --list-all-policies`.'),
+  firewalld_zones: text.default('').describe('The output of `firewall-cmd --list-all-zones`.'),
   nftables: z
     .array(z.looseObject({ comment: text, rule: text }))
     .optional()
@@ -101,6 +102,7 @@ export const kubeFirewallPlanModule = defineControl({
     ufw_version: version,
     ufw,
     firewalld,
+    firewalld_zones: zones,
     nftables,
   }) {
     const allowed = [
@@ -119,7 +121,9 @@ export const kubeFirewallPlanModule = defineControl({
     if (ufw !== undefined) fields.ufw = ufwChanges(table, networks, ufw, ufwOptions)
     if (firewalld !== undefined) {
       const policies = richRules(table, networks, sshPorts)
-      fields.firewalld = { policies, changes: firewalldChanges(policies, firewalld) }
+      const zone = podZoneOf(networks, zones)
+      const changes = [...firewalldChanges(policies, firewalld), ...(zone.reloads ? ['reload'] : [])]
+      fields.firewalld = { policies, changes, zone_sources: zone.sources }
     }
     if (nftables !== undefined)
       fields.nftables = {

@@ -43,3 +43,8 @@
 
 - include_tasks: nftables.yaml
   when: firewall_kinds.includes('nftables')
+
+# The role kube_network_check reads this.
+- name: Record the change of the firewall
+  set_fact: { firewall_changed: true }
+  when: firewall_to_enable !== null || firewall_updates.some(name => vars[name]?.changed)

@@ -1,8 +1,9 @@
 - include_tasks: enable.yaml
   when: firewall_to_enable === 'firewalld'
 
-- name: Read the firewalld policies
-  command: firewall-cmd --list-all-policies
+- name: Read the firewalld policies and zones
+  command: firewall-cmd --list-all-<%= item %>
+  loop: [policies, zones]
   check_mode: false
   changed_when: false
   failed_when: firewall_policies.rc !== 0 && !(ansible_check_mode && firewall_to_enable === 'firewalld')
@@ -13,7 +14,8 @@
     cluster: <%= firewall_cluster %>
     comment: <%= firewall_comment %>
     ssh_ports: <%= firewall_ssh.ports %>
-    firewalld: <%= firewall_policies.stdout %>
+    firewalld: <%= firewall_policies.results[0].stdout %>
+    firewalld_zones: <%= firewall_policies.results[1].stdout %>
   register: firewall_plan
 
 # These separate policies apply before all zones and only accept traffic, so the zones need no changes.
@@ -22,7 +24,12 @@
   loop: <%= Object.keys(firewall_plan.firewalld.policies) %>
   vars: { firewall_policy: <%= item %> }
 
-# A new policy needs a reload. Later changes are applied rule by rule, which does not disturb open connections.
+- name: Put the networks of the cluster into a zone
+  template: { src: zone.xml.ejs, dest: /etc/firewalld/zones/tsplay-pods.xml, mode: '0644' }
+  when: firewall_plan.firewalld.zone_sources.length > 0 || firewall_policies.results[1].stdout.includes('tsplay-pods')
+
+# A new policy or zone needs a reload. Later changes are applied rule by rule, which does not disturb open connections.
 - name: Apply the policies to the running firewalld
   script: firewalld.sh <%= firewall_plan.firewalld.changes.map(word => quote(word)).join(' ') %>
   when: firewall_plan.firewalld.changes.length > 0
+  register: firewall_firewalld_update

@@ -44,3 +44,7 @@
 - name: Allow cluster traffic in other tables
   script: nftables.sh set <%= firewall_open_arguments %>
   when: firewall_blocked.stdout.trim() !== ''
+  register: firewall_opened
+
+- include_tasks: nftables-service.yaml
+  when: facts.init === 'systemd'

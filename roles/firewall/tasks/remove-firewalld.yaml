@@ -1,6 +1,6 @@
-- name: Delete the firewalld policies
-  file: { path: '/etc/firewalld/policies/<%= item %>', state: absent }
-  loop: [tsplay-k3s.xml, tsplay-k3s.xml.old, tsplay-k3s-fwd.xml, tsplay-k3s-fwd.xml.old]
+- name: Delete the firewalld policies and the zone
+  file: { path: '/etc/firewalld/<%= item %>', state: absent }
+  loop: <%= ['policies/tsplay-k3s', 'policies/tsplay-k3s-fwd', 'zones/tsplay-pods'].flatMap(name => [name + '.xml', name + '.xml.old']) %>
   register: firewall_deleted
 
 - name: Reload firewalld

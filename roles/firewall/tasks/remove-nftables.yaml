@@ -8,6 +8,15 @@
   script: nftables.sh remove <%= firewall_open_arguments %>
   when: firewall_files.results[0].stat.exists
 
+- name: Delete the drop-in of the service nftables
+  file: { path: <%= item %>, state: absent }
+  loop: ['<%= firewall_drop_in_dir %>/zz-tsplay-k3s.conf', <%= firewall_keep_script %>]
+  register: firewall_drop_in
+
+- name: Unload the drop-in
+  systemd: { daemon_reload: true }
+  when: firewall_drop_in.changed
+
 - name: Remove the table of this role
   shell: |
     printf 'table inet %s\ndelete table inet %s\n' <%= quote(firewall_nft_table) %> <%= quote(firewall_nft_table) %> | nft -f - && rm -f <%= quote(firewall_nft_file) %>

@@ -37,6 +37,7 @@
 - name: Update the ufw rules
   script: ufw.sh <%= [firewall_comment, ...firewall_plan.ufw].map(word => quote(word)).join(' ') %>
   when: firewall_plan.ufw.length > 0
+  register: firewall_ufw_update
 
 - include_tasks: enable.yaml
   when: firewall_to_enable === 'ufw'

@@ -8,6 +8,10 @@ firewall_nft_file: /etc/nftables.d/tsplay-k3s.nft
 firewall_open_file: /etc/nftables.d/tsplay-open.nft
 # Its name sorts before that of firewall_open_file, whose jumps must come first in their chains.
 firewall_ssh_file: /etc/nftables.d/tsplay-access.nft
+firewall_keep_script: /etc/nftables.d/tsplay-keep.sh
+firewall_drop_in_dir: /etc/systemd/system/nftables.service.d
+# The iptables that a distribution bundles.
+firewall_programs: <%= kube_data_dir %>/data/current/bin/aux
 
 # firewall_to_enable is the firewall to enable; firewall_kinds lists the firewalls to configure.
 firewall_active: <%= ['ufw', 'firewalld', 'nftables'].filter(kind => facts.firewall[kind] === 'active') %>
@@ -59,3 +63,6 @@ firewall_cluster:
 # Arguments of nftables.sh.
 firewall_open_arguments: >-
   <%= [firewall_comment, firewall_open_file, (vars.firewall_plan?.nftables?.open ?? []).join('\n')].map(word => quote(word)).join(' ') %>
+
+# The results of the tasks that change rules.
+firewall_updates: [firewall_ufw_update, firewall_firewalld_update, firewall_nft, firewall_opened]

@@ -9,6 +9,7 @@ k3s_airgap_root: <%= kubeInventoryPath(airgap_dir ?? '.', playbook_dir, vars.inv
 # The release to look for in airgap_dir. With null, the only release there is used.
 k3s_release_asked: <%= k3s_release %>
 k3s_images: <%= vars.k3s_airgap_files?.images ?? [] %>
+k3s_image_archive: <%= k3s_images.find(path => basename(path).startsWith('k3s-airgap-images')) ?? null %>
 # The arguments of copies.sh.
 k3s_copies_args: >-
   <%= [k3s_data_dir + '/agent/.tsplay-copies', vars.k3s_airgap_files.stamp, ...k3s_release_copies.map(file => file.dest)] %>

@@ -1,4 +1,5 @@
 import { ipVersion } from 'tsplay/kit'
+import { virtualInterface } from 'tsplay/roles/kube_cluster/lib/interfaces.js'
 
 /** A host's network, as reported by its facts. */
 export interface HostNetwork {
@@ -133,9 +134,6 @@ function settingsFor(
   if (found.includes(undefined)) return null
   return { nodeIp: found.join(','), flannelIface: flannel ? name : null }
 }
-
-/** Matches interfaces created by k3s, container runtimes and pod networks. */
-const virtualInterface = /^(cni|flannel|veth|cali|vxlan|kube-|tunl|cilium|lxc|docker|br-|virbr)/
 
 function describeConflict(
   network: HostNetwork,

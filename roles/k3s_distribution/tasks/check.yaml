@@ -5,6 +5,9 @@
 
 - include_role: { name: k3s_cluster, tasks_from: check-runtime }
 
+- include_role: { name: k3s_binary, tasks_from: pause-image }
+  when: (vars.airgap_dir ?? null) !== null && ['containerd', 'crio'].includes(container_runtime)
+
 # Runs once, on the controller. If the download server is unreachable from there, a missing release fails later, at download.
 - name: Check that the release exists
   uri:
@@ -45,5 +48,5 @@
     installer_variables: <%= Object.keys(extra_install_envs) %>
     check_config: <%= k3s_config_checked.stdout ?? '' %>
     runtime_problems: <%= k3s_runtime_check.problems %>
-    network_problem: <%= vars.k3s_node_network?.problem ?? null %>
+    network_problem: "<%= kube_found_addresses[inventory_hostname]?.problem ? null : vars.k3s_node_network?.problem ?? null %>"
   register: kube_check

@@ -13,7 +13,8 @@ cluster_facts_timeout: <%= 30 * cluster_timeout_factor %>
 cluster_package_lock_timeout: <%= 600 * cluster_timeout_factor %>
 cluster_api_timeout: <%= 60 * cluster_timeout_factor %>
 
-cluster_node_ip: null
+cluster_node_ip: <%= kube_found_addresses[inventory_hostname]?.node_ip ?? null %>
+cluster_node_network: null
 cluster_node_labels: {}
 cluster_node_taints: null
 cluster_zone_label: topology.kubernetes.io/zone
@@ -27,6 +28,9 @@ cluster_drain: {}
 cluster_before_node: null
 cluster_after_node: null
 cluster_rollback: true
+cluster_network_check: true
 
 # Internal: apply.yaml sets this. It removes what left the inventory.
 kube_applies: false
+# Internal: the role kube_address sets this.
+kube_found_addresses: {}

@@ -4,6 +4,9 @@ import type { Taint } from './types.js'
 /** The label that marks a node that tsplay has cordoned. Its value is the reason. */
 export const cordonLabel = 'tsplay.dev/cordoned'
 
+/** Marks a node whose pod network has not passed its check yet. */
+export const uncheckedLabel = 'tsplay.dev/unchecked'
+
 /** Kubernetes sets these taints itself, to report conditions. */
 const isCondition = ({ key }: Taint): boolean => /^node(\.cloudprovider)?\.kubernetes\.io\//.test(key)
 

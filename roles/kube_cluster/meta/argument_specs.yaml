@@ -16,7 +16,8 @@ argument_specs:
       cluster_api_timeout: { type: int, default: 60, description: 'How long to repeat a request that the API cannot serve yet, as after a restart, in seconds.' }
       container_runtime: { type: str, choices: [k3s, docker, containerd, crio], description: 'The container runtime. Default is the containerd of k3s, or docker if the configuration of k3s has `docker`; containerd with kubeadm.' }
       cgroup_driver: { type: str, default: auto, choices: [auto, systemd, cgroupfs], description: 'The cgroup driver of kubelet and container runtime. auto: the one in kubelet-arg, else systemd on hosts with systemd.' }
-      cluster_node_ip: { type: str, description: 'The address of this node for the other nodes. Default: ansible_host, if it is an address of the host; otherwise the address of the default route.' }
+      cluster_node_ip: { type: str, description: 'The address of this node for the other nodes. Default: ansible_host, if it is an address of the host; otherwise one that tsplay chooses and shows.' }
+      cluster_node_network: { type: str, description: 'The network for all traffic between nodes, such as 10.0.0.0/24. Each new node uses its address there. Two, separated by a comma, for dual stack.' }
       cluster_node_labels: { type: dict, default: {}, description: 'Labels of the node; null removes one. Other labels stay.' }
       cluster_node_taints: { type: list, elements: str, description: 'The taints of the node, such as key=value:NoSchedule. With this list, cluster.yaml removes all others; tsplay apply removes only those that tsplay has set.' }
       cluster_zone_label: { type: str, default: topology.kubernetes.io/zone, description: 'The label with the zone of a node. Nodes of two zones are never restarted at once.' }
@@ -29,3 +30,4 @@ argument_specs:
       cluster_before_node: { type: path, description: 'Task file to run on a node before it is restarted, upgraded, rebooted or removed. Relative paths start in the directory of the inventory.' }
       cluster_after_node: { type: path, description: 'Task file to run on a node once it is Ready again, or has left the cluster.' }
       cluster_rollback: { type: bool, default: true, description: 'Whether a node gets its previous files back if it does not work with new settings. false keeps the failed state, for debugging.' }
+      cluster_network_check: { type: bool, default: true, description: 'Whether a run that joins nodes or changes their firewall checks the traffic to pods across nodes.' }

@@ -3,3 +3,6 @@
 
 - import_tasks: read.yaml
   vars: { kube_is_first_survey: true }
+
+- include_role: { name: kube_address }
+  when: kubeHasOpenAddresses(kube_nodes, hostvars)

@@ -10,6 +10,7 @@ export const kubeadm = defineFacts({
 for program in curl iptables crictl; do has "$program" || echo "$program"; done
 [ -x /opt/cni/bin/bridge ] || [ -x /usr/lib/cni/bridge ] || [ -x /usr/libexec/cni/bridge ] || echo cni
 [ -S /run/cri-dockerd.sock ] || echo cri-dockerd
+say kubeadm_cni; ls /etc/cni/net.d 2>/dev/null
 say kubeadm_containerd; ! has containerd || containerd --version
 if [ -e /etc/kubernetes/kubelet.conf ] && ! grep -qs '^role ' /etc/kubernetes/tsplay/state; then
   say kubeadm_files
@@ -58,6 +59,7 @@ fi`,
       edited: all('kubeadm_edited'),
       staged: all('kubeadm_staged'),
       missing: all('kubeadm_missing'),
+      cni_files: all('kubeadm_cni').filter((name) => /\.(conf|conflist|json)$/.test(name)),
       containerd: / v?(\d+\.\d+\.\d+)/.exec(first('kubeadm_containerd') ?? '')?.[1] ?? null,
     }
   },

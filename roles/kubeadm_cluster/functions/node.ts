@@ -28,6 +28,16 @@ export const kubeadmJoinedName = pure(
     JSON.parse(facts?.kubeadm?.state.fixed ?? '{}').kubeadm_hostname ?? null,
 )
 
+/** Returns `kube_own_network`, from the record of the join, or from the files of a node that another tool has set up. */
+export const kubeadmOwnNetwork = pure(({ state, found }: HostFacts['kubeadm']) => {
+  const fixed = JSON.parse(state.fixed ?? '{}')
+  const endpoint: string | undefined = fixed.api_endpoint ?? found?.endpoint
+  const address: Text = fixed.k3s_node_ip ?? found?.advertise ?? null
+  const installed =
+    endpoint === undefined ? null : { address, endpoints: [endpoint.replace(/^\[|\]?:\d+$/g, '')] }
+  return { given: { address: null, card: null }, installed, vpn: false }
+})
+
 /** Returns the node's address: the inventory address if it is local, else the default route's address. Skips `api_vip`. */
 export const kubeadmDefaultAddress = pure(
   (input: {

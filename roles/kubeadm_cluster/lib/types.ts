@@ -48,6 +48,8 @@ export interface KubeadmFacts extends Installed {
   /** The files in /opt/tsplay-kubeadm, as RELEASE/NAME. */
   readonly staged: readonly string[]
   readonly missing: readonly string[]
+  /** The CNI configurations in /etc/cni/net.d. */
+  readonly cni_files: readonly string[]
   /** The installed containerd version. */
   readonly containerd: Text
 }

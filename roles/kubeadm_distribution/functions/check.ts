@@ -1,6 +1,7 @@
 import { pure } from 'tsplay'
 import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import type { Hosts, Removal, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { cniFindings } from 'tsplay/roles/kubeadm_cluster/lib/cni.js'
 import type { HostFacts } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
 import { containerdProblem, containerdWarning } from '../lib/containerd.js'
 
@@ -25,6 +26,7 @@ export const kubeadmHostCheck = pure(
     kubeadm_download_environment: Settings
     extra_service_envs?: readonly string[]
     kubeadm_install: string
+    kubeadm_pod_network?: string
     kubeadm_kubelet_config: Settings
     kubeadm_ignore_preflight_errors?: readonly string[]
     kubeadm_servers: Hosts
@@ -44,8 +46,11 @@ export const kubeadmHostCheck = pure(
       facts.kubeadm.state.adopted !== undefined ||
       input.node_prep_swap_off === true ||
       input.kubeadm_kubelet_config.failSwapOn === false
+    const { cni_files: cniFiles = [], state } = facts.kubeadm
+    const cni = cniFindings(cniFiles, input.kubeadm_pod_network ?? 'none', state.joined !== undefined)
     const problems = [
       versionProblem,
+      cni.problem,
       cgroupProblem(facts, release, input.kubeadm_ignore_preflight_errors ?? []),
       runtime === 'crio' &&
         ![undefined, input.kube_cgroup_driver].includes(facts.kubeadm.state.driver) &&
@@ -75,6 +80,7 @@ export const kubeadmHostCheck = pure(
     ]
     const isUnmanaged = facts.kubeadm.state.adopted !== undefined
     const warnings = [
+      cni.warning,
       lacksFailover &&
         'all nodes reach the API through this server alone, and that cannot change later: set api_vip or api_endpoint',
       containerd &&

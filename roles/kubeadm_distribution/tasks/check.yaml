@@ -9,5 +9,5 @@
       <%= kubeadmHostCheck({
         facts, kube_ports, container_runtime, kubeadm_install, kubeadm_kubelet_config, kubeadm_servers, kube_endpoint_server, inventory_hostname,
         kubeadm_etcd_dir, kubeadm_etcd_data, kubeadm_release, kube_cgroup_driver, kubeadm_registries, kubeadm_download_environment,
-        kubeadm_ignore_preflight_errors, extra_service_envs: vars.extra_service_envs, node_prep_swap_off: vars.node_prep_swap_off
+        kubeadm_pod_network, kubeadm_ignore_preflight_errors, extra_service_envs: vars.extra_service_envs, node_prep_swap_off: vars.node_prep_swap_off
       }) %>

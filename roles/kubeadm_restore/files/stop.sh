@@ -11,3 +11,8 @@ done
 systemctl stop kubelet
 # The node may have a different pod subnet after the restore, so no pod may start until that subnet is known.
 rm -f /etc/cni/net.d/10-tsplay.conflist
+# flannel writes its file only at its start, and the kubelet starts it again.
+if [ -n "$(process_of flanneld)" ]; then
+  rm -f /run/flannel/subnet.env
+  for process in $(process_of flanneld); do kill -9 "$process" || true; done
+fi

@@ -16,6 +16,10 @@
   vars: { kubeadm_ready_since: <%= kubeadm_restored.began %> }
   when: "!ansible_check_mode"
 
+- name: Give the pods the restored subnet of the node
+  kubeadm_step: { src: subnet.sh, installation: <%= kubeadm_installation %> }
+  when: kubeadm_pod_network === 'flannel'
+
 - name: Show nodes that are not in the inventory
   debug: { msg: "the backup has nodes that this run has not restored: <%= kubeadm_stale.join(', ') %>. scale.yaml -e prune=true removes those that are not in the inventory" }
   vars:

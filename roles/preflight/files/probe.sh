@@ -2,7 +2,7 @@
 # Runs the read-only checks that the facts do not cover, and prints one finding per line.
 # Usage: probe.sh DATA_DIR SECONDS PORTS PEERS ENDPOINT NAME MODULE BIN_DIR
 #   PORTS     ports that must be free, such as 6443/tcp
-#   PEERS     addresses that must be reachable within SECONDS, such as 10.0.0.11/6443
+#   PEERS     addresses that must be reachable within SECONDS, such as 10.0.0.11/6443 or 10.0.0.11/8472/udp
 #   ENDPOINT  an address that must accept connections, or empty
 #   NAME      a host name that must resolve, or empty
 #   MODULE    the kernel module of the pod network, or empty
@@ -56,9 +56,21 @@ probe_address() { # ADDRESS PORT
   fi
 }
 
+# A closed UDP port answers with an ICMP error. The kernel limits their rate, so the probe repeats each second.
+probe_udp() { # ADDRESS PORT
+  command -v bash >/dev/null 2>&1 || return
+  # shellcheck disable=SC2016 # for bash to expand
+  bash -c 'exec 3<>"/dev/udp/$0/$1" || exit 0
+    for _ in $(seq "$2"); do echo >&3 || exit 0; read -r -t 1 <&3; [ $? -gt 128 ] || exit 0; done
+    echo "tunnel $0 $1/udp"' "$1" "$2" "$seconds" 2>/dev/null </dev/null
+}
+
 started=0
 for peer in $peers; do
-  probe_address "${peer%/*}" "${peer##*/}" | grep -v '^refused ' &
+  case $peer in
+    */udp) peer=${peer%/udp} && probe_udp "${peer%/*}" "${peer##*/}" ;;
+    *) probe_address "${peer%/*}" "${peer##*/}" ;;
+  esac | grep -v '^refused ' &
   started=$((started + 1))
   [ $((started % 50)) -ne 0 ] || wait
 done

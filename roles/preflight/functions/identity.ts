@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { type HostIdentity, medianClock, twinsOf } from '../lib/host.js'
 
 /** The container types that systemd-detect-virt and the container runtimes report. */
@@ -13,6 +13,23 @@ export const kubeProductUuid = pure(
   ({ firmware, virtualization }: { firmware?: { product_uuid?: string }; virtualization?: string }) => {
     const id = firmware?.product_uuid?.toLowerCase()
     return !id || placeholders.test(id) || containers.test(virtualization ?? '') ? null : id
+  },
+)
+
+interface Network {
+  readonly interfaces: readonly { name: string; mac: string; ipv4: Hosts; ipv6: Hosts }[]
+  readonly default_ipv4: { readonly interface: Text }
+}
+
+/** Returns the MAC address of the card with the first of the node's addresses, or else of the default route. */
+export const kubeNodeMac = pure(
+  ({ interfaces, default_ipv4: route }: Network, addresses: readonly (Text | Hosts)[]): Text => {
+    const cards = addresses
+      .flatMap((each) => String(each).split(','))
+      .flatMap((address) => interfaces.filter(({ ipv4, ipv6 }) => [...ipv4, ...ipv6].includes(address)))
+    const mac = (cards[0] ?? interfaces.find(({ name }) => name === route.interface))?.mac ?? ''
+    // A tunnel has no MAC address.
+    return /^([0-9a-f]{2}:){5}[0-9a-f]{2}$/i.test(mac) && mac !== '00:00:00:00:00:00' ? mac : null
   },
 )
 

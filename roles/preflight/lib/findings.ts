@@ -5,6 +5,8 @@ export interface FindingContext {
   readonly starting: boolean
   /** True if the distribution is installed, so that existing data is not a leftover. */
   readonly installed: boolean
+  /** The ports that ServiceLB takes for Traefik. */
+  readonly hostPorts?: readonly string[]
   readonly disk_mb: number
   /** True if node_prep will install a package with extra kernel modules. */
   readonly installsModules: boolean
@@ -29,14 +31,29 @@ export function findingProblems(lines: readonly string[], context: FindingContex
   })
 }
 
+/** A silent UDP port is no proof, because a network may drop the ICMP errors of a closed one. */
+export const findingWarnings = (lines: readonly string[]): readonly string[] =>
+  lines
+    .map((line) => line.split(' '))
+    .filter(([kind]) => kind === 'tunnel')
+    .map(
+      ([, address, port]) =>
+        `reach: ${address} does not answer on port ${port}, which carries the traffic of pods: check firewalls outside the hosts`,
+    )
+
 function problemOf(
   kind: string,
   first: string,
   second: string,
-  { distribution, starting, installed, disk_mb, installsModules }: FindingContext,
+  { distribution, starting, installed, hostPorts = [], disk_mb, installsModules }: FindingContext,
 ): string | undefined {
   switch (kind) {
     case 'port':
+      if (hostPorts.includes(first))
+        return (
+          `ports: ${second || 'another program'} uses port ${first}, and would lose its traffic to Traefik: ` +
+          'add traefik or servicelb to k3s_disable, or set k3s_servicelb: true only for other hosts'
+        )
       return starting
         ? undefined
         : `ports: ${distribution} needs port ${first}, but ${second || 'another program'} uses it`
@@ -47,7 +64,7 @@ function problemOf(
     case 'refused':
       return `endpoint: api_endpoint ${first} refuses connections on port ${second}, although a server runs: it must forward them to the servers`
     case 'unresolved':
-      return `endpoint: this host cannot resolve api_endpoint ${first}`
+      return `endpoint: this host cannot resolve api_endpoint ${first}: set it to an address, or to a name in the DNS of the hosts`
     case 'disk':
       return Number(first) >= disk_mb
         ? undefined

@@ -27,7 +27,7 @@ export interface HostIdentity {
   readonly host: string
   readonly node_name: string
   readonly machine_id: string | null
-  /** The MAC address of the default route's interface. */
+  /** The MAC address of the card that the node uses. */
   readonly mac: string | null
   readonly product_uuid: string | null
   /** The offset of the host's clock from the controller's, in milliseconds; positive if the host is ahead. */

@@ -3,7 +3,7 @@ import { bool, int, text } from 'tsplay/kit'
 import { cgroupProblem } from 'tsplay/roles/kube_cluster/lib/cgroups.js'
 import { modulesPackage } from 'tsplay/roles/node_prep/lib/modules-package.js'
 import { clusterProblems, clusterWarnings } from '../lib/cluster.js'
-import { findingProblems } from '../lib/findings.js'
+import { findingProblems, findingWarnings } from '../lib/findings.js'
 import { identityProblems, type PreflightFacts, sameMachines, systemProblems } from '../lib/host.js'
 import { familyProblems, networkProblems } from '../lib/networks.js'
 
@@ -12,7 +12,7 @@ const identity = z.strictObject({
   host: text.describe('Name in the inventory.'),
   node_name: text.describe('Name of the node in the cluster.'),
   machine_id: text.nullable().describe('The content of /etc/machine-id.'),
-  mac: text.nullable().describe('MAC address of the default interface.'),
+  mac: text.nullable().describe('MAC address of the card that the node uses.'),
   product_uuid: text.nullable().default(null).describe('The UUID of the machine; null in a container.'),
   clock_ms: z.number().describe('How far the clock of the host is ahead of the controller, in milliseconds.'),
 })
@@ -39,6 +39,7 @@ const args = z.strictObject({
             .describe('Whether its ports stay in use while the service is stopped.'),
         })
         .describe('The facts of the distribution on the host.'),
+      host_ports: texts.default([]).describe('The ports that ServiceLB takes for Traefik.'),
       kubelet_args: texts.default([]).describe('`kubelet-arg`'),
       node_ips: texts.default([]).describe('`node-ip`'),
       addresses: texts.describe('The addresses of the host, except in the pod network.'),
@@ -118,6 +119,7 @@ export const kubePreflightModule = defineControl({
         starting:
           host.installed.holds_ports || ['activating', 'reloading', 'deactivating'].includes(service ?? ''),
         installed: Boolean(role),
+        hostPorts: host.host_ports,
         disk_mb: limits.disk_mb,
         installsModules: modulesPackage(facts.os, facts.raspberry_pi !== null) !== null,
       }),
@@ -125,6 +127,7 @@ export const kubePreflightModule = defineControl({
     const warnings = [
       ...given.warnings,
       ...(role && !given.skip.includes('identity') ? clones : []),
+      ...(given.skip.includes('reach') ? [] : findingWarnings(given.findings)),
       ...clusterWarnings(cluster),
       ...(host.server && service !== 'active' && facts.cpu.count < 2
         ? ['a server with one CPU is slow']

@@ -1,5 +1,5 @@
 import { defineControl, z } from 'tsplay'
-import { text } from 'tsplay/kit'
+import { bool, text } from 'tsplay/kit'
 import { portsArgument, portsText } from 'tsplay/roles/kube_cluster/lib/ports.js'
 import { preflightTargets } from '../lib/targets.js'
 
@@ -15,7 +15,9 @@ export const kubePreflightTargetsModule = defineControl({
   },
   args: z.strictObject({
     ports: portsArgument.describe(portsText),
-    peers: z.array(z.strictObject({ address: text, ports: portsArgument })).describe('The other nodes.'),
+    peers: z
+      .array(z.strictObject({ address: text, ports: portsArgument, is_new: bool.optional() }))
+      .describe('The other nodes.'),
   }),
   readOnly: true,
   run(given) {

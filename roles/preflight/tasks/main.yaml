@@ -24,7 +24,7 @@
     limits: <%= preflight_limits %>
     cluster: <%= preflight_cluster %>
     findings: <%= [vars.preflight_probe, vars.container_runtime_offered].flatMap(result => result?.stdout_lines ?? []) %>
-    problems: <%= kube_check.problems %>
+    problems: <%= [...kube_check.problems, ...preflight_address_problems] %>
     warnings: <%= kube_check.warnings %>
     skip: <%= preflight_skip %>
   register: preflight_result

@@ -12,26 +12,28 @@ preflight_identity:
   host: <%= inventory_hostname %>
   node_name: <%= kube_node_name %>
   machine_id: <%= facts.machine_id %>
-  mac: <%= facts.network.interfaces.find(link => link.name === facts.network.default_ipv4.interface)?.mac ?? null %>
+  mac: <%= kubeNodeMac(facts.network, [cluster_node_ip, kube_kubelet.node_ip, kube_addresses[inventory_hostname]]) %>
   product_uuid: <%= kubeProductUuid(facts) %>
   clock_ms: <%= facts.time.offset_ms %>
 preflight_host_comparison: <%= kubeComparedHosts({ preflight_hosts, hostvars }) %>
+preflight_address_problem: <%= kube_found_addresses[inventory_hostname]?.problem ?? null %>
+preflight_address_problems: "<%= preflight_address_problem === null ? [] : ['network: ' + preflight_address_problem] %>"
 
 # The nodes that a new node must reach. Hosts with an active firewall are excluded, because this run opens their ports later.
 preflight_is_firewalled: <%= vars.manage_firewall !== false && preflight_firewalls.includes('active') %>
 preflight_firewalls: <%= ['ufw', 'firewalld', 'nftables'].map(kind => facts.firewall[kind]) %>
 preflight_open_hosts: <%= preflight_hosts.filter(host => !hostvars[host].preflight_is_firewalled) %>
-preflight_peers: >-
-  <%= preflight_other_hosts.map(host => ({ address: kube_addresses[host], ports: hostvars[host].kube_ports })) %>
+preflight_peers: <%= kubePreflightPeers(preflight_other_hosts, kube_addresses, hostvars) %>
 # Agents connect only to servers.
 preflight_open_servers: <%= preflight_open_hosts.filter(host => kube_servers.includes(host)) %>
 preflight_other_hosts: "<%= kube_is_server ? preflight_open_hosts.filter(host => host !== inventory_hostname) : preflight_open_servers %>"
 # Whether to probe the load balancer. It accepts connections only once a server is running.
 preflight_checks_balancer: <%= api_vip === null && kube_endpoint_server === null && kube_running_servers.some(host => preflight_open_servers.includes(host)) %>
+preflight_host_ports: "<%= kube_installed.role ? [] : kube_host_ports %>"
 preflight_probe_args:
   - <%= kube_data_dir %>
   - <%= String(preflight_connect_timeout) %>
-  - <%= preflight_targets.ports.join(' ') %>
+  - <%= [...preflight_targets.ports, ...preflight_host_ports].join(' ') %>
   - <%= preflight_targets.peers.join(' ') %>
   - "<%= preflight_checks_balancer ? api_endpoint + '/' + api_port : '' %>"
   - "<%= ipVersion(api_endpoint) === null ? api_endpoint : '' %>"
@@ -44,6 +46,7 @@ preflight_host:
   agent: <%= kube_is_node %>
   facts: <%= facts %>
   installed: <%= kube_installed %>
+  host_ports: <%= preflight_host_ports %>
   kubelet_args: <%= kube_kubelet.args %>
   node_ips: <%= [kube_kubelet.node_ip ?? cluster_node_ip ?? []].flat().flatMap(each => each.split(',')) %>
   addresses: <%= preflight_links.flatMap(link => [...link.ipv4, ...link.ipv6]) %>

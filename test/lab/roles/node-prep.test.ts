@@ -116,3 +116,18 @@ echo '/dev/sdz none swap sw 0 0' >>/etc/fstab`,
   )
   expect(changes(await runNodePrep('agent-2', swapOffVars))).toEqual({ 'agent-2': 0 })
 })
+
+it('check mode predicts the edit and the reboot of a new Raspberry Pi', async () => {
+  await lab.fresh('agent-1')
+  k3s.write('agent-1', '/boot/firmware/cmdline.txt', 'console=tty1 rootwait\n', 0o644)
+  const path = join(lab.dir, 'node-prep-check.yaml')
+  const pi = "{ raspberry_pi: 'Raspberry Pi 5', cgroup: { ...facts.cgroup, controllers: ['cpu', 'cpuset'] } }"
+  const pretend = { set_fact: { facts: `<%= ({ ...facts, ...${pi} }) %>` } }
+  const roles = ['k3s_cluster', 'node_prep', 'cgroup_driver']
+  writeFileSync(
+    path,
+    stringify([{ hosts: 'agent-1', become: true, gather_facts: true, pre_tasks: [pretend], roles }]),
+  )
+  const checked = await play(lab.inventoryPath, path, ['--check'])
+  expect([failures(checked), countReboots(checked)]).toEqual(['', 1])
+})

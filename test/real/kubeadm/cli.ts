@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util'
 import { labDown, labUp, openLab } from '../../lab/lab.js'
 import { labDir } from '../../lab/paths.js'
+import { packets } from '../network/packets.js'
 import { sharedSteps } from '../shared/steps.js'
 import * as adoption from './adoption.js'
 import { apiDown } from './api-down.js'
@@ -20,6 +21,7 @@ import { ubuntu } from './ubuntu.js'
 const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...{ check, create, again, plan, verify, scale, reset, prepare, shards, abandoned, plain, registry, patch },
   kept,
+  packets,
   ubuntu,
   'api-down': apiDown,
   secrets,
@@ -34,7 +36,7 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
 const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = {
   daily: {
     servers: 1,
-    steps: 'check prepare create again plan verify person shards scale reset plain adopt grow',
+    steps: 'check prepare create again plan verify packets person shards scale reset plain adopt grow',
   },
   single: {
     servers: 1,
@@ -106,6 +108,7 @@ async function runSteps(cluster: Cluster): Promise<number> {
           'again',
           'plan',
           'verify',
+          'packets',
           'backup',
           'reset',
           'release',

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { eventually } from '../canaries.js'
 import { createCanaries } from './canaries.js'
 import type { Cluster } from './cluster.js'
+import { useDownloads } from './downloads.js'
 
 export const listing = "find /etc /opt /usr/local /var/lib/dpkg -xdev -printf '%p %T@\\n' | sort | sha256sum"
 
@@ -51,14 +52,28 @@ export async function verify(cluster: Cluster): Promise<void> {
   await cluster.play('verify')
 }
 
+/** Joins an agent that downloads everything, and moves the Deployment to it. */
+async function joinByDownloads(cluster: Cluster): Promise<void> {
+  const { agents } = cluster
+  cluster.setAgents([...agents, 'agent-2'])
+  // Without a folder of files, all hosts use the internet.
+  const downloads = cluster.vars.airgap_dir ? await useDownloads(cluster, 'agent-2') : undefined
+  try {
+    assert.match(await cluster.play('scale'), /Pods on 3 nodes answer/)
+    await cluster.kubectl(`cordon ${agents.join(' ')}`)
+    await cluster.kubectl('rollout restart deployment/canary')
+    await cluster.kubectl('rollout status deployment/canary --timeout=180s')
+    for (const path of downloads ? [/\/kubelet$/m, /\/kube-proxy\/blobs\//] : [])
+      assert.match(downloads!.served.join('\n'), path)
+  } finally {
+    downloads?.close()
+  }
+}
+
 /** Adds and removes an agent. Removal must respect the disruption budget and keep the data of a mounted volume. */
 export async function scale(cluster: Cluster): Promise<void> {
   const { servers, agents } = cluster
-  cluster.setGroups(servers, [...agents, 'agent-2'])
-  await cluster.play('scale')
-  await cluster.kubectl(`cordon ${agents.join(' ')}`)
-  await cluster.kubectl('rollout restart deployment/canary')
-  await cluster.kubectl('rollout status deployment/canary --timeout=180s')
+  await joinByDownloads(cluster)
   await cluster.refuses(
     /budget/i,
     'scale',

@@ -68,7 +68,7 @@ export async function shrink(cluster: Cluster): Promise<void> {
   }
 }
 
-const latestBackup = (cluster: Cluster): string => {
+export const latestBackup = (cluster: Cluster): string => {
   const folder = join(cluster.dir, 'backups', String(cluster.vars.cluster_context))
   return join(folder, readdirSync(folder).sort().at(-1)!)
 }

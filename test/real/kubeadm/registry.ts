@@ -1,48 +1,26 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { mkdirSync, readFileSync } from 'node:fs'
 import { createServer as createProxy } from 'node:http'
 import { createServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
-import { sha256Of } from '../../lab/kubeadm/images.js'
 import { stateOf } from '../../lab/lab.js'
-import { runOrThrow } from '../../lab/run.js'
 import { eventually } from '../canaries.js'
 import type { Cluster } from './cluster.js'
+import { registryImage, selfSigned } from './oci.js'
 import { filesOf } from './repository.js'
 
 const login = { username: 'pull', password: 'pa"ss-of-the-registry' }
 
 /** Starts a registry with one image, a private CA and basic auth. Its name, mirror.invalid, works only through the proxy. */
 async function startRegistry(cluster: Cluster, dir: string) {
-  mkdirSync(dir, { recursive: true })
-  await runOrThrow('tar', ['-C', dir, '-xf', join(await filesOf(cluster), 'busybox.tar')])
-  const request = 'req -x509 -newkey rsa:2048 -nodes -subj /CN=mirror -keyout key.pem -out ca.pem -addext'
-  await runOrThrow('openssl', [...request.split(' '), 'subjectAltName=DNS:mirror.invalid'], { cwd: dir })
-  const read = (name: string) => readFileSync(join(dir, name))
-  const blobs = new Map<string, Buffer>()
-  const blob = (type: string) => (name: string) => {
-    const digest = `sha256:${sha256Of(join(dir, name))}`
-    blobs.set(digest, read(name))
-    return { mediaType: `application/vnd.oci.image.${type}`, digest, size: read(name).length }
-  }
-  const [{ Config, Layers }] = JSON.parse(read('manifest.json').toString())
-  const mediaType = 'application/vnd.oci.image.manifest.v1+json'
-  const manifest = JSON.stringify({
-    ...{ schemaVersion: 2, mediaType },
-    ...{ config: blob('config.v1+json')(Config), layers: Layers.map(blob('layer.v1.tar')) },
-  })
+  const serveImage = await registryImage(join(await filesOf(cluster), 'busybox.tar'), dir)
   const expected = `Basic ${btoa(`${login.username}:${login.password}`)}`
-  const server = createServer(
-    { key: read('key.pem'), cert: read('ca.pem') },
-    ({ url, headers }, response) => {
-      if (headers.authorization !== expected)
-        return response.writeHead(401, { 'www-authenticate': 'Basic realm="lab"' }).end()
-      const body = blobs.get(/sha256:\w+/.exec(url!)?.[0] ?? '') ?? manifest
-      return response.writeHead(200, { 'content-type': mediaType, 'content-length': body.length }).end(body)
-    },
-  )
+  const server = createServer(await selfSigned(dir, 'DNS:mirror.invalid'), ({ url, headers }, response) => {
+    if (headers.authorization !== expected)
+      return response.writeHead(401, { 'www-authenticate': 'Basic realm="lab"' }).end()
+    return serveImage(url!, response)
+  })
   const proxy = createProxy().on('connect', ({ url }, socket) => {
     socket.on('error', () => {})
     if (url !== 'mirror.invalid:443') return socket.end('HTTP/1.1 403 Forbidden\r\n\r\n')

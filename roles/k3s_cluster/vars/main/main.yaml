@@ -108,6 +108,8 @@ k3s_servicelb_pools: <%= [k3s_servicelb_pool ?? []].flat().flatMap(pools => pool
 k3s_servicelb_shared: >-
   <%= unique(k3s_nodes.map(host => hostvars[host].k3s_servicelb_pools ?? []).filter(pools => pools.length > 1).flat()) %>
 k3s_servicelb_used: <%= k3s_servicelb_has_selection && k3s_servicelb !== false && (k3s_servicelb === true || k3s_servicelb_pools.length > 0) %>
+k3s_serves_traefik: >-
+  <%= k3s_is_node && (k3s_servicelb_used || !k3s_servicelb_has_selection) && k3sRunsTraefik(hostvars[k3s_first_server].k3s_disable, k3s_server_settings) %>
 k3s_servicelb_labels: >-
   <%= k3sServicelbLabels({ k3s_servicelb_has_selection, k3s_servicelb, k3s_servicelb_used, k3s_servicelb_pools, k3s_servicelb_shared }) %>
 

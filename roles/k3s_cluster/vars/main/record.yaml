@@ -51,13 +51,15 @@ k3s_kubelet:
   args: <%= [k3s_settings['kubelet-arg'] ?? []].flat() %>
   node_ip: <%= k3s_settings['node-ip'] ?? null %>
   external_ip: <%= k3s_settings['node-external-ip'] ?? null %>
+k3s_own_network: <%= k3sOwnNetwork(k3s_settings, facts.k3s) %>
+k3s_host_ports: "<%= k3s_serves_traefik ? ['80/tcp', '443/tcp'] : [] %>"
 
 k3s_runtime_default: "<%= k3s_settings['docker'] === true ? 'docker' : 'k3s' %>"
 k3s_runtime:
   query: [<%= k3s_binary_path %>, crictl, info]
   packages: "<%= vars.k3s_snapshotter === 'fuse-overlayfs' ? ['fuse-overlayfs'] : [] %>"
     # The air-gap archive does not include the default pause image of external runtimes.
-  pause_image: "<%= vars.airgap_dir ? 'docker.io/rancher/mirrored-pause:3.6' : '' %>"
+  pause_image: "<%= vars.airgap_dir ? k3sPauseImage(vars.k3s_archive_manifest?.stdout ?? '') : '' %>"
 k3s_runtime_wanted: <%= k3sRuntimeWanted({ k3s_node_config, k3s_args }) %>
 
 k3s_requested_release: <%= k3s_version %>

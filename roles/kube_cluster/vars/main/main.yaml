@@ -30,9 +30,8 @@ kube_future_nodes: <%= [...kube_joining, ...kube_staying] %>
 kube_checked_nodes: "<%= kube_joining.length > 0 ? kube_future_nodes : [] %>"
 kube_former_nodes: <%= [...kube_leaving, ...groups.kube_idle ?? []] %>
 
-# The address of each node in the inventory.
-kube_addresses: >-
-  <%= Object.fromEntries(kube_nodes.map(host => [host, hostvars[host].cluster_node_ip ?? hostvars[host].ansible_host ?? host])) %>
+# The name or address under which nodes connect to each node.
+kube_addresses: <%= kubeAddresses(kube_nodes, kube_found_addresses, hostvars) %>
 # All names and addresses of each server in the inventory.
 kube_server_names: >-
   <%= Object.fromEntries(kube_servers.map(host => [host, unique([kube_addresses[host], hostvars[host].ansible_host ?? host, host])])) %>

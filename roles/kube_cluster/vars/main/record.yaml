@@ -49,6 +49,12 @@ kube_networks: <%= vars[kube_distribution + '_networks'] %>
 # The user's kubelet settings: { args, node_ip, external_ip }.
 kube_kubelet: <%= vars[kube_distribution + '_kubelet'] %>
 
+# { given, installed, vpn }: see AddressNode in kube_address/lib/node.ts.
+kube_own_network: <%= vars[kube_distribution + '_own_network'] %>
+
+# The ports that pods of the distribution take on this host.
+kube_host_ports: <%= vars[kube_distribution + '_host_ports'] ?? [] %>
+
 # { query, packages, pause_image }: the `crictl info` command and the packages of the embedded runtime, and the sandbox image
 # for other runtimes, or ''.
 kube_runtime: <%= vars[kube_distribution + '_runtime'] %>

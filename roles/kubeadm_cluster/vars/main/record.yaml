@@ -50,6 +50,7 @@ kubeadm_kubelet:
   args: <%= kubeadmKubeletFlags({ kubeadm_kubelet_args, kubeadm_kubelet_config }) %>
   node_ip: <%= cluster_node_ip %>
   external_ip: null
+kubeadm_own_network: <%= kubeadmOwnNetwork(facts.kubeadm) %>
 
 kubeadm_runtime_default: <%= kubeadmDefaultRuntime({ kube_own_facts }) %>
 kubeadm_runtime: { query: [], packages: [], pause_image: <%= kubeadm_pause_image %>, pause_follows_release: true }

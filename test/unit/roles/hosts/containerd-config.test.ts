@@ -133,3 +133,26 @@ it('writes a valid hosts.toml for a mirror that is listed twice', () => {
   )
   expect(Object.keys(parse(file!.content).host!)).toEqual(['https://a.example'])
 })
+
+it.each([
+  [2, '2.4.3', '', { bin_dir: wanted.binDir }],
+  [3, '2.0.5', '', { bin_dir: wanted.binDir }],
+  [3, '2.1.9', '', { bin_dirs: [wanted.binDir] }],
+  [3, '2.3.0', 'bin_dir = "/old"', { bin_dir: wanted.binDir }],
+  [3, '2.4.3', 'bin_dir = "/old"', { bin_dir: '', bin_dirs: [wanted.binDir] }],
+  [4, '2.4.3', '', { bin_dirs: [wanted.binDir] }],
+])(
+  'a file of version %d for containerd %s with %j names the CNI plugins once',
+  (format, version, line, expected) => {
+    const runtime = 'io.containerd.cri.v1.runtime'
+    const config = configureContainerd(`version = ${format}\n[plugins."${runtime}".cni]\n${line}\n`, {
+      ...wanted,
+      version,
+    })
+    expect(parse(config).plugins[format === 2 ? cri : runtime].cni).toEqual({
+      ...expected,
+      conf_dir: '/conf',
+    })
+    expect(configureContainerd(config, { ...wanted, version })).toBe(config)
+  },
+)

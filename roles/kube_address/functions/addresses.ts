@@ -1,0 +1,99 @@
+import { pure } from 'tsplay'
+import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import {
+  type FoundAddress,
+  findAddresses,
+  namesToResolve,
+  needsChoice,
+  type Probe,
+} from '../lib/addresses.js'
+import { type AddressNode, addressOf, type Card } from '../lib/node.js'
+
+type Found = Readonly<Record<string, FoundAddress>>
+
+interface NetworkFacts {
+  readonly interfaces: readonly Card[]
+  readonly default_ipv4: { readonly address: Text }
+  readonly default_ipv6: { readonly address: Text }
+}
+
+interface Variables {
+  ansible_host?: string
+  api_vip: Text
+  cluster_node_ip: Text
+  cluster_node_network?: Text
+  kube_address_probe?: TaskResult
+  kube_found_addresses?: Found
+  kube_networks: { readonly pods: readonly string[] }
+  kube_own_facts: { readonly network?: NetworkFacts } | null
+  kube_own_network?: Pick<AddressNode, 'given' | 'installed'> & { readonly vpn: boolean }
+}
+
+/** The hosts with facts, and the little that tells whether their addresses are open. */
+function listedNodes(hosts: Hosts, hostvars: HostVars<Variables>) {
+  return hosts.flatMap((host) => {
+    const given = hostvars[host]!
+    const network = given.kube_own_facts?.network
+    if (!network) return []
+    const isUsable = (each: string) => !/^(fe80:|169\.254\.)/i.test(each) && addressOf(each) !== given.api_vip
+    // An earlier survey of this run may have set cluster_node_ip.
+    const isSet = ![null, given.kube_found_addresses?.[host]?.node_ip].includes(given.cluster_node_ip)
+    return {
+      host,
+      network,
+      isSet,
+      listed: given.ansible_host ?? host,
+      networks: (given.cluster_node_network ?? '').split(/[\s,]+/).filter(Boolean),
+      cards: network.interfaces.map(({ name, networks }) => ({ name, networks: networks.filter(isUsable) })),
+    }
+  })
+}
+
+/** Whether the inventory leaves the address of any node open. */
+export const kubeHasOpenAddresses = pure((hosts: Hosts, hostvars: HostVars<Variables>): boolean =>
+  listedNodes(hosts, hostvars).some((node) => !node.isSet && needsChoice(node)),
+)
+
+export const kubeAddressNodes = pure(
+  (hosts: Hosts, servers: Hosts, hostvars: HostVars<Variables>): AddressNode[] =>
+    listedNodes(hosts, hostvars).map(({ network, isSet, ...node }) => {
+      const { kube_own_network: own, kube_networks: networks } = hostvars[node.host]!
+      const families = [...new Set(networks.pods.map((cidr) => (cidr.includes(':') ? 6 : 4)))]
+      return {
+        ...node,
+        server: servers.includes(node.host),
+        // A copy of an earlier role of the distribution lacks the variable, and chooses as it did.
+        isFixed: isSet || (own?.vpn ?? true),
+        given: own?.given ?? { address: null, card: null },
+        families,
+        byDefault: (families[0] === 6 ? network.default_ipv6 : network.default_ipv4).address,
+        installed: own?.installed ?? null,
+      }
+    }),
+)
+
+export const kubeNamesToResolve = pure(namesToResolve)
+
+function readProbe(result: TaskResult | undefined): Probe {
+  const valuesOf = (kind: string) =>
+    (result?.stdout_lines ?? []).flatMap((line) =>
+      line.startsWith(`${kind} `) ? line.slice(kind.length + 1) : [],
+    )
+  return { arrival: valuesOf('arrival')[0] ?? null, unresolved: valuesOf('unresolved') }
+}
+
+export const kubeChooseAddresses = pure(
+  (nodes: readonly AddressNode[], size: number, hostvars: HostVars<Variables>): Found => {
+    const probes = nodes.map(({ host }) => [host, readProbe(hostvars[host]!.kube_address_probe)])
+    return findAddresses(nodes, Object.fromEntries(probes), size === 1)
+  },
+)
+
+const maxLines = 5
+
+/** Lists the addresses of the new nodes. */
+export const kubeAddressLines = pure((found: Found): string[] => {
+  const lines = Object.entries(found).flatMap(([host, { shown }]) => (shown ? `${host}: ${shown}` : []))
+  const more = lines.length - maxLines
+  return more > 1 ? [...lines.slice(0, maxLines), `and ${more} more`] : lines
+})

@@ -1,0 +1,2 @@
+/** Matches interfaces created by k3s, container runtimes and pod networks. */
+export const virtualInterface = /^(cni|flannel|veth|cali|vxlan|kube-|tunl|cilium|lxc|docker|br-|virbr)/

@@ -1,0 +1,52 @@
+import { pure } from 'tsplay'
+import { uncheckedLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
+import type { NodePorts } from 'tsplay/roles/kube_cluster/lib/ports.js'
+import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Plan } from 'tsplay/roles/kube_plan/lib/plan.js'
+import type { State } from 'tsplay/roles/kube_state/lib/state.js'
+import { checkedNodes } from '../lib/pairs.js'
+import { type CheckedNode, podOf } from '../lib/pods.js'
+import { connectionsOf, resultOf } from '../lib/result.js'
+
+/** Returns the hosts that joined in this run, whose firewall has changed, or whose last check did not pass. */
+export const kubeNetworkDue = pure(
+  (
+    plan: Partial<Plan> | null,
+    { nodes }: State,
+    hosts: Hosts,
+    hostvars: HostVars<{ firewall_changed?: boolean }>,
+  ) => {
+    const turns = (plan?.batches ?? []).flatMap((batch) => batch.turns)
+    const due = new Set([
+      ...turns.filter(({ action }) => action === 'create' || action === 'join').map(({ host }) => host),
+      ...nodes.filter(({ labels }) => labels?.[uncheckedLabel]).map(({ host }) => host),
+    ])
+    return hosts.filter((host) => due.has(host) || hostvars[host]!.firewall_changed)
+  },
+)
+
+export const kubeNetworkNodes = pure(checkedNodes)
+
+export const kubeNetworkPods = pure((nodes: readonly CheckedNode[], timeout: number) => ({
+  apiVersion: 'v1',
+  kind: 'List',
+  items: nodes.map((node, at) => podOf(node, at, timeout)),
+}))
+
+/** Maps each host to the addresses of the pods that it connects to. */
+export const kubeNetworkTargets = pure((nodes: readonly CheckedNode[], started: readonly string[]) => {
+  const targets: Record<string, string[]> = {}
+  for (const { from, address } of connectionsOf(nodes, started))
+    targets[from.host!] = [...(targets[from.host!] ?? []), address]
+  return targets
+})
+
+export const kubeNetworkResult = pure(
+  (
+    nodes: readonly CheckedNode[],
+    started: readonly string[],
+    { pod_ports: ports }: NodePorts,
+    hostvars: HostVars<{ kube_network_connections?: TaskResult }>,
+  ) =>
+    resultOf(nodes, started, (host) => hostvars[host]!.kube_network_connections?.stdout_lines ?? [], ports),
+)

@@ -1,0 +1,81 @@
+import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { pairsOf } from './pairs.js'
+import { type CheckedNode, readPods } from './pods.js'
+
+export interface CheckResult {
+  readonly problem: Text
+  /** What was checked, and what was not. */
+  readonly lines: readonly string[]
+}
+
+const named = ({ name, address }: CheckedNode): string => `${name} (${address})`
+
+/** Returns the pairs of the nodes whose pods have addresses, each with the address of its target. */
+export function connectionsOf(nodes: readonly CheckedNode[], started: readonly string[]) {
+  const { pods } = readPods(started)
+  const addressOf = ({ name }: CheckedNode) => pods.get(name)?.address ?? ''
+  return pairsOf(nodes.filter(addressOf)).map(([from, to]) => ({ from, to, address: addressOf(to) }))
+}
+
+function advice(isSilent: boolean, ports: readonly string[]): string {
+  if (!isSilent)
+    return 'A firewall rejects the packets, or a route is missing: check the forwarding rules of both hosts'
+  return ports.length > 0
+    ? `Allow ${ports.join(', ')} between the two nodes, in both directions, also in firewalls outside the hosts`
+    : 'The network between the two nodes must carry packets with the addresses of pods: check its firewalls and source checks'
+}
+
+/**
+ * Evaluates the check.
+ * @param started the output of start.sh
+ * @param outputOf returns the output of connect.sh on a host
+ * @param ports the ports of the pod network
+ */
+export function resultOf(
+  nodes: readonly CheckedNode[],
+  started: readonly string[],
+  outputOf: (host: string) => readonly string[],
+  ports: readonly string[],
+): CheckResult {
+  const { pods, refusal } = readPods(started)
+  if (refusal !== undefined)
+    return { problem: null, lines: [`Not checked: the cluster refuses the test pods: ${refusal}`] }
+  const unaddressed = [...pods].filter(([, { address }]) => address === '')
+  const pending = unaddressed.filter(([, { phase }]) => phase === 'Pending')
+  const tried = connectionsOf(nodes, started).map((each) => {
+    const line = outputOf(each.from.host!).find((text) => text.startsWith(`${each.address} `))
+    return { ...each, outcome: line?.split(' ')[1] ?? 'untested' }
+  })
+  const [failed, ...others] = tried.filter(({ outcome }) => ['silent', 'rejected'].includes(outcome))
+  const problems = [
+    ...pending.slice(0, 1).map(([, { event }]) => {
+      const names = pending.map(([name]) => name).join(', ')
+      return `pods on ${names} get no address: ${event ?? 'see the log of the kubelet'}`
+    }),
+    ...(failed
+      ? [
+          `${named(failed.from)} cannot reach the pods on ${named(failed.to)}` +
+            (others.length > 0 ? `; ${others.length + 1} of ${tried.length} connections failed. ` : '. ') +
+            advice(failed.outcome === 'silent', ports),
+        ]
+      : []),
+  ]
+  const skipped = unaddressed.filter(([, { phase }]) => phase !== 'Pending').map(([name]) => name)
+  const reached = new Set(tried.filter(({ outcome }) => outcome === 'reached').map(({ to }) => to.name))
+  const untested = new Set(tried.filter(({ outcome }) => outcome === 'untested').map(({ from }) => from.name))
+  return {
+    problem:
+      problems.length > 0
+        ? `${problems.join('. ')}. The next run checks again; cluster_network_check: false turns the check off`
+        : null,
+    lines: [
+      ...(reached.size > 0
+        ? [`Pods on ${reached.size} node${reached.size > 1 ? 's' : ''} answer other nodes.`]
+        : []),
+      ...(skipped.length > 0 ? [`Not checked on ${skipped.join(', ')}: the test pod got no address.`] : []),
+      ...(untested.size > 0
+        ? [`Not checked from ${[...untested].join(', ')}: this needs bash or wget.`]
+        : []),
+    ],
+  }
+}

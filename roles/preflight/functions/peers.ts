@@ -1,0 +1,18 @@
+import { pure } from 'tsplay'
+import type { NodePorts } from 'tsplay/roles/kube_cluster/lib/ports.js'
+import type { Hosts, HostVars, Installed } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Peer } from '../lib/targets.js'
+
+/** Returns the hosts as `peers` of the module kube_preflight_targets. */
+export const kubePreflightPeers = pure(
+  (
+    hosts: Hosts,
+    addresses: Readonly<Record<string, string>>,
+    hostvars: HostVars<{ kube_ports: NodePorts; kube_installed: Installed }>,
+  ): Peer[] =>
+    hosts.map((host) => ({
+      address: addresses[host]!.split(',')[0]!,
+      ports: hostvars[host]!.kube_ports,
+      is_new: !hostvars[host]!.kube_installed.role,
+    })),
+)

@@ -1,0 +1,38 @@
+import assert from 'node:assert/strict'
+import { stateOf } from '../../lab/lab.js'
+import { filterTraffic } from '../../lab/network.js'
+import { eventually } from '../canaries.js'
+import type { Cluster } from '../kubeadm/cluster.js'
+import { latestBackup } from '../kubeadm/failures.js'
+import { checkPods, createWebServers } from './packets.js'
+
+/** With VXLAN dropped outside the hosts, every run fails until the packets pass again. */
+export async function blocked(cluster: Cluster): Promise<void> {
+  const { dir } = cluster.lab
+  cluster.set({ firewall_enable: false })
+  const admit = await filterTraffic(dir, stateOf(dir), '-p', 'udp', '--dport', '8472', '-j', 'DROP')
+  const message = /server-1 \([\d.]+\) cannot reach the pods on agent-1 \([\d.]+\).* Allow 8472\/udp between/
+  const first = await cluster.expectFailure('cluster')
+  assert.match(first, /does not answer on port 8472\/udp/)
+  assert.match(first, message)
+  await cluster.refuses(message, 'cluster')
+  await admit()
+  assert.match(await cluster.play('cluster'), /Pods on 2 nodes answer/)
+  assert.doesNotMatch(await cluster.play('cluster'), /Pod network/)
+  assert.equal(await cluster.kubectl('get pods --namespace kube-node-lease -o name'), '')
+}
+
+/** The agent joins again with another subnet, and a restore gives it the former one. */
+export async function subnet(cluster: Cluster): Promise<void> {
+  const subnetOf = () => cluster.kubectl('get node agent-1 -o jsonpath={.spec.podCIDR}')
+  await createWebServers(cluster)
+  const before = await subnetOf()
+  await cluster.play('backup')
+  await cluster.play('remove-node', 'node=agent-1')
+  await cluster.play('scale')
+  await eventually(() => checkPods(cluster))
+  assert.notEqual(await subnetOf(), before)
+  await cluster.play('restore', `backup=${latestBackup(cluster)}`, `confirm=${cluster.vars.cluster_context}`)
+  assert.equal(await subnetOf(), before)
+  await eventually(() => checkPods(cluster))
+}

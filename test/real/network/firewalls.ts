@@ -1,0 +1,76 @@
+import assert from 'node:assert/strict'
+import { eventually } from '../canaries.js'
+import type { Cluster } from '../kubeadm/cluster.js'
+import { leftovers as kubeadmLeftovers } from '../kubeadm/daily.js'
+import { leftovers as k3sLeftovers } from '../leftovers.js'
+import { isKubeadm } from '../shared/cluster.js'
+import { addressOf, checkPackets, createWebServers, outsider } from './packets.js'
+
+interface Firewall {
+  readonly kind: string
+  readonly reload: string
+  /** Prints the rules, and fails unless the firewall is active. */
+  readonly rules: string
+}
+
+const firewalld = {
+  kind: 'firewalld',
+  reload: 'firewall-cmd --reload',
+  rules: 'firewall-cmd --state && nft list ruleset && ls -R /etc/firewalld',
+}
+
+export const firewalls: Readonly<Record<string, Firewall | null>> = {
+  none: null,
+  ufw: { kind: 'ufw', reload: 'ufw reload', rules: 'ufw status | grep "Status: active" && ufw status' },
+  firewalld1: firewalld,
+  firewalld2: firewalld,
+  nftables: {
+    kind: 'nftables',
+    reload: 'systemctl reload nftables && systemctl restart nftables',
+    rules: 'systemctl is-active nftables && nft list ruleset && systemctl cat nftables',
+  },
+}
+
+/** The server gets its firewall while it runs pods, and the agent before it joins. */
+export const firewallSteps = (firewall: Firewall | null) => ({
+  async create(cluster: Cluster) {
+    cluster.set({ firewall_enable: false })
+    cluster.setAgents([])
+    await cluster.play('cluster')
+    await createWebServers(cluster)
+  },
+  async join(cluster: Cluster) {
+    const allowed = [addressOf(cluster, outsider)]
+    if (firewall)
+      cluster.set({ firewall_enable: true, firewall_kind: firewall.kind, firewall_node_ports_from: allowed })
+    cluster.setAgents(['agent-1'])
+    const output = await cluster.play('cluster')
+    assert.match(output, /Pods on 2 nodes answer/)
+    await checkPackets(cluster, 60_000)
+  },
+  async again(cluster: Cluster) {
+    const output = await cluster.play('cluster')
+    assert.match(output, /no changes on/)
+    assert.doesNotMatch(output, /Pod network/)
+  },
+  async reload(cluster: Cluster) {
+    if (firewall) await cluster.onAll(firewall.reload)
+    await checkPackets(cluster, 60_000)
+  },
+  async reboot(cluster: Cluster) {
+    await cluster.onAll('sync')
+    for (const host of cluster.hosts) await cluster.lab.cut(host)
+    for (const host of cluster.hosts) await cluster.lab.boot(host)
+    await checkPackets(cluster, 240_000)
+  },
+  async reset(cluster: Cluster) {
+    await cluster.play('reset', 'confirm=yes')
+    const leftovers = isKubeadm(cluster) ? kubeadmLeftovers(cluster) : k3sLeftovers
+    await eventually(async () => assert.equal((await cluster.onAll(leftovers)).join(''), ''), 20_000)
+    if (!firewall) return
+    // Each of these commands is a new login.
+    await cluster.onAll(firewall.reload)
+    for (const rules of await cluster.onAll(firewall.rules))
+      assert.doesNotMatch(rules, /tsplay.(k3s|pods)|KUBE-|CNI-|FLANNEL/)
+  },
+})

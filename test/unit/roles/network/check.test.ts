@@ -1,0 +1,82 @@
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { checkedNodes, pairsOf } from '../../../../roles/kube_network_check/lib/pairs.js'
+import { resultOf } from '../../../../roles/kube_network_check/lib/result.js'
+
+const known = (name, more = {}) => ({
+  name,
+  host: name,
+  ready: true,
+  version: 'v1.34.1',
+  server: name.startsWith('s'),
+  addresses: [`${name}.address`],
+  ...more,
+})
+const nodes = checkedNodes(['a'], [known('a'), known('s')], ['s', 'a'])
+const started = ['pod s Pending 10.42.0.2', 'pod a Pending 10.42.1.2']
+const result = (fromServer, lines = started, ports = ['8472/udp']) =>
+  resultOf(nodes, lines, (host) => [host === 's' ? `10.42.1.2 ${fromServer}` : '10.42.0.2 reached'], ports)
+
+it('a new node is paired with a Ready server of the run', () => {
+  const all = [known('a1'), known('s1', { ready: false }), known('s2'), known('s3'), known('a2')]
+  expect(checkedNodes(['a2'], all, ['a1', 's1', 's3', 'a2']).map(({ name }) => name)).toEqual(['s3', 'a2'])
+})
+
+it('a node outside the run only receives', () => {
+  const pairs = pairsOf(checkedNodes(['a'], [known('s'), known('a')], ['a']))
+  expect(pairs.map((pair) => pair.map(({ name }) => name))).toEqual([['a', 's']])
+})
+
+it('each of at most 50 nodes sends and receives', () => {
+  fc.assert(
+    fc.property(fc.integer({ min: 2, max: 400 }), (count) => {
+      const hosts = Array.from({ length: count }, (_, at) => `a${at}`)
+      const checked = checkedNodes(
+        hosts,
+        hosts.map((host) => known(host)),
+        hosts,
+      )
+      const pairs = pairsOf(checked)
+      expect(checked.length).toBeGreaterThanOrEqual(Math.min(count, 25))
+      expect(checked.length).toBeLessThanOrEqual(50)
+      for (const side of [0, 1]) expect(new Set(pairs.map((pair) => pair[side])).size).toBe(checked.length)
+      expect(pairs.filter(([from, to]) => from === to)).toEqual([])
+    }),
+  )
+})
+
+it('passes if both pods answer', () => {
+  expect(result('reached')).toEqual({ problem: null, lines: ['Pods on 2 nodes answer other nodes.'] })
+})
+
+it.each([
+  [
+    'silent',
+    ['8472/udp'],
+    /^s \(s.address\) cannot reach the pods on a \(a.address\)\. Allow 8472\/udp between/,
+  ],
+  ['silent', [], /must carry packets with the addresses of pods/],
+  ['rejected', ['8472/udp'], /A firewall rejects the packets/],
+])('explains a %s connection with the ports %j', (outcome, ports, message) => {
+  expect(result(outcome, started, ports).problem).toMatch(message)
+})
+
+it("fails with the kubelet's warning if a pod gets no address", () => {
+  const lines = ['event a Failed to create pod sandbox: no image', started[0], 'pod a Pending']
+  expect(result('reached', lines).problem).toMatch(
+    /^pods on a get no address: Failed to create pod sandbox: no image/,
+  )
+})
+
+it.each([
+  [
+    ['refused denied by a policy'],
+    'reached',
+    /Not checked: the cluster refuses the test pods: denied by a policy/,
+  ],
+  [[started[0], 'pod a Failed'], 'reached', /Not checked on a/],
+  [started, 'untested', /Not checked from s: this needs bash or wget/],
+])('says what it cannot check: %j, %s', (lines, outcome, message) => {
+  const { problem, lines: shown } = result(outcome, lines)
+  expect([problem, shown.join()]).toEqual([null, expect.stringMatching(message)])
+})
