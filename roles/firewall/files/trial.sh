@@ -2,10 +2,12 @@
 # Enables a firewall on trial. Unless `confirm` follows in time, the host turns it off again by itself, and so does a reboot.
 # Usage: trial.sh start ufw|firewalld|nftables SECONDS FILE PORT... | confirm | undo
 # With nftables, FILE gets the rules that admit SSH at the PORTs. `watch` is the timer, which `start` leaves on the host.
-PATH=$PATH:/usr/sbin:/sbin
+# On a host without iptables, `start` needs the directory of the cluster's own copy in PROGRAMS.
+state=/run/tsplay-firewall
+programs=${PROGRAMS:-$(cat "$state/programs" 2>/dev/null)}
+PATH=$PATH:/usr/sbin:/sbin${programs:+:$programs}
 LC_ALL=C
 export PATH LC_ALL
-state=/run/tsplay-firewall
 
 # Takes the state away, so that only one of `confirm` and `undo` happens. Sets $claimed, $kind and $file.
 claim() {
@@ -118,6 +120,7 @@ case $1 in
     kind=$2 seconds=$3 file=$4
     shift 4
     mkdir -m 700 "$state" || exit
+    printf '%s\n' "$programs" >"$state/programs"
     if ! { printf '%s\n' "$kind" "$file" >"$state/trial" && : >"$state/id.$$" && cp "$0" "$state/trial.sh" && start_timer "$seconds"; }; then
       rm -rf "$state"
       exit 1

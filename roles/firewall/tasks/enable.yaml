@@ -1,5 +1,6 @@
 - name: Start the firewall on trial
   script: trial.sh start <%= [firewall_to_enable, firewall_confirm_timeout, firewall_ssh_file, ...firewall_ssh.needed].map(word => quote(`${word}`)).join(' ') %>
+  environment: { PROGRAMS: <%= firewall_programs %> }
 
 # An open connection passes most firewalls, so only a new login proves anything.
 - name: Confirm the firewall with a new login

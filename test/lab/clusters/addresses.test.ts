@@ -43,7 +43,7 @@ it('hosts behind forwarded ports and equal NAT cards use their second cards', as
   expect(failures(await play(forwarded('agent-1', 'agent-2'), 'scale'))).toBe('')
   await expectNodes(...hosts)
   for (const options of [[], ['--limit', 'agent-2']]) {
-    const again = await play(forwarded('agent-1', 'agent-2'), 'cluster', options)
+    const again = await play(forwarded('agent-1', 'agent-2'), 'cluster', ...options)
     expect([failures(again), new Set(Object.values(changes(again)))]).toEqual(['', new Set([0])])
   }
 })

@@ -128,6 +128,6 @@ it('check mode predicts the edit and the reboot of a new Raspberry Pi', async ()
     path,
     stringify([{ hosts: 'agent-1', become: true, gather_facts: true, pre_tasks: [pretend], roles }]),
   )
-  const checked = await play(lab.inventoryPath, path, ['--check'])
+  const checked = await play(lab.inventoryPath, path, '--check')
   expect([failures(checked), countReboots(checked)]).toEqual(['', 1])
 })
