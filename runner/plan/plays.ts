@@ -233,8 +233,11 @@ export function allNodes(nodes: readonly PlanNode[]): PlanNode[] {
 }
 
 /** Returns the distinct layers of these tasks. Most tasks share their list of layers. */
-export const layersOfTasks = (tasks: readonly Task[]): ReadonlySet<Layer> =>
-  new Set([...new Set(tasks.map((task) => task.layers))].flat())
+export function layersOfTasks(tasks: readonly Task[]): ReadonlySet<Layer> {
+  const found = new Set<Layer>()
+  for (const layers of new Set(tasks.map((task) => task.layers))) for (const layer of layers) found.add(layer)
+  return found
+}
 
 export const includesIn = (nodes: readonly PlanNode[]): Include[] =>
   allNodes(nodes).filter((node) => node.kind === 'include')
@@ -322,6 +325,8 @@ export interface Play {
   readonly handlers: readonly Handler[]
   /** The variables whose values are masked (`no_log: true` in a role's argument spec), and those with `partlySecret`. */
   readonly secrets: ReadonlySet<string>
+  /** The values that variables can have, as the headers of the enclosing playbooks declare them. */
+  readonly possibleValues?: ReadonlyMap<string, readonly unknown[]> | undefined
   readonly playbookDir: string
   readonly span: Span
 }

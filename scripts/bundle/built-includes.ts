@@ -1,21 +1,33 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { parse } from 'yaml'
 import { changesInventory } from '../../runner/engine/run.js'
 import { shippedDigest } from '../../runner/library/digest.js'
 import { namesSetBy, namesUsedBy, tasksOf } from '../../runner/plan/check/index.js'
-import type { Include, PlanNode, Play, Task } from '../../runner/plan/plays.js'
+import {
+  type Include,
+  includesIn,
+  layersOfTasks,
+  type PlanNode,
+  type Play,
+  type Task,
+} from '../../runner/plan/plays.js'
 import type { ShippedInclude, ShippedRole } from '../../runner/plan/read/deferred/shipped-includes.js'
-import { splitNames } from '../../runner/plan/read/deferred/summary.js'
+import { includeKey, splitNames } from '../../runner/plan/read/deferred/summary.js'
 import { secretsOf } from '../../runner/plan/read/role/argument-spec.js'
-import { diskFiles } from '../../runner/syntax/files.js'
+import { diskFiles, type Files } from '../../runner/syntax/files.js'
 import type { Layer } from '../../runner/vars/layers.js'
-import { shippedPlans } from './shipped-plans.js'
+import { shippedPlays } from './shipped-plans.js'
 
 /** Generates the source that replaces runner/plan/read/deferred/shipped-includes.ts in the bundle. */
 export function builtIncludes(root: string): string {
   const { includes, roles, digest } = summarizeIncludes(root)
-  return `export const shippedIncludes = new Map(${JSON.stringify([...includes])})
+  // Most includes have the same summary for each distribution.
+  const texts = [...new Set([...includes.values()].map((summary) => JSON.stringify(summary)))]
+  const indexes = [...includes].map(([key, summary]) => [key, texts.indexOf(JSON.stringify(summary))])
+  return `const summaries = [${texts.join()}]
+export const shippedIncludes = new Map(${JSON.stringify(indexes)}.map(([key, at]) => [key, summaries[at]]))
 export const shippedRoles = new Map(${JSON.stringify([...roles])})
 export const summarized = ${JSON.stringify({ digest })}
 `
@@ -29,22 +41,30 @@ export interface Summaries {
 
 /**
  * Summarizes the includes of all shipped playbooks, so that they can be loaded lazily. Skips includes whose name is computed at
- * run time, and those that must be loaded eagerly because they change the inventory or expose variables to later tasks.
+ * run time, and those that must be loaded eagerly because they change the inventory, expose variables to later tasks, or
+ * import other roles depending on where they are used.
  */
 export function summarizeIncludes(root: string): Summaries {
   const includes = new Map<string, ShippedInclude>()
+  const eager = new Set<string>()
   const layers = new Set<Layer>()
-  for (const { plays } of shippedPlans(root))
-    for (const play of plays) {
-      const nodes = [...play.nodes, ...play.handlers]
-      for (const layer of nodes.flatMap(tasksOf).flatMap((task) => task.layers)) layers.add(layer)
-      for (const include of nodes.flatMap(includesOf)) {
-        if (include.load || exposesVariables(include) || tasksOf(include).some(changesInventory)) continue
-        const { file, start } = include.task.span
-        const key = `${relative(root, file.path)}:${start}`
-        includes.set(key, mergeSummaries(summarize(include, play, root), includes.get(key)))
-      }
+  const files = diskFiles()
+  for (const play of shippedPlays(root, files)) {
+    const nodes = [...play.nodes, ...play.handlers]
+    for (const layer of layersOfTasks(nodes.flatMap(tasksOf))) layers.add(layer)
+    for (const include of includesIn(nodes)) {
+      const { file, start } = include.task.span
+      const key = includeKey(relative(root, file.path), start, play.possibleValues)
+      const exposes = includesIn([include]).some(({ exposes }) => exposes.length > 0)
+      if (include.load || exposes || tasksOf(include).some(changesInventory)) eager.add(key)
+      if (eager.has(key)) continue
+      const summary = summarize(include, play, root, files)
+      const other = includes.get(key) ?? summary
+      if (!isDeepStrictEqual(summary.imports, other.imports)) eager.add(key)
+      includes.set(key, mergeSummaries(summary, other))
     }
+  }
+  for (const key of eager) includes.delete(key)
   const names = new Set([...includes.values()].flatMap(({ roles }) => splitNames(roles)))
   return {
     digest: shippedDigest(root),
@@ -53,38 +73,32 @@ export function summarizeIncludes(root: string): Summaries {
   }
 }
 
-function includesOf(node: PlanNode): Include[] {
-  if (node.kind === 'include') return [node, ...node.children.flatMap(includesOf)]
-  return node.kind === 'block' ? [...node.block, ...node.rescue, ...node.always].flatMap(includesOf) : []
+/** Returns the arguments of each `import_role` in a node, in the order in which the roles' variables reach the play. */
+function importsOf(node: PlanNode, isIncluded = false): ShippedInclude['imports'] {
+  if (node.kind === 'include')
+    return node.children.flatMap((child) => importsOf(child, node.task.action.module.name === 'include_role'))
+  if (node.kind !== 'block') return []
+  const inner = [...node.block, ...node.rescue, ...node.always].flatMap((child) => importsOf(child))
+  // Each role is wrapped in a block. The key of a dependency starts with its path.
+  return !isIncluded && node.ask?.key.startsWith('[') ? [...inner, JSON.parse(node.ask.key)[1]] : inner
 }
 
-/** Whether the include exposes role variables to the rest of the play, as `import_role` does. */
-function exposesVariables({ task, children, exposes }: Include): boolean {
-  const isRole = task.action.module.name === 'include_role'
-  return exposes.length > 0 || children.some((node) => nodeExposesVariables(node, isRole))
-}
+/** Keeps the last of equal values, because that import wins. */
+const lastOfEach = <T>(values: readonly T[]): T[] =>
+  values.filter((value, at) => values.findLastIndex((other) => isDeepStrictEqual(value, other)) === at)
 
-/** Like `exposesVariables`, for any node. Each role is wrapped in a block; `isIncluded` marks an include's direct child. */
-function nodeExposesVariables(node: PlanNode, isIncluded = false): boolean {
-  if (node.kind === 'include') return exposesVariables(node)
-  if (node.kind !== 'block') return false
-  const isImported = node.ask !== undefined && !isIncluded
-  return (
-    isImported || [...node.block, ...node.rescue, ...node.always].some((inner) => nodeExposesVariables(inner))
-  )
-}
-
-function summarize(include: Include, play: Play, root: string): ShippedInclude {
+function summarize(include: Include, play: Play, root: string, files: Files): ShippedInclude {
   const tasks = include.children.flatMap(tasksOf)
   const outerLayers = new Set(include.task.layers)
-  const inner = [...new Set(tasks.flatMap((task) => task.layers))].filter((layer) => !outerLayers.has(layer))
+  const inner = [...layersOfTasks(tasks)].filter((layer) => !outerLayers.has(layer))
   const nonRoleLayers = inner.filter((layer) => roleOf(layer, root) === undefined)
   const used = (all: readonly Task[], layers: readonly Layer[]) =>
-    namesUsedBy(all, layers, play.playbookDir, diskFiles())
+    namesUsedBy(all, layers, play.playbookDir, files)
   // Tasks inherit keywords of the include, such as `when`. These differ between call sites, so exclude their variables.
   const includeUses = used([include.task], [])
   return {
     changesInventory: changesInventory(include),
+    imports: lastOfEach(importsOf(include)),
     sets: joinNames(namesSetBy(tasks)),
     defines: joinNames(nonRoleLayers.flatMap(namesIn)),
     uses: joinNames([...used(tasks, nonRoleLayers)].filter((name) => !includeUses.has(name))),
@@ -119,11 +133,12 @@ function roleOf({ name, vars }: Layer, root: string): string | undefined {
 const joinNames = (names: Iterable<string>): string => [...new Set(names)].sort().join(' ')
 
 /** Merges two summaries of the same include, which may be reached from several roles and playbooks. */
-function mergeSummaries(one: ShippedInclude, other = one): ShippedInclude {
+function mergeSummaries(one: ShippedInclude, other: ShippedInclude): ShippedInclude {
   const mergeNames = (key: 'sets' | 'defines' | 'uses' | 'roles') =>
     joinNames([one[key], other[key]].flatMap(splitNames))
   return {
     changesInventory: one.changesInventory || other.changesInventory,
+    imports: one.imports,
     sets: mergeNames('sets'),
     defines: mergeNames('defines'),
     uses: mergeNames('uses'),

@@ -1,29 +1,39 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { loadPlan } from '../../runner/plan/load.js'
-import type { Plan } from '../../runner/plan/plays.js'
-import { diskFiles } from '../../runner/syntax/files.js'
+import { loadPlan, type PlanOptions } from '../../runner/plan/load.js'
+import type { Play } from '../../runner/plan/plays.js'
+import type { Files } from '../../runner/syntax/files.js'
 
-const plans = new Map<string, readonly Plan[]>()
-
-/** Returns the plans of all shipped playbooks, cached for the whole build. */
-export function shippedPlans(root: string): readonly Plan[] {
-  const known = plans.get(root) ?? readPlans(root)
-  plans.set(root, known)
-  return known
+/** Returns the plays of all shipped playbooks: once for both distributions, and once for each. */
+export function shippedPlays(root: string, files: Files): Play[] {
+  const playbooks = readdirSync(join(root, 'playbooks')).filter((name) => name.endsWith('.yaml'))
+  const inventories = [join(root, 'inventories/ha.yaml')]
+  return playbooks.flatMap((name) => {
+    const options = { playbooks: [join(root, 'playbooks', name)], files, cwd: root }
+    return [
+      // Without an inventory, the plays of both distributions are loaded. An error in them fails the build.
+      ...loadPlan({ ...options, inventories: [], extraVars: new Map() }).plan.plays,
+      ...['k3s', 'kubeadm'].flatMap((distribution) =>
+        readPlays({ ...options, inventories, extraVars: new Map([['distribution', distribution]]) }),
+      ),
+    ]
+  })
 }
 
-function readPlans(root: string): Plan[] {
-  const playbooks = readdirSync(join(root, 'playbooks')).filter((name) => name.endsWith('.yaml'))
-  return playbooks.map(
-    (playbook) =>
-      loadPlan({
-        // Without an inventory, the plays of both distributions are loaded.
-        inventories: [],
-        playbooks: [join(root, 'playbooks', playbook)],
-        extraVars: new Map(),
-        files: diskFiles(),
-        cwd: root,
-      }).plan,
-  )
+/** Stops before the checks, because some playbooks need options, or refuse a distribution. */
+function readPlays(options: PlanOptions): readonly Play[] {
+  let plays: readonly Play[] = []
+  const stop = new Error('the plan is read')
+  try {
+    loadPlan({
+      ...options,
+      onRead(plan) {
+        plays = plan.plays
+        throw stop
+      },
+    })
+  } catch (error) {
+    if (error !== stop) throw error
+  }
+  return plays
 }

@@ -52,6 +52,8 @@ export interface Reader {
   readonly playDefaults?: PlayDefaults | undefined
   /** Undefined if everything is loaded eagerly. */
   readonly deferral?: Deferral | undefined
+  /** Whether roles are loaded without their tasks. */
+  readonly skipsTasks?: boolean
   /** Parses `import_…`, `include_…` and a computed `action`. It is injected because tasks and includes parse each other. */
   readonly readDirective: (
     name: string,

@@ -54,6 +54,18 @@ export function importRole(wanted: RoleImport, context: ParseContext, reader: Re
   return { children: nodes, exposes: isImport || role.isJinja ? [] : layers, secrets }
 }
 
+/** Adds the variables of a role and its dependencies to the play, as `import_role` does, without loading any task. */
+export function exposeRole(
+  names: RoleImport['names'],
+  span: Span,
+  context: ParseContext,
+  reader: Reader,
+): void {
+  const flags = { isPublic: true, isImport: true, isValidated: false }
+  const wanted = { names, span, ...flags, ask: { key: '', again: true }, vars: undefined }
+  importRole(wanted, context, { ...reader, skipsTasks: true })
+}
+
 export interface ReadRole {
   readonly nodes: PlanNode[]
   /** The role and its dependencies, in execution order. */
@@ -172,7 +184,7 @@ function readRoleTasks(
   const order = reader.nextId()
   const block = [
     ...(isValidated ? specCheck(role, span, inner, reader) : []),
-    ...(role.tasks ? readTaskFile(role.tasks, span, inner, reader) : []),
+    ...(role.tasks && !reader.skipsTasks ? readTaskFile(role.tasks, span, inner, reader) : []),
   ]
   const roleBlock: Block = { kind: 'block', order, span, block, rescue: [], always: [], ask: invocation }
   const handlers = role.isJinja ? readHandlers(role, span, inner, reader) : []

@@ -105,9 +105,11 @@ export function readPlay(
     layers: [
       ...publicRoles.flatMap(ownVariables),
       ...imported.flatMap((each) => each.layers),
-      ...parts.layers,
+      // Of a role that is imported several times, the last import wins.
+      ...[...new Set(parts.layers.toReversed())].reverse(),
       ...variableLayers,
     ],
+    possibleValues: reader.possibleValues,
     mergesMappings: defaults?.mergesMappings,
     roleNames,
     varsFilesOfHosts: files.perHost,

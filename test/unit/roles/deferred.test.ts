@@ -6,7 +6,7 @@ import { changesInventory } from '../../../runner/engine/run.js'
 import { type Diagnostic, InputError } from '../../../runner/errors.js'
 import { shippedDigest } from '../../../runner/library/digest.js'
 import { loadPlan } from '../../../runner/plan/load.js'
-import type { Include, PlanNode, Play } from '../../../runner/plan/plays.js'
+import { allNodes, type Include, type PlanNode, type Play } from '../../../runner/plan/plays.js'
 import { summarized } from '../../../runner/plan/read/deferred/shipped-includes.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 import { summarizeIncludes } from '../../../scripts/bundle/built-includes.js'
@@ -17,7 +17,7 @@ import { filesOfRun } from '../../support/shipped-files.js'
 const root = resolve(import.meta.dirname, '../../..')
 const playbooks = readdirSync(`${root}/playbooks`).filter((name) => name.endsWith('.yaml'))
 
-beforeAll(() => deferIncludes(summarizeIncludes(root)), 120_000)
+beforeAll(() => deferIncludes(summarizeIncludes(root)), 300_000)
 afterAll(loadIncludesEagerly)
 
 const load = (
@@ -57,19 +57,26 @@ function deferredIncludes(nodes: readonly PlanNode[]): Include[] {
 }
 
 describe('deferred includes', () => {
-  it.each(playbooks)('yield the same plan for %s as eager loading', (playbook) => {
-    const eagerPlays = load(playbook, false).plan.plays
-    const plays = load(playbook, true).plan.plays
-    for (const [at, play] of plays.entries()) {
-      expect(describeNodes(play.nodes, play)).toEqual(describeNodes(eagerPlays[at]!.nodes, eagerPlays[at]!))
-      expect(play.nodes.map(changesInventory)).toEqual(eagerPlays[at]!.nodes.map(changesInventory))
-      expect([...play.secrets]).toEqual(expect.arrayContaining([...eagerPlays[at]!.secrets]))
-    }
-  })
+  it.each([...playbooks.map((playbook) => [playbook, 'ha.yaml']), ['cluster.yaml', 'kubeadm.yaml']])(
+    'yield the same plan for %s with %s as eager loading',
+    (playbook, name) => {
+      const inventory = `${root}/inventories/${name}`
+      const eagerPlays = load(playbook, false, { inventory }).plan.plays
+      const plays = load(playbook, true, { inventory }).plan.plays
+      const layersOf = ({ layers }: Play) =>
+        layers.map(({ name, vars, types }) => [name, [...vars.keys()], types])
+      for (const [at, play] of plays.entries()) {
+        expect(layersOf(play)).toEqual(layersOf(eagerPlays[at]!))
+        expect(describeNodes(play.nodes, play)).toEqual(describeNodes(eagerPlays[at]!.nodes, eagerPlays[at]!))
+        expect(play.nodes.map(changesInventory)).toEqual(eagerPlays[at]!.nodes.map(changesInventory))
+        expect([...play.secrets]).toEqual(expect.arrayContaining([...eagerPlays[at]!.secrets]))
+      }
+    },
+  )
 
-  it('are used for more than 30 includes of cluster.yaml', () => {
-    const { plays } = load('cluster.yaml', true).plan
-    expect(deferredIncludes(plays.flatMap(({ nodes }) => nodes)).length).toBeGreaterThan(30)
+  it.each(['ha.yaml', 'kubeadm.yaml'])('leave at most 400 tasks of cluster.yaml to load with %s', (name) => {
+    const { plays } = load('cluster.yaml', true, { inventory: `${root}/inventories/${name}` }).plan
+    expect(allNodes(plays.flatMap(({ nodes }) => nodes)).length).toBeLessThanOrEqual(400)
   })
 
   it('are loaded eagerly if a role was edited after the build', () => {
@@ -122,6 +129,7 @@ describe('deferred includes', () => {
     ['a misspelt variable', 'agent_tokne: a', /did you mean 'agent_token'/],
     ['a circular reference between variables', 'cluster_charts: "<%= k3s_addons_charts %>"', /circular/],
     ['a value of the wrong type', 'api_port: [a]', /api_port/],
+    ['a wrong type for an option of a deferred role', 'kubeconfig: [a]', /kubeconfig/],
     ['a wrong type for an optional play', 'api_vip: 192.0.2.9, api_vip_timeout: soon', /api_vip_timeout/],
   ])('do not hide an error: %s', (_, variables, expected) => {
     const found = problemsOf(true, variables)

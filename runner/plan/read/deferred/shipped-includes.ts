@@ -11,6 +11,8 @@ export interface ShippedInclude extends VariableNames {
   readonly sets: string
   /** The roles that it runs. Their variables are listed separately, in `shippedRoles`. */
   readonly roles: string
+  /** The arguments of each `import_role` inside it. An import makes the role's variables visible in the whole play. */
+  readonly imports: readonly Readonly<Record<string, string>>[]
   /** Whether it may add hosts or groups, as any include with a computed name may. */
   readonly changesInventory: boolean
 }
@@ -24,7 +26,7 @@ export interface ShippedRole extends VariableNames {
 }
 
 /**
- * The includes in the shipped playbooks and roles, keyed by file and offset, and their roles, keyed by name.
+ * The includes in the shipped playbooks and roles, keyed by `includeKey`, and their roles, keyed by name.
  * The build fills both maps (scripts/bundle/built-includes.ts). Most runs skip most of these includes, and loading them
  * eagerly would take a large share of the startup time.
  */

@@ -1,10 +1,14 @@
 import { constant } from '../../../expression/compiled.js'
 import { validateArgumentSpecModule } from '../../../modules/control/validate-argument-spec.js'
 import type { Layer, Variable } from '../../../vars/layers.js'
-import type { IncludeSummary, Task } from '../../plays.js'
-import type { Deferral } from '../context.js'
+import type { IncludeSummary, Play, Task } from '../../plays.js'
+import type { Reader } from '../context.js'
 import { noKeywords } from '../inherit.js'
-import { type ShippedRole, shippedIncludes, shippedRoles } from './shipped-includes.js'
+import { type ShippedInclude, type ShippedRole, shippedIncludes, shippedRoles } from './shipped-includes.js'
+
+/** Identifies an include. Its content depends on the possible values, because they decide conditions while it is loaded. */
+export const includeKey = (path: string, start: number, values: Play['possibleValues']): string =>
+  `${path}:${start} ${[...(values ?? [])].join(' ')}`
 
 /**
  * Returns the summary of an include if loading it can be deferred. That requires that the include is shipped,
@@ -12,25 +16,26 @@ import { type ShippedRole, shippedIncludes, shippedRoles } from './shipped-inclu
  */
 export function findSummary(
   task: Omit<Task, 'action'>,
-  deferral: Deferral | undefined,
-): IncludeSummary | undefined {
+  { deferral, possibleValues, usedRoles }: Reader,
+): (IncludeSummary & Pick<ShippedInclude, 'imports'>) | undefined {
   const { file, start } = task.span
   if (!deferral || !file.path.startsWith(deferral.root)) return undefined
-  const include = shippedIncludes.get(`${file.path.slice(deferral.root.length)}:${start}`)
+  const include = shippedIncludes.get(
+    includeKey(file.path.slice(deferral.root.length), start, possibleValues),
+  )
   if (!include) return undefined
-  const roles = splitNames(include.roles)
-  const parts = [include, ...roles.flatMap((role) => shippedRoles.get(role) ?? [])]
-  const layers = parts.map(layerOf)
+  const roles = splitNames(include.roles).flatMap((role) => shippedRoles.get(role) ?? [])
+  const layers = [include, ...roles].map(layerOf)
   const sets = splitNames(include.sets)
   const isDefined = (name: string) => sets.includes(name) || layers.some(({ vars }) => vars.has(name))
   if (deferral.neededNames.some(isDefined)) return undefined
-  const namesOfRoles = (kind: keyof ShippedRole) =>
-    roles.flatMap((role) => splitNames(shippedRoles.get(role)?.[kind] ?? ''))
-  const options = namesOfRoles('options')
+  for (const role of splitNames(include.roles)) usedRoles.add(`${deferral.root}roles/${role}`)
+  const options = roles.flatMap((role) => splitNames(role.options))
   return {
     task: summaryTask(task, layers, { sets, uses: splitNames(include.uses), options }),
     changesInventory: include.changesInventory,
-    secrets: namesOfRoles('secrets'),
+    secrets: roles.flatMap((role) => splitNames(role.secrets)),
+    imports: include.imports,
   }
 }
 

@@ -15,7 +15,7 @@ import {
   withErrorsAsWarnings,
 } from '../context.js'
 import { findSummary } from '../deferred/summary.js'
-import { importRole } from '../imports.js'
+import { exposeRole, importRole } from '../imports.js'
 import { extendContext, inheritKeywords } from '../inherit.js'
 import { isLoop } from '../keywords.js'
 import { staticConditionValue } from '../possible-values.js'
@@ -212,9 +212,10 @@ function readInclude(
   const names = parts.every(([, part]) => part.constant)
     ? Object.fromEntries(parts.map(([key, part]) => [key, String(part.constant!.value)]))
     : undefined
-  const summary = names && findSummary(frame, reader.deferral)
+  const summary = names && findSummary(frame, reader)
   if (summary) {
     for (const secret of summary.secrets) context.play.secrets.add(secret)
+    for (const imported of summary.imports) exposeRole(imported, request.span, inner, reader)
     const read = memoizeRead(() =>
       readLate(reader, (late) => readIncluded(request, names, inner, { ...late, roles: reader.roles })),
     )
