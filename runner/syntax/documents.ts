@@ -8,6 +8,7 @@ import {
   type SchemaOptions,
   YAMLParseError,
 } from 'yaml'
+import { maxLength } from '../json.js'
 
 type Options = ParseOptions & DocumentOptions & SchemaOptions
 
@@ -37,27 +38,31 @@ function lenientLexer(): Lexer {
   return lexer
 }
 
-/** The input limit. This parser uses up to 160 bytes of memory per character. */
-const maxLength = 10_000_000
-const tooLong =
-  'this is too long: YAML may have 20 MB, and 10 MB with anchors, tags or quoted text over several lines'
+/** The parser uses up to 110 bytes of memory for each token. */
+const maxTokens = 15_000_000
 
 /** The maximum number of errors kept per document. One stray bracket can cause an error on everything after it. */
 const maxErrors = 1000
 
 /** Parses all documents like `parseAllDocuments` from `yaml`, but allows any indentation inside quotes and brackets. */
-export function parseDocuments(text: string, options: Options): Document.Parsed[] {
-  if (text.length > maxLength) {
-    const errorDocument = new Document(null, options) as Document.Parsed
-    errorDocument.errors.push(new YAMLParseError([0, 1], 'IMPOSSIBLE', tooLong))
-    return [errorDocument]
+export function parseDocuments(text: string, options: Options, tokenLimit = maxTokens): Document.Parsed[] {
+  const tooLong = (limit: string): Document.Parsed[] => {
+    const document = new Document(null, options) as Document.Parsed
+    document.errors.push(new YAMLParseError([0, 1], 'IMPOSSIBLE', `this is too long: YAML may have ${limit}`))
+    return [document]
   }
+  if (text.length > maxLength) return tooLong(`${maxLength / 1_000_000} MB`)
   const [lexer, parser] = [lenientLexer(), new Parser()]
+  let count = 0
   function* tokens() {
-    for (const lexeme of lexer.lex(text)) yield* parser.next(lexeme)
+    for (const lexeme of lexer.lex(text)) {
+      if (++count > tokenLimit) return
+      yield* parser.next(lexeme)
+    }
     yield* parser.end()
   }
   const documents = [...new Composer(options).compose(tokens())]
+  if (count > tokenLimit) return tooLong(`${tokenLimit} words, signs and spaces`)
   for (const { errors } of documents) errors.splice(maxErrors)
   return documents
 }

@@ -10,6 +10,7 @@ import { pythonLiteral } from '../../runner/inventory/python-literal.js'
 import { expandRanges } from '../../runner/inventory/ranges.js'
 import { parseLimitedJson } from '../../runner/json.js'
 import { readTar } from '../../runner/modules/files/archive/manifest.js'
+import { parseDocuments } from '../../runner/syntax/documents.js'
 import { diskFiles } from '../../runner/syntax/files.js'
 import { parseConfig } from '../../runner/transport/ssh/config/lines.js'
 import { knownHostsCache, parseKnownHosts } from '../../runner/transport/ssh/known-hosts/file.js'
@@ -151,10 +152,11 @@ describe('input at and beyond a limit', () => {
       [expect.stringMatching(/too long/)],
     ],
     [
-      '10 MB of YAML with a tag',
-      () => read(`a: !!str ${'x'.repeat(10_000_000)}\n`).messages,
-      [expect.stringMatching(/too long/)],
+      'more YAML tokens than the limit',
+      () => parseDocuments('[a, b, c]', {}, 5).flatMap(({ errors }) => errors.map(({ message }) => message)),
+      ['this is too long: YAML may have 5 words, signs and spaces'],
     ],
+    ['11 MB of YAML', () => read(`a: '${'x'.repeat(11_000_000)}'\n`).messages, []],
     ['20,000 levels of YAML', () => read(`a: ${nested(20_000, '[', ']')}\n`).messages.length, 1],
     ['20,000 unmatched closing brackets', () => read(`a: ${'] '.repeat(20_000)}\n`).messages.length, 1],
     ['200 levels of Jinja', () => jinja(`{{ ${nested(199, '(', ')').replace(')', '1)')} }}`), '1'],

@@ -92,11 +92,7 @@ it.each([
 
 it.each([
   ['a no-break space', 'a:\u00a01\nb: 2\n', 'no-break space'],
-  [
-    'a file that is too long',
-    `all: &a ${'x'.repeat(10_000_000)}`,
-    'YAML may have 20 MB, and 10 MB with anchors',
-  ],
+  ['a file that is too long', `all: &a ${'x'.repeat(20_000_000)}`, 'YAML may have 20 MB'],
 ])('explains the error for %s', async (_, text, message) => {
   expect((await play(site(), { files: { 'inventory.yaml': text } })).stderr).toContain(message)
 })
