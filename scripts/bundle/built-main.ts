@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { type BuiltProgram, readProgram } from './built-program.js'
+import { delayOptimization } from './v8-flags.js'
 
 /** The hash of program.cjs, injected by bundle.ts. */
 declare const programDigest: string
@@ -14,7 +15,9 @@ const getProgram = (): BuiltProgram => {
 /** Replaces runner/cli/main.ts in the build. */
 export const main: BuiltProgram['program']['main'] = async (argv) => {
   const { program, saveCodeCache } = getProgram()
+  const restoreOptimization = delayOptimization()
   const exitCode = await program.main(argv)
+  restoreOptimization()
   saveCodeCache()
   return exitCode
 }
