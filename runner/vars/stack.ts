@@ -37,14 +37,14 @@ const minLayersToMemoize = 8
 
 class SortedStack implements Stack {
   readonly layers: readonly Layer[]
-  private readonly typedLayers: readonly Layer[]
+  private readonly types: readonly NonNullable<Layer['types']>[]
   private readonly aliases: Layer['aliases']
   private readonly winners: Map<string, Definition | undefined> | undefined
 
   constructor(layers: readonly Layer[]) {
     this.layers = layers.length < 2 ? layers : [...layers].sort((a, b) => rankOf(a.name) - rankOf(b.name))
     this.winners = layers.length < minLayersToMemoize ? undefined : new Map()
-    this.typedLayers = this.layers.filter((layer) => layer.types)
+    this.types = this.layers.flatMap(({ types }) => (types?.size ? [types] : []))
     const aliases = [...new Set(layers.flatMap((layer) => layer.aliases ?? []))]
     this.aliases = aliases.length > 1 ? new Map(aliases.flatMap((each) => [...each])) : aliases[0]
   }
@@ -63,8 +63,8 @@ class SortedStack implements Stack {
   }
 
   typeIn(name: string): ValueType | undefined {
-    for (let index = this.typedLayers.length - 1; index >= 0; index--) {
-      const type = this.typedLayers[index]!.types!.get(name)
+    for (let index = this.types.length - 1; index >= 0; index--) {
+      const type = this.types[index]!.get(name)
       if (type) return type
     }
     return undefined

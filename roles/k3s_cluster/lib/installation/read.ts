@@ -68,11 +68,13 @@ function findServices({ files, values }: HostFiles) {
   return running.length > 0 ? running : all.sort((a, b) => Number(a.ours) - Number(b.ours))
 }
 
-/** Returns a config file and its drop-ins in the order that k3s reads them. `settings` is undefined for an invalid file. */
-const configFiles = (main: string, { files }: HostFiles) =>
-  [main, ...[...files.keys()].filter((path) => path.startsWith(`${main}.d/`)).sort()]
-    .filter((path) => files.has(path))
-    .map((path) => ({ path, settings: readMapping(files.get(path)!) }))
+/** Returns the drop-ins of a config file in the order that k3s reads them. */
+const dropInsOf = (main: string, { files }: HostFiles): string[] =>
+  [...files.keys()].filter((path) => path.startsWith(`${main}.d/`)).sort()
+
+/** Parses those of the files that exist. `settings` is undefined for an invalid file. */
+const readConfigs = (paths: readonly string[], { files }: HostFiles) =>
+  paths.filter((path) => files.has(path)).map((path) => ({ path, settings: readMapping(files.get(path)!) }))
 
 function readMapping(text: string): Settings | undefined {
   try {
@@ -98,9 +100,10 @@ function keptSources(
 ): Installation['kept'] {
   const parts = keepsName ? (service?.environment ?? []).filter(({ fate }) => fate !== 'dropped') : []
   return {
-    drop_ins: configFiles(defaultConfigFile, host)
-      .filter(({ path }) => path !== defaultConfigFile)
-      .map(({ path, settings = {} }) => ({ name: basename(path), settings: maskSecrets(settings) })),
+    drop_ins: readConfigs(dropInsOf(defaultConfigFile, host), host).map(({ path, settings = {} }) => ({
+      name: basename(path),
+      settings: maskSecrets(settings),
+    })),
     environment: parts.map(({ fate, values }) => ({
       fate,
       values: fate === 'kept' ? maskEnvironment(values) : {},
@@ -117,7 +120,7 @@ export function readInstallation(lines: readonly string[]): Installation {
   const environment = mergeEnvironment(service?.environment ?? [])
   const flags = flagsOf(service?.words ?? [])
   const configFile = environment.K3S_CONFIG_FILE || String(flags.config ?? defaultConfigFile)
-  const configs = configFiles(configFile, host)
+  const configs = readConfigs([configFile, ...dropInsOf(configFile, host)], host)
   const effective = mergeSources({ environment, files: configs.map(({ settings }) => settings ?? {}), flags })
   // The name that tsplay keeps for the node is no setting of the user.
   const keptName = configs.find(({ path }) => basename(path) === registrationFile)?.settings?.['node-name']
@@ -148,7 +151,7 @@ export function readInstallation(lines: readonly string[]): Installation {
     ...(values('data').includes(dataDir) ? [] : [`the data directory ${dataDir} cannot be located`]),
   ]
   const text = (name: string): Text => listOf(settings[name]).join(',') || null
-  const registries = readMapping(files.get(`${configDir}/registries.yaml`) ?? '')
+  const registries = readConfigs([`${configDir}/registries.yaml`], host)[0]?.settings
   return {
     installed: /v\d+\.\d+\.\d+\S*/.exec(values('version')[0] ?? '')?.[0] ?? null,
     role: service?.role ?? null,
