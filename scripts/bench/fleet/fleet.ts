@@ -1,13 +1,14 @@
 import type { Bench } from '../bench.js'
 import { checkRecap } from '../lib/recap.js'
 import { table } from '../page.js'
-import { measureTsplay, type Usage } from '../process.js'
+import { measureTsplay, runTsplay, type Usage } from '../process.js'
 import { withLightCluster } from './light-cluster.js'
 
 /** The size of the cluster that gives the fixed cost of a run. */
 const fewHosts = 4
 const manyHosts = Number(process.env.TSPLAY_BENCH_HOSTS) || 500
 const playbooks = ['cluster.yaml', 'status.yaml']
+const timeoutMs = 3_600_000
 
 /** Measures the controller's CPU time and memory for playbooks that change nothing. */
 export const fleet: Bench = {
@@ -35,10 +36,12 @@ export const fleet: Bench = {
 }
 
 async function usagesOf(inventory: readonly string[], hosts: number): Promise<Usage[]> {
+  // The first run records each new agent in its Node.
+  await runTsplay([...inventory, 'cluster.yaml'], { timeoutMs })
   const usages: Usage[] = []
   for (const playbook of playbooks) {
     const args = [...inventory, playbook, '--output', 'plain']
-    const { stdout, usage, seconds } = await measureTsplay(args, { timeoutMs: 3_600_000 })
+    const { stdout, usage, seconds } = await measureTsplay(args, { timeoutMs })
     checkRecap(stdout, hosts, 0)
     console.log(`${playbook}, ${hosts} hosts: ${seconds.toFixed(1)} s`)
     usages.push(usage)

@@ -12,6 +12,14 @@ number=$((third * 250 + last))
 hostname "host-$number"
 printf '%032x\n' "$number" >"/run/machine-id-$number"
 mount --bind "/run/machine-id-$number" /etc/machine-id
+# The certificate and the registration file of the shared agent would give all hosts its node name.
+mount --bind /dev/null /var/lib/rancher/k3s/agent/client-kubelet.crt
+drop_ins=/etc/rancher/k3s/config.yaml.d
+if [ ! -d "/run/drop-ins-$number" ]; then
+  cp -a "$drop_ins" "/run/drop-ins-$number"
+  sed -i "s/^node-name: .*/node-name: \"host-$number\"/" "/run/drop-ins-$number"/*.yaml
+fi
+mount --bind "/run/drop-ins-$number" "$drop_ins"
 # No name server is reachable, and queries must fail at once.
 mount --bind /dev/null /etc/resolv.conf
 mount -t sysfs sysfs /sys
