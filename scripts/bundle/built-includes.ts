@@ -21,22 +21,21 @@ import type { Layer } from '../../runner/vars/layers.js'
 import { shippedPlays } from './shipped-plans.js'
 
 /** Generates the source that replaces runner/plan/read/deferred/shipped-includes.ts in the bundle. */
-export function builtIncludes(root: string): string {
-  const { includes, roles, digest } = summarizeIncludes(root)
+export function builtIncludes({ includes, roles, digest }: Summaries): string {
   // Most includes have the same summary for each distribution.
-  const texts = [...new Set([...includes.values()].map((summary) => JSON.stringify(summary)))]
-  const indexes = [...includes].map(([key, summary]) => [key, texts.indexOf(JSON.stringify(summary))])
+  const texts = [...new Set(includes.map(([, summary]) => JSON.stringify(summary)))]
+  const indexes = includes.map(([key, summary]) => [key, texts.indexOf(JSON.stringify(summary))])
   return `const summaries = [${texts.join()}]
 export const shippedIncludes = new Map(${JSON.stringify(indexes)}.map(([key, at]) => [key, summaries[at]]))
-export const shippedRoles = new Map(${JSON.stringify([...roles])})
+export const shippedRoles = new Map(${JSON.stringify(roles)})
 export const summarized = ${JSON.stringify({ digest })}
 `
 }
 
 export interface Summaries {
   readonly digest: string
-  readonly includes: ReadonlyMap<string, ShippedInclude>
-  readonly roles: ReadonlyMap<string, ShippedRole>
+  readonly includes: readonly (readonly [key: string, ShippedInclude])[]
+  readonly roles: readonly (readonly [name: string, ShippedRole])[]
 }
 
 /**
@@ -68,8 +67,8 @@ export function summarizeIncludes(root: string): Summaries {
   const names = new Set([...includes.values()].flatMap(({ roles }) => splitNames(roles)))
   return {
     digest: shippedDigest(root),
-    includes,
-    roles: new Map([...names].map((name) => [name, summarizeRole(name, layers, root)])),
+    includes: [...includes],
+    roles: [...names].map((name) => [name, summarizeRole(name, layers, root)]),
   }
 }
 

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { type BuildOptions, build, type Plugin } from 'esbuild'
 import { loadersSource } from '../../runner/library/compile.js'
 import { findShippedCode } from '../../runner/library/shipped-code.js'
-import { builtIncludes } from './built-includes.js'
+import { builtIncludes, summarizeIncludes } from './built-includes.js'
 
 /**
  * Bundles the program into a single file, program.cjs, and generates its V8 code cache (see built-program.ts). Otherwise, reading
@@ -48,7 +48,7 @@ const withIncludes: Plugin = {
   name: 'with-includes',
   setup({ onLoad }) {
     onLoad({ filter: /\/runner\/plan\/read\/deferred\/shipped-includes\.ts$/ }, () => ({
-      contents: builtIncludes(root),
+      contents: builtIncludes(summaries),
     }))
   },
 }
@@ -78,6 +78,7 @@ const builtProgram: Plugin = {
 const here = fileURLToPath(new URL('.', import.meta.url))
 const root = resolve(here, '../..')
 const out = resolve(root, process.argv[2] ?? 'dist/runner')
+const summaries = summarizeIncludes(root)
 const common = {
   absWorkingDir: root,
   bundle: true,
@@ -107,6 +108,8 @@ await build({
   supported: { 'dynamic-import': false },
 })
 const digest = wrapBundle(join(out, 'program.cjs'))
+// For the tests that run playbooks from source. The package does not have this file.
+writeFileSync(join(out, 'summaries.json'), JSON.stringify(summaries))
 const withDigest = { programDigest: JSON.stringify(digest) }
 // The entry point is CommonJS too, because starting Node's ES module loader takes longer than loading this file.
 await build({

@@ -1,7 +1,7 @@
-import { cpSync } from 'node:fs'
+import { cpSync, readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import type { TestProject } from 'vitest/node'
-import { type Summaries, summarizeIncludes } from '../../scripts/bundle/built-includes.js'
+import type { Summaries } from '../../scripts/bundle/built-includes.js'
 import { labDown, labUp } from './lab.js'
 import { labDir } from './paths.js'
 import { buildProgram, program } from './program.js'
@@ -30,7 +30,7 @@ export const setup = async (project: TestProject): Promise<() => Promise<void>> 
   for (const dir of dirs)
     await labUp({ nodes: 5, servers: 3, busybox: 1 }, (line) => console.error(`lab: ${line}`), dir)
   project.provide('labDirs', dirs)
-  project.provide('includes', summarizeIncludes(resolve(import.meta.dirname, '../..')))
+  project.provide('includes', JSON.parse(readFileSync(resolve(dirname(program), 'summaries.json'), 'utf8')))
   return async () => {
     if (process.env.TSPLAY_LAB_KEEP !== '1') for (const dir of dirs) await labDown(dir)
   }
