@@ -34,10 +34,11 @@ cgroup_docker_wanted: <%= kubeDockerConfig({ cgroup_docker_now, kube_cgroup_driv
 cgroup_docker_text: <%= toJson(cgroup_docker_wanted, 2) + '\n' %>
 
 cgroup_containerd_now: <%= vars.cgroup_containerd_file?.text ?? '' %>
+cgroup_containerd_version: <%= vars.cgroup_containerd_program?.stdout ?? '' %>
 cgroup_containerd_wanted: >-
   <%= kubeContainerdConfig({
     cgroup_containerd_now, kube_cgroup_driver, containerd_cni_bin_dir, containerd_cni_conf_dir, cgroup_pause_image,
-    cgroup_registries: vars.cgroup_registries, cgroup_containerd_version: vars.cgroup_containerd_program?.stdout
+    cgroup_registries: vars.cgroup_registries, cgroup_containerd_version
   }) %>
 
 cgroup_crio_path: /etc/crio/crio.conf.d/99-tsplay-<%= kube_distribution %>.conf

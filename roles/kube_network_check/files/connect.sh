@@ -1,8 +1,8 @@
 #!/bin/sh
 # Connects to a closed port of each pod. A TCP reset proves that packets reach the pod and return.
-# Usage: connect.sh SECONDS ADDRESS...
+# Usage: connect.sh TIMEOUT_FACTOR ADDRESS...
 # Prints `ADDRESS reached|silent|rejected`, or `ADDRESS untested` without bash and wget.
-deadline=$(($(date +%s) + $1))
+deadline=$(($(date +%s) + 20 * $1)) seconds=$((2 * $1))
 shift
 LC_ALL=C
 export LC_ALL
@@ -15,10 +15,10 @@ icmp_errors() {
 connect() {
   if command -v bash >/dev/null 2>&1; then
     # shellcheck disable=SC2016 # for bash to expand
-    timeout 2 bash -c 'exec 3<>"/dev/tcp/$0/9"' "$1"
+    timeout "$seconds" bash -c 'exec 3<>"/dev/tcp/$0/9"' "$1"
   elif command -v wget >/dev/null 2>&1; then
     case $1 in *:*) set -- "[$1]" ;; esac
-    http_proxy='' timeout 2 wget -O /dev/null "http://$1:9/"
+    http_proxy='' timeout "$seconds" wget -O /dev/null "http://$1:9/"
   else
     echo untested
   fi 2>&1 </dev/null

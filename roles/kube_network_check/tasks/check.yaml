@@ -10,7 +10,7 @@
       register: kube_network_pods
 
     - name: Connect to the pods of other nodes
-      script: connect.sh <%= 20 * cluster_timeout_factor %> <%= kube_network_targets[inventory_hostname].map(quote).join(' ') %>
+      script: connect.sh <%= cluster_timeout_factor %> <%= kube_network_targets[inventory_hostname].map(quote).join(' ') %>
       changed_when: false
       when: kube_network_targets[inventory_hostname]?.length > 0
       register: kube_network_connections

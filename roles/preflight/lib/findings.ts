@@ -5,8 +5,8 @@ export interface FindingContext {
   readonly starting: boolean
   /** True if the distribution is installed, so that existing data is not a leftover. */
   readonly installed: boolean
-  /** The ports that ServiceLB takes for Traefik. */
-  readonly hostPorts?: readonly string[]
+  /** The ports that pods take without listening on them, and the end of the message if a program uses one. */
+  readonly hostPorts?: { readonly ports: readonly string[]; readonly conflict: string } | null
   readonly disk_mb: number
   /** True if node_prep will install a package with extra kernel modules. */
   readonly installsModules: boolean
@@ -45,15 +45,12 @@ function problemOf(
   kind: string,
   first: string,
   second: string,
-  { distribution, starting, installed, hostPorts = [], disk_mb, installsModules }: FindingContext,
+  { distribution, starting, installed, hostPorts, disk_mb, installsModules }: FindingContext,
 ): string | undefined {
   switch (kind) {
     case 'port':
-      if (hostPorts.includes(first))
-        return (
-          `ports: ${second || 'another program'} uses port ${first}, and would lose its traffic to Traefik: ` +
-          'add traefik or servicelb to k3s_disable, or set k3s_servicelb: true only for other hosts'
-        )
+      if (hostPorts?.ports.includes(first))
+        return `ports: ${second || 'another program'} uses port ${first}, and ${hostPorts.conflict}`
       return starting
         ? undefined
         : `ports: ${distribution} needs port ${first}, but ${second || 'another program'} uses it`

@@ -39,7 +39,14 @@ const args = z.strictObject({
             .describe('Whether its ports stay in use while the service is stopped.'),
         })
         .describe('The facts of the distribution on the host.'),
-      host_ports: texts.default([]).describe('The ports that ServiceLB takes for Traefik.'),
+      host_ports: z
+        .strictObject({
+          ports: texts.describe('Ports such as `80/tcp`.'),
+          conflict: text.describe('The end of the message.'),
+        })
+        .nullable()
+        .default(null)
+        .describe('The ports that pods take on a new node: `kube_host_ports`.'),
       kubelet_args: texts.default([]).describe('`kubelet-arg`'),
       node_ips: texts.default([]).describe('`node-ip`'),
       addresses: texts.describe('The addresses of the host, except in the pod network.'),

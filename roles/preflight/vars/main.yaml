@@ -29,11 +29,11 @@ preflight_open_servers: <%= preflight_open_hosts.filter(host => kube_servers.inc
 preflight_other_hosts: "<%= kube_is_server ? preflight_open_hosts.filter(host => host !== inventory_hostname) : preflight_open_servers %>"
 # Whether to probe the load balancer. It accepts connections only once a server is running.
 preflight_checks_balancer: <%= api_vip === null && kube_endpoint_server === null && kube_running_servers.some(host => preflight_open_servers.includes(host)) %>
-preflight_host_ports: "<%= kube_installed.role ? [] : kube_host_ports %>"
+preflight_host_ports: "<%= kube_installed.role ? null : kube_host_ports %>"
 preflight_probe_args:
   - <%= kube_data_dir %>
   - <%= String(preflight_connect_timeout) %>
-  - <%= [...preflight_targets.ports, ...preflight_host_ports].join(' ') %>
+  - <%= [...preflight_targets.ports, ...preflight_host_ports?.ports ?? []].join(' ') %>
   - <%= preflight_targets.peers.join(' ') %>
   - "<%= preflight_checks_balancer ? api_endpoint + '/' + api_port : '' %>"
   - "<%= ipVersion(api_endpoint) === null ? api_endpoint : '' %>"

@@ -6,6 +6,7 @@ import { k3sHosts } from '../../lab/k3s/hosts.js'
 import { parseK3s } from '../../lab/k3s-releases.js'
 import { waitFor } from '../../lab/run.js'
 import { eventually } from '../canaries.js'
+import { latestBackup } from './backups.js'
 import { createCanaries } from './canaries.js'
 import type { Cluster } from './cluster.js'
 
@@ -66,11 +67,6 @@ export async function shrink(cluster: Cluster): Promise<void> {
     for (const server of cluster.servers)
       assert.ok(!cluster.read(server, '/etc/haproxy/tsplay-api.cfg').includes(`${address}:`))
   }
-}
-
-export const latestBackup = (cluster: Cluster): string => {
-  const folder = join(cluster.dir, 'backups', String(cluster.vars.cluster_context))
-  return join(folder, readdirSync(folder).sort().at(-1)!)
 }
 
 export async function backup(cluster: Cluster): Promise<void> {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { stateOf } from '../../lab/lab.js'
 import { filterTraffic } from '../../lab/network.js'
 import { eventually } from '../canaries.js'
+import { latestBackup } from '../kubeadm/backups.js'
 import type { Cluster } from '../kubeadm/cluster.js'
-import { latestBackup } from '../kubeadm/failures.js'
 import { checkPods, createWebServers } from './packets.js'
 
 /** With VXLAN dropped outside the hosts, every run fails until the packets pass again. */

@@ -119,6 +119,7 @@ describe('renderInventory', () => {
           k3s_version: 'v1.33.10+k3s1',
           airgap_dir: '/lab/k3s/v1.33.10+k3s1',
           cluster_context: 'tsplay-lab',
+          cluster_network_check: false,
         },
       },
     })

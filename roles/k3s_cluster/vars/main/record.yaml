@@ -52,7 +52,9 @@ k3s_kubelet:
   node_ip: <%= k3s_settings['node-ip'] ?? null %>
   external_ip: <%= k3s_settings['node-external-ip'] ?? null %>
 k3s_own_network: <%= k3sOwnNetwork(k3s_settings, facts.k3s) %>
-k3s_host_ports: "<%= k3s_serves_traefik ? ['80/tcp', '443/tcp'] : [] %>"
+k3s_host_ports:
+  ports: "<%= k3s_serves_traefik ? ['80/tcp', '443/tcp'] : [] %>"
+  conflict: 'would lose its traffic to Traefik: add traefik or servicelb to k3s_disable, or set k3s_servicelb: true only for other hosts'
 
 k3s_runtime_default: "<%= k3s_settings['docker'] === true ? 'docker' : 'k3s' %>"
 k3s_runtime:

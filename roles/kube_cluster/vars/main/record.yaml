@@ -52,8 +52,8 @@ kube_kubelet: <%= vars[kube_distribution + '_kubelet'] %>
 # { given, installed, vpn }: see AddressNode in kube_address/lib/node.ts.
 kube_own_network: <%= vars[kube_distribution + '_own_network'] %>
 
-# The ports that pods of the distribution take on this host.
-kube_host_ports: <%= vars[kube_distribution + '_host_ports'] ?? [] %>
+# { ports, conflict }: the ports that pods of the distribution take on this host, and the end of the message if one is in use.
+kube_host_ports: "<%= vars[kube_distribution + '_host_ports'] ?? { ports: [], conflict: '' } %>"
 
 # { query, packages, pause_image }: the `crictl info` command and the packages of the embedded runtime, and the sandbox image
 # for other runtimes, or ''.

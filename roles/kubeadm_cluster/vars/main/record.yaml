@@ -51,6 +51,7 @@ kubeadm_kubelet:
   node_ip: <%= cluster_node_ip %>
   external_ip: null
 kubeadm_own_network: <%= kubeadmOwnNetwork(facts.kubeadm) %>
+kubeadm_host_ports: { ports: [], conflict: '' }
 
 kubeadm_runtime_default: <%= kubeadmDefaultRuntime({ kube_own_facts }) %>
 kubeadm_runtime: { query: [], packages: [], pause_image: <%= kubeadm_pause_image %>, pause_follows_release: true }

@@ -149,7 +149,7 @@ it.each([
       ...wanted,
       version,
     })
-    expect(parse(config).plugins[format === 2 ? cri : runtime].cni).toEqual({
+    expect(parse(config)).toHaveProperty(['plugins', format === 2 ? cri : runtime, 'cni'], {
       ...expected,
       conf_dir: '/conf',
     })

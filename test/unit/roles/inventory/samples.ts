@@ -39,7 +39,13 @@ export const samples: Readonly<Record<string, Sample>> = {
   cluster_agents_at_once: spec,
   cluster_drain: spec,
   cluster_namespaces: { values: [null, { shop: {} }] },
+  cluster_network_check: { kube_network_due: ['a1'] },
   cluster_node_labels: spec,
+  cluster_node_network: {
+    through: 'kubeHasOpenAddresses(',
+    values: [null, '192.0.2.0/24'],
+    ansible_host: '192.0.2.1',
+  },
   cluster_node_taints: spec,
   cluster_node_zone: spec,
   cluster_pool_sizes: { through: 'kubePoolSizes(' },

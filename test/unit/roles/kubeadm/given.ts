@@ -58,6 +58,7 @@ export const fresh = (
       found: null,
       etcd_dir: null,
       containerd: null,
+      cni_files: [],
     },
     ...{ has_data: false, busy: false, ca: null, kubelet_files: null, edited: [], staged: [], missing: [] },
     ...facts,

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { findAddresses, namesToResolve } from '../../../../roles/kube_address/lib/addresses.js'
+import type { AddressNode } from '../../../../roles/kube_address/lib/node.js'
 
 /** A host whose first card has the default route. */
-const node = (host, listed, networks, more = {}) => ({
+const node = (host: string, listed: string, networks: (string | string[])[], more = {}): AddressNode => ({
   host,
   listed,
   server: host.startsWith('s'),
@@ -11,16 +12,16 @@ const node = (host, listed, networks, more = {}) => ({
   networks: [],
   families: [4],
   cards: networks.map((each, at) => ({ name: `eth${at}`, networks: [each].flat() })),
-  byDefault: [networks[0]].flat()[0].split('/')[0],
+  byDefault: networks.flat()[0]!.split('/')[0]!,
   installed: null,
   ...more,
 })
-const running = (address, ...endpoints) => ({ installed: { address, endpoints } })
-const probe = (arrival, ...unresolved) => ({ arrival, unresolved })
+const running = (address: string | null, ...endpoints: string[]) => ({ installed: { address, endpoints } })
+const probe = (arrival: string, ...unresolved: string[]) => ({ arrival, unresolved })
 const nat = '10.0.2.15/24'
 
 /** Returns `node_ip` and `address`, or the problem, of each host. */
-const decide = (nodes, probes = {}, isSingle = false) =>
+const decide = (nodes: AddressNode[], probes = {}, isSingle = false) =>
   Object.values(findAddresses(nodes, probes, isSingle)).map(
     (each) => each.problem ?? [each.node_ip, each.address],
   )
@@ -34,8 +35,9 @@ it('an address of the host, and cluster_node_ip, need no choice', () => {
 })
 
 describe('a NAT card', () => {
-  const vagrant = (host, last, more = {}) => node(host, '127.0.0.1', [nat, `192.168.56.${last}/24`], more)
-  const chosen = (last) => [`192.168.56.${last}`, `192.168.56.${last}`]
+  const vagrant = (host: string, last: number, more = {}) =>
+    node(host, '127.0.0.1', [nat, `192.168.56.${last}/24`], more)
+  const chosen = (last: number) => [`192.168.56.${last}`, `192.168.56.${last}`]
 
   it('gives way to the second card', () => {
     expect(decide([vagrant('s', 10), vagrant('a', 11)])).toEqual([chosen(10), chosen(11)])
@@ -85,7 +87,7 @@ describe('a forwarded port', () => {
 })
 
 describe('a name', () => {
-  const hosts = (name, more = {}) => [
+  const hosts = (name: string, more = {}) => [
     node('s', name, ['10.1.0.1/24', '10.2.0.1/24'], more),
     node('a', 'two', ['10.1.0.2/24', '10.2.0.2/24']),
   ]

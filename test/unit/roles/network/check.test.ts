@@ -3,7 +3,8 @@ import { expect, it } from 'vitest'
 import { checkedNodes, pairsOf } from '../../../../roles/kube_network_check/lib/pairs.js'
 import { resultOf } from '../../../../roles/kube_network_check/lib/result.js'
 
-const known = (name, more = {}) => ({
+const known = (name: string, more = {}) => ({
+  ...{ member: null, cordoned: false, voter: false, etcd: false },
   name,
   host: name,
   ready: true,
@@ -14,7 +15,7 @@ const known = (name, more = {}) => ({
 })
 const nodes = checkedNodes(['a'], [known('a'), known('s')], ['s', 'a'])
 const started = ['pod s Pending 10.42.0.2', 'pod a Pending 10.42.1.2']
-const result = (fromServer, lines = started, ports = ['8472/udp']) =>
+const result = (fromServer: string, lines = started, ports = ['8472/udp']) =>
   resultOf(nodes, lines, (host) => [host === 's' ? `10.42.1.2 ${fromServer}` : '10.42.0.2 reached'], ports)
 
 it('a new node is paired with a Ready server of the run', () => {
@@ -62,7 +63,7 @@ it.each([
 })
 
 it("fails with the kubelet's warning if a pod gets no address", () => {
-  const lines = ['event a Failed to create pod sandbox: no image', started[0], 'pod a Pending']
+  const lines = ['event a Failed to create pod sandbox: no image', started[0]!, 'pod a Pending']
   expect(result('reached', lines).problem).toMatch(
     /^pods on a get no address: Failed to create pod sandbox: no image/,
   )
@@ -74,7 +75,7 @@ it.each([
     'reached',
     /Not checked: the cluster refuses the test pods: denied by a policy/,
   ],
-  [[started[0], 'pod a Failed'], 'reached', /Not checked on a/],
+  [[started[0]!, 'pod a Failed'], 'reached', /Not checked on a/],
   [started, 'untested', /Not checked from s: this needs bash or wget/],
 ])('says what it cannot check: %j, %s', (lines, outcome, message) => {
   const { problem, lines: shown } = result(outcome, lines)

@@ -8,7 +8,7 @@ import { kubeNodeMac } from '../../../../roles/preflight/functions/identity.js'
 
 describe('the zone of the pods', () => {
   const networks = ['10.42.0.0/16', '10.43.0.0/16']
-  const zone = (name, sources) =>
+  const zone = (name: string, sources: string) =>
     `${name} (active)\n  target: default\n  ingress-priority: 0\n  sources: ${sources}\n\n`
 
   it('is loaded once with firewalld 2', () => {
@@ -77,16 +77,17 @@ it("the pause image has the tag in the release's archive", () => {
 })
 
 it("preflight compares the MAC address of the node's card", () => {
-  const card = (name, mac, address) => ({ name, mac, ipv4: [address], ipv6: [] })
+  const card = (name: string, mac: string, address: string) => ({ name, mac, ipv4: [address], ipv6: [] })
   const interfaces = [
     card('nat', '08:00:27:00:00:01', '10.0.2.15'),
     card('lan', '08:00:27:00:00:02', '10.1.0.1'),
     card('wg0', '', '10.2.0.1'),
   ]
-  const macOf = (...addresses) => kubeNodeMac({ interfaces, default_ipv4: { interface: 'nat' } }, addresses)
+  const macOf = (...addresses: (string | null)[]) =>
+    kubeNodeMac({ interfaces, default_ipv4: { interface: 'nat' } }, addresses)
   expect([macOf(null, '10.1.0.1'), macOf('a-name'), macOf('10.2.0.1')]).toEqual([
-    interfaces[1].mac,
-    interfaces[0].mac,
+    interfaces[1]!.mac,
+    interfaces[0]!.mac,
     null,
   ])
 })
