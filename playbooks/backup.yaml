@@ -8,6 +8,7 @@
     keep: number of backups of this cluster to keep (7); 0 keeps all
     with_tls: 'false: omit the CAs and certificates'
     sqlite: 'stop: allow a single server without etcd to stop for a short time'
+    defragment: 'true: first free the unused space of etcd, and clear its space alarm'
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
@@ -15,6 +16,19 @@
 
 - import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false, kube_reads: servers }
+
+# It comes first, because a snapshot keeps the alarm.
+- name: Defragment etcd
+  hosts: "<%= toBool(vars.defragment ?? false) ? kube_etcd_servers : [] %>"
+  serial: 1
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kube_distribution]
+  tasks:
+    - name: Defragment the member
+      kube_defragment: "<%= { ...kube_etcd_access, disarm: inventory_hostname === ansible_play_hosts_all.at(-1), timeout: 300 * cluster_timeout_factor } %>"
+      when: kube_runs_etcd
 
 - import_playbook: parts/<%= kube_distribution %>/backup.yaml
 

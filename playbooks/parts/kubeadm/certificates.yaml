@@ -28,6 +28,15 @@
     - include_role: { name: kubeadm_certificates, tasks_from: plan }
       when: toBool(vars.rotate ?? false)
 
+- name: Replace the expired certificates of kubelets
+  vars: { kube_phase: kubeadm-kubelet-certificates }
+  hosts: <%= kube_phase_hosts %>
+  become: true
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_certificates, tasks_from: kubelet }
+
 - name: Renew the certificates
   vars: { kube_phase: kubeadm-certificates }
   hosts: <%= kube_phase_hosts %>

@@ -33,6 +33,9 @@
       add -e sqlite=stop; pods keep running. With cluster-init in server_config_yaml, the server uses etcd instead
     quiet: true
 
+- name: Check the free space
+  kube_space: { datastore: <%= k3s_datastore_dir %>, needs: [{ path: <%= k3s_data_dir %>, copies: "<%= k3s_is_backup_server ? 2 : 0 %>" }] }
+
 # The backup contains the token, so an incomplete one is always deleted.
 - name: Create the backup
   block:

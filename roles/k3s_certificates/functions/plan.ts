@@ -1,20 +1,41 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { certificateExpiry } from 'tsplay/roles/kube_cluster/lib/certificates.js'
+import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Change, Phase } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
 
 const restart = { action: 'restart', stops: 'service' } as const
 
+interface RotationVars {
+  k3s_rotation_stat: { stat: { exists: boolean } }
+  k3s_certificate_files?: TaskResult
+  facts: { time: { epoch: number } }
+}
+
 /** Returns the phase that gives the hosts new certificates. It spares those that an interrupted run has finished. */
 export const k3sRotationPhase = pure(
-  (hosts: Hosts, hostvars: HostVars<{ k3s_rotation_stat: { stat: { exists: boolean } } }>): Phase => ({
-    name: 'k3s-certificates',
-    changes: hosts.map((host) =>
-      hostvars[host]!.k3s_rotation_stat.stat.exists
-        ? { host, action: 'none' }
-        : { ...restart, host, note: 'new certificates' },
-    ),
-  }),
+  (hosts: Hosts, hostvars: HostVars<RotationVars>, servers: Hosts = [], answering: Hosts = []): Phase => {
+    const hasExpired = (host: string): boolean => {
+      const { k3s_certificate_files: files, facts } = hostvars[host]!
+      const rows = certificateExpiry([{ host, text: files?.stdout ?? '' }], facts.time.epoch * 1000)
+      return rows.some(({ days, isCa }) => days < 0 && !isCa)
+    }
+    const isDown = answering.length === 0 && hosts.some((host) => servers.includes(host) && hasExpired(host))
+    const exempt = 'servers with expired certificates cannot regain the quorum one at a time'
+    return {
+      name: 'k3s-certificates',
+      changes: hosts.map((host) =>
+        hostvars[host]!.k3s_rotation_stat.stat.exists
+          ? { host, action: 'none' }
+          : {
+              ...restart,
+              host,
+              note: 'new certificates',
+              ...(isDown && servers.includes(host) && { exempt }),
+            },
+      ),
+    }
+  },
 )
 
 /** Returns the phases that install new CAs or a new key for service accounts. `first` restarts first. */

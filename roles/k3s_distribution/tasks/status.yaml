@@ -1,9 +1,7 @@
 - name: Query the host
-  script: status.sh <%= quote(k3s_binary_path) %> <%= quote(k3s_data_dir) %> <%= k3s_units.map(quote).join(' ') %>
+  inspect: { src: status.sh, argv: "<%= [k3s_binary_path, k3s_data_dir, ...k3s_units] %>" }
   environment: { TIMEOUT_FACTOR: <%= cluster_timeout_factor %> }
   timeout: <%= 30 * cluster_timeout_factor %>
-  check_mode: false
-  changed_when: false
   register: kube_status_probe
 
 - name: Check for configuration changes since k3s started
@@ -12,3 +10,7 @@
 
 - name: Store the configuration digests
   set_fact: { kube_digests: "<%= k3s_state.digest ? [k3s_state.digest, k3s_state.loaded_digest ?? 'nothing'] : [] %>" }
+
+- name: Read the recent errors of k3s
+  k3s_log: { unit: <%= k3s_unit %>, since: <%= facts.time.epoch - 300 %> }
+  register: kube_status_log

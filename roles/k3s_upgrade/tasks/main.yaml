@@ -32,6 +32,13 @@
     problems: "<%= [...inventory_hostname === k3s_upgrade_hosts[0] ? kube_plan.problems : [], ...k3s_token_problems] %>"
   register: k3s_upgrade_check
 
+# k3s unpacks its programs into the data directory.
+- name: Check the free space
+  kube_space:
+    datastore: <%= k3s_datastore_dir %>
+    needs: [{ path: <%= k3s_bin_dir %>, mb: 100 }, { path: <%= k3s_data_dir %>, mb: 400 }, { path: <%= k3s_datastore_dir %>, copies: 2 }]
+  when: k3s_running !== null && k3s_running !== k3s_release
+
 - name: Show the upgrade warnings
   debug:
     msg: "<%= unique(ansible_play_hosts.flatMap(host => hostvars[host].k3s_upgrade_check?.warnings ?? [])) %>"

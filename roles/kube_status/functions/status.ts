@@ -1,5 +1,7 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, NodeObject, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { HostProbe } from '../lib/probe.js'
+import type { HostView } from '../lib/status.js'
 
 /** Returns the servers that responded, each with its output. */
 export const kubeStatusAnswers = pure(
@@ -50,4 +52,30 @@ export const kubeStatusHosts = pure(
           ? { ...input.kube_status_silent, host, server: input.kube_servers.includes(host) }
           : input.hostvars[host]!.kube_status_host
       }),
+)
+
+/** Collects what the diagnosis needs from one host. */
+export const kubeStatusEvidence = pure(
+  (input: {
+    kube_status_found: { probe: HostProbe }
+    facts: { time: { offset_ms: number } }
+    kube_kubelet: { node_ip: string | readonly string[] | null }
+    kube_cluster_info: { error?: Text } | null
+    kube_distribution: string
+    address: Text
+    /** The distribution's own reading of the log. */
+    log: HostProbe['log'] | null
+  }): HostView['evidence'] => ({
+    probe: { ...input.kube_status_found.probe, ...(input.log && { log: input.log }) },
+    clockMs: input.facts.time.offset_ms,
+    address: input.address,
+    // With kubeadm, this setting is the inventory's. The probe has that of the node.
+    pinned:
+      input.kube_distribution === 'kubeadm'
+        ? []
+        : String(input.kube_kubelet.node_ip ?? '')
+            .split(/[, ]+/)
+            .filter(Boolean),
+    apiError: input.kube_cluster_info?.error ?? null,
+  }),
 )

@@ -1,3 +1,4 @@
+import { diagnosisLines } from './diagnosis/text.js'
 import type { ClusterStatus } from './status.js'
 
 /** The columns fit an 80-column terminal. Problems, and values that most hosts share, are printed below the table. */
@@ -61,7 +62,10 @@ export function statusLines(
   )
   // Pod problems come last, because they are less specific.
   const problems = [...status.problems.slice(0, status.problems.length - pods.length), ...podLines]
-  const end = problems.length === 0 ? ['no problems'] : ['problems:', ...truncateProblems(problems)]
+  const end =
+    problems.length === 0
+      ? ['no problems']
+      : ['problems:', ...truncateProblems(problems), ...diagnosisLines(status.diagnoses)]
   if (!status.answers)
     return [
       options.asked ? 'nodes: no server answers' : 'nodes: unknown, because --limit excludes all servers',

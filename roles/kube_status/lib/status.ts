@@ -1,6 +1,9 @@
 import { X509Certificate } from 'node:crypto'
 import { type InventoryHost, matchHosts } from 'tsplay/roles/kube_cluster/lib/host-match.js'
+import { cordonLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
 import { zoneWarnings } from 'tsplay/roles/kube_cluster/lib/quorum.js'
+import { diagnose } from './diagnosis/diagnose.js'
+import type { Case, Diagnosis, Patient } from './diagnosis/types.js'
 
 /** The data that this run has collected from a host. */
 export interface HostView {
@@ -22,6 +25,8 @@ export interface HostView {
     readonly kubelet?: string | null | undefined
     readonly runtime?: string | null | undefined
   }
+  /** Without it, the host is not diagnosed. */
+  readonly evidence?: Pick<Patient, 'probe' | 'clockMs' | 'address' | 'pinned' | 'apiError'> | undefined
 }
 
 interface Condition {
@@ -41,7 +46,7 @@ export interface ClusterItem {
   readonly status?: {
     readonly conditions?: readonly Condition[]
     readonly nodeInfo?: { readonly kubeletVersion: string }
-    readonly addresses?: readonly { readonly address: string }[]
+    readonly addresses?: readonly { readonly address: string; readonly type?: string }[]
     readonly phase?: string
     readonly reason?: string
     readonly containerStatuses?: readonly {
@@ -59,6 +64,11 @@ function nodeOf({ metadata, spec, status }: ClusterItem, { voters, zones }: Stat
   return {
     name: metadata.name,
     addresses: (status?.addresses ?? []).map(({ address }) => address),
+    internal: (status?.addresses ?? []).flatMap(({ address, type }) =>
+      type === 'InternalIP' ? address : [],
+    ),
+    diskPressure: condition('DiskPressure') === 'True',
+    cordonedFor: metadata.labels?.[cordonLabel] ?? null,
     ready: condition('Ready') === 'True',
     voter: voterCondition === undefined ? (voters?.[metadata.name] ?? null) : voterCondition === 'True',
     cordoned: spec?.unschedulable === true,
@@ -92,14 +102,16 @@ function podOf({ metadata, spec, status }: ClusterItem) {
 
 type Node = ReturnType<typeof nodeOf>
 
-/** Returns the days until the first non-CA certificate expires, or null if there is none. */
-function daysLeft(text: string, now: Date): number | null {
+/** Returns when the first non-CA certificate expires, or null if there is none. */
+function firstExpiry(text: string): number | null {
   const pems = text.match(/-----BEGIN CERTIFICATE-----[\s\S]*?-----END CERTIFICATE-----/g) ?? []
   const expiryTimes = pems
     .map((pem) => new X509Certificate(pem))
     .flatMap(({ ca, validTo }) => (ca ? [] : Date.parse(validTo)))
-  return expiryTimes.length === 0 ? null : Math.floor((Math.min(...expiryTimes) - now.getTime()) / 86_400_000)
+  return expiryTimes.length === 0 ? null : Math.min(...expiryTimes)
 }
+
+const lookValue = (look: string, key: string) => new RegExp(`^${key} (.*)$`, 'm').exec(look)?.[1] ?? null
 
 function hostOf(
   view: HostView,
@@ -109,7 +121,7 @@ function hostOf(
   const { host, server, look, digests, wanted } = view
   const role = server ? 'server' : 'agent'
   if (look === null) return { host, role, reachable: false, problems: ['unreachable'], name: null } as const
-  const probeValue = (key: string) => new RegExp(`^${key} (.*)$`, 'm').exec(look)?.[1] ?? null
+  const probeValue = (key: string) => lookValue(look, key)
   const name = (view.nodeName ?? probeValue('hostname') ?? host).toLowerCase()
   const node = nodes?.find((found) => found.name === name) ?? null
   const [unit, service, installed] = [probeValue('unit'), probeValue('state'), probeValue('version')]
@@ -118,7 +130,8 @@ function hostOf(
     ? [view.cgroups.kubelet || null, view.cgroups.runtime || null]
     : [null, null]
   const [onDisk, loaded] = digests
-  const certificateDays = daysLeft(look, now)
+  const expires = firstExpiry(look)
+  const certificateDays = expires === null ? null : Math.floor((expires - now.getTime()) / 86_400_000)
   const problems = [
     unit === null ? `${distribution} is not installed` : !isActive && `${distribution} is ${service}`,
     (view.installedRole ?? role) !== role &&
@@ -133,7 +146,9 @@ function hostOf(
       `kubelet uses the cgroup driver ${kubelet}, the runtime ${cgroup}`,
     certificateDays !== null &&
       certificateDays < minDays &&
-      `a certificate expires in ${certificateDays} days`,
+      (certificateDays < 0
+        ? 'a certificate has expired'
+        : `a certificate expires in ${certificateDays} days`),
   ]
   const drift = [
     wanted !== null && installed !== null && installed !== wanted && `the inventory sets ${wanted}`,
@@ -176,6 +191,7 @@ export interface StatusRequest {
   readonly zones?:
     | { readonly label: string; readonly etcd: Readonly<Record<string, string | null>> }
     | undefined
+  readonly repair?: Pick<Case, 'members' | 'answered' | 'tsplay'> | undefined
   readonly minDays: number
   readonly now: Date
 }
@@ -196,6 +212,7 @@ export function statusOf(request: StatusRequest) {
     ...(nodes ?? []).filter(({ voter }) => voter !== null),
     ...(request.agentless ?? []).map(({ learner, healthy }) => ({ voter: !learner, ready: healthy })),
   ]
+  const diagnoses = diagnosesOf(request, hosts, nodes)
   return {
     cluster,
     time: now.toISOString(),
@@ -213,6 +230,7 @@ export function statusOf(request: StatusRequest) {
     nodes_not_in_inventory: unlisted,
     pods_not_running: pods,
     warnings: zoneWarnings(memberZones(nodes ?? [], request)),
+    diagnoses,
     problems: [
       ...(items === null && asked ? [describeApiOutage(hosts, request.distribution)] : []),
       ...hosts.flatMap((host) =>
@@ -220,11 +238,44 @@ export function statusOf(request: StatusRequest) {
           (problem) => `${host.host}: ${problem}`,
         ),
       ),
+      ...diagnoses.flatMap(({ cause, summary }) => (listedCauses.includes(cause) ? [] : summary)),
       ...(request.problems ?? []),
       ...unlisted.map((name) => `node ${name} is not in the inventory`),
       ...pods.map(({ name, state }) => `pod ${name}: ${state}`),
     ],
   }
+}
+
+/** The causes that the problems of the hosts already name. */
+const listedCauses: readonly Diagnosis['cause'][] = ['certificates', 'stopped', 'api', 'cordoned', 'release']
+
+function diagnosesOf(
+  { repair, distribution, hosts: views, now }: StatusRequest,
+  hosts: readonly ReturnType<typeof hostOf>[],
+  nodes: readonly Node[] | null,
+): Diagnosis[] {
+  if (repair === undefined) return []
+  const nodesByName = new Map(nodes?.map((node) => [node.name, node]))
+  const patients = views.flatMap(({ host, server, look, wanted, evidence }, at): Patient[] => {
+    const found = hosts[at]!
+    const unit = lookValue(look ?? '', 'unit')
+    if (!found.reachable || unit === null || evidence === undefined) return []
+    const { name, service, installed } = found
+    const [node, expires] = [nodesByName.get(name) ?? null, firstExpiry(look!)]
+    return [{ ...evidence, host, name, server, unit, service: service!, installed, wanted, node, expires }]
+  })
+  const unreachable = hosts.flatMap(({ host, reachable }) => (reachable ? [] : host))
+  // A server of the inventory that has no installation is not a member yet.
+  const isEmpty = (name: string) =>
+    hosts.some((host) => host.host === name && host.reachable && host.service === null)
+  return diagnose({
+    ...repair,
+    members: repair.members.filter((name) => !isEmpty(name)),
+    distribution: distribution === 'kubeadm' ? 'kubeadm' : 'k3s',
+    hosts: patients,
+    unreachable,
+    now: now.getTime(),
+  })
 }
 
 /** Returns the zone of each etcd member, from its node's label or, for an agentless server, from the inventory. */

@@ -1,8 +1,9 @@
+import { relative } from 'node:path'
 import { defineControl, z } from 'tsplay'
-import { bool, int, text } from 'tsplay/kit'
+import { bool, int, joinWords, text } from 'tsplay/kit'
 import { hostsArgument } from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
 import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
-import { type ClusterItem, statusOf } from '../lib/status.js'
+import { type ClusterItem, type HostView, statusOf } from '../lib/status.js'
 import { statusLines, statusRows } from '../lib/status-text.js'
 
 const host = z
@@ -20,13 +21,23 @@ const host = z
     wanted: text.nullable(),
     runtime: text,
     cgroups: z.looseObject({ kubelet: z.string().nullish(), runtime: z.string().nullish() }),
+    evidence: z.looseObject({}).optional().describe('What `kubeStatusEvidence` returns.'),
   })
-  .transform(({ node_name: nodeName, is_node: isNode, installed_role: installedRole, ...rest }) => ({
-    ...rest,
-    nodeName,
-    isNode,
-    installedRole,
-  }))
+  .transform(
+    ({ node_name: nodeName, is_node: isNode, installed_role: installedRole, evidence, ...rest }) => ({
+      ...rest,
+      evidence: evidence as HostView['evidence'],
+      nodeName,
+      isNode,
+      installedRole,
+    }),
+  )
+
+/** Returns the start of a command for the same inventories, with the shorter form of each path. */
+function commandLine(inventories: readonly string[]): string {
+  const short = (path: string) => (relative('.', path).startsWith('..') ? path : relative('.', path) || '.')
+  return joinWords(['tsplay', ...inventories.flatMap((path) => ['-i', short(path)])])
+}
 
 export const kubeStatusModule = defineControl({
   name: 'kube_status',
@@ -64,6 +75,12 @@ export const kubeStatusModule = defineControl({
       .optional()
       .describe('Where the zones of the etcd members are.'),
     etcd: bool.default(false).describe('Whether the inventory describes a cluster with etcd.'),
+    members: z.array(text).default([]).describe('The servers that run etcd.'),
+    answered: text.nullable().default(null).describe('The server that `said` is from.'),
+    inventories: z
+      .array(text)
+      .default([])
+      .describe('The inventories of the run, for the commands of a diagnosis.'),
     min_days: int.default(30).describe('Report certificates that expire within this number of days.'),
     database: bool.default(false).describe('Whether the cluster uses an external database.'),
   }),
@@ -83,6 +100,9 @@ export const kubeStatusModule = defineControl({
     voters,
     zones,
     etcd,
+    members,
+    answered,
+    inventories,
   }) {
     const items = said === null ? null : (JSON.parse(said) as { items: ClusterItem[] }).items
     const status = statusOf({
@@ -96,6 +116,7 @@ export const kubeStatusModule = defineControl({
       voters,
       zones,
       asked,
+      repair: { members: etcd ? members : [], answered, tsplay: commandLine(inventories) },
       minDays,
       now: new Date(),
     })

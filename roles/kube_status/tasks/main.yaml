@@ -1,5 +1,9 @@
 - include_role: { name: kube_distribution, tasks_from: status }
 
+- name: Look for causes of problems
+  kube_probe: "<%= { ...kube_etcd_access, unit: kube_unit, runtime: container_runtime, data_dir: kube_data_dir, etcd: kube_runs_etcd, timeout: 5 * cluster_timeout_factor } %>"
+  register: kube_status_found
+
 - name: Query the cluster
   command: &ask
     argv: "<%= [...kube_kubectl_argv, 'get', 'nodes,pods', '--all-namespaces', '-o', 'json', `--request-timeout=${10 * cluster_timeout_factor}s`] %>"
@@ -39,6 +43,9 @@
     voters: <%= kube_status_members.voters ?? {} %>
     zones: { label: <%= cluster_zone_label %>, etcd: <%= kube_etcd_zones %> }
     etcd: <%= kube_has_etcd %>
+    members: <%= kube_etcd_servers %>
+    answered: <%= kube_status_answered %>
+    inventories: <%= ansible_inventory_sources %>
     min_days: <%= min_days %>
     database: <%= kube_external_database %>
   register: kube_status_result

@@ -23,4 +23,5 @@ kube_status_host:
   wanted: <%= kube_requested_release %>
   runtime: <%= container_runtime %>
   cgroups: <%= vars.cgroup_effective ?? {} %>
+  evidence: "<%= kubeStatusEvidence({ kube_status_found, facts, kube_kubelet, kube_cluster_info, kube_distribution, address: vars.ansible_host ?? null, log: vars.kube_status_log ?? null }) %>"
 kube_status_silent: { look: null, node_name: null, is_node: false, digests: [], wanted: null, runtime: '-', cgroups: {} }

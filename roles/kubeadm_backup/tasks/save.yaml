@@ -2,6 +2,9 @@
   kube_installation: { gather_timeout: <%= cluster_facts_timeout %> }
   register: kubeadm_backup_source
 
+- name: Check the free space
+  kube_space: { datastore: <%= kubeadm_etcd_dir %>, needs: [{ path: <%= kubeadm_etcd_dir %>, copies: 1 }, { path: <%= kubeadm_saved_in %>, copies: 1 }] }
+
 - name: Take a snapshot of etcd, and save it with the keys
   kubeadm_step:
     src: save.sh

@@ -2,9 +2,9 @@ import { pure } from 'tsplay'
 import { certificateExpiry, firstToExpire } from 'tsplay/roles/kube_cluster/lib/certificates.js'
 import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
 import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
+import type { Change, Phase } from 'tsplay/roles/kube_state/lib/request.js'
 
-/** Returns the expiry table, the certificates that expire within `minDays`, and the hosts that have an expired certificate. */
+/** Returns the expiry table, the certificates that expire within `minDays`, and the hosts and kubelets that have an expired one. */
 export const kubeadmExpiry = pure(
   (
     hosts: Hosts,
@@ -17,13 +17,17 @@ export const kubeadmExpiry = pure(
     }))
     const rows = certificateExpiry(texts, now * 1000)
     const expiring = rows.filter(({ days }) => days < minDays)
+    const expired = rows.filter(({ days }) => days < 0)
     const first = firstToExpire(rows)
     const shown = rows.filter((row) => all || expiring.includes(row) || first.includes(row))
     const cells = shown.map(({ host, path, expires, days }) => [host, path, expires, String(days)])
     return {
       table: alignColumns([['HOST', 'CERTIFICATE', 'EXPIRES', 'DAYS'], ...cells]),
       short: expiring.map(({ host, path }) => `${host} ${path}`),
-      expired: rows.filter(({ days }) => days < 0).map(({ host }) => host),
+      expired: expired.map(({ host }) => host),
+      kubelets: expired
+        .filter(({ path }) => /\/kubelet(-client-current\.pem|\.conf)$/.test(path))
+        .map(({ host }) => host),
     }
   },
 )
@@ -39,5 +43,19 @@ export const kubeadmRenewal = pure(
     exempt: hasExpired
       ? 'members with expired certificates cannot regain the quorum one at a time'
       : undefined,
+  }),
+)
+
+/** Returns the phase for kubelets whose certificate has expired. Such a kubelet cannot renew it, and does not start again. */
+export const kubeadmKubeletRenewals = pure(
+  (hosts: Hosts): Phase => ({
+    name: 'kubeadm-kubelet-certificates',
+    changes: [...new Set(hosts)].map((host) => ({
+      host,
+      action: 'restart',
+      stops: 'service',
+      note: 'kubelet, with a new certificate',
+      exempt: 'these kubelets cannot reach the API',
+    })),
   }),
 )

@@ -7,6 +7,6 @@
     that: kubeadm_expiry.short.length === 0
     fail_msg: >-
       these certificates expire within <%= kubeadm_expiry_options.minDays %> days: <%= kubeadm_expiry.short.join(', ') %>.
-      To renew those of servers, run certificates.yaml -e rotate=true
+      To renew those of servers, and expired ones of kubelets, run certificates.yaml -e rotate=true
     quiet: true
   run_once: true

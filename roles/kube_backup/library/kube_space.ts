@@ -1,0 +1,51 @@
+import { defineModule, ModuleFailure, z } from 'tsplay'
+import { int, joinWords, outputText, path, shellScript } from 'tsplay/kit'
+import { diskFunction, parseDisks, spaceProblems } from 'tsplay/roles/kube_cluster/lib/disks.js'
+
+const script = shellScript(
+  'kube-space',
+  'probe',
+  ['paths', 'datastore'],
+  `${diskFunction}eval "set -- $paths"
+for path; do disk "$path"; done
+for file in "$datastore"/member/snap/db "$datastore"/etcd/member/snap/db "$datastore"/state.db "$datastore"/state.db-wal; do
+  [ ! -f "$file" ] || echo "data $(du -k "$file" | cut -f 1)"
+done`,
+)
+
+/** For certificates, settings and other small files. */
+const marginKib = 16 * 1024
+
+export const kubeSpace = defineModule({
+  name: 'kube_space',
+  doc: {
+    summary: 'Check that a host has space for a backup or a release',
+    description:
+      'Adds up the needs of the paths on each file system, and fails if one lacks space or inodes. Changes nothing.',
+    examples: ['- kube_space: { datastore: /var/lib/etcd, needs: [{ path: /var/backups, copies: 1 }] }'],
+  },
+  args: z.strictObject({
+    datastore: path.describe('The directory of etcd or SQLite. It need not exist.'),
+    needs: z
+      .array(z.strictObject({ path, mb: int.default(0), copies: int.default(0) }))
+      .describe('What each `path` will get: `mb` MiB, and `copies` of the datastore.'),
+  }),
+  async probe(host, { datastore, needs }) {
+    const paths = joinWords([...new Set(needs.map((need) => need.path))])
+    const output = outputText((await host.query(script({ paths, datastore }))).stdout)
+    const dataKib = [...output.matchAll(/^data (\d+)$/gm)].reduce((sum, [, size]) => sum + Number(size), 0)
+    const kib: Record<string, number> = {}
+    for (const { path, mb, copies } of needs)
+      kib[path] = (kib[path] ?? marginKib) + mb * 1024 + copies * dataKib
+    const problems = spaceProblems(parseDisks(output), kib)
+    if (problems.length === 0) return {}
+    throw new ModuleFailure(
+      `not enough disk space: ${problems.join('; ')}`,
+      {},
+      'delete files or enlarge the file system, and repeat the command',
+    )
+  },
+  neverChanges: true,
+  diff: () => undefined,
+  apply: async () => ({}),
+})

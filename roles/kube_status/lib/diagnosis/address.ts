@@ -1,0 +1,85 @@
+import { BlockList, isIP } from 'node:net'
+import { type Case, type Diagnosis, manual, onHosts, type Patient, playbook, type Step } from './types.js'
+
+const familyOf = (address: string) => (isIP(address) === 6 ? 'ipv6' : 'ipv4')
+
+/** Whether an address is one of a list, however it is written. */
+function isAmong(address: string, list: readonly string[]): boolean {
+  const known = new BlockList()
+  for (const each of list) known.addAddress(each, familyOf(each))
+  return known.check(address, familyOf(address))
+}
+
+/** Returns the addresses that the node uses, but its host does not have. */
+function lostAddresses({ probe, node, pinned }: Patient) {
+  if (probe.addresses.length === 0) return []
+  const local = [...probe.addresses, '0.0.0.0', '::', '127.0.0.1', '::1']
+  return [
+    ...probe.configured,
+    ...pinned.map((address) => ({ address, source: 'its node-ip' })),
+    ...(node?.internal ?? []).map((address) => ({ address, source: 'its Node' })),
+  ].filter(({ address }) => isIP(address) !== 0 && !isAmong(address, local))
+}
+
+/** Returns the steps that keep the new address. Joining again comes before any reset of etcd. */
+function moveSteps(state: Case, { host, name, server, unit, pinned }: Patient): Step[] {
+  const { distribution, members, answered } = state
+  const update = manual(
+    `Set the new address in the inventory${server ? ', also in api_endpoint if that is this server' : ''}`,
+  )
+  const converge = playbook(state, 'Give it to the nodes', 'cluster.yaml')
+  if (distribution === 'k3s' && !members.includes(host))
+    return [
+      update,
+      ...(pinned.length > 0 ? [] : [onHosts('Restart k3s', [host], `service ${unit} restart`)]),
+      converge,
+    ]
+  const others = members.filter((member) => member !== host)
+  const othersVote = members.length === 0 ? answered !== host : others.length > members.length / 2
+  if (!server || (answered !== null && othersVote))
+    return [
+      update,
+      playbook(state, 'Remove the node', `remove-node.yaml -e node=node/${name}`),
+      playbook(state, 'Join it again', 'cluster.yaml'),
+    ]
+  if (others.length > members.length / 2)
+    return [manual('Repair the other servers first, then run status.yaml again')]
+  if (distribution === 'k3s')
+    return [
+      update,
+      playbook(state, 'Rebuild etcd from the data of this server', `restore.yaml -e from=${host}`),
+      converge,
+    ]
+  return [
+    update,
+    manual(
+      'Copy /var/lib/etcd and /etc/kubernetes of the server to a safe place. Go on only if you have a backup',
+    ),
+    playbook(state, 'Delete the cluster', 'reset.yaml'),
+    playbook(state, 'Create it again', 'cluster.yaml'),
+    playbook(state, 'Restore the backup, which loses all later changes', 'restore.yaml -e backup=DIRECTORY'),
+  ]
+}
+
+export const addresses = (state: Case): Diagnosis[] =>
+  state.hosts.flatMap((patient): Diagnosis[] => {
+    const lost = lostAddresses(patient)
+    if (lost.length === 0) return []
+    const { host, probe, address } = patient
+    const old = lost[0]!.address
+    const sameFamily = probe.addresses.filter((each) => isIP(each) === isIP(old))
+    const next = sameFamily.find((each) => each === address) ?? sameFamily[0] ?? probe.addresses[0]
+    return [
+      {
+        cause: 'address',
+        hosts: [host],
+        summary: `the address of ${host} changed from ${old} to ${next}`,
+        evidence: [
+          ...new Set(lost.map(({ address, source }) => `${source} has ${address}`)),
+          `the host has ${probe.addresses.join(', ')}`,
+        ],
+        steps: [manual(`Give the host ${old} again, as a static address or a DHCP reservation`)],
+        otherwise: moveSteps(state, patient),
+      },
+    ]
+  })

@@ -1,0 +1,182 @@
+import { mebibytes } from 'tsplay/roles/kube_cluster/lib/disks.js'
+import {
+  type Case,
+  type Diagnosis,
+  isStopped,
+  listOf,
+  manual,
+  namesOf,
+  onHosts,
+  type Patient,
+  playbook,
+  type Step,
+  startStep,
+} from './types.js'
+
+/** With kubeadm, a stopped kubelet leaves etcd running. */
+const isMemberDown = (patient: Patient): boolean =>
+  patient.probe.etcd === null &&
+  (patient.unit === 'kubelet'
+    ? !patient.probe.components.some(({ name, runs }) => name === 'etcd' && runs)
+    : isStopped(patient))
+
+function lastResort(state: Case, survivor: string | undefined, lost: readonly string[]): Step[] {
+  const off = manual(
+    `Make sure that ${listOf(lost)} stay off: a member that returns would form a second cluster`,
+  )
+  if (state.distribution === 'kubeadm')
+    return [
+      off,
+      manual('Delete the lost servers from the inventory'),
+      playbook(state, 'Restore a backup, which loses all later changes', 'restore.yaml -e backup=DIRECTORY'),
+    ]
+  const source = survivor === undefined ? 'backup=DIRECTORY' : `from=${survivor}`
+  return [
+    off,
+    playbook(
+      state,
+      'Rebuild etcd. The last writes may be lost',
+      `restore.yaml -e ${source} -e lost=${lost.join(',')}`,
+    ),
+  ]
+}
+
+export function quorum(state: Case): Diagnosis[] {
+  const { members, hosts, answered } = state
+  if (answered !== null || members.length < 2) return []
+  const present = hosts.filter(({ host }) => members.includes(host))
+  const down = present.filter(isMemberDown)
+  const lost = state.unreachable.filter((host) => members.includes(host))
+  const needed = Math.floor(members.length / 2) + 1
+  const left = members.length - down.length - lost.length
+  // A member with a leader shows that the unreachable hosts only lack SSH.
+  if (left >= needed || present.some(({ probe }) => probe.etcd?.hasLeader)) return []
+  const startsSuffice = members.length - lost.length >= needed
+  return [
+    {
+      cause: 'quorum',
+      hosts: [...namesOf(down), ...lost],
+      summary: `etcd has lost its quorum: ${left} of ${members.length} members run, and it needs ${needed}`,
+      evidence: [
+        ...down.map(({ host }) => `${host}: etcd does not run`),
+        ...lost.map((host) => `${host}: unreachable`),
+      ],
+      steps: [
+        ...(startsSuffice
+          ? []
+          : [manual(`Boot ${listOf(lost)}, or repair the network. The quorum returns by itself`)]),
+        ...(down.length > 0 ? [startStep(state, 'Start the stopped members. No data is lost')] : []),
+      ],
+      otherwise: startsSuffice
+        ? []
+        : lastResort(state, (present.find((each) => !down.includes(each)) ?? present[0])?.host, lost),
+    },
+  ]
+}
+
+export function spaceAlarm(state: Case): Diagnosis[] {
+  const alarmed = state.hosts.filter(({ probe }) => probe.etcd?.alarms.includes('NOSPACE'))
+  if (alarmed.length === 0) return []
+  return [
+    {
+      cause: 'etcd-space',
+      hosts: namesOf(alarmed),
+      summary: 'etcd has exceeded its quota, and refuses all writes',
+      evidence: alarmed.map(
+        ({ host, probe: { etcd } }) =>
+          `${host}: alarm NOSPACE; the database has ${mebibytes(etcd!.sizeKib)}, of which ${mebibytes(etcd!.usedKib)} are in use`,
+      ),
+      steps: [playbook(state, 'Compact, defragment and clear the alarm', 'backup.yaml -e defragment=true')],
+      otherwise: [],
+    },
+  ]
+}
+
+const correctSettings = (state: Case): Step =>
+  playbook(state, 'Correct the setting in the inventory that the error names, and apply it', 'cluster.yaml')
+
+function serviceCrash(state: Case, { host, unit, service, apiError, probe }: Patient): Diagnosis[] {
+  const { restarts, log } = probe
+  // Between two crashes, k3s is active for some seconds.
+  const crashes =
+    service === 'activating' ||
+    (unit !== 'kubelet' && service === 'active' && restarts > 0 && apiError !== null)
+  if (!crashes) return []
+  return [
+    {
+      cause: 'crash',
+      hosts: [host],
+      summary: `${unit} ${restarts > 0 ? 'keeps crashing' : 'has not finished starting'} on ${host}`,
+      evidence: [
+        `the service is ${service}, after ${restarts} restarts`,
+        ...log.errors.slice(-2),
+        ...(log.cause !== null && unit !== 'kubelet' ? [`likely: ${log.cause}`] : []),
+      ],
+      steps: [correctSettings(state)],
+      otherwise: [onHosts('Read the log', [host], `journalctl -u ${unit} -n 100`)],
+    },
+  ]
+}
+
+/** Returns the first static pod that does not run. The later ones depend on it. */
+function podCrash(state: Case, { host, service, probe }: Patient): Diagnosis[] {
+  const failed = probe.components.find(({ runs }) => !runs)
+  if (failed === undefined || service !== 'active') return []
+  const { name, edited, error } = failed
+  const [manifest, copy] = [
+    `/etc/kubernetes/manifests/${name}.yaml`,
+    `/etc/kubernetes/tsplay/manifests/${name}.yaml`,
+  ]
+  return [
+    {
+      cause: 'crash',
+      hosts: [host],
+      summary: `${name} does not run on ${host}`,
+      evidence: [
+        ...(error === null ? probe.log.errors.slice(-2) : [error]),
+        ...(edited ? [`${manifest} was edited`] : []),
+      ],
+      steps: [edited ? onHosts('Undo the edit', [host], `cp ${copy} ${manifest}`) : correctSettings(state)],
+      otherwise: [
+        onHosts('Read the log', [host], `tail -n 30 /var/log/pods/kube-system_${name}-*/${name}/*.log`),
+      ],
+    },
+  ]
+}
+
+export const crashes = (state: Case): Diagnosis[] =>
+  state.hosts.flatMap((patient) => [...serviceCrash(state, patient), ...podCrash(state, patient)])
+
+export function stopped(state: Case): Diagnosis[] {
+  const down = state.hosts.filter(isStopped)
+  if (down.length === 0) return []
+  return [
+    {
+      cause: 'stopped',
+      hosts: namesOf(down),
+      summary: `${state.distribution === 'k3s' ? 'k3s' : 'the kubelet'} is stopped on ${listOf(namesOf(down))}`,
+      evidence: down.map(({ host, unit, service }) => `${host}: ${unit} is ${service}`),
+      steps: [startStep(state, 'Start it')],
+      otherwise: [],
+    },
+  ]
+}
+
+/** Shows the errors of an outage that has no known cause. */
+export function silentApi({ hosts, answered }: Case): Diagnosis[] {
+  const silent = hosts.filter(({ apiError }) => apiError !== null)
+  if (answered !== null || silent.length === 0) return []
+  return [
+    {
+      cause: 'api',
+      hosts: namesOf(silent),
+      summary: 'the API does not answer, for an unknown reason',
+      evidence: silent.flatMap(({ host, apiError, probe }) => [
+        `${host}: ${apiError}`,
+        ...(probe.etcd?.hasLeader === false ? [`${host}: etcd runs, but has no leader`] : []),
+      ]),
+      steps: [onHosts('Read the log', namesOf(silent), `journalctl -u ${silent[0]!.unit} -n 100`)],
+      otherwise: [],
+    },
+  ]
+}

@@ -1,0 +1,34 @@
+import { addresses } from './address.js'
+import { crashes, quorum, silentApi, spaceAlarm, stopped } from './control-plane.js'
+import { cordons, releases } from './drift.js'
+import { certificates, clock, disks, runtimes } from './host.js'
+import { type Case, causes, type Diagnosis } from './types.js'
+
+/** The causes that stop a node, or make it crash. */
+const hostCauses: readonly Diagnosis['cause'][] = ['address', 'runtime', 'certificates']
+
+/** Finds the causes of a cluster's problems, in the order in which to repair them. It leaves out their consequences. */
+export function diagnose(state: Case): Diagnosis[] {
+  const ofHosts = [clock, disks, addresses, runtimes, certificates].flatMap((rule) => rule(state))
+  const [lostQuorum, alarm] = [quorum(state), spaceAlarm(state)]
+  const explained = new Set(ofHosts.flatMap(({ cause, hosts }) => (hostCauses.includes(cause) ? hosts : [])))
+  const isApiBroken = lostQuorum.length + alarm.length > 0
+  const isMissing = (host: string) => lostQuorum.some(({ hosts }) => hosts.includes(host))
+  // Without etcd, the other servers crash or wait. Without an API, so do the agents.
+  const ownCrashes = crashes({
+    ...state,
+    hosts: state.hosts.filter(
+      ({ host, server, unit }) =>
+        !explained.has(host) &&
+        (server ? !isApiBroken || isMissing(host) : unit === 'kubelet' || state.answered !== null),
+    ),
+  })
+  const ownStops = stopped({ ...state, hosts: state.hosts.filter(({ host }) => !isMissing(host)) })
+  const faults = [...ofHosts, ...lostQuorum, ...alarm, ...ownCrashes, ...ownStops]
+  const servers = state.hosts.filter(({ server }) => server).map(({ host }) => host)
+  const explainsOutage =
+    isApiBroken || faults.some(({ hosts }) => hosts.some((host) => servers.includes(host)))
+  return [...faults, ...(explainsOutage ? [] : silentApi(state)), ...cordons(state), ...releases(state)].sort(
+    (a, b) => causes.indexOf(a.cause) - causes.indexOf(b.cause),
+  )
+}

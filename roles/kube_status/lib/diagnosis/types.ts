@@ -1,0 +1,93 @@
+import type { Distribution } from 'tsplay/roles/kube_cluster/lib/etcd-gateway.js'
+import type { HostProbe } from '../probe.js'
+
+/** The causes, in the order in which to repair them. */
+export const causes = [
+  ...['clock', 'disk', 'inodes', 'address', 'runtime', 'certificates', 'quorum', 'etcd-space'],
+  ...['crash', 'stopped', 'api', 'cordoned', 'release'],
+] as const
+
+/** One step of a repair. */
+export interface Step {
+  readonly text: string
+  /** Null if the step has no command. */
+  readonly command: string | null
+  /** The hosts that run the command, as root. Empty for the controller. */
+  readonly hosts: readonly string[]
+}
+
+export interface Diagnosis {
+  readonly cause: (typeof causes)[number]
+  readonly hosts: readonly string[]
+  readonly summary: string
+  readonly evidence: readonly string[]
+  /** The safest repair. */
+  readonly steps: readonly Step[]
+  /** The repair to use only if the first is impossible. */
+  readonly otherwise: readonly Step[]
+}
+
+/** A host that answered and has the distribution. */
+export interface Patient {
+  readonly host: string
+  /** The name of its node. */
+  readonly name: string
+  readonly server: boolean
+  readonly unit: string
+  readonly service: string
+  readonly installed: string | null
+  readonly wanted: string | null
+  /** The address that the inventory gives it. */
+  readonly address: string | null
+  /** The node addresses in its settings. */
+  readonly pinned: readonly string[]
+  /** How far its clock is ahead of the controller's. */
+  readonly clockMs: number
+  /** When the first of its certificates expires, in milliseconds since 1970. */
+  readonly expires: number | null
+  /** Why its API server does not answer; null if it does, or the host has none. */
+  readonly apiError: string | null
+  readonly probe: HostProbe
+  /** Its Node; null if it has none, or no server answers. */
+  readonly node: {
+    readonly internal: readonly string[]
+    readonly diskPressure: boolean
+    readonly cordoned: boolean
+    /** The operation of tsplay that has cordoned it. */
+    readonly cordonedFor: string | null
+  } | null
+}
+
+export interface Case {
+  readonly distribution: Distribution
+  readonly hosts: readonly Patient[]
+  readonly unreachable: readonly string[]
+  /** The servers that are members of etcd, also those that --limit excludes. */
+  readonly members: readonly string[]
+  /** The server that listed the nodes, or null. */
+  readonly answered: string | null
+  /** The command line that a playbook is appended to. */
+  readonly tsplay: string
+  readonly now: number
+}
+
+export const manual = (text: string): Step => ({ text, command: null, hosts: [] })
+export const onHosts = (text: string, hosts: readonly string[], command: string): Step => ({
+  text,
+  command,
+  hosts,
+})
+export const playbook = ({ tsplay }: Case, text: string, words: string): Step =>
+  onHosts(text, [], `${tsplay} ${words}`)
+
+export const namesOf = (hosts: readonly Patient[]): string[] => hosts.map(({ host }) => host)
+
+/** Lists the first three names, and counts the rest. */
+export const listOf = (names: readonly string[]): string =>
+  names.length > 4 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ')
+
+export const isStopped = ({ service }: Patient): boolean => service === 'inactive' || service === 'failed'
+
+/** The step that starts stopped nodes. */
+export const startStep = (state: Case, text: string): Step =>
+  playbook(state, text, state.distribution === 'k3s' ? 'start.yaml' : 'cluster.yaml')

@@ -1,0 +1,114 @@
+import { shellScript } from 'tsplay/kit'
+import { type Disk, diskFunction, parseDisks } from 'tsplay/roles/kube_cluster/lib/disks.js'
+import {
+  gatewayFunction,
+  type MemberStatus,
+  parseMemberStatus,
+} from 'tsplay/roles/kube_cluster/lib/etcd-gateway.js'
+
+/** What one host shows over SSH. It needs no API, and writes no file. */
+export interface HostProbe {
+  readonly disks: readonly Disk[]
+  /** The global addresses of the host. Empty if they cannot be read. */
+  readonly addresses: readonly string[]
+  /** The addresses in the files and the log of the node, each with its source. */
+  readonly configured: readonly { readonly address: string; readonly source: string }[]
+  /** The service of an external container runtime. */
+  readonly runtime: { readonly unit: string; readonly state: string } | null
+  /** How often systemd has restarted the node's service since it was last started. */
+  readonly restarts: number
+  /** The recent errors of the service, and their cause if it is known. */
+  readonly log: { readonly cause: string | null; readonly errors: readonly string[] }
+  /** The static pods of the control plane. `edited` compares a manifest with tsplay's copy. */
+  readonly components: readonly {
+    readonly name: string
+    readonly runs: boolean
+    readonly edited: boolean
+    readonly error: string | null
+  }[]
+  /** Null if the host has no member, or it does not answer. */
+  readonly etcd: MemberStatus | null
+}
+
+export const probeScript = shellScript(
+  'kube-status-probe',
+  'probe',
+  ['unit', 'paths', 'datastore', 'runtime', 'gateway', 'limit'],
+  `${diskFunction}${gatewayFunction}PATH=$PATH:/usr/sbin:/sbin
+eval "set -- $paths"
+for path; do [ ! -e "$path" ] || disk "$path"; done
+ip -o address show scope global 2>/dev/null | sed -n 's/.* inet6\\{0,1\\} \\([^ /]*\\).*/address \\1/p'
+if [ -d /run/systemd/system ]; then
+  echo "restarts $(systemctl show -P NRestarts "$unit")"
+  if [ -n "$runtime" ] && [ "$(systemctl show -P LoadState "$runtime")" = loaded ]; then
+    echo "runtime $runtime $(systemctl show -P ActiveState "$runtime")"
+  fi
+elif [ -n "$runtime" ] && [ -e "/etc/init.d/$runtime" ]; then
+  if rc-service "$runtime" status >/dev/null 2>&1; then echo "runtime $runtime active"; else echo "runtime $runtime inactive"; fi
+fi
+if [ "$unit" = kubelet ]; then
+  manifests=/etc/kubernetes/manifests
+  { systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env; } 2>/dev/null | sed -n '/^ *#/d; s/.*--node-ip=\\([^ "]*\\).*/node-ip \\1/p'
+  sed -n 's/^ *- --listen-peer-urls=/peer /p' "$manifests/etcd.yaml" 2>/dev/null
+  for name in etcd kube-apiserver kube-controller-manager kube-scheduler; do
+    [ -e "$manifests/$name.yaml" ] || continue
+    state=stopped origin=same copy=/etc/kubernetes/tsplay/manifests/$name.yaml
+    ! grep -qsx "$(printf '%.15s' "$name")" /proc/[0-9]*/comm || state=runs
+    [ ! -e "$copy" ] || cmp -s "$copy" "$manifests/$name.yaml" || origin=edited
+    # Each line of a container's log begins with a time, a stream and a flag.
+    last=$(for file in /var/log/pods/kube-system_"$name"-*/"$name"/*.log; do tail -n 300 "$file" 2>/dev/null; done |
+      grep -E '^[^ ]+ [^ ]+ . (Error: |[EF][0-9]{4} |flag provided but not defined|invalid value |\\{"level":"(fatal|panic)")' |
+      sort | tail -n 1 | cut -d ' ' -f 4- | cut -c 1-300)
+    echo "component $name $state $origin $last"
+  done
+else
+  sed -n 's/^initial-advertise-peer-urls: /peer /p' "$datastore/etcd/config" 2>/dev/null
+fi
+[ -z "$gateway" ] || echo "etcd $(etcd maintenance/status '{}' | tail -n 1)"
+echo '== log'
+{ journalctl -q -u "$unit" -n 1000 --since=-5min -o cat --no-pager || tail -n 300 "/var/log/$unit.log"; } 2>/dev/null |
+  grep -E '^([EF][0-9]{4} |Error: )|not a member of the etcd cluster' | tail -n 20 | cut -c 1-1000`,
+)
+
+const hostOfUrl = (url: string): string => /\/\/\[?([^\]]*?)\]?:\d+/.exec(url)?.[1] ?? ''
+
+/** k3s rewrites the settings of etcd at each start. Only this message keeps the address that the member had. */
+function formerPeer(log: string): string[] {
+  const [, found = '', name] =
+    [...log.matchAll(/not a member of the etcd cluster\. Found \[(.*)\], expect:? ([^=\s]+)=/g)].at(-1) ?? []
+  return found.split(' ').flatMap((member) => (member.startsWith(`${name}=`) ? member : []))
+}
+
+export function parseProbe(output: string): HostProbe {
+  const [head = '', log = ''] = output.split(/^== log$/m)
+  const values = (key: string) =>
+    [...head.matchAll(new RegExp(`^${key} (.*)$`, 'gm'))].map(([, rest]) => rest!)
+  const [unit, state] = values('runtime')[0]?.split(' ') ?? []
+  const etcd = parseMemberStatus(values('etcd')[0] ?? '')
+  return {
+    disks: parseDisks(head),
+    addresses: values('address'),
+    configured: [
+      ...[...values('peer'), ...formerPeer(log)].map((url) => ({
+        address: hostOfUrl(url),
+        source: 'its etcd member',
+      })),
+      ...values('node-ip')
+        .slice(-1)
+        .flatMap((list) => list.split(',').map((address) => ({ address, source: 'its kubelet' }))),
+    ],
+    runtime: unit && state ? { unit, state } : null,
+    restarts: Number(values('restarts')[0]) || 0,
+    log: { cause: null, errors: log.split('\n').filter(Boolean).slice(-1) },
+    components: values('component').map((line) => {
+      const [name, state, origin, ...error] = line.split(' ')
+      return {
+        name: name!,
+        runs: state === 'runs',
+        edited: origin === 'edited',
+        error: error.join(' ') || null,
+      }
+    }),
+    etcd,
+  }
+}

@@ -1,0 +1,13 @@
+- name: Sign a certificate for the kubelet
+  script: sign.sh <%= quote(hostvars[kubeadm_signer].kubeadm_paths.bin) %> <%= quote(kubeadm_node_name) %>
+  delegate_to: <%= kubeadm_signer %>
+  no_log: true
+  register: kubeadm_signed
+
+- name: Write the certificate
+  copy: { content: <%= kubeadm_signed.stdout %>, dest: /var/lib/kubelet/pki/kubelet-client-tsplay.pem, mode: '0600' }
+  no_log: true
+  when: "!ansible_check_mode"
+
+- name: Restart the kubelet with the certificate
+  kubeadm_step: { src: kubelet.sh, installation: <%= kubeadm_installation %> }
