@@ -70,7 +70,12 @@ export class Cluster {
       ])
     else
       this.save(
-        readCluster(join(this.build.root, `inventories/${this.name === 'apply' ? 'ha' : this.name}.yaml`)),
+        readCluster(
+          join(
+            this.build.root,
+            `inventories/${['apply', 'broken'].includes(this.name) ? 'ha' : this.name}.yaml`,
+          ),
+        ),
       )
     this.setGroups({})
     if (this.vars.api_endpoint) this.set({ api_endpoint: this.controller, api_port: balancerPort })

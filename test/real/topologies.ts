@@ -27,7 +27,7 @@ const standardLayout = (servers: string[], pool = 'agent') => ({
 export const databaseHost = 'server-3'
 
 /**
- * The test matrix. `init` uses the inventory written by `tsplay init`; `apply` uses that of `ha`; the others use the files in inventories/.
+ * The test matrix. `init` uses the inventory written by `tsplay init`; `apply` and `broken` use that of `ha`; the others use the files in inventories/.
  * Each step is listed only for the topologies that affect its behaviour.
  */
 export const topologies = {
@@ -91,6 +91,21 @@ export const topologies = {
       'applyPrune',
       'applyServer',
       'applyDead',
+    ],
+  },
+  broken: {
+    ...standardLayout(threeServers, 'general'),
+    datastore: 'etcd',
+    steps: [
+      'create',
+      'fullDisk',
+      'cordoned',
+      'oldInventory',
+      'spaceAlarm',
+      'lostQuorum',
+      'crashingApi',
+      'expiredCertificates',
+      'changedAddress',
     ],
   },
   split: {

@@ -100,7 +100,7 @@ export const kubeDefragment = defineModule({
     throw new ModuleFailure(
       'etcd still refuses writes: its data exceeds the quota',
       {},
-      'raise quota-backend-bytes of etcd in the inventory, run cluster.yaml, and repeat the command',
+      'raise quota-backend-bytes in the settings of etcd on each server, restart etcd, and repeat the command',
     )
   },
 })

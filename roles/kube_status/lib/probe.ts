@@ -70,7 +70,7 @@ echo '== log'
   grep -E '^([EF][0-9]{4} |Error: )|not a member of the etcd cluster' | tail -n 20 | cut -c 1-1000`,
 )
 
-const hostOfUrl = (url: string): string => /\/\/\[?([^\]]*?)\]?:\d+/.exec(url)?.[1] ?? ''
+const hostOfUrl = (url: string): string => /\/\/\[?([\w.:]*)\]?:\d+/.exec(url)?.[1] ?? ''
 
 /** k3s rewrites the settings of etcd at each start. Only this message keeps the address that the member had. */
 function formerPeer(log: string): string[] {

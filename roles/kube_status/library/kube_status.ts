@@ -1,8 +1,9 @@
 import { relative } from 'node:path'
 import { defineControl, z } from 'tsplay'
-import { bool, int, joinWords, text } from 'tsplay/kit'
+import { bool, int, text } from 'tsplay/kit'
 import { hostsArgument } from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
 import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
+import { shellWord } from '../lib/diagnosis/types.js'
 import { type ClusterItem, type HostView, statusOf } from '../lib/status.js'
 import { statusLines, statusRows } from '../lib/status-text.js'
 
@@ -33,10 +34,10 @@ const host = z
     }),
   )
 
-/** Returns the start of a command for the same inventories, with the shorter form of each path. */
+/** Returns the start of a command for the same inventories. Paths below the current directory are relative. */
 function commandLine(inventories: readonly string[]): string {
   const short = (path: string) => (relative('.', path).startsWith('..') ? path : relative('.', path) || '.')
-  return joinWords(['tsplay', ...inventories.flatMap((path) => ['-i', short(path)])])
+  return ['tsplay', ...inventories.flatMap((path) => ['-i', shellWord(short(path))])].join(' ')
 }
 
 export const kubeStatusModule = defineControl({

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict'
 import { readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { eventually } from '../canaries.js'
@@ -32,4 +33,16 @@ export async function apiDown(cluster: Cluster): Promise<void> {
   await breakApi(cluster, '--second-typo')
   await cluster.play('restore', `backup=${dirname(join(backups, manifest!))}`, shortWait)
   await cluster.kubectl('get secret canary')
+}
+
+/** Reads the certificates of a cluster with one server, and resets it, while its API is down. */
+export async function resetWithoutApi(cluster: Cluster): Promise<void> {
+  await breakApi(cluster, '--last-typo')
+  assert.match(
+    await cluster.play('status'),
+    /cause: kube-apiserver does not run on server-1\n.*unknown flag: --last-typo/,
+  )
+  assert.match(await cluster.play('certificates'), /server-1 +\/etc\/kubernetes/)
+  await cluster.play('reset', 'confirm=yes')
+  await cluster.onAll('test ! -e /etc/kubernetes/kubelet.conf')
 }

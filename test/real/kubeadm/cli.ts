@@ -4,7 +4,7 @@ import { labDir } from '../../lab/paths.js'
 import { packets } from '../network/packets.js'
 import { sharedSteps } from '../shared/steps.js'
 import * as adoption from './adoption.js'
-import { apiDown } from './api-down.js'
+import { apiDown, resetWithoutApi } from './api-down.js'
 import { checkCanaries } from './canaries.js'
 import * as changes from './changes.js'
 import { Cluster } from './cluster.js'
@@ -24,6 +24,7 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   packets,
   ubuntu,
   'api-down': apiDown,
+  resetWithoutApi,
   secrets,
   ...adoption,
   ...changes,
@@ -44,6 +45,11 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
       'create abandoned addons secrets registry certificates driver reboot patch badFlags api-down backup restore move',
   },
   'in-use': { servers: 1, steps: 'create again verify volumes reinstalled renamed reset' },
+  broken: {
+    servers: 1,
+    steps:
+      'create fullDisk cordoned oldInventory stoppedRuntime spaceAlarm crashingApi expiredCertificates changedAddress resetWithoutApi',
+  },
   ubuntu: { servers: 1, steps: 'ubuntu again verify registry patch upgrade' },
   access: {
     servers: 1,
@@ -58,7 +64,8 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
   },
   ha: {
     servers: 3,
-    steps: 'check killed again check failover upgrade settings badFlags replace backup restore shrink reset',
+    steps:
+      'check killed again check failover lostQuorum upgrade settings badFlags replace backup restore shrink reset',
   },
 }
 
@@ -111,6 +118,7 @@ async function runSteps(cluster: Cluster): Promise<number> {
           'packets',
           'backup',
           'reset',
+          'resetWithoutApi',
           'release',
         ].includes(name) &&
         cluster.vars.distribution === 'kubeadm'

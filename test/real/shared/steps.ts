@@ -1,5 +1,16 @@
 import { applyAddons, applyDead, applyMarks, applyPrune, applyServer } from './apply.js'
 import { authorities, chain } from './authorities.js'
+import {
+  changedAddress,
+  cordoned,
+  crashingApi,
+  expiredCertificates,
+  fullDisk,
+  lostQuorum,
+  oldInventory,
+  spaceAlarm,
+  stoppedRuntime,
+} from './broken.js'
 import { faults } from './faults.js'
 import { reinstalled, renamed, volumes } from './in-use.js'
 import { groups, person } from './person.js'
@@ -18,6 +29,15 @@ export const sharedSteps = {
   renamed,
   reinstalled,
   badFlags,
+  fullDisk,
+  cordoned,
+  oldInventory,
+  stoppedRuntime,
+  lostQuorum,
+  crashingApi,
+  spaceAlarm,
+  expiredCertificates,
+  changedAddress,
   applyMarks,
   applyAddons,
   applyPrune,

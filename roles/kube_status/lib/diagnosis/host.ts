@@ -8,6 +8,7 @@ import {
   onHosts,
   type Patient,
   playbook,
+  shellWord,
 } from './types.js'
 
 /** A smaller offset harms no certificate or lease. Preflight compares the nodes more strictly. */
@@ -43,7 +44,7 @@ export function clock({ hosts }: Case): Diagnosis[] {
 const isLow = (used: number, free: number, share = 0.05): boolean => free < (used + free) * share
 
 function fullDisk(host: string, cause: 'disk' | 'inodes', { mount }: Disk, evidence: string[]): Diagnosis {
-  const word = /^[\w/.-]+$/.test(mount) ? mount : `'${mount.replaceAll("'", `'\\''`)}'`
+  const word = shellWord(mount)
   const usage = cause === 'disk' ? `du -xh ${word} | sort -h` : `du -x --inodes ${word} | sort -n`
   return {
     cause,

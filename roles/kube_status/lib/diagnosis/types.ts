@@ -1,3 +1,4 @@
+import { joinWords } from 'tsplay/kit'
 import type { Distribution } from 'tsplay/roles/kube_cluster/lib/etcd-gateway.js'
 import type { HostProbe } from '../probe.js'
 
@@ -91,3 +92,6 @@ export const isStopped = ({ service }: Patient): boolean => service === 'inactiv
 /** The step that starts stopped nodes. */
 export const startStep = (state: Case, text: string): Step =>
   playbook(state, text, state.distribution === 'k3s' ? 'start.yaml' : 'cluster.yaml')
+
+/** Quotes a word of a command only if the shell needs that. */
+export const shellWord = (word: string): string => (/^[\w/.,:@+-]+$/.test(word) ? word : joinWords([word]))

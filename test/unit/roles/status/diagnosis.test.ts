@@ -1,0 +1,172 @@
+import { describe, expect, it } from 'vitest'
+import { diagnose } from '../../../../roles/kube_status/lib/diagnosis/diagnose.js'
+import { diagnosisLines } from '../../../../roles/kube_status/lib/diagnosis/text.js'
+import type { Case, Patient, Step } from '../../../../roles/kube_status/lib/diagnosis/types.js'
+import type { HostProbe } from '../../../../roles/kube_status/lib/probe.js'
+
+type Fault = Partial<Omit<Patient, 'probe' | 'node'>> & {
+  probe?: Partial<HostProbe>
+  node?: Partial<NonNullable<Patient['node']>>
+}
+
+const member = { revision: '1', hasLeader: true, alarms: [], sizeKib: 2048, usedKib: 1024 }
+const disk = { path: '/', mount: '/', usedKib: 50_000, freeKib: 50_000, inodes: { used: 50, free: 950 } }
+const pods = (...down: string[]) =>
+  ['etcd', 'kube-apiserver'].map((name) => ({ name, runs: !down.includes(name), edited: false, error: null }))
+
+/** Diagnoses three servers and an agent. A host whose fault is null is unreachable. */
+function diagnosed(faults: Record<string, Fault | null>, more: Partial<Case> = {}) {
+  const { distribution = 'k3s', members = ['s1', 's2', 's3'], answered = 's1' } = more
+  const names = [...(members.length > 0 ? members : ['s1']), 'a1']
+  const hosts = names.flatMap((host): Patient[] => {
+    if (faults[host] === null) return []
+    const { probe, node, ...fault } = faults[host] ?? {}
+    const server = host !== 'a1'
+    const healthy = {
+      ...{ disks: [disk], addresses: ['10.0.0.9'], configured: [], runtime: null, restarts: 0 },
+      log: { cause: null, errors: [] },
+      components: server && distribution === 'kubeadm' ? pods() : [],
+      etcd: server ? { ...member, hasLeader: answered !== null } : null,
+    }
+    const healthyNode = { internal: ['10.0.0.9'], diskPressure: false, cordoned: false, cordonedFor: null }
+    return [
+      {
+        ...{ host, name: host, server, unit: distribution === 'k3s' ? 'k3s' : 'kubelet', service: 'active' },
+        ...{ installed: 'v1.34.2', wanted: 'v1.34.2', address: null, pinned: [], clockMs: 0, expires: 2000 },
+        apiError: server && answered === null ? 'connection refused' : null,
+        ...fault,
+        probe: { ...healthy, ...probe },
+        node: answered === null ? null : { ...healthyNode, ...node },
+      },
+    ]
+  })
+  const unreachable = names.filter((host) => faults[host] === null)
+  return diagnose({
+    distribution,
+    members,
+    answered,
+    hosts,
+    unreachable,
+    tsplay: 'tsplay',
+    now: 1000,
+    ...more,
+  })
+}
+
+const causes = (...words: Parameters<typeof diagnosed>) => diagnosed(...words).map(({ cause }) => cause)
+const commands = (steps: readonly Step[]) =>
+  steps.flatMap(({ command }) => command?.replace('tsplay ', '') ?? [])
+const [apiDown, kubeadm] = [{ answered: null }, { distribution: 'kubeadm' }] as const
+const stopped = { service: 'inactive', probe: { etcd: null } }
+const crashing = { service: 'activating', probe: { restarts: 4 } }
+const moved = { probe: { configured: [{ address: '10.0.0.1', source: 'its etcd member' }] } }
+
+describe.each(['k3s', 'kubeadm'] as const)('%s', (distribution) => {
+  it.each<[string[], Fault]>([
+    [[], {}],
+    [[], { clockMs: 29_000, probe: { disks: [{ ...disk, freeKib: 5000, inodes: null }] } }],
+    [[], { pinned: ['fd00:0::1', '::'], probe: { addresses: ['10.0.0.9', 'fd00::1'] } }],
+    [[], { probe: { ...moved.probe, addresses: [] } }],
+    [['clock'], { clockMs: -31_000 }],
+    [['disk'], { probe: { disks: [{ ...disk, freeKib: 2000 }] } }],
+    [['disk'], { probe: { disks: [{ ...disk, freeKib: 5000 }] }, node: { diskPressure: true } }],
+    [['inodes'], { probe: { disks: [{ ...disk, inodes: { used: 990, free: 10 } }] } }],
+    [['address'], { node: { internal: ['10.0.0.1'] } }],
+    [['runtime'], { ...crashing, probe: { runtime: { unit: 'crio', state: 'failed' } } }],
+    [['certificates'], { ...crashing, expires: 999 }],
+    [['clock', 'certificates'], { clockMs: 1e9, expires: 999 }],
+    [['crash'], crashing],
+    [['stopped'], stopped],
+    [['cordoned'], { node: { cordoned: true } }],
+    [['release'], { installed: 'v1.34.1' }],
+  ])('finds %j in %j', (expected, fault) => {
+    expect(causes({ a1: fault }, { distribution })).toEqual(expected)
+  })
+
+  it('blames the space alarm, and not the servers that it makes crash', () => {
+    const s1 = { ...crashing, probe: { etcd: { ...member, alarms: ['NOSPACE'] } } }
+    const found = diagnosed({ s1, s2: crashing }, { distribution })
+    expect(found.map(({ steps }) => commands(steps))).toEqual([['backup.yaml -e defragment=true']])
+  })
+
+  it('shows the errors of an outage without a known cause', () => {
+    const [found, ...others] = diagnosed({}, { distribution, ...apiDown })
+    expect([found!.cause, others]).toEqual(['api', []])
+    expect(found!.evidence).toContain('s2: etcd runs, but has no leader')
+  })
+})
+
+describe('the quorum', () => {
+  it('comes back by a start, so no reset is offered', () => {
+    const [found, ...others] = diagnosed({ s1: crashing, s2: stopped, s3: null, a1: crashing }, apiDown)
+    expect([found!.cause, commands(found!.steps), found!.otherwise, others]).toEqual([
+      'quorum',
+      ['start.yaml'],
+      [],
+      [],
+    ])
+  })
+
+  it.each([
+    ['k3s', 'restore.yaml -e from=s2 -e lost=s1,s3'],
+    ['kubeadm', 'restore.yaml -e backup=DIRECTORY'],
+  ] as const)('of %s is forced only if the hosts cannot boot', (distribution, command) => {
+    const [found] = diagnosed({ s1: null, s3: null }, { distribution, ...apiDown })
+    expect([found!.steps[0]!.text, commands(found!.steps)]).toEqual([
+      expect.stringMatching(/^Boot s1, s3/),
+      [],
+    ])
+    expect(commands(found!.otherwise)).toEqual([command])
+  })
+
+  it('is not lost if a member has a leader, or the other members are outside the run', () => {
+    expect(causes({ s1: null, s2: { probe: { etcd: member } }, s3: null }, apiDown)).toEqual(['api'])
+    expect(causes({ s1: stopped }, apiDown)).toEqual(['stopped'])
+  })
+
+  it('with kubeadm depends on etcd, and not on the kubelet', () => {
+    expect(causes({ s1: stopped, s2: stopped }, { ...kubeadm, ...apiDown })).toEqual(['stopped'])
+    const down = { ...stopped, probe: { etcd: null, components: pods('etcd') } }
+    const found = diagnosed({ s1: down, s2: down }, { ...kubeadm, ...apiDown })
+    expect(found.map(({ cause, steps }) => [cause, commands(steps)])).toEqual([['quorum', ['cluster.yaml']]])
+  })
+})
+
+it.each<[string, Partial<Case>, string[]]>([
+  ['a1', {}, ['service k3s restart', 'cluster.yaml']],
+  ['s1', { members: [] }, ['service k3s restart', 'cluster.yaml']],
+  ['s2', {}, ['remove-node.yaml -e node=node/s2', 'cluster.yaml']],
+  ['s2', apiDown, []],
+  ['s1', { members: ['s1'], ...apiDown }, ['restore.yaml -e from=s1', 'cluster.yaml']],
+  ['a1', kubeadm, ['remove-node.yaml -e node=node/a1', 'cluster.yaml']],
+  [
+    's1',
+    { ...kubeadm, members: ['s1'], ...apiDown },
+    ['reset.yaml', 'cluster.yaml', 'restore.yaml -e backup=DIRECTORY'],
+  ],
+])('%s of %j gets its old address back, or else %j', (host, more, expected) => {
+  const [found] = diagnosed({ [host]: moved }, more)
+  expect(found!.summary).toBe(`the address of ${host} changed from 10.0.0.1 to 10.0.0.9`)
+  expect([commands(found!.steps), commands(found!.otherwise)]).toEqual([[], expected])
+})
+
+it('names etcd, and not the API server that depends on it', () => {
+  const found = diagnosed({ s2: { probe: { components: pods('etcd', 'kube-apiserver') } } }, kubeadm)
+  expect(found.map(({ summary }) => summary)).toEqual(['etcd does not run on s2'])
+})
+
+it('suspects the clock of the controller if all hosts agree', () => {
+  const [found] = diagnosed({ s1: { clockMs: 60_000 }, a1: { clockMs: 61_000 } }, { members: ['s1'] })
+  expect(found!.summary).toBe('the clock of s1, a1, or that of this machine, is wrong')
+})
+
+it('prints the inventory line after an interrupted upgrade with -e, and no restore', () => {
+  expect(diagnosisLines(diagnosed({ s1: { installed: 'v1.35.0' } }))).toEqual([
+    'cause: the release of s1 is newer than that of the inventory',
+    '  s1 has v1.35.0, the inventory v1.34.2',
+    '  next:',
+    '    1. Set k3s_version: v1.35.0 in the inventory',
+    '    2. Upgrade the older nodes',
+    '       tsplay upgrade.yaml',
+  ])
+})
