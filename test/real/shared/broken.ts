@@ -105,7 +105,9 @@ export async function spaceAlarm(cluster: Patient): Promise<void> {
 /** `expire FILE CA` signs a certificate again, to end now. A key in the file stays. */
 const expire = `set -e
 expire() {
-  { openssl x509 -in "$1" -CA "$2.crt" -CAkey "$2.key" -days 0; sed -n '/BEGIN.*KEY/,/END.*KEY/p' "$1"; } >/root/expired
+  openssl x509 -in "$1" -x509toreq -copy_extensions copyall -signkey "$(echo "$1" | sed 's/crt$/key/')" -out /root/request
+  openssl x509 -req -in /root/request -copy_extensions copyall -CA "$2.crt" -CAkey "$2.key" -days 0 -out /root/expired
+  sed -n '/BEGIN.*KEY/,/END.*KEY/p' "$1" >>/root/expired
   cat /root/expired >"$1"
 }`
 

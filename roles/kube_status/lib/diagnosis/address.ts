@@ -1,5 +1,14 @@
 import { BlockList, isIP } from 'node:net'
-import { type Case, type Diagnosis, manual, onHosts, type Patient, playbook, type Step } from './types.js'
+import {
+  type Case,
+  type Diagnosis,
+  kubectlOf,
+  manual,
+  onHosts,
+  type Patient,
+  playbook,
+  type Step,
+} from './types.js'
 
 const familyOf = (address: string) => (isIP(address) === 6 ? 'ipv6' : 'ipv4')
 
@@ -22,7 +31,7 @@ function lostAddresses({ probe, node, pinned }: Patient) {
 }
 
 /** Returns the steps that keep the new address. Joining again comes before any reset of etcd. */
-function moveSteps(state: Case, { host, name, server, unit, pinned }: Patient): Step[] {
+function moveSteps(state: Case, { host, name, server, unit, pinned, node }: Patient): Step[] {
   const { distribution, members, answered } = state
   const update = manual(
     `Set the new address in the inventory${server ? ', also in api_endpoint if that is this server' : ''}`,
@@ -35,10 +44,20 @@ function moveSteps(state: Case, { host, name, server, unit, pinned }: Patient): 
       converge,
     ]
   const others = members.filter((member) => member !== host)
-  const othersVote = members.length === 0 ? answered !== host : others.length > members.length / 2
-  if (!server || (answered !== null && othersVote))
+  const othersVote = members.length === 0 || others.length > members.length / 2
+  // A node that is cut off stays Ready for a while. Its drain would never end.
+  const takeDown = [
+    onHosts('Stop the node', [host], `service ${unit} stop`),
+    onHosts(
+      'Wait until it counts as down',
+      [answered!],
+      `${kubectlOf(state)} wait --for=condition=Ready=Unknown node/${name} --timeout=120s`,
+    ),
+  ]
+  if (!server || (answered !== null && answered !== host && othersVote))
     return [
       update,
+      ...(node?.ready ? takeDown : []),
       playbook(state, 'Remove the node', `remove-node.yaml -e node=node/${name}`),
       playbook(state, 'Join it again', 'cluster.yaml'),
     ]

@@ -93,14 +93,18 @@ export function spaceAlarm(state: Case): Diagnosis[] {
 }
 
 const correctSettings = (state: Case): Step =>
-  playbook(state, 'Correct the setting in the inventory that the error names, and apply it', 'cluster.yaml')
+  playbook(state, 'If the error names a setting, correct it in the inventory, and apply it', 'cluster.yaml')
 
 function serviceCrash(state: Case, { host, unit, service, apiError, probe }: Patient): Diagnosis[] {
   const { restarts, log } = probe
   // Between two crashes, k3s is active for some seconds.
   const crashes =
     service === 'activating' ||
-    (unit !== 'kubelet' && service === 'active' && restarts > 0 && apiError !== null)
+    (unit !== 'kubelet' &&
+      service === 'active' &&
+      restarts > 0 &&
+      apiError !== null &&
+      host !== state.answered)
   if (!crashes) return []
   return [
     {
@@ -127,19 +131,23 @@ function podCrash(state: Case, { host, service, probe }: Patient): Diagnosis[] {
     `/etc/kubernetes/manifests/${name}.yaml`,
     `/etc/kubernetes/tsplay/manifests/${name}.yaml`,
   ]
+  // A component that loses its lease ends on purpose, for example during an outage of the API.
+  const mayReturn = error === null || /leaderelection lost/i.test(error)
+  const repair = mayReturn
+    ? manual('Wait up to 5 minutes: the kubelet starts it again')
+    : correctSettings(state)
+  const log =
+    error === null
+      ? 'journalctl -u kubelet -n 100'
+      : `tail -n 30 /var/log/pods/kube-system_${name}-*/${name}/*.log`
   return [
     {
       cause: 'crash',
       hosts: [host],
       summary: `${name} does not run on ${host}`,
-      evidence: [
-        ...(error === null ? probe.log.errors.slice(-2) : [error]),
-        ...(edited ? [`${manifest} was edited`] : []),
-      ],
-      steps: [edited ? onHosts('Undo the edit', [host], `cp ${copy} ${manifest}`) : correctSettings(state)],
-      otherwise: [
-        onHosts('Read the log', [host], `tail -n 30 /var/log/pods/kube-system_${name}-*/${name}/*.log`),
-      ],
+      evidence: [error ?? 'it has logged no error', ...(edited ? [`${manifest} was edited`] : [])],
+      steps: [edited ? onHosts('Undo the edit', [host], `cp ${copy} ${manifest}`) : repair],
+      otherwise: [onHosts('Read the log', [host], log)],
     },
   ]
 }

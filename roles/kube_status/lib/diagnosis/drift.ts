@@ -1,12 +1,11 @@
 import { cordonLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
 import { isOlder, oldestFirst } from 'tsplay/roles/kube_cluster/lib/releases.js'
-import { type Case, type Diagnosis, listOf, manual, namesOf, onHosts, playbook } from './types.js'
+import { type Case, type Diagnosis, kubectlOf, listOf, manual, namesOf, onHosts, playbook } from './types.js'
 
 export function cordons(state: Case): Diagnosis[] {
   const cordoned = state.hosts.filter(({ node }) => node?.cordoned)
   if (cordoned.length === 0) return []
-  const kubectl =
-    state.distribution === 'k3s' ? 'k3s kubectl' : 'kubectl --kubeconfig=/etc/kubernetes/admin.conf'
+  const kubectl = kubectlOf(state)
   // cluster.yaml leaves a node alone that may still have to reboot.
   const byHand = cordoned.filter(({ node }) => [null, 'reboot'].includes(node!.cordonedFor))
   const names = byHand.map(({ name }) => name).join(' ')

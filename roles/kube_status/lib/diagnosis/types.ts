@@ -52,6 +52,7 @@ export interface Patient {
   /** Its Node; null if it has none, or no server answers. */
   readonly node: {
     readonly internal: readonly string[]
+    readonly ready: boolean
     readonly diskPressure: boolean
     readonly cordoned: boolean
     /** The operation of tsplay that has cordoned it. */
@@ -95,3 +96,6 @@ export const startStep = (state: Case, text: string): Step =>
 
 /** Quotes a word of a command only if the shell needs that. */
 export const shellWord = (word: string): string => (/^[\w/.,:@+-]+$/.test(word) ? word : joinWords([word]))
+
+export const kubectlOf = ({ distribution }: Case): string =>
+  distribution === 'k3s' ? 'k3s kubectl' : 'kubectl --kubeconfig=/etc/kubernetes/admin.conf'

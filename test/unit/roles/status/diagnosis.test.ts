@@ -28,7 +28,13 @@ function diagnosed(faults: Record<string, Fault | null>, more: Partial<Case> = {
       components: server && distribution === 'kubeadm' ? pods() : [],
       etcd: server ? { ...member, hasLeader: answered !== null } : null,
     }
-    const healthyNode = { internal: ['10.0.0.9'], diskPressure: false, cordoned: false, cordonedFor: null }
+    const healthyNode = {
+      internal: ['10.0.0.9'],
+      ready: false,
+      diskPressure: false,
+      cordoned: false,
+      cordonedFor: null,
+    }
     return [
       {
         ...{ host, name: host, server, unit: distribution === 'k3s' ? 'k3s' : 'kubelet', service: 'active' },
@@ -148,6 +154,18 @@ it.each<[string, Partial<Case>, string[]]>([
   const [found] = diagnosed({ [host]: moved }, more)
   expect(found!.summary).toBe(`the address of ${host} changed from 10.0.0.1 to 10.0.0.9`)
   expect([commands(found!.steps), commands(found!.otherwise)]).toEqual([[], expected])
+})
+
+it('takes a moved node down before its removal, because its drain would not end', () => {
+  const [found] = diagnosed({ a1: { ...moved, node: { ready: true } } }, kubeadm)
+  expect(commands(found!.otherwise).join('; ')).toMatch(
+    /^service kubelet stop; kubectl .* wait .*node\/a1.*; remove-node/,
+  )
+})
+
+it('waits for a component that has only lost its lease', () => {
+  const components = [{ name: 'kube-scheduler', runs: false, edited: false, error: '"Leaderelection lost"' }]
+  expect(diagnosed({ s2: { probe: { components } } }, kubeadm)[0]!.steps).toMatchObject([{ command: null }])
 })
 
 it('names etcd, and not the API server that depends on it', () => {
