@@ -27,3 +27,11 @@ kube_no_host_failed: <%= ansible_play_hosts.length === ansible_play_hosts_all.le
 # The hosts whose pod network the role kube_network_check has to check.
 kube_network_due: <%= kubeNetworkDue(vars.kube_plan ?? null, kube_state, ansible_play_hosts, hostvars) %>
 kube_checks_network: <%= cluster_network_check && !ansible_check_mode && kube_nodes.length > 1 && kube_network_due.length > 0 %>
+
+# Whether this host is a member of etcd, and the arguments of the modules that read its datastore.
+kube_runs_etcd: <%= kube_is_server && kube_has_etcd && kube_etcd_servers.includes(inventory_hostname) %>
+kube_etcd_access:
+  distribution: <%= kube_distribution %>
+  kubectl: <%= kube_kubectl %>
+  pki: <%= kube_authorities.dir %>
+  datastore: <%= vars[kube_distribution + '_datastore_dir'] %>

@@ -14,7 +14,7 @@ const lab = openLab(ourLabDir())
 const inventory = readInventory(lab)
 const { server, agent } = inventory.k3s_cluster.children
 delete agent.hosts['agent-2']
-// CI runs the cases that one server can show.
+// CI runs only the first case, which needs one server.
 if (!isNightly) server.hosts = { 'server-1': server.hosts['server-1']! }
 const hosts = Object.keys({ ...server.hosts, ...agent.hosts })
 
@@ -59,9 +59,9 @@ afterAll(resetHosts)
 
 it('a full disk, and one without inodes', () => broken.fullDisk(cluster))
 
-it('a node that was cordoned by hand', () => broken.cordoned(cluster))
-
 if (isNightly) {
+  it('a node that was cordoned by hand', () => broken.cordoned(cluster))
+
   it('an inventory with an older release', () => broken.oldInventory(cluster))
 
   it('two stopped members of three', () => broken.lostQuorum(cluster))

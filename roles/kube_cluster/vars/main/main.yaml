@@ -50,7 +50,5 @@ kube_drain: "<%= ({ timeout: 300 * cluster_timeout_factor, ...cluster_drain }) %
 kube_wanted_labels: <%= kubeWantedLabels({ cluster_node_zone, cluster_zone_label, cluster_node_region, kube_own_labels, cluster_node_labels }) %>
 kube_origin: <%= kubeOrigin(cluster_context, inventory_hostname, group_names, kube_login_variables) %>
 kube_login_variables: "<%= { ansible_host: vars.ansible_host, ansible_port: vars.ansible_port, ansible_user: vars.ansible_user } %>"
-kube_runs_etcd: <%= kube_is_server && kube_has_etcd && kube_etcd_servers.includes(inventory_hostname) %>
-kube_etcd_access: { distribution: <%= kube_distribution %>, kubectl: <%= kube_kubectl %>, pki: <%= kube_authorities.dir %>, datastore: <%= kube_datastore_dir %> }
 # The zone of each server that is a member of etcd.
 kube_etcd_zones: "<%= kubeZones(kube_has_etcd ? kube_etcd_servers : [], hostvars, cluster_zone_label) %>"

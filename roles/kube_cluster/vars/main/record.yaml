@@ -33,9 +33,8 @@ kube_units: <%= vars[kube_distribution + '_units'] %>
 # { config, config_file, bin, host_record, kubeconfig }. Available without facts.
 kube_paths: <%= vars[kube_distribution + '_paths'] %>
 
-# The data directory, that of the datastore, and { bin, conf } of the CNI plugins.
+# The data directory, and { bin, conf } of the CNI plugins.
 kube_data_dir: <%= vars[kube_distribution + '_data_dir'] %>
-kube_datastore_dir: <%= vars[kube_distribution + '_datastore_dir'] %>
 kube_cni_dirs: <%= vars[kube_distribution + '_cni_dirs'] %>
 
 # The CA files of a server: see Layout in kube_ca/lib/authorities.ts. Available without facts.
