@@ -46,6 +46,7 @@ if [ -d /run/systemd/system ]; then
 elif [ -n "$runtime" ] && [ -e "/etc/init.d/$runtime" ]; then
   if rc-service "$runtime" status >/dev/null 2>&1; then echo "runtime $runtime active"; else echo "runtime $runtime inactive"; fi
 fi
+pattern='^([EF][0-9]{4} |Error: )'
 if [ "$unit" = kubelet ]; then
   manifests=/etc/kubernetes/manifests
   { systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env; } 2>/dev/null | sed -n '/^ *#/d; s/.*--node-ip=\\([^ "]*\\).*/node-ip \\1/p'
@@ -62,12 +63,13 @@ if [ "$unit" = kubelet ]; then
     echo "component $name $state $origin $last"
   done
 else
-  sed -n 's/^initial-advertise-peer-urls: /peer /p' "$datastore/etcd/config" 2>/dev/null
+  systemctl is-active --quiet "$unit" 2>/dev/null || pattern="$pattern|not a member of the etcd cluster"
+  sed -n 's/^advertise-client-urls: /peer /p' "$datastore/etcd/config" 2>/dev/null
 fi
 [ -z "$gateway" ] || echo "etcd $(etcd maintenance/status '{}' | tail -n 1)"
 echo '== log'
 { journalctl -q -u "$unit" -n 1000 --since=-5min -o cat --no-pager || tail -n 300 "/var/log/$unit.log"; } 2>/dev/null |
-  grep -E '^([EF][0-9]{4} |Error: )|not a member of the etcd cluster' | tail -n 20 | cut -c 1-1000`,
+  grep -E "$pattern" | tail -n 20 | cut -c 1-1000`,
 )
 
 const hostOfUrl = (url: string): string => /\/\/\[?([\w.:]*)\]?:\d+/.exec(url)?.[1] ?? ''

@@ -110,7 +110,7 @@ function serviceCrash(state: Case, { host, unit, service, apiError, probe }: Pat
     {
       cause: 'crash',
       hosts: [host],
-      summary: `${unit} ${restarts > 0 ? 'keeps crashing' : 'has not finished starting'} on ${host}`,
+      summary: `${unit} ${restarts > 0 ? 'keeps crashing' : 'does not start'} on ${host}`,
       evidence: [
         `the service is ${service}, after ${restarts} restarts`,
         ...log.errors.slice(-2),
