@@ -54,21 +54,22 @@ export const kubeStatusHosts = pure(
       }),
 )
 
-/** Collects what the diagnosis needs from one host. */
+/** Collects what the diagnosis needs from one host. `log` is the distribution's own reading of the log. */
 export const kubeStatusEvidence = pure(
-  (input: {
-    kube_status_found: { probe: HostProbe }
-    facts: { time: { offset_ms: number } }
-    kube_kubelet: { node_ip: string | readonly string[] | null }
-    kube_cluster_info: { error?: Text } | null
-    kube_distribution: string
-    address: Text
-    /** The distribution's own reading of the log. */
-    log: HostProbe['log'] | null
-  }): HostView['evidence'] => ({
-    probe: { ...input.kube_status_found.probe, ...(input.log && { log: input.log }) },
+  (
+    input: {
+      kube_probed: { probe: HostProbe }
+      facts: { time: { offset_ms: number } }
+      kube_kubelet: { node_ip: string | readonly string[] | null }
+      kube_cluster_info: { error?: Text } | null
+      kube_distribution: string
+    },
+    address?: Text,
+    log?: HostProbe['log'],
+  ): HostView['evidence'] => ({
+    probe: { ...input.kube_probed.probe, ...(log && { log }) },
     clockMs: input.facts.time.offset_ms,
-    address: input.address,
+    address: address ?? null,
     // With kubeadm, this setting is the inventory's. The probe has that of the node.
     pinned:
       input.kube_distribution === 'kubeadm'

@@ -191,7 +191,7 @@ export interface StatusRequest {
   readonly zones?:
     | { readonly label: string; readonly etcd: Readonly<Record<string, string | null>> }
     | undefined
-  readonly repair?: Pick<Case, 'members' | 'answered' | 'tsplay'> | undefined
+  readonly repair?: Pick<Case, 'members' | 'answered' | 'tsplay' | 'timeout'> | undefined
   readonly minDays: number
   readonly now: Date
 }

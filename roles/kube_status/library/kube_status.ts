@@ -82,6 +82,7 @@ export const kubeStatusModule = defineControl({
       .array(text)
       .default([])
       .describe('The inventories of the run, for the commands of a diagnosis.'),
+    timeout: int.default(120).describe('Time limit of advised commands that wait, in seconds.'),
     min_days: int.default(30).describe('Report certificates that expire within this number of days.'),
     database: bool.default(false).describe('Whether the cluster uses an external database.'),
   }),
@@ -104,6 +105,7 @@ export const kubeStatusModule = defineControl({
     members,
     answered,
     inventories,
+    timeout,
   }) {
     const items = said === null ? null : (JSON.parse(said) as { items: ClusterItem[] }).items
     const status = statusOf({
@@ -117,7 +119,7 @@ export const kubeStatusModule = defineControl({
       voters,
       zones,
       asked,
-      repair: { members: etcd ? members : [], answered, tsplay: commandLine(inventories) },
+      repair: { members: etcd ? members : [], answered, tsplay: commandLine(inventories), timeout },
       minDays,
       now: new Date(),
     })

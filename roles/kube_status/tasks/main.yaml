@@ -1,8 +1,8 @@
 - include_role: { name: kube_distribution, tasks_from: status }
 
 - name: Look for causes of problems
-  kube_probe: "<%= { ...kube_etcd_access, unit: kube_unit, runtime: container_runtime, data_dir: kube_data_dir, etcd: kube_runs_etcd, timeout: 5 * cluster_timeout_factor } %>"
-  register: kube_status_found
+  kube_probe: "<%= { ...kube_etcd_access, ...kube_status_node, timeout: 5 * cluster_timeout_factor } %>"
+  register: kube_probed
 
 - name: Query the cluster
   command: &ask
@@ -46,6 +46,7 @@
     members: <%= kube_etcd_servers %>
     answered: <%= kube_status_answered %>
     inventories: <%= ansible_inventory_sources %>
+    timeout: <%= 120 * cluster_timeout_factor %>
     min_days: <%= min_days %>
     database: <%= kube_external_database %>
   register: kube_status_result

@@ -10,6 +10,8 @@ kube_status_names: <%= kubeStatusNames({ kube_status_said }) %>
 # Whether this host runs a registered kubelet.
 kube_status_is_node: <%= kubeStatusIsNode({ kube_status_probe, kube_status_names, kube_node_name }) %>
 
+kube_status_node: { unit: <%= kube_unit %>, runtime: <%= container_runtime %>, data_dir: <%= kube_data_dir %>, etcd: <%= kube_runs_etcd %> }
+
 # The argument `hosts` of the module kube_status.
 kube_status_hosts: <%= kubeStatusHosts({ kube_nodes, ansible_play_hosts_all, hostvars, kube_status_silent, kube_servers }) %>
 kube_status_host:
@@ -23,5 +25,5 @@ kube_status_host:
   wanted: <%= kube_requested_release %>
   runtime: <%= container_runtime %>
   cgroups: <%= vars.cgroup_effective ?? {} %>
-  evidence: "<%= kubeStatusEvidence({ kube_status_found, facts, kube_kubelet, kube_cluster_info, kube_distribution, address: vars.ansible_host ?? null, log: vars.kube_status_log ?? null }) %>"
+  evidence: "<%= kubeStatusEvidence({ kube_probed, facts, kube_kubelet, kube_cluster_info, kube_distribution }, vars.ansible_host, vars.kube_status_log) %>"
 kube_status_silent: { look: null, node_name: null, is_node: false, digests: [], wanted: null, runtime: '-', cgroups: {} }

@@ -31,7 +31,6 @@ k3s_paths:
   host_record: <%= k3s_host_record %>
   kubeconfig: <%= k3s_config_dir %>/k3s.yaml
 k3s_data_dir: <%= k3s_settings['data-dir'] ?? '/var/lib/rancher/k3s' %>
-k3s_datastore_dir: <%= k3s_data_dir %>/server/db
 k3s_cni_dirs: { bin: '<%= k3s_data_dir %>/data/cni', conf: '<%= k3s_data_dir %>/agent/etc/cni/net.d' }
 
 k3s_authorities:

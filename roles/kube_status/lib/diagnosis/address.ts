@@ -51,7 +51,7 @@ function moveSteps(state: Case, { host, name, server, unit, pinned, node }: Pati
     onHosts(
       'Wait until it counts as down',
       [answered!],
-      `${kubectlOf(state)} wait --for=condition=Ready=Unknown node/${name} --timeout=120s`,
+      `${kubectlOf(state)} wait --for=condition=Ready=Unknown node/${name} --timeout=${state.timeout}s`,
     ),
   ]
   if (!server || (answered !== null && answered !== host && othersVote))

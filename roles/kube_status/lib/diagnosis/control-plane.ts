@@ -35,9 +35,10 @@ function lastResort(state: Case, survivor: string | undefined, lost: readonly st
     off,
     playbook(
       state,
-      'Rebuild etcd. The last writes may be lost',
-      `restore.yaml -e ${source} -e lost=${lost.join(',')}`,
+      'Rebuild etcd, and delete the nodes without a host. The last writes may be lost',
+      `restore.yaml -e ${source} -e lost=${lost.join(',')} -e delete_stale=true`,
     ),
+    manual('Delete the lost servers from the inventory'),
   ]
 }
 

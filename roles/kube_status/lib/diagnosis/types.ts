@@ -70,6 +70,8 @@ export interface Case {
   readonly answered: string | null
   /** The command line that a playbook is appended to. */
   readonly tsplay: string
+  /** The time limit of advised commands that wait, in seconds. */
+  readonly timeout: number
   readonly now: number
 }
 

@@ -34,7 +34,6 @@ kubeadm_paths:
   host_record: /etc/kubernetes/tsplay/host
   kubeconfig: /etc/kubernetes/admin.conf
 kubeadm_data_dir: /var/lib/kubelet
-kubeadm_datastore_dir: <%= kubeadm_etcd_dir %>
 kubeadm_cni_dirs: { bin: /opt/cni/bin, conf: /etc/cni/net.d }
 
 kubeadm_authorities:

@@ -54,6 +54,7 @@ function diagnosed(faults: Record<string, Fault | null>, more: Partial<Case> = {
     hosts,
     unreachable,
     tsplay: 'tsplay',
+    timeout: 9,
     now: 1000,
     ...more,
   })
@@ -114,7 +115,7 @@ describe('the quorum', () => {
   })
 
   it.each([
-    ['k3s', 'restore.yaml -e from=s2 -e lost=s1,s3'],
+    ['k3s', 'restore.yaml -e from=s2 -e lost=s1,s3 -e delete_stale=true'],
     ['kubeadm', 'restore.yaml -e backup=DIRECTORY'],
   ] as const)('of %s is forced only if the hosts cannot boot', (distribution, command) => {
     const [found] = diagnosed({ s1: null, s3: null }, { distribution, ...apiDown })
