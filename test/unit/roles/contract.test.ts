@@ -44,6 +44,8 @@ for (const name of [
   'registries_config_yaml',
 ])
   k3sNames.delete(name)
+// An option of restore.yaml, which the diagnosis only prints.
+k3sNames.delete('delete_stale')
 
 it.each(sharedRoles)('%s depends only on kube_distribution', (role) => {
   expect(parse(read(`${role}/meta/main.yaml`))).toEqual({ dependencies: ['kube_distribution'] })
