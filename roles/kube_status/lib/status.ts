@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import { type InventoryHost, matchHosts } from 'tsplay/roles/kube_cluster/lib/host-match.js'
-import { cordonLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
+import { cordonLabel, uncheckedLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
 import { zoneWarnings } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import { diagnose } from './diagnosis/diagnose.js'
 import type { Case, Diagnosis, Patient } from './diagnosis/types.js'
@@ -25,6 +25,7 @@ export interface HostView {
     readonly kubelet?: string | null | undefined
     readonly runtime?: string | null | undefined
   }
+  readonly blocked?: Patient['blocked']
   /** Without it, the host is not diagnosed. */
   readonly evidence?: Pick<Patient, 'probe' | 'clockMs' | 'address' | 'pinned' | 'apiError'> | undefined
 }
@@ -68,6 +69,7 @@ function nodeOf({ metadata, spec, status }: ClusterItem, { voters, zones }: Stat
       type === 'InternalIP' ? address : [],
     ),
     diskPressure: condition('DiskPressure') === 'True',
+    unchecked: metadata.labels?.[uncheckedLabel] !== undefined,
     cordonedFor: metadata.labels?.[cordonLabel] ?? null,
     ready: condition('Ready') === 'True',
     voter: voterCondition === undefined ? (voters?.[metadata.name] ?? null) : voterCondition === 'True',
@@ -256,13 +258,15 @@ function diagnosesOf(
 ): Diagnosis[] {
   if (repair === undefined) return []
   const nodesByName = new Map(nodes?.map((node) => [node.name, node]))
-  const patients = views.flatMap(({ host, server, look, wanted, evidence }, at): Patient[] => {
+  const patients = views.flatMap(({ host, server, look, wanted, evidence, blocked }, at): Patient[] => {
     const found = hosts[at]!
     const unit = lookValue(look ?? '', 'unit')
     if (!found.reachable || unit === null || evidence === undefined) return []
     const { name, service, installed } = found
     const [node, expires] = [nodesByName.get(name) ?? null, firstExpiry(look!)]
-    return [{ ...evidence, host, name, server, unit, service: service!, installed, wanted, node, expires }]
+    return [
+      { ...evidence, host, name, server, unit, service: service!, installed, wanted, node, expires, blocked },
+    ]
   })
   const unreachable = hosts.flatMap(({ host, reachable }) => (reachable ? [] : host))
   // A server of the inventory that has no installation is not a member yet.

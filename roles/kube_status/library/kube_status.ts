@@ -22,6 +22,10 @@ const host = z
     wanted: text.nullable(),
     runtime: text,
     cgroups: z.looseObject({ kubelet: z.string().nullish(), runtime: z.string().nullish() }),
+    blocked: z
+      .array(z.strictObject({ host: text, address: text, port: text }))
+      .optional()
+      .describe('The ports of other nodes that the host cannot reach.'),
     evidence: z.looseObject({}).optional().describe('What `kubeStatusEvidence` returns.'),
   })
   .transform(

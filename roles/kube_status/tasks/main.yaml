@@ -4,6 +4,10 @@
   kube_probe: "<%= { ...kube_etcd_access, ...kube_status_node, timeout: 5 * cluster_timeout_factor } %>"
   register: kube_probed
 
+- include_role: { name: preflight, tasks_from: reach }
+  vars: { preflight_reached: <%= Object.keys(kube_status_targets) %> }
+  when: kube_status_peers.length > 1 && kube_status_peers.includes(inventory_hostname)
+
 - name: Query the cluster
   command: &ask
     argv: "<%= [...kube_kubectl_argv, 'get', 'nodes,pods', '--all-namespaces', '-o', 'json', `--request-timeout=${10 * cluster_timeout_factor}s`] %>"

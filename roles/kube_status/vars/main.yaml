@@ -12,6 +12,10 @@ kube_status_is_node: <%= kubeStatusIsNode({ kube_status_probe, kube_status_names
 
 kube_status_node: { unit: <%= kube_unit %>, runtime: <%= container_runtime %>, data_dir: <%= kube_data_dir %>, etcd: <%= kube_runs_etcd %> }
 
+# The installed hosts of this run, and the ports of the others that this host needs.
+kube_status_peers: <%= ansible_play_hosts.filter(host => hostvars[host].kube_own_facts?.[kube_distribution]?.role) %>
+kube_status_targets: <%= kubeStatusTargets(inventory_hostname, kube_status_peers, kube_addresses, hostvars, kube_distribution) %>
+
 # The argument `hosts` of the module kube_status.
 kube_status_hosts: <%= kubeStatusHosts({ kube_nodes, ansible_play_hosts_all, hostvars, kube_status_silent, kube_servers }) %>
 kube_status_host:
@@ -25,5 +29,6 @@ kube_status_host:
   wanted: <%= kube_requested_release %>
   runtime: <%= container_runtime %>
   cgroups: <%= vars.cgroup_effective ?? {} %>
+  blocked: "<%= vars.preflight_reach ? kubeBlockedPorts(kube_status_targets, vars.preflight_reach.stdout_lines) : [] %>"
   evidence: "<%= kubeStatusEvidence({ kube_probed, facts, kube_kubelet, kube_cluster_info, kube_distribution }, vars.ansible_host, vars.kube_status_log) %>"
 kube_status_silent: { look: null, node_name: null, is_node: false, digests: [], wanted: null, runtime: '-', cgroups: {} }

@@ -11,6 +11,7 @@ done
 systemctl stop kubelet
 # The node may have a different pod subnet after the restore, so no pod may start until that subnet is known.
 rm -f /etc/cni/net.d/10-tsplay.conflist
+{ ip -4 -o address show dev cni0 && ip -4 route show dev cni0; } >/run/tsplay-kubeadm/former-subnet 2>/dev/null || true
 # flannel writes its file only at its start, and the kubelet starts it again.
 if [ -n "$(process_of flanneld)" ]; then
   rm -f /run/flannel/subnet.env

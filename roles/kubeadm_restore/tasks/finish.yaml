@@ -17,8 +17,8 @@
   when: "!ansible_check_mode"
 
 - name: Give the pods the restored subnet of the node
-  kubeadm_step: { src: subnet.sh, installation: <%= kubeadm_installation %> }
-  when: kubeadm_pod_network === 'flannel'
+  kubeadm_step: { src: subnet.sh, argv: [<%= kubeadm_pod_network %>], installation: <%= kubeadm_installation %> }
+  when: "['bridge', 'flannel'].includes(kubeadm_pod_network)"
 
 - name: Show nodes that are not in the inventory
   debug: { msg: "the backup has nodes that this run has not restored: <%= kubeadm_stale.join(', ') %>. scale.yaml -e prune=true removes those that are not in the inventory" }

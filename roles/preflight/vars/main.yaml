@@ -33,11 +33,11 @@ preflight_host_ports: "<%= kube_installed.role ? null : kube_host_ports %>"
 preflight_probe_args:
   - <%= kube_data_dir %>
   - <%= String(preflight_connect_timeout) %>
-  - <%= [...preflight_targets.ports, ...preflight_host_ports?.ports ?? []].join(' ') %>
-  - <%= preflight_targets.peers.join(' ') %>
+  - <%= [...vars.preflight_targets.ports, ...preflight_host_ports?.ports ?? []].join(' ') %>
+  - <%= vars.preflight_targets.peers.join(' ') %>
   - "<%= preflight_checks_balancer ? api_endpoint + '/' + api_port : '' %>"
   - "<%= ipVersion(api_endpoint) === null ? api_endpoint : '' %>"
-  - <%= preflight_targets.kernel_module ?? '' %>
+  - <%= vars.preflight_targets.kernel_module ?? '' %>
   - "<%= kube_installed.installed === null ? kube_paths.bin : '' %>"
 
 

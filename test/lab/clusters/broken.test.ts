@@ -62,6 +62,8 @@ it('a full disk, and one without inodes', () => broken.fullDisk(cluster))
 if (isNightly) {
   it('a node that was cordoned by hand', () => broken.cordoned(cluster))
 
+  it('a blocked port', () => broken.blockedPort(cluster))
+
   it('an inventory with an older release', () => broken.oldInventory(cluster))
 
   it('two stopped members of three', () => broken.lostQuorum(cluster))

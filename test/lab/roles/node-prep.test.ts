@@ -121,13 +121,16 @@ it('check mode predicts the edit and the reboot of a new Raspberry Pi', async ()
   await lab.fresh('agent-1')
   k3s.write('agent-1', '/boot/firmware/cmdline.txt', 'console=tty1 rootwait\n', 0o644)
   const path = join(lab.dir, 'node-prep-check.yaml')
-  const pi = "{ raspberry_pi: 'Raspberry Pi 5', cgroup: { ...facts.cgroup, controllers: ['cpu', 'cpuset'] } }"
-  const pretend = { set_fact: { facts: `<%= ({ ...facts, ...${pi} }) %>` } }
-  const roles = ['k3s_cluster', 'node_prep', 'cgroup_driver']
-  writeFileSync(
-    path,
-    stringify([{ hosts: 'agent-1', become: true, gather_facts: true, pre_tasks: [pretend], roles }]),
+  // The host's own view of the kernel's controllers lacks `memory`.
+  await k3s.sh(
+    'agent-1',
+    `for file in /proc/cgroups /sys/fs/cgroup/cgroup.controllers; do
+      [ ! -e $file ] || { copy=$(mktemp) && sed s/memory/other/ $file >$copy && mount --bind $copy $file; }
+    done`,
   )
-  const checked = await play(lab.inventoryPath, path, '--check')
-  expect([failures(checked), countReboots(checked)]).toEqual(['', 1])
+  const roles = ['k3s_cluster', 'node_prep', 'cgroup_driver']
+  writeFileSync(path, stringify([{ hosts: 'agent-1', become: true, gather_facts: true, roles }]))
+  const checked = await play(lab.inventoryPath, path, '--check', '-e', '{ "node_prep_is_pi": true }')
+  expect(failures(checked)).toBe('')
+  expect(checked.output).toMatch(/Enable memory accounting on the kernel command line.*Reboot the host/s)
 })

@@ -8,6 +8,7 @@ import { runOrThrow } from '../../lab/run.js'
 import { labVariables } from '../inventory.js'
 import { Cluster } from '../kubeadm/cluster.js'
 import { hasChosenSteps, runScenario, type Scenario, scenarioOptions, scenarioUsage } from '../scenario.js'
+import { blockedPort } from '../shared/broken.js'
 import { privateCards, vagrant } from './cards.js'
 import { blocked, subnet } from './faults.js'
 import { firewallSteps, firewalls } from './firewalls.js'
@@ -18,7 +19,7 @@ const scenarios: Readonly<Record<string, Steps>> = {
   ...Object.fromEntries(Object.entries(firewalls).map(([name, firewall]) => [name, firewallSteps(firewall)])),
   vagrant: { vagrant },
   private: { privateCards },
-  faults: { blocked, subnet },
+  faults: { blocked, subnet, blockedPort },
 }
 
 const usage = `Usage: npm run test:network -- --k3s FOLDER | --flannel FOLDER [OPTION]... [SCENARIO]...

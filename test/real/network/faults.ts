@@ -16,6 +16,7 @@ export async function blocked(cluster: Cluster): Promise<void> {
   assert.match(first, /does not answer on port 8472\/udp/)
   assert.match(first, message)
   await cluster.refuses(message, 'cluster')
+  assert.match(await cluster.play('status'), /the pod network of server-1, agent-1 has not passed its check/)
   await admit()
   assert.match(await cluster.play('cluster'), /Pods on 2 nodes answer/)
   assert.doesNotMatch(await cluster.play('cluster'), /Pod network/)
@@ -25,6 +26,7 @@ export async function blocked(cluster: Cluster): Promise<void> {
 /** The agent joins again with another subnet, and a restore gives it the former one. */
 export async function subnet(cluster: Cluster): Promise<void> {
   const subnetOf = () => cluster.kubectl('get node agent-1 -o jsonpath={.spec.podCIDR}')
+  await cluster.play('cluster')
   await createWebServers(cluster)
   const before = await subnetOf()
   await cluster.play('backup')
@@ -34,5 +36,5 @@ export async function subnet(cluster: Cluster): Promise<void> {
   assert.notEqual(await subnetOf(), before)
   await cluster.play('restore', `backup=${latestBackup(cluster)}`, `confirm=${cluster.vars.cluster_context}`)
   assert.equal(await subnetOf(), before)
-  await eventually(() => checkPods(cluster))
+  await eventually(() => checkPods(cluster), 60_000)
 }

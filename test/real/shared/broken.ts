@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { gatewayCommand } from '../../../roles/kube_cluster/lib/etcd-gateway.js'
 import { stateOf } from '../../lab/lab.js'
+import { filterTraffic } from '../../lab/network.js'
 import { labFiles } from '../../lab/paths.js'
 import { recordHost } from '../../lab/state.js'
 import { eventually } from '../canaries.js'
@@ -30,6 +31,32 @@ export async function fullDisk(cluster: Patient): Promise<void> {
   }
   await healthy(cluster)
   await cluster.sh('agent-1', 'umount --lazy /var/log')
+}
+
+/** Drops the agent's packets to the API on the lab's bridge. */
+export async function blockedPort(cluster: Patient): Promise<void> {
+  const { dir, hosts } = cluster.lab
+  const { address } = hosts.find(({ name }) => name === 'agent-1')!
+  const admit = await filterTraffic(
+    dir,
+    stateOf(dir),
+    '-s',
+    address,
+    '-p',
+    'tcp',
+    '--dport',
+    '6443',
+    '-j',
+    'DROP',
+  )
+  try {
+    const { evidence, steps } = await diagnosed(cluster, 'port')
+    assert.match(evidence.join('\n'), /^agent-1 gets no answer from server-1 at \S+ port 6443$/m)
+    await follow(cluster, steps, admit)
+  } finally {
+    await admit()
+  }
+  await healthy(cluster)
 }
 
 export async function cordoned(cluster: Patient): Promise<void> {

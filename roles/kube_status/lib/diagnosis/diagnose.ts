@@ -2,14 +2,24 @@ import { addresses } from './address.js'
 import { crashes, quorum, silentApi, spaceAlarm, stopped } from './control-plane.js'
 import { cordons, releases } from './drift.js'
 import { certificates, clock, disks, runtimes } from './host.js'
+import { blockedPorts, podNetwork } from './network.js'
 import { type Case, causes, type Diagnosis } from './types.js'
 
 /** The causes that stop a node, or make it crash. */
-const hostCauses: readonly Diagnosis['cause'][] = ['address', 'runtime', 'certificates']
+const hostCauses: readonly Diagnosis['cause'][] = ['address', 'port', 'runtime', 'certificates']
 
 /** Finds the causes of a cluster's problems, in the order in which to repair them. It leaves out their consequences. */
 export function diagnose(state: Case): Diagnosis[] {
-  const ofHosts = [clock, disks, addresses, runtimes, certificates].flatMap((rule) => rule(state))
+  const moved = addresses(state)
+  const ports = blockedPorts(
+    state,
+    moved.flatMap(({ hosts }) => hosts),
+  )
+  const ofHosts = [
+    ...moved,
+    ...ports,
+    ...[clock, disks, runtimes, certificates].flatMap((rule) => rule(state)),
+  ]
   const [lostQuorum, alarm] = [quorum(state), spaceAlarm(state)]
   const explained = new Set(ofHosts.flatMap(({ cause, hosts }) => (hostCauses.includes(cause) ? hosts : [])))
   const isApiBroken = lostQuorum.length + alarm.length > 0
@@ -28,7 +38,11 @@ export function diagnose(state: Case): Diagnosis[] {
   const servers = state.hosts.filter(({ server }) => server).map(({ host }) => host)
   const explainsOutage =
     isApiBroken || faults.some(({ hosts }) => hosts.some((host) => servers.includes(host)))
-  return [...faults, ...(explainsOutage ? [] : silentApi(state)), ...cordons(state), ...releases(state)].sort(
-    (a, b) => causes.indexOf(a.cause) - causes.indexOf(b.cause),
-  )
+  return [
+    ...faults,
+    ...(explainsOutage ? [] : silentApi(state)),
+    ...podNetwork(state),
+    ...cordons(state),
+    ...releases(state),
+  ].sort((a, b) => causes.indexOf(a.cause) - causes.indexOf(b.cause))
 }

@@ -4,8 +4,8 @@ import type { HostProbe } from '../probe.js'
 
 /** The causes, in the order in which to repair them. */
 export const causes = [
-  ...['clock', 'disk', 'inodes', 'address', 'runtime', 'certificates', 'quorum', 'etcd-space'],
-  ...['crash', 'stopped', 'api', 'cordoned', 'release'],
+  ...['clock', 'disk', 'inodes', 'address', 'port', 'runtime', 'certificates', 'quorum', 'etcd-space'],
+  ...['crash', 'stopped', 'api', 'pod-network', 'cordoned', 'release'],
 ] as const
 
 /** One step of a repair. */
@@ -49,12 +49,18 @@ export interface Patient {
   /** Why its API server does not answer; null if it does, or the host has none. */
   readonly apiError: string | null
   readonly probe: HostProbe
+  /** The TCP ports of other nodes that it cannot reach. */
+  readonly blocked?:
+    | readonly { readonly host: string; readonly address: string; readonly port: string }[]
+    | undefined
   /** Its Node; null if it has none, or no server answers. */
   readonly node: {
     readonly internal: readonly string[]
     readonly ready: boolean
     readonly diskPressure: boolean
     readonly cordoned: boolean
+    /** Whether the last check of its pod network has not passed. */
+    readonly unchecked?: boolean
     /** The operation of tsplay that has cordoned it. */
     readonly cordonedFor: string | null
   } | null

@@ -189,3 +189,20 @@ it('prints the inventory line after an interrupted upgrade with -e, and no resto
     '       tsplay upgrade.yaml',
   ])
 })
+
+describe('the network', () => {
+  const blocked = { blocked: [{ host: 's2', address: '10.0.0.2', port: '2380' }] }
+
+  it('a blocked port comes before the crash that it causes', () => {
+    const [found, ...others] = diagnosed({ s1: { ...blocked, ...crashing } })
+    expect([found!.summary, others]).toEqual(['a firewall or a route blocks 2380/tcp between s1, s2', []])
+  })
+
+  it('the ports of a host with a changed address are not reported', () => {
+    expect(causes({ s1: blocked, s2: moved })).toEqual(['address'])
+  })
+
+  it('a failed check of the pod network is repeated', () => {
+    expect(commands(diagnosed({ a1: { node: { unchecked: true } } })[0]!.steps)).toEqual(['cluster.yaml'])
+  })
+})

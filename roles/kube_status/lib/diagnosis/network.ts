@@ -1,0 +1,46 @@
+import { type Case, type Diagnosis, listOf, manual, namesOf, playbook } from './types.js'
+
+const maxEvidence = 6
+
+/** @param moved the hosts with a changed address, whose ports are silent for that reason */
+export function blockedPorts(state: Case, moved: readonly string[]): Diagnosis[] {
+  const blocked = state.hosts
+    .flatMap(({ host: from, blocked = [] }) => blocked.map((target) => ({ from, ...target })))
+    .filter(({ from, host }) => !moved.includes(from) && !moved.includes(host))
+  if (blocked.length === 0) return []
+  const hosts = [...new Set(blocked.flatMap(({ from, host }) => [from, host]))]
+  const ports = [...new Set(blocked.map(({ port }) => `${port}/tcp`))].sort().join(', ')
+  return [
+    {
+      cause: 'port',
+      hosts,
+      summary: `a firewall or a route blocks ${ports} between ${listOf(hosts)}`,
+      evidence: blocked
+        .slice(0, maxEvidence)
+        .map(
+          ({ from, host, address, port }) => `${from} gets no answer from ${host} at ${address} port ${port}`,
+        ),
+      steps: [
+        manual(`Allow ${ports} between these nodes in your own rules, and in firewalls outside the hosts`),
+        playbook(state, "Write tsplay's rules on the hosts again", 'cluster.yaml'),
+      ],
+      otherwise: [],
+    },
+  ]
+}
+
+/** A test of UDP needs pods, which a status must not create. So this reports the result of the last check. */
+export function podNetwork(state: Case): Diagnosis[] {
+  const hosts = namesOf(state.hosts.filter(({ node }) => node?.unchecked))
+  if (hosts.length === 0) return []
+  return [
+    {
+      cause: 'pod-network',
+      hosts,
+      summary: `the pod network of ${listOf(hosts)} has not passed its check`,
+      evidence: ['the last check has failed, or was interrupted'],
+      steps: [playbook(state, 'Check again. A failure names the nodes and the port', 'cluster.yaml')],
+      otherwise: [],
+    },
+  ]
+}

@@ -1,0 +1,6 @@
+# Tries the ADDRESS/PORT pairs in preflight_reached. status.yaml uses it.
+- name: Connect to the ports of other nodes
+  script: probe.sh / <%= preflight_connect_timeout %> '' <%= quote(preflight_reached.join(' ')) %> '' '' ''
+  changed_when: false
+  check_mode: false
+  register: preflight_reach
