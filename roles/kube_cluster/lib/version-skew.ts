@@ -18,7 +18,7 @@ export function skewProblems(
   const problems: string[] = []
   if (from !== null && isOlder(to, from))
     problems.push(
-      `${name} runs ${from} and cannot go back to ${to}: set ${from.includes('+') ? 'k3s' : 'kubeadm'}_version: ${from} in the inventory. To undo an upgrade, restore a backup from before it`,
+      `${name} runs ${from} and cannot go back to ${to}: set ${from.includes('+') ? 'k3s' : 'kubeadm'}_version: ${from} in the inventory. To undo an upgrade, run restore.yaml with a backup from before it`,
     )
   if (server && from !== null && minorOf(to) - minorOf(from) > 1)
     problems.push(

@@ -25,7 +25,7 @@
   always:
     # After a failure, the label stays, so the next run checks again.
     - name: Delete the pods
-      script: finish.sh <%= kube_network_outcome %> <%= kube_network_kubectl %>
+      script: finish.sh <%= quote(kube_network_passed) %> <%= kube_network_kubectl %>
       delegate_to: <%= kube_api_host %>
       run_once: true
       changed_when: false

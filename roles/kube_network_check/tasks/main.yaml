@@ -9,5 +9,5 @@
   when: kube_network_nodes.length > 1
 
 - name: Warn that the pod network was not checked
-  set_summary: { title: Pod network, lines: ['Not checked: fewer than two nodes are Ready.'] }
+  set_summary: { title: Pod network, lines: ['Not checked: the nodes are not Ready.'] }
   when: kube_network_nodes.length < 2 && kube_state.nodes.length > 1

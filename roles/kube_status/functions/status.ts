@@ -63,6 +63,7 @@ export const kubeStatusEvidence = pure(
       kube_kubelet: { node_ip: string | readonly string[] | null }
       kube_cluster_info: { error?: Text } | null
       kube_distribution: string
+      cluster_network_check: boolean
     },
     address?: Text,
     log?: HostProbe['log'],
@@ -77,6 +78,7 @@ export const kubeStatusEvidence = pure(
         : String(input.kube_kubelet.node_ip ?? '')
             .split(/[, ]+/)
             .filter(Boolean),
+    checksNetwork: input.cluster_network_check,
     apiError: input.kube_cluster_info?.error ?? null,
   }),
 )

@@ -27,7 +27,9 @@ export interface HostView {
   }
   readonly blocked?: Patient['blocked']
   /** Without it, the host is not diagnosed. */
-  readonly evidence?: Pick<Patient, 'probe' | 'clockMs' | 'address' | 'pinned' | 'apiError'> | undefined
+  readonly evidence?:
+    | Pick<Patient, 'probe' | 'clockMs' | 'address' | 'pinned' | 'apiError' | 'checksNetwork'>
+    | undefined
 }
 
 interface Condition {

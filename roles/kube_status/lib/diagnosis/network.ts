@@ -31,7 +31,7 @@ export function blockedPorts(state: Case, moved: readonly string[]): Diagnosis[]
 
 /** A test of UDP needs pods, which a status must not create. So this reports the result of the last check. */
 export function podNetwork(state: Case): Diagnosis[] {
-  const hosts = namesOf(state.hosts.filter(({ node }) => node?.unchecked))
+  const hosts = namesOf(state.hosts.filter(({ node, checksNetwork }) => checksNetwork && node?.unchecked))
   if (hosts.length === 0) return []
   return [
     {

@@ -49,6 +49,8 @@ export interface Patient {
   /** Why its API server does not answer; null if it does, or the host has none. */
   readonly apiError: string | null
   readonly probe: HostProbe
+  /** `cluster_network_check` */
+  readonly checksNetwork?: boolean
   /** The TCP ports of other nodes that it cannot reach. */
   readonly blocked?:
     | readonly { readonly host: string; readonly address: string; readonly port: string }[]

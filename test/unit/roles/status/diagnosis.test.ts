@@ -203,6 +203,12 @@ describe('the network', () => {
   })
 
   it('a failed check of the pod network is repeated', () => {
-    expect(commands(diagnosed({ a1: { node: { unchecked: true } } })[0]!.steps)).toEqual(['cluster.yaml'])
+    expect(commands(diagnosed({ a1: { checksNetwork: true, node: { unchecked: true } } })[0]!.steps)).toEqual(
+      ['cluster.yaml'],
+    )
+  })
+
+  it('a failed check does not count once the check is off', () => {
+    expect(causes({ a1: { checksNetwork: false, node: { unchecked: true } } })).toEqual([])
   })
 })

@@ -1,0 +1,65 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import { shellNames } from '../../../lab/modules/shells.js'
+import { localController, runModule, shells } from '../../../support/cases.js'
+import { findModule } from '../../../support/library.js'
+import { localHost } from '../../../support/local-host.js'
+
+const dir = mkdtempSync(join(tmpdir(), 'tsplay status '))
+const kubectl = join(mkdtempSync(join(tmpdir(), 'tsplay-status-')), 'kubectl')
+const log = `${kubectl}.log`
+// These cases test the scripts under each shell. test/real/shared/broken.ts runs the modules with a real etcd.
+writeFileSync(
+  kubectl,
+  `#!/bin/sh
+for word; do case $word in /v3/*) route=$word ;; esac; done
+echo "$route $(cat)" >>"$0.log"
+echo '{"header":{"revision":"7"},"leader":"1","dbSize":"2048","errors":["alarm:NOSPACE"]}'
+`,
+  { mode: 0o755 },
+)
+
+const available = shells()
+afterAll(() => {
+  for (const shell of available) shell.close()
+  for (const each of [dir, join(kubectl, '..')]) rmSync(each, { recursive: true })
+})
+
+describe.each(shellNames)('under %s', (shell) => {
+  const { argv, env } = available.find(({ name }) => name === shell)!
+  const target = () => ({ host: localHost(argv, env), controller: localController(dir) })
+  const run = (module: string, args: object) => runModule(findModule(module)!, args, target(), true)
+  const etcd = { distribution: 'k3s', kubectl, pki: dir, datastore: dir }
+
+  it('kube_space refuses only a need that exceeds the disk', async () => {
+    const needing = (mb: number) =>
+      run('kube_space', { datastore: dir, needs: [{ path: join(dir, 'new'), mb }] })
+    await needing(1)
+    await expect(needing(2 ** 40)).rejects.toThrow(/not enough disk space/)
+  })
+
+  it('kube_probe reads the disks and the alarms of etcd', async () => {
+    const { fields } = await run('kube_probe', {
+      ...etcd,
+      etcd: true,
+      unit: 'none',
+      runtime: 'k3s',
+      data_dir: dir,
+    })
+    expect(fields.probe).toMatchObject({
+      disks: expect.arrayContaining([expect.objectContaining({ freeKib: expect.any(Number) })]),
+      etcd: { alarms: ['NOSPACE'], hasLeader: true },
+    })
+  })
+
+  it('kube_defragment compacts before it defragments', async () => {
+    writeFileSync(log, '')
+    await run('kube_defragment', { ...etcd, disarm: false })
+    expect(readFileSync(log, 'utf8').trim().split('\n').slice(-2)).toEqual([
+      '/v3/kv/compaction {"revision":"7","physical":true}',
+      '/v3/maintenance/defragment {}',
+    ])
+  })
+})
