@@ -18,3 +18,4 @@ for tool in iptables ip6tables; do
       ;;
   esac
 done
+exit 0

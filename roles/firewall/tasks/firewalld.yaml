@@ -1,5 +1,16 @@
-- include_tasks: enable.yaml
+# Older releases of firewalld flush all rules of iptables when they start, stop or reload.
+- name: Enable firewalld
   when: firewall_to_enable === 'firewalld'
+  block:
+    - &save
+      name: Save the iptables rules of the cluster
+      script: keep.sh save <%= quote(firewall_programs) %>
+
+    - include_tasks: enable.yaml
+  always:
+    - &restore
+      name: Restore the iptables rules of the cluster
+      script: keep.sh restore <%= quote(firewall_programs) %>
 
 - name: Read the firewalld policies and zones
   command: firewall-cmd --list-all-<%= item %>
@@ -29,7 +40,13 @@
   when: firewall_plan.firewalld.zone_sources.length > 0 || firewall_policies.results[1].stdout.includes('tsplay-pods')
 
 # A new policy or zone needs a reload. Later changes are applied rule by rule, which does not disturb open connections.
-- name: Apply the policies to the running firewalld
-  script: firewalld.sh <%= firewall_plan.firewalld.changes.map(word => quote(word)).join(' ') %>
+- name: Update the running firewalld
   when: firewall_plan.firewalld.changes.length > 0
-  register: firewall_firewalld_update
+  block:
+    - *save
+
+    - name: Apply the policies to the running firewalld
+      script: firewalld.sh <%= firewall_plan.firewalld.changes.map(word => quote(word)).join(' ') %>
+      register: firewall_firewalld_update
+  always:
+    - *restore

@@ -4,13 +4,15 @@ import type { Cluster } from '../kubeadm/cluster.js'
 import { leftovers as kubeadmLeftovers } from '../kubeadm/daily.js'
 import { leftovers as k3sLeftovers } from '../leftovers.js'
 import { isKubeadm } from '../shared/cluster.js'
-import { addressOf, checkPackets, createWebServers, outsider } from './packets.js'
+import { addressOf, checkPackets, checkPods, createWebServers, outsider } from './packets.js'
 
 interface Firewall {
   readonly kind: string
   readonly reload: string
   /** Prints the rules, and fails unless the firewall is active. */
   readonly rules: string
+  /** Whether its reload deletes the rules of host ports, which only new pods get again. */
+  readonly flushes?: boolean
 }
 
 const firewalld = {
@@ -22,7 +24,7 @@ const firewalld = {
 export const firewalls: Readonly<Record<string, Firewall | null>> = {
   none: null,
   ufw: { kind: 'ufw', reload: 'ufw reload', rules: 'ufw status | grep "Status: active" && ufw status' },
-  firewalld1: firewalld,
+  firewalld1: { ...firewalld, flushes: true },
   firewalld2: firewalld,
   nftables: {
     kind: 'nftables',
@@ -55,6 +57,10 @@ export const firewallSteps = (firewall: Firewall | null) => ({
   },
   async reload(cluster: Cluster) {
     if (firewall) await cluster.onAll(firewall.reload)
+    if (firewall?.flushes) {
+      await eventually(() => checkPods(cluster), 90_000)
+      await cluster.kubectl('delete pods -l app=web')
+    }
     await checkPackets(cluster, 60_000)
   },
   async reboot(cluster: Cluster) {

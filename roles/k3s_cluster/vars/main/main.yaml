@@ -68,8 +68,8 @@ k3s_layout: { config: <%= k3s_config_dir %>, data: <%= k3s_data_dir %>, units: <
 # Records the host's original settings, so that a reset can restore them.
 k3s_host_record: <%= k3s_config_dir %>/.tsplay-host
 k3s_binary_path: <%= k3s_bin_dir %>/k3s
-# Passed to the k3s_command module, because most k3s commands ignore config.yaml.
 k3s_datastore_dir: <%= k3s_data_dir %>/server/db
+# Passed to the k3s_command module, because most k3s commands ignore config.yaml.
 k3s_installation: { binary: <%= k3s_binary_path %>, data_dir: <%= k3s_data_dir %>, port: <%= k3s_listen_port %> }
 k3s_args: >-
   <%= k3sArgs(vars[kube_is_server ? 'extra_server_args' : 'extra_agent_args'] ?? '') %>
