@@ -207,7 +207,7 @@ describe('an upgrade with failures', () => {
     expect((await k3s.sh('agent-2', 'umount /usr/local/bin; systemctl is-active k3s-agent')).text).toBe(
       'active\n',
     )
-    expect(failures(stopped)).toMatch(/agent-2: .*No space left on device/)
+    expect(failures(stopped)).toMatch(/agent-2: not enough disk space: .*\/usr\/local\/bin/)
     expect(await versions()).toEqual(onEveryNode(initialVersion))
     await etcd.expectHealthy('disk-full')
   })
