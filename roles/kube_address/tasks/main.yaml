@@ -2,7 +2,9 @@
 - name: Read the address of the SSH connection, and resolve the names of the servers
   inspect: { src: look.sh, argv: "<%= [String(3 * cluster_timeout_factor), ...kube_address_names] %>" }
   become: false
-  when: kube_own_facts !== null && (!kube_installed.role || kube_address_names.length > 0)
+  when:
+    - kube_own_facts !== null
+    - "!kube_installed.role || kube_address_names.length > 0"
   register: kube_address_probe
 
 - name: Choose the addresses of the nodes
