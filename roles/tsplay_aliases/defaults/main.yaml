@@ -9,3 +9,9 @@ cluster_facts_timeout: <%= 30 * cluster_timeout_factor %>
 cluster_package_lock_timeout: <%= 600 * cluster_timeout_factor %>
 cluster_api_timeout: <%= 60 * cluster_timeout_factor %>
 kube_drain: "<%= ({ timeout: 300 * cluster_timeout_factor, ...cluster_drain }) %>"
+cluster_network_check: true
+cluster_rollback: true
+kube_applies: false
+kube_found_addresses: {}
+kube_host_ports: null
+kube_origin: "<%= kubeOrigin(cluster_context, inventory_hostname, group_names, { ansible_host: vars.ansible_host }) %>"

@@ -50,7 +50,8 @@ it.each(isNightly ? [...copies, ...nightlyCopies] : copies)(
   async (commit, paths) => {
     await freshHosts()
     // The earlier roles need a firewall program.
-    if (paths.includes('roles')) await Promise.all(hosts.map((host) => lab.install(host, 'nftables')))
+    if (paths.includes('roles') || paths.includes('roles/firewall'))
+      await Promise.all(hosts.map((host) => lab.install(host, 'nftables')))
     const cwd = copyFromRelease(commit, mkdtempSync(join(projects, 'project-')), paths)
     const playbook = join(paths.includes('playbooks') ? cwd : root, 'playbooks/cluster.yaml')
     const run = () => playWatched(inventory, playbook, [], { cwd })
