@@ -1,5 +1,5 @@
 import { ipVersion } from 'tsplay/kit'
-import { virtualInterface } from 'tsplay/roles/kube_cluster/lib/interfaces.js'
+import { firstOf, virtualInterface } from 'tsplay/roles/kube_cluster/lib/interfaces.js'
 
 /** A host's network, as reported by its facts. */
 export interface HostNetwork {
@@ -92,8 +92,6 @@ export function planNodeNetwork(
     ? { ...byDefaultRoute, problem: describeConflict(network, defaultIp!, conflictingNode, cluster) }
     : { ...settings, problem: null }
 }
-
-const firstOf = (addresses: string): string => addresses.split(',')[0]!.trim()
 
 const interfaceOf = (network: HostNetwork, address: string): Interface | undefined =>
   network.interfaces.find(({ addresses }) => addresses.includes(address))

@@ -1,6 +1,7 @@
+import { firstOf } from 'tsplay/roles/kube_cluster/lib/interfaces.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { chooseAddress, currentAddress, isBehindNat, type Peers } from './choice.js'
-import { type AddressNode, cardWith, firstOf, isLoopback, isName } from './node.js'
+import { type AddressNode, cardWith, isLoopback, isName } from './node.js'
 
 /** The entry of a host in `kube_found_addresses`. */
 export interface FoundAddress {

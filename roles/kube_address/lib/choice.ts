@@ -1,7 +1,7 @@
 import { cidrContains, ipVersion, isCidr } from 'tsplay/kit'
-import { virtualInterface } from 'tsplay/roles/kube_cluster/lib/interfaces.js'
+import { firstOf, virtualInterface } from 'tsplay/roles/kube_cluster/lib/interfaces.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { type AddressNode, addressOf, type Card, cardWith, firstOf, isName } from './node.js'
+import { type AddressNode, addressOf, type Card, cardWith, isName } from './node.js'
 
 /** The addresses of a node, separated by commas, or the reason why it has none. */
 export interface Choice {

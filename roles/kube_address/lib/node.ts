@@ -28,8 +28,6 @@ export interface AddressNode {
   readonly installed: { readonly address: Text; readonly endpoints: readonly string[] } | null
 }
 
-export const firstOf = (addresses: string): string => addresses.split(',')[0]!.trim()
-
 export const addressOf = (network: string): string => network.split('/')[0]!
 
 export const cardWith = ({ cards }: Pick<AddressNode, 'cards'>, address: Text): Card | undefined =>

@@ -45,7 +45,7 @@ function moveSteps(state: Case, { host, name, server, unit, pinned, node }: Pati
     ]
   const others = members.filter((member) => member !== host)
   const othersVote = members.length === 0 || others.length > members.length / 2
-  // A node that is cut off stays Ready for a while. Its drain would never end.
+  // An unreachable node stays Ready until its grace period ends, and its drain would hang.
   const takeDown = [
     onHosts('Stop the node', [host], `service ${unit} stop`),
     onHosts(
