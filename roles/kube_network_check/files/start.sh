@@ -29,7 +29,8 @@ while :; do
   if [ -n "$found" ] && ! printf '%s\n' "$found" | grep -Eq '^pod [^ ]+ (Pending)? $'; then break; fi
   if [ "$(date +%s)" -ge "$deadline" ]; then
     [ -n "$found" ] || exit 1
-    "$@" get events --field-selector=type=Warning --sort-by=.lastTimestamp \
+    # These two reasons are about the image, which is missing on purpose.
+    "$@" get events --field-selector='type=Warning,reason!=ErrImageNeverPull,reason!=Failed' --sort-by=.lastTimestamp \
       -o 'jsonpath={range .items[*]}event {.source.host} {.message}{"\n"}{end}'
     break
   fi

@@ -4,7 +4,10 @@ import type { CheckedNode } from './pods.js'
 /** Limits that keep the check short on a large cluster. */
 const [maxNodes, maxTargets] = [50, 4]
 
-/** Returns the Ready nodes to check: those that are due, and one other node, if possible a server in the run. */
+/**
+ * Returns the Ready nodes to check: those that are due, and one other node, if possible a server in the run.
+ * A node outside the run may have been excluded because it is down, so it is added only if no server would take part.
+ */
 export function checkedNodes(
   due: readonly string[],
   nodes: readonly ClusterNode[],
@@ -16,6 +19,7 @@ export function checkedNodes(
     .map(({ name, host, server, addresses }) => ({
       rank: (inRun.has(host ?? '') ? 0 : 2) + (server ? 0 : 1),
       due: isDue.has(host ?? ''),
+      server,
       node: { name, host: inRun.has(host ?? '') ? host : null, address: addresses[0] ?? name },
     }))
     .sort((a, b) => a.rank - b.rank)
@@ -23,7 +27,9 @@ export function checkedNodes(
   const step = Math.ceil(wanted.length / (maxNodes - 1))
   const sample = wanted.filter((_, at) => at % step === 0)
   if (sample.length === 0) return []
-  return [...ready.filter((each) => !each.due).slice(0, 1), ...sample].map(({ node }) => node)
+  const isEnough = sample.length > 1 && sample.some(({ server }) => server)
+  const others = ready.filter((each) => !each.due && (each.node.host !== null || !isEnough))
+  return [...others.slice(0, 1), ...sample].map(({ node }) => node)
 }
 
 /** Pairs each node with the next few in a ring, so that each one sends and receives. Up to five nodes give all pairs. */

@@ -41,7 +41,9 @@ export function resultOf(
   if (refusal !== undefined)
     return { problem: null, lines: [`Not checked: the cluster refuses the test pods: ${refusal}`] }
   const unaddressed = [...pods].filter(([, { address }]) => address === '')
-  const pending = unaddressed.filter(([, { phase }]) => phase === 'Pending')
+  // A node outside the run may be down, and still be Ready for a while.
+  const inRun = new Set(nodes.filter(({ host }) => host !== null).map(({ name }) => name))
+  const pending = unaddressed.filter(([name, { phase }]) => phase === 'Pending' && inRun.has(name))
   const tried = connectionsOf(nodes, started).map((each) => {
     const line = outputOf(each.from.host!).find((text) => text.startsWith(`${each.address} `))
     return { ...each, outcome: line?.split(' ')[1] ?? 'untested' }
@@ -60,7 +62,7 @@ export function resultOf(
         ]
       : []),
   ]
-  const skipped = unaddressed.filter(([, { phase }]) => phase !== 'Pending').map(([name]) => name)
+  const skipped = unaddressed.filter((pod) => !pending.includes(pod)).map(([name]) => name)
   const reached = new Set(tried.filter(({ outcome }) => outcome === 'reached').map(({ to }) => to.name))
   const untested = new Set(tried.filter(({ outcome }) => outcome === 'untested').map(({ from }) => from.name))
   return {

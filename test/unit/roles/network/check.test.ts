@@ -28,6 +28,19 @@ it('a node outside the run only receives', () => {
   expect(pairs.map((pair) => pair.map(({ name }) => name))).toEqual([['a', 's']])
 })
 
+it('a node outside the run is left out if a server of the run takes part', () => {
+  const checked = checkedNodes(['s2', 'a'], [known('s1'), known('s2'), known('a')], ['s2', 'a'])
+  expect(checked.map(({ name }) => name)).toEqual(['s2', 'a'])
+})
+
+it('a pod without an address on a node outside the run is no failure', () => {
+  const checked = checkedNodes(['a'], [known('s'), known('a')], ['a'])
+  expect(resultOf(checked, ['pod s Pending ', 'pod a Pending 10.42.1.2'], () => [], [])).toEqual({
+    problem: null,
+    lines: ['Not checked on s: the test pod got no address.'],
+  })
+})
+
 it('each of at most 50 nodes sends and receives', () => {
   fc.assert(
     fc.property(fc.integer({ min: 2, max: 400 }), (count) => {
