@@ -7,9 +7,8 @@ status=0
 export TSPLAY_NIGHTLY=1
 bash .ci/run || status=1
 TSPLAY_BUILT=1 TSPLAY_NO_SKIPS=1 sh scripts/test.sh nightly || status=1
-for scenario in ubuntu ha; do
-  npm run test:kubeadm -- "$scenario" || status=1
-done
+npm run test:kubeadm -- ubuntu || status=1
+npm run test:kubeadm -- ha --plans || status=1
 npm run test:vm -- kubeadm nested || status=1
 if [ -n "${TSPLAY_REAL_K3S:-}" ]; then
   npm run test:real -- --k3s "$TSPLAY_REAL_K3S" || status=1

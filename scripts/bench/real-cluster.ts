@@ -10,6 +10,7 @@ import { removeNameServers } from '../../test/real/services.js'
 import { runAnsible } from './ansible.js'
 import { median } from './lib/statistics.js'
 import { runProcess } from './process.js'
+import { benchPackages } from './test-bed.js'
 
 const usage = `Usage: npm run bench:cluster -- --k3s FOLDER [--rounds N] CHECKOUT...
 
@@ -86,7 +87,7 @@ async function measure(checkout: string): Promise<number> {
   return Math.round((performance.now() - start) / 1000)
 }
 
-if (checkouts.some(isAnsible)) process.env.TSPLAY_LAB_PACKAGES = 'python3 python3-apt'
+process.env.TSPLAY_LAB_PACKAGES ??= benchPackages
 for (const signal of ['SIGINT', 'SIGTERM'])
   process.once(signal, () => labDown(dir).finally(() => process.exit(130)))
 const results = checkouts.map((checkout) => ({ checkout, times: [] as number[] }))

@@ -6,6 +6,9 @@ import { labDir, labFiles } from '../../test/lab/paths.js'
 import { readState } from '../../test/lab/state.js'
 import type { Access, BenchHost } from './lib/inventory.js'
 
+/** Python is for Ansible. Earlier releases of tsplay need an installed firewall. */
+export const benchPackages = 'python3 python3-apt nftables'
+
 /** Ten hosts in a dedicated lab, with Python for Ansible, and a temporary directory for the files of a benchmark. */
 export interface TestBed {
   readonly hosts: readonly BenchHost[]
@@ -29,7 +32,7 @@ export interface TestBed {
  */
 export async function withTestBed<T>(work: (bed: TestBed) => Promise<T>): Promise<T> {
   process.env.TSPLAY_LAB_DIR ??= resolve(import.meta.dirname, '../../.lab/bench')
-  process.env.TSPLAY_LAB_PACKAGES ??= 'python3'
+  process.env.TSPLAY_LAB_PACKAGES ??= benchPackages
   const wasUp = readState(labDir()) !== undefined
   const folder = mkdtempSync(join(tmpdir(), 'tsb-'))
   try {

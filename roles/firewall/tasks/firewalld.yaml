@@ -46,7 +46,7 @@
     - *save
 
     - name: Apply the policies to the running firewalld
-      script: firewalld.sh <%= firewall_plan.firewalld.changes.map(word => quote(word)).join(' ') %>
+      script: firewalld.sh <%= firewall_plan.firewalld.changes.map(quote).join(' ') %>
       register: firewall_firewalld_update
   always:
     - *restore

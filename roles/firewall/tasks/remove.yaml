@@ -17,7 +17,7 @@
   register: firewall_plan
 
 - name: Delete the ufw rules
-  script: ufw.sh <%= [firewall_comment, ...firewall_plan.ufw].map(word => quote(word)).join(' ') %>
+  script: ufw.sh <%= [firewall_comment, ...firewall_plan.ufw].map(quote).join(' ') %>
   when: firewall_plan.ufw.length > 0
 
 - include_tasks: remove-firewalld.yaml

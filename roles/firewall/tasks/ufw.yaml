@@ -35,7 +35,7 @@
   register: firewall_plan
 
 - name: Update the ufw rules
-  script: ufw.sh <%= [firewall_comment, ...firewall_plan.ufw].map(word => quote(word)).join(' ') %>
+  script: ufw.sh <%= [firewall_comment, ...firewall_plan.ufw].map(quote).join(' ') %>
   when: firewall_plan.ufw.length > 0
   register: firewall_ufw_update
 

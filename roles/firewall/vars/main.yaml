@@ -62,7 +62,7 @@ firewall_cluster:
 
 # Arguments of nftables.sh.
 firewall_open_arguments: >-
-  <%= [firewall_comment, firewall_open_file, (vars.firewall_plan?.nftables?.open ?? []).join('\n')].map(word => quote(word)).join(' ') %>
+  <%= [firewall_comment, firewall_open_file, (vars.firewall_plan?.nftables?.open ?? []).join('\n')].map(quote).join(' ') %>
 
 # The results of the tasks that change rules.
 firewall_updates: [firewall_ufw_update, firewall_firewalld_update, firewall_nft, firewall_opened]

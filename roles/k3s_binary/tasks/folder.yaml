@@ -1,27 +1,8 @@
 - include_tasks: files.yaml
   when: vars.k3s_airgap_files?.release !== k3s_release_asked
 
-- name: Create the image directory
-  file: { path: '<%= k3s_data_dir %>/agent/images', state: directory, mode: '0755' }
-  when: k3s_images.length > 0
-
-- name: Copy k3s and its images
-  copy:
-    src: <%= item.src %>
-    dest: <%= item.dest %>
-    mode: <%= item.mode %>
-    owner: root
-    group: root
-    validate: <%= item.validate ?? omit %>
-  loop: <%= k3s_release_copies %>
-  loop_control: { label: <%= item.dest %> }
+- include_tasks: copy.yaml
   when: k3s_copy_status.stdout !== 'same'
-  register: k3s_copied
-
-- name: Record the copied files
-  script: copies.sh record <%= k3s_copies_args.map(quote).join(' ') %>
-  changed_when: false
-  when: k3s_copy_status.stdout !== 'same' && !ansible_check_mode
 
 - include_tasks: images.yaml
   when: k3s_images.length > 0 && container_runtime !== 'k3s'

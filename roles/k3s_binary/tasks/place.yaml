@@ -1,4 +1,5 @@
-- import_tasks: location.yaml
+- include_tasks: location.yaml
+  when: k3s_server_location !== '/var/lib/rancher/k3s'
 
 - name: Create the binary directory
   file: { path: <%= k3s_bin_dir %>, state: directory }

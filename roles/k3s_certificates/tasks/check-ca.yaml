@@ -15,10 +15,10 @@
 
 - name: Check that ca_dir contains CA files
   assert:
-    that: ca_dir === null || k3s_ca_names.length > 0
+    that: ca_dir === null || k3s_ca_given.names.length > 0
     fail_msg: >-
       <%= k3s_ca_dir %> and its subdirectory tls contain none of the files that k3s can replace:
-      <%= k3s_ca_supported_files.join(', ') %>
+      <%= k3s_ca_given.supported.join(', ') %>
     quiet: true
   run_once: true
 
@@ -29,7 +29,7 @@
   assert:
     that: "!k3s_ca_is_disruptive || (force && (confirm === cluster_context || ansible_check_mode))"
     fail_msg: >-
-      <%= k3s_ca_untrusted.join(', ') %> in <%= k3s_ca_source_dir %> is not signed by the current root CA, or the file lacks the
+      <%= k3s_ca_untrusted.join(', ') %> in <%= k3s_ca_given.dir %> is not signed by the current root CA, or the file lacks the
       certificate chain to it. Nodes with the old and the new CA do not trust each other, so all servers must stop at once, pods that use the
       API must be restarted, and each copy of the kubeconfig must be fetched again. To install it anyway, add
       -e force=true -e confirm=<%= cluster_context %>. Nothing was changed

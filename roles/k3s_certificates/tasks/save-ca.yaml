@@ -10,8 +10,8 @@
       loop: [tls, tls/etcd]
 
     - name: Copy the new files
-      copy: { src: '<%= k3s_ca_source_dir %>/<%= item %>', dest: '<%= k3s_ca_temp_dir.path %>/tls/<%= item %>', mode: '0600' }
-      loop: <%= k3s_ca_names.filter(name => !k3s_ca_unchanged.includes(name.replace(/\.key$/, '.crt'))) %>
+      copy: { src: '<%= k3s_ca_given.dir %>/<%= item %>', dest: '<%= k3s_ca_temp_dir.path %>/tls/<%= item %>', mode: '0600' }
+      loop: <%= k3s_ca_given.names.filter(name => !k3s_ca_unchanged.includes(name.replace(/\.key$/, '.crt'))) %>
       no_log: true
 
     - name: Copy the new service account key

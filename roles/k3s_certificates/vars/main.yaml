@@ -3,16 +3,8 @@ k3s_rotates: <%= toBool(vars.rotate ?? false) %>
 k3s_ca_requested: <%= ca_dir !== null || service_account_key %>
 k3s_rotation_file: <%= k3s_config_dir %>/.tsplay-rotated
 
-# The CA and key files that can be replaced, relative to server/tls.
-k3s_ca_supported_files: >-
-  <%= [...['server-ca', 'client-ca', 'request-header-ca', 'etcd/server-ca', 'etcd/peer-ca'].flatMap(name => [name + '.crt', name + '.key']), 'service.key'] %>
 k3s_ca_dir: <%= kubeOptionPath(ca_dir ?? '.', vars.inventory_dir) %>
-k3s_ca_paths: <%= (hostvars[k3s_servers[0]].k3s_ca_files?.files ?? []).map(file => file.path) %>
-k3s_ca_source_dir: >-
-  <%= k3s_ca_supported_files.some(name => k3s_ca_paths.includes(k3s_ca_dir + '/tls/' + name)) ? k3s_ca_dir + '/tls' : k3s_ca_dir %>
-k3s_ca_names: <%= k3s_ca_supported_files.filter(name => k3s_ca_paths.includes(k3s_ca_source_dir + '/' + name)) %>
-k3s_ca_certificates: >-
-  <%= k3s_ca_names.filter(name => name.endsWith('.crt') && (kube_is_server || ['server-ca.crt', 'client-ca.crt'].includes(name))) %>
+k3s_ca_given: <%= k3sGivenAuthorities(k3s_ca_dir, hostvars[k3s_servers[0]].k3s_ca_files?.files ?? [], kube_is_server) %>
 k3s_ca_pairs: >-
   <%= vars.k3s_ca_new.results.map((read, index) => ({ name: read.item, next: read.text, present: vars.k3s_ca_current.results[index].text })) %>
 # The server that saves the new files to the datastore and restarts first.
@@ -29,7 +21,7 @@ k3s_service_key_differs: >-
 k3s_ca_outdated: >-
   <%= [...vars.k3s_ca_changes.outdated, ...(k3s_service_key_differs ? ['service.key'] : [])] %>
 # Unchanged CAs are not submitted: k3s rejects a file without a chain, even one that it already uses.
-k3s_ca_unchanged: <%= k3s_ca_certificates.filter(name => !k3s_ca_outdated.includes(name)) %>
+k3s_ca_unchanged: <%= k3s_ca_given.certificates.filter(name => !k3s_ca_outdated.includes(name)) %>
 k3s_ca_differs: <%= k3s_ca_outdated.length > 0 %>
 # The new CAs that nodes would not trust. Collected from all servers, because an updated server no longer reports them.
 k3s_ca_untrusted: <%= unique(k3s_servers.flatMap(host => hostvars[host].k3s_ca_changes?.foreign ?? [])) %>

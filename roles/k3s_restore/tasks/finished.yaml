@@ -18,7 +18,7 @@
   k8s_node: { name: <%= item %>, schedulable: true, labels: { tsplay.dev/cordoned: null }, kubectl: <%= k3s_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
   delegate_to: <%= k3s_restore_api_host %>
   run_once: true
-  loop: <%= k3s_restored_nodes.filter(node => node.labels?.['tsplay.dev/cordoned']).map(node => node.name) %>
+  loop: <%= k3s_restored_nodes.cordoned %>
 
 - name: Delete nodes that no longer exist
   k8s_node: { name: <%= item %>, state: absent, kubectl: <%= k3s_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }

@@ -85,7 +85,7 @@
 - name: Store the node name and the start time of the restore
   set_fact:
     k3s_restore_node_name: <%= k3s_node_name %>
-    k3s_restore_started_at: "<%= (k3s_restore_resumes ? k3s_restore_states[k3s_restore_server][2] : undefined) ?? facts.time.epoch %>"
+    k3s_restore_started_at: <%= k3s_restore_progress[k3s_restore_server]?.began ?? facts.time.epoch %>
 
 - import_role: { name: kube_plan, tasks_from: make }
   vars: { kube_request: "<%= kubeRestoreRequest(k3s_restore_servers, kubeInstalled(kube_state, k3s_agents), k3s_restore_time) %>" }

@@ -53,15 +53,10 @@ k3s_etcd_reset_args:
   - <%= k3s_restore_source %>
   - <%= k3s_restore_source_path %>
 
-# Each server records its progress as "ID STAGE TIME". The restored server goes through `begun` and `reset`; the others record
-# `aside` after moving their old data. A record with a different ID is from an earlier restore and is ignored.
 k3s_restore_progress_file: <%= k3s_config_dir %>/.tsplay-restore
-k3s_restore_states: >-
-  <%= Object.fromEntries(k3s_servers.map(host => [host, (hostvars[host].k3s_restore_state?.text ?? '').trim().split(' ')])) %>
-k3s_restore_stages: >-
-  <%= Object.fromEntries(Object.entries(k3s_restore_states).map(([host, [id, stage]]) => [host, id === k3s_restore_id ? stage : 'none'])) %>
-k3s_restore_stage: <%= k3s_restore_stages[inventory_hostname] ?? 'none' %>
-k3s_restore_resumes: <%= Object.values(k3s_restore_stages).some(stage => stage !== 'none') %>
+k3s_restore_progress: <%= k3sRestoreProgress(k3s_restore_id, k3s_servers, hostvars) %>
+k3s_restore_stage: <%= k3s_restore_progress[inventory_hostname]?.stage ?? 'none' %>
+k3s_restore_resumes: <%= Object.keys(k3s_restore_progress).length > 0 %>
 # Also stop a server that already has the new data but is not active, because it may be in a restart loop.
 k3s_restore_needs_stop: <%= !['reset', 'aside'].includes(k3s_restore_stage) || facts.k3s.service !== 'active' %>
 
@@ -83,13 +78,10 @@ k3s_rejoin_url: <%= k3sUrl(kube_addresses[k3s_restore_server], k3s_listen_port) 
 k3s_rejoin_problem: <%= k3sRejoinProblem({ facts, inventory_hostname, k3s_restore_server, kube_server_names }) %>
 k3s_rejoin_file: <%= k3s_config_dir %>/config.yaml.d/99-tsplay-rejoin.yaml
 
-# Includes unreachable hosts, so that their nodes are not treated as stale.
-k3s_inventory_names: <%= k3s_nodes.filter(host => !k3s_lost.includes(host)).map(host => hostvars[host].k3s_restore_node_name ?? host.toLowerCase()) %>
-k3s_restored_nodes: <%= fromJson(vars.k3s_nodes_after?.stdout || '{"items":[]}').items.map(node => node.metadata) %>
-k3s_stale_nodes: <%= k3s_restored_nodes.map(node => node.name).filter(name => !k3s_inventory_names.includes(name)) %>
-# A host that was not read, and has no node of its name, may be any of these nodes.
-k3s_deletes_stale: <%= delete_stale && k3s_unnamed_hosts.every(host => k3s_restored_nodes.some(node => node.name === host.toLowerCase())) %>
-k3s_unnamed_hosts: <%= k3s_nodes.filter(host => !k3s_lost.includes(host) && hostvars[host].k3s_restore_node_name === undefined) %>
+k3s_restored_nodes: <%= k3sRestoredNodes(vars.k3s_nodes_after, k3s_nodes.filter(host => !k3s_lost.includes(host)), hostvars) %>
+k3s_stale_nodes: <%= k3s_restored_nodes.stale %>
+k3s_deletes_stale: <%= delete_stale && k3s_restored_nodes.is_certain %>
+
 # Messages.
 k3s_restore_problem: <%= k3sRestoreProblem({ k3s_external_database, backup, from, snapshot, k3s_servers }) %>
 k3s_restore_roles_problem: >-

@@ -15,19 +15,19 @@
     - name: Mark the nodes as being removed
       k8s_node: { name: <%= item %>, labels: { tsplay.dev/cordoned: removal }, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
       delegate_to: <%= kube_removal.api_host %>
-      loop: <%= kube_drained_names %>
+      loop: <%= kube_removal_cordons.own %>
       run_once: true
 
     # Cordon all nodes first, so that evicted pods do not move to the next one. For a single node, the drain does this.
     - name: Cordon the nodes
-      k8s_node: { name: <%= item %>, schedulable: false, uncordon_if_killed: <%= kube_drained_names %>, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
+      k8s_node: { name: <%= item %>, schedulable: false, uncordon_if_killed: <%= kube_removal_cordons.own %>, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
       delegate_to: <%= kube_removal.api_host %>
-      loop: <%= kube_drained_names %>
+      loop: <%= kube_removal_cordons.own %>
       run_once: true
       when: kube_removal_drains.length > 1
 
     - name: Drain the nodes
-      k8s_node: { name: <%= item.name %>, drain: <%= item.drain %>, uncordon_if_killed: <%= kube_drained_names %>, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
+      k8s_node: { name: <%= item.name %>, drain: <%= item.drain %>, uncordon_if_killed: <%= kube_removal_cordons.own %>, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
       delegate_to: <%= kube_removal.api_host %>
       loop: <%= kube_removal_drains %>
       loop_control: { label: <%= item.name %> }
@@ -57,35 +57,35 @@
   always:
     - name: Record which nodes were removed
       set_fact:
-        kube_removed_nodes: <%= kube_removal.leave.filter(node => kube_removed_names.includes(node.name)) %>
-        kube_not_removed: <%= kube_not_removed_reasons %>
+        kube_removed_nodes: <%= kube_removal_outcome.nodes %>
+        kube_not_removed: "<%= [...kube_failed_drains.reasons, ...kube_removal_outcome.reasons] %>"
       run_once: true
 
     - name: Forget the answer of a removed server
       set_fact: { kube_cluster_info: { answered: false } }
-      when: kube_leaving_node?.server === true && kube_removed_names.includes(kube_leaving_node.name)
+      when: kube_leaving_node?.server === true && kube_has_left
 
     - name: Stop the service after its etcd member is removed
       script: service.sh stop <%= kube_units.map(quote).join(' ') %>
-      when: "!kube_removal.stop_first && kube_leaving_host_known && kube_removed_names.includes(kube_leaving_node.name)"
+      when: "!kube_removal.stop_first && kube_leaving_host_known && kube_has_left"
       ignore_unreachable: true
       changed_when: false
 
     - name: Restart the service on nodes that were not removed
       script: service.sh start <%= kube_units.map(quote).join(' ') %>
-      when: vars.kube_leaving_stopped?.changed === true && !kube_removed_names.includes(kube_leaving_node.name)
+      when: vars.kube_leaving_stopped?.changed === true && !kube_has_left
 
     - name: Uncordon the nodes that were not removed
       k8s_node: { name: <%= item %>, schedulable: true, labels: { tsplay.dev/cordoned: null }, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
       delegate_to: <%= kube_removal.api_host %>
-      loop: <%= kube_drained_names.filter(name => !kube_removed_names.includes(name)) %>
+      loop: <%= kube_removal_outcome.uncordon %>
       when: "!ansible_check_mode"
       run_once: true
 
 # Release the virtual address before the other servers block this host in their firewalls.
 - include_role: { name: api_vip, tasks_from: remove }
-  when: kube_leaving_host_reachable && kube_own_facts?.api_vip === true && kube_removed_names.includes(kube_leaving_node.name)
+  when: kube_leaving_host_reachable && kube_own_facts?.api_vip === true && kube_has_left
 
 - include_role: { name: kube_node, tasks_from: after }
   vars: { cluster_node_action: remove }
-  when: cluster_after_node !== null && kube_leaving_host_reachable && kube_removed_names.includes(kube_leaving_node.name)
+  when: cluster_after_node !== null && kube_leaving_host_reachable && kube_has_left

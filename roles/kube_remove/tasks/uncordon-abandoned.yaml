@@ -1,5 +1,5 @@
 - name: Uncordon nodes left cordoned by an interrupted removal
   k8s_node: { name: <%= item %>, schedulable: true, labels: { tsplay.dev/cordoned: null }, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
   delegate_to: <%= kube_removal.api_host %>
-  loop: <%= kube_abandoned_names.filter(name => !kube_removal.leave.some(node => node.name === name)) %>
+  loop: <%= kube_removal_cordons.abandoned %>
   run_once: true

@@ -11,17 +11,11 @@ kube_leaving_host_known: <%= kube_leaving_host_reachable && vars.kube_owner?.sta
 
 kube_removal_drains: >-
   <%= kubeRemovalDrains({ kube_removal, hostvars, k3s_drain: kube_drain, k3s_drain_timeout: cluster_drain_timeout }) %>
-# The nodes that an interrupted removal has left cordoned.
-kube_abandoned_names: <%= kube_removal.nodes.filter(node => node.cordoned && node.labels?.['tsplay.dev/cordoned'] === 'removal').map(node => node.name) %>
-# The nodes that the removal cordons. Nodes that were cordoned by someone else are never uncordoned.
-kube_drained_names: <%= kube_removal_drains.filter(node => !node.cordoned || kube_abandoned_names.includes(node.name)).map(node => node.name) %>
-kube_drain_failures: "<%= cluster_remove_force ? [] : (vars.kube_drained?.results ?? []).filter(result => result.failed) %>"
-kube_not_drained: <%= kube_drain_failures.map(result => result.item.name) %>
-# The output of the `leave` step, one line per node. Check mode assumes that all removals succeed.
-kube_remove_lines: "<%= ansible_check_mode ? kube_removal.leave.map(node => 'gone ' + node.name) : vars.kube_removed?.stdout_lines ?? [] %>"
-kube_removed_names: <%= kube_remove_lines.filter(line => /^(gone|absent) /.test(line)).map(line => line.split(' ')[1]) %>
-kube_drain_reasons: <%= kube_drain_failures.map(result => result.item.name + ' (' + result.msg.split('\nkubectl printed')[0] + ')') %>
-kube_not_removed_reasons: "<%= [...kube_drain_reasons, ...kube_remove_lines.filter(line => line.startsWith('kept ')).map(line => line.slice(5))] %>"
+kube_removal_cordons: <%= kubeRemovalCordons(kube_removal, kube_removal_drains) %>
+kube_failed_drains: <%= kubeFailedDrains(vars.kube_drained, cluster_remove_force) %>
+kube_not_drained: <%= kube_failed_drains.names %>
+kube_removal_outcome: <%= kubeRemovalOutcome(kube_removal.leave, kube_removal_cordons.own, vars.kube_removed, ansible_check_mode) %>
+kube_has_left: <%= kube_removal_outcome.names.includes(kube_leaving_node?.name) %>
 
 # Hosts on which the distribution is still installed.
 kube_not_cleaned: >-

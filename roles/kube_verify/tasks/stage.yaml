@@ -38,7 +38,7 @@
 
 - name: Test logs and exec, and read the kubelet cgroup drivers
   script:
-    cmd: ask-kubelets.sh <%= [cluster_verify_namespace, ...kube_kubectl_argv].map(word => quote(word)).join(' ') %>
+    cmd: ask-kubelets.sh <%= [cluster_verify_namespace, ...kube_kubectl_argv].map(quote).join(' ') %>
     stdin: <%= kube_verify_plan.questions.join('\n') %>
   environment: { TIMEOUT_FACTOR: <%= cluster_timeout_factor %> }
   changed_when: false

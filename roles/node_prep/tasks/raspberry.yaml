@@ -13,3 +13,16 @@
 - name: Record the change to the kernel command line
   script: remember.sh <%= quote(kube_paths.host_record) %> <%= quote('boot ' + node_prep_boot_probe.stdout.trim().replace(/ changes$/, '')) %>
   when: node_prep_boot_probe.stdout.trim().endsWith(' changes')
+
+# If the kernel was booted with the parameter, another reboot would not help.
+- include_tasks: reboot.yaml
+  when: node_prep_boot.changed || !node_prep_cmdline_enables_memory
+
+# Check the running kernel, because the firmware may add its own parameters.
+- name: Check memory accounting on the Raspberry Pi
+  assert:
+    that: node_prep_has_memory_cgroup
+    fail_msg: >-
+      the kernel of this Raspberry Pi does not account for memory, though it was started with: <%= facts.cmdline %>. The firmware may
+      add cgroup_disable=memory: update it (rpi-eeprom-update), and check which file it reads
+  when: "!ansible_check_mode"

@@ -5,7 +5,7 @@
   register: preflight_targets
 
 - name: Check ports, disk space, kernel modules and connections
-  script: probe.sh <%= preflight_probe_args.map(word => quote(word)).join(' ') %>
+  script: probe.sh <%= preflight_probe_args.map(quote).join(' ') %>
   changed_when: false
   check_mode: false
   register: preflight_probe

@@ -1,7 +1,7 @@
 import type { Bench } from '../bench.js'
 import { checkRecap } from '../lib/recap.js'
 import { table } from '../page.js'
-import { measureTsplay, runTsplay, type Usage } from '../process.js'
+import { measureTsplay, type Usage } from '../process.js'
 import { withLightCluster } from './light-cluster.js'
 
 /** The size of the cluster that gives the fixed cost of a run. */
@@ -36,8 +36,6 @@ export const fleet: Bench = {
 }
 
 async function usagesOf(inventory: readonly string[], hosts: number): Promise<Usage[]> {
-  // The first run records each new agent in its Node.
-  await runTsplay([...inventory, 'cluster.yaml'], { timeoutMs })
   const usages: Usage[] = []
   for (const playbook of playbooks) {
     const args = [...inventory, playbook, '--output', 'plain']

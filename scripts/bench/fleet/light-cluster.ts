@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { recordAnnotation } from '../../../roles/kube_cluster/lib/node-record.js'
 import { renderInventory } from '../../../test/lab/inventory.js'
 import { labDir } from '../../../test/lab/paths.js'
 import { readState } from '../../../test/lab/state.js'
@@ -12,8 +13,8 @@ type Resize = (hosts: number) => Promise<string[]>
 const script = '/usr/local/sbin/tsplay-light-agent'
 /** Light agents send no heartbeats, so the stand-in must not mark them NotReady. */
 const knobs = JSON.stringify({ knobs: { nodeGraceMs: 86_400_000, heartbeatMs: 86_400_000 } })
-/** A pod network large enough for 4,096 nodes. */
-const podNetwork = { 'cluster-cidr': '10.48.0.0/12' }
+/** A pod network large enough for 8,192 nodes. */
+const podNetwork = { 'cluster-cidr': '10.64.0.0/11' }
 
 /** Three servers with the k3s stand-in, and many "light" agents: extra addresses of one real agent, sharing its files. */
 export async function withLightCluster<T>(bed: TestBed, work: (resize: Resize) => Promise<T>): Promise<T> {
@@ -48,10 +49,13 @@ export async function withLightCluster<T>(bed: TestBed, work: (resize: Resize) =
     if (surplus.length > 0) await kubectl(`delete node ${surplus.join(' ')}`)
     const missing = agents.filter(({ name }) => !present.includes(name))
     for (let at = 0; at < missing.length; at += 20) {
-      const items = missing.slice(at, at + 20).map(({ name, address }) => {
+      const items = missing.slice(at, at + 20).map(({ name, address, port }) => {
         const copy = JSON.parse(
           node.replaceAll(sharedAgent.name, name).replaceAll(sharedAgent.address, address),
         )
+        const login = { host: name, address, port, user: 'root', groups: ['agent', 'k3s_cluster', 'light'] }
+        const record = { ...JSON.parse(copy.metadata.annotations[recordAnnotation]), login }
+        copy.metadata.annotations[recordAnnotation] = JSON.stringify(record)
         return { ...copy, metadata: { ...copy.metadata, uid: undefined, resourceVersion: undefined } }
       })
       await put('server-1', '/run/nodes.json', JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))

@@ -12,6 +12,7 @@ import { again, check, create, kept, plan, reset, scale, verify } from './daily.
 import * as failures from './failures.js'
 import { patch } from './patch.js'
 import { plain } from './plain.js'
+import { PlannedCluster } from './plans.js'
 import { registry } from './registry.js'
 import { secrets } from './secrets.js'
 import { abandoned, prepare, shards } from './shards.js'
@@ -69,15 +70,21 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
   },
 }
 
-const usage = `Usage: npm run test:kubeadm -- [--steps A,B] [--keep] [--continue] [${Object.keys(scenarios).join(' | ')}]
+const usage = `Usage: npm run test:kubeadm -- [--steps A,B] [--keep] [--continue] [--plans] [${Object.keys(scenarios).join(' | ')}]
 
   --steps A,B   ${Object.keys(steps).join(', ')}
   --keep        leave the lab up
-  --continue    use the cluster that --keep has left`
+  --continue    use the cluster that --keep has left
+  --plans       compare the plan of each operation with the journals of the hosts`
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { steps: { type: 'string' }, keep: { type: 'boolean' }, continue: { type: 'boolean' } },
+  options: {
+    steps: { type: 'string' },
+    keep: { type: 'boolean' },
+    continue: { type: 'boolean' },
+    plans: { type: 'boolean' },
+  },
 })
 const scenario = scenarios[positionals[0] ?? 'daily']
 const chosen = (values.steps ?? scenario?.steps ?? '').split(/[ ,]/)
@@ -86,12 +93,13 @@ if (!scenario || !chosen.every((name) => Object.hasOwn(steps, name))) {
   process.exit(1)
 }
 const dir = `${labDir()}-kubeadm`
+const ClusterOfRun = values.plans ? PlannedCluster : Cluster
 const cleanUp = async () => values.keep || labDown(dir)
 
 async function freshCluster(servers: number): Promise<Cluster> {
   await labDown(dir)
   const lab = await labUp({ nodes: servers + 2, servers, kubeadm: true, k3s: '' }, console.error, dir)
-  const cluster = new Cluster(lab)
+  const cluster = new ClusterOfRun(lab)
   cluster.configure(
     lab.hosts.filter(({ kind }) => kind === 'server').map(({ name }) => name),
     ['agent-1'],
@@ -137,12 +145,14 @@ Object.assign(process.env, { TSPLAY_JOURNAL: 'none', TSPLAY_KEEP_CONNECTIONS: '0
 for (const signal of ['SIGINT', 'SIGTERM'])
   process.once(signal, () => cleanUp().finally(() => process.exit(130)))
 try {
-  const passed = await runSteps(
-    values.continue ? new Cluster(openLab(dir)) : await freshCluster(scenario.servers),
-  )
-  const failed = Math.min(1, chosen.length - passed)
-  console.log(`${passed} passed, ${failed} failed, ${chosen.length - passed - failed} skipped`)
-  process.exitCode = failed
+  const cluster = values.continue ? new ClusterOfRun(openLab(dir)) : await freshCluster(scenario.servers)
+  const passed = await runSteps(cluster)
+  const deviations = cluster instanceof PlannedCluster ? cluster.deviations : []
+  if (deviations.length > 0) console.log(`\nFailed:\n${deviations.join('\n')}\n`)
+  const failedSteps = Math.min(1, chosen.length - passed)
+  const failed = failedSteps + deviations.length
+  console.log(`${passed} passed, ${failed} failed, ${chosen.length - passed - failedSteps} skipped`)
+  process.exitCode = Math.min(1, failed)
 } finally {
   await cleanUp()
 }

@@ -99,7 +99,7 @@ it('selects the packages and the boot file for each operating system', async () 
 
 it('handles old iptables, loadable kernel modules, CIS settings and NetworkManager', async () => {
   const probeResult = { stdout_lines: ['iptables v1.8.4', 'loadable br_netfilter', 'unit NetworkManager'] }
-  const names = ['k3s_host_settings', 'node_prep_files']
+  const names = ['k3s_host_settings', 'node_prep_files.wanted']
   const cis = { node_prep_probe: probeResult, node_prep_cis: true }
   const userOverride = { node_prep_probe: probeResult, k3s_user_config: { 'prefer-bundled-bin': false } }
   const newer = { node_prep_probe: { stdout_lines: ['iptables v1.8.9'] } }
@@ -132,7 +132,7 @@ it('removes files of the role that would now be empty', async () => {
   const paths = ['/etc/rancher/k3s/config.yaml.d/05-tsplay-host.yaml', '/etc/sysctl.d/90-tsplay-k3s.conf']
   const node_prep_probe = { stdout_lines: paths.map((path) => `ours ${path}`) }
   const found = await values(
-    ['node_prep_obsolete_files'],
+    ['node_prep_files.obsolete'],
     { node_prep_probe },
     { node_prep_probe, node_prep_cis: true },
   )

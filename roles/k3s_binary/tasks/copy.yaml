@@ -1,0 +1,20 @@
+- name: Create the image directory
+  file: { path: '<%= k3s_data_dir %>/agent/images', state: directory, mode: '0755' }
+  when: k3s_images.length > 0
+
+- name: Copy k3s and its images
+  copy:
+    src: <%= item.src %>
+    dest: <%= item.dest %>
+    mode: <%= item.mode %>
+    owner: root
+    group: root
+    validate: <%= item.validate ?? omit %>
+  loop: <%= k3s_release_copies %>
+  loop_control: { label: <%= item.dest %> }
+  register: k3s_copied
+
+- name: Record the copied files
+  script: copies.sh record <%= k3s_copies_args.map(quote).join(' ') %>
+  changed_when: false
+  when: "!ansible_check_mode"

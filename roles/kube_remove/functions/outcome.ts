@@ -1,0 +1,61 @@
+import { pure } from 'tsplay'
+import { cordonLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
+import type { LeavingNode, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+interface Node {
+  readonly name: string
+  readonly cordoned: boolean
+  readonly labels?: Readonly<Record<string, string>>
+}
+
+const namesOf = (nodes: readonly { readonly name: string }[]): string[] => nodes.map(({ name }) => name)
+
+/** Returns the cordons that a removal owns. It never uncordons a node that someone else has cordoned. */
+export const kubeRemovalCordons = pure(
+  ({ nodes, leave }: { nodes: readonly Node[]; leave: readonly Node[] }, drains: readonly Node[]) => {
+    const interrupted = namesOf(
+      nodes.filter((node) => node.cordoned && node.labels?.[cordonLabel] === 'removal'),
+    )
+    return {
+      own: namesOf(drains.filter(({ name, cordoned }) => !cordoned || interrupted.includes(name))),
+      /** The nodes of an interrupted removal that no longer leave. */
+      abandoned: interrupted.filter((name) => !namesOf(leave).includes(name)),
+    }
+  },
+)
+
+interface DrainResult {
+  readonly failed?: boolean
+  readonly msg?: string
+  readonly item: { readonly name: string }
+}
+
+/** Returns the nodes that a failed drain keeps in the cluster, with the reasons. */
+export const kubeFailedDrains = pure(
+  (drained: { results?: readonly DrainResult[] } | undefined, force: boolean) => {
+    const failed = force ? [] : (drained?.results ?? []).filter((result) => result.failed)
+    return {
+      names: failed.map(({ item }) => item.name),
+      reasons: failed.map(({ item, msg = '' }) => `${item.name} (${msg.split('\nkubectl printed')[0]})`),
+    }
+  },
+)
+
+/** Parses the output of a distribution's step `leave`, one line for each node. Check mode assumes that all nodes leave. */
+export const kubeRemovalOutcome = pure(
+  (
+    leave: readonly LeavingNode[],
+    cordoned: readonly string[],
+    output: TaskResult | undefined,
+    isCheck: boolean,
+  ) => {
+    const lines = isCheck ? leave.map(({ name }) => `gone ${name}`) : (output?.stdout_lines ?? [])
+    const names = lines.flatMap((line) => /^(?:gone|absent) (\S+)/.exec(line)?.[1] ?? [])
+    return {
+      names,
+      nodes: leave.filter(({ name }) => names.includes(name)),
+      reasons: lines.flatMap((line) => /^kept (.*)/.exec(line)?.[1] ?? []),
+      uncordon: cordoned.filter((name) => !names.includes(name)),
+    }
+  },
+)

@@ -1,0 +1,7 @@
+- name: Record the original kernel settings
+  script: remember.sh <%= [kube_paths.host_record, ...node_prep_found.original_sysctls].map(quote).join(' ') %>
+  when: node_prep_found.original_sysctls.length > 0
+
+- name: Apply kernel settings
+  command: { argv: [sysctl, -q, -w, "<%= item %>=<%= node_prep_wanted[item] %>"] }
+  loop: <%= node_prep_found.outdated_sysctls %>

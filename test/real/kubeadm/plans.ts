@@ -1,0 +1,69 @@
+import type { Step, Summary } from '../../../roles/kube_plan/lib/summary.js'
+import { k3sHosts } from '../../lab/k3s/hosts.js'
+import type { Lab } from '../../lab/lab.js'
+import { Cluster } from './cluster.js'
+
+const operations = /^(cluster|upgrade|certificates|reboot|patch|scale|remove-node|replace|restore|reset)$/
+const disrupting = [
+  'create',
+  'join',
+  'restart',
+  'start',
+  'stop',
+  'reboot',
+  'update',
+  'leave',
+  'wipe',
+  'restore',
+]
+/** The start or stop of the kubelet, and a new container of etcd or the API server. */
+const event = 'systemd.*: (Started|Stopping) kubelet|CreateContainer.*Name:(etcd|kube-apiserver),.*returns'
+
+/** Returns the host of each event in the journals since a time, in order. */
+async function logged(lab: Lab, since: number): Promise<string[]> {
+  const script = `journalctl -q -o short-unix --since @${Math.floor(since)} | grep -E '${event}' | cut -d ' ' -f 1`
+  const events = await Promise.all(
+    lab.hosts.map(async ({ name }) => {
+      const { text } = await k3sHosts(lab).sh(name, script)
+      return text.split('\n').map((time) => ({ name, time: Number(time) }))
+    }),
+  )
+  const recent = events.flat().filter(({ time }) => time > since)
+  return recent.sort((a, b) => a.time - b.time).map(({ name }) => name)
+}
+
+/** Whether the events follow the steps. One step can cause several events on a host. */
+function follows(events: readonly string[], steps: readonly Step[]): boolean {
+  const [step, ...later] = steps
+  if (!step) return events.length === 0
+  const foreign = events.findIndex((host) => !step.nodes.includes(host))
+  const lengths = Array.from({ length: (foreign < 0 ? events.length : foreign) + 1 }, (_, length) => length)
+  return lengths.some(
+    (length) =>
+      (step.conditional || step.nodes.every((node) => events.slice(0, length).includes(node))) &&
+      follows(events.slice(length), later),
+  )
+}
+
+/** A cluster that prints the plan before each operation, and compares it with the journals of the hosts. */
+export class PlannedCluster extends Cluster {
+  /** The operations that did not follow their plans. */
+  readonly deviations: string[] = []
+
+  override async play(playbook: string, ...words: string[]): Promise<string> {
+    if (!operations.test(playbook) || words.includes('--check')) return super.play(playbook, ...words)
+    const lines = (await super.play(playbook, ...words, '--check', '--output=jsonl')).split('\n')
+    const { summaries = [] } = JSON.parse(lines.find((line) => line.includes('"type":"run_finished"'))!)
+    const plan: Summary | undefined = summaries.find(({ title }: { title: string }) => title === 'Plan')?.data
+    const steps = (plan?.steps ?? []).filter(({ action }) => disrupting.includes(action))
+    const since = Date.now() / 1000
+    const output = await super.play(playbook, ...words)
+    const events = await logged(this.lab, since)
+    const planned = steps.map(({ action, nodes }) => `${action} ${nodes.join('+')}`).join(', ')
+    const seen = events.filter((host, at) => host !== events[at - 1]).join(', ')
+    const line = `${playbook}.yaml planned [${planned}] and logged [${seen}]`
+    console.log(line)
+    if (!follows(events, steps)) this.deviations.push(line)
+    return output
+  }
+}
