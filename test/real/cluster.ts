@@ -73,7 +73,7 @@ export class Cluster {
         readCluster(
           join(
             this.build.root,
-            `inventories/${['apply', 'broken'].includes(this.name) ? 'ha' : this.name}.yaml`,
+            `inventories/${['apply', 'broken', 'random'].includes(this.name) ? 'ha' : this.name}.yaml`,
           ),
         ),
       )

@@ -4,6 +4,7 @@ import * as daily from './daily.js'
 import * as operations from './operations.js'
 import * as recovery from './recovery.js'
 import { apply, createByApply } from './shared/apply.js'
+import { randomOperations } from './shared/random/random.js'
 import { sharedSteps } from './shared/steps.js'
 
 const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
@@ -15,6 +16,16 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
     await createByApply(cluster)
     await createCanaries(cluster)
   },
+  random: (cluster) =>
+    randomOperations({
+      cluster,
+      program: cluster.build.program,
+      selectNextRelease: () => cluster.selectRelease(cluster.releases[1]),
+      async recreate() {
+        await cluster.freshHosts([...cluster.hosts, cluster.topology.spare])
+        await operations.create(cluster)
+      },
+    }),
   async applyUpgrade(cluster) {
     cluster.selectRelease(cluster.releases[1])
     await apply(cluster)

@@ -27,7 +27,7 @@ const standardLayout = (servers: string[], pool = 'agent') => ({
 export const databaseHost = 'server-3'
 
 /**
- * The test matrix. `init` uses the inventory written by `tsplay init`; `apply` and `broken` use that of `ha`; the others use the files in inventories/.
+ * The test matrix. `init` uses the inventory written by `tsplay init`; `apply`, `broken` and `random` use that of `ha`; the others use the files in inventories/.
  * Each step is listed only for the topologies that affect its behaviour.
  */
 export const topologies = {
@@ -108,6 +108,7 @@ export const topologies = {
       'changedAddress',
     ],
   },
+  random: { ...standardLayout(threeServers, 'general'), datastore: 'etcd', steps: ['create', 'random'] },
   split: {
     groups: { keepers: threeServers, front: ['agent-1'], zone_a: ['agent-2'] },
     servers: [...threeServers, 'agent-1'],

@@ -1,13 +1,15 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { combine } from '../../../runner/expression/helpers/data.js'
 import { kubeadmFolder, kubeadmReleases } from '../../lab/kubeadm/releases.js'
 import { stateOf } from '../../lab/lab.js'
 import { sleep } from '../../lab/run.js'
 import { apply, createByApply } from '../shared/apply.js'
+import { randomOperations } from '../shared/random/random.js'
 import { createCanaries, requestCanary, secret } from './canaries.js'
 import type { Cluster } from './cluster.js'
+import { create } from './daily.js'
 
 const apiManifest = '/etc/kubernetes/manifests/kube-apiserver.yaml'
 
@@ -153,3 +155,14 @@ export async function applyUpgrade(cluster: Cluster): Promise<void> {
   const running = await cluster.kubectl('get nodes -o jsonpath={.items[*].status.nodeInfo.kubeletVersion}')
   assert.deepEqual(new Set(running.split(' ')), new Set([release]))
 }
+
+export const random = (cluster: Cluster): Promise<void> =>
+  randomOperations({
+    cluster,
+    program: resolve(import.meta.dirname, '../../../dist/runner/cli.cjs'),
+    selectNextRelease: () => selectNextRelease(cluster),
+    async recreate() {
+      for (const { name } of cluster.lab.hosts) await cluster.lab.fresh(name)
+      await create(cluster)
+    },
+  })

@@ -51,6 +51,7 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
     steps:
       'create fullDisk cordoned oldInventory stoppedRuntime spaceAlarm crashingApi expiredCertificates changedAddress resetWithoutApi',
   },
+  random: { servers: 1, steps: 'create random' },
   ubuntu: { servers: 1, steps: 'ubuntu again verify registry patch upgrade' },
   access: {
     servers: 1,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { eventually } from '../canaries.js'
 import { type AnyCluster, isKubeadm } from './cluster.js'
 
-const directoryOf = (cluster: AnyCluster) =>
+export const directoryOf = (cluster: AnyCluster): string =>
   isKubeadm(cluster) ? '/srv/orders' : '/var/lib/rancher/k3s/storage/pvc-1_default_orders'
 const imageOf = (cluster: AnyCluster) =>
   cluster.kubectl("get deployment canary -o 'jsonpath={.spec.template.spec.containers[0].image}'")
@@ -10,11 +10,7 @@ const nodeNames = (cluster: AnyCluster) =>
   cluster.kubectl("get nodes -o 'jsonpath={.items[*].metadata.name}'")
 const readOrder = (cluster: AnyCluster) => cluster.kubectl('exec orders -- cat /data/order')
 
-/** Binds a claim to a directory of a node, and starts a pod without a controller that writes a file there. */
-async function createVolume(cluster: AnyCluster, node: string): Promise<void> {
-  await cluster.sh(node, `rm -rf ${directoryOf(cluster)} && mkdir -p ${directoryOf(cluster)}`)
-  await cluster.kubectl(`apply -f - <<'END'
-apiVersion: v1
+export const volumeManifest = (cluster: AnyCluster, node: string): string => `apiVersion: v1
 kind: PersistentVolume
 metadata: { name: orders-disk }
 spec:
@@ -28,8 +24,12 @@ spec:
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: { name: orders }
-spec: { accessModes: [ReadWriteOnce], storageClassName: '', volumeName: orders-disk, resources: { requests: { storage: 1Gi } } }
-END`)
+spec: { accessModes: [ReadWriteOnce], storageClassName: '', volumeName: orders-disk, resources: { requests: { storage: 1Gi } } }`
+
+/** Binds a claim to a directory of a node, and starts a pod without a controller that writes a file there. */
+async function createVolume(cluster: AnyCluster, node: string): Promise<void> {
+  await cluster.sh(node, `rm -rf ${directoryOf(cluster)} && mkdir -p ${directoryOf(cluster)}`)
+  await cluster.kubectl(`apply -f - <<'END'\n${volumeManifest(cluster, node)}\nEND`)
   // The scheduler may not retry a pod whose claim is bound just after it arrives.
   await cluster.kubectl("wait pvc/orders '--for=jsonpath={.status.phase}=Bound' --timeout=60s")
   await cluster.kubectl(`apply -f - <<'END'

@@ -1,0 +1,167 @@
+import assert from 'node:assert/strict'
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { cut } from './faults.js'
+import { holder, isSettled, type Model, refusedMistakes, spare, type World } from './model.js'
+import { checkMatch, snapshot } from './observe.js'
+import { describe, type Outcome, tsplay, type Watcher } from './tsplay.js'
+
+interface Operation {
+  words(world: World): string[]
+  isAllowed?(model: Model): boolean
+  /** Whether it must refuse. */
+  refuses?(model: Model): boolean
+  /** Whether it must succeed. By default, that needs a healthy cluster that matches the inventory. */
+  succeeds?(model: Model): boolean
+  readonly onlyReads?: true
+  /** Whether the cluster matches the inventory after a success. */
+  readonly converges?: true
+  /** Updates the model after a success. */
+  done?(model: Model): void
+}
+
+const playbook = (name: string, ...variables: string[]) => [
+  `${name}.yaml`,
+  ...variables.flatMap((variable) => ['-e', variable]),
+]
+
+function latestBackup({ cluster }: World): string {
+  const folder = join(cluster.dir, 'backups', String(cluster.vars.cluster_context))
+  const names = readdirSync(folder).filter((name) => /^\d.*Z$/.test(name))
+  return `backup=${join(folder, names.sort().at(-1)!)}`
+}
+
+const isValid = ({ isHurt, wanted }: Model) => !isHurt && wanted.mistake === undefined
+const isRefused = ({ wanted }: Model) => refusedMistakes.some((mistake) => mistake === wanted.mistake)
+const onK3s = ({ isKubeadm }: Model) => !isKubeadm
+// A reboot would drop the small file system of the full disk.
+const mayReboot = ({ full }: Model) => full === undefined
+const canRestore = ({ backup, wanted }: Model) => backup?.isUpgraded === (wanted.isUpgraded ?? false)
+const always = () => true
+
+export const operations = {
+  apply: {
+    words: () => ['apply', '--yes', '--prune'],
+    converges: true,
+    refuses: isRefused,
+    succeeds: isValid,
+  },
+  plan: {
+    words: () => ['apply', '--prune', '--check', '--fail-on-change'],
+    converges: true,
+    onlyReads: true,
+    refuses: isRefused,
+  },
+  cluster: { words: () => playbook('cluster'), succeeds: isValid },
+  upgrade: { words: () => playbook('upgrade') },
+  scale: { words: () => playbook('scale') },
+  status: { words: () => playbook('status', 'strict=true'), onlyReads: true, succeeds: () => false },
+  reboot: { words: () => playbook('reboot'), isAllowed: mayReboot },
+  certificates: { words: () => playbook('certificates', 'rotate=true') },
+  token: { words: () => playbook('token'), isAllowed: onK3s },
+  stop: {
+    words: () => playbook('stop'),
+    isAllowed: onK3s,
+    done: (model) => Object.assign(model, { mayBeDown: true, isHurt: true }),
+  },
+  remove: {
+    words: () => playbook('remove-node', `node=${spare}`),
+    isAllowed: ({ applied, wanted }) => !!applied?.hasSpare && !!wanted.hasSpare,
+    done: (model) => Object.assign(model, { applied: undefined }),
+  },
+  backup: {
+    words: () => playbook('backup', 'sqlite=stop'),
+    // The model must know the release and the Secret in the backup.
+    isAllowed: ({ applied, secrets }) => applied !== undefined && secrets.length === 1,
+    done(model) {
+      model.backup = { secret: model.secrets[0]!, isUpgraded: model.applied?.isUpgraded ?? false }
+    },
+  },
+  restore: {
+    words: (world) => playbook('restore', latestBackup(world), `confirm=${world.vars.cluster_context}`),
+    isAllowed: canRestore,
+    done: (model) =>
+      Object.assign(model, { secrets: [model.backup!.secret], applied: undefined, isHurt: true }),
+  },
+  'restore-unconfirmed': {
+    words: (world) => playbook('restore', latestBackup(world)),
+    isAllowed: (model) => canRestore(model) && !model.isHurt,
+    refuses: always,
+  },
+  'remove-holder': { words: () => playbook('remove-node', `node=${holder}`), refuses: always },
+  'reset-holder': {
+    words: () => [...playbook('reset', 'confirm=yes'), '--limit', holder],
+    isAllowed: ({ wanted }) => wanted.mistake !== 'mixed-up',
+    refuses: always,
+  },
+} satisfies Record<string, Operation> as Record<string, Operation>
+
+/** Interrupts a run, a number of results after its first change. `cut` takes the power from the host of that result. */
+export interface Interruption {
+  readonly by: 'kill' | 'cut'
+  readonly after: number
+}
+
+async function runInterrupted(model: Model, world: World, words: string[], { by, after }: Interruption) {
+  let results = 0
+  let powerCut: Promise<void> | undefined
+  const watch: Watcher = (host, kill) => {
+    if (results++ < after || powerCut) return
+    if (by === 'kill') kill()
+    else if ([...model.servers, holder].includes(host)) powerCut = cut(model, world, host)
+  }
+  const outcome = await tsplay(world, words, watch).finally(() => powerCut)
+  return { outcome, wasInterrupted: outcome.code === null || powerCut !== undefined }
+}
+
+/** Updates the model after a run that has started to change the cluster, and has not succeeded. */
+function recordFailure(model: Model, name: string, wasInterrupted: boolean): void {
+  const isRolledBack = !wasInterrupted && !model.isHurt && ['apply', 'cluster'].includes(name)
+  if (name === 'restore') model.secrets = [...new Set([...model.secrets, model.backup!.secret])]
+  model.mayBeDown ||= wasInterrupted || ['restore', 'stop'].includes(name)
+  model.applied = undefined
+  if (isRolledBack) return
+  model.isHurt = true
+  model.unfinished = [name, ...(model.unfinished ?? []).filter((each) => each !== name)]
+}
+
+/** Runs an operation, and compares the outcome with the model. */
+export async function operate(
+  model: Model,
+  world: World,
+  name: string,
+  interruption?: Interruption,
+): Promise<Outcome> {
+  const { refuses, succeeds = isSettled, onlyReads, converges, done, ...operation } = operations[name]!
+  const words = operation.words(world)
+  const mustRefuse = refuses?.(model) ?? false
+  const mustSucceed = !mustRefuse && succeeds(model)
+  // The commands of an interrupted run may still write.
+  const before = (!mustSucceed || onlyReads) && !model.unfinished && (await snapshot(model, world))
+  const { outcome, wasInterrupted } = interruption
+    ? await runInterrupted(model, world, words, interruption)
+    : { outcome: await tsplay(world, words), wasInterrupted: false }
+  const { code, hasChanged } = outcome
+  const text = describe(words, outcome)
+  if (mustSucceed && !wasInterrupted) assert.equal(code, 0, text)
+  if (mustRefuse) assert.ok(code !== 0 && !hasChanged, `no refusal: ${text}`)
+  if (name === 'status' && (model.down.length > 0 || model.full || model.swapped))
+    assert.notEqual(code, 0, 'status.yaml has missed a fault')
+  if (before && (onlyReads || (code !== 0 && !hasChanged))) {
+    const after = await snapshot(model, world)
+    const differences = [...before, ...after].filter((line) => before.includes(line) !== after.includes(line))
+    assert.deepEqual(differences, [], `changed without a report:\n${differences.join('\n')}\n${text}`)
+  }
+  if (code !== 0 && hasChanged) recordFailure(model, name, wasInterrupted)
+  model.isHurt ||= wasInterrupted
+  if (code !== 0) return outcome
+  model.unfinished = model.unfinished?.filter((each) => each !== name)
+  if (model.unfinished?.length === 0) model.unfinished = undefined
+  if (hasChanged && ['cluster', 'upgrade', 'scale'].includes(name)) model.applied = undefined
+  done?.(model)
+  if (converges && !wasInterrupted) {
+    await checkMatch(model, world)
+    model.applied = { ...model.wanted }
+  }
+  return outcome
+}
