@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { boot, cut, fillDisk, swap } from './faults.js'
 import { writeInventory } from './inventory.js'
-import { badFlags, holder, type Model, refusedMistakes, type Wanted, type World } from './model.js'
+import { badFlags, holder, isSettled, type Model, refusedMistakes, type Wanted, type World } from './model.js'
 import { writeData } from './observe.js'
 import { type Interruption, operate, operations } from './operations.js'
 import { repair } from './repair.js'
@@ -42,9 +42,12 @@ const interrupted = (by: Interruption['by'], weight: number): Kind => ({
   weight,
   choices: () => [
     ['apply', 'apply', 'apply', 'cluster', 'upgrade', 'certificates', 'token', 'restore', 'remove', 'backup'],
-    ['0', '1', '2', '3', '5', '8', '13', '21', '34', '55', '89'],
+    ['0', '1', '2', '3', '4', '5', '8', '13', '21', '34', '55'],
   ],
-  isAllowed: (model, name) => mayRun(model, name!) && (by === 'kill' || model.full === undefined),
+  isAllowed: (model, name) =>
+    mayRun(model, name!) &&
+    !(isSettled(model) && ['apply', 'cluster', 'upgrade'].includes(name!)) &&
+    (by === 'kill' || model.full === undefined),
   run: (model, world, name, after) => operate(model, world, name!, { by, after: Number(after) }),
 })
 
@@ -93,7 +96,7 @@ export const kinds: Readonly<Record<string, Kind>> = {
     run: (model, world, mistake) => edit(model, world, { mistake: mistake as Wanted['mistake'] }),
   },
   correct: {
-    weight: 5,
+    weight: 14,
     isNoStep: true,
     isAllowed: ({ wanted }) => wanted.mistake !== undefined,
     run: (model, world) => edit(model, world, { mistake: undefined }),
@@ -106,7 +109,7 @@ export const kinds: Readonly<Record<string, Kind>> = {
     isAllowed: ({ down }, host) => !down.includes(host!),
     run: (model, world, host) => cut(model, world, host!),
   }),
-  boot: { weight: 4, isNoStep: true, isAllowed: ({ down }) => down.length > 0, run: boot },
+  boot: { weight: 8, isNoStep: true, isAllowed: ({ down }) => down.length > 0, run: boot },
   fill: fault({
     weight: 2,
     choices: (hosts) => [hosts],
@@ -122,7 +125,7 @@ export const kinds: Readonly<Record<string, Kind>> = {
       return swap(model, world, a!, b!)
     },
   }),
-  repair: { weight: 16, isAllowed: ({ isHurt }) => isHurt, run: repair },
+  repair: { weight: 22, isAllowed: ({ isHurt }) => isHurt, run: repair },
 }
 
 /** Generates the line of a command. */

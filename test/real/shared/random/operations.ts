@@ -37,6 +37,7 @@ const onK3s = ({ isKubeadm }: Model) => !isKubeadm
 // A reboot would drop the small file system of the full disk.
 const mayReboot = ({ full }: Model) => full === undefined
 const canRestore = ({ backup, wanted }: Model) => backup?.isUpgraded === (wanted.isUpgraded ?? false)
+const partsOfApply = ['cluster', 'upgrade', 'scale']
 const always = () => true
 
 export const operations = {
@@ -133,7 +134,8 @@ export async function operate(
   interruption?: Interruption,
 ): Promise<Outcome> {
   const { refuses, succeeds = isSettled, onlyReads, converges, done, ...operation } = operations[name]!
-  const words = operation.words(world)
+  // A run waits for a host without power until the timeout.
+  const words = [...operation.words(world), ...(model.down.length > 0 ? ['--timeout=3'] : [])]
   const mustRefuse = refuses?.(model) ?? false
   const mustSucceed = !mustRefuse && succeeds(model)
   // The commands of an interrupted run may still write.
@@ -155,9 +157,10 @@ export async function operate(
   if (code !== 0 && hasChanged) recordFailure(model, name, wasInterrupted)
   model.isHurt ||= wasInterrupted
   if (code !== 0) return outcome
-  model.unfinished = model.unfinished?.filter((each) => each !== name)
+  const finished = name === 'apply' ? [name, ...partsOfApply] : [name]
+  model.unfinished = model.unfinished?.filter((each) => !finished.includes(each))
   if (model.unfinished?.length === 0) model.unfinished = undefined
-  if (hasChanged && ['cluster', 'upgrade', 'scale'].includes(name)) model.applied = undefined
+  if (hasChanged && partsOfApply.includes(name)) model.applied = undefined
   done?.(model)
   if (converges && !wasInterrupted) {
     await checkMatch(model, world)
