@@ -30,7 +30,7 @@ async function withCluster(
     await test({ cluster, program, recreate, selectNextRelease: () => cluster.selectRelease(next) })
   } finally {
     stop()
-    if (!process.env.RND_KEEP) await resetHosts()
+    await resetHosts()
   }
 }
 

@@ -42,7 +42,7 @@ const interrupted = (by: Interruption['by'], weight: number): Kind => ({
   weight,
   choices: () => [
     ['apply', 'apply', 'apply', 'cluster', 'upgrade', 'certificates', 'token', 'restore', 'remove', 'backup'],
-    ['0', '1', '2', '3', '4', '5', '8', '13', '21', '34', '55'],
+    ['1', '2', '3', '4', '5', '6', '8', '10', '12', '16'],
   ],
   isAllowed: (model, name) =>
     mayRun(model, name!) &&

@@ -97,17 +97,17 @@ export const operations = {
   },
 } satisfies Record<string, Operation> as Record<string, Operation>
 
-/** Interrupts a run, a number of results after its first change. `cut` takes the power from the host of that result. */
+/** Interrupts a run, after a number of changes. `cut` takes the power from the host of the last. */
 export interface Interruption {
   readonly by: 'kill' | 'cut'
   readonly after: number
 }
 
 async function runInterrupted(model: Model, world: World, words: string[], { by, after }: Interruption) {
-  let results = 0
+  let changes = 0
   let powerCut: Promise<void> | undefined
   const watch: Watcher = (host, kill) => {
-    if (results++ < after || powerCut) return
+    if (++changes < after || powerCut) return
     if (by === 'kill') kill()
     else if ([...model.servers, holder].includes(host)) powerCut = cut(model, world, host)
   }

@@ -16,7 +16,7 @@ export interface Outcome {
   readonly errors: string
 }
 
-/** Called for each result from the first change on. */
+/** Called for each change. */
 export type Watcher = (host: string, kill: () => void) => void
 
 /** Runs the built program. `words` start with `apply` or a playbook. The results that are not `ok` go to playbooks.log. */
@@ -42,8 +42,9 @@ export async function tsplay(world: World, words: readonly string[], watch?: Wat
     const text = `${status} ${host}: ${event.task.name} ${items.map(({ message }) => message ?? '').join(' ')}`
     if (status !== 'ok') log(`${isCheck ? '(check) ' : ''}${text}`)
     if (['failed', 'unreachable'].includes(status) && !ignored) errors.push(text)
-    hasChanged ||= status === 'changed' && !isCheck
-    if (hasChanged) watch?.(host, () => child.kill('SIGKILL'))
+    if (status !== 'changed' || isCheck) return
+    hasChanged = true
+    watch?.(host, () => child.kill('SIGKILL'))
   })
   const [code] = (await once(child, 'close')) as [number | null]
   clearTimeout(timer)
