@@ -22,6 +22,8 @@ export interface Installed {
   readonly role: 'server' | 'agent' | null
   readonly service: string | null
   readonly installed: string | null
+  /** Set if an unfinished restore has begun to replace the data of this server. */
+  readonly restoring?: boolean
 }
 
 export interface NetworkFacts {

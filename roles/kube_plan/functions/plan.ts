@@ -6,6 +6,7 @@ import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 import { agentLimit, batchesOf } from '../lib/batches.js'
 import { clusterOf } from '../lib/cluster.js'
 import type { Plan } from '../lib/plan.js'
+import { oldDataProblems } from '../lib/rules/restore.js'
 import { type Extras, entriesOf, type Recorded, type Summary, summaryOf } from '../lib/summary.js'
 import { planLines } from '../lib/text.js'
 import type { Turn } from '../lib/turns.js'
@@ -113,3 +114,5 @@ export const kubeAgentBatches = pure((spec: Spec, state: State, agents: Hosts): 
   const changes = agents.map((host): Change => ({ host, action: 'restart' }))
   return batchesOf(paced, changes, agentLimit(cluster, {})).map((batch) => batch.map(({ host }) => host))
 })
+
+export const kubeOldDataProblems = pure(oldDataProblems)

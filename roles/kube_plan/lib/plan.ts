@@ -9,6 +9,7 @@ import { drainWarnings } from './rules/drains.js'
 import { ownershipProblems, roleProblems } from './rules/ownership.js'
 import { removalProblems, restartProblems } from './rules/quorum.js'
 import { resetProblems } from './rules/reset.js'
+import { restoreProblems } from './rules/restore.js'
 import { releaseProblems } from './rules/skew.js'
 import { needsVolumes, volumeLosses } from './rules/volumes.js'
 import { type Batch, schedule } from './turns.js'
@@ -34,6 +35,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
     ...limitProblems(cluster, request),
     ...ownershipProblems(cluster, request),
     ...roleProblems(cluster, request),
+    ...restoreProblems(state, request),
     ...releaseProblems(cluster, request),
     ...restartProblems(cluster, batches),
     ...removalProblems(cluster, request),

@@ -40,6 +40,7 @@ export const kubeState = pure(
             node: node ?? facts.hostname.toLowerCase(),
             identity: identityOf(installations, cluster),
             foreign: owner?.state === 'other' || owner?.state === 'unreadable' ? owner.reason : null,
+            ...(found?.restoring && { restoring: true }),
           },
         ]
       }),

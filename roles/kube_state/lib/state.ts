@@ -16,6 +16,8 @@ export interface HostState {
   readonly identity: HostIdentity | null
   /** The reason why the host must be left alone, or null. */
   readonly foreign: Text
+  /** Set if an unfinished restore has begun to replace the data of this server. */
+  readonly restoring?: boolean
 }
 
 /** A pod that a drain cannot simply evict. */

@@ -28,6 +28,8 @@ export interface HostProbe {
   }[]
   /** Null if the host has no member, or it does not answer. */
   readonly etcd: MemberStatus | null
+  /** Set if an unfinished restore of k3s has begun to replace the data of this server. */
+  readonly restoring?: boolean
 }
 
 export const probeScript = shellScript(
@@ -64,6 +66,7 @@ if [ "$unit" = kubelet ]; then
   done
 else
   systemctl is-active --quiet "$unit" 2>/dev/null || pattern="$pattern|not a member of the etcd cluster"
+  [ ! -e /etc/rancher/k3s/.tsplay-restore ] || echo 'restoring yes'
   sed -n 's/^advertise-client-urls: /peer /p' "$datastore/etcd/config" 2>/dev/null
 fi
 [ -z "$gateway" ] || echo "etcd $(etcd maintenance/status '{}' | tail -n 1)"
@@ -112,5 +115,6 @@ export function parseProbe(output: string): HostProbe {
       }
     }),
     etcd,
+    ...(values('restoring').length > 0 && { restoring: true }),
   }
 }

@@ -8,7 +8,7 @@ import * as broken from '../../real/shared/broken.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { failures, play, readInventory, writeInventory } from '../roles/play.js'
+import { failures, play, playWatched, readInventory, writeInventory } from '../roles/play.js'
 
 const lab = openLab(ourLabDir())
 const inventory = readInventory(lab)
@@ -140,6 +140,35 @@ chmod 755 date timedatectl`,
     await cluster.play('certificates')
     const folder = join(backups, 'tsplay-lab')
     await cluster.play('restore', `backup=${join(folder, readdirSync(folder)[0]!)}`)
+    await healthy(cluster)
+  })
+
+  it('an interrupted restore is repeated, and nothing starts the servers with the old data', async () => {
+    const backups = join(lab.dir, `interrupted-${Date.now()}`)
+    await cluster.play('backup', `backup_dir=${backups}`)
+    const folder = join(backups, 'tsplay-lab')
+    const words = [`backup=${join(folder, readdirSync(folder)[0]!)}`, 'confirm=tsplay-lab']
+    const interruption = new AbortController()
+    const { signal } = interruption
+    await playWatched(
+      cluster.inventory,
+      'restore',
+      words.flatMap((word) => ['-e', word]),
+      {
+        stop: signal,
+        abort: signal,
+        onEvent(event) {
+          if (event.type === 'host_finished' && event.task.name === 'Record that the data is restored')
+            interruption.abort()
+        },
+      },
+    )
+    for (const playbook of ['start', 'cluster'])
+      expect(await cluster.expectFailure(playbook)).toContain('could form a second cluster')
+    expect(await cluster.sh('server-2', 'systemctl show -P ActiveState k3s')).toBe('inactive')
+    await follow(cluster, (await diagnosed(cluster, 'restore')).steps, () =>
+      cluster.play('restore', ...words),
+    )
     await healthy(cluster)
   })
 

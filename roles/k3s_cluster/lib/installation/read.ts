@@ -164,6 +164,7 @@ export function readInstallation(lines: readonly string[]): Installation {
     managed:
       (service?.ours ?? true) && files.get(defaultConfigFile)?.startsWith('# Written by tsplay') === true,
     prepared: values('exists').some((path) => /\/\.tsplay-(host|reset)$/.test(path)),
+    ...(values('exists').includes(`${configDir}/.tsplay-restore`) && { restoring: true }),
     problem: problems[0] ?? null,
     settings,
     environment: maskEnvironment(effective.environment),

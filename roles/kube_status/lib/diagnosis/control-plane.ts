@@ -75,6 +75,22 @@ export function quorum(state: Case): Diagnosis[] {
   ]
 }
 
+/** Only the restore may start the nodes that it has stopped: servers with the old data could form a second cluster. */
+export function unfinishedRestore({ hosts, answered }: Case): Diagnosis[] {
+  const restored = namesOf(hosts.filter(({ probe }) => probe.restoring))
+  if (restored.length === 0 || (answered !== null && !hosts.some(isStopped))) return []
+  return [
+    {
+      cause: 'restore',
+      hosts: restored,
+      summary: 'a restore is unfinished',
+      evidence: restored.map((host) => `${host} has /etc/rancher/k3s/.tsplay-restore`),
+      steps: [manual('Run the same restore.yaml command again. Do not start the other servers')],
+      otherwise: [],
+    },
+  ]
+}
+
 export function spaceAlarm(state: Case): Diagnosis[] {
   const alarmed = state.hosts.filter(({ probe }) => probe.etcd?.alarms.includes('NOSPACE'))
   if (alarmed.length === 0) return []

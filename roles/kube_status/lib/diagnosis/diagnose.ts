@@ -1,5 +1,5 @@
 import { addresses } from './address.js'
-import { crashes, quorum, silentApi, spaceAlarm, stopped } from './control-plane.js'
+import { crashes, quorum, silentApi, spaceAlarm, stopped, unfinishedRestore } from './control-plane.js'
 import { cordons, releases } from './drift.js'
 import { certificates, clock, disks, runtimes } from './host.js'
 import { blockedPorts, podNetwork } from './network.js'
@@ -34,7 +34,9 @@ export function diagnose(state: Case): Diagnosis[] {
     ),
   })
   const ownStops = stopped({ ...state, hosts: state.hosts.filter(({ host }) => !isMissing(host)) })
-  const faults = [...ofHosts, ...lostQuorum, ...alarm, ...ownCrashes, ...ownStops]
+  const restore = unfinishedRestore(state)
+  const outages = restore.length > 0 ? restore : [...lostQuorum, ...alarm, ...ownCrashes, ...ownStops]
+  const faults = [...ofHosts, ...outages]
   const servers = state.hosts.filter(({ server }) => server).map(({ host }) => host)
   const explainsOutage =
     isApiBroken || faults.some(({ hosts }) => hosts.some((host) => servers.includes(host)))

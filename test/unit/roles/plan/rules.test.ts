@@ -198,3 +198,22 @@ it('does not let a run do more than its turn', () => {
   expect(kubeExceedsTurn(due, turn({ action: 'start' }))).toBe(true)
   expect(kubeExceedsTurn(due, turn({ ...restart, keepsKubelet: true }))).toBe(true)
 })
+
+describe('an unfinished restore', () => {
+  const given = cluster([
+    { name: 's1', state: { restoring: true } },
+    ...['s2', 's3', 'a1'].map((name): Host => ({ name, is: 'stopped' })),
+  ])
+  const exempt = 'no server answers'
+
+  it.each(['start', 'restart', 'reboot'] as const)('refuses a %s of servers with the old data', (action) => {
+    expect(plan(given, { action, exempt }).problems).toEqual([
+      expect.stringMatching(/^a restore is unfinished on s1, and the old data of s2, s3 could/),
+    ])
+    expect(plan(given, { action, exempt }, { hosts: ['s1', 'a1'] }).problems).toEqual([])
+  })
+
+  it.each(['restore', 'stop'] as const)('allows a %s', (action) => {
+    expect(plan(given, { action, exempt }).problems).toEqual([])
+  })
+})

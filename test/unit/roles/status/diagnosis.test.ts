@@ -212,3 +212,18 @@ describe('the network', () => {
     expect(causes({ a1: { checksNetwork: false, node: { unchecked: true } } })).toEqual([])
   })
 })
+
+describe('an unfinished restore', () => {
+  const restoring = { probe: { restoring: true } }
+
+  it.each([
+    [{ s1: { ...stopped, probe: { etcd: null, restoring: true } }, s2: stopped, s3: stopped }, apiDown],
+    [{ s1: restoring, s2: stopped, s3: stopped, a1: stopped }, {}],
+  ])('replaces the advice to start the servers', (faults, more) => {
+    expect(causes(faults, more)).toEqual(['restore'])
+  })
+
+  it('is not reported if all nodes run', () => {
+    expect(causes({ s1: restoring })).toEqual([])
+  })
+})
