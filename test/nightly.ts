@@ -16,7 +16,7 @@ export const nightlyTests = [
   'test/lab/life/faults.test.ts',
   'test/lab/roles/{recovery,remove}.test.ts',
   // Each runs every operation once more. CI compares the plan of cluster.yaml with the restarts in roles/plan.test.ts.
-  'test/lab/clusters/{plans,examples}.test.ts',
+  'test/lab/clusters/{plans,examples,commands}.test.ts',
   // Variants of cluster.yaml that each need a separate cluster. CI covers their logic in test/unit/roles/.
   'test/lab/roles/{cluster-kinds,database,firewall,inventories,joining,runtimes,shipped}.test.ts',
 ]

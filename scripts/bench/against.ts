@@ -1,9 +1,10 @@
-import { mkdirSync } from 'node:fs'
+import { existsSync, mkdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { renderInventory as renderCluster } from '../../test/lab/inventory.js'
 import { labDir } from '../../test/lab/paths.js'
 import { readState } from '../../test/lab/state.js'
-import { renderInventory } from './lib/inventory.js'
+import { withDelay } from './delay.js'
+import { type BenchHost, renderInventory } from './lib/inventory.js'
 import { mixChanges, mixFolder, mixTasks, renderPlaybook } from './lib/mix-tasks.js'
 import { checkRecap } from './lib/recap.js'
 import { median } from './lib/statistics.js'
@@ -17,6 +18,7 @@ const rounds = 7
 interface Build {
   readonly root: string
   readonly cluster: string
+  readonly hosts: readonly BenchHost[]
 }
 
 interface Scenario {
@@ -24,6 +26,8 @@ interface Scenario {
   args(build: Build): readonly string[]
   /** Unmeasured setup before each run. */
   prepare?(): Promise<unknown>
+  /** The time that proxies add to each round trip. */
+  readonly delayMs?: number
   /** The expected recap, if the run prints one. */
   readonly recap?: readonly [hosts: number, changed: number]
 }
@@ -42,7 +46,7 @@ export async function compareWith(commit: string, bed: TestBed): Promise<string>
   for (const scenario of scenarios(bed)) {
     const samples = builds.map((): Sample[] => [])
     for (let round = 0; round < rounds; round++)
-      for (const [index, build] of builds.entries()) samples[index]!.push(await measure(scenario, build))
+      for (const [index, build] of builds.entries()) samples[index]!.push(await measure(scenario, build, bed))
     const cells = (kind: keyof Sample): string[] => {
       const [current, baseline] = samples.map((all) => median(all.map((sample) => sample[kind]))) as [
         number,
@@ -56,8 +60,9 @@ export async function compareWith(commit: string, bed: TestBed): Promise<string>
   return `${table(head, rows)}\n\nMedians of ${rounds} runs. CPU is that of the controller.`
 }
 
-/** Builds a commit in a new directory, with the dependencies of its own lock file. */
+/** Builds a commit in a new directory, with the dependencies of its own lock file. A built checkout is used as it is. */
 async function buildCommit(commit: string, root: string): Promise<string> {
+  if (existsSync(join(commit, 'dist/runner/cli.cjs'))) return resolve(commit)
   mkdirSync(root)
   await runProcess(['git', 'archive', `--output=${root}.tar`, '--end-of-options', commit])
   await runProcess(['tar', '-xf', `${root}.tar`, '-C', root])
@@ -75,7 +80,7 @@ async function createCluster(root: string, half: number, bed: TestBed): Promise<
   for (const { name } of hosts) await bed.fresh(name)
   const cluster = bed.write(`cluster-${half}.yaml`, renderCluster(labDir(), { ...state, hosts }))
   await runIn(root, ['-i', cluster, 'cluster.yaml'])
-  return { root, cluster }
+  return { root, cluster, hosts: bed.hosts.slice(5 * half, 5 * half + 5) }
 }
 
 function scenarios(bed: TestBed): Scenario[] {
@@ -87,6 +92,12 @@ function scenarios(bed: TestBed): Scenario[] {
     {
       name: '`cluster.yaml` without changes',
       args: ({ cluster }) => ['-i', cluster, 'cluster.yaml'],
+      recap: [5, 0],
+    },
+    {
+      name: 'the same with 50 ms of delay',
+      args: ({ cluster }) => ['-i', cluster, 'cluster.yaml'],
+      delayMs: 50,
       recap: [5, 0],
     },
     {
@@ -103,9 +114,14 @@ function scenarios(bed: TestBed): Scenario[] {
   ]
 }
 
-async function measure({ args, prepare, recap }: Scenario, build: Build): Promise<Sample> {
+async function measure(
+  { args, prepare, recap, delayMs }: Scenario,
+  build: Build,
+  bed: TestBed,
+): Promise<Sample> {
   await prepare?.()
-  const { stdout, seconds, usage } = await runIn(build.root, args(build))
+  const run = (more: readonly string[]) => runIn(build.root, [...args(build), ...more])
+  const { stdout, seconds, usage } = await (delayMs ? withDelay(bed, build.hosts, delayMs, run) : run([]))
   if (recap) checkRecap(stdout, ...recap)
   return { wall: seconds, cpu: usage.cpuSeconds }
 }

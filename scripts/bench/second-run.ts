@@ -2,12 +2,11 @@ import { renderInventory } from '../../test/lab/inventory.js'
 import { labDir } from '../../test/lab/paths.js'
 import { readState } from '../../test/lab/state.js'
 import type { Bench } from './bench.js'
-import { startDelayProxy } from './delay-proxy.js'
+import { withDelay } from './delay.js'
 import { checkRecap } from './lib/recap.js'
 import { formatAndCheck, median } from './lib/statistics.js'
 import { table, writeFigure } from './page.js'
 import { keepsConnections, type ProcessOptions, runTsplay, warmConnections } from './process.js'
-import type { TestBed } from './test-bed.js'
 
 const rounds = { near: 9, far: 3 }
 /** The round-trip times of two simulated networks, in ms. Work that overlaps with waiting is hidden equally in both. */
@@ -25,8 +24,10 @@ export const secondRun: Bench = {
     const args = ['cluster.yaml', '--output', 'plain', '-i', bed.write('cluster.yaml', fiveHosts())]
     checkRecap((await runTsplay(args)).stdout, 5, 'any') // Creates the cluster if it does not exist.
     const near = await medians(args, rounds.near)
-    const far = await delayedMedians(bed, args, farMs)
-    const farther = await delayedMedians(bed, args, fartherMs)
+    const delayed = (ms: number) =>
+      withDelay(bed, bed.hosts.slice(0, 5), ms, (more) => medians([...args, ...more], rounds.far))
+    const far = await delayed(farMs)
+    const farther = await delayed(fartherMs)
     writeFigure('second-run', `${near[0]!.toFixed(1)} s`)
     const rows = variants.map(({ name }, index) => [
       name,
@@ -58,27 +59,6 @@ async function medians(args: readonly string[], count: number): Promise<number[]
       console.log(`second-run, ${name}: ${seconds.toFixed(2)} s`)
     }
   return times.map(median)
-}
-
-/** Like `medians`, but through delay proxies. `ansible_host` is unchanged, because the nodes use it to reach each other. */
-async function delayedMedians(bed: TestBed, args: readonly string[], roundTripMs: number): Promise<number[]> {
-  const hosts = bed.hosts.slice(0, 5)
-  const proxies = await Promise.all(
-    hosts.map(({ address, port }) => startDelayProxy({ host: address, port }, roundTripMs / 2)),
-  )
-  const variables = hosts.map(({ name, address }, index) => [
-    name,
-    {
-      ansible_port: proxies[index]!.port,
-      ansible_ssh_extra_args: `-o HostName=127.0.0.1 -o HostKeyAlias=${address}`,
-    },
-  ])
-  const inventory = JSON.stringify({ all: { hosts: Object.fromEntries(variables) } })
-  try {
-    return await medians([...args, '-i', bed.write('delayed.yaml', inventory)], rounds.far)
-  } finally {
-    await Promise.all(proxies.map((proxy) => proxy.close()))
-  }
 }
 
 /** Renders the lab inventory, limited to three servers and two agents. */

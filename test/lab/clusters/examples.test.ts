@@ -1,10 +1,13 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { shippedRoles } from '../../../scripts/docs/roles.js'
+import { parse, stringify } from 'yaml'
+import { combine } from '../../../runner/expression/helpers/data.js'
+import { roleExamples } from '../../support/readmes.js'
+import { findings } from '../../unit/roles/inventory/findings.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { failures, play, readInventory, root, writeInventory } from '../roles/play.js'
+import { failures, play, readInventory, writeInventory } from '../roles/play.js'
 
 const lab = openLab(ourLabDir())
 const resetHosts = () => Promise.all(['server-1', 'agent-1', 'agent-2'].map((host) => lab.fresh(host)))
@@ -14,16 +17,12 @@ const { server } = inventory.k3s_cluster.children
 server.hosts = { 'server-1': server.hosts['server-1']! }
 
 /** The examples that are plays or tasks, as playbooks. */
-const examples = shippedRoles().flatMap((role) =>
-  [
-    ...readFileSync(join(root, 'roles', role, 'README.md'), 'utf8').matchAll(
-      /^```yaml\n((?:#.*\n)*- [\s\S]*?)^```$/gm,
-    ),
-  ].map(([, text]) => {
-    const asPlay = `- hosts: server:agent\n  become: true\n  roles: [kube_distribution]\n  tasks:\n${text!.replace(/^(?=.)/gm, '    ')}`
-    return [role, /^[- ] hosts:/m.test(text!) ? text! : asPlay] as const
-  }),
-)
+const examples = roleExamples
+  .filter(({ kind }) => kind === 'playbook')
+  .map(({ role, text }) => {
+    const asPlay = `- hosts: server:agent\n  become: true\n  roles: [kube_distribution]\n  tasks:\n${text.replace(/^(?=.)/gm, '    ')}`
+    return [role, /^[- ] hosts:/m.test(text) ? text : asPlay] as const
+  })
 
 /** The examples share one cluster: these create it, and these take it down. */
 const first = ['preflight', 'k3s_server', 'k3s_agent']
@@ -60,3 +59,30 @@ it.each(examples.filter(([role]) => role !== 'k3s_rootless').sort(([a], [b]) => 
     }
   },
 )
+
+/** Completes a part of an inventory: variables, a group of nodes, or the group of the cluster. */
+function completed(role: string, text: string): string {
+  const given = parse(text)
+  const part =
+    given.k3s_cluster ??
+    (given.vars ? given : given.server || given.agent ? { children: given } : { vars: given })
+  const vars = role.startsWith('kubeadm_') ? { distribution: 'kubeadm', kubeadm_version: 'v1.37.1' } : {}
+  const server = given.server?.hosts ? {} : { hosts: { '10.0.0.11': null } }
+  return stringify({ k3s_cluster: combine({ children: { server }, vars }, part) })
+}
+
+const files = {
+  'scheduler.yaml': '{}',
+  'files/registry-ca.pem': '',
+  'manifests/issuer.yaml': '',
+  'pki/a': '',
+}
+
+/** An example of several lines `vars:` lists alternatives. */
+const inventories = roleExamples
+  .filter(({ kind }) => kind === 'inventory')
+  .flatMap(({ role, text }) => text.split(/^(?=vars: \{)/m).map((each) => [role, each] as const))
+
+it.each(inventories)('the inventory in the README of %s passes the checks', (role, text) => {
+  expect(findings(completed(role, text), { files })).toEqual([])
+})

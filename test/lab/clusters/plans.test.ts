@@ -1,8 +1,9 @@
-import { readdirSync } from 'node:fs'
+import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Summary } from '../../../roles/kube_plan/lib/summary.js'
 import { k3sHosts } from '../k3s/hosts.js'
+import { issue } from '../k3s/src/pki/issue.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { failures, play, readInventory, writeInventory } from '../roles/play.js'
@@ -51,7 +52,9 @@ async function compare(
   event: 'Starting' | 'Stopping' = 'Starting',
 ) {
   const actions =
-    event === 'Starting' ? ['create', 'join', 'restart', 'start', 'reboot', 'update'] : ['stop', 'leave']
+    event === 'Starting'
+      ? ['create', 'join', 'restart', 'start', 'reboot', 'update']
+      : ['stop', 'leave', 'wipe']
   const args = variables.flatMap((variable) => ['-e', variable])
   const since = Date.now() / 1000
   const { events } = await run(playbook, '--check', ...args)
@@ -72,11 +75,12 @@ async function compare(
 
 const inTurn = [...servers, 'agent-2', 'agent-1']
 
-beforeAll(async () => {
-  await resetHosts()
-  await run('cluster')
-})
+beforeAll(resetHosts)
 afterAll(resetHosts)
+
+it('cluster.yaml on new hosts', async () => {
+  expect((await compare('cluster')).slice(0, 3)).toEqual(servers)
+})
 
 it('cluster.yaml without changes', async () => {
   expect(await compare('cluster')).toEqual([])
@@ -120,6 +124,15 @@ it.each([
   expect(await compare(playbook, variables)).toEqual(expected)
 })
 
+it('certificates.yaml with a CA of another root', async () => {
+  const { cert, key } = issue({ commonName: 'another', days: 300 })
+  const folder = mkdtempSync(join(lab.dir, 'plans-ca-'))
+  writeFileSync(join(folder, 'server-ca.crt'), cert)
+  writeFileSync(join(folder, 'server-ca.key'), key, { mode: 0o600 })
+  const steps = await compare('certificates', [`ca_dir=${folder}`, 'force=true', 'confirm=tsplay-lab'])
+  expect(new Set(steps.join('+').split('+'))).toEqual(new Set(hosts))
+})
+
 it('patch.yaml', async () => {
   for (const host of hosts) await sh(host, host === 'agent-1' ? offerUpdates(true) : offerNoUpdates)
   expect(await compare('patch')).toEqual(['agent-1'])
@@ -133,6 +146,14 @@ it('stop.yaml and start.yaml', async () => {
 it('remove-node.yaml and scale.yaml', async () => {
   expect(await compare('remove-node', ['node=agent-2'], 'Stopping')).toEqual(['agent-2'])
   expect(await compare('scale')).toEqual(['agent-2'])
+})
+
+it('replace.yaml', async () => {
+  await run('remove-node', '-e', 'node=agent-2')
+  const pool = ['pool=agent', 'replicas=1']
+  expect(await compare('replace', [...pool, 'old=agent-1'])).toEqual(['agent-2'])
+  expect(await compare('replace', [...pool, 'old=agent-2'], 'Stopping')).toEqual(['agent-2'])
+  await run('scale')
 })
 
 it('restore.yaml', async () => {
@@ -167,4 +188,26 @@ it.each([['scale'], ['cluster', '--limit=agent-2'], ['reboot', '--check', '--lim
 it('refuses a reboot while another server is down', async () => {
   await sh('server-3', 'systemctl stop k3s')
   expect(failures(await attempt('reboot', '--limit', 'server-1'))).toContain('etcd also needs server-3')
+})
+
+it('cluster.yaml with another runtime', async () => {
+  await sh('server-3', 'systemctl start k3s')
+  // containerd cannot import the archive of the stand-in.
+  Object.assign(children.agent.hosts['agent-1']!, { container_runtime: 'containerd', airgap_dir: null })
+  expect(await compare('cluster', ['cgroup_driver_drain=true'])).toContain('agent-1')
+})
+
+it('reset.yaml', async () => {
+  const steps = await compare('reset', ['confirm=yes'], 'Stopping')
+  expect(steps.join('+').split('+').sort()).toEqual(hosts.toSorted())
+})
+
+it('a second playbook of the same run restarts nothing', async () => {
+  await run('cluster', '--limit', 'server-1')
+  vars.registries_config_yaml = 'mirrors: { docker.io: { endpoint: ["https://mirror.example.com"] } }'
+  await run('cluster', '--limit', 'server-1')
+  delete vars.registries_config_yaml
+  const since = Date.now() / 1000
+  await run('cluster', 'playbooks/cluster.yaml', '--limit', 'server-1')
+  expect(await logged('Starting', since)).toEqual(['server-1'])
 })

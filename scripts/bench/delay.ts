@@ -1,0 +1,31 @@
+import { startDelayProxy } from './delay-proxy.js'
+import type { BenchHost } from './lib/inventory.js'
+import type { TestBed } from './test-bed.js'
+
+/**
+ * Calls `work` with the arguments of an inventory that reaches these hosts through delay proxies.
+ * `ansible_host` is unchanged, because the nodes use it to reach each other.
+ */
+export async function withDelay<T>(
+  bed: TestBed,
+  hosts: readonly BenchHost[],
+  roundTripMs: number,
+  work: (args: readonly string[]) => Promise<T>,
+): Promise<T> {
+  const proxies = await Promise.all(
+    hosts.map(({ address, port }) => startDelayProxy({ host: address, port }, roundTripMs / 2)),
+  )
+  const variables = hosts.map(({ name, address }, index) => [
+    name,
+    {
+      ansible_port: proxies[index]!.port,
+      ansible_ssh_extra_args: `-o HostName=127.0.0.1 -o HostKeyAlias=${address}`,
+    },
+  ])
+  const inventory = JSON.stringify({ all: { hosts: Object.fromEntries(variables) } })
+  try {
+    return await work(['-i', bed.write('delayed.yaml', inventory)])
+  } finally {
+    await Promise.all(proxies.map((proxy) => proxy.close()))
+  }
+}

@@ -1,0 +1,100 @@
+import { expect, it } from 'vitest'
+import { k3sGivenAuthorities } from '../../../../roles/k3s_certificates/functions/certificates.js'
+import { k3sRestoredNodes, k3sRestoreProgress } from '../../../../roles/k3s_restore/functions/progress.js'
+import {
+  kubeFailedDrains,
+  kubeRemovalCordons,
+  kubeRemovalOutcome,
+} from '../../../../roles/kube_remove/functions/outcome.js'
+import { kubeHostProbe } from '../../../../roles/node_prep/functions/probe.js'
+
+it('a removal owns its own cordons and those of an interrupted removal, but not those of the user', () => {
+  const labels = { 'tsplay.dev/cordoned': 'removal' }
+  const leave = [
+    { name: 'open', cordoned: false },
+    { name: 'user', cordoned: true },
+    { name: 'resumed', cordoned: true, labels },
+  ]
+  const nodes = [...leave, { name: 'stays', cordoned: true, labels }]
+  expect(kubeRemovalCordons({ nodes, leave }, leave)).toEqual({
+    own: ['open', 'resumed'],
+    abandoned: ['stays'],
+  })
+})
+
+it('a failed drain keeps its node, unless the removal is forced', () => {
+  const results = [
+    { item: { name: 'a' } },
+    { item: { name: 'b' }, failed: true, msg: 'a budget\nkubectl printed: x' },
+  ]
+  expect(kubeFailedDrains({ results }, false)).toEqual({ names: ['b'], reasons: ['b (a budget)'] })
+  expect(kubeFailedDrains({ results }, true).names).toEqual([])
+})
+
+it('the nodes that were not removed are uncordoned', () => {
+  const names = ['a', 'b', 'c']
+  const leave = names.map((name) => ({ name })) as never
+  const output = { stdout_lines: ['gone a', 'absent b', 'kept c (no quorum)'] }
+  expect(kubeRemovalOutcome(leave, names, output, false)).toMatchObject({
+    names: ['a', 'b'],
+    reasons: ['c (no quorum)'],
+    uncordon: ['c'],
+  })
+  expect(kubeRemovalOutcome(leave, names, undefined, false).uncordon).toEqual(names)
+  expect(kubeRemovalOutcome(leave, names, undefined, true).names).toEqual(names)
+})
+
+it('a restore ignores the progress of another restore', () => {
+  const hostvars = {
+    s1: { k3s_restore_state: { text: 'now reset 17\n' } },
+    s2: { k3s_restore_state: { text: 'earlier aside 3\n' } },
+    s3: {},
+  }
+  expect(k3sRestoreProgress('now', Object.keys(hostvars), hostvars)).toEqual({
+    s1: { stage: 'reset', began: '17' },
+  })
+})
+
+it('a stale Node is not certain while an unread host may own it', () => {
+  const listed = {
+    stdout: JSON.stringify({ items: ['one', 'a1', 'old'].map((name) => ({ metadata: { name } })) }),
+  }
+  const hostvars = { s1: { k3s_restore_node_name: 'one' }, A1: {}, a2: {} }
+  expect(k3sRestoredNodes(listed, ['s1', 'A1'], hostvars)).toMatchObject({ stale: ['old'], is_certain: true })
+  expect(k3sRestoredNodes(listed, ['s1', 'A1', 'a2'], hostvars).is_certain).toBe(false)
+})
+
+it('new CAs are taken from the subdirectory tls, and an agent compares only its two', () => {
+  const files = [
+    'client-ca.crt',
+    'tls/server-ca.crt',
+    'tls/server-ca.key',
+    'tls/etcd/peer-ca.crt',
+    'tls/other.crt',
+  ]
+  const paths = files.map((name) => ({ path: `/ca/${name}` }))
+  expect(k3sGivenAuthorities('/ca', paths, false)).toMatchObject({
+    dir: '/ca/tls',
+    names: ['server-ca.crt', 'server-ca.key', 'etcd/peer-ca.crt'],
+    certificates: ['server-ca.crt'],
+  })
+})
+
+it('the probe of a host tells loadable modules from those of another kernel', () => {
+  const lines = [
+    'missing a',
+    'loadable a',
+    'loadable b',
+    'missing c',
+    'elsewhere c',
+    'sysctl x 1 2',
+    'sysctl y ',
+  ]
+  expect(kubeHostProbe({ stdout_lines: lines })).toMatchObject({
+    to_load: ['a'],
+    unavailable: ['c'],
+    needs_other_kernel: true,
+    outdated_sysctls: ['x', 'y'],
+    original_sysctls: ['sysctl x 1 2'],
+  })
+})
