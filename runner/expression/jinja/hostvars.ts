@@ -1,4 +1,5 @@
 import { EvaluationError, RefusedValueError } from '../compiled.js'
+import { ownFactsName } from '../javascript/names.js'
 import { ansibleFact, ansibleFacts, possibleFactOf } from './facts.js'
 import { moduleFactName, moduleFacts } from './module-facts.js'
 
@@ -48,7 +49,7 @@ function hostView(variables: Variables, hasModules: boolean): Variables {
     )
   }
   const get = (name: string): unknown => {
-    const value = readVariable(name)
+    const value = (name === 'facts' ? readVariable(ownFactsName) : undefined) ?? readVariable(name)
     return value === undefined ? derivedValue(name) : value
   }
   // Ansible evaluates a variable only when it is used, so one that fails here must not fail the whole mapping.
@@ -57,7 +58,10 @@ function hostView(variables: Variables, hasModules: boolean): Variables {
   return lazyView({
     names: () =>
       [...new Set([...variableNames().filter((name) => name !== 'facts'), ...factNames()])].filter(isDefined),
-    has: (name) => prefix + name in variables || derivedValue(name) !== undefined,
+    has: (name) =>
+      prefix + name in variables ||
+      (name === 'facts' && readVariable(ownFactsName) !== undefined) ||
+      derivedValue(name) !== undefined,
     get,
   })
 }

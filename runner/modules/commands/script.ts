@@ -1,6 +1,7 @@
 import { basename } from 'node:path'
 import { z } from 'zod'
 import { decryptArg, withDecryption } from '../files/lib/content.js'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { type Controller, defineModule } from '../kit/module.js'
 import { program, reveal, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
@@ -42,8 +43,9 @@ type Args = z.output<typeof args> & {
 const script = shellScript(
   'run-script',
   'apply',
-  ['chdir', 'executable', 'interpreter', 'program', 'words'],
-  `umask 077
+  ['chdir', 'executable', 'interpreter', 'program', 'words', 'mask'],
+  `[ -n "$mask" ] || mask=$(umask)
+umask 077
 folder=''
 trap '[ -z "$folder" ] || rm -rf -- "$folder"' EXIT
 trap 'exit 143' HUP INT TERM
@@ -61,7 +63,7 @@ else
   # Both directories are full, read-only or mounted noexec. An interpreter only needs to read the file.
   { put_script "$temp" || put_script "$home" || put_script /dev/shm; } 2>/dev/null || put_script /var/tmp || exit 1
 fi
-umask 022
+umask "$mask"
 ${textLocale}${enterChdir}enter_chdir || exit 127
 if [ -n "$executable" ]; then set -- "$executable"; else eval "set -- $interpreter"; fi
 set -- "$@" "$folder/script"
@@ -115,6 +117,7 @@ export const runScript = defineModule({
       interpreter: joinWords(interpreterOf(args.program!)),
       program: args.program!,
       words,
+      mask: isAnsibleTask(args) ? '' : '022',
     }
     const stdin =
       args.stdin === undefined ? {} : { stdin: reveal(args.stdin) + (args.stdin_add_newline ? '\n' : '') }

@@ -10,13 +10,13 @@ import {
   failMissing,
   insertionIndex,
   missingFile,
-  planEdit,
   planText,
   probedLines,
+  probedText,
   probeEdit,
 } from './edit/edit.js'
 import { editMessage } from './edit/edit-result.js'
-import type { Lines } from './edit/lines.js'
+import { type Lines, rawLines, spliceLines, withLf } from './edit/lines.js'
 import { applyFile } from './lib/apply.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { filePathsWritten, pathsRead } from './lib/other-files.js'
@@ -61,14 +61,12 @@ export const blockinfile = editsSharedFile({
   probe: (host, args: Args) => probeEdit(host, args),
   diff(args, probed) {
     const wanted = blockOf(args)
-    if (probed.file.kind === 'absent' && wanted.length === 0)
-      return isAnsibleTask(args) && args.create && args.state === 'present'
-        ? planText(args, probed, '')
-        : undefined
-    if (probed.file.kind === 'absent' && !args.create)
-      return missingFile(probed.path, `add a block to ${probed.path}`)
-    const before = probedLines(probed)
-    return planEdit(args, probed, before, withBlock(args, before, wanted))
+    if (probed.file.kind === 'absent') {
+      const isNeeded = isAnsibleTask(args) ? !args.create || args.state === 'present' : wanted.length > 0
+      if (!isNeeded) return undefined
+      if (!args.create) return missingFile(probed.path, `edit a block in ${probed.path}`)
+    }
+    return planText(args, probed, withBlock(args, probedLines(probed), wanted))
   },
   filesRead: pathsRead,
   filesWritten: ({ data }) => filePathsWritten(data),
@@ -83,12 +81,9 @@ export const blockinfile = editsSharedFile({
 
 /** Returns the same `msg` as Ansible. */
 function messageOf(args: Args, probed: FileProbeResult): string {
-  const before = probedLines(probed)
-  const { lines } = before
   const wanted = blockOf(args)
-  const after = withBlock(args, before, wanted)
-  const isSame = after.length === lines.length && after.every((line, at) => line === lines[at])
-  if (isSame) return editMessage(args, probed, '')
+  if (withBlock(args, probedLines(probed), wanted) === probedText(probed))
+    return editMessage(args, probed, '')
   const textChange = wanted.length === 0 ? 'Block removed' : 'Block inserted'
   return editMessage(args, probed, probed.file.kind === 'absent' ? 'File created' : textChange)
 }
@@ -106,24 +101,23 @@ function blockOf(args: Args): string[] {
   return [begin, ...block.split('\n'), end]
 }
 
-function withBlock(args: Args, before: Lines, wanted: readonly string[]): readonly string[] {
-  const { lines } = before
+function withBlock(args: Args, before: Lines, wanted: readonly string[]): string {
+  // Ansible takes a line for a marker, or for empty, only if it ends with LF.
+  const lines = isAnsibleTask(args) ? rawLines(before) : before.lines.map((line) => `${line}\n`)
   const { begin, end } = markers(args)
-  const found = [lines.lastIndexOf(begin), lines.lastIndexOf(end)].sort((a, b) => a - b)
-  const [first = -1, last = -1] = found
-  if (first < 0 && wanted.length === 0) return lines
-  const others = first < 0 ? lines : lines.toSpliced(first, last - first + 1)
+  const [first = -1, last = -1] = [begin, end]
+    .map((line) => lines.lastIndexOf(`${line}\n`))
+    .sort((a, b) => a - b)
   const at = first < 0 ? (blockPosition(args, before) ?? lines.length) : first
-  const isText = (line: string | undefined) => line !== undefined && line !== ''
-  const blankLine = (isEnabled: boolean, neighbour: string | undefined) =>
-    wanted.length > 0 && isEnabled && isText(neighbour) ? [''] : []
-  return others.toSpliced(
-    at,
-    0,
-    ...blankLine(args.prepend_newline, others[at - 1]),
+  const count = first < 0 ? 0 : last - first + 1
+  const isPadded = isAnsibleTask(args) ? args.state === 'present' : wanted.length > 0
+  const pad = (isEnabled: boolean, neighbour = '\n') =>
+    isPadded && isEnabled && neighbour !== '\n' ? [''] : []
+  return spliceLines(args, before, at, count, [
+    ...pad(args.prepend_newline, lines[at - 1]),
     ...wanted,
-    ...blankLine(args.append_newline, others[at]),
-  )
+    ...pad(args.append_newline, lines[at + count]),
+  ])
 }
 
 /** Returns the insertion index. A pattern with `(?m)` is matched against the whole file instead of each line. */
@@ -131,7 +125,7 @@ function blockPosition(args: Args, before: Lines): number | undefined {
   const { lines } = before
   const source = args.insertafter ?? args.insertbefore ?? ''
   if (!/^\(\?[a-z]*m[a-z]*\)/.test(source)) return insertionIndex(args, before)
-  const text = `${lines.join('\n')}\n`
+  const text = isAnsibleTask(args) ? rawLines(before).join('') : withLf(lines)
   const match = patternOf(args, source).first(text)
   if (!match) return undefined
   const lineAt = (offset: number) => text.slice(0, offset).split('\n').length - 1

@@ -1,6 +1,7 @@
 import { basename, dirname, join, resolve } from 'node:path'
 import { z } from 'zod'
 import { createReadStream } from '../../disk.js'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { type Change, defineModule, ModuleFailure, type ResultFields } from '../kit/module.js'
 import { bool, localPath, path } from '../kit/schema.js'
 import { type FetchSpec, fetchFile, sumOf } from './lib/bring.js'
@@ -41,8 +42,8 @@ export const fetch = defineModule({
   doc: {
     summary: 'Copy a file from the host to the controller',
     description:
-      'The file is saved with mode 0600, after its SHA-256 was verified. There is no size limit. Nothing is written ' +
-      'outside `dest`.',
+      'The file is saved with mode 0600, after its SHA-256 was verified. In Jinja, a new file follows the umask, and an ' +
+      'existing one keeps its mode. There is no size limit. Nothing is written outside `dest`.',
     examples: [
       '- name: Fetch the kubeconfig\n  fetch: { src: /etc/rancher/k3s/k3s.yaml, dest: kubeconfig.yaml, flat: true }',
     ],
@@ -92,7 +93,7 @@ export const fetch = defineModule({
   },
   async apply(host, args, { data }) {
     if (data.sha256 === '') throw new ModuleFailure(`${args.src} does not exist`)
-    await fetchFile(host, args.src, data)
+    await fetchFile(host, args.src, data, !isAnsibleTask(args))
     const sums = await sumsOf(args, data.target, data.sha256!)
     return { dest: data.target, ...sums, remote_checksum: sums.checksum }
   },

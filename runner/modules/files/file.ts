@@ -79,10 +79,14 @@ type Args = z.output<typeof args>
 const dateOf = (given: string | undefined, format: string) =>
   isDate(given) ? localTime(given, format) : given
 
+/** To Ansible, a trailing slash names the target of a link. */
+const follows = (args: Args): boolean =>
+  args.follow !== false || (isAnsibleTask(args) && (args.path ?? args.dest ?? args.name)!.endsWith('/'))
+
 const specOf = (args: Args): PathSpec => ({
   ...args,
   path: (args.path ?? args.dest ?? args.name)!,
-  follow: args.follow ?? true,
+  follow: follows(args),
   followsBelow: args.follow === true,
   access_time: dateOf(args.access_time, args.access_time_format),
   modification_time: dateOf(args.modification_time, args.modification_time_format),
@@ -131,7 +135,7 @@ export const file = defineModule({
   },
   result(args, state) {
     const isLink = args.state === 'link' || args.state === 'hard'
-    const file = args.follow !== false && !isLink && !describesLink(args, state) ? state.followed : state.file
+    const file = follows(args) && !isLink && !describesLink(args, state) ? state.followed : state.file
     // To Ansible, a dangling link does not exist, and neither does a file with a trailing slash.
     const { kind } = state.followed
     const isUnseen = kind === 'link' || (kind !== 'directory' && specOf(args).path.endsWith('/'))

@@ -108,7 +108,7 @@ export const find = defineModule({
         paths,
         depth,
         links,
-        contains: fetchesContent(args) ? '' : posixExpression(args.contains ?? ''),
+        contains: fetchesContent(args) ? '' : posixExpression(linePatternOf(args)),
         names: namesOf(args),
       }),
     )
@@ -164,6 +164,14 @@ function skippedOf(stderr: Buffer, searchPaths: readonly string[]): Map<string, 
   )
     throw new ModuleFailure(`could not search all directories: ${errorLines.join('; ') || failureMarker}`)
   return skipped
+}
+
+/** Returns `contains` for grep. To Ansible, a line also ends with CRLF. */
+function linePatternOf(args: Args): string {
+  const { contains = '' } = args
+  return isAnsibleTask(args)
+    ? contains.replace(/\\.|\[\^?.[^\]]*\]|\$/g, (one) => (one === '$' ? '\r?$' : one))
+    : contains
 }
 
 /** Returns `-name` tests if all patterns are literal, so that `find` searches only those files for `contains`. */

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { bool, name, reveal, secretText } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
 import {
@@ -7,11 +8,13 @@ import {
   failMissing,
   missingFile,
   planEdit,
+  planText,
   probedLines,
   probeEdit,
   textArgs,
 } from './edit/edit.js'
 import { editIni } from './edit/ini.js'
+import { areSameLines, withLf } from './edit/lines.js'
 import { applyFile } from './lib/apply.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { filePathsWritten, pathsRead } from './lib/other-files.js'
@@ -77,11 +80,18 @@ export const iniFile = editsSharedFile({
   canPrefetch: true,
   probe: (host, args: Args) => probeEdit(host, args),
   diff(args, probed) {
-    if (probed.file.kind === 'absent' && args.state === 'absent') return undefined
+    if (probed.file.kind === 'absent' && args.state === 'absent' && (args.create || !isAnsibleTask(args)))
+      return undefined
     if (probed.file.kind === 'absent' && !args.create)
       return missingFile(probed.path, `set an option in ${probed.path}`)
     const before = probedLines(probed)
-    return planEdit(args, probed, before, editLines(args, before.lines))
+    const after = editLines(args, before.lines)
+    if (!isAnsibleTask(args)) return planEdit(args, probed, before, after)
+    // Ansible writes LF and no byte order mark, and always ends the last line.
+    const text = withLf(after).replace(/^\uFEFF/, '')
+    return before.endings.at(-1) === ''
+      ? planText(args, probed, text)
+      : planEdit(args, probed, before, after, text)
   },
   filesRead: pathsRead,
   filesWritten: ({ data }) => filePathsWritten(data),
@@ -105,7 +115,7 @@ function messageOf(args: Args, probed: FileProbeResult): string {
   if (probed.file.kind === 'absent' && args.state === 'absent') return 'OK'
   const { lines } = probedLines(probed)
   const after = editLines(args, lines)
-  if (after.length === lines.length && after.every((line, at) => line === lines[at])) return 'OK'
+  if (areSameLines(after, lines)) return 'OK'
   const countSections = (of: readonly string[]) => of.filter((line) => /^\s*\[/.test(line)).length
   if (countSections(after) > countSections(lines))
     return args.option === undefined ? 'only section added' : 'section and option added'

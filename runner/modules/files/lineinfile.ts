@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import type { ResultFields } from '../kit/module.js'
 import { bool, reveal, secretText, text } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
@@ -10,13 +11,14 @@ import {
   failMissing,
   insertionIndex,
   missingFile,
-  planEdit,
+  planText,
   probedLines,
+  probedText,
   probeEdit,
 } from './edit/edit.js'
 import { editMessage, withBackup } from './edit/edit-result.js'
 import { linePattern } from './edit/line-pattern.js'
-import type { Lines } from './edit/lines.js'
+import { type Lines, rawLines, spliceLines, splitLines } from './edit/lines.js'
 import { applyFile } from './lib/apply.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { filePathsWritten, pathsRead } from './lib/other-files.js'
@@ -83,8 +85,8 @@ export const lineinfile = editsSharedFile({
       if (args.state === 'absent') return undefined
       return missingFile(probed.path, `add a line to ${probed.path}`)
     }
-    const before = probedLines(probed)
-    return planEdit(args, probed, before, editLines(args, before))
+    const text = editText(args, probedLines(probed))
+    return probed.file.kind === 'absent' && text === '' ? undefined : planText(args, probed, text)
   },
   filesRead: pathsRead,
   filesWritten: ({ data }) => filePathsWritten(data),
@@ -101,21 +103,18 @@ export const lineinfile = editsSharedFile({
   }),
 })
 
-const editLines = (args: Args, before: Lines): readonly string[] =>
+const editText = (args: Args, before: Lines): string =>
   args.state === 'absent' ? withoutLine(args, before) : withLine(args, before)
 
 /** Returns Ansible's `msg`, and with `state: absent` the number of removed lines as `found`. */
 function resultFields(args: Args, probed: FileProbeResult): ResultFields {
   if (probed.file.kind === 'absent' && args.state === 'absent') return { msg: 'file not present' }
   const before = probedLines(probed)
-  const { lines } = before
-  const after = editLines(args, before)
-  if (args.state === 'absent') {
-    const found = lines.length - after.length
+  const text = editText(args, before)
+  const found = before.lines.length - splitLines(text).lines.length
+  if (args.state === 'absent')
     return { msg: editMessage(args, probed, found > 0 ? `${found} line(s) removed` : ''), found }
-  }
-  const isSame = after.length === lines.length && after.every((line, at) => line === lines[at])
-  const message = isSame ? '' : after.length > lines.length ? 'line added' : 'line replaced'
+  const message = text === probedText(probed) ? '' : found < 0 ? 'line added' : 'line replaced'
   return { msg: editMessage(args, probed, message) }
 }
 
@@ -130,36 +129,42 @@ function matcherOf(args: Args, before: Lines): LineMatcher | undefined {
   return search_string === undefined ? undefined : (line) => line.includes(search_string)
 }
 
-function withoutLine(args: Args, before: Lines): string[] {
+function withoutLine(args: Args, before: Lines): string {
   const matches = matcherOf(args, before) ?? ((line: string) => line === reveal(args.line!))
-  return before.lines.filter((line, at) => !matches(line, at))
+  return rawLines(before)
+    .filter((_, at) => !matches(before.lines[at]!, at))
+    .join('')
 }
 
 /**
  * Follows Ansible's rules: replaces the matching line, or else inserts the line unless it already exists. Unlike Ansible, which
  * adds a multi-line value again on every run, it detects that those lines are already present.
  */
-function withLine(args: Args, before: Lines): readonly string[] {
+function withLine(args: Args, before: Lines): string {
   const { lines } = before
   const wanted = reveal(args.line!)
+  const split = (text: string) => text.split(isAnsibleTask(args) ? '\n' : /\r?\n/)
+  const linesOf = (text: string) => split(text.replace(isAnsibleTask(args) ? /\n$/ : /\r?\n$/, ''))
   const matches = matcherOf(args, before)
   const at =
     matches === undefined ? -1 : args.firstmatch ? lines.findIndex(matches) : lines.findLastIndex(matches)
-  const matchesAt = (expected: readonly string[], start: number) =>
-    expected.every((line, i) => line === lines[start + i])
-  if (at >= 0) {
-    const newLines = linesOf(
-      args.backrefs ? linePattern(args, args.regexp!, before).expand(at, wanted) : wanted,
-    )
-    return newLines.some((_, i) => matchesAt(newLines, at - i)) ? lines : lines.toSpliced(at, 1, ...newLines)
-  }
-  const wantedLines = linesOf(wanted)
-  if (args.backrefs || lines.some((_, start) => matchesAt(wantedLines, start))) return lines
-  return lines.toSpliced(
+  const expands = at >= 0 && args.backrefs
+  const newLines = linesOf(expands ? linePattern(args, args.regexp!, before).expand(at, wanted) : wanted)
+  const start = lines.findLastIndex(
+    (_, from) =>
+      (at < 0 || (from <= at && at < from + newLines.length)) &&
+      newLines.every(
+        (line, i) => line === lines[from + i] || `${line}\n` === lines[from + i] + before.endings[from + i]!,
+      ),
+  )
+  if (start >= 0) return spliceLines(args, before, start, newLines.length, newLines)
+  if (at >= 0) return spliceLines(args, before, at, 1, newLines)
+  if (args.backrefs) return rawLines(before).join('')
+  return spliceLines(
+    args,
+    before,
     insertionIndex(args, before, args.firstmatch) ?? lines.length,
     0,
-    ...wanted.split(/\r?\n/),
+    split(wanted),
   )
 }
-
-const linesOf = (text: string): string[] => text.replace(/\r?\n$/, '').split(/\r?\n/)

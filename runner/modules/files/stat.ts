@@ -1,7 +1,7 @@
 import { posix } from 'node:path'
 import { z } from 'zod'
 import { isAnsibleTask } from '../kit/ansible-task.js'
-import { defineModule, type ProbeHost, type ResultFields } from '../kit/module.js'
+import { defineModule, ModuleFailure, type ProbeHost, type ResultFields } from '../kit/module.js'
 import { outputText } from '../kit/outcome.js'
 import { bool, path } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
@@ -100,6 +100,8 @@ export const stat = defineModule({
       get_checksum && !usesProbeHash ? probeChecksum(host, { path, follow, ifReadable }, algorithm) : '',
       args.get_mime ? mimeOf(host, path) : {},
     ])
+    if (slash && !['directory', 'absent', 'link'].includes(probed.file.kind))
+      throw new ModuleFailure(`not a directory: ${path}`)
     const realPath =
       probed.file.kind === 'link' && !follow && (await host.query(realPathScript({ path: probed.path })))
     const link = realPath ? linkFields(outputText(realPath.stdout)) : {}

@@ -1,5 +1,6 @@
 import { isAbsolute, join, resolve } from 'node:path'
 import { z } from 'zod'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import {
   type ApplyHost,
   type Change,
@@ -15,11 +16,19 @@ import { always, withoutEffect } from '../kit/without-effect.js'
 import { probeFile } from './lib/probe.js'
 import { removeUpload, uploadInto } from './lib/upload.js'
 import { excludesOf } from './sync/exclude.js'
+import { queryOwners } from './sync/owners.js'
 import { planSync, querySyncState, type SyncChanges, type SyncState } from './sync/plan.js'
 import { applyPull, type PullState, planPull, queryPullState } from './sync/pull.js'
 import { applySync, makeRoot } from './sync/scripts.js'
 import { readSource, type SyncSource } from './sync/source.js'
 import { tarOf } from './sync/tar.js'
+
+const keepsOwner = always(
+  false,
+  'omit it; in tsplay’s own language, files belong to the user that the task runs as',
+).describe(
+  'Only `false`. Without it, a task in Jinja that runs as root gives pushed files the owner or group of their source.',
+)
 
 const args = z
   .strictObject({
@@ -36,11 +45,13 @@ const args = z
     delete: bool.default(false).describe('Remove files at the destination that are not in `src`.'),
     checksum: bool
       .default(true)
-      .describe('Compare files by SHA-256. If false, compare size and modification time, which is faster.'),
+      .describe(
+        'Compare files by SHA-256. If false, compare size and modification time, which is faster and the default in Jinja.',
+      ),
     perms: bool.default(true).describe('Copy file modes.'),
     copy_links: bool.default(false).describe('Copy the targets of symbolic links instead of the links.'),
-    owner: always(false, 'files belong to the user that the task runs as: set become_user'),
-    group: always(false, 'files belong to the user that the task runs as: set become_user'),
+    owner: keepsOwner,
+    group: keepsOwner,
     ...Object.fromEntries(
       (['archive', 'recursive', 'dirs', 'links', 'times'] as const).map((one) => [
         one,
@@ -107,7 +118,7 @@ export const synchronize = defineModule({
     summary: 'Synchronize a directory between the controller and the host',
     description:
       'Only files that differ are sent, in one stream. Files are replaced after all of them have arrived. They belong ' +
-      'to the user that the task runs as. The host needs tar, not rsync. Use `copy` if files need an owner, a backup ' +
+      'to the user that the task runs as, except in Jinja. The host needs tar, not rsync. Use `copy` if files need an owner, a backup ' +
       'or validation.',
     examples: [
       '- name: Synchronize the manifests\n  synchronize:\n    src: manifests/\n    dest: /opt/manifests\n' +
@@ -116,6 +127,7 @@ export const synchronize = defineModule({
     ],
   },
   args: args as z.ZodType<Args>,
+  ansibleDefaults: { checksum: false },
   async prepare(args: Args, controller) {
     if (args.mode === 'pull') return { ...args, target: localFolder(args.dest, controller) }
     return { ...args, source: await readSource(controller, args.src, optionsOf(args)) }
@@ -123,10 +135,13 @@ export const synchronize = defineModule({
   async probe(host, args: Args): Promise<State> {
     if (args.mode === 'pull') return { pull: await queryPullState(host, pullOptions(args)) }
     const resolvedArgs = args.source!.isFile ? await resolveFileDest(host, args) : args
-    return {
-      source: resolvedArgs.source!,
-      push: await querySyncState(host, resolvedArgs.source!, optionsOf(resolvedArgs)),
-    }
+    const [push, ownerOf] = await Promise.all([
+      querySyncState(host, resolvedArgs.source!, optionsOf(resolvedArgs)),
+      isAnsibleTask(args) && host.user === 'root'
+        ? queryOwners(host, args.owner === undefined, args.group === undefined)
+        : undefined,
+    ])
+    return { source: resolvedArgs.source!, push: { ...push, ownerOf } }
   },
   diff(args, state): Change<Changes> | undefined {
     if ('pull' in state) {
@@ -165,7 +180,7 @@ function localFolder(dest: string, controller: Controller): string {
 async function send(host: ApplyHost, args: Args, work: SyncChanges): Promise<ResultFields> {
   const { root, files } = work
   const action = `synchronize ${args.src} to ${root}`
-  if (!work.exists) await mustRun(host, makeRoot({ root }), action)
+  if (!work.exists) await mustRun(host, makeRoot({ root, mask: work.umask }), action)
   const tar = tarOf(files)
   const temp = files.length === 0 ? '' : await uploadInto(host, root, tar.stream)
   const lines = (list: readonly string[]) => list.join('\n')
@@ -177,6 +192,7 @@ async function send(host: ApplyHost, args: Args, work: SyncChanges): Promise<Res
     folders: lines(work.folders),
     files: lines(files.map(({ path }) => path)),
     links: lines(work.links.flatMap(({ path, target }) => [path, target])),
+    owners: lines(work.owners),
     modes: lines(work.modes),
     remove: lines(work.remove),
   }

@@ -140,7 +140,7 @@ async function probe(host: ProbeHost, args: Args): Promise<State> {
   const all = args.local?.manifest ?? (await listRemoteArchive(host, args.src))
   if (!all) return { missing: [`file:${args.src}`] }
   checkNames(all)
-  return compare(host, args, selectEntries(all, selectionOf(args)))
+  return compare(host, args, selectEntries(all, selectionOf(args), isAnsibleTask(args)))
 }
 
 /** Compares the archive with the destination. @param src its path on the host, or '' if it was hashed on the controller */
@@ -150,10 +150,7 @@ async function compare(
   manifest: Manifest,
   src = args.local ? '' : args.src,
 ): Promise<State> {
-  const { owner, group, mode } = args
-  const setsTopAttributes =
-    manifest.includesTopDirectory && [owner, group, mode].some((one) => one !== undefined)
-  const entries = setsTopAttributes ? [...manifest.entries, rootEntry] : manifest.entries
+  const entries = [...manifest.entries, ...topsOf(args, manifest).map(directoryEntry)]
   const fileEntries = entries.filter(({ kind }) => kind === 'file')
   const lines = (list: readonly Entry[]) => list.map((entry) => entry.path).join('\n')
   const values = {
@@ -177,8 +174,16 @@ async function compare(
   return { manifest, different: different.length > 0 || sameContent ? different : ['other content'] }
 }
 
-/** The entry for the destination directory itself. */
-const rootEntry: Entry = { kind: 'directory', path: '.', raw: '.', size: 0, target: '' }
+const directoryEntry = (path: string): Entry => ({ kind: 'directory', path, raw: path, size: 0, target: '' })
+
+const topsOf = ({ owner, group, mode }: Args, { tops = [] }: Manifest): readonly string[] =>
+  [owner, group, mode].some((one) => one !== undefined) ? tops : []
+
+/** Returns whether an entry is in a directory that has no entry. */
+function lacksParent({ entries }: Manifest): boolean {
+  const paths = new Set(entries.map(({ path }) => path))
+  return entries.some(({ path }) => path.includes('/') && !paths.has(path.replace(/\/[^/]*$/, '')))
+}
 
 /** Returns the selected member names as shell words, or '' if all are selected. Escapes them for unzip, which expands globs. */
 function rawWords({ src, include, exclude, extra_opts }: Args, fileEntries: readonly Entry[]): string {
@@ -246,8 +251,10 @@ async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined):
     sha: local?.sha256 ?? '',
     temp: src === args.src ? 'no' : 'yes',
     names: manifest.entries.flatMap(({ raw, path }) => [normalizePath(raw), path]).join('\n'),
-    top: yesNo(manifest.includesTopDirectory ?? false),
-    whole: yesNo(include.length === 0 && exclude.length === 0),
+    tops: topsOf(args, manifest).join('\n'),
+    whole: yesNo(
+      include.length === 0 && exclude.length === 0 && !(isAnsibleTask(args) && lacksParent(manifest)),
+    ),
     keep_newer: yesNo(args.keep_newer),
     ansible: yesNo(isAnsibleTask(args)),
     dot: yesNo(
@@ -279,7 +286,7 @@ async function listUploaded(host: ApplyHost, args: Args, src: string): Promise<M
     const all = await listRemoteArchive(host, src)
     if (!all) throw new ModuleFailure(`${redactUrl(args.src)} was not transferred`)
     checkNames(all)
-    return selectEntries(all, selectionOf(args))
+    return selectEntries(all, selectionOf(args), isAnsibleTask(args))
   } catch (error) {
     await removeUpload(host, src)
     throw error

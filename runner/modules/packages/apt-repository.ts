@@ -1,19 +1,26 @@
 import { z } from 'zod'
 import { probedLines } from '../files/edit/edit.js'
-import { joinLines } from '../files/edit/lines.js'
+import { areSameLines, joinLines, withLf } from '../files/edit/lines.js'
 import { applyTextFile, planTextFile, type TextFileChanges } from '../files/edit/text-file.js'
 import { onlyMode } from '../files/lib/attributes.js'
 import { contentOf } from '../files/lib/content.js'
 import { type FileProbeResult, probeFile } from '../files/lib/probe.js'
 import { writeFile } from '../files/lib/write.js'
-import { inTaskOf } from '../kit/ansible-task.js'
+import { inTaskOf, isAnsibleTask } from '../kit/ansible-task.js'
 import { type ApplyHost, type Change, ModuleFailure } from '../kit/module.js'
 import { bool, int, mode, name } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { editsSharedFile } from '../kit/shared-file.js'
 import { withoutEffect } from '../kit/without-effect.js'
 import { applyPackages } from './lib/apply.js'
-import { readSource, sameSource, sourceFileName, withoutSource, withSource } from './lib/apt-sources.js'
+import {
+  readSource,
+  sameSource,
+  sourceFileName,
+  tidySources,
+  withoutSource,
+  withSource,
+} from './lib/apt-sources.js'
 import { checkReachable } from './lib/reach-repository.js'
 import { defaultSpec } from './lib/wanted.js'
 
@@ -37,6 +44,9 @@ const args = z.strictObject({
 })
 
 type Args = z.output<typeof args>
+
+/** A list to rewrite. The line is added to or removed from a target. */
+type List = FileProbeResult & { readonly isTarget: boolean }
 
 const probeScript = shellScript(
   'probe-apt-sources',
@@ -69,7 +79,7 @@ export const aptRepository = editsSharedFile({
   args,
   aliases: { 'update-cache': 'update_cache' },
   // Needs one round trip if nothing changes, and a second one to fetch the files to edit.
-  async probe(host, args: Args): Promise<FileProbeResult[]> {
+  async probe(host, args: Args): Promise<List[]> {
     const { stdout } = await host.query(probeScript({ root }))
     const files = stdout.toString('utf8').split(/^=== /m).slice(1)
     const lists = files.map((text) => {
@@ -77,15 +87,26 @@ export const aptRepository = editsSharedFile({
       return { path, lines: lines.filter((line) => line.startsWith('|')).map((line) => line.slice(1)) }
     })
     const listsWithSource = lists.filter(({ lines }) => lines.some((line) => sameSource(line, args.repo)))
-    if (listsWithSource.length > 0 === (args.state === 'present')) return []
-    const listWithDisabled = lists.find(({ lines }) => withSource(lines, args.repo).length === lines.length)
-    const defaultPath = `${root}/sources.list.d/${args.filename ?? sourceFileName(args.repo)}.list`
-    const paths =
-      args.state === 'absent'
-        ? listsWithSource.map(({ path }) => path)
-        : [listWithDisabled?.path ?? defaultPath]
+    const isWanted = args.state === 'present'
+    const isDone = listsWithSource.length > 0 === isWanted
+    const ownPath = `${root}/sources.list.d/${args.filename ?? sourceFileName(args.repo)}.list`
+    const target =
+      lists.find(({ lines }) => withSource(lines, args.repo).length === lines.length)?.path ?? ownPath
+    const edited = isDone ? [] : isWanted ? [target] : listsWithSource.map(({ path }) => path)
+    // With any change, Ansible rewrites all lists.
+    const tidied = (lines: string[], enables: boolean) =>
+      tidySources(lines, enables || !isWanted ? args.repo : '', isWanted)
+    const enablesCopy = lists.some(({ lines }) => !areSameLines(tidied(lines, true), tidied(lines, false)))
+    const untidy = lists.filter(
+      ({ lines }) => lines.length === 0 || !areSameLines(tidied(lines, true), lines),
+    )
+    const others = isAnsibleTask(args) && (!isDone || enablesCopy) ? untidy.map(({ path }) => path) : []
+    const paths = [...new Set([...edited, ...others])]
     return Promise.all(
-      paths.map((path) => probeFile(host, { path, follow: true, contentLimit: 1024 * 1024 })),
+      paths.map(async (path) => ({
+        ...(await probeFile(host, { path, follow: true, contentLimit: 1024 * 1024 })),
+        isTarget: edited.includes(path),
+      })),
     )
   },
   diff(args, probedFiles): Change<{ files: TextFileChanges[]; probedFiles: FileProbeResult[] }> | undefined {
@@ -139,10 +160,19 @@ async function restoreFile(host: ApplyHost, { path, file, content }: FileProbeRe
   })
 }
 
-function planList(args: Args, probed: FileProbeResult): Change<TextFileChanges> | undefined {
+function planList(args: Args, probed: List): Change<TextFileChanges> | undefined {
   const before = probedLines(probed)
-  const after = (args.state === 'present' ? withSource : withoutSource)(before.lines, args.repo)
+  const isWanted = args.state === 'present'
+  const attributes = inTaskOf(args, probed.file.kind === 'absent' ? { mode: args.mode } : {})
+  if (isAnsibleTask(args)) {
+    const tidy = tidySources(before.lines, args.repo, isWanted)
+    const lines =
+      isWanted && probed.isTarget
+        ? withSource(tidy, tidySources([args.repo.replace(/#.*/, '')], '', true)[0]!)
+        : tidy
+    return planTextFile(attributes, probed, lines.length === 0 ? undefined : withLf(lines))
+  }
+  const after = (isWanted ? withSource : withoutSource)(before.lines, args.repo)
   const empty = after.every((line) => line.trim() === '') && probed.path !== `${root}/sources.list`
-  const attributes = probed.file.kind === 'absent' ? { mode: args.mode } : {}
-  return planTextFile(inTaskOf(args, attributes), probed, empty ? undefined : joinLines(before, after))
+  return planTextFile(attributes, probed, empty ? undefined : joinLines(before, after))
 }

@@ -1,12 +1,13 @@
 import { z } from 'zod'
 import type { Secret } from '../../secrets/secret.js'
 import { probedLines } from '../files/edit/edit.js'
-import { joinLines } from '../files/edit/lines.js'
+import { areSameLines, joinLines, withLf } from '../files/edit/lines.js'
 import { applyTextFile, planTextFile, type TextFileChanges } from '../files/edit/text-file.js'
 import { attributesOf } from '../files/lib/attributes.js'
 import { missingOwners } from '../files/lib/missing-owners.js'
 import { type FileProbeResult, probeFile } from '../files/lib/probe.js'
 import { needsPolicyContext } from '../files/lib/selinux-context.js'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { type Change, defineModule } from '../kit/module.js'
 import { attributes, bool, int, name, nameList, path, reveal, secretLine } from '../kit/schema.js'
 import { withSection } from './lib/yum-section.js'
@@ -153,7 +154,10 @@ export const yumRepository = defineModule({
     const before = probedLines(probed)
     const after = withSection(before.lines, args.name, args.state === 'present' ? optionsOf(args) : undefined)
     if (args.state === 'absent' && after === before.lines) return undefined
-    const body = after.some((line) => /^\s*\[/.test(line)) ? joinLines(before, after) : undefined
+    // Ansible writes LF, and an empty line after the last section.
+    const isRewritten = isAnsibleTask(args) && !areSameLines(after, before.lines)
+    const text = isRewritten ? withLf(after).replace(/\n+$/, '\n\n') : joinLines(before, after)
+    const body = after.some((line) => /^\s*\[/.test(line)) ? text : undefined
     return planTextFile(attributesOf(args), probed, body)
   },
   findMissing: (host, args) => missingOwners(host, args),

@@ -32,9 +32,13 @@ export function planUnit(spec: UnitSpec, { status }: UnitState): Change<UnitChan
       { status },
       `systemd-analyze verify ${spec.unit}`,
     )
-  const wantsUnit = spec.enabled === true || (spec.state !== undefined && spec.state !== 'stopped')
-  // Ansible always reloads, because other units may have changed, and never counts that as a change.
   const isAnsible = isAnsibleTask(spec)
+  // Ansible also needs the unit to stop or disable it.
+  const wantsUnit = isAnsible
+    ? spec.enabled !== undefined || spec.state !== undefined
+    : spec.enabled === true || (spec.state !== undefined && spec.state !== 'stopped')
+  const isMissing = absent && wantsUnit && status.UnitFileOnDisk === undefined
+  // Ansible always reloads, because other units may have changed, and never counts that as a change.
   const reload =
     spec.daemon_reload && (isAnsible || status.NeedDaemonReload === 'yes' || (absent && wantsUnit))
   const masked = status.UnitFileState === 'masked' || status.LoadState === 'masked'
@@ -46,14 +50,12 @@ export function planUnit(spec: UnitSpec, { status }: UnitState): Change<UnitChan
     verb: verbFor(spec, status, absent),
   }
   const summary = describeChanges(spec, work)
-  if (summary.length === 0) return undefined
+  if (summary.length === 0 && !isMissing) return undefined
   const differences = spec.unit === undefined ? [] : [difference(spec.unit, status, work)]
   return {
     summary,
     differences,
-    ...(absent && wantsUnit && status.UnitFileOnDisk === undefined
-      ? { requires: [`unit:${spec.unit}`] }
-      : {}),
+    ...(isMissing ? { requires: [`unit:${spec.unit}`] } : {}),
     // A starting service may create unpredictable resources, such as a socket or a kubeconfig.
     ...(work.verb === '' || work.verb === 'stop' ? {} : { provides: ['*'] }),
     ...(isAnsible && work.mask + work.enable + work.verb === '' && { waits: 'time' as const }),
@@ -64,7 +66,8 @@ export function planUnit(spec: UnitSpec, { status }: UnitState): Change<UnitChan
 function enableStep(spec: UnitSpec, status: UnitStatus, absent: boolean): UnitChanges['enable'] {
   if (spec.enabled === undefined) return ''
   const state = (status.UnitFileState === 'indirect' && status.AlsoState) || (status.UnitFileState ?? '')
-  if (spec.enabled) return enabledStates.has(state) ? '' : 'enable'
+  // Ansible masks first, and then fails to enable the unit.
+  if (spec.enabled) return enabledStates.has(state) && !(spec.masked && isAnsibleTask(spec)) ? '' : 'enable'
   return !absent && state.startsWith('enabled') ? 'disable' : ''
 }
 

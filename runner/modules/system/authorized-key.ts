@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
-import { splitLines } from '../files/edit/lines.js'
+import { areSameLines, splitLines, withLf } from '../files/edit/lines.js'
 import { redactUrl, webOptions } from '../files/lib/download.js'
 import { findPath } from '../files/lib/fragments.js'
 import { inheritAttributes, replaceFile } from '../files/lib/replace-file.js'
@@ -176,13 +176,12 @@ export const authorizedKey = editsSharedFile({
             data: { body: '', sum },
           }
     const after = mergeKeys({ ...args, key }, lines)
-    const body = (all: readonly string[]) => all.map((line) => `${line}\n`).join('')
-    if (body(after) === body(lines)) return undefined
+    if (areSameLines(after, lines)) return undefined
     return {
       summary: [`change ${file}`],
-      differences: [{ subject: file, before: body(lines), after: body(after) }],
+      differences: [{ subject: file, before: withLf(lines), after: withLf(after) }],
       provides: [`file:${file}`],
-      data: { body: body(after), sum },
+      data: { body: withLf(after), sum },
     }
   },
   async apply(host, args, { data, requires }) {

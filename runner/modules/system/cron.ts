@@ -1,11 +1,12 @@
 import { z } from 'zod'
 import { planText, probedLines } from '../files/edit/edit.js'
-import { joinLines } from '../files/edit/lines.js'
+import { areSameLines, joinLines, withLf } from '../files/edit/lines.js'
 import { applyTextFile } from '../files/edit/text-file.js'
 import { applyFile } from '../files/lib/apply.js'
 import type { FileChanges } from '../files/lib/plan.js'
 import { type FileProbeResult, probeFile } from '../files/lib/probe.js'
 import { decodeText, encodeText } from '../files/lib/text-bytes.js'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { type Change, ModuleFailure } from '../kit/module.js'
 import { changedExit, mustRun, outputText } from '../kit/outcome.js'
 import { bool, name, owner, text } from '../kit/schema.js'
@@ -14,6 +15,8 @@ import { editsSharedFile } from '../kit/shared-file.js'
 import { editCrontab, namesIn } from './lib/crontab.js'
 
 const field = text.refine((v) => /^[A-Za-z0-9*,/-]+$/.test(v), 'is not a time of cron').default('*')
+
+const timeFields = ['minute', 'hour', 'day', 'month', 'weekday'] as const
 
 const args = z
   .strictObject({
@@ -47,7 +50,7 @@ const args = z
   })
   .superRefine((value, context) => {
     const issue = (message: string, at: string) => context.addIssue({ code: 'custom', message, path: [at] })
-    for (const key of ['minute', 'hour', 'day', 'month', 'weekday'] as const)
+    for (const key of timeFields)
       if (value.state === 'present' && value.special_time !== undefined && value[key] !== '*')
         issue('cannot be used together with special_time', key)
     if (value.state === 'present' && value.env && value.disabled)
@@ -76,15 +79,14 @@ const probeScript = shellScript(
   ['user'],
   `command -v crontab >/dev/null 2>&1 || { echo none; exit 0; }
 ${findCrontab}echo there
-if ! table=$(cron -l 2>/dev/null); then
+if ! cron -l 2>/dev/null; then
   table=$(cron -l 2>&1) && exit 1
   case $table in
     *'no crontab for'* | *"can't open"*) exit 0 ;;
   esac
   printf '%s\\n' "$table" >&2
   exit 1
-fi
-printf '%s' "$table"`,
+fi`,
 )
 
 const applyScript = shellScript(
@@ -115,6 +117,10 @@ type Changes =
 const fileOf = ({ cron_file = '' }: Args) =>
   cron_file.startsWith('/') ? cron_file : `/etc/cron.d/${cron_file}`
 
+/** Joins lines as Ansible does: with LF, and without empty lines at the end. */
+const tableOf = (lines: readonly string[]) =>
+  withLf(lines).replace(/\n+$/, lines.length > 1 || lines[0] ? '\n' : '')
+
 /** Manages cron jobs. */
 export const cron = editsSharedFile({
   name: 'cron',
@@ -126,6 +132,11 @@ export const cron = editsSharedFile({
   },
   args,
   aliases: { value: 'job', dom: 'day', dow: 'weekday' },
+  async prepare(args: Args) {
+    if (isAnsibleTask(args) && args.special_time && timeFields.some((key) => args[key] !== '*'))
+      throw new ModuleFailure('special_time cannot be used together with a time or a date')
+    return args
+  },
   canPrefetch: true,
   async probe(host, args: Args): Promise<State> {
     if (args.cron_file !== undefined)
@@ -135,7 +146,7 @@ export const cron = editsSharedFile({
       }
     const { stdout } = await host.query(probeScript({ user: args.user ?? '' }))
     const [head, ...lines] = decodeText(stdout)
-      .replace(/[\r\n]+$/, '')
+      .replace(isAnsibleTask(args) ? /\n$/ : /[\r\n]+$/, '')
       .split('\n')
     return head === 'none' ? { kind: 'none' } : { kind: 'table', lines }
   },
@@ -153,18 +164,20 @@ export const cron = editsSharedFile({
       const after = editCrontab({ ...args, userField: args.user ?? 'root' }, before.lines)
       if (state.probed.file.kind === 'absent' && after.length === 0) return undefined
       // cron ignores a last line without a line break.
-      const text = joinLines(before, after).replace(/(?<=[^\n])$/, '\n')
+      const isRewritten =
+        isAnsibleTask(args) && (before.endings.at(-1) === '' || !areSameLines(after, before.lines))
+      const text = isRewritten ? tableOf(after) : joinLines(before, after).replace(/(?<=[^\n])$/, '\n')
       const change = planText({ backup: args.backup }, state.probed, text)
-      const isEmpty = after.every((line) => line.trim() === '')
+      const isEmpty = after.every((line) => line.trim() === '') && !(args.env && isAnsibleTask(args))
       return change && { ...change, data: { file: change.data, isEmpty } }
     }
-    const body = (all: readonly string[]) => all.map((line) => `${line}\n`).join('')
-    const [before, after] = [body(state.lines), body(editCrontab({ ...args, userField: '' }, state.lines))]
-    if (after === before) return undefined
+    const lines = editCrontab({ ...args, userField: '' }, state.lines)
+    if (areSameLines(lines, state.lines)) return undefined
+    const [before, after] = [withLf(state.lines), isAnsibleTask(args) ? tableOf(lines) : withLf(lines)]
     return {
       summary: [`change the crontab of ${args.user ?? 'this user'}`],
       differences: [{ subject: 'crontab', before, after }],
-      data: { before: state.lines.join('\n'), table: after },
+      data: { before: before.replace(/\n+$/, ''), table: after },
     }
   },
   async apply(host, args, { data, requires }) {

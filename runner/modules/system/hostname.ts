@@ -5,7 +5,7 @@ import { applyFile } from '../files/lib/apply.js'
 import type { FileChanges } from '../files/lib/plan.js'
 import type { FileProbeResult } from '../files/lib/probe.js'
 import { Reader } from '../files/lib/state.js'
-import { isAnsibleTask } from '../kit/ansible-task.js'
+import { inTaskOf, isAnsibleTask } from '../kit/ansible-task.js'
 import { type Change, defineModule } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { name } from '../kit/schema.js'
@@ -86,7 +86,8 @@ export const hostname = defineModule({
   },
   diff(args, { current, probed }): Change<Changes> | undefined {
     const atBoot = nameAtBoot(probed)
-    const file = atBoot === args.name ? undefined : planText({ backup: false }, probed, `${args.name}\n`)
+    const file =
+      atBoot === args.name ? undefined : planText(inTaskOf(args, { backup: false }), probed, `${args.name}\n`)
     const setRunning = current !== args.name
     if (!file && !setRunning) return undefined
     return {

@@ -5,6 +5,7 @@ import { applyFile } from '../files/lib/apply.js'
 import type { FileChanges } from '../files/lib/plan.js'
 import type { FileProbeResult } from '../files/lib/probe.js'
 import { Reader } from '../files/lib/state.js'
+import { inTaskOf } from '../kit/ansible-task.js'
 import { type Change, ModuleFailure } from '../kit/module.js'
 import { mustRun } from '../kit/outcome.js'
 import { nameList } from '../kit/schema.js'
@@ -83,7 +84,7 @@ export const localeGen = editsSharedFile({
     if (probed.file.kind === 'absent') return { summary, requires: [`file:${file}`], data: undefined }
     const before = probedLines(probed)
     const after = localeLines(before.lines, supported, names, args.state === 'present')
-    const edited = planEdit({ backup: false }, probed, before, after)
+    const edited = planEdit(inTaskOf(args, { backup: false }), probed, before, after)
     return { summary, differences: edited?.differences ?? [], data: edited?.data }
   },
   async apply(host, args, { data, requires }) {

@@ -10,6 +10,7 @@ import {
 } from '../files/edit/text-file.js'
 import type { FileProbeResult } from '../files/lib/probe.js'
 import { Reader } from '../files/lib/state.js'
+import { inTaskOf } from '../kit/ansible-task.js'
 import { type Change, defineModule } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { name, text } from '../kit/schema.js'
@@ -174,6 +175,6 @@ function planFiles(args: Args, { loads, options }: State): Change<TextFileChange
     if (after.length === before.lines.length && after.every((line, at) => line === before.lines[at]))
       return []
     const body = after.length === 0 ? undefined : joinLines(before, after)
-    return planTextFile({}, probed, body) ?? []
+    return planTextFile(inTaskOf(args, {}), probed, body) ?? []
   })
 }

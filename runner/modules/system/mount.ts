@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { planEdit, probedLines } from '../files/edit/edit.js'
+import { joinLines, withLf } from '../files/edit/lines.js'
 import { applyFile } from '../files/lib/apply.js'
 import type { FileChanges } from '../files/lib/plan.js'
 import { type FileProbeResult, probeFile } from '../files/lib/probe.js'
@@ -88,9 +89,9 @@ case $step in
   unmount) umount -- "$path" || exit 1 ;;
   unmount-remove)
     umount -- "$path" || exit 1
-    rmdir -- "$path" 2>/dev/null || :
+    rmdir -- "$path" 2>&1 || :
     ;;
-  remove) rmdir -- "$path" 2>/dev/null || : ;;
+  remove) [ ! -e "$path" ] || rmdir -- "$path" 2>&1 || : ;;
 esac`,
 )
 
@@ -180,8 +181,11 @@ export const mount = editsSharedFile({
     const mask = isAnsible ? '' : '022'
     const values = { path: mountPointOf(args), src, fstype, opts: optsOf(args), step: data.step, mask, table }
     // Mount before writing fstab, because an entry that cannot be mounted would block the next boot.
-    if (data.step !== '') await mustRun(host, applyScript(values), `${data.step} ${args.path}`)
+    const done =
+      data.step === '' ? undefined : await mustRun(host, applyScript(values), `${data.step} ${args.path}`)
     const saved = data.file ? await applyFile(host, data.file) : {}
+    if (isAnsible && args.state === 'absent' && done?.stdout.length)
+      throw new ModuleFailure(outputText(done.stdout))
     return 'backup_file' in saved ? { backup_file: saved.backup_file } : {}
   },
   result: (args, { mounted }) => ({
@@ -214,18 +218,19 @@ function planFstab(args: Args, probed: FileProbeResult): Change<FileChanges> | u
       : undefined
   // Ansible tells swap entries apart by their source only if the mount point is `none`.
   const source = isAnsibleTask(args) && args.path === 'swap' ? undefined : args.src
-  return planEdit(
-    inTaskOf(args, { backup: args.backup }),
-    probed,
-    before,
-    editFstab(before.lines, mountPointOf(args), entry, source),
-  )
+  const after = editFstab(before.lines, mountPointOf(args), entry, source, isAnsibleTask(args))
+  // Ansible writes LF. It ends the last line only if it sets an entry.
+  const ansibleText = entry ? withLf(after) : joinLines(before, after).replaceAll('\r\n', '\n')
+  const options = inTaskOf(args, { backup: args.backup })
+  return planEdit(options, probed, before, after, isAnsibleTask(args) ? ansibleText : undefined)
 }
 
 function stepFor(args: Args, mounted: MountPoint | undefined, fstabChanged: boolean): string {
   switch (args.state) {
     case 'mounted':
     case 'ephemeral':
+      if (mounted && !isSame(args, mounted) && args.state === 'ephemeral' && isAnsibleTask(args))
+        throw new ModuleFailure(`${mounted.src} is mounted at ${args.path}`, {}, 'unmount it first')
       if (!mounted || !isSame(args, mounted)) return 'mount'
       return fstabChanged || (args.state === 'ephemeral' && lacksOption(args.opts, mounted)) ? 'remount' : ''
     case 'remounted':

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { planEdit, probedLines, probeEdit } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
+import { inTaskOf } from '../kit/ansible-task.js'
 import { bool, name, path } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
 import { type Limit, setLimit } from './lib/limits.js'
@@ -55,7 +56,12 @@ export const pamLimits = editsSharedFile({
   probe: (host, args: Args) => probeEdit(host, { path: args.dest, backup: args.backup }),
   diff(args, probed) {
     const before = probedLines(probed)
-    return planEdit({ backup: args.backup }, probed, before, setLimit(before.lines, limitOf(args)))
+    return planEdit(
+      inTaskOf(args, { backup: args.backup }),
+      probed,
+      before,
+      setLimit(before.lines, limitOf(args)),
+    )
   },
   async apply(host, _args, { data }) {
     const saved = await applyFile(host, data)

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { missingFile, planEdit, probedLines, probeEdit } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
+import { inTaskOf } from '../kit/ansible-task.js'
 import { ModuleFailure } from '../kit/module.js'
 import { bool, name, path, textList } from '../kit/schema.js'
 import { editsSharedFile } from '../kit/shared-file.js'
@@ -71,7 +72,12 @@ export const pamd = editsSharedFile({
   diff(args, probed) {
     if (probed.file.kind === 'absent') return missingFile(fileOf(args), `change ${fileOf(args)}`)
     const before = probedLines(probed)
-    return planEdit({ backup: args.backup }, probed, before, editPam(before.lines, editOf(args)))
+    return planEdit(
+      inTaskOf(args, { backup: args.backup }),
+      probed,
+      before,
+      editPam(before.lines, editOf(args)),
+    )
   },
   async apply(host, args, { data, requires }) {
     if (requires?.length) throw new ModuleFailure(`the PAM service ${fileOf(args)} does not exist`)

@@ -3,6 +3,7 @@ import { planEdit, probedLines } from '../files/edit/edit.js'
 import { applyFile } from '../files/lib/apply.js'
 import type { FileChanges } from '../files/lib/plan.js'
 import { type FileProbeResult, probeFile } from '../files/lib/probe.js'
+import { inTaskOf } from '../kit/ansible-task.js'
 import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
 import { mustRun } from '../kit/outcome.js'
 import { name, path } from '../kit/schema.js'
@@ -87,7 +88,7 @@ export const selinux = defineModule({
     }
     const before = probedLines(probed)
     const after = withSetting(withSetting(before.lines, 'SELINUX', args.state), 'SELINUXTYPE', args.policy)
-    const file = planEdit({ backup: false }, probed, before, after)
+    const file = planEdit(inTaskOf(args, { backup: false }), probed, before, after)
     const switchesMode = current !== 'disabled' && args.state !== 'disabled' && current !== args.state
     const enforce = switchesMode ? (args.state === 'enforcing' ? '1' : '0') : ''
     if (!file && enforce === '') return undefined

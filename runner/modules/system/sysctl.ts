@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { quote } from '../../transport/quote.js'
 import { probedLines } from '../files/edit/edit.js'
-import { joinLines } from '../files/edit/lines.js'
+import { joinLines, withLf } from '../files/edit/lines.js'
 import { printText, readText } from '../files/edit/text-file.js'
 import { applyFile } from '../files/lib/apply.js'
 import { contentOf } from '../files/lib/content.js'
@@ -123,28 +123,21 @@ export const sysctl = editsSharedFile({
   },
   diff(args, { answer, value }): Change<Changes> | undefined {
     const before = probedLines(answer)
-    const matches = (line: string) => line.replace(/\s*=.*$/s, '').trim() === args.name && line.includes('=')
-    const found = before.lines.filter(matches)
-    const wanted = args.state === 'absent' ? [] : [`${args.name}=${normalize(args.value!)}`]
-    const isPersisted =
-      found.length === wanted.length && found.every((l) => normalize(l.replace(/\s*=\s*/, '=')) === wanted[0])
-    const at = before.lines.findIndex(matches)
-    const others = before.lines.filter((line) => !matches(line))
-    const after = others.toSpliced(at < 0 ? others.length : at, 0, ...wanted)
+    const after = editSettings(args, before.lines)
+    const isPersisted = after === undefined
     const set =
       args.state === 'present' &&
       (args.sysctl_set || args.reload === true) &&
       value !== normalize(args.value!)
     const isUnknownSetting = set && value === undefined
-    if (isUnknownSetting && args.ignoreerrors && isPersisted) return undefined
-    const content = contentOf(joinLines(before, after))
+    if (isUnknownSetting && args.ignoreerrors && isPersisted && !isAnsibleTask(args)) return undefined
     const applyCommand = set && !(isUnknownSetting && args.ignoreerrors) ? setCommand(args) : ''
     const file = isPersisted
       ? undefined
       : planFile(
           {
             attributes: inTaskOf(args, {}),
-            content,
+            content: contentOf(isAnsibleTask(args) ? withLf(after) : joinLines(before, after)),
             follow: true,
             edited: true,
             finish: applyCommand,
@@ -167,13 +160,13 @@ export const sysctl = editsSharedFile({
         ...(isUnknownSetting && !args.ignoreerrors ? [`sysctl:${args.name}`] : []),
       ],
       provides: file?.provides ?? [],
-      data: { set, path: answer.path, ...(file ? { file: file.data } : {}) },
+      data: { set: applyCommand !== '', path: answer.path, ...(file ? { file: file.data } : {}) },
     }
   },
   async apply(host, args, { data }) {
     const fields = data.file ? await applyFile(host, data.file) : {}
     const values = { file: kernelFile(args.name), value: normalize(args.value ?? '') }
-    if (!data.file) await mustRun(host, setScript(values), `set ${args.name}`)
+    if (!data.file && data.set) await mustRun(host, setScript(values), `set ${args.name}`)
     if (args.reload && isAnsibleTask(args))
       await mustRun(
         host,
@@ -184,6 +177,27 @@ export const sysctl = editsSharedFile({
   },
   result: (args, { value }) => ({ name: args.name, value: value ?? null }),
 })
+
+/** Returns the lines of the file after the edit, or undefined if it has the wanted state. */
+function editSettings(args: Args, lines: readonly string[]): readonly string[] | undefined {
+  const isAnsible = isAnsibleTask(args)
+  const tidy = (line: string) => (/^\s*[#;]/.test(line) ? line : line.replace(/\s*=\s*/, '=')).trim()
+  const matches = (line: string) => tidy(line).startsWith(`${args.name}=`)
+  const compared = (line: string) => (isAnsible ? tidy(line) : normalize(tidy(line)))
+  const wanted = args.state === 'absent' ? [] : [compared(`${args.name}=${args.value}`)]
+  const found = lines.filter(matches).map(compared)
+  if (found.at(-1) === wanted[0] && (isAnsible || found.length < 2)) return undefined
+  const at = lines.findIndex(matches)
+  const others = lines.filter((line) => !matches(line))
+  const after = others.toSpliced(at < 0 ? others.length : at, 0, ...wanted)
+  if (!isAnsible) return after
+  // Ansible tidies all lines, and drops repeated settings. One that changes the value stays here, because the last one counts.
+  const values = new Map<string, string>()
+  return after.map(tidy).filter((line) => {
+    const key = /^[^#;=][^=]*=/.exec(line)?.[0]
+    return key === undefined || (values.get(key) !== line && values.set(key, line))
+  })
+}
 
 const setCommand = ({ name: setting, value = '' }: Args) =>
   `printf '%s\\n' ${quote(normalize(value)).toString()} >${quote(kernelFile(setting)).toString()}`

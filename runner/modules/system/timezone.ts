@@ -7,6 +7,7 @@ import { applyPath } from '../files/lib/path-apply.js'
 import type { FileChanges } from '../files/lib/plan.js'
 import type { FileProbeResult } from '../files/lib/probe.js'
 import { Reader } from '../files/lib/state.js'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
 import { mustRun } from '../kit/outcome.js'
 import { name } from '../kit/schema.js'
@@ -30,6 +31,7 @@ const probeScript = shellScript(
   ['path', 'zone'],
   `${printText}if [ -L /etc/localtime ]; then readlink /etc/localtime || exit 1; else echo; fi
 if [ -f "$zone" ]; then echo known; else echo; fi
+if [ -d /run/systemd/system ] && command -v timedatectl >/dev/null 2>&1; then echo systemd; else echo; fi
 fs_text "$path"`,
 )
 
@@ -43,6 +45,7 @@ exit 0`,
 )
 
 interface State {
+  readonly hasSystemd: boolean
   /** The target of /etc/localtime, or '' if it is not a symlink. */
   readonly link: string
   /** Whether the zone is installed on the host. */
@@ -60,7 +63,7 @@ export const timezone = defineModule({
   doc: {
     summary: 'Set the time zone',
     description:
-      'The hardware clock is not changed. If the host has /etc/timezone, it is changed as well, unlike in Ansible.',
+      'The hardware clock is not changed. If the host has /etc/timezone, it is changed as well. In Jinja, that is left to timedatectl.',
     examples: ['- name: Set the time zone to UTC\n  timezone: { name: Etc/UTC }'],
   },
   args,
@@ -70,13 +73,14 @@ export const timezone = defineModule({
     const reader = new Reader((await host.query(probeScript({ path, zone }))).stdout)
     const link = reader.requireLine('zone')
     const known = reader.requireLine('file of the zone') === 'known'
-    return { link, known, probed: readText(reader, path) }
+    const hasSystemd = reader.requireLine('init system') === 'systemd'
+    return { link, known, hasSystemd, probed: readText(reader, path) }
   },
-  diff(args, { link, known, probed }): Change<Changes> | undefined {
+  diff(args, { link, known, hasSystemd, probed }): Change<Changes> | undefined {
     const zone = link.replace(/^.*\/zoneinfo\//, '')
     const [zoneInFile = ''] = probedLines(probed).lines
     const file =
-      probed.file.kind === 'absent' || zoneInFile === args.name
+      probed.file.kind === 'absent' || zoneInFile === args.name || (hasSystemd && isAnsibleTask(args))
         ? undefined
         : planText({ backup: false }, probed, `${args.name}\n`)
     if (zone === args.name && !file) return undefined

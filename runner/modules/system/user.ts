@@ -68,13 +68,15 @@ const applyScript = shellScript(
     'password',
     'sets',
     'home',
+    'parent',
     'skeleton',
     'mask',
     'key_file',
     'makes_key',
     ...keyVars,
   ],
-  `${accountPrograms}${findPath}${makeKey}eval "$words" >&2 || exit 1
+  `${accountPrograms}${findPath}${makeKey}[ -z "$parent" ] || mkdir -p -- "$parent" || exit 1
+eval "$words" >&2 || exit 1
 if [ "$sets" = yes ]; then printf '%s:%s\\n' "$name" "$password" | chpasswd -e >&2 || exit 1; fi
 # Create the missing home directory of an existing user. For a new user, useradd has already created it.
 if [ -n "$home" ] && [ ! -e "$home" ]; then
@@ -170,6 +172,11 @@ export const user = defineModule({
       password: setsPassword ? hashOf(args) : '',
       sets: yesNo(setsPassword),
       home: data.home ?? '',
+      // Ansible creates the parents of a home with the umask, and useradd with mode 0755.
+      parent:
+        isAnsibleTask(args) && args.create_home && words.some(([word]) => word?.endsWith('useradd'))
+          ? (args.home?.replace(/\/[^/]*$/, '') ?? '')
+          : '',
       skeleton: args.skeleton ?? '',
       mask: args.umask ?? '',
       key_file: keyFileOf(args),
@@ -252,8 +259,10 @@ function readAccount(lines: readonly string[]): Account | undefined {
 }
 
 /** Returns the hash as stored in /etc/shadow, with a leading `!` if the password is locked. */
-function hashOf({ password, password_lock }: UserArgs): string | Secret {
+function hashOf(args: UserArgs): string | Secret {
+  const { password, password_lock } = args
   const hash = reveal(password ?? '')
-  if (password === undefined || !password_lock || hash.startsWith('!')) return password ?? ''
+  if (password === undefined || !password_lock || (hash.startsWith('!') && !isAnsibleTask(args)))
+    return password ?? ''
   return password instanceof Secret ? new Secret(`!${hash}`) : `!${hash}`
 }

@@ -6,6 +6,7 @@ import type { AnyModule } from '../../modules/kit/module.js'
 import { isPythonModule } from '../../python/modules.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { entryOf, isNull } from '../../syntax/read.js'
+import { foreignVariableProblem } from '../../vars/variables.js'
 import type { Action, ModuleDefaults } from '../plays.js'
 import { argumentNames, checkArguments } from './action-arguments.js'
 import type { FoundModule } from './action-names.js'
@@ -46,7 +47,15 @@ export function readAction(
   const control = found.kind === 'control' ? found.module : undefined
   const conditions: Record<string, readonly Compiled[]> = {}
   const values: [string, Compiled][] = []
-  for (const { key, value } of args) {
+  for (const { key, keySpan, value } of args) {
+    const hint = found.module.name === 'set_fact' && !isJinja(keySpan.file) && foreignVariableProblem(key)
+    if (hint)
+      outer.report({
+        code: 'structure',
+        message: `'${key}' is not a valid variable name`,
+        span: keySpan,
+        hint,
+      })
     if (control?.conditions?.includes(key)) conditions[key] = readConditions(value, reader)
     else if (control?.expressions?.includes(key)) {
       const compiled = readExpression(value, reader)

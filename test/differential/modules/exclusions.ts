@@ -4,7 +4,6 @@ import type { Finding } from './compare.js'
 type Predicate = (finding: Finding) => boolean
 
 const editors = ['lineinfile', 'blockinfile', 'replace', 'ini_file']
-const listEditors = ['sysctl', 'mount', 'authorized_key', 'cron', 'apt_repository']
 
 const tsplayRefusals = [
   'is not the name of a package',
@@ -19,34 +18,23 @@ const tsplayRefusals = [
   'is not a regular expression',
   'the SHA-1 of the source',
   "'backrefs': needs regexp",
+  "'section': set section or option",
   "'disabled': cannot be used with env",
 ]
 
-const ansibleRefusals = [
+/** Crashes, and refusals of input that Ansible's documentation allows. */
+const ansibleFaults = [
   'UnicodeDecodeError',
-  'A later version is already installed',
-  'list index out of range',
-  'service is masked',
-  "has no attribute 'startswith'",
-  'src file does not exist',
-  'No package matching',
+  'the module crashed',
   'invalid UTF8 string',
+  'list index out of range',
   'pop index out of range',
+  "has no attribute 'startswith'",
   'expected string or bytes-like object',
-  'already exists as a link',
-  'is link, cannot continue',
-  '/) is absent',
-  'Not a directory',
-  'could not touch target',
-  'deb only supports',
   "can't concat str",
-  'Failed to install new cronfile',
-  'cannot combine special_time',
   "Parameter 'value(s)' must be defined",
   'mutually exclusive: backrefs',
   'Error while updating modification',
-  'Ephemeral mount point is already',
-  'Unable to list files in the archive',
 ]
 
 const fails = ({ status, fields }: Finding['actual'], messages: readonly string[]): boolean =>
@@ -69,23 +57,17 @@ function textBefore({ before }: Finding): string {
   return file?.replace(/^(\S+ ){4}/, '') ?? ''
 }
 
-const hasRepeated = (text: string, pattern: RegExp): boolean => {
-  const found = text.match(pattern) ?? []
-  return new Set(found).size < found.length
-}
-
 const setsAttributes = ({ args }: Finding): boolean => ['mode', 'owner', 'group'].some((name) => name in args)
 
-const withoutEndings = (text: string): string => text.replace(/\r(?=\n)|\r?\n$/g, '')
-
-/** Whether the states differ only in modes and owners, and perhaps in line endings. */
+/** Whether the states differ only in modes and owners. */
 const differInAttributes = (finding: Finding): boolean =>
-  areAlikeAfter(finding, (entry) => withoutEndings(entry).replace(/^(file|directory|link) (\d+ )?\S+/, '$1'))
+  areAlikeAfter(finding, (entry) => entry.replace(/^(file|directory|link) (\d+ )?\S+/, '$1'))
 
 /** Known differences. Each key is the first cell of a row in docs/come-from-ansible.md. */
 export const exclusions: Readonly<Record<string, Predicate>> = {
-  'check mode of `uri`, `unarchive`, `command` and `shell`': ({ phase, module, expected, actual }) =>
+  'check mode of `uri`, `unarchive`, `command` and `shell`': ({ phase, kind, module, expected, actual }) =>
     phase === 'check' &&
+    kind === 'status' &&
     ((['uri', 'unarchive'].includes(module) && expected.status === 'skipped') ||
       (['command', 'shell'].includes(module) && actual.status === 'skipped')),
 
@@ -110,28 +92,19 @@ export const exclusions: Readonly<Record<string, Predicate>> = {
   'input that tsplay refuses': ({ phase, actual, real }) =>
     fails(phase === 'check' ? real.actual : actual, tsplayRefusals),
 
-  'input that Ansible refuses': ({ phase, expected, real }) =>
-    fails(phase === 'check' ? real.expected : expected, ansibleRefusals),
+  'valid input for which Ansible fails': ({ phase, args, expected, real }) =>
+    fails(phase === 'check' ? real.expected : expected, [
+      ...ansibleFaults,
+      ...(/ |\/$/.test(String(args.path)) ? ['Ephemeral mount point is already'] : []),
+    ]),
 
   'a task that fails': ({ expected, actual }) => expected.status === 'failed' && actual.status === 'failed',
-
-  'nothing to remove or stop': ({ module, expected, actual }) =>
-    actual.status !== 'failed' &&
-    (fails(expected, ['Could not find the requested service', 'Error rmdir']) ||
-      (module === 'blockinfile' && actual.status === 'ok' && fails(expected, ['does not exist']))),
 
   'a task that leaves the host as it is': (finding) =>
     ['uri', 'mount', 'systemd', 'service', 'user', 'unarchive'].includes(finding.module) &&
     finding.ansible === 'changed' &&
     finding.tsplay === 'ok' &&
     (finding.phase === 'check' ? finding.real.actual.status === 'ok' : areAlike(finding)),
-
-  'line endings and white space': (finding) =>
-    !areAlike(finding.phase === 'check' ? { ...finding, ...finding.real } : finding) &&
-    [...editors, ...listEditors].includes(finding.module) &&
-    areAlikeAfter(finding.phase === 'check' ? { ...finding, ...finding.real } : finding, (text) =>
-      editors.includes(finding.module) ? withoutEndings(text) : text.replace(/\s+/g, ''),
-    ),
 
   '`mode`, `owner` or `group` that Ansible ignores': (finding) => {
     const { module, before, expected, args } = finding
@@ -140,21 +113,9 @@ export const exclusions: Readonly<Record<string, Predicate>> = {
       [...editors, 'get_url', 'uri'].includes(module)
     const isLeftOut =
       expected.fields.status_code === 304 || /^Pattern for before/.test(String(expected.fields.msg))
-    const isIgnored = setsAttributes(finding) ? isLink || isLeftOut : module === 'user' && 'umask' in args
+    const isIgnored = module === 'user' ? 'umask' in args : setsAttributes(finding) && (isLink || isLeftOut)
     return Boolean(isIgnored) && differInAttributes(finding)
   },
-
-  'an entry that occurs twice': (finding) =>
-    listEditors.includes(finding.module) &&
-    hasRepeated(textBefore(finding), /^net\S+?(?= ?=)|\/srv\S+|AAAAC3\S+|^# note/gm),
-
-  '`apt_repository` for a line that is also there as a comment': ({ module, before }) =>
-    module === 'apt_repository' &&
-    /^# deb /m.test(before.inspect!) &&
-    (before.inspect!.match(/stable main/g) ?? []).length > 1,
-
-  '`blockinfile` with an empty block': ({ module, args }) =>
-    module === 'blockinfile' && !args.block && Boolean(args.prepend_newline || args.append_newline),
 
   '`copy` with `remote_src`': (finding) => {
     const { module, args, before } = finding
@@ -186,47 +147,37 @@ export const exclusions: Readonly<Record<string, Predicate>> = {
   '`lineinfile` with several lines': (finding) => {
     const line = String(finding.args.line)
     const isThere =
-      finding.phase === 'second' || `\n${withoutEndings(textBefore(finding))}\n`.includes(`\n${line}`)
+      finding.phase === 'second' || `\n${textBefore(finding).replaceAll('\r', '')}\n`.includes(`\n${line}`)
     return finding.module === 'lineinfile' && line.includes('\n') && isThere
   },
 
   '`file` with `state: hard` over a symbolic link to `src`': ({ args, before }) =>
     args.state === 'hard' && /^link .*target$/.test(before.f ?? ''),
 
-  '`lineinfile` after a last line without a line break': (finding) =>
-    finding.module === 'lineinfile' &&
-    'insertafter' in finding.args &&
+  'a new line after a last line without a line break': (finding) =>
+    (finding.module === 'authorized_key' ||
+      (finding.module === 'lineinfile' && 'insertafter' in finding.args)) &&
     !textBefore(finding).endsWith('\n') &&
-    areAlikeAfter(finding, (text) => text.replace(/\r?\n/g, '')),
+    areAlikeAfter(finding, (text) => text.replaceAll('\n', '')),
 
-  '`apt` with `deb` and `install_recommends`': (finding) =>
-    'deb' in finding.args &&
-    finding.args.install_recommends === true &&
-    areAlikeAfter(finding, (text) => text.replace(/\d\n$/, '')),
+  '`ini_file` with `allow_no_value` and a value': (finding) =>
+    finding.module === 'ini_file' &&
+    finding.args.allow_no_value === true &&
+    ('value' in finding.args || 'values' in finding.args) &&
+    areAlikeAfter({ ...finding, ...(finding.phase === 'check' && finding.real) }, (text) =>
+      text.replace(new RegExp(`(?<=\\n)${finding.args.option}\\n`, 'g'), ''),
+    ),
 
-  '`user` with a home in a new directory': (finding) =>
-    finding.module === 'user' && finding.key === 'new' && differInAttributes(finding),
-
-  '`blockinfile` with a marker that does not end with LF': (finding) =>
-    finding.module === 'blockinfile' && /BLOCK(\r|$)/.test(textBefore(finding)),
-
-  '`ini_file` with `allow_no_value` and a value': ({ module, args }) =>
-    module === 'ini_file' && args.allow_no_value === true && ('value' in args || 'values' in args),
+  '`cron` with `env` and a value that ends with a line break': ({ module, args }) =>
+    module === 'cron' && args.env === true && args.state !== 'absent' && String(args.job).endsWith('\n'),
 
   '`mount` and lines of fstab': (finding) =>
     finding.module === 'mount' &&
-    (((String(finding.args.state).startsWith('absent') || finding.args.opts === 'size=1m') &&
-      /size=1m/.test(textBefore(finding))) ||
+    ((String(finding.args.state).startsWith('absent') && /size=1m/.test(textBefore(finding))) ||
       (String(finding.args.path).endsWith('/') && /\/m /.test(textBefore(finding)))),
 
   'a missing file or directory that the task does not need': ({ key, ansible, tsplay }) =>
     tsplay === undefined && ((key === 'fstab' && /^file \S+ \S+ 1 $/.test(String(ansible))) || key === 'new'),
-
-  '`unarchive` with `owner`, `group` or `mode`, for directories without an entry in the archive': (finding) =>
-    finding.module === 'unarchive' &&
-    setsAttributes(finding) &&
-    (/\/sub$/.test(finding.key) || String(finding.args.extra_opts).includes('strip')) &&
-    differInAttributes(finding),
 
   '`git` with another branch or a tag at the same commit': (finding) =>
     finding.module === 'git' && finding.ansible === 'ok' && finding.tsplay === 'changed' && areAlike(finding),

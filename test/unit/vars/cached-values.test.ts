@@ -109,6 +109,26 @@ describe('variables in a run', () => {
     expect(messages.filter((line) => line.startsWith('h1: '))).toEqual(['h1: 1', 'h1: 2', 'h1: 2'])
   })
 
+  it('hostvars has a variable named facts in Jinja', async () => {
+    const { messages } = await play(`- hosts: h1
+  gather_facts: false
+  tasks:
+    - set_fact: { facts: 1 }
+    - debug: { msg: "{{ hostvars.h1.facts }}" }
+`)
+    expect(messages).toEqual(['h1: 1'])
+  })
+
+  it.each(['facts', 'groups'])('set_fact in tsplay’s own language refuses the name %s', async (name) => {
+    const { exitCode, stderr } = await play(`# tsplay: javascript
+- hosts: h1
+  tasks:
+    - set_fact: { ${name}: 1 }
+`)
+    expect(exitCode).toBe(1)
+    expect(stderr).toContain(`'${name}' is not a valid variable name`)
+  })
+
   it('each task sees its own scope, regardless of the previous task', async () => {
     const { messages } = await play(
       `- hosts: h1

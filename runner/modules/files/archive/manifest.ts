@@ -22,8 +22,8 @@ export interface Manifest {
   readonly entries: readonly Entry[]
   /** The hex SHA-256 of the concatenated content of the selected regular files, or '' if not yet known. */
   readonly sha256: string
-  /** Whether the archive includes its top directory. Ansible then applies the owner and mode to the destination too. */
-  readonly includesTopDirectory?: boolean
+  /** The directories that get the owner and mode without being among `entries`. `.` is the destination. */
+  readonly tops?: readonly string[]
   /** Whether the archive has the entry `./`, whose attributes tar gives to the destination. */
   readonly hasDot?: boolean
 }

@@ -100,7 +100,7 @@ export const extract = shellScript(
     'sha',
     'temp',
     'names',
-    'top',
+    'tops',
     'whole',
     'options',
     'owner',
@@ -144,6 +144,7 @@ if [ -n "$mode" ]; then find . -depth ! -name . ! -type l -exec chmod -- "$mode"
 make_parent() {
   [ ! -d "$1/" ] || return 0
   make_parent "\${1%/*}" && mkdir -p -- "$1" || return 1
+  [ "$ansible" = no ] || return 0
   if [ -n "$owner" ]; then chown -- "$owner" "$1" || return 1; fi
   if [ -n "$group" ]; then chgrp -- "$group" "$1" || return 1; fi
   [ -z "$parent_mode" ] || chmod -- "$parent_mode" "$1"
@@ -153,10 +154,13 @@ attributes_of() {
   chmod -- "00$(stat -c %a -- "$1")" "$2" || return 1
   [ "$(id -u)" -ne 0 ] || chown -- "$(stat -c %u:%g -- "$1")" "$2"
 }
-set_given() {
+# Sets the owner and mode of the task, and prints a dot if that is a change.
+adjust() {
+  before=$(stat -c %a:%u:%g -- "$1") || return 1
   if [ -n "$owner" ]; then chown -- "$owner" "$1" || return 1; fi
   if [ -n "$group" ]; then chgrp -- "$group" "$1" || return 1; fi
-  [ -z "$mode" ] || chmod -- "$mode" "$1"
+  if [ -n "$mode" ]; then chmod -- "$mode" "$1" || return 1; fi
+  [ "$before" = "$(stat -c %a:%u:%g -- "$1")" ] || printf .
 }
 is_kept() {
   [ "$keep_newer" = yes ] && { [ -e "$2" ] || [ -L "$2" ]; } || return 1
@@ -167,8 +171,7 @@ wrote=$(printf '%s\\n' "$names" | while IFS= read -r from && IFS= read -r to; do
   to=$dest/$to
   if is_kept "./$from" "$to"; then
     [ "$ansible" = yes ] && [ ! -L "$to" ] || continue
-    before=$(stat -c %a:%u:%g -- "$to") && set_given "$to" || exit 1
-    [ "$before" = "$(stat -c %a:%u:%g -- "$to")" ] || printf .
+    adjust "$to" || exit 1
     continue
   fi
   printf .
@@ -187,7 +190,10 @@ wrote=$(printf '%s\\n' "$names" | while IFS= read -r from && IFS= read -r to; do
     fs_replace "./$from" "$to" || exit 1
   fi
 done) || exit 1
-if [ "$keep_newer" = yes ] && [ -z "$wrote" ]; then echo kept; exit 0; fi
 if [ "$dot" = yes ]; then attributes_of . "$dest/." || exit 1; fi
-[ "$top" = no ] || set_given "$dest/."`,
+wrote=$wrote$(printf '%s\\n' "$tops" | while IFS= read -r to; do
+  [ -n "$to" ] && [ ! -L "$dest/$to" ] && { [ -n "$wrote" ] || [ "$ansible" = yes ]; } || continue
+  adjust "$dest/$to" || exit 1
+done) || exit 1
+if [ "$keep_newer" = yes ] && [ -z "$wrote" ]; then echo kept; fi`,
 )

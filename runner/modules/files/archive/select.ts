@@ -1,4 +1,5 @@
 import { matchesGlob } from '../../../glob.js'
+import { ModuleFailure } from '../../kit/module.js'
 import { type Entry, type Manifest, normalizePath } from './manifest.js'
 
 /** The archive entries to extract, and the number of leading path components to strip. */
@@ -55,13 +56,29 @@ export function isSelected(raw: string, { include, exclude, strip }: Selection):
 }
 
 /** Returns the manifest of the selected entries, with their paths after extraction. */
-export function selectEntries(manifest: Manifest, selection: Selection): Manifest {
+export function selectEntries(manifest: Manifest, selection: Selection, isAnsible: boolean): Manifest {
   const { strip } = selection
+  // tar needs each name as it is stored, also with `./`.
+  const isStored = (name: string) =>
+    manifest.entries.some(({ raw, stored }) => !stored || `${raw}/`.startsWith(name.replace(/\/*$/, '/')))
+  const unknown = selection.include.find((name) => isAnsible && !/[*?[]/.test(name) && !isStored(name))
+  if (unknown) throw new ModuleFailure(`the archive has no entry ${unknown}`)
   const entries = manifest.entries
     .filter(({ raw }) => isSelected(raw, selection))
     .map((entry): Entry => ({ ...entry, path: stripComponents(entry.raw, strip) }))
-  const includesTopDirectory = manifest.entries.some(
-    ({ kind, raw }) => raw.startsWith('./') || (kind === 'directory' && stripComponents(raw, strip) === ''),
+  const hasTop = manifest.entries.some(({ kind, raw }) =>
+    isAnsible
+      ? (strip === 0 ? raw.startsWith('./') : stripComponents(raw, strip) === '') &&
+        isSelected(raw, { ...selection, strip: 0 })
+      : raw.startsWith('./') || (kind === 'directory' && stripComponents(raw, strip) === ''),
   )
-  return { ...manifest, entries, includesTopDirectory }
+  const hasDot = isAnsible && manifest.hasDot && selection.include.length === 0
+  // Ansible also sets the attributes of the first directory of each name.
+  const tops = new Set(
+    isAnsible
+      ? entries.filter(({ raw }) => strip > 0 || !raw.startsWith('./')).map(({ path }) => path.split('/')[0]!)
+      : [],
+  )
+  for (const { path } of entries) tops.delete(path)
+  return { ...manifest, entries, tops: [...(hasTop || hasDot ? ['.'] : []), ...tops] }
 }

@@ -13,7 +13,7 @@ import { needsPolicyContext } from '../lib/selinux-context.js'
 import { decodeText } from '../lib/text-bytes.js'
 import { validateArg, validatorOf } from '../lib/validate.js'
 import { linePattern } from './line-pattern.js'
-import { joinLines, type Lines, splitLines } from './lines.js'
+import { areSameLines, joinLines, type Lines, splitLines } from './lines.js'
 
 /** The arguments shared by all modules that edit an existing file. */
 export const textArgs = {
@@ -117,11 +117,11 @@ export function planEdit(
   probed: FileProbeResult,
   before: Lines,
   after: readonly string[],
+  text = joinLines(before, after, args),
 ): Change<FileChanges> | undefined {
-  const isUnchanged =
-    after.length === before.lines.length && after.every((line, at) => line === before.lines[at])
+  const isUnchanged = areSameLines(after, before.lines)
   if (probed.file.kind === 'absent' && isUnchanged) return undefined
-  return planText(args, probed, isUnchanged ? (probed.content ?? Buffer.alloc(0)) : joinLines(before, after))
+  return planText(args, probed, isUnchanged ? (probed.content ?? Buffer.alloc(0)) : text)
 }
 
 /** Plans replacing the probed file's content with `body`. */

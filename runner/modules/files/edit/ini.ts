@@ -76,12 +76,14 @@ function withOption(spec: IniSpec, option: string, body: readonly string[]): str
     return value !== undefined && missing.delete(hasValues ? (value ?? '') : null)
   })
   const unused = [...missing]
+  // With `allow_no_value`, Ansible rewrites an empty value as no value.
+  const empty = spec.allow_no_value && isAnsibleTask(spec) ? null : ''
   const lines = body.flatMap((line, at) => {
     const value = valueIn(line)
     if (isKept[at])
       return spec.ignore_spaces && !isComment(line) && hasValues
         ? [line]
-        : [lineOf(spec, option, hasValues ? (value ?? '') : null)]
+        : [lineOf(spec, option, hasValues ? value || empty : null)]
     if (value === undefined || !spec.exclusive || spec.allow_no_value) return [line]
     return unused.splice(0, 1).map((next) => lineOf(spec, option, next))
   })

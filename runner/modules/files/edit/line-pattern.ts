@@ -21,9 +21,7 @@ export function linePattern(args: object, source: string, { lines, endings }: Li
     matches: (at) => match(at) !== null,
     expand(at, template) {
       if (!isAnsible) return pattern.replacement(template)(match(at)!)
-      const line = decodeText(Buffer.from(pattern.replacement(toBytes(template))(match(at)!), 'latin1'))
-      // `.` also matches the carriage return of a CRLF line.
-      return line.replace(/\r$/, '')
+      return decodeText(Buffer.from(pattern.replacement(toBytes(template))(match(at)!), 'latin1'))
     },
   }
 }

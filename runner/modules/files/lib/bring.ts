@@ -85,11 +85,14 @@ export async function fetchFile(
   host: ApplyHost,
   src: string,
   { target, root, sha256, size }: FetchSpec,
+  isPrivate = true,
 ): Promise<void> {
   await makeSafeDirectory(root, target)
   const temp = join(dirname(target), `.tsplay.${randomBytes(9).toString('hex')}`)
-  const file = await open(temp, 'wx', 0o600)
+  const file = await open(temp, 'wx', isPrivate ? 0o600 : 0o666)
   try {
+    const old = isPrivate ? undefined : await lstat(target).catch(() => undefined)
+    if (old) await file.chmod(old.mode)
     const hash = createHash('sha256')
     for await (const bytes of readChunks(host, src, size)) {
       hash.update(bytes)

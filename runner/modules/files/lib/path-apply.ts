@@ -24,8 +24,8 @@ export type PathChanges = { readonly path: string } & (
       readonly kind: 'times'
       readonly atime: string
       readonly mtime: string
-      readonly follow: boolean
-      readonly recurse: boolean
+      readonly follow: string
+      readonly recurse: string
     }
   | { readonly kind: 'sequence'; readonly first: PathChanges; readonly second: PathChanges }
   | {
@@ -57,9 +57,8 @@ export async function applyPath(host: ApplyHost, work: PathChanges): Promise<Res
       return fields
     }
     case 'times': {
-      const values = { path, atime: work.atime, mtime: work.mtime }
-      const flags = { follow: yesNo(work.follow), recurse: yesNo(work.recurse) }
-      await mustRun(host, setTimes({ ...values, ...flags }), `touch ${path}`)
+      const { atime, mtime, follow, recurse } = work
+      await mustRun(host, setTimes({ path, atime, mtime, follow, recurse }), `touch ${path}`)
       return {}
     }
     case 'attributes':

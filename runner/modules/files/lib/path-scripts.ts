@@ -205,7 +205,10 @@ export const setTimes = shellScript(
     now) set -- "$1" ;;
     *) set -- "$1" -t "$2" ;;
   esac
-  if [ "$recurse" = yes ]; then find "$path/" -depth -exec touch -h "$@" -- {} + || return 1; fi
+  case $recurse in
+    yes) find "$path/" -depth -exec touch -h "$@" -- {} + ;;
+    -*) find "$recurse" "$path/" -depth -exec touch "$@" -- {} + ;;
+  esac || return 1
   if [ "$follow" = yes ]; then touch "$@" -- "$path"; else touch -h "$@" -- "$path"; fi
 }
 if [ "$atime" = "$mtime" ]; then set_time -c "$atime"; else set_time -cm "$mtime" && set_time -ca "$atime"; fi`,

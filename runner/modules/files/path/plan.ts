@@ -13,9 +13,26 @@ import { planTimes } from './times.js'
 /** Plans the changes to a path. @throws ModuleFailure if the path exists with an incompatible type */
 export function planPath(given: PathSpec, state: PathState): Change<PathChanges> | undefined {
   const spec = withDefaults(given, state)
+  if (isAnsibleTask(spec)) checkKind(spec, state)
   const change = planState(spec, state)
   if (spec.state === 'absent' || change?.data.kind === 'missing') return change
   return inSequence(change, planTimes(state.path, spec, state.sameTimes ?? {}))
+}
+
+/** @throws ModuleFailure where Ansible does not take a path for the kind that the task needs */
+function checkKind({ path, state, follow }: PathSpec, { file, followed }: PathState): void {
+  if (!path.endsWith('/')) {
+    if (file.kind === 'link' && !follow && (state === 'file' || state === 'directory'))
+      throw new ModuleFailure(
+        `${path} is a link, not a ${state}`,
+        {},
+        'to change its target, set follow: true',
+      )
+  } else if (state === 'absent' && file.kind === 'link' && followed.kind === 'directory')
+    // Ansible empties the target, and then fails.
+    throw new ModuleFailure(`${path} is a link to a directory`, {}, 'to remove the link, remove the slash')
+  else if (state !== 'absent' && state !== 'directory' && followed.kind !== 'directory')
+    throw new ModuleFailure(`${path} is not a directory`, {}, 'remove the slash at its end')
 }
 
 /** Fills in defaults. Without `state` a path keeps its type, and without `src` a link keeps its target. */
@@ -163,10 +180,17 @@ function planLink(spec: PathSpec, kind: 'link' | 'hard', state: PathState): Chan
     spec.follow &&
     isAnsibleTask(spec) && { owner: undefined, group: undefined }
   const { set, phrases } = attributesAfter({ ...spec, ...ownership, mode: undefined }, file)
-  if (isLinked && (kind === 'hard' || phrases.length === 0)) return undefined
-  if (!isLinked) assertReplaceable(spec, kind, state)
   const absolute = src.startsWith('/') ? src : `${parentOf(path)}/${src}`
-  const missing = source?.kind === 'absent' && (!spec.force || kind === 'hard') ? [`file:${absolute}`] : []
+  const isGone = source?.kind === 'absent' || (source?.kind === 'link' && isAnsibleTask(spec))
+  const missing = isGone && (!spec.force || kind === 'hard') ? [`file:${absolute}`] : []
+  // Ansible also needs the target of a link that is already there.
+  const isDone = isLinked && !(missing.length > 0 && isAnsibleTask(spec))
+  if (isDone && (kind === 'hard' || phrases.length === 0)) return undefined
+  if (!isLinked) assertReplaceable(spec, kind, state)
+  // Ansible would set the attributes on the file that the replaced link points to.
+  const setsOther = kind === 'hard' && file.kind === 'link' && !isSameInode(state.followed, source)
+  if (setsOther && isAnsibleTask(spec) && setsTarget({ ...spec, state: undefined }))
+    throw new ModuleFailure(`a link is not followed: ${path}`, {}, 'to replace it, set follow: false')
   const parent = file.parent ? [] : [`file:${parentOf(path)}`]
   const before =
     file.kind === 'absent' ? '' : file.kind === 'link' ? `link to ${file.target}\n` : `${file.kind}\n`

@@ -1,5 +1,6 @@
 import { readTime } from '../../../expression/jinja/library/datetime.js'
 import { ValueError } from '../../../expression/jinja/values/values.js'
+import { isAnsibleTask } from '../../kit/ansible-task.js'
 import type { Change, ProbeHost } from '../../kit/module.js'
 import { outputLines } from '../../kit/outcome.js'
 import { shellScript, yesNo } from '../../kit/script.js'
@@ -11,6 +12,7 @@ export interface WantedTimes {
   readonly state?: string | undefined
   readonly follow: boolean
   readonly recurse: boolean
+  readonly followsBelow?: boolean
   readonly modification_time?: string | undefined
   readonly access_time?: string | undefined
 }
@@ -39,6 +41,12 @@ export function localTime(text: string, format: string): string | undefined {
   }
 }
 
+/** Ansible always sets the times of a link's target. `recurse` is then the option of `find` for links to directories. */
+function scopeOf(times: WantedTimes): { follow: string; recurse: string } {
+  if (!isAnsibleTask(times)) return { follow: yesNo(times.follow), recurse: yesNo(times.recurse) }
+  return { follow: 'yes', recurse: times.recurse ? (times.followsBelow ? '-L' : '-P') : 'no' }
+}
+
 const compareScript = shellScript(
   'compare-time',
   'probe',
@@ -49,8 +57,10 @@ if [ "$follow" = yes ] && [ -e "$fs_path" ]; then stat -L -c "$field" -- "$fs_pa
 elif [ -e "$fs_path" ] || [ -L "$fs_path" ]; then stat -c "$field" -- "$fs_path" || exit 1
 else echo absent
 fi
-[ "$recurse" = yes ] && [ -d "$fs_path" ] || exit 0
-below=$(find "$fs_path/" -exec stat -c "$field" -- {} +) || exit 1
+[ "$recurse" != no ] && [ -d "$fs_path" ] || exit 0
+if [ "$recurse" = yes ]; then below=$(find "$fs_path/" -exec stat -c "$field" -- {} +)
+else below=$(find "$recurse" "$fs_path/" \\( ! -type l -o -exec test -e {} \\; \\) -exec stat -L -c "$field" -- {} +)
+fi || exit 1
 printf '%s\\n' "$below" | sort -u`,
 )
 
@@ -58,7 +68,7 @@ printf '%s\\n' "$below" | sort -u`,
 export async function probeTimes(host: ProbeHost, path: string, times: WantedTimes): Promise<SameTimes> {
   const isSame = async (wanted: string | undefined, field: string): Promise<boolean> => {
     if (!isDate(wanted)) return false
-    const values = { path, field, wanted, follow: yesNo(times.follow), recurse: yesNo(times.recurse) }
+    const values = { path, field, wanted, ...scopeOf(times) }
     return new Set(outputLines((await host.query(compareScript(values))).stdout)).size === 1
   }
   const [access_time, modification_time] = await Promise.all([
@@ -84,10 +94,9 @@ export function planTimes(
     time === '' ? '' : `${name} ${time}\n`,
   )
   const stamp = (time: string): string => time.replace(/:(\d\d)$/, '.$1').replace(/[-: ]/g, '')
-  const { follow, recurse } = times
   return {
     summary: [`touch ${path}`],
     differences: [{ subject: path, before: '', after: after.join('') }],
-    data: { kind: 'times', path, atime: stamp(atime), mtime: stamp(mtime), follow, recurse },
+    data: { kind: 'times', path, atime: stamp(atime), mtime: stamp(mtime), ...scopeOf(times) },
   }
 }

@@ -1,6 +1,9 @@
+import { inTaskOf } from '../../kit/ansible-task.js'
 import { type Change, ModuleFailure, type ProbeHost } from '../../kit/module.js'
 import { yesNo } from '../../kit/script.js'
+import { umaskOf } from '../lib/attributes.js'
 import { isExcluded } from './exclude.js'
+import type { OwnerOf } from './owners.js'
 import { probeSync } from './scripts.js'
 import type { SyncEntry, SyncSource } from './source.js'
 
@@ -10,6 +13,8 @@ export interface RemoteEntry {
   readonly mode: string
   readonly size: number
   readonly mtime: number
+  /** `UID:GID`. */
+  readonly ids?: string
   readonly sha256?: string | undefined
   readonly target?: string | undefined
 }
@@ -18,6 +23,9 @@ export interface SyncState {
   /** The destination, with `~` expanded and no trailing slash. */
   readonly root: string
   readonly exists: boolean
+  /** The umask for entries that do not get the mode of the source. */
+  readonly umask: string
+  readonly ownerOf?: OwnerOf | undefined
   readonly found: ReadonlyMap<string, RemoteEntry>
   /** Every path below the synchronized directory. Listed only with `delete`. */
   readonly allPaths: readonly string[]
@@ -27,10 +35,13 @@ export interface SyncState {
 export interface SyncChanges {
   readonly root: string
   readonly exists: boolean
+  readonly umask: string
   readonly clear: readonly string[]
   readonly folders: readonly string[]
   readonly files: readonly Extract<SyncEntry, { kind: 'file' }>[]
   readonly links: readonly Extract<SyncEntry, { kind: 'link' }>[]
+  /** Entries of the form `UID:GID PATH`. */
+  readonly owners: readonly string[]
   /** Entries of the form `MODE PATH`, deepest first. */
   readonly modes: readonly string[]
   readonly remove: readonly string[]
@@ -54,10 +65,11 @@ export async function querySyncState(
   const entries = source.entries.map(({ path }) => path).join('\n')
   const values = { dest, prefix: source.prefix, entries, hash: yesNo(checksum), walk: yesNo(options.delete) }
   const { stdout } = await host.query(probeSync(values))
-  const [home = '', state, ...lines] = stdout.toString('utf8').split('\n')
+  const [home = '', mask = '', state, ...lines] = stdout.toString('utf8').split('\n')
+  const umask = umaskOf(inTaskOf(options, {}), { umask: mask })
   const expanded = dest === '~' || dest.startsWith('~/') ? home + dest.slice(1) : dest
   const root = expanded.replace(/\/+$/, '') || '/'
-  if (state === 'absent') return { root, exists: false, found: new Map(), allPaths: [] }
+  if (state === 'absent') return { root, umask, exists: false, found: new Map(), allPaths: [] }
   if (state !== 'there') throw new ModuleFailure(`the host answered ${JSON.stringify(state)}`)
   const [stats = [], sums = [], links = [], allPaths = []] = sections(lines)
   const shaOf = new Map(sums.map(readSum))
@@ -70,6 +82,7 @@ export async function querySyncState(
   )
   return {
     root,
+    umask,
     exists: true,
     found,
     allPaths: allPaths.map(normalizeEntryPath).filter((path) => path !== source.prefix && path !== ''),
@@ -96,12 +109,20 @@ export function readSum(line: string): [string, string] {
 }
 
 export function readStat(line: string) {
-  const [, raw = '', size = '', mtime = '', name = ''] = /^([0-9a-f]+) (\d+) (-?\d+) (.*)$/s.exec(line) ?? []
+  const [, raw = '', size = '', mtime = '', ids = '', name = ''] =
+    /^([0-9a-f]+) (\d+) (-?\d+),?(\S*) (.*)$/s.exec(line) ?? []
   if (name === '') throw new ModuleFailure(`stat printed ${JSON.stringify(line)}`)
   const bits = Number.parseInt(raw, 16)
   const kind = ({ 4: 'directory', 8: 'file', 10: 'link' } as const)[bits >> 12] ?? 'other'
   const mode = (bits & 0o7777).toString(8).padStart(4, '0')
-  return { path: normalizeEntryPath(name), kind, mode, size: Number(size), mtime: Number(mtime) } as const
+  return {
+    path: normalizeEntryPath(name),
+    kind,
+    mode,
+    ids,
+    size: Number(size),
+    mtime: Number(mtime),
+  } as const
 }
 
 /**
@@ -113,7 +134,7 @@ export function planSync(
   state: SyncState,
   options: SyncOptions,
 ): Change<SyncChanges> | undefined {
-  const { root } = state
+  const { root, umask, ownerOf } = state
   const found = survivingEntries(source, state)
   const differing = source.entries.filter((entry) => differs(entry, found.get(entry.path), options))
   const clear = differing.flatMap((entry) =>
@@ -121,18 +142,28 @@ export function planSync(
   )
   const files = differing
     .filter((entry) => entry.kind === 'file')
-    .map((file) => ({ ...file, mode: modeFor(file, found.get(file.path), options) }))
+    .map((file) => ({ ...file, mode: modeFor(file, found.get(file.path), options, umask) }))
   const links = differing.filter((entry) => entry.kind === 'link')
   const folders = source.entries.filter(
     (entry) => entry.kind === 'directory' && found.get(entry.path)?.kind !== 'directory',
   )
+  const written = new Set(differing)
+  const owners = source.entries.filter((entry) => {
+    const current = (written.has(entry) ? '0:' : found.get(entry.path)!.ids!).split(':')
+    return ownerOf?.(entry)
+      .split(':')
+      .some((id, at) => id !== '' && id !== current[at])
+  })
+  // chown clears the setuid and setgid bits of a file.
+  const setsIds = new Set(owners.filter(({ kind, mode }) => kind === 'file' && mode >= '2000'))
   const modes = source.entries.filter((entry) => modeDiffers(entry, found.get(entry.path), options))
   const cleared = (path: string) => clear.some((top) => path === top || path.startsWith(`${top}/`))
   const remove = options.delete
     ? extraneousPaths(source, state, options.exclude).filter((path) => !cleared(path))
     : []
   const modeOnly = modes.filter((entry) => !differing.includes(entry) && found.has(entry.path))
-  if (state.exists && differing.length + modeOnly.length + remove.length === 0) return undefined
+  if (state.exists && differing.length + modeOnly.length + owners.length + remove.length === 0)
+    return undefined
   const fullPath = (path: string) => (root === '/' ? `/${path}` : `${root}/${path}`)
   const verb = (entry: SyncEntry) => (found.has(entry.path) ? 'change' : 'create')
   const slash = (entry: SyncEntry) => (entry.kind === 'directory' ? '/' : '')
@@ -142,6 +173,7 @@ export function planSync(
       ...(state.exists ? [] : [`create ${root}/`]),
       ...differing.map((entry) => `${verb(entry)} ${fullPath(entry.path)}${slash(entry)}`),
       ...modeOnly.map((entry) => `${modeOf(entry)} of ${fullPath(entry.path)}`),
+      ...owners.flatMap((entry) => (written.has(entry) ? [] : [`owner of ${fullPath(entry.path)}`])),
       ...remove.map((path) => `remove ${fullPath(path)}`),
     ],
     differences: [
@@ -161,12 +193,14 @@ export function planSync(
     data: {
       root,
       exists: state.exists,
+      umask,
+      owners: owners.map((entry) => `${ownerOf!(entry)} ${entry.path}`),
       clear,
       folders: folders.map(({ path }) => path),
       files,
       links,
-      modes: modes
-        .map((entry) => `${modeFor(entry, found.get(entry.path), options)} ${entry.path}`)
+      modes: [...modes, ...setsIds]
+        .map((entry) => `${modeFor(entry, found.get(entry.path), options, umask)} ${entry.path}`)
         .reverse(),
       remove,
     },
@@ -181,22 +215,23 @@ function differs(entry: SyncEntry, current: RemoteEntry | undefined, { checksum 
   return checksum ? entry.sha256 !== current.sha256 : entry.mtime !== current.mtime
 }
 
-/** Returns an entry's mode. Without `perms`, existing entries keep theirs, and new ones get the source mode with umask 022. */
+/** Returns an entry's mode. Without `perms`, existing entries keep theirs, and new ones get the source mode less the umask. */
 function modeFor(
   { kind, mode }: SyncEntry,
   current: RemoteEntry | undefined,
   { perms }: SyncOptions,
+  umask: string,
 ): string {
   if (perms) return mode
   if (current?.kind === kind) return current.mode
-  return (Number.parseInt(mode, 8) & 0o755).toString(8).padStart(4, '0')
+  return (Number.parseInt(mode, 8) & 0o777 & ~Number.parseInt(umask, 8)).toString(8).padStart(4, '0')
 }
 
 /** Returns whether an entry needs a separate chmod. New files do not, because they are sent with their modes. */
 function modeDiffers(entry: SyncEntry, current: RemoteEntry | undefined, options: SyncOptions): boolean {
   if (entry.kind === 'link') return false
   if (current?.kind !== entry.kind) return entry.kind === 'directory'
-  return current.mode !== modeFor(entry, current, options)
+  return options.perms && current.mode !== entry.mode
 }
 
 /** Returns the entry's path if it must be removed first. @throws ModuleFailure if removal is not allowed */

@@ -32,13 +32,14 @@ each() { printf '%s\\n' "$1" | tr '\\n' '\\000'; }
 fs_expand "$dest"
 root=$fs_path
 printf '%s\\n' "\${HOME-}"
+umask
 fs_find "$root/." || { echo absent; exit 0; }
 CDPATH='' cd -- "$root" || exit 1
 echo there
 found=$(printf '%s\\n' "$entries" | while IFS= read -r entry; do
   if [ -n "$entry" ] && there "./$entry"; then printf './%s\\n' "$entry"; fi
 done) || exit 1
-if [ -n "$found" ]; then each "$found" | xargs -0 stat -c '%f %s %Y %n' -- || exit 1; fi
+if [ -n "$found" ]; then each "$found" | xargs -0 stat -c '%f %s %Y,%u:%g %n' -- || exit 1; fi
 echo
 files=$(printf '%s\\n' "$found" | while IFS= read -r entry; do
   if [ -f "$entry" ] && [ ! -L "$entry" ]; then printf '%s\\n' "$entry"; fi
@@ -65,8 +66,8 @@ find "./$prefix"`,
 export const makeRoot = shellScript(
   'make-sync-root',
   'apply',
-  ['root'],
-  `umask 022
+  ['root', 'mask'],
+  `umask "$mask"
 mkdir -p -- "$root"`,
 )
 
@@ -74,12 +75,12 @@ mkdir -p -- "$root"`,
  * Applies the sync changes. `temp` is an archive of the files, named 0, 1, … in the order of `files`, or '' if there are none.
  * The archive is fully extracted before the destination is touched. The script then removes conflicting paths (`clear`), puts
  * directories, files and links in place, sets modes, and deletes extraneous paths (`remove`). `links` has two lines per
- * symlink: its path and its target. `modes` has a mode and a path on each line.
+ * symlink: its path and its target. `owners` and `modes` have a value and a path on each line.
  */
 export const applySync = shellScript(
   'apply-sync',
   'apply',
-  ['root', 'temp', 'sha', 'clear', 'folders', 'files', 'links', 'modes', 'remove'],
+  ['root', 'temp', 'sha', 'clear', 'folders', 'files', 'links', 'owners', 'modes', 'remove'],
   `${keepContext}${replacePath}${removeStaleTempFiles}${dropTempFiles}${removeStaleUploads}${reportDiskFull}fail() {
   printf '%s\\n' "$1" >&2
   exit 1
@@ -129,6 +130,9 @@ done || exit 1
 printf '%s\\n' "$links" | while IFS= read -r path && IFS= read -r target; do
   ln -s -- "$target" "$stage/link" || exit 1
   place "$stage/link" "./$path" lnk_file
+done || exit 1
+printf '%s\\n' "$owners" | while read -r ids path; do
+  [ -z "$path" ] || chown -h -- "\${ids%:}" "./$path" || exit 1
 done || exit 1
 printf '%s\\n' "$modes" | while read -r mode path; do
   # With fewer than five digits, chmod would keep the setuid and setgid bits of a directory.

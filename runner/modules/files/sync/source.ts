@@ -2,11 +2,17 @@ import type { Stats } from 'node:fs'
 import { basename, join } from 'node:path'
 import type { Readable } from 'node:stream'
 import { lstat, readdir, readlink, stat } from '../../../disk.js'
+import { isAnsibleTask } from '../../kit/ansible-task.js'
 import { type Controller, ModuleFailure } from '../../kit/module.js'
 import { isExcluded } from './exclude.js'
 
 /** An entry that should exist on the host. Its path is relative to the destination. */
-export type SyncEntry = { readonly path: string; readonly mode: string } & (
+export type SyncEntry = {
+  readonly path: string
+  readonly mode: string
+  readonly uid: number
+  readonly gid: number
+} & (
   | { readonly kind: 'directory' }
   | { readonly kind: 'link'; readonly target: string }
   | {
@@ -50,23 +56,19 @@ export async function readSource(
   if (top.isFile()) return { prefix: '', entries: [await fileEntry(root, basename(root), top)], isFile: true }
   if (!top.isDirectory()) throw new ModuleFailure(`${src} is neither a directory nor a file`)
   const prefix = src.endsWith('/') ? '' : basename(root)
+  // rsync also gives the attributes of the source to a destination that takes its content.
   const entries: SyncEntry[] =
-    prefix === '' ? [] : [{ kind: 'directory', path: prefix, mode: await modeOf(root) }]
+    prefix === '' && !isAnsibleTask(options)
+      ? []
+      : [{ kind: 'directory', path: prefix || '.', ...attributesOf(top) }]
   await walk(root, '')
   return { prefix, entries }
 
-  async function fileEntry(local: string, path: string, { mode, mtimeMs, size }: Stats): Promise<SyncEntry> {
+  async function fileEntry(local: string, path: string, found: Stats): Promise<SyncEntry> {
     const { sha256 } = options.checksum ? await controller.digest(local) : { sha256: '' }
-    const mtime = Math.floor(mtimeMs / 1000)
-    return {
-      kind: 'file',
-      path,
-      mode: octal(mode),
-      size,
-      mtime,
-      sha256,
-      stream: () => controller.stream(local),
-    }
+    const mtime = Math.floor(found.mtimeMs / 1000)
+    const stream = () => controller.stream(local)
+    return { kind: 'file', path, ...attributesOf(found), size: found.size, mtime, sha256, stream }
   }
 
   async function walk(folder: string, parent: string): Promise<void> {
@@ -83,20 +85,28 @@ export async function readSource(
       if (isExcluded(prefix === '' ? inner : `${prefix}/${inner}`, found.isDirectory(), options.exclude))
         continue
       const path = prefix === '' ? inner : `${prefix}/${inner}`
-      const mode = octal(found.mode)
       if (found.isDirectory()) {
-        entries.push({ kind: 'directory', path, mode })
+        entries.push({ kind: 'directory', path, ...attributesOf(found) })
         await walk(local, inner)
       } else if (found.isSymbolicLink())
-        entries.push({ kind: 'link', path, mode: '0777', target: await targetOf(local) })
+        entries.push({
+          kind: 'link',
+          path,
+          ...attributesOf(found),
+          mode: '0777',
+          target: await targetOf(local),
+        })
       else if (found.isFile()) entries.push(await fileEntry(local, path, found))
       else throw new ModuleFailure(`not a file, directory or link: ${local}`, {}, 'exclude leaves it out')
     }
   }
 }
 
-const octal = (bits: number) => (bits & 0o7777).toString(8).padStart(4, '0')
-const modeOf = async (path: string) => octal((await stat(path)).mode)
+const attributesOf = ({ mode, uid, gid }: Stats) => ({
+  mode: (mode & 0o7777).toString(8).padStart(4, '0'),
+  uid,
+  gid,
+})
 
 async function targetOf(path: string): Promise<string> {
   const target = await readlink(path)

@@ -3,7 +3,7 @@ import { Readable } from 'node:stream'
 import { ModuleFailure } from '../../kit/module.js'
 import type { SyncEntry } from './source.js'
 
-type SyncFile = Extract<SyncEntry, { kind: 'file' }>
+type SyncFile = Omit<Extract<SyncEntry, { kind: 'file' }>, 'uid' | 'gid'>
 
 const block = 512
 

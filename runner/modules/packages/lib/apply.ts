@@ -67,6 +67,21 @@ work() {
   eval "$repair" </dev/null || return 1
   patiently "$@"
 }
+# with_dependencies DEB RECOMMENDS COMMAND...: as in Ansible, what the file itself needs counts as installed by hand, and
+# what it recommends is also installed by an upgrade.
+# shellcheck disable=SC2317,SC2046,SC2086 # called through eval; names of packages have no spaces
+with_dependencies() {
+  field() { dpkg-deb -f "$deb" "$1" | tr , '\\n' | sed "$2" | tr '|' '\\n' | sed 's/^ *//; s/[ (:].*//'; }
+  deb=$1 extra=''
+  [ "$2" = no ] || extra=$(field Recommends 's/|.*//' | while read -r name; do
+    if apt-cache policy -- "$name" | grep -q '^  Candidate: [^(]'; then echo "$name"; fi
+  done)
+  shift 2
+  automatic=$(apt-mark showauto) || return 1
+  "$@" $(for name in $extra; do dpkg-query -s "$name" 2>/dev/null | grep -q '^Status:.* installed' || echo "$name"; done) || return 1
+  needed=$(apt-mark showauto | grep -xF "$(field Depends ''; field Pre-Depends '')" | grep -vxF "$automatic")
+  [ -z "$needed$extra" ] || apt-mark manual $needed $extra
+}
 eval "set -- $update"
 tried=0
 pause=1

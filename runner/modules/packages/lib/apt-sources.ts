@@ -42,6 +42,16 @@ export function withoutSource(lines: readonly string[], repo: string): readonly 
     : lines
 }
 
+/** Edits a list as Ansible does: it enables every copy of the line, and gives all lines the same form. */
+export function tidySources(lines: readonly string[], repo: string, isWanted: boolean): string[] {
+  return (isWanted ? lines : withoutSource(lines, repo)).map((line) => {
+    const [, mark, text = '', comment] = /^(#?)(#.*|[^#]*)#?(.*)$/s.exec(line.trim())!
+    const source = /^\s*deb(-src)?(\s|$)/.test(text) ? text.trim().split(/\s+/).join(' ') : text.trim()
+    const isEnabled = !mark || (isWanted && sameSource(source, repo))
+    return `${isEnabled ? '' : '# '}${source}${comment?.trim() ? ` # ${comment.trim()}` : ''}`
+  })
+}
+
 /** Derives a repository's file name as Ansible does: from its URL, without credentials. */
 export function sourceFileName(repo: string): string {
   const address = repo

@@ -1,4 +1,6 @@
+import { isAnsibleTask } from '../../kit/ansible-task.js'
 import { ModuleFailure } from '../../kit/module.js'
+import { yesNo } from '../../kit/script.js'
 import { bareName, type Commands, type PackageChanges, type PackageSpec, requestedVersion } from './wanted.js'
 
 /** Returns the command lines for the host's package manager. */
@@ -41,14 +43,18 @@ function apt(spec: PackageSpec, { names, pending }: PackageChanges): Commands {
   const verb = spec.state === 'absent' ? (spec.purge ? 'purge' : 'remove') : 'install'
   const bulkVerb = spec.upgrade ?? (spec.buildDep ? 'build-dep' : 'autoremove')
   const buildDepArgs = spec.buildDep ? ['--', ...spec.names] : []
+  const clean = spec.clean ? [[...tool, spec.clean]] : []
+  const wrapper =
+    spec.deb && isAnsibleTask(spec) ? ['with_dependencies', spec.deb, yesNo(recommends ?? false)] : []
   return {
     update: [...tool, 'update'],
     main: [
-      ...when(names.length > 0, 'x').map(() => run(verb, '--', ...names)),
+      ...(isAnsibleTask(spec) ? clean : []),
+      ...when(names.length > 0, 'x').map(() => [...wrapper, ...run(verb, '--', ...names)]),
       ...when(pending, 'x').map(() =>
         run(...aptUpgrade(bulkVerb), ...when(spec.purge, '--purge'), ...buildDepArgs),
       ),
-      ...(spec.clean ? [[...tool, spec.clean]] : []),
+      ...(isAnsibleTask(spec) ? [] : clean),
     ],
     locked: 'Could not get lock',
     broken: 'dpkg --configure -a',

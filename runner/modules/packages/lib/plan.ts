@@ -67,8 +67,16 @@ function describePending({ name, before, after }: PendingChange): string {
 }
 
 /** Returns the .deb file if it must be installed, which is assumed if it does not exist yet. Downgrades must be allowed. */
-function debFile({ deb, allow_downgrade }: PackageSpec, { deb: file }: PackageState): string[] {
+function debFile(spec: PackageSpec, { deb: file }: PackageState): string[] {
+  const { deb, allow_downgrade } = spec
   if (deb === undefined) return []
+  if (isAnsibleTask(spec) && spec.state !== 'present') throw new ModuleFailure('deb needs state: present')
+  if (isAnsibleTask(spec) && file?.installed === 'newer' && !allow_downgrade)
+    throw new ModuleFailure(
+      'A later version is already installed',
+      {},
+      `to install ${deb}, set allow_downgrade: true`,
+    )
   return file?.installed === 'same' || (file?.installed === 'newer' && !allow_downgrade) ? [] : [deb]
 }
 
@@ -124,8 +132,10 @@ function differs(spec: PackageSpec, state: PackageState, name: string): boolean 
   if (wanted === 'absent' && version !== undefined)
     return purge || !isAnsibleTask(spec) || versionsOf(version).some(isRequested)
   if (wanted === 'absent') return purge && state.remains.has(bare)
+  // With `only_upgrade`, Ansible still fails for a package that apt does not know.
+  const isSkipped = only_upgrade && (spec.use !== 'apt' || !isAnsibleTask(spec) || state.candidates.has(bare))
   if (version === undefined)
-    return !only_upgrade && !(requested === undefined && state.provided.has(bare) && !state.remains.has(bare))
+    return !isSkipped && !(requested === undefined && state.provided.has(bare) && !state.remains.has(bare))
   if (requested !== undefined) {
     if (versionsOf(version).some(isRequested)) return false
     rejectDowngrade(spec, state, name, version)

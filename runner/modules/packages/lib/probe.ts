@@ -1,6 +1,6 @@
 import { findPath } from '../../files/lib/fragments.js'
 import type { ProbeHost } from '../../kit/module.js'
-import { shellScript } from '../../kit/script.js'
+import { shellScript, yesNo } from '../../kit/script.js'
 import { joinWords } from '../../kit/shell-words.js'
 import { queryApt } from './ask-apt.js'
 import { queryApk, queryPacman } from './ask-others.js'
@@ -62,7 +62,10 @@ export async function probePackages(
     script({
       manager: spec.use,
       names: joinWords(spec.names.map(bareName)),
-      latest: spec.upgrade === undefined ? (spec.state === 'latest' ? 'yes' : 'no') : 'all',
+      latest:
+        spec.upgrade === undefined
+          ? yesNo(spec.state === 'latest' || (spec.only_upgrade && spec.use === 'apt'))
+          : 'all',
       deb: spec.deb ?? '',
       simulate: joinWords(simulationArgs(spec)),
       clean: spec.clean ?? '',

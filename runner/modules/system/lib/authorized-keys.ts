@@ -39,7 +39,7 @@ const lineOf = ({ options, id, comment }: KeyLine) =>
   [options, id, comment].filter((part) => part !== '').join(' ')
 
 /** Adds or removes the keys and returns the new lines. Only `exclusive` removes comments and keys of unknown types. */
-export function mergeKeys(spec: KeySpec, lines: readonly string[]): string[] {
+export function mergeKeys(spec: KeySpec, lines: readonly string[]): readonly string[] {
   const wanted = spec.key.split('\n').flatMap((line) => {
     const key = readKey(line)
     return key
@@ -47,8 +47,8 @@ export function mergeKeys(spec: KeySpec, lines: readonly string[]): string[] {
       : []
   })
   const ids = new Set(wanted.map(({ id }) => id))
+  if (isAnsibleTask(spec)) return replaceKeys(spec, wanted, lines)
   if (spec.state === 'absent') return lines.filter((line) => !ids.has(keyId(line) ?? ''))
-  if (isAnsibleTask(spec)) return replaceKeys(wanted, lines, spec.exclusive)
   const seen = new Set<string>()
   const kept = lines.flatMap((line) => {
     const current = readKey(line)
@@ -66,15 +66,29 @@ export function mergeKeys(spec: KeySpec, lines: readonly string[]): string[] {
   return [...kept, ...added.map(lineOf)]
 }
 
-/** Adds keys as Ansible does: a key with other options or another comment is removed, and added again at the end. */
-function replaceKeys(wanted: readonly KeyLine[], lines: readonly string[], isExclusive: boolean): string[] {
-  const missing = new Map(wanted.map((key) => [key.id, lineOf(key)]))
-  const ids = new Set(missing.keys())
-  const kept = lines.filter((line) => {
-    const key = readKey(line)
-    if (!key || !ids.has(key.id)) return !isExclusive
-    return missing.get(key.id) === lineOf(key) && missing.delete(key.id)
-  })
+/**
+ * Edits the keys as Ansible does: a key with other options or another comment is removed, and added again at the end. After a
+ * change, all keys have the same form, and only the last of repeated keys and lines stays.
+ */
+function replaceKeys(spec: KeySpec, wanted: readonly KeyLine[], lines: readonly string[]): readonly string[] {
   // Ansible also writes the space before an empty comment.
-  return [...kept, ...[...missing.values()].map((line) => (readKey(line)!.comment ? line : `${line} `))]
+  const format = (key: KeyLine) => lineOf(key) + (key.comment ? '' : ' ')
+  const entries = new Map(
+    lines.map((line, rank) => {
+      const key = readKey(line)
+      return [key?.id ?? line, { rank, line: key ? format(key) : line }]
+    }),
+  )
+  const { size } = entries
+  let isChanged = false
+  for (const [at, key] of wanted.entries()) {
+    if (entries.get(key.id)?.line === (spec.state === 'absent' ? undefined : format(key))) continue
+    isChanged = true
+    entries.delete(key.id)
+    if (spec.state === 'present') entries.set(key.id, { rank: size + at, line: format(key) })
+  }
+  const removesOthers = spec.exclusive && spec.state === 'present'
+  const kept = [...entries].filter(([id]) => !removesOthers || wanted.some((key) => key.id === id))
+  if (!isChanged && kept.length === size) return lines
+  return kept.sort(([, a], [, b]) => a.rank - b.rank).map(([, { line }]) => line)
 }

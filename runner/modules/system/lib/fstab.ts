@@ -31,6 +31,7 @@ export function editFstab(
   path: string,
   entry: FstabEntry | undefined,
   src?: string,
+  isAnsible = false,
 ): readonly string[] {
   const words = (line: string) => (line.trim().startsWith('#') ? [] : line.trim().split(/\s+/).map(decode))
   const matches = (line: string) => {
@@ -44,9 +45,14 @@ export function editFstab(
   if (!entry) return found.length === 0 ? lines : lines.filter((line) => !matches(line))
   const { fstype, opts, dump, passno } = entry
   const wanted = [entry.src, entry.path, fstype, opts, dump, passno]
-  const [only] = found
-  if (found.length === 1 && sameFields(words(only!), wanted)) return lines
   const line = wanted.map(encode).join(' ')
+  if (isAnsible) {
+    // Ansible keeps repeated entries, and rewrites them from the first one that differs or lacks its last fields.
+    const from = lines.findIndex((one) => matches(one) && wanted.some((word, at) => word !== words(one)[at]))
+    if (found.length > 0)
+      return from < 0 ? lines : lines.map((one, at) => (at >= from && matches(one) ? line : one))
+  }
+  if (found.length === 1 && sameFields(words(found[0]!), wanted)) return lines
   const at = lines.findIndex(matches)
   const others = lines.filter((one) => !matches(one))
   return at < 0 ? [...others, line] : others.toSpliced(at, 0, line)

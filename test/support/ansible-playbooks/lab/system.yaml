@@ -36,6 +36,22 @@
           - state.stdout_lines[:4] == ['tmp', '1', 'tmpfs /srv/s/slash/ tmpfs defaults 0 0', key ~ ' new']
           - state.stdout_lines[4:] == ['1', '1', 'twin:', 'twin:', 'root:root', 'twin:adm', '644', '755', 'Nice=1']
           - reload is not changed
+    - shell: |
+        mkdir /srv/s/full && touch /srv/s/full/a && echo 'tmpfs /srv/s/full tmpfs defaults 0 0' > /srv/s/fstab
+        printf '[Service]\nExecStart=/bin/true\n[Install]\nWantedBy=multi-user.target\n' > /lib/systemd/system/hidden.service && systemctl enable hidden
+    - ignore_errors: true
+      block:
+        - { mount: { path: /srv/s/full, state: absent, fstab: /srv/s/fstab }, register: full }
+        - { mount: { path: /srv/s/tmp, src: other, fstype: tmpfs, state: ephemeral }, register: taken }
+        - { service: { name: no-such-unit, state: stopped }, register: stopped }
+        - { systemd: { name: no-such-unit, enabled: false }, register: disabled }
+        - { systemd: { name: hidden, enabled: true, masked: true }, register: masked }
+    - { sysctl: { name: net.none, value: "1", sysctl_file: /srv/s/sysctl.conf, ignoreerrors: true }, loop: [1, 2], register: ignored }
+    - assert:
+        that:
+          - "[full, taken, stopped, disabled, masked] | reject('failed') | list == []"
+          - "'Could not find the requested service' in stopped.msg"
+          - ignored.results[1] is changed
 
 - hosts: all
   tasks:

@@ -11,8 +11,14 @@
     - { command: passwd -S demo, register: unlocked }
     - { user: { <<: *user, password_lock: true } }
     - { user: { <<: *user, password_lock: true }, register: locked_again }
+    - { shell: "echo 'Defaults umask=077' >/etc/sudoers.d/umask && chmod 440 /etc/sudoers.d/umask" }
+    - meta: reset_connection
+    - user: { name: deep, home: /srv/homes/deep, password: "!", password_lock: true }
+    - { command: "grep -q '^deep:!!:' /etc/shadow" }
+    - { shell: rm /etc/sudoers.d/umask && stat -c %a /srv/homes, register: parent }
     - assert:
         that:
+          - parent.stdout == '700'
           - again is not changed and locked.stdout.split()[1] == 'L'
           - unlocking is changed and unlocked.stdout.split()[1] == 'P'
           - locked_again is not changed

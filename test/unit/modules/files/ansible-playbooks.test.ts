@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { readdirSync, statSync } from 'node:fs'
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join, resolve } from 'node:path'
@@ -47,6 +47,35 @@ test('tasks in tsplay’s own language ignore the umask and read regular express
 `)
   expect(messages).toEqual(['h1: xrich'])
   expect(['new', 'new/file'].map((path) => statSync(join(dir, path)).mode & 0o777)).toEqual([0o755, 0o644])
+})
+
+test('tasks in tsplay’s own language keep CRLF, and fetch private files', async () => {
+  const dir = temporaryFolder()
+  writeFileSync(join(dir, 'file'), 'a\r\nb')
+  await play(`# tsplay: javascript
+- hosts: h1
+  gather_facts: false
+  tasks:
+    - lineinfile: { path: ${dir}/file, regexp: ^a, line: c }
+    - lineinfile: { path: ${dir}/file, line: b }
+    - blockinfile: { path: ${dir}/file, block: x, marker: '{mark}', insertbefore: BOF }
+    - fetch: { src: ${dir}/file, dest: ${dir}/fetched, flat: true }
+`)
+  expect(readFileSync(join(dir, 'fetched'), 'utf8')).toBe('BEGIN\r\nx\r\nEND\r\nc\r\nb')
+  expect(statSync(join(dir, 'fetched')).mode & 0o777).toBe(0o600)
+})
+
+test('a hard link with attributes in Jinja refuses to replace a link to another file', async () => {
+  const dir = temporaryFolder()
+  const { trace } = await play(`# tsplay: jinja
+- hosts: h1
+  gather_facts: false
+  tasks:
+    - { name: prepare, shell: cd ${dir} && touch a b && ln -s b link }
+    - { name: follow, file: &hard { path: ${dir}/link, src: ${dir}/a, state: hard, mode: '0600' }, ignore_errors: true }
+    - { name: replace, file: { <<: *hard, follow: false } }
+`)
+  expect(trace.slice(1)).toEqual([expect.stringMatching(/^follow h1: failed/), 'replace h1: changed'])
 })
 
 test('check_mode: true in tsplay’s own language leaves no task of a real run unknown', async () => {
