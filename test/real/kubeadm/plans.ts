@@ -50,6 +50,14 @@ export class PlannedCluster extends Cluster {
   /** The operations that did not follow their plans. */
   readonly deviations: string[] = []
 
+  /** After a killed run, the plan repeats steps that may have nothing left to restart. */
+  private resumes = false
+
+  override kill(...args: Parameters<Cluster['kill']>): Promise<void> {
+    this.resumes = true
+    return super.kill(...args)
+  }
+
   override async play(playbook: string, ...words: string[]): Promise<string> {
     if (!operations.test(playbook) || words.includes('--check')) return super.play(playbook, ...words)
     const lines = (await super.play(playbook, ...words, '--check', '--output=jsonl')).split('\n')
@@ -63,7 +71,9 @@ export class PlannedCluster extends Cluster {
     const seen = events.filter((host, at) => host !== events[at - 1]).join(', ')
     const line = `${playbook}.yaml planned [${planned}] and logged [${seen}]`
     console.log(line)
-    if (!follows(events, steps)) this.deviations.push(line)
+    const due = this.resumes ? steps.map((step): Step => ({ ...step, conditional: true })) : steps
+    if (!follows(events, due)) this.deviations.push(line)
+    this.resumes = false
     return output
   }
 }
