@@ -15,7 +15,7 @@
   vars:
     kube_removal_options:
       scale: <%= vars.kube_scale ?? null %>
-      earlier: "<%= ansible_check_mode ? kube_join_phases : [] %>"
+      earlier: "<%= ansible_check_mode && kube_joining.length > 0 ? hostvars[kube_joining[0]].kube_join_phases : [] %>"
       wipes: <%= kube_remove_wipes %>
       force: <%= cluster_remove_force %>
       beforeJoins: <%= kube_remove_before_joins %>
