@@ -37,7 +37,11 @@ const args = z.strictObject({
     .describe('File name in sources.list.d, without `.list`. Default: derived from the URL.'),
   state: z.enum(['present', 'absent']).default('present'),
   update_cache: bool.default(true).describe('Update the package lists after a change.'),
-  mode: mode.optional().describe('Mode of a new file. Default: 0644; in Jinja, that of the umask.'),
+  mode: mode
+    .optional()
+    .describe(
+      'Mode of a new file; in Jinja, of the file that gets the line. Default: 0644; in Jinja, that of the umask.',
+    ),
   update_cache_retries: int.default(0).describe('Number of retries if the package lists cannot be fetched.'),
   update_cache_retry_max_delay: int.default(12).describe('Maximum delay between retries, in seconds.'),
   ...withoutEffect('install_python_apt', 'validate_certs'),
@@ -170,7 +174,9 @@ function planList(args: Args, probed: List): Change<TextFileChanges> | undefined
       isWanted && probed.isTarget
         ? withSource(tidy, tidySources([args.repo.replace(/#.*/, '')], '', true)[0]!)
         : tidy
-    return planTextFile(attributes, probed, lines.length === 0 ? undefined : withLf(lines))
+    // Ansible sets the mode of every file that gets a new line.
+    const wanted = lines.length > tidy.length ? inTaskOf(args, { mode: args.mode }) : attributes
+    return planTextFile(wanted, probed, lines.length === 0 ? undefined : withLf(lines))
   }
   const after = (isWanted ? withSource : withoutSource)(before.lines, args.repo)
   const empty = after.every((line) => line.trim() === '') && probed.path !== `${root}/sources.list`

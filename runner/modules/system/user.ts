@@ -25,8 +25,9 @@ printf '%s\\n' "$found"
 # For a group without a name, id -gn and id -Gn print the GID and fail, so their exit codes are ignored.
 gids=$(id -G -- "$name") || exit 1
 printf '%s\\n%s:%s\\n' "$(id -gn -- "$name" 2>/dev/null)" "$(id -Gn -- "$name" 2>/dev/null)" "$gids"
-home=\${home:-$(printf '%s' "$found" | cut -d: -f6)}
-if [ -d "$home" ]; then echo home; else echo 'no home'; fi
+present=$(printf '%s' "$found" | cut -d: -f6)
+home=\${home:-$present}
+if [ -d "$home" ]; then echo home; elif [ -d "$present" ]; then echo 'other home'; else echo 'no home'; fi
 [ -n "$key_file" ] || exit 0
 case $key_file in /*) ;; *) key_file=\${home%/}/$key_file ;; esac
 if fs_find "$key_file"; then
@@ -149,7 +150,7 @@ export const user = defineModule({
       account: readAccount(lines),
       samePassword: same === 'same',
       shadow,
-      hasHome: lines[3] === 'home',
+      hasHome: lines[3] === 'home' || (args.move_home && lines[3] === 'other home'),
       hasOwnGroup: lines[0] === '' && lines[1] === 'has group',
       key: readKey(lines),
     }

@@ -54,7 +54,7 @@ async function compare(
   const actions =
     event === 'Starting'
       ? ['create', 'join', 'restart', 'start', 'reboot', 'update']
-      : ['stop', 'leave', 'wipe']
+      : ['stop', playbook === 'reset' ? 'wipe' : 'leave']
   const args = variables.flatMap((variable) => ['-e', variable])
   const since = Date.now() / 1000
   const { events } = await run(playbook, '--check', ...args)
@@ -193,7 +193,11 @@ it('refuses a reboot while another server is down', async () => {
 it('cluster.yaml with another runtime', async () => {
   await sh('server-3', 'systemctl start k3s')
   // containerd cannot import the archive of the stand-in.
-  Object.assign(children.agent.hosts['agent-1']!, { container_runtime: 'containerd', airgap_dir: null })
+  Object.assign(children.agent.hosts['agent-1']!, {
+    container_runtime: 'containerd',
+    airgap_dir: null,
+    k3s_mirror: 'http://127.0.0.1:1',
+  })
   expect(await compare('cluster', ['cgroup_driver_drain=true'])).toContain('agent-1')
 })
 

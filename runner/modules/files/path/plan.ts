@@ -28,6 +28,8 @@ function checkKind({ path, state, follow }: PathSpec, { file, followed }: PathSt
         {},
         'to change its target, set follow: true',
       )
+    if (state === 'file' && followed.kind === 'link')
+      throw new ModuleFailure(`${path} is a link to a missing file`)
   } else if (state === 'absent' && file.kind === 'link' && followed.kind === 'directory')
     // Ansible empties the target, and then fails.
     throw new ModuleFailure(`${path} is a link to a directory`, {}, 'to remove the link, remove the slash')

@@ -29,7 +29,7 @@ export interface UserState {
   readonly account: Account | undefined
   /** Whether the password hash matches. True if the task sets no password. */
   readonly samePassword: boolean
-  /** Whether the account's current or requested home directory exists. */
+  /** Whether the wanted home exists, or the present one will be moved there. */
   readonly hasHome: boolean
   /** Whether the account does not exist yet, but a group with its name does. */
   readonly hasOwnGroup?: boolean
@@ -122,8 +122,7 @@ export const loginDefaults = (settings: Readonly<Record<string, string | number 
 /** Returns the home directory to create for an existing account, or ''. Skips placeholders such as /nonexistent. */
 function missingHome(args: UserArgs, account: Account, hasHome: boolean): string {
   const home = args.home ?? account.home
-  const isMoved = args.move_home && home !== account.home
-  return args.create_home && !hasHome && !isMoved && /^\/(?!nonexistent$|dev\/|$)/.test(home) ? home : ''
+  return args.create_home && !hasHome && /^\/(?!nonexistent$|dev\/|$)/.test(home) ? home : ''
 }
 
 /** Plans the account's expiry date and password lock. */

@@ -28,3 +28,6 @@
         that:
           - "[valid, without, updated, again, present, lists] | map(attribute='changed') | list == [false, false, true, false, false, true]"
           - versions.stdout.split() == ['demo-tool', '2', 'Candidate:', '3']
+    - copy: { content: "deb-src file:/srv/a b c\n", dest: /etc/apt/sources.list.d/demo.list, mode: "0644" }
+    - apt_repository: { repo: "deb file:/srv/a b c", filename: demo, mode: "0600", update_cache: false }
+    - shell: test "$(stat -c %a /etc/apt/sources.list.d/demo.list)" = 600

@@ -16,6 +16,9 @@
     - user: { name: deep, home: /srv/homes/deep, password: "!", password_lock: true }
     - { command: "grep -q '^deep:!!:' /etc/shadow" }
     - { shell: rm /etc/sudoers.d/umask && stat -c %a /srv/homes, register: parent }
+    - user: { name: homeless, create_home: false }
+    - user: { name: homeless, home: /srv/homeless, move_home: true }
+    - command: test -d /srv/homeless
     - assert:
         that:
           - parent.stdout == '700'
