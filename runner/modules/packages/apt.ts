@@ -64,7 +64,9 @@ const args = z
       .describe('Options for dpkg, which decide about modified configuration files.'),
     clean: bool.default(false).describe('Remove all downloaded package files.'),
     autoclean: bool.default(false).describe('Remove downloaded package files that are no longer available.'),
-    fail_on_autoremove: bool.default(false).describe('Fail if the task would remove other packages.'),
+    fail_on_autoremove: bool
+      .default(false)
+      .describe('Fail if an installation or upgrade would remove other packages.'),
     policy_rc_d: int
       .refine((v) => v >= 0 && v < 256, 'must be an exit code')
       .optional()
@@ -123,7 +125,7 @@ function specOf(args: Args): PackageSpec {
       ...(state === 'fixed' ? ['--fix-broken'] : []),
       ...(args.allow_change_held_packages || force ? ['--allow-change-held-packages'] : []),
       ...(args.allow_unauthenticated || force ? ['--allow-unauthenticated'] : []),
-      ...(args.fail_on_autoremove ? ['--no-remove'] : []),
+      ...(args.fail_on_autoremove && state !== 'absent' ? ['--no-remove'] : []),
     ],
     probeOptions: release,
   }

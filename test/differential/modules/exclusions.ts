@@ -59,9 +59,10 @@ function textBefore({ before }: Finding): string {
 
 const setsAttributes = ({ args }: Finding): boolean => ['mode', 'owner', 'group'].some((name) => name in args)
 
+const withoutAttributes = (entry: string): string => entry.replace(/^(file|directory|link) (\d+ )?\S+/, '$1')
+
 /** Whether the states differ only in modes and owners. */
-const differInAttributes = (finding: Finding): boolean =>
-  areAlikeAfter(finding, (entry) => entry.replace(/^(file|directory|link) (\d+ )?\S+/, '$1'))
+const differInAttributes = (finding: Finding): boolean => areAlikeAfter(finding, withoutAttributes)
 
 /** Known differences. Each key is the first cell of a row in docs/come-from-ansible.md. */
 export const exclusions: Readonly<Record<string, Predicate>> = {
@@ -125,7 +126,7 @@ export const exclusions: Readonly<Record<string, Predicate>> = {
     return (
       module === 'copy' &&
       args.remote_src === true &&
-      (isOverFile || isIntoNew || finding.key.endsWith('~')) &&
+      (isOverFile || isIntoNew || String(finding.ansible).startsWith('link') || finding.key.endsWith('~')) &&
       differInAttributes(finding)
     )
   },
@@ -158,7 +159,9 @@ export const exclusions: Readonly<Record<string, Predicate>> = {
     (finding.module === 'authorized_key' ||
       (finding.module === 'lineinfile' && 'insertafter' in finding.args)) &&
     !textBefore(finding).endsWith('\n') &&
-    areAlikeAfter(finding, (text) => text.replaceAll('\n', '')),
+    areAlikeAfter(finding, (text) =>
+      (finding.before.f?.startsWith('link') ? withoutAttributes(text) : text).replaceAll('\n', ''),
+    ),
 
   '`ini_file` with `allow_no_value` and a value': (finding) =>
     finding.module === 'ini_file' &&
@@ -170,6 +173,24 @@ export const exclusions: Readonly<Record<string, Predicate>> = {
 
   '`cron` with `env` and a value that ends with a line break': ({ module, args }) =>
     module === 'cron' && args.env === true && args.state !== 'absent' && String(args.job).endsWith('\n'),
+
+  '`sysctl` and another setting that occurs twice with different values': (finding) =>
+    finding.module === 'sysctl' &&
+    !textBefore(finding).includes(String(finding.args.name)) &&
+    areAlikeAfter(finding, (text) => text.replace(/^(file \S+ \S+ )?\S+rp_filter=.*\n/gm, '$1')),
+
+  '`apt_repository` with `absent` and a line that occurs several times': ({
+    module,
+    args,
+    kind,
+    ansible,
+    tsplay,
+  }) =>
+    module === 'apt_repository' &&
+    args.state === 'absent' &&
+    kind === 'state' &&
+    [ansible, tsplay].map((text) => String(text).includes(`\n${String(args.repo).trim()}`)).join() ===
+      'true,false',
 
   '`mount` and lines of fstab': (finding) =>
     finding.module === 'mount' &&

@@ -31,3 +31,4 @@
     - copy: { content: "deb-src file:/srv/a b c\n", dest: /etc/apt/sources.list.d/demo.list, mode: "0644" }
     - apt_repository: { repo: "deb file:/srv/a b c", filename: demo, mode: "0600", update_cache: false }
     - shell: test "$(stat -c %a /etc/apt/sources.list.d/demo.list)" = 600
+    - apt: { name: demo-tool, state: absent, fail_on_autoremove: true }
