@@ -131,6 +131,14 @@ export const exclusions: Readonly<Record<string, Predicate>> = {
     )
   },
 
+  '`copy` with `remote_src`, `force: false` and a new `dest/`': ({ module, args, before, real }) =>
+    module === 'copy' &&
+    args.remote_src === true &&
+    args.force === false &&
+    String(args.dest).endsWith('/') &&
+    !before.f &&
+    real.expected.status === 'ok',
+
   '`git` with `clone: false` and no clone': (finding) =>
     finding.module === 'git' && finding.args.clone === false && finding.tsplay === 'ok' && areAlike(finding),
 

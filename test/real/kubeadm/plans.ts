@@ -71,7 +71,9 @@ export class PlannedCluster extends Cluster {
     const seen = events.filter((host, at) => host !== events[at - 1]).join(', ')
     const line = `${playbook}.yaml planned [${planned}] and logged [${seen}]`
     console.log(line)
-    const due = this.resumes ? steps.map((step): Step => ({ ...step, conditional: true })) : steps
+    // The kubelet of a removed node has already stopped when its host is wiped.
+    const isOptional = ({ action }: Step) => this.resumes || (action === 'wipe' && playbook !== 'reset')
+    const due = steps.map((step): Step => (isOptional(step) ? { ...step, conditional: true } : step))
     if (!follows(events, due)) this.deviations.push(line)
     this.resumes = false
     return output
