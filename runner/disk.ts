@@ -18,6 +18,8 @@ export function restrictDisk(next: Restriction | undefined): void {
   restriction = next
 }
 
+export const isDiskRestricted = (): boolean => restriction !== undefined
+
 /** Runs a synchronous search without the restriction. Use it only if the controller ran the same search and sent the files. */
 export function unrestricted<T>(search: () => T): T {
   const previous = restriction

@@ -23,7 +23,7 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
       selectNextRelease: () => cluster.selectRelease(cluster.releases[1]),
       async recreate() {
         await cluster.freshHosts([...cluster.hosts, cluster.topology.spare])
-        await operations.create(cluster)
+        await steps.create!(cluster)
       },
     }),
   async applyUpgrade(cluster) {

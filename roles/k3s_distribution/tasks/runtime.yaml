@@ -22,5 +22,29 @@
   when: facts.k3s.role !== null
   register: container_runtime_found
 
-- include_tasks: runtime-files.yaml
-  when: container_runtime_files.length + container_runtime_obsolete_files.length + registry_files.length > 0
+- include_role: { name: k3s_cluster, tasks_from: save }
+  vars: { k3s_next_files: <%= container_runtime_files %>, k3s_deletes_files: <%= container_runtime_obsolete_files.length > 0 %> }
+  when: facts.k3s.role !== null && container_runtime_files.length + container_runtime_obsolete_files.length > 0 && !ansible_check_mode
+
+- name: Create the configuration directories
+  file: { path: <%= item.path %>, state: directory, mode: <%= item.mode %> }
+  loop: <%= container_runtime_directories %>
+  loop_control: { label: <%= item.path %> }
+
+- name: Copy the registry certificates
+  copy: { src: "<%= kubeCopySource(item, ansible_search_path, inventory_dir) %>", dest: '<%= k3s_config_dir %>/registries.d/<%= basename(item) %>', mode: '0600', owner: root, group: root }
+  loop: <%= registry_files %>
+  register: container_runtime_certificates
+
+# Registries may hold passwords.
+- name: Write registries.yaml, the runtime settings and the containerd template
+  copy: { content: <%= item.content %>, dest: <%= item.dest %>, mode: '0600', owner: root, group: root, backup: <%= facts.k3s.role === null %> }
+  loop: <%= container_runtime_files %>
+  loop_control: { label: <%= item.dest %> }
+  no_log: true
+  register: k3s_runtime_files
+
+- name: Delete outdated files
+  file: { path: <%= item %>, state: absent }
+  loop: <%= container_runtime_obsolete_files %>
+  register: k3s_runtime_gone

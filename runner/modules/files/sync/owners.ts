@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from '../../../disk.js'
+import { existsSync, isDiskRestricted, readFileSync } from '../../../disk.js'
 import type { ProbeHost } from '../../kit/module.js'
 import { outputText } from '../../kit/outcome.js'
 import { shellScript } from '../../kit/script.js'
@@ -20,8 +20,13 @@ async function mapIds(host: ProbeHost, file: string): Promise<(id: number) => st
   return (id) => (id !== 0 && ids.get(`${id}`)) || `${id}`
 }
 
-/** Returns the owners that rsync gives to files if it runs as root. */
-export async function queryOwners(host: ProbeHost, owner: boolean, group: boolean): Promise<OwnerOf> {
+/** Returns the owners that rsync gives to files if it runs as root. A pod does not know the owners of its files. */
+export async function queryOwners(
+  host: ProbeHost,
+  owner: boolean,
+  group: boolean,
+): Promise<OwnerOf | undefined> {
+  if (isDiskRestricted()) return undefined
   const [uidOf, gidOf] = await Promise.all([mapIds(host, '/etc/passwd'), mapIds(host, '/etc/group')])
   return ({ uid, gid }) => `${owner ? uidOf(uid) : ''}:${group ? gidOf(gid) : ''}`
 }

@@ -91,7 +91,7 @@ function runner(subject: Subject, log: Settings['log']) {
 }
 
 /** Runs given commands, separated by commas. One that the model does not allow is left out. */
-export function replay(subject: Subject, lines: string, log: Settings['log'] = () => {}): Promise<number> {
+function replay(subject: Subject, lines: string, log: Settings['log'] = () => {}): Promise<number> {
   const { commandOf, run } = runner(subject, log)
   return run(lines.split(',').map((line) => commandOf(line.trim())))
 }
