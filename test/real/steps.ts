@@ -2,6 +2,7 @@ import { checkCanaries, checkRelease, createCanaries } from './canaries.js'
 import type { Cluster } from './cluster.js'
 import * as daily from './daily.js'
 import * as operations from './operations.js'
+import { create } from './operations.js'
 import * as recovery from './recovery.js'
 import { apply, createByApply } from './shared/apply.js'
 import { randomOperations } from './shared/random/random.js'
@@ -23,7 +24,7 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
       selectNextRelease: () => cluster.selectRelease(cluster.releases[1]),
       async recreate() {
         await cluster.freshHosts([...cluster.hosts, cluster.topology.spare])
-        await steps.create!(cluster)
+        await create(cluster)
       },
     }),
   async applyUpgrade(cluster) {
