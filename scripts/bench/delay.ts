@@ -24,7 +24,19 @@ export async function withDelay<T>(
   ])
   const inventory = JSON.stringify({ all: { hosts: Object.fromEntries(variables) } })
   try {
-    return await work(['-i', bed.write('delayed.yaml', inventory)])
+    const args = ['-i', bed.write('delayed.yaml', inventory)]
+    // The record of a Node has the port of its host. With that of the proxy, the run would change it.
+    const login = {
+      ansible_host: '<%= ansible_host %>',
+      ansible_port: 22,
+      ansible_user: '<%= ansible_user %>',
+    }
+    return await work([
+      ...args,
+      '--template-extra-vars',
+      '-e',
+      JSON.stringify({ kube_login_variables: login }),
+    ])
   } finally {
     await Promise.all(proxies.map((proxy) => proxy.close()))
   }
