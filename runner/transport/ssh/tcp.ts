@@ -1,7 +1,18 @@
-import { connect, type Socket, type TcpNetConnectOpts } from 'node:net'
+import { Socket } from 'node:net'
 import { ConnectError } from '../transport.js'
 import { connectError, type RawError } from './errors.js'
 import type { Settings } from './settings.js'
+
+/** Sends consecutive writes with one system call. ssh2 writes the length, the data and the tag of each packet separately. */
+class CorkedSocket extends Socket {
+  override write(...args: unknown[]): boolean {
+    if (this.writableCorked === 0) {
+      this.cork()
+      queueMicrotask(() => this.uncork())
+    }
+    return Reflect.apply(super.write, this, args)
+  }
+}
 
 /**
  * Opens a socket with TCP_NODELAY, which ssh2 never sets. Without it, Nagle's algorithm and delayed ACKs add 40 ms.
@@ -10,8 +21,8 @@ import type { Settings } from './settings.js'
 export function openTcp(settings: Settings, timeoutMs: number, signal?: AbortSignal): Promise<Socket> {
   const { address, port, family, bindAddress } = settings
   return new Promise((resolve, reject) => {
-    const options: TcpNetConnectOpts = { host: address, port, noDelay: true, family }
-    const socket = connect(bindAddress === undefined ? options : { ...options, localAddress: bindAddress })
+    const source = bindAddress === undefined ? {} : { localAddress: bindAddress }
+    const socket = new CorkedSocket().setNoDelay().connect({ host: address, port, family, ...source })
     const settle = (error?: RawError): void => {
       clearTimeout(timer)
       signal?.removeEventListener('abort', onAbort)

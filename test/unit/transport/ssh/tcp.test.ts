@@ -17,3 +17,20 @@ it('sets TCP_NODELAY on the socket', async () => {
   socket.destroy()
   server.close()
 })
+
+it('sends consecutive writes together, in order, also if the socket ends at once', async () => {
+  const server = createServer().listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  const { port } = server.address() as AddressInfo
+  const accepted = once(server, 'connection')
+  const socket = await openTcp({ address: '127.0.0.1', port } as Settings, 5000)
+  const [peer] = await accepted
+  for (const part of ['length ', 'data ', 'tag']) socket.write(part)
+  expect(socket.writableLength).toBe(15)
+  expect(String((await once(peer, 'data'))[0])).toBe('length data tag')
+  const last = once(peer, 'data')
+  socket.write('last')
+  socket.end()
+  expect(String((await last)[0])).toBe('last')
+  server.close()
+})
