@@ -1,9 +1,7 @@
-- name: Look for kubectl, crictl and ctr
-  stat: { path: <%= item %> }
-  loop: <%= ['kubectl', 'crictl', 'ctr'].flatMap(name => [k3s_bin_dir + '/' + name, '/usr/bin/' + name]) %>
-  register: k3s_tools
+- name: Find which of kubectl, crictl and ctr are missing
+  inspect: { src: missing-tools.sh, argv: [<%= k3s_bin_dir %>] }
+  register: k3s_missing_tools
 
-- name: Link kubectl, crictl and ctr if they are missing
+- name: Link the missing tools
   file: { path: '<%= k3s_bin_dir %>/<%= item %>', src: k3s, state: link }
-  loop: >-
-    <%= ['kubectl', 'crictl', 'ctr'].filter(name => !k3s_tools.results.some(found => found.stat?.exists && basename(found.item) === name)) %>
+  loop: <%= k3s_missing_tools.stdout_lines %>
