@@ -3,6 +3,7 @@ import { resolve } from 'node:path'
 import { configDefaults, defineConfig } from 'vitest/config'
 import { nightlyTests } from './test/nightly.js'
 import { integrationTests, processTests } from './test/processes.js'
+import { comparisonProjects, scenarioProjects } from './test/projects.js'
 import { LongestFirst } from './test/sequence.js'
 
 /** Runs in tests leave no journal and no connection behind, and behave the same with or without Ansible. */
@@ -57,6 +58,18 @@ const lab = {
   hookTimeout: 300_000,
 }
 
+/** One file that may run for hours. Each run of a playbook and each wait in it has a limit. */
+const long = {
+  alias,
+  environment: 'node',
+  // Some earlier releases keep connections by default.
+  env: { ...env, TSPLAY_KEEP_CONNECTIONS: '0' },
+  testTimeout: 0,
+  hookTimeout: 0,
+  // The builds of earlier releases are loaded as they are.
+  server: { deps: { external: [/\/dist\/runner\//] } },
+}
+
 /** The one lab test of `npm test`. */
 const lifeCycle = 'test/lab/life/life.test.ts'
 
@@ -91,6 +104,9 @@ export default defineConfig({
       {
         test: { ...lab, name: 'nightly', include: nightlyTests, maxWorkers: 2, sequence: { groupOrder: 4 } },
       },
+      ...Object.entries({ ...scenarioProjects, ...comparisonProjects }).map(([name, file], index) => ({
+        test: { ...long, name, include: [file], sequence: { groupOrder: 5 + index } },
+      })),
     ],
   },
 })

@@ -3,15 +3,22 @@ import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { labDown } from './lab/lab.js'
+import { labDir } from './lab/paths.js'
 import { missingRequirements } from './lab/requirements.js'
+import { comparisonProjects, scenarioProjects } from './projects.js'
 import { describeFailure, type Results, readResults } from './results.js'
 
 /**
- * `tsx test/run.ts PROJECT…` runs projects of vitest.config.ts in sequence; `A+B` runs two in parallel. Run `processes` and
- * `integration` alone: a lab can stall their programs for seconds, and the swap test changes the machine. Lab projects that cannot
+ * `tsx test/run.ts PROJECT… [-- ARGUMENT…]` runs projects of vitest.config.ts in sequence; `A+B` runs two in parallel. Run `processes`
+ * and `integration` alone: a lab can stall their programs for seconds, and the swap test changes the machine. Lab projects that cannot
  * run here are skipped with a reason. With TSPLAY_NO_SKIPS=1, skipped tests fail. The last line is `N passed, N failed, N skipped`.
  */
 
+const argv = process.argv.slice(2)
+const stages = argv.includes('--') ? argv.slice(0, argv.indexOf('--')) : argv
+const testArguments = argv.slice(stages.length + 1)
+const isLong = (project: string): boolean => project in scenarioProjects || project in comparisonProjects
 const needsLab = (project: string): boolean => ['life', 'lab', 'nightly'].includes(project)
 
 const forbidsSkips = process.env.TSPLAY_NO_SKIPS === '1'
@@ -21,19 +28,34 @@ async function runProject(project: string): Promise<Results> {
   const report = join(folder, 'report.json')
   try {
     const args = [
-      'vitest',
+      join(import.meta.dirname, '../node_modules/vitest/vitest.mjs'),
       'run',
       '--project',
       project,
-      '--reporter=default',
+      ...(isLong(project) ? ['--reporter=verbose', '--disable-console-intercept'] : ['--reporter=default']),
       '--reporter=json',
       `--outputFile.json=${report}`,
     ]
     // Extra CA certificates double the start time of Node.js, and no test needs them.
     const { NODE_EXTRA_CA_CERTS: _, ...inherited } = process.env
     // scripts/setup.sh has built the program.
-    const env = { ...inherited, TSPLAY_BUILT: '1' }
-    const [status] = await once(spawn('npx', args, { stdio: ['ignore', 'inherit', 'inherit'], env }), 'exit')
+    const env = { ...inherited, TSPLAY_BUILT: '1', TSPLAY_TEST_ARGUMENTS: JSON.stringify(testArguments) }
+    const vitest = spawn(process.execPath, args, { stdio: ['ignore', 'inherit', 'inherit'], env })
+    const ended = once(vitest, 'exit')
+    let isInterrupted = false
+    for (const signal of ['SIGINT', 'SIGTERM'] as const)
+      process.once(signal, () => {
+        isInterrupted = true
+        vitest.kill(signal)
+      })
+    const [status] = await ended
+    if (isInterrupted) {
+      // An interrupted vitest runs no hooks.
+      if (project in scenarioProjects && !testArguments.includes('--keep'))
+        await labDown(`${labDir()}-${project}`)
+      rmSync(folder, { recursive: true, force: true })
+      process.exit(130)
+    }
     return readResults(report, status ?? 1, forbidsSkips)
   } finally {
     rmSync(folder, { recursive: true, force: true })
@@ -41,11 +63,13 @@ async function runProject(project: string): Promise<Results> {
 }
 
 async function main(): Promise<void> {
-  const missing = missingRequirements()
+  const usesLab = !stages.every(isLong)
+  const missing = usesLab ? missingRequirements() : []
   // Build the lab's images while other tests run. A failure is ignored here, because the lab setup reports it later.
-  if (missing.length === 0) spawn('npx', ['tsx', 'test/lab/prepare.ts'], { stdio: 'ignore' }).unref()
+  if (usesLab && missing.length === 0)
+    spawn('npx', ['tsx', 'test/lab/prepare.ts'], { stdio: 'ignore' }).unref()
   const results: Results[] = []
-  for (const stage of process.argv.slice(2)) {
+  for (const stage of stages) {
     const projects = stage.split('+').filter((project) => missing.length === 0 || !needsLab(project))
     results.push(...(await Promise.all(projects.map(runProject))))
   }

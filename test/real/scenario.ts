@@ -1,59 +1,86 @@
+import { parseArgs } from 'node:util'
+import { afterAll, beforeAll, describe, it } from 'vitest'
 import { type Lab, type LabSize, labDown, labUp, openLab } from '../lab/lab.js'
+import { labDir } from '../lab/paths.js'
+import { type scenarioProjects, testArguments } from '../projects.js'
 
 /** A lab, and the steps that run in it. Each step builds on the earlier ones. */
-export interface Scenario {
+export interface Scenario<Fixture = Lab> {
   readonly lab: LabSize
-  readonly steps: Readonly<Record<string, (lab: Lab) => Promise<void>>>
+  /** Names the option that it needs, if that is not given. */
+  readonly lacks?: string | false
+  /** Runs once on the new hosts, and not with `--continue`. */
+  prepare?(lab: Lab): unknown
+  open(lab: Lab): Fixture | Promise<Fixture>
+  close?(): void
+  readonly steps: Readonly<Record<string, (fixture: Fixture) => Promise<void>>>
+  /** The steps that run without `--steps`. Default: all. */
+  readonly order?: readonly string[]
+  afterStep?(fixture: Fixture, step: string): Promise<void>
 }
 
-/** The command-line options that select steps and keep the lab. */
-export const scenarioOptions = {
-  steps: { type: 'string' },
-  keep: { type: 'boolean' },
-  continue: { type: 'boolean' },
-} as const
+const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const
 
-export const scenarioUsage = `  --steps A,B         run only these steps
-  --keep              leave the lab up
-  --continue          use the lab that --keep has left`
+/** The options of all scenarios. test/lab/README.md describes them. */
+export const { values: options, positionals: chosenScenarios } = parseArgs({
+  args: testArguments,
+  allowPositionals: true,
+  options: {
+    steps: text,
+    keep: flag,
+    continue: flag,
+    k3s: { ...text, default: process.env.TSPLAY_LAB_K3S ?? '' },
+    token: flag,
+    tsplay: text,
+    plans: flag,
+    flannel: text,
+    kvm: flag,
+    'cri-dockerd': { ...text, default: process.env.TSPLAY_LAB_CRI_DOCKERD ?? '' },
+  },
+})
 
-interface Options {
-  readonly steps?: string | undefined
-  readonly keep?: boolean | undefined
-  readonly continue?: boolean | undefined
+export const lacksK3s = options.k3s === '' && '--k3s FOLDER'
+
+function lookUp<T>(kind: string, all: Readonly<Record<string, T>>, name: string): T {
+  if (Object.hasOwn(all, name)) return all[name]!
+  throw new Error(`there is no ${kind} '${name}'; choose from ${Object.keys(all).join(', ')}`)
 }
 
-const chosenSteps = ({ steps }: Scenario, options: Options): string[] =>
-  options.steps?.split(',') ?? Object.keys(steps)
-
-export const hasChosenSteps = (scenario: Scenario, options: Options): boolean =>
-  chosenSteps(scenario, options).every((step) => Object.hasOwn(scenario.steps, step))
-
-/** Runs the chosen steps in the lab `dir`, and prints the time of each. */
-export async function runScenario(
-  name: string,
-  scenario: Scenario,
-  dir: string,
-  options: Options,
-): Promise<void> {
-  const cleanUp = async () => options.keep || labDown(dir)
-  const stop = () => cleanUp().finally(() => process.exit(130))
-  const timed = async (step: string, work: () => Promise<unknown>): Promise<void> => {
-    const start = Date.now()
-    await work()
-    console.log(`ok ${name} ${step}, ${Math.round((Date.now() - start) / 1000)} s`)
-  }
-  Object.assign(process.env, { TSPLAY_JOURNAL: 'none', TSPLAY_KEEP_CONNECTIONS: '0' })
-  process.once('SIGINT', stop).once('SIGTERM', stop)
-  try {
-    if (!options.continue) {
-      await labDown(dir)
-      await timed('boot', () => labUp(scenario.lab, console.error, dir))
-    }
-    for (const step of chosenSteps(scenario, options))
-      await timed(step, () => scenario.steps[step]!(openLab(dir)))
-  } finally {
-    await cleanUp()
-    process.off('SIGINT', stop).off('SIGTERM', stop)
+/** Declares a test for each step of the chosen scenarios. The first failure skips the rest of its scenario. */
+export function describeScenarios<Fixture>(
+  project: keyof typeof scenarioProjects,
+  scenarios: Readonly<Record<string, Scenario<Fixture>>>,
+  defaults: readonly string[] = Object.keys(scenarios),
+): void {
+  const dir = `${labDir()}-${project}`
+  for (const name of chosenScenarios.length > 0 ? chosenScenarios : defaults) {
+    const scenario = lookUp('scenario', scenarios, name)
+    if (scenario.lacks) throw new Error(`the scenario ${name} needs ${scenario.lacks}`)
+    describe(name, () => {
+      let fixture: Fixture
+      let hasFailed = false
+      beforeAll(async () => {
+        if (!options.continue) {
+          await labDown(dir)
+          const lab = await labUp(scenario.lab, console.error, dir)
+          await scenario.prepare?.(lab)
+        }
+        fixture = await scenario.open(openLab(dir))
+      })
+      afterAll(async () => {
+        scenario.close?.()
+        if (!options.keep) await labDown(dir)
+      })
+      for (const step of options.steps?.split(',') ?? scenario.order ?? Object.keys(scenario.steps)) {
+        const run = lookUp('step', scenario.steps, step)
+        it(step, async ({ skip }) => {
+          skip(hasFailed, 'an earlier step has failed')
+          hasFailed = true
+          await run(fixture)
+          await scenario.afterStep?.(fixture, step)
+          hasFailed = false
+        })
+      }
+    })
   }
 }

@@ -8,7 +8,7 @@ import { apply, createByApply } from './shared/apply.js'
 import { randomOperations } from './shared/random/random.js'
 import { sharedSteps } from './shared/steps.js'
 
-const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
+export const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...daily,
   ...operations,
   ...recovery,
@@ -34,10 +34,7 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   },
 }
 
-export const stepNames = Object.keys(steps)
-
-/** Runs a step, then checks that the canary Secret and Deployment still work. */
-export async function runStep(cluster: Cluster, name: string): Promise<void> {
-  await steps[name]!(cluster)
-  if (!['authorities', 'reset', 'plugin', 'applyServer'].includes(name)) await checkCanaries(cluster)
+/** Checks that the canary Secret and Deployment still work after a step. */
+export async function checkAfter(cluster: Cluster, step: string): Promise<void> {
+  if (!['authorities', 'reset', 'plugin', 'applyServer'].includes(step)) await checkCanaries(cluster)
 }

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, it } from 'vitest'
 import { Cluster } from '../../real/cluster.js'
-import { runStep } from '../../real/steps.js'
+import { checkAfter, steps as allSteps } from '../../real/steps.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'
@@ -24,5 +24,8 @@ describe.each([
   })
   afterAll(resetHosts)
 
-  it.each(steps)('passes the step %s', (step) => runStep(cluster, step))
+  it.each(steps)('passes the step %s', async (step) => {
+    await allSteps[step]!(cluster)
+    await checkAfter(cluster, step)
+  })
 })

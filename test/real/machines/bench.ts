@@ -5,7 +5,6 @@ import { k3sHosts } from '../../lab/k3s/hosts.js'
 import type { Lab } from '../../lab/lab.js'
 import { labFiles } from '../../lab/paths.js'
 import { run } from '../../lab/run.js'
-import type { Scenario } from '../scenario.js'
 
 export const program = resolve(import.meta.dirname, '../../../dist/runner/cli.cjs')
 
@@ -63,9 +62,6 @@ export class Bench {
 }
 
 export type Steps = Readonly<Record<string, (bench: Bench) => Promise<void>>>
-
-export const withBench = (steps: Steps): Scenario['steps'] =>
-  Object.fromEntries(Object.entries(steps).map(([name, step]) => [name, (lab: Lab) => step(new Bench(lab))]))
 
 /** Installs Debian's Docker and gives the `debian` user access. Needs the package mirror, so call it before isolating the lab. */
 export async function installDocker(bench: Bench, host: string): Promise<void> {

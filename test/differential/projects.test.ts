@@ -1,4 +1,6 @@
 import { parseArgs } from 'node:util'
+import { afterAll, expect, it } from 'vitest'
+import { testArguments } from '../projects.js'
 import { compare } from './compare.js'
 import { generate } from './generate.js'
 import { startAnsible } from './programs.js'
@@ -7,12 +9,13 @@ import { shrink } from './shrink.js'
 
 // npm run test:differential -- [--shrink] [--workers] [COUNT] [FIRST_SEED]
 const { values, positionals } = parseArgs({
+  args: testArguments,
   allowPositionals: true,
   options: { shrink: { type: 'boolean' }, workers: { type: 'boolean' } },
 })
 const [count = 300, first = Date.now() % 2 ** 30] = positionals.map(Number)
-process.env.TSPLAY_ANSIBLE_PLAYBOOK = 'none'
 const ansibleRunner = startAnsible(values.workers)
+afterAll(() => ansibleRunner.close())
 
 /** Whether the results differ and both programs still accept the project. Shrinking must not make it invalid. */
 async function differs(project: Project): Promise<boolean> {
@@ -30,13 +33,13 @@ async function show(seed: number): Promise<void> {
   if (values.shrink) console.log(toYaml(project))
 }
 
-const counts = new Map<string, number>()
-for (let seed = first; seed < first + count; seed++) {
-  const { verdict } = await compare(generate(seed), ansibleRunner.run)
-  counts.set(verdict, (counts.get(verdict) ?? 0) + 1)
-  if (verdict === 'different') await show(seed)
-}
-ansibleRunner.close()
-console.log(`${count} projects from seed ${first}`)
-for (const [verdict, times] of counts) console.log(`${String(times).padStart(6)}  ${verdict}`)
-process.exitCode = counts.has('different') ? 1 : 0
+it(`${count} projects from seed ${first} have the results of Ansible`, async () => {
+  const counts: Record<string, number> = {}
+  for (let seed = first; seed < first + count; seed++) {
+    const { verdict } = await compare(generate(seed), ansibleRunner.run)
+    counts[verdict] = (counts[verdict] ?? 0) + 1
+    if (verdict === 'different') await show(seed)
+  }
+  console.table(counts)
+  expect(counts).not.toHaveProperty('different')
+})

@@ -1,0 +1,42 @@
+import { resolve } from 'node:path'
+import { parseK3s } from '../lab/k3s-releases.js'
+import { type Lab, stateOf } from '../lab/lab.js'
+import { isolateNetwork } from '../lab/network.js'
+import { buildIn, Cluster } from './cluster.js'
+import { describeScenarios, options, type Scenario } from './scenario.js'
+import { installDatabase, removeNameServers } from './services.js'
+import { checkAfter, steps } from './steps.js'
+import { type TopologyName, topologies } from './topologies.js'
+
+const [old, next] = options.k3s ? parseK3s(options.k3s).versions : []
+const build = buildIn(resolve(options.tsplay ?? resolve(import.meta.dirname, '../..')))
+
+function scenarioOf(name: TopologyName): Scenario<Cluster> {
+  const clusterIn = (lab: Lab) => new Cluster(lab, name, build, [old!, next!])
+  let stop: (() => void) | undefined
+  return {
+    lab: { nodes: name === 'split' ? 6 : 5, servers: 3, k3s: options.k3s },
+    lacks: !next && '--k3s FOLDER, with two releases',
+    async prepare(lab) {
+      if (topologies[name].datastore === 'external') await installDatabase(lab)
+      await isolateNetwork(lab.dir, stateOf(lab.dir))
+      removeNameServers(
+        lab,
+        lab.hosts.map((host) => host.name),
+      )
+      await clusterIn(lab).configure(options.token ? { token: 'the-token-of-the-inventory' } : {})
+    },
+    async open(lab) {
+      const cluster = clusterIn(lab)
+      stop = await cluster.serve()
+      return cluster
+    },
+    close: () => stop?.(),
+    steps,
+    order: topologies[name].steps,
+    afterStep: checkAfter,
+  }
+}
+
+const names = Object.keys(topologies) as TopologyName[]
+describeScenarios('real', Object.fromEntries(names.map((name) => [name, scenarioOf(name)])))

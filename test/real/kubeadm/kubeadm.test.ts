@@ -1,0 +1,96 @@
+import { expect } from 'vitest'
+import { packets } from '../network/packets.js'
+import { describeScenarios, options, type Scenario } from '../scenario.js'
+import { sharedSteps } from '../shared/steps.js'
+import * as adoption from './adoption.js'
+import { apiDown, resetWithoutApi } from './api-down.js'
+import { checkCanaries } from './canaries.js'
+import * as changes from './changes.js'
+import { Cluster } from './cluster.js'
+import { again, check, create, kept, plan, reset, scale, verify } from './daily.js'
+import * as failures from './failures.js'
+import { patch } from './patch.js'
+import { plain } from './plain.js'
+import { PlannedCluster } from './plans.js'
+import { registry } from './registry.js'
+import { secrets } from './secrets.js'
+import { abandoned, prepare, shards } from './shards.js'
+import * as sources from './sources.js'
+import { ubuntu } from './ubuntu.js'
+
+const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
+  ...{ check, create, again, plan, verify, scale, reset, prepare, shards, abandoned, plain, registry, patch },
+  kept,
+  packets,
+  ubuntu,
+  'api-down': apiDown,
+  resetWithoutApi,
+  secrets,
+  ...adoption,
+  ...changes,
+  ...failures,
+  ...sources,
+  ...sharedSteps,
+}
+
+/** Each scenario starts on fresh hosts, with one agent. */
+const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = {
+  daily: { servers: 1, steps: 'check create again plan verify packets person scale reset' },
+  nightly: { servers: 1, steps: 'prepare create shards reset plain adopt grow' },
+  single: {
+    servers: 1,
+    steps:
+      'create abandoned addons secrets registry certificates driver reboot patch badFlags api-down backup restore move',
+  },
+  'in-use': { servers: 1, steps: 'create again verify volumes reinstalled renamed reset' },
+  broken: {
+    servers: 1,
+    steps:
+      'create fullDisk cordoned oldInventory stoppedRuntime spaceAlarm crashingApi expiredCertificates changedAddress resetWithoutApi',
+  },
+  random: { servers: 1, steps: 'create random' },
+  ubuntu: { servers: 1, steps: 'ubuntu again verify registry patch upgrade' },
+  access: {
+    servers: 1,
+    steps: 'authorities create again chain person groups faults certificates backup move chain',
+  },
+  'access-ha': { servers: 3, steps: 'authorities create chain zones' },
+  adopted: { servers: 1, steps: 'plain adopt upgradePackages again backup restore' },
+  sources: { servers: 1, steps: 'external mirror packages chart release' },
+  apply: {
+    servers: 3,
+    steps: 'applyCreate applyMarks applyAddons applyUpgrade applyPrune applyServer applyDead',
+  },
+  ha: {
+    servers: 3,
+    steps:
+      'check killed again check failover lostQuorum upgrade settings badFlags replace backup restore shrink reset',
+  },
+}
+
+/** The steps that leave the canaries as they are, or leave no cluster. */
+const withoutCanaries =
+  'authorities person prepare shards check again plan verify packets backup reset resetWithoutApi release'.split(
+    ' ',
+  )
+const ClusterOfRun = options.plans ? PlannedCluster : Cluster
+
+const scenarioOf = ({ servers, steps: order }: (typeof scenarios)[string]): Scenario<Cluster> => ({
+  lab: { nodes: servers + 2, servers, kubeadm: true, k3s: '' },
+  prepare: (lab) =>
+    new Cluster(lab).configure(
+      lab.hosts.filter(({ kind }) => kind === 'server').map(({ name }) => name),
+      ['agent-1'],
+    ),
+  open: (lab) => new ClusterOfRun(lab),
+  steps,
+  order: order.split(' '),
+  async afterStep(cluster, step) {
+    if (cluster instanceof PlannedCluster) expect.soft(cluster.deviations.splice(0)).toEqual([])
+    if (!withoutCanaries.includes(step) && cluster.vars.distribution === 'kubeadm')
+      await checkCanaries(cluster)
+  },
+})
+
+const all = Object.entries(scenarios).map(([name, scenario]) => [name, scenarioOf(scenario)] as const)
+describeScenarios('kubeadm', Object.fromEntries(all), ['daily'])
