@@ -15,6 +15,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { newVersion, oldVersion } from '../lab/k3s/hosts.js'
 import { openLab } from '../lab/lab.js'
 import { ourLabDir } from '../lab/ours.js'
+import { program } from '../lab/program.js'
+import { isNightly } from '../nightly.js'
 
 const root = resolve(import.meta.dirname, '../..')
 const lab = openLab(ourLabDir())
@@ -82,6 +84,10 @@ const answered = (block: string): string =>
       `timeout 600 sh -c 'until grep -qs "Type yes" terminal; do sleep 0.2; done; echo yes' | script -qefc 'stty cols 100 rows 40; ${command}' terminal >/dev/null `,
   )
 
+/** Each installation builds the program again, so CI uses the existing build. e2e/cli.test.ts installs a tarball there. */
+const orBuild = (installation: string): string =>
+  isNightly ? installation : `ln -s '${program}' '${prefix}/bin/tsplay'`
+
 /** Returns the lines of `kubectl get nodes` for Ready nodes. */
 const readyNodes = (output: string) => output.match(/^(server|agent)-\d +Ready +\S+ +\S+ +v1\.34\.2\+k3s1$/gm)
 
@@ -114,7 +120,7 @@ afterAll(async () => {
 it('the README commands work, from a checkout to kubectl get nodes', () => {
   // The README assumes that SSH access is already set up.
   copyFileSync(join(lab.dir, 'known_hosts'), join(home, '.ssh/known_hosts'))
-  runBlocks(checkout, [install])
+  runBlocks(checkout, [orBuild(install)])
   expect(readyNodes(runBlocks(join(home, 'readme'), quickStart.map(answered)))).toHaveLength(3)
 }, 900_000)
 
@@ -139,7 +145,7 @@ it('the tutorial creates, upgrades and resets a cluster, starting from an empty 
   for (const path of [join(prefix, 'bin/tsplay'), join(home, '.kube'), join(home, '.ssh/known_hosts')])
     rmSync(path, { recursive: true })
   const folder = join(home, 'first')
-  expect(readyNodes(runBlocks(folder, first.slice(0, -1)))).toHaveLength(3)
+  expect(readyNodes(runBlocks(folder, [orBuild(first[0]!), ...first.slice(1, -1)]))).toHaveLength(3)
   const nodes = (await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')).stdout
   expect(nodes.match(/ Ready .*v1\.35\.0\+k3s1/g), nodes).toHaveLength(3)
   runBlocks(folder, [setPath, first.at(-1)!])

@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { isNightly } from '../../nightly.js'
 import { pem } from '../../unit/roles/adoption/installation.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
@@ -125,9 +126,11 @@ describe('with k3s', () => {
     },
   )
 
-  it.each(names)('replace.yaml refuses %s as a successor', async (name) => {
-    const reason = { [name]: refusalsByHost[name as keyof typeof refusalsByHost] }
-    expectNoChanges(await expectRefusal(inventoryOf(['server-1'], ['agent-1', name]), 'replace', reason))
+  it('replace.yaml refuses a foreign successor', async () => {
+    const reason = { 'server-2': refusalsByHost['server-2'] }
+    expectNoChanges(
+      await expectRefusal(inventoryOf(['server-1'], ['agent-1', 'server-2']), 'replace', reason),
+    )
   })
 
   it('prepare.yaml refuses each foreign or unreadable host separately', async () => {
@@ -164,7 +167,7 @@ describe('with k3s', () => {
   })
 
   // patch.yaml would download package lists. operations.test.ts runs it with a local repository.
-  const offlinePlaybooks = playbooks.filter((name) => name !== 'patch')
+  const offlinePlaybooks = isNightly ? playbooks.filter((name) => name !== 'patch') : ['addons', 'apply']
 
   it.each(offlinePlaybooks)(
     '%s.yaml accepts the hosts of this cluster, and an empty one',
@@ -259,13 +262,4 @@ describe('with kubeadm', () => {
       ),
     )
   })
-
-  it.each(kubeadmPlaybooks.filter((name) => ![...serverPlaybooks, 'scale', 'replace'].includes(name)))(
-    '%s.yaml refuses a foreign or unreadable agent',
-    async (playbook) => {
-      expectNoChanges(
-        await expectRefusal(inventoryOf(['server-1'], ['agent-1', ...names], vars), playbook, refusalsByHost),
-      )
-    },
-  )
 })

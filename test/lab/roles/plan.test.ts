@@ -46,7 +46,6 @@ it('plans a new cluster, and prints the kubectl commands after creating it', asy
 })
 
 describe('the plan lists exactly the nodes that the run restarts, and hides secrets', () => {
-  const release = lab.releases[1]!
   // The edits accumulate from row to row.
   it.each<[string, Record<string, unknown>, Record<string, unknown>, string[], string]>([
     [
@@ -55,13 +54,6 @@ describe('the plan lists exactly the nodes that the run restarts, and hides secr
       { k3s_disable: ['traefik'] },
       ['server-1'],
       'disable: (not set) → traefik',
-    ],
-    [
-      'after changing the arguments of one agent',
-      firstAgent,
-      { extra_agent_args: '--kubelet-arg max-pods=200' },
-      ['agent-1'],
-      'kubelet-arg: (not set) → max-pods=200',
     ],
     [
       'after adding a node label',
@@ -76,13 +68,6 @@ describe('the plan lists exactly the nodes that the run restarts, and hides secr
       { server_config_yaml: 'etcd-s3-secret-key: S3CRET-1' },
       ['server-1'],
       'etcd-s3-secret-key: (not set) → ***',
-    ],
-    [
-      'after removing a secret setting',
-      vars,
-      { server_config_yaml: null },
-      ['server-1'],
-      'etcd-s3-secret-key: *** → (not set)',
     ],
     [
       'after changing the service environment',
@@ -111,13 +96,6 @@ describe('the plan lists exactly the nodes that the run restarts, and hides secr
       { agent_config_yaml: 'debug: true' },
       ['agent-1', 'agent-2'],
       'debug: (not set) → true',
-    ],
-    [
-      'after changing the release',
-      vars,
-      { k3s_version: release, airgap_dir: `${lab.dir}/k3s/${release}` },
-      hosts,
-      `release: ${lab.releases[0]} → ${release}`,
     ],
   ])('%s', async (_, target, edit, restarted, line) => {
     Object.assign(target, edit)

@@ -10,12 +10,16 @@ import { allNodes, type Include, type PlanNode, type Play } from '../../../runne
 import { summarized } from '../../../runner/plan/read/deferred/shipped-includes.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 import { summarizeIncludes } from '../../../scripts/bundle/built-includes.js'
+import { isNightly } from '../../nightly.js'
 import { deferIncludes, loadIncludesEagerly } from '../../support/deferred-includes.js'
 import { temporaryFolder } from '../../support/playbook.js'
 import { filesOfRun } from '../../support/shipped-files.js'
 
 const root = resolve(import.meta.dirname, '../../..')
-const playbooks = readdirSync(`${root}/playbooks`).filter((name) => name.endsWith('.yaml'))
+/** apply.yaml imports the plays of most others. */
+const playbooks = isNightly
+  ? readdirSync(`${root}/playbooks`).filter((name) => name.endsWith('.yaml'))
+  : ['apply.yaml', 'restore.yaml', 'status.yaml']
 
 beforeAll(() => deferIncludes(summarizeIncludes(root)), 300_000)
 afterAll(loadIncludesEagerly)
