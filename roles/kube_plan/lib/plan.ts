@@ -4,6 +4,7 @@ import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 import { describeVolume } from 'tsplay/roles/kube_volumes/lib/loss.js'
 import { limitProblems } from './batches.js'
 import { clusterOf } from './cluster.js'
+import { addressProblems } from './rules/addresses.js'
 import { approvalProblems } from './rules/approval.js'
 import { drainWarnings } from './rules/drains.js'
 import { ownershipProblems, roleProblems } from './rules/ownership.js'
@@ -35,6 +36,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
     ...limitProblems(cluster, request),
     ...ownershipProblems(cluster, request),
     ...roleProblems(cluster, request),
+    ...addressProblems(cluster, request),
     ...restoreProblems(state, request),
     ...releaseProblems(cluster, request),
     ...restartProblems(cluster, batches),

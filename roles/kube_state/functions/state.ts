@@ -7,7 +7,10 @@ import type { Spec } from '../lib/spec.js'
 import { type HostState, inventoryHosts, otherReleases, type State } from '../lib/state.js'
 
 interface SurveyedHost {
-  facts: { hostname: string } & Partial<Record<Spec['distribution'], Installed & { holds_ports?: boolean }>>
+  facts: {
+    hostname: string
+    network?: { interfaces?: readonly { ipv4: string[]; ipv6: string[] }[] }
+  } & Partial<Record<Spec['distribution'], Installed & { holds_ports?: boolean; node_ip?: string | null }>>
   kube_installation?: InstallationResult
   kube_node_name?: string
   kube_owner?: Owner
@@ -39,6 +42,8 @@ export const kubeState = pure(
             release: found?.installed ?? null,
             node: node ?? facts.hostname.toLowerCase(),
             identity: identityOf(installations, cluster),
+            addresses: (facts.network?.interfaces ?? []).flatMap(({ ipv4, ipv6 }) => [...ipv4, ...ipv6]),
+            pinned: found?.node_ip?.split(',') ?? [],
             foreign: owner?.state === 'other' || owner?.state === 'unreadable' ? owner.reason : null,
             ...(found?.restoring && { restoring: true }),
           },

@@ -14,6 +14,10 @@ export interface HostState {
   /** The name that its node has, or will get. */
   readonly node: string
   readonly identity: HostIdentity | null
+  /** The addresses of its interfaces. */
+  readonly addresses?: readonly string[]
+  /** The node addresses in the settings of its installation. */
+  readonly pinned?: readonly string[]
   /** The reason why the host must be left alone, or null. */
   readonly foreign: Text
   /** Set if an unfinished restore has begun to replace the data of this server. */

@@ -48,3 +48,16 @@ if (isNightly)
     () => withCluster('ha', (subject) => randomOperations(subject, settingsOf({ log }))),
     noTimeout,
   )
+
+/** The shortest forms of sequences that have failed. */
+const sequences: readonly (readonly ['single' | 'ha', string])[] = [
+  ['ha', 'swap server-2 server-3, max-pods 101, apply'],
+]
+
+if (isNightly)
+  it.each(sequences)(
+    'a former failure on %s: %s',
+    (name, replay) =>
+      withCluster(name, (subject) => randomOperations(subject, { ...settingsOf({ log }), replay })),
+    noTimeout,
+  )

@@ -217,3 +217,27 @@ describe('an unfinished restore', () => {
     expect(plan(given, { action, exempt }).problems).toEqual([])
   })
 })
+
+describe('an etcd member whose host has another address', () => {
+  const at = (name: string, used: string, own: string, more: Partial<Host> = {}): Host => ({
+    ...{ name, node: { addresses: [used, name] }, state: { addresses: [own] } },
+    ...more,
+  })
+  const refusal = [expect.stringMatching(/^s1 no longer has 10.0.0.1, the address of its etcd member/)]
+  const moved = cluster([at('s1', '10.0.0.1', '10.0.0.9'), at('a1', '10.0.0.2', '10.0.0.8')])
+
+  it('is neither restarted nor taken as converged', () => {
+    expect(plan(moved, restart).problems).toEqual(refusal)
+    expect(plan(moved, { action: 'none' }, { converges: true }).problems).toEqual(refusal)
+  })
+
+  it.each(['restore', 'stop', 'snapshot'] as const)('allows a %s', (action) => {
+    expect(plan(moved, { action }).problems).toEqual([])
+  })
+
+  it('may have the address of the inventory on its loopback interface, unless another host has it', () => {
+    const pinned = at('s1', '10.0.0.1', '10.0.0.9', { spec: { addresses: ['10.0.0.1'] } })
+    expect(plan(cluster([pinned]), restart).problems).toEqual([])
+    expect(plan(cluster([pinned, at('a1', '10.0.0.2', '10.0.0.1')]), restart).problems).toEqual(refusal)
+  })
+})
