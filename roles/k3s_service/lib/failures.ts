@@ -45,7 +45,12 @@ const knownFailures: readonly KnownFailure[] = [
       'etcd has a member of another server with this name: remove the old node (remove-node.yaml -e node=NAME), or set another node-name for this host',
   },
   {
-    pattern: 'not a member of the etcd cluster|tombstone file has been detected',
+    pattern: 'not a member of the etcd cluster',
+    explanation:
+      'etcd does not know this server at this address: if the address has changed, status.yaml shows the repair; if the server was removed, reset its host (reset.yaml --limit HOST), and run scale.yaml',
+  },
+  {
+    pattern: 'tombstone file has been detected',
     explanation:
       'this server was removed from the cluster: reset its host (reset.yaml --limit HOST), then run scale.yaml, and it joins again',
   },
@@ -78,6 +83,11 @@ const knownFailures: readonly KnownFailure[] = [
     pattern: 'address already in use',
     transient: 'maybe',
     explanation: 'another program holds a port that k3s needs: stop it',
+  },
+  {
+    pattern: 'inotify.*(too many open files|no space left)',
+    explanation:
+      'the host is out of inotify watches: raise fs.inotify.max_user_instances and max_user_watches',
   },
   { pattern: 'no space left', explanation: 'a disk is full' },
   {

@@ -5,6 +5,7 @@ import {
   type MemberStatus,
   parseMemberStatus,
 } from 'tsplay/roles/kube_cluster/lib/etcd-gateway.js'
+import { kubeletCause } from './diagnosis/kubelet.js'
 
 /** What one host shows over SSH. It needs no API, and writes no file. */
 export interface HostProbe {
@@ -28,7 +29,7 @@ export interface HostProbe {
   }[]
   /** Null if the host has no member, or it does not answer. */
   readonly etcd: MemberStatus | null
-  /** Set if an unfinished restore of k3s has begun to replace the data of this server. */
+  /** Set if an unfinished restore has begun to replace the data of this host. */
   readonly restoring?: boolean
 }
 
@@ -53,6 +54,7 @@ if [ "$unit" = kubelet ]; then
   manifests=/etc/kubernetes/manifests
   { systemctl cat kubelet; cat /var/lib/kubelet/kubeadm-flags.env; } 2>/dev/null | sed -n '/^ *#/d; s/.*--node-ip=\\([^ "]*\\).*/node-ip \\1/p'
   sed -n 's/^ *- --listen-peer-urls=/peer /p' "$manifests/etcd.yaml" 2>/dev/null
+  ! grep -qsx 'begun restore' /etc/kubernetes/tsplay/state || echo 'restoring yes'
   for name in etcd kube-apiserver kube-controller-manager kube-scheduler; do
     [ -e "$manifests/$name.yaml" ] || continue
     state=stopped origin=same copy=/etc/kubernetes/tsplay/manifests/$name.yaml
@@ -90,6 +92,7 @@ export function parseProbe(output: string): HostProbe {
     [...head.matchAll(new RegExp(`^${key} (.*)$`, 'gm'))].map(([, rest]) => rest!)
   const [unit, state] = values('runtime')[0]?.split(' ') ?? []
   const etcd = parseMemberStatus(values('etcd')[0] ?? '')
+  const errors = log.split('\n').filter(Boolean).slice(-1)
   return {
     disks: parseDisks(head),
     addresses: values('address'),
@@ -104,7 +107,7 @@ export function parseProbe(output: string): HostProbe {
     ],
     runtime: unit && state ? { unit, state } : null,
     restarts: Number(values('restarts')[0]) || 0,
-    log: { cause: null, errors: log.split('\n').filter(Boolean).slice(-1) },
+    log: { cause: kubeletCause(errors.at(-1) ?? ''), errors },
     components: values('component').map((line) => {
       const [name, state, origin, ...error] = line.split(' ')
       return {

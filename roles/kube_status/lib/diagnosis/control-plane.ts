@@ -84,7 +84,7 @@ export function unfinishedRestore({ hosts, answered }: Case): Diagnosis[] {
       cause: 'restore',
       hosts: restored,
       summary: 'a restore is unfinished',
-      evidence: restored.map((host) => `${host} has /etc/rancher/k3s/.tsplay-restore`),
+      evidence: restored.map((host) => `${host} has recorded the start of a restore, but not its end`),
       steps: [manual('Run the same restore.yaml command again. Do not start the other servers')],
       otherwise: [],
     },
@@ -131,7 +131,7 @@ function serviceCrash(state: Case, { host, unit, service, apiError, probe }: Pat
       evidence: [
         `the service is ${service}, after ${restarts} restarts`,
         ...log.errors.slice(-2),
-        ...(log.cause !== null && unit !== 'kubelet' ? [`likely: ${log.cause}`] : []),
+        ...(log.cause !== null ? [`likely: ${log.cause}`] : []),
       ],
       steps: [correctSettings(state)],
       otherwise: [onHosts('Read the log', [host], `journalctl -u ${unit} -n 100`)],

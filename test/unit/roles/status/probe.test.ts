@@ -37,3 +37,17 @@ it.each([
 ])('reads the answer of etcd: %s', (answer, status) => {
   expect(parseProbe(`etcd ${answer}\n== log\n`).etcd).toEqual(status)
 })
+
+it.each([
+  [
+    '"command failed" err="failed to run Kubelet: running with swap on is not supported, please disable swap"',
+    /^swap/,
+  ],
+  ['"Failed to start cAdvisor" err="inotify_init: too many open files"', /inotify/],
+  [
+    'unable to load bootstrap kubeconfig: stat /etc/kubernetes/bootstrap-kubelet.conf: no such file or directory',
+    /rotate=true/,
+  ],
+])('names the cause of the error of a kubelet: %s', (error, cause) => {
+  expect(parseProbe(`== log\nE0101 00:00:00.000000 1 run.go:72] ${error}`).log.cause).toMatch(cause)
+})
