@@ -1,10 +1,6 @@
-- name: Look for an unfinished restore
-  stat: { path: <%= k3s_config_dir %>/.tsplay-restore }
-  register: k3s_restore_record
-
 - name: Refuse to upgrade during a restore
   assert:
-    that: "!k3s_restore_record.stat.exists"
+    that: facts.k3s.restoring !== true
     fail_msg: >-
       a restore is unfinished on <%= inventory_hostname %>: run the same restore.yaml command again before you change the release. If you
       have repaired the cluster in another way, delete <%= k3s_config_dir %>/.tsplay-restore

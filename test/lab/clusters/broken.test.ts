@@ -8,7 +8,7 @@ import * as broken from '../../real/shared/broken.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { failures, play, playWatched, readInventory, writeInventory } from '../roles/play.js'
+import { failures, play, playWatched, readInventory, root, writeInventory } from '../roles/play.js'
 
 const lab = openLab(ourLabDir())
 const inventory = readInventory(lab)
@@ -18,7 +18,11 @@ delete agent.hosts['agent-2']
 if (!isNightly) server.hosts = { 'server-1': server.hosts['server-1']! }
 const hosts = Object.keys({ ...server.hosts, ...agent.hosts })
 
+/** The playbook and the variables of each command that has run. */
+const commands: string[][] = []
+
 async function expectExit(code: number, playbook: string, words: string[]): Promise<string> {
+  commands.push([playbook, ...words.map((word) => word.split('=')[0]!)])
   const played = await play(
     cluster.inventory,
     playbook,
@@ -172,6 +176,15 @@ chmod 755 date timedatectl`,
     await healthy(cluster)
   })
 
+  it('an agent that is lost for good', async () => {
+    await lab.cut('agent-1')
+    await expect.poll(() => cluster.kubectl('get node agent-1'), { timeout: 60_000 }).toContain('NotReady')
+    await cluster.play('remove-node', 'node=agent-1', '--timeout=2')
+    await lab.fresh('agent-1')
+    await cluster.play('scale')
+    await healthy(cluster)
+  })
+
   it('a server that keeps its new address', async () => {
     const old = k3sHosts(lab).address('server-3')
     try {
@@ -193,5 +206,17 @@ chmod 755 date timedatectl`,
     await healthy(cluster)
     await onServers('systemctl stop k3s')
     await cluster.play('reset', 'confirm=yes')
+  })
+
+  it('these cases have run the commands of docs/broken.md', () => {
+    const page = readFileSync(join(root, 'docs/broken.md'), 'utf8')
+    const documented = [
+      ...page.matchAll(/(?:`|-i inventory\.yaml )([a-z-]+)\.yaml((?: -e \w+=[\w,]+)*)/g),
+    ].map(([, playbook, words]) => [playbook!, ...(words!.match(/\w+(?==)/g) ?? [])])
+    const missing = documented.filter(
+      (words) => !commands.some((run) => words.every((word) => run.includes(word))),
+    )
+    // These need etcd and containers. The steps `spaceAlarm` and `verify` run them on real clusters.
+    expect(new Set(missing.map(String))).toEqual(new Set(['backup,defragment', 'verify']))
   })
 }
