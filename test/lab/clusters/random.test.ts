@@ -52,6 +52,7 @@ if (isNightly)
 /** The shortest forms of sequences that have failed. */
 const sequences: readonly (readonly ['single' | 'ha', string])[] = [
   ['ha', 'swap server-2 server-3, max-pods 101, apply'],
+  ['ha', 'kill certificates 6, token'],
 ]
 
 if (isNightly)
