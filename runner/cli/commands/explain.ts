@@ -23,6 +23,7 @@ import { parseArguments } from '../arguments.js'
 import {
   type CommandContext,
   createVaultFiles,
+  inventorySources,
   pythonFor,
   readInventories,
   reportDiagnostics,
@@ -70,17 +71,19 @@ export async function explainCommand(argv: readonly string[], context: CommandCo
   const [host, ...others] = resolvePattern(inventory, pattern)
   if (host === undefined || others.length > 0)
     throw usage(`${pattern} matches ${others.length > 0 ? 'more than one host' : 'no host'}`)
-  const views = plays.flatMap(({ layers, secrets, nodes, handlers }) => {
+  // A variable is a secret if any play says so.
+  const secrets = new Set(plays.flatMap((play) => [...play.secrets]))
+  const views = plays.flatMap(({ layers, nodes, handlers }) => {
     const scope = staticScopes(inventory, [...layers, extraLayer(extraVars)])(host)
     const inRoles = rolesOf([...nodes, ...handlers]).map((each) => ({
       role: each.role,
       scope: scope.extend(each.layers),
     }))
-    return [{ role: undefined, scope }, ...inRoles].map((view) => ({ ...view, secrets }))
+    return [{ role: undefined, scope }, ...inRoles]
   })
   const wanted = values.role === undefined ? views : filterByRole(values.role, views)
   const texts = new Map<string, string>()
-  for (const { role, scope, secrets } of wanted) {
+  for (const { role, scope } of wanted) {
     const text = describe(name, scope, secrets)
     if (text !== undefined && !texts.has(text))
       texts.set(text, role === undefined ? text : `role ${role}:\n${text}`)
@@ -147,9 +150,8 @@ async function load(
       inventory: readInventories(sources, context, context.files),
       plays: [{ layers: [], secrets: new Set(), nodes: [], handlers: [] }],
     }
-  if (sources.length === 0) throw usage('no inventory given', '-i inventory.yaml')
   const { plan } = loadPlan({
-    inventories: sources,
+    inventories: inventorySources(sources, context.cwd),
     playbooks: [playbook],
     extraVars,
     files: context.files,

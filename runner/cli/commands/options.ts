@@ -23,12 +23,9 @@ export function readInventories(
   files: Files = namesOnly(createVaultFiles({}, cwd)),
 ): Inventory {
   const settings = readAnsibleSettings(process.env, cwd)
-  const defaultSources = sources.length > 0 ? undefined : settings.options.inventory
-  const chosen = defaultSources === undefined ? sources : [defaultSources].flat().map(String)
-  if (chosen.length === 0) throw usage('no inventory given', '-i inventory.yaml')
   const found: Diagnostic[] = []
   const inventory = loadInventory({
-    sources: chosen,
+    sources: inventorySources(sources, cwd),
     ignored: settings.ignoredInventories,
     precedence: settings.precedence,
     files,
@@ -37,6 +34,14 @@ export function readInventories(
   })
   reportDiagnostics(found, { stderr })
   return inventory
+}
+
+/** Returns the given inventories, or else that of Ansible's settings. @throws InputError if there is none */
+export function inventorySources(given: readonly string[], cwd: string): readonly string[] {
+  if (given.length > 0) return given
+  const sources = [readAnsibleSettings(process.env, cwd).options.inventory ?? []].flat().map(String)
+  if (sources.length === 0) throw usage('no inventory given', '-i inventory.yaml')
+  return sources
 }
 
 /** Creates the Python helper for a subcommand. Its process starts on demand and exits with the command. */

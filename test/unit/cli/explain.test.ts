@@ -14,3 +14,17 @@ it('prints a role variable once although the role is loaded several times', asyn
   await explainCommand(['-i', 'h,', 'h', 'x', 'site.yml'], { stdout, stderr: stdout, cwd })
   expect(output.join('')).toMatch(/^x = 1\n {2}set by .*\n$/)
 })
+
+it('hides a variable that a later play declares as secret, and finds the inventory in ansible.cfg', async () => {
+  const cwd = temporaryFolder({
+    'ansible.cfg': '[defaults]\ninventory = hosts.ini\n',
+    'hosts.ini': 'h word=open-sesame\n',
+    'site.yml': '- { hosts: all, tasks: [] }\n- { hosts: all, roles: [r] }',
+    'roles/r/meta/argument_specs.yml': 'argument_specs: { main: { options: { word: { no_log: true } } } }',
+    'roles/r/tasks/main.yml': '- ping:',
+  })
+  const output: string[] = []
+  const stdout = { write: (text: string) => output.push(text) }
+  await explainCommand(['h', 'word', 'site.yml'], { stdout, stderr: stdout, cwd })
+  expect(output.join('')).toMatch(/^word = \(secret\)\n {2}set by .*\n$/)
+})
