@@ -49,6 +49,8 @@ export interface HostTaskResult {
   readonly status: TaskStatus
   /** True if the task failed but its error is ignored. */
   readonly ignored: boolean
+  /** Set if the task failed in a block with a `rescue`. */
+  readonly rescued?: true
   readonly items: readonly ItemResult[]
   readonly durationMs: number
 }

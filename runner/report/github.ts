@@ -26,7 +26,7 @@ export function createGithubReporter(inner: Reporter, options: GithubOptions): R
   const failures = new Map<string, Failure>()
   let title = ''
   const collect = ({ task, result }: Extract<RunEvent, { type: 'host_finished' }>): void => {
-    if (!isFailure(result) || result.ignored) return
+    if (!isFailure(result) || result.ignored || result.rescued) return
     const message = result.items.find((item) => item.message !== undefined)?.message ?? result.status
     const key = `${task.id} ${task.at}`
     const failure = failures.get(key) ?? { task, message: oneLine(message), hosts: [] }

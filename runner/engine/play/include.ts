@@ -65,10 +65,10 @@ export function performInclude(
   if (status === 'ok') host.stats.ok += iterations.length
   else countResult(host.stats, result, step.rescuable)
   beginRole(host, task.role, status)
-  run.emit({ type: 'host_finished', task: info, result })
-  if (status === 'failed' && !step.rescuable) setState(host, 'failed')
-  if (status === 'failed' && step.rescuable)
-    updateHost(host, { failure: { task: info.name, result: items[0]?.result } })
+  const isRescued = status === 'failed' && step.rescuable
+  run.emit({ type: 'host_finished', task: info, result: isRescued ? { ...result, rescued: true } : result })
+  if (status === 'failed' && !isRescued) setState(host, 'failed')
+  if (isRescued) updateHost(host, { failure: { task: info.name, result: items[0]?.result } })
   return { failed: status === 'failed', iterations }
 }
 

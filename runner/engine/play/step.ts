@@ -193,8 +193,12 @@ function concludeTask(
   countResult(host.stats, result, step.rescuable)
   beginRole(host, task.role, result.status)
   if (task.action.kind === 'module') showWarnings(run, task, shown)
-  run.emit({ type: 'host_finished', task: info, result: shown })
   const failed = result.status === 'failed' && !result.ignored
+  run.emit({
+    type: 'host_finished',
+    task: info,
+    result: failed && step.rescuable ? { ...shown, rescued: true } : shown,
+  })
   // If another run has locked any host, this run stops on all hosts.
   const locked = result.status === 'locked'
   const unreachable = isUnreachableOrLocked(result.status) && !result.ignored

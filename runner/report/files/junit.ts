@@ -21,8 +21,8 @@ export const createJunitReport: CreateReport = (now) => {
         suites.push({ name: event.play, started: now(), durationMs: 0, failures: 0, errors: 0, cases: [] })
       else if (event.type === 'play_finished' && suite) suite.durationMs = event.durationMs
       else if (event.type === 'host_finished' && suite) {
-        const { status, ignored } = event.result
-        if (!ignored && status === 'failed') suite.failures++
+        const { status, ignored, rescued } = event.result
+        if (!ignored && !rescued && status === 'failed') suite.failures++
         if (!ignored && (status === 'unreachable' || status === 'locked')) suite.errors++
         suite.cases.push(caseOf(event.task, event.result))
       }
@@ -58,12 +58,12 @@ function caseOf(task: TaskInfo, result: HostTaskResult): string {
   return `<testcase${formatAttributes(attributes)}${body === '' ? '/>' : `>${body}</testcase>`}\n`
 }
 
-/** Returns the outcome element of a test case. Ignored failures count as passed, since the run continued as intended. */
+/** Returns the outcome element of a test case. Ignored and rescued failures count as passed, since the run continued as intended. */
 function outcome(task: TaskInfo, result: HostTaskResult): string {
-  const { status, ignored } = result
+  const { status, ignored, rescued } = result
   const message = result.items.find((item) => item.message !== undefined)?.message ?? status
   if (status === 'skipped' || status === 'unknown') return '<skipped/>'
-  if (ignored || status === 'ok' || status === 'changed') return ''
+  if (ignored || rescued || status === 'ok' || status === 'changed') return ''
   const element = status === 'failed' ? 'failure' : 'error'
   return `<${element}${formatAttributes({ type: status, message })}>${xmlText(`${detailOf(result)}\ntask: ${task.at}`)}</${element}>`
 }

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
@@ -34,4 +35,16 @@ it.skipIf(!hasLinter).each([
     encoding: 'utf8',
   })
   expect(status, stderr).toBe(0)
+})
+
+it.each([
+  ['ping:', 0],
+  ['fail:', 1],
+])('--report junit counts no rescued failure; the rescue is %s', async (rescue, failures) => {
+  const dir = temporaryFolder()
+  const site = `- { hosts: web, gather_facts: false, tasks: [{ block: [{ fail: }], rescue: [{ ${rescue} }] }] }`
+  await play(site, { dir, args: ['--report', `junit=${dir}/run.xml`] })
+  const xml = readFileSync(`${dir}/run.xml`, 'utf8')
+  expect(xml).toContain(`failures="${failures}"`)
+  expect(xml.split('<failure ')).toHaveLength(failures + 1)
 })
