@@ -29,7 +29,7 @@ export const debugModule = defineControl({
     }
     if (args.var !== undefined)
       return { fields: { value: args.var, msg: args.var }, says: toDisplayValue(args.var) }
-    const msg = args.msg ?? 'Hello world!'
+    const msg = args.msg === undefined ? 'Hello world!' : args.msg
     return { fields: { msg }, says: toDisplayValue(msg) }
   },
 })
