@@ -5,7 +5,7 @@
   options:
     prune_nodes: 'true: also remove the nodes that left the inventory; --prune sets it'
     kubeconfig: also add the cluster to this kubeconfig of the controller
-    force: 'true: continue if draining a node that leaves takes too long'
+    force: 'true: continue after a slow drain or with a weakened etcd; with kubeadm, also drop edits of the static pods'
     discard_settings: 'true: accept that settings of a node that tsplay did not configure are lost'
     discard_volumes: 'true: accept the loss of volumes whose data is on nodes that leave or were reinstalled'
     discard_data: 'true: also delete the namespaces, volumes, claims and CRDs that left the inventory'
