@@ -31,7 +31,9 @@ interface Times {
 const [withKeeper, defaultRun, bareLoop] = ['tsplay --keep-connections', 'tsplay', 'bare ssh2 loop']
 /** tsplay and the bare loop need more rounds, because they differ by less than the variation between runs. */
 const preciseRounds = 11
-const peerRounds = 3
+const pyinfraRounds = 7
+/** Ansible takes minutes, and differs from the others by far more than its variation. */
+const ansibleRounds = 1
 const ansible = peerTitle('ansible-core')
 
 /** Measures a first and second run of the task mix on ten hosts: tsplay, pyinfra, Ansible, Mitogen and a bare ssh2 loop. */
@@ -70,16 +72,16 @@ async function contendersOn(bed: TestBed): Promise<Contender[]> {
     { name: bareLoop, rounds: preciseRounds, run: () => runProcess(['node', bare, bareInput]) },
     {
       name: peerTitle('pyinfra'),
-      rounds: peerRounds,
+      rounds: pyinfraRounds,
       run: () => runPyinfra(pyinfraHosts, deploy, bed.hosts.length),
       check: ({ stderr }, changed) => checkResults(stderr, tasks, bed.hosts.length, changed),
     },
     {
       name: `Ansible with ${peerTitle('mitogen')}`,
-      rounds: peerRounds,
+      rounds: ansibleRounds,
       run: () => runAnsible(args, { forks: 50, mitogen: true }),
     },
-    { name: ansible, rounds: peerRounds, run: () => runAnsible(args, { forks: 50 }) },
+    { name: ansible, rounds: ansibleRounds, run: () => runAnsible(args, { forks: 50 }) },
   ]
 }
 

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { type BuiltProgram, readProgram } from './built-program.js'
-import { delayOptimization } from './v8-flags.js'
+import { tuneV8 } from './v8-flags.js'
 
 /** The hash of program.cjs, injected by bundle.ts. */
 declare const programDigest: string
@@ -15,9 +15,9 @@ const getProgram = (): BuiltProgram => {
 /** Replaces runner/cli/main.ts in the build. */
 export const main: BuiltProgram['program']['main'] = async (argv) => {
   const { program, saveCodeCache } = getProgram()
-  const restoreOptimization = delayOptimization()
+  const restoreFlags = tuneV8()
   const exitCode = await program.main(argv)
-  restoreOptimization()
+  restoreFlags()
   saveCodeCache()
   return exitCode
 }

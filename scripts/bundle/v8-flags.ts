@@ -1,28 +1,34 @@
 import { createRequire } from 'node:module'
 import { setFlagsFromString } from 'node:v8'
 
+type Flag = readonly [name: string, usual: number, tuned: number]
+
+/** By default, V8 lets the heap grow to four times its live data before it collects. */
+const heapGrowth: Flag = ['heap-growing-percent', 0, 30]
+
 /**
- * The V8 flag that controls how soon a function is optimized, and its default, by Node.js major version. V8 prints an error
- * for an unknown flag, so other versions keep their defaults.
+ * The V8 flags by Node.js major version. The first delays the optimizing compiler, which costs a short run more CPU time than it
+ * saves. V8 prints an error for an unknown flag, so other versions keep their defaults.
  */
-export const optimizingFlags: Readonly<Record<string, readonly [flag: string, usual: number]>> = {
-  20: ['interrupt-budget', 67_584],
-  22: ['invocation-count-for-turbofan', 3000],
-  24: ['invocation-count-for-turbofan', 3000],
+export const v8Flags: Readonly<Record<string, readonly Flag[]>> = {
+  20: [['interrupt-budget', 67_584, 675_840], heapGrowth],
+  22: [['invocation-count-for-turbofan', 3000, 30_000], heapGrowth],
+  24: [['invocation-count-for-turbofan', 3000, 30_000], heapGrowth],
 }
 
 /** The modules of Node.js that most runs load. They come with compiled code too. */
 const nodeModules = ['child_process', 'crypto', 'dns', 'fs/promises', 'net', 'timers/promises', 'zlib']
 
 /**
- * Delays V8's optimizing compiler, which costs a short run more CPU time than it saves. Returns a function that restores the
- * default. V8 accepts compiled code only under the flags it was made with, so load and save it under the default.
+ * Sets the flags. Returns a function that restores the defaults. V8 accepts compiled code only under the flags it was made
+ * with, so load and save it under the defaults.
  */
-export function delayOptimization(): () => void {
-  const known = optimizingFlags[Number.parseInt(process.versions.node, 10)]
-  const scale = (factor: number): void => known && setFlagsFromString(`--${known[0]}=${factor * known[1]}`)
+export function tuneV8(): () => void {
+  const flags = v8Flags[Number.parseInt(process.versions.node, 10)] ?? []
   const load = createRequire(import.meta.url)
   for (const name of nodeModules) load(`node:${name}`)
-  scale(10)
-  return () => scale(1)
+  for (const [name, , tuned] of flags) setFlagsFromString(`--${name}=${tuned}`)
+  return () => {
+    for (const [name, usual] of flags) setFlagsFromString(`--${name}=${usual}`)
+  }
 }
