@@ -16,7 +16,9 @@ const pathsOf = ({ config, data, units, unit }: Layout): string[] => [
   ...['config.yaml', 'psa.yaml', 'files', 'registries.yaml', 'registries.d', `${unit}.env`].map(
     (name) => `${config}/${name}`,
   ),
-  ...['05-tsplay-runtime', 'zz-tsplay-upgrade'].map((name) => `${config}/config.yaml.d/${name}.yaml`),
+  ...['00-tsplay-registration', '05-tsplay-runtime', 'zz-tsplay-upgrade'].map(
+    (name) => `${config}/config.yaml.d/${name}.yaml`,
+  ),
   ...['config-v3', 'config'].map((name) => `${data}/agent/etc/containerd/${name}.toml.tmpl`),
   ...[`${units}/${unit}.service`, `${units}/${unit}.service.env`, `/etc/init.d/${unit}`],
   ...Object.values(runtimeFiles('k3s')),

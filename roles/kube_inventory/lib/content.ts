@@ -12,12 +12,39 @@ export interface Problem {
 const isMapping = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** Checks what a type cannot express: YAML in text, and the flags of k3s. */
+/** Checks what a type cannot express: YAML in text, the flags of k3s, labels and taints. */
 export function contentProblem(name: string, setting: Setting): Problem | undefined {
   if (/^extra_(server|agent)_args$/.test(name)) return flagsProblem(setting)
   if (/^(server|agent)_config_yaml$/.test(name)) return mappingProblem(setting, configProblem)
   if (name === 'registries_config_yaml' || name === 'k3s_traefik_values') return mappingProblem(setting)
+  if (name === 'cluster_node_taints') return taintsProblem(setting)
+  if (name === 'cluster_node_labels') return labelsProblem(setting)
   return undefined
+}
+
+/** The syntax of Kubernetes. A kubelet does not start with any other label or taint. */
+const word = '[A-Za-z0-9](?:[-\\w.]{0,61}[A-Za-z0-9])?'
+const key = `(?:[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?/)?${word}`
+const taint = new RegExp(`^${key}(?:=(?:${word})?)?:(?:NoSchedule|PreferNoSchedule|NoExecute)$`)
+const label = new RegExp(`^${key}=(?:${word})?$`)
+const wordHint = 'a name or value has up to 63 letters, digits, dashes, dots and underscores'
+
+function taintsProblem({ name, value }: Setting): Problem | undefined {
+  const wrong = Array.isArray(value) ? value.find((each) => !taint.test(String(each))) : undefined
+  if (wrong === undefined) return undefined
+  return {
+    message: `'${wrong}' in '${name}' is not a taint`,
+    hint: `write key=value:Effect, with NoSchedule, PreferNoSchedule or NoExecute; ${wordHint}`,
+  }
+}
+
+function labelsProblem({ name, value }: Setting): Problem | undefined {
+  const wrong = Object.entries(isMapping(value) ? value : {})
+    .map(([each, text]) => `${each}=${text ?? ''}`)
+    .find((each) => !label.test(each))
+  return wrong === undefined
+    ? undefined
+    : { message: `'${wrong}' in '${name}' is not a label`, hint: wordHint }
 }
 
 function mappingProblem(

@@ -53,7 +53,11 @@ export const operations = {
     onlyReads: true,
     refuses: isRefused,
   },
-  cluster: { words: () => playbook('cluster'), succeeds: isValid },
+  cluster: {
+    words: () => playbook('cluster'),
+    succeeds: isValid,
+    refuses: ({ wanted }) => wanted.mistake === 'typo',
+  },
   upgrade: { words: () => playbook('upgrade') },
   scale: { words: () => playbook('scale') },
   status: { words: () => playbook('status', 'strict=true'), onlyReads: true, succeeds: () => false },

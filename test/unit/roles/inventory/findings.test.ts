@@ -45,6 +45,14 @@ describe('a wrong value', () => {
       ['registries_config_yaml: "a: [PLANT"', "the text of 'registries_config_yaml' is not valid YAML"],
       ['cluster_manifests: { a: b }', "variable 'cluster_manifests' must be of type list"],
       ['k3s_charts: [{ chart: a }]', "variable 'k3s_charts[0].name' is required"],
+      [
+        'cluster_node_taints: ["a:NoExecute", "b=c:NoShedule"]',
+        "'b=c:NoShedule' in 'cluster_node_taints' is not a taint",
+      ],
+      [
+        'k3s_node_labels: { a.io/b: true, c: null, d: 1, rack: row 1 }',
+        "'rack=row 1' in 'k3s_node_labels' is not a label",
+      ],
       ['k3s_traefik_values: 3', "variable 'k3s_traefik_values' must be"],
       ['distribution: Kubeadm', "the distribution 'Kubeadm' is unknown, so the cluster is k3s (did you mean"],
       [
