@@ -132,7 +132,7 @@ chmod 755 date timedatectl`,
     cluster.set({ k3s_version: next, airgap_dir: join(lab.dir, 'k3s', next!) })
     expect(await cluster.expectFailure('upgrade')).toMatch(refusal)
     expect(await cluster.kubectl('get nodes')).not.toContain(next)
-    await cluster.sh('server-2', 'mount -o remount,size=1g /mnt')
+    await cluster.sh('server-2', 'mount -o remount,size=4g /mnt')
     await follow(cluster, (await diagnosed(cluster, 'release')).steps)
     await healthy(cluster)
   })

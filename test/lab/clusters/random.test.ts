@@ -53,6 +53,8 @@ if (isNightly)
 const sequences: readonly (readonly ['single' | 'ha', string])[] = [
   ['ha', 'swap server-2 server-3, max-pods 101, apply'],
   ['ha', 'kill certificates 6, token'],
+  ['ha', 'swap server-3 server-2, stop'],
+  ['single', 'max-pods 102, mistake typo, cluster'],
 ]
 
 if (isNightly)

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, it } from 'vitest'
 import { Cluster } from '../../real/cluster.js'
-import { checkAfter, steps as allSteps } from '../../real/steps.js'
+import { steps as allSteps, checkAfter } from '../../real/steps.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'

@@ -1,6 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { log } from '../core/log.js'
+import { writeFile } from '../core/files.js'
+import { log, sleep } from '../core/log.js'
 import { logEtcdStart } from '../core/startLog.js'
 import { addMember, removeMember } from './changeMembers.js'
 import { type Disk, etcdDisk, sqliteDisk } from './disk.js'
@@ -78,6 +79,7 @@ async function openEtcd(options: OpenOptions): Promise<Store> {
   const { dbDir, nodeName, address } = options
   clearTombstone(dbDir, options.join !== undefined)
   fs.mkdirSync(path.join(dbDir, 'etcd'), { recursive: true, mode: 0o700 })
+  writeFile(path.join(dbDir, 'etcd', 'config'), `advertise-client-urls: https://${address}:2379\n`)
   const disk = etcdDisk(dbDir)
   const self = localMember(dbDir, nodeName, address, options.join !== undefined)
   const fresh = !disk.exists
@@ -143,7 +145,21 @@ async function startEtcd(
   if (fresh && options.join !== undefined)
     await joinMembers({ dbDir: options.dbDir, self, fetchMembers: options.join, client, raft })
   else if (membersOf(kv).every((member) => member.id !== self.id)) handleRemoval()
+  else await waitForOwnAddress(kv, self)
   return store
+}
+
+/** As in k3s, the start does not end while the member has another address than its host. */
+async function waitForOwnAddress(kv: Kv, self: Member): Promise<void> {
+  const entry = ({ name, address }: Member): string => `${name}=https://${address}:2380`
+  while (membersOf(kv).some(({ id, address }) => id === self.id && address !== self.address)) {
+    const found = membersOf(kv).map(entry).join(' ')
+    log(
+      'info',
+      `Failed to test etcd connection: this server is a not a member of the etcd cluster. Found [${found}], expect: ${entry(self)}`,
+    )
+    await sleep(5000)
+  }
 }
 
 function createStore(
