@@ -34,7 +34,11 @@ const prepare = `rm -rf ${root}; mkdir ${root}; cd ${root}; echo red >one; ln -s
 const snapshot = `cd ${root}; find . -printf '%p %y %m %l\\n' | sort; grep -rn '' . | sort; rm -rf ${root}`
 
 /** Runs a playbook and returns its task statuses and the resulting files on the hosts and the controller. */
-async function observe(playbook: object[], prefetch: boolean, hosts: Connection[]) {
+async function observe(
+  playbook: object[],
+  options: { prefetch: boolean; forks: number },
+  hosts: Connection[],
+) {
   const onHosts = (body: string) =>
     Promise.all(
       hosts.map(async (host) => {
@@ -51,7 +55,7 @@ async function observe(playbook: object[], prefetch: boolean, hosts: Connection[
     cwd,
     playbook,
     inventory,
-    prefetch,
+    ...options,
     onEvent(event) {
       if (event.type !== 'host_finished') return
       const { host, items, status } = event.result
@@ -73,8 +77,10 @@ it(`gives the same results with and without shortcuts for ${count} generated pla
 }, async () => {
   const hosts = await Promise.all(targets.map((target) => createTransport().connect(target)))
   onTestFinished(async () => void (await Promise.all(hosts.map((host) => host.close()))))
-  const property = fc.asyncProperty(playbooks, async (playbook) => {
-    expect(await observe(playbook, true, hosts)).toEqual(await observe(playbook, false, hosts))
+  // With one fork, there are more hosts than forks.
+  const property = fc.asyncProperty(playbooks, fc.constantFrom(1, 50), async (playbook, forks) => {
+    const observed = (prefetch: boolean) => observe(playbook, { prefetch, forks }, hosts)
+    expect(await observed(true)).toEqual(await observed(false))
   })
   // Shrinking would take hundreds of runs.
   await fc.assert(property, { numRuns: count, endOnFailure: true })
