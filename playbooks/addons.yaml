@@ -11,3 +11,11 @@
   vars: { kube_configures: false }
 
 - import_playbook: parts/<%= kube_distribution %>/addons.yaml
+
+- name: Scale the DNS
+  hosts: "<%= kubeScalesDns(kube_servers, hostvars) ? kube_hosts : [] %>"
+  become: true
+  gather_facts: false
+  roles: [kube_distribution]
+  tasks:
+    - include_role: { name: kube_dns }

@@ -9,9 +9,11 @@ bash .ci/run || status=1
 TSPLAY_BUILT=1 TSPLAY_NO_SKIPS=1 sh scripts/test.sh nightly || status=1
 npm run test:kubeadm -- nightly ubuntu || status=1
 npm run test:kubeadm -- ha --plans || status=1
+npm run test:kubeadm -- dns || status=1
 npm run test:vm -- kubeadm nested || status=1
 if [ -n "${TSPLAY_REAL_K3S:-}" ]; then
   npm run test:real -- --k3s "$TSPLAY_REAL_K3S" || status=1
+  npm run test:real -- --k3s "$TSPLAY_REAL_K3S" single --steps create,dns,upgrade,dnsKept || status=1
   npm run test:vm -- --k3s "$TSPLAY_REAL_K3S" k3s || status=1
   npm run test:network -- --k3s "$TSPLAY_REAL_K3S" || status=1
   npm run test:machines -- --k3s "$TSPLAY_REAL_K3S" docker conformance || status=1

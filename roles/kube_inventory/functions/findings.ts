@@ -1,5 +1,6 @@
 import type { Check } from 'tsplay'
 import { clusterOf } from '../lib/cluster.js'
+import { dnsFindings } from '../lib/dns.js'
 import { groupFindings } from '../lib/groups.js'
 import { installerFindings } from '../lib/installers.js'
 import { nameFindings } from '../lib/names.js'
@@ -17,5 +18,11 @@ export const kubeInventoryFindings: Check = (input) => {
       ? [misplaced]
       : valueFindings(setting, variable, cluster)
   })
-  return [...groupFindings(cluster), ...documented, ...nameFindings(cluster), ...installerFindings(cluster)]
+  return [
+    ...groupFindings(cluster),
+    ...documented,
+    ...nameFindings(cluster),
+    ...installerFindings(cluster),
+    ...dnsFindings(cluster),
+  ]
 }

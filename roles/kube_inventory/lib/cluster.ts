@@ -88,3 +88,9 @@ export const noEffect = (at: Finding['at'], message: string, hint?: string): Fin
   code: 'no-effect',
   severity: 'warning',
 })
+
+export const refusal = (at: Finding['at'], message: string, hint?: string): Finding => ({
+  ...{ at, message, hint },
+  code: 'bad-argument',
+  severity: 'error',
+})

@@ -3,7 +3,7 @@ import { combine } from 'tsplay/kit'
 import type { Listener, NodePorts, Port } from 'tsplay/roles/kube_cluster/lib/ports.js'
 import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { apiVersion, argumentList } from '../lib/documents.js'
-import type { ClusterDocument, Component } from '../lib/types.js'
+import type { ClusterDocument, Component, Patch } from '../lib/types.js'
 
 const withArguments = (component: Component = {}, addedArgs: Settings = {}): Component => ({
   ...component,
@@ -47,6 +47,21 @@ export const kubeadmClusterDocument = pure(
     })
   },
 )
+
+/** kubeadm only prefers to spread CoreDNS. A patch is the one change of the Deployment that an upgrade keeps. */
+const spread = {
+  maxSkew: 1,
+  topologyKey: 'kubernetes.io/hostname',
+  whenUnsatisfiable: 'DoNotSchedule',
+  labelSelector: { matchLabels: { 'k8s-app': 'kube-dns' } },
+  matchLabelKeys: ['pod-template-hash'],
+}
+
+/** Returns the patches of a node. Those of the user come last, and so win. */
+export const kubeadmPatches = pure((patches: readonly Patch[], spreadsDns: boolean): readonly Patch[] => {
+  const patch = { spec: { template: { spec: { topologySpreadConstraints: [spread] } } } }
+  return spreadsDns ? [{ target: 'corednsdeployment', patch }, ...patches] : patches
+})
 
 export const kubeadmNetworks = pure(
   ({ kubeadm_cluster_document: cluster }: { kubeadm_cluster_document: ClusterDocument }) => ({

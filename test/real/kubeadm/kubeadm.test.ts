@@ -48,6 +48,7 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
     steps:
       'create fullDisk cordoned oldInventory stoppedRuntime spaceAlarm crashingApi expiredCertificates changedAddress resetWithoutApi',
   },
+  dns: { servers: 1, steps: 'create dns upgrade dnsKept' },
   random: { servers: 1, steps: 'create random' },
   ubuntu: { servers: 1, steps: 'ubuntu again verify registry patch upgrade' },
   access: {

@@ -11,6 +11,7 @@ import {
   spaceAlarm,
   stoppedRuntime,
 } from './broken.js'
+import { dns, dnsKept } from './dns.js'
 import { faults } from './faults.js'
 import { reinstalled, renamed, volumes } from './in-use.js'
 import { groups, person } from './person.js'
@@ -24,6 +25,8 @@ export const sharedSteps = {
   person,
   groups,
   faults,
+  dns,
+  dnsKept,
   zones,
   volumes,
   renamed,

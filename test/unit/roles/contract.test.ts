@@ -13,7 +13,7 @@ const namesIn = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].m
 const sharedRoles = [
   ...['preflight', 'node_prep', 'container_runtime', 'cgroup_driver', 'firewall', 'api_vip'],
   ...['kube_ca', 'kube_node', 'kube_patch', 'kube_remove', 'kube_scale', 'kube_status', 'kube_verify'],
-  ...['kube_reboot', 'kube_rolling', 'kube_survey'],
+  ...['kube_dns', 'kube_reboot', 'kube_rolling', 'kube_survey'],
 ]
 
 /** The names of all k3s roles, variables, results, functions and modules, including aliases. */

@@ -46,7 +46,7 @@ kubeadm_settings:
   proxy: <%= kubeadm_proxy_config %>
   kubelet: <%= kubeadm_kubelet_config %>
   kubeletArgs: <%= kubeadm_kubelet_args %>
-  patches: <%= kubeadm_patches %>
+  patches: <%= kubeadmPatches(kubeadm_patches, kubeScalesDns(kubeadm_servers, hostvars)) %>
   files: <%= kubeadm_files %>
   ignoredChecks: <%= kubeadm_ignore_preflight_errors %>
   timeout: <%= kubeadm_timeout %>

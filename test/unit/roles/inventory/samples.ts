@@ -37,6 +37,7 @@ export const samples: Readonly<Record<string, Sample>> = {
   api_vip_router_id: { api_vip: '192.0.2.9', api_vip_link: { name: 'eth0' }, api_vip_peers: [] },
   cgroup_driver_drain: installed,
   cluster_agents_at_once: spec,
+  cluster_dns_nodes_per_replica: { through: 'kubeScalesDns(', values: [null, 16] },
   cluster_drain: spec,
   cluster_namespaces: { values: [null, { shop: {} }] },
   cluster_network_check: { kube_network_due: ['a1'] },

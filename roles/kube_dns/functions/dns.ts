@@ -1,0 +1,11 @@
+import { pure } from 'tsplay'
+import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { planDns } from '../lib/plan.js'
+
+export const kubeDnsPlan = pure(planDns)
+
+/** Whether the inventory lets CoreDNS follow the number of nodes. */
+export const kubeScalesDns = pure(
+  ([first]: Hosts, hostvars: HostVars<{ cluster_dns_nodes_per_replica?: unknown }>): boolean =>
+    first !== undefined && (hostvars[first]!.cluster_dns_nodes_per_replica ?? null) !== null,
+)

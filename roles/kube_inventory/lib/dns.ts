@@ -1,0 +1,17 @@
+import type { Finding } from 'tsplay'
+import { type Cluster, refusal } from './cluster.js'
+
+const name = 'cluster_dns_nodes_per_replica'
+
+/** Refuses to scale a CoreDNS that the cluster does not have. */
+export function dnsFindings({ firstServer, settingOf, distribution }: Cluster): Finding[] {
+  const setting = firstServer === undefined ? undefined : settingOf(firstServer, name)
+  if (!setting || (setting.value ?? null) === null) return []
+  if (Number(setting.value) < 1) return [refusal(setting, `'${name}' must be 1 or more`)]
+  const read = (other: string) => settingOf(firstServer!, other)?.value
+  const isDisabled =
+    distribution === 'kubeadm'
+      ? (read('kubeadm_cluster_config') as { dns?: { disabled?: boolean } } | undefined)?.dns?.disabled
+      : [read('k3s_disable')].flat().includes('coredns')
+  return isDisabled ? [refusal(setting, `'${name}' scales CoreDNS, which is disabled`, 'remove it')] : []
+}
