@@ -4,7 +4,7 @@
     After an interruption, the same command continues.
   options:
     backup: a directory that backup.yaml has made
-    snapshot: latest, or the name of an etcd snapshot that snapshots.yaml lists
+    snapshot: latest, or the name of an etcd snapshot that snapshots.yaml lists; with kubeadm, of a scheduled backup
     snapshot_token_file: a file with the token of the time of the snapshot, if no server has it
     from: the server whose data to use, if too few servers remain for a majority
     lost: permanently lost servers, separated by commas

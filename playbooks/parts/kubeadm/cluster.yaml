@@ -22,3 +22,11 @@
 
     - include_role: { name: kube_plan, tasks_from: access }
       when: kubeadm_plan.init.includes(inventory_hostname) && !ansible_check_mode
+
+- name: Schedule the backups
+  hosts: <%= kubeadmTimerHosts(kubeadm_servers, hostvars) %>
+  become: true
+  gather_facts: false
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_backup, tasks_from: schedule }

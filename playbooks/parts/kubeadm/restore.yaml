@@ -1,6 +1,15 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Restores the data, and starts the nodes.
 
+- name: Fetch a scheduled backup
+  hosts: "<%= vars.snapshot !== undefined && vars.backup === undefined ? kubeadm_hosts : [] %>"
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_backup, tasks_from: fetch }
+
 - name: Check the backup
   hosts: <%= kubeadm_hosts %>
   gather_facts: false

@@ -14,3 +14,11 @@
 - import_playbook: join.yaml
 
 - import_playbook: routes.yaml
+
+- name: Schedule the backups
+  hosts: <%= kubeadmTimerHosts(kubeadm_servers.filter(host => kube_joining.includes(host)), hostvars) %>
+  become: true
+  gather_facts: false
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_backup, tasks_from: schedule }

@@ -1,2 +1,5 @@
 backup_dir: <%= inventory_dir %>/backups
 keep: 7
+kubeadm_backup_schedule: null
+kubeadm_backup_retention: 7
+kubeadm_backup_host_dir: /var/backups/kubeadm

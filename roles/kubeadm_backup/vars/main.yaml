@@ -12,3 +12,12 @@ kubeadm_backup_manifest:
   version: <%= kubeadm_found?.api_release ?? facts.kubeadm.state.api_release %>
   server: <%= inventory_hostname %>
   settings: "<%= kubeadm_state.fixed ? fromJson(kubeadm_state.fixed) : kubeadmDataSettings(vars.kubeadm_cluster_reading) %>"
+
+kubeadm_backup_timer:
+  schedule: <%= kubeadm_backup_schedule %>
+  argv: <%= [kubeadm_backup_host_dir, kubeadm_backup_retention, kubeadm_node_name, ...kubeadm_kubectl_argv] %>
+  timeout: <%= kubeadm_timeout * 10 %>
+kubeadm_backup_timer_origin:
+  cluster: <%= cluster_context %>
+  server: <%= inventory_hostname %>
+  addresses: <%= kubeadm_servers.map(host => kube_addresses[host]) %>

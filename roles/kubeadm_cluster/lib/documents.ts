@@ -105,7 +105,7 @@ export const yamlOf = (...documents: readonly unknown[]): string =>
   documents.map((document) => `${toYaml(document)}\n`).join('---\n')
 
 /** Quotes a word for a systemd unit, and escapes `%` and `$`, which systemd would expand. */
-const unitWord = (word: string): string =>
+export const unitWord = (word: string): string =>
   /^[\w./=:,-]+$/.test(word) ? word : JSON.stringify(word).replace(/[%$]/g, '$&$&')
 
 /** Returns the kubelet's unit and configuration drop-ins, in the order in which the `kubelet_files` fact hashes them. */

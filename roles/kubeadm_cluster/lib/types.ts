@@ -9,6 +9,8 @@ export interface NodeState {
   readonly joined?: string
   /** Set if another tool created the node. tsplay then does not manage its runtime and CNI plugins. */
   readonly adopted?: string
+  /** Set while the server has the timer of the scheduled backups. */
+  readonly backup_timer?: string
   readonly etcd_dir: string
   /** The settings that cannot change, as JSON. */
   readonly fixed: string
@@ -40,6 +42,8 @@ export interface KubeadmFacts extends Installed {
   readonly has_data: boolean
   /** Whether a step of an earlier run is still running. */
   readonly busy: boolean
+  /** Whether the last scheduled backup has failed. */
+  readonly backup_failed?: boolean
   /** The SHA-256 hashes of the CA certificate and of the kubelet's drop-ins. */
   readonly ca: Text
   readonly kubelet_files: Text

@@ -34,10 +34,11 @@ export const kubeadmStatusMembers = pure(
       .filter((host) => input.ansible_play_hosts.includes(host))
       .flatMap((host) => {
         const hostVars = input.hostvars[host]!
-        const { state, edited, found } = hostVars.facts.kubeadm
+        const { state, edited, found, backup_failed: backupFailed } = hostVars.facts.kubeadm
         return [
           state.begun && `the step ${state.begun} is unfinished: repeat its playbook`,
           (state.joined || found) && hostVars.kube_cluster_info?.error,
+          backupFailed && 'the last scheduled backup has failed: see journalctl -u tsplay-backup',
           ...(found?.errors ?? []),
           state.joined &&
             state.control_plane !== hostVars.kubeadm_wanted.control_plane &&

@@ -2,6 +2,8 @@
 # Removes the programs, network settings and files that remain after clean.sh.
 # Usage: uninstall.sh BIN_DIR
 [ ! -e /etc/systemd/system/tsplay-pod-routes.service ] || systemctl disable --now tsplay-pod-routes
+[ ! -e /etc/systemd/system/tsplay-backup.timer ] || systemctl disable --now tsplay-backup.timer tsplay-backup.service
+rm -f /etc/systemd/system/tsplay-backup.timer /etc/systemd/system/tsplay-backup.service
 ip route flush proto 201 || true
 for link in /sys/class/net/*; do
   case ${link##*/} in
@@ -44,7 +46,7 @@ done
 [ ! -d /usr/libexec/kubernetes ] || find /usr/libexec/kubernetes -depth -type d -empty -delete
 rmdir /var/lib/cni /var/lib/etcd /var/lib/kubelet /var/log/pods /var/log/containers /opt/cni/bin /opt/cni /etc/systemd/system/kubelet.service.d 2>/dev/null || true
 systemctl daemon-reload
-systemctl reset-failed kubelet 2>/dev/null || true
+systemctl reset-failed kubelet tsplay-backup 2>/dev/null || true
 
 # Revert the changes that node_prep and cgroup_driver recorded. Keep files that were edited since, and keep forwarding
 # enabled if the host has other bridges.

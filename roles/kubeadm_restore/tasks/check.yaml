@@ -1,9 +1,13 @@
 # Validates the options and the backup before any host is contacted.
 - name: Check the options of the restore
   assert:
-    that: vars.backup !== undefined && ['snapshot', 'from', 'lost', 'delete_stale'].every(name => vars[name] === undefined) && kubeadm_has_etcd
+    that:
+      - (vars.backup === undefined) !== (vars.snapshot === undefined)
+      - "['from', 'lost', 'delete_stale'].every(name => vars[name] === undefined)"
+      - kubeadm_has_etcd
     fail_msg: >-
-      a kubeadm cluster is restored with -e backup=DIRECTORY alone, and only if its servers run etcd. Remove lost servers from the inventory
+      a kubeadm cluster is restored with either -e backup=DIRECTORY or -e snapshot=NAME, and only if its servers run etcd.
+      Remove lost servers from the inventory
     quiet: true
 
 - name: Check that the limit includes all servers

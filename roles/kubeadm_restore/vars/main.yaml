@@ -1,4 +1,4 @@
-kubeadm_backup_dir: <%= kubeOptionPath(vars.backup, vars.inventory_dir) %>
+kubeadm_backup_dir: <%= kubeOptionPath(vars.backup ?? vars.kubeadm_fetched_backup, vars.inventory_dir) %>
 kubeadm_restore_manifest: <%= fromJson(readFile(kubeadm_backup_dir + '/manifest.json')) %>
 kubeadm_restore_problems: >-
   <%= kubeadmRestoreProblems({ kubeadm_restore_manifest, kubeadm_wanted, facts, kube_answering, cluster_context, confirm: kubeadm_confirmed }) %>

@@ -13,6 +13,7 @@ import { patch } from './patch.js'
 import { plain } from './plain.js'
 import { PlannedCluster } from './plans.js'
 import { registry } from './registry.js'
+import { schedule } from './schedule.js'
 import { secrets } from './secrets.js'
 import { abandoned, prepare, shards } from './shards.js'
 import * as sources from './sources.js'
@@ -25,6 +26,7 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ubuntu,
   'api-down': apiDown,
   resetWithoutApi,
+  schedule,
   secrets,
   ...adoption,
   ...changes,
@@ -49,6 +51,7 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
       'create fullDisk cordoned oldInventory stoppedRuntime spaceAlarm crashingApi expiredCertificates changedAddress resetWithoutApi',
   },
   dns: { servers: 1, steps: 'create dns upgrade dnsKept' },
+  schedule: { servers: 1, steps: 'create schedule' },
   random: { servers: 1, steps: 'create random' },
   ubuntu: { servers: 1, steps: 'ubuntu again verify registry patch upgrade' },
   access: {

@@ -1,0 +1,38 @@
+# Copies the scheduled backup that `snapshot` names to the controller. Check mode does that too, because it checks the backup.
+- name: List the scheduled backups
+  inspect: { src: list.sh, argv: [<%= kubeadm_backup_host_dir %>] }
+  when: kube_is_server
+  register: kubeadm_backup_list
+
+- name: Choose the backup
+  set_fact: { kubeadm_chosen_backup: "<%= kubeadmScheduledBackup(String(vars.snapshot), kubeadm_servers, hostvars) %>" }
+  run_once: true
+
+- name: Check that a server has the backup
+  assert:
+    that: kubeadm_chosen_backup.problem === null
+    fail_msg: <%= kubeadm_chosen_backup.problem ?? '' %>. Nothing was changed
+    quiet: true
+  run_once: true
+
+- name: Choose the directory on the controller
+  set_fact: { kubeadm_fetched_backup: '<%= kubeadm_backup_cluster_dir %>/scheduled-<%= kubeadm_chosen_backup.name %>' }
+  run_once: true
+
+- name: Copy the backup to the controller
+  when: inventory_hostname === kubeadm_chosen_backup.host
+  check_mode: false
+  block:
+    - name: Create the backup directory on the controller
+      file: { path: <%= item %>, state: directory, mode: '0700' }
+      loop: <%= [kubeControllerPath(backup_dir), kubeadm_backup_cluster_dir, kubeadm_fetched_backup] %>
+      delegate_to: localhost
+      become: false
+
+    - name: Copy the files to the controller
+      fetch: { src: '<%= kubeadm_backup_host_dir %>/<%= kubeadm_chosen_backup.name %>/<%= item %>', dest: '<%= kubeadm_fetched_backup %>/<%= item %>', flat: true }
+      loop: [SHA256SUMS, manifest.json, snapshot, kubernetes.tar]
+      diff: false
+
+    - name: Show which backup is restored
+      debug: { msg: "the backup <%= kubeadm_chosen_backup.name %> of <%= inventory_hostname %> is now in <%= kubeadm_fetched_backup %>" }

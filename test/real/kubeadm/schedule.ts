@@ -1,0 +1,38 @@
+import assert from 'node:assert/strict'
+import { eventually } from '../canaries.js'
+import type { Cluster } from './cluster.js'
+
+const directory = '/var/backups/kubeadm'
+
+/** Checks that the timer saves backups, deletes only the cluster's old ones, and that the newest restores a deleted Secret. */
+export async function schedule(cluster: Cluster): Promise<void> {
+  const [server] = cluster.servers as [string]
+  const foreign = '2000-01-01T000000Z'
+  const list = async () => (await cluster.sh(server, `ls ${directory}`)).split('\n')
+  await cluster.sh(
+    server,
+    `mkdir -p ${directory}/${foreign} && echo {} >${directory}/${foreign}/manifest.json`,
+  )
+  await cluster.refuses(/no server has a scheduled backup/, 'restore', 'snapshot=latest')
+
+  cluster.set({ kubeadm_backup_schedule: '*:*:0/6', kubeadm_backup_retention: 2 })
+  await cluster.play('cluster')
+  assert.match(await cluster.play('cluster'), /no changes on/)
+  const seen = new Set<string>()
+  await eventually(async () => {
+    for (const name of await list()) seen.add(name)
+    assert.ok(seen.size > 3, await cluster.sh(server, 'journalctl -u tsplay-backup -n 20'))
+  }, 60_000)
+
+  cluster.set({ kubeadm_backup_schedule: undefined })
+  await cluster.play('cluster')
+  assert.equal(await cluster.sh(server, 'systemctl list-timers --all --no-legend "tsplay*"'), '')
+  const kept = await list()
+  assert.deepEqual([kept.length, kept[0]], [3, foreign])
+
+  await cluster.kubectl('delete secret canary')
+  await cluster.refuses(new RegExp(`They have ${kept[2]}, ${kept[1]}`), 'restore', 'snapshot=yesterday')
+  const output = await cluster.play('restore', 'snapshot=latest', `confirm=${cluster.vars.cluster_context}`)
+  assert.ok(output.includes(`the backup ${kept[2]} of`))
+  await cluster.kubectl('get secret canary')
+}
