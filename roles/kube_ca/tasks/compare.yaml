@@ -2,6 +2,7 @@
   inspect:
     script: 'cd "$1" 2>/dev/null || exit 0; shift; for name; do [ ! -e "$name.crt" ] || { echo "== $name"; cat "$name.crt"; echo; }; done'
     argv: <%= [kube_authorities.dir, ...kube_authorities.names] %>
+  delegate_to: <%= vars.kube_ca_host ?? inventory_hostname %>
   register: kube_ca_current
 
 - name: Check that the server has no other CAs

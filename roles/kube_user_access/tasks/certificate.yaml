@@ -10,9 +10,22 @@
   changed_when: true
   when: k3s_person_key.object !== null && ansible_check_mode
 
+- name: Sign a certificate on the controller
+  when: k3s_person_key.object !== null && !ansible_check_mode && kube_signs_person
+  block:
+    - include_role: { name: kube_ca, tasks_from: compare }
+
+    - name: Sign the certificate
+      kube_person_certificate:
+        source: { dir: '<%= hostvars[kube_servers[0]].cluster_ca_dir %>', base: "<%= vars.inventory_dir ?? '.' %>", layout: <%= kube_authorities %> }
+        request: <%= k3s_person %>
+        key: <%= k3s_person_key.key %>
+      no_log: true
+      register: kube_person_signed
+
 # Only the request goes to the server. The key stays on the controller.
 - name: Get a certificate
-  when: k3s_person_key.object !== null && !ansible_check_mode
+  when: k3s_person_key.object !== null && !ansible_check_mode && !kube_signs_person
   block:
     - name: Request a certificate
       command:

@@ -3,7 +3,8 @@ k3s_person_kubectl: <%= [...kube_kubectl_argv, `--request-timeout=${30 * cluster
 k3s_person_objects: <%= k3s_person_query_results.results.flatMap(result => fromJson(result.stdout || '{"items":[]}').items) %>
 k3s_person_context: <%= k3s_person.user %>@<%= cluster_context %>
 # The certificate as base64-encoded PEM. Null in check mode if a new one would be requested.
-k3s_person_certificate: <%= k3s_person_key.credentials?.['client-certificate-data'] ?? k3s_person_signed.stdout ?? null %>
+k3s_person_certificate: <%= k3s_person_key.credentials?.['client-certificate-data'] ?? kube_person_signed.certificate ?? k3s_person_signed.stdout ?? null %>
+kube_signs_person: <%= kube_distribution === 'kubeadm' && vars.kubeadm_has_external_ca %>
 k3s_person_scope: "<%= k3s_person.namespace === null ? '' : ' in ' + k3s_person.namespace %>"
 k3s_person_validity: >-
   <%= k3s_person_plan.valid_until === null ? 'No certificate is recorded' : 'The certificate stays valid until ' + k3s_person_plan.valid_until %>

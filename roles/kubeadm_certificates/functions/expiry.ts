@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto'
 import { pure } from 'tsplay'
 import { certificateExpiry, firstToExpire } from 'tsplay/roles/kube_cluster/lib/certificates.js'
 import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
@@ -32,14 +33,14 @@ export const kubeadmExpiry = pure(
   },
 )
 
-/** Returns the change that renews the certificates of a server. */
+/** Returns the change that renews the certificates of a server. With an external CA, it includes the kubelet, also of an agent. */
 export const kubeadmRenewal = pure(
-  (host: string, hasExpired: boolean): Change => ({
+  (host: string, hasExpired: boolean, externalCa: boolean = false): Change => ({
     host,
     action: 'restart',
     stops: 'service',
-    keepsKubelet: true,
-    note: 'control plane, with new certificates',
+    ...(externalCa ? { withoutNetwork: true } : { keepsKubelet: true }),
+    note: `${externalCa ? '' : 'control plane, '}with new certificates`,
     exempt: hasExpired
       ? 'members with expired certificates cannot regain the quorum one at a time'
       : undefined,
@@ -58,4 +59,31 @@ export const kubeadmKubeletRenewals = pure(
       exempt: 'these kubelets cannot reach the API',
     })),
   }),
+)
+
+const renewable = {
+  always:
+    /\/(apiserver(-kubelet-client)?\.crt|front-proxy-client\.crt|((super-)?admin|controller-manager|scheduler)\.conf)$/,
+  etcd: /\/(etcd\/(server|peer|healthcheck-client)|apiserver-etcd-client)\.crt$/,
+  kubelet: /\/kubelet-client-current\.pem$/,
+}
+
+const datesOf = (text: string): [path: string, dates: string][] =>
+  [...text.matchAll(/^== (.+)\n(-----BEGIN[^-]+-----[^-]+-----END[^-]+-----)/gm)].map(([, path, pem]) => {
+    const { validFrom, validTo } = new X509Certificate(pem!)
+    return [path!, `${validFrom} ${validTo}`]
+  })
+
+/** Returns the certificates whose dates a renewal should have changed, and has not. Takes two outputs of certificates.sh. */
+export const kubeadmNotRenewed = pure(
+  (before: string, after: string, scope: { etcd: boolean; kubelet: boolean }): string[] => {
+    const old = new Map(datesOf(before))
+    const patterns = [
+      renewable.always,
+      ...(['etcd', 'kubelet'] as const).flatMap((name) => (scope[name] ? renewable[name] : [])),
+    ]
+    return datesOf(after).flatMap(([path, dates]) =>
+      old.get(path) === dates && patterns.some((each) => each.test(path)) ? path : [],
+    )
+  },
 )

@@ -6,3 +6,4 @@
   vars:
     kube_change: <%= kubeadm_renewal %>
     kube_apply: { role: kubeadm_certificates, tasks: restart }
+    kube_since: "<%= kubeadm_has_external_ca ? vars.kubeadm_renewed.began : null %>"

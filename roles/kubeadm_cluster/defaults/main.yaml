@@ -13,6 +13,7 @@ kubeadm_kubelet_args: {}
 kubeadm_patches: []
 kubeadm_files: {}
 kubeadm_encrypt_secrets: false
+kubeadm_external_ca: false
 
 kubeadm_schedulable: null
 kubeadm_hostname: null

@@ -37,10 +37,14 @@ const registration = (node: NodeSettings): Settings => ({
 })
 
 /** Returns the preflight errors to ignore. Always includes the etcd directory check, which would fail on lost+found. */
-export const ignoredChecks = ({ ignoredChecks: configured, cluster }: NodeSettings): string =>
+export const ignoredChecks = ({ ignoredChecks: configured, cluster, externalCa }: NodeSettings): string =>
   configured.includes('all')
     ? 'all'
-    : [`DirAvailable-${etcdDirOf(cluster).replaceAll('/', '-')}`, ...configured].join(',')
+    : [
+        `DirAvailable-${etcdDirOf(cluster).replaceAll('/', '-')}`,
+        ...(externalCa ? ['FileAvailable--etc-kubernetes-kubelet.conf'] : []),
+        ...configured,
+      ].join(',')
 
 /** kubeadm's other time limits are never set below its defaults, which correspond to a `timeout` of 300 s. */
 const longerTimeouts = (timeout: number): Settings =>
@@ -66,11 +70,13 @@ const localEndpoint = (node: NodeSettings): Settings => ({
 })
 
 /** Builds the kubelet's configuration drop-in. kubeadm never rewrites it, so each node can have its own settings. */
-export const kubeletDocument = ({ kubelet, driver }: NodeSettings): Settings => ({
+export const kubeletDocument = ({ kubelet, driver, externalCa }: NodeSettings): Settings => ({
   apiVersion: 'kubelet.config.k8s.io/v1beta1',
   kind: 'KubeletConfiguration',
   ...kubelet,
   cgroupDriver: driver,
+  // Nothing in the cluster could sign its request.
+  ...(externalCa && { rotateCertificates: false }),
 })
 
 /** Builds the documents for `kubeadm init` and its phases. */

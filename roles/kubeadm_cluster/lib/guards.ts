@@ -44,11 +44,16 @@ function immutableProblems({ host, facts, wanted }: PlannedHost): string[] {
   // State recorded by earlier versions lacks the advertised address, so default to the node's address.
   const old = {
     kubeadm_advertise_address: recorded.k3s_node_ip.split(',')[0].trim(),
+    kubeadm_external_ca: 'false',
     ...recorded,
     'etcd.local.dataDir': facts.etcd_dir,
   }
   const hasMember = recorded.etcd === 'stacked'
-  const next = { ...JSON.parse(wanted.fixed), 'etcd.local.dataDir': hasMember ? wanted.etcd_dir : null }
+  const next = {
+    kubeadm_external_ca: 'false',
+    ...JSON.parse(wanted.fixed),
+    'etcd.local.dataDir': hasMember ? wanted.etcd_dir : null,
+  }
   return Object.keys(old)
     .filter((name) => old[name] !== (next[name] ?? old[name]))
     .map(

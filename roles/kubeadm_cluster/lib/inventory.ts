@@ -17,6 +17,8 @@ export interface HostVariables {
   readonly kubeadm_install: string
   readonly kubeadm_registries: RegistrySettings
   readonly container_runtime: string
+  readonly kubeadm_has_external_ca?: boolean
+  readonly kube_has_own_cas?: boolean
   readonly airgap_dir?: Text
   readonly nvidia_runtime?: boolean
 }
@@ -82,6 +84,13 @@ export function inventoryProblems(host: HostVariables): string[] {
     ...Object.keys(host.kubeadm_files).map(
       (name) => !/^\w[\w.-]*$/.test(name) && `'${name}' in kubeadm_files is not a file name`,
     ),
+    host.kubeadm_has_external_ca === true &&
+      !host.kube_has_own_cas &&
+      'kubeadm_external_ca needs the CAs on the controller: set cluster_ca_dir',
+    host.kubeadm_has_external_ca === true &&
+      (host.kubeadm_kubelet_config.serverTLSBootstrap === true ||
+        host.kubeadm_kubelet_config.rotateCertificates === true) &&
+      'with kubeadm_external_ca, nothing signs the requests of a kubelet: remove serverTLSBootstrap and rotateCertificates from kubeadm_kubelet_config',
     ...registryProblems(host.kubeadm_registries),
     host.container_runtime === 'k3s' &&
       'container_runtime k3s is part of k3s: use containerd, crio or docker',

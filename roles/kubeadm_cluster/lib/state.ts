@@ -31,6 +31,7 @@ export function fixedSettings(node: NodeSettings): Record<string, string> {
     k3s_node_ip: node.addresses,
     container_runtime: node.socket,
     kubeadm_install: node.install,
+    ...(node.externalCa && { kubeadm_external_ca: 'true' }),
     ...(node.server ? clusterSettings : {}),
   }
 }

@@ -110,6 +110,26 @@ upgrade() {
   fi
   kubeadm upgrade "$@" --config /etc/kubernetes/tsplay/upgrade.yaml
 }
+# Whether the server is a member of etcd, also if its manifests are gone.
+is_stacked() {
+  [ -e /etc/kubernetes/pki/etcd/ca.key ] || [ -e /etc/kubernetes/pki/etcd/ca.external ]
+}
+has_signed() {
+  [ -e /run/tsplay-kubeadm/signed ]
+}
+# install_signed [PART]: installs the files that the controller has signed for this step, or those whose path has PART.
+install_signed() {
+  has_signed || return 0
+  grep "^[^ ]*\${1:-/}" /run/tsplay-kubeadm/signed | while read -r dest mode data; do
+    # Tokens of an earlier attempt must stay valid.
+    case $dest in */sa.*) [ ! -e "\${dest%/*}/sa.key" ] || continue ;; esac
+    mkdir -p "\${dest%/*}"
+    (umask 077 && printf '%s' "$data" | base64 -d >"$dest.new")
+    chmod "$mode" "$dest.new"
+    sync "$dest.new"
+    mv -f "$dest.new" "$dest"
+  done
+}
 # phase NAME...: runs a phase of kubeadm init.
 phase() {
   kubeadm init phase "$@" --config /etc/kubernetes/tsplay/init.yaml

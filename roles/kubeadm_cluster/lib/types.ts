@@ -77,6 +77,12 @@ export interface Component {
   readonly certSANs?: readonly string[]
 }
 
+interface LocalEtcd extends Component {
+  readonly dataDir?: string
+  readonly serverCertSANs?: readonly string[]
+  readonly peerCertSANs?: readonly string[]
+}
+
 /** A ClusterConfiguration without `kubernetesVersion`. */
 export interface ClusterDocument {
   readonly controlPlaneEndpoint: string
@@ -88,7 +94,9 @@ export interface ClusterDocument {
   }
   readonly apiServer: Component
   readonly controllerManager?: Component
-  readonly etcd?: { readonly local?: Component & { readonly dataDir?: string }; readonly external?: unknown }
+  readonly etcd?: { readonly local?: LocalEtcd; readonly external?: unknown }
+  readonly certificateValidityPeriod?: string
+  readonly encryptionAlgorithm?: string
 }
 
 export interface Patch {
@@ -112,6 +120,8 @@ export interface NodeSettings {
   readonly bin: string
   readonly network: string
   readonly encrypts: boolean
+  /** Whether the keys of the CAs stay on the controller. */
+  readonly externalCa?: boolean
   readonly cluster: ClusterDocument
   readonly proxy: Settings
   readonly kubelet: Settings

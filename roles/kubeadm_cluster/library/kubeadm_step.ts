@@ -49,6 +49,7 @@ eval "set -- $words"
   [ -z "$keys_after" ] || record "$keys_after" "$after"
 ) >/run/tsplay-kubeadm/log 2>&1 </dev/null
 code=$?
+rm -f /run/tsplay-kubeadm/signed
 sed -nE 's/^[[:space:]]*\\[WARNING ([^]]*)\\]/\\1/p; s/^W[0-9]{4} [^]]*\\] //p' /run/tsplay-kubeadm/log | cut -c 1-500 | head -n 20
 [ "$code" = 0 ] || grep -vE '^(To see the stack trace|[[:space:]]*$)' /run/tsplay-kubeadm/log | tail -n 8 | cut -c 1-500 >&2
 exit "$code"`,

@@ -61,8 +61,9 @@ rewrite() {
 phase preflight --ignore-preflight-errors=all
 case $changed in
   *' etcd '*)
-    if [ -e pki/etcd/ca.key ]; then
+    if is_stacked; then
       rm -f pki/etcd/server.* pki/etcd/peer.*
+      install_signed /pki/etcd/
       phase certs etcd-server
       phase certs etcd-peer
       rewrite etcd etcd local
@@ -73,6 +74,7 @@ esac
 case $changed in
   *' mounted '*)
     rm -f pki/apiserver.crt pki/apiserver.key
+    install_signed '/pki/apiserver[.]'
     phase certs apiserver
     ;;
 esac

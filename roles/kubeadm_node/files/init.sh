@@ -23,6 +23,7 @@ fi
 for attempt in 1 2 3; do
   # A failed attempt may have left files with different settings, and components that still occupy their ports.
   rm -f ./*.conf pki/apiserver.crt pki/apiserver.key
+  install_signed
   if [ -z "$(components)" ]; then ignored=$1; else ignored=all; fi
   if { init_stderr=$(kubeadm init --config tsplay/init.yaml --skip-token-print --skip-phases=show-join-command \
     "--ignore-preflight-errors=$ignored" 2>&1 >&3); } 3>&1; then break; fi

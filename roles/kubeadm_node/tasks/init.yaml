@@ -3,7 +3,11 @@
 - import_tasks: mounted-files.yaml
 
 - include_role: { name: kube_ca }
-  when: kube_has_own_cas
+  when: kube_has_own_cas && !kubeadm_has_external_ca
+
+- include_role: { name: kubeadm_external_ca }
+  vars: { kubeadm_creates: true }
+  when: kubeadm_has_external_ca && !ansible_check_mode
 
 - name: Create the cluster
   kubeadm_step:

@@ -42,6 +42,10 @@
 - import_tasks: bootstrap.yaml
   when: "!ansible_check_mode"
 
+- include_role: { name: kubeadm_external_ca }
+  vars: { kube_ca_host: <%= kubeadm_api_host %> }
+  when: kubeadm_has_external_ca && !ansible_check_mode
+
 - name: Join the cluster
   kubeadm_step:
     src: join.sh

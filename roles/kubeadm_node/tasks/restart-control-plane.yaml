@@ -12,6 +12,9 @@
   block:
     - import_tasks: mounted-files.yaml
 
+    - include_role: { name: kubeadm_external_ca }
+      when: kubeadm_has_external_ca && !ansible_check_mode
+
     - name: Configure the control plane
       kubeadm_step:
         src: configure.sh

@@ -4,7 +4,7 @@
 if systemctl cat kubelet >/dev/null 2>&1; then systemctl disable --now kubelet; fi
 
 # Remove etcd only if it belongs to this node. Record that now, because a retry would find the CA key already deleted.
-[ ! -e /etc/kubernetes/pki/etcd/ca.key ] || record stacked 'stacked yes'
+! is_stacked || record stacked 'stacked yes'
 etcd='' data=''
 if grep -q '^stacked ' /etc/kubernetes/tsplay/state; then etcd=etcd data=${etcd_dir:?}; fi
 

@@ -19,6 +19,7 @@ rm -f admin.conf super-admin.conf kubelet.conf controller-manager.conf scheduler
 tar -tf "$etcd_dir/tsplay-keys.tar" | grep -E '^\./pki/((etcd/|front-proxy-)?ca\.(crt|key)|sa\.(key|pub)|encryption\.yaml)$' |
   tar -xf "$etcd_dir/tsplay-keys.tar" -T -
 rm "$etcd_dir/tsplay-keys.tar"
+install_signed
 phase certs all
 phase kubeconfig all
 phase etcd local

@@ -4,7 +4,8 @@
 manifest=/etc/kubernetes/manifests/tsplay-restore.yaml
 : "${etcd_dir:?}"
 trap 'rm -f "$manifest" "$etcd_dir/tsplay-snapshot"' EXIT
-tar -tf "$etcd_dir/tsplay-keys.tar" ./pki/ca.key ./pki/sa.key ./pki/etcd/ca.key
+tar -tf "$etcd_dir/tsplay-keys.tar" ./pki/ca.crt ./pki/sa.key ./pki/etcd/ca.crt
+[ ! -e /etc/kubernetes/pki/ca.key ] || tar -tf "$etcd_dir/tsplay-keys.tar" ./pki/ca.key ./pki/etcd/ca.key
 rm -rf "$etcd_dir/tsplay-restored" /var/log/pods/kube-system_tsplay-restore-*
 
 # Make the manifest unique, or the kubelet would treat the pod of an earlier attempt as this one.

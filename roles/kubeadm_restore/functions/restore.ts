@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import { versionCompare } from 'tsplay/kit'
+import type { Origin } from 'tsplay/roles/kube_backup/lib/origin.js'
 import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
 import type { Hosts, HostVars, Settings, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { addressOf, etcdDirOf, yamlOf } from 'tsplay/roles/kubeadm_cluster/lib/documents.js'
@@ -18,7 +19,8 @@ const dataSettings = [
 /** Returns the reasons why a backup cannot be restored on this host. */
 export const kubeadmRestoreProblems = pure(
   (input: {
-    kubeadm_restore_manifest: { format?: number; version: string; settings: Settings }
+    kubeadm_restore_manifest: { format?: number; version: string; settings: Settings; origin?: Origin }
+    kubeadm_restore_target?: Origin
     kubeadm_wanted: NodeState
     facts: HostFacts
     kube_answering: Hosts
@@ -45,6 +47,12 @@ export const kubeadmRestoreProblems = pure(
           settings[name] !== backup.settings[name] &&
           `the backup needs ${name} ${backup.settings[name]}, not ${settings[name]}: create the cluster with that`,
       ),
+      settings.kubeadm_external_ca !== backup.settings.kubeadm_external_ca &&
+        `the backup needs kubeadm_external_ca ${backup.settings.kubeadm_external_ca ?? false}: create the cluster with that`,
+      isServer &&
+        settings.kubeadm_external_ca !== undefined &&
+        backup.origin?.identity?.ca !== input.kubeadm_restore_target?.identity?.ca &&
+        'the backup has another CA, and not its key: create the cluster with the cluster_ca_dir of the backup',
       isServer &&
         etcdDir !== wanted.etcd_dir &&
         `the data of etcd is in ${etcdDir}: set etcd.local.dataDir to that`,

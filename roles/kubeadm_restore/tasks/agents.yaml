@@ -1,6 +1,9 @@
 - include_role: { name: kubeadm_node, tasks_from: bootstrap }
   when: "!ansible_check_mode"
 
+- include_role: { name: kubeadm_external_ca }
+  when: kubeadm_has_external_ca && !ansible_check_mode
+
 - name: Bootstrap the kubelet against the restored cluster
   kubeadm_step:
     src: rejoin.sh

@@ -9,6 +9,10 @@
     quiet: true
   when: kube_is_server && !toBool(vars.other_cluster ?? false)
 
+# The controller must be able to sign for every node before any is stopped.
+- include_role: { name: kube_ca, tasks_from: compare }
+  when: kubeadm_has_external_ca
+
 - name: Check that the backup is compatible with the host
   assert:
     that: kubeadm_restore_problems.length === 0

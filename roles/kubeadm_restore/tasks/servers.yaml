@@ -1,5 +1,8 @@
 - include_role: { name: kubeadm_node, tasks_from: mounted-files }
 
+- include_role: { name: kubeadm_external_ca }
+  when: kubeadm_has_external_ca && !ansible_check_mode
+
 - name: Replace the data and the keys, and start the control plane
   kubeadm_step:
     src: replace.sh

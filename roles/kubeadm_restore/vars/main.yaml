@@ -1,7 +1,9 @@
 kubeadm_backup_dir: <%= kubeOptionPath(vars.backup ?? vars.kubeadm_fetched_backup, vars.inventory_dir) %>
 kubeadm_restore_manifest: <%= fromJson(readFile(kubeadm_backup_dir + '/manifest.json')) %>
 kubeadm_restore_problems: >-
-  <%= kubeadmRestoreProblems({ kubeadm_restore_manifest, kubeadm_wanted, facts, kube_answering, cluster_context, confirm: kubeadm_confirmed }) %>
+  <%= kubeadmRestoreProblems({
+    kubeadm_restore_manifest, kubeadm_restore_target, kubeadm_wanted, facts, kube_answering, cluster_context, confirm: kubeadm_confirmed
+  }) %>
 kubeadm_confirmed: "<%= ansible_check_mode ? cluster_context : vars.confirm ?? null %>"
 kubeadm_restore_members: <%= kubeadmRestoredMembers({ kubeadm_servers, hostvars }) %>
 kubeadm_restore_target: <%= kubeBackupOrigin(vars.kube_owner?.cluster ?? null, { ansible_inventory_sources, kube_servers, kube_addresses }) %>

@@ -3,6 +3,9 @@ k3s_starts_etcd: <%= vars.k3s_is_first_server && !vars.k3s_joins && vars.k3s_has
 node_prep_advertised: []
 node_prep_selinux_key: https://rpm.rancher.io/public.key
 
+# Earlier copies of kubeadm_cluster do not define these.
+kubeadm_has_external_ca: false
+
 # Earlier copies of kube_cluster do not define these.
 cluster_timeout_factor: 1
 cluster_facts_timeout: <%= 30 * cluster_timeout_factor %>

@@ -8,6 +8,7 @@ import { checkCanaries } from './canaries.js'
 import * as changes from './changes.js'
 import { Cluster } from './cluster.js'
 import { again, check, create, kept, plan, reset, scale, verify } from './daily.js'
+import * as externalCa from './external-ca.js'
 import * as failures from './failures.js'
 import { patch } from './patch.js'
 import { plain } from './plain.js'
@@ -30,6 +31,7 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   secrets,
   ...adoption,
   ...changes,
+  ...externalCa,
   ...failures,
   ...sources,
   ...sharedSteps,
@@ -52,6 +54,10 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
   },
   dns: { servers: 1, steps: 'create dns upgrade dnsKept' },
   schedule: { servers: 1, steps: 'create schedule' },
+  'external-ca': {
+    servers: 1,
+    steps: 'keyless again person keylessRenew backup restore keylessGrow noKeys upgrade reset',
+  },
   random: { servers: 1, steps: 'create random' },
   ubuntu: { servers: 1, steps: 'ubuntu again verify registry patch upgrade' },
   access: {

@@ -19,6 +19,7 @@ kubeadm_pause_image: <%= vars.kubeadm_listed_images?.stdout_lines?.find(image =>
 # Proxy and registry settings use the same inventory variables as with k3s.
 kubeadm_download_environment: <%= vars.extra_install_envs ?? vars.proxy_env ?? {} %>
 kubeadm_registries: "<%= (typeof vars.registries_config_yaml === 'string' ? fromYaml(vars.registries_config_yaml) : vars.registries_config_yaml) ?? {} %>"
+kubeadm_has_external_ca: <%= toBool(hostvars[kubeadm_servers[0]].kubeadm_external_ca ?? false) %>
 kubeadm_url: <%= kubeUrl({ api_endpoint, api_port }) %>
 # The addresses of this node, comma-separated for dual stack.
 kubeadm_node_ip: <%= cluster_node_ip ?? kubeadmDefaultAddress({ facts, kube_addresses, inventory_hostname, api_vip }) %>
@@ -42,6 +43,7 @@ kubeadm_settings:
   bin: <%= kubeadm_bin %>
   network: <%= kubeadm_pod_network %>
   encrypts: <%= kubeadm_encrypt_secrets %>
+  externalCa: <%= kubeadm_has_external_ca %>
   cluster: <%= kubeadm_cluster_document %>
   proxy: <%= kubeadm_proxy_config %>
   kubelet: <%= kubeadm_kubelet_config %>

@@ -8,7 +8,7 @@ const script = readFileSync(new URL('../../../../roles/kubeadm_node/files/init.s
 /** Runs init.sh in an empty directory. The first `failures` calls of kubeadm fail with `message`. */
 function run(message: string, failures: number) {
   const functions = `cd() { :; }; systemctl() { :; }; components() { :; }; wait_for_components() { :; }
-keep_manifests() { echo done; }
+install_signed() { :; }; keep_manifests() { echo done; }
 kubeadm() { echo init | tee -a calls; [ "$(wc -l <calls)" -gt ${failures} ] || { echo "$message" >&2; return 1; }; }
 `
   const options = { cwd: temporaryFolder(), env: { ...process.env, message }, encoding: 'utf8' } as const

@@ -1,0 +1,17 @@
+# The next kubeadm_step installs the files with install_signed, and then deletes this copy.
+- include_role: { name: kube_ca, tasks_from: compare }
+
+- name: Sign the certificates of the node
+  kubeadm_sign:
+    source: { dir: '<%= hostvars[kubeadm_servers[0]].cluster_ca_dir %>', base: "<%= vars.inventory_dir ?? '.' %>", layout: <%= kubeadm_authorities %> }
+    node: <%= kubeadm_settings %>
+    creates: <%= vars.kubeadm_creates ?? false %>
+  no_log: true
+  register: kubeadm_signed_files
+
+- name: Create the directory of the steps
+  file: { path: /run/tsplay-kubeadm, state: directory, mode: '0700' }
+
+- name: Copy the certificates to the node
+  copy: { content: <%= kubeadm_signed_files.text %>, dest: /run/tsplay-kubeadm/signed, mode: '0600' }
+  no_log: true
