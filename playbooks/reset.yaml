@@ -21,7 +21,8 @@
   roles: [kube_ownership, kube_reset]
   tasks:
     - name: Show the installations that the reset removes
-      debug: { msg: "<%= ['cluster: ' + cluster_context, ...kube_reset_report.found, ...kube_reset_volumes] %>" }
+      debug: { msg: "<%= ['cluster: ' + cluster_context, ...kube_reset_report.found, ...kube_reset_etcd, ...kube_reset_volumes] %>" }
+      vars: { kube_reset_etcd: "<%= vars.kubeadm_etcd_hosts?.length > 0 ? ['its etcd: ' + vars.kubeadm_etcd_hosts.join(', ')] : [] %>" }
       run_once: true
 
 - name: Confirm the removal

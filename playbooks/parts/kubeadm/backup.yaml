@@ -1,6 +1,16 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Copies a snapshot and the configuration to the controller.
 
+- name: Defragment the etcd hosts
+  hosts: "<%= toBool(vars.defragment ?? false) ? kubeadm_etcd_hosts : [] %>"
+  serial: 1
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_etcd, tasks_from: defragment }
+
 - name: Back up the cluster
   hosts: <%= kubeadm_servers %>
   become: true

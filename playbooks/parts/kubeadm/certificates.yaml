@@ -14,6 +14,15 @@
         quiet: true
       run_once: true
 
+- name: Read or renew the certificates of the etcd hosts
+  hosts: <%= kubeadm_etcd_users %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_etcd, tasks_from: certificates }
+
 - name: Read the certificates
   hosts: <%= kubeadm_hosts %>
   become: true

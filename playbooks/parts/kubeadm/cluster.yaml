@@ -1,6 +1,16 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Creates or changes the cluster, joins new nodes, and installs the addons.
 
+- name: Set up the etcd hosts
+  hosts: <%= kubeadm_etcd_users %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_etcd }
+      when: vars.kubeadm_etcd_plan?.active === true
+
 - import_playbook: rollout.yaml
 
 - import_playbook: join.yaml

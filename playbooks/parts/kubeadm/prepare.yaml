@@ -1,6 +1,16 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Plans the steps for kubeadm_mode, and prepares the hosts. No running node is changed.
 
+- name: Check the etcd hosts and plan their steps
+  hosts: "<%= kubeadm_mode === 'cluster' ? kubeadm_etcd_users : [] %>"
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_etcd, tasks_from: plan }
+      vars: { kubeadm_etcd_mode: cluster }
+
 - name: Check the nodes and plan the steps
   hosts: <%= kubeadm_hosts %>
   become: true

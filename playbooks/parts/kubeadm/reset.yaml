@@ -12,6 +12,16 @@
     - include_role: { name: kube_reset }
       when: vars.kube_reset_volumes === undefined
 
+- name: Check that the etcd hosts are safe to reset
+  hosts: <%= kubeadm_etcd_users %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_etcd, tasks_from: plan }
+      vars: { kubeadm_etcd_mode: reset }
+
 - name: Remove Kubernetes
   hosts: <%= kubeadm_hosts %>
   become: true
@@ -19,3 +29,12 @@
   roles: [kubeadm_cluster]
   tasks:
     - include_role: { name: kubeadm_reset }
+
+- name: Remove etcd from its hosts
+  hosts: <%= kubeadm_etcd_users %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_etcd, tasks_from: wipe }

@@ -29,6 +29,15 @@
   tasks:
     - include_role: { name: kubeadm_restore }
 
+- name: Unpack the snapshot on the etcd hosts
+  hosts: <%= kubeadm_etcd_users %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_etcd, tasks_from: unpack }
+
 - name: Stop the nodes
   hosts: <%= kubeadm_hosts %>
   become: true
@@ -37,6 +46,15 @@
   roles: [kubeadm_cluster]
   tasks:
     - include_role: { name: kubeadm_restore, tasks_from: stop }
+
+- name: Restore the etcd hosts
+  hosts: <%= kubeadm_etcd_hosts %>
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_etcd, tasks_from: restore }
 
 - name: Restore the servers
   hosts: <%= kubeadm_servers %>

@@ -11,6 +11,15 @@
 
     - include_role: { name: kubeadm_node }
 
+- name: Admit the joining servers to etcd
+  hosts: "<%= kube_joining.some(host => kubeadm_servers.includes(host)) ? kubeadm_etcd_hosts : [] %>"
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_etcd, tasks_from: firewall }
+
 - import_playbook: join.yaml
 
 - import_playbook: routes.yaml

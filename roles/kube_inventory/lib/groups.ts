@@ -35,7 +35,10 @@ function strayHosts(cluster: Cluster): Finding[] {
       (servers.size === 0 && isForServers(name)) ||
       (agents.size === 0 && isForAgents(name)),
   )
-  const named = new Set<string>()
+  const etcdGroup = cluster.firstServer && cluster.settingOf(cluster.firstServer, 'kubeadm_etcd_group')?.value
+  const etcdHosts =
+    cluster.distribution === 'k3s' ? [] : cluster.groups.get(String(etcdGroup ?? 'etcd'))?.hosts
+  const named = new Set(etcdHosts)
   // A group with variables and a parent may list the same host. The child comes later, and is the better place.
   return [...cluster.groups]
     .toReversed()

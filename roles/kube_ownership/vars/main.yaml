@@ -11,5 +11,6 @@ kube_awaits_restore: >-
 kube_owner_advice:
   other: Remove it from the inventory. To use the host for this cluster, first reset it with the inventory of its own
   unreadable: Repair that, or remove the host from the inventory
-kube_remaining_data: "<%= [...kube_reset_report.remaining, ...(kube_distribution === 'kubeadm' && vars.kube_external_database ? ['the external etcd'] : [])] %>"
+kube_keeps_etcd: <%= kube_distribution === 'kubeadm' && vars.kube_external_database && !vars.kubeadm_has_etcd_hosts %>
+kube_remaining_data: "<%= [...kube_reset_report.remaining, ...(kube_keeps_etcd ? ['the external etcd'] : [])] %>"
 kube_reset_report: <%= kubeResetReport({ kube_distribution, ansible_play_hosts, hostvars }) %>

@@ -1,6 +1,6 @@
 - name: Refuse to back up an external etcd
   assert:
-    that: kubeadm_has_etcd
+    that: kubeadm_has_etcd || kubeadm_has_etcd_hosts
     fail_msg: this cluster has an external etcd. Back it up with etcdctl, and also /etc/kubernetes/pki of a server
     quiet: true
 

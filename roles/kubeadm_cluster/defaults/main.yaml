@@ -14,6 +14,7 @@ kubeadm_patches: []
 kubeadm_files: {}
 kubeadm_encrypt_secrets: false
 kubeadm_external_ca: false
+kubeadm_etcd_group: etcd
 
 kubeadm_schedulable: null
 kubeadm_hostname: null

@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import { combine } from 'tsplay/kit'
+import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
 import type { Listener, NodePorts, Port } from 'tsplay/roles/kube_cluster/lib/ports.js'
 import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { apiVersion, argumentList } from '../lib/documents.js'
@@ -8,6 +9,13 @@ import type { ClusterDocument, Component, Patch } from '../lib/types.js'
 const withArguments = (component: Component = {}, addedArgs: Settings = {}): Component => ({
   ...component,
   extraArgs: [...argumentList(addedArgs), ...argumentList(component.extraArgs)],
+})
+
+const externalEtcd = (addresses: readonly string[]) => ({
+  endpoints: addresses.map((address) => serverUrl(address, 2379)).sort(),
+  caFile: '/etc/kubernetes/pki/etcd/ca.crt',
+  certFile: '/etc/kubernetes/pki/apiserver-etcd-client.crt',
+  keyFile: '/etc/kubernetes/pki/apiserver-etcd-client.key',
 })
 
 /** Builds the ClusterConfiguration. It always sets `controlPlaneEndpoint`, which kubeadm needs to add servers. */
@@ -21,7 +29,9 @@ export const kubeadmClusterDocument = pure(
     kubeadm_dns_domain: string
     kubeadm_image_repository: string
     kubeadm_encrypt_secrets: boolean
+    kubeadm_etcd_addresses?: Readonly<Record<string, string>>
   }) => {
+    const etcdAddresses = Object.values(input.kubeadm_etcd_addresses ?? {})
     const userConfig = input.kubeadm_cluster_config
     const encryption = { 'encryption-provider-config': '/etc/kubernetes/pki/encryption.yaml' }
     return combine(userConfig, {
@@ -44,6 +54,7 @@ export const kubeadmClusterDocument = pure(
       controllerManager: withArguments(userConfig.controllerManager),
       scheduler: withArguments(userConfig.scheduler),
       ...(userConfig.etcd?.local ? { etcd: { local: withArguments(userConfig.etcd.local) } } : {}),
+      ...(etcdAddresses.length > 0 ? { etcd: { external: externalEtcd(etcdAddresses) } } : {}),
     })
   },
 )

@@ -19,6 +19,8 @@ export interface HostVariables {
   readonly container_runtime: string
   readonly kubeadm_has_external_ca?: boolean
   readonly kube_has_own_cas?: boolean
+  readonly kubeadm_etcd_layout?: { readonly problems: readonly string[] }
+  readonly kubeadm_backup_schedule?: Text
   readonly airgap_dir?: Text
   readonly nvidia_runtime?: boolean
 }
@@ -91,6 +93,10 @@ export function inventoryProblems(host: HostVariables): string[] {
       (host.kubeadm_kubelet_config.serverTLSBootstrap === true ||
         host.kubeadm_kubelet_config.rotateCertificates === true) &&
       'with kubeadm_external_ca, nothing signs the requests of a kubelet: remove serverTLSBootstrap and rotateCertificates from kubeadm_kubelet_config',
+    ...(host.kubeadm_etcd_layout?.problems ?? []),
+    Boolean(host.kubeadm_backup_schedule) &&
+      'external' in (host.kubeadm_cluster_config.etcd ?? {}) &&
+      'kubeadm_backup_schedule cannot save an etcd that you run yourself: remove it',
     ...registryProblems(host.kubeadm_registries),
     host.container_runtime === 'k3s' &&
       'container_runtime k3s is part of k3s: use containerd, crio or docker',

@@ -7,7 +7,8 @@ const releaseSettings = (before: string | undefined, after: string) =>
 
 export function controlPlaneChange({ host, facts: { state }, wanted }: PlannedHost): Change {
   const [from = null, to] = [state.api_release, wanted.release]
-  const changesEtcd = state.etcd !== undefined && state.etcd !== wanted.etcd
+  const changesEtcd =
+    state.etcd !== undefined && state.etcd !== wanted.etcd && JSON.parse(wanted.fixed).etcd === 'stacked'
   const isOneWay = from !== null && minorOf(from) !== minorOf(to)
   return {
     host,

@@ -17,6 +17,7 @@ argument_specs:
       kubeadm_files: { type: dict, default: {}, no_log: true, description: 'Files in /etc/kubernetes/pki/tsplay of servers, which the API server can read. The values are text, or data that is written as YAML. Never shown.' }
       kubeadm_encrypt_secrets: { type: bool, default: false, description: Encrypt Secrets in etcd. Only for a new cluster. }
       kubeadm_external_ca: { type: bool, default: false, context: { place: first server }, description: 'Keep the keys of cluster_ca_dir on the controller, which then signs all certificates. Only for a new cluster.' }
+      kubeadm_etcd_group: { type: str, default: etcd, context: { place: first server }, description: 'The group of the separate etcd hosts. If it is missing or equals the servers, these run etcd.' }
       kubeadm_schedulable: { type: bool, context: { place: servers }, description: 'For a server: whether it runs your pods. Default: if it is also in the group of agents, or if there are no agents.' }
       kubeadm_hostname: { type: str, description: 'For a host: the name of its node. Default: its host name.' }
       kubeadm_advertise_address: { type: str, context: { place: servers }, description: 'For a server: the address of its API server and its etcd. Default: that of its node.' }

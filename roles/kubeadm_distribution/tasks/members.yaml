@@ -5,3 +5,6 @@
   set_fact:
     kube_status_members: <%= kubeadmStatusMembers({ kube_answers, kubeadm_has_etcd, kubeadm_servers, ansible_play_hosts, hostvars }) %>
   run_once: true
+
+- include_role: { name: kubeadm_etcd, tasks_from: status }
+  when: kubeadm_etcd_hosts.length > 0

@@ -42,7 +42,7 @@ const ownPattern = new RegExp(
     'kubeadm_(version|pod_(network|subnet)|service_subnet|dns_domain|image_repository|listen_port|(cluster|proxy|kubelet)_config)',
     'kubeadm_(kubelet_args|patches|files|encrypt_secrets|schedulable|hostname|advertise_address|ignore_preflight_errors|timeout)',
     'kubeadm_(install|bin_dir|mirror|package_repository|network_manifest|calico_vxlan_mode|helm|mode)',
-    'kubeadm_(backup_(schedule|retention|host_dir)|external_ca)',
+    'kubeadm_(backup_(schedule|retention|host_dir)|external_ca|etcd_(group|version|mirror|args))',
     '(containerd|crio)_packages|containerd_cni_(bin|conf)_dir',
   ].join('|')})$`,
 )
@@ -74,12 +74,13 @@ export const kubeadmFromKubespray = pure(
     const { etcd = servers } = groups
     // kubespray often has two servers and three etcd members. With two members, etcd would tolerate no failure.
     const recommendedHosts = servers.length % 2 === 0 && etcd.length % 2 === 1 ? etcd : servers
-    if (etcd.toSorted().join() !== servers.toSorted().join())
+    const isSeparate = etcd.length > 0 && !etcd.some((host) => nodes.includes(host))
+    if (!isSeparate && etcd.toSorted().join() !== servers.toSorted().join())
       problems.push(
-        `the group etcd differs from kube_control_plane, but etcd runs on the servers: give both groups the hosts ${recommendedHosts.join(', ')}. ` +
+        `the group etcd differs from kube_control_plane, and has nodes: give both groups the hosts ${recommendedHosts.join(', ')}, or give etcd only separate hosts. ` +
           'For an etcd that you run yourself, remove the group, and set etcd.external in kubeadm_cluster_config',
       )
-    const differenceWarnings = differences(reader(servers[0]!))
+    const differenceWarnings = differences(reader(servers[0]!), isSeparate)
     const unused = nodes.map((host) => {
       const names = Object.getOwnPropertyNames(hostvars[host]).filter(
         (name) => !used.has(name) && isKubesprayVariable(name) && !ownPattern.test(name),

@@ -53,12 +53,12 @@ export function refusals(read: Read): string[] {
 }
 
 /** Returns a warning for each setting that tsplay implements differently from kubespray. */
-export function differences(read: Read): string[] {
+export function differences(read: Read, hasEtcdHosts = false): string[] {
   const etcd = read<string>('etcd_deployment_type', 'host')
   const address = virtualAddress(read)
   return [
-    etcd !== 'kubeadm' &&
-      `etcd_deployment_type ${etcd} has no effect: etcd runs in static pods on the servers`,
+    etcd !== (hasEtcdHosts ? 'host' : 'kubeadm') &&
+      `etcd_deployment_type ${etcd} has no effect: etcd runs ${hasEtcdHosts ? 'as a service of its hosts' : 'in static pods on the servers'}`,
     address !== undefined &&
       `keepalived holds ${address} instead of kube-vip, and the API has the port 8443 there`,
     address === undefined &&

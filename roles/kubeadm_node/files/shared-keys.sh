@@ -6,4 +6,8 @@ ls "$@" >/dev/null || exit 1
 for file in ca.key front-proxy-ca.key etcd/ca.crt etcd/ca.key encryption.yaml; do
   [ ! -e "$file" ] || set -- "$@" "$file"
 done
+# The servers share their certificate for a separate etcd.
+for file in apiserver-etcd-client.crt apiserver-etcd-client.key; do
+  if [ -e "$file" ] && [ ! -e /etc/kubernetes/manifests/etcd.yaml ]; then set -- "$@" "$file"; fi
+done
 tar -cf - "$@" | base64

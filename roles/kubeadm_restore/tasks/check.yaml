@@ -4,9 +4,9 @@
     that:
       - (vars.backup === undefined) !== (vars.snapshot === undefined)
       - "['from', 'lost', 'delete_stale'].every(name => vars[name] === undefined)"
-      - kubeadm_has_etcd
+      - kubeadm_has_etcd || kubeadm_has_etcd_hosts
     fail_msg: >-
-      a kubeadm cluster is restored with either -e backup=DIRECTORY or -e snapshot=NAME, and only if its servers run etcd.
+      a kubeadm cluster is restored with either -e backup=DIRECTORY or -e snapshot=NAME, and only if tsplay runs its etcd.
       Remove lost servers from the inventory
     quiet: true
 

@@ -34,14 +34,20 @@
       changed_when: false
       register: kubeadm_images
 
+    - name: Create the directory for the keys
+      file: { path: <%= kubeadm_restore_dir %>, state: directory, mode: '0700' }
+      when: "!kubeadm_has_etcd"
+
     - name: Copy the backup to the server
-      copy: { src: '<%= kubeadm_backup_dir %>/<%= item.src %>', dest: '<%= kubeadm_etcd_dir %>/<%= item.dest %>', mode: '0600' }
+      copy: { src: '<%= kubeadm_backup_dir %>/<%= item.src %>', dest: '<%= kubeadm_restore_dir %>/<%= item.dest %>', mode: '0600' }
       loop: [{ src: snapshot, dest: tsplay-snapshot }, { src: kubernetes.tar, dest: tsplay-keys.tar }]
       loop_control: { label: <%= item.src %> }
       diff: false
+      when: kubeadm_has_etcd || item.src !== 'snapshot'
 
     - name: Restore the snapshot into a new etcd data directory
       kubeadm_step:
         src: unpack.sh
         argv: ['<%= kubeadmRestorePod({ kubeadm_settings, kubeadm_restore_members, kubeadm_images }) %>']
         installation: <%= kubeadm_installation %>
+      when: kubeadm_has_etcd

@@ -6,8 +6,9 @@
 - name: Replace the data and the keys, and start the control plane
   kubeadm_step:
     src: replace.sh
+    argv: ["<%= kubeadm_has_etcd ? 'stacked' : 'external' %>"]
     after: <%= kubeadmParts(kubeadm_wanted, 'fixed control_plane etcd mounted') %>
-    installation: <%= kubeadm_installation %>
+    installation: "<%= { ...kubeadm_installation, etcd_dir: kubeadm_restore_dir } %>"
   register: kubeadm_restored
 
 - include_role: { name: kubeadm_node, tasks_from: upload }

@@ -8,3 +8,5 @@ kubeadm_confirmed: "<%= ansible_check_mode ? cluster_context : vars.confirm ?? n
 kubeadm_restore_members: <%= kubeadmRestoredMembers({ kubeadm_servers, hostvars }) %>
 kubeadm_restore_target: <%= kubeBackupOrigin(vars.kube_owner?.cluster ?? null, { ansible_inventory_sources, kube_servers, kube_addresses }) %>
 kubeadm_origin_problem: <%= kubeBackupOriginProblem(kubeadm_restore_manifest.origin ?? null, kubeadm_restore_target) %>
+# Where a server gets the backup, and keeps its former keys.
+kubeadm_restore_dir: "<%= kubeadm_has_etcd ? kubeadm_etcd_dir : '/var/lib/tsplay-kubeadm' %>"

@@ -5,6 +5,10 @@ node_prep_selinux_key: https://rpm.rancher.io/public.key
 
 # Earlier copies of kubeadm_cluster do not define these.
 kubeadm_has_external_ca: false
+kubeadm_etcd_addresses: {}
+kubeadm_etcd_hosts: []
+kubeadm_etcd_users: []
+kubeadm_has_etcd_hosts: false
 
 # Earlier copies of kube_cluster do not define these.
 cluster_timeout_factor: 1

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { eventually } from '../canaries.js'
+import { readCluster } from '../inventory.js'
 import type { Cluster } from './cluster.js'
 
 const nodePort = 30080
@@ -59,7 +60,7 @@ export async function checkCanaries(cluster: Cluster): Promise<void> {
     const nodes = await cluster.kubectl('get nodes --no-headers')
     assert.equal(nodes.match(/ Ready /g)?.length, cluster.hosts.length, nodes)
     for (const host of cluster.hosts) assert.equal(await requestCanary(cluster, host), secret)
-    const { length } = cluster.servers
+    const { length } = Object.keys(readCluster(cluster.inventory).children!.etcd?.hosts ?? cluster.servers)
     const expected = `etcd: (${length} of ${length} members vote|none, the data is in an external database)`
     assert.match(await cluster.play('status', 'strict=true'), new RegExp(expected))
   })

@@ -91,8 +91,16 @@ export class Cluster {
 
   setGroups(server: readonly string[], agent: readonly string[]): void {
     const cluster = readCluster(this.inventory)
-    placeHosts(this.lab, cluster, { server, agent })
+    placeHosts(this.lab, cluster, { server, agent, etcd: Object.keys(cluster.children!.etcd?.hosts ?? {}) })
     this.save(cluster)
+  }
+
+  /** Sets the separate etcd hosts, and the variables of their group. */
+  setEtcd(names: readonly string[], vars: Record<string, unknown>): void {
+    const cluster = readCluster(this.inventory)
+    cluster.children!.etcd = { hosts: Object.fromEntries(names.map((name) => [name, {}])), vars }
+    this.save(cluster)
+    this.setAgents(this.agents)
   }
 
   setAgents(names: readonly string[]): void {

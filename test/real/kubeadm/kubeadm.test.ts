@@ -8,6 +8,7 @@ import { checkCanaries } from './canaries.js'
 import * as changes from './changes.js'
 import { Cluster } from './cluster.js'
 import { again, check, create, kept, plan, reset, scale, verify } from './daily.js'
+import * as etcdHosts from './etcd-hosts.js'
 import * as externalCa from './external-ca.js'
 import * as failures from './failures.js'
 import { patch } from './patch.js'
@@ -31,14 +32,22 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   secrets,
   ...adoption,
   ...changes,
+  ...etcdHosts,
   ...externalCa,
   ...failures,
   ...sources,
   ...sharedSteps,
 }
 
+interface Outline {
+  readonly servers: number
+  /** Hosts that are not in the first inventory. */
+  readonly spares?: number
+  readonly steps: string
+}
+
 /** Each scenario starts on fresh hosts, with one agent. */
-const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = {
+const scenarios: Readonly<Record<string, Outline>> = {
   daily: { servers: 1, steps: 'check create again plan verify packets person scale reset' },
   nightly: { servers: 1, steps: 'prepare create shards reset plain adopt grow' },
   single: {
@@ -57,6 +66,11 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
   'external-ca': {
     servers: 1,
     steps: 'keyless again person keylessRenew backup restore keylessGrow noKeys upgrade reset',
+  },
+  etcd: {
+    servers: 1,
+    spares: 4,
+    steps: 'etcdCreate again etcdReplace etcdRepair etcdRenew backup restore etcdLost etcdServer etcdReset',
   },
   random: { servers: 1, steps: 'create random' },
   ubuntu: { servers: 1, steps: 'ubuntu again verify registry patch upgrade' },
@@ -80,13 +94,13 @@ const scenarios: Readonly<Record<string, { servers: number; steps: string }>> = 
 
 /** The steps that leave the canaries as they are, or leave no cluster. */
 const withoutCanaries =
-  'authorities person prepare shards check again plan verify packets backup reset resetWithoutApi release'.split(
+  'authorities person prepare shards check again plan verify packets backup reset etcdReset resetWithoutApi release'.split(
     ' ',
   )
 const ClusterOfRun = options.plans ? PlannedCluster : Cluster
 
-const scenarioOf = ({ servers, steps: order }: (typeof scenarios)[string]): Scenario<Cluster> => ({
-  lab: { nodes: servers + 2, servers, kubeadm: true, k3s: '' },
+const scenarioOf = ({ servers, spares = 1, steps: order }: Outline): Scenario<Cluster> => ({
+  lab: { nodes: servers + 1 + spares, servers, kubeadm: true, k3s: '' },
   prepare: (lab) =>
     new Cluster(lab).configure(
       lab.hosts.filter(({ kind }) => kind === 'server').map(({ name }) => name),

@@ -3,6 +3,13 @@ kubeadm_agent_hosts: "<%= kube_distribution === 'kubeadm' ? (groups[agent_group]
 kubeadm_hosts: <%= [...kubeadm_servers, ...kubeadm_agents] %>
 kubeadm_runs_pods: <%= kubeadm_schedulable ?? (kubeadm_agent_hosts.length === 0 || group_names.includes(agent_group)) %>
 
+# The separate etcd hosts, and those hosts together with their clients. All are empty if tsplay runs no such etcd.
+kubeadm_etcd_layout: <%= kubeadmEtcdGroup(kubeadm_servers, kubeadm_nodes, groups, hostvars) %>
+kubeadm_etcd_addresses: <%= kubeadm_etcd_layout.addresses %>
+kubeadm_etcd_hosts: <%= Object.keys(kubeadm_etcd_addresses) %>
+kubeadm_etcd_users: "<%= kubeadm_etcd_hosts.length > 0 ? [...kubeadm_servers, ...kubeadm_etcd_hosts] : [] %>"
+kubeadm_has_etcd_hosts: <%= kubeadm_etcd_hosts.length > 0 && !kubeadmJoinedStacked(kube_own_facts) %>
+
 # The node's own settings if tsplay has not configured it (Found in lib/found.ts), or null. They override the inventory.
 kubeadm_found: <%= kube_own_facts?.kubeadm?.found ?? null %>
 # The recorded state of this host, or the initial state that kubeadm_adopt has computed in this run.
@@ -27,7 +34,7 @@ kubeadm_node_ip: <%= cluster_node_ip ?? kubeadmDefaultAddress({ facts, kube_addr
 kubeadm_cluster_document: >-
   <%= kubeadmClusterDocument({
     kubeadm_cluster_config, kubeadm_url, api_vip, kubeadm_pod_subnet, kubeadm_service_subnet, kubeadm_dns_domain, kubeadm_image_repository,
-    kubeadm_encrypt_secrets
+    kubeadm_encrypt_secrets, kubeadm_etcd_addresses
   }) %>
 # All settings that determine the configuration of this node (NodeSettings in lib/types.ts).
 kubeadm_settings:

@@ -5,7 +5,7 @@ kubeadm_nodes: <%= [...kubeadm_servers, ...kubeadm_agent_hosts] %>
 kubeadm_api_servers: <%= kubeadm_servers %>
 kubeadm_etcd_servers: <%= kubeadm_servers %>
 kubeadm_has_etcd: <%= !kubeadm_external_database %>
-kubeadm_external_database: <%= kubeadm_found?.external_etcd ?? hostvars[kubeadm_servers[0]].kubeadm_cluster_config.etcd?.external !== undefined %>
+kubeadm_external_database: <%= kubeadm_found?.external_etcd ?? (kubeadm_has_etcd_hosts || hostvars[kubeadm_servers[0]].kubeadm_cluster_config.etcd?.external !== undefined) %>
 kubeadm_is_node: true
 kubeadm_node_name: <%= kubeadm_found?.name ?? kubeadm_wanted_name %>
 kubeadm_default_endpoint: <%= kube_addresses[kubeadm_servers[0]].split(',')[0] %>

@@ -1,0 +1,151 @@
+import { pure } from 'tsplay'
+import { sha256 } from 'tsplay/kit'
+import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
+import type { Hosts, HostVars, Settings, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { argumentList, unitWord } from 'tsplay/roles/kubeadm_cluster/lib/documents.js'
+import type { HostFacts } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
+import { labelOf, parseLook } from '../lib/look.js'
+import type { EtcdHost, EtcdRequest, Server, Step, Wanted } from '../lib/types.js'
+
+const pki = '/etc/tsplay-etcd/pki'
+
+/** Returns the member of a host. The first members of the cluster are not in the unit, so a new member restarts no other. */
+export const kubeadmEtcdWanted = pure(
+  (name: string, address: string, release: string, args: Settings): Wanted => {
+    const [client, peer] = [serverUrl(address, 2379), serverUrl(address, 2380)]
+    const tls = (prefix: string) => ({
+      [`${prefix}cert-file`]: `${pki}/member.crt`,
+      [`${prefix}key-file`]: `${pki}/member.key`,
+      [`${prefix}trusted-ca-file`]: `${pki}/ca.crt`,
+      [`${prefix}client-cert-auth`]: true,
+    })
+    const flags = argumentList({
+      'snapshot-count': 10_000,
+      ...Object.fromEntries(Object.entries(args).sort(([a], [b]) => (a < b ? -1 : 1))),
+      ...{ name, 'data-dir': '/var/lib/etcd', ...tls(''), ...tls('peer-') },
+      ...{ 'listen-client-urls': `https://127.0.0.1:2379,${client}`, 'advertise-client-urls': client },
+      ...{ 'listen-peer-urls': peer, 'initial-advertise-peer-urls': peer },
+    })
+    const words = [
+      `/opt/tsplay-etcd/${release}/etcd`,
+      ...flags.map((flag) => unitWord(`--${flag.name}=${flag.value}`)),
+    ]
+    const unit = `[Unit]
+Description=etcd of the Kubernetes cluster
+Wants=network-online.target
+After=network-online.target
+RequiresMountsFor=/var/lib/etcd
+StartLimitIntervalSec=0
+
+[Service]
+EnvironmentFile=/etc/tsplay-etcd/bootstrap.env
+ExecStart=${words.join(' \\\n  ')}
+Restart=always
+RestartSec=2
+
+[Install]
+WantedBy=multi-user.target
+`
+    return { release, peer, unit, digest: sha256(unit) }
+  },
+)
+
+/** Returns the argument `source` of the modules that read cluster_ca_dir. */
+export const kubeadmEtcdSource = pure((dir: string, base: string) => ({
+  ...{ dir, base },
+  layout: {
+    ...{ dir: pki, names: ['etcd/ca'], chains: false, service_key: 'sa.key', service_public_key: null },
+    advice: 'Only a new cluster can get other CAs',
+  },
+}))
+
+interface Variables {
+  readonly facts: HostFacts & { readonly k3s?: { readonly role: Text } }
+  readonly kubeadm_etcd_look?: TaskResult
+  readonly kubeadm_etcd_member?: Wanted
+}
+
+function obstaclesOf({ init, kubeadm, k3s, network }: Variables['facts'], address: string): string[] {
+  return [
+    init !== 'systemd' && 'needs systemd for etcd',
+    Boolean(kubeadm.role ?? k3s?.role) && 'is a node of a cluster: remove it from there first',
+    !network.interfaces.some(({ ipv4, ipv6 }) => [...ipv4, ...ipv6].includes(address)) &&
+      `does not have the address ${address}: set cluster_node_ip`,
+  ].filter((obstacle) => obstacle !== false)
+}
+
+/** Collects the hosts and the servers of a request from the results of the survey. */
+export const kubeadmEtcdSurvey = pure(
+  (
+    addresses: Readonly<Record<string, string>>,
+    servers: Hosts,
+    run: Hosts,
+    hostvars: HostVars<Variables>,
+  ): Pick<EtcdRequest, 'hosts' | 'servers'> => {
+    const surveyed = (host: string) => {
+      const { rc, stdout } = (run.includes(host) && hostvars[host]!.kubeadm_etcd_look) || {}
+      return { host, inRun: run.includes(host), look: rc === 0 ? parseLook(stdout!) : null }
+    }
+    return {
+      hosts: Object.entries(addresses).map(([host, address]): EtcdHost => {
+        const found = surveyed(host)
+        const obstacles = found.look ? obstaclesOf(hostvars[host]!.facts, address) : []
+        return { ...found, address, obstacles, wanted: hostvars[host]!.kubeadm_etcd_member! }
+      }),
+      servers: servers.map((host): Server => {
+        const { state = {}, found } = ('facts' in hostvars[host]! && hostvars[host].facts.kubeadm) || {}
+        const recorded = JSON.parse(state.fixed ?? '{}').etcd ?? null
+        const etcd = found ? (found.external_etcd ? 'external' : 'stacked') : recorded
+        return { ...surveyed(host), etcd, begun: state.begun ?? null }
+      }),
+    }
+  },
+)
+
+/** Returns the arguments of kube_plan_step for a step. */
+export const kubeadmEtcdPlanned = pure(({ action, hosts, member }: Step) => {
+  const actions = { wake: 'start', create: 'start', unpack: 'none' } as Record<string, string>
+  return { action: actions[action] ?? action, nodes: member ? [labelOf(member)] : hosts, note: 'etcd' }
+})
+
+/** Returns the variable `firewall_cluster` of an etcd host, which admits only the servers and the other members. */
+export const kubeadmEtcdFirewall = pure(
+  (
+    addresses: Readonly<Record<string, string>>,
+    servers: Hosts,
+    hostvars: HostVars<{ facts: HostFacts; cluster_node_ip: Text; ansible_host?: string }>,
+  ) => {
+    const peer = (host: string, ips: readonly string[]) => {
+      const given = hostvars[host]!
+      const facts = 'facts' in given ? given.facts.network : null
+      return {
+        host,
+        server: true,
+        node_ips: ips,
+        external_ips: [],
+        address: hostvars[host]!.ansible_host ?? host,
+        facts,
+      }
+    }
+    return {
+      ports: {
+        ...{
+          server: false,
+          etcd: true,
+          agent: false,
+          api: 2379,
+          pod_ports: [],
+          kernel_module: null,
+          vpn_networks: [],
+        },
+        listeners: [{ name: 'etcd', port: '2379-2380/tcp', from: 'servers' }],
+      },
+      peers: [
+        ...servers.map((host) => peer(host, hostvars[host]!.cluster_node_ip?.split(',') ?? [])),
+        ...Object.entries(addresses).map(([host, address]) => peer(host, [address])),
+      ],
+      networks: [],
+      endpoint_port: 2379,
+    }
+  },
+)

@@ -1,0 +1,45 @@
+import { X509Certificate } from 'node:crypto'
+import { pure } from 'tsplay'
+import type { LoopResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { answerOf, hasMember, labelOf, parseLook } from '../lib/look.js'
+
+/** Adds the members of the etcd hosts and their problems to `kube_status_members`. `now` is in seconds. */
+export const kubeadmEtcdStatus = pure(
+  (
+    status: { readonly problems: readonly string[] },
+    { results = [] }: LoopResult<string>,
+    addresses: Readonly<Record<string, string>>,
+    { now, minDays }: { now: number; minDays: number },
+  ) => {
+    const hosts = results.map(({ item, rc, stdout }) => ({
+      host: item,
+      look: rc === 0 ? parseLook(stdout!) : null,
+    }))
+    const { members = [], alarms = [] } = answerOf(hosts) ?? {}
+    const ofHosts = hosts.flatMap(({ host, look }) => {
+      if (look === null) return `${host}: unreachable`
+      const member = members.find(({ address }) => address === addresses[host])
+      const end = look.certificate && Date.parse(new X509Certificate(look.certificate).validTo)
+      const days = end ? Math.floor((end / 1000 - now) / 86_400) : minDays
+      return [
+        !hasMember({ look }) || (members.length > 0 && !member)
+          ? 'is no member of etcd: run cluster.yaml'
+          : (!look.has.includes('service') || member?.healthy === false) &&
+            'its member of etcd does not work: run cluster.yaml',
+        days < minDays &&
+          `the certificate of etcd ${days < 0 ? 'has expired' : `expires in ${days} days`}: run certificates.yaml -e rotate=true`,
+      ].flatMap((problem) => (problem ? `${host}: ${problem}` : []))
+    })
+    const unlisted = members.filter(({ address }) => !Object.values(addresses).includes(address))
+    const problems = [
+      ...(members.length === 0 ? ['etcd has no quorum'] : []),
+      ...ofHosts,
+      ...unlisted.map((member) => `the member of etcd ${labelOf(member)} is not in the inventory`),
+      ...alarms.map(
+        (alarm) =>
+          `etcd has the alarm ${alarm}${alarm === 'NOSPACE' ? ': run backup.yaml -e defragment=true' : ''}`,
+      ),
+    ]
+    return { ...status, agentless: members, problems: [...problems, ...status.problems] }
+  },
+)

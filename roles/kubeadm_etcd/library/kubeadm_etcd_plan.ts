@@ -1,0 +1,34 @@
+import { defineControl, ModuleFailure, z } from 'tsplay'
+import { bool } from 'tsplay/kit'
+import { typed } from 'tsplay/roles/kube_plan/lib/arguments.js'
+import { etcdProblems } from '../lib/guards.js'
+import { labelOf } from '../lib/look.js'
+import { planEtcd } from '../lib/plan.js'
+import type { EtcdRequest } from '../lib/types.js'
+
+export const kubeadmEtcdPlan = defineControl({
+  name: 'kubeadm_etcd_plan',
+  doc: {
+    summary: 'Plan the steps of the etcd hosts of a kubeadm cluster',
+    description:
+      'Returns `steps`, and the hosts that are `certified`. Fails if a step could lose data or the quorum. Changes nothing.',
+    examples: ['- kubeadm_etcd_plan: { mode: cluster, survey: "<%= survey %>" }\n  register: plan'],
+  },
+  args: z.strictObject({
+    mode: z.enum(['cluster', 'restore', 'renew', 'reset']).describe('The operation.'),
+    survey: typed<Pick<EtcdRequest, 'hosts' | 'servers'>>('What `kubeadmEtcdSurvey` returns.'),
+    own_ca: bool.default(false).describe('Whether cluster_ca_dir is set.'),
+  }),
+  readOnly: true,
+  run({ mode, survey, own_ca: ownCa }) {
+    const request = { mode, ...survey, ownCa }
+    const plan = planEtcd(request)
+    const problems = etcdProblems(request, plan)
+    if (problems.length > 0) throw new ModuleFailure(`${problems.join('; ')}. Nothing was changed`)
+    const says = plan.steps
+      .flatMap(({ member }) => member ?? [])
+      .filter((member) => !survey.hosts.some(({ address }) => address === member.address))
+      .map((member) => `${labelOf(member)} leaves etcd. Its host keeps the data and the keys: erase it`)
+    return { fields: { ...plan }, ...(says.length > 0 && { says }) }
+  },
+})

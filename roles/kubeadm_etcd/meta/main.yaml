@@ -1,0 +1,2 @@
+dependencies:
+  - kubeadm_cluster

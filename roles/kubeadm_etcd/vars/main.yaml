@@ -1,0 +1,11 @@
+kubeadm_is_etcd_host: <%= kubeadm_etcd_hosts.includes(inventory_hostname) %>
+kubeadm_etcd_release: <%= String(kubeadm_etcd_version).replace(/^v?/, 'v') %>
+kubeadm_etcd_archive: etcd-<%= kubeadm_etcd_release %>-linux-<%= facts.arch %>.tar.gz
+kubeadm_etcd_installation: { bin: '/opt/tsplay-etcd/<%= kubeadm_etcd_release %>', timeout: <%= kubeadm_timeout %> }
+kubeadm_etcd_request_limit: <%= 5 * cluster_timeout_factor %>
+
+# The settings of this host's member (Wanted in lib/types.ts).
+kubeadm_etcd_wanted: <%= kubeadmEtcdWanted(inventory_hostname, kubeadm_etcd_addresses[inventory_hostname], kubeadm_etcd_release, kubeadm_etcd_args) %>
+
+# The CA of etcd in cluster_ca_dir, or null.
+kubeadm_etcd_source: "<%= kube_has_own_cas ? kubeadmEtcdSource(hostvars[kubeadm_servers[0]].cluster_ca_dir, vars.inventory_dir ?? '.') : null %>"
