@@ -83,6 +83,22 @@ describe('deferred includes', () => {
     expect(allNodes(plays.flatMap(({ nodes }) => nodes)).length).toBeLessThanOrEqual(400)
   })
 
+  it.each(['ha.yaml', 'kubeadm.yaml'])('load no role of a feature that %s does not use', (name) => {
+    const [disk, paths] = [diskFiles(), new Set<string>()]
+    const files = { ...disk, read: (path: string) => paths.add(path) && disk.read(path) }
+    const given = {
+      inventories: [`${root}/inventories/${name}`],
+      playbooks: ['cluster.yaml'],
+      extraVars: new Map(),
+    }
+    loadPlan({ ...given, files, cwd: root, allowDeferral: true })
+    const roles = [...paths].map((path) => /\/roles\/(\w+)\/(tasks|vars|defaults)/.exec(path)?.[1])
+    expect(roles).toContain('kube_survey')
+    expect(roles.filter((role) => /^(kube_dns|kubeadm_(backup|etcd|external_ca))$/.test(role ?? ''))).toEqual(
+      [],
+    )
+  })
+
   it('are loaded eagerly if a role was edited after the build', () => {
     const [before, after] = ['a', 'b'].map((text) =>
       shippedDigest(temporaryFolder({ 'roles/x/tasks/main.yaml': text })),

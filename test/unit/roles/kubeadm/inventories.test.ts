@@ -40,6 +40,11 @@ describe('validation before connecting', () => {
     [{ kubeadm_patches: [{ target: 'apiserver', patch: {} }] }, 'each item of kubeadm_patches'],
     [{ kubeadm_patches: [{ target: 'kubeproxydaemonset', patch: {} }] }, 'kubeproxydaemonset before v1.37'],
     [{ kubeadm_version: 'v1.37.1', kubeadm_kubelet_args: { containerd: '/a' } }, 'remove containerd'],
+    [{ kubeadm_external_ca: true }, 'set cluster_ca_dir'],
+    [
+      { kubeadm_backup_schedule: 'daily', kubeadm_cluster_config: { etcd: { external: {} } } },
+      'cannot save an etcd',
+    ],
     [{ airgap_dir: 'missing' }, 'airgap_dir has no directory'],
     [
       { airgap_dir: 'missing', server_config_yaml: 'a: b' },
@@ -86,6 +91,16 @@ describe('a kubespray inventory', () => {
     )
     expect(ran.text).toMatch(/does not install them: enable_nodelocaldns(?![\w,])/)
     expect(ran.text).toMatch(/do not configure the cluster: kube_log_level(?![\w,])/)
+  })
+
+  it('gives the API servers the hosts of a separate group etcd', async () => {
+    const etcd = { hosts: { e1: { ...login, ip: '10.0.0.9' } } }
+    const ran = await run(
+      show('kubeadm_cluster_document.etcd.external.endpoints'),
+      { ...inventory, etcd },
+      vars(''),
+    )
+    expect(ran.messages).toContain('n1: ["https://10.0.0.9:2379"]')
   })
 
   it('has its auditing, Cilium, kube-vip, proxy and etcd directory settings translated', async () => {
