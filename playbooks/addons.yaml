@@ -12,10 +12,4 @@
 
 - import_playbook: parts/<%= kube_distribution %>/addons.yaml
 
-- name: Scale the DNS
-  hosts: "<%= kubeScalesDns(kube_servers, hostvars) ? kube_hosts : [] %>"
-  become: true
-  gather_facts: false
-  roles: [kube_distribution]
-  tasks:
-    - include_role: { name: kube_dns }
+- import_playbook: parts/shared/dns.yaml

@@ -52,10 +52,4 @@
   tasks:
     - import_role: { name: kube_remove, tasks_from: report }
 
-- name: Scale the DNS
-  hosts: "<%= kubeScalesDns(kube_servers, hostvars) ? kube_hosts : [] %>"
-  become: true
-  gather_facts: false
-  roles: [kube_distribution]
-  tasks:
-    - include_role: { name: kube_dns }
+- import_playbook: parts/shared/dns.yaml

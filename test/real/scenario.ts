@@ -21,8 +21,7 @@ export interface Scenario<Fixture = Lab> {
 
 const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const
 
-/** The options of all scenarios. test/lab/README.md describes them. */
-export const { values: options, positionals: chosenScenarios } = parseArgs({
+const { values, positionals: chosenScenarios } = parseArgs({
   args: testArguments,
   allowPositionals: true,
   options: {
@@ -38,6 +37,9 @@ export const { values: options, positionals: chosenScenarios } = parseArgs({
     'cri-dockerd': { ...text, default: process.env.TSPLAY_LAB_CRI_DOCKERD ?? '' },
   },
 })
+
+/** The options of all scenarios. test/lab/README.md describes them. */
+export const options = values
 
 export const lacksK3s = options.k3s === '' && '--k3s FOLDER'
 

@@ -1,0 +1,10 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Gives CoreDNS the replicas that the number of nodes needs.
+
+- name: Scale the DNS
+  hosts: "<%= kubeScalesDns(kube_servers, hostvars) ? kube_hosts : [] %>"
+  become: true
+  gather_facts: false
+  roles: [kube_distribution]
+  tasks:
+    - include_role: { name: kube_dns }
