@@ -1,17 +1,19 @@
-import { Socket } from 'node:net'
+import { connect, type Socket, type TcpNetConnectOpts } from 'node:net'
 import { ConnectError } from '../transport.js'
 import { connectError, type RawError } from './errors.js'
 import type { Settings } from './settings.js'
 
 /** Sends consecutive writes with one system call. ssh2 writes the length, the data and the tag of each packet separately. */
-class CorkedSocket extends Socket {
-  override write(...args: unknown[]): boolean {
-    if (this.writableCorked === 0) {
-      this.cork()
-      queueMicrotask(() => this.uncork())
+function combineWrites(socket: Socket): Socket {
+  const { write } = socket
+  socket.write = (...args: unknown[]): boolean => {
+    if (socket.writableCorked === 0) {
+      socket.cork()
+      queueMicrotask(() => socket.uncork())
     }
-    return Reflect.apply(super.write, this, args)
+    return Reflect.apply(write, socket, args)
   }
+  return socket
 }
 
 /**
@@ -21,8 +23,8 @@ class CorkedSocket extends Socket {
 export function openTcp(settings: Settings, timeoutMs: number, signal?: AbortSignal): Promise<Socket> {
   const { address, port, family, bindAddress } = settings
   return new Promise((resolve, reject) => {
-    const source = bindAddress === undefined ? {} : { localAddress: bindAddress }
-    const socket = new CorkedSocket().setNoDelay().connect({ host: address, port, family, ...source })
+    const options: TcpNetConnectOpts = { host: address, port, noDelay: true, family }
+    const socket = connect(bindAddress === undefined ? options : { ...options, localAddress: bindAddress })
     const settle = (error?: RawError): void => {
       clearTimeout(timer)
       signal?.removeEventListener('abort', onAbort)
@@ -31,7 +33,7 @@ export function openTcp(settings: Settings, timeoutMs: number, signal?: AbortSig
         socket.on('error', () => {})
         socket.destroy()
         reject(connectError(settings, error))
-      } else resolve(socket)
+      } else resolve(combineWrites(socket))
     }
     const onAbort = (): void => settle(new ConnectError('closed', 'connecting was interrupted'))
     const timeout = Object.assign(new Error('timed out'), { code: 'ETIMEDOUT' })
