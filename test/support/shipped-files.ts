@@ -12,7 +12,7 @@ export function cachedFiles(): Files {
   }
 }
 
-function memoize<T>(compute: (path: string) => T): (path: string) => T {
+export function memoize<T>(compute: (path: string) => T): (path: string) => T {
   const cache = new Map<string, T>()
   return (path) => {
     if (!cache.has(path)) cache.set(path, compute(path))

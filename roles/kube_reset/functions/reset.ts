@@ -56,7 +56,8 @@ export const kubeResetRequest = pure(
         exempt: 'the cluster is removed',
       }),
     )
-    return { phases: [{ name: 'wipe', changes }], force, reset }
+    const withVolumes = hosts.filter((host) => deletedClaims(directoriesOf(hostvars, host)).length > 0)
+    return { phases: [{ name: 'wipe', changes }], force, reset: { ...reset, withVolumes } }
   },
 )
 

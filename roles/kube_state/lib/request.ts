@@ -61,8 +61,14 @@ export interface Request {
   readonly beforeJoins?: boolean
   /** The steps that `tsplay apply` has shown. */
   readonly approved?: readonly { readonly action: string; readonly nodes: readonly string[] }[] | undefined
-  /** Set for a reset. `foreign` has the hosts of a cluster that has no server in the inventory. */
-  readonly reset?: { readonly foreign: readonly string[]; readonly externalDatabase: boolean }
+  /** Set for a reset. */
+  readonly reset?: {
+    /** The hosts of a cluster that has no server in the inventory. */
+    readonly foreign: readonly string[]
+    readonly externalDatabase: boolean
+    /** The hosts on which the reset deletes volumes. */
+    readonly withVolumes?: readonly string[]
+  }
 }
 
 export const changesOf = ({ phases }: Request): Change[] => phases.flatMap(({ changes }) => changes)

@@ -55,6 +55,7 @@ const sequences: readonly (readonly ['single' | 'ha', string])[] = [
   ['ha', 'kill certificates 6, token'],
   ['ha', 'swap server-3 server-2, stop'],
   ['single', 'max-pods 102, mistake typo, cluster'],
+  ['single', 'stop, reset-holder'],
 ]
 
 if (isNightly)

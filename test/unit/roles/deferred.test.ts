@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { fingerprintOf } from '../../../runner/engine/resume/fingerprint.js'
@@ -21,7 +21,12 @@ const playbooks = isNightly
   ? readdirSync(`${root}/playbooks`).filter((name) => name.endsWith('.yaml'))
   : ['apply.yaml', 'restore.yaml', 'status.yaml']
 
-beforeAll(() => deferIncludes(summarizeIncludes(root)), 300_000)
+const summaries = () =>
+  process.env.TSPLAY_BUILT === '1'
+    ? JSON.parse(readFileSync(`${root}/dist/runner/summaries.json`, 'utf8'))
+    : summarizeIncludes(root)
+
+beforeAll(() => deferIncludes(summaries()), 300_000)
 afterAll(loadIncludesEagerly)
 
 const load = (

@@ -8,6 +8,7 @@ import type { Layer } from '../../../runner/vars/layers.js'
 import { createScope, type HostScope } from '../../../runner/vars/scope.js'
 import { variablesFromNode } from '../../../runner/vars/variables.js'
 import { library } from '../../support/library.js'
+import { memoize } from '../../support/shipped-files.js'
 import { read } from '../syntax/support.js'
 
 const folder = fileURLToPath(new URL('../../../roles/', import.meta.url))
@@ -26,12 +27,13 @@ export function variableFiles(role: string): string[] {
   return [...dependencies.flatMap(variableFiles), ...roleFiles.filter(existsSync)]
 }
 
-const layersOf = (role: string): Layer[] =>
+const layersOf = memoize((role): Layer[] =>
   variableFiles(role).map((file) => {
     const name = file.includes('/defaults/') ? 'role-defaults' : 'role-vars'
     const { node } = read(readFileSync(file, 'utf8'))
     return { name, vars: variablesFromNode(node as MappingNode, name, () => expect.unreachable()) }
-  })
+  }),
+)
 
 /** The variables of a host in addition to those of the roles. */
 export interface HostFixture {

@@ -14,16 +14,18 @@ export interface ResetRequest {
   /** The answers of the servers, by host. */
   readonly answers: ReadonlyMap<string, ServerAnswer>
   readonly externalDatabase: boolean
+  /** The hosts on which the reset deletes volumes. */
+  readonly withVolumes?: readonly string[] | undefined
 }
 
 /** Returns the reasons against a reset. `force` turns them into warnings. */
 export function resetProblems({ spec, state }: Cluster, request: Request): string[] {
   if (!request.reset) return []
-  const { foreign, externalDatabase } = request.reset
+  const { foreign, ...reset } = request.reset
   const wiped = changesOf(request).map(({ host }) => host)
   const answers = new Map(state.answers.map((answer) => [answer.host, answer]))
   return [
-    limitProblem({ hosts: inventoryHosts(spec, state), wiped, answers, externalDatabase }),
+    limitProblem({ hosts: inventoryHosts(spec, state), wiped, answers, ...reset }),
     foreign.length > 0 &&
       `${foreign.join(', ')}: a node of another cluster answers at this address. Correct the inventory`,
   ].filter((problem) => typeof problem === 'string')
@@ -31,7 +33,7 @@ export function resetProblems({ spec, state }: Cluster, request: Request): strin
 
 /** Returns the harm that a reset of some hosts does to the rest of the cluster, or undefined if it does none. */
 export function limitProblem(request: ResetRequest): string | undefined {
-  const { hosts, wiped, answers } = request
+  const { hosts, wiped, answers, withVolumes = [] } = request
   const remaining = hosts.filter(({ name }) => !wiped.includes(name))
   if (remaining.length === 0) return undefined
   const servers = remaining.filter(({ server }) => server).map(({ name }) => name)
@@ -44,10 +46,12 @@ export function limitProblem(request: ResetRequest): string | undefined {
     new Map([...answers].filter(([host]) => servers.includes(host))),
     hosts,
   )
-  if (answering.length === 0)
-    return wipedServers.length === 0
+  if (answering.length === 0) {
+    const needed = [...wipedServers, ...withVolumes.map((name) => `the volumes on ${name}`)]
+    return needed.length === 0
       ? undefined
-      : `none of ${servers.join(', ')} answers, so it is unknown whether their cluster needs ${wipedServers.join(', ')}`
+      : `none of ${servers.join(', ')} answers, so it is unknown whether their cluster needs ${needed.join(', ')}`
+  }
   const members = installed.map(({ name }) => name).filter((name) => nodes.some(({ host }) => host === name))
   return members.length === 0
     ? undefined

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { cut } from './faults.js'
-import { holder, isSettled, type Model, refusedMistakes, spare, type World } from './model.js'
+import { holder, isSettled, type Model, mustAnswer, refusedMistakes, spare, type World } from './model.js'
 import { checkMatch, snapshot } from './observe.js'
 import { describe, type Outcome, tsplay, type Watcher } from './tsplay.js'
 
@@ -96,7 +96,8 @@ export const operations = {
   'remove-holder': { words: () => playbook('remove-node', `node=${holder}`), refuses: always },
   'reset-holder': {
     words: () => [...playbook('reset', 'confirm=yes'), '--limit', holder],
-    isAllowed: ({ wanted }) => wanted.mistake !== 'mixed-up',
+    // A reset keeps the volume of the kubeadm cluster, so it needs no API.
+    isAllowed: (model) => model.wanted.mistake !== 'mixed-up' && (onK3s(model) || mustAnswer(model)),
     refuses: always,
   },
 } satisfies Record<string, Operation> as Record<string, Operation>

@@ -124,6 +124,12 @@ describe('a reset with --limit', () => {
     expect(problemOf([s, joined('w', 'gone', 'ip-b')], ['w'])).toBeUndefined()
   })
 
+  it('accepts an agent while the API is down, unless it deletes volumes', () => {
+    const request = { hosts: [s, w], wiped: ['w'], answers: new Map(), externalDatabase: false }
+    expect(limitProblem(request)).toBeUndefined()
+    expect(limitProblem({ ...request, withVolumes: ['w'] })).toMatch(/none of s answers.* the volumes on w$/)
+  })
+
   it('believes only the servers that remain', () => {
     expect(problemOf([s, t], ['t'], answersOf([node('c')], 't'))).toMatch(/none of s answers/)
     expect(
