@@ -6,8 +6,10 @@ staging_dir=$(mktemp -d ./.dist-XXXXXX)
 trap 'rm -rf -- "$staging_dir"' EXIT
 trap 'exit 143' HUP INT TERM
 chmod 755 "$staging_dir"
-npx tsc -p tsconfig.build.json --outDir "$staging_dir"
-npx tsx scripts/bundle/bundle.ts "$staging_dir/runner"
+npx tsc -p tsconfig.build.json --outDir "$staging_dir" &
+types=$!
+npx tsx scripts/bundle/bundle.ts "$staging_dir/runner" || { wait; exit 1; }
+wait "$types"
 chmod +x "$staging_dir/runner/cli.cjs" "$staging_dir/runner/cli.js"
 node "$staging_dir/runner/cli.cjs" man >"$staging_dir/runner/tsplay.1"
 # Generate the JSON schemas for editors. The bundled playbooks and inventories reference them in their first line.

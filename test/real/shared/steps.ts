@@ -11,6 +11,7 @@ import {
   spaceAlarm,
   stoppedRuntime,
 } from './broken.js'
+import { deadApi } from './dead-api.js'
 import { dns, dnsKept } from './dns.js'
 import { faults } from './faults.js'
 import { reinstalled, renamed, volumes } from './in-use.js'
@@ -32,6 +33,7 @@ export const sharedSteps = {
   renamed,
   reinstalled,
   badFlags,
+  deadApi,
   fullDisk,
   cordoned,
   oldInventory,

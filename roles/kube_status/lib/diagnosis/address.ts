@@ -30,6 +30,12 @@ function lostAddresses({ probe, node, pinned }: Patient) {
   ].filter(({ address }) => isIP(address) !== 0 && !isAmong(address, local))
 }
 
+const isUsedByNode = ({ hosts }: Case, address: string): boolean =>
+  hosts.some((each) => isAmong(address, each.probe.addresses) && lostAddresses(each).length === 0)
+
+const movesByRestart = ({ distribution, members }: Case, host: string): boolean =>
+  distribution === 'k3s' && !members.includes(host)
+
 /** Returns the steps that keep the new address. Joining again comes before any reset of etcd. */
 function moveSteps(state: Case, { host, name, server, unit, pinned, node }: Patient): Step[] {
   const { distribution, members, answered } = state
@@ -37,7 +43,7 @@ function moveSteps(state: Case, { host, name, server, unit, pinned, node }: Pati
     `Set the new address in the inventory${server ? ', also in api_endpoint if that is this server' : ''}`,
   )
   const converge = playbook(state, 'Give it to the nodes', 'cluster.yaml')
-  if (distribution === 'k3s' && !members.includes(host))
+  if (movesByRestart(state, host))
     return [
       update,
       ...(pinned.length > 0 ? [] : [onHosts('Restart k3s', [host], `service ${unit} restart`)]),
@@ -88,6 +94,10 @@ export const addresses = (state: Case): Diagnosis[] =>
     const old = lost[0]!.address
     const sameFamily = probe.addresses.filter((each) => isIP(each) === isIP(old))
     const next = sameFamily.find((each) => each === address) ?? sameFamily[0] ?? probe.addresses[0]
+    const giveBack = [manual(`Give the host ${old} again, as a static address or a DHCP reservation`)]
+    const move = moveSteps(state, patient)
+    // The old address would now move another node, and a restart loses nothing.
+    const stays = movesByRestart(state, host) && isUsedByNode(state, old)
     return [
       {
         cause: 'address',
@@ -97,8 +107,8 @@ export const addresses = (state: Case): Diagnosis[] =>
           ...new Set(lost.map(({ address, source }) => `${source} has ${address}`)),
           `the host has ${probe.addresses.join(', ')}`,
         ],
-        steps: [manual(`Give the host ${old} again, as a static address or a DHCP reservation`)],
-        otherwise: moveSteps(state, patient),
+        steps: stays ? move : giveBack,
+        otherwise: stays ? [] : move,
       },
     ]
   })

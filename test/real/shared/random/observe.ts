@@ -11,6 +11,7 @@ interface Item {
   readonly data?: Record<string, string>
   readonly spec: { unschedulable?: boolean }
   readonly status: {
+    addresses: { address: string }[]
     conditions: { type: string; status: string }[]
     capacity: { pods: string }
     nodeInfo: { kubeletVersion: string }
@@ -52,6 +53,17 @@ export async function checkData(model: Model, world: World): Promise<void> {
   find('Node', holder)
   const secret = Number(Buffer.from(find('Secret', 'orders').data!.writes!, 'base64').toString())
   assert.ok(model.secrets.includes(secret), `the Secret has ${secret}, not ${model.secrets.join(' or ')}`)
+}
+
+/** Checks that each node has the address of its host. Swapped addresses are no fault once the nodes have them. */
+export async function checkAddresses(model: Model, world: World): Promise<void> {
+  for (const { metadata, status } of await list(model, world, 'nodes')) {
+    const { address } = world.cluster.lab.hosts.find(({ name }) => name === metadata.name)!
+    assert.ok(
+      status.addresses.some((each) => each.address === address),
+      `status.yaml has missed the new address of ${metadata.name}`,
+    )
+  }
 }
 
 /** Returns the max-pods of the model that a node runs with. The stand-in shows it only in its arguments. */

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { cut } from './faults.js'
 import { holder, isSettled, type Model, mustAnswer, refusedMistakes, spare, type World } from './model.js'
-import { checkMatch, snapshot } from './observe.js'
+import { checkAddresses, checkMatch, snapshot } from './observe.js'
 import { describe, type Outcome, tsplay, type Watcher } from './tsplay.js'
 
 interface Operation {
@@ -152,8 +152,9 @@ export async function operate(
   const text = describe(words, outcome)
   if (mustSucceed && !wasInterrupted) assert.equal(code, 0, text)
   if (mustRefuse) assert.ok(code !== 0 && !hasChanged, `no refusal: ${text}`)
-  if (name === 'status' && (model.down.length > 0 || model.full || model.swapped))
+  if (name === 'status' && (model.down.length > 0 || model.full))
     assert.notEqual(code, 0, 'status.yaml has missed a fault')
+  if (name === 'status' && code === 0 && model.swapped) await checkAddresses(model, world)
   if (before && (onlyReads || (code !== 0 && !hasChanged))) {
     const after = await snapshot(model, world)
     const differences = [...before, ...after].filter((line) => before.includes(line) !== after.includes(line))

@@ -8,6 +8,7 @@ import { follow } from '../advice.js'
 import { boot, freeDisk, swapBack } from './faults.js'
 import { writeInventory } from './inventory.js'
 import type { Model, World } from './model.js'
+import { checkAddresses } from './observe.js'
 import { operate, operations } from './operations.js'
 import { describe, tsplay } from './tsplay.js'
 
@@ -28,6 +29,8 @@ function byHand(model: Model, world: World, text: string): Promise<unknown> {
   if (text.startsWith('Boot ')) return boot(model, world)
   if (text.startsWith('Delete files')) return freeDisk(model, world)
   if (text.startsWith('Give the host')) return swapBack(model, world)
+  // The inventory has followed the swap.
+  if (text.startsWith('Set the new address')) return Promise.resolve()
   if (text.startsWith('Wait up to')) return sleep(60_000)
   return assert.fail(`the advice does not fit any fault: ${text}`)
 }
@@ -99,6 +102,7 @@ export async function repair(model: Model, world: World): Promise<void> {
     }
     end = Date.now() + patienceMs
   }
-  assert.deepEqual([model.down, model.full, model.swapped], [[], undefined, undefined], 'a fault was missed')
+  assert.deepEqual([model.down, model.full], [[], undefined], 'a fault was missed')
+  if (model.swapped) await checkAddresses(model, world)
   Object.assign(model, { isHurt: false, mayBeDown: false, unfinished: undefined })
 }

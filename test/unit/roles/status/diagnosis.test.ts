@@ -157,6 +157,15 @@ it.each<[string, Partial<Case>, string[]]>([
   expect([commands(found!.steps), commands(found!.otherwise)]).toEqual([[], expected])
 })
 
+it('restarts a moved k3s agent whose old address another node uses', () => {
+  const holder = { probe: { addresses: ['10.0.0.1'] }, node: { internal: ['10.0.0.1'] } }
+  expect(commands(diagnosed({ a1: moved, s1: holder })[0]!.steps)).toEqual([
+    'service k3s restart',
+    'cluster.yaml',
+  ])
+  expect(commands(diagnosed({ s2: moved, s1: holder })[0]!.steps)).toEqual([])
+})
+
 it('takes a moved node down before its removal, because its drain would not end', () => {
   const [found] = diagnosed({ a1: { ...moved, node: { ready: true } } }, kubeadm)
   expect(commands(found!.otherwise).join('; ')).toMatch(
