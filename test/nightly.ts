@@ -17,6 +17,10 @@ export const nightlyTests = [
   'test/lab/roles/{recovery,remove}.test.ts',
   // Each runs every operation once more. CI compares the plan of cluster.yaml with the restarts in roles/plan.test.ts.
   'test/lab/clusters/{plans,examples,commands}.test.ts',
+  // Installs and starts database servers, which no shipped playbook needs.
+  'test/lab/modules/databases.test.ts',
+  // A variant of upgrade.yaml. CI covers its logic in test/unit/roles/lib/upgrade.test.ts.
+  'test/lab/upgrade/cgroup-v1.test.ts',
   // Variants of cluster.yaml that each need a separate cluster. CI covers their logic in test/unit/roles/.
   'test/lab/roles/{cluster-kinds,database,firewall,inventories,joining,runtimes,shipped}.test.ts',
 ]

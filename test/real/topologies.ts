@@ -105,6 +105,7 @@ export const topologies = {
       'spaceAlarm',
       'lostQuorum',
       'crashingApi',
+      'damagedMember',
       'deadApi',
       'expiredCertificates',
       'changedAddress',

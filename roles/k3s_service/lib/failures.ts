@@ -1,3 +1,5 @@
+import { damagedDatastore } from 'tsplay/roles/kube_cluster/lib/damaged-datastore.js'
+
 /** A known k3s failure and its remedy. */
 interface KnownFailure {
   /** An extended regular expression (grep -E) that matches a log line. */
@@ -9,6 +11,7 @@ interface KnownFailure {
 
 /** Checked in order; the first match is reported. */
 const knownFailures: readonly KnownFailure[] = [
+  damagedDatastore,
   {
     pattern: 'critical configuration( value)? mismatch',
     explanation:
@@ -154,13 +157,20 @@ function formatLogLine(line: string): string {
 /** Whether an error is a consequence of the shutdown rather than its cause. */
 const isConsequence = (line: string): boolean => /context canceled|server is stopping/.test(line)
 
+const isFatal = (line: string): boolean => /level=fatal|"level":"fatal"|Shutdown request received/.test(line)
+
+/** Whether k3s has ended twice with a permanent error. A single one may be from the process before a restart. */
+export const isCrashing = (lines: readonly string[]): boolean =>
+  lines.filter((line) => isFatal(line) && new RegExp(logPatterns.lasting).test(line)).length >= 2
+
 /** Diagnoses a k3s failure from its log lines, given oldest first. */
 export function explainFailure(lines: readonly string[]): Explanation {
   const errors = lines.filter((line) => new RegExp(logPatterns.errors).test(line))
   const findKnownFailure = (candidates: readonly string[]) =>
     knownFailures.find(({ pattern }) => candidates.some((line) => new RegExp(pattern).test(line)))
   // The fatal line names the cause; earlier errors may be unrelated, or caused by the shutdown.
-  const fatal = errors.findLast((line) => /level=fatal|"level":"fatal"|Shutdown request received/.test(line))
+  // With a damaged SQLite file, k3s retries without a fatal line.
+  const fatal = errors.findLast((line) => isFatal(line) || new RegExp(damagedDatastore.pattern).test(line))
   const cause = (fatal === undefined ? undefined : findKnownFailure([fatal])) ?? findKnownFailure(errors)
   const causes = errors.filter((line) => !isConsequence(line))
   const shown = [...new Set((causes.length > 0 ? causes : errors).map(formatLogLine))].slice(-5)

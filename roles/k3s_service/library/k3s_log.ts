@@ -1,5 +1,6 @@
 import { defineModule, z } from 'tsplay'
-import { int, shellScript } from 'tsplay/kit'
+import { int, outputText, shellScript } from 'tsplay/kit'
+import { isCrashing } from '../lib/failures.js'
 import { logFunctions, logOf, logText, logValues, unit } from '../lib/log.js'
 
 const args = z.strictObject({
@@ -25,8 +26,8 @@ export const k3sLog = defineModule({
   doc: {
     summary: 'Find errors in the log of k3s and explain them',
     description:
-      'Returns `cause` (the problem and its solution, or null), `errors` (the last five errors), `last` (the last lines, if there are no errors) ' +
-      'and `text` (all of this as lines). Changes nothing.',
+      'Returns `cause` (the problem and its solution, or null), `errors` (the last five errors), `last` (the last lines, if there are no errors), ' +
+      '`text` (all of this as lines) and `crashing` (whether k3s has ended twice with a permanent error). Changes nothing.',
     examples: [
       '- name: Find out why k3s fails\n  k3s_log: { unit: k3s-agent }\n  register: log\n\n- debug: { msg: <%= log.text %> }',
     ],
@@ -34,7 +35,8 @@ export const k3sLog = defineModule({
   args,
   async probe(host, { unit, since }: Args) {
     const mark = since === undefined ? '' : `@${since}`
-    return logOf(await host.query(script({ unit, mark, ...logValues })))
+    const completed = await host.query(script({ unit, mark, ...logValues }))
+    return { ...logOf(completed), crashing: isCrashing(outputText(completed.stdout).split('\n')) }
   },
   neverChanges: true,
   diff: () => undefined,

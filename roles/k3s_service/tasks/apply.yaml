@@ -15,3 +15,6 @@
 
 - include_tasks: restart.yaml
   when: k3s_due.start !== null
+
+- include_tasks: watch.yaml
+  when: kube_saves && kube_since !== null && kube_turn.wait !== null

@@ -298,7 +298,8 @@ function describeApiOutage(hosts: readonly ReturnType<typeof hostOf>[], distribu
   const states = hosts.flatMap((host) =>
     host.role === 'server' && host.reachable && host.installed !== null ? [host.service] : [],
   )
-  const areStopped = states.length > 0 && states.every((state) => state !== 'active')
+  const areStopped =
+    states.length > 0 && states.every((state) => state !== 'active' && state !== 'activating')
   return areStopped
     ? `no server answers, because ${distribution} is stopped: ${distribution === 'k3s' ? 'run start.yaml' : 'start the kubelets'}`
     : 'no server answers'

@@ -117,7 +117,9 @@ describe('with k3s', () => {
     )
   })
 
-  it.each([...playbooks.filter((name) => !serverPlaybooks.includes(name) && name !== 'replace')])(
+  const agentPlaybooks = playbooks.filter((name) => !serverPlaybooks.includes(name) && name !== 'replace')
+
+  it.each(isNightly ? agentPlaybooks : ['cluster', 'scale', 'upgrade'])(
     '%s.yaml refuses a foreign or unreadable agent',
     async (playbook) => {
       expectNoChanges(

@@ -11,7 +11,7 @@ import {
   spaceAlarm,
   stoppedRuntime,
 } from './broken.js'
-import { deadApi } from './dead-api.js'
+import { damagedMember, deadApi } from './dead-api.js'
 import { dns, dnsKept } from './dns.js'
 import { faults } from './faults.js'
 import { reinstalled, renamed, volumes } from './in-use.js'
@@ -34,6 +34,7 @@ export const sharedSteps = {
   reinstalled,
   badFlags,
   deadApi,
+  damagedMember,
   fullDisk,
   cordoned,
   oldInventory,

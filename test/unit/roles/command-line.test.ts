@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { expect, it } from 'vitest'
 import { loadPlan } from '../../../runner/plan/load.js'
-import { diskFiles } from '../../../runner/syntax/files.js'
 import { shippedRoles } from '../../../scripts/docs/roles.js'
+import { filesOfRun } from '../../support/shipped-files.js'
 
 const root = resolve(import.meta.dirname, '../../..')
 const names = (folder: string) => readdirSync(resolve(root, folder)).filter((name) => !name.startsWith('.'))
@@ -25,7 +25,7 @@ function typedVarSamples(): Map<string, string> {
 it('accepts a command-line string for every boolean and numeric role variable', () => {
   const extraVars = typedVarSamples()
   expect([...extraVars.keys()]).toEqual(expect.arrayContaining(['cluster_scale_replicas', 'drain', 'keep']))
-  const files = diskFiles()
+  const files = filesOfRun()
   const load = (playbooks: readonly string[]) =>
     loadPlan({
       inventories: [resolve(root, 'inventories/ha.yaml')],

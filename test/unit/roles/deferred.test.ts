@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { fingerprintOf } from '../../../runner/engine/resume/fingerprint.js'
@@ -39,7 +39,7 @@ const load = (
     playbooks: [playbook],
     extraVars: new Map(),
     // Shared files keep their parsed tasks, which would ignore the modules of a project.
-    files: cwd === root ? filesOfRun() : diskFiles(),
+    files: existsSync(`${cwd}/roles`) && cwd !== root ? diskFiles() : filesOfRun(),
     cwd,
     allowDeferral,
   })

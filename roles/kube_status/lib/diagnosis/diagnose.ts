@@ -1,12 +1,13 @@
 import { addresses } from './address.js'
 import { crashes, quorum, silentApi, spaceAlarm, stopped, unfinishedRestore } from './control-plane.js'
+import { damagedDatastores, needsRestore } from './datastore.js'
 import { cordons, releases } from './drift.js'
 import { certificates, clock, disks, runtimes } from './host.js'
 import { blockedPorts, podNetwork } from './network.js'
 import { type Case, causes, type Diagnosis } from './types.js'
 
 /** The causes that stop a node, or make it crash. */
-const hostCauses: readonly Diagnosis['cause'][] = ['address', 'port', 'runtime', 'certificates']
+const hostCauses: readonly Diagnosis['cause'][] = ['address', 'port', 'runtime', 'certificates', 'datastore']
 
 /** Finds the causes of a cluster's problems, in the order in which to repair them. It leaves out their consequences. */
 export function diagnose(state: Case): Diagnosis[] {
@@ -21,7 +22,10 @@ export function diagnose(state: Case): Diagnosis[] {
     ...[clock, disks, runtimes, certificates].flatMap((rule) => rule(state)),
   ]
   const [lostQuorum, alarm] = [quorum(state), spaceAlarm(state)]
-  const explained = new Set(ofHosts.flatMap(({ cause, hosts }) => (hostCauses.includes(cause) ? hosts : [])))
+  const damage = damagedDatastores(state)
+  const explained = new Set(
+    [...ofHosts, ...damage].flatMap(({ cause, hosts }) => (hostCauses.includes(cause) ? hosts : [])),
+  )
   const isApiBroken = lostQuorum.length + alarm.length > 0
   const isMissing = (host: string) => lostQuorum.some(({ hosts }) => hosts.includes(host))
   // Without etcd, the other servers crash or wait. Without an API, so do the agents.
@@ -35,7 +39,8 @@ export function diagnose(state: Case): Diagnosis[] {
   })
   const ownStops = stopped({ ...state, hosts: state.hosts.filter(({ host }) => !isMissing(host)) })
   const restore = unfinishedRestore(state)
-  const outages = restore.length > 0 ? restore : [...lostQuorum, ...alarm, ...ownCrashes, ...ownStops]
+  const others = needsRestore(state) ? [] : [...lostQuorum, ...alarm, ...ownCrashes, ...ownStops]
+  const outages = restore.length > 0 ? restore : [...damage, ...others]
   const faults = [...ofHosts, ...outages]
   const servers = state.hosts.filter(({ server }) => server).map(({ host }) => host)
   const explainsOutage =

@@ -5,7 +5,7 @@ import type { HostProbe } from '../probe.js'
 /** The causes, in the order in which to repair them. */
 export const causes = [
   ...['clock', 'disk', 'inodes', 'address', 'port', 'runtime', 'certificates', 'restore', 'quorum'],
-  ...['etcd-space', 'crash', 'stopped', 'api', 'pod-network', 'cordoned', 'release'],
+  ...['datastore', 'etcd-space', 'crash', 'stopped', 'api', 'pod-network', 'cordoned', 'release'],
 ] as const
 
 /** One step of a repair. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { explainFailure, logPatterns } from '../../../../roles/k3s_service/lib/failures.js'
+import { explainFailure, isCrashing, logPatterns } from '../../../../roles/k3s_service/lib/failures.js'
 
 const line = (level: string, message: string) =>
   `time="2026-12-18T03:40:47Z" level=${level} msg=${JSON.stringify(message)}`
@@ -115,4 +115,11 @@ it('shows the decisive error of a crash loop, although the next start has logged
   const fatal = 'level=error msg="Shutdown request received: kubelet exited: unknown flag: --no-such-flag"'
   const later = [1, 2, 3, 4, 5, 6].map((number) => `level=error msg="response ${number}: starting"`)
   expect(explainFailure([fatal, ...later]).errors).toEqual([...later.slice(2), fatal])
+})
+
+it('only repeated exits with a permanent error are a crash loop', () => {
+  const exit = (reason: string) => `level=error msg="Shutdown request received: ${reason}"`
+  const [permanent, transient] = [exit('kubelet exited: unknown flag: --a'), exit('connection refused')]
+  expect(isCrashing([permanent, permanent])).toBe(true)
+  expect(isCrashing([permanent, transient, transient, 'level=error msg="Unauthorized"'])).toBe(false)
 })

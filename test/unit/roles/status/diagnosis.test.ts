@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { explainFailure } from '../../../../roles/k3s_service/lib/failures.js'
 import { diagnose } from '../../../../roles/kube_status/lib/diagnosis/diagnose.js'
 import { diagnosisLines } from '../../../../roles/kube_status/lib/diagnosis/text.js'
 import type { Case, Patient, Step } from '../../../../roles/kube_status/lib/diagnosis/types.js'
@@ -100,6 +101,37 @@ describe.each(['k3s', 'kubeadm'] as const)('%s', (distribution) => {
     const [found, ...others] = diagnosed({}, { distribution, ...apiDown })
     expect([found!.cause, others]).toEqual(['api', []])
     expect(found!.evidence).toContain('s2: etcd runs, but has no leader')
+  })
+})
+
+describe('a damaged datastore', () => {
+  const error = 'failed to open database: invalid database'
+  const ofK3s = { ...crashing, probe: { etcd: null, log: explainFailure([`level=fatal ${error}`]) } }
+  const ofKubeadm = {
+    probe: { etcd: null, components: [{ name: 'etcd', runs: false, edited: false, error }] },
+  }
+  const [rejoin, backup] = [
+    ['remove-node.yaml -e node=s2', 'cluster.yaml'],
+    ['restore.yaml -e backup=DIRECTORY'],
+  ]
+
+  it.each([
+    ['one k3s server', { s2: ofK3s }, {}, rejoin],
+    ['one kubeadm server', { s2: ofKubeadm }, kubeadm, rejoin],
+    ['most k3s servers', { s1: ofK3s, s2: ofK3s }, apiDown, ['restore.yaml -e from=s3']],
+    ['all k3s servers', { s1: ofK3s, s2: ofK3s, s3: ofK3s }, apiDown, backup],
+    ['most kubeadm servers', { s1: ofKubeadm, s2: ofKubeadm }, { ...kubeadm, ...apiDown }, backup],
+  ])('of %s has one repair', (_, faults, more, expected) => {
+    expect(diagnosed(faults, more).map(({ steps }) => commands(steps))).toEqual([expected])
+  })
+
+  it('is not restored while stopped members can form the quorum', () => {
+    const found = diagnosed({ s1: stopped, s2: ofK3s }, apiDown)
+    expect(found.flatMap(({ steps }) => commands(steps))).toEqual(['start.yaml'])
+  })
+
+  it('is not reported for a server that works again', () => {
+    expect(causes({ s2: { probe: { log: ofK3s.probe.log } } })).toEqual([])
   })
 })
 

@@ -1,0 +1,67 @@
+import { damagedDatastore } from 'tsplay/roles/kube_cluster/lib/damaged-datastore.js'
+import {
+  type Case,
+  type Diagnosis,
+  listOf,
+  manual,
+  namesOf,
+  type Patient,
+  playbook,
+  type Step,
+} from './types.js'
+
+/** Returns the error of a server that does not start because of its database. */
+function damageOf({ server, service, probe: { log, components } }: Patient): string | undefined {
+  const isCause = server && service !== 'active' && log.cause === damagedDatastore.explanation
+  const ofEtcd = components.flatMap(({ name, runs, error }) =>
+    name === 'etcd' && !runs ? (error ?? []) : [],
+  )
+  return [...(isCause ? log.errors : []), ...ofEtcd].findLast((line) =>
+    new RegExp(damagedDatastore.pattern).test(line),
+  )
+}
+
+const damagedHosts = ({ hosts }: Case): Patient[] => hosts.filter((patient) => damageOf(patient))
+const intactMembers = (state: Case): string[] =>
+  state.members.filter((host) => !namesOf(damagedHosts(state)).includes(host))
+
+/** Whether too few members have their data for a quorum. */
+export const needsRestore = (state: Case): boolean =>
+  state.answered === null &&
+  damagedHosts(state).length > 0 &&
+  intactMembers(state).length <= state.members.length / 2
+
+function repairSteps(state: Case, hosts: readonly string[]): Step[] {
+  if (state.answered !== null)
+    return [
+      ...hosts.map((host) =>
+        playbook(
+          state,
+          `Remove ${host}. The other members have the data`,
+          `remove-node.yaml -e node=${host}`,
+        ),
+      ),
+      playbook(state, `Join ${listOf(hosts)} again`, 'cluster.yaml'),
+    ]
+  if (!needsRestore(state)) return [manual('Repair the other servers first, then run status.yaml again')]
+  const [survivor] = intactMembers(state)
+  return state.distribution === 'k3s' && survivor !== undefined
+    ? [playbook(state, 'Rebuild etcd. The last writes may be lost', `restore.yaml -e from=${survivor}`)]
+    : [playbook(state, 'Restore a backup, which loses all later changes', 'restore.yaml -e backup=DIRECTORY')]
+}
+
+export function damagedDatastores(state: Case): Diagnosis[] {
+  const damaged = damagedHosts(state)
+  if (damaged.length === 0) return []
+  const hosts = namesOf(damaged)
+  return [
+    {
+      cause: 'datastore',
+      hosts,
+      summary: `the datastore of ${listOf(hosts)} is damaged`,
+      evidence: damaged.map((patient) => `${patient.host}: ${damageOf(patient)}`),
+      steps: repairSteps(state, hosts),
+      otherwise: [],
+    },
+  ]
+}
