@@ -64,7 +64,7 @@ k3s_drivers_may_differ: >-
 # Whether a running node, or one with a failed or interrupted upgrade, is switching to a different release.
 k3s_changes_release: <%= k3sChangesRelease({ k3s_from_release, k3s_previous_release, k3s_release, facts }) %>
 
-k3s_watch_timeout: <%= Math.min(30, kube_ready_timeout) %>
+k3s_watch_timeout: <%= Math.min(30, k3s_ready_timeout) %>
 
 k3s_failure: >-
   <%= k3sFailure({
