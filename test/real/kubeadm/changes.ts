@@ -156,13 +156,18 @@ export async function applyUpgrade(cluster: Cluster): Promise<void> {
   assert.deepEqual(new Set(running.split(' ')), new Set([release]))
 }
 
-export const random = (cluster: Cluster): Promise<void> =>
-  randomOperations({
+export async function random(cluster: Cluster): Promise<void> {
+  // With one schedulable node, the budget would block each drain.
+  const deleteBudget = () => cluster.kubectl('delete poddisruptionbudget canary --ignore-not-found')
+  await deleteBudget()
+  await randomOperations({
     cluster,
     program: resolve(import.meta.dirname, '../../../dist/runner/cli.cjs'),
     selectNextRelease: () => selectNextRelease(cluster),
     async recreate() {
       for (const { name } of cluster.lab.hosts) await cluster.lab.fresh(name)
       await create(cluster)
+      await deleteBudget()
     },
   })
+}
