@@ -6,11 +6,11 @@ import {
   type Become,
   type BecomeMethod,
   becomeMethods,
+  defaultConnection,
   type HostKeyPolicy,
   shortPluginName,
   type Target,
 } from '../transport/transport.js'
-import { localNames } from './inventory.js'
 import { parseSshArgs, type SshArgs } from './ssh-args.js'
 import { readBoolean, readSecret, readText, toPort } from './values.js'
 
@@ -108,7 +108,7 @@ function sshArgs(scope: Scope, options: TargetOptions): SshArgs {
 
 function connectionOf(name: string, scope: Scope, options: TargetOptions): Target['connection'] {
   const wanted = readText(scope, 'ansible_connection') ?? options.connection
-  if (wanted === undefined) return localNames.has(name) && !readText(scope, 'ansible_host') ? 'local' : 'ssh'
+  if (wanted === undefined) return defaultConnection(name, (key) => readText(scope, key))
   if (wanted === 'local' || wanted === 'ansible.builtin.local') return 'local'
   if (/^(?:ssh|smart|paramiko|paramiko_ssh|ansible\.builtin\.ssh)$/.test(wanted)) return 'ssh'
   throw new EvaluationError(`the connection ${wanted} is not supported`, undefined, 'use ssh or local')

@@ -5,8 +5,18 @@ import type { Secret } from '../secrets/secret.js'
 export const becomeMethods = ['sudo', 'su', 'doas'] as const
 export type BecomeMethod = (typeof becomeMethods)[number]
 
-/** Names of the local machine. A host with such a name uses a local connection unless it has an address. */
+/** Names of the local machine. */
 export const localNames: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '::1'])
+
+/**
+ * Returns the connection of a host that sets none. A local name means the controller, unless the host has an address or
+ * a port other than 22: such a port is forwarded to a virtual machine or a container.
+ */
+export function defaultConnection(name: string, variable: (name: string) => unknown): 'local' | 'ssh' {
+  if (!localNames.has(name)) return 'ssh'
+  const setting = (key: string): unknown => variable(`ansible_${key}`) || variable(`ansible_ssh_${key}`)
+  return setting('host') || Number(setting('port') || 22) !== 22 ? 'ssh' : 'local'
+}
 
 /** The user to become on a host, and the method to use. */
 export interface Become {

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path'
 import type { SourceFile, Span } from '../../source.js'
-import { localNames } from '../../transport/transport.js'
+import { defaultConnection } from '../../transport/transport.js'
 import { EvaluationError, type Scope } from '../compiled.js'
 import { isLazy, reveal, seal } from '../data.js'
 import { fromYaml } from '../helpers/data.js'
@@ -147,7 +147,7 @@ function variable(scope: Scope, name: string): { readonly value: unknown } | und
   if (defaultValue?.value !== undefined) return defaultValue
   const constant = ansibleConstant(name)
   if (constant !== undefined) return { value: constant }
-  if (name === 'ansible_connection') return { value: defaultConnection(scope) }
+  if (name === 'ansible_connection') return { value: connectionOf(scope) }
   if (isPlainFact(name)) return lookupFact(scope, name)
   const fact = possibleFactOf(name)
   if (name !== 'ansible_facts' && fact === undefined) return undefined
@@ -164,9 +164,9 @@ function variable(scope: Scope, name: string): { readonly value: unknown } | und
 }
 
 /** Returns the default connection type, used if no variable sets one. */
-function defaultConnection(scope: Scope): string {
-  const name = scope.lookup('inventory_hostname')?.value
-  return localNames.has(String(name)) && !scope.lookup('ansible_host') ? 'local' : 'ssh'
+function connectionOf(scope: Scope): string {
+  const read = (name: string): unknown => scope.lookup(name)?.value
+  return defaultConnection(String(read('inventory_hostname')), read)
 }
 
 function lookupFact(scope: Scope, name: string): { readonly value: unknown } | undefined {

@@ -1,3 +1,4 @@
+import { defaultConnection } from '../../transport/transport.js'
 import { EvaluationError, RefusedValueError } from '../compiled.js'
 import { ownFactsName } from '../javascript/names.js'
 import { ansibleFact, ansibleFacts, possibleFactOf } from './facts.js'
@@ -41,7 +42,7 @@ function hostView(variables: Variables, hasModules: boolean): Variables {
   const derivedValue = (name: string): unknown => {
     if (name === 'ansible_facts') return allFacts()
     if (name === 'ansible_connection' && readVariable('inventory_hostname') === 'localhost')
-      return readVariable('ansible_host') === undefined ? 'local' : undefined
+      return defaultConnection('localhost', readVariable) === 'local' ? 'local' : undefined
     const fact = possibleFactOf(name)
     const known = fact === undefined ? undefined : facts()
     return (

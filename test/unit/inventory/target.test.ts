@@ -138,6 +138,14 @@ describe('targetOf', () => {
     expect(target({}, {}, name).connection).toBe('local')
     expect(target({ ansible_connection: 'ssh' }, {}, name).connection).toBe('ssh')
     expect(target({ ansible_host: '10.0.0.1' }, {}, name).connection).toBe('ssh')
+    expect(target({ ansible_ssh_host: '10.0.0.1' }, {}, name).connection).toBe('ssh')
+  })
+
+  it.each(['localhost', '127.0.0.1', '::1'])('connects with SSH to a forwarded port of %s', (name) => {
+    expect(target({ ansible_port: 2222 }, {}, name).connection).toBe('ssh')
+    expect(target({ ansible_ssh_port: '2222' }, {}, name).connection).toBe('ssh')
+    expect(target({ ansible_port: 22 }, {}, name).connection).toBe('local')
+    expect(target({ ansible_port: 2222, ansible_connection: 'local' }, {}, name).connection).toBe('local')
   })
 
   it.each([

@@ -102,6 +102,7 @@ describe('Jinja in inventories', () => {
     expect(connection({ inventory_hostname: 'h1' })).toBe('ssh')
     expect(connection({ inventory_hostname: 'localhost' })).toBe('local')
     expect(connection({ inventory_hostname: 'localhost', ansible_host: '10.0.0.1' })).toBe('ssh')
+    expect(connection({ inventory_hostname: 'localhost', ansible_port: 2222 })).toBe('ssh')
     expect(connection({ inventory_hostname: 'h1', ansible_connection: 'local' })).toBe('local')
   })
 
