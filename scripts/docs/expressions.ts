@@ -15,7 +15,7 @@ Expressions are JavaScript. \`npm run docs\` writes this page.
   undefined value, null or an object is an error.
 - **Optional variables.** Undefined variables are reported before the run. For a variable that may be undefined, write
   \`vars.k3s_token ?? 'none'\`, and for another host \`hostvars[host].k3s_token ?? 'none'\`. The value \`omit\` removes an argument of a module.
-- **Data is never code.** Expressions in output of hosts, on the command line, in answers or in data files are not evaluated, except those of \`-e\` with \`--template-extra-vars\`.
+- **Data is never code.** Expressions in output of hosts, on the command line, in answers or in the result of a function are not evaluated, except those of \`-e\` with \`--template-extra-vars\`.
 - **JavaScript.** \`Object\`, \`Array\`, \`String\`, \`Number\`, \`Math\`, \`JSON\`, \`RegExp\`, \`Date\`, \`Set\` and \`Map\` are available; \`process\`,
   \`require\` and \`import\` are not.
 
