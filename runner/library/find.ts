@@ -24,19 +24,22 @@ function playbookDirsOf({ playbooks = [], cwd, files }: Project): string[] {
   return candidates.filter((path) => files.isFile(path)).map((path) => dirname(path))
 }
 
-/** Returns the parent directory of each role of a project, by the role's name. */
-export function findProjectRoles(project: Project, shipped: string): ReadonlyMap<string, string> {
-  const { cwd, rolePaths = [], files } = project
-  // Follow the role search order, so that the first of two roles with the same name is used.
+/** Returns the directories that hold a project's roles, in the role search order. */
+export function projectRoleFolders(project: Project, shipped: string): string[] {
+  const { cwd, rolePaths = [] } = project
   const folders = new Set([
     ...playbookDirsOf(project).map((dir) => resolve(dir, 'roles')),
     ...rolePaths,
     resolve(cwd, 'roles'),
   ])
-  folders.delete(shipped)
+  return [...folders].filter((folder) => folder !== shipped)
+}
+
+/** Returns the parent directory of each role of a project, by the role's name. The first role of a name wins. */
+export function findProjectRoles(project: Project, shipped: string): ReadonlyMap<string, string> {
   const roles = new Map<string, string>()
-  for (const folder of folders)
-    for (const role of rolesIn(folder, files)) if (!roles.has(role)) roles.set(role, folder)
+  for (const folder of projectRoleFolders(project, shipped))
+    for (const role of rolesIn(folder, project.files)) if (!roles.has(role)) roles.set(role, folder)
   return roles
 }
 

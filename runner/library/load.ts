@@ -1,3 +1,4 @@
+import { dirname } from 'node:path'
 import { type Diagnostic, InputError } from '../errors.js'
 import type { RoleFunction } from '../expression/functions.js'
 import type { ControlModule } from '../modules/control/control.js'
@@ -28,8 +29,8 @@ export function loadLibrary(project: Project): Library {
     project.files,
     wholeCopy(project, folder),
   )
-  const isCopy = ({ role }: Code) =>
-    role !== undefined && replacedRole(role, folder, project.files) !== undefined
+  const isCopy = ({ role, path }: Code) =>
+    role !== undefined && replacedRole(dirname(dirname(path)), folder, project.files) !== undefined
   // A copy may redefine the names of any shipped role, because code moves between roles from one release to the next.
   verifyCode(projectCode, (file) => (isCopy(file) ? [] : shipped), project.files)
   return createLibrary([...shipped, ...projectCode])

@@ -6,7 +6,7 @@ import { isJinja } from '../expression/index.js'
 import { loadInventory } from '../inventory/index.js'
 import { readRenames, replacedRole } from '../library/copies.js'
 import { shippedDigest } from '../library/digest.js'
-import { findProjectRoles } from '../library/find.js'
+import { projectRoleFolders, rolesIn } from '../library/find.js'
 import { loadLibrary } from '../library/load.js'
 import { shippedFolder } from '../library/shipped-folder.js'
 import type { Library } from '../modules/library.js'
@@ -148,8 +148,8 @@ function areShipped(options: PlanOptions): boolean {
 /** Whether the project replaces a shipped role. Its code and variables may not fit the tasks that the build has checked. */
 function hasRoleCopies(options: PlanOptions): boolean {
   const shipped = shippedFolder('roles', options.files)
-  return [...findProjectRoles(options, shipped).keys()].some((role) =>
-    replacedRole(role, shipped, options.files),
+  return projectRoleFolders(options, shipped).some((folder) =>
+    rolesIn(folder, options.files).some((role) => replacedRole(`${folder}/${role}`, shipped, options.files)),
   )
 }
 

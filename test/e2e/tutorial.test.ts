@@ -154,7 +154,12 @@ it('the tutorial creates, upgrades and resets a cluster, starting from an empty 
 
 it('the tutorial creates a cluster from a k3s-ansible inventory', async () => {
   const folder = join(home, 'second')
-  mkdirSync(folder)
+  // The repository has its own role with the name of a shipped one.
+  mkdirSync(join(folder, 'roles/k3s_server/tasks'), { recursive: true })
+  writeFileSync(
+    join(folder, 'roles/k3s_server/tasks/main.yml'),
+    '- fail: msg="ran on {{ inventory_hostname }}"\n',
+  )
   const group = (name: string, ...members: string[]): string =>
     `    ${name}:\n      hosts:\n${members.map((member) => `        ${addressOf(member)}:\n`).join('')}`
   writeFileSync(

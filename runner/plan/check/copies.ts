@@ -1,4 +1,4 @@
-import { basename, dirname } from 'node:path'
+import { dirname } from 'node:path'
 import type { Diagnostic } from '../../errors.js'
 import { replacedRole } from '../../library/copies.js'
 import type { Reader } from '../read/context.js'
@@ -10,7 +10,7 @@ function findCopies(reader: Reader): { readonly path: string; readonly original:
   const used = [...reader.usedRoles]
   if (!used.some((path) => isShipped(path, reader))) return []
   return used.flatMap((path) => {
-    const original = replacedRole(basename(path), dirname(aliasFolder(reader)), reader.files)
+    const original = replacedRole(path, dirname(aliasFolder(reader)), reader.files)
     return original && !isShipped(path, reader) ? [{ path, original }] : []
   })
 }

@@ -1,8 +1,9 @@
 import { basename, dirname, relative, resolve } from 'node:path'
 import { didYouMean } from '../../../errors.js'
-import { readRenames } from '../../../library/copies.js'
+import { isNamesake, readRenames } from '../../../library/copies.js'
 import type { Span } from '../../../source.js'
 import type { ParseContext, Reader } from '../context.js'
+import { isShipped } from '../language.js'
 
 /** The context of a role reference: the playbook's directory and the referring role. */
 export type RoleSearchContext = Pick<ParseContext, 'playbookDir' | 'collections'> & {
@@ -30,10 +31,18 @@ export function roleFolder(name: string, context: RoleSearchContext, reader: Rea
   for (const folder of roleFolders(context, reader))
     for (const each of [name, ...formerNames]) {
       const path = resolve(folder, each)
-      if (files.isDirectory(path)) return path
+      if (files.isDirectory(path) && !isSkipped(path, context, reader)) return path
     }
   const current = renamedRoles.get(name)
   return current && roleFolder(current, context, reader)
+}
+
+/** Shipped playbooks and roles skip a role of the project that only has the name of a shipped role. */
+function isSkipped(path: string, { playbookDir, role }: RoleSearchContext, reader: Reader): boolean {
+  const isForShipped = [playbookDir, role?.path].some((dir) => dir && isShipped(`${dir}/`, reader))
+  return (
+    isForShipped && !isShipped(path, reader) && isNamesake(path, dirname(aliasFolder(reader)), reader.files)
+  )
 }
 
 /** The directory that maps the former names of shipped roles and their task files. It is in the last role path. */

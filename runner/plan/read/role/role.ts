@@ -67,7 +67,7 @@ export function readRole(
 function originalWith(taskFile: string | undefined, path: string, reader: Reader): string | undefined {
   if (taskFile === undefined || isShipped(path, reader)) return undefined
   const shipped = dirname(aliasFolder(reader))
-  const name = replacedRole(basename(path), shipped, reader.files)
+  const name = replacedRole(path, shipped, reader.files)
   const has = (role: string) => findRoleFile(role, 'tasks', taskFile, reader) !== undefined
   return name !== undefined && !has(path) && has(resolve(shipped, name)) ? resolve(shipped, name) : undefined
 }
