@@ -14,7 +14,7 @@ type Parsed<T extends OptionConfigs> = ReturnType<
 
 /**
  * Parses a command line with a table of options.
- * @throws InputError for an unknown option, with the reason why it is unsupported or a suggestion
+ * @throws InputError for an ambiguous abbreviation, or for an unknown option, with the reason why it is unsupported or a suggestion
  */
 export function parseArguments<const T extends OptionConfigs>(
   command: string,
@@ -28,6 +28,9 @@ export function parseArguments<const T extends OptionConfigs>(
     const message = error instanceof Error ? error.message : String(error)
     const unknownOption = /Unknown option '(-{1,2}[^' ]+)/.exec(message)?.[1]
     const name = unknownOption?.replace(/^-+/, '') ?? ''
+    const candidates = unknownOption?.startsWith('--') ? matchingNames(name, options) : []
+    if (candidates.length > 1)
+      throw usage(`ambiguous option ${unknownOption}`, `it can mean --${candidates.join(', --')}`)
     const guess = didYouMean(name, Object.keys(options))
     throw usage(
       unknownOption ? `unknown option ${unknownOption}` : message,
@@ -52,7 +55,8 @@ function longNames(argv: readonly string[], options: OptionConfigs): string[] {
       continue
     }
     const [, typedOption = '', value = ''] = given
-    const name = fullName(typedOption, options)
+    const matches = matchingNames(typedOption, options)
+    const name = matches.length === 1 ? matches[0]! : typedOption
     const next = argv[index + 1]
     const { bare } = options[name] ?? {}
     if (bare !== undefined && value === '') {
@@ -72,11 +76,10 @@ function longNames(argv: readonly string[], options: OptionConfigs): string[] {
   return words
 }
 
-/** Resolves an option name, an alias or a unique prefix to the full name. */
-function fullName(typedName: string, options: OptionConfigs): string {
+/** Returns the options that a name, an alias or a prefix can mean. */
+function matchingNames(typedName: string, options: OptionConfigs): string[] {
   const matching = (matches: (name: string) => boolean): string[] =>
     Object.keys(options).filter((name) => matches(name) || matches(options[name]!.alias ?? ''))
   const exact = matching((name) => name === typedName)
-  const [only, other] = exact.length > 0 ? exact : matching((name) => name.startsWith(typedName))
-  return only !== undefined && other === undefined ? only : typedName
+  return exact.length > 0 ? exact : matching((name) => name.startsWith(typedName))
 }

@@ -1,5 +1,6 @@
 import { type OptionRow, optionGroups } from '../app/options/option-table.js'
 import { exitMeanings } from '../exit-codes.js'
+import { commandOptions } from './command-options.js'
 import { type CommandName, commandTable } from './command-table.js'
 
 type Table = Readonly<Record<string, OptionRow>>
@@ -56,16 +57,28 @@ function commandLines(): string {
     .join('\n')
 }
 
-const compatNote = `
-It contacts no host, but it runs code of the project on this machine: inventory
+const notes: Partial<Record<CommandName, string>> = {
+  config: 'It takes the options of a run, which tsplay --help lists.',
+  unlock: 'It also takes the options of a run, such as -u and --private-key.',
+  vault: `  tsplay vault encrypt|decrypt|view|edit|create FILE...
+  tsplay vault rekey FILE... --new-vault-password-file FILE
+  tsplay vault encrypt-string [--name NAME] [TEXT]`,
+  compat: `It contacts no host, but it runs code of the project on this machine: inventory
 programs and plugins, vault password scripts, the TypeScript of all roles, Python
-plugins, and lookups such as pipe in the names of imports. So does --syntax-check.
-`
+plugins, and lookups such as pipe in the names of imports. So does --syntax-check.`,
+}
 
 /** Generates the help for a subcommand that has no dedicated help page. */
 export function commandHelp(name: CommandName): string {
   const [words, meaning] = commandTable[name]
-  return `Usage: ${`tsplay ${name} ${words}`.trim()}\n\n${meaning[0]!.toUpperCase()}${meaning.slice(1)}.\n${name === 'compat' ? compatNote : ''}`
+  const options = (commandOptions as Partial<Record<CommandName, Table>>)[name]
+  const parts = [
+    `Usage: tsplay ${name} ${words}`.trim(),
+    `${meaning[0]!.toUpperCase()}${meaning.slice(1)}.`,
+    notes[name],
+    options && optionLines({ Options: options }),
+  ]
+  return `${parts.filter(Boolean).join('\n\n')}\n`
 }
 
 function exitCodeLines(): string {

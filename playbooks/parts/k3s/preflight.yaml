@@ -9,5 +9,5 @@
   roles: [preflight, k3s_upgrade]
   post_tasks:
     - name: Report success
-      debug: { msg: "<%= ansible_play_hosts.length %> hosts can be nodes of <%= cluster_context %>" }
+      debug: { msg: "Hosts that can be nodes of <%= cluster_context %>: <%= ansible_play_hosts.length %>" }
       run_once: true

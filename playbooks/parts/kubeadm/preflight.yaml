@@ -11,5 +11,5 @@
       vars: { cgroup_driver_rolls: true }
 
     - name: Report success
-      debug: { msg: "<%= ansible_play_hosts.length %> hosts can be nodes of <%= cluster_context %>" }
+      debug: { msg: "Hosts that can be nodes of <%= cluster_context %>: <%= ansible_play_hosts.length %>" }
       run_once: true

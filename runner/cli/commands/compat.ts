@@ -1,7 +1,6 @@
 import { examine, type Findings } from '../../app/compat/examine.js'
 import { readAnsibleSettings } from '../../app/options/ansible-settings.js'
 import { withExtraVars } from '../../app/options/extra-vars.js'
-import { optionTable } from '../../app/options/option-table.js'
 import { readOptions } from '../../app/options/options.js'
 import { readKeyring } from '../../app/options/vault-keys.js'
 import { formatLocations } from '../../app/python-notice.js'
@@ -15,19 +14,15 @@ import { formatPosition } from '../../source.js'
 import { diskFiles } from '../../syntax/files.js'
 import type { Ask } from '../../transport/transport.js'
 import { parseArguments } from '../arguments.js'
+import { commandOptions } from '../command-options.js'
 import type { CommandContext } from './options.js'
-
-/** The run options that affect which files are loaded. */
-const table = Object.fromEntries(
-  Object.entries(optionTable).filter(([name]) => /^inventory$|extra-vars$|vault/.test(name)),
-) as typeof optionTable
 
 /** Checks whether playbooks will run. Exits with 1 if anything blocks them. @throws InputError for an invalid option */
 export async function compatCommand(
   argv: readonly string[],
   { stdout, cwd, ask }: CommandContext & { readonly ask: Ask },
 ): Promise<ExitCode> {
-  const { values, positionals } = parseArguments('tsplay compat', argv, table)
+  const { values, positionals } = parseArguments('tsplay compat', argv, commandOptions.compat)
   if (positionals.length === 0) throw usage('no playbook given', 'tsplay compat -i inventory.yaml site.yaml')
   const given = readOptions(values, positionals, readAnsibleSettings(process.env, cwd))
   const files = vaultedFiles(diskFiles(), await readKeyring(given.vault ?? {}, ask))

@@ -1,5 +1,4 @@
 import { withExtraVars } from '../../app/options/extra-vars.js'
-import { vaultOptions } from '../../app/options/vault-keys.js'
 import { type CodeDoc, diagnosticCodes } from '../../diagnostic-codes.js'
 import { didYouMean, usage } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
@@ -20,23 +19,16 @@ import { type Layer, type LayerName, layerDocs, type Variable } from '../../vars
 import { magicVariables } from '../../vars/magic.js'
 import type { HostScope } from '../../vars/scope.js'
 import { parseArguments } from '../arguments.js'
+import { commandOptions } from '../command-options.js'
 import {
   type CommandContext,
-  createVaultFiles,
   inventorySources,
+  openVaultFiles,
   pythonFor,
   readInventories,
   reportDiagnostics,
 } from './options.js'
 import { toPythonJson } from './python.js'
-
-const options = {
-  inventory: { type: 'string', short: 'i', multiple: true },
-  'extra-vars': { type: 'string', short: 'e', multiple: true },
-  'template-extra-vars': { type: 'boolean' },
-  role: { type: 'string' },
-  ...vaultOptions,
-} as const
 
 /**
  * Implements `tsplay explain`, which has two forms.
@@ -49,7 +41,7 @@ const options = {
  * @throws InputError
  */
 export async function explainCommand(argv: readonly string[], context: CommandContext): Promise<ExitCode> {
-  const { values, positionals } = parseArguments('tsplay explain', argv, options)
+  const { values, positionals } = parseArguments('tsplay explain', argv, commandOptions.explain)
   const [pattern, name, playbook, ...rest] = positionals
   if (pattern !== undefined && Object.hasOwn(diagnosticCodes, pattern) && name === undefined) {
     context.stdout.write(explainCode(diagnosticCodes[pattern as keyof typeof diagnosticCodes]))
@@ -60,7 +52,7 @@ export async function explainCommand(argv: readonly string[], context: CommandCo
       'give a host and a variable, or the code of an error',
       'tsplay explain -i inventory.yaml HOST VARIABLE [PLAYBOOK [--role ROLE]], or tsplay explain undefined-variable',
     )
-  const files = createVaultFiles(values, context.cwd)
+  const files = await openVaultFiles(values, context)
   const given = {
     extraVarSources: values['extra-vars'] ?? [],
     templateExtraVars: values['template-extra-vars'] ?? false,

@@ -16,8 +16,9 @@ const createPromptContext = async () => ({
 
 /** The subcommands other than runs. Each one is loaded on demand. */
 const commands: Partial<Record<CommandName, Command>> = {
-  inventory: async (argv) => (await import('./inventory.js')).inventoryCommand(argv, createContext()),
-  explain: async (argv) => (await import('./explain.js')).explainCommand(argv, createContext()),
+  inventory: async (argv) =>
+    (await import('./inventory.js')).inventoryCommand(argv, await createPromptContext()),
+  explain: async (argv) => (await import('./explain.js')).explainCommand(argv, await createPromptContext()),
   compat: async (argv) => (await import('./compat.js')).compatCommand(argv, await createPromptContext()),
   journal: async (argv) => {
     const { journalCommand } = await import('./journal.js')
@@ -37,7 +38,7 @@ const commands: Partial<Record<CommandName, Command>> = {
 }
 
 /** The subcommands that handle `--help` themselves. */
-const commandsWithHelp: readonly string[] = ['apply', 'adhoc', 'init', 'vault', 'doc', 'schema', 'completion']
+const commandsWithHelp: readonly string[] = ['apply', 'adhoc', 'init', 'doc', 'schema', 'completion']
 
 /**
  * Returns the subcommand that a command line starts with, if any.

@@ -1,37 +1,26 @@
 import { readLimit } from '../../app/options/limit-file.js'
-import { vaultOptions } from '../../app/options/vault-keys.js'
 import { didYouMean, usage } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
 import { resolvePattern } from '../../inventory/index.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import { stringifyYaml } from '../../syntax/yaml.js'
 import { parseArguments } from '../arguments.js'
+import { commandOptions } from '../command-options.js'
 import { graphView, hostValues, listView, yamlView } from './inventory-views.js'
-import { type CommandContext, createVaultFiles, readInventories } from './options.js'
+import { type CommandContext, openVaultFiles, readInventories } from './options.js'
 import { toPythonJson } from './python.js'
-
-const options = {
-  inventory: { type: 'string', short: 'i', multiple: true },
-  limit: { type: 'string', short: 'l' },
-  list: { type: 'boolean' },
-  graph: { type: 'boolean' },
-  host: { type: 'string' },
-  yaml: { type: 'boolean', short: 'y' },
-  vars: { type: 'boolean' },
-  ...vaultOptions,
-} as const
 
 /**
  * Implements `tsplay inventory`, which prints the inventory in the formats of `ansible-inventory`.
  * @throws InputError
  */
-export function inventoryCommand(argv: readonly string[], context: CommandContext): ExitCode {
-  const { values, positionals } = parseArguments('tsplay inventory', argv, options)
+export async function inventoryCommand(argv: readonly string[], context: CommandContext): Promise<ExitCode> {
+  const { values, positionals } = parseArguments('tsplay inventory', argv, commandOptions.inventory)
   const chosen = [values.list, values.graph, values.host !== undefined].filter(Boolean)
   if (chosen.length !== 1) throw usage('use one of --list, --graph and --host NAME')
   if (positionals.length > (values.graph ? 1 : 0))
     throw usage(`unexpected arguments: ${positionals.join(' ')}`)
-  const inventory = readInventories(values.inventory ?? [], context, createVaultFiles(values, context.cwd))
+  const inventory = readInventories(values.inventory ?? [], context, await openVaultFiles(values, context))
   const limit = readLimit(values.limit)
   const hosts = resolvePattern(inventory, 'all', { limit })
   const show = (value: object): string =>

@@ -5,12 +5,8 @@ import type { JournalEvent } from '../../report/journal.js'
 import { journalRuns, readJournal } from '../../report/journal-files.js'
 import { createPlainReporter } from '../../report/plain.js'
 import { parseArguments } from '../arguments.js'
+import { commandOptions } from '../command-options.js'
 import type { CommandContext } from './options.js'
-
-const options = {
-  list: { type: 'boolean' },
-  journal: { type: 'string' },
-} as const
 
 /** The command's environment. `journal` is the default journal directory, which `--journal` overrides. */
 export interface JournalContext extends CommandContext {
@@ -24,7 +20,7 @@ export interface JournalContext extends CommandContext {
  * @throws InputError
  */
 export function journalCommand(argv: readonly string[], context: JournalContext): ExitCode {
-  const { values, positionals } = parseArguments('tsplay journal', argv, options)
+  const { values, positionals } = parseArguments('tsplay journal', argv, commandOptions.journal)
   if (positionals.length > 1) throw usage(`unexpected arguments: ${positionals.slice(1).join(' ')}`)
   const folder = values.journal ?? context.journal
   const runs = journalRuns(folder)

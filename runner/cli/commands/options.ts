@@ -1,5 +1,5 @@
 import { readAnsibleSettings } from '../../app/options/ansible-settings.js'
-import { keysOfFiles, type VaultSources } from '../../app/options/vault-keys.js'
+import { keysOfFiles, readKeyring, type VaultSources } from '../../app/options/vault-keys.js'
 import { type Diagnostic, InputError, usage } from '../../errors.js'
 import { vaultedFiles } from '../../expression/vault.js'
 import { loadInventory } from '../../inventory/index.js'
@@ -7,6 +7,7 @@ import type { Inventory } from '../../inventory/inventory.js'
 import { createPython, type Python } from '../../python/index.js'
 import { Keyring } from '../../secrets/vault/keyring.js'
 import { diskFiles, type Files } from '../../syntax/files.js'
+import type { Ask } from '../../transport/transport.js'
 import { namesOnly } from '../../vars/load.js'
 
 /** The process environment of a subcommand. */
@@ -14,13 +15,14 @@ export interface CommandContext {
   readonly stdout: { write(text: string): unknown }
   readonly stderr: { write(text: string): unknown }
   readonly cwd: string
+  readonly ask?: Ask
 }
 
 /** Loads inventories and prints warnings to stderr. @throws InputError with all errors */
 export function readInventories(
   sources: readonly string[],
   { stderr, cwd }: Pick<CommandContext, 'stderr' | 'cwd'>,
-  files: Files = namesOnly(createVaultFiles({}, cwd)),
+  files: Files = namesOnly(createVaultFiles(cwd)),
 ): Inventory {
   const settings = readAnsibleSettings(process.env, cwd)
   const found: Diagnostic[] = []
@@ -49,11 +51,16 @@ export const pythonFor = (files: Files, cwd: string): Python =>
   createPython({ ...readAnsibleSettings(process.env, cwd), cwd, files })
 
 /** Returns the file system, which decrypts vaulted files using the passwords available from files. */
-export const createVaultFiles = (vault: VaultSources, cwd: string): Files =>
-  vaultedFiles(
-    diskFiles(),
-    new Keyring(keysOfFiles({ ...readAnsibleSettings(process.env, cwd).options, ...vault })),
-  )
+const createVaultFiles = (cwd: string): Files =>
+  vaultedFiles(diskFiles(), new Keyring(keysOfFiles(readAnsibleSettings(process.env, cwd).options)))
+
+/** Like `createVaultFiles`, with the passwords of the command line. Only these are asked for. */
+export async function openVaultFiles(given: VaultSources, { cwd, ask }: CommandContext): Promise<Files> {
+  const sources = { ...readAnsibleSettings(process.env, cwd).options, ...given }
+  const mustAsk = given['ask-vault-password'] || given['vault-id']?.some((id) => /(^|@)prompt$/.test(id))
+  const keyring = mustAsk && ask ? await readKeyring(sources, ask) : new Keyring(keysOfFiles(sources))
+  return vaultedFiles(diskFiles(), keyring)
+}
 
 /** Prints warnings to stderr. @throws InputError with all diagnostics if any of them is an error */
 export function reportDiagnostics(

@@ -1,12 +1,14 @@
 import { resolve } from 'node:path'
 import { buffer as readAll } from 'node:stream/consumers'
 import { readAnsibleSettings } from '../../app/options/ansible-settings.js'
-import { readKeyring, readNewKeys, vaultOptions } from '../../app/options/vault-keys.js'
+import { readKeyring, readNewKeys } from '../../app/options/vault-keys.js'
 import { usage } from '../../errors.js'
 import { exitCodes } from '../../exit-codes.js'
 import type { Keyring, VaultKey } from '../../secrets/vault/keyring.js'
 import type { Ask } from '../../transport/transport.js'
 import { parseArguments } from '../arguments.js'
+import { commandOptions } from '../command-options.js'
+import { commandHelp } from '../help.js'
 import type { CommandContext } from './options.js'
 import {
   createFile,
@@ -17,28 +19,10 @@ import {
   replaceFile,
 } from './vault-files.js'
 
-const page = `usage: tsplay vault encrypt|decrypt|view|edit|create FILE...
-       tsplay vault rekey FILE... --new-vault-password-file FILE
-       tsplay vault encrypt-string [--name NAME] [TEXT]
-
-Encrypts and decrypts files and values, as ansible-vault does.
---vault-id LABEL@FILE, --vault-password-file FILE or -J give the password;
---encrypt-vault-id LABEL chooses among several.
-`
-
-const table = {
-  ...vaultOptions,
-  'new-vault-password-file': { type: 'string' },
-  'new-vault-id': { type: 'string' },
-  'encrypt-vault-id': { type: 'string' },
-  name: { type: 'string', short: 'n', multiple: true },
-  help: { type: 'boolean', short: 'h' },
-} as const
-
 type Verb = 'encrypt' | 'decrypt' | 'view' | 'edit' | 'create' | 'rekey' | 'encrypt-string'
 const verbs: readonly Verb[] = ['encrypt', 'decrypt', 'view', 'edit', 'create', 'rekey', 'encrypt-string']
 
-type Values = Partial<ReturnType<typeof parseArguments<typeof table>>['values']>
+type Values = Partial<ReturnType<typeof parseArguments<typeof commandOptions.vault>>['values']>
 
 const verbsOfOptions: Readonly<Record<string, readonly Verb[]>> = {
   'new-vault-password-file': ['rekey'],
@@ -51,12 +35,12 @@ export async function vaultCommand(
   argv: readonly string[],
   { stdout, cwd, ask }: CommandContext & { readonly ask: Ask },
 ): Promise<number> {
-  const { values, positionals } = parseArguments('tsplay vault', argv, table)
+  const { values, positionals } = parseArguments('tsplay vault', argv, commandOptions.vault)
   const [verbArgument, ...others] = positionals
   const verb = verbs.find((each) => each === verbArgument?.replace('_', '-'))
-  if (values.help || !verb) {
-    stdout.write(page)
-    return values.help ? exitCodes.ok : exitCodes.badInput
+  if (!verb) {
+    stdout.write(commandHelp('vault'))
+    return exitCodes.badInput
   }
   if (verb !== 'encrypt-string' && others.length === 0)
     throw usage('no file given', `tsplay vault ${verb} FILE`)

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { explainCommand } from '../../../runner/cli/commands/explain.js'
 import { inventoryCommand } from '../../../runner/cli/commands/inventory.js'
+import { vaultText } from '../../support/vault.js'
 
 const dir = mkdtempSync(join(tmpdir(), 'tsplay-commands-'))
 const path = join(dir, 'hosts.yaml')
@@ -147,4 +148,17 @@ describe('tsplay inventory', () => {
   ])('rejects %j', async (args, message) => {
     await expect(run(inventoryCommand, ...args)).rejects.toThrow(message)
   })
+})
+
+it.each([
+  ['--host h -J', inventoryCommand],
+  ['h word --vault-id prompt', explainCommand],
+])('%s asks for the vault password', async (line, command) => {
+  const vaulted = join(dir, 'vaulted.yaml')
+  writeFileSync(vaulted, vaultText('all: { hosts: { h: { word: hidden } } }', 'typed'))
+  let text = ''
+  const stdout = { write: (part: string) => (text += part) }
+  const context = { stdout, stderr: stdout, cwd: dir, ask: async () => 'typed' }
+  await command(['-i', vaulted, ...line.split(' ')], context)
+  expect(text).toContain('word')
 })

@@ -60,6 +60,7 @@ describe('options', () => {
 
   it.each([
     [['--chek'], /unknown option --chek[\s\S]*--check/],
+    [['--pri=key'], /ambiguous option --pri\b[\s\S]*--print-manifests, --private-key/],
     [['--forks', '0'], /--forks must be a whole number above zero/],
     [['--output', 'xml'], /--output must be one of/],
     [['--fail-on-change'], /requires --check/],

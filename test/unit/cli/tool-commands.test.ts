@@ -3,13 +3,14 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { optionTable } from '../../../runner/app/options/option-table.js'
-import { commandTable } from '../../../runner/cli/command-table.js'
+import { commandOptions } from '../../../runner/cli/command-options.js'
+import { type CommandName, commandTable } from '../../../runner/cli/command-table.js'
 import { candidates, completionCommand } from '../../../runner/cli/commands/completion.js'
 import { configCommand } from '../../../runner/cli/commands/config.js'
 import { runCommand } from '../../../runner/cli/commands/index.js'
 import { initCommand } from '../../../runner/cli/commands/init.js'
 import { manPage } from '../../../runner/cli/commands/man.js'
-import { helpPage } from '../../../runner/cli/help.js'
+import { commandHelp, helpPage } from '../../../runner/cli/help.js'
 import { loadPlan } from '../../../runner/plan/load.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 import { temporaryFolder } from '../../support/playbook.js'
@@ -206,4 +207,9 @@ it('the man page and the help list every command and option', () => {
 it('suggests the closest command for a misspelt one', async () => {
   await expect(runCommand(['inventry', '--list'])).rejects.toThrow('did you mean tsplay inventory?')
   expect(await runCommand(['site.yaml'])).toBeUndefined()
+})
+
+it.each(Object.entries(commandOptions))('the help of %s lists all its options', (command, options) => {
+  for (const name of Object.keys(options))
+    expect(commandHelp(command as CommandName)).toMatch(new RegExp(`^ +(-\\w, )?--${name} `, 'm'))
 })

@@ -29,7 +29,7 @@ interface Query {
   readonly argv: readonly string[]
 }
 
-const queries: readonly Query[] = inventories.flatMap(({ name, sources, files, plainGraph }, index) => {
+const pendingQueries = inventories.map(async ({ name, sources, files, plainGraph }, index) => {
   const home = write(name, files)
   const sourceArgs = sources.flatMap((source) => [
     '-i',
@@ -42,14 +42,15 @@ const queries: readonly Query[] = inventories.flatMap(({ name, sources, files, p
     argv: [...sourceArgs, ...words],
   })
   const graph = makeQuery('--graph', ...(plainGraph ? [] : ['--vars']))
-  const host = /^ {12}"([^"]+)": \{$/m.exec(runTsplayInventory(makeQuery('--list')))?.[1]
+  const host = /^ {12}"([^"]+)": \{$/m.exec(await runTsplayInventory(makeQuery('--list')))?.[1]
   return [makeQuery('--list'), graph, ...(index % 7 === 0 && host ? [makeQuery('--host', host)] : [])]
 })
+const queries: readonly Query[] = (await Promise.all(pendingQueries)).flat()
 
-function runTsplayInventory({ home, argv }: Query): string {
+async function runTsplayInventory({ home, argv }: Query): Promise<string> {
   let stdout = ''
   const write = (text: string) => (stdout += text)
-  inventoryCommand(argv, { stdout: { write }, stderr: { write: () => undefined }, cwd: home })
+  await inventoryCommand(argv, { stdout: { write }, stderr: { write: () => undefined }, cwd: home })
   return stdout
 }
 
@@ -71,7 +72,7 @@ beforeAll(async () => {
 }, 900_000)
 
 describe('the output matches ansible-inventory', () => {
-  it.each(queries)('$name', (query) => {
-    expect(runTsplayInventory(query)).toBe(recording.answer(query.name, query.files))
+  it.each(queries)('$name', async (query) => {
+    expect(await runTsplayInventory(query)).toBe(recording.answer(query.name, query.files))
   })
 })
