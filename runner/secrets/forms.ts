@@ -21,7 +21,15 @@ export function formsOf(text: string): Form[] {
   const hex = bytes.toString('hex')
   // Use the UTF-8 round trip, because URL encoding throws on a lone surrogate.
   const wellFormed = bytes.toString('utf8')
+  // Jinja's urlencode also escapes these characters, and keeps the slashes of a text.
+  const strict = encodeURIComponent(wellFormed).replace(
+    /[!'()*]/g,
+    (c) => `%${c.charCodeAt(0).toString(16).toUpperCase()}`,
+  )
   const url = [
+    strict,
+    strict.replaceAll('%2F', '/'),
+    strict.replaceAll('%20', '+'),
     encodeURIComponent(wellFormed),
     encodeURI(wellFormed),
     new URLSearchParams([['', wellFormed]]).toString().slice(1),
@@ -31,6 +39,7 @@ export function formsOf(text: string): Form[] {
     json,
     json.replace(/[\u0080-\uffff]/g, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`),
     text.replaceAll("'", "'\\''"),
+    text.replaceAll("'", `'"'"'`),
     hex,
     hex.toUpperCase(),
     ...url,

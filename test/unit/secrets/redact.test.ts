@@ -26,6 +26,10 @@ describe('redaction', () => {
       encodeURIComponent(secret),
       encodeURIComponent(secret).toLowerCase(),
       new URLSearchParams([['', secret]]).toString().slice(1),
+      // As Jinja's urlencode and quote write it.
+      'p%22a%20ss%27w%26rd/%C3%A9',
+      'p%22a+ss%27w%26rd%2F%C3%A9',
+      `'p"a ss'"'"'w&rd/é'`,
       JSON.stringify(secret),
       `'${secret.replaceAll("'", "'\\''")}'`,
     ]
