@@ -10,13 +10,14 @@ type RunFinished = Extract<RunEvent, { type: 'run_finished' }>
 
 /**
  * Returns the command that continues a failed run. It uses `--resume` if the progress was recorded. Otherwise it reruns on the
- * failed hosts, or on all hosts if the run ended early.
+ * failed hosts, or on all hosts if the run ended early or no journal names the failed ones.
  * Other people may read the log, so possible secrets become placeholders such as `<args>`, which a shell rejects when pasted.
  */
 export function nextCommand(
   argv: readonly string[],
   { exitCode, complete, stats }: RunFinished,
   canResume = false,
+  hasJournal = true,
 ): string | undefined {
   if (exitCode === 0 || exitCode === 3) return undefined
   if (canResume)
@@ -24,7 +25,7 @@ export function nextCommand(
   const hosts = Object.values(stats)
   const failedHosts = hosts.filter(hasFailed)
   const isForAll = complete === false || failedHosts.length === 0 || failedHosts.length === hosts.length
-  const words = isForAll ? argv : [...withoutLimit(argv), '--limit', '@failed']
+  const words = isForAll || !hasJournal ? argv : [...withoutLimit(argv), '--limit', '@failed']
   return ['tsplay', ...maskedArguments(words)].join(' ')
 }
 

@@ -241,7 +241,12 @@ async function execute(
       event.type === 'run_finished' && context.argv
         ? {
             ...event,
-            next: nextCommand(context.argv, event, record !== undefined && !isShipped(plan, files)),
+            next: nextCommand(
+              context.argv,
+              event,
+              record !== undefined && !isShipped(plan, files),
+              journal !== undefined,
+            ),
           }
         : event,
     )

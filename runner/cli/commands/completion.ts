@@ -18,10 +18,12 @@ import type { Node } from '../../syntax/node.js'
 import { parseYaml } from '../../syntax/yaml.js'
 import { becomeMethods } from '../../transport/transport.js'
 import { namesOnly } from '../../vars/load.js'
+import { commandOptions } from '../command-options.js'
 import { commandTable } from '../command-table.js'
 import { findHeader, shippedPlaybooks } from '../playbook-docs.js'
 import { adhocTable } from './adhoc.js'
 import { applyTable } from './apply.js'
+import { initTable } from './init.js'
 import type { CommandContext } from './options.js'
 
 /** Each script calls `tsplay completion --for WORDS`, which completes the last word and prints one candidate per line. */
@@ -87,13 +89,20 @@ export function completionCommand(argv: readonly string[], context: CommandConte
 
 type Candidate = readonly [word: string, meaning?: string | undefined]
 
+const optionTables = new Map<string | undefined, Readonly<Record<string, OptionRow>>>([
+  ...Object.entries(commandOptions),
+  ['unlock', { ...optionTable, ...commandOptions.unlock }],
+  ['adhoc', adhocTable],
+  ['apply', applyTable],
+  ['init', initTable],
+])
+
 /** Returns the completions for the last word. An empty list makes the shell complete file names. */
 export function candidates(typedWords: readonly string[], context: CommandContext): Candidate[] {
   // bash passes `=` as a separate word.
   const words = typedWords.filter((word) => word !== '=')
   const current = words.at(-1) ?? ''
-  const table: Readonly<Record<string, OptionRow>> =
-    words[0] === 'adhoc' ? adhocTable : words[0] === 'apply' ? applyTable : optionTable
+  const table = optionTables.get(words[0]) ?? optionTable
   const [, prefix = '', partialWord = current] = /^(--[\w-]+=)(.*)$/s.exec(current) ?? []
   const option = findOption(prefix ? prefix.slice(0, -1) : words.at(-2), table)
   const found = option

@@ -41,7 +41,7 @@ const initOptions = {
 const { become: _become, 'become-user': _becomeUser, ...becomeOptions } = optionGroups['Become another user']
 const { help, verbose, output, 'extra-vars': extraVars } = optionTable
 const login = { ...optionGroups.SSH, ...becomeOptions, 'extra-vars': extraVars, verbose, output }
-const table = { ...initOptions, ...login, help } as const
+export const initTable = { ...initOptions, ...login, help } as const
 
 const page = (): string => `Usage: tsplay init [--server HOST]... [--agent HOST]... [OPTIONS] [FILE]
        tsplay init --from HOST [OPTIONS] [FILE]
@@ -63,7 +63,7 @@ export async function initCommand(
   argv: readonly string[],
   { stdout, stderr, cwd, ask, run }: InitContext,
 ): Promise<number> {
-  const { values, positionals } = parseArguments('tsplay init', argv, table)
+  const { values, positionals } = parseArguments('tsplay init', argv, initTable)
   if (values.help) {
     stdout.write(page())
     return exitCodes.ok

@@ -32,6 +32,10 @@ it('repeats the command unchanged if the run was incomplete or all hosts failed'
   )
 })
 
+it('does not suggest @failed without a journal', () => {
+  expect(nextCommand(['site.yaml'], runFinished(), false, false)).toBe('tsplay site.yaml')
+})
+
 it('suggests --resume if the progress of the hosts was recorded', () => {
   const next = 'tsplay -i hosts.yaml site.yaml --resume'
   for (const extraArgs of [[], ['--resume'], ['--resume', '2026-01-31'], ['--resume=last'], ['-l', 'web']])

@@ -213,3 +213,11 @@ it.each(Object.entries(commandOptions))('the help of %s lists all its options', 
   for (const name of Object.keys(options))
     expect(commandHelp(command as CommandName)).toMatch(new RegExp(`^ +(-\\w, )?--${name} `, 'm'))
 })
+
+it.each([
+  ['inventory', '--gr', '--graph'],
+  ['init', '--se', '--server'],
+])('completes the options of %s', (command, start, option) => {
+  const found = candidates([command, start], commandContext(temporaryFolder()))
+  expect(found.map(([word]) => word)).toEqual([option])
+})
