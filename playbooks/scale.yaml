@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
     Adds and removes nodes to match the inventory, or resizes one pool of agents.
-    Existing nodes are not restarted. Without options, it adds new hosts and applies cluster_pool_sizes.
+    Nodes that are Ready are not restarted. Without options, it adds new hosts and applies cluster_pool_sizes.
   options:
     pool: the group of agents to resize
     replicas: the number of nodes of the pool; the last hosts without volumes leave first

@@ -11,18 +11,24 @@
           then run the same command again
         quiet: true
 
+# A failure here keeps the state files, so that the next run does not rotate again.
+- name: Keep the new token
+  delegate_to: localhost
+  become: false
+  run_once: true
+  when: save_token !== null
+  block:
+    - name: Create the directory of the token file
+      file: { path: <%= dirname(kubeControllerPath(save_token)) %>, state: directory }
+
+    - name: Save the new token on the controller
+      copy: { content: "<%= k3s_token_new + '\\n' %>", dest: <%= kubeControllerPath(save_token) %>, mode: '0600' }
+      no_log: true
+
 - name: Remove the state files of the token change
   file: { path: <%= item %>, state: absent }
   loop: <%= [k3s_token_next_file, k3s_token_before_file] %>
   loop_control: { label: <%= basename(item) %> }
-
-- name: Save the new token on the controller
-  copy: { content: "<%= k3s_token_new + '\\n' %>", dest: <%= kubeControllerPath(save_token) %>, mode: '0600' }
-  delegate_to: localhost
-  become: false
-  run_once: true
-  no_log: true
-  when: save_token !== null
 
 - name: Show the next steps
   debug:

@@ -19,18 +19,18 @@ const marginKib = 16 * 1024
 export const kubeSpace = defineModule({
   name: 'kube_space',
   doc: {
-    summary: 'Check that a host has space for a backup or a release',
+    summary: 'Check that a host has space for a backup, a release or a restart',
     description:
       'Adds up the needs of the paths on each file system, and fails if one lacks space or inodes. Changes nothing.',
     examples: ['- kube_space: { datastore: /var/lib/etcd, needs: [{ path: /var/backups, copies: 1 }] }'],
   },
   args: z.strictObject({
-    datastore: path.describe('The directory of etcd or SQLite. It need not exist.'),
+    datastore: path.optional().describe('The directory of etcd or SQLite, for `copies`. It need not exist.'),
     needs: z
       .array(z.strictObject({ path, mb: int.default(0), copies: int.default(0) }))
       .describe('What each `path` will get: `mb` MiB, and `copies` of the datastore.'),
   }),
-  async probe(host, { datastore, needs }) {
+  async probe(host, { datastore = '/dev/null', needs }) {
     const paths = joinWords([...new Set(needs.map((need) => need.path))])
     const output = outputText((await host.query(script({ paths, datastore }))).stdout)
     const dataKib = [...output.matchAll(/^data (\d+)$/gm)].reduce((sum, [, size]) => sum + Number(size), 0)

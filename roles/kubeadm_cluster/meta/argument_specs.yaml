@@ -14,7 +14,7 @@ argument_specs:
       kubeadm_kubelet_config: { type: dict, default: {}, description: 'Fields of KubeletConfiguration, for a host, a group or all.' }
       kubeadm_kubelet_args: { type: dict, default: {}, description: 'Flags of the kubelet, without their dashes.' }
       kubeadm_patches: { type: list, elements: dict, default: [], description: 'Patches of kubeadm, each with target, patch and type (strategic, merge or json).' }
-      kubeadm_files: { type: dict, default: {}, no_log: true, description: 'Files in /etc/kubernetes/pki/tsplay of servers, which the API server can read. The values are text, or data that is written as YAML. Never shown.' }
+      kubeadm_files: { type: dict, default: {}, no_log: true, description: 'Files in /etc/kubernetes/pki/tsplay of servers, which the API server can read. The values are text, or data that is written as YAML.' }
       kubeadm_encrypt_secrets: { type: bool, default: false, description: Encrypt Secrets in etcd. Only for a new cluster. }
       kubeadm_external_ca: { type: bool, default: false, context: { place: first server }, description: 'Keep the keys of cluster_ca_dir on the controller, which then signs all certificates. Only for a new cluster.' }
       kubeadm_etcd_group: { type: str, default: etcd, context: { place: first server }, description: 'The group of the separate etcd hosts. If it is missing or equals the servers, these run etcd.' }

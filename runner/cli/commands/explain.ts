@@ -10,6 +10,7 @@ import { loadPlan } from '../../plan/load.js'
 import type { PlanNode, Play } from '../../plan/plays.js'
 import { partlySecret } from '../../plan/plays.js'
 import { staticScopes } from '../../plan/read/static-scope.js'
+import { createRedactor, type Redactor } from '../../secrets/redact.js'
 import { maskText } from '../../secrets/rule/in-text.js'
 import { Secret } from '../../secrets/secret.js'
 import { formatPosition } from '../../source.js'
@@ -52,7 +53,8 @@ export async function explainCommand(argv: readonly string[], context: CommandCo
       'give a host and a variable, or the code of an error',
       'tsplay explain -i inventory.yaml HOST VARIABLE [PLAYBOOK [--role ROLE]], or tsplay explain undefined-variable',
     )
-  const files = await openVaultFiles(values, context)
+  const redactor = createRedactor()
+  const files = await openVaultFiles(values, context, redactor)
   const given = {
     extraVarSources: values['extra-vars'] ?? [],
     templateExtraVars: values['template-extra-vars'] ?? false,
@@ -76,7 +78,7 @@ export async function explainCommand(argv: readonly string[], context: CommandCo
   const wanted = values.role === undefined ? views : filterByRole(values.role, views)
   const texts = new Map<string, string>()
   for (const { role, scope } of wanted) {
-    const text = describe(name, scope, secrets)
+    const text = describe(name, scope, secrets, redactor)
     if (text !== undefined && !texts.has(text))
       texts.set(text, role === undefined ? text : `role ${role}:\n${text}`)
   }
@@ -154,12 +156,17 @@ async function load(
 }
 
 /** Formats a variable's value and definitions. Returns undefined if the scope does not define it. */
-function describe(name: string, scope: HostScope, secrets: ReadonlySet<string>): string | undefined {
+function describe(
+  name: string,
+  scope: HostScope,
+  secrets: ReadonlySet<string>,
+  redactor: Redactor,
+): string | undefined {
   const found = scope.explain(name)
   if (!found) return undefined
   const isHidden = secrets.has(name) || [found.winner, ...found.overridden].some(isVaulted)
   const value = (text: () => string): string =>
-    isHidden ? '(secret)' : secrets.has(`${name}${partlySecret}`) ? maskText(text()) : text()
+    isHidden ? '(secret)' : redactor.text(secrets.has(`${name}${partlySecret}`) ? maskText(text()) : text())
   // Deduplicate by location, because a role that is loaded several times defines its variables each time.
   const overridden = new Map(found.overridden.map((variable) => [formatOrigin(variable), variable]))
   overridden.delete(formatOrigin(found.winner))

@@ -5,6 +5,7 @@ import { vaultedFiles } from '../../expression/vault.js'
 import { loadInventory } from '../../inventory/index.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import { createPython, type Python } from '../../python/index.js'
+import type { Redactor } from '../../secrets/redact.js'
 import { Keyring } from '../../secrets/vault/keyring.js'
 import { diskFiles, type Files } from '../../syntax/files.js'
 import type { Ask } from '../../transport/transport.js'
@@ -54,11 +55,16 @@ export const pythonFor = (files: Files, cwd: string): Python =>
 const createVaultFiles = (cwd: string): Files =>
   vaultedFiles(diskFiles(), new Keyring(keysOfFiles(readAnsibleSettings(process.env, cwd).options)))
 
-/** Like `createVaultFiles`, with the passwords of the command line. Only these are asked for. */
-export async function openVaultFiles(given: VaultSources, { cwd, ask }: CommandContext): Promise<Files> {
+/** Like `createVaultFiles`, with the passwords of the command line. Only these are asked for. `redactor` gets the decrypted values. */
+export async function openVaultFiles(
+  given: VaultSources,
+  { cwd, ask }: CommandContext,
+  redactor?: Redactor,
+): Promise<Files> {
   const sources = { ...readAnsibleSettings(process.env, cwd).options, ...given }
   const mustAsk = given['ask-vault-password'] || given['vault-id']?.some((id) => /(^|@)prompt$/.test(id))
   const keyring = mustAsk && ask ? await readKeyring(sources, ask) : new Keyring(keysOfFiles(sources))
+  keyring.onReveal(({ values }) => redactor?.add(values))
   return vaultedFiles(diskFiles(), keyring)
 }
 
