@@ -121,8 +121,10 @@ async function runInterrupted(model: Model, world: World, words: string[], { by,
 }
 
 /** Updates the model after a run that has started to change the cluster, and has not succeeded. */
-function recordFailure(model: Model, name: string, wasInterrupted: boolean): void {
-  const isRolledBack = !wasInterrupted && !model.isHurt && ['apply', 'cluster'].includes(name)
+function recordFailure(model: Model, name: string, wasInterrupted: boolean, errors: string): void {
+  // A new node has no previous files.
+  const isJoin = !model.applied?.hasSpare && errors.includes(`failed ${spare}:`)
+  const isRolledBack = !wasInterrupted && !model.isHurt && !isJoin && ['apply', 'cluster'].includes(name)
   if (name === 'restore') model.secrets = [...new Set([...model.secrets, model.backup!.secret])]
   model.mayBeDown ||= wasInterrupted || ['restore', 'stop'].includes(name)
   model.applied = undefined
@@ -160,7 +162,7 @@ export async function operate(
     const differences = [...before, ...after].filter((line) => before.includes(line) !== after.includes(line))
     assert.deepEqual(differences, [], `changed without a report:\n${differences.join('\n')}\n${text}`)
   }
-  if (code !== 0 && hasChanged) recordFailure(model, name, wasInterrupted)
+  if (code !== 0 && hasChanged) recordFailure(model, name, wasInterrupted, outcome.errors)
   model.isHurt ||= wasInterrupted
   if (code !== 0) return outcome
   const finished = name === 'apply' ? [name, ...partsOfApply] : [name]
