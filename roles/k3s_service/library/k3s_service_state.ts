@@ -85,7 +85,7 @@ export const k3sServiceState = defineModule({
       dropins: `${args.systemd_dir}/${args.unit}.service.d`,
       files: joinWords(args.files),
     }
-    const { stdout } = await mustRun(host, script(values), 'could not read the state of k3s')
+    const { stdout } = await mustRun(host, script(values), 'read the state of k3s')
     const [digest, loaded, stage, previous, running] = outputText(stdout).split('\n')
     return {
       digest,

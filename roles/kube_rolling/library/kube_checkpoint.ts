@@ -104,7 +104,7 @@ export const kubeCheckpoint = defineModule({
       mark: mark ?? '',
     }
     const [found = null, ...restored] = outputLines(
-      (await mustRun(host, script(values), `could not update ${values.dir}`)).stdout,
+      (await mustRun(host, script(values), `update ${values.dir}`)).stdout,
     )
     return state === 'restored' ? { mark: found, paths: restored } : {}
   },

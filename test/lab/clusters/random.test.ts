@@ -55,6 +55,7 @@ const sequences: readonly (readonly ['single' | 'ha', string])[] = [
   ['ha', 'kill certificates 6, token'],
   ['ha', 'swap server-3 server-2, stop'],
   ['single', 'max-pods 102, mistake typo, cluster'],
+  ['ha', 'mistake mixed-up, reboot'],
   ['single', 'stop, reset-holder'],
   ['single', 'fill server-1, certificates'],
   ['single', 'swap agent-1 server-1, backup'],

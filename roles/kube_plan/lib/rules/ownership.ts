@@ -9,10 +9,15 @@ export const ownershipProblems = ({ state }: Cluster, request: Request): string[
 
 /** Refuses a host that is installed in another role than the inventory gives it. */
 export function roleProblems({ state, specOf }: Cluster, request: Request): string[] {
-  const staying = changesOf(request).filter(({ action }) => action !== 'leave' && action !== 'wipe')
-  return (request.converges ? staying : []).flatMap(({ host }) => {
+  // The quorum and the waits of a rolling step depend on the role.
+  const affected = changesOf(request).filter(({ action, stops, exempt }) =>
+    request.converges
+      ? action !== 'leave' && action !== 'wipe'
+      : action !== 'leave' && stops !== undefined && exempt === undefined,
+  )
+  return affected.flatMap(({ host }) => {
     const [role = null, { server }] = [state.hosts[host]?.role, specOf(host)!]
     if (role === null || (role === 'server') === server) return []
-    return `${host} is installed as ${role} and cannot become ${server ? 'a server' : 'an agent'}: run remove-node.yaml -e node=${host}, and then cluster.yaml`
+    return `${host} is installed as ${role} and cannot become ${server ? 'a server' : 'an agent'}: run remove-node.yaml -e node=${host}, and then cluster.yaml, unless its address in the inventory is wrong`
   })
 }

@@ -43,12 +43,10 @@ function moveSteps(state: Case, { host, name, server, unit, pinned, node }: Pati
     `Set the new address in the inventory${server ? ', also in api_endpoint if that is this server' : ''}`,
   )
   const converge = playbook(state, 'Give it to the nodes', 'cluster.yaml')
+  // The start of an agent does not end while it has the old address of a server.
+  const restart = server ? `service ${unit} restart` : `timeout 30 service ${unit} restart || true`
   if (movesByRestart(state, host))
-    return [
-      update,
-      ...(pinned.length > 0 ? [] : [onHosts('Restart k3s', [host], `service ${unit} restart`)]),
-      converge,
-    ]
+    return [update, ...(pinned.length > 0 ? [] : [onHosts('Restart k3s', [host], restart)]), converge]
   const others = members.filter((member) => member !== host)
   const othersVote = members.length === 0 || others.length > members.length / 2
   // An unreachable node stays Ready until its grace period ends, and its drain would hang.

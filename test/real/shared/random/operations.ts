@@ -61,7 +61,11 @@ export const operations = {
   upgrade: { words: () => playbook('upgrade') },
   scale: { words: () => playbook('scale') },
   status: { words: () => playbook('status', 'strict=true'), onlyReads: true, succeeds: () => false },
-  reboot: { words: () => playbook('reboot'), isAllowed: mayReboot },
+  reboot: {
+    words: () => playbook('reboot'),
+    isAllowed: mayReboot,
+    refuses: ({ wanted }) => wanted.mistake === 'mixed-up',
+  },
   certificates: { words: () => playbook('certificates', 'rotate=true') },
   token: { words: () => playbook('token'), isAllowed: onK3s },
   stop: {

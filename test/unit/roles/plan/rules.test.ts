@@ -176,6 +176,9 @@ it('refuses a host of another cluster, and a host in another role', () => {
   expect(plan(given, { action: 'none' }, { converges: true }).problems).toEqual([
     expect.stringContaining('s2 is installed as agent and cannot become a server'),
   ])
+  expect(plan(given, restart, { hosts: ['s2'] }).problems).toContainEqual(
+    expect.stringContaining('s2 is installed as agent'),
+  )
 })
 
 it('asks only a server that is up about a node', () => {

@@ -172,7 +172,7 @@ describe('the quorum', () => {
 })
 
 it.each<[string, Partial<Case>, string[]]>([
-  ['a1', {}, ['service k3s restart', 'cluster.yaml']],
+  ['a1', {}, ['timeout 30 service k3s restart || true', 'cluster.yaml']],
   ['s1', { members: [] }, ['service k3s restart', 'cluster.yaml']],
   ['s2', {}, ['remove-node.yaml -e node=node/s2', 'cluster.yaml']],
   ['s2', apiDown, []],
@@ -192,7 +192,7 @@ it.each<[string, Partial<Case>, string[]]>([
 it('restarts a moved k3s agent whose old address another node uses', () => {
   const holder = { probe: { addresses: ['10.0.0.1'] }, node: { internal: ['10.0.0.1'] } }
   expect(commands(diagnosed({ a1: moved, s1: holder })[0]!.steps)).toEqual([
-    'service k3s restart',
+    'timeout 30 service k3s restart || true',
     'cluster.yaml',
   ])
   expect(commands(diagnosed({ s2: moved, s1: holder })[0]!.steps)).toEqual([])
