@@ -125,6 +125,8 @@
   hosts: <%= kube_future_nodes %>
   become: true
   gather_facts: false
+  # Only the joining hosts have the plan of the joins.
+  vars: { kube_joined: <%= kube_joining %> }
   tasks:
     - import_role: { name: kube_scale, tasks_from: labels }
 

@@ -4,7 +4,7 @@ import { notableItems } from './format.js'
 /** Texts are truncated to this many characters. */
 const maxTextLength = 2000
 /** The size limit of a run's journal (16 MiB). Beyond it, only the final event is recorded. */
-const maxCharacters = 16 * 1024 * 1024
+const maxBytes = 16 * 1024 * 1024
 
 /** A journal entry: an event with its format version and an ISO 8601 timestamp. */
 export type JournalEvent = RunEvent & { readonly v: number; readonly time: string }
@@ -20,11 +20,11 @@ export function createJournal(write: (line: string) => void): Reporter {
   return {
     handle(event) {
       const isEnd = event.type === 'run_finished'
-      if (event.type === 'host_output' || (written > maxCharacters && !isEnd)) return
+      if (event.type === 'host_output' || (written > maxBytes && !isEnd)) return
       const text = line(trimEvent(event))
-      written += text.length
+      written += Buffer.byteLength(text)
       write(
-        written > maxCharacters && !isEnd
+        written > maxBytes && !isEnd
           ? line({
               type: 'message',
               level: 'warning',

@@ -58,6 +58,11 @@ const knownFailures: readonly KnownFailure[] = [
       'this server was removed from the cluster: reset its host (reset.yaml --limit HOST), then run scale.yaml, and it joins again',
   },
   {
+    pattern: 'failed to find interface with specified node ip',
+    transient: 'maybe',
+    explanation: 'the Node has an address that the host no longer has: status.yaml shows the repair',
+  },
+  {
     pattern: 'containerd exited',
     transient: 'maybe',
     explanation: 'containerd stopped: see agent/containerd/containerd.log in the data directory of k3s',

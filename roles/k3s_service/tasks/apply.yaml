@@ -17,4 +17,4 @@
   when: k3s_due.start !== null
 
 - include_tasks: watch.yaml
-  when: kube_saves && kube_since !== null && kube_turn.wait !== null
+  when: [kube_saves, kube_since !== null, kube_turn.wait !== null]

@@ -15,9 +15,11 @@ export const kubeNetworkDue = pure(
     { nodes }: State,
     hosts: Hosts,
     hostvars: HostVars<{ firewall_changed?: boolean }>,
+    joined: Hosts = [],
   ) => {
     const turns = (plan?.batches ?? []).flatMap((batch) => batch.turns)
     const due = new Set([
+      ...joined,
       ...turns.filter(({ action }) => action === 'create' || action === 'join').map(({ host }) => host),
       ...nodes.filter(({ labels }) => labels?.[uncheckedLabel]).map(({ host }) => host),
     ])

@@ -25,7 +25,7 @@ kube_may_change: <%= kube_phase === null || (kube_planned_turn?.action ?? 'none'
 kube_no_host_failed: <%= ansible_play_hosts.length === ansible_play_hosts_all.length %>
 
 # The hosts whose pod network the role kube_network_check has to check.
-kube_network_due: <%= kubeNetworkDue(vars.kube_plan ?? null, kube_state, ansible_play_hosts, hostvars) %>
+kube_network_due: <%= kubeNetworkDue(vars.kube_plan ?? null, kube_state, ansible_play_hosts, hostvars, vars.kube_joined ?? []) %>
 kube_checks_network: <%= cluster_network_check && !ansible_check_mode && kube_nodes.length > 1 && kube_network_due.length > 0 %>
 
 # Whether this host is a member of etcd, and the arguments of the modules that read its datastore.

@@ -68,3 +68,14 @@ if (isNightly)
     )
     expect(changes(await play(inventory, 'cluster'))).toEqual({ 'server-1': 0, 'agent-1': 0 })
   })
+
+if (isNightly)
+  it('scale.yaml checks the pod network of a new agent', async () => {
+    expect(failures(await play(inventoryOf(address, []), 'cluster'))).toBe('')
+    const scaled = await play(inventoryOf(address, ['agent-1'], { cluster_network_check: true }), 'scale')
+    const checks = scaled.events.filter(
+      (event) =>
+        event.type === 'host_finished' && event.task.name.startsWith('Check that pods are reachable'),
+    )
+    expect([failures(scaled), checks]).toMatchObject(['', [{ result: { status: 'ok' } }]])
+  })

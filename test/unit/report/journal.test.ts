@@ -165,3 +165,11 @@ describe('the journal', () => {
 })
 
 const modeOf = (path: string): string => (statSync(path).mode & 0o777).toString(8)
+
+it('the size limit of a journal counts bytes', () => {
+  let bytes = 0
+  const journal = createJournal((line) => (bytes += Buffer.byteLength(line)))
+  for (let count = 0; count < 9000; count++)
+    journal.handle({ type: 'message', level: 'warning', text: 'я'.repeat(2000) })
+  expect(bytes / 2 ** 20).toBeCloseTo(16, 1)
+})
