@@ -175,8 +175,11 @@ export function explainFailure(lines: readonly string[]): Explanation {
     knownFailures.find(({ pattern }) => candidates.some((line) => new RegExp(pattern).test(line)))
   // The fatal line names the cause; earlier errors may be unrelated, or caused by the shutdown.
   // With a damaged SQLite file, k3s retries without a fatal line.
-  const fatal = errors.findLast((line) => isFatal(line) || new RegExp(damagedDatastore.pattern).test(line))
-  const cause = (fatal === undefined ? undefined : findKnownFailure([fatal])) ?? findKnownFailure(errors)
+  const isDamage = (line: string): boolean => new RegExp(damagedDatastore.pattern).test(line)
+  const fatal = errors.findLast((line) => isFatal(line) || isDamage(line))
+  // Damage from before the fatal line has been repaired.
+  const others = errors.filter((line) => !isDamage(line))
+  const cause = (fatal === undefined ? undefined : findKnownFailure([fatal])) ?? findKnownFailure(others)
   const causes = errors.filter((line) => !isConsequence(line))
   const shown = [...new Set((causes.length > 0 ? causes : errors).map(formatLogLine))].slice(-5)
   // In a crash loop, the next start logs more errors after the decisive one.

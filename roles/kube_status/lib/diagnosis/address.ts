@@ -44,7 +44,9 @@ function moveSteps(state: Case, { host, name, server, unit, pinned, node }: Pati
   )
   const converge = playbook(state, 'Give it to the nodes', 'cluster.yaml')
   // The start of an agent does not end while it has the old address of a server.
-  const restart = server ? `service ${unit} restart` : `timeout 30 service ${unit} restart || true`
+  const restart = server
+    ? `service ${unit} restart`
+    : `timeout ${Math.ceil(state.timeout / 4)} service ${unit} restart || true`
   if (movesByRestart(state, host))
     return [update, ...(pinned.length > 0 ? [] : [onHosts('Restart k3s', [host], restart)]), converge]
   const others = members.filter((member) => member !== host)

@@ -12,7 +12,8 @@ import {
 
 /** Returns the error of a server that does not start because of its database. */
 function damageOf({ server, service, probe: { log, components } }: Patient): string | undefined {
-  const isCause = server && service !== 'active' && log.cause === damagedDatastore.explanation
+  // The log of a stopped server may be from before a repair.
+  const isCause = server && service === 'activating' && log.cause === damagedDatastore.explanation
   const ofEtcd = components.flatMap(({ name, runs, error }) =>
     name === 'etcd' && !runs ? (error ?? []) : [],
   )

@@ -133,6 +133,12 @@ describe('a damaged datastore', () => {
   it('is not reported for a server that works again', () => {
     expect(causes({ s2: { probe: { log: ofK3s.probe.log } } })).toEqual([])
   })
+
+  it('is not reported for a later stop or crash', () => {
+    const log = explainFailure([`level=fatal ${error}`, 'level=fatal msg="something else"'])
+    expect(causes({ s2: { ...ofK3s, service: 'inactive' } })).toEqual(['stopped'])
+    expect(causes({ s2: { ...crashing, probe: { log } } })).toEqual(['crash'])
+  })
 })
 
 describe('the quorum', () => {
@@ -172,7 +178,7 @@ describe('the quorum', () => {
 })
 
 it.each<[string, Partial<Case>, string[]]>([
-  ['a1', {}, ['timeout 30 service k3s restart || true', 'cluster.yaml']],
+  ['a1', {}, ['timeout 3 service k3s restart || true', 'cluster.yaml']],
   ['s1', { members: [] }, ['service k3s restart', 'cluster.yaml']],
   ['s2', {}, ['remove-node.yaml -e node=node/s2', 'cluster.yaml']],
   ['s2', apiDown, []],
@@ -192,7 +198,7 @@ it.each<[string, Partial<Case>, string[]]>([
 it('restarts a moved k3s agent whose old address another node uses', () => {
   const holder = { probe: { addresses: ['10.0.0.1'] }, node: { internal: ['10.0.0.1'] } }
   expect(commands(diagnosed({ a1: moved, s1: holder })[0]!.steps)).toEqual([
-    'timeout 30 service k3s restart || true',
+    'timeout 3 service k3s restart || true',
     'cluster.yaml',
   ])
   expect(commands(diagnosed({ s2: moved, s1: holder })[0]!.steps)).toEqual([])
