@@ -10,6 +10,17 @@
 
 - import_playbook: parts/shared/kubespray.yaml
 
+- name: Check the limit
+  hosts: "<%= vars.ansible_limit ? kube_hosts : [] %>"
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kube_distribution]
+  tasks:
+    - name: Check that the limit includes a server
+      fail: { msg: "the tests run on a server, but --limit excludes all: add one of <%= kube_api_servers.join(', ') %>" }
+      run_once: true
+      when: "!kube_api_servers.some(host => ansible_play_hosts_all.includes(host))"
+
 - import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false, kube_refuses: servers, kube_survey_facts: ['!hardware'] }
 

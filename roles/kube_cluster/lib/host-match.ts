@@ -32,7 +32,7 @@ export interface Registered {
 export const joinedAs = ({ identity }: InventoryHost): string | undefined =>
   identity?.joined ? identity.node : undefined
 
-const sharesAddress = (host: InventoryHost, node: Registered): boolean =>
+export const sharesAddress = (host: InventoryHost, node: Registered): boolean =>
   host.addresses.some((address) => node.addresses.includes(address))
 
 /** The rules that match a host to a node, most reliable first. An address counts only if the host cannot name its node. */

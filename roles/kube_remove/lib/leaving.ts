@@ -1,5 +1,5 @@
 import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
-import { type InventoryHost, joinedAs } from 'tsplay/roles/kube_cluster/lib/host-match.js'
+import { type InventoryHost, joinedAs, sharesAddress } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 
 export interface LeavingNode extends ClusterNode {
   /** Whether the node is already deleted. Its host may still need a reset. */
@@ -49,10 +49,15 @@ function ofHost(host: InventoryHost, nodes: readonly ClusterNode[], hosts: reado
     return host.identity?.joined
       ? anotherMachine(host.name, name)
       : { problem: `${host.name} is no node: the node ${name} runs on another host` }
-  const unlisted = nodes.filter((each) => each.host === null).map((each) => each.name)
+  const unlisted = nodes.filter((each) => each.host === null)
   if (!host.identity && unlisted.length > 0)
     return {
-      problem: `${host.name} cannot be read, so its node is unknown. Name the node instead; these have no known host: ${unlisted.join(', ')}`,
+      problem: `${host.name} cannot be read, so its node is unknown. Name the node instead; these have no known host: ${unlisted.map((each) => each.name).join(', ')}`,
+    }
+  const former = host.identity?.joined ? undefined : unlisted.find((each) => sharesAddress(host, each))
+  if (former)
+    return {
+      problem: `${host.name} has not joined, but the node ${former.name} has its address. To remove that node, say node/${former.name}`,
     }
   return {
     name,

@@ -30,6 +30,8 @@ it('reports nodes where pods do not start, lists the skipped checks, and deletes
   const { stdout } = await lab.exec('server-1', 'sudo k3s kubectl get namespaces')
   expect(stdout).not.toContain('tsplay-verify')
 
+  expect(failures(await play(path, 'verify', '--limit', 'agent-1'))).toContain('add one of server-1')
+
   await lab.exec('server-1', 'sudo k3s kubectl create namespace shop')
   const refused = await play(path, 'verify', '-e', 'cluster_verify_timeout=4 cluster_verify_namespace=shop')
   expect((await lab.exec('server-1', 'sudo k3s kubectl get namespaces')).stdout).toContain('shop')

@@ -78,6 +78,11 @@ describe('the node to remove', () => {
     expect(find('host/a', [empty('a', 'a'), joined('w', 'a')])).toEqual(problem(/a is no node/))
   })
 
+  it('is not absent while a node has the address of an emptied host with a new name', () => {
+    expect(find('w', [empty('w', 'c', 'ip-a')])).toEqual(problem(/the node a has its address.*node\/a$/))
+    expect(find('w', [empty('w', 'c', 'ip-c')])).toMatchObject({ absent: true })
+  })
+
   it('is unknown for an unreachable host only while some node has no host', () => {
     expect(find('w', [unread('w')])).toEqual(problem(/w cannot be read.*a, b$/))
     expect(find('w', [unread('w')], [])).toMatchObject({ absent: true })
