@@ -20,6 +20,7 @@ import { diagnoseRoleCopies } from './check/copies.js'
 import { checkPlan } from './check/index.js'
 import { inventoryLayers } from './check/inventory.js'
 import { runChecks } from './check/role-checks.js'
+import { checkVarsFolders } from './check/vars-folders.js'
 import type { Plan, PlayDefaults } from './plays.js'
 import type { Deferral, Reader } from './read/context.js'
 import { summarized } from './read/deferred/shipped-includes.js'
@@ -226,6 +227,7 @@ function loadWithLibrary(
       playbook: name,
     })),
   )
+  if (playbooks[0]) checkVarsFolders(plays, playbooks[0].path, options.inventories, reader)
   const plan: Plan = { plays, inventory, playbooks: options.playbooks, library }
   options.onRead?.(plan)
   const hasInventory = options.inventories.length > 0

@@ -51,6 +51,15 @@ describe('variable files', () => {
     }
     expect(await debugMessages(`  tasks:\n${show('y')}`, files)).toEqual(['1-1'])
   })
+
+  it('group_vars next to an imported playbook produce a warning', async () => {
+    const files = { 'web/play.yaml': `${web}  tasks: []\n`, 'group_vars/web.yaml': 'x: 1\n' }
+    const run = (more = {}) => play('- import_playbook: web/play.yaml\n', { files: { ...files, ...more } })
+    expect((await run()).stderr).toBe('')
+    expect((await run({ 'web/group_vars/web.yaml': 'x: 2\n' })).stderr).toMatch(
+      /warning: tsplay does not read .*\/web\/group_vars:/,
+    )
+  })
 })
 
 describe('variables whose names are reserved or invalid in JavaScript', () => {
