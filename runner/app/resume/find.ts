@@ -1,3 +1,4 @@
+import { normalize } from 'node:path'
 import {
   type HostRecord,
   type ProgressLine,
@@ -42,7 +43,12 @@ export function findPreviousRun(folder: string | undefined, wanted: string, curr
       'give the same playbook and inventory',
     )
   if (lines.some((line) => line.type === 'end' && line.exitCode === 0))
-    throw problem(`nothing is left to do: ${run} ended without a failure`, rerunHint)
+    throw start.limit === undefined
+      ? problem(`nothing is left to do: ${run} ended without a failure`, rerunHint)
+      : problem(
+          `nothing is left to do within --limit ${start.limit}: ${run} ended without a failure`,
+          'to continue other hosts, use --resume RUN --limit HOSTS; tsplay journal --list shows all runs',
+        )
   const progress = lines.filter((line) => isProgress(line))
   const hosts = readRecords(progress)
   const hidden = new Set([...hosts.values()].flatMap(({ done }) => done.flatMap((step) => step.hidden ?? [])))
@@ -119,8 +125,10 @@ function namedRun(folder: string, wanted: string): string {
   return run
 }
 
+const playbooksOf = ({ playbooks }: StartLine): string => playbooks.map(normalize).join()
+
 const hasSameInputs = (a: StartLine, b: StartLine): boolean =>
-  a.playbooks.join() === b.playbooks.join() && a.inventories.join() === b.inventories.join()
+  playbooksOf(a) === playbooksOf(b) && a.inventories.join() === b.inventories.join()
 
 /** Whether the runs are different shards of the same split, and so have different hosts. */
 const isOtherShard = ({ shard: a }: StartLine, { shard: b }: StartLine): boolean =>

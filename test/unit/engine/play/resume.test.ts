@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { type PlaybookResult, play, temporaryFolder } from '../../../support/playbook.js'
+import { type PlaybookResult, play, runInFolder, temporaryFolder } from '../../../support/playbook.js'
 
 /** Creates a directory for running and resuming a playbook. Each task that runs appends a line to the file `ran`. */
 function createFixture(files: Readonly<Record<string, string>> = {}) {
@@ -86,6 +86,27 @@ describe('--resume', () => {
     expect(fixture.ran()).toBe('restart-h1')
     expect(fixture.record()).not.toContain('by h1')
     expect((await fixture.resume(site)).stderr).toContain('nothing is left to do')
+  })
+
+  it('finds the run under another spelling of the path', async () => {
+    const fixture = createFixture()
+    await fixture.run(playbook([loggingTask('first'), gate]))
+    const args = ['-i', join(fixture.dir, 'inventory.yaml'), '--journal', fixture.journal, '--resume']
+    const resumed = await runInFolder(fixture.dir, ['./play.yaml', ...args], {})
+    expect(resumed.trace.toSorted()).toEqual(['gate h1: failed', 'gate h2: failed'])
+  })
+
+  it('tells how to continue the hosts outside the limit of a resumed run', async () => {
+    const fixture = createFixture()
+    const site = playbook([gate, loggingTask('last')])
+    await fixture.run(site)
+    const [failedRun] = readdirSync(fixture.journal)
+    for (const host of ['h1', 'h2']) fixture.open(host)
+    await fixture.resume(site, '--limit', 'h1')
+    expect(fixture.ran()).toBe('last-h1')
+    expect((await fixture.resume(site)).stderr).toMatch(/within --limit h1.*--resume RUN --limit HOSTS/s)
+    await fixture.resume(site, failedRun!, '--limit', 'h2')
+    expect(fixture.ran()).toBe('last-h2')
   })
 
   it('reruns an interrupted task and reports it as changed if it may have made a change', async () => {
