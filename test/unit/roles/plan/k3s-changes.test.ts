@@ -57,6 +57,12 @@ it.each<[string, Partial<Found>, Partial<Wanted>, object]>([
     { release: 'v1.34.1+k3s1' },
     { warning: expect.stringContaining('cannot go back') },
   ],
+  [
+    'another flannel backend',
+    { files: ['/config.yaml'] },
+    { settings: { ...actual, settings: { ...actual.settings, 'flannel-backend': 'host-gw' } } },
+    { warning: expect.stringMatching(/^a change of flannel-backend needs a reboot/) },
+  ],
 ])('decides the change for %s', (_, found, wanted, change) => {
   const due = dueOf(
     { actual, service, release, files: [], unregistered: false, runtime: null, ...found },
