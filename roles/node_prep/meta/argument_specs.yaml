@@ -10,6 +10,6 @@ argument_specs:
       node_prep_reboot_timeout: { type: int, default: 600, description: 'Time limit of a reboot, in seconds.' }
       node_prep_cloud_init_timeout: { type: int, default: 600, description: 'How long to wait for cloud-init on a new host, in seconds. The run continues afterwards.' }
       node_prep_boot_file: { type: path, description: 'The file with the kernel parameters of a Raspberry Pi. Default: detected.' }
-      node_prep_selinux_repository: { type: str, description: 'URL of the package repository of k3s-selinux. Default: rpm.rancher.io; empty: only the repositories of the host.' }
-      node_prep_selinux_key: { type: str, default: 'https://rpm.rancher.io/public.key', description: URL of the signing key of that repository. }
+      node_prep_selinux_repository: { type: str, context: { distribution: k3s }, description: 'URL of the package repository of k3s-selinux. Default: rpm.rancher.io; empty: only the repositories of the host.' }
+      node_prep_selinux_key: { type: str, context: { distribution: k3s }, default: 'https://rpm.rancher.io/public.key', description: URL of the signing key of that repository. }
       node_prep_packages: { type: list, elements: str, default: [], description: Additional packages to install. }
