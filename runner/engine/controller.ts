@@ -66,7 +66,7 @@ export function createControllers(files: Files): ControllerFactory {
       },
       digest(path) {
         const content = readDecrypted(path, files)
-        return content ? digestOf(content) : encrypted.digest(path)
+        return content ? digestOfDecrypted(content) : encrypted.digest(path)
       },
       encrypted,
       outputDirectory: isJinja(task.span.file) ? playbookDir : undefined,
@@ -149,9 +149,11 @@ function readDecrypted(path: string, files: Files): Buffer | undefined {
 interface Digest {
   readonly size: number
   readonly sha256: string
+  readonly secret?: boolean
 }
 
-const digestOf = async (content: Buffer): Promise<Digest> => ({
+const digestOfDecrypted = async (content: Buffer): Promise<Digest> => ({
+  secret: true,
   size: content.length,
   sha256: createHash('sha256').update(content).digest('hex'),
 })

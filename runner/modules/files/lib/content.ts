@@ -37,9 +37,9 @@ export function contentOf(value: string | Buffer | Secret): Content {
 
 /** Wraps a file on the controller as content. Only a small file is loaded into memory. */
 export async function contentOfFile(controller: Controller, path: string): Promise<Content> {
-  const { size, sha256 } = await controller.digest(path)
+  const { size, sha256, secret = false } = await controller.digest(path)
   const bytes = size <= inlineBytes ? { bytes: await controller.readFile(path) } : {}
-  return { size, sha256, ...bytes, secret: false, stream: () => controller.stream(path) }
+  return { size, sha256, ...bytes, secret, stream: () => controller.stream(path) }
 }
 
 /** Returns whether the content can be passed as a script variable. */

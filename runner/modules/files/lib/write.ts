@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer'
 import { randomBytes } from 'node:crypto'
 import { Secret } from '../../../secrets/secret.js'
 import type { Script } from '../../../transport/transport.js'
@@ -230,7 +231,8 @@ async function scriptFor(host: ApplyHost, spec: WriteSpec): Promise<Script> {
     const temp = await uploadInto(host, parentOf(spec.path), content.stream(), spec.path)
     return script({ ...values, mask: '', content: '', temp, from: '' })
   }
-  const text = content.secret ? new Secret(content.bytes.toString('utf8')) : content.bytes
+  const { bytes, secret } = content
+  const text = secret && isUtf8(bytes) ? new Secret(bytes.toString('utf8')) : bytes
   return script({ ...values, content: text, temp: '', from: '' })
 }
 

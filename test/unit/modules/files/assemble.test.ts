@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { encrypt } from '../../../../runner/secrets/vault/cipher.js'
+import { writeEnvelope } from '../../../../runner/secrets/vault/envelope.js'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
 const vault = `$ANSIBLE_VAULT;1.1;AES256
@@ -16,6 +18,22 @@ test('assemble decrypts vault fragments on the controller', async () => {
   const playbook = `- { hosts: all, gather_facts: false, tasks: [assemble: { src: parts, dest: ${dir}/out, remote_src: false }] }`
   await play(playbook, { dir, args: ['--vault-password-file', join(dir, 'password')] })
   expect(readFileSync(join(dir, 'out'), 'utf8')).toBe('plain\n')
+})
+
+test('copy keeps a decrypted vault out of the diff, and writes its bytes', async () => {
+  const content = Buffer.from('pass\xe9-example\n', 'latin1')
+  const dir = temporaryFolder({
+    'parts/a': vault,
+    'parts/b': writeEnvelope(encrypt(content, 'x', undefined)),
+    password: 'x',
+  })
+  const tasks = `copy: { src: parts/a, dest: ${dir}/one }, copy: { src: parts/, dest: ${dir}/tree }`
+  const args = ['--diff', '--vault-password-file', join(dir, 'password')]
+  const { stdout } = await play(`- { hosts: all, gather_facts: false, tasks: [${tasks}] }`, { dir, args })
+  expect(stdout).toContain('(secret, changed)')
+  expect(stdout).not.toMatch(/plain|-example/)
+  expect(readFileSync(join(dir, 'one'), 'utf8')).toBe('plain\n')
+  expect(readFileSync(join(dir, 'tree/b'))).toEqual(content)
 })
 
 test('with decrypt: false, files stay encrypted and need no password', async () => {
