@@ -1,8 +1,9 @@
 import { chmodSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { readAnsibleSettings } from '../../../runner/app/options/ansible-settings.js'
+import { unlockOptions } from '../../../runner/cli/commands/unlock.js'
 import { parseOptions } from '../../../runner/cli/parse-options.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
@@ -12,6 +13,12 @@ function settingsOf(cfg: string, env: Record<string, string> = {}) {
 }
 
 describe('ansible.cfg', () => {
+  it('applies to tsplay unlock', () => {
+    vi.stubEnv('ANSIBLE_CONFIG', join(settingsOf('[defaults]\nremote_user = ops\n').dir, 'ansible.cfg'))
+    onTestFinished(() => void vi.unstubAllEnvs())
+    expect(unlockOptions(['a'])).toMatchObject({ user: 'ops', limit: 'a' })
+  })
+
   it('provides defaults for command-line options', () => {
     const { dir, settings } = settingsOf(`# a comment
 [defaults]
