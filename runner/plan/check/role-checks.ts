@@ -74,13 +74,17 @@ function withoutReported(
 ): Finding[] {
   const keyOf = (name = '', span?: Span) =>
     `${currentNames.get(name) ?? name} ${span?.start} ${span?.file.path}`
-  const reported = new Set(
-    earlier
-      .filter(({ code }) => code === 'bad-argument' || code === 'unused-variable')
-      .map(({ message, span }) => keyOf(/'(\w+)/.exec(message)?.[1], span)),
-  )
-  return findings.filter(({ at }) => {
+  const keysOf = (found: readonly Diagnostic[]) =>
+    new Set(
+      found
+        .filter(({ code }) => code === 'bad-argument' || code === 'unused-variable')
+        .map(({ message, span }) => keyOf(/'(\w+)/.exec(message)?.[1], span)),
+    )
+  const [all, errors] = [keysOf(earlier), keysOf(earlier.filter(({ severity }) => severity !== 'warning'))]
+  return findings.filter(({ at, severity }) => {
     if (!('name' in at)) return true
+    // A warning does not stop the run, so it cannot replace an error.
+    const reported = severity === 'warning' ? all : errors
     const variable = variables.get(at)
     return ![variable?.origin.span, variable?.value.span].some((span) => reported.has(keyOf(at.name, span)))
   })

@@ -221,4 +221,18 @@ describe('a check of a user', () => {
     ['webChek', '[]', /^2 error: no role has the function 'webChek' \(did you mean 'webCheck'/],
     ['webCheck', 'settings.a.b', /^2 error: the check 'webCheck' failed: TypeError/],
   ])('%s returns %s', (name, body, expected) => expect(check(name, body)).toEqual(matching(expected)))
+
+  it('reports its error for a setting that has a warning', () => {
+    const files = {
+      'site.yaml': '- description: A.\n  checks: [webCheck]\n- { hosts: all, roles: [web] }\n',
+      'roles/web/meta/argument_specs.yaml':
+        'argument_specs: { main: { options: { web_ports: { type: list } } } }',
+      'roles/web/tasks/main.yaml': '- debug: { msg: a }',
+      'roles/web/functions/check.ts':
+        "export const webCheck = ({ settings }) => [{ at: settings[0], code: 'bad-argument', severity: 'error', message: 'no' }]",
+    }
+    expect(findings(cluster('web_port: 0'), { playbook: 'site.yaml', files })).toEqual(
+      matching(/^5 warning: .*web_port/, /^5 error: no$/),
+    )
+  })
 })
