@@ -215,8 +215,10 @@ class TemplateParser extends ExpressionParser {
     return [{ kind: 'block', name, isScoped, isRequired, body, at }]
   }
 
-  readAutoescape(): readonly Statement[] {
-    this.expression()
+  readAutoescape(at: number): readonly Statement[] {
+    const setting = this.expression()
+    if (setting.kind !== 'constant' || setting.value)
+      throw new JinjaSyntaxError('autoescape can only be false: use the filter escape', at)
     const body = this.body('endautoescape')
     this.end('endautoescape')
     return body

@@ -175,6 +175,10 @@ describe('errors', () => {
     ['"a {{ x y }}"', '1:12 expected the end of the tag, not y'],
     ['"{{ x | }}"', '1:12 expected a name, not the end of the tag'],
     ['"{% if x %}a"', '1:15 {% endif %} is missing'],
+    [
+      '"{% autoescape true %}{{ x }}{% endautoescape %}"',
+      '1:5 autoescape can only be false: use the filter escape',
+    ],
     ['"{% fi %}{{ x }}"', '1:5 unknown statement fi'],
     ['"{{ [1, }}"', '1:13 this tag is not closed'],
     ['"{{ x }} <%= y %>"', []],
