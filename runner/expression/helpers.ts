@@ -43,7 +43,7 @@ export const helpers: readonly Helper[] = [
   {
     name: 'toBool',
     signature: 'toBool(value)',
-    doc: 'Convert text such as yes, off or 1 to true or false. Values of -e key=value and of INI inventories are such text.',
+    doc: 'Convert text such as yes, off or 1 to true or false. Values of -e key=value are such text.',
     call: toBool,
   },
   { name: 'basename', signature: 'basename(path)', doc: 'The last part of a path.', call: basename },
