@@ -87,7 +87,7 @@ function oneWayWarning(
 /** Agents read these settings from a server when they start. The routes and rules of the old values stay until a reboot. */
 const networkSettings = /^(flannel-(backend|external-ip|ipv6-masq)|disable-(kube-proxy|network-policy))$/
 
-function rebootWarning(settings: readonly Setting[]): string | undefined {
+function rebootAdvice(settings: readonly Setting[]): string | undefined {
   const names = settings.map(({ name }) => name).filter((name) => networkSettings.test(name))
   if (names.length === 0) return undefined
   return `a change of ${names.join(', ')} needs a reboot of all nodes: run reboot.yaml afterwards`
@@ -134,8 +134,8 @@ export function dueOf(found: Found, wanted: Wanted): Due {
     ...(upgrades ? [{ name: 'release', before: from, after: release.to }] : []),
     ...changedSettings(found, wanted),
   ]
-  const warnings = [oneWayWarning(found, wanted, release, settings), rebootWarning(settings)]
-  const described = { ...base, settings, warning: warnings.filter(Boolean).join('; ') || undefined }
+  const warning = oneWayWarning(found, wanted, release, settings)
+  const described = { ...base, settings, warning, advice: rebootAdvice(settings) }
   if (!restarts || !(isActive || actual.service === 'activating'))
     return { start: 'start', change: { ...described, action: 'start' } }
   const outage =

@@ -48,7 +48,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
       : []),
   ]
   const warnings = [
-    ...changesOf(request).flatMap(({ warning }) => warning ?? []),
+    ...changesOf(request).flatMap(({ warning, advice }) => [warning ?? [], advice ?? []].flat()),
     ...(volumes.lost.length > 0
       ? [`these volumes are lost: ${volumes.lost.map(describeVolume).join(', ')}`]
       : []),

@@ -38,8 +38,10 @@ export interface Change {
   readonly node?: string
   readonly note?: Text | undefined
   readonly settings?: readonly Setting[]
-  /** Names what cannot be undone, or what the plan cannot know. */
+  /** Names what cannot be undone, or what the plan cannot know. A change with a warning is not rolled back. */
   readonly warning?: string | undefined
+  /** Names what the user must do afterwards. The plan prints it among its warnings. */
+  readonly advice?: string | undefined
 }
 
 /** The changes that one play executes. */

@@ -61,7 +61,7 @@ it.each<[string, Partial<Found>, Partial<Wanted>, object]>([
     'another flannel backend',
     { files: ['/config.yaml'] },
     { settings: { ...actual, settings: { ...actual.settings, 'flannel-backend': 'host-gw' } } },
-    { warning: expect.stringMatching(/^a change of flannel-backend needs a reboot/) },
+    { warning: undefined, advice: expect.stringMatching(/^a change of flannel-backend needs a reboot/) },
   ],
 ])('decides the change for %s', (_, found, wanted, change) => {
   const due = dueOf(
