@@ -1,6 +1,7 @@
 import { pure } from 'tsplay'
 import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
 import type { HostVars, Removal, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { isSeenDown } from 'tsplay/roles/kube_node/lib/readiness.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 
 // The input keys k3s_drain and k3s_drain_timeout keep their old names, because users' copies of older roles call these functions.
@@ -25,7 +26,7 @@ export const kubeRemovalDrains = pure(
   }) =>
     input.kube_removal.leave.flatMap(({ name, host, ready, cordoned, version }) => {
       const hostVars = host === null ? undefined : input.hostvars[host]!
-      const isDown = !ready || / Ready=(False|Unknown)/.test(hostVars?.kube_leaving_down?.seen ?? '')
+      const isDown = !ready || isSeenDown(hostVars?.kube_leaving_down)
       // An agentless server has no version and no pods.
       if (isDown || version === null) return []
       // A node stays Ready for some time after its kubelet has stopped, but its evicted pods never end.

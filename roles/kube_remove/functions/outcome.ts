@@ -1,6 +1,7 @@
 import { pure } from 'tsplay'
 import { cordonLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
 import type { LeavingNode, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { isSeenDown } from 'tsplay/roles/kube_node/lib/readiness.js'
 
 interface Node {
   readonly name: string
@@ -30,10 +31,17 @@ interface DrainResult {
   readonly item: { readonly name: string }
 }
 
-/** Returns the nodes that a failed drain keeps in the cluster, with the reasons. */
+/** Returns the nodes that a failed drain keeps in the cluster, with the reasons. A node that has since gone down needs no drain. */
 export const kubeFailedDrains = pure(
-  (drained: { results?: readonly DrainResult[] } | undefined, force: boolean) => {
-    const failed = force ? [] : (drained?.results ?? []).filter((result) => result.failed)
+  (
+    drained: { results?: readonly DrainResult[] } | undefined,
+    force: boolean,
+    readiness?: { results?: readonly { item: string; seen?: string }[] },
+  ) => {
+    const down = (readiness?.results ?? []).filter(isSeenDown).map(({ item }) => item)
+    const failed = force
+      ? []
+      : (drained?.results ?? []).filter(({ failed, item }) => failed && !down.includes(item.name))
     return {
       names: failed.map(({ item }) => item.name),
       reasons: failed.map(({ item, msg = '' }) => `${item.name} (${msg.split('\nkubectl printed')[0]})`),

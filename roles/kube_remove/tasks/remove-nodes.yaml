@@ -35,6 +35,15 @@
       ignore_errors: true
       register: kube_drained
 
+    # A node stays Ready for a while after it has failed, but its evicted pods never end.
+    - name: Check whether the undrained nodes are still Ready
+      k8s_wait: { node: <%= item %>, ready: false, kubectl: <%= kube_kubectl %>, timeout: <%= 5 * cluster_timeout_factor %> }
+      delegate_to: <%= kube_removal.api_host %>
+      loop: <%= kubeFailedDrains(kube_drained, cluster_remove_force).names %>
+      run_once: true
+      failed_when: false
+      register: kube_undrained_readiness
+
     # Check the successors again, because a drain can take minutes.
     - include_tasks: await-successors.yaml
       when: kube_remove_successors.length > 0

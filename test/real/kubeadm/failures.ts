@@ -6,6 +6,7 @@ import { k3sHosts } from '../../lab/k3s/hosts.js'
 import { parseK3s } from '../../lab/k3s-releases.js'
 import { waitFor } from '../../lab/run.js'
 import { eventually } from '../canaries.js'
+import { imageOf } from '../shared/in-use.js'
 import { latestBackup } from './backups.js'
 import { createCanaries } from './canaries.js'
 import type { Cluster } from './cluster.js'
@@ -56,6 +57,17 @@ export async function replace(cluster: Cluster): Promise<void> {
     `--limit=${first}`,
   )
   await cluster.play('cluster')
+}
+
+/** Removes an agent whose kubelet hangs. Its node is still Ready when the drain starts, and its evicted pod never ends. */
+export async function hungKubelet(cluster: Cluster): Promise<void> {
+  const agent = cluster.agents.at(-1)!
+  const overrides = `--overrides='{"spec":{"nodeName":"${agent}"}}'`
+  await cluster.kubectl(`run resident --image=${await imageOf(cluster)} ${overrides} -- sleep 86399`)
+  await cluster.kubectl('wait --for=condition=Ready pod/resident --timeout=120s')
+  await cluster.sh(agent, 'pkill -STOP -x kubelet')
+  assert.match(await cluster.play('remove-node', `node=${agent}`), /could not drain node/)
+  cluster.setAgents(cluster.agents.slice(0, -1))
 }
 
 /** Removes servers one by one, starting with the first, until only one remains. */

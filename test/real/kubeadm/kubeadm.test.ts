@@ -88,7 +88,7 @@ const scenarios: Readonly<Record<string, Outline>> = {
   ha: {
     servers: 3,
     steps:
-      'check killed again check failover lostQuorum upgrade settings badFlags damagedMember deadApi replace backup restore shrink reset',
+      'check killed again check failover lostQuorum upgrade settings badFlags damagedMember deadApi replace backup restore hungKubelet shrink reset',
   },
 }
 

@@ -4,7 +4,7 @@ import { type AnyCluster, isKubeadm } from './cluster.js'
 
 export const directoryOf = (cluster: AnyCluster): string =>
   isKubeadm(cluster) ? '/srv/orders' : '/var/lib/rancher/k3s/storage/pvc-1_default_orders'
-const imageOf = (cluster: AnyCluster) =>
+export const imageOf = (cluster: AnyCluster) =>
   cluster.kubectl("get deployment canary -o 'jsonpath={.spec.template.spec.containers[0].image}'")
 const nodeNames = (cluster: AnyCluster) =>
   cluster.kubectl("get nodes -o 'jsonpath={.items[*].metadata.name}'")

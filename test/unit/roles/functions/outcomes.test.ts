@@ -31,6 +31,17 @@ it('a failed drain keeps its node, unless the removal is forced', () => {
   expect(kubeFailedDrains({ results }, true).names).toEqual([])
 })
 
+it('a failed drain does not keep a node that has gone down', () => {
+  const results = ['a', 'b', 'c', 'd'].map((name) => ({ item: { name }, failed: true }))
+  const readiness = [
+    { item: 'a', seen: 'v1.34.3 MemoryPressure=False Ready=True' },
+    { item: 'b', seen: 'v1.34.3 MemoryPressure=Unknown Ready=Unknown' },
+    { item: 'c', seen: 'v1.34.3 MemoryPressure=False Ready=False' },
+    { item: 'd', seen: 'kubectl fails: connection refused' },
+  ]
+  expect(kubeFailedDrains({ results }, false, { results: readiness }).names).toEqual(['a', 'd'])
+})
+
 it('the nodes that were not removed are uncordoned', () => {
   const names = ['a', 'b', 'c']
   const leave = names.map((name) => ({ name })) as never

@@ -80,7 +80,8 @@ it('every wait has a variable', () => {
   const unnamed = limits.filter(({ limit }) => /^<%= \d/.test(String(limit)))
   expect(unnamed.map(({ path }) => path).sort()).toEqual(
     [
-      // This tests a port once, and the run continues in either case.
+      // These test a port or a node once, and the run continues in either case.
+      'roles/kube_remove/tasks/remove-nodes.yaml',
       'roles/k3s_service/tasks/start-early.yaml',
       // These repeat a failed request a few times.
       'roles/k3s_binary/tasks/download.yaml',
