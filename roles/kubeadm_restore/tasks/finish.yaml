@@ -25,4 +25,4 @@
   vars:
     kubeadm_stale: <%= kube_answers[0].nodes.map(node => node.name).filter(name => !ansible_play_hosts.some(host => hostvars[host].kubeadm_node_name === name)) %>
   run_once: true
-  when: "!ansible_check_mode && kubeadm_stale.length > 0"
+  when: ["!ansible_check_mode", kubeadm_stale.length > 0]
