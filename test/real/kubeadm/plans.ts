@@ -16,11 +16,11 @@ const disrupting = [
   'wipe',
   'restore',
 ]
-/** The start or stop of the kubelet, and a new container of etcd or the API server. */
-const event = 'systemd.*: (Started|Stopping) kubelet|CreateContainer.*Name:(etcd|kube-apiserver),.*returns'
+const kubeletEvent = 'systemd.*: (Started|Stopping) kubelet'
+const containerEvent = 'CreateContainer.*Name:(etcd|kube-apiserver),.*returns'
 
 /** Returns the host of each event in the journals since a time, in order. */
-async function logged(lab: Lab, since: number): Promise<string[]> {
+async function logged(lab: Lab, since: number, event: string): Promise<string[]> {
   const script = `journalctl -q -o short-unix --since @${Math.floor(since)} | grep -E '${event}' | cut -d ' ' -f 1`
   const events = await Promise.all(
     lab.hosts.map(async ({ name }) => {
@@ -66,7 +66,9 @@ export class PlannedCluster extends Cluster {
     const steps = (plan?.steps ?? []).filter(({ action }) => disrupting.includes(action))
     const since = Date.now() / 1000
     const output = await super.play(playbook, ...words)
-    const events = await logged(this.lab, since)
+    // Until the stopped servers restore the quorum, the API servers of the others crash and restart by themselves.
+    const starts = steps.some(({ action }) => action === 'start')
+    const events = await logged(this.lab, since, starts ? kubeletEvent : `${kubeletEvent}|${containerEvent}`)
     const planned = steps.map(({ action, nodes }) => `${action} ${nodes.join('+')}`).join(', ')
     const seen = events.filter((host, at) => host !== events[at - 1]).join(', ')
     const line = `${playbook}.yaml planned [${planned}] and logged [${seen}]`
