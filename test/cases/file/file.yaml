@@ -186,12 +186,12 @@
 - name: sets a given date on a new file
   args: { path: $DIR/f, state: touch, modification_time: "202003041516.17", access_time: preserve }
   expect: { runs: [2, 4] }
-  verify: test "$(date -r f '+%F %T')" = '2020-03-04 15:16:17'
+  verify: stat -c %y f | grep -q '^2020-03-04 15:16:17'
 - name: sets a date in a custom format recursively
   setup: mkdir d; touch d/f
   args: { path: $DIR/d, recurse: true, modification_time: 4.3.2020, modification_time_format: "%d.%m.%Y" }
   expect: { change: [touch $DIR/d], runs: [2, 3] }
-  verify: test "$(date -r d/f +%F)" = 2020-03-04
+  verify: stat -c %y d/f | grep -q '^2020-03-04 '
 - name: rejects an invalid date
   args: { path: $DIR/f, state: touch, modification_time: "202013041516.17" }
   expect: { error: a date in the format }
