@@ -84,7 +84,8 @@ export const describeCertificates = (cluster: OperatedCluster): void => {
       await repair()
       const ran = await cluster.run('certificates', '-e', `ca_dir=${folder}`)
       expect(failures(ran)).toBe('')
-      expect(batches(ran).slice(0, 3)).toEqual(servers)
+      // The first server has its own play, without batches.
+      expect(batches(ran)).toEqual(hosts.slice(1))
       expect(await activeCas()).toEqual([(intermediate.cert + root.cert).trim()])
       // The tokens now contain the new CA hash that k3s computed.
       expect(await tokenCaHashes()).not.toEqual(before)

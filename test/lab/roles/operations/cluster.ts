@@ -79,7 +79,8 @@ export function operatedCluster(): OperatedCluster {
     startTimes: () => runOnAll('systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent'),
     injectStartFault: (name, fault = { mode: 'fail', message: 'write token: no space left on device' }) => {
       k3s.write(name, faultFile, JSON.stringify({ faults: { start: fault } }))
-      return () => k3s.sh(name, `rm ${faultFile}`)
+      // systemd would retry within seconds, but a plan refuses restarts while a server is down.
+      return () => k3s.sh(name, `rm ${faultFile} && systemctl start k3s`)
     },
   }
 }
