@@ -81,6 +81,8 @@ describe('deferred includes', () => {
         expect([...play.secrets]).toEqual(expect.arrayContaining([...eagerPlays[at]!.secrets]))
       }
     },
+    // The first case also compiles the code of all roles.
+    120_000,
   )
 
   it.each(['ha.yaml', 'kubeadm.yaml'])('leave at most 400 tasks of cluster.yaml to load with %s', (name) => {
