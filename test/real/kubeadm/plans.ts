@@ -67,7 +67,7 @@ export class PlannedCluster extends Cluster {
     const since = Date.now() / 1000
     const output = await super.play(playbook, ...words)
     // Until the stopped servers restore the quorum, the API servers of the others crash and restart by themselves.
-    const starts = steps.some(({ action }) => action === 'start')
+    const starts = steps[0]?.action === 'start'
     const events = await logged(this.lab, since, starts ? kubeletEvent : `${kubeletEvent}|${containerEvent}`)
     const planned = steps.map(({ action, nodes }) => `${action} ${nodes.join('+')}`).join(', ')
     const seen = events.filter((host, at) => host !== events[at - 1]).join(', ')
