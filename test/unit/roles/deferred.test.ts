@@ -81,7 +81,7 @@ describe('deferred includes', () => {
         expect([...play.secrets]).toEqual(expect.arrayContaining([...eagerPlays[at]!.secrets]))
       }
     },
-    // The first case also compiles the code of all roles.
+    // Loading apply.yaml twice can exceed the default on a busy machine.
     120_000,
   )
 
