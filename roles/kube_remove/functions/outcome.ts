@@ -25,6 +25,12 @@ export const kubeRemovalCordons = pure(
   },
 )
 
+/** Whether the host is unreachable while its node is Ready. A failed query does not show that the node has gone down. */
+export const kubeIsUnstoppable = pure(
+  (node: { ready: boolean }, facts?: { unreachable?: boolean }, readiness?: { seen?: string }) =>
+    facts?.unreachable === true && node.ready && !isSeenDown(readiness),
+)
+
 interface DrainResult {
   readonly failed?: boolean
   readonly msg?: string

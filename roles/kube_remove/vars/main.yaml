@@ -1,9 +1,7 @@
 # This host's node if it is being removed, otherwise null.
 kube_leaving_node: <%= kube_removal.leave.find(node => node.host === inventory_hostname) ?? null %>
 
-# kube_leaving_still_running is true if the node is still Ready but its host is unreachable, so the service cannot be stopped.
-kube_leaving_conditions: <%= vars.kube_leaving_down?.seen ?? ' Ready=True' %>
-kube_leaving_still_running: <%= vars.kube_leaving_facts?.unreachable === true && kube_leaving_node.ready && kube_leaving_conditions.includes(' Ready=True') %>
+kube_leaving_still_running: <%= kubeIsUnstoppable(kube_leaving_node, vars.kube_leaving_facts, vars.kube_leaving_down) %>
 
 kube_leaving_host_reachable: <%= kube_leaving_node !== null && vars.kube_leaving_facts?.unreachable !== true %>
 # A host that could not be read was matched by its name or address, and may be another machine.

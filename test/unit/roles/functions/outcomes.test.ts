@@ -3,6 +3,7 @@ import { k3sGivenAuthorities } from '../../../../roles/k3s_certificates/function
 import { k3sRestoredNodes, k3sRestoreProgress } from '../../../../roles/k3s_restore/functions/progress.js'
 import {
   kubeFailedDrains,
+  kubeIsUnstoppable,
   kubeRemovalCordons,
   kubeRemovalOutcome,
 } from '../../../../roles/kube_remove/functions/outcome.js'
@@ -40,6 +41,18 @@ it('a failed drain does not keep a node that has gone down', () => {
     { item: 'd', seen: 'kubectl fails: connection refused' },
   ]
   expect(kubeFailedDrains({ results }, false, { results: readiness }).names).toEqual(['a', 'd'])
+})
+
+it.each([
+  ['v1.34.3 Ready=True', true],
+  ['kubectl fails: connection refused', true],
+  [undefined, true],
+  ['v1.34.3 Ready=Unknown', false],
+  ['the cluster has no node a', false],
+])('an unreachable host may still run its node until the cluster shows it as down: %s', (seen, expected) => {
+  expect(kubeIsUnstoppable({ ready: true }, { unreachable: true }, { seen })).toBe(expected)
+  expect(kubeIsUnstoppable({ ready: false }, { unreachable: true }, { seen })).toBe(false)
+  expect(kubeIsUnstoppable({ ready: true }, {}, { seen })).toBe(false)
 })
 
 it('the nodes that were not removed are uncordoned', () => {
