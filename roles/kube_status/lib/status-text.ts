@@ -17,7 +17,7 @@ function rowOf(host: ClusterStatus['hosts'][number]): string[] {
     host.roles?.join(',') || host.role,
     ready === null ? '-' : `${ready ? 'Ready' : 'NotReady'}${host.cordoned ? ',cordoned' : ''}`,
     host.version ?? host.installed ?? '-',
-    voter === null ? '-' : voter ? 'votes' : 'learns',
+    voter === null ? '-' : voter ? 'votes' : 'no vote',
     days === null ? '-' : `${days} days`,
   ]
 }

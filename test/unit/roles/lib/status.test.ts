@@ -91,7 +91,7 @@ it('reports unhealthy nodes, etcd members and pods', () => {
     'pod n/Running: not ready',
     'pod n/Pending: Pending',
   ])
-  expect(statusRows(state)[1]).toEqual(['s1', 'etcd', 'NotReady,cordoned', release, 'learns', '-'])
+  expect(statusRows(state)[1]).toEqual(['s1', 'etcd', 'NotReady,cordoned', release, 'no vote', '-'])
   expect(statusLines(state, { distribution: 'k3s', asked: true, database: false })).toEqual([
     'nodes: 1 of 2 are Ready',
     'etcd: 0 of 1 members vote (quorum: 1)',
