@@ -15,6 +15,8 @@ Expressions are JavaScript. \`npm run docs\` writes this page.
   undefined value, null or an object is an error.
 - **Optional variables.** Variables that nothing defines are reported before the run, except in files that are read during it. For a variable that may be undefined, write
   \`vars.k3s_token ?? 'none'\`, and for another host \`hostvars[host].k3s_token ?? 'none'\`. The value \`omit\` removes an argument of a module.
+- **Variables are evaluated first.** In \`ready && names.length > 0\`, an error in the definition of \`names\` fails the task even if \`ready\` is false.
+  \`vars.names\` is evaluated only when it is reached, and so are the later conditions of a list.
 - **Data is never code.** Expressions in output of hosts, in \`-e\` (without \`--template-extra-vars\`), in answers or in the result of a function are not evaluated.
 - **JavaScript.** \`Object\`, \`Array\`, \`String\`, \`Number\`, \`Math\`, \`JSON\`, \`RegExp\`, \`Date\`, \`Set\` and \`Map\` are available; \`process\`,
   \`require\` and \`import\` are not.
