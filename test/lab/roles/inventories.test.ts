@@ -69,12 +69,14 @@ describe('an inventory written for k3s-ansible', () => {
     const [server, ...agents] = hosts.map((name) => lab.hosts.find((host) => host.name === name)!.address)
     const inventory = join(lab.dir, 'sample.yaml')
     writeFileSync(inventory, sample(server!, agents, ''))
-    await buildStandIns(join(lab.dir, 'k3s'), [release])
+    // Other tests take their releases from `<lab>/k3s`.
+    const releases = join(lab.dir, 'sample-k3s')
+    await buildStandIns(releases, [release])
     // The lab's connection settings and k3s release.
     const labVars = {
       ansible_ssh_private_key_file: join(lab.dir, 'id_ed25519'),
       ansible_ssh_common_args: `-o UserKnownHostsFile=${join(lab.dir, 'known_hosts')}`,
-      airgap_dir: join(lab.dir, 'k3s', release),
+      airgap_dir: join(releases, release),
     }
     const installed = await play(inventory, 'cluster', '-e', JSON.stringify(labVars))
     expect(failures(installed)).toBe('')
