@@ -46,7 +46,7 @@ it('a failed drain does not keep a node that has gone down', () => {
 it.each([
   ['v1.34.3 Ready=True', true],
   ['kubectl fails: connection refused', true],
-  [undefined, true],
+  ['', true],
   ['v1.34.3 Ready=Unknown', false],
   ['the cluster has no node a', false],
 ])('an unreachable host may still run its node until the cluster shows it as down: %s', (seen, expected) => {
