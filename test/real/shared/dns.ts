@@ -2,6 +2,9 @@ import assert from 'node:assert/strict'
 import { eventually } from '../canaries.js'
 import { type AnyCluster, isKubeadm } from './cluster.js'
 
+/** After a reboot of the only server, the kubelet's first starts of a pod fail, and it backs off. */
+const maxRestartBackoff = 300_000
+
 /** Asserts that CoreDNS has this number of Ready pods, each on another node, and that a pod resolves a name. */
 async function expectReplicas(cluster: AnyCluster, count: number): Promise<void> {
   await eventually(async () => {
@@ -12,7 +15,7 @@ async function expectReplicas(cluster: AnyCluster, count: number): Promise<void>
     assert.equal(lines.length, count, pods)
     assert.equal(new Set(lines.filter((line) => line.startsWith('true'))).size, count, pods)
     await cluster.kubectl('exec deployment/canary -- nslookup kubernetes.default.svc.cluster.local')
-  }, 90_000)
+  }, maxRestartBackoff)
 }
 
 /** Checks that CoreDNS follows an agent that joins. Needs one server and one agent. */
