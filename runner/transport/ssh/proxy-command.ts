@@ -28,15 +28,20 @@ export function startProxyCommand(command: string): ProxyProcess {
   })
   child.stdin.on('error', () => {})
   const stream = Duplex.from({ readable: child.stdout, writable: child.stdin })
-  stream.once('close', () => child.kill())
   const ended = new Promise<void>((resolve) => child.once('close', () => resolve()))
+  const waitForExit = (): Promise<void> => Promise.race([ended, sleep(stderrMs, undefined, { ref: false })])
+  stream.once('close', () => {
+    // A command that closed its stdout may still print the cause.
+    if (child.stdout.readableEnded) void waitForExit().then(() => child.kill())
+    else child.kill()
+  })
   child.once('exit', () => stream.destroy())
   child.once('error', () => stream.destroy())
   stream.on('error', () => {})
   return {
     stream,
     stderrText: async () => {
-      await Promise.race([ended, sleep(stderrMs, undefined, { ref: false })])
+      await waitForExit()
       return lastLine(printed)
     },
   }
