@@ -68,6 +68,7 @@ export function createControllers(files: Files): ControllerFactory {
         const content = readDecrypted(path, files)
         return content ? digestOfDecrypted(content) : encrypted.digest(path)
       },
+      isSecret: isVaultFile,
       encrypted,
       outputDirectory: isJinja(task.span.file) ? playbookDir : undefined,
       render(path, { syntax = {}, src, dest } = {}) {
@@ -133,8 +134,7 @@ function compileFile(path: string, files: Files, syntax: Syntax, isTaskInJinja: 
   throw new ModuleFailure(`${at}${first.message}`, {}, first.hint)
 }
 
-/** Decrypts an ansible-vault file, since hosts receive the plain text, as in Ansible. Returns undefined for other files. */
-function readDecrypted(path: string, files: Files): Buffer | undefined {
+function isVaultFile(path: string): boolean {
   const start = Buffer.alloc(64)
   const file = openSync(path, 'r')
   try {
@@ -142,18 +142,19 @@ function readDecrypted(path: string, files: Files): Buffer | undefined {
   } finally {
     closeSync(file)
   }
-  if (!isVaulted(start.toString())) return undefined
-  return files.openVaulted?.(path, readFileSync(path, 'utf8'))
+  return isVaulted(start.toString())
 }
+
+/** Decrypts an ansible-vault file, since hosts receive the plain text, as in Ansible. Returns undefined for other files. */
+const readDecrypted = (path: string, files: Files): Buffer | undefined =>
+  isVaultFile(path) ? files.openVaulted?.(path, readFileSync(path, 'utf8')) : undefined
 
 interface Digest {
   readonly size: number
   readonly sha256: string
-  readonly secret?: boolean
 }
 
 const digestOfDecrypted = async (content: Buffer): Promise<Digest> => ({
-  secret: true,
   size: content.length,
   sha256: createHash('sha256').update(content).digest('hex'),
 })

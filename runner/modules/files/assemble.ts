@@ -17,7 +17,7 @@ import { shellScript } from '../kit/script.js'
 import { checkRegExp } from './edit/edit.js'
 import { applyFile } from './lib/apply.js'
 import { attributesOf, onlyMode } from './lib/attributes.js'
-import { contentOf, decryptArg, withDecryption } from './lib/content.js'
+import { type Content, contentOf, decryptArg, withDecryption } from './lib/content.js'
 import { expandHome, findPath } from './lib/fragments.js'
 import { missingOwners } from './lib/missing-owners.js'
 import { type FileChanges, planFile } from './lib/plan.js'
@@ -62,6 +62,7 @@ const args = z
 interface Fragment {
   readonly name: string
   readonly content: Buffer
+  readonly secret?: boolean
 }
 
 type Args = z.output<typeof args> & {
@@ -125,12 +126,12 @@ export const assemble = defineModule({
       probeFile(host, { path: args.dest, contentLimit: maxDiffBytes, policy: needsPolicyContext(args) }),
       args.pieces ?? probeFragments(host, args.src),
     ])
-    const sums = await reportedSums(args.checksum_algorithm, contentOf(joinFragments(args, fragments ?? [])))
+    const sums = await reportedSums(args.checksum_algorithm, joinFragments(args, fragments ?? []))
     return { probed, pieces: fragments, sums }
   },
   diff(args, { probed, pieces }): Change<FileChanges> | undefined {
     const { backup } = args
-    const content = contentOf(joinFragments(args, pieces ?? []))
+    const content = joinFragments(args, pieces ?? [])
     const validate = validatorOf(args.validate)
     const change = planFile({ attributes: attributesOf(args), content, backup, validate }, probed)
     if (pieces) return change
@@ -172,7 +173,11 @@ async function prepare(args: Args, controller: Controller): Promise<Args> {
     const path = join(folder, name)
     if (!(await stat(path)).isFile()) continue
     markInput(path)
-    fragments.push({ name, content: await controller.readFile(path) })
+    fragments.push({
+      name,
+      content: await controller.readFile(path),
+      secret: controller.isSecret?.(path) ?? false,
+    })
   }
   return { ...args, pieces: fragments }
 }
@@ -188,7 +193,7 @@ async function probeFragments(host: ProbeHost, src: string): Promise<Fragment[] 
   return fragments
 }
 
-function joinFragments(args: Args, all: readonly Fragment[]): Buffer {
+function joinFragments(args: Args, all: readonly Fragment[]): Content {
   const { regexp, ignore_hidden, delimiter } = args
   const pattern = regexp === undefined ? undefined : patternOf(args, regexp)
   const fragments = all
@@ -204,5 +209,5 @@ function joinFragments(args: Args, all: readonly Fragment[]): Buffer {
     }
     parts.push(content)
   }
-  return Buffer.concat(parts)
+  return { ...contentOf(Buffer.concat(parts)), secret: fragments.some(({ secret }) => secret) }
 }

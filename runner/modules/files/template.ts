@@ -96,7 +96,8 @@ export const template = defineModule({
   async prepare(args: Args, controller: Controller): Promise<Args> {
     const found = controller.find('templates', args.src)
     const rendered = controller.render(found, { syntax: syntaxOf(args), src: args.src, dest: args.dest })
-    const wanted = contentOf(encodeAs(rendered, args.output_encoding))
+    const secret = controller.isSecret?.(found) ?? false
+    const wanted = { ...contentOf(encodeAs(rendered, args.output_encoding)), secret }
     const sums = await reportedSums(args.checksum_algorithm, wanted)
     if (args.mode !== 'preserve') return { ...args, wanted, sums }
     const bits = (await statLocal(found)).mode & 0o7777

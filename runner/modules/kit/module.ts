@@ -52,8 +52,10 @@ export interface Controller {
   find(kind: 'files' | 'templates', path: string): string
   readFile(path: string): Promise<Buffer>
   stream(path: string): Readable
-  /** Returns a file's size in bytes and hex SHA-256, cached for the run. `secret` is true for a vault. */
-  digest(path: string): Promise<{ size: number; sha256: string; secret?: boolean }>
+  /** Returns a file's size in bytes and hex SHA-256, cached for the run. */
+  digest(path: string): Promise<{ size: number; sha256: string }>
+  /** Whether reading the file decrypts a vault. Its content must then stay out of all output. */
+  isSecret?(path: string): boolean
   /** The base directory for relative paths of files written on the controller. Defaults to the current directory. */
   readonly outputDirectory?: string | undefined
   /** Reads files as stored, without decrypting those that ansible-vault encrypted. */

@@ -37,7 +37,8 @@ export function contentOf(value: string | Buffer | Secret): Content {
 
 /** Wraps a file on the controller as content. Only a small file is loaded into memory. */
 export async function contentOfFile(controller: Controller, path: string): Promise<Content> {
-  const { size, sha256, secret = false } = await controller.digest(path)
+  const { size, sha256 } = await controller.digest(path)
+  const secret = controller.isSecret?.(path) ?? false
   const bytes = size <= inlineBytes ? { bytes: await controller.readFile(path) } : {}
   return { size, sha256, ...bytes, secret, stream: () => controller.stream(path) }
 }
@@ -59,4 +60,4 @@ export const decryptArg = bool.default(true).describe('Decrypt files of the cont
 export const withDecryption = (
   controller: Controller,
   { decrypt }: { readonly decrypt: boolean },
-): Controller => (decrypt ? controller : { ...controller, ...controller.encrypted })
+): Controller => (decrypt ? controller : { ...controller, ...controller.encrypted, isSecret: () => false })

@@ -36,6 +36,28 @@ test('copy keeps a decrypted vault out of the diff, and writes its bytes', async
   expect(readFileSync(join(dir, 'tree/b'))).toEqual(content)
 })
 
+test.each([
+  ['template: { src: parts/a', 'password=old-example\nname=h1\n'],
+  [
+    'assemble: { src: parts, remote_src: false',
+    'password=old-example\nname={{ inventory_hostname }}\nopen\n',
+  ],
+])('%s } keeps a decrypted vault and the previous content out of the diff', async (task, written) => {
+  const content = Buffer.from('password=old-example\nname={{ inventory_hostname }}\n')
+  const dir = temporaryFolder({
+    'parts/a': writeEnvelope(encrypt(content, 'x', undefined)),
+    'parts/b': 'open\n',
+    out: 'password=older-example\n',
+    password: 'x',
+  })
+  const args = ['--diff', '--vault-password-file', join(dir, 'password')]
+  const playbook = `- { name: "{{ 'Jinja' }}", hosts: all, gather_facts: false, tasks: [${task}, dest: ${dir}/out }] }`
+  const { stdout } = await play(playbook, { dir, args })
+  expect(stdout).toContain('(secret, changed)')
+  expect(stdout).not.toContain('-example')
+  expect(readFileSync(join(dir, 'out'), 'utf8')).toBe(written)
+})
+
 test('with decrypt: false, files stay encrypted and need no password', async () => {
   const dir = temporaryFolder({ 'parts/a': vault })
   const tasks = `assemble: { src: parts, dest: ${dir}/one, remote_src: false, decrypt: false }, copy: { src: parts/a, dest: ${dir}/two, decrypt: false }`
