@@ -26,5 +26,5 @@
   assert:
     that: "!kube_leaving_still_running || cluster_remove_force"
     fail_msg: >-
-      <%= inventory_hostname %> cannot be reached, but its node is Ready: <%= kube_distribution %> would keep running there and join again.
+      <%= inventory_hostname %> cannot be reached, but its node was Ready when last seen: <%= kube_distribution %> would keep running there and join again.
       Make the host reachable, or add -e force=true and stop <%= kube_distribution %> yourself. Nothing was changed

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { temporaryFolder } from '../../support/playbook.js'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'
@@ -118,6 +119,14 @@ describe('removing an agent', () => {
     )
     expect(await nodeStatuses()).toContain('agent-2 Ready')
     expect(await lab.exec('agent-2', 'systemctl is-active k3s-agent')).toMatchObject({ code: 0 })
+  })
+
+  it('is refused while the host is unreachable and its node is Ready', async () => {
+    const dir = temporaryFolder({ 'closed.yaml': 'all: { hosts: { agent-2: { ansible_port: 1 } } }' })
+    const refused = await remove('agent-2', '-i', `${dir}/closed.yaml`, '-e', 'cluster_not_ready_timeout=1')
+    expect(failures(refused)).toContain('agent-2 cannot be reached, but its node was Ready')
+    expect([refused.code, Math.max(...Object.values(changes(refused)))]).toEqual([2, 0])
+    expect(await nodeStatuses()).toContain('agent-2 Ready')
   })
 
   it('uncordons the node if the run is interrupted or killed', async () => {
