@@ -13,6 +13,8 @@ interface Firewall {
   readonly rules: string
   /** Whether its reload deletes the rules of host ports, which only new pods get again. */
   readonly flushes?: boolean
+  /** A reload during which kube-proxy creates a chain of the table filter, before tsplay restores the rules. */
+  readonly racingReload?: string
 }
 
 const firewalld = {
@@ -20,6 +22,9 @@ const firewalld = {
   reload: 'firewall-cmd --reload',
   rules: 'firewall-cmd --state && nft list ruleset && ls -R /etc/firewalld',
 }
+
+const keep = (action: string): string =>
+  `sh /etc/nftables.d/tsplay-keep.sh ${action} /var/lib/rancher/k3s/data/current/bin/aux`
 
 export const firewalls: Readonly<Record<string, Firewall | null>> = {
   none: null,
@@ -30,6 +35,8 @@ export const firewalls: Readonly<Record<string, Firewall | null>> = {
     kind: 'nftables',
     reload: 'systemctl reload nftables && systemctl restart nftables',
     rules: 'systemctl is-active nftables && nft list ruleset && systemctl cat nftables',
+    racingReload: `${keep('save')} && nft -f /etc/nftables.conf &&
+      nft 'add table ip filter; add chain ip filter KUBE-SERVICES' && ${keep('restore')}`,
   },
 }
 
@@ -61,6 +68,9 @@ export const firewallSteps = (firewall: Firewall | null) => ({
       await eventually(() => checkPods(cluster), 90_000)
       await cluster.kubectl('delete pods -l app=web')
     }
+    await checkPackets(cluster, 60_000)
+    if (!firewall?.racingReload) return
+    await cluster.onAll(firewall.racingReload)
     await checkPackets(cluster, 60_000)
   },
   async reboot(cluster: Cluster) {
