@@ -4,8 +4,9 @@ import { LabError } from './errors.js'
 import { withLock } from './lock.js'
 import { labNames, MACHINE_DIR } from './paths.js'
 import { run, runOrThrow } from './run.js'
+import { resolvConf } from './seed.js'
 import { type LabState, readState, writeAtomically, writeState } from './state.js'
-import { chooseSubnet, takenRanges } from './subnet.js'
+import { chooseSubnet, freeClusterRanges, takenRanges } from './subnet.js'
 import { raiseSysctls, restoreSysctls } from './sysctl.js'
 
 const LABS = join(MACHINE_DIR, 'labs')
@@ -25,13 +26,19 @@ export const refuseForeignBridge = (dir: string, state: LabState | undefined): v
   )
 }
 
-const rulesOf = (bridge: string, subnet: string): LabState['rules'] => {
+const rulesOf = (bridge: string, subnet: string, rejected: string[]): LabState['rules'] => {
   const mark = ['-m', 'comment', '--comment', `tsplay-lab ${bridge}`]
   const all = `${subnet}.0/24`
   return [
     { table: 'nat', chain: 'POSTROUTING', rule: ['-s', all, '!', '-d', all, ...mark, '-j', 'MASQUERADE'] },
     { table: 'filter', chain: 'FORWARD', rule: ['-i', bridge, ...mark, '-j', 'ACCEPT'] },
     { table: 'filter', chain: 'FORWARD', rule: ['-o', bridge, ...mark, '-j', 'ACCEPT'] },
+    // A node that lacks its own rules or routes sends the packets of its cluster to the default gateway.
+    ...rejected.map((range) => ({
+      table: 'filter',
+      chain: 'FORWARD',
+      rule: ['-i', bridge, '!', '-o', bridge, '-d', range, ...mark, '-j', 'REJECT'],
+    })),
   ]
 }
 
@@ -49,7 +56,7 @@ export const reserveSubnet = (dir: string): Promise<LabState> =>
       bridge,
       mac,
       subnet,
-      rules: rulesOf(bridge, subnet),
+      rules: rulesOf(bridge, subnet, freeClusterRanges(takenRanges(inUse + resolvConf()))),
       hosts: [],
     }
     writeState(dir, state)

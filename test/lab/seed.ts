@@ -66,7 +66,7 @@ const idleGenerators = [
 const UPSTREAM_RESOLV_CONF = '/run/systemd/resolve/resolv.conf'
 
 /** Returns the controller's resolv.conf. Hosts cannot reach the stub of systemd-resolved, so they get its upstream servers. */
-const resolvConf = (): string => {
+export const resolvConf = (): string => {
   const text = readFileSync('/etc/resolv.conf', 'utf8')
   const usesStub = /^nameserver\s+127\.0\.0\.53\b/m.test(text) && existsSync(UPSTREAM_RESOLV_CONF)
   return usesStub ? readFileSync(UPSTREAM_RESOLV_CONF, 'utf8') : text

@@ -37,6 +37,13 @@ export const chooseSubnet = (seed: number, taken: string[]): string => {
   throw new LabError(`no free subnet in ${PREFIX}.0.0/16: take another lab down, or a route away`)
 }
 
+/** The default pod and Service ranges of k3s, kubeadm and kubespray. */
+const CLUSTER_RANGES = ['10.42.0.0/15', '10.96.0.0/12', '10.244.0.0/16', '10.233.0.0/16']
+
+/** Returns the cluster ranges that overlap none of the `taken` ranges. A controller in a pod needs the others. */
+export const freeClusterRanges = (taken: string[]): string[] =>
+  CLUSTER_RANGES.filter((ours) => !taken.some((cidr) => overlap(ours, cidr)))
+
 /** The range of the last address octet for each kind of host. The bridge uses .1. */
 const OCTETS = { server: [11, 49], agent: [51, 199], busybox: [201, 250] } as const
 

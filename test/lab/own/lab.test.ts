@@ -56,6 +56,13 @@ describe('a systemd host', () => {
     expect((await lab.exec('agent-1', '/opt/tsplay-lab/node -v')).stdout.trim()).toBe(process.version)
   })
 
+  it('cannot send a packet for a cluster range out of the lab', async () => {
+    const { rule } = stateOf(lab.dir).rules.find(({ rule }) => rule.includes('REJECT'))!
+    const address = rule[rule.indexOf('-d') + 1]!.replace(/0\/\d+$/, '1')
+    const { stderr } = await lab.exec('agent-1', `LC_ALL=C timeout 10 bash -c ': </dev/tcp/${address}/443'`)
+    expect(stderr).toContain('Connection refused')
+  })
+
   it('cannot set the machine clock', async () => {
     expect((await lab.exec('agent-1', 'sudo date -s 2001-01-01')).code).not.toBe(0)
   })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { addressOf, chooseSubnet, overlap, takenRanges } from '../../lab/subnet.js'
+import { addressOf, chooseSubnet, freeClusterRanges, overlap, takenRanges } from '../../lab/subnet.js'
 
 describe('takenRanges', () => {
   it('extracts the address ranges from the output of ip, except the default route', () => {
@@ -46,5 +46,14 @@ describe('addressOf', () => {
   it('throws if the range of a kind is exhausted', () => {
     expect(addressOf('10.213.7', 'server', 39)).toBe('10.213.7.49')
     expect(() => addressOf('10.213.7', 'server', 40)).toThrow('at most 39 server hosts')
+  })
+})
+
+describe('freeClusterRanges', () => {
+  it('omits the ranges that the controller uses', () => {
+    expect(freeClusterRanges(['192.0.2.0/24', '10.244.1.7', '10.96.0.10'])).toEqual([
+      '10.42.0.0/15',
+      '10.233.0.0/16',
+    ])
   })
 })
