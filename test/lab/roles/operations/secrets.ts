@@ -42,7 +42,9 @@ export const describeSecrets = (cluster: OperatedCluster): void => {
   describe('secrets-encryption.yaml', () => {
     it('re-enables encryption on all servers, even after a failed restart', async () => {
       expect((await cluster.k3s.sh('server-1', 'k3s secrets-encrypt disable')).text).toContain('disabled')
-      await Promise.all(servers.map((name) => cluster.k3s.sh(name, 'systemctl restart k3s')))
+      // Keep the quorum. Without it a server can exit, and its next start touches k3s.yaml.
+      for (const name of servers)
+        expect(await cluster.k3s.sh(name, 'systemctl restart k3s')).toMatchObject({ code: 0 })
       const changedPaths = await watchDisks(cluster.lab, hosts)
       const refused = await cluster.run('secrets-encryption', '-e', 'rotate=true')
       expect(failures(refused)).toMatch(/Secrets are not encrypted.*-e enable=true/)
