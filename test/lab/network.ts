@@ -4,7 +4,7 @@ import { LabError } from './errors.js'
 import { withLock } from './lock.js'
 import { labNames, MACHINE_DIR } from './paths.js'
 import { run, runOrThrow } from './run.js'
-import { resolvConf } from './seed.js'
+import { nameServers } from './seed.js'
 import { type LabState, readState, writeAtomically, writeState } from './state.js'
 import { chooseSubnet, freeClusterRanges, takenRanges } from './subnet.js'
 import { raiseSysctls, restoreSysctls } from './sysctl.js'
@@ -56,7 +56,7 @@ export const reserveSubnet = (dir: string): Promise<LabState> =>
       bridge,
       mac,
       subnet,
-      rules: rulesOf(bridge, subnet, freeClusterRanges(takenRanges(inUse + resolvConf()))),
+      rules: rulesOf(bridge, subnet, freeClusterRanges(takenRanges(inUse + nameServers().join(' ')))),
       hosts: [],
     }
     writeState(dir, state)

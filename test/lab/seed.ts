@@ -66,18 +66,20 @@ const idleGenerators = [
 const UPSTREAM_RESOLV_CONF = '/run/systemd/resolve/resolv.conf'
 
 /** Returns the controller's resolv.conf. Hosts cannot reach the stub of systemd-resolved, so they get its upstream servers. */
-export const resolvConf = (): string => {
+const resolvConf = (): string => {
   const text = readFileSync('/etc/resolv.conf', 'utf8')
   const usesStub = /^nameserver\s+127\.0\.0\.53\b/m.test(text) && existsSync(UPSTREAM_RESOLV_CONF)
   return usesStub ? readFileSync(UPSTREAM_RESOLV_CONF, 'utf8') : text
 }
 
+export const nameServers = (): string[] =>
+  [...resolvConf().matchAll(/^nameserver\s+(\S+)/gm)].map(([, server]) => server ?? '')
+
 const network = ({ address, vm }: HostRecord, subnet: string): string => {
-  const nameServers = vm ? [...resolvConf().matchAll(/^nameserver\s+(\S+)/gm)] : []
   const lines = [
     ...['[Match]', `Name=${vm ? 'eth0' : 'host0'}`],
     ...['[Network]', `Address=${address}/24`, `Gateway=${subnet}.1`, 'LinkLocalAddressing=no'],
-    ...nameServers.map(([, server]) => `DNS=${server}`),
+    ...(vm ? nameServers() : []).map((server) => `DNS=${server}`),
   ]
   return `${lines.join('\n')}\n`
 }

@@ -19,6 +19,8 @@ export const overlap = (a: string, b: string): boolean => {
   return firstA <= lastB && firstB <= lastA
 }
 
+const isFree = (wanted: string, taken: string[]): boolean => !taken.some((cidr) => overlap(wanted, cidr))
+
 /** Extracts the IPv4 ranges from the output of `ip -4 route` and `ip -4 -o addr`. `default` is not treated as a range. */
 export const takenRanges = (text: string): string[] =>
   [...text.matchAll(/(?<![\d.])(\d{1,3}(?:\.\d{1,3}){3}(?:\/\d{1,2})?)(?![\d./])/g)].map(
@@ -32,7 +34,7 @@ export const takenRanges = (text: string): string[] =>
 export const chooseSubnet = (seed: number, taken: string[]): string => {
   for (let step = 0; step < 256; step++) {
     const subnet = `${PREFIX}.${(seed + step) % 256}`
-    if (!taken.some((cidr) => overlap(`${subnet}.0/24`, cidr))) return subnet
+    if (isFree(`${subnet}.0/24`, taken)) return subnet
   }
   throw new LabError(`no free subnet in ${PREFIX}.0.0/16: take another lab down, or a route away`)
 }
@@ -42,7 +44,7 @@ const CLUSTER_RANGES = ['10.42.0.0/15', '10.96.0.0/12', '10.244.0.0/16', '10.233
 
 /** Returns the cluster ranges that overlap none of the `taken` ranges. A controller in a pod needs the others. */
 export const freeClusterRanges = (taken: string[]): string[] =>
-  CLUSTER_RANGES.filter((ours) => !taken.some((cidr) => overlap(ours, cidr)))
+  CLUSTER_RANGES.filter((ours) => isFree(ours, taken))
 
 /** The range of the last address octet for each kind of host. The bridge uses .1. */
 const OCTETS = { server: [11, 49], agent: [51, 199], busybox: [201, 250] } as const

@@ -57,10 +57,13 @@ describe('a systemd host', () => {
   })
 
   it('cannot send a packet for a cluster range out of the lab', async () => {
-    const { rule } = stateOf(lab.dir).rules.find(({ rule }) => rule.includes('REJECT'))!
-    const address = rule[rule.indexOf('-d') + 1]!.replace(/0\/\d+$/, '1')
-    const { stderr } = await lab.exec('agent-1', `LC_ALL=C timeout 10 bash -c ': </dev/tcp/${address}/443'`)
-    expect(stderr).toContain('Connection refused')
+    const rejects = stateOf(lab.dir).rules.filter(({ rule }) => rule.includes('REJECT'))
+    expect(rejects).not.toEqual([])
+    for (const { rule } of rejects) {
+      const address = rule[rule.indexOf('-d') + 1]!.replace(/0\/\d+$/, '1')
+      const { stderr } = await lab.exec('agent-1', `LC_ALL=C timeout 10 bash -c ': </dev/tcp/${address}/443'`)
+      expect(stderr, address).toContain('Connection refused')
+    }
   })
 
   it('cannot set the machine clock', async () => {
