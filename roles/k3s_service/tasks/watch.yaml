@@ -5,9 +5,10 @@
   failed_when: false
   register: k3s_watched
 
+# Only a failed wait has `msg`. Its `elapsed` can be below the timeout, because the host counts whole seconds.
 - name: Look for a crash loop
   k3s_log: { unit: <%= k3s_unit %>, since: <%= kube_since %> }
-  when: k3s_watched.elapsed >= k3s_watch_timeout
+  when: k3s_watched.msg !== undefined
   register: k3s_watched_log
 
 - name: Check that k3s keeps running
