@@ -4,7 +4,7 @@ import { afterAll, expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { failures, play } from './play.js'
+import { failures, play } from '../roles/play.js'
 
 const lab = openLab(ourLabDir())
 const fatal = 'level=error msg="Shutdown request received: kubelet exited: unknown flag: --no-such-flag"'
