@@ -33,8 +33,8 @@ const unit = {
   // Reading the program anew for every file would take longer than most of them.
   isolate: false,
   // A bound against hanging, not a measure: a busy machine may take long.
-  testTimeout: 30_000,
-  hookTimeout: 30_000,
+  testTimeout: 120_000,
+  hookTimeout: 120_000,
 }
 
 const processes = {
@@ -42,8 +42,6 @@ const processes = {
   // Much of such a test is waiting for shells.
   maxWorkers: Math.ceil(availableParallelism() * 1.5),
   sequence: { groupOrder: 1 },
-  testTimeout: 120_000,
-  hookTimeout: 120_000,
 }
 
 const lab = {

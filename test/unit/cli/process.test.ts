@@ -24,7 +24,7 @@ async function start(
   return startProgram(['-i', 'inventory.yaml', '--output', 'plain', ...args, 'play.yaml'], { cwd })
 }
 
-it('finishes with a warning if the journal directory cannot be created', { timeout }, async () => {
+it('finishes with a warning if the journal directory cannot be created', async () => {
   const { child, ended, text } = await start('    - ping:\n', {}, ['--journal', '/proc/tsplay/journal'])
   const timedOut = sleep(60_000, 'still runs', { ref: false })
   const end = await Promise.race([ended, timedOut])
@@ -35,7 +35,7 @@ it('finishes with a warning if the journal directory cannot be created', { timeo
   )
 })
 
-it('suggests rerunning a shipped playbook instead of resuming it', { timeout }, async () => {
+it('suggests rerunning a shipped playbook instead of resuming it', async () => {
   const host = '{ ansible_host: 127.0.0.1, ansible_port: 1 }'
   const cwd = temporaryFolder({ 'inventory.yaml': `server: { hosts: { s1: ${host} } }\n` })
   const args = [
@@ -54,14 +54,14 @@ it('suggests rerunning a shipped playbook instead of resuming it', { timeout }, 
   expect(text()).toMatch(/^to try again: tsplay .* cluster\.yaml$/m)
 })
 
-it('exits while a background process of a task is still running', { timeout }, async () => {
+it('exits while a background process of a task is still running', async () => {
   const { ended, text } = await start(`    - shell: sleep 600 >/dev/null 2>&1 &
     - command: 'false'
 `)
   expect(await ended, text()).toBe(2)
 })
 
-it('prints no Node.js warning when many hosts are waiting', { timeout }, async () => {
+it('prints no Node.js warning when many hosts are waiting', async () => {
   const hosts = Array.from({ length: 11 }, (_, index) => [`h${index}`, { ansible_connection: 'local' }])
   const inventory = JSON.stringify({ all: { hosts: Object.fromEntries(hosts) } })
   const { ended, text } = await start("    - { command: 'sleep 0.5', async: 60, poll: 0.3 }\n", {
@@ -75,7 +75,7 @@ it.each([
   ['SIGTERM', 'terminated'],
   ['SIGHUP', 'the terminal was closed'],
   ['SIGINT', 'interrupted'],
-] as const)('%s runs the always section, then exits', { timeout }, async (signal, expected) => {
+] as const)('%s runs the always section, then exits', async (signal, expected) => {
   // SIGTERM aborts the running task; the other signals let it finish.
   const last = signal === 'SIGTERM' ? 'sleep 600' : 'until [ -e go ]; do sleep 0.1; done'
   const cwd = temporaryFolder()
@@ -102,7 +102,7 @@ async function server(): Promise<TestServer> {
 it.each([
   ['a directory', 'copy: { src: tree, dest: target }'],
   ['a large file', 'copy: { src: small, dest: large }'],
-])('exits after a failed task even if the next task has prefetched %s', { timeout }, async (_, next) => {
+])('exits after a failed task even if the next task has prefetched %s', async (_, next) => {
   const host = await server()
   const dir = dirWithLargeFile()
   const tree = Array.from({ length: 200 }, (_, index) => [`tree/${index}`, 'text'])
@@ -113,7 +113,7 @@ it.each([
   expect(await ended, text()).toBe(2)
 })
 
-it('reconnects and exits if the connection is lost during several read-only tasks', { timeout }, async () => {
+it('reconnects and exits if the connection is lost during several read-only tasks', async () => {
   const host = await server()
   const path = join(dirWithLargeFile(), 'large')
   const reads = [
@@ -138,7 +138,7 @@ function dirWithLargeFile(): string {
   return dir
 }
 
-it('runs under a uid without a passwd entry, and without HOME', { timeout }, async ({ skip }) => {
+it('runs under a uid without a passwd entry, and without HOME', async ({ skip }) => {
   const unknownUserFlags = ['--user', '--map-user=54321']
   skip(spawnSync('unshare', [...unknownUserFlags, 'true']).status !== 0, 'no user namespaces')
   const words = [process.execPath, await program(), 'all', '-i', 'h:1,', '-m', 'ping']

@@ -18,7 +18,7 @@ it('the SBOM lists exactly the production dependencies', () => {
   expect(metadata.component.name).toBe('tsplay')
   const direct = Object.entries(readJson('package.json').dependencies).map((entry) => entry.join('@'))
   expect(dependencies[0].dependsOn).toEqual(direct)
-}, 60_000)
+})
 
 it('the release package includes the SBOM', () => {
   const { scripts, files } = readJson('package.json')

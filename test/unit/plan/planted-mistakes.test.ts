@@ -368,7 +368,6 @@ afterAll(() => rmSync(shipped.dir, { recursive: true, force: true }))
 describe('errors injected into the shipped roles and playbooks', () => {
   it.each(mistakes.map((mistake) => [mistake.description, mistake] as const))(
     'reports %s before connecting',
-    { timeout: 30_000 },
     async (_, mistake) => {
       const { exitCode, stdout, stderr, expectedPrefix } = await runPlanted(shipped, mistake)
       expect(stderr).toContain(expectedPrefix ?? 'error: ')
@@ -383,7 +382,6 @@ describe('errors injected into the shipped roles and playbooks', () => {
 
   it.each(isNightly ? ['ha', 'single', 'airgap'] : ['ha'])(
     'the unmodified playbooks have no errors with inventories/%s.yaml',
-    { timeout: 30_000 },
     async (inventory) => {
       const entries = shipped.files.list(`${shipped.dir}/playbooks`)!
       const playbooks = entries.filter(({ isDirectory }) => !isDirectory).map(({ name }) => name)

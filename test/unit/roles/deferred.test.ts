@@ -81,8 +81,6 @@ describe('deferred includes', () => {
         expect([...play.secrets]).toEqual(expect.arrayContaining([...eagerPlays[at]!.secrets]))
       }
     },
-    // Loading apply.yaml twice can exceed the default on a busy machine.
-    120_000,
   )
 
   it.each(['ha.yaml', 'kubeadm.yaml'])('leave at most 400 tasks of cluster.yaml to load with %s', (name) => {

@@ -268,10 +268,7 @@ async function sshServer(faults: Faults): Promise<TestServer> {
   return started
 }
 
-/** A generous timeout, because each run may be slow on a busy machine. */
-const timeout = 120_000
-
-describe('a run with twenty secrets', { timeout }, () => {
+describe('a run with twenty secrets', () => {
   it.each([
     ['with -vvv --diff', ['-vvv', '--diff']],
     ['with JSON Lines output', ['-vvv', '--diff', '--output', 'jsonl']],

@@ -134,4 +134,4 @@ it('cached variable values match an uncached model for any sequence of tasks', a
     }),
     { numRuns: runs(40) },
   )
-}, 120_000)
+})

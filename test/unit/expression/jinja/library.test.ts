@@ -52,7 +52,7 @@ it.each(['a..b', '[', 'foo(', 'nope(text)', 'a ? b'])('json_query rejects %s', (
   expect(() => readQuery(query)(data)).toThrow(/json_query/)
 })
 
-it('hashes passwords with the same default rounds as Ansible', { timeout: 120_000 }, () => {
+it('hashes passwords with the same default rounds as Ansible', () => {
   // openssl and passlib both produce this hash.
   expect(passwordHash('secret', 'sha512', { salt: 'saltstring' })).toBe(
     '$6$rounds=656000$saltstring$T8G1zsXSpKhIfZmvr6b8/VHumLIhAZPHLbQnzQnQy93e.j9pCiTsViCKtkLOvx2bhzjRAvyCBHaM8nAPjRp8M.',
