@@ -3,6 +3,11 @@
   args: { src: "$DIR/f 'x", dest: "$CONTROLLER/to/out", flat: true }
   expect: { runs: [1, 4] }
   verify: cmp "f 'x" $CONTROLLER/to/out && test "$(stat -c %a $CONTROLLER/to/out)" = 600 && test "$(ls -A $CONTROLLER/to)" = out
+- name: fetches a long line that follows a newline
+  setup: (echo; head -c 1500000 /dev/zero) > f
+  args: { src: $DIR/f, dest: $CONTROLLER/to/out, flat: true }
+  expect: { runs: [1, 3] }
+  verify: cmp f $CONTROLLER/to/out
 - name: stores the file under the host name
   setup: printf x > f
   args: { src: $DIR/f, dest: $CONTROLLER/to/ }

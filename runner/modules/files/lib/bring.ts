@@ -23,6 +23,7 @@ const chunkBytes = 1024 * 1024
 /** The number of concurrent chunk requests: enough to keep a high-latency link busy while buffering only a few MiB. */
 const prefetchChunks = 4
 
+// The output blocks are small, because the dd of uutils drops the end of a block with a line over 1,024 bytes.
 const script = shellScript(
   'read-piece',
   'probe',
@@ -30,7 +31,7 @@ const script = shellScript(
   `${expandHome}
 fs_expand "$path"
 [ -f "$fs_path" ] || { printf '%s\\n' "not a file: $fs_path" >&2; exit 1; }
-dd if="$fs_path" bs="$size" skip="$piece" count=1 2>/dev/null`,
+dd if="$fs_path" ibs="$size" obs=512 skip="$piece" count=1 2>/dev/null`,
 )
 
 /** Returns the hex SHA-256 of a local file, or undefined if it is absent. @throws ModuleFailure if it is not a regular file */
@@ -98,8 +99,8 @@ export async function fetchFile(
       hash.update(bytes)
       await file.writeFile(bytes)
     }
-    if (sha256 !== undefined && hash.digest('hex') !== sha256)
-      throw new ModuleFailure(`${src} was changed while it was read`)
+    const isIntact = sha256 === undefined ? (await file.stat()).size >= size : hash.digest('hex') === sha256
+    if (!isIntact) throw new ModuleFailure(`${src} was changed while it was read`)
     await file.sync()
     await rename(temp, target)
   } finally {
