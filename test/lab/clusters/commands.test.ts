@@ -78,9 +78,14 @@ const situations: [RegExp, () => unknown][] = [
 beforeAll(async () => {
   rmSync(cwd, { recursive: true, force: true })
   mkdirSync(cwd)
+  // Roles resolve relative paths against the working directory of the process.
+  process.chdir(cwd)
   await resetHosts()
 })
-afterAll(resetHosts)
+afterAll(async () => {
+  process.chdir(root)
+  await resetHosts()
+})
 
 // The stand-in runs no containers and has no RBAC. The steps `verify` and `person` run these on real clusters.
 const runnable = commands.filter((command) => !/^verify|role=edit/.test(command))
@@ -97,4 +102,8 @@ it.each(runnable.sort((a, b) => rank(a) - rank(b)))('%s runs, also with --check'
     expect(failures(played), mode.join()).toBe('')
     expect(played.stats).not.toEqual({})
   }
+})
+
+it('saves the token and the kubeconfig in the working directory', () => {
+  expect(readdirSync(cwd)).toEqual(expect.arrayContaining(['token', 'shop.yaml']))
 })
