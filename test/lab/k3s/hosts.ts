@@ -5,6 +5,9 @@ import type { Lab } from '../lab.js'
 /** Two stand-in versions one minor apart, for upgrade tests. */
 export const [oldVersion, newVersion] = ['v1.34.2+k3s1', 'v1.35.0+k3s1'] as const
 
+/** The stand-in reads its faults and timings from this file. */
+export const faultFile = '/etc/tsplay-lab/k3s-faults.json'
+
 /** Returns the relevant parts of the systemd unit that k3s's install.sh writes. */
 function unit(role: 'server' | 'agent'): string {
   return `[Unit]
@@ -40,6 +43,8 @@ export interface K3sHosts {
   replaceBinary(name: string, version: string): void
   /** Writes a root-owned file on a host. The mode defaults to 0600. */
   write(name: string, file: string, content: string, mode?: number): void
+  /** Replaces the fault file atomically. A restarting service would read a truncated file as having no faults. */
+  setFaults(name: string, content: { faults?: object; knobs?: object }): void
   address(name: string): string
 }
 
@@ -70,6 +75,11 @@ export function k3sHosts(lab: Lab): K3sHosts {
     sh,
     write,
     replaceBinary,
+    setFaults: (name, content) => {
+      write(name, `${faultFile}.new`, JSON.stringify(content))
+      const target = path.join(hostOf(name).root, faultFile)
+      fs.renameSync(`${target}.new`, target)
+    },
     kubectl: async (name, argv) => (await sh(name, `/usr/local/bin/k3s kubectl ${argv} 2>&1`)).text,
     install: async (name, role, config, version = oldVersion) => {
       replaceBinary(name, version)

@@ -2,13 +2,12 @@ import { existsSync } from 'node:fs'
 import { beforeAll, describe, expect, it, vi } from 'vitest'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
-import { k3sHosts, newVersion, oldVersion } from './hosts.js'
+import { faultFile, k3sHosts, newVersion, oldVersion } from './hosts.js'
 
 const lab = openLab(ourLabDir())
-const { sh, kubectl, install, replaceBinary, write, address } = k3sHosts(lab)
+const { sh, kubectl, install, replaceBinary, write, setFaults, address } = k3sHosts(lab)
 const servers = ['server-1', 'server-2', 'server-3']
 const allNodes = [...servers, 'agent-1', 'agent-2']
-const faults = '/etc/tsplay-lab/k3s-faults.json'
 const db = '/var/lib/rancher/k3s/server/db'
 const joinUrl = (): string => `server: https://${address('server-1')}:6443\n`
 
@@ -89,7 +88,7 @@ describe('the first server', () => {
 
 describe('joining', () => {
   it('admits servers one at a time, first as learners', async () => {
-    write('server-1', faults, JSON.stringify({ knobs: { promotionMs: 2500 } }))
+    setFaults('server-1', { knobs: { promotionMs: 2500 } })
     await Promise.all(
       ['server-2', 'server-3'].map((name) => install(name, 'server', `${joinUrl()}token: secret\n`)),
     )
@@ -99,7 +98,7 @@ describe('joining', () => {
     await eventually(async () =>
       expect(await Promise.all(servers.map(voterStatus))).toEqual(['True', 'True', 'True']),
     )
-    await sh('server-1', `rm ${faults}`)
+    await sh('server-1', `rm ${faultFile}`)
   })
 
   it('admits an agent with the secure token, and applies its labels and taints', async () => {
@@ -226,20 +225,20 @@ describe('a running cluster', () => {
   })
 
   it('hangs at startup while a fault is injected', async () => {
-    write('agent-2', faults, JSON.stringify({ faults: { start: { mode: 'stuck' } } }))
+    setFaults('agent-2', { faults: { start: { mode: 'stuck' } } })
     expect((await sh('agent-2', 'timeout 3 systemctl restart k3s-agent')).code).toBe(124)
-    await sh('agent-2', `rm ${faults}`)
+    await sh('agent-2', `rm ${faultFile}`)
     await eventually(async () =>
       expect((await sh('agent-2', 'systemctl is-active k3s-agent')).text).toBe('active\n'),
     )
   })
 
   it('ends a stuck drain after --timeout', async () => {
-    write('server-1', faults, JSON.stringify({ faults: { drain: { mode: 'stuck' } } }))
+    setFaults('server-1', { faults: { drain: { mode: 'stuck' } } })
     expect(await kubectl('server-1', 'drain agent-1 --ignore-daemonsets --timeout=1s')).toContain(
       'global timeout reached',
     )
-    await sh('server-1', `rm ${faults}`)
+    await sh('server-1', `rm ${faultFile}`)
     expect(await kubectl('server-1', 'drain agent-1 --ignore-daemonsets --timeout=60s')).toContain('drained')
     await kubectl('server-1', 'uncordon agent-1')
   })

@@ -25,7 +25,6 @@ const [from, to, nextMinor] = ['v1.33.10+k3s1', 'v1.34.2+k3s1', 'v1.35.0+k3s1'] 
 const servers = ['server-1', 'server-2', 'server-3']
 const hosts = [...servers, 'agent-1']
 const noChanges = Object.fromEntries(hosts.map((name) => [name, 0]))
-const faultFile = '/etc/tsplay-lab/k3s-faults.json'
 /** The timeouts for k3s to start: ample for the stand-in, yet short enough for a test. */
 const shortTimeouts = { k3s_start_timeout: 25, k3s_ready_timeout: 15 }
 const knobs = { nodeGraceMs: 3000, heartbeatMs: 500, manifestsMs: 300 }
@@ -50,7 +49,7 @@ const inventoryAt = (version: string): string => {
 }
 /** Sets or clears the injected faults of a host. */
 const setFaults = (name: string, faults: Record<string, unknown> = {}): void =>
-  k3s.write(name, faultFile, JSON.stringify({ faults, knobs }))
+  k3s.setFaults(name, { faults, knobs })
 const resetHosts = async (): Promise<void> => {
   for (const { name, root } of lab.hosts.filter((host) => hosts.includes(host.name))) {
     if (existsSync(join(root, 'etc/rancher'))) await lab.fresh(name)

@@ -108,8 +108,7 @@ const expectStatus = async (expectedProblems: Record<string, string[]> = {}): Pr
   expect([status.nodes_not_in_inventory, status.pods_not_running]).toEqual([[], []])
 }
 
-const shortenTimers = (name: string, faults = {}): void =>
-  k3s.write(name, '/etc/tsplay-lab/k3s-faults.json', JSON.stringify({ knobs, faults }))
+const shortenTimers = (name: string, faults = {}): void => k3s.setFaults(name, { knobs, faults })
 /** Resets a host to its initial state, with short stand-in timers. */
 const fresh = async (name: string): Promise<void> => {
   await lab.fresh(name)

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { isNightly } from '../../nightly.js'
-import { type K3sHosts, k3sHosts } from '../k3s/hosts.js'
+import { faultFile, type K3sHosts, k3sHosts } from '../k3s/hosts.js'
 import { type Lab, openLab } from '../lab.js'
 import { type EtcdWatch, watchEtcd } from '../life/etcd.js'
 import { ourLabDir } from '../ours.js'
@@ -18,7 +18,6 @@ const [initialVersion, nextVersion, newestVersion] = [
 ] as const
 const nodes = ['server-1', 'server-2', 'server-3', 'agent-1', 'agent-2']
 const noChanges = Object.fromEntries(nodes.map((name) => [name, 0]))
-const faultFile = '/etc/tsplay-lab/k3s-faults.json'
 /** The lab hosts use cgroup v1, which kubelet v1.35 and later accepts only with this flag. */
 const kubelet = 'kubelet-arg: [fail-cgroupv1=false]'
 const cgroupV1 = { server_config_yaml: kubelet, agent_config_yaml: kubelet }
@@ -92,7 +91,7 @@ const shortTimeouts = { k3s_start_timeout: 60, k3s_ready_timeout: 60 }
  */
 const breakStart = (name: string, version: string, message = 'exec format error'): void => {
   const fault = { mode: 'fail', message, version }
-  k3s.write(name, faultFile, JSON.stringify({ faults: { upgrade: fault } }))
+  k3s.setFaults(name, { faults: { upgrade: fault } })
 }
 
 // On an idle machine, the tests take about a tenth of these timeouts.

@@ -1,4 +1,4 @@
-import { type K3sHosts, k3sHosts } from '../../k3s/hosts.js'
+import { faultFile, type K3sHosts, k3sHosts } from '../../k3s/hosts.js'
 import { type Lab, openLab } from '../../lab.js'
 import { ourLabDir } from '../../ours.js'
 import { type PlayResult, play, readInventory, writeInventory } from '../play.js'
@@ -42,8 +42,6 @@ export interface OperatedCluster {
   injectStartFault(name: string, fault?: Record<string, unknown>): () => Promise<unknown>
 }
 
-const faultFile = '/etc/tsplay-lab/k3s-faults.json'
-
 export function operatedCluster(): OperatedCluster {
   const lab = openLab(ourLabDir())
   const k3s = k3sHosts(lab)
@@ -78,7 +76,7 @@ export function operatedCluster(): OperatedCluster {
     runOnAll,
     startTimes: () => runOnAll('systemctl show -P ActiveEnterTimestampMonotonic k3s k3s-agent'),
     injectStartFault: (name, fault = { mode: 'fail', message: 'write token: no space left on device' }) => {
-      k3s.write(name, faultFile, JSON.stringify({ faults: { start: fault } }))
+      k3s.setFaults(name, { faults: { start: fault } })
       // systemd would retry within seconds, but a plan refuses restarts while a server is down.
       return () => k3s.sh(name, `rm ${faultFile} && systemctl start k3s`)
     },
