@@ -31,6 +31,13 @@ export const withLock = async <T>(path: string, timeoutMs: number, work: () => P
   }
 }
 
+/** Takes the lock until this process exits. Returns false if another running process holds it. */
+export const claim = (path: string): boolean => {
+  const holder = holderOf(path)
+  if (holder !== undefined && !isAlive(holder)) rmSync(path, { force: true })
+  return tryAcquire(path) || holderOf(path)?.pid === process.pid
+}
+
 // The lock is a dangling symlink whose target identifies the holder. Creating it is atomic, so every lock has a holder.
 const tryAcquire = (path: string): boolean => {
   mkdirSync(dirname(path), { recursive: true })

@@ -1,8 +1,15 @@
+import { join } from 'node:path'
 import { inject } from 'vitest'
+import { claim } from './lock.js'
 
-/** Returns the directory of the lab reserved for this vitest worker. Usage: `openLab(ourLabDir())`. */
+let claimed: string | undefined
+
+/**
+ * Returns the directory of the lab reserved for this vitest worker. Usage: `openLab(ourLabDir())`.
+ * VITEST_POOL_ID cannot select the lab: in a run of several projects, two workers can get the same value.
+ */
 export const ourLabDir = (): string => {
-  const dir = inject('labDirs')[Number(process.env.VITEST_POOL_ID) - 1]
-  if (dir === undefined) throw new Error(`no lab for worker ${process.env.VITEST_POOL_ID}`)
-  return dir
+  claimed ??= inject('labDirs').find((_, index) => claim(join(inject('labClaims'), `${index}`)))
+  if (claimed === undefined) throw new Error('other workers have claimed all labs')
+  return claimed
 }

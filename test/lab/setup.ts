@@ -1,5 +1,6 @@
-import { cpSync, readFileSync } from 'node:fs'
-import { dirname, resolve } from 'node:path'
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join, resolve } from 'node:path'
 import type { TestProject } from 'vitest/node'
 import type { Summaries } from '../../scripts/bundle/built-includes.js'
 import { labDown, labUp } from './lab.js'
@@ -11,6 +12,8 @@ declare module 'vitest' {
   export interface ProvidedContext {
     /** The directories of the running labs, one per vitest worker. */
     labDirs: string[]
+    /** The directory of the locks with which workers claim their labs. */
+    labClaims: string
     /** Summaries that let playbooks load their includes lazily, as the built program does (see roles/play.ts). */
     includes: Summaries
   }
@@ -29,9 +32,12 @@ export const setup = async (project: TestProject): Promise<() => Promise<void>> 
   // Start the labs sequentially, because the first may have to build the image.
   for (const dir of dirs)
     await labUp({ nodes: 5, servers: 3, busybox: 1 }, (line) => console.error(`lab: ${line}`), dir)
+  const claims = mkdtempSync(join(tmpdir(), 'tsplay-claims-'))
   project.provide('labDirs', dirs)
+  project.provide('labClaims', claims)
   project.provide('includes', JSON.parse(readFileSync(resolve(dirname(program), 'summaries.json'), 'utf8')))
   return async () => {
+    rmSync(claims, { recursive: true, force: true })
     if (process.env.TSPLAY_LAB_KEEP !== '1') for (const dir of dirs) await labDown(dir)
   }
 }
