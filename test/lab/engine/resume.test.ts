@@ -138,7 +138,9 @@ it.concurrent.each(
       const resumedCode = await waitForExit(90, resumed)
       // The run may have reconnected, or finished before the kill. A kill between its end and its exit leaves no exit code.
       const alreadyFinished =
-        (code === 0 || code === null) && resumedCode === 1 && resumed.output().includes('nothing is left to do')
+        (code === 0 || code === null) &&
+        resumedCode === 1 &&
+        resumed.output().includes('nothing is left to do')
       const state = (await lab.exec(host, printStateCommand, 'root')).stdout.trim()
       const last = run(host, version)
       const lastCode = await waitForExit(90, last)
