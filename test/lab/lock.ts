@@ -13,15 +13,12 @@ const held = new Map<string, number>()
  */
 export const withLock = async <T>(path: string, timeoutMs: number, work: () => Promise<T>): Promise<T> => {
   const end = Date.now() + timeoutMs
-  while (!held.has(path) && !tryAcquire(path)) {
-    const holder = holderOf(path)
-    if (holder === undefined || isAlive(holder)) {
-      if (Date.now() > end)
-        throw new LabError(
-          `${path} is held by process ${holder?.pid ?? 'unknown'}: wait for it, or delete a left file`,
-        )
-      await sleep(100)
-    } else rmSync(path, { force: true })
+  while (!held.has(path) && !claim(path)) {
+    if (Date.now() > end)
+      throw new LabError(
+        `${path} is held by process ${holderOf(path)?.pid ?? 'unknown'}: wait for it, or delete a left file`,
+      )
+    await sleep(100)
   }
   held.set(path, (held.get(path) ?? 0) + 1)
   try {
