@@ -284,11 +284,7 @@ describe('a first server that lost its disk', () => {
 describe('a new cluster whose first server does not become Ready', () => {
   it('does not start the other nodes', async () => {
     await resetHosts()
-    const faults = JSON.stringify({ faults: { 'node-ready': { mode: 'fail' } } })
-    await k3sHosts(lab).sh(
-      'server-1',
-      `mkdir -p /etc/tsplay-lab; echo '${faults}' >/etc/tsplay-lab/k3s-faults.json`,
-    )
+    k3sHosts(lab).setFaults('server-1', { faults: { 'node-ready': { mode: 'fail' } } })
     const failed = await play(lab.inventoryPath, 'cluster', '-e', 'k3s_ready_timeout=2')
     expect(failures(failed)).toMatch(/Report the failure on server-1: .*waited/)
     const units = await runOnAll('find /etc/systemd/system -maxdepth 1 -name "k3s*.service"')

@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { temporaryFolder } from '../../support/playbook.js'
+import { k3sHosts } from '../k3s/hosts.js'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'
@@ -84,15 +85,7 @@ const runInterrupted = async (signal: 'SIGINT' | 'SIGKILL'): Promise<number | nu
 beforeAll(async () => {
   lab = openLab(ourLabDir())
   await Promise.all(nodes.map((name) => lab.fresh(name)))
-  const knobs = '{"knobs":{"nodeGraceMs":3000}}'
-  await Promise.all(
-    nodes.map((name) =>
-      lab.exec(
-        name,
-        `sudo sh -c 'mkdir -p /etc/tsplay-lab; echo ${JSON.stringify(knobs)} >/etc/tsplay-lab/k3s-faults.json'`,
-      ),
-    ),
-  )
+  for (const name of nodes) k3sHosts(lab).setFaults(name, { knobs: { nodeGraceMs: 3000 } })
   await Promise.all(nodes.map((name) => lab.install(name, 'ufw')))
   await Promise.all(nodes.map((name) => lab.exec(name, 'sudo sh -c "ufw allow 22/tcp; ufw --force enable"')))
   expect(failures(await play(lab.inventoryPath, 'cluster'))).toBe('')

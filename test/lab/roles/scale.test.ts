@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { faultFile, k3sHosts } from '../k3s/hosts.js'
 import { type Lab, openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { watchDisks } from './disks.js'
@@ -40,9 +41,6 @@ const tasksOn = (run: PlayResult, host: string): string[] => [
     ),
   ),
 ]
-
-const faults = { faults: { drain: { mode: 'fail', message: 'a pod stays' } } }
-const injectDrainFailure = `mkdir -p /etc/tsplay-lab; echo ${JSON.stringify(JSON.stringify(faults))} >/etc/tsplay-lab/k3s-faults.json`
 
 beforeAll(async () => {
   lab = openLab(ourLabDir())
@@ -173,9 +171,9 @@ describe('a pool', () => {
     const pod =
       '{ apiVersion: v1, kind: Pod, metadata: { name: a }, spec: { nodeName: gpu-2, containers: [{ name: a, image: a }] } }'
     await lab.exec('server-1', `printf '%s\\n' --- '${pod}' | sudo k3s kubectl apply -f -`)
-    await lab.exec('server-1', `sudo sh -c '${injectDrainFailure}'`)
+    k3sHosts(lab).setFaults('server-1', { faults: { drain: { mode: 'fail', message: 'a pod stays' } } })
     const failedDrainRun = await scale('pool=gpu', 'replicas=1')
-    await lab.exec('server-1', 'sudo rm /etc/tsplay-lab/k3s-faults.json')
+    await lab.exec('server-1', `sudo rm ${faultFile}`)
     expect([failedDrainRun.code, failures(failedDrainRun)]).toEqual([
       2,
       expect.stringMatching(/still work: gpu-2 /),
