@@ -1,4 +1,3 @@
-import { Listr, type ListrTaskWrapper } from 'listr2'
 import type { HostTaskResult, Reporter, RunEvent, TaskInfo } from '../events.js'
 import {
   colours,
@@ -14,9 +13,7 @@ import {
 import { hostCount, hostList } from './host-list.js'
 import { closingLine, customLines, nextLine, recapLines, summaryLines } from './recap.js'
 import { resultLines } from './results.js'
-
-/** The line limit per drawing. listr2 lays out every line on each frame, so above it, listr2 is restarted. */
-const maxDrawnLines = 300
+import { createScreen } from './screen.js'
 
 export interface TtyOptions {
   readonly colour: boolean
@@ -24,9 +21,6 @@ export interface TtyOptions {
   readonly showsResults?: boolean | undefined
   write(text: string): void
 }
-
-// biome-ignore lint/suspicious/noExplicitAny: these are listr2's renderer type parameters, which are unused here.
-type Wrapper = ListrTaskWrapper<unknown, any, any>
 
 interface TaskView {
   readonly task: TaskInfo
@@ -37,7 +31,7 @@ interface TaskView {
   failureTimer: NodeJS.Timeout | undefined
 }
 
-/** The state of the current play, which is tracked even while it is not drawn. */
+/** The state of the current play. */
 interface PlayView {
   readonly name: string
   readonly hosts: readonly string[]
@@ -48,91 +42,43 @@ interface PlayView {
   readonly pendingHosts: Set<string>
   /** The running tasks, by ID. */
   readonly tasks: Map<TaskInfo['id'], TaskView>
-  readonly lines: string[]
-  /** The number of lines below the play in the current drawing. */
-  drawnLines: number
+  /** Whether the play's name was printed, which happens before its first result. */
+  hasHeading: boolean
   failed: boolean
-  /** Ends the drawing. */
-  finish: () => void
-  redraw: () => void
 }
 
-/** Creates the live reporter. Each play has a line with its current task and pending hosts, with the changes listed below. */
+/** Creates the live reporter. It lists the changes of a play above a line with the current task and the pending hosts. */
 export function createTtyReporter(options: TtyOptions): Reporter {
   const paint = createPaint(options.colour)
+  const screen = createScreen(options.write)
   let play: PlayView | undefined
-  let drawn: Promise<unknown> = Promise.resolve()
-  /** The number of pending prompts. */
-  let pendingPrompts = 0
-  const messages: string[] = []
-  let messageTimer: NodeJS.Timeout | undefined
 
-  const show = (view: PlayView): void => {
-    const playEnded = new Promise<void>((resolve) => {
-      view.finish = resolve
-    })
-    drawn = drawn.then(() => draw(view, playEnded, paint))
+  const print = (lines: readonly string[]): void => {
+    screen.print(lines)
+    if (!play) void screen.flush()
   }
 
   const onPlayStarted = (event: Extract<RunEvent, { type: 'play_started' }>): void => {
-    play = newView(event)
-    show(play)
-  }
-
-  /** Stops listr2 during a prompt and restarts it afterwards, because it captures and overdraws other terminal output. */
-  const suspend = async (): Promise<() => void> => {
-    pendingPrompts++
-    play?.finish()
-    const drawingDone = drawn
-    let resume = (): void => undefined
-    const resumed = new Promise<void>((resolve) => {
-      resume = resolve
-    })
-    drawn = drawn.then(() => resumed)
-    await drawingDone
-    return () => {
-      resume()
-      if (--pendingPrompts === 0 && play) show(play)
-    }
+    const view = newView(event)
+    play = view
+    screen.showStatus(() => statusOf(view, paint))
   }
 
   const printResults = (view: TaskView, results: readonly HostTaskResult[]): void => {
-    if (!play) return
     const lines = taskLines(view, results, options, paint)
-    play.drawnLines += lines.length
-    if (play.drawnLines <= maxDrawnLines) {
-      play.lines.push(...lines)
-      play.redraw()
-      return
-    }
-    printLines(lines)
+    if (!play || lines.length === 0) return
+    if (!play.hasHeading) print([`${paint('yellow', '❯')} ${play.name}`])
+    play.hasHeading = true
+    print(lines.map((line) => `  ${line}`))
   }
 
-  /** Prints lines outside of the drawing, which then starts again below them. */
-  const printLines = (lines: readonly string[]): void => {
-    play?.finish()
-    afterDrawing(() => options.write(`${lines.join('\n')}\n`))
-    if (!play) return
-    play.drawnLines = 0
-    if (pendingPrompts === 0) show(play)
-  }
+  const onMessage = ({ level, text }: Extract<RunEvent, { type: 'message' }>): void =>
+    print([paint(level === 'error' ? 'red' : 'yellow', sanitize(text))])
 
-  const showMessages = (): void => {
-    clearTimeout(messageTimer)
-    if (messages.length > 0) printLines(messages.splice(0))
-  }
-
-  /** Messages are batched briefly. They cannot wait for the end of the play: a login may need the user to open a URL. */
-  const onMessage = ({ level, text }: Extract<RunEvent, { type: 'message' }>): void => {
-    messages.push(paint(level === 'error' ? 'red' : 'yellow', sanitize(text)))
-    if (!play) showMessages()
-    else if (messages.length === 1) messageTimer = setTimeout(showMessages, 1000)
-  }
-
-  const endPlay = (): void => {
-    play?.finish()
+  const endPlay = (): Promise<void> => {
+    if (play) print([outcomeOf(play, paint)])
     play = undefined
-    showMessages()
+    return screen.flush()
   }
 
   /** Shows the failures collected so far. They are batched briefly, because hosts often fail together with the same error. */
@@ -154,7 +100,6 @@ export function createTtyReporter(options: TtyOptions): Reporter {
     play.tasks.set(task.id, view)
     play.pendingHosts.delete(result.host)
     view.results.push(result)
-    play.redraw()
     if (!isFailure(result)) return
     play.failed ||= !result.ignored
     view.failureTimer ??= setTimeout(() => showFailures(view), 1000)
@@ -168,29 +113,25 @@ export function createTtyReporter(options: TtyOptions): Reporter {
     play?.tasks.delete(task.id)
   }
 
-  const afterDrawing = (write: () => void): void => {
-    drawn = drawn.then(write)
-  }
-
   const onTaskStarted = (event: Extract<RunEvent, { type: 'task_started' }>): void => {
     if (!play) return
     play.task = taskTitle(event.task)
     play.taskStarted = performance.now()
     for (const host of event.hosts) play.pendingHosts.add(host)
-    play.redraw()
   }
 
   const printRecap = (event: Extract<RunEvent, { type: 'run_finished' }>): void => {
-    options.write(`\n${paint('bold', 'RECAP')}\n`)
-    for (const line of [
+    void endPlay()
+    const next = nextLine(event)
+    print([
+      '',
+      paint('bold', 'RECAP'),
       ...recapLines(event.stats, paint, process.stdout.columns),
       ...customLines(event.custom),
+      closingLine(event),
+      ...summaryLines(event.summaries, paint),
+      ...(next === undefined ? [] : ['', next]),
     ])
-      options.write(`${line}\n`)
-    for (const line of [closingLine(event), ...summaryLines(event.summaries, paint)])
-      options.write(`${line}\n`)
-    const next = nextLine(event)
-    if (next !== undefined) options.write(`\n${next}\n`)
   }
 
   const handle = (event: RunEvent): void => {
@@ -199,18 +140,11 @@ export function createTtyReporter(options: TtyOptions): Reporter {
     else if (event.type === 'task_started') onTaskStarted(event)
     else if (event.type === 'host_finished') onHostFinished(event.task, event.result)
     else if (event.type === 'task_finished') onTaskFinished(event.task)
-    else if (event.type === 'play_finished') endPlay()
+    else if (event.type === 'play_finished') void endPlay()
     else if (event.type === 'message') onMessage(event)
-    else if (event.type === 'run_finished') afterDrawing(() => printRecap(event))
+    else if (event.type === 'run_finished') printRecap(event)
   }
-  return {
-    handle,
-    suspend,
-    async close() {
-      endPlay()
-      await drawn
-    },
-  }
+  return { handle, suspend: screen.suspend, close: endPlay }
 }
 
 function newView(event: Extract<RunEvent, { type: 'play_started' }>): PlayView {
@@ -223,11 +157,8 @@ function newView(event: Extract<RunEvent, { type: 'play_started' }>): PlayView {
     taskStarted: performance.now(),
     pendingHosts: new Set(),
     tasks: new Map(),
-    lines: [],
-    drawnLines: 0,
+    hasHeading: false,
     failed: false,
-    finish: () => undefined,
-    redraw: () => undefined,
   }
 }
 
@@ -258,48 +189,17 @@ function taskLines(
   return full.length === 0 ? lines : [...lines, paint('gray', title), ...full.map((line) => `  ${line}`)]
 }
 
-/** Draws one play with listr2. It only displays events, and never controls tasks or handles signals. */
-async function draw(view: PlayView, playEnded: Promise<void>, paint: Paint): Promise<void> {
-  const list = new Listr(
-    [
-      {
-        title: view.name,
-        task: async (_context, task) => {
-          view.redraw = () => redraw(view, task, paint)
-          view.redraw()
-          const tick = setInterval(view.redraw, 1000)
-          await playEnded
-          clearInterval(tick)
-          view.redraw()
-          // Updates that arrive from now on are kept for the next drawing.
-          view.redraw = () => undefined
-          task.title = heading(view, paint)
-          if (view.failed) throw new Error(task.title)
-        },
-        rendererOptions: { outputBar: Number.POSITIVE_INFINITY, persistentOutput: true },
-      },
-    ],
-    {
-      registerSignalListeners: false,
-      exitOnError: false,
-      rendererOptions: { showErrorMessage: false, collapseErrors: false },
-    },
-  )
-  await list.run()
+function outcomeOf(view: PlayView, paint: Paint): string {
+  const status = view.failed ? 'failed' : 'ok'
+  const details = `${hostCount(view.hosts)}  ${seconds(performance.now() - view.started)}`
+  return `${paint(colours[status], marks[status])} ${view.name.padEnd(56)} ${paint('gray', details)}`
 }
 
-function heading(view: PlayView, paint: Paint): string {
-  const elapsed = seconds(performance.now() - view.started)
-  return `${view.name.padEnd(56)} ${paint('gray', `${hostCount(view.hosts)}  ${elapsed}`)}`
-}
-
-function redraw(view: PlayView, task: Wrapper, paint: Paint): void {
-  const fresh = view.lines.splice(0)
-  for (const line of fresh) task.output = line
+function statusOf(view: PlayView, paint: Paint): string {
   const waited = seconds(performance.now() - view.taskStarted)
   const names = [...view.pendingHosts]
   const shown =
     names.length > 4 ? `${names.slice(0, 4).join(' ')} and ${names.length - 4} more` : names.join(' ')
   const currentTask = view.pendingHosts.size > 0 ? `${view.task}: ${shown} (${waited})` : view.task
-  task.title = [view.name, view.batch, paint('gray', sanitize(currentTask))].filter(Boolean).join('  ')
+  return [view.name, view.batch, paint('gray', sanitize(currentTask))].filter(Boolean).join('  ')
 }

@@ -114,7 +114,7 @@ describe('architecture', () => {
     ['smol-toml', /^syntax\/toml\.ts$/],
     ['ejs', /^expression\/template\/tags\.ts$/],
     ['acorn', /^expression\//],
-    ['listr2', /^report\/tty\.ts$/],
+    ['listr2', /^report\/screen\.ts$/],
     ['p-limit', /^engine\/limits\.ts$/],
     ['esbuild', /^library\/compile\.ts$/],
     ['@renovatebot/pep440', /^expression\/pep440\.ts$/],

@@ -1,0 +1,103 @@
+import { Listr } from 'listr2'
+
+/** The time between two frames. Drawing is slow, so the clock starts a frame, not an event. */
+const frameMs = 200
+
+/** A terminal with lines that are written once, and a status line below them. */
+export interface Screen {
+  /** Adds lines to the next frame. */
+  print(lines: readonly string[]): void
+  /** Shows the current result of `status` in every frame. */
+  showStatus(status: () => string): void
+  /** Removes the status line, and writes the pending lines. */
+  flush(): Promise<void>
+  /** Frees the terminal for a prompt, until the returned function is called. */
+  suspend(): Promise<() => void>
+}
+
+export function createScreen(write: (text: string) => void): Screen {
+  let pendingText = ''
+  let statusLine: StatusLine | undefined
+  let clock: NodeJS.Timeout | undefined
+  let drawn: Promise<void> = Promise.resolve()
+  let pendingPrompts = 0
+
+  /** listr2 captures other output, so the status line is removed before lines are written. */
+  const drawFrame = (status?: string): Promise<void> => {
+    const text = pendingText
+    pendingText = ''
+    drawn = drawn.then(async () => {
+      if (text !== '' || status === undefined) {
+        await statusLine?.remove()
+        statusLine = undefined
+      }
+      if (text !== '') write(text)
+      if (status === undefined) return
+      statusLine ??= drawStatusLine(status)
+      statusLine.update(status)
+    })
+    return drawn
+  }
+
+  return {
+    print(lines) {
+      for (const line of lines) pendingText += `${line}\n`
+    },
+    showStatus(status) {
+      clearInterval(clock)
+      clock = setInterval(() => pendingPrompts === 0 && drawFrame(status()), frameMs)
+    },
+    flush() {
+      clearInterval(clock)
+      return drawFrame()
+    },
+    async suspend() {
+      pendingPrompts++
+      const cleared = drawFrame()
+      const answered = signal()
+      drawn = cleared.then(() => answered.promise)
+      await cleared
+      return () => {
+        pendingPrompts--
+        answered.resolve()
+      }
+    },
+  }
+}
+
+interface StatusLine {
+  update(text: string): void
+  remove(): Promise<unknown>
+}
+
+/** Draws a line with a spinner. listr2 only displays it, and never controls tasks or handles signals. */
+function drawStatusLine(title: string): StatusLine {
+  const removed = signal()
+  let line = { title }
+  const task = (_context: unknown, running: typeof line): Promise<void> => {
+    line = running
+    return removed.promise
+  }
+  const ended = new Listr([{ title, task }], {
+    registerSignalListeners: false,
+    fallbackRenderer: 'silent',
+    rendererOptions: { clearOutput: true },
+  }).run()
+  return {
+    update(text) {
+      if (line.title !== text) line.title = text
+    },
+    remove() {
+      removed.resolve()
+      return ended
+    },
+  }
+}
+
+function signal(): { promise: Promise<void>; resolve(): void } {
+  let resolve = (): void => undefined
+  const promise = new Promise<void>((fulfil) => {
+    resolve = fulfil
+  })
+  return { promise, resolve }
+}
