@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import { cidrContains, ipVersion } from 'tsplay/kit'
+import type { NodePorts } from 'tsplay/roles/kube_cluster/lib/ports.js'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 interface Facts {
@@ -44,7 +45,7 @@ export const apiVipProblem = pure(
     api_vip: string
     api_port: number
     facts: Facts
-    kube_ports: { api: number }
+    kube_ports: Pick<NodePorts, 'api'>
     kube_addresses: Addresses
   }) => {
     const { api_vip: vip, facts } = input

@@ -11,7 +11,7 @@ export const k3sReleaseCopies = pure(
     k3s_images: readonly string[]
     k3s_data_dir: string
     k3s_bin_dir: string
-  }) => {
+  }): { src: string; dest: string; mode: string; validate?: string }[] => {
     const { binary, scripts } = input.k3s_airgap_files
     const copies = (files: readonly string[], directory: string, mode: string) =>
       files.map((src) => ({ src, dest: `${directory}/${basename(src)}`, mode }))

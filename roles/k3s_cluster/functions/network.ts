@@ -9,7 +9,7 @@ export const k3sOwnNetwork = pure((settings: Settings, k3s: Installation) => {
   return {
     given: {
       address: listOf(settings['node-ip']).join(',') || null,
-      card: settings['flannel-iface'] ?? null,
+      card: (settings['flannel-iface'] ?? null) as string | null,
     },
     // tsplay writes api_endpoint as the first name of the certificate.
     installed: k3s.role && { address: k3s.node_ip, endpoints: k3s.managed ? names.slice(0, 1) : names },

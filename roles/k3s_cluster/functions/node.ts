@@ -69,7 +69,7 @@ export const k3sRuntimeWanted = pure((input: { k3s_node_config: Settings; k3s_ar
   const { k3s_node_config: config, k3s_args: args } = input
   if (config.docker === true || /--docker\b/.test(args)) return 'docker'
   const endpoint = /--container-runtime-endpoint[ =](\S+)/.exec(args)?.[1]
-  return endpoint ?? config['container-runtime-endpoint'] ?? ''
+  return endpoint ?? (config['container-runtime-endpoint'] as string | undefined) ?? ''
 })
 
 /** Returns the k3s settings derived from the host's properties, except those that the user has set. */

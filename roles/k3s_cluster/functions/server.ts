@@ -59,7 +59,7 @@ export const k3sServerSettings = pure(
     k3s_server_switches: Settings
     k3s_node_config: Settings
     k3s_disabled: readonly string[]
-    k3s_apiserver_args: readonly string[]
+    k3s_apiserver_args: readonly unknown[]
     api_endpoint: string
     api_vip?: string | null
     k3s_user_config: Settings
@@ -72,6 +72,6 @@ export const k3sServerSettings = pure(
       when(disable.length > 0, { disable }),
       when(args.length > 0, { 'kube-apiserver-arg': args }),
       { 'tls-san': [...new Set(names)] },
-    )
+    ) as Settings
   },
 )

@@ -34,7 +34,6 @@
 - name: Copy the registry certificates
   copy: { src: "<%= kubeCopySource(item, ansible_search_path, inventory_dir) %>", dest: '<%= k3s_config_dir %>/registries.d/<%= basename(item) %>', mode: '0600', owner: root, group: root }
   loop: <%= registry_files %>
-  register: container_runtime_certificates
 
 # Registries may hold passwords.
 - name: Write registries.yaml, the runtime settings and the containerd template

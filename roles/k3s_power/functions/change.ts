@@ -4,11 +4,7 @@ import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
 
 /** Returns the change of a host in stop.yaml or start.yaml. */
 export const k3sPowerChange = pure(
-  (
-    host: string,
-    { service }: Installed,
-    { power, kill }: { power: 'stopped' | 'started'; kill: boolean },
-  ): Change => {
+  (host: string, { service }: Installed, { power, kill }: { power: string; kill: boolean }): Change => {
     if (power === 'started')
       return { host, action: service === 'active' ? 'none' : 'start', exempt: 'the cluster starts' }
     const runs = service === 'active' || service === 'activating'

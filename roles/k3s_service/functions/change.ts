@@ -1,6 +1,9 @@
 import { pure } from 'tsplay'
+import type { Results as BinaryResults } from 'tsplay/roles/k3s_binary/interface.js'
 import type { ServiceFile } from 'tsplay/roles/k3s_cluster/lib/types.js'
-import type { LoopResult, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Results as RuntimeResults } from 'tsplay/roles/k3s_distribution/interface.js'
+import type { LoopResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Results as HostResults } from 'tsplay/roles/node_prep/interface.js'
 import { dueOf } from '../lib/change.js'
 
 type Files = LoopResult<string | { dest?: string; path?: string }>
@@ -8,13 +11,13 @@ type Files = LoopResult<string | { dest?: string; path?: string }>
 /** The results of the roles that prepare a host. In check mode, nothing else shows their changes. */
 interface Prepared {
   facts: { k3s: { installed: string | null; sources?: readonly string[] } }
-  k3s_copied?: Files
-  k3s_fetched?: TaskResult
-  k3s_nvidia?: TaskResult
-  k3s_runtime_files?: Files
-  k3s_runtime_gone?: Files
-  node_prep_written?: Files
-  node_prep_gone?: Files
+  k3s_copied?: BinaryResults['k3s_copied']
+  k3s_fetched?: BinaryResults['k3s_fetched']
+  k3s_nvidia?: RuntimeResults['k3s_nvidia']
+  k3s_runtime_files?: RuntimeResults['k3s_runtime_files']
+  k3s_runtime_gone?: RuntimeResults['k3s_runtime_gone']
+  node_prep_written?: HostResults['node_prep_written']
+  node_prep_gone?: HostResults['node_prep_gone']
 }
 
 type Compared = { readonly results?: readonly { item: ServiceFile; differs?: string | null }[] }

@@ -1,4 +1,4 @@
-import { type Completed, name, outputText, type ResultFields } from 'tsplay/kit'
+import { type Completed, name, outputText } from 'tsplay/kit'
 import { type Explanation, explainFailure, logPatterns } from './failures.js'
 
 /** The schema of the `unit` argument. */
@@ -56,7 +56,7 @@ export function readLog(text: string): LogFields {
   return { ...explainFailure(isError ? lines : []), last: isError ? [] : lines }
 }
 
-export const logOf = (completed: Completed): LogFields & ResultFields => ({
+export const logOf = (completed: Completed): Readonly<LogFields> => ({
   ...readLog(outputText(completed.stdout)),
 })
 

@@ -5,12 +5,12 @@ import type { Hosts, HostVars, Installed } from '../lib/types.js'
 
 /** Returns the other servers in the play whose service is active. */
 export const kubeRunningServers = pure(
-  (input: {
-    kube_distribution: string
+  <Distribution extends string>(input: {
+    kube_distribution: Distribution
     kube_servers: Hosts
     inventory_hostname: string
     ansible_play_hosts: Hosts
-    hostvars: HostVars<{ facts: Readonly<Record<string, Installed>> }>
+    hostvars: HostVars<{ facts: Readonly<Record<NoInfer<Distribution>, Installed>> }>
   }) =>
     input.kube_servers.filter((host) => {
       if (host === input.inventory_hostname || !input.ansible_play_hosts.includes(host)) return false

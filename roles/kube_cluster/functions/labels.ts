@@ -21,7 +21,7 @@ export const kubeWantedLabels = pure(
         : { 'topology.kubernetes.io/region': input.cluster_node_region },
       input.kube_own_labels,
       input.cluster_node_labels,
-    ),
+    ) as Readonly<Record<string, Text>>,
 )
 
 /** Returns the inventory zone of each host, or null for a host without one. */

@@ -1,3 +1,5 @@
+import type { Status } from './result.js'
+
 /** The host facts that the shipped roles use. */
 export interface SystemFacts {
   readonly init: string
@@ -27,13 +29,12 @@ export interface Installed {
 }
 
 export interface NetworkFacts {
-  readonly default_ipv4?: { readonly address?: string | null }
-  readonly default_ipv6?: { readonly address?: string | null }
+  readonly default_ipv4?: { readonly address: string | null }
+  readonly default_ipv6?: { readonly address: string | null }
 }
 
 /** The registered result of a command or of `slurp`. */
-export interface TaskResult {
-  readonly changed?: boolean
+export interface TaskResult extends Status {
   readonly rc?: number
   readonly stdout?: string
   readonly stderr?: string
@@ -43,7 +44,7 @@ export interface TaskResult {
 }
 
 /** The registered result of a loop. */
-export interface LoopResult<Item = unknown> {
+export interface LoopResult<Item = unknown> extends Status {
   readonly results?: readonly (TaskResult & { readonly item: Item })[]
 }
 
@@ -81,7 +82,7 @@ export interface LeavingNode {
 
 export type Text = string | null
 
-/** The type of `hostvars`. `Variables` lists the per-host variables that a function reads. */
+/** The type of `hostvars`. `Variables` lists the per-host variables that a function reads; `npm run check:roles` compares them with their declarations. */
 export type HostVars<Variables> = Readonly<Record<string, Variables>>
 
 export type Hosts = readonly string[]

@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import type { Results } from 'tsplay/roles/firewall/interface.js'
 import { uncheckedLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
 import type { NodePorts } from 'tsplay/roles/kube_cluster/lib/ports.js'
 import type { Hosts, HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
@@ -14,7 +15,7 @@ export const kubeNetworkDue = pure(
     plan: Partial<Plan> | null,
     { nodes }: State,
     hosts: Hosts,
-    hostvars: HostVars<{ firewall_changed?: boolean }>,
+    hostvars: HostVars<Partial<Pick<Results, 'firewall_changed'>>>,
     joined: Hosts = [],
   ) => {
     const turns = (plan?.batches ?? []).flatMap((batch) => batch.turns)

@@ -63,11 +63,11 @@ export const kubePhase = pure(
 
 /** Returns a phase with the change that each host has in a variable. A host without one has no turn. */
 export const kubePhaseOf = pure(
-  (
+  <Variable extends string>(
     name: string,
     hosts: Hosts,
-    hostvars: HostVars<Record<string, Change | null | undefined>>,
-    variable: string,
+    hostvars: HostVars<Record<NoInfer<Variable>, Change | null | undefined>>,
+    variable: Variable,
   ): Phase => ({
     name,
     changes: hosts.flatMap((host) => hostvars[host]![variable] ?? []),
@@ -107,7 +107,7 @@ export const kubePlanSummary = pure(
 
 /** Whether a change needs precautions that its planned turn lacks. */
 export const kubeExceedsTurn = pure(
-  ({ stops, keepsKubelet = false }: Change, { change }: Turn): boolean =>
+  ({ stops, keepsKubelet = false }: Partial<Change>, { change }: Turn): boolean =>
     stops !== undefined && (change.stops === undefined || (change.keepsKubelet === true && !keepsKubelet)),
 )
 

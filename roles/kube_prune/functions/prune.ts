@@ -1,17 +1,18 @@
 import { pure } from 'tsplay'
 import type { InventoryHost } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Departed, Departures } from '../lib/departures.js'
+import type { Results } from '../interface.js'
+import type { Departed } from '../lib/departures.js'
 
 /** Returns the nodes that leave before any other change. */
-export const kubeDeadNodes = pure(({ departed }: Departures): string[] =>
+export const kubeDeadNodes = pure(({ departed }: Results['kube_departures']): string[] =>
   departed.filter(({ ready }) => !ready).map(({ name }) => name),
 )
 
 /** Returns the arguments of add_host that put the hosts of departed nodes back into their groups. A name that is in use is skipped. */
 export const kubeFormerHosts = pure(
   (
-    { departed }: Departures,
+    { departed }: Results['kube_departures'],
     members: Hosts,
     groups: Readonly<Record<string, Hosts>>,
     [serverGroup, agentGroup]: readonly [string, string],
@@ -43,7 +44,7 @@ const runs = ({ identity }: InventoryHost, { name, machine }: Departed): boolean
  */
 export const kubeLastRemoval = pure(
   (
-    { departed, surplus }: Departures,
+    { departed, surplus }: Results['kube_departures'],
     hosts: readonly InventoryHost[],
     added: Hosts,
     distribution: string,

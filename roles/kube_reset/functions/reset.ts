@@ -1,10 +1,11 @@
 import { pure } from 'tsplay'
 import { isSameCluster } from 'tsplay/roles/kube_cluster/lib/identity.js'
-import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { type InstallationVars, readHosts } from 'tsplay/roles/kube_ownership/lib/installations.js'
 import { type Distribution, foundOf } from 'tsplay/roles/kube_ownership/lib/owner.js'
 import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
+import type { Results } from 'tsplay/roles/kube_volumes/interface.js'
 import type { Volume } from 'tsplay/roles/kube_volumes/lib/volumes.js'
 import { deletedClaims, volumeLines } from '../lib/volumes.js'
 
@@ -34,7 +35,7 @@ export const kubeDeletedVolumes = pure((directories: readonly string[]): Text =>
   return claims.length === 0 ? null : `deletes the volumes ${claims.join(', ')}`
 })
 
-type Scanned = HostVars<{ kube_volume_directories?: TaskResult }>
+type Scanned = HostVars<Partial<Pick<Results, 'kube_volume_directories'>>>
 
 const directoriesOf = (hostvars: Scanned, host: string) =>
   hostvars[host]!.kube_volume_directories?.stdout_lines ?? []

@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
+import type { Results } from '../interface.js'
 import { runtimeFiles } from '../lib/checkpoint.js'
 
 /** Returns the runtimes whose configuration is among these paths. */
@@ -10,10 +11,10 @@ export const kubeRestoredRuntimes = pure((paths: readonly string[], distribution
 )
 
 /** What a rollback has achieved. `kept` means that `cluster_rollback` is off, and `none` that no file was restored. */
-type Outcome = 'done' | 'kept' | 'none' | { readonly error?: string }
+type Outcome = Results['kube_rollback']
 
 /** Returns the lines of a failure's message that say in which state the node is. */
-export const kubeRollbackLines = pure((outcome: Outcome, { warning }: Change): string[] => {
+export const kubeRollbackLines = pure((outcome: Outcome, { warning }: Partial<Change>): string[] => {
   if (outcome === 'done') return ['The previous files were restored, and the node works again.']
   if (outcome === 'kept') return ['The failed state was kept, because cluster_rollback is false.']
   if (outcome !== 'none')

@@ -1,9 +1,14 @@
 import { pure } from 'tsplay'
+import type { ServerAnswer } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { ClusterInfo, Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Results } from 'tsplay/roles/kube_distribution/interface.js'
 
 type Result = ClusterInfo & { readonly host: string }
 
-type Surveyed = HostVars<{ kube_cluster_info?: ClusterInfo | null }>
+/** The result of a server that has answered. `item` is set if a host of the batch has asked it. */
+export type Answer = Omit<Result, 'nodes'> & ServerAnswer & { readonly item?: string }
+
+type Surveyed = HostVars<Partial<Pick<Results, 'kube_cluster_info'>>>
 
 /** Returns the result of each server. `outside` has those of the servers that a host of the batch has asked, and `gone` the nodes that check mode has removed. */
 export const kubeQueryResults = pure(
@@ -21,13 +26,14 @@ export const kubeQueryResults = pure(
 )
 
 /** Returns the results of the API servers that listed the nodes and the etcd members. */
-export const kubeFullAnswers = pure((results: readonly Result[], apiServers: Hosts) =>
-  results.filter(({ host, answered }) => answered === true && apiServers.includes(host)),
+export const kubeFullAnswers = pure(
+  (results: readonly Result[], apiServers: Hosts) =>
+    results.filter(({ host, answered }) => answered === true && apiServers.includes(host)) as Answer[],
 )
 
 /** Returns the result of the first API server that listed the nodes, or null. */
-export const kubeFirstAnswer = pure((results: readonly Result[], apiServers: Hosts): Result | null => {
-  const ofApi = results.filter(({ host }) => apiServers.includes(host))
+export const kubeFirstAnswer = pure((results: readonly Result[], apiServers: Hosts): Answer | null => {
+  const ofApi = results.filter(({ host }) => apiServers.includes(host)) as Answer[]
   return ofApi.find(({ answered }) => answered) ?? ofApi.find(({ responds }) => responds) ?? null
 })
 

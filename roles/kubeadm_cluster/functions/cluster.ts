@@ -55,7 +55,7 @@ export const kubeadmClusterDocument = pure(
       scheduler: withArguments(userConfig.scheduler),
       ...(userConfig.etcd?.local ? { etcd: { local: withArguments(userConfig.etcd.local) } } : {}),
       ...(etcdAddresses.length > 0 ? { etcd: { external: externalEtcd(etcdAddresses) } } : {}),
-    })
+    }) as ClusterDocument
   },
 )
 

@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Variables } from '../interface.js'
 import { argumentList, etcdDirOf } from '../lib/documents.js'
 import { runtimeOf, sockets } from '../lib/runtimes.js'
 import { wantedState } from '../lib/state.js'
@@ -18,7 +19,7 @@ export const kubeadmDefaultRuntime = pure(
   ({ kube_own_facts: facts }: { kube_own_facts: Partial<HostFacts> | null }) => {
     const { found, state } = facts?.kubeadm ?? {}
     const socket = state?.adopted ? JSON.parse(state.fixed!).container_runtime : found?.socket
-    return runtimeOf(socket ?? '') ?? 'containerd'
+    return (runtimeOf(socket ?? '') ?? 'containerd') as Variables['kubeadm_runtime_default']
   },
 )
 

@@ -1,5 +1,6 @@
 import { combine, toYaml } from 'tsplay/kit'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { defaultEtcdDir } from './node-files.js'
 import type { Argument, ClusterDocument, NodeSettings } from './types.js'
 
 export const apiVersion = 'kubeadm.k8s.io/v1beta4'
@@ -9,7 +10,8 @@ const patches = { directory: '/etc/kubernetes/tsplay/patches' }
 export const addressOf = ({ advertise, addresses }: Pick<NodeSettings, 'advertise' | 'addresses'>): string =>
   advertise ?? addresses.split(',')[0]!.trim()
 
-export const defaultEtcdDir = '/var/lib/etcd'
+export { defaultEtcdDir }
+
 export const etcdDirOf = ({ etcd }: Pick<ClusterDocument, 'etcd'>): string =>
   etcd?.local?.dataDir ?? defaultEtcdDir
 

@@ -2,8 +2,15 @@ import { posix } from 'node:path'
 import { combine } from 'tsplay/kit'
 import { nodeNameIn } from 'tsplay/roles/kube_cluster/lib/node-name.js'
 import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { defaultEtcdDir } from './documents.js'
-import { dataOf, type Flags, flagsOf, kubeletCommand, lastOf, type Texts } from './node-files.js'
+import {
+  dataOf,
+  defaultEtcdDir,
+  type Flags,
+  flagsOf,
+  kubeletCommand,
+  lastOf,
+  type Texts,
+} from './node-files.js'
 
 /** A node that tsplay has not configured, parsed from its files. Contains no secrets. */
 export interface Found {

@@ -1,6 +1,8 @@
 import { fromYaml, splitShellWords } from 'tsplay/kit'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 
+export const defaultEtcdDir = '/var/lib/etcd'
+
 /** Shell functions: `emit KEY` prints the key and its stdin in base64 on one line; `show FILE` does the same for a file. */
 export const emitFunctions = `emit() { printf '%s ' "$1"; base64 | tr -d '\\n'; echo; }
 show() { shown=$1; if [ -f "$1" ] && [ -r "$1" ]; then emit "$shown" <"$1"; fi; }

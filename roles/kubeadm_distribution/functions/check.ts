@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import type { NodePorts } from 'tsplay/roles/kube_cluster/lib/ports.js'
 import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import type { Hosts, Removal, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { cniFindings } from 'tsplay/roles/kubeadm_cluster/lib/cni.js'
@@ -18,7 +19,7 @@ const cgroupProblem = (facts: HostFacts, release: Text, ignoredChecks: readonly 
 export const kubeadmHostCheck = pure(
   (input: {
     facts: HostFacts
-    kube_ports: { etcd: boolean }
+    kube_ports: Pick<NodePorts, 'etcd'>
     container_runtime: string
     kubeadm_release: Text
     kube_cgroup_driver: string

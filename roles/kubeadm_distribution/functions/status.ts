@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
+import type { ServerAnswer } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { Hosts, HostVars, Settings, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { ClusterInfo } from 'tsplay/roles/kubeadm_cluster/lib/cluster-info.js'
 import type { HostFacts, NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
 
 /** Returns the status lines of a host, for the distribution's `status` step. */
@@ -19,14 +19,14 @@ export const kubeadmStatusText = pure(
 /** Returns the etcd membership and the problems of the servers, for the distribution's `members` step. */
 export const kubeadmStatusMembers = pure(
   (input: {
-    kube_answers: readonly ClusterInfo[]
+    kube_answers: readonly ServerAnswer[]
     kubeadm_has_etcd: boolean
     kubeadm_servers: Hosts
     ansible_play_hosts: Hosts
     hostvars: HostVars<{
       facts: HostFacts
       kubeadm_wanted: NodeState
-      kube_cluster_info?: { error: string | null }
+      kube_cluster_info?: { error?: string | null }
     }>
   }) => {
     const { nodes = [], agentless = [] } = input.kube_answers[0] ?? {}

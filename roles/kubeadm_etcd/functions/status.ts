@@ -1,12 +1,13 @@
 import { X509Certificate } from 'node:crypto'
 import { pure } from 'tsplay'
 import type { LoopResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Results } from 'tsplay/roles/kube_distribution/interface.js'
 import { answerOf, hasMember, labelOf, parseLook } from '../lib/look.js'
 
 /** Adds the members of the etcd hosts and their problems to `kube_status_members`. `now` is in seconds. */
 export const kubeadmEtcdStatus = pure(
   (
-    status: { readonly problems: readonly string[] },
+    status: Results['kube_status_members'],
     { results = [] }: LoopResult<string>,
     addresses: Readonly<Record<string, string>>,
     { now, minDays }: { now: number; minDays: number },
@@ -40,6 +41,6 @@ export const kubeadmEtcdStatus = pure(
           `etcd has the alarm ${alarm}${alarm === 'NOSPACE' ? ': run backup.yaml -e defragment=true' : ''}`,
       ),
     ]
-    return { ...status, agentless: members, problems: [...problems, ...status.problems] }
+    return { ...status, agentless: members, problems: [...problems, ...(status.problems ?? [])] }
   },
 )

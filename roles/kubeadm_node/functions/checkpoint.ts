@@ -34,7 +34,7 @@ const parts = {
 
 /** Returns the checkpoint of a part. An upgrade and a change of the cgroup driver have none. */
 export const kubeadmCheckpoint = pure(
-  (part: keyof typeof parts, state: Partial<NodeState>, { release, stops }: Change): Checkpoint => {
+  (part: keyof typeof parts, state: Partial<NodeState>, { release, stops }: Partial<Change>): Checkpoint => {
     const { paths, keys } = parts[part]
     const isReversible = release?.from === release?.to && stops !== 'pods'
     const mark = JSON.stringify(Object.fromEntries(keys.map((key) => [key, state[key] ?? null])))

@@ -29,7 +29,7 @@ export const kubeKernelSettings = pure(
           }
         : {},
       input.node_prep_sysctls,
-    )
+    ) as Readonly<Record<string, unknown>>
   },
 )
 

@@ -2,7 +2,7 @@ import type { z } from 'zod'
 import type { Summary } from '../../events.js'
 import type { Scope } from '../../expression/compiled.js'
 import type { VarsRequest } from '../../vars/include.js'
-import type { Controller, ModuleDoc, ResultFields } from '../kit/module.js'
+import type { Controller, FieldTypes, ModuleDoc, ResultFields } from '../kit/module.js'
 
 /** The engine API available to control modules. */
 export interface Control {
@@ -51,7 +51,7 @@ export interface ControlResult {
 }
 
 /** A module that runs on the controller and works on the run's variables. It contacts no host and also runs in check mode. */
-export interface ControlModule<A = unknown> {
+export interface ControlModule<A = unknown, R extends ControlResult = ControlResult> {
   readonly name: string
   readonly doc: ModuleDoc
   readonly args: z.ZodType<A>
@@ -66,10 +66,12 @@ export interface ControlModule<A = unknown> {
   readonly conditions?: readonly string[]
   /** Arguments that are bare JavaScript expressions and are evaluated to a value. */
   readonly expressions?: readonly string[]
-  run(args: A, control: Control): Promise<ControlResult> | ControlResult
+  run(args: A, control: Control): Promise<R> | R
 }
 
-/** Declares a control module, inferring the type of its arguments. */
-export function defineControl<A>(module: ControlModule<A>): ControlModule {
+/** Declares a control module, inferring the types of its arguments and result. */
+export function defineControl<A, R extends ControlResult = ControlResult>(
+  module: ControlModule<A, R>,
+): ControlModule & FieldTypes<R['fields']> {
   return module as ControlModule
 }

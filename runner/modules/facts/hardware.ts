@@ -11,7 +11,7 @@ export function readCgroup(mounts: readonly string[], unified: readonly string[]
     .filter((line) => !line.startsWith('#') && line.trim().endsWith('1'))
     .map((l) => l.split(/\s/)[0]!)
   const controllers = version === 2 ? unified.flatMap((line) => line.trim().split(/\s+/)) : enabled
-  return { version, hybrid: hasV1 && hasV2, controllers: [...new Set(controllers)].sort() }
+  return { version: version as 1 | 2, hybrid: hasV1 && hasV2, controllers: [...new Set(controllers)].sort() }
 }
 
 /** Parses /proc/meminfo into MiB. `free_mb` is the available memory, including reclaimable caches. */

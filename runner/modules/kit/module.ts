@@ -162,7 +162,7 @@ export interface AnsibleForms {
  * A module brings one kind of host resource to a desired state in at most two round trips: `probe` reads the current state,
  * `diff` plans the change and `apply` makes it. The engine never calls `apply` in check mode.
  */
-export interface Module<A = unknown, S = unknown, C = unknown>
+export interface Module<A = unknown, S = unknown, C = unknown, Applied = ResultFields, Probed = ResultFields>
   extends ModuleScheduling,
     ModulePrefetching<S, C>,
     AnsibleForms {
@@ -189,9 +189,9 @@ export interface Module<A = unknown, S = unknown, C = unknown>
    * Applies the change, writing atomically. The returned fields override those of `result`. Return `changed: false` if applying
    * reveals that nothing changed.
    */
-  apply(host: ApplyHost, args: A, change: Change<C>): Promise<ResultFields>
+  apply(host: ApplyHost, args: A, change: Change<C>): Promise<Applied>
   /** Returns the result fields that do not depend on `apply`. */
-  result?(args: A, state: S): ResultFields
+  result?(args: A, state: S): Probed
 }
 
 /** A module with its type parameters erased, as the registry and the engine store it. */
@@ -203,8 +203,19 @@ export function canPrefetch(module: Pick<AnyModule, 'canPrefetch' | 'readsAhead'
   return module.canPrefetch === true || module.readsAhead === true
 }
 
-/** Declares a module, inferring the types of its arguments, state and change. */
-export function defineModule<A, S, C>(module: Module<A, S, C>): Module<A, S, C> {
+/** Keeps the types of a module's result fields for the compiler. The property is never set. */
+export interface FieldTypes<Fields> {
+  readonly fieldTypes?: Fields
+}
+
+/** Declares a module, inferring the types of its arguments, state, change and result. */
+export function defineModule<
+  A,
+  S,
+  C,
+  Applied extends ResultFields = ResultFields,
+  Probed extends ResultFields = Applied,
+>(module: Module<A, S, C, Applied, Probed>): Module<A, S, C> & FieldTypes<Applied | Probed> {
   return module
 }
 

@@ -1,0 +1,8 @@
+export interface Params {
+  /** The hosts that the survey reads. Default: all. */
+  kube_reads?: 'all' | 'servers'
+  /** The hosts that must be empty or belong to this cluster. Default: all. */
+  kube_refuses?: 'all' | 'servers' | 'none'
+  /** Whether the run must include all servers. Default: true. */
+  k3s_needs_all_servers?: boolean
+}

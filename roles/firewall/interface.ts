@@ -1,0 +1,13 @@
+import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+export interface Params {
+  firewall_nodes?: Hosts
+  firewall_seen?: Hosts
+  firewall_unknown_peers?: Hosts
+  firewall_gone?: readonly string[]
+}
+
+export interface Results {
+  /** Whether this run has changed the rules of the host. */
+  firewall_changed: boolean
+}

@@ -1,0 +1,4 @@
+export interface Variables {
+  k3s_ca_requested: boolean
+  k3s_rotates: boolean
+}

@@ -1,0 +1,4 @@
+export interface Params {
+  /** Whether a reboot follows. Default: false. */
+  k3s_reboots?: boolean
+}

@@ -1,0 +1,8 @@
+import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+export interface Params {
+  /** The node must be Ready after this time. Default: the last start of k3s. */
+  k3s_ready_since?: number
+  /** The release that the node must report. Default: any. */
+  k3s_ready_release?: Text
+}

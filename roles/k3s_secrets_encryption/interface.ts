@@ -1,0 +1,3 @@
+export interface Results {
+  k3s_encryption_server: string
+}

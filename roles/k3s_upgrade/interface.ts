@@ -1,0 +1,18 @@
+import type { Hosts, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+export interface Params {
+  /** Whether the plan leaves labels and taints as they are. Default: false. */
+  k3s_keeps_marks?: boolean
+  /** Whether to add the settings that the new release needs. Default: false. */
+  k3s_adds_needed_settings?: boolean
+  k3s_upgrade_hosts?: Hosts
+}
+
+export interface Results {
+  k3s_stopped: TaskResult
+  k3s_rolled_back: TaskResult
+}
+
+export interface Variables {
+  k3s_needed_kubelet_args: readonly string[]
+}

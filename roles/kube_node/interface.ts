@@ -1,0 +1,11 @@
+import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+export interface Params {
+  /** Default: `upgrade`. */
+  kube_cordon_reason?: Text
+  /** Whether the change after the drain stops the pods. Default: false. */
+  kube_stops_pods?: boolean
+  /** Whether the nodes of the survey are still up to date. Default: false. */
+  kube_nodes_are_current?: boolean
+  kube_other_api_host?: Text
+}

@@ -1,0 +1,39 @@
+import type { ResultOf } from 'tsplay/roles/kube_cluster/lib/result.js'
+import type { TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Turn } from 'tsplay/roles/kube_plan/lib/turns.js'
+import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
+import type { Checkpoint } from './lib/checkpoint.js'
+import type { kubeCheckpoint } from './library/kube_checkpoint.js'
+
+interface TaskFile {
+  role: string
+  tasks: string
+}
+
+export interface Params {
+  kube_change?: Omit<Change, 'host'>
+  /** Changes the host. */
+  kube_apply: TaskFile
+  /** Runs after a failure. */
+  kube_undo?: TaskFile
+  /** Starts the node again with its restored files. */
+  kube_resume: TaskFile
+  kube_since?: number | null
+  kube_checkpoint?: Checkpoint | null
+  /** Whether the node is drained already. Default: false. */
+  kube_drained_before?: boolean
+  /** The turn of this host in the play's phase. kube_state computes it. */
+  kube_planned_turn?: Turn | null
+}
+
+export interface Results {
+  /** The result of the task that failed. */
+  kube_failure: TaskResult
+  kube_rollback: 'done' | 'kept' | 'none' | { error?: string }
+  kube_restored: ResultOf<typeof kubeCheckpoint>
+}
+
+export interface Variables {
+  kube_saves: boolean
+  kube_turn: Turn
+}

@@ -1,0 +1,9 @@
+import type { TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+export interface Results {
+  kube_verify_nodes: TaskResult
+}
+
+export interface Variables {
+  kube_verify_kubectl: readonly string[]
+}

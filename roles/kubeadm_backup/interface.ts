@@ -1,0 +1,10 @@
+export interface Params {
+  /** The directory of the backup to verify. */
+  kubeadm_verified: string
+  /** The directory on the server that gets the snapshot. */
+  kubeadm_saved_in: string
+}
+
+export interface Results {
+  kubeadm_fetched_backup: string
+}

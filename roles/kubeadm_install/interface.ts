@@ -1,0 +1,8 @@
+export interface Params {
+  /** The programs to activate. */
+  kubeadm_activated: readonly string[]
+}
+
+export interface Variables {
+  kubeadm_node_programs: readonly string[]
+}

@@ -1,0 +1,13 @@
+import type { LoopResult, SystemFacts, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+export interface Results {
+  node_prep_written: LoopResult<{ path: string }>
+  node_prep_gone: LoopResult<string>
+  node_prep_boot_probe: TaskResult
+}
+
+export interface Variables {
+  node_prep_is_selinux: boolean
+  node_prep_old_iptables: boolean
+  node_prep_os: SystemFacts['os']
+}

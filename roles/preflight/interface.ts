@@ -1,0 +1,16 @@
+import type { Hosts, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+export interface Params {
+  preflight_reached: Hosts
+  preflight_new_cluster?: boolean
+  preflight_count?: number
+  preflight_taken?: readonly string[]
+}
+
+export interface Results {
+  preflight_reach: TaskResult
+}
+
+export interface Variables {
+  preflight_hosts: Hosts
+}
