@@ -4,6 +4,7 @@ import { exitCodesPage } from './docs/exit-codes.js'
 import { expressionsPage } from './docs/expressions.js'
 import { keywordsPage } from './docs/keywords.js'
 import { modulePages } from './docs/modules.js'
+import { roleIndexPage } from './docs/role-index.js'
 import { rolePages } from './docs/roles.js'
 import { variablesPage } from './docs/variables.js'
 
@@ -14,6 +15,7 @@ export const pages: Readonly<Record<string, () => string>> = {
   'docs/expressions.md': expressionsPage,
   'docs/keywords.md': keywordsPage,
   'docs/variables.md': variablesPage,
+  'roles/README.md': roleIndexPage,
   ...modulePages(),
   ...rolePages(),
 }

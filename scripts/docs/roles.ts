@@ -11,7 +11,7 @@ const read = (path: string): string => readFileSync(new URL(path, repoRoot), 'ut
 /** Returns the names of the shipped roles, except those that only provide modules and aliases. */
 export const shippedRoles = (): string[] =>
   readdirSync(new URL('roles/', repoRoot)).filter(
-    (role) => !['tsplay_aliases', 'kube_modules'].includes(role),
+    (role) => !['tsplay_aliases', 'kube_modules', 'README.md'].includes(role),
   )
 
 /**

@@ -196,7 +196,7 @@ describe('roles and playbooks', () => {
   /** Whether the expression is a call that only passes variables. Such a call may have any length. */
   const isPlainCall = (source: string) => /^\w+\(\{(\s*\w+\b(: (vars\.)?\w+\b)?,?)+\s*\}\)$/.test(source)
 
-  it('import only tsplay, Node.js and shipped roles, and no two roles import each other', () => {
+  it('import only tsplay, Node.js and shipped roles', () => {
     const edges = readModules(join(root, 'roles')).flatMap(({ path, imports }) =>
       imports.map((name) => {
         if (/^(node:|tsplay(\/kit)?$)/.test(name)) return [folderOf(path), folderOf(path)]
@@ -209,9 +209,6 @@ describe('roles and playbooks', () => {
       }),
     )
     expect(edges.filter(([, to]) => to === undefined)).toEqual([])
-    expect(
-      edges.filter(([from, to]) => from !== to && edges.some(([a, b]) => a === to && b === from)),
-    ).toEqual([])
   })
 
   it('have only one-line expressions of at most 150 characters', () => {

@@ -1,0 +1,148 @@
+import { posix } from 'node:path'
+import type { SourceFile } from '../../runner/source.js'
+import {
+  aliases,
+  child,
+  oncePerFile,
+  type Problem,
+  placeOf,
+  roleOf,
+  type Sources,
+  stepsOf,
+  textOf,
+} from './sources.js'
+
+export interface Layer {
+  readonly name: string
+  readonly purpose: string
+  readonly roles: RegExp
+  /** The other layers whose roles it may import and include. */
+  readonly uses: readonly string[]
+}
+
+const shared = ['Core', 'Host', 'Operations']
+
+/** A role belongs to the first layer that matches its name. */
+export const layers: readonly Layer[] = [
+  {
+    name: 'Core',
+    purpose: 'Settings, the survey, the plan and the rolling step.',
+    roles:
+      /^kube_(address|backup|ca|cluster|distribution|inventory|modules|node|ownership|plan|rolling|state|survey|volumes)$/,
+    uses: [],
+  },
+  {
+    name: 'Host',
+    purpose: 'The checks and the preparation of a host.',
+    roles: /^(api_vip|cgroup_driver|container_runtime|firewall|node_conformance|node_prep|preflight)$/,
+    uses: ['Core'],
+  },
+  {
+    name: 'Operations',
+    purpose: 'Work on a cluster of either distribution.',
+    roles: /^kube_/,
+    uses: ['Core', 'Host'],
+  },
+  { name: 'k3s', purpose: 'What only k3s needs.', roles: /^k3s_(?!health$)/, uses: shared },
+  { name: 'kubeadm', purpose: 'What only kubeadm needs.', roles: /^kubeadm_/, uses: shared },
+  {
+    name: 'Compatibility',
+    purpose: 'For copies of earlier playbooks and roles.',
+    roles: /^(k3s_health|tsplay_aliases)$/,
+    uses: [...shared, 'k3s', 'kubeadm'],
+  },
+]
+
+/** Uses that break the order of the layers, or close a cycle of roles, with the reason for each. Do not add more. */
+export const exceptions: Readonly<Record<string, string>> = {
+  'kube_ownership → k3s_cluster': 'it reads an installation of k3s on the hosts of any cluster',
+  'kube_inventory → k3s_cluster': 'it checks the flags of k3s before connecting',
+  'kube_inventory → kubeadm_kubespray': 'it checks the inventories of kubespray',
+  'kube_addons → k3s_cluster': 'it takes the types of manifests from there',
+  'kube_addons → k3s_binary': 'it downloads etcdctl in the same way as k3s',
+  'kubeadm_cluster → kubeadm_addons': 'its plan fetches the network plugin and Helm',
+  'kubeadm_cluster → kubeadm_adopt': 'its plan checks the nodes to adopt',
+}
+
+export const layerOf = (role: string): Layer | undefined => layers.find(({ roles }) => roles.test(role))
+
+interface Use {
+  readonly from: string
+  readonly to: string
+  readonly at: string
+}
+
+/** Returns the files of roles that a file imports, also for their types. */
+function importsOf(file: SourceFile): Use[] {
+  const { path, text } = file
+  return [...text.matchAll(/from '(?:tsplay\/(roles\/.*)|(\..*))\.js'/g)].map((match) => ({
+    from: path,
+    to: `${match[1] ?? posix.join(path, '..', match[2]!)}.ts`,
+    at: placeOf({ file, start: match.index }),
+  }))
+}
+
+/** Returns the roles that a file includes, imports, lists or depends on, each with its task file. */
+export const includesOf = oncePerFile((file): (Use & { readonly tasks: string })[] =>
+  stepsOf(file).flatMap((step) => {
+    const include = child(step, 'include_role') ?? child(step, 'import_role')
+    const to = textOf(child(include, 'name') ?? child(step, 'role') ?? step)
+    const tasks = textOf(child(include, 'tasks_from'))?.replace(/\.yaml$/, '') ?? 'main'
+    return to && /^\w+$/.test(to) ? { from: roleOf(file.path), to, tasks, at: placeOf(step.span) } : []
+  }),
+)
+
+export function layerProblems(sources: Sources): Problem[] {
+  const files = sources.filter(({ path }) => path.startsWith('roles/'))
+  const imports = files.flatMap(importsOf)
+  const roleImports = imports.map(({ from, to, at }) => ({ from: roleOf(from), to: roleOf(to), at }))
+  const includes = files.flatMap(includesOf)
+  const uses = [...roleImports, ...includes]
+  const unused = Object.keys(exceptions).filter((name) => !uses.some((use) => nameOf(use) === name))
+  return [
+    ...unused.map((name) => ({
+      at: 'scripts/roles/layers.ts:1',
+      message: `delete the unused exception ${name}`,
+    })),
+    ...uses.filter(isRestricted).flatMap(layerProblem),
+    ...cyclesIn(imports, 'files import'),
+    ...cyclesIn(roleImports.filter(isRestricted), 'roles import'),
+    ...cyclesIn(includes.filter(isRestricted), 'roles include'),
+  ]
+}
+
+const nameOf = ({ from, to }: Use): string => `${from} → ${to}`
+
+function isRestricted(use: Use): boolean {
+  const isDispatch = use.from === 'kube_distribution' && /^(k3s|kubeadm)_/.test(use.to)
+  return use.from !== use.to && use.to !== aliases && !isDispatch && !(nameOf(use) in exceptions)
+}
+
+function layerProblem({ from, to, at }: Use): Problem[] {
+  const [user, used] = [layerOf(from), layerOf(to)]
+  if (!user || !used)
+    return [{ at, message: `add ${user ? to : from} to a layer in scripts/roles/layers.ts` }]
+  if (user === used || user.uses.includes(used.name)) return []
+  const advice = 'Move what both need to a lower layer, or add a step to kube_distribution'
+  return [{ at, message: `${from} (${user.name}) may not use ${to} (${used.name}). ${advice}` }]
+}
+
+function cyclesIn(uses: readonly Use[], what: string): Problem[] {
+  const problems: Problem[] = []
+  const visited = new Set<string>()
+  const visit = (name: string, callers: readonly string[]): void => {
+    if (visited.has(name)) return
+    visited.add(name)
+    const chain = [...callers, name]
+    for (const { to, at } of uses.filter(({ from }) => from === name)) {
+      if (chain.includes(to))
+        problems.push({
+          at,
+          message: `these ${what} each other: ${[...chain.slice(chain.indexOf(to)), to].join(' → ')}`,
+        })
+      visit(to, chain)
+    }
+  }
+  for (const { from } of uses) visit(from, [])
+  return problems
+}

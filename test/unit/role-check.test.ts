@@ -1,0 +1,81 @@
+import { expect, it } from 'vitest'
+import { compile, explained } from '../../scripts/roles/compile.js'
+import { layerProblems } from '../../scripts/roles/layers.js'
+import { nameProblems, namesOf } from '../../scripts/roles/names.js'
+import { programOf } from '../../scripts/roles/program.js'
+import type { Problem } from '../../scripts/roles/sources.js'
+
+const sourcesOf = (files: Record<string, string>) =>
+  Object.entries(files).map(([path, text]) => ({ path, text }))
+const linesOf = (problems: readonly Problem[]) => problems.map(({ at, message }) => `${at}: ${message}`)
+const containing = (...texts: string[]) => texts.map((text) => expect.stringContaining(text))
+
+it('reports the faults of expressions at their lines', () => {
+  const sources = sourcesOf({
+    'roles/a/vars/main.yaml': 'a_private: 1\n',
+    // The compiler reads the real file, whose function reads a setting that no role declares here.
+    'roles/kube_dns/functions/dns.ts': 'export const kubeScalesDns',
+    'roles/b/tasks/main.yaml': `- command: id <%= item.user %>
+  loop: [{ user: root }]
+  register: b_ids
+  changed_when: b_ids.rc === 0
+- debug: { msg: "<%= b_ids.results[0].item.usr %>" }
+  when:
+    - vars.a_private === 1
+    - hostvars.h.b_unset
+    - kubeScalesDns(groups.all, hostvars)
+`,
+  })
+  const problems = compile(programOf(sources), 'roles-test').map((each) => explained(each, namesOf(sources)))
+  expect(linesOf(problems)).toEqual(
+    containing(
+      "roles/b/tasks/main.yaml:5: Property 'usr' does not exist",
+      ":7: 'a_private' is private to a (roles/a/vars/main.yaml:1). Declare it in Variables of roles/a/interface.ts",
+      ":8: nothing sets 'b_unset'",
+      ':9: Argument of type',
+      ":9: nothing sets 'cluster_dns_nodes_per_replica'",
+    ),
+  )
+})
+
+it('reports declarations and definitions that do not match', () => {
+  const sources = sourcesOf({
+    'roles/a/interface.ts': `export interface Params {
+  a_unset: string
+  /** Default: false. */
+  a_fine?: boolean
+  a_bare?: boolean
+}
+export interface Results {
+  a_done: boolean
+}`,
+    'roles/a/tasks/main.yaml': '- set_fact: { a_renamed: true }\n',
+    'roles/b/interface.ts': 'export interface Results {\n  a_fine: boolean\n}',
+    'playbooks/p.yaml':
+      '- import_playbook: q.yaml\n  vars: { a_fine: true, a_bare: true, a_done: true, mode: 1 }\n',
+  })
+  expect(linesOf(nameProblems(sources))).toEqual(
+    containing(
+      "roles/a/interface.ts:2: nothing sets the parameter 'a_unset'",
+      "roles/b/interface.ts:2: 'a_fine' is already declared at roles/a/interface.ts:4",
+      ":5: the optional parameter 'a_bare' needs",
+      ":8: a declares 'a_done', but does not set it",
+      "roles/a/tasks/main.yaml:1: a sets 'a_renamed', but does not read it",
+      "playbooks/p.yaml:2: declare the parameter 'mode'",
+    ),
+  )
+})
+
+it('reports a use of a higher layer, and a cycle of three roles', () => {
+  const importing = (role: string) => `import type { T } from 'tsplay/roles/${role}/lib/types.js'`
+  const sources = sourcesOf({
+    'roles/firewall/tasks/main.yaml': '- block:\n    - include_role: { name: k3s_a }\n',
+    'roles/kube_distribution/tasks/check.yaml': '- include_role: { name: k3s_distribution }\n',
+    'roles/k3s_a/lib/a.ts': importing('k3s_b'),
+    'roles/k3s_b/lib/b.ts': importing('k3s_c'),
+    'roles/k3s_c/lib/c.ts': importing('k3s_a'),
+  })
+  expect(linesOf(layerProblems(sources)).filter((line) => line.startsWith('roles/'))).toEqual(
+    containing('main.yaml:2: firewall (Host) may not use k3s_a', 'k3s_a → k3s_b → k3s_c → k3s_a'),
+  )
+})
