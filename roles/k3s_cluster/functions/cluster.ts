@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import { largestBatch } from 'tsplay/roles/kube_cluster/lib/batches.js'
+import { quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { type GivenNode, nodesToCompare } from '../lib/network-nodes.js'
 import type { HostFacts } from '../lib/types.js'
@@ -38,7 +39,7 @@ export const k3sMajorityStopped = pure(
       .map((host) => input.hostvars[host]!)
       .filter((host) => host.k3s_server_role !== 'control-plane' && host.facts.k3s.role === 'server')
     const running = members.filter(({ facts }) => facts.k3s.service === 'active')
-    return members.length > 1 && running.length <= members.length / 2
+    return members.length > 1 && running.length < quorumOf(members.length)
   },
 )
 

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import { type InventoryHost, matchHosts } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import { cordonLabel, uncheckedLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
-import { zoneWarnings } from 'tsplay/roles/kube_cluster/lib/quorum.js'
+import { quorumOf, zoneWarnings } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import { diagnose } from './diagnosis/diagnose.js'
 import type { Case, Diagnosis, Patient } from './diagnosis/types.js'
 
@@ -229,7 +229,7 @@ export function statusOf(request: StatusRequest) {
         : {
             members: members.length,
             voting: members.filter(({ voter, ready }) => voter && ready).length,
-            quorum: Math.floor(members.length / 2) + 1,
+            quorum: quorumOf(members.length),
           },
     nodes: { total: nodes?.length ?? 0, ready: nodes?.filter(({ ready }) => ready).length ?? 0 },
     hosts,

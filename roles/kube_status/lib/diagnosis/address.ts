@@ -1,4 +1,5 @@
 import { BlockList, isIP } from 'node:net'
+import { quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import {
   type Case,
   confirmedRestore,
@@ -54,7 +55,7 @@ function moveSteps(state: Case, patient: Patient): Step[] {
   if (movesByRestart(state, host))
     return [update, ...(pinned.length > 0 ? [] : [onHosts('Restart k3s', [host], restart)]), converge]
   const others = members.filter((member) => member !== host)
-  const othersVote = members.length === 0 || others.length > members.length / 2
+  const othersVote = members.length === 0 || others.length >= quorumOf(members.length)
   // An unreachable node stays Ready until its grace period ends, and its drain would hang.
   const takeDown = [
     onHosts('Stop the node', [host], `service ${unit} stop`),
@@ -77,7 +78,7 @@ function moveSteps(state: Case, patient: Patient): Step[] {
           ]
         : [playbook(state, 'Join it again', 'cluster.yaml')]),
     ]
-  if (!mustStay && others.length > members.length / 2)
+  if (!mustStay && others.length >= quorumOf(members.length))
     return [manual('Repair the other servers first, then run status.yaml again')]
   const rebuild = 'Rebuild etcd from the data of this server'
   if (distribution === 'k3s')

@@ -1,4 +1,5 @@
 import { mebibytes } from 'tsplay/roles/kube_cluster/lib/disks.js'
+import { quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import {
   type Case,
   type Diagnosis,
@@ -48,7 +49,7 @@ export function quorum(state: Case): Diagnosis[] {
   const present = hosts.filter(({ host }) => members.includes(host))
   const down = present.filter(isMemberDown)
   const lost = state.unreachable.filter((host) => members.includes(host))
-  const needed = Math.floor(members.length / 2) + 1
+  const needed = quorumOf(members.length)
   const left = members.length - down.length - lost.length
   // A member with a leader shows that the unreachable hosts only lack SSH.
   if (left >= needed || present.some(({ probe }) => probe.etcd?.hasLeader)) return []

@@ -1,4 +1,5 @@
 import { damagedDatastore, isDamage } from 'tsplay/roles/kube_cluster/lib/damaged-datastore.js'
+import { quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import {
   type Case,
   confirmedRestore,
@@ -31,7 +32,7 @@ const intactMembers = (state: Case): string[] =>
 export const needsRestore = (state: Case): boolean =>
   state.answered === null &&
   damagedHosts(state).length > 0 &&
-  intactMembers(state).length <= state.members.length / 2
+  intactMembers(state).length < quorumOf(state.members.length)
 
 function repairSteps(state: Case, hosts: readonly string[]): Step[] {
   const restore = 'Restore a backup, which loses all later changes'
