@@ -34,7 +34,12 @@ export type Looped<Result, Item> = Required<Status> & { results: (Result & { ite
 /** The result of a role's module, from the exports of its file. */
 export type RoleResult<Exports, Result = ResultOf<Exports[keyof Exports]>> = string extends keyof Result
   ? Untyped
-  : Required<Result>
+  : { [Field in keyof Result]-?: Result[Field] } & FailureFields
+
+/** The fields of a `ModuleFailure` that the shipped roles read. The compiler cannot infer what a module throws. */
+interface FailureFields {
+  error: string
+}
 
 export type BuiltInResult<Module> = Required<Status> &
   (Module extends keyof BuiltInFields ? BuiltInFields[Module] : unknown)
