@@ -6,6 +6,7 @@
     kubeconfig: also add the cluster to this kubeconfig of the controller
     discard_settings: 'true: accept that settings of a node that tsplay did not configure are lost'
     discard_volumes: 'true: let a reinstalled host replace a node that had volumes'
+    discard_data: 'true: accept the loss of your objects with a disabled component of k3s'
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -10,6 +10,7 @@
     lost: permanently lost servers, separated by commas
     confirm: the name of the cluster, if it still works
     other_cluster: 'true: allow a backup of another cluster'
+    discard_data: 'true: with k3s, restore although the servers now disable a component of the backup'
     delete_stale: 'true: delete nodes whose hosts are lost or not in the inventory'
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -159,6 +159,19 @@ export const diagnosticCodes = {
     options: '--syntax-check',
     prints: "inventory.yaml:3:11: warning: nothing uses the variable 'node_labels' [no-effect]",
   },
+  consent: {
+    meaning:
+      'The inventory sets `force`, `prune_nodes` or a `discard_` option. It then applies to every run, also to losses that nobody intended.',
+    solution: 'Delete the line, and add the option to the one command that needs it.',
+    files: {
+      'inventory.yaml': 'server:\n  hosts: { web: }\n  vars: { discard_data: true }\n',
+      'site.yaml':
+        '- description: Prepares the nodes.\n  checks: [kubeInventoryFindings]\n- hosts: server\n  roles: [kube_distribution]\n',
+    },
+    options: '--syntax-check',
+    prints:
+      "inventory.yaml:3:11: warning: 'discard_data' in the inventory lets every run delete data [consent]",
+  },
   inventory: {
     meaning: 'An inventory has an entry that cannot be read, or that has no effect.',
     solution:

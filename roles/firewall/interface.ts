@@ -5,6 +5,7 @@ export interface Params {
   firewall_seen?: Hosts
   firewall_unknown_peers?: Hosts
   firewall_gone?: readonly string[]
+  firewall_restricts_web?: boolean
 }
 
 export interface Results {

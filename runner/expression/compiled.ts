@@ -34,7 +34,11 @@ export interface Scope {
   readonly effects?: Effects | undefined
   readonly functions?: RoleFunctions | undefined
   /** Returns the highest-precedence definition of a variable. */
-  explain?(name: string): { readonly winner: { readonly origin: { readonly layer: string } } } | undefined
+  explain?(
+    name: string,
+  ):
+    | { readonly winner: { readonly origin: { readonly layer: string; readonly span?: Span | undefined } } }
+    | undefined
   /** Returns a scope with additional variables. Templates in the existing variables can read them too. */
   withValues?(values: Readonly<Record<string, unknown>>): Scope
   /** Returns the result of `compute`, using the variable cache. Returns undefined if the scope does not cache this key. */

@@ -51,7 +51,7 @@ export interface CheckInput {
 export interface Finding {
   /** The line to show. */
   readonly at: Setting | { readonly group: string }
-  readonly code: 'bad-argument' | 'no-effect'
+  readonly code: 'bad-argument' | 'consent' | 'no-effect'
   /** An error stops the run before it connects. */
   readonly severity: 'error' | 'warning'
   /** It is not redacted, so it must not contain a value that may be secret. */

@@ -46,6 +46,7 @@ export { isCommand, joinExpandedWords, joinWords, splitShellWords } from '../mod
 export { withoutEffect } from '../modules/kit/without-effect.js'
 export { service } from '../modules/services/service.js'
 export { holdsSecret, mapSettings, maskSecrets } from '../secrets/rule/in-data.js'
+export { formatPosition } from '../source.js'
 export type { TomlTable, TomlValue } from '../syntax/toml.js'
 export { isTomlTable, parseToml, tomlKey, tomlValue } from '../syntax/toml.js'
 export { updateYaml } from '../syntax/update-yaml.js'

@@ -58,7 +58,7 @@ export class Cluster {
   async configure(vars: Record<string, unknown> = {}): Promise<void> {
     rmSync(this.dir, { recursive: true, force: true })
     mkdirSync(this.dir, { mode: 0o700 })
-    if (this.name === 'init')
+    if (this.name === 'init' || this.name === 'defaults')
       await runOrThrow(process.execPath, [
         this.build.program,
         'init',
@@ -84,6 +84,7 @@ export class Cluster {
       this.set({ token: 'the-token-of-all-servers', k3s_datastore_endpoint: endpoint })
     }
     this.set({ ...labVariables(this.lab), ...vars })
+    if (this.name === 'defaults') this.set({ k3s_disable: undefined })
     this.selectRelease(this.releases[0])
   }
 
@@ -117,7 +118,7 @@ export class Cluster {
     removeNameServers(this.lab, hosts)
   }
 
-  /** Runs a playbook, asserts success and returns the output. Each of `words` is an option or a NAME=VALUE variable. */
+  /** Runs a playbook, asserts success and returns the output. Each of `words` is an option or a NAME=VALUE variable. With `--yes`, `apply` is the command. */
   play(playbook: string, ...words: string[]): Promise<string> {
     return this.expectExit(0, playbook, words)
   }
@@ -157,7 +158,8 @@ export class Cluster {
   private async expectExit(expected: number, playbook: string, words: readonly string[]): Promise<string> {
     const options = words.flatMap((word) => (word.startsWith('-') ? [word] : ['-e', word]))
     const path = join(this.build.root, `playbooks/${playbook}.yaml`)
-    const argv = [this.build.program, '-i', this.inventory, path, '--output', 'plain', ...options]
+    const target = words.includes('--yes') ? playbook : path
+    const argv = [this.build.program, target, '-i', this.inventory, '--output', 'plain', ...options]
     const { code, stdout, stderr } = await run(process.execPath, argv, {
       cwd: this.build.root,
       timeoutMs: 1_500_000,

@@ -1,6 +1,8 @@
 import { checkCanaries, checkRelease, createCanaries } from './canaries.js'
 import type { Cluster } from './cluster.js'
 import * as daily from './daily.js'
+import * as ingress from './defaults/ingress.js'
+import * as defaults from './defaults/steps.js'
 import * as operations from './operations.js'
 import { create } from './operations.js'
 import * as recovery from './recovery.js'
@@ -10,6 +12,8 @@ import { sharedSteps } from './shared/steps.js'
 
 export const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...daily,
+  ...defaults,
+  ...ingress,
   ...operations,
   ...recovery,
   ...sharedSteps,
@@ -36,5 +40,7 @@ export const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>
 
 /** Checks that the canary Secret and Deployment still work after a step. */
 export async function checkAfter(cluster: Cluster, step: string): Promise<void> {
+  // Its steps check an application of their own.
+  if (cluster.name === 'defaults') return
   if (!['authorities', 'reset', 'plugin', 'applyServer'].includes(step)) await checkCanaries(cluster)
 }

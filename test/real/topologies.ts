@@ -27,7 +27,7 @@ const standardLayout = (servers: string[], pool = 'agent') => ({
 export const databaseHost = 'server-3'
 
 /**
- * The test matrix. `init` uses the inventory written by `tsplay init`; `apply`, `broken` and `random` use that of `ha`; the others use the files in inventories/.
+ * The test matrix. `init` and `defaults` use the inventory written by `tsplay init`; `apply`, `broken` and `random` use that of `ha`; the others use the files in inventories/.
  * Each step is listed only for the topologies that affect its behaviour.
  */
 export const topologies = {
@@ -131,6 +131,21 @@ export const topologies = {
     ...standardLayout(['server-1']),
     datastore: 'sqlite',
     steps: ['create', 'pools', 'budget', 'limit', 'channel', 'reset', 'plugin'],
+  },
+  defaults: {
+    ...standardLayout(['server-1']),
+    datastore: 'sqlite',
+    steps: [
+      'quickStart',
+      'application',
+      'failedChart',
+      'webSources',
+      'upgradeInUse',
+      'disableComponents',
+      'restoreComponents',
+      'lostVolume',
+      'dualStack',
+    ],
   },
 } as const satisfies Record<string, Topology>
 

@@ -67,6 +67,8 @@
     - include_role: { name: k3s_cluster, tasks_from: network-plugin }
       when: k3s_server_settings['flannel-backend'] === 'none' && !ansible_check_mode
 
+    - import_role: { name: firewall, tasks_from: after-addons }
+
     - include_role: { name: kube_network_check }
       when: kube_checks_network
 

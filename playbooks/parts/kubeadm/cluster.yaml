@@ -27,6 +27,8 @@
     - include_role: { name: kube_kubeconfig }
       when: inventory_hostname === kubeadm_api_host && (vars.kubeconfig ?? null) !== null
 
+    - import_role: { name: firewall, tasks_from: after-addons }
+
     - include_role: { name: kube_network_check }
       when: kube_checks_network
 

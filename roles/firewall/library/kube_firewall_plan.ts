@@ -7,6 +7,7 @@ import { type FirewallRequest, firewallTable } from '../lib/open-ports.js'
 import { readPeer } from '../lib/sources.js'
 import { withoutSsh } from '../lib/ssh.js'
 import { allowedByUfw, ufwChanges } from '../lib/ufw.js'
+import { webTable } from '../lib/web.js'
 
 const texts = z.array(text)
 const isSource = (value: string) => value === 'any' || ipVersion(value) !== null || isCidr(value)
@@ -80,6 +81,13 @@ const args = z.strictObject({
     .array(z.looseObject({ comment: text, rule: text }))
     .optional()
     .describe("The rules of tsplay's table, as module `nftables` reports them."),
+  web: z
+    .strictObject({
+      ports: texts.nullable().describe('The ports of the ingress; null keeps those of the file.'),
+      file: z.string().describe('The present file of the table.'),
+    })
+    .optional()
+    .describe('Also plan the table of `firewall_web_enforce`.'),
 })
 
 export const kubeFirewallPlanModule = defineControl({
@@ -87,7 +95,7 @@ export const kubeFirewallPlanModule = defineControl({
   doc: {
     summary: 'Plan the firewall rules that a node needs',
     description:
-      'Returns `table`, the allowed connections, and the necessary changes for `ufw`, `firewalld` and `nftables`. Changes nothing.',
+      'Returns `table`, the allowed connections, and the necessary changes for `ufw`, `firewalld`, `nftables` and `web`. Changes nothing.',
     examples: [
       '- kube_firewall_plan: { cluster: <%= firewall_cluster %>, comment: tsplay k3s, ufw: <%= firewall_now.rules %> }\n  register: plan',
     ],
@@ -104,6 +112,7 @@ export const kubeFirewallPlanModule = defineControl({
     firewalld,
     firewalld_zones: zones,
     nftables,
+    web,
   }) {
     const allowed = [
       ...allowedByUfw(ufw ?? [], comment),
@@ -130,6 +139,7 @@ export const kubeFirewallPlanModule = defineControl({
         close: closingRules(table, networks, ufwOptions),
         open: openingRules(table, networks, sshPorts),
       }
+    if (web && cluster) fields.web = webTable(requestOf(cluster), sshPorts, web.ports, web.file)
     return { fields }
   },
 })

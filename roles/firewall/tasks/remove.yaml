@@ -25,3 +25,6 @@
 
 - include_tasks: remove-nftables.yaml
   when: facts.firewall.nftables !== 'absent'
+
+- include_tasks: remove-web.yaml
+  when: facts.firewall.nftables !== 'absent'

@@ -10,6 +10,9 @@ firewall_open_file: /etc/nftables.d/tsplay-open.nft
 firewall_ssh_file: /etc/nftables.d/tsplay-access.nft
 firewall_keep_script: /etc/nftables.d/tsplay-keep.sh
 firewall_drop_in_dir: /etc/systemd/system/nftables.service.d
+firewall_web_file: /etc/tsplay-web.nft
+firewall_web_unit: /etc/systemd/system/tsplay-web.service
+firewall_restricts_web: <%= kubeWebMode({ manage_firewall, firewall_web_from, firewall_web_enforce }) === 'enforced' %>
 # The iptables that a distribution bundles.
 firewall_programs: <%= kube_data_dir %>/data/current/bin/aux
 

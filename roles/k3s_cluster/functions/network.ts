@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { disabledNames } from '../lib/components.js'
 import type { Installation } from '../lib/installation/read.js'
 import { listOf } from '../lib/installation/settings.js'
 
@@ -19,7 +20,7 @@ export const k3sOwnNetwork = pure((settings: Settings, k3s: Installation) => {
 
 /** Whether the servers run Traefik behind ServiceLB. */
 export const k3sRunsTraefik = pure((disabled: readonly string[], settings: Settings): boolean =>
-  [...disabled, ...listOf(settings.disable)]
-    .flatMap((each) => String(each).split(','))
-    .every((name) => !['traefik', 'servicelb'].includes(name.trim())),
+  disabledNames([...disabled, ...listOf(settings.disable)]).every(
+    (name) => !['traefik', 'servicelb'].includes(name),
+  ),
 )

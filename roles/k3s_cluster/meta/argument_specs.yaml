@@ -37,7 +37,7 @@ argument_specs:
       k3s_datastore_endpoint: { type: str, no_log: true, context: { place: servers }, description: "The URL of an external database to use instead of etcd (datastore-endpoint of k3s)." }
       k3s_server_role: { type: str, default: all, choices: [all, etcd, control-plane], context: { place: servers }, description: 'For a server: whether it runs etcd, the control plane, or both (all).' }
       k3s_agentless: { type: bool, default: false, context: { place: servers }, description: 'For a server: do not run pods on it. It is not a node then.' }
-      k3s_disable: { type: list, elements: str, default: [], context: { place: servers }, description: 'Components of k3s that are not installed: traefik, servicelb, coredns, local-storage, metrics-server, runtimes.' }
+      k3s_disable: { type: list, elements: str, default: [], context: { place: servers }, description: 'Components of k3s that are not installed: traefik, servicelb, coredns, local-storage, metrics-server, runtimes, and from v1.37 gateway-api-crd.' }
       k3s_network_policy: { type: bool, default: true, context: { place: servers }, description: 'Whether k3s enforces network policies.' }
       k3s_cloud_controller: { type: bool, default: true, context: { place: servers }, description: "Whether k3s's own cloud controller runs." }
       k3s_helm_controller: { type: bool, default: true, context: { place: servers }, description: Whether k3s installs charts. }

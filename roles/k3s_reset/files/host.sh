@@ -375,6 +375,11 @@ sets() {
 # With vpn-auth, k3s advertises the pod networks to Tailscale, replacing all other advertised routes.
 routes() {
   if command -v tailscale >/dev/null 2>&1 && grep -qrsE 'vpn-auth|K3S_VPN_AUTH' "$root/etc/rancher/k3s" "$unit_dir"/k3s*; then echo tailscale; fi
+  # With host-gw, the routes to the pods of other nodes use the host's own interface, so they outlast those of flannel.
+  sed -n 's/^FLANNEL_\(IPV6_\)\{0,1\}NETWORK=//p' "$root/run/flannel/subnet.env" 2>/dev/null | tr , '\n' | while read -r network; do
+    case $network in *:*/*) family=-6 ;; */*) family=-4 ;; *) continue ;; esac
+    ip "$family" route show root "$network" | grep -vE ' (proto |dev flannel)' | sed -n 's/^\([^ ]* via [^ ]*\) .*/\1/p'
+  done | filter_shared
 }
 
 is_running() {
@@ -440,7 +445,9 @@ remove_network() {
   # shellcheck disable=SC2086 # two words
   removable tables | while read -r table; do nft delete table $table; done
   removable sets | while IFS= read -r set; do ipset destroy "$set"; done
-  if [ -n "$(removable routes)" ]; then tailscale set --advertise-routes=; fi
+  removable routes | while read -r target _ gateway; do
+    if [ "$target" = tailscale ]; then tailscale set --advertise-routes=; else ip route del "$target" via "$gateway"; fi
+  done
 }
 
 stop_services() {

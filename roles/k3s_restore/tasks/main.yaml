@@ -54,6 +54,9 @@
     quiet: true
   run_once: true
 
+- include_tasks: settings.yaml
+  when: backup !== null
+
 - name: Refuse to restore over a working cluster without confirmation
   assert:
     that: k3s_restore_answering.length === 0 || k3s_restore_resumes || confirm === cluster_context || ansible_check_mode

@@ -46,10 +46,10 @@ const notes: readonly Note[] = [
   {
     since: 'v1.37.0+k3s1',
     blocks: false,
-    appliesTo: ({ disabled }) => !disabled.includes('traefik'),
+    appliesTo: ({ disabled }) => !disabled.includes('gateway-api-crd'),
     text:
       'k3s installs the CRDs of the Gateway API with its chart gateway-api-crd, and takes over existing ones: ' +
-      'stop other tools from managing them',
+      'stop other tools from managing them, or add gateway-api-crd to k3s_disable',
   },
 ]
 

@@ -32,6 +32,9 @@
     problems: "<%= [...inventory_hostname === k3s_upgrade_hosts[0] ? kube_plan.problems : [], ...k3s_token_problems] %>"
   register: k3s_upgrade_check
 
+- include_tasks: components.yaml
+  when: kube_is_server && facts.k3s.role === 'server' && k3s_server_role !== 'etcd' && k3s_disabling !== null
+
 # k3s unpacks its programs into the data directory.
 - name: Check the free space
   kube_space:

@@ -9,3 +9,8 @@
         - <%= k3sPhase('k3s-servers', k3s_servers, ansible_play_hosts, hostvars) %>
         - <%= k3sPhase('k3s-agents', k3s_agents, ansible_play_hosts, hostvars) %>
         - "<%= kubeMarksPhase(kube_spec, kube_state, vars.k3s_keeps_marks ? [] : ansible_play_hosts) %>"
+
+- name: Announce the wait for the cloud controller
+  debug: { msg: 'new nodes stay tainted, and their start can wait, until your cloud controller has initialized them: install it with extra_manifests' }
+  run_once: true
+  when: k3sAwaitsCloudController(k3s_cloud_controller, k3s_server_settings, ansible_play_hosts, hostvars)

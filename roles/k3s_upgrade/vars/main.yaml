@@ -36,6 +36,8 @@ k3s_upgrade_node:
   kubelet_args: <%= [k3s_settings['kubelet-arg'] ?? [], k3s_needed_kubelet_args].flat() %>
   disabled: <%= [...k3s_disabled, ...[k3s_server_settings.disable ?? []].flat().flatMap(names => names.split(','))] %>
 k3s_server_config: "<%= k3sMasked(k3s_keeps_settings ? k3s_settings : vars.k3s_next.settings) %>"
+k3s_disabling: <%= k3sDisabling(facts.k3s.settings, k3s_server_config) %>
+k3s_component_plan: <%= k3sComponentPlan(k3s_servers, hostvars, toBool(vars.discard_data ?? false)) %>
 k3s_settings_server: "<%= k3s_settings_host === null ? null : hostvars[k3s_settings_host].k3s_actual %>"
 k3s_upgrade_settings: >-
   <%= k3sUpgradeSettings({

@@ -1,6 +1,6 @@
 import { readFileSync } from 'tsplay/kit'
 import { type Identity, isSameCluster, readIdentity } from 'tsplay/roles/kube_cluster/lib/identity.js'
-import { textInTar } from './tar.js'
+import { filesInTar } from './tar.js'
 
 /** The field `origin` of a manifest: the cluster that the backup was taken of. Backups of 0.4.0 and earlier lack it. */
 export interface Origin {
@@ -19,7 +19,7 @@ export function identityOfBackup(directory: string): Identity | null {
       return origin.identity
     const [archive, ca] =
       distribution === 'kubeadm' ? ['kubernetes.tar', './pki/ca.crt'] : ['tls.tar', 'tls/server-ca.crt']
-    return readIdentity(textInTar(readFileSync(`${directory}/${archive}`), ca), undefined)
+    return readIdentity(filesInTar(readFileSync(`${directory}/${archive}`)).get(ca), undefined)
   } catch {
     return null
   }

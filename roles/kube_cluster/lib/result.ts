@@ -5,6 +5,7 @@ export interface Status {
   readonly skipped?: boolean
   readonly unreachable?: boolean
   readonly msg?: string
+  readonly attempts?: number
 }
 
 /** The registered result of a role's module: `ResultOf<typeof kubePlan>`. */

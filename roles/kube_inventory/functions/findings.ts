@@ -1,5 +1,7 @@
 import type { Check } from 'tsplay'
 import { clusterOf } from '../lib/cluster.js'
+import { componentFindings } from '../lib/components.js'
+import { consentFindings } from '../lib/consent.js'
 import { dnsFindings } from '../lib/dns.js'
 import { groupFindings } from '../lib/groups.js'
 import { installerFindings } from '../lib/installers.js'
@@ -24,5 +26,7 @@ export const kubeInventoryFindings: Check = (input) => {
     ...nameFindings(cluster),
     ...installerFindings(cluster),
     ...dnsFindings(cluster),
+    ...componentFindings(cluster),
+    ...consentFindings(cluster),
   ]
 }

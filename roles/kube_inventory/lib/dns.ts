@@ -1,10 +1,12 @@
 import type { Finding } from 'tsplay'
 import { type Cluster, refusal } from './cluster.js'
+import { disabledBy } from './components.js'
 
 const name = 'cluster_dns_nodes_per_replica'
 
 /** Refuses to scale a CoreDNS that the cluster does not have. */
-export function dnsFindings({ firstServer, settingOf, distribution }: Cluster): Finding[] {
+export function dnsFindings(cluster: Cluster): Finding[] {
+  const { firstServer, settingOf, distribution } = cluster
   const setting = firstServer === undefined ? undefined : settingOf(firstServer, name)
   if (!setting || (setting.value ?? null) === null) return []
   if (Number(setting.value) < 1) return [refusal(setting, `'${name}' must be 1 or more`)]
@@ -12,6 +14,6 @@ export function dnsFindings({ firstServer, settingOf, distribution }: Cluster): 
   const isDisabled =
     distribution === 'kubeadm'
       ? (read('kubeadm_cluster_config') as { dns?: { disabled?: boolean } } | undefined)?.dns?.disabled
-      : [read('k3s_disable')].flat().includes('coredns')
+      : disabledBy('coredns', cluster)
   return isDisabled ? [refusal(setting, `'${name}' scales CoreDNS, which is disabled`, 'remove it')] : []
 }

@@ -50,9 +50,11 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
   const warnings = [
     ...changesOf(request).flatMap(({ warning, advice }) => [warning ?? [], advice ?? []].flat()),
     ...(volumes.lost.length > 0
-      ? [`these volumes are lost: ${volumes.lost.map(describeVolume).join(', ')}`]
+      ? [
+          `these volumes are lost: ${volumes.lost.map(describeVolume).join(', ')}. Delete their claims afterwards, or their pods stay Pending`,
+        ]
       : []),
-    ...drained.flatMap((turn) => drainWarnings(cluster, turn)),
+    ...drained.flatMap((turn) => drainWarnings(cluster, turn, request.force)),
     ...reset.map((problem) => `forced: ${problem}`),
   ]
   const needs = [

@@ -1,8 +1,9 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
-import { bool } from 'tsplay/kit'
+import { bool, text } from 'tsplay/kit'
 import type { Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 import { clusterArguments, typed } from '../lib/arguments.js'
+import { inventoryConsents } from '../lib/consent.js'
 import { planOf } from '../lib/plan.js'
 import { now } from '../lib/record.js'
 import type { Summary } from '../lib/summary.js'
@@ -26,6 +27,7 @@ export const kubePlan = defineControl({
     approved: typed<readonly { data?: Partial<Summary> }[]>(
       'The summaries that `tsplay apply` has shown.',
     ).optional(),
+    warnings: z.array(text).default([]).describe('Warnings about the inventory.'),
     stage: z
       .enum(['check', 'first', 'prepared'])
       .default('first')
@@ -34,7 +36,20 @@ export const kubePlan = defineControl({
       ),
   }),
   readOnly: true,
-  run({ spec, state, request, volumes, pods, discard_volumes: discardVolumes, approved, stage }) {
+  run(
+    {
+      spec,
+      state,
+      request,
+      volumes,
+      pods,
+      discard_volumes: discardVolumes,
+      approved,
+      stage,
+      warnings: given,
+    },
+    { scope },
+  ) {
     const known = { ...state, volumes, pods: stage === 'check' ? [] : pods }
     const plan = planOf(spec, known, {
       ...request,
@@ -42,11 +57,12 @@ export const kubePlan = defineControl({
       approved: approved?.flatMap(({ data }) => data?.steps ?? []),
     })
     if (stage === 'check') return { fields: { ...plan, time: 0 } }
-    const { problems, warnings, needs } = plan
+    const { problems, needs } = plan
+    const warnings = [...plan.warnings, ...given, ...inventoryConsents(scope)]
     const outcome = stage === 'prepared' ? 'No node was restarted' : 'Nothing was changed'
     if (problems.length > 0) throw new ModuleFailure(`${problems.join('; ')}. ${outcome}`, { problems })
     return {
-      fields: { ...plan, time: now() },
+      fields: { ...plan, warnings, time: now() },
       ...(needs.length === 0 && warnings.length > 0 && { says: warnings }),
     }
   },

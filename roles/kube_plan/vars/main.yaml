@@ -5,3 +5,4 @@ kube_plan_arguments:
   stage: <%= kube_plan_stage %>
   discard_volumes: <%= vars.discard_volumes ?? false %>
   approved: <%= vars.tsplay_approved ?? omit %>
+  warnings: "<%= kube_request.converges ? kubeWebWarnings(ansible_play_hosts, hostvars) : [] %>"

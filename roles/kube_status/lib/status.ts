@@ -183,6 +183,7 @@ export interface StatusRequest {
   /** Hosts of the inventory that --limit excludes. */
   readonly others?: readonly InventoryHost[]
   readonly problems?: readonly string[]
+  readonly warnings?: readonly string[]
   /** Nodes and pods as JSON; null if no server answered. */
   readonly items: readonly ClusterItem[] | null
   /** Whether any server was queried. False if --limit excludes all servers, in which case the nodes are unknown. */
@@ -235,7 +236,7 @@ export function statusOf(request: StatusRequest) {
     hosts,
     nodes_not_in_inventory: unlisted,
     pods_not_running: pods,
-    warnings: zoneWarnings(memberZones(nodes ?? [], request)),
+    warnings: [...zoneWarnings(memberZones(nodes ?? [], request)), ...(request.warnings ?? [])],
     diagnoses,
     problems: [
       ...(items === null && asked ? [describeApiOutage(hosts, request.distribution)] : []),

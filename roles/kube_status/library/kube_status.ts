@@ -60,6 +60,7 @@ export const kubeStatusModule = defineControl({
     hosts: z.array(host).describe('The hosts of the cluster, each with the data that was read there.'),
     others: hostsArgument.default([]).describe('The hosts of the inventory that are not in this run.'),
     problems: z.array(text).default([]).describe('Problems that earlier tasks have found.'),
+    warnings: z.array(text).default([]).describe('Warnings of earlier tasks.'),
     said: z.string().nullable().default(null).describe('Nodes and pods as JSON, from a server.'),
     asked: bool.default(true).describe('Whether the run includes a server.'),
     agentless: z
@@ -103,6 +104,7 @@ export const kubeStatusModule = defineControl({
     hosts,
     others,
     problems,
+    warnings,
     said,
     asked,
     min_days: minDays,
@@ -125,6 +127,7 @@ export const kubeStatusModule = defineControl({
       hosts,
       others,
       problems,
+      warnings,
       items,
       agentless,
       voters,

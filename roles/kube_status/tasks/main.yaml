@@ -34,6 +34,15 @@
   vars: { cgroup_asked_host: <%= kube_status_answered ?? inventory_hostname %>, cgroup_kubelet_retries: 0 }
   when: kube_status_is_node
 
+- include_role: { name: firewall, tasks_from: web-status }
+  when: kubeWebMode(hostvars[inventory_hostname]) === 'enforced' && kube_status_is_node
+
+- name: Read the volumes of pods that cannot be scheduled
+  kube_volumes: { kubectl: <%= kube_kubectl %>, timeout: <%= 10 * cluster_timeout_factor %> }
+  failed_when: false
+  when: inventory_hostname === kube_status_answered && kube_status_said.includes('"Unschedulable"')
+  register: kube_status_volumes
+
 - name: Compare the cluster with the inventory
   kube_status:
     cluster: <%= cluster_context %>
@@ -41,6 +50,7 @@
     hosts: <%= kube_status_hosts %>
     others: <%= kube_inventory_hosts.filter(host => !ansible_play_hosts_all.includes(host.name)) %>
     problems: <%= [...vars.kube_pools?.problems ?? [], ...kube_status_members.problems ?? []] %>
+    warnings: <%= [...kubeWebWarnings(ansible_play_hosts, hostvars), ...kubeStrandedClaims(hostvars[kube_status_answered]?.kube_status_volumes)] %>
     said: <%= kube_status_said %>
     asked: <%= kube_servers.some(host => ansible_play_hosts_all.includes(host)) %>
     agentless: <%= kube_status_members.agentless ?? [] %>

@@ -37,6 +37,7 @@ for (const name of [
   'cluster_reboot_timeout',
   'cluster_rollback',
   'cluster_timeout_factor',
+  'discard_settings',
   'kube_applies',
   'kube_drain',
   'kube_found_addresses',

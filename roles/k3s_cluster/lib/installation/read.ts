@@ -113,8 +113,10 @@ function keptSources(
 }
 
 /** Parses the output of `installationScript`. */
-export function readInstallation(lines: readonly string[]): Installation {
-  const host = readHostFiles(lines)
+export const readInstallation = (lines: readonly string[]): Installation =>
+  installationOf(readHostFiles(lines))
+
+export function installationOf(host: HostFiles): Installation {
   const { files, values } = host
   const [service, second] = findServices(host)
   const environment = mergeEnvironment(service?.environment ?? [])

@@ -2,7 +2,11 @@ import type { Cluster } from '../cluster.js'
 import type { Turn } from '../turns.js'
 
 /** Names the pods that will hold up the drain of a node, or that it deletes for good. */
-export function drainWarnings({ state, specOf }: Cluster, { host, node, action, stops }: Turn): string[] {
+export function drainWarnings(
+  { state, specOf }: Cluster,
+  { host, node, action, stops }: Turn,
+  force = false,
+): string[] {
   const { policy, options = {} } = specOf(host)?.drain ?? {}
   // The survey does not know which pods a selector leaves.
   const pods = options.pod_selector === undefined ? (state.pods ?? []).filter((pod) => pod.node === node) : []
@@ -14,13 +18,17 @@ export function drainWarnings({ state, specOf }: Cluster, { host, node, action, 
     : isRequired
       ? 'the drain will fail'
       : 'the node is not drained'
+  const blocked =
+    force && action === 'leave'
+      ? `force removes ${node} anyway, after the time limit of the drain`
+      : `it will block the drain of ${node}`
   return [
     ...(bare.length > 0 ? [`${node} has pods without a controller (${bare.join(', ')}): ${effect}`] : []),
     ...(options.disable_eviction ? [] : pods)
       .filter(({ budgets }) => budgets.length > 0)
       .map(
         ({ name, budgets }) =>
-          `the PodDisruptionBudget ${budgets.join(', ')} allows no disruption now: it will block the drain of ${node} (pod ${name})`,
+          `the PodDisruptionBudget ${budgets.join(', ')} allows no disruption now: ${blocked} (pod ${name})`,
       ),
   ]
 }

@@ -97,7 +97,9 @@ describe('release requirements', () => {
     expect(warningsFor('v1.36.1+k3s1', 'v1.36.3+k3s1')).toContain('kubernetesIngressNGINX')
     expect(warningsFor('v1.36.2+k3s1', 'v1.36.3+k3s1')).toBe('')
     expect(warningsFor('v1.36.4+k3s1', 'v1.37.0+k3s1')).toContain('Gateway API')
-    expect(warningsFor('v1.36.1+k3s1', 'v1.37.0+k3s1', ['traefik'])).toBe('')
+    expect(warningsFor('v1.36.1+k3s1', 'v1.37.0+k3s1', ['traefik', 'gateway-api-crd'])).toBe('')
+    expect(warningsFor('v1.36.4+k3s1', 'v1.37.0+k3s1', ['traefik'])).toContain('Gateway API')
+    expect(warningsFor('v1.36.4+k3s1', 'v1.37.0+k3s1', ['gateway-api-crd'])).toBe('')
     expect(warningsFor(null, 'v1.37.0+k3s1')).toBe('')
   })
 

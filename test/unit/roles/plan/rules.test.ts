@@ -109,6 +109,10 @@ describe('a drain', () => {
         /Budget (shop\/)?db allows no disruption now: it will block the drain of a1 \(pod shop\/db-0\)/,
       ),
     ])
+    const removal = (force: boolean) =>
+      plan(given, { ...leave, drain: true }, { hosts: ['a1'], force }).warnings.join()
+    expect(removal(false)).toContain('it will block the drain of a1')
+    expect(removal(true)).toContain('no disruption now: force removes a1 anyway')
   })
 
   it('needs the pods, which an idle plan does not read', () => {
@@ -161,7 +165,7 @@ describe('volumes', () => {
     expect(plan(given, { action: 'wipe' }, { hosts: ['a1'] }).problems.join()).toContain('shop/a1 on a1')
     expect(plan(given, { action: 'wipe' }, { hosts: ['a1'], discardVolumes: true })).toMatchObject({
       problems: [],
-      warnings: ['these volumes are lost: shop/a1 on a1'],
+      warnings: [expect.stringContaining('these volumes are lost: shop/a1 on a1. Delete their claims')],
     })
   })
 })

@@ -1,0 +1,15 @@
+- name: Read the ports of the ingress
+  command:
+    argv: "<%= [...kube_kubectl_argv, 'get', 'services', '-A', '-o', firewall_columns, `--request-timeout=${10 * cluster_timeout_factor}s`] %>"
+  vars:
+    firewall_columns: 'jsonpath={range .items[?(@.spec.type=="LoadBalancer")]}{.spec.ports}{"\n"}{end}'
+  delegate_to: <%= kube_api_host ?? kube_kubectl_host %>
+  run_once: true
+  check_mode: false
+  changed_when: false
+  failed_when: false
+  ignore_unreachable: true
+  register: firewall_services
+  until: "!vars.firewall_awaits_ingress || kubeIngressPorts(firewall_services)?.length > 0 || firewall_services.attempts >= 60"
+  retries: 60
+  delay: <%= 3 * cluster_timeout_factor %>

@@ -1,0 +1,38 @@
+import { disabledNames } from 'tsplay/roles/k3s_cluster/lib/components.js'
+import { settingChanges, showValue } from 'tsplay/roles/k3s_cluster/lib/installation/changes.js'
+import { installationOf } from 'tsplay/roles/k3s_cluster/lib/installation/read.js'
+import { defaultConfigFile } from 'tsplay/roles/k3s_cluster/lib/installation/script.js'
+import { filesInTar } from 'tsplay/roles/kube_backup/lib/tar.js'
+import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+/** Returns the settings in the config-HOST.tar of a backup, with secrets masked. Undefined if it lacks the service or its file. */
+export function savedSettings(archive: Buffer): Settings | undefined {
+  const entries = [...filesInTar(archive)].filter(
+    ([name]) => !/\/config\.yaml\.d\/(?!.*\.ya?ml$)/i.test(name),
+  )
+  const files = new Map(entries.map(([name, text]) => [`/${name}`, text]))
+  const units = [...files.keys()].filter((path) => /\/(k3s\.service|init\.d\/k3s)$/.test(path))
+  const saved = installationOf({
+    files,
+    values: (key) => (key === 'unit' ? units.map((path) => `k3s inactive ${path}`) : []),
+  })
+  return saved.role === 'server' && saved.config_file === defaultConfigFile ? saved.settings : undefined
+}
+
+/** The restore sets these itself, or they belong to the machine. */
+const isIgnored = (name: string): boolean =>
+  /^(server|cluster-init|(agent-)?token(-file)?|node-.*|flannel-iface)$/.test(name)
+
+/** Compares the settings of a server with those of a backup. `dropped` lists the components that only the server disables. */
+export function compareWithBackup(
+  saved: Settings,
+  present: Settings,
+): { differences: string[]; dropped: string[] } {
+  const changes = settingChanges({ settings: saved, environment: {} }, { settings: present, environment: {} })
+  return {
+    differences: changes
+      .filter(({ name }) => !isIgnored(name))
+      .map(({ name, before, after }) => `${name} is ${showValue(after)}, but was ${showValue(before)}`),
+    dropped: disabledNames(present.disable).filter((name) => !disabledNames(saved.disable).includes(name)),
+  }
+}

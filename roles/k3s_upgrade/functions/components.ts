@@ -1,0 +1,43 @@
+import { pure } from 'tsplay'
+import { disabledControllers, disabledNames } from 'tsplay/roles/k3s_cluster/lib/components.js'
+import type { Hosts, HostVars, Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { componentPlan, type Removal } from '../lib/components/plan.js'
+
+/** Returns the arguments of k3s_disabled_components for a server, or null if it disables nothing. */
+export const k3sDisabling = pure(
+  (present: Settings, next: Settings): { disable: string[]; controllers: string[] } | null => {
+    const disable = disabledNames(next.disable)
+    const controllers = disabledControllers(next).filter(
+      (name) => !disabledControllers(present).includes(name),
+    )
+    return disable.length + controllers.length > 0 ? { disable, controllers } : null
+  },
+)
+
+export const k3sComponentPlan = pure(
+  (
+    hosts: Hosts,
+    hostvars: HostVars<{ k3s_components?: { removals?: readonly Removal[] } }>,
+    discardData: boolean,
+  ): ReturnType<typeof componentPlan> =>
+    componentPlan(
+      hosts.flatMap((host) => hostvars[host]!.k3s_components?.removals ?? []),
+      discardData,
+    ),
+)
+
+/** Whether a new node of the run needs a cloud controller that is not part of k3s. */
+export const k3sAwaitsCloudController = pure(
+  (
+    usesOwn: boolean,
+    settings: Settings,
+    hosts: Hosts,
+    hostvars: HostVars<{ k3s_kubelet: { args: readonly string[] }; facts: { k3s: { role: string | null } } }>,
+  ): boolean =>
+    disabledControllers({ 'disable-cloud-controller': !usesOwn, ...settings }).includes('cloud-controller') &&
+    hosts.some(
+      (host) =>
+        hostvars[host]!.facts.k3s.role === null &&
+        hostvars[host]!.k3s_kubelet.args.some((arg) => /^-*cloud-provider=external$/.test(arg)),
+    ),
+)

@@ -1,0 +1,125 @@
+import assert from 'node:assert/strict'
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { runOrThrow } from '../../lab/run.js'
+import { checkRelease, eventually } from '../canaries.js'
+import type { Cluster } from '../cluster.js'
+import { apply } from '../shared/apply.js'
+import { expectNote, note, route, setChart, writeChart } from './application.js'
+
+/** The commands of the README, after `tsplay init`. */
+export async function quickStart(cluster: Cluster): Promise<void> {
+  await apply(cluster)
+  const kubeconfig = join(cluster.dir, 'kubeconfig')
+  await cluster.play('kubeconfig', 'use_context=true', `kubeconfig=${kubeconfig}`)
+  const k3s = join(cluster.lab.dir, 'k3s', cluster.releases[0], 'k3s')
+  const environment = [`HOME=${cluster.dir}`, `K3S_DATA_DIR=${cluster.dir}/k3s`, `KUBECONFIG=${kubeconfig}`]
+  await runOrThrow('env', [...environment, k3s, 'kubectl', 'get', 'nodes', ...cluster.hosts])
+  await eventually(() => cluster.kubectl('top nodes'))
+  await eventually(() => cluster.play('status', 'strict=true'))
+}
+
+export async function application(cluster: Cluster): Promise<void> {
+  await writeChart(cluster)
+  setChart(cluster, '1Gi')
+  await apply(cluster)
+  await eventually(() =>
+    cluster.kubectl(`exec deployment/notes -- sh -c 'echo ${note} | tee /data/ingress /data/route'`),
+  )
+  await cluster.kubectl(`apply -f - <<END${route}END`)
+  await expectNote(cluster)
+}
+
+/** local-path cannot resize a volume. */
+export async function failedChart(cluster: Cluster): Promise<void> {
+  setChart(cluster, '2Gi')
+  assert.match(
+    await cluster.expectFailure('apply', '--yes'),
+    /notes.*only dynamically provisioned pvc can be resized/,
+  )
+  await expectNote(cluster)
+  setChart(cluster, '1Gi')
+  await apply(cluster)
+  await expectNote(cluster)
+  await eventually(() => cluster.play('status', 'strict=true'))
+}
+
+/** Also follows the manual on a cluster without a default StorageClass. */
+export async function upgradeInUse(cluster: Cluster): Promise<void> {
+  const skip = '/var/lib/rancher/k3s/server/manifests/local-storage.yaml.skip'
+  await cluster.sh('server-1', `touch ${skip}`)
+  await cluster.kubectl(
+    'annotate storageclass local-path --overwrite storageclass.kubernetes.io/is-default-class=false',
+  )
+  cluster.selectRelease(cluster.releases[1])
+  await apply(cluster)
+  await checkRelease(cluster, cluster.releases[1])
+  await expectNote(cluster)
+  assert.doesNotMatch(await cluster.kubectl('get storageclass'), /\(default\)/)
+  await cluster.sh('server-1', `rm ${skip}`)
+}
+
+export async function disableComponents(cluster: Cluster): Promise<void> {
+  await cluster.play('backup', 'sqlite=stop', `backup_dir=${cluster.dir}/backups`)
+  const loss = /disabling traefik would also delete IngressRoute default\/by-hand\. .*discard_data=true/
+  for (const vars of [
+    { k3s_disable: ['traefik'] },
+    { server_config_yaml: 'disable: runtimes,traefik' },
+    { extra_server_args: '--disable=traefik' },
+  ])
+    await cluster.refuses(loss, 'apply', '--yes', JSON.stringify(vars))
+  const dropIn = '/etc/rancher/k3s/config.yaml.d/own.yaml'
+  await cluster.sh('server-1', `mkdir -p "$(dirname ${dropIn})" && echo 'disable+: [traefik]' >${dropIn}`)
+  for (const playbook of ['cluster', 'upgrade']) await cluster.refuses(loss, playbook)
+  await cluster.sh('server-1', `rm ${dropIn}`)
+
+  const others = { k3s_disable: ['coredns', 'servicelb', 'local-storage', 'metrics-server'] }
+  const plan = (await cluster.play('apply', '--check', JSON.stringify(others))).split('\nPLAN\n')[1]!
+  assert.match(plan, /disabling coredns: .*Deployment kube-system\/coredns/)
+  assert.match(plan, /disabling servicelb: .*used by Service kube-system\/traefik/)
+  assert.match(
+    plan,
+    /disabling local-storage: .*StorageClass local-path.*used by PersistentVolumeClaim default\/notes/,
+  )
+  assert.match(plan, /disabling metrics-server: .*APIService/)
+  await expectNote(cluster)
+
+  cluster.set({ k3s_disable: ['traefik'] })
+  const output = await cluster.play('apply', '--yes', 'discard_data=true')
+  assert.match(output, /\nPLAN\n.*delete IngressRoute default\/by-hand.*used by Ingress default\/notes/s)
+  await eventually(async () =>
+    assert.doesNotMatch(await cluster.kubectl('get crd,helmcharts -A -o name'), /traefik/),
+  )
+  assert.doesNotMatch(await cluster.play('apply', '--check'), /disabling/)
+}
+
+export async function restoreComponents(cluster: Cluster): Promise<void> {
+  const backups = join(cluster.dir, 'backups')
+  const name = readdirSync(backups)[0]!
+  const latest = readdirSync(join(backups, name)).sort().at(-1)!
+  const options = [`backup=${join(backups, name, latest)}`, `confirm=${name}`]
+  cluster.set({ k3s_disable: undefined, server_config_yaml: { 'write-kubeconfig-mode': '0640' } })
+  await cluster.refuses(/disable is traefik, but was \(not set\).*tsplay apply/, 'restore', ...options)
+  await apply(cluster)
+  assert.match(
+    await cluster.play('restore', ...options),
+    /differ from the backup: write-kubeconfig-mode is 0640, but was \(not set\)$/m,
+  )
+  await expectNote(cluster)
+  await eventually(() => cluster.play('status', 'strict=true'))
+}
+
+/** The consent comes from the inventory. */
+export async function lostVolume(cluster: Cluster): Promise<void> {
+  cluster.set({ prune_nodes: true, discard_volumes: true })
+  cluster.setAgents([])
+  const output = await cluster.play('apply', '--yes')
+  assert.match(output, /inventory\.yaml:\d+:\d+: warning: 'prune_nodes' in the inventory/)
+  assert.match(output, /\nPLAN\n(.+\n)*.*'discard_volumes' in the inventory .*inventory\.yaml:\d+/)
+  const command = /claim default\/notes is on agent-1, which left .* run kubectl (.*?),/.exec(
+    await cluster.play('status'),
+  )?.[1]
+  assert.ok(command)
+  await cluster.kubectl(`${command} --timeout=60s`)
+  await eventually(async () => assert.doesNotMatch(await cluster.play('status'), /which left/))
+}
