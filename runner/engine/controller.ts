@@ -7,9 +7,9 @@ import { type Diagnostic, formatDiagnostic, InputError } from '../errors.js'
 import type { Compiled, Scope } from '../expression/compiled.js'
 import { compileTemplate } from '../expression/index.js'
 import { compileJinjaFile } from '../expression/jinja/compile.js'
-import { isJinja } from '../expression/language.js'
 import { isJinjaTemplate } from '../expression/template/file.js'
 import { type Controller, ModuleFailure, type RenderOptions } from '../modules/kit/module.js'
+import { dialectOf } from '../plan/dialect.js'
 import type { Task } from '../plan/plays.js'
 import { shippedNeighbourPath } from '../plan/read/role/neighbour.js'
 import { searchFolders } from '../plan/read/search.js'
@@ -70,11 +70,11 @@ export function createControllers(files: Files): ControllerFactory {
       },
       isSecret: isVaultFile,
       encrypted,
-      outputDirectory: isJinja(task.span.file) ? playbookDir : undefined,
+      outputDirectory: dialectOf(task.span).fetchesBesidePlaybook ? playbookDir : undefined,
       render(path, { syntax = {}, src, dest } = {}) {
-        const prefersJinja = path.endsWith('.j2') || isJinja(task.span.file)
+        const prefersJinja = path.endsWith('.j2') || dialectOf(task.span).rendersFilesAsJinja
         return String(
-          template(path, syntax, isJinja(task.span.file)).evaluate(
+          template(path, syntax, dialectOf(task.span).rendersFilesAsJinja).evaluate(
             prefersJinja ? withTemplateNames(scope, path, { src, dest }) : scope,
           ),
         )
@@ -120,7 +120,7 @@ function compileFile(path: string, files: Files, syntax: Syntax, isTaskInJinja: 
   const found = files.read(path)
   if (!found) throw new ModuleFailure(`no such template: ${path}`)
   // `compileTemplate` caches by object identity. Passing a copy makes it read the included templates again.
-  const file = !isJinja(found) && found.text.includes('include') ? { ...found } : found
+  const file = !isJinjaTemplate(found, false) && found.text.includes('include') ? { ...found } : found
   files.adopt?.(file)
   const report = (diagnostic: Diagnostic) => void diagnostics.push(diagnostic)
   const isInJinja = Object.keys(syntax).length > 0 || isJinjaTemplate(file, isTaskInJinja)

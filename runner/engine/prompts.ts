@@ -2,7 +2,7 @@ import { InputError } from '../errors.js'
 import { EvaluationError } from '../expression/compiled.js'
 import { passwordHash } from '../expression/jinja/library/password-hash.js'
 import { ValueError } from '../expression/jinja/values/values.js'
-import { isJinja } from '../expression/language.js'
+import { dialectOf } from '../plan/dialect.js'
 import type { Play, Prompt } from '../plan/plays.js'
 import type { Run } from './context.js'
 import { playScope } from './play/play.js'
@@ -23,7 +23,7 @@ export function answersFor(play: Play, answers: Answers): ReadonlyMap<string, un
 export async function askAll(run: Run, play: Play, answers: Answers, deferred = false): Promise<void> {
   for (const prompt of play.prompts.filter((each) => (each.deferred && run.canAsk) === deferred)) {
     const scope = playScope(run, play)
-    const isReused = !isJinja(play.span.file) && answersFor(play, answers).has(prompt.name)
+    const isReused = !dialectOf(play.span).promptsInEachPlay && answersFor(play, answers).has(prompt.name)
     const known = run.options.extraVars.has(prompt.name) || isReused
     if (known || withInputErrors(() => firstFalse(prompt.when, scope, 'when'))) continue
     const fallback = prompt.default?.evaluate(scope)

@@ -2,10 +2,10 @@ import { InputError } from '../errors.js'
 import { type ExitCode, exitCodeOf, exitCodes } from '../exit-codes.js'
 import { type Compiled, EvaluationError } from '../expression/compiled.js'
 import { hostVarsName } from '../expression/javascript/names.js'
-import { isJinja } from '../expression/language.js'
 import { resolvePattern } from '../inventory/index.js'
 import { addHostModule } from '../modules/control/add-host.js'
 import { groupByModule } from '../modules/control/group-by.js'
+import { dialectOf } from '../plan/dialect.js'
 import { allNodes, type PlanNode, type Play } from '../plan/plays.js'
 import { withCurrentVars } from '../plan/read/vars-files.js'
 import type { Files } from '../syntax/files.js'
@@ -234,7 +234,7 @@ function readsHostVars(run: Run, play: Play): boolean {
 /** Returns the names that a value may read. A Jinja file lists none, so each word of its text counts. */
 function namesIn(value: Compiled | undefined): Iterable<string> {
   const span = value?.constant ? undefined : value?.span
-  if (!span || !isJinja(span.file)) return value?.names ?? []
+  if (!span || !dialectOf(span).hasJinjaSyntax) return value?.names ?? []
   return span.file.text.slice(span.start, span.end).match(/\w+/g) ?? []
 }
 

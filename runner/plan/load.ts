@@ -2,7 +2,6 @@ import { dirname, resolve } from 'node:path'
 import { type Diagnostic, InputError } from '../errors.js'
 import { exitCodes } from '../exit-codes.js'
 import { namesOf } from '../expression/compiled.js'
-import { isJinja } from '../expression/index.js'
 import { loadInventory } from '../inventory/index.js'
 import { readRenames, replacedRole } from '../library/copies.js'
 import { shippedDigest } from '../library/digest.js'
@@ -11,7 +10,6 @@ import { loadLibrary } from '../library/load.js'
 import { shippedFolder } from '../library/shipped-folder.js'
 import type { Library } from '../modules/library.js'
 import { createPython, type Python } from '../python/index.js'
-import type { SourceFile } from '../source.js'
 import type { Files } from '../syntax/files.js'
 import { extraLayer } from '../vars/extra.js'
 import type { Layer } from '../vars/layers.js'
@@ -21,6 +19,7 @@ import { checkPlan } from './check/index.js'
 import { inventoryLayers } from './check/inventory.js'
 import { runChecks } from './check/role-checks.js'
 import { checkVarsFolders } from './check/vars-folders.js'
+import { dialectOf } from './dialect.js'
 import type { Plan, PlayDefaults } from './plays.js'
 import type { Deferral, Reader } from './read/context.js'
 import { summarized } from './read/deferred/shipped-includes.js'
@@ -249,10 +248,9 @@ function loadWithLibrary(
       [...found, ...diagnoseRoleCopies(found, reader)],
       onlyPatternErrors ? exitCodes.noHosts : exitCodes.badInput,
     )
-  const jinja = (file: SourceFile | undefined) => file !== undefined && isJinja(file)
-  const isAllJinja = sources.every(jinja)
+  const allKeepFloats = sources.every((file) => dialectOf(file && { file }).keepsFloats)
   const isHarmless = (one: Diagnostic) =>
-    isWholeFloat(one) && (jinja(one.span?.file) || (isAllJinja && inventoryProblems.has(one)))
+    isWholeFloat(one) && (dialectOf(one.span).keepsFloats || (allKeepFloats && inventoryProblems.has(one)))
   return { plan, warnings: found.filter((one) => !isHarmless(one)) }
 }
 

@@ -7,6 +7,7 @@ import type { Span } from '../source.js'
 import type { Files } from '../syntax/files.js'
 import type { MappingEntry } from '../syntax/node.js'
 import type { Layer } from '../vars/layers.js'
+import type { Dialect } from './dialect.js'
 
 /** Default arguments, by module name. */
 export type ModuleDefaults = ReadonlyMap<string, readonly MappingEntry[]>
@@ -46,7 +47,7 @@ export interface Keywords {
 export interface RoleInfo {
   readonly name: string
   readonly path: string
-  readonly isJinja?: boolean | undefined
+  readonly dialect: Dialect
   /** The `collections` of its meta file. */
   readonly collections?: readonly string[] | undefined
   /** The roles that include this one, innermost first. */

@@ -128,6 +128,16 @@ describe('architecture', () => {
     expect(importers.map((module) => module.path).filter((path) => !place.test(path))).toEqual([])
   })
 
+  it('asks for the language of a file in plan/ and engine/ only to choose it, and otherwise for its dialect', () => {
+    const askers = modules
+      .map(({ path }) => path)
+      .filter(
+        (path) =>
+          /^(?:plan|engine)\//.test(path) && /\bisJinja\b/.test(readFileSync(join(runner, path), 'utf8')),
+      )
+    expect(askers.sort()).toEqual(['plan/check/template.ts', 'plan/dialect.ts', 'plan/read/language.ts'])
+  })
+
   it('reads files for tasks only through disk.ts', () => {
     const reads =
       /\b(?:read(?:File|dir|link)|open(?:dir)?|l?stat|exists|access|realpath|createReadStream|copyFile|cp|glob)(?:Sync)?\b|^[^{]/

@@ -1,9 +1,9 @@
 import type { Report } from '../../errors.js'
 import { type Compiled, constant, EvaluationError, type Scope } from '../../expression/compiled.js'
-import { isJinja } from '../../expression/language.js'
 import { resolvePattern } from '../../inventory/index.js'
 import { factGroups, groupsOf } from '../../modules/facts/groups.js'
 import { hasOptionalGroups } from '../../plan/check/hosts.js'
+import { dialectOf } from '../../plan/dialect.js'
 import type { HostOrder, Play, Task } from '../../plan/plays.js'
 import type { Batch, Run } from '../context.js'
 import type { ControllerFactory } from '../controller.js'
@@ -92,8 +92,7 @@ export async function runPlay(
   const started = performance.now()
   const playName = titleOf(play.name, [playScope(run, play)]) ?? patternOf(run, play)
   const active = activeHosts(run, names)
-  // In Ansible, the variables that list a play's hosts ignore `order`.
-  const isReordered = play.order !== 'inventory' && isJinja(play.span.file)
+  const isReordered = play.order !== 'inventory' && dialectOf(play.span).listsHostsInInventoryOrder
   const allHosts = isReordered ? playHosts(run, { ...play, order: 'inventory' }) : names
   const scope = taskScope(run, { ...batchOf(play), allHosts, hosts: active }, createHostRun('localhost'))
   const index = run.options.shard && { index: given.index }
@@ -132,8 +131,7 @@ function batchesOf(
       const activeNames = active.map(({ name }) => name)
       return hostsOf(listedBatches(activeNames, serial.lists, play.serial[0]!))
     }
-    if (!isJinja(play.span.file) || run.shard) return splitIntoBatches(active, serial.sizes)
-    // In Ansible, a host that failed in an earlier play keeps its place in a batch.
+    if (!dialectOf(play.span).batchesFailedHosts || run.shard) return splitIntoBatches(active, serial.sizes)
     return hostsOf(splitIntoBatches(names, serial.sizes))
   } catch (error) {
     failHosts(run, active, error)
@@ -176,7 +174,7 @@ function percentageOf(compiled: Compiled | undefined, scope: Scope): number | un
 
 async function runBatch(run: Run, given: Batch, controllers: ControllerFactory): Promise<boolean> {
   const batch = { ...given, includedHandlers: [] }
-  if (run.inventory.hasChanged && isJinja(batch.play.span.file) && batch.play.serial.length > 0)
+  if (run.inventory.hasChanged && dialectOf(batch.play.span).hasLiveHostLists && batch.play.serial.length > 0)
     batch.allHosts = playHosts(run, { ...batch.play, order: 'inventory' })
   const stepper = createResumableStepper(run, batch, controllers)
   const gatherTask = gatherFactsTask(run, batch)
@@ -215,7 +213,8 @@ function gatherFactsTask(run: Run, batch: Batch): Task | undefined {
 /** Whether a host has all the fact groups that the play needs. Returns false on errors, which the gathering task reports. */
 function hasAllFacts(run: Run, batch: Batch, host: HostRun): boolean {
   // Ansible gathers facts in every play, which matters once a task has changed the host.
-  if (!host.facts || (isJinja(batch.play.span.file) && host.stats.changed > 0)) return false
+  if (!host.facts || (dialectOf(batch.play.span).regathersAfterChanges && host.stats.changed > 0))
+    return false
   try {
     const { module, args } = batch.play.gathering
     const wanted = module.args.safeParse(args.evaluate(taskScope(run, batch, host)))

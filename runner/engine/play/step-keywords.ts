@@ -1,5 +1,5 @@
 import { EvaluationError } from '../../expression/compiled.js'
-import { isJinja } from '../../expression/language.js'
+import { dialectOf } from '../../plan/dialect.js'
 import type { Keywords, Meta, RoleInfo, Task } from '../../plan/plays.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
@@ -49,9 +49,8 @@ export function evaluateFatal(
 export function runsOnce(run: Run, batch: Batch, step: Step, host: HostRun): boolean {
   if (step.what.kind === 'meta') {
     const { action, span } = step.what
-    // Ansible evaluates `end_play` and `end_batch` on the first host only.
     const endsAll = action === 'end_play' || action === 'end_batch'
-    return action === 'refresh_inventory' || (endsAll && span !== undefined && isJinja(span.file))
+    return action === 'refresh_inventory' || (endsAll && dialectOf(span).endsPlayOnFirstHost)
   }
   if (step.what.kind === 'task' && step.what.action.kind === 'control' && step.what.action.module.once)
     return true

@@ -1,6 +1,6 @@
 import type { HostTaskResult, TaskInfo, TaskStatus } from '../../events.js'
-import { isJinja } from '../../expression/language.js'
 import { factModules } from '../../modules/facts/groups.js'
+import { dialectOf } from '../../plan/dialect.js'
 import type { Include, Meta, Task } from '../../plan/plays.js'
 import type { Batch, Run } from '../context.js'
 import type { ControllerFactory } from '../controller.js'
@@ -155,8 +155,7 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
     share({ what, rescuable }, from, to, done) {
       if (what.kind === 'meta') return
       const task = what.kind === 'include' ? what.task : what
-      // As in Ansible, hosts that are not at this step get its variables, too.
-      for (const host of isJinja(task.span.file) ? batch.hosts : to)
+      for (const host of dialectOf(task.span).runsOnceForWholeBatch ? batch.hosts : to)
         if (host !== from) copyResult(what, from, host, done)
       if (what.kind === 'task' && (done.result.failed || done.unreachable) && !rescuable)
         for (const host of to) setState(host, 'failed')
@@ -216,8 +215,8 @@ function concludeTask(
     host.mayReconnect = !locked && !host.mayReconnect && host.stats.ok > 0
     setState(host, 'unreachable')
   }
-  // In Ansible, a failure with `run_once` also stops the hosts that are not at this task.
-  const failsAll = failed && effective?.runOnce && !step.rescuable && isJinja(task.span.file)
+  const failsAll =
+    failed && effective?.runOnce && !step.rescuable && dialectOf(task.span).runsOnceForWholeBatch
   const isFatal =
     (failed || unreachable) && (effective?.anyErrorsFatal ?? evaluateFatal(run, batch, step, task, host))
   return {

@@ -1,4 +1,4 @@
-import { isJinja } from '../../expression/language.js'
+import { dialectOf } from '../../plan/dialect.js'
 import type { Batch, Run } from '../context.js'
 import { type HostRun, isRemoved, setState, updateHost } from '../host/host.js'
 import { handlersOf } from '../task/handlers.js'
@@ -36,7 +36,9 @@ function explainEnd({ emit }: Run, batch: Batch): void {
   const names = failed.length > 3 ? `${failed.length} hosts` : failed.map(({ name }) => name).join(', ')
   const areUnreachable = failed.every(({ state }) => state === 'unreachable')
   const stateText = areUnreachable ? `${failed.length === 1 ? 'is' : 'are'} unreachable` : 'failed'
-  const fatalKeywords = isJinja(batch.play.span.file) ? 'any_errors_fatal or run_once' : 'any_errors_fatal'
+  const fatalKeywords = dialectOf(batch.play.span).runsOnceForWholeBatch
+    ? 'any_errors_fatal or run_once'
+    : 'any_errors_fatal'
   const rule = tooManyFailed(batch) ? 'max_fail_percentage' : fatalKeywords
   emit({
     type: 'message',
@@ -86,7 +88,7 @@ async function walkLinear(
       if (endsBlock && succeeded && !cursor.step.always) return failWithOthers(cursor, failure)
       return outcome ? advance(cursor, outcome.removed, outcome.result) : isActive(cursor)
     })
-    if (!isJinja(batch.play.span.file)) continue
+    if (!dialectOf(batch.play.span).skipsAlwaysAtEndOfPlay) continue
     // Ansible skips pending `always` sections after `end_play`, `end_batch`, or a host's last task exceeding max_fail_percentage.
     if (what.kind === 'meta' && what.action !== 'end_host' && outcomes.some(({ removed }) => removed)) break
     const isLast = (cursor: HostCursor) => done.get(cursor)?.result.failed && !active.includes(cursor)
@@ -122,7 +124,7 @@ async function performGroup(
   const all = restored.size === 0 ? done : new Map([...restored, ...done])
   for (const { host } of all.keys()) host.steps++
   const { step } = group[0]!
-  if (step.what.kind !== 'include' || !isJinja(step.what.task.span.file)) return all
+  if (step.what.kind !== 'include' || !dialectOf(step.what.task.span).sharesIncludes) return all
   const hostIterations = group.map((cursor) => all.get(cursor)?.result.iterations ?? [])
   shareIterations(run, batch, step, hostIterations)
   return all

@@ -1,4 +1,4 @@
-import { isJinja } from '../../expression/language.js'
+import { dialectOf } from '../../plan/dialect.js'
 import {
   type Block,
   type Handler,
@@ -202,7 +202,7 @@ function* walkRole(node: Block, request: RoleInvocation, context: WalkContext): 
 /** Keeps only the Jinja role imports among the nodes, and the blocks that enclose them. */
 function importedRoles(nodes: readonly PlanNode[]): PlanNode[] {
   return nodes.flatMap((node) => {
-    if (node.kind !== 'block' || !isJinja(node.span.file)) return []
+    if (node.kind !== 'block' || !dialectOf(node.span).runsImportsOfSkippedRoles) return []
     if (node.ask) return [node]
     const { block, rescue, always } = node
     return [
@@ -217,7 +217,8 @@ function* walkBlock(node: Block, context: WalkContext): Walk {
   const hasRescue = node.rescue.length > 0
   let failed = yield* walkAll(node.block, { ...context, rescuable: context.rescuable || hasRescue })
   // The play ended before the first task of the block. Ansible then skips its `always` section.
-  if (failed && host.stopping && host.steps === steps && isJinja(node.span.file)) return true
+  if (failed && host.stopping && host.steps === steps && dialectOf(node.span).skipsAlwaysAtEndOfPlay)
+    return true
   const isRescued = hasRescue && (context.always || context.forced || !host.stopping)
   const failedBlock = context.failedBlock ?? [...context.prefix, node.order]
   if (failed && isRescued) failed = yield* walkAll(node.rescue, { ...context, failedBlock })

@@ -1,11 +1,11 @@
 import type { Diagnostic } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
 import { factNameOf } from '../../expression/jinja/facts.js'
-import { isJinja } from '../../expression/language.js'
 import { givesFacts } from '../../modules/facts/groups.js'
 import { allTasks, namesSetBy, valuesOf } from '../../plan/check/index.js'
 import { inventoryLayers } from '../../plan/check/inventory.js'
 import { templateOf } from '../../plan/check/template.js'
+import { dialectOf } from '../../plan/dialect.js'
 import type { Plan, Play, Task } from '../../plan/plays.js'
 import type { Files } from '../../syntax/files.js'
 import type { Layer } from '../../vars/layers.js'
@@ -52,7 +52,7 @@ const hostvarsMemberPattern =
 function namesIn({ names, span, constant }: Compiled): ReadonlySet<string> {
   if (constant || !span) return names
   const text = span.file.text.slice(span.start, span.end)
-  const code = text.match(/\{[{%][\s\S]*?[%}]\}/g)?.join() ?? (isJinja(span.file) ? text : '')
+  const code = text.match(/\{[{%][\s\S]*?[%}]\}/g)?.join() ?? (dialectOf(span).hasJinjaSyntax ? text : '')
   return new Set([...names, ...(code.match(/(?<![\w.'"])[a-z_]\w*/gi) ?? [])])
 }
 

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Scope } from '../../expression/compiled.js'
-import { isJinja } from '../../expression/language.js'
 import { HostError, ModuleFailure } from '../../modules/kit/module.js'
+import { dialectOf } from '../../plan/dialect.js'
 import type { Action } from '../../plan/plays.js'
 import { listHost } from '../variables/magic.js'
 import { includeVars } from './include-vars.js'
@@ -20,46 +20,49 @@ export async function runControl(
   effective: EffectiveKeywords,
 ): Promise<ItemOutcome> {
   const { run, batch, host } = context
-  const result = await action.module.run(validateFor(action, values, isJinja(context.task.span.file)), {
-    host: host.name,
-    checkMode: effective.checkMode,
-    verbosity: run.options.verbosity,
-    scope,
-    firstFalse: (argument) => {
-      const condition = firstFalse(action.conditions[argument] ?? [], scope, argument)
-      return condition && conditionText(condition)
+  const result = await action.module.run(
+    validateFor(action, values, dialectOf(context.task.span).convertsArguments),
+    {
+      host: host.name,
+      checkMode: effective.checkMode,
+      verbosity: run.options.verbosity,
+      scope,
+      firstFalse: (argument) => {
+        const condition = firstFalse(action.conditions[argument] ?? [], scope, argument)
+        return condition && conditionText(condition)
+      },
+      files: context.controllerFor(scope),
+      includeVariables: (request) => includeVars(context, request, scope),
+      addToInventory(name, groups, { parents = [], vars = new Map() }) {
+        run.trial?.abort()
+        const added = run.inventory.add({ host: name, groups, parents, vars })
+        if (added && dialectOf(batch.play.span).hasLiveHostLists) listHost(batch, added)
+      },
+      forgetHosts(names) {
+        run.trial?.abort()
+        run.inventory.forget(names)
+      },
+      addStats(data, { perHost, aggregate }) {
+        run.trial?.abort()
+        run.customStats.add(perHost ? host.name : undefined, data, aggregate)
+      },
+      setSummary(summary) {
+        run.trial?.abort()
+        run.summaries.set(summary.title, summary)
+      },
+      prompt: async (text, options) => {
+        run.trial?.abort()
+        // After an interrupt, `always` sections still run, but they must not prompt the user.
+        if (run.stop.aborted && !context.stop.aborted) return ''
+        try {
+          return await run.ask(text, options)
+        } catch (error) {
+          throw new ModuleFailure(error instanceof Error ? error.message : String(error))
+        }
+      },
+      sleep: (ms, text) => sleepWithin(context, effective, ms, text),
     },
-    files: context.controllerFor(scope),
-    includeVariables: (request) => includeVars(context, request, scope),
-    addToInventory(name, groups, { parents = [], vars = new Map() }) {
-      run.trial?.abort()
-      const added = run.inventory.add({ host: name, groups, parents, vars })
-      if (added && isJinja(batch.play.span.file)) listHost(batch, added)
-    },
-    forgetHosts(names) {
-      run.trial?.abort()
-      run.inventory.forget(names)
-    },
-    addStats(data, { perHost, aggregate }) {
-      run.trial?.abort()
-      run.customStats.add(perHost ? host.name : undefined, data, aggregate)
-    },
-    setSummary(summary) {
-      run.trial?.abort()
-      run.summaries.set(summary.title, summary)
-    },
-    prompt: async (text, options) => {
-      run.trial?.abort()
-      // After an interrupt, `always` sections still run, but they must not prompt the user.
-      if (run.stop.aborted && !context.stop.aborted) return ''
-      try {
-        return await run.ask(text, options)
-      } catch (error) {
-        throw new ModuleFailure(error instanceof Error ? error.message : String(error))
-      }
-    },
-    sleep: (ms, text) => sleepWithin(context, effective, ms, text),
-  })
+  )
   return {
     status: result.skipped !== undefined ? 'skipped' : result.changed ? 'changed' : 'ok',
     ...(result.skipped === undefined ? {} : { message: result.skipped }),

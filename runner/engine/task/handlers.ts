@@ -1,5 +1,5 @@
 import { type Compiled, EvaluationError } from '../../expression/compiled.js'
-import { isJinja } from '../../expression/language.js'
+import { dialectOf } from '../../plan/dialect.js'
 import { type Handler, type Task, taskOfHandler } from '../../plan/plays.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
@@ -44,8 +44,10 @@ function handlersFor(run: Run, batch: Batch, host: HostRun, wanted: string, call
   if (matches.length === 0) return undefined
   const others = matches.filter((handler) => handler !== caller)
   const listeners = others.filter(({ listen }) => listen.includes(wanted))
-  // In Ansible, only one of several listeners with the same name runs.
-  const isHidden = (handler: Task, name = isJinja(handler.span.file) && nameOf(handler)): boolean =>
+  const isHidden = (
+    handler: Task,
+    name = dialectOf(handler.span).runsOneListenerPerName && nameOf(handler),
+  ): boolean =>
     Boolean(name) && pickByPrecedence(listeners.filter((other) => nameOf(other) === name)) !== handler
   const matchedByName = pickByPrecedence(others.filter((handler) => !listeners.includes(handler)))
   return [...listeners.filter((handler) => !isHidden(handler)), ...(matchedByName ? [matchedByName] : [])]

@@ -1,6 +1,6 @@
 import { InputError } from '../../errors.js'
 import { type Compiled, EvaluationError, type Scope } from '../../expression/compiled.js'
-import { isJinja, mayBeAnsible } from '../../expression/language.js'
+import { mayBeAnsible } from '../../expression/language.js'
 import { toAnsibleResult } from '../../modules/kit/ansible-result.js'
 import { expandHomes } from '../../modules/kit/homes.js'
 import { withHostPaths } from '../../modules/kit/host-paths.js'
@@ -11,6 +11,7 @@ import {
   ModuleFailure,
   type ResultFields,
 } from '../../modules/kit/module.js'
+import { dialectOf } from '../../plan/dialect.js'
 import { isPythonModule } from '../../python/modules.js'
 import { formatPosition } from '../../source.js'
 import { ConnectError } from '../../transport/transport.js'
@@ -52,7 +53,11 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     const { file } = context.task.span
     // Await in both branches, so that the probes of different tasks are sent in task order.
     const resolvedValues = await (mayBeAnsible(file) ? withHostPaths(action.module, values, host) : values)
-    const args = validateFor(action, await expandHomes(resolvedValues, host, homes), isJinja(file))
+    const args = validateFor(
+      action,
+      await expandHomes(resolvedValues, host, homes),
+      dialectOf({ file }).convertsArguments,
+    )
     const found = await planModule(
       action.module,
       args,
@@ -136,7 +141,7 @@ function moduleAttempt(
       message,
       summary,
       differences,
-      result: isJinja(context.task.span.file)
+      result: dialectOf(context.task.span).hasAnsibleResults
         ? toAnsibleResult(module, fields, differences, effective.diff)
         : fields,
       applied: isApplied,
@@ -283,7 +288,7 @@ const modulesWithoutCheckMode = ['fetch', 'tempfile', 'uri', 'wait_for', 'wait_f
  * would trigger handlers.
  */
 function skippedResult({ run, task }: TaskRun, values: unknown): ResultFields | undefined {
-  if (run.options.check || !isJinja(task.span.file)) return undefined
+  if (run.options.check || !dialectOf(task.span).skipsUncheckableModules) return undefined
   const { name } = task.action.module
   if (modulesWithoutCheckMode.includes(name)) return {}
   const { creates, removes } = values as ResultFields

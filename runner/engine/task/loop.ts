@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { type Compiled, EvaluationError, type Scope } from '../../expression/compiled.js'
 import { ForbiddenEffects } from '../../expression/effects.js'
-import { isJinja } from '../../expression/language.js'
 import { beforeImpure } from '../../expression/purity.js'
+import { dialectOf } from '../../plan/dialect.js'
 import type { Task } from '../../plan/plays.js'
 import type { HostScope } from '../../vars/scope.js'
 import { layerOf } from '../variables/layers.js'
@@ -66,7 +66,7 @@ export async function runLoop(
   const outcomes: ItemOutcome[] = []
   let current = scope
   for (let index = 0; index < items.length && !stop.aborted; index++) {
-    const previous = isJinja(task.span.file) && outcomes.at(-1)
+    const previous = dialectOf(task.span).registersEachItem && outcomes.at(-1)
     const item = prepare(context, previous ? withResult(context, current, previous) : current, items, index)
     const outcome = withNotifications(context, item.scope, item.failure ?? (await runItem(index, item)))
     outcomes.push({
@@ -96,7 +96,7 @@ function prefetchItems(
   count: number,
 ): Promise<Attempt>[] {
   const { register, span } = context.task
-  const prefetchScope = register && isJinja(span.file) ? withPending(scope, register) : scope
+  const prefetchScope = register && dialectOf(span).registersEachItem ? withPending(scope, register) : scope
   const attempts: Promise<Attempt>[] = []
   for (let index = from; index < Math.min(items.length, from + count); index++) {
     const item = prepare(context, prefetchScope, items, index)

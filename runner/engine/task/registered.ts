@@ -1,4 +1,4 @@
-import { isJinja } from '../../expression/language.js'
+import { dialectOf } from '../../plan/dialect.js'
 import type { Task } from '../../plan/plays.js'
 import type { HostScope } from '../../vars/scope.js'
 import { isUnreachableOrLocked } from '../host/host.js'
@@ -46,5 +46,7 @@ function optionalFlags(
   { span }: Pick<Task, 'span'>,
   flags: Readonly<Record<string, boolean>>,
 ): Readonly<Record<string, boolean>> {
-  return isJinja(span.file) ? Object.fromEntries(Object.entries(flags).filter(([, isOn]) => isOn)) : flags
+  return dialectOf(span).hasAnsibleResults
+    ? Object.fromEntries(Object.entries(flags).filter(([, isOn]) => isOn))
+    : flags
 }

@@ -3,8 +3,8 @@ import { types } from 'node:util'
 import type { HostTaskResult, ItemResult, TaskStatus } from '../../events.js'
 import { booleanOf } from '../../expression/booleans.js'
 import { type Compiled, constant, type Scope } from '../../expression/compiled.js'
-import { isJinja } from '../../expression/language.js'
 import { givesFacts } from '../../modules/facts/groups.js'
+import { dialectOf } from '../../plan/dialect.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
 import { createHostRun, type HostRun, isUnreachableOrLocked, setVariable, updateHost } from '../host/host.js'
@@ -138,10 +138,10 @@ async function runWithRetries(
   const { task, run, host, stop } = context
   const retries = asCount(task.retries, 'retries', scope) ?? (task.until || task.retries ? 3 : 0)
   // Ansible ignores `until` with `retries: 0`. JavaScript checks it once, so that a timeout of 0 does not disable a guard.
-  const repeats = retries > 0 || (task.until !== undefined && !isJinja(task.span.file))
+  const repeats =
+    retries > 0 || (task.until !== undefined && !dialectOf(task.span).ignoresUntilWithoutRetries)
   const delayMs = 1000 * (asCount(task.delay, 'delay', scope) ?? 5)
-  // In a real run, Ansible retries a task with `check_mode: true` like any other.
-  const retriesPredictions = !run.options.check && isJinja(task.span.file)
+  const retriesPredictions = !run.options.check && dialectOf(task.span).retriesPredictions
   for (let attempt = 1; ; attempt++) {
     const finished = await (await prefetchedOrNew(context, itemScope, label)).finish()
     // Conditions such as `changed_when` may read `attempts`.
@@ -185,7 +185,8 @@ function giveUp({ task }: TaskRun, outcome: ItemOutcome, retries: number): ItemO
 
 /** Whether a failure stays one when the retries run out, whatever `failed_when` says. In Ansible, a timeout does too. */
 const isFatal = ({ task }: TaskRun, { status, unevaluated, result }: ItemOutcome): boolean =>
-  status === 'failed' && (unevaluated === true || ('timedout' in result && isJinja(task.span.file)))
+  status === 'failed' &&
+  (unevaluated === true || ('timedout' in result && dialectOf(task.span).limitsFailedWhen))
 
 /** A reason that contains no values. */
 const ownReason = (message: string) => ({ message, safeMessage: message })
@@ -235,7 +236,7 @@ async function evaluateStatus(
 ): Promise<ItemOutcome> {
   const { changedWhen, failedWhen } = context.task
   if ((!changedWhen && !failedWhen) || !['ok', 'changed', 'failed'].includes(outcome.status)) return outcome
-  if (outcome.unevaluated && isJinja(context.task.span.file)) return outcome
+  if (outcome.unevaluated && dialectOf(context.task.span).limitsFailedWhen) return outcome
   try {
     const outcomeScope = withResult(context, scope, outcome)
     const failed = failedWhen

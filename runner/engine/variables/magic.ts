@@ -2,8 +2,8 @@ import { dirname } from 'node:path'
 import { type Compiled, EvaluationError, omit } from '../../expression/index.js'
 import { defaultPrefix } from '../../expression/javascript/names.js'
 import type { DefaultedName } from '../../expression/jinja/defaults.js'
-import { isJinja } from '../../expression/language.js'
 import type { LoadedInventory } from '../../inventory/index.js'
+import { dialectOf } from '../../plan/dialect.js'
 import type { RoleInfo } from '../../plan/plays.js'
 import type { Layer } from '../../vars/layers.js'
 import { collectionOf, type MagicName } from '../../vars/magic.js'
@@ -45,14 +45,16 @@ type CreateScope = (run: Run, batch: Batch, host: HostRun, parts?: ScopeParts) =
 export const scopesOfHosts =
   (batch: Batch, createScope: CreateScope): ScopeOfHost =>
   (other, run, isForJinja) =>
-    createScope(run, batch, other, { isOutsidePlay: isForJinja && isJinja(batch.play.span.file) })
+    createScope(run, batch, other, {
+      isOutsidePlay: isForJinja && dialectOf(batch.play.span).hidesPlayFromHostvars,
+    })
 
 const playVarPattern = /^(?:ansible_(?:play_|role_names|dependent_|search_path|failed_)|play_hosts|omit)/
 
 type Computed = (context: MagicContext) => unknown
 
-/** Ansible defines the `ansible_parent_role_*` lists only in a role that another role uses. */
-const parentsOf = ({ parents, isJinja }: RoleInfo) => (isJinja && parents.length === 0 ? undefined : parents)
+const parentsOf = ({ parents, dialect }: RoleInfo) =>
+  dialect.omitsEmptyParentLists && parents.length === 0 ? undefined : parents
 
 const roleVariables = {
   role_name: ({ name }) => name,
@@ -182,7 +184,9 @@ function remainingHosts({ run, batch }: MagicContext, variable: MagicName): Rema
   run.shard?.rejectLiveHostList(variable)
   const last = remainingCache.get(batch.hosts)
   if (last && isUnchangedSince(last.revision)) return last
-  const ended = isJinja(batch.play.span.file) ? batch.hosts.filter(({ state }) => state === 'finished') : []
+  const ended = dialectOf(batch.play.span).hasLiveHostLists
+    ? batch.hosts.filter(({ state }) => state === 'finished')
+    : []
   const endedNames = new Set(ended.map(({ name }) => name))
   const remains = (name: string): boolean =>
     !isRemoved(run.hosts.get(name) ?? { state: 'active' }) && !endedNames.has(name)

@@ -1,6 +1,6 @@
 import { didYouMean, type Report } from '../../errors.js'
-import { isJinja } from '../../expression/language.js'
 import { type Inventory, localNames } from '../../inventory/inventory.js'
+import { dialectOf } from '../dialect.js'
 import type { Task } from '../plays.js'
 
 /**
@@ -16,7 +16,9 @@ export function checkDelegate(task: Task, inventory: Inventory, report: Report):
   const guess = didYouMean(name, inventory.hosts.keys())
   const differsOnlyInDigits = guess?.replace(digits, '#') === name.replace(digits, '#')
   if (!isGroup && (guess === undefined || differsOnlyInDigits)) return
-  const firstHost = isJinja(task.span.file) ? `"{{ groups['${name}'][0] }}"` : `<%= groups.${name}[0] %>`
+  const firstHost = dialectOf(task.span).hasJinjaSyntax
+    ? `"{{ groups['${name}'][0] }}"`
+    : `<%= groups.${name}[0] %>`
   report({
     code: 'structure',
     message: isGroup
@@ -25,6 +27,6 @@ export function checkDelegate(task: Task, inventory: Inventory, report: Report):
     span: delegate_to?.span,
     hint: isGroup ? `for its first host: ${firstHost}` : `did you mean '${guess}'?`,
     // Only a warning, because Ansible accepts any name.
-    ...(isJinja(task.span.file) && { severity: 'warning' }),
+    ...(dialectOf(task.span).warnsOfUnknownNames && { severity: 'warning' }),
   })
 }

@@ -1,6 +1,6 @@
 import { didYouMean, type Report } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
-import { isJinja } from '../../expression/language.js'
+import { dialectOf } from '../dialect.js'
 import { type Handler, type Task, taskOfHandler } from '../plays.js'
 import { tagPattern } from '../read/tag-pattern.js'
 
@@ -41,7 +41,7 @@ export function checkNotify(task: Task, { names, patterns }: NotifyTargets, repo
       span: name.span,
       hint: guess && `did you mean '${guess}'?`,
       // Only a warning, because Ansible roles may notify other roles' handlers. The task fails later if it reports a change.
-      ...(name.span && isJinja(name.span.file) && { severity: 'warning' }),
+      ...(dialectOf(name.span).warnsOfUnknownNames && { severity: 'warning' }),
     })
   }
 }

@@ -5,6 +5,7 @@ import { isGuessed, isJinja, javascriptHint, markedLanguage, markJinja } from '.
 import { ejsNames, isJinjaTemplate } from '../../expression/template/file.js'
 import type { SourceFile } from '../../source.js'
 import type { Files } from '../../syntax/files.js'
+import { dialectOf } from '../dialect.js'
 import type { Task } from '../plays.js'
 import { searchFolders } from '../read/search.js'
 
@@ -25,7 +26,8 @@ export function templateOf(
     .find((candidate) => files.isFile(candidate))
   const file = path === undefined ? undefined : files.read(path)
   if (file) checkOtherTags(file, task, files, report)
-  if (!file || !isJinja(task.span.file)) return file && compileTemplate(file, report, { files })
+  if (!file || !dialectOf(task.span).rendersFilesAsJinja)
+    return file && compileTemplate(file, report, { files })
   // Ansible reads a template only when a host reaches its task.
   if (isJinjaTemplate(file, true)) markJinja(file)
   const mayBeSkipped = task.keywords.when.length > 0 || task.keywords.ignore_errors || task.isConditional

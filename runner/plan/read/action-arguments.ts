@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { didYouMean } from '../../errors.js'
 import type { Compiled } from '../../expression/index.js'
-import { isJinja, mayBeAnsible } from '../../expression/language.js'
+import { mayBeAnsible } from '../../expression/language.js'
 import type { ControlModule } from '../../modules/control/control.js'
 import { coerceAnsibleArgs } from '../../modules/kit/convert.js'
 import { withSamplePaths } from '../../modules/kit/host-paths.js'
@@ -9,6 +9,7 @@ import { type Problem, problemsOf } from '../../modules/kit/problems.js'
 import { unsupportedReason } from '../../modules/kit/unsupported-arguments.js'
 import type { MappingEntry, Node } from '../../syntax/node.js'
 import { losesDigits } from '../check/role-specs.js'
+import { dialectOf } from '../dialect.js'
 import type { FoundModule } from './action-names.js'
 import type { Reader } from './context.js'
 
@@ -80,7 +81,7 @@ function checkConstants(
   const constants = values.filter(([name]) => !dynamic.has(name))
   const written = Object.fromEntries(constants.map(([key, value]) => [key, value.constant?.value]))
   const given = mayBeAnsible(entry.keySpan.file) ? withSamplePaths(found.module, written) : written
-  const isAnsible = isJinja(entry.keySpan.file)
+  const isAnsible = dialectOf(entry.keySpan).convertsArguments
   const first = validateCached(found.module.args, given)
   const validation =
     first.issues && isAnsible

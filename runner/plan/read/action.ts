@@ -1,12 +1,12 @@
 import type { Diagnostic } from '../../errors.js'
 import { EvaluationError } from '../../expression/compiled.js'
 import { type Compiled, compileJinja, constant, namesOf, omit, type Scope } from '../../expression/index.js'
-import { isJinja } from '../../expression/language.js'
 import type { AnyModule } from '../../modules/kit/module.js'
 import { isPythonModule } from '../../python/modules.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { entryOf, isNull } from '../../syntax/read.js'
 import { foreignVariableProblem } from '../../vars/variables.js'
+import { dialectOf } from '../dialect.js'
 import type { Action, ModuleDefaults } from '../plays.js'
 import { argumentNames, checkArguments } from './action-arguments.js'
 import type { FoundModule } from './action-names.js'
@@ -48,7 +48,8 @@ export function readAction(
   const conditions: Record<string, readonly Compiled[]> = {}
   const values: [string, Compiled][] = []
   for (const { key, keySpan, value } of args) {
-    const hint = found.module.name === 'set_fact' && !isJinja(keySpan.file) && foreignVariableProblem(key)
+    const hint =
+      found.module.name === 'set_fact' && !dialectOf(keySpan).hasJinjaSyntax && foreignVariableProblem(key)
     if (hint)
       outer.report({
         code: 'structure',
@@ -59,7 +60,11 @@ export function readAction(
     if (control?.conditions?.includes(key)) conditions[key] = readConditions(value, reader)
     else if (control?.expressions?.includes(key)) {
       const compiled = readExpression(value, reader)
-      if (compiled) values.push([key, isJinja(entry.keySpan.file) ? withErrorAsValue(compiled) : compiled])
+      if (compiled)
+        values.push([
+          key,
+          dialectOf(entry.keySpan).printsUndefinedVariables ? withErrorAsValue(compiled) : compiled,
+        ])
     } else values.push([key, readValue(value, reader)])
   }
   for (const name of control?.conditions ?? [])

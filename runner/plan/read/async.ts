@@ -1,5 +1,5 @@
-import { isJinja } from '../../expression/language.js'
 import type { MappingNode } from '../../syntax/node.js'
+import { dialectOf } from '../dialect.js'
 import type { Task } from '../plays.js'
 import type { Reader } from './context.js'
 
@@ -8,7 +8,7 @@ export function checkAsync(task: Task, mapping: MappingNode, reader: Reader): vo
   const { action } = task
   const entry = (name: string) => mapping.entries.find(({ key }) => key === name)
   const [async, poll] = [entry('async'), entry('poll')]
-  if (poll && !async && !isJinja(mapping.span.file))
+  if (poll && !async && !dialectOf(mapping.span).allowsIdleKeywords)
     reader.report({
       code: 'structure',
       message: "'poll' without 'async'",
@@ -17,7 +17,9 @@ export function checkAsync(task: Task, mapping: MappingNode, reader: Reader): vo
     })
   const canDetach = action.kind === 'module' && action.module.canDetach
   const canWait =
-    action.kind === 'module' && isJinja(mapping.span.file) && String(task.poll?.constant?.value) !== '0'
+    action.kind === 'module' &&
+    dialectOf(mapping.span).awaitsAnyAsyncModule &&
+    String(task.poll?.constant?.value) !== '0'
   if (async && !canDetach && !canWait)
     reader.report({
       code: 'unsupported-key',

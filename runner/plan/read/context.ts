@@ -1,6 +1,6 @@
 import { type Diagnostic, downgradeToWarnings, type Report } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
-import { compileExpression, compileJinjaExpression, compileNode, isJinja } from '../../expression/index.js'
+import { compileExpression, compileJinjaExpression, compileNode } from '../../expression/index.js'
 import type { Library } from '../../modules/library.js'
 import type { Python } from '../../python/index.js'
 import type { Span } from '../../source.js'
@@ -8,6 +8,7 @@ import type { Files } from '../../syntax/files.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { isNull } from '../../syntax/read.js'
 import type { Layer } from '../../vars/layers.js'
+import { dialectOf } from '../dialect.js'
 import type { Handler, Keywords, PlanNode, PlayDefaults, RoleInfo } from '../plays.js'
 import { withComparison } from './language/differences.js'
 import type { RoleUse } from './role/layers.js'
@@ -139,8 +140,7 @@ export function staticContext({ play, layers, playbookDir, role }: ParseContext)
 
 /** Parses a condition or a list of conditions. YAML booleans are accepted too. */
 export function readConditions(node: Node, reader: Reader): Compiled[] {
-  // In Ansible, an empty `when:` means that there is no condition.
-  if (isJinja(node.span.file) && isNull(node)) return []
+  if (dialectOf(node.span).allowsEmptyConditions && isNull(node)) return []
   const nodes = node.kind === 'sequence' ? node.items : [node]
   return nodes.flatMap((item) => {
     if (item.kind === 'scalar' && typeof item.value === 'boolean') return [compileNode(item, reader.report)]
@@ -156,7 +156,7 @@ export function readExpression(node: Node, reader: Reader, isCondition = false):
     return undefined
   }
   const text = typeof node.value === 'string' ? node.value : node.raw
-  if (isJinja(node.span.file)) {
+  if (dialectOf(node.span).hasJinjaSyntax) {
     const compiled = compileJinjaExpression(text, node.span, reader.report, { isCondition })
     return compiled && isCondition ? withComparison(compiled, text, node) : compiled
   }

@@ -1,7 +1,7 @@
-import { isJinja } from '../../expression/index.js'
 import { controlEscapes } from '../../syntax/escapes.js'
 import type { MappingEntry, ScalarNode } from '../../syntax/node.js'
 import { resolvePlain } from '../../syntax/scalars.js'
+import { dialectOf } from '../dialect.js'
 
 /** Matches the `key=value` words that Ansible extracts from a command line as module arguments (`parse_kv`). */
 const options = /^(creates|removes|chdir|executable|stdin|stdin_add_newline|strip_empty_ends|warn)=([\s\S]+)$/
@@ -18,7 +18,8 @@ const continuation = /(?<=^|[ \n])(\\(?: *\n| +|$))|\\.|"(?:\\.|[^"\\])*"|'[^']*
  */
 function withoutContinuations({ value, span }: ScalarNode, isShell = false): string {
   return String(value ?? '').replace(continuation, (part, lone: string | undefined) =>
-    lone !== undefined && (isJinja(span.file) || lone === '\\ ' || (!isShell && lone.endsWith('\n')))
+    lone !== undefined &&
+    (dialectOf(span).dropsLoneBackslashes || lone === '\\ ' || (!isShell && lone.endsWith('\n')))
       ? ''
       : part,
   )
@@ -59,13 +60,17 @@ export function argumentWords(node: ScalarNode): MappingEntry[] | undefined {
 /** Types an unquoted value by the YAML rules. In Jinja files it stays a string, which `mode=0644` relies on. */
 function wordNode(raw: string, node: ScalarNode): ScalarNode {
   const text = wordText(raw, node)
-  return { ...node, value: text === raw && !isJinja(node.span.file) ? resolvePlain(raw).value : text, raw }
+  return {
+    ...node,
+    value: text === raw && !dialectOf(node.span).readsWordsAsText ? resolvePlain(raw).value : text,
+    raw,
+  }
 }
 
 /** Unquotes a value. In Jinja files it also expands escapes, so `content="a\n"` ends with a newline, as in Ansible. */
 function wordText(raw: string, { span }: ScalarNode): string {
   const text = unquoted(raw)
-  return isJinja(span.file)
+  return dialectOf(span).readsWordsAsText
     ? text.replace(
         /\\(?:([\\'"abfnrtv])|x([\da-fA-F]{2})|u([\da-fA-F]{4}))/g,
         (_, sign?: string, x?: string, u?: string) =>

@@ -1,12 +1,12 @@
 import { dirname } from 'node:path'
 import { constant } from '../../expression/compiled.js'
-import { isJinja } from '../../expression/language.js'
 import { validateArgumentSpecModule } from '../../modules/control/validate-argument-spec.js'
 import type { Span } from '../../source.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import { toPlain } from '../../syntax/read.js'
 import type { Layer } from '../../vars/layers.js'
 import { variablesFromNode } from '../../vars/variables.js'
+import { dialectOf } from '../dialect.js'
 import type { Block, Handler, Included, PlanNode, RoleInvocation, Task } from '../plays.js'
 import { type ParseContext, type PlayParts, type Reader, staticContext } from './context.js'
 import { onlyHandlers } from './include/handlers.js'
@@ -44,14 +44,14 @@ export function importRole(wanted: RoleImport, context: ParseContext, reader: Re
   const use = { role, vars: vars && { ...vars, name: 'role-vars' as const } }
   const { nodes, roles, handlers } = readRoleTasks(use, ask, span, context, reader, isValidated)
   for (const [index, each] of roles.entries())
-    if (each.isJinja) exports.handlers.push(...handlers[index]!)
+    if (each.dialect.exportsWithEachUse) exports.handlers.push(...handlers[index]!)
     else addRoleHandlers(each, span, play, reader, roles.slice(0, index))
   const layers = isPublic ? roles.flatMap(ownVariables) : []
   const secrets = roles.flatMap((each) => each.spec?.secrets ?? [])
   for (const secret of secrets) play.secrets.add(secret)
-  if (role.isJinja) exports.layers.push(...layers)
+  if (role.dialect.exportsWithEachUse) exports.layers.push(...layers)
   else if (isImport) play.layers.push(...layers)
-  return { children: nodes, exposes: isImport || role.isJinja ? [] : layers, secrets }
+  return { children: nodes, exposes: isImport || role.dialect.exportsWithEachUse ? [] : layers, secrets }
 }
 
 /** Adds the variables of a role and its dependencies to the play, as `import_role` does, without loading any task. */
@@ -97,9 +97,9 @@ export function readRoleEntry(
   const searchContext = dependent === undefined ? context : { ...context, role: { path: dependent } }
   const role = name ? readRole(name, nameNode.span, searchContext, reader) : undefined
   if (!role) return noRole
-  const params = mapping && roleParameters(mapping, !role.isJinja, reader)
+  const params = mapping && roleParameters(mapping, !role.dialect.hasAnsiblePrecedence, reader)
   if (mapping) checkKeys(mapping, 'role', reader, { has: (key) => params?.vars.has(key) ?? false, names: [] })
-  const [vars] = mapping && role.isJinja ? ownLayers(mapping, 'role-vars', reader) : []
+  const [vars] = mapping && role.dialect.hasAnsiblePrecedence ? ownLayers(mapping, 'role-vars', reader) : []
   const inner = extendContext(context, {
     keywords: mapping
       ? inheritKeywords(mapping, context.keywords, reader, staticContext(context))
@@ -107,7 +107,7 @@ export function readRoleEntry(
     layers: params ? [...context.layers, params] : context.layers,
   })
   const invocation = {
-    key: `${role.path} ${entryKey(node, role.isJinja === true && isJinja(node.span.file))}`,
+    key: `${role.path} ${entryKey(node, role.dialect.mergesSimilarRoleEntries && dialectOf(node.span).mergesSimilarRoleEntries)}`,
     again: role.allowDuplicates,
   }
   return readRoleTasks(
@@ -171,12 +171,12 @@ function readRoleTasks(
     role: {
       name: role.name,
       path: role.path,
-      isJinja: role.isJinja,
+      dialect: role.dialect,
       collections: role.collections,
       parents: context.role ? [context.role, ...context.role.parents] : [],
       ask: invocation,
     },
-    layers: role.isJinja
+    layers: role.dialect.hasAnsiblePrecedence
       ? ansibleLayers(context.layers, parents, before, use)
       : withRoles(context.layers, [...before, role]),
     dir: role.tasks ? dirname(role.tasks) : role.path,
@@ -187,7 +187,7 @@ function readRoleTasks(
     ...(role.tasks && !reader.skipsTasks ? readTaskFile(role.tasks, span, inner, reader) : []),
   ]
   const roleBlock: Block = { kind: 'block', order, span, block, rescue: [], always: [], ask: invocation }
-  const handlers = role.isJinja ? readHandlers(role, span, inner, reader) : []
+  const handlers = role.dialect.exportsWithEachUse ? readHandlers(role, span, inner, reader) : []
   return {
     nodes: [...dependencies.flatMap((found) => found.nodes), roleBlock],
     roles: [...before, role],
@@ -245,7 +245,7 @@ export function addRoleHandlers(
   play.handlerFiles.add(role.handlers)
   const context = play.context()
   const inner = extendContext(context, {
-    role: { name: role.name, path: role.path, parents: [] },
+    role: { name: role.name, path: role.path, dialect: role.dialect, parents: [] },
     layers: withRoles(context.layers, [...before, role]),
   })
   insertHandlers(play, readHandlers(role, span, inner, reader))

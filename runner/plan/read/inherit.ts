@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../errors.js'
-import { isJinja } from '../../expression/index.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
+import { dialectOf } from '../dialect.js'
 import type { Keywords } from '../plays.js'
 import { type ParseContext, type Reader, readNames, readValue, type StaticContext } from './context.js'
 import { inheritable } from './keywords.js'
@@ -69,7 +69,7 @@ function readTags(node: Node, reader: Reader, staticVars: StaticContext | undefi
 
 /** Evaluates a templated tag in a Jinja file. A tag that cannot be evaluated before the run is dropped with a warning. */
 function tagOf(node: Node, staticVars: StaticContext, reader: Reader): string | undefined {
-  if (!isJinja(node.span.file)) return expectText(node, 'a tag', reader)
+  if (!dialectOf(node.span).allowsComputedTags) return expectText(node, 'a tag', reader)
   const problems: Diagnostic[] = []
   const tag = staticText(node, 'a tag', staticVars, {
     ...reader,

@@ -1,7 +1,8 @@
 import { type Compiled, UndefinedValueError } from '../../expression/compiled.js'
-import { isJinja, loopLookup } from '../../expression/index.js'
+import { loopLookup } from '../../expression/index.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { asMapping } from '../../syntax/read.js'
+import { dialectOf } from '../dialect.js'
 import type { LoopControl } from '../plays.js'
 import { shortName } from './action-names.js'
 import { type ParseContext, type Reader, readConditions, readValue } from './context.js'
@@ -79,7 +80,7 @@ export function readLoopControl(task: MappingNode, reader: Reader): LoopControl 
   const node = nodeOf(task, 'loop_control')
   const mapping = node && asMapping(node, "'loop_control'", reader.report)
   if (!mapping) return defaultLoopControl
-  if (!isJinja(mapping.span.file) && !task.entries.some(({ key }) => isLoop(key)))
+  if (!dialectOf(mapping.span).allowsIdleKeywords && !task.entries.some(({ key }) => isLoop(key)))
     reader.report({ code: 'structure', message: "'loop_control' without a loop", span: mapping.span })
   checkKeys(mapping, 'loop_control', reader)
   const value = (key: string) => optional(nodeOf(mapping, key), (found) => readValue(found, reader))

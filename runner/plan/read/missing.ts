@@ -1,9 +1,10 @@
 import { didYouMean } from '../../errors.js'
 import { type Compiled, EvaluationError } from '../../expression/compiled.js'
-import { hasLookup, isJinja } from '../../expression/index.js'
+import { hasLookup } from '../../expression/index.js'
 import { unsupportedReason } from '../../modules/kit/unsupported-arguments.js'
 import type { Span } from '../../source.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
+import { dialectOf } from '../dialect.js'
 import { argumentNames } from './action-arguments.js'
 import { actionNames, directives, type FoundModule, lookUpModule, shortName } from './action-names.js'
 import { isOtherModule } from './ansible-modules.js'
@@ -38,7 +39,7 @@ export function withShortLoopNames(task: MappingNode): MappingNode {
  * contain tasks for many systems, so only unconditional tasks are rejected before the run.
  */
 export function deferMissing(task: MappingNode, context: ParseContext, reader: Reader): MappingNode {
-  if (!isJinja(task.span.file) || !isConditional(task, context)) return task
+  if (!dialectOf(task.span).defersErrors || !isConditional(task, context)) return task
   const action = task.entries.find(({ key }) => !supported.handler.has(key) && !isLoop(key))
   const problem = action && describeUnsupported(action, task, reader)
   if (!problem) return task
@@ -62,7 +63,7 @@ export function deferMissing(task: MappingNode, context: ParseContext, reader: R
 
 /** Returns a reader that downgrades errors in a conditional Ansible task to warnings. The task fails if a host reaches it. */
 export function lenientReader(task: MappingNode, context: ParseContext, reader: Reader): Reader {
-  if (!isJinja(task.span.file) || !isConditional(task, context)) return reader
+  if (!dialectOf(task.span).defersErrors || !isConditional(task, context)) return reader
   return withErrorsAsWarnings(reader)
 }
 
@@ -70,7 +71,7 @@ export function lenientReader(task: MappingNode, context: ParseContext, reader: 
 export function checkFunctions(node: Node, reader: Reader): void {
   if (node.kind === 'mapping') for (const { value } of node.entries) checkFunctions(value, reader)
   else if (node.kind === 'sequence') for (const item of node.items) checkFunctions(item, reader)
-  else if (isJinja(node.span.file) && isTemplate(node) && /\||\bis\b/.test(String(node.value))) {
+  else if (dialectOf(node.span).hasJinjaSyntax && isTemplate(node) && /\||\bis\b/.test(String(node.value))) {
     const { problems } = readValue(node, { ...reader, report: () => undefined })
     for (const problem of problems?.(reader.library.functions.plugins) ?? []) reader.report(problem)
   }
@@ -90,7 +91,7 @@ const mayHaveNoItems = (task: MappingNode): boolean =>
 
 /** Parses `when`. If the loop of an Ansible task may be empty, a syntax error is a warning, and fails each item. */
 export function readWhen(node: Node, task: MappingNode, reader: Reader): Compiled[] {
-  if (!isJinja(task.span.file) || !mayHaveNoItems(task)) return readConditions(node, reader)
+  if (!dialectOf(task.span).defersErrors || !mayHaveNoItems(task)) return readConditions(node, reader)
   const { reader: lenient, errors } = recordErrors(withErrorsAsWarnings(reader))
   const conditions = readConditions(node, lenient)
   const [error] = errors

@@ -1,11 +1,12 @@
 import { didYouMean } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
-import { isJinja, mayBeAnsible } from '../../expression/language.js'
+import { mayBeAnsible } from '../../expression/language.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import { asBoolean, asMapping } from '../../syntax/read.js'
 import { parseYamlData } from '../../syntax/yaml.js'
 import type { Layer } from '../../vars/layers.js'
 import { variablesFromNode } from '../../vars/variables.js'
+import { dialectOf } from '../dialect.js'
 import {
   type Action,
   hostOrders,
@@ -79,13 +80,14 @@ export function readPlay(
   }
   const { nodes, roles, roleHandlers, roleNames, imported } = readSections(mapping, context, reader)
   for (const [index, role] of roles.entries())
-    if (role.isJinja) insertHandlers(parts, roleHandlers[index]!)
+    if (role.dialect.exportsWithEachUse) insertHandlers(parts, roleHandlers[index]!)
     else addRoleHandlers(role, mapping.span, parts, reader)
-  // In Ansible, the conditions of `import_playbook` do not apply to the play's own handlers.
-  const keywords = isJinja(mapping.span.file) ? { ...context.keywords, when: [] } : context.keywords
+  const keywords = dialectOf(mapping.span).exemptsHandlersFromImportConditions
+    ? { ...context.keywords, when: [] }
+    : context.keywords
   const handlers = readTasks(nodeOf(mapping, 'handlers'), { ...context, keywords, handler: true }, reader)
   parts.handlers.push(...onlyHandlers(handlers, reader), ...imported.flatMap((each) => each.handlers))
-  const publicRoles = roles.filter((role) => !role.isJinja || !defaults?.hasPrivateRoles)
+  const publicRoles = roles.filter((role) => !role.dialect.obeysPrivateRoleVars || !defaults?.hasPrivateRoles)
   const value = (key: string): Compiled | undefined => {
     const node = nodeOf(mapping, key)
     return node && readValue(node, reader)

@@ -1,9 +1,9 @@
 import { type Compiled, constant, EvaluationError } from '../../expression/compiled.js'
-import { isJinja } from '../../expression/language.js'
 import type { Inventory } from '../../inventory/inventory.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import type { Layer } from '../../vars/layers.js'
 import { createScope } from '../../vars/scope.js'
+import { dialectOf } from '../dialect.js'
 import { type Reader, readConditions, readValue } from './context.js'
 import { staticScopes } from './static-scope.js'
 import { nodeOf } from './structure.js'
@@ -70,7 +70,7 @@ export function combinations(names: Iterable<string>, { possibleValues }: Reader
 export function staticConditionValue(mapping: MappingNode, reader: Reader): boolean | undefined {
   const { possibleValues } = reader
   const when = possibleValues && nodeOf(mapping, 'when')
-  if (when?.kind !== 'scalar' || isJinja(when.span.file)) return undefined
+  if (when?.kind !== 'scalar' || dialectOf(when.span).hasJinjaSyntax) return undefined
   const [condition] = readConditions(when, reader)
   const names = [...(condition?.names ?? [])]
   if (names.length === 0 || !names.every((name) => possibleValues!.has(name))) return undefined

@@ -1,5 +1,4 @@
 import type { Diagnostic, Report } from '../../errors.js'
-import { isJinja } from '../../expression/language.js'
 import type { AnyModule } from '../../modules/kit/module.js'
 import { unsupportedReason } from '../../modules/kit/unsupported-arguments.js'
 import { findModule } from '../../modules/registry.js'
@@ -10,6 +9,7 @@ import {
   type UnavailableModule,
 } from '../../python/modules.js'
 import type { MappingEntry, MappingNode } from '../../syntax/node.js'
+import { dialectOf } from '../dialect.js'
 import { readAction } from './action.js'
 import { actionNames, type FoundModule, lookUpModule, shortName } from './action-names.js'
 import { isAction, moduleEntry } from './action-words.js'
@@ -49,7 +49,8 @@ const searchOf = (task: MappingNode, context: ParseContext, reader: Reader): Mod
 /** Finds a module in the project that shadows a native module. */
 function findCustomModule(action: MappingEntry, task: MappingNode, context: ParseContext, reader: Reader) {
   const { ansible, modules } = reader.python
-  if (!isJinja(task.span.file) || !lookUpModule(action.key, reader.library)) return undefined
+  if (!dialectOf(task.span).prefersPythonModules || !lookUpModule(action.key, reader.library))
+    return undefined
   const search = searchOf(task, context, reader)
   const collections = [...(context.role?.collections ?? []), ...search.collections]
   const isListed = collections.some((collection) => ansible.own.isInCollection(action.key, collection))
@@ -60,7 +61,7 @@ function findCustomModule(action: MappingEntry, task: MappingNode, context: Pars
 
 /** Picks `apt` or `dnf` for a `package` task if only one of them accepts its arguments. Ansible forwards such arguments. */
 function managerFor(action: MappingEntry, task: MappingNode, reader: Reader): string | undefined {
-  if (shortName(action.key) !== 'package' || !isJinja(task.span.file)) return undefined
+  if (shortName(action.key) !== 'package' || !dialectOf(task.span).prefersPythonModules) return undefined
   const found = lookUpModule(action.key, reader.library)!
   const given = givenArguments(found, action, task)
   if (!given.some((key) => isUnknownArgument(found, key))) return undefined
@@ -122,7 +123,7 @@ function findPythonModule(
 /** Returns the constant arguments of a Jinja task whose values the native module rejects. */
 function unsupportedValues(found: FoundModule, action: MappingEntry, task: MappingNode, reader: Reader) {
   const values = new Map<string, unknown>()
-  if (!isJinja(task.span.file) || !reader.python.ansible.isInstalled) return values
+  if (!dialectOf(task.span).prefersPythonModules || !reader.python.ansible.isInstalled) return values
   const { reader: quiet, errors } = recordErrors({ ...reader, report: () => undefined })
   const { argumentNames, parts } = readAction(found, action, task, new Map(), quiet)
   for (const [index, { constant, span }] of parts.entries())

@@ -1,7 +1,7 @@
 import { dirname, resolve } from 'node:path'
 import { didYouMean, type Report } from '../../errors.js'
-import { isJinja } from '../../expression/language.js'
 import type { Files } from '../../syntax/files.js'
+import { dialectOf } from '../dialect.js'
 import type { Task } from '../plays.js'
 
 /** Returns Ansible's search path: the role, task file and playbook directories, each preceded by its `kind` subdirectory. */
@@ -58,7 +58,7 @@ export function checkSource(task: Task, playbookDir: string, files: Files, repor
     span,
     hint: guess && `did you mean '${guess}'?`,
     // Only a warning, because Ansible roles may download files into their own directories.
-    ...(isJinja(task.span.file) && { severity: 'warning' as const }),
+    ...(dialectOf(task.span).warnsOfUnknownNames && { severity: 'warning' as const }),
   })
 }
 

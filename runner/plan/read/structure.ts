@@ -1,9 +1,10 @@
 import { didYouMean } from '../../errors.js'
-import { hasLookup, isJinja } from '../../expression/index.js'
+import { hasLookup } from '../../expression/index.js'
 import type { Span } from '../../source.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import { asSequence, entryOf, isNull } from '../../syntax/read.js'
 import { jinjaVariableProblem, variableProblem } from '../../vars/variables.js'
+import { dialectOf } from '../dialect.js'
 import { isOtherModule } from './ansible-modules.js'
 import type { Reader } from './context.js'
 import { type KeywordContext, supported, unsupportedKeywords } from './keywords.js'
@@ -17,7 +18,7 @@ export function expectList(node: Node | undefined, what: string, reader: Reader)
 /** Whether the node is a string that contains a template tag. */
 export function isTemplate(node: Node): boolean {
   if (node.kind !== 'scalar' || typeof node.value !== 'string') return false
-  return isJinja(node.span.file) ? /\{\{|\{%/.test(node.value) : node.value.includes('<%')
+  return dialectOf(node.span).hasJinjaSyntax ? /\{\{|\{%/.test(node.value) : node.value.includes('<%')
 }
 
 /** Returns the text of a scalar. Rejects templates, because the text must be known before the run. */
@@ -68,7 +69,9 @@ export function checkFields(
 /** Whether the key is `with_NAME` in a Jinja file, where NAME is an available lookup. */
 export function isPluginLoop(key: string, { span }: { readonly span: Span }, reader: Reader): boolean {
   return (
-    key.startsWith('with_') && isJinja(span.file) && hasLookup(key.slice('with_'.length), reader.python.jinja)
+    key.startsWith('with_') &&
+    dialectOf(span).loopsOverLookups &&
+    hasLookup(key.slice('with_'.length), reader.python.jinja)
   )
 }
 
@@ -110,7 +113,7 @@ export function checkKeys(
 /** Parses and validates the name of a variable that is set at run time, as in `register` or `loop_var`. */
 export function variableName(node: Node, what: string, reader: Reader): string | undefined {
   const name = expectText(node, what, reader)
-  const problemOf = isJinja(node.span.file) ? jinjaVariableProblem : variableProblem
+  const problemOf = dialectOf(node.span).hasJinjaSyntax ? jinjaVariableProblem : variableProblem
   const problem = name === undefined ? undefined : problemOf(name)
   if (problem)
     reader.report({

@@ -70,7 +70,7 @@ export function readTaskFile(path: string, span: Span, context: ParseContext, re
       file: span.file,
       folders: [context.role?.path ?? [], context.playbookDir].flat(),
     })
-  else if (context.role!.isJinja) markJinja(file)
+  else if (context.role!.dialect.hasJinjaSyntax) markJinja(file)
   const node = parseYaml(file, reader.report)
   return node
     ? readTasks(node, extendContext(context, { dir: dirname(path), chain: [...context.chain, path] }), reader)

@@ -2,12 +2,12 @@ import { homedir } from 'node:os'
 import { basename, dirname, resolve } from 'node:path'
 import type { Report } from '../../errors.js'
 import { type Compiled, EvaluationError } from '../../expression/compiled.js'
-import { isJinja } from '../../expression/language.js'
 import type { SourceFile } from '../../source.js'
 import type { Files } from '../../syntax/files.js'
 import type { Node } from '../../syntax/node.js'
 import { isSameList, type Layer } from '../../vars/layers.js'
 import { loadVariables, namesOnly } from '../../vars/load.js'
+import { dialectOf } from '../dialect.js'
 import type { HostVarsFile, Play } from '../plays.js'
 import { type Reader, readValue } from './context.js'
 import { expectList, expectText, isTemplate } from './structure.js'
@@ -47,7 +47,7 @@ function readPerHostFile(item: Node, nodes: readonly Node[], dir: string, reader
   const { files } = reader
   const names = nodes.map((node) => readValue(node, reader))
   // No check needs a Jinja play's variable names in advance, so only the files that hosts use must be readable.
-  const isStrict = !isJinja(item.span.file)
+  const isStrict = !dialectOf(item.span).defersErrors
   const possible = new Map<string, Layer>()
   const layers = new Map<string, Layer>()
   for (const path of names.flatMap((name) => possiblePaths(name, dir, files))) {

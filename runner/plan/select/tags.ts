@@ -1,5 +1,5 @@
 import { type Diagnostic, didYouMean, InputError } from '../../errors.js'
-import { isJinja } from '../../expression/language.js'
+import { dialectOf } from '../dialect.js'
 import {
   allNodes,
   type Include,
@@ -135,7 +135,10 @@ function checkTags(plan: Plan, choice: TagChoice, warn?: Warn): void {
   const problems = [...unknown('--tags', choice.only), ...unknown('--skip-tags', choice.skip)]
   const hasDynamicIncludes = plan.plays.some(({ nodes }) => includesIn(nodes).some(({ load }) => load))
   const maySelect = hasDynamicIncludes || choice.only.length === 0 || choice.only.some(isKnown)
-  if (problems.length > 0 && !(maySelect && plan.plays.every(({ span }) => isJinja(span.file))))
+  if (
+    problems.length > 0 &&
+    !(maySelect && plan.plays.every(({ span }) => dialectOf(span).warnsOfUnknownNames))
+  )
     throw new InputError(problems)
   warn?.(problems.map((problem) => ({ ...problem, severity: 'warning' })))
 }

@@ -1,4 +1,4 @@
-import { isJinja } from '../../../expression/language.js'
+import { dialectOf } from '../../dialect.js'
 import type { Handler, Include, Meta, PlanNode, Task } from '../../plays.js'
 import type { Reader } from '../context.js'
 import { noKeywords } from '../inherit.js'
@@ -9,7 +9,8 @@ export function onlyHandlers(nodes: readonly PlanNode[], reader: Reader): Handle
   return nodes.flatMap((node) => {
     if (node.kind === 'task' || node.kind === 'include') return [node]
     if (node.kind === 'meta' && node.action !== 'flush_handlers') return [metaHandler(node, reader)]
-    if (node.kind === 'block' && isJinja(node.span.file)) return onlyHandlers(node.block, reader)
+    if (node.kind === 'block' && dialectOf(node.span).allowsHandlerBlocks)
+      return onlyHandlers(node.block, reader)
     // Only a warning: as in Ansible, the error occurs when a task notifies this handler.
     const flush = { message: 'flush_handlers cannot be a handler', severity: 'warning' } as const
     const block = {

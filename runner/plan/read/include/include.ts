@@ -1,9 +1,9 @@
 import { dirname, resolve } from 'node:path'
-import { isJinja } from '../../../expression/language.js'
 import type { Span } from '../../../source.js'
 import type { MappingEntry, MappingNode, Node } from '../../../syntax/node.js'
 import { asBoolean, asMapping, toPlain } from '../../../syntax/read.js'
 import type { Layer } from '../../../vars/layers.js'
+import { dialectOf } from '../../dialect.js'
 import type { Include, Included, PlanNode, Task } from '../../plays.js'
 import {
   type ParseContext,
@@ -64,7 +64,7 @@ export function readDirective(
   const written = readRequest(name, entry, mapping, reader)
   if (!written) return []
   // In Ansible, the `vars` of a block override those of an enclosing import.
-  const importLayer = isJinja(mapping.span.file) ? 'block-vars' : 'task-vars'
+  const importLayer = dialectOf(mapping.span).hasAnsiblePrecedence ? 'block-vars' : 'task-vars'
   const frame = taskFrame(mapping, context, reader, isImport ? importLayer : 'include-params')
   const request = { ...written, layer: frame.layers[context.layers.length] }
   if (isImport) {
@@ -223,7 +223,7 @@ function readInclude(
   }
   if (names && !mustLoadLate(request, names, inner, reader)) {
     // Ansible loads an include only when a host reaches it, so errors in a conditional one are only warnings here.
-    const isOptional = isConditional && isJinja(request.span.file)
+    const isOptional = isConditional && dialectOf(request.span).defersErrors
     const { reader: eagerReader, errors } = recordErrors(isOptional ? withErrorsAsWarnings(reader) : reader)
     const included = readIncluded(request, names, inner, eagerReader)
     if (!isOptional || errors.length === 0) return { ...base, ...included }
@@ -264,7 +264,8 @@ function readNow(
 ): Included {
   if (request.isRole) {
     const isPublic =
-      request.isPublic ?? (isImport && !(isJinja(request.span.file) && reader.playDefaults?.hasPrivateRoles))
+      request.isPublic ??
+      (isImport && !(dialectOf(request.span).obeysPrivateRoleVars && reader.playDefaults?.hasPrivateRoles))
     const { span, isValidated } = request
     const invocation = {
       key: JSON.stringify(['include', names, request.vars]),
@@ -293,6 +294,6 @@ function mustLoadLate(request: Request, names: Names, inner: ParseContext, reade
   if (!request.isRole) return inner.chain.includes(taskFile(names.file!, inner, reader))
   // The role may be in a collection that no host needs, so look it up only when a host reaches the include.
   if (roleFolder(names.name!, inner, reader) === undefined)
-    return inner.isConditional === true && isJinja(request.span.file)
+    return inner.isConditional === true && dialectOf(request.span).defersErrors
   return inner.chain.includes(readRole(names.name!, request.span, inner, reader, names)?.tasks ?? '')
 }

@@ -1,5 +1,5 @@
-import { isJinja } from '../../../expression/language.js'
 import type { Span } from '../../../source.js'
+import { dialectOf } from '../../dialect.js'
 import { inheritable, isLoop } from '../keywords.js'
 
 const importKeywords: ReadonlySet<string> = new Set([
@@ -42,8 +42,12 @@ const ignoredOnImports: ReadonlySet<string> = new Set(
 /** Whether this import or include accepts a task keyword. */
 export function takesKeyword(directive: string, key: string, { file }: Span): boolean {
   if (directive.startsWith('import_'))
-    return importKeywords.has(key) || (isJinja(file) && ignoredOnImports.has(key))
-  return includeKeywords.has(key) || isLoop(key) || (isJinja(file) && jinjaIncludeKeywords.has(key))
+    return importKeywords.has(key) || (dialectOf({ file }).allowsIdleKeywords && ignoredOnImports.has(key))
+  return (
+    includeKeywords.has(key) ||
+    isLoop(key) ||
+    (dialectOf({ file }).allowsIncludeKeywords && jinjaIncludeKeywords.has(key))
+  )
 }
 
 /** Whether tasks can inherit the keyword from an import, or from the `apply` of an include. */

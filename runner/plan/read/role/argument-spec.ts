@@ -1,9 +1,9 @@
 import { basename, resolve } from 'node:path'
-import { isJinja } from '../../../expression/language.js'
 import type { MappingNode, Node } from '../../../syntax/node.js'
 import { asMapping, isNull } from '../../../syntax/read.js'
 import { parseYaml } from '../../../syntax/yaml.js'
 import { isConverted } from '../../../vars/typed.js'
+import { dialectOf } from '../../dialect.js'
 import { partlySecret } from '../../plays.js'
 import type { Reader } from '../context.js'
 import { checkFields, nodeOf } from '../structure.js'
@@ -65,6 +65,6 @@ function optionsOf(entryPoint: string, spec: Node, reader: Reader): Options {
   const what = `the entry point '${entryPoint}'`
   const mapping = asMapping(spec, what, reader.report)
   if (!mapping) return {}
-  if (!isJinja(spec.span.file)) checkFields(mapping, entryPointFields, what, reader)
+  if (!dialectOf(spec.span).allowsIdleKeywords) checkFields(mapping, entryPointFields, what, reader)
   return readOptions(nodeOf(mapping, 'options'), what, reader)
 }

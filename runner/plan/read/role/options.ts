@@ -1,5 +1,4 @@
 import { didYouMean } from '../../../errors.js'
-import { isJinja } from '../../../expression/language.js'
 import {
   type ArgumentOption,
   argumentTypes,
@@ -7,6 +6,7 @@ import {
 } from '../../../modules/control/validate-argument-spec.js'
 import type { MappingNode, Node } from '../../../syntax/node.js'
 import { asBoolean, asMapping, asSequence, isNull, toPlain } from '../../../syntax/read.js'
+import { dialectOf } from '../../dialect.js'
 import type { Reader } from '../context.js'
 import { checkFields, expectText, nodeOf } from '../structure.js'
 import type { Options } from './types.js'
@@ -50,7 +50,7 @@ function readOption(node: Node, what: string, outer: Reader): ArgumentOption | u
   }
   const mapping = asMapping(node, what, reader.report)
   if (!mapping) return undefined
-  const isAnsible = isJinja(node.span.file)
+  const isAnsible = dialectOf(node.span).allowsIdleKeywords
   if (!isAnsible) checkFields(withoutUnsupported(mapping, what, reader), optionFields, what, reader)
   for (const key of ['type', 'elements']) checkType(nodeOf(mapping, key), `'${key}' of ${what}`, reader)
   for (const key of ['required', 'no_log']) {

@@ -8,6 +8,7 @@ import { asBoolean, asMapping } from '../../../syntax/read.js'
 import { parseYaml } from '../../../syntax/yaml.js'
 import type { Layer, Variable } from '../../../vars/layers.js'
 import { loadVariables } from '../../../vars/load.js'
+import { dialects } from '../../dialect.js'
 import type { Reader } from '../context.js'
 import { detectRoleLanguage, isShipped } from '../language.js'
 import { checkFields, collectionsOf, expectList, expectText, nodeOf } from '../structure.js'
@@ -83,7 +84,7 @@ export const metaFields = [
 ]
 
 function readShared(key: string, path: string, span: Span, outer: Reader, from: RoleFiles): SharedParts {
-  const inJinja = detectRoleLanguage(path, outer, span.file)
+  const dialect = detectRoleLanguage(path, outer, span.file) ? dialects.jinja : dialects.javascript
   let isClean = true
   const report: Report = (diagnostic) => {
     isClean = false
@@ -96,7 +97,7 @@ function readShared(key: string, path: string, span: Span, outer: Reader, from: 
   const added = meta ? [] : addedDefaults(path, reader)
   const aliasMeta = added.length > 0 ? metaOf(aliasFolder(reader), reader) : meta
   const parts = {
-    isJinja: inJinja,
+    dialect,
     variants: new Map<string, Role>(),
     collections: meta ? collectionsOf(meta, reader) : [],
     specs: readArgumentSpecs(path, meta, reader),

@@ -5,7 +5,7 @@ import type { ValueType } from '../../../vars/typed.js'
 import type { RoleInfo } from '../../plays.js'
 
 /** A loaded role. Its tasks and handlers are only paths, because they are parsed separately for each use. */
-export interface Role extends Pick<RoleInfo, 'name' | 'path' | 'isJinja' | 'collections'> {
+export interface Role extends Pick<RoleInfo, 'name' | 'path' | 'dialect' | 'collections'> {
   readonly defaults: Layer
   readonly vars: Layer
   readonly dependencies: readonly Node[]
@@ -17,7 +17,7 @@ export interface Role extends Pick<RoleInfo, 'name' | 'path' | 'isJinja' | 'coll
 
 /** The parts of a role that are the same for all its task files. */
 export interface SharedParts
-  extends Pick<Role, 'isJinja' | 'collections' | 'defaults' | 'vars' | 'dependencies' | 'allowDuplicates'> {
+  extends Pick<Role, 'dialect' | 'collections' | 'defaults' | 'vars' | 'dependencies' | 'allowDuplicates'> {
   readonly specs: EntryPoints | undefined
   /** Cached roles, keyed by name, `tasks_from` and `handlers_from`. All uses of one variant share its defaults layer. */
   readonly variants: Map<string, Role>
