@@ -40,8 +40,10 @@ def record(_manager, event, *args, **_options):
         data, task = result._return_data, result.task
         status = 'changed' if statuses[event] == 'ok' and result.is_changed() else statuses[event]
         items = [item for item in data.get('results', [data]) if not item.get('skipped') and not item.get('failed')]
-        says = [item.get('msg') for item in items] if task.action.endswith('debug') else []
+        says = [None if data.get('_ansible_no_log') else item.get('msg') for item in items] if task.action.endswith('debug') else []
         outcome['results'].append(dict(running, task=task.name, module=task.action, host=result.host.name, status=status, says=says))
+        if status == 'failed':
+            print(*(item.get('msg') for item in [data, *data.get('results', [])]), flush=True)
         if has_data:
             outcome['results'][-1]['data'] = data
         if status == 'failed' and not task.ignore_errors and has_ending(task):

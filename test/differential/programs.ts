@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { readAnsibleSettings } from '../../runner/app/options/ansible-settings.js'
@@ -76,6 +76,7 @@ export interface AnsibleRunner {
 /** Runs ansible-core through judge.py. Ansible reads ansible.cfg only at startup, so each distinct config gets its own process. */
 export function startAnsible(hasWorkers = false): AnsibleRunner {
   const start = (cwd: string) => {
+    if (!existsSync(python)) throw new Error('ansible-core is missing: run sh scripts/setup-ansible.sh')
     const child = spawn(
       python,
       [join(import.meta.dirname, 'judge.py'), ...(hasWorkers ? ['--workers'] : [])],

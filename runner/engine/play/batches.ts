@@ -1,5 +1,6 @@
 import type { Compiled, Scope } from '../../expression/compiled.js'
 import { EvaluationError } from '../../expression/compiled.js'
+import { keywordValue } from '../../plan/keyword-values.js'
 
 /**
  * Splits a play's hosts into `serial` batches of the given sizes. The last size repeats.
@@ -27,7 +28,7 @@ export type Serial =
  */
 export function readSerial(serial: readonly Compiled[], total: number, scope: Scope): Serial {
   const items = serial.flatMap((compiled) => {
-    const value = compiled.evaluate(scope)
+    const value = keywordValue('serial', compiled, scope) ?? []
     return (Array.isArray(value) ? value : [value]).map((item: unknown) => ({ item, compiled }))
   })
   if (items.length > 0 && items.every(({ item }) => Array.isArray(item)))

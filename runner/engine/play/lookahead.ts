@@ -1,4 +1,5 @@
 import type { Compiled } from '../../expression/compiled.js'
+import { keywordValue } from '../../plan/keyword-values.js'
 import type { Task } from '../../plan/plays.js'
 import type { Layer } from '../../vars/layers.js'
 import type { Batch, Run } from '../context.js'
@@ -51,7 +52,8 @@ export function createLookahead(
       if (throttle || (run_once && run_once.constant?.value !== true)) return 'unknown'
       if (run_once && host !== batch.hosts.find(({ state }) => state === 'active')) return 'another'
       // Never open a new connection just to prefetch.
-      const targetHost = delegate_to?.evaluate(scopeOf(task, layers, watch)) ?? host.name
+      const targetHost =
+        (delegate_to && keywordValue('delegate_to', delegate_to, scopeOf(task, layers, watch))) ?? host.name
       if (targetHost === 'localhost') return 'host'
       const isConnected = batch.hosts.some(({ name, state }) => name === targetHost && state === 'active')
       return isConnected && usesSameSession(current, task) ? 'host' : 'unknown'

@@ -1,16 +1,17 @@
 import type { Report } from '../../errors.js'
-import { type Compiled, constant, EvaluationError, type Scope } from '../../expression/compiled.js'
+import { constant, EvaluationError, type Scope } from '../../expression/compiled.js'
 import { resolvePattern } from '../../inventory/index.js'
 import { factGroups, groupsOf } from '../../modules/facts/groups.js'
 import { hasOptionalGroups } from '../../plan/check/hosts.js'
 import { dialectOf } from '../../plan/dialect.js'
+import { keywordValue } from '../../plan/keyword-values.js'
 import type { HostOrder, Play, Task } from '../../plan/plays.js'
 import type { Batch, Run } from '../context.js'
 import type { ControllerFactory } from '../controller.js'
 import { createHostRun, type HostRun, isRemoved, setState, updateHost } from '../host/host.js'
 import { hostsIn } from '../shard/split.js'
 import { failedItem } from '../task/item.js'
-import { asFlag, describe, titleOf } from '../task/keywords.js'
+import { titleOf } from '../task/keywords.js'
 import { taskScope } from '../variables/scope.js'
 import { listedBatches, readSerial, splitIntoBatches } from './batches.js'
 import { createResumableStepper } from './resume.js'
@@ -154,22 +155,9 @@ export function limitsOf(run: Run, play: Play): PlayLimits {
   const { forceHandlers, maxFailPercentage } = play
   return {
     // The play's setting overrides the command line.
-    forceHandlers: forceHandlers
-      ? asFlag(forceHandlers.evaluate(scope), 'force_handlers', forceHandlers)
-      : run.options.forceHandlers,
-    maxFailPercentage: percentageOf(maxFailPercentage, scope),
+    forceHandlers: keywordValue('force_handlers', forceHandlers, scope) ?? run.options.forceHandlers,
+    maxFailPercentage: keywordValue('max_fail_percentage', maxFailPercentage, scope),
   }
-}
-
-/** @throws EvaluationError if the value is not a number, which would otherwise disable the limit silently */
-function percentageOf(compiled: Compiled | undefined, scope: Scope): number | undefined {
-  const value = compiled?.evaluate(scope)
-  if (value === undefined || value === null) return undefined
-  if (/^\d+(\.\d+)?%?$/.test(String(value).trim())) return Number.parseFloat(String(value))
-  throw new EvaluationError(
-    `'max_fail_percentage' must be a number or a percentage, not ${describe(value)}`,
-    compiled?.span,
-  )
 }
 
 async function runBatch(run: Run, given: Batch, controllers: ControllerFactory): Promise<boolean> {

@@ -1,12 +1,12 @@
 import { EvaluationError } from '../../expression/compiled.js'
 import { dialectOf } from '../../plan/dialect.js'
+import { keywordValue } from '../../plan/keyword-values.js'
 import type { Keywords, Meta, RoleInfo, Task } from '../../plan/plays.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
 import type { Batch, Run } from '../context.js'
 import type { HostRun } from '../host/host.js'
 import { createLimit, type Limit } from '../limits.js'
-import { asCount, asFlag } from '../task/keywords.js'
 import { taskScope } from '../variables/scope.js'
 import type { Step } from './walk.js'
 
@@ -39,7 +39,7 @@ export function evaluateFatal(
   const value = source.keywords.any_errors_fatal
   if (!value) return false
   try {
-    return asFlag(value.evaluate(scopeOf(run, batch, step, source, host)), 'any_errors_fatal', value)
+    return keywordValue('any_errors_fatal', value, scopeOf(run, batch, step, source, host)) ?? false
   } catch {
     return true
   }
@@ -58,7 +58,7 @@ export function runsOnce(run: Run, batch: Batch, step: Step, host: HostRun): boo
   const value = task.keywords.run_once
   if (!value) return false
   try {
-    return asFlag(value.evaluate(scopeOf(run, batch, step, task, host)), 'run_once', value)
+    return keywordValue('run_once', value, scopeOf(run, batch, step, task, host)) ?? false
   } catch {
     // The task evaluates `run_once` again on each host and reports the error there.
     return false
@@ -88,7 +88,7 @@ export function throttleOf(
 function throttleCount(run: Run, batch: Batch, step: Step, task: Task, host: HostRun): number | undefined {
   const scope = scopeOf(run, batch, step, task, host)
   try {
-    return asCount(task.keywords.throttle, 'throttle', scope)
+    return keywordValue('throttle', task.keywords.throttle, scope)
   } catch (error) {
     if (error instanceof EvaluationError) return undefined
     throw error

@@ -2,10 +2,11 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { Scope } from '../../expression/compiled.js'
 import * as jobs from '../../modules/commands/async/job.js'
 import { type ApplyHost, type Completed, HostError, ModuleFailure } from '../../modules/kit/module.js'
+import { keywordValue } from '../../plan/keyword-values.js'
 import type { Task } from '../../plan/plays.js'
 import { ConnectError, type Script } from '../../transport/transport.js'
 import type { Applier } from './applier.js'
-import { asCount, type EffectiveKeywords } from './keywords.js'
+import type { EffectiveKeywords } from './keywords.js'
 import type { Planned } from './module.js'
 
 /** The `async` and `poll` settings of a task whose script runs as a background job on the host. */
@@ -27,15 +28,15 @@ const graceSeconds = 15
 export function backgroundOf(task: Task, scope: Scope): Background | undefined {
   const { action } = task
   if (action.kind !== 'module' || !action.module.canDetach) return undefined
-  const limit = asCount(task.async, 'async', scope) ?? 0
-  const poll = asCount(task.poll, 'poll', scope) ?? defaultPoll
+  const limit = keywordValue('async', task.async, scope) ?? 0
+  const poll = keywordValue('poll', task.poll, scope) ?? defaultPoll
   return limit > 0 ? { limit: Math.ceil(limit), poll } : undefined
 }
 
 /** Treats `async` as a `timeout` for a module that cannot run in the background. */
 export function withAsyncLimit(effective: EffectiveKeywords, task: Task, scope: Scope): EffectiveKeywords {
   const isWaitedFor = task.async && task.action.kind === 'module' && !task.action.module.canDetach
-  const limitMs = isWaitedFor ? 1000 * (asCount(task.async, 'async', scope) ?? 0) : 0
+  const limitMs = isWaitedFor ? 1000 * (keywordValue('async', task.async, scope) ?? 0) : 0
   return limitMs > 0
     ? { ...effective, timeoutMs: Math.min(limitMs, effective.timeoutMs ?? limitMs) }
     : effective

@@ -1,5 +1,6 @@
 import { type Compiled, EvaluationError } from '../../expression/compiled.js'
-import { dialectOf } from '../../plan/dialect.js'
+import { dialectOf, textIn } from '../../plan/dialect.js'
+import { keywordValue } from '../../plan/keyword-values.js'
 import { type Handler, type Task, taskOfHandler } from '../../plan/plays.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
@@ -7,7 +8,8 @@ import type { Batch, Run } from '../context.js'
 import type { HostRun } from '../host/host.js'
 import { taskScope } from '../variables/scope.js'
 import { failedItem } from './item.js'
-import type { ItemOutcome, Notification, TaskRun } from './task-run.js'
+import { isEvaluatedFirst, type Notification, notificationsOf } from './keywords.js'
+import type { ItemOutcome, TaskRun } from './task-run.js'
 
 /**
  * Marks the handlers of a changed task as notified. They match by name, by `role : name`, or by a `listen` topic.
@@ -21,10 +23,8 @@ export function notify(
   scope: HostScope,
   itemNotifications: readonly Notification[],
 ): void {
-  const taskNotifications = task.notify
-    .filter((name) => !dependsOnItem(task, name))
-    .map((name) => ({ name: String(name.evaluate(scope)), span: name.span }))
-  for (const { name, span } of [...taskNotifications, ...itemNotifications]) {
+  const remaining = task.notify.filter((name) => !isEvaluatedFirst(name) && !dependsOnItem(task, name))
+  for (const { name, span } of [...notificationsOf(remaining, scope), ...itemNotifications]) {
     const matches = handlersFor(run, batch, host, name, task)
     if (!matches) throw new EvaluationError(`no handler of this play is named '${name}'`, span)
     for (const handler of matches) host.notified.add(handler)
@@ -72,13 +72,10 @@ export function addHandlers(
 
 /** Adds the `notify` names that depend on the loop item to a changed outcome. Fails the item if one cannot be evaluated. */
 export function withNotifications({ task }: TaskRun, scope: HostScope, outcome: ItemOutcome): ItemOutcome {
-  const names = task.notify.filter((name) => dependsOnItem(task, name))
+  const names = task.notify.filter((name) => !isEvaluatedFirst(name) && dependsOnItem(task, name))
   if (outcome.status !== 'changed' || names.length === 0) return outcome
   try {
-    return {
-      ...outcome,
-      notifies: names.map((name) => ({ name: String(name.evaluate(scope)), span: name.span })),
-    }
+    return { ...outcome, notifies: notificationsOf(names, scope) }
   } catch (error) {
     return { ...failedItem(outcome.label, error), effective: outcome.effective }
   }
@@ -102,9 +99,10 @@ function renderName(
   { name, role, layers, around = [] }: Task,
   host: HostRun,
 ): string | undefined {
-  if (!name || name.constant) return name && String(name.constant!.value)
+  if (!name || name.constant)
+    return name && textIn(dialectOf(name.span), name.constant!.exact ?? name.constant!.value)
   try {
-    return String(name.evaluate(taskScope(run, batch, host, { role, layers, includeLayers: around })))
+    return keywordValue('name', name, taskScope(run, batch, host, { role, layers, includeLayers: around }))
   } catch (error) {
     if (error instanceof EvaluationError) return undefined
     throw error

@@ -34,7 +34,7 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
   try {
     const skipped = firstFalse(context.task.keywords.when, scope, 'when')
     if (skipped) return finishedAttempt(skippedItem(label, conditionText(skipped)))
-    effective = evaluateKeywords(context.task.keywords, scope, context.run.options)
+    effective = evaluateKeywords(context.task, scope, context.run.options)
     effective = withAsyncLimit(effective, context.task, scope)
     if (effective.runOnce) rejectRunOnce(context)
     const { action } = context.task

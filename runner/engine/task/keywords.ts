@@ -1,8 +1,10 @@
-import { booleanOf } from '../../expression/booleans.js'
 import { type Compiled, EvaluationError, type Scope } from '../../expression/compiled.js'
-import { Float } from '../../expression/float.js'
 import { becomeOf, targetOf } from '../../inventory/target.js'
+import { dialectOf } from '../../plan/dialect.js'
+import { describe, keywordValue } from '../../plan/keyword-values.js'
 import type { Keywords, Task } from '../../plan/plays.js'
+import type { overridableKeywords } from '../../plan/read/inherit.js'
+import type { Span } from '../../source.js'
 import type { Become, Target } from '../../transport/transport.js'
 import type { ConnectionOptions } from '../context.js'
 
@@ -19,6 +21,13 @@ export interface EffectiveKeywords {
   readonly delegate: string | undefined
   /** Whether facts are assigned to the delegate instead of the host. */
   readonly delegateFacts: boolean
+  readonly notifies?: readonly Notification[] | undefined
+}
+
+/** A notified handler name or topic, with its source location. */
+export interface Notification {
+  readonly name: string
+  readonly span: Span | undefined
 }
 
 /** Whether the task has a constant `changed_when: false`. */
@@ -33,28 +42,40 @@ export function readsOnly(task: Task): boolean {
 }
 
 export function evaluateKeywords(
-  keywords: Keywords,
+  { keywords, notify }: Pick<Task, 'keywords' | 'notify'>,
   scope: Scope,
   defaults: { check: boolean; diff: boolean },
 ): EffectiveKeywords {
-  const flag = (value: Compiled | undefined, name: string, fallback: boolean): boolean =>
-    value ? asFlag(value.evaluate(scope), name, value) : fallback
-  const seconds = asCount(keywords.timeout, 'timeout', scope)
-  asCount(keywords.throttle, 'throttle', scope)
-  const delegate = keywords.delegate_to?.evaluate(scope)
+  const value = valuesOf(keywords, scope)
+  const seconds = value('timeout')
+  value('throttle')
   return {
-    checkMode: flag(keywords.check_mode, 'check_mode', defaults.check),
-    diff: flag(keywords.diff, 'diff', defaults.diff),
-    noLog: flag(keywords.no_log, 'no_log', false),
-    runOnce: flag(keywords.run_once, 'run_once', false),
-    ignoreErrors: flag(keywords.ignore_errors, 'ignore_errors', false),
-    ignoreUnreachable: flag(keywords.ignore_unreachable, 'ignore_unreachable', false),
-    anyErrorsFatal: flag(keywords.any_errors_fatal, 'any_errors_fatal', false),
-    timeoutMs: seconds === undefined || seconds === 0 ? undefined : seconds * 1000,
-    delegate: delegate === undefined || delegate === null ? undefined : String(delegate),
-    delegateFacts: flag(keywords.delegate_facts, 'delegate_facts', false),
+    checkMode: value('check_mode') ?? defaults.check,
+    diff: value('diff') ?? defaults.diff,
+    noLog: value('no_log') ?? false,
+    runOnce: value('run_once') ?? false,
+    ignoreErrors: value('ignore_errors') ?? false,
+    ignoreUnreachable: value('ignore_unreachable') ?? false,
+    anyErrorsFatal: value('any_errors_fatal') ?? false,
+    timeoutMs: seconds ? seconds * 1000 : undefined,
+    delegate: value('delegate_to'),
+    delegateFacts: value('delegate_facts') ?? false,
+    notifies: notify.length > 0 ? notificationsOf(notify.filter(isEvaluatedFirst), scope) : undefined,
   }
 }
+
+const valuesOf =
+  (keywords: Keywords, scope: Scope) =>
+  <K extends (typeof overridableKeywords)[number]>(name: K) =>
+    keywordValue(name, keywords[name], scope)
+
+/** Whether an entry of `notify` is evaluated before the task. Otherwise it can read the task's result. */
+export const isEvaluatedFirst = ({ span }: Compiled): boolean => dialectOf(span).notifiesForAllItems
+
+export const notificationsOf = (notify: readonly Compiled[], scope: Scope): Notification[] =>
+  notify.flatMap((entry) =>
+    (keywordValue('notify', entry, scope) ?? []).map((name) => ({ name, span: entry.span })),
+  )
 
 /** Requires a condition to be a boolean. As in Ansible 2.19, a merely truthy or falsy value is an error. */
 function asBoolean(value: unknown, what: string, at: Compiled): boolean {
@@ -64,23 +85,6 @@ function asBoolean(value: unknown, what: string, at: Compiled): boolean {
     at.span,
     'compare it: x === …, x.length > 0, x !== undefined',
   )
-}
-
-/** Parses a boolean keyword. Accepts Ansible's strings such as `yes`, because `-e` and INI inventories produce strings. */
-export function asFlag(value: unknown, what: string, at: Compiled): boolean {
-  const flag = booleanOf(value)
-  if (flag !== undefined) return flag
-  throw new EvaluationError(`'${what}' must be true or false, not ${describe(value)}`, at.span)
-}
-
-/** Evaluates a keyword to a non-negative number, or undefined if it is unset. @throws EvaluationError */
-export function asCount(compiled: Compiled | undefined, what: string, scope: Scope): number | undefined {
-  const value = compiled?.evaluate(scope)
-  if (value === undefined || value === null) return undefined
-  const isNumeral = (typeof value === 'string' && value.trim() !== '') || value instanceof Float
-  const number = isNumeral ? Number(value) : value
-  if (typeof number === 'number' && number >= 0) return number
-  throw new EvaluationError(`'${what}' must be a number, 0 or more, not ${describe(value)}`, compiled?.span)
 }
 
 /** Returns the first false condition, or undefined if all are true. */
@@ -109,8 +113,8 @@ export function titleOf(
 ): string | undefined {
   if (!name) return undefined
   try {
-    if (noLog && asFlag(noLog.evaluate(scopes[0]!), 'no_log', noLog)) return withoutTemplates(name)
-    const titles = new Set(scopes.map((scope) => String(name.evaluate(scope))))
+    if (keywordValue('no_log', noLog, scopes[0]!)) return withoutTemplates(name)
+    const titles = new Set(scopes.map((scope) => keywordValue('name', name, scope)))
     return titles.size === 1 ? [...titles][0] : withoutTemplates(name)
   } catch {
     return withoutTemplates(name)
@@ -129,11 +133,11 @@ export function connectionOf(
   keywords: Keywords,
   options: ConnectionOptions,
 ): { target: Target; become: Become | undefined } {
-  const value = (compiled: Compiled | undefined): unknown => compiled?.evaluate(scope)
+  const value = valuesOf(keywords, scope)
   const target = targetOf(name, scope, {
-    user: optionalText(value(keywords.remote_user)) ?? options.user,
-    port: value(keywords.port) ?? options.port,
-    connection: optionalText(value(keywords.connection)) ?? options.connection,
+    user: value('remote_user') ?? options.user,
+    port: value('port') ?? options.port,
+    connection: value('connection') ?? options.connection,
     privateKey: options.privateKey,
     password: options.password,
     sshCommonArgs: options.sshCommonArgs,
@@ -144,9 +148,9 @@ export function connectionOf(
     connectTimeoutMs: options.connectTimeoutMs,
   })
   const become = becomeOf(scope, {
-    become: keywords.become ? asFlag(value(keywords.become), 'become', keywords.become) : options.become,
-    user: optionalText(value(keywords.become_user)) ?? options.becomeUser,
-    method: optionalText(value(keywords.become_method)) ?? options.becomeMethod,
+    become: value('become') ?? options.become,
+    user: value('become_user') ?? options.becomeUser,
+    method: value('become_method') ?? options.becomeMethod,
     password: options.becomePassword,
   })
   return { target, become }
@@ -154,30 +158,5 @@ export function connectionOf(
 
 /** Merges the `environment` of the play, the blocks and the task. The innermost value wins. */
 export function environmentOf(keywords: Keywords, scope: Scope): Record<string, string> {
-  const merged: Record<string, string> = {}
-  for (const layer of keywords.environment) {
-    const value = layer.evaluate(scope)
-    for (const mapping of (Array.isArray(value) ? value : [value]) as unknown[]) {
-      if (mapping === null || mapping === undefined) continue
-      if (typeof mapping !== 'object' || Array.isArray(mapping))
-        throw new EvaluationError(
-          `'environment' must be a mapping or a list of them, not ${describe(mapping)}`,
-          layer.span,
-        )
-      for (const [key, inner] of Object.entries(mapping)) merged[key] = String(inner)
-    }
-  }
-  return merged
-}
-
-function optionalText(value: unknown): string | undefined {
-  return value === undefined || value === null ? undefined : String(value)
-}
-
-/** Describes a value for an error message: its JSON if that is short, otherwise its type. */
-export function describe(value: unknown): string {
-  if (value === undefined) return 'undefined'
-  const text = JSON.stringify(value) ?? String(value)
-  const kind = Array.isArray(value) ? 'a list' : value === null ? 'nothing' : `a ${typeof value}`
-  return text.length <= 40 ? text : kind
+  return Object.assign({}, ...keywords.environment.map((layer) => keywordValue('environment', layer, scope)))
 }

@@ -1,6 +1,6 @@
 import type { Scope } from '../../expression/compiled.js'
+import { keywordValue } from '../../plan/keyword-values.js'
 import type { LoopControl } from '../../plan/plays.js'
-import { asFlag } from './keywords.js'
 
 /** Returns the variables of one loop iteration: the item, its index and, with `extended`, `ansible_loop`. */
 export function loopVariables(
@@ -12,9 +12,7 @@ export function loopVariables(
   const values = new Map<string, unknown>([[control.loopVar, items[index]]])
   values.set('ansible_loop_var', control.loopVar)
   if (control.indexVar) values.set(control.indexVar, index).set('ansible_index_var', control.indexVar)
-  const isOn = (value: typeof control.extended, name: string, fallback: boolean): boolean =>
-    value ? asFlag(value.evaluate(scope), name, value) : fallback
-  if (!isOn(control.extended, 'extended', false)) return values
+  if (!keywordValue('extended', control.extended, scope)) return values
   const { length } = items
   return values.set('ansible_loop', {
     index: index + 1,
@@ -26,6 +24,6 @@ export function loopVariables(
     length,
     ...(index > 0 && { previtem: items[index - 1] }),
     ...(index < length - 1 && { nextitem: items[index + 1] }),
-    ...(isOn(control.extendedAllItems, 'extended_allitems', true) && { allitems: items }),
+    ...(keywordValue('extended_allitems', control.extendedAllItems, scope) !== false && { allitems: items }),
   })
 }

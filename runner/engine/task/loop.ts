@@ -3,12 +3,13 @@ import { type Compiled, EvaluationError, type Scope } from '../../expression/com
 import { ForbiddenEffects } from '../../expression/effects.js'
 import { beforeImpure } from '../../expression/purity.js'
 import { dialectOf } from '../../plan/dialect.js'
+import { describe, keywordValue } from '../../plan/keyword-values.js'
 import type { Task } from '../../plan/plays.js'
 import type { HostScope } from '../../vars/scope.js'
 import { layerOf } from '../variables/layers.js'
 import { withNotifications } from './handlers.js'
 import { beginItem, failedItem, prefetchItem, skippedItem } from './item.js'
-import { conditionText, describe, firstFalse } from './keywords.js'
+import { conditionText, firstFalse } from './keywords.js'
 import { loopVariables } from './loop-vars.js'
 import { maxWindow, PrefetchedItems } from './prefetched-items.js'
 import { withResult } from './registered.js'
@@ -32,7 +33,7 @@ export async function runLoop(
   const { run, task, stop } = context
   const { items, falseCondition } = loopItems(task, scope)
   if (falseCondition) return [skippedItem(undefined, conditionText(falseCondition))]
-  const pauseMs = Number(task.loopControl.pause?.evaluate(scope) ?? 0) * 1000
+  const pauseMs = (keywordValue('pause', task.loopControl.pause, scope) ?? 0) * 1000
   const prefetched = new PrefetchedItems(run.effects)
   // Await only if the loop was prefetched. Otherwise its scripts must be sent at once, before those of later tasks.
   if (context.begun)
@@ -164,7 +165,7 @@ function prepare(context: TaskRun, scope: HostScope, items: readonly unknown[], 
   try {
     const vars = loopVariables(loopControl, items, index, scope)
     const itemScope = scope.extend([layerOf('loop-vars', vars)])
-    const label = loopControl.label ? String(loopControl.label.evaluate(itemScope)) : labelOf(item)
+    const label = keywordValue('label', loopControl.label, itemScope) ?? labelOf(item)
     return { label, vars, scope: itemScope }
   } catch (error) {
     const label = labelOf(item)
@@ -196,7 +197,7 @@ export function loopItems(
 }
 
 /** Ignores evaluation errors, because a condition may need the loop item. The caller then reports the loop's own error. */
-function findFalseCondition(conditions: readonly Compiled[], scope: Scope): Compiled | undefined {
+export function findFalseCondition(conditions: readonly Compiled[], scope: Scope): Compiled | undefined {
   try {
     return firstFalse(conditions, scope, 'when')
   } catch {
@@ -217,13 +218,16 @@ function listOf(loop: Compiled, scope: Scope): readonly unknown[] {
 }
 
 /**
- * Returns the label of an item in results: a string itself, or an identifying field of a mapping. The label is not
+ * Returns the label of an item in results: a string itself, an identifying field of a mapping, or its keys. The label is not
  * truncated here, because a truncated secret would escape redaction.
  */
 function labelOf(item: unknown): string {
   if (typeof item === 'string') return item
   const text = describe(item)
   if (!text.startsWith('a ') || item === null || typeof item !== 'object') return text
+  if (Array.isArray(item)) return `[${labelOf(item[0])}${item.length > 1 ? ', …' : ''}]`
   const { name, path, dest, key } = item as Readonly<Record<string, unknown>>
-  return [name, path, dest, key].find((value) => typeof value === 'string') ?? text
+  return (
+    [name, path, dest, key].find((value) => typeof value === 'string') ?? `{${Object.keys(item).join(', ')}}`
+  )
 }

@@ -2,11 +2,10 @@ import type { ItemResult } from '../../events.js'
 import type { Scope } from '../../expression/compiled.js'
 import type { Controller, ResultFields } from '../../modules/kit/module.js'
 import type { Task } from '../../plan/plays.js'
-import type { Span } from '../../source.js'
 import type { IncludedVars, VarsRequest } from '../../vars/include.js'
 import type { Batch, Run } from '../context.js'
 import type { HostRun } from '../host/host.js'
-import type { EffectiveKeywords } from './keywords.js'
+import type { EffectiveKeywords, Notification } from './keywords.js'
 
 /** The context of one task on one host, shared by all items of its loop. */
 export interface TaskRun {
@@ -30,12 +29,6 @@ export interface TaskRun {
   readonly begun?: Promise<Attempt> | undefined
   /** The task's result, if prefetching already found that it is skipped. */
   readonly skipResult?: ItemOutcome | undefined
-}
-
-/** A notified handler name or topic, with its source location. */
-export interface Notification {
-  readonly name: string
-  readonly span: Span | undefined
 }
 
 /** An item that has either finished or has a change ready to apply. */

@@ -1,24 +1,24 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { types } from 'node:util'
 import type { HostTaskResult, ItemResult, TaskStatus } from '../../events.js'
-import { booleanOf } from '../../expression/booleans.js'
 import { type Compiled, constant, type Scope } from '../../expression/compiled.js'
 import { givesFacts } from '../../modules/facts/groups.js'
 import { dialectOf } from '../../plan/dialect.js'
+import { defaultRetries, keywordValue } from '../../plan/keyword-values.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
 import { createHostRun, type HostRun, isUnreachableOrLocked, setVariable, updateHost } from '../host/host.js'
 import { mayChange } from '../resume/rules.js'
 import { taskScope, varsFilesOf } from '../variables/scope.js'
 import { censor, explainHidden, noLogPlaceholder } from './hidden.js'
-import { beginItem, failedItem, prefetchItem } from './item.js'
-import { asCount, type EffectiveKeywords, firstFalse } from './keywords.js'
-import { prefetchLoop, runLoop } from './loop.js'
+import { beginItem, failedItem, prefetchItem, skippedByCondition } from './item.js'
+import { type EffectiveKeywords, firstFalse, type Notification } from './keywords.js'
+import { findFalseCondition, prefetchLoop, runLoop } from './loop.js'
 import { hideOutcome } from './redact.js'
 import { hasChanged, registeredValue, withResult } from './registered.js'
 import { retryReason } from './retry-reason.js'
 import { maskShipped } from './shipped-output.js'
-import type { Attempt, ItemOutcome, Notification, TaskRun } from './task-run.js'
+import type { Attempt, ItemOutcome, TaskRun } from './task-run.js'
 import { UnknownError } from './unknown.js'
 
 /** The outcome of a task on a host, with the evaluated keywords that the strategy needs. */
@@ -31,7 +31,7 @@ export interface TaskOutcome {
   readonly applied: boolean
   /** The names of the changed files. Undefined if anything else on the host may have changed. */
   readonly wrote?: readonly string[] | undefined
-  /** The `notify` names that depend on the loop item, for all changed items. */
+  /** The `notify` names that were evaluated for each item. */
   readonly notifies: readonly Notification[]
 }
 
@@ -44,14 +44,18 @@ export async function runTask(context: TaskRun, includes: readonly Layer[]): Pro
   const status = overallStatus(outcomes)
   const noLog = outcomes.some((outcome) => outcome.effective?.noLog ?? isHidden(context, includes))
   storeResults(context, outcomes, status)
+  const ignores = ({ effective: own }: ItemOutcome): boolean =>
+    status === 'failed'
+      ? (own?.ignoreErrors ?? ignoresErrors(context, includes))
+      : (own?.ignoreUnreachable ?? false)
   const isIgnored =
-    (status === 'failed' && (effective?.ignoreErrors ?? ignoresErrors(context, includes))) ||
-    (status === 'unreachable' && (effective?.ignoreUnreachable ?? false))
+    (status === 'failed' || status === 'unreachable') &&
+    outcomes.filter((each) => each.status === status).every(ignores)
   const result: HostTaskResult = {
     host: host.name,
     delegate: effective?.delegate,
     status,
-    ignored: isIgnored ?? false,
+    ignored: isIgnored,
     items: outcomes.map(publicItem),
     durationMs: performance.now() - started,
   }
@@ -66,7 +70,7 @@ export async function runTask(context: TaskRun, includes: readonly Layer[]): Pro
   const applied = outcomes.some((outcome) => outcome.applied)
   const written = outcomes.filter((outcome) => outcome.applied).map(({ wrote }) => wrote)
   const wrote = written.every((names) => names !== undefined) ? written.flat() : undefined
-  const notifies = outcomes.flatMap((outcome) => outcome.notifies ?? [])
+  const notifies = outcomes.flatMap((outcome) => outcome.notifies ?? outcome.effective?.notifies ?? [])
   return { result, shown, effective, applied, wrote, notifies }
 }
 
@@ -74,7 +78,7 @@ export async function runTask(context: TaskRun, includes: readonly Layer[]): Pro
 function ignoresErrors(context: TaskRun, includes: readonly Layer[]): boolean {
   try {
     const value = context.task.keywords.ignore_errors
-    return booleanOf(value?.evaluate(scopeOfTask(context, includes))) ?? false
+    return keywordValue('ignore_errors', value, scopeOfTask(context, includes)) ?? false
   } catch {
     return false
   }
@@ -84,7 +88,7 @@ function ignoresErrors(context: TaskRun, includes: readonly Layer[]): boolean {
 function isHidden(context: TaskRun, includes: readonly Layer[]): boolean {
   const value = context.task.keywords.no_log
   try {
-    return value !== undefined && booleanOf(value.evaluate(scopeOfTask(context, includes))) !== false
+    return value !== undefined && keywordValue('no_log', value, scopeOfTask(context, includes)) === true
   } catch {
     return true
   }
@@ -106,15 +110,14 @@ async function allItems(context: TaskRun, includes: readonly Layer[]): Promise<I
   const { task, run, batch, host, skipResult } = context
   const { problem } = varsFilesOf(run, batch, host)
   if (problem) return [failedItem(undefined, problem)]
-  // `retries` and `delay` are validated even for a skipped task, so it cannot return early if they are set.
-  if (skipResult && !task.retries && !task.delay) return [skipResult]
+  if (skipResult) return [skipResult]
   const scope = scopeOfTask(context, includes)
   try {
-    if (!task.loop) return [await runWithRetries(context, scope, scope, undefined)]
+    if (!task.loop) return [await runWithRetries(context, scope, undefined)]
     return await runLoop(context, scope, {
       scopeIn: (view) => scopeOfTask(view, includes),
       applyConditions: (itemScope, outcome) => applyConditions(context, itemScope, outcome),
-      repeat: (itemScope, label) => runWithRetries(context, scope, itemScope, label),
+      repeat: (itemScope, label) => runWithRetries(context, itemScope, label),
     })
   } catch (error) {
     return [failedItem(undefined, error)]
@@ -131,16 +134,22 @@ export async function beginTask(context: TaskRun, scope: HostScope): Promise<Att
 /** Runs one item, retrying according to `until`, `retries` and `delay`. Ansible's defaults are 3 retries and 5 seconds. */
 async function runWithRetries(
   context: TaskRun,
-  scope: HostScope,
   itemScope: HostScope,
   label: string | undefined,
 ): Promise<ItemOutcome> {
   const { task, run, host, stop } = context
-  const retries = asCount(task.retries, 'retries', scope) ?? (task.until || task.retries ? 3 : 0)
+  let retries = task.until ? defaultRetries : 0
+  let delayMs: number
+  try {
+    retries = keywordValue('retries', task.retries, itemScope) ?? retries
+    delayMs = 1000 * (keywordValue('delay', task.delay, itemScope) ?? 5)
+  } catch (error) {
+    const condition = findFalseCondition(task.keywords.when, itemScope)
+    return condition ? { ...skippedByCondition(condition), label } : failedItem(label, error)
+  }
   // Ansible ignores `until` with `retries: 0`. JavaScript checks it once, so that a timeout of 0 does not disable a guard.
   const repeats =
     retries > 0 || (task.until !== undefined && !dialectOf(task.span).ignoresUntilWithoutRetries)
-  const delayMs = 1000 * (asCount(task.delay, 'delay', scope) ?? 5)
   const retriesPredictions = !run.options.check && dialectOf(task.span).retriesPredictions
   for (let attempt = 1; ; attempt++) {
     const finished = await (await prefetchedOrNew(context, itemScope, label)).finish()
@@ -154,7 +163,7 @@ async function runWithRetries(
       if (task.until && (retriesPredictions || !outcome.predicted))
         unmet = firstFalse(task.until, withResult(context, itemScope, outcome), 'until')
     } catch (error) {
-      return failedItem(outcome.label, error)
+      return { ...failedItem(outcome.label, error), effective: outcome.effective }
     }
     const done = task.until ? unmet === undefined : outcome.status !== 'failed'
     if (done || (outcome.effective?.checkMode && !retriesPredictions)) return outcome

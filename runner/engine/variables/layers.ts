@@ -1,4 +1,4 @@
-import { type Compiled, constant } from '../../expression/index.js'
+import { type Compiled, constant, omit } from '../../expression/index.js'
 import { extraLayer } from '../../vars/extra.js'
 import type { Layer, Variable } from '../../vars/layers.js'
 import { environmentName } from '../../vars/magic.js'
@@ -31,7 +31,7 @@ export function environmentLayer(environment: readonly Compiled[]): Layer {
 function newEnvironmentLayer(environment: readonly Compiled[]): Layer {
   const value: Compiled = {
     names: new Set(environment.flatMap(({ names }) => [...names])),
-    evaluate: (scope) => environment.flatMap((each) => each.evaluate(scope)),
+    evaluate: (scope) => environment.flatMap((each) => each.evaluate(scope)).filter((each) => each !== omit),
   }
   return {
     name: 'command-line',

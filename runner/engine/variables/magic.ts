@@ -4,6 +4,7 @@ import { defaultPrefix } from '../../expression/javascript/names.js'
 import type { DefaultedName } from '../../expression/jinja/defaults.js'
 import type { LoadedInventory } from '../../inventory/index.js'
 import { dialectOf } from '../../plan/dialect.js'
+import { keywordValue } from '../../plan/keyword-values.js'
 import type { RoleInfo } from '../../plan/plays.js'
 import type { Layer } from '../../vars/layers.js'
 import { collectionOf, type MagicName } from '../../vars/magic.js'
@@ -152,7 +153,7 @@ export class MagicVariables implements Magic, MagicContext {
       batch,
       host: host.name,
       scope,
-      remoteUser: () => remoteUser?.evaluate(scope),
+      remoteUser: () => keywordValue('remote_user', remoteUser, scope),
     })
   }
 

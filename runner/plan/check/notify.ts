@@ -47,5 +47,5 @@ export function checkNotify(task: Task, { names, patterns }: NotifyTargets, repo
 }
 
 function constantText({ constant }: Compiled): string | undefined {
-  return constant && String(constant.value)
+  return constant && constant.value !== null ? String(constant.value) : undefined
 }

@@ -1,28 +1,17 @@
 import { didYouMean, type Report } from '../../errors.js'
-import { booleanOf } from '../../expression/booleans.js'
 import type { Compiled } from '../../expression/compiled.js'
 import { becomeMethods } from '../../inventory/target.js'
 import type { Span } from '../../source.js'
+import { type KeywordName, wantedInstead } from '../keyword-values.js'
 import type { Keywords, Play, Task } from '../plays.js'
+import { overridableKeywords } from '../read/inherit.js'
 
 /** Validates a keyword's value. Returns a description of the expected value, or undefined if it is valid. */
 type Rule = (value: unknown) => { readonly wanted: string; readonly hint?: string | undefined } | undefined
 
-const flag: Rule = (value) => (booleanOf(value) === undefined ? { wanted: 'true or false' } : undefined)
-
-const isNumeral = (value: unknown): boolean =>
-  (typeof value === 'number' || (typeof value === 'string' && value.trim() !== '')) && Number(value) >= 0
-
-const count: Rule = (value) => (isNumeral(value) ? undefined : { wanted: 'a number, 0 or more' })
-
 const port: Rule = (value) => {
   const isPort = /^\d+$/.test(String(value)) && Number(value) >= 1 && Number(value) <= 65_535
   return isPort ? undefined : { wanted: 'a port from 1 to 65535' }
-}
-
-const countOrPercent: Rule = (value) => {
-  const isValid = /^\d+(\.\d+)?%?$/.test(String(value))
-  return isValid ? undefined : { wanted: 'a number or a percentage' }
 }
 
 const batch: Rule = (value) =>
@@ -41,16 +30,14 @@ function oneOf(...known: readonly string[]): Rule {
   }
 }
 
-const keywordRules = {
-  any_errors_fatal: flag,
-  become: flag,
+/** The rules that are narrower than the type of a keyword. */
+const keywordRules: Partial<Record<KeywordName, Rule>> = {
   become_method: oneOf(
     ...becomeMethods,
     'ansible.builtin.sudo',
     'ansible.builtin.su',
     'community.general.doas',
   ),
-  check_mode: flag,
   connection: oneOf(
     'ssh',
     'local',
@@ -60,38 +47,28 @@ const keywordRules = {
     'ansible.builtin.ssh',
     'ansible.builtin.local',
   ),
-  delegate_facts: flag,
-  diff: flag,
-  ignore_errors: flag,
-  ignore_unreachable: flag,
-  no_log: flag,
   port,
-  run_once: flag,
-  throttle: count,
-  timeout: count,
-} as const satisfies Record<string, Rule>
-
-const keywordNames = Object.keys(keywordRules) as (keyof typeof keywordRules)[]
+  serial: batch,
+}
 
 /** Reports invalid constant values in a task's keywords. `seen` avoids checking shared keywords twice. */
 export function checkTaskValues(task: Task, seen: Set<Keywords>, report: Report): void {
   const { keywords, loopControl } = task
-  if (!seen.has(keywords))
-    for (const name of keywordNames) check(name, keywords[name], keywordRules[name], report)
+  if (!seen.has(keywords)) for (const name of overridableKeywords) check(name, keywords[name], report)
   seen.add(keywords)
-  check('retries', task.retries, count, report)
-  check('delay', task.delay, count, report)
-  check('async', task.async, count, report)
-  check('poll', task.poll, count, report)
-  check('pause', loopControl.pause, count, report)
-  check('extended', loopControl.extended, flag, report)
-  check('extended_allitems', loopControl.extendedAllItems, flag, report)
+  check('retries', task.retries, report)
+  check('delay', task.delay, report)
+  check('async', task.async, report)
+  check('poll', task.poll, report)
+  check('pause', loopControl.pause, report)
+  check('extended', loopControl.extended, report)
+  check('extended_allitems', loopControl.extendedAllItems, report)
 }
 
 export function checkPlayValues(play: Play, report: Report): void {
-  for (const size of play.serial) check('serial', size, batch, report)
-  check('max_fail_percentage', play.maxFailPercentage, countOrPercent, report)
-  check('force_handlers', play.forceHandlers, flag, report)
+  for (const size of play.serial) check('serial', size, report)
+  check('max_fail_percentage', play.maxFailPercentage, report)
+  check('force_handlers', play.forceHandlers, report)
 }
 
 /** Rejects `run_once` and `max_fail_percentage` outside the linear strategy, since both need hosts to run in lockstep. */
@@ -111,10 +88,11 @@ export function checkStrategy(play: Play, tasks: readonly Task[], report: Report
     if (action.kind === 'control' && action.module.once) reportUnsupported(action.module.name, { span })
 }
 
-function check(name: string, compiled: Compiled | undefined, rule: Rule, report: Report): void {
+function check(name: KeywordName, compiled: Compiled | undefined, report: Report): void {
   const value = compiled?.constant?.value
   if (value === undefined || value === null) return
-  const problem = rule(value)
+  const wanted = wantedInstead(name, compiled!)
+  const problem: ReturnType<Rule> = wanted ? { wanted } : keywordRules[name]?.(value)
   if (problem)
     report({
       code: 'structure',

@@ -173,11 +173,6 @@ export function readExpression(node: Node, reader: Reader, isCondition = false):
   return compileExpression(text, node.span, reader.report)
 }
 
-/** Parses a name or a list of names, as used by `notify`. */
-export function readNames(node: Node, reader: Reader): Compiled[] {
-  return (node.kind === 'sequence' ? node.items : [node]).map((item) => readValue(item, reader))
-}
-
 /** Compiles a value that may contain templates. */
 export function readValue(node: Node, reader: Reader): Compiled {
   return compileNode(node, reader.report)

@@ -1,13 +1,12 @@
-import type { Diagnostic } from '../../errors.js'
+import { type Compiled, omit } from '../../expression/index.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
-import { dialectOf } from '../dialect.js'
 import type { Keywords } from '../plays.js'
-import { type ParseContext, type Reader, readNames, readValue, type StaticContext } from './context.js'
+import { type ParseContext, type Reader, readValue, type StaticContext } from './context.js'
 import { inheritable } from './keywords.js'
 import { readWhen } from './missing.js'
 import { readModuleDefaults } from './module-defaults.js'
-import { staticText } from './static-text.js'
-import { expectText, isTemplate } from './structure.js'
+import { isComputedEarly, staticKeyword } from './static-text.js'
+import { expectText } from './structure.js'
 
 export const noKeywords: Keywords = {
   environment: [],
@@ -31,14 +30,16 @@ export function inheritKeywords(
   mapping: MappingNode,
   outer: Keywords,
   reader: Reader,
-  staticVars?: StaticContext,
+  staticVars: StaticContext,
 ): Keywords {
   const overrides: { -readonly [K in keyof Keywords]?: Keywords[K] } = {}
   for (const { key, value } of mapping.entries) {
-    if (isOverridable(key)) overrides[key] = readValue(value, reader)
+    // In Ansible, an omitted `delegate_to` does not fall back to that of a block.
+    if (key === 'delegate_to') overrides[key] = readValue(value, reader)
+    else if (isOverridable(key)) overrides[key] = orInherited(readValue(value, reader), outer[key])
     else if (key === 'environment') overrides.environment = [...outer.environment, readValue(value, reader)]
     else if (key === 'when') overrides.when = [...outer.when, ...readWhen(value, mapping, reader)]
-    else if (key === 'notify') overrides.notify = readNames(value, reader)
+    else if (key === 'notify') overrides.notify = readNotify(value, outer.notify, reader)
     else if (key === 'tags')
       overrides.tags = [...new Set([...outer.tags, ...readTags(value, reader, staticVars)])]
     else if (key === 'module_defaults')
@@ -52,32 +53,37 @@ export function inheritKeywords(
   return Object.keys(overrides).length > 0 ? { ...outer, ...overrides } : outer
 }
 
-/** Parses tags from a list or a comma-separated string. */
-function readTags(node: Node, reader: Reader, staticVars: StaticContext | undefined): string[] {
-  const nodes = node.kind === 'sequence' ? node.items : [node]
-  return nodes.flatMap((item) => {
-    const text =
-      (staticVars && isTemplate(item)
-        ? tagOf(item, staticVars, reader)
-        : expectText(item, 'a tag', reader)) ?? ''
-    return text
-      .split(',')
-      .map((tag) => tag.trim())
-      .filter(Boolean)
-  })
+/** Makes a keyword whose value is `omit` fall back to the inherited one. */
+function orInherited(own: Compiled, inherited: Pick<Compiled, 'evaluate'> | undefined): Compiled {
+  if (own.constant || !inherited) return own
+  const evaluate: Compiled['evaluate'] = (scope) => {
+    const value = own.evaluate(scope)
+    return value === omit ? inherited.evaluate(scope) : value
+  }
+  return { ...own, evaluate }
 }
 
-/** Evaluates a templated tag in a Jinja file. A tag that cannot be evaluated before the run is dropped with a warning. */
-function tagOf(node: Node, staticVars: StaticContext, reader: Reader): string | undefined {
-  if (!dialectOf(node.span).allowsComputedTags) return expectText(node, 'a tag', reader)
-  const problems: Diagnostic[] = []
-  const tag = staticText(node, 'a tag', staticVars, {
-    ...reader,
-    report: (problem) => problems.push(problem),
-  })
-  for (const { hint: _, ...problem } of problems.slice(0, 1))
-    reader.report({ ...problem, severity: 'warning', hint: 'this tag is ignored' })
-  return tag
+function readNotify(node: Node, inherited: readonly Compiled[], reader: Reader): Compiled[] {
+  if (node.kind === 'sequence') return node.items.map((item) => readValue(item, reader))
+  return [
+    orInherited(readValue(node, reader), {
+      evaluate: (scope) => inherited.map((each) => each.evaluate(scope)),
+    }),
+  ]
+}
+
+/** Parses tags from a list or a comma-separated string. An unknown tag is an error, because it may be `never`. */
+function readTags(node: Node, reader: Reader, staticVars: StaticContext): string[] {
+  const nodes = node.kind === 'sequence' ? node.items : [node]
+  const split = (text: string) => text.split(',').map((tag) => tag.trim())
+  return nodes
+    .flatMap((item) =>
+      isComputedEarly(item)
+        ? (staticKeyword('tags', item, staticVars, reader) ?? [])
+        : (expectText(item, "a name in 'tags'", reader) ?? []),
+    )
+    .flatMap(split)
+    .filter(Boolean)
 }
 
 /** Returns the context for the children of a block, import or role. */

@@ -19,7 +19,14 @@ import {
 } from '../plays.js'
 import { readAction } from './action.js'
 import { lookUpModule } from './action-names.js'
-import { type ParseContext, type PlayParts, type Reader, type RoleExports, readValue } from './context.js'
+import {
+  type ParseContext,
+  type PlayParts,
+  type Reader,
+  type RoleExports,
+  readValue,
+  staticContext,
+} from './context.js'
 import { addRoleHandlers, insertHandlers, readRoleEntry } from './imports.js'
 import { onlyHandlers } from './include/handlers.js'
 import { extendContext, inheritKeywords } from './inherit.js'
@@ -27,6 +34,7 @@ import { readPrompts } from './prompts.js'
 import { addRolePlugins } from './python.js'
 import { ownVariables } from './role/layers.js'
 import type { Role } from './role/types.js'
+import { isComputedEarly, staticKeyword } from './static-text.js'
 import { checkKeys, collectionsOf, expectList, expectText, nodeOf } from './structure.js'
 import { readTasks } from './tasks.js'
 import { readVarsFiles } from './vars-files.js'
@@ -67,8 +75,9 @@ export function readPlay(
     roleHandlers: 0,
     handlerFiles: new Set(),
   }
+  const known = { layers: variableLayers, playbookDir: dir }
   const context: ParseContext = {
-    keywords: inheritKeywords(mapping, outer.keywords, reader),
+    keywords: inheritKeywords(mapping, outer.keywords, reader, known),
     layers: [],
     dir,
     playbookDir: dir,
@@ -95,12 +104,12 @@ export function readPlay(
   return {
     name: value('name'),
     hosts: readValue(hosts, reader),
-    gatherFacts: readGathering(mapping, reader),
+    gatherFacts: readGathering(mapping, context, reader),
     serial: readSerial(nodeOf(mapping, 'serial'), reader),
     gatherTimeout: value('gather_timeout'),
     gathering: readGatheringAction(mapping, context.keywords, reader),
-    strategy: readChoice('strategy', mapping, strategies, reader),
-    order: readChoice('order', mapping, hostOrders, reader),
+    strategy: readChoice('strategy', mapping, strategies, context, reader),
+    order: readChoice('order', mapping, hostOrders, context, reader),
     maxFailPercentage: value('max_fail_percentage'),
     forceHandlers: value('force_handlers'),
     keywords: context.keywords,
@@ -174,8 +183,10 @@ function readSections(mapping: MappingNode, context: ParseContext, reader: Reade
 }
 
 /** Parses `gather_facts`. The default, `smart`, gathers facts once per host and run; `true` gathers them again. */
-function readGathering(mapping: MappingNode, reader: Reader): boolean | 'smart' {
+function readGathering(mapping: MappingNode, context: ParseContext, reader: Reader): boolean | 'smart' {
   const node = nodeOf(mapping, 'gather_facts')
+  if (node && isComputedEarly(node))
+    return staticKeyword('gather_facts', node, staticContext(context), reader) ?? 'smart'
   return (node && asBoolean(node, "'gather_facts'", reader.report)) ?? 'smart'
 }
 
@@ -197,13 +208,18 @@ function readSerial(node: Node | undefined, reader: Reader): Compiled[] {
 
 /** Parses a keyword whose value must be one of `known`. The first value is the default. */
 function readChoice<T extends string>(
-  key: string,
+  key: 'order' | 'strategy',
   mapping: MappingNode,
   known: readonly T[],
+  context: ParseContext,
   reader: Reader,
 ): T {
   const node = nodeOf(mapping, key)
-  const text = node && expectText(node, `'${key}'`, reader)
+  const text =
+    node &&
+    (isComputedEarly(node)
+      ? staticKeyword(key, node, staticContext(context), reader)
+      : expectText(node, `'${key}'`, reader))
   const found = known.find((word) => word === text)
   if (text !== undefined && !found) {
     const guess = didYouMean(text, known)

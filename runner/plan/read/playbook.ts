@@ -107,10 +107,9 @@ function withNormalizedKeys(mapping: MappingNode): MappingNode {
 
 function importContextOf(mapping: MappingNode, outer: ImportContext, reader: Reader): ImportContext {
   checkKeys(mapping, 'import_playbook', reader)
-  return {
-    keywords: inheritKeywords(mapping, outer.keywords, reader),
-    layers: [...playVars(mapping, reader), ...outer.layers],
-  }
+  const layers = [...playVars(mapping, reader), ...outer.layers]
+  const playbookDir = dirname(mapping.span.file.path)
+  return { keywords: inheritKeywords(mapping, outer.keywords, reader, { layers, playbookDir }), layers }
 }
 
 /** Resolves an imported playbook: either `namespace.collection.playbook` or a path relative to the importing playbook. */
