@@ -12,6 +12,7 @@ import { flagsOf } from './lib/flags.js'
 import { expandHome, findPath } from './lib/fragments.js'
 import { modeAfter } from './lib/mode.js'
 import { type FileState, kindOf, Reader } from './lib/state.js'
+import { exactTimes, fractionsFormat } from './path/fractions.js'
 
 const missingPrefix = 'not there: '
 const failureMarker = 'find failed'
@@ -40,6 +41,7 @@ for path; do
   if [ -n "$names" ]; then set -- "$@" '(' $names ')'; fi
   if [ -n "$contains" ]; then set -- "$@" -type f -exec grep -Eq -e "^($contains)" {} \\;; fi
   find "$links" "$@" -exec stat -c '%f %u %g %s %Y %X %Z %d %i %h
+${fractionsFormat}
 %U
 %G
 %n
@@ -116,7 +118,8 @@ export const find = defineModule({
     const reader = new Reader(stdout)
     const now = Number(reader.requireLine('time'))
     const all: FoundEntry[] = []
-    for (let line = reader.line(); line !== undefined; line = reader.line()) all.push(readEntry(line, reader))
+    for (let line = reader.line(); line !== undefined; line = reader.line())
+      all.push(readEntry(line, reader, isAnsibleTask(args)))
     let files = all.filter((found) => isWanted(args, found, now))
     if (fetchesContent(args)) {
       const contentMatches = await Promise.all(
@@ -180,12 +183,13 @@ function namesOf({ patterns, use_regex, contains }: Args): string {
   return patterns.map((pattern) => `-name ${pattern}`).join(' -o ')
 }
 
-function readEntry(head: string, reader: Reader): FoundEntry {
+function readEntry(head: string, reader: Reader, hasFractions: boolean): FoundEntry {
   const [raw = '', ...numbers] = head.split(' ')
   const [uid, gid, size, mtime, atime, ctime, dev, inode, nlink] = numbers.map(Number) as [
     ...[number, number, number, number, number, number, number, number, number],
   ]
   const bits = Number.parseInt(raw, 16)
+  const fractions = reader.requireLine('times')
   const [owner, group] = [reader.requireLine('owner'), reader.requireLine('group')]
   let path = reader.requireLine('name')
   for (
@@ -199,6 +203,7 @@ function readEntry(head: string, reader: Reader): FoundEntry {
     kind: kindOf(bits),
     mode: (bits & 0o7777).toString(8).padStart(4, '0'),
     ...{ uid, gid, size, mtime, atime, ctime, dev, inode, nlink },
+    ...(hasFractions && exactTimes({ mtime, atime, ctime }, fractions)),
     owner,
     group,
   }
@@ -213,7 +218,8 @@ function isWanted(args: Args, found: FoundEntry, now: number): boolean {
       ? patternOf(args, pattern === '*' ? '.*' : pattern, 'y').first(base) !== null
       : matchesGlob(pattern, base)
   if (!args.patterns.some(matches) || args.excludes.some(matches)) return false
-  if (!hasMode(args, found.mode) || !meetsLimit(args.age, now - found[args.age_stamp], ageUnits)) return false
+  if (!hasMode(args, found.mode) || !meetsLimit(args.age, now - Math.floor(found[args.age_stamp]), ageUnits))
+    return false
   return found.kind !== 'file' || meetsLimit(args.size, found.size, sizeUnits)
 }
 

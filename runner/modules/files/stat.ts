@@ -10,6 +10,7 @@ import { flagsOf } from './lib/flags.js'
 import { expandHome } from './lib/fragments.js'
 import { probeFile } from './lib/probe.js'
 import type { FileState } from './lib/state.js'
+import { exactTimes, fractionsFormat } from './path/fractions.js'
 
 const args = z.strictObject({
   path: path.describe('Path of the file.'),
@@ -39,6 +40,14 @@ const mimeScript = shellScript(
   ['path'],
   `${expandHome}fs_expand "$path"
 if command -v file >/dev/null 2>&1; then file -b --mime-type --mime-encoding -- "$fs_path"; fi`,
+)
+
+const fractionsScript = shellScript(
+  'probe-exact-times',
+  'probe',
+  ['path', 'follow'],
+  `${expandHome}fs_expand "$path"
+stat \${follow:+-L} -c '${fractionsFormat}' -- "$fs_path" 2>/dev/null || :`,
 )
 
 // Prints the access to a link's target, and its path.
@@ -95,7 +104,8 @@ export const stat = defineModule({
     const follow = args.follow || slash !== ''
     const ifReadable = get_checksum === 'if readable'
     const usesProbeHash = algorithm === 'sha256' && !ifReadable
-    const [probed, otherChecksum, mime] = await Promise.all([
+    const [fractions, probed, otherChecksum, mime] = await Promise.all([
+      isAnsibleTask(args) && host.query(fractionsScript({ path, follow: follow ? 'yes' : '' })),
       probeFile(host, { path, follow, hash: get_checksum && usesProbeHash }),
       get_checksum && !usesProbeHash ? probeChecksum(host, { path, follow, ifReadable }, algorithm) : '',
       args.get_mime ? mimeOf(host, path) : {},
@@ -109,7 +119,7 @@ export const stat = defineModule({
       ...probed,
       path: probed.path + slash,
       follow,
-      more: { ...mime, ...link },
+      more: { ...mime, ...link, ...(fractions && exactTimes(probed.file, outputText(fractions.stdout))) },
       checksum: otherChecksum || undefined,
       user: host.user,
     }

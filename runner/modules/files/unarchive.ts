@@ -29,7 +29,7 @@ import {
 } from './archive/manifest.js'
 import { extract, listArchive, probeEntries } from './archive/scripts.js'
 import { isSelected, readOptions, type Selection, selectEntries } from './archive/select.js'
-import { onlyMode } from './lib/attributes.js'
+import { folderMode, onlyMode } from './lib/attributes.js'
 import { withDecryption } from './lib/content.js'
 import { redactUrl } from './lib/download.js'
 import { missingOwners } from './lib/missing-owners.js'
@@ -246,7 +246,8 @@ async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined):
   }
   const { include, exclude, strip } = selectionOf(args)
   const values = {
-    ...{ src, dest, owner, group, mode },
+    ...{ src, dest, owner, group },
+    mode: /^\d/.test(mode) ? folderMode(mode) : mode,
     parent_mode: mode && parentMode(mode),
     sha: local?.sha256 ?? '',
     temp: src === args.src ? 'no' : 'yes',

@@ -1,4 +1,6 @@
 import type { z } from 'zod'
+import { toText } from '../../expression/jinja/values/text.js'
+import { isMapping } from '../../expression/jinja/values/values.js'
 import { parseLimitedJson } from '../../json.js'
 import { problemsOf } from './problems.js'
 
@@ -40,14 +42,18 @@ function conversionsOf(value: unknown): unknown[] {
   if (typeof value === 'number') return [String(value), [value]]
   if (typeof value === 'string') {
     const words = value.split(',').map((word) => word.trim())
-    return [value.trim(), ...parseMapping(value), words]
+    return [value.trim(), wholeNumberOf(value), ...parseMapping(value), words]
   }
   if (Array.isArray(value)) {
     const flat = value.flat(9).filter((each) => each !== null && each !== '')
-    return [flat, flat.map(String)]
+    return [flat, flat.map(toText), flat.map(wholeNumberOf)]
   }
-  return [JSON.stringify(value), [value]]
+  return [isMapping(value) ? toText(value) : JSON.stringify(value), [value]]
 }
+
+/** Converts the text of a whole float or of a large integer. */
+const wholeNumberOf = (value: unknown): unknown =>
+  typeof value === 'string' && /^-?(?:\d+\.0|\d{16,})$/.test(value) ? Number(value) : value
 
 /** Parses a mapping written as `{"a": 1}` or `a=1, b=2`. */
 function parseMapping(value: string): unknown[] {

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { findPath } from '../files/lib/fragments.js'
 import { missingPaths } from '../files/lib/missing-paths.js'
+import { isAnsibleTask } from '../kit/ansible-task.js'
 import { defineModule, ModuleFailure } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { int, name, path } from '../kit/schema.js'
@@ -13,7 +14,9 @@ const args = z
     link: path
       .optional()
       .describe('Path of the generic link, such as /usr/bin/editor. Required for a new group.'),
-    priority: int.default(50).describe('Priority of a new alternative.'),
+    priority: int
+      .optional()
+      .describe('Priority of a new alternative; 50 by default. In Jinja, also of an existing one.'),
     state: z
       .enum(['selected', 'present', 'auto', 'absent'])
       .default('selected')
@@ -46,7 +49,7 @@ if [ "$alternatives" = update-alternatives ] && "$alternatives" --query "$name" 
 "$alternatives" --display "$name" | sed -n \\
   -e 's/^.* status is \\(auto\\|manual\\).*/Status: \\1/p' \\
   -e 's/^ *link currently points to \\(.*\\)/Value: \\1/p' \\
-  -e 's/^\\(\\/.*\\) - .*priority.*/Alternative: \\1/p'`,
+  -e 's/^\\(\\/.*\\) - .*priority *\\([-0-9]*\\).*/Alternative: \\1\\nPriority: \\2/p'`,
 )
 
 const applyScript = shellScript(
@@ -68,6 +71,8 @@ interface State {
   readonly value: string
   readonly status: string
   readonly registered: readonly string[]
+  /** The priority of the task's alternative, if it is registered. */
+  readonly priority: string | undefined
 }
 
 /** Manages the program that a generic name links to (update-alternatives). */
@@ -86,18 +91,25 @@ export const alternatives = defineModule({
     const field = (key: string) =>
       lines.find((line) => line.startsWith(`${key}: `))?.slice(key.length + 2) ?? ''
     const registered = lines.flatMap((line) => (line.startsWith('Alternative: ') ? [line.slice(13)] : []))
-    return { link: field('Link'), value: field('Value'), status: field('Status'), registered }
+    const priority = lines[lines.indexOf(`Alternative: ${args.path}`) + 1]?.match(/^Priority: (.+)/)?.[1]
+    return { priority, link: field('Link'), value: field('Value'), status: field('Status'), registered }
   },
   diff(args, state) {
     const { name, path = '' } = args
     const isRegistered = state.registered.includes(path)
-    const install = !isRegistered && path !== '' && args.state !== 'absent' ? ['install'] : []
+    const isAnsible = isAnsibleTask(args)
+    const hasOtherPriority = isAnsible && args.priority !== undefined && `${args.priority}` !== state.priority
+    const install =
+      (!isRegistered || hasOtherPriority) && path !== '' && args.state !== 'absent' ? ['install'] : []
     const link = args.link ?? state.link
     if (install.length > 0 && link === '')
       throw new ModuleFailure(`link is required for the new group ${name}`)
     const steps = {
       present: install,
-      selected: [...install, ...(state.value === path && state.status === 'manual' ? [] : ['set'])],
+      selected: [
+        ...install,
+        ...(state.value === path && (isAnsible || state.status === 'manual') ? [] : ['set']),
+      ],
       auto: [...install, ...(state.status === 'auto' || state.status === '' ? [] : ['auto'])],
       absent: isRegistered ? ['remove'] : [],
     }[args.state]
@@ -117,7 +129,7 @@ export const alternatives = defineModule({
   findMissing: (host, { path = '' }, { data }) =>
     missingPaths(host, /install|set/.test(data.steps) ? [path] : []),
   async apply(host, args, { data }) {
-    const { name, path = '', priority } = args
+    const { name, path = '', priority = 50 } = args
     await mustRun(
       host,
       applyScript({ name, path, priority: `${priority}`, ...data }),

@@ -11,6 +11,7 @@ import { bool, int, path, text } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
 import { editsSharedFile } from '../kit/shared-file.js'
 import { editFstab, lacksOption, type MountPoint, readMounts } from './lib/fstab.js'
+import { compareMount, isBind, type MountMatch } from './lib/mount-source.js'
 
 const swapPaths = ['none', 'swap'] as const
 
@@ -119,6 +120,7 @@ printf 'filesystem:%s\\n' "$fstype"`,
 interface State {
   readonly answer: FileProbeResult
   readonly mounted: MountPoint | undefined
+  readonly match: MountMatch | undefined
 }
 interface Changes {
   readonly file?: FileChanges
@@ -148,11 +150,16 @@ export const mount = editsSharedFile({
     ])
     const [resolved, mounts = ''] = stdout.toString('utf8').split('\0')
     const mounted = readMounts(mounts).findLast((one) => one.path === resolved)
-    return { answer, mounted }
+    const mountsSource = args.state === 'mounted' || args.state === 'ephemeral'
+    return {
+      answer,
+      mounted,
+      match: mounted && mountsSource ? await compareMount(host, args, mounted) : undefined,
+    }
   },
   diff(args, state): Change<Changes> | undefined {
     const file = planFstab(args, state.answer)
-    const step = stepFor(args, state.mounted, file !== undefined)
+    const step = stepFor(args, state, file !== undefined)
     if (!file && step === '') return undefined
     const word = { mount: 'mount', remount: 'remount' }[step] ?? 'unmount'
     return {
@@ -169,7 +176,7 @@ export const mount = editsSharedFile({
     if (data.step !== 'mount') return []
     // Without `src`, this is a remount of a path that is not mounted.
     if (args.src === undefined) throw new ModuleFailure(`nothing is mounted at ${args.path}`)
-    const bind = /(^|,)r?bind(,|$)/.test(args.opts) ? 'yes' : ''
+    const bind = isBind(args) ? 'yes' : ''
     const values = { src: args.src, fstype: args.fstype ?? '', bind }
     const missing = outputText((await host.query(missingScript(values))).stdout)
     return missing === '' ? [] : missing.split('\n')
@@ -225,13 +232,16 @@ function planFstab(args: Args, probed: FileProbeResult): Change<FileChanges> | u
   return planEdit(options, probed, before, after, isAnsibleTask(args) ? ansibleText : undefined)
 }
 
-function stepFor(args: Args, mounted: MountPoint | undefined, fstabChanged: boolean): string {
+function stepFor(args: Args, { mounted, match }: State, fstabChanged: boolean): string {
   switch (args.state) {
     case 'mounted':
     case 'ephemeral':
-      if (mounted && !isSame(args, mounted) && args.state === 'ephemeral' && isAnsibleTask(args))
-        throw new ModuleFailure(`${mounted.src} is mounted at ${args.path}`, {}, 'unmount it first')
-      if (!mounted || !isSame(args, mounted)) return 'mount'
+      if (
+        match === 'other device' ||
+        (match === 'other' && args.state === 'ephemeral' && isAnsibleTask(args))
+      )
+        throw new ModuleFailure(`${mounted!.src} is mounted at ${args.path}`, {}, 'unmount it first')
+      if (!mounted || match === 'other') return 'mount'
       return fstabChanged || (args.state === 'ephemeral' && lacksOption(args.opts, mounted)) ? 'remount' : ''
     case 'remounted':
       return mounted || isAnsibleTask(args) ? 'remount' : 'mount'
@@ -245,20 +255,3 @@ function stepFor(args: Args, mounted: MountPoint | undefined, fstabChanged: bool
       return ''
   }
 }
-
-/**
- * Returns whether the existing mount matches the requested one. Bind mounts, which report the underlying source, and FUSE mounts,
- * which report arbitrary names, always match. Device sources such as `UUID=…` are not compared, because devices have many names.
- */
-function isSame({ src, fstype, opts }: Args, mounted: MountPoint): boolean {
-  if (opts.split(',').some((opt) => opt === 'bind' || opt === 'rbind')) return true
-  if (mounted.fstype.startsWith('fuse')) return true
-  const comparable = src !== undefined && !/^(UUID|LABEL|PARTUUID|PARTLABEL|ID)=|^\/dev\//.test(src)
-  if (comparable && withoutSlash(mounted.src) !== withoutSlash(src)) return false
-  return fstype === undefined || fstype === 'auto' || kindOf(mounted.fstype) === kindOf(fstype)
-}
-
-const withoutSlash = (source: string): string => source.replace(/(?<=.)\/+$/, '')
-
-/** Normalizes file system types that the kernel reports with a version, such as `nfs4`. */
-const kindOf = (fstype: string): string => ({ nfs4: 'nfs', smb3: 'cifs' })[fstype] ?? fstype

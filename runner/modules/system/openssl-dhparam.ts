@@ -49,6 +49,10 @@ temp=$path.tsplay
 trap 'rm -f -- "$temp"' EXIT
 trap 'exit 143' HUP INT TERM
 openssl dhparam -out "$temp" "$size" 2>/dev/null || { echo 'openssl dhparam failed' >&2; exit 1; }
+if [ -f "$path" ]; then
+  chown -- "$(stat -L -c %u:%g -- "$path")" "$temp" 2>/dev/null || :
+  mode=\${mode:-$(stat -L -c %a -- "$path")}
+fi
 chmod -- "\${mode:-0644}" "$temp" || exit 1
 if [ -n "$owner" ]; then chown -- "$owner" "$temp" || exit 1; fi
 if [ -n "$group" ]; then chgrp -- "$group" "$temp" || exit 1; fi

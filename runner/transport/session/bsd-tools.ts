@@ -23,12 +23,17 @@ sub pass_on {
 if ($program eq 'stat') {
   my $follow = $words[0] eq '-L' && shift @words;
   my ($option, $format) = splice @words, 0, 2;
-  pass_on() if $option ne '-c' || $format =~ /%[^afdihugsXYZUGn]/;
+  pass_on() if $option ne '-c' || $format =~ /%[^afdihugsXYZxyzUGn]/;
   shift @words if $words[0] eq '--';
   for my $path (@words) {
     my @stat = $follow ? stat $path : lstat $path or do { failed($path); next };
     my %field = (n => $path, f => sprintf('%x', $stat[2]), a => sprintf('%o', $stat[2] & 07777));
     @field{qw(d i h u g s X Y Z)} = @stat[0, 1, 3, 4, 5, 7, 8, 9, 10];
+    if ($format =~ /%[xyz]/) {
+      require Time::HiRes;
+      my @exact = $follow ? Time::HiRes::stat($path) : Time::HiRes::lstat($path);
+      @field{qw(x y z)} = map { sprintf '%.9f', $_ } @exact[8, 9, 10];
+    }
     $field{U} = getpwuid($stat[4]) // 'UNKNOWN';
     $field{G} = getgrgid($stat[5]) // 'UNKNOWN';
     print $format =~ s/%(.)/$field{$1}/gr, "\n";

@@ -49,4 +49,6 @@ export interface ModuleCase extends Omit<Choices, 'values'> {
   readonly subject: Subject
   readonly args: Data
   readonly umask: string
+  /** The user that the task runs as. */
+  readonly user: string
 }

@@ -2,6 +2,7 @@ import { type ArgumentDoc, argumentsOf } from '../../../runner/modules/kit/doc.j
 import { findModule } from '../../../runner/modules/registry.js'
 import { type Data, Dice } from '../dice.js'
 import { type Choices, casesRoot, type ModuleCase, type Subject } from './case.js'
+import { surroundings } from './states.js'
 import { accountSubjects } from './subjects/accounts.js'
 import { commandSubjects } from './subjects/commands.js'
 import { downloadSubjects } from './subjects/downloads.js'
@@ -17,6 +18,10 @@ export const subjects: readonly Subject[] = [
   ...accountSubjects,
   ...systemSubjects,
 ]
+
+const subjectsOfFiles = [...fileSubjects, ...editSubjects, ...downloadSubjects].filter(
+  ({ module }) => module !== 'git',
+)
 
 const schemas = new Map(subjects.map((one) => [one, argumentsOf(findModule(one.module)!)]))
 
@@ -42,7 +47,11 @@ export function generate(seed: number, url: string): ModuleCase {
     for (const name of given) if (name !== kept) delete args[name]
   }
   for (const [name, other] of Object.entries(subject.needs ?? {})) if (!(other in args)) delete args[name]
-  return { seed, subject, args, ...scripts, umask: dice.chance(0.15) ? '027' : '022' }
+  const umask = dice.chance(0.15) ? '027' : '022'
+  if (!subjectsOfFiles.includes(subject)) return { seed, subject, args, ...scripts, umask, user: 'root' }
+  const { user, commands } = surroundings(dice)
+  const setup = [`(${scripts.setup}\n)`, ...commands].join('\n')
+  return { seed, subject, args, ...scripts, setup, umask: user === 'root' ? umask : '022', user }
 }
 
 /** @throws Error if a module has an argument that its subject neither draws nor omits */

@@ -77,6 +77,7 @@ apt-get -qq update -o Dir::Etc::SourceParts=none`)
       inspect ? `cd ${casesRoot}/${seed}; { ${inspect}\n} 2>&1` : '',
     )
     const outputs = (await this.run(`${scripts.join("\nprintf '\\000'\n")}\nexit 0`)).split('\0')
+    const acls = await this.acls()
     const [users, groups] = [this.names('passwd'), this.names('group')]
     return cases.map(({ seed }, at) => {
       const state: Record<string, string> = { inspect: outputs[at]! }
@@ -84,7 +85,7 @@ apt-get -qq update -o Dir::Etc::SourceParts=none`)
         const path = join(this.root, casesRoot, `${seed}`, name)
         const stats = lstatSync(path)
         const owner = `${users.get(stats.uid) ?? 'nameless'}:${groups.get(stats.gid) ?? 'nameless'}`
-        const attributes = `${(stats.mode & 0o7777).toString(8)} ${owner}`
+        const attributes = `${(stats.mode & 0o7777).toString(8)} ${owner}${acls.get(join(casesRoot, `${seed}`, name)) ?? ''}`
         // The name of a backup has a process ID and the time.
         let key = name.replace(/\.\d+\.[\d@:-]+~$/, '~')
         while (key in state) key += '~'
@@ -99,6 +100,20 @@ apt-get -qq update -o Dir::Etc::SourceParts=none`)
       visit('.')
       return state
     })
+  }
+
+  /** Returns the named users and groups in the ACL of each path, as one word. A backup of tsplay inherits none. */
+  private async acls(): Promise<Map<string, string>> {
+    const entries = (await this.run(`getfacl -RPspE ${casesRoot}`)).split('\n\n')
+    return new Map(
+      entries.map((text) => [
+        /^# file: (.*[^~\n])$/m.exec(text)?.[1] ?? '',
+        text
+          .match(/^\w+:\w+:[-rwx]+$/gm)
+          ?.map((entry) => `+${entry}`)
+          .join('') ?? '',
+      ]),
+    )
   }
 
   private names(file: string): Map<number, string> {

@@ -14,7 +14,7 @@ export interface TaskResult {
 /** Runs the cases as one play, and returns their results by seed. */
 export type Program = (
   cases: readonly ModuleCase[],
-  umask: string,
+  login: Pick<ModuleCase, 'user' | 'umask'>,
   isCheck: boolean,
 ) => Promise<Map<number, TaskResult>>
 
@@ -51,15 +51,15 @@ function writePlay(dir: string, cases: readonly ModuleCase[], isCheck: boolean):
   writeFileSync(join(dir, 'play.yaml'), `# tsplay: jinja\n${JSON.stringify([play], null, 1)}`)
 }
 
-/** Runs tsplay in this process. It logs in as root, whose shell sets the umask. */
+/** Runs tsplay in this process. The user's login shell sets the umask. */
 export function tsplayOn({ lab, name, root }: Twin): Program {
   const dir = join(root, project)
   writeProject(dir)
-  return async (cases, umask, isCheck) => {
+  return async (cases, { user, umask }, isCheck) => {
     writePlay(dir, cases, isCheck)
-    writeFileSync(join(root, 'root/.bashrc'), `umask ${umask}\n`)
+    writeFileSync(join(root, user === 'root' ? 'root' : `home/${user}`, '.bashrc'), `umask ${umask}\n`)
     const results = new Map<number, TaskResult>()
-    const login = ['-e', 'ansible_user=root', '-e', '{"ansible_become": false}']
+    const login = ['-e', `ansible_user=${user}`, '-e', '{"ansible_become": false}']
     const { exitCode, messages } = await tsplayEvents(
       dir,
       ['-i', lab.inventoryPath, '-l', name, ...login, 'play.yaml'],
@@ -94,20 +94,22 @@ export function ansibleOn(twin: Twin, hasWorkers: boolean): Program {
   for (const name of wanted) cpSync(join(packages, name), join(dir, 'python', name), { recursive: true })
   for (const name of ['judge.py', 'modules/fork_modules.py'])
     cpSync(join(import.meta.dirname, '..', name), join(dir, name))
-  return async (cases, umask, isCheck) => {
+  return async (cases, { user, umask }, isCheck) => {
     writePlay(dir, cases, isCheck)
     const request = {
       cwd: project,
       args: ['-i', 'twin,', '-c', 'local', 'play.yaml'],
-      log: `${project}/log`,
+      log: `/tmp/ansible-${user}.log`,
       umask,
     }
-    const output = await twin.run(`echo '${JSON.stringify(request)}' |
+    const output =
+      await twin.run(`cd ${project}; chgrp -R debian files templates; echo '${JSON.stringify(request)}' |
 PYTHONPATH=${project}/python LC_ALL=C.UTF-8 ANSIBLE_PIPELINING=1 ANSIBLE_PYTHON_INTERPRETER=/usr/bin/python3 \\
-python3 ${project}/judge.py --modules ${hasWorkers ? '--workers' : ''} | cat`)
+runuser -u ${user} -- python3 ${project}/judge.py --modules ${hasWorkers ? '--workers' : ''} | cat`)
     const outcome: { exitCode: number; results: { task: string; status: string; data: Data }[] } =
       JSON.parse(output)
-    if (outcome.exitCode !== 0) throw new Error(`Ansible ended with ${outcome.exitCode}: see ${dir}/log`)
+    if (outcome.exitCode !== 0)
+      throw new Error(`Ansible ended with ${outcome.exitCode}: see ${twin.root}${request.log}`)
     return new Map(outcome.results.map(({ task, status, data }) => [Number(task), { status, fields: data }]))
   }
 }

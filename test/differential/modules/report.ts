@@ -9,6 +9,6 @@ export function describe({ one, findings }: Comparison): string {
       .msg
     return `  ${phase} ${key}: Ansible ${show(ansible)}, tsplay ${show(tsplay)}${reason ? `: ${show(reason)}` : ''}`
   })
-  const task = `${one.seed} ${one.subject.module} ${JSON.stringify(one.args)} umask ${one.umask}`
+  const task = `${one.seed} ${one.subject.module} ${JSON.stringify(one.args)} as ${one.user}, umask ${one.umask}`
   return [task, `  setup: ${one.setup.replaceAll('\n', '; ')}`, ...lines].join('\n')
 }

@@ -16,6 +16,8 @@ export interface Options {
 
 const batchSize = 200
 
+const loginOf = ({ user, umask }: ModuleCase): string => `${user} ${umask}`
+
 /** Runs the cases of the seeds with Ansible on server-1 and with tsplay on agent-1. Both hosts are wiped first. */
 export async function* compareModules(
   lab: Lab,
@@ -27,7 +29,7 @@ export async function* compareModules(
     const { address, port } = web.address() as AddressInfo
     const all = seeds.map((seed) => generate(seed, `http://${address}:${port}`))
     const cases = all.filter(({ subject }) => modules?.includes(subject.module) ?? true)
-    const packages = [...new Set(cases.flatMap(({ subject }) => subject.packages ?? []))]
+    const packages = [...new Set(['acl', ...cases.flatMap(({ subject }) => subject.packages ?? [])])]
     const [left, right] = [new Twin(lab, 'server-1'), new Twin(lab, 'agent-1')]
     await Promise.all([left.prepare([...packages, 'python3', 'python3-apt']), right.prepare(packages)])
     const [ansible, tsplay] = [ansibleOn(left, hasWorkers), tsplayOn(right)]
@@ -50,9 +52,9 @@ async function runBatch(twin: Twin, program: Program, cases: readonly ModuleCase
   const steps = (await twin.states(cases)).map((state): Step[] => [{ status: 'ok', fields: {}, state }])
   for (const isCheck of [true, false, false]) {
     const results = new Map<number, TaskResult>()
-    for (const umask of new Set(cases.map((one) => one.umask))) {
-      const group = cases.filter((one) => one.umask === umask)
-      for (const [seed, result] of await program(group, umask, isCheck)) results.set(seed, result)
+    for (const login of new Set(cases.map(loginOf))) {
+      const group = cases.filter((one) => loginOf(one) === login)
+      for (const [seed, result] of await program(group, group[0]!, isCheck)) results.set(seed, result)
     }
     for (const [at, state] of (await twin.states(cases)).entries())
       steps[at]!.push({ status: 'skipped', fields: {}, ...results.get(cases[at]!.seed), state })

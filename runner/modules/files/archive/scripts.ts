@@ -162,11 +162,19 @@ adjust() {
   if [ -n "$mode" ]; then chmod -- "$mode" "$1" || return 1; fi
   [ "$before" = "$(stat -c %a:%u:%g -- "$1")" ] || printf .
 }
+# The mode may close a staged directory to a user who is not root.
+open_parents() {
+  case $1 in ./*/?*) ;; *) return 0 ;; esac
+  set -- "\${1%/?*}"
+  open_parents "$1" && [ -d "$1" ] && [ ! -L "$1" ] || return 1
+  { [ -w "$1" ] && [ -x "$1" ]; } || chmod u+rwx -- "$1"
+}
 is_kept() {
   [ "$keep_newer" = yes ] && { [ -e "$2" ] || [ -L "$2" ]; } || return 1
   { [ -d "$1" ] && [ -d "$2" ]; } || [ "$(stat -c %Y -- "$2")" -ge "$(stat -c %Y -- "$1")" ]
 }
 wrote=$(printf '%s\\n' "$names" | while IFS= read -r from && IFS= read -r to; do
+  open_parents "./$from" || :
   [ -e "./$from" ] || [ -L "./$from" ] || continue
   to=$dest/$to
   if is_kept "./$from" "$to"; then

@@ -75,7 +75,19 @@ export function attributesAfter(
   }
   const { label, phrases: relabel } = plannedContext(wanted, state)
   const isNew = current === undefined && wanted.mode === undefined
-  const set = { mode: isDirectory ? (isNew ? '' : folderMode(mode)) : mode, owner, group, label, umask }
+  // A symbolic mode may leave the setgid bit that a new directory inherits.
+  const keepsSetgid =
+    current === undefined &&
+    !isNew &&
+    isAnsibleTask(wanted) &&
+    modeAfter(modeOf(wanted)!, '2755', true, umask)[0] !== mode[0]
+  const set = {
+    mode: isDirectory ? (isNew ? '' : keepsSetgid ? mode : folderMode(mode)) : mode,
+    owner,
+    group,
+    label,
+    umask,
+  }
   return { set, phrases: [...phrases, ...relabel] }
 }
 

@@ -78,7 +78,8 @@ function specOf(wanted: WantedFile, probed: FileProbeResult, attributes: WriteSp
     finish,
     path: probed.path,
     content,
-    attributes,
+    // The new file needs the owner and group even if the old one has them.
+    attributes: { ...attributes, owner: wanted.attributes.owner ?? '', group: wanted.attributes.group ?? '' },
     before: probed.file,
     backup,
     validate,
@@ -86,6 +87,8 @@ function specOf(wanted: WantedFile, probed: FileProbeResult, attributes: WriteSp
     follow:
       follow && !wanted.replacesLink && !(probed.file.kind === 'link' && isAnsibleTask(wanted.attributes)),
     backsUpLink: edited && isAnsibleTask(wanted.attributes),
+    // Ansible creates a copy of a remote file in place.
+    isMoved: isAnsibleTask(wanted.attributes) && !('from' in content),
     edited: isEdited,
     parents,
   }

@@ -4,7 +4,7 @@ import { changedExit } from '../../kit/outcome.js'
 /**
  * `fs_inherit OLD NEW` copies the ACL and extended attributes of a file to its replacement, as Ansible does. The ACL is copied
  * through an empty file whose mask denies all access, so that the new file is never readable by unauthorized users. Only GNU cp
- * can copy attributes without content; other hosts use `getfacl` if it is installed.
+ * can copy attributes without content; other hosts use `getfacl` if it is installed. Entries from the directory's default ACL go.
  *
  * `fs_inherit_all OLD NEW` also copies the mode. Use it if the mode does not change, as it then grants no extra access.
  */
@@ -15,7 +15,8 @@ export const inheritAttributes = sharedFunctions(`fs_inherit_all() {
 fs_inherit() {
   if [ ! -f "$1" ] || [ -L "$1" ]; then return 0; fi
   if cp --attributes-only --preserve=xattr -- "$1" "$2" 2>/dev/null; then
-    case $(ls -ld -- "$1") in ??????????+*) ;; *) return 0 ;; esac
+    case $(ls -ld -- "$1" "$2") in ??????????+* | *'
+'??????????+*) ;; *) return 0 ;; esac
     fs_bare=$(mktemp "\${2%/*}/.tsplay.XXXXXX") || return 1
     cp --attributes-only --preserve=mode -- "$1" "$fs_bare" && chmod 600 -- "$fs_bare" &&
       cp --attributes-only --preserve=mode -- "$fs_bare" "$2"
@@ -25,7 +26,7 @@ fs_inherit() {
   fi
   command -v getfacl >/dev/null 2>&1 || return 0
   fs_acl=$(getfacl -cp -- "$1" 2>/dev/null) || return 0
-  case $fs_acl in *mask::*) ;; *) return 0 ;; esac
+  case $fs_acl$(getfacl -cp -- "$2" 2>/dev/null) in *mask::*) ;; *) return 0 ;; esac
   printf '%s\\n' "$fs_acl" | sed -e 's/^mask::.*/mask::---/' -e 's/^other::.*/other::---/' | setfacl --set-file=- -- "$2"
 }
 `)
@@ -34,12 +35,12 @@ fs_inherit() {
  * `fs_take NEW FILE EXPECT BACKUP` renames NEW over FILE, unless FILE has changed since the probe. EXPECT is the probed SHA-256,
  * `absent`, or '' to skip the check. A lock on the directory makes the check and the rename atomic among concurrent editors.
  * With BACKUP `yes`, the old file is copied first and `fs_saved` is set to the copy's path. Backups are named as in Ansible,
- * and a second backup within the same second gets a different number instead of overwriting the first.
+ * with the ID of a new process, so that their names sort by age.
  * If `fs_link` is set, the backup is named after that path.
  */
 export const replaceFile = sharedFunctions(`fs_saved='' fs_link=''
 fs_backup() {
-  fs_number=$$
+  fs_number=$(sh -c 'echo $$')
   fs_now=$(date +%Y-%m-%d@%H:%M:%S)
   while [ -e "$1.$fs_number.$fs_now~" ]; do fs_number=$((fs_number + 1)); done
   fs_saved=$1.$fs_number.$fs_now~

@@ -42,6 +42,8 @@ export interface WriteSpec {
   readonly edited?: boolean
   /** Whether to create missing parent directories. */
   readonly parents?: boolean
+  /** Whether a new file inherits only what it would if it were moved from the home directory, as Ansible does. */
+  readonly isMoved?: boolean
   /** A shell line to run after the file is in place, or '' for none. */
   readonly finish?: string
 }
@@ -63,21 +65,32 @@ const writeVars = [
   'unique',
   'mask',
   'stays',
+  'moved',
 ] as const
 
 /**
  * `as_wanted` tests whether the new file already has the desired owner, group and mode. It leaves the `stat` output in fs_stat,
  * so a file created with the right attributes costs one process instead of two. `inherit` copies the old file's ACL and xattrs.
+ * `as_moved` removes what a rename would not give a file: the directory's default ACL, and a group that the user is not in.
  */
 const attributeFunctions = `inherit() {
   if [ "$stays" = yes ]; then fs_inherit_all "$path" "$fs_temp"; else fs_inherit "$path" "$fs_temp"; fi
+}
+as_moved() {
+  [ ! -f "$path" ] || { [ -L "$path" ] && [ -n "$keep" ]; } || return 0
+  [ -g "$dir/" ] || command -v setfacl >/dev/null 2>&1 || return 0
+  [ "$(stat -c %d -- "$fs_temp")" = "$(stat -L -c %d -- "$HOME" 2>/dev/null)" ] || return 0
+  setfacl --set u::rw,g::-,o::- -- "$fs_temp" 2>/dev/null
+  [ -g "$dir/" ] && chgrp -- "$(id -g)" "$fs_temp" && chgrp -- "$(stat -c %g -- "$dir/")" "$fs_temp" 2>/dev/null
 }
 as_wanted() {
   fs_stat=$(stat -c "$fs_format" -- "$fs_temp") || return 1
   # shellcheck disable=SC2086 # word splitting is intended
   set -- $fs_stat
   if [ "$((0$3))" = "$((0$mode))" ]; then
-    case \${owner:-\${13}}:\${group:-\${14}} in "\${13}:\${14}") return 0 ;; esac
+    case \${owner:-\${keep%:*}} in '' | "$4" | "\${13}")
+      case \${group:-\${keep#*:}} in '' | "$5" | "\${14}") return 0 ;; esac ;;
+    esac
   fi
   fs_stat=''
   return 1
@@ -115,8 +128,9 @@ if [ -z "$got" ]; then got=$(sha256sum <"$fs_temp") || exit 1; fi
 got=\${got%% *}
 fs_sum=''
 [ -z "$sha" ] || [ "$got" = "$sha" ] || fail "checksum mismatch: sha256 is $got, expected $sha; $path was not changed"
-if [ -n "$keep" ]; then chown -- "$keep" "$fs_temp" 2>/dev/null || :; fi
+if [ "$moved" = yes ]; then as_moved || :; fi
 if [ -z "$mask" ] || ! inherit || ! as_wanted; then
+  if [ -n "$keep" ]; then chown -- "$keep" "$fs_temp" 2>/dev/null || :; fi
   if [ -n "$owner" ]; then chown -- "$owner" "$fs_temp" || exit 1; fi
   if [ -n "$group" ]; then chgrp -- "$group" "$fs_temp" || exit 1; fi
   fs_inherit "$path" "$fs_temp" || exit 1
@@ -136,18 +150,20 @@ fs_state "$path" no no
 printf '%s' "$fs_saved"`
 
 // Creates the temporary file, and defines `unwritten` to report an incomplete write with the system's error. The name is random,
-// so nobody can plant a file there. A redirection creates the file, because starting `mktemp` takes as long as a small write.
+// so nobody can plant a file there. A redirection creates a public file, because starting `mktemp` takes as long as a small write.
 const makeTemp = `unwritten() {
   why=$(fs_why "$fs_temp")
   fail "$1\${why:+: $why}"
 }
 [ -d "\${dir:-/}" ] || fail "no such directory: \${dir:-/}"
-fs_temp=$dir/.tsplay.$unique
-if [ -n "$mask" ]; then umask "$mask"; fi
-set -C
-{ true >"$fs_temp"; } 2>/dev/null || fs_temp=''
-set +C
-umask 077
+if [ -n "$mask" ]; then
+  fs_temp=$dir/.tsplay.$unique
+  umask "$mask"
+  set -C
+  { true >"$fs_temp"; } 2>/dev/null || fs_temp=''
+  set +C
+  umask 077
+fi
 [ -n "$fs_temp" ] || fs_temp=$(mktemp "$dir/.tsplay.XXXXXX") || exit 1`
 
 const script = shellScript(
@@ -210,12 +226,14 @@ export async function writeFile(host: ApplyHost, spec: WriteSpec): Promise<Resul
   const checksum = reader.requireLine('checksum')
   const state = readState(reader)
   const backup = saved ? { backup_file: reader.rest().toString('utf8') } : {}
-  return { ...fileFields(path, state), checksum, ...backup }
+  // A download with the old content is not written.
+  const warnings = 'url' in spec.content && checksum === before.sha256 ? [] : attributeWarnings(spec, state)
+  return { ...fileFields(path, state), checksum, ...backup, ...(warnings.length > 0 && { warnings }) }
 }
 
 async function scriptFor(host: ApplyHost, spec: WriteSpec): Promise<Script> {
   const { content } = spec
-  const values = valuesOf(host, spec)
+  const values = valuesOf(spec)
   if ('url' in content) {
     const { url, timeout, sum } = content
     const wanted = {
@@ -242,7 +260,7 @@ function isLarge(content: WriteSpec['content']): boolean {
   return !('from' in content) && content.size >= largeBytes
 }
 
-function valuesOf(host: ApplyHost, spec: WriteSpec) {
+function valuesOf(spec: WriteSpec) {
   const {
     path,
     content,
@@ -254,8 +272,7 @@ function valuesOf(host: ApplyHost, spec: WriteSpec) {
     edited = false,
     finish = '',
   } = spec
-  const isOwnedByUser = before.owner === host.user && before.group === host.user
-  const keep = before.kind === 'file' && !isOwnedByUser ? `${before.uid}:${before.gid}` : ''
+  const keep = before.kind === 'file' ? `${before.uid}:${before.gid}` : ''
   return {
     path,
     sha: content.sha256,
@@ -268,24 +285,29 @@ function valuesOf(host: ApplyHost, spec: WriteSpec) {
     unique: randomBytes(8).toString('hex'),
     expect: edited ? (before.kind === 'absent' ? 'absent' : (before.sha256 ?? '')) : '',
     finish,
-    mask: keep === '' ? creationUmask(attributes, host.user) : '',
+    mask: creationUmask(attributes.mode),
+    moved: yesNo(spec.isMoved === true),
     stays: yesNo(before.kind === 'file' && before.mode === attributes.mode),
   }
 }
 
 /**
- * Returns the umask that creates a file with its final attributes. Returns '' if the attributes must be set afterwards, or if
- * the file might initially belong to another group whose members must not read it.
+ * Returns the umask that creates a public file with its final mode. Returns '' for any other file, which must start private:
+ * the directory may give it another group, and a default ACL overrides the umask.
  */
-function creationUmask(
-  { mode, owner, group }: Pick<SetAttributes, 'mode' | 'owner' | 'group'>,
-  user: string,
-): string {
-  const bits = Number.parseInt(mode, 8)
-  const isOwnedByUser = (owner === '' || owner === user) && (group === '' || group === user)
-  const isPlainFileMode = (bits & 0o600) === 0o600 && (bits & ~0o666) === 0
-  const grantsGroupAccess = group !== '' && ((bits >> 3) & ~bits & 7) !== 0
-  return isOwnedByUser && isPlainFileMode && !grantsGroupAccess
-    ? (0o666 & ~bits).toString(8).padStart(3, '0')
-    : ''
+const creationUmask = (mode: string): string => (Number.parseInt(mode, 8) === 0o644 ? '022' : '')
+
+/** Names the attributes that the written file lacks. Only root can keep any owner, and some file systems ignore chmod. */
+function attributeWarnings({ path, attributes, before }: WriteSpec, after: FileState): string[] {
+  const kept = before.kind === 'file' ? before : after
+  const checks = [
+    ['owner', attributes.owner || kept.owner, after.owner, `${after.uid}`],
+    ['group', attributes.group || kept.group, after.group, `${after.gid}`],
+    ['mode', attributes.mode.padStart(4, '0'), after.mode],
+  ]
+  return checks.flatMap(([name, wanted, ...found]) =>
+    found.includes(wanted!)
+      ? []
+      : `${path} has the ${name} ${found[0]}, because the host did not allow ${wanted}`,
+  )
 }
