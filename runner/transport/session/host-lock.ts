@@ -21,7 +21,7 @@ export interface HostLock {
  * with that descriptor closed, so background processes do not inherit the lock. Sets `tsplay_held` if another run holds it.
  *
  * Line 1 of the lock file has the run ID and the owner. Line 2 has the controller's machine ID and pid, the silence limit
- * in seconds, and the shell's pid.
+ * in seconds, and the shell's pid. Line 3 repeats the run ID if that run is dead, and its lock is about to be released.
  *
  * - One run may reach the same machine under two host names. The second shell finds its run ID in the file and proceeds.
  * - If two runs deadlock, the older one waits longer, so the newer one gives up first.
@@ -43,7 +43,8 @@ else
   tsplay_waited=0
   while ! flock -n 9; do
     tsplay_holder=
-    { IFS= read -r tsplay_line && IFS= read -r tsplay_holder; } <"$tsplay_lock" || :
+    tsplay_dead=
+    { IFS= read -r tsplay_line && IFS= read -r tsplay_holder && IFS= read -r tsplay_dead; } <"$tsplay_lock" || :
     [ -n "$tsplay_line" ] || tsplay_line='0-0 another run'
     tsplay_other=\${tsplay_line%% *}
     [ "$tsplay_other" = "$tsplay_run" ] && break
@@ -62,6 +63,7 @@ else
     fi
     tsplay_limit=$tsplay_wait
     [ "\${tsplay_other%%-*}" -gt "\${tsplay_run%%-*}" ] 2>/dev/null && tsplay_limit=$((tsplay_wait + 15))
+    [ "$tsplay_dead" != "$tsplay_other" ] || tsplay_limit=$((tsplay_limit + ${maxSilenceSeconds + 5}))
     if [ "$tsplay_waited" -lt $((5 * tsplay_limit)) ]; then tsplay_sure=
     elif [ -n "$tsplay_sure" ]; then
       tsplay_held="$tsplay_run \${tsplay_line#* }

@@ -65,7 +65,10 @@ tsplay_release() (
 /** A connection that is silent for this many seconds is presumed dead. Keepalives are sent every 15 seconds. */
 export const maxSilenceSeconds = 40
 
-/** Kills the shell of a run whose controller has exited, once its connection has been silent for `maxSilenceSeconds`. */
+/**
+ * Kills the shell of a run whose controller has exited, once its connection has been silent for `maxSilenceSeconds`. If the
+ * shell is idle, its run ID is appended to the lock file, so that other runs wait for the release.
+ */
 const releaseBody = `${lockHolderFunctions}tsplay_folder=$folder
 tsplay_place
 file=$tsplay_folder/.tsplay.lock
@@ -74,10 +77,12 @@ IFS= read -r line <"$file" || exit 1
 holder=$(sed -n 2p "$file")
 shell=\${holder##* }
 round=0
+noted=
 while [ "$round" -lt ${maxSilenceSeconds + 5} ]; do
   round=$((round + 1))
   tsplay_release "$shell" "$file" ${maxSilenceSeconds} ${maxSilenceSeconds} && exit 0
   [ -e "/proc/$shell" ] || exit 0
+  if [ -z "$noted" ] && ! tsplay_busy "$shell"; then noted=yes; printf '%s\\n' "\${line%% *}" >>"$file"; fi
   sleep 1
 done
 exit 1

@@ -132,7 +132,7 @@ const tsplay = (...args: readonly string[]) => run(process.execPath, [program, .
 describe.concurrent('a stale host lock', () => {
   it('is released by the next run on the same machine', async () => {
     await leaveStaleLock('server-1', 'agent-1')
-    const next = await tsplay(...inventory, '--lock-wait', '90', writeChangePlaybook('server-1'))
+    const next = await tsplay(...inventory, writeChangePlaybook('server-1'))
     expect(next.code, next.stdout).toBe(0)
   })
 
