@@ -66,6 +66,8 @@ export interface HostStats {
   ignored: number
   locked: number
   unknown: number
+  /** In `--check`, the tasks that have changed the host because of `check_mode: false`. */
+  applied?: number
 }
 
 /** The values from `set_stats`, by name. */
@@ -141,6 +143,8 @@ export type RunEvent =
       readonly exitCode: number
       /** True if no play was aborted, so hosts that did not fail have nothing left to do. */
       readonly complete?: boolean | undefined
+      /** The hosts that a resumed run has left unfinished, because `--limit` excludes them. */
+      readonly remaining?: readonly string[] | undefined
       /** The command that runs the remaining work, if there is any. */
       readonly next?: string | undefined
       readonly durationMs: number

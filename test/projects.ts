@@ -10,6 +10,7 @@ export const scenarioProjects = {
 /** The vitest projects that compare generated cases with Ansible or with earlier releases. */
 export const comparisonProjects = {
   differential: 'test/differential/projects.test.ts',
+  keywords: 'test/differential/keywords/keywords.test.ts',
   templates: 'test/differential/templates/templates.test.ts',
   modules: 'test/differential/modules/modules.test.ts',
   releases: 'test/differential/releases/releases.test.ts',

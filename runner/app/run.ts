@@ -38,7 +38,7 @@ import { createReporter, journalOf, openLog, openReports, openRunJournal } from 
 import type { ProcessContext } from './process-context.js'
 import { askTerminal, createAsk } from './prompt.js'
 import { pythonNotice } from './python-notice.js'
-import { resumeMessage } from './resume/find.js'
+import { resumeMessage, withRemainingHosts } from './resume/find.js'
 import { prepareResume } from './resume/record.js'
 import { type WatchedFiles, watchFiles } from './resume/watch-files.js'
 import type { Loaded } from './review.js'
@@ -254,7 +254,7 @@ async function execute(
   const run = createRun(plan, { ...options, limit }, context, {
     ask,
     redactor,
-    emit,
+    emit: limit === undefined ? emit : withRemainingHosts(emit, past),
     connections,
     passwords,
   })

@@ -135,5 +135,25 @@ export class EvaluationError extends Error {
 /** A Jinja template used an undefined variable or member. */
 export class UndefinedValueError extends EvaluationError {}
 
+/** Some members of a list or mapping are undefined. As in Ansible, Jinja can use the others. */
+export class PartialValueError extends EvaluationError {
+  /** Whether `partial` is the value of a variable that was read, and not that of the failed expression. */
+  isOfVariable = false
+
+  constructor(
+    { message, span, hint }: Pick<EvaluationError, 'message' | 'span' | 'hint'>,
+    /** The list or mapping, with an `Undefined` for each such member. */
+    readonly partial: unknown,
+  ) {
+    super(message, span, hint)
+  }
+}
+
+/** Returns the partial value of a variable that could not be read. Rethrows any other error. */
+export function partialOf(error: unknown): unknown {
+  if (error instanceof PartialValueError && error.isOfVariable) return error.partial
+  throw error
+}
+
 /** The value exists but must not be read here. Defaults do not suppress this error. */
 export class RefusedValueError extends EvaluationError {}

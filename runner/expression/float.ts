@@ -92,13 +92,13 @@ function withoutFloatsInside(value: object): unknown {
 }
 
 /**
- * Converts each `Float` in a module's arguments to a string or a number, because Ansible modules coerce arguments to
+ * Converts each `Float` in a module's arguments to a string, because Ansible modules coerce arguments to
  * the type they need. Floats nested in mappings always become numbers.
  */
-export function floatsAs(kind: 'text' | 'number', values: unknown): unknown {
+export function floatsAsText(values: unknown): unknown {
   if (!isUsed || typeof values !== 'object' || values === null) return values
   const convert = (value: unknown): unknown => {
-    if (value instanceof Float) return kind === 'text' ? String(value) : value.value
+    if (value instanceof Float) return String(value)
     return Array.isArray(value) ? value.map(convert) : withoutFloats(value)
   }
   return Object.fromEntries(Object.entries(values).map(([key, value]) => [key, convert(value)]))

@@ -56,6 +56,10 @@ export interface Inventory {
 export interface LoadedInventory extends Inventory {
   /** Returns an extended inventory that replaces this one. Errors in the `group_vars` of new groups are reported. */
   grown(additions: readonly Addition[], report: Report): LoadedInventory
+  /** Returns an inventory that has also read the `group_vars` and `host_vars` of further playbooks. */
+  withPlaybookDirs(dirs: readonly string[]): LoadedInventory
+  /** Returns the inventory with the variables of these directories, in place of those of the first playbook. */
+  beside(dirs: readonly string[] | 'all' | undefined): Inventory
   /** Reloads all sources, and runs inventory programs again. */
   reread(report: Report): LoadedInventory
 }

@@ -10,7 +10,7 @@ import { readVariableSource } from '../vars/load.js'
 import { addChild, addHost, copyDraft, createDraft, type Draft, finish } from './builder.js'
 import { readHostKey } from './host-key.js'
 import { readIniInventory } from './ini-source.js'
-import type { Addition, LoadedInventory } from './inventory.js'
+import type { Addition, Inventory, LoadedInventory } from './inventory.js'
 import { type InventoryPlugins, readPlugin, readVarsPlugins } from './plugin-source.js'
 import { isProgram, readListing, readProgram, readTerraform } from './program.js'
 import { RangeSyntaxError } from './ranges.js'
@@ -30,6 +30,8 @@ export interface InventoryOptions {
   readonly report: Report
   /** The playbook's directory, whose `group_vars` and `host_vars` also apply. */
   readonly playbookDir?: string | undefined
+  /** The absolute directories of later and imported playbooks. */
+  readonly otherPlaybookDirs?: readonly string[]
   readonly plugins?: InventoryPlugins | undefined
 }
 
@@ -58,28 +60,39 @@ function assemble(
   options: InventoryOptions,
   isCopy = false,
 ): LoadedInventory {
-  const { files, report, playbookDir } = options
+  const { files, report, playbookDir, otherPlaybookDirs = [] } = options
   const { hosts, groups } = finish(draft, report)
   const varsContext = { hosts, groups, files, report }
   const inventoryVars = [...new Set(dirs)].map((dir) => readVarsFolders(dir, 'inventory', varsContext))
-  const readsPlaybookVars =
-    playbookDir !== undefined &&
-    (options.precedence || !dirs.some((dir) => resolve(dir) === resolve(playbookDir)))
-  const playbookVars = readsPlaybookVars ? [readVarsFolders(playbookDir, 'playbook', varsContext)] : []
+  const isRead = (dir: string): boolean => !options.precedence && dirs.some((each) => resolve(each) === dir)
+  const first = playbookDir === undefined ? [] : [resolve(playbookDir)]
+  const playbookVars = new Map(
+    [...new Set([...first, ...otherPlaybookDirs])]
+      .filter((dir) => !isRead(dir))
+      .map((dir) => [dir, readVarsFolders(dir === first[0] ? playbookDir! : dir, 'playbook', varsContext)]),
+  )
   const places = [
     ...[...new Set(dirs)].map((dir) => [dir, 'inventory'] as const),
-    ...(readsPlaybookVars ? [[playbookDir, 'playbook'] as const] : []),
+    ...first.filter((dir) => !isRead(dir)).map((dir) => [dir, 'playbook'] as const),
   ]
   const pluginVars = readVarsPlugins(places, varsContext, options)
+  const views = new Map<string, Inventory>()
+  const beside: LoadedInventory['beside'] = (wanted = first) => {
+    const chosen = wanted === 'all' ? [...playbookVars.keys()] : wanted.filter((dir) => playbookVars.has(dir))
+    const key = chosen.join('\0')
+    if (!views.has(key)) {
+      const folders = [...inventoryVars, ...chosen.map((dir) => playbookVars.get(dir)!), ...pluginVars]
+      views.set(
+        key,
+        createInventory(hosts, groups, folders, resolve(dirs[0] ?? '.'), draft.origins, options.precedence),
+      )
+    }
+    return views.get(key)!
+  }
   return {
-    ...createInventory(
-      hosts,
-      groups,
-      [...inventoryVars, ...playbookVars, ...pluginVars],
-      resolve(dirs[0] ?? '.'),
-      draft.origins,
-      options.precedence,
-    ),
+    ...beside(first),
+    beside,
+    withPlaybookDirs: (others) => assemble(draft, dirs, { ...options, otherPlaybookDirs: others }),
     grown(additions, laterReport) {
       const own = isCopy ? draft : copyDraft(draft)
       for (const addition of additions) addTo(own, addition)

@@ -43,6 +43,8 @@ const jinja = {
   convertsArguments: true,
   /** Another module replaces a native one if the project has its own, or if the arguments need it. */
   prefersPythonModules: true,
+  /** Inner `module_defaults` of a module or group replace the outer ones. */
+  replacesModuleDefaults: true,
   /** Results have Ansible's fields, and lack false flags such as `skipped`. */
   hasAnsibleResults: true,
   /** `var` of `debug` prints its error, and does not fail. */
@@ -61,6 +63,8 @@ const jinja = {
   retriesPredictions: true,
   /** `failed_when` cannot excuse a failed expression, or a timeout of the last attempt. */
   limitsFailedWhen: true,
+  /** `with_subelements` removes the list from its parent. */
+  detachesSubelements: true,
   /** An item can read the registered result of the previous one. */
   registersEachItem: true,
   /** The variables and the failure of `run_once` also reach hosts that are not at the task. */
@@ -69,6 +73,12 @@ const jinja = {
   sharesIncludes: true,
   /** `notify` is evaluated before each item. If one item changes, the names of all are notified. */
   notifiesForAllItems: true,
+  /** A delegated task evaluates `become`, `port` and their kind for its own host, and its `vars` apply to the connection. */
+  delegatesWithTaskVariables: true,
+  /** An include without a loop evaluates the keywords of its `apply`. */
+  evaluatesApplyOnce: true,
+  /** A keyword whose value Ansible misreads gives a warning. */
+  warnsOfAnsibleFaults: true,
   /** Of several listeners with the same name, one runs. */
   runsOneListenerPerName: true,
 
@@ -87,6 +97,8 @@ const jinja = {
   skipsAlwaysAtEndOfPlay: true,
   /** `vars_prompt` does not reuse the answer of an earlier play. */
   promptsInEachPlay: true,
+  /** The `group_vars` of the command's first playbook do not apply to a later one. */
+  ignoresVarsOfOtherPlaybooks: true,
   /** `hostvars` lacks the variables of the play. */
   hidesPlayFromHostvars: true,
   /** `when` of `import_playbook` does not apply to the play's handlers. */

@@ -5,6 +5,7 @@ import { isMapping } from '../expression/jinja/values/values.js'
 import { omit } from '../expression/omit.js'
 import { entriesOf } from '../syntax/key-order.js'
 import { type Dialect, dialectOf, textIn } from './dialect.js'
+import { warnOfMisreading } from './keyword-warnings.js'
 
 const invalid = Symbol('invalid')
 
@@ -139,9 +140,10 @@ export function keywordValue<K extends KeywordName>(
   compiled: Compiled | undefined,
   scope: Scope,
 ): ValueOf<K> | undefined {
-  const value = compiled?.evaluate(scope)
-  if (!compiled || value === omit) return undefined
-  const converted = types[name].read(value, dialectOf(compiled.span))
+  if (!compiled) return undefined
+  const [value, dialect] = [compiled.evaluate(scope), dialectOf(compiled.span)]
+  if (dialect.warnsOfAnsibleFaults) warnOfMisreading(name, value, compiled, scope)
+  const converted = value === omit ? undefined : types[name].read(value, dialect)
   if (converted !== invalid) return converted as ValueOf<K> | undefined
   throw new EvaluationError(`'${name}' must be ${types[name].wanted}, not ${describe(value)}`, compiled.span)
 }

@@ -18,7 +18,6 @@ import { diagnoseRoleCopies } from './check/copies.js'
 import { checkPlan } from './check/index.js'
 import { inventoryLayers } from './check/inventory.js'
 import { runChecks } from './check/role-checks.js'
-import { checkVarsFolders } from './check/vars-folders.js'
 import { dialectOf } from './dialect.js'
 import type { Plan, PlayDefaults } from './plays.js'
 import type { Deferral, Reader } from './read/context.js'
@@ -27,6 +26,7 @@ import { readDirective } from './read/include/include.js'
 import { checkVariableTags } from './read/language.js'
 import { readEntryPoint } from './read/playbook.js'
 import { playbookFiles } from './read/role/find.js'
+import { withVarsDirs, withVarsOfPlays } from './vars-directories.js'
 
 export interface PlanOptions {
   /** Inventory paths or inline `host,` lists. */
@@ -221,13 +221,16 @@ function loadWithLibrary(
       ? undefined
       : { root, neededNames: neededBy([extraVars, ...inventoryLayers(inventory)]) }
   const plays = playbooks.flatMap(({ name, path }, index) =>
-    readEntryPoint(path, { ...reader, deferral }, index === 0 ? inventory : undefined).map((play) => ({
-      ...play,
-      playbook: name,
-    })),
+    readEntryPoint(path, { ...reader, deferral, inventory }, index === 0 ? inventory : undefined).map(
+      (play) => withVarsDirs({ ...play, playbook: name }, dirname(playbooks[0]!.path), dirname(path)),
+    ),
   )
-  if (playbooks[0]) checkVarsFolders(plays, playbooks[0].path, options.inventories, reader)
-  const plan: Plan = { plays, inventory, playbooks: options.playbooks, library }
+  const plan: Plan = {
+    plays,
+    inventory: withVarsOfPlays(inventory, plays, files),
+    playbooks: options.playbooks,
+    library,
+  }
   options.onRead?.(plan)
   const hasInventory = options.inventories.length > 0
   // Stop here: an unreadable file may define variables, and the resulting follow-up errors would hide the real cause.

@@ -37,7 +37,7 @@ export interface Keywords {
   readonly when: readonly Compiled[]
   /** The union of the inherited and own tags. */
   readonly tags: readonly string[]
-  /** Merged per argument. Inner values win. */
+  /** Inner values win. */
   readonly module_defaults: ModuleDefaults
   /** The handlers to notify on a change. A block's list applies to its tasks that have no `notify`. */
   readonly notify: readonly Compiled[]
@@ -170,6 +170,8 @@ export interface Include extends Included {
   readonly kind: 'include'
   readonly task: Task
   readonly order: number
+  /** The computed keywords of `apply`, by the variables through which the included tasks read them. */
+  readonly applied?: ReadonlyMap<string, Compiled> | undefined
   /** Set if the content is loaded at run time, because its name is computed or loading was deferred. */
   readonly load?: {
     readonly names: readonly (readonly [string, Compiled])[]
@@ -329,6 +331,8 @@ export interface Play {
   /** The values that variables can have, as the headers of the enclosing playbooks declare them. */
   readonly possibleValues?: ReadonlyMap<string, readonly unknown[]> | undefined
   readonly playbookDir: string
+  /** The directories whose `group_vars` and `host_vars` apply. Default: that of the first playbook. */
+  readonly varsDirs?: readonly string[] | undefined
   readonly span: Span
 }
 

@@ -44,7 +44,9 @@ export function createPlainReporter(options: PlainOptions): Reporter {
   }
 
   const handlers: { [T in RunEvent['type']]?: (event: Extract<RunEvent, { type: T }>) => void } = {
-    run_started: (event) => event.check && printLine(paint('cyan', 'check mode: nothing is written')),
+    run_started: (event) =>
+      event.check &&
+      printLine(paint('cyan', 'check mode: nothing is written, except by tasks with check_mode: false')),
     play_started: (event) =>
       printLine(`\n${paint('bold', `▶ ${sanitize(event.play)}`)}  ${hostCount(event.hosts)}`),
     batch_started: (event) => printLine(`  batch ${event.index} of ${event.of}: ${hostList(event.hosts)}`),

@@ -13,7 +13,7 @@ export function recapLines(
   maxWidth = Number.POSITIVE_INFINITY,
 ): string[] {
   const width = Math.max(0, ...Object.keys(stats).map((name) => name.length))
-  const hasCounts = (column: keyof HostStats) => Object.values(stats).some((host) => host[column] > 0)
+  const hasCounts = (column: keyof HostStats) => Object.values(stats).some((host) => host[column])
   const always = ['ok', 'changed', 'unreachable', 'failed', 'skipped', 'rescued', 'ignored'] as const
   const all: (keyof HostStats)[] = [...always, ...(['locked', 'unknown'] as const).filter(hasCounts)]
   const isWide = width + 3 + all.reduce((sum, column) => sum + column.length + 6, 0) > maxWidth
@@ -60,7 +60,8 @@ export function closingLine(event: {
 }): string {
   const hosts = Object.values(event.stats)
   const all = hostCount(Object.keys(event.stats))
-  const sum = (column: keyof HostStats): number => hosts.reduce((total, host) => total + host[column], 0)
+  const sum = (column: keyof HostStats): number =>
+    hosts.reduce((total, host) => total + (host[column] ?? 0), 0)
   const changedCount = hosts.filter((host) => host.changed > 0).length
   const changes =
     changedCount === 0
@@ -71,7 +72,8 @@ export function closingLine(event: {
   const failed =
     failedCount > 0 ? `, ${failedCount} of ${all} failed` : changedCount === 0 ? ` on ${all}` : ''
   const mode = event.check ? `check mode: would make ` : ''
-  return `${mode}${changes}${unknown}${failed}, ${seconds(event.durationMs)}`
+  const applied = sum('applied') > 0 ? ` (${sum('applied')} made by check_mode: false)` : ''
+  return `${mode}${changes}${applied}${unknown}${failed}, ${seconds(event.durationMs)}`
 }
 
 /** Formats the hint for continuing a run. Returns undefined if nothing is left to do. */

@@ -4,11 +4,12 @@ import {
   EvaluationError,
   type Known,
   knownAs,
+  PartialValueError,
   type Scope,
 } from '../expression/compiled.js'
 import type { RoleFunctions } from '../expression/functions.js'
 import { hostVarsName, ownFactsName } from '../expression/javascript/names.js'
-import { isMapping } from '../expression/jinja/values/values.js'
+import { isMapping, Undefined } from '../expression/jinja/values/values.js'
 import { type Cache, getOrCompute, markVolatile, trackRead } from '../expression/variable-cache.js'
 import { entriesOf, mappingOf, nameOfKey } from '../syntax/key-order.js'
 import { type AliasPair, type Layer, rankOf, type Variable } from './layers.js'
@@ -87,6 +88,16 @@ export function mergeDeeply(weak: unknown, strong: unknown): unknown {
     Object.hasOwn(weak, nameOfKey(key)) ? mergeDeeply(weak[nameOfKey(key)], value) : value,
   ])
   return mappingOf([...entriesOf(weak), ...both])
+}
+
+/** Returns a partial value without its undefined members. */
+export function definedMembers(value: unknown): unknown {
+  const keep = (inner: unknown): unknown[] => (inner instanceof Undefined ? [] : [definedMembers(inner)])
+  if (Array.isArray(value)) return value.flatMap(keep)
+  if (!isMapping(value)) return value
+  return mappingOf(
+    entriesOf(value).flatMap(([key, inner]) => keep(inner).map((each) => [key, each] as const)),
+  )
 }
 
 const setRank = rankOf('set-fact')
@@ -221,6 +232,13 @@ class VariableScope implements HostScope {
       const { cache } = this.source
       if (cache) return getOrCompute(cache, variable, this, () => variable.value.evaluate(this))
       return knownAs(variable.value.evaluate(this))
+    } catch (error) {
+      if (!(error instanceof PartialValueError)) throw error
+      if (error.isOfVariable || this.source.mergesMappings)
+        throw new EvaluationError(error.message, error.span, error.hint)
+      this.source.onComputed?.(name, definedMembers(error.partial))
+      error.isOfVariable = true
+      throw error
     } finally {
       active.pop()
     }

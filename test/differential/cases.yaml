@@ -309,3 +309,100 @@ entries of roles that differ only in a keyword run once:
         gather_facts: false
         roles: [r, { role: r, ignore_errors: true }, { role: r, tags: t }, { role: r, vars: { v: 1 } }, { role: r, p: 1 }]
     roles/r/tasks/main.yml: [{ name: say, debug: { msg: "{{ v | default(0) }}" } }]
+
+keywords see the item, and notify takes a computed list:
+  files:
+    site.yml:
+      - hosts: a
+        gather_facts: false
+        vars: { names: [three, four] }
+        tasks:
+          - { name: item, debug: {}, changed_when: true, loop: [{ h: one }], notify: "{{ item.h | default('two') }}" }
+          - { name: list, debug: {}, changed_when: true, notify: "{{ names }}" }
+          - { meta: flush_handlers }
+          - { name: all, debug: {}, changed_when: item == 'one', when: item != 'four', loop: [one, two, four], notify: "{{ h }}", vars: { h: "{{ item }}" } }
+          - { name: retry, fail: {}, loop: [{ n: 3 }], retries: "{{ item.n | default(1) }}", delay: 0, register: r, ignore_errors: true }
+          - { name: attempts, debug: { msg: "{{ r.results[0].attempts }}" } }
+          - { name: ignore, assert: { that: not item }, loop: [false, true], ignore_errors: "{{ item }}" }
+          - { name: skip, debug: {}, when: false, retries: "{{ nothing }}" }
+          - { name: include, include_tasks: { file: t.yml, apply: { delegate_to: "{{ item }}" } }, loop: [b] }
+          - { name: marks, debug: { msg: "{{ hostvars.b.mark | default(0) }} {{ hostvars.c.mark | default(0) }}" } }
+          - { name: once, include_tasks: { file: t.yml, apply: { delegate_to: "{{ item | default('b') }}" } } }
+          - { name: mark of b, debug: { msg: "{{ hostvars.b.mark | default(0) }}" } }
+          - { name: delegated, raw: "true", delegate_to: b, become: "{{ item }}", loop: [false] }
+          - { name: its vars, raw: "true", delegate_to: b, become: true, become_user: missing, vars: { ansible_become: false } }
+        handlers: [{ name: one, debug: {} }, { name: two, debug: {} }, { name: three, debug: {} }, { name: four, debug: {} }]
+    t.yml: [{ name: mark, set_fact: { mark: 1 }, delegate_facts: true, loop: [c] }]
+
+an omitted keyword is inherited, and tags may be a computed list:
+  files:
+    site.yml:
+      - hosts: a
+        gather_facts: "{{ false }}"
+        vars: { risky: [never, wipe] }
+        tasks:
+          - name: omitted
+            raw: "true"
+            become: &omit "{{ nothing | default(omit) }}"
+            become_user: *omit
+            check_mode: *omit
+            delay: *omit
+            delegate_to: *omit
+            diff: *omit
+            environment: *omit
+            ignore_errors: *omit
+            no_log: *omit
+            notify: *omit
+            remote_user: *omit
+            retries: *omit
+            timeout: *omit
+          - { block: [{ name: inherited, fail: {}, ignore_errors: *omit }], ignore_errors: true }
+          - { name: wipe, debug: {}, tags: "{{ risky }}" }
+          - { block: [{ name: defaults, debug: {}, module_defaults: { debug: {} } }], module_defaults: { debug: { msg: x } } }
+          - { name: parents, debug: { msg: "{{ item }}" }, with_subelements: [[{ a: { b: [1], c: 2 } }], a.b] }
+
+values become text as in Python:
+  files:
+    site.yml:
+      - hosts: a
+        gather_facts: false
+        tasks:
+          - name: print
+            command: { argv: [sh, -c, 'echo "$A $B $C $*" > out/text', sh, true, "{{ 1.0 }}", { k: true }] }
+            environment: { A: true, B: { k: 1 }, C: null }
+          - { name: line, lineinfile: { path: out/text, line: { k: true } } }
+
+a mapping with an undefined member has its other members:
+  files:
+    inventory/hosts.yml: { all: { hosts: { a: { own: { x: 1, z: "{{ later }}" } } } } }
+    site.yml:
+      - hosts: a
+        gather_facts: false
+        ignore_errors: true
+        vars:
+          app: { name: shop, url: "{{ later }}", deep: [1, "{{ later }}"] }
+          alias: "{{ app }}"
+          text: "at {{ app }}"
+        tasks:
+          - { name: member, debug: { msg: "{{ app.name | default('x') }} {{ app is defined }} {{ app.url | default('x') }}" } }
+          - { name: derived, debug: { msg: "{{ alias.deep[0] }} {{ app | length }} {{ text | default('x') }}" } }
+          - { name: views, debug: { msg: "{{ hostvars.a.own.x | default(0) }} {{ vars.app.name }}" } }
+          - { name: whole, debug: { msg: "{{ app | default('x') }}" } }
+          - { name: loop, debug: {}, loop: "{{ app.deep | default([]) }}" }
+          - { name: yaml, debug: { msg: "{{ app | to_yaml }}" } }
+          - { name: json, debug: { msg: "{{ app | to_json }}" } }
+          - { name: join, debug: { msg: "{{ app.deep | join }}" } }
+          - { name: equal, debug: { msg: "{{ app.deep == [1, 2] }}" } }
+          - { name: search, debug: { msg: "{{ 2 in app.deep }}" } }
+          - { name: select, debug: { msg: "{{ app.deep | select('defined') }}" } }
+
+each playbook has its own group_vars:
+  options: [one/p.yml]
+  files:
+    one/p.yml: &show [{ hosts: a, gather_facts: false, tasks: [{ name: show, debug: { msg: "{{ v }} {{ hostvars.b.v }} {{ w | default(0) }}" } }] }]
+    one/group_vars/all.yml: { v: 1, w: 1 }
+    site.yml: [{ import_playbook: three/p.yml }, { import_playbook: p.yml }]
+    p.yml: *show
+    group_vars/all.yml: { v: 2 }
+    three/p.yml: *show
+    three/group_vars/all.yml: { v: 3 }

@@ -43,7 +43,8 @@ def record(_manager, event, *args, **_options):
         says = [None if data.get('_ansible_no_log') else item.get('msg') for item in items] if task.action.endswith('debug') else []
         outcome['results'].append(dict(running, task=task.name, module=task.action, host=result.host.name, status=status, says=says))
         if status == 'failed':
-            print(*(item.get('msg') for item in [data, *data.get('results', [])]), flush=True)
+            for item in [data, *data.get('results', [])]:
+                print(*(value for key, value in item.items() if key == 'msg' or key.endswith('_when_result')), flush=True)
         if has_data:
             outcome['results'][-1]['data'] = data
         if status == 'failed' and not task.ignore_errors and has_ending(task):

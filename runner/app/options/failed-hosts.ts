@@ -4,7 +4,7 @@ import { journalRuns, readJournal } from '../../report/journal-files.js'
 import { journalFolder } from './journal-folder.js'
 
 /**
- * Implements `--limit @failed`: returns the hosts that failed in the last recorded run, one per line.
+ * Implements `--limit @failed`: returns the hosts that failed in the last recorded run, or remain from the one that it resumed.
  * @throws InputError if no run is recorded, no host failed, or the last run was interrupted
  */
 export function failedHosts(journal: string | undefined, shard?: string): string {
@@ -15,10 +15,13 @@ export function failedHosts(journal: string | undefined, shard?: string): string
   const end = readJournal(folder, run).find((event) => event.type === 'run_finished')
   if (end?.type !== 'run_finished')
     throw problem(`the last run (${run}) was interrupted`, 'run it again on all of its hosts')
-  const failed = Object.entries(end.stats).filter(([, host]) => hasFailed(host))
+  const failed = [
+    ...Object.keys(end.stats).filter((name) => hasFailed(end.stats[name]!)),
+    ...(end.remaining ?? []),
+  ]
   if (failed.length === 0)
     throw problem(`no host failed in the last run (${run})`, 'no hosts are left to retry')
-  return failed.map(([name]) => name).join('\n')
+  return failed.join('\n')
 }
 
 /** Returns the last run. Shards on one machine share the journal, so the runs of other shards are skipped. */

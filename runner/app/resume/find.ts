@@ -12,6 +12,8 @@ import {
   type StartLine,
 } from '../../engine/resume/start.js'
 import { InputError } from '../../errors.js'
+import type { Emit } from '../../events.js'
+import { hasFailed } from '../../exit-codes.js'
 import { journalRuns, readJournal, readProgress } from '../../report/journal-files.js'
 import { stampOf } from './watch-files.js'
 
@@ -19,6 +21,8 @@ import { stampOf } from './watch-files.js'
 export interface PreviousRun {
   readonly run: string
   readonly limit?: string | undefined
+  /** The hosts that still have work. */
+  readonly unfinished: readonly string[]
   /** The lines of its record, without the start and end lines. */
   readonly lines: readonly ResumeLine[]
   readonly hosts: Map<string, HostRecord>
@@ -42,7 +46,10 @@ export function findPreviousRun(folder: string | undefined, wanted: string, curr
       `${run} ran ${start.playbooks.join(' ')} with ${start.inventories.join(' ')}`,
       'give the same playbook and inventory',
     )
-  if (lines.some((line) => line.type === 'end' && line.exitCode === 0))
+  const end = readJournal(folder, run).find((event) => event.type === 'run_finished')
+  const remaining = end?.remaining ?? []
+  const hasSucceeded = lines.some((line) => line.type === 'end' && line.exitCode === 0)
+  if (hasSucceeded && remaining.length === 0)
     throw start.limit === undefined
       ? problem(`nothing is left to do: ${run} ended without a failure`, rerunHint)
       : problem(
@@ -59,10 +66,28 @@ export function findPreviousRun(folder: string | undefined, wanted: string, curr
   if (changed.length > 0) for (const record of hosts.values()) truncateRecord(record, 0)
   return {
     run,
-    limit: start.limit,
+    limit: hasSucceeded ? remaining.join() : start.limit,
+    unfinished: end
+      ? [
+          ...remaining,
+          ...Object.keys(end.stats).filter((name) => !end.complete || hasFailed(end.stats[name]!)),
+        ]
+      : [...hosts.keys()],
     hosts,
     changed,
     lines: lines.filter((line) => line.type !== 'start' && line.type !== 'end'),
+  }
+}
+
+/** Notes the unfinished hosts of the resumed run that this run has not included. */
+export function withRemainingHosts(emit: Emit, past: PreviousRun | undefined): Emit {
+  return (event) => {
+    if (event.type !== 'run_finished') return emit(event)
+    const remaining = past?.unfinished.filter((name) => !Object.hasOwn(event.stats, name)) ?? []
+    if (remaining.length === 0) return emit(event)
+    const text = `not finished, because --limit excludes them: ${remaining.join(', ')}. Continue with --resume`
+    emit({ type: 'message', level: 'warning', text })
+    emit({ ...event, remaining })
   }
 }
 

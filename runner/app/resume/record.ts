@@ -64,7 +64,7 @@ function startOf({ plan, options, cwd }: Request): StartLine {
     v: resumeVersion,
     playbooks,
     inventories: inventories.map((each) => (each.includes(',') ? each : resolve(cwd, each))),
-    inventory: inventoryDigest(plan.inventory),
+    inventory: inventoryDigest(plan.inventory.beside('all')),
     limit,
     shard: options.shard && shardName(options.shard),
     tags,
@@ -115,13 +115,13 @@ function createResumeRecord(
       for (const host of previousRun.hosts.keys()) write({ type: 'back', host, keep: 0 })
     stopWatching = watch((path) => write({ type: 'file', path, stamp: stampOf(path) }))
   }
-  const end = ({ exitCode, stats }: Extract<RunEvent, { type: 'run_finished' }>): void => {
+  const end = ({ exitCode, stats, remaining }: Extract<RunEvent, { type: 'run_finished' }>): void => {
     const changed = Object.values(stats).some((host) => host.changed > 0)
     const line: ResumeLine = { type: 'end', exitCode, changed }
     write(line)
     file?.close()
     // A successful run is never resumed, so do not keep its task results.
-    if (location && exitCode === 0)
+    if (location && exitCode === 0 && !remaining)
       replaceProgress(location.folder, location.run, `${JSON.stringify(start)}\n${JSON.stringify(line)}\n`)
   }
   begin()

@@ -2,7 +2,10 @@ import { isDeepStrictEqual } from 'node:util'
 import { InputError } from '../../errors.js'
 import type { HostTaskResult, TaskInfo } from '../../events.js'
 import { constant } from '../../expression/compiled.js'
+import { readOrUndefined } from '../../expression/jinja/hostvars.js'
 import { ModuleFailure } from '../../modules/kit/module.js'
+import { dialectOf } from '../../plan/dialect.js'
+import { keywordValue } from '../../plan/keyword-values.js'
 import type { Include, Included } from '../../plan/plays.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
@@ -50,6 +53,9 @@ export function performInclude(
         hideVariables(run, (view) => scopeIn(view).extend(layers), names)
       const scope = scopeIn(run)
       const condition = !task.loop && firstFalse(task.keywords.when, scope, 'when')
+      // The strategy ignores an invalid value.
+      if (!condition && dialectOf(task.span).allowsIncludeKeywords)
+        keywordValue('run_once', task.keywords.run_once, scope)
       if (!condition) iterations = loadIterations(hide, withShardCheck(run, include), scope, host)
     }
     if (iterations.length === 0) status = 'skipped'
@@ -121,7 +127,18 @@ function loadIteration(
   const included = include.load ? loadDynamicInclude(include.load, scope) : include
   expose(host, included)
   hide(included.secrets, layers)
-  return { layers, included, round }
+  return {
+    layers: include.applied ? [...layers, appliedLayer(include.applied, scope)] : layers,
+    included,
+    round,
+  }
+}
+
+function appliedLayer(applied: NonNullable<Include['applied']>, scope: HostScope): Layer {
+  const values = [...applied].map(
+    ([name, value]) => [name, readOrUndefined(() => value.evaluate(scope))] as const,
+  )
+  return layerOf('include-params', new Map(values.filter(([, value]) => value !== undefined)))
 }
 
 function expose(host: HostRun, { exposes }: Included): void {

@@ -35,9 +35,9 @@ export function createLookahead(
     return when.length > 0 && firstFalse(when, scopeOf(task, layers, watch), 'when')
   }
   return {
-    included({ task, children, exposes, load }, layers, watch) {
+    included({ task, children, exposes, load, applied }, layers, watch) {
       if (load && !load.summary) return undefined
-      if (task.loop || task.keywords.run_once || exposes.length > 0) return undefined
+      if (applied || task.loop || task.keywords.run_once || exposes.length > 0) return undefined
       const condition = falseCondition(task, layers, watch)
       if (condition) return skippedByCondition(condition)
       return load ? load.read({}).children : children
@@ -60,7 +60,7 @@ export function createLookahead(
     },
     begin(upcoming, watch) {
       const context = contextOf(upcoming, { ...run, ...watch })
-      return beginTask(context, scopeOfTask(context, upcoming.layers))
+      return beginTask(context, scopeOfTask(context))
     },
   }
 }

@@ -19,6 +19,7 @@ import { fingerprintOf } from '../resume/fingerprint.js'
 import { notify } from '../task/handlers.js'
 import { failedItem } from '../task/item.js'
 import { performMeta } from '../task/meta.js'
+import { cutOutputProblem, isCut } from '../task/registered.js'
 import { runTask, type TaskOutcome } from '../task/task.js'
 import type { TaskRun } from '../task/task-run.js'
 import { performInclude } from './include.js'
@@ -81,7 +82,7 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
     task: Task,
     host: HostRun,
     info: TaskInfo,
-    always: boolean,
+    { always, layers }: Pick<Step, 'always' | 'layers'>,
     { begun, skipResult }: Pick<TaskRun, 'begun' | 'skipResult'> = {},
     ownRun = run,
   ): TaskRun => {
@@ -91,6 +92,7 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
       batch,
       host,
       task,
+      includes: layers,
       begun,
       skipResult,
       title: info.name,
@@ -109,10 +111,7 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
     const before = { variables: host.variables, included: host.included }
     const skipResult = prefetcher.takeSkipResult(step, task, host)
     const prefetched = skipResult ? undefined : prefetcher.take(step, task, host)
-    const running = runTask(
-      contextOf(task, host, info, step.always, { begun: prefetched, skipResult }),
-      step.layers,
-    )
+    const running = runTask(contextOf(task, host, info, step, { begun: prefetched, skipResult }))
     if (run.options.prefetch && !prefetched && !skipResult)
       prefetcher.start(
         step,
@@ -120,7 +119,7 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
         host,
         createLookahead(run, batch, task, host, ({ task: next, always, layers }, watched) => {
           const nextInfo = describeStep(watched, batch, { ...step, what: next, layers }, [host])
-          return contextOf(next, host, nextInfo, always, {}, watched)
+          return contextOf(next, host, nextInfo, { always, layers }, {}, watched)
         }),
       )
     const outcome = await running
@@ -198,6 +197,11 @@ function concludeTask(
     task: info,
     result: failed && step.rescuable ? { ...shown, rescued: true } : shown,
   })
+  if (run.options.check && outcome.hasRealChange) {
+    host.stats.applied = (host.stats.applied ?? 0) + 1
+    const text = `${host.name}: '${info.name}' has made its change despite --check, because of check_mode: false`
+    run.emit({ type: 'message', level: 'warning', text })
+  }
   // If another run has locked any host, this run stops on all hosts.
   const locked = result.status === 'locked'
   const unreachable = isUnreachableOrLocked(result.status) && !result.ignored
@@ -229,8 +233,10 @@ function concludeTask(
   }
 }
 
-function showWarnings({ emit }: Run, { action }: Task, { host, items }: HostTaskResult): void {
-  for (const text of items.flatMap(({ result }) => result.warnings ?? []))
+function showWarnings({ emit }: Run, { action, register }: Task, { host, items }: HostTaskResult): void {
+  for (const text of items.flatMap(({ result }) =>
+    [result.warnings ?? [], register && isCut(result) ? cutOutputProblem : []].flat(),
+  ))
     if (typeof text === 'string')
       emit({ type: 'message', level: 'warning', text: `${host}: ${action.module.name}: ${text}` })
 }

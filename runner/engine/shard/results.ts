@@ -81,7 +81,7 @@ export function readProblems(
   given: { readonly results: ReadonlySet<string>; readonly extraVars: ReadonlyMap<string, unknown> },
   files: Files,
 ): Diagnostic[] {
-  const inventoryTemplates = templatesIn(inventoryLayers(inventory))
+  const inventoryTemplates = templatesIn(inventoryLayers(inventory.beside('all')))
   const seen = new Set<Compiled>()
   const visit = (value: Compiled | undefined, layers: readonly Layer[]): Diagnostic[] => {
     if (!value || seen.has(value)) return []

@@ -1,6 +1,7 @@
 import type { Scope } from '../../expression/compiled.js'
 import { mayBeAnsible } from '../../expression/language.js'
 import type { ApplyHost } from '../../modules/kit/module.js'
+import { dialectOf } from '../../plan/dialect.js'
 import type { Target } from '../../transport/transport.js'
 import { createHostRun } from '../host/host.js'
 import { createRemote } from '../host/remote.js'
@@ -25,7 +26,14 @@ export async function openHost(
   const { run, batch, host, task } = context
   const name = effective.delegate ?? host.name
   const connectionScope = scopeOfTarget(context, scope, name)
-  const { target, become } = connectionOf(name, connectionScope, task.keywords, run.options.connection)
+  const keywordScope = dialectOf(task.span).delegatesWithTaskVariables ? scope : connectionScope
+  const { target, become } = connectionOf(
+    name,
+    connectionScope,
+    task.keywords,
+    run.options.connection,
+    keywordScope,
+  )
   if (target.connection === 'local') run.shard?.checkLocal()
   if (target.password) run.redactor.add(target.password)
   if (become?.password) run.redactor.add(become.password)
@@ -58,9 +66,17 @@ export async function openHost(
 }
 
 /** Returns the scope that provides the connection variables: the task's scope, or the delegate's. */
-export function scopeOfTarget({ run, batch, host, task }: TaskRun, scope: Scope, name: string): Scope {
+export function scopeOfTarget(
+  { run, batch, host, task, includes }: TaskRun,
+  scope: Scope,
+  name: string,
+): Scope {
   if (name === host.name) return scope
-  return taskScope(run, batch, run.hosts.get(name) ?? createHostRun(name), { role: task.role })
+  const own = dialectOf(task.span).delegatesWithTaskVariables && {
+    layers: task.layers,
+    includeLayers: includes,
+  }
+  return taskScope(run, batch, run.hosts.get(name) ?? createHostRun(name), { role: task.role, ...own })
 }
 
 /** Caps the target's connect timeout at the script's timeout. */

@@ -132,8 +132,9 @@ export function connectionOf(
   scope: Scope,
   keywords: Keywords,
   options: ConnectionOptions,
+  keywordScope = scope,
 ): { target: Target; become: Become | undefined } {
-  const value = valuesOf(keywords, scope)
+  const value = valuesOf(keywords, keywordScope)
   const target = targetOf(name, scope, {
     user: value('remote_user') ?? options.user,
     port: value('port') ?? options.port,

@@ -1,6 +1,6 @@
 import { posix } from 'node:path'
 import type { ItemResult } from '../../events.js'
-import { floatsAs } from '../../expression/float.js'
+import { floatsAsText } from '../../expression/float.js'
 import { isMapping } from '../../expression/jinja/values/values.js'
 import { asAnsibleTask, isAnsibleTask } from '../../modules/kit/ansible-task.js'
 import { coerceAnsibleArgs } from '../../modules/kit/convert.js'
@@ -61,11 +61,11 @@ export function validate(
 ): unknown {
   const defaults = isAnsible ? module.ansibleDefaults : undefined
   const values = defaults ? { ...defaults, ...(given as object) } : given
-  const first = module.args.safeParse(keepsFloats ? values : floatsAs('text', values))
+  const first = module.args.safeParse(keepsFloats ? values : floatsAsText(values))
   const parsed =
     first.success || !isAnsible
       ? first
-      : module.args.safeParse(coerceAnsibleArgs(module.args, floatsAs('number', values)))
+      : module.args.safeParse(coerceAnsibleArgs(module.args, floatsAsText(values)))
   if (parsed.success) return parsed.data
   const problems = problemsOf(parsed.error).map(({ path, message }) =>
     path.length > 0 ? `argument '${path.join('.')}': ${message}` : message,

@@ -1,3 +1,4 @@
+import { RefusedValueError } from '../../expression/compiled.js'
 import { dialectOf } from '../../plan/dialect.js'
 import type { Task } from '../../plan/plays.js'
 import type { HostScope } from '../../vars/scope.js'
@@ -33,7 +34,26 @@ export function registeredValue(context: TaskRun, outcome: ItemOutcome): unknown
   // Playbooks use `check_mode: true` in a real run to read a module's prediction.
   if (outcome.predicted && context.run.options.check)
     return partlyKnown({ ...itemOf(task, outcome), ...flags }, title)
-  return { ...outcome.result, ...flags }
+  const fields: Record<string, unknown> = { ...outcome.result, ...flags }
+  return isCut(fields) && dialectOf(task.span).hasAnsibleResults ? withoutCutOutput(fields, title) : fields
+}
+
+export const isCut = (result: ItemOutcome['result']): boolean =>
+  result.truncated === true && 'stdout_lines' in result
+
+export const cutOutputProblem = 'its output is too long, and was cut: write it to a file'
+
+/** Refuses to give cut output, because no playbook of Ansible reads `truncated`. */
+function withoutCutOutput(fields: Readonly<Record<string, unknown>>, title: string): unknown {
+  return new Proxy(fields, {
+    get(target, key) {
+      if (/^std(?:out|err)(?:_lines)?$/.test(String(key)))
+        throw new RefusedValueError(
+          `${String(key)} of '${title}' cannot be read, because ${cutOutputProblem}`,
+        )
+      return Reflect.get(target, key)
+    },
+  })
 }
 
 /** Returns the loop item field, which is known even if the result is not. */

@@ -3,6 +3,7 @@ import type { Scope } from '../../expression/compiled.js'
 import type { Controller, ResultFields } from '../../modules/kit/module.js'
 import type { Task } from '../../plan/plays.js'
 import type { IncludedVars, VarsRequest } from '../../vars/include.js'
+import type { Layer } from '../../vars/layers.js'
 import type { Batch, Run } from '../context.js'
 import type { HostRun } from '../host/host.js'
 import type { EffectiveKeywords, Notification } from './keywords.js'
@@ -13,6 +14,8 @@ export interface TaskRun {
   readonly batch: Batch
   readonly host: HostRun
   readonly task: Task
+  /** The variables of the includes that enclose the task. */
+  readonly includes: readonly Layer[]
   /** The task's display name. */
   readonly title: string
   /** True if an earlier run may have applied this task's change and ended before acting on it. */

@@ -5,7 +5,6 @@ import { type Compiled, constant, type Scope } from '../../expression/compiled.j
 import { givesFacts } from '../../modules/facts/groups.js'
 import { dialectOf } from '../../plan/dialect.js'
 import { defaultRetries, keywordValue } from '../../plan/keyword-values.js'
-import type { Layer } from '../../vars/layers.js'
 import type { HostScope } from '../../vars/scope.js'
 import { createHostRun, type HostRun, isUnreachableOrLocked, setVariable, updateHost } from '../host/host.js'
 import { mayChange } from '../resume/rules.js'
@@ -29,6 +28,8 @@ export interface TaskOutcome {
   readonly effective: EffectiveKeywords | undefined
   /** True if the host was changed or may have been. */
   readonly applied: boolean
+  /** True if a module reports a change that is not only predicted. */
+  readonly hasRealChange: boolean
   /** The names of the changed files. Undefined if anything else on the host may have changed. */
   readonly wrote?: readonly string[] | undefined
   /** The `notify` names that were evaluated for each item. */
@@ -36,18 +37,16 @@ export interface TaskOutcome {
 }
 
 /** Runs a task on one host, including all loop items, and registers the result. Rejects only on a bug. */
-export async function runTask(context: TaskRun, includes: readonly Layer[]): Promise<TaskOutcome> {
+export async function runTask(context: TaskRun): Promise<TaskOutcome> {
   const started = performance.now()
   const { run, host } = context
-  const outcomes = await allItems(context, includes)
+  const outcomes = await allItems(context)
   const effective = outcomes.find((outcome) => outcome.effective)?.effective
   const status = overallStatus(outcomes)
-  const noLog = outcomes.some((outcome) => outcome.effective?.noLog ?? isHidden(context, includes))
+  const noLog = outcomes.some((outcome) => outcome.effective?.noLog ?? isHidden(context))
   storeResults(context, outcomes, status)
   const ignores = ({ effective: own }: ItemOutcome): boolean =>
-    status === 'failed'
-      ? (own?.ignoreErrors ?? ignoresErrors(context, includes))
-      : (own?.ignoreUnreachable ?? false)
+    status === 'failed' ? (own?.ignoreErrors ?? ignoresErrors(context)) : (own?.ignoreUnreachable ?? false)
   const isIgnored =
     (status === 'failed' || status === 'unreachable') &&
     outcomes.filter((each) => each.status === status).every(ignores)
@@ -71,31 +70,34 @@ export async function runTask(context: TaskRun, includes: readonly Layer[]): Pro
   const written = outcomes.filter((outcome) => outcome.applied).map(({ wrote }) => wrote)
   const wrote = written.every((names) => names !== undefined) ? written.flat() : undefined
   const notifies = outcomes.flatMap((outcome) => outcome.notifies ?? outcome.effective?.notifies ?? [])
-  return { result, shown, effective, applied, wrote, notifies }
+  const hasRealChange = outcomes.some(
+    (each) => each.applied && each.effective?.checkMode === false && hasChanged(each),
+  )
+  return { result, shown, effective, applied, hasRealChange, wrote, notifies }
 }
 
 /** Evaluates `ignore_errors` for a task that failed in its `when` or `loop`, before its keywords were evaluated. */
-function ignoresErrors(context: TaskRun, includes: readonly Layer[]): boolean {
+function ignoresErrors(context: TaskRun): boolean {
   try {
     const value = context.task.keywords.ignore_errors
-    return keywordValue('ignore_errors', value, scopeOfTask(context, includes)) ?? false
+    return keywordValue('ignore_errors', value, scopeOfTask(context)) ?? false
   } catch {
     return false
   }
 }
 
 /** Evaluates `no_log` for an item that was skipped or failed before its keywords were evaluated. Hides it if in doubt. */
-function isHidden(context: TaskRun, includes: readonly Layer[]): boolean {
+function isHidden(context: TaskRun): boolean {
   const value = context.task.keywords.no_log
   try {
-    return value !== undefined && keywordValue('no_log', value, scopeOfTask(context, includes)) === true
+    return value !== undefined && keywordValue('no_log', value, scopeOfTask(context)) === true
   } catch {
     return true
   }
 }
 
 /** Returns the scope in which a task's keywords and arguments are evaluated. */
-export function scopeOfTask({ run, batch, host, task }: TaskRun, includes: readonly Layer[]): HostScope {
+export function scopeOfTask({ run, batch, host, task, includes }: TaskRun): HostScope {
   return taskScope(run, batch, host, {
     role: task.role,
     layers: task.layers,
@@ -106,16 +108,16 @@ export function scopeOfTask({ run, batch, host, task }: TaskRun, includes: reado
   })
 }
 
-async function allItems(context: TaskRun, includes: readonly Layer[]): Promise<ItemOutcome[]> {
+async function allItems(context: TaskRun): Promise<ItemOutcome[]> {
   const { task, run, batch, host, skipResult } = context
   const { problem } = varsFilesOf(run, batch, host)
   if (problem) return [failedItem(undefined, problem)]
   if (skipResult) return [skipResult]
-  const scope = scopeOfTask(context, includes)
+  const scope = scopeOfTask(context)
   try {
     if (!task.loop) return [await runWithRetries(context, scope, undefined)]
     return await runLoop(context, scope, {
-      scopeIn: (view) => scopeOfTask(view, includes),
+      scopeIn: scopeOfTask,
       applyConditions: (itemScope, outcome) => applyConditions(context, itemScope, outcome),
       repeat: (itemScope, label) => runWithRetries(context, itemScope, label),
     })

@@ -55,7 +55,7 @@ export function varsFilesOf(run: Run, batch: Batch, host: HostRun): FilesOfHost 
   return filesOfHost(varsFilesOfHosts, host, () =>
     createScope(
       [
-        ...run.inventory.current.layersFor(host.name),
+        ...run.inventory.current.beside(batch.play.varsDirs).layersFor(host.name),
         ...layers,
         layerOf('vars-prompt', batch.playVars),
         extraVarsOf(run),

@@ -31,7 +31,7 @@ export function stackFor(
     includeLayers,
     environment,
   }
-  const inventory = stackOf(run.inventory.current.layersFor(host.name))
+  const inventory = stackOf(run.inventory.current.beside(play.varsDirs).layersFor(host.name))
   const hostStack =
     host.included.size > 0
       ? new JoinedStack(inventory, newStack([{ name: 'include-vars', vars: host.included }]))

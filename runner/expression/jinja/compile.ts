@@ -1,7 +1,13 @@
 import { type Diagnostic, didYouMean, type Report } from '../../errors.js'
 import type { SourceFile, Span } from '../../source.js'
 import { booleanOf } from '../booleans.js'
-import { type Compiled, EvaluationError, type Scope, UndefinedValueError } from '../compiled.js'
+import {
+  type Compiled,
+  EvaluationError,
+  PartialValueError,
+  type Scope,
+  UndefinedValueError,
+} from '../compiled.js'
 import { seal } from '../data.js'
 import { varsName } from '../javascript/names.js'
 import { isJinja } from '../language.js'
@@ -103,7 +109,11 @@ function compile(
       } catch (error) {
         const at = error instanceof ValueError ? error.at : undefined
         const piece = at === undefined ? findJinja(text) : { start: at, end: at + 1 }
-        throw toUserError(error, scope, piece ? locate(piece.start, piece.end) : span, place)
+        const problem = toUserError(error, scope, piece ? locate(piece.start, piece.end) : span, place)
+        const partial = error instanceof UndefinedError ? error.partial : undefined
+        throw partial?.tree === template.tree
+          ? new PartialValueError(problem as EvaluationError, partial.value)
+          : problem
       }
     }
     const problems: Compiled['problems'] = (plugins) =>

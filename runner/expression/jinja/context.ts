@@ -1,11 +1,12 @@
 import { dirname } from 'node:path'
 import type { SourceFile, Span } from '../../source.js'
 import { defaultConnection } from '../../transport/transport.js'
-import { EvaluationError, type Scope } from '../compiled.js'
+import { EvaluationError, partialOf, type Scope } from '../compiled.js'
 import { isLazy, reveal, seal } from '../data.js'
 import { fromYaml } from '../helpers/data.js'
 import { defaultPrefix, hostVarsName, ownFactsName, varsName } from '../javascript/names.js'
 import { resolveName } from '../javascript/run.js'
+import { omit } from '../omit.js'
 import { beforeCall, beforeImpure } from '../purity.js'
 import { markVolatile } from '../variable-cache.js'
 import { keyringFor } from '../vault.js'
@@ -23,7 +24,7 @@ import { readTemplate } from './run/template.js'
 import { inPython } from './values/plugin-errors.js'
 import { type Mapping, UndefinedError, ValueError } from './values/values.js'
 
-type Search = Pick<LookupContext, 'folders' | 'subfolders'>
+type Search = Pick<LookupContext, 'folders' | 'subfolders' | 'keepsSubelements'>
 
 const withValues = (scope: Scope, values: Mapping): Scope =>
   scope.withValues?.(values) ?? {
@@ -41,7 +42,13 @@ export function contextOf(scope: Scope, file: SourceFile, search?: Search): Cont
       (folder) => typeof folder === 'string',
     )
   const context: Context = {
-    variable: (name) => factOverDefault(scope, name) ?? variable(scope, name) ?? fromPython(scope, name),
+    variable(name) {
+      try {
+        return factOverDefault(scope, name) ?? variable(scope, name) ?? fromPython(scope, name)
+      } catch (error) {
+        return { value: partialOf(error) }
+      }
+    },
     variableNames: () => scope.names(),
     isOwn: (kind, name) => scope.functions?.plugins?.isOwn(kind, name) ?? false,
     beforeCall: (kind, name) => beforeCall(scope, kind, name),
@@ -118,6 +125,7 @@ export function loopLookup(
   span: Span,
   search: Search,
 ): readonly unknown[] {
+  if (terms === omit) throw new EvaluationError(`'with_${name}' cannot be omitted`, span, 'use default([])')
   try {
     return contextOf(scope, span.file, search).lookup!(name)!.run([terms].flat(1), {})
   } catch (error) {

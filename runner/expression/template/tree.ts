@@ -3,9 +3,18 @@ import { mappingOf } from '../../syntax/key-order.js'
 import { reportingMemo } from '../../syntax/memo.js'
 import type { MappingEntry, Node, ScalarNode } from '../../syntax/node.js'
 import { toPlain, typedKey } from '../../syntax/read.js'
-import { type Compiled, constant, namesOf, type Scope } from '../compiled.js'
+import {
+  type Compiled,
+  constant,
+  type EvaluationError,
+  namesOf,
+  PartialValueError,
+  type Scope,
+  UndefinedValueError,
+} from '../compiled.js'
 import { seal } from '../data.js'
 import { Float } from '../float.js'
+import { Undefined } from '../jinja/values/values.js'
 import { isJinja } from '../language.js'
 import { omit } from '../omit.js'
 import { cacheIfReadsHostvars } from '../variable-cache.js'
@@ -61,7 +70,7 @@ function compileScalar(node: Node & { kind: 'scalar' }, report: Report, options:
 
 function compileItems(node: Node & { kind: 'sequence' }, report: Report, options: TextOptions): Compiled {
   const items = node.items.map((item) => compileNode(item, report, options))
-  const build = (scope: Scope) => items.map((item) => item.evaluate(scope)).filter((value) => value !== omit)
+  const build = (read: ReadPart) => items.map(read).filter((value) => value !== omit)
   return compound(node, items, build)
 }
 
@@ -70,11 +79,9 @@ function compileEntries(node: Node & { kind: 'mapping' }, report: Report, option
   const entries = node.entries.map(
     (entry) => [typedKey(entry), compileNode(entry.value, report, options)] as const,
   )
-  const build = (scope: Scope) =>
+  const build = (read: ReadPart) =>
     mappingOf(
-      entries
-        .map(([key, value]) => [key, value.evaluate(scope)] as const)
-        .filter(([, value]) => value !== omit),
+      entries.map(([key, value]) => [key, read(value)] as const).filter(([, value]) => value !== omit),
     )
   const values = entries.map(([, value]) => value)
   return compound(node, values, build)
@@ -84,10 +91,10 @@ function compileEntries(node: Node & { kind: 'mapping' }, report: Report, option
 const emptyScope: Scope = { lookup: () => undefined, names: () => [] }
 
 /** Compiles a list or an object. The result is constant if all its parts are. */
-function compound(node: Node, parts: readonly Compiled[], build: (scope: Scope) => unknown): Compiled {
+function compound(node: Node, parts: readonly Compiled[], build: (read: ReadPart) => unknown): Compiled {
   if (parts.every((part) => part.constant)) {
     const hasFloats = parts.some((part) => part.constant?.exact !== undefined)
-    return constant(seal(hasFloats ? build(emptyScope) : toPlain(node)), node.span)
+    return constant(seal(hasFloats ? build((part) => part.evaluate(emptyScope)) : toPlain(node)), node.span)
   }
   const place = (name: string) => parts.find((part) => part.names.has(name))?.place?.(name)
   return {
@@ -95,8 +102,27 @@ function compound(node: Node, parts: readonly Compiled[], build: (scope: Scope) 
     span: node.span,
     place,
     written: toPlain(node),
-    evaluate: (scope) => seal(build(scope)),
+    evaluate: (scope) => evaluateParts(build, scope),
   }
+}
+
+type ReadPart = (part: Compiled) => unknown
+
+/** @throws PartialValueError if a part is undefined */
+function evaluateParts(build: (read: ReadPart) => unknown, scope: Scope): unknown {
+  let first: EvaluationError | undefined
+  const value = build((part) => {
+    try {
+      return part.evaluate(scope)
+    } catch (error) {
+      const isPartial = error instanceof PartialValueError && !error.isOfVariable
+      if (!isPartial && !(error instanceof UndefinedValueError)) throw error
+      first ??= error
+      return isPartial ? error.partial : new Undefined('a member', false, error)
+    }
+  })
+  if (first) throw new PartialValueError(first, value)
+  return seal(value)
 }
 
 function checkKey({ key, keySpan }: MappingEntry, report: Report): void {

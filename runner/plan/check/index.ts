@@ -48,7 +48,7 @@ export interface CheckOptions {
  * @returns the variables that expressions read
  */
 export function checkPlan(plan: Plan, options: CheckOptions): ReadonlySet<string> {
-  const inventory = inventoryLayers(plan.inventory)
+  const inventory = inventoryLayers(plan.inventory.beside('all'))
   const values = inventoryValues(inventory)
   const names = [...magicNames, environmentName, ...options.extraVars.keys(), ...values.keys()]
   const tasks = new Map(plan.plays.map((play) => [play, allTasks(play)]))
@@ -121,10 +121,11 @@ const onlyRoleValues = (options: CheckOptions): CheckOptions => ({
 function checkHosts(
   play: Play,
   tasks: readonly Task[],
-  { inventory, library: { functions } }: Plan,
+  { inventory: loaded, library: { functions } }: Plan,
   { produced, suspects }: Readonly<Record<'produced' | 'suspects', ReadonlySet<string>>>,
   { extraVars, report }: CheckOptions,
 ): KnownHosts {
+  const inventory = loaded.beside(play.varsDirs)
   for (const task of tasks) checkDelegate(task, inventory, report)
   const layers = [...play.layers, extraLayer(extraVars)]
   const scopeOf = staticScopes(inventory, layers, { functions, effects: new ForbiddenEffects('volatile') })

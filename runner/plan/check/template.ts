@@ -1,12 +1,20 @@
 import { basename, resolve } from 'node:path'
 import { downgradeToWarnings, type Report } from '../../errors.js'
 import { type Compiled, compileTemplate } from '../../expression/index.js'
-import { isGuessed, isJinja, javascriptHint, markedLanguage, markJinja } from '../../expression/language.js'
+import {
+  isGuessed,
+  isJinja,
+  javascriptHint,
+  markedLanguage,
+  markJinja,
+  mayBeAnsible,
+} from '../../expression/language.js'
 import { ejsNames, isJinjaTemplate } from '../../expression/template/file.js'
 import type { SourceFile } from '../../source.js'
 import type { Files } from '../../syntax/files.js'
 import { dialectOf } from '../dialect.js'
 import type { Task } from '../plays.js'
+import { hasValidJinja } from '../read/language/templates.js'
 import { searchFolders } from '../read/search.js'
 
 /** Compiles a task's template and reports its errors. Returns undefined unless `src` is constant and the file exists. */
@@ -26,6 +34,7 @@ export function templateOf(
     .find((candidate) => files.isFile(candidate))
   const file = path === undefined ? undefined : files.read(path)
   if (file) checkOtherTags(file, task, files, report)
+  if (file) checkJinjaTags(file, task, report)
   if (!file || !dialectOf(task.span).rendersFilesAsJinja)
     return file && compileTemplate(file, report, { files })
   // Ansible reads a template only when a host reaches its task.
@@ -34,7 +43,20 @@ export function templateOf(
   return compileTemplate(file, mayBeSkipped ? downgradeToWarnings(report) : report, { files })
 }
 
-/** Warns if a template is rendered in one language, and has tags that the other could render. */
+/** Warns if Jinja could render the tags of a template that is read as EJS, and nothing declares that language. */
+function checkJinjaTags(file: SourceFile, { span, isShipped }: Task, report: Report): void {
+  if (isShipped || markedLanguage(span.file) || isJinjaTemplate(file, isJinja(span.file))) return
+  if ((file.path.endsWith('.ejs') && !mayBeAnsible(span.file)) || !hasValidJinja(file)) return
+  report({
+    code: 'template',
+    severity: 'warning',
+    message: `the tags of Jinja in ${basename(file.path)} are kept as text, because the template is read as EJS`,
+    span,
+    hint: `For Jinja, name the template *.j2. The line '# tsplay: javascript' in this file ends this warning`,
+  })
+}
+
+/** Warns if EJS could render the tags of a template that is read as Jinja. */
 function checkOtherTags(file: SourceFile, { span }: Task, files: Files, report: Report): void {
   const start = file.text.indexOf('<%')
   if (start < 0 || markedLanguage(span.file) === 'jinja' || !isJinjaTemplate(file, isJinja(span.file))) return

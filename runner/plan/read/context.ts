@@ -1,6 +1,7 @@
 import { type Diagnostic, downgradeToWarnings, type Report } from '../../errors.js'
 import type { Compiled } from '../../expression/compiled.js'
 import { compileExpression, compileJinjaExpression, compileNode } from '../../expression/index.js'
+import type { Inventory } from '../../inventory/inventory.js'
 import type { Library } from '../../modules/library.js'
 import type { Python } from '../../python/index.js'
 import type { Span } from '../../source.js'
@@ -28,6 +29,7 @@ export interface Reader {
   readonly report: Report
   /** The variables from `-e`. */
   readonly extraVars: Layer
+  readonly inventory?: Inventory
   readonly library: Library
   readonly python: Python
   /** The search path for roles, after the `roles` directory next to the playbook. */

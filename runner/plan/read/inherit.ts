@@ -1,12 +1,11 @@
 import { type Compiled, omit } from '../../expression/index.js'
 import type { MappingNode, Node } from '../../syntax/node.js'
 import type { Keywords } from '../plays.js'
+import { readTags } from '../select/read-tags.js'
 import { type ParseContext, type Reader, readValue, type StaticContext } from './context.js'
 import { inheritable } from './keywords.js'
 import { readWhen } from './missing.js'
 import { readModuleDefaults } from './module-defaults.js'
-import { isComputedEarly, staticKeyword } from './static-text.js'
-import { expectText } from './structure.js'
 
 export const noKeywords: Keywords = {
   environment: [],
@@ -33,6 +32,7 @@ export function inheritKeywords(
   staticVars: StaticContext,
 ): Keywords {
   const overrides: { -readonly [K in keyof Keywords]?: Keywords[K] } = {}
+  let tagGuards: readonly Compiled[] = []
   for (const { key, value } of mapping.entries) {
     // In Ansible, an omitted `delegate_to` does not fall back to that of a block.
     if (key === 'delegate_to') overrides[key] = readValue(value, reader)
@@ -40,15 +40,18 @@ export function inheritKeywords(
     else if (key === 'environment') overrides.environment = [...outer.environment, readValue(value, reader)]
     else if (key === 'when') overrides.when = [...outer.when, ...readWhen(value, mapping, reader)]
     else if (key === 'notify') overrides.notify = readNotify(value, outer.notify, reader)
-    else if (key === 'tags')
-      overrides.tags = [...new Set([...outer.tags, ...readTags(value, reader, staticVars)])]
-    else if (key === 'module_defaults')
+    else if (key === 'tags') {
+      const { tags, guards } = readTags(value, reader, staticVars)
+      overrides.tags = [...new Set([...outer.tags, ...tags])]
+      tagGuards = guards
+    } else if (key === 'module_defaults')
       overrides.module_defaults = readModuleDefaults(
         value,
         overrides.module_defaults ?? outer.module_defaults,
         reader,
       )
   }
+  if (tagGuards.length > 0) overrides.when = [...(overrides.when ?? outer.when), ...tagGuards]
   // Most tasks set no keywords, so they share the inherited object.
   return Object.keys(overrides).length > 0 ? { ...outer, ...overrides } : outer
 }
@@ -70,20 +73,6 @@ function readNotify(node: Node, inherited: readonly Compiled[], reader: Reader):
       evaluate: (scope) => inherited.map((each) => each.evaluate(scope)),
     }),
   ]
-}
-
-/** Parses tags from a list or a comma-separated string. An unknown tag is an error, because it may be `never`. */
-function readTags(node: Node, reader: Reader, staticVars: StaticContext): string[] {
-  const nodes = node.kind === 'sequence' ? node.items : [node]
-  const split = (text: string) => text.split(',').map((tag) => tag.trim())
-  return nodes
-    .flatMap((item) =>
-      isComputedEarly(item)
-        ? (staticKeyword('tags', item, staticVars, reader) ?? [])
-        : (expectText(item, "a name in 'tags'", reader) ?? []),
-    )
-    .flatMap(split)
-    .filter(Boolean)
 }
 
 /** Returns the context for the children of a block, import or role. */

@@ -1,16 +1,16 @@
-import { resolve } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import type { Report } from '../../errors.js'
 import { findJinja } from '../../expression/jinja/find.js'
 import { isGuessed, isJinja, markedLanguage, markGuessed, markJinja } from '../../expression/language.js'
 import { formatPosition, type SourceFile, type Span } from '../../source.js'
 import type { Files } from '../../syntax/files.js'
-import type { Node } from '../../syntax/node.js'
+import type { MappingNode, Node } from '../../syntax/node.js'
 import { parseYaml } from '../../syntax/yaml.js'
 import type { Layer } from '../../vars/layers.js'
 import type { Reader } from './context.js'
 import { conditionKeys, type Sign, signOfCondition, signs } from './language/conditions.js'
 import { warnOfDifference } from './language/differences.js'
-import { javascriptTemplate, readIfText, type Unit } from './language/templates.js'
+import { readIfText, signOfTemplate, templateSourceOf, type Unit } from './language/templates.js'
 
 const yamlFolders = ['tasks', 'handlers', 'defaults', 'vars', 'meta']
 
@@ -19,11 +19,30 @@ const nameKeys = /^(?:dest|path|src|name|url|state|owner|group|mode|hosts|loop|w
 
 const hint = `to choose the language, add the line '# tsplay: jinja' or '# tsplay: javascript' to this file`
 
-/** `guessed` is Jinja where JavaScript would be valid, too. */
-type Language = 'javascript' | 'jinja' | 'guessed'
+/** `guessed` is Jinja where JavaScript would be valid, too. `likely javascript` is the reverse. */
+type Language = 'javascript' | 'likely javascript' | 'jinja' | 'guessed'
 
-const languageOf = (file: SourceFile): Language =>
-  isGuessed(file) ? 'guessed' : isJinja(file) ? 'jinja' : 'javascript'
+const likelyJavascript = new WeakSet<SourceFile>()
+
+function languageOf(file: SourceFile): Language {
+  if (isJinja(file)) return isGuessed(file) ? 'guessed' : 'jinja'
+  return likelyJavascript.has(file) ? 'likely javascript' : 'javascript'
+}
+
+function unitOf(
+  sources: readonly SourceFile[],
+  folders: readonly string[] | undefined,
+  { files, extraVars, inventory }: Reader,
+): Unit {
+  const hasVariable = (name: string): boolean =>
+    [
+      extraVars,
+      ...(inventory
+        ? [...inventory.hosts.keys(), 'localhost'].flatMap((host) => inventory.layersFor(host))
+        : []),
+    ].some(({ vars }) => vars.has(name))
+  return { sources, folders: folders ?? [], files, isNested: folders !== undefined, hasVariable }
+}
 
 /**
  * Detects a role's expression language and marks its files. A whole role uses one language, because many conditions are valid
@@ -40,7 +59,10 @@ export function detectRoleLanguage(path: string, reader: Reader, outer: SourceFi
   const templates = filesIn(resolve(path, 'templates'), files)
   const hasJinjaTemplates = templates.some((name) => name.endsWith('.j2'))
   const fallback = hasJinjaTemplates && !isJinja(outer) ? 'guessed' : languageOf(outer)
-  if (!sources.some(isJinja) && !choose({ sources, folders: [path], files }, fallback, reader.report))
+  if (
+    !sources.some(isJinja) &&
+    !choose(unitOf(sources, [path, dirname(outer.path)], reader), fallback, reader.report)
+  )
     return false
   for (const file of sources) markJinja(file)
   for (const file of templates.flatMap((source) => readIfText(source, files)))
@@ -58,7 +80,7 @@ export function detectFileLanguage(
   outer?: { readonly file: SourceFile; readonly folders: readonly string[] },
 ): void {
   if (isShipped(file.path, reader) || isJinja(file)) return
-  const unit = { sources: [file], folders: outer?.folders ?? [], files: reader.files }
+  const unit = unitOf([file], outer?.folders, reader)
   choose(unit, outer ? languageOf(outer.file) : 'guessed', reader.report)
 }
 
@@ -71,7 +93,8 @@ function choose(unit: Unit, fallback: Language, report: Report): boolean {
   const marked = sources.map(markedLanguage).find(Boolean)
   const roots = marked ? [] : sources.map((file) => parseYaml(file, () => undefined))
   const language = marked ?? languageOfSigns(roots, unit, fallback, report)
-  if (language === 'javascript') return false
+  if (language === 'likely javascript') for (const file of sources) likelyJavascript.add(file)
+  if (language.endsWith('javascript')) return false
   for (const file of sources) markJinja(file)
   if (language === 'jinja') return true
   for (const file of sources) markGuessed(file)
@@ -86,23 +109,23 @@ function languageOfSigns(
   fallback: Language,
   report: Report,
 ): Language {
-  const templateTasks: Node[] = []
+  const templateTasks: MappingNode[] = []
   const first = new Map(roots.flatMap((root) => signsIn(root, '', templateTasks)).reverse())
   const strongest = () => signs.find((sign) => first.has(sign))
-  // Read templates only if they can decide. Among Ansible's files, `<%` is for another program.
-  const canDecide =
-    fallback !== 'jinja' && signs.indexOf(strongest() ?? 'jinja habit') > signs.indexOf('javascript template')
-  const tasks = canDecide ? templateTasks.filter((args) => javascriptTemplate(args, unit)) : []
-  if (tasks[0]) first.set('javascript template', tasks[0].span)
-  if (
-    tasks[0] &&
-    !first.has('javascript style') &&
-    tasks.every((args) => javascriptTemplate(args, unit) === 'doubtful')
-  ) {
-    const message = '{{ }} in this template is kept as text, because its <% %> tags are JavaScript'
-    report({ code: 'template', severity: 'warning', message, span: tasks[0].span, hint })
+  // Read templates only if they can decide. If the outer file is certain, tags of the other language are for another program.
+  const canDecide = signs.indexOf(strongest() ?? 'jinja habit') > signs.indexOf('javascript names')
+  for (const task of canDecide ? templateTasks.toReversed() : []) {
+    const found = signOfTemplate(task, unit)
+    if (found && fallback !== (found === 'jinja template' ? 'javascript' : 'jinja'))
+      first.set(found, task.span)
   }
   const sign = strongest()
+  const overruled = first.get('javascript template') ?? first.get('javascript style')
+  if (sign === 'jinja template' && (overruled || fallback === 'likely javascript')) {
+    const other = overruled ? formatPosition(overruled) : 'the file that uses it'
+    const message = `this file is read as Jinja because of its template, although ${other} looks like JavaScript`
+    report({ code: 'template', severity: 'warning', message, span: first.get(sign), hint })
+  }
   const span = first.get('javascript text')
   const jinjaSpan = first.get('jinja code') ?? first.get('jinja modules') ?? first.get('jinja style')
   if (span && jinjaSpan && sign !== 'javascript code') {
@@ -113,13 +136,18 @@ function languageOfSigns(
     report({ code: 'template', severity: 'warning', message, span, hint })
   }
   if (sign === undefined) return fallback
-  if (sign.startsWith('javascript')) return 'javascript'
+  const isWeak = signs.indexOf(sign) > signs.indexOf('jinja template') && fallback !== 'javascript'
+  if (sign.startsWith('javascript')) return isWeak ? 'likely javascript' : 'javascript'
   return sign === 'jinja code' || sign === 'jinja modules' || fallback === 'jinja' ? 'jinja' : 'guessed'
 }
 
-/** Returns the signs in a document, and collects the arguments of its `template` tasks. */
-function signsIn(node: Node | undefined, key: string, templateTasks: Node[]): (readonly [Sign, Span])[] {
-  if (node && key === 'template') templateTasks.push(node)
+/** Returns the signs in a document, and collects its `template` tasks. */
+function signsIn(
+  node: Node | undefined,
+  key: string,
+  templateTasks: MappingNode[],
+): (readonly [Sign, Span])[] {
+  if (node?.kind === 'mapping' && templateSourceOf(node)) templateTasks.push(node)
   if (node?.kind === 'sequence') return node.items.flatMap((item) => signsIn(item, key, templateTasks))
   if (node?.kind === 'mapping')
     return node.entries.flatMap(({ key: inner, keySpan, value }) => [

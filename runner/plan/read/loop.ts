@@ -1,7 +1,8 @@
-import { type Compiled, UndefinedValueError } from '../../expression/compiled.js'
+import { type Compiled, PartialValueError, UndefinedValueError } from '../../expression/compiled.js'
 import { loopLookup } from '../../expression/index.js'
 import type { MappingEntry, MappingNode, Node } from '../../syntax/node.js'
 import { asMapping } from '../../syntax/read.js'
+import { definedMembers } from '../../vars/scope.js'
 import { dialectOf } from '../dialect.js'
 import type { LoopControl } from '../plays.js'
 import { shortName } from './action-names.js'
@@ -28,6 +29,7 @@ export function readLoop(task: MappingNode, context: ParseContext, reader: Reade
   const folders = [context.role?.path, context.dir, context.playbookDir].filter((dir) => dir !== undefined)
   const search = {
     folders,
+    keepsSubelements: !dialectOf(task.span).detachesSubelements,
     subfolders: name === 'first_found' ? subfoldersFor(task) : ['files', 'templates'],
   }
   const terms = name === 'first_found' ? compileCandidates(first.value, reader) : value
@@ -56,6 +58,7 @@ function compileCandidates(node: Node, reader: Reader): Pick<Compiled, 'evaluate
         return value.evaluate(scope)
       } catch (error) {
         if (error instanceof UndefinedValueError) return []
+        if (error instanceof PartialValueError && !error.isOfVariable) return definedMembers(error.partial)
         throw error
       }
     },

@@ -1,6 +1,7 @@
 import { moduleNames } from '../../modules/library.js'
 import type { MappingEntry, Node } from '../../syntax/node.js'
 import { asMapping } from '../../syntax/read.js'
+import { dialectOf } from '../dialect.js'
 import type { ModuleDefaults } from '../plays.js'
 import { argumentNames } from './action-arguments.js'
 import { lookUpModule } from './action-names.js'
@@ -20,12 +21,19 @@ export function readModuleDefaults(node: Node, outer: ModuleDefaults, reader: Re
       reader,
     )) {
       const others = (defaults.get(name) ?? []).filter(
-        (old) => !moduleDefaults.some(({ key }) => key === old.key),
+        (old) => !isReplaced(old, entry, outer) && !moduleDefaults.some(({ key }) => key === old.key),
       )
       defaults.set(name, [...moduleDefaults, ...others])
     }
   }
   return defaults
+}
+
+/** Whether an entry replaces an inherited default: that of a group replaces the group's, and that of a module the module's. */
+function isReplaced(old: MappingEntry, entry: MappingEntry, outer: ModuleDefaults): boolean {
+  if (![old, entry].every(({ keySpan }) => dialectOf(keySpan).replacesModuleDefaults)) return false
+  const owners = [...outer].filter(([, args]) => args.includes(old))
+  return owners.length > 0 && owners.some(([name]) => name.startsWith('group/')) === isGroup(entry)
 }
 
 type Arguments = readonly MappingEntry[]

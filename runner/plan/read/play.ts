@@ -185,7 +185,7 @@ function readSections(mapping: MappingNode, context: ParseContext, reader: Reade
 /** Parses `gather_facts`. The default, `smart`, gathers facts once per host and run; `true` gathers them again. */
 function readGathering(mapping: MappingNode, context: ParseContext, reader: Reader): boolean | 'smart' {
   const node = nodeOf(mapping, 'gather_facts')
-  if (node && isComputedEarly(node))
+  if (node && dialectOf(node.span).computesStaticKeywords)
     return staticKeyword('gather_facts', node, staticContext(context), reader) ?? 'smart'
   return (node && asBoolean(node, "'gather_facts'", reader.report)) ?? 'smart'
 }

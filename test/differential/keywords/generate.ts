@@ -57,6 +57,12 @@ const expressions = {
   undefined: 'nothing',
 }
 
+/** The proxy notes the user and the port, and ends. Nothing is contacted. */
+const proxy = {
+  ansible_host: '127.0.0.1',
+  ansible_ssh_common_args: `-o 'ProxyCommand=touch {{ playbook_dir }}/out/%r-%p'`,
+}
+
 function written({ keyword, form, value }: KeywordCase): unknown {
   if (form === 'constant') return value
   return /when$|^until$/.test(keyword) ? expressions[form] : `{{ ${expressions[form]} }}`
@@ -105,6 +111,7 @@ export function projectOf(one: KeywordCase): Project {
         isImported ? { import_playbook: 'inner.yml', vars: variables, ...at(place) } : inner,
         reporting,
       ],
+      'inventory/hosts.yml': { all: { hosts: { a: {}, b: {}, c: {} }, vars: proxy } },
       'inner.yml': [inner],
       'tasks.yml': [task],
       'roles/inner/tasks/main.yml': [task],

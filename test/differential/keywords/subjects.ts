@@ -37,12 +37,8 @@ const job = (task: Data) => ({
   play: oneHost,
 })
 
-/** The proxy ends at once, so nothing is contacted. */
-const unreachable = {
-  ansible_connection: 'ssh',
-  ansible_host: '127.0.0.1',
-  ansible_ssh_common_args: '-o ProxyCommand=false',
-}
+/** The inventory's proxy notes each login. A delegate that is unreachable does not end a loop. */
+const login = (task: Data) => ({ task: { raw: 'true', delegate_to: 'b', ...task }, play: oneHost })
 
 export const subjects: Readonly<Record<string, Subject>> = {
   action: { values: ['debug msg=x', { module: 'debug', msg: 'y' }], task: {} },
@@ -51,14 +47,14 @@ export const subjects: Readonly<Record<string, Subject>> = {
   args: { values: [{ msg: 'x' }, {}], task: { debug: null } },
   async: { values: [30, 0, '30'], ...job({ poll: 0 }) },
   become: { values: flags, ...user({ become_method: 'su', become_user: 'missing' }) },
-  become_method: { values: ['su', 'sudo'], ...user({ become: true }) },
+  become_method: { values: ['su', 'sudo'], ...user({ become: true, become_user: 'missing' }) },
   become_user: { values: ['missing', 'root'], ...user({ become: true, become_method: 'su' }) },
   block: section,
   break_when: control('{{ item }}', conditions),
   changed_when: { values: conditions },
   check_mode: { values: flags, task: { command: 'true' }, play: oneHost },
   collections: { values: [['ansible.posix'], []] },
-  connection: { values: ['local'] },
+  connection: { values: ['ssh', 'local'], ...login({}) },
   delay: { values: [0, '0', 0.1], task: { ...say('x'), retries: 1, until: true } },
   delegate_facts: { values: flags, ...delegated({ delegate_to: 'c' }) },
   delegate_to: { values: ['b', 'c'], ...delegated({ delegate_facts: true }) },
@@ -93,7 +89,7 @@ export const subjects: Readonly<Record<string, Subject>> = {
   handlers: section,
   hosts: { values: ['a', ['a', 'c'], 'b,c'] },
   ignore_errors: { values: flags, task: failsOnA },
-  ignore_unreachable: { values: flags, task: { raw: 'true', vars: unreachable }, play: oneHost },
+  ignore_unreachable: { values: flags, ...login({ connection: 'ssh' }) },
   import_playbook: { values: ['inner.yml'] },
   index_var: control("{{ at | default('none') }}", ['at']),
   label: control('x', ['text', 1, ['x']]),
@@ -110,11 +106,11 @@ export const subjects: Readonly<Record<string, Subject>> = {
   order: { values: ['reverse_sorted', 'inventory'], play: { serial: 1 } },
   pause: control('x', [0, 0.01, '0']),
   poll: { values: [0, 1, '0'], ...job({ async: 30 }) },
-  port: { values: [2222, '2223'] },
+  port: { values: [2222, '2223'], ...login({ connection: 'ssh' }) },
   post_tasks: section,
   pre_tasks: section,
   register: { values: ['other'], shows: 'other is defined' },
-  remote_user: { values: ['nobody', 'daemon'], task: say("{{ ansible_user | default('none', true) }}") },
+  remote_user: { values: ['nobody', 'daemon'], ...login({ connection: 'ssh' }) },
   rescue: { ...section, task: failsOnA },
   retries: {
     values: [2, 0, '1'],

@@ -96,6 +96,14 @@ const foreignLines = [
   '{# note #}',
 ]
 
+/** Valid Jinja, with and without its variables. */
+const jinjaLines = [
+  'port={{ port }}',
+  '{{ from_inventory }}',
+  '{% if port %}on{% endif %}',
+  'legend={{ instance }}',
+]
+
 /** Generates a playbook in tsplay's own language. Most have few signs of that language, and many have none. */
 export function generateOwn(seed: number): Project {
   const dice = new Dice(seed)
@@ -109,6 +117,7 @@ export function generateOwn(seed: number): Project {
     const src = `t${count}${dice.pick(['.conf', '.sh', '.ejs', '.j2', ''])}`
     const lines = dice.some(1, 2, () => dice.pick(templateLines))
     if (lines.join().includes('<%') && dice.chance(0.4)) lines.push(dice.pick(foreignLines))
+    if (dice.chance(0.2)) lines.push(dice.pick(jinjaLines))
     files[`${root}templates/${src}`] = `${lines.join('\n')}\n`
     const dest = `${here}/out/${src}`
     return { template: dice.chance(0.2) ? `src=${src} dest=${dest}` : { src, dest }, run_once: true }

@@ -52,13 +52,14 @@ describe('variable files', () => {
     expect(await debugMessages(`  tasks:\n${show('y')}`, files)).toEqual(['1-1'])
   })
 
-  it('group_vars next to an imported playbook produce a warning', async () => {
-    const files = { 'web/play.yaml': `${web}  tasks: []\n`, 'group_vars/web.yaml': 'x: 1\n' }
-    const run = (more = {}) => play('- import_playbook: web/play.yaml\n', { files: { ...files, ...more } })
-    expect((await run()).stderr).toBe('')
-    expect((await run({ 'web/group_vars/web.yaml': 'x: 2\n' })).stderr).toMatch(
-      /warning: tsplay does not read .*\/web\/group_vars:/,
-    )
+  it('group_vars next to an imported playbook apply to its plays, over those of the first playbook', async () => {
+    const files = {
+      'web/play.yaml': `${web}  tasks:\n${show('[x, y, z].join()')}`,
+      'group_vars/web.yaml': 'x: 1\ny: 1\n',
+      'web/group_vars/web.yaml': 'x: 2\nz: 2\n',
+    }
+    const ran = await play(`- import_playbook: web/play.yaml\n${web}  tasks:\n${show('x')}`, { files })
+    expect(ran.messages, ran.stderr).toEqual(['h1: 2,1,2', 'h1: 1'])
   })
 })
 

@@ -292,7 +292,11 @@ describe('an Ansible role', () => {
     expect(await runTasks(tasks, {}, ['-t', 'r_x'])).toMatchObject({ messages: ['h1: one'] })
     const ran = await runTasks(tasks, {}, ['-t', 'other'])
     expect(ran.messages).toEqual(['h1: two'])
-    expect(ran.stderr).toContain('warning: a tag must be known before the run')
+    expect(ran.stderr).toContain("warning: 'tags' must be known before the run")
+    expect(await runTasks(tasks, {}, ['--skip-tags', 'h1'])).toMatchObject({
+      messages: ['h1: one'],
+      exitCode: 2,
+    })
   })
 
   it("passes key=value arguments as strings, and defines Ansible's template variables", async () => {

@@ -25,12 +25,7 @@ describe('a playbook whose only signs are in its templates', () => {
   }
 
   it.each([
-    [
-      'app.conf',
-      'ports=<%= ports.length %> greeting={{ greeting }}',
-      'ports=2 greeting={{ greeting }}',
-      true,
-    ],
+    ['app.conf', 'ports=<%= ports.length %> legend={{ instance }}', 'ports=2 legend={{ instance }}', true],
     [
       'names.sh',
       "docker ps -f <%= greeting %> --format '{{.Names}}'",
@@ -43,6 +38,8 @@ describe('a playbook whose only signs are in its templates', () => {
     ['app.j2', '<%= greeting %> {{.Names}}', 'hello {{.Names}}', false],
     // The rest keep the meaning that they have in Ansible.
     ['app.j2', '<%= greeting %> {{ greeting }}', '<%= greeting %> hello', true],
+    ['app.conf', '<%= ports %> {{ greeting }}', '<%= ports %> hello', true],
+    ['app.conf', '<%= ports %> {{ own }}', '<%= ports %> 1', true],
     ['page.html', '<%= title %> {{ greeting }}', '<%= title %> hello', true],
     ['app.conf', '{{ greeting }}', 'hello', false],
     ['database.yml', "<%= ENV['DB'] %>", "<%= ENV['DB'] %>", false],
@@ -53,6 +50,32 @@ describe('a playbook whose only signs are in its templates', () => {
     expect(warningsOf(ran) > 0).toBe(warns)
     if (warns) expect(ran.stdout + ran.stderr).toContain('# tsplay: javascript')
   })
+
+  const skipped = ['{ command: id, when: false, register: r }', '{ debug: {}, when: r.skipped }']
+
+  it.each([
+    'template: src=app.conf dest=OUT',
+    'local_action: template src=app.conf dest=OUT',
+    '{ template: dest=OUT, args: { src: app.conf } }',
+    'action: { module: template, src: app.conf, dest: OUT }',
+    'include_tasks: roles/r/tasks/main.yml',
+    'import_role: { name: r }',
+  ])('renders Jinja with %s, although a condition looks like JavaScript', async (task) => {
+    const dir = temporaryFolder({ 'app.conf': '{{ greeting }}' })
+    const files = { 'roles/r/tasks/main.yml': `- template: src=app.conf dest=${dir}/out\n` }
+    const ran = await play(playbook(...skipped, task.replace('OUT', `${dir}/out`)), { dir, files })
+    expect(readFileSync(join(dir, 'out'), 'utf8')).toBe('hello')
+    expect(ran.stderr).toContain('read as Jinja because of its template')
+  })
+
+  it.each(['count.rc === 0', "toBool('yes')"])(
+    'keeps {{ }} beside the condition %s, and warns',
+    async (when) => {
+      const ran = await render('app.conf', '{{ greeting }}', [`{ debug: {}, when: "${when}" }`])
+      expect(ran.written).toBe('{{ greeting }}')
+      expect(ran.stderr).toContain('the tags of Jinja in app.conf are kept as text')
+    },
+  )
 
   it('stays Jinja, without a warning, if it is certainly for Ansible', async () => {
     const ran = await render('app.j2', '<%= greeting %>', ['debug: { msg: "{{ 1 }}" }'])

@@ -5,6 +5,9 @@ import { parse } from 'yaml'
 import { compare } from '../../differential/compare.js'
 import { exclusions } from '../../differential/exclusions.js'
 import { generate } from '../../differential/generate.js'
+import { compareKeyword } from '../../differential/keywords/compare.js'
+import { cells, generate as generateKeyword } from '../../differential/keywords/generate.js'
+import { subjects } from '../../differential/keywords/subjects.js'
 import { exclusions as moduleExclusions } from '../../differential/modules/exclusions.js'
 import { startAnsible } from '../../differential/programs.js'
 import type { Project } from '../../differential/project.js'
@@ -32,11 +35,25 @@ describe.skipIf(!hasAnsible)('tsplay agrees with ansible-core', () => {
     expect(actual.lines, verdict).toEqual(expected.lines)
   })
 
+  it.each(Array.from({ length: 12 }, (_, index) => 23 * index + 1))(
+    'on the keyword with seed %i',
+    async (seed) => {
+      const one = generateKeyword(seed)
+      expect((await compareKeyword(one, ansibleRunner.run)).verdict, JSON.stringify(one)).not.toBe(
+        'different',
+      )
+    },
+  )
+
   it('on 400 generated templates and regular expressions', () => {
     const comparisons = compareTemplates(400, 1)
     expect(comparisons.filter(differs)).toEqual([])
     expect(comparisons.filter(({ ansible }) => ansible.error === undefined).length).toBeGreaterThan(300)
   })
+})
+
+it('the matrix has values for each keyword', () => {
+  expect(cells.filter(({ keyword }) => !subjects[keyword])).toEqual([])
 })
 
 it.each(Object.keys({ ...exclusions, ...moduleExclusions }))('the difference "%s" is documented', (name) => {

@@ -8,6 +8,8 @@ import { type Mapping, truth } from '../values/values.js'
 
 /** The environment in which a lookup runs. */
 export interface LookupContext {
+  /** Whether `subelements` leaves the list in its parent. */
+  readonly keepsSubelements?: boolean
   readonly scope: Scope
   readonly context: Context
   /** The base directories for relative paths: those of the role, the current file and the playbook. */

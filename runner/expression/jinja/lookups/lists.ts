@@ -1,4 +1,4 @@
-import { entriesOf, keysOf } from '../../../syntax/key-order.js'
+import { entriesOf, keysOf, mappingOf } from '../../../syntax/key-order.js'
 import { attributeOf } from '../library/attribute.js'
 import { checkOptions } from '../library/define.js'
 import { toText } from '../values/text.js'
@@ -9,6 +9,13 @@ import { sequenceItems, sequenceOptions } from './sequence.js'
 /** Flattens a list by one level, and wraps any other value in a list. */
 const flat = (value: unknown): unknown[] => (Array.isArray(value) ? value.flat(1) : [value])
 const asList = (value: unknown): unknown[] => (isMapping(value) ? keysOf(value) : [value].flat(1))
+
+/** Returns a mapping without the member at a path. */
+function without(value: unknown, [first, ...rest]: readonly string[]): unknown {
+  if (!isMapping(value)) return value
+  const entries = entriesOf(value).filter(([key]) => key !== first || rest.length > 0)
+  return mappingOf(entries.map(([key, inner]) => [key, key === first ? without(inner, rest) : inner]))
+}
 
 /** Lookups that only rearrange their terms. */
 export const listLookups: Lookups = {
@@ -30,7 +37,7 @@ export const listLookups: Lookups = {
   sequence: lookup(sequenceOptions.join(' '), (terms, options) =>
     (terms.length > 0 ? flat(terms) : [{}]).flatMap((term) => sequenceItems(term, options)),
   ),
-  subelements: lookup('', ([list, path, flags = {}, ...rest]) => {
+  subelements: lookup('', ([list, path, flags = {}, ...rest], _, { keepsSubelements }) => {
     if (path === undefined || rest.length > 0)
       fail('subelements takes a list, a key, and optionally { skip_missing: true }')
     const options = toMapping(flags)
@@ -40,7 +47,8 @@ export const listLookups: Lookups = {
       // The result of a skipped loop item has no subelements.
       if (isMapping(item) && item.skipped === true) return []
       const inner = attributeOf(item, path)
-      if (Array.isArray(inner)) return inner.map((element: unknown) => [item, element])
+      const parent = keepsSubelements ? item : without(item, toText(path).split('.'))
+      if (Array.isArray(inner)) return inner.map((element: unknown) => [parent, element])
       return flag(options.skip_missing) ? [] : fail(`an item has no list '${toText(path)}'`)
     })
   }),

@@ -1,4 +1,5 @@
 import { types } from 'node:util'
+import { partialOf } from '../../compiled.js'
 import { groupMember } from '../library/attribute.js'
 import { methodOf } from '../library/methods.js'
 import { keyOf } from '../values/compare.js'
@@ -31,8 +32,13 @@ function itemOf(object: unknown, key: unknown): unknown {
   }
   if (!isMapping(object)) return undefined
   const name = keyOf(key)
-  // Read a lazy view directly, without `hasOwn`: the read may report that the value is not known yet.
-  return types.isProxy(object) || Object.hasOwn(object, name) ? object[name] : undefined
+  if (!types.isProxy(object)) return Object.hasOwn(object, name) ? object[name] : undefined
+  try {
+    // Read a lazy view directly, without `hasOwn`: the read may report that the value is not known yet.
+    return object[name]
+  } catch (error) {
+    return partialOf(error)
+  }
 }
 
 /** Evaluates `items[from:to:step]`. */

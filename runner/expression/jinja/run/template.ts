@@ -3,7 +3,7 @@ import { omit } from '../../omit.js'
 import { ansibleDelimiters, type Delimiters, delimitersOf } from '../parse/delimiters.js'
 import type { Expression, Statement } from '../parse/nodes.js'
 import { parseExpression, parseTemplate } from '../parse/template-parser.js'
-import { defined, Float, fail, isMapping, Members } from '../values/values.js'
+import { defined, Float, fail, isMapping, Members, UndefinedError } from '../values/values.js'
 import { makeExpression } from './expression.js'
 import { type Context, Frame } from './frame.js'
 import { makeTemplate } from './other-templates.js'
@@ -33,7 +33,7 @@ export function readTemplate(
   return {
     tree,
     render(context) {
-      const value = toData(renderBody(print, new Frame(context, { delimiters, blocks: new Map() })))
+      const value = resultOf(tree, renderBody(print, new Frame(context, { delimiters, blocks: new Map() })))
       if (typeof value !== 'string' || trailingNewlines === 0) return value
       return value + ending.repeat(Math.max(0, trailingNewlines - newlinesAtEnd(value)))
     },
@@ -54,6 +54,15 @@ function markStrings(node: unknown): void {
   if ('kind' in node && node.kind === 'constant' && 'value' in node && typeof node.value === 'string')
     Object.assign(node, { isInCondition: true })
   else for (const part of Object.values(node)) markStrings(part)
+}
+
+function resultOf(tree: readonly Statement[], value: unknown): unknown {
+  try {
+    return toData(value)
+  } catch (error) {
+    if (error instanceof UndefinedError && error.undefinedValue !== value) error.partial = { tree, value }
+    throw error
+  }
 }
 
 /** Converts an interpreter value to plain data. @throws UndefinedError, ValueError */

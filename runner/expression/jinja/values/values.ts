@@ -48,6 +48,9 @@ export type Callable = (positional: readonly unknown[], named: Readonly<Record<s
 
 /** An undefined value was used. */
 export class UndefinedError extends Error {
+  /** The result of a template, if only members of it are undefined. */
+  partial: { readonly tree: unknown; readonly value: unknown } | undefined
+
   constructor(readonly undefinedValue: Undefined) {
     super(
       undefinedValue.isVariable

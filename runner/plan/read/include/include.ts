@@ -24,6 +24,7 @@ import { readRole } from '../role/role.js'
 import { staticText } from '../static-text.js'
 import { checkFields, checkKeys, nodeOf } from '../structure.js'
 import { ownLayers, readTaskFile, taskFrame } from '../tasks.js'
+import { bindToInclude } from './apply.js'
 import { toMappingForm, withArgs, withRoleAsName } from './arguments.js'
 import { readComputedAction } from './computed-action.js'
 import { isInherited, takesKeyword } from './keywords.js'
@@ -195,11 +196,16 @@ function readInclude(
 ): Include {
   const isConditional =
     context.isConditional === true || frame.keywords.when.length > 0 || frame.loop !== undefined
-  const inner = withApplyKeywords(
+  const applying = withApplyKeywords(
     request.apply,
     extendContext(context, { layers: frame.layers, isConditional }),
     reader,
   )
+  const bound =
+    request.apply && !frame.loop && dialectOf(request.span).evaluatesApplyOnce
+      ? bindToInclude(applying.keywords, context.keywords, frame.id)
+      : undefined
+  const inner = bound ? extendContext(applying, { keywords: bound.keywords }) : applying
   const parts = request.names.map(([key, node]) => [key, readValue(node, reader)] as const)
   const task: Task = {
     ...frame,
@@ -208,7 +214,7 @@ function readInclude(
       parts.map(([, part]) => part),
     ),
   }
-  const base = { kind: 'include' as const, task, order: task.order }
+  const base = { kind: 'include' as const, task, order: task.order, applied: bound?.applied }
   const names = parts.every(([, part]) => part.constant)
     ? Object.fromEntries(parts.map(([key, part]) => [key, String(part.constant!.value)]))
     : undefined

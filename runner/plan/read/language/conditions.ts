@@ -8,7 +8,7 @@ export const conditionKeys = new Set(['when', 'changed_when', 'failed_when', 'un
 /**
  * Evidence for a language, strongest first. `code` is invalid in the other language, and `text` is a tag that Jinja would
  * treat as literal text. `style` is valid in both languages but typical of one. `syntax` is JavaScript that Jinja cannot
- * evaluate; in a file with Jinja code, it is a mistake.
+ * evaluate; in a file with Jinja code, it is a mistake. Ansible lacks the `names`, and could run all that follows `jinja template`.
  */
 export const signs = [
   'javascript code',
@@ -17,6 +17,9 @@ export const signs = [
   'jinja modules',
   'javascript syntax',
   'jinja style',
+  'javascript names',
+  'javascript-only template',
+  'jinja template',
   'javascript template',
   'javascript style',
   'jinja habit',
@@ -33,11 +36,9 @@ const patterns: readonly (readonly [RegExp, Sign])[] = [
   [/(?<![.\w])(?:null|undefined)\b|\.(?:[a-z]+[A-Z]\w*|trim|test|match|slice|at)\(/, 'javascript syntax'],
   [/\.std(?:out|err)\s*(?:[<>]=?|[-/])\s*\d|\d\s*[<>]=?\s*[\w.]+\.std(?:out|err)\s*$/, 'javascript syntax'],
   [/\sin\s|\bansible_\w+|\.find\('x'/, 'jinja style'],
-  [/\b(?:facts[.[]|vars\.)|\.(?:skipped|unreachable)\b/, 'javascript style'],
-  [
-    /(?<!\w)(?!(?:lookup|query|q|range|get|split|count|keys|values|items|(?<!\.)(?:now|dict|undef))\()\w+\(/,
-    'javascript style',
-  ],
+  [/\bfacts[.[]|(?<![.\w])(?!(?:lookup|query|q|range|now|dict|undef)\()\w+\(/, 'javascript names'],
+  [/\bvars\.|\.(?:skipped|unreachable)\b/, 'javascript style'],
+  [/\.(?!(?:get|split|count|keys|values|items)\()\w+\(/, 'javascript style'],
   [/\bMAGIC\b/, 'jinja habit'],
 ]
 

@@ -96,18 +96,21 @@ describe('--resume', () => {
     expect(resumed.trace.toSorted()).toEqual(['gate h1: failed', 'gate h2: failed'])
   })
 
-  it('tells how to continue the hosts outside the limit of a resumed run', async () => {
-    const fixture = createFixture()
-    const site = playbook([gate, loggingTask('last')])
-    await fixture.run(site)
-    const [failedRun] = readdirSync(fixture.journal)
-    for (const host of ['h1', 'h2']) fixture.open(host)
-    await fixture.resume(site, '--limit', 'h1')
-    expect(fixture.ran()).toBe('last-h1')
-    expect((await fixture.resume(site)).stderr).toMatch(/within --limit h1.*--resume RUN --limit HOSTS/s)
-    await fixture.resume(site, failedRun!, '--limit', 'h2')
-    expect(fixture.ran()).toBe('last-h2')
-  })
+  it.each([[[]], [['--limit', '@failed']]])(
+    'continues the hosts outside the limit of a resumed run with %j',
+    async (args) => {
+      const fixture = createFixture()
+      const site = playbook([loggingTask('first'), gate, loggingTask('last')])
+      await fixture.run(site)
+      fixture.ran()
+      for (const host of ['h1', 'h2']) fixture.open(host)
+      expect((await fixture.resume(site, '--limit', 'h1')).stdout).toContain('--limit excludes them: h2')
+      expect(fixture.ran()).toBe('last-h1')
+      await fixture.resume(site, ...args)
+      expect(fixture.ran()).toBe('last-h2')
+      expect((await fixture.resume(site)).stderr).toContain('nothing is left to do')
+    },
+  )
 
   it('reruns an interrupted task and reports it as changed if it may have made a change', async () => {
     const fixture = createFixture()
