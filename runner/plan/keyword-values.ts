@@ -9,7 +9,7 @@ import { warnOfMisreading } from './keyword-warnings.js'
 
 const invalid = Symbol('invalid')
 
-interface KeywordType<T> {
+export interface KeywordType<T> {
   readonly wanted: string
   /** Converts a value. Undefined means that the keyword is not set. */
   read(value: unknown, dialect: Dialect): T | undefined | typeof invalid

@@ -39,7 +39,9 @@ def record(_manager, event, *args, **_options):
         result = args[0]
         data, task = result._return_data, result.task
         status = 'changed' if statuses[event] == 'ok' and result.is_changed() else statuses[event]
-        items = [item for item in data.get('results', [data]) if not item.get('skipped') and not item.get('failed')]
+        # A task whose retries have run out has `failed`, but `failed_when` decides.
+        items = [item for item in data.get('results', [data])
+                 if not item.get('skipped') and not item.get('failed_when_result', item.get('failed'))]
         says = [None if data.get('_ansible_no_log') else item.get('msg') for item in items] if task.action.endswith('debug') else []
         outcome['results'].append(dict(running, task=task.name, module=task.action, host=result.host.name, status=status, says=says))
         if status == 'failed':

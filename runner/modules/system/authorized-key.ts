@@ -18,10 +18,9 @@ import { keyId, mergeKeys } from './lib/authorized-keys.js'
 
 const isUrl = (key: string): boolean => /^https?:\/\/\S+\n?$/.test(key)
 
-function areKeys(text: string): boolean {
-  const lines = text.split('\n').filter((line) => line.trim() !== '' && !line.trim().startsWith('#'))
-  return lines.length > 0 && lines.every((line) => keyId(line) !== undefined)
-}
+const keyLines = (text: string): string[] => text.split('\n').filter((line) => !/^\s*(?:#|$)/.test(line))
+
+const areKeys = (text: string): boolean => keyLines(text).length > 0 && keyLines(text).every(keyId)
 
 const args = z
   .strictObject({
@@ -48,7 +47,7 @@ const args = z
       ),
   })
   .superRefine(({ key }, context) => {
-    if (!isUrl(key) && !areKeys(key))
+    if (!isUrl(key) && !keyLines(key).every(keyId))
       context.addIssue({ code: 'custom', message: 'is not a public key of OpenSSH', path: ['key'] })
   })
 
@@ -151,6 +150,8 @@ export const authorizedKey = editsSharedFile({
   args,
   canPrefetch: true,
   async probe(host, args: Args): Promise<State> {
+    if (keyLines(args.key).length === 0 && !isAnsibleTask(args))
+      throw new ModuleFailure("argument 'key' has no public key")
     const [{ stdout }, key] = await Promise.all([
       host.query(probeScript({ user: args.user, path: args.path ?? '' })),
       keysOf(host, args),

@@ -27,7 +27,7 @@ it.each([
   [{ int: ' 5 ' }, { int: '5' }],
   [{ map: 'a=1, b=x=y' }, { map: { a: '1', b: 'x=y' } }],
   [{ map: '{"a": 1}' }, { map: { a: 1 } }],
-  [{ text: { a: 1 } }, { text: '{"a":1}' }],
+  [{ text: { a: 1 } }, { text: "{'a': 1}" }],
 ])('converts %j to %j', (given, expected) => {
   const args = coerceAnsibleArgs(schema, given)
   expect(args).toEqual(expected)

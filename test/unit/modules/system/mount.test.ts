@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { contentOf } from '../../../../runner/modules/files/lib/content.js'
+import { compareMount } from '../../../../runner/modules/system/lib/mount-source.js'
 import { mount } from '../../../../runner/modules/system/mount.js'
 import { localController, runModule } from '../../../support/cases.js'
 import { localHost } from '../../../support/local-host.js'
@@ -17,15 +18,17 @@ const line = {
 }
 
 /** Returns the planned steps when fstab is already correct and `mounted` is the current mount. */
-function stepsWith(args: object, mounted: { src: string; fstype: string } | undefined) {
+async function stepsWith(args: object, mounted: { src: string; fstype: string } | undefined) {
   const wanted = { ...line, ...args }
   const fstab = `${wanted.src} ${wanted.path} ${wanted.fstype} ${wanted.opts} 0 0\n`
   const { sha256 } = contentOf(fstab)
   const file = { kind: 'file', size: fstab.length, mode: '0644', parent: true, toDirectory: false, sha256 }
   const { src, path, fstype } = wanted
+  const point = mounted && { path: '/mnt/data', opts: 'rw', ...mounted }
   return mount.diff(mount.args.parse({ src, path, fstype, state: 'mounted' }), {
     answer: { path: '/etc/fstab', file, content: Buffer.from(fstab) },
-    mounted: mounted && { path: '/mnt/data', opts: 'rw', ...mounted },
+    mounted: point,
+    match: point && (await compareMount(localHost(['dash']), wanted, point)),
   } as never)?.summary
 }
 
@@ -50,10 +53,10 @@ test.each([
   ],
   [
     { fstype: 'ext4', src: 'UUID=1c2d' },
-    { src: '/dev/sda1', fstype: 'ext4' },
+    { src: '/dev/without-node', fstype: 'ext4' },
   ],
-])('%j matches the mount %j', (args, mounted) => {
-  expect(stepsWith(args, mounted)).toBeUndefined()
+])('%j matches the mount %j', async (args, mounted) => {
+  expect(await stepsWith(args, mounted)).toBeUndefined()
 })
 
 test.each([
@@ -63,8 +66,8 @@ test.each([
     { fstype: 'ext4', src: 'UUID=1c2d' },
     { src: '/dev/sda1', fstype: 'xfs' },
   ],
-])('%j does not match the mount %j', (args, mounted) => {
-  expect(stepsWith(args, mounted)).toEqual(['mount /mnt/data'])
+])('%j does not match the mount %j', async (args, mounted) => {
+  expect(await stepsWith(args, mounted)).toEqual(['mount /mnt/data'])
 })
 
 test('does not write fstab if mounting fails, because the entry would break the next boot', async () => {

@@ -47,6 +47,12 @@ it('extracts a file below a directory that the mode would close to the user', as
   expect(await sh('ls -A x; cat x/sub/b')).toBe('sub\nb')
 })
 
+it('accepts an empty list of authorized keys', async () => {
+  expect((await run(`authorized_key: { user: debian, key: '' }`)).trace).toEqual([
+    `authorized_key ${host}: ok`,
+  ])
+})
+
 it('binds another directory over a bind mount, once', async () => {
   await sh('mkdir a b m; touch a/a b/b; mount --bind a m')
   const task = 'mount: { src: /opt/b, path: /opt/m, fstype: none, opts: bind, state: mounted }'
