@@ -44,7 +44,7 @@ def record(_manager, event, *args, **_options):
                  if not item.get('skipped') and not item.get('failed_when_result', item.get('failed'))]
         says = [None if data.get('_ansible_no_log') else item.get('msg') for item in items] if task.action.endswith('debug') else []
         outcome['results'].append(dict(running, task=task.name, module=task.action, host=result.host.name, status=status, says=says))
-        if status == 'failed':
+        if status in ('failed', 'unreachable'):
             for item in [data, *data.get('results', [])]:
                 print(*(value for key, value in item.items() if key == 'msg' or key.endswith('_when_result')), flush=True)
         if has_data:

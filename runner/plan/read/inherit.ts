@@ -57,7 +57,7 @@ export function inheritKeywords(
 }
 
 /** Makes a keyword whose value is `omit` fall back to the inherited one. */
-function orInherited(own: Compiled, inherited: Pick<Compiled, 'evaluate'> | undefined): Compiled {
+export function orInherited(own: Compiled, inherited: Pick<Compiled, 'evaluate'> | undefined): Compiled {
   if (own.constant || !inherited) return own
   const evaluate: Compiled['evaluate'] = (scope) => {
     const value = own.evaluate(scope)

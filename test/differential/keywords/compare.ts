@@ -6,7 +6,7 @@ import { subjects } from './subjects.js'
 
 /** Ansible's errors for a playbook or a value. A task that fails by itself has none of them. */
 const rejection =
-  /\[ERROR\]|Task failed: (?!Timed out|Action failed|Failed to connect)|is undefined|Omit scalar|lookup plugin|Conditionals must|'loop' value|`loop` value/
+  /\[ERROR\]|Task failed: (?!Timed out|Action failed|Failed to connect)|is undefined|invalid characters|Omit scalar|lookup plugin|Conditionals must|'loop' value|`loop` value/
 
 /** The keywords of which tsplay may refuse a valid form, because it reads them before the run. */
 const staticKeywords = 'collections index_var listen loop_var module_defaults vars vars_files'.split(' ')

@@ -32,6 +32,15 @@ it('keeps the group of a file in a setgid directory', async () => {
   expect(await sh('cat d/a d/b')).toBe('b\nx')
 })
 
+it('keeps the owner and group of a link that it makes anew', async () => {
+  await sh('ln -s /etc one; ln -s /usr two; chown -h debian:adm one two')
+  await run(
+    'file: { path: /opt/one, src: /etc, state: link, follow: false, owner: daemon }',
+    'file: { path: /opt/two, src: /etc, state: link, follow: false, owner: debian }',
+  )
+  expect(await sh('stat -c %U:%G one two | xargs')).toBe('daemon:adm debian:root')
+})
+
 it('tells a user who cannot keep the owner', async () => {
   await sh('install -d -m 777 open; install -m 666 /dev/null open/f')
   const copy = (more: string) => run(`copy: { dest: /opt/open/f, content: x${more} }, become_user: debian`)

@@ -75,19 +75,10 @@ export function attributesAfter(
   }
   const { label, phrases: relabel } = plannedContext(wanted, state)
   const isNew = current === undefined && wanted.mode === undefined
-  // A symbolic mode may leave the setgid bit that a new directory inherits.
-  const keepsSetgid =
-    current === undefined &&
-    !isNew &&
-    isAnsibleTask(wanted) &&
-    modeAfter(modeOf(wanted)!, '2755', true, umask)[0] !== mode[0]
-  const set = {
-    mode: isDirectory ? (isNew ? '' : keepsSetgid ? mode : folderMode(mode)) : mode,
-    owner,
-    group,
-    label,
-    umask,
-  }
+  // The host applies a symbolic mode, because a new directory may inherit the setgid bit and a default ACL.
+  const isRelative = current === undefined && isAnsibleTask(wanted) && /^\D/.test(wanted.mode ?? '')
+  const directoryMode = isRelative ? modeOf(wanted)! : folderMode(mode)
+  const set = { mode: isDirectory ? (isNew ? '' : directoryMode) : mode, owner, group, label, umask }
   return { set, phrases: [...phrases, ...relabel] }
 }
 

@@ -67,7 +67,7 @@ export const makeParents = `${setOwnership}make() {
   make "\${1%/*}"
   # Check again, because a path such as DIR/.. exists as soon as DIR is created.
   [ -d "$1" ] && return 0
-  if [ -n "$mode" ]; then fs_mask=077; else fs_mask=$umask; fi
+  case $mode in [0-7]*) fs_mask=077 ;; *) fs_mask=$umask ;; esac
   if ! (umask "$fs_mask" && mkdir -- "$1"); then
     # Another host that shares the file system may have just created the directory.
     [ -d "$1" ] && [ ! -L "$1" ] && return 0

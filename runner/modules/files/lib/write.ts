@@ -77,10 +77,11 @@ const attributeFunctions = `inherit() {
   if [ "$stays" = yes ]; then fs_inherit_all "$path" "$fs_temp"; else fs_inherit "$path" "$fs_temp"; fi
 }
 as_moved() {
-  [ ! -f "$path" ] || { [ -L "$path" ] && [ -n "$keep" ]; } || return 0
+  [ ! -f "$path" ] || [ -L "$path" ] || return 0
   [ -g "$dir/" ] || command -v setfacl >/dev/null 2>&1 || return 0
   [ "$(stat -c %d -- "$fs_temp")" = "$(stat -L -c %d -- "$HOME" 2>/dev/null)" ] || return 0
-  setfacl --set u::rw,g::-,o::- -- "$fs_temp" 2>/dev/null
+  # Ansible's copy replaces a link with a file that it creates in place.
+  { [ -L "$path" ] && [ -z "$keep" ] && [ -n "$sha" ]; } || setfacl --set u::rw,g::-,o::- -- "$fs_temp" 2>/dev/null
   [ -g "$dir/" ] && chgrp -- "$(id -g)" "$fs_temp" && chgrp -- "$(stat -c %g -- "$dir/")" "$fs_temp" 2>/dev/null
 }
 as_wanted() {

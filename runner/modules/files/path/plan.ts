@@ -196,6 +196,11 @@ function planLink(spec: PathSpec, kind: 'link' | 'hard', state: PathState): Chan
   const parent = file.parent ? [] : [`file:${parentOf(path)}`]
   const before =
     file.kind === 'absent' ? '' : file.kind === 'link' ? `link to ${file.target}\n` : `${file.kind}\n`
+  // A symbolic link is made anew, so it needs its owner and group even if the old one has them.
+  const { owner = isLinked ? `${file.uid}` : '', group = isLinked ? `${file.gid}` : '' } = {
+    ...spec,
+    ...ownership,
+  }
   const after = kind === 'link' ? `link to ${src}\n` : `hard link to ${src}\n`
   return {
     summary: isLinked
@@ -204,7 +209,14 @@ function planLink(spec: PathSpec, kind: 'link' | 'hard', state: PathState): Chan
     differences: [isLinked ? attributeDifference(path, phrases) : { subject: path, before, after }],
     requires: [...parent, ...missing],
     provides: providesOf(path),
-    data: { kind: 'link', path, src, hard: kind === 'hard', force: spec.force, set },
+    data: {
+      kind: 'link',
+      path,
+      src,
+      hard: kind === 'hard',
+      force: spec.force,
+      set: kind === 'link' ? { ...set, owner, group } : set,
+    },
   }
 }
 

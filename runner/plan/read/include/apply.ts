@@ -1,6 +1,6 @@
 import type { Compiled } from '../../../expression/compiled.js'
 import type { Keywords } from '../../plays.js'
-import { overridableKeywords } from '../inherit.js'
+import { orInherited, overridableKeywords } from '../inherit.js'
 
 /**
  * Makes the computed keywords of `apply` read variables that the include sets. So the loops and facts of the included
@@ -25,5 +25,7 @@ export function bindToInclude(keywords: Keywords, outer: Keywords, id: number) {
     notify: keywords.notify.map(bind),
   }
   for (const key of overridableKeywords) if (keywords[key]) bound[key] = bind(keywords[key])
+  // Ansible drops an omitted entry of `apply`, so even `delegate_to` falls back.
+  if (bound.delegate_to) bound.delegate_to = orInherited(bound.delegate_to, outer.delegate_to)
   return applied.size > 0 ? { keywords: bound, applied } : undefined
 }
