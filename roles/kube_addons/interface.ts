@@ -1,6 +1,8 @@
 export interface Params {
-  k3s_addons_others?: readonly string[]
-  k3s_addons_helm?: { kubeconfig?: string; binary_path?: string }
+  /** The results of kube_manifest_file for the files that this run copies. Default: none. */
+  k3s_manifest_files?: { results?: readonly { manifest?: object }[] }
+  k3s_addons_has_helm?: boolean
+  k3s_addons_helm?: { kubeconfig?: string; binary_path?: string } | null
   k3s_addons_prunes?: boolean
   k3s_addons_speaker?: string
   k3s_addons_dir?: string

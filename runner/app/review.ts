@@ -5,12 +5,14 @@ import { createPlainReporter } from '../report/plain.js'
 import type { AppOptions } from './options/options.js'
 import type { ProcessContext } from './process-context.js'
 import { askTerminal, createAsk } from './prompt.js'
+import { stampOf, type WatchedFiles } from './resume/watch-files.js'
 
 /** The loaded playbooks of a command, which it can run several times on the same connections. */
 export interface Loaded {
   run(options: AppOptions, context: ProcessContext, observer?: Reporter): Promise<ExitCode>
   /** Returns the files that have changed since they were read. */
   editedFiles(): string[]
+  readonly watch: WatchedFiles['watch']
 }
 
 /** The result of a run in check mode. */
@@ -52,6 +54,7 @@ async function confirm(
   options: AppOptions,
   context: ProcessContext,
   shown: Prediction,
+  editedInputs: readonly string[],
 ): Promise<ExitCode> {
   const output: string[] = []
   const { colour, stderr } = context
@@ -59,7 +62,7 @@ async function confirm(
   stderr.write('Locking the hosts, and checking the plan again\n')
   const unrecorded = { ...options, locksFirst: true, journal: 'none', reports: [] }
   const current = await predict(loaded, unrecorded, { ...context, reporter })
-  const edited = loaded.editedFiles()
+  const edited = [...new Set([...loaded.editedFiles(), ...editedInputs])]
   const differs = JSON.stringify(current) !== JSON.stringify(shown)
   if (!differs && edited.length === 0) return exitCodes.ok
   if (differs) stderr.write(output.join(''))
@@ -79,15 +82,19 @@ export async function runReviewed(
   context: ProcessContext,
 ): Promise<ExitCode> {
   const asks = options.review === 'ask'
-  const shown = await predict(loaded, { ...options, locksFirst: !asks }, context)
+  const inputs: string[] = []
+  const stopWatching = loaded.watch((path) => inputs.push(path))
+  const shown = await predict(loaded, { ...options, locksFirst: !asks }, context).finally(stopWatching)
   if (shown.exitCode !== exitCodes.ok || shown.changes.length === 0) return shown.exitCode
   if (asks) {
+    const stamps = inputs.map(stampOf)
     const reason = await refusal(context)
     if (reason !== undefined) {
       context.stderr.write(`\nNothing was changed: ${reason}\n`)
       return context.stop.aborted ? exitCodes.interrupted : exitCodes.wouldChange
     }
-    const exitCode = await confirm(loaded, options, context, shown)
+    const edited = inputs.filter((path, at) => stampOf(path) !== stamps[at])
+    const exitCode = await confirm(loaded, options, context, shown, edited)
     if (exitCode !== exitCodes.ok) return exitCode
   }
   const extraVars = new Map([...options.extraVars, ['tsplay_approved', shown.summaries]])

@@ -157,9 +157,10 @@ async function executeAll(
   context: ProcessContext,
 ): Promise<ExitCode> {
   const logins = createLogins(options, context)
-  const { disk, read } = sources
+  const { disk, read, watch } = sources
   const loaded: Loaded = {
     run: (each, itsContext, observer) => execute(plan, sources, each, itsContext, { logins, observer }),
+    watch,
     editedFiles: () =>
       [...read].flatMap(([path, text]) => (disk.isFile(path) && disk.read(path)?.text !== text ? path : [])),
   }

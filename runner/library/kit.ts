@@ -1,6 +1,6 @@
 /** The API that the shipped roles import from `tsplay/kit`. Unlike `tsplay`, it may change in any release. */
 
-export { existsSync, readdir, readdirSync, readFileSync, stat, statSync } from '../disk.js'
+export { existsSync, markInput, readdir, readdirSync, readFileSync, stat, statSync } from '../disk.js'
 export { didYouMean, editDistance } from '../errors.js'
 export {
   cidrContains,
@@ -50,5 +50,6 @@ export { formatPosition } from '../source.js'
 export type { TomlTable, TomlValue } from '../syntax/toml.js'
 export { isTomlTable, parseToml, tomlKey, tomlValue } from '../syntax/toml.js'
 export { updateYaml } from '../syntax/update-yaml.js'
+export { parseYamlStream } from '../syntax/yaml-stream.js'
 export { sharedCalls } from '../transport/shared-calls.js'
 export { typedValue } from '../vars/typed.js'

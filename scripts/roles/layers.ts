@@ -58,7 +58,6 @@ export const exceptions: Readonly<Record<string, string>> = {
   'kube_ownership → k3s_cluster': 'it reads an installation of k3s on the hosts of any cluster',
   'kube_inventory → k3s_cluster': 'it checks the flags of k3s before connecting',
   'kube_inventory → kubeadm_kubespray': 'it checks the inventories of kubespray',
-  'kube_addons → k3s_cluster': 'it takes the types of manifests from there',
   'kube_addons → k3s_binary': 'it downloads etcdctl in the same way as k3s',
   'kubeadm_cluster → kubeadm_addons': 'its plan fetches the network plugin and Helm',
   'kubeadm_cluster → kubeadm_adopt': 'its plan checks the nodes to adopt',

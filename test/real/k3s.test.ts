@@ -3,6 +3,7 @@ import { parseK3s } from '../lab/k3s-releases.js'
 import { type Lab, stateOf } from '../lab/lab.js'
 import { isolateNetwork } from '../lab/network.js'
 import { buildIn, Cluster } from './cluster.js'
+import { objectsScenario } from './objects/scenario.js'
 import { describeScenarios, options, type Scenario } from './scenario.js'
 import { installDatabase, removeNameServers } from './services.js'
 import { checkAfter, steps } from './steps.js'
@@ -39,4 +40,7 @@ function scenarioOf(name: TopologyName): Scenario<Cluster> {
 }
 
 const names = Object.keys(topologies) as TopologyName[]
-describeScenarios('real', Object.fromEntries(names.map((name) => [name, scenarioOf(name)])))
+describeScenarios('real', {
+  ...Object.fromEntries(names.map((name) => [name, scenarioOf(name)])),
+  objects: objectsScenario(true),
+})

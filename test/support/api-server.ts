@@ -12,7 +12,7 @@ import { promisify } from 'node:util'
 export const kubernetesTools = resolve(import.meta.dirname, '../../.lab-kubernetes')
 export const hasKubernetes = existsSync(join(kubernetesTools, 'installed'))
 
-/** A real kube-apiserver and etcd on loopback. No controllers run, so only tests change an object's status. */
+/** A real kube-apiserver and etcd on loopback. Without `controllers`, only tests change an object's status. */
 export interface ApiServer {
   /** A home directory that contains the file `kubeconfig`. */
   readonly home: string
@@ -21,7 +21,7 @@ export interface ApiServer {
   stop(): Promise<void>
 }
 
-export async function startApiServer(): Promise<ApiServer> {
+export async function startApiServer({ controllers = false } = {}): Promise<ApiServer> {
   const home = mkdtempSync(join(tmpdir(), 'tsplay-api-'))
   const env = {
     HOME: home,
@@ -42,23 +42,36 @@ export async function startApiServer(): Promise<ApiServer> {
     start('etcd', { 'listen-client-urls': etcd, 'advertise-client-urls': etcd, 'listen-peer-urls': peer }),
     start('kube-apiserver', { ...serverFlags, 'etcd-servers': etcd, 'secure-port': port }),
   ]
-  closeSync(log)
   const exits = children.map((child) => once(child, 'exit'))
   const kubectl = async (...words: string[]) => (await promisify(execFile)('kubectl', words, { env })).stdout
   const stop = async () => {
     for (const child of children) child.kill('SIGKILL')
     await Promise.all(exits)
+    closeSync(log)
     rmSync(home, { recursive: true, force: true })
   }
   const end = Date.now() + 100_000
   while (Date.now() < end && children.every((child) => child.exitCode === null)) {
-    if (await kubectl('get', '--raw=/readyz', '--request-timeout=5s').catch(() => ''))
+    if (await kubectl('get', '--raw=/readyz', '--request-timeout=5s').catch(() => '')) {
+      if (controllers) {
+        children.push(start('kube-controller-manager', controllerFlags))
+        exits.push(once(children.at(-1)!, 'exit'))
+      }
       return { home, env, kubectl, stop }
+    }
     await sleep(1000)
   }
   const output = readFileSync(join(home, 'log'), 'utf8').slice(-2000)
   await stop()
   throw new Error(`kube-apiserver did not start:\n${output}`)
+}
+
+/** No kubelet runs, so the controller of nodes would mark each as down. */
+const controllerFlags = {
+  kubeconfig: 'kubeconfig',
+  'leader-elect': false,
+  'secure-port': 0,
+  controllers: '*,-node-lifecycle-controller',
 }
 
 const serverFlags = {

@@ -1,7 +1,6 @@
 import { pure } from 'tsplay'
 import type { KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { Chart, Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { AddonObject, ManifestSource } from '../lib/types.js'
 
 const runtimeSettings: Readonly<Record<string, object>> = {
   docker: { docker: true },
@@ -52,7 +51,7 @@ export const k3sMayInstallNetwork = pure(
     k3s_servers: Hosts
     hostvars: HostVars<{
       cluster_charts: readonly Chart[] | null
-      cluster_manifests: readonly (string | AddonObject | ManifestSource)[] | null
+      cluster_manifests: readonly unknown[] | null
       extra_manifests?: readonly string[]
     }>
   }) =>

@@ -15,24 +15,6 @@ export interface ServiceFile {
   readonly content?: string
 }
 
-/** A Kubernetes object or list of objects. */
-export interface AddonObject {
-  readonly apiVersion: string
-  readonly kind: string
-  readonly metadata: { readonly name: string }
-  readonly items?: readonly AddonObject[]
-}
-
-/** An item of `cluster_manifests`. */
-export interface ManifestSource {
-  readonly file?: string
-  readonly url?: string
-  readonly sha256?: string
-  readonly objects?: readonly AddonObject[]
-  readonly namespace?: string
-  readonly state?: string
-}
-
 export interface ServerRelease {
   readonly name: string
   readonly from: Text

@@ -1,9 +1,9 @@
 import { defineModule, type ProbeHost, z } from 'tsplay'
 import { outputLines, outputText, path, seconds, shellScript, text } from 'tsplay/kit'
 import { disablesFile } from 'tsplay/roles/k3s_cluster/lib/components.js'
+import { fileObjects } from 'tsplay/roles/kube_addons/lib/input/manifest.js'
 import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
 import { runKubectl } from 'tsplay/roles/kube_modules/lib/client.js'
-import { readDefinitions } from 'tsplay/roles/kube_modules/lib/definitions.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import type { Removal } from '../lib/components/plan.js'
 import { readRemoval } from '../lib/components/read.js'
@@ -31,7 +31,7 @@ async function disabledManifests(
     if (name === undefined) continue
     const file = `${dir}/${each}`
     const content = outputText((await host.query(readFile({ file }))).stdout)
-    found.set(name, [...(found.get(name) ?? []), ...readDefinitions(content, file)])
+    found.set(name, [...(found.get(name) ?? []), ...fileObjects(file, content)])
   }
   return found
 }

@@ -1,35 +1,34 @@
+import { posix } from 'node:path'
 import { pure } from 'tsplay'
-import type { Chart } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { recordData } from '../lib/lines.js'
-
-/** Returns the ConfigMap that records these lines. */
-export const kubeAddonsRecord = pure((lines: readonly string[]) => ({
-  apiVersion: 'v1',
-  kind: 'ConfigMap',
-  metadata: { name: 'tsplay-addons', namespace: 'kube-system' },
-  data: recordData(lines),
-}))
-
-export const kubeReleaseLines = pure((charts: readonly Chart[]) =>
-  charts.map(({ name, namespace = 'default' }) => `release ${namespace}/${name}`),
-)
+import { readRecord } from '../lib/state/record.js'
 
 /** k3s overwrites these files at each start, so their objects are its own. */
-const packaged = /^(ccm|coredns|local-storage|rolebindings|runtimes|traefik)\.yaml$/
+const packaged = /^(ccm|coredns|gateway-api-crd|local-storage|rolebindings|runtimes|traefik)\.yaml$/
 
-export const kubeFileLines = pure((paths: readonly string[] = []) =>
-  [...new Set(paths.map((path) => path.split('/').at(-1)!))]
-    .filter((name) => !packaged.test(name))
-    .map((name) => `file ${name}`),
+/** Returns the names of those files of extra_manifests that the record tracks. */
+export const kubeFileNames = pure((paths: readonly string[] = []) =>
+  [...new Set(paths.map((path) => posix.basename(path)))].filter((name) => !packaged.test(name)),
 )
+
+/** Whether k3s reads objects from a file, and the record tracks them. */
+export const kubeIsManifest = pure((path: string) =>
+  kubeFileNames([path]).some((name) => /^[^.].*\.(ya?ml|json)$/i.test(name)),
+)
+
+/** Returns the recorded manifests that are no longer requested. */
+export const kubeDroppedFiles = pure((record: string | undefined, requested: readonly string[]) =>
+  readRecord(record ?? '').files.filter((name) => !requested.includes(name) && kubeIsManifest(name)),
+)
+
+export const kubeRecordedCommit = pure((record?: string) => readRecord(record ?? '').commit ?? '')
 
 /** Returns each pair of a server and a file, for a loop. */
 export const kubeServerFiles = pure((hosts: readonly string[], names: readonly string[]) =>
   hosts.flatMap((host) => names.map((name) => ({ host, name }))),
 )
 
-/** Returns the files that such a loop has found. */
-export const kubeFoundFiles = pure(
-  (results: readonly { item: { name: string }; lines: readonly string[] }[] = []) =>
-    results.map(({ item, lines }) => ({ name: item.name, lines })),
+/** Returns the manifests that loops of kube_manifest_file have read. */
+export const kubeFileContents = pure(
+  (...loops: ({ results?: readonly { manifest?: object }[] } | undefined)[]) =>
+    loops.flatMap((loop) => loop?.results ?? []).flatMap(({ manifest }) => manifest ?? []),
 )

@@ -6,12 +6,12 @@ argument_specs:
         type: list
         elements: raw
         description: >-
-          Objects of the cluster: files of the controller, URLs, objects, or mappings of file, url (and sha256) or objects,
-          with namespace and state. Relative paths start in the directory of the inventory.
+          Objects of the cluster: files or directories of the controller, URLs, objects, or mappings of file, url (and sha256) or objects,
+          with namespace and state (present, absent or unmanaged). Relative paths start in the directory of the inventory.
       cluster_charts:
         type: list
         elements: dict
-        description: 'Helm charts that k3s installs.'
+        description: 'Helm charts. They are installed in this order.'
         options:
           name: { type: str, required: true, description: Name of the HelmChart in kube-system and of the release. }
           chart: { type: str, description: 'Name of the chart in the repository, or the URL of a .tgz file or of an OCI registry (oci://). Default: name.' }
@@ -19,12 +19,16 @@ argument_specs:
           version: { type: str, description: 'Version of the chart. Default: the newest.' }
           namespace: { type: str, default: default, description: Namespace of the release. It is created if it does not exist. }
           values: { type: raw, description: 'The values, as a mapping or as YAML text.' }
+          force_conflicts: { type: bool, default: false, description: 'With Helm 4: overwrite fields that another manager has changed.' }
+          state: { type: str, choices: [present, unmanaged], default: present, description: 'With unmanaged, tsplay forgets the chart and leaves it installed.' }
           spec: { type: dict, default: {}, description: 'Other fields of the HelmChart spec: bootstrap, timeout, failurePolicy, authSecret, …' }
       k3s_traefik_values: { type: raw, context: { types: [str, dict] }, description: 'Values for the Traefik of k3s, as a mapping or as YAML text.' }
       cluster_namespaces:
         type: dict
         description: 'Namespaces by name, each with pod_security (a standard, or enforce, audit, warn and version), quota, limits (of containers, as a mapping such as cpu: 500m; or the items of a LimitRange), labels, annotations.'
       cluster_addons_timeout: { type: int, default: 60, description: 'Time limit of each request to the cluster, in seconds.' }
+      cluster_addons_wait: { type: bool, default: false, description: 'Wait until changed workloads are ready, and fail if they are not.' }
+      cluster_addons_wait_timeout: { type: int, default: 300, description: 'Time limit for each chart, for deletions, and of cluster_addons_wait, in seconds.' }
       k3s_network_policy_log: { type: bool, default: false, description: 'Log packets that network policies reject. ulogd writes them to /var/log/ulog/syslogemu.log on each node.' }
       k3s_etcdctl_version: { type: str, description: 'The release of etcdctl to install on servers with etcd, such as v3.5.21. Default: it is not installed.' }
       k3s_etcdctl_mirror: { type: str, default: 'https://github.com/etcd-io/etcd/releases/download', description: 'Base URL of the downloads: <mirror>/<version>/<file>. The files are verified with SHA256SUMS.' }

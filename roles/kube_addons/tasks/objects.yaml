@@ -3,7 +3,7 @@
     that:
       - k3s_addons_invalid_sources.length === 0
       - k3s_traefik_values === null || !vars.k3s_disabled?.includes('traefik')
-      - cluster_charts === null || cluster_charts.length === 0 || vars.k3s_helm_controller
+      - k3s_addons_charts.length === 0 || vars.k3s_helm_controller
     fail_msg: <%= k3s_addons_problem %>
     quiet: true
   run_once: true
@@ -34,26 +34,74 @@
   failed_when: k3s_addons_record.rc !== 0 && !ansible_check_mode
   register: k3s_addons_record
 
-- name: Plan which objects to apply and to delete
-  k3s_addons_plan: <%= k3s_addons_arguments %>
+- name: Read the commit of the inventory
+  inspect: { src: checkout.sh, argv: ["<%= vars.inventory_dir ?? '.' %>", <%= kubeRecordedCommit(k3s_addons_record.stdout) %>] }
+  delegate_to: localhost
+  become: false
+  run_once: true
+  when: k3s_addons_requested || cluster_charts !== null || Boolean(k3s_addons_record.stdout)
+  register: k3s_addons_checkout
+
+- name: Read the manifests that left extra_manifests
+  kube_manifest_file: { path: '<%= kube_data_dir %>/server/manifests/<%= item.name %>' }
+  loop: "<%= kubeServerFiles(kube_api_servers, k3s_addons_scope === 'all' ? kubeDroppedFiles(k3s_addons_record.stdout, k3s_addons_files) : []) %>"
+  loop_control: { label: <%= item.name %> }
+  delegate_to: <%= item.host %>
+  run_once: true
+  register: k3s_addons_dropped
+
+# A failure after the first write counts as a change here, and as a failure in the next task.
+- name: Apply the objects and charts
+  kube_objects:
+    sources: <%= [...k3s_addons_traefik, ...k3s_addons_charts, ...k3s_addons_manifests] %>
+    namespaces: <%= cluster_namespaces ?? {} %>
+    charts: "<%= k3s_addons_helm === null ? [] : (cluster_charts ?? []).map(kubeHelmArguments) %>"
+    helm: <%= k3s_addons_helm ?? {} %>
+    has_helm: <%= k3s_addons_has_helm %>
+    controller: <%= k3s_addons_controller.runs %>
+    packaged: <%= k3s_addons_controller.charts %>
+    files: <%= k3s_addons_files %>
+    contents: "<%= kube_distribution === 'k3s' ? kubeFileContents(k3s_addons_dropped, hostvars[vars.k3s_manifest_host].k3s_manifest_files) : [] %>"
+    record: "<%= k3s_addons_record.rc === 0 ? k3s_addons_record.stdout : null %>"
+    scope: <%= k3s_addons_scope %>
+    discard_data: <%= vars.discard_data ?? false %>
+    changes_nodes: <%= kubeChangesNodes(vars.kube_plan, vars.kube_departures) %>
+    checkout: <%= k3s_addons_checkout.stdout_lines ?? [] %>
+    approved: <%= vars.tsplay_approved ?? omit %>
+    wait: <%= cluster_addons_wait %>
+    wait_timeout: <%= cluster_addons_wait_timeout %>
+    kubectl: <%= kube_kubectl %>
+    timeout: <%= cluster_addons_timeout %>
+  delegate_to: <%= k3s_addons_speaker %>
+  run_once: true
+  failed_when: k3s_addons.failed && k3s_addons.error === undefined
   register: k3s_addons
 
-- include_tasks: dropped.yaml
-  when: k3s_addons.dropped.length > 0
-
-- name: Name the objects that come, go or stay
-  when: k3s_addons.added.length + k3s_addons.dropped.length > 0
-  block:
-    - name: Add the objects to the plan
-      kube_plan_extras: { apply: <%= k3s_addons.added %>, delete: <%= k3s_addons.removed %>, warnings: <%= k3s_addons.warnings %> }
-      run_once: true
-
-    - include_role: { name: kube_plan, tasks_from: update }
-
-- include_tasks: apply.yaml
-  when: k3s_addons_record.rc === 0 && k3s_addons.requested.length + k3s_addons.dropped.length + k3s_addons.deleted.length > 0
-
-- name: List the objects to apply once the cluster is running
-  debug: { msg: <%= k3s_addons.requested %> }
+- name: Check that all objects and charts are applied
+  fail: { msg: <%= k3s_addons.error %> }
   run_once: true
-  when: k3s_addons_record.rc !== 0 && k3s_addons.requested.length > 0
+  when: k3s_addons.error !== undefined
+
+- name: Delete the manifests that left extra_manifests
+  when: k3s_addons.files.length > 0
+  run_once: true
+  block:
+    - name: Delete the files
+      file: { path: '<%= kube_data_dir %>/server/manifests/<%= item.name %>', state: absent }
+      loop: <%= kubeServerFiles(kube_api_servers, k3s_addons.files) %>
+      loop_control: { label: <%= item.name %> }
+      delegate_to: <%= item.host %>
+
+    - name: Remove the files from the record
+      k8s_manifest: "<%= { ...k3s_addons.record, kubectl: kube_kubectl, timeout: cluster_addons_timeout } %>"
+      delegate_to: <%= k3s_addons_speaker %>
+
+- name: Add the objects to the plan
+  kube_plan_extras:
+    objects: <%= k3s_addons.objects %>
+    warnings: <%= k3s_addons.notes %>
+    inputs: "<%= kube_applies ? k3s_addons.inputs : null %>"
+  run_once: true
+
+- include_role: { name: kube_plan, tasks_from: update }
+  when: k3s_addons.objects.length + k3s_addons.notes.length > 0

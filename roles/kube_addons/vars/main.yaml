@@ -1,10 +1,11 @@
 # Internal variables: do not set them.
-k3s_addons_requested: <%= [cluster_manifests, cluster_charts, k3s_traefik_values, cluster_namespaces].some(given => given !== null) %>
+k3s_addons_requested: >-
+  <%= [cluster_manifests, k3s_addons_helm ? null : cluster_charts, k3s_traefik_values, cluster_namespaces].some(given => given !== null) %>
 # The server to run kubectl on. Prefers one that has answered the survey.
 k3s_addons_speaker: <%= kube_api_host ?? kube_api_servers[0] %>
 
 # The manifests, normalized to mappings with file, url or objects.
-k3s_addons_sources: <%= k3sManifestSources({ cluster_manifests }) %>
+k3s_addons_sources: <%= kubeExpandDirectories(k3sManifestSources({ cluster_manifests }), k3s_addons_dir, vars.inventory_dir) %>
 k3s_addons_invalid_sources: <%= k3sUnclearManifests({ k3s_addons_sources }) %>
 k3s_addons_remote: <%= k3s_addons_sources.filter(item => item.url !== undefined) %>
 k3s_addons_checksum_mismatches: >-
@@ -16,18 +17,14 @@ k3s_addons_texts: >-
 # The parsed objects of each manifest.
 k3s_addons_manifests: <%= k3sManifests({ k3s_addons_sources, k3s_addons_texts }) %>
 
-k3s_addons_charts: <%= k3sCharts({ cluster_charts }) %>
+k3s_addons_charts: "<%= k3s_addons_helm === null ? k3sCharts({ cluster_charts }) : [] %>"
 k3s_addons_traefik: <%= k3sTraefikValues({ k3s_traefik_values }) %>
 
 # With --limit, apply.yaml deletes no object, because the hosts that request it may be outside the limit.
 k3s_addons_scope: "<%= kube_applies ? (vars.ansible_limit ? 'nothing' : 'all') : k3s_addons_requested || k3s_addons_prunes ? 'objects' : 'nothing' %>"
-k3s_addons_arguments:
-  sources: <%= [...k3s_addons_traefik, ...k3s_addons_charts, ...k3s_addons_manifests] %>
-  namespaces: <%= cluster_namespaces ?? {} %>
-  recorded: <%= vars.k3s_addons_record.stdout ?? '' %>
-  others: <%= k3s_addons_others %>
-  scope: <%= k3s_addons_scope %>
-  discard_data: <%= vars.discard_data ?? false %>
+k3s_addons_files: "<%= kube_distribution === 'k3s' ? kubeFileNames(hostvars[vars.k3s_manifest_host].extra_manifests) : [] %>"
+k3s_addons_controller: >-
+  <%= kube_distribution === 'k3s' ? k3sHelmController(vars.k3s_helm_controller, vars.k3s_disabled, vars.k3s_server_settings) : k3sHelmController() %>
 
 # The archive name follows the etcd releases.
 k3s_etcdctl_name: etcd-<%= k3s_etcdctl_version %>-linux-<%= facts.arch %>
@@ -35,4 +32,4 @@ k3s_etcdctl_path: <%= kube_paths.bin %>/etcdctl
 k3s_etcdctl_source_dir: <%= kubeInventoryPath(k3s_etcdctl_dir ?? '.', playbook_dir, inventory_dir) %>
 k3s_etcdctl_tls: <%= kube_data_dir %>/server/tls/etcd
 k3s_addons_problem: >-
-  <%= k3sAddonsProblem({ k3s_addons_invalid_sources, k3s_traefik_values, k3s_disabled: vars.k3s_disabled ?? [] }) %>
+  <%= k3sAddonsProblem({ k3s_addons_invalid_sources, k3s_traefik_values, k3s_disabled: kube_distribution === 'k3s' ? vars.k3s_disabled : [] }) %>

@@ -129,5 +129,7 @@ export interface Chart {
   readonly repo?: string
   readonly version?: string
   readonly values?: unknown
+  readonly force_conflicts?: boolean
+  readonly state?: string
   readonly spec?: object
 }

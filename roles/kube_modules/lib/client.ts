@@ -2,7 +2,15 @@ import { ModuleFailure, type ProbeHost } from 'tsplay'
 import { type Completed, joinWords, outputFields, outputText, readJson, shellScript } from 'tsplay/kit'
 import { type Access, accessVars, hostKubectlFunction, noAccess } from './access.js'
 import { retryFunction } from './args.js'
-import { isInvalid, isSameObject, type KubeObject, resourceWord, withoutSecretData } from './manifest.js'
+import {
+  isInvalid,
+  isSameObject,
+  jsonOf,
+  type KubeObject,
+  referenceTo,
+  resourceWord,
+  withoutSecretData,
+} from './manifest.js'
 
 /** The settings for running kubectl on a host. */
 export interface Client {
@@ -37,10 +45,10 @@ export function runKubectl(
   words: readonly string[],
   objects: readonly object[] = [],
 ): Promise<Completed> {
-  const readOnly = words[0] === 'get' || words.includes('--dry-run=server')
+  const readOnly = ['get', 'logs', 'api-resources'].includes(words[0]!) || words.includes('--dry-run=server')
   const limit = readOnly ? [`--request-timeout=${Math.ceil(timeout)}s`] : []
   // Send separate documents. To validate a List, kubectl would download the whole OpenAPI schema.
-  const stdin = objects.map((object) => JSON.stringify(object)).join('\n')
+  const stdin = objects.map((object) => jsonOf(object)).join('\n')
   const use = { stdin, timeoutMs: (timeout * (objects.length + 1) + 60) * 1000 }
   return host.run({
     ...script({ ...access, kubectl, words: joinWords([...words, ...limit]) }, use),
@@ -63,6 +71,17 @@ export function kubectlFailure(
     }),
     invalid: isInvalid(stderr),
   })
+}
+
+/** Runs kubectl as `runKubectl` does. @throws ModuleFailure on a non-zero exit code */
+export async function mustKubectl(
+  client: Client,
+  words: readonly string[],
+  objects: readonly object[] = [],
+): Promise<Completed> {
+  const completed = await runKubectl(client, words, objects)
+  if (completed.code !== 0) throw kubectlFailure(words[0]!, completed)
+  return completed
 }
 
 /** Parses the objects that kubectl printed with `-o json`. */
@@ -96,11 +115,7 @@ export async function getObjects(
   objects: readonly KubeObject[],
 ): Promise<(KubeObject | undefined)[]> {
   if (objects.length === 0) return []
-  const names = objects.map(({ apiVersion, kind, metadata: { name, namespace } }) => ({
-    apiVersion,
-    kind,
-    metadata: { name, namespace },
-  }))
+  const names = objects.map(referenceTo)
   const completed = await runKubectl(client, ['get', '-f', '-', '--ignore-not-found', '-o', 'json'], names)
   if (completed.truncated && objects.length > 1) {
     const half = objects.length >> 1

@@ -31,7 +31,7 @@ function isSubset(wanted: unknown, live: unknown, lists: ListMatching): boolean 
   )
 }
 
-function lastApplied(live: KubeObject): KubeObject | undefined {
+export function lastApplied(live: KubeObject): KubeObject | undefined {
   try {
     const last = JSON.parse(live.metadata.annotations?.[lastAppliedKey] ?? '') as KubeObject
     return last.metadata ? last : undefined

@@ -50,6 +50,9 @@ export const helmArgs = z
     force: bool
       .default(false)
       .describe('Replace objects that cannot be changed. Each run upgrades the release.'),
+    force_conflicts: bool
+      .default(false)
+      .describe('With Helm 4: overwrite fields that another manager has changed. Helm 3 always does.'),
     take_ownership: bool.default(false).describe('Adopt objects that exist and belong to no release.'),
     disable_hook: bool.default(false).describe('Run no hooks.'),
     skip_crds: bool.default(false).describe('Install no custom resource definitions.'),

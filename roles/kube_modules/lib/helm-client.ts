@@ -30,7 +30,7 @@ type ReleaseArgs = z.output<z.ZodObject<typeof releaseArgs>>
 
 /** Defines the shell function `helm`, which runs `$binary`. Exits if the program is not installed. */
 export const findHelm = `${expandPath}fs_expand "$binary"
-binary=$(command -v "$fs_path") || { printf '%s\\n' "$fs_path is not installed on this host" >&2; exit 1; }
+binary=$(PATH=$PATH:/usr/local/bin; command -v "$fs_path") || { printf '%s\\n' "$fs_path is not installed on this host" >&2; exit 1; }
 helm() { command "$binary" "$@"; }
 `
 

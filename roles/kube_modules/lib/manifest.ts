@@ -41,6 +41,13 @@ export const inNamespace = (object: KubeObject, namespace: string): KubeObject =
   metadata: { ...object.metadata, namespace: object.metadata.namespace || namespace },
 })
 
+/** Returns only the fields that name an object. */
+export const referenceTo = ({ apiVersion, kind, metadata: { name, namespace } }: KubeObject): KubeObject => ({
+  apiVersion,
+  kind,
+  metadata: { name, ...(namespace !== undefined && { namespace }) },
+})
+
 export const labelOf = ({ kind, metadata }: KubeObject): string =>
   `${kind} ${metadata.namespace === undefined ? '' : `${metadata.namespace}/`}${metadata.name || metadata.generateName}`
 
@@ -50,10 +57,16 @@ export const isSameObject = (wanted: KubeObject, live: KubeObject): boolean =>
   resourceWord(wanted).toLowerCase() === resourceWord(live).toLowerCase() &&
   [undefined, wanted.metadata.namespace].includes(live.metadata.namespace)
 
+/** Represents an integer beyond 2^53 as a marked string, which `jsonOf` writes as a number. */
+export const largeInteger = (value: bigint): string => `\uFDD0${value}`
+
+export const jsonOf = (value: unknown, indent?: number): string =>
+  JSON.stringify(value, null, indent).replace(/"\uFDD0(-?\d+)"/g, '$1')
+
 /** Formats an object for a diff. Hides the data of a Secret, and shows only whether it differs from `before`. */
 export function objectText(object: KubeObject, before: KubeObject = object): string {
   const data = isDeepStrictEqual(object.data, before.data) ? '(secret)' : '(secret, changed)'
-  return `${JSON.stringify(object.kind === 'Secret' ? { ...object, data, stringData: undefined } : object, null, 2)}\n`
+  return `${jsonOf(object.kind === 'Secret' ? { ...object, data, stringData: undefined } : object, 2)}\n`
 }
 
 /** Masks the data values of any Secrets in `objects` wherever they appear in `text`. */

@@ -48,7 +48,8 @@ export async function planObjects(
   })
 }
 
-function planObject(given: KubeObject, live: KubeObject | undefined, strategy: Strategy): ObjectPlan {
+/** Plans one write without a dry run, so `changed` may be true for an object that is up to date. */
+export function planObject(given: KubeObject, live: KubeObject | undefined, strategy: Strategy): ObjectPlan {
   const object = encodeSecret(live ? { ...given, apiVersion: live.apiVersion, kind: live.kind } : given)
   const plan = { object, live, strategy, changed: true }
   if (strategy.verb === 'delete') return { ...plan, changed: live !== undefined }

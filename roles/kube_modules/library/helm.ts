@@ -51,7 +51,7 @@ helm upgrade "$name" "$private/empty" --dry-run -o json "$@"`,
 const applyScript = shellScript(
   'apply-helm-release',
   'apply',
-  [...helmVars, 'update', 'dependent', 'force', 'words'],
+  [...helmVars, 'update', 'dependent', 'force', 'conflicts', 'words'],
   `${connectHelm}if [ "$update" = yes ]; then helm repo update >&2 || exit 1; fi
 eval "dependent=$dependent"
 if [ -d "$dependent" ]; then helm dependency update "$dependent" >&2 || exit 1; fi
@@ -60,6 +60,11 @@ if [ "$force" = yes ]; then
   case $(helm version --short) in
     v3*) set -- "$@" --force ;;
     *) set -- "$@" --force-replace --server-side=false ;;
+  esac
+elif [ "$conflicts" = yes ]; then
+  case $(helm version --short) in
+    v3*) ;;
+    *) set -- "$@" --force-conflicts --server-side=true ;;
   esac
 fi
 helm "$@"`,
@@ -135,6 +140,7 @@ export const helm = defineModule({
         update: yesNo(args.update_repo_cache),
         dependent: installs && args.dependency_update ? joinExpandedWords([args.chart_ref!]) : '',
         force: yesNo(installs && args.force),
+        conflicts: yesNo(installs && args.force_conflicts),
         words: [joinWords(head), joinExpandedWords(paths), joinWords(options)].join(' '),
       },
       { stdin: JSON.stringify(args.release_values), timeoutMs: 60 * 60_000 },

@@ -88,6 +88,7 @@ export const kubePlanSummary = pure(
     const planned = plans.flatMap(({ batches = [], time = 0 }) => entriesOf(batches, time))
     const warnings = [...new Set([...plans, ...extras].flatMap((each) => each.warnings ?? []))]
     const objects = extras.flatMap((each) => each.objects ?? [])
+    const inputs = extras.findLast((each) => each.inputs)?.inputs
     const keyOf = ({ action, nodes, note }: Recorded): string => JSON.stringify([action, nodes, note])
     // A copy of an earlier playbook plans a node again in its turn.
     const keys = new Set(planned.map(keyOf))
@@ -98,6 +99,7 @@ export const kubePlanSummary = pure(
     const data: Summary = {
       ...summaryOf([...recorded, ...planned]),
       ...(objects.length > 0 && { objects }),
+      ...(inputs && { inputs }),
       warnings,
       failed,
     }

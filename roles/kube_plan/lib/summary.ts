@@ -9,9 +9,18 @@ export interface Step {
   readonly conditional?: true
 }
 
+/** A step for an object or a chart. `apply` creates it, and `forget` only removes it from the record. */
+export interface PlannedObject {
+  readonly action: 'apply' | 'change' | 'delete' | 'forget'
+  readonly name: string
+  readonly note?: string | undefined
+}
+
 /** The parts of a plan that concern no step of a node. */
 export interface Extras {
-  readonly objects?: readonly { readonly action: 'apply' | 'delete'; readonly name: string }[]
+  readonly objects?: readonly PlannedObject[]
+  /** A digest of the manifests. It is comparable only within one command. */
+  readonly inputs?: string
   readonly warnings?: readonly string[]
 }
 
@@ -20,6 +29,7 @@ export interface Summary {
   readonly settings: readonly (Setting & { readonly nodes: readonly string[] })[]
   readonly steps: readonly Step[]
   readonly objects?: Extras['objects']
+  readonly inputs?: string
   readonly warnings: readonly string[]
   /** Hosts that failed or were unreachable, so that their steps may be missing. */
   readonly failed: readonly string[]

@@ -1,6 +1,6 @@
 import { hostRanges } from 'tsplay/kit'
 import type { Setting } from 'tsplay/roles/kube_state/lib/request.js'
-import type { Step, Summary } from './summary.js'
+import type { PlannedObject, Step, Summary } from './summary.js'
 
 const verbs: Readonly<Record<string, string>> = {
   create: 'create the cluster on',
@@ -82,13 +82,13 @@ function stepLines({ steps }: Summary): string[] {
 const section = (title: string, lines: readonly string[]): string[] =>
   lines.length > 0 ? [title, ...lines.map((line) => `  ${line}`)] : []
 
+export const objectLine = ({ action, name, note }: PlannedObject): string =>
+  `${action} ${name}${note ? ` (${note})` : ''}`
+
 export const planLines = (plan: Summary): string[] => [
   ...(plan.failed.length > 0 ? [`Incomplete: the check failed on ${plan.failed.join(', ')}.`] : []),
   ...settingLines(plan),
   ...stepLines(plan),
-  ...section(
-    'Objects',
-    (plan.objects ?? []).map(({ action, name }) => `${action} ${name}`),
-  ),
+  ...section('Objects', (plan.objects ?? []).map(objectLine)),
   ...section('Warnings', plan.warnings),
 ]

@@ -12,12 +12,23 @@ export const kubePlanExtras = defineControl({
     examples: ['- kube_plan_extras: { delete: [ConfigMap shop/prices] }\n  run_once: true'],
   },
   args: z.strictObject({
+    objects: z
+      .array(
+        z.strictObject({
+          action: z.enum(['apply', 'change', 'delete', 'forget']),
+          name: text,
+          note: text.optional(),
+        }),
+      )
+      .default([])
+      .describe('The steps that `kube_objects` has planned and checked.'),
+    inputs: text.nullable().default(null).describe('Its digest of the manifests.'),
     apply: z.array(text).default([]).describe('The objects that are new in the inventory.'),
     delete: z.array(text).default([]).describe('The objects that are deleted.'),
     warnings: z.array(text).default([]).describe('What stays, although it differs from the inventory.'),
   }),
   sets: ['kube_plan_extras'],
-  run({ warnings, ...names }, { scope }) {
+  run({ objects: checked, inputs, warnings, ...names }, { scope }) {
     const approved = scope.lookup('tsplay_approved')?.value as readonly { data?: Extras }[] | undefined
     const [problem] = approved
       ? deletionProblems(
@@ -31,7 +42,12 @@ export const kubePlanExtras = defineControl({
       names[action].map((name) => ({ action, name })),
     )
     return {
-      facts: { kube_plan_extras: [...earlier, { objects, warnings }] },
+      facts: {
+        kube_plan_extras: [
+          ...earlier,
+          { objects: [...checked, ...objects], warnings, ...(inputs && { inputs }) },
+        ],
+      },
       ...(warnings.length > 0 && { says: warnings }),
     }
   },

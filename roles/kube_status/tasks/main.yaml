@@ -27,6 +27,12 @@
   when: kube_status_running.includes(inventory_hostname) && hostvars[kube_status_first_server].kube_status_query.rc !== 0
   register: kube_status_retry
 
+- name: Look for failed charts
+  kube_failed_charts: { controller: "<%= kube_distribution === 'k3s' %>", kubectl: <%= kube_kubectl %>, timeout: <%= 10 * cluster_timeout_factor %> }
+  failed_when: false
+  when: inventory_hostname === kube_status_answered
+  register: kube_status_charts
+
 - include_role: { name: kube_distribution, tasks_from: members }
 
 - name: Read the cgroup drivers
@@ -49,7 +55,7 @@
     distribution: <%= kube_distribution %>
     hosts: <%= kube_status_hosts %>
     others: <%= kube_inventory_hosts.filter(host => !ansible_play_hosts_all.includes(host.name)) %>
-    problems: <%= [...vars.kube_pools?.problems ?? [], ...kube_status_members.problems ?? []] %>
+    problems: <%= [...vars.kube_pools?.problems ?? [], ...kube_status_members.problems ?? [], ...kube_status_chart_problems] %>
     warnings: <%= [...kubeWebWarnings(ansible_play_hosts, hostvars), ...kubeStrandedClaims(hostvars[kube_status_answered]?.kube_status_volumes)] %>
     said: <%= kube_status_said %>
     asked: <%= kube_servers.some(host => ansible_play_hosts_all.includes(host)) %>

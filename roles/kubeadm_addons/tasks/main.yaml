@@ -13,28 +13,23 @@
     - include_tasks: plugin.yaml
       when: kubeadm_default_manifests[kubeadm_pod_network] !== undefined
 
-    # The role kube_addons must not see cluster_charts, which it would give to the Helm controller of k3s.
-    - name: List the charts
-      set_fact: { kubeadm_release_lines: <%= kubeReleaseLines(kubeadm_charts) %> }
-      run_once: true
+    - name: Provide Helm
+      when: kubeadm_charts.length > 0 && inventory_hostname === kubeadm_api_host
+      block:
+        - include_tasks: helm.yaml
+
+        - include_tasks: helm-install.yaml
+          when: kubeadm_helm_found.stdout === '' && !(vars.node_prep_packages ?? []).includes('helm')
 
     - include_role: { name: kube_addons, tasks_from: objects }
       vars:
-        cluster_charts: null
         k3s_traefik_values: null
         k3s_addons_speaker: <%= kubeadm_api_host %>
         k3s_addons_dir: <%= inventory_dir %>
-        k3s_addons_others: <%= kubeadm_release_lines %>
         k3s_addons_helm: { kubeconfig: /etc/kubernetes/admin.conf, binary_path: <%= kubeadm_helm %> }
+        k3s_addons_has_helm: <%= !ansible_check_mode || hostvars[kubeadm_api_host].kubeadm_helm_found?.stdout !== '' %>
         k3s_addons_prunes: <%= vars.kubeadm_prunes === true %>
       when: inventory_hostname === ansible_play_hosts[0]
-
-    - name: Install the charts
-      helm: <%= kubeadmChart(item, kubeadm_helm) %>
-      loop: <%= kubeadm_charts %>
-      loop_control: { label: <%= item.name %> }
-      delegate_to: <%= kubeadm_api_host %>
-      run_once: true
 
     - import_tasks: ready.yaml
 

@@ -9,3 +9,4 @@ kubeadm_manifest_text: >-
 
 kubeadm_charts: <%= vars.cluster_charts ?? [] %>
 kubeadm_may_have_network: <%= kubeadm_pod_network !== 'none' || kubeadm_charts.length + (vars.cluster_manifests ?? []).length > 0 %>
+kubeadm_helm_archive: <%= kubeadmHelmArchive(kubeadm_helm_version, facts.arch, kubeadm_helm_sha256) %>

@@ -32,7 +32,7 @@ export function registeredValue(context: TaskRun, outcome: ItemOutcome): unknown
   }
   if (outcome.status === 'unknown') return partlyKnown(itemOf(task, outcome), outcome.dependsOn ?? title)
   // Playbooks use `check_mode: true` in a real run to read a module's prediction.
-  if (outcome.predicted && context.run.options.check)
+  if (outcome.predicted && context.run.options.check && !('resultIsPlan' in task.action.module))
     return partlyKnown({ ...itemOf(task, outcome), ...flags }, title)
   const fields: Record<string, unknown> = { ...outcome.result, ...flags }
   return isCut(fields) && dialectOf(task.span).hasAnsibleResults ? withoutCutOutput(fields, title) : fields

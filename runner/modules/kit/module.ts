@@ -192,6 +192,8 @@ export interface Module<A = unknown, S = unknown, C = unknown, Applied = ResultF
   apply(host: ApplyHost, args: A, change: Change<C>): Promise<Applied>
   /** Returns the result fields that do not depend on `apply`. */
   result?(args: A, state: S): Probed
+  /** Whether `result` describes the planned change, so that later tasks may read it in check mode too. */
+  readonly resultIsPlan?: true
 }
 
 /** A module with its type parameters erased, as the registry and the engine store it. */

@@ -23,7 +23,7 @@ let address: string
 const remote = `apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: { name: crons.lab.example }
-spec: { group: lab.example }
+spec: { group: lab.example, names: { kind: Cron } }
 ---
 apiVersion: lab.example/v1
 kind: Cron
@@ -143,7 +143,7 @@ describe('addons', () => {
   it('are predicted in check mode before the cluster exists', async () => {
     const predicted = await play(inventoryOf(allFeatureVars()), 'cluster', '--check')
     expect(failures(predicted)).toBe('')
-    expect(predicted.output).toContain('helm.cattle.io/v1 HelmChart kube-system/rancher-logging')
+    expect(predicted.output).toContain('apply HelmChart kube-system/rancher-logging')
   })
 
   it('are installed with the cluster, and a second run changes nothing', async () => {
@@ -258,7 +258,7 @@ describe('addons', () => {
     const removed = await play(reducedInventory, 'addons')
     expect(failures(removed)).toBe('')
     expect(await kubectl('get helmcharts -n kube-system -o name')).not.toContain('rancher-logging')
-    expect(await kubectl('get helmchartconfigs -n kube-system -o name')).not.toContain('traefik')
+    expect((await object('helmchartconfig traefik -n kube-system')).spec).toEqual({ failurePolicy: 'abort' })
     expect(await kubectl('get configmaps -n shop -o name')).not.toContain('banner')
     expect(await kubectl('get crons.lab.example -o name')).not.toContain('nightly')
     expect(await kubectl('get persistentvolumeclaims -n shop -o name')).toContain('data')

@@ -1,5 +1,6 @@
 import { expect } from 'vitest'
 import { packets } from '../network/packets.js'
+import { objectsScenario } from '../objects/scenario.js'
 import { describeScenarios, options, type Scenario } from '../scenario.js'
 import { sharedSteps } from '../shared/steps.js'
 import * as adoption from './adoption.js'
@@ -117,4 +118,4 @@ const scenarioOf = ({ servers, spares = 1, steps: order }: Outline): Scenario<Cl
 })
 
 const all = Object.entries(scenarios).map(([name, scenario]) => [name, scenarioOf(scenario)] as const)
-describeScenarios('kubeadm', Object.fromEntries(all), ['daily'])
+describeScenarios('kubeadm', { ...Object.fromEntries(all), objects: objectsScenario(false) }, ['daily'])

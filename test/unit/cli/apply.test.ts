@@ -1,9 +1,10 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { runApp } from '../../../runner/app/run.js'
 import { applyRun } from '../../../runner/cli/commands/apply.js'
+import { temporaryFolder } from '../../support/playbook.js'
 
 it.each([
   [[], 'ask', {}],
@@ -50,3 +51,34 @@ it('the real run inherits no host, group or variable from check mode', async () 
   expect(await runApp({ ...options, playbooks }, { ...context, stop: signal, abort: signal })).toBe(0)
   expect(readFileSync(join(dir, 'seen'), 'utf8')).toBe('a||')
 })
+
+it.each(['src: input', `content: "<%= readFile(playbook_dir + '/input') %>"`])(
+  'a file that is read by %s and changes during the question stops the run',
+  async (source) => {
+    const task = `copy: { ${source}, dest: <%= playbook_dir %>/out }`
+    const cwd = temporaryFolder({
+      input: 'approved',
+      'apply.yaml': `- hosts: a\n  gather_facts: false\n  tasks:\n    - ${task}\n`,
+    })
+    const ask = async () => {
+      writeFileSync(join(cwd, 'input'), 'edited')
+      return 'yes'
+    }
+    let output = ''
+    const [stream, { signal }] = [{ write: (text: string) => (output += text) }, new AbortController()]
+    const context = {
+      stdout: stream,
+      stderr: stream,
+      colour: false,
+      cwd,
+      ask,
+      interrupt: () => undefined,
+      stop: signal,
+      abort: signal,
+    }
+    const { options } = applyRun(['-i', 'a,', '-c', 'local'])
+    expect(await runApp({ ...options, playbooks: [join(cwd, 'apply.yaml')] }, context)).toBe(3)
+    expect(output).toContain('input has changed since the question')
+    expect(existsSync(join(cwd, 'out'))).toBe(false)
+  },
+)

@@ -1,8 +1,8 @@
-import { gunzipSync } from 'node:zlib'
 import { outputLines } from 'tsplay/kit'
+import { isCrd, isData, isHelmChart, isKeptByHelm, releaseOf } from 'tsplay/roles/kube_addons/lib/kinds.js'
+import { readReleases } from 'tsplay/roles/kube_addons/lib/state/releases.js'
 import { type Client, getObjects, kubectlFailure, runKubectl } from 'tsplay/roles/kube_modules/lib/client.js'
-import { readDefinitions } from 'tsplay/roles/kube_modules/lib/definitions.js'
-import { inNamespace, type KubeObject, labelOf } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { type KubeObject, labelOf } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import type { Removal } from './plan.js'
 
 /** Lists the objects of a resource, each with the value of a JSONPath. An unknown resource has none. */
@@ -10,10 +10,15 @@ async function list(
   client: Client,
   resource: string,
   path = '',
-  selection = ['--all-namespaces'],
 ): Promise<{ label: string; value: string }[]> {
   const columns = `{range .items[*]}{.kind}|{.metadata.namespace}|{.metadata.name}|${path}{"\\n"}{end}`
-  const completed = await runKubectl(client, ['get', resource, ...selection, '-o', `jsonpath=${columns}`])
+  const completed = await runKubectl(client, [
+    'get',
+    resource,
+    '--all-namespaces',
+    '-o',
+    `jsonpath=${columns}`,
+  ])
   if (completed.stderr.includes("the server doesn't have a resource type")) return []
   if (completed.code !== 0 || completed.truncated) throw kubectlFailure('get', completed)
   return outputLines(completed.stdout)
@@ -24,24 +29,8 @@ async function list(
     })
 }
 
-/** Returns the objects that Helm deletes with a HelmChart. It obeys `keep` only in the stored manifest. */
-async function releaseObjects(client: Client, { metadata, spec }: KubeObject): Promise<KubeObject[]> {
-  const namespace = (spec as { targetNamespace?: string }).targetNamespace ?? metadata.namespace!
-  const read = (path: string, more = '') =>
-    list(client, 'secrets', path, [
-      `--namespace=${namespace}`,
-      `--selector=owner=helm,name=${metadata.name}${more}`,
-    ])
-  const last = Math.max(0, ...(await read('{.metadata.labels.version}')).map(({ value }) => Number(value)))
-  const [stored] = await read('{.data.release}', `,version=${last}`)
-  if (!stored) return []
-  const { manifest } = JSON.parse(gunzipSync(Buffer.from(atob(stored.value), 'base64')).toString())
-  // Traefik's Deployment has a key twice.
-  return readDefinitions(
-    manifest.replace(/^spec:\n(?:(?: .*)?\n)*/gm, ''),
-    `the release ${metadata.name}`,
-  ).filter(({ metadata }) => metadata.annotations?.['helm.sh/resource-policy'] !== 'keep')
-}
+const existing = async (client: Client, objects: readonly KubeObject[]): Promise<KubeObject[]> =>
+  objects.length > 0 ? (await getObjects(client, objects)).filter((live) => live !== undefined) : []
 
 /** The resource that uses a component, the field that tells it, and the values that do. `own` has the component's objects. */
 type Usage = readonly [
@@ -83,24 +72,15 @@ export async function readRemoval(
   component: string,
   inFiles: readonly KubeObject[],
 ): Promise<Removal['found']> {
-  const live =
-    inFiles.length > 0
-      ? await getObjects(
-          client,
-          inFiles.map((object) => inNamespace(object, 'default')),
-        )
-      : []
-  const applied = live.flatMap((object) =>
-    object?.metadata.annotations?.['objectset.rio.cattle.io/owner-gvk']?.endsWith('Kind=Addon') ? object : [],
+  const applied = (await existing(client, inFiles)).filter(({ metadata }) =>
+    metadata.annotations?.['objectset.rio.cattle.io/owner-gvk']?.endsWith('Kind=Addon'),
   )
-  const objects = [...applied]
-  for (const chart of applied.filter(({ kind }) => kind === 'HelmChart'))
-    objects.push(...(await releaseObjects(client, chart)))
+  const releases = await readReleases(client, applied.filter(isHelmChart).map(releaseOf))
+  const installed = releases.flatMap((release) => release.objects()).filter((object) => !isKeptByHelm(object))
+  const objects = [...applied, ...(await existing(client, installed))]
   const own = objects.map(labelOf)
-  const lost = objects
-    .filter(({ kind }) => ['Namespace', 'PersistentVolume', 'PersistentVolumeClaim'].includes(kind))
-    .map(labelOf)
-  for (const { metadata } of objects.filter(({ kind }) => kind === 'CustomResourceDefinition'))
+  const lost = objects.filter((object) => isData(object) && !isCrd(object)).map(labelOf)
+  for (const { metadata } of objects.filter(isCrd))
     lost.push(
       ...(await list(client, metadata.name))
         .map(({ label }) => label)

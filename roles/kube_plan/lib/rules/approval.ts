@@ -33,3 +33,15 @@ export function deletionProblems(
   const others = names.filter((name) => !shown.some((object) => object.name === name))
   return refusalOf(others.map((name) => `delete ${name}`))
 }
+
+/** Refuses such deletions, and manifests that have changed since the approved plan read them. */
+export function objectProblems(
+  approved: readonly (Extras | undefined)[],
+  deleted: readonly string[],
+  inputs: string | null,
+): string[] {
+  const isEdited = approved.some((plan) => plan?.inputs !== undefined && plan.inputs !== inputs)
+  return isEdited
+    ? ['a manifest has changed since the plan: repeat the command']
+    : deletionProblems(approved, deleted)
+}

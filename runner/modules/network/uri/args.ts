@@ -56,7 +56,7 @@ export const args = z
     dest: path
       .optional()
       .describe(
-        'File or directory on the host to save the response body to. The limit is 2 MiB; use `get_url` for larger files.',
+        'File or directory on the host to save the response body to. The limit is 8 MiB; use `get_url` for larger files.',
       ),
     ...attributes,
     use_proxy: useProxy,

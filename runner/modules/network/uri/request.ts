@@ -5,7 +5,7 @@ import { reveal } from '../../kit/schema.js'
 import { type Args, isReadOnly } from './args.js'
 
 /** The maximum size of a response body in bytes. */
-const limit = 2 * 1024 * 1024
+const limit = 8 * 1024 * 1024
 
 /** Builds the curl configuration, with one option per line and quoted values. */
 export function configOf(args: Args): string | Secret {

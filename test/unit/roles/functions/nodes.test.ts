@@ -19,11 +19,8 @@ import {
 } from '../../../../roles/k3s_reset/functions/reset.js'
 import { k3sAdmission } from '../../../../roles/k3s_service/functions/server.js'
 import { k3sTokenReport, k3sTokenServer } from '../../../../roles/k3s_token/functions/token.js'
-import {
-  k3sCharts,
-  k3sManifestSources,
-  k3sUnclearManifests,
-} from '../../../../roles/kube_addons/functions/addons.js'
+import { k3sCharts } from '../../../../roles/kube_addons/functions/charts.js'
+import { k3sManifestSources, k3sUnclearManifests } from '../../../../roles/kube_addons/functions/manifests.js'
 import { kubeNodeHosts } from '../../../../roles/kube_remove/functions/remove.js'
 import { kubeNotCleaned } from '../../../../roles/kube_scale/functions/remove.js'
 import {

@@ -80,7 +80,11 @@ export const samples: Readonly<Record<string, Sample>> = {
   new_token: { k3s_token_server: 's1' },
   node_prep_boot_file: system,
   node_prep_modules: { node_prep_files: { probed: [] } },
-  node_prep_packages: { kubeadm_helm_found: { stdout: '' }, values: [[], ['helm']] },
+  node_prep_packages: {
+    kubeadm_helm: '/usr/bin/helm',
+    kubeadm_helm_found: { stdout: '' },
+    values: [[], ['helm']],
+  },
   node_prep_selinux_repository: { values: ['', 'a'], node_prep_is_selinux: true },
   preflight_agent_memory_mb: { host: 'a1' },
   preflight_check_config: installed,

@@ -85,7 +85,6 @@ it('every wait has a variable', () => {
       'roles/k3s_service/tasks/start-early.yaml',
       // These repeat a failed request a few times.
       'roles/k3s_binary/tasks/download.yaml',
-      'roles/kube_addons/tasks/apply.yaml',
       'roles/kube_verify/tasks/stage.yaml',
     ].sort(),
   )

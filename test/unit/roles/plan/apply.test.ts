@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import { manifestLines, recordData, recordedLines } from '../../../../roles/kube_addons/lib/lines.js'
-import { planAddons } from '../../../../roles/kube_addons/lib/plan.js'
 import { readRecord, recordText } from '../../../../roles/kube_cluster/lib/node-record.js'
 import { markChanges } from '../../../../roles/kube_node/lib/marks.js'
 import { kubePlanSummary } from '../../../../roles/kube_plan/functions/plan.js'
@@ -75,74 +73,6 @@ describe('labels and taints that left the inventory', () => {
     const marks = { ...wanted, taints: ['a=:NoSchedule'] }
     const record = markChanges({}, marks).annotations['tsplay.dev/record']
     expect(markChanges({ taints: ['a:NoSchedule'], record }, marks).settings).toEqual([])
-  })
-})
-
-describe('objects that left the inventory', () => {
-  const source = (apiVersion: string, kind: string, namespace: string) =>
-    ({
-      label: '',
-      namespace,
-      state: 'present',
-      objects: [{ apiVersion, kind, metadata: { name: 'web' } }],
-    }) as const
-  const claim = { label: 'PersistentVolumeClaim shop/data', release: 'db' }
-  const [chart, helmRelease] = ['helm.cattle.io/v1 HelmChart kube-system/db', 'release shop/db']
-
-  it.each([
-    [
-      'autoscaling/v1 HorizontalPodAutoscaler default/web',
-      source('autoscaling/v2', 'HorizontalPodAutoscaler', 'default'),
-    ],
-    [
-      'rbac.authorization.k8s.io/v1 ClusterRole default/web',
-      source('rbac.authorization.k8s.io/v1', 'ClusterRole', 'tools'),
-    ],
-  ])('%s is still requested under another line', (line, requested) => {
-    expect(planAddons([requested], [line]).deleted).toEqual([])
-  })
-
-  it.each([
-    [chart, 'all', [claim], false, false],
-    [chart, 'all', [claim], true, true],
-    [chart, 'all', [{ ...claim, release: null }], false, true],
-    [chart, 'objects', [claim], false, false],
-    [chart, 'objects', [claim], true, false],
-    [chart, 'objects', [{ ...claim, release: 'other' }], false, true],
-    [chart, 'nothing', [], true, false],
-    [helmRelease, 'all', [claim], false, false],
-    [helmRelease, 'all', [], false, true],
-    [helmRelease, 'objects', [], false, false],
-    ['v1 PersistentVolumeClaim shop/data', 'all', [claim], false, false],
-    ['v1 PersistentVolumeClaim shop/data', 'objects', [claim], true, false],
-    ['v1 PersistentVolumeClaim shop/data', 'all', [claim], true, true],
-    ['v1 PersistentVolumeClaim shop/data', 'all', [], false, true],
-  ] as const)(
-    '%s in the scope %s, with the data %j and the consent %s: removed is %s',
-    (line, scope, holders, discardData, isRemoved) => {
-      const { removed, kept } = planAddons([], [line], { scope, holders, discardData })
-      expect([removed.length, kept]).toEqual(isRemoved ? [1, []] : [0, [line]])
-    },
-  )
-
-  it('a deleted file takes its objects along, except those that moved to another file', () => {
-    const map = (name: string) =>
-      `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: ${name} }\ndata:\n  api: %{KUBERNETES_API}%\n`
-    const files = [
-      { name: 'old.yaml', lines: manifestLines(`${map('gone')}---\n${map('moved')}`) },
-      { name: 'new.yaml', lines: manifestLines(map('moved')) },
-    ]
-    const plan = planAddons([], ['file old.yaml'], { scope: 'all', others: ['file new.yaml'], files })
-    expect([plan.files, plan.deleted.map(({ kind, metadata }) => `${kind} ${metadata.name}`)]).toEqual([
-      ['old.yaml'],
-      ['ConfigMap gone', 'Addon old'],
-    ])
-  })
-
-  it('the key `objects` of the record has only objects, as earlier releases expect', () => {
-    const data = recordData([helmRelease, chart, 'file a b.yaml'])
-    expect(data).toEqual({ objects: `${chart}\n`, others: `file a b.yaml\n${helmRelease}\n` })
-    expect(recordedLines(JSON.stringify({ data }))).toEqual([chart, 'file a b.yaml', helmRelease])
   })
 })
 

@@ -31,7 +31,7 @@ export interface Resource {
 }
 
 /** Columns: kind, plural, apiVersion, scope (`n` for namespaced), short names. */
-const knownResources: Resource[] = `
+export const knownResources: Resource[] = `
 Node nodes v1 - no
 Namespace namespaces v1 - ns
 PersistentVolume persistentvolumes v1 - pv

@@ -58,9 +58,13 @@ export async function deployManifests(context: ServerContext): Promise<void> {
     const checksum = createHash('sha256').update(text).digest('hex')
     if (processedChecksums.get(file) === checksum) continue
     try {
+      const name = path.basename(file).replace(/\.\w+$/, '')
+      // As in k3s, the Addon is older than its objects, and gets its checksum last.
+      if (!getObject(localKv(context.store), addons, 'kube-system', name))
+        await recordAddon(context, name, file, '')
       for (const object of await parseObjects(text)) await applyObject(context, object)
+      await recordAddon(context, name, file, checksum)
       processedChecksums.set(file, checksum)
-      await recordAddon(context, path.basename(file).replace(/\.\w+$/, ''), file, checksum)
     } catch (error) {
       if (error instanceof ApiError && error.status === 409) continue
       log('error', `Failed to process config: failed to process ${file}: ${reason(error)}`)

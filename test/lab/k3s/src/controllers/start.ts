@@ -2,6 +2,7 @@ import type { ServerContext } from '../api/context.js'
 import { knobs } from '../core/faults.js'
 import { log, reason } from '../core/log.js'
 import { Conflict, Unavailable } from '../store/kv.js'
+import { reconcileCharts } from './charts.js'
 import { reconcileNodeLifecycle } from './lifecycle.js'
 import { deployManifests } from './manifests.js'
 import { reconcileMembers } from './members.js'
@@ -37,7 +38,7 @@ export function startControllers(context: ServerContext): () => void {
   const stops = [
     startLoop(context, true, reconcileRoles, 500),
     startLoop(context, true, deployManifests, knobs().manifestsMs),
-    ...[reconcileNodeLifecycle, reconcileMembers, reconcileWorkloads, schedule].map((run) =>
+    ...[reconcileNodeLifecycle, reconcileMembers, reconcileWorkloads, reconcileCharts, schedule].map((run) =>
       startLoop(context, false, run, intervalMs),
     ),
   ]

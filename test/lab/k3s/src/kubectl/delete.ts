@@ -7,6 +7,8 @@ import { fetchObjects, namespaceOf, parseResourceQueries } from './get.js'
 
 /** Implements `kubectl delete`. */
 export async function remove(connection: Connection, args: Args): Promise<void> {
+  const path = flag(args, 'raw')
+  if (path !== undefined) return void (await connection.call('DELETE', path))
   const problems: string[] = []
   if (args.flags.has('filename')) {
     const selection = filterByNamespace(args, await objectsOf(args))

@@ -1,4 +1,11 @@
-import { findResource, type KubeObject, pathOf, type Resource, resourceOf } from '../api/resources.js'
+import {
+  findResource,
+  type KubeObject,
+  knownResources,
+  pathOf,
+  type Resource,
+  resourceOf,
+} from '../api/resources.js'
 import { CommandError, sleep } from '../core/log.js'
 import { locateObject, objectsOf } from './apply.js'
 import { type Connection, ServerError, statusError } from './connection.js'
@@ -85,6 +92,14 @@ export async function get(connection: Connection, args: Args): Promise<void> {
   if (missing.length === 0 || groups.some((group) => group.objects.length > 0))
     await print(args, groups, single)
   if (missing.length > 0 && !isOn(args, 'ignore-not-found')) throw new CommandError(missing.join('\n'))
+}
+
+/** Implements `kubectl api-resources --no-headers`. */
+export async function apiResources(connection: Connection): Promise<void> {
+  const { items } = await connection.call<{ items: KubeObject[] }>('GET', pathOf(requireResource('crds')))
+  const custom = items.map(({ spec }) => resourceOf(`${spec.group}/v1`, spec.names?.kind ?? ''))
+  for (const { plural, apiVersion, namespaced, kind } of [...knownResources, ...custom])
+    process.stdout.write(`${plural} ${apiVersion} ${namespaced} ${kind}\n`)
 }
 
 async function getFiles(connection: Connection, args: Args): Promise<void> {

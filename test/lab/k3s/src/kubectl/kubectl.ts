@@ -7,6 +7,7 @@ type Verb = (connection: Connection, args: Args) => Promise<void>
 
 const verbs: Record<string, () => Promise<Verb>> = {
   get: async () => (await import('./get.js')).get,
+  'api-resources': async () => (await import('./get.js')).apiResources,
   describe: async () => (await import('./describe.js')).describe,
   label: async () => (await import('./edit.js')).label,
   annotate: async () => (await import('./edit.js')).annotate,

@@ -1,17 +1,25 @@
-import type { AddonSource, ClusterObject } from './object.js'
+import { ModuleFailure, z } from 'tsplay'
+import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import type { Source } from './source.js'
 
-type Quantities = Readonly<Record<string, string | number>>
+const mapping = z.record(z.string(), z.unknown())
 
-/** An entry of `cluster_namespaces`. */
-export interface NamespaceRequest {
-  /** One Pod Security Standard for all modes, or one for each. */
-  readonly pod_security?: string | Readonly<Record<string, string>> | undefined
-  readonly quota?: Quantities | undefined
-  /** The items of a LimitRange, one item, or only the default limits of containers. */
-  readonly limits?: readonly unknown[] | Readonly<Record<string, unknown>> | undefined
-  readonly labels?: Readonly<Record<string, unknown>> | undefined
-  readonly annotations?: Readonly<Record<string, unknown>> | undefined
-}
+const namespace = z.strictObject({
+  // One Pod Security Standard for all modes, or one for each.
+  pod_security: z.union([z.string(), z.record(z.string(), z.string())]).optional(),
+  quota: z.record(z.string(), z.union([z.string(), z.number()])).optional(),
+  // The items of a LimitRange, one item, or only the default limits of containers.
+  limits: z.union([z.array(z.unknown()), mapping]).optional(),
+  labels: mapping.optional(),
+  annotations: mapping.optional(),
+})
+
+type NamespaceRequest = z.output<typeof namespace>
+
+export const namespaces = z
+  .record(z.string(), namespace.nullable())
+  .default({})
+  .describe('Namespaces, in the format of the variable `cluster_namespaces`.')
 
 const modes = ['enforce', 'audit', 'warn'] as const
 const standards = ['privileged', 'baseline', 'restricted']
@@ -52,14 +60,14 @@ export function limitItems(limits: NonNullable<NamespaceRequest['limits']>): rea
 }
 
 /** Builds the Namespace with its ResourceQuota and LimitRange. */
-export function namespaceSource(name: string, request: NamespaceRequest | null): AddonSource {
+export function namespaceSource(name: string, request: NamespaceRequest | null): Source {
   const { pod_security, quota, limits, labels, annotations } = request ?? {}
   const metadata = {
     name,
     labels: { ...podSecurityLabels(pod_security), ...labels },
-    ...(annotations && { annotations }),
+    ...(annotations && { annotations: annotations as Record<string, string> }),
   }
-  const namespacedObject = (kind: string, object: string, spec: object): ClusterObject => ({
+  const namespacedObject = (kind: string, object: string, spec: object): KubeObject => ({
     apiVersion: 'v1',
     kind,
     metadata: { name: object, namespace: name },
@@ -76,3 +84,11 @@ export function namespaceSource(name: string, request: NamespaceRequest | null):
     ],
   }
 }
+
+/** @throws ModuleFailure if a namespace is invalid */
+export const namespaceSources = (all: z.output<typeof namespaces>): Source[] =>
+  Object.entries(all).map(([name, request]) => {
+    const problem = podSecurityProblem(request ?? {})
+    if (problem !== undefined) throw new ModuleFailure(`cluster_namespaces.${name}: ${problem}`)
+    return namespaceSource(name, request)
+  })

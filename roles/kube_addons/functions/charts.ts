@@ -1,0 +1,79 @@
+import { isDeepStrictEqual } from 'node:util'
+import { pure } from 'tsplay'
+import { combine, toYaml } from 'tsplay/kit'
+import type { Chart } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { parseValues } from '../lib/input/scalars.js'
+
+/** Falls back to JSON if Helm would read the YAML differently, as it does the text `0o644`. */
+function valuesText(values: unknown): string {
+  if (typeof values === 'string') return values
+  const [yaml, json] = [toYaml(values), JSON.stringify(values)]
+  return isDeepStrictEqual(parseValues('values', yaml), JSON.parse(json)) ? yaml : json
+}
+
+/** Wraps an object for k3s's Helm controller as a source for kube_objects. */
+const helmObject = (label: string, kind: string, name: string, spec: unknown, state = 'present') => ({
+  label,
+  namespace: 'kube-system',
+  state,
+  objects: [{ apiVersion: 'helm.cattle.io/v1', kind, metadata: { name, namespace: 'kube-system' }, spec }],
+})
+
+const specOf = ({ name, chart, namespace, repo, version, values, force_conflicts, spec }: Chart) =>
+  combine(
+    { chart: chart ?? name, targetNamespace: namespace ?? 'default', createNamespace: true },
+    repo === undefined ? {} : { repo },
+    version === undefined ? {} : { version },
+    values === undefined ? {} : { valuesContent: valuesText(values) },
+    force_conflicts ? { forceConflicts: true } : {},
+    spec ?? {},
+  )
+
+export const k3sCharts = pure(({ cluster_charts: charts }: { cluster_charts: readonly Chart[] | null }) =>
+  (charts ?? []).map((chart) =>
+    helmObject(`chart ${chart.name}`, 'HelmChart', chart.name, specOf(chart), chart.state),
+  ),
+)
+
+export const k3sTraefikValues = pure(({ k3s_traefik_values: values }: { k3s_traefik_values: unknown }) =>
+  values === null
+    ? []
+    : [helmObject('values of Traefik', 'HelmChartConfig', 'traefik', { valuesContent: valuesText(values) })],
+)
+
+/** Converts an item of `cluster_charts` to arguments for the Helm of a server. */
+export const kubeHelmArguments = pure(
+  ({ name, chart, namespace, repo, version, values, force_conflicts, state, spec = {} }: Chart) => {
+    // `bootstrap` is accepted and ignored: Helm runs on the server, so it needs no pod to install a chart.
+    const other = Object.keys(spec).find((key) => key !== 'bootstrap')
+    if (other !== undefined)
+      throw new Error(`spec.${other} of the chart ${name} is for the Helm controller of k3s: remove it`)
+    return {
+      name,
+      chart_ref: chart ?? name,
+      release_namespace: namespace ?? 'default',
+      create_namespace: true,
+      release_values: (typeof values === 'string' ? parseValues(`values of ${name}`, values) : values) ?? {},
+      ...(repo === undefined ? {} : { chart_repo_url: repo }),
+      ...(version === undefined ? {} : { chart_version: version }),
+      force_conflicts: force_conflicts ?? false,
+      state: state ?? 'present',
+    }
+  },
+)
+
+/** Returns whether the Helm controller of k3s runs, and the packaged charts in the order of their installation. */
+export const k3sHelmController = pure(
+  (
+    isEnabled: boolean = false,
+    disabled: readonly string[] = [],
+    settings: Readonly<Record<string, unknown>> = {},
+  ) => {
+    const runs = isEnabled && String(settings['disable-helm-controller']) !== 'true'
+    const hasTraefik = ![disabled, settings.disable]
+      .join()
+      .split(/\s*,\s*/)
+      .includes('traefik')
+    return { runs, charts: runs && hasTraefik ? ['traefik-crd', 'traefik'] : [] }
+  },
+)

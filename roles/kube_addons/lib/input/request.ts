@@ -1,0 +1,99 @@
+import { createHmac, randomBytes } from 'node:crypto'
+import { posix } from 'node:path'
+import { z } from 'tsplay'
+import { bool, seconds, sha256, text } from 'tsplay/kit'
+import { kubectl } from 'tsplay/roles/kube_modules/lib/args.js'
+import { type HelmArgs, helmArgs } from 'tsplay/roles/kube_modules/lib/helm-args.js'
+import { inNamespace, type KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { releaseReference } from '../kinds.js'
+import { namespaceSources, namespaces } from './namespaces.js'
+import { kubeObject, type Source, source } from './source.js'
+
+const manifestFile = z.looseObject({
+  name: text,
+  objects: z.array(kubeObject).optional().describe('Its objects, if this run copies it.'),
+  checksum: text.optional().describe('Its new SHA-256 checksum, if this run changes it.'),
+  former: z.array(kubeObject).describe('Its objects before this run.'),
+  found: z.array(text).default([]).describe('The UIDs of objects that existed before the file had them.'),
+})
+
+export const requestArgs = z.strictObject({
+  sources: z.array(source).default([]).describe('Manifests, and the charts of k3s.'),
+  namespaces,
+  charts: z
+    .array(z.looseObject({ state: z.enum(['present', 'unmanaged']).default('present') }))
+    .default([])
+    .describe('Charts for the Helm of the host: arguments of the module `helm`, and `state`.'),
+  helm: z.record(z.string(), text).default({}).describe('Further arguments of `helm`, for all charts.'),
+  has_helm: bool.default(true).describe('False in check mode while Helm is not installed yet.'),
+  controller: bool.default(false).describe('Whether the Helm controller of k3s runs.'),
+  packaged: z.array(text).default([]).describe('The names of the HelmCharts that k3s has added.'),
+  files: z.array(text).default([]).describe('The names of the files of `extra_manifests`.'),
+  contents: z.array(manifestFile).default([]).describe('Results of `kube_manifest_file`.'),
+  record: z
+    .string()
+    .nullable()
+    .describe('The ConfigMap tsplay-addons as JSON; null if the API does not answer.'),
+  scope: z
+    .enum(['nothing', 'objects', 'all'])
+    .default('objects')
+    .describe(
+      'What to delete if it is no longer requested. `objects` keeps files, data and the releases of `charts`.',
+    ),
+  discard_data: bool.default(false).describe('Accept the loss of data.'),
+  changes_nodes: bool.default(false).describe('Whether the run also joins, restarts or removes a node.'),
+  checkout: z
+    .array(text)
+    .default([])
+    .describe('The commit of the inventory, followed by the recorded commit if the checkout lacks it.'),
+  approved: z.array(z.looseObject({})).optional().describe('The summaries that the user has approved.'),
+  wait: bool.default(false).describe('Wait until changed workloads are ready, and fail if they are not.'),
+  wait_timeout: seconds.default(300).describe('Time limit for each chart, and of `wait`, in seconds.'),
+  kubectl,
+  timeout: seconds.default(60).describe('Time limit of each request, in seconds.'),
+})
+
+export type RequestArgs = z.output<typeof requestArgs>
+
+export interface Request extends Omit<RequestArgs, 'charts' | 'namespaces'> {
+  readonly objects: readonly KubeObject[]
+  readonly absent: readonly KubeObject[]
+  readonly unmanaged: readonly KubeObject[]
+  readonly charts: readonly HelmArgs[]
+}
+
+export const objectsOf = ({ objects, namespace }: Source): KubeObject[] =>
+  objects.map((object) => inNamespace(object, namespace))
+
+export const releaseOfArgs = ({ name, release_namespace }: HelmArgs): KubeObject =>
+  releaseReference(release_namespace, name)
+
+/** Identifies a manifest in the record. Its directory depends on the checkout, and a URL may be secret. */
+export const sourceKey = ({ label }: Source): string => sha256(posix.basename(label)).slice(0, 8)
+
+export function requestOf(args: RequestArgs): Request {
+  const sources = [...namespaceSources(args.namespaces), ...args.sources]
+  const objectsWith = (wanted: string): KubeObject[] =>
+    sources.filter(({ state }) => state === wanted).flatMap(objectsOf)
+  const chartsWith = (wanted: string): HelmArgs[] =>
+    args.charts.flatMap(({ state, ...chart }) =>
+      state === wanted ? helmArgs.parse({ ...args.helm, ...chart }) : [],
+    )
+  return {
+    ...args,
+    sources,
+    objects: objectsWith('present'),
+    absent: objectsWith('absent'),
+    unmanaged: [...objectsWith('unmanaged'), ...chartsWith('unmanaged').map(releaseOfArgs)],
+    charts: chartsWith('present'),
+  }
+}
+
+/** The plan and its execution share a process. A digest without a key would allow guessing the secrets in a manifest. */
+const digestKey = randomBytes(32)
+
+/** Returns a digest of the files and downloads, or null if there are none. */
+export function inputDigest({ sources }: Request): string | null {
+  const files = sources.filter(({ file }) => file !== undefined)
+  return files.length > 0 ? createHmac('sha256', digestKey).update(JSON.stringify(files)).digest('hex') : null
+}

@@ -1,0 +1,126 @@
+import { posix } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { releaseOfArgs } from '../input/request.js'
+import {
+  chartOfConfig,
+  chartSpec,
+  configOf,
+  isChartConfig,
+  isData,
+  isHelmChart,
+  packagedChart,
+  reference,
+} from '../kinds.js'
+import type { Cluster } from '../state/cluster.js'
+import type { Write } from '../state/dry-run.js'
+import type { HostChart } from '../state/host-charts.js'
+import { jobOf } from '../state/jobs.js'
+import { cascadeOf } from './cascade.js'
+import type { Entries, Situation } from './ownership.js'
+
+/** A chart that is changed, or not installed. */
+export interface ChartStep {
+  /** The HelmChart, or the release of a host's chart. */
+  readonly chart: KubeObject
+  /** `policy`: only the failure policy changes. `failed` and `pending`: nothing changes. */
+  readonly state: 'changed' | 'policy' | 'failed' | 'pending'
+  /** The writes that make k3s run Helm. */
+  readonly writes: readonly Write[]
+  readonly host?: HostChart
+}
+
+export function unfinishedState(chart: KubeObject, cluster: Cluster): 'failed' | 'pending' | undefined {
+  const [release, job] = [
+    cluster.releaseOf(chart),
+    isHelmChart(chart) ? jobOf(cluster.jobs, chart) : undefined,
+  ]
+  if (release?.status === 'failed' || (job?.failures ?? 0) > 0) return 'failed'
+  if (isHelmChart(chart)) return job?.hasSucceeded === false ? 'pending' : undefined
+  // Nothing continues an interrupted run of the host's Helm.
+  return release && release.status !== 'deployed' ? 'failed' : undefined
+}
+
+function changesOnlyPolicy(
+  { object, live, predicted = object }: Write,
+  installed: string | undefined,
+): boolean {
+  if (!isChartConfig(object) && !(isHelmChart(object) && live)) return false
+  const [before, after] = [chartSpec(live), chartSpec(predicted)]
+  const ignored = { failurePolicy: null, ...(after.version === installed && { version: null }) }
+  return (
+    before.failurePolicy !== after.failurePolicy &&
+    isDeepStrictEqual({ ...before, ...ignored }, { ...after, ...ignored })
+  )
+}
+
+function controllerSteps(
+  { request, cluster }: Situation,
+  objects: readonly KubeObject[],
+  writes: readonly Write[],
+): ChartStep[] {
+  const current = cluster.indexOf([...request.packaged.map(packagedChart), ...cluster.all(), ...objects])
+  const watched = [
+    ...request.packaged.map(packagedChart),
+    ...objects.filter(isHelmChart),
+    ...objects.filter(isChartConfig).map(chartOfConfig),
+  ]
+  const byId = new Map(writes.map((write) => [cluster.idOf(write.object), write]))
+  const charts = [...new Set(watched.flatMap((chart) => current(chart) ?? []))]
+    .filter(({ metadata }) => metadata.annotations?.['helmcharts.helm.cattle.io/unmanaged'] === undefined)
+    // A bootstrap chart may provide the network that the Jobs of the others need.
+    .sort((a, b) => Number(chartSpec(b).bootstrap ?? false) - Number(chartSpec(a).bootstrap ?? false))
+  return charts.flatMap((chart) => {
+    const secrets = [chart, current(configOf(chart))]
+      .flatMap((object) => chartSpec(object).valuesSecrets ?? [])
+      .flatMap(({ name, ignoreUpdates }) =>
+        ignoreUpdates ? [] : reference('v1', 'Secret', name, chart.metadata.namespace),
+      )
+    // In this order, the policy is in place before new values arrive.
+    const own = [configOf(chart), chart, ...secrets].flatMap((object) => byId.get(cluster.idOf(object)) ?? [])
+    const isPolicy = own.every((write) => changesOnlyPolicy(write, cluster.releaseOf(chart)?.chart.version))
+    const change = isPolicy ? 'policy' : 'changed'
+    const state = own.length > 0 ? change : unfinishedState(chart, cluster)
+    return state ? { chart, state, writes: own } : []
+  })
+}
+
+/** Returns the charts that need Helm, in the order of their installation. */
+export function planCharts(
+  situation: Situation,
+  objects: readonly KubeObject[],
+  writes: readonly Write[],
+  hostCharts: readonly HostChart[],
+): ChartStep[] {
+  const { request, record, cluster } = situation
+  const ofHost = hostCharts.flatMap((host): ChartStep[] => {
+    const chart = releaseOfArgs(host.args)
+    const { source } = record.entries.find(({ object }) => cluster.idOf(object) === cluster.idOf(chart)) ?? {}
+    const state = host.change || source !== host.digest ? 'changed' : unfinishedState(chart, cluster)
+    return state ? [{ chart, state, writes: [], host }] : []
+  })
+  return [...(request.controller ? controllerSteps(situation, objects, writes) : []), ...ofHost]
+}
+
+/** Returns the objects that upgrades must not delete: those that are or own data, and those that a manifest requests. */
+export function protectedObjects(
+  { request, cluster }: Situation,
+  { requested }: Entries,
+  charts: readonly KubeObject[],
+): KubeObject[] {
+  const isRequested = cluster.indexOf([...requested.map(({ object }) => object), ...request.unmanaged])
+  const cascade = cascadeOf(cluster)
+  return [
+    ...new Set(charts.flatMap(cluster.renderedBy).flatMap((object) => cluster.get(object) ?? [])),
+  ].filter((live) => cascade(live).some((each) => isData(each) || isRequested(each)))
+}
+
+/** Whether a step installs a dropped chart again under another name or in another namespace. Their objects may collide. */
+export function isSuccessor({ chart, host }: ChartStep, dropped: KubeObject, cluster: Cluster): boolean {
+  if (cluster.idOf(chart) === cluster.idOf(dropped)) return true
+  const source = posix.basename(host?.args.chart_ref ?? chartSpec(chart).chart ?? '')
+  return (
+    !cluster.releaseOf(chart) &&
+    source.replace(/(-v?\d[^/]*)?\.tgz.*|[:@].*/, '') === cluster.releaseOf(dropped)?.chart.name
+  )
+}

@@ -1,0 +1,136 @@
+import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { objectsOf, type Request, releaseOfArgs, sourceKey } from '../input/request.js'
+import {
+  addonLabel,
+  addonOf,
+  isChart,
+  isChartConfig,
+  isHelmChart,
+  labelsOf,
+  markedRelease,
+  ownersOf,
+  uidOf,
+} from '../kinds.js'
+import type { Cluster } from '../state/cluster.js'
+import type { Entry, StoredRecord } from '../state/record.js'
+
+/** The input of all decisions. */
+export interface Situation {
+  readonly request: Request
+  readonly record: StoredRecord
+  readonly cluster: Cluster
+}
+
+const toolMarks: readonly (readonly [tool: string, key: RegExp])[] = [
+  ['Argo CD', /^argocd\.argoproj\.io\/(tracking-id|instance)$/],
+  ['Flux', /^(kustomize|helm)\.toolkit\.fluxcd\.io\/name$/],
+  ['kapp', /^kapp\.k14s\.io\/app$/],
+  ['an ApplySet', /^applyset\.kubernetes\.io\/part-of$/],
+  ['kpt', /^config\.k8s\.io\/owning-inventory$/],
+]
+
+/** Names the owner of an object, or the other tool whose marks it has. Marks of a release or file that has dropped it do not count. */
+export function managerOf(
+  live: KubeObject,
+  { file }: Entry,
+  { cluster, request, record }: Situation,
+): string | undefined {
+  const [owner] = ownersOf(live)
+  if (owner) return cluster.labelOf(owner)
+  const marks = { ...labelsOf(live), ...live.metadata.annotations }
+  const [tool] = toolMarks.find(([, key]) => Object.keys(marks).some((each) => key.test(each))) ?? []
+  if (tool) return tool
+  const release = markedRelease(live)
+  if (release && cluster.indexOf(cluster.renderedBy(release))(live)) return cluster.labelOf(release)
+  if (marks[addonLabel] === undefined) return undefined
+  if (!marks['objectset.rio.cattle.io/owner-gvk']?.endsWith('Kind=Addon')) return 'a controller'
+  const addon = addonOf(marks['objectset.rio.cattle.io/owner-name'] ?? '')
+  const isOurs = cluster.indexOf([file ?? [], request.files, record.files].flat().map(addonOf))(addon)
+  return isOurs || !cluster.get(addon) ? undefined : `the k3s manifest ${addon.metadata.name}`
+}
+
+const systemObjects = [
+  /^\S+ kube-system\/(coredns|kube-dns|kube-proxy|kubeadm-config|kubelet-config)$/,
+  /^\S+ (kube-\w+\/)?(system|kubeadm):/,
+  /^(Namespace (default|kube-(system|public|node-lease))|ServiceAccount \S+\/default|Node .*)$/,
+  /^ConfigMap (kube-public\/cluster-info|\S+\/kube-root-ca\.crt)$/,
+]
+
+const createdAt = (object: KubeObject | undefined): number =>
+  Date.parse(`${object?.metadata.creationTimestamp}`)
+
+/** Judges an entry whose creation was not recorded. The record precedes the objects of tsplay, and an Addon those of its file. */
+function seemsOurs(live: KubeObject, entry: Entry, situation: Situation): boolean {
+  const { cluster, record } = situation
+  const since = createdAt(entry.file === undefined ? record.live : cluster.get(addonOf(entry.file)))
+  const release = isHelmChart(live) ? cluster.releaseOf(live) : undefined
+  return (
+    [live, release ?? live].every((object) => createdAt(object) >= since) &&
+    labelsOf(live)['kubernetes.io/bootstrapping'] === undefined &&
+    !systemObjects.some((pattern) => pattern.test(cluster.labelOf(live))) &&
+    managerOf(live, entry, situation) === undefined
+  )
+}
+
+/** Returns the recorded entries and those of the files, by ID. Each has the current UID, and none if its object is gone. */
+function knownEntries(situation: Situation): Map<string, Entry> {
+  const { request, record, cluster } = situation
+  const ofFiles = request.contents.flatMap(({ name, objects = [], former, found }) =>
+    [...former, ...objects].map((object): Entry => {
+      const isFound = found.includes(uidOf(cluster.get(object)) ?? '')
+      return { object, file: name, ours: isFound ? false : undefined }
+    }),
+  )
+  return new Map(
+    [...ofFiles, ...record.entries].map((entry) => {
+      const live = cluster.get(entry.object)
+      const uid = uidOf(live)
+      const ours = live && (entry.uid ?? uid) === uid && (entry.ours ?? seemsOurs(live, entry, situation))
+      return [cluster.idOf(entry.object), { ...entry, object: cluster.locate(entry.object), uid, ours }]
+    }),
+  )
+}
+
+/** Whether a HelmChartConfig has only the policy that tsplay gives to a packaged chart. */
+const isPolicyOnly = (live: KubeObject): boolean =>
+  isChartConfig(live) && JSON.stringify(live.spec) === '{"failurePolicy":"abort"}'
+
+export interface Entries {
+  readonly requested: readonly Entry[]
+  /** The existing objects that have left the inventory. */
+  readonly dropped: readonly Entry[]
+}
+
+/** Compares the record with the inventory, and tells which objects tsplay has created or will create. */
+export function entriesOf(situation: Situation): Entries {
+  const { request, cluster } = situation
+  const known = knownEntries(situation)
+  const ourCharts = [...known.values()].filter(({ object, ours }) => ours && isChart(object))
+  const ourReleases = cluster.indexOf(
+    ourCharts.flatMap(({ object }) => cluster.releaseOf(cluster.get(object)!) ?? []),
+  )
+  const isOurs = (object: KubeObject): boolean => {
+    const live = cluster.get(object)
+    if (!live) return !(isHelmChart(object) && cluster.releaseOf(object))
+    return isPolicyOnly(live) || ourReleases(markedRelease(live) ?? live) !== undefined
+  }
+  const requested = new Map<string, Entry>()
+  const add = (object: KubeObject, more: Partial<Entry>): void => {
+    const id = cluster.idOf(object)
+    const { ours = more.file === undefined ? isOurs(object) : undefined, source } = known.get(id) ?? {}
+    const uid = uidOf(cluster.get(object))
+    requested.set(id, { source, ...requested.get(id), object: cluster.locate(object), uid, ours, ...more })
+  }
+  for (const file of request.files) {
+    const recorded = [...known.values()].filter((entry) => entry.file === file).map(({ object }) => object)
+    for (const object of request.contents.find(({ name }) => name === file)?.objects ?? recorded)
+      add(object, { file })
+  }
+  for (const source of request.sources.filter(({ state }) => state === 'present'))
+    for (const object of objectsOf(source)) add(object, { source: source.file && sourceKey(source) })
+  for (const chart of request.charts) add(releaseOfArgs(chart), {})
+  const dropped = [...known].flatMap(([id, entry]) =>
+    entry.uid === undefined || requested.has(id) ? [] : entry,
+  )
+  return { requested: [...requested.values()], dropped }
+}

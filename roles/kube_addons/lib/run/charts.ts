@@ -1,0 +1,135 @@
+import { ModuleFailure } from 'tsplay'
+import { type HelmArgs, helmArgs } from 'tsplay/roles/kube_modules/lib/helm-args.js'
+import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { helm } from 'tsplay/roles/kube_modules/library/helm.js'
+import { isHelmChart, labelsOf, releaseOf } from '../kinds.js'
+import type { ChartStep } from '../plan/charts.js'
+import { isWebhookDown } from '../state/dry-run.js'
+import { readReleases } from '../state/releases.js'
+import { type Outcome, runController } from './controller.js'
+import { deleteObjects, type Execution, mark, until } from './objects.js'
+
+const runHelm = ({ host, request }: Execution, args: HelmArgs): Promise<unknown> =>
+  // At its own time limit, Helm marks the release as failed. Its default is 300 s.
+  helm.apply(
+    host,
+    { ...args, timeout: `${Math.max(300, request.wait_timeout)}s` },
+    { summary: [], data: undefined },
+  )
+
+async function attempt(execution: Execution, step: ChartStep, adopts = false): Promise<Outcome> {
+  if (!step.host) return runController(execution, step)
+  try {
+    await runHelm(execution, { ...step.host.args, ...(adopts && { force_conflicts: true }) })
+    return { state: 'installed' }
+  } catch (error) {
+    if (!(error instanceof ModuleFailure)) throw error
+    return {
+      state: 'failed',
+      cause: /^Error: (.*)/ms.exec(String(error.fields.stderr).trim())?.[1] ?? error.message,
+    }
+  }
+}
+
+const retryOf = (step: ChartStep): ChartStep => ({ ...step, state: 'failed', writes: [] })
+
+const errorOf = (outcome: Outcome): string => (outcome.state === 'failed' ? outcome.cause : '')
+
+const [managerLabel, nameKey, namespaceKey] = [
+  'app.kubernetes.io/managed-by',
+  'meta.helm.sh/release-name',
+  'meta.helm.sh/release-namespace',
+]
+
+/** Lets a release take over dropped objects. Helm names only the first that it wants, so all get its marks for one attempt. */
+async function adopt(
+  execution: Execution,
+  step: ChartStep,
+  dropped: readonly KubeObject[],
+): Promise<Outcome> {
+  const { client, cluster } = execution
+  const release = releaseOf(step.chart)
+  await mark(client, 'label', dropped, { [managerLabel]: 'Helm' })
+  await mark(client, 'annotate', dropped, {
+    [nameKey]: release.metadata.name,
+    [namespaceKey]: release.metadata.namespace,
+  })
+  const outcome = await attempt(execution, retryOf(step), true)
+  if (outcome.state === 'pending') return outcome
+  const isRendered = cluster.indexOf((await readReleases(client, [release]))[0]?.objects() ?? [])
+  const others = dropped.filter((live) => !isRendered(live))
+  await mark(client, 'annotate', others, { [nameKey]: undefined, [namespaceKey]: undefined })
+  for (const value of new Set(others.map((live) => labelsOf(live)[managerLabel])))
+    await mark(
+      client,
+      'label',
+      others.filter((live) => labelsOf(live)[managerLabel] === value),
+      { [managerLabel]: value },
+    )
+  return outcome
+}
+
+type ReadDropped = () => Promise<KubeObject[]>
+
+async function install(execution: Execution, step: ChartStep, readDropped: ReadDropped): Promise<Outcome> {
+  const isSettled = (outcome: Outcome): boolean => !isWebhookDown(errorOf(outcome))
+  let outcome = await attempt(execution, step)
+  // The webhook of an earlier chart may still be starting.
+  if (!isSettled(outcome))
+    outcome = await until(
+      execution,
+      execution.request.wait_timeout,
+      () => attempt(execution, retryOf(step)),
+      isSettled,
+    )
+  const [, kind, name] =
+    /(\w+) "([^"]+)" in namespace "[^"]*" exists and cannot be imported/.exec(errorOf(outcome)) ?? []
+  const dropped = kind === undefined ? [] : await readDropped()
+  return dropped.some((live) => live.kind === kind && live.metadata.name === name)
+    ? adopt(execution, step, dropped)
+    : outcome
+}
+
+/**
+ * Installs the charts in their order. A failed chart gets another attempt if a later one succeeds, because it may need that one.
+ * @param readDropped reads the objects of tsplay that nothing requests
+ */
+export async function installCharts(
+  execution: Execution,
+  steps: readonly ChartStep[],
+  readDropped: ReadDropped,
+): Promise<Map<ChartStep, Outcome>> {
+  const outcomes = new Map<ChartStep, Outcome>()
+  for (let queue = steps; queue.length > 0; ) {
+    for (const step of queue)
+      outcomes.set(step, await install(execution, outcomes.has(step) ? retryOf(step) : step, readDropped))
+    const last = queue.findLast((step) => outcomes.get(step)!.state === 'installed')
+    const tried = queue.slice(last ? queue.indexOf(last) : 0)
+    queue = last
+      ? steps.filter((step) => outcomes.get(step)!.state === 'failed' && !tried.includes(step))
+      : []
+  }
+  return outcomes
+}
+
+/** Uninstalls HelmCharts and releases. @throws ModuleFailure */
+export async function uninstallCharts(execution: Execution, charts: readonly KubeObject[]): Promise<void> {
+  const { client, cluster, request } = execution
+  await deleteObjects(execution, charts.filter(isHelmChart))
+  for (const { metadata } of charts.filter((chart) => !isHelmChart(chart)))
+    await runHelm(
+      execution,
+      helmArgs.parse({
+        ...request.helm,
+        name: metadata.name,
+        release_namespace: metadata.namespace,
+        release_state: 'absent',
+      }),
+    )
+  // The Job of k3s also succeeds if the uninstall fails.
+  const [left] = await readReleases(client, charts.filter(isHelmChart).map(releaseOf))
+  if (left)
+    throw new ModuleFailure(
+      `k3s could not uninstall ${cluster.labelOf(left)}: run helm uninstall -n ${left.metadata.namespace} ${left.metadata.name}`,
+    )
+}

@@ -1,0 +1,53 @@
+import { ModuleFailure } from 'tsplay'
+import { getKind, getObjects } from 'tsplay/roles/kube_modules/lib/client.js'
+import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { isReady } from 'tsplay/roles/kube_modules/lib/readiness.js'
+import type { Request } from '../input/request.js'
+import { addonOf } from '../kinds.js'
+import { type Execution, until } from './objects.js'
+
+async function canRunPods({ client, mayAddNetwork }: Execution): Promise<boolean> {
+  const isUsable = (node: KubeObject): boolean =>
+    isReady(node, { type: 'Ready', status: 'True' }) &&
+    !JSON.stringify(node.spec).includes('node.cloudprovider.kubernetes.io/uninitialized')
+  return mayAddNetwork || ((await getKind(client, ['nodes'])) ?? []).some(isUsable)
+}
+
+/** Without `wait`, a workload gets this share of the time limit, so that a quick start causes no warning. */
+const graceShare = 0.1
+
+/** Names the workloads that are not ready. @throws ModuleFailure for them, with `wait` */
+export async function checkWorkloads(execution: Execution, workloads: readonly KubeObject[]): Promise<void> {
+  const { client, cluster, request, warnings } = execution
+  if (workloads.length === 0) return
+  const read = async (): Promise<string> =>
+    (await getObjects(client, workloads))
+      .flatMap((live) => (live && !isReady(live) ? cluster.labelOf(live) : []))
+      .join(', ')
+  const canRun = await canRunPods(execution)
+  const limit = Math.ceil(request.wait_timeout * (request.wait ? 1 : graceShare))
+  const names = await until(execution, canRun ? limit : 0, read, (text) => text === '')
+  if (names === '') return
+  if (!canRun) warnings.push(`not ready, because no node can run pods yet: ${names}`)
+  else if (request.wait)
+    throw new ModuleFailure(`not ready after ${limit} s: ${names}. status.yaml shows the pods`)
+  else warnings.push(`not ready after ${limit} s: ${names}. To wait longer, set cluster_addons_wait: true`)
+}
+
+/** Waits until k3s has applied files of extra_manifests. It reads them every 15 s, and then stores their checksums. */
+export async function awaitFiles(execution: Execution, files: Request['contents']): Promise<void> {
+  const { client, request, warnings } = execution
+  const read = async (): Promise<string[]> => {
+    const addons = await getObjects(
+      client,
+      files.map(({ name }) => addonOf(name)),
+    )
+    return files.flatMap(({ name, checksum }, at) =>
+      Object(addons[at]?.spec).checksum === checksum ? [] : name,
+    )
+  }
+  for (const name of await until(execution, request.timeout, read, ({ length }) => length === 0))
+    warnings.push(
+      `k3s has not applied the manifest ${name}: see kubectl describe -n kube-system addon ${addonOf(name).metadata.name}`,
+    )
+}

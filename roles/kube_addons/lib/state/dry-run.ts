@@ -1,0 +1,86 @@
+import { type Client, kubectlFailure, printedObjects } from 'tsplay/roles/kube_modules/lib/client.js'
+import { isUnchanged } from 'tsplay/roles/kube_modules/lib/compare.js'
+import { isInvalid, isSameObject, type KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { type ObjectPlan, planObject } from 'tsplay/roles/kube_modules/lib/object-plan.js'
+import { batchesOf, type Strategy, send } from 'tsplay/roles/kube_modules/lib/write.js'
+import { namespaceReference } from '../kinds.js'
+import type { Cluster } from './cluster.js'
+import { readMore } from './survey.js'
+
+/** A write of an object, with the API's answer to its dry run. */
+export interface Write extends ObjectPlan {
+  readonly rejection?: string | undefined
+}
+
+const strategy: Strategy = { verb: 'apply' }
+
+export const writeOf = (object: KubeObject, live: KubeObject | undefined): Write =>
+  planObject(object, live && { ...live, apiVersion: object.apiVersion }, strategy)
+
+export const isWebhookDown = (error: string): boolean =>
+  /failed calling webhook|conversion webhook/.test(error)
+
+export const isUnknownKind = (error: string): boolean =>
+  /no matches for kind|could not find the requested resource/.test(error)
+
+/** kubectl prints no object if it fails for one, so a failed batch is split. */
+async function predict(client: Client, batch: readonly Write[]): Promise<Write[]> {
+  const completed = await send(client, batch, ['--dry-run=server', '-o', 'json'])
+  if (completed.code === 0 && !completed.truncated) {
+    const printed = printedObjects(completed)
+    return batch.map((write) => {
+      const { object, live } = write
+      const predicted = printed.find((one) => isSameObject(object, one))
+      if (!live || !predicted) return write
+      return { ...write, predicted, changed: !isUnchanged(object, live, predicted) }
+    })
+  }
+  const half = batch.length >> 1
+  if (half > 0)
+    return [...(await predict(client, batch.slice(0, half))), ...(await predict(client, batch.slice(half)))]
+  const { object, live = object } = batch[0]!
+  return [{ ...batch[0]!, rejection: causeOf(kubectlFailure('apply', completed, [object, live]).message) }]
+}
+
+/** Shortens an error of `kubectl apply`, which quotes the whole patch. */
+export const causeOf = (message: string): string =>
+  message
+    .replace(/^kubectl apply failed: /, '')
+    .replace(/^Warning: .*\n/gm, '')
+    .replace(/error when applying patch:\n.*?\nfor: "STDIN": /gs, '')
+    .replace(/error when \w+ "STDIN": /g, '')
+
+/** Returns the writes that change the cluster. An object of a missing namespace is validated in `default`. */
+export async function dryRun(
+  client: Client,
+  cluster: Cluster,
+  objects: readonly KubeObject[],
+): Promise<Write[]> {
+  const writes = objects
+    .map((object) => writeOf(object, cluster.get(object)))
+    .filter(({ changed }) => changed)
+  const namespacesOf = ({ object, live }: Write): KubeObject[] =>
+    !live && cluster.resourceOf(object)?.isNamespaced ? [namespaceReference(object.metadata.namespace!)] : []
+  await readMore(client, cluster, writes.flatMap(namespacesOf))
+  const hasNamespace = (write: Write): boolean => namespacesOf(write).every(cluster.get)
+  const known = writes.filter(({ object }) => cluster.resourceOf(object))
+  const sent = known.map((write): Write => {
+    if (hasNamespace(write)) return write
+    const metadata = { ...write.object.metadata, namespace: 'default' }
+    return { ...write, object: { ...write.object, metadata } }
+  })
+  const answers: Write[] = []
+  for (const batch of batchesOf(sent)) answers.push(...(await predict(client, batch)))
+  return writes
+    .map((write) => {
+      const { apiVersion, kind, metadata } = write.object
+      const answer = answers[known.indexOf(write)]
+      if (!answer) return { ...write, rejection: `no matches for kind "${kind}" in version "${apiVersion}"` }
+      if (hasNamespace(write)) return answer
+      const { rejection = '' } = answer
+      // Other errors may be due to a namesake or a policy in `default`.
+      const isOwn = isInvalid(rejection) && !/immutable|orbidden|may not change|denied/.test(rejection)
+      return { ...write, rejection: isOwn ? rejection : `namespaces "${metadata.namespace}" not found` }
+    })
+    .filter(({ changed }) => changed)
+}

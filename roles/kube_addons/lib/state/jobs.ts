@@ -1,0 +1,94 @@
+import { outputText } from 'tsplay/kit'
+import { type Client, getKind, runKubectl } from 'tsplay/roles/kube_modules/lib/client.js'
+import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { ownersOf, uidOf } from '../kinds.js'
+
+/** The Job in which k3s runs Helm for a HelmChart. */
+export interface ChartJob {
+  readonly object: KubeObject
+  readonly hasSucceeded: boolean
+  /** The number of failed attempts. */
+  readonly failures: number
+  readonly policy: string | undefined
+  /** Why its pod cannot start. */
+  readonly obstacle: string | undefined
+  /** The arguments of `kubectl logs` for the last failed attempt. */
+  readonly log: readonly string[] | undefined
+}
+
+interface PodStatus {
+  readonly conditions?: readonly { readonly reason?: string; readonly message?: string }[]
+  readonly containerStatuses?: readonly {
+    readonly restartCount: number
+    readonly state: {
+      readonly terminated?: { readonly exitCode: number }
+      readonly waiting?: { readonly reason?: string }
+    }
+    readonly image: string
+  }[]
+}
+
+const statusOf = (pod: KubeObject | undefined): PodStatus => (pod?.status ?? {}) as PodStatus
+const containerOf = (pod: KubeObject) => statusOf(pod).containerStatuses?.[0]
+
+function failuresOf(pod: KubeObject): number {
+  const { restartCount = 0, state } = containerOf(pod) ?? {}
+  return restartCount + (state?.terminated?.exitCode || state?.waiting?.reason === 'CrashLoopBackOff' ? 1 : 0)
+}
+
+function obstacleOf(pod: KubeObject): string | undefined {
+  const container = containerOf(pod)
+  if (/ImagePull/.test(container?.state.waiting?.reason ?? ''))
+    return `the image ${container!.image} cannot be pulled`
+  return statusOf(pod).conditions?.some(({ reason }) => reason === 'Unschedulable')
+    ? 'no node can run its pod'
+    : undefined
+}
+
+function jobFrom(object: KubeObject, all: readonly KubeObject[]): ChartJob {
+  const pods = all.filter((pod) => ownersOf(pod).some((owner) => uidOf(owner) === uidOf(object)))
+  const { succeeded = 0, failed = 0 } = (object.status ?? {}) as { succeeded?: number; failed?: number }
+  const { template } = object.spec as {
+    template?: { spec: { containers: { env?: { name: string; value?: string }[] }[] } }
+  }
+  const failing = pods.findLast((pod) => failuresOf(pod) > 0)
+  return {
+    object,
+    hasSucceeded: succeeded > 0,
+    failures: succeeded > 0 ? 0 : Math.max(failed, ...pods.map(failuresOf)),
+    policy: template?.spec.containers[0]?.env?.find(({ name }) => name === 'FAILURE_POLICY')?.value,
+    obstacle: pods.map(obstacleOf).find((text) => text !== undefined),
+    log: failing && [failing.metadata.name, `--previous=${!containerOf(failing)?.state.terminated}`],
+  }
+}
+
+export async function readJobs(client: Client): Promise<ChartJob[]> {
+  const all =
+    (await getKind(client, [
+      'jobs,pods',
+      '--all-namespaces',
+      '--selector=helmcharts.helm.cattle.io/chart',
+    ])) ?? []
+  return all.filter(({ kind }) => kind === 'Job').map((job) => jobFrom(job, all))
+}
+
+export const jobOf = (jobs: readonly ChartJob[], { metadata: chart }: KubeObject): ChartJob | undefined =>
+  jobs.find(
+    ({ object: { metadata } }) =>
+      metadata.namespace === chart.namespace && metadata.name === `helm-install-${chart.name}`,
+  )
+
+/** Returns Helm's last error in the log, which also has a trace of the Job's script. */
+export async function jobError(client: Client, { object, log }: ChartJob): Promise<string | undefined> {
+  if (log === undefined) return undefined
+  const { stdout } = await runKubectl(client, [
+    'logs',
+    ...log,
+    `--namespace=${object.metadata.namespace}`,
+    '--tail=60',
+  ])
+  return [...outputText(stdout).matchAll(/^Error: (?!no repo)(.*(?:\n(?!\+|Error: ).+)*)/gm)].at(-1)?.[1]
+}
+
+export const logAdvice = ({ metadata }: KubeObject): string =>
+  `see kubectl logs -n ${metadata.namespace} job/helm-install-${metadata.name}`

@@ -1,0 +1,76 @@
+import { ModuleFailure } from 'tsplay'
+import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { reference, releaseReference } from '../kinds.js'
+
+/** An object or a release that tsplay has applied. */
+export interface Entry {
+  readonly object: KubeObject
+  /** Missing in format 1, and until the object exists. */
+  readonly uid?: string | undefined
+  /** Whether tsplay created it. Missing if that is not known yet. */
+  readonly ours?: boolean | undefined
+  /** The key of its manifest, or the digest of a local chart. */
+  readonly source?: string | undefined
+  /** The file of extra_manifests that has it. */
+  readonly file?: string | undefined
+}
+
+/** The content of the ConfigMap kube-system/tsplay-addons. */
+export interface AddonRecord {
+  readonly entries: readonly Entry[]
+  /** The names of the files of extra_manifests. */
+  readonly files: readonly string[]
+  /** The commit of the inventory at the last change. */
+  readonly commit?: string | undefined
+}
+
+export interface StoredRecord extends AddonRecord {
+  readonly live: KubeObject | undefined
+  readonly needsMigration: boolean
+}
+
+const linesOf = (text = ''): string[] => text.split('\n').filter((line) => line !== '')
+
+/** Parses `apps/v1 Deployment shop/web` or `release shop/web`. */
+export function objectOfLine(line: string): KubeObject {
+  const [, apiVersion, kind = '', namespace = '', name = ''] =
+    /^(?:release|(\S+) (\S+)) ([^/]*)\/(.*)$/.exec(line) ?? []
+  return apiVersion ? reference(apiVersion, kind, name, namespace) : releaseReference(namespace, name)
+}
+
+export const lineOf = ({ apiVersion, kind, metadata }: KubeObject): string =>
+  `${apiVersion} ${kind} ${metadata.namespace ?? ''}/${metadata.name}`
+
+/** Reads both formats. Format 1 has lines in `objects` and `others`; format 2 has JSON lines in `entries`. */
+export function readRecord(json: string): StoredRecord {
+  const live = json.trim() === '' ? undefined : (JSON.parse(json) as KubeObject)
+  const data = (live?.data ?? {}) as Readonly<Record<string, string | undefined>>
+  if (Number(data.format) > 2)
+    throw new ModuleFailure(
+      `the ConfigMap kube-system/tsplay-addons has format ${data.format}: use a newer tsplay`,
+    )
+  const lines = [...linesOf(data.objects), ...linesOf(data.others)]
+  const stored = linesOf(data.entries).map((line) => JSON.parse(line) as { object: string })
+  const former = lines.filter((line) => !line.startsWith('file ')).map((object) => ({ object }))
+  return {
+    live,
+    needsMigration: lines.length > 0,
+    entries: [...former, ...stored].map((entry) => ({ ...entry, object: objectOfLine(entry.object) })),
+    files: [...linesOf(data.files), ...lines.flatMap((line) => /^file (.*)/.exec(line)?.[1] ?? [])],
+    commit: data.commit,
+  }
+}
+
+export const isEmptyRecord = ({ entries, files }: AddonRecord): boolean => entries.length + files.length === 0
+
+/** Returns the ConfigMap. Earlier releases find none of their keys in it, and so delete nothing. */
+export function recordObject({ entries, files, commit }: AddonRecord): KubeObject {
+  const text = (lines: readonly string[]): string => lines.toSorted().join('\n')
+  const lines = entries.map(({ object, uid, ours, source, file }) =>
+    JSON.stringify({ object: lineOf(object), uid, ours, source, file }),
+  )
+  return {
+    ...reference('v1', 'ConfigMap', 'tsplay-addons', 'kube-system'),
+    data: { format: '2', entries: text(lines), files: text(files), ...(commit && { commit }) },
+  }
+}

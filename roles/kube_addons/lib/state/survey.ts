@@ -1,0 +1,152 @@
+import { ModuleFailure } from 'tsplay'
+import { outputLines } from 'tsplay/kit'
+import {
+  type Client,
+  getKind,
+  getObjects,
+  kubectlFailure,
+  mustKubectl,
+  runKubectl,
+} from 'tsplay/roles/kube_modules/lib/client.js'
+import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { type Request, releaseOfArgs } from '../input/request.js'
+import {
+  addonOf,
+  chartOfConfig,
+  isChart,
+  isChartConfig,
+  isHelmChart,
+  isRelease,
+  keepAnnotation,
+  kindOf,
+  markedRelease,
+  ownersOf,
+  packagedChart,
+  releaseOf,
+} from '../kinds.js'
+import { Cluster } from './cluster.js'
+import { jobOf, readJobs } from './jobs.js'
+import type { AddonRecord } from './record.js'
+import { readReleases } from './releases.js'
+
+/** kubectl fails if one aggregated API is down, such as that of metrics-server, but still lists the others. */
+async function discover(client: Client, cluster: Cluster): Promise<void> {
+  if (cluster.resources.size > 0) return
+  const completed = await runKubectl(client, ['api-resources', '--no-headers'])
+  cluster.resources = new Map(
+    outputLines(completed.stdout).map((line) => {
+      const words = line.trim().split(/\s+/)
+      const [apiVersion = '', scope, kind = ''] = words.slice(-3)
+      return [kindOf({ apiVersion, kind }), { apiVersion, plural: words[0]!, isNamespaced: scope === 'true' }]
+    }),
+  )
+  if (!cluster.resources.has('/Namespace')) throw kubectlFailure('api-resources', completed)
+}
+
+/** Adds objects and releases to the survey. An object is read in its own API version, or else in the preferred one. */
+export async function readMore(
+  client: Client,
+  cluster: Cluster,
+  wanted: readonly KubeObject[],
+): Promise<void> {
+  const unread = (): KubeObject[] => {
+    const first = cluster.indexOf(wanted.toReversed())
+    return [...new Set(wanted)].filter((object) => !cluster.get(object) && first(object) === object)
+  }
+  if (!unread().every(isRelease)) await discover(client, cluster)
+  cluster.add(await getObjects(client, unread().filter(cluster.resourceOf)))
+  const inOtherVersions = unread().flatMap((object) => {
+    const { apiVersion } = cluster.resourceOf(object) ?? object
+    return apiVersion === object.apiVersion ? [] : { ...object, apiVersion }
+  })
+  cluster.add(await getObjects(client, inOtherVersions))
+  cluster.add(await readReleases(client, unread().filter(isRelease)))
+}
+
+export async function readHelmCharts(client: Client, cluster: Cluster): Promise<void> {
+  cluster.add(
+    (await getKind(client, [
+      'helmcharts.helm.cattle.io,helmchartconfigs.helm.cattle.io',
+      '--all-namespaces',
+    ])) ?? [],
+  )
+  if (cluster.all().some(isHelmChart)) cluster.jobs = await readJobs(client)
+}
+
+/** Reads what the inventory or the record names. */
+export async function survey(client: Client, request: Request, record: AddonRecord): Promise<Cluster> {
+  const cluster = new Cluster()
+  const named = [
+    ...request.objects,
+    ...request.absent,
+    ...request.unmanaged,
+    ...request.charts.map(releaseOfArgs),
+    ...record.entries.map(({ object }) => object),
+    ...request.contents.flatMap(({ objects = [], former }) => [...objects, ...former]),
+    ...[...request.files, ...record.files].map(addonOf),
+  ]
+  if (named.length > 0) await discover(client, cluster)
+  if (request.controller && named.length + request.packaged.length > 0) await readHelmCharts(client, cluster)
+  await readMore(client, cluster, named)
+  const unfinished = request.packaged
+    .map(packagedChart)
+    .filter((chart) => !jobOf(cluster.jobs, chart)?.hasSucceeded)
+  const charts = [
+    ...named.filter(isHelmChart),
+    ...named.filter(isChartConfig).map(chartOfConfig),
+    ...unfinished,
+  ]
+  const live = charts.flatMap((chart) => cluster.get(chart) ?? [])
+  await readMore(client, cluster, [...request.objects.filter(isHelmChart), ...live].map(releaseOf))
+  return cluster
+}
+
+const columns = [
+  'apiVersion',
+  'kind',
+  ...['name', 'namespace', 'uid', 'ownerReferences'].map((key) => `metadata.${key}`),
+  `metadata.annotations.${keepAnnotation.replaceAll('.', '\\.')}`,
+]
+
+/** Reads only some metadata, because the CRDs of a cluster can have many megabytes. */
+async function readData(client: Client): Promise<KubeObject[]> {
+  const kinds = 'namespaces,customresourcedefinitions,persistentvolumes,persistentvolumeclaims'
+  const format = `jsonpath={range .items[*]}${columns.map((path) => `{.${path}}`).join('{"\\t"}')}{"\\n"}{end}`
+  const { stdout, truncated } = await mustKubectl(client, ['get', kinds, '--all-namespaces', '-o', format])
+  if (truncated)
+    throw new ModuleFailure('the cluster has too many volumes to tell which ones a change would delete')
+  return outputLines(stdout).map((line) => {
+    const [apiVersion = '', kind = '', name = '', namespace, uid, owners, policy = ''] = line.split('\t')
+    const more = {
+      uid,
+      ownerReferences: JSON.parse(owners || '[]'),
+      annotations: { [keepAnnotation]: policy },
+    }
+    return { apiVersion, kind, metadata: { name, namespace: namespace || undefined, ...more } }
+  })
+}
+
+/** Adds what the deletion or upgrade of these objects can affect: the objects of their releases, all data, and all owners. */
+export async function readDependents(
+  client: Client,
+  cluster: Cluster,
+  roots: readonly KubeObject[],
+): Promise<void> {
+  if (roots.length === 0) return
+  await discover(client, cluster)
+  cluster.add(await readData(client))
+  const releases = [
+    ...cluster.all().filter(isHelmChart).map(releaseOf),
+    ...roots.flatMap((root) => markedRelease(root) ?? []),
+  ]
+  const addons = roots
+    .flatMap(({ metadata }) => metadata.annotations?.['objectset.rio.cattle.io/owner-name'] ?? [])
+    .map(addonOf)
+  await readMore(client, cluster, [...releases, ...addons])
+  await readMore(client, cluster, roots.filter(isChart).flatMap(cluster.renderedBy))
+  for (let count = 0; count < cluster.all().length; ) {
+    const added = cluster.all().slice(count)
+    count += added.length
+    await readMore(client, cluster, added.flatMap(ownersOf))
+  }
+}

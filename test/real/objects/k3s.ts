@@ -1,0 +1,76 @@
+import { expect } from 'vitest'
+import { charts } from './charts.js'
+import { manifests, patiently } from './manifests.js'
+import { claim, map, object } from './samples.js'
+import { documents, type Site } from './site.js'
+
+async function extraManifests(site: Site): Promise<void> {
+  const extra = (...objects: object[]) => ({
+    extra_manifests: [site.write('extra.yaml', documents(...objects))],
+  })
+  await site.create(map('x-foreign'))
+  await site.apply(extra(map('x-foreign'), map('x-moved'), map('x-dropped'), map('x-last'), claim('x-data')))
+  const staying = 'cm/x-foreign cm/x-moved pvc/x-data'
+  const before = await site.uids(staying)
+  expect(await site.fails(extra())).toContain('extra.yaml is empty, but had objects')
+  await site.apply({ ...extra(map('x-last', '2')), ...manifests(map('x-moved')) })
+  expect([(await site.get('cm/x-last')).data.value, await site.uids(`${staying} cm/x-dropped`)]).toEqual([
+    '2',
+    before,
+  ])
+  await site.expectEmptyPlan()
+  await site.discard({})
+  expect(await site.uids(`${staying} cm/x-last`)).toEqual([before[0]])
+  await site.expectEmptyPlan()
+}
+
+async function chartConfigs(site: Site): Promise<void> {
+  const config = (objects: object[]) =>
+    object(
+      'helm.cattle.io/v1',
+      'HelmChartConfig',
+      'tuned',
+      { spec: { valuesContent: JSON.stringify({ objects }) } },
+      { namespace: 'kube-system' },
+    )
+  const tuned = charts(site.chart('tuned', [claim('tuned')]))
+  await site.apply(tuned)
+  const before = await site.uids('pvc/tuned')
+  expect(await site.fails({ ...tuned, ...manifests(config([claim('tuned', '2Mi')])) })).toMatch(
+    /tuned has failed: .*immutable/,
+  )
+  await site.apply(tuned)
+  expect([await site.uids('pvc/tuned'), await site.uids('helmchartconfig/tuned -n kube-system')]).toEqual([
+    before,
+    [],
+  ])
+  await site.create(config([claim('tuned')]))
+  expect(await site.expectEmptyPlan()).toContain(
+    'HelmChartConfig kube-system/tuned lets k3s uninstall the chart',
+  )
+}
+
+async function slowChart(site: Site): Promise<void> {
+  const spec = {
+    restartPolicy: 'Never',
+    nodeSelector: { none: 'x' },
+    containers: [{ name: 'hook', image: 'none' }],
+  }
+  const hook = object('v1', 'Pod', 'slow', { spec }, { annotations: { 'helm.sh/hook': 'pre-install' } })
+  const vars = { ...charts(site.chart('slow', [hook, map('slow')])), cluster_addons_wait_timeout: 15 }
+  expect(await site.apply(vars)).toContain('slow is not installed yet: Helm has not succeeded in 15 s')
+  await expect.poll(() => site.uids('pod/slow'), patiently).toHaveLength(1)
+  await site.kubectl('delete pod slow')
+  await expect.poll(() => site.uids('cm/slow'), patiently).toHaveLength(1)
+}
+
+async function noPods(site: Site): Promise<void> {
+  await site.kubectl('cordon server-1')
+  const output = await site
+    .apply(charts(site.chart('early', [map('early')])))
+    .finally(() => site.kubectl('uncordon server-1'))
+  expect(output).toContain('early is not installed yet: no node can run its pod')
+  await expect.poll(() => site.uids('cm/early'), patiently).toHaveLength(1)
+}
+
+export const k3sCases = { extraManifests, chartConfigs, slowChart, noPods }

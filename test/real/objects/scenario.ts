@@ -1,0 +1,130 @@
+import { createHash } from 'node:crypto'
+import { copyFileSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { expect } from 'vitest'
+import { k3sHosts } from '../../lab/k3s/hosts.js'
+import { type Lab, stateOf } from '../../lab/lab.js'
+import { isolateNetwork } from '../../lab/network.js'
+import { runOrThrow } from '../../lab/run.js'
+import { kubernetesTools } from '../../support/api-server.js'
+import { labVariables, readCluster } from '../inventory.js'
+import { lacksK3s, options, type Scenario } from '../scenario.js'
+import { removeNameServers } from '../services.js'
+import { chartCases, charts } from './charts.js'
+import { k3sCases } from './k3s.js'
+import { manifestCases, patiently } from './manifests.js'
+import { formerProject, migrateObjects } from './migration.js'
+import { randomEdits } from './random.js'
+import { publish, startRepository } from './repository.js'
+import { claim, map } from './samples.js'
+import { Site } from './site.js'
+
+function applyFormer(site: Site, vars: object): Promise<string> {
+  site.request(vars)
+  return site.run(0, ['playbooks/apply.yaml'], formerProject(site, ['playbooks', 'roles']))
+}
+
+/** A chart without a version keeps the installed one when it gets its failure policy. */
+async function migrateChart(site: Site): Promise<void> {
+  const vars = charts(
+    site.chart('former', [map('former', 'CHART_VERSION')], site.place.isK3s ? { version: undefined } : {}),
+  )
+  await applyFormer(site, vars)
+  await expect.poll(() => site.uids('cm/former'), patiently).toHaveLength(1)
+  await publish(join(site.place.dir, 'repository'), '2.0.0')
+  expect((await site.apply(vars)).includes('Helm runs once')).toBe(site.place.isK3s)
+  await site.expectEmptyPlan()
+  expect((await site.get('cm/former')).data.value).toBe('1.0.0')
+  await site.apply({})
+  expect(await site.uids('cm/former')).toEqual([])
+}
+
+/** The archive has the Helm of the tests, so its checksum is not the published one. */
+async function installHelm(site: Site): Promise<void> {
+  const [cwd, folder] = [
+    join(site.place.dir, 'repository'),
+    `linux-${process.arch === 'x64' ? 'amd64' : process.arch}`,
+  ]
+  const archive = `helm-v4.2.0-${folder}.tar.gz`
+  mkdirSync(join(cwd, folder), { recursive: true })
+  copyFileSync(join(kubernetesTools, 'helm4/bin/helm'), join(cwd, folder, 'helm'))
+  await runOrThrow('tar', ['-I', 'gzip -1', '-cf', archive, folder], { cwd })
+  const vars = {
+    ...charts(site.chart('helm', [map('helm')])),
+    airgap_dir: null,
+    kubeadm_helm_mirror: site.place.repo,
+  }
+  site.request({ ...vars, airgap_dir: cwd })
+  expect(await site.run(2, ['addons.yaml'])).toContain('the archive of Helm has the SHA-256 checksum')
+  await site.apply({
+    ...vars,
+    kubeadm_helm_sha256: createHash('sha256')
+      .update(readFileSync(join(cwd, archive)))
+      .digest('hex'),
+  })
+  expect(await site.uids('cm/helm')).toHaveLength(1)
+}
+
+async function nodesDespiteFailure(site: Site): Promise<void> {
+  const sized = (size: string) => charts(site.chart('failing', [claim('failing', size)]))
+  await site.apply(sized('1Mi'))
+  await site.fails(sized('2Mi'))
+  const { kubeadm_kubelet_config: kubelet } = site.place.group.vars as Record<string, object>
+  const setting = site.place.isK3s
+    ? { server_config_yaml: 'kubelet-arg: [max-pods=99]' }
+    : { kubeadm_kubelet_config: { ...kubelet, maxPods: 99 } }
+  expect(await site.apply({ ...sized('2Mi'), ...setting })).toContain('failing has failed')
+  await expect.poll(async () => (await site.get('node/server-1')).status.capacity.pods, patiently).toBe('99')
+  await site.discard({})
+}
+
+async function kubectlIn(lab: Lab, isK3s: boolean, words: string, stdin = ''): Promise<string> {
+  const program = isK3s ? 'k3s kubectl' : 'kubectl --kubeconfig /etc/kubernetes/admin.conf'
+  const { code, text } = await k3sHosts(lab).sh('server-1', `${program} ${words} <<'END'\n${stdin}\nEND`)
+  if (code !== 0) throw new Error(`kubectl ${words}: ${text}`)
+  return text
+}
+
+/** Edits of manifests and charts on one server, which the roles of 0.5.0 have installed. */
+export function objectsScenario(isK3s: boolean): Scenario<Site> {
+  let close: (() => void) | undefined
+  return {
+    lab: { nodes: 1, servers: 1, kubeadm: !isK3s, k3s: isK3s ? options.k3s : '' },
+    lacks: isK3s && lacksK3s,
+    async prepare(lab) {
+      rmSync(join(lab.dir, 'objects'), { recursive: true, force: true })
+      if (!isK3s) return
+      await isolateNetwork(lab.dir, stateOf(lab.dir))
+      removeNameServers(lab, ['server-1'])
+    },
+    async open(lab) {
+      const [dir, group] = [join(lab.dir, 'objects'), readCluster(lab.inventoryPath)]
+      const repository = await startRepository(join(dir, 'repository'), `${stateOf(lab.dir).subnet}.1`, 8879)
+      close = repository.close
+      return new Site({
+        ...{ dir, isK3s, repo: repository.url, command: ['apply', '--yes'] },
+        program: resolve(options.tsplay ?? resolve(import.meta.dirname, '../../..'), 'dist/runner/cli.cjs'),
+        group: { ...group, vars: { ...group.vars, ...(isK3s && labVariables(lab)) } },
+        kubectl: (words, stdin) => kubectlIn(lab, isK3s, words, stdin),
+      })
+    },
+    close: () => close?.(),
+    steps: {
+      create: async (site) => void (await applyFormer(site, {})),
+      migrateObjects: (site) => migrateObjects(site, (vars) => applyFormer(site, vars)),
+      ...(!isK3s && { installHelm }),
+      migrateChart,
+      ...chartCases,
+      ...(isK3s && k3sCases),
+      nodesDespiteFailure,
+      ...manifestCases,
+      random: (site) =>
+        randomEdits(
+          site,
+          Number(process.env.TSPLAY_RANDOM_STEPS ?? 150),
+          Number(process.env.TSPLAY_RANDOM_SEED ?? 1),
+        ),
+    },
+    afterStep: async (site) => void (await site.forgetAll()),
+  }
+}

@@ -1,0 +1,251 @@
+import { describe, expect, it } from 'vitest'
+import { k3sCharts } from '../../../../roles/kube_addons/functions/charts.js'
+import { fileObjects, parseHeads, parseManifest } from '../../../../roles/kube_addons/lib/input/manifest.js'
+import { requestArgs, requestOf } from '../../../../roles/kube_addons/lib/input/request.js'
+import { parseValues } from '../../../../roles/kube_addons/lib/input/scalars.js'
+import { chartSpec, kindOf, uidOf } from '../../../../roles/kube_addons/lib/kinds.js'
+import { entriesOf } from '../../../../roles/kube_addons/lib/plan/ownership.js'
+import { planOf } from '../../../../roles/kube_addons/lib/plan/plan.js'
+import { objectsWithPolicy, packagedConfigs } from '../../../../roles/kube_addons/lib/plan/policy.js'
+import { plannedObjects } from '../../../../roles/kube_addons/lib/plan/text.js'
+import { Cluster } from '../../../../roles/kube_addons/lib/state/cluster.js'
+import { writeOf } from '../../../../roles/kube_addons/lib/state/dry-run.js'
+import {
+  lineOf,
+  objectOfLine,
+  readRecord,
+  recordObject,
+} from '../../../../roles/kube_addons/lib/state/record.js'
+import type { KubeObject } from '../../../../roles/kube_modules/lib/manifest.js'
+
+function live(line: string, fields: object = {}, metadata: object = {}): KubeObject {
+  const object = objectOfLine(line)
+  return {
+    ...object,
+    ...fields,
+    metadata: { ...object.metadata, uid: line, creationTimestamp: '2026-01-01T00:00:00Z', ...metadata },
+  }
+}
+
+/** The record has `ours`, and the cluster also `others`. */
+function situationOf(
+  ours: KubeObject[],
+  others: KubeObject[],
+  wanted: KubeObject[] = [],
+  args: object = {},
+  files: string[] = [],
+) {
+  const cluster = new Cluster()
+  const known = [...ours, ...others].filter(({ kind }) => kind !== 'Release')
+  cluster.resources = new Map(
+    known.map((each) => [
+      kindOf(each),
+      { apiVersion: each.apiVersion, plural: '', isNamespaced: 'namespace' in each.metadata },
+    ]),
+  )
+  cluster.add([...ours, ...others])
+  const entries = ours.map((object) => ({ object, uid: uidOf(object), ours: true }))
+  const record = JSON.stringify(recordObject({ entries, files }))
+  const sources = [{ label: '', namespace: 'shop', state: 'present', objects: wanted }]
+  return {
+    cluster,
+    record: readRecord(record),
+    request: requestOf(requestArgs.parse({ record, sources, scope: 'all', ...args })),
+  }
+}
+
+function plan(...args: Parameters<typeof situationOf>) {
+  const situation = situationOf(...args)
+  const objects = [...packagedConfigs(situation), ...objectsWithPolicy(situation, entriesOf(situation))]
+  const planned = planOf({ ...situation, objects, writes: [], steps: [] })
+  return {
+    ...planned,
+    objects,
+    lines: plannedObjects(planned, situation.cluster).map(({ action, name }) => `${action} ${name}`),
+  }
+}
+
+const ofHelm = {
+  annotations: { 'meta.helm.sh/release-name': 'db', 'meta.helm.sh/release-namespace': 'shop' },
+}
+const claim = live('v1 PersistentVolumeClaim shop/data')
+const map = live('v1 ConfigMap shop/web')
+const spec = { chart: 'db', repo: 'https://charts.example', targetNamespace: 'shop' }
+const chart = live('helm.cattle.io/v1 HelmChart kube-system/db', { spec })
+const release = (...objects: KubeObject[]) =>
+  live('release shop/db', { chart: { name: 'db', version: '1.2.3' }, objects: () => objects })
+
+describe('objects that left the inventory', () => {
+  const keptByHelm = live(lineOf(claim), {}, { annotations: { 'helm.sh/resource-policy': 'keep' } })
+
+  it.each<[string, KubeObject, KubeObject[], string, boolean, boolean]>([
+    ['a HelmChart with a claim', chart, [release(claim), claim], 'all', false, false],
+    ['a HelmChart with a claim', chart, [release(claim), claim], 'all', true, true],
+    ['a HelmChart with a claim', chart, [release(claim), claim], 'objects', true, false],
+    ['a HelmChart that keeps its claim', chart, [release(keptByHelm), claim], 'all', false, true],
+    [
+      'a HelmChart with keep only on the live claim',
+      chart,
+      [release(claim), keptByHelm],
+      'all',
+      false,
+      false,
+    ],
+    ['a HelmChart', chart, [release(map), live(lineOf(map), {}, ofHelm), claim], 'objects', false, true],
+    ['a HelmChart with a replaced object', chart, [release(map), map], 'all', false, false],
+    ['a HelmChart', chart, [release()], 'nothing', true, false],
+    ['a release with a claim', release(claim), [claim], 'all', false, false],
+    ['a release', release(), [], 'all', false, true],
+    ['a release', release(), [], 'objects', false, false],
+    ['a claim', claim, [], 'all', false, false],
+    ['a claim', claim, [], 'objects', true, false],
+    ['a claim', claim, [], 'all', true, true],
+  ])('%s (case %#)', (_title, object, others, scope, discard_data, isDeleted) => {
+    const { deleted, changesRecord } = plan([object], others, [], { scope, discard_data })
+    expect([deleted.length, changesRecord]).toEqual(isDeleted ? [1, true] : [0, false])
+  })
+
+  it.each([
+    ['autoscaling/v1 HorizontalPodAutoscaler shop/web', 'autoscaling/v2 HorizontalPodAutoscaler shop/web'],
+    ['lab.example/v1 Zone /web', 'lab.example/v1 Zone tools/web'],
+  ])('%s is still requested as %s', (before, after) => {
+    expect(plan([live(before)], [], [objectOfLine(after)]).lines).toEqual([])
+    expect(plan([live(before)], [], [before, after].map(objectOfLine)).refusals.join()).toContain(
+      'requested more than once',
+    )
+  })
+
+  it('a deleted file takes its objects along, except moved and older ones', () => {
+    const objects = (...names: string[]) =>
+      fileObjects(
+        '',
+        names
+          .map(
+            (name) =>
+              `---\napiVersion: v1\nkind: ConfigMap\nmetadata: { name: ${name} }\ndata:\n  api: %{KUBERNETES_API}%\n`,
+          )
+          .join(''),
+      )
+    const contents = [
+      { name: 'old.yaml', former: objects('gone', 'moved', 'older') },
+      { name: 'new.yaml', former: [], objects: objects('moved') },
+    ]
+    const existing = [
+      ...[
+        'v1 ConfigMap default/gone',
+        'v1 ConfigMap default/moved',
+        'k3s.cattle.io/v1 Addon kube-system/old',
+      ].map((line) => live(line)),
+      live('v1 ConfigMap default/older', {}, { creationTimestamp: '2025-01-01T00:00:00Z' }),
+    ]
+    expect(plan([], existing, [], { files: ['new.yaml'], contents }, ['old.yaml']).lines).toEqual([
+      'delete ConfigMap default/gone',
+      'delete Addon kube-system/old',
+      'delete manifest old.yaml',
+      'forget ConfigMap default/older',
+    ])
+  })
+
+  it('a chart with a claim cannot move to another namespace', () => {
+    const moved = { ...chart, spec: { ...spec, targetNamespace: 'other' } }
+    expect(plan([chart], [release(claim), claim], [moved]).refusals.join()).toMatch(
+      /another namespace.*shop\/data.*discard_data/,
+    )
+  })
+})
+
+describe('the failure policy', () => {
+  const config = (name: string, fields: object) =>
+    live(`helm.cattle.io/v1 HelmChartConfig kube-system/${name}`, { spec: fields })
+
+  it.each([
+    [undefined, 'abort'],
+    ['reinstall', 'reinstall'],
+  ])('of a chart with %s, and of its HelmChartConfig, is %s', (failurePolicy, expected) => {
+    const { objects, lasting } = plan(
+      [],
+      [],
+      [{ ...chart, spec: { ...spec, failurePolicy } }, config('db', {})],
+    )
+    expect([objects.map((each) => chartSpec(each).failurePolicy), lasting]).toEqual([
+      [expected, expected],
+      [],
+    ])
+  })
+
+  it.each([undefined, '^1.0.0', '1.x'])('holds the installed version in place of %s', (version) => {
+    const ranged = { ...chart, spec: { ...spec, version } }
+    expect(chartSpec(plan([ranged], [release()], [ranged]).objects[0]).version).toBe('1.2.3')
+  })
+
+  it("is added to packaged charts, and another manager's HelmChartConfig is only named", () => {
+    const { objects, lasting } = plan([], [config('traefik', { failurePolicy: 'reinstall' })], [], {
+      packaged: ['traefik-crd', 'traefik'],
+    })
+    expect(objects).toMatchObject([{ metadata: { name: 'traefik-crd' }, spec: { failurePolicy: 'abort' } }])
+    expect(lasting).toEqual([
+      expect.stringContaining('HelmChartConfig kube-system/traefik lets k3s uninstall'),
+    ])
+  })
+})
+
+it.each([
+  ['failed calling webhook "a"', [], true],
+  ['(Forbidden): exceeded quota', [], false],
+  ['(Forbidden): exceeded quota', ['v1 ResourceQuota shop/quota'], true],
+  ['"web" is invalid: field is immutable', ['v1 ResourceQuota shop/quota'], false],
+])('the rejection %s beside changes of %j may be cured: %s', (rejection, others, isLate) => {
+  const writes = [
+    { ...writeOf(map, undefined), rejection },
+    ...others.map((line) => writeOf(objectOfLine(line), undefined)),
+  ]
+  const { late, refusals } = planOf({ ...situationOf([], []), objects: [], steps: [], writes })
+  expect([late.length, refusals.length]).toEqual(isLate ? [1, 0] : [0, 1])
+})
+
+describe('the record', () => {
+  it('of format 1 opens whole', () => {
+    const { entries, files } = readRecord(
+      JSON.stringify({
+        data: { objects: 'v1 ConfigMap shop/a\n', others: 'file a b.yaml\nrelease shop/db\n' },
+      }),
+    )
+    expect([entries.map(({ object }) => lineOf(object)), files]).toEqual([
+      ['v1 ConfigMap shop/a', 'helm.sh/v3 Release shop/db'],
+      ['a b.yaml'],
+    ])
+  })
+
+  it('of a later format is refused', () => {
+    expect(() => readRecord('{"data":{"format":"3"}}')).toThrow('use a newer tsplay')
+  })
+})
+
+describe('a manifest', () => {
+  const head = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n'
+  const json = JSON.stringify({ ...objectOfLine('v1 ConfigMap /a'), data: { text: '} {' } }, null, '\t')
+
+  it.each([
+    ['CRLF and comments', `# none\n--- # first\n${head}---\n---\n${head}`.replaceAll('\n', '\r\n')],
+    ['JSON objects in a row', `${json}\n${json}`],
+    ['an empty list', `${head}---\nkind: List\nitems:\n---\n${head}`],
+    ['an anchor in the data', `data:\n  name: &n a\n${head.replace(': a', ': *n')}---\n${head}`],
+  ])('may have %s', (_title, text) => {
+    for (const parse of [parseManifest, parseHeads])
+      expect(parse('m', text).map(({ metadata }) => metadata.name)).toEqual(['a', 'a'])
+  })
+
+  it.each([
+    [`${head}---\nkind: Role\n`, 'm.yaml:6:1: an object needs'],
+    [`${head}a: b: c\n`, 'm.yaml:5:4: '],
+  ])('is refused at the place of its error (case %#)', (text, message) => {
+    expect(() => parseManifest('m.yaml', text)).toThrow(message)
+  })
+})
+
+it.each(['0o644', '1e+06', 'y', '22:00'])('the value %s of a chart stays text for Helm', (a) => {
+  const [source] = k3sCharts({ cluster_charts: [{ name: 'db', values: { a } }] })
+  expect(parseValues('', (source!.objects[0]!.spec as { valuesContent: string }).valuesContent)).toEqual({
+    a,
+  })
+})
