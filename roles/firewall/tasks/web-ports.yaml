@@ -10,6 +10,6 @@
   failed_when: false
   ignore_unreachable: true
   register: firewall_services
-  until: "!vars.firewall_awaits_ingress || kubeIngressPorts(firewall_services)?.length > 0 || firewall_services.attempts >= 60"
-  retries: 60
-  delay: <%= 3 * cluster_timeout_factor %>
+  until: "!vars.firewall_awaits_ingress || kubeIngressPorts(firewall_services)?.length > 0 || firewall_services.attempts >= cluster_timeout_factor * 60"
+  retries: <%= 60 * cluster_timeout_factor %>
+  delay: 3

@@ -1,5 +1,5 @@
 import { defineModule, type ProbeHost, z } from 'tsplay'
-import { outputLines, outputText, path, seconds, shellScript, text } from 'tsplay/kit'
+import { findPath, outputLines, outputText, path, seconds, shellScript, text } from 'tsplay/kit'
 import { disablesFile } from 'tsplay/roles/k3s_cluster/lib/components.js'
 import { fileObjects } from 'tsplay/roles/kube_addons/lib/input/manifest.js'
 import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
@@ -12,7 +12,7 @@ const listFiles = shellScript(
   'k3s-list-manifests',
   'probe',
   ['dir'],
-  '[ -d "$dir" ] || exit 0\ncd "$dir" && find -L . -type f',
+  `${findPath}if fs_find "$dir"; then cd -- "$dir" && find -L . -type f; fi`,
 )
 const readFile = shellScript('k3s-read-manifest', 'probe', ['file'], 'cat -- "$file"')
 

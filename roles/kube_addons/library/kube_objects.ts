@@ -69,7 +69,7 @@ export const kubeObjects = defineModule({
   doc: {
     summary: 'Make the objects and charts of the cluster match the inventory',
     description:
-      'Runs on a server. Returns the plan as `objects`, `notes` and `inputs`. The caller must delete the manifests in `files` from ' +
+      'Runs on a server. Returns the plan as `objects`, `notes` and `inputs`. The caller must delete the manifests in `files` on ' +
       'the servers, and then pass `record` to `k8s_manifest`. A failure after the first write sets `error`.',
     examples: [
       "- kube_objects: { record: '', namespaces: { shop: { pod_security: restricted } } }\n  register: planned",
@@ -89,7 +89,10 @@ export const kubeObjects = defineModule({
     const { plan, forecast } = planned
     const problems = [...plan.refusals, ...approvalProblems(args, inputs, planned)]
     if (problems.length > 0) throw new ModuleFailure(`${problems.join('\n')}\nNo object was changed`)
-    if (objects.length === 0 && !plan.changesRecord) return undefined
+    if (objects.length === 0 && !plan.changesRecord)
+      return plan.charts.length > 0
+        ? { summary: ['wait for the packaged charts'], waits: 'time', data: planned }
+        : undefined
     const { differences = [], provides = [] } = changeOf(forecast.writes) ?? {}
     return {
       summary: objects.length > 0 ? objects.map(objectLine) : ['update the record'],

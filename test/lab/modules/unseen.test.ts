@@ -112,7 +112,8 @@ const inaccessibleCases: readonly (readonly [module: string, args: object, place
   ['openssl_dhparam', { path: f }],
   ['htpasswd', { path: f, name: 'a', password: 'b' }],
   ['make', { chdir: `${inaccessibleDir}/d` }],
-  ['kube_manifest_objects', { path: f }],
+  ['k3s_disabled_components', { disable: ['a'], data_dir: inaccessibleDir }],
+  ['kube_manifest_file', { path: f }],
   ['k3s_service_state', { ...k3sService, config_dir: inaccessibleDir }],
 ]
 
@@ -161,7 +162,8 @@ const exemptModules: Readonly<Record<string, string>> = {
   k8s_wait: 'as k8s_manifest',
   k3s_user_kubeconfig: 'takes no path, and warns of a home that it cannot use',
   kube_checkpoint: 'has no probe',
-  kube_data_objects: 'asks the cluster',
+  kube_objects: 'asks the cluster',
+  kube_failed_charts: 'asks the cluster',
   kube_defragment: 'asks etcd',
   kube_probe: 'collects evidence, and leaves out what it cannot read',
   kube_space: 'runs as root, and refuses only a disk that it has measured',

@@ -38,9 +38,9 @@ it('each playbook declares the options documented in docs/operate.md', () => {
   }
 })
 
-it('each role is named in docs/operate.md, docs/configure.md or docs/architecture.md', () => {
+it('each role is named in docs/operate.md, docs/configure.md or roles/README.md', () => {
   const words = new Set(
-    `${operate}${configure}${readFileSync(new URL('../../../docs/architecture.md', import.meta.url), 'utf8')}`.match(
+    `${operate}${configure}${readFileSync(new URL('../../../roles/README.md', import.meta.url), 'utf8')}`.match(
       /\w+/g,
     ),
   )

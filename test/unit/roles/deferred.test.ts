@@ -164,10 +164,10 @@ describe('deferred includes', () => {
 
   it('do not hide that a copied role has an incompatible module', () => {
     const module = `import { defineControl, z } from 'tsplay'
-      export default defineControl({ name: 'k8s_manifest', doc: { summary: 'Apply', examples: [] }, args: z.strictObject({}), run: () => ({}) })`
-    const files = { 'roles/kube_modules/library/k8s_manifest.ts': module }
+      export default defineControl({ name: 'k8s_wait', doc: { summary: 'Apply', examples: [] }, args: z.strictObject({}), run: () => ({}) })`
+    const files = { 'roles/kube_modules/library/k8s_wait.ts': module }
     const found = problemsOf(true, '', files)
-    expect(JSON.stringify(found)).toContain('k8s_manifest')
+    expect(JSON.stringify(found)).toContain('k8s_wait')
     expect(found).toEqual(problemsOf(false, '', files))
   })
 

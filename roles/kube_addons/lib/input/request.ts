@@ -1,7 +1,7 @@
 import { createHmac, randomBytes } from 'node:crypto'
 import { posix } from 'node:path'
-import { z } from 'tsplay'
-import { bool, seconds, sha256, text } from 'tsplay/kit'
+import { ModuleFailure, z } from 'tsplay'
+import { bool, seconds, sha256, text, withoutNul } from 'tsplay/kit'
 import { kubectl } from 'tsplay/roles/kube_modules/lib/args.js'
 import { type HelmArgs, helmArgs } from 'tsplay/roles/kube_modules/lib/helm-args.js'
 import { inNamespace, type KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
@@ -21,17 +21,18 @@ export const requestArgs = z.strictObject({
   sources: z.array(source).default([]).describe('Manifests, and the charts of k3s.'),
   namespaces,
   charts: z
-    .array(z.looseObject({ state: z.enum(['present', 'unmanaged']).default('present') }))
+    .array(withoutNul(z.looseObject({ state: z.enum(['present', 'unmanaged']).default('present') })))
     .default([])
     .describe('Charts for the Helm of the host: arguments of the module `helm`, and `state`.'),
-  helm: z.record(z.string(), text).default({}).describe('Further arguments of `helm`, for all charts.'),
+  helm: withoutNul(z.record(z.string(), text))
+    .default({})
+    .describe('Further arguments of `helm`, for all charts.'),
   has_helm: bool.default(true).describe('False in check mode while Helm is not installed yet.'),
   controller: bool.default(false).describe('Whether the Helm controller of k3s runs.'),
   packaged: z.array(text).default([]).describe('The names of the HelmCharts that k3s has added.'),
   files: z.array(text).default([]).describe('The names of the files of `extra_manifests`.'),
   contents: z.array(manifestFile).default([]).describe('Results of `kube_manifest_file`.'),
-  record: z
-    .string()
+  record: withoutNul(z.string())
     .nullable()
     .describe('The ConfigMap tsplay-addons as JSON; null if the API does not answer.'),
   scope: z
@@ -46,7 +47,10 @@ export const requestArgs = z.strictObject({
     .array(text)
     .default([])
     .describe('The commit of the inventory, followed by the recorded commit if the checkout lacks it.'),
-  approved: z.array(z.looseObject({})).optional().describe('The summaries that the user has approved.'),
+  approved: z
+    .array(withoutNul(z.looseObject({})))
+    .optional()
+    .describe('The summaries that the user has approved.'),
   wait: bool.default(false).describe('Wait until changed workloads are ready, and fail if they are not.'),
   wait_timeout: seconds.default(300).describe('Time limit for each chart, and of `wait`, in seconds.'),
   kubectl,
@@ -71,13 +75,20 @@ export const releaseOfArgs = ({ name, release_namespace }: HelmArgs): KubeObject
 /** Identifies a manifest in the record. Its directory depends on the checkout, and a URL may be secret. */
 export const sourceKey = ({ label }: Source): string => sha256(posix.basename(label)).slice(0, 8)
 
+function parseChart(given: Readonly<Record<string, unknown>>): HelmArgs {
+  const { data, error } = helmArgs.safeParse(given)
+  if (data) return data
+  const problems = error.issues.map(({ path, message }) => `${path.join('.')}: ${message}`)
+  throw new ModuleFailure(`the chart ${given.name} is invalid: ${problems.join('; ')}`)
+}
+
 export function requestOf(args: RequestArgs): Request {
   const sources = [...namespaceSources(args.namespaces), ...args.sources]
   const objectsWith = (wanted: string): KubeObject[] =>
     sources.filter(({ state }) => state === wanted).flatMap(objectsOf)
   const chartsWith = (wanted: string): HelmArgs[] =>
     args.charts.flatMap(({ state, ...chart }) =>
-      state === wanted ? helmArgs.parse({ ...args.helm, ...chart }) : [],
+      state === wanted ? parseChart({ ...args.helm, ...chart }) : [],
     )
   return {
     ...args,

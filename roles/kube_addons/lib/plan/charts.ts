@@ -15,7 +15,7 @@ import {
 import type { Cluster } from '../state/cluster.js'
 import type { Write } from '../state/dry-run.js'
 import type { HostChart } from '../state/host-charts.js'
-import { jobOf } from '../state/jobs.js'
+import { jobOf, toleratedFailures } from '../state/jobs.js'
 import { cascadeOf } from './cascade.js'
 import type { Entries, Situation } from './ownership.js'
 
@@ -23,8 +23,8 @@ import type { Entries, Situation } from './ownership.js'
 export interface ChartStep {
   /** The HelmChart, or the release of a host's chart. */
   readonly chart: KubeObject
-  /** `policy`: only the failure policy changes. `failed` and `pending`: nothing changes. */
-  readonly state: 'changed' | 'policy' | 'failed' | 'pending'
+  /** `policy`: only the failure policy changes. In the later states, nothing changes. `starting`: k3s installs it after a restart. */
+  readonly state: 'changed' | 'policy' | 'failed' | 'pending' | 'starting'
   /** The writes that make k3s run Helm. */
   readonly writes: readonly Write[]
   readonly host?: HostChart
@@ -70,6 +70,16 @@ function controllerSteps(
     .filter(({ metadata }) => metadata.annotations?.['helmcharts.helm.cattle.io/unmanaged'] === undefined)
     // A bootstrap chart may provide the network that the Jobs of the others need.
     .sort((a, b) => Number(chartSpec(b).bootstrap ?? false) - Number(chartSpec(a).bootstrap ?? false))
+  const isPackaged = cluster.indexOf(request.packaged.map(packagedChart))
+  const idleState = (chart: KubeObject): ChartStep['state'] | undefined => {
+    const { hasSucceeded = false, failures = 0 } = jobOf(cluster.jobs, chart) ?? {}
+    // The Job of Traefik fails until that of its CRDs has finished.
+    const isStarting =
+      !hasSucceeded && failures < toleratedFailures && cluster.releaseOf(chart)?.status !== 'failed'
+    return request.changes_nodes && isPackaged(chart) && isStarting
+      ? 'starting'
+      : unfinishedState(chart, cluster)
+  }
   return charts.flatMap((chart) => {
     const secrets = [chart, current(configOf(chart))]
       .flatMap((object) => chartSpec(object).valuesSecrets ?? [])
@@ -80,7 +90,7 @@ function controllerSteps(
     const own = [configOf(chart), chart, ...secrets].flatMap((object) => byId.get(cluster.idOf(object)) ?? [])
     const isPolicy = own.every((write) => changesOnlyPolicy(write, cluster.releaseOf(chart)?.chart.version))
     const change = isPolicy ? 'policy' : 'changed'
-    const state = own.length > 0 ? change : unfinishedState(chart, cluster)
+    const state = own.length > 0 ? change : idleState(chart)
     return state ? { chart, state, writes: own } : []
   })
 }

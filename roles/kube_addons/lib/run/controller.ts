@@ -2,7 +2,7 @@ import { getObjects, mustKubectl } from 'tsplay/roles/kube_modules/lib/client.js
 import { type KubeObject, referenceTo } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { releaseOf, uidOf } from '../kinds.js'
 import type { ChartStep } from '../plan/charts.js'
-import { type ChartJob, jobError, jobOf, logAdvice, readJobs } from '../state/jobs.js'
+import { type ChartJob, jobError, jobOf, logAdvice, readJobs, toleratedFailures } from '../state/jobs.js'
 import { type Release, readReleases } from '../state/releases.js'
 import { applyWrites, type Execution, until } from './objects.js'
 
@@ -62,9 +62,9 @@ async function nextJob(
   return wait(timeout)
 }
 
-/** The repository may not answer while a new cluster starts. */
+/** While a cluster starts, the repository may not answer, and Traefik may precede its CRDs. */
 const isTransient = (error: string): boolean =>
-  /dial tcp|timeout|connection re|currently unable|cluster unreachable/.test(error)
+  /dial tcp|timeout|connection re|currently unable|cluster unreachable|Required CRDs are missing/.test(error)
 
 /** Returns the outcome of a Job, or undefined while it may still succeed. */
 async function outcomeOf(
@@ -84,7 +84,7 @@ async function outcomeOf(
     return isNew ? { state: 'installed' } : undefined
   }
   const error = await jobError(execution.client, job)
-  if ((error === undefined || isTransient(error)) && job.failures < 4) return undefined
+  if ((error === undefined || isTransient(error)) && job.failures < toleratedFailures) return undefined
   return { state: 'failed', cause: error ?? logAdvice(chart) }
 }
 
@@ -114,6 +114,14 @@ async function awaitOutcome(
   )
 }
 
+/** Waits for a packaged chart. Its failure is a warning, so that the operation on the nodes continues. */
+async function awaitStart(execution: Execution, chart: KubeObject): Promise<Outcome> {
+  const job = await until(execution, execution.request.timeout / 3, () => readJob(execution, chart), Boolean)
+  if (!job) return { state: 'pending', cause: 'k3s has started no Job for it' }
+  const outcome = await awaitOutcome(execution, chart, undefined, 0)
+  return outcome.state === 'failed' ? { ...outcome, state: 'pending' } : outcome
+}
+
 /** Makes k3s run Helm for a HelmChart, and waits for the result. */
 export async function runController(
   execution: Execution,
@@ -121,6 +129,7 @@ export async function runController(
 ): Promise<Outcome> {
   const { client, cluster } = execution
   if (state === 'pending') return awaitOutcome(execution, chart, undefined, 0)
+  if (state === 'starting') return awaitStart(execution, chart)
   const former = await settledJob(execution, chart)
   await applyWrites(execution, writes)
   // A file `.skip` keeps k3s from adding a packaged chart.

@@ -171,7 +171,7 @@ export async function execute(
   const removals = planRemovals(situation, entries)
   if (removals.refusals.length > 0) throw new ModuleFailure(removals.refusals.join('\n'))
   const isDone = plan.charts.every(
-    (step) => step.state === 'policy' || outcomes.get(step)!.state === 'installed',
+    (step) => ['policy', 'starting'].includes(step.state) || outcomes.get(step)!.state === 'installed',
   )
   const planned = new Map(plan.deleted.map(({ live, losses }) => [uidOf(live), losses]))
   const deleted = removals.deleted

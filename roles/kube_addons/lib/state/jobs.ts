@@ -16,6 +16,9 @@ export interface ChartJob {
   readonly log: readonly string[] | undefined
 }
 
+/** The attempts after which an error no longer counts as transient. They take about a minute. */
+export const toleratedFailures = 4
+
 interface PodStatus {
   readonly conditions?: readonly { readonly reason?: string; readonly message?: string }[]
   readonly containerStatuses?: readonly {

@@ -16,9 +16,9 @@ async function run(dir: string, vars: object, tasks: readonly object[]) {
 
 it('finds extra_manifests where copy looks, and otherwise beside the inventory', async () => {
   const dir = temporaryFolder({
-    'plays/files/both.yaml': 'playbook',
+    'plays/files/both.yaml': '# playbook',
     'prod/both.yaml': 'inventory',
-    'prod/m/one.yaml': 'one',
+    'prod/m/one.yaml': '# one',
   })
   mkdirSync(`${dir}/data/server`, { recursive: true })
   await run(dir, { extra_manifests: ['both.yaml', 'm/one.yaml'] }, [
@@ -27,7 +27,7 @@ it('finds extra_manifests where copy looks, and otherwise beside the inventory',
   const copied = ['both', 'one'].map((name) =>
     readFileSync(`${dir}/data/server/manifests/${name}.yaml`, 'utf8'),
   )
-  expect(copied).toEqual(['playbook', 'one'])
+  expect(copied).toEqual(['# playbook', '# one'])
 })
 
 it('finds airgap_dir beside the inventory', async () => {

@@ -72,6 +72,8 @@ export const samples: Readonly<Record<string, Sample>> = {
   kubeadm_ignore_preflight_errors: kubeadm,
   kubeadm_kubelet_config: kubeadm,
   kubeadm_mirror: { ...kubeadm, item: 'kubelet' },
+  kubeadm_helm_sha256: { values: [null, 'a'.repeat(64)] },
+  kubeadm_helm_version: { kubeadm_helm_sha256: 'a'.repeat(64) },
   kubeadm_package_repository: kubeadm,
   kubeadm_patches: kubeadm,
   kubeadm_proxy_config: kubeadm,

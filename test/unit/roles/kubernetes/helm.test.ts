@@ -11,7 +11,7 @@ import { kubernetesTools } from '../../../support/api-server.js'
 import { useApiServer } from '../../../support/kubernetes.js'
 import { temporaryFolder } from '../../../support/playbook.js'
 
-const { run, converge, get } = useApiServer()
+const { run, converge, get, kubectl } = useApiServer()
 
 /** Starts a loopback chart repository with the chart `web`. */
 async function startRepository(helm: string) {
@@ -88,3 +88,27 @@ test.each(shellNames)('helm_info sends the token of the task, under %s', async (
   const args = { binary_path, name: 'web', release_namespace: 'default', api_key: 'wrong' }
   await expect(run('helm_info', args, { shell })).rejects.toThrow('provide credentials')
 })
+
+test.each(shellNames)(
+  'kube_objects fails for a rejected chart, and kube_failed_charts names it, under %s',
+  async (shell) => {
+    const chart_ref = temporaryFolder({
+      'Chart.yaml': '{ apiVersion: v2, name: rejected, version: 1.0.0 }',
+      'templates/a.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: in_valid }\n',
+    })
+    const chart = {
+      name: `rejected-${shell}`,
+      chart_ref,
+      release_namespace: 'default',
+      binary_path: join(kubernetesTools, 'helm3/bin/helm'),
+    }
+    await expect(
+      run('kube_objects', { record: '', kubectl: 'kubectl', charts: [chart] }, { shell }),
+    ).rejects.toThrow('in_valid')
+    expect(
+      await kubectl('get', 'configmap/tsplay-addons', '-n', 'kube-system', '-o', 'jsonpath={.data.entries}'),
+    ).toMatch(/"source":"[\da-f]{16}"/)
+    const { fields } = await run('kube_failed_charts', { controller: false, kubectl: 'kubectl' }, { shell })
+    expect(fields.problems).toEqual([expect.stringMatching(`rejected-${shell} has failed: .*`)])
+  },
+)

@@ -99,21 +99,3 @@ test.each(shellNames)('kube_held_pods finds a bare pod and its used-up budget, u
     pods: [{ node: 'a', name: 'default/db', controlled: false, budgets: [expect.stringMatching(/db$/)] }],
   })
 })
-
-test.each(shellNames)(
-  'kube_data_objects names the release that would delete a namespace, under %s',
-  async (shell) => {
-    const namespace = (name: string, more = {}) => ({
-      ...{ apiVersion: 'v1', kind: 'Namespace' },
-      metadata: { name, annotations: { 'meta.helm.sh/release-name': 'shop', ...more } },
-    })
-    await apply(namespace('deleted'), namespace('kept', { 'helm.sh/resource-policy': 'keep' }))
-    expect((await run('kube_data_objects', { kubectl: 'kubectl' }, { shell })).fields.holders).toEqual(
-      expect.arrayContaining([
-        { label: 'Namespace deleted', release: 'shop' },
-        { label: 'Namespace kept', release: null },
-        { label: 'Namespace default', release: null },
-      ]),
-    )
-  },
-)

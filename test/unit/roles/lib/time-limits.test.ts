@@ -86,6 +86,7 @@ it('every wait has a variable', () => {
       // These repeat a failed request a few times.
       'roles/k3s_binary/tasks/download.yaml',
       'roles/kube_verify/tasks/stage.yaml',
+      'roles/firewall/tasks/web-ports.yaml',
     ].sort(),
   )
 })

@@ -87,14 +87,26 @@ describe.each(shellNames)('under %s', (shell) => {
     ])
   })
 
-  it('kube_manifest_objects returns names, and no content', async () => {
+  it('kube_manifest_file returns names, and no content', async () => {
     writeFileSync(
       at('m.yaml'),
       'apiVersion: v1\nkind: Secret\nmetadata: { name: a }\nstringData: { key: hidden }\n---\n',
     )
-    expect(await run('kube_manifest_objects', { path: at('m.yaml') })).toEqual({
-      lines: ['v1 Secret default/a'],
+    expect(await run('kube_manifest_file', { path: at('m.yaml') })).toEqual({
+      manifest: {
+        name: 'm.yaml',
+        former: [{ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'a', namespace: 'default' } }],
+      },
     })
-    expect(await run('kube_manifest_objects', { path: at('none.yaml') })).toEqual({ lines: [] })
+    expect(await run('kube_manifest_file', { path: at('none.yaml') })).toHaveProperty('manifest.former', [])
+  })
+
+  it('k3s_disabled_components finds the disabled manifests that still exist', async () => {
+    mkdirSync(at('server/manifests'), { recursive: true })
+    for (const name of ['traefik', 'coredns']) writeFileSync(at(`server/manifests/${name}.yaml`), '')
+    const args = { disable: ['traefik', 'local-storage'], data_dir: dir, kubectl: 'false' }
+    expect(await run('k3s_disabled_components', args)).toEqual({
+      removals: [{ component: 'traefik', found: null }],
+    })
   })
 })
