@@ -9,7 +9,7 @@ bash .ci/run || status=1
 TSPLAY_BUILT=1 TSPLAY_NO_SKIPS=1 sh scripts/test.sh nightly || status=1
 npm run test:kubeadm -- nightly ubuntu || status=1
 npm run test:kubeadm -- ha --plans || status=1
-npm run test:kubeadm -- dns schedule external-ca etcd || status=1
+npm run test:kubeadm -- dns schedule external-ca etcd objects || status=1
 npm run test:vm -- kubeadm nested || status=1
 if [ -n "${TSPLAY_REAL_K3S:-}" ]; then
   npm run test:real -- --k3s "$TSPLAY_REAL_K3S" || status=1

@@ -62,7 +62,7 @@ const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
   kubeadm_cluster_info: [{}],
   kube_installation: [{}],
   kube_checkpoint: [{ dir: '$DIR/d', part: 'x', paths: ['$DIR/f'], mark: 'x' }],
-  kube_objects: [{ record: null }],
+  kube_objects: [{ record: '', controller: true, packaged: ['x'] }],
   kube_failed_charts: [{ controller: true }],
   k3s_disabled_components: [{ data_dir: '$DIR/d' }],
   kube_defragment: [{ distribution: 'k3s', pki: '$DIR/d', datastore: '$DIR/d', disarm: false, timeout: 1 }],
