@@ -91,6 +91,8 @@ export function k3sSecrets(round: number, address: string): Record<string, unkno
         name: 'db',
         repo: `${login('repo')}/charts`,
         values: {
+          // A value that is not secret makes the diff show the others.
+          round,
           auth: { password: plant('chart'), rootPassword: plant('root') },
           extraEnv: [{ name: 'ANY', value: plant('chartenv') }],
         },

@@ -81,7 +81,7 @@ it('shows no secret of a k3s cluster or its inventory in any output', async () =
   const plan = await tsplay('check', 0, second, 'cluster.yaml', '--check')
   expect(plan).toContain('disable: (not set) → servicelb')
   expect(plan).toContain('MYSQL_PWD: *** → ***')
-  expect(plan).toMatch(/rootPassword: \*\*\*/)
+  expect(plan).toMatch(/valuesContent.*password: \*\*\*/)
   await tsplay('status', 0, second, 'status.yaml', `--extra-vars=status_file=${folder}/status.json`)
 
   const described = join(folder, 'described.yaml')
