@@ -81,6 +81,7 @@ export async function runReviewed(
   options: AppOptions,
   context: ProcessContext,
 ): Promise<ExitCode> {
+  if (options.review === 'show') return loaded.run({ ...options, check: true }, context)
   const asks = options.review === 'ask'
   const inputs: string[] = []
   const stopWatching = loaded.watch((path) => inputs.push(path))

@@ -46,8 +46,16 @@ export interface AppOptions extends Omit<RunFields, OptionalField>, Partial<Pick
   readonly vault?: VaultSources
   /** Whether to print every host's result instead of only changes. Used for ad hoc tasks. */
   readonly showsResults?: boolean | undefined
-  /** Runs in check mode first, and then for real: after a question, or without one. */
-  readonly review?: 'ask' | 'yes' | undefined
+  /** Shows the plan of a check run. `ask` and `yes` then run for real: after a question, or without one. */
+  readonly review?: 'ask' | 'yes' | 'show' | undefined
+  /** A saved plan, which the new one must equal. */
+  readonly planFile?: string | undefined
+  /** The file in which to save the plan. */
+  readonly planOut?: string | undefined
+  /** The file for the plan as Markdown, or `-` for stdout. */
+  readonly planMarkdown?: string | undefined
+  /** Shows progress and results, but the tasks only with `-v`. */
+  readonly isBrief?: boolean | undefined
   /** Locks each host before its first task, also in check mode. */
   readonly locksFirst?: boolean | undefined
   /** Warnings about the options, such as `-e` values that YAML may have parsed differently than intended. */
