@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Applies the manifests, charts, namespaces, labels and taints of the inventory.
+    Applies manifests, charts, namespaces, labels and taints.
     Objects of earlier runs that the inventory no longer contains are deleted. cluster.yaml does the same at its end.
+  plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -1,14 +1,16 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Makes the cluster match the inventory, and removes what left it.
-    `tsplay apply` runs this playbook in check mode, asks, and runs it again. On its own, it does not ask.
+    Makes the cluster match the inventory.
+    It also removes the labels, taints and objects that left the inventory.
   options:
-    prune_nodes: 'true: also remove the nodes that left the inventory; --prune sets it'
+    prune_nodes: 'true: also remove the nodes that left the inventory'
     kubeconfig: also add the cluster to this kubeconfig of the controller
     force: 'true: continue after a slow drain or with a weakened etcd; with kubeadm, also drop edits of the static pods'
     discard_settings: 'true: accept that settings of a node that tsplay did not configure are lost'
     discard_volumes: 'true: accept the loss of volumes whose data is on nodes that leave or were reinstalled'
     discard_data: 'true: also delete the namespaces, volumes, claims and CRDs that left the inventory'
+  flags: { prune: prune_nodes }
+  plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

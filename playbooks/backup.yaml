@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Copies a snapshot of the cluster, its token and its configuration to this machine.
+    Copies a backup of the cluster to this machine.
+    It has a snapshot, the token and the configuration.
     The data of volumes is not in it.
     Only you can read the directory, BACKUP_DIR/CLUSTER/TIME. restore.yaml -e backup=DIRECTORY restores it.
   options:

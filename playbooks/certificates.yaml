@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
-- description: Shows when the certificates of the nodes expire, and replaces them.
+- description: Shows when the certificates expire, and replaces them.
   options:
     min_days: fail if a certificate expires within this number of days
     all: 'true: show every certificate'
@@ -9,6 +9,7 @@
     force: 'true: install CAs that are not signed by the current root CA'
     confirm: the name of the cluster, if new CAs disconnect all nodes at once
     batch: the most agents to restart at the same time, as a number or percentage (cluster_agents_at_once)
+  plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Creates the cluster of an inventory, or changes its release and configuration to match.
+    Creates or changes the cluster, but removes no node.
     A second run changes nothing. After an interruption, the same command continues.
   options:
     kubeconfig: also add the cluster to this kubeconfig of the controller
     discard_settings: 'true: accept that settings of a node that tsplay did not configure are lost'
     discard_volumes: 'true: let a reinstalled host replace a node that had volumes'
     discard_data: 'true: accept the loss of your objects with a disabled component of k3s'
+  plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

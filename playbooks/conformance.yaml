@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Runs the node conformance test of Kubernetes on hosts that are not in a cluster.
+    Runs the node conformance test of Kubernetes.
+    The hosts must not be in a cluster.
     It fetches the results and cleans up. The hosts need Docker, crictl and a kubelet: see roles/node_conformance/README.md.
   options:
     conformance_image: the image of the test

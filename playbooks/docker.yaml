@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Creates, resizes or removes a k3s cluster of containers on one Docker host.
-    The inventory is that host, such as -i localhost, for this machine. roles/k3s_docker/README.md has more options.
+    Creates, resizes or removes a k3s cluster in Docker.
+    The inventory is one Docker host, such as -i localhost, for this machine. roles/k3s_docker/README.md has more options.
   options:
     k3s_version: the release, such as v1.37.1+k3s1
     k3s_docker_agents: number of agents

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Adds the cluster to a kubeconfig on this machine, or gives a person access.
+    Adds the cluster to a kubeconfig, or gives a user access.
     Other clusters in the file are kept.
   options:
     kubeconfig: the file (~/.kube/config; for a person, kubeconfigs/USER@CLUSTER.yaml next to the inventory)

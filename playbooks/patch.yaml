@@ -1,10 +1,12 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Updates the packages of the servers one at a time, then of the agents in batches, and reboots the hosts that need it.
+    Updates packages, and reboots the hosts that need it.
+    Servers come first, one at a time, then agents in batches.
     Kubernetes and the container runtime are held back. With --check, it lists the pending updates.
   options:
     drain: 'false: do not drain the nodes'
     batch: the most agents to update at the same time, as a number or percentage (cluster_agents_at_once)
+  plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
-- description: Checks whether the hosts of an inventory can form a cluster. Changes nothing.
+- description: |
+    Checks whether the hosts can form a cluster.
+    Changes nothing.
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Installs packages, kernel settings, the container runtime, binaries and images.
+    Prepares the hosts for a cluster.
+    It installs packages, kernel settings, the container runtime, binaries and images.
     It can run in shards. It starts no node, and a host that is a node only gets the binaries and images.
   checks: [kubeInventoryFindings]
   possible_values:

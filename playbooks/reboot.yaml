@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Reboots the servers one at a time, then the agents in batches.
+    Reboots servers one at a time, then agents in batches.
     A server reboots only while all other etcd members work. After a failure or an interruption, the same command continues.
   options:
     drain: 'true: drain each node first'
     batch: the most agents to reboot at the same time, as a number or percentage (cluster_agents_at_once)
     min_uptime: skip hosts that have been up for fewer seconds
+  plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Removes one node from the cluster, and Kubernetes from its host.
+    Removes one node, and Kubernetes from its host.
     It works for every node: the first server too, and nodes whose host is down or no longer in the inventory.
   options:
     node: the name of the node or of its host; node/NAME or host/NAME if a name is ambiguous
     force: 'true: continue if draining takes too long, if an etcd member leaves while another is down, or if the host of a working node is unreachable'
     discard_volumes: 'true: accept the loss of volumes whose data is on the nodes that leave'
+  plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

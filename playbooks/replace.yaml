@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Replaces the old nodes of a pool with other hosts of its group.
+    Replaces old nodes of a pool with its other hosts.
     The pool never has fewer Ready nodes than its size. After an interruption, the same command continues.
   options:
     pool: the group of agents
@@ -8,6 +8,7 @@
     replicas: the size of a pool that has none in cluster_pool_sizes
     force: 'true: continue if draining takes too long'
     discard_volumes: 'true: accept the loss of volumes whose data is on the nodes that leave'
+  plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -6,6 +6,7 @@
   options:
     confirm: 'yes, or the name of the cluster: do not ask'
     force: 'true: also reset hosts that the remaining nodes need, or that belong to another cluster'
+  plan: show
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

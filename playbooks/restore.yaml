@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Restores a cluster from a backup, a snapshot or the data of one server.
+    Restores the cluster from a backup or a snapshot.
+    It can also use the data of one server.
     After an interruption, the same command continues.
   options:
     backup: a directory that backup.yaml has made
@@ -12,6 +13,7 @@
     other_cluster: 'true: allow a backup of another cluster'
     discard_data: 'true: with k3s, restore although the servers now disable a component of the backup'
     delete_stale: 'true: delete nodes whose hosts are lost or not in the inventory'
+  plan: show
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

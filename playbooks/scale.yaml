@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Adds and removes nodes to match the inventory, or resizes one pool of agents.
+    Adds and removes nodes, or resizes a pool of agents.
     Nodes that are Ready are not restarted. Without options, it adds new hosts and applies cluster_pool_sizes.
   options:
     pool: the group of agents to resize
@@ -9,6 +9,8 @@
     force: 'true: continue if draining takes too long'
     discard_settings: 'true: accept that settings of a node that tsplay did not configure are lost'
     discard_volumes: 'true: accept the loss of volumes whose data is on the nodes that leave'
+  flags: { prune: prune }
+  plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Shows whether Secrets are encrypted in the datastore, enables that, or rotates the key.
+    Shows or enables encryption of Secrets, or rotates keys.
     A change encrypts all Secrets again, and restarts the servers one at a time. After an interruption, the same command continues.
   options:
     enable: 'true: enable encryption'
     rotate: 'true: create a new key'
+  plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
-- description: Starts k3s on all servers at the same time, then on agents.
+- description: Starts k3s on all servers at once, then on agents.
+  plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

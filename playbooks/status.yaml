@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
-- description: Shows the status of the cluster, and its differences from the inventory. Changes nothing.
+- description: |
+    Shows the status of the cluster, and its problems.
+    They include differences from the inventory. Changes nothing.
   options:
     status_file: also write the status to this file, as JSON
     strict: 'true: fail if there is a problem'

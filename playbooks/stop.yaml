@@ -4,6 +4,7 @@
     start.yaml starts it again.
   options:
     kill: 'true: also stop the pods'
+  plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -6,6 +6,7 @@
     new_token_file: a file with the new token (k3s generates one)
     save_token: a file to save the new token in
     batch: the most agents to restart at the same time, as a number or percentage (cluster_agents_at_once)
+  plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

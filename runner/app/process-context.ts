@@ -16,6 +16,8 @@ export interface ProcessContext {
   readonly journal?: string | undefined
   /** The command line. If set, a failed run prints the command that continues it. */
   readonly argv?: readonly string[] | undefined
+  /** Writes the commands that a message advises in the form that the user has typed. */
+  readonly rewriteHints?: ((text: string) => string) | undefined
   /** A reporter that replaces the usual output. */
   readonly reporter?: Reporter | undefined
   /** Receives warnings about input files. By default they are printed. */

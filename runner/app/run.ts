@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events'
 import type { Run } from '../engine/context.js'
 import { createConnections } from '../engine/host/connections.js'
 import { playHosts } from '../engine/play/play.js'
-import { withInputErrors } from '../engine/prompts.js'
+import { type Answers, withInputErrors } from '../engine/prompts.js'
 import { executeRun } from '../engine/run.js'
 import { hostsIn } from '../engine/shard/split.js'
 import { type Diagnostic, formatDiagnostic, InputError, usage } from '../errors.js'
@@ -29,6 +29,7 @@ import type { Keyring } from '../secrets/vault/keyring.js'
 import { diskFiles, type Files } from '../syntax/files.js'
 import { createTransport } from '../transport/index.js'
 import { createRun } from './create-run.js'
+import { withHints } from './hints.js'
 import { createLogins, type Logins } from './logins.js'
 import { nextCommand } from './next-command.js'
 import { withExtraVars } from './options/extra-vars.js'
@@ -71,7 +72,7 @@ function emitDiagnostics(
 
 async function loadAndRun(originalOptions: AppOptions, context: ProcessContext): Promise<ExitCode> {
   if (originalOptions.playbooks.length === 0)
-    throw usage('no playbook given', 'tsplay -i inventory.yaml cluster.yaml')
+    throw usage('no playbook given', 'name a playbook or a command: tsplay --help lists the commands')
   // Every running script adds a listener, so disable Node's listener leak warning.
   setMaxListeners(0, context.stop, context.abort)
   const keyring = await readKeyring(originalOptions.vault ?? {}, context.ask ?? askTerminal, (text) =>
@@ -123,7 +124,7 @@ async function planAndRun(options: AppOptions, sources: Sources, context: Proces
     python,
   })
   if (options.inventories.length === 0 && !options.syntaxCheck && !needsNoInventory(fullPlan))
-    throw usage('no inventory given', `tsplay -i inventory.yaml ${options.playbooks.join(' ')}`)
+    throw usage('no inventory given', 'add -i inventory.yaml')
   const warn = context.warn ?? ((warning) => context.stderr.write(`${formatDiagnostic(warning)}\n`))
   const reportWarnings = (found: readonly Diagnostic[]): void => {
     for (const warning of found) warn(warning)
@@ -157,9 +158,11 @@ async function executeAll(
   context: ProcessContext,
 ): Promise<ExitCode> {
   const logins = createLogins(options, context)
+  const answers: Answers = new Map()
   const { disk, read, watch } = sources
   const loaded: Loaded = {
-    run: (each, itsContext, observer) => execute(plan, sources, each, itsContext, { logins, observer }),
+    run: (each, itsContext, observer) =>
+      execute(plan, sources, each, itsContext, { logins, answers, observer }),
     watch,
     editedFiles: () =>
       [...read].flatMap(([path, text]) => (disk.isFile(path) && disk.read(path)?.text !== text ? path : [])),
@@ -211,7 +214,7 @@ async function execute(
   { files, watch, keyring, python, read, originalOptions }: Sources,
   options: AppOptions,
   context: ProcessContext,
-  { logins, observer }: { logins: Logins; observer: Reporter | undefined },
+  { logins, answers, observer }: { logins: Logins; answers: Answers; observer: Reporter | undefined },
 ): Promise<ExitCode> {
   const folder = options.printManifests ? undefined : journalOf(options, context)
   const {
@@ -232,7 +235,7 @@ async function execute(
   const journal = openRunJournal(folder, context)
   const record = openResumeRecord(journal?.run)
   const emitRedacted = createRedactingEmit(redactor, [
-    reporter,
+    withHints(reporter, options.output === 'jsonl' ? undefined : context.rewriteHints),
     ...reports,
     ...(observer ? [observer] : []),
     ...(journal ? [createJournal(journal.write)] : []),
@@ -269,7 +272,7 @@ async function execute(
       const inventories = Object.fromEntries(files.inventoryAnswers!)
       return await runOnKubernetes(run, { options: originalOptions, keyring, read, inventories }, context)
     }
-    return await executeRun(record ? { ...run, progress: record.progress } : run, files)
+    return await executeRun(record ? { ...run, progress: record.progress } : run, files, answers)
   } finally {
     saveFacts?.()
     run.store.close()

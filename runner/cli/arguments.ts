@@ -41,6 +41,23 @@ export function parseArguments<const T extends OptionConfigs>(
 }
 
 /**
+ * Separates the first operand from the other words. Unknown options count as flags.
+ * @param exact more options with a value, which cannot be abbreviated
+ */
+export function firstOperand(
+  argv: readonly string[],
+  options: OptionConfigs,
+  exact: OptionConfigs = {},
+): { operand: string; rest: string[] } | undefined {
+  const config = { options: { ...options, ...exact }, allowPositionals: true, strict: false } as const
+  const at = argv.findIndex(
+    (_, index) =>
+      parseArgs({ ...config, args: longNames(argv.slice(0, index + 1), options) }).positionals.length > 0,
+  )
+  return at === -1 ? undefined : { operand: argv[at]!, rest: argv.toSpliced(at, 1) }
+}
+
+/**
  * Expands aliases and abbreviations, and joins values that look like options to their option. As in Ansible,
  * `--ssh-common-args '-o A=b'` is accepted, while `--user --check` is still an error.
  */

@@ -1,6 +1,5 @@
-/** The subcommands, each with its synopsis and summary. The help, shell completion and man page are generated from this. */
+/** The subcommands that have their own code, each with its synopsis and summary. The help, shell completion and man page are generated from this. */
 export const commandTable = {
-  apply: ['-i INVENTORY [--yes] [--prune]', 'show the plan, ask, and make the cluster match the inventory'],
   adhoc: ['PATTERN -i INVENTORY [-m MODULE] [-a ARGS]', 'run one task'],
   inventory: ['-i INVENTORY --list | --graph | --host HOST', 'show hosts, groups and variables'],
   explain: [
@@ -12,7 +11,7 @@ export const commandTable = {
     'tell whether playbooks of Ansible will run; exit with 1 if not',
   ],
   journal: ['[RUN | --list]', 'show a past run'],
-  unlock: ['-i INVENTORY [--force] HOST...', 'release the lock of a dead run'],
+  unlock: ['[-i INVENTORY] [--force] HOST...', 'release the lock of a dead run'],
   init: [
     '[--from HOST | --server HOST... --agent HOST...] [FILE]',
     'write an inventory for a running or a new cluster',

@@ -1,7 +1,11 @@
-import { type OptionRow, optionGroups } from '../app/options/option-table.js'
+import { type OptionRow, optionGroups, optionTable } from '../app/options/option-table.js'
 import { exitMeanings } from '../exit-codes.js'
+import { commandHints } from './command-hints.js'
 import { commandOptions } from './command-options.js'
 import { type CommandName, commandTable } from './command-table.js'
+import { defaultInventory } from './default-inventory.js'
+import { type PlaybookCommand, playbookCommands } from './playbook-commands.js'
+import { findHeader, playbookText } from './playbook-docs.js'
 
 type Table = Readonly<Record<string, OptionRow>>
 
@@ -29,20 +33,23 @@ function wrapText(text: string, indent: number): string {
 
 /** Generates `tsplay --help` from the option table. */
 export function helpPage(): string {
-  return `Usage: tsplay -i INVENTORY [OPTIONS] PLAYBOOK...
+  return `Usage: tsplay COMMAND [-i INVENTORY] [OPTIONS]
+       tsplay -i INVENTORY [OPTIONS] PLAYBOOK...
 
 Build and operate k3s and kubeadm clusters over SSH, or run Ansible's playbooks.
 
   tsplay init --server HOST --agent HOST   write inventory.yaml
-  tsplay apply -i inventory.yaml           create or change the cluster
-  tsplay -i inventory.yaml status.yaml     run a playbook
-  tsplay doc                               list the playbooks
+  tsplay apply                             show the plan, ask, and apply it
+  tsplay status                            show the nodes and their problems
+
+Commands (tsplay COMMAND --help). Without -i, they use ./inventory.yaml:
+${definitionLines(playbookCommands())}
+
+Other commands:
+${definitionLines(Object.entries(commandTable).map(([name, [, meaning]]) => [name, meaning]))}
 
 A playbook is looked for in the current directory, in ./playbooks, then among
 the playbooks of tsplay.
-
-Other commands (tsplay COMMAND --help):
-${commandLines()}
 
 ${optionLines(optionGroups)}
 
@@ -51,10 +58,41 @@ ${exitCodeLines()}
 `
 }
 
-function commandLines(): string {
-  return Object.entries(commandTable)
-    .map(([name, [, meaning]]) => `  ${name.padEnd(12)}${meaning}`)
-    .join('\n')
+function definitionLines(rows: readonly (readonly [string, string])[]): string {
+  const width = Math.max(...rows.map(([name]) => name.length))
+  return rows.map(([name, text]) => `  ${name.padEnd(width)}  ${wrapText(text, width + 4)}`).join('\n')
+}
+
+const runOptionsNote = `It also takes the options of a run, such as --check, --diff, --limit and -v:
+tsplay --help lists them.`
+
+/** Generates `tsplay NAME --help` from the header of the playbook. */
+export function playbookCommandHelp({ name, header, options }: PlaybookCommand): string {
+  const asCommands = commandHints()
+  const flagged = [...(header.flags?.values() ?? [])]
+  const variables = [...header.options].flatMap(([option, meaning]) =>
+    flagged.includes(option) ? [] : [[option, asCommands(meaning)] as const],
+  )
+  const inventory = { ...optionTable.inventory, help: `the inventory (./${defaultInventory})` }
+  const parts = [
+    `Usage: tsplay ${name} [OPTIONS]${variables.length > 0 ? ' [-e VARIABLE=VALUE]...' : ''}`,
+    wrapText(asCommands(header.description.replaceAll('\n', ' ')), 0),
+    header.plan === 'ask' &&
+      'Before a change, it shows the plan and asks. Without a yes, the exit code is 3.',
+    optionLines({ Options: { inventory, ...options } }),
+    variables.length > 0 && `Variables:\n${definitionLines(variables)}`,
+    runOptionsNote,
+  ]
+  return `${parts.filter(Boolean).join('\n\n')}\n`
+}
+
+/** Generates `tsplay PLAYBOOK... --help`. If no playbook has a description, this is the general help. */
+export function playbookHelp(names: readonly string[], cwd: string): string {
+  const pages = names.flatMap((name) => {
+    const header = findHeader(name, cwd)
+    return header?.description ? playbookText(name, header) : []
+  })
+  return pages.length > 0 ? `${pages.join('\n')}\n${runOptionsNote}\n` : helpPage()
 }
 
 const notes: Partial<Record<CommandName, string>> = {

@@ -39,7 +39,8 @@ async function command(argv: readonly string[]): Promise<number> {
   if (argv[0] === '--pod') return startPod(argv.slice(1))
   const code = await runCommand(argv)
   if (code !== undefined) return code
-  const { options, files, help } = await readRun(argv)
+  const request = await readRun(argv)
+  const { options, help } = request
   if (options.version) {
     process.stdout.write(`tsplay ${readVersion()}\n`)
     return exitCodes.ok
@@ -48,7 +49,7 @@ async function command(argv: readonly string[]): Promise<number> {
     process.stdout.write((help ?? (await import('./help.js')).helpPage)())
     return exitCodes.ok
   }
-  return startRun({ options, files }, argv)
+  return startRun(request, argv)
 }
 
 async function startPod(argv: readonly string[]): Promise<number> {
@@ -59,10 +60,12 @@ async function startPod(argv: readonly string[]): Promise<number> {
 }
 
 async function readRun(argv: readonly string[]): Promise<RunRequest> {
-  if (argv[0] === 'apply') return (await import('./commands/apply.js')).applyRun(argv.slice(1))
   if (argv[0] === 'unlock')
-    return { options: (await import('./commands/unlock.js')).unlockOptions(argv.slice(1)) }
+    return (await import('./commands/unlock.js')).unlockRun(argv.slice(1), process.cwd())
   if (argv[0] === 'adhoc') return (await import('./commands/adhoc.js')).adhocRun(argv.slice(1), process.cwd())
+  const found = (await import('./find-command.js')).findPlaybookCommand(argv, process.cwd())
+  if (found)
+    return (await import('./commands/playbook.js')).playbookRun(found.command, found.rest, process.cwd())
   // Like `ansible`, accept an ad hoc task without a subcommand. `-m` or `-a` identifies it.
   if (argv.some((word) => /^(?:-[A-Za-z]*[ma]|--module-name|--args)/.test(word))) {
     const { adhocRun, isAdhoc } = await import('./commands/adhoc.js')
@@ -70,5 +73,8 @@ async function readRun(argv: readonly string[]): Promise<RunRequest> {
   }
   const { readAnsibleSettings } = await import('../app/options/ansible-settings.js')
   const { parseOptions } = await import('./parse-options.js')
-  return { options: parseOptions(argv, readAnsibleSettings(process.env, process.cwd())) }
+  const options = parseOptions(argv, readAnsibleSettings(process.env, process.cwd()))
+  if (!options.help || options.playbooks.length === 0) return { options }
+  const { playbookHelp } = await import('./help.js')
+  return { options, help: () => playbookHelp(options.playbooks, process.cwd()) }
 }

@@ -1,11 +1,11 @@
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { shippedFolder } from '../library/shipped-folder.js'
 import { type PlaybookHeader, readHeader } from '../plan/header.js'
 import { playbookFolders } from '../plan/load.js'
 import { diskFiles } from '../syntax/files.js'
 import { parseYaml } from '../syntax/yaml.js'
 
-function headerAt(path: string): PlaybookHeader | undefined {
+export function headerAt(path: string): PlaybookHeader | undefined {
   const file = diskFiles().read(path)
   const ignore = (): void => undefined
   const node = file && parseYaml(file, ignore)
@@ -13,21 +13,30 @@ function headerAt(path: string): PlaybookHeader | undefined {
   return first?.kind === 'mapping' ? readHeader(first, ignore) : undefined
 }
 
-/** Finds a playbook as a run would and returns its header. A playbook without a header gets an empty description. */
-export function findHeader(name: string, cwd: string): PlaybookHeader | undefined {
+/** Finds a playbook as a run would. */
+export function playbookPath(name: string, cwd: string): string | undefined {
   const files = diskFiles()
-  const path = playbookFolders(cwd, files)
-    .map((folder) => (name.startsWith('/') ? name : join(folder, name)))
+  return playbookFolders(cwd, files)
+    .map((folder) => resolve(folder, name))
     .find((each) => files.isFile(each))
+}
+
+/** Returns the header of a playbook. A playbook without a header gets an empty description. */
+export function findHeader(name: string, cwd: string): PlaybookHeader | undefined {
+  const path = playbookPath(name, cwd)
   return path === undefined ? undefined : (headerAt(path) ?? { description: '', options: new Map() })
+}
+
+export function shippedNames(): string[] {
+  const files = diskFiles()
+  const entries = files.list(shippedFolder('playbooks', files)) ?? []
+  return entries.flatMap(({ name }) => (name.endsWith('.yaml') ? name : [])).sort()
 }
 
 /** Lists the shipped playbooks with their summaries. Files without a header are internal parts and are omitted. */
 export function shippedPlaybooks(): [name: string, summary: string][] {
-  const files = diskFiles()
-  const folder = shippedFolder('playbooks', files)
-  const names = (files.list(folder) ?? []).map(({ name }) => name).filter((name) => name.endsWith('.yaml'))
-  return names.sort().flatMap((name): [string, string][] => {
+  const folder = shippedFolder('playbooks', diskFiles())
+  return shippedNames().flatMap((name): [string, string][] => {
     const header = headerAt(join(folder, name))
     return header ? [[name, header.description.split('\n')[0]!]] : []
   })

@@ -7,12 +7,19 @@ import { wantsColour } from './colour.js'
 export interface RunRequest {
   readonly options: AppOptions
   readonly files?: Files | undefined
+  /** Lines for stderr that name the files which the command has chosen. */
+  readonly notes?: readonly string[]
+  readonly rewriteHints?: (text: string) => string
   /** The command's own `--help` page, if it has one. */
   readonly help?: (() => string) | undefined
 }
 
 /** Starts a run in this process. If `argv` is given, a failed run prints the command that continues it. */
-export async function startRun({ options, files }: RunRequest, argv?: readonly string[]): Promise<number> {
+export async function startRun(
+  { options, files, notes = [], rewriteHints }: RunRequest,
+  argv?: readonly string[],
+): Promise<number> {
+  for (const note of notes) process.stderr.write(`${note}\n`)
   const { runApp } = await import('../app/run.js')
   const { listenForInterrupts } = await import('./interrupts.js')
   return runApp(options, {
@@ -22,6 +29,7 @@ export async function startRun({ options, files }: RunRequest, argv?: readonly s
     cwd: process.cwd(),
     files,
     argv,
+    rewriteHints,
     journal: journalFolder(),
     ...listenForInterrupts((text) => process.stderr.write(text)),
   })

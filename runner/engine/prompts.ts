@@ -22,9 +22,10 @@ export function answersFor(play: Play, answers: Answers): ReadonlyMap<string, un
  */
 export async function askAll(run: Run, play: Play, answers: Answers, deferred = false): Promise<void> {
   for (const prompt of play.prompts.filter((each) => (each.deferred && run.canAsk) === deferred)) {
+    if (prompt.private && answers.has(prompt)) run.redactor.add([answers.get(prompt)])
     const scope = playScope(run, play)
     const isReused = !dialectOf(play.span).promptsInEachPlay && answersFor(play, answers).has(prompt.name)
-    const known = run.options.extraVars.has(prompt.name) || isReused
+    const known = run.options.extraVars.has(prompt.name) || answers.has(prompt) || isReused
     if (known || withInputErrors(() => firstFalse(prompt.when, scope, 'when'))) continue
     const fallback = prompt.default?.evaluate(scope)
     const answer = await askFor(run, prompt, String(prompt.prompt.evaluate(scope)), fallback)

@@ -29,11 +29,12 @@ import { taskScope } from './variables/scope.js'
 /**
  * Runs every play. Errors that can be detected without a host are reported first, such as a pattern that matches nothing
  * or a prompt that cannot be answered.
+ * @param answers those of the command's earlier runs, which are not asked for again; this run adds its own
  * @throws InputError for invalid input, before the first task
  */
-export async function executeRun(fullRun: Run, files: Files): Promise<ExitCode> {
+export async function executeRun(fullRun: Run, files: Files, answers: Answers): Promise<ExitCode> {
   const started = performance.now()
-  const { hosts, limits, answers } = await beforeRun(fullRun)
+  const { hosts, limits } = await beforeRun(fullRun, answers)
   const { shard } = fullRun.options
   const guard = shard && (await import('./shard/guard.js')).createShardGuard(fullRun, hosts)
   const run = guard ? { ...fullRun, shard: guard } : fullRun
@@ -66,12 +67,11 @@ export async function executeRun(fullRun: Run, files: Files): Promise<ExitCode> 
 }
 
 /** Resolves the hosts and limits of each play, and shows the prompts that are not deferred. @throws InputError */
-export async function beforeRun(run: Run) {
+export async function beforeRun(run: Run, answers: Answers = new Map()) {
   const { plays } = run.plan
   const hosts = withInputErrors(() => plays.map((_, index) => knownHosts(run, index)))
   const limits = withInputErrors(() => plays.map((play) => limitsOf(run, play)))
   if (hosts.every((names) => names?.length === 0)) throw noHostsError(run)
-  const answers: Answers = new Map()
   for (const play of plays) await askAll(run, play, answers)
   return { hosts, limits, answers }
 }

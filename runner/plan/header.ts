@@ -9,6 +9,10 @@ export interface PlaybookHeader {
   readonly description: string
   /** The descriptions of the variables that users can set with `-e`, by name. */
   readonly options: ReadonlyMap<string, string>
+  /** As a command, the playbook shows its plan with `--check`. With `ask`, it also shows it before a run, and asks. */
+  readonly plan?: 'ask' | 'show' | undefined
+  /** For each flag of the command, the option that it sets to true. */
+  readonly flags?: ReadonlyMap<string, string>
   /** Whether the playbook can only be imported. */
   readonly isPart?: boolean
   /** For each variable, an expression for the list of values that it can have in the run. */
@@ -17,7 +21,7 @@ export interface PlaybookHeader {
   readonly checks?: ReadonlyMap<string, Span>
 }
 
-const fields = ['description', 'part', 'options', 'possible_values', 'checks']
+const fields = ['description', 'part', 'options', 'plan', 'flags', 'possible_values', 'checks']
 
 /** Parses a playbook header. Returns undefined if the entry is a play or an import. */
 export function readHeader(mapping: MappingNode, report: Report): PlaybookHeader | undefined {
@@ -35,7 +39,17 @@ export function readHeader(mapping: MappingNode, report: Report): PlaybookHeader
   }
   const checks = entryOf(mapping, 'checks')?.value
   const checkNames = checks?.kind === 'sequence' ? checks.items : checks ? [checks] : []
+  const planNode = entryOf(mapping, 'plan')?.value
+  const plan = (['ask', 'show'] as const).find(
+    (each) => planNode?.kind === 'scalar' && planNode.value === each,
+  )
+  if (planNode && !plan)
+    report({ code: 'structure', message: "'plan' must be ask or show", span: planNode.span })
   return {
+    plan,
+    flags: new Map(
+      entriesOf('flags').map(({ key, value }) => [key, textOf(value, `the option of '${key}'`)]),
+    ),
     checks: new Map(checkNames.map((node) => [textOf(node, 'the name of a check'), node.span])),
     description: textOf(description, part ? "'part'" : "'description'"),
     options: new Map(

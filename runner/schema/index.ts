@@ -86,6 +86,17 @@ const playbookHeader = (): Schema => ({
     description: keyword('string', 'The purpose of the playbook. Its first line is the summary.'),
     part: keyword('string', 'Instead of description: the purpose of a playbook that can only be imported.'),
     possible_values: keyword('object', 'For each variable, the list of values that it can have in this run.'),
+    plan: {
+      ...keyword(
+        'string',
+        'For a shipped playbook: whether its command asks after the plan, or only shows it with --check.',
+      ),
+      enum: ['ask', 'show'],
+    },
+    flags: keyword(
+      'object',
+      'For a shipped playbook: the flags of its command, each with the option that it sets to true.',
+    ),
     checks: keyword('array', 'Functions of roles that check the inventory before the run.'),
     options: {
       ...keyword('object', 'The variables for -e, each with its description.'),

@@ -59,8 +59,8 @@ export const kubeInitSummary = (input: {
     `${file} has the servers ${names(true).join(', ')} and ${names(false).length} ${names(false).length === 1 ? 'agent' : 'agents'}`,
     ...notes.map((note) => `not in the inventory: ${oneLine(note)}`),
     'Next:',
-    `  tsplay -i ${file} status.yaml                   # read the cluster`,
-    `  tsplay -i ${file} cluster.yaml --check --diff   # see the plan`,
-    `  tsplay -i ${file} cluster.yaml                  # take the nodes over`,
+    `  tsplay status -i ${file}        # read the cluster`,
+    `  tsplay plan -i ${file} --diff   # see the plan`,
+    `  tsplay apply -i ${file}         # take the nodes over`,
   ]
 }

@@ -61,7 +61,7 @@ export const oneLine = (text: string): string => text.replace(/[\p{Cc}\u2028\u20
 export function inventoryText(description: Description, login: Settings): string {
   const notes = description.notes.map((note) => `# - ${oneLine(note)}`)
   return [
-    '# Written by `tsplay init --from`. Review the plan first: tsplay -i THIS_FILE cluster.yaml --check --diff',
+    '# Written by `tsplay init --from`. Review the plan first: tsplay plan -i THIS_FILE --diff',
     ...(notes.length > 0 ? ['# Not in this inventory:', ...notes] : []),
     yamlOf(inventoryOf(description, login)),
     '',

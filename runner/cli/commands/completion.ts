@@ -18,11 +18,13 @@ import type { Node } from '../../syntax/node.js'
 import { parseYaml } from '../../syntax/yaml.js'
 import { becomeMethods } from '../../transport/transport.js'
 import { namesOnly } from '../../vars/load.js'
+import { firstOperand } from '../arguments.js'
 import { commandOptions } from '../command-options.js'
 import { commandTable } from '../command-table.js'
+import { defaultInventory } from '../default-inventory.js'
+import { type PlaybookCommand, playbookCommand, playbookCommands } from '../playbook-commands.js'
 import { findHeader, shippedPlaybooks } from '../playbook-docs.js'
 import { adhocTable } from './adhoc.js'
-import { applyTable } from './apply.js'
 import { initTable } from './init.js'
 import type { CommandContext } from './options.js'
 
@@ -93,16 +95,18 @@ const optionTables = new Map<string | undefined, Readonly<Record<string, OptionR
   ...Object.entries(commandOptions),
   ['unlock', { ...optionTable, ...commandOptions.unlock }],
   ['adhoc', adhocTable],
-  ['apply', applyTable],
   ['init', initTable],
 ])
+
+const commandIn = (words: readonly string[]): PlaybookCommand | undefined =>
+  playbookCommand(firstOperand(words.slice(0, -1), adhocTable)?.operand ?? '')
 
 /** Returns the completions for the last word. An empty list makes the shell complete file names. */
 export function candidates(typedWords: readonly string[], context: CommandContext): Candidate[] {
   // bash passes `=` as a separate word.
   const words = typedWords.filter((word) => word !== '=')
   const current = words.at(-1) ?? ''
-  const table = optionTables.get(words[0]) ?? optionTable
+  const table = optionTables.get(words[0]) ?? { ...commandIn(words)?.options, ...optionTable }
   const [, prefix = '', partialWord = current] = /^(--[\w-]+=)(.*)$/s.exec(current) ?? []
   const option = findOption(prefix ? prefix.slice(0, -1) : words.at(-2), table)
   const found = option
@@ -158,8 +162,10 @@ function operands(words: readonly string[], context: CommandContext): Candidate[
   const [command] = words
   if (words.length <= 1)
     return [
+      ...playbookCommands(),
       ...Object.entries(commandTable).map(([name, [, meaning]]): Candidate => [name, meaning]),
-      ...playbooks(context.cwd),
+      // A shipped playbook would make the name of its command ambiguous.
+      ...(command?.includes('.') ? playbooks(context.cwd) : localPlaybooks(context.cwd)),
     ]
   const list = (names: readonly string[]) => names.map((name) => [name] as const)
   if (command === 'adhoc' || command === 'unlock' || command === 'explain') return hosts(words, context)
@@ -168,11 +174,13 @@ function operands(words: readonly string[], context: CommandContext): Candidate[
   if (command === 'completion') return list(Object.keys(scripts))
   if (command === 'vault') return words.length === 2 ? list(commandTable.vault[0].split(' | ')) : []
   if (command === 'journal') return list(journalRuns(journalFolder() ?? ''))
-  return command !== undefined && Object.hasOwn(commandTable, command) ? [] : playbooks(context.cwd)
+  return Object.hasOwn(commandTable, command!) || commandIn(words) ? [] : playbooks(context.cwd)
 }
 
 /** Lists the playbooks that a run would find: in the current directory, in ./playbooks, and the shipped ones. */
-function playbooks(cwd: string): Candidate[] {
+const playbooks = (cwd: string): Candidate[] => [...new Map([...shippedPlaybooks(), ...localPlaybooks(cwd)])]
+
+function localPlaybooks(cwd: string): (readonly [string, string])[] {
   const namesIn = (folder: string): string[] => {
     try {
       return readdirSync(folder).filter((name) => /\.ya?ml$/.test(name))
@@ -180,10 +188,9 @@ function playbooks(cwd: string): Candidate[] {
       return []
     }
   }
-  const localPlaybooks = [...namesIn(cwd), ...namesIn(join(cwd, 'playbooks'))].map(
+  return [...new Set([...namesIn(cwd), ...namesIn(join(cwd, 'playbooks'))])].map(
     (name) => [name, 'playbook'] as const,
   )
-  return [...new Map([...shippedPlaybooks(), ...localPlaybooks])]
 }
 
 /** Lists the options declared by the playbooks on the command line. */
@@ -194,8 +201,12 @@ const playbookOptions = (words: readonly string[], { cwd }: CommandContext): Can
       .map(([name, meaning]) => [`${name}=`, meaning]),
   )
 
-const namedPlaybooks = (words: readonly string[]): string[] =>
-  words.filter((word) => /\.ya?ml$/.test(word) && !inventories(words).includes(word))
+const namedPlaybooks = (words: readonly string[]): string[] => {
+  const command = commandIn(words)
+  return command
+    ? [command.playbook]
+    : words.filter((word) => /\.ya?ml$/.test(word) && !inventories(words).includes(word))
+}
 
 const inventories = (words: readonly string[]): string[] =>
   words.flatMap((word, at) => {
@@ -205,7 +216,8 @@ const inventories = (words: readonly string[]): string[] =>
 
 function hosts(words: readonly string[], context: CommandContext): Candidate[] {
   return orEmpty(() => {
-    const defaultSources = readAnsibleSettings(process.env, context.cwd).options.inventory ?? []
+    const fallback = commandIn(words) || words[0] === 'unlock' ? join(context.cwd, defaultInventory) : []
+    const defaultSources = readAnsibleSettings(process.env, context.cwd).options.inventory ?? fallback
     const sources = inventories(words).length > 0 ? inventories(words) : [defaultSources].flat().map(String)
     // Never run inventory programs or plugins during completion.
     const files = { ...namesOnly(diskFiles()), isExecutable: () => false }

@@ -1,6 +1,4 @@
-import { existsSync } from 'node:fs'
 import { journalFolder } from '../../app/options/journal-folder.js'
-import { didYouMean, usage } from '../../errors.js'
 import { exitCodes } from '../../exit-codes.js'
 import { wantsColour } from '../colour.js'
 import { type CommandName, commandTable } from '../command-table.js'
@@ -38,20 +36,7 @@ const commands: Partial<Record<CommandName, Command>> = {
 }
 
 /** The subcommands that handle `--help` themselves. */
-const commandsWithHelp: readonly string[] = ['apply', 'adhoc', 'init', 'doc', 'schema', 'completion']
-
-/**
- * Returns the subcommand that a command line starts with, if any.
- * @throws InputError if the first word looks like a misspelled subcommand
- */
-function commandOf([name, ...argv]: readonly string[]): CommandName | undefined {
-  if (name === undefined || !/^[a-z]+$/.test(name)) return undefined
-  if (Object.hasOwn(commandTable, name)) return name as CommandName
-  const suggestion = existsSync(name) ? undefined : didYouMean(name, Object.keys(commandTable))
-  if (suggestion && !argv.some((word) => /^(-m|-a|--module-name|--args)/.test(word)))
-    throw usage(`no command or playbook '${name}'`, `did you mean tsplay ${suggestion}?`)
-  return undefined
-}
+const commandsWithHelp: readonly string[] = ['adhoc', 'init', 'doc', 'schema', 'completion']
 
 const asksForHelp = (argv: readonly string[]): boolean =>
   argv.some((word) => word === '--help' || word === '-h')
@@ -59,12 +44,10 @@ const asksForHelp = (argv: readonly string[]): boolean =>
 /**
  * Runs the subcommand that a command line starts with.
  * @returns its exit code, or undefined if the command line is a run
- * @throws InputError if the first word looks like a misspelled subcommand
  */
-export async function runCommand(words: readonly string[]): Promise<number | undefined> {
-  const name = commandOf(words)
-  if (name === undefined) return undefined
-  const argv = words.slice(1)
+export async function runCommand([word = '', ...argv]: readonly string[]): Promise<number | undefined> {
+  if (!Object.hasOwn(commandTable, word)) return undefined
+  const name = word as CommandName
   if (asksForHelp(argv) && !commandsWithHelp.includes(name)) {
     process.stdout.write((await import('../help.js')).commandHelp(name))
     return exitCodes.ok

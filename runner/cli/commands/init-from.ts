@@ -1,10 +1,12 @@
 import { isIPv6 } from 'node:net'
-import { join, resolve } from 'node:path'
+import { join, relative, resolve } from 'node:path'
 import { readAnsibleSettings } from '../../app/options/ansible-settings.js'
-import { type AppOptions, readOptions } from '../../app/options/options.js'
+import { readOptions } from '../../app/options/options.js'
 import { usage } from '../../errors.js'
 import { shippedFolder } from '../../library/shipped-folder.js'
-import { diskFiles, type Files, withFile } from '../../syntax/files.js'
+import { diskFiles, withFile } from '../../syntax/files.js'
+import { commandHints } from '../command-hints.js'
+import type { RunRequest } from '../start-run.js'
 import { clusterName } from './init-name.js'
 
 /** The options that are saved in the generated inventory, with their variable names. Passwords are never saved. */
@@ -19,12 +21,7 @@ const variableOfOption = {
 type Values = Parameters<typeof readOptions>[0]
 
 /** Builds the run for `tsplay init --from [USER@]HOST[:PORT]`, with an inventory of just that server. @throws InputError */
-export function initRun(
-  from: string,
-  path: string,
-  given: Values,
-  cwd: string,
-): { options: AppOptions; files: Files } {
+export function initRun(from: string, path: string, given: Values, cwd: string): RunRequest {
   const [, user, bracketed, plain, port] =
     /^(?:([^@\s]+)@)?(?:\[([\da-f:]+)\]|(\w[\w.-]*))(?::(\d+))?$/i.exec(from) ?? []
   const host = isIPv6(from) ? from : (bracketed ?? plain)
@@ -67,6 +64,7 @@ export function initRun(
         ['kube_new_name', clusterName(path, [host])],
       ]),
     },
+    rewriteHints: commandHints([relative(cwd, path)], (name) => resolve(cwd, name) === path),
     files: withFile(disk, inventory, { path: inventory, text }),
   }
 }

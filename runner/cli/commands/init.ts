@@ -6,6 +6,7 @@ import { usage } from '../../errors.js'
 import { exitCodes } from '../../exit-codes.js'
 import type { Ask } from '../../transport/transport.js'
 import { parseArguments } from '../arguments.js'
+import { defaultInventory, inventoryOption } from '../default-inventory.js'
 import { optionLines } from '../help.js'
 import { initRun } from './init-from.js'
 import { clusterName } from './init-name.js'
@@ -68,7 +69,7 @@ export async function initCommand(
     stdout.write(page())
     return exitCodes.ok
   }
-  const [file = 'inventory.yaml', ...others] = positionals
+  const [file = defaultInventory, ...others] = positionals
   if (others.length > 0)
     throw usage(`unexpected arguments: ${others.join(' ')}`, 'tsplay init --server HOST [FILE]')
   const path = resolve(cwd, file)
@@ -117,9 +118,10 @@ export async function initCommand(
   writeFileSync(path, text, { flag: 'wx' })
   if (servers.length === 2)
     stderr.write('warning: a cluster of two servers stops if one of them fails: use one server or three\n')
+  const option = inventoryOption(file, cwd)
   stdout.write(`Created ${file}. Next:
-  tsplay -i ${file} preflight.yaml   # check the hosts, change nothing
-  tsplay -i ${file} cluster.yaml     # build the cluster
+  tsplay preflight${option}   # check the hosts, change nothing
+  tsplay apply${option}       # show the plan, ask, and build the cluster
 `)
   return exitCodes.ok
 }
@@ -160,7 +162,7 @@ function inventoryText(
 ): string {
   const list = (names: readonly string[]): string =>
     names.length === 0 ? ' {}' : `\n${names.map((name) => `        ${JSON.stringify(name)}:`).join('\n')}`
-  return `# tsplay -i THIS_FILE cluster.yaml
+  return `# tsplay apply -i THIS_FILE
 ${settings.includes(kubeadm) ? 'kubernetes' : 'k3s_cluster'}:
   children:
     server:

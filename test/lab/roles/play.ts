@@ -4,8 +4,9 @@ import { fileURLToPath } from 'node:url'
 import { inject } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { runApp } from '../../../runner/app/run.js'
-import { applyRun } from '../../../runner/cli/commands/apply.js'
+import { playbookRun } from '../../../runner/cli/commands/playbook.js'
 import { parseOptions } from '../../../runner/cli/parse-options.js'
+import { playbookCommand } from '../../../runner/cli/playbook-commands.js'
 import { InputError } from '../../../runner/errors.js'
 import type { HostStats, RunEvent } from '../../../runner/events.js'
 import { exitCodes } from '../../../runner/exit-codes.js'
@@ -66,7 +67,7 @@ export interface RunHooks {
 const runTimeoutMs = 280_000
 
 /**
- * Runs a shipped playbook by name, any playbook by absolute path, or `tsplay apply` for the name `apply`. It behaves like the CLI but runs in this process, which
+ * Runs a shipped playbook by name, any playbook by absolute path, or a command: `apply` or `tsplay NAME`. It behaves like the CLI but runs in this process, which
  * avoids starting Node.js and loading the sources each time. Never rejects.
  */
 export const playWatched = async (
@@ -97,7 +98,10 @@ export const playWatched = async (
   let code: number
   try {
     const argv = ['-i', inventory, '--output', 'jsonl', ...args]
-    code = await runApp(playbook === 'apply' ? applyRun(argv).options : parseOptions([path, ...argv]), {
+    const command = playbookCommand(
+      playbook === 'apply' ? playbook : (/^tsplay (.+)/.exec(playbook)?.[1] ?? ''),
+    )
+    code = await runApp(command ? playbookRun(command, argv, cwd).options : parseOptions([path, ...argv]), {
       stdout: { write: onOutput },
       stderr: { write: (text) => (output += text) },
       colour: false,

@@ -3,7 +3,7 @@ import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { readAnsibleSettings } from '../../../runner/app/options/ansible-settings.js'
-import { unlockOptions } from '../../../runner/cli/commands/unlock.js'
+import { unlockRun } from '../../../runner/cli/commands/unlock.js'
 import { parseOptions } from '../../../runner/cli/parse-options.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
@@ -16,7 +16,7 @@ describe('ansible.cfg', () => {
   it('applies to tsplay unlock', () => {
     vi.stubEnv('ANSIBLE_CONFIG', join(settingsOf('[defaults]\nremote_user = ops\n').dir, 'ansible.cfg'))
     onTestFinished(() => void vi.unstubAllEnvs())
-    expect(unlockOptions(['a'])).toMatchObject({ user: 'ops', limit: 'a' })
+    expect(unlockRun(['a', '-i', 'a,'], process.cwd()).options).toMatchObject({ user: 'ops', limit: 'a' })
   })
 
   it('provides defaults for command-line options', () => {

@@ -3,31 +3,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { runApp } from '../../../runner/app/run.js'
-import { applyRun } from '../../../runner/cli/commands/apply.js'
+import { playbookRun } from '../../../runner/cli/commands/playbook.js'
+import { playbookCommand } from '../../../runner/cli/playbook-commands.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
-it.each([
-  [[], 'ask', {}],
-  [['--yes'], 'yes', {}],
-  [['--yes', '--prune'], 'yes', { prune_nodes: true }],
-  [['--check', '--yes'], undefined, {}],
-])('tsplay apply %j has the review %s and the variables %j', (words, review, variables) => {
-  const { options } = applyRun(['-i', 'inventory.yaml', ...words])
-  expect([options.playbooks, options.review, Object.fromEntries(options.extraVars)]).toEqual([
-    ['apply.yaml'],
-    review,
-    variables,
-  ])
-})
-
-it.each([
-  [['cluster.yaml'], 'takes no playbook'],
-  [['--tags', 'firewall'], '--tags cannot be used'],
-  [['--shard', '1/2'], '--shard cannot be used'],
-  [['--resume'], '--resume cannot be used'],
-])('tsplay apply refuses %j', (words, message) => {
-  expect(() => applyRun(words)).toThrow(message)
-})
+const applyRun = (argv: string[]) => playbookRun(playbookCommand('apply')!, argv, process.cwd())
 
 it('the real run inherits no host, group or variable from check mode', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'tsplay-review-'))

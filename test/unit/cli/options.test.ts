@@ -89,7 +89,8 @@ describe('options', () => {
   })
 
   it('lists every option in the help', () => {
-    for (const name of Object.keys(optionTable)) expect(helpPage()).toContain(`--${name}`)
+    const page = helpPage()
+    for (const name of Object.keys(optionTable)) expect(page).toContain(`--${name}`)
     expect(
       helpPage()
         .split('\n')

@@ -7,7 +7,6 @@ import { commandOptions } from '../../../runner/cli/command-options.js'
 import { type CommandName, commandTable } from '../../../runner/cli/command-table.js'
 import { candidates, completionCommand } from '../../../runner/cli/commands/completion.js'
 import { configCommand } from '../../../runner/cli/commands/config.js'
-import { runCommand } from '../../../runner/cli/commands/index.js'
 import { initCommand } from '../../../runner/cli/commands/init.js'
 import { manPage } from '../../../runner/cli/commands/man.js'
 import { commandHelp, helpPage } from '../../../runner/cli/help.js'
@@ -54,6 +53,15 @@ describe('tsplay init', () => {
       'agent-2',
     ])
     expect(warnings).toEqual([])
+  })
+
+  it.each([
+    [[], /tsplay preflight +#.*\n +tsplay apply +#/],
+    [['my prod.yaml'], /tsplay apply -i 'my prod.yaml' +#/],
+  ])('with the file %j, advises the command that asks', async (file, advice) => {
+    const context = commandContext(temporaryFolder())
+    await initCommand(['--server', 'a', ...file], { ...context, ask: noTerminal })
+    expect(context.text()).toMatch(advice)
   })
 
   it('gives each cluster its own name', async () => {
@@ -126,11 +134,21 @@ describe('tsplay completion', () => {
   const cwd = () =>
     temporaryFolder({
       'hosts.yaml': 'web: { hosts: { web-1: , web-2: } }\n',
+      'inventory.yaml': 'db: { hosts: { db-1: } }\n',
       'site.yaml': '- { hosts: web, tasks: [{ ping: , tags: [fast, slow] }] }\n',
     })
   it.each([
     [['comp'], ['compat', 'completion']],
     [['site'], ['site.yaml']],
+    [['stat'], ['status']],
+    [['status.'], ['status.yaml']],
+    [['status', ''], []],
+    [['scale', '-e', 'rep'], ['replicas=']],
+    [['plan', '-e', 'discard_d'], ['discard_data=']],
+    [['plan', '--mar'], ['--markdown']],
+    [['-i', 'hosts.yaml', 'upgrade', '--y'], ['--yes']],
+    [['status', '--y'], []],
+    [['reboot', '--limit', 'db-'], ['db-1']],
     [['--become-m'], ['--become-method']],
     [
       ['-i', 'hosts.yaml', '--limit', 'web-'],
@@ -195,18 +213,13 @@ COMP_WORDS=(tsplay -l we) COMP_CWORD=2; _tsplay; printf '%s ' "\${COMPREPLY[@]}"
 })
 
 it('the man page and the help list every command and option', () => {
-  const page = manPage()
+  const [page, help] = [manPage(), helpPage()]
   for (const name of Object.keys(optionTable)) expect(page).toContain(`--${name}`.replaceAll('-', '\\-'))
   for (const name of Object.keys(commandTable)) {
     expect(page).toContain(`tsplay ${name}`)
-    expect(helpPage()).toMatch(new RegExp(`^  ${name} `, 'm'))
+    expect(help).toMatch(new RegExp(`^  ${name} `, 'm'))
   }
   expect(page).not.toMatch(/^'/m)
-})
-
-it('suggests the closest command for a misspelt one', async () => {
-  await expect(runCommand(['inventry', '--list'])).rejects.toThrow('did you mean tsplay inventory?')
-  expect(await runCommand(['site.yaml'])).toBeUndefined()
 })
 
 it.each(Object.entries(commandOptions))('the help of %s lists all its options', (command, options) => {
