@@ -16,6 +16,7 @@ export const processTests = [
   'expression/untrusted.test.ts',
   'kubernetes/pod-disk.test.ts',
   'lab-k3s/build.test.ts',
+  'library/last-release.test.ts',
   'limits.test.ts',
   'modules/cases.test.ts',
   'modules/commands/async/**',

@@ -14,7 +14,7 @@ import type { Files } from '../syntax/files.js'
 import { extraLayer } from '../vars/extra.js'
 import type { Layer } from '../vars/layers.js'
 import { checkAliases } from './check/aliases.js'
-import { diagnoseRoleCopies } from './check/copies.js'
+import { diagnoseOutdatedCopies, diagnoseRoleCopies } from './check/copies.js'
 import { checkPlan } from './check/index.js'
 import { inventoryLayers } from './check/inventory.js'
 import { runChecks } from './check/role-checks.js'
@@ -233,6 +233,7 @@ function loadWithLibrary(
   }
   options.onRead?.(plan)
   const hasInventory = options.inventories.length > 0
+  found.push(...diagnoseOutdatedCopies(reader))
   // Stop here: an unreadable file may define variables, and the resulting follow-up errors would hide the real cause.
   if (found.some(isUnreadable)) throw new InputError([...found, ...diagnoseRoleCopies(found, reader)])
   checkAliases(reader.formerNames, inventory, extraVars, report)

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { isNightly } from '../../nightly.js'
-import { copyFromRelease, earlierReleases } from '../../support/releases.js'
+import { copyFromRelease, earlierReleases, hostRoles, lastRelease } from '../../support/releases.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
@@ -31,11 +31,17 @@ type Copy = readonly [commit: string, paths: readonly string[]]
 const eachRole = (commit: string, roles: readonly string[]) =>
   roles.map((role): Copy => [commit, [`roles/${role}`]])
 
+const wholeTree = (commit: string): Copy => [commit, ['playbooks', 'roles']]
+
 const copies: readonly Copy[] = [
-  ...earlierReleases.map((commit): Copy => [commit, ['playbooks', 'roles']]),
+  ...['21e45395', lastRelease].map(wholeTree),
+  [lastRelease, ['playbooks', ...hostRoles.filter((role) => role !== 'roles/api_vip')]],
   ['21e45395', ['roles/k3s_service', 'roles/k3s_addons']],
 ]
 const nightlyCopies: readonly Copy[] = [
+  ...earlierReleases.slice(1, -1).map(wholeTree),
+  [lastRelease, ['playbooks']],
+  ...eachRole(lastRelease, ['k3s_distribution', 'k3s_service', 'kube_addons']),
   ['198d1ad6', ['playbooks']],
   ['768b2395', ['playbooks']],
   ...eachRole('21e45395', ['cgroup_driver', 'k3s_agent', 'k3s_server', 'node_prep', 'preflight']),
@@ -62,7 +68,7 @@ it.each(isNightly ? [...copies, ...nightlyCopies] : copies)(
       expect(created.output, 'a task of the copy').toContain(`${cwd}/${path}/`)
     const nodes = await k3sHosts(lab).sh('server-1', 'k3s kubectl get nodes --no-headers')
     expect(nodes.text.match(/ Ready /g)).toHaveLength(2)
-    if (commit === '768b2395' && paths.includes('roles')) {
+    if (['768b2395', lastRelease].includes(commit) && paths.includes('roles')) {
       const pids = () =>
         Promise.all(hosts.map((host) => k3sHosts(lab).sh(host, 'systemctl show -P MainPID k3s k3s-agent')))
       const before = await pids()
