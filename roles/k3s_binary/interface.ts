@@ -11,5 +11,4 @@ export interface Results {
   k3s_copied: LoopResult<{ dest: string }>
   k3s_fetched: TaskResult
   k3s_archive_manifest: TaskResult
-  k3s_downloader: TaskResult
 }

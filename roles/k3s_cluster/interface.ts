@@ -1,8 +1,8 @@
 import type { Variables as Shared } from 'tsplay/roles/kube_cluster/interface.js'
 import type { ResultOf } from 'tsplay/roles/kube_cluster/lib/result.js'
 import type { Hosts, Settings, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Installation } from './lib/installation/read.js'
-import type { Effective } from './lib/installation/settings.js'
+import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
+import type { Effective } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
 import type { k3sRuntimeCheckModule } from './library/k3s_runtime_check.js'
 
 type OneOrMany = string | readonly string[]

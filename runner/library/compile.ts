@@ -7,6 +7,7 @@ import { type Diagnostic, InputError } from '../errors.js'
 import type { Span } from '../source.js'
 import type { Files } from '../syntax/files.js'
 import * as api from './api.js'
+import { readRenames } from './copies.js'
 import type { CodeFile } from './find.js'
 import * as kit from './kit.js'
 
@@ -46,6 +47,9 @@ export function compile(
   const projectRequire = createRequire(first.path)
   const alias = Object.fromEntries([
     ['tsplay/roles', shipped],
+    ...[...readRenames('imports', shipped, files)]
+      .filter(([former]) => !copies.has(former.split('/')[0]!))
+      .map(([former, path]) => [`tsplay/roles/${former}`, `${shipped}/${path}`]),
     ...[...copies].map(([role, path]) => [`tsplay/roles/${role}`, path]),
   ])
   const run = compileFunction(bundle(found, alias, files), ['require', 'module', '__filename', '__dirname'], {

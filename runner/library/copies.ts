@@ -2,9 +2,9 @@ import { basename } from 'node:path'
 import { languageIn, markedLanguage } from '../expression/language.js'
 import type { Files } from '../syntax/files.js'
 
-/** Returns the current names of renamed roles or moved playbooks, by their former names. */
+/** Returns the current names of renamed roles, or of moved playbooks or code, by their former names. */
 export function readRenames(
-  table: 'roles' | 'playbooks',
+  table: 'roles' | 'playbooks' | 'imports',
   shipped: string,
   files: Files,
 ): Map<string, string> {

@@ -1,5 +1,5 @@
 import { declarationsIn } from '../roles/declarations.js'
-import { exceptions, includesOf, layerOf, layers } from '../roles/layers.js'
+import { includesOf, layerOf, layers } from '../roles/layers.js'
 import { child, interfaceOf, readSources, roleOf, type Sources, textOf, yamlOf } from '../roles/sources.js'
 
 const link = (role: string): string => `[${role}](${role}/README.md)`
@@ -45,8 +45,7 @@ export function roleIndexPage(): string {
       ...roles.filter((role) => layerOf(role) === layer).map((role) => rowOf(role, sources)),
     ]),
     '\n## Exceptions',
-    '`kube_distribution` dispatches to both distributions, and any role may load `tsplay_aliases`. These uses also break the order, or close a cycle:',
-    ...Object.entries(exceptions).map(([use, reason]) => `- \`${use}\`: ${reason}`),
+    '`kube_distribution` dispatches to both distributions, and any role may load `tsplay_aliases`.',
     '',
   ].join('\n')
 }

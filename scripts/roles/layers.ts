@@ -53,16 +53,6 @@ export const layers: readonly Layer[] = [
   },
 ]
 
-/** Uses that break the order of the layers, or close a cycle of roles, with the reason for each. Do not add more. */
-export const exceptions: Readonly<Record<string, string>> = {
-  'kube_ownership → k3s_cluster': 'it reads an installation of k3s on the hosts of any cluster',
-  'kube_inventory → k3s_cluster': 'it checks the flags of k3s before connecting',
-  'kube_inventory → kubeadm_kubespray': 'it checks the inventories of kubespray',
-  'kube_addons → k3s_binary': 'it downloads etcdctl in the same way as k3s',
-  'kubeadm_cluster → kubeadm_addons': 'its plan fetches the network plugin and Helm',
-  'kubeadm_cluster → kubeadm_adopt': 'its plan checks the nodes to adopt',
-}
-
 export const layerOf = (role: string): Layer | undefined => layers.find(({ roles }) => roles.test(role))
 
 interface Use {
@@ -97,12 +87,7 @@ export function layerProblems(sources: Sources): Problem[] {
   const roleImports = imports.map(({ from, to, at }) => ({ from: roleOf(from), to: roleOf(to), at }))
   const includes = files.flatMap(includesOf)
   const uses = [...roleImports, ...includes]
-  const unused = Object.keys(exceptions).filter((name) => !uses.some((use) => nameOf(use) === name))
   return [
-    ...unused.map((name) => ({
-      at: 'scripts/roles/layers.ts:1',
-      message: `delete the unused exception ${name}`,
-    })),
     ...uses.filter(isRestricted).flatMap(layerProblem),
     ...cyclesIn(imports, 'files import'),
     ...cyclesIn(roleImports.filter(isRestricted), 'roles import'),
@@ -110,11 +95,9 @@ export function layerProblems(sources: Sources): Problem[] {
   ]
 }
 
-const nameOf = ({ from, to }: Use): string => `${from} → ${to}`
-
 function isRestricted(use: Use): boolean {
   const isDispatch = use.from === 'kube_distribution' && /^(k3s|kubeadm)_/.test(use.to)
-  return use.from !== use.to && use.to !== aliases && !isDispatch && !(nameOf(use) in exceptions)
+  return use.from !== use.to && use.to !== aliases && !isDispatch
 }
 
 function layerProblem({ from, to, at }: Use): Problem[] {

@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { Installation } from 'tsplay/roles/k3s_cluster/lib/installation/read.js'
+import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
 import { isSameCluster } from 'tsplay/roles/kube_cluster/lib/identity.js'
 import type { HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { describeCluster, type ReadNode } from '../lib/describe.js'

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path'
-import type { Installation } from 'tsplay/roles/k3s_cluster/lib/installation/read.js'
-import { type Effective, listOf } from 'tsplay/roles/k3s_cluster/lib/installation/settings.js'
+import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
+import { type Effective, listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
 import type { Description } from 'tsplay/roles/kube_adopt/lib/description.js'
 import { endpointOf } from 'tsplay/roles/kube_cluster/lib/address.js'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'

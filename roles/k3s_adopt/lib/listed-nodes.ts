@@ -1,6 +1,6 @@
-import { flagsOf } from 'tsplay/roles/k3s_cluster/lib/flags.js'
-import { maskEnvironment, maskOf, maskSecrets } from 'tsplay/roles/k3s_cluster/lib/installation/secrets.js'
-import { type Effective, mergeSources } from 'tsplay/roles/k3s_cluster/lib/installation/settings.js'
+import { flagsOf } from 'tsplay/roles/kube_ownership/lib/k3s/flags.js'
+import { maskEnvironment, maskOf, maskSecrets } from 'tsplay/roles/kube_ownership/lib/k3s/secrets.js'
+import { type Effective, mergeSources } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
 import type { NodeObject } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** A node as reported by the Kubernetes API. */

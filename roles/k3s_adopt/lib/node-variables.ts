@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
-import { isList } from 'tsplay/roles/k3s_cluster/lib/flags.js'
-import { type Effective, listOf } from 'tsplay/roles/k3s_cluster/lib/installation/settings.js'
+import { isList } from 'tsplay/roles/kube_ownership/lib/k3s/flags.js'
+import { type Effective, listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { inventoryVariables, plainSettings } from './variables.js'
 

@@ -1,6 +1,6 @@
-import { isList } from 'tsplay/roles/k3s_cluster/lib/flags.js'
-import { isMasked } from 'tsplay/roles/k3s_cluster/lib/installation/secrets.js'
-import { type Effective, listOf } from 'tsplay/roles/k3s_cluster/lib/installation/settings.js'
+import { isList } from 'tsplay/roles/kube_ownership/lib/k3s/flags.js'
+import { isMasked } from 'tsplay/roles/kube_ownership/lib/k3s/secrets.js'
+import { type Effective, listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** Normalizes a value to its usual form in config.yaml: YAML lists and unquoted numbers. */

@@ -3,7 +3,7 @@ import { helperText } from 'tsplay/kit'
 import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
 import { agentsAtOnce, batchSizes } from 'tsplay/roles/kube_cluster/lib/batches.js'
 import { withNoProxy } from 'tsplay/roles/kube_cluster/lib/no-proxy.js'
-import { oneLine, readFlags } from '../lib/flags.js'
+import { oneLine, readFlags } from 'tsplay/roles/kube_ownership/lib/k3s/flags.js'
 
 // These functions are public and documented in docs/expressions.md.
 

@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import { combine } from 'tsplay/kit'
 import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { listOf } from '../lib/installation/settings.js'
+import { listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
 import type { PodSecurity } from '../lib/types.js'
 
 const when = (condition: boolean, settings: Settings): Settings => (condition ? settings : {})

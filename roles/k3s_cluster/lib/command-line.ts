@@ -1,4 +1,4 @@
-import { defaultDataDir } from './installation/script.js'
+import { defaultDataDir } from 'tsplay/roles/kube_ownership/lib/k3s/script.js'
 
 /** The paths and port of a k3s installation. */
 export interface Installation {

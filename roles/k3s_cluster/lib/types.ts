@@ -1,5 +1,5 @@
 import type { SystemFacts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Installation } from './installation/read.js'
+import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
 
 export interface HostFacts extends SystemFacts {
   readonly k3s: Installation

@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { Installation } from 'tsplay/roles/k3s_cluster/lib/installation/read.js'
+import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
 import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** Returns the name of the node, or null if a new node takes the host name. A node keeps its name unless `node-name` changes it. */

@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
 import { joinWords } from 'tsplay/kit'
-import type { Installation } from 'tsplay/roles/k3s_cluster/lib/installation/read.js'
-import { isMasked } from 'tsplay/roles/k3s_cluster/lib/installation/secrets.js'
-import { listOf } from 'tsplay/roles/k3s_cluster/lib/installation/settings.js'
+import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
+import { isMasked } from 'tsplay/roles/kube_ownership/lib/k3s/secrets.js'
+import { listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
 import { endpointOf } from 'tsplay/roles/kube_cluster/lib/address.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 

@@ -1,7 +1,7 @@
-import { disabledNames } from 'tsplay/roles/k3s_cluster/lib/components.js'
+import { disabledNames } from 'tsplay/roles/kube_ownership/lib/k3s/components.js'
 import { settingChanges, showValue } from 'tsplay/roles/k3s_cluster/lib/installation/changes.js'
-import { installationOf } from 'tsplay/roles/k3s_cluster/lib/installation/read.js'
-import { defaultConfigFile } from 'tsplay/roles/k3s_cluster/lib/installation/script.js'
+import { installationOf } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
+import { defaultConfigFile } from 'tsplay/roles/kube_ownership/lib/k3s/script.js'
 import { filesInTar } from 'tsplay/roles/kube_backup/lib/tar.js'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 

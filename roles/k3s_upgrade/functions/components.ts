@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import { disabledControllers, disabledNames } from 'tsplay/roles/k3s_cluster/lib/components.js'
+import { disabledControllers, disabledNames } from 'tsplay/roles/kube_ownership/lib/k3s/components.js'
 import type { Hosts, HostVars, Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { componentPlan, type Removal } from '../lib/components/plan.js'
 

@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { Installation } from 'tsplay/roles/k3s_cluster/lib/installation/read.js'
+import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
 import type { HostFacts, ServerRelease } from 'tsplay/roles/k3s_cluster/lib/types.js'
 import type { KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'

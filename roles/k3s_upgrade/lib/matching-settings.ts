@@ -1,4 +1,4 @@
-import { listOf } from 'tsplay/roles/k3s_cluster/lib/installation/settings.js'
+import { listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
 
 /** The configuration of a server: config.yaml and its arguments. */
 export type ServerConfig = Readonly<Record<string, unknown>>

@@ -1,6 +1,6 @@
 import { defineModule, type ProbeHost, z } from 'tsplay'
 import { findPath, outputLines, outputText, path, seconds, shellScript, text } from 'tsplay/kit'
-import { disablesFile } from 'tsplay/roles/k3s_cluster/lib/components.js'
+import { disablesFile } from 'tsplay/roles/kube_ownership/lib/k3s/components.js'
 import { fileObjects } from 'tsplay/roles/kube_addons/lib/input/manifest.js'
 import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
 import { runKubectl } from 'tsplay/roles/kube_modules/lib/client.js'

@@ -5,14 +5,16 @@
 - name: Install etcdctl, and clean up
   when: "!ansible_check_mode"
   block:
-    - include_role: { name: k3s_binary, tasks_from: downloader }
+    - name: Look for curl or wget
+      inspect: { script: 'command -v curl || command -v wget || true' }
       when: k3s_etcdctl_dir === null
+      register: k3s_etcdctl_downloader
 
     - name: Download etcd
       get_url:
         url: <%= k3s_etcdctl_mirror %>/<%= k3s_etcdctl_version %>/<%= k3s_etcdctl_name %>.tar.gz
         checksum: sha256:<%= k3s_etcdctl_mirror %>/<%= k3s_etcdctl_version %>/SHA256SUMS
-        via: <%= k3s_downloader.stdout %>
+        via: "<%= k3s_etcdctl_downloader.stdout === '' ? 'controller' : 'host' %>"
         dest: <%= k3s_etcdctl_temp_dir.path %>/etcd.tar.gz
         timeout: <%= 30 * cluster_timeout_factor %>
       environment: <%= extra_install_envs %>

@@ -1,6 +1,6 @@
 import type { CheckInput, Finding, Setting } from 'tsplay'
 import type { ArgumentOption } from 'tsplay/kit'
-import { agentsOf, serversOf } from 'tsplay/roles/kubeadm_kubespray/lib/groups.js'
+import { agentsOf, serversOf } from 'tsplay/roles/kube_distribution/lib/kubespray.js'
 import { equivalents } from './installer-variables.js'
 
 export type Distribution = 'k3s' | 'kubeadm'

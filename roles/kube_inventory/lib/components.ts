@@ -6,9 +6,9 @@ import {
   disabledNames,
   disablesFile,
   packagedComponents,
-} from 'tsplay/roles/k3s_cluster/lib/components.js'
-import { readFlags } from 'tsplay/roles/k3s_cluster/lib/flags.js'
-import { listOf, mergeSources } from 'tsplay/roles/k3s_cluster/lib/installation/settings.js'
+} from 'tsplay/roles/kube_ownership/lib/k3s/components.js'
+import { readFlags } from 'tsplay/roles/kube_ownership/lib/k3s/flags.js'
+import { listOf, mergeSources } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { type Cluster, noEffect, refusal } from './cluster.js'
 

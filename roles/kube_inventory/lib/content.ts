@@ -1,6 +1,6 @@
 import type { Setting } from 'tsplay'
 import { fromYaml } from 'tsplay/kit'
-import { isList, strayWord } from 'tsplay/roles/k3s_cluster/lib/flags.js'
+import { isList, strayWord } from 'tsplay/roles/kube_ownership/lib/k3s/flags.js'
 
 export interface Problem {
   readonly message: string

@@ -1,4 +1,4 @@
-import { isKubesprayVariable, translatedNames } from 'tsplay/roles/kubeadm_kubespray/lib/variables.js'
+import { isKubesprayVariable, translatedNames } from 'tsplay/roles/kube_distribution/lib/kubespray.js'
 
 /** Variables of other installers that are the default of one of ours, and have its type. */
 export const equivalents: ReadonlyMap<string, string> = new Map([

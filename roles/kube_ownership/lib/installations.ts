@@ -1,4 +1,4 @@
-import type { Installation } from 'tsplay/roles/k3s_cluster/lib/installation/read.js'
+import type { Installation } from './k3s/read.js'
 import { readHostFiles } from 'tsplay/roles/kube_cluster/lib/host-files.js'
 import { formerCasFile, type Identity, readIdentity } from 'tsplay/roles/kube_cluster/lib/identity.js'
 import { nodeNameIn } from 'tsplay/roles/kube_cluster/lib/node-name.js'

@@ -1,7 +1,7 @@
 import { defineModule, z } from 'tsplay'
 import { outputLines, seconds, shellScript } from 'tsplay/kit'
-import { readInstallation } from 'tsplay/roles/k3s_cluster/lib/installation/read.js'
-import { installationScript } from 'tsplay/roles/k3s_cluster/lib/installation/script.js'
+import { readInstallation } from '../lib/k3s/read.js'
+import { installationScript } from '../lib/k3s/script.js'
 import { kubeadmScript, readOthers } from '../lib/installations.js'
 
 const separator = 'end of k3s'

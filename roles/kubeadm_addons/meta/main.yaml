@@ -1,2 +1,2 @@
 dependencies:
-  - kubeadm_cluster
+  - kube_distribution

@@ -1,9 +1,9 @@
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { isList } from '../flags.js'
-import type { Installation } from './read.js'
-import { isMasked, maskEnvironment, maskSecrets } from './secrets.js'
-import { mergeEnvironment } from './service.js'
-import { type Effective, type Environment, listOf, mergeSources } from './settings.js'
+import { isList } from 'tsplay/roles/kube_ownership/lib/k3s/flags.js'
+import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
+import { isMasked, maskEnvironment, maskSecrets } from 'tsplay/roles/kube_ownership/lib/k3s/secrets.js'
+import { mergeEnvironment } from 'tsplay/roles/kube_ownership/lib/k3s/service.js'
+import { type Effective, type Environment, listOf, mergeSources } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
 
 /** The configuration that tsplay generates from the inventory. */
 export interface Written {

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { expect, it } from 'vitest'
-import { disablesFile } from '../../../../roles/k3s_cluster/lib/components.js'
+import { disablesFile } from '../../../../roles/kube_ownership/lib/k3s/components.js'
 import { compareWithBackup, savedSettings } from '../../../../roles/k3s_restore/lib/settings.js'
 import { k3sAwaitsCloudController, k3sDisabling } from '../../../../roles/k3s_upgrade/functions/components.js'
 import { componentPlan } from '../../../../roles/k3s_upgrade/lib/components/plan.js'

@@ -1,5 +1,5 @@
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { isList, longName } from '../flags.js'
+import { isList, longName } from './flags.js'
 
 export type Environment = Readonly<Record<string, string>>
 

@@ -1,5 +1,5 @@
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { listOf } from './installation/settings.js'
+import { listOf } from './settings.js'
 
 /** The components that `disable` knows. It also takes the name of any manifest. */
 export const packagedComponents: readonly string[] = [

@@ -4,7 +4,7 @@ import { type HostFiles, readHostFiles } from 'tsplay/roles/kube_cluster/lib/hos
 import { formerCasFile, type Identity, readIdentity } from 'tsplay/roles/kube_cluster/lib/identity.js'
 import { nodeNameIn } from 'tsplay/roles/kube_cluster/lib/node-name.js'
 import type { Installed, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { flagsOf } from '../flags.js'
+import { flagsOf } from './flags.js'
 import { configDir, defaultConfigFile, defaultDataDir, registrationFile } from './script.js'
 import { maskEnvironment, maskOf, maskSecrets } from './secrets.js'
 import { type EnvironmentPart, mergeEnvironment, readOpenRc, readUnit, type Service } from './service.js'
