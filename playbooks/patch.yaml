@@ -5,6 +5,7 @@
     Kubernetes and the container runtime are held back. With --check, it lists the pending updates.
   options:
     drain: 'false: do not drain the nodes'
+    with_etcd: 'true: also update the separate etcd hosts, one at a time'
     batch: the most agents to update at the same time, as a number or percentage (cluster_agents_at_once)
   plan: ask
   possible_values:
@@ -16,7 +17,7 @@
   vars: { kube_configures: false }
 
 - name: Find the pending updates
-  hosts: <%= kube_hosts %>
+  hosts: "<%= [...kube_hosts, ...toBool(vars.with_etcd ?? false) ? kubeadm_etcd_hosts : []] %>"
   become: true
   any_errors_fatal: true
   roles: [kube_patch]

@@ -1,6 +1,8 @@
 import type { Hosts, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 export interface Params {
+  /** Whether tsplay has set up etcd on this host. */
+  preflight_has_member: boolean
   preflight_reached: Hosts
   preflight_new_cluster?: boolean
   preflight_count?: number

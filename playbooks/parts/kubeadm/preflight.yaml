@@ -1,6 +1,14 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
 - part: Checks whether the hosts can form a cluster.
 
+- name: Check the etcd hosts
+  hosts: <%= kubeadm_etcd_users %>
+  become: true
+  gather_facts: false
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_etcd, tasks_from: preflight }
+
 - name: Check the hosts
   hosts: <%= kubeadm_hosts %>
   become: true

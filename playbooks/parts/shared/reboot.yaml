@@ -1,10 +1,13 @@
 # yaml-language-server: $schema=../../.schemas/playbook.schema.json
-- part: Reboots the servers one at a time, then the agents in batches.
+- part: Reboots the servers one at a time, then the agents in batches, then the separate etcd hosts one at a time.
 
 - name: Plan the reboots
-  hosts: <%= kube_hosts %>
+  hosts: &hosts "<%= [...kube_hosts, ...toBool(vars.with_etcd ?? false) ? kubeadm_etcd_hosts : []] %>"
   become: true
   gather_timeout: <%= cluster_facts_timeout %>
+  pre_tasks: &etcd
+    - include_role: { name: kubeadm_etcd, tasks_from: healthy, apply: { any_errors_fatal: true } }
+      when: [kube_distribution === 'kubeadm', kubeadm_etcd_hosts.includes(inventory_hostname)]
   tasks:
     - import_role: { name: kube_reboot, tasks_from: plan }
 
@@ -14,10 +17,12 @@
   serial: <%= kube_phase_batches %>
   become: true
   any_errors_fatal: true
+  pre_tasks: *etcd
   roles: [kube_reboot]
+  post_tasks: *etcd
 
 - name: Finish
-  hosts: <%= kube_hosts %>
+  hosts: *hosts
   become: true
   tasks:
     - import_role: { name: kube_reboot, tasks_from: finish }

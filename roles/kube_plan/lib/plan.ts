@@ -1,4 +1,4 @@
-import { changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
+import type { Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 import { describeVolume } from 'tsplay/roles/kube_volumes/lib/loss.js'
@@ -48,7 +48,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
       : []),
   ]
   const warnings = [
-    ...changesOf(request).flatMap(({ warning, advice }) => [warning ?? [], advice ?? []].flat()),
+    ...request.phases.flatMap(({ changes }) => changes).flatMap(({ warning, advice }) => [warning ?? [], advice ?? []].flat()),
     ...(volumes.lost.length > 0
       ? [
           `these volumes are lost: ${volumes.lost.map(describeVolume).join(', ')}. Delete their claims afterwards, or their pods stay Pending`,

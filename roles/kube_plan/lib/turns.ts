@@ -3,7 +3,7 @@ import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { NodeSpec } from 'tsplay/roles/kube_state/lib/spec.js'
-import { agentLimit, batchesOf } from './batches.js'
+import { agentLimit, batchesOf, memberBatches } from './batches.js'
 import type { Cluster } from './cluster.js'
 
 /** A change with its precautions. The role kube_rolling executes it. */
@@ -47,8 +47,8 @@ export function schedule(cluster: Cluster, request: Request): Batch[] {
   const running = spec.nodes.filter(({ host, api }) => api && cluster.isRunning(host))
   // The API servers that are up at this point of the plan.
   const up = new Set((state.answers.length > 0 ? state.answers : running).map(({ host }) => host))
-  return request.phases.flatMap(({ name, changes }) =>
-    batchesOf(cluster, changes, limit).map((batch) => {
+  return request.phases.flatMap(({ name, changes }) => [
+    ...batchesOf(cluster, changes.filter(({ member }) => !member), limit).map((batch) => {
       const turns = batch.map((change) => turnOf(cluster, change, [...up]))
       for (const change of batch) {
         if (change.action === 'leave') up.delete(change.host)
@@ -56,8 +56,24 @@ export function schedule(cluster: Cluster, request: Request): Batch[] {
       }
       return { phase: name, turns }
     }),
-  )
+    ...memberBatches(changes.filter(({ member }) => member)).map((batch) => ({ phase: name, turns: batch.map(memberTurn) })),
+  ])
 }
+
+const memberTurn = (change: Change): Turn => ({
+  host: change.host,
+  node: change.host,
+  action: change.action,
+  stops: change.stops ?? null,
+  hook: null,
+  quorum: false,
+  cordon: null,
+  drain: false,
+  uncordon: false,
+  api_host: change.host,
+  wait: null,
+  change,
+})
 
 function turnOf(cluster: Cluster, change: Change, up: readonly string[]): Turn {
   const { host, action } = change

@@ -5,11 +5,12 @@
   when: kube_reboot_change.action !== 'wait' && (kube_updates === null || vars.kube_patch_reboot.stdout !== '')
   block:
     - include_role: { name: kube_distribution, tasks_from: before-reboot }
+      when: "!kube_reboots_member"
 
     - name: Reboot the host
       reboot:
         reboot_timeout: <%= cluster_reboot_timeout %>
-        test_command: "<%= facts.init === 'openrc' ? 'rc-service ' + kube_unit + ' status' : 'systemctl is-active --quiet ' + kube_unit %>"
+        test_command: "<%= kube_reboots_member ? omit : facts.init === 'openrc' ? 'rc-service ' + kube_unit + ' status' : 'systemctl is-active --quiet ' + kube_unit %>"
 
     - name: Record that the host was rebooted
       shell: umask 077; mkdir -p "${file%/*}" && cat /proc/sys/kernel/random/boot_id >"$file"
@@ -17,6 +18,7 @@
       changed_when: false
 
 - include_role: { name: kube_distribution, tasks_from: after-reboot }
+  when: "!kube_reboots_member"
 
 - name: Read the boot time
   inspect: { script: 'echo "$(($(date +%s) - $(cut -d . -f 1 /proc/uptime)))"' }

@@ -1,5 +1,5 @@
 - include_role: { name: kube_survey, tasks_from: api }
-  when: kube_cluster_info === null
+  when: kube_cluster_info === null && !kube_reboots_member
 
 - name: Check that the cluster is up and the node is registered
   assert:
@@ -8,6 +8,7 @@
     quiet: true
   vars: { kube_no_answer: 'no server answers: a reboot could stop the rest of the cluster. Look at status.yaml, and start the servers' }
   any_errors_fatal: true
+  when: "!kube_reboots_member"
 
 # A record older than twelve hours is ignored.
 - name: Check whether an interrupted run has rebooted the host
@@ -15,10 +16,11 @@
   register: kube_rebooted
 
 - name: Decide whether the host reboots
-  set_fact: { kube_reboot_change: "<%= kubeRebootChange(inventory_hostname, kube_known_node, kube_reboot_found) %>" }
+  set_fact: { kube_reboot_change: "<%= kubeRebootChange(inventory_hostname, kube_reboots_member ? null : kube_known_node, kube_reboot_found) %>" }
   vars:
     kube_reboot_found:
       installed: <%= kube_installed.role !== null %>
+      member: <%= kube_reboots_member %>
       rebooted: <%= kube_rebooted.stdout !== '' %>
       due: <%= facts.uptime_s >= min_uptime %>
       updates: <%= kube_updates %>

@@ -6,7 +6,10 @@
     kube_change: <%= kube_reboot_change %>
     kube_apply: { role: kube_reboot, tasks: apply }
     kube_since: <%= Number(vars.kube_boot_time.stdout) %>
-  when: kube_reboot_change !== null
+  when: kube_reboot_change !== null && !kube_reboots_member
+
+- include_tasks: apply.yaml
+  when: kube_reboot_change !== null && kube_reboots_member
 
 - include_role: { name: kube_patch, tasks_from: finish }
   when: kube_updates?.due === true

@@ -34,6 +34,8 @@ export interface Change {
   readonly condition?: string | undefined
   /** The step that `wait` finishes. Default: a restart. */
   readonly resumes?: 'reboot'
+  /** Set for a member of a separate etcd. It is no node, and its own role checks the quorum. */
+  readonly member?: boolean
   /** The node that leaves. */
   readonly node?: string
   readonly note?: Text | undefined
@@ -73,4 +75,6 @@ export interface Request {
   }
 }
 
-export const changesOf = ({ phases }: Request): Change[] => phases.flatMap(({ changes }) => changes)
+/** Returns the changes of nodes. */
+export const changesOf = ({ phases }: Request): Change[] =>
+  phases.flatMap(({ changes }) => changes.filter(({ member }) => !member))

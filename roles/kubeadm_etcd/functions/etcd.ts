@@ -2,6 +2,7 @@ import { pure } from 'tsplay'
 import { sha256 } from 'tsplay/kit'
 import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
 import type { Hosts, HostVars, Settings, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
 import { argumentList, unitWord } from 'tsplay/roles/kubeadm_cluster/lib/documents.js'
 import type { HostFacts } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
 import { labelOf, parseLook } from '../lib/look.js'
@@ -108,10 +109,28 @@ export const kubeadmEtcdSurvey = pure(
   },
 )
 
-/** Returns the arguments of kube_plan_step for a step. */
-export const kubeadmEtcdPlanned = pure(({ action, hosts, member }: Step) => {
-  const actions = { wake: 'start', create: 'start', unpack: 'none' } as Record<string, string>
-  return { action: actions[action] ?? action, nodes: member ? [labelOf(member)] : hosts, note: 'etcd' }
+/** Returns the steps of cluster.yaml as a request to kube_plan. */
+export const kubeadmEtcdRequest = pure(
+  (steps: readonly Step[], addresses: Readonly<Record<string, string>>): Request => {
+    const changesOf = ({ action, hosts, member }: Step): Change[] => {
+      if (action === 'restart') return hosts.map((host) => ({ host, action, stops: 'service' }))
+      if (!member) return hosts.map((host) => ({ host, action: action === 'join' ? action : 'start' }))
+      const host = labelOf(member)
+      const advice = Object.values(addresses).includes(member.address)
+        ? undefined
+        : `${host} leaves etcd. Its host keeps the data and the keys: erase it`
+      return [{ host, action: 'leave', advice }]
+    }
+    const changes = steps.flatMap(changesOf).map((change) => ({ ...change, member: true, note: 'etcd' }))
+    return { phases: [{ name: 'etcd-members', changes }] }
+  },
+)
+
+/** Returns the reasons why no member may stop now. Takes the result of look.sh on an etcd host. */
+export const kubeadmEtcdHealthProblems = pure((host: string, { stdout = '' }: TaskResult): string[] => {
+  const { members } = parseLook(stdout)
+  const down = members.length === 0 ? [host] : members.filter(({ healthy }) => !healthy).map(labelOf)
+  return down.map((name) => `the etcd member ${name} does not work: see status.yaml, and run cluster.yaml`)
 })
 
 /** Returns the variable `firewall_cluster` of an etcd host, which admits only the servers and the other members. */

@@ -2,7 +2,6 @@ import { defineControl, ModuleFailure, z } from 'tsplay'
 import { bool } from 'tsplay/kit'
 import { typed } from 'tsplay/roles/kube_plan/lib/arguments.js'
 import { etcdProblems } from '../lib/guards.js'
-import { labelOf } from '../lib/look.js'
 import { planEtcd } from '../lib/plan.js'
 import type { EtcdRequest } from '../lib/types.js'
 
@@ -25,10 +24,6 @@ export const kubeadmEtcdPlan = defineControl({
     const plan = planEtcd(request)
     const problems = etcdProblems(request, plan)
     if (problems.length > 0) throw new ModuleFailure(`${problems.join('; ')}. Nothing was changed`)
-    const says = plan.steps
-      .flatMap(({ member }) => member ?? [])
-      .filter((member) => !survey.hosts.some(({ address }) => address === member.address))
-      .map((member) => `${labelOf(member)} leaves etcd. Its host keeps the data and the keys: erase it`)
-    return { fields: { ...plan }, ...(says.length > 0 && { says }) }
+    return { fields: { ...plan } }
   },
 })

@@ -1,3 +1,12 @@
+- name: Gather the facts of the etcd hosts
+  setup: { gather_timeout: <%= cluster_facts_timeout %> }
+  ignore_unreachable: true
+  when: kubeadm_is_etcd_host
+
+- name: Describe the member
+  set_fact: { kubeadm_etcd_member: <%= kubeadm_etcd_wanted %> }
+  when: kubeadm_is_etcd_host
+
 - import_tasks: look.yaml
 
 - name: Plan the steps of etcd

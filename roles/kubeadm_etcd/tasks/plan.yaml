@@ -1,13 +1,4 @@
 # Runs on the servers and the etcd hosts. It changes nothing, except that it starts stopped members if etcd has no quorum.
-- name: Gather the facts of the etcd hosts
-  setup: { gather_timeout: <%= cluster_facts_timeout %> }
-  ignore_unreachable: true
-  when: kubeadm_is_etcd_host
-
-- name: Describe the member
-  set_fact: { kubeadm_etcd_member: <%= kubeadm_etcd_wanted %> }
-  when: kubeadm_is_etcd_host
-
 - import_tasks: decide.yaml
 
 - name: Start the stopped members, and plan again
@@ -25,8 +16,10 @@
   run_once: true
   when: kube_has_own_cas && kubeadm_etcd_mode !== 'reset'
 
-- name: Record the steps for the plan
-  kube_plan_step: <%= kubeadmEtcdPlanned(item) %>
-  loop: <%= kubeadm_etcd_plan.steps %>
-  loop_control: { label: <%= item.action %> }
-  when: ansible_check_mode && inventory_hostname === kubeadm_servers[0]
+- name: Add the steps to the plan of the cluster
+  when: kubeadm_etcd_mode === 'cluster' && kubeadm_etcd_plan.steps.length > 0
+  block:
+    - include_role: { name: kube_plan, tasks_from: decide }
+      vars: { kube_request: "<%= kubeadmEtcdRequest(kubeadm_etcd_plan.steps, kubeadm_etcd_addresses) %>", kube_plan_stage: prepared }
+
+    - include_role: { name: kube_plan, tasks_from: keep }

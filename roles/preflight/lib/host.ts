@@ -51,7 +51,6 @@ export function identityProblems(
 ): readonly string[] {
   const { node_name: name, machine_id: id, mac } = identity
   const others = all.filter(({ host }) => host !== identity.host)
-  const skew = identity.clock_ms - medianClockMs
   return [
     ...(isNodeName(name)
       ? []
@@ -72,14 +71,17 @@ export function identityProblems(
     ...others
       .filter((other) => mac !== null && other.mac === mac)
       .map(({ host }) => `identity: ${host} has the same MAC address, ${mac}`),
-    ...(Math.abs(skew) <= clock_skew_ms
-      ? []
-      : [
-          `clock: ${Math.round(Math.abs(skew) / 1000)} s ${skew < 0 ? 'behind' : 'ahead of'} the other hosts: ` +
-            'certificates and etcd need synchronised clocks; run an NTP client',
-        ]),
+    ...clockProblems(identity.clock_ms - medianClockMs, clock_skew_ms),
   ]
 }
+
+export const clockProblems = (skew: number, limit: number): string[] =>
+  Math.abs(skew) <= limit
+    ? []
+    : [
+        `clock: ${Math.round(Math.abs(skew) / 1000)} s ${skew < 0 ? 'behind' : 'ahead of'} the other hosts: ` +
+          'certificates and etcd need synchronised clocks; run an NTP client',
+      ]
 
 /** Finds hosts whose firmware reports the same UUID. */
 export const sameMachines = (identity: HostIdentity, all: readonly HostIdentity[]): readonly string[] =>
@@ -95,7 +97,7 @@ export const sameMachines = (identity: HostIdentity, all: readonly HostIdentity[
 const isNodeName = (name: string): boolean =>
   name.length <= 253 && /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/.test(name)
 
-export const medianClock = (hosts: readonly HostIdentity[]): number =>
+export const medianClock = (hosts: readonly Pick<HostIdentity, 'clock_ms'>[]): number =>
   hosts.map(({ clock_ms }) => clock_ms).sort((a, b) => a - b)[Math.floor((hosts.length - 1) / 2)] ?? 0
 
 /** The maximum number of duplicate hosts to report for one value. */

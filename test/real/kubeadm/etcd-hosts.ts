@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { arch } from '../../lab/kubeadm/images.js'
 import { etcdTag } from '../../lab/kubeadm/releases.js'
 import { runOrThrow } from '../../lab/run.js'
+import { tsplayApply } from '../shared/apply.js'
 import { latestBackup } from './backups.js'
 import type { Cluster } from './cluster.js'
 import { check, create, reset } from './daily.js'
@@ -57,6 +58,7 @@ export async function etcdCreate(cluster: Cluster): Promise<void> {
   cluster.set({
     kubeadm_cluster_config: { ...(cluster.vars.kubeadm_cluster_config as object), etcd: undefined },
   })
+  await cluster.play('preflight')
   await check(cluster)
   await create(cluster)
   await expectMembers(cluster, first)
@@ -70,6 +72,8 @@ export async function etcdCreate(cluster: Cluster): Promise<void> {
 export async function etcdReplace(cluster: Cluster): Promise<void> {
   await cluster.lab.cut('agent-2')
   assert.match(await cluster.play('status'), /etcd: 2 of 3 members vote[\s\S]*agent-2: unreachable/)
+  await cluster.refuses(/etcd member agent-2 .* does not work/, 'reboot', 'with_etcd=true', '--limit=agent-3')
+  await cluster.refuses(/cannot be planned without agent-2/, 'preflight')
   const { url, close } = await serve(cluster, folderOf(cluster))
   try {
     setEtcd(cluster, later, { airgap_dir: null, kubeadm_etcd_mirror: url })
@@ -77,11 +81,22 @@ export async function etcdReplace(cluster: Cluster): Promise<void> {
       await cluster.play('cluster', '--check'),
       /1\. remove agent-2 .*\n.*2\. join agent-5 \(etcd\)/,
     )
-    await cluster.play('cluster')
+    await cluster.refuses(/approved plan lacks \(leave agent-2 /, 'cluster', '{"tsplay_approved":[]}')
+    await tsplayApply(cluster, '--yes')
   } finally {
     close()
   }
   setEtcd(cluster, later)
+  await expectMembers(cluster, later)
+}
+
+/** Reboots the members one after another. */
+export async function etcdReboot(cluster: Cluster): Promise<void> {
+  const script = 'date +%s -d "$(systemctl show -P ActiveEnterTimestamp tsplay-etcd)"'
+  const began = Date.now() / 1000
+  await cluster.play('reboot', 'with_etcd=true', '--limit=etcd')
+  const times = [began, ...(await cluster.onAll(script, later)).map(Number)]
+  assert.deepEqual(times, [...new Set(times)].sort((a, b) => a - b))
   await expectMembers(cluster, later)
 }
 

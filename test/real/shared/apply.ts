@@ -9,7 +9,7 @@ import { type AnyCluster, isKubeadm } from './cluster.js'
 
 const root = resolve(import.meta.dirname, '../../..')
 
-async function tsplayApply(cluster: AnyCluster, ...options: string[]): Promise<string> {
+export async function tsplayApply(cluster: AnyCluster, ...options: string[]): Promise<string> {
   const argv = ['dist/runner/cli.cjs', 'apply', '-i', cluster.inventory, '--output', 'plain', ...options]
   const { code, stdout, stderr } = await run(process.execPath, argv, { cwd: root, timeoutMs: 1_500_000 })
   appendFileSync(join(cluster.dir, 'playbooks.log'), `$ apply ${options.join(' ')}\n${stdout}${stderr}\n`)

@@ -7,11 +7,16 @@ const refusalOf = (steps: readonly string[]): string[] =>
     ? [`the cluster now needs steps that the approved plan lacks (${steps.join(', ')}): repeat the command`]
     : []
 
+/** These steps name a node, but do not tell that it goes down. */
+const withoutDowntime = ['configure', 'snapshot']
+
 /** Refuses a removal or a downtime that is not among the steps that the user has approved. */
 export function approvalProblems({ approved }: Request, batches: readonly Batch[]): string[] {
   if (approved === undefined) return []
   const steps = new Set(
-    approved.flatMap(({ action, nodes }) => nodes.flatMap((name) => [name, `${action} ${name}`])),
+    approved
+      .filter(({ action }) => !withoutDowntime.includes(action))
+      .flatMap(({ action, nodes }) => nodes.flatMap((name) => [name, `${action} ${name}`])),
   )
   const others = batches
     .flatMap(({ turns }) => turns)

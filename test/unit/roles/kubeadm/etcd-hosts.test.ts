@@ -1,11 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import { newAuthority, newKey, signCertificate } from '../../../../roles/kube_ca/lib/sign.js'
 import { kubeadmEtcdGroup } from '../../../../roles/kubeadm_cluster/functions/etcd-group.js'
-import { kubeadmEtcdWanted } from '../../../../roles/kubeadm_etcd/functions/etcd.js'
+import { kubeadmEtcdHealthProblems, kubeadmEtcdRequest, kubeadmEtcdWanted } from '../../../../roles/kubeadm_etcd/functions/etcd.js'
 import { etcdProblems } from '../../../../roles/kubeadm_etcd/lib/guards.js'
 import { parseLook } from '../../../../roles/kubeadm_etcd/lib/look.js'
 import { planEtcd } from '../../../../roles/kubeadm_etcd/lib/plan.js'
 import type { EtcdHost, EtcdRequest, Look, Server } from '../../../../roles/kubeadm_etcd/lib/types.js'
+import { planOf } from '../../../../roles/kube_plan/lib/plan.js'
+import { entriesOf, summaryOf } from '../../../../roles/kube_plan/lib/summary.js'
+import { kubeRebootChange } from '../../../../roles/kube_reboot/functions/change.js'
+import { kubeEtcdHostProblems } from '../../../../roles/preflight/functions/etcd.js'
+import { cluster } from '../plan/clusters.js'
 
 const addressOf = (name: string) => `192.0.2.3${name[1]}`
 const authority = newAuthority('etcd', Date.now())
@@ -132,6 +137,53 @@ describe('the plan of the etcd hosts', () => {
   ])('refuses: %s', (message, hosts, changes) => {
     expect(plan(hosts, changes).problems).toContain(message)
   })
+})
+
+describe('the etcd hosts in the plan of the cluster', () => {
+  const { spec, state } = cluster(['s1', 'a1'])
+  const requestOf = (hosts: EtcdHost[]) =>
+    kubeadmEtcdRequest(planEtcd({ mode: 'cluster', hosts, servers: [joined], ownCa: false }).steps, {})
+
+  it.each<[string, EtcdHost[], EtcdHost[], string[]]>([
+    ['the same replacement', with4('e1 e2 e3'), with4('e1 e2 e3!'), []],
+    ['a member that joined since', all(), all('e1 e2 e3 e4'), ['(leave e4 (192.0.2.34))']],
+    ['a member that only the quorum shows', all('e1', stopped), all('e1 e2 e3 e4!'), ['(leave e4 ']],
+    ['a host that was reinstalled since', all(), [empty('e1'), ...all('e1! e2 e3').slice(1)], ['(leave e1 ']],
+    ['other flags', all(), all(undefined, { loaded: 'other' }), ['(restart e1, restart e2, restart e3)']],
+  ])('checks the approval of %s', (_, shown, found, refused) => {
+    const { steps: approved } = summaryOf(entriesOf(planOf(spec, state, requestOf(shown)).batches, 0))
+    const { problems } = planOf(spec, state, { ...requestOf(found), approved })
+    expect(problems).toEqual(refused.map((text) => expect.stringContaining(text)))
+  })
+
+  it('reboots one member at a time, without a drain', () => {
+    const found = { installed: false, member: true, rebooted: false, due: true, updates: null, drain: true }
+    const changes = three.map((host) => kubeRebootChange(host, null, found)!)
+    const { batches } = planOf(spec, state, { batch: 0, phases: [{ name: 'reboot', changes }] })
+    expect(batches).toMatchObject(three.map((host) => ({ turns: [{ host, action: 'reboot', drain: false }] })))
+  })
+})
+
+it.each([
+  ['', ['e1']],
+  ['member 2, started, e2, https://192.0.2.32:2380, , false', ['e2 (192.0.2.32)']],
+  ['member 2, started, e2, https://192.0.2.32:2380, , false\nhealthy https://192.0.2.32:2379', []],
+])('after the answer %j, a reboot waits for %j', (stdout, names) => {
+  expect(kubeadmEtcdHealthProblems('e1', { stdout })).toEqual(names.map((name) => expect.stringContaining(name)))
+})
+
+it('preflight checks the ports, the disk and the clock of an etcd host, and no needs of pods', () => {
+  const host = (offset_ms: number) => ({ facts: { time: { offset_ms } } })
+  const problems = kubeEtcdHostProblems({
+    preflight_etcd_probe: { stdout_lines: ['port 2380/tcp nc', 'disk 10 /var/lib', 'missing overlay'] },
+    preflight_disk_mb: 2000,
+    preflight_clock_skew_ms: 2000,
+    preflight_skip: [],
+    inventory_hostname: 'e1',
+    ansible_play_hosts: three,
+    hostvars: { e1: host(9000), e2: host(0), e3: host(0) },
+  })
+  expect(problems.map((problem) => problem.split(':')[0])).toEqual(['ports', 'disk', 'clock'])
 })
 
 describe('the group etcd', () => {
