@@ -16,8 +16,8 @@
       when: k3s_new_keys.length > 0
 
     - name: Refuse to start the servers during a restore
-      fail: { msg: "<%= kubeOldDataProblems(kube_state, k3s_servers)[0] %>" }
-      when: kube_is_server && k3s_majority_stopped && kubeOldDataProblems(kube_state, k3s_servers).length > 0
+      kube_refuse: { problems: "<%= kubeOldDataProblems(kube_state, k3s_servers) %>" }
+      when: kube_is_server && k3s_majority_stopped
 
     - include_role: { name: k3s_cluster, tasks_from: start-together }
       when: kube_is_server && k3s_majority_stopped

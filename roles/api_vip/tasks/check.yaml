@@ -3,10 +3,8 @@
 
 # All servers must list each other as peers: a server that receives no VRRP advertisements would also claim the address.
 - name: Check that the run includes all servers
-  assert:
-    that: facts.api_vip || api_vip_servers.every(host => ansible_play_hosts_all.includes(host))
-    fail_msg: "a new server of api_vip changes all servers: run this without --limit"
-    quiet: true
+  kube_refuse: { problems: "<%= kubeAllServersProblems('a new server of api_vip', api_vip_servers, ansible_play_hosts_all) %>" }
+  when: "!facts.api_vip"
 
 - name: Check that api_vip is not already in use
   command: { argv: [sh, -c, 'command -v ping >/dev/null && ping -c 1 -W 1 "$0"', <%= api_vip %>], expand_argument_vars: false }

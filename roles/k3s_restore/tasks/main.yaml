@@ -12,12 +12,7 @@
   run_once: true
 
 - name: Check that all surviving servers are reachable
-  assert:
-    that: k3s_restore_unreachable.length === 0
-    fail_msg: >-
-      no answer from <%= k3s_restore_unreachable.join(', ') %>. If k3s still runs there, there would be two clusters. Repair the host, or
-      make sure that it is off and add -e lost=<%= k3s_restore_unreachable.join(',') %>
-    quiet: true
+  kube_refuse: { problems: "<%= kubeSurvivorProblems(k3s_restore_servers, ansible_play_hosts) %>" }
   run_once: true
 
 - include_role: { name: kube_survey, tasks_from: api }
@@ -58,12 +53,8 @@
   when: backup !== null
 
 - name: Refuse to restore over a working cluster without confirmation
-  assert:
-    that: k3s_restore_answering.length === 0 || k3s_restore_resumes || confirm === cluster_context || ansible_check_mode
-    fail_msg: >-
-      the cluster works: <%= k3s_restore_answering.join(', ') %> answered. A restore stops it for some minutes, and all changes since
-      <%= k3s_restore_time ?? 'the other servers were lost' %> are lost. To restore it anyway, add -e confirm=<%= cluster_context %>
-    quiet: true
+  kube_refuse: { problems: "<%= kubeOverwriteProblems(k3s_restore_answering, cluster_context, confirm, k3s_restore_time) %>" }
+  when: "!k3s_restore_resumes && !ansible_check_mode"
   run_once: true
 
 - name: Look for the etcd data directory

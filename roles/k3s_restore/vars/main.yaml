@@ -7,7 +7,6 @@ k3s_is_restore_server: <%= inventory_hostname === k3s_restore_server %>
 # The first server whose API comes back up. etcd-only servers may start before it.
 k3s_restore_api_host: <%= [k3s_restore_server, ...k3s_restore_servers].find(host => k3s_api_servers.includes(host)) ?? null %>
 k3s_starts_before_api: <%= k3s_server_role === 'etcd' && k3s_restore_api_host !== k3s_restore_server %>
-k3s_restore_unreachable: <%= k3s_restore_servers.filter(host => !ansible_play_hosts.includes(host)) %>
 
 # Restoring from a backup.
 k3s_backup_path: >-

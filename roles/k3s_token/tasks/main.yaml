@@ -1,10 +1,5 @@
 - name: Check that the run includes all servers
-  assert:
-    that: k3s_servers.every(host => ansible_play_hosts.includes(host))
-    fail_msg: >-
-      the old token would stay valid on <%= k3s_servers.filter(host => !ansible_play_hosts.includes(host)).join(', ') %>: run token.yaml
-      for all servers, without --limit
-    quiet: true
+  kube_refuse: { problems: "<%= kubeAllServersProblems('a new token', k3s_servers, ansible_play_hosts_all, ansible_play_hosts) %>" }
 
 - import_role: { name: kube_survey, tasks_from: require-answer }
   vars: { kube_answer_needed: ', but the token can only be changed while a server runs' }

@@ -17,13 +17,8 @@
   no_log: true
   register: k3s_token_initial
 
-# A member that misses the change keeps data that only the old token opens, so k3s would not start there with the new one.
 - name: Check that all etcd members run
-  assert:
-    that: k3s_token_stopped.length === 0
-    fail_msg: "k3s does not run on <%= k3s_token_stopped.join(', ') %>, which could not start with a new token: run start.yaml first"
-    quiet: true
-  vars: { k3s_token_stopped: "<%= kube_etcd_servers.filter(host => !kube_state.hosts[host]?.running) %>" }
+  kube_refuse: { problems: "<%= kubeNewTokenProblems(kube_state, kube_etcd_servers) %>" }
   when: k3s_token_needs_rotation && !k3s_token_rotation_in_progress
 
 - name: Save the old token

@@ -1,5 +1,6 @@
 import { versionCompare } from 'tsplay/kit'
 import { minorOfEtcd, missedEtcdStep } from 'tsplay/roles/kube_cluster/lib/etcd.js'
+import { allServersProblems } from 'tsplay/roles/kube_plan/lib/rules/servers.js'
 import type { Member } from './members.js'
 import { differs, type Plan, type PlannedHost, type PlanRequest } from './plan.js'
 
@@ -7,14 +8,12 @@ const joiners = (plan: Plan): string[] => [...plan.join_servers, ...plan.join_ag
 
 /** Returns the cluster-wide problems of a plan. Most importantly, a plan must never create a second cluster with another CA. */
 function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): string[] {
-  const excludedServers = servers.filter((name) => !hosts.some(({ host }) => host === name)).join(', ')
+  const run = hosts.map(({ host }) => host)
   if (plan.init.length > 0) {
     const nodes = hosts.filter(({ facts }) => facts.state.joined).map(({ host }) => host)
-    if (excludedServers)
-      return [
-        `a new cluster needs all servers, because ${excludedServers} may already have one: run it without --limit`,
-      ]
-    if (nodes.length === 0) return []
+    // A server outside the run may already have a cluster.
+    const excluded = allServersProblems('a new cluster', servers, run)
+    if (excluded.length > 0 || nodes.length === 0) return excluded
     return [
       `no server has a cluster, but ${nodes.join(', ')} joined one: run reset.yaml. To restore that cluster, first run cluster.yaml for the servers only (--limit)`,
     ]
@@ -27,9 +26,7 @@ function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): str
   const changesAll = plan.upgrade.length + plan.upload.length > 0
   const needsApi = mode !== 'cluster' || plan.upgrade.length + joiners(plan).length > 0
   return [
-    ...(changesAll && excludedServers
-      ? [`this change needs all servers, but --limit excludes ${excludedServers}`]
-      : []),
+    ...(changesAll ? allServersProblems('this change', servers, run) : []),
     ...(needsApi && plan.answer === null
       ? [
           'no server of the cluster answers, so no host can join or be upgraded: see status.yaml. cluster.yaml with --limit for the existing servers repairs their settings',

@@ -11,10 +11,7 @@
     quiet: true
 
 - name: Check that the limit includes all servers
-  assert:
-    that: kubeadm_servers.every(host => ansible_play_hosts_all.includes(host))
-    fail_msg: "a restore needs all servers: run it without --limit. Nothing was changed"
-    quiet: true
+  kube_refuse: { problems: "<%= kubeAllServersProblems('a restore', kubeadm_servers, ansible_play_hosts_all) %>" }
 
 - name: Check that this is a kubeadm backup
   assert: { that: kubeadm_restore_manifest.distribution === 'kubeadm', fail_msg: this is a backup of k3s, quiet: true }

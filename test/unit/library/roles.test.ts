@@ -93,12 +93,12 @@ it('uses the edited function of a copied role, which imports from other shipped 
 
 it('picks up a change in lib/ of a copied role', async () => {
   const dir = temporaryFolder()
-  cpSync(join(root, 'roles/k3s_cluster'), join(dir, 'roles/k3s_cluster'), { recursive: true })
-  const call = () => play(debugPlaybook("k3sArgs('a  b')"), { dir })
-  expect((await call()).messages).toEqual(['h1: a b'])
-  const file = join(dir, 'roles/k3s_cluster/lib/flags.ts')
-  writeFileSync(file, readFileSync(file, 'utf8').replace('.trim()', '.toUpperCase()'))
-  expect((await call()).messages).toEqual(['h1: A B'])
+  cpSync(join(root, 'roles/kube_plan'), join(dir, 'roles/kube_plan'), { recursive: true })
+  const call = () => play(debugPlaybook("kubeAllServersProblems('it', ['a'], []).join()"), { dir })
+  expect((await call()).messages.join()).toContain('it needs all')
+  const file = join(dir, 'roles/kube_plan/lib/rules/servers.ts')
+  writeFileSync(file, readFileSync(file, 'utf8').replace('needs all', 'wants all'))
+  expect((await call()).messages.join()).toContain('it wants all')
 })
 
 it('runs the examples of docs/role-code.md', async () => {

@@ -21,3 +21,22 @@ export function restoreProblems(state: State, request: Request): string[] {
   const starting = changes.filter(({ action }) => ['start', 'restart', 'reboot'].includes(action))
   return oldDataProblems(state, [...new Set(starting.map(({ host }) => host))])
 }
+
+/** Refuses a restore while a server that is not declared lost may still run with the old data. */
+export function survivorProblems(survivors: readonly string[], reached: readonly string[]): string[] {
+  const silent = survivors.filter((host) => !reached.includes(host))
+  if (silent.length === 0) return []
+  return [
+    `no answer from ${silent.join(', ')}. If k3s still runs there, there would be two clusters. ` +
+      `Repair the host, or make sure that it is off and add -e lost=${silent.join(',')}`,
+  ]
+}
+
+/** Refuses to restore over a working cluster, unless `confirm` is its name. `time` is that of the restored data. */
+export function overwriteProblems(answering: readonly string[], cluster: string, confirm: unknown, time: string | null): string[] {
+  if (answering.length === 0 || confirm === cluster) return []
+  return [
+    `the cluster works: ${answering.join(', ')} answered. A restore stops it for some minutes, and all changes since ` +
+      `${time ?? 'the other servers were lost'} are lost. To restore it anyway, add -e confirm=${cluster}`,
+  ]
+}

@@ -15,7 +15,7 @@ describe('a new cluster', () => {
   })
 
   it('is not created if some servers are outside the run', () => {
-    expect(plan([fresh('s1')], { servers: threeServers }).problems).toMatch(/s2, s3 may already have one/)
+    expect(plan([fresh('s1')], { servers: threeServers }).problems).toMatch(/a new cluster needs all servers, but --limit excludes s2, s3/)
   })
 
   it('is not created if a server has data but does not respond', () => {

@@ -1,0 +1,13 @@
+import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
+
+/**
+ * Refuses a change that must reach all servers, if the run lacks one.
+ * @param change the subject of the message, such as "a restore"
+ * @param active the hosts of the run that have not failed
+ */
+export function allServersProblems(change: string, servers: Hosts, run: Hosts, active = run): string[] {
+  const excluded = servers.filter((host) => !run.includes(host)).join(', ')
+  if (excluded) return [`${change} needs all servers, but --limit excludes ${excluded}: run it without --limit`]
+  const failed = servers.filter((host) => !active.includes(host)).join(', ')
+  return failed ? [`${change} needs all servers, but ${failed} has failed: repair it, and repeat the command`] : []
+}
