@@ -44,40 +44,22 @@
 # Given the plan above, scale.yaml joins the new nodes and removes no node of the pool.
 - import_playbook: scale.yaml
 
-- name: Remove the old nodes from the cluster
+- name: Plan the removal of the old nodes
   hosts: <%= kube_hosts %>
   become: true
   gather_facts: false
+  any_errors_fatal: true
   vars: *request
   tasks:
     - import_role: { name: kube_scale, tasks_from: plan-replacement }
-      any_errors_fatal: true
 
-    - meta: end_play
-      when: kube_removal.leave.length === 0
+    - import_role: { name: kube_remove, tasks_from: group-hosts }
 
-    - name: Group the hosts to remove
-      group_by: { key: kube_leave }
-      when: kube_leaving_node !== null
+    # Looks again, because scale.yaml has wiped the leftovers.
+    - import_role: { name: kube_scale, tasks_from: find-leftovers }
 
-    - import_role: { name: kube_remove, tasks_from: remove-nodes }
-      vars: { kube_remove_successors: <%= kube_replacement.successor_nodes %> }
-
-- name: Remove the old nodes from the firewalls
-  hosts: "<%= kube_leaving.length > 0 ? kube_future_nodes : [] %>"
-  become: true
-  gather_facts: false
-  tasks:
-    - import_role: { name: kube_remove, tasks_from: update-firewall }
-
-- name: Uninstall Kubernetes from the old hosts
-  hosts: <%= kube_leaving %>
-  become: true
-  gather_facts: false
-  tasks:
-    - import_role: { name: kube_scale, tasks_from: uninstall }
-
-- import_playbook: parts/<%= kube_distribution %>/routes.yaml
+- import_playbook: parts/shared/removal.yaml
+  vars: *request
 
 - name: Show the result of the replacement
   hosts: <%= kube_hosts %>
@@ -85,6 +67,5 @@
   gather_facts: false
   tasks:
     - import_role: { name: kube_remove, tasks_from: report }
-    - import_role: { name: kube_remove, tasks_from: check-removed }
 
 - import_playbook: parts/shared/dns.yaml

@@ -46,6 +46,8 @@
     - import_role: { name: kube_remove, tasks_from: plan }
       vars: { cluster_remove_names: <%= kube_scale_removals %> }
 
+    - import_role: { name: kube_remove, tasks_from: group-hosts }
+
 # The plays below select their hosts from the groups kube_join, kube_leave, kube_stay and kube_idle.
 - name: Drop the unreachable hosts
   hosts: <%= kube_checked_nodes %>
@@ -77,48 +79,16 @@
   gather_facts: false
   roles: [node_prep, container_runtime, cgroup_driver]
 
-- name: Check the hosts to remove, and find leftovers on former nodes
+- name: Find leftovers on former nodes
   hosts: <%= kube_former_nodes %>
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars: *request
   tasks:
-    - import_role: { name: kube_remove, tasks_from: check-host }
-      when: kube_scale.leave.includes(inventory_hostname)
-
     - import_role: { name: kube_scale, tasks_from: find-leftovers }
 
-- name: Remove the leaving nodes from the cluster
-  hosts: <%= kube_hosts %>
-  become: true
-  gather_facts: false
+- import_playbook: parts/shared/leave.yaml
   vars: *request
-  tasks:
-    - import_role: { name: kube_remove, tasks_from: uncordon-abandoned }
-      when: vars.kube_replacement === undefined
-
-    - meta: end_play
-      when: kube_removal.leave.length === 0
-
-    - import_role: { name: kube_distribution, tasks_from: update-server-url }
-      when: kube_removal.leave.some(node => node.server) && kube_scale.stay.includes(inventory_hostname)
-
-    - import_role: { name: kube_remove, tasks_from: remove-nodes }
-
-- name: Update the firewalls of the nodes
-  hosts: <%= kube_future_nodes %>
-  become: true
-  gather_facts: false
-  tasks:
-    - import_role: { name: kube_scale, tasks_from: update-firewall }
-
-- name: Uninstall Kubernetes from former nodes
-  hosts: <%= kube_former_nodes %>
-  become: true
-  gather_facts: false
-  tasks:
-    - import_role: { name: kube_scale, tasks_from: uninstall }
 
 - import_playbook: parts/<%= kube_distribution %>/scale-join.yaml
 

@@ -3,6 +3,8 @@ import type { kubeReplacementPlanModule } from './library/kube_replacement_plan.
 import type { kubeScalePlanModule } from './library/kube_scale_plan.js'
 
 export interface Results {
+  /** Whether an interrupted removal has left files on a host that is no node. */
+  kube_idle_files: { unreachable?: boolean; stat?: { exists: boolean } }
   kube_scale: ResultOf<typeof kubeScalePlanModule>
   kube_replacement: ResultOf<typeof kubeReplacementPlanModule>
 }

@@ -10,7 +10,7 @@ export interface PoolRequest {
 }
 
 /** Matches the built-in groups and the groups that playbooks create during a run, including their old k3s_ names. */
-const reservedGroups = /^(all|ungrouped|(kube|k3s)_(join|leave|stay|idle|spare))$/
+const reservedGroups = /^(all|ungrouped|(kube|k3s)_(join|leave|stay|idle|spare|removes))$/
 
 /** Returns the groups that contain only agents. */
 export const poolsOf = ({ groups, agents }: Pick<PoolRequest, 'groups' | 'agents'>): string[] =>

@@ -2,6 +2,20 @@ import { pure } from 'tsplay'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
+import type { Results as Removal } from 'tsplay/roles/kube_remove/interface.js'
+import type { Results } from '../interface.js'
+
+/** Whether hosts join or have left, also in an interrupted run, so that the firewalls need an update. */
+export const kubeMembersChange = pure(
+  (input: {
+    kube_joining: Hosts
+    kube_removed_nodes: Removal['kube_removed_nodes']
+    kube_former_nodes: Hosts
+    hostvars: HostVars<Partial<Pick<Results, 'kube_idle_files'>>>
+  }): boolean =>
+    input.kube_joining.length + input.kube_removed_nodes.length > 0 ||
+    input.kube_former_nodes.some((host) => input.hostvars[host]!.kube_idle_files?.stat?.exists),
+)
 
 /** Returns the former nodes that were unreachable, and therefore were not cleaned up. */
 export const kubeNotCleaned = pure(

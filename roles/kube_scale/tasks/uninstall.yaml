@@ -5,4 +5,6 @@
   when: vars.kube_idle_files?.stat?.exists === true
 
 - include_role: { name: kube_distribution, tasks_from: wipe }
-  when: kube_scale_uninstalls
+  when:
+    - vars.kube_leaving_facts?.unreachable !== true
+    - vars.kube_idle_files?.stat?.exists === true || (vars.kube_removed_nodes ?? []).some(node => node.host === inventory_hostname)

@@ -233,7 +233,7 @@ describe('replace.yaml', () => {
     agent.hosts['server-3'] = server.hosts['server-3']!
     server.hosts = { 'server-1': server.hosts['server-1']! }
     const words = ['pool=agent', 'old=agent-1,agent-2', 'replicas=1'].flatMap((word) => ['-e', word])
-    const run = await play(writeInventory(lab, 'replaced', data), 'replace', ...words)
+    const run = await play(writeInventory(lab, 'replaced', data), 'tsplay replace', '--yes', ...words)
     expect(errorsOf(run)).toBe('')
     expect(await nodeStatuses()).toEqual(['server-1 Ready', 'server-3 Ready'])
     expect(run.output).toMatch(/2 of 2 nodes Ready: agent-1, server-3/)

@@ -25,7 +25,7 @@ kube_joining_agents: <%= kube_joining.filter(host => !groups[server_group].inclu
 kube_leaving: <%= groups.kube_leave ?? [] %>
 kube_removers: "<%= groups.kube_removes ? kube_hosts : [] %>"
 kube_staying: <%= kubeStaying({ groups }) %>
-kube_future_nodes: <%= [...kube_joining, ...kube_staying] %>
+kube_future_nodes: <%= unique([...kube_joining, ...kube_staying]) %>
 # Joining hosts are checked together with the nodes that stay.
 kube_checked_nodes: "<%= kube_joining.length > 0 ? kube_future_nodes : [] %>"
 kube_former_nodes: <%= [...kube_leaving, ...groups.kube_idle ?? []] %>

@@ -1,0 +1,1 @@
+- import_role: { name: kube_scale, tasks_from: update-firewall }
