@@ -12,8 +12,6 @@ export interface Params {
 }
 
 export interface Results {
-  /** What a postponed change needs: to stop the pods, or only a restart. */
-  cgroup_postponed: 'pods' | 'restart' | null
   cgroup_effective: { runtime: Text; kubelet: Text }
   cgroup_answer: TaskResult
 }

@@ -1,4 +1,4 @@
-import type { LoopResult, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 export interface Params {
   k3s_release_asked?: Text
@@ -8,7 +8,5 @@ export interface Params {
 export interface Results {
   /** Set once the files of the release are on the host. */
   k3s_at_hand: boolean
-  k3s_copied: LoopResult<{ dest: string }>
-  k3s_fetched: TaskResult
   k3s_archive_manifest: TaskResult
 }

@@ -1,3 +1,4 @@
+import type { RestartReason } from 'tsplay/roles/kube_cluster/lib/restart.js'
 import type { ResultOf } from 'tsplay/roles/kube_cluster/lib/result.js'
 import type { TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Turn } from 'tsplay/roles/kube_plan/lib/turns.js'
@@ -27,6 +28,8 @@ export interface Params {
 }
 
 export interface Results {
+  /** Roles add to it with the module kube_restart_reason. */
+  kube_restart_reasons: readonly RestartReason[]
   /** The result of the task that failed. */
   kube_failure: TaskResult
   kube_rollback: 'done' | 'kept' | 'none' | { error?: string }

@@ -1,8 +1,6 @@
-import type { LoopResult, SystemFacts, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { SystemFacts, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 export interface Results {
-  node_prep_written: LoopResult<{ path: string }>
-  node_prep_gone: LoopResult<string>
   node_prep_boot_probe: TaskResult
 }
 

@@ -12,6 +12,3 @@
 
 - include_tasks: crio.yaml
   when: container_runtime === 'crio'
-
-- name: Record that nothing is postponed
-  set_fact: { cgroup_postponed: null }

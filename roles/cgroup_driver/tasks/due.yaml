@@ -1,4 +1,4 @@
-# Sets cgroup_postponed to what the role would do: `pods` stop, a `restart` of the runtime, or null. Changes nothing.
+# Adds what the role would do to the reasons to restart. Changes nothing.
 - include_tasks: containerd-read.yaml
   when: container_runtime === 'containerd'
 
@@ -8,8 +8,9 @@
 - include_tasks: unread.yaml
   when: "['containerd', 'crio'].includes(container_runtime)"
 
-- name: Decide what the runtime needs
-  set_fact: { cgroup_postponed: "<%= cgroup_stops_pods ? 'pods' : cgroup_needs_restart ? 'restart' : null %>" }
+- name: Request a restart for the runtime
+  kube_restart_reason: { names: [the container runtime], needs: "<%= cgroup_stops_pods ? 'pods' : 'runtime' %>" }
+  when: cgroup_stops_pods || cgroup_needs_restart
   vars:
     cgroup_needs_restart: <%= ['containerd', 'crio'].includes(container_runtime) && (vars.cgroup_changed_files.stdout !== '' || vars.cgroup_differs) %>
     cgroup_differs: "<%= container_runtime === 'crio' ? cgroup_crio_wanted !== cgroup_crio_current : cgroup_containerd_wanted !== cgroup_containerd_now %>"

@@ -14,6 +14,3 @@
 - name: Fail if the CRI plugin did not start
   fail: { msg: 'the CRI plugin of containerd did not start: see journalctl -u containerd' }
   when: (cgroup_failed_plugins.stdout ?? '') !== ''
-
-- name: Record that nothing is postponed
-  set_fact: { cgroup_postponed: null }

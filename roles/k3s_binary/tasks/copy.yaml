@@ -14,6 +14,10 @@
   loop_control: { label: <%= item.dest %> }
   register: k3s_copied
 
+- name: Request a restart for the binary
+  kube_restart_reason: { names: [the binary] }
+  when: k3s_copied.results[0].changed
+
 - name: Record the copied files
   script: copies.sh record <%= k3s_copies_args.map(quote).join(' ') %>
   changed_when: false

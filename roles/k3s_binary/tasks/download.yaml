@@ -20,3 +20,7 @@
   until: "!k3s_fetched.failed || !/could not fetch/.test(k3s_fetched.msg) || / 40[134]\\b/.test(k3s_fetched.msg)"
   retries: <%= 2 * cluster_timeout_factor %>
   delay: 1
+
+- name: Request a restart for the binary
+  kube_restart_reason: { names: [the binary] }
+  when: k3s_fetched.changed

@@ -11,3 +11,8 @@
   changed_when: false
   register: k3s_nvidia
   when: container_runtime === 'k3s' && containerd_config_template === null && facts.k3s.service === 'active'
+
+# Check mode has not installed the runtime.
+- name: Request a restart for NVIDIA's runtime
+  kube_restart_reason: { names: [the runtime of NVIDIA] }
+  when: k3s_nvidia.stdout === 'unseen' || (ansible_check_mode && !k3s_nvidia.skipped && vars.container_runtime_nvidia?.stdout === '')

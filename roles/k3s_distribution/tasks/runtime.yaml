@@ -34,6 +34,7 @@
 - name: Copy the registry certificates
   copy: { src: "<%= kubeCopySource(item, ansible_search_path, inventory_dir) %>", dest: '<%= k3s_config_dir %>/registries.d/<%= basename(item) %>', mode: '0600', owner: root, group: root }
   loop: <%= registry_files %>
+  register: k3s_registry_certificates
 
 # Registries may hold passwords.
 - name: Write registries.yaml, the runtime settings and the containerd template
@@ -47,3 +48,7 @@
   file: { path: <%= item %>, state: absent }
   loop: <%= container_runtime_obsolete_files %>
   register: k3s_runtime_gone
+
+- name: Request a restart for the runtime's files
+  kube_restart_reason: { names: "<%= kubeChangedPaths(k3s_registry_certificates, k3s_runtime_files, k3s_runtime_gone) %>" }
+  when: k3s_registry_certificates.changed || k3s_runtime_files.changed || k3s_runtime_gone.changed

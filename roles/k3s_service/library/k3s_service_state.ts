@@ -16,6 +16,7 @@ const args = z.strictObject({
 type Args = z.output<typeof args>
 
 // Hosts store this digest in .tsplay-loaded, so changing the paths or their order would restart every node.
+// For that reason, the certificates of registries are compared by their times.
 // The registration file is left out, because a node reads its labels and taints only when it registers.
 const script = shellScript(
   'k3s-service-state',
@@ -53,7 +54,8 @@ is_active_and_enabled() {
 }
 # shellcheck disable=SC3013 # dash, bash and busybox ash have -ef.
 if is_active_and_enabled 2>/dev/null && { [ "$release" = "$binary" ] || [ "$release" -ef "$binary" ]; }; then running=yes; fi
-printf '%s\\n' "$loaded" "$stage" "$previous" "$running"`,
+printf '%s\\n' "$loaded" "$stage" "$previous" "$running"
+[ ! -d "$config/registries.d" ] || find "$config/registries.d" -type f -newer "$config/.tsplay-loaded" 2>/dev/null || true`,
 )
 
 export const k3sServiceState = defineModule({
@@ -62,7 +64,7 @@ export const k3sServiceState = defineModule({
     summary: 'Compare the files of k3s with those that it loaded at its last start',
     description:
       'The result has `digest`, of the binary and of every file that k3s reads at its start; `loaded_digest`, of the last start, or ' +
-      'null; `outdated`, if they differ; `ready`, if the node was Ready after that start; `running`, if the service is active and ' +
+      'null; `outdated`, if they differ or a file in registries.d is newer; `ready`, if the node was Ready after that start; `running`, if the service is active and ' +
       'enabled and its binary is that of the wanted release; and `previous_release`, of an unfinished upgrade, or null.',
     examples: [
       '- k3s_service_state:\n    unit: k3s\n    init: systemd\n    binary: /usr/local/bin/k3s\n    release_binary: /usr/local/bin/k3s\n' +
@@ -86,11 +88,11 @@ export const k3sServiceState = defineModule({
       files: joinWords(args.files),
     }
     const { stdout } = await mustRun(host, script(values), 'read the state of k3s')
-    const [digest, loaded, stage, previous, running] = outputText(stdout).split('\n')
+    const [digest, loaded, stage, previous, running, newer] = outputText(stdout).split('\n')
     return {
       digest,
       loaded_digest: loaded || null,
-      outdated: digest !== loaded,
+      outdated: digest !== loaded || Boolean(newer),
       ready: stage === 'ready',
       running: running === 'yes',
       previous_release: previous || null,

@@ -16,11 +16,7 @@
     kube_apply: { role: k3s_service, tasks: apply }
     kube_undo: { role: k3s_service, tasks: failed }
     kube_checkpoint: "<%= facts.k3s.role === null ? null : k3sCheckpoint(k3s_layout, facts.k3s, k3s_loaded_lines, k3s_due.change) %>"
-    kube_since: "<%= k3s_due.start === null || vars.k3s_started_early ? null : vars.k3s_started.began ?? null %>"
-
-# A later playbook of the same run must not restart the node for these results again.
-- name: Forget the changes that k3s has loaded
-  set_fact: { k3s_started_early: false, k3s_copied: {}, k3s_fetched: {}, k3s_runtime_files: {}, k3s_runtime_gone: {} }
+    kube_since: "<%= k3s_due.start === null || (vars.k3s_started_early && facts.k3s.role === null) ? null : vars.k3s_started.began ?? null %>"
 
 # Do this before recording Ready, so that the next run repeats both steps if this one is interrupted in between.
 - name: Record that the upgrade is finished

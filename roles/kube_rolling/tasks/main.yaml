@@ -18,6 +18,9 @@
 
     - include_tasks: discard.yaml
       when: kube_saves
+
+    - name: Mark the reasons to restart as handled
+      set_fact: { kube_restart_reasons: "<%= kubeHandledReasons(hostvars[inventory_hostname]) %>" }
   always:
     # With kube_drained_before, cgroup_driver has drained the node after the survey.
     - include_role: { name: kube_node, tasks_from: uncordon }

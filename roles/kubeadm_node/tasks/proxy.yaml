@@ -17,3 +17,7 @@
   copy: { content: <%= kubeadm_runtime_environment %>, dest: /etc/kubernetes/tsplay/runtime.env, mode: '0600' }
   no_log: true
   register: kubeadm_proxy_written
+
+- name: Request a restart for the proxy
+  kube_restart_reason: { names: [the proxy], needs: runtime }
+  when: kubeadm_proxy_written.changed && kubeadm_state.joined !== undefined

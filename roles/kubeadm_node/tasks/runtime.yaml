@@ -29,4 +29,4 @@
 
     # A change of the cgroup driver is applied later, when the kubelet restarts.
     - name: Decide whether the runtime restarts
-      set_fact: { kubeadm_restarts_runtime: "<%= !kubeadm_changes_driver && (cgroup_postponed !== null || (vars.kubeadm_proxy_written?.changed ?? false)) %>" }
+      set_fact: { kubeadm_restarts_runtime: "<%= !kubeadm_changes_driver && kubeRuntimeNeeds(hostvars[inventory_hostname]) !== null %>" }

@@ -14,6 +14,10 @@
   loop: <%= node_prep_files.obsolete %>
   register: node_prep_gone
 
+- name: Request a restart for the drop-ins
+  kube_restart_reason: { names: "<%= kubeChangedPaths(node_prep_written, node_prep_gone).filter(kubeIsDropIn) %>" }
+  when: node_prep_written.changed || node_prep_gone.changed
+
 - include_tasks: sysctls.yaml
   when: node_prep_found.outdated_sysctls.length > 0
 

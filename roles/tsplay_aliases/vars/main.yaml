@@ -17,6 +17,8 @@ k3s_scale_removals: <%= vars.kube_scale_removals ?? null %>
 kube_idle_files: <%= vars.k3s_idle_files ?? null %>
 # Earlier copies of k3s_service register k3s_loaded instead.
 k3s_state: <%= k3sStateOfLines(vars.k3s_loaded) %>
+# Earlier copies of k3s_service and kubeadm_node read this instead of the reasons to restart.
+cgroup_postponed: "<%= kubeRuntimeNeeds({ kube_restart_reasons: vars.kube_restart_reasons }) %>"
 
 k3s_answering: <%= kube_answering %>
 kubeadm_answers: <%= kube_answers %>

@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Summary } from '../../../roles/kube_plan/lib/summary.js'
 import { leftovers } from '../../real/leftovers.js'
@@ -16,6 +17,7 @@ const { vars, children } = inventory.k3s_cluster
 children.server.hosts = { 'server-1': children.server.hosts['server-1']! }
 const [firstAgent, secondAgent] = [children.agent.hosts['agent-1']!, children.agent.hosts['agent-2']!]
 vars.cluster_agents_at_once = 2
+const certificate = `${lab.dir}/registry.pem`
 
 async function run(playbook: string, ...args: string[]): Promise<PlayResult> {
   const played = await play(writeInventory(lab, 'plan', inventory), playbook, ...args)
@@ -32,6 +34,7 @@ const stepsOf = (played: PlayResult): string[] =>
 const k3sPids = () => Promise.all(hosts.map((host) => sh(host, 'systemctl show -P MainPID k3s k3s-agent')))
 
 beforeAll(async () => {
+  writeFileSync(certificate, 'a certificate')
   await resetHosts()
   await lab.install('agent-1', 'iptables')
 })
@@ -83,6 +86,7 @@ describe('the plan lists exactly the nodes that the run restarts, and hides secr
       ['agent-1'],
       'registries.yaml changes',
     ],
+    ['after changing the certificate of a registry', firstAgent, { registry_files: [certificate] }, ['agent-1'], 'registry.pem changes'],
     [
       'after changing k3s_files',
       secondAgent,
@@ -129,6 +133,11 @@ it('only waits for a node that an interrupted run has started', async () => {
 it('--diff shows config.yaml, with the token masked', async () => {
   const { output } = await run('cluster', '--check', '--diff', '-e', '{"agent_config_yaml": "debug: false"}')
   expect(output).toMatch(/"before":"[^"]*token: \*\*\*[^"]*debug: true[^"]*","after":"[^"]*debug: false/)
+})
+
+it('restarts a node for a certificate that an interrupted run has copied', async () => {
+  await sh('agent-1', 'touch /etc/rancher/k3s/registries.d/registry.pem')
+  expect(stepsOf(await run('cluster', '--check'))).toEqual(['restart agent-1'])
 })
 
 it('plans removals, and reset needs no confirmation in check mode', async () => {

@@ -37,10 +37,10 @@ k3s_found:
   actual: <%= facts.k3s %>
   service: <%= vars.k3s_state %>
   release: <%= k3s_running %>
-  files: <%= k3sOutdatedFiles(hostvars[inventory_hostname], vars.k3s_compared, k3s_release) %>
+  files: <%= k3sOutdatedFiles(facts.k3s, kubeRestartReasons(hostvars[inventory_hostname], 'service'), vars.k3s_compared, k3s_release) %>
   unregistered: <%= k3s_is_node && kube_api_host !== null && kube_known_node === null %>
   started: <%= ansible_check_mode && vars.k3s_started_together?.changed === true %>
-  runtime: "<%= k3s_keeps_files ? null : vars.cgroup_postponed ?? null %>"
+  runtime: "<%= k3s_keeps_files ? null : kubeRuntimeNeeds(hostvars[inventory_hostname]) %>"
 k3s_wanted:
   host: <%= inventory_hostname %>
   release: <%= k3s_release %>

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { k3sOutdatedFiles } from '../../../../roles/k3s_service/functions/change.js'
 import { dueOf, type Found, type Wanted } from '../../../../roles/k3s_service/lib/change.js'
 import { k3sBeginsUpgrade } from '../../../../roles/k3s_upgrade/functions/plan.js'
+import { kubeHandledReasons, kubeRestartReasons, kubeRuntimeNeeds } from '../../../../roles/kube_rolling/functions/reasons.js'
 import { installation, tsplayFiles } from '../adoption/installation.js'
 import { vars } from '../functions/given.js'
 import { cluster, release } from './clusters.js'
@@ -24,16 +25,24 @@ it.each([
     { node_prep_gone: changed('/u/k3s.service.d/10.conf') },
     ['/u/k3s.service.d/10.conf'],
   ],
-])('after the host roles have changed %s, k3s lacks %j', (_, host, files) => {
-  expect(k3sOutdatedFiles(vars({ facts: { k3s: { installed: release } }, ...host }), {}, release)).toEqual(
-    files,
-  )
+])('after earlier copies of the host roles have changed %s, k3s lacks %j until its turn', (_, host, files) => {
+  expect(kubeRestartReasons(vars(host), 'service')).toEqual(files)
+  expect(kubeRestartReasons({ ...host, kube_restart_reasons: kubeHandledReasons(vars(host)) }, 'service')).toEqual([])
+})
+
+it.each([
+  [{ kube_restart_reasons: [{ name: 'a', needs: 'service' }] }, null],
+  [{ kube_restart_reasons: [{ name: 'a', needs: 'runtime' }] }, 'restart'],
+  [{ kube_restart_reasons: [{ name: 'a', needs: 'pods', handled: true }] }, null],
+  [{ kube_restart_reasons: [{ name: 'a', needs: 'runtime' }], cgroup_postponed: 'pods' }, 'pods'],
+])('with %j, the runtime needs %s', (host, needs) => {
+  expect(kubeRuntimeNeeds(vars(host))).toBe(needs)
 })
 
 it('k3s lacks only new content of the files that it reads at its start', () => {
   const file = (dest: string, read: boolean, differs: string) => ({ item: { dest, read }, differs })
   const results = [file('a', true, 'content'), file('b', false, 'content'), file('c', true, 'attributes')]
-  expect(k3sOutdatedFiles(vars({ facts: { k3s: {} } }), vars({ results }), release)).toEqual(['a'])
+  expect(k3sOutdatedFiles({ installed: release }, [], vars({ results }), release)).toEqual(['a'])
 })
 
 const actual = { ...installation(tsplayFiles()), installed: release }
