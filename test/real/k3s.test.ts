@@ -2,6 +2,8 @@ import { resolve } from 'node:path'
 import { parseK3s } from '../lab/k3s-releases.js'
 import { type Lab, stateOf } from '../lab/lab.js'
 import { isolateNetwork } from '../lab/network.js'
+import { createCanaries } from './canaries.js'
+import { createByEarlier } from './shared/earlier.js'
 import { buildIn, Cluster } from './cluster.js'
 import { objectsScenario } from './objects/scenario.js'
 import { describeScenarios, options, type Scenario } from './scenario.js'
@@ -33,7 +35,10 @@ function scenarioOf(name: TopologyName): Scenario<Cluster> {
       return cluster
     },
     close: () => stop?.(),
-    steps,
+    steps: { ...steps, async earlierCreate(cluster) {
+    await createByEarlier(cluster, options.earlier)
+    await createCanaries(cluster)
+  }, },
     order: topologies[name].steps,
     afterStep: checkAfter,
   }

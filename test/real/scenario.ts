@@ -31,6 +31,7 @@ const { values, positionals: chosenScenarios } = parseArgs({
     k3s: { ...text, default: process.env.TSPLAY_LAB_K3S ?? '' },
     token: flag,
     tsplay: text,
+    earlier: text,
     plans: flag,
     flannel: text,
     kvm: flag,

@@ -2,10 +2,11 @@ import { expect } from 'vitest'
 import { packets } from '../network/packets.js'
 import { objectsScenario } from '../objects/scenario.js'
 import { describeScenarios, options, type Scenario } from '../scenario.js'
+import { createByEarlier } from '../shared/earlier.js'
 import { sharedSteps } from '../shared/steps.js'
 import * as adoption from './adoption.js'
 import { apiDown, resetWithoutApi } from './api-down.js'
-import { checkCanaries } from './canaries.js'
+import { checkCanaries, createCanaries } from './canaries.js'
 import * as changes from './changes.js'
 import { Cluster } from './cluster.js'
 import { again, check, create, kept, plan, reset, scale, verify } from './daily.js'
@@ -38,6 +39,10 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...failures,
   ...sources,
   ...sharedSteps,
+  async earlierCreate(cluster) {
+    await createByEarlier(cluster, options.earlier)
+    await createCanaries(cluster)
+  },
 }
 
 interface Outline {

@@ -9,13 +9,16 @@ import { type AnyCluster, isKubeadm } from './cluster.js'
 
 const root = resolve(import.meta.dirname, '../../..')
 
-export async function tsplayApply(cluster: AnyCluster, ...options: string[]): Promise<string> {
-  const argv = ['dist/runner/cli.cjs', 'apply', '-i', cluster.inventory, '--output', 'plain', ...options]
-  const { code, stdout, stderr } = await run(process.execPath, argv, { cwd: root, timeoutMs: 1_500_000 })
-  appendFileSync(join(cluster.dir, 'playbooks.log'), `$ apply ${options.join(' ')}\n${stdout}${stderr}\n`)
-  assert.ok(code === 0, `apply ${options.join(' ')} ended with ${code}:\n${(stdout + stderr).slice(-3000)}`)
+/** Runs a command of a built checkout, asserts success and returns the output. */
+export async function tsplay(cluster: AnyCluster, words: readonly string[], cwd = root): Promise<string> {
+  const argv = ['dist/runner/cli.cjs', ...words, '-i', cluster.inventory, '--output', 'plain']
+  const { code, stdout, stderr } = await run(process.execPath, argv, { cwd, timeoutMs: 1_500_000 })
+  appendFileSync(join(cluster.dir, 'playbooks.log'), `$ ${words.join(' ')}\n${stdout}${stderr}\n`)
+  assert.ok(code === 0, `${words.join(' ')} ended with ${code}:\n${(stdout + stderr).slice(-3000)}`)
   return stdout
 }
+
+export const tsplayApply = (cluster: AnyCluster, ...options: string[]) => tsplay(cluster, ['apply', ...options])
 
 /** Applies the inventory, and then again without a terminal, where a question would fail. Returns the first output. */
 export async function apply(cluster: AnyCluster, ...options: string[]): Promise<string> {
@@ -28,13 +31,13 @@ export async function apply(cluster: AnyCluster, ...options: string[]): Promise<
   return output
 }
 
-function setHosts(cluster: AnyCluster, server: string[], agent: string[]): void {
+export function setHosts(cluster: AnyCluster, server: string[], agent: string[]): void {
   const group = readCluster(cluster.inventory)
   placeHosts(cluster.lab, group, { server, [isKubeadm(cluster) ? 'agent' : 'general']: agent })
   writeFileSync(cluster.inventory, stringify({ k3s_cluster: group }, { version: '1.1' }))
 }
 
-async function expectNodes(cluster: AnyCluster, ...names: string[]): Promise<void> {
+export async function expectNodes(cluster: AnyCluster, ...names: string[]): Promise<void> {
   await eventually(async () => {
     const lines = (await cluster.kubectl('get nodes --no-headers')).split('\n')
     const found = lines.map((line) => line.split(/ +/, 2).join(' '))
@@ -45,13 +48,13 @@ async function expectNodes(cluster: AnyCluster, ...names: string[]): Promise<voi
   })
 }
 
-const expectWiped = (cluster: AnyCluster, host: string) =>
+export const expectWiped = (cluster: AnyCluster, host: string) =>
   cluster.sh(
     host,
     '! pgrep -x "kubelet|k3s-server|k3s-agent|etcd" && test ! -e /var/lib/rancher/k3s/agent -a ! -e /etc/kubernetes/kubelet.conf',
   )
 
-const servers = ['server-1', 'server-2', 'server-3']
+export const servers = ['server-1', 'server-2', 'server-3']
 
 /** Creates three servers, and adds two agents. */
 export async function createByApply(cluster: AnyCluster): Promise<void> {

@@ -8,7 +8,7 @@ export const imageOf = (cluster: AnyCluster) =>
   cluster.kubectl("get deployment canary -o 'jsonpath={.spec.template.spec.containers[0].image}'")
 const nodeNames = (cluster: AnyCluster) =>
   cluster.kubectl("get nodes -o 'jsonpath={.items[*].metadata.name}'")
-const readOrder = (cluster: AnyCluster) => cluster.kubectl('exec orders -- cat /data/order')
+export const readOrder = (cluster: AnyCluster) => cluster.kubectl('exec orders -- cat /data/order')
 
 export const volumeManifest = (cluster: AnyCluster, node: string): string => `apiVersion: v1
 kind: PersistentVolume
@@ -27,7 +27,7 @@ metadata: { name: orders }
 spec: { accessModes: [ReadWriteOnce], storageClassName: '', volumeName: orders-disk, resources: { requests: { storage: 1Gi } } }`
 
 /** Binds a claim to a directory of a node, and starts a pod without a controller that writes a file there. */
-async function createVolume(cluster: AnyCluster, node: string): Promise<void> {
+export async function createVolume(cluster: AnyCluster, node: string): Promise<void> {
   await cluster.sh(node, `rm -rf ${directoryOf(cluster)} && mkdir -p ${directoryOf(cluster)}`)
   await cluster.kubectl(`apply -f - <<'END'\n${volumeManifest(cluster, node)}\nEND`)
   // The scheduler may not retry a pod whose claim is bound just after it arrives.

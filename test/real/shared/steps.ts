@@ -13,6 +13,7 @@ import {
 } from './broken.js'
 import { damagedMember, deadApi } from './dead-api.js'
 import { dns, dnsKept } from './dns.js'
+import { earlierServer, earlierSetting, earlierShrink } from './earlier.js'
 import { faults } from './faults.js'
 import { reinstalled, renamed, volumes } from './in-use.js'
 import { groups, person } from './person.js'
@@ -49,4 +50,7 @@ export const sharedSteps = {
   applyPrune,
   applyServer,
   applyDead,
+  earlierSetting,
+  earlierShrink,
+  earlierServer,
 }
