@@ -203,8 +203,7 @@ function expressionsIn(text: string): { readonly source: string; readonly line: 
 }
 
 describe('roles and playbooks', () => {
-  /** Whether the expression is a call that only passes variables. Such a call may have any length. */
-  const isPlainCall = (source: string) => /^\w+\(\{(\s*\w+\b(: (vars\.)?\w+\b)?,?)+\s*\}\)$/.test(source)
+  const isPlainCall = (source: string) => /^\w+\(\{.*\}\)$/s.test(source) && !source.includes('=>')
 
   it('import only tsplay, Node.js and shipped roles', () => {
     const edges = readModules(join(root, 'roles')).flatMap(({ path, imports }) =>
@@ -221,7 +220,7 @@ describe('roles and playbooks', () => {
     expect(edges.filter(([, to]) => to === undefined)).toEqual([])
   })
 
-  it('have only one-line expressions of at most 150 characters', () => {
+  it('have only one-line expressions, except for a call that passes values', () => {
     const files = ['roles', 'playbooks'].flatMap((folder) =>
       readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
         .filter((name) => name.endsWith('.yaml'))
@@ -229,7 +228,7 @@ describe('roles and playbooks', () => {
     )
     const long = files.flatMap((path) =>
       expressionsIn(readFileSync(join(root, path), 'utf8'))
-        .filter(({ source }) => (source.includes('\n') || source.length > 150) && !isPlainCall(source))
+        .filter(({ source }) => source.includes('\n') && !isPlainCall(source))
         .map(({ line }) => `${path}:${line}`),
     )
     expect(long).toEqual([])

@@ -74,7 +74,7 @@
 
         - name: Copy the files to the controller
           fetch: { src: '<%= k3s_backup_temp_dir.path %>/<%= item.name %>', dest: '<%= k3s_backup_staging_dir %>/<%= item.name %>', flat: true }
-          loop: <%= k3s_backup_sums %>
+          loop: "<%= k3sBackupSums({ k3s_collected: vars.k3s_collected }) %>"
           loop_control: { label: <%= item.name %> }
           diff: false
       always:

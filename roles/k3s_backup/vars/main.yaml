@@ -12,9 +12,6 @@ k3s_backup_identity: <%= hostvars[k3s_backup_server].facts.k3s.cluster %>
 k3s_backup_staging_dir: <%= k3s_backup_cluster_dir %>/<%= kubeBackupStagingName(k3s_backup_name, k3s_backup_identity) %>
 k3s_backup_hosts: <%= k3s_servers.filter(host => ansible_play_hosts.includes(host)) %>
 
-# The names and checksums of the collected files, parsed from the output of sha256sum.
-k3s_backup_sums: >-
-  <%= k3sBackupSums({ k3s_collected: vars.k3s_collected }) %>
 k3s_backup_files: <%= k3sBackupFiles({ k3s_backup_hosts, hostvars }) %>
 k3s_backup_manifest:
   format: 1

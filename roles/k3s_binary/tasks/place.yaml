@@ -17,7 +17,13 @@
   file: { path: <%= k3s_binary_path %>, src: <%= k3s_release_path %>, state: hard, force: true }
   when: facts.k3s.installed === null && k3s_release_path !== k3s_binary_path
 
-- import_tasks: links.yaml
+- name: Find which of kubectl, crictl and ctr are missing
+  inspect: { src: missing-tools.sh, argv: [<%= k3s_bin_dir %>] }
+  register: k3s_missing_tools
+
+- name: Link the missing tools
+  file: { path: '<%= k3s_bin_dir %>/<%= item %>', src: k3s, state: link }
+  loop: <%= k3s_missing_tools.stdout_lines %>
 
 - name: Record that k3s is installed
   set_fact: { k3s_at_hand: true }

@@ -28,7 +28,7 @@
 
 - name: Create the configuration directories
   file: { path: <%= item.path %>, state: directory, mode: <%= item.mode %> }
-  loop: <%= container_runtime_directories %>
+  loop: <%= k3sRuntimeFolders({ container_runtime_files, registry_files, k3s_config_dir }) %>
   loop_control: { label: <%= item.path %> }
 
 - name: Copy the registry certificates

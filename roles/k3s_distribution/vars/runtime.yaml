@@ -35,12 +35,10 @@ container_runtime_all_files:
       <%= Object.keys(container_runtime_settings).length > 0 ? toYaml(container_runtime_settings) + '\n' : '' %>
   - dest: <%= container_runtime_class_file %>
     content: <%= container_runtime_class %>
-container_runtime_used_files: <%= container_runtime_all_files.filter(file => file.content.trim() !== '') %>
 container_runtime_files: >-
-  <%= container_runtime_used_files.map(file => ({ content: container_runtime_header + '\n' + file.content, dest: file.dest })) %>
+  <%= container_runtime_all_files.filter(file => file.content.trim() !== '').map(file => ({ content: container_runtime_header + '\n' + file.content, dest: file.dest })) %>
 container_runtime_obsolete_files: >-
   <%= k3sRuntimeUnwanted({ container_runtime_managed_paths, container_runtime_files, container_runtime_found: vars.container_runtime_found }) %>
-container_runtime_directories: <%= k3sRuntimeFolders({ container_runtime_files, registry_files, k3s_config_dir }) %>
 
 # Since v1.29, k3s includes a RuntimeClass for every runtime that it can detect: https://github.com/k3s-io/k3s/issues/8700
 container_runtime_class: <%= k3sNvidiaClass({ k3s_is_first_server, k3s_nodes, hostvars, k3s_release }) %>

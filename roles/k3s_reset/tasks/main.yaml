@@ -21,7 +21,7 @@
 
 - name: Stop k3s
   service: { name: <%= item %>, state: stopped, enabled: false, timeout: <%= k3s_stop_timeout %> }
-  loop: <%= k3s_reset_services %>
+  loop: <%= k3sResetServices({ k3s_reset_owned_items }) %>
   when: k3s_reset_owned_items.length > 0
 
 - import_role: { name: k3s_cluster, tasks_from: pods }
@@ -38,7 +38,7 @@
 - name: Check that nothing is left
   assert:
     that: k3s_reset_leftovers.length === 0
-    fail_msg: "not removed from this host: <%= k3s_reset_leftovers_by_kind %>"
+    fail_msg: "not removed from this host: <%= k3sResetRest({ k3s_reset_leftovers }) %>"
   when: k3s_reset_owned_items.length > 0 && !ansible_check_mode
 
 - name: List the kept items that k3s does not own

@@ -12,8 +12,4 @@ k3s_reset_unknown: <%= k3sResetUnknown({ k3s_reset_keep, k3s_reset_also }) %>
 # The items to remove, and the items that are kept because they may belong to other software.
 k3s_reset_owned_items: <%= k3s_reset_scan.stdout_lines.filter(line => !line.startsWith('left ')) %>
 k3s_reset_unowned_items: <%= k3s_reset_scan.stdout_lines.filter(line => line.startsWith('left ')).map(line => line.slice(5)) %>
-# The names of the k3s services, including any that other installers created.
-k3s_reset_services: <%= k3sResetServices({ k3s_reset_owned_items }) %>
 k3s_reset_leftovers: <%= k3s_reset_result.stdout_lines %>
-# Formatted as "files: /a, /b; mounts: /c".
-k3s_reset_leftovers_by_kind: <%= k3sResetRest({ k3s_reset_leftovers }) %>

@@ -7,7 +7,7 @@
       - k3s_lost.every(host => k3s_servers.includes(host))
       - k3s_restore_servers.length > 0
       - "!k3s_external_database"
-    fail_msg: <%= k3s_restore_problem %>
+    fail_msg: <%= k3sRestoreProblem({ k3s_external_database, backup, from, snapshot, k3s_servers }) %>
     quiet: true
   run_once: true
 

@@ -82,7 +82,6 @@ k3s_stale_nodes: <%= k3s_restored_nodes.stale %>
 k3s_deletes_stale: <%= delete_stale && k3s_restored_nodes.is_certain %>
 
 # Messages.
-k3s_restore_problem: <%= k3sRestoreProblem({ k3s_external_database, backup, from, snapshot, k3s_servers }) %>
 k3s_restore_roles_problem: >-
   <%= k3sRestoreRolesProblem({ k3s_restore_server, k3s_restore_api_host, k3s_restore_kind, k3s_servers, hostvars }) %>
 k3s_backup_problem: <%= k3sBackupProblem({ k3s_restore_manifest, cluster_context, k3s_backup_damaged, k3s_servers, k3s_restore_target, other_cluster }) %>

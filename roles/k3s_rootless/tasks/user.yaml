@@ -1,6 +1,6 @@
 # The setup steps that require root.
 - name: Install newuidmap, FUSE and systemd user session support
-  package: { name: <%= k3s_rootless_packages %>, state: present, lock_timeout: <%= cluster_package_lock_timeout %> }
+  package: { name: "<%= k3sRootlessPackages({ facts }) %>", state: present, lock_timeout: <%= cluster_package_lock_timeout %> }
 
 - name: Allocate subordinate user and group IDs
   lineinfile:
@@ -8,7 +8,7 @@
     line: <%= k3s_rootless_user %>:<%= item.first %>:65536
     create: true
     mode: '0644'
-  loop: <%= k3s_rootless_ranges %>
+  loop: <%= k3sRootlessRanges({ k3s_rootless_probe_fields }) %>
   loop_control: { label: <%= item.kind %> }
 
 - name: Load kernel modules, now and at boot
@@ -17,7 +17,7 @@
 
 - name: Enable IP forwarding
   sysctl: { name: <%= item.name %>, value: <%= item.value %>, sysctl_file: /etc/sysctl.d/90-k3s-rootless.conf }
-  loop: <%= k3s_rootless_sysctls %>
+  loop: <%= k3sRootlessSysctls({ k3s_rootless_probe_fields }) %>
   loop_control: { label: <%= item.name %> }
 
 - name: Create the drop-in directory for cgroup delegation

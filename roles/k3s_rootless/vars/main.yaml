@@ -14,10 +14,6 @@ k3s_rootless_problems: >-
     k3s_rootless_uid, k3s_rootless_user, inventory_hostname, k3s_nodes, facts, k3s_rootless_probe_fields, k3s_rootless_args, k3s_binary_path
   }) %>
 
-k3s_rootless_packages: <%= k3sRootlessPackages({ facts }) %>
-k3s_rootless_ranges: <%= k3sRootlessRanges({ k3s_rootless_probe_fields }) %>
-k3s_rootless_sysctls: <%= k3sRootlessSysctls({ k3s_rootless_probe_fields }) %>
-
 k3s_rootless_argv: "<%= ['--rootless', '--snapshotter=fuse-overlayfs', ...k3s_rootless_args.trim().split(/\\s+/).filter(word => word !== '')] %>"
 # Passed to k3s explicitly, because the default config directory, /etc/rancher/k3s, belongs to root.
 k3s_rootless_config: >-

@@ -9,7 +9,8 @@
 - name: Run the command of this step
   k3s_command: { argv: "<%= ['secrets-encrypt', ...k3s_encryption_step.command] %>", installation: <%= k3s_installation %> }
   timeout: <%= 120 * cluster_timeout_factor %>
-  when: k3s_encryption_hashes_match && k3s_encryption_step.from.includes(k3s_encryption_stage) && !k3s_encryption_step_done
+  # `enable` is not repeated, because k3s does not expect it on a config without a key.
+  when: k3s_encryption_hashes_match && k3s_encryption_step.from.includes(k3s_encryption_stage) && !k3sEncryptionStepDone({ k3s_encryption_step, k3s_encryption_on, k3s_encryption })
   failed_when: k3s_encryption_command_result.failed && !/deadline exceeded|Client\.Timeout/.test(k3s_encryption_command_result.stderr ?? '')
   register: k3s_encryption_command_result
 

@@ -13,8 +13,6 @@ k3s_encryption_file: <%= k3s_config_dir %>/.tsplay-encryption
 
 # The step of the current play. All servers load its result afterwards.
 k3s_encryption_step: <%= k3s_encryption_plan.steps[Number(k3s_encryption_pass) - 1] %>
-# `enable` is not repeated, because k3s does not expect it on a config without a key.
-k3s_encryption_step_done: <%= k3sEncryptionStepDone({ k3s_encryption_step, k3s_encryption_on, k3s_encryption }) %>
 
 k3s_encryption_hashes: <%= k3sEncryptionHashes({ k3s_encryption_nodes }) %>
 k3s_encryption_primary_hash: <%= k3s_encryption_hashes[hostvars[k3s_encryption_primary].k3s_encryption_node_name] %>

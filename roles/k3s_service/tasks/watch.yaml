@@ -1,6 +1,6 @@
 # k3s reports its start before its kubelet has read its flags. A crash loop must not last until the timeout of the rolling step.
 - name: Wait briefly for the node
-  k8s_wait: "<%= { ...kubeWaitArguments(kube_turn, kube_since), kubectl: kube_kubectl, timeout: k3s_watch_timeout } %>"
+  k8s_wait: "<%= { ...kubeWaitArguments(kube_turn, kube_since), kubectl: kube_kubectl, timeout: Math.min(30, k3s_ready_timeout) } %>"
   delegate_to: <%= kube_turn.wait?.host ?? inventory_hostname %>
   failed_when: false
   register: k3s_watched

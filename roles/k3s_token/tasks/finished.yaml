@@ -32,5 +32,5 @@
 
 - name: Show the next steps
   debug:
-    msg: <%= k3s_token_report %>
+    msg: <%= k3sTokenReport({ k3s_token_given, token, k3s_token_new, k3s_server_data_dir, k3s_token_server, save_token }) %>
   run_once: true

@@ -38,4 +38,3 @@ k3s_token_command: >-
 # Null if this server rejects the old token and accepts the new one, otherwise a description of the problem.
 k3s_rotation_problem: >-
   <%= k3sRotationProblem({ k3s_token_test_results: vars.k3s_token_test_results }) %>
-k3s_token_report: <%= k3sTokenReport({ k3s_token_given, token, k3s_token_new, k3s_server_data_dir, k3s_token_server, save_token }) %>

@@ -15,7 +15,13 @@
 - include_tasks: query-settings.yaml
   when: k3s_settings_host !== null
 
-- include_tasks: check-restore.yaml
+- name: Refuse to upgrade during a restore
+  assert:
+    that: facts.k3s.restoring !== true
+    fail_msg: >-
+      a restore is unfinished on <%= inventory_hostname %>: run the same restore.yaml command again before you change the release. If you
+      have repaired the cluster in another way, delete <%= k3s_config_dir %>/.tsplay-restore
+    quiet: true
   when: kube_is_server && k3s_running !== null && k3s_running !== k3s_release
 
 # The plan itself is made once the hosts are prepared, when it is known which of them restart.

@@ -24,7 +24,7 @@
 
 - name: Check that the service can be stopped
   assert:
-    that: "!kube_leaving_still_running || cluster_remove_force"
+    that: "!kubeIsUnstoppable(kube_leaving_node, vars.kube_leaving_facts, vars.kube_leaving_down) || cluster_remove_force"
     fail_msg: >-
       <%= inventory_hostname %> cannot be reached, but its node was Ready when last seen: <%= kube_distribution %> would keep running there and join again.
       Make the host reachable, or add -e force=true and stop <%= kube_distribution %> yourself. Nothing was changed

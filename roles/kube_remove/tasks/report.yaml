@@ -5,7 +5,7 @@
     answers: <%= kube_answers %>
     hosts: <%= kube_inventory_hosts %>
     removed: <%= kube_removed_nodes %>
-    unreachable: <%= kube_not_cleaned %>
+    unreachable: <%= kube_removed_nodes.map(node => node.host).filter(host => host !== null && hostvars[host].kube_leaving_facts?.unreachable === true) %>
     distribution: <%= kube_distribution %>
     endpoint: <%= api_endpoint %>
   run_once: true

@@ -1,8 +1,6 @@
 # This host's node if it is being removed, otherwise null.
 kube_leaving_node: <%= kube_removal.leave.find(node => node.host === inventory_hostname) ?? null %>
 
-kube_leaving_still_running: <%= kubeIsUnstoppable(kube_leaving_node, vars.kube_leaving_facts, vars.kube_leaving_down) %>
-
 kube_leaving_host_reachable: <%= kube_leaving_node !== null && vars.kube_leaving_facts?.unreachable !== true %>
 # A host that could not be read was matched by its name or address, and may be another machine.
 kube_leaving_host_known: <%= kube_leaving_host_reachable && vars.kube_owner?.state !== 'unreachable' %>
@@ -15,8 +13,5 @@ kube_not_drained: <%= kube_failed_drains.names %>
 kube_removal_outcome: <%= kubeRemovalOutcome(kube_removal.leave, kube_removal_cordons.own, vars.kube_removed, ansible_check_mode) %>
 kube_has_left: <%= kube_removal_outcome.names.includes(kube_leaving_node?.name) %>
 
-# Hosts on which the distribution is still installed.
-kube_not_cleaned: >-
-  <%= kube_removed_nodes.map(node => node.host).filter(host => host !== null && hostvars[host].kube_leaving_facts?.unreachable === true) %>
 # The cluster's hosts after the change. Includes agentless servers, since the API may not list one that is down.
 kube_node_hosts: <%= kubeNodeHosts({ groups, server_group, kube_agents, kube_removed_nodes, hostvars, kube_removal }) %>

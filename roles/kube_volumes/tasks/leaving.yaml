@@ -1,5 +1,5 @@
 - import_tasks: main.yaml
-  when: "!kube_discards_volumes"
+  when: "!toBool(vars.discard_volumes ?? false)"
 
 - name: Check that no volume is lost
   fail: { msg: "<%= kube_volume_loss %>. No node was removed" }

@@ -1,5 +1,4 @@
 kubeadm_config_files: <%= kubeadmConfigFiles({ kubeadm_settings }) %>
-kubeadm_mounted_files: <%= kubeadmMountedFiles({ kubeadm_settings }) %>
 
 kubeadm_is_upgrade: <%= facts.kubeadm.installed !== kubeadm_release %>
 kubeadm_changes_driver: <%= kubeadm_state.driver !== kube_cgroup_driver %>

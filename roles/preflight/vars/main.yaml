@@ -20,8 +20,7 @@ preflight_address_problem: <%= kube_found_addresses[inventory_hostname]?.problem
 preflight_address_problems: "<%= preflight_address_problem === null ? [] : ['network: ' + preflight_address_problem] %>"
 
 # The nodes that a new node must reach. Hosts with an active firewall are excluded, because this run opens their ports later.
-preflight_is_firewalled: <%= vars.manage_firewall !== false && preflight_firewalls.includes('active') %>
-preflight_firewalls: <%= ['ufw', 'firewalld', 'nftables'].map(kind => facts.firewall[kind]) %>
+preflight_is_firewalled: <%= vars.manage_firewall !== false && ['ufw', 'firewalld', 'nftables'].map(kind => facts.firewall[kind]).includes('active') %>
 preflight_open_hosts: <%= preflight_hosts.filter(host => !hostvars[host].preflight_is_firewalled) %>
 preflight_peers: <%= kubePreflightPeers(preflight_other_hosts, kube_addresses, hostvars) %>
 # Agents connect only to servers.
@@ -39,7 +38,6 @@ preflight_probe_args:
   - "<%= ipVersion(api_endpoint) === null ? api_endpoint : '' %>"
   - <%= vars.preflight_targets.kernel_module ?? '' %>
   - "<%= kube_installed.installed === null ? kube_paths.bin : '' %>"
-
 
 preflight_host:
   server: <%= kube_is_server %>

@@ -50,7 +50,7 @@ k3s_network:
   kube_proxy: <%= k3s_kube_proxy && k3s_server_settings['disable-kube-proxy'] !== true %>
   api_port: <%= k3s_listen_port %>
   load_balancer_port: <%= Number(k3s_settings['lb-server-port'] ?? 6444) %>
-  registry_port: "<%= k3s_server_settings['embedded-registry'] === true ? k3s_registry_port : null %>"
+  registry_port: "<%= k3s_server_settings['embedded-registry'] === true ? k3sRegistryPort({ extra_install_envs, extra_service_envs }) : null %>"
   flannel_backend: <%= k3s_server_settings['flannel-backend'] ?? 'vxlan' %>
   flannel_conf: <%= k3s_files[k3s_flannel_file] ?? vars.k3s_flannel_conf?.text ?? null %>
   vpn: <%= (k3s_settings['vpn-auth'] ?? k3s_settings['vpn-auth-file'] ?? '') !== '' %>
@@ -58,7 +58,6 @@ k3s_network:
 k3s_flannel_file: <%= (k3s_settings['flannel-conf'] ?? '').replace(k3s_files_dir + '/', '') %>
 # Maps each host to the nodes that affect its `node-ip` and `flannel-iface` (see tasks/node-network.yaml).
 k3s_network_nodes: <%= k3sNetworkNodes({ k3s_nodes, hostvars }) %>
-k3s_registry_port: <%= k3sRegistryPort({ extra_install_envs, extra_service_envs }) %>
 
 k3s_server_data_dir: <%= k3s_server_settings['data-dir'] ?? '/var/lib/rancher/k3s' %>
 
@@ -96,11 +95,8 @@ k3s_join_url: >-
   <%= k3s_kept_url ?? k3sUrl(k3s_joins_etcd ? kube_addresses[k3s_etcd_host] : k3s_join_address, k3s_join_port) %>
 k3s_user_kubelet_args: <%= [k3s_user_config['kubelet-arg'] ?? []].flat() %>
 k3s_kubelet_args: <%= k3sKubeletArgs({ k3s_user_kubelet_args, k3s_runtime_kubelet_args }) %>
-# The network settings chosen by tasks/node-network.yaml, except those that the user has set.
-k3s_network_config: >-
-  <%= k3sNetworkConfig({ cluster_node_ip, k3s_settings, k3s_node_network: vars.k3s_node_network }) %>
 k3s_node_config: >-
-  <%= combine(k3s_network_config, k3s_runtime_config, k3s_user_config, k3s_kubelet_args.length === 0 ? {} : { 'kubelet-arg': k3s_kubelet_args }) %>
+  <%= combine(k3sNetworkConfig({ cluster_node_ip, k3s_settings, k3s_node_network: vars.k3s_node_network }), k3s_runtime_config, k3s_user_config, k3s_kubelet_args.length === 0 ? {} : { 'kubelet-arg': k3s_kubelet_args }) %>
 
 # ServiceLB uses only labelled nodes. If the inventory selects hosts for it, its labels are removed from the others.
 k3s_servicelb_has_selection: >-

@@ -64,11 +64,8 @@ k3s_drivers_may_differ: >-
 # Whether a running node, or one with a failed or interrupted upgrade, is switching to a different release.
 k3s_changes_release: <%= k3sChangesRelease({ k3s_from_release, k3s_previous_release, k3s_release, facts }) %>
 
-k3s_watch_timeout: <%= Math.min(30, k3s_ready_timeout) %>
-
 k3s_failure: >-
   <%= k3sFailure({
     k3s_unit, k3s_from_release, ansible_failed_result: vars.kube_failure, k3s_log_errors: vars.k3s_log_errors,
-    k3s_rolled_back: vars.k3s_rolled_back, outcome: k3s_outcome
+    k3s_rolled_back: vars.k3s_rolled_back, outcome: kubeRollbackLines(vars.kube_rollback, vars.k3s_due?.change ?? {})
   }) %>
-k3s_outcome: <%= kubeRollbackLines(vars.kube_rollback, vars.k3s_due?.change ?? {}) %>

@@ -1,1 +1,0 @@
-kube_discards_volumes: <%= toBool(vars.discard_volumes ?? false) %>
