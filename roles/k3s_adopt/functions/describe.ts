@@ -1,5 +1,5 @@
+import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
 import { pure } from 'tsplay'
-import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
 import { isSameCluster } from 'tsplay/roles/kube_cluster/lib/identity.js'
 import type { HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { describeCluster, type ReadNode } from '../lib/describe.js'
@@ -19,7 +19,7 @@ export const k3sDescription = pure(
     k3s_listed_nodes: readonly ListedNode[]
     inventory_hostname: string
     k3s_node_name: string
-    hostvars: HostVars<{ kube_installation?: { k3s?: Installation } }>
+    hostvars: HostVars<{ kube_installation?: Partial<OwnershipResults['kube_installation']> }>
   }) => {
     const { inventory_hostname: host, hostvars } = input
     const installation = hostvars[host]!.kube_installation!.k3s!

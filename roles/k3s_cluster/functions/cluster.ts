@@ -1,3 +1,5 @@
+import type { Variables } from '../interface.js'
+import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
 import { pure } from 'tsplay'
 import { largestBatch } from 'tsplay/roles/kube_cluster/lib/batches.js'
 import { quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
@@ -95,7 +97,7 @@ export const k3sNetworkNodes = pure(
     hostvars: HostVars<{
       ansible_host?: string
       cluster_node_ip: Text
-      k3s_settings: Settings
+      k3s_settings: Variables['k3s_settings']
       kube_own_facts: HostFacts | null
     }>
   }) =>
@@ -149,9 +151,9 @@ export const k3sHasAgentlessMembers = pure(
     servers: Hosts,
     hostvars: HostVars<{
       k3s_agentless?: boolean
-      k3s_is_voter?: boolean
-      k3s_is_node?: boolean
-      kube_installation?: { unreachable?: boolean }
+      k3s_is_voter?: Variables['k3s_is_voter']
+      k3s_is_node?: Variables['k3s_is_node']
+      kube_installation?: Partial<OwnershipResults['kube_installation']>
     }>,
   ) =>
     servers

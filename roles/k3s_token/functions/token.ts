@@ -1,3 +1,4 @@
+import type { Results } from '../interface.js'
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, LoopResult, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
@@ -7,7 +8,7 @@ import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 export const k3sTokenServer = pure(
   (input: {
     k3s_servers: Hosts
-    hostvars: HostVars<{ k3s_token_selected_server?: string }>
+    hostvars: HostVars<Partial<Pick<Results, 'k3s_token_selected_server'>>>
     k3s_token_servers_with_old: Hosts
     k3s_token_servers_with_new: Hosts
     kube_answering: Hosts

@@ -1,3 +1,4 @@
+import type { Variables as K3sVariables } from 'tsplay/roles/k3s_cluster/interface.js'
 import { pure } from 'tsplay'
 import { disabledControllers, disabledNames } from 'tsplay/roles/kube_ownership/lib/k3s/components.js'
 import type { Hosts, HostVars, Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
@@ -32,7 +33,7 @@ export const k3sAwaitsCloudController = pure(
     usesOwn: boolean,
     settings: Settings,
     hosts: Hosts,
-    hostvars: HostVars<{ k3s_kubelet: { args: readonly string[] }; facts: { k3s: { role: string | null } } }>,
+    hostvars: HostVars<{ k3s_kubelet: K3sVariables['k3s_kubelet']; facts: { k3s: { role: string | null } } }>,
   ): boolean =>
     disabledControllers({ 'disable-cloud-controller': !usesOwn, ...settings }).includes('cloud-controller') &&
     hosts.some(

@@ -1,3 +1,4 @@
+import type { Variables as K3sVariables } from 'tsplay/roles/k3s_cluster/interface.js'
 import { pure } from 'tsplay'
 import type { ServerRelease } from 'tsplay/roles/k3s_cluster/lib/types.js'
 import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
@@ -7,7 +8,7 @@ import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 
 /** Returns what is known of the changes before the hosts are prepared: the releases, and which hosts join. */
 export const k3sCheckRequest = pure(
-  (state: State, hosts: Hosts, hostvars: HostVars<{ k3s_running: Text; k3s_release: Text }>): Request => {
+  (state: State, hosts: Hosts, hostvars: HostVars<Pick<K3sVariables, 'k3s_running' | 'k3s_release'>>): Request => {
     const changes = hosts.map((host): Change => {
       const { k3s_running: from, k3s_release: to } = hostvars[host]!
       const isEmpty = state.hosts[host]?.identity?.joined === false
@@ -54,7 +55,7 @@ export const k3sJoinPhases = pure(
     spec: Spec,
     state: State,
     hosts: Hosts,
-    hostvars: HostVars<{ k3s_release: Text; k3s_awaits_network: boolean }>,
+    hostvars: HostVars<Pick<K3sVariables, 'k3s_release' | 'k3s_awaits_network'>>,
   ): Phase[] => {
     const changeOf = (host: string): Change => {
       const { k3s_release: to, k3s_awaits_network: withoutNetwork } = hostvars[host]!

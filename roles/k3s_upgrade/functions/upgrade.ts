@@ -1,3 +1,4 @@
+import type { Variables as K3sVariables } from 'tsplay/roles/k3s_cluster/interface.js'
 import { pure } from 'tsplay'
 import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
 import type { HostFacts, ServerRelease } from 'tsplay/roles/k3s_cluster/lib/types.js'
@@ -28,7 +29,7 @@ export const k3sServerReleases = pure(
   (input: {
     k3s_servers: Hosts
     k3s_upgrade_hosts: Hosts
-    hostvars: HostVars<{ k3s_running: Text; k3s_release: Text }>
+    hostvars: HostVars<Pick<K3sVariables, 'k3s_running' | 'k3s_release'>>
   }): ServerRelease[] =>
     input.k3s_servers
       .filter((host) => input.k3s_upgrade_hosts.includes(host))

@@ -1,3 +1,5 @@
+import type { Results } from '../interface.js'
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import {
@@ -23,10 +25,10 @@ interface Variables {
   cluster_node_ip: Text
   cluster_node_network?: Text
   kube_address_probe?: TaskResult
-  kube_found_addresses?: Found
-  kube_networks: { readonly pods: readonly string[] }
+  kube_found_addresses?: Results['kube_found_addresses']
+  kube_networks: ClusterVariables['kube_networks']
   kube_own_facts: { readonly network?: NetworkFacts } | null
-  kube_own_network?: Pick<AddressNode, 'given' | 'installed'> & { readonly vpn: boolean }
+  kube_own_network?: ClusterVariables['kube_own_network']
 }
 
 /** The hosts with facts, and the little that tells whether their addresses are open. */

@@ -82,7 +82,7 @@ export interface LeavingNode {
 
 export type Text = string | null
 
-/** The type of `hostvars`. `Variables` lists the per-host variables that a function reads; `npm run check:roles` compares them with their declarations. */
+/** The type of `hostvars`. `Variables` lists those that a function reads, with the types of their roles' interface.ts. `npm run check:roles` checks each call. */
 export type HostVars<Variables> = Readonly<Record<string, Variables>>
 
 export type Hosts = readonly string[]

@@ -1,3 +1,4 @@
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
 import { pure } from 'tsplay'
 import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
 import type { HostVars, Removal, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
@@ -20,7 +21,7 @@ export const kubeRemovalDrains = pure(
   (input: {
     kube_removal: Removal
     kube_state?: Pick<State, 'hosts'>
-    hostvars: HostVars<{ kube_leaving_down?: { seen?: string }; kube_drain: object }>
+    hostvars: HostVars<{ kube_leaving_down?: { seen?: string }; kube_drain: ClusterVariables['kube_drain'] }>
     k3s_drain: object
     k3s_drain_timeout: number | string | null
   }) =>

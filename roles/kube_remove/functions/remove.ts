@@ -1,3 +1,4 @@
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, Removal, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
@@ -8,7 +9,7 @@ export const kubeNodeHosts = pure(
     server_group: string
     kube_agents: Hosts
     kube_removed_nodes: readonly { host: Text }[]
-    hostvars: HostVars<{ kube_is_node: boolean }>
+    hostvars: HostVars<Pick<ClusterVariables, 'kube_is_node'>>
     kube_removal: Removal
   }) => {
     const removed = input.kube_removed_nodes.map(({ host }) => host)

@@ -1,3 +1,4 @@
+import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
 import { pure } from 'tsplay'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Change, Phase, Request } from 'tsplay/roles/kube_state/lib/request.js'
@@ -17,7 +18,7 @@ interface Options {
 export const kubeRemovalRequest = pure(
   (
     leave: readonly LeavingNode[],
-    hostvars: HostVars<{ kube_owner?: { removable: boolean } }>,
+    hostvars: HostVars<Partial<Pick<OwnershipResults, 'kube_owner'>>>,
     options: Options,
   ): Request => {
     const { scale, earlier, force, beforeJoins } = options

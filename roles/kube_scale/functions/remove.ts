@@ -25,8 +25,8 @@ export const kubeNotCleaned = pure(
   }: {
     kube_scale: { leave: Hosts; idle: Hosts }
     hostvars: HostVars<{
-      kube_leaving_facts?: { unreachable?: boolean }
-      kube_idle_files?: { unreachable?: boolean }
+      kube_leaving_facts?: Removal['kube_leaving_facts']
+      kube_idle_files?: Results['kube_idle_files']
     }>
   }) =>
     [...plan.leave, ...plan.idle].filter((host) => {

@@ -1,6 +1,9 @@
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
+import type { Params as ClusterParams } from 'tsplay/roles/kube_cluster/interface.js'
+import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
 import { pure } from 'tsplay'
-import type { Hosts, HostVars, Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { DrainSettings, Marks, NodeSpec, Spec } from '../lib/spec.js'
+import type { Hosts, HostVars, } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { DrainSettings, NodeSpec, Spec } from '../lib/spec.js'
 
 /** All are absent in a play that only includes a role. */
 interface NodeVariables {
@@ -10,13 +13,13 @@ interface NodeVariables {
   cluster_node_taints?: readonly string[] | null
   cluster_upgrade_drain?: DrainSettings['policy']
   cluster_zone_label?: string
-  kube_applies?: boolean
-  kube_has_etcd?: boolean
-  kube_origin?: Marks['origin']
-  kube_installation?: { readonly unreachable?: boolean }
-  kube_is_node?: boolean
-  kube_own_taints?: Readonly<Record<string, boolean>>
-  kube_wanted_labels?: Settings
+  kube_applies?: ClusterParams['kube_applies']
+  kube_has_etcd?: ClusterVariables['kube_has_etcd']
+  kube_origin?: ClusterVariables['kube_origin']
+  kube_installation?: Partial<OwnershipResults['kube_installation']>
+  kube_is_node?: ClusterVariables['kube_is_node']
+  kube_own_taints?: ClusterVariables['kube_own_taints']
+  kube_wanted_labels?: ClusterVariables['kube_wanted_labels']
 }
 
 /** Builds the spec. An inventory may use facts, so a host without them has the default settings. */

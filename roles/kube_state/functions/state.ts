@@ -1,8 +1,10 @@
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
+import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
 import { pure } from 'tsplay'
 import { type KnownNode, viewCluster } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { Hosts, HostVars, Installed } from 'tsplay/roles/kube_cluster/lib/types.js'
-import { type InstallationResult, readHosts } from 'tsplay/roles/kube_ownership/lib/installations.js'
-import { findCluster, identityOf, type Owner } from 'tsplay/roles/kube_ownership/lib/owner.js'
+import { readHosts } from 'tsplay/roles/kube_ownership/lib/installations.js'
+import { findCluster, identityOf, } from 'tsplay/roles/kube_ownership/lib/owner.js'
 import type { Spec } from '../lib/spec.js'
 import { type HostState, inventoryHosts, otherReleases, type State } from '../lib/state.js'
 
@@ -11,9 +13,9 @@ interface SurveyedHost {
     hostname: string
     network?: { interfaces?: readonly { ipv4: string[]; ipv6: string[] }[] }
   } & Partial<Record<Spec['distribution'], Installed & { holds_ports?: boolean; node_ip?: string | null }>>
-  kube_installation?: InstallationResult
-  kube_node_name?: string
-  kube_owner?: Owner
+  kube_installation?: Partial<OwnershipResults['kube_installation']>
+  kube_node_name?: ClusterVariables['kube_node_name']
+  kube_owner?: OwnershipResults['kube_owner']
   /** Set by cgroup_driver once it has stopped the service. */
   kube_drained_before?: boolean
 }

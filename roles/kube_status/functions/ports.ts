@@ -1,5 +1,5 @@
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
 import { pure } from 'tsplay'
-import type { NodePorts } from 'tsplay/roles/kube_cluster/lib/ports.js'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { preflightTargets } from 'tsplay/roles/preflight/lib/targets.js'
 import type { Patient } from '../lib/diagnosis/types.js'
@@ -10,7 +10,7 @@ export const kubeStatusTargets = pure(
     host: string,
     peers: Hosts,
     addresses: Readonly<Record<string, string>>,
-    hostvars: HostVars<{ kube_ports: NodePorts }>,
+    hostvars: HostVars<Pick<ClusterVariables, 'kube_ports'>>,
     distribution: string,
   ): Record<string, string> => {
     const targetsAt = (peer: string) =>

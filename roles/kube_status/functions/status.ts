@@ -1,3 +1,4 @@
+import type { Results as DistributionResults } from 'tsplay/roles/kube_distribution/interface.js'
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, NodeObject, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { HostProbe } from '../lib/probe.js'
@@ -40,7 +41,7 @@ export const kubeStatusHosts = pure(
   (input: {
     kube_nodes: Hosts
     ansible_play_hosts_all: Hosts
-    hostvars: HostVars<{ kube_status_host: object; kube_status_probe: { stdout: string } }>
+    hostvars: HostVars<{ kube_status_host: object; kube_status_probe: DistributionResults['kube_status_probe'] }>
     kube_status_silent: object
     kube_servers: Hosts
   }) =>

@@ -1,3 +1,4 @@
+import type { Variables as KubeadmVariables } from 'tsplay/roles/kubeadm_cluster/interface.js'
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { initDocuments, yamlOf } from 'tsplay/roles/kubeadm_cluster/lib/documents.js'
@@ -16,8 +17,8 @@ export const kubeadmCandidates = pure(
     hostvars: HostVars<{
       facts: Facts
       kubeadm_live_node_settings: NodeReading
-      kubeadm_settings: NodeSettings
-      kubeadm_runs_pods: boolean
+      kubeadm_settings: KubeadmVariables['kubeadm_settings']
+      kubeadm_runs_pods: KubeadmVariables['kubeadm_runs_pods']
       api_vip: Text
       manage_firewall?: boolean
     }>

@@ -1,3 +1,4 @@
+import type { Inputs } from '../interface.js'
 import { isIP } from 'node:net'
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
@@ -8,7 +9,7 @@ interface Variables {
   readonly kubeadm_cluster_config?: Partial<ClusterDocument>
   readonly cluster_node_ip?: Text
   /** The address of a host in an inventory of kubespray. */
-  readonly ip?: string
+  readonly ip?: Inputs['ip']
   readonly ansible_host?: string
 }
 

@@ -1,3 +1,4 @@
+import type { Variables } from '../interface.js'
 import { pure } from 'tsplay'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Phase } from 'tsplay/roles/kube_state/lib/request.js'
@@ -34,7 +35,7 @@ export const kubeadmPlannedHost = pure(
 )
 
 export const kubeadmHostsInRun = pure(
-  (nodes: Hosts, run: Hosts, hostvars: HostVars<{ kubeadm_planned_host: PlannedHost }>) =>
+  (nodes: Hosts, run: Hosts, hostvars: HostVars<Pick<Variables, 'kubeadm_planned_host'>>) =>
     nodes.filter((host) => run.includes(host)).map((host) => hostvars[host]!.kubeadm_planned_host),
 )
 

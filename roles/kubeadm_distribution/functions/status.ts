@@ -1,7 +1,9 @@
+import type { Variables as KubeadmVariables } from 'tsplay/roles/kubeadm_cluster/interface.js'
+import type { Results as DistributionResults } from 'tsplay/roles/kube_distribution/interface.js'
 import { pure } from 'tsplay'
 import type { ServerAnswer } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { Hosts, HostVars, Settings, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { HostFacts, NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
+import type { HostFacts, } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
 
 /** Returns the status lines of a host, for the distribution's `status` step. */
 export const kubeadmStatusText = pure(
@@ -25,8 +27,8 @@ export const kubeadmStatusMembers = pure(
     ansible_play_hosts: Hosts
     hostvars: HostVars<{
       facts: HostFacts
-      kubeadm_wanted: NodeState
-      kube_cluster_info?: { error?: string | null }
+      kubeadm_wanted: KubeadmVariables['kubeadm_wanted']
+      kube_cluster_info?: DistributionResults['kube_cluster_info']
     }>
   }) => {
     const { nodes = [], agentless = [] } = input.kube_answers[0] ?? {}

@@ -1,3 +1,4 @@
+import type { Variables as KubeadmVariables } from 'tsplay/roles/kubeadm_cluster/interface.js'
 import { pure } from 'tsplay'
 import { versionCompare } from 'tsplay/kit'
 import type { Origin } from 'tsplay/roles/kube_backup/lib/origin.js'
@@ -66,7 +67,7 @@ export const kubeadmRestoreProblems = pure(
 const peerUrl = (node: NodeSettings): string => serverUrl(addressOf(node), 2380)
 
 export const kubeadmRestoredMembers = pure(
-  (input: { kubeadm_servers: Hosts; hostvars: HostVars<{ kubeadm_settings: NodeSettings }> }) =>
+  (input: { kubeadm_servers: Hosts; hostvars: HostVars<Pick<KubeadmVariables, 'kubeadm_settings'>> }) =>
     input.kubeadm_servers
       .map((host) => input.hostvars[host]!.kubeadm_settings)
       .map((node) => `${node.name}=${peerUrl(node)}`)

@@ -1,6 +1,6 @@
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
 import { pure } from 'tsplay'
-import type { NodePorts } from 'tsplay/roles/kube_cluster/lib/ports.js'
-import type { Hosts, HostVars, Installed } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, HostVars, } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Peer } from '../lib/targets.js'
 
 /** Returns the hosts as `peers` of the module kube_preflight_targets. */
@@ -8,7 +8,7 @@ export const kubePreflightPeers = pure(
   (
     hosts: Hosts,
     addresses: Readonly<Record<string, string>>,
-    hostvars: HostVars<{ kube_ports: NodePorts; kube_installed: Installed }>,
+    hostvars: HostVars<Pick<ClusterVariables, 'kube_ports' | 'kube_installed'>>,
   ): Peer[] =>
     hosts.map((host) => ({
       address: addresses[host]!.split(',')[0]!,

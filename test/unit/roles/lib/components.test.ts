@@ -50,7 +50,7 @@ it('compares a server with the files and flags in a backup, without secrets', ()
 it('awaits an external cloud controller only for new nodes', () => {
   const awaits = (usesOwn: boolean, role: string | null) =>
     k3sAwaitsCloudController(usesOwn, {}, ['a'], {
-      a: { k3s_kubelet: { args: ['cloud-provider=external'] }, facts: { k3s: { role } } },
+      a: { k3s_kubelet: { node_ip: null, external_ip: null, args: ['cloud-provider=external'] }, facts: { k3s: { role } } },
     })
   expect([awaits(false, null), awaits(false, 'agent'), awaits(true, null)]).toEqual([true, false, false])
 })
