@@ -3,11 +3,11 @@ import { parseK3s } from '../lab/k3s-releases.js'
 import { type Lab, stateOf } from '../lab/lab.js'
 import { isolateNetwork } from '../lab/network.js'
 import { createCanaries } from './canaries.js'
-import { createByEarlier } from './shared/earlier.js'
 import { buildIn, Cluster } from './cluster.js'
 import { objectsScenario } from './objects/scenario.js'
 import { describeScenarios, options, type Scenario } from './scenario.js'
 import { installDatabase, removeNameServers } from './services.js'
+import { createByEarlier } from './shared/earlier.js'
 import { checkAfter, steps } from './steps.js'
 import { type TopologyName, topologies } from './topologies.js'
 
@@ -35,10 +35,13 @@ function scenarioOf(name: TopologyName): Scenario<Cluster> {
       return cluster
     },
     close: () => stop?.(),
-    steps: { ...steps, async earlierCreate(cluster) {
-    await createByEarlier(cluster, options.earlier)
-    await createCanaries(cluster)
-  }, },
+    steps: {
+      ...steps,
+      async earlierCreate(cluster) {
+        await createByEarlier(cluster, options.earlier)
+        await createCanaries(cluster)
+      },
+    },
     order: topologies[name].steps,
     afterStep: checkAfter,
   }

@@ -42,5 +42,6 @@ export const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>
 export async function checkAfter(cluster: Cluster, step: string): Promise<void> {
   // Its steps check an application of their own.
   if (cluster.name === 'defaults') return
-  if (!['authorities', 'reset', 'plugin', 'applyServer', 'earlierServer'].includes(step)) await checkCanaries(cluster)
+  if (!['authorities', 'reset', 'plugin', 'applyServer', 'earlierServer'].includes(step))
+    await checkCanaries(cluster)
 }

@@ -1,7 +1,7 @@
-import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
 import { pure } from 'tsplay'
 import { isSameCluster } from 'tsplay/roles/kube_cluster/lib/identity.js'
 import type { HostVars, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
 import { describeCluster, type ReadNode } from '../lib/describe.js'
 import { type ListedNode, listedNodes } from '../lib/listed-nodes.js'
 

@@ -1,7 +1,7 @@
+import type { NodeObject } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { flagsOf } from 'tsplay/roles/kube_ownership/lib/k3s/flags.js'
 import { maskEnvironment, maskOf, maskSecrets } from 'tsplay/roles/kube_ownership/lib/k3s/secrets.js'
 import { type Effective, mergeSources } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
-import type { NodeObject } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** A node as reported by the Kubernetes API. */
 export interface ListedNode {

@@ -1,9 +1,9 @@
 import { type SettingChange, settingChanges } from 'tsplay/roles/k3s_cluster/lib/installation/changes.js'
+import { endpointOf } from 'tsplay/roles/kube_cluster/lib/address.js'
+import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { type Installation, registriesMask } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
 import { defaultConfigFile, defaultDataDir } from 'tsplay/roles/kube_ownership/lib/k3s/script.js'
 import type { Effective } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
-import { endpointOf } from 'tsplay/roles/kube_cluster/lib/address.js'
-import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 export interface Takeover {
   readonly actual: Installation

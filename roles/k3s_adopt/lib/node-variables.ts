@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
+import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { isList } from 'tsplay/roles/kube_ownership/lib/k3s/flags.js'
 import { type Effective, listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
-import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { inventoryVariables, plainSettings } from './variables.js'
 
 /** Patterns for host-specific settings and list items, which must not become group variables. */

@@ -1,8 +1,8 @@
 import { toYaml } from 'tsplay/kit'
 import { type SettingChange, showValue } from 'tsplay/roles/k3s_cluster/lib/installation/changes.js'
+import { endpointOf } from 'tsplay/roles/kube_cluster/lib/address.js'
 import { isMasked } from 'tsplay/roles/kube_ownership/lib/k3s/secrets.js'
 import type { Effective } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
-import { endpointOf } from 'tsplay/roles/kube_cluster/lib/address.js'
 import { lostSettings, otherLosses, type Takeover } from './losses.js'
 import { inventoryVariables } from './variables.js'
 

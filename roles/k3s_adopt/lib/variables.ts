@@ -1,7 +1,7 @@
+import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { isList } from 'tsplay/roles/kube_ownership/lib/k3s/flags.js'
 import { isMasked } from 'tsplay/roles/kube_ownership/lib/k3s/secrets.js'
 import { type Effective, listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
-import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** Normalizes a value to its usual form in config.yaml: YAML lists and unquoted numbers. */
 function normalizeValue(name: string, value: unknown): unknown {

@@ -1,9 +1,9 @@
-import type { Variables } from '../interface.js'
-import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
 import { pure } from 'tsplay'
 import { largestBatch } from 'tsplay/roles/kube_cluster/lib/batches.js'
 import { quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
+import type { Variables } from '../interface.js'
 import { type GivenNode, nodesToCompare } from '../lib/network-nodes.js'
 import type { HostFacts } from '../lib/types.js'
 

@@ -1,6 +1,6 @@
 import { pure } from 'tsplay'
-import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
 import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
 
 /** Returns the name of the node, or null if a new node takes the host name. A node keeps its name unless `node-name` changes it. */
 export const k3sNodeName = pure(

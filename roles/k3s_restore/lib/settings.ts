@@ -1,9 +1,9 @@
-import { disabledNames } from 'tsplay/roles/kube_ownership/lib/k3s/components.js'
 import { settingChanges, showValue } from 'tsplay/roles/k3s_cluster/lib/installation/changes.js'
-import { installationOf } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
-import { defaultConfigFile } from 'tsplay/roles/kube_ownership/lib/k3s/script.js'
 import { filesInTar } from 'tsplay/roles/kube_backup/lib/tar.js'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { disabledNames } from 'tsplay/roles/kube_ownership/lib/k3s/components.js'
+import { installationOf } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
+import { defaultConfigFile } from 'tsplay/roles/kube_ownership/lib/k3s/script.js'
 
 /** Returns the settings in the config-HOST.tar of a backup, with secrets masked. Undefined if it lacks the service or its file. */
 export function savedSettings(archive: Buffer): Settings | undefined {

@@ -15,7 +15,8 @@ export const k3sOutdatedFiles = pure(
     ...results.filter(({ item, differs }) => item.read && differs === 'content').map(({ item }) => item.dest),
     // config.yaml takes over the settings that an upgrade has added.
     ...sources.filter(
-      (path) => results.some(({ differs }) => differs !== undefined) && path.endsWith('/zz-tsplay-upgrade.yaml'),
+      (path) =>
+        results.some(({ differs }) => differs !== undefined) && path.endsWith('/zz-tsplay-upgrade.yaml'),
     ),
     // The plan shows another release as a setting.
     ...reasons.filter((name) => name !== 'the binary' || installed === release),

@@ -1,8 +1,8 @@
 import { settingChanges, showValue } from 'tsplay/roles/k3s_cluster/lib/installation/changes.js'
-import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
-import { type Effective, listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
 import { rollbackProblem } from 'tsplay/roles/k3s_upgrade/lib/rollback.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
+import { type Effective, listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
 import type { Change, Setting } from 'tsplay/roles/kube_state/lib/request.js'
 
 /** The result of the module k3s_service_state. */

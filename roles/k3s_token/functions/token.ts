@@ -1,8 +1,8 @@
-import type { Results } from '../interface.js'
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, LoopResult, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
+import type { Results } from '../interface.js'
 
 /** Returns the server that rotates the token: the one that an interrupted run used, otherwise any responding server. */
 export const k3sTokenServer = pure(

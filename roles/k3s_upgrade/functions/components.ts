@@ -1,7 +1,7 @@
-import type { Variables as K3sVariables } from 'tsplay/roles/k3s_cluster/interface.js'
 import { pure } from 'tsplay'
-import { disabledControllers, disabledNames } from 'tsplay/roles/kube_ownership/lib/k3s/components.js'
+import type { Variables as K3sVariables } from 'tsplay/roles/k3s_cluster/interface.js'
 import type { Hosts, HostVars, Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { disabledControllers, disabledNames } from 'tsplay/roles/kube_ownership/lib/k3s/components.js'
 import { componentPlan, type Removal } from '../lib/components/plan.js'
 
 /** Returns the arguments of k3s_disabled_components for a server, or null if it disables nothing. */

@@ -1,5 +1,5 @@
-import type { Variables as K3sVariables } from 'tsplay/roles/k3s_cluster/interface.js'
 import { pure } from 'tsplay'
+import type { Variables as K3sVariables } from 'tsplay/roles/k3s_cluster/interface.js'
 import type { ServerRelease } from 'tsplay/roles/k3s_cluster/lib/types.js'
 import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Change, Phase, Request } from 'tsplay/roles/kube_state/lib/request.js'
@@ -8,7 +8,11 @@ import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 
 /** Returns what is known of the changes before the hosts are prepared: the releases, and which hosts join. */
 export const k3sCheckRequest = pure(
-  (state: State, hosts: Hosts, hostvars: HostVars<Pick<K3sVariables, 'k3s_running' | 'k3s_release'>>): Request => {
+  (
+    state: State,
+    hosts: Hosts,
+    hostvars: HostVars<Pick<K3sVariables, 'k3s_running' | 'k3s_release'>>,
+  ): Request => {
     const changes = hosts.map((host): Change => {
       const { k3s_running: from, k3s_release: to } = hostvars[host]!
       const isEmpty = state.hosts[host]?.identity?.joined === false

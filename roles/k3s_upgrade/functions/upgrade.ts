@@ -1,9 +1,9 @@
-import type { Variables as K3sVariables } from 'tsplay/roles/k3s_cluster/interface.js'
 import { pure } from 'tsplay'
-import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
+import type { Variables as K3sVariables } from 'tsplay/roles/k3s_cluster/interface.js'
 import type { HostFacts, ServerRelease } from 'tsplay/roles/k3s_cluster/lib/types.js'
 import type { KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
 import { neededKubeletArgs } from '../lib/cgroup-v1.js'
 
 /** Returns a server whose API is expected to respond, or null if no cluster can be running. */

@@ -1,10 +1,10 @@
 import { defineModule, type ProbeHost, z } from 'tsplay'
 import { findPath, outputLines, outputText, path, seconds, shellScript, text } from 'tsplay/kit'
-import { disablesFile } from 'tsplay/roles/kube_ownership/lib/k3s/components.js'
 import { fileObjects } from 'tsplay/roles/kube_addons/lib/input/manifest.js'
 import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
 import { runKubectl } from 'tsplay/roles/kube_modules/lib/client.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { disablesFile } from 'tsplay/roles/kube_ownership/lib/k3s/components.js'
 import type { Removal } from '../lib/components/plan.js'
 import { readRemoval } from '../lib/components/read.js'
 

@@ -1,7 +1,7 @@
-import type { Results } from '../interface.js'
-import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
 import { pure } from 'tsplay'
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
 import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Results } from '../interface.js'
 import {
   type FoundAddress,
   findAddresses,

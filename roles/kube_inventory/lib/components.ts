@@ -1,6 +1,7 @@
 import { basename } from 'node:path'
 import type { Finding, Setting } from 'tsplay'
 import { bool, didYouMean, fromYaml } from 'tsplay/kit'
+import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import {
   disabledControllers,
   disabledNames,
@@ -9,7 +10,6 @@ import {
 } from 'tsplay/roles/kube_ownership/lib/k3s/components.js'
 import { readFlags } from 'tsplay/roles/kube_ownership/lib/k3s/flags.js'
 import { listOf, mergeSources } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
-import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { type Cluster, noEffect, refusal } from './cluster.js'
 
 const dataOf = (value: unknown): unknown => {

@@ -1,6 +1,6 @@
-import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
 import { pure } from 'tsplay'
 import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
 import type { HostVars, Removal, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { isSeenDown } from 'tsplay/roles/kube_node/lib/readiness.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'

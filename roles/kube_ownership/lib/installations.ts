@@ -1,8 +1,8 @@
-import type { Installation } from './k3s/read.js'
 import { readHostFiles } from 'tsplay/roles/kube_cluster/lib/host-files.js'
 import { formerCasFile, type Identity, readIdentity } from 'tsplay/roles/kube_cluster/lib/identity.js'
 import { nodeNameIn } from 'tsplay/roles/kube_cluster/lib/node-name.js'
 import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Installation } from './k3s/read.js'
 
 /** The properties of an installation that determine its owner. */
 export interface Found {

@@ -1,8 +1,8 @@
 import { defineModule, z } from 'tsplay'
 import { outputLines, seconds, shellScript } from 'tsplay/kit'
+import { kubeadmScript, readOthers } from '../lib/installations.js'
 import { readInstallation } from '../lib/k3s/read.js'
 import { installationScript } from '../lib/k3s/script.js'
-import { kubeadmScript, readOthers } from '../lib/installations.js'
 
 const separator = 'end of k3s'
 

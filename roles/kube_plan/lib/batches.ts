@@ -53,7 +53,9 @@ export function batchesOf(cluster: Cluster, changes: readonly Change[], limit: n
 
 /** The members of a separate etcd change one at a time. They start together, because each needs the quorum. */
 export const memberBatches = (changes: readonly Change[]): (readonly Change[])[] =>
-  changes.length > 0 && changes.every(({ action }) => action === 'start') ? [changes] : changes.map((change) => [change])
+  changes.length > 0 && changes.every(({ action }) => action === 'start')
+    ? [changes]
+    : changes.map((change) => [change])
 
 /** Stopped etcd members come first, because the others need them to restart. New servers join a cluster that has the new settings. */
 function serverOrder({ lostMembers }: Cluster, changes: readonly Change[]): Change[] {

@@ -48,7 +48,9 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
       : []),
   ]
   const warnings = [
-    ...request.phases.flatMap(({ changes }) => changes).flatMap(({ warning, advice }) => [warning ?? [], advice ?? []].flat()),
+    ...request.phases
+      .flatMap(({ changes }) => changes)
+      .flatMap(({ warning, advice }) => [warning ?? [], advice ?? []].flat()),
     ...(volumes.lost.length > 0
       ? [
           `these volumes are lost: ${volumes.lost.map(describeVolume).join(', ')}. Delete their claims afterwards, or their pods stay Pending`,

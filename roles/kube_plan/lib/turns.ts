@@ -48,7 +48,11 @@ export function schedule(cluster: Cluster, request: Request): Batch[] {
   // The API servers that are up at this point of the plan.
   const up = new Set((state.answers.length > 0 ? state.answers : running).map(({ host }) => host))
   return request.phases.flatMap(({ name, changes }) => [
-    ...batchesOf(cluster, changes.filter(({ member }) => !member), limit).map((batch) => {
+    ...batchesOf(
+      cluster,
+      changes.filter(({ member }) => !member),
+      limit,
+    ).map((batch) => {
       const turns = batch.map((change) => turnOf(cluster, change, [...up]))
       for (const change of batch) {
         if (change.action === 'leave') up.delete(change.host)
@@ -56,7 +60,10 @@ export function schedule(cluster: Cluster, request: Request): Batch[] {
       }
       return { phase: name, turns }
     }),
-    ...memberBatches(changes.filter(({ member }) => member)).map((batch) => ({ phase: name, turns: batch.map(memberTurn) })),
+    ...memberBatches(changes.filter(({ member }) => member)).map((batch) => ({
+      phase: name,
+      turns: batch.map(memberTurn),
+    })),
   ])
 }
 

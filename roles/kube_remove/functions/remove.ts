@@ -1,5 +1,5 @@
-import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
 import { pure } from 'tsplay'
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
 import type { Hosts, HostVars, Removal, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** Returns the cluster's hosts after the change. Includes agentless servers, since the API may not list one that is down. */

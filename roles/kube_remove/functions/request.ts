@@ -1,6 +1,6 @@
-import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
 import { pure } from 'tsplay'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
 import type { Change, Phase, Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { LeavingNode } from '../lib/leaving.js'
 

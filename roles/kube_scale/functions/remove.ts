@@ -1,8 +1,8 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Results as Removal } from 'tsplay/roles/kube_remove/interface.js'
 import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
-import type { Results as Removal } from 'tsplay/roles/kube_remove/interface.js'
 import type { Results } from '../interface.js'
 
 /** Whether hosts join or have left, also in an interrupted run, so that the firewalls need an update. */

@@ -1,8 +1,10 @@
-import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
-import type { Params as ClusterParams } from 'tsplay/roles/kube_cluster/interface.js'
-import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
 import { pure } from 'tsplay'
-import type { Hosts, HostVars, } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type {
+  Params as ClusterParams,
+  Variables as ClusterVariables,
+} from 'tsplay/roles/kube_cluster/interface.js'
+import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
 import type { DrainSettings, NodeSpec, Spec } from '../lib/spec.js'
 
 /** All are absent in a play that only includes a role. */

@@ -1,10 +1,10 @@
-import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
-import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
 import { pure } from 'tsplay'
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
 import { type KnownNode, viewCluster } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { Hosts, HostVars, Installed } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
 import { readHosts } from 'tsplay/roles/kube_ownership/lib/installations.js'
-import { findCluster, identityOf, } from 'tsplay/roles/kube_ownership/lib/owner.js'
+import { findCluster, identityOf } from 'tsplay/roles/kube_ownership/lib/owner.js'
 import type { Spec } from '../lib/spec.js'
 import { type HostState, inventoryHosts, otherReleases, type State } from '../lib/state.js'
 

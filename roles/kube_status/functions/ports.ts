@@ -1,5 +1,5 @@
-import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
 import { pure } from 'tsplay'
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { preflightTargets } from 'tsplay/roles/preflight/lib/targets.js'
 import type { Patient } from '../lib/diagnosis/types.js'

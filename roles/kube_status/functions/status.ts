@@ -1,6 +1,6 @@
-import type { Results as DistributionResults } from 'tsplay/roles/kube_distribution/interface.js'
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, NodeObject, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Results as DistributionResults } from 'tsplay/roles/kube_distribution/interface.js'
 import type { HostProbe } from '../lib/probe.js'
 import type { HostView } from '../lib/status.js'
 
@@ -41,7 +41,10 @@ export const kubeStatusHosts = pure(
   (input: {
     kube_nodes: Hosts
     ansible_play_hosts_all: Hosts
-    hostvars: HostVars<{ kube_status_host: object; kube_status_probe: DistributionResults['kube_status_probe'] }>
+    hostvars: HostVars<{
+      kube_status_host: object
+      kube_status_probe: DistributionResults['kube_status_probe']
+    }>
     kube_status_silent: object
     kube_servers: Hosts
   }) =>

@@ -1,6 +1,6 @@
-import type { Variables as KubeadmVariables } from 'tsplay/roles/kubeadm_cluster/interface.js'
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Variables as KubeadmVariables } from 'tsplay/roles/kubeadm_cluster/interface.js'
 import { initDocuments, yamlOf } from 'tsplay/roles/kubeadm_cluster/lib/documents.js'
 import type { HostFacts, NodeSettings, NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
 import type { Candidate } from '../lib/adoption.js'

@@ -1,10 +1,10 @@
-import type { Results } from '../interface.js'
 import { X509Certificate } from 'node:crypto'
 import { pure } from 'tsplay'
 import { certificateExpiry, firstToExpire } from 'tsplay/roles/kube_cluster/lib/certificates.js'
 import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
-import type { Hosts, HostVars, } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Change, Phase } from 'tsplay/roles/kube_state/lib/request.js'
+import type { Results } from '../interface.js'
 
 /** Returns the expiry table, the certificates that expire within `minDays`, and the hosts and kubelets that have an expired one. */
 export const kubeadmExpiry = pure(

@@ -1,7 +1,7 @@
-import type { Inputs } from '../interface.js'
 import { isIP } from 'node:net'
 import { pure } from 'tsplay'
 import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Inputs } from '../interface.js'
 import type { ClusterDocument, HostFacts } from '../lib/types.js'
 
 interface Variables {

@@ -1,7 +1,7 @@
-import type { Variables } from '../interface.js'
 import { pure } from 'tsplay'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Phase } from 'tsplay/roles/kube_state/lib/request.js'
+import type { Variables } from '../interface.js'
 import { etcdProblem } from '../lib/guards.js'
 import { type HostVariables, inventoryProblems } from '../lib/inventory.js'
 import { controlPlaneChange, kubeletChange, runtimeChange } from '../lib/phases.js'

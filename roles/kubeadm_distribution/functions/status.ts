@@ -1,9 +1,9 @@
-import type { Variables as KubeadmVariables } from 'tsplay/roles/kubeadm_cluster/interface.js'
-import type { Results as DistributionResults } from 'tsplay/roles/kube_distribution/interface.js'
 import { pure } from 'tsplay'
 import type { ServerAnswer } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { Hosts, HostVars, Settings, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { HostFacts, } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
+import type { Results as DistributionResults } from 'tsplay/roles/kube_distribution/interface.js'
+import type { Variables as KubeadmVariables } from 'tsplay/roles/kubeadm_cluster/interface.js'
+import type { HostFacts } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
 
 /** Returns the status lines of a host, for the distribution's `status` step. */
 export const kubeadmStatusText = pure(

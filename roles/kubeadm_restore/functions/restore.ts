@@ -1,9 +1,9 @@
-import type { Variables as KubeadmVariables } from 'tsplay/roles/kubeadm_cluster/interface.js'
 import { pure } from 'tsplay'
 import { versionCompare } from 'tsplay/kit'
 import type { Origin } from 'tsplay/roles/kube_backup/lib/origin.js'
 import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
 import type { Hosts, HostVars, Settings, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Variables as KubeadmVariables } from 'tsplay/roles/kubeadm_cluster/interface.js'
 import { addressOf, etcdDirOf, yamlOf } from 'tsplay/roles/kubeadm_cluster/lib/documents.js'
 import type { HostFacts, NodeSettings, NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
 

@@ -16,11 +16,16 @@ export const kubeEtcdHostProblems = pure(
   }): string[] => {
     const clockOf = (host: string) => ({ clock_ms: input.hostvars[host]!.facts.time.offset_ms })
     const clocks = input.ansible_play_hosts.filter((host) => 'facts' in input.hostvars[host]!).map(clockOf)
-    const findings = (input.preflight_etcd_probe.stdout_lines ?? []).filter((line) => /^(port|disk) /.test(line))
+    const findings = (input.preflight_etcd_probe.stdout_lines ?? []).filter((line) =>
+      /^(port|disk) /.test(line),
+    )
     const context = { distribution: 'etcd', starting: false, installed: false, installsModules: false }
     return [
       ...findingProblems(findings, { ...context, disk_mb: input.preflight_disk_mb }),
-      ...clockProblems(clockOf(input.inventory_hostname).clock_ms - medianClock(clocks), input.preflight_clock_skew_ms),
+      ...clockProblems(
+        clockOf(input.inventory_hostname).clock_ms - medianClock(clocks),
+        input.preflight_clock_skew_ms,
+      ),
     ].filter((problem) => !input.preflight_skip.includes(problem.split(':')[0]!))
   },
 )

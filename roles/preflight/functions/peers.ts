@@ -1,6 +1,6 @@
-import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
 import { pure } from 'tsplay'
-import type { Hosts, HostVars, } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
+import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Peer } from '../lib/targets.js'
 
 /** Returns the hosts as `peers` of the module kube_preflight_targets. */

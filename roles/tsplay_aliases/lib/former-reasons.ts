@@ -1,4 +1,9 @@
-import { changedPaths, type FileResults, isDropIn, type RestartReason } from 'tsplay/roles/kube_cluster/lib/restart.js'
+import {
+  changedPaths,
+  type FileResults,
+  isDropIn,
+  type RestartReason,
+} from 'tsplay/roles/kube_cluster/lib/restart.js'
 import type { TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** Earlier copies of k3s_service read these results too, so the shipped roles keep their names. */
@@ -23,5 +28,8 @@ export function formerReasons(variables: object): RestartReason[] {
     ...(host.k3s_nvidia?.stdout === 'unseen' ? ['the runtime of NVIDIA'] : []),
   ].map((name): RestartReason => ({ name, needs: 'service' }))
   if (!host.cgroup_postponed) return reasons
-  return [...reasons, { name: 'the container runtime', needs: host.cgroup_postponed === 'pods' ? 'pods' : 'runtime' }]
+  return [
+    ...reasons,
+    { name: 'the container runtime', needs: host.cgroup_postponed === 'pods' ? 'pods' : 'runtime' },
+  ]
 }

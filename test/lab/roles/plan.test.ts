@@ -86,7 +86,13 @@ describe('the plan lists exactly the nodes that the run restarts, and hides secr
       ['agent-1'],
       'registries.yaml changes',
     ],
-    ['after changing the certificate of a registry', firstAgent, { registry_files: [certificate] }, ['agent-1'], 'registry.pem changes'],
+    [
+      'after changing the certificate of a registry',
+      firstAgent,
+      { registry_files: [certificate] },
+      ['agent-1'],
+      'registry.pem changes',
+    ],
     [
       'after changing k3s_files',
       secondAgent,

@@ -96,7 +96,10 @@ export async function etcdReboot(cluster: Cluster): Promise<void> {
   const began = Date.now() / 1000
   await cluster.play('reboot', 'with_etcd=true', '--limit=etcd')
   const times = [began, ...(await cluster.onAll(script, later)).map(Number)]
-  assert.deepEqual(times, [...new Set(times)].sort((a, b) => a - b))
+  assert.deepEqual(
+    times,
+    [...new Set(times)].sort((a, b) => a - b),
+  )
   await expectMembers(cluster, later)
 }
 

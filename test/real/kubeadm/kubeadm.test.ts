@@ -76,7 +76,8 @@ const scenarios: Readonly<Record<string, Outline>> = {
   etcd: {
     servers: 1,
     spares: 4,
-    steps: 'etcdCreate again etcdReplace etcdReboot etcdRepair etcdRenew backup restore etcdLost etcdServer etcdReset',
+    steps:
+      'etcdCreate again etcdReplace etcdReboot etcdRepair etcdRenew backup restore etcdLost etcdServer etcdReset',
   },
   random: { servers: 1, steps: 'create random' },
   ubuntu: { servers: 1, steps: 'ubuntu again verify registry patch upgrade' },

@@ -18,7 +18,8 @@ export async function tsplay(cluster: AnyCluster, words: readonly string[], cwd 
   return stdout
 }
 
-export const tsplayApply = (cluster: AnyCluster, ...options: string[]) => tsplay(cluster, ['apply', ...options])
+export const tsplayApply = (cluster: AnyCluster, ...options: string[]) =>
+  tsplay(cluster, ['apply', ...options])
 
 /** Applies the inventory, and then again without a terminal, where a question would fail. Returns the first output. */
 export async function apply(cluster: AnyCluster, ...options: string[]): Promise<string> {

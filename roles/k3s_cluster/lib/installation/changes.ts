@@ -3,7 +3,12 @@ import { isList } from 'tsplay/roles/kube_ownership/lib/k3s/flags.js'
 import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
 import { isMasked, maskEnvironment, maskSecrets } from 'tsplay/roles/kube_ownership/lib/k3s/secrets.js'
 import { mergeEnvironment } from 'tsplay/roles/kube_ownership/lib/k3s/service.js'
-import { type Effective, type Environment, listOf, mergeSources } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
+import {
+  type Effective,
+  type Environment,
+  listOf,
+  mergeSources,
+} from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
 
 /** The configuration that tsplay generates from the inventory. */
 export interface Written {

@@ -32,5 +32,7 @@ export function removalProblems({ state }: Cluster, request: Request): string[] 
 /** Refuses a new token while a member is stopped. That member would keep data that only the old token opens. */
 export function newTokenProblems({ hosts }: Cluster['state'], members: readonly string[]): string[] {
   const stopped = members.filter((host) => !hosts[host]?.running).join(', ')
-  return stopped ? [`k3s does not run on ${stopped}, which could not start with a new token: run start.yaml first`] : []
+  return stopped
+    ? [`k3s does not run on ${stopped}, which could not start with a new token: run start.yaml first`]
+    : []
 }

@@ -33,7 +33,12 @@ export function survivorProblems(survivors: readonly string[], reached: readonly
 }
 
 /** Refuses to restore over a working cluster, unless `confirm` is its name. `time` is that of the restored data. */
-export function overwriteProblems(answering: readonly string[], cluster: string, confirm: unknown, time: string | null): string[] {
+export function overwriteProblems(
+  answering: readonly string[],
+  cluster: string,
+  confirm: unknown,
+  time: string | null,
+): string[] {
   if (answering.length === 0 || confirm === cluster) return []
   return [
     `the cluster works: ${answering.join(', ')} answered. A restore stops it for some minutes, and all changes since ` +

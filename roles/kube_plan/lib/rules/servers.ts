@@ -7,7 +7,10 @@ import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
  */
 export function allServersProblems(change: string, servers: Hosts, run: Hosts, active = run): string[] {
   const excluded = servers.filter((host) => !run.includes(host)).join(', ')
-  if (excluded) return [`${change} needs all servers, but --limit excludes ${excluded}: run it without --limit`]
+  if (excluded)
+    return [`${change} needs all servers, but --limit excludes ${excluded}: run it without --limit`]
   const failed = servers.filter((host) => !active.includes(host)).join(', ')
-  return failed ? [`${change} needs all servers, but ${failed} has failed: repair it, and repeat the command`] : []
+  return failed
+    ? [`${change} needs all servers, but ${failed} has failed: repair it, and repeat the command`]
+    : []
 }

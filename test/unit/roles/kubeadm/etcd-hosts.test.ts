@@ -1,14 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import { newAuthority, newKey, signCertificate } from '../../../../roles/kube_ca/lib/sign.js'
+import { planOf } from '../../../../roles/kube_plan/lib/plan.js'
+import { entriesOf, summaryOf } from '../../../../roles/kube_plan/lib/summary.js'
+import { kubeRebootChange } from '../../../../roles/kube_reboot/functions/change.js'
 import { kubeadmEtcdGroup } from '../../../../roles/kubeadm_cluster/functions/etcd-group.js'
-import { kubeadmEtcdHealthProblems, kubeadmEtcdRequest, kubeadmEtcdWanted } from '../../../../roles/kubeadm_etcd/functions/etcd.js'
+import {
+  kubeadmEtcdHealthProblems,
+  kubeadmEtcdRequest,
+  kubeadmEtcdWanted,
+} from '../../../../roles/kubeadm_etcd/functions/etcd.js'
 import { etcdProblems } from '../../../../roles/kubeadm_etcd/lib/guards.js'
 import { parseLook } from '../../../../roles/kubeadm_etcd/lib/look.js'
 import { planEtcd } from '../../../../roles/kubeadm_etcd/lib/plan.js'
 import type { EtcdHost, EtcdRequest, Look, Server } from '../../../../roles/kubeadm_etcd/lib/types.js'
-import { planOf } from '../../../../roles/kube_plan/lib/plan.js'
-import { entriesOf, summaryOf } from '../../../../roles/kube_plan/lib/summary.js'
-import { kubeRebootChange } from '../../../../roles/kube_reboot/functions/change.js'
 import { kubeEtcdHostProblems } from '../../../../roles/preflight/functions/etcd.js'
 import { cluster } from '../plan/clusters.js'
 
@@ -160,7 +164,9 @@ describe('the etcd hosts in the plan of the cluster', () => {
     const found = { installed: false, member: true, rebooted: false, due: true, updates: null, drain: true }
     const changes = three.map((host) => kubeRebootChange(host, null, found)!)
     const { batches } = planOf(spec, state, { batch: 0, phases: [{ name: 'reboot', changes }] })
-    expect(batches).toMatchObject(three.map((host) => ({ turns: [{ host, action: 'reboot', drain: false }] })))
+    expect(batches).toMatchObject(
+      three.map((host) => ({ turns: [{ host, action: 'reboot', drain: false }] })),
+    )
   })
 })
 
@@ -169,7 +175,9 @@ it.each([
   ['member 2, started, e2, https://192.0.2.32:2380, , false', ['e2 (192.0.2.32)']],
   ['member 2, started, e2, https://192.0.2.32:2380, , false\nhealthy https://192.0.2.32:2379', []],
 ])('after the answer %j, a reboot waits for %j', (stdout, names) => {
-  expect(kubeadmEtcdHealthProblems('e1', { stdout })).toEqual(names.map((name) => expect.stringContaining(name)))
+  expect(kubeadmEtcdHealthProblems('e1', { stdout })).toEqual(
+    names.map((name) => expect.stringContaining(name)),
+  )
 })
 
 it('preflight checks the ports, the disk and the clock of an etcd host, and no needs of pods', () => {

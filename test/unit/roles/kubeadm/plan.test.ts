@@ -15,7 +15,9 @@ describe('a new cluster', () => {
   })
 
   it('is not created if some servers are outside the run', () => {
-    expect(plan([fresh('s1')], { servers: threeServers }).problems).toMatch(/a new cluster needs all servers, but --limit excludes s2, s3/)
+    expect(plan([fresh('s1')], { servers: threeServers }).problems).toMatch(
+      /a new cluster needs all servers, but --limit excludes s2, s3/,
+    )
   })
 
   it('is not created if a server has data but does not respond', () => {

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process'
 import { expect, it } from 'vitest'
-import { disablesFile } from '../../../../roles/kube_ownership/lib/k3s/components.js'
 import { compareWithBackup, savedSettings } from '../../../../roles/k3s_restore/lib/settings.js'
 import { k3sAwaitsCloudController, k3sDisabling } from '../../../../roles/k3s_upgrade/functions/components.js'
 import { componentPlan } from '../../../../roles/k3s_upgrade/lib/components/plan.js'
+import { disablesFile } from '../../../../roles/kube_ownership/lib/k3s/components.js'
 import { temporaryFolder } from '../../../support/playbook.js'
 
 it('matches manifests as k3s does', () => {
@@ -50,7 +50,10 @@ it('compares a server with the files and flags in a backup, without secrets', ()
 it('awaits an external cloud controller only for new nodes', () => {
   const awaits = (usesOwn: boolean, role: string | null) =>
     k3sAwaitsCloudController(usesOwn, {}, ['a'], {
-      a: { k3s_kubelet: { node_ip: null, external_ip: null, args: ['cloud-provider=external'] }, facts: { k3s: { role } } },
+      a: {
+        k3s_kubelet: { node_ip: null, external_ip: null, args: ['cloud-provider=external'] },
+        facts: { k3s: { role } },
+      },
     })
   expect([awaits(false, null), awaits(false, 'agent'), awaits(true, null)]).toEqual([true, false, false])
 })

@@ -147,7 +147,10 @@ describe('nodes that left the inventory', () => {
 
 describe('an approved plan', () => {
   const { spec, state } = cluster(['s1', 'a1', 'a2'])
-  const approved = [{ action: 'restart', nodes: ['a1'] }, { action: 'configure', nodes: ['a2'] }]
+  const approved = [
+    { action: 'restart', nodes: ['a1'] },
+    { action: 'configure', nodes: ['a2'] },
+  ]
 
   it.each<[Change, boolean]>([
     [{ ...restart, host: 'a1' }, true],

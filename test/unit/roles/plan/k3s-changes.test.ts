@@ -2,7 +2,11 @@ import { expect, it } from 'vitest'
 import { k3sOutdatedFiles } from '../../../../roles/k3s_service/functions/change.js'
 import { dueOf, type Found, type Wanted } from '../../../../roles/k3s_service/lib/change.js'
 import { k3sBeginsUpgrade } from '../../../../roles/k3s_upgrade/functions/plan.js'
-import { kubeHandledReasons, kubeRestartReasons, kubeRuntimeNeeds } from '../../../../roles/kube_rolling/functions/reasons.js'
+import {
+  kubeHandledReasons,
+  kubeRestartReasons,
+  kubeRuntimeNeeds,
+} from '../../../../roles/kube_rolling/functions/reasons.js'
 import { installation, tsplayFiles } from '../adoption/installation.js'
 import { vars } from '../functions/given.js'
 import { cluster, release } from './clusters.js'
@@ -25,10 +29,15 @@ it.each([
     { node_prep_gone: changed('/u/k3s.service.d/10.conf') },
     ['/u/k3s.service.d/10.conf'],
   ],
-])('after earlier copies of the host roles have changed %s, k3s lacks %j until its turn', (_, host, files) => {
-  expect(kubeRestartReasons(vars(host), 'service')).toEqual(files)
-  expect(kubeRestartReasons({ ...host, kube_restart_reasons: kubeHandledReasons(vars(host)) }, 'service')).toEqual([])
-})
+])(
+  'after earlier copies of the host roles have changed %s, k3s lacks %j until its turn',
+  (_, host, files) => {
+    expect(kubeRestartReasons(vars(host), 'service')).toEqual(files)
+    expect(
+      kubeRestartReasons({ ...host, kube_restart_reasons: kubeHandledReasons(vars(host)) }, 'service'),
+    ).toEqual([])
+  },
+)
 
 it.each([
   [{ kube_restart_reasons: [{ name: 'a', needs: 'service' }] }, null],

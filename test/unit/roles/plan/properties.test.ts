@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it, vi } from 'vitest'
-import type { Installation } from '../../../../roles/kube_ownership/lib/k3s/read.js'
 import { dueOf } from '../../../../roles/k3s_service/lib/change.js'
+import type { Installation } from '../../../../roles/kube_ownership/lib/k3s/read.js'
 import { planOf } from '../../../../roles/kube_plan/lib/plan.js'
 import { entriesOf, summaryOf } from '../../../../roles/kube_plan/lib/summary.js'
 import type { Change } from '../../../../roles/kube_state/lib/request.js'
