@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
-import { changedPaths, isDropIn, type RestartReason } from 'tsplay/roles/kube_cluster/lib/restart.js'
 import { formerReasons } from 'tsplay/roles/tsplay_aliases/lib/former-reasons.js'
 import type { Results } from '../interface.js'
+import { changedPaths, isDropIn, type RestartReason } from '../lib/reasons.js'
 
 type Host = Partial<Pick<Results, 'kube_restart_reasons'>>
 

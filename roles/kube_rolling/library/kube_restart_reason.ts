@@ -1,6 +1,6 @@
 import { defineControl, z } from 'tsplay'
 import { text } from 'tsplay/kit'
-import type { RestartReason } from 'tsplay/roles/kube_cluster/lib/restart.js'
+import type { RestartReason } from '../lib/reasons.js'
 
 export const kubeRestartReason = defineControl({
   name: 'kube_restart_reason',

@@ -1,10 +1,10 @@
+import type { TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 import {
   changedPaths,
   type FileResults,
   isDropIn,
   type RestartReason,
-} from 'tsplay/roles/kube_cluster/lib/restart.js'
-import type { TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
+} from 'tsplay/roles/kube_rolling/lib/reasons.js'
 
 /** Earlier copies of k3s_service read these results too, so the shipped roles keep their names. */
 interface FormerResults {

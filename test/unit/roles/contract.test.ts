@@ -53,6 +53,8 @@ for (const name of [
   k3sNames.delete(name)
 // An option of restore.yaml, which the diagnosis only prints.
 k3sNames.delete('delete_stale')
+// Any role may read the former names through this one.
+k3sNames.delete('tsplay_aliases')
 
 it.each(sharedRoles)('%s depends only on kube_distribution', (role) => {
   expect(parse(read(`${role}/meta/main.yaml`))).toEqual({ dependencies: ['kube_distribution'] })

@@ -1,4 +1,4 @@
-import type { LoopResult } from './types.js'
+import type { LoopResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /** A change that a running node loads only when it restarts. */
 export interface RestartReason {
