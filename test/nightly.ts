@@ -16,7 +16,7 @@ export const nightlyTests = [
   'test/lab/life/faults.test.ts',
   'test/lab/roles/{recovery,remove}.test.ts',
   // Each runs every operation once more. CI compares the plan of cluster.yaml with the restarts in roles/plan.test.ts.
-  'test/lab/clusters/{plans,examples,commands}.test.ts',
+  'test/lab/clusters/{plans,examples,commands,questions}.test.ts',
   // Installs and starts database servers, which no shipped playbook needs.
   'test/lab/modules/databases.test.ts',
   // Each installs a large package. Unit tests cover the settings of containerd, and the real kubeadm cluster of CI runs it.
