@@ -154,6 +154,12 @@ function uncheckedByAnsible({ args, fields }: Planned): PlannedChange {
   return { task: '', provides: [`file:${posix.dirname(String(fields.path ?? fields.dest))}`, ...accounts] }
 }
 
+/** Returns the last change that may provide anything, or any resource of this kind. */
+const possibleProvider = (resource: Resource, earlier: readonly PlannedChange[]): PlannedChange | undefined =>
+  earlier.findLast(
+    ({ provides }) => provides.includes('*') || provides.includes(resource.replace(/:.*/s, ':*')),
+  )
+
 /** Returns the resources that a change needs and the host lacks. @throws UnknownError if an earlier task might fix a failure */
 async function findMissing(
   module: AnyModule,
@@ -166,7 +172,7 @@ async function findMissing(
     return (await module.findMissing?.(host, args, change)) ?? []
   } catch (error) {
     if (error instanceof Unpredictable) throw new UnknownError(error.message, error.message)
-    const wildcardChange = earlier.findLast((change) => change.provides.includes('*'))
+    const wildcardChange = possibleProvider(change.provides?.[0] ?? '', earlier)
     throw wildcardChange && error instanceof ModuleFailure ? new UnknownError(wildcardChange.task) : error
   }
 }
@@ -195,7 +201,7 @@ function checkRequirements(
   const found = state === 'absent' && path !== undefined ? { path, dest, state } : {}
   for (const resource of requires) {
     if (earlier.some((change) => change.provides.includes(resource))) continue
-    const wildcardChange = earlier.findLast((change) => change.provides.includes('*'))
+    const wildcardChange = possibleProvider(resource, earlier)
     if (wildcardChange) throw new UnknownError(wildcardChange.task)
     const reason = reasonFor(resource)
     throw new ModuleFailure(reason, {

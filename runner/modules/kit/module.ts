@@ -67,6 +67,7 @@ export interface Controller {
 /**
  * A host resource that a task requires or provides, as `kind:name`: `file:/etc/x`, `unit:k3s.service`, `command:ufw`,
  * `package:ufw` or `user:debian`. `*` means resources that cannot be predicted, such as those a package or command creates.
+ * `package:*` means any package, as a new repository may have.
  */
 export type Resource = string
 

@@ -127,9 +127,16 @@ function contentDifference(content: WantedFile['content'], probed: FileProbeResu
 const unitFolders =
   /^(?:\/etc|\/lib|\/usr\/lib|\/run)\/systemd\/system\/([^/]+\.(?:service|socket|timer|mount|target|path|slice))(?:\.d\/.*)?$/
 
-/** Returns the resources that a file provides: the file itself, plus a systemd unit or a command, depending on its path. */
+const repositoryFiles = /\.repo$|\/etc\/(?:apt\/sources\.list(?:\.d\/[^/]+)?|apk\/repositories|pacman\.conf)$/
+
+/** Returns the resources that a file provides: the file itself, plus a systemd unit, a command or any package, depending on its path. */
 export function providesOf(path: string): string[] {
   const unit = unitFolders.exec(path)?.[1]
   const command = /^\/(?:usr\/)?(?:local\/)?s?bin\/([^/]+)$/.exec(path)?.[1]
-  return [`file:${path}`, ...(unit ? [`unit:${unit}`] : []), ...(command ? [`command:${command}`] : [])]
+  return [
+    `file:${path}`,
+    ...(unit ? [`unit:${unit}`] : []),
+    ...(command ? [`command:${command}`] : []),
+    ...(repositoryFiles.test(path) ? ['package:*'] : []),
+  ]
 }
