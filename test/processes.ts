@@ -45,6 +45,6 @@ export const processTests = [
 /** Tests against a real Kubernetes API server or a real ansible-core. CI runs them after `npm test`, also while no lab is up. */
 export const integrationTests = [
   'kubernetes/run.test.ts',
-  'roles/kubernetes/{api-server,helm,objects,same,volumes,workloads}.test.ts',
+  'roles/kubernetes/{api-server,helm,objects,probes,same,volumes,workloads}.test.ts',
   'python/**',
 ].map((name) => `test/unit/${name}`)

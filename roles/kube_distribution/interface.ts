@@ -16,6 +16,7 @@ export interface Results {
   kube_outside_info: { results?: readonly (ClusterInfo & { item: string })[] } | null
   kube_status_members: {
     problems?: readonly string[]
+    warnings?: readonly string[]
     agentless?: readonly EtcdMember[]
     voters?: Readonly<Record<string, boolean>>
   }

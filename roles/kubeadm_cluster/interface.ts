@@ -11,6 +11,8 @@ export interface Params {
   kubeadm_mode: 'cluster' | 'scale' | 'upgrade'
   /** The hosts that may change. Default: those of the play. */
   kubeadm_selected?: Hosts
+  /** Whether to wait for an API that is down although its kubelet was running. Default: true. */
+  kubeadm_needs_api?: boolean
   /** The server to ask for the quorum. Default: this host. */
   kubeadm_quorum_host?: Text
 }

@@ -1,5 +1,6 @@
 import { settingChanges, showValue } from 'tsplay/roles/k3s_cluster/lib/installation/changes.js'
 import { rollbackProblem } from 'tsplay/roles/k3s_upgrade/lib/rollback.js'
+import { managers, policyAdvice } from 'tsplay/roles/kube_cluster/lib/manager-policies.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
 import { type Effective, listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
@@ -93,6 +94,14 @@ function rebootAdvice(settings: readonly Setting[]): string | undefined {
   return `a change of ${names.join(', ')} needs a reboot of all nodes: run reboot.yaml afterwards`
 }
 
+function managerAdvice(settings: readonly Setting[]): string[] {
+  const { before, after } = settings.find(({ name }) => name === 'kubelet-arg') ?? {}
+  return managers.flatMap((manager) => {
+    const flag = new RegExp(`${manager}-manager-policy=(\\w+)`)
+    return policyAdvice(manager, flag.exec(before ?? '')?.[1], flag.exec(after ?? '')?.[1])
+  })
+}
+
 /** Decides what k3s needs on a host. */
 export function dueOf(found: Found, wanted: Wanted): Due {
   const { actual, service, runtime } = found
@@ -135,7 +144,12 @@ export function dueOf(found: Found, wanted: Wanted): Due {
     ...changedSettings(found, wanted),
   ]
   const warning = oneWayWarning(found, wanted, release, settings)
-  const described = { ...base, settings, warning, advice: rebootAdvice(settings) }
+  const described = {
+    ...base,
+    settings,
+    warning,
+    advice: [rebootAdvice(settings) ?? [], managerAdvice(settings)].flat().join('; ') || undefined,
+  }
   if (!restarts || !(isActive || actual.service === 'activating'))
     return { start: 'start', change: { ...described, action: 'start' } }
   const outage =

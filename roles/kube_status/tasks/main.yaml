@@ -56,7 +56,7 @@
     hosts: <%= kube_status_hosts %>
     others: <%= kube_inventory_hosts.filter(host => !ansible_play_hosts_all.includes(host.name)) %>
     problems: <%= [...vars.kube_pools?.problems ?? [], ...kube_status_members.problems ?? [], ...kube_status_chart_problems] %>
-    warnings: <%= [...kubeWebWarnings(ansible_play_hosts, hostvars), ...kubeStrandedClaims(hostvars[kube_status_answered]?.kube_status_volumes)] %>
+    warnings: <%= [...kube_status_members.warnings ?? [], ...kubeWebWarnings(ansible_play_hosts, hostvars), ...kubeStrandedClaims(hostvars[kube_status_answered]?.kube_status_volumes)] %>
     said: <%= kube_status_said %>
     asked: <%= kube_servers.some(host => ansible_play_hosts_all.includes(host)) %>
     agentless: <%= kube_status_members.agentless ?? [] %>

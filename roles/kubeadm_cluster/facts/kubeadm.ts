@@ -2,6 +2,7 @@ import { defineFacts } from 'tsplay'
 import { defaultEtcdDir } from '../lib/documents.js'
 import { foundNode } from '../lib/found.js'
 import { nodeFilesScript, readTexts } from '../lib/node-files.js'
+import { manifestConflicts, otherManifestsScript } from '../lib/static-pods.js'
 import type { KubeadmFacts } from '../lib/types.js'
 
 /** Gathers `facts.kubeadm`: the state that tsplay recorded on the host, and the host's actual state. Requires root. */
@@ -18,11 +19,14 @@ if [ -e /etc/kubernetes/kubelet.conf ] && ! grep -qs '^role ' /etc/kubernetes/ts
 fi
 if [ -e /etc/kubernetes/kubelet.conf ] || [ -r /etc/kubernetes/tsplay/state ]; then
   say kubeadm_service; systemctl is-active kubelet
+  say kubeadm_manifests; ${otherManifestsScript}
+  say kubeadm_policies; grep -so '"policyName":"[A-Za-z]*' /var/lib/kubelet/cpu_manager_state /var/lib/kubelet/memory_manager_state
 fi
 say kubeadm_found
 kubeadm_data=$(sed -n 's/^etcd_dir //p' /etc/kubernetes/tsplay/state 2>/dev/null)
 [ ! -d "\${kubeadm_data:-${defaultEtcdDir}}/member" ] || echo data
 [ ! -r /run/tsplay-kubeadm/lock ] || flock -n /run/tsplay-kubeadm/lock true || echo busy
+[ ! -e /var/lib/kubelet/pki/kubelet-server-current.pem ] || echo serving
 [ ! -e /etc/systemd/system/tsplay-backup.timer ] || ! systemctl is-failed --quiet tsplay-backup || echo backup_failed
 if [ -r /etc/kubernetes/tsplay/state ]; then
   say kubeadm_state; cat /etc/kubernetes/tsplay/state
@@ -59,6 +63,11 @@ fi`,
       ca: first('kubeadm_ca')?.slice(0, 64) ?? null,
       kubelet_files: first('kubeadm_kubelet')?.slice(0, 64) ?? null,
       edited: all('kubeadm_edited'),
+      conflicts: manifestConflicts(all('kubeadm_manifests')),
+      policies: Object.fromEntries(
+        all('kubeadm_policies').map((line) => /(\w+)_manager_state:.*"(\w*)$/.exec(line)!.slice(1)),
+      ),
+      has_serving_certificate: markers.includes('serving'),
       staged: all('kubeadm_staged'),
       missing: all('kubeadm_missing'),
       cni_files: all('kubeadm_cni').filter((name) => /\.(conf|conflist|json)$/.test(name)),

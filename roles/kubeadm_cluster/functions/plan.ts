@@ -4,9 +4,10 @@ import type { Phase } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Variables } from '../interface.js'
 import { etcdProblem } from '../lib/guards.js'
 import { type HostVariables, inventoryProblems } from '../lib/inventory.js'
+import { kubeletAdvice } from '../lib/kubelet-advice.js'
 import { controlPlaneChange, kubeletChange, runtimeChange } from '../lib/phases.js'
 import type { PlannedHost } from '../lib/plan.js'
-import type { HostFacts, NodeState } from '../lib/types.js'
+import type { HostFacts, NodeSettings, NodeState } from '../lib/types.js'
 
 export const kubeadmInventoryProblems = pure(
   (input: { hostvars: HostVars<HostVariables>; ansible_play_hosts: Hosts }) => [
@@ -24,6 +25,7 @@ export const kubeadmPlannedHost = pure(
     kubeadm_wanted: NodeState
     kubeadm_node_name: string
     kubeadm_node_ip: string
+    kubeadm_settings?: NodeSettings
   }): PlannedHost => ({
     host: input.inventory_hostname,
     server: input.kubeadm_wanted.role === 'server',
@@ -31,6 +33,7 @@ export const kubeadmPlannedHost = pure(
     addresses: input.kubeadm_node_ip.split(','),
     facts: { ...input.facts.kubeadm, state: input.kubeadm_state },
     wanted: input.kubeadm_wanted,
+    advice: input.kubeadm_settings && kubeletAdvice(input.kubeadm_settings, input.facts.kubeadm),
   }),
 )
 
@@ -43,6 +46,15 @@ export const kubeadmHostsInRun = pure(
 export const kubeadmHasWaited = pure(
   (hosts: Hosts, hostvars: HostVars<{ kubeadm_waited?: { skipped: boolean } }>) =>
     hosts.some((host) => hostvars[host]!.kubeadm_waited?.skipped === false),
+)
+
+/** Whether this run has started the kubelet of a server, so that its API may come up. An unfinished restore has removed that. */
+export const kubeadmIsStarting = pure(
+  (servers: Hosts, hostvars: HostVars<{ kubeadm_woken?: { changed: boolean }; facts: HostFacts }>) =>
+    servers.some(
+      (host) =>
+        hostvars[host]!.kubeadm_woken?.changed && hostvars[host]!.facts.kubeadm.state.begun !== 'restore',
+    ),
 )
 
 export const kubeadmControlPlaneChange = pure(controlPlaneChange)
@@ -65,3 +77,20 @@ export const kubeadmWithRuntimes = pure(
     return phases.map((phase) => (phase.name === 'kubeadm-runtime' ? { ...phase, changes } : phase))
   },
 )
+
+const addons = [
+  { key: 'proxy', listed: 'daemonset.apps/kube-proxy', name: 'DaemonSet kube-system/kube-proxy' },
+  { key: 'dns', listed: 'deployment.apps/coredns', name: 'Deployment kube-system/coredns' },
+] as const
+
+/** Returns the arguments of kube_plan_extras for the addons of kubeadm that are enabled, and not among those found. */
+export const kubeadmMissingAddons = pure(({ cluster }: NodeSettings, found: readonly string[]) => {
+  const missing = addons.filter(({ key, listed }) => !cluster[key]?.disabled && !found.includes(listed))
+  return {
+    apply: missing.map(({ name }) => name),
+    warnings: missing.map(
+      ({ key, name }) =>
+        `kubeadm installs the deleted ${name} again, unless kubeadm_cluster_config has ${key}.disabled: true`,
+    ),
+  }
+})

@@ -134,6 +134,7 @@ export const planProblems = (request: PlanRequest, plan: Plan): string[] => [
     ...immutableProblems(host),
     ...identityProblems(host, plan),
     ...driftProblems(host, request, plan),
+    ...(request.mode === 'scale' ? [] : (host.facts.conflicts ?? [])).map((text) => `${host.host}: ${text}`),
   ]),
   ...releaseProblems(request, plan),
 ]

@@ -26,12 +26,13 @@ export function controlPlaneChange({ host, facts: { state }, wanted }: PlannedHo
   }
 }
 
-export const kubeletChange = ({ host, facts: { state }, wanted }: PlannedHost): Change => ({
+export const kubeletChange = ({ host, facts: { state }, wanted, advice }: PlannedHost): Change => ({
   host,
   action: 'restart',
   ...(state.driver === wanted.driver ? { stops: 'service' } : { stops: 'pods', drain: true }),
   withoutNetwork: true,
   note: 'kubelet',
+  advice,
   release: { from: state.release ?? null, to: wanted.release },
   settings: releaseSettings(state.release, wanted.release),
 })
@@ -46,10 +47,11 @@ export const runtimeChange = (host: string): Change => ({
 
 const newNode =
   (action: 'create' | 'join') =>
-  ({ host, wanted: { release } }: PlannedHost): Change => ({
+  ({ host, wanted: { release }, advice }: PlannedHost): Change => ({
     host,
     action,
     note: release,
+    advice,
     release: { from: null, to: release },
   })
 

@@ -10,6 +10,8 @@ export interface PlannedHost {
   readonly addresses: readonly string[]
   readonly facts: KubeadmFacts
   readonly wanted: NodeState
+  /** What the user must do when the kubelet gets its settings. */
+  readonly advice?: string | undefined
 }
 
 export interface PlanRequest {

@@ -1,3 +1,4 @@
+import type { Manager } from 'tsplay/roles/kube_cluster/lib/manager-policies.js'
 import type { Installed, Settings, SystemFacts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Found } from './found.js'
 
@@ -49,6 +50,12 @@ export interface KubeadmFacts extends Installed {
   readonly kubelet_files: Text
   /** The control plane manifests that were edited after kubeadm wrote them. */
   readonly edited: readonly string[]
+  /** A message for each static pod that several files define. */
+  readonly conflicts?: readonly string[]
+  /** The policies that the kubelet has stored. */
+  readonly policies?: Readonly<Partial<Record<Manager, string>>>
+  /** Whether the cluster has signed a serving certificate for the kubelet. */
+  readonly has_serving_certificate?: boolean
   /** The files in /opt/tsplay-kubeadm, as RELEASE/NAME. */
   readonly staged: readonly string[]
   readonly missing: readonly string[]
@@ -60,6 +67,7 @@ export interface KubeadmFacts extends Installed {
 
 export interface HostFacts extends SystemFacts {
   readonly kubeadm: KubeadmFacts
+  readonly cpu: { readonly count: number }
   readonly memory: { readonly swap_mb: number }
   readonly package_manager: Text
   readonly network: NonNullable<SystemFacts['network']> & {
@@ -95,6 +103,8 @@ export interface ClusterDocument {
   readonly apiServer: Component
   readonly controllerManager?: Component
   readonly etcd?: { readonly local?: LocalEtcd; readonly external?: unknown }
+  readonly dns?: { readonly disabled?: boolean }
+  readonly proxy?: { readonly disabled?: boolean }
   readonly certificateValidityPeriod?: string
   readonly encryptionAlgorithm?: string
 }

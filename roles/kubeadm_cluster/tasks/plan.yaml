@@ -18,6 +18,9 @@
   run_once: true
   register: kubeadm_plan
 
+- include_tasks: missing-addons.yaml
+  when: kubeadm_plan.answer !== null && kubeadm_plan.upload.length + kubeadm_plan.upgrade.length > 0
+
 - include_role: { name: kube_plan, tasks_from: decide }
   vars: { kube_request: { converges: true, phases: <%= kubeadm_plan.phases %> } }
   when: kubeadm_mode !== 'scale'

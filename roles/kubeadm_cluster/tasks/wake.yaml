@@ -22,5 +22,7 @@
   when: ansible_check_mode && kubeadm_woken.changed
 
 - include_role: { name: kube_survey, tasks_from: api }
-  vars: { kubeadm_wait_for_api: <%= facts.kubeadm.state.joined !== undefined && !ansible_check_mode %> }
+  vars:
+    kubeadm_wait_for_api: <%= facts.kubeadm.state.joined !== undefined && !ansible_check_mode && kubeadm_expects_api %>
+    kubeadm_expects_api: <%= (vars.kubeadm_needs_api ?? true) || kubeadmIsStarting(kubeadm_servers, hostvars) %>
   when: kube_cluster_info === null || kube_answers.length < kube_servers.length || kubeadmHasWaited(ansible_play_hosts, hostvars)

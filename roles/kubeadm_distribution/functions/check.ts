@@ -15,6 +15,13 @@ const cgroupProblem = (facts: HostFacts, release: Text, ignoredChecks: readonly 
   !ignoredChecks.some((name) => /^(all|SystemVerification)$/i.test(name)) &&
   `cgroup: kubeadm ${release} refuses cgroup v1: boot with cgroup v2, or add SystemVerification to kubeadm_ignore_preflight_errors`
 
+/** kubeadm's check NumCPU would fail only after the host is prepared. */
+const cpuProblem = (facts: HostFacts, ignoredChecks: readonly string[]): string | false =>
+  facts.cpu.count < 2 &&
+  facts.kubeadm.state.joined === undefined &&
+  !ignoredChecks.some((name) => /^(all|NumCPU)$/i.test(name)) &&
+  'system: kubeadm needs 2 CPUs on a server: add one, or add NumCPU to kubeadm_ignore_preflight_errors'
+
 /** Returns the problems and warnings of a host, for the distribution's `check` step. */
 export const kubeadmHostCheck = pure(
   (input: {
@@ -53,6 +60,8 @@ export const kubeadmHostCheck = pure(
       versionProblem,
       cni.problem,
       cgroupProblem(facts, release, input.kubeadm_ignore_preflight_errors ?? []),
+      input.kubeadm_servers.includes(input.inventory_hostname) &&
+        cpuProblem(facts, input.kubeadm_ignore_preflight_errors ?? []),
       runtime === 'crio' &&
         ![undefined, input.kube_cgroup_driver].includes(facts.kubeadm.state.driver) &&
         facts.kubeadm.missing.includes('crictl') &&

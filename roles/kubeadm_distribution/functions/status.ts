@@ -23,6 +23,7 @@ export const kubeadmStatusMembers = pure(
   (input: {
     kube_answers: readonly ServerAnswer[]
     kubeadm_has_etcd: boolean
+    kubeadm_requests?: { stdout_lines?: readonly string[] }
     kubeadm_servers: Hosts
     ansible_play_hosts: Hosts
     hostvars: HostVars<{
@@ -51,11 +52,27 @@ export const kubeadmStatusMembers = pure(
     const servers = input.kubeadm_has_etcd ? nodes.filter(({ server }) => server) : []
     return {
       agentless,
+      warnings: pendingRequests(input.kubeadm_requests?.stdout_lines ?? []),
       voters: Object.fromEntries(servers.map(({ name, voter }) => [name, voter])),
       problems: [
         ...serverProblems,
+        ...input.ansible_play_hosts.flatMap((host) =>
+          (input.hostvars[host]!.facts.kubeadm.conflicts ?? []).map((text) => `${host}: ${text}`),
+        ),
         ...agentless.map(({ address }) => `the member of etcd at ${address} has no node`),
       ],
     }
   },
 )
+
+/** Names the kubelets whose latest request for a serving certificate is pending. Each line has TIME NAME USER CONDITIONS. */
+function pendingRequests(lines: readonly string[]): string[] {
+  const rows = lines.toSorted().map((line) => line.split(' '))
+  const latest = new Map(rows.map(([, name, user = '', condition]) => [user, condition ? null : name]))
+  const pending = [...latest].filter(([user, name]) => name && user.startsWith('system:node:'))
+  if (pending.length === 0) return []
+  return [
+    `the kubelet's certificate request is pending on ${pending.map(([user]) => user.split(':')[2]).join(', ')}, so kubectl logs and exec can fail. ` +
+      `Check it with kubectl describe csr, and run kubectl certificate approve ${pending.map(([, name]) => name).join(' ')}`,
+  ]
+}

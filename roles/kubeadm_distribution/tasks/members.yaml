@@ -1,9 +1,26 @@
 - include_role: { name: kube_survey, tasks_from: api }
   when: kube_cluster_info === null
 
+- name: Read the certificate requests of the kubelets
+  command: { argv: "<%= [...hostvars[kube_answering[0]].kubeadm_kubectl_argv, ...kubeadm_request_query] %>" }
+  vars:
+    kubeadm_request_query:
+      - get
+      - certificatesigningrequests
+      - --field-selector=spec.signerName=kubernetes.io/kubelet-serving
+      - '--output=jsonpath={range .items[*]}{.metadata.creationTimestamp} {.metadata.name} {.spec.username} {.status.conditions[*].type}{"\n"}{end}'
+      - --request-timeout=<%= 10 * cluster_timeout_factor %>s
+  delegate_to: <%= kube_answering[0] ?? inventory_hostname %>
+  run_once: true
+  check_mode: false
+  changed_when: false
+  failed_when: false
+  when: kube_answering.length > 0
+  register: kubeadm_requests
+
 - name: Collect the status of the etcd members
   set_fact:
-    kube_status_members: <%= kubeadmStatusMembers({ kube_answers, kubeadm_has_etcd, kubeadm_servers, ansible_play_hosts, hostvars }) %>
+    kube_status_members: <%= kubeadmStatusMembers({ kube_answers, kubeadm_has_etcd, kubeadm_requests, kubeadm_servers, ansible_play_hosts, hostvars }) %>
   run_once: true
 
 - include_role: { name: kubeadm_etcd, tasks_from: status }

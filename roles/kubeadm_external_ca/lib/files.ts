@@ -4,6 +4,7 @@ import type { HostFile } from 'tsplay/roles/kube_ca/lib/authorities.js'
 import { keyText } from 'tsplay/roles/kube_ca/lib/pem.js'
 import { newKey, type Signer, type Subject, signCertificate, yearMs } from 'tsplay/roles/kube_ca/lib/sign.js'
 import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
+import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import { addressOf, yamlOf } from 'tsplay/roles/kubeadm_cluster/lib/documents.js'
 import { pairFiles, publicFile, secretFile } from 'tsplay/roles/kubeadm_cluster/lib/signed.js'
 import type { NodeSettings } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
@@ -49,9 +50,11 @@ function serverSubjects(node: NodeSettings): [file: string, ca: string, Subject]
     ['etcd/healthcheck-client', 'etcd/ca', client('kube-etcd-healthcheck-client')],
     ['apiserver-etcd-client', 'etcd/ca', client('kube-apiserver-etcd-client')],
   ]
+  // From v1.37 on, kubeadm binds this user to a role for the kubelets alone.
+  const kubeletClientGroups = minorOf(node.release) >= 37 ? [] : ['kubeadm:cluster-admins']
   return [
     ['apiserver', 'ca', { name: 'kube-apiserver', usages: ['server'], hosts: apiHosts }],
-    ['apiserver-kubelet-client', 'ca', client('kube-apiserver-kubelet-client', 'kubeadm:cluster-admins')],
+    ['apiserver-kubelet-client', 'ca', client('kube-apiserver-kubelet-client', ...kubeletClientGroups)],
     ['front-proxy-client', 'front-proxy-ca', client('front-proxy-client')],
     ...(etcd?.external ? [] : ofEtcd),
   ]

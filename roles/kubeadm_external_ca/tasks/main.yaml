@@ -4,7 +4,8 @@
 - name: Sign the certificates of the node
   kubeadm_sign:
     source: { dir: '<%= hostvars[kubeadm_servers[0]].cluster_ca_dir %>', base: "<%= vars.inventory_dir ?? '.' %>", layout: <%= kubeadm_authorities %> }
-    node: <%= kubeadm_settings %>
+    # The subjects depend on the release that runs, which may be older than that of the inventory.
+    node: "<%= { ...kubeadm_settings, release: kubeadm_state.api_release ?? kubeadm_settings.release } %>"
     creates: <%= vars.kubeadm_creates ?? false %>
   no_log: true
   register: kubeadm_signed_files

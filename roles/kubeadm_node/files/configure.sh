@@ -58,7 +58,9 @@ rewrite() {
 }
 
 # Pull the images first, so that no component is down while its image downloads.
-phase preflight --ignore-preflight-errors=all
+# The other checks are for a new host, and warn of the ports and files of this server.
+preflight=$(phase preflight --ignore-preflight-errors=all 2>&1) || { printf '%s\n' "$preflight"; exit 1; }
+printf '%s\n' "$preflight" | grep ImagePull || true
 case $changed in
   *' etcd '*)
     if is_stacked; then

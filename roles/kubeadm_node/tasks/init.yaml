@@ -16,3 +16,5 @@
     before: { begun: init, etcd_dir: <%= kubeadm_wanted.etcd_dir %> }
     after: <%= kubeadm_joined_state %>
     installation: <%= kubeadm_installation %>
+
+- import_tasks: probes.yaml

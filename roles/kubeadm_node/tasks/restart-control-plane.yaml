@@ -20,7 +20,9 @@
         src: configure.sh
         argv: <%= kubeadm_changed_parts %>
         before: <%= Object.fromEntries(['control_plane', ...kubeadm_changed_parts].map(part => [part, null])) %>
-        after: <%= kubeadmParts(kubeadm_wanted, 'control_plane etcd mounted') %>
+        after: <%= kubeadmParts(kubeadm_wanted, 'etcd mounted') %>
         installation: <%= kubeadm_installation %>
       vars:
         kubeadm_changed_parts: <%= ['etcd', 'mounted'].filter(part => kubeadm_state[part] !== kubeadm_wanted[part]) %>
+
+    - import_tasks: probes.yaml

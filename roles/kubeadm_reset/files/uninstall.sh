@@ -11,6 +11,15 @@ for link in /sys/class/net/*; do
   esac
 done
 
+# Calico's routes have the protocol 80, or that of BIRD (12). Its pods have ended, so a BIRD that runs is the host's own.
+if [ -d /var/lib/calico ] || [ -d /run/calico ]; then
+  for family in -4 -6; do
+    ip "$family" route flush proto 80 || true
+    if is_stopped bird && is_stopped bird6; then ip "$family" route flush proto 12 || true; fi
+  done
+  while umount -l /run/calico/cgroup 2>/dev/null; do :; done
+fi
+
 # Remove the iptables rules of Kubernetes and the pod network. All other rules and their counters are preserved.
 chains='KUBE-|CNI-|FLANNEL-|cali-|CILIUM_|OLD_CILIUM_'
 rules_pattern="^:($chains)|-[Ajg] ($chains)|--comment \"?(flannel|cali:|tsplay-pods)"
@@ -39,7 +48,7 @@ for file in /etc/containerd/certs.d/*/hosts.toml; do
   rm -- "$file"
   rmdir -- "${file%/*}" 2>/dev/null || true
 done
-rm -rf --one-file-system /opt/tsplay-kubeadm /var/lib/tsplay-kubeadm /var/lib/calico /run/flannel
+rm -rf --one-file-system /opt/tsplay-kubeadm /var/lib/tsplay-kubeadm /var/lib/calico /var/log/calico /run/calico /run/flannel
 for folder in /var/lib/cni /var/log/pods /var/log/containers; do
   [ ! -d "$folder" ] || find "$folder/" -xdev -mindepth 1 -delete
 done

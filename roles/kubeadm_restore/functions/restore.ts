@@ -30,7 +30,7 @@ export const kubeadmRestoreProblems = pure(
   }): string[] => {
     const { kubeadm_restore_manifest: backup, kubeadm_wanted: wanted } = input
     if (backup.format !== 1) return [`the backup has the format ${backup.format}: use a newer tsplay`]
-    const { state, etcd_dir: etcdDir } = input.facts.kubeadm
+    const { state, etcd_dir: etcdDir, conflicts = [] } = input.facts.kubeadm
     const isServer = wanted.role === 'server'
     if (!state.joined)
       return isServer ? ['this server has no cluster to restore into: run cluster.yaml first'] : []
@@ -57,6 +57,7 @@ export const kubeadmRestoreProblems = pure(
       isServer &&
         etcdDir !== wanted.etcd_dir &&
         `the data of etcd is in ${etcdDir}: set etcd.local.dataDir to that`,
+      ...(isServer ? conflicts : []),
       needsConfirmation &&
         input.confirm !== input.cluster_context &&
         `the cluster works, and would lose its present data: to restore it anyway, add -e confirm=${input.cluster_context}`,

@@ -1,6 +1,7 @@
 - include_role: { name: kubeadm_cluster, tasks_from: require-adopted }
 
 - include_role: { name: kubeadm_cluster, tasks_from: wake }
+  vars: { kubeadm_needs_api: false }
 
 - name: Check that the backup belongs to this cluster
   assert:

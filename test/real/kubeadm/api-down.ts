@@ -5,7 +5,7 @@ import { eventually } from '../canaries.js'
 import type { Cluster } from './cluster.js'
 
 /** Leaves the only API server as a run with a misspelt flag does. */
-async function breakApi(cluster: Cluster, flag: string): Promise<void> {
+export async function breakApi(cluster: Cluster, flag: string): Promise<void> {
   const [server] = cluster.servers as [string]
   await cluster.sh(
     server,

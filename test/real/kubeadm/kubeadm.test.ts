@@ -10,6 +10,7 @@ import { checkCanaries, createCanaries } from './canaries.js'
 import * as changes from './changes.js'
 import { Cluster } from './cluster.js'
 import { again, check, create, kept, plan, reset, scale, verify } from './daily.js'
+import * as effects from './effects.js'
 import * as etcdHosts from './etcd-hosts.js'
 import * as externalCa from './external-ca.js'
 import * as failures from './failures.js'
@@ -124,4 +125,20 @@ const scenarioOf = ({ servers, spares = 1, steps: order }: Outline): Scenario<Cl
 })
 
 const all = Object.entries(scenarios).map(([name, scenario]) => [name, scenarioOf(scenario)] as const)
-describeScenarios('kubeadm', { ...Object.fromEntries(all), objects: objectsScenario(false) }, ['daily'])
+
+/** One server, without an agent and without canaries. */
+const effectsScenario: Scenario<Cluster> = {
+  lab: { nodes: 1, servers: 1, kubeadm: true, k3s: '' },
+  prepare: (lab) => new Cluster(lab).configure(['server-1'], []),
+  open: (lab) => new Cluster(lab),
+  steps: effects,
+  order: 'bare copiedManifest deletedProxy failedProbes deadRestore kubeletSettings calicoLeftovers'.split(
+    ' ',
+  ),
+}
+
+describeScenarios(
+  'kubeadm',
+  { ...Object.fromEntries([...all, ['effects', effectsScenario] as const]), objects: objectsScenario(false) },
+  ['daily'],
+)

@@ -71,7 +71,7 @@ kubeadm_ready_timeout: <%= kubeadm_timeout %>
 
 # This host for the module kubeadm_plan, whose result is kubeadm_plan.
 kubeadm_planned_host: >-
-  <%= kubeadmPlannedHost({ inventory_hostname, facts, kubeadm_state, kubeadm_wanted, kubeadm_node_name, kubeadm_node_ip }) %>
+  <%= kubeadmPlannedHost({ inventory_hostname, facts, kubeadm_state, kubeadm_wanted, kubeadm_node_name, kubeadm_node_ip, kubeadm_settings }) %>
 kubeadm_api_host: <%= vars.kubeadm_plan?.api_host ?? vars.kube_api_host ?? kubeadm_servers[0] %>
 kubeadm_datastore_dir: <%= kubeadm_etcd_dir %>
 kubeadm_installation: { bin: <%= kubeadm_paths.bin %>, kubectl: <%= kubeadm_kubectl %>, etcd_dir: <%= kubeadm_etcd_dir %>, timeout: <%= kubeadm_timeout %> }

@@ -69,3 +69,13 @@ it('names the certificates that a renewal has left', () => {
   expect(notRenewed(now, false)).toEqual(['/pki/apiserver.crt'])
   expect(notRenewed(now + yearMs, true)).toEqual(['/pki/etcd/peer.crt'])
 })
+
+it.each([
+  ['v1.36.0', true],
+  ['v1.37.1', false],
+])('with %s, whether the client for the kubelets is a cluster admin is %s', (release, isAdmin) => {
+  const { subject } = new X509Certificate(
+    filesOf(settings('s1', { release })).get('pki/apiserver-kubelet-client.crt')!,
+  )
+  expect(subject.includes('kubeadm:cluster-admins')).toBe(isAdmin)
+})

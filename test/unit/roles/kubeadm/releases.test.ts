@@ -58,6 +58,7 @@ describe('a host with cgroup v1', () => {
       kubeadm_download_environment: {},
       kubeadm_registries: {},
       kube_endpoint_server: null,
+      kubeadm_servers: [],
     } as never).problems
 
   it('is refused from v1.35 on, because the preflight of kubeadm would fail', () => {

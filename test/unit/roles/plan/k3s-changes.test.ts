@@ -76,6 +76,17 @@ it.each<[string, Partial<Found>, Partial<Wanted>, object]>([
     { warning: expect.stringContaining('cannot go back') },
   ],
   [
+    'another policy of the CPU manager',
+    { files: ['/config.yaml'] },
+    {
+      settings: {
+        ...actual,
+        settings: { ...actual.settings, 'kubelet-arg': ['v=2', 'cpu-manager-policy=static'] },
+      },
+    },
+    { warning: undefined, advice: expect.stringMatching(/drain the node.*cpu_manager_state/) },
+  ],
+  [
     'another flannel backend',
     { files: ['/config.yaml'] },
     { settings: { ...actual, settings: { ...actual.settings, 'flannel-backend': 'host-gw' } } },

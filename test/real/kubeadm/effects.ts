@@ -1,0 +1,89 @@
+import assert from 'node:assert/strict'
+import { eventually } from '../canaries.js'
+import { breakApi } from './api-down.js'
+import { latestBackup } from './backups.js'
+import type { Cluster } from './cluster.js'
+
+const server = 'server-1'
+const manifests = '/etc/kubernetes/manifests'
+
+const withSettings = (cluster: Cluster, variable: string, settings: object) => ({
+  [variable]: { ...(cluster.vars[variable] as object), ...settings },
+})
+
+const oneLine = async (output: Promise<string>): Promise<string> => (await output).replace(/\s+/g, ' ')
+
+export async function bare(cluster: Cluster): Promise<void> {
+  cluster.set({ firewall_enable: false, api_vip: undefined })
+  await cluster.play('cluster')
+}
+
+export async function copiedManifest(cluster: Cluster): Promise<void> {
+  const conflict = /kube-scheduler.yaml and kube-scheduler.yaml.bak define the same static pod/
+  await cluster.sh(server, `cp ${manifests}/kube-scheduler.yaml ${manifests}/kube-scheduler.yaml.bak`)
+  await cluster.refuses(conflict, 'cluster')
+  await cluster.refuses(conflict, 'status', 'strict=true')
+  await cluster.sh(server, `rm ${manifests}/*.bak`)
+}
+
+/** Also checks that a change of the control plane prints none of the warnings for a new host. */
+export async function deletedProxy(cluster: Cluster): Promise<void> {
+  await cluster.kubectl('-n kube-system delete daemonset kube-proxy')
+  cluster.set(withSettings(cluster, 'kubeadm_cluster_config', { certificateValidityPeriod: '8000h' }))
+  assert.match(
+    await oneLine(cluster.play('cluster', '--check')),
+    /PLAN.*DaemonSet kube-system\/kube-proxy.*proxy.disabled/,
+  )
+  const disabled = withSettings(cluster, 'kubeadm_cluster_config', { proxy: { disabled: true } })
+  assert.doesNotMatch(
+    await cluster.play('cluster', JSON.stringify(disabled)),
+    /is in use|already exists|is not empty|proxy.disabled/,
+  )
+  assert.equal(await cluster.kubectl('-n kube-system get daemonset kube-proxy --ignore-not-found'), '')
+}
+
+export async function failedProbes(cluster: Cluster): Promise<void> {
+  const apiServer = { extraArgs: { 'anonymous-auth': 'false' } }
+  const settings = JSON.stringify(withSettings(cluster, 'kubeadm_cluster_config', { apiServer }))
+  await cluster.refuses(/kube-apiserver fails its \w+Probe.*status 401/, 'cluster', settings)
+  assert.doesNotMatch(cluster.read(server, `${manifests}/kube-apiserver.yaml`), /anonymous-auth/)
+  assert.equal(await cluster.sh(server, 'curl -sk --noproxy 127.0.0.1 https://127.0.0.1:6443/livez'), 'ok')
+}
+
+export async function deadRestore(cluster: Cluster): Promise<void> {
+  await cluster.play('backup')
+  await breakApi(cluster, '--typo')
+  const output = await cluster.play('restore', `backup=${latestBackup(cluster)}`, '--output=jsonl')
+  assert.doesNotMatch(output, /"retrying".*Read the nodes from the servers/)
+  await cluster.kubectl('get nodes')
+}
+
+/** Follows the remedies of both warnings. */
+export async function kubeletSettings(cluster: Cluster): Promise<void> {
+  const settings = { serverTLSBootstrap: true, cpuManagerPolicy: 'static', reservedSystemCPUs: '0' }
+  cluster.set(withSettings(cluster, 'kubeadm_kubelet_config', settings))
+  assert.match(
+    await oneLine(cluster.play('cluster', '--check')),
+    /PLAN.*cpu_manager_state.*with serverTLSBootstrap/,
+  )
+  await cluster.sh(server, 'rm /var/lib/kubelet/cpu_manager_state')
+  await cluster.play('cluster')
+  await cluster.sh(server, 'grep -q static /var/lib/kubelet/cpu_manager_state')
+  const status = await oneLine(cluster.play('status'))
+  await cluster.kubectl(/certificate approve csr-\w+/.exec(status)?.[0] ?? assert.fail(status))
+  await eventually(() => cluster.kubectl('-n kube-system logs --tail=1 -l component=etcd'))
+}
+
+export async function calicoLeftovers(cluster: Cluster): Promise<void> {
+  await cluster.sh(
+    server,
+    `mkdir -p /var/log/calico /run/calico/cgroup && mount -t tmpfs none /run/calico/cgroup &&
+ip route add blackhole 10.244.9.0/26 proto 80 && ip route add blackhole 10.244.8.0/26 proto 12 && ip route add blackhole 192.0.2.0/24`,
+  )
+  await cluster.play('reset', 'confirm=yes')
+  const left = await cluster.sh(
+    server,
+    'ls -d /var/log/calico /run/calico 2>/dev/null; ip route show type blackhole',
+  )
+  assert.equal(left, 'blackhole 192.0.2.0/24')
+}
