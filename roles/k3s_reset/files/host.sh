@@ -11,6 +11,11 @@ record=$root/etc/rancher/k3s/.tsplay-host
 reset_marker=$root/etc/rancher/.tsplay-reset
 # On a host without iptables, k3s has made its rules with the programs that it bundles.
 PATH=$PATH:/usr/sbin:/sbin:$data/data/current/bin:$data/data/current/bin/aux
+# With prefer-bundled-bin, it has used them in any case. The host's iptables may have the other backend, and miss the rules.
+if grep -qrsE "^[^#]*prefer-bundled-bin[\"']?(\$|[[:space:]]|[:=][[:space:]\"']*(true|True|yes|1))" "$root"/etc/rancher/k3s/config.yaml \
+  "$root"/etc/rancher/k3s/config.yaml.d "$unit_dir"/k3s* "$root"/etc/init.d/k3s*; then
+  PATH=$data/data/current/bin/aux:$PATH
+fi
 
 should_keep() {
   case $keep in *",$1,"*) return 0 ;; esac
@@ -224,7 +229,7 @@ files() {
   } | if_requested settings
   {
     existing "$root"/etc/cni/net.d "$root"/opt/cni/bin | if_requested cni
-    existing "$root"/etc/calico "$root"/var/lib/calico "$root"/run/calico | if_requested calico
+    existing "$root"/etc/calico "$root"/var/lib/calico "$root"/var/log/calico "$root"/run/calico | if_requested calico
     existing "$root"/var/lib/cilium "$root"/run/cilium "$root"/sys/fs/bpf/cilium "$root"/etc/cni/net.d/*-cilium.conf* | filter_plugin cilium
     should_keep password || existing "$root"/etc/rancher/node
   } | filter_shared
@@ -308,6 +313,7 @@ mounts() {
     case $path in
       /run/k3s | /run/k3s/* | "$real_data"/agent/* | "$real_data"/data/* | "$real_data"/server/* | "$real_data"/storage/*) printf '%s\n' "$path" ;;
       "$real_kubelet" | "$real_kubelet"/* | "$real_pods"/* | /run/netns/cni-*) printf '%s\n' "$path" | filter_shared ;;
+      /run/calico/*) printf '%s\n' "$path" | filter_plugin calico ;;
       /run/cilium/*) printf '%s\n' "$path" | filter_plugin cilium ;;
     esac
   done | LC_ALL=C sort -r

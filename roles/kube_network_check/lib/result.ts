@@ -22,7 +22,8 @@ function advice(isSilent: boolean, ports: readonly string[]): string {
     return 'A firewall rejects the packets, or a route is missing: check the forwarding rules of both hosts'
   return ports.length > 0
     ? `Allow ${ports.join(', ')} between the two nodes, in both directions, also in firewalls outside the hosts`
-    : 'The network between the two nodes must carry packets with the addresses of pods: check its firewalls and source checks'
+    : 'If the pod network has a tunnel, allow its port, such as 8472/udp for Cilium, in firewall_between_nodes and outside the hosts. ' +
+        'Without one, the network must carry packets with the addresses of pods: check its firewalls and source checks. A network policy can also drop them'
 }
 
 /**

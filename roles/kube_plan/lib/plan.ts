@@ -12,7 +12,7 @@ import { removalProblems, restartProblems } from './rules/quorum.js'
 import { resetProblems } from './rules/reset.js'
 import { restoreProblems } from './rules/restore.js'
 import { releaseProblems } from './rules/skew.js'
-import { needsVolumes, volumeLosses } from './rules/volumes.js'
+import { needsVolumes, unlocatedWarnings, volumeLosses } from './rules/volumes.js'
 import { type Batch, schedule } from './turns.js'
 
 export interface Plan {
@@ -56,6 +56,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
           `these volumes are lost: ${volumes.lost.map(describeVolume).join(', ')}. Delete their claims afterwards, or their pods stay Pending`,
         ]
       : []),
+    ...unlocatedWarnings(cluster, request),
     ...drained.flatMap((turn) => drainWarnings(cluster, turn, request.force)),
     ...reset.map((problem) => `forced: ${problem}`),
   ]

@@ -63,7 +63,10 @@ function describe(from: string, { check, node, url }: Probe, ports: readonly str
   switch (check) {
     case 'pods': {
       if (node === from) return `pods on ${from} cannot reach pods on the same node (${address})`
-      const hint = ports.length === 0 ? 'routes' : `${ports.join(', ')}`
+      const hint =
+        ports.length === 0
+          ? 'the ports of a tunnel (firewall_between_nodes), policies and routes'
+          : `${ports.join(', ')}`
       return `pods on ${from} cannot reach pods on ${node} (${address}): check ${hint} between these nodes`
     }
     case 'services':

@@ -40,8 +40,13 @@ export const meetsAffinity = (terms: readonly Term[], { name, labels }: Labelled
 
 const isTopology = ({ key }: Requirement): boolean => /(^|[/.-])(zone|region|location)$/.test(key)
 
-/** Whether an affinity names only zones or regions, as that of a cloud disk does. */
-export const isZonal = (terms: readonly Term[]): boolean => terms.flatMap(requirementsOf).every(isTopology)
+/** Cloud disks can also ask for a kind of machine. Any other key may identify a node. */
+const isMachineKind = ({ key }: Requirement): boolean =>
+  /^(instance\.hetzner\.cloud\/provided-by$|disk-type\.gke\.io\/|kubernetes\.io\/(os|arch)$)/.test(key)
+
+/** Whether an affinity names only zones, regions and kinds of machines, as that of a cloud disk does. */
+export const isZonal = (terms: readonly Term[]): boolean =>
+  terms.flatMap(requirementsOf).every((each) => isTopology(each) || isMachineKind(each))
 
 /** Returns the node names that an affinity lists. It identifies the host of a volume whose Node was deleted. */
 export const namedNodes = (terms: readonly Term[]): string[] =>

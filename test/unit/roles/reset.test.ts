@@ -270,3 +270,23 @@ describe.each(shells())('the original state of a runtime file, under $name', ({ 
     expect([readFileSync(`${file}.before-tsplay`, 'utf8'), found()]).toEqual(['{}', 'settings file'])
   })
 })
+
+test.each([
+  ['etc/rancher/k3s/config.yaml', '"prefer-bundled-bin": true\n', true],
+  ['etc/rancher/k3s/config.yaml.d/own.yaml', 'prefer-bundled-bin: "true"\n', true],
+  ['units/k3s.service', "ExecStart=k3s server \\\n  '--prefer-bundled-bin' \\\n", true],
+  ['etc/rancher/k3s/config.yaml', '# prefer-bundled-bin: true\nprefer-bundled-bin: false\n', false],
+])('with %s as %j, whether a reset uses the bundled iptables is %s', (file, text, isBundled) => {
+  const programs = {
+    'host/iptables-save': '#!/bin/sh\n',
+    'data/data/current/bin/aux/iptables-save': '#!/bin/sh\necho :cali-INPUT\n',
+  }
+  const dir = temporaryFolder({ [file]: text, ...programs })
+  for (const name of Object.keys(programs)) chmodSync(join(dir, name), 0o755)
+  const folders = ['data', 'data', 'units', 'bin'].map((name) => join(dir, name))
+  const { stdout } = spawnSync('sh', [script, 'look', ...folders, '', 'calico', '5', dir], {
+    encoding: 'utf8',
+    env: { PATH: `${dir}/host:${process.env.PATH}` },
+  })
+  expect(stdout.includes('rules iptables\n')).toBe(isBundled)
+})

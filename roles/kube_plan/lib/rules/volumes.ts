@@ -1,5 +1,5 @@
 import { type Change, changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
-import { lossProblem, lostVolumes } from 'tsplay/roles/kube_volumes/lib/loss.js'
+import { describeVolume, lossProblem, lostVolumes } from 'tsplay/roles/kube_volumes/lib/loss.js'
 import type { Volume } from 'tsplay/roles/kube_volumes/lib/volumes.js'
 import type { Cluster } from '../cluster.js'
 
@@ -41,4 +41,16 @@ export function volumeLosses(cluster: Cluster, request: Request): { lost: Volume
     lost: losses.flatMap(({ lost }) => lost),
     problems: request.discardVolumes ? [] : losses.map(({ cause, lost }) => cause + lossProblem(lost)),
   }
+}
+
+/** Longhorn's sharded volumes have no replicas, so their nodes are unknown. */
+export function unlocatedWarnings(cluster: Cluster, request: Request): string[] {
+  const unlocated = cluster.state.volumes?.filter(
+    ({ kind, nodes }) => kind === 'longhorn' && nodes.length === 0,
+  )
+  if (!unlocated?.length || !needsVolumes(cluster, request)) return []
+  return [
+    `these volumes have no replica with data, and may be sharded: ${unlocated.map(describeVolume).join(', ')}. ` +
+      'tsplay cannot tell whether they survive: see kubectl get shards.longhorn.io -A, and first evict the nodes in Longhorn',
+  ]
 }

@@ -1,5 +1,7 @@
+import { resolve } from 'node:path'
 import { expect, it } from 'vitest'
 import { selinuxFolder } from '../../../../roles/k3s_distribution/lib/selinux.js'
+import { play } from '../../../support/playbook.js'
 
 it.each([
   ['rocky', '8', '', 'centos/8'],
@@ -23,4 +25,17 @@ it.each([
   ['sles', 'sle-micro', 'slemicro'],
 ])('%s %s finds k3s-selinux in %s', (id, variant, folder) => {
   expect(selinuxFolder({ family: 'suse', id, major: '6', variant })).toBe(folder)
+})
+
+it.each([true, false])('unpacks k3s before its service starts unless SELinux is on: %s', async (isOn) => {
+  const { events } = await play(
+    `- hosts: all
+  gather_facts: false
+  vars: { node_prep_is_selinux: ${isOn}, k3s_is_first_server: <%= own === 1 %>, k3s_unpack_arguments: [--version], cluster_timeout_factor: 1 }
+  tasks: [{ import_tasks: ${resolve('roles/k3s_binary/tasks/unpack.yaml')} }]
+`,
+    { hosts: 2 },
+  )
+  const results = events.flatMap((event) => (event.type === 'host_finished' ? event.result.status : []))
+  expect(results.filter((status) => status === 'skipped')).toHaveLength(isOn ? 4 : 2)
 })

@@ -56,6 +56,22 @@ describe('a volume with a node affinity', () => {
     expect(lost([local('orders', 'a')], ['b', 'c'])).toEqual([])
   })
 
+  it.each([
+    ['instance.hetzner.cloud/provided-by', []],
+    ['openebs.io/nodeid', ['shop/disk on a']],
+  ])('with a location and the key %s, loses %j with the older node', (key, expected) => {
+    const labels = { 'csi.hetzner.cloud/location': 'fsn1', [key]: 'x' }
+    const matchExpressions = Object.entries(labels).map(([key, value]) => ({
+      key,
+      operator: 'In',
+      values: [value],
+    }))
+    const disk = pv('disk', { nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions }] } } })
+    expect(
+      lost([disk], ['a'], [node('a', labels), node('b', labels, { created: '2026-03-01T00:00:00Z' })]),
+    ).toEqual(expected)
+  })
+
   it('is found by the label or the field of the node', () => {
     const field = { matchFields: [{ key: 'metadata.name', operator: 'In', values: ['a.example'] }] }
     const byField = pv('logs', { nodeAffinity: { required: { nodeSelectorTerms: [field] } } })

@@ -70,6 +70,7 @@ it.each([
     /^s \(s.address\) cannot reach the pods on a \(a.address\)\. Allow 8472\/udp between/,
   ],
   ['silent', [], /must carry packets with the addresses of pods/],
+  ['silent', [], /8472\/udp for Cilium, in firewall_between_nodes.*policy/],
   ['rejected', ['8472/udp'], /A firewall rejects the packets/],
 ])('explains a %s connection with the ports %j', (outcome, ports, message) => {
   expect(result(outcome, started, ports).problem).toMatch(message)

@@ -160,6 +160,16 @@ describe('volumes', () => {
     expect(plan(given, { action: 'join' }, { hosts: ['a2'] }).problems).toEqual([])
   })
 
+  it('of Longhorn without replicas get a warning if a node leaves', () => {
+    const given = cluster(['s1', 'a1'], {
+      volumes: [{ ...volumeOn(), claim: 'shop/media', kind: 'longhorn' }],
+    })
+    expect(plan(given, { action: 'wipe' }, { hosts: ['a1'] }).warnings.join()).toMatch(
+      /sharded: shop\/media.*evict/,
+    )
+    expect(plan(given, restart).warnings).toEqual([])
+  })
+
   it('are lost with the wipe of a host whose Node was deleted', () => {
     const given = cluster(['s1', { name: 'a1', node: null }], { volumes })
     expect(plan(given, { action: 'wipe' }, { hosts: ['a1'] }).problems.join()).toContain('shop/a1 on a1')
