@@ -76,12 +76,12 @@ function runBlocks(folder: string, blocks: readonly string[]): string {
   return ran.stdout
 }
 
-/** Runs `tsplay apply` on a terminal, and answers its question. */
+/** Runs the commands that ask on a terminal, and answers them. */
 const answered = (block: string): string =>
   block.replace(
-    /^tsplay apply [^#\n]*/gm,
+    /^tsplay (?:apply|upgrade)\b[^#\n]*/gm,
     (command) =>
-      `timeout 600 sh -c 'until grep -qs "Type yes" terminal; do sleep 0.2; done; echo yes' | script -qefc 'stty cols 100 rows 40; ${command}' terminal >/dev/null `,
+      `rm -f terminal; timeout 600 sh -c 'until grep -qs "Type yes" terminal; do sleep 0.2; done; echo yes' | script -qefc 'stty cols 100 rows 40; ${command}' terminal >/dev/null `,
   )
 
 /** Each installation builds the program again, so CI uses the existing build. e2e/cli.test.ts installs a tarball there. */
@@ -145,7 +145,9 @@ it('the tutorial creates, upgrades and resets a cluster, starting from an empty 
   for (const path of [join(prefix, 'bin/tsplay'), join(home, '.kube'), join(home, '.ssh/known_hosts')])
     rmSync(path, { recursive: true })
   const folder = join(home, 'first')
-  expect(readyNodes(runBlocks(folder, [orBuild(first[0]!), ...first.slice(1, -1)]))).toHaveLength(3)
+  expect(
+    readyNodes(runBlocks(folder, [orBuild(first[0]!), ...first.slice(1, -1).map(answered)])),
+  ).toHaveLength(3)
   const nodes = (await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')).stdout
   expect(nodes.match(/ Ready .*v1\.35\.0\+k3s1/g), nodes).toHaveLength(3)
   runBlocks(folder, [setPath, first.at(-1)!])

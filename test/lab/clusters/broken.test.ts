@@ -211,7 +211,9 @@ chmod 755 date timedatectl`,
   it('these cases have run the commands of docs/broken.md', () => {
     const page = readFileSync(join(root, 'docs/broken.md'), 'utf8')
     const documented = [
-      ...page.matchAll(/(?:`|-i inventory\.yaml )([a-z-]+)\.yaml((?: -e \w+=[\w,]+)*)/g),
+      ...page.matchAll(
+        /(?:`(?=[a-z-]+\.yaml)|^ *tsplay (?=[a-z-]+(?: -|$)))([a-z-]+)(?:\.yaml)?((?: -e \w+=[\w,]+)*)/gm,
+      ),
     ].map(([, playbook, words]) => [playbook!, ...(words!.match(/\w+(?==)/g) ?? [])])
     const missing = documented.filter(
       (words) => !commands.some((run) => words.every((word) => run.includes(word))),

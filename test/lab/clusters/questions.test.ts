@@ -47,7 +47,9 @@ const cases: [line: string, effect: string, prepare?: () => unknown][] = [
 ]
 
 it('has a case for each command that asks', () => {
-  const asking = playbookCommands().flatMap(([name]) => (playbookCommand(name)!.header.plan === 'ask' ? name : []))
+  const asking = playbookCommands().flatMap(([name]) =>
+    playbookCommand(name)!.header.plan === 'ask' ? name : [],
+  )
   expect(new Set(cases.map(([line]) => line.split(' ')[0]))).toEqual(new Set(asking))
 })
 

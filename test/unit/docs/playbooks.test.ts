@@ -23,9 +23,9 @@ it('docs/operate.md documents exactly the shipped playbooks, each once and with 
   const documented = [...operate.matchAll(/^### (.+)$/gm)].map(([, name]) => name)
   expect(documented.toSorted()).toEqual(playbooks.toSorted())
   for (const section of operate.split(/^### /m).slice(1))
-    expect(section, section.split('\n')[0]).toMatch(/```\ntsplay -i inventory\.yaml [a-z-]+\.yaml/)
-  for (const [, name] of operate.matchAll(/^tsplay -i inventory\.yaml (\S+)/gm))
-    expect(playbooks).toContain(name)
+    expect(section).toMatch(new RegExp(`^tsplay (-i \\S+ )?${section.split('.yaml')[0]}\\b`, 'm'))
+  for (const [, name] of operate.matchAll(/^tsplay (?:-i \S+ )?([a-z-]+)(?: -|\.yaml|$)/gm))
+    expect([...playbooks, 'plan.yaml']).toContain(`${name}.yaml`)
 })
 
 it('each playbook declares the options documented in docs/operate.md', () => {
@@ -36,6 +36,12 @@ it('each playbook declares the options documented in docs/operate.md', () => {
     expect(description, name).toMatch(/^.{20,110}\.$/m)
     expect(Object.keys(options), name).toEqual(expect.arrayContaining(shown))
   }
+})
+
+it('docs/commands.md lists the commands that ask', () => {
+  const listed = /These ask:.*/.exec(read('docs/commands.md'))![0].match(/[a-z-]+(?=`)/g)!
+  const asking = playbooks.filter((name) => /^ {2}plan: ask$/m.test(read(`playbooks/${name}`)))
+  expect(listed.map((name) => `${name}.yaml`)).toEqual(asking.toSorted())
 })
 
 it('each role is named in docs/operate.md, docs/configure.md or roles/README.md', () => {
