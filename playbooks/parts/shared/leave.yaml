@@ -46,4 +46,4 @@
   become: true
   gather_facts: false
   tasks:
-    - import_role: { name: kube_scale, tasks_from: uninstall }
+    - import_role: { name: kube_remove, tasks_from: uninstall }

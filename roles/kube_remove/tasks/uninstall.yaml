@@ -1,5 +1,5 @@
 # Runs on a host whose node was removed, or on which an interrupted run left an installation.
-# Only the latter needs facts here; kube_remove's check-host.yaml has gathered those of a removed host.
+# Only the latter needs facts here; check-host.yaml has gathered those of a removed host.
 - name: Gather facts for the uninstall
   setup: { gather_timeout: <%= cluster_facts_timeout %> }
   when: vars.kube_idle_files?.stat?.exists === true
@@ -7,4 +7,4 @@
 - include_role: { name: kube_distribution, tasks_from: wipe }
   when:
     - vars.kube_leaving_facts?.unreachable !== true
-    - vars.kube_idle_files?.stat?.exists === true || (vars.kube_removed_nodes ?? []).some(node => node.host === inventory_hostname)
+    - vars.kube_idle_files?.stat?.exists === true || kube_removed_nodes.some(node => node.host === inventory_hostname)

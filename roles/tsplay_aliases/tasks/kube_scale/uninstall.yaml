@@ -1,0 +1,1 @@
+- import_role: { name: kube_remove, tasks_from: uninstall }
