@@ -84,13 +84,13 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
+    - meta: end_play
+      when: kube_departures.departed.length + kube_departures.surplus.length === 0
+
     - name: Check that every host matches the inventory
       fail: { msg: 'a host has failed, so no node leaves: repeat the command' }
       run_once: true
       when: "!kube_no_host_failed"
-
-    - meta: end_play
-      when: kube_departures.departed.length + kube_departures.surplus.length === 0
 
     - import_role: { name: kube_plan, tasks_from: keep }
 

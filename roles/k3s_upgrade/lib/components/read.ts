@@ -1,8 +1,10 @@
 import { outputLines } from 'tsplay/kit'
-import { isCrd, isData, isHelmChart, isKeptByHelm, releaseOf } from 'tsplay/roles/kube_addons/lib/kinds.js'
-import { readReleases } from 'tsplay/roles/kube_addons/lib/state/releases.js'
-import { type Client, getObjects, kubectlFailure, runKubectl } from 'tsplay/roles/kube_modules/lib/client.js'
-import { type KubeObject, labelOf } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { isCrd, isData, isRelease } from 'tsplay/roles/kube_addons/lib/kinds.js'
+import { cascadeOf } from 'tsplay/roles/kube_addons/lib/plan/cascade.js'
+import { Cluster } from 'tsplay/roles/kube_addons/lib/state/cluster.js'
+import { readDependents, readMore } from 'tsplay/roles/kube_addons/lib/state/survey.js'
+import { type Client, kubectlFailure, runKubectl } from 'tsplay/roles/kube_modules/lib/client.js'
+import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import type { Removal } from './plan.js'
 
 /** Lists the objects of a resource, each with the value of a JSONPath. An unknown resource has none. */
@@ -28,9 +30,6 @@ async function list(
       return { label: `${kind} ${namespace && `${namespace}/`}${name}`, value }
     })
 }
-
-const existing = async (client: Client, objects: readonly KubeObject[]): Promise<KubeObject[]> =>
-  objects.length > 0 ? (await getObjects(client, objects)).filter((live) => live !== undefined) : []
 
 /** The resource that uses a component, the field that tells it, and the values that do. `own` has the component's objects. */
 type Usage = readonly [
@@ -72,14 +71,20 @@ export async function readRemoval(
   component: string,
   inFiles: readonly KubeObject[],
 ): Promise<Removal['found']> {
-  const applied = (await existing(client, inFiles)).filter(({ metadata }) =>
-    metadata.annotations?.['objectset.rio.cattle.io/owner-gvk']?.endsWith('Kind=Addon'),
+  const cluster = new Cluster()
+  await readMore(client, cluster, inFiles)
+  const applied = cluster
+    .all()
+    .filter(({ metadata }) =>
+      metadata.annotations?.['objectset.rio.cattle.io/owner-gvk']?.endsWith('Kind=Addon'),
+    )
+  await readDependents(client, cluster, applied)
+  const objects = [...new Set([...applied, ...applied.flatMap(cascadeOf(cluster))])].filter(
+    (object) => !isRelease(object),
   )
-  const releases = await readReleases(client, applied.filter(isHelmChart).map(releaseOf))
-  const installed = releases.flatMap((release) => release.objects()).filter((object) => !isKeptByHelm(object))
-  const objects = [...applied, ...(await existing(client, installed))]
-  const own = objects.map(labelOf)
-  const lost = objects.filter((object) => isData(object) && !isCrd(object)).map(labelOf)
+  const isOwn = cluster.indexOf([...applied, ...applied.flatMap(cluster.renderedBy)])
+  const own = objects.filter(isOwn).map(cluster.labelOf)
+  const lost = objects.filter((object) => isData(object) && !isCrd(object)).map(cluster.labelOf)
   for (const { metadata } of objects.filter(isCrd))
     lost.push(
       ...(await list(client, metadata.name))

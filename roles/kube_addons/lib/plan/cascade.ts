@@ -1,7 +1,5 @@
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import {
-  crdReference,
-  groupOf,
   isHelmChart,
   isKeptByHelm,
   isRelease,
@@ -18,7 +16,7 @@ function parentsOf(object: KubeObject, cluster: Cluster): KubeObject[] {
   return [
     ...ownersOf(object).filter((owner) => uidOf(cluster.get(owner)) === uidOf(owner)),
     ...(namespace === undefined ? [] : [namespaceReference(namespace)]),
-    crdReference(`${cluster.resourceOf(object)?.plural}.${groupOf(object.apiVersion)}`),
+    cluster.crdOf(object),
   ]
 }
 

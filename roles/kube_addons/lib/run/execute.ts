@@ -2,8 +2,6 @@ import { ModuleFailure } from 'tsplay'
 import { mustKubectl } from 'tsplay/roles/kube_modules/lib/client.js'
 import { type KubeObject, referenceTo } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import {
-  crdReference,
-  groupOf,
   isBase,
   isChart,
   isChartConfig,
@@ -11,11 +9,11 @@ import {
   isWorkload,
   keepAnnotation,
   releaseOf,
-  uidOf,
 } from '../kinds.js'
 import type { ChartStep } from '../plan/charts.js'
-import { entriesOf, type Situation } from '../plan/ownership.js'
+import { entriesOf } from '../plan/ownership.js'
 import type { Plan } from '../plan/plan.js'
+import { confirmedDeletions, droppedIn, interimEntries } from '../plan/progress.js'
 import { planRemovals } from '../plan/removals.js'
 import { writeOf } from '../state/dry-run.js'
 import { type Entry, isEmptyRecord, recordObject, type StoredRecord } from '../state/record.js'
@@ -45,37 +43,6 @@ async function save(
   } else if (former.needsMigration || JSON.stringify(recordObject(former)) !== JSON.stringify(object))
     await applyWrites(execution, [writeOf(object, former.live)])
   return { ...record, live: isEmptyRecord(record) ? undefined : object, needsMigration: false }
-}
-
-/** Returns the entries for the time of the run, so that an interrupted run loses track of no object. */
-function interimEntries({ cluster }: Execution, { entries, replaced, protects }: Plan): Entry[] {
-  const known = [...entries.requested, ...entries.dropped]
-  const [isKnown, isReplaced] = [
-    cluster.indexOf(known.map(({ object }) => object)),
-    cluster.indexOf(replaced.map(({ live }) => live)),
-  ]
-  const ourCharts =
-    protects.length > 0
-      ? known.flatMap(({ object, ours }) => (ours && isChart(object) && cluster.get(object)) || [])
-      : []
-  const isOurs = cluster.indexOf(
-    ourCharts.flatMap(cluster.renderedBy).filter((object) => !isKeptByHelm(object)),
-  )
-  return [
-    ...known.map((entry) => (isReplaced(entry.object) ? { ...entry, uid: undefined } : entry)),
-    ...protects
-      .filter((live) => isOurs(live) && !isKnown(live))
-      .map((live) => ({ object: cluster.locate(live), uid: uidOf(live), ours: true })),
-  ]
-}
-
-/** Returns the objects of tsplay that nothing requests. */
-function droppedIn(situation: Situation): KubeObject[] {
-  const { deleted, kept } = planRemovals(situation, entriesOf(situation))
-  return [
-    ...deleted.flatMap(({ live, isExplicit }) => (isExplicit ? [] : live)),
-    ...kept.flatMap(({ object, ours }) => (ours ? situation.cluster.get(object)! : [])),
-  ].filter((live) => !isChart(live))
 }
 
 /** Applies the objects and the charts. It fills `outcomes` also if it fails. @throws ModuleFailure */
@@ -117,8 +84,7 @@ const areInstalled = (outcomes: ReadonlyMap<ChartStep, Outcome>): boolean =>
 async function deleteInOrder(execution: Execution, objects: readonly KubeObject[]): Promise<void> {
   const { cluster } = execution
   const isCustom = (live: KubeObject): boolean =>
-    !isChartConfig(live) &&
-    cluster.get(crdReference(`${cluster.resourceOf(live)?.plural}.${groupOf(live.apiVersion)}`)) !== undefined
+    !isChartConfig(live) && cluster.get(cluster.crdOf(live)) !== undefined
   const plain = objects.filter((live) => !isChart(live) && !isBase(live))
   await deleteObjects(execution, plain.filter(isCustom))
   await uninstallCharts(execution, objects.filter(isChart))
@@ -139,7 +105,7 @@ export async function execute(
   former: StoredRecord,
 ): Promise<{ record: StoredRecord; files: string[] }> {
   const { client, request, warnings } = execution
-  const interim = await save(execution, former, interimEntries(execution, plan))
+  const interim = await save(execution, former, interimEntries(execution.cluster, plan))
   const outcomes = new Map<ChartStep, Outcome>()
   const failure = await change(execution, plan, interim, outcomes).catch((error: unknown) => {
     if (error instanceof ModuleFailure) return error
@@ -173,14 +139,7 @@ export async function execute(
   const isDone = plan.charts.every(
     (step) => ['policy', 'starting'].includes(step.state) || outcomes.get(step)!.state === 'installed',
   )
-  const planned = new Map(plan.deleted.map(({ live, losses }) => [uidOf(live), losses]))
-  const deleted = removals.deleted
-    .filter(
-      ({ live, losses, isExplicit }) =>
-        planned.has(uidOf(live)) &&
-        (isExplicit || (isDone && losses.every((name) => planned.get(uidOf(live))!.includes(name)))),
-    )
-    .map(({ live }) => live)
+  const deleted = confirmedDeletions(plan, removals.deleted, isDone)
   const postponed = removals.deleted.map(({ live }) => live).filter((live) => !deleted.includes(live))
   await deleteInOrder({ ...execution, cluster }, deleted)
   const isPostponed = cluster.indexOf(postponed)

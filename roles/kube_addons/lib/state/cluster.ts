@@ -1,5 +1,5 @@
 import { type KubeObject, labelOf, referenceTo } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { isRelease, kindOf, releaseOf } from '../kinds.js'
+import { crdReference, groupOf, isRelease, kindOf, releaseOf } from '../kinds.js'
 import type { ChartJob } from './jobs.js'
 import type { Release } from './releases.js'
 
@@ -19,6 +19,10 @@ export class Cluster {
   jobs: readonly ChartJob[] = []
 
   resourceOf = (object: KubeObject): ApiResource | undefined => this.resources.get(kindOf(object))
+
+  /** Returns a reference to the CRD that a custom object of this kind would have. */
+  crdOf = (object: KubeObject): KubeObject =>
+    crdReference(`${this.resourceOf(object)?.plural}.${groupOf(object.apiVersion)}`)
 
   /** Returns a reference that has no namespace if its kind has none. */
   locate = (object: KubeObject): KubeObject =>

@@ -1,0 +1,53 @@
+import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { isChart, isKeptByHelm, uidOf } from '../kinds.js'
+import type { Cluster } from '../state/cluster.js'
+import type { Entry } from '../state/record.js'
+import { entriesOf, type Situation } from './ownership.js'
+import type { Plan } from './plan.js'
+import { type Deletion, planRemovals } from './removals.js'
+
+/** Returns the entries for the time of the run, so that an interrupted run loses track of no object. */
+export function interimEntries(cluster: Cluster, { entries, replaced, protects }: Plan): Entry[] {
+  const known = [...entries.requested, ...entries.dropped]
+  const [isKnown, isReplaced] = [
+    cluster.indexOf(known.map(({ object }) => object)),
+    cluster.indexOf(replaced.map(({ live }) => live)),
+  ]
+  const ourCharts =
+    protects.length > 0
+      ? known.flatMap(({ object, ours }) => (ours && isChart(object) && cluster.get(object)) || [])
+      : []
+  const isOurs = cluster.indexOf(
+    ourCharts.flatMap(cluster.renderedBy).filter((object) => !isKeptByHelm(object)),
+  )
+  return [
+    ...known.map((entry) => (isReplaced(entry.object) ? { ...entry, uid: undefined } : entry)),
+    ...protects
+      .filter((live) => isOurs(live) && !isKnown(live))
+      .map((live) => ({ object: cluster.locate(live), uid: uidOf(live), ours: true })),
+  ]
+}
+
+/** Returns the objects of tsplay that nothing requests. */
+export function droppedIn(situation: Situation): KubeObject[] {
+  const { deleted, kept } = planRemovals(situation, entriesOf(situation))
+  return [
+    ...deleted.flatMap(({ live, isExplicit }) => (isExplicit ? [] : live)),
+    ...kept.flatMap(({ object, ours }) => (ours ? situation.cluster.get(object)! : [])),
+  ].filter((live) => !isChart(live))
+}
+
+/** Returns the deletions that are still due after the writes, if the plan has them and all their losses. */
+export function confirmedDeletions(
+  plan: Plan,
+  due: readonly Deletion[],
+  areChartsInstalled: boolean,
+): KubeObject[] {
+  const planned = new Map(plan.deleted.map(({ live, losses }) => [uidOf(live), losses]))
+  return due.flatMap(({ live, losses, isExplicit }) => {
+    const shown = planned.get(uidOf(live))
+    return shown && (isExplicit || (areChartsInstalled && losses.every((name) => shown.includes(name))))
+      ? live
+      : []
+  })
+}
