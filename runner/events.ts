@@ -55,6 +55,20 @@ export interface HostTaskResult {
   readonly durationMs: number
 }
 
+/** A change that check mode predicts for one item. Only the review of a plan gets it, because `content` has secrets. */
+export interface PredictedChange {
+  readonly isUnknown: boolean
+  readonly isShipped: boolean
+  readonly delegate?: string | undefined
+  readonly label?: string | undefined
+  /** The part of the summary that may be shown. */
+  readonly phrases: readonly string[]
+  /** Data that differs if the change does. */
+  readonly content?: unknown
+  /** The new texts that `--diff` would show. */
+  readonly writes: readonly string[]
+}
+
 /** The recap counters of one host: Ansible's, plus `locked` and `unknown`. */
 export interface HostStats {
   ok: number
@@ -127,7 +141,12 @@ export type RunEvent =
       readonly delayMs: number
       readonly message: string
     }
-  | { readonly type: 'host_finished'; readonly task: TaskInfo; readonly result: HostTaskResult }
+  | {
+      readonly type: 'host_finished'
+      readonly task: TaskInfo
+      readonly result: HostTaskResult
+      readonly predicted?: readonly PredictedChange[]
+    }
   | { readonly type: 'task_finished'; readonly task: TaskInfo }
   | {
       readonly type: 'message'

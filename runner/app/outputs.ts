@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { appendFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { Reporter } from '../events.js'
+import { createBriefReporter } from '../report/brief.js'
 import { type JournalFile, openJournal } from '../report/journal-files.js'
 import { createJsonlReporter } from '../report/jsonl.js'
 import { createPlainReporter } from '../report/plain.js'
@@ -18,10 +19,20 @@ export async function createReporter(options: AppOptions, context: ProcessContex
   const shared = { colour: context.colour, verbosity, showsResults, write }
   const interactive = context.stdout.isTTY && process.env.TERM !== 'dumb' && !process.env.CI
   if (options.output === 'jsonl') return createJsonlReporter(write)
-  if (options.output === 'plain' || (options.output === 'auto' && !interactive))
-    return process.env.GITHUB_ACTIONS === 'true'
-      ? withGithubOutput(createPlainReporter(shared), write)
-      : createPlainReporter(shared)
+  const isBrief = options.isBrief && verbosity === 0
+  const brief = {
+    ...shared,
+    stage: options.review && (options.check ? ('plan' as const) : ('apply' as const)),
+  }
+  if (options.output === 'plain' || (options.output === 'auto' && !interactive)) {
+    const reporter = isBrief ? createBriefReporter(brief) : createPlainReporter(shared)
+    return process.env.GITHUB_ACTIONS === 'true' ? withGithubOutput(reporter, write) : reporter
+  }
+  if (isBrief)
+    return createBriefReporter({
+      ...brief,
+      screen: (await import('../report/screen.js')).createScreen(write),
+    })
   const { createTtyReporter } = await import('../report/tty.js')
   return createTtyReporter(shared)
 }

@@ -6,7 +6,7 @@ import { type Answers, withInputErrors } from '../engine/prompts.js'
 import { executeRun } from '../engine/run.js'
 import { hostsIn } from '../engine/shard/split.js'
 import { type Diagnostic, formatDiagnostic, InputError, usage } from '../errors.js'
-import type { Emit, Reporter } from '../events.js'
+import type { Emit } from '../events.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { clearPasswordHashes } from '../expression/jinja/library/password-hash.js'
 import { isJinja } from '../expression/language.js'
@@ -42,7 +42,7 @@ import { pythonNotice } from './python-notice.js'
 import { resumeMessage, withRemainingHosts } from './resume/find.js'
 import { prepareResume } from './resume/record.js'
 import { type WatchedFiles, watchFiles } from './resume/watch-files.js'
-import type { Loaded } from './review.js'
+import type { Interceptor, Loaded } from './review/predict.js'
 
 export type { ProcessContext } from './process-context.js'
 
@@ -161,15 +161,16 @@ async function executeAll(
   const answers: Answers = new Map()
   const { disk, read, watch } = sources
   const loaded: Loaded = {
-    run: (each, itsContext, observer) =>
-      execute(plan, sources, each, itsContext, { logins, answers, observer }),
+    run: (each, itsContext, intercept) =>
+      execute(plan, sources, each, itsContext, { logins, answers, intercept }),
+    files: [...read.keys()],
     watch,
     editedFiles: () =>
       [...read].flatMap(([path, text]) => (disk.isFile(path) && disk.read(path)?.text !== text ? path : [])),
   }
   try {
     if (!options.review) return await loaded.run(options, context)
-    return await (await import('./review.js')).runReviewed(loaded, options, context)
+    return await (await import('./review/review.js')).runReviewed(loaded, options, context)
   } finally {
     await logins.close()
   }
@@ -214,7 +215,7 @@ async function execute(
   { files, watch, keyring, python, read, originalOptions }: Sources,
   options: AppOptions,
   context: ProcessContext,
-  { logins, answers, observer }: { logins: Logins; answers: Answers; observer: Reporter | undefined },
+  { logins, answers, intercept }: { logins: Logins; answers: Answers; intercept: Interceptor | undefined },
 ): Promise<ExitCode> {
   const folder = options.printManifests ? undefined : journalOf(options, context)
   const {
@@ -227,7 +228,7 @@ async function execute(
     ? []
     : [...(await openReports(options, context)), ...openLog(options, context)]
   const ask = createAsk(context, reporter, context.ask ?? askTerminal)
-  const warn = (text: string): void => emit({ type: 'message', level: 'warning', text })
+  const warn = (text: string): void => report({ type: 'message', level: 'warning', text })
   const { passwords, connections } = await logins.open({ ask, warn })
   const { inventory } = plan
   const redactor = createRedactor([...inventory.hosts.keys(), ...inventory.groups.keys()])
@@ -237,11 +238,10 @@ async function execute(
   const emitRedacted = createRedactingEmit(redactor, [
     withHints(reporter, options.output === 'jsonl' ? undefined : context.rewriteHints),
     ...reports,
-    ...(observer ? [observer] : []),
     ...(journal ? [createJournal(journal.write)] : []),
     ...(record ? [record] : []),
   ])
-  const emit: Emit = (event) =>
+  const report: Emit = (event) =>
     emitRedacted(
       event.type === 'run_finished' && context.argv
         ? {
@@ -255,7 +255,8 @@ async function execute(
           }
         : event,
     )
-  const run = createRun(plan, { ...options, limit }, context, {
+  const emit: Emit = intercept ? (event) => report(intercept(event, run)) : report
+  const run: Run = createRun(plan, { ...options, limit }, context, {
     ask,
     redactor,
     emit: limit === undefined ? emit : withRemainingHosts(emit, past),

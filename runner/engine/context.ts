@@ -1,5 +1,6 @@
-import type { Emit, Summary } from '../events.js'
+import type { Emit } from '../events.js'
 import type { Effects } from '../expression/compiled.js'
+import type { OutlinedSummary } from '../modules/control/outline.js'
 import type { RunStore } from '../modules/kit/run-store.js'
 import type { Handler, Plan, PlanNode, Play } from '../plan/plays.js'
 import type { Redactor } from '../secrets/redact.js'
@@ -31,6 +32,8 @@ export interface RunOptions {
   readonly shard?: Shard | undefined
   /** Whether a host is locked before its first task, not before its first change. */
   readonly locksFirst?: boolean | undefined
+  /** Whether the events have the predicted changes. */
+  readonly predicts?: boolean | undefined
   readonly isInPod?: boolean | undefined
   readonly tags: readonly string[]
   readonly skipTags: readonly string[]
@@ -110,7 +113,7 @@ export interface Run {
   /** The data collected by `set_stats`. */
   readonly customStats: CustomStats
   /** The sections of `set_summary`, by title. */
-  readonly summaries: Map<string, Summary>
+  readonly summaries: Map<string, OutlinedSummary>
   readonly connections: Connections
   readonly queryHost: QueryHost
   readonly store: RunStore

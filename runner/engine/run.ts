@@ -61,7 +61,9 @@ export async function executeRun(fullRun: Run, files: Files, answers: Answers): 
     durationMs: performance.now() - started,
     check: run.options.check,
     custom: run.customStats.summary(),
-    ...(run.summaries.size > 0 && { summaries: [...run.summaries.values()] }),
+    ...(run.summaries.size > 0 && {
+      summaries: [...run.summaries.values()].map(({ outline: _, ...summary }) => summary),
+    }),
   })
   return exitCode
 }

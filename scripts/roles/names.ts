@@ -36,6 +36,8 @@ export function undeclaredRead(name: string, reader: string, { set }: Names): st
   )
 }
 
+const readByEngine = /^(ansible_\w+|tsplay_step|tsplay_plan_key)$/
+
 /** Finds declarations that nothing sets, and private values that nothing reads. The compiler finds the wrong reads. */
 export function nameProblems(sources: Sources): Problem[] {
   const { declared, set } = namesOf(sources)
@@ -49,7 +51,7 @@ export function nameProblems(sources: Sources): Problem[] {
   const files = byName(sources.map((file) => ({ name: roleOf(file.path), words: wordsIn(file) })))
   const reads = (role: string, name: string) => files.get(role)?.some(({ words }) => words.has(name))
   for (const [name, values] of set) {
-    if (declared.has(name) || name.startsWith('ansible_')) continue
+    if (declared.has(name) || readByEngine.test(name)) continue
     for (const value of values) {
       const role = setterOf(value)
       const report = (message: string) => problems.push({ at: placeOf(value.span), message })

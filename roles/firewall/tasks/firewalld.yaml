@@ -46,7 +46,10 @@
     - *save
 
     - name: Apply the policies to the running firewalld
-      script: firewalld.sh <%= firewall_plan.firewalld.changes.map(quote).join(' ') %>
+      script: firewalld.sh <%= item.map(quote).join(' ') %>
+      # The label names the rules in the plan.
+      loop: <%= [firewall_plan.firewalld.changes] %>
+      loop_control: { label: <%= item.join('\n') %> }
       register: firewall_firewalld_update
   always:
     - *restore

@@ -35,7 +35,10 @@
   register: firewall_plan
 
 - name: Update the ufw rules
-  script: ufw.sh <%= [firewall_comment, ...firewall_plan.ufw].map(quote).join(' ') %>
+  script: ufw.sh <%= [firewall_comment, ...item].map(quote).join(' ') %>
+  # The label names the rules in the plan.
+  loop: <%= [firewall_plan.ufw] %>
+  loop_control: { label: <%= item.join('\n') %> }
   when: firewall_plan.ufw.length > 0
   register: firewall_ufw_update
 

@@ -4,7 +4,7 @@ import { findPath, path, seconds, sha256, shellScript, text } from 'tsplay/kit'
 import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
 import { type Client, runKubectl } from 'tsplay/roles/kube_modules/lib/client.js'
 import { type KubeObject, labelOf } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { fileObjects } from '../lib/input/manifest.js'
+import { editedObjects, fileObjects } from '../lib/input/manifest.js'
 import { addonLabel, labelsOf, uidOf } from '../lib/kinds.js'
 import { emptiedProblem } from '../lib/plan/inputs.js'
 import { mark } from '../lib/run/objects.js'
@@ -31,6 +31,7 @@ interface State {
   readonly former: readonly KubeObject[]
   readonly objects?: readonly KubeObject[]
   readonly checksum?: string
+  readonly edited?: readonly string[]
   readonly found?: readonly string[]
   /** The objects that k3s would delete. */
   readonly leaving?: readonly KubeObject[]
@@ -107,7 +108,12 @@ export const kubeManifestFile = defineModule({
     if (stored === content) return { former: objects, objects }
     const former = parse(file, stored, [])
     if (content.trim() === '' && former.length > 0) throw new ModuleFailure(emptiedProblem(src))
-    return { ...(await compare(clientOf(host, args), src, former, objects)), checksum: sha256(content) }
+    const edited = editedObjects(src, former.length > 0 ? stored : '', content).map(labelOf)
+    return {
+      ...(await compare(clientOf(host, args), src, former, objects)),
+      edited,
+      checksum: sha256(content),
+    }
   },
   diff: (_args, { leaving = [] }) =>
     leaving.length > 0

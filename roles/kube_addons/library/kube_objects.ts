@@ -97,6 +97,8 @@ export const kubeObjects = defineModule({
     return {
       summary: objects.length > 0 ? objects.map(objectLine) : ['update the record'],
       differences: [...differences, ...plan.charts.flatMap(({ host }) => host?.change?.differences ?? [])],
+      // The keys of the plan leave out the values of Secrets.
+      content: [forecast.objects, args.charts, forecast.writes.map(({ live }) => live?.data)],
       provides: plan.charts.some(({ host }) => host) ? ['*'] : provides,
       data: planned,
     }

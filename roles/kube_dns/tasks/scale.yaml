@@ -2,7 +2,8 @@
   vars: { kube_dns_stage: found }
 
 - name: Set the number of replicas of CoreDNS
-  command: { argv: "<%= [...kube_dns_kubectl, 'scale', 'deployment/coredns', `--replicas=${kube_dns_plan.replicas}`] %>" }
+  command: { argv: "<%= [...kube_dns_kubectl, 'scale', 'deployment/coredns', `--replicas=${item}`] %>" }
+  loop: <%= [kube_dns_plan.replicas] %>
   delegate_to: <%= kube_api_host %>
   when: "!kube_dns_plan.stages.includes('scaled')"
   register: kube_dns_scaled

@@ -5,10 +5,11 @@ import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 import { agentLimit, batchesOf } from '../lib/batches.js'
 import { clusterOf } from '../lib/cluster.js'
+import { outlineOf } from '../lib/outline.js'
 import type { Plan } from '../lib/plan.js'
 import { oldDataProblems } from '../lib/rules/restore.js'
 import { type Extras, entriesOf, type Recorded, type Summary, summaryOf } from '../lib/summary.js'
-import { planLines } from '../lib/text.js'
+import { actionText, planLines } from '../lib/text.js'
 import type { Turn } from '../lib/turns.js'
 
 /** The result of the module kube_plan. It has no batches if the task failed. */
@@ -47,6 +48,12 @@ export const kubeTurn = pure(
     return null
   },
 )
+
+/** Returns the value of `tsplay_step`, which names the turn in the output. */
+export const kubeStepName = pure(({ action, drain, host }: Turn): string[] => [
+  actionText(action, drain),
+  host,
+])
 
 /** Whether a plan has a step. */
 export const kubeHasSteps = pure(({ batches = [] }: Registered): boolean =>
@@ -94,7 +101,7 @@ export const kubePlanSummary = pure(
     const keys = new Set(planned.map(keyOf))
     const recorded = all
       .flatMap((host) => hostvars[host]!.kube_plan_steps ?? [])
-      .filter((entry) => !keys.has(keyOf(entry)))
+      .map((entry): Recorded => (keys.has(keyOf(entry)) ? { ...entry, action: 'none' } : entry))
     const failed = all.filter((host) => !active.has(host))
     const data: Summary = {
       ...summaryOf([...recorded, ...planned]),
@@ -103,7 +110,9 @@ export const kubePlanSummary = pure(
       warnings,
       failed,
     }
-    return { title: 'Plan', lines: planLines(data), data }
+    const risks = [...plans, ...extras].flatMap((each) => each.risks ?? [])
+    const outline = outlineOf(data, risks, plans.at(-1)!.answers ?? true)
+    return { title: 'Plan', lines: planLines(data), data, outline }
   },
 )
 

@@ -1,4 +1,5 @@
 import { z } from 'tsplay'
+import { text } from 'tsplay/kit'
 import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 
@@ -6,3 +7,7 @@ import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 export const typed = <T>(description: string) => z.unknown().describe(description) as z.ZodType<T>
 
 export const clusterArguments = { spec: typed<Spec>('`kube_spec`'), state: typed<State>('`kube_state`') }
+
+const value = z.string().nullable().optional()
+
+export const setting = z.strictObject({ name: text, before: value, after: value })

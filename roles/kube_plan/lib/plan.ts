@@ -7,6 +7,7 @@ import { clusterOf } from './cluster.js'
 import { addressProblems } from './rules/addresses.js'
 import { approvalProblems } from './rules/approval.js'
 import { drainWarnings } from './rules/drains.js'
+import { outagesOf } from './rules/outages.js'
 import { ownershipProblems, roleProblems } from './rules/ownership.js'
 import { removalProblems, restartProblems } from './rules/quorum.js'
 import { resetProblems } from './rules/reset.js'
@@ -21,6 +22,10 @@ export interface Plan {
   /** The reasons why the plan must not run. */
   readonly problems: readonly string[]
   readonly warnings: readonly string[]
+  /** Losses and outages. Some are warnings too. */
+  readonly risks: readonly string[]
+  /** Whether the API has answered. */
+  readonly answers: boolean
   /** The parts of the state that the rules lack. The caller reads them, and plans again. */
   readonly needs: readonly ('volumes' | 'pods')[]
 }
@@ -47,15 +52,16 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
       ? [`${reset.join('. ')}. -e force=true resets the hosts anyway`]
       : []),
   ]
-  const warnings = [
-    ...request.phases
-      .flatMap(({ changes }) => changes)
-      .flatMap(({ warning, advice }) => [warning ?? [], advice ?? []].flat()),
-    ...(volumes.lost.length > 0
+  const changes = request.phases.flatMap((phase) => phase.changes)
+  const losses =
+    volumes.lost.length > 0
       ? [
           `these volumes are lost: ${volumes.lost.map(describeVolume).join(', ')}. Delete their claims afterwards, or their pods stay Pending`,
         ]
-      : []),
+      : []
+  const warnings = [
+    ...changes.flatMap(({ warning, advice }) => [warning ?? [], advice ?? []].flat()),
+    ...losses,
     ...unlocatedWarnings(cluster, request),
     ...drained.flatMap((turn) => drainWarnings(cluster, turn, request.force)),
     ...reset.map((problem) => `forced: ${problem}`),
@@ -68,6 +74,13 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
     batches,
     problems: [...new Set(problems)],
     warnings: [...new Set(warnings)],
+    risks: [
+      ...outagesOf(cluster, batches),
+      ...changes.flatMap(({ warning }) => warning ?? []),
+      ...losses,
+      ...unlocatedWarnings(cluster, request),
+    ],
+    answers: state.answers.length > 0,
     needs: state.answers.length > 0 ? needs : [],
   }
 }

@@ -14,6 +14,10 @@ export interface PlannedObject {
   readonly action: 'apply' | 'change' | 'delete' | 'forget'
   readonly name: string
   readonly note?: string | undefined
+  /** The keys that change, with secrets masked. */
+  readonly keys?: readonly Setting[] | undefined
+  /** Set if the step deletes data. */
+  readonly loses?: boolean | undefined
 }
 
 /** The parts of a plan that concern no step of a node. */
@@ -22,6 +26,8 @@ export interface Extras {
   /** A digest of the manifests. It is comparable only within one command. */
   readonly inputs?: string
   readonly warnings?: readonly string[]
+  /** The warnings of a loss or an outage. */
+  readonly risks?: readonly string[]
 }
 
 /** A plan, as `--check` prints it. */

@@ -11,18 +11,21 @@ const verbs: Readonly<Record<string, string>> = {
   unknown: 'perhaps restart',
 }
 
+export const actionText = (action: Step['action'], drains = false): string =>
+  `${drains ? 'drain and ' : ''}${verbs[action] ?? action}`
+
 /** Longer lists of nodes and of steps are shortened. The JSON output has all of them. */
 const [maxNames, maxSteps] = [8, 16]
 
 /** @param isWhole whether every node must be named, at least in a range */
-function nodeList(nodes: readonly string[], isWhole = false): string {
+export function nodeList(nodes: readonly string[], isWhole = false): string {
   if (nodes.length <= maxNames) return nodes.join(', ')
   const ranges = hostRanges(nodes)
   const shown = isWhole || ranges.length <= 4 ? ranges : [...ranges.slice(0, 3), '…']
   return `${nodes.length} nodes: ${shown.join(', ')}`
 }
 
-const settingText = ({ name, before, after }: Setting): string =>
+export const settingText = ({ name, before, after }: Setting): string =>
   before === undefined ? `${name} changes` : `${name}: ${before ?? '(not set)'} → ${after ?? '(not set)'}`
 
 function settingLines({ settings }: Summary): string[] {
@@ -66,17 +69,20 @@ function seriesText({ action, nodes, note, drains, sizes }: Series): string {
   const list = nodeList(nodes, action === 'leave' || action === 'wipe')
   const pace = sizes[0] === 1 ? ', one at a time' : `, in ${sizes.length} batches of up to ${sizes[0]}`
   return [
-    `${drains ? 'drain and ' : ''}${verbs[action] ?? action} ${list}`,
+    `${actionText(action, drains)} ${list}`,
     action === 'leave' ? ' from the cluster' : '',
     sizes.length > 1 ? pace : '',
     note ? ` (${note})` : '',
   ].join('')
 }
 
+/** Formats the steps. More than `limit` are merged into series. */
+export const stepTexts = (steps: readonly Step[], limit: number): string[] =>
+  (steps.length > limit ? seriesOf(steps) : steps.map((step) => ({ ...step, sizes: [] }))).map(seriesText)
+
 function stepLines({ steps }: Summary): string[] {
   if (steps.length === 0) return ['No node joins, restarts or leaves.']
-  const series = steps.length > maxSteps ? seriesOf(steps) : steps.map((step) => ({ ...step, sizes: [] }))
-  return ['Steps', ...series.map((each, at) => `  ${at + 1}. ${seriesText(each)}`)]
+  return ['Steps', ...stepTexts(steps, maxSteps).map((text, at) => `  ${at + 1}. ${text}`)]
 }
 
 const section = (title: string, lines: readonly string[]): string[] =>

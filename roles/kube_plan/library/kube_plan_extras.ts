@@ -1,5 +1,6 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
-import { text } from 'tsplay/kit'
+import { bool, text } from 'tsplay/kit'
+import { setting } from '../lib/arguments.js'
 import { deletionProblems } from '../lib/rules/approval.js'
 import type { Extras } from '../lib/summary.js'
 
@@ -18,6 +19,8 @@ export const kubePlanExtras = defineControl({
           action: z.enum(['apply', 'change', 'delete', 'forget']),
           name: text,
           note: text.optional(),
+          keys: z.array(setting).optional(),
+          loses: bool.optional(),
         }),
       )
       .default([])
@@ -26,9 +29,10 @@ export const kubePlanExtras = defineControl({
     apply: z.array(text).default([]).describe('The objects that are new in the inventory.'),
     delete: z.array(text).default([]).describe('The objects that are deleted.'),
     warnings: z.array(text).default([]).describe('What stays, although it differs from the inventory.'),
+    risks: z.array(text).default([]).describe('Those of the warnings that name a loss or an outage.'),
   }),
   sets: ['kube_plan_extras'],
-  run({ objects: checked, inputs, warnings, ...names }, { scope }) {
+  run({ objects: checked, inputs, warnings, risks, ...names }, { scope }) {
     const approved = scope.lookup('tsplay_approved')?.value as readonly { data?: Extras }[] | undefined
     const [problem] = approved
       ? deletionProblems(
@@ -39,13 +43,13 @@ export const kubePlanExtras = defineControl({
     if (problem !== undefined) throw new ModuleFailure(problem)
     const earlier = (scope.lookup('kube_plan_extras')?.value ?? []) as readonly Extras[]
     const objects = (['apply', 'delete'] as const).flatMap((action) =>
-      names[action].map((name) => ({ action, name })),
+      names[action].map((name) => ({ action, name, ...(action === 'delete' && { loses: true }) })),
     )
     return {
       facts: {
         kube_plan_extras: [
           ...earlier,
-          { objects: [...checked, ...objects], warnings, ...(inputs && { inputs }) },
+          { objects: [...checked, ...objects], warnings, risks, ...(inputs && { inputs }) },
         ],
       },
       ...(warnings.length > 0 && { says: warnings }),

@@ -1,9 +1,8 @@
 import { defineControl, z } from 'tsplay'
 import { bool, text } from 'tsplay/kit'
 import { actions } from 'tsplay/roles/kube_state/lib/request.js'
+import { setting } from '../lib/arguments.js'
 import { withEntries } from '../lib/record.js'
-
-const value = z.string().nullable().optional()
 
 export const kubePlanStep = defineControl({
   name: 'kube_plan_step',
@@ -18,7 +17,7 @@ export const kubePlanStep = defineControl({
     note: text.nullable().default(null).describe('A detail, shown in parentheses.'),
     decides: bool.default(false).describe('Replace the step `unknown` that the host has recorded.'),
     settings: z
-      .array(z.strictObject({ name: text, before: value, after: value }))
+      .array(setting)
       .default([])
       .describe(
         'Changed settings, with their secrets masked. null: not set. Without values, only the name is shown.',

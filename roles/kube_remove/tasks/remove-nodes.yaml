@@ -1,3 +1,7 @@
+- name: Name the step
+  set_fact: { tsplay_step: "<%= [kube_removal_drains.length > 0 ? 'drain and remove' : 'remove', ...kube_removal.leave.map(node => node.name)] %>" }
+  run_once: true
+
 - name: Prepare the hosts for removal
   any_errors_fatal: true
   block:

@@ -1,5 +1,9 @@
 - import_tasks: turn.yaml
 
+- name: Name the step
+  set_fact: { tsplay_step: <%= kubeStepName(kube_turn) %> }
+  when: kube_turn.action !== 'none'
+
 - include_tasks: save.yaml
   when: kube_saves
 

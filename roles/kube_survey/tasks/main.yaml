@@ -6,3 +6,7 @@
 
 - include_role: { name: kube_address }
   when: kubeHasOpenAddresses(kube_nodes, hostvars)
+
+- include_tasks: plan-key.yaml
+  vars: { kube_key_host: "<%= kube_api_host ?? kube_servers.find(host => kube_state.hosts[host]?.role === 'server') ?? null %>" }
+  when: vars.tsplay_needs_key === true && kube_key_host !== null

@@ -45,8 +45,8 @@ for pair; do
   done
   # In a sysctl key, a slash represents a dot in an interface name.
   case ${pair%%=*} in net.*/*) path=$(echo "${pair%%=*}" | tr ./ /.) ;; esac
-  current=
-  { IFS= read -r current <"/proc/sys/$path"; } 2>/dev/null
+  # The `read` of dash takes single bytes, for which the kernel returns only the first digit.
+  current=$(cat "/proc/sys/$path" 2>/dev/null)
   while :; do
     case $current in
       *"$tab"*) current="${current%%"$tab"*} ${current#*"$tab"}" ;;

@@ -5,3 +5,4 @@
 - name: Apply kernel settings
   command: { argv: [sysctl, -q, -w, "<%= item %>=<%= node_prep_wanted[item] %>"] }
   loop: <%= node_prep_found.outdated_sysctls %>
+  loop_control: { label: '<%= item %>=<%= node_prep_wanted[item] %>' }

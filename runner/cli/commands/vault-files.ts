@@ -1,19 +1,9 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import {
-  chmodSync,
-  chownSync,
-  lstatSync,
-  mkdtempSync,
-  readFileSync,
-  realpathSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
+import { lstatSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, dirname, join } from 'node:path'
+import { basename, join } from 'node:path'
+import { replaceFile } from '../../app/replace-file.js'
 import { InputError, usage } from '../../errors.js'
 import { exitCodes } from '../../exit-codes.js'
 import { encrypt } from '../../secrets/vault/cipher.js'
@@ -54,26 +44,6 @@ export function encryptFiles(paths: readonly string[], key: VaultKey): void {
 export async function createFile(path: string, key: VaultKey): Promise<void> {
   if (lstatSync(path, { throwIfNoEntry: false })) throw usage(`${path} exists`, 'use tsplay vault edit')
   replaceFile(path, encryptContent(await editContent(path, Buffer.alloc(0)), key))
-}
-
-/** Replaces a file atomically. Follows symbolic links, and keeps mode and owner. */
-export function replaceFile(givenPath: string, content: string | Buffer): void {
-  const old = statSync(givenPath, { throwIfNoEntry: false })
-  const path = old ? realpathSync(givenPath) : givenPath
-  const temporary = join(dirname(path), `.${basename(path)}.${process.pid}.tmp`)
-  try {
-    writeFileSync(temporary, content, { mode: 0o600, flag: 'wx' })
-    if (old) {
-      // Only root can change the owner. Other users can preserve the group if they belong to it.
-      if (process.getuid?.() === 0) chownSync(temporary, old.uid, old.gid)
-      else if (process.getgroups?.().includes(old.gid)) chownSync(temporary, -1, old.gid)
-      chmodSync(temporary, old.mode & 0o7777)
-    }
-    renameSync(temporary, path)
-  } catch (error) {
-    rmSync(temporary, { force: true })
-    throw usage(`${path} cannot be written (${(error as NodeJS.ErrnoException).code})`, '')
-  }
 }
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const

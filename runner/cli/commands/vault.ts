@@ -2,6 +2,7 @@ import { resolve } from 'node:path'
 import { buffer as readAll } from 'node:stream/consumers'
 import { readAnsibleSettings } from '../../app/options/ansible-settings.js'
 import { readKeyring, readNewKeys } from '../../app/options/vault-keys.js'
+import { replaceFile } from '../../app/replace-file.js'
 import { usage } from '../../errors.js'
 import { exitCodes } from '../../exit-codes.js'
 import type { Keyring, VaultKey } from '../../secrets/vault/keyring.js'
@@ -10,14 +11,7 @@ import { parseArguments } from '../arguments.js'
 import { commandOptions } from '../command-options.js'
 import { commandHelp } from '../help.js'
 import type { CommandContext } from './options.js'
-import {
-  createFile,
-  editContent,
-  encryptContent,
-  encryptFiles,
-  openFile,
-  replaceFile,
-} from './vault-files.js'
+import { createFile, editContent, encryptContent, encryptFiles, openFile } from './vault-files.js'
 
 type Verb = 'encrypt' | 'decrypt' | 'view' | 'edit' | 'create' | 'rekey' | 'encrypt-string'
 const verbs: readonly Verb[] = ['encrypt', 'decrypt', 'view', 'edit', 'create', 'rekey', 'encrypt-string']

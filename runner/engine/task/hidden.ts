@@ -53,7 +53,7 @@ export function watchController(effective: EffectiveKeywords, controller: Contro
 }
 
 /** Returns the path arguments that may be shown: those that a user's task spells out, and all of a shipped task. */
-function publicPaths(task: Task, args: unknown): string[] {
+export function publicPaths(task: Task, args: unknown): string[] {
   const { path, dest, src } = (args ?? {}) as Readonly<Record<string, unknown>>
   const source = task.span.file.text.slice(task.span.start, task.span.end)
   return [path, dest, src]

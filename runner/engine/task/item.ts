@@ -147,6 +147,7 @@ function moduleAttempt(
       applied: isApplied,
       wrote: isApplied ? namesWrittenBy(module, planned) : undefined,
       predicted: changed && applier === undefined,
+      planned: context.run.options.predicts ? planned : undefined,
       effective,
     }
   }

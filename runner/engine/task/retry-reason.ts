@@ -11,7 +11,7 @@ export function retryReason(
   title: string,
 ): string {
   if (status !== 'failed' && /^wait /i.test(title)) return truncate(title.replace(/^wait/i, 'waiting'))
-  if (status !== 'failed') return unmet ? `\`${truncate(conditionText(unmet))}\` is false` : ''
+  if (status !== 'failed') return unmet ? `\`${truncate(conditionText(unmet))}\` is false` : truncate(title)
   const lastOutput = lastLine(result.stderr) || lastLine(result.stdout)
   const isExit = typeof result.rc === 'number' && (!message || message === 'non-zero return code')
   const summary = isExit ? `exit code ${result.rc}` : (message ?? '')

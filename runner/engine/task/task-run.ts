@@ -1,6 +1,6 @@
 import type { ItemResult } from '../../events.js'
 import type { Scope } from '../../expression/compiled.js'
-import type { Controller, ResultFields } from '../../modules/kit/module.js'
+import type { Change, Controller, ResultFields } from '../../modules/kit/module.js'
 import type { Task } from '../../plan/plays.js'
 import type { IncludedVars, VarsRequest } from '../../vars/include.js'
 import type { Layer } from '../../vars/layers.js'
@@ -56,6 +56,8 @@ export interface ItemOutcome extends ItemResult {
   readonly wrote?: readonly string[] | undefined
   /** True if check mode only predicted the change, so the module's result is unknown. */
   readonly predicted?: boolean
+  /** The arguments and the change, in a run that predicts a plan. */
+  readonly planned?: { readonly args: unknown; readonly change: Change<unknown> | undefined } | undefined
   /** The earlier task that makes this outcome unknown, if there is one. */
   readonly dependsOn?: string | undefined
   /** The reason for a failure without any value, if the engine and not the module has found it. `no_log` shows it. */

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { types } from 'node:util'
-import type { HostTaskResult, ItemResult, TaskStatus } from '../../events.js'
+import type { HostTaskResult, ItemResult, PredictedChange, TaskStatus } from '../../events.js'
 import { type Compiled, constant, type Scope } from '../../expression/compiled.js'
 import { givesFacts } from '../../modules/facts/groups.js'
 import { dialectOf } from '../../plan/dialect.js'
@@ -13,6 +13,7 @@ import { censor, explainHidden, noLogPlaceholder } from './hidden.js'
 import { beginItem, failedItem, prefetchItem, skippedByCondition } from './item.js'
 import { type EffectiveKeywords, firstFalse, type Notification } from './keywords.js'
 import { findFalseCondition, prefetchLoop, runLoop } from './loop.js'
+import { predictedChanges } from './predicted.js'
 import { hideOutcome } from './redact.js'
 import { hasChanged, registeredValue, withResult } from './registered.js'
 import { retryReason } from './retry-reason.js'
@@ -34,6 +35,7 @@ export interface TaskOutcome {
   readonly wrote?: readonly string[] | undefined
   /** The `notify` names that were evaluated for each item. */
   readonly notifies: readonly Notification[]
+  readonly predicted?: readonly PredictedChange[] | undefined
 }
 
 /** Runs a task on one host, including all loop items, and registers the result. Rejects only on a bug. */
@@ -73,7 +75,8 @@ export async function runTask(context: TaskRun): Promise<TaskOutcome> {
   const hasRealChange = outcomes.some(
     (each) => each.applied && each.effective?.checkMode === false && hasChanged(each),
   )
-  return { result, shown, effective, applied, hasRealChange, wrote, notifies }
+  const predicted = run.options.predicts ? predictedChanges(context.task, outcomes, noLog) : undefined
+  return { result, shown, effective, applied, hasRealChange, wrote, notifies, predicted }
 }
 
 /** Evaluates `ignore_errors` for a task that failed in its `when` or `loop`, before its keywords were evaluated. */
@@ -178,7 +181,7 @@ async function runWithRetries(
       delayMs,
       message: outcome.effective?.noLog
         ? hiddenRetryReason(context, outcome)
-        : retryReason(outcome, unmet, context.title),
+        : retryReason(outcome, task.isShipped ? undefined : unmet, context.title),
     })
     await delay(delayMs, undefined, { signal: stop }).catch(() => undefined)
     if (stop.aborted) return { ...outcome, status: 'failed', ...ownReason('interrupted') }

@@ -1,8 +1,8 @@
 import type { z } from 'zod'
-import type { Summary } from '../../events.js'
 import type { Scope } from '../../expression/compiled.js'
 import type { VarsRequest } from '../../vars/include.js'
 import type { Controller, FieldTypes, ModuleDoc, ResultFields } from '../kit/module.js'
+import type { OutlinedSummary } from './outline.js'
 
 /** The engine API available to control modules. */
 export interface Control {
@@ -30,7 +30,7 @@ export interface Control {
   /** Records custom statistics for the recap. */
   addStats(data: Readonly<Record<string, unknown>>, options: { perHost: boolean; aggregate: boolean }): void
   /** Adds a section to the end of the run's output, replacing any earlier section with the same title. */
-  setSummary(summary: Summary): void
+  setSummary(summary: OutlinedSummary): void
 }
 
 export interface AddHostOptions {

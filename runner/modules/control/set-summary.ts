@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { text } from '../kit/schema.js'
 import { defineControl } from './control.js'
+import { outline } from './outline.js'
 
 export const setSummaryModule = defineControl({
   name: 'set_summary',
@@ -15,6 +16,9 @@ export const setSummaryModule = defineControl({
     title: text.describe('The heading.'),
     lines: z.array(text).describe('The text, for people.'),
     data: z.unknown().optional().describe('The same for programs; only the JSON output has it.'),
+    outline: outline
+      .optional()
+      .describe('With the title `Plan`: what `tsplay apply` shows instead of `lines`.'),
   }),
   once: true,
   run(summary, control) {

@@ -76,6 +76,8 @@ export interface Change<C = undefined> {
   /** Short phrases such as `create /etc/x` or `mode 0644 → 0600`. */
   readonly summary: readonly string[]
   readonly differences?: readonly Difference[]
+  /** The data by which a saved plan recognizes this change. Default: the arguments and the differences. */
+  readonly content?: unknown
   /** Resources that do not exist yet. Applying fails unless an earlier task provides them. */
   readonly requires?: readonly Resource[]
   readonly provides?: readonly Resource[]

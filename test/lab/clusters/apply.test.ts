@@ -51,7 +51,7 @@ async function apply(...args: string[]): Promise<string> {
 /** Without a terminal, a question would end with exit code 3. */
 async function expectEmptyPlan(...args: string[]): Promise<void> {
   const played = await attempt(args)
-  expect([played.code, planOf(played)]).toEqual([0, 'No node joins, restarts or leaves.'])
+  expect([played.code, planOf(played)]).toEqual([0, expect.stringMatching(/^No changes\.$/m)])
 }
 
 beforeAll(async () => {
@@ -130,7 +130,7 @@ describe('lines that are deleted', () => {
       extra_manifests: [file],
     }
     Object.assign(vars, added)
-    expect(await apply()).toContain('apply ConfigMap default/listed')
+    expect(await apply()).toContain('create ConfigMap default/listed')
     await kubectl('label node agent-1 theirs=yes; k3s kubectl taint node agent-1 theirs=yes:PreferNoSchedule')
     await sh('server-1', `echo '${JSON.stringify(map('theirs'))}' | k3s kubectl apply -f -`)
     await expect.poll(maps, { timeout: 20_000 }).toEqual(['extra', 'listed', 'theirs'])

@@ -86,7 +86,7 @@ export async function disableComponents(cluster: Cluster): Promise<void> {
 
   cluster.set({ k3s_disable: ['traefik'] })
   const output = await cluster.play('apply', '--yes', 'discard_data=true')
-  assert.match(output, /\nPLAN\n.*delete IngressRoute default\/by-hand.*used by Ingress default\/notes/s)
+  assert.match(output, /PLAN\n.*delete IngressRoute default\/by-hand.*used by Ingress default\/notes/s)
   await eventually(async () =>
     assert.doesNotMatch(await cluster.kubectl('get crd,helmcharts -A -o name'), /traefik/),
   )
@@ -115,7 +115,7 @@ export async function lostVolume(cluster: Cluster): Promise<void> {
   cluster.setAgents([])
   const output = await cluster.play('apply', '--yes')
   assert.match(output, /inventory\.yaml:\d+:\d+: warning: 'prune_nodes' in the inventory/)
-  assert.match(output, /\nPLAN\n(.+\n)*.*'discard_volumes' in the inventory .*inventory\.yaml:\d+/)
+  assert.match(output, /PLAN\n(.+\n)*.*'discard_volumes' in the inventory .*inventory\.yaml:\d+/)
   const command = /claim default\/notes is on agent-1, which left .* run kubectl (.*?),/.exec(
     await cluster.play('status'),
   )?.[1]

@@ -66,7 +66,7 @@ async function renamedChart(site: Site): Promise<void> {
   await site.apply(charts(site.chart('before', [map('fixed')])))
   const renamed = charts(site.chart('after', [map('fixed')]))
   expect(await site.apply(renamed, '--check')).toMatch(
-    /delete \w+ \S+\/before.*apply \w+ \S+\/after.*is uninstalled first/,
+    /delete \w+ \S+\/before.*(apply|create) \w+ \S+\/after.*is uninstalled first/,
   )
   await site.apply(renamed)
   await site.apply(charts(site.chart('after', [map('fixed')], { namespace: 'elsewhere' })))

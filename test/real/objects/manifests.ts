@@ -134,7 +134,7 @@ async function unreadyWorkloads(site: Site): Promise<void> {
   expect(output).toContain('each run resets the replicas of Deployment default/stuck')
   const failed = await site.fails({ ...vars(2), cluster_addons_wait: true })
   expect(failed).toContain('not ready after 2 s: Deployment default/stuck')
-  expect(failed).toMatch(/changed=1 [^P]*failed=1/)
+  expect(failed).toMatch(/1 change on 1 of 1 host, 1 of 1 host failed/)
 }
 
 export const manifestCases = {

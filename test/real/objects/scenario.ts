@@ -17,6 +17,7 @@ import { formerProject, migrateObjects } from './migration.js'
 import { randomEdits } from './random.js'
 import { publish, startRepository } from './repository.js'
 import { claim, map } from './samples.js'
+import { podLimit, savedPlan } from './saved-plan.js'
 import { Site } from './site.js'
 
 function applyFormer(site: Site, vars: object): Promise<string> {
@@ -69,11 +70,7 @@ async function nodesDespiteFailure(site: Site): Promise<void> {
   const sized = (size: string) => charts(site.chart('failing', [claim('failing', size)]))
   await site.apply(sized('1Mi'))
   await site.fails(sized('2Mi'))
-  const { kubeadm_kubelet_config: kubelet } = site.place.group.vars as Record<string, object>
-  const setting = site.place.isK3s
-    ? { server_config_yaml: 'kubelet-arg: [max-pods=99]' }
-    : { kubeadm_kubelet_config: { ...kubelet, maxPods: 99 } }
-  expect(await site.apply({ ...sized('2Mi'), ...setting })).toContain('failing has failed')
+  expect(await site.apply({ ...sized('2Mi'), ...podLimit(site, 99) })).toContain('failing has failed')
   await expect.poll(async () => (await site.get('node/server-1')).status.capacity.pods, patiently).toBe('99')
   await site.discard({})
 }
@@ -117,6 +114,7 @@ export function objectsScenario(isK3s: boolean): Scenario<Site> {
       ...chartCases,
       ...(isK3s && k3sCases),
       nodesDespiteFailure,
+      savedPlan,
       ...manifestCases,
       random: (site) =>
         randomEdits(

@@ -25,10 +25,7 @@ export const tsplayApply = (cluster: AnyCluster, ...options: string[]) =>
 export async function apply(cluster: AnyCluster, ...options: string[]): Promise<string> {
   const output = await tsplayApply(cluster, '--yes', ...options)
   const again = await tsplayApply(cluster, ...options)
-  assert.match(
-    again,
-    /would make no changes on .*\n\nPLAN\nNo node joins, restarts or leaves\.\n(Warnings|$)/,
-  )
+  assert.match(again, /\nNo changes\.\n$/)
   return output
 }
 

@@ -25,6 +25,15 @@ const withSeparators = (text: string): string =>
 export const parseManifest = (name: string, text: string): KubeObject[] =>
   manifestDocuments(name, withSeparators(text)).flatMap(({ value, place }) => objectsIn(value, place))
 
+/** k3s replaces placeholders such as `%{CLUSTER_DNS}%`. */
+const withValues = (text: string): string => text.replace(/%\{\w+\}%/g, 'value')
+
+/** Returns the objects of a file of k3s that its former text lacks, or has with another content. */
+export function editedObjects(name: string, before: string, after: string): KubeObject[] {
+  const former = new Set(parseManifest(name, withValues(before)).map((object) => JSON.stringify(object)))
+  return parseManifest(name, withValues(after)).filter((object) => !former.has(JSON.stringify(object)))
+}
+
 /** Parses the manifest of a release without `spec` and `data`, which can have megabytes. */
 export function parseHeads(name: string, text: string): KubeObject[] {
   let isBody = false
@@ -41,7 +50,7 @@ export function parseHeads(name: string, text: string): KubeObject[] {
 
 /** Names the objects in a file of extra_manifests, without their content, which may be secret. k3s replaces `%{NAME}%`. */
 export const fileObjects = (name: string, text: string): KubeObject[] =>
-  parseManifest(name, text.replace(/%\{\w+\}%/g, 'value')).map((object) => {
+  parseManifest(name, withValues(text)).map((object) => {
     const { failurePolicy } = Object(object.spec) as { failurePolicy?: string }
     return {
       ...referenceTo(inNamespace(object, 'default')),

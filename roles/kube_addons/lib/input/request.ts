@@ -13,6 +13,7 @@ const manifestFile = z.looseObject({
   name: text,
   objects: z.array(kubeObject).optional().describe('Its objects, if this run copies it.'),
   checksum: text.optional().describe('Its new SHA-256 checksum, if this run changes it.'),
+  edited: z.array(text).optional().describe('The names of its objects that are new or differ.'),
   former: z.array(kubeObject).describe('Its objects before this run.'),
   found: z.array(text).default([]).describe('The UIDs of objects that existed before the file had them.'),
 })

@@ -10,6 +10,8 @@ export interface HostChart {
   readonly args: HelmArgs
   /** The change of its version or values, whether or not the last upgrade has failed. */
   readonly change: Change | undefined
+  /** The values of an installed release. */
+  readonly values?: { readonly before: unknown; readonly after: unknown } | undefined
   /** The digest of its files, if it is a path on the host. */
   readonly digest: string | undefined
 }
@@ -35,6 +37,8 @@ export function readHostCharts(host: ProbeHost, request: Request, cluster: Clust
       return {
         args,
         change: helm.diff(args, { ...state, release: release && { ...release, status: 'deployed' } }),
+        values:
+          release && 'wanted' in state ? { before: release.values, after: state.wanted?.values } : undefined,
         digest: outputText(stdout).slice(0, 16) || undefined,
       }
     }),

@@ -1,0 +1,111 @@
+import type { Run } from '../../engine/context.js'
+import type { RunEvent, Summary } from '../../events.js'
+import { type ExitCode, exitCodes, hasFailed } from '../../exit-codes.js'
+import type { Redactor } from '../../secrets/redact.js'
+import type { AppOptions } from '../options/options.js'
+import type { ProcessContext } from '../process-context.js'
+import type { WatchedFiles } from '../resume/watch-files.js'
+import { allChanges, type CompletePlan, completePlan, emptyOutline } from './complete-plan.js'
+import { type Finding, findingsOf } from './findings.js'
+import { hostsText, planLines } from './text.js'
+
+/** Sees each event before its secrets are masked, and returns the event for the reporters. */
+export type Interceptor = (event: RunEvent, run: Run) => RunEvent
+
+/** The loaded playbooks of a command, which it can run several times on the same connections. */
+export interface Loaded {
+  run(options: AppOptions, context: ProcessContext, intercept?: Interceptor): Promise<ExitCode>
+  /** The inventories, playbooks and roles. */
+  readonly files: readonly string[]
+  /** Returns the files that have changed since they were read. */
+  editedFiles(): string[]
+  readonly watch: WatchedFiles['watch']
+}
+
+/** The result of a run in check mode. */
+export interface Prediction {
+  readonly exitCode: ExitCode
+  readonly isComplete: boolean
+  readonly hasChanges: boolean
+  readonly plan: CompletePlan
+  readonly findings: readonly Finding[]
+  /** The printed plan. */
+  readonly lines: string[]
+  /** The summaries, as the playbook has set them. */
+  readonly summaries: readonly Summary[]
+  /** The secret of the hosts that the playbook has stored in `tsplay_plan_key`. */
+  readonly key: string | undefined
+  readonly redactor: Redactor
+  readonly loadedFiles: readonly string[]
+  readonly taskFiles: readonly string[]
+}
+
+const title = 'Plan'
+
+const usesFile = ({ planOut, planFile }: AppOptions): boolean => (planOut ?? planFile) !== undefined
+
+const keyOf = ({ hosts }: Run): string | undefined =>
+  [...hosts.values()]
+    .map(({ variables }) => variables.get('tsplay_plan_key')?.value.constant?.value)
+    .find((value): value is string => typeof value === 'string' && value !== '')
+
+function conclude(
+  { exitCode, stats, summaries = [] }: Extract<RunEvent, { type: 'run_finished' }>,
+  run: Run,
+  findings: readonly Finding[],
+  options: AppOptions,
+): Omit<Prediction, 'loadedFiles' | 'taskFiles'> {
+  const [own, key, { redactor }] = [run.summaries.get(title), keyOf(run), run]
+  const outline = own?.outline ?? emptyOutline
+  const unkeyed = 'the saved plan does not compare secrets, because the hosts have no key yet'
+  const warnings = [...outline.warnings, ...(usesFile(options) && key === undefined ? [unkeyed] : [])]
+  const plan = completePlan({ ...outline, warnings }, findings)
+  const isComplete = exitCode === exitCodes.ok || exitCode === exitCodes.wouldChange
+  const failed = Object.keys(stats).filter((host) => hasFailed(stats[host]!))
+  const lines = [
+    // A copy of earlier roles describes its plan only as text.
+    ...(own && !own.outline ? own.lines : []),
+    ...planLines(plan, options.verbosity > 0),
+  ]
+  if (!isComplete)
+    lines.splice(
+      -1,
+      1,
+      `Incomplete: the check ${failed.length > 0 ? `failed on ${hostsText(failed)}` : 'has stopped'}.`,
+    )
+  return {
+    ...{ exitCode: exitCode as ExitCode, isComplete, plan, findings, summaries, key, redactor },
+    hasChanges: allChanges(plan).length + plan.steps.length > 0,
+    lines: lines.map(redactor.text),
+  }
+}
+
+/** Runs in check mode. The reporters get the complete plan as the last summary. */
+export async function predict(
+  loaded: Loaded,
+  options: AppOptions,
+  context: ProcessContext,
+): Promise<Prediction> {
+  const findings: Finding[] = []
+  const taskFiles: string[] = []
+  let result: ReturnType<typeof conclude> | undefined
+  const intercept: Interceptor = (event, run) => {
+    if (event.type === 'host_finished') {
+      findings.push(...findingsOf(event))
+      return { type: event.type, task: event.task, result: event.result }
+    }
+    if (event.type !== 'run_finished') return event
+    result = conclude(event, run, findings, options)
+    const { summaries, lines, isComplete } = result
+    const own = summaries.find((summary) => summary.title === title)
+    if (!isComplete && !own) return event
+    return {
+      ...event,
+      summaries: [...summaries.filter((summary) => summary !== own), { ...own, title, lines }],
+    }
+  }
+  const extraVars = new Map([...options.extraVars, ['tsplay_needs_key', usesFile(options)]])
+  const stopWatching = loaded.watch((path) => taskFiles.push(path))
+  await loaded.run({ ...options, check: true, extraVars }, context, intercept).finally(stopWatching)
+  return { ...result!, loadedFiles: loaded.files, taskFiles }
+}

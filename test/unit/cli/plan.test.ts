@@ -1,0 +1,191 @@
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { planMarkdown } from '../../../runner/app/review/text.js'
+import { runApp } from '../../../runner/app/run.js'
+import { playbookRun } from '../../../runner/cli/commands/playbook.js'
+import { playbookCommand } from '../../../runner/cli/playbook-commands.js'
+import { temporaryFolder } from '../../support/playbook.js'
+
+afterEach(() => void vi.unstubAllEnvs())
+
+async function tsplay(cwd: string, name: string, ...words: string[]) {
+  const printed = { stdout: '', stderr: '' }
+  const stream = (key: keyof typeof printed) => ({ write: (text: string) => (printed[key] += text) })
+  const { signal } = new AbortController()
+  const { options } = playbookRun(playbookCommand(name)!, ['-i', join(cwd, 'inventory.yaml'), ...words], cwd)
+  const context = {
+    stdout: stream('stdout'),
+    stderr: stream('stderr'),
+    colour: false,
+    cwd,
+    interrupt: () => undefined,
+  }
+  vi.stubEnv('GITHUB_ACTIONS', '')
+  return { code: await runApp(options, { ...context, stop: signal, abort: signal }), ...printed }
+}
+
+const project = (tasks: string, files: Record<string, string> = {}) =>
+  temporaryFolder({
+    'inventory.yaml': 'all: { hosts: { a: {}, b: {} }, vars: { ansible_connection: local } }\n',
+    'apply.yaml': '- { name: Set up the shop, hosts: all, gather_facts: false, roles: [shop] }\n',
+    'roles/shop/tasks/main.yaml': tasks,
+    ...files,
+  })
+
+it("the plan names the changes of a user's role, and lists no task", async () => {
+  const host = temporaryFolder({ old: '', kept: 'one' })
+  const cwd = project(`
+- { name: Write, copy: { content: two, dest: "${host}/<%= item %>" }, loop: [new, kept] }
+- { name: Clean up, file: { path: ${host}/old, state: absent }, when: inventory_hostname === 'b' }
+- { name: Store, copy: { content: hunter2hunter2, dest: ${host}/key }, no_log: true }
+- { name: Hide, copy: { content: x, dest: "${host}/<%= 'hunter' + 2 %>" }, no_log: true }
+- { name: Migrate, command: 'true', register: migrated }
+- { name: Report, command: 'true', when: migrated.stdout === '' }
+- { name: Warn, debug: { msg: mind the gap } }
+`)
+  const { code, stdout } = await tsplay(cwd, 'plan')
+  expect([code, stdout.replaceAll(host, '')]).toEqual([
+    0,
+    `PLAN
+a, b
+  + create /new (shop : Write)
+  ~ change /kept (shop : Write)
+  + create /key (shop : Store)
+  ~ shop : Hide
+  ~ shop : Migrate: run true
+  ? shop : Report
+b
+  - remove /old (shop : Clean up)
+Messages of a, b
+  mind the gap
+2 to create, 3 to change, 1 to delete, 1 unknown.
+`,
+  ])
+  expect((await tsplay(cwd, 'plan', '--output', 'jsonl')).stdout).not.toContain('hunter2')
+  expect((await tsplay(cwd, 'plan', '-v')).stdout).toContain('▶ Set up the shop')
+  expect((await tsplay(cwd, 'plan', '--diff')).stdout).toContain('+two')
+  expect((await tsplay(cwd, 'plan', '--markdown', '-')).stdout).toMatch(
+    /^### Plan: 2 to create.*\n\n```diff\na, b\n\+ +create /,
+  )
+})
+
+it('a step alone is applied, and the run names it', async () => {
+  const cwd = project(`
+- set_summary: { title: Plan, lines: [], outline: { steps: ['restart a, b'], risks: [the shop is down] } }
+- set_fact: { tsplay_step: [restart, <%= inventory_hostname %>] }
+`)
+  expect((await tsplay(cwd, 'apply', '--yes')).stdout).toMatch(
+    /^PLAN\nSteps\n {2}1\. restart a, b\nLosses and outages\n {2}! the shop is down\n.*; 1 step\.\n✔ restart a, b .*\nDone in /,
+  )
+})
+
+it('a failed check saves no plan', async () => {
+  const cwd = project('- fail: { msg: broken }')
+  expect(await tsplay(cwd, 'plan', '--out', 'plan.json')).toMatchObject({
+    code: 2,
+    stdout: expect.stringContaining('broken'),
+  })
+  expect(existsSync(join(cwd, 'plan.json'))).toBe(false)
+})
+
+it('text of a host cannot end the block of the Markdown', () => {
+  expect(planMarkdown(['  ````', 'No changes.'])).toBe('### Plan: No changes.\n\n`````diff\n  ````\n`````\n')
+})
+
+describe('a saved plan', () => {
+  const secretManifest = (value: string) => `kind: Secret\nstringData: { db: ${value} }\n`
+
+  /** Saves a plan, and returns a second checkout. The hosts have no key if `key` is empty. */
+  async function save(key: string) {
+    vi.stubEnv('SHOP_PASSWORD', 'first-secret')
+    const host = temporaryFolder({ key, page: 'old' })
+    const checkout = () =>
+      project(
+        `
+- { inspect: { script: cat ${host}/key }, register: found, no_log: true }
+- { set_fact: { tsplay_plan_key: <%= found.stdout %> }, no_log: true }
+- set_fact: { manifest: "<%= readFile(playbook_dir + '/secret.yaml') %>" }
+- copy: { src: "<%= playbook_dir %>/page", dest: ${host}/page }
+- copy: { content: "<%= new Date().toISOString() %> <%= playbook_dir %>", dest: ${host}/origin }
+- { copy: { content: "<%= env('SHOP_PASSWORD') %>", dest: ${host}/password }, no_log: true }
+`,
+        {
+          page: 'new',
+          'secret.yaml': secretManifest('one'),
+          'group_vars/all.yaml': 'size: 1\ndb_password: one\n',
+        },
+      )
+    const [file, cwd] = [join(host, 'plan.json'), checkout()]
+    const { code, stdout } = await tsplay(checkout(), 'plan', '--out', file)
+    expect(code, stdout).toBe(0)
+    return {
+      host,
+      cwd,
+      file,
+      stdout,
+      apply: (...words: string[]) => tsplay(cwd, 'apply', '--plan', file, '--forks', '1', ...words),
+    }
+  }
+
+  it.each(['key-of-the-hosts', ''])('applies once from another checkout, with the key "%s"', async (key) => {
+    const { host, file, stdout, apply } = await save(key)
+    expect(stdout.includes('does not compare secrets')).toBe(key === '')
+    expect(readFileSync(file, 'utf8')).not.toMatch(/first-secret|key-of-the-hosts/)
+    expect(await apply()).toMatchObject({ code: 0, stderr: '' })
+    expect(readFileSync(join(host, 'page'), 'utf8')).toBe('new')
+    expect((await apply()).code).toBe(3)
+  })
+
+  it.each([
+    ['key-of-the-hosts', 'cwd', 'page', 'edited', 'different: the content of "change'],
+    ['key-of-the-hosts', 'cwd', 'secret.yaml', secretManifest('two'), 'different: the file secret.yaml'],
+    ['key-of-the-hosts', 'host', 'page', 'theirs', 'different: the content of "change'],
+    ['key-of-the-hosts', 'host', 'key', 'key-of-other-hosts', 'another identity'],
+    ['', 'host', 'key', 'key-of-the-hosts', 'another identity'],
+    ['', 'cwd', 'page', 'edited', 'different: the content of "change'],
+    [
+      '',
+      'cwd',
+      'group_vars/all.yaml',
+      'size: 2\ndb_password: one\n',
+      'different: the file group_vars/all.yaml',
+    ],
+  ] as const)(
+    'with the key "%s", is refused after an edit of %s/%s',
+    async (key, place, name, text, reason) => {
+      const saved = await save(key)
+      writeFileSync(join(saved[place], name), text)
+      expect(await saved.apply()).toMatchObject({ code: 3, stderr: expect.stringContaining(reason) })
+      expect(existsSync(join(saved.host, 'origin'))).toBe(false)
+    },
+  )
+
+  it('is refused with another option, or another secret of the environment', async () => {
+    const { apply } = await save('key-of-the-hosts')
+    expect(await apply('--prune')).toMatchObject({
+      code: 3,
+      stderr: expect.stringContaining('new: the option prune_nodes'),
+    })
+    vi.stubEnv('SHOP_PASSWORD', 'second-secret')
+    expect(await apply()).toMatchObject({ code: 3, stderr: expect.stringMatching(/different: .*password/) })
+  })
+
+  it('without a key, does not depend on any secret', async () => {
+    const { cwd, file } = await save('')
+    vi.stubEnv('SHOP_PASSWORD', 'second-secret')
+    writeFileSync(join(cwd, 'secret.yaml'), secretManifest('two'))
+    writeFileSync(join(cwd, 'group_vars/all.yaml'), 'size: 1\ndb_password: two\n')
+    await tsplay(cwd, 'plan', '--out', 'second.json')
+    expect(readFileSync(join(cwd, 'second.json'), 'utf8')).toBe(readFileSync(file, 'utf8'))
+  })
+
+  it.each([
+    ['{"tsplay_plan": 2}', 'is from a newer tsplay'],
+    ['{"tsplay_plan": 1, "lines": [', 'is no saved plan'],
+  ])('is refused before connecting if it has %s', async (text, reason) => {
+    await expect(tsplay(project('- fail: {}', { saved: text }), 'apply', '--plan', 'saved')).rejects.toThrow(
+      reason,
+    )
+  })
+})

@@ -1,0 +1,122 @@
+import { expect, it } from 'vitest'
+import { changedKeys, writtenKeys } from '../../../../roles/kube_addons/lib/plan/keys.js'
+import { writeOf } from '../../../../roles/kube_addons/lib/state/dry-run.js'
+import { kubePlanSummary } from '../../../../roles/kube_plan/functions/plan.js'
+import type { Plan } from '../../../../roles/kube_plan/lib/plan.js'
+import { completePlan } from '../../../../runner/app/review/complete-plan.js'
+import { findingsOf } from '../../../../runner/app/review/findings.js'
+import { planLines } from '../../../../runner/app/review/text.js'
+import { cluster, plan, restart, volumeOn } from './clusters.js'
+
+const changed = (host: string, module: string, phrase: string, isShipped = true) =>
+  findingsOf({
+    type: 'host_finished',
+    task: { id: 1, name: 'Task', module, at: '', handler: false },
+    result: { host, status: 'changed', ignored: false, items: [], durationMs: 0 },
+    predicted: [{ isShipped, isUnknown: false, phrases: [phrase], writes: [] }],
+  })
+
+function linesOf(planned: Plan, findings: ReturnType<typeof findingsOf> = [], vars = {}): string[] {
+  const hostvars = { s1: { kube_plan: { ...planned, time: 1 }, ...vars } }
+  const { outline } = kubePlanSummary({
+    hostvars,
+    ansible_play_hosts_all: ['s1'],
+    ansible_play_hosts: ['s1'],
+  })
+  return planLines(completePlan(outline, findings), false)
+}
+
+it('the plan of one setting on 200 hosts fits a screen', () => {
+  const hosts = [
+    'server-1',
+    'server-2',
+    'server-3',
+    ...Array.from({ length: 197 }, (_, at) => `agent-${at + 1}`),
+  ]
+  const settings = [{ name: 'kubelet-arg', before: null, after: 'max-pods=99' }]
+  const findings = hosts.flatMap((host) => [
+    ...changed(host, 'template', 'change /etc/rancher/k3s/config.yaml'),
+    ...changed(host, 'k3s_start', 'restart k3s.service'),
+  ])
+  expect(linesOf(plan(cluster(hosts), { ...restart, settings }), findings).join('\n')).toMatchInlineSnapshot(`
+    "200 hosts: agent-[1:197], server-[1:3]
+      + kubelet-arg: (not set) → max-pods=99
+      ~ change /etc/rancher/k3s/config.yaml
+    Steps
+      1. restart server-1
+      2. restart server-2
+      3. restart server-3
+      4. restart 49 nodes: agent-[1:49]
+      5. restart 49 nodes: agent-[50:98]
+      6. restart 49 nodes: agent-[99:147]
+      7. restart 49 nodes: agent-[148:196]
+      8. restart agent-197
+    1 to create, 1 to change, 0 to delete; 8 steps."
+  `)
+})
+
+it('a flag stays in the plan if a taint of the node changes too', () => {
+  const planned = plan(cluster(['s1']), {
+    action: 'none',
+    settings: [{ name: 'taints', before: null, after: 'a:NoSchedule' }],
+  })
+  const settings = [{ name: 'profiling', before: null, after: 'false' }]
+  const kube_plan_steps = [{ action: 'none', nodes: ['s1'], note: null, time: 0, batch: '', settings }]
+  expect(linesOf(planned, [], { kube_plan_steps }).join()).toMatch(/\+ profiling: .*\+ taints: /)
+})
+
+it("a join stands for its own files, but not for those of a user's role", () => {
+  const planned = plan(cluster(['s1', { name: 'a1', is: 'new' }]), { action: 'join' }, { hosts: ['a1'] })
+  const findings = [
+    ...changed('a1', 'copy', 'create /usr/local/bin/k3s'),
+    ...changed('a1', 'copy', 'create /etc/motd', false),
+  ]
+  expect(linesOf(planned, findings).slice(1, 3)).toEqual([
+    '  + create /etc/motd (Task)',
+    '  + the files and settings of a new node: 1 change (-v lists them)',
+  ])
+})
+
+it('a lost volume stands above the counts', () => {
+  const given = cluster(['s1', 'a1'], { volumes: [volumeOn('a1')] })
+  const lines = linesOf(plan(given, { action: 'leave' }, { hosts: ['a1'], discardVolumes: true }))
+  expect(lines.slice(-3, -1)).toEqual([
+    'Losses and outages',
+    expect.stringMatching(/! these volumes are lost: .*shop\/a1/),
+  ])
+})
+
+it.each([
+  [['s1', 'a1'], restart, ['the API may be down during the step of s1']],
+  [['s1', 's2', 's3'], restart, []],
+  [
+    ['s1', 's2', 's3'],
+    { ...restart, exempt: 'new CAs' },
+    ['the API may be down during the step of s1, s2, s3'],
+  ],
+  [
+    ['s1', 's2', 's3'],
+    { action: 'reboot', stops: 'pods' },
+    ['the pods of s1, s2, s3 stop, and do not move to another node'],
+  ],
+] as const)('the outages of %j with %j', (hosts, change, outages) => {
+  expect(plan(cluster(hosts), change).risks).toEqual(outages)
+})
+
+it('changed keys have no text that may be a secret', () => {
+  const values = (n: number) => ({ replicas: n, auth: { password: `hunter${n}` }, page: `text-${n}`, same: 1 })
+  expect(changedKeys(values(1), values(2))).toEqual([
+    { name: 'replicas', before: '1', after: '2' },
+    { name: 'auth.password' },
+    { name: 'page' },
+  ])
+  const secret = (db: string) => ({
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: 'shop' },
+    data: { db },
+  })
+  expect(writtenKeys({ ...writeOf(secret('Yg=='), secret('YQ==')), predicted: secret('Yg==') })).toEqual([
+    { name: 'data.db' },
+  ])
+})
