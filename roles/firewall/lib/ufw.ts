@@ -1,4 +1,4 @@
-import { cidrContains, ipVersion, versionCompare } from 'tsplay/kit'
+import { cidrContains, ipVersion, sortedPorts, versionCompare } from 'tsplay/kit'
 import { type FirewallLine, vrrp } from './open-ports.js'
 import type { AllowedSource } from './sources.js'
 import { rangesWithout, type SshAccess } from './ssh.js'
@@ -117,11 +117,15 @@ function groupRules(table: readonly FirewallLine[], vrrpProtocol: string): reado
         rule.ports.push(port.replace('-', ':'))
         rules.set(key, rule)
       }
-  return [...rules.values()].map(({ from, proto, ports }) => ({ from, proto, port: ports.join(',') }))
+  return [...rules.values()].map(({ from, proto, ports }) => ({
+    from,
+    proto,
+    port: sortedPorts(ports.join()),
+  }))
 }
 
 const isSameRule = (a: AllowRule, b: AllowRule): boolean =>
-  a.from === b.from && a.port === b.port && a.proto === b.proto
+  a.from === b.from && sortedPorts(a.port) === sortedPorts(b.port) && a.proto === b.proto
 
 const formatRule = ({ from, to, port, proto }: AllowRule & { readonly to: string }): string =>
   `${proto === 'any' ? '' : ` proto ${proto}`} from ${from} to ${to}${port === 'any' ? '' : ` port ${port}`}`

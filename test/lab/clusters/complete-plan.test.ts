@@ -71,7 +71,7 @@ ufw show added | sed -n 's/^ufw allow from \([^ ]* to any port [^ ]*\) .*/\1|/p'
 
 /** The records of tsplay, and the files that ufw, dpkg and k3s generate from a named change. */
 const derived =
-  /\/\.tsplay-|ConfigMap kube-system\/tsplay-|^\/etc\/(ufw\/user6?\.rules|alternatives\/)|agent\/etc\/containerd\/(config\.toml|certs\.d\/.*)$/
+  /\/\.tsplay|ConfigMap kube-system\/tsplay-|^\/etc\/(ufw\/user6?\.rules|alternatives\/)|agent\/etc\/containerd\/(config\.toml|certs\.d\/.*)$/
 
 /** Returns `NAME|VALUE|PLACE` for all that the hosts and the API have. */
 async function snapshot(): Promise<Set<string>> {

@@ -77,12 +77,20 @@ function readDirection(field: string): Pick<Rule, 'direction' | 'interface' | 'i
 }
 
 const identityKeys = ['route', 'direction', 'interface', 'interfaceOut', 'to', 'from', 'app'] as const
-const ports = ['proto', 'port', 'fromPort'] as const
+
+/** Orders a list of ports and ranges, as ufw does before it stores a rule. */
+export const sortedPorts = (list: string): string =>
+  list
+    .split(',')
+    .sort((a, b) => Number.parseInt(a, 10) - Number.parseInt(b, 10) || a.length - b.length)
+    .join()
+
+const portsOf = ({ proto, port, fromPort }: RuleIdentity): string =>
+  `${proto} ${sortedPorts(port)} ${sortedPorts(fromPort)}`
 
 /** Compares the identities of two rules. If an application profile is set, the protocol and ports are ignored. */
 export function isSameRule(a: RuleIdentity, b: RuleIdentity): boolean {
-  const keys = a.app === '' ? [...identityKeys, ...ports] : identityKeys
-  return keys.every((key) => a[key] === b[key])
+  return identityKeys.every((key) => a[key] === b[key]) && (a.app !== '' || portsOf(a) === portsOf(b))
 }
 
 /** Returns the ufw command-line arguments for a rule, such as `allow in …`. */
