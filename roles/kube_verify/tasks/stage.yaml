@@ -9,7 +9,7 @@
     nodes: <%= fromJson(kube_verify_nodes.stdout).items %>
     objects: <%= kube_verify_objects %>
     answers: <%= vars.kube_verify_kubelet_results?.stdout_lines ?? [] %>
-    runtimes: <%= Object.fromEntries(kube_nodes.flatMap(host => hostvars[host].kube_verify_runtime ?? []).map(each => [each.node, each.driver])) %>
+    runtimes: <%= kube_verify_runtimes %>
     timeout: <%= 5 * cluster_timeout_factor %>
   register: kube_verify_plan
 
@@ -30,7 +30,7 @@
   changed_when: false
   # The next stage reports which pods are late and why.
   failed_when: false
-  until: kubePodsAreDone({ kube_verify_stage, kube_verify_pods })
+  until: kube_pods_are_ready
   when: kube_verify_stage !== 'result'
   retries: <%= kube_verify_retries %>
   delay: 2
