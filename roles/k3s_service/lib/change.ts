@@ -1,7 +1,7 @@
 import { settingChanges, showValue } from 'tsplay/roles/k3s_cluster/lib/installation/changes.js'
 import { rollbackProblem } from 'tsplay/roles/k3s_upgrade/lib/rollback.js'
-import { managers, policyAdvice } from 'tsplay/roles/kube_cluster/lib/manager-policies.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { managers, policyAdvice } from 'tsplay/roles/kube_node/lib/manager-policies.js'
 import type { Installation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
 import { type Effective, listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
 import type { Change, Setting } from 'tsplay/roles/kube_state/lib/request.js'

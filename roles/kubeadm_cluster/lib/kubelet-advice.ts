@@ -1,4 +1,4 @@
-import { managers, policyAdvice } from 'tsplay/roles/kube_cluster/lib/manager-policies.js'
+import { managers, policyAdvice } from 'tsplay/roles/kube_node/lib/manager-policies.js'
 import type { KubeadmFacts, NodeSettings } from './types.js'
 
 /** Returns a setting of the kubelet. A flag overrides the drop-in, and that overrides the patches. */

@@ -1,5 +1,5 @@
-import type { Manager } from 'tsplay/roles/kube_cluster/lib/manager-policies.js'
 import type { Installed, Settings, SystemFacts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Manager } from 'tsplay/roles/kube_node/lib/manager-policies.js'
 import type { Found } from './found.js'
 
 /** The contents of /etc/kubernetes/tsplay/state, one "KEY VALUE" per line. Each step records its keys after it succeeds. */
