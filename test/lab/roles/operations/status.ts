@@ -39,6 +39,12 @@ export const describeStatus = (cluster: OperatedCluster): void => {
     readStatus(lab.dir, (...words) => cluster.run('status', ...extraArgs, ...words))
 
   describe('status.yaml', () => {
+    it('as a command, prints only its table and findings, within 80 by 24', async () => {
+      const { output } = await cluster.run('tsplay status', '--output', 'plain')
+      // An indented line before the table names a slow task.
+      expect(output).toMatch(/^( {2}.*\n)*HOST .{1,75}\n(.{1,80}\n){5,19}no problems\n$/)
+    })
+
     it('shows the nodes, roles, versions, voters, certificates, cgroup drivers and firewalls of a healthy cluster', async () => {
       const { played, status } = await currentStatus('-e', 'strict=true')
       expect(failures(played)).toBe('')
