@@ -22,8 +22,6 @@ export const nightlyTests = [
   // Each installs a large package. Unit tests cover the settings of containerd, and the real kubeadm cluster of CI runs it.
   'test/lab/roles/hosts/containerd.test.ts',
   'test/lab/modules/firewalld.test.ts',
-  // Draws more tasks for the modules. CI compares fixed cases with Ansible's results in modules/ansible.test.ts.
-  'test/lab/modules/differential.test.ts',
   // Needs a cluster without encryption. CI rotates the key in life/life.test.ts.
   'test/lab/clusters/encryption.test.ts',
   // A variant of upgrade.yaml. CI covers its logic in test/unit/roles/lib/upgrade.test.ts.

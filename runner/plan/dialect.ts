@@ -101,6 +101,8 @@ const jinja = {
   ignoresVarsOfOtherPlaybooks: true,
   /** `hostvars` lacks the variables of the play. */
   hidesPlayFromHostvars: true,
+  /** A handler that notifies itself runs again at the next flush. */
+  letsHandlersNotifyThemselves: true,
   /** `when` of `import_playbook` does not apply to the play's handlers. */
   exemptsHandlersFromImportConditions: true,
 

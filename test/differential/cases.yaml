@@ -406,3 +406,13 @@ each playbook has its own group_vars:
     group_vars/all.yml: { v: 2 }
     three/p.yml: *show
     three/group_vars/all.yml: { v: 3 }
+
+a handler that notifies itself runs again at the next flush:
+  files:
+    site.yml:
+      - hosts: a
+        gather_facts: false
+        pre_tasks: [{ name: change, debug: {}, changed_when: true, notify: [one, topic] }]
+        handlers:
+          - { name: one, debug: {}, changed_when: true, notify: one }
+          - { name: two, debug: {}, changed_when: true, listen: topic, notify: topic }

@@ -24,8 +24,9 @@ export function notify(
   itemNotifications: readonly Notification[],
 ): void {
   const remaining = task.notify.filter((name) => !isEvaluatedFirst(name) && !dependsOnItem(task, name))
+  const caller = dialectOf(task.span).letsHandlersNotifyThemselves ? undefined : task
   for (const { name, span } of [...notificationsOf(remaining, scope), ...itemNotifications]) {
-    const matches = handlersFor(run, batch, host, name, task)
+    const matches = handlersFor(run, batch, host, name, caller)
     if (!matches) throw new EvaluationError(`no handler of this play is named '${name}'`, span)
     for (const handler of matches) host.notified.add(handler)
     if (!handlersOf(batch).some((handler) => taskOfHandler(handler) === task)) host.notifications.add(name)

@@ -1,3 +1,4 @@
+import { dirname } from 'node:path'
 import type { Readable } from 'node:stream'
 import type { z } from 'zod'
 import { probeGuards } from '../commands/creates-removes.js'
@@ -179,6 +180,18 @@ const directoryEntry = (path: string): Entry => ({ kind: 'directory', path, raw:
 const topsOf = ({ owner, group, mode }: Args, { tops = [] }: Manifest): readonly string[] =>
   [owner, group, mode].some((one) => one !== undefined) ? tops : []
 
+/** Returns the directories that have entries below them, outermost first: the name in the archive, and the final name. */
+function parentsOf({ entries }: Manifest): [string, string][] {
+  const parents = new Map<string, string>()
+  const addParent = (from: string, to: string): void => {
+    if (!to.includes('/')) return
+    addParent(dirname(from), dirname(to))
+    parents.set(dirname(from), dirname(to))
+  }
+  for (const { raw, path } of entries) addParent(normalizePath(raw), path)
+  return [...parents]
+}
+
 /** Returns whether an entry is in a directory that has no entry. */
 function lacksParent({ entries }: Manifest): boolean {
   const paths = new Set(entries.map(({ path }) => path))
@@ -253,6 +266,7 @@ async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined):
     temp: src === args.src ? 'no' : 'yes',
     names: manifest.entries.flatMap(({ raw, path }) => [normalizePath(raw), path]).join('\n'),
     tops: topsOf(args, manifest).join('\n'),
+    parents: isAnsibleTask(args) ? parentsOf(manifest).flat().join('\n') : '',
     whole: yesNo(
       include.length === 0 && exclude.length === 0 && !(isAnsibleTask(args) && lacksParent(manifest)),
     ),
@@ -268,7 +282,12 @@ async function unpack(host: ApplyHost, args: Args, known: Manifest | undefined):
     options: joinWords(readOptions(args.extra_opts).passed),
   }
   const { stdout } = await mustRun(host, extract(values), `unpack ${redactUrl(args.src)} into ${dest}`)
-  return outputText(stdout) === 'kept' ? { ...fields, changed: false } : fields
+  const lines = outputText(stdout).split('\n')
+  if (lines.includes('kept')) return { ...fields, changed: false }
+  const warnings = lines
+    .filter(Boolean)
+    .map((path) => `new files in ${path} lack its group, because the user is not a member`)
+  return { ...fields, ...(warnings.length > 0 && { warnings }) }
 }
 
 async function wouldChange(host: ApplyHost, args: Args, manifest: Manifest, src: string): Promise<boolean> {

@@ -165,7 +165,7 @@ export const user = defineModule({
   },
   async apply(host, args, { data }) {
     const { name } = args
-    const { words, setsPassword } = data
+    const { words, setsPassword, warnings } = data
     const action = words[0] ? `run ${words[0][0]} for ${name}` : `change the account of ${name}`
     const values = {
       words: words.map(joinWords).join(' && '),
@@ -190,7 +190,7 @@ export const user = defineModule({
     }
     const { stdout } = await mustRun(host, applyScript(values), action)
     const lines = outputText(stdout).split('\n')
-    return { ...accountFields(args, readAccount(lines)), ...readKey(lines) }
+    return { ...accountFields(args, readAccount(lines)), ...readKey(lines), ...(warnings && { warnings }) }
   },
   result: (args, { account, key }) => ({
     name: args.name,

@@ -36,6 +36,8 @@ export interface Comparison {
   /** The differences that no exclusion explains. */
   readonly findings: readonly Finding[]
   readonly exclusions: readonly string[]
+  /** Whether tsplay has warned that it reaches in one run the state for which Ansible needs two. */
+  readonly isAhead: boolean
   /** The status of Ansible's first run. */
   readonly status: string
 }
@@ -43,7 +45,10 @@ export interface Comparison {
 /** Compares the steps of a case. It stops after a step that leaves the hosts in different states. */
 export function compare(one: ModuleCase, ansible: readonly Step[], tsplay: readonly Step[]): Comparison {
   const all: Finding[] = []
-  for (const [at, phase] of phases.entries()) {
+  const isAhead =
+    String(tsplay[2]!.fields.warnings).includes('only in a second run') &&
+    [tsplay[2]!, tsplay[3]!].every(({ state }) => isDeepStrictEqual(state, ansible[3]!.state))
+  for (const [at, phase] of phases.slice(0, isAhead ? 2 : undefined).entries()) {
     const [expected, actual] = [ansible[at]!, tsplay[at]!]
     const before = tsplay[Math.max(at - 1, 0)]!.state
     const context = {
@@ -61,6 +66,7 @@ export function compare(one: ModuleCase, ansible: readonly Step[], tsplay: reado
   const names = all.map(exclusionOf)
   return {
     one,
+    isAhead,
     findings: all.filter((_, at) => names[at] === undefined),
     exclusions: [...new Set(names.filter((name) => name !== undefined))],
     status: ansible[2]!.status,

@@ -102,14 +102,14 @@ apt-get -qq update -o Dir::Etc::SourceParts=none`)
     })
   }
 
-  /** Returns the named users and groups in the ACL of each path, as one word. A backup of tsplay inherits none. */
+  /** Returns the ACL and default ACL of each path, as one word. */
   private async acls(): Promise<Map<string, string>> {
     const entries = (await this.run(`getfacl -RPspE ${casesRoot}`)).split('\n\n')
     return new Map(
       entries.map((text) => [
-        /^# file: (.*[^~\n])$/m.exec(text)?.[1] ?? '',
+        /^# file: (.*)$/m.exec(text)?.[1] ?? '',
         text
-          .match(/^\w+:\w+:[-rwx]+$/gm)
+          .match(/^[^#\n].*/gm)
           ?.map((entry) => `+${entry}`)
           .join('') ?? '',
       ]),

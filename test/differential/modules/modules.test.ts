@@ -18,12 +18,14 @@ it(`${count} tasks from seed ${first} leave twin hosts in the same state as Ansi
   const counts: Record<string, number> = {}
   const settings = { modules: values.module, hasWorkers: values.workers }
   for await (const comparison of compareModules(openLab(), seeds, settings)) {
-    const { findings, exclusions, status } = comparison
+    const { findings, exclusions, status, isAhead } = comparison
     if (findings.length > 0) console.log(describe(comparison))
     const verdicts =
       exclusions.length > 0
         ? ['excluded', ...exclusions.map((name) => `excluded: ${name}`)]
-        : ['same', `same: ${status}`]
+        : isAhead
+          ? ['tsplay warns']
+          : ['same', `same: ${status}`]
     for (const verdict of findings.length > 0 ? ['different'] : verdicts)
       counts[verdict] = (counts[verdict] ?? 0) + 1
   }

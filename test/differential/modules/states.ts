@@ -71,6 +71,7 @@ export function directoryState(dice: Dice, path: string, missing = 3): string {
 const setgid = 'find . -type d -exec chgrp users {} + -exec chmod g+ws {} +'
 const sticky = 'chmod 1777 .'
 const defaultAcl = 'find . -type d -exec setfacl -d -m u:daemon:rwx {} +'
+const innerAcl = 'find . -type d -name sub -exec setfacl -d -m g:adm:rx {} +'
 const hardLinks = `find . -type f ! -name '*.second' -exec sh -c 'ln "$0" "$0.second"' {} \\;`
 
 /** Returns a user for a task, and commands that change the directories and files of a starting state. */
@@ -79,6 +80,9 @@ export function surroundings(dice: Dice): { user: string; commands: string[] } {
   const ownership = user === 'root' ? [] : ['chown -hR debian:debian .']
   return {
     user,
-    commands: [...ownership, ...[setgid, sticky, defaultAcl, hardLinks].filter(() => dice.chance(0.25))],
+    commands: [
+      ...ownership,
+      ...[setgid, sticky, defaultAcl, hardLinks, innerAcl].filter(() => dice.chance(0.25)),
+    ],
   }
 }

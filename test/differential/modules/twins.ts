@@ -10,6 +10,8 @@ import { startWeb } from './web.js'
 export interface Options {
   /** Limits the cases to these modules. */
   readonly modules?: readonly string[] | undefined
+  /** Cases to run besides those of the seeds. */
+  readonly fixed?: readonly ModuleCase[]
   /** Lets Ansible start a worker and a Python for each task, as it usually does. */
   readonly hasWorkers?: boolean | undefined
 }
@@ -22,16 +24,19 @@ const loginOf = ({ user, umask }: ModuleCase): string => `${user} ${umask}`
 export async function* compareModules(
   lab: Lab,
   seeds: readonly number[],
-  { modules, hasWorkers = false }: Options = {},
+  { modules, fixed = [], hasWorkers = false }: Options = {},
 ): AsyncGenerator<Comparison> {
   const web = await startWeb(lab.hosts[0]!.address.replace(/\d+$/, '1'))
   try {
     const { address, port } = web.address() as AddressInfo
     const all = seeds.map((seed) => generate(seed, `http://${address}:${port}`))
-    const cases = all.filter(({ subject }) => modules?.includes(subject.module) ?? true)
+    const cases = all.filter(({ subject }) => modules?.includes(subject.module) ?? true).concat(fixed)
     const packages = [...new Set(['acl', ...cases.flatMap(({ subject }) => subject.packages ?? [])])]
     const [left, right] = [new Twin(lab, 'server-1'), new Twin(lab, 'agent-1')]
-    await Promise.all([left.prepare([...packages, 'python3', 'python3-apt']), right.prepare(packages)])
+    const python = cases.some(({ subject }) => /^(apt|package)/.test(subject.module))
+      ? 'python3-apt'
+      : 'python3'
+    await Promise.all([left.prepare([...packages, python]), right.prepare(packages)])
     const [ansible, tsplay] = [ansibleOn(left, hasWorkers), tsplayOn(right)]
     for (let start = 0; start < cases.length; start += batchSize) {
       const batch = cases.slice(start, start + batchSize)

@@ -32,7 +32,7 @@ it('keeps the group of a file in a setgid directory', async () => {
   expect(await sh('cat d/a d/b')).toBe('b\nx')
 })
 
-it('keeps the owner and group of a link that it makes anew', async () => {
+it('keeps the owner and group of a link that it creates again', async () => {
   await sh('ln -s /etc one; ln -s /usr two; chown -h debian:adm one two')
   await run(
     'file: { path: /opt/one, src: /etc, state: link, follow: false, owner: daemon }',

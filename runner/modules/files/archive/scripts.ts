@@ -1,5 +1,5 @@
 import { shellScript } from '../../kit/script.js'
-import { expandHome, findPath, replacePath } from '../lib/fragments.js'
+import { expandHome, findPath, hasAcl, replacePath } from '../lib/fragments.js'
 import { keepContext } from '../lib/selinux-context.js'
 import { dropTempFiles, removeStaleTempFiles, reportDiskFull } from '../lib/temp-files.js'
 import { removeStaleUploads } from '../lib/upload.js'
@@ -90,6 +90,8 @@ fi | sha256sum`,
  * Extracts into a staging directory inside the destination and then moves the selected entries into place, so that a corrupt
  * archive or a full disk leaves the existing files intact. `names` has two lines per entry: the name in the archive and the
  * final name. With `whole`, a new directory is moved with all its content. Prints `kept` if `keep_newer` skipped every entry.
+ * `parents` has such lines for directories: if one exists, its staged twin passes on the same group and default ACL.
+ * Prints each directory whose group the user cannot pass on.
  */
 export const extract = shellScript(
   'extract-archive',
@@ -101,6 +103,7 @@ export const extract = shellScript(
     'temp',
     'names',
     'tops',
+    'parents',
     'whole',
     'options',
     'owner',
@@ -111,7 +114,7 @@ export const extract = shellScript(
     'ansible',
     'dot',
   ],
-  `${expandHome}${replacePath}${keepContext}${removeStaleTempFiles}${dropTempFiles}${removeStaleUploads}${reportDiskFull}${findArchive}stage=''
+  `${expandHome}${hasAcl}${replacePath}${keepContext}${removeStaleTempFiles}${dropTempFiles}${removeStaleUploads}${reportDiskFull}${findArchive}stage=''
 trap '[ "$temp" != yes ] || fs_drop "$archive"; fs_drop "$stage"' EXIT
 trap 'exit 143' HUP INT TERM
 fail() {
@@ -130,6 +133,19 @@ fs_sweep "$dest"
 if [ "$temp" = yes ]; then fs_parts "$archive"; fi
 stage=$(mktemp -d "$dest/.tsplay.XXXXXX") || exit 1
 CDPATH='' cd -- "$stage" || exit 1
+heritage() {
+  if [ -g "$1/" ]; then stat -c %g -- "$1/"; fi
+  if command -v getfacl >/dev/null 2>&1; then getfacl -cdnp -- "$1/"; fi
+}
+printf '%s\\n' "$parents" | while IFS= read -r from && IFS= read -r to; do
+  to=$dest/$to
+  [ -d "$to" ] && [ ! -L "$to" ] && [ "$(heritage "$to")" != "$(heritage "\${to%/*}")" ] || continue
+  mkdir -p -- "./$from" || exit 1
+  if [ -g "$to" ]; then chgrp -- "$(stat -c %g -- "$to")" "./$from" || printf '%s\\n' "$to"; fi
+  chmod -- "00$(stat -c %a -- "$to")" "./$from" || exit 1
+  command -v setfacl >/dev/null 2>&1 || continue
+  setfacl -k -- "./$from" && getfacl -cnp -- "$to" | setfacl --set-file=- -- "./$from" || exit 1
+done || exit 1
 eval "set -- $options"
 if [ "$packer" = zip ]; then
   [ $# -eq 0 ] || fail 'extra_opts are for tar: this is a zip archive'
@@ -143,7 +159,12 @@ if [ -n "$mode" ]; then find . -depth ! -name . ! -type l -exec chmod -- "$mode"
 # Creates parent directories that have no entry in the archive.
 make_parent() {
   [ ! -d "$1/" ] || return 0
-  make_parent "\${1%/*}" && mkdir -p -- "$1" || return 1
+  make_parent "\${1%/*}" || return 1
+  # tar applies the umask also below a default ACL.
+  if [ "$ansible" = yes ] && [ "$packer" != zip ] && fs_has_acl "\${1%/*}/"; then
+    mkdir -m "$(printf %o "$((0777 & ~0$(umask)))")" -- "$1"
+  else mkdir -p -- "$1"
+  fi || return 1
   [ "$ansible" = no ] || return 0
   if [ -n "$owner" ]; then chown -- "$owner" "$1" || return 1; fi
   if [ -n "$group" ]; then chgrp -- "$group" "$1" || return 1; fi

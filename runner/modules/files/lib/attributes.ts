@@ -52,6 +52,13 @@ export function modeOf(wanted: WantedAttributes): string | undefined {
   )
 }
 
+/** Returns the symbolic mode that Ansible applies to a file that it has created in place, or '' if the mode is absolute. */
+export function relativeMode(wanted: WantedAttributes): string {
+  // `u-s` changes nothing in a new file.
+  const mode = modeOf(wanted) ?? 'u-s'
+  return isAnsibleTask(wanted) && /^\D/.test(mode) ? mode : ''
+}
+
 /** Returns the attributes to set on a new or existing file, and a summary phrase for each one that changes. */
 export function attributesAfter(
   wanted: WantedAttributes,

@@ -135,3 +135,22 @@ fs_state() {
   printf '\\n'
 }
 `)
+
+/** `fs_has_acl PATH` tests whether a file or directory has an ACL or a default ACL. The `ls` of busybox shows none. */
+export const hasAcl = sharedFunctions(`fs_has_acl() {
+  case $(ls -Lld -- "$1") in ??????????+*) ;; *) return 1 ;; esac
+}
+`)
+
+/**
+ * `fs_new_mode DIRECTORY UMASK SYMBOLIC` prints the mode of a new file after a symbolic chmod. It creates an empty file to find
+ * out, because a default ACL overrides the umask.
+ */
+export const newFileMode = sharedFunctions(`fs_new_mode() {
+  fs_trial=$(mktemp -d "$1/.tsplay.XXXXXX") || return 1
+  (umask "$2" && true >"$fs_trial/file" && chmod -- "$3" "$fs_trial/file" && stat -c %a -- "$fs_trial/file")
+  set -- $?
+  rm -rf -- "$fs_trial"
+  return "$1"
+}
+`)

@@ -19,7 +19,13 @@ export type PathChanges = { readonly path: string } & (
       readonly label: string
       readonly links: '-L' | '-P'
     }
-  | { readonly kind: 'touch'; readonly set: SetAttributes; readonly times: string; readonly follow: boolean }
+  | {
+      readonly kind: 'touch'
+      readonly set: SetAttributes
+      readonly relative: string
+      readonly times: string
+      readonly follow: boolean
+    }
   | {
       readonly kind: 'times'
       readonly atime: string
@@ -81,7 +87,13 @@ export async function applyPath(host: ApplyHost, work: PathChanges): Promise<Res
       return stateAfter(
         host,
         path,
-        touchPath({ path, ...work.set, times: work.times, follow: yesNo(work.follow) }),
+        touchPath({
+          path,
+          ...work.set,
+          relative: work.relative,
+          times: work.times,
+          follow: yesNo(work.follow),
+        }),
         `touch ${path}`,
       )
     case 'directory':

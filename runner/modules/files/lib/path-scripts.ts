@@ -1,5 +1,5 @@
 import { shellScript } from '../../kit/script.js'
-import { expandHome, findPath, printState, replacePath } from './fragments.js'
+import { expandHome, findPath, hasAcl, newFileMode, printState, replacePath } from './fragments.js'
 import { batchedPathProbe, type PathProbe } from './path-queries.js'
 import { keepContext, setContext } from './selinux-context.js'
 import { dropTempFiles } from './temp-files.js'
@@ -61,7 +61,10 @@ const setOwnership = `own() {
 }
 `
 
-/** `make DIRECTORY` creates a directory and its missing parents. As in Ansible, all of them get the owner, mode and context. */
+/**
+ * `make DIRECTORY [PROVISIONAL]` creates a directory and its missing parents. As in Ansible, all of them get the owner, mode and
+ * context. With PROVISIONAL `yes`, a directory that has inherited the setgid bit gets no chmod, which may clear it.
+ */
 export const makeParents = `${setOwnership}make() {
   [ -d "\${1:-/}" ] && return 0
   make "\${1%/*}"
@@ -77,7 +80,7 @@ export const makeParents = `${setOwnership}make() {
   if [ -z "$mode" ] && [ -g "\${1%/*}/" ] && [ ! -g "$1" ]; then chmod g+s -- "$1" || exit 1; fi
   fs_new "$1" "$1" dir
   own "$1"
-  if [ -n "$mode" ]; then chmod -- "$mode" "$1" || exit 1; fi
+  if [ -n "$mode" ] && { [ "\${2-}" != yes ] || [ ! -g "$1" ]; }; then chmod -- "$mode" "$1" || exit 1; fi
   fs_relabel -- "$1" || exit 1
 }
 `
@@ -137,8 +140,8 @@ rm -rf -- "$fs_path"`,
 export const touchPath = shellScript(
   'touch-path',
   'apply',
-  ['path', 'mode', 'owner', 'group', 'label', 'times', 'follow'],
-  `${fileFunctions}${keepContext}${setContext}${setOwnership}
+  ['path', 'mode', 'owner', 'group', 'label', 'times', 'follow', 'umask', 'relative'],
+  `${fileFunctions}${hasAcl}${newFileMode}${keepContext}${setContext}${setOwnership}
 fs_expand "$path"
 path=$fs_path
 if [ "$follow" = yes ] && [ -L "$path" ] && [ -e "$path" ]; then path=$(readlink -f -- "$path") || exit 1; fi
@@ -150,6 +153,7 @@ else
   : >"$path" || exit 1
   trap 'rm -f -- "$path"' EXIT
   fs_new "$path" "$path" file
+  if [ -n "$relative" ] && fs_has_acl "\${path%/*}/"; then mode=$(fs_new_mode "\${path%/*}" "$umask" "$relative") || exit 1; fi
 fi
 own "$path"
 if [ -n "$mode" ]; then chmod -- "$mode" "$path" || exit 1; fi

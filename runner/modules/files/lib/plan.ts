@@ -2,7 +2,7 @@ import type { Difference } from '../../../events.js'
 import { isAnsibleTask } from '../../kit/ansible-task.js'
 import type { Change } from '../../kit/module.js'
 import { ModuleFailure } from '../../kit/module.js'
-import { attributesAfter, type WantedAttributes } from './attributes.js'
+import { attributesAfter, relativeMode, type WantedAttributes } from './attributes.js'
 import { textOf } from './content.js'
 import { type FileProbeResult, maxDiffBytes, parentOf } from './probe.js'
 import type { WriteSpec } from './write.js'
@@ -87,8 +87,10 @@ function specOf(wanted: WantedFile, probed: FileProbeResult, attributes: WriteSp
     follow:
       follow && !wanted.replacesLink && !(probed.file.kind === 'link' && isAnsibleTask(wanted.attributes)),
     backsUpLink: edited && isAnsibleTask(wanted.attributes),
-    // Ansible creates a copy of a remote file in place.
-    isMoved: isAnsibleTask(wanted.attributes) && !('from' in content),
+    inheritsAsAnsible: isAnsibleTask(wanted.attributes),
+    // Ansible's copy replaces a link with a file that it creates in place.
+    relative:
+      probed.file.kind === 'link' && !edited && 'stream' in content ? relativeMode(wanted.attributes) : '',
     edited: isEdited,
     parents,
   }

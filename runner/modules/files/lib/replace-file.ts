@@ -1,5 +1,6 @@
 import { sharedFunctions } from '../../../transport/session/shared-functions.js'
 import { changedExit } from '../../kit/outcome.js'
+import { hasAcl } from './fragments.js'
 
 /**
  * `fs_inherit OLD NEW` copies the ACL and extended attributes of a file to its replacement, as Ansible does. The ACL is copied
@@ -36,15 +37,24 @@ fs_inherit() {
  * `absent`, or '' to skip the check. A lock on the directory makes the check and the rename atomic among concurrent editors.
  * With BACKUP `yes`, the old file is copied first and `fs_saved` is set to the copy's path. Backups are named as in Ansible,
  * with the ID of a new process, so that their names sort by age.
- * If `fs_link` is set, the backup is named after that path.
+ * If `fs_link` is set, the backup is named after that path. With `fs_inherits`, the backup of a file without an ACL inherits
+ * the directory's default ACL, as in Ansible.
  */
-export const replaceFile = sharedFunctions(`fs_saved='' fs_link=''
+export const replaceFile = sharedFunctions(`${hasAcl}fs_saved='' fs_link='' fs_inherits=no
+fs_copy_inheriting() {
+  fs_copy=$(mktemp "\${2%/*}/.tsplay.XXXXXX") || return 1
+  cp --preserve=ownership,timestamps -- "$1" "$fs_copy" && chmod --reference="$1" -- "$fs_copy" && mv -- "$fs_copy" "$2" && return 0
+  rm -f -- "$fs_copy"
+  return 1
+}
 fs_backup() {
   fs_number=$(sh -c 'echo $$')
   fs_now=$(date +%Y-%m-%d@%H:%M:%S)
   while [ -e "$1.$fs_number.$fs_now~" ]; do fs_number=$((fs_number + 1)); done
   fs_saved=$1.$fs_number.$fs_now~
-  cp -p -- "$1" "$fs_saved" || { rm -f -- "$fs_saved"; return 1; }
+  if [ "$fs_inherits" = yes ] && fs_has_acl "\${1%/*}/" && ! fs_has_acl "$1"; then fs_copy_inheriting "$1" "$fs_saved"
+  else cp -p -- "$1" "$fs_saved" || { rm -f -- "$fs_saved"; return 1; }
+  fi
 }
 fs_is_same() {
   case $2 in

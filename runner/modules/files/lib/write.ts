@@ -8,7 +8,7 @@ import { shellScript, yesNo } from '../../kit/script.js'
 import type { SetAttributes } from './attributes.js'
 import { type Content, isInline, largeBytes } from './content.js'
 import { type Download, webOptions, webVars } from './download.js'
-import { expandHome, findPath, printState } from './fragments.js'
+import { expandHome, findPath, newFileMode, printState } from './fragments.js'
 import { makeDirectory } from './path-scripts.js'
 import { parentOf } from './probe.js'
 import { inheritAttributes, replaceFile } from './replace-file.js'
@@ -23,6 +23,10 @@ import { webGet } from './web-get.js'
 export interface RemoteFile {
   readonly from: string
   readonly sha256: string
+  /** Whether the copy gets the ACL of the source. */
+  readonly copiesAcl?: boolean
+  /** Whether to write into the existing file, so that its hard links change too. This is not atomic. */
+  readonly isInPlace?: boolean
 }
 
 /** The parameters for writing a whole file. */
@@ -42,8 +46,10 @@ export interface WriteSpec {
   readonly edited?: boolean
   /** Whether to create missing parent directories. */
   readonly parents?: boolean
-  /** Whether a new file inherits only what it would if it were moved from the home directory, as Ansible does. */
-  readonly isMoved?: boolean
+  /** Whether a new file and a backup inherit from their directory what they do in Ansible. */
+  readonly inheritsAsAnsible?: boolean
+  /** The result of `relativeMode`, if a default ACL determines the mode. */
+  readonly relative?: string
   /** A shell line to run after the file is in place, or '' for none. */
   readonly finish?: string
 }
@@ -66,12 +72,18 @@ const writeVars = [
   'mask',
   'stays',
   'moved',
+  'inherits',
+  'relative',
+  'umask',
+  'acl_from',
+  'in_place',
 ] as const
 
 /**
  * `as_wanted` tests whether the new file already has the desired owner, group and mode. It leaves the `stat` output in fs_stat,
  * so a file created with the right attributes costs one process instead of two. `inherit` copies the old file's ACL and xattrs.
  * `as_moved` removes what a rename would not give a file: the directory's default ACL, and a group that the user is not in.
+ * `set_attributes FILE MODEL` sets the owner, the group, the ACL of MODEL, and the mode.
  */
 const attributeFunctions = `inherit() {
   if [ "$stays" = yes ]; then fs_inherit_all "$path" "$fs_temp"; else fs_inherit "$path" "$fs_temp"; fi
@@ -83,6 +95,16 @@ as_moved() {
   # Ansible's copy replaces a link with a file that it creates in place.
   { [ -L "$path" ] && [ -z "$keep" ] && [ -n "$sha" ]; } || setfacl --set u::rw,g::-,o::- -- "$fs_temp" 2>/dev/null
   [ -g "$dir/" ] && chgrp -- "$(id -g)" "$fs_temp" && chgrp -- "$(stat -c %g -- "$dir/")" "$fs_temp" 2>/dev/null
+}
+set_attributes() {
+  if [ -n "$owner" ]; then chown -- "$owner" "$1" || return 1; fi
+  if [ -n "$group" ]; then chgrp -- "$group" "$1" || return 1; fi
+  fs_inherit "$2" "$1" && chmod -- "$mode" "$1"
+}
+overwrite() {
+  if [ "$backup" = yes ] && ! cmp -s -- "$fs_temp" "$path"; then fs_backup "$path" || return 1; fi
+  fs_stat=''
+  cat <"$fs_temp" >"$path" && set_attributes "$path" '' && fs_relabel -- "$path" && rm -f -- "$fs_temp"
 }
 as_wanted() {
   fs_stat=$(stat -c "$fs_format" -- "$fs_temp") || return 1
@@ -105,7 +127,7 @@ as_wanted() {
  */
 const writeProgram = (
   fill: string,
-) => `${attributeFunctions}${expandHome}${findPath}${printState}${keepContext}${setContext}${inheritAttributes}${replaceFile}${removeStaleTempFiles}${dropTempFiles}${removeStaleUploads}${reportDiskFull}fail() {
+) => `${attributeFunctions}${expandHome}${findPath}${printState}${keepContext}${setContext}${inheritAttributes}${replaceFile}${newFileMode}${removeStaleTempFiles}${dropTempFiles}${removeStaleUploads}${reportDiskFull}fail() {
   printf '%s\\n' "$1" >&2
   exit 1
 }
@@ -117,6 +139,7 @@ trap 'exit 143' TERM
 umask 077
 fs_expand "$path"
 path=$fs_path
+fs_inherits=$inherits
 if [ "$backup" = link ]; then backup=yes fs_link=$path; fi
 if [ "$follow" = yes ] && [ -L "$path" ]; then path=$(readlink -f -- "$path") || fail "a dangling link: $path"; fi
 dir=\${path%/*}
@@ -130,12 +153,13 @@ got=\${got%% *}
 fs_sum=''
 [ -z "$sha" ] || [ "$got" = "$sha" ] || fail "checksum mismatch: sha256 is $got, expected $sha; $path was not changed"
 if [ "$moved" = yes ]; then as_moved || :; fi
-if [ -z "$mask" ] || ! inherit || ! as_wanted; then
+if [ -n "$relative" ] && fs_has_acl "$dir/"; then mode=$(fs_new_mode "$dir" "$umask" "$relative") || exit 1; fi
+model=$path
+fs_expand "$acl_from"
+if [ -n "$fs_path" ] && fs_has_acl "$fs_path"; then model=$(readlink -f -- "$fs_path") || exit 1; fi
+if [ -z "$mask" ] || [ "$model" != "$path" ] || ! inherit || ! as_wanted; then
   if [ -n "$keep" ]; then chown -- "$keep" "$fs_temp" 2>/dev/null || :; fi
-  if [ -n "$owner" ]; then chown -- "$owner" "$fs_temp" || exit 1; fi
-  if [ -n "$group" ]; then chgrp -- "$group" "$fs_temp" || exit 1; fi
-  fs_inherit "$path" "$fs_temp" || exit 1
-  chmod -- "$mode" "$fs_temp" || exit 1
+  set_attributes "$fs_temp" "$model" || exit 1
 fi
 fs_keep "$fs_temp" "$path" file && fs_relabel -- "$fs_temp" || exit 1
 sync "$fs_temp" 2>/dev/null || :
@@ -143,7 +167,7 @@ if [ -n "$validate" ]; then
   ( eval "$validate" ) >&2 </dev/null || fail "validation failed; $path was not changed"
   fs_stat=''
 fi
-fs_take "$fs_temp" "$path" "$expect" "$backup" || exit $?
+if [ "$in_place" = yes ]; then overwrite; else fs_take "$fs_temp" "$path" "$expect" "$backup"; fi || exit $?
 fs_temp=''
 if [ -n "$finish" ]; then ( eval "$finish" ) >&2 </dev/null || exit 1; fi
 printf '%s\\n%s\\n' "\${fs_saved:+saved}" "$got"
@@ -151,7 +175,7 @@ fs_state "$path" no no
 printf '%s' "$fs_saved"`
 
 // Creates the temporary file, and defines `unwritten` to report an incomplete write with the system's error. The name is random,
-// so nobody can plant a file there. A redirection creates a public file, because starting `mktemp` takes as long as a small write.
+// so no other user can plant a file there. A redirection creates a public file, because starting `mktemp` takes as long as a small write.
 const makeTemp = `unwritten() {
   why=$(fs_why "$fs_temp")
   fail "$1\${why:+: $why}"
@@ -205,7 +229,7 @@ fi`)}`,
 )
 
 /**
- * Writes a file atomically.
+ * Writes a file atomically, unless its content has `isInPlace`.
  * @throws ModuleFailure, leaving the old file intact and removing the temporary file
  */
 export async function writeFile(host: ApplyHost, spec: WriteSpec): Promise<ResultFields> {
@@ -272,7 +296,10 @@ function valuesOf(spec: WriteSpec) {
     follow = false,
     edited = false,
     finish = '',
+    relative = '',
+    inheritsAsAnsible = false,
   } = spec
+  const remote = 'from' in content ? content : undefined
   const keep = before.kind === 'file' ? `${before.uid}:${before.gid}` : ''
   return {
     path,
@@ -286,8 +313,13 @@ function valuesOf(spec: WriteSpec) {
     unique: randomBytes(8).toString('hex'),
     expect: edited ? (before.kind === 'absent' ? 'absent' : (before.sha256 ?? '')) : '',
     finish,
-    mask: creationUmask(attributes.mode),
-    moved: yesNo(spec.isMoved === true),
+    mask: relative ? '' : creationUmask(attributes.mode),
+    // Ansible moves a new file from the home directory, unless it copies a remote file.
+    moved: yesNo(inheritsAsAnsible && !remote),
+    inherits: yesNo(inheritsAsAnsible),
+    relative,
+    acl_from: remote?.copiesAcl ? remote.from : '',
+    in_place: yesNo(remote?.isInPlace === true),
     stays: yesNo(before.kind === 'file' && before.mode === attributes.mode),
   }
 }
@@ -299,12 +331,12 @@ function valuesOf(spec: WriteSpec) {
 const creationUmask = (mode: string): string => (Number.parseInt(mode, 8) === 0o644 ? '022' : '')
 
 /** Names the attributes that the written file lacks. Only root can keep any owner, and some file systems ignore chmod. */
-function attributeWarnings({ path, attributes, before }: WriteSpec, after: FileState): string[] {
+function attributeWarnings({ path, attributes, before, relative }: WriteSpec, after: FileState): string[] {
   const kept = before.kind === 'file' ? before : after
   const checks = [
     ['owner', attributes.owner || kept.owner, after.owner, `${after.uid}`],
     ['group', attributes.group || kept.group, after.group, `${after.gid}`],
-    ['mode', attributes.mode.padStart(4, '0'), after.mode],
+    ['mode', relative ? after.mode : attributes.mode.padStart(4, '0'), after.mode],
   ]
   return checks.flatMap(([name, wanted, ...found]) =>
     found.includes(wanted!)

@@ -1,6 +1,6 @@
 import { isAnsibleTask } from '../../kit/ansible-task.js'
 import { type Change, ModuleFailure } from '../../kit/module.js'
-import { attributesAfter, folderMode, modeOf, umaskOf } from '../lib/attributes.js'
+import { attributesAfter, folderMode, modeOf, relativeMode, umaskOf } from '../lib/attributes.js'
 import { modeAfter } from '../lib/mode.js'
 import type { PathChanges } from '../lib/path-apply.js'
 import { attributeDifference, providesOf } from '../lib/plan.js'
@@ -169,7 +169,14 @@ function planTouch(spec: PathSpec, state: PathState): Change<PathChanges> | unde
     summary: [...(isNew ? [`create ${path}`] : preserve ? [] : [`touch ${path}`]), ...phrases],
     ...(followed.parent ? {} : { requires: [`file:${parentOf(path)}`] }),
     provides: providesOf(path),
-    data: { kind: 'touch', path, set: { ...set, mode }, times, follow: spec.follow },
+    data: {
+      kind: 'touch',
+      path,
+      set: { ...set, mode },
+      times,
+      follow: spec.follow,
+      relative: relativeMode(spec),
+    },
   }
 }
 
@@ -196,7 +203,7 @@ function planLink(spec: PathSpec, kind: 'link' | 'hard', state: PathState): Chan
   const parent = file.parent ? [] : [`file:${parentOf(path)}`]
   const before =
     file.kind === 'absent' ? '' : file.kind === 'link' ? `link to ${file.target}\n` : `${file.kind}\n`
-  // A symbolic link is made anew, so it needs its owner and group even if the old one has them.
+  // A symbolic link is created again, so it needs its owner and group even if the old one has them.
   const { owner = isLinked ? `${file.uid}` : '', group = isLinked ? `${file.gid}` : '' } = {
     ...spec,
     ...ownership,

@@ -1,6 +1,6 @@
-import { basename } from 'node:path'
+import { basename, dirname } from 'node:path'
 import type { Change, ProbeHost } from '../../kit/module.js'
-import { attributesOf, folderMode, modeOf, onlyMode } from '../lib/attributes.js'
+import { attributesAfter, attributesOf, folderMode, onlyMode } from '../lib/attributes.js'
 import { modeAfter } from '../lib/mode.js'
 import type { PathChanges } from '../lib/path-apply.js'
 import { planPath } from '../path/plan.js'
@@ -25,7 +25,8 @@ export const probeTop = (host: ProbeHost, args: Args): Promise<PathState> =>
 
 /**
  * Plans the copy of a directory of the host as Ansible makes it. Files keep the modes of the source, and `mode` is that of the
- * top directory. `owner` and `group` apply to all that is in the copy, also to files that the source lacks.
+ * top directory. `owner` and `group` apply to all that is in the copy, also to files that the source lacks. A file is written
+ * through a symbolic or hard link.
  */
 export function planAnsibleTree(
   args: Args,
@@ -35,33 +36,36 @@ export function planAnsibleTree(
 ): Change<TreeChanges> | undefined {
   if (top.file.kind !== 'absent' && !args.force) return undefined
   const spec = specOf(args)
+  const pathOf = (name: string): string => (name === '.' ? state.root : `${state.root}/${name}`)
   const source = wanted.folders.find(({ path }) => path === topOf(args))?.mode
   const mode = args.mode === 'preserve' ? source : args.mode
-  const folders = wanted.folders.map((folder) =>
-    folder.path === topOf(args) && mode
-      ? { ...folder, mode: modeAfter(modeOf({ ...spec, mode })!, source, true, top.file.umask) }
-      : folder.path === '.' && args.dest.endsWith('/')
-        ? {
-            path: '.',
-            mode: args.directory_mode && modeAfter(args.directory_mode, undefined, true, top.file.umask),
-          }
-        : folder,
+  // Ansible creates a `dest` with a final slash first. It copies each other new directory as a whole, with its ACLs.
+  const isMadeFirst = (path: string): boolean => path === '.' && args.dest.endsWith('/')
+  const whole = wanted.folders.filter(
+    ({ path, from }, at) => from && state.folders[at]!.kind === 'absent' && !isMadeFirst(path),
   )
-  // Below a setgid directory, new directories have that bit until they are filled, so that all files get its group.
-  const inherits = state.folders.some((folder) => folder.kind === 'directory' && /^[2367]/.test(folder.mode))
-  const created = folders.map((folder) =>
-    inherits && folder.mode ? { ...folder, mode: modeAfter('g+s', folder.mode, true) } : folder,
-  )
+  const created = wanted.folders.map(({ path, mode: copied }) => {
+    if (isMadeFirst(path) && args.directory_mode)
+      return { path, mode: modeAfter(args.directory_mode, undefined, true, top.file.umask) }
+    const isAbsolute = path === topOf(args) && /^\d/.test(mode ?? '')
+    const final = isAbsolute ? mode : isMadeFirst(path) ? undefined : copied
+    // The user must be able to fill it.
+    return { path, mode: final && modeAfter('u+rwx', final, true), isProvisional: true }
+  })
+  const wholePaths = new Set(whole.map(({ path }) => path))
+  const files = wanted.files.map((file, at) => {
+    const { kind, nlink } = state.files[at]!
+    const how = { copiesAcl: wholePaths.has(dirname(file.path)), isInPlace: kind === 'file' && nlink > 1 }
+    return { ...file, content: { ...file.content, ...how } }
+  })
   const copy = planTree(
-    { ...args, mode: undefined, directory_mode: undefined },
-    { ...wanted, folders: created },
+    { ...args, mode: undefined, directory_mode: undefined, follow: true },
+    { ...wanted, files, folders: created },
     state,
   )
-  const exactModes = folders.flatMap(({ path, mode }, at): PathChanges[] =>
-    inherits && mode && state.folders[at]!.kind === 'absent'
-      ? [{ kind: 'attributes', path: `${state.root}/${path}`, set: onlyMode(folderMode(mode)), follow: true }]
-      : [],
-  )
+  const set = onlyMode(attributesAfter({ ...spec, mode }, top.file, true).set.mode)
+  const topMode: PathChanges[] =
+    top.file.kind === 'absent' && mode ? [{ kind: 'attributes', path: top.path, set, follow: true }] : []
   const specs =
     top.file.kind === 'absent'
       ? []
@@ -75,6 +79,12 @@ export function planAnsibleTree(
   return {
     ...copy,
     summary: [...(copy?.summary ?? []), ...steps.flatMap(({ summary }) => summary)],
-    data: { ...data, links: [...data.links, ...exactModes, ...steps.map((step) => step.data)] },
+    data: {
+      ...data,
+      copies: whole
+        .map(({ from, path, mode }) => [from!, pathOf(path), folderMode(mode!)] as const)
+        .reverse(),
+      last: [...topMode, ...steps.map((step) => step.data)],
+    },
   }
 }

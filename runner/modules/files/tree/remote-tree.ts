@@ -10,17 +10,19 @@ import {
   readFileProbe,
 } from '../lib/probe.js'
 import { type FileState, Reader, readState } from '../lib/state.js'
+import type { ClosedTree } from './closed-tree.js'
 import type { TreeState, WantedTree } from './tree.js'
 
 /** A probed source on the host: a file, or a directory tree together with the state of its destination. */
 export type RemoteSource =
+  | ClosedTree
   | { readonly kind: 'file'; readonly probed: FileProbeResult }
   | { readonly kind: 'tree'; readonly wanted: WantedTree; readonly tree: TreeState }
 
 const script = shellScript(
   'probe-remote-source',
   'probe',
-  ['path', 'base', 'follow', 'limit', 'wanted', 'from', 'hash', 'policy', 'large', 'links'],
+  ['path', 'base', 'follow', 'limit', 'wanted', 'from', 'hash', 'policy', 'large', 'links', 'ansible'],
   `${expandHome}${findPath}${printState}
 fs_expand "$from"
 fs_policy=$policy
@@ -29,14 +31,23 @@ if [ ! -d "$fs_path" ]; then
 ${fileProgram}
   exit 0
 fi
-echo tree
 from=\${fs_path%/}
 [ -n "$from" ] || { echo 'the whole of / cannot be copied' >&2; exit 1; }
 fs_expand "$path"
 path=\${fs_path%/}
-printf '%s\\n' "\${HOME-}"
+top=$path\${base:+/$base}
+if [ "$ansible" = yes ]; then
+  follow=yes
+  if [ -d "$top" ] && [ ! -x "$top" ] && [ "$(stat -L -c %u -- "$top")" = "$(id -u)" ]; then
+    printf 'closed\\n%s\\n' "$top"
+    fs_state "$top" yes no
+    fs_state "$from" yes no
+    exit 0
+  fi
+fi
+printf 'tree\\n%s\\n' "\${HOME-}"
 fs_state "\${path:-/}" yes no
-path=$path\${base:+/$base}
+path=$top
 CDPATH='' cd -- "$from" || exit 1
 if [ "$links" = yes ]; then odd=-L; else odd=-P; fi
 odd=$(find "$odd" . -name '*
@@ -62,11 +73,21 @@ export async function probeRemote(
   host: ProbeHost,
   request: FileProbeRequest,
   followsLinks: boolean,
+  isAnsible: boolean,
 ): Promise<RemoteSource> {
-  const { stdout } = await host.query(script({ ...fileValues(request), links: yesNo(followsLinks) }))
+  const { stdout } = await host.query(
+    script({ ...fileValues(request), links: yesNo(followsLinks), ansible: yesNo(isAnsible) }),
+  )
   const reader = new Reader(stdout)
-  if (reader.requireLine('kind of the source') === 'file')
-    return { kind: 'file', probed: readFileProbe(reader, request) }
+  const kind = reader.requireLine('kind of the source')
+  if (kind === 'file') return { kind, probed: readFileProbe(reader, request) }
+  if (kind === 'closed')
+    return {
+      kind,
+      path: reader.requireLine('path'),
+      file: readState(reader),
+      sourceMode: readState(reader).mode,
+    }
   const home = reader.requireLine('home')
   const { path, base = '', from = '' } = request
   const place = (path.startsWith('~') ? home + path.slice(1) : path).replace(/\/$/, '')
@@ -85,7 +106,7 @@ function readTree(reader: Reader, at: { place: string; base: string; source: str
     const [source, current] = [readState(reader), readState(reader)]
     const path = [at.base, relativePath].filter((part) => part !== '').join('/') || '.'
     const { kind, mode, size, sha256 = '', target = '' } = source
-    if (kind === 'directory') folders.push([{ path, mode }, current])
+    if (kind === 'directory') folders.push([{ path, mode, from: `${at.source}/${relativePath}` }, current])
     else if (kind === 'link') links.push([{ path, target }, current])
     else if (kind === 'file') {
       const content = { from: `${at.source}/${relativePath}`, sha256, size }

@@ -10,7 +10,7 @@ import {
   type ResultFields,
 } from '../../kit/module.js'
 import { mustRun } from '../../kit/outcome.js'
-import { shellScript } from '../../kit/script.js'
+import { shellScript, yesNo } from '../../kit/script.js'
 import { applyFile } from '../lib/apply.js'
 import { attributesOf, folderMode, umaskOf, type WantedAttributes } from '../lib/attributes.js'
 import { type Content, contentOfFile } from '../lib/content.js'
@@ -24,6 +24,7 @@ import { type FileState, Reader, readState } from '../lib/state.js'
 import { validatorOf } from '../lib/validate.js'
 import { planPath } from '../path/plan.js'
 import { pathDefaults } from '../path/probe.js'
+import { type FolderCopy, finishFolders } from './finish-folders.js'
 
 /** A source directory on the controller or the host. Paths are relative to the destination, and '.' is the destination itself. */
 export interface WantedTree {
@@ -31,6 +32,10 @@ export interface WantedTree {
     readonly path: string
     /** The mode to create the directory with. Undefined selects the default. */
     readonly mode?: string | undefined
+    /** The source, if it is on the host. */
+    readonly from?: string
+    /** Whether the directory gets another mode once it is filled. */
+    readonly isProvisional?: boolean
   }[]
   readonly files: readonly {
     readonly path: string
@@ -55,15 +60,23 @@ export interface TreeState {
 /** The directories (outermost first), files and links to create or update. */
 export interface TreeChanges {
   readonly root: string
-  readonly folders: readonly { readonly path: string; readonly mode: string }[]
+  readonly folders: readonly {
+    readonly path: string
+    readonly mode: string
+    readonly isProvisional: boolean
+  }[]
   readonly umask: string
   readonly owner: string
   readonly group: string
   /** The SELinux context parts returned by `plannedContext`. */
   readonly label: string
   readonly files: readonly FileChanges[]
-  /** Links, and attributes that are set last. */
+  /** The new directories that get the modes and ACLs of their sources, innermost first. */
+  readonly copies?: readonly FolderCopy[]
+  /** Links, and the attributes of existing directories. */
   readonly links: readonly PathChanges[]
+  /** The attributes that are set after the ACLs. */
+  readonly last?: readonly PathChanges[]
 }
 
 /** Reads a directory on the controller. As in rsync, the directory itself is copied unless `src` ends in a slash. */
@@ -168,7 +181,8 @@ export function planTree(
   const links = [...planLinks(args, tree, state), ...planFolders(args, tree, state)]
   if (missing.length === 0 && files.length === 0 && links.length === 0) return undefined
   const umask = umaskOf(args, state.folders[0] ?? {})
-  const folders = missing.map(({ path, mode }) => ({
+  const folders = missing.map(({ path, mode, isProvisional = false }) => ({
+    isProvisional,
     path: path === '.' ? state.root : `${state.root}/${path}`,
     // `-` leaves the mode to the umask and the parent directory.
     mode:
@@ -250,23 +264,28 @@ const foldersScript = shellScript(
   'make-folders',
   'apply',
   ['folders', 'owner', 'group', 'label', 'umask'],
-  `${keepContext}${setContext}${makeParents}printf '%s\\n' "$folders" | while read -r mode folder; do
+  `${keepContext}${setContext}${makeParents}printf '%s\\n' "$folders" | while read -r mode provisional folder; do
   mode=\${mode#-}
-  [ -z "$folder" ] || make "$folder"
+  [ -z "$folder" ] || make "$folder" "$provisional"
 done`,
 )
 
 /** Applies the changes with one round trip for all missing directories, and one for each changed file or link. */
 export async function applyTree(host: ApplyHost, work: TreeChanges): Promise<ResultFields> {
   const { root, owner, group, label, umask } = work
-  const folders = work.folders.map(({ path, mode }) => `${mode} ${path}`).join('\n')
+  const folders = work.folders
+    .map(({ path, mode, isProvisional }) => `${mode} ${yesNo(isProvisional)} ${path}`)
+    .join('\n')
   if (folders !== '')
     await mustRun(
       host,
       foldersScript({ folders, owner, group, label, umask }),
       `create the directories of ${root}`,
     )
-  for (const file of work.files) await applyFile(host, file)
+  const warnings: unknown[] = []
+  for (const file of work.files) warnings.push(...[(await applyFile(host, file)).warnings ?? []].flat())
   for (const link of work.links) await applyPath(host, link)
-  return { dest: root, path: root, state: 'directory' }
+  warnings.push(...(await finishFolders(host, work.copies ?? [])))
+  for (const step of work.last ?? []) await applyPath(host, step)
+  return { dest: root, path: root, state: 'directory', ...(warnings.length > 0 && { warnings }) }
 }

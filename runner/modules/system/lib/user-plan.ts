@@ -1,3 +1,4 @@
+import { isAnsibleTask } from '../../kit/ansible-task.js'
 import type { Change } from '../../kit/module.js'
 import type { UserArgs } from './user-args.js'
 
@@ -51,6 +52,7 @@ export interface Changes {
   /** The home directory to create for an existing account, or '' for none. */
   readonly home?: string
   readonly makesKey?: boolean
+  readonly warnings?: readonly string[]
 }
 
 /** A change, as a summary phrase and as command-line arguments. */
@@ -102,8 +104,19 @@ export function planUser(
     ...(hasOwnGroup && args.group === undefined ? ['-N'] : []),
     ...loginDefaults({ UMASK: args.umask, UID_MIN: args.uid_min, UID_MAX: args.uid_max }),
   ]
-  const words = [['useradd', home, ...createOptions, ...flags, '--', name], ...chageCommands]
-  const data = { words, setsPassword: args.password !== undefined, makesKey }
+  // useradd ignores the expiry of a system account.
+  const expiry = args.system && options.find(({ words }) => words[0] === '-e')
+  const words = [
+    ['useradd', home, ...createOptions, ...flags, '--', name],
+    ...(expiry ? [['usermod', ...expiry.words, '--', name]] : []),
+    ...chageCommands,
+  ]
+  const isEarlier =
+    isAnsibleTask(args) && args.system && (expiry || (args.password_expire_account_disable ?? -1) >= 0)
+  const warnings = [
+    `the system account ${name} gets its expiry now, but Ansible sets it only in a second run`,
+  ]
+  const data = { words, setsPassword: args.password !== undefined, makesKey, ...(isEarlier && { warnings }) }
   return {
     summary: [`create user ${name}`, ...keyPhrase],
     provides: [
