@@ -1,8 +1,5 @@
-# Hosts without internet access. All files come from a directory on the controller, with one subdirectory per k3s release
-# (https://github.com/k3s-io/k3s/releases), such as /srv/k3s/v1.37.1+k3s1. Keep the original file names:
-#   k3s, k3s-arm64, …                                 the binary for each architecture of your hosts
-#   k3s-airgap-images-amd64.tar.zst, …                the images for each architecture; .tar and .tar.gz also work
-#   sha256sum-amd64.txt, …                            the checksums of both
+# Hosts without internet access. All files come from a directory on the controller, with one subdirectory per k3s release.
+#   tsplay -i inventories/airgap.yaml playbooks/download.yaml
 #   tsplay -i inventories/airgap.yaml playbooks/cluster.yaml
 # yaml-language-server: $schema=.schemas/inventory.schema.json
 k3s_cluster:

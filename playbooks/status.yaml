@@ -4,6 +4,7 @@
     They include differences from the inventory. Changes nothing.
   options:
     status_file: also write the status to this file, as JSON
+    bundle: also write an archive for a bug report to this file (.tar.gz), with settings and logs, but no secrets
     strict: 'true: fail if there is a problem'
     min_days: report certificates that expire within this number of days (30)
   possible_values:
@@ -17,4 +18,10 @@
 - name: Show the status
   hosts: <%= kube_hosts %>
   become: true
-  roles: [kube_status]
+  tasks:
+    - block:
+        - import_role: { name: kube_status }
+      always:
+        - include_role: { name: kube_bundle }
+          vars: { kube_bundle_hosts: "<%= kube_distribution === 'kubeadm' ? kubeadm_etcd_hosts : [] %>" }
+          when: (vars.bundle ?? null) !== null

@@ -24,6 +24,7 @@ export const processTests = [
   'modules/files/*.test.ts',
   'modules/hostile.test.ts',
   'modules/kit/batched-query.test.ts',
+  'roles/inventory/download.test.ts',
   'roles/kubeadm/inventories.test.ts',
   'roles/kubernetes/collection.test.ts',
   'modules/network/{drained,uri}.test.ts',

@@ -37,6 +37,7 @@ export interface Variables {
   kubeadm_etcd_addresses: Readonly<Record<string, string>>
   kubeadm_etcd_dir: string
   kubeadm_etcd_hosts: Hosts
+  kubeadm_airgap_root: string
   kubeadm_etcd_users: Hosts
   kubeadm_found: Found | null
   kubeadm_has_etcd_hosts: boolean

@@ -416,3 +416,10 @@ a handler that notifies itself runs again at the next flush:
         handlers:
           - { name: one, debug: {}, changed_when: true, notify: one }
           - { name: two, debug: {}, changed_when: true, listen: topic, notify: topic }
+
+a debug whose retries run out has its message with failed_when:
+  files:
+    site.yml:
+      - hosts: a
+        gather_facts: false
+        tasks: [{ name: retry, debug: { msg: x }, until: false, retries: 1, delay: 0, failed_when: false }]

@@ -3,6 +3,7 @@ import type { Cluster } from './cluster.js'
 import * as daily from './daily.js'
 import * as ingress from './defaults/ingress.js'
 import * as defaults from './defaults/steps.js'
+import { offline } from './offline.js'
 import * as operations from './operations.js'
 import { create } from './operations.js'
 import * as recovery from './recovery.js'
@@ -17,6 +18,7 @@ export const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>
   ...operations,
   ...recovery,
   ...sharedSteps,
+  offline,
   async applyCreate(cluster) {
     await createByApply(cluster)
     await createCanaries(cluster)

@@ -127,6 +127,7 @@ export const topologies = {
     datastore: 'external',
     steps: ['create', 'backup', 'token', 'restore', 'upgrade', 'reset'],
   },
+  airgap: { ...standardLayout(['server-1']), datastore: 'sqlite', steps: ['offline', 'crashingApi'] },
   init: {
     ...standardLayout(['server-1']),
     datastore: 'sqlite',

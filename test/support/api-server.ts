@@ -21,7 +21,7 @@ export interface ApiServer {
   stop(): Promise<void>
 }
 
-export async function startApiServer({ controllers = false } = {}): Promise<ApiServer> {
+export async function startApiServer({ controllers = false, flags: more = {} } = {}): Promise<ApiServer> {
   const home = mkdtempSync(join(tmpdir(), 'tsplay-api-'))
   const env = {
     HOME: home,
@@ -40,7 +40,7 @@ export async function startApiServer({ controllers = false } = {}): Promise<ApiS
     )
   const children = [
     start('etcd', { 'listen-client-urls': etcd, 'advertise-client-urls': etcd, 'listen-peer-urls': peer }),
-    start('kube-apiserver', { ...serverFlags, 'etcd-servers': etcd, 'secure-port': port }),
+    start('kube-apiserver', { ...serverFlags, ...more, 'etcd-servers': etcd, 'secure-port': port }),
   ]
   const exits = children.map((child) => once(child, 'exit'))
   const kubectl = async (...words: string[]) => (await promisify(execFile)('kubectl', words, { env })).stdout

@@ -66,6 +66,7 @@ const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
   kube_failed_charts: [{ controller: true }],
   k3s_disabled_components: [{ data_dir: '$DIR/d' }],
   kube_defragment: [{ distribution: 'k3s', pki: '$DIR/d', datastore: '$DIR/d', disarm: false, timeout: 1 }],
+  kube_evidence: [{ config: '$DIR/d', data: '$DIR/d' }],
   kube_probe: [
     {
       distribution: 'k3s',

@@ -5,10 +5,10 @@ import { findModule } from './library.js'
 import { localHost } from './local-host.js'
 
 /** Starts an API server for the current test file, and returns helpers that run modules against it. */
-export function useApiServer() {
+export function useApiServer(options?: Parameters<typeof startApiServer>[0]) {
   let server: ApiServer
   beforeAll(async () => {
-    if (hasKubernetes) server = await startApiServer()
+    if (hasKubernetes) server = await startApiServer(options)
   })
   beforeEach(({ skip }) =>
     skip(!hasKubernetes, 'no kube-apiserver: run scripts/setup-kubernetes.sh, which needs micromamba'),

@@ -1,6 +1,8 @@
 import { basename } from 'node:path'
 import { pure } from 'tsplay'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Download } from 'tsplay/roles/kube_download/interface.js'
+import { entriesOf, releaseFiles } from '../lib/release-files.js'
 
 /** Returns the source, destination and mode of each release file to copy. */
 export const k3sReleaseCopies = pure(
@@ -31,3 +33,28 @@ export const k3sReleaseUrl = pure((input: { k3s_release: Text; k3s_mirror?: stri
     .replaceAll('{version}', encodeURIComponent(release))
     .replaceAll('{tag}', release.replace('+', '-'))
 })
+
+/**
+ * Lists the files of a release for `airgap_dir`. Each binary comes last, so that no run accepts an unfinished download.
+ * @param lists the checksum file of each architecture
+ */
+export const k3sDownloads = pure(
+  (
+    url: string,
+    root: string,
+    release: string,
+    lists: readonly { item: string; content?: string }[],
+  ): Download[] =>
+    lists.flatMap(({ item: arch, content = '' }) => {
+      const folder = basename(root) === release ? root : `${root}/${release}`
+      const list = `${url}/sha256sum-${arch}.txt`
+      const sums = new Map(entriesOf({ path: list, text: content }).map(({ path, sum }) => [path, sum]))
+      const { binary, images } = releaseFiles(url, [...sums.keys()], arch)
+      if (images.length === 0) throw new Error(`${list} lists no archive of images: check k3s_mirror`)
+      const download = (file: string) => ({ url: file, dest: `${folder}/${basename(file)}` })
+      return [
+        download(list),
+        ...[...images, binary].map((file) => ({ ...download(file), sha256: sums.get(file)! })),
+      ]
+    }),
+)

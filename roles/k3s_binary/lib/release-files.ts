@@ -41,14 +41,14 @@ export function findReleaseFolder(root: string, files: readonly string[], releas
   if (release === null && availableReleases.length === 1) return folders.get(availableReleases[0]!) ?? root
   if (availableReleases.length === 0)
     throw new ReleaseFilesError(
-      `airgap_dir ${root} contains no release of k3s: put the files of a release into it, or into a subdirectory such as ${root}/${release ?? 'v1.37.1+k3s1'}`,
+      `airgap_dir ${root} contains no release of k3s: put the files of a release into it, or into a subdirectory such as ${root}/${release ?? 'v1.37.1+k3s1'}, or run download.yaml`,
     )
   throw new ReleaseFilesError(
     release === null
       ? `airgap_dir ${root} contains several releases: set k3s_version to one of ${availableReleases.join(', ')}`
       : `airgap_dir ${root} does not contain ${release}, only ${availableReleases.join(', ')}: ${
           rootRelease === undefined
-            ? `put the files of ${release} into ${root}/${release}`
+            ? `put the files of ${release} into ${root}/${release}, or run download.yaml`
             : `set airgap_dir to the parent directory, and put the files of ${release} into ${release}/ in it`
         }`,
   )
@@ -116,7 +116,7 @@ export interface ChecksumList {
   readonly text: string
 }
 
-const entriesOf = ({ path, text }: ChecksumList) =>
+export const entriesOf = ({ path, text }: ChecksumList) =>
   text.split('\n').flatMap((line) => {
     const [sum = '', name] = line.trim().split(/\s+\*?/)
     return name === undefined ? [] : [{ path: `${parentOf(path)}/${name}`, sum }]

@@ -10,6 +10,7 @@ import { drainWarnings } from './rules/drains.js'
 import { outagesOf } from './rules/outages.js'
 import { ownershipProblems, roleProblems } from './rules/ownership.js'
 import { removalProblems, restartProblems } from './rules/quorum.js'
+import { apiWarnings, nextMinor } from './rules/removed-apis.js'
 import { resetProblems } from './rules/reset.js'
 import { restoreProblems } from './rules/restore.js'
 import { releaseProblems } from './rules/skew.js'
@@ -27,7 +28,7 @@ export interface Plan {
   /** Whether the API has answered. */
   readonly answers: boolean
   /** The parts of the state that the rules lack. The caller reads them, and plans again. */
-  readonly needs: readonly ('volumes' | 'pods')[]
+  readonly needs: readonly ('volumes' | 'pods' | 'metrics')[]
 }
 
 /** Applies every rule to the changes that an operation asks for. */
@@ -64,11 +65,13 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
     ...losses,
     ...unlocatedWarnings(cluster, request),
     ...drained.flatMap((turn) => drainWarnings(cluster, turn, request.force)),
+    ...apiWarnings(cluster, request),
     ...reset.map((problem) => `forced: ${problem}`),
   ]
   const needs = [
     ...(state.volumes === undefined && needsVolumes(cluster, request) ? (['volumes'] as const) : []),
     ...(state.pods === undefined && drained.length > 0 ? (['pods'] as const) : []),
+    ...(state.metrics === undefined && nextMinor(cluster, request) ? (['metrics'] as const) : []),
   ]
   return {
     batches,

@@ -23,6 +23,7 @@ export const kubePlan = defineControl({
     request: typed<Request>('The changes, by phase: see `Request` in kube_state/lib/request.ts.'),
     volumes: typed<State['volumes']>('The volumes of the cluster.').optional(),
     pods: typed<State['pods']>('The pods that hold up a drain.').optional(),
+    metrics: typed<State['metrics']>('The metrics of the API servers.').optional(),
     discard_volumes: bool.default(false).describe('Accept the loss of volumes.'),
     approved: typed<readonly { data?: Partial<Summary> }[]>(
       'The summaries that `tsplay apply` has shown.',
@@ -43,6 +44,7 @@ export const kubePlan = defineControl({
       request,
       volumes,
       pods,
+      metrics,
       discard_volumes: discardVolumes,
       approved,
       stage,
@@ -50,7 +52,11 @@ export const kubePlan = defineControl({
     },
     { scope },
   ) {
-    const known = { ...state, volumes, pods: stage === 'check' ? [] : pods }
+    const known = {
+      ...state,
+      volumes,
+      ...(stage === 'check' ? { pods: [], metrics: [] } : { pods, metrics }),
+    }
     const plan = planOf(spec, known, {
       ...request,
       discardVolumes,

@@ -9,8 +9,18 @@
   when: kube_plan.needs.includes('pods')
   register: kube_pod_list
 
+- name: Ask each API server for the deprecated APIs in use
+  inspect:
+    script: '"$@" | grep -E "^(apiserver_requested_deprecated_apis|process_start_time_seconds)" || true'
+    argv: <%= [...kube_kubectl_argv, 'get', '--raw=/metrics', `--request-timeout=${30 * cluster_timeout_factor}s`] %>
+  delegate_to: <%= item %>
+  loop: "<%= kube_plan.needs.includes('metrics') ? kube_state.answers.map(answer => answer.host) : [] %>"
+  run_once: true
+  register: kube_metric_list
+
 - name: Plan the changes, with volumes and pods
-  kube_plan: "<%= { ...kube_plan_arguments, volumes: vars.kube_volume_list?.volumes, pods: kube_pod_list.pods } %>"
+  kube_plan: "<%= { ...kube_plan_arguments, volumes: vars.kube_volume_list?.volumes, pods: kube_pod_list.pods, metrics: kube_metrics } %>"
+  vars: { kube_metrics: "<%= (kube_metric_list.results ?? []).map(each => ({ host: each.item, text: each.stdout })) %>" }
   run_once: true
   any_errors_fatal: true
   register: kube_plan

@@ -42,9 +42,11 @@ export interface State {
   readonly answers: readonly (ServerAnswer & { readonly host: string })[]
   /** The nodes and the agentless servers of the first answer. */
   readonly nodes: readonly ClusterNode[]
-  /** These two are read only if a plan needs them. */
+  /** These are read only if a plan needs them. */
   readonly volumes?: readonly Volume[] | undefined
   readonly pods?: readonly HeldPod[] | undefined
+  /** The metrics of each API server on its start and on deprecated APIs. The text is empty if they cannot be read. */
+  readonly metrics?: readonly { readonly host: string; readonly text: string }[] | undefined
 }
 
 /** Returns the hosts of the inventory with their identities, as `matchHosts` takes them. */

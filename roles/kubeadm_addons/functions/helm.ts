@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import type { Download } from 'tsplay/roles/kube_download/interface.js'
 
 /** The checksums in the release notes of Helm. */
 const checksums: Readonly<Record<string, string>> = {
@@ -14,3 +15,22 @@ export const kubeadmHelmArchive = pure((version: string, architecture: string, g
     throw new Error(`set kubeadm_helm_sha256 to the SHA-256 checksum of ${name}`)
   return { name, sha256 }
 })
+
+/** Lists the archives of Helm for `airgap_dir`. */
+export const kubeadmHelmDownloads = pure(
+  (input: {
+    kubeadm_helm_mirror: string
+    kubeadm_helm_version: string
+    kubeadm_helm_sha256: string | null
+    kubeadm_airgap_root: string
+    kube_architectures: readonly string[]
+  }): Download[] =>
+    input.kube_architectures.map((arch) => {
+      const { name, sha256 } = kubeadmHelmArchive(input.kubeadm_helm_version, arch, input.kubeadm_helm_sha256)
+      return {
+        url: `${input.kubeadm_helm_mirror}/${name}`,
+        dest: `${input.kubeadm_airgap_root}/${name}`,
+        sha256,
+      }
+    }),
+)

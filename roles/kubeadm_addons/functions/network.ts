@@ -6,6 +6,7 @@ import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 interface Container {
   name: string
+  image: string
   args?: string[]
   env?: { name: string; value?: string; valueFrom?: object }[]
 }
@@ -14,7 +15,7 @@ interface Container {
 interface NetworkObject {
   kind: string
   data?: Record<string, string>
-  spec?: { template?: { spec: { containers: Container[] } } }
+  spec?: { template?: { spec: { containers: Container[]; initContainers?: Container[] } } }
 }
 
 function setEnv(container: Container, ...added: NonNullable<Container['env']>): void {
@@ -87,3 +88,10 @@ export const kubeadmBridgeFiles = pure(
     ]
   },
 )
+
+/** Lists the images of a flannel or Calico manifest. */
+export const kubeadmManifestImages = pure((text: string): string[] => {
+  const pods = kubeadmNetworkObjects(text, '').flatMap(({ spec }) => spec?.template?.spec ?? [])
+  const containers = pods.flatMap(({ initContainers = [], containers }) => [...initContainers, ...containers])
+  return [...new Set(containers.map(({ image }) => image))]
+})

@@ -16,7 +16,7 @@
 
 - name: Copy the archive of Helm
   copy:
-    src: "<%= kubeControllerPath(vars.airgap_dir, vars.inventory_dir ?? '.') %>/<%= kubeadm_helm_archive.name %>"
+    src: "<%= kubeadm_airgap_root %>/<%= kubeadm_helm_archive.name %>"
     dest: /opt/tsplay-helm.tar.gz
     mode: '0644'
   diff: false

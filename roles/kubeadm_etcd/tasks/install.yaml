@@ -11,14 +11,14 @@
 
     - name: Download the archive of etcd
       get_url:
-        url: <%= kubeadm_etcd_mirror %>/<%= kubeadm_etcd_release %>/<%= item %>
+        url: <%= kubeadm_etcd_url %>/<%= item %>
         dest: /opt/tsplay-etcd/download/<%= item %>
         force: true
         timeout: <%= 30 * cluster_timeout_factor %>
       loop: [SHA256SUMS, <%= kubeadm_etcd_archive %>]
 
 - name: Copy the archive of etcd
-  copy: { src: "<%= kubeControllerPath(vars.airgap_dir, vars.inventory_dir ?? '.') %>/<%= item %>", dest: '/opt/tsplay-etcd/download/<%= item %>', mode: '0644' }
+  copy: { src: "<%= kubeadm_airgap_root %>/<%= item %>", dest: '/opt/tsplay-etcd/download/<%= item %>', mode: '0644' }
   loop: [SHA256SUMS, <%= kubeadm_etcd_archive %>]
   diff: false
   when: (vars.airgap_dir ?? null) !== null

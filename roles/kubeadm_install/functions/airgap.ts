@@ -3,6 +3,7 @@ import { pure } from 'tsplay'
 import { existsSync, readdirSync, readFileSync, statSync } from 'tsplay/kit'
 import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Download } from 'tsplay/roles/kube_download/interface.js'
 
 /** Returns the directory of the release on the controller, or null if `airgap_dir` is not set. */
 export const kubeadmAirgapDir = pure(
@@ -17,7 +18,8 @@ const serverImagePattern = /^(etcd|kube-(apiserver|controller-manager|scheduler)
 function binaryWithChecksum(dir: string, name: string) {
   const src = join(dir, name)
   const missing = [src, `${src}.sha256`].find((file) => !existsSync(file))
-  if (missing) throw new Error(`airgap_dir lacks ${missing}: download it from dl.k8s.io`)
+  if (missing)
+    throw new Error(`airgap_dir lacks ${missing}: run download.yaml with the architectures of your hosts`)
   const sha256 = /^[0-9a-f]{64}\b/i.exec(readFileSync(`${src}.sha256`, 'utf8').trim())?.[0]
   if (!sha256) throw new Error(`${src}.sha256 does not begin with a SHA-256 checksum`)
   return { name, src, sha256 }
@@ -47,3 +49,22 @@ export function kubeadmAirgapFiles(input: {
 
 export const kubeadmHasAirgapRelease = ({ kubeadm_airgap_dir: dir }: { kubeadm_airgap_dir: Text }): boolean =>
   dir === null || existsSync(dir)
+
+export const kubeadmProgramUrl = pure(
+  (mirror: string, release: string, arch: string, name: string) =>
+    `${mirror}/${release}/bin/linux/${arch}/${name}`,
+)
+
+/** Lists the programs and their checksum files for the release's directory in `airgap_dir`. */
+export const kubeadmDownloads = pure(
+  (mirror: string, release: string, dir: string, architectures: readonly string[]): Download[] =>
+    architectures.flatMap((arch) =>
+      ['kubeadm', 'kubelet', 'kubectl'].flatMap((name) => {
+        const [url, dest] = [kubeadmProgramUrl(mirror, release, arch, name), join(dir, arch, name)]
+        return [
+          { url: `${url}.sha256`, dest: `${dest}.sha256` },
+          { url, dest, sha256: `${url}.sha256`, mode: '0755' },
+        ]
+      }),
+    ),
+)

@@ -7,7 +7,7 @@
     mode: '0755'
     timeout: <%= 30 * cluster_timeout_factor %>
   environment: <%= kubeadm_download_environment %>
-  vars: { kubeadm_download: '<%= kubeadm_mirror %>/<%= kubeadm_release %>/bin/linux/<%= facts.arch %>/<%= item %>' }
+  vars: { kubeadm_download: '<%= kubeadmProgramUrl(kubeadm_mirror, kubeadm_release, facts.arch, item) %>' }
   loop: <%= kubeadm_missing_programs %>
   when: kubeadm_airgap_dir === null
 

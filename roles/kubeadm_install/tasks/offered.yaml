@@ -1,6 +1,6 @@
 - name: Check that airgap_dir has the release
   assert:
     that: kubeadmHasAirgapRelease({ kubeadm_airgap_dir })
-    fail_msg: "airgap_dir has no directory <%= kubeadm_airgap_dir ?? '' %>: create it with the files of the release, or change kubeadm_version"
+    fail_msg: "airgap_dir has no directory <%= kubeadm_airgap_dir ?? '' %>: run download.yaml, or change kubeadm_version"
     quiet: true
   run_once: true

@@ -32,6 +32,7 @@ export async function runControl(
         return condition && conditionText(condition)
       },
       files: context.controllerFor(scope),
+      redact: run.redactor.text,
       includeVariables: (request) => includeVars(context, request, scope),
       addToInventory(name, groups, { parents = [], vars = new Map() }) {
         run.trial?.abort()

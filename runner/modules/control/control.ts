@@ -27,6 +27,8 @@ export interface Control {
   forgetHosts(hosts: readonly string[]): void
   /** Access to files on the controller. */
   readonly files: Pick<Controller, 'readFile' | 'digest'>
+  /** Masks the secrets that the run knows, for text that goes to a file instead of the output. */
+  redact(text: string): string
   /** Records custom statistics for the recap. */
   addStats(data: Readonly<Record<string, unknown>>, options: { perHost: boolean; aggregate: boolean }): void
   /** Adds a section to the end of the run's output, replacing any earlier section with the same title. */

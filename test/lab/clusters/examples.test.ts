@@ -31,7 +31,12 @@ const rank = (role: string) =>
   first.includes(role) ? first.indexOf(role) - first.length : last.indexOf(role) + 1
 
 /** Keeps the files of the examples in the lab's directory. */
-const options = { backup_dir: 'backups', status_file: 'status.json', kubeconfig: 'kubeconfig' }
+const options = {
+  backup_dir: 'backups',
+  bundle: 'bundle.tar.gz',
+  status_file: 'status.json',
+  kubeconfig: 'kubeconfig',
+}
 const args = [
   ...Object.entries(options).map(([name, path]) => `${name}=${join(lab.dir, `example-${path}`)}`),
   'sqlite=stop',

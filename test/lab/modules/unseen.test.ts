@@ -165,6 +165,7 @@ const exemptModules: Readonly<Record<string, string>> = {
   kube_objects: 'asks the cluster',
   kube_failed_charts: 'asks the cluster',
   kube_defragment: 'asks etcd',
+  kube_evidence: 'collects evidence, and leaves out what it cannot read',
   kube_probe: 'collects evidence, and leaves out what it cannot read',
   kube_space: 'runs as root, and refuses only a disk that it has measured',
   kube_held_pods: 'asks the cluster',

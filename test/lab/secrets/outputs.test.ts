@@ -2,6 +2,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { sha256 } from '../../../runner/expression/helpers/text.js'
+import { openBundle } from '../../support/bundle.js'
 import { allReports, assertNoMarkers, k3sSecrets, kubeadmSecrets } from '../../support/planted-secrets.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
@@ -82,7 +83,15 @@ it('shows no secret of a k3s cluster or its inventory in any output', async () =
   expect(plan).toContain('disable: (not set) → servicelb')
   expect(plan).toContain('MYSQL_PWD: *** → ***')
   expect(plan).toMatch(/valuesContent.*password: \*\*\*/)
-  await tsplay('status', 0, second, 'status.yaml', `--extra-vars=status_file=${folder}/status.json`)
+  const leak = 'PLANT0token-0123456789 PLANT1mysql PLANT1s3key PLANT1session PLANT1registry'
+  await k3s.sh('agent-1', `{ seq -f %0200g 3000; echo refused ${leak}; } >/var/log/crio.log`)
+  const files = `--extra-vars=status_file=${folder}/status.json bundle=${folder}/bundle.tar.gz`
+  const events = await tsplay('status', 0, second, 'status.yaml', files, '--output=jsonl')
+  expect(events).toMatch(/kube_evidence.*"evidence":"\*{3}"/)
+  const bundle = openBundle(`${folder}/bundle.tar.gz`)
+  expect(bundle['hosts/server-1/settings/etc/rancher/k3s/config.yaml']).toContain('etcd-s3-session-token: ')
+  expect(bundle['hosts/agent-1/versions.txt']).toMatch(/Debian.*k3s version/s)
+  expect(bundle['hosts/agent-1/logs/var/log/crio.log']).toMatch(/^(\d{200}\n){1303}refused( \*{3}){5}\n$/)
 
   const described = join(folder, 'described.yaml')
   const ssh = [

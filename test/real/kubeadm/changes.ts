@@ -144,6 +144,21 @@ async function selectNextRelease(cluster: Cluster): Promise<string> {
   return release
 }
 
+/** Plans the upgrade before and after a request to an API that it removes. The cluster keeps its release. */
+export async function removedApi(cluster: Cluster): Promise<void> {
+  const api = 'admissionregistration.k8s.io/v1beta1'
+  const apiServer = { extraArgs: { 'runtime-config': `${api}=true` } }
+  cluster.set({ kubeadm_cluster_config: combine(cluster.vars.kubeadm_cluster_config, { apiServer }) })
+  await cluster.play('cluster')
+  const before = cluster.vars
+  await selectNextRelease(cluster)
+  const plan = async () => (await cluster.play('upgrade', '--check')).replace(/\s+/g, ' ')
+  assert.doesNotMatch(await plan(), /removes validatingadmissionpolicies|metrics of/)
+  await cluster.kubectl(`get --raw=/apis/${api}/validatingadmissionpolicies`)
+  assert.match(await plan(), /PLAN.* removes validatingadmissionpolicies of .* by server-1 since \d{4}-/)
+  cluster.set(before)
+}
+
 export async function applyCreate(cluster: Cluster): Promise<void> {
   await createByApply(cluster)
   await createCanaries(cluster)

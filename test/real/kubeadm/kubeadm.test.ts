@@ -69,6 +69,7 @@ const scenarios: Readonly<Record<string, Outline>> = {
       'create fullDisk cordoned oldInventory stoppedRuntime spaceAlarm crashingApi expiredCertificates changedAddress resetWithoutApi',
   },
   dns: { servers: 1, steps: 'create dns upgrade dnsKept' },
+  'removed-api': { servers: 1, steps: 'create removedApi' },
   schedule: { servers: 1, steps: 'create schedule' },
   'external-ca': {
     servers: 1,

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { combine } from '../../../runner/expression/helpers/data.js'
+import { openBundle } from '../../support/bundle.js'
 import { allReports, assertNoMarkers, kubeadmSecrets } from '../../support/planted-secrets.js'
 import type { Cluster } from './cluster.js'
 
@@ -29,7 +30,8 @@ export async function secrets(cluster: Cluster): Promise<void> {
   // From here on, the markers of the first round are only on the hosts.
   plant(2)
   await play('check', 'cluster', '--check')
-  await play('status', 'status')
+  await play('status', 'status', `bundle=${folder}/bundle.tar.gz`)
+  assert.match(Object.values(openBundle(`${folder}/bundle.tar.gz`)).join(), /name: LICENSE/)
   await cluster.regenerateInventory()
   writeFileSync(join(folder, 'described.yaml'), readFileSync(join(cluster.dir, 'described.yaml')))
   rmSync(join(cluster.dir, 'described.yaml'))

@@ -5,6 +5,7 @@ import { stateOf } from '../../lab/lab.js'
 import { filterTraffic } from '../../lab/network.js'
 import { labFiles } from '../../lab/paths.js'
 import { recordHost } from '../../lab/state.js'
+import { openBundle } from '../../support/bundle.js'
 import { eventually } from '../canaries.js'
 import { diagnosed, follow, healthy, type Patient, serversOf } from './advice.js'
 
@@ -12,6 +13,21 @@ import { diagnosed, follow, healthy, type Patient, serversOf } from './advice.js
 
 const isKubeadm = ({ vars }: Patient): boolean => vars.distribution === 'kubeadm'
 const tls = '/var/lib/rancher/k3s/server/tls'
+
+/** Checks that the bundle has the cause in its findings and in the log of server-1, a log of each host, and no key or token. */
+async function bundleShows(cluster: Patient, cause: RegExp): Promise<void> {
+  const archive = `${cluster.dir}/bundle.tar.gz`
+  await cluster.expectFailure('status', 'strict=true', `bundle=${archive}`)
+  const files = openBundle(archive)
+  assert.match(files['status.txt']!, cause)
+  assert.match(files[`hosts/server-1/logs/${isKubeadm(cluster) ? 'kube-apiserver' : 'k3s'}.log`]!, cause)
+  for (const host of cluster.hosts) assert.match(Object.keys(files).join(), new RegExp(`${host}/logs/`))
+  const secret = await cluster.sh(
+    'server-1',
+    isKubeadm(cluster) ? 'sed -n 2p /etc/kubernetes/pki/ca.key' : `sed 's/.*://' ${tls}/../token`,
+  )
+  assert.ok(!Object.values(files).join().includes(secret.trim()))
+}
 
 /** Fills a small file system, because the lab's disk is the machine's. */
 export async function fullDisk(cluster: Patient): Promise<void> {
@@ -110,6 +126,7 @@ mv broken.yaml manifests/kube-apiserver.yaml && sleep 2 && pkill -9 -x kube-apis
     assert.match(found.evidence.join('\n'), /no-such-flag/)
     return found
   }, 30_000)
+  await bundleShows(cluster, /no-such-flag/)
   cluster.set({ extra_server_args: former })
   await follow(cluster, steps)
   await healthy(cluster)

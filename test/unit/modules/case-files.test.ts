@@ -28,6 +28,7 @@ const testedElsewhere: Readonly<Record<string, readonly [why: string, test: stri
   k3s_user_kubeconfig: ['the home of a user', 'test/lab/modules/installation.test.ts'],
   kube_checkpoint: ['a change between two runs', 'test/unit/roles/machines/node-files.test.ts'],
   kube_defragment: ['etcd', 'test/unit/roles/status/modules.test.ts'],
+  kube_evidence: ['a node', 'test/unit/roles/status/modules.test.ts'],
   kube_probe: ['a node', 'test/unit/roles/status/modules.test.ts'],
   kube_space: ['a full disk', 'test/unit/roles/status/modules.test.ts'],
   k3s_disabled_components: ['a manifest of k3s', 'test/unit/roles/machines/node-files.test.ts'],

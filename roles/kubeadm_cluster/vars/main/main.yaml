@@ -75,3 +75,5 @@ kubeadm_planned_host: >-
 kubeadm_api_host: <%= vars.kubeadm_plan?.api_host ?? vars.kube_api_host ?? kubeadm_servers[0] %>
 kubeadm_datastore_dir: <%= kubeadm_etcd_dir %>
 kubeadm_installation: { bin: <%= kubeadm_paths.bin %>, kubectl: <%= kubeadm_kubectl %>, etcd_dir: <%= kubeadm_etcd_dir %>, timeout: <%= kubeadm_timeout %> }
+
+kubeadm_airgap_root: <%= kubeControllerPath(vars.airgap_dir ?? '.', vars.inventory_dir ?? '.') %>

@@ -6,6 +6,9 @@ import type { SyncEntry } from './source.js'
 type SyncFile = Omit<Extract<SyncEntry, { kind: 'file' }>, 'uid' | 'gid'>
 
 const block = 512
+const nameBytes = 100
+
+const padding = (size: number): Buffer => Buffer.alloc((block - (size % block)) % block)
 
 /**
  * Streams files as a tar archive with members named 0, 1, …, preserving modes and times. Files are read lazily, one chunk at
@@ -24,7 +27,7 @@ export function tarOf(files: readonly SyncFile[]): { stream: Readable; sha256():
         yield chunk as Buffer
       }
       if (size !== file.size) throw new ModuleFailure(`${file.path} was changed while it was read`)
-      yield Buffer.alloc((block - (size % block)) % block)
+      yield padding(size)
     }
     yield Buffer.alloc(2 * block)
   }
@@ -37,12 +40,31 @@ export function tarOf(files: readonly SyncFile[]): { stream: Readable; sha256():
   return { stream: Readable.from(hashed(), { objectMode: false }), sha256: () => hash.digest('hex') }
 }
 
+/** Returns a tar archive of private text files. */
+export function tarOfTexts(files: readonly (readonly [path: string, text: string])[]): Buffer {
+  const mtime = Math.floor(Date.now() / 1000)
+  const member = (path: string, text: string, type?: string): Buffer[] => {
+    const size = Buffer.byteLength(text)
+    return [header(path, { mode: '0600', size, mtime }, type), Buffer.from(text), padding(size)]
+  }
+  // As in GNU tar, a member of type L holds the long name of the next one.
+  const members = files.flatMap(([path, text]) => [
+    ...(Buffer.byteLength(path) > nameBytes ? member('././@LongLink', `${path}\0`, 'L') : []),
+    ...member(path, text),
+  ])
+  return Buffer.concat([...members, Buffer.alloc(2 * block)])
+}
+
 /** Builds a POSIX ustar header. */
-function header(name: string, { mode, size, mtime }: SyncFile): Buffer {
+function header(
+  name: string,
+  { mode, size, mtime }: Pick<SyncFile, 'mode' | 'size' | 'mtime'>,
+  type = '0',
+): Buffer {
   const head = Buffer.alloc(block)
   const octal = (value: number, from: number, digits: number) =>
     head.write(`${value.toString(8).padStart(digits, '0')}\0`, from)
-  head.write(name, 0)
+  head.write(name, 0, nameBytes)
   octal(Number.parseInt(mode, 8), 100, 7)
   octal(0, 108, 7)
   octal(0, 116, 7)
@@ -54,7 +76,7 @@ function header(name: string, { mode, size, mtime }: SyncFile): Buffer {
   }
   octal(Math.max(0, mtime), 136, 11)
   head.write('        ', 148)
-  head.write('0', 156)
+  head.write(type, 156)
   head.write('ustar\x0000', 257)
   octal(
     head.reduce((sum, byte) => sum + byte, 0),

@@ -2,10 +2,15 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { shellNames } from '../../../lab/modules/shells.js'
+import { kubernetesTools } from '../../../support/api-server.js'
 import { useApiServer } from '../../../support/kubernetes.js'
+import { play } from '../../../support/playbook.js'
+import { cluster, restart } from '../plan/clusters.js'
 
 // The tests build on each other: the cluster first has no Longhorn.
-const { run, kubectl, setStatus, home } = useApiServer()
+const { run, kubectl, setStatus, home } = useApiServer({
+  flags: { 'runtime-config': 'networking.k8s.io/v1beta1=true' },
+})
 
 async function apply(...items: object[]): Promise<void> {
   const file = join(home(), 'objects.json')
@@ -98,4 +103,33 @@ test.each(shellNames)('kube_held_pods finds a bare pod and its used-up budget, u
   expect((await run('kube_held_pods', { kubectl: 'kubectl' }, { shell })).fields).toEqual({
     pods: [{ node: 'a', name: 'default/db', controlled: false, budgets: [expect.stringMatching(/db$/)] }],
   })
+})
+
+test('the plan of an upgrade names the requested APIs that it removes', async () => {
+  const planTo = async (minor: number): Promise<string> => {
+    const release = { from: `v1.${minor - 1}.0`, to: `v1.${minor}.0` }
+    const { spec, state } = cluster([{ name: 's1', release: release.from }])
+    const vars = {
+      kube_spec: spec,
+      kube_state: state,
+      kube_request: { phases: [{ name: 'servers', changes: [{ host: 's1', ...restart, release }] }] },
+      kube_kubectl_argv: [`${kubernetesTools}/server/bin/kubectl`, `--kubeconfig=${home()}/kubeconfig`],
+    }
+    const ran = await play(
+      '- { hosts: server, gather_facts: false, tasks: [import_role: { name: kube_plan, tasks_from: make }] }',
+      {
+        files: { 'inventory.yaml': 'server: { hosts: { s1: { ansible_connection: local } } }' },
+        args: ['--check', '-e', JSON.stringify(vars)],
+      },
+    )
+    expect(ran.exitCode, ran.stdout + ran.stderr).toBe(0)
+    return JSON.stringify(ran.events.at(-1))
+  }
+  await kubectl('get', '--raw=/api/v1/endpoints')
+  expect(await planTo(37)).not.toContain('removes')
+  await kubectl('get', '--raw=/apis/networking.k8s.io/v1beta1/servicecidrs')
+  expect(await planTo(36)).not.toContain('removes')
+  expect(await planTo(37)).toMatch(
+    /v1.37.0 removes servicecidrs of networking.k8s.io\/v1beta1, .*counted by s1 since 2\d{3}-\d\d-\d\d \d\d:\d\d UTC/,
+  )
 })

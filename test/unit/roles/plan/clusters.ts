@@ -66,7 +66,7 @@ export function cluster(given: readonly (Host | string)[], more: Partial<Spec & 
       answers: hosts
         .filter((host) => isServer(host) && (host.is ?? 'up') === 'up')
         .map(({ name }) => ({ host: name, nodes, agentless: [] })),
-      ...{ nodes, volumes, pods },
+      ...{ nodes, volumes, pods, metrics: [] },
     },
   }
 }

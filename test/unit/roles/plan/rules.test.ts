@@ -258,3 +258,17 @@ describe('an etcd member whose host has another address', () => {
     expect(plan(cluster([pinned, at('a1', '10.0.0.2', '10.0.0.1')]), restart).problems).toEqual(refusal)
   })
 })
+
+it('warns of a removed API with the servers that counted it, and of a server without metrics', () => {
+  const { spec, state } = cluster(servers)
+  const start = 'process_start_time_seconds 1.7e+09\n'
+  const used =
+    'apiserver_requested_deprecated_apis{group="",removed_release="1.34",resource="a",version="v1"} 1'
+  const metrics = [start, start + used, ''].map((text, at) => ({ host: servers[at]!, text }))
+  expect(plan({ spec, state: { ...state, metrics } }, upgrade('v1.34.1')).warnings).toEqual([
+    'v1.34.1 removes a of v1, which a client has requested (counted by s2 since 2023-11-14 22:13 UTC): update that client first',
+    'the metrics of s3 cannot be read, so clients may use APIs that v1.34.1 removes',
+  ])
+  const unread = { spec, state: { ...state, metrics: undefined } }
+  expect(['v1.34.1', 'v1.33.9'].map((to) => plan(unread, upgrade(to)).needs)).toEqual([['metrics'], []])
+})

@@ -2,6 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
+import { sectionsOf } from '../../../../roles/kube_bundle/lib/collect.js'
+import type { Secret } from '../../../../runner/secrets/secret.js'
 import { shellNames } from '../../../lab/modules/shells.js'
 import { localController, runModule, shells } from '../../../support/cases.js'
 import { findModule } from '../../../support/library.js'
@@ -52,6 +54,16 @@ describe.each(shellNames)('under %s', (shell) => {
       disks: expect.arrayContaining([expect.objectContaining({ freeKib: expect.any(Number) })]),
       etcd: { alarms: ['NOSPACE'], hasLeader: true },
     })
+  })
+
+  it('kube_evidence cuts a long file at a line, and reads no kubeconfig', async () => {
+    writeFileSync(join(dir, 'config.yaml'), `${'x'.repeat(300_000)}\nlast: line`)
+    writeFileSync(join(dir, 'k3s.yaml'), 'key')
+    const { fields } = await run('kube_evidence', { config: dir, data: dir })
+    const sections = [...sectionsOf((fields.evidence as Secret).reveal())]
+    expect(sections.filter(([name]) => name.includes(dir))).toEqual([
+      [`settings${dir}/config.yaml`, 'last: line\n'],
+    ])
   })
 
   it('kube_defragment compacts before it defragments', async () => {

@@ -108,6 +108,8 @@ async function route(context: ServerContext, incoming: IncomingMessage): Promise
   if (/^\/(readyz|livez|healthz)/.test(pathname)) return checkHealth(context, pathname)
   if (pathname === '/version') return { status: 200, body: versionInfo() }
   if (!mayUseApi(user)) throw forbidden(`User "${user.name}" cannot ${incoming.method} path "${pathname}"`)
+  if (pathname === '/metrics')
+    return { status: 200, body: `process_start_time_seconds ${performance.timeOrigin / 1000}\n` }
   return rest(context.store, incoming.method ?? 'GET', url, body)
 }
 

@@ -1,0 +1,44 @@
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- description: |
+    Downloads the release into airgap_dir.
+    It contacts no host, verifies the checksums, and keeps finished files. With kubeadm, it lists the images to mirror.
+  options:
+    architectures: the architectures of the hosts, such as amd64,arm64 (amd64)
+    k3s_version: the release of k3s, if not that of the inventory
+    kubeadm_version: the release of Kubernetes with kubeadm, if not that of the inventory
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
+
+- import_playbook: parts/shared/kubespray.yaml
+
+- name: Download the release
+  hosts: <%= kube_servers.slice(0, 1) %>
+  gather_facts: false
+  vars: { ansible_become: false, kube_architectures: "<%= kubeArchitectures(vars.architectures ?? 'amd64') %>" }
+  roles: [kube_distribution]
+  tasks:
+    - name: Check that a directory is set
+      assert:
+        that: (vars.airgap_dir ?? null) !== null
+        fail_msg: set airgap_dir in the inventory to the directory for the files
+        quiet: true
+
+    - name: Check that a release is set
+      assert:
+        that: kube_requested_release !== null || (kube_distribution === 'k3s' && vars.k3s_channel !== null)
+        fail_msg: set <%= kube_distribution %>_version to the release to download
+        quiet: true
+
+    - import_role: { name: k3s_binary, tasks_from: airgap }
+      when: kube_distribution === 'k3s'
+
+    - include_role: { name: kubeadm_install, tasks_from: airgap }
+      when: kube_distribution === 'kubeadm'
+
+    - include_role: { name: kubeadm_addons, tasks_from: airgap }
+      when: kube_distribution === 'kubeadm'
+
+    - include_role: { name: kubeadm_etcd, tasks_from: airgap }
+      when:
+        - kube_distribution === 'kubeadm'
+        - kubeadm_etcd_hosts.length > 0
