@@ -35,7 +35,7 @@
   changed_when: false
 
 - name: Delete releases older than the previous one
-  when: k3s_changes_release && !ansible_check_mode
+  when: k3s_changes_release
   block:
     - name: Find older releases
       find: { paths: <%= k3s_bin_dir %>, patterns: ['^k3s-v\d+\.\d+\.\d+(-rc\d+)?[+-]k3s\d+$'], use_regex: true }

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { runOrThrow } from '../../lab/run.js'
 import { checkRelease, eventually } from '../canaries.js'
 import type { Cluster } from '../cluster.js'
+import { claim } from '../objects/samples.js'
 import { apply } from '../shared/apply.js'
 import { expectNote, note, route, setChart, writeChart } from './application.js'
 
@@ -72,6 +73,16 @@ export async function disableComponents(cluster: Cluster): Promise<void> {
   await cluster.sh('server-1', `mkdir -p "$(dirname ${dropIn})" && echo 'disable+: [traefik]' >${dropIn}`)
   for (const playbook of ['cluster', 'upgrade']) await cluster.refuses(loss, playbook)
   await cluster.sh('server-1', `rm ${dropIn}`)
+
+  const owner = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'traefik' }
+  const uid = await cluster.kubectl('get deployment/traefik -n kube-system -o jsonpath={.metadata.uid}')
+  const owned = claim('owned', '1Mi', { namespace: 'kube-system', ownerReferences: [{ ...owner, uid }] })
+  await cluster.kubectl(`create -f - <<END\n${JSON.stringify(owned)}\nEND`)
+  await cluster.refuses(
+    /also delete PersistentVolumeClaim kube-system\/owned/,
+    'cluster',
+    '{"k3s_disable": ["traefik"]}',
+  )
 
   const others = { k3s_disable: ['coredns', 'servicelb', 'local-storage', 'metrics-server'] }
   const plan = (await cluster.play('apply', '--check', JSON.stringify(others))).split('\nPLAN\n')[1]!

@@ -24,6 +24,20 @@ async function extraManifests(site: Site): Promise<void> {
   await site.expectEmptyPlan()
 }
 
+/** An object that moves from a chart to a file remains tsplay's. */
+async function chartToFile(site: Site): Promise<void> {
+  const vars = (inChart: object[], inFile: object[]) => ({
+    ...charts(site.chart('giver', [map('giver'), ...inChart])),
+    extra_manifests: [site.write('taker.yaml', documents(map('taker'), ...inFile))],
+  })
+  await site.apply(vars([map('given')], []))
+  const before = await site.uids('cm/given')
+  await site.apply(vars([], [map('given')]))
+  expect(await site.uids('cm/given')).toEqual(before)
+  await site.apply({})
+  expect(await site.uids('cm/given cm/giver cm/taker')).toEqual([])
+}
+
 async function chartConfigs(site: Site): Promise<void> {
   const config = (objects: object[]) =>
     object(
@@ -73,4 +87,4 @@ async function noPods(site: Site): Promise<void> {
   await expect.poll(() => site.uids('cm/early'), patiently).toHaveLength(1)
 }
 
-export const k3sCases = { extraManifests, chartConfigs, slowChart, noPods }
+export const k3sCases = { extraManifests, chartToFile, chartConfigs, slowChart, noPods }

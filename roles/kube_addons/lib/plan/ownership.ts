@@ -114,11 +114,15 @@ export function entriesOf(situation: Situation): Entries {
     if (!live) return !(isHelmChart(object) && cluster.releaseOf(object))
     return isPolicyOnly(live) || ourReleases(markedRelease(live) ?? live) !== undefined
   }
+  const isRecorded = cluster.indexOf(situation.record.entries.map(({ object }) => object))
   const requested = new Map<string, Entry>()
   const add = (object: KubeObject, more: Partial<Entry>): void => {
     const id = cluster.idOf(object)
-    const { ours = more.file === undefined ? isOurs(object) : undefined, source } = known.get(id) ?? {}
+    const { ours: judged = more.file === undefined ? isOurs(object) : undefined, source } =
+      known.get(id) ?? {}
     const uid = uidOf(cluster.get(object))
+    // A file finds the object that it takes from one of our charts.
+    const ours = judged === false && !isRecorded(object) ? isOurs(object) : judged
     requested.set(id, { source, ...requested.get(id), object: cluster.locate(object), uid, ours, ...more })
   }
   for (const file of request.files) {
