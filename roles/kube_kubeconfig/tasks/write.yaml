@@ -20,6 +20,10 @@
       file: { path: <%= k3s_kubeconfig_path %>, mode: '0600' }
       when: k3s_kubeconfig_stat.stat?.exists === true
 
+    - name: Name the kubeconfig
+      set_summary: { title: Kubeconfig, lines: ['<%= k3s_kubeconfig_path %> has the context <%= k3s_kubeconfig_new.context %>'] }
+      when: "!ansible_check_mode && Boolean(k3s_kubeconfig_new.context)"
+
     - name: Warn about the name of the context
       set_summary: { title: Warning about the kubeconfig, lines: [<%= k3s_kubeconfig_new.warning %>] }
       when: (k3s_kubeconfig_new.warning ?? null) !== null

@@ -104,7 +104,12 @@ it.each([
 })
 
 it('changed keys have no text that may be a secret', () => {
-  const values = (n: number) => ({ replicas: n, auth: { password: `hunter${n}` }, page: `text-${n}`, same: 1 })
+  const values = (n: number) => ({
+    replicas: n,
+    auth: { password: `hunter${n}` },
+    page: `text-${n}`,
+    same: 1,
+  })
   expect(changedKeys(values(1), values(2))).toEqual([
     { name: 'replicas', before: '1', after: '2' },
     { name: 'auth.password' },
