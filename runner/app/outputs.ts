@@ -22,6 +22,7 @@ export async function createReporter(options: AppOptions, context: ProcessContex
   const isBrief = options.isBrief && verbosity === 0
   const brief = {
     ...shared,
+    stop: context.stop,
     stage: options.review && (options.check ? ('plan' as const) : ('apply' as const)),
   }
   if (options.output === 'plain' || (options.output === 'auto' && !interactive)) {

@@ -11,6 +11,8 @@ export interface BriefOptions {
   readonly stage: 'plan' | 'apply' | undefined
   /** Undefined outside a terminal. */
   readonly screen?: Screen | undefined
+  /** An interrupt leaves the current step unfinished. */
+  readonly stop?: AbortSignal
   write(text: string): void
 }
 
@@ -20,7 +22,7 @@ const slowTaskMs = 10_000
 const markStyles = { '+': 'green', '~': 'yellow', '-': 'red', '?': 'magenta', '!': 'red' } as const
 
 /** Creates the reporter of commands. It shows steps, messages, failures and summaries, but no list of tasks and no recap. */
-export function createBriefReporter({ colour, stage, screen, write }: BriefOptions): Reporter {
+export function createBriefReporter({ colour, stage, screen, stop, write }: BriefOptions): Reporter {
   const paint = createPaint(colour)
   const results = new Map<TaskInfo['id'], { task: TaskInfo; all: HostTaskResult[] }>()
   let hasPrinted = false
@@ -38,7 +40,7 @@ export function createBriefReporter({ colour, stage, screen, write }: BriefOptio
   }
 
   const progress = createProgress(({ name, hasFailed, duration }) => {
-    const mark = hasFailed ? paint('red', marks.failed) : paint('green', marks.ok)
+    const mark = hasFailed || stop?.aborted ? paint('red', marks.failed) : paint('green', marks.ok)
     if (!isCheck) print([`${mark} ${name}  ${paint('gray', duration)}`])
   })
   const status = (): string => `${stage === 'plan' ? 'Planning' : progress.step()}: ${progress.task()}`

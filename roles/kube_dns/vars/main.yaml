@@ -1,2 +1,3 @@
 kube_dns_kubectl: <%= [...kube_kubectl_argv, '--namespace=kube-system', `--request-timeout=${30 * cluster_timeout_factor}s`] %>
-kube_dns_plan: <%= kubeDnsPlan(vars.kube_dns_read.stdout_lines ?? [], Number(hostvars[kube_servers[0]].cluster_dns_nodes_per_replica)) %>
+kube_dns_ratio: <%= Number(hostvars[kube_servers[0]].cluster_dns_nodes_per_replica) %>
+kube_dns_plan: <%= kubeDnsPlan(vars.kube_dns_read.stdout_lines ?? [], kube_dns_ratio) %>

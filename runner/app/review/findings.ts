@@ -33,13 +33,16 @@ function withSubjects(phrases: readonly string[]): string[] {
   return lines
 }
 
-/** The name of a task and each line of its label describe a command better than its program does. */
+/** The name of a task describes a command better than its program does. The update of package lists depends on their age. */
+const omittedPhrase = /^run |^update the package lists$/
+
+/** Returns a line for each phrase, or else for each line of the label. */
 function linesOf(
   task: TaskInfo,
   { phrases, label, isShipped, isUnknown }: PredictedChange,
 ): [Mark, string][] {
   const name = isShipped ? task.name : taskTitle(task)
-  const described = isUnknown ? [] : phrases.filter((phrase) => !phrase.startsWith('run '))
+  const described = isUnknown ? [] : phrases.filter((phrase) => !omittedPhrase.test(phrase))
   if (described.length > 0)
     return withSubjects(described).map((phrase) => [
       markOf(phrase),
