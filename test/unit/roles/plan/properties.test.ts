@@ -198,7 +198,11 @@ it('has no step, warning or problem for a converged cluster', () => {
       return dueOf({ actual, service, release: to, files: [], unregistered: false, runtime: null }, wanted)
         .change
     })
-    const { batches, answers: _, ...findings } = planOf(spec, state, {
+    const {
+      batches,
+      answers: _,
+      ...findings
+    } = planOf(spec, state, {
       converges: true,
       phases: [{ name: 'test', changes }],
     })
