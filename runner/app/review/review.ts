@@ -1,5 +1,5 @@
 import { dirname, resolve } from 'node:path'
-import { statSync } from '../../disk.js'
+import { existsSync, statSync } from '../../disk.js'
 import { Interrupted, usage } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
 import { createBriefReporter } from '../../report/brief.js'
@@ -64,13 +64,22 @@ async function confirm(
   )
 }
 
+/** An atomic write would replace a device or a pipe. @throws InputError */
+function checkTarget(path: string): void {
+  if (!existsSync(`${dirname(path)}/`))
+    throw usage(`the plan cannot be saved: there is no directory ${dirname(path)}`, 'create it first')
+  if (existsSync(path) && !statSync(path).isFile())
+    throw usage(
+      `the plan cannot be saved: ${path} is no regular file`,
+      'name a file; --markdown - prints the plan',
+    )
+}
+
 /** Prints the plan, and writes the requested files if it is complete. @throws InputError */
 async function show(loaded: Loaded, options: AppOptions, context: ProcessContext): Promise<ExitCode> {
   const { planOut, planMarkdown: markdown } = options
   const { cwd, stdout, stderr } = context
-  for (const dir of [planOut ?? [], markdown ?? []].flat().map((path) => dirname(resolve(cwd, path))))
-    if (!statSync(dir, { throwIfNoEntry: false })?.isDirectory())
-      throw usage(`the plan cannot be saved: there is no directory ${dir}`, 'create it first')
+  for (const path of [planOut, markdown]) if (path !== undefined) checkTarget(resolve(cwd, path))
   const aside = { ...context, stdout: { write: (text: string) => stderr.write(text) } }
   const shown = await predict(loaded, options, markdown === '-' ? aside : context)
   if (!shown.isComplete) return shown.exitCode
@@ -109,5 +118,6 @@ export async function runReviewed(
   const exitCode = review === 'ask' ? await confirm(loaded, options, context, shown) : exitCodes.ok
   if (exitCode !== exitCodes.ok) return exitCode
   const extraVars = new Map([...options.extraVars, ['tsplay_approved', shown.summaries]])
-  return loaded.run({ ...options, extraVars }, context)
+  // A saved plan no longer holds after a part of it, so a failure must not advise the same command.
+  return loaded.run({ ...options, extraVars }, saved ? { ...context, argv: undefined } : context)
 }

@@ -89,6 +89,13 @@ it('a failed check saves no plan', async () => {
   expect(existsSync(join(cwd, 'plan.json'))).toBe(false)
 })
 
+it.each([
+  ['missing/plan.json', 'there is no directory'],
+  ['roles', 'is no regular file'],
+])('--out %s is refused before connecting', async (path, reason) => {
+  await expect(tsplay(project('- fail: {}'), 'plan', '--out', path)).rejects.toThrow(reason)
+})
+
 it('text of a host cannot end the block of the Markdown', () => {
   expect(planMarkdown(['  ````', 'No changes.'])).toBe('### Plan: No changes.\n\n`````diff\n  ````\n`````\n')
 })
