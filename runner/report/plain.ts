@@ -1,5 +1,6 @@
 import type { HostTaskResult, Reporter, RunEvent, TaskInfo } from '../events.js'
 import { createPaint, sanitize, seconds, taskTitle } from './format.js'
+import { groupBy } from './group-by.js'
 import { hostCount, hostList } from './host-list.js'
 import { closingLine, customLines, nextLine, recapLines, summaryLines } from './recap.js'
 import { resultLines } from './results.js'
@@ -80,16 +81,10 @@ export function createPlainReporter(options: PlainOptions): Reporter {
 }
 
 function counts(results: readonly HostTaskResult[]): string {
-  const groups = groupByStatus(results)
+  const groups = groupBy(results, ({ status }) => status)
   const longest = Math.max(...results.map((result) => result.durationMs))
   const parts = [...groups].map(([status, group]) => `${status}=${group.length}`)
   return `${parts.join(' ')}${longest >= 1000 ? `  ${seconds(longest)}` : ''}`
-}
-
-function groupByStatus(results: readonly HostTaskResult[]): Map<string, HostTaskResult[]> {
-  const groups = new Map<string, HostTaskResult[]>()
-  for (const result of results) addTo(groups, result.status, result)
-  return groups
 }
 
 function addTo<K>(lists: Map<K, HostTaskResult[]>, key: K, result: HostTaskResult): void {

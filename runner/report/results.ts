@@ -10,6 +10,7 @@ import {
   shortLocation,
   unifiedDiff,
 } from './format.js'
+import { groupBy } from './group-by.js'
 import { hostList } from './host-list.js'
 
 export interface ResultOptions {
@@ -52,14 +53,7 @@ export function resultLines(results: readonly HostTaskResult[], options: ResultO
 
 /** Merges entries with the same key. A merged entry uses the key as its text. */
 function merge(entries: readonly Entry[], keyOf: (entry: Entry) => string): Entry[] {
-  const groups = new Map<string, Entry[]>()
-  for (const entry of entries) {
-    const key = keyOf(entry)
-    const group = groups.get(key)
-    if (group) group.push(entry)
-    else groups.set(key, [entry])
-  }
-  return [...groups].map(([key, group]) => ({
+  return [...groupBy(entries, keyOf)].map(([key, group]) => ({
     ...group[0]!,
     lines: group.length === 1 ? group[0]!.lines : key.split('\n'),
     hosts: group.flatMap(({ hosts }) => hosts),

@@ -9,7 +9,7 @@ const secretForms = [
   /\beyJ[\w-]+\.[\w-]+\.[\w-]*/g,
   // The kubelet prints the environment of a container that does not start.
   /(?<=EnvVar\{Name:[^,]{1,200},Value:)[^,].*?(?=,ValueFrom:|$)/gm,
-  // A key in base64, also if its first line was cut off.
+  // A base64-encoded key, even if truncation has removed its PEM header.
   /(?<![\w+/])(?=(?:[a-z\d+/]*[A-Z]){8})[A-Za-z\d+/]{43,}=*/g,
 ]
 

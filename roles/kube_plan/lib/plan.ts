@@ -60,10 +60,11 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
           `these volumes are lost: ${volumes.lost.map(describeVolume).join(', ')}. Delete their claims afterwards, or their pods stay Pending`,
         ]
       : []
+  const unlocated = unlocatedWarnings(cluster, request)
   const warnings = [
     ...changes.flatMap(({ warning, advice }) => [warning ?? [], advice ?? []].flat()),
     ...losses,
-    ...unlocatedWarnings(cluster, request),
+    ...unlocated,
     ...drained.flatMap((turn) => drainWarnings(cluster, turn, request.force)),
     ...apiWarnings(cluster, request),
     ...reset.map((problem) => `forced: ${problem}`),
@@ -81,7 +82,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
       ...outagesOf(cluster, batches),
       ...changes.flatMap(({ warning }) => warning ?? []),
       ...losses,
-      ...unlocatedWarnings(cluster, request),
+      ...unlocated,
     ],
     answers: state.answers.length > 0,
     needs: state.answers.length > 0 ? needs : [],

@@ -1,4 +1,5 @@
 import type { Outline } from '../../modules/control/outline.js'
+import { groupBy } from '../../report/group-by.js'
 import type { Finding } from './findings.js'
 
 export type PlannedChange = Outline['changes'][number]
@@ -12,17 +13,6 @@ export interface CompletePlan extends Pick<Outline, 'changes' | 'steps' | 'warni
 }
 
 export const emptyOutline: Outline = { changes: [], steps: [], warnings: [], risks: [], covers: [] }
-
-/** Groups items by a key, in the order of their first occurrence. */
-export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>()
-  for (const item of items) {
-    const key = keyOf(item)
-    if (!groups.has(key)) groups.set(key, [])
-    groups.get(key)!.push(item)
-  }
-  return groups
-}
 
 /** Gives equal findings of several hosts one line. */
 const merged = (findings: readonly Finding[]): PlannedChange[] =>

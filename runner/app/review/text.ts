@@ -1,6 +1,7 @@
 import { hostRanges } from '../../host-ranges.js'
+import { groupBy } from '../../report/group-by.js'
 import { summaryLine } from '../../report/recap.js'
-import { allChanges, type CompletePlan, groupBy, type PlannedChange } from './complete-plan.js'
+import { allChanges, type CompletePlan, type PlannedChange } from './complete-plan.js'
 
 /** Without `-v`, longer lists are cut. */
 const [maxRanges, maxDetails] = [6, 12]
