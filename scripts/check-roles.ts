@@ -1,4 +1,4 @@
-/** Checks what the shipped roles and playbooks hand to each other: see docs/architecture.md. */
+/** Checks what the shipped roles and playbooks hand to each other: see docs/contributing/architecture.md. */
 import { compile, explained } from './roles/compile.js'
 import { layerProblems } from './roles/layers.js'
 import { nameProblems, namesOf } from './roles/names.js'

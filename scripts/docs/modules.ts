@@ -8,7 +8,7 @@ import { moduleAliases, modules } from '../../runner/modules/registry.js'
 import { directiveDocs } from '../../runner/plan/read/directives.js'
 import { diskFiles } from '../../runner/syntax/files.js'
 
-/** The title of each page in docs/modules/. All but the last two are folders of runner/modules/. */
+/** The title of each subject's page. All but the last two are folders of runner/modules/. */
 const titles = {
   commands: 'Commands',
   files: 'Files',
@@ -29,6 +29,10 @@ const subjects = Object.keys(titles) as Subject[]
 
 const rolesNote =
   'The playbooks and roles of tsplay use these modules. Their arguments may change in any release.\n\n'
+
+/** The path of a subject's page below docs/. The private modules of the roles are for contributors. */
+const pathOf = (subject: Subject): string =>
+  subject === 'roles' ? 'contributing/role-modules.md' : `modules/${subject}.md`
 
 const hasSource = (folder: string, name: string): boolean =>
   readdirSync(new URL(`../../${folder}`, import.meta.url), { recursive: true, encoding: 'utf8' }).some(
@@ -55,9 +59,10 @@ export function modulePages(): Record<string, () => string> {
   return Object.fromEntries([
     [
       'docs/modules.md',
-      () => [introduction, ...subjects.map((each) => indexOf(each, modulesFor(each)))].join('\n'),
+      () =>
+        [introduction, ...subjects.slice(0, -1).map((each) => indexOf(each, modulesFor(each)))].join('\n'),
     ],
-    ...subjects.map((each) => [`docs/modules/${each}.md`, () => subjectPage(each, modulesFor(each))]),
+    ...subjects.map((each) => [`docs/${pathOf(each)}`, () => subjectPage(each, modulesFor(each))]),
   ])
 }
 
@@ -65,6 +70,7 @@ const introduction = `# Modules
 
 Modules have the names and arguments of their Ansible counterparts. Unknown and unsupported arguments are reported before any
 task runs. \`tsplay doc MODULE\` prints the same reference in the terminal.
+The shipped roles also have [private modules](contributing/role-modules.md).
 
 All file paths are on the host unless stated otherwise. Text in files is UTF-8; other bytes are kept.
 
@@ -75,8 +81,8 @@ of its output and database is tested. SELinux contexts are tested with \`matchpa
 `
 
 function indexOf(subject: Subject, listed: readonly AnyModule[]): string {
-  const lines = listed.map(({ name, doc }) => `- [${name}](modules/${subject}.md#${name}): ${doc.summary}`)
-  return `## ${titles[subject]}\n${subject === 'roles' ? rolesNote : ''}${lines.join('\n')}\n`
+  const lines = listed.map(({ name, doc }) => `- [${name}](${pathOf(subject)}#${name}): ${doc.summary}`)
+  return `## ${titles[subject]}\n${lines.join('\n')}\n`
 }
 
 function subjectPage(subject: Subject, listed: readonly AnyModule[]): string {

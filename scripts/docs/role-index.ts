@@ -36,7 +36,7 @@ export function roleIndexPage(): string {
       return `| ${subject} | [${playbook}.yaml](../playbooks/${playbook}.yaml) | ${steps.join(', ')} |`
     }),
     '',
-    "Entry points are the task files that playbooks or other roles run. Results are [what a role's tasks hand to others](../docs/architecture.md#values-between-roles);",
+    "Entry points are the task files that playbooks or other roles run. Results are [what a role's tasks hand to others](../docs/contributing/architecture.md#values-between-roles);",
     'its interface also has its parameters and computed variables. Only what its README lists is [public](../docs/role-code.md#public-interface).',
     ...layers.flatMap((layer) => [
       `\n## ${layer.name}`,

@@ -208,8 +208,8 @@ chmod 755 date timedatectl`,
     await cluster.play('reset', 'confirm=yes')
   })
 
-  it('these cases have run the commands of docs/broken.md', () => {
-    const page = readFileSync(join(root, 'docs/broken.md'), 'utf8')
+  it('these cases have run the commands of docs/troubleshoot.md', () => {
+    const page = readFileSync(join(root, 'docs/troubleshoot.md'), 'utf8')
     const documented = [
       ...page.matchAll(
         /(?:`(?=[a-z-]+\.yaml)|^ *tsplay (?=[a-z-]+(?: -|$)))([a-z-]+)(?:\.yaml)?((?: -e \w+=[\w,]+)*)/gm,

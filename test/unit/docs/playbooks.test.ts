@@ -8,7 +8,7 @@ const repoRoot = new URL('../../../', import.meta.url)
 const read = (path: string): string => readFileSync(new URL(path, repoRoot), 'utf8')
 const playbooks = readdirSync(new URL('playbooks/', repoRoot)).filter((name) => name.endsWith('.yaml'))
 const roles = shippedRoles()
-const operate = read('docs/operate.md')
+const commands = read('docs/cluster-commands.md')
 const configure = read('docs/configure.md')
 
 const options = new Map<string, ArgumentOption>(
@@ -19,18 +19,18 @@ const options = new Map<string, ArgumentOption>(
   ),
 )
 
-it('docs/operate.md documents exactly the shipped playbooks, each once and with a command', () => {
-  const documented = [...operate.matchAll(/^### (.+)$/gm)].map(([, name]) => name)
+it('docs/cluster-commands.md documents exactly the shipped playbooks, each once and with a command', () => {
+  const documented = [...commands.matchAll(/^### (.+)$/gm)].map(([, name]) => `${name}.yaml`)
   expect(documented.toSorted()).toEqual(playbooks.toSorted())
-  for (const section of operate.split(/^### /m).slice(1))
-    expect(section).toMatch(new RegExp(`^tsplay (-i \\S+ )?${section.split('.yaml')[0]}\\b`, 'm'))
-  for (const [, name] of operate.matchAll(/^tsplay (?:-i \S+ )?([a-z-]+)(?: -|\.yaml|$)/gm))
+  for (const section of commands.split(/^### /m).slice(1))
+    expect(section).toMatch(new RegExp(`^tsplay (-i \\S+ )?${section.split('\n')[0]}\\b`, 'm'))
+  for (const [, name] of commands.matchAll(/^tsplay (?:-i \S+ )?([a-z-]+)(?: -|\.yaml|$)/gm))
     expect([...playbooks, 'plan.yaml']).toContain(`${name}.yaml`)
 })
 
-it('each playbook declares the options documented in docs/operate.md', () => {
-  for (const section of operate.split(/^### /m).slice(1)) {
-    const name = section.split('\n')[0]!
+it('each playbook declares the options documented in docs/cluster-commands.md', () => {
+  for (const section of commands.split(/^### /m).slice(1)) {
+    const name = `${section.split('\n')[0]}.yaml`
     const [{ description, options = {} }] = parse(read(`playbooks/${name}`))
     const shown = [...section.matchAll(/(?: -e |^\| `)(\w+)/gm)].map(([, option]) => option)
     expect(description, name).toMatch(/^.{20,110}\.$/m)
@@ -44,17 +44,17 @@ it('docs/commands.md lists the commands that ask', () => {
   expect(listed.map((name) => `${name}.yaml`)).toEqual(asking.toSorted())
 })
 
-it('each role is named in docs/operate.md, docs/configure.md or roles/README.md', () => {
+it('each role is named in docs/cluster-commands.md, docs/configure.md or roles/README.md', () => {
   const words = new Set(
-    `${operate}${configure}${readFileSync(new URL('../../../roles/README.md', import.meta.url), 'utf8')}`.match(
+    `${commands}${configure}${readFileSync(new URL('../../../roles/README.md', import.meta.url), 'utf8')}`.match(
       /\w+/g,
     ),
   )
   expect(roles.filter((role) => !words.has(role))).toEqual([])
 })
 
-it('all roles mentioned in docs/operate.md exist', () => {
-  const citedRoles = [...operate.matchAll(/Roles?: (.*?)\.\n/gs)].flatMap(([, list]) => list!.match(/\w+/g)!)
+it('all roles mentioned in docs/cluster-commands.md exist', () => {
+  const citedRoles = [...commands.matchAll(/Roles?: (.*?)\.\n/gs)].flatMap(([, list]) => list!.match(/\w+/g)!)
   expect(citedRoles.length).toBeGreaterThan(20)
   expect(citedRoles.filter((name) => !roles.includes(name))).toEqual([])
 })

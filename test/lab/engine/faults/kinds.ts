@@ -55,7 +55,7 @@ const dropPackets = (seconds: number) =>
     ...rules.map((rule) => `iptables -D ${rule} -j DROP`),
   ].join('; ')
 
-/** The faults that a run must survive, by name. See docs/faults.md. */
+/** The faults that a run must survive, by name. See docs/interruptions.md. */
 export const faults: Readonly<Record<string, Fault>> = {
   'killed with SIGKILL': { killsRun: true, inject: async ({ running }) => running.kill('SIGKILL') },
   'Ctrl-C': { inject: async ({ running }) => running.kill('SIGINT') },
