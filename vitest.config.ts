@@ -1,8 +1,6 @@
 import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
-import { configDefaults, defineConfig } from 'vitest/config'
-import { nightlyTests } from './test/nightly.js'
-import { integrationTests, processTests } from './test/processes.js'
+import { defineConfig } from 'vitest/config'
 import { comparisonProjects, scenarioProjects } from './test/projects.js'
 import { LongestFirst } from './test/sequence.js'
 
@@ -68,8 +66,7 @@ const long = {
   server: { deps: { external: [/\/dist\/runner\//] } },
 }
 
-/** The one lab test of `npm test`. */
-const smokeTest = 'test/lab/roles/cluster.test.ts'
+const testsIn = (...folders: string[]): string[] => folders.map((folder) => `test/${folder}/**/*.test.ts`)
 
 export default defineConfig({
   test: {
@@ -79,28 +76,40 @@ export default defineConfig({
         test: {
           ...unit,
           name: 'unit',
-          include: ['test/unit/**/*.test.ts'],
-          exclude: [...configDefaults.exclude, ...processTests, ...integrationTests],
+          include: testsIn('unit'),
           // Each reads the program once: more of them than processors would only read it more often.
           maxWorkers: availableParallelism(),
         },
       },
-      { test: { ...processes, name: 'processes', include: processTests } },
-      { test: { ...processes, name: 'integration', include: integrationTests } },
-      { test: { ...lab, name: 'smoke', include: [smokeTest], maxWorkers: 1, sequence: { groupOrder: 2 } } },
+      { test: { ...processes, name: 'processes', include: testsIn('processes') } },
+      { test: { ...processes, name: 'integration', include: testsIn('integration') } },
+      {
+        test: {
+          ...lab,
+          name: 'smoke',
+          include: testsIn('smoke'),
+          maxWorkers: 1,
+          sequence: { groupOrder: 2 },
+        },
+      },
       {
         test: {
           ...lab,
           name: 'lab',
-          include: ['test/lab/**/*.test.ts', 'test/e2e/**/*.test.ts'],
-          exclude: [...configDefaults.exclude, smokeTest, ...nightlyTests],
+          include: testsIn('lab', 'e2e'),
           // Each worker has its own lab (test/lab/ours.ts). With more, programs on two cores may stall for seconds.
           maxWorkers: Number(process.env.TSPLAY_LABS) || 3,
           sequence: { groupOrder: 3 },
         },
       },
       {
-        test: { ...lab, name: 'nightly', include: nightlyTests, maxWorkers: 2, sequence: { groupOrder: 4 } },
+        test: {
+          ...lab,
+          name: 'nightly',
+          include: testsIn('nightly'),
+          maxWorkers: 2,
+          sequence: { groupOrder: 4 },
+        },
       },
       ...Object.entries({ ...scenarioProjects, ...comparisonProjects }).map(([name, file], index) => ({
         test: { ...long, name, include: [file], sequence: { groupOrder: 5 + index } },

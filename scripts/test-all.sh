@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs the CI checks and tests, the extra cases and files from test/nightly.ts, more kubeadm scenarios, and the virtual machines.
+# Runs the CI checks and tests, the extra cases and files of test/nightly/, more kubeadm scenarios, and the virtual machines.
 # If TSPLAY_REAL_K3S is set to a directory with two k3s releases, also runs the tests that need the real k3s.
 set -u
 cd "$(dirname "$0")/.." || exit

@@ -60,7 +60,7 @@ function failuresOf(file: JsonReport['testResults'][number]): Failure[] {
 /** Files whose skips are not caused by a missing tool, so the setup cannot prevent them. */
 const allowedSkips = [
   // Skipped if the machine already has swap or runs systemd.
-  'test/unit/modules/system/swap.test.ts',
+  'test/processes/modules/system/swap.test.ts',
 ]
 
 function forbiddenSkips(file: JsonReport['testResults'][number]): Failure[] {

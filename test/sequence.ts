@@ -5,22 +5,20 @@ const inFolder = (folder: string, names: string): string[] =>
 
 /** The slow files, roughly longest first. They are listed here because a fresh clone has no recorded durations. */
 const slowTests = [
-  ...inFolder('lab/life', 'faults life'),
-  ...inFolder('lab/k3s', 'standin'),
-  ...inFolder('lab/roles', 'recovery operations remove runtimes'),
+  ...inFolder('nightly', 'life/faults k3s/standin roles/recovery roles/remove roles/runtimes'),
+  ...inFolder('lab/life', 'life'),
+  ...inFolder('lab/roles', 'operations'),
   ...inFolder('lab/modules', 'cases'),
   ...inFolder('lab/roles', 'ownership upgrade adoption'),
   ...inFolder('e2e', 'tutorial'),
   ...inFolder('lab/roles', 'scale plan earlier-playbooks addons'),
-  ...inFolder('lab/modules', 'faults ansible databases packages firewalld hostile'),
+  ...inFolder('lab/modules', 'faults ansible packages hostile'),
   ...inFolder('lab/engine', 'claim faults shortcuts'),
   ...inFolder('lab/transport', 'round-trips'),
   ...inFolder('lab/roles', 'preflight host-layouts rootless node-prep'),
-  ...inFolder(
-    'unit',
-    'roles/kubernetes/api-server roles/kubernetes/same plan/planted-mistakes modules/cases',
-  ),
-  ...inFolder('unit', 'roles/reset roles/shards roles/deferred'),
+  ...inFolder('integration', 'roles/kubernetes/api-server roles/kubernetes/same'),
+  ...inFolder('processes', 'plan/planted-mistakes modules/cases roles/reset roles/shards'),
+  ...inFolder('unit', 'roles/deferred'),
 ]
 
 /** Starts the slow files first, so that all workers finish at about the same time. */

@@ -24,7 +24,7 @@ interface HostKind {
   readonly without?: readonly string[]
 }
 
-/** test/unit/modules/cases.test.ts also runs the cases that do not need root, under the busybox shell. */
+/** test/processes/modules/cases.test.ts also runs the cases that do not need root, under the busybox shell. */
 const defaultKind: HostKind = { title: 'Debian 12', shell: 'dash', name: 'server-1', systemd: true }
 
 const nightly: readonly HostKind[] = [

@@ -142,7 +142,7 @@ const exemptModules: Readonly<Record<string, string>> = {
   helm: 'asks helm',
   helm_info: 'asks helm',
   helm_repository: 'asks helm',
-  git: 'asks git: test/unit/modules/files/git.test.ts',
+  git: 'asks git: test/processes/modules/files/git.test.ts',
   group: 'asks getent',
   locale_gen: 'its files may be read by all',
   seboolean: 'asks getsebool',

@@ -1,7 +1,7 @@
 import { existsSync, rmSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { eventually } from '../../unit/transport/shells.js'
+import { eventually } from '../../support/shells.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
 import { program } from '../program.js'

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { play, temporaryFolder } from '../../../support/playbook.js'
-import { inventoryOf, testServer } from '../../transport/ssh-server.js'
+import { inventoryOf, testServer } from '../../../support/ssh-server.js'
 
 const strategies = ['linear', 'free', 'host_pinned'] as const
 

@@ -1,0 +1,109 @@
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { splitShellWords } from 'tsplay/kit'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { k3sHosts } from '../../lab/k3s/hosts.js'
+import { issue } from '../../lab/k3s/src/pki/issue.js'
+import { openLab } from '../../lab/lab.js'
+import { ourLabDir } from '../../lab/ours.js'
+import { failures, playWatched, readInventory, root, writeInventory } from '../../lab/roles/play.js'
+import { offerNoUpdates } from '../../lab/traits/updates.js'
+import { roleExamples } from '../../support/readmes.js'
+
+const lab = openLab(ourLabDir())
+const cwd = join(lab.dir, 'commands')
+const servers = ['server-1', 'server-2', 'server-3']
+const hosts = [...servers, 'agent-1', 'agent-2']
+const onEach = (names: string[], script: string) =>
+  Promise.all(names.map((host) => k3sHosts(lab).sh(host, script)))
+const resetHosts = () => Promise.all(hosts.map((host) => lab.fresh(host)))
+
+const inventory = readInventory(lab)
+const { vars, children } = inventory.k3s_cluster
+const { 'agent-1': gpu, 'agent-2': spare } = children.agent.hosts
+Object.assign(vars, {
+  cluster_context: 'shop',
+  server_config_yaml: 'secrets-encryption: true',
+  kubeconfig: join(cwd, 'kubeconfig'),
+})
+Object.assign(children.agent, { hosts: {}, children: { gpu: { hosts: { 'agent-1': gpu } } } })
+
+const run = (playbook: string, ...args: string[]) =>
+  playWatched(writeInventory(lab, 'commands/inventory', inventory), join(root, 'playbooks', playbook), args, {
+    cwd,
+  })
+
+/** The commands share one cluster, so they run in this order of playbooks. */
+const order =
+  'cluster status kubeconfig addons patch scale secrets-encryption token certificates backup snapshots restore reset'
+
+const commands = [
+  ...new Set(
+    roleExamples.flatMap(({ text }) =>
+      [...text.matchAll(/^tsplay -i inventory\.yaml (.*?) *(?:#.*)?$/gm)].map(([, words]) => words!),
+    ),
+  ),
+]
+const rank = (command: string) =>
+  order.indexOf(command.split('.yaml')[0]!) +
+  (/^cluster.*--check|^reset.yaml -e confirm=yes($| -e)/.test(command) ? 0.5 : 0)
+
+/** Makes the situation that a command is for. */
+const situations: [RegExp, () => unknown][] = [
+  [/^patch/, () => onEach(hosts, offerNoUpdates)],
+  [
+    /enable=true/,
+    async () => {
+      await onEach(['server-1'], 'k3s secrets-encrypt disable')
+      await onEach(servers, 'systemctl restart k3s')
+    },
+  ],
+  [/^snapshots/, () => onEach(['server-1'], 'k3s etcd-snapshot save')],
+  [/^restore/, () => onEach(servers, 'systemctl stop k3s')],
+  [/--limit agent-3/, () => Object.assign(children.agent.hosts, { 'agent-3': spare })],
+  [
+    /ca_dir/,
+    async () => {
+      const read = async (file: string) =>
+        (await k3sHosts(lab).sh('server-1', `cat /var/lib/rancher/k3s/server/tls/${file}`)).text
+      const ca = { cert: await read('server-ca.crt'), key: await read('server-ca.key') }
+      const { cert, key } = issue({ commonName: 'below the root', ca, isCa: true, days: 300 })
+      mkdirSync(join(cwd, 'rotate-ca'))
+      writeFileSync(join(cwd, 'rotate-ca/server-ca.crt'), cert + ca.cert)
+      writeFileSync(join(cwd, 'rotate-ca/server-ca.key'), key, { mode: 0o600 })
+    },
+  ],
+]
+
+beforeAll(async () => {
+  rmSync(cwd, { recursive: true, force: true })
+  mkdirSync(cwd)
+  // Roles resolve relative paths against the working directory of the process.
+  process.chdir(cwd)
+  await resetHosts()
+})
+afterAll(async () => {
+  process.chdir(root)
+  await resetHosts()
+})
+
+// The stand-in runs no containers and has no RBAC. The steps `verify` and `person` run these on real clusters.
+const runnable = commands.filter((command) => !/^verify|role=edit/.test(command))
+
+it.each(runnable.sort((a, b) => rank(a) - rank(b)))('%s runs, also with --check', async (command) => {
+  for (const [pattern, make] of situations) if (pattern.test(command)) await make()
+  const [playbook, ...args] = splitShellWords(
+    command
+      .replace('replicas=5', 'replicas=1')
+      .replace(/2026-03-01T040000Z/, () => readdirSync(join(cwd, 'backups/shop')).sort().at(-1)!),
+  )
+  for (const mode of [['--check'], []]) {
+    const played = await run(playbook!, ...args, ...mode)
+    expect(failures(played), mode.join()).toBe('')
+    expect(played.stats).not.toEqual({})
+  }
+})
+
+it('saves the token and the kubeconfig in the working directory', () => {
+  expect(readdirSync(cwd)).toEqual(expect.arrayContaining(['token', 'shop.yaml']))
+})
