@@ -22,7 +22,7 @@ export function keywordsPage(): string {
   })
   return `# Keywords
 
-Keywords have the same meaning as in Ansible ([exceptions](come-from-ansible.md)). Unknown keywords are reported before the run.
+Keywords have the same meaning as in Ansible ([exceptions](ansible-differences.md)). Unknown keywords are reported before the run.
 A setting such as \`become\` or \`notify\` may read the item of a loop. With the value \`omit\`, it counts as not written.
 \`npm run docs\` writes this page.
 

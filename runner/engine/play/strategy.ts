@@ -256,7 +256,7 @@ function isActive({ host }: HostCursor): boolean {
   return host.state === 'active' || host.state === 'failed' || host.mayReconnect === true
 }
 
-/** Whether failures exceed `max_fail_percentage`. Unreachable hosts count as failed (see docs/come-from-ansible.md). */
+/** Whether failures exceed `max_fail_percentage`. Unreachable hosts count as failed (see docs/ansible-differences.md). */
 function tooManyFailed(batch: Batch): boolean {
   const limit = batch.maxFailPercentage
   if (limit === undefined) return false

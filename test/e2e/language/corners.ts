@@ -13,7 +13,7 @@ export interface CornerCase {
   readonly hosts: number
   readonly args: readonly string[]
   readonly files: Readonly<Record<string, string>>
-  /** The expected differences, each with its reason. They are documented in docs/come-from-ansible.md. */
+  /** The expected differences, each with its reason. They are documented in docs/ansible-differences.md. */
   readonly differs: Readonly<Partial<Record<'trace' | 'stats' | 'exitCode', string>>>
 }
 

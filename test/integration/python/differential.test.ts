@@ -57,5 +57,5 @@ it('the matrix has values for each keyword', () => {
 })
 
 it.each(Object.keys({ ...exclusions, ...moduleExclusions }))('the difference "%s" is documented', (name) => {
-  expect(read('docs/come-from-ansible.md')).toContain(`\n| ${name} |`)
+  expect(read('docs/ansible-differences.md')).toContain(`\n| ${name} |`)
 })

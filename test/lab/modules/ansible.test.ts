@@ -24,7 +24,7 @@ interface ComparisonCase {
   readonly task: Readonly<Record<string, unknown>>
   readonly state?: string
   readonly returns?: readonly string[]
-  /** The expected differences, each with its reason. docs/come-from-ansible.md documents them. */
+  /** The expected differences, each with its reason. docs/ansible-differences.md documents them. */
   readonly differs?: Readonly<Record<string, string>>
 }
 
@@ -235,7 +235,7 @@ const notCompared: Readonly<Record<string, string>> = {
   package_facts: 'what it finds are facts: test/unit/modules/facts/installed.test.ts',
   service_facts: 'as package_facts',
   getent: 'as package_facts',
-  setup: 'facts have other names on purpose: docs/come-from-ansible.md',
+  setup: 'facts have other names on purpose: docs/ansible-differences.md',
 }
 
 /** Returns Ansible's argument names for each module that both tools have. */
