@@ -95,3 +95,6 @@ export interface Variables {
   kube_units: readonly string[]
   kube_wanted_labels: Readonly<Record<string, Text>>
 }
+
+/** `kube_own_facts` with the fact groups that a reader needs. */
+export type OwnFacts<Facts> = Record<keyof Pick<Variables, 'kube_own_facts'>, Facts | null>

@@ -1,6 +1,8 @@
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 export interface Params {
+  /** The result of waiting until a stopped node is not Ready. Default: no wait. */
+  kube_leaving_down?: { seen?: string }
   /** Default: `upgrade`. */
   kube_cordon_reason?: Text
   /** Whether the change after the drain stops the pods. Default: false. */

@@ -21,8 +21,6 @@ export interface Results {
   kube_removed_nodes: readonly RemovedNode[]
   /** Tells whether a host that leaves is reachable. */
   kube_leaving_facts: TaskResult
-  /** The result of waiting until a stopped node is not Ready. */
-  kube_leaving_down: { seen?: string }
   kube_pools: ResultOf<typeof kubeSpareHostsModule>
 }
 

@@ -21,8 +21,6 @@ export interface Params {
   kube_resume: TaskFile
   kube_since?: number | null
   kube_checkpoint?: Checkpoint | null
-  /** Whether the node is drained already. Default: false. */
-  kube_drained_before?: boolean
   /** The turn of this host in the play's phase. kube_state computes it. */
   kube_planned_turn?: Turn | null
 }

@@ -6,6 +6,8 @@ import type { Spec } from './lib/spec.js'
 import type { State } from './lib/state.js'
 
 export interface Params {
+  /** Whether the node is drained already. Default: false. */
+  kube_drained_before?: boolean
   kube_phase?: Text
   kube_assumed_gone?: readonly string[]
   /** The hosts that have joined in this run. Default: none. */

@@ -8,6 +8,8 @@ import type { NodeSettings, NodeState, Patch } from './lib/types.js'
 import type { kubeadmPlan } from './library/kubeadm_plan.js'
 
 export interface Params {
+  /** Whether the plan must restart the runtime of this host. Default: false. */
+  kubeadm_restarts_runtime?: boolean
   kubeadm_mode: 'cluster' | 'scale' | 'upgrade'
   /** The hosts that may change. Default: those of the play. */
   kubeadm_selected?: Hosts

@@ -7,8 +7,6 @@ export interface Params {
 }
 
 export interface Results {
-  /** Whether the plan must restart the runtime of this host. */
-  kubeadm_restarts_runtime: boolean
   kubeadm_listed_images: TaskResult
   kubeadm_ca: TaskResult
 }

@@ -3,6 +3,7 @@ import { compile, explained } from '../../scripts/roles/compile.js'
 import { layerProblems } from '../../scripts/roles/layers.js'
 import { nameProblems, namesOf } from '../../scripts/roles/names.js'
 import { programOf } from '../../scripts/roles/program.js'
+import { readerProblems } from '../../scripts/roles/readers.js'
 import type { Problem } from '../../scripts/roles/sources.js'
 
 const sourcesOf = (files: Record<string, string>) =>
@@ -77,5 +78,22 @@ it('reports a use of a higher layer, and a cycle of three roles', () => {
   })
   expect(linesOf(layerProblems(sources)).filter((line) => line.startsWith('roles/'))).toEqual(
     containing('main.yaml:2: firewall (Host) may not use k3s_a', 'k3s_a → k3s_b → k3s_c → k3s_a'),
+  )
+})
+
+it('reports a reader that states the type of a value of another role', () => {
+  const sources = sourcesOf({
+    'roles/a/interface.ts': 'export interface Results {\n  a_done: boolean\n}',
+    'roles/a/functions/own.ts': 'type Own = HostVars<{ a_done?: boolean }>',
+    'roles/b/functions/read.ts': `type Picked = HostVars<Pick<Results, 'a_done'> & { b_own: string }>
+type Indexed = HostVars<{ a_done?: Results['a_done'] }>
+type Inline = HostVars<{ b_own: () => void; a_done?: boolean }>
+interface Host {
+  a_done: boolean
+}
+type Named = HostVars<Host>`,
+  })
+  expect(linesOf(readerProblems(sources))).toEqual(
+    containing("read.ts:3: take the type of 'a_done' from roles/a/interface.ts", 'read.ts:5: take the type'),
   )
 })

@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import { cidrContains, ipVersion } from 'tsplay/kit'
+import type { OwnFacts } from 'tsplay/roles/kube_cluster/interface.js'
 import type { NodePorts } from 'tsplay/roles/kube_cluster/lib/ports.js'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 
@@ -27,7 +28,7 @@ export const apiVipAddresses = pure(
   (input: {
     api_vip: string
     api_vip_servers: Hosts
-    hostvars: HostVars<{ kube_own_facts: Facts | null }>
+    hostvars: HostVars<OwnFacts<Facts>>
     kube_addresses: Addresses
   }) =>
     Object.fromEntries(

@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import type { OwnFacts } from 'tsplay/roles/kube_cluster/interface.js'
 import { largestBatch } from 'tsplay/roles/kube_cluster/lib/batches.js'
 import { quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import type { Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
@@ -51,7 +52,7 @@ export const k3sStartsEarly = pure(
     inventory_hostname: string
     ansible_check_mode: boolean
     facts: HostFacts
-    hostvars: HostVars<{ kube_own_facts: HostFacts | null }>
+    hostvars: HostVars<OwnFacts<HostFacts>>
     k3s_nodes: Hosts
     k3s_servers: Hosts
     k3s_api_servers: Hosts
@@ -94,12 +95,9 @@ export const k3sNetworkNodes = pure(
     hostvars,
   }: {
     k3s_nodes: Hosts
-    hostvars: HostVars<{
-      ansible_host?: string
-      cluster_node_ip: Text
-      k3s_settings: Variables['k3s_settings']
-      kube_own_facts: HostFacts | null
-    }>
+    hostvars: HostVars<
+      OwnFacts<HostFacts> & Pick<Variables, 'k3s_settings'> & { ansible_host?: string; cluster_node_ip: Text }
+    >
   }) =>
     nodesToCompare(
       nodes.map((host) => {

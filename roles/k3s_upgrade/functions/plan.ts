@@ -22,17 +22,6 @@ export const k3sCheckRequest = pure(
   },
 )
 
-/** Returns a phase with the changes that k3s_service has found on those of the hosts that are in the run. */
-export const k3sPhase = pure(
-  (name: string, hosts: Hosts, run: Hosts, hostvars: HostVars<{ k3s_due: { change: Change } }>): Phase => {
-    const active = new Set(run)
-    return {
-      name,
-      changes: hosts.filter((host) => active.has(host)).map((host) => hostvars[host]!.k3s_due.change),
-    }
-  },
-)
-
 /** Whether a server of the run gets a release that no server has yet. */
 export const k3sBeginsUpgrade = pure(
   (state: State, servers: readonly ServerRelease[], others: readonly ServerRelease[]) => {

@@ -6,8 +6,10 @@
       converges: true
       phases:
         - "<%= kubePhase('k3s-snapshot', k3s_upgrade_saves ? [k3s_snapshot_host ?? k3s_server_releases[0].name] : [], { action: 'snapshot' }) %>"
-        - <%= k3sPhase('k3s-servers', k3s_servers, ansible_play_hosts, hostvars) %>
-        - <%= k3sPhase('k3s-agents', k3s_agents, ansible_play_hosts, hostvars) %>
+        - name: k3s-servers
+          changes: <%= k3s_servers.filter(host => ansible_play_hosts.includes(host)).map(host => hostvars[host].k3s_due.change) %>
+        - name: k3s-agents
+          changes: <%= k3s_agents.filter(host => ansible_play_hosts.includes(host)).map(host => hostvars[host].k3s_due.change) %>
         - "<%= kubeMarksPhase(kube_spec, kube_state, vars.k3s_keeps_marks ? [] : ansible_play_hosts) %>"
 
 - name: Announce the wait for the cloud controller

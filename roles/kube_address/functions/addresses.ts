@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/interface.js'
+import type { Variables as ClusterVariables, OwnFacts } from 'tsplay/roles/kube_cluster/interface.js'
 import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Results } from '../interface.js'
 import {
@@ -19,7 +19,7 @@ interface NetworkFacts {
   readonly default_ipv6: { readonly address: Text }
 }
 
-interface Variables {
+interface Variables extends OwnFacts<{ readonly network?: NetworkFacts }> {
   ansible_host?: string
   api_vip: Text
   cluster_node_ip: Text
@@ -27,7 +27,6 @@ interface Variables {
   kube_address_probe?: TaskResult
   kube_found_addresses?: Results['kube_found_addresses']
   kube_networks: ClusterVariables['kube_networks']
-  kube_own_facts: { readonly network?: NetworkFacts } | null
   kube_own_network?: ClusterVariables['kube_own_network']
 }
 

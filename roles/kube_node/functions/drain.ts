@@ -4,6 +4,7 @@ import type { Variables as ClusterVariables } from 'tsplay/roles/kube_cluster/in
 import type { HostVars, Removal, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { isSeenDown } from 'tsplay/roles/kube_node/lib/readiness.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
+import type { Params } from '../interface.js'
 
 // The input keys k3s_drain and k3s_drain_timeout keep their old names, because users' copies of older roles call these functions.
 
@@ -21,7 +22,7 @@ export const kubeRemovalDrains = pure(
   (input: {
     kube_removal: Removal
     kube_state?: Pick<State, 'hosts'>
-    hostvars: HostVars<{ kube_leaving_down?: { seen?: string }; kube_drain: ClusterVariables['kube_drain'] }>
+    hostvars: HostVars<Pick<Params, 'kube_leaving_down'> & Pick<ClusterVariables, 'kube_drain'>>
     k3s_drain: object
     k3s_drain_timeout: number | string | null
   }) =>

@@ -5,6 +5,7 @@ import type { Hosts, HostVars, Installed } from 'tsplay/roles/kube_cluster/lib/t
 import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
 import { readHosts } from 'tsplay/roles/kube_ownership/lib/installations.js'
 import { findCluster, identityOf } from 'tsplay/roles/kube_ownership/lib/owner.js'
+import type { Params } from '../interface.js'
 import type { Spec } from '../lib/spec.js'
 import { type HostState, inventoryHosts, otherReleases, type State } from '../lib/state.js'
 
@@ -17,7 +18,7 @@ interface SurveyedHost {
   kube_node_name?: ClusterVariables['kube_node_name']
   kube_owner?: OwnershipResults['kube_owner']
   /** Set by cgroup_driver once it has stopped the service. */
-  kube_drained_before?: boolean
+  kube_drained_before?: Params['kube_drained_before']
 }
 
 /** Builds the state from the results of the survey. */

@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Phase } from 'tsplay/roles/kube_state/lib/request.js'
-import type { Variables } from '../interface.js'
+import type { Params, Variables } from '../interface.js'
 import { etcdProblem } from '../lib/guards.js'
 import { type HostVariables, inventoryProblems } from '../lib/inventory.js'
 import { kubeletAdvice } from '../lib/kubelet-advice.js'
@@ -71,7 +71,7 @@ export const kubeadmWithRuntimes = pure(
   (
     phases: readonly Phase[],
     hosts: Hosts,
-    hostvars: HostVars<{ kubeadm_restarts_runtime?: boolean }>,
+    hostvars: HostVars<Pick<Params, 'kubeadm_restarts_runtime'>>,
   ): Phase[] => {
     const changes = hosts.filter((host) => hostvars[host]!.kubeadm_restarts_runtime).map(runtimeChange)
     return phases.map((phase) => (phase.name === 'kubeadm-runtime' ? { ...phase, changes } : phase))

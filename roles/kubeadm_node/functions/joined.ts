@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import type { OwnFacts } from 'tsplay/roles/kube_cluster/interface.js'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Variables as KubeadmVariables } from 'tsplay/roles/kubeadm_cluster/interface.js'
 import type { HostFacts, NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
@@ -11,10 +12,7 @@ export const kubeadmJoinedState = pure(
   (input: {
     kubeadm_wanted: NodeState
     kubeadm_plan: { api_host: string; init: Hosts; upload: Hosts }
-    hostvars: HostVars<{
-      kube_own_facts: Partial<HostFacts> | null
-      kubeadm_state: KubeadmVariables['kubeadm_state']
-    }>
+    hostvars: HostVars<OwnFacts<Partial<HostFacts>> & Pick<KubeadmVariables, 'kubeadm_state'>>
   }) => {
     const { kubeadm_wanted: wanted, kubeadm_plan: plan } = input
     const server = input.hostvars[plan.api_host]!
