@@ -149,7 +149,7 @@ export const diagnosticCodes = {
   },
   'no-effect': {
     meaning:
-      'A line of the inventory does not do what it seems to do. [Checks of the inventory](configure.md#checks-of-the-inventory) lists the cases.',
+      'A line of the inventory does not do what it seems to do. [Checks of the inventory](settings-reference.md#checks-of-the-inventory) lists the cases.',
     solution: 'Follow the hint, or delete the line.',
     files: {
       'inventory.yaml': 'server:\n  hosts: { web: }\n  vars: { node_labels: { disk: ssd } }\n',

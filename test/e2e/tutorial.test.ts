@@ -26,26 +26,23 @@ const home = mkdtempSync(join(tmpdir(), 'tsplay-tutorial-'))
 const checkout = join(home, 'tsplay')
 /** The target of `npm install -g`. */
 const prefix = join(home, 'global')
-const setPath = 'export PATH="$HOME/.local/bin:$PATH"'
 const resetHosts = () => Promise.all(Object.values(hosts).map((name) => lab.fresh(name)))
 const addressOf = (name: string): string => lab.hosts.find((host) => host.name === name)!.address
 
-/** Returns the `sh` blocks of each top-level section of a page, with example addresses and releases replaced by those of the lab. */
-const blocksOf = (page: string, releases: Readonly<Record<string, string>>): string[][] =>
-  readFileSync(join(root, page), 'utf8')
-    .replace(/v1\.\d+\.\d+\+k3s\d/g, (release) => releases[release] ?? release)
-    .split(/^# /m)
-    .slice(1)
-    .map((section) =>
-      [...section.matchAll(/^```sh\n([\s\S]*?)^```$/gm)].map(([, text = '']) =>
-        Object.entries(hosts).reduce(
-          (all, [address, name]) => all.replaceAll(address, addressOf(name)),
-          text,
-        ),
-      ),
-    )
-const [[install = '', ...quickStart] = []] = blocksOf('README.md', { 'v1.37.1+k3s1': oldVersion })
-const [first = [], second = []] = blocksOf('docs/tutorial.md', {
+/** Returns a page with the addresses and the user of the lab in place of the examples. */
+const pageOf = (page: string): string =>
+  Object.entries(hosts).reduce(
+    (text, [address, name]) => text.replaceAll(address, addressOf(name)),
+    readFileSync(join(root, page), 'utf8').replaceAll('ubuntu', 'debian'),
+  )
+
+/** Returns the `sh` blocks of a page, with the releases of the lab. */
+const blocksOf = (page: string, releases: Readonly<Record<string, string>> = {}): string[] =>
+  [...pageOf(page).matchAll(/^```sh\n([\s\S]*?)^```$/gm)].map(([, text = '']) =>
+    text.replace(/v1\.\d+\.\d+\+k3s\d/g, (release) => releases[release] ?? release),
+  )
+const [install = '', ...quickStart] = blocksOf('README.md', { 'v1.37.1+k3s1': oldVersion })
+const [tutorialInstall = '', ...tutorial] = blocksOf('docs/tutorial.md', {
   'v1.36.4+k3s1': oldVersion,
   'v1.37.1+k3s1': newVersion,
 })
@@ -79,7 +76,7 @@ function runBlocks(folder: string, blocks: readonly string[]): string {
 /** Runs the commands that ask on a terminal, and answers them. */
 const answered = (block: string): string =>
   block.replace(
-    /^tsplay (?:apply|upgrade)\b[^#\n]*/gm,
+    /^tsplay apply\b[^#\n]*/gm,
     (command) =>
       `rm -f terminal; timeout 600 sh -c 'until grep -qs "Type yes" terminal; do sleep 0.2; done; echo yes' | script -qefc 'stty cols 100 rows 40; ${command}' terminal >/dev/null `,
   )
@@ -125,8 +122,9 @@ it('the README commands work, from a checkout to kubectl get nodes', () => {
 }, 900_000)
 
 it("the README's inline commands work on the same cluster", () => {
-  const readme = readFileSync(join(root, 'README.md'), 'utf8').replaceAll('10.0.0.11', addressOf('server-1'))
-  const commands = [...readme.matchAll(/`(tsplay [^\s`]+ [^`]+)`/g)].map(([, command = '']) => command)
+  const commands = [...pageOf('README.md').matchAll(/`(tsplay [^\s`]+ [^`]+)`/g)].map(
+    ([, command = '']) => command,
+  )
   const folder = join(home, 'inline')
   mkdirSync(folder)
   writeFileSync(join(folder, 'inventory'), `${addressOf('agent-1')} ansible_user=debian\n`)
@@ -140,21 +138,32 @@ it("the README's inline commands work on the same cluster", () => {
   expect(output).toContain('No blocker')
 })
 
-it('the tutorial creates, upgrades and resets a cluster, starting from an empty directory', async () => {
+it('the tutorial creates and upgrades a cluster, adds an application, scales down, and resets', async () => {
   await resetHosts()
   for (const path of [join(prefix, 'bin/tsplay'), join(home, '.kube'), join(home, '.ssh/known_hosts')])
-    rmSync(path, { recursive: true })
+    rmSync(path, { recursive: true, force: true })
+  runBlocks(checkout, [orBuild(tutorialInstall)])
+  // The stand-in for k3s runs no containers, so nothing would answer curl.
+  const blocks = tutorial.filter((block) => !block.startsWith('curl ')).map(answered)
+  const scaling = blocks.findIndex((block) => block.includes('cluster_pool_sizes'))
   const folder = join(home, 'first')
-  expect(
-    readyNodes(runBlocks(folder, [orBuild(first[0]!), ...first.slice(1, -1).map(answered)])),
-  ).toHaveLength(3)
-  const nodes = (await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')).stdout
-  expect(nodes.match(/ Ready .*v1\.35\.0\+k3s1/g), nodes).toHaveLength(3)
-  runBlocks(folder, [setPath, first.at(-1)!])
+  const get = async (kinds: string) => (await lab.exec('server-1', `sudo k3s kubectl get ${kinds}`)).stdout
+  const upgradedNodes = async () => (await get('nodes --no-headers')).match(/ Ready .*v1\.35\.0\+k3s1/g)
+
+  expect(readyNodes(runBlocks(folder, blocks.slice(0, scaling)))).toHaveLength(3)
+  expect(await upgradedNodes()).toHaveLength(3)
+  for (const kind of ['deployment', 'service', 'ingress'])
+    expect(await get(`${kind} hello -o name`), kind).toContain('/hello')
+
+  runBlocks(folder, blocks.slice(scaling, -1))
+  expect(await upgradedNodes()).toHaveLength(2)
+  expect((await lab.exec('agent-2', 'command -v k3s')).stdout).toBe('')
+
+  runBlocks(folder, blocks.slice(-1))
   expect((await lab.exec('server-1', 'command -v k3s')).stdout).toBe('')
 }, 900_000)
 
-it('the tutorial creates a cluster from a k3s-ansible inventory', async () => {
+it('the commands of docs/adopt.md create a cluster from a k3s-ansible inventory', async () => {
   const folder = join(home, 'second')
   // The repository has its own role with the name of a shipped one.
   mkdirSync(join(folder, 'roles/k3s_server/tasks'), { recursive: true })
@@ -175,7 +184,7 @@ it('the tutorial creates a cluster from a k3s-ansible inventory', async () => {
     api_endpoint: "{{ hostvars[groups['server'][0]]['ansible_host'] | default(groups['server'][0]) }}"
 `,
   )
-  runBlocks(folder, [setPath, ...second])
+  runBlocks(folder, blocksOf('docs/adopt.md').map(answered))
   const nodes = (await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')).stdout
   expect(nodes.match(/ Ready /g), nodes).toHaveLength(2)
 }, 900_000)

@@ -210,11 +210,11 @@ chmod 755 date timedatectl`,
 
   it('these cases have run the commands of docs/troubleshoot.md', () => {
     const page = readFileSync(join(root, 'docs/troubleshoot.md'), 'utf8')
-    const documented = [
-      ...page.matchAll(
-        /(?:`(?=[a-z-]+\.yaml)|^ *tsplay (?=[a-z-]+(?: -|$)))([a-z-]+)(?:\.yaml)?((?: -e \w+=[\w,]+)*)/gm,
-      ),
-    ].map(([, playbook, words]) => [playbook!, ...(words!.match(/\w+(?==)/g) ?? [])])
+    const repairs = page.slice(0, page.indexOf('## tsplay cannot connect'))
+    const documented = [...repairs.matchAll(/(?:`|^ *)tsplay ([a-z-]+)((?: -e \w+=[\w,-]+)*)/gm)]
+      .map(([, playbook, words]) => [playbook!, ...(words!.match(/\w+(?==)/g) ?? [])])
+      // The page names apply only to explain `tsplay cluster`.
+      .filter(([playbook]) => playbook !== 'apply')
     const missing = documented.filter(
       (words) => !commands.some((run) => words.every((word) => run.includes(word))),
     )

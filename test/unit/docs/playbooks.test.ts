@@ -9,7 +9,11 @@ const read = (path: string): string => readFileSync(new URL(path, repoRoot), 'ut
 const playbooks = readdirSync(new URL('playbooks/', repoRoot)).filter((name) => name.endsWith('.yaml'))
 const roles = shippedRoles()
 const commands = read('docs/cluster-commands.md')
-const configure = read('docs/configure.md')
+const sources = read('docs/contributing/sources.md')
+const settings = read('docs/configure.md') + read('docs/settings-reference.md')
+const guides = ['apply', 'plan', 'configure', 'objects', 'operate', 'troubleshoot', 'kubeadm', 'networks']
+  .map((name) => read(`docs/${name}.md`))
+  .join('')
 
 const options = new Map<string, ArgumentOption>(
   roles.flatMap((role) =>
@@ -44,28 +48,42 @@ it('docs/commands.md lists the commands that ask', () => {
   expect(listed.map((name) => `${name}.yaml`)).toEqual(asking.toSorted())
 })
 
-it('each role is named in docs/cluster-commands.md, docs/configure.md or roles/README.md', () => {
-  const words = new Set(
-    `${commands}${configure}${readFileSync(new URL('../../../roles/README.md', import.meta.url), 'utf8')}`.match(
-      /\w+/g,
-    ),
-  )
+it('each role is named in docs/contributing/sources.md or roles/README.md', () => {
+  const words = new Set(`${sources}${read('roles/README.md')}`.match(/\w+/g))
   expect(roles.filter((role) => !words.has(role))).toEqual([])
 })
 
-it('all roles mentioned in docs/cluster-commands.md exist', () => {
-  const citedRoles = [...commands.matchAll(/Roles?: (.*?)\.\n/gs)].flatMap(([, list]) => list!.match(/\w+/g)!)
+it('all roles and files in docs/contributing/sources.md exist', () => {
+  const [ofCommands = '', ofFiles = ''] = sources.split(/^## /m).slice(1)
+  const citedRoles = [...ofCommands.matchAll(/^\|.*\|(.*)\|$/gm)].flatMap(
+    ([, list]) => list!.match(/\w+(?=`)/g) ?? [],
+  )
   expect(citedRoles.length).toBeGreaterThan(20)
   expect(citedRoles.filter((name) => !roles.includes(name))).toEqual([])
+  const files = ofFiles.match(/(?<=`)\w+\/(?:tasks|files|lib|library)\/[\w.-]+(?=`)/g)!
+  expect(files.length).toBeGreaterThan(20)
+  expect(files.filter((file) => !existsSync(new URL(`roles/${file}`, repoRoot)))).toEqual([])
 })
 
-it('docs/configure.md refers only to existing playbooks, roles and variables', () => {
-  const names = [...configure.matchAll(/`([a-z0-9]+(?:_[a-z0-9]+)+|[a-z-]+\.yaml)(?:: [^`]*)?`/g)].map(
+it('the pages on settings refer only to existing playbooks, roles and variables', () => {
+  const names = [...settings.matchAll(/`([a-z0-9]+(?:_[a-z0-9]+)+|[a-z-]+\.yaml)(?:: [^`]*)?`/g)].map(
     ([, name]) => `${name}`,
   )
-  const known = [...playbooks, ...roles, ...options.keys(), 'config.yaml', 'ansible_host']
+  const known = [...playbooks, ...roles, ...options.keys(), 'config.yaml', 'registries.yaml', 'ansible_host']
   expect(names.length).toBeGreaterThan(50)
   expect(names.filter((name) => !known.includes(name))).toEqual([])
+})
+
+it('the guides use only options that their commands declare', () => {
+  const uses = [...guides.matchAll(/\btsplay ([a-z-]+)((?: --?[a-z]+(?: \w+=[^\s`]+)?)+)/g)].flatMap(
+    ([, command, words]) =>
+      (words!.match(/\w+(?==)/g) ?? []).map(
+        (option) => [command === 'plan' ? 'apply' : command, option!] as const,
+      ),
+  )
+  expect(uses.length).toBeGreaterThan(20)
+  const declared = (command?: string) => parse(read(`playbooks/${command}.yaml`))[0].options
+  expect(uses.filter(([command, option]) => !(option in declared(command)))).toEqual([])
 })
 
 /** Returns the variables in an example, which is either an inventory or a plain mapping of variables. */
@@ -73,13 +91,14 @@ function variablesIn(example: Readonly<Record<string, unknown>>): [string, unkno
   return Object.entries(example).flatMap(([key, value]): [string, unknown][] => {
     const inner = (value ?? {}) as Record<string, unknown>
     if (key === 'hosts') return Object.values(inner).flatMap((host) => Object.entries(host ?? {}))
-    const isGroup = ['k3s_cluster', 'server', 'agent', 'children', 'vars'].includes(key)
+    if (key === 'children') return Object.values(inner).flatMap((group) => variablesIn(group as typeof inner))
+    const isGroup = ['k3s_cluster', 'kubernetes', 'agent', 'vars'].includes(key)
     return isGroup ? variablesIn(inner) : [[key, value]]
   })
 }
 
-it('examples in docs/configure.md have values that the roles accept', () => {
-  const examples = [...configure.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].map(([, text]) => parse(text!))
+it('examples in the guides have values that the roles accept', () => {
+  const examples = [...guides.matchAll(/^```yaml\n([\s\S]*?)^```$/gm)].map(([, text]) => parse(text!))
   const variables = examples.flatMap(variablesIn)
   expect(variables.length).toBeGreaterThan(20)
   const problems = variables.flatMap(([name, value]) => {
