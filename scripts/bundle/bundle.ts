@@ -6,6 +6,7 @@ import { type BuildOptions, build, type Plugin } from 'esbuild'
 import { loadersSource } from '../../runner/library/compile.js'
 import { findShippedCode } from '../../runner/library/shipped-code.js'
 import { builtIncludes, summarizeIncludes } from './built-includes.js'
+import { builtExpressions, builtYaml } from './built-yaml.js'
 
 /**
  * Bundles the program into a single file, program.cjs, and generates its V8 code cache (see built-program.ts). Otherwise, reading
@@ -49,6 +50,15 @@ const withIncludes: Plugin = {
     onLoad({ filter: /\/runner\/plan\/read\/deferred\/shipped-includes\.ts$/ }, () => ({
       contents: builtIncludes(summaries),
     }))
+  },
+}
+
+/** Embeds the parsed YAML of the shipped roles and playbooks, and the analysis of their expressions. */
+const withYaml: Plugin = {
+  name: 'with-yaml',
+  setup({ onLoad }) {
+    onLoad({ filter: /\/runner\/syntax\/shipped-yaml\.ts$/ }, () => ({ contents: builtYaml(root, out) }))
+    onLoad({ filter: /\/javascript\/shipped-expressions\.ts$/ }, () => ({ contents: builtExpressions() }))
   },
 }
 
@@ -101,7 +111,7 @@ await build({
   minifyWhitespace: true,
   lineLimit: 160,
   external: ['esbuild', 'cpu-features'],
-  plugins: [englishOnly, ssh2NativeAddon, withoutHttp, withIncludes, withRoleCode],
+  plugins: [englishOnly, ssh2NativeAddon, withoutHttp, withIncludes, withYaml, withRoleCode],
   // A script with a code cache can use require, but not import().
   supported: { 'dynamic-import': false },
 })

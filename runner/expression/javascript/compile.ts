@@ -10,6 +10,7 @@ import { cacheIfReadsHostvars } from '../variable-cache.js'
 import { type Analysis, analyse } from './analyse.js'
 import { allowedGlobals, forbiddenGlobalMessage, varsName } from './names.js'
 import { explainError, lazyCode, resolveName } from './run.js'
+import { type ExpressionNames, shippedExpressions } from './shipped-expressions.js'
 
 /**
  * Compiles a bare JavaScript expression, such as the value of `when:`. Errors are reported with their locations.
@@ -50,6 +51,10 @@ interface Code extends ExpressionInfo {
 /** Cache of valid expressions by source text. Playbooks repeat the same few expressions many times. */
 const codeCache = new Map<string, Code>()
 
+/** Lists the valid expressions that this process has compiled. The build stores them. */
+export const compiledExpressions = (): (readonly [text: string, ExpressionNames])[] =>
+  [...codeCache].map(([text, { starts, bare }]) => [text, [[...starts], bare]])
+
 function readCode(text: string, span: Span, locate: Locate, report: Report): Code | undefined {
   const read = readNames(text, locate, report)
   if (!read) return undefined
@@ -78,6 +83,8 @@ interface NameAnalysis extends Pick<Code, 'starts' | 'bare'> {
 }
 
 function readNames(text: string, locate: Locate, report: Report): NameAnalysis | undefined {
+  const shipped = shippedExpressions.get(text)
+  if (shipped) return { starts: new Map(shipped[0]), bare: shipped[1], findings: [] }
   const tree = parse(text, locate, report)
   if (!tree) return undefined
   const { free, findings } = analyse(tree)

@@ -1,0 +1,8 @@
+/** The free names of an expression with the offset of their first use, and whether it is a single identifier. */
+export type ExpressionNames = readonly [
+  starts: readonly (readonly [name: string, start: number])[],
+  bare: boolean,
+]
+
+/** The build replaces this file with the valid expressions of the shipped YAML, by their text (see scripts/bundle/built-yaml.ts). */
+export const shippedExpressions = new Map<string, ExpressionNames>()

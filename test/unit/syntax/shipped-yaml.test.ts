@@ -1,0 +1,101 @@
+import { readFileSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import type { Diagnostic } from '../../../runner/errors.js'
+import { compiledExpressions, compileExpression } from '../../../runner/expression/javascript/compile.js'
+import { shippedExpressions } from '../../../runner/expression/javascript/shipped-expressions.js'
+import { findShippedYaml } from '../../../runner/syntax/packed-yaml.js'
+import { shippedYaml } from '../../../runner/syntax/shipped-yaml.js'
+import { parseYaml, parseYamlData } from '../../../runner/syntax/yaml.js'
+import { packFiles, shippedYamlPaths } from '../../../scripts/bundle/built-yaml.js'
+import { temporaryFolder } from '../../support/playbook.js'
+
+const root = resolve(import.meta.dirname, '../../..')
+
+function store(folder: string): void {
+  const files = new Map(packFiles(shippedYamlPaths(folder)))
+  Object.assign(shippedYaml, { root: `${folder}/`, find: (digest: string) => files.get(digest) })
+}
+
+afterEach(() => {
+  shippedYaml.find = undefined
+})
+
+function parse(path: string, text = readFileSync(path, 'utf8'), parser = parseYaml) {
+  const diagnostics: Diagnostic[] = []
+  return { node: parser({ path, text }, (each) => diagnostics.push(each)), diagnostics }
+}
+
+describe('the stored YAML', () => {
+  it('equals the parsed YAML for every shipped file', () => {
+    const paths = shippedYamlPaths(root)
+    const parsed = paths.map((path) => parse(path))
+    store(root)
+    for (const [at, path] of paths.entries()) {
+      const { node, diagnostics } = parsed[at]!
+      expect(isDeepStrictEqual(parse(path), parsed[at]), path).toBe(true)
+      if (node && diagnostics.length === 0) expect(findShippedYaml(node.span.file), path).toBeDefined()
+    }
+  })
+
+  it.each([
+    ['aliases and merges', 'a: &a { b: 1, "c d": ~ }\ne: { <<: *a, f: [*a, no, "x"] }\ng: |\n  text\nh:\n'],
+    ['a tag', 'a: !unsafe "<%= b %>"\n'],
+    ['numbers that JSON lacks', 'a: [.inf, .nan, -0.0]\n'],
+    ['a warning', 'a: 1.10\n'],
+    ['an error', 'a: [\n'],
+    ['a split template tag', 'a: [<%= b, c %>]\n'],
+  ])('changes no result for a file with %s', (_, text) => {
+    const folder = temporaryFolder({ 'playbooks/a.yaml': text, 'roles/a/tasks/main.yaml': '[]\n' })
+    const results = () =>
+      [parseYaml, parseYamlData].map((parser) => parse(`${folder}/playbooks/a.yaml`, text, parser))
+    const parsed = results()
+    store(folder)
+    expect(results()).toStrictEqual(parsed)
+  })
+
+  it('is not used for an edited file, or for a copy', () => {
+    const folder = temporaryFolder({ 'playbooks/a.yaml': 'a: 1\n', 'roles/a/tasks/main.yaml': '[]\n' })
+    store(folder)
+    expect(findShippedYaml({ path: `${folder}/playbooks/a.yaml`, text: 'a: 1\n' })).toBeDefined()
+    expect(findShippedYaml({ path: `${folder}/playbooks/a.yaml`, text: 'a: 2\n' })).toBeUndefined()
+    expect(findShippedYaml({ path: `${folder}/mine/playbooks/a.yaml`, text: 'a: 1\n' })).toBeUndefined()
+  })
+})
+
+describe('the stored expressions', () => {
+  afterEach(() => shippedExpressions.clear())
+
+  const variables: Record<string, unknown> = { a: 1, b: [2], c: 3 }
+  const scope = {
+    lookup: (name: string) => (name in variables ? { value: variables[name] } : undefined),
+    names: () => Object.keys(variables),
+  }
+
+  function compile(text: string) {
+    const span = { file: { path: 'a.yaml', text }, start: 0, end: text.length }
+    const compiled = compileExpression(text, span, () => undefined)
+    const starts = [...(compiled?.names ?? [])].map((name) => [name, compiled!.place!(name)!.start])
+    return compiled && { starts, value: compiled.evaluate(scope) }
+  }
+
+  const storedFor = (text: string) => new Map(compiledExpressions()).get(text)
+
+  it.each(['a', '(a)', 'b.map((a) => a + Math.max(c, 1))', 'vars.d ?? a'])(
+    'change no result of %s',
+    (text) => {
+      const parsed = compile(text)
+      // The space makes it a text that this process has not compiled yet.
+      shippedExpressions.set(`${text} `, JSON.parse(JSON.stringify(storedFor(text))))
+      const lookup = vi.spyOn(shippedExpressions, 'get')
+      onTestFinished(() => lookup.mockRestore())
+      expect(compile(`${text} `)).toEqual(parsed)
+      expect(lookup).toHaveLastReturnedWith(storedFor(text))
+    },
+  )
+
+  it.each(['a = 1', 'process.pid', 'a +'])('leave out the invalid %s', (text) => {
+    expect([compile(text), storedFor(text)]).toEqual([undefined, undefined])
+  })
+})
