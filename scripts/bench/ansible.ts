@@ -14,7 +14,7 @@ export interface AnsibleOptions {
 }
 
 /**
- * Runs ansible-playbook with pipelining. Its ssh control sockets are in a temporary directory and are closed afterwards, so
+ * Runs ansible-playbook in a terminal, with pipelining. Its ssh control sockets are in a temporary directory and are closed afterwards, so
  * every run has to log in.
  */
 export async function runAnsible(args: readonly string[], options: AnsibleOptions): Promise<Finished> {
@@ -32,13 +32,13 @@ export async function runAnsible(args: readonly string[], options: AnsibleOption
     ANSIBLE_SSH_CONTROL_PATH_DIR: folder,
     ANSIBLE_SSH_RETRIES: '3',
     ANSIBLE_LOCAL_TEMP: join(folder, 'tmp'),
-    ANSIBLE_NOCOLOR: '1',
     ...mitogen,
     ...options.env,
   }
   try {
     return await runProcess([options.program ?? peerProgram('ansible-playbook'), ...args], {
       env,
+      hasTerminal: true,
       timeoutMs: options.timeoutMs ?? 600_000,
     })
   } finally {

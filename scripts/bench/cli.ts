@@ -1,44 +1,56 @@
 import { parseArgs } from 'node:util'
-import { compareWith } from './against.js'
 import type { Bench } from './bench.js'
+import { buildCommit } from './builds.js'
+import { commands } from './commands.js'
 import { fleet } from './fleet/fleet.js'
 import { mix } from './mix.js'
 import { writeSection } from './page.js'
+import { peerNames } from './peers.js'
 import { scale } from './scale.js'
 import { secondRun } from './second-run.js'
 import { withTestBed } from './test-bed.js'
 
-const benches: readonly Bench[] = [mix, secondRun, scale, fleet]
+const benches: readonly Bench[] = [mix, commands, secondRun, scale, fleet]
 
-/** Returns the named benchmarks, or all if no name is given. @throws Error for an unknown name */
-function selectBenches(names: readonly string[]): readonly Bench[] {
-  const unknown = names.filter((name) => !benches.some((bench) => bench.name === name))
-  const all = benches.map(({ name }) => name).join(', ')
-  if (unknown.length > 0) throw new Error(`no benchmark ${unknown.join(', ')}; there are ${all}`)
-  return names.length === 0 ? benches : benches.filter(({ name }) => names.includes(name))
+/** Returns the wanted names in the order of `all`. @throws Error for an unknown name */
+function select<T extends string>(what: string, all: readonly T[], wanted: readonly string[]): T[] {
+  const unknown = wanted.filter((name) => !all.includes(name as T))
+  if (unknown.length > 0) throw new Error(`no ${what} ${unknown.join(', ')}; there are ${all.join(', ')}`)
+  return all.filter((name) => wanted.includes(name))
 }
 
-function report(name: string, section: string): void {
-  console.log(`\n## ${name}\n${section}\n`)
-  writeSection(name, section)
-}
-
-async function main(names: readonly string[]): Promise<void> {
-  const wanted = selectBenches(names)
+async function main(): Promise<void> {
+  const text = { type: 'string' } as const
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: { against: text, peers: text, runs: text },
+  })
+  const { against, peers, runs } = values
+  if (runs !== undefined && !/^[1-9]\d*$/.test(runs)) throw new Error(`--runs takes a number, not ${runs}`)
+  const names = select(
+    'benchmark',
+    benches.map(({ name }) => name),
+    positionals,
+  )
+  const wanted = benches.filter(({ name, compares }) =>
+    names.length > 0 ? names.includes(name) : against === undefined || compares,
+  )
+  const settings = {
+    runs: runs === undefined ? undefined : Number(runs),
+    peers: peers === undefined ? peerNames : select('peer', peerNames, peers.split(',').filter(Boolean)),
+    baseline: against === undefined ? undefined : await buildCommit(against),
+  }
   await withTestBed(async (bed) => {
-    for (const { name, measure } of wanted) report(name, await measure(bed))
+    for (const { name, measure } of wanted) {
+      const section = await measure(bed, settings)
+      console.log(`\n## ${name}\n${section}\n`)
+      writeSection(name, section)
+    }
   })
 }
 
 try {
-  const { values, positionals } = parseArgs({
-    allowPositionals: true,
-    options: { against: { type: 'string' } },
-  })
-  const { against } = values
-  if (against === undefined) await main(positionals)
-  else if (positionals.length > 0) throw new Error('--against takes no names of benchmarks')
-  else console.log(await withTestBed((bed) => compareWith(against, bed)))
+  await main()
 } catch (error) {
   console.error(`bench: ${error instanceof Error ? error.message : String(error)}`)
   process.exitCode = 1

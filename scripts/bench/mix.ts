@@ -1,18 +1,20 @@
 import { runAnsible } from './ansible.js'
-import type { Bench } from './bench.js'
+import type { Bench, Settings } from './bench.js'
 import { bundleScript } from './bundle.js'
 import { renderInventory } from './lib/inventory.js'
 import { mixChanges, mixFolder, mixTasks, renderPlaybook } from './lib/mix-tasks.js'
 import { checkRecap } from './lib/recap.js'
 import { median } from './lib/statistics.js'
-import { table, writeFigure } from './page.js'
-import { installPeers, peerTitle } from './peers.js'
+import { printComparison, table, writeFigure } from './page.js'
+import { installPeers, type PeerName, peerTitle } from './peers.js'
 import { type Finished, keepsConnections, runProcess, runTsplay, warmConnections } from './process.js'
 import { checkResults, renderDeploy, renderPyinfraInventory, runPyinfra } from './pyinfra.js'
 import type { TestBed } from './test-bed.js'
 
 interface Contender {
   readonly name: string
+  /** Set for another tool. */
+  readonly peer?: PeerName
   /** The number of rounds, each with a first and a second run. */
   readonly rounds: number
   /** Unmeasured setup before each first run. */
@@ -28,31 +30,45 @@ interface Times {
   readonly second: number[]
 }
 
-const [withKeeper, defaultRun, bareLoop] = ['tsplay --keep-connections', 'tsplay', 'bare ssh2 loop']
-/** tsplay and the bare loop need more rounds, because they differ by less than the variation between runs. */
-const preciseRounds = 11
-const pyinfraRounds = 7
+const runNames = ['first', 'second'] as const
+/** Returns the median time of a contender. */
+type Seconds = (name: string, run: keyof Times) => number
+
+const [defaultRun, plainRun] = ['tsplay', 'tsplay --output plain']
 /** Ansible takes minutes, and differs from the others by far more than its variation. */
 const ansibleRounds = 1
-const ansible = peerTitle('ansible-core')
 
 /** Measures a first and second run of the task mix on ten hosts: tsplay, pyinfra, Ansible, Mitogen and a bare ssh2 loop. */
 export const mix: Bench = {
   name: 'mix',
-  async measure(bed) {
-    await installPeers()
-    const contenders = await contendersOn(bed)
+  compares: true,
+  async measure(bed, settings) {
+    const { peers, baseline } = settings
+    if (peers.length > 0) await installPeers()
+    const contenders = (await contendersOn(bed, settings)).filter(({ peer }) => !peer || peers.includes(peer))
     const times = new Map(contenders.map(({ name }) => [name, { first: [], second: [] } as Times]))
     const rounds = Math.max(...contenders.map(({ rounds }) => rounds))
     // Alternate between the contenders, so that temporary load affects all equally.
     for (let round = 0; round < rounds; round++)
       for (const contender of contenders)
         if (round < contender.rounds) await timeContender(bed, contender, times.get(contender.name)!)
-    return describe(contenders, times)
+    const seconds: Seconds = (name, run) => median(times.get(name)![run])
+    const compare = (own: string, other: string): void =>
+      printComparison(
+        other,
+        runNames.map((run) => [`the mix, ${own}, ${run} run, s`, seconds(own, run), seconds(other, run)]),
+      )
+    compare(defaultRun, plainRun)
+    if (peers.includes('pyinfra')) compare(defaultRun, peerTitle('pyinfra'))
+    if (baseline) compare(plainRun, baseline.name)
+    return describe(
+      contenders.filter(({ name }) => name !== baseline?.name),
+      seconds,
+    )
   },
 }
 
-async function contendersOn(bed: TestBed): Promise<Contender[]> {
+async function contendersOn(bed: TestBed, { runs: rounds = 7, baseline }: Settings): Promise<Contender[]> {
   const tasks = mixTasks()
   const inventory = bed.write('inventory.yaml', renderInventory(bed.hosts, bed.access))
   const playbook = bed.write('mix.yaml', renderPlaybook(tasks))
@@ -61,27 +77,43 @@ async function contendersOn(bed: TestBed): Promise<Contender[]> {
   const args = ['-i', inventory, playbook]
   const pyinfraHosts = bed.write('hosts.py', renderPyinfraInventory(bed.hosts, bed.access))
   const deploy = bed.write('mix.py', renderDeploy(tasks))
+  const plain = [...args, '--output', 'plain']
   return [
-    { name: defaultRun, rounds: preciseRounds, run: () => runTsplay([...args, '--output', 'plain']) },
+    { name: defaultRun, rounds, run: () => runTsplay(args) },
+    { name: plainRun, rounds, run: () => runTsplay(plain) },
+    ...(baseline
+      ? [{ name: baseline.name, rounds, run: () => runTsplay(plain, { cwd: baseline.root }) }]
+      : []),
     {
-      name: withKeeper,
-      rounds: preciseRounds,
+      name: 'tsplay --keep-connections',
+      rounds,
       prepare: () => warmConnections(['adhoc', 'all', '-i', inventory, '-m', 'ping']),
-      run: () => runTsplay([...args, '--output', 'plain'], keepsConnections),
+      run: () => runTsplay(args, keepsConnections),
     },
-    { name: bareLoop, rounds: preciseRounds, run: () => runProcess(['node', bare, bareInput]) },
+    {
+      name: 'bare ssh2 loop',
+      rounds,
+      run: () => runProcess(['node', bare, bareInput], { hasTerminal: true }),
+    },
     {
       name: peerTitle('pyinfra'),
-      rounds: pyinfraRounds,
+      peer: 'pyinfra',
+      rounds,
       run: () => runPyinfra(pyinfraHosts, deploy, bed.hosts.length),
-      check: ({ stderr }, changed) => checkResults(stderr, tasks, bed.hosts.length, changed),
+      check: ({ stdout }, changed) => checkResults(stdout, tasks, bed.hosts.length, changed),
     },
     {
       name: `Ansible with ${peerTitle('mitogen')}`,
+      peer: 'mitogen',
       rounds: ansibleRounds,
       run: () => runAnsible(args, { forks: 50, mitogen: true }),
     },
-    { name: ansible, rounds: ansibleRounds, run: () => runAnsible(args, { forks: 50 }) },
+    {
+      name: peerTitle('ansible-core'),
+      peer: 'ansible-core',
+      rounds: ansibleRounds,
+      run: () => runAnsible(args, { forks: 50 }),
+    },
   ]
 }
 
@@ -104,8 +136,7 @@ async function timeContender(bed: TestBed, contender: Contender, times: Times): 
   console.log(`${contender.name}: first run ${show[0]}, second run ${show[1]}`)
 }
 
-function describe(contenders: readonly Contender[], times: ReadonlyMap<string, Times>): string {
-  const seconds = (name: string, run: keyof Times): number => median(times.get(name)![run])
+function describe(contenders: readonly Contender[], seconds: Seconds): string {
   const cells = (name: string, run: keyof Times): string[] => [
     seconds(name, run).toFixed(2),
     (seconds(name, run) / seconds(defaultRun, run)).toFixed(2),
@@ -116,8 +147,8 @@ function describe(contenders: readonly Contender[], times: ReadonlyMap<string, T
     ...cells(name, 'second'),
     `${rounds}`,
   ])
-  const peers = contenders.map(({ name }) => name).filter((name) => name !== withKeeper && name !== bareLoop)
-  const headline = (['first', 'second'] as const).map((run) => [
+  const peers = [defaultRun, ...contenders.flatMap(({ name, peer }) => (peer ? [name] : []))]
+  const headline = runNames.map((run) => [
     `${run} run`,
     ...peers.map((name) => `${seconds(name, run).toFixed(1)} s`),
   ])

@@ -33,6 +33,18 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
   return [line(head), line(head.map(() => '---')), ...rows.map(line)].join('\n')
 }
 
+/** Prints the figures of the working tree beside those of another build. */
+export function printComparison(
+  baseline: string,
+  figures: readonly (readonly [what: string, now: number, before: number])[],
+): void {
+  const rows = figures.map(([what, now, before]) => [
+    what,
+    ...[now, before, now / before].map((value) => value.toFixed(2)),
+  ])
+  console.log(`\n${table(['', 'now', baseline, 'ratio'], rows)}`)
+}
+
 function machine(): string {
   const [cpu] = cpus()
   const memory = `${Math.round(totalmem() / 2 ** 30)} GiB`

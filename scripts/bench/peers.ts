@@ -1,17 +1,21 @@
 import { existsSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
+import { cacheFolder } from './cache.js'
 import { runProcess, runUnchecked } from './process.js'
 
 /** The tools that tsplay is compared with, by PyPI package name. */
 const versions = { 'ansible-core': '2.19.11', mitogen: '0.3.54', pyinfra: '3.10.0' } as const
 
+export type PeerName = keyof typeof versions
+export const peerNames = Object.keys(versions) as PeerName[]
+
 /** A Python virtual environment, reused across benchmark runs. */
-const folder = resolve(import.meta.dirname, '../../node_modules/.cache/tsplay-peers')
+const folder = join(cacheFolder, 'peers')
 
 export const peerProgram = (name: string): string => join(folder, 'bin', name)
 
 /** Returns the name and version of a tool, for a table row. */
-export const peerTitle = (name: keyof typeof versions): string => `${name} ${versions[name]}`
+export const peerTitle = (name: PeerName): string => `${name} ${versions[name]}`
 
 /** Installs the tools if needed. @throws Error if Python 3.11 with venv is missing, or PyPI is unreachable */
 export async function installPeers(): Promise<void> {

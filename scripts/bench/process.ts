@@ -1,7 +1,8 @@
-import { spawn } from 'node:child_process'
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'
+import { inTerminal, plainText } from './terminal.js'
 
 /** The resource usage of a tsplay process, excluding its children. */
-export interface Usage {
+interface Usage {
   readonly cpuSeconds: number
   /** The peak resident memory. */
   readonly residentKiB: number
@@ -15,11 +16,17 @@ export interface Finished {
   readonly stderr: string
 }
 
+export type Measured = Finished & { readonly usage: Usage }
+
 export interface ProcessOptions {
   readonly env?: Readonly<Record<string, string>>
   /** The time after which the process and its children are killed. Defaults to ten minutes. */
   readonly timeoutMs?: number
   readonly cwd?: string
+  /** Runs the process in a terminal. `stdout` then has both streams, as plain text. */
+  readonly hasTerminal?: boolean
+  /** In a terminal: types the line as soon as the question appears. */
+  readonly answer?: readonly [question: string, line: string]
 }
 
 /** The command line that starts the built tsplay. */
@@ -43,8 +50,8 @@ export async function runProcess(
 
 /** Like `runProcess`, but accepts any exit code. */
 export function runUnchecked(command: readonly string[], options: ProcessOptions = {}): Promise<Finished> {
-  const { env = {}, timeoutMs = 600_000 } = options
-  const [program = '', ...args] = command
+  const { env = {}, timeoutMs = 600_000, hasTerminal } = options
+  const [program = '', ...args] = hasTerminal ? inTerminal(command) : command
   // Extra CA certificates would double the startup time of every Node.js process, including the bare loop.
   const { NODE_EXTRA_CA_CERTS: _, ...inherited } = process.env
   const started = performance.now()
@@ -52,16 +59,17 @@ export function runUnchecked(command: readonly string[], options: ProcessOptions
     const child = spawn(program, args, {
       cwd: options.cwd ?? root,
       // Timings include the SSH login, unless a benchmark explicitly keeps connections.
-      env: { ...inherited, TSPLAY_KEEP_CONNECTIONS: '', ...env },
+      env: { ...inherited, TSPLAY_KEEP_CONNECTIONS: '0', ...env },
       // A separate process group, so that a timeout can kill the children too.
       detached: true,
-      stdio: ['ignore', 'pipe', 'pipe'],
     })
+    if (!hasTerminal) child.stdin.end()
     const output = { stdout: '', stderr: '' }
     for (const name of ['stdout', 'stderr'] as const)
       child[name].setEncoding('utf8').on('data', (text: string) => {
         output[name] += text
       })
+    if (options.answer) answerOnce(child, ...options.answer)
     const timer = setTimeout(() => {
       process.kill(-child.pid!, 'SIGKILL')
       reject(new Error(`${command.join(' ')} was killed after ${timeoutMs / 1000} s`))
@@ -72,8 +80,19 @@ export function runUnchecked(command: readonly string[], options: ProcessOptions
     })
     child.once('close', (code) => {
       clearTimeout(timer)
-      resolve({ ...output, code, seconds: (performance.now() - started) / 1000 })
+      const seconds = (performance.now() - started) / 1000
+      resolve({ ...output, ...(hasTerminal && { stdout: plainText(output.stdout) }), code, seconds })
     })
+  })
+}
+
+function answerOnce({ stdin, stdout }: ChildProcessWithoutNullStreams, question: string, line: string): void {
+  let recent = ''
+  stdout.on('data', function listen(text: string) {
+    recent = recent.slice(-question.length) + text
+    if (!recent.includes(question)) return
+    stdout.off('data', listen)
+    stdin.write(`${line}\r`)
   })
 }
 
@@ -90,20 +109,23 @@ export async function warmConnections(args: readonly string[]): Promise<void> {
   await runTsplay(args, keepsConnections)
 }
 
-/** Runs the built tsplay. @throws Error if it fails */
+/** Runs the built tsplay in a terminal. @throws Error if it fails */
 export function runTsplay(args: readonly string[], options: ProcessOptions = {}): Promise<Finished> {
-  return runProcess([...tsplay, ...args], options)
+  return runProcess([...tsplay, ...args], { ...options, hasTerminal: true })
 }
 
 /** Like `runTsplay`, but also returns the resource usage. This adds about 20 ms to the startup time. */
 export async function measureTsplay(
   args: readonly string[],
   options: ProcessOptions = {},
-): Promise<Finished & { readonly usage: Usage }> {
+): Promise<Measured> {
   const hook = `data:text/javascript,${encodeURIComponent(usageHook)}`
   const [node, ...rest] = tsplay
-  const finished = await runProcess([node, '--import', hook, ...rest, ...args], options)
-  const [, cpu, resident] = new RegExp(`${usageMark}(\\S+) (\\d+)`).exec(finished.stderr) ?? []
+  const finished = await runProcess([node, '--import', hook, ...rest, ...args], {
+    ...options,
+    hasTerminal: true,
+  })
+  const [, cpu, resident] = new RegExp(`${usageMark}(\\S+) (\\d+)`).exec(finished.stdout) ?? []
   const usage = { cpuSeconds: Number(cpu), residentKiB: Number(resident) }
   return { ...finished, usage }
 }

@@ -45,12 +45,14 @@ function renderOperation(task: MixTask): string {
 
 /** Runs on all hosts at once. With `--yes`, pyinfra skips its preview of the changes. */
 export function runPyinfra(inventory: string, deploy: string, hosts: number): Promise<Finished> {
-  return runProcess([peerProgram('pyinfra'), '--yes', '--parallel', `${hosts}`, inventory, deploy])
+  return runProcess([peerProgram('pyinfra'), '--yes', '--parallel', `${hosts}`, inventory, deploy], {
+    hasTerminal: true,
+  })
 }
 
 /** Like `checkRecap`, for pyinfra, which counts every command as a change. @throws Error if the totals are wrong */
 export function checkResults(
-  stderr: string,
+  output: string,
   tasks: readonly MixTask[],
   hosts: number,
   changed: number,
@@ -59,7 +61,7 @@ export function checkResults(
   const changes = changed + tasks.filter(({ kind }) => kind === 'command').length * hosts
   const expected = [all, changes, 0, all - changes].map((count) => count || '-').join(' ')
   // The last row is the grand total, or the only operation if there is just one.
-  const rows = stderr.match(/(?: +(?:\d+|-)){4} *$/gm)
+  const rows = output.match(/(?: +(?:\d+|-)){4} *$/gm)
   if (rows?.at(-1)?.trim().replace(/ +/g, ' ') !== expected)
-    throw new Error(`expected the totals ${expected} from pyinfra:\n${stderr.slice(-3000)}`)
+    throw new Error(`expected the totals ${expected} from pyinfra:\n${output.slice(-3000)}`)
 }

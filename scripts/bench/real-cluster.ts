@@ -61,6 +61,7 @@ function install(checkout: string, lab: Lab): Promise<unknown> {
     return runProcess(argv, {
       // Roles in the current directory would override those of the checkout.
       cwd: checkout,
+      hasTerminal: true,
       env: { TSPLAY_JOURNAL: 'none', TSPLAY_KEEP_CONNECTIONS: '0' },
       timeoutMs: 900_000,
     })

@@ -6,7 +6,8 @@ import { withManyHosts } from './many-hosts.js'
 import { table } from './page.js'
 import { measureTsplay, runTsplay } from './process.js'
 
-const counts = [100, 1000]
+const mostHosts = Number(process.env.TSPLAY_BENCH_HOSTS) || 1000
+const counts = [Math.ceil(mostHosts / 10), mostHosts]
 
 interface Measurement {
   readonly hosts: number
@@ -25,7 +26,7 @@ export const scale: Bench = {
       await runTsplay(['-i', inventoryOf(1), playbook, '--output', 'plain'])
       const measured: Measurement[] = []
       for (const hosts of counts) {
-        const args = ['-i', inventoryOf(hosts), playbook, '--output', 'plain']
+        const args = ['-i', inventoryOf(hosts), playbook]
         const { seconds, stdout, usage } = await measureTsplay(args, { timeoutMs: 1_800_000 })
         checkRecap(stdout, hosts, 0)
         measured.push({ hosts, seconds, ...usage })

@@ -3,6 +3,7 @@ import { recordAnnotation } from '../../../roles/kube_cluster/lib/node-record.js
 import { renderInventory } from '../../../test/lab/inventory.js'
 import { labDir } from '../../../test/lab/paths.js'
 import { readState } from '../../../test/lab/state.js'
+import type { Build } from '../builds.js'
 import { manyHosts, withManyHosts } from '../many-hosts.js'
 import { runTsplay } from '../process.js'
 import type { TestBed } from '../test-bed.js'
@@ -17,7 +18,11 @@ const knobs = JSON.stringify({ knobs: { nodeGraceMs: 86_400_000, heartbeatMs: 86
 const podNetwork = { 'cluster-cidr': '10.64.0.0/11' }
 
 /** Three servers with the k3s stand-in, and many "light" agents: extra addresses of one real agent, sharing its files. */
-export async function withLightCluster<T>(bed: TestBed, work: (resize: Resize) => Promise<T>): Promise<T> {
+export async function withLightCluster<T>(
+  bed: TestBed,
+  build: Build,
+  work: (resize: Resize) => Promise<T>,
+): Promise<T> {
   const state = readState(labDir())!
   const servers = state.hosts.filter(({ kind }) => kind === 'server')
   const sharedAgent = state.hosts.find(({ name }) => name === bed.hosts.at(-1)!.name)!
@@ -37,7 +42,16 @@ export async function withLightCluster<T>(bed: TestBed, work: (resize: Resize) =
     '-i',
     bed.write('settings.yaml', JSON.stringify({ all: { vars: { server_config_yaml: podNetwork } } })),
   ]
-  await runTsplay([...inventoryOf('real.yaml', [...servers, sharedAgent]), ...settings, 'cluster.yaml'])
+  await runTsplay(
+    [
+      ...inventoryOf('real.yaml', [...servers, sharedAgent]),
+      ...settings,
+      'cluster.yaml',
+      '--output',
+      'plain',
+    ],
+    { cwd: build.root },
+  )
   await put(sharedAgent.name, script, readFileSync(new URL('light-agent.sh', import.meta.url), 'utf8'))
   const node = await kubectl(`get node ${sharedAgent.name} -o json`)
 

@@ -13,7 +13,7 @@ describe('replaceBetween', () => {
   it('throws if the markers are missing', () =>
     expect(() => replaceBetween(page, 'b', 'new')).toThrow("no place 'b'"))
 
-  const sections = ['mix', 'second-run', 'scale', 'fleet']
+  const sections = ['mix', 'commands', 'second-run', 'scale', 'fleet']
   const places = sections.map((name) => ['docs/benchmarks.md', name] as const)
   const figures = ['second-run', 'mix'].map((name) => ['README.md', name] as const)
   it.each([...places, ...figures])('%s has markers for %s', (file, name) => {
