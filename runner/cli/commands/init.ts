@@ -120,8 +120,8 @@ export async function initCommand(
     stderr.write('warning: a cluster of two servers stops if one of them fails: use one server or three\n')
   const option = inventoryOption(file, cwd)
   stdout.write(`Created ${file}. Next:
-  tsplay preflight${option}   # check the hosts, change nothing
-  tsplay apply${option}       # show the plan, ask, and build the cluster
+  tsplay plan${option}    # check the hosts and show the plan; changes nothing
+  tsplay apply${option}   # show the plan, ask, and build the cluster
 `)
   return exitCodes.ok
 }

@@ -56,7 +56,7 @@ describe('tsplay init', () => {
   })
 
   it.each([
-    [[], /tsplay preflight +#.*\n +tsplay apply +#/],
+    [[], /tsplay plan +#.*\n +tsplay apply +#/],
     [['my prod.yaml'], /tsplay apply -i 'my prod.yaml' +#/],
   ])('with the file %j, advises the command that asks', async (file, advice) => {
     const context = commandContext(temporaryFolder())
