@@ -38,10 +38,12 @@ export function builtYaml(root: string, out: string): string {
   mkdirSync(out, { recursive: true })
   writeFileSync(join(out, 'shipped-yaml.json'), JSON.stringify(packFiles(shippedYamlPaths(root))))
   return `import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
+import { shippedFolder } from '../library/shipped-folder.js'
+import { diskFiles } from './files.js'
 let files
 export const shippedYaml = {
-  root: join(__dirname, '../../'),
+  root: dirname(shippedFolder('roles', diskFiles())) + '/',
   find: (digest) => (files ??= new Map(JSON.parse(readFileSync(join(__dirname, 'shipped-yaml.json'), 'utf8')))).get(digest),
 }`
 }
