@@ -114,17 +114,30 @@ export function notableItems(result: HostTaskResult): readonly ItemResult[] {
   )
 }
 
-/** Formats a unified diff with three lines of context, as Ansible does. */
-export function unifiedDiff({ subject, before, after }: Difference, paint: Paint): string[] {
+/** The latest patches. Most hosts of a task have the same differences, and comparing texts is slow. */
+const recentPatches: (Difference & { readonly lines: readonly string[] })[] = []
+const maxRecentPatches = 32
+
+function patchLines({ subject, before, after }: Difference): readonly string[] {
+  const known = recentPatches.find(
+    (each) => each.subject === subject && each.before === before && each.after === after,
+  )
+  if (known) return known.lines
   const patch = createTwoFilesPatch(`before: ${subject}`, `after: ${subject}`, before, after, '', '', {
     context: 3,
   })
-  return sanitize(patch)
+  const lines = sanitize(patch)
     .split('\n')
     .filter((line) => line !== '' && !/^=+$/.test(line))
-    .map((line) => {
-      if (line.startsWith('@@')) return paint('cyan', line)
-      if (line.startsWith('+')) return paint('green', line)
-      return line.startsWith('-') ? paint('red', line) : line
-    })
+  if (recentPatches.unshift({ subject, before, after, lines }) > maxRecentPatches) recentPatches.pop()
+  return lines
+}
+
+/** Formats a unified diff with three lines of context, as Ansible does. */
+export function unifiedDiff(difference: Difference, paint: Paint): string[] {
+  return patchLines(difference).map((line) => {
+    if (line.startsWith('@@')) return paint('cyan', line)
+    if (line.startsWith('+')) return paint('green', line)
+    return line.startsWith('-') ? paint('red', line) : line
+  })
 }
