@@ -7,6 +7,6 @@
   set_fact:
     kube_owner: <%= kubeOwner(inventory_hostname, kube_installation, kube_found_cluster) %>
     kube_keeps_settings: <%= vars.kube_configures === false %>
-    # These are the results of an earlier playbook.
+    # An earlier playbook of this run may have left these. No later play may execute its plan, or use its answers.
     kube_cluster_info: null
     kube_plan: null
