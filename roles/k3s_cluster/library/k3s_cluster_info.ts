@@ -34,15 +34,20 @@ const listScript = shellScript(
   'k3s-cluster-info',
   'probe',
   ['kubectl', 'columns', 'limit'],
-  `${kubectlFunction}err=$(mktemp) || exit 1
-trap 'rm -f -- "$err"' EXIT
-if nodes=$(kube get nodes "--request-timeout=$limit" -o "jsonpath=$columns" 2>"$err"); then
+  `${kubectlFunction}dir=$(mktemp -d) || exit 1
+trap 'rm -rf -- "$dir"' EXIT
+# Most of the time of a request is the start of kubectl, so both run at the same time.
+(kube get --raw /db/info "--request-timeout=$limit" 2>"$dir/members-error" || tail -n 1 "$dir/members-error") >"$dir/members" &
+nodes=$(kube get nodes "--request-timeout=$limit" -o "jsonpath=$columns" 2>"$dir/error")
+status=$?
+wait "$!"
+if [ "$status" = 0 ]; then
   printf 'nodes\\n%s\\n' "$nodes"
   printf 'members\\n'
-  kube get --raw /db/info "--request-timeout=$limit" 2>"$err" || tail -n 1 "$err"
+  cat "$dir/members"
 else
   printf 'error\\n'
-  tail -n 1 "$err"
+  tail -n 1 "$dir/error"
 fi`,
 )
 

@@ -10,6 +10,8 @@ interface WorkCounts {
   readonly tasks: number
   /** The number of scripts sent to all hosts. */
   readonly scripts: number
+  /** The number of scripts that start kubectl. */
+  readonly kubectl: number
   /** The highest number of round trips to one host. A round trip starts when a script is sent while none is pending. */
   readonly roundTrips: number
 }
@@ -22,6 +24,7 @@ export async function playCounted(
   const hosts = new Map<HostConnection, { pending: number; roundTrips: number }>()
   const { run } = HostConnection.prototype
   let scripts = 0
+  let kubectl = 0
   const spy = vi.spyOn(HostConnection.prototype, 'run').mockImplementation(function (
     this: HostConnection,
     ...args
@@ -29,6 +32,7 @@ export async function playCounted(
     const host = hosts.get(this) ?? { pending: 0, roundTrips: 0 }
     hosts.set(this, host)
     scripts++
+    if (Object.values(args[0].vars ?? {}).some((value) => String(value).includes("'kubectl'"))) kubectl++
     if (host.pending++ === 0) host.roundTrips++
     return run.apply(this, args).finally(() => host.pending--)
   })
@@ -43,5 +47,5 @@ export async function playCounted(
   spy.mockRestore()
   const tasks = result.events.filter(({ type }) => type === 'host_finished').length
   const roundTrips = Math.max(...[...hosts.values()].map((host) => host.roundTrips))
-  return { ...result, work: { files: files.size, tasks, scripts, roundTrips } }
+  return { ...result, work: { files: files.size, tasks, scripts, kubectl, roundTrips } }
 }

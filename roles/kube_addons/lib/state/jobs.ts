@@ -1,7 +1,7 @@
 import { outputText } from 'tsplay/kit'
 import { type Client, getKind, runKubectl } from 'tsplay/roles/kube_modules/lib/client.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { ownersOf, uidOf } from '../kinds.js'
+import { ownersOf, reference, uidOf } from '../kinds.js'
 
 /** The Job in which k3s runs Helm for a HelmChart. */
 export interface ChartJob {
@@ -48,7 +48,7 @@ function obstacleOf(pod: KubeObject): string | undefined {
     : undefined
 }
 
-function jobFrom(object: KubeObject, all: readonly KubeObject[]): ChartJob {
+export function jobFrom(object: KubeObject, all: readonly KubeObject[]): ChartJob {
   const pods = all.filter((pod) => ownersOf(pod).some((owner) => uidOf(owner) === uidOf(object)))
   const { succeeded = 0, failed = 0 } = (object.status ?? {}) as { succeeded?: number; failed?: number }
   const { template } = object.spec as {
@@ -74,6 +74,10 @@ export async function readJobs(client: Client): Promise<ChartJob[]> {
     ])) ?? []
   return all.filter(({ kind }) => kind === 'Job').map((job) => jobFrom(job, all))
 }
+
+/** Returns a reference to the Job of a HelmChart. */
+export const jobReference = ({ metadata }: KubeObject): KubeObject =>
+  reference('batch/v1', 'Job', `helm-install-${metadata.name}`, metadata.namespace)
 
 export const jobOf = (jobs: readonly ChartJob[], { metadata: chart }: KubeObject): ChartJob | undefined =>
   jobs.find(

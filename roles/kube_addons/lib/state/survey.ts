@@ -13,6 +13,7 @@ import { type Request, releaseOfArgs } from '../input/request.js'
 import {
   addonOf,
   chartOfConfig,
+  configOf,
   isChart,
   isChartConfig,
   isHelmChart,
@@ -25,7 +26,7 @@ import {
   releaseOf,
 } from '../kinds.js'
 import { Cluster } from './cluster.js'
-import { jobOf, readJobs } from './jobs.js'
+import { jobFrom, jobOf, jobReference, readJobs } from './jobs.js'
 import type { AddonRecord } from './record.js'
 import { readReleases } from './releases.js'
 
@@ -73,6 +74,22 @@ export async function readHelmCharts(client: Client, cluster: Cluster): Promise<
   if (cluster.all().some(isHelmChart)) cluster.jobs = await readJobs(client)
 }
 
+/** Reads the packaged charts with one start of kubectl. Adds them, and returns true, only if all are configured and installed. */
+async function readSettledCharts(
+  client: Client,
+  cluster: Cluster,
+  names: readonly string[],
+): Promise<boolean> {
+  const charts = names.map(packagedChart)
+  const wanted = [...charts, ...charts.map(configOf), ...charts.map(jobReference)]
+  const found = (await getObjects(client, wanted)).filter((object) => object !== undefined)
+  const jobs = found.filter(({ kind }) => kind === 'Job').map((job) => jobFrom(job, []))
+  if (found.length < wanted.length || !jobs.every(({ hasSucceeded }) => hasSucceeded)) return false
+  cluster.add(found.filter(({ kind }) => kind !== 'Job'))
+  cluster.jobs = jobs
+  return true
+}
+
 /** Reads what the inventory or the record names. */
 export async function survey(client: Client, request: Request, record: AddonRecord): Promise<Cluster> {
   const cluster = new Cluster()
@@ -86,7 +103,11 @@ export async function survey(client: Client, request: Request, record: AddonReco
     ...[...request.files, ...record.files].map(addonOf),
   ]
   if (named.length > 0) await discover(client, cluster)
-  if (request.controller && named.length + request.packaged.length > 0) await readHelmCharts(client, cluster)
+  if (
+    request.controller &&
+    (named.length > 0 || !(await readSettledCharts(client, cluster, request.packaged)))
+  )
+    await readHelmCharts(client, cluster)
   await readMore(client, cluster, named)
   const unfinished = request.packaged
     .map(packagedChart)
