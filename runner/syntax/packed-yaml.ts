@@ -13,11 +13,12 @@ type PackedEntry = readonly [start: number, end: number, value: Packed, key?: st
 
 export const digestOfText = (text: string): string => createHash('sha256').update(text).digest('base64')
 
+export const isShippedFile = ({ path }: SourceFile): boolean =>
+  path.startsWith(`${shippedYaml.root}roles/`) || path.startsWith(`${shippedYaml.root}playbooks/`)
+
 /** Returns the nodes of a shipped file as the build has parsed them, unless the file was edited since then. */
 export function findShippedYaml(file: SourceFile): Node | undefined {
-  const { root, find } = shippedYaml
-  const isShipped = ['roles/', 'playbooks/'].some((folder) => file.path.startsWith(root + folder))
-  const packed = isShipped ? find?.(digestOfText(file.text)) : undefined
+  const packed = isShippedFile(file) ? shippedYaml.find?.(digestOfText(file.text)) : undefined
   return packed === undefined ? undefined : unpackYaml(packed, file)
 }
 

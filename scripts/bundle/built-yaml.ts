@@ -31,23 +31,28 @@ export function packFiles(paths: readonly string[]): [digest: string, packed: st
 }
 
 /**
- * Writes the packed files next to the bundle, where a run of other playbooks does not pay for them.
- * @returns the source that replaces runner/syntax/shipped-yaml.ts in the bundle
+ * Writes a table next to the bundle, where a run of other playbooks does not pay for it.
+ * @returns source that defines `find`, which reads the table on its first call
  */
-export function builtYaml(root: string, out: string): string {
+function storeTable(out: string, name: string, entries: readonly (readonly [string, unknown])[]): string {
   mkdirSync(out, { recursive: true })
-  writeFileSync(join(out, 'shipped-yaml.json'), JSON.stringify(packFiles(shippedYamlPaths(root))))
+  writeFileSync(join(out, name), JSON.stringify(entries))
   return `import { readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+let table
+const find = (key) => (table ??= new Map(JSON.parse(readFileSync(__dirname + '/${name}', 'utf8')))).get(key)`
+}
+
+/** Generates the source that replaces runner/syntax/shipped-yaml.ts in the bundle. */
+export function builtYaml(root: string, out: string): string {
+  return `import { dirname } from 'node:path'
 import { shippedFolder } from '../library/shipped-folder.js'
 import { diskFiles } from './files.js'
-let files
-export const shippedYaml = {
-  root: dirname(shippedFolder('roles', diskFiles())) + '/',
-  find: (digest) => (files ??= new Map(JSON.parse(readFileSync(join(__dirname, 'shipped-yaml.json'), 'utf8')))).get(digest),
-}`
+${storeTable(out, 'shipped-yaml.json', packFiles(shippedYamlPaths(root)))}
+export const shippedYaml = { root: dirname(shippedFolder('roles', diskFiles())) + '/', find }`
 }
 
 /** Generates the source that replaces runner/expression/javascript/shipped-expressions.ts. Load the shipped playbooks first. */
-export const builtExpressions = (): string =>
-  `export const shippedExpressions = new Map(JSON.parse(${JSON.stringify(JSON.stringify(compiledExpressions()))}))`
+export function builtExpressions(out: string): string {
+  return `${storeTable(out, 'shipped-expressions.json', compiledExpressions())}
+export const shippedExpressions = { find }`
+}

@@ -53,12 +53,12 @@ const withIncludes: Plugin = {
   },
 }
 
-/** Embeds the parsed YAML of the shipped roles and playbooks, and the analysis of their expressions. */
+/** Stores the parsed YAML of the shipped roles and playbooks, and the analysis of their expressions. */
 const withYaml: Plugin = {
   name: 'with-yaml',
   setup({ onLoad }) {
     onLoad({ filter: /\/runner\/syntax\/shipped-yaml\.ts$/ }, () => ({ contents: builtYaml(root, out) }))
-    onLoad({ filter: /\/javascript\/shipped-expressions\.ts$/ }, () => ({ contents: builtExpressions() }))
+    onLoad({ filter: /\/javascript\/shipped-expressions\.ts$/ }, () => ({ contents: builtExpressions(out) }))
   },
 }
 

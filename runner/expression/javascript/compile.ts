@@ -2,6 +2,7 @@ import { type Expression, parseExpressionAt } from 'acorn'
 import type { Report } from '../../errors.js'
 import type { Span } from '../../source.js'
 import { reportingMemo } from '../../syntax/memo.js'
+import { isShippedFile } from '../../syntax/packed-yaml.js'
 import type { Compiled, Scope } from '../compiled.js'
 import { seal } from '../data.js'
 import { helperNames } from '../helpers.js'
@@ -56,7 +57,7 @@ export const compiledExpressions = (): (readonly [text: string, ExpressionNames]
   [...codeCache].map(([text, { starts, bare }]) => [text, [[...starts], bare]])
 
 function readCode(text: string, span: Span, locate: Locate, report: Report): Code | undefined {
-  const read = readNames(text, locate, report)
+  const read = shippedNames(text, span) ?? readNames(text, locate, report)
   if (!read) return undefined
   const { starts, bare } = read
   const problems = [...read.findings]
@@ -82,9 +83,12 @@ interface NameAnalysis extends Pick<Code, 'starts' | 'bare'> {
   readonly findings: Analysis['findings']
 }
 
+function shippedNames(text: string, { file }: Span): NameAnalysis | undefined {
+  const found = isShippedFile(file) ? shippedExpressions.find?.(text) : undefined
+  return found && { starts: new Map(found[0]), bare: found[1], findings: [] }
+}
+
 function readNames(text: string, locate: Locate, report: Report): NameAnalysis | undefined {
-  const shipped = shippedExpressions.get(text)
-  if (shipped) return { starts: new Map(shipped[0]), bare: shipped[1], findings: [] }
   const tree = parse(text, locate, report)
   if (!tree) return undefined
   const { free, findings } = analyse(tree)

@@ -4,5 +4,5 @@ export type ExpressionNames = readonly [
   bare: boolean,
 ]
 
-/** The build replaces this file with the valid expressions of the shipped YAML, by their text (see scripts/bundle/built-yaml.ts). */
-export const shippedExpressions = new Map<string, ExpressionNames>()
+/** The build replaces this file, to provide the valid expressions of the shipped YAML (see scripts/bundle/built-yaml.ts). */
+export const shippedExpressions: { find?: ((text: string) => ExpressionNames | undefined) | undefined } = {}

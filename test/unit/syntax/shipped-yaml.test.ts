@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { afterEach, describe, expect, it, vi } from 'vitest'
 import type { Diagnostic } from '../../../runner/errors.js'
 import { compiledExpressions, compileExpression } from '../../../runner/expression/javascript/compile.js'
 import { shippedExpressions } from '../../../runner/expression/javascript/shipped-expressions.js'
@@ -65,7 +65,9 @@ describe('the stored YAML', () => {
 })
 
 describe('the stored expressions', () => {
-  afterEach(() => shippedExpressions.clear())
+  afterEach(() => {
+    shippedExpressions.find = undefined
+  })
 
   const variables: Record<string, unknown> = { a: 1, b: [2], c: 3 }
   const scope = {
@@ -73,8 +75,8 @@ describe('the stored expressions', () => {
     names: () => Object.keys(variables),
   }
 
-  function compile(text: string) {
-    const span = { file: { path: 'a.yaml', text }, start: 0, end: text.length }
+  function compile(text: string, path = `${shippedYaml.root}playbooks/a.yaml`) {
+    const span = { file: { path, text }, start: 0, end: text.length }
     const compiled = compileExpression(text, span, () => undefined)
     const starts = [...(compiled?.names ?? [])].map((name) => [name, compiled!.place!(name)!.start])
     return compiled && { starts, value: compiled.evaluate(scope) }
@@ -86,12 +88,11 @@ describe('the stored expressions', () => {
     'change no result of %s',
     (text) => {
       const parsed = compile(text)
-      // The space makes it a text that this process has not compiled yet.
-      shippedExpressions.set(`${text} `, JSON.parse(JSON.stringify(storedFor(text))))
-      const lookup = vi.spyOn(shippedExpressions, 'get')
-      onTestFinished(() => lookup.mockRestore())
-      expect(compile(`${text} `)).toEqual(parsed)
-      expect(lookup).toHaveLastReturnedWith(storedFor(text))
+      const find = vi.fn(() => JSON.parse(JSON.stringify(storedFor(text))))
+      shippedExpressions.find = find
+      // A space makes it a text that this process has not compiled yet.
+      expect([compile(`${text} `), compile(`${text}  `, '/mine/a.yaml')]).toEqual([parsed, parsed])
+      expect(find.mock.calls).toEqual([[`${text} `]])
     },
   )
 
