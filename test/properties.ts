@@ -7,10 +7,10 @@ import { join } from 'node:path'
  * given seed (default: random). A failure prints its seed; add the failing value as a regular test.
  */
 const [times = '50', seed = String(Date.now() % 2 ** 31)] = process.argv.slice(2)
-const unit = join(import.meta.dirname, 'unit')
-const files = readdirSync(unit, { recursive: true, encoding: 'utf8' })
-  .filter((name) => name.endsWith('.test.ts'))
-  .map((name) => join(unit, name))
+const files = ['unit', 'processes', 'integration']
+  .map((tier) => join(import.meta.dirname, tier))
+  .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)))
+  .filter((path) => path.endsWith('.test.ts'))
   .filter((path) => readFileSync(path, 'utf8').includes("from 'fast-check'"))
 console.log(`${files.length} files, ${times} times as many values as usual, seed ${seed}`)
 const env = { ...process.env, TSPLAY_PROPERTY_TIMES: times, TSPLAY_PROPERTY_SEED: seed }

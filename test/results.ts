@@ -5,6 +5,12 @@ export interface Results {
   readonly passed: number
   readonly skipped: number
   readonly failures: readonly Failure[]
+  readonly durations: readonly Duration[]
+}
+
+interface Duration {
+  readonly path: string
+  readonly seconds: number
 }
 
 interface Failure {
@@ -22,6 +28,8 @@ interface JsonReport {
     readonly name: string
     readonly status: string
     readonly message: string
+    readonly startTime: number
+    readonly endTime: number
     readonly assertionResults: readonly {
       readonly status: string
       readonly fullName: string
@@ -41,9 +49,13 @@ export function readResults(report: string, status: number, forbidsSkips: boolea
       passed: json.numPassedTests,
       skipped: json.numPendingTests + json.numTodoTests - skips.length,
       failures: [...(status !== 0 && failures.length === 0 ? [exitFailure] : failures), ...skips],
+      durations: json.testResults.map(({ name, startTime, endTime }) => ({
+        path: relative('.', name),
+        seconds: (endTime - startTime) / 1000,
+      })),
     }
   } catch {
-    return { passed: 0, skipped: 0, failures: [exitFailure] }
+    return { passed: 0, skipped: 0, failures: [exitFailure], durations: [] }
   }
 }
 
@@ -76,4 +88,14 @@ function forbiddenSkips(file: JsonReport['testResults'][number]): Failure[] {
 export function describeFailure({ name, message }: Failure): string {
   const lines = message.split('\n').filter((line) => !line.includes('node_modules'))
   return [`  ${name}`, ...lines.slice(0, 12).map((line) => `      ${line}`)].join('\n')
+}
+
+/** Formats the 15 slowest files. A duration runs from the start of the first test to the end of the last. */
+export function describeSlowest(results: readonly Results[]): string {
+  return results
+    .flatMap(({ durations }) => durations)
+    .sort((a, b) => b.seconds - a.seconds)
+    .slice(0, 15)
+    .map(({ path, seconds }) => `${seconds.toFixed(0).padStart(6)} s  ${path}`)
+    .join('\n')
 }

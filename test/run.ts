@@ -7,11 +7,11 @@ import { labDown } from './lab/lab.js'
 import { labDir } from './lab/paths.js'
 import { missingRequirements } from './lab/requirements.js'
 import { comparisonProjects, scenarioProjects } from './projects.js'
-import { describeFailure, type Results, readResults } from './results.js'
+import { describeFailure, describeSlowest, type Results, readResults } from './results.js'
 
 /**
  * `tsx test/run.ts PROJECT… [-- ARGUMENT…]` runs projects of vitest.config.ts in sequence; `A+B` runs two in parallel. Run `processes`
- * and `integration` alone: a lab can stall their programs for seconds, and the swap test changes the machine. Lab projects that cannot
+ * alone: a lab can stall its programs for seconds, and its swap test changes the machine. Lab projects that cannot
  * run here are skipped with a reason. With TSPLAY_NO_SKIPS=1, skipped tests fail. The last line is `N passed, N failed, N skipped`.
  */
 
@@ -66,18 +66,23 @@ async function main(): Promise<void> {
   const usesLab = !stages.every(isLong)
   const missing = usesLab ? missingRequirements() : []
   // Build the lab's images while other tests run. A failure is ignored here, because the lab setup reports it later.
+  const moreReleases = stages.some((stage) => /lab|nightly/.test(stage)) ? ['13'] : []
   if (usesLab && missing.length === 0)
-    spawn('npx', ['tsx', 'test/lab/prepare.ts'], { stdio: 'ignore' }).unref()
+    spawn('npx', ['tsx', 'test/lab/prepare.ts', ...moreReleases], { stdio: 'ignore' }).unref()
   const results: Results[] = []
   for (const stage of stages) {
     const projects = stage.split('+').filter((project) => missing.length === 0 || !needsLab(project))
-    results.push(...(await Promise.all(projects.map(runProject))))
+    const start = Date.now()
+    const ofStage = await Promise.all(projects.map(runProject))
+    const seconds = Math.round((Date.now() - start) / 1000)
+    if (!projects.every(isLong)) console.log(`\n${stage} took ${seconds} s. The slowest files:\n${describeSlowest(ofStage)}`)
+    results.push(...ofStage)
   }
   if (missing.length > 0) {
     console.log('\nskipped: the lab tests, which run on real hosts. Missing here:')
     for (const line of missing) console.log(`  - ${line}`)
     const failures = forbidsSkips ? [{ name: 'the lab', message: missing.join('\n') }] : []
-    results.push({ passed: 0, skipped: 1 - failures.length, failures })
+    results.push({ passed: 0, skipped: 1 - failures.length, failures, durations: [] })
   }
   const sum = (key: 'passed' | 'skipped'): number => results.reduce((total, each) => total + each[key], 0)
   const failures = results.flatMap((each) => each.failures)

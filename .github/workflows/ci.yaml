@@ -13,26 +13,43 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
+  # Together, these jobs run what .ci/run does.
   test:
-    name: Checks, tests and the lab
+    name: ${{ matrix.name }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 50
+    timeout-minutes: ${{ matrix.minutes }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: Checks, command: npm run check && npm run lint:python, minutes: 15 }
+          - { name: Unit and smoke tests, command: npm test, minutes: 25 }
+          - { name: Integration tests, command: npm run test:integration, minutes: 25 }
+          - { name: Lab tests, command: npm run test:lab, minutes: 50 }
+          - { name: A real kubeadm cluster, command: npm run test:kubeadm, minutes: 35 }
     steps:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - uses: ./.github/actions/setup
+      - name: Run ${{ matrix.command }}
+        env:
+          COMMAND: ${{ matrix.command }}
+        run: sudo env "PATH=$PATH" CI=true TSPLAY_BUILT=1 TSPLAY_LAB_APK=1 TSPLAY_NO_SKIPS=1 sh -c "$COMMAND"
+
+  k3s:
+    name: A published k3s with its default components
+    runs-on: ubuntu-24.04
+    timeout-minutes: 75
+    steps:
+      - uses: actions/checkout@v4
         with:
-          node-version: 20
-      - name: Install micromamba, for the tests with real Kubernetes
-        uses: mamba-org/setup-micromamba@v2
+          persist-credentials: false
+      - uses: ./.github/actions/setup
         with:
-          init-shell: none
-      - name: Run all checks and tests
-        # The lab needs root.
-        run: |
-          sudo chown -R root: .
-          sudo env "PATH=$PATH" CI=true bash .ci/run
+          k3s: true
+      - name: Run the scenario defaults
+        run: sudo env "PATH=$PATH" CI=true npm run test:real -- --k3s "$TSPLAY_REAL_K3S" defaults
 
   oldest:
     name: Build with the oldest supported Node.js

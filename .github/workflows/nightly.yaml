@@ -9,31 +9,37 @@ permissions:
   contents: read
 
 jobs:
-  all:
-    name: All tests, with published releases of k3s
+  parts:
+    name: List the parts of test:all
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    timeout-minutes: 5
+    outputs:
+      names: ${{ steps.list.outputs.names }}
     steps:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - id: list
+        run: echo "names=$(sh scripts/test-all.sh --list | jq -cnR '[inputs]')" >>"$GITHUB_OUTPUT"
+
+  test:
+    name: ${{ matrix.part }}
+    needs: parts
+    runs-on: ubuntu-24.04
+    # The longest parts take two hours on two busy cores.
+    timeout-minutes: 240
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
+    steps:
+      - uses: actions/checkout@v4
         with:
-          node-version: 20
-      - name: Install micromamba, for the tests with real Kubernetes
-        uses: mamba-org/setup-micromamba@v2
+          persist-credentials: false
+      - uses: ./.github/actions/setup
         with:
-          init-shell: none
-      - name: Download the newest releases of two minor versions of k3s
-        run: |
-          for channel in v1.36 v1.37; do
-            url=$(curl -fsS -o /dev/null -w '%{redirect_url}' "https://update.k3s.io/v1-release/channels/$channel")
-            release=${url##*/}
-            for file in k3s k3s-airgap-images-amd64.tar sha256sum-amd64.txt; do
-              curl -fsSL --create-dirs -o "$RUNNER_TEMP/k3s/${release/\%2B/+}/$file" "${url%/tag/*}/download/$release/$file"
-            done
-          done
-      - name: Run all tests
-        run: |
-          sudo chown -R root: .
-          sudo env "PATH=$PATH" CI=true "TSPLAY_REAL_K3S=$RUNNER_TEMP/k3s" npm run test:all
+          k3s: ${{ startsWith(matrix.part, 'k3s-') }}
+      - name: Run the tests
+        env:
+          PART: ${{ matrix.part }}
+        run: sudo env "PATH=$PATH" CI=true TSPLAY_BUILT=1 "TSPLAY_REAL_K3S=${TSPLAY_REAL_K3S:-}" npm run test:all -- "$PART"
