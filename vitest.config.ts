@@ -97,8 +97,8 @@ export default defineConfig({
           ...lab,
           name: 'lab',
           include: testsIn('lab', 'e2e'),
-          // Each worker has its own lab (test/lab/ours.ts). With more, programs on two cores may stall for seconds.
-          maxWorkers: Number(process.env.TSPLAY_LABS) || 3,
+          // Each worker has its own lab (test/lab/ours.ts). Its tests often wait, so four keep two cores busy.
+          maxWorkers: Number(process.env.TSPLAY_LABS) || 4,
           sequence: { groupOrder: 3 },
         },
       },
@@ -107,7 +107,7 @@ export default defineConfig({
           ...lab,
           name: 'nightly',
           include: testsIn('nightly'),
-          maxWorkers: 2,
+          maxWorkers: Number(process.env.TSPLAY_LABS) || 2,
           sequence: { groupOrder: 4 },
         },
       },

@@ -22,6 +22,6 @@ if [ $# = 0 ]; then
   done
   sh scripts/setup-ansible.sh
   sh scripts/setup-kubernetes.sh
-  set -- test/unit/inventory/ansible.test.ts test/integration/python/same.test.ts test/integration/roles/kubernetes/same.test.ts test/e2e/language test/lab/modules/ansible.test.ts
+  set -- test/unit/inventory/ansible.test.ts test/integration/python/same.test.ts test/integration/roles/kubernetes/same.test.ts test/e2e/language test/nightly/modules/ansible.test.ts
 fi
 exec npx vitest run "$@"

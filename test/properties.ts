@@ -9,7 +9,9 @@ import { join } from 'node:path'
 const [times = '50', seed = String(Date.now() % 2 ** 31)] = process.argv.slice(2)
 const files = ['unit', 'processes', 'integration']
   .map((tier) => join(import.meta.dirname, tier))
-  .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)))
+  .flatMap((folder) =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
+  )
   .filter((path) => path.endsWith('.test.ts'))
   .filter((path) => readFileSync(path, 'utf8').includes("from 'fast-check'"))
 console.log(`${files.length} files, ${times} times as many values as usual, seed ${seed}`)

@@ -75,7 +75,8 @@ async function main(): Promise<void> {
     const start = Date.now()
     const ofStage = await Promise.all(projects.map(runProject))
     const seconds = Math.round((Date.now() - start) / 1000)
-    if (!projects.every(isLong)) console.log(`\n${stage} took ${seconds} s. The slowest files:\n${describeSlowest(ofStage)}`)
+    if (!projects.every(isLong))
+      console.log(`\n${stage} took ${seconds} s. The slowest files:\n${describeSlowest(ofStage)}`)
     results.push(...ofStage)
   }
   if (missing.length > 0) {

@@ -5,17 +5,14 @@ const inFolder = (folder: string, names: string): string[] =>
 
 /** The slow files, roughly longest first. They are listed here because a fresh clone has no recorded durations. */
 const slowTests = [
-  ...inFolder('nightly', 'life/faults k3s/standin roles/recovery roles/remove roles/runtimes'),
+  ...inFolder('nightly', 'life/faults k3s/standin roles/operations clusters/random clusters/broken tutorial'),
+  ...inFolder('nightly/roles', 'recovery remove runtimes'),
   ...inFolder('lab/life', 'life'),
-  ...inFolder('lab/roles', 'operations'),
+  ...inFolder('lab/roles', 'operations upgrade ownership adoption scale'),
+  ...inFolder('lab/clusters', 'apply in-use two-clusters random'),
   ...inFolder('lab/modules', 'cases'),
-  ...inFolder('lab/roles', 'ownership upgrade adoption'),
-  ...inFolder('e2e', 'tutorial'),
-  ...inFolder('lab/roles', 'scale plan earlier-playbooks addons'),
-  ...inFolder('lab/modules', 'faults ansible packages hostile'),
-  ...inFolder('lab/engine', 'claim faults shortcuts'),
-  ...inFolder('lab/transport', 'round-trips'),
-  ...inFolder('lab/roles', 'preflight host-layouts rootless node-prep'),
+  ...inFolder('lab/roles', 'plan addons earlier-playbooks earlier-roles'),
+  ...inFolder('lab', 'secrets/outputs clusters/failures modules/faults modules/hostile engine/claim engine/faults'),
   ...inFolder('integration', 'roles/kubernetes/api-server roles/kubernetes/same'),
   ...inFolder('processes', 'plan/planted-mistakes modules/cases roles/reset roles/shards'),
   ...inFolder('unit', 'roles/deferred'),

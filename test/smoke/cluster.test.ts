@@ -1,33 +1,16 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { k3sHosts } from '../lab/k3s/hosts.js'
-import { type Lab, openLab } from '../lab/lab.js'
-import { ourLabDir } from '../lab/ours.js'
+import { lab, noChanges, nodes, readyNodes, resetHosts, runOnAll } from '../lab/roles/all-nodes.js'
 import { watchDisks } from '../lab/roles/disks.js'
-import { changedTasks, changes, failures, play, readInventory, writeInventory } from '../lab/roles/play.js'
+import { changes, failures, play, readInventory, writeInventory } from '../lab/roles/play.js'
 import { playCounted } from '../lab/roles/work.js'
-import { isNightly } from '../nightly.js'
 
-const servers = ['server-1', 'server-2', 'server-3']
-const nodes = [...servers, 'agent-1', 'agent-2']
-const noChanges = Object.fromEntries(nodes.map((name) => [name, 0]))
-let lab: Lab
 let token: string
 
-const runOnAll = async (command: string): Promise<Record<string, string>> =>
-  Object.fromEntries(
-    await Promise.all(nodes.map(async (name) => [name, (await lab.exec(name, command)).stdout.trim()])),
-  )
-const resetHosts = () => Promise.all(nodes.map((name) => lab.fresh(name)))
 const addressOf = (name: string): string => lab.hosts.find((host) => host.name === name)!.address
 const canConnect = async (from: string, to: string, port: number): Promise<boolean> =>
   (await lab.exec(from, `timeout 2 bash -c '</dev/tcp/${addressOf(to)}/${port}'`)).code === 0
-const readyNodes = async (): Promise<string[]> => {
-  const { stdout } = await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')
-  return stdout.split('\n').flatMap((line) => (/^\S+\s+Ready\s/.test(line) ? [line.split(/\s+/)[0]!] : []))
-}
 
 beforeAll(async () => {
-  lab = openLab(ourLabDir())
   await resetHosts()
   await Promise.all(nodes.map((name) => lab.install(name, 'ufw')))
   await runOnAll('sudo sh -c "ufw allow 22/tcp; ufw allow 8080/tcp comment mine; ufw --force enable"')
@@ -133,54 +116,6 @@ describe('a configuration change', () => {
     expect(nodes.filter((name) => before[name] !== after[name])).toEqual(['agent-1'])
     expect(changes(await play(lab.inventoryPath, 'cluster'))).toEqual(noChanges)
   })
-
-  if (isNightly)
-    it('restarts one server at a time, then the agents, if the registries change', async () => {
-      const inventory = readInventory(lab)
-      inventory.k3s_cluster.vars.registries_config_yaml = {
-        mirrors: { 'docker.io': { endpoint: ['https://a.example'] } },
-      }
-      const path = writeInventory(lab, 'registries', inventory)
-      // Returns when each k3s last stopped and started. The hosts share a kernel, so their monotonic clocks agree.
-      const times = async () =>
-        Object.entries(
-          await runOnAll(
-            'for unit in k3s k3s-agent; do systemctl is-active -q $unit && systemctl show -P InactiveEnterTimestampMonotonic -P ActiveEnterTimestampMonotonic $unit; done',
-          ),
-        ).map(([name, text]) => ({ name, times: text.split('\n').map(Number) }))
-      const before = await times()
-      const changed = await play(path, 'cluster')
-      expect(failures(changed)).toBe('')
-      const after = await times()
-      const newest = (all: typeof before) => all.map((node) => Math.max(...node.times))
-      expect(newest(after).map((time, index) => time > newest(before)[index]!)).toEqual(nodes.map(() => true))
-      const stopTime = (index: number) => Math.min(...after[index]!.times)
-      const readyTime = (index: number) => newest(after)[index]!
-      for (const index of [1, 2])
-        expect(stopTime(index), `${servers[index]}`).toBeGreaterThan(readyTime(index - 1))
-      for (const index of [3, 4]) expect(stopTime(index), `${nodes[index]}`).toBeGreaterThan(readyTime(2))
-      const read = await runOnAll(
-        'sudo stat -c %a /etc/rancher/k3s/registries.yaml; sudo cat /etc/rancher/k3s/registries.yaml',
-      )
-      for (const name of nodes) expect(read[name]).toMatch(/^600\n[\s\S]*https:\/\/a\.example/)
-      expect(await readyNodes()).toEqual([...nodes].sort())
-      expect(changes(await play(path, 'cluster'))).toEqual(noChanges)
-    })
-
-  if (isNightly)
-    it('fails with the journal and leaves the other servers running if it breaks k3s', async () => {
-      const inventory = readInventory(lab)
-      inventory.k3s_cluster.vars.server_config_yaml = 'flannel-backend: nonsense\n'
-      const failed = await play(writeInventory(lab, 'broken', inventory), 'cluster')
-      expect(failed.code).toBe(2)
-      expect(failures(failed)).toMatch(
-        /could not restart k3s.service[\s\S]*unknown flannel backend 'nonsense'/,
-      )
-      expect(await lab.exec('server-2', 'systemctl is-active k3s')).toMatchObject({ code: 0 })
-      const repaired = await play(lab.inventoryPath, 'cluster')
-      expect(failures(repaired)).toBe('')
-      expect(await readyNodes()).toEqual([...nodes].sort())
-    })
 })
 
 describe('the firewall', () => {
@@ -245,49 +180,5 @@ describe('reset.yaml', () => {
     const rules = await runOnAll('sudo ufw status')
     for (const name of nodes) expect(rules[name]).toMatch(/Status: active[\s\S]*22\/tcp[\s\S]*# mine/)
     expect(changes(await play(lab.inventoryPath, 'reset', '-e', 'confirm=tsplay-lab'))).toEqual(noChanges)
-  })
-
-  it('allows a sharded prepare and a fresh install afterwards', async () => {
-    const shards = await Promise.all(
-      ['1/2', '2/2'].map((shard) => play(lab.inventoryPath, 'prepare', '--shard', shard)),
-    )
-    expect(shards.map(failures)).toEqual(['', ''])
-    expect(shards.flatMap(({ stats }) => Object.keys(stats)).sort()).toEqual([...nodes].sort())
-    const installed = await play(lab.inventoryPath, 'cluster')
-    expect(failures(installed)).toBe('')
-    expect(await readyNodes()).toEqual([...nodes].sort())
-    const repeated = changedTasks(installed).filter((task) => shards.flatMap(changedTasks).includes(task))
-    expect(repeated).toEqual([])
-    expect(changes(await play(lab.inventoryPath, 'prepare', '--shard', '1/1'))).toEqual(noChanges)
-  })
-})
-
-describe('a first server that lost its disk', () => {
-  it.each([
-    ['server-1', 'server-2', 'server-3'],
-    ['server-2', 'server-1', 'server-3'],
-  ])('is rejected until its old etcd member is removed, with %s listed first', async (...order) => {
-    await lab.fresh('server-1')
-    const inventory = readInventory(lab)
-    const { server } = inventory.k3s_cluster.children
-    server.hosts = Object.fromEntries(order.map((name) => [name, server.hosts[name]!]))
-    const refused = await play(writeInventory(lab, 'reinstalled', inventory), 'cluster')
-    expect(refused.code).toBe(2)
-    expect(failures(refused)).toContain(
-      'etcd still has its member: run remove-node.yaml -e node=server-1, and then scale.yaml',
-    )
-    expect(changedTasks(refused)).toEqual([])
-    expect((await lab.exec('server-1', 'systemctl is-active k3s')).code).not.toBe(0)
-  })
-})
-
-describe('a new cluster whose first server does not become Ready', () => {
-  it('does not start the other nodes', async () => {
-    await resetHosts()
-    k3sHosts(lab).setFaults('server-1', { faults: { 'node-ready': { mode: 'fail' } } })
-    const failed = await play(lab.inventoryPath, 'cluster', '-e', 'k3s_ready_timeout=2')
-    expect(failures(failed)).toMatch(/Report the failure on server-1: .*waited/)
-    const units = await runOnAll('find /etc/systemd/system -maxdepth 1 -name "k3s*.service"')
-    expect(nodes.filter((name) => units[name] !== '')).toEqual(['server-1'])
   })
 })

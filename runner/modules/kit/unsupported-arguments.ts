@@ -29,7 +29,7 @@ const cluster: Unsupported = {
 
 /**
  * The arguments that Ansible supports and tsplay does not, by module. Any other unknown argument is reported as a typo.
- * test/lab/modules/ansible.test.ts checks this table against ansible-core.
+ * test/nightly/modules/ansible.test.ts checks this table against ansible-core.
  */
 export const unsupportedArguments: Readonly<Record<string, Unsupported>> = {
   apt_repository: { codename: 'for PPAs only; write the whole line' },

@@ -34,11 +34,12 @@ const eachRole = (commit: string, roles: readonly string[]) =>
 const wholeTree = (commit: string): Copy => [commit, ['playbooks', 'roles']]
 
 const copies: readonly Copy[] = [
-  ...['21e45395', lastRelease].map(wholeTree),
+  wholeTree(lastRelease),
   [lastRelease, ['playbooks', ...hostRoles.filter((role) => role !== 'roles/api_vip')]],
-  ['21e45395', ['roles/k3s_service', 'roles/k3s_addons']],
 ]
 const nightlyCopies: readonly Copy[] = [
+  wholeTree('21e45395'),
+  ['21e45395', ['roles/k3s_service', 'roles/k3s_addons']],
   ...earlierReleases.slice(1, -1).map(wholeTree),
   [lastRelease, ['playbooks']],
   ...eachRole(lastRelease, ['k3s_distribution', 'k3s_service', 'kube_addons']),

@@ -168,7 +168,7 @@ describe('with k3s', () => {
     expect(await fingerprints(hosts)).toEqual(before)
   })
 
-  // patch.yaml would download package lists. operations.test.ts runs it with a local repository.
+  // patch.yaml would download package lists. nightly/roles/operations.test.ts runs it with a local repository.
   const offlinePlaybooks = isNightly ? playbooks.filter((name) => name !== 'patch') : ['addons', 'apply']
 
   it.each(offlinePlaybooks)(

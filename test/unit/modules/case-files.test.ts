@@ -53,15 +53,15 @@ const testedElsewhere: Readonly<Record<string, readonly [why: string, test: stri
   seboolean: ['SELinux’s tools', 'test/processes/modules/system/tools.test.ts'],
   seport: ['SELinux’s tools', 'test/processes/modules/system/tools.test.ts'],
   apk: ['Alpine’s own program and packages', 'test/lab/modules/apk.test.ts'],
-  dnf: ['rpm’s tools and packages', 'test/lab/modules/packages.test.ts'],
+  dnf: ['rpm’s tools and packages', 'test/nightly/modules/packages.test.ts'],
   firewalld: ['its daemon', 'test/nightly/modules/firewalld.test.ts'],
   k8s_manifest: ['a cluster', 'test/lab/modules/k8s.test.ts'],
   k8s_node: ['a cluster', 'test/lab/modules/k8s.test.ts'],
   k8s_wait: ['a cluster', 'test/lab/modules/k8s.test.ts'],
-  pacman: ['its tools and packages', 'test/lab/modules/packages.test.ts'],
+  pacman: ['its tools and packages', 'test/nightly/modules/packages.test.ts'],
   reboot: ['a host that goes away', 'test/lab/modules/system.test.ts'],
-  rpm_key: ['rpm’s tools', 'test/lab/modules/packages.test.ts'],
-  zypper: ['rpm’s tools and packages', 'test/lab/modules/packages.test.ts'],
+  rpm_key: ['rpm’s tools', 'test/nightly/modules/packages.test.ts'],
+  zypper: ['rpm’s tools and packages', 'test/nightly/modules/packages.test.ts'],
 }
 
 /** Modules whose cases do not run on the busybox host, with the reason. */

@@ -1,7 +1,8 @@
+import { afterAll, beforeAll, expect } from 'vitest'
 import { faultFile, type K3sHosts, k3sHosts } from '../../k3s/hosts.js'
 import { type Lab, openLab } from '../../lab.js'
 import { ourLabDir } from '../../ours.js'
-import { type PlayResult, play, readInventory, writeInventory } from '../play.js'
+import { failures, type PlayResult, play, readInventory, writeInventory } from '../play.js'
 
 export const servers = ['server-1', 'server-2', 'server-3']
 export const hosts = [...servers, 'agent-1']
@@ -42,7 +43,7 @@ export interface OperatedCluster {
   injectStartFault(name: string, fault?: Record<string, unknown>): () => Promise<unknown>
 }
 
-export function operatedCluster(): OperatedCluster {
+function operatedCluster(): OperatedCluster {
   const lab = openLab(ourLabDir())
   const k3s = k3sHosts(lab)
   const vars: Record<string, unknown> = {
@@ -81,6 +82,22 @@ export function operatedCluster(): OperatedCluster {
       return () => k3s.sh(name, `rm ${faultFile} && systemctl start k3s`)
     },
   }
+}
+
+/** Creates the cluster for the tests of a file. `prepare` runs on the fresh hosts. */
+export function useCluster(prepare?: (lab: Lab) => Promise<void>): OperatedCluster {
+  const cluster = operatedCluster()
+  beforeAll(async () => {
+    await Promise.all(hosts.map((name) => cluster.lab.fresh(name)))
+    await prepare?.(cluster.lab)
+    await cluster.k3s.sh('agent-1', 'sysctl -q -w net.ipv4.ip_forward=0')
+    expect(failures(await cluster.run('cluster'))).toBe('')
+    expect(await cluster.kubectl('create namespace precious')).toContain('created')
+  })
+  afterAll(async () => {
+    await Promise.all([...hosts, 'agent-2'].map((name) => cluster.lab.fresh(name)))
+  })
+  return cluster
 }
 
 /** Returns the batches of a run, each as a space-separated list of hosts. */

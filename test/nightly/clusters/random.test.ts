@@ -1,0 +1,28 @@
+import { it } from 'vitest'
+import { log, noTimeout, withCluster } from '../../lab/clusters/random.js'
+import { randomOperations, settingsOf } from '../../real/shared/random/random.js'
+
+it(
+  'random operations on three servers',
+  () => withCluster('ha', (subject) => randomOperations(subject, settingsOf({ log }))),
+  noTimeout,
+)
+
+/** The shortest forms of sequences that have failed. */
+const sequences: readonly (readonly ['single' | 'ha', string])[] = [
+  ['ha', 'swap server-2 server-3, max-pods 101, apply'],
+  ['ha', 'kill certificates 6, token'],
+  ['ha', 'swap server-3 server-2, stop'],
+  ['single', 'max-pods 102, mistake typo, cluster'],
+  ['ha', 'mistake mixed-up, reboot'],
+  ['single', 'stop, reset-holder'],
+  ['single', 'fill server-1, certificates'],
+  ['single', 'swap agent-1 server-1, backup'],
+]
+
+it.each(sequences)(
+  'a former failure on %s: %s',
+  (name, replay) =>
+    withCluster(name, (subject) => randomOperations(subject, { ...settingsOf({ log }), replay })),
+  noTimeout,
+)
