@@ -12,7 +12,10 @@ const slowTests = [
   ...inFolder('lab/clusters', 'apply in-use two-clusters random'),
   ...inFolder('lab/modules', 'cases'),
   ...inFolder('lab/roles', 'plan addons earlier-playbooks earlier-roles'),
-  ...inFolder('lab', 'secrets/outputs clusters/failures modules/faults modules/hostile engine/claim engine/faults'),
+  ...inFolder(
+    'lab',
+    'secrets/outputs clusters/failures modules/faults modules/hostile engine/claim engine/faults',
+  ),
   ...inFolder('integration', 'roles/kubernetes/api-server roles/kubernetes/same'),
   ...inFolder('processes', 'plan/planted-mistakes modules/cases roles/reset roles/shards'),
   ...inFolder('unit', 'roles/deferred'),

@@ -81,7 +81,7 @@ const answered = (block: string): string =>
       `rm -f terminal; timeout 600 sh -c 'until grep -qs "Type yes" terminal; do sleep 0.2; done; echo yes' | script -qefc 'stty cols 100 rows 40; ${command}' terminal >/dev/null `,
   )
 
-/** Each installation builds the program again, so CI uses the existing build. e2e/cli.test.ts installs a tarball there. */
+/** Each installation builds the program again, so without TSPLAY_NIGHTLY the tests use the existing build. */
 const orBuild = (installation: string): string =>
   isNightly ? installation : `ln -s '${program}' '${prefix}/bin/tsplay'`
 

@@ -5,19 +5,14 @@ import { describe } from '../../differential/modules/report.js'
 import { compareModules } from '../../differential/modules/twins.js'
 import { openLab } from '../../lab/lab.js'
 import { ourLabDir } from '../../lab/ours.js'
-import { isNightly } from '../../nightly.js'
 import { hasAnsible } from '../../support/python.js'
 
 afterAll(() => Promise.all(['server-1', 'agent-1'].map((host) => openLab(ourLabDir()).fresh(host))))
 
 test.skipIf(!hasAnsible)('generated tasks leave twin hosts in the same state as Ansible', async () => {
-  const seeds = Array.from({ length: isNightly ? 60 : 12 }, (_, index) => index + 1)
-  // Installing git would take as long as all other cases. CI installs no packages for a module.
-  const modules = subjects
-    .filter(({ module, packages }) =>
-      isNightly ? module !== 'git' : !packages && !/^(apt|package)/.test(module),
-    )
-    .map(({ module }) => module)
+  const seeds = Array.from({ length: 60 }, (_, index) => index + 1)
+  // Installing git would take as long as all other cases.
+  const modules = subjects.map(({ module }) => module).filter((module) => module !== 'git')
   const comparisons = []
   for await (const each of compareModules(openLab(ourLabDir()), seeds, { modules, fixed: fixedCases }))
     comparisons.push(each)
