@@ -87,10 +87,18 @@
     - meta: end_play
       when: kube_departures.departed.length + kube_departures.surplus.length === 0
 
-    - name: Check that every host matches the inventory
-      fail: { msg: 'a host has failed, so no node leaves: repeat the command' }
-      run_once: true
+    - name: Keep the nodes after a failure
       when: "!kube_no_host_failed"
+      block:
+        - name: Add a warning
+          kube_plan_extras: { warnings: ['a host has failed, so no node leaves: repeat the command'] }
+          run_once: true
+
+        - name: Skip the next plays
+          group_by: { key: kube_keeps }
+          run_once: true
+
+        - meta: end_play
 
     - import_role: { name: kube_plan, tasks_from: keep }
 
@@ -101,7 +109,7 @@
       run_once: true
 
 - name: Plan the removals
-  hosts: <%= kube_removers %>
+  hosts: "<%= groups.kube_keeps ? [] : kube_removers %>"
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -111,6 +119,7 @@
     - import_role: { name: kube_prune, tasks_from: last }
 
 - import_playbook: parts/shared/removal.yaml
+  when: "!groups.kube_keeps"
 
 - import_playbook: parts/shared/dns.yaml
 

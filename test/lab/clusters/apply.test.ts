@@ -202,6 +202,19 @@ describe('nodes that left the inventory', () => {
     expect(await nodes()).toHaveLength(3)
   })
 
+  it('stay after a failure, which counts for no other host', async () => {
+    const file = '/var/lib/rancher/k3s/server/manifests/extra.yaml'
+    await sh('server-1', `mount --bind ${file} ${file}`)
+    delete vars.extra_manifests
+    setHosts(['server-1'], ['agent-1'])
+    const played = await attempt(['--yes', '--prune'])
+    await sh('server-1', `umount ${file}`)
+    setHosts(['server-1'], [])
+    expect([played.code, failures(played).match(/ on [\w-]+: /g)]).toEqual([2, [' on server-1: ']])
+    expect(played.output).toContain('a host has failed, so no node leaves')
+    expect([(await nodes()).length, await isInstalled('agent-2')]).toEqual([3, true])
+  })
+
   it('leave with --prune and are wiped, unless tsplay did not join them', async () => {
     await kubectl('annotate node agent-1 tsplay.dev/record-')
     expect(await apply('--prune')).toMatch(
