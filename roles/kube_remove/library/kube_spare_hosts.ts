@@ -42,7 +42,7 @@ export const kubeSpareHostsModule = defineControl({
       .filter((host) => nodes.includes(host))
       .map(
         (host) =>
-          `${host}: its pool has more nodes than cluster_pool_sizes declares; scale.yaml removes the surplus`,
+          `${host}: its pool has more nodes than cluster_pool_sizes declares; apply.yaml and scale.yaml remove the surplus`,
       )
     return { fields: { spare, problems }, says: [`spare hosts: ${spare.join(', ') || 'none'}`, ...problems] }
   },

@@ -23,8 +23,11 @@ function optionHints({ name, header }: PlaybookCommand): Record<string, string> 
     option.replaceAll('_', '-'),
     `use -e ${option}=${/^(true|false):/.exec(meaning)?.[1] ?? 'VALUE'}`,
   ])
+  const instead = header.options.has('confirm')
+    ? 'use -e confirm=NAME, with the name of the cluster'
+    : `tsplay ${name} --help lists its options`
   return {
-    yes: `tsplay ${name} does not ask for a yes: tsplay ${name} --help lists its options`,
+    yes: `tsplay ${name} does not ask for a yes: ${instead}`,
     plan: 'only tsplay apply takes a saved plan',
     markdown: 'only tsplay plan writes Markdown',
     ...Object.fromEntries(variables),

@@ -51,7 +51,7 @@ it.each([
   ['apply --plan saved --check', 'cannot be used together'],
   ['apply --plan=', 'needs the name of a file'],
   ['upgrade --plan saved', 'only tsplay apply'],
-  ['reset --yes', 'does not ask for a yes'],
+  ['reset --yes', 'does not ask for a yes: use -e confirm=NAME'],
   ['scale --pool gpu', 'use -e pool=VALUE'],
   ['status --strict', 'use -e strict=true'],
   ['stauts', 'did you mean tsplay status?'],
