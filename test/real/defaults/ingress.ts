@@ -39,7 +39,7 @@ export async function webSources(cluster: Cluster): Promise<void> {
   for (const host of hosts) await lab.install(host, 'ufw', 'nftables')
   await cluster.sh('server-1', 'ufw allow 22/tcp && ufw --force enable')
   cluster.set({ firewall_web_from: [address(listed)] })
-  assert.match(await apply(cluster), /\nPLAN\n(.+\n)*.*bypasses firewall_web_from/)
+  assert.match(await apply(cluster), /^PLAN\n(.+\n)*Warnings\n.*bypasses firewall_web_from/)
   assert.match(await cluster.play('status'), /warning: .*bypasses firewall_web_from/)
   await expectIngress(cluster, addresses, 'open')
 
