@@ -31,14 +31,26 @@ export type Facts = Merged<ReturnType<typeof readFacts>>
 
 export type Looped<Result, Item> = Required<Status> & { results: (Result & { item: Item })[] }
 
-/** The result of a role's module, from the exports of its file. */
-export type RoleResult<Exports, Result = ResultOf<Exports[keyof Exports]>> = string extends keyof Result
-  ? Untyped
+/** A value that is indexed with a computed key. */
+export type Table<T> = string extends keyof T
+  ? T
+  : number extends keyof T
+    ? T
+    : T & Record<string, T[keyof T]>
+
+/** The result of a role's module, from the exports of its file. If they name no fields, `BuiltInFields` must. */
+export type RoleResult<
+  Exports,
+  Module,
+  Result = ResultOf<Exports[keyof Exports]>,
+> = string extends keyof Result
+  ? BuiltInResult<Module>
   : { [Field in keyof Result]-?: Result[Field] } & FailureFields
 
 /** The fields of a `ModuleFailure` that the shipped roles read. The compiler cannot infer what a module throws. */
 interface FailureFields {
   error: string
+  stderr: string
 }
 
 export type BuiltInResult<Module> = Required<Status> &
@@ -60,9 +72,11 @@ interface FileStatus {
   mtime: number
 }
 
-/** The fields of built-in modules that the shipped roles read. */
+/** The fields of built-in modules that the shipped roles read, and of roles' modules that return their results. */
 interface BuiltInFields {
   command: Output
+  k3s_command: Output
+  k3s_start: { began: number }
   inspect: Output
   script: Output
   shell: Output

@@ -11,9 +11,26 @@ export const descendants = (node: AnyNode): AnyNode[] => [node, ...children(node
 
 export const parse = (source: string): AnyNode => parseExpressionAt(source, 0, { ecmaVersion: 'latest' })
 
-/** Translates an expression to TypeScript. It stays as it is, except where it reads variables indirectly. */
+/** Translates an expression to TypeScript. It stays as it is, except where it reads variables or fields indirectly. */
 export function translate(source: string, context: Context): string {
-  return withRecord(source.includes('hostvars') ? withHostVars(source, context) : source, context)
+  const code = source.includes('[') ? withLookups(source) : source
+  return withRecord(code.includes('hostvars') ? withHostVars(code, context) : code, context)
+}
+
+/** Gives `table[key]` the type of the table's values. The compiler would take it for `any`. */
+function withLookups(source: string): string {
+  const isScope = (node: AnyNode): boolean =>
+    node.type === 'Identifier'
+      ? ['vars', 'hostvars', 'facts'].includes(node.name)
+      : node.type === 'MemberExpression' && node.computed && isScope(node.object)
+  return descendants(parse(source))
+    .flatMap((node) =>
+      node.type === 'MemberExpression' && node.computed && node.property.type !== 'Literal' && !isScope(node)
+        ? [[node.object.start, '$table('] as const, [node.object.end, ')'] as const]
+        : [],
+    )
+    .sort(([a], [b]) => b - a)
+    .reduce((code, [at, text]) => code.slice(0, at) + text + code.slice(at), source)
 }
 
 /** Spells out `vars[kube_distribution + '_NAME']`. Before `??`, a distribution may lack the variable. */

@@ -30,6 +30,7 @@ const prelude = `export {}
 type $Names<Variables> = string extends keyof Variables ? never : keyof Variables
 declare function $literal<T extends string | {}>(value: T): T
 declare function $looped<Result, Item>(result: Result, item: Item): ${environment}.Looped<Result, Item>
+declare function $table<T>(table: T): ${environment}.Table<T>
 declare function $text(...parts: unknown[]): string`
 
 /** Starts the code of a place in the source. compile.ts reports an error at the last mark before it. */
@@ -95,7 +96,9 @@ function codeOf(origin: Origin, program: Program): string {
       )
     case 'result': {
       const path = program.modules.get(origin.module)
-      const type = path ? `RoleResult<typeof ${importOf(path)}>` : `BuiltInResult<'${origin.module}'>`
+      const type = path
+        ? `RoleResult<typeof ${importOf(path)}, '${origin.module}'>`
+        : `BuiltInResult<'${origin.module}'>`
       const result = `null as ${environment}.${type}`
       return origin.loop
         ? `$looped(${result}, ${codeOf({ kind: 'item', node: origin.loop }, program)})`

@@ -39,6 +39,17 @@ it('reports the faults of expressions at their lines', () => {
   )
 })
 
+it('reports a misspelled field after a lookup, and in a result that a module forwards', () => {
+  const sources = sourcesOf({
+    'roles/k3s_cluster/library/k3s_command.ts': '',
+    'roles/a/vars/main.yaml': 'a_key: x\na_table: { x: { size: 1 } }\na_size: <%= a_table[a_key].sise %>\n',
+    'roles/a/tasks/main.yaml': '- k3s_command: { argv: [token] }\n  register: a_run\n  until: a_run.rcx\n',
+  })
+  expect(linesOf(compile(programOf(sources), 'roles-test'))).toEqual(
+    containing("main.yaml:3: Property 'sise' does not exist", "main.yaml:3: Property 'rcx' does not exist"),
+  )
+})
+
 it('reports declarations and definitions that do not match', () => {
   const sources = sourcesOf({
     'roles/a/interface.ts': `export interface Params {

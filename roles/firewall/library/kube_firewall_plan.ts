@@ -90,6 +90,14 @@ const args = z.strictObject({
     .describe('Also plan the table of `firewall_web_enforce`.'),
 })
 
+type Fields = {
+  table: ReturnType<typeof firewallTable>
+  ufw?: ReturnType<typeof ufwChanges>
+  firewalld?: { policies: ReturnType<typeof richRules>; changes: string[]; zone_sources: readonly string[] }
+  nftables?: { close: ReturnType<typeof closingRules>; open: ReturnType<typeof openingRules> }
+  web?: ReturnType<typeof webTable>
+}
+
 export const kubeFirewallPlanModule = defineControl({
   name: 'kube_firewall_plan',
   doc: {
@@ -126,7 +134,7 @@ export const kubeFirewallPlanModule = defineControl({
     }))
     const networks = cluster?.networks ?? []
     const ufwOptions = { comment, sshPort, sshPorts, version }
-    const fields: Record<string, unknown> = { table }
+    const fields: Fields = { table }
     if (ufw !== undefined) fields.ufw = ufwChanges(table, networks, ufw, ufwOptions)
     if (firewalld !== undefined) {
       const policies = richRules(table, networks, sshPorts)

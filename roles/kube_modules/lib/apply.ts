@@ -1,9 +1,9 @@
 import { type ApplyHost, ModuleFailure } from 'tsplay'
-import { type Completed, joinWords, outputText, type ResultFields, shellScript } from 'tsplay/kit'
+import { type Completed, joinWords, outputText, shellScript } from 'tsplay/kit'
 import { kubectlFunction, kubectlLine, retryFunction } from './args.js'
 import { heldPods, heldText } from './budgets.js'
 import { readNode } from './node.js'
-import type { NodeArgs } from './node-args.js'
+import type { NodeArgs, NodeState } from './node-args.js'
 import type { NodeStep } from './plan.js'
 
 const script = shellScript(
@@ -54,7 +54,7 @@ export async function applyNode(
   host: ApplyHost,
   args: NodeArgs,
   steps: readonly NodeStep[],
-): Promise<ResultFields> {
+): Promise<{ node: NodeState['node']; exists: boolean; msg: string }> {
   const { name } = args
   if (steps.length === 0) throw new ModuleFailure(`the cluster has no node ${name}`)
   const lines = steps.map(({ words, drains }, at) => {
