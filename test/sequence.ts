@@ -5,12 +5,13 @@ const inFolder = (folder: string, names: string): string[] =>
 
 /** The slow files, roughly longest first. They are listed here because a fresh clone has no recorded durations. */
 const slowTests = [
-  ...inFolder('nightly', 'life/faults k3s/standin roles/operations clusters/random clusters/broken tutorial'),
+  ...inFolder('nightly', 'life/faults k3s/standin roles/operations clusters/random clusters/broken'),
   ...inFolder('nightly/roles', 'recovery remove runtimes'),
   ...inFolder('lab/life', 'life'),
   ...inFolder('lab/roles', 'operations upgrade ownership adoption scale'),
   ...inFolder('lab/clusters', 'apply in-use two-clusters random'),
   ...inFolder('lab/modules', 'cases'),
+  ...inFolder('e2e', 'tutorial'),
   ...inFolder('lab/roles', 'plan addons earlier-playbooks earlier-roles'),
   ...inFolder(
     'lab',
