@@ -45,10 +45,11 @@ export const secondRun: Bench = {
 
 /** Returns the median seconds for each entry of `variants`, measured in alternation. */
 async function medians(args: readonly string[], count: number): Promise<number[]> {
-  await warmConnections(args)
   const times = variants.map((): number[] => [])
   for (let round = 0; round < count; round++)
     for (const [variantIndex, { name, options }] of variants.entries()) {
+      // A run of the other variant closes the kept connections.
+      if (options === keepsConnections) await warmConnections(args)
       const { seconds, stdout } = await runTsplay(args, options)
       checkRecap(stdout, 5, 0)
       times[variantIndex]!.push(seconds)
