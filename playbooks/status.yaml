@@ -18,8 +18,14 @@
 - name: Show the status
   hosts: <%= kube_hosts %>
   become: true
+  gather_facts: false
   tasks:
     - block:
+        # The survey has ignored the hosts that are down.
+        - name: Gather facts
+          setup: { gather_subset: ['!hardware'], gather_timeout: <%= cluster_facts_timeout %> }
+          when: kube_own_facts === null
+
         - import_role: { name: kube_status }
       always:
         - include_role: { name: kube_bundle }

@@ -15,7 +15,9 @@ kube_status_node: { unit: <%= kube_unit %>, runtime: <%= container_runtime %>, d
 
 # The installed hosts of this run, and the ports of the others that this host needs.
 kube_status_peers: <%= ansible_play_hosts.filter(host => hostvars[host].kube_own_facts?.[kube_distribution]?.role) %>
-kube_status_targets: <%= kubeStatusTargets(inventory_hostname, kube_status_peers, kube_addresses, hostvars, kube_distribution) %>
+# Agents connect only to servers.
+kube_status_servers: <%= kube_status_peers.filter(host => kube_servers.includes(host)) %>
+kube_status_targets: "<%= kubeStatusTargets(inventory_hostname, kube_is_server ? kube_status_peers : kube_status_servers, kube_addresses, hostvars, kube_distribution) %>"
 
 # The argument `hosts` of the module kube_status.
 kube_status_hosts: <%= kubeStatusHosts({ kube_nodes, ansible_play_hosts_all, hostvars, kube_status_silent, kube_servers }) %>

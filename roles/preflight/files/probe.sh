@@ -25,7 +25,8 @@ port_owner() { # PROTOCOL PORT: prints the program that uses the port, if ss is 
   ss -Hlnp "$kind" "sport = :$2" 2>/dev/null | sed -n 's/.*users:(("\([^"]*\)".*/\1/p' | head -n 1
 }
 
-used_ports=$(listening_ports)
+# On a busy node, the tables have thousands of lines.
+[ -z "$ports" ] || used_ports=$(listening_ports)
 for port in $ports; do
   case " $(echo "$used_ports" | tr '\n' ' ') " in
     *" $(printf '%04X' "${port%/*}")/${port#*/} "*) program=$(port_owner "${port#*/}" "${port%/*}") ;;
