@@ -10,7 +10,9 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars: { kube_refused: "<%= vars.kube_refuses ?? 'all' %>" }
+  vars:
+    kube_refused: "<%= vars.kube_refuses ?? 'all' %>"
+    tsplay_reuses_check: true
   roles: [kube_survey]
   tasks:
     # Puts the hosts that cluster_pool_sizes does not need into the group kube_spare.

@@ -1,5 +1,6 @@
 import { dirname, resolve } from 'node:path'
 import { existsSync, statSync } from '../../disk.js'
+import { createCheckedProbes } from '../../engine/task/checked-probes.js'
 import { Interrupted, usage } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
 import { createBriefReporter } from '../../report/brief.js'
@@ -110,14 +111,17 @@ export async function runReviewed(
   const { review, planFile } = options
   if (review === 'show') return show(loaded, options, context)
   const saved = planFile === undefined ? undefined : readPlan(resolve(context.cwd, planFile))
-  const shown = await predict(loaded, { ...options, locksFirst: review === 'yes' }, context)
+  const sharing = { ...options, checkedProbes: createCheckedProbes() }
+  const shown = await predict(loaded, review === 'yes' ? { ...sharing, locksFirst: true } : options, context)
   if (shown.exitCode !== exitCodes.ok) return shown.exitCode
   const differences = saved ? differencesOf(saved, fingerprintOf(shown, options, context.cwd)) : []
   if (differences.length > 0) return stop(context, staleText(planFile!, differences))
   if (!shown.hasChanges) return exitCodes.ok
-  const exitCode = review === 'ask' ? await confirm(loaded, options, context, shown) : exitCodes.ok
+  const exitCode = review === 'ask' ? await confirm(loaded, sharing, context, shown) : exitCodes.ok
   if (exitCode !== exitCodes.ok) return exitCode
   const extraVars = new Map([...options.extraVars, ['tsplay_approved', shown.summaries]])
+  // Drains, restarts and removals are steps. They are planned from a new survey.
+  const real = { ...(shown.plan.steps.length > 0 ? options : sharing), extraVars }
   // A saved plan no longer holds after a part of it, so a failure must not advise the same command.
-  return loaded.run({ ...options, extraVars }, saved ? { ...context, argv: undefined } : context)
+  return loaded.run(real, saved ? { ...context, argv: undefined } : context)
 }

@@ -17,6 +17,7 @@ import { formatPosition } from '../../source.js'
 import { ConnectError } from '../../transport/transport.js'
 import type { Applier } from './applier.js'
 import { backgroundOf, inBackground, withAsyncLimit } from './background.js'
+import { allowsReuse } from './checked-probes.js'
 import { openHost } from './connect.js'
 import { runControl } from './control.js'
 import { namesOf, writtenNames } from './files.js'
@@ -58,12 +59,12 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
       await expandHomes(resolvedValues, host, homes),
       dialectOf({ file }).convertsArguments,
     )
-    const found = await planModule(
-      action.module,
-      args,
-      host,
-      watchController(effective, context.controllerFor(scope)),
-    )
+    const controller = watchController(effective, context.controllerFor(scope))
+    const probe = (): Promise<Planned> => planModule(action.module, args, host, controller)
+    const { checkedProbes, check } = context.run.options
+    const found = await (checkedProbes && action.module.neverChanges && allowsReuse(scope)
+      ? checkedProbes[check ? 'record' : 'take'](probeKey(context, host, args), probe)
+      : probe())
     const foregroundApplier = context.run.appliers.for(effective.checkMode, context.task)
     const applier =
       foregroundApplier && background
@@ -77,6 +78,10 @@ export async function beginItem(context: TaskRun, scope: Scope, label: string | 
     return finishedAttempt({ ...failedItem(label, error), applied: false, unevaluated, effective }, true)
   }
 }
+
+/** Identifies a probe across runs of the same plan. */
+const probeKey = ({ task: { span }, host }: TaskRun, target: ApplyHost, args: unknown): string =>
+  JSON.stringify([span.file.path, span.start, host.name, target.name, target.user, args])
 
 /** Runs `beginItem` in advance. If the item needs an impure call, the attempt is marked as failed so that it is redone. */
 export async function prefetchItem(
