@@ -1,5 +1,5 @@
 import type { Hosts, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Installations } from './lib/installations.js'
+import type { Gathered, Installations } from './lib/installations.js'
 import type { Owner } from './lib/owner.js'
 
 export interface Params {
@@ -7,6 +7,8 @@ export interface Params {
   kube_configures?: boolean
   /** Whether the operation is a restore. Default: false. */
   kube_restores?: boolean
+  /** Facts that the caller has just gathered. Default: the role reads the host. */
+  kube_fresh_facts?: Gathered
 }
 
 export interface Results {

@@ -1,9 +1,9 @@
 import { defineFacts } from 'tsplay'
 import { readInstallation } from 'tsplay/roles/kube_ownership/lib/k3s/read.js'
-import { installationScript } from 'tsplay/roles/kube_ownership/lib/k3s/script.js'
+import { installationScript, installationSection } from 'tsplay/roles/kube_ownership/lib/k3s/script.js'
 
 /** `facts.k3s`: the installed release, its service and its effective settings. Only root can read all of it. */
 export const k3s = defineFacts({
-  script: `say k3s\n${installationScript}`,
-  parse: ({ all }) => readInstallation(all('k3s')),
+  script: `say ${installationSection}\n${installationScript}`,
+  parse: ({ all }) => readInstallation(all(installationSection)),
 })

@@ -31,6 +31,15 @@ export interface Installations {
 /** The registered result of kube_installation. It has no installations if the host was unreachable. */
 export type InstallationResult = Partial<Installations> | undefined
 
+/** The registered result of `setup`. */
+export interface Gathered {
+  readonly unreachable?: boolean
+  readonly facts?: {
+    readonly k3s: Installations['k3s']
+    readonly kube_identity?: Omit<Installations, 'k3s'> & { readonly has_k3s_facts: boolean }
+  }
+}
+
 export const installationsOf = (result: InstallationResult): Installations | null =>
   result?.k3s === undefined ? null : (result as Installations)
 

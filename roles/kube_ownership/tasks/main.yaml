@@ -1,4 +1,9 @@
 - import_tasks: read.yaml
+  when: kube_known_installation === null
+
+- name: Store the installation of the host
+  set_fact: { kube_installation: <%= kube_known_installation %> }
+  when: kube_known_installation !== null
 
 - include_tasks: read-servers.yaml
   when: kube_unread_servers.length > 0

@@ -1,3 +1,4 @@
+kube_known_installation: <%= kubeInstallationIn(vars.kube_fresh_facts) %>
 kube_unread_servers: <%= kube_servers.filter(host => !ansible_play_hosts_all.includes(host)) %>
 kube_api_names: <%= [...Object.values(kube_server_names).flat(), api_endpoint] %>
 # kube_api_names may need facts, so it is only evaluated if no server could be read.

@@ -1,7 +1,13 @@
 # A host or an API that is down is a result, not a failure.
-- import_role: { name: kube_ownership }
+- name: Gather facts
+  setup: { gather_subset: "<%= kube_survey_facts ?? omit %>", gather_timeout: <%= cluster_facts_timeout %> }
+  ignore_unreachable: true
+  register: kube_gathered
 
-- import_tasks: read.yaml
+- import_role: { name: kube_ownership }
+  vars: { kube_fresh_facts: <%= kube_gathered %> }
+
+- import_tasks: servers.yaml
   vars: { kube_is_first_survey: true }
 
 - include_role: { name: kube_address }

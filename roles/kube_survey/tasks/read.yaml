@@ -1,17 +1,6 @@
 - name: Gather facts
-  setup: &facts { gather_subset: "<%= kube_survey_facts ?? omit %>", gather_timeout: <%= cluster_facts_timeout %> }
+  setup: { gather_subset: "<%= kube_survey_facts ?? omit %>", gather_timeout: <%= cluster_facts_timeout %> }
   ignore_unreachable: true
   when: kube_owner.state !== 'unreachable' && (kube_is_first_survey || kube_own_facts === null)
 
-# The inventory may use the facts of any server.
-- name: Gather the facts of the servers outside this run
-  setup: *facts
-  delegate_to: <%= item %>
-  delegate_facts: true
-  loop: <%= kubeReadServers(kube_servers, ansible_play_hosts_all, hostvars) %>
-  run_once: true
-  ignore_unreachable: true
-
-# A server that has no CA has never started.
-- import_tasks: api.yaml
-  vars: { kube_is_empty: <%= kube_is_first_survey && kube_owner.state === 'none' %> }
+- import_tasks: servers.yaml

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { kubeInstallationIn } from '../../../roles/kube_ownership/functions/installation.js'
 import { installerUnit, pem, unitPath } from '../../unit/roles/adoption/installation.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
@@ -45,6 +46,15 @@ describe.each(shellNames)('under %s', (shell) => {
       other: null,
     })
     expect(JSON.stringify(fields)).not.toContain('hush')
+  })
+
+  test('the facts give the result of kube_installation, unless they lack a group', async () => {
+    const host = await connectWithShell(lab, 'server-1', shell)
+    onTestFinished(() => host.close())
+    const read = async (name: string, args = {}) => (await runOn(host, name, args, false)).fields
+    expect(kubeInstallationIn(await read('setup'))).toEqual(await read('kube_installation'))
+    for (const group of ['!k3s', '!kube_identity'])
+      expect(kubeInstallationIn(await read('setup', { gather_subset: [group] }))).toBeNull()
   })
 
   test('k3s_user_kubeconfig adds and removes its copy beside the kubeconfig of the user', async () => {

@@ -7,6 +7,9 @@ export const defaultConfigFile = `${configDir}/config.yaml`
 export const registrationFile = '00-tsplay-registration.yaml'
 export const defaultDataDir = '/var/lib/rancher/k3s'
 
+/** The section of the facts that has the output of `installationScript`. Copies of earlier roles print another one. */
+export const installationSection = 'k3s_installation'
+
 /**
  * Prints every file that affects the k3s settings, for `readInstallation`. The config and data paths are themselves
  * settings, so the script reports on every candidate path and the parser picks the effective one.
