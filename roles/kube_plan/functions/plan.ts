@@ -111,7 +111,8 @@ export const kubePlanSummary = pure(
       failed,
     }
     const risks = [...plans, ...extras].flatMap((each) => each.risks ?? [])
-    const outline = outlineOf(data, risks, plans.at(-1)!.answers ?? true)
+    const turns = plans.flatMap(({ batches = [] }) => batches.flatMap((batch) => batch.turns))
+    const outline = outlineOf(data, turns, risks, plans.at(-1)!.answers ?? true)
     return { title: 'Plan', lines: planLines(data), data, outline }
   },
 )

@@ -2,6 +2,7 @@ import type { Outline } from 'tsplay/kit'
 import type { Setting } from 'tsplay/roles/kube_state/lib/request.js'
 import type { PlannedObject, Step, Summary } from './summary.js'
 import { nodeList, objectLine, settingText, stepTexts } from './text.js'
+import type { Turn } from './turns.js'
 
 type Change = Outline['changes'][number]
 
@@ -19,6 +20,14 @@ const objectChange = (object: PlannedObject, isKnown: boolean): Change => ({
   hosts: [],
   details: (object.keys ?? []).map(settingText),
 })
+
+/** Lists the removals under their hosts. The steps name only the nodes, which may have other names. */
+function removals(turns: readonly Turn[]): Change[] {
+  const leaving = turns.filter(({ action }) => action === 'leave')
+  if (leaving.length === 0) return []
+  const details = leaving.flatMap(({ host, node }) => (host === node ? [] : `${host} is the node ${node}`))
+  return [{ mark: '-', text: 'remove from the cluster', hosts: leaving.map(({ host }) => host), details }]
+}
 
 const nodesOf = (steps: readonly Step[], ...actions: Step['action'][]): string[] =>
   steps.flatMap(({ action, nodes }) => (actions.includes(action) ? nodes : []))
@@ -57,7 +66,12 @@ function coversOf({ steps, settings, objects = [] }: Summary): Outline['covers']
  * Converts a plan into its part of the plan that `tsplay apply` shows.
  * @param answers whether the API has answered
  */
-export function outlineOf(plan: Summary, risks: readonly string[], answers: boolean): Outline {
+export function outlineOf(
+  plan: Summary,
+  turns: readonly Turn[],
+  risks: readonly string[],
+  answers: boolean,
+): Outline {
   const { steps, settings, objects = [] } = plan
   const isKnown = answers || nodesOf(steps, 'create').length > 0
   const wiped = nodesOf(steps, 'wipe')
@@ -78,6 +92,7 @@ export function outlineOf(plan: Summary, risks: readonly string[], answers: bool
           hosts: [...setting.nodes],
           details: [],
         })),
+      ...removals(turns),
       ...(isKnown || steps.length === 0 ? [] : [unread]),
       ...objects.map((object) => objectChange(object, isKnown)),
     ],

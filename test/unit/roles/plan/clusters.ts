@@ -88,7 +88,7 @@ export const plan = (
     phases: [
       {
         name: 'test',
-        changes: hosts.map((host) => ({ ...change, host, ...(change.action === 'leave' && { node: host }) })),
+        changes: hosts.map((host) => ({ ...(change.action === 'leave' && { node: host }), ...change, host })),
       },
     ],
     ...request,

@@ -77,6 +77,12 @@ it("a join stands for its own files, but not for those of a user's role", () => 
   ])
 })
 
+it('a removal counts as a deletion, and relates its host to its node', () => {
+  const lines = linesOf(plan(cluster(['s1', 'a1']), { action: 'leave', node: 'web' }, { hosts: ['a1'] }))
+  expect(lines.slice(0, 3)).toEqual(['a1', '  - remove from the cluster', '      a1 is the node web'])
+  expect(lines.at(-1)).toContain('1 to delete')
+})
+
 it('a lost volume stands above the counts', () => {
   const given = cluster(['s1', 'a1'], { volumes: [volumeOn('a1')] })
   const lines = linesOf(plan(given, { action: 'leave' }, { hosts: ['a1'], discardVolumes: true }))
