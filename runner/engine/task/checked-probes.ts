@@ -13,12 +13,13 @@ export interface CheckedProbes {
 }
 
 export function createCheckedProbes(now: () => number = () => performance.now()): CheckedProbes {
-  const stored = new Map<string, { readonly at: number; readonly planned: Planned }>()
+  const stored = new Map<string, { readonly at: number; readonly planned: Planned } | undefined>()
   return {
     async record(key, probe) {
       const at = now()
       const planned = await probe()
-      stored.set(key, { at, planned })
+      // Probes with one key may differ, such as in their environment, so none of them is reused.
+      stored.set(key, stored.has(key) ? undefined : { at, planned })
       return planned
     },
     async take(key, probe) {

@@ -15,3 +15,9 @@ it.each([
   const take = async () => (await probes.take('key', probe('host'))).fields.source
   expect([await take(), await take()]).toEqual(sources)
 })
+
+it('a key with several results is read anew', async () => {
+  const probes = createCheckedProbes(() => 0)
+  for (const source of ['first', 'second']) await probes.record('key', probe(source))
+  expect((await probes.take('key', probe('host'))).fields.source).toBe('host')
+})
