@@ -28,25 +28,25 @@ Object.assign(vars, {
 })
 Object.assign(children.agent, { hosts: {}, children: { gpu: { hosts: { 'agent-1': gpu } } } })
 
-const run = (playbook: string, ...args: string[]) =>
-  playWatched(writeInventory(lab, 'commands/inventory', inventory), join(root, 'playbooks', playbook), args, {
+const run = (name: string, ...args: string[]) =>
+  playWatched(writeInventory(lab, 'commands/inventory', inventory), `tsplay ${name}`, args, {
     cwd,
+    answer: () => 'yes',
   })
 
-/** The commands share one cluster, so they run in this order of playbooks. */
+/** The commands share one cluster, so they run in this order. */
 const order =
-  'cluster status kubeconfig addons patch scale secrets-encryption token certificates backup snapshots restore reset'
+  'apply plan status kubeconfig addons patch scale secrets-encryption token certificates backup snapshots restore reset'
 
 const commands = [
   ...new Set(
     roleExamples.flatMap(({ text }) =>
-      [...text.matchAll(/^tsplay -i inventory\.yaml (.*?) *(?:#.*)?$/gm)].map(([, words]) => words!),
+      [...text.matchAll(/^tsplay (?!init|.*-i )(.*?) *(?:#.*)?$/gm)].map(([, words]) => words!),
     ),
   ),
 ]
 const rank = (command: string) =>
-  order.indexOf(command.split('.yaml')[0]!) +
-  (/^cluster.*--check|^reset.yaml -e confirm=yes($| -e)/.test(command) ? 0.5 : 0)
+  order.indexOf(command.split(' ')[0]!) + (/^reset -e confirm=yes($| -e)/.test(command) ? 0.5 : 0)
 
 /** Makes the situation that a command is for. */
 const situations: [RegExp, () => unknown][] = [
@@ -92,13 +92,13 @@ const runnable = commands.filter((command) => !/^verify|role=edit/.test(command)
 
 it.each(runnable.sort((a, b) => rank(a) - rank(b)))('%s runs, also with --check', async (command) => {
   for (const [pattern, make] of situations) if (pattern.test(command)) await make()
-  const [playbook, ...args] = splitShellWords(
+  const [name, ...args] = splitShellWords(
     command
       .replace('replicas=5', 'replicas=1')
       .replace(/2026-03-01T040000Z/, () => readdirSync(join(cwd, 'backups/shop')).sort().at(-1)!),
   )
   for (const mode of [['--check'], []]) {
-    const played = await run(playbook!, ...args, ...mode)
+    const played = await run(name!, ...args, ...mode)
     expect(failures(played), mode.join()).toBe('')
     expect(played.stats).not.toEqual({})
   }

@@ -22,7 +22,7 @@ describe.each(roles)('the README of %s', (role) => {
 
   it('has a YAML or command-line example', () => {
     const examples = blocksOf(text).filter(({ language, lines }) =>
-      language === 'yaml' ? /\w+: *\S/.test(lines) : /^tsplay -i \S+ [a-z-]+\.yaml/m.test(lines),
+      language === 'yaml' ? /\w+: *\S/.test(lines) : /^tsplay \S/m.test(lines),
     )
     expect(examples).not.toEqual([])
   })
