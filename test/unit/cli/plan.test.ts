@@ -90,9 +90,9 @@ describe('the real run', () => {
   it.each([
     ['reuses a probe of the check', read() + write, [], 1, 'old'],
     ['has the same result with --no-prefetch', read() + write, ['--no-prefetch'], 2, 'old'],
-    ['reads anew without tsplay_reuses_check', read('{}') + write, [], 2, 'old'],
-    ['reads anew if the plan has a step', read() + write + step, [], 2, 'old'],
-    ['reads anew after a change', edit + read() + write, [], 2, 'new'],
+    ['repeats the probe without tsplay_reuses_check', read('{}') + write, [], 2, 'old'],
+    ['repeats the probe if the plan has a step', read() + write + step, [], 2, 'old'],
+    ['repeats the probe after a change', edit + read() + write, [], 2, 'new'],
   ])('%s', async (_title, tasks, words, reads, copied) => {
     const host = temporaryFolder({ value: 'old' })
     // A slow machine must not let the result expire.

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { playbookCommand } from '../../../runner/cli/playbook-commands.js'
 import { rolePages, shippedRoles } from '../../../scripts/docs/roles.js'
 
 const repoRoot = new URL('../../../', import.meta.url)
@@ -12,6 +13,11 @@ const blocksOf = (text: string) =>
     lines: `${lines}`,
   }))
 
+/** Whether a line runs a playbook: as a file, or as a shipped command. */
+const runsPlaybook = (lines: string): boolean =>
+  /^tsplay -i \S+ [a-z-]+\.yaml/m.test(lines) ||
+  [...lines.matchAll(/^tsplay (\S+)/gm)].some(([, name]) => playbookCommand(name!) !== undefined)
+
 describe.each(roles)('the README of %s', (role) => {
   const path = `roles/${role}/README.md`
   const text = readFileSync(new URL(path, repoRoot), 'utf8')
@@ -22,7 +28,7 @@ describe.each(roles)('the README of %s', (role) => {
 
   it('has a YAML or command-line example', () => {
     const examples = blocksOf(text).filter(({ language, lines }) =>
-      language === 'yaml' ? /\w+: *\S/.test(lines) : /^tsplay \S/m.test(lines),
+      language === 'yaml' ? /\w+: *\S/.test(lines) : runsPlaybook(lines),
     )
     expect(examples).not.toEqual([])
   })

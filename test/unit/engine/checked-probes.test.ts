@@ -16,7 +16,7 @@ it.each([
   expect([await take(), await take()]).toEqual(sources)
 })
 
-it('a key with several results is read anew', async () => {
+it('a key with several results is not reused', async () => {
   const probes = createCheckedProbes(() => 0)
   for (const source of ['first', 'second']) await probes.record('key', probe(source))
   expect((await probes.take('key', probe('host'))).fields.source).toBe('host')
