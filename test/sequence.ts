@@ -18,7 +18,7 @@ const slowTests = [
     'secrets/outputs clusters/failures modules/faults modules/hostile engine/claim engine/faults',
   ),
   ...inFolder('integration', 'roles/kubernetes/api-server roles/kubernetes/same'),
-  ...inFolder('processes', 'plan/planted-mistakes modules/cases roles/reset roles/shards'),
+  ...inFolder('processes', 'playbook/planted-mistakes modules/cases roles/reset roles/shards'),
   ...inFolder('unit', 'roles/deferred'),
 ]
 

@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../errors.js'
 import type { Reporter } from '../events.js'
-import type { Plan } from '../plan/plays.js'
+import type { Plan } from '../playbook/plays.js'
 import type { Files } from '../syntax/files.js'
 import type { Ask } from '../transport/transport.js'
 

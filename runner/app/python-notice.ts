@@ -1,5 +1,5 @@
-import { allTasks } from '../plan/check/index.js'
-import type { Plan, Task } from '../plan/plays.js'
+import { allTasks } from '../playbook/check/index.js'
+import type { Plan, Task } from '../playbook/plays.js'
 import type { Python } from '../python/index.js'
 import { isPythonModule } from '../python/modules.js'
 import { formatPosition, type Span } from '../source.js'

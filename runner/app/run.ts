@@ -14,12 +14,12 @@ import { vaultedFiles } from '../expression/vault.js'
 import { localNames } from '../inventory/inventory.js'
 import { splitPattern } from '../inventory/pattern.js'
 import { shippedFolder } from '../library/shipped-folder.js'
-import { hasOptionalGroups } from '../plan/check/hosts.js'
-import { loadPlan, type PlanOptions } from '../plan/load.js'
-import type { Plan, Play, Task } from '../plan/plays.js'
-import { listPlan } from '../plan/select/list.js'
-import { startAt } from '../plan/select/start-at.js'
-import { selectTags } from '../plan/select/tags.js'
+import { hasOptionalGroups } from '../playbook/check/hosts.js'
+import { loadPlan, type PlanOptions } from '../playbook/load.js'
+import type { Plan, Play, Task } from '../playbook/plays.js'
+import { listPlan } from '../playbook/select/list.js'
+import { startAt } from '../playbook/select/start-at.js'
+import { selectTags } from '../playbook/select/tags.js'
 import { createPython, type Python } from '../python/index.js'
 import { createJournal } from '../report/journal.js'
 import { createJsonlReporter, diagnosticEvent } from '../report/jsonl.js'
@@ -36,13 +36,13 @@ import { withExtraVars } from './options/extra-vars.js'
 import type { AppOptions } from './options/options.js'
 import { readKeyring } from './options/vault-keys.js'
 import { createReporter, journalOf, openLog, openReports, openRunJournal } from './outputs.js'
+import type { Interceptor, Loaded } from './plan/predict.js'
 import type { ProcessContext } from './process-context.js'
 import { askTerminal, createAsk } from './prompt.js'
 import { pythonNotice } from './python-notice.js'
 import { resumeMessage, withRemainingHosts } from './resume/find.js'
 import { prepareResume } from './resume/record.js'
 import { type WatchedFiles, watchFiles } from './resume/watch-files.js'
-import type { Interceptor, Loaded } from './review/predict.js'
 
 export type { ProcessContext } from './process-context.js'
 
@@ -170,7 +170,7 @@ async function executeAll(
   }
   try {
     if (!options.review) return await loaded.run(options, context)
-    return await (await import('./review/review.js')).runReviewed(loaded, options, context)
+    return await (await import('./plan/review.js')).runReviewed(loaded, options, context)
   } finally {
     await logins.close()
   }
@@ -269,7 +269,7 @@ async function execute(
   const saveFacts = await loadFactCache(run, options, context)
   try {
     if (options.on) {
-      const { runOnKubernetes } = await import('./kubernetes/run.js')
+      const { runOnKubernetes } = await import('./shard-job/run.js')
       const inventories = Object.fromEntries(files.inventoryAnswers!)
       return await runOnKubernetes(run, { options: originalOptions, keyring, read, inventories }, context)
     }

@@ -56,7 +56,7 @@ async function startPod(argv: readonly string[]): Promise<number> {
   const { listenForInterrupts } = await import('./interrupts.js')
   // Omit `kill`, so that running tasks can use the pod's whole grace period.
   const { kill: _kill, ...interrupts } = listenForInterrupts(() => undefined)
-  return (await import('../app/kubernetes/pod.js')).runPod(argv, interrupts)
+  return (await import('../app/shard-job/pod.js')).runPod(argv, interrupts)
 }
 
 async function readRun(argv: readonly string[]): Promise<RunRequest> {

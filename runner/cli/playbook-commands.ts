@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { OptionRow } from '../app/options/option-table.js'
 import { shippedFolder } from '../library/shipped-folder.js'
-import type { PlaybookHeader } from '../plan/header.js'
+import type { PlaybookHeader } from '../playbook/header.js'
 import { diskFiles } from '../syntax/files.js'
 import { commandTable } from './command-table.js'
 import { headerAt, shippedPlaybooks } from './playbook-docs.js'

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path'
 import { shippedFolder } from '../library/shipped-folder.js'
-import { type PlaybookHeader, readHeader } from '../plan/header.js'
-import { playbookFolders } from '../plan/load.js'
+import { type PlaybookHeader, readHeader } from '../playbook/header.js'
+import { playbookFolders } from '../playbook/load.js'
 import { diskFiles } from '../syntax/files.js'
 import { parseYaml } from '../syntax/yaml.js'
 

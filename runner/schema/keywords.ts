@@ -1,4 +1,4 @@
-import { hostOrders, strategies } from '../plan/plays.js'
+import { hostOrders, strategies } from '../playbook/plays.js'
 
 /** A fragment of a JSON Schema. Draft 7 is used because editors support it. */
 export type Schema = { readonly [key: string]: unknown }

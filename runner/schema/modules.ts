@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { argumentsOf } from '../modules/kit/doc.js'
 import type { AnyModule } from '../modules/kit/module.js'
 import { allModules, type Library } from '../modules/library.js'
-import { type Directive, directiveDocs } from '../plan/read/directives.js'
+import { type Directive, directiveDocs } from '../playbook/read/directives.js'
 import { orTemplate, type Schema } from './keywords.js'
 
 type DocumentedModule = Pick<AnyModule, 'name' | 'doc' | 'args' | 'freeForm' | 'aliases'>

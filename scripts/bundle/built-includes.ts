@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { parse } from 'yaml'
 import { changesInventory } from '../../runner/engine/run.js'
 import { shippedDigest } from '../../runner/library/digest.js'
-import { namesSetBy, namesUsedBy, tasksOf } from '../../runner/plan/check/index.js'
+import { namesSetBy, namesUsedBy, tasksOf } from '../../runner/playbook/check/index.js'
 import {
   type Include,
   includesIn,
@@ -12,15 +12,15 @@ import {
   type PlanNode,
   type Play,
   type Task,
-} from '../../runner/plan/plays.js'
-import type { ShippedInclude, ShippedRole } from '../../runner/plan/read/deferred/shipped-includes.js'
-import { includeKey, splitNames } from '../../runner/plan/read/deferred/summary.js'
-import { secretsOf } from '../../runner/plan/read/role/argument-spec.js'
+} from '../../runner/playbook/plays.js'
+import type { ShippedInclude, ShippedRole } from '../../runner/playbook/read/deferred/shipped-includes.js'
+import { includeKey, splitNames } from '../../runner/playbook/read/deferred/summary.js'
+import { secretsOf } from '../../runner/playbook/read/role/argument-spec.js'
 import { diskFiles, type Files } from '../../runner/syntax/files.js'
 import type { Layer } from '../../runner/vars/layers.js'
 import { shippedPlays } from './shipped-plans.js'
 
-/** Generates the source that replaces runner/plan/read/deferred/shipped-includes.ts in the bundle. */
+/** Generates the source that replaces runner/playbook/read/deferred/shipped-includes.ts in the bundle. */
 export function builtIncludes({ includes, roles, digest }: Summaries): string {
   // Most includes have the same summary for each distribution.
   const texts = [...new Set(includes.map(([, summary]) => JSON.stringify(summary)))]

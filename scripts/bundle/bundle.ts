@@ -47,7 +47,7 @@ const withoutHttp: Plugin = {
 const withIncludes: Plugin = {
   name: 'with-includes',
   setup({ onLoad }) {
-    onLoad({ filter: /\/runner\/plan\/read\/deferred\/shipped-includes\.ts$/ }, () => ({
+    onLoad({ filter: /\/runner\/playbook\/read\/deferred\/shipped-includes\.ts$/ }, () => ({
       contents: builtIncludes(summaries),
     }))
   },

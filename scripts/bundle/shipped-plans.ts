@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { loadPlan, type PlanOptions } from '../../runner/plan/load.js'
-import type { Play } from '../../runner/plan/plays.js'
+import { loadPlan, type PlanOptions } from '../../runner/playbook/load.js'
+import type { Play } from '../../runner/playbook/plays.js'
 import type { Files } from '../../runner/syntax/files.js'
 
 /** Returns the plays of all shipped playbooks: once for both distributions, and once for each. */

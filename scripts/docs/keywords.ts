@@ -1,5 +1,5 @@
-import { metaActions } from '../../runner/plan/plays.js'
-import { type KeywordContext, supported, unsupportedKeywords } from '../../runner/plan/read/keywords.js'
+import { metaActions } from '../../runner/playbook/plays.js'
+import { type KeywordContext, supported, unsupportedKeywords } from '../../runner/playbook/read/keywords.js'
 import { keywordSchema } from '../../runner/schema/keywords.js'
 
 const places: readonly KeywordContext[] = [

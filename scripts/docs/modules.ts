@@ -5,7 +5,7 @@ import { docMarkdown } from '../../runner/modules/kit/doc.js'
 import type { AnyModule } from '../../runner/modules/kit/module.js'
 import { allModules } from '../../runner/modules/library.js'
 import { moduleAliases, modules } from '../../runner/modules/registry.js'
-import { directiveDocs } from '../../runner/plan/read/directives.js'
+import { directiveDocs } from '../../runner/playbook/read/directives.js'
 import { diskFiles } from '../../runner/syntax/files.js'
 
 /** The title of each subject's page. All but the last two are folders of runner/modules/. */

@@ -1,4 +1,4 @@
-import { isLoop, supported } from '../../runner/plan/read/keywords.js'
+import { isLoop, supported } from '../../runner/playbook/read/keywords.js'
 import type { SourceFile, Span } from '../../runner/source.js'
 import type { Node } from '../../runner/syntax/node.js'
 import { child, entriesOf, itemsOf, oncePerFile, stepsOf, taskLists, textOf, yamlOf } from './sources.js'

@@ -4,7 +4,7 @@ import {
   shippedIncludes,
   shippedRoles,
   summarized,
-} from '../../runner/plan/read/deferred/shipped-includes.js'
+} from '../../runner/playbook/read/deferred/shipped-includes.js'
 import type { Summaries } from '../../scripts/bundle/built-includes.js'
 
 const shippedTables = {

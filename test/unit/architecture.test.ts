@@ -46,7 +46,7 @@ const layers = [
     'version.ts',
   ],
   ...['syntax', 'secrets', 'transport', 'report', 'expression', 'vars', 'inventory', 'modules', 'library'],
-  ...['python', 'plan', 'schema', 'engine', 'app', 'api.ts', 'index.ts', 'cli', 'cli.ts'],
+  ...['python', 'playbook', 'schema', 'engine', 'app', 'api.ts', 'index.ts', 'cli', 'cli.ts'],
 ]
 
 /** Lower layers that a directory must not import either. */
@@ -128,20 +128,24 @@ describe('architecture', () => {
     expect(importers.map((module) => module.path).filter((path) => !place.test(path))).toEqual([])
   })
 
-  it('asks for the language of a file in plan/ and engine/ only to choose it, and otherwise for its dialect', () => {
+  it('asks for the language of a file in playbook/ and engine/ only to choose it, and otherwise for its dialect', () => {
     const askers = modules
       .map(({ path }) => path)
       .filter(
         (path) =>
-          /^(?:plan|engine)\//.test(path) && /\bisJinja\b/.test(readFileSync(join(runner, path), 'utf8')),
+          /^(?:playbook|engine)\//.test(path) && /\bisJinja\b/.test(readFileSync(join(runner, path), 'utf8')),
       )
-    expect(askers.sort()).toEqual(['plan/check/template.ts', 'plan/dialect.ts', 'plan/read/language.ts'])
+    expect(askers.sort()).toEqual([
+      'playbook/check/template.ts',
+      'playbook/dialect.ts',
+      'playbook/read/language.ts',
+    ])
   })
 
   it('reads files for tasks only through disk.ts', () => {
     const reads =
       /\b(?:read(?:File|dir|link)|open(?:dir)?|l?stat|exists|access|realpath|createReadStream|copyFile|cp|glob)(?:Sync)?\b|^[^{]/
-    const taskCodePattern = /^(?:modules|expression|engine|plan|vars|syntax)\/|^glob/
+    const taskCodePattern = /^(?:modules|expression|engine|playbook|vars|syntax)\/|^glob/
     const paths = [
       ...modules.filter(({ path }) => taskCodePattern.test(path)).map(({ path }) => `runner/${path}`),
       ...readModules(join(root, 'roles')).map(({ path }) => `roles/${path}`),
@@ -163,8 +167,8 @@ describe('architecture', () => {
     )
     const paths = spawningModules.map((module) => module.path).sort()
     expect(paths).toEqual([
-      'app/kubernetes/kubectl.ts',
       'app/options/vault-keys.ts',
+      'app/shard-job/kubectl.ts',
       'cli/commands/vault-files.ts',
       'expression/jinja/programs.ts',
       'inventory/program.ts',

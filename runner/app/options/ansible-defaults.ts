@@ -1,7 +1,7 @@
 import { usage } from '../../errors.js'
 import { toRegex } from '../../expression/jinja/values/regex.js'
 import { ignoredEndings } from '../../inventory/load.js'
-import type { PlayDefaults } from '../../plan/plays.js'
+import type { PlayDefaults } from '../../playbook/plays.js'
 
 /** The configured Ansible settings, keyed by `section.key`. */
 type Values = ReadonlyMap<string, string | boolean | readonly string[]>

@@ -5,7 +5,7 @@ import { createProgress, type Progress } from '../../engine/resume/progress.js'
 import { checksumsOf, type ResumeLine, resumeVersion, type StartLine } from '../../engine/resume/start.js'
 import { shardName } from '../../engine/shard/split.js'
 import type { Reporter, RunEvent } from '../../events.js'
-import type { Plan } from '../../plan/plays.js'
+import type { Plan } from '../../playbook/plays.js'
 import {
   type JournalFile,
   openProgress,

@@ -6,7 +6,7 @@ import { docText } from '../../modules/kit/doc.js'
 import type { AnyModule } from '../../modules/kit/module.js'
 import { allModules, type Library } from '../../modules/library.js'
 import { canonicalName } from '../../modules/registry.js'
-import { directiveDocs } from '../../plan/read/directives.js'
+import { directiveDocs } from '../../playbook/read/directives.js'
 import { diskFiles } from '../../syntax/files.js'
 import { findHeader, playbookText, shippedPlaybooks } from '../playbook-docs.js'
 

@@ -1,6 +1,6 @@
 import type { Compiled, Scope } from '../../expression/compiled.js'
 import { EvaluationError } from '../../expression/compiled.js'
-import { keywordValue } from '../../plan/keyword-values.js'
+import { keywordValue } from '../../playbook/keyword-values.js'
 
 /**
  * Splits a play's hosts into `serial` batches of the given sizes. The last size repeats.

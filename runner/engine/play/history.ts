@@ -1,5 +1,5 @@
 import type { Effects } from '../../expression/compiled.js'
-import type { Task } from '../../plan/plays.js'
+import type { Task } from '../../playbook/plays.js'
 import { allNames } from '../../vars/scope.js'
 
 /** A snapshot of the change counters, taken when a result is prefetched. */

@@ -1,6 +1,6 @@
 import type { Compiled } from '../../expression/compiled.js'
-import { keywordValue } from '../../plan/keyword-values.js'
-import type { Task } from '../../plan/plays.js'
+import { keywordValue } from '../../playbook/keyword-values.js'
+import type { Task } from '../../playbook/plays.js'
 import type { Layer } from '../../vars/layers.js'
 import type { Batch, Run } from '../context.js'
 import type { HostRun } from '../host/host.js'

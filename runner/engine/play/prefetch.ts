@@ -1,7 +1,7 @@
 import { type Effects, EvaluationError } from '../../expression/compiled.js'
 import { ForbiddenEffects } from '../../expression/effects.js'
 import { canPrefetch } from '../../modules/kit/module.js'
-import type { Include, PlanNode, Task } from '../../plan/plays.js'
+import type { Include, PlanNode, Task } from '../../playbook/plays.js'
 import { isSameList, type Layer } from '../../vars/layers.js'
 import { allNames, type OnVariable } from '../../vars/scope.js'
 import { maxPrefetchAgeMs } from '../freshness.js'

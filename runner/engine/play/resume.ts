@@ -1,7 +1,7 @@
 import type { RunEvent } from '../../events.js'
 import { type Compiled, constant, EvaluationError } from '../../expression/compiled.js'
 import { factModules } from '../../modules/facts/groups.js'
-import { type Task, taskOfHandler } from '../../plan/plays.js'
+import { type Task, taskOfHandler } from '../../playbook/plays.js'
 import type { Batch, Run } from '../context.js'
 import type { ControllerFactory } from '../controller.js'
 import { beginRole, type HostRun, isRemoved, setVariable, updateHost } from '../host/host.js'

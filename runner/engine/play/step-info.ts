@@ -1,6 +1,6 @@
 import type { TaskInfo } from '../../events.js'
 import type { Compiled } from '../../expression/compiled.js'
-import type { Task } from '../../plan/plays.js'
+import type { Task } from '../../playbook/plays.js'
 import { formatPosition } from '../../source.js'
 import type { Batch, Run } from '../context.js'
 import type { HostRun } from '../host/host.js'

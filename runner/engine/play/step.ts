@@ -1,7 +1,7 @@
 import type { HostTaskResult, TaskInfo, TaskStatus } from '../../events.js'
 import { factModules } from '../../modules/facts/groups.js'
-import { dialectOf } from '../../plan/dialect.js'
-import type { Include, Meta, Task } from '../../plan/plays.js'
+import { dialectOf } from '../../playbook/dialect.js'
+import type { Include, Meta, Task } from '../../playbook/plays.js'
 import type { Batch, Run } from '../context.js'
 import type { ControllerFactory } from '../controller.js'
 import {

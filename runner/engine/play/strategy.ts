@@ -1,4 +1,4 @@
-import { dialectOf } from '../../plan/dialect.js'
+import { dialectOf } from '../../playbook/dialect.js'
 import type { Batch, Run } from '../context.js'
 import { type HostRun, isRemoved, setState, updateHost } from '../host/host.js'
 import { handlersOf } from '../task/handlers.js'

@@ -1,4 +1,4 @@
-import { dialectOf } from '../../plan/dialect.js'
+import { dialectOf } from '../../playbook/dialect.js'
 import {
   type Block,
   type Handler,
@@ -10,7 +10,7 @@ import {
   type RoleInvocation,
   type Task,
   taskOfHandler,
-} from '../../plan/plays.js'
+} from '../../playbook/plays.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostRun } from '../host/host.js'
 import { takeNotified } from '../task/handlers.js'

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { Compiled } from '../../expression/compiled.js'
 import type { Inventory } from '../../inventory/inventory.js'
-import type { Keywords, Play, Task } from '../../plan/plays.js'
+import type { Keywords, Play, Task } from '../../playbook/plays.js'
 import type { Layer } from '../../vars/layers.js'
 
 const tasks = new WeakMap<Task, WeakMap<Play, string>>()

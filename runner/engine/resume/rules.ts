@@ -1,6 +1,6 @@
 import { types } from 'node:util'
 import type { AnyModule } from '../../modules/kit/module.js'
-import type { Task } from '../../plan/plays.js'
+import type { Task } from '../../playbook/plays.js'
 import type { Redactor } from '../../secrets/redact.js'
 import { neverChanges } from '../task/keywords.js'
 import type { StepRecord } from './records.js'

@@ -1,6 +1,6 @@
 import { type Diagnostic, InputError, usage } from '../../errors.js'
 import { EvaluationError } from '../../expression/compiled.js'
-import type { Play } from '../../plan/plays.js'
+import type { Play } from '../../playbook/plays.js'
 import type { Files } from '../../syntax/files.js'
 import type { Run } from '../context.js'
 import { playHosts } from '../play/play.js'

@@ -1,6 +1,6 @@
 import { type Diagnostic, InputError } from '../../errors.js'
 import { RefusedValueError } from '../../expression/compiled.js'
-import { tasksOf } from '../../plan/check/index.js'
+import { tasksOf } from '../../playbook/check/index.js'
 import { allNames } from '../../vars/scope.js'
 import type { Run, ShardGuard } from '../context.js'
 import { truncateProblems } from './check.js'

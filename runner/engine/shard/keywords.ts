@@ -9,7 +9,7 @@ import {
   type PlanNode,
   type Play,
   type Task,
-} from '../../plan/plays.js'
+} from '../../playbook/plays.js'
 import type { Span } from '../../source.js'
 import { readsOnly } from '../task/keywords.js'
 

@@ -1,5 +1,5 @@
 import type { AnyModule, ApplyHost, Change, ResultFields } from '../../modules/kit/module.js'
-import type { Task } from '../../plan/plays.js'
+import type { Task } from '../../playbook/plays.js'
 
 /** Applies a change to a host. */
 export type Applier = (

@@ -1,7 +1,7 @@
 import type { Scope } from '../../expression/compiled.js'
 import { mayBeAnsible } from '../../expression/language.js'
 import type { ApplyHost } from '../../modules/kit/module.js'
-import { dialectOf } from '../../plan/dialect.js'
+import { dialectOf } from '../../playbook/dialect.js'
 import type { Target } from '../../transport/transport.js'
 import { createHostRun } from '../host/host.js'
 import { createRemote } from '../host/remote.js'

@@ -1,7 +1,7 @@
 import type { HostTaskResult, ItemResult } from '../../events.js'
 import type { ApplyHost, Completed, Controller } from '../../modules/kit/module.js'
 import { findModule } from '../../modules/registry.js'
-import type { Task } from '../../plan/plays.js'
+import type { Task } from '../../playbook/plays.js'
 import { maskData, systemErrorIn, type TaskData } from '../../secrets/reason.js'
 import type { Script } from '../../transport/transport.js'
 import { isUnreachableOrLocked } from '../host/host.js'

@@ -11,7 +11,7 @@ import {
   ModuleFailure,
   type ResultFields,
 } from '../../modules/kit/module.js'
-import { dialectOf } from '../../plan/dialect.js'
+import { dialectOf } from '../../playbook/dialect.js'
 import { isPythonModule } from '../../python/modules.js'
 import { formatPosition } from '../../source.js'
 import { ConnectError } from '../../transport/transport.js'

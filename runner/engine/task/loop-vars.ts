@@ -1,6 +1,6 @@
 import type { Scope } from '../../expression/compiled.js'
-import { keywordValue } from '../../plan/keyword-values.js'
-import type { LoopControl } from '../../plan/plays.js'
+import { keywordValue } from '../../playbook/keyword-values.js'
+import type { LoopControl } from '../../playbook/plays.js'
 
 /** Returns the variables of one loop iteration: the item, its index and, with `extended`, `ansible_loop`. */
 export function loopVariables(

@@ -1,6 +1,6 @@
 import type { Scope } from '../../expression/compiled.js'
 import { moduleFactName } from '../../expression/jinja/module-facts.js'
-import type { Meta } from '../../plan/plays.js'
+import type { Meta } from '../../playbook/plays.js'
 import type { Batch, Run } from '../context.js'
 import { type HostRun, isRemoved, setState, updateHost } from '../host/host.js'
 import { firstFalse } from './keywords.js'

@@ -16,7 +16,7 @@ import {
   Unpredictable,
 } from '../../modules/kit/module.js'
 import { problemsOf } from '../../modules/kit/problems.js'
-import type { Action } from '../../plan/plays.js'
+import type { Action } from '../../playbook/plays.js'
 import type { PlannedChange } from '../host/host.js'
 import type { Applier } from './applier.js'
 import { UnknownError } from './unknown.js'

@@ -1,6 +1,6 @@
 import type { PredictedChange } from '../../events.js'
 import { findModule } from '../../modules/registry.js'
-import type { Task } from '../../plan/plays.js'
+import type { Task } from '../../playbook/plays.js'
 import { maskLogins, maskText } from '../../secrets/rule/in-text.js'
 import { mayChange } from '../resume/rules.js'
 import { publicPaths } from './hidden.js'

@@ -1,6 +1,6 @@
 import { EvaluationError } from '../../expression/compiled.js'
 import { ForbiddenEffects } from '../../expression/effects.js'
-import { partlySecret } from '../../plan/plays.js'
+import { partlySecret } from '../../playbook/plays.js'
 import type { Redactor } from '../../secrets/redact.js'
 import type { HostScope } from '../../vars/scope.js'
 import type { Run } from '../context.js'

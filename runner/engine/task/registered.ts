@@ -1,6 +1,6 @@
 import { RefusedValueError } from '../../expression/compiled.js'
-import { dialectOf } from '../../plan/dialect.js'
-import type { Task } from '../../plan/plays.js'
+import { dialectOf } from '../../playbook/dialect.js'
+import type { Task } from '../../playbook/plays.js'
 import type { HostScope } from '../../vars/scope.js'
 import { isUnreachableOrLocked } from '../host/host.js'
 import { layerOf } from '../variables/layers.js'

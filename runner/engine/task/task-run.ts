@@ -1,7 +1,7 @@
 import type { ItemResult } from '../../events.js'
 import type { Scope } from '../../expression/compiled.js'
 import type { Change, Controller, ResultFields } from '../../modules/kit/module.js'
-import type { Task } from '../../plan/plays.js'
+import type { Task } from '../../playbook/plays.js'
 import type { IncludedVars, VarsRequest } from '../../vars/include.js'
 import type { Layer } from '../../vars/layers.js'
 import type { Batch, Run } from '../context.js'

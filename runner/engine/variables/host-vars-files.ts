@@ -1,5 +1,5 @@
 import { EvaluationError, type Scope } from '../../expression/index.js'
-import type { HostVarsFile } from '../../plan/plays.js'
+import type { HostVarsFile } from '../../playbook/plays.js'
 import type { Layer } from '../../vars/layers.js'
 import type { HostRun } from '../host/host.js'
 

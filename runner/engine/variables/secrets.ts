@@ -1,4 +1,4 @@
-import { partlySecret } from '../../plan/plays.js'
+import { partlySecret } from '../../playbook/plays.js'
 import { secretsIn } from '../../secrets/rule/in-data.js'
 import type { Run } from '../context.js'
 

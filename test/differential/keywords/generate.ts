@@ -1,4 +1,4 @@
-import { type KeywordContext, supported } from '../../../runner/plan/read/keywords.js'
+import { type KeywordContext, supported } from '../../../runner/playbook/read/keywords.js'
 import { type Data, Dice } from '../dice.js'
 import type { Project } from '../project.js'
 import { subjects } from './subjects.js'

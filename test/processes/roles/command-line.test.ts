@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { expect, it } from 'vitest'
-import { loadPlan } from '../../../runner/plan/load.js'
+import { loadPlan } from '../../../runner/playbook/load.js'
 import { shippedRoles } from '../../../scripts/docs/roles.js'
 import { filesOfRun } from '../../support/shipped-files.js'
 

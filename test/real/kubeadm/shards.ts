@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { openBundle } from '../../../runner/app/kubernetes/bundle.js'
+import { openBundle } from '../../../runner/app/shard-job/bundle.js'
 import { shardOf } from '../../../runner/engine/shard/split.js'
 import { hostList } from '../../../runner/report/host-list.js'
 import { runOrThrow, sleep, waitFor } from '../../lab/run.js'

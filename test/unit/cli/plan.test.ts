@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { planMarkdown } from '../../../runner/app/review/text.js'
+import { planMarkdown } from '../../../runner/app/plan/text.js'
 import { runApp } from '../../../runner/app/run.js'
 import { playbookRun } from '../../../runner/cli/commands/playbook.js'
 import { playbookCommand } from '../../../runner/cli/playbook-commands.js'

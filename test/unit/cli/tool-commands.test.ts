@@ -10,7 +10,7 @@ import { configCommand } from '../../../runner/cli/commands/config.js'
 import { initCommand } from '../../../runner/cli/commands/init.js'
 import { manPage } from '../../../runner/cli/commands/man.js'
 import { commandHelp, helpPage } from '../../../runner/cli/help.js'
-import { loadPlan } from '../../../runner/plan/load.js'
+import { loadPlan } from '../../../runner/playbook/load.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 import { temporaryFolder } from '../../support/playbook.js'
 

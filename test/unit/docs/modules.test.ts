@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { type ArgumentDoc, argumentsOf } from '../../../runner/modules/kit/doc.js'
 import type { AnyModule } from '../../../runner/modules/kit/module.js'
-import { directiveDocs } from '../../../runner/plan/read/directives.js'
+import { directiveDocs } from '../../../runner/playbook/read/directives.js'
 import { controlModules, modules } from '../../support/library.js'
 
 const all = [

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { loadPlan } from '../../../runner/plan/load.js'
+import { loadPlan } from '../../../runner/playbook/load.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 import { play, runInFolder, temporaryFolder } from '../../support/playbook.js'
 

@@ -7,7 +7,7 @@ import { createPrefetcher } from '../../../../runner/engine/play/prefetch.js'
 import type { Step } from '../../../../runner/engine/play/walk.js'
 import { AllowedEffects } from '../../../../runner/expression/effects.js'
 import { stat } from '../../../../runner/modules/files/stat.js'
-import type { Task } from '../../../../runner/plan/plays.js'
+import type { Task } from '../../../../runner/playbook/plays.js'
 import { play, temporaryFolder } from '../../../support/playbook.js'
 
 /** A module that logs each probe and each change on the host. */

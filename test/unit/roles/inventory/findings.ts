@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import { type Diagnostic, InputError } from '../../../../runner/errors.js'
-import { loadPlan } from '../../../../runner/plan/load.js'
+import { loadPlan } from '../../../../runner/playbook/load.js'
 import { position } from '../../../../runner/source.js'
 import { temporaryFolder } from '../../../support/playbook.js'
 import { filesOfRun } from '../../../support/shipped-files.js'

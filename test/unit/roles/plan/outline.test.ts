@@ -3,9 +3,9 @@ import { changedKeys, writtenKeys } from '../../../../roles/kube_addons/lib/plan
 import { writeOf } from '../../../../roles/kube_addons/lib/state/dry-run.js'
 import { kubePlanSummary } from '../../../../roles/kube_plan/functions/plan.js'
 import type { Plan } from '../../../../roles/kube_plan/lib/plan.js'
-import { completePlan } from '../../../../runner/app/review/complete-plan.js'
-import { findingsOf } from '../../../../runner/app/review/findings.js'
-import { planLines } from '../../../../runner/app/review/text.js'
+import { completePlan } from '../../../../runner/app/plan/complete-plan.js'
+import { findingsOf } from '../../../../runner/app/plan/findings.js'
+import { planLines } from '../../../../runner/app/plan/text.js'
 import { cluster, plan, restart, volumeOn } from './clusters.js'
 
 const changed = (host: string, module: string, phrase: string, isShipped = true) =>

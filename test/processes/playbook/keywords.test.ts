@@ -3,9 +3,13 @@ import { parse, stringify } from 'yaml'
 import type { ConnectionOptions } from '../../../runner/engine/context.js'
 import { connectionOf } from '../../../runner/engine/task/keywords.js'
 import { constant } from '../../../runner/expression/index.js'
-import type { Keywords } from '../../../runner/plan/plays.js'
-import { noKeywords } from '../../../runner/plan/read/inherit.js'
-import { type KeywordContext, supported, unsupportedKeywords } from '../../../runner/plan/read/keywords.js'
+import type { Keywords } from '../../../runner/playbook/plays.js'
+import { noKeywords } from '../../../runner/playbook/read/inherit.js'
+import {
+  type KeywordContext,
+  supported,
+  unsupportedKeywords,
+} from '../../../runner/playbook/read/keywords.js'
 import { createScope } from '../../../runner/vars/scope.js'
 import { play } from '../../support/playbook.js'
 import { effects } from './keyword-effects.js'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { mountPoints } from '../../../runner/app/kubernetes/manifests.js'
-import { type Pod, stateOf } from '../../../runner/app/kubernetes/pod-state.js'
+import { mountPoints } from '../../../runner/app/shard-job/manifests.js'
+import { type Pod, stateOf } from '../../../runner/app/shard-job/pod-state.js'
 
 const mainContainer = (state: object) => ({ containerStatuses: [{ name: 'tsplay', state }] })
 const initContainer = (state: object) => ({ initContainerStatuses: [{ name: 'unpack', state }] })

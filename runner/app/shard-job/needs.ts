@@ -1,9 +1,9 @@
 import { dirname, join, resolve } from 'node:path'
 import { findProjectCode, kinds } from '../../library/find.js'
 import { shippedFolder } from '../../library/shipped-folder.js'
-import { allTasks } from '../../plan/check/index.js'
-import type { Plan, Task } from '../../plan/plays.js'
-import { searchFolders, sourceOf } from '../../plan/read/search.js'
+import { allTasks } from '../../playbook/check/index.js'
+import type { Plan, Task } from '../../playbook/plays.js'
+import { searchFolders, sourceOf } from '../../playbook/read/search.js'
 import { diskFiles } from '../../syntax/files.js'
 import type { AppOptions } from '../options/options.js'
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Compiled } from '../../../runner/expression/compiled.js'
-import { loadPlan } from '../../../runner/plan/load.js'
-import type { PlanNode, Task } from '../../../runner/plan/plays.js'
-import { type KeywordContext, supported } from '../../../runner/plan/read/keywords.js'
+import { loadPlan } from '../../../runner/playbook/load.js'
+import type { PlanNode, Task } from '../../../runner/playbook/plays.js'
+import { type KeywordContext, supported } from '../../../runner/playbook/read/keywords.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 
 /** For each keyword context, builds a playbook with a single debug task and the keyword in that context. */

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { loadPlan } from '../../../runner/plan/load.js'
+import { loadPlan } from '../../../runner/playbook/load.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 import { play, temporaryFolder } from '../../support/playbook.js'
 
