@@ -132,6 +132,7 @@ export type RunEvent =
       readonly stream: 'stdout' | 'stderr'
       readonly text: string
     }
+  | { readonly type: 'waiting'; readonly task: TaskInfo; readonly host: string; readonly subject: string }
   | {
       readonly type: 'retrying'
       readonly task: TaskInfo

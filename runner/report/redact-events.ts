@@ -31,6 +31,8 @@ function redactEvent(event: RunEvent, redactor: Redactor): RunEvent {
       return { ...event, task: taskOf(event.task) }
     case 'host_output':
       return { ...event, task: taskOf(event.task), text: text(event.text) }
+    case 'waiting':
+      return { ...event, task: taskOf(event.task), subject: text(event.subject) }
     case 'retrying':
       return { ...event, task: taskOf(event.task), message: text(event.message) }
     case 'host_finished': {

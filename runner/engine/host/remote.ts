@@ -29,6 +29,7 @@ export interface RemoteOptions {
   readonly ask: QueryHost
   /** Receives output as it arrives, in whole lines. */
   readonly onOutput?: ((stream: 'stdout' | 'stderr', text: string) => void) | undefined
+  readonly onWait?: ((subject: string) => void) | undefined
 }
 
 /** The timeout for removing a temporary file. Only an unresponsive host takes this long. */
@@ -76,6 +77,8 @@ export function createRemote(first: Connection | undefined, options: RemoteOptio
         stderr,
       })
     },
+    isInterrupted: () => stop?.aborted ?? false,
+    waitsFor: (subject) => options.onWait?.(subject),
     async cleanUp(script) {
       // Ignore the task's timeout and interrupts, or the temporary files would never be removed.
       const cleanupScript = { ...script, environment: options.environment, timeoutMs: cleanUpMs }

@@ -102,6 +102,7 @@ export function createStepper(run: Run, batch: Batch, controllers: ControllerFac
       kill: always ? run.abort : run.kill,
       controllerFor: (scope) => controllers.for(task, batch.play.playbookDir, scope),
       variablesOf: (request) => controllers.variables(request, task, batch.play.playbookDir),
+      onWait: (subject) => run.emit({ type: 'waiting', task: info, host: host.name, subject }),
       onOutput: streams
         ? (stream, text) => run.emit({ type: 'host_output', task: info, host: host.name, stream, text })
         : undefined,

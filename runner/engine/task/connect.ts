@@ -61,6 +61,7 @@ export async function openHost(
     connect: (lost, withinMs) => run.connections.replace(capConnectTimeout(target, withinMs), lost),
     exclusive: !readsOnly(task),
     onOutput,
+    onWait: effective.noLog ? undefined : context.onWait,
   })
   return watchHost(effective, remote)
 }

@@ -28,6 +28,7 @@ export interface TaskRun {
   /** Reads variable files, with caching. @throws ModuleFailure listing the errors in the files */
   readonly variablesOf: (request: VarsRequest) => IncludedVars
   readonly onOutput?: ((stream: 'stdout' | 'stderr', text: string) => void) | undefined
+  readonly onWait?: ((subject: string) => void) | undefined
   /** The prefetched attempt, if any. */
   readonly begun?: Promise<Attempt> | undefined
   /** The task's result, if prefetching already found that it is skipped. */

@@ -35,6 +35,10 @@ export interface ApplyHost extends ProbeHost {
   upload(content: Readable | Buffer, path: string): Promise<void>
   /** Runs a cleanup script, even after the task has timed out or the run was interrupted. Never rejects. */
   cleanUp(script: Script): Promise<void>
+  /** Whether the user has interrupted the run. A module with several steps then starts no further one. */
+  isInterrupted?(): boolean
+  /** Tells the user what a long task waits for now, such as `chart shop/web`. */
+  waitsFor?(subject: string): void
 }
 
 export interface RenderOptions {
