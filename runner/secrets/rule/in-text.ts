@@ -41,7 +41,7 @@ const byName =
     [...text.matchAll(pattern)].flatMap((match) => {
       const [name, start] = [match[1]!, match.index + match[0].length]
       // Most names are harmless with any value. Do not read their values, which may be long.
-      if (!/^[A-Z][A-Z\d_]*$/.test(name) && !isSecretSetting(name, 'x', false)) return []
+      if (!/^[A-Z][A-Z\d_]*$/.test(name) && !isSecretSetting(name, 'https://x', false)) return []
       const { value, isVariable = false } = read(text, start, match)
       return isSecretSetting(name, unquoted(value), isVariable)
         ? [{ start, end: start + value.length, name }]
@@ -98,7 +98,16 @@ const byForm =
 // A password may contain slashes and at signs.
 const urlLogins = byForm(/:\/\/([^/\s:"']*:(?!\d+[/,"'])[^\s"]*|[^/\s"',]+)@(?!sha256:)/dg)
 
+/** The rest of these URLs is a token, whatever the setting is called. */
+const webhookPrefixes = [
+  String.raw`hooks\.[\w.-]+/\w+/`,
+  String.raw`[\w.:-]+/(?:api/webhooks|hooks|webhookb2|integrations/v1/\w+)/(?=[\w/@-]{20})`,
+  String.raw`api\.telegram\.org/bot`,
+  String.raw`(?:hc-ping\.com|nosnch\.in|chat\.googleapis\.com|events\.pagerduty\.com/integration)/`,
+]
+
 const otherForms = [
+  byForm(new RegExp(String.raw`://(?:${webhookPrefixes.join('|')})([^\s"'\\,]+)`, 'dg')),
   // A login without a scheme, as in the address of a proxy or of MySQL.
   byForm(/(?<![^\s="'])[\w.%-]+:([^\s/"]\S*)@(?!sha256:)[\w([]/dg),
   byForm(/\b(?:Bearer|Basic) +([\w.~+/=-]{8,})/dg),

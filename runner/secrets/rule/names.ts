@@ -8,6 +8,11 @@ const endsWithSecret = new RegExp(
 const containsSecret = new RegExp(
   `${secretWord}|(?:^|-)(?:pass|pwd)-|(?<!topology|label|public)-key(?:-data)?$`,
 )
+/** Whoever knows the URL of a webhook can post to it. */
+const namesWebhook =
+  /(?:^|-)(?:slack|discord|(?:ms-?)?teams|mattermost|rocket-?chat|(?:web-?)?hooks?|heartbeat|ping)(?:-api)?-ur[il]s?$/
+const isWebhook = (words: string, value: string): boolean =>
+  namesWebhook.test(words) || (/(?:^|-)web-?hook$/.test(words) && /^https?:/.test(value))
 /** The setting tells where a secret is, or how it is used. */
 const refersToSecret =
   /(?:^|-)(?:existing|pull|config)-secrets?$|-(?:file|path|dir|name|ref|provider|version|policy|strategy|mode|type|ttl)$/
@@ -48,6 +53,7 @@ export function isSecretSetting(name: string, value: string, isVariable: boolean
   if (isVariable && !harmlessVariable.test(name)) return true
   const words = normalize(name)
   if (refersToSecret.test(words)) return false
+  if (isWebhook(words, value)) return true
   return endsWithSecret.test(words) || (containsSecret.test(words) && !isPathOrQuantity.test(value))
 }
 

@@ -6,6 +6,12 @@ import { maskText } from '../../../runner/secrets/rule/in-text.js'
 describe('masks in text', () => {
   it.each([
     'token: HIDE',
+    'global:\n  slack_api_url: https://chat.example/HIDE',
+    '{"webhookUrl": "https://chat.example/HIDE"}',
+    'webhook: https://chat.example/HIDE',
+    '- api_url: https://hooks.slack.com/services/HIDE/HIDE',
+    'url: https://discord.com/api/webhooks/12345678901234567/HIDE',
+    'url: https://api.telegram.org/bot1:HIDE/sendMessage',
     JSON.stringify({ applied: JSON.stringify({ values: 'env:\n  - name: DNS\n    value: HIDE\n' }) }),
     JSON.stringify({ applied: JSON.stringify({ env: [{ name: 'LICENSE', value: 'HIDE' }] }) }),
     'etcd-s3-proxy: http://HIDE@proxy:3128',
