@@ -13,7 +13,7 @@
 - import_playbook: parts/shared/kubespray.yaml
 
 - import_playbook: parts/shared/survey.yaml
-  vars: { kube_configures: false, kube_refuses: none, kube_survey_facts: ['!hardware'] }
+  vars: { kube_configures: false, kube_refuses: none }
 
 - name: Show the status
   hosts: <%= kube_hosts %>
@@ -23,7 +23,7 @@
     - block:
         # The survey has ignored the hosts that are down.
         - name: Gather facts
-          setup: { gather_subset: ['!hardware'], gather_timeout: <%= cluster_facts_timeout %> }
+          setup: { gather_timeout: <%= cluster_facts_timeout %> }
           when: kube_own_facts === null
 
         - import_role: { name: kube_status }

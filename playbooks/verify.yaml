@@ -22,7 +22,7 @@
       when: "!kube_api_servers.some(host => ansible_play_hosts_all.includes(host))"
 
 - import_playbook: parts/shared/survey.yaml
-  vars: { kube_configures: false, kube_refuses: servers, kube_survey_facts: ['!hardware'] }
+  vars: { kube_configures: false, kube_refuses: servers }
 
 - name: Read the container runtimes
   hosts: <%= kube_hosts %>

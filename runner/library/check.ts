@@ -20,6 +20,8 @@ export interface RunOutline {
   readonly roles: ReadonlySet<string>
   /** Whether the user's own tasks add hosts or groups. */
   readonly changesInventory: boolean
+  /** Returns the path of the project's copy of a shipped role, if the run uses one that lacks the file. */
+  copyWithout(role: string, file: string): string | undefined
   /** Whether any expression reads the variable. */
   reads(name: string): boolean
   /** Whether the inventory, `-e`, or the user's own playbooks and roles read it. */

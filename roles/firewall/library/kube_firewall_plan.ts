@@ -1,57 +1,14 @@
 import { defineControl, z } from 'tsplay'
-import { bool, ipVersion, isCidr, port, text } from 'tsplay/kit'
-import { portsArgument, portsText } from 'tsplay/roles/kube_cluster/lib/ports.js'
+import { port, text } from 'tsplay/kit'
 import { allowedByFirewalld, firewalldChanges, podZoneOf, richRules } from '../lib/firewalld.js'
 import { allowedByNftables, closingRules, openingRules } from '../lib/nftables.js'
-import { type FirewallRequest, firewallTable } from '../lib/open-ports.js'
-import { readPeer } from '../lib/sources.js'
+import { firewallTable } from '../lib/open-ports.js'
+import { clusterArgument, requestOf } from '../lib/request.js'
 import { withoutSsh } from '../lib/ssh.js'
 import { allowedByUfw, ufwChanges } from '../lib/ufw.js'
-import { webTable } from '../lib/web.js'
-
-const texts = z.array(text)
-const isSource = (value: string) => value === 'any' || ipVersion(value) !== null || isCidr(value)
-/** The schema of the role's `firewall_*_from` variables. */
-const sources = z
-  .array(text.refine(isSource, "must be an address, a network such as 192.0.2.0/24, or 'any'"))
-  .default([])
-const peer = z.strictObject({
-  host: text,
-  server: bool,
-  node_ips: texts,
-  external_ips: texts,
-  address: text,
-  facts: z
-    .looseObject({
-      default_ipv4: z.looseObject({ address: text.nullable() }).optional(),
-      default_ipv6: z.looseObject({ address: text.nullable() }).optional(),
-    })
-    .nullable()
-    .describe('The facts `network` of the host; null if they were not gathered.'),
-})
-const cluster = z.strictObject({
-  ports: portsArgument.describe(portsText),
-  peers: z.array(peer).describe('The other nodes.'),
-  node_networks: z
-    .array(text.refine(isCidr, 'must be a network such as 192.0.2.0/24'))
-    .default([])
-    .describe('Networks whose hosts all count as nodes.'),
-  networks: texts.describe('Networks of pods and services.'),
-  endpoint_port: port.describe('Port of `api_endpoint`.'),
-  load_balancers: texts.default([]).describe('Addresses of load balancers in front of the servers.'),
-  vrrp: bool.default(false).describe('Whether the servers share a virtual address.'),
-  api_from: sources.describe('Addresses and networks that may use the API, or `any`.'),
-  node_ports_from: sources.describe(
-    'Addresses and networks that may use the node ports of Services, or `any`.',
-  ),
-  node_port_range: text.default('30000-32767').describe('`service-node-port-range`'),
-  web_from: sources.describe('Addresses and networks that may use ports 80 and 443, or `any`.'),
-  between_nodes: texts.default([]).describe('Additional ports to allow between nodes, such as `179/tcp`.'),
-  gone: texts.default([]).describe('Addresses of removed nodes.'),
-})
 
 const args = z.strictObject({
-  cluster: cluster
+  cluster: clusterArgument
     .optional()
     .describe('The nodes and networks of the cluster. Without it, all rules of tsplay are removed.'),
   comment: text.describe('Comment that identifies the rules of tsplay.'),
@@ -81,13 +38,6 @@ const args = z.strictObject({
     .array(z.looseObject({ comment: text, rule: text }))
     .optional()
     .describe("The rules of tsplay's table, as module `nftables` reports them."),
-  web: z
-    .strictObject({
-      ports: texts.nullable().describe('The ports of the ingress; null keeps those of the file.'),
-      file: z.string().describe('The present file of the table.'),
-    })
-    .optional()
-    .describe('Also plan the table of `firewall_web_enforce`.'),
 })
 
 type Fields = {
@@ -95,7 +45,6 @@ type Fields = {
   ufw?: ReturnType<typeof ufwChanges>
   firewalld?: { policies: ReturnType<typeof richRules>; changes: string[]; zone_sources: readonly string[] }
   nftables?: { close: ReturnType<typeof closingRules>; open: ReturnType<typeof openingRules> }
-  web?: ReturnType<typeof webTable>
 }
 
 export const kubeFirewallPlanModule = defineControl({
@@ -103,7 +52,7 @@ export const kubeFirewallPlanModule = defineControl({
   doc: {
     summary: 'Plan the firewall rules that a node needs',
     description:
-      'Returns `table`, the allowed connections, and the necessary changes for `ufw`, `firewalld`, `nftables` and `web`. Changes nothing.',
+      'Returns `table`, the allowed connections, and the necessary changes for `ufw`, `firewalld` and `nftables`. Changes nothing.',
     examples: [
       '- kube_firewall_plan: { cluster: <%= firewall_cluster %>, comment: tsplay k3s, ufw: <%= firewall_now.rules %> }\n  register: plan',
     ],
@@ -120,7 +69,6 @@ export const kubeFirewallPlanModule = defineControl({
     firewalld,
     firewalld_zones: zones,
     nftables,
-    web,
   }) {
     const allowed = [
       ...allowedByUfw(ufw ?? [], comment),
@@ -147,25 +95,6 @@ export const kubeFirewallPlanModule = defineControl({
         close: closingRules(table, networks, ufwOptions),
         open: openingRules(table, networks, sshPorts),
       }
-    if (web && cluster) fields.web = webTable(requestOf(cluster), sshPorts, web.ports, web.file)
     return { fields }
   },
 })
-
-function requestOf(given: z.output<typeof cluster>): Omit<FirewallRequest, 'allowed'> {
-  return {
-    ports: given.ports,
-    peers: given.peers.map(readPeer),
-    nodeNetworks: given.node_networks,
-    clusterNetworks: given.networks,
-    endpointPort: given.endpoint_port,
-    loadBalancers: given.load_balancers,
-    vrrp: given.vrrp,
-    apiFrom: given.api_from,
-    nodePortsFrom: given.node_ports_from,
-    nodePortRange: given.node_port_range,
-    webFrom: given.web_from,
-    betweenNodes: given.between_nodes,
-    gone: given.gone,
-  }
-}

@@ -24,11 +24,11 @@
   register: firewall_web_now
 
 - name: Plan the rules of the ingress
-  kube_firewall_plan:
+  kube_ingress_plan:
     cluster: <%= firewall_cluster %>
-    comment: <%= firewall_comment %>
     ssh_ports: <%= firewall_ssh.ports %>
-    web: { ports: <%= kubeIngressPorts(firewall_services) %>, file: <%= firewall_web_now.stdout %> }
+    ports: <%= kubeIngressPorts(firewall_services) %>
+    file: <%= firewall_web_now.stdout %>
   register: firewall_web_plan
 
 - name: Install the service that loads the rules at boot
@@ -37,7 +37,7 @@
 
 # The rules load before the file changes, so an interrupted run leaves no file that the kernel lacks.
 - name: Restrict the ingress
-  copy: { content: <%= firewall_web_plan.web %>, dest: <%= firewall_web_file %>, mode: '0644', validate: /usr/sbin/nft -f %s }
+  copy: { content: <%= firewall_web_plan.table %>, dest: <%= firewall_web_file %>, mode: '0644', validate: /usr/sbin/nft -f %s }
 
 - name: Look for the table of the ingress
   inspect: { script: '/usr/sbin/nft list tables 2>/dev/null; exit 0' }

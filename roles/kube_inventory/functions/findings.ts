@@ -2,6 +2,7 @@ import type { Check } from 'tsplay'
 import { clusterOf } from '../lib/cluster.js'
 import { componentFindings } from '../lib/components.js'
 import { consentFindings } from '../lib/consent.js'
+import { copyFindings } from '../lib/copies.js'
 import { dnsFindings } from '../lib/dns.js'
 import { groupFindings } from '../lib/groups.js'
 import { installerFindings } from '../lib/installers.js'
@@ -27,6 +28,7 @@ export const kubeInventoryFindings: Check = (input) => {
     ...installerFindings(cluster),
     ...dnsFindings(cluster),
     ...componentFindings(cluster),
+    ...copyFindings(cluster),
     ...consentFindings(cluster),
   ]
 }

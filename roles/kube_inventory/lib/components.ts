@@ -38,6 +38,10 @@ const needs: ReadonlyMap<string, readonly string[]> = new Map([
   ['k3s_servicelb_pool', ['servicelb']],
 ])
 
+/** Whether a run would fail, or leave out workloads. Other settings merely have no effect without their component. */
+const isEssential = (setting: string, component: string): boolean =>
+  setting === 'cluster_charts' || component === 'traefik'
+
 const usualMistakes: ReadonlyMap<string, string> = new Map([
   ['local-path', 'local-storage'],
   ['local-path-provisioner', 'local-storage'],
@@ -101,7 +105,7 @@ export function componentFindings(cluster: Cluster): Finding[] {
       needs.get(at.name)!.flatMap((component) => {
         const cause = disabledBy(component, cluster)
         // A backup or a reset must still run.
-        const report = run.roles.has('kube_addons') ? refusal : noEffect
+        const report = run.roles.has('kube_addons') && isEssential(at.name, component) ? refusal : noEffect
         return cause
           ? report(
               at,

@@ -1,5 +1,5 @@
 import type { Finding } from 'tsplay'
-import { type Cluster, refusal } from './cluster.js'
+import { type Cluster, noEffect, refusal } from './cluster.js'
 import { disabledBy } from './components.js'
 
 const name = 'cluster_dns_nodes_per_replica'
@@ -15,5 +15,8 @@ export function dnsFindings(cluster: Cluster): Finding[] {
     distribution === 'kubeadm'
       ? (read('kubeadm_cluster_config') as { dns?: { disabled?: boolean } } | undefined)?.dns?.disabled
       : disabledBy('coredns', cluster)
-  return isDisabled ? [refusal(setting, `'${name}' scales CoreDNS, which is disabled`, 'remove it')] : []
+  // With `disable` in the settings of k3s, the cluster may have a CoreDNS of its own.
+  const report =
+    distribution === 'kubeadm' || [read('k3s_disable')].flat().includes('coredns') ? refusal : noEffect
+  return isDisabled ? [report(setting, `'${name}' scales CoreDNS, which is disabled`, 'remove it')] : []
 }

@@ -15,4 +15,5 @@
 
 - include_tasks: plan-key.yaml
   vars: { kube_key_host: "<%= kube_api_host ?? kube_servers.find(host => kube_state.hosts[host]?.role === 'server') ?? null %>" }
-  when: vars.tsplay_needs_key === true && kube_key_host !== null
+  # kube_key_host evaluates the settings of all nodes, which may read facts that this run has not gathered.
+  when: [vars.tsplay_needs_key === true, kube_key_host !== null]

@@ -11,7 +11,7 @@ interface Copy {
 }
 
 /** Returns the project's roles that replace shipped ones, if the run also uses shipped roles. */
-function findCopies(reader: Reader): Copy[] {
+export function findCopies(reader: Reader): Copy[] {
   const used = [...reader.usedRoles]
   if (!used.some((path) => isShipped(path, reader))) return []
   return used.flatMap((path) => {

@@ -33,15 +33,20 @@ const eachRole = (commit: string, roles: readonly string[]) =>
 
 const wholeTree = (commit: string): Copy => [commit, ['playbooks', 'roles']]
 
+const usedHostRoles = hostRoles.filter((role) => !/api_vip|node_conformance/.test(role))
+
 const copies: readonly Copy[] = [
   wholeTree(lastRelease),
-  [lastRelease, ['playbooks', ...hostRoles.filter((role) => role !== 'roles/api_vip')]],
+  ['2eb7145b', usedHostRoles],
+  [lastRelease, ['playbooks']],
 ]
 const nightlyCopies: readonly Copy[] = [
   wholeTree('21e45395'),
   ['21e45395', ['roles/k3s_service', 'roles/k3s_addons']],
   ...earlierReleases.slice(1, -1).map(wholeTree),
-  [lastRelease, ['playbooks']],
+  ['2eb7145b', ['playbooks', ...usedHostRoles]],
+  ['2eb7145b', ['playbooks']],
+  ...eachRole('2eb7145b', ['k3s_distribution', 'k3s_service', 'kube_addons']),
   ...eachRole(lastRelease, ['k3s_distribution', 'k3s_service', 'kube_addons']),
   ['198d1ad6', ['playbooks']],
   ['768b2395', ['playbooks']],
@@ -69,7 +74,7 @@ it.each(isNightly ? [...copies, ...nightlyCopies] : copies)(
       expect(created.output, 'a task of the copy').toContain(`${cwd}/${path}/`)
     const nodes = await k3sHosts(lab).sh('server-1', 'k3s kubectl get nodes --no-headers')
     expect(nodes.text.match(/ Ready /g)).toHaveLength(2)
-    if (['768b2395', lastRelease].includes(commit) && paths.includes('roles')) {
+    if (['768b2395', '2eb7145b', lastRelease].includes(commit) && paths.includes('roles')) {
       const pids = () =>
         Promise.all(hosts.map((host) => k3sHosts(lab).sh(host, 'systemctl show -P MainPID k3s k3s-agent')))
       const before = await pids()

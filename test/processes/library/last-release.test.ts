@@ -7,10 +7,11 @@ import { loadPlan } from '../../../runner/playbook/load.js'
 import { root } from '../../../scripts/roles/sources.js'
 import { isNightly } from '../../nightly.js'
 import { temporaryFolder } from '../../support/playbook.js'
-import { copyFromRelease, hostRoles, lastRelease } from '../../support/releases.js'
+import { copyFromRelease, lastRelease, rolesOfRelease } from '../../support/releases.js'
 import { filesOfRun, memoize } from '../../support/shipped-files.js'
 
-const copyOf = (paths: readonly string[]) => copyFromRelease(lastRelease, temporaryFolder(), paths)
+const copyOf = (paths: readonly string[], commit: string = lastRelease) =>
+  copyFromRelease(commit, temporaryFolder(), paths)
 const playbooks = isNightly
   ? readdirSync(`${root}/playbooks`).filter((name) => name.endsWith('.yaml'))
   : ['apply.yaml']
@@ -24,7 +25,7 @@ function taskFiles(cwd: string, run: string): string[] {
   return [...new Set(plan.plays.flatMap(allTasks).map(({ span }) => relative(cwd, span.file.path)))]
 }
 
-const copies = [['playbooks'], hostRoles, ...(isNightly ? [['playbooks', 'roles']] : [])]
+const copies = [['playbooks'], ...(isNightly ? [['playbooks', 'roles']] : [])]
 
 it.each(copies.map((paths) => [paths]))(
   'loads a copy of %j',
@@ -36,15 +37,15 @@ it.each(copies.map((paths) => [paths]))(
   600_000,
 )
 
-/** The roles whose copy does not fit the other shipped roles, with a run that needs the new role. */
+/** The roles of 0.5.0 whose copy does not fit the other shipped roles, with a run that needs the new role. */
 const refused: Readonly<Record<string, string>> = {
   kube_addons: 'kubeadm addons.yaml',
   kube_plan: 'ha addons.yaml',
   kubeadm_addons: 'kubeadm addons.yaml',
 }
 
-it.each(Object.entries(refused))('refuses a single copy of %s in %s', (role, run) => {
-  const cwd = copyOf([`roles/${role}`])
+it.each(Object.entries(refused))('refuses a single copy of %s of 0.5.0 in %s', (role, run) => {
+  const cwd = copyOf([`roles/${role}`], '2eb7145b')
   expect(() => taskFiles(cwd, run)).toThrow(`${cwd}/roles/${role} replaces the shipped role ${role}`)
 })
 
@@ -68,7 +69,7 @@ function runsOf(role: string): string[] {
 }
 
 if (isNightly)
-  it.each(readdirSync(`${root}/roles`).filter((role) => /^\w+$/.test(role) && !(role in refused)))(
+  it.each(rolesOfRelease(lastRelease))(
     'loads a single copy of %s',
     (role) => {
       const cwd = copyOf([`roles/${role}`])

@@ -5,14 +5,14 @@ it.each<Record<string, string | null>>([
   {
     'k3s_disable: [local-path]': "warning: .*'local-path'.* no such component .*'local-storage'",
     'extra_server_args: --disable=servicelb,treafik': "warning: .*did you mean 'traefik'",
-    'k3s_servicelb_pool: edge': 'error: .*needs servicelb',
+    'k3s_servicelb_pool: edge': 'warning: .*needs servicelb',
     'k3s_helm_controller: false': null,
-    'k3s_traefik_values: { a: 1 }': 'error: .*needs helm-controller',
+    'k3s_traefik_values: { a: 1 }': 'warning: .*needs helm-controller',
   },
   {
     'server_config_yaml: "{ disable-helm-controller: true, disable: coredns }"': null,
     'cluster_charts: [{ name: a }]': "error: .*which 'server_config_yaml' disables",
-    'cluster_dns_nodes_per_replica: 8': 'error: .*is disabled',
+    'cluster_dns_nodes_per_replica: 8': 'warning: .*is disabled',
     'force: yes': "warning: 'force' in the inventory .*-e force=true",
     'prune_nodes: true': "warning: 'prune_nodes' in the inventory .*--prune",
     'discard_data: false': null,
@@ -36,6 +36,6 @@ it('accepts empty settings of disabled components, and consent from the command 
 })
 
 it('lets a backup run with a setting for a disabled component', () => {
-  const inventory = cluster('k3s_servicelb_pool: edge', 'k3s_disable: [servicelb]')
+  const inventory = cluster('k3s_traefik_values: { a: 1 }', 'k3s_disable: [traefik]')
   expect(findings(inventory, { playbook: 'backup.yaml' })).toEqual([expect.stringMatching('5 warning')])
 })

@@ -1,0 +1,40 @@
+import type { Finding, Setting } from 'tsplay'
+import { bool } from 'tsplay/kit'
+import { type Cluster, noEffect, refusal } from './cluster.js'
+
+interface Feature {
+  readonly setting: string
+  isRequested(setting: Setting): boolean
+  /** The role that implements it, and a file that earlier copies of that role lack. */
+  readonly role: string
+  readonly file: string
+  /** A role of the runs that apply the setting. Other runs, such as a reset, only warn. */
+  readonly appliedWith: string
+}
+
+const features: readonly Feature[] = [
+  {
+    setting: 'firewall_web_enforce',
+    isRequested: ({ value }) => value !== null && bool.safeParse(value).data !== false,
+    role: 'firewall',
+    file: 'tasks/web.yaml',
+    appliedWith: 'preflight',
+  },
+]
+
+/** Reports settings that are newer than the project's copy of their role. */
+export const copyFindings = ({ settings, settingOf, run }: Cluster): Finding[] =>
+  features.flatMap(({ setting, isRequested, role, file, appliedWith }) =>
+    settings
+      .filter((at) => at.name === setting && isRequested(at))
+      .filter((at) => at.hosts.some((host) => settingOf(host, setting) === at))
+      .flatMap((at) => {
+        const copy = run.copyWithout(role, file)
+        if (copy === undefined) return []
+        return (run.roles.has(appliedWith) ? refusal : noEffect)(
+          at,
+          `${copy} replaces the shipped role ${role}, and does not support this value of '${setting}'`,
+          `move it away, copy ${role} again, and repeat your changes`,
+        )
+      }),
+  )
