@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
     Applies manifests, charts, namespaces, labels and taints.
-    Objects of earlier runs that the inventory no longer contains are deleted. cluster.yaml does the same at its end.
+    Objects of earlier runs that the inventory no longer contains are deleted. tsplay cluster does the same at its end.
+  listed: { Single steps and special clusters: 54 }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

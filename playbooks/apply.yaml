@@ -1,15 +1,18 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
     Makes the cluster match the inventory.
-    It also removes the labels, taints and objects that left the inventory.
+    It also removes the labels, taints and objects that you removed from the inventory.
+  listed: { Create and inspect: 12 }
+  examples:
+    - tsplay apply
+    - tsplay apply --prune
   options:
-    prune_nodes: 'true: also remove the nodes that left the inventory'
-    kubeconfig: also add the cluster to this kubeconfig of the controller
-    force: 'true: continue after a slow drain or with a weakened etcd; with kubeadm, also drop edits of the static pods'
-    discard_settings: 'true: accept that settings of a node that tsplay did not configure are lost'
-    discard_volumes: 'true: accept the loss of volumes whose data is on nodes that leave or were reinstalled'
-    discard_data: 'true: also delete the namespaces, volumes, claims and CRDs that left the inventory'
-  flags: { prune: prune_nodes }
+    prune_nodes: { type: bool, flag: prune, abbreviates: true, description: also remove the nodes that you removed from the inventory }
+    kubeconfig: { type: path, description: also add the cluster to this kubeconfig }
+    force: { type: bool, flag: force-changes, description: 'continue after a slow drain or with a weakened etcd; with kubeadm, also drop edits of the static pods' }
+    discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
+    discard_volumes: { type: bool, description: accept the loss of the volumes on nodes that leave or were reinstalled }
+    discard_data: { type: bool, description: 'also delete the namespaces, volumes, PVCs and CRDs that you removed from the inventory' }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -3,13 +3,17 @@
     Copies a backup of the cluster to this machine.
     It has a snapshot, the token and the configuration.
     The data of volumes is not in it.
-    Only you can read the directory, BACKUP_DIR/CLUSTER/TIME. restore.yaml -e backup=DIRECTORY restores it.
+    Only you can read the directory, BACKUP_DIR/CLUSTER/TIME. tsplay restore DIRECTORY restores it.
+  listed: { Back up and restore: 30 }
+  examples:
+    - tsplay backup
+    - tsplay backup --keep-backups 30
   options:
-    backup_dir: directory for backups (backups/ next to the inventory)
-    keep: number of backups of this cluster to keep (7); 0 keeps all
-    with_tls: 'false: omit the CAs and certificates; only with k3s'
-    sqlite: 'stop: allow a single server without etcd to stop for a short time'
-    defragment: 'true: first free the unused space of etcd, and clear its space alarm'
+    backup_dir: { type: path, value: DIR, description: directory for backups (backups/ next to the inventory) }
+    keep: { type: int, flag: keep-backups, if_mistaken: 0, description: how many backups of this cluster to keep (7); 0 keeps all }
+    with_tls: { type: bool, flag: no-tls, description: 'with k3s, omit the certificate files; the snapshot still has the CAs' }
+    sqlite: { type: str, value: stop, choices: [stop, refuse], description: let a server with SQLite stop for a short time }
+    defragment: { type: bool, description: 'first free the unused space of etcd, and clear its space alarm' }
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -1,14 +1,18 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: Shows when the certificates expire, and replaces them.
+  listed: { Certificates and secrets: 40 }
+  examples:
+    - tsplay certificates --min-days 30
+    - tsplay certificates --rotate
   options:
-    min_days: fail if a certificate expires within this number of days
-    all: 'true: show every certificate'
-    rotate: 'true: create new keys and certificates, on one server at a time, then on agents'
-    ca_dir: install the CAs in this directory of the controller
-    service_account_key: 'true: create a new signing key for service account tokens'
-    force: 'true: install CAs that are not signed by the current root CA'
-    confirm: the name of the cluster, if new CAs disconnect all nodes at once
-    batch: the most agents to restart at the same time, as a number or percentage (cluster_agents_at_once)
+    min_days: { type: int, description: fail if a certificate expires within this number of days }
+    all: { type: bool, description: show every certificate }
+    rotate: { type: bool, description: 'replace the keys and certificates of all nodes, but not the CAs' }
+    ca_dir: { type: path, value: DIR, exists: true, description: install the CAs in this directory }
+    service_account_key: { type: bool, description: sign service account tokens with a new key; existing tokens stay valid }
+    force: { type: bool, flag: force-ca, description: install CAs that are not signed by the current root CA }
+    confirm: { type: str, description: 'the name of the cluster, if new CAs disconnect all nodes at once' }
+    batch: { type: amount, description: 'how many agents restart at once, such as 3 or 25% (cluster_agents_at_once)' }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

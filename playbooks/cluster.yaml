@@ -2,11 +2,12 @@
 - description: |
     Creates or changes the cluster, but removes no node.
     A second run changes nothing. After an interruption, the same command continues.
+  listed: { Single steps and special clusters: 53 }
   options:
-    kubeconfig: also add the cluster to this kubeconfig of the controller
-    discard_settings: 'true: accept that settings of a node that tsplay did not configure are lost'
-    discard_volumes: 'true: let a reinstalled host replace a node that had volumes'
-    discard_data: 'true: accept the loss of your objects with a disabled component of k3s'
+    kubeconfig: { type: path, description: also add the cluster to this kubeconfig }
+    discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
+    discard_volumes: { type: bool, description: let a reinstalled host replace a node that had volumes }
+    discard_data: { type: bool, description: accept the loss of your objects with a disabled component of k3s }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -2,12 +2,15 @@
 - description: |
     Creates, resizes or removes a k3s cluster in Docker.
     The inventory is one Docker host, such as -i localhost, for this machine. roles/k3s_docker/README.md has more options.
+  listed: { Single steps and special clusters: 56 }
+  examples:
+    - tsplay docker -i localhost, --k3s-version v1.37.1 --agents 2
   options:
-    k3s_version: the release, such as v1.37.1+k3s1
-    k3s_docker_agents: number of agents
-    k3s_docker_servers: 'number of servers: 1, 3, 5 or 7'
-    k3s_docker_state: 'absent: remove the cluster and its data'
-    kubeconfig: the kubeconfig to add the cluster to (~/.kube/config)
+    k3s_version: { type: version, build: k3s1, description: the version of k3s }
+    k3s_docker_agents: { type: int, flag: agents, description: the number of agents }
+    k3s_docker_servers: { type: int, flag: servers, choices: ['1', '3', '5', '7'], description: 'the number of servers: 1, 3, 5 or 7' }
+    k3s_docker_state: { type: str, flag: state, value: absent, choices: [present, absent], description: remove the cluster and its data }
+    kubeconfig: { type: path, description: the kubeconfig to add the cluster to (~/.kube/config) }
 
 - name: Run k3s in Docker
   hosts: all

@@ -1,11 +1,14 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Downloads the release into airgap_dir.
+    Downloads the binaries and images into airgap_dir.
     It contacts no host, verifies the checksums, and keeps finished files. With kubeadm, it lists the images to mirror.
+  listed: { Single steps and special clusters: 51 }
+  examples:
+    - tsplay download v1.37.1 --architectures amd64,arm64
   options:
-    architectures: the architectures of the hosts, such as amd64,arm64 (amd64)
-    k3s_version: the release of k3s, if not that of the inventory
-    kubeadm_version: the release of Kubernetes with kubeadm, if not that of the inventory
+    architectures: { type: list, choices: [amd64, arm64, arm, ppc64le, s390x], description: 'the architectures of the hosts, such as amd64,arm64 (amd64)' }
+    k3s_version: { type: version, build: k3s1, argument: true, description: the version of k3s (that of the inventory) }
+    kubeadm_version: { type: version, argument: true, description: the version of Kubernetes with kubeadm (that of the inventory) }
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -2,17 +2,21 @@
 - description: |
     Adds the cluster to a kubeconfig, or gives a user access.
     Other clusters in the file are kept.
+  listed: { Create and inspect: 14 }
+  examples:
+    - tsplay kubeconfig --use-context
+    - tsplay kubeconfig --for-user ann --role edit --role-namespace shop
   options:
-    kubeconfig: the file (~/.kube/config; for a person, kubeconfigs/USER@CLUSTER.yaml next to the inventory)
-    use_context: 'true: make the cluster the current context'
-    replace_context: 'true: replace the entries of another cluster with the same name'
-    user: write the kubeconfig of this person instead
-    role: the ClusterRole to bind, such as view, edit or admin
-    namespace: where the role applies
-    all_namespaces: 'true: the role applies in the whole cluster'
-    user_groups: groups in the certificate, such as dev,oncall
-    lifetime: lifetime of the certificate, such as 8h or 90d (30d)
-    revoke: 'true: delete the bindings of the person'
+    kubeconfig: { type: path, description: 'the file (~/.kube/config; for a user, kubeconfigs/USER@CLUSTER.yaml next to the inventory)' }
+    use_context: { type: bool, description: make the cluster the current context }
+    replace_context: { type: bool, description: replace the entries of another cluster with the same name }
+    user: { type: str, flag: for-user, if_mistaken: refuse, description: 'write a kubeconfig for this user, instead of the administrator''s' }
+    role: { type: str, description: 'the ClusterRole of the user, such as view, edit or admin' }
+    namespace: { type: str, flag: role-namespace, description: the namespace in which the role applies }
+    all_namespaces: { type: bool, description: the role applies in the whole cluster }
+    user_groups: { type: list, description: 'groups in the certificate, such as dev,oncall' }
+    lifetime: { type: str, value: TIME, description: 'lifetime of the certificate, such as 8h or 90d (30d)' }
+    revoke: { type: bool, description: delete the bindings of the user }
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

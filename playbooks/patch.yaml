@@ -3,10 +3,14 @@
     Updates packages, and reboots the hosts that need it.
     Servers come first, one at a time, then agents in batches.
     Kubernetes and the container runtime are held back. With --check, it lists the pending updates.
+  listed: { Change nodes: 24 }
+  examples:
+    - tsplay patch --check
+    - tsplay patch --batch 2
   options:
-    drain: 'false: do not drain the nodes'
-    with_etcd: 'true: also update the separate etcd hosts, one at a time'
-    batch: the most agents to update at the same time, as a number or percentage (cluster_agents_at_once)
+    drain: { type: bool, flag: no-drain, description: do not drain the nodes }
+    with_etcd: { type: bool, description: 'also update the separate etcd hosts, one at a time' }
+    batch: { type: amount, description: 'how many agents are updated at once, such as 3 or 25% (cluster_agents_at_once)' }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

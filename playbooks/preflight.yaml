@@ -2,6 +2,7 @@
 - description: |
     Checks whether the hosts can form a cluster.
     Changes nothing.
+  listed: { Single steps and special clusters: 50 }
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -2,11 +2,15 @@
 - description: |
     Reboots servers one at a time, then agents in batches.
     A server reboots only while all other etcd members work. After a failure or an interruption, the same command continues.
+  listed: { Change nodes: 25 }
+  examples:
+    - tsplay reboot --limit agent-1 --drain
+    - tsplay reboot --batch 25%
   options:
-    drain: 'true: drain each node first'
-    with_etcd: 'true: also reboot the separate etcd hosts, one at a time'
-    batch: the most agents to reboot at the same time, as a number or percentage (cluster_agents_at_once)
-    min_uptime: skip hosts that have been up for fewer seconds
+    drain: { type: bool, description: drain each node first }
+    with_etcd: { type: bool, description: 'also reboot the separate etcd hosts, one at a time' }
+    batch: { type: amount, description: 'how many agents reboot at once, such as 3 or 25% (cluster_agents_at_once)' }
+    min_uptime: { type: int, value: SECONDS, description: skip hosts that have been up for a shorter time }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -2,10 +2,13 @@
 - description: |
     Removes one node, and Kubernetes from its host.
     It works for every node: the first server too, and nodes whose host is down or no longer in the inventory.
+  listed: { Change nodes: 23 }
+  examples:
+    - tsplay remove-node agent-3
   options:
-    node: the name of the node or of its host; node/NAME or host/NAME if a name is ambiguous
-    force: 'true: continue if draining takes too long, if an etcd member leaves while another is down, or if the host of a working node is unreachable'
-    discard_volumes: 'true: accept the loss of volumes whose data is on the nodes that leave'
+    node: { type: str, value: NODE, argument: true, prompted: true, description: the name of the node or of its host; node/NAME or host/NAME if a name is ambiguous }
+    force: { type: bool, flag: force-removal, description: 'continue if the drain fails, if an etcd member leaves while another is down, or if the host of a working node is unreachable' }
+    discard_volumes: { type: bool, description: accept the loss of the volumes on the node }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

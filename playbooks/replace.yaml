@@ -2,12 +2,15 @@
 - description: |
     Replaces old nodes of a pool with its other hosts.
     The pool never has fewer Ready nodes than its size. After an interruption, the same command continues.
+  listed: { Change nodes: 22 }
+  examples:
+    - tsplay replace --pool gpu --old gpu-1,gpu-2
   options:
-    pool: the group of agents
-    old: the hosts or groups to replace, separated by commas
-    replicas: the size of a pool that has none in cluster_pool_sizes
-    force: 'true: continue if draining takes too long'
-    discard_volumes: 'true: accept the loss of volumes whose data is on the nodes that leave'
+    pool: { type: str, value: GROUP, description: the group of agents }
+    old: { type: list, value: HOSTS, description: the hosts or groups to replace; they may be down }
+    replicas: { type: int, description: the size of a pool that has none in cluster_pool_sizes }
+    force: { type: bool, flag: force-drain, description: continue if a drain fails or takes too long }
+    discard_volumes: { type: bool, description: accept the loss of the volumes on the nodes that leave }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -2,10 +2,11 @@
 - description: |
     Removes the cluster from its hosts, including its data.
     It shows the cluster, its hosts and its volumes, and asks for the name of the cluster.
-    With --limit, it resets only hosts that are no longer nodes: run remove-node.yaml first.
+    With --limit, it resets only hosts that are no longer nodes: run tsplay remove-node first.
+  listed: { Change nodes: 28 }
   options:
-    confirm: 'yes, or the name of the cluster: do not ask'
-    force: 'true: also reset hosts that the remaining nodes need, or that belong to another cluster'
+    confirm: { type: str, prompted: true, description: 'the name of the cluster, instead of the question' }
+    force: { type: bool, flag: force-reset, description: 'also reset hosts that the remaining nodes need, or that belong to another cluster' }
   plan: show
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

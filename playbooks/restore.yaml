@@ -3,16 +3,21 @@
     Restores the cluster from a backup or a snapshot.
     It can also use the data of one server.
     After an interruption, the same command continues.
+  listed: { Back up and restore: 33 }
+  examples:
+    - tsplay restore backups/shop/2026-01-01T030000Z
+    - tsplay restore --snapshot latest
+    - tsplay restore --from server-2 --lost server-1,server-3
   options:
-    backup: a directory that backup.yaml has made
-    snapshot: latest, or the name of an etcd snapshot that snapshots.yaml lists; with kubeadm, of a scheduled backup
-    snapshot_token_file: a file with the token of the time of the snapshot, if no server has it
-    from: the server whose data to use, if too few servers remain for a majority
-    lost: permanently lost servers, separated by commas
-    confirm: the name of the cluster, if it still works
-    other_cluster: 'true: allow a backup of another cluster'
-    discard_data: 'true: with k3s, restore although the servers now disable a component of the backup'
-    delete_stale: 'true: delete nodes whose hosts are lost or not in the inventory'
+    backup: { type: path, value: BACKUP, argument: true, description: a directory that tsplay backups lists }
+    snapshot: { type: str, description: 'latest, or an etcd snapshot that tsplay snapshots lists; with kubeadm, a scheduled backup' }
+    snapshot_token_file: { type: path, exists: true, description: 'the token of the time of the snapshot, if no server has it' }
+    from: { type: str, value: HOST, description: 'the server whose data to use, if too few servers remain for a majority' }
+    lost: { type: list, value: HOSTS, description: permanently lost servers; all others must be reachable }
+    confirm: { type: str, description: 'the name of the cluster, instead of the question' }
+    other_cluster: { type: bool, description: allow a backup of another cluster }
+    discard_data: { type: bool, description: 'with k3s, restore although the servers now disable a component of the backup' }
+    delete_stale: { type: bool, description: delete nodes whose hosts are lost or not in the inventory }
   plan: show
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -2,14 +2,16 @@
 - description: |
     Adds and removes nodes, or resizes a pool of agents.
     Nodes that are Ready are not restarted. Without options, it adds new hosts and applies cluster_pool_sizes.
+  listed: { Change nodes: 21 }
+  examples:
+    - tsplay scale --pool gpu --replicas 2
   options:
-    pool: the group of agents to resize
-    replicas: the number of nodes of the pool; the last hosts without volumes leave first
-    prune: 'true: also remove nodes that are not in the inventory'
-    force: 'true: continue if draining takes too long'
-    discard_settings: 'true: accept that settings of a node that tsplay did not configure are lost'
-    discard_volumes: 'true: accept the loss of volumes whose data is on the nodes that leave'
-  flags: { prune: prune }
+    pool: { type: str, value: GROUP, description: the group of agents to resize }
+    replicas: { type: int, description: the number of nodes of the pool; the last hosts without volumes leave first }
+    prune: { type: bool, abbreviates: true, description: also remove nodes that are not in the inventory }
+    force: { type: bool, flag: force-drain, description: continue if a drain fails or takes too long }
+    discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
+    discard_volumes: { type: bool, description: accept the loss of the volumes on the nodes that leave }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

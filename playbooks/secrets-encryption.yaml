@@ -2,9 +2,13 @@
 - description: |
     Shows or enables encryption of Secrets, or rotates keys.
     A change encrypts all Secrets again, and restarts the servers one at a time. After an interruption, the same command continues.
+  listed: { Certificates and secrets: 42 }
+  examples:
+    - tsplay secrets-encryption
+    - tsplay secrets-encryption --rotate
   options:
-    enable: 'true: enable encryption'
-    rotate: 'true: create a new key'
+    enable: { type: bool, description: enable encryption }
+    rotate: { type: bool, description: create a new key }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
     Lists the etcd snapshots of k3s on the servers and in S3.
-    restore.yaml -e snapshot=NAME restores one.
+    tsplay restore --snapshot NAME restores one.
+  listed: { Back up and restore: 32 }
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

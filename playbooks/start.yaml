@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: Starts k3s on all servers at once, then on agents.
+  listed: { Change nodes: 27 }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -2,11 +2,15 @@
 - description: |
     Shows the status of the cluster, and its problems.
     They include differences from the inventory. Changes nothing.
+  listed: { Create and inspect: 13 }
+  examples:
+    - tsplay status
+    - tsplay status --strict
   options:
-    status_file: also write the status to this file, as JSON
-    bundle: also write an archive for a bug report to this file (.tar.gz), with settings and logs, but no secrets
-    strict: 'true: fail if there is a problem'
-    min_days: report certificates that expire within this number of days (30)
+    strict: { type: bool, description: fail if there is a problem }
+    min_days: { type: int, description: report certificates that expire within this number of days (30) }
+    status_file: { type: path, description: 'also write the status to this file, as JSON' }
+    bundle: { type: path, description: 'also write an archive for a bug report (.tar.gz), with settings and logs, but no secrets' }
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

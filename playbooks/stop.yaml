@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
     Stops k3s on agents, then on servers.
-    start.yaml starts it again.
+    tsplay start starts it again.
+  listed: { Change nodes: 26 }
   options:
-    kill: 'true: also stop the pods'
+    kill: { type: bool, description: also stop the pods }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

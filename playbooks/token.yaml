@@ -2,10 +2,13 @@
 - description: |
     Changes the token of the servers.
     Servers restart one at a time, then agents in batches. Earlier snapshots need the old token: servers keep it in server/token-until-TIME.
+  listed: { Certificates and secrets: 41 }
+  examples:
+    - tsplay token --save-token secrets/token
   options:
-    new_token_file: a file with the new token (k3s generates one)
-    save_token: a file to save the new token in
-    batch: the most agents to restart at the same time, as a number or percentage (cluster_agents_at_once)
+    new_token_file: { type: path, exists: true, description: read the new token from this file (k3s generates one) }
+    save_token: { type: path, description: save the new token in this file }
+    batch: { type: amount, description: 'how many agents restart at once, such as 3 or 25% (cluster_agents_at_once)' }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -1,13 +1,16 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
-    Upgrades every node to another release.
-    The only setting that it applies is one of the inventory that the release needs.
+    Upgrades every node to another version.
+    The only setting that it applies is one of the inventory that the version needs.
     Servers come first, one at a time, then agents in batches (cluster_agents_at_once). Before the first change, everything is checked, and
     a snapshot is saved. After a failure or an interruption, the same command continues.
+  listed: { Change nodes: 20 }
+  examples:
+    - tsplay upgrade v1.37.1
   options:
-    k3s_version: the release of k3s, such as v1.37.1+k3s1
-    kubeadm_version: the release of Kubernetes with kubeadm, such as v1.37.1
-    discard_settings: 'true: accept that settings of a node that tsplay did not configure are lost'
+    k3s_version: { type: version, build: k3s1, argument: true, description: the version of k3s (that of the inventory) }
+    kubeadm_version: { type: version, argument: true, description: the version of Kubernetes with kubeadm (that of the inventory) }
+    discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

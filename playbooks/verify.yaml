@@ -3,8 +3,12 @@
     Tests pods, services, names and node ports on all nodes.
     On each node, it also tests logs, exec, volumes, memory limits and the cgroup drivers. It names the nodes with a problem, and
     always deletes its pods.
+  listed: { Create and inspect: 15 }
+  examples:
+    - tsplay verify
+    - tsplay verify --checks pods,names
   options:
-    cluster_verify_checks: a list of the checks to run (all)
+    cluster_verify_checks: { type: list, flag: checks, choices: [pods, services, names, node-ports, logs, exec, volume, memory, cgroups], description: the checks to run (all) }
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -68,6 +68,9 @@ export class InputError extends Error {
   }
 }
 
+/** A playbook has a question, but nobody can answer it. */
+export class Unanswered extends InputError {}
+
 /** The user pressed Ctrl-C at a prompt. */
 export class Interrupted extends InputError {
   constructor() {

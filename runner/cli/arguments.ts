@@ -5,7 +5,7 @@ import { runName } from '../report/journal-files.js'
 /** Option definitions for `parseArgs`, extended with a long alias and a value for the bare option. */
 type OptionConfigs = Record<
   string,
-  NonNullable<ParseArgsConfig['options']>[string] & { alias?: string; bare?: string }
+  NonNullable<ParseArgsConfig['options']>[string] & { alias?: string; bare?: string; isExact?: boolean }
 >
 
 type Parsed<T extends OptionConfigs> = ReturnType<
@@ -31,14 +31,19 @@ export function parseArguments<const T extends OptionConfigs>(
     const candidates = unknownOption?.startsWith('--') ? matchingNames(name, options) : []
     if (candidates.length > 1)
       throw usage(`ambiguous option ${unknownOption}`, `it can mean --${candidates.join(', --')}`)
-    const guess = didYouMean(name, Object.keys(options))
+    const longer = Object.keys(options).filter((each) => name.length > 1 && each.startsWith(name))
+    const guess = longer.join(' or --') || didYouMean(name, Object.keys(options))
+    const help = command === 'tsplay' ? 'tsplay help options' : `${command} --help`
     throw usage(
       unknownOption ? `unknown option ${unknownOption}` : message,
-      unsupportedOptionHints[name] ??
-        (guess ? `did you mean --${guess}?` : `${command} --help lists the options`),
+      unsupportedOptionHints[name] ?? (guess ? `did you mean --${guess}?` : `${help} lists the options`),
     )
   }
 }
+
+/** Returns the words that are neither options nor their values. Unknown options count as flags. */
+export const operandsOf = (argv: readonly string[], options: OptionConfigs): string[] =>
+  parseArgs({ args: longNames(argv, options), options, allowPositionals: true, strict: false }).positionals
 
 /**
  * Separates the first operand from the other words. Unknown options count as flags.
@@ -86,7 +91,7 @@ function longNames(argv: readonly string[], options: OptionConfigs): string[] {
       value === '' &&
       options[name]?.type === 'string' &&
       next &&
-      (/^-.*\s/s.test(next) || /^(?:scp|sftp)-/.test(name))
+      (/^-(?:.*\s|\d)/s.test(next) || /^(?:scp|sftp)-/.test(name))
     words.push(`--${name}${takesNextWord ? `=${next}` : value}`)
     if (takesNextWord) index++
   }
@@ -94,9 +99,9 @@ function longNames(argv: readonly string[], options: OptionConfigs): string[] {
 }
 
 /** Returns the options that a name, an alias or a prefix can mean. */
-function matchingNames(typedName: string, options: OptionConfigs): string[] {
+export function matchingNames(typedName: string, options: OptionConfigs): string[] {
   const matching = (matches: (name: string) => boolean): string[] =>
     Object.keys(options).filter((name) => matches(name) || matches(options[name]!.alias ?? ''))
   const exact = matching((name) => name === typedName)
-  return exact.length > 0 ? exact : matching((name) => name.startsWith(typedName))
+  return exact.length > 0 ? exact : matching((name) => name.startsWith(typedName) && !options[name]?.isExact)
 }

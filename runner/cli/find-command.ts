@@ -1,29 +1,21 @@
-import { didYouMean, InputError, usage } from '../errors.js'
-import { isVaulted } from '../secrets/vault/envelope.js'
-import { diskFiles } from '../syntax/files.js'
-import { parseYaml } from '../syntax/yaml.js'
-import { firstOperand } from './arguments.js'
+import type { OptionRow } from '../app/options/option-table.js'
+import { didYouMean, usage } from '../errors.js'
+import { firstOperand, matchingNames, operandsOf } from './arguments.js'
 import { commandTable } from './command-table.js'
 import { adhocTable, isAdhoc } from './commands/adhoc.js'
+import { flagRows } from './flags/table.js'
 import {
   type PlaybookCommand,
   playbookCommand,
   playbookCommands,
   reviewOptions,
 } from './playbook-commands.js'
-import { playbookPath } from './playbook-docs.js'
+import { hasPlays, playbookFlags, playbookPath } from './playbook-docs.js'
 
-/** Whether a file can be a playbook, unlike a kubeconfig or a saved plan that has the name of a command. */
-function hasPlays(path: string): boolean {
-  try {
-    const file = diskFiles().read(path)
-    return (
-      file !== undefined && (isVaulted(file.text) || parseYaml(file, () => undefined)?.kind === 'sequence')
-    )
-  } catch (error) {
-    if (error instanceof InputError) return false
-    throw error
-  }
+/** Whether a word that could be a command is a playbook of the user, or the host pattern of an ad hoc task. */
+export function hasOtherMeaning(name: string, argv: readonly string[], cwd: string): boolean {
+  const path = playbookPath(name, cwd)
+  return isAdhoc(argv) || (path !== undefined && hasPlays(path))
 }
 
 /**
@@ -35,19 +27,30 @@ export function findPlaybookCommand(
   argv: readonly string[],
   cwd: string,
 ): { command: PlaybookCommand; rest: readonly string[] } | undefined {
-  const { plan, out, markdown } = reviewOptions
-  const found = firstOperand(argv, adhocTable, { plan, out, markdown })
+  const found = firstOperand(argv, adhocTable, leadingOptions(argv, cwd))
   if (!found || !/^[a-z][a-z-]*$/.test(found.operand)) return undefined
   const { operand: name, rest } = found
   const path = playbookPath(name, cwd)
-  if (argv[0] !== 'apply' && (isAdhoc(argv) || (path !== undefined && hasPlays(path)))) return undefined
-  const command = playbookCommand(name)
+  if (argv[0] !== 'apply' && hasOtherMeaning(name, argv, cwd)) return undefined
+  const command = playbookCommand(name, cwd)
   if (command) return { command, rest }
   if (path !== undefined || rest.some((word) => /^(?:-[ma]|--module-name|--args)/.test(word)))
     return undefined
   const hint = suggestionFor(name, cwd)
   if (!hint && rest.some((word) => ['--help', '-h', '--version'].includes(word))) return undefined
   throw usage(`no command or playbook '${name}'`, hint ?? 'tsplay --help lists the commands')
+}
+
+/** Returns the options that may precede the name of their command or playbook, so that no value is taken for that name. */
+function leadingOptions(argv: readonly string[], cwd: string): Record<string, OptionRow> {
+  const { plan, out, markdown } = reviewOptions
+  const isUnknown = (word: string): boolean =>
+    word.startsWith('--') ? matchingNames(word.slice(2), adhocTable).length === 0 : word === '-o'
+  const words = argv[0]?.startsWith('-') && argv.some(isUnknown) ? operandsOf(argv, adhocTable) : []
+  const tables = words.map((word) =>
+    /\.ya?ml$/.test(word) ? flagRows(playbookFlags(word, cwd)) : playbookCommand(word)?.options,
+  )
+  return Object.assign({ plan, out, markdown }, ...tables)
 }
 
 function suggestionFor(name: string, cwd: string): string | undefined {

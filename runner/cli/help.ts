@@ -1,10 +1,11 @@
 import { type OptionRow, optionGroups, optionTable } from '../app/options/option-table.js'
 import { exitMeanings } from '../exit-codes.js'
-import { commandHints } from './command-hints.js'
+import { groupBy } from '../report/group-by.js'
 import { commandOptions } from './command-options.js'
 import { type CommandName, commandTable } from './command-table.js'
 import { defaultInventory } from './default-inventory.js'
-import { type PlaybookCommand, playbookCommands } from './playbook-commands.js'
+import { argumentSynopsis } from './flags/table.js'
+import { type PlaybookCommand, playbookCommand, playbookCommands } from './playbook-commands.js'
 import { findHeader, playbookText } from './playbook-docs.js'
 
 type Table = Readonly<Record<string, OptionRow>>
@@ -31,21 +32,39 @@ function wrapText(text: string, indent: number): string {
   return [...text.matchAll(line)].map(([, words]) => words).join(`\n${' '.repeat(indent)}`)
 }
 
-/** Generates `tsplay --help` from the option table. */
+/** Generates `tsplay --help`: the commands by task, on one screen. */
 export function helpPage(): string {
+  const listed = playbookCommands()
+    .map(([name, summary]) => ({ name, summary, ...playbookCommand(name)!.header.listed! }))
+    .sort((a, b) => a.at - b.at)
+  const rows = [
+    { ...listed[0]!, name: 'init', summary: 'Writes an inventory for a new or a running cluster.' },
+    ...listed,
+  ]
+  const width = Math.max(...rows.map(({ name }) => name.length))
+  const groups = [...groupBy(rows, ({ under }) => under)].map(
+    ([title, group]) =>
+      `${title}:\n${definitionLines(group.map(({ name, summary }) => [name.padEnd(width), summary]))}`,
+  )
+  const tools = [...Object.keys(commandTable).filter((name) => name !== 'init'), 'version']
+  return `Usage: tsplay COMMAND [OPTIONS]         operate the cluster of ./${defaultInventory}
+       tsplay -i INVENTORY PLAYBOOK...  run playbooks, also those of Ansible
+
+${groups.join('\n\n')}
+
+Tools: ${wrapText(tools.join(', '), 7)}
+
+tsplay help COMMAND   the options of a command, with examples
+tsplay help options   the tools, the options of every run, and the exit codes
+`
+}
+
+/** Generates `tsplay help options` from the option table. */
+export function optionsPage(): string {
   return `Usage: tsplay COMMAND [-i INVENTORY] [OPTIONS]
        tsplay -i INVENTORY [OPTIONS] PLAYBOOK...
 
-Build and operate k3s and kubeadm clusters over SSH, or run Ansible's playbooks.
-
-  tsplay init --server HOST --agent HOST   write inventory.yaml
-  tsplay apply                             show the plan, ask, and apply it
-  tsplay status                            show the nodes and their problems
-
-Commands (tsplay COMMAND --help). Without -i, they use ./inventory.yaml:
-${definitionLines(playbookCommands())}
-
-Other commands:
+Tools:
 ${definitionLines(Object.entries(commandTable).map(([name, [, meaning]]) => [name, meaning]))}
 
 A playbook is looked for in the current directory, in ./playbooks, then among
@@ -64,39 +83,34 @@ function definitionLines(rows: readonly (readonly [string, string])[]): string {
 }
 
 const runOptionsNote = `It also takes the options of a run, such as --check, --diff, --limit and -v:
-tsplay --help lists them.`
+tsplay help options lists them.`
 
 /** Generates `tsplay NAME --help` from the header of the playbook. */
-export function playbookCommandHelp({ name, header, options }: PlaybookCommand): string {
-  const asCommands = commandHints()
-  const flagged = [...(header.flags?.values() ?? [])]
-  const variables = [...header.options].flatMap(([option, meaning]) =>
-    flagged.includes(option) ? [] : [[option, asCommands(meaning)] as const],
-  )
+export function playbookCommandHelp({ name, header, flags, options }: PlaybookCommand): string {
   const inventory = { ...optionTable.inventory, help: `the inventory (./${defaultInventory})` }
   const parts = [
-    `Usage: tsplay ${name} [OPTIONS]${variables.length > 0 ? ' [-e VARIABLE=VALUE]...' : ''}`,
-    wrapText(asCommands(header.description.replaceAll('\n', ' ')), 0),
+    `Usage: tsplay ${name} ${argumentSynopsis(flags)}[OPTIONS]`,
+    wrapText(header.description.replaceAll('\n', ' '), 0),
     header.plan === 'ask' &&
       'Before a change, it shows the plan and asks. Without a yes, the exit code is 3.',
-    optionLines({ Options: { inventory, ...options } }),
-    variables.length > 0 && `Variables:\n${definitionLines(variables)}`,
+    header.examples?.map((line) => `  ${line}`).join('\n'),
+    optionLines({ Options: { ...options, inventory } }),
     runOptionsNote,
   ]
   return `${parts.filter(Boolean).join('\n\n')}\n`
 }
 
-/** Generates `tsplay PLAYBOOK... --help`. If no playbook has a description, this is the general help. */
+/** Generates `tsplay PLAYBOOK... --help`. If no playbook has a description, it lists the options of a run. */
 export function playbookHelp(names: readonly string[], cwd: string): string {
   const pages = names.flatMap((name) => {
     const header = findHeader(name, cwd)
     return header?.description ? playbookText(name, header) : []
   })
-  return pages.length > 0 ? `${pages.join('\n')}\n${runOptionsNote}\n` : helpPage()
+  return pages.length > 0 ? `${pages.join('\n')}\n${runOptionsNote}\n` : optionsPage()
 }
 
 const notes: Partial<Record<CommandName, string>> = {
-  config: 'It takes the options of a run, which tsplay --help lists.',
+  config: 'It takes the options of a run, which tsplay help options lists.',
   unlock: 'It also takes the options of a run, such as -u and --private-key.',
   vault: `  tsplay vault encrypt|decrypt|view|edit|create FILE...
   tsplay vault rekey FILE... --new-vault-password-file FILE

@@ -37,6 +37,12 @@ function bugText(error: unknown): string {
 /** Dispatches a command line. Imports are dynamic, so each command loads only the code it needs. */
 async function command(argv: readonly string[]): Promise<number> {
   if (argv[0] === '--pod') return startPod(argv.slice(1))
+  if (await isHelpWord(argv)) {
+    const page = (await import('./commands/help.js')).helpRequest(argv)
+    if (typeof page !== 'string') return command(page)
+    process.stdout.write(page)
+    return exitCodes.ok
+  }
   const code = await runCommand(argv)
   if (code !== undefined) return code
   const request = await readRun(argv)
@@ -51,6 +57,10 @@ async function command(argv: readonly string[]): Promise<number> {
   }
   return startRun(request, argv)
 }
+
+const isHelpWord = async (argv: readonly string[]): Promise<boolean> =>
+  (argv[0] === 'help' || argv[0] === 'version') &&
+  !(await import('./find-command.js')).hasOtherMeaning(argv[0], argv, process.cwd())
 
 async function startPod(argv: readonly string[]): Promise<number> {
   const { listenForInterrupts } = await import('./interrupts.js')

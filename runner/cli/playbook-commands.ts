@@ -1,10 +1,8 @@
-import { join } from 'node:path'
 import type { OptionRow } from '../app/options/option-table.js'
-import { shippedFolder } from '../library/shipped-folder.js'
 import type { PlaybookHeader } from '../playbook/header.js'
-import { diskFiles } from '../syntax/files.js'
 import { commandTable } from './command-table.js'
-import { headerAt, shippedPlaybooks } from './playbook-docs.js'
+import { type Flags, flagRows, flagsOf } from './flags/table.js'
+import { headerAt, playbookFlags, replacementOf, shippedPath, shippedPlaybooks } from './playbook-docs.js'
 
 /** A shipped playbook as a command. */
 export interface PlaybookCommand {
@@ -12,6 +10,7 @@ export interface PlaybookCommand {
   readonly playbook: string
   /** The header of the shipped playbook. It also applies to a user's copy, which may be older. */
   readonly header: PlaybookHeader
+  readonly flags: Flags
   /** The options in addition to those of a run. */
   readonly options: Readonly<Record<string, OptionRow>>
 }
@@ -30,25 +29,30 @@ export const reviewOptions = {
 const planDescription = `Shows what tsplay apply would change. Changes nothing.
 With --fail-on-change, the exit code is 3 if the plan has a change.`
 
-/** Returns the command of the shipped playbook NAME.yaml. `plan` is the first half of `apply`. */
-export function playbookCommand(name: string): PlaybookCommand | undefined {
+/**
+ * Returns the command of the shipped playbook NAME.yaml. `plan` is the first half of `apply`.
+ * @param cwd where to look for a user's copy, which may declare more flags
+ */
+export function playbookCommand(name: string, cwd?: string): PlaybookCommand | undefined {
   if (!/^[a-z][a-z-]*$/.test(name) || Object.hasOwn(commandTable, name)) return undefined
   const playbook = `${name === 'plan' ? 'apply' : name}.yaml`
-  const header = headerAt(join(shippedFolder('playbooks', diskFiles()), playbook))
+  const header = headerAt(shippedPath(playbook))
   if (!header) return undefined
   const { yes, plan, out, markdown } = reviewOptions
-  const flags = Object.fromEntries(
-    [...(header.flags ?? [])].map(([flag, option]): [string, OptionRow] => [
-      flag,
-      { type: 'boolean', help: header.options.get(option)!.replace(/^true: /, '') },
-    ]),
-  )
+  const copy = cwd && replacementOf(playbook, cwd)
+  const flags = new Map([...flagsOf(header), ...(copy ? playbookFlags(copy, cwd) : [])])
   if (name === 'plan') {
-    const options = { out, markdown, ...flags }
-    return { name, playbook, header: { ...header, description: planDescription, plan: 'show' }, options }
+    const listed = { under: header.listed!.under, at: header.listed!.at - 1 }
+    const examples = ['tsplay plan', 'tsplay plan --out plan.json']
+    const own = { ...header, description: planDescription, plan: 'show', listed, examples } as const
+    return { name, playbook, header: own, flags, options: { out, markdown, ...flagRows(flags) } }
   }
-  const options = { ...(header.plan === 'ask' && { yes }), ...(name === 'apply' && { plan }), ...flags }
-  return { name, playbook, header, options }
+  const options = {
+    ...flagRows(flags),
+    ...(header.plan === 'ask' && { yes }),
+    ...(name === 'apply' && { plan }),
+  }
+  return { name, playbook, header, flags, options }
 }
 
 /** Lists the commands that run a shipped playbook, with their summaries. */

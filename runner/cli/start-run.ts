@@ -1,5 +1,6 @@
 import { journalFolder } from '../app/options/journal-folder.js'
 import type { AppOptions } from '../app/options/options.js'
+import { Unanswered } from '../errors.js'
 import type { Files } from '../syntax/files.js'
 import { wantsColour } from './colour.js'
 
@@ -10,13 +11,15 @@ export interface RunRequest {
   /** Lines for stderr that name the files which the command has chosen. */
   readonly notes?: readonly string[]
   readonly rewriteHints?: (text: string) => string
+  /** Replaces the error of a question that the playbook cannot ask. */
+  readonly unanswered?: Error | undefined
   /** The command's own `--help` page, if it has one. */
   readonly help?: (() => string) | undefined
 }
 
 /** Starts a run in this process. If `argv` is given, a failed run prints the command that continues it. */
 export async function startRun(
-  { options, files, notes = [], rewriteHints }: RunRequest,
+  { options, files, notes = [], unanswered, rewriteHints }: RunRequest,
   argv?: readonly string[],
 ): Promise<number> {
   for (const note of notes) process.stderr.write(`${note}\n`)
@@ -32,5 +35,7 @@ export async function startRun(
     rewriteHints,
     journal: journalFolder(),
     ...listenForInterrupts((text) => process.stderr.write(text)),
+  }).catch((error: unknown) => {
+    throw (error instanceof Unanswered && unanswered) || error
   })
 }

@@ -1,4 +1,4 @@
-import { InputError } from '../errors.js'
+import { InputError, Unanswered } from '../errors.js'
 import { EvaluationError } from '../expression/compiled.js'
 import { passwordHash } from '../expression/jinja/library/password-hash.js'
 import { ValueError } from '../expression/jinja/values/values.js'
@@ -54,7 +54,7 @@ async function askFor(run: Run, prompt: Prompt, text: string, fallback: unknown)
     if (error instanceof InputError) throw error
     if (fallback !== undefined) return fallback
     const reason = error instanceof Error ? error.message : 'there is no terminal to ask on'
-    throw new InputError([
+    throw new Unanswered([
       {
         code: 'option',
         message: `'${prompt.name}' needs an answer, but ${reason}: ${text}`,

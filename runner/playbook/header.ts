@@ -1,18 +1,21 @@
 import type { Report } from '../errors.js'
 import type { Span } from '../source.js'
 import type { MappingNode, Node } from '../syntax/node.js'
-import { asMapping, entryOf } from '../syntax/read.js'
+import { asMapping, entryOf, toPlain } from '../syntax/read.js'
+import { type PlaybookOption, readOption } from './header-options.js'
 
 /** The optional first entry of a playbook, which documents it and declares its options. */
 export interface PlaybookHeader {
   /** The playbook's description. The first line is the summary. */
   readonly description: string
-  /** The descriptions of the variables that users can set with `-e`, by name. */
-  readonly options: ReadonlyMap<string, string>
+  /** The variables that users can set on the command line, by name. */
+  readonly options: ReadonlyMap<string, PlaybookOption>
   /** As a command, the playbook shows its plan with `--check`. With `ask`, it also shows it before a run, and asks. */
   readonly plan?: 'ask' | 'show' | undefined
-  /** For each flag of the command, the option that it sets to true. */
-  readonly flags?: ReadonlyMap<string, string>
+  /** The heading of the command in the help, and its position among all commands. */
+  readonly listed?: { readonly under: string; readonly at: number } | undefined
+  /** Command lines for the help. */
+  readonly examples?: readonly string[]
   /** Whether the playbook can only be imported. */
   readonly isPart?: boolean
   /** For each variable, an expression for the list of values that it can have in the run. */
@@ -21,7 +24,18 @@ export interface PlaybookHeader {
   readonly checks?: ReadonlyMap<string, Span>
 }
 
-const fields = ['description', 'part', 'options', 'plan', 'flags', 'possible_values', 'checks']
+/** Copies of earlier playbooks have `flags`, which `options` has replaced. */
+const fields = [
+  'description',
+  'part',
+  'options',
+  'plan',
+  'flags',
+  'listed',
+  'examples',
+  'possible_values',
+  'checks',
+]
 
 /** Parses a playbook header. Returns undefined if the entry is a play or an import. */
 export function readHeader(mapping: MappingNode, report: Report): PlaybookHeader | undefined {
@@ -37,8 +51,10 @@ export function readHeader(mapping: MappingNode, report: Report): PlaybookHeader
     const listed = entryOf(mapping, key)?.value
     return (listed && asMapping(listed, `'${key}'`, report)?.entries) ?? []
   }
-  const checks = entryOf(mapping, 'checks')?.value
-  const checkNames = checks?.kind === 'sequence' ? checks.items : checks ? [checks] : []
+  const itemsOf = (key: string): readonly Node[] => {
+    const node = entryOf(mapping, key)?.value
+    return node?.kind === 'sequence' ? node.items : node ? [node] : []
+  }
   const planNode = entryOf(mapping, 'plan')?.value
   const plan = (['ask', 'show'] as const).find(
     (each) => planNode?.kind === 'scalar' && planNode.value === each,
@@ -47,14 +63,11 @@ export function readHeader(mapping: MappingNode, report: Report): PlaybookHeader
     report({ code: 'structure', message: "'plan' must be ask or show", span: planNode.span })
   return {
     plan,
-    flags: new Map(
-      entriesOf('flags').map(({ key, value }) => [key, textOf(value, `the option of '${key}'`)]),
-    ),
-    checks: new Map(checkNames.map((node) => [textOf(node, 'the name of a check'), node.span])),
+    listed: entriesOf('listed').map(({ key, value }) => ({ under: key, at: Number(toPlain(value)) }))[0],
+    examples: itemsOf('examples').map((node) => textOf(node, 'an example')),
+    checks: new Map(itemsOf('checks').map((node) => [textOf(node, 'the name of a check'), node.span])),
     description: textOf(description, part ? "'part'" : "'description'"),
-    options: new Map(
-      entriesOf('options').map(({ key, value }) => [key, textOf(value, `the description of '${key}'`)]),
-    ),
+    options: new Map(entriesOf('options').map((entry) => [entry.key, readOption(entry, report)])),
     isPart: part !== undefined,
     possibleValues: new Map(entriesOf('possible_values').map(({ key, value }) => [key, value])),
   }

@@ -1,6 +1,8 @@
+import { z } from 'zod'
 import { argumentTypes } from '../modules/control/validate-argument-spec.js'
 import type { Library } from '../modules/library.js'
 import { moduleAliases } from '../modules/registry.js'
+import { optionDeclaration } from '../playbook/header-options.js'
 import { type KeywordContext, supported } from '../playbook/read/keywords.js'
 import { optionFields } from '../playbook/read/role/options.js'
 import { metaFields } from '../playbook/read/role/role.js'
@@ -80,6 +82,11 @@ const schemaBuilders: Readonly<Record<SchemaName, (library: Library) => Schema>>
 
 const keyword = (type: string, description: string): Schema => ({ description, type })
 
+function optionSchema(): Schema {
+  const { $schema: _dialect, ...schema } = z.toJSONSchema(optionDeclaration())
+  return schema as Schema
+}
+
 const playbookHeader = (): Schema => ({
   type: 'object',
   properties: {
@@ -93,14 +100,13 @@ const playbookHeader = (): Schema => ({
       ),
       enum: ['ask', 'show'],
     },
-    flags: keyword(
-      'object',
-      'For a shipped playbook: the flags of its command, each with the option that it sets to true.',
-    ),
+    flags: keyword('object', 'No effect: an option with a type has a flag.'),
+    listed: keyword('object', 'For a shipped playbook: its heading in the help, with its position.'),
+    examples: keyword('array', 'For a shipped playbook: command lines for its help.'),
     checks: keyword('array', 'Functions of roles that check the inventory before the run.'),
     options: {
-      ...keyword('object', 'The variables for -e, each with its description.'),
-      additionalProperties: { type: 'string' },
+      ...keyword('object', 'The variables of the command line. One with a type has a flag.'),
+      additionalProperties: { anyOf: [{ type: 'string' }, optionSchema()] },
     },
   },
   additionalProperties: false,

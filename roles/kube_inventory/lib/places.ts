@@ -49,10 +49,20 @@ export function placeFinding(setting: Setting, variable: Variable, cluster: Clus
 const isDistribution = (value: unknown): boolean => value === 'k3s' || value === 'kubeadm'
 
 /** Whether the setting may belong to another cluster or to the user's own playbooks, whatever its name. */
-export function isForOthers({ name, hosts }: Setting, variable: Variable, cluster: Cluster): boolean {
+export function isForOthers(
+  { name, hosts, isExtra }: Setting,
+  variable: Variable,
+  cluster: Cluster,
+): boolean {
   const { distribution, servers, agents } = cluster
   if (distribution === undefined) return false
-  if ((variable.distribution ?? distribution) !== distribution) return cluster.run.userReads(name)
+  // The argument VERSION of a command sets the version of both distributions.
+  const isArgument =
+    isExtra &&
+    name === `${variable.distribution}_version` &&
+    cluster.settingOf(cluster.firstServer!, `${distribution}_version`)?.isExtra
+  if ((variable.distribution ?? distribution) !== distribution)
+    return isArgument || cluster.run.userReads(name)
   return hosts.length > 0 && !hosts.some((host) => servers.has(host) || agents.has(host))
 }
 

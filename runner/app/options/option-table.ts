@@ -19,6 +19,10 @@ export interface OptionRow {
   readonly short?: string
   /** An alternative name, which the help does not show. */
   readonly alias?: string
+  /** It cannot be abbreviated, so it makes no abbreviation of another option ambiguous. */
+  readonly isExact?: boolean
+  /** The values to complete. */
+  readonly choices?: readonly string[] | undefined
   readonly multiple?: boolean
   /** The value to use if the option is given without one. */
   readonly bare?: string
@@ -268,7 +272,7 @@ export const runOptions = {
 
 export const optionTable = { ...runOptions, ...vaultOptions }
 
-/** The sections of `tsplay --help`. */
+/** The sections of `tsplay help options`. */
 export const optionGroups = {
   'Hosts and tasks': selection,
   Run: execution,

@@ -3,7 +3,8 @@ import type { AnsibleSettings } from './ansible-settings.js'
 
 type Values = Readonly<Record<string, unknown>>
 
-const kubernetesOptions = [
+/** The options that need `--on kubernetes`. */
+export const kubernetesOptions = [
   'shards',
   'image',
   'kube-context',

@@ -22,8 +22,9 @@ import { firstOperand } from '../arguments.js'
 import { commandOptions } from '../command-options.js'
 import { commandTable } from '../command-table.js'
 import { defaultInventory } from '../default-inventory.js'
+import { argumentOf, flagRows } from '../flags/table.js'
 import { type PlaybookCommand, playbookCommand, playbookCommands } from '../playbook-commands.js'
-import { findHeader, shippedPlaybooks } from '../playbook-docs.js'
+import { findHeader, playbookFlags, shippedPlaybooks } from '../playbook-docs.js'
 import { adhocTable } from './adhoc.js'
 import { initTable } from './init.js'
 import type { CommandContext } from './options.js'
@@ -106,20 +107,46 @@ export function candidates(typedWords: readonly string[], context: CommandContex
   // bash passes `=` as a separate word.
   const words = typedWords.filter((word) => word !== '=')
   const current = words.at(-1) ?? ''
-  const table = optionTables.get(words[0]) ?? { ...commandIn(words)?.options, ...optionTable }
+  const table = optionTables.get(words[0]) ?? runTable(words, context)
   const [, prefix = '', partialWord = current] = /^(--[\w-]+=)(.*)$/s.exec(current) ?? []
   const option = findOption(prefix ? prefix.slice(0, -1) : words.at(-2), table)
   const found = option
-    ? valuesOf(option, words, context)
+    ? (declaredValues(table[option], words, context) ?? valuesOf(option, words, context))
     : current.startsWith('-')
       ? Object.entries(table).map(([name, { help }]): Candidate => [`--${name}`, help])
       : operands(words, context)
   // In a comma-separated list, complete only the last item.
-  const list = option && /^(limit|tags|skip-tags)$/.test(option) ? (/^.*,/.exec(partialWord)?.[0] ?? '') : ''
+  const isList = option && (option === 'limit' || table[option]?.value?.match(/^(?:TAG|HOST|NAME)S$/))
+  const list = isList ? (/^.*,/.exec(partialWord)?.[0] ?? '') : ''
   const rest = partialWord.slice(list.length)
   return found
     .filter(([word]) => word.startsWith(rest))
     .map(([word, meaning]) => [`${prefix}${list}${word}`, meaning] as const)
+}
+
+/** Returns the options of a run, after those of its command or playbooks. */
+function runTable(words: readonly string[], { cwd }: CommandContext): Record<string, OptionRow> {
+  const flags = orEmpty(() => namedPlaybooks(words).flatMap((name) => [...playbookFlags(name, cwd)]))
+  const own = { ...flagRows(new Map(flags)), ...commandIn(words)?.options }
+  return { ...own, ...optionTable, ...own }
+}
+
+/** The names of the inventory that each placeholder stands for. */
+const inventoryKinds: Readonly<Record<string, readonly string[]>> = {
+  GROUP: ['group'],
+  HOST: ['host'],
+  NODE: ['host'],
+  HOSTS: ['host', 'group'],
+}
+
+function declaredValues(
+  row: { readonly choices?: readonly string[] | undefined; readonly value?: string | undefined } | undefined,
+  words: readonly string[],
+  context: CommandContext,
+): Candidate[] | undefined {
+  const kinds = inventoryKinds[row?.value ?? '']
+  if (kinds) return hosts(words, context).filter(([, kind]) => kinds.includes(kind!))
+  return row?.choices?.map((word) => [word])
 }
 
 /** Returns the name of the option in `word`, if that option takes a value. */
@@ -164,17 +191,22 @@ function operands(words: readonly string[], context: CommandContext): Candidate[
     return [
       ...playbookCommands(),
       ...Object.entries(commandTable).map(([name, [, meaning]]): Candidate => [name, meaning]),
+      ['help', 'show the options of a command'],
+      ['version', 'print the version'],
       // A shipped playbook would make the name of its command ambiguous.
       ...(command?.includes('.') ? playbooks(context.cwd) : localPlaybooks(context.cwd)),
     ]
   const list = (names: readonly string[]) => names.map((name) => [name] as const)
   if (command === 'adhoc' || command === 'unlock' || command === 'explain') return hosts(words, context)
+  if (command === 'help') return [...playbookCommands(), ...list([...Object.keys(commandTable), 'options'])]
   if (command === 'doc') return [...shippedPlaybooks(), ...list(moduleNames(context))]
   if (command === 'schema') return list(schemaNames)
   if (command === 'completion') return list(Object.keys(scripts))
   if (command === 'vault') return words.length === 2 ? list(commandTable.vault[0].split(' | ')) : []
   if (command === 'journal') return list(journalRuns(journalFolder() ?? ''))
-  return Object.hasOwn(commandTable, command!) || commandIn(words) ? [] : playbooks(context.cwd)
+  const flags = commandIn(words)?.flags
+  if (flags) return declaredValues(argumentOf(flags), words, context) ?? []
+  return Object.hasOwn(commandTable, command!) ? [] : playbooks(context.cwd)
 }
 
 /** Lists the playbooks that a run would find: in the current directory, in ./playbooks, and the shipped ones. */
@@ -198,7 +230,7 @@ const playbookOptions = (words: readonly string[], { cwd }: CommandContext): Can
   orEmpty(() =>
     namedPlaybooks(words)
       .flatMap((name) => [...(findHeader(name, cwd)?.options ?? [])])
-      .map(([name, meaning]) => [`${name}=`, meaning]),
+      .map(([name, { description }]) => [`${name}=`, description]),
   )
 
 const namedPlaybooks = (words: readonly string[]): string[] => {
@@ -263,7 +295,7 @@ function tags(words: readonly string[], { cwd }: CommandContext): Candidate[] {
 }
 
 /** Returns no candidates if `find` throws, for example on an unreadable file. */
-function orEmpty(find: () => Candidate[]): Candidate[] {
+function orEmpty<T = Candidate>(find: () => T[]): T[] {
   try {
     return find()
   } catch {

@@ -1,8 +1,8 @@
 import { type OptionRow, optionGroups } from '../../app/options/option-table.js'
 import { exitMeanings } from '../../exit-codes.js'
 import { readVersion } from '../../version.js'
-import { commandHints } from '../command-hints.js'
 import { commandTable } from '../command-table.js'
+import { argumentSynopsis } from '../flags/table.js'
 import { playbookCommand, playbookCommands } from '../playbook-commands.js'
 
 /** Generates the man page from the same tables as the help. */
@@ -35,13 +35,10 @@ ${codes.join('')}`
 }
 
 function playbookEntry(name: string): string {
-  const { header, options } = playbookCommand(name)!
-  const asCommands = commandHints()
-  const variables = [...header.options].map(([option, meaning]) =>
-    entry(bold(`-e ${option}=`), asCommands(meaning)),
-  )
-  const rows = `${optionEntries(options)}${variables.join('')}`
-  return `${entry(bold(`tsplay ${name}`), asCommands(header.description))}${rows && `.RS\n${rows}.RE\n`}`
+  const { header, flags, options } = playbookCommand(name)!
+  const rows = optionEntries(options)
+  const head = `${bold(`tsplay ${name}`)} ${argumentSynopsis(flags)}`.trim()
+  return `${entry(head, header.description)}${rows && `.RS\n${rows}.RE\n`}`
 }
 
 const optionEntries = (table: Readonly<Record<string, OptionRow>>): string =>

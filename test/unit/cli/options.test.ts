@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { withExtraVars } from '../../../runner/app/options/extra-vars.js'
 import { optionTable } from '../../../runner/app/options/option-table.js'
-import { helpPage } from '../../../runner/cli/help.js'
+import { optionsPage } from '../../../runner/cli/help.js'
 import { parseOptions as parse } from '../../../runner/cli/parse-options.js'
 import { InputError } from '../../../runner/errors.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
@@ -89,10 +89,10 @@ describe('options', () => {
   })
 
   it('lists every option in the help', () => {
-    const page = helpPage()
+    const page = optionsPage()
     for (const name of Object.keys(optionTable)) expect(page).toContain(`--${name}`)
     expect(
-      helpPage()
+      optionsPage()
         .split('\n')
         .filter((line) => line.length > 80),
     ).toEqual([])

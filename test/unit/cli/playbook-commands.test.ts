@@ -44,16 +44,14 @@ it.each([
 })
 
 it.each([
-  ['apply cluster.yaml', 'takes no playbook'],
+  ['apply cluster.yaml', 'does not take an argument'],
   ['apply --tags firewall', '--tags cannot be used'],
   ['upgrade --shard 1/2', '--shard cannot be used with tsplay upgrade'],
   ['plan --resume', '--resume cannot be used'],
   ['apply --plan saved --check', 'cannot be used together'],
   ['apply --plan=', 'needs the name of a file'],
   ['upgrade --plan saved', 'only tsplay apply'],
-  ['reset --yes', 'does not ask for a yes: use -e confirm=NAME'],
-  ['scale --pool gpu', 'use -e pool=VALUE'],
-  ['status --strict', 'use -e strict=true'],
+  ['reset --yes', '--confirm takes the name of the cluster'],
   ['stauts', 'did you mean tsplay status?'],
   ['-i hosts upgarde', 'did you mean tsplay upgrade?'],
   ['remove', 'did you mean tsplay remove-node?'],
@@ -109,7 +107,7 @@ it('the help and the man page have each shipped playbook, and its help fits 80 c
     expect(page).not.toMatch(/.{81}| [a-z-]+\.yaml/)
   }
   for (const page of [request('scale -h')!.help!(), playbookHelp(['scale.yaml'], cwd)])
-    expect(page).toMatch(/^ {2}replicas +the number/m)
+    expect(page).toMatch(/^ +--replicas N .* the number/m)
 })
 
 describe('hints', () => {

@@ -9,7 +9,7 @@ import { candidates, completionCommand } from '../../../runner/cli/commands/comp
 import { configCommand } from '../../../runner/cli/commands/config.js'
 import { initCommand } from '../../../runner/cli/commands/init.js'
 import { manPage } from '../../../runner/cli/commands/man.js'
-import { commandHelp, helpPage } from '../../../runner/cli/help.js'
+import { commandHelp, optionsPage } from '../../../runner/cli/help.js'
 import { loadPlan } from '../../../runner/playbook/load.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 import { temporaryFolder } from '../../support/playbook.js'
@@ -213,7 +213,7 @@ COMP_WORDS=(tsplay -l we) COMP_CWORD=2; _tsplay; printf '%s ' "\${COMPREPLY[@]}"
 })
 
 it('the man page and the help list every command and option', () => {
-  const [page, help] = [manPage(), helpPage()]
+  const [page, help] = [manPage(), optionsPage()]
   for (const name of Object.keys(optionTable)) expect(page).toContain(`--${name}`.replaceAll('-', '\\-'))
   for (const name of Object.keys(commandTable)) {
     expect(page).toContain(`tsplay ${name}`)

@@ -1,0 +1,58 @@
+import { z } from 'zod'
+import type { Report } from '../errors.js'
+import type { MappingEntry } from '../syntax/node.js'
+import { toPlain } from '../syntax/read.js'
+
+/** A function, because most runs have no header. */
+export const optionDeclaration = () =>
+  z.strictObject({
+    description: z.string().describe('The text of the help.'),
+    type: z.enum(['bool', 'int', 'amount', 'str', 'path', 'list', 'version']),
+    flag: z
+      .string()
+      .regex(/^[a-z][a-z\d-]+$/)
+      .optional()
+      .describe('The name of the flag, if it is not that of the variable with dashes.'),
+    value: z.string().optional().describe('The placeholder of the value in the help.'),
+    choices: z.array(z.string()).optional(),
+    argument: z.boolean().optional().describe('The argument of the command sets it too.'),
+    prompted: z.boolean().optional().describe('Without it, the playbook asks a question.'),
+    exists: z.boolean().optional().describe('The path must exist.'),
+    build: z.string().optional().describe('The part after + for a version that has none.'),
+    abbreviates: z.boolean().optional().describe('A unique start of the flag is enough.'),
+    if_mistaken: z
+      .union([z.string(), z.number()])
+      .optional()
+      .describe(
+        'If the name of the variable is typed, but is an option of the run: refuse, or a safe value.',
+      ),
+    result: z
+      .boolean()
+      .optional()
+      .describe('Whether the command only prints a result if this option is set.'),
+  })
+
+export type TypedOption = z.infer<ReturnType<typeof optionDeclaration>> & { readonly flag: string }
+
+/** An option without a type has no flag, and is set with `-e`. */
+export type PlaybookOption = TypedOption | { readonly description: string; readonly type?: undefined }
+
+export const dashed = (variable: string): string => variable.replaceAll('_', '-')
+
+let declaration: ReturnType<typeof optionDeclaration> | undefined
+
+/** Reads an entry of `options` in a playbook's header. */
+export function readOption({ key, value }: MappingEntry, report: Report): PlaybookOption {
+  const fail = (message: string): PlaybookOption => {
+    report({ code: 'structure', message, span: value.span })
+    return { description: '' }
+  }
+  const plain = toPlain(value)
+  if (typeof plain === 'string') return { description: plain.trim() }
+  if (value.kind !== 'mapping') return fail(`the description of '${key}' must be text`)
+  declaration ??= optionDeclaration()
+  const { data, error } = declaration.safeParse(plain, { jitless: true })
+  if (data) return { ...data, flag: data.flag ?? dashed(key) }
+  const { path, message } = error.issues[0]!
+  return fail([`the option '${key}'`, ...path, message].join(': '))
+}
