@@ -170,6 +170,7 @@ describe('architecture', () => {
       'app/options/vault-keys.ts',
       'app/shard-job/kubectl.ts',
       'cli/commands/vault-files.ts',
+      'expression/jinja/library/dates/zone-name.ts',
       'expression/jinja/programs.ts',
       'inventory/program.ts',
       'python/find.ts',

@@ -1,5 +1,5 @@
 import { interfaceFacts, type NetworkFacts, networkFacts } from './facts-network.js'
-import { formatTime } from './library/time.js'
+import { formatTime } from './library/dates/format.js'
 
 /** The tsplay facts that have an Ansible equivalent. They come from the host, so any group may be missing or malformed. */
 interface Facts extends NetworkFacts {

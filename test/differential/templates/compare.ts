@@ -11,6 +11,7 @@ import { toText } from '../../../runner/expression/jinja/values/text.js'
 import { type Mapping, UndefinedError, ValueError } from '../../../runner/expression/jinja/values/values.js'
 import { Dice } from '../dice.js'
 import type { TemplateCase } from './case.js'
+import { dateCase } from './dates.js'
 import { inheritanceCase } from './inheritance.js'
 import { mappingCase } from './mappings.js'
 import { patternCase } from './patterns.js'
@@ -27,7 +28,7 @@ export interface Comparison extends TemplateCase {
 }
 
 const python = resolve(import.meta.dirname, '../../../.lab-ansible/bin/python')
-const generators = [patternCase, patternCase, mappingCase, inheritanceCase]
+const generators = [patternCase, patternCase, mappingCase, inheritanceCase, dateCase]
 
 /** Renders the cases of consecutive seeds with tsplay, and with one process of ansible-core. */
 export function compareTemplates(count: number, first: number): Comparison[] {
@@ -35,7 +36,7 @@ export function compareTemplates(count: number, first: number): Comparison[] {
   const cases = seeds.map((seed) => generators[seed % generators.length]!(new Dice(seed)))
   const printed = execFileSync(python, [join(import.meta.dirname, 'judge.py')], {
     input: JSON.stringify(cases),
-    env: { LC_ALL: 'C.UTF-8', PYTHONWARNINGS: 'ignore' },
+    env: { LC_ALL: 'C.UTF-8', PYTHONWARNINGS: 'ignore', TZ: process.env.TZ },
     encoding: 'utf8',
     maxBuffer: 2 ** 30,
   })

@@ -1,6 +1,6 @@
 import { entriesOf } from '../../../syntax/key-order.js'
 import { floatText, numberText } from '../values/text.js'
-import { defined, Float, isMapping } from '../values/values.js'
+import { defined, Float, isMapping, Temporal } from '../values/values.js'
 
 export interface JsonOptions {
   readonly indent?: string | undefined
@@ -14,6 +14,7 @@ export interface JsonOptions {
 export function dumpJson(value: unknown, options: JsonOptions = {}, level = ''): string {
   const quoted = options.keepsUnicode ? JSON.stringify : asciiString
   if (typeof value === 'string') return quoted(value)
+  if (value instanceof Temporal) return quoted(value.isoformat())
   if (value instanceof Float) return floatText(value)
   if (typeof value === 'number') return Number.isFinite(value) ? numberText(value) : notFinite(value)
   const { indent } = options

@@ -1,7 +1,7 @@
 import { entriesOf } from '../../../syntax/key-order.js'
 import { sortedEntries } from '../values/compare.js'
 import { floatText, numberText } from '../values/text.js'
-import { defined, Float, fail, isMapping } from '../values/values.js'
+import { defined, Float, fail, isMapping, Temporal } from '../values/values.js'
 import { analyseScalar, parsesAsNonString } from './yaml-scalars.js'
 
 export interface YamlOptions {
@@ -215,6 +215,7 @@ const isCollection = (value: unknown): value is Collection => Array.isArray(valu
 function plainText(value: unknown): string {
   if (value === null) return 'null'
   if (typeof value === 'boolean') return String(value)
+  if (value instanceof Temporal) return value.isoformat(' ')
   if (value instanceof Float) return floatText(value)
   if (typeof value === 'number')
     return Number.isFinite(value) ? numberText(value) : numberText(value).replace(/^(-?)/, '$1.')

@@ -1,7 +1,7 @@
 import { entriesOf, mappingOf } from '../../../syntax/key-order.js'
 import { UndefinedValueError } from '../../compiled.js'
+import { Now } from '../library/dates/now.js'
 import { checkOptions } from '../library/define.js'
-import { formatTime } from '../library/time.js'
 import { asKey } from '../values/compare.js'
 import { toText } from '../values/text.js'
 import {
@@ -58,12 +58,12 @@ const asObject = (value: unknown = {}): object =>
           ),
       )
 
-/** Implements `now(utc=False, fmt='%Y-%m-%d')`. The default format is that of Python's `str(datetime)`. */
-function now(positional: readonly unknown[], named: Readonly<Record<string, unknown>>): string {
+/** Implements `now(utc=False, fmt=None)`. */
+function now(positional: readonly unknown[], named: Readonly<Record<string, unknown>>): Now | string {
   checkOptions('now', named, ['utc', 'fmt'])
-  const isUtc = truth(positional[0] ?? named.utc ?? false)
-  const format = toText(positional[1] ?? named.fmt ?? '%Y-%m-%d %H:%M:%S.%f')
-  return formatTime(new Date(), format, isUtc)
+  const time = new Now(truth(positional[0] ?? named.utc ?? false))
+  const format = positional[1] ?? named.fmt ?? null
+  return truth(format) ? time.format(toText(format)) : time
 }
 
 /** Implements `lookup(…)`, `query(…)` and `q(…)`. */

@@ -3,7 +3,16 @@ import { partialOf } from '../../compiled.js'
 import { groupMember } from '../library/attribute.js'
 import { methodOf } from '../library/methods.js'
 import { keyOf } from '../values/compare.js'
-import { defined, isMapping, Members, numberOf, toList, Undefined } from '../values/values.js'
+import {
+  asText,
+  defined,
+  isMapping,
+  Members,
+  numberOf,
+  Temporal,
+  toList,
+  Undefined,
+} from '../values/values.js'
 
 /**
  * Evaluates `object.key` or `object[key]`. If a mapping has both a method and a key with that name (such as `items`), dot
@@ -13,7 +22,10 @@ export function member(object: unknown, key: unknown, isAttribute: boolean, disp
   // A member of an undefined value is also undefined. Errors name the first undefined part of the path.
   if (object instanceof Undefined) return object
   const found = object instanceof Members ? object.member(keyOf(key)) : itemOrMethod(object, key, isAttribute)
-  return found === undefined ? new Undefined(displayName) : found
+  if (found !== undefined) return found
+  return object instanceof Temporal && object.text
+    ? member(object.text, key, isAttribute, displayName)
+    : new Undefined(displayName)
 }
 
 /** Returns an item or a method. A null item exists, so it does not fall back to a method. */
@@ -42,7 +54,8 @@ function itemOf(object: unknown, key: unknown): unknown {
 }
 
 /** Evaluates `items[from:to:step]`. */
-export function slice(object: unknown, bounds: readonly unknown[]): unknown {
+export function slice(given: unknown, bounds: readonly unknown[]): unknown {
+  const object = asText(given)
   const items = typeof defined(object) === 'string' ? [...(object as string)] : toList(object)
   const [from, to, step = 1] = bounds.map((bound) => (bound === null ? undefined : numberOf(bound)))
   const picked = step > 0 ? pick(items, from, to, step) : pickBackwards(items, from, to, -step)

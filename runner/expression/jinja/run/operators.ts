@@ -1,9 +1,9 @@
 import { integer, LargeInteger, toBigInt } from '../../float.js'
-import { DateTime, Duration } from '../library/datetime.js'
+import { addTimes } from '../library/dates/datetime.js'
 import { formatPercent } from '../library/format.js'
 import { contains, isEqual, order } from '../values/compare.js'
 import { toText } from '../values/text.js'
-import { defined, Float, fail, float, numberOf, typeName } from '../values/values.js'
+import { asText, defined, Float, fail, float, numberOf, Temporal, typeName } from '../values/values.js'
 
 /** The maximum length of a repeated string or list, far above what a real template needs. */
 const maxLength = 10_000_000
@@ -36,10 +36,11 @@ export function calculate(operator: string, a: unknown, b: unknown): unknown {
   if (operator === '~') return toText(a) + toText(b)
   if (operator === '%' && typeof a === 'string') return formatPercent(a, b)
   if (operator === '+') {
-    if (typeof a === 'string' && typeof b === 'string') return a + b
+    if (typeof asText(a) === 'string' && typeof asText(b) === 'string') return toText(a) + toText(b)
     if (Array.isArray(a) && Array.isArray(b)) return [...a, ...b]
   }
-  if (a instanceof DateTime && b instanceof DateTime && operator === '-') return new Duration(a.ms - b.ms)
+  if (a instanceof Temporal && b instanceof Temporal && (operator === '+' || operator === '-'))
+    return addTimes(a, b, operator === '+' ? 1n : -1n)
   const [x, y] = [numberOf(a), numberOf(b)]
   if (operator === '*' && y !== undefined && (typeof a === 'string' || Array.isArray(a)))
     return repeatSequence(a, y)

@@ -3,7 +3,7 @@ import { omit } from '../../omit.js'
 import { ansibleDelimiters, type Delimiters, delimitersOf } from '../parse/delimiters.js'
 import type { Expression, Statement } from '../parse/nodes.js'
 import { parseExpression, parseTemplate } from '../parse/template-parser.js'
-import { defined, Float, fail, isMapping, Members, UndefinedError } from '../values/values.js'
+import { defined, Float, fail, isMapping, Members, Temporal, UndefinedError } from '../values/values.js'
 import { makeExpression } from './expression.js'
 import { type Context, Frame } from './frame.js'
 import { makeTemplate } from './other-templates.js'
@@ -72,6 +72,7 @@ function toData(value: unknown): unknown {
   }
   if (value instanceof Float) return value
   defined(value)
+  if (value instanceof Temporal) return value.isoformat(' ')
   if (value instanceof Members) return fail('the result is an object, not plain data: use one of its members')
   // A frozen value came from a variable, so it is already plain data.
   if (Object.isFrozen(value)) return value

@@ -1,12 +1,12 @@
 import { entriesOf, hasKey, keysOf, nameOfKey } from '../../../syntax/key-order.js'
 import { LargeInteger } from '../../float.js'
 import { toText } from './text.js'
-import { defined, fail, isMapping, Members, numberOf, typeName } from './values.js'
+import { asText, defined, fail, isMapping, numberOf, Temporal, typeName } from './values.js'
 
-/** Returns the numbers to compare: the numeric values, or the milliseconds of two dates or two durations. */
+/** Returns two numbers that compare as the values do, for numbers, dates and durations. */
 function magnitudes(a: unknown, b: unknown): (number | undefined)[] {
-  const isSameClass = a instanceof Members && b instanceof Members && a.constructor === b.constructor
-  return isSameClass && 'ms' in a && 'ms' in b ? [numberOf(a.ms), numberOf(b.ms)] : [numberOf(a), numberOf(b)]
+  const isSameScale = a instanceof Temporal && b instanceof Temporal && a.scale === b.scale
+  return isSameScale ? [Number(a.micros - b.micros), 0] : [numberOf(a), numberOf(b)]
 }
 
 export function isEqual(a: unknown, b: unknown): boolean {
@@ -37,6 +37,8 @@ export function order(a: unknown, b: unknown): number {
   const [x, y] = magnitudes(a, b)
   if (x !== undefined && y !== undefined) return x - y
   if (typeof a === 'string' && typeof b === 'string') return a < b ? -1 : a > b ? 1 : 0
+  if (a instanceof Temporal && b instanceof Temporal) fail(`${a.scale} and ${b.scale} have no order`)
+  if ([a, b].every((side) => typeof asText(side) === 'string')) return order(asText(a), asText(b))
   if (!Array.isArray(a) || !Array.isArray(b))
     return fail(`${typeName(a)} and ${typeName(b)} have no order: make both text or both numbers`)
   const at = a.findIndex((item, index) => index >= b.length || !isEqual(item, b[index]))
@@ -45,8 +47,8 @@ export function order(a: unknown, b: unknown): number {
 }
 
 /** Python's `item in container`. */
-export function contains(container: unknown, item: unknown): boolean {
-  defined(container)
+export function contains(given: unknown, item: unknown): boolean {
+  const container = asText(defined(given))
   defined(item)
   if (typeof container === 'string')
     return typeof item === 'string'

@@ -33,6 +33,22 @@ export abstract class Members {
   abstract member(name: string): unknown
 }
 
+/** A date, a time or a duration. */
+export abstract class Temporal extends Members {
+  /** The name of the type in Python. */
+  abstract readonly type: string
+  /** Values of the same scale can be compared, by their microseconds. */
+  abstract readonly scale: string
+  abstract readonly micros: bigint
+  /** Set if the value also works as text. Existing playbooks slice and compare `now()` that way. */
+  readonly text: string | undefined
+  /** @throws ValueError for a duration */
+  abstract isoformat(separator?: string): string
+}
+
+/** Returns the text of a value that also works as text, and any other value as it is. */
+export const asText = (value: unknown): unknown => (value instanceof Temporal && value.text) || value
+
 export class Namespace extends Members {
   constructor(readonly members: Map<string, unknown>) {
     super()
@@ -131,6 +147,7 @@ export function typeName(value: unknown): string {
   if (typeof value === 'number') return Number.isInteger(value) ? 'int' : 'float'
   if (value instanceof Float) return value instanceof LargeInteger ? 'int' : 'float'
   if (Array.isArray(value)) return 'list'
+  if (value instanceof Temporal) return value.type
   if (value instanceof Undefined) return 'AnsibleUndefined'
   return typeof value === 'function' ? 'function' : 'dict'
 }
@@ -148,6 +165,7 @@ export function truth(value: unknown): boolean {
   defined(value)
   if (Array.isArray(value)) return value.length > 0
   if (value instanceof Float) return value.value !== 0
+  if (value instanceof Temporal) return value.type !== 'timedelta' || value.micros !== 0n
   if (isMapping(value)) return Object.keys(value).length > 0
   return Boolean(value)
 }

@@ -1,4 +1,4 @@
-import { readTime } from '../../../expression/jinja/library/datetime.js'
+import { readTime } from '../../../expression/jinja/library/dates/parse.js'
 import { ValueError } from '../../../expression/jinja/values/values.js'
 import { isAnsibleTask } from '../../kit/ansible-task.js'
 import type { Change, ProbeHost } from '../../kit/module.js'
@@ -29,12 +29,7 @@ export const isDate = (time: string | undefined): time is string =>
 /** Parses a date with a strptime format and returns it as `2026-01-31 14:05:00`, or undefined if it is invalid. */
 export function localTime(text: string, format: string): string | undefined {
   try {
-    const time = readTime(text, format)
-    if (!time) return undefined
-    // Format the date again to detect overflow, because month 13 would roll over into the next year.
-    const again = (time.member('strftime') as (args: readonly string[]) => string)([format])
-    const digits = (each: string): string => each.replace(/[^1-9]/g, '')
-    return digits(again) === digits(text) ? time.toString().slice(0, 19) : undefined
+    return readTime(text, format).toString().slice(0, 19)
   } catch (error) {
     if (error instanceof ValueError) return undefined
     throw error

@@ -1,8 +1,8 @@
 import { toText } from '../../values/text.js'
 import { fail, toNumber } from '../../values/values.js'
-import { readTime } from '../datetime.js'
+import { formatTime } from '../dates/format.js'
+import { readTime } from '../dates/parse.js'
 import { type Definition, define, defineVolatile } from '../define.js'
-import { formatTime } from '../time.js'
 
 export const timeFilters: Readonly<Record<string, Definition>> = {
   strftime: defineVolatile('second utc', (value, given) => {
@@ -14,8 +14,7 @@ export const timeFilters: Readonly<Record<string, Definition>> = {
     if (Number.isNaN(date.getTime())) fail('strftime: the time must be a number of seconds')
     return formatTime(date, toText(value), given.flag('utc'))
   }),
-  to_datetime: define('format', (value, given) => {
-    const format = given.text('format', '%Y-%m-%d %H:%M:%S')
-    return readTime(toText(value), format) ?? fail(`to_datetime: the text does not have the format ${format}`)
-  }),
+  to_datetime: define('format', (value, given) =>
+    readTime(toText(value), given.text('format', '%Y-%m-%d %H:%M:%S')),
+  ),
 }
