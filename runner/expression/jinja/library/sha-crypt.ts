@@ -1,4 +1,4 @@
-import { createHash, randomInt } from 'node:crypto'
+import { createHash, hash as hashOnce, randomInt } from 'node:crypto'
 
 /** The base64 alphabet of crypt(3), also used for salts. */
 const digits = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
@@ -29,23 +29,25 @@ export function shaCrypt(kind: ShaCryptKind, password: string, salt: string, rou
   const second = hash(key, saltBuffer, key)
   const bits: Buffer[] = []
   for (let left = key.length; left > 0; left >>= 1) bits.push(left & 1 ? second : key)
-  let digest = hash(key, saltBuffer, repeatToLength(second, key.length), ...bits)
+  const first = hash(key, saltBuffer, repeatToLength(second, key.length), ...bits)
   const p = repeatToLength(hash(...Array.from(key, () => key)), key.length)
   const s = repeatToLength(
-    hash(...Array.from({ length: 16 + digest[0]! }, () => saltBuffer)),
+    hash(...Array.from({ length: 16 + first[0]! }, () => saltBuffer)),
     saltBuffer.length,
   )
+  // The input of a round repeats every 42 rounds, except for the digest. Text spares each round a new buffer.
+  const inputs = Array.from({ length: 42 }, (_, round) => {
+    const middle = [...(round % 3 ? [s] : []), ...(round % 7 ? [p] : [])]
+    return Buffer.concat(round % 2 ? [p, ...middle, first] : [first, ...middle, p])
+  })
+  let digest = first.toString('binary')
   for (let round = 0; round < rounds; round++) {
-    const isOdd = round % 2 === 1
-    digest = hash(
-      isOdd ? p : digest,
-      ...(round % 3 ? [s] : []),
-      ...(round % 7 ? [p] : []),
-      isOdd ? digest : p,
-    )
+    const input = inputs[round % 42]!
+    input.write(digest, round % 2 ? input.length - size : 0, 'binary')
+    digest = hashOnce(kind, input, 'binary')
   }
   const roundsPrefix = rounds === implicitRounds ? '' : `rounds=${rounds}$`
-  return `$${mark}$${roundsPrefix}${salt}$${encodeDigest(digest, kind)}`
+  return `$${mark}$${roundsPrefix}${salt}$${encodeDigest(Buffer.from(digest, 'binary'), kind)}`
 }
 
 /** Encodes the digest bytes at the given indices in the crypt(3) alphabet. n bytes produce n + 1 characters. */
