@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { hostname } from 'node:os'
-import { type Connections, createConnections } from '../engine/host/connections.js'
+import { type Connections, createConnections, type OpenConnection } from '../engine/host/connections.js'
 import { createTransport, type TransportOptions } from '../transport/index.js'
 import { loginName } from '../transport/login.js'
 import type { HostLock } from '../transport/session/host-lock.js'
@@ -11,11 +11,12 @@ export async function connectionsFor(
   options: AppOptions,
   output: Pick<TransportOptions, 'ask' | 'warn'>,
   abort: AbortSignal,
+  openWith?: OpenConnection,
 ): Promise<Connections> {
   const seconds = options.keepConnectionsSeconds
   const transport = createTransport({ ...output, lock: lockOf(options), keepMs: (seconds ?? 0) * 1000 })
   if (seconds === 0) await transport.closeKept?.()
-  return createConnections(transport, abort)
+  return createConnections(transport, abort, openWith)
 }
 
 /** Returns the lock that identifies this run to other runs. Check mode changes nothing, so it needs no lock. */

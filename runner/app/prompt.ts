@@ -2,6 +2,13 @@ import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
 import { Interrupted } from '../errors.js'
 import type { Reporter } from '../events.js'
+import type { AppOptions } from './options/options.js'
+import type { ProcessContext } from './process-context.js'
+
+/** Whether to ask for what is missing instead of failing. The user must also see the question, which goes to stderr. */
+export const mayAsk = ({ isInteractive }: AppOptions, { canAsk, ask }: ProcessContext): boolean =>
+  isInteractive === true &&
+  (canAsk ?? (ask !== undefined || Boolean(process.stdin.isTTY && process.stderr.isTTY)))
 
 /**
  * Wraps `ask` for use during a run, and suspends the live output while it waits. Ctrl-C at a prompt raises no signal, so it
@@ -43,6 +50,8 @@ export function askTerminal(
   return new Promise((resolve, reject) => {
     const muted = new Writable({ write: (_chunk, _encoding, done) => done() })
     const lines = createInterface({ input: stdin, output: options.private ? muted : stderr, terminal: true })
+    // Editing the answer draws its line again.
+    lines.setPrompt(`${text.split('\n').at(-1)}: `)
     stderr.write(`${text}: `)
     lines.on('SIGINT', () => {
       reject(new Interrupted())

@@ -40,6 +40,7 @@ import type { Interceptor, Loaded } from './plan/predict.js'
 import type { ProcessContext } from './process-context.js'
 import { askTerminal, createAsk } from './prompt.js'
 import { pythonNotice } from './python-notice.js'
+import { targetsOf } from './questions/targets.js'
 import { resumeMessage, withRemainingHosts } from './resume/find.js'
 import { prepareResume } from './resume/record.js'
 import { type WatchedFiles, watchFiles } from './resume/watch-files.js'
@@ -229,7 +230,13 @@ async function execute(
     : [...(await openReports(options, context)), ...openLog(options, context)]
   const ask = createAsk(context, reporter, context.ask ?? askTerminal)
   const warn = (text: string): void => report({ type: 'message', level: 'warning', text })
-  const { passwords, connections } = await logins.open({ ask, warn })
+  let currentHosts: readonly string[] = []
+  const { passwords, connections } = await logins.open({
+    ask,
+    warn,
+    conceal: (password) => redactor.add(password),
+    upcoming: () => targetsOf(run, currentHosts),
+  })
   const { inventory } = plan
   const redactor = createRedactor([...inventory.hosts.keys(), ...inventory.groups.keys()])
   keyring.onReveal(({ values, isFile }) => (isFile ? redactor.addOutput(values) : redactor.add(values)))
@@ -255,7 +262,10 @@ async function execute(
           }
         : event,
     )
-  const emit: Emit = intercept ? (event) => report(intercept(event, run)) : report
+  const emit: Emit = (event) => {
+    if (event.type === 'play_started') currentHosts = event.hosts
+    report(intercept ? intercept(event, run) : event)
+  }
   const run: Run = createRun(plan, { ...options, limit }, context, {
     ask,
     redactor,

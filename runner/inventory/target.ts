@@ -49,6 +49,7 @@ export function targetOf(name: string, scope: Scope, options: TargetOptions = {}
     password:
       readSecret(scope, 'ansible_password', 'ansible_ssh_pass', 'ansible_ssh_password') ?? options.password,
     hostKeyPolicy: policy,
+    ...(!policy && checksKeys(scope) && { demandsKnownKey: true }),
     hopHostKeyPolicy: options.hostKeyPolicy ?? (options.checksHostKeys === false ? 'off' : undefined),
     connectTimeoutMs: timeoutOf(scope) ?? options.connectTimeoutMs,
     sshArgs: args.lines,
@@ -123,11 +124,13 @@ function identityFiles(scope: Scope, options: TargetOptions): string[] {
   return [existsSync(beside) ? beside : keyFile]
 }
 
+const checksKeys = (scope: Scope): boolean | undefined =>
+  readBoolean(scope, 'ansible_ssh_host_key_checking', 'ansible_host_key_checking')
+
 /** Returns the host key policy. `ansible_host_key_checking: false` means `off`, and the command line overrides it. */
 function policyOf(scope: Scope, options: TargetOptions): HostKeyPolicy | undefined {
   if (options.hostKeyPolicy) return options.hostKeyPolicy
-  const checking = readBoolean(scope, 'ansible_ssh_host_key_checking', 'ansible_host_key_checking')
-  return (checking ?? options.checksHostKeys) === false ? 'off' : undefined
+  return (checksKeys(scope) ?? options.checksHostKeys) === false ? 'off' : undefined
 }
 
 function timeoutOf(scope: Scope): number | undefined {

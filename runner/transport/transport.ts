@@ -28,6 +28,15 @@ export interface Become {
 /** How host keys are verified (docs/ssh.md). `strict` accepts only keys in known_hosts. */
 export type HostKeyPolicy = 'strict' | 'accept-new' | 'off'
 
+/** A host key that is not in known_hosts, and that the user may accept. */
+export interface NewHostKey {
+  /** The host as messages name it. */
+  readonly host: string
+  /** The host as known_hosts names it. */
+  readonly name: string
+  readonly fingerprint: string
+}
+
 /**
  * The connection settings from the inventory and the command line. The transport reads missing and additional settings
  * from ~/.ssh/config (docs/ssh.md).
@@ -47,6 +56,10 @@ export interface Target {
   readonly hostKeyPolicy?: HostKeyPolicy | undefined
   /** The host key policy for jump hosts. They do not inherit the target's other settings. */
   readonly hopHostKeyPolicy?: HostKeyPolicy | undefined
+  /** Whether the inventory sets `ansible_host_key_checking: true`. An unknown key is then no question. */
+  readonly demandsKnownKey?: boolean | undefined
+  /** The keys that the user has accepted, also of jump hosts. One is added to known_hosts when its host presents it. */
+  readonly acceptedHostKeys?: readonly NewHostKey[] | undefined
   readonly connectTimeoutMs?: number | undefined
   /** Additional `ssh -o` options, in order. They override ~/.ssh/config. */
   readonly sshArgs?: readonly ConfigLine[] | undefined
@@ -176,11 +189,15 @@ export class ConnectError extends Error {
     readonly code: ConnectErrorCode,
     message: string,
     readonly hint?: string,
+    readonly newKey?: NewHostKey,
   ) {
     super(message)
     this.name = 'ConnectError'
   }
 }
+
+/** Becoming another user needs a password, and none was tried. */
+export class PasswordRequired extends ConnectError {}
 
 /** The limit on failed logins. A booting host may briefly refuse them, but more attempts could lock the account. */
 export const maxRejectedLogins = 3

@@ -17,6 +17,8 @@ export interface AnsibleSettings {
   readonly options: Readonly<Record<string, string | boolean | string[]>>
   /** The `host_key_checking` setting. A host variable overrides it. */
   readonly checksHostKeys: boolean
+  /** Whether the user has turned that on, although it is the default. */
+  readonly demandsKnownKeys?: boolean
   /** The `ssh_args` setting. As in Ansible, it applies in addition to the SSH options. */
   readonly sshArgs: string | undefined
   readonly port: string | undefined
@@ -164,6 +166,7 @@ export function readAnsibleSettings(env: NodeJS.ProcessEnv, cwd: string): Ansibl
   return {
     options,
     checksHostKeys: !checks.some((name) => values.get(name) === false),
+    demandsKnownKeys: checks.some((name) => values.get(name) === true),
     sshArgs: text('ssh_connection.ssh_args'),
     port: text('defaults.remote_port'),
     rolePaths: listSetting('defaults.roles_path') ?? defaultDirs('roles'),

@@ -57,6 +57,8 @@ export interface AppOptions extends Omit<RunFields, OptionalField>, Partial<Pick
   readonly planMarkdown?: string | undefined
   /** Shows progress and results, but the tasks only with `-v`. */
   readonly isBrief?: boolean | undefined
+  /** In a terminal, asks for what is missing, such as unknown host keys, instead of failing. */
+  readonly isInteractive?: boolean | undefined
   /** Locks each host before its first task, also in check mode. */
   readonly locksFirst?: boolean | undefined
   /** Shared by the check under the locks and the real run. */

@@ -1,7 +1,8 @@
 import { existsSync, writeFileSync } from 'node:fs'
-import { isIPv4, isIPv6 } from 'node:net'
+import { isIPv4 } from 'node:net'
 import { dirname, resolve } from 'node:path'
 import { optionGroups, optionTable } from '../../app/options/option-table.js'
+import { readOptions } from '../../app/options/options.js'
 import { usage } from '../../errors.js'
 import { exitCodes } from '../../exit-codes.js'
 import type { Ask } from '../../transport/transport.js'
@@ -9,6 +10,14 @@ import { parseArguments } from '../arguments.js'
 import { defaultInventory, inventoryOption } from '../default-inventory.js'
 import { optionLines } from '../help.js'
 import { initRun } from './init-from.js'
+import {
+  type Destination,
+  existingKey,
+  hostLine,
+  loginVariables,
+  parseDestination,
+  savedOptions,
+} from './init-login.js'
 import { clusterName } from './init-name.js'
 import type { CommandContext } from './options.js'
 
@@ -16,7 +25,7 @@ const initOptions = {
   from: {
     type: 'string',
     value: 'HOST',
-    help: 'read a running cluster through this server: [USER@]HOST[:PORT]',
+    help: 'read a running cluster through this server',
   },
   server: {
     type: 'string',
@@ -25,11 +34,11 @@ const initOptions = {
     help: 'a server of a new cluster; 10.0.0.[11:13] means three',
   },
   agent: { type: 'string', multiple: true, value: 'HOST', help: 'an agent of a new cluster' },
-  'k3s-version': { type: 'string', value: 'VERSION', help: 'the release of k3s (the channel stable)' },
+  'k3s-version': { type: 'string', value: 'VERSION', help: 'the version of k3s (the channel stable)' },
   'kubeadm-version': {
     type: 'string',
     value: 'VERSION',
-    help: 'use kubeadm, with this release of Kubernetes',
+    help: 'use kubeadm, with this version of Kubernetes',
   },
   distribution: { type: 'string', value: 'NAME', help: 'k3s or kubeadm (k3s)' },
   'api-vip': {
@@ -44,14 +53,22 @@ const { help, verbose, output, 'extra-vars': extraVars } = optionTable
 const login = { ...optionGroups.SSH, ...becomeOptions, 'extra-vars': extraVars, verbose, output }
 export const initTable = { ...initOptions, ...login, help } as const
 
+const loginRows = (areSaved: boolean) =>
+  Object.fromEntries(Object.entries(login).filter(([name]) => name in savedOptions === areSaved))
+
 const page = (): string => `Usage: tsplay init [--server HOST]... [--agent HOST]... [OPTIONS] [FILE]
        tsplay init --from HOST [OPTIONS] [FILE]
 
 Write an inventory (FILE: inventory.yaml) for a new cluster, or for a running
 cluster of k3s or kubeadm. Without --server and --from, tsplay asks.
+Each HOST is [USER@]HOST[:PORT].
 
-${optionLines({ Cluster: initOptions, 'Login (only --user without --from)': login })}
+  tsplay init --server debian@10.0.0.11 --private-key ~/.ssh/shop
+
+${optionLines({ Cluster: initOptions, 'Login, saved in the inventory': loginRows(true), 'Only with --from': loginRows(false) })}
 `
+
+const keyHint = '--private-key FILE names the SSH key; the inventory is the last argument'
 
 interface InitContext extends CommandContext {
   readonly ask: Ask
@@ -64,7 +81,11 @@ export async function initCommand(
   argv: readonly string[],
   { stdout, stderr, cwd, ask, run }: InitContext,
 ): Promise<number> {
-  const { values, positionals } = parseArguments('tsplay init', argv, initTable)
+  const { values, positionals } = parseArguments('tsplay init', argv, initTable, {
+    i: keyHint,
+    'ssh-key': keyHint,
+    'identity-file': keyHint,
+  })
   if (values.help) {
     stdout.write(page())
     return exitCodes.ok
@@ -76,12 +97,15 @@ export async function initCommand(
   if (existsSync(path)) throw usage(`${file} exists`, 'name another file: tsplay init FILE')
   if (!existsSync(dirname(path))) throw usage(`the directory of ${file} does not exist`)
   const { from, ...rest } = values
-  const unused = Object.keys(rest).find(
-    (name) => name !== 'user' && Object.hasOwn(from === undefined ? login : initOptions, name),
+  const unused = Object.keys(rest).find((name) =>
+    Object.hasOwn(from === undefined ? loginRows(false) : initOptions, name),
   )
   if (unused !== undefined)
     throw usage(`--${unused} ${from === undefined ? 'needs' : 'cannot be used with'} --from`)
   if (from !== undefined) return run!(initRun(from, path, rest, cwd))
+  // Checks the values of the login options.
+  readOptions(rest, [])
+  const key = rest['private-key'] && existingKey(rest['private-key'], cwd)
   const promptUser = async (question: string): Promise<string> =>
     ask(question, { private: false }).catch((error: Error) => {
       throw usage(`no servers given: ${error.message}`, 'tsplay init --server 10.0.0.11 --agent 10.0.0.21')
@@ -94,25 +118,35 @@ export async function initCommand(
   const agents = parseHosts(
     values.agent ?? (isInteractive ? [await promptUser('Agents (none: press Enter)')] : []),
   )
-  const user = values.user ?? (isInteractive ? await promptUser('User to log in as (root: press Enter)') : '')
+  const hosts = [...servers, ...agents]
+  const user =
+    values.user ??
+    hosts.find((each) => each.user)?.user ??
+    (isInteractive ? await promptUser('User to log in as (root: press Enter)') : '')
   const release = await releaseLines(values, () =>
-    ask('Release of Kubernetes, such as v1.37.1', { private: false }),
+    ask('Version of Kubernetes, such as v1.37.1', { private: false }),
   )
-  const duplicate = agents.find((host) => servers.includes(host))
-  if (duplicate !== undefined) throw usage(`${duplicate} cannot be a server and an agent`)
-  const isMultiServer = servers.length > 1 || servers[0]!.includes('[')
+  const duplicate = agents.find((agent) => servers.some((server) => addressOf(server) === addressOf(agent)))
+  if (duplicate !== undefined) throw usage(`${duplicate.host} cannot be a server and an agent`)
+  const isMultiServer = servers.length > 1 || servers[0]!.host.includes('[')
   const vipQuestion = 'A free address for the API that survives a failed server (none: press Enter)'
   const vip = (
     values['api-vip'] ?? (isInteractive && isMultiServer ? await promptUser(vipQuestion) : '')
   ).trim()
-  if (vip !== '' && (!isIPv4(vip) || [...servers, ...agents].includes(vip)))
+  if (vip !== '' && (!isIPv4(vip) || hosts.some(({ host }) => host === vip)))
     throw usage(`'${vip}' is not a free IPv4 address`, 'choose one in the subnet of the servers')
   const vipHint = isMultiServer
     ? '    # A free address in the subnet of the servers keeps the API available if one fails:\n    # api_vip: ADDRESS\n'
     : ''
   const text =
     inventoryText(servers, agents, user || 'root', [
-      `cluster_context: ${clusterName(path, servers)}`,
+      ...Object.entries(loginVariables({ ...rest, user: undefined, 'private-key': key })).map(
+        ([name, value]) => `${name}: ${JSON.stringify(value)}`,
+      ),
+      `cluster_context: ${clusterName(
+        path,
+        servers.map(({ host }) => host),
+      )}`,
       ...release,
     ]) + (vip ? `    api_vip: ${vip}\n` : vipHint)
   writeFileSync(path, text, { flag: 'wx' })
@@ -140,28 +174,37 @@ async function releaseLines(
   if ((distribution === 'k3s' ? kubeadmVersion : k3sVersion) !== undefined)
     throw usage(`a cluster of ${distribution} takes its release from --${distribution}-version`)
   if (distribution === 'k3s')
-    return [k3sVersion === undefined ? 'k3s_channel: stable' : `k3s_version: ${JSON.stringify(k3sVersion)}`]
+    return [
+      k3sVersion === undefined
+        ? 'k3s_channel: stable'
+        : `k3s_version: ${JSON.stringify(k3sVersion.replace(/^v?(\d+\.\d+\.\d+)$/, 'v$1+k3s1'))}`,
+    ]
   const release = (kubeadmVersion ?? (await askRelease().catch(() => ''))).trim()
   if (!/^v?1\.\d+\.\d+\S*$/.test(release))
     throw usage('kubeadm needs a release of Kubernetes', 'add --kubeadm-version v1.37.1')
   return [kubeadm, `kubeadm_version: ${JSON.stringify(release.replace(/^v?/, 'v'))}`]
 }
 
-function parseHosts(written: readonly string[]): string[] {
-  const names = written.flatMap((text) => text.split(/[\s,]+/)).filter(Boolean)
-  const invalid = names.find((name) => !isIPv6(name) && !/^(?!-)(?:[\w.-]|\[\w+:\w+\])+$/.test(name))
-  if (invalid !== undefined) throw usage(`'${invalid}' is not a host name or address`)
-  return [...new Set(names)]
+const addressOf = ({ host, port = 22 }: Destination): string => `${host} ${port}`
+
+function parseHosts(written: readonly string[]): Destination[] {
+  const hosts = written
+    .flatMap((text) => text.split(/[\s,]+/))
+    .filter(Boolean)
+    .map(parseDestination)
+  return [...new Map(hosts.map((each) => [addressOf(each), each])).values()]
 }
 
 function inventoryText(
-  servers: readonly string[],
-  agents: readonly string[],
+  servers: readonly Destination[],
+  agents: readonly Destination[],
   user: string,
   settings: readonly string[],
 ): string {
-  const list = (names: readonly string[]): string =>
-    names.length === 0 ? ' {}' : `\n${names.map((name) => `        ${JSON.stringify(name)}:`).join('\n')}`
+  const list = (names: readonly Destination[]): string =>
+    names.length === 0
+      ? ' {}'
+      : `\n${names.map((name) => `        ${hostLine(name, [...servers, ...agents], user)}`).join('\n')}`
   return `# tsplay apply -i THIS_FILE
 ${settings.includes(kubeadm) ? 'kubernetes' : 'k3s_cluster'}:
   children:

@@ -69,6 +69,7 @@ function parse(command: PlaybookCommand, argv: readonly string[], cwd: string) {
     planOut: out,
     planMarkdown: markdown,
     isBrief: true,
+    isInteractive: consent === 'ask',
   }
   return { options, typedInventories: given.inventory }
 }

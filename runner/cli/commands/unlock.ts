@@ -19,6 +19,7 @@ export function unlockRun(argv: readonly string[], cwd: string): RunRequest {
     options: {
       ...options,
       playbooks: ['unlock.yaml'],
+      isInteractive: true,
       limit: hosts.join(','),
       extraVars: argv.includes('--force') ? new Map([...extraVars, ['unlock_force', true]]) : extraVars,
     },

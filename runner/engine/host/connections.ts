@@ -32,13 +32,22 @@ const closeTimeoutMs = 2500
 const reconnectTimeoutMs = 30_000
 const reconnectDelayMs = 1000
 
+export type Dial = (target: Target) => Promise<Connection>
+
+/** Opens a connection. It may dial more than once, and holds up no other host in between. */
+export type OpenConnection = (target: Target, dial: Dial) => Promise<Connection>
+
 interface Entry {
   readonly name: string
   readonly connection: Promise<Connection>
 }
 
 /** Owns every connection of a run, from the attempt to open it until it is closed. */
-export function createConnections(transport: Transport, abort: AbortSignal): Connections {
+export function createConnections(
+  transport: Transport,
+  abort: AbortSignal,
+  openWith: OpenConnection = (target, dial) => dial(target),
+): Connections {
   const closed = new AbortController()
   const signal = AbortSignal.any([abort, closed.signal])
   setMaxListeners(0, signal)
@@ -48,11 +57,14 @@ export function createConnections(transport: Transport, abort: AbortSignal): Con
   const owned = new Set<Entry>()
   const limit = createLimit(maxHandshakes)
 
-  const open = (target: Target): Entry => {
-    const connection = limit(() => {
+  const dial: Dial = (target) =>
+    limit(() => {
       if (closed.signal.aborted) throw new ConnectError('closed', 'the run has ended')
       return abortable(transport.connect(target, signal), signal, (late) => late.close())
     })
+
+  const open = (target: Target): Entry => {
+    const connection = openWith(target, dial)
     const entry = { name: target.name, connection }
     owned.add(entry)
     connection.catch(() => owned.delete(entry))

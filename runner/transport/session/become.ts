@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { type Become, ConnectError } from '../transport.js'
+import { type Become, ConnectError, PasswordRequired } from '../transport.js'
 import type { Channel, ChannelEnd } from './channel.js'
 import { lastLine } from './signals.js'
 
@@ -154,7 +154,7 @@ export function becomeError(become: Become, end: ChannelEnd, output: string, ans
 }
 
 function passwordRequiredError({ method, user }: Become): ConnectError {
-  return new ConnectError(
+  return new PasswordRequired(
     'become',
     `${method} requires a password to become ${user}, and none is set`,
     'use --ask-become-pass or ansible_become_password, or allow it without a password (NOPASSWD)',

@@ -5,6 +5,7 @@ import {
   ConnectError,
   type Connection,
   type Outcome,
+  PasswordRequired,
   type RunOptions,
   type Script,
 } from '../transport.js'
@@ -38,6 +39,7 @@ interface UserShell {
   readonly become: Become | undefined
   readonly opened: Promise<Session>
   session: Session | undefined
+  lacksPassword?: boolean
 }
 
 const killTimeoutMs = 15_000
@@ -216,7 +218,8 @@ export class HostConnection implements Connection {
     const user = userOf(become)
     const key = `${user} ${shell}`
     const known = this.#shells.get(key)
-    if (known && known.session?.alive !== false) return known.opened
+    const hasNewPassword = known?.lacksPassword && become?.password !== undefined
+    if (known && known.session?.alive !== false && !hasNewPassword) return known.opened
     // Open further shells only after the first one has verified the password.
     const opened =
       shell === 0
@@ -229,6 +232,7 @@ export class HostConnection implements Connection {
         userShell.session = session
       },
       (error: unknown) => {
+        userShell.lacksPassword = error instanceof PasswordRequired
         // Cache a become failure, because a second password attempt could lock the account.
         const refused = error instanceof ConnectError && error.code === 'become'
         if (!refused && this.#shells.get(key) === userShell) this.#shells.delete(key)

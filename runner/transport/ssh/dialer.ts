@@ -79,7 +79,12 @@ export function createDialer(given: DialerOptions, ended: AbortSignal): Dialer {
         return { client, settings }
       } catch (error) {
         if (!(error instanceof ConnectError)) throw error
-        throw new ConnectError(error.code, `jump host ${settings.name}: ${error.message}`, error.hint)
+        throw new ConnectError(
+          error.code,
+          `jump host ${settings.name}: ${error.message}`,
+          error.hint,
+          error.newKey,
+        )
       }
     })
 

@@ -72,6 +72,8 @@ export function hopTarget(target: Target, settings: Settings): Target {
     user: hop.user,
     identityFiles: [],
     hostKeyPolicy: target.hopHostKeyPolicy,
+    demandsKnownKey: target.demandsKnownKey,
+    acceptedHostKeys: target.acceptedHostKeys,
     hopHostKeyPolicy: target.hopHostKeyPolicy,
     sshArgs:
       before.length === 0 ? [] : [{ keyword: 'proxyjump', words: [before.join(',')], place: target.name }],

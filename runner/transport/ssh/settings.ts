@@ -35,6 +35,9 @@ export interface Settings {
   /** RevokedHostKeys: a file of public keys that are rejected as host keys. */
   readonly revokedHostKeys?: string | undefined
   readonly hostKeyPolicy: HostKeyPolicy
+  /** False if the user has set strict checking or BatchMode. */
+  readonly mayAskForKey?: boolean
+  readonly acceptedHostKeys?: Target['acceptedHostKeys']
   readonly algorithms: Readonly<Record<AlgorithmKind, string | undefined>>
   readonly connectTimeoutMs: number
   readonly connectionAttempts: number | undefined
@@ -86,6 +89,11 @@ export function resolveSettings(target: Target, context: ConfigContext): Setting
     ...knownHostsOf(values, tokens),
     hashKnownHosts: flag('hashknownhosts') ?? false,
     hostKeyPolicy: toPolicy(firstValue('stricthostkeychecking') ?? '') ?? 'strict',
+    mayAskForKey:
+      /^ask$/i.test(firstValue('stricthostkeychecking') ?? 'ask') &&
+      !flag('batchmode') &&
+      !target.demandsKnownKey,
+    acceptedHostKeys: target.acceptedHostKeys,
     algorithms: {
       hostkeyalgorithms: firstValue('hostkeyalgorithms'),
       ciphers: firstValue('ciphers'),

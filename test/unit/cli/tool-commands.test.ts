@@ -9,8 +9,11 @@ import { candidates, completionCommand } from '../../../runner/cli/commands/comp
 import { configCommand } from '../../../runner/cli/commands/config.js'
 import { initCommand } from '../../../runner/cli/commands/init.js'
 import { manPage } from '../../../runner/cli/commands/man.js'
+import { readInventories } from '../../../runner/cli/commands/options.js'
 import { commandHelp, optionsPage } from '../../../runner/cli/help.js'
+import { targetOf } from '../../../runner/inventory/target.js'
 import { loadPlan } from '../../../runner/playbook/load.js'
+import { staticScopes } from '../../../runner/playbook/read/static-scope.js'
 import { diskFiles } from '../../../runner/syntax/files.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
@@ -64,6 +67,24 @@ describe('tsplay init', () => {
     expect(context.text()).toMatch(advice)
   })
 
+  it('saves the user and the port of each host, and the key', async () => {
+    const cwd = temporaryFolder({ id: '' })
+    const line = '--server ann@vm:2201 --agent vm:2202,bob@[fd00::1]:22,10.0.0.[1:2]:23 --private-key id'
+    await initCommand(line.split(' '), { ...commandContext(cwd), ask: noTerminal })
+    const inventory = readInventories([join(cwd, 'inventory.yaml')], commandContext(cwd))
+    const targets = [...inventory.hosts.keys()].map((host) =>
+      targetOf(host, staticScopes(inventory, [])(host)),
+    )
+    expect(targets.map(({ user, address, port }) => `${user} ${address} ${port}`)).toEqual([
+      'ann vm 2201',
+      'ann vm 2202',
+      'bob fd00::1 22',
+      'ann 10.0.0.1 23',
+      'ann 10.0.0.2 23',
+    ])
+    expect(targets[0]!.identityFiles).toEqual([join(cwd, 'id')])
+  })
+
   it('gives each cluster its own name', async () => {
     const cwd = temporaryFolder({ 'a/Shop 1/.keep': '', 'b/Shop 1/.keep': '' })
     const names = []
@@ -89,7 +110,9 @@ describe('tsplay init', () => {
 
   it.each([
     [['--from', 'a', '--server', 'b'], '--server cannot be used with --from'],
-    [['--server', 'a', '--private-key', 'id'], '--private-key needs --from'],
+    [['--server', 'a', '--private-key', 'id'], 'the key file id does not exist'],
+    [['--server', 'a', '-K'], '--ask-become-pass needs --from'],
+    [['--server', 'a:70000'], 'must be from 1 to 65535'],
     [['--from', 'a b'], "'a b' is not a host name"],
     [['--server', 'a', '--k3s-version', 'v1', '--kubeadm-version', 'v1.34.3'], 'from --kubeadm-version'],
     [['--server', 'a', '--distribution', 'rke2'], 'must be k3s or kubeadm'],

@@ -44,15 +44,16 @@ export type ChannelEvent =
   | { readonly type: 'stdout' | 'stderr'; readonly data: Buffer }
   | { readonly type: 'ended'; readonly end: ChannelEnd; readonly lost: string | undefined }
 
-export type Failure = Pick<ConnectError, 'code' | 'message' | 'hint'>
+export type Failure = Pick<ConnectError, 'code' | 'message' | 'hint' | 'newKey'>
 
 export function toFailure(error: unknown): Failure {
-  if (error instanceof ConnectError) return { code: error.code, message: error.message, hint: error.hint }
+  if (error instanceof ConnectError)
+    return { code: error.code, message: error.message, hint: error.hint, newKey: error.newKey }
   return { code: 'closed', message: error instanceof Error ? error.message : String(error) }
 }
 
-export const toError = ({ code, message, hint }: Failure): ConnectError =>
-  new ConnectError(code, message, hint)
+export const toError = ({ code, message, hint, newKey }: Failure): ConnectError =>
+  new ConnectError(code, message, hint, newKey)
 
 const headerBytes = 4
 

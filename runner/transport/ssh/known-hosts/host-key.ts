@@ -39,7 +39,8 @@ export async function hostKeyCheck(settings: HostKeySettings, cache: KnownHostsC
       if (verdict.kind === 'known') return undefined
       if (verdict.kind === 'revoked') return revokedKeyError(settings, key, verdict.where)
       if (verdict.kind === 'changed') return changedKeyError(settings, key, verdict.entry, note)
-      if (settings.hostKeyPolicy !== 'accept-new') return unknownKeyError(settings, key, note)
+      if (settings.hostKeyPolicy !== 'accept-new' && !isAccepted(settings, key))
+        return unknownKeyError(settings, key, note)
       return record(settings, key, cache)
     },
   }
@@ -50,6 +51,13 @@ export function fingerprint(key: Buffer): string {
   return `${typeOfKey(key)} SHA256:${createHash('sha256').update(key).digest('base64').replace(/=+$/, '')}`
 }
 
+const isAccepted = (settings: HostKeySettings, key: Buffer): boolean =>
+  settings.mayAskForKey === true &&
+  (settings.acceptedHostKeys ?? []).some(
+    (accepted) => accepted.name === lookupName(settings) && accepted.fingerprint === fingerprint(key),
+  )
+
+/** @param note why a certificate was not accepted. Such a key is no question. */
 function unknownKeyError(settings: HostKeySettings, key: Buffer, note?: string): ConnectError {
   const port = settings.port === 22 ? '' : `-p ${settings.port} `
   const file = settings.knownHostsFiles[0] ?? '~/.ssh/known_hosts'
@@ -57,6 +65,9 @@ function unknownKeyError(settings: HostKeySettings, key: Buffer, note?: string):
     'host-key-unknown',
     `the host key of ${describeHost(settings)} is not known: ${fingerprint(key)}${noteSuffix(note)}`,
     `compare the fingerprint, then: ssh-keyscan ${port}${settings.address} >> ${file}; or run with --host-key-checking accept-new`,
+    settings.mayAskForKey && note === undefined
+      ? { host: describeHost(settings), name: lookupName(settings), fingerprint: fingerprint(key) }
+      : undefined,
   )
 }
 

@@ -11,6 +11,8 @@ export type HostKeySettings = Pick<
   | 'port'
   | 'hostKeyAlias'
   | 'hostKeyPolicy'
+  | 'mayAskForKey'
+  | 'acceptedHostKeys'
   | 'knownHostsFiles'
   | 'globalKnownHostsFiles'
   | 'hashKnownHosts'
