@@ -152,13 +152,16 @@ function withOwnLayers(
   return addedLayers.length > 0 ? [...outer, ...addedLayers] : outer
 }
 
-/** Caches actions by task node. Only `module_defaults` and Python module lookup make an action depend on its context. */
-const actions = reportingMemo<MappingNode, Action>(({ span }) => span.file)
+/** Caches actions by module and task node. Only `module_defaults` and Python module lookup make an action depend on its context. */
+const actionsByModule = new WeakMap<object, ReturnType<typeof reportingMemo<MappingNode, Action>>>()
 
 const actionOf: typeof readAction = (found, entry, mapping, defaults, reader) => {
   const read = (report: Report) => readAction(found, entry, mapping, defaults, { ...reader, report })
   const skipsCache = defaults.has(found.module.name) || reader.library.replaced !== undefined
-  return skipsCache ? read(reader.report) : actions(mapping, reader.report, read)
+  if (skipsCache) return read(reader.report)
+  const actions = actionsByModule.get(found.module) ?? reportingMemo(({ span }) => span.file)
+  actionsByModule.set(found.module, actions)
+  return actions(mapping, reader.report, read)
 }
 
 function readTask(
