@@ -134,6 +134,7 @@
 
     # A step need not have a task that changes something in check mode.
     - name: Report the steps as a change
+      vars: { tsplay_topic: step }
       assert: { that: 'true', quiet: true }
       changed_when: true
       run_once: true

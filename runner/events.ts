@@ -1,3 +1,4 @@
+import type { Phrase } from './changes.js'
 import type { ShownDiagnostic } from './errors.js'
 
 /** A human-readable before and after state, such as the text of a file. */
@@ -25,6 +26,21 @@ export interface TaskInfo {
   /** The task's position, as `file:line:col`. */
   readonly at: string
   readonly handler: boolean
+  /** Set for a task of tsplay's own roles and playbooks. */
+  readonly shipped?: true
+}
+
+/** A problem with its place in the user's files, and with its commands as the user would type them. */
+export interface ShownProblem {
+  readonly cause: string
+  /** The position, as `file:line:col`, and the line there. */
+  readonly at?: string
+  readonly frame?: string
+  readonly remedies: readonly {
+    readonly text: string
+    readonly lines?: readonly string[]
+    readonly command?: string
+  }[]
 }
 
 /** The result of one loop item, or of the whole task if it has no loop. */
@@ -34,6 +50,12 @@ export interface ItemResult {
   /** A one-line reason for a skipped, failed, unreachable, locked or unknown status. */
   readonly message?: string | undefined
   readonly hint?: string | undefined
+  /** The parts of `message` and `hint`, if the failure was foreseen. */
+  readonly problems?: readonly ShownProblem[] | undefined
+  /** Set if such a failure may pass by itself. */
+  readonly isTransient?: true | undefined
+  /** The parts of `says`, if the task warns. */
+  readonly warnings?: readonly ShownProblem[] | undefined
   /** Short phrases that describe the applied or predicted changes. */
   readonly summary: readonly string[]
   readonly differences: readonly Difference[]
@@ -51,6 +73,8 @@ export interface HostTaskResult {
   readonly ignored: boolean
   /** Set if the task failed in a block with a `rescue`. */
   readonly rescued?: true
+  /** Set if a shipped task has run for all hosts, so that its messages concern no single one. */
+  readonly once?: true
   readonly items: readonly ItemResult[]
   readonly durationMs: number
 }
@@ -58,15 +82,21 @@ export interface HostTaskResult {
 /** A change that check mode predicts for one item. Only the review of a plan gets it, because `content` has secrets. */
 export interface PredictedChange {
   readonly isUnknown: boolean
-  readonly isShipped: boolean
   readonly delegate?: string | undefined
   readonly label?: string | undefined
   /** The part of the summary that may be shown. */
-  readonly phrases: readonly string[]
+  readonly phrases: readonly Phrase[]
   /** Data that differs if the change does. */
   readonly content?: unknown
   /** The new texts that `--diff` would show. */
   readonly writes: readonly string[]
+}
+
+/** What a task adds to a plan for one host. */
+export interface PredictedTask {
+  /** The variable `tsplay_topic` of a shipped task, by which an outline covers it. */
+  readonly topic?: string | undefined
+  readonly changes: readonly PredictedChange[]
 }
 
 /** The recap counters of one host: Ansible's, plus `locked` and `unknown`. */
@@ -90,10 +120,21 @@ export interface CustomData {
   readonly hosts: Readonly<Record<string, Readonly<Record<string, unknown>>>>
 }
 
+/** A line of output before its layout. */
+export interface Row {
+  readonly indent?: number
+  readonly mark?: '+' | '~' | '-' | '?' | '!' | '✔' | '✖'
+  readonly text: string
+  /** Whether it must not be wrapped, as a command or a table. */
+  readonly isVerbatim?: boolean
+}
+
 /** A section from `set_summary`, printed at the end of a run. */
 export interface Summary {
   readonly title: string
   readonly lines: readonly string[]
+  /** The lines of a plan, with their marks. */
+  readonly rows?: readonly Row[]
   /** The same information in machine-readable form. */
   readonly data?: unknown
 }
@@ -115,6 +156,8 @@ export type RunEvent =
       readonly type: 'play_started'
       readonly play: string
       readonly hosts: readonly string[]
+      /** The variable `tsplay_phase` of the play, in the run of an approved plan. */
+      readonly phase?: string
       /** The zero-based position of the play in the playbook. Set only in a sharded run. */
       readonly index?: number | undefined
     }
@@ -146,13 +189,15 @@ export type RunEvent =
       readonly type: 'host_finished'
       readonly task: TaskInfo
       readonly result: HostTaskResult
-      readonly predicted?: readonly PredictedChange[]
+      readonly predicted?: PredictedTask
     }
   | { readonly type: 'task_finished'; readonly task: TaskInfo }
   | {
       readonly type: 'message'
       readonly level: 'info' | 'warning' | 'error'
       readonly text: string
+      /** Set if it only explains how the engine reacts to a failure of a shipped play. */
+      readonly isDetail?: true
       /** The structured form of an error or warning about a file. */
       readonly diagnostic?: ShownDiagnostic | undefined
     }

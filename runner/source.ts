@@ -9,6 +9,8 @@ export interface Span {
   readonly file: SourceFile
   readonly start: number
   readonly end: number
+  /** Set if the text is no secret, although it is part of a value. */
+  readonly isPublic?: true
 }
 
 /** A line and column, both 1-based as in editors. */
@@ -104,9 +106,22 @@ export function codeFrame(span: Span): string {
 
 /** Formats only the offending line, and cuts it off before the first value. */
 function keyFrame(span: Span, line: number, column: number): string {
-  const shown = keyOf(lineText(span.file, line))
+  const text = lineText(span.file, line)
+  const [shown, at] = span.isPublic
+    ? aroundWord(text, column - 1, span.end - span.start)
+    : [keyOf(text), column]
   const margin = ' '.repeat(String(line).length)
-  return `> ${line} | ${shown}\n  ${margin} | ${carets(shown, Math.min(column, shown.length), span)}`
+  return `> ${line} | ${shown}\n  ${margin} | ${carets(shown, Math.min(at, shown.length), span)}`
+}
+
+/** Reduces a line to its key and one public word. Returns it with the new column of that word. */
+function aroundWord(line: string, start: number, length: number): [string, number] {
+  const [before, after] = [line.slice(0, start), line.slice(start + length).trimEnd()]
+  const head = /^[\s-]*(?:[\w.-]+[:=])?[\s{['"]*$/.test(before) ? before : `${keyOf(before)} `
+  const tail = /^['"]?(?::(?: -?\d{1,3})?)?[\s}\]]*$/.test(after)
+    ? after
+    : `${after.startsWith(':') ? ':' : ''} …`
+  return [`${head}${line.slice(start, start + length)}${tail}`, head.length + 1]
 }
 
 /** Reduces a line to `key: …` (YAML), or `name=…` or `[section]` (INI). Other lines may be part of a value and are hidden. */

@@ -25,8 +25,32 @@ export function nextCommand(
   const hosts = Object.values(stats)
   const failedHosts = hosts.filter(hasFailed)
   const isForAll = complete === false || failedHosts.length === 0 || failedHosts.length === hosts.length
-  const words = isForAll || !hasJournal ? argv : [...withoutLimit(argv), '--limit', '@failed']
-  return ['tsplay', ...maskedArguments(words)].join(' ')
+  const words =
+    isForAll || !hasJournal
+      ? repeatedArguments(argv)
+      : [...repeatedArguments(argv, false), '--limit', '@failed']
+  return ['tsplay', ...words].join(' ')
+}
+
+/** Returns the quoted arguments that repeat a run. A saved plan no longer holds after a part of it, or after a correction. */
+export function repeatedArguments(argv: readonly string[], keepsLimit = true): string[] {
+  const words = argv.filter((word, at) => !/^--plan(?:=|$)/.test(word) && argv[at - 1] !== '--plan')
+  return maskedArguments(keepsLimit ? words : withoutLimit(words))
+}
+
+/** The options that another command needs too, to read the inventory and to log in. */
+const loginOptions = /^(?:user|private-key|host-key-checking|(?:connection|become|ask|vault|ssh)(?:-.*)?)$/
+
+export function loginArguments(argv: readonly string[]): string[] {
+  const words = tokensOf(argv).flatMap((token) => {
+    if (token.kind !== 'option') return []
+    const isNeeded =
+      token.name === 'extra-vars'
+        ? /^(?:@|ansible_\S*$)/.test(token.value ?? '')
+        : loginOptions.test(token.name)
+    return isNeeded ? [token.rawName, token.value ?? []].flat() : []
+  })
+  return maskedArguments(words)
 }
 
 /** Formats each free-text option, together with its masked value. */
@@ -45,18 +69,19 @@ const adhocOptions = {
   poll: { type: 'string', short: 'P' },
 } as const
 
-function maskedArguments(argv: readonly string[]): string[] {
-  const options = { ...optionTable, ...adhocOptions }
-  const parseConfig = {
+const tokensOf = (argv: readonly string[]) =>
+  parseArgs({
     args: [...argv],
-    options,
+    options: { ...optionTable, ...adhocOptions },
     strict: false,
     allowPositionals: true,
     tokens: true,
-  } as const
+  }).tokens
+
+function maskedArguments(argv: readonly string[]): string[] {
   const shown: string[] = []
   let lastFlagIndex = -1
-  for (const token of parseArgs(parseConfig).tokens) {
+  for (const token of tokensOf(argv)) {
     if (token.kind !== 'option') shown.push(token.kind === 'positional' ? maskedArgument(token.value) : '--')
     else if (token.name in freeText) shown.push(freeText[token.name]!(token.value ?? ''))
     else if (token.value === undefined && token.index === lastFlagIndex)
@@ -82,13 +107,13 @@ const isSafeToShow = (name: string, text: string): boolean =>
 
 /** Formats an `-e` value. Variable names and file paths are shown, and most values become placeholders. */
 function maskedExtraVars(value: string): string {
-  if (value.startsWith('@')) return `-e ${quoted(value)}`
+  if (value.startsWith('@')) return `-e ${shellWord(value)}`
   const pairs = /^\s*[{[]/.test(value) ? undefined : readKeyValues(value)
   if (!pairs) return '-e <variables>'
   return pairs
     .map(
       ([name, text]) =>
-        `-e ${quoted(name)}=${isSafeToShow(name, text) ? text : `<${name.replaceAll(/\W/g, '_')}>`}`,
+        `-e ${shellWord(name)}=${isSafeToShow(name, text) ? text : `<${name.replaceAll(/\W/g, '_')}>`}`,
     )
     .join(' ')
 }
@@ -97,9 +122,9 @@ function maskedExtraVars(value: string): string {
 const secret =
   /(^|[\s"',{=])(\w*(?:pass|secret|token|credential|private_?key|api_?key)\w*["']?\s*[=:]\s*)("(?:\\.|[^"\\])*"|'[^']*'|[^\s,}]+)/gi
 
-const maskedArgument = (word: string): string => quoted(word.replaceAll(secret, '$1$2***'))
+const maskedArgument = (word: string): string => shellWord(word.replaceAll(secret, '$1$2***'))
 
-const quoted = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : joinWords([word]))
+export const shellWord = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : joinWords([word]))
 
 /** Removes `--resume` and its value, since the suggested command always continues the latest run. */
 function withoutResume(argv: readonly string[]): string[] {

@@ -23,6 +23,8 @@ export async function createReporter(options: AppOptions, context: ProcessContex
   const brief = {
     ...shared,
     stop: context.stop,
+    reviewed: context.reviewed,
+    width: context.stdout.columns || undefined,
     stage: options.review && (options.check ? ('plan' as const) : ('apply' as const)),
   }
   if (options.output === 'plain' || (options.output === 'auto' && !interactive)) {

@@ -1,12 +1,18 @@
 import type { Diagnostic } from '../errors.js'
 import type { Reporter } from '../events.js'
 import type { Plan } from '../playbook/plays.js'
+import type { Reviewed } from '../report/brief.js'
 import type { Files } from '../syntax/files.js'
 import type { Ask } from '../transport/transport.js'
+import type { CommandForm } from './spelling.js'
 
 /** The process environment of a run, including its output streams and interrupt signals. */
 export interface ProcessContext {
-  readonly stdout: { write(text: string): unknown; readonly isTTY?: boolean | undefined }
+  readonly stdout: {
+    write(text: string): unknown
+    readonly isTTY?: boolean | undefined
+    readonly columns?: number | undefined
+  }
   readonly stderr: { write(text: string): unknown }
   readonly colour: boolean
   readonly cwd: string
@@ -16,8 +22,9 @@ export interface ProcessContext {
   readonly journal?: string | undefined
   /** The command line. If set, a failed run prints the command that continues it. */
   readonly argv?: readonly string[] | undefined
-  /** Writes the commands that a message advises in the form that the user has typed. */
-  readonly rewriteHints?: ((text: string) => string) | undefined
+  readonly commandForm?: CommandForm | undefined
+  /** Set in the run of an approved plan. */
+  readonly reviewed?: Reviewed | undefined
   /** A reporter that replaces the usual output. */
   readonly reporter?: Reporter | undefined
   /** Receives warnings about input files. By default they are printed. */

@@ -1,4 +1,5 @@
 import { setMaxListeners } from 'node:events'
+import { useSpelling } from '../advice.js'
 import type { Run } from '../engine/context.js'
 import { createConnections } from '../engine/host/connections.js'
 import { playHosts } from '../engine/play/play.js'
@@ -29,7 +30,6 @@ import type { Keyring } from '../secrets/vault/keyring.js'
 import { diskFiles, type Files } from '../syntax/files.js'
 import { createTransport } from '../transport/index.js'
 import { createRun } from './create-run.js'
-import { withHints } from './hints.js'
 import { createLogins, type Logins } from './logins.js'
 import { nextCommand } from './next-command.js'
 import { withExtraVars } from './options/extra-vars.js'
@@ -44,6 +44,8 @@ import { targetsOf } from './questions/targets.js'
 import { resumeMessage, withRemainingHosts } from './resume/find.js'
 import { prepareResume } from './resume/record.js'
 import { type WatchedFiles, watchFiles } from './resume/watch-files.js'
+import { withNextCommand } from './retry.js'
+import { spellingOf } from './spelling.js'
 
 export type { ProcessContext } from './process-context.js'
 
@@ -52,6 +54,7 @@ export type { ProcessContext } from './process-context.js'
  * @throws InputError for invalid input, before any host is contacted
  */
 export async function runApp(options: AppOptions, context: ProcessContext): Promise<ExitCode> {
+  useSpelling(spellingOf(context.argv, options.inventories, context.commandForm))
   try {
     return await loadAndRun(options, context)
   } catch (error) {
@@ -243,25 +246,19 @@ async function execute(
   const journal = openRunJournal(folder, context)
   const record = openResumeRecord(journal?.run)
   const emitRedacted = createRedactingEmit(redactor, [
-    withHints(reporter, options.output === 'jsonl' ? undefined : context.rewriteHints),
+    reporter,
     ...reports,
     ...(journal ? [createJournal(journal.write)] : []),
     ...(record ? [record] : []),
   ])
-  const report: Emit = (event) =>
-    emitRedacted(
-      event.type === 'run_finished' && context.argv
-        ? {
-            ...event,
-            next: nextCommand(
-              context.argv,
-              event,
-              record !== undefined && !isShipped(plan, files),
-              journal !== undefined,
-            ),
-          }
-        : event,
-    )
+  const { argv, commandForm } = context
+  // A cluster command reads the state of all hosts first, so it is repeated whole.
+  const isPartial = !commandForm && !plan.plays.every(({ isShipped }) => isShipped)
+  const report = argv
+    ? withNextCommand(emitRedacted, (event) =>
+        nextCommand(argv, event, isPartial && record !== undefined, isPartial && journal !== undefined),
+      )
+    : emitRedacted
   const emit: Emit = (event) => {
     if (event.type === 'play_started') currentHosts = event.hosts
     report(intercept ? intercept(event, run) : event)
@@ -300,12 +297,6 @@ async function loadFactCache(run: Run, { ansible, on, flushCache }: AppOptions, 
   if (!ansible?.factCache || on || pod || !run.plan.plays.some(({ span }) => isJinja(span.file)))
     return undefined
   return (await import('./fact-cache.js')).openFactCache(run, ansible.factCache, flushCache === true)
-}
-
-/** Whether all plays are from tsplay's own playbooks, which read the cluster's state first and so are rerun, not resumed. */
-function isShipped({ plays }: Plan, files: Files): boolean {
-  const folder = shippedFolder('playbooks', files)
-  return plays.every(({ playbookDir }) => `${playbookDir}/`.startsWith(`${folder}/`))
 }
 
 /** Creates a run that is never executed, for evaluating host patterns. */

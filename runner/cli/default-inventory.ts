@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { shellWord } from '../app/next-command.js'
 import { readAnsibleSettings } from '../app/options/ansible-settings.js'
 import type { AppOptions } from '../app/options/options.js'
 import { usage } from '../errors.js'
-import { shellWord } from './command-hints.js'
 
 export const defaultInventory = 'inventory.yaml'
 

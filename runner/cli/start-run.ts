@@ -1,5 +1,6 @@
 import { journalFolder } from '../app/options/journal-folder.js'
 import type { AppOptions } from '../app/options/options.js'
+import type { CommandForm } from '../app/spelling.js'
 import { Unanswered } from '../errors.js'
 import type { Files } from '../syntax/files.js'
 import { wantsColour } from './colour.js'
@@ -10,7 +11,7 @@ export interface RunRequest {
   readonly files?: Files | undefined
   /** Lines for stderr that name the files which the command has chosen. */
   readonly notes?: readonly string[]
-  readonly rewriteHints?: (text: string) => string
+  readonly commandForm?: CommandForm
   /** Replaces the error of a question that the playbook cannot ask. */
   readonly unanswered?: Error | undefined
   /** The command's own `--help` page, if it has one. */
@@ -19,7 +20,7 @@ export interface RunRequest {
 
 /** Starts a run in this process. If `argv` is given, a failed run prints the command that continues it. */
 export async function startRun(
-  { options, files, notes = [], unanswered, rewriteHints }: RunRequest,
+  { options, files, notes = [], unanswered, commandForm }: RunRequest,
   argv?: readonly string[],
 ): Promise<number> {
   for (const note of notes) process.stderr.write(`${note}\n`)
@@ -32,7 +33,7 @@ export async function startRun(
     cwd: process.cwd(),
     files,
     argv,
-    rewriteHints,
+    commandForm,
     journal: journalFolder(),
     ...listenForInterrupts((text) => process.stderr.write(text)),
   }).catch((error: unknown) => {

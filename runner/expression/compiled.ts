@@ -34,10 +34,13 @@ export interface Scope {
   readonly effects?: Effects | undefined
   readonly functions?: RoleFunctions | undefined
   /** Returns the highest-precedence definition of a variable. */
-  explain?(
-    name: string,
-  ):
-    | { readonly winner: { readonly origin: { readonly layer: string; readonly span?: Span | undefined } } }
+  explain?(name: string):
+    | {
+        readonly winner: {
+          readonly value?: Compiled
+          readonly origin: { readonly layer: string; readonly span?: Span | undefined }
+        }
+      }
     | undefined
   /** Returns a scope with additional variables. Templates in the existing variables can read them too. */
   withValues?(values: Readonly<Record<string, unknown>>): Scope

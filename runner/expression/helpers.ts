@@ -1,3 +1,4 @@
+import { commandText, optionText } from '../advice.js'
 import {
   cidrContains,
   cidrCount,
@@ -138,6 +139,18 @@ export const helpers: readonly Helper[] = [
     signature: 'cidrCount(network, prefix)',
     doc: 'The number of subnets that a network has with this prefix length.',
     call: cidrCount,
+  },
+  {
+    name: 'tsplayCommand',
+    signature: 'tsplayCommand(playbook, options, limit)',
+    doc: 'For messages: a shipped playbook, in the form in which the user runs tsplay.',
+    call: commandText,
+  },
+  {
+    name: 'tsplayOption',
+    signature: 'tsplayOption(variable, value = true)',
+    doc: 'For messages: an option of the current command, as a flag or with -e.',
+    call: optionText,
   },
 ]
 

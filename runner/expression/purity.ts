@@ -15,7 +15,7 @@ const pure: Readonly<Record<CallKind, ReadonlySet<string>>> = {
   helper: names(`
     b64decode b64encode basename certificates cidrContains cidrCount cidrHost cidrSubnet cidrsOverlap combine dirname env
     fromJson fromYaml ipVersion isCidr quote range regexEscape sha256
-    toBool toJson toYaml unique versionCompare`),
+    toBool toJson toYaml tsplayCommand tsplayOption unique versionCompare`),
 }
 
 /** Functions that have no side effects but read files, the clock or random numbers. */

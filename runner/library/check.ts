@@ -53,6 +53,8 @@ export interface CheckInput {
 export interface Finding {
   /** The line to show. */
   readonly at: Setting | { readonly group: string }
+  /** Keys or words of the setting's value, each after the one before. The last one is shown and marked. */
+  readonly path?: readonly string[] | undefined
   readonly code: 'bad-argument' | 'consent' | 'no-effect'
   /** An error stops the run before it connects. */
   readonly severity: 'error' | 'warning'

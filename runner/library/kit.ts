@@ -1,5 +1,7 @@
 /** The API that the shipped roles import from `tsplay/kit`. Unlike `tsplay`, it may change in any release. */
 
+export { commandLine, commandText, optionText } from '../advice.js'
+export { creation, deletion, execution, type Phrase, phraseTexts } from '../changes.js'
 export { existsSync, markInput, readdir, readdirSync, readFileSync, stat, statSync } from '../disk.js'
 export { didYouMean, editDistance } from '../errors.js'
 export {
@@ -18,9 +20,10 @@ export { combine, fromYaml, toYaml } from '../expression/helpers/data.js'
 export { sha256 } from '../expression/helpers/text.js'
 export { markVolatile } from '../expression/variable-cache.js'
 export { versionCompare } from '../expression/versions.js'
-export { hostRanges } from '../host-ranges.js'
+export { hostList, hostRanges } from '../host-ranges.js'
 export { command } from '../modules/commands/command.js'
-export type { Outline } from '../modules/control/outline.js'
+export type { Outline, OutlineChange, OutlineInput } from '../modules/control/outline.js'
+export { reason } from '../modules/control/problem.js'
 export { type ArgumentOption, checkOption } from '../modules/control/validate-argument-spec.js'
 export { expandPath, findPath } from '../modules/files/lib/fragments.js'
 export { tarOfTexts } from '../modules/files/sync/tar.js'
@@ -48,6 +51,15 @@ export { shellScript, yesNo } from '../modules/kit/script.js'
 export { isCommand, joinExpandedWords, joinWords, splitShellWords } from '../modules/kit/shell-words.js'
 export { withoutEffect } from '../modules/kit/without-effect.js'
 export { service } from '../modules/services/service.js'
+export {
+  asProblem,
+  type Problem,
+  problemText,
+  type Reason,
+  type Remedy,
+  refusal,
+  wrongSetting,
+} from '../problems.js'
 export { createRedactor } from '../secrets/redact.js'
 export { holdsSecret, mapSettings, maskSecrets, secretsIn } from '../secrets/rule/in-data.js'
 export { maskFile } from '../secrets/rule/in-text.js'
@@ -59,3 +71,4 @@ export { updateYaml } from '../syntax/update-yaml.js'
 export { parseYamlStream } from '../syntax/yaml-stream.js'
 export { sharedCalls } from '../transport/shared-calls.js'
 export { typedValue } from '../vars/typed.js'
+export { documentedVariables } from './role-options.js'

@@ -331,6 +331,7 @@ export interface Play {
   /** The values that variables can have, as the headers of the enclosing playbooks declare them. */
   readonly possibleValues?: ReadonlyMap<string, readonly unknown[]> | undefined
   readonly playbookDir: string
+  readonly isShipped?: boolean
   /** The directories whose `group_vars` and `host_vars` apply. Default: that of the first playbook. */
   readonly varsDirs?: readonly string[] | undefined
   readonly span: Span

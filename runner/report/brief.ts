@@ -1,15 +1,27 @@
-import type { HostTaskResult, Reporter, RunEvent, TaskInfo } from '../events.js'
-import { createPaint, debugLines, isFailure, marks, sanitize, seconds, taskTitle } from './format.js'
+import type { HostTaskResult, Reporter, Row, RunEvent, TaskInfo } from '../events.js'
+import { createPaint, isFailure, sanitize, seconds, taskTitle } from './format.js'
+import { errorRows, isForeseen, messageRows } from './operator.js'
 import { createProgress } from './progress.js'
 import { closingLine, customLines, nextLine, summaryLines } from './recap.js'
 import { resultLines } from './results.js'
+import { rowLines } from './rows.js'
 import type { Screen } from './screen.js'
+import type { PlannedStep } from './steps.js'
+
+/** What the user has read in the plan of this run. */
+export interface Reviewed {
+  readonly steps: readonly PlannedStep[]
+  /** The messages and warnings of shipped tasks. */
+  readonly messages: ReadonlySet<string>
+}
 
 export interface BriefOptions {
   readonly colour: boolean
   /** `plan`: the summary has the messages of the tasks. `apply`: the plan has shown the differences. */
   readonly stage: 'plan' | 'apply' | undefined
-  /** Undefined outside a terminal. */
+  readonly reviewed?: Reviewed | undefined
+  /** Both are undefined outside a terminal. */
+  readonly width?: number | undefined
   readonly screen?: Screen | undefined
   /** An interrupt leaves the current step unfinished. */
   readonly stop?: AbortSignal
@@ -19,10 +31,16 @@ export interface BriefOptions {
 /** Outside a terminal, a task is named once it has run for this long. */
 const slowTaskMs = 10_000
 
-const markStyles = { '+': 'green', '~': 'yellow', '-': 'red', '?': 'magenta', '!': 'red' } as const
-
 /** Creates the reporter of commands. It shows steps, messages, failures and summaries, but no list of tasks and no recap. */
-export function createBriefReporter({ colour, stage, screen, stop, write }: BriefOptions): Reporter {
+export function createBriefReporter({
+  colour,
+  stage,
+  reviewed,
+  width,
+  screen,
+  stop,
+  write,
+}: BriefOptions): Reporter {
   const paint = createPaint(colour)
   const results = new Map<TaskInfo['id'], { task: TaskInfo; all: HostTaskResult[] }>()
   let hasPrinted = false
@@ -39,16 +57,23 @@ export function createBriefReporter({ colour, stage, screen, stop, write }: Brie
     else write(`${shown.join('\n')}\n`)
   }
 
-  const progress = createProgress(({ name, hasFailed, duration }) => {
-    const mark = hasFailed || stop?.aborted ? paint('red', marks.failed) : paint('green', marks.ok)
-    if (!isCheck) print([`${mark} ${name}  ${paint('gray', duration)}`])
+  const printRows = (rows: readonly Row[]): void => print(rowLines(rows, paint, width))
+  const isKnown = (text: string): boolean => reviewed?.messages.has(text) ?? false
+
+  const progress = createProgress(reviewed?.steps ?? [], ({ name, hasFailed, duration }) => {
+    if (!isCheck) printRows([{ mark: hasFailed || stop?.aborted ? '✖' : '✔', text: `${name}  ${duration}` }])
   })
   const status = (): string => `${stage === 'plan' ? 'Planning' : progress.step()}: ${progress.task()}`
 
   const stops = (result: HostTaskResult): boolean => isFailure(result) && !result.ignored
 
   const printTask = (task: TaskInfo, shown: readonly HostTaskResult[]): void => {
-    const lines = resultLines(shown, { verbosity: 0, at: task.at, paint })
+    const isExplained = (result: HostTaskResult): boolean => stops(result) && isForeseen(result)
+    printRows(errorRows(shown.filter(isExplained)))
+    const lines = resultLines(
+      shown.filter((result) => !isExplained(result)),
+      { verbosity: 0, at: task.at, paint },
+    )
     if (lines.length > 0) print([taskTitle(task), ...lines.map((line) => `  ${line}`)])
   }
 
@@ -72,25 +97,25 @@ export function createBriefReporter({ colour, stage, screen, stop, write }: Brie
     const speaks = ({ items }: HostTaskResult): boolean =>
       stage !== 'plan' && items.some(({ says }) => says !== undefined)
     // The message of a task that runs once concerns no single host.
-    if (all.length === 1 && !isRolling && speaks(all[0]!) && !isDetailed(all[0]!))
-      print(all[0]!.items.flatMap(debugLines).filter((line, at) => at > 0 || line !== ''))
-    else
-      printTask(
-        task,
-        all.filter((result) => isDetailed(result) || speaks(result)),
-      )
+    const isAlone = all.length === 1 && !isRolling
+    const isMessage = (result: HostTaskResult): boolean =>
+      (task.shipped || isAlone) && speaks(result) && !isDetailed(result)
+    const messages = all
+      .filter(isMessage)
+      .map((result): HostTaskResult => (isAlone ? { ...result, once: true } : result))
+    printRows(messageRows(messages, task.shipped ? isKnown : () => false))
+    printTask(
+      task,
+      all.filter((result) => !isMessage(result) && (isDetailed(result) || speaks(result))),
+    )
   }
 
   const finishRun = (event: Extract<RunEvent, { type: 'run_finished' }>): void => {
-    const painted = (line: string): string =>
-      line.replace(/(?<=^ {2})[-+~?!](?= )/, (mark) =>
-        paint(markStyles[mark as keyof typeof markStyles], mark),
-      )
-    const summaries = [...customLines(event.custom), ...summaryLines(event.summaries, paint).map(painted)]
+    const unread = event.summaries?.filter(({ lines }) => lines.length === 0 || !lines.every(isKnown))
+    const summaries = [...customLines(event.custom), ...summaryLines(unread, paint, width)]
     const hasResult = stage === 'apply' || Object.values(event.stats).some(({ changed }) => changed > 0)
-    // The plan counts in another way.
-    if (stage === 'apply' && event.exitCode === 0) print([`Done in ${seconds(event.durationMs)}.`])
-    else if (stage !== 'plan' && (hasResult || (!hasPrinted && summaries.length === 0)))
+    if (hasResult && !isCheck && event.exitCode === 0) print([`Done in ${seconds(event.durationMs)}.`])
+    else if (stage !== 'plan' && ((hasResult && isCheck) || (!hasPrinted && summaries.length === 0)))
       print([closingLine(event)])
     print(summaries)
     const next = nextLine(event)
@@ -115,10 +140,10 @@ export function createBriefReporter({ colour, stage, screen, stop, write }: Brie
       if (event.type === 'run_started') start(event.check)
       else if (event.type === 'play_started' || event.type === 'batch_started')
         isRolling = event.type === 'batch_started'
-      else if (event.type === 'task_started') slowTimer?.refresh()
+      else if (event.type === 'task_started' || event.type === 'waiting') slowTimer?.refresh()
       else if (event.type === 'host_finished') collect(event.task, event.result)
       else if (event.type === 'task_finished') finishTask(event.task)
-      else if (event.type === 'message')
+      else if (event.type === 'message' && !event.isDetail)
         print([paint(event.level === 'error' ? 'red' : 'yellow', `${event.level}: ${sanitize(event.text)}`)])
       else if (event.type === 'run_finished') finishRun(event)
     },

@@ -56,7 +56,7 @@ export function taskTitle(task: TaskInfo): string {
 }
 
 /** Whether the task failed or could not run on the host, even if the error is ignored. */
-export const isFailure = ({ status }: HostTaskResult): boolean =>
+export const isFailure = ({ status }: Pick<ItemResult, 'status'>): boolean =>
   ['failed', 'unreachable', 'locked'].includes(status)
 
 /** Makes a `file:line:col` position relative to the current directory, if it is inside it. */
@@ -77,6 +77,8 @@ export function itemLines(item: ItemResult): string[] {
     item.label?.startsWith('/') && text.includes(item.label) ? oneLine(text) : `${label}${oneLine(text)}`
   const lines = [...debugLines(item), ...item.summary.map(labelled)]
   if (item.message && item.status !== 'skipped') lines.push(`${label}${sanitize(item.message)}`)
+  for (const { at, frame } of item.problems ?? [])
+    if (at) lines.push(`setting: ${shortLocation(at)}`, sanitize(frame ?? ''))
   if (item.status === 'failed') lines.push(...outputLines(item.result))
   if (item.hint) lines.push(`hint: ${oneLine(item.hint)}`)
   return lines.length > 0 || item.label === undefined ? lines : [label.slice(0, -2)]
@@ -93,6 +95,12 @@ export function debugLines({ says }: ItemResult): string[] {
   return [typeof says === 'string' ? says : JSON.stringify(says)].flatMap((text) =>
     sanitize(text).split('\n'),
   )
+}
+
+/** Returns the lines that an item prints, without its warnings. */
+export function messageLines(item: ItemResult): string[] {
+  const lines = debugLines(item)
+  return lines.slice(lines[0] === '' ? 1 : 0, lines.length - (item.warnings?.length ?? 0))
 }
 
 /** Returns the last 20 lines of a failed command's stdout and stderr. */

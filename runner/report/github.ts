@@ -1,6 +1,6 @@
 import type { Reporter, RunEvent, TaskInfo } from '../events.js'
+import { asWords, hostList } from '../host-ranges.js'
 import { isFailure, oneLine, shortLocation, taskTitle } from './format.js'
-import { hostList } from './host-list.js'
 import { closingLine, summaryLine } from './recap.js'
 
 export interface GithubOptions {
@@ -53,7 +53,7 @@ export function createGithubReporter(inner: Reporter, options: GithubOptions): R
 function annotation({ task, message, hosts }: Failure): string {
   const [, file = '', line = '1', column = '1'] = /^(.*):(\d+):(\d+)$/.exec(shortLocation(task.at)) ?? []
   const title = escapeProperty(taskTitle(task))
-  const text = `${message} (${hostList(hosts)})`
+  const text = `${message} (${hostList(hosts, asWords)})`
   return `::error file=${escapeProperty(file)},line=${line},col=${column},title=${title}::${escapeData(text)}\n`
 }
 
@@ -69,7 +69,7 @@ function summary(
 ): string {
   const rows = failures.map(
     ({ task, message, hosts }) =>
-      `| ${escapeMarkdown(taskTitle(task))} | ${escapeMarkdown(hostList(hosts))} | ${escapeMarkdown(message)} |\n`,
+      `| ${escapeMarkdown(taskTitle(task))} | ${escapeMarkdown(hostList(hosts, asWords))} | ${escapeMarkdown(message)} |\n`,
   )
   const table = rows.length > 0 ? `\n| Failed task | Hosts | Message |\n|---|---|---|\n${rows.join('')}` : ''
   const sections = (event.summaries ?? []).map(

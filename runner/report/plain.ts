@@ -1,7 +1,7 @@
 import type { HostTaskResult, Reporter, RunEvent, TaskInfo } from '../events.js'
-import { createPaint, sanitize, seconds, taskTitle } from './format.js'
+import { asWords, hostCount, hostList } from '../host-ranges.js'
+import { createPaint, oneLine, sanitize, seconds, taskTitle } from './format.js'
 import { groupBy } from './group-by.js'
-import { hostCount, hostList } from './host-list.js'
 import { closingLine, customLines, nextLine, recapLines, summaryLines } from './recap.js'
 import { resultLines } from './results.js'
 
@@ -50,12 +50,14 @@ export function createPlainReporter(options: PlainOptions): Reporter {
       printLine(paint('cyan', 'check mode: nothing is written, except by tasks with check_mode: false')),
     play_started: (event) =>
       printLine(`\n${paint('bold', `▶ ${sanitize(event.play)}`)}  ${hostCount(event.hosts)}`),
-    batch_started: (event) => printLine(`  batch ${event.index} of ${event.of}: ${hostList(event.hosts)}`),
+    batch_started: (event) =>
+      printLine(`  batch ${event.index} of ${event.of}: ${hostList(event.hosts, asWords)}`),
     host_finished: ({ task, result }) => addTo(results, task.id, result),
     task_finished: ({ task }) => finish(task),
     play_finished: printUnchangedCount,
     retrying: ({ host, left, message }) =>
       printLine(`    ${host}  retrying, ${left} left${message ? `: ${sanitize(message)}` : ''}`),
+    waiting: ({ host, subject }) => printLine(`    ${host}  waiting for ${oneLine(subject)}`),
     host_output: (event) => {
       if (options.verbosity < 2) return
       for (const line of sanitize(event.text).trimEnd().split('\n')) printLine(`    ${event.host} | ${line}`)

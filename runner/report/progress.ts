@@ -1,7 +1,7 @@
 import type { HostTaskResult, RunEvent } from '../events.js'
-import { hostRanges } from '../host-ranges.js'
+import { hostList } from '../host-ranges.js'
 import { isFailure, oneLine, seconds } from './format.js'
-import { hostCount } from './host-list.js'
+import { createChecklist, type PlannedStep } from './steps.js'
 
 export interface FinishedStep {
   readonly name: string
@@ -12,70 +12,82 @@ export interface FinishedStep {
 export interface Progress {
   handle(event: RunEvent): void
   step(): string
-  /** Names the current task and, once it takes long, its pending hosts. */
+  /** Names the current task, or what it waits for, and, once it takes long, its pending hosts. */
   task(): string
 }
 
-function shortList(names: readonly string[]): string {
-  const shown = names.length > 3 ? hostRanges(names.toSorted()) : names.toSorted()
-  return shown.length > 3 ? hostCount(names) : shown.join(', ')
-}
-
-const newStep = () => ({
-  started: performance.now(),
+const newBatch = (hosts: readonly string[]) => ({
+  hosts,
   /** The subjects of each action. */
   actions: new Map<string, Set<string>>(),
+  hasRun: false,
   hasChanged: false,
   hasFailed: false,
 })
 
 /**
- * Follows the steps of a run. A step is a play or a batch that changes something. It has the name of the play, unless its hosts
- * set the variable `tsplay_step` to an action and its subjects, such as `[restart, web-1]`.
+ * Follows the steps of a run: those of its plan, or else each play or batch that changes something. That has the name of the
+ * play, unless its hosts set the variable `tsplay_step` to an action and its subjects, such as `[restart, web-1]`.
  */
-export function createProgress(onFinished: (step: FinishedStep) => void): Progress {
-  let [play, batch] = ['', '']
-  let step = newStep()
+export function createProgress(
+  planned: readonly PlannedStep[],
+  onFinished: (step: FinishedStep) => void,
+): Progress {
+  const checklist = planned.some(({ turns }) => turns.length > 0) ? createChecklist(planned) : undefined
+  let play = { name: '', phase: '', isRolling: false }
+  let batch = newBatch([])
+  let started = performance.now()
   let task = { name: '', started: 0, pending: new Set<string>() }
 
-  const stepName = (): string =>
-    oneLine(
-      [...step.actions].map(([action, subjects]) => `${action} ${shortList([...subjects])}`).join('; ') ||
-        `${play}${batch}`,
+  const turns = (): PlannedStep['turns'] =>
+    [[play.phase, batch.hosts] as const, ...batch.actions].flatMap(([phase, subjects]) =>
+      [...subjects].map((subject) => ({ phase, subject })),
     )
 
-  const finishStep = (): void => {
-    const { actions, hasChanged, hasFailed, started } = step
-    if (hasChanged || actions.size > 0)
-      onFinished({ name: stepName(), hasFailed, duration: seconds(performance.now() - started) })
-    step = newStep()
+  const batchName = (): string =>
+    [...batch.actions].map(([action, subjects]) => `${action} ${hostList([...subjects])}`).join('; ') ||
+    `${play.name}${play.isRolling ? ` (${hostList(batch.hosts)})` : ''}`
+
+  const finishBatch = (): void => {
+    const { actions, hasRun, hasChanged, hasFailed } = batch
+    if (!hasRun) return
+    const names = checklist?.tick(turns()) ?? (hasChanged || actions.size > 0 ? [batchName()] : [])
+    for (const name of names)
+      onFinished({ name: oneLine(name), hasFailed, duration: seconds(performance.now() - started) })
+    // The time of a planned step includes its preparation.
+    if (!checklist || names.length > 0) started = performance.now()
+    batch = newBatch([])
   }
 
   const record = (result: HostTaskResult): void => {
     task.pending.delete(result.host)
-    step.hasChanged ||= result.status === 'changed'
-    step.hasFailed ||= isFailure(result) && !result.ignored && !result.rescued
+    batch.hasRun ||= result.status !== 'skipped'
+    batch.hasChanged ||= result.status === 'changed'
+    batch.hasFailed ||= isFailure(result) && !result.ignored && !result.rescued
     const { tsplay_step: named } = Object(result.items[0]?.result.ansible_facts) as { tsplay_step?: unknown }
     const [action, ...subjects] = Array.isArray(named) ? named.map(String) : []
     if (action !== undefined)
-      step.actions.set(action, new Set([...(step.actions.get(action) ?? []), ...subjects]))
+      batch.actions.set(action, new Set([...(batch.actions.get(action) ?? []), ...subjects]))
   }
 
   return {
     handle(event) {
-      if (event.type === 'play_finished' || event.type === 'batch_started') finishStep()
-      if (event.type === 'play_started') [play, batch] = [event.play, '']
-      else if (event.type === 'batch_started') batch = ` (${shortList(event.hosts)})`
+      if (event.type === 'play_finished' || event.type === 'batch_started') finishBatch()
+      if (event.type === 'play_started' || event.type === 'batch_started') batch = newBatch(event.hosts)
+      if (event.type === 'play_started')
+        play = { name: event.play, phase: event.phase ?? '', isRolling: false }
+      else if (event.type === 'batch_started') play.isRolling = true
       else if (event.type === 'host_finished') record(event.result)
+      else if (event.type === 'waiting') task.name = `waiting for ${event.subject}`
       else if (event.type === 'task_started' && event.task.includes === undefined)
         task = { name: event.task.name, started: performance.now(), pending: new Set(event.hosts) }
     },
-    step: stepName,
+    step: () => oneLine(checklist?.current(turns()) ?? batchName()),
     task() {
       const waited = performance.now() - task.started
       const isSlow = waited > 2000 && task.pending.size > 0
       return oneLine(
-        isSlow ? `${task.name} (${shortList([...task.pending])}; ${Math.round(waited / 1000)} s)` : task.name,
+        isSlow ? `${task.name} (${hostList([...task.pending])}; ${Math.round(waited / 1000)} s)` : task.name,
       )
     },
   }

@@ -1,7 +1,8 @@
 import type { CustomData, HostStats, Summary } from '../events.js'
 import { hasFailed } from '../exit-codes.js'
+import { hostCount } from '../host-ranges.js'
 import { oneLine, type Paint, seconds } from './format.js'
-import { hostCount } from './host-list.js'
+import { rowLines } from './rows.js'
 
 /**
  * Formats Ansible's recap, with one line per host, sorted by name. `locked` and `unknown` appear only if nonzero.
@@ -41,11 +42,15 @@ export function customLines(custom: CustomData | undefined): string[] {
 }
 
 /** Formats the `set_summary` sections, each preceded by an empty line. */
-export function summaryLines(summaries: readonly Summary[] | undefined, paint: Paint): string[] {
-  return (summaries ?? []).flatMap(({ title, lines }) => [
+export function summaryLines(
+  summaries: readonly Summary[] | undefined,
+  paint: Paint,
+  width?: number,
+): string[] {
+  return (summaries ?? []).flatMap(({ title, lines, rows }) => [
     '',
     paint('bold', oneLine(title).toUpperCase()),
-    ...lines.map(summaryLine),
+    ...(rows ? rowLines(rows, paint, width) : lines.map(summaryLine)),
   ])
 }
 
@@ -79,10 +84,12 @@ export function closingLine(event: {
 /** Formats the hint for continuing a run. Returns undefined if nothing is left to do. */
 export function nextLine(event: {
   next?: string | undefined
+  check?: boolean
   stats: Readonly<Record<string, HostStats>>
 }): string | undefined {
   const { next, stats } = event
   if (next === undefined) return undefined
-  const hasProgress = next.endsWith(' --resume') || Object.values(stats).some((host) => host.changed > 0)
+  const hasProgress =
+    next.endsWith(' --resume') || (!event.check && Object.values(stats).some((host) => host.changed > 0))
   return `${hasProgress ? 'to continue from here' : 'to try again'}: ${oneLine(next)}`
 }

@@ -1,4 +1,14 @@
-import type { CustomData, Emit, HostTaskResult, ItemResult, Reporter, RunEvent, TaskInfo } from '../events.js'
+import type {
+  CustomData,
+  Emit,
+  HostTaskResult,
+  ItemResult,
+  Reporter,
+  RunEvent,
+  Summary,
+  TaskInfo,
+} from '../events.js'
+import { maskProblem } from '../problems.js'
 import type { Redactor } from '../secrets/redact.js'
 
 /**
@@ -47,7 +57,7 @@ function redactEvent(event: RunEvent, redactor: Redactor): RunEvent {
         ...event,
         ...(event.next !== undefined && { next: text(event.next) }),
         ...(event.custom && { custom: redactCustom(event.custom, redactor) }),
-        ...(event.summaries && { summaries: event.summaries.map((each) => redactValues(each, redactor)) }),
+        ...(event.summaries && { summaries: event.summaries.map((each) => redactSummary(each, redactor)) }),
       }
   }
 }
@@ -61,10 +71,17 @@ function redactItem(item: ItemResult, redactor: Redactor): ItemResult {
   return redactFields(item, (name, value) => {
     if (name === 'status') return value
     if (name === 'result') return redactValues(value as ItemResult['result'], redactor)
+    if (name === 'problems' || name === 'warnings')
+      return (value as ItemResult['problems'])?.map((each) => maskProblem(each, redactor.text))
     if (name !== 'differences') return redactor.clean(value)
     return redactList(value as ItemResult['differences'], (each) => redactValues(each, redactor))
   })
 }
+
+const redactSummary = ({ rows, ...summary }: Summary, redactor: Redactor): Summary => ({
+  ...redactValues(summary, redactor),
+  ...(rows && { rows: rows.map((row) => ({ ...row, text: redactor.text(row.text) })) }),
+})
 
 function redactCustom({ run, hosts }: CustomData, redactor: Redactor): CustomData {
   return {

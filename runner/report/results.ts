@@ -1,4 +1,5 @@
 import type { HostTaskResult, ItemResult } from '../events.js'
+import { asWords, hostList } from '../host-ranges.js'
 import {
   colours,
   itemLines,
@@ -11,7 +12,6 @@ import {
   unifiedDiff,
 } from './format.js'
 import { groupBy } from './group-by.js'
-import { hostList } from './host-list.js'
 
 export interface ResultOptions {
   /** 0 shows changes and failures, 1 shows every host's messages, and 2 adds the results. */
@@ -43,7 +43,7 @@ export function resultLines(results: readonly HostTaskResult[], options: ResultO
   const hostEntries = results.flatMap((result) => entriesOf(result, options))
   const same = merge(hostEntries, ({ lines }) => lines.join('\n'))
   return merge(same, withoutHost).flatMap((entry) => {
-    const head = entry.lines[0]!.replace(hostsPlaceholder, () => hostList([...new Set(entry.hosts)].sort()))
+    const head = entry.lines[0]!.replace(hostsPlaceholder, () => hostList([...new Set(entry.hosts)], asWords))
     const key = withoutHost(entry)
     const wasReported = entry.isFailure && options.reported?.has(key)
     if (entry.isFailure) options.reported?.add(key)
@@ -116,7 +116,8 @@ function linesOf(item: ItemResult, isIgnored: boolean, { verbosity, at, paint }:
   const value = verbosity > 1 ? sanitize(JSON.stringify(item.result, null, 2)).split('\n') : []
   const isFailure = item.status === 'failed' && !isIgnored
   const command = verbosity === 1 || isFailure ? commandLines(item) : []
-  if (isFailure && at !== undefined) command.push(`task: ${shortLocation(at)}`)
+  if (isFailure && at !== undefined && (verbosity > 0 || !item.problems))
+    command.push(`task: ${shortLocation(at)}`)
   return [head, ...[...textLines.slice(1), ...command, ...differences, ...value].map((line) => `    ${line}`)]
 }
 

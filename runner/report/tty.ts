@@ -1,4 +1,5 @@
 import type { HostTaskResult, Reporter, RunEvent, TaskInfo } from '../events.js'
+import { asWords, hostCount, hostList } from '../host-ranges.js'
 import {
   colours,
   createPaint,
@@ -10,7 +11,6 @@ import {
   seconds,
   taskTitle,
 } from './format.js'
-import { hostCount, hostList } from './host-list.js'
 import { closingLine, customLines, nextLine, recapLines, summaryLines } from './recap.js'
 import { resultLines } from './results.js'
 import { createScreen } from './screen.js'
@@ -137,6 +137,7 @@ export function createTtyReporter(options: TtyOptions): Reporter {
   const handle = (event: RunEvent): void => {
     if (event.type === 'play_started') onPlayStarted(event)
     else if (event.type === 'batch_started' && play) play.batch = `batch ${event.index} of ${event.of}`
+    else if (event.type === 'waiting' && play) play.task = `waiting for ${oneLine(event.subject)}`
     else if (event.type === 'task_started') onTaskStarted(event)
     else if (event.type === 'host_finished') onHostFinished(event.task, event.result)
     else if (event.type === 'task_finished') onTaskFinished(event.task)
@@ -183,7 +184,10 @@ function taskLines(
     results.filter((result) => !isBrief(result)),
     { verbosity, showsResults, reported, at: task.at, paint },
   )
-  const hosts = hostList(brief.map((result) => result.host).sort())
+  const hosts = hostList(
+    brief.map((result) => result.host),
+    asWords,
+  )
   const lines =
     brief.length > 0 ? [`${paint(colours.changed, marks.changed)} ${title}  ${paint('gray', hosts)}`] : []
   return full.length === 0 ? lines : [...lines, paint('gray', title), ...full.map((line) => `  ${line}`)]
@@ -197,9 +201,7 @@ function outcomeOf(view: PlayView, paint: Paint): string {
 
 function statusOf(view: PlayView, paint: Paint): string {
   const waited = seconds(performance.now() - view.taskStarted)
-  const names = [...view.pendingHosts]
-  const shown =
-    names.length > 4 ? `${names.slice(0, 4).join(' ')} and ${names.length - 4} more` : names.join(' ')
+  const shown = hostList([...view.pendingHosts], { separator: ' ' })
   const currentTask = view.pendingHosts.size > 0 ? `${view.task}: ${shown} (${waited})` : view.task
   return [view.name, view.batch, paint('gray', sanitize(currentTask))].filter(Boolean).join('  ')
 }

@@ -1,6 +1,8 @@
 /** The types of what the engine gives to expressions. Only the generated program imports them. */
+
 import type { UfwRule } from '../../roles/firewall/lib/ufw.js'
 import type { FieldOf, Merged, ResultOf, Status } from '../../roles/kube_cluster/lib/result.js'
+import type { commandText, optionText } from '../../runner/advice.js'
 import type * as addresses from '../../runner/expression/helpers/addresses.js'
 import type * as certificates from '../../runner/expression/helpers/certificates.js'
 import type * as controller from '../../runner/expression/helpers/controller.js'
@@ -18,6 +20,8 @@ interface DataHelpers {
   fromYaml(text: string): Untyped
   combine(...objects: unknown[]): Untyped
   unique<T>(list: readonly T[]): T[]
+  tsplayCommand: typeof commandText
+  tsplayOption: typeof optionText
   env(name: string, fallback?: string | null): string
 }
 

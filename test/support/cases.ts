@@ -14,6 +14,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { parse } from 'yaml'
+import { phraseTexts } from '../../runner/changes.js'
 import type { AnyModule, Change, Controller, ResultFields } from '../../runner/modules/kit/module.js'
 import { type LocalHost, localHost } from './local-host.js'
 
@@ -182,6 +183,7 @@ export async function runModule(
   const state = await module.probe(host, args)
   const change = module.diff(args, state)
   const fields = module.result?.(args, state) ?? {}
-  if (change === undefined || !apply) return { change, fields }
-  return { change, fields: { ...fields, ...(await module.apply(host, args, change)) } }
+  const reported = change && { ...change, summary: phraseTexts(change.summary) }
+  if (change === undefined || !apply) return { change: reported, fields }
+  return { change: reported, fields: { ...fields, ...(await module.apply(host, args, change)) } }
 }

@@ -21,6 +21,10 @@
     - import_role: { name: k3s_certificates, tasks_from: new-ca }
       when: k3s_ca_requested
 
+    - name: Name the step
+      set_fact: { tsplay_step: [ca-all, <%= inventory_hostname %>] }
+      when: k3s_ca_requested
+
 - name: Install the new CAs and keys on the first server
   vars: { kube_phase: ca-first }
   hosts: <%= kube_phase_hosts %>

@@ -1,4 +1,5 @@
 - name: Start the firewall on trial
+  vars: { tsplay_topic: notable }
   script: trial.sh start <%= [firewall_to_enable, firewall_confirm_timeout, firewall_ssh_file, ...firewall_ssh.needed].map(word => quote(`${word}`)).join(' ') %>
   environment: { PROGRAMS: <%= firewall_programs %> }
 

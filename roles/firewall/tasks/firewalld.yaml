@@ -47,7 +47,7 @@
 
     - name: Apply the policies to the running firewalld
       script: firewalld.sh <%= item.map(quote).join(' ') %>
-      # The label names the rules in the plan.
+      vars: { tsplay_changes: "<%= kubeRuleChanges('firewalld', firewall_plan.firewalld.changes) %>" }
       loop: <%= [firewall_plan.firewalld.changes] %>
       loop_control: { label: <%= item.join('\n') %> }
       register: firewall_firewalld_update

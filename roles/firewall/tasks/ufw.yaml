@@ -36,7 +36,7 @@
 
 - name: Update the ufw rules
   script: ufw.sh <%= [firewall_comment, ...item].map(quote).join(' ') %>
-  # The label names the rules in the plan.
+  vars: { tsplay_changes: "<%= kubeRuleChanges('ufw', firewall_plan.ufw) %>" }
   loop: <%= [firewall_plan.ufw] %>
   loop_control: { label: <%= item.join('\n') %> }
   when: firewall_plan.ufw.length > 0

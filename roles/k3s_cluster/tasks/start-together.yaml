@@ -8,6 +8,10 @@
   failed_when: false
   register: k3s_started_together
 
+- name: Name the step
+  set_fact: { tsplay_step: [start, <%= inventory_hostname %>] }
+  when: k3s_started_together.changed
+
 - name: Record the start for the plan
   kube_plan_step: { action: start, note: 'all at once: etcd has no majority' }
   when: ansible_check_mode && k3s_started_together.changed

@@ -1,5 +1,5 @@
 import { defineModule, z } from 'tsplay'
-import { seconds } from 'tsplay/kit'
+import { deletion, seconds } from 'tsplay/kit'
 import { readHost } from '../lib/docker.js'
 import { containersOf } from '../lib/plan.js'
 import { requestArgument } from '../lib/request.js'
@@ -21,9 +21,7 @@ export const k3sDockerRemoveModule = defineModule({
   diff({ name }, found) {
     const containers = containersOf(name, found).map((container) => container.name)
     const network = found.network?.cluster === name
-    const summary = [...containers, ...(network ? [`the network ${name}`] : [])].map(
-      (each) => `remove ${each}`,
-    )
+    const summary = [...containers, ...(network ? [`the network ${name}`] : [])].map((each) => deletion(each))
     return summary.length > 0 ? { summary, data: { containers, network } } : undefined
   },
   async apply(host, { name }, { data }) {

@@ -1,4 +1,5 @@
 import type { Change } from 'tsplay'
+import { deletion, type Phrase } from 'tsplay/kit'
 import { type Client, getObjects, kubectlFailure, printedObjects } from './client.js'
 import { contentOf, covers, isApplied, isUnchanged, withRemovedSecretKeys } from './compare.js'
 import { encodeSecret, isSameObject, type KubeObject, labelOf, objectText } from './manifest.js'
@@ -75,7 +76,10 @@ export function changeOf(
   if (changed.length === 0) return undefined
   return {
     summary: changed.map(
-      ({ object, strategy }) => `${strategy.verb === 'delete' ? 'delete' : 'apply'} ${labelOf(object)}`,
+      ({ object, live, strategy }): Phrase =>
+        strategy.verb === 'delete'
+          ? deletion(labelOf(object), 'delete')
+          : { action: live ? 'change' : 'create', verb: 'apply', subject: labelOf(object) },
     ),
     differences: changed.map(({ object, live, predicted = object, strategy }) => ({
       subject: labelOf(object),

@@ -1,4 +1,5 @@
 import type { Change } from 'tsplay'
+import { deletion } from 'tsplay/kit'
 import type { NodeInfo } from './node.js'
 import { changesNode, type NodeArgs, type NodeState } from './node-args.js'
 
@@ -29,7 +30,9 @@ export function planNode(args: NodeArgs, { node, pods }: NodeState): Change<read
   ]
   if (steps.length === 0) return undefined
   return {
-    summary: steps.map(({ description }) => description),
+    summary: steps.map(({ description, words }) =>
+      words[0] === 'delete' ? deletion(`node ${name}`, 'delete') : description,
+    ),
     differences: [difference(args, node, pods)],
     data: steps,
   }

@@ -1,6 +1,15 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Change, defineModule, type ProbeHost } from 'tsplay'
-import { joinExpandedWords, joinWords, outputText, readJson, shellScript, yesNo } from 'tsplay/kit'
+import {
+  creation,
+  deletion,
+  joinExpandedWords,
+  joinWords,
+  outputText,
+  readJson,
+  shellScript,
+  yesNo,
+} from 'tsplay/kit'
 import {
   type HelmArgs as Args,
   helmArgs as args,
@@ -111,13 +120,13 @@ export const helm = defineModule({
     const { name } = args
     if (args.release_state === 'absent') {
       if (!exists(release) && !(release && args.purge)) return undefined
-      return { summary: [`uninstall ${name}`], data: undefined }
+      return { summary: [deletion(name, 'uninstall')], data: undefined }
     }
     const isCurrent = release?.status === 'deployed' && isDeepStrictEqual(release, { ...release, ...wanted })
     if (isCurrent && !args.force) return undefined
     const diffText = (chart: string, values: unknown) => `${chart}\n${JSON.stringify(values, null, 2)}\n`
     return {
-      summary: [wanted ? `upgrade ${name} to ${wanted.chart}` : `install ${name}`],
+      summary: [wanted ? `upgrade ${name} to ${wanted.chart}` : creation(name, 'install')],
       differences: [
         {
           subject: name,

@@ -1,5 +1,16 @@
 import { type Change, defineModule, ModuleFailure, z } from 'tsplay'
-import { bool, joinWords, name, outputText, reveal, secretLine, shellScript, withoutEffect } from 'tsplay/kit'
+import {
+  bool,
+  creation,
+  deletion,
+  joinWords,
+  name,
+  outputText,
+  reveal,
+  secretLine,
+  shellScript,
+  withoutEffect,
+} from 'tsplay/kit'
 import { findHelm, helmAliases, helmBinary, runHelm } from '../lib/helm-client.js'
 
 const args = z
@@ -87,7 +98,7 @@ export const helmRepository = defineModule({
     const currentUrl = known.get(name)
     if (repo_state === 'absent') {
       if (currentUrl === undefined) return undefined
-      return { summary: [`remove the repository ${name}`], data: undefined }
+      return { summary: [deletion(`the repository ${name}`)], data: undefined }
     }
     if (!force_update && currentUrl?.replace(/\/+$/, '') === repo_url.replace(/\/+$/, '')) return undefined
     if (currentUrl !== undefined && !force_update)
@@ -97,7 +108,7 @@ export const helmRepository = defineModule({
         'force_update: true replaces it',
       )
     return {
-      summary: [`add the repository ${name}`],
+      summary: [creation(`the repository ${name}`, 'add')],
       differences: [
         { subject: name, before: currentUrl === undefined ? '' : `${currentUrl}\n`, after: `${repo_url}\n` },
       ],

@@ -5,6 +5,7 @@
   register: kube_node_before
 
 - name: Cordon the node
+  vars: { tsplay_topic: step }
   k8s_node:
     name: <%= kube_node_name %>
     labels: { tsplay.dev/cordoned: <%= vars.kube_cordon_reason ?? 'upgrade' %> }

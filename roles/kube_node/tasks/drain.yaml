@@ -1,6 +1,7 @@
 - import_tasks: cordon.yaml
 
 - name: Drain the node
+  vars: { tsplay_topic: step }
   k8s_node: { name: <%= kube_node_name %>, kubectl: <%= kube_kubectl %>, drain: <%= kube_drain_options %>, timeout: <%= 60 * cluster_timeout_factor %> }
   delegate_to: <%= kube_other_api_host %>
   when: kube_node_before.node !== null

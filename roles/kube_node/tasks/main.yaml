@@ -8,6 +8,7 @@
   when: kube_api_host === null && !ansible_check_mode
 
 - name: Set the labels and taints of the node
+  vars: { tsplay_topic: marks }
   k8s_node:
     name: <%= kube_node_name %>
     kubectl: <%= kube_kubectl %>
@@ -20,6 +21,7 @@
   when: kube_mark_changes.settings.length > 0
 
 - name: Show the nodes
+  vars: { tsplay_topic: overview }
   debug: { msg: <%= kubeNodeTable(kube_known_nodes) %> }
   run_once: true
   when: kube_api_host !== null

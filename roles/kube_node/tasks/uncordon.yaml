@@ -8,6 +8,7 @@
   register: kube_node_after
 
 - name: Uncordon the node
+  vars: { tsplay_topic: step }
   k8s_node:
     name: <%= kube_node_name %>
     kubectl: <%= kube_kubectl %>

@@ -6,9 +6,10 @@ import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 import { agentLimit, batchesOf } from '../lib/batches.js'
 import { clusterOf } from '../lib/cluster.js'
 import { outlineOf } from '../lib/outline.js'
+import { sharedSettings } from '../lib/own-settings.js'
 import type { Plan } from '../lib/plan.js'
 import { oldDataProblems } from '../lib/rules/restore.js'
-import { type Extras, entriesOf, type Recorded, type Summary, summaryOf } from '../lib/summary.js'
+import { type Extras, entriesOf, type Recorded, type Summary, stepsOf, summaryOf } from '../lib/summary.js'
 import { actionText, planLines } from '../lib/text.js'
 import type { Turn } from '../lib/turns.js'
 
@@ -19,6 +20,7 @@ type Planned = HostVars<{
   kube_plan?: Registered | null
   kube_earlier_plans?: readonly Registered[]
   kube_plan_steps?: readonly Recorded[]
+  kube_own_settings?: readonly string[]
   kube_plan_extras?: readonly Extras[]
 }>
 
@@ -58,6 +60,11 @@ export const kubeStepName = pure(({ action, drain, host }: Turn): string[] => [
 /** Whether a plan has a step. */
 export const kubeHasSteps = pure(({ batches = [] }: Registered): boolean =>
   batches.some(({ turns }) => turns.some(({ action }) => action !== 'none')),
+)
+
+/** Whether a plan creates the cluster. */
+export const kubeCreates = pure(({ batches = [] }: Registered): boolean =>
+  batches.some(({ turns }) => turns.some(({ action }) => action === 'create')),
 )
 
 /** Returns a phase in which each of the hosts gets the same change. */
@@ -112,7 +119,18 @@ export const kubePlanSummary = pure(
     }
     const risks = [...plans, ...extras].flatMap((each) => each.risks ?? [])
     const turns = plans.flatMap(({ batches = [] }) => batches.flatMap((batch) => batch.turns))
-    const outline = outlineOf(data, turns, risks, plans.at(-1)!.answers ?? true)
+    const outline = outlineOf(data, {
+      turns,
+      risks,
+      marked: planned.flatMap(({ phase, settings, nodes }) =>
+        phase === 'marks' && settings.length > 0 ? nodes : [],
+      ),
+      steps: stepsOf([...recorded, ...planned]),
+      answers: plans.at(-1)!.answers ?? true,
+      names: Object.assign({}, ...plans.map(({ names }) => names)),
+      distribution: plans.at(-1)!.distribution ?? 'Kubernetes',
+      ownSettings: sharedSettings(all.map((host) => [host, hostvars[host]!.kube_own_settings ?? []])),
+    })
     return { title: 'Plan', lines: planLines(data), data, outline }
   },
 )

@@ -1,108 +1,85 @@
-import type { Outline } from 'tsplay/kit'
-import type { Setting } from 'tsplay/roles/kube_state/lib/request.js'
-import type { PlannedObject, Step, Summary } from './summary.js'
-import { nodeList, objectLine, settingText, stepTexts } from './text.js'
+import type { Outline, OutlineChange, OutlineInput } from 'tsplay/kit'
+import { coversOf, nodesOf } from './covers.js'
+import { machinesOf, nodeChanges } from './machines.js'
+import { objectChanges, objectLosses } from './objects.js'
+import type { Plan } from './plan.js'
+import type { Recorded, Summary } from './summary.js'
+import { nodeList, seriesOf, seriesText, settingText } from './text.js'
 import type { Turn } from './turns.js'
 
-type Change = Outline['changes'][number]
+export interface OutlineSource extends Pick<Plan, 'risks' | 'answers' | 'names'> {
+  readonly distribution: string
+  readonly turns: readonly Turn[]
+  /** The steps of the summary, with their phases. */
+  readonly steps: readonly Recorded[]
+  /** The hosts whose labels and taints are among the settings. */
+  readonly marked: string[]
+  /** What the user has set for a new cluster. */
+  readonly ownSettings: readonly OutlineChange[]
+}
 
 /** More steps than this are merged into series, so that the question fits one screen. */
 const maxSteps = 8
 
-const markOf = ({ before, after }: Setting): Change['mark'] =>
-  before === null ? '+' : after === null ? '-' : '~'
+type NameOf = (host: string) => string
 
-const objectMarks = { apply: '+', change: '~', delete: '-', forget: '~' } as const
-
-const objectChange = (object: PlannedObject, isKnown: boolean): Change => ({
-  mark: isKnown ? objectMarks[object.action] : '?',
-  text: isKnown ? objectLine(object).replace(/^apply/, 'create') : objectLine(object),
-  hosts: [],
-  details: (object.keys ?? []).map(settingText),
-})
-
-/** Lists the removals under their hosts. The steps name only the nodes, which may have other names. */
-function removals(turns: readonly Turn[]): Change[] {
-  const leaving = turns.filter(({ action }) => action === 'leave')
-  if (leaving.length === 0) return []
-  const details = leaving.flatMap(({ host, node }) => (host === node ? [] : `${host} is the node ${node}`))
-  return [{ mark: '-', text: 'remove from the cluster', hosts: leaving.map(({ host }) => host), details }]
+function stepsOf({ steps, distribution }: OutlineSource, nameOf: NameOf): Outline['steps'] {
+  const single = seriesOf(steps, false)
+  return (single.length > maxSteps ? seriesOf(steps) : single).map((series) => {
+    const { action, note, steps: merged } = series
+    // A removal, and its drain, have the names of nodes already.
+    const nodes = merged[0]!.phase === 'leave' ? series.nodes : series.nodes.map(nameOf)
+    return {
+      text:
+        action === 'wipe'
+          ? `uninstall ${distribution} on ${nodeList(nodes, true)}${note ? ` (${note})` : ''}`
+          : seriesText({ ...series, nodes }),
+      turns: merged.flatMap((step) =>
+        step.nodes.map((subject) => ({ phase: step.phase ?? action, subject })),
+      ),
+    }
+  })
 }
 
-const nodesOf = (steps: readonly Step[], ...actions: Step['action'][]): string[] =>
-  steps.flatMap(({ action, nodes }) => (actions.includes(action) ? nodes : []))
+const settingChanges = ({ settings }: Summary): OutlineChange[] =>
+  settings
+    // The task that writes a file names it.
+    .filter(({ name, before }) => before !== undefined || !name.startsWith('/'))
+    .map((setting) => ({
+      action: setting.before === null ? 'create' : setting.after === null ? 'delete' : 'change',
+      text: settingText(setting),
+      hosts: [...setting.nodes],
+    }))
 
-/** Returns the results of tasks that the plan has already described. */
-function coversOf({ steps, settings, objects = [] }: Summary): Outline['covers'] {
-  const isMarked = ({ name }: Setting): boolean => /^(label |annotation |taints$|cordoned$)/.test(name)
-  const ofSteps = [
-    ' assert: Report the steps as a change',
-    ' k8s_node: (drain|cordon|uncordon|delete) node ',
-    ' k8s_node: label node \\S+: tsplay\\.dev/\\S+$',
-    ' k8s_wait: ',
-    '^kube_reboot reboot: ',
-    '_distribution \\w+: Remove the nodes from the cluster',
-    '^kube_remove (command|script|shell): ',
-  ]
-  return [
-    { pattern: '^kube_node debug: Show the nodes$| kube_plan(_extras)?: ' },
-    ...(objects.length > 0 ? [{ pattern: ' kube_objects: ' }] : []),
-    ...(steps.length > 0 ? [{ pattern: ofSteps.join('|') }] : []),
-    {
-      pattern: '^kube_node k8s_node: (label|taint|annotate) node ',
-      hosts: settings.filter(isMarked).flatMap(({ nodes }) => nodes),
-    },
-    { pattern: ' k3s_start: (re)?start ', hosts: nodesOf(steps, 'restart', 'start') },
-    {
-      pattern: '^(?!kube_kubeconfig |.* package: install |.*: Start the firewall|.* swap: )',
-      hosts: nodesOf(steps, 'create', 'join'),
-      counted_as: 'the files and settings of a new node',
-    },
-    { pattern: '', hosts: nodesOf(steps, 'wipe'), counted_as: 'the wipe' },
-  ]
+const unread: OutlineChange = {
+  action: 'unknown',
+  text: 'labels, taints and objects: the API server is unreachable',
 }
 
-/**
- * Converts a plan into its part of the plan that `tsplay apply` shows.
- * @param answers whether the API has answered
- */
-export function outlineOf(
-  plan: Summary,
-  turns: readonly Turn[],
-  risks: readonly string[],
-  answers: boolean,
-): Outline {
-  const { steps, settings, objects = [] } = plan
-  const isKnown = answers || nodesOf(steps, 'create').length > 0
-  const wiped = nodesOf(steps, 'wipe')
-  const unread: Change = {
-    mark: '?',
-    text: 'labels, taints and objects: the API does not answer',
-    hosts: [],
-    details: [],
-  }
+/** Converts a plan into its part of the plan that `tsplay apply` shows. */
+export function outlineOf(plan: Summary, source: OutlineSource): OutlineInput {
+  const { steps, objects = [] } = plan
+  const { turns, risks } = source
+  const machines = machinesOf(source.names, turns, steps)
+  const nameOf: NameOf = (host) => machines.names[host] ?? host
+  const isKnown = source.answers || nodesOf(steps, 'create').length > 0
+  const wiped = nodesOf(steps, 'wipe').map(nameOf)
   return {
     changes: [
-      // The task that writes a file names it.
-      ...settings
-        .filter(({ name, before }) => before !== undefined || !name.startsWith('/'))
-        .map((setting) => ({
-          mark: markOf(setting),
-          text: settingText(setting),
-          hosts: [...setting.nodes],
-          details: [],
-        })),
-      ...removals(turns),
+      ...nodeChanges(machines, turns),
+      ...source.ownSettings,
+      ...settingChanges(plan),
       ...(isKnown || steps.length === 0 ? [] : [unread]),
-      ...objects.map((object) => objectChange(object, isKnown)),
+      ...objectChanges(objects, isKnown),
     ],
-    steps: stepTexts(steps, maxSteps),
-    warnings: plan.warnings.filter((warning) => !risks.includes(warning)),
+    machines,
+    steps: stepsOf(source, nameOf),
+    warnings: [...plan.warnings],
     risks: [
       ...new Set(risks),
-      ...(wiped.length > 0 ? [`the wipe deletes the data of Kubernetes on ${nodeList(wiped, true)}`] : []),
-      ...objects.filter(({ loses }) => loses).map(objectLine),
+      ...(wiped.length > 0 ? [`all Kubernetes data on ${nodeList(wiped, true)} is deleted`] : []),
+      ...objectLosses(objects),
     ],
-    covers: coversOf(plan),
+    covers: coversOf(plan, source.marked),
   }
 }

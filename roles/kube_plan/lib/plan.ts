@@ -25,6 +25,9 @@ export interface Plan {
   readonly warnings: readonly string[]
   /** Losses and outages. Some are warnings too. */
   readonly risks: readonly string[]
+  readonly distribution: Spec['distribution']
+  /** The name of the node of each host. */
+  readonly names: Readonly<Record<string, string>>
   /** Whether the API has answered. */
   readonly answers: boolean
   /** The parts of the state that the rules lack. The caller reads them, and plans again. */
@@ -84,6 +87,10 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
       ...losses,
       ...unlocated,
     ],
+    distribution: spec.distribution,
+    names: Object.fromEntries(
+      spec.nodes.map(({ host }) => [host, cluster.nodeName({ host, action: 'none' })]),
+    ),
     answers: state.answers.length > 0,
     needs: state.answers.length > 0 ? needs : [],
   }

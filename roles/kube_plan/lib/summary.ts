@@ -48,6 +48,8 @@ export interface Recorded extends Step {
   readonly time: number
   /** Identifies the batch. Entries with the same action and batch are merged into one step. */
   readonly batch: string
+  /** The phase of the plan that it belongs to. */
+  readonly phase?: string
 }
 
 /** Merges entries with equal keys, in the order of their first occurrence. */
@@ -78,12 +80,26 @@ function entryOf({ host, node, action, change }: Turn): Omit<Recorded, 'time' | 
 
 /** Lists the turns of the batches as entries. The drains of a batch come first. */
 export const entriesOf = (batches: readonly Batch[], time: number): Recorded[] =>
-  batches.flatMap(({ turns }, at) => {
+  batches.flatMap(({ turns, phase }, at) => {
     const drains = turns
       .filter(({ drain }) => drain)
       .map((turn) => ({ action: 'drain' as const, nodes: entryOf(turn).nodes, note: null, settings: [] }))
-    return [...drains, ...turns.map(entryOf)].map((entry) => ({ ...entry, time, batch: `${time} ${at}` }))
+    return [...drains, ...turns.map(entryOf)].map((entry) => ({
+      ...entry,
+      phase,
+      time,
+      batch: `${time} ${at}`,
+    }))
   })
+
+/** Merges the entries of each batch into steps. */
+export const stepsOf = (entries: readonly Recorded[]): Recorded[] =>
+  merge(
+    entries
+      .toSorted((a, b) => a.time - b.time)
+      .filter(({ action, nodes }) => action !== 'none' && nodes.length > 0),
+    ({ batch, action, note }) => [batch, action, note],
+  )
 
 /** Merges the entries of a batch into steps, and equal settings of several nodes. */
 export function summaryOf(entries: readonly Recorded[]): Pick<Summary, 'settings' | 'steps'> {
@@ -91,16 +107,13 @@ export function summaryOf(entries: readonly Recorded[]): Pick<Summary, 'settings
   const settings = inOrder.flatMap(({ nodes, settings }) =>
     settings.map((setting) => ({ ...setting, nodes })),
   )
-  const steps = inOrder.filter(({ action, nodes }) => action !== 'none' && nodes.length > 0)
   return {
     settings: merge(settings, ({ name, before, after }) => [name, before, after, before === undefined]),
-    steps: merge(steps, ({ batch, action, note }) => [batch, action, note]).map(
-      ({ action, nodes, note, conditional }) => ({
-        action,
-        nodes,
-        note,
-        ...(conditional && { conditional }),
-      }),
-    ),
+    steps: stepsOf(entries).map(({ action, nodes, note, conditional }) => ({
+      action,
+      nodes,
+      note,
+      ...(conditional && { conditional }),
+    })),
   }
 }

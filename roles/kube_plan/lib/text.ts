@@ -1,4 +1,4 @@
-import { hostRanges } from 'tsplay/kit'
+import { hostList } from 'tsplay/kit'
 import type { Setting } from 'tsplay/roles/kube_state/lib/request.js'
 import type { PlannedObject, Step, Summary } from './summary.js'
 
@@ -14,16 +14,12 @@ const verbs: Readonly<Record<string, string>> = {
 export const actionText = (action: Step['action'], drains = false): string =>
   `${drains ? 'drain and ' : ''}${verbs[action] ?? action}`
 
-/** Longer lists of nodes and of steps are shortened. The JSON output has all of them. */
-const [maxNames, maxSteps] = [8, 16]
+/** More steps are merged into series. The JSON output has all of them. */
+const maxSteps = 16
 
 /** @param isWhole whether every node must be named, at least in a range */
-export function nodeList(nodes: readonly string[], isWhole = false): string {
-  if (nodes.length <= maxNames) return nodes.join(', ')
-  const ranges = hostRanges(nodes)
-  const shown = isWhole || ranges.length <= 4 ? ranges : [...ranges.slice(0, 3), '…']
-  return `${nodes.length} nodes: ${shown.join(', ')}`
-}
+export const nodeList = (nodes: readonly string[], isWhole = false): string =>
+  hostList(nodes, { noun: 'node', isWhole, isOrdered: true })
 
 export const settingText = ({ name, before, after }: Setting): string =>
   before === undefined ? `${name} changes` : `${name}: ${before ?? '(not set)'} → ${after ?? '(not set)'}`
@@ -39,33 +35,40 @@ function settingLines({ settings }: Summary): string[] {
 }
 
 /** Consecutive steps that differ only in their nodes. */
-interface Series extends Step {
+export interface Series<S extends Step = Step> extends Step {
+  readonly steps: readonly S[]
   readonly drains?: boolean
   /** The number of nodes in each batch. */
   readonly sizes: readonly number[]
 }
 
 /** Merges each drain with the step that follows it, and then equal batches. A larger batch begins a new series. */
-function seriesOf(steps: readonly Step[]): Series[] {
-  const all: Series[] = []
+export function seriesOf<S extends Step>(steps: readonly S[], mergesBatches = true): Series<S>[] {
+  const all: Series<S>[] = []
   const drainsNext = (at: number): boolean =>
     steps[at]?.action === 'drain' && String(steps[at].nodes) === String(steps[at + 1]?.nodes)
   for (const [at, step] of steps.entries()) {
     if (drainsNext(at)) continue
     const [last, drains, size] = [all.at(-1), drainsNext(at - 1), step.nodes.length]
     if (
+      mergesBatches &&
       last?.action === step.action &&
       last.note === step.note &&
       last.drains === drains &&
       size <= last.sizes[0]!
     )
-      all[all.length - 1] = { ...last, nodes: [...last.nodes, ...step.nodes], sizes: [...last.sizes, size] }
-    else all.push({ ...step, drains, sizes: [size] })
+      all[all.length - 1] = {
+        ...last,
+        steps: [...last.steps, step],
+        nodes: [...last.nodes, ...step.nodes],
+        sizes: [...last.sizes, size],
+      }
+    else all.push({ ...step, steps: [step], drains, sizes: [size] })
   }
   return all
 }
 
-function seriesText({ action, nodes, note, drains, sizes }: Series): string {
+export function seriesText({ action, nodes, note, drains, sizes }: Series): string {
   const list = nodeList(nodes, action === 'leave' || action === 'wipe')
   const pace = sizes[0] === 1 ? ', one at a time' : `, in ${sizes.length} batches of up to ${sizes[0]}`
   return [
@@ -78,7 +81,9 @@ function seriesText({ action, nodes, note, drains, sizes }: Series): string {
 
 /** Formats the steps. More than `limit` are merged into series. */
 export const stepTexts = (steps: readonly Step[], limit: number): string[] =>
-  (steps.length > limit ? seriesOf(steps) : steps.map((step) => ({ ...step, sizes: [] }))).map(seriesText)
+  (steps.length > limit ? seriesOf(steps) : steps.map((step) => ({ ...step, steps: [step], sizes: [] }))).map(
+    seriesText,
+  )
 
 function stepLines({ steps }: Summary): string[] {
   if (steps.length === 0) return ['No node joins, restarts or leaves.']

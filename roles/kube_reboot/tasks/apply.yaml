@@ -8,6 +8,7 @@
       when: "!kube_reboots_member"
 
     - name: Reboot the host
+      vars: { tsplay_topic: step }
       reboot:
         reboot_timeout: <%= cluster_reboot_timeout %>
         test_command: "<%= kube_reboots_member ? omit : facts.init === 'openrc' ? 'rc-service ' + kube_unit + ' status' : 'systemctl is-active --quiet ' + kube_unit %>"

@@ -8,6 +8,7 @@
   register: kube_pool_config
 
 - name: Choose the spare hosts
+  vars: { tsplay_topic: overview }
   kube_spare_hosts:
     answers: <%= kube_answers %>
     hosts: <%= kube_inventory_hosts %>

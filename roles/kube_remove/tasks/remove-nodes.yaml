@@ -1,5 +1,5 @@
 - name: Name the step
-  set_fact: { tsplay_step: "<%= [kube_removal_drains.length > 0 ? 'drain and remove' : 'remove', ...kube_removal.leave.map(node => node.name)] %>" }
+  set_fact: { tsplay_step: "<%= ['leave', ...kube_removal.leave.map(node => node.name)] %>" }
   run_once: true
 
 - name: Prepare the hosts for removal
@@ -14,6 +14,7 @@
 
 # A server is stopped before its etcd member is removed, so that it cannot rejoin. If a removal fails, the node is restored.
 - name: Remove the nodes
+  vars: { tsplay_topic: step }
   block:
     # If this run is killed between two tasks, the label lets a later run recognize and undo the cordon.
     - name: Mark the nodes as being removed

@@ -4,7 +4,12 @@
   setup: { gather_timeout: <%= cluster_facts_timeout %> }
   when: vars.kube_idle_files?.stat?.exists === true
 
-- include_role: { name: kube_distribution, tasks_from: wipe }
+- name: Uninstall the node
   when:
     - vars.kube_leaving_facts?.unreachable !== true
     - vars.kube_idle_files?.stat?.exists === true || kube_removed_nodes.some(node => node.host === inventory_hostname)
+  block:
+    - name: Name the step
+      set_fact: { tsplay_step: [wipe, <%= inventory_hostname %>] }
+
+    - include_role: { name: kube_distribution, tasks_from: wipe }

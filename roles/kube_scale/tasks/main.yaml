@@ -3,6 +3,7 @@
   when: kube_answers.length > 0 && (cluster_scale_replicas !== null || kube_declared_sizes.length > 0)
 
 - name: Plan which hosts join and leave
+  vars: { tsplay_topic: overview }
   kube_scale_plan:
     answers: <%= kube_answers %>
     errors: <%= kube_answer_errors %>

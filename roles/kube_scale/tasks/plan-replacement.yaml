@@ -1,6 +1,7 @@
 - import_role: { name: kube_remove, tasks_from: query-nodes }
 
 - name: Plan the replacement
+  vars: { tsplay_topic: overview }
   kube_replacement_plan:
     answers: <%= kube_answers %>
     errors: <%= kube_answer_errors %>

@@ -1,4 +1,5 @@
 - name: Show the nodes
+  vars: { tsplay_topic: overview }
   kube_scale_plan:
     answers: <%= kube_answers %>
     hosts: <%= kube_inventory_hosts %>

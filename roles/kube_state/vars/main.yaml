@@ -19,6 +19,8 @@ kube_outside_servers: <%= kubeUnaskedServers(kube_api_servers, hostvars, ansible
 # The batches of the phase that the play executes, for `serial`, and their hosts.
 kube_phase_batches: <%= kubeBatches(kube_phase, groups.all, hostvars) %>
 kube_phase_hosts: <%= kube_phase_batches.flat() %>
+# The output ticks the steps of the plan by this name.
+tsplay_phase: <%= kube_phase %>
 # The turn of this host in that phase. A play without a phase plans each node alone.
 kube_planned_turn: "<%= kube_phase === null ? null : kubeTurn(vars.kube_plan, kube_phase, inventory_hostname) %>"
 kube_may_change: <%= kube_phase === null || (kube_planned_turn?.action ?? 'none') !== 'none' %>

@@ -1,3 +1,6 @@
+- name: Name the step
+  set_fact: { tsplay_step: [adopt, <%= inventory_hostname %>] }
+
 - name: Plan the adoption
   kube_plan_step: { action: adopt, settings: "<%= kubeadm_adoption.changes[inventory_hostname] %>" }
   when: ansible_check_mode

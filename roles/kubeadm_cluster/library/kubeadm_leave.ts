@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises'
 import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
-import { bool, outputText, seconds, shellScript, text } from 'tsplay/kit'
+import { bool, deletion, outputText, seconds, shellScript, text } from 'tsplay/kit'
 import { quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import { kubectl, kubectlFunction, kubectlLine, retryFunction } from 'tsplay/roles/kube_modules/lib/args.js'
 import { etcdFunction, type Identity, isMemberOf, readMembers, votes } from '../lib/members.js'
@@ -83,7 +83,7 @@ export const kubeadmLeave = defineModule({
   canOverlap: true,
   probe: async () => ({}),
   diff: ({ nodes }) =>
-    nodes.length === 0 ? undefined : { summary: nodes.map(({ name }) => `remove ${name}`), data: undefined },
+    nodes.length === 0 ? undefined : { summary: nodes.map(({ name }) => deletion(name)), data: undefined },
   async apply(host, given) {
     const lines: string[] = []
     for (const node of given.nodes) {

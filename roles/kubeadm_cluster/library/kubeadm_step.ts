@@ -1,5 +1,5 @@
 import { type Controller, defineModule, ModuleFailure, z } from 'tsplay'
-import { joinWords, outputLines, outputText, path, seconds, shellScript, text } from 'tsplay/kit'
+import { execution, joinWords, outputLines, outputText, path, seconds, shellScript, text } from 'tsplay/kit'
 import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
 import { defaultEtcdDir } from '../lib/documents.js'
 import { stepFunctions } from '../lib/step-functions.js'
@@ -79,7 +79,7 @@ export const kubeadmStep = defineModule({
   }),
   probe: async () => ({}),
   diff: ({ src }) => ({
-    summary: [src ? `run ${src}` : 'record the state'],
+    summary: [src ? execution(src) : 'record the state'],
     provides: ['*'],
     data: undefined,
   }),

@@ -17,6 +17,10 @@
   vars: { kubeadm_was_started: "<%= facts.kubeadm.state.joined !== undefined || (facts.kubeadm.holds_ports && facts.kubeadm.has_data) %>" }
   register: kubeadm_woken
 
+- name: Name the step
+  set_fact: { tsplay_step: [start, <%= inventory_hostname %>] }
+  when: kubeadm_woken.changed
+
 - name: Record the start for the plan
   kube_plan_step: { action: start, note: kubelet }
   when: ansible_check_mode && kubeadm_woken.changed

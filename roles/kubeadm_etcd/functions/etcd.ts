@@ -109,6 +109,12 @@ export const kubeadmEtcdSurvey = pure(
   },
 )
 
+/** Returns the names that the plan has in a step. */
+export const kubeadmEtcdSubjects = pure(
+  ({ action, hosts, member }: Omit<Step, 'action'> & { action: string }) =>
+    member && action !== 'restart' ? [labelOf(member)] : hosts,
+)
+
 /** Returns the steps of cluster.yaml as a request to kube_plan. */
 export const kubeadmEtcdRequest = pure(
   (steps: readonly Step[], addresses: Readonly<Record<string, string>>): Request => {

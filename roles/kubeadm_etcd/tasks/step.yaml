@@ -1,3 +1,7 @@
+- name: Name the step
+  set_fact: { tsplay_step: "<%= ['etcd-members', ...kubeadmEtcdSubjects(kubeadm_etcd_step)] %>" }
+  when: vars.tsplay_approved !== undefined
+
 - name: "Change etcd: <%= kubeadm_etcd_step.action %>"
   kubeadm_step:
     src: member.sh

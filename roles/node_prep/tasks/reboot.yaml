@@ -4,11 +4,15 @@
     fail_msg: >-
       this host must reboot to apply the changes: run reboot.yaml, which reboots nodes one at a time, then run this playbook again
 
+- name: Name the step
+  set_fact: { tsplay_step: [reboot, <%= inventory_hostname %>] }
+
 - name: Plan the reboot
   kube_plan_step: { action: reboot }
   when: ansible_check_mode
 
 - name: Reboot the host
+  vars: { tsplay_topic: step }
   reboot: { reboot_timeout: <%= node_prep_reboot_timeout %> }
 
 - name: Gather facts again

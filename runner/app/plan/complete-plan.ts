@@ -1,59 +1,107 @@
-import type { Outline } from '../../modules/control/outline.js'
+import { shownProblem } from '../../engine/task/problems.js'
+import type { ShownProblem } from '../../events.js'
+import { hostList } from '../../host-ranges.js'
+import { actionOf, type Outline, type PlannedAction } from '../../modules/control/outline.js'
 import { groupBy } from '../../report/group-by.js'
+import { coverFinder } from './covers.js'
 import type { Finding } from './findings.js'
 
-export type PlannedChange = Outline['changes'][number]
+export interface PlannedChange {
+  readonly action: PlannedAction
+  readonly text: string
+  readonly kind?: string | undefined
+  readonly verb?: string | undefined
+  readonly hosts: readonly string[]
+  readonly details: readonly string[]
+  readonly parts: readonly PlannedChange[]
+  /** Set for the change of a user's task. */
+  readonly isOwn?: boolean
+}
+
+/** The message of a task. It has no hosts if it concerns all. */
+export type Note = Pick<PlannedChange, 'text' | 'hosts' | 'isOwn'>
 
 /** Everything that a run would do: the outline of its playbook, and the changes that the outline does not cover. */
-export interface CompletePlan extends Pick<Outline, 'changes' | 'steps' | 'warnings' | 'risks'> {
+export interface CompletePlan extends Pick<Outline, 'steps' | 'risks' | 'machines'> {
+  readonly changes: readonly PlannedChange[]
   /** The changes that a step stands for, by the name under which they are counted. */
   readonly counted: ReadonlyMap<string, readonly PlannedChange[]>
-  /** The messages of tasks. */
-  readonly notes: readonly Pick<PlannedChange, 'text' | 'hosts'>[]
+  readonly notes: readonly Note[]
+  readonly warnings: readonly ShownProblem[]
 }
 
 export const emptyOutline: Outline = { changes: [], steps: [], warnings: [], risks: [], covers: [] }
 
+export const planMarks = { create: '+', change: '~', delete: '-', unknown: '?' } as const
+
+/** Lists hosts by the names that the plan has for them. */
+export const namesOf = (
+  { machines }: Pick<Outline, 'machines'>,
+  hosts: readonly string[],
+  isWhole = false,
+): string =>
+  hostList(
+    hosts.map((host) => (machines && Object.hasOwn(machines.names, host) ? machines.names[host]! : host)),
+    { noun: machines?.kind ?? 'host', isWhole },
+  )
+
 /** Gives equal findings of several hosts one line. */
 const merged = (findings: readonly Finding[]): PlannedChange[] =>
-  [...groupBy(findings, ({ change, text }) => `${change?.mark} ${text}`).values()].map((same) => ({
-    mark: same[0]!.change?.mark ?? '?',
+  [...groupBy(findings, ({ change, text }) => `${change?.action} ${text}`).values()].map((same) => ({
+    action: same[0]!.change?.action ?? 'unknown',
     text: same[0]!.text,
-    hosts: [...new Set(same.map(({ target }) => target))].sort(),
+    hosts: [...new Set(same.flatMap(({ target, once, change }) => (once && !change ? [] : target)))].sort(),
     details: [],
+    parts: [],
+    isOwn: !same[0]!.task.shipped,
   }))
 
+function outlined({ parts, ...change }: Outline['changes'][number]): PlannedChange {
+  const hosts = change.hosts.toSorted()
+  return {
+    ...change,
+    action: actionOf(change),
+    hosts,
+    parts: parts.map((part) => outlined({ ...part, hosts, parts: [] })),
+  }
+}
+
 export function completePlan({ covers, ...outline }: Outline, findings: readonly Finding[]): CompletePlan {
-  const rules = covers.map(({ pattern, hosts, counted_as: name }) => ({
-    pattern: new RegExp(pattern),
-    hosts: hosts && new Set(hosts),
-    name,
-  }))
-  const byRule = groupBy(findings, ({ key, host, change }) =>
-    rules.find(
-      ({ pattern, hosts, name }) =>
-        (hosts?.has(host) ?? true) && (name === undefined || change?.isShipped) && pattern.test(key),
-    ),
+  const byCover = groupBy(
+    findings.filter(({ warning }) => !warning),
+    coverFinder(covers),
   )
-  const listed = byRule.get(undefined) ?? []
+  const listed = byCover.get(undefined) ?? []
   const counted = new Map<string, PlannedChange[]>()
-  for (const [rule, covered] of byRule)
-    if (rule?.name !== undefined)
-      counted.set(rule.name, [...(counted.get(rule.name) ?? []), ...merged(covered)])
-  const isNew = ({ text }: Finding): boolean =>
-    !outline.warnings.includes(text) && !outline.risks.includes(text)
+  for (const [{ counted_as: name } = { counted_as: undefined }, covered] of byCover)
+    if (name !== undefined) counted.set(name, [...(counted.get(name) ?? []), ...merged(covered)])
+  // No cover applies to a loss.
+  const losses = merged(
+    findings.flatMap((finding) => (finding.change?.loss ? { ...finding, text: finding.change.loss } : [])),
+  )
+  const risks = [
+    ...outline.risks,
+    ...losses.map(({ text, hosts }) => `${namesOf(outline, hosts, true)}: ${text}`),
+  ]
+  const given = [
+    ...outline.warnings.map((each) => shownProblem(each)),
+    ...findings.flatMap(({ warning }) => warning ?? []),
+  ]
+  const warnings = new Map(given.map((warning) => [warning.cause, warning]))
+  const messages = listed
+    .filter(({ change }) => !change)
+    .flatMap((finding) => finding.text.split('\n').map((text) => ({ ...finding, text })))
   return {
     ...outline,
-    changes: [
-      ...outline.changes.map((change) => ({ ...change, hosts: change.hosts.toSorted() })),
-      ...merged(listed.filter(({ change }) => change)),
-    ],
+    changes: [...outline.changes.map(outlined), ...merged(listed.filter(({ change }) => change))],
     counted,
-    notes: merged(listed.filter((finding) => !finding.change && isNew(finding))),
+    notes: merged(messages.filter(({ text }) => text !== '' && !warnings.has(text) && !risks.includes(text))),
+    warnings: [...warnings.values()].filter(({ cause }) => !risks.includes(cause)),
+    risks,
   }
 }
 
 export const allChanges = ({ changes, counted }: CompletePlan): PlannedChange[] => [
-  ...changes,
+  ...changes.flatMap((change) => [change, ...change.parts]),
   ...[...counted.values()].flat(),
 ]

@@ -1,79 +1,75 @@
-import type { PredictedChange, RunEvent, TaskInfo } from '../../events.js'
-import type { Outline } from '../../modules/control/outline.js'
-import { debugLines, oneLine, taskTitle } from '../../report/format.js'
+import { type Phrase, phraseTexts } from '../../changes.js'
+import type { PredictedChange, RunEvent, ShownProblem, TaskInfo } from '../../events.js'
+import type { PlannedAction } from '../../modules/control/outline.js'
+import { messageLines, taskTitle } from '../../report/format.js'
 
-export type Mark = Outline['changes'][number]['mark']
+interface Line {
+  readonly action: PlannedAction
+  readonly text: string
+  readonly loss?: string | undefined
+}
 
-/** One line that a task of the check run gives for one host. */
+/** A change, a message or a warning that a task of the check run gives for one host. */
 export interface Finding {
+  readonly task: TaskInfo
+  readonly topic?: string | undefined
   /** The host of the task, and the host that it changes. */
   readonly host: string
   readonly target: string
-  /** `ROLE MODULE: TEXT`, which the covers of an outline match. */
-  readonly key: string
+  /** Whether the task has run for all hosts. */
+  readonly once: boolean
   readonly text: string
-  /** Undefined for a message. */
-  readonly change?: PredictedChange & { readonly mark: Mark }
+  readonly change?: PredictedChange & Line
+  readonly warning?: ShownProblem
 }
 
-function markOf(phrase: string): Mark {
-  if (/^(?:ufw )?(?:remove|delete|uninstall|purge|drop)\b/.test(phrase)) return '-'
-  return /^(?:ufw )?(?:create|install|add|allow|download|clone)\b/.test(phrase) ? '+' : '~'
+/** The name of a task describes a command better than its program does. A refresh depends on the age of a cache. */
+function lineOf(phrase: Phrase): Line[] {
+  if (typeof phrase === 'string') return [{ action: 'change', text: phrase }]
+  const { action, loss } = phrase
+  return action === 'run' || action === 'refresh'
+    ? []
+    : [{ action, loss, text: phraseTexts([phrase]).join(', ') }]
 }
 
-/** Appends each phrase without a subject, such as `mode 0644 → 0600`, to the one before it. */
-function withSubjects(phrases: readonly string[]): string[] {
-  const lines: string[] = []
-  for (const phrase of phrases)
-    lines.push(
-      lines.length > 0 && /^(?:mode|owner|group) \S+(?: → \S+)?$/.test(phrase)
-        ? `${lines.pop()}, ${phrase}`
-        : phrase,
-    )
-  return lines
-}
-
-/** The name of a task describes a command better than its program does. The update of package lists depends on their age. */
-const omittedPhrase = /^run |^update the package lists$/
-
-/** Returns a line for each phrase, or else for each line of the label. */
-function linesOf(
-  task: TaskInfo,
-  { phrases, label, isShipped, isUnknown }: PredictedChange,
-): [Mark, string][] {
-  const name = isShipped ? task.name : taskTitle(task)
-  const described = isUnknown ? [] : phrases.filter((phrase) => !omittedPhrase.test(phrase))
+/** Returns a line for each phrase. A change that nobody has described gets the name of its task. */
+function linesOf(task: TaskInfo, { phrases, label, isUnknown }: PredictedChange): Line[] {
+  const name = task.shipped ? task.name : taskTitle(task)
+  const described = isUnknown ? [] : phrases.flatMap(lineOf)
   if (described.length > 0)
-    return withSubjects(described).map((phrase) => [
-      markOf(phrase),
-      isShipped ? phrase : `${phrase} (${name})`,
-    ])
-  const subjects = label?.split('\n') ?? [isShipped ? '' : phrases.join(', ')]
-  return subjects.map((subject) => [
-    isUnknown ? '?' : markOf(subject),
-    subject ? `${name}: ${subject}` : name,
-  ])
+    return task.shipped ? described : described.map((line) => ({ ...line, text: `${line.text} (${name})` }))
+  const subjects = label?.split('\n') ?? [task.shipped ? '' : phraseTexts(phrases).join(', ')]
+  return subjects.map((subject) => ({
+    action: isUnknown ? 'unknown' : 'change',
+    text: subject ? `${name}: ${subject}` : name,
+  }))
 }
 
-const unknownInclude: PredictedChange = { isUnknown: true, isShipped: false, phrases: [], writes: [] }
+const unknownInclude: PredictedChange = { isUnknown: true, phrases: [], writes: [] }
 
-/** Returns the changes and the messages of a task on a host. */
+/** Returns the changes, the messages and the warnings of a task on a host. */
 export function findingsOf({
   task,
   result,
   predicted,
 }: Extract<RunEvent, { type: 'host_finished' }>): Finding[] {
-  const { host } = result
-  const keyOf = (text: string): string => `${task.role ?? ''} ${task.module}: ${text}`
-  const changes = (predicted ?? (result.status === 'unknown' ? [unknownInclude] : [])).flatMap((change) =>
-    linesOf(task, change).map(([mark, text]) => ({
-      host,
-      target: change.delegate ?? host,
-      key: keyOf(oneLine(text)),
-      text,
-      change: { ...change, mark },
-    })),
-  )
-  const messages = result.items.flatMap(debugLines).filter(Boolean)
-  return [...changes, ...messages.map((text) => ({ host, target: host, key: keyOf(task.name), text }))]
+  const { host, items } = result
+  const base = { task, topic: predicted?.topic, host, target: host, once: result.once === true }
+  const changes = predicted?.changes ?? (result.status === 'unknown' ? [unknownInclude] : [])
+  return [
+    ...changes.flatMap((change) =>
+      linesOf(task, change).map((line) => ({
+        ...base,
+        target: change.delegate ?? host,
+        text: line.text,
+        change: { ...change, ...line },
+      })),
+    ),
+    ...items
+      .map((item) => ({ ...base, text: messageLines(item).join('\n') }))
+      .filter(({ text }) => text !== ''),
+    ...items.flatMap(({ warnings = [] }) =>
+      warnings.map((warning) => ({ ...base, text: warning.cause, warning })),
+    ),
+  ]
 }

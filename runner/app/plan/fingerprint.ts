@@ -1,15 +1,15 @@
 import { dirname, join, relative, resolve } from 'node:path'
 import { existsSync, readFileSync, statSync } from '../../disk.js'
+import { hostList } from '../../host-ranges.js'
 import { shippedFolder } from '../../library/shipped-folder.js'
 import { groupBy } from '../../report/group-by.js'
 import { diskFiles } from '../../syntax/files.js'
 import { readVersion } from '../../version.js'
 import type { AppOptions } from '../options/options.js'
-import { allChanges } from './complete-plan.js'
+import { allChanges, planMarks } from './complete-plan.js'
 import { digestOf, documentsOf, masked, revealed, withoutTimes } from './digest.js'
 import { planFormat, type SavedPlan } from './plan-file.js'
 import type { Prediction } from './predict.js'
-import { hostsText } from './text.js'
 
 /** A larger file, such as an archive of images, counts through the task that copies it. */
 const maxInputBytes = 16 * 1024 * 1024
@@ -36,10 +36,12 @@ export function bindingLines({ plan }: Pick<Prediction, 'plan'>): string[] {
   const changes = allChanges(plan)
     // Files of the controller differ between machines.
     .filter(({ hosts }) => String(hosts) !== 'localhost')
-    .map(({ mark, text, hosts, details }) =>
-      [`${mark} ${text}`, ...details, hostsText(hosts, true)].filter(Boolean).join('; '),
+    .map(({ action, text, hosts, details }) =>
+      [`${planMarks[action]} ${text}`, ...details, hostList(hosts, { isWhole: true })]
+        .filter(Boolean)
+        .join('; '),
     )
-  const steps = plan.steps.map((step, at) => `step ${at + 1}: ${step}`)
+  const steps = plan.steps.map((step, at) => `step ${at + 1}: ${step.text}`)
   return [...[...changes, ...plan.risks].map(withoutTimes).sort(), ...steps]
 }
 

@@ -1,13 +1,16 @@
 import type { Run } from '../../engine/context.js'
-import type { RunEvent, Summary } from '../../events.js'
+import type { Row, RunEvent, Summary } from '../../events.js'
 import { type ExitCode, exitCodes, hasFailed } from '../../exit-codes.js'
+import { hostList } from '../../host-ranges.js'
+import type { Reviewed } from '../../report/brief.js'
+import { rowLines } from '../../report/rows.js'
 import type { Redactor } from '../../secrets/redact.js'
 import type { AppOptions } from '../options/options.js'
 import type { ProcessContext } from '../process-context.js'
 import type { WatchedFiles } from '../resume/watch-files.js'
 import { allChanges, type CompletePlan, completePlan, emptyOutline } from './complete-plan.js'
 import { type Finding, findingsOf } from './findings.js'
-import { hostsText, planLines } from './text.js'
+import { planRows } from './text.js'
 
 /** Sees each event before its secrets are masked, and returns the event for the reporters. */
 export type Interceptor = (event: RunEvent, run: Run) => RunEvent
@@ -30,6 +33,7 @@ export interface Prediction {
   readonly plan: CompletePlan
   readonly findings: readonly Finding[]
   /** The printed plan. */
+  readonly rows: readonly Row[]
   readonly lines: string[]
   /** The summaries, as the playbook has set them. */
   readonly summaries: readonly Summary[]
@@ -62,21 +66,32 @@ function conclude(
   const plan = completePlan({ ...outline, warnings }, findings)
   const isComplete = exitCode === exitCodes.ok || exitCode === exitCodes.wouldChange
   const failed = Object.keys(stats).filter((host) => hasFailed(stats[host]!))
-  const lines = [
+  const all = [
     // A copy of earlier roles describes its plan only as text.
-    ...(own && !own.outline ? own.lines : []),
-    ...planLines(plan, options.verbosity > 0),
+    ...(own && !own.outline ? own.lines.map((text) => ({ text, isVerbatim: true })) : []),
+    ...planRows(plan, options.verbosity > 0),
   ]
-  if (!isComplete)
-    lines.splice(
-      -1,
-      1,
-      `Incomplete: the check ${failed.length > 0 ? `failed on ${hostsText(failed)}` : 'has stopped'}.`,
-    )
+  const incomplete = `Incomplete: the check ${failed.length > 0 ? `failed on ${hostList(failed)}` : 'has stopped'}.`
+  const rows = (isComplete ? all : all.with(-1, { text: incomplete })).map((row) => ({
+    ...row,
+    text: redactor.text(row.text),
+  }))
   return {
     ...{ exitCode: exitCode as ExitCode, isComplete, plan, findings, summaries, key, redactor },
     hasChanges: allChanges(plan).length + plan.steps.length > 0,
-    lines: lines.map(redactor.text),
+    rows,
+    lines: rowLines(rows),
+  }
+}
+
+/** Returns the steps that the real run ticks, and the messages that it does not repeat. */
+export function reviewedIn({ plan, findings, redactor }: Prediction): Reviewed {
+  const messages = findings
+    .filter(({ task, change }) => task.shipped && !change)
+    .flatMap(({ text }) => text.split('\n'))
+  return {
+    steps: plan.steps.map((step) => ({ ...step, text: redactor.text(step.text) })),
+    messages: new Set(messages.map(redactor.text)),
   }
 }
 
@@ -96,12 +111,12 @@ export async function predict(
     }
     if (event.type !== 'run_finished') return event
     result = conclude(event, run, findings, options)
-    const { summaries, lines, isComplete } = result
+    const { summaries, lines, rows, isComplete } = result
     const own = summaries.find((summary) => summary.title === title)
     if (!isComplete && !own) return event
     return {
       ...event,
-      summaries: [...summaries.filter((summary) => summary !== own), { ...own, title, lines }],
+      summaries: [...summaries.filter((summary) => summary !== own), { ...own, title, lines, rows }],
     }
   }
   const extraVars = new Map([...options.extraVars, ['tsplay_needs_key', usesFile(options)]])

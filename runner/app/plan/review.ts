@@ -12,7 +12,7 @@ import { replaceFile } from '../replace-file.js'
 import { stampOf } from '../resume/watch-files.js'
 import { bindingLines, fingerprintOf } from './fingerprint.js'
 import { differencesOf, readPlan } from './plan-file.js'
-import { type Loaded, type Prediction, predict } from './predict.js'
+import { type Loaded, type Prediction, predict, reviewedIn } from './predict.js'
 import { planMarkdown } from './text.js'
 
 /** @returns undefined if the user agrees, or else the reason */
@@ -48,7 +48,12 @@ async function confirm(
   const editedInputs = shown.taskFiles.filter((path, at) => stampOf(path) !== stamps[at])
   const output: string[] = []
   const { colour, stderr } = context
-  const reporter = createBriefReporter({ colour, stage: 'plan', write: (text) => void output.push(text) })
+  const reporter = createBriefReporter({
+    colour,
+    stage: 'plan',
+    width: context.stdout.columns || undefined,
+    write: (text) => void output.push(text),
+  })
   stderr.write('Locking the hosts, and checking the plan again\n')
   const unrecorded = { ...options, locksFirst: true, journal: 'none', reports: [] }
   const current = await predict(loaded, unrecorded, { ...context, reporter })
@@ -57,7 +62,7 @@ async function confirm(
     JSON.stringify([each.exitCode, each.summaries, bindingLines(each)])
   const differs = essence(current) !== essence(shown)
   if (!differs && edited.length === 0) return exitCodes.ok
-  if (differs) stderr.write((context.rewriteHints ?? String)(output.join('')))
+  if (differs) stderr.write(output.join(''))
   if (current.exitCode !== exitCodes.ok) return current.exitCode
   return stop(
     context,
@@ -86,8 +91,8 @@ async function show(loaded: Loaded, options: AppOptions, context: ProcessContext
   if (!shown.isComplete) return shown.exitCode
   if (planOut !== undefined)
     replaceFile(resolve(cwd, planOut), `${JSON.stringify(fingerprintOf(shown, options, cwd), null, 2)}\n`)
-  if (markdown === '-') stdout.write(planMarkdown(shown.lines))
-  else if (markdown !== undefined) replaceFile(resolve(cwd, markdown), planMarkdown(shown.lines))
+  if (markdown === '-') stdout.write(planMarkdown(shown.rows))
+  else if (markdown !== undefined) replaceFile(resolve(cwd, markdown), planMarkdown(shown.rows))
   return shown.exitCode
 }
 
@@ -122,6 +127,5 @@ export async function runReviewed(
   const extraVars = new Map([...options.extraVars, ['tsplay_approved', shown.summaries]])
   // Drains, restarts and removals are steps. They are planned from a new survey.
   const real = { ...(shown.plan.steps.length > 0 ? options : sharing), extraVars }
-  // A saved plan no longer holds after a part of it, so a failure must not advise the same command.
-  return loaded.run(real, saved ? { ...context, argv: undefined } : context)
+  return loaded.run(real, { ...context, reviewed: reviewedIn(shown) })
 }

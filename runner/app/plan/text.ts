@@ -1,88 +1,84 @@
-import { hostRanges } from '../../host-ranges.js'
+import type { Row } from '../../events.js'
+import { amount } from '../../host-ranges.js'
 import { groupBy } from '../../report/group-by.js'
-import { summaryLine } from '../../report/recap.js'
-import { allChanges, type CompletePlan, type PlannedChange } from './complete-plan.js'
+import { indented, problemRows, rowLines } from '../../report/rows.js'
+import { type CompletePlan, namesOf, type PlannedChange, planMarks } from './complete-plan.js'
+import { countsLine } from './counts.js'
 
 /** Without `-v`, longer lists are cut. */
-const [maxRanges, maxDetails] = [6, 12]
+const maxDetails = 12
 
-const amount = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
+const section = (title: string, rows: readonly Row[]): Row[] =>
+  rows.length > 0 ? [...(title ? [{ text: title }] : []), ...indented(rows)] : []
 
-export function hostsText(hosts: readonly string[], isFull = false): string {
-  if (hosts.length <= 3) return hosts.join(', ')
-  const ranges = hostRanges(hosts)
-  const shown = isFull || ranges.length <= maxRanges ? ranges : [...ranges.slice(0, maxRanges - 1), '…']
-  return `${hosts.length} hosts: ${shown.join(', ')}`
-}
-
-const section = (title: string, lines: readonly string[]): string[] =>
-  lines.length > 0 ? [title, ...lines.map((line) => `  ${line}`)] : []
-
-function changeLines({ mark, text, details }: PlannedChange, isFull: boolean): string[] {
-  const hidden = isFull ? 0 : details.length - maxDetails
+function changeRows({ action, text, details, parts }: PlannedChange, isFull: boolean): Row[] {
+  const hidden = isFull || action === 'delete' ? 0 : details.length - maxDetails
   const shown = hidden > 1 ? [...details.slice(0, maxDetails), `and ${hidden} more (-v lists them)`] : details
-  return [`${mark} ${text}`, ...shown.map((line) => `    ${line}`)]
-}
-
-const countedChanges = ({ counted }: CompletePlan): PlannedChange[] =>
-  [...counted].map(([name, changes]) => ({
-    mark: changes.find(({ mark }) => mark === '+' || mark === '-')?.mark ?? '~',
-    text: `${name}: ${amount(changes.length, 'change')} (-v lists them)`,
-    hosts: [...new Set(changes.flatMap(({ hosts }) => hosts))].sort(),
-    details: [],
-  }))
-
-/** A change that several hosts share counts once. */
-function countsLine(plan: CompletePlan): string {
-  const all = allChanges(plan)
-  if (all.length + plan.steps.length === 0) return 'No changes.'
-  const count = (wanted: string): number => all.filter(({ mark }) => mark === wanted).length
-  const unknown = count('?') > 0 ? `, ${count('?')} unknown` : ''
-  const steps = plan.steps.length > 0 ? `; ${amount(plan.steps.length, 'step')}` : ''
-  return `${count('+')} to create, ${count('~')} to change, ${count('-')} to delete${unknown}${steps}.`
-}
-
-/** Formats a plan. Its risks come last, so that they stand next to the question. */
-export function planLines(plan: CompletePlan, isFull: boolean): string[] {
-  const changes = isFull ? allChanges(plan) : [...plan.changes, ...countedChanges(plan)]
-  const groups = [...groupBy(changes, ({ hosts }) => hosts.join(' ')).values()].sort(
-    ([a], [b]) => b!.hosts.length - a!.hosts.length || (String(a!.hosts) < String(b!.hosts) ? -1 : 1),
-  )
+  const listed = parts.filter((part) => isFull || part.action === 'delete')
   return [
-    ...groups.flatMap((group) =>
-      section(
-        hostsText(group[0]!.hosts, isFull) || 'Objects',
-        group.flatMap((change) => changeLines(change, isFull)),
-      ),
+    { mark: planMarks[action], text },
+    ...indented(
+      [...shown.map((line) => ({ text: line })), ...listed.flatMap((part) => changeRows(part, isFull))],
+      4,
     ),
-    ...section(
-      'Steps',
-      plan.steps.map((step, at) => `${at + 1}. ${step}`),
-    ),
-    ...[...groupBy(plan.notes, ({ hosts }) => hostsText(hosts, isFull))].flatMap(([hosts, notes]) =>
-      section(
-        `Messages of ${hosts}`,
-        notes.map(({ text }) => text),
-      ),
-    ),
-    ...section('Warnings', plan.warnings),
-    ...section(
-      'Losses and outages',
-      plan.risks.map((risk) => `! ${risk}`),
-    ),
-    countsLine(plan),
   ]
 }
 
-/** Formats the lines of a plan for a pull request. A `diff` block colours the lines that begin with a mark. */
-export function planMarkdown(lines: readonly string[]): string {
-  const body = lines
+/** Lists the changes without hosts first, then those that most hosts share. */
+function changeSections(plan: CompletePlan, isFull: boolean): Row[] {
+  const changes = [...plan.changes, ...(isFull ? [...plan.counted.values()].flat() : [])]
+  const rank = ({ hosts }: PlannedChange): number => hosts.length || Number.MAX_SAFE_INTEGER
+  return [...groupBy(changes, ({ hosts }) => hosts.join(' ')).values()]
+    .sort(([a], [b]) => rank(b!) - rank(a!) || (String(a!.hosts) < String(b!.hosts) ? -1 : 1))
+    .flatMap((group) => {
+      const isWhole = isFull || group.some(({ action }) => action === 'delete')
+      return section(
+        namesOf(plan, group[0]!.hosts, isWhole),
+        group.flatMap((change) => changeRows(change, isFull)),
+      )
+    })
+}
+
+const foldedRows = ({ counted }: CompletePlan): Row[] =>
+  [...counted].map(([name, { length }]) => ({ text: `-v lists ${amount(length, 'more change')}: ${name}` }))
+
+const noteSections = (plan: CompletePlan, isFull: boolean): Row[] =>
+  [...groupBy(plan.notes, ({ hosts }) => namesOf(plan, hosts, isFull))].flatMap(([hosts, notes]) =>
+    section(
+      hosts ? `Notes on ${hosts}` : 'Notes',
+      notes.map(({ text }) => ({ text, isVerbatim: text.includes('  ') })),
+    ),
+  )
+
+/** Lays out a plan. Its risks come last, so that they are next to the question. */
+export const planRows = (plan: CompletePlan, isFull: boolean): Row[] => [
+  ...changeSections(plan, isFull),
+  ...(isFull ? [] : foldedRows(plan)),
+  ...section(
+    'Steps',
+    plan.steps.map(({ text }, at) => ({ text: `${at + 1}. ${text}` })),
+  ),
+  ...noteSections(plan, isFull),
+  ...section(
+    'Warnings',
+    plan.warnings.flatMap((warning) => problemRows(warning)),
+  ),
+  ...section(
+    'Losses and outages',
+    plan.risks.map((text) => ({ mark: '!', text })),
+  ),
+  { text: countsLine(plan) },
+]
+
+/** Formats a plan for a pull request. A `diff` block colours a line by its first column, so only marks go there. */
+export function planMarkdown(rows: readonly Row[]): string {
+  const body = rows
     .slice(0, -1)
-    .map((line) => `${summaryLine(line).replace(/^ {2}([-+~?!])/, '$1  ')}\n`)
+    .flatMap(({ mark = ' ', ...row }) => rowLines([row]).map((line) => `${mark} ${line}\n`))
     .join('')
   const fence = (body.match(/`{3,}/g) ?? []).reduce(
     (longest, run) => (run < longest ? longest : `${run}\``),
     '```',
   )
-  return `### Plan: ${lines.at(-1)}\n${body && `\n${fence}diff\n${body}${fence}\n`}`
+  return `### Plan: ${rowLines(rows.slice(-1))[0]}\n${body && `\n${fence}diff\n${body}${fence}\n`}`
 }

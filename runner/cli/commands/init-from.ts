@@ -4,7 +4,7 @@ import { readOptions } from '../../app/options/options.js'
 import { usage } from '../../errors.js'
 import { shippedFolder } from '../../library/shipped-folder.js'
 import { diskFiles, withFile } from '../../syntax/files.js'
-import { commandHints } from '../command-hints.js'
+import { commandForm } from '../command-hints.js'
 import type { RunRequest } from '../start-run.js'
 import { keyPath, loginVariables, parseDestination } from './init-login.js'
 import { clusterName } from './init-name.js'
@@ -48,7 +48,7 @@ export function initRun(from: string, path: string, given: Values, cwd: string):
         ['kube_new_name', clusterName(path, [host])],
       ]),
     },
-    rewriteHints: commandHints([relative(cwd, path)], (name) => resolve(cwd, name) === path),
+    commandForm: commandForm('init', [relative(cwd, path)]),
     files: withFile(disk, inventory, { path: inventory, text }),
   }
 }

@@ -1,11 +1,10 @@
-import { existsSync } from 'node:fs'
-import { dirname, relative, resolve } from 'node:path'
+import { relative } from 'node:path'
 import { readAnsibleSettings } from '../../app/options/ansible-settings.js'
 import { optionTable } from '../../app/options/option-table.js'
 import { type AppOptions, readOptions } from '../../app/options/options.js'
 import { usage } from '../../errors.js'
 import { parseArguments } from '../arguments.js'
-import { commandHints } from '../command-hints.js'
+import { commandForm } from '../command-hints.js'
 import { noInventory, withDefaultInventory } from '../default-inventory.js'
 import { flagHints, withFlags } from '../flags/read.js'
 import { argumentOf, parserRows, placeholderOf } from '../flags/table.js'
@@ -96,8 +95,6 @@ export function playbookRun(command: PlaybookCommand, argv: readonly string[], c
   const { options, notes } = withDefaultInventory({ ...parsed, playbooks }, cwd)
   if (copy) notes.push(`Using ./${relative(cwd, copy)} instead of the shipped playbook`)
   else if (options.inventories.length === 0 && !options.syntaxCheck) throw noInventory(command.name)
-  const folders = [cwd, ...options.inventories.map((source) => dirname(resolve(cwd, source)))]
-  const isOwnFile = (name: string): boolean => folders.some((folder) => existsSync(resolve(folder, name)))
   const unanswered = copy ? undefined : missingOption(command)
-  return { options, notes, unanswered, rewriteHints: commandHints(typedInventories, isOwnFile) }
+  return { options, notes, unanswered, commandForm: commandForm(command.name, typedInventories) }
 }

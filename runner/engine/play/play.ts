@@ -97,7 +97,14 @@ export async function runPlay(
   const allHosts = isReordered ? playHosts(run, { ...play, order: 'inventory' }) : names
   const scope = taskScope(run, { ...batchOf(play), allHosts, hosts: active }, createHostRun('localhost'))
   const index = run.options.shard && { index: given.index }
-  run.emit({ type: 'play_started', play: playName, hosts: active.map((host) => host.name), ...index })
+  const phase = run.options.extraVars.has('tsplay_approved') && phaseOf(scope)
+  run.emit({
+    type: 'play_started',
+    play: playName,
+    hosts: active.map((host) => host.name),
+    ...index,
+    ...(typeof phase === 'string' && { phase }),
+  })
   const hostBatches = batchesOf(run, play, active, names, scope)
   const batches = (hostBatches ?? []).map(
     (hosts): Batch => ({ ...batchOf(play), ...given, playName, allHosts, hosts }),
@@ -114,6 +121,16 @@ export async function runPlay(
   }
   run.emit({ type: 'play_finished', play: playName, durationMs: performance.now() - started })
   return { aborted }
+}
+
+/** The phase only names a step in the output, so an error in it must not stop the play. */
+function phaseOf(scope: Scope): unknown {
+  try {
+    return scope.lookup('tsplay_phase')?.value
+  } catch (error) {
+    if (error instanceof EvaluationError) return undefined
+    throw error
+  }
 }
 
 /** Splits the hosts into batches. If `serial` cannot be evaluated, fails all hosts and returns undefined. */

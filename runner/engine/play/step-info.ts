@@ -25,6 +25,7 @@ export function describeStep(run: Run, batch: Batch, step: Step, hosts: readonly
     role: task.role?.name,
     at: formatPosition(task.span),
     handler: step.handler,
+    ...(task.isShipped && { shipped: true }),
   }
 }
 

@@ -44,6 +44,7 @@ function explainEnd({ emit }: Run, batch: Batch): void {
     type: 'message',
     level: 'error',
     text: `all hosts stop here, because ${names} ${stateText} (${rule})`,
+    ...(batch.play.isShipped && { isDetail: true }),
   })
 }
 

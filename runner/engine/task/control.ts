@@ -3,6 +3,7 @@ import type { Scope } from '../../expression/compiled.js'
 import { HostError, ModuleFailure } from '../../modules/kit/module.js'
 import { dialectOf } from '../../playbook/dialect.js'
 import type { Action } from '../../playbook/plays.js'
+import { problemText } from '../../problems.js'
 import { listHost } from '../variables/magic.js'
 import { includeVars } from './include-vars.js'
 import { conditionText, type EffectiveKeywords, firstFalse } from './keywords.js'
@@ -64,13 +65,15 @@ export async function runControl(
       sleep: (ms, text) => sleepWithin(context, effective, ms, text),
     },
   )
+  const { says, warnings = [] } = result
   return {
     status: result.skipped !== undefined ? 'skipped' : result.changed ? 'changed' : 'ok',
     ...(result.skipped === undefined ? {} : { message: result.skipped }),
     summary: [],
     differences: [],
     result: result.fields ?? {},
-    says: result.says,
+    says: warnings.length > 0 ? [says ?? [], warnings.map(problemText)].flat() : says,
+    reasons: warnings.length > 0 ? warnings : undefined,
     applied: false,
     facts: result.facts,
   }

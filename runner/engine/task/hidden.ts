@@ -97,13 +97,19 @@ export function censor(task: Task, result: HostTaskResult, outcomes: readonly It
     const { message, hint } = explainHidden(task, outcome)
     return { message: `${message}; ${noLogPlaceholder}`, hint }
   }
+  // These are the failures whose message is shown whole.
+  const problemsOf = ({ failedIn }: ItemOutcome, { problems, isTransient }: ItemResult) =>
+    problems &&
+    task.isShipped &&
+    (failedIn === 'connection' || task.action.kind === 'control') && { problems, isTransient }
   return {
     ...result,
-    items: outcomes.map((outcome) => ({
+    items: outcomes.map((outcome, at) => ({
       status: outcome.status,
       summary: [],
       differences: [],
       ...explain(outcome),
+      ...problemsOf(outcome, result.items[at]!),
       result: { censored: noLogPlaceholder },
     })),
   }

@@ -23,7 +23,15 @@ import { runControl } from './control.js'
 import { namesOf, writtenNames } from './files.js'
 import { rememberData, watchController } from './hidden.js'
 import { conditionText, type EffectiveKeywords, evaluateKeywords, firstFalse } from './keywords.js'
-import { applyOrPredict, type Planned, planModule, predictInRealRun, validateFor } from './module.js'
+import {
+  applyOrPredict,
+  InvalidArguments,
+  type Planned,
+  planModule,
+  predictInRealRun,
+  validateFor,
+} from './module.js'
+import { transientCodes } from './problems.js'
 import { runPython } from './python.js'
 import type { Attempt, ItemOutcome, TaskRun } from './task-run.js'
 import { unknownCause } from './unknown.js'
@@ -237,6 +245,7 @@ export function failedItem(label: string | undefined, error: unknown): ItemOutco
       status: 'failed',
       message: error.message,
       safeMessage: error.message,
+      failedIn: 'connection',
       hint: error.hint,
       result: { msg: error.message },
     }
@@ -246,6 +255,8 @@ export function failedItem(label: string | undefined, error: unknown): ItemOutco
       status: error instanceof ConnectError && error.code === 'locked' ? 'locked' : 'unreachable',
       message: error.message,
       hint: error instanceof ConnectError ? error.hint : undefined,
+      failedIn: 'connection',
+      ...((error instanceof HostError || transientCodes.includes(error.code)) && { isTransient: true }),
       result: { unreachable: true, msg: error.message },
     }
   if (error instanceof ModuleFailure)
@@ -254,6 +265,8 @@ export function failedItem(label: string | undefined, error: unknown): ItemOutco
       status: 'failed',
       message: error.message,
       hint: error.hint,
+      reasons: error.problems,
+      failedIn: error instanceof InvalidArguments ? undefined : 'module',
       result: { msg: error.message, ...error.fields },
     }
   if (error instanceof HostError)

@@ -1,4 +1,5 @@
 import { posix } from 'node:path'
+import { phraseTexts } from '../../changes.js'
 import type { ItemResult } from '../../events.js'
 import { floatsAsText } from '../../expression/float.js'
 import { isMapping } from '../../expression/jinja/values/values.js'
@@ -47,6 +48,9 @@ export async function planModule(
   }
 }
 
+/** The module did not run, so the task itself is at fault. */
+export class InvalidArguments extends ModuleFailure {}
+
 /**
  * Parses arguments with the module's schema.
  * @param isAnsible true for an Ansible task: values that the schema rejects are coerced by Ansible's rules
@@ -70,7 +74,7 @@ export function validate(
   const problems = problemsOf(parsed.error).map(({ path, message }) =>
     path.length > 0 ? `argument '${path.join('.')}': ${message}` : message,
   )
-  throw new ModuleFailure(`${module.name}: ${problems.join('; ')}`)
+  throw new InvalidArguments(`${module.name}: ${problems.join('; ')}`)
 }
 
 const validatedArgsCache = new WeakMap<object, object>()
@@ -109,7 +113,7 @@ export async function applyOrPredict(
       ? { ...unchanged, status: 'skipped', message: String(fields.msg) }
       : { ...unchanged, status: 'ok' }
   }
-  const { summary, differences = [] } = change
+  const { differences = [] } = change
   checkRequirements(change.requires ?? [], applier ? [] : earlier, fields)
   if (!applier) {
     checkRequirements(await findMissing(module, planned.args, host, change, earlier), earlier)
@@ -120,7 +124,7 @@ export async function applyOrPredict(
   const isSame = change.waits || applied.changed === false
   return {
     status: isSame ? 'ok' : 'changed',
-    summary: applied.changed === false ? [] : summary,
+    summary: applied.changed === false ? [] : phraseTexts(change.summary),
     differences: applied.changed === false ? [] : differences,
     fields: { ...fields, ...applied },
   }
@@ -179,7 +183,8 @@ async function findMissing(
 
 /** Predicts a change in check mode. Check mode never waits, so the outcome of waiting for a condition is unknown. */
 function predict({ change, fields }: Planned, earlier: readonly PlannedChange[]): ModuleOutcome {
-  const { summary = [], differences = [], waits } = change ?? {}
+  const { differences = [], waits } = change ?? {}
+  const summary = phraseTexts(change?.summary ?? [])
   const last = earlier.at(-1)
   if (waits === true) {
     if (last?.task) throw new UnknownError(last.task)

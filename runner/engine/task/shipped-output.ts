@@ -1,4 +1,5 @@
 import type { HostTaskResult, ItemResult } from '../../events.js'
+import { maskProblem } from '../../problems.js'
 import { maskSecrets } from '../../secrets/rule/in-data.js'
 import { maskFile, maskLogins, maskText } from '../../secrets/rule/in-text.js'
 import { readsOnly } from './keywords.js'
@@ -28,6 +29,7 @@ function maskItem(item: ItemResult): ItemResult {
   return {
     ...item,
     message: item.message && maskLogins(item.message),
+    ...(item.problems && { problems: item.problems.map((each) => maskProblem(each, maskLogins)) }),
     summary: item.summary.map(maskLogins),
     label: item.label && maskText(item.label),
     differences: item.differences.map((each) => ({

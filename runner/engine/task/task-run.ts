@@ -2,6 +2,7 @@ import type { ItemResult } from '../../events.js'
 import type { Scope } from '../../expression/compiled.js'
 import type { Change, Controller, ResultFields } from '../../modules/kit/module.js'
 import type { Task } from '../../playbook/plays.js'
+import type { Reason } from '../../problems.js'
 import type { IncludedVars, VarsRequest } from '../../vars/include.js'
 import type { Layer } from '../../vars/layers.js'
 import type { Batch, Run } from '../context.js'
@@ -50,7 +51,11 @@ export interface Attempt {
   finish(): Promise<ItemOutcome>
 }
 
-export interface ItemOutcome extends ItemResult {
+export interface ItemOutcome extends Omit<ItemResult, 'problems' | 'warnings'> {
+  /** The problems of a foreseen failure, or else the warnings. */
+  readonly reasons?: readonly Reason[] | undefined
+  /** What has failed, unless it is the task itself, with its expressions and arguments. */
+  readonly failedIn?: 'connection' | 'module' | undefined
   /** True if the host may have changed, so the probes of later items may be stale. */
   readonly applied: boolean
   /** The names of the changed files. Undefined if anything else on the host may have changed. */

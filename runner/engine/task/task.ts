@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { types } from 'node:util'
-import type { HostTaskResult, ItemResult, PredictedChange, TaskStatus } from '../../events.js'
+import type { HostTaskResult, ItemResult, PredictedTask, TaskStatus } from '../../events.js'
 import { type Compiled, constant, type Scope } from '../../expression/compiled.js'
 import { givesFacts } from '../../modules/facts/groups.js'
 import { dialectOf } from '../../playbook/dialect.js'
@@ -13,7 +13,8 @@ import { censor, explainHidden, noLogPlaceholder } from './hidden.js'
 import { beginItem, failedItem, prefetchItem, skippedByCondition } from './item.js'
 import { type EffectiveKeywords, firstFalse, type Notification } from './keywords.js'
 import { findFalseCondition, prefetchLoop, runLoop } from './loop.js'
-import { predictedChanges } from './predicted.js'
+import { predictedTask } from './predicted.js'
+import { problemFields } from './problems.js'
 import { hideOutcome } from './redact.js'
 import { hasChanged, registeredValue, withResult } from './registered.js'
 import { retryReason } from './retry-reason.js'
@@ -35,7 +36,7 @@ export interface TaskOutcome {
   readonly wrote?: readonly string[] | undefined
   /** The `notify` names that were evaluated for each item. */
   readonly notifies: readonly Notification[]
-  readonly predicted?: readonly PredictedChange[] | undefined
+  readonly predicted?: PredictedTask | undefined
 }
 
 /** Runs a task on one host, including all loop items, and registers the result. Rejects only on a bug. */
@@ -57,7 +58,8 @@ export async function runTask(context: TaskRun): Promise<TaskOutcome> {
     delegate: effective?.delegate,
     status,
     ignored: isIgnored,
-    items: outcomes.map(publicItem),
+    ...(effective?.runOnce && context.task.isShipped && { once: true }),
+    items: outcomes.map((outcome) => publicItem(context, outcome)),
     durationMs: performance.now() - started,
   }
   const shown = noLog
@@ -75,7 +77,9 @@ export async function runTask(context: TaskRun): Promise<TaskOutcome> {
   const hasRealChange = outcomes.some(
     (each) => each.applied && each.effective?.checkMode === false && hasChanged(each),
   )
-  const predicted = run.options.predicts ? predictedChanges(context.task, outcomes, noLog) : undefined
+  const predicted = run.options.predicts
+    ? predictedTask(context.task, outcomes, noLog, () => scopeOfTask(context))
+    : undefined
   return { result, shown, effective, applied, hasRealChange, wrote, notifies, predicted }
 }
 
@@ -265,7 +269,8 @@ async function evaluateStatus(
       return { ...outcome, ...reason, status: 'failed', result: { ...result, changed } }
     }
     const { message: _, safeMessage: _safe, ...clean } = outcome
-    return { ...clean, result, status: changed ? 'changed' : 'ok' }
+    const reasons = outcome.status === 'failed' ? undefined : outcome.reasons
+    return { ...clean, reasons, result, status: changed ? 'changed' : 'ok' }
   } catch (error) {
     return { ...failedItem(outcome.label, error), applied: outcome.applied, effective: outcome.effective }
   }
@@ -358,8 +363,12 @@ function overallStatus(outcomes: readonly ItemOutcome[]): TaskStatus {
 }
 
 /** Returns the reported fields of an item. Differences are included only if the command line or the task enables diff. */
-function publicItem(outcome: ItemOutcome): ItemResult {
+function publicItem(context: TaskRun, outcome: ItemOutcome): ItemResult {
   const { label, status, message, hint, summary, says, result, effective } = outcome
   const differences = effective?.diff ? outcome.differences : []
-  return { label, status, message, hint, summary, differences, says, result }
+  const item = { label, status, message, hint, summary, differences, says, result }
+  if (!outcome.reasons && !outcome.failedIn) return item
+  const scopeOf = (name = ''): HostScope =>
+    scopeOfTask({ ...context, host: context.run.hosts.get(name) ?? context.host })
+  return { ...item, ...problemFields(context, outcome, scopeOf) }
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { deletion } from '../../changes.js'
 import { defineModule, ModuleFailure } from '../kit/module.js'
 import { jobFields, jobIdRule, queryJob, removeJob } from './async/job.js'
 
@@ -40,7 +41,7 @@ export const asyncStatus = defineModule({
     if (report.state === 'absent') return undefined
     if (report.state === 'running')
       throw new ModuleFailure(`the job ${jid} is still running`, {}, 'wait for it first: until: job.finished')
-    return { summary: [`remove ${report.folder}`], data: undefined }
+    return { summary: [deletion(report.folder)], data: undefined }
   },
   async apply(host, { jid }) {
     await removeJob(host, jid)

@@ -1,3 +1,4 @@
+import { execution, type Phrase } from '../../changes.js'
 import type { Script } from '../../transport/transport.js'
 import { expandPath } from '../files/lib/fragments.js'
 import {
@@ -155,10 +156,10 @@ export async function probeGuards(
  * Returns a summary that names only the program, because arguments may contain passwords and summaries go into every log.
  * The result contains the full command line (Ansible also shows it with -v).
  */
-export function displayProgram(words: readonly string[]): string {
+export function displayProgram(words: readonly string[]): Phrase {
   const [program = '', ...others] = words
-  if (!/^[\w./+-]+$/.test(program)) return 'run a command'
-  return others.length === 0 ? `run ${program}` : `run ${program} …`
+  if (!/^[\w./+-]+$/.test(program)) return execution('a command')
+  return others.length === 0 ? execution(program) : execution(`${program} …`)
 }
 
 /** Returns the result of a command that was not run. */

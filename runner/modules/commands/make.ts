@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { execution } from '../../changes.js'
 import { findPath } from '../files/lib/fragments.js'
 import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
 import { outputFields } from '../kit/outcome.js'
@@ -94,7 +95,7 @@ export const make = defineModule({
     if (queryStatus === '0') return undefined
     const commandLine = ['make', ...wordsOf(args)].join(' ')
     return {
-      summary: [`run ${commandLine}`],
+      summary: [execution(commandLine)],
       ...(queryStatus === 'missing' ? { requires: [`file:${args.chdir}`] } : {}),
       provides: ['*'],
       data: outputLines,

@@ -1,5 +1,6 @@
 import { basename } from 'node:path'
 import { z } from 'zod'
+import { execution } from '../../changes.js'
 import { decryptArg, withDecryption } from '../files/lib/content.js'
 import { isAnsibleTask } from '../kit/ansible-task.js'
 import { type Controller, defineModule } from '../kit/module.js'
@@ -105,7 +106,7 @@ export const runScript = defineModule({
   probe: (host, args: Args) => probeGuards(host, args),
   diff(args, state) {
     if (state.skip !== undefined) return undefined
-    return { summary: [`run ${basename(splitShellWords(args.cmd)[0]!)}`], provides: ['*'], data: undefined }
+    return { summary: [execution(basename(splitShellWords(args.cmd)[0]!))], provides: ['*'], data: undefined }
   },
   findMissing: (host, args) =>
     missingForCommand(host, args, args.executable === undefined ? '' : joinWords([args.executable])),

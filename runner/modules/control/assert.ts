@@ -1,7 +1,8 @@
 import { z } from 'zod'
 import { ModuleFailure } from '../kit/module.js'
 import { defineControl } from './control.js'
-import { message } from './fail.js'
+import { message, reasonOf } from './fail.js'
+import { problemArguments } from './problem.js'
 
 export const assertModule = defineControl({
   name: 'assert',
@@ -17,6 +18,7 @@ export const assertModule = defineControl({
   args: z.strictObject({
     fail_msg: message.optional().describe('Message if a condition is false.'),
     msg: message.optional().describe('Alias of `fail_msg`.'),
+    ...problemArguments,
     success_msg: message.optional().describe('Message if all conditions are true.'),
     quiet: z
       .boolean()
@@ -28,7 +30,7 @@ export const assertModule = defineControl({
   run(args, control) {
     const assertion = control.firstFalse('that')
     if (assertion === undefined) return { fields: { msg: args.success_msg ?? 'All assertions passed' } }
-    throw new ModuleFailure(args.fail_msg ?? args.msg ?? `assertion failed: ${assertion}`, {
+    throw new ModuleFailure(reasonOf(args.fail_msg ?? args.msg ?? `assertion failed: ${assertion}`, args), {
       assertion,
       evaluated_to: false,
     })

@@ -1,5 +1,6 @@
 import type { z } from 'zod'
 import type { Scope } from '../../expression/compiled.js'
+import type { Reason } from '../../problems.js'
 import type { VarsRequest } from '../../vars/include.js'
 import type { Controller, FieldTypes, ModuleDoc, ResultFields } from '../kit/module.js'
 import type { OutlinedSummary } from './outline.js'
@@ -48,6 +49,8 @@ export interface ControlResult {
   readonly fields?: ResultFields
   /** A value to print at every verbosity level. */
   readonly says?: unknown
+  /** Printed after the lines of `says`. A plan lists them among its warnings. */
+  readonly warnings?: readonly Reason[]
   /** Variables to set for this host for the rest of the run. */
   readonly facts?: Readonly<Record<string, unknown>>
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { creation, destruction } from '../../changes.js'
 import { mustRun, outputFields } from '../kit/outcome.js'
 import { bool, name, path, text, textList } from '../kit/schema.js'
 import { shellScript } from '../kit/script.js'
@@ -107,7 +108,7 @@ export const mysqlDb = defineDatabaseModule({
       const toDrop = names.filter(exists)
       if (toDrop.length === 0) return undefined
       return {
-        summary: toDrop.map((one) => `remove the database ${one}`),
+        summary: toDrop.map((one) => destruction(`the database ${one}`)),
         statements: toDrop.map((one) => `DROP DATABASE ${mysqlName(one)}`),
       }
     }
@@ -120,7 +121,7 @@ export const mysqlDb = defineDatabaseModule({
     ].join('')
     return {
       summary: [
-        ...toCreate.map((one) => `create the database ${one}`),
+        ...toCreate.map((one) => creation(`the database ${one}`)),
         ...(isTransfer ? [`${state} ${state === 'dump' ? names.join(', ') : args.target}`] : []),
       ],
       statements: toCreate.map((one) => `CREATE DATABASE ${mysqlName(one)}${options}`),

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { creation, deletion, type Phrase } from '../../changes.js'
 import { ModuleFailure } from '../kit/module.js'
 import { bool, name, reveal, secretLine, text, withoutNul } from '../kit/schema.js'
 import { withoutEffect } from '../kit/without-effect.js'
@@ -142,12 +143,12 @@ export const mysqlUser = defineDatabaseModule({
 })
 
 interface Step {
-  readonly summary: string
+  readonly summary: Phrase
   readonly statements: readonly string[]
 }
 
 const dropStep = (user: string, host: string): Step => ({
-  summary: `remove the user ${user}@${host}`,
+  summary: deletion(`the user ${user}@${host}`),
   statements: [`DROP USER ${accountOf(user, host)}`],
 })
 
@@ -164,7 +165,7 @@ function createSteps(args: Args, state: State): Step[] {
   const tlsClause = requireClause(wantedTls(args))
   return [
     {
-      summary: `create the user ${displayName(args)}`,
+      summary: creation(`the user ${displayName(args)}`),
       statements: [
         `CREATE USER ${account}${authClause}${tlsClause === 'NONE' ? '' : ` REQUIRE ${tlsClause}`}`,
       ],

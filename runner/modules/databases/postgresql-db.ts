@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { creation, destruction } from '../../changes.js'
 import type { ResultFields } from '../kit/module.js'
 import { ModuleFailure } from '../kit/module.js'
 import { mustRun, outputFields } from '../kit/outcome.js'
@@ -108,9 +109,15 @@ export const postgresqlDb = defineDatabaseModule({
         ...(state === 'dump' ? { provides: [`file:${args.target}`] } : {}),
       }
     if (state === 'absent')
-      return found && { summary: [titleOf(args)], statements: dropStatements(args, found) }
+      return (
+        found && { summary: [destruction(`the database ${db}`)], statements: dropStatements(args, found) }
+      )
     if (!found)
-      return { summary: [titleOf(args)], statements: createStatements(args), provides: [`database:${db}`] }
+      return {
+        summary: [creation(`the database ${db}`)],
+        statements: createStatements(args),
+        provides: [`database:${db}`],
+      }
     checkImmutable(args, found)
     const steps = changes(args, found)
     if (steps.length === 0) return undefined

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { deletion } from '../../changes.js'
 import { ModuleFailure } from '../kit/module.js'
 import { bool, name, text } from '../kit/schema.js'
 import { defineDatabaseModule, type Plan, type Row } from './lib/define.js'
@@ -57,7 +58,7 @@ export const postgresqlExt = defineDatabaseModule({
     if (args.state === 'absent')
       return (
         installed && {
-          summary: [this.title(args)],
+          summary: [deletion(`the extension ${ext} in ${args.login_db}`)],
           statements: [`DROP EXTENSION ${pgName(ext)}${cascadeClause}`],
         }
       )

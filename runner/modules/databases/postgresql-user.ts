@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { creation, deletion } from '../../changes.js'
 import { ModuleFailure } from '../kit/module.js'
 import { bool, int, name, reveal, secretLine, text, textList } from '../kit/schema.js'
 import { always } from '../kit/without-effect.js'
@@ -80,7 +81,7 @@ export const postgresqlUser = defineDatabaseModule({
   plan(args, { role }): Plan | undefined {
     const quotedName = pgName(args.name)
     if (args.state === 'absent')
-      return role && { summary: [`remove the user ${args.name}`], statements: [`DROP ROLE ${quotedName}`] }
+      return role && { summary: [deletion(`the user ${args.name}`)], statements: [`DROP ROLE ${quotedName}`] }
     const parts = role ? changes(args, role) : createParts(args)
     const { comment } = args
     const comments =
@@ -88,7 +89,7 @@ export const postgresqlUser = defineDatabaseModule({
     if (role && parts.length + comments.length === 0) return undefined
     const verb = role ? 'ALTER ROLE' : 'CREATE USER'
     return {
-      summary: role ? [...parts.map(([phrase]) => phrase), ...comments] : [`create the user ${args.name}`],
+      summary: role ? [...parts.map(([phrase]) => phrase), ...comments] : [creation(`the user ${args.name}`)],
       statements: [
         ...(role && parts.length === 0 ? [] : [[verb, quotedName, ...parts.map(([, sql]) => sql)].join(' ')]),
         ...(comments.length === 0 ? [] : [`COMMENT ON ROLE ${quotedName} IS ${pgText(comment!)}`]),

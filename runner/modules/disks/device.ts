@@ -66,3 +66,7 @@ export function readMissing(printed: string, device: string): Resource | undefin
 
 export const isDeviceMissing = (missing: Resource | undefined): boolean =>
   missing !== undefined && !missing.startsWith('command:')
+
+/** A change that overwrites the content of a device counts as its deletion. */
+export const overwriting = (device: string, content: string | undefined) =>
+  content ? ({ action: 'delete', verb: 'create', loss: `the data on ${device} is lost` } as const) : {}

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { creation, destruction, type Phrase, phraseTexts } from '../../changes.js'
 import { type Change, defineModule, ModuleFailure, type ProbeHost, type Resource } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { bool, text } from '../kit/schema.js'
@@ -10,6 +11,7 @@ import {
   deviceFunctions,
   devicePath,
   isDeviceMissing,
+  overwriting,
   readMissing,
   readSignature,
   type Signature,
@@ -145,13 +147,16 @@ export const filesystem = defineModule({
   diff(args, state): Change<Step> | undefined {
     const { dev, uuid } = args
     const { missing, signature, size } = state
-    const step = (summary: string, words: readonly string[]) => ({
+    const step = (summary: Phrase, words: readonly string[]) => ({
       summary: [summary],
       data: { words, expected: signature.text, ...(size && { size }) },
     })
     if (args.state === 'absent') {
       if (isDeviceMissing(missing) || !(missing ?? signature.type)) return undefined
-      const erase = step(`erase ${signature.type ?? 'the file system'} on ${dev}`, ['wipefs', '--all'])
+      const erase = step(destruction(`${signature.type ?? 'the file system'} on ${dev}`, 'erase'), [
+        'wipefs',
+        '--all',
+      ])
       return { ...erase, requires: missing ? [missing] : state.canCreate ? [] : ['command:wipefs'] }
     }
     if (size) return size.canGrow ? step(`grow ${args.fstype} on ${dev}`, size.command) : undefined
@@ -174,7 +179,10 @@ export const filesystem = defineModule({
     const words = [...create, ...(uuid === undefined ? [] : createUuid!(uuid)), ...splitShellWords(args.opts)]
     return {
       ...step(
-        `create ${args.fstype} on ${dev}${existingContent ? `, overwriting ${existingContent}` : ''}`,
+        {
+          ...creation(`${args.fstype} on ${dev}${existingContent ? `, overwriting ${existingContent}` : ''}`),
+          ...overwriting(dev, existingContent),
+        },
         words,
       ),
       requires: missing ? [missing] : state.canCreate ? [] : [`command:${create[0]}`],
@@ -190,10 +198,14 @@ export const filesystem = defineModule({
       mounted: yesNo(growth?.mounted ?? false),
       words: joinWords(words),
     }
-    const { stdout } = await mustRun(host, applyScript(values, { timeoutMs: 60 * 60_000 }), summary[0]!)
+    const { stdout } = await mustRun(
+      host,
+      applyScript(values, { timeoutMs: 60 * 60_000 }),
+      phraseTexts(summary)[0]!,
+    )
     // xfs_db exits with 0 even when it refuses a file system with a dirty log.
     if (words[0] === 'xfs_db' && !stdout.includes('new UUID'))
-      throw new ModuleFailure(`could not ${summary[0]}: ${outputText(stdout)}`)
+      throw new ModuleFailure(`could not ${phraseTexts(summary)[0]}: ${outputText(stdout)}`)
     if (!growth) return { msg: outputText(stdout) }
     // Measure again, because the free space may have been too small to use.
     return { msg: outputText(stdout), changed: (await measure(host, args.dev, growth)).limit !== size.limit }

@@ -1,5 +1,6 @@
+import { creation, destruction } from '../../changes.js'
 import { type Change, ModuleFailure, type Resource } from '../kit/module.js'
-import type { Signature } from './device.js'
+import { overwriting, type Signature } from './device.js'
 import { type PartedArgs as Args, splitPosition } from './parted-args.js'
 import type { Partition, PartitionTable } from './partition-table.js'
 
@@ -31,7 +32,10 @@ export function planLayout(args: Args, state: DiskState): Change<Layout> | undef
   if (args.state === 'absent') {
     // parted shows a file system on the whole device as a partition.
     if (!partition || (table === 'loop' && label !== 'loop')) return undefined
-    return { summary: [`remove partition ${number} of ${device}`], data: { words: ['rm', `${number}`] } }
+    return {
+      summary: [destruction(`partition ${number} of ${device}`)],
+      data: { words: ['rm', `${number}`] },
+    }
   }
   if (table === label && partition)
     return args.resize ? planResize(args, state.inBytes, partition) : undefined
@@ -45,7 +49,7 @@ export function planLayout(args: Args, state: DiskState): Change<Layout> | undef
       keep + lossHint,
     )
   }
-  return planCreation(args, table === label ? state.inBytes.partitions : undefined)
+  return planCreation(args, table === label ? state.inBytes.partitions : undefined, existingContent)
 }
 
 function contentOf({ signature, inBytes: { disk, partitions } }: DiskState): string | undefined {
@@ -57,14 +61,20 @@ function contentOf({ signature, inBytes: { disk, partitions } }: DiskState): str
 }
 
 /** Plans a new partition. @param existing the current partitions, or undefined if the table must be created too */
-export function planCreation(args: Args, existing: readonly Partition[] | undefined): Change<Layout> {
+export function planCreation(
+  args: Args,
+  existing: readonly Partition[] | undefined,
+  overwritten?: string,
+): Change<Layout> {
   const { device, number = 1, label, part_type: type, fs_type: fs, part_start: start, part_end: end } = args
   const resource = (num: number): Resource => `partition:${num} of ${device}`
   const separator = device.startsWith('/dev/disk/') ? '-part' : /\d$/.test(device) ? 'p' : ''
   return {
     summary: [
-      ...(existing ? [] : [`create a ${label} table on ${device}`]),
-      `create partition ${number} of ${device} from ${start} to ${end}`,
+      ...(existing
+        ? []
+        : [{ ...creation(`a ${label} table on ${device}`), ...overwriting(device, overwritten) }]),
+      creation(`partition ${number} of ${device} from ${start} to ${end}`),
     ],
     requires: numbersBefore(args)
       .filter((num) => !existing?.some((one) => one.num === num))
@@ -99,7 +109,14 @@ function planResize(args: Args, { disk }: PartitionTable, partition: Partition):
   if (growth < 0 && !args.force)
     throw new ModuleFailure(`part_end: ${end} would shrink partition ${number} of ${device}`, {}, lossHint)
   return {
-    summary: [`${growth < 0 ? 'shrink' : 'grow'} partition ${number} of ${device} to ${end}`],
+    summary: [
+      {
+        action: 'change',
+        verb: growth < 0 ? 'shrink' : 'grow',
+        subject: `partition ${number} of ${device} to ${end}`,
+        ...(growth < 0 && { loss: `the data at the end of partition ${number} of ${device} is lost` }),
+      },
+    ],
     data: { words: ['resizepart', `${number}`, end], ...(growth < 0 && { shrinks: true }) },
   }
 }

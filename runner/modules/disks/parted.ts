@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { phraseTexts } from '../../changes.js'
 import { type Change, defineModule, ModuleFailure, type ProbeHost, type Resource } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { shellScript, yesNo } from '../kit/script.js'
@@ -109,7 +110,7 @@ export const parted = defineModule({
       const all = args.state === 'absent' ? words : ['unit', args.unit, ...words]
       const { device, align } = args
       const values = { device, align, expected: state.signature.text, shrinks: yesNo(shrinks ?? false) }
-      await mustRun(host, applyScript({ ...values, words: joinWords(all) }), summary.join(', '))
+      await mustRun(host, applyScript({ ...values, words: joinWords(all) }), phraseTexts(summary).join(', '))
       script.push(...all)
       return run(await read(host, args), { words: [] })
     }

@@ -1,6 +1,7 @@
 import { basename } from 'node:path'
 import { text as readText } from 'node:stream/consumers'
 import { z } from 'zod'
+import { phraseTexts } from '../../changes.js'
 import { Secret } from '../../secrets/secret.js'
 import { isAnsibleTask } from '../kit/ansible-task.js'
 import { defineModule, ModuleFailure, type ProbeHost } from '../kit/module.js'
@@ -205,7 +206,7 @@ export const getUrl = defineModule({
     const fields = await applyFile(host, await downloadOnController(host, args, data))
     // A download with the same content leaves the file in place, so that only its attributes can change.
     const isKept = data.kind === 'write' && data.spec.before.sha256 === fields.checksum
-    const isSame = isKept && summary.length === 1
+    const isSame = isKept && phraseTexts(summary).length === 1
     if (isKept && !isSame)
       Object.assign(
         fields,

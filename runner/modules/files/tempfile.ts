@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { creation } from '../../changes.js'
 import { defineModule } from '../kit/module.js'
 import { mustRun } from '../kit/outcome.js'
 import { name, path } from '../kit/schema.js'
@@ -63,7 +64,7 @@ export const tempfile = defineModule({
   },
   args,
   probe: async (_host, _args: Args) => undefined,
-  diff: (args) => ({ summary: [`create a temporary ${args.state}`], provides: ['*'], data: undefined }),
+  diff: (args) => ({ summary: [creation(`a temporary ${args.state}`)], provides: ['*'], data: undefined }),
   async findMissing(host, { path }) {
     if (path === undefined) return []
     const { file } = await probeFile(host, { path, follow: true, hash: false })

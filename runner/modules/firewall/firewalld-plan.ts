@@ -1,3 +1,4 @@
+import { creation, deletion } from '../../changes.js'
 import { type Change, ModuleFailure, type ProbeHost } from '../kit/module.js'
 import { outputText } from '../kit/outcome.js'
 import { shellScript } from '../kit/script.js'
@@ -108,7 +109,10 @@ export function planFirewalld(
   const line = (on: boolean) => `${on ? subject : `no ${subject}`}\n`
   return {
     summary: [
-      `${wanted ? 'enable' : 'disable'} ${subject}${scopes.length > 0 ? ` (${scopes.join(', ')})` : ''}`,
+      (wanted ? creation : deletion)(
+        `${subject}${scopes.length > 0 ? ` (${scopes.join(', ')})` : ''}`,
+        wanted ? 'enable' : 'disable',
+      ),
     ],
     differences: [{ subject: `firewalld ${zone}`.trim(), before: line(!wanted), after: line(wanted) }],
     data: work,

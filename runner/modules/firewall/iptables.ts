@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import type { Phrase } from '../../changes.js'
 import { type Change, defineModule } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { bool, int, name, nameList, text } from '../kit/schema.js'
@@ -204,7 +205,13 @@ export const iptables = defineModule({
     return {
       ...(lacksChain ? { requires: [`chain:${chain}`] } : {}),
       ...(createsChain ? { provides: [`chain:${chain}`] } : {}),
-      summary: steps.map(({ program, options }) => [program, '-t', args.table, ...options].join(' ')),
+      summary: steps.map(
+        ({ program, options }): Phrase => ({
+          action: args.policy ? 'change' : args.flush || args.state === 'absent' ? 'delete' : 'create',
+          verb: program,
+          subject: ['-t', args.table, ...options].join(' '),
+        }),
+      ),
       data: steps
         .map(({ program, options }) =>
           joinWords([program, '-w', `${args.wait}`, '-t', args.table, ...options]),

@@ -1,6 +1,8 @@
 import type { Readable } from 'node:stream'
 import type { z } from 'zod'
+import type { Phrase } from '../../changes.js'
 import type { Difference } from '../../events.js'
+import { asProblem, type Problem, problemText, type Reason } from '../../problems.js'
 import type { Output, Script } from '../../transport/transport.js'
 import type { Query } from './batched-query.js'
 import type { RunStore } from './run-store.js'
@@ -77,8 +79,8 @@ export type Resource = string
 
 /** A planned change. `data` is passed on to `apply`. */
 export interface Change<C = undefined> {
-  /** Short phrases such as `create /etc/x` or `mode 0644 → 0600`. */
-  readonly summary: readonly string[]
+  /** What changes: `{ action: 'create', subject: '/etc/x' }`, or a short phrase such as `restart nginx`. */
+  readonly summary: readonly Phrase[]
   readonly differences?: readonly Difference[]
   /** The data by which a saved plan recognizes this change. Default: the arguments and the differences. */
   readonly content?: unknown
@@ -230,13 +232,24 @@ export function defineModule<
 
 /** A task failure. Its `fields` are added to the failed result. */
 export class ModuleFailure extends Error {
+  /** Set if the failure was foreseen. The user then sees these, and not the task. */
+  readonly problems: readonly Problem[] | undefined
+
   constructor(
-    message: string,
+    reason: Reason | readonly Reason[],
     readonly fields: ResultFields = {},
     readonly hint?: string,
   ) {
-    super(message)
+    const problems = typeof reason === 'object' && reason ? [reason].flat().map(asProblem) : undefined
+    super(problems?.map(problemText).join('; ') ?? (reason as string))
     this.name = 'ModuleFailure'
+    this.problems = problems
+  }
+
+  /** Ends the message with a sentence, such as what the run has done so far. */
+  concluding(sentence: string): this {
+    this.message += `${this.message.includes('\n') ? '\n' : '. '}${sentence}`
+    return this
   }
 }
 

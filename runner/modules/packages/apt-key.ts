@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { creation, presence } from '../../changes.js'
 import { applyTextFile, planTextFile, type TextFileChanges } from '../files/edit/text-file.js'
 import { webOptions, webVars } from '../files/lib/download.js'
 import { expandHome, findPath } from '../files/lib/fragments.js'
@@ -113,11 +114,11 @@ export const aptKey = defineModule({
   diff(args, { answers, ...state }): Change<TextFileChanges[]> | undefined {
     const removes = args.state === 'absent'
     if (state.missing && !removes)
-      return { summary: [`add the key ${args.file}`], requires: [`file:${args.file}`], data: [] }
+      return { summary: [creation(`the key ${args.file}`, 'add')], requires: [`file:${args.file}`], data: [] }
     const edits = answers.map((answer) => editRing(args, state, answer)).filter(({ ids }) => ids.length > 0)
     if (edits.length === 0) return undefined
     return {
-      summary: edits.flatMap(({ ids }) => ids.map((id) => `${removes ? 'remove' : 'add'} the key ${id}`)),
+      summary: edits.flatMap(({ ids }) => ids.map((id) => presence(!removes, `the key ${id}`, 'add'))),
       differences: edits.map(({ subject, ids }) => ({
         subject,
         before: '',

@@ -21,6 +21,7 @@ import {
   withoutSource,
   withSource,
 } from './lib/apt-sources.js'
+import { listUpdate } from './lib/plan.js'
 import { checkReachable } from './lib/reach-repository.js'
 import { defaultSpec } from './lib/wanted.js'
 
@@ -118,10 +119,7 @@ export const aptRepository = editsSharedFile({
     if (changes.length === 0) return undefined
     return {
       ...changes[0],
-      summary: [
-        ...changes.flatMap(({ summary }) => summary),
-        ...(args.update_cache ? ['update the package lists'] : []),
-      ],
+      summary: [...changes.flatMap(({ summary }) => summary), ...(args.update_cache ? [listUpdate] : [])],
       differences: changes.flatMap(({ differences = [] }) => differences),
       data: { files: changes.map(({ data }) => data), probedFiles },
     }

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { deletion } from '../../changes.js'
 import { applyTextFile, planTextFile, type TextFileChanges } from '../files/edit/text-file.js'
 import { webOptions, webVars } from '../files/lib/download.js'
 import { type FileProbeResult, probeFile } from '../files/lib/probe.js'
@@ -163,7 +164,7 @@ export const deb822Repository = defineModule({
       summary: [
         ...(key === ''
           ? []
-          : [key === 'fetch' ? `fetch ${args.signed_by} to ${keyring.path}` : `remove ${keyring.path}`]),
+          : [key === 'fetch' ? `fetch ${args.signed_by} to ${keyring.path}` : deletion(keyring.path)]),
         ...(change?.summary ?? []),
       ],
       differences: change?.differences ?? [],

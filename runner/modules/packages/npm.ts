@@ -131,7 +131,11 @@ export const npm = defineModule({
     const [command = '', ...subjects] = steps[0]!.filter((one) => one !== '')
     return {
       summary: [
-        `npm ${[command, ...subjects].join(' ')}${args.path === undefined ? '' : ` in ${args.path}`}`,
+        {
+          action: command === 'uninstall' ? 'delete' : command === 'update' ? 'change' : 'create',
+          verb: 'npm',
+          subject: `${[command, ...subjects].join(' ')}${args.path === undefined ? '' : ` in ${args.path}`}`,
+        },
       ],
       ...(state.npm ? {} : { requires: ['command:npm'] }),
       provides: ['*'],

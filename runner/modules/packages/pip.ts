@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { creation, presence } from '../../changes.js'
 import { enterChdir } from '../commands/creates-removes.js'
 import { type Change, defineModule, ModuleFailure, Unpredictable } from '../kit/module.js'
 import { outputFields, outputText } from '../kit/outcome.js'
@@ -213,8 +214,8 @@ export const pip = defineModule({
       summary: [
         ...(state.pip || args.virtualenv === undefined
           ? []
-          : [`create the virtual environment ${args.virtualenv}`]),
-        ...toChange.map((one) => `${verb} ${one}`),
+          : [creation(`the virtual environment ${args.virtualenv}`)]),
+        ...toChange.map((one) => presence(args.state !== 'absent', one, verb)),
       ],
       ...(state.pip || args.virtualenv !== undefined ? {} : { requires: ['command:pip3'] }),
       provides: ['*'],

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { creation, deletion, presence } from '../../changes.js'
 import { webOptions, webVars } from '../files/lib/download.js'
 import { expandHome, findPath } from '../files/lib/fragments.js'
 import { webGet } from '../files/lib/web-get.js'
@@ -155,7 +156,7 @@ function plan(args: Args, state: State): Change<Changes> | undefined {
   const { imported, wanted } = state
   const subject = `rpm key ${args.key}`
   if (state.missing) {
-    const summary = [`${args.state === 'present' ? 'import' : 'remove'} ${args.key}`]
+    const summary = [presence(args.state === 'present', args.key, 'import')]
     return { summary, requires: [`file:${args.key}`], data: { key: '', remove: [] } }
   }
   checkFingerprints(args, wanted?.keys ?? [])
@@ -167,7 +168,7 @@ function plan(args: Args, state: State): Change<Changes> | undefined {
     )
     if (toRemove.length === 0) return undefined
     return {
-      summary: toRemove.map(({ fingerprint }) => `remove the key ${fingerprint}`),
+      summary: toRemove.map(({ fingerprint }) => deletion(`the key ${fingerprint}`)),
       differences: [{ subject, before: lines(toRemove), after: '' }],
       data: { key: '', remove: toRemove.map((one) => one.package) },
     }
@@ -187,7 +188,7 @@ function plan(args: Args, state: State): Change<Changes> | undefined {
   )
   if (toImport.length === 0) return undefined
   return {
-    summary: toImport.map(({ fingerprint }) => `import the key ${fingerprint}`),
+    summary: toImport.map(({ fingerprint }) => creation(`the key ${fingerprint}`, 'import')),
     differences: [{ subject, before: '', after: lines(toImport) }],
     data: { key: wanted.text, remove: [] },
   }

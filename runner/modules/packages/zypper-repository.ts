@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { creation, deletion, type Phrase } from '../../changes.js'
 import { webOptions, webVars } from '../files/lib/download.js'
 import { webGet } from '../files/lib/web-get.js'
 import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
@@ -112,7 +113,7 @@ export const zypperRepository = defineModule({
     if (args.state === 'absent') {
       if (found.length === 0) return undefined
       return changeOf(
-        found.map((one) => `remove the repository ${one.alias}`),
+        found.map((one) => deletion(`the repository ${one.alias}`)),
         found,
         [],
         remove,
@@ -128,7 +129,7 @@ export const zypperRepository = defineModule({
     if (found.length === 1 && isSame(current!, wanted, args)) return undefined
     const commands = [...remove, addCommand(args, wanted), ...refreshCommand(args, wanted)]
     return changeOf(
-      [`${current ? 'change' : 'add'} the repository ${wanted.alias}`],
+      [current ? `change the repository ${wanted.alias}` : creation(`the repository ${wanted.alias}`, 'add')],
       found,
       [wanted],
       commands,
@@ -192,7 +193,7 @@ const refreshCommand = ({ auto_import_keys, runrefresh }: Args, { alias }: Zyppe
     : []
 
 const changeOf = (
-  summary: string[],
+  summary: Phrase[],
   before: readonly ZypperRepo[],
   after: readonly ZypperRepo[],
   commands: readonly (readonly string[])[],

@@ -1,3 +1,4 @@
+import { creation, deletion } from '../../changes.js'
 import { type ApplyHost, type Change, ModuleFailure, type ResultFields } from '../kit/module.js'
 import { outputFields } from '../kit/outcome.js'
 import { shellScript } from '../kit/script.js'
@@ -91,7 +92,11 @@ export function planOpenrc(spec: OpenrcSpec, state: OpenrcState): Change<OpenrcC
     summary: [
       ...(enable === ''
         ? []
-        : [enable === 'add' ? `add ${name} to ${runlevel}` : `remove ${name} from ${runlevel}`]),
+        : [
+            enable === 'add'
+              ? creation(`${name} to ${runlevel}`, 'add')
+              : deletion(`${name} from ${runlevel}`),
+          ]),
       ...(wanted === '' ? [] : [`${wanted} ${name}`]),
     ],
     differences: [

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import type { Phrase } from '../../changes.js'
 import { findPath } from '../files/lib/fragments.js'
 import { missingPaths } from '../files/lib/missing-paths.js'
 import { isAnsibleTask } from '../kit/ansible-task.js'
@@ -115,7 +116,13 @@ export const alternatives = defineModule({
     }[args.state]
     if (steps.length === 0) return undefined
     return {
-      summary: steps.map((step) => `${step} ${step === 'auto' ? name : `${path} for ${name}`}`),
+      summary: steps.map(
+        (step): Phrase => ({
+          action: step === 'install' ? 'create' : step === 'remove' ? 'delete' : 'change',
+          verb: step,
+          subject: step === 'auto' ? name : `${path} for ${name}`,
+        }),
+      ),
       differences: [
         {
           subject: name,

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { z } from 'zod'
+import { creation } from '../../changes.js'
 import { areSameLines, splitLines, withLf } from '../files/edit/lines.js'
 import { redactUrl, webOptions } from '../files/lib/download.js'
 import { findPath } from '../files/lib/fragments.js'
@@ -167,12 +168,11 @@ export const authorizedKey = editsSharedFile({
     return { key, file, lines, sum: createHash('sha256').update(bytes).digest('hex') }
   },
   diff(args, { key, file, lines, sum }): Change<Changes> | undefined {
-    const verb = args.state === 'absent' ? 'remove' : 'add'
     if (lines === undefined)
       return args.state === 'absent'
         ? undefined
         : {
-            summary: [`${verb} a key of ${args.user}`],
+            summary: [creation(`a key of ${args.user}`, 'add')],
             requires: [`user:${args.user}`],
             data: { body: '', sum },
           }

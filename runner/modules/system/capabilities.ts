@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { presence } from '../../changes.js'
 import { findPath } from '../files/lib/fragments.js'
 import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
@@ -86,9 +87,9 @@ export const capabilities = defineModule({
     const after = new Map(current ?? [])
     if (args.state === 'present') after.set(name, setsOf(sets))
     else after.delete(name)
-    const action = args.state === 'present' ? `add ${args.capability} to` : `remove ${name} from`
+    const subject = `${args.state === 'present' ? `${args.capability} to` : `${name} from`} ${args.path}`
     return {
-      summary: [`${action} ${args.path}`],
+      summary: [presence(args.state === 'present', subject, 'add')],
       differences: [{ subject: args.path, before: linesOf(current ?? new Map()), after: linesOf(after) }],
       ...(current ? {} : { requires: [`file:${args.path}`] }),
       data: [...after].map(([one, letters]) => `${one}=${letters}`).join(' '),

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { creation } from '../../changes.js'
 import { planText, probedLines } from '../files/edit/edit.js'
 import { areSameLines, joinLines, withLf } from '../files/edit/lines.js'
 import { applyTextFile } from '../files/edit/text-file.js'
@@ -155,7 +156,7 @@ export const cron = editsSharedFile({
       return args.state === 'absent'
         ? undefined
         : {
-            summary: [`add the job ${args.name}`],
+            summary: [creation(`the job ${args.name}`, 'add')],
             requires: ['command:crontab'],
             data: { before: '', table: '' },
           }

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { creation, deletion } from '../../changes.js'
 import { takenIds } from '../files/lib/missing-owners.js'
 import { type Change, defineModule, ModuleFailure } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
@@ -70,9 +71,9 @@ export const group = defineModule({
     if (args.state === 'absent')
       return gid === undefined
         ? undefined
-        : { summary: [`remove group ${args.name}`], provides: [`gid:${gid}`], data: 'remove' }
+        : { summary: [deletion(`group ${args.name}`)], provides: [`gid:${gid}`], data: 'remove' }
     if (gid === undefined)
-      return { summary: [`create group ${args.name}`], provides: [`group:${args.name}`], data: 'create' }
+      return { summary: [creation(`group ${args.name}`)], provides: [`group:${args.name}`], data: 'create' }
     if (args.gid === undefined || args.gid === gid) return undefined
     return { summary: [`gid ${gid} → ${args.gid} of ${args.name}`], data: 'change' }
   },

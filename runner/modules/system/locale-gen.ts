@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { presence } from '../../changes.js'
 import { planEdit, probedLines } from '../files/edit/edit.js'
 import { printText, readText } from '../files/edit/text-file.js'
 import { applyFile } from '../files/lib/apply.js'
@@ -80,7 +81,7 @@ export const localeGen = editsSharedFile({
     const names = args.name.filter((name) => isInstalled(name) !== (args.state === 'present'))
     if (names.length === 0) return undefined
     const verb = args.state === 'present' ? 'generate' : 'remove'
-    const summary = names.map((name) => `${verb} the locale ${name}`)
+    const summary = names.map((name) => presence(args.state === 'present', `the locale ${name}`, verb))
     if (probed.file.kind === 'absent') return { summary, requires: [`file:${file}`], data: undefined }
     const before = probedLines(probed)
     const after = localeLines(before.lines, supported, names, args.state === 'present')

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { deletion, type Phrase } from '../../changes.js'
 import { expandHome, findPath } from '../files/lib/fragments.js'
 import { missingOwners } from '../files/lib/missing-owners.js'
 import { missingParent } from '../files/lib/missing-paths.js'
@@ -176,13 +177,13 @@ const fieldsOf = (args: Args, fingerprint: string, key: string) => ({
 
 /** @throws ModuleFailure if the existing key is unsuitable and `regenerate` does not allow replacing it */
 function plan(args: Args, state: State): Change<Changes> | undefined {
-  const change = (phrase: string, step: Changes['step'], text = ''): Change<Changes> => ({
+  const change = (phrase: Phrase, step: Changes['step'], text = ''): Change<Changes> => ({
     summary: [phrase],
     provides: step === 'remove' ? [] : [`file:${state.path}`, `file:${state.path}.pub`],
     data: { path: state.path, step, public: text },
   })
   if (args.state === 'absent')
-    return state.kind === 'absent' ? undefined : change(`remove the key pair ${state.path}`, 'remove')
+    return state.kind === 'absent' ? undefined : change(deletion(`the key pair ${state.path}`), 'remove')
   if (state.kind !== 'there' || shouldRegenerate(args, state))
     return change(`generate the key pair ${state.path}`, 'generate')
   const current = readPublicKey(state.public)

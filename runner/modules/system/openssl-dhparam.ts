@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { creation, deletion } from '../../changes.js'
 import { applyFile } from '../files/lib/apply.js'
 import { attributesAfter, type SetAttributes } from '../files/lib/attributes.js'
 import { expandHome, findPath, printState } from '../files/lib/fragments.js'
@@ -78,14 +79,18 @@ export const opensslDhparam = defineModule({
     { path, size, state, force, ...attributes },
     { file, now },
   ): Change<string | SetAttributes> | undefined {
-    if (state === 'absent') return now === 'absent' ? undefined : { summary: [`remove ${path}`], data: '' }
+    if (state === 'absent') return now === 'absent' ? undefined : { summary: [deletion(path)], data: '' }
     if (now === `${size}` && !force) {
       const { set, phrases } = attributesAfter(attributes, file)
       return phrases.length === 0
         ? undefined
         : { summary: phrases.map((phrase) => `${phrase} of ${path}`), data: set }
     }
-    return { summary: [`generate ${path} (${size} bits)`], provides: [`file:${path}`], data: `${size}` }
+    return {
+      summary: [creation(`${path} (${size} bits)`, 'generate')],
+      provides: [`file:${path}`],
+      data: `${size}`,
+    }
   },
   async findMissing(host, args, { data }) {
     if (data === '') return []

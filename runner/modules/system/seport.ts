@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { creation, deletion } from '../../changes.js'
 import { type Change, defineModule } from '../kit/module.js'
 import { mustRun, outputText } from '../kit/outcome.js'
 import { bool, name, textList } from '../kit/schema.js'
@@ -102,8 +103,8 @@ export const seport = defineModule({
     return {
       summary: ports.map((port) =>
         state === 'present'
-          ? `add ${proto} port ${port} to ${setype}`
-          : `remove ${proto} port ${port} from ${setype}`,
+          ? creation(`${proto} port ${port} to ${setype}`, 'add')
+          : deletion(`${proto} port ${port} from ${setype}`),
       ),
       differences: [
         { subject, before: state === 'present' ? '' : list, after: state === 'present' ? list : '' },

@@ -2,6 +2,7 @@ import { type Diagnostic, didYouMean } from '../../errors.js'
 import type { Check, CheckInput, Finding } from '../../library/check.js'
 import { documentedVariables } from '../../library/role-options.js'
 import type { Span } from '../../source.js'
+import { spanWithin } from '../../vars/place.js'
 import type { Plan } from '../plays.js'
 import type { Reader } from '../read/context.js'
 import { outlineOf } from './run-outline.js'
@@ -55,13 +56,14 @@ export function runChecks(
     if (!repeats.get(key)?.push(finding)) repeats.set(key, [finding])
   }
   for (const same of repeats.values())
-    for (const [index, { at, message, ...finding }] of same.slice(0, maxPlaces).entries()) {
+    for (const [index, { at, path, message, ...finding }] of same.slice(0, maxPlaces).entries()) {
       const hidden = index === maxPlaces - 1 ? same.length - maxPlaces : 0
       const prefix = 'name' in at && at.isExtra ? '-e: ' : ''
+      const variable = 'name' in at ? settings.variables.get(at) : undefined
       reader.report({
         ...finding,
         message: `${prefix}${message}${hidden > 0 ? ` (here, and in ${hidden} more)` : ''}`,
-        span: 'name' in at ? settings.variables.get(at)?.origin.span : inventory.groups.get(at.group)?.span,
+        span: 'name' in at ? variable && spanWithin(variable, path) : inventory.groups.get(at.group)?.span,
       })
     }
 }

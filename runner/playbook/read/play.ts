@@ -30,6 +30,7 @@ import {
 import { addRoleHandlers, insertHandlers, readRoleEntry } from './imports.js'
 import { onlyHandlers } from './include/handlers.js'
 import { extendContext, inheritKeywords } from './inherit.js'
+import { isShipped } from './language.js'
 import { readPrompts } from './prompts.js'
 import { addRolePlugins } from './python.js'
 import { ownVariables } from './role/layers.js'
@@ -103,6 +104,7 @@ export function readPlay(
   }
   return {
     name: value('name'),
+    isShipped: isShipped(mapping.span.file.path, reader),
     hosts: readValue(hosts, reader),
     gatherFacts: readGathering(mapping, context, reader),
     serial: readSerial(nodeOf(mapping, 'serial'), reader),

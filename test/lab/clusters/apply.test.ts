@@ -218,7 +218,7 @@ describe('nodes that left the inventory', () => {
   it('leave with --prune and are wiped, unless tsplay did not join them', async () => {
     await kubectl('annotate node agent-1 tsplay.dev/record-')
     expect(await apply('--prune')).toMatch(
-      /remove agent-2 from the cluster.*wipe agent-2.*did not join or adopt them: agent-1/s,
+      /remove agent-2 from the cluster.*uninstall k3s on agent-2.*did not join or adopt them: agent-1/s,
     )
     expect(await nodes()).toEqual(['agent-1', 'server-1'])
     expect([await isInstalled('agent-1'), await isInstalled('agent-2')]).toEqual([true, false])
@@ -278,7 +278,7 @@ if (isNightly)
       setHosts(['server-1', 'server-2', 'agent-1'], ['agent-2'])
       vars.k3s_disable = ['traefik']
       expect(await apply('--prune')).toMatch(
-        /remove server-3.*restart server-1.*join agent-1.*wipe server-3/s,
+        /remove server-3.*restart server-1.*join agent-1.*uninstall k3s on server-3/s,
       )
       expect([await nodes(), await isInstalled('server-3')]).toEqual([
         ['agent-1', 'agent-2', 'server-1', 'server-2'],
@@ -289,7 +289,7 @@ if (isNightly)
 
     it('the first server is replaced', async () => {
       setHosts(['server-2', 'agent-1', 'server-3'], ['agent-2'])
-      expect(await apply('--prune')).toMatch(/join server-3.*remove server-1.*wipe server-1/s)
+      expect(await apply('--prune')).toMatch(/join server-3.*remove server-1.*uninstall k3s on server-1/s)
       expect(await isInstalled('server-1')).toBe(false)
       await expectEmptyPlan()
     })

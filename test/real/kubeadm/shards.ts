@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { openBundle } from '../../../runner/app/shard-job/bundle.js'
 import { shardOf } from '../../../runner/engine/shard/split.js'
-import { hostList } from '../../../runner/report/host-list.js'
+import { asWords, hostList } from '../../../runner/host-ranges.js'
 import { runOrThrow, sleep, waitFor } from '../../lab/run.js'
 import { eventually } from '../canaries.js'
 import type { Cluster } from './cluster.js'
@@ -151,8 +151,8 @@ async function checkLostPods(fleet: Fleet): Promise<void> {
   const [first, second, third] = [1, 2, 3].map((shard) =>
     lightHosts.filter((host) => shardOf(host, 3) === shard),
   )
-  assert.ok(output.includes(`failed ${hostList(first!)}  its pod `), output)
-  assert.ok(output.includes(`failed ${hostList(second!)}  its pod was stopped`), output)
+  assert.ok(output.includes(`failed ${hostList(first!, asWords)}  its pod `), output)
+  assert.ok(output.includes(`failed ${hostList(second!, asWords)}  its pod was stopped`), output)
   assert.match(output, /ended with exit code 137[\s\S]*--limit @failed\n$/)
   assert.deepEqual(fleet.hostsWithFile('lost/done'), third)
   await checkNoLeftovers(fleet)

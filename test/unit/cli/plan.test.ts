@@ -57,7 +57,7 @@ a, b
   ? shop : Report
 b
   - remove /old (shop : Clean up)
-Messages of a, b
+Notes on a, b
   mind the gap
 2 to create, 3 to change, 1 to delete, 1 unknown.
 `,
@@ -66,7 +66,7 @@ Messages of a, b
   expect((await tsplay(cwd, 'plan', '-v')).stdout).toContain('▶ Set up the shop')
   expect((await tsplay(cwd, 'plan', '--diff')).stdout).toContain('+two')
   expect((await tsplay(cwd, 'plan', '--markdown', '-')).stdout).toMatch(
-    /^### Plan: 2 to create.*\n\n```diff\na, b\n\+ +create /,
+    /^### Plan: 2 to create.*\n\n```diff\n {2}a, b\n\+ +create /,
   )
 })
 
@@ -121,7 +121,9 @@ it.each([
 })
 
 it('text of a host cannot end the block of the Markdown', () => {
-  expect(planMarkdown(['  ````', 'No changes.'])).toBe('### Plan: No changes.\n\n`````diff\n  ````\n`````\n')
+  expect(planMarkdown([{ text: '````' }, { text: 'No changes.' }])).toBe(
+    '### Plan: No changes.\n\n`````diff\n  ````\n`````\n',
+  )
 })
 
 describe('a saved plan', () => {

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { runApp } from '../../../runner/app/run.js'
-import { commandHints } from '../../../runner/cli/command-hints.js'
 import { manPage } from '../../../runner/cli/commands/man.js'
 import { playbookRun } from '../../../runner/cli/commands/playbook.js'
 import { unlockRun } from '../../../runner/cli/commands/unlock.js'
@@ -110,41 +109,16 @@ it('the help and the man page have each shipped playbook, and its help fits 80 c
     expect(page).toMatch(/^ +--replicas N .* the number/m)
 })
 
-describe('hints', () => {
-  const rewrite = commandHints(['prod.yaml'], (name) => name === 'addons.yaml')
-
-  it.each([
-    [
-      'run reset.yaml --limit a, then scale.yaml.',
-      'run tsplay reset -i prod.yaml --limit a, then tsplay scale -i prod.yaml.',
-    ],
-    ['(remove-node.yaml -e node=a)', '(tsplay remove-node -i prod.yaml -e node=a)'],
-    ["tsplay -i cluster.yaml -i 'a b' addons.yaml", 'tsplay addons -i prod.yaml'],
-    ['run tsplay apply -e discard_data=true', 'run tsplay apply -i prod.yaml -e discard_data=true'],
-  ])('writes %j with commands', (text, expected) => {
-    expect([rewrite(text), rewrite(expected)]).toEqual([expected, expected])
-  })
-
-  it.each([
-    'addons.yaml has no objects',
-    '/etc/kubernetes/upgrade.yaml, config.yaml, my-backup.yaml and backup.yaml.bak',
-    'cluster.yaml:3:1',
-    '-e kubeconfig=kubeconfig.yaml -i cluster.yaml',
-  ])('keeps %j', (text) => {
-    expect(rewrite(text)).toBe(text)
-  })
-})
-
 describe("a user's copy of a playbook", () => {
   async function run(line: string, play: string, answers: string[] = []) {
     const cwd = project({ 'remove-node.yaml': `- { hosts: a, gather_facts: false, ${play} }\n` })
-    const { options, notes, rewriteHints } = request(`remove-node -i a, -c local ${line}`, cwd)!
+    const { options, notes, commandForm } = request(`remove-node -i a, -c local ${line}`, cwd)!
     expect(notes).toEqual(['Using ./remove-node.yaml instead of the shipped playbook'])
     let output = ''
     const [stream, { signal }] = [{ write: (text: string) => (output += text) }, new AbortController()]
     const context = { stdout: stream, stderr: stream, colour: false, cwd, stop: signal, abort: signal }
     const ask = async () => answers.shift() ?? expect.unreachable()
-    const code = await runApp(options, { ...context, rewriteHints, ask, interrupt: () => undefined })
+    const code = await runApp(options, { ...context, commandForm, ask, interrupt: () => undefined })
     return { code, output, cwd }
   }
 
@@ -156,12 +130,12 @@ describe("a user's copy of a playbook", () => {
     expect([code, answers, readFileSync(join(cwd, 'out'), 'utf8')]).toEqual([0, [], 'agent-1'])
   })
 
-  it.each([
-    ['plain', 'run tsplay status -i a,'],
-    ['jsonl', 'run status.yaml'],
-  ])('with --output %s, says %j', async (format, hint) => {
-    expect((await run(`--output ${format}`, 'tasks: [{ fail: { msg: run status.yaml } }]')).output).toContain(
-      hint,
+  it("keeps the user's names of tasks, and messages, as they are written", async () => {
+    const text = 'Install backup.yaml and token.yaml'
+    const { output } = await run(
+      '--check',
+      `tasks: [{ name: ${text}, command: 'true' }, { debug: { msg: run status.yaml } }]`,
     )
+    expect(output).toMatch(new RegExp(`~ ${text}.*run status.yaml`, 's'))
   })
 })

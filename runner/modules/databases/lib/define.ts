@@ -1,4 +1,5 @@
 import type { z } from 'zod'
+import type { Phrase } from '../../../changes.js'
 import type { Secret } from '../../../secrets/secret.js'
 import {
   type ApplyHost,
@@ -33,7 +34,7 @@ export interface Client<L> {
 
 /** The planned changes and the statements that apply them. */
 export interface Plan {
-  readonly summary: readonly string[]
+  readonly summary: readonly Phrase[]
   readonly statements: readonly string[]
   readonly requires?: readonly Resource[]
   readonly provides?: readonly Resource[]

@@ -1,3 +1,4 @@
+import { deletion } from '../../../changes.js'
 import type { ApplyHost, Change } from '../../kit/module.js'
 import { mustRun } from '../../kit/outcome.js'
 import { shellScript } from '../../kit/script.js'
@@ -37,7 +38,7 @@ export function planTextFile(
     if (file.kind === 'absent') return undefined
     const before = content?.toString('utf8') ?? ''
     return {
-      summary: [`remove ${path}`],
+      summary: [deletion(path)],
       differences: [{ subject: path, before, after: '' }],
       data: { remove: path },
     }

@@ -1,3 +1,4 @@
+import { creation } from '../../../changes.js'
 import { isAnsibleTask } from '../../kit/ansible-task.js'
 import { type Change, ModuleFailure } from '../../kit/module.js'
 
@@ -73,7 +74,12 @@ export function planGit(args: GitArgs, state: GitState): Change<GitChanges> | un
   const { repo, dest, version } = args
   if (!state.git) {
     const data = { step: 'clone', kind: 'head', version } as const
-    return { summary: [`clone ${repo} to ${dest}`], requires: ['command:git'], provides: ['*'], data }
+    return {
+      summary: [creation(`${repo} to ${dest}`, 'clone')],
+      requires: ['command:git'],
+      provides: ['*'],
+      data,
+    }
   }
   if (state.taken && args.clone) throw new ModuleFailure(`${dest} is not a clone, and not empty`)
   if (state.exists ? !args.update : !args.clone) return undefined
@@ -82,7 +88,7 @@ export function planGit(args: GitArgs, state: GitState): Change<GitChanges> | un
   const provides = [`file:${dest}`, '*']
   if (!state.exists)
     return {
-      summary: [`clone ${repo} to ${dest}`],
+      summary: [creation(`${repo} to ${dest}`, 'clone')],
       differences: [{ subject: dest, before: '', after: `${target.commit}\n` }],
       provides,
       data: { step: 'clone', ...data },

@@ -60,7 +60,9 @@ export function planFile(wanted: WantedFile, probed: FileProbeResult): Change<Fi
   const verb = file.kind === 'absent' ? 'create' : file.kind === 'link' ? 'replace the link' : 'change'
   return {
     ...base,
-    summary: [`${verb} ${path}`, ...phrases],
+    summary: [
+      { action: file.kind === 'absent' ? 'create' : 'change', verb, subject: path, attributes: phrases },
+    ],
     differences: [
       contentDifference(wanted.content, probed),
       ...(phrases.length ? [attributeDifference(path, phrases)] : []),

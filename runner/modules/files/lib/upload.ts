@@ -22,6 +22,7 @@ export async function uploadInto(
   target = directory,
 ): Promise<string> {
   const temp = uploadPath(directory, target)
+  host.waitsFor?.(`the copy of ${target}`)
   try {
     await host.upload(content, temp)
   } catch (error) {

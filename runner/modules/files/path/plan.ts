@@ -1,3 +1,4 @@
+import { creation, deletion } from '../../../changes.js'
 import { isAnsibleTask } from '../../kit/ansible-task.js'
 import { type Change, ModuleFailure } from '../../kit/module.js'
 import { attributesAfter, folderMode, modeOf, relativeMode, umaskOf } from '../lib/attributes.js'
@@ -84,7 +85,7 @@ function planState(spec: PathSpec, state: PathState): Change<PathChanges> | unde
       // To Ansible, a path with a trailing slash is never a file.
       if (isAnsibleTask(spec) && spec.path.endsWith('/') && state.followed.kind !== 'directory')
         return undefined
-      return { summary: [`remove ${state.path}`], data: { kind: 'absent', path: state.path } }
+      return { summary: [deletion(state.path)], data: { kind: 'absent', path: state.path } }
     case 'directory':
       return planDirectory(spec, state)
     case 'touch':
@@ -102,7 +103,7 @@ function planDirectory(spec: PathSpec, state: PathState): Change<PathChanges> | 
   if (state.file.kind === 'absent') {
     const { set } = attributesAfter(spec, state.file, true)
     return {
-      summary: [`create ${path}/`],
+      summary: [creation(`${path}/`)],
       provides: [`file:${path}`],
       data: { kind: 'directory', path, set, hasParent: state.file.parent },
     }
@@ -166,7 +167,11 @@ function planTouch(spec: PathSpec, state: PathState): Change<PathChanges> | unde
   const isLink = !spec.follow && state.file.kind === 'link'
   const mode = !isLink && (isNew || phrases.length > 0) ? set.mode : ''
   return {
-    summary: [...(isNew ? [`create ${path}`] : preserve ? [] : [`touch ${path}`]), ...phrases],
+    summary: isNew
+      ? [{ ...creation(path), attributes: phrases }]
+      : preserve
+        ? phrases
+        : [{ action: 'change', verb: 'touch', subject: path, attributes: phrases }],
     ...(followed.parent ? {} : { requires: [`file:${parentOf(path)}`] }),
     provides: providesOf(path),
     data: {

@@ -1,3 +1,4 @@
+import { creation, deletion, type Phrase } from '../../../changes.js'
 import { inTaskOf } from '../../kit/ansible-task.js'
 import { type Change, ModuleFailure, type ProbeHost } from '../../kit/module.js'
 import { yesNo } from '../../kit/script.js'
@@ -170,11 +171,13 @@ export function planSync(
   const modeOf = (entry: SyncEntry) => `mode ${found.get(entry.path)!.mode} → ${entry.mode}`
   return {
     summary: [
-      ...(state.exists ? [] : [`create ${root}/`]),
-      ...differing.map((entry) => `${verb(entry)} ${fullPath(entry.path)}${slash(entry)}`),
+      ...(state.exists ? [] : [creation(`${root}/`)]),
+      ...differing.map(
+        (entry): Phrase => ({ action: verb(entry), subject: `${fullPath(entry.path)}${slash(entry)}` }),
+      ),
       ...modeOnly.map((entry) => `${modeOf(entry)} of ${fullPath(entry.path)}`),
       ...owners.flatMap((entry) => (written.has(entry) ? [] : [`owner of ${fullPath(entry.path)}`])),
-      ...remove.map((path) => `remove ${fullPath(path)}`),
+      ...remove.map((path) => deletion(fullPath(path))),
     ],
     differences: [
       ...differing.map((entry) => ({

@@ -1,5 +1,6 @@
 import { chmod, mkdir, rm, symlink, utimes } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
+import { deletion } from '../../../changes.js'
 import { lstat, readdir, readlink } from '../../../disk.js'
 import { makeDirectory } from '../../../secrets/make-directory.js'
 import {
@@ -179,7 +180,7 @@ export function planPull({ src, dest }: PullOptions, state: PullState): Change<P
   return {
     summary: [
       ...differing.map(({ path, kind }) => `fetch ${join(root, path)}${kind === 'directory' ? '/' : ''}`),
-      ...remove.map((path) => `remove ${join(root, path)} on the controller`),
+      ...remove.map((path) => deletion(`${join(root, path)} on the controller`)),
     ],
     data: state,
   }

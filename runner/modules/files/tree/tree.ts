@@ -1,4 +1,5 @@
 import { basename, join } from 'node:path'
+import { creation } from '../../../changes.js'
 import { lstat, markInput, readdir, readlink, realpath, stat } from '../../../disk.js'
 import { isAnsibleTask } from '../../kit/ansible-task.js'
 import {
@@ -192,7 +193,10 @@ export function planTree(
   }))
   const changes = [...files, ...links]
   return {
-    summary: [...folders.map(({ path }) => `create ${path}/`), ...changes.flatMap(({ summary }) => summary)],
+    summary: [
+      ...folders.map(({ path }) => creation(`${path}/`)),
+      ...changes.flatMap(({ summary }) => summary),
+    ],
     differences: changes.flatMap(({ differences = [] }) => differences),
     provides: [
       ...folders.map(({ path }) => `file:${path}`),

@@ -1,3 +1,4 @@
+import { deletion } from '../../../changes.js'
 import { dropTempFiles, reportDiskFull } from '../../files/lib/temp-files.js'
 import { type ApplyHost, type Change, ModuleFailure } from '../../kit/module.js'
 import { mustRun } from '../../kit/outcome.js'
@@ -40,7 +41,9 @@ export function planNftables(spec: NftSpec, state: NftState): Change<NftChanges>
   if (sameFile && inKernel && conf === '') return undefined
   return {
     summary: [
-      ...(sameFile ? [] : [`${present ? 'set' : 'remove'} the rule ${wanted.comment}`]),
+      ...(sameFile
+        ? []
+        : [present ? `set the rule ${wanted.comment}` : deletion(`the rule ${wanted.comment}`)]),
       ...(inKernel || !sameFile ? [] : [`load the table ${table}`]),
       ...(conf === '' ? [] : [`include ${globFor(dest)} in ${conf}`]),
     ],

@@ -1,3 +1,4 @@
+import type { Phrase } from '../../../changes.js'
 import type { Change } from '../../kit/module.js'
 import { familyOf, normalizeAddress } from './address.js'
 import { isSameRule, type Rule, ruleWords } from './rule.js'
@@ -30,11 +31,20 @@ export function planUfw(spec: UfwSpec, state: UfwState): Change<Commands> | unde
   ]
   if (steps.length === 0) return undefined
   return {
-    summary: steps.map((words) => `ufw ${words.filter((word) => word !== '--force').join(' ')}`),
+    summary: steps.map(describe),
     differences: [{ subject: 'ufw', ...diffSides(spec, state) }],
     ...(state.installed ? {} : { requires: ['command:ufw'] }),
     data: steps,
   }
+}
+
+/** Describes a ufw command. Those that are not settings add or delete rules. */
+function describe(step: readonly string[]): Phrase {
+  const words = step.filter((word) => word !== '--force')
+  const command = words[words[0] === 'route' ? 1 : 0]!
+  const isSetting = ['default', 'logging', 'enable', 'disable', 'reload'].includes(command)
+  const action = isSetting ? 'change' : ['delete', 'reset'].includes(command) ? 'delete' : 'create'
+  return { action, verb: 'ufw', subject: words.join(' ') }
 }
 
 function policyStep({ policy }: UfwSpec, state: UfwState): string[][] {

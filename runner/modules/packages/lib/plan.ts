@@ -1,3 +1,4 @@
+import { creation, deletion, type Phrase, presence } from '../../../changes.js'
 import { matchesGlob } from '../../../glob.js'
 import { isAnsibleTask } from '../../kit/ansible-task.js'
 import { ModuleFailure } from '../../kit/module.js'
@@ -30,15 +31,15 @@ export function planPackages(spec: PackageSpec, state: PackageState): PlannedPac
   if (names.length === 0 && pending.length === 0 && !(update && isUpdateUseful) && !cleans) {
     // As in Ansible, this update is not a change.
     const data = { manager, names, update, pending: false }
-    return spec.alwaysUpdates ? { summary: ['update the package lists'], waits: 'time', data } : undefined
+    return spec.alwaysUpdates ? { summary: [listUpdate], waits: 'time', data } : undefined
   }
   const missing = [...state.missing]
   return {
     summary: [
-      ...(update ? ['update the package lists'] : []),
-      ...names.map((name) => `${verbOf(spec)} ${name}`),
+      ...(update ? [listUpdate] : []),
+      ...names.map((name) => presence(spec.state !== 'absent', name, verbOf(spec))),
       ...pending.map(describePending),
-      ...(cleans ? [`remove ${state.fetched} fetched package files`] : []),
+      ...(cleans ? [deletion(`${state.fetched} fetched package files`)] : []),
     ],
     differences: differences(spec, state, names, pending),
     ...(missing.length > 0 ? { requires: missing.map((path) => `file:${path}`) } : {}),
@@ -53,6 +54,8 @@ export function planPackages(spec: PackageSpec, state: PackageState): PlannedPac
   }
 }
 
+export const listUpdate: Phrase = { action: 'refresh', verb: 'update', subject: 'the package lists' }
+
 const missingManager = (use: PackageSpec['use']) =>
   use === 'auto'
     ? `this host has none of the supported package managers: ${managers.join(', ')}`
@@ -61,9 +64,9 @@ const missingManager = (use: PackageSpec['use']) =>
 const verbOf = ({ state }: PackageSpec) =>
   ({ present: 'install', latest: 'install or upgrade', absent: 'remove' })[state]
 
-function describePending({ name, before, after }: PendingChange): string {
-  if (after === null) return `remove ${name}`
-  return before === null ? `install ${name}` : `upgrade ${name}`
+function describePending({ name, before, after }: PendingChange): Phrase {
+  if (after === null) return deletion(name)
+  return before === null ? creation(name, 'install') : `upgrade ${name}`
 }
 
 /** Returns the .deb file if it must be installed, which is assumed if it does not exist yet. Downgrades must be allowed. */

@@ -1,3 +1,4 @@
+import { creation, deletion } from '../../../changes.js'
 import { isAnsibleTask } from '../../kit/ansible-task.js'
 import type { Change } from '../../kit/module.js'
 import type { UserArgs } from './user-args.js'
@@ -71,7 +72,7 @@ export function planUser(
     const flags = [...(args.force ? ['-f'] : []), ...(args.remove ? ['-r'] : [])]
     const words = [['userdel', ...flags, '--', name]]
     const provides = [`uid:${account?.uid}`, `no_user:${name}`]
-    return account && { summary: [`remove user ${name}`], provides, data: { words, setsPassword: false } }
+    return account && { summary: [deletion(`user ${name}`)], provides, data: { words, setsPassword: false } }
   }
   const options = [...optionsOf(args, account), ...expiryAndLockSteps(args, account, shadow)]
   const flags = options.flatMap(({ words }) => words)
@@ -87,7 +88,7 @@ export function planUser(
       return undefined
     const phrases = [
       ...(setsPassword ? [`password of ${name}`] : []),
-      ...(home === '' ? [] : [`create ${home}/`]),
+      ...(home === '' ? [] : [creation(`${home}/`)]),
       ...keyPhrase,
     ]
     const words = [...(flags.length > 0 ? [['usermod', ...flags, '--', name]] : []), ...chageCommands]
@@ -118,7 +119,7 @@ export function planUser(
   ]
   const data = { words, setsPassword: args.password !== undefined, makesKey, ...(isEarlier && { warnings }) }
   return {
-    summary: [`create user ${name}`, ...keyPhrase],
+    summary: [creation(`user ${name}`), ...keyPhrase],
     provides: [
       `user:${name}`,
       `group:${name}`,

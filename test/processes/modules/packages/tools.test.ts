@@ -96,7 +96,9 @@ test('zypper_repository detects unchanged, changed and duplicate repositories', 
   expect(summary({})).toBeUndefined()
   expect(summary({ priority: 50 })).toEqual(['change the repository a'])
   expect(summary({ enabled: false })).toEqual(['change the repository a'])
-  expect(summary({ state: 'absent' })).toEqual(['remove the repository a'])
+  expect(summary({ state: 'absent' })).toEqual([
+    { action: 'delete', verb: 'remove', subject: 'the repository a' },
+  ])
   const duplicateRepos = readRepos(`${text}[b]\nbaseurl=https://example.org/a\n`)
   expect(() => summary({}, duplicateRepos)).toThrow('several repositories match a: a, b')
   expect(summary({ overwrite_multiple: true }, duplicateRepos)).toEqual(['change the repository a'])

@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
+import { phraseTexts } from '../../../../runner/changes.js'
 import { apk } from '../../../../runner/modules/packages/apk.js'
 import { apt } from '../../../../runner/modules/packages/apt.js'
 import { dnf } from '../../../../runner/modules/packages/dnf.js'
@@ -41,7 +42,11 @@ test('plans an upgrade from the simulation output of apt-get', () => {
     ].join('\n'),
   )
   expect(planPackages(spec({ upgrade: 'dist-upgrade' }), state)).toMatchObject({
-    summary: ['upgrade libc6', 'install linux-image-6.1.0-22-amd64', 'remove libold'],
+    summary: [
+      'upgrade libc6',
+      { action: 'create', subject: 'linux-image-6.1.0-22-amd64' },
+      { action: 'delete', subject: 'libold' },
+    ],
     differences: [
       {
         before: 'libc6 2.36-9+deb12u4\nlinux-image-6.1.0-22-amd64 absent\nlibold 1.0-1\n',
@@ -66,7 +71,7 @@ test('updates missing package lists for state: latest only', () => {
     'manager dnf\nlists 0 200\npackage installed k3s-selinux 1.4-1.el9 noarch\nblind\n',
   )
   const change = planPackages(spec({ names: ['k3s-selinux'], state: 'latest' }), state)
-  expect(change?.summary).toEqual(['update the package lists', 'install or upgrade k3s-selinux'])
+  expect(phraseTexts(change!.summary)).toEqual(['update the package lists', 'install or upgrade k3s-selinux'])
   expect(planPackages(spec({ names: ['k3s-selinux'] }), state)).toBeUndefined()
 })
 

@@ -27,11 +27,11 @@ test.each([
 
 test('changes only the requested runlevel', () => {
   expect(plan({ enabled: true }, 'there', 'status 0', 'runlevel boot')).toMatchObject({
-    summary: ['add sshd to default'],
+    summary: [{ action: 'create', verb: 'add', subject: 'sshd to default' }],
     differences: [{ before: 'started\nboot\n', after: 'started\nboot default\n' }],
   })
   expect(plan({ enabled: false, runlevel: 'boot' }, 'there', 'status 0', 'runlevel boot')?.summary).toEqual([
-    'remove sshd from boot',
+    { action: 'delete', verb: 'remove', subject: 'sshd from boot' },
   ])
   expect(plan({ enabled: true, runlevel: 'boot' }, 'there', 'status 0', 'runlevel boot')).toBeUndefined()
 })

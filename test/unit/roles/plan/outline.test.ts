@@ -5,15 +5,18 @@ import { kubePlanSummary } from '../../../../roles/kube_plan/functions/plan.js'
 import type { Plan } from '../../../../roles/kube_plan/lib/plan.js'
 import { completePlan } from '../../../../runner/app/plan/complete-plan.js'
 import { findingsOf } from '../../../../runner/app/plan/findings.js'
-import { planLines } from '../../../../runner/app/plan/text.js'
+import { planRows } from '../../../../runner/app/plan/text.js'
+import { creation, deletion, destruction, type Phrase } from '../../../../runner/changes.js'
+import { outline as outlineSchema } from '../../../../runner/modules/control/outline.js'
+import { rowLines } from '../../../../runner/report/rows.js'
 import { cluster, plan, restart, volumeOn } from './clusters.js'
 
-const changed = (host: string, module: string, phrase: string, isShipped = true) =>
+const changed = (host: string, module: string, phrase: Phrase, isShipped = true, topic?: string) =>
   findingsOf({
     type: 'host_finished',
-    task: { id: 1, name: 'Task', module, at: '', handler: false },
+    task: { id: 1, name: 'Task', module, at: '', handler: false, ...(isShipped && { shipped: true }) },
     result: { host, status: 'changed', ignored: false, items: [], durationMs: 0 },
-    predicted: [{ isShipped, isUnknown: false, phrases: [phrase], writes: [] }],
+    predicted: { topic, changes: [{ isUnknown: false, phrases: [phrase], writes: [] }] },
   })
 
 function linesOf(planned: Plan, findings: ReturnType<typeof findingsOf> = [], vars = {}): string[] {
@@ -23,7 +26,7 @@ function linesOf(planned: Plan, findings: ReturnType<typeof findingsOf> = [], va
     ansible_play_hosts_all: ['s1'],
     ansible_play_hosts: ['s1'],
   })
-  return planLines(completePlan(outline, findings), false)
+  return rowLines(planRows(completePlan(outlineSchema.parse(outline), findings), false))
 }
 
 it('the plan of one setting on 200 hosts fits a screen', () => {
@@ -39,7 +42,7 @@ it('the plan of one setting on 200 hosts fits a screen', () => {
     ...changed(host, 'k3s_start', 'restart k3s.service'),
   ])
   expect(linesOf(plan(cluster(hosts), { ...restart, settings }), findings).join('\n')).toMatchInlineSnapshot(`
-    "200 hosts: agent-[1:197], server-[1:3]
+    "200 nodes: agent-[1:197], server-[1:3]
       + kubelet-arg: (not set) → max-pods=99
       ~ change /etc/rancher/k3s/config.yaml
     Steps
@@ -51,7 +54,7 @@ it('the plan of one setting on 200 hosts fits a screen', () => {
       6. restart 49 nodes: agent-[99:147]
       7. restart 49 nodes: agent-[148:196]
       8. restart agent-197
-    1 to create, 1 to change, 0 to delete; 8 steps."
+    200 nodes to restart."
   `)
 })
 
@@ -68,19 +71,46 @@ it('a flag stays in the plan if a taint of the node changes too', () => {
 it("a join stands for its own files, but not for those of a user's role", () => {
   const planned = plan(cluster(['s1', { name: 'a1', is: 'new' }]), { action: 'join' }, { hosts: ['a1'] })
   const findings = [
-    ...changed('a1', 'copy', 'create /usr/local/bin/k3s'),
-    ...changed('a1', 'copy', 'create /etc/motd', false),
+    ...changed('a1', 'copy', creation('/usr/local/bin/k3s')),
+    ...changed('a1', 'copy', creation('/etc/motd'), false),
   ]
-  expect(linesOf(planned, findings).slice(1, 3)).toEqual([
+  expect(linesOf(planned, findings)).toEqual([
+    '  + node a1',
+    'a1',
     '  + create /etc/motd (Task)',
-    '  + the files and settings of a new node: 1 change (-v lists them)',
+    '-v lists 1 more change: the files and settings of new nodes',
+    'Steps',
+    '  1. join a1',
+    '1 node to add; 1 other item to create.',
   ])
 })
 
 it('a removal counts as a deletion, and relates its host to its node', () => {
   const lines = linesOf(plan(cluster(['s1', 'a1']), { action: 'leave', node: 'web' }, { hosts: ['a1'] }))
-  expect(lines.slice(0, 3)).toEqual(['a1', '  - remove from the cluster', '      a1 is the node web'])
-  expect(lines.at(-1)).toContain('1 to delete')
+  expect(lines).toEqual([
+    '  - node web (a1)',
+    'Steps',
+    '  1. remove web from the cluster',
+    '1 node to remove.',
+  ])
+})
+
+it.each(['k8s_node', 'k8s_wait', 'k3s_start', 'kube_plan'])(
+  "no step hides a user's task with %s",
+  (module) => {
+    const planned = plan(cluster(['s1', 'a1']), restart, { hosts: ['a1'] })
+    const textOf = (isShipped: boolean) =>
+      linesOf(planned, changed('a1', module, deletion('node a2', 'delete'), isShipped, 'step')).join('\n')
+    expect(textOf(false)).toMatch(/- delete node a2 \(Task\).*1 node to restart; 1 other item to delete/s)
+    expect(textOf(true)).not.toContain('a2')
+  },
+)
+
+it('a loss is shown, although its change is folded', () => {
+  const planned = plan(cluster(['s1', { name: 'a1', is: 'new' }]), { action: 'join' }, { hosts: ['a1'] })
+  expect(linesOf(planned, changed('a1', 'filesystem', destruction('ext4 on /dev/sdb1')))).toContain(
+    '  ! a1: the data of ext4 on /dev/sdb1 is lost',
+  )
 })
 
 it('a lost volume stands above the counts', () => {

@@ -201,6 +201,8 @@ it('has no step, warning or problem for a converged cluster', () => {
     const {
       batches,
       answers: _,
+      names: _names,
+      distribution: _distribution,
       ...findings
     } = planOf(spec, state, {
       converges: true,

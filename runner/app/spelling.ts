@@ -1,0 +1,47 @@
+import {
+  type Command,
+  type CommandOptions,
+  extraVarWords,
+  playbookSpelling,
+  type Spelling,
+} from '../advice.js'
+import { loginArguments, repeatedArguments, shellWord } from './next-command.js'
+
+/** How the command of a run was typed, unless it names a playbook. */
+export interface CommandForm {
+  readonly name: string
+  /** The values of `-i`. Advice has them too, so that it cannot reach another cluster. */
+  readonly inventories: readonly string[]
+  /** Returns the words after `tsplay`, beginning with the name of the command. */
+  words(command: string, options: CommandOptions): string[]
+}
+
+/** Returns the spelling of advised commands for a run with this command line. */
+export function spellingOf(
+  argv: readonly string[] | undefined,
+  inventories: readonly string[],
+  form: CommandForm | undefined,
+): Spelling {
+  if (!argv && !form) return playbookSpelling
+  const sources = (form?.inventories ?? inventories).flatMap((source) => ['-i', source])
+  const ownWords = (options: CommandOptions): string[] =>
+    form ? form.words(form.name, options).slice(1) : extraVarWords(options)
+  const wordsOf = ({ command, options = {}, limit }: Command): string[] => {
+    const limited = limit ? ['--limit', limit] : []
+    if (command === undefined)
+      return [
+        ...repeatedArguments(argv ?? [form!.name, ...sources], limit === undefined),
+        ...[...ownWords(options), ...limited].map(shellWord),
+      ]
+    const words = form
+      ? [...form.words(command, options), ...sources]
+      : [...sources, `${command}.yaml`, ...extraVarWords(options)]
+    return [...words, ...limited].map(shellWord)
+  }
+  return {
+    line: (command) =>
+      ['tsplay', ...wordsOf(command), ...(command.command ? loginArguments(argv ?? []) : [])].join(' '),
+    mention: form ? (command) => ['tsplay', ...wordsOf(command)].join(' ') : playbookSpelling.mention,
+    options: (options) => ownWords(options).map(shellWord).join(' '),
+  }
+}

@@ -1,0 +1,64 @@
+import { commandLine } from '../../advice.js'
+import type { ItemResult, ShownProblem } from '../../events.js'
+import { asProblem, type Place, type Reason } from '../../problems.js'
+import { codeFrame, formatPosition, type Span } from '../../source.js'
+import type { ConnectErrorCode } from '../../transport/transport.js'
+import { spanWithin } from '../../vars/place.js'
+import type { HostScope } from '../../vars/scope.js'
+import type { ItemOutcome, TaskRun } from './task-run.js'
+
+/** The failures to connect that may pass without a change of the command or of the user's files. */
+export const transientCodes: readonly ConnectErrorCode[] = [
+  'dns',
+  'refused',
+  'timeout',
+  'unreachable',
+  'proxy',
+  'closed',
+  'locked',
+]
+
+/** The layers in which users set the variables of roles. */
+const settingLayers = /(?:group|host|extra)-vars|^vars-files$/
+
+type ScopeOf = (host: string | undefined) => HostScope
+
+function spanOf({ setting, path, host }: Place, scopeOf: ScopeOf): Span | undefined {
+  const variable = scopeOf(host).winner(setting)
+  return variable && settingLayers.test(variable.origin.layer) ? spanWithin(variable, path) : undefined
+}
+
+/** Finds the place of a problem in the user's files, and spells its commands. */
+export function shownProblem(reason: Reason, scopeOf?: ScopeOf): ShownProblem {
+  const { cause, place, remedies = [] } = asProblem(reason)
+  const span = place && scopeOf && spanOf(place, scopeOf)
+  return {
+    cause,
+    ...(span && { at: formatPosition(span), frame: codeFrame(span) }),
+    remedies: remedies.map(({ text, lines, repeat, ...command }) => ({
+      text,
+      ...(lines && { lines }),
+      ...((repeat || command.command !== undefined) && { command: commandLine(command) }),
+    })),
+  }
+}
+
+/** Returns the problems or warnings of an item. A shipped task foresees that a host is unusable, and that a rule refuses. */
+export function problemFields(
+  { task, batch }: Pick<TaskRun, 'task' | 'batch'>,
+  { status, reasons, failedIn, message = '', hint, isTransient }: ItemOutcome,
+  scopeOf: ScopeOf,
+): Pick<ItemResult, 'problems' | 'warnings' | 'isTransient'> {
+  const given = reasons?.map((reason) => shownProblem(reason, scopeOf))
+  if (status === 'ok' || status === 'changed' || !failedIn) return given ? { warnings: given } : {}
+  // The gathering of facts belongs to its play.
+  const isShipped = task.isShipped ?? batch.play.isShipped
+  if (!given && !((failedIn === 'connection' || task.action.kind === 'control') && isShipped)) return {}
+  const problems = given ?? [shownProblem(message)]
+  const last = problems.at(-1)
+  return {
+    problems:
+      last && hint ? problems.with(-1, { ...last, remedies: [...last.remedies, { text: hint }] }) : problems,
+    ...(isTransient && { isTransient }),
+  }
+}

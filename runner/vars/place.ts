@@ -1,0 +1,17 @@
+import type { Span } from '../source.js'
+import type { Variable } from './layers.js'
+
+/** Returns the place of a variable's name, or of the last word of `path` that its value spells out. */
+export function spanWithin({ origin, value }: Variable, path: readonly string[] = []): Span | undefined {
+  if (!value.span) return origin.span
+  const { file, start, end } = value.span
+  let found: Span | undefined
+  for (const word of path.filter(Boolean)) {
+    const pattern = new RegExp(`(?<![\\w-])(?<!\\s#.*)${word.replace(/\W/g, '\\$&')}(?![\\w-])`, 'g')
+    pattern.lastIndex = found?.end ?? start
+    const at = pattern.exec(file.text)?.index ?? end
+    if (at >= end) break
+    found = { file, start: at, end: at + word.length, isPublic: true }
+  }
+  return found ?? origin.span
+}
