@@ -51,7 +51,7 @@ case $state in
       mkdir -p "$dir.new/root\${each%/*}"
       cp -RpL "$each" "$dir.new/root$each"
     done <"$dir.new/paths"
-    find "$dir.new" -type f -exec sync {} +
+    find "$dir.new" -type f -exec sync -d {} +
     mv "$dir.new" "$dir"
     ;;
   restored)

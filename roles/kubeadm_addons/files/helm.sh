@@ -11,5 +11,5 @@ if [ "${sum%% *}" != "$1" ]; then
 fi
 tar -xzOf "$archive" "linux-$2/helm" >"$staged"
 chmod 755 "$staged"
-sync "$staged"
+sync -d "$staged"
 mv -f "$staged" /usr/local/bin/helm

@@ -7,7 +7,7 @@ record() {
     umask 077
     mkdir -p /etc/kubernetes/tsplay && cd /etc/kubernetes/tsplay && touch state || exit
     { grep -vE "^($1) " state || true; [ -z "$2" ] || printf '%s\\n' "$2"; } >state.new
-    sync state.new && mv -f state.new state
+    sync -d state.new && mv -f state.new state
   )
 }
 kube() {
@@ -126,7 +126,7 @@ install_signed() {
     mkdir -p "\${dest%/*}"
     (umask 077 && printf '%s' "$data" | base64 -d >"$dest.new")
     chmod "$mode" "$dest.new"
-    sync "$dest.new"
+    sync -d "$dest.new"
     mv -f "$dest.new" "$dest"
   done
 }

@@ -45,7 +45,7 @@ finish() {
   sed -i 's/STATE=new/STATE=existing/' $dir/bootstrap.env
   touch $dir/joined
   echo "$digest" >$dir/loaded
-  sync $dir/joined $dir/loaded $dir/bootstrap.env
+  sync -d $dir/joined $dir/loaded $dir/bootstrap.env
 }
 # bootstrap MEMBERS STATE: stops the member, and sets its data aside.
 bootstrap() {

@@ -37,5 +37,5 @@ for line; do
   esac
   printf '%s\n' "$line" >>"$temp" || exit 1
 done
-sync "$temp" 2>/dev/null || sync
+sync -d "$temp" 2>/dev/null || sync
 mv -f -- "$temp" "$file"

@@ -115,7 +115,7 @@ temp=$(mktemp ./.tsplay.XXXXXX) || exit 1
 trap 'fs_drop "$temp"' EXIT
 trap 'exit 143' HUP INT TERM
 printf '%s' "$content" >"$temp" || fs_unwritten "$temp" "$dir"
-sync "$temp" 2>/dev/null || :
+sync -d "$temp" 2>/dev/null || :
 chown -h -- "$ids" "$temp" 2>/dev/null || [ "$(id -u)" != 0 ] || exit 1
 fs_inherit "./$base" "$temp" && chmod -- 600 "$temp" || exit 1
 fs_take "$temp" "./$base" "$expect" no || exit $?`,

@@ -162,7 +162,7 @@ if [ -z "$mask" ] || [ "$model" != "$path" ] || ! inherit || ! as_wanted; then
   set_attributes "$fs_temp" "$model" || exit 1
 fi
 fs_keep "$fs_temp" "$path" file && fs_relabel -- "$fs_temp" || exit 1
-sync "$fs_temp" 2>/dev/null || :
+sync -d "$fs_temp" 2>/dev/null || :
 if [ -n "$validate" ]; then
   ( eval "$validate" ) >&2 </dev/null || fail "validation failed; $path was not changed"
   fs_stat=''

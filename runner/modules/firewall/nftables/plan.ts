@@ -84,7 +84,7 @@ printf '%s' "$body" >"$temp" || fs_unwritten "$temp" "\${dest%/*}"
 nft -c -f "$temp" || exit 1
 nft -f "$temp" || exit 1
 chmod 644 "$temp" || exit 1
-sync "$temp" 2>/dev/null || :
+sync -d "$temp" 2>/dev/null || :
 mv -f -- "$temp" "$dest" || exit 1
 [ -n "$conf" ] || exit 0
 conf=$(readlink -f -- "$conf") || exit 1

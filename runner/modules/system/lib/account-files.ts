@@ -20,7 +20,7 @@ acc_put() {
   acc_temp=$(mktemp "\${1%/*}/.tsplay.XXXXXX") || exit 1
   printf '%s\\n' "$2" >"$acc_temp" || fs_unwritten "$acc_temp" "\${1%/*}"
   chown "$(stat -c %u:%g "$1")" "$acc_temp" && chmod "$(stat -c %a "$1")" "$acc_temp" || exit 1
-  sync "$acc_temp" 2>/dev/null || :
+  sync -d "$acc_temp" 2>/dev/null || :
   mv -f -- "$acc_temp" "$1" || exit 1
   acc_temp=''
 }
