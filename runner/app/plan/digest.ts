@@ -5,12 +5,6 @@ import { maskFile } from '../../secrets/rule/in-text.js'
 import { Secret } from '../../secrets/secret.js'
 import { parseYamlStream } from '../../syntax/yaml-stream.js'
 
-/** A date with a time, or a Unix time. */
-const time =
-  /(?<!\d)(?:20\d\d-?\d\d-?\d\d[T _-]?\d\d(?:[:-]?\d\d){1,2}(?:\.\d+)?Z?|1[7-9]\d{8}(?:\d{3})?)(?!\d)/g
-
-export const withoutTimes = (text: string): string => text.replace(time, 'TIME')
-
 /** Serializes the arguments of a module with their secrets. A file in memory counts by its text, which may hold times and paths. */
 export const revealed = (value: unknown): string =>
   JSON.stringify([value], function (this: Readonly<Record<string, unknown>>, key, converted: unknown) {

@@ -1,18 +1,23 @@
 import { dirname, join, relative, resolve } from 'node:path'
 import { existsSync, readFileSync, statSync } from '../../disk.js'
 import { hostList } from '../../host-ranges.js'
+import { digestOfFiles } from '../../library/digest.js'
 import { shippedFolder } from '../../library/shipped-folder.js'
 import { groupBy } from '../../report/group-by.js'
 import { diskFiles } from '../../syntax/files.js'
 import { readVersion } from '../../version.js'
 import type { AppOptions } from '../options/options.js'
+import { clockMask, withoutTimes } from './clock.js'
 import { allChanges, planMarks } from './complete-plan.js'
-import { digestOf, documentsOf, masked, revealed, withoutTimes } from './digest.js'
+import { digestOf, documentsOf, masked, revealed } from './digest.js'
 import { planFormat, type SavedPlan } from './plan-file.js'
 import type { Prediction } from './predict.js'
 
 /** A larger file, such as an archive of images, counts through the task that copies it. */
 const maxInputBytes = 16 * 1024 * 1024
+
+/** The build generates the schemas. */
+const shippedSources = /(?<!\.md|\.schema\.json)$/
 
 /** Returns the repository of the inventory, or else the current directory if the inventory is inside it. */
 function checkoutOf({ inventories: [inventory = '.'] }: AppOptions, cwd: string): string {
@@ -32,7 +37,7 @@ function inputText(path: string, { key, redactor, loadedFiles }: Prediction): st
 }
 
 /** Returns the lines of a plan that must not differ from the approved ones. Warnings and messages name pods, which come and go. */
-export function bindingLines({ plan }: Pick<Prediction, 'plan'>): string[] {
+export function bindingLines({ plan }: Pick<Prediction, 'plan'>, mask = withoutTimes): string[] {
   const changes = allChanges(plan)
     // Files of the controller differ between machines.
     .filter(({ hosts }) => String(hosts) !== 'localhost')
@@ -42,7 +47,7 @@ export function bindingLines({ plan }: Pick<Prediction, 'plan'>): string[] {
         .join('; '),
     )
   const steps = plan.steps.map((step, at) => `step ${at + 1}: ${step.text}`)
-  return [...[...changes, ...plan.risks].map(withoutTimes).sort(), ...steps]
+  return [...[...changes, ...plan.risks].map(mask).sort(), ...steps]
 }
 
 /** Describes a plan without its secrets, and without the paths of this machine. */
@@ -64,17 +69,21 @@ export function fingerprintOf(prediction: Prediction, options: AppOptions, cwd: 
     .filter((path) => !shipped.some((folder) => path.startsWith(`${folder}/`)))
     .flatMap((path) => {
       const text = inputText(path, prediction)
-      return text === undefined ? [] : entry(`the file ${relative(checkout, path)}`, text)
+      return text === undefined ? [] : { path, text }
     })
   // Each operator may log in differently.
   const variables = [...options.extraVars].filter(([name]) => !name.startsWith('ansible_'))
+  const mask = clockMask(prediction.clock, [
+    revealed([process.env, variables]),
+    ...files.map(({ text }) => text),
+  ])
   const changed = findings.filter(
     ({ change, target }) => change?.content !== undefined && !change.isUnknown && target !== 'localhost',
   )
-  const contents = [...groupBy(changed, ({ text }) => withoutTimes(text))].map(([text, same]) => {
+  const contents = [...groupBy(changed, ({ text }) => mask(text))].map(([text, same]) => {
     const ofHosts = same.map(({ target, change }) => {
       const content = key === undefined ? change!.writes.map(comparable).join() : revealed(change!.content)
-      return digestOf(`${target} ${withoutTimes(portable(content))}`)
+      return digestOf(`${target} ${mask(portable(content))}`)
     })
     return entry(`the content of "${text}"`, ofHosts.sort().join())
   })
@@ -84,10 +93,14 @@ export function fingerprintOf(prediction: Prediction, options: AppOptions, cwd: 
     identity: key === undefined ? null : digestOf('identity', key),
     inputs: [
       entry(`tsplay ${readVersion()}`, readVersion()),
+      entry(
+        'the roles and playbooks of tsplay',
+        shipped.map((folder) => digestOfFiles(folder, ['.'], shippedSources)).join(),
+      ),
       ...(options.limit ? [entry('--limit', `--limit ${options.limit}`)] : []),
       ...variables.map(([name, value]) => entry(`the option ${name}`, comparable({ [name]: value }))),
-      ...files,
+      ...files.map(({ path, text }) => entry(`the file ${relative(checkout, path)}`, text)),
     ],
-    changes: [...bindingLines(prediction).map((line) => entry(line, redactor.text(line))), ...contents],
+    changes: [...bindingLines(prediction, mask).map((line) => entry(line, redactor.text(line))), ...contents],
   }
 }

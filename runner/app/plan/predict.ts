@@ -8,6 +8,7 @@ import type { Redactor } from '../../secrets/redact.js'
 import type { AppOptions } from '../options/options.js'
 import type { ProcessContext } from '../process-context.js'
 import type { WatchedFiles } from '../resume/watch-files.js'
+import { clockOf, type RunClock } from './clock.js'
 import { allChanges, type CompletePlan, completePlan, emptyOutline } from './complete-plan.js'
 import { type Finding, findingsOf } from './findings.js'
 import { planRows } from './text.js'
@@ -40,6 +41,7 @@ export interface Prediction {
   /** The secret of the hosts that the playbook has stored in `tsplay_plan_key`. */
   readonly key: string | undefined
   readonly redactor: Redactor
+  readonly clock: RunClock
   readonly loadedFiles: readonly string[]
   readonly taskFiles: readonly string[]
 }
@@ -58,6 +60,7 @@ function conclude(
   run: Run,
   findings: readonly Finding[],
   options: AppOptions,
+  startMs: number,
 ): Omit<Prediction, 'loadedFiles' | 'taskFiles'> {
   const [own, key, { redactor }] = [run.summaries.get(title), keyOf(run), run]
   const outline = own?.outline ?? emptyOutline
@@ -79,6 +82,7 @@ function conclude(
   return {
     ...{ exitCode: exitCode as ExitCode, isComplete, plan, findings, summaries, key, redactor },
     hasChanges: allChanges(plan).length + plan.steps.length > 0,
+    clock: clockOf(run, startMs),
     rows,
     lines: rowLines(rows),
   }
@@ -101,6 +105,7 @@ export async function predict(
   options: AppOptions,
   context: ProcessContext,
 ): Promise<Prediction> {
+  const startMs = Date.now()
   const findings: Finding[] = []
   const taskFiles: string[] = []
   let result: ReturnType<typeof conclude> | undefined
@@ -110,7 +115,7 @@ export async function predict(
       return { type: event.type, task: event.task, result: event.result }
     }
     if (event.type !== 'run_finished') return event
-    result = conclude(event, run, findings, options)
+    result = conclude(event, run, findings, options, startMs)
     const { summaries, lines, rows, isComplete } = result
     const own = summaries.find((summary) => summary.title === title)
     if (!isComplete && !own) return event

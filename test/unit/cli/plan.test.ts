@@ -161,6 +161,27 @@ describe('a saved plan', () => {
     }
   }
 
+  const stamp = (shiftMs: number) => new Date(Date.now() + shiftMs).toISOString().slice(0, 19)
+
+  it.each([
+    ['tags', () => ['20250101-0900', '20241130-1745'], 3],
+    ['Unix times', () => ['1735722000', '1735722001'], 3],
+    ['tags of this moment', () => [stamp(0), stamp(1000)], 3],
+    ['one tag of this moment', () => Array(2).fill(stamp(0)), 0],
+  ])('compares values that look like times: %s', async (_, values, code) => {
+    const [approved, applied] = values()
+    const host = temporaryFolder()
+    const cwd = project(
+      `- copy: { content: "shop:<%= env('TAG') %> <%= Date.now() %>", dest: ${host}/image }\n  run_once: true\n`,
+    )
+    vi.stubEnv('TAG', approved)
+    await tsplay(cwd, 'plan', '--out', `${host}/plan`)
+    expect(readFileSync(`${host}/plan`, 'utf8')).toContain('the roles and playbooks of tsplay')
+    vi.stubEnv('TAG', applied)
+    expect(await tsplay(cwd, 'apply', '--plan', `${host}/plan`)).toMatchObject({ code })
+    expect(existsSync(`${host}/image`)).toBe(code === 0)
+  })
+
   it.each(['key-of-the-hosts', ''])('applies once from another checkout, with the key "%s"', async (key) => {
     const { host, file, stdout, apply } = await save(key)
     expect(stdout.includes('does not compare secrets')).toBe(key === '')
