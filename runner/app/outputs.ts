@@ -34,10 +34,10 @@ export async function createReporter(options: AppOptions, context: ProcessContex
   if (isBrief)
     return createBriefReporter({
       ...brief,
-      screen: (await import('../report/screen.js')).createScreen(write),
+      screen: (await import('../report/screen.js')).createScreen(write, context.stop),
     })
   const { createTtyReporter } = await import('../report/tty.js')
-  return createTtyReporter(shared)
+  return createTtyReporter({ ...shared, stop: context.stop })
 }
 
 /** Wraps a reporter to add annotations and a job summary in GitHub Actions. */

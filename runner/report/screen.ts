@@ -15,7 +15,8 @@ export interface Screen {
   suspend(): Promise<() => void>
 }
 
-export function createScreen(write: (text: string) => void): Screen {
+/** @param stop the first interrupt */
+export function createScreen(write: (text: string) => void, stop?: AbortSignal): Screen {
   let pendingText = ''
   let statusLine: StatusLine | undefined
   let clock: NodeJS.Timeout | undefined
@@ -39,15 +40,20 @@ export function createScreen(write: (text: string) => void): Screen {
     return drawn
   }
 
+  /** Releases the notice of the interrupt, which listr2 has captured. */
+  const showNotice = (): void => void drawFrame()
+
   return {
     print(lines) {
       for (const line of lines) pendingText += `${line}\n`
     },
     showStatus(status) {
+      stop?.addEventListener('abort', showNotice)
       clearInterval(clock)
       clock = setInterval(() => pendingPrompts === 0 && drawFrame(status()), frameMs)
     },
     flush() {
+      stop?.removeEventListener('abort', showNotice)
       clearInterval(clock)
       return drawFrame()
     },

@@ -19,6 +19,7 @@ export interface TtyOptions {
   readonly colour: boolean
   readonly verbosity: number
   readonly showsResults?: boolean | undefined
+  readonly stop?: AbortSignal
   write(text: string): void
 }
 
@@ -50,7 +51,7 @@ interface PlayView {
 /** Creates the live reporter. It lists the changes of a play above a line with the current task and the pending hosts. */
 export function createTtyReporter(options: TtyOptions): Reporter {
   const paint = createPaint(options.colour)
-  const screen = createScreen(options.write)
+  const screen = createScreen(options.write, options.stop)
   let play: PlayView | undefined
 
   const print = (lines: readonly string[]): void => {

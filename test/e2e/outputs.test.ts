@@ -1,4 +1,6 @@
-import { spawnSync } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { program } from '../lab/program.js'
 import { temporaryFolder } from '../support/playbook.js'
@@ -36,3 +38,36 @@ it.for([
   })
   expect(ran.stdout.slice(-11), ran.stdout + ran.stderr).toBe('doneexit 0\n')
 })
+
+it.skipIf(!hasTerminal).each(['apply.yaml', 'apply --yes'])(
+  '%s answers Ctrl-C in a terminal while the task still runs',
+  async (words) => {
+    const cwd = temporaryFolder({
+      'inventory.yaml': 'all: { hosts: { h1: { ansible_connection: local } } }\n',
+      'apply.yaml': `- hosts: all
+  gather_facts: false
+  tasks:
+    - block:
+        - shell: cd <%= playbook_dir %>; sleep 1; touch started; until [ -e end ]; do sleep 0.1; done
+          timeout: 60
+        - command: touch <%= playbook_dir %>/next
+      always:
+        - command: touch <%= playbook_dir %>/cleaned
+`,
+    })
+    const command = `exec ${process.execPath} ${program} ${words} -i inventory.yaml`
+    const child = spawn('script', ['-qec', command, '/dev/null'], {
+      cwd,
+      env: { ...process.env, CI: '', TERM: 'xterm' },
+    })
+    const closed = once(child, 'close')
+    let screen = ''
+    child.stdout.on('data', (text) => (screen += text))
+    await expect.poll(() => existsSync(`${cwd}/started`)).toBe(true)
+    child.stdin.write('\x03')
+    await expect.poll(() => screen).toContain('press Ctrl-C again')
+    writeFileSync(`${cwd}/end`, '')
+    expect(await closed).toEqual([130, null])
+    expect(['next', 'cleaned'].filter((name) => existsSync(`${cwd}/${name}`))).toEqual(['cleaned'])
+  },
+)
