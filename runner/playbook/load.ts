@@ -18,6 +18,7 @@ import { diagnoseOutdatedCopies, diagnoseRoleCopies } from './check/copies.js'
 import { checkPlan } from './check/index.js'
 import { inventoryLayers } from './check/inventory.js'
 import { runChecks } from './check/role-checks.js'
+import { checkVarsOfFirstPlaybook, checkVarsOfProject } from './check/unread-vars.js'
 import { dialectOf } from './dialect.js'
 import type { Plan, PlayDefaults } from './plays.js'
 import type { Deferral, Reader } from './read/context.js'
@@ -239,6 +240,8 @@ function loadWithLibrary(
   checkAliases(reader.formerNames, inventory, extraVars, report)
   const { playbookOptions, formerNames } = reader
   const used = checkPlan(plan, { ...options, playbookOptions, formerNames, files, hasInventory, report })
+  if (playbooks[0]) checkVarsOfFirstPlaybook(plan, dirname(playbooks[0].path), options.cwd, reader)
+  if (hasInventory && areShipped(options)) checkVarsOfProject(plan, used, options.cwd, reader)
   if (hasInventory) runChecks(plan, reader, used, found)
   const sources = playbooks.flatMap(({ path }) => files.read(path) ?? [])
   const layers = [...inventoryLayers(inventory), ...plays.flatMap((play) => play.layers)]
