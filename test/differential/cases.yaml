@@ -423,3 +423,16 @@ a debug whose retries run out has its message with failed_when:
       - hosts: a
         gather_facts: false
         tasks: [{ name: retry, debug: { msg: x }, until: false, retries: 1, delay: 0, failed_when: false }]
+
+include_vars registers its variables, and ansible.cfg defines the key file:
+  files:
+    ansible.cfg: "[defaults]\nprivate_key_file = /srv/keys/shop\n"
+    a.yml: { port: 80, url: "http://{{ inventory_hostname }}:{{ port }}" }
+    site.yml:
+      - hosts: a
+        gather_facts: false
+        tasks:
+          - { name: load, include_vars: a.yml, register: r }
+          - { name: named, include_vars: { file: a.yml, name: site }, register: n }
+          - { name: values, debug: { msg: "{{ r.ansible_facts.url }} {{ r.ansible_facts | list }} {{ n.ansible_facts.site.port }}" } }
+          - { name: key, debug: { msg: "{{ ansible_private_key_file }} {{ ansible_ssh_private_key_file }}" } }

@@ -34,7 +34,7 @@ export async function runControl(
       },
       files: context.controllerFor(scope),
       redact: run.redactor.text,
-      includeVariables: (request) => includeVars(context, request, scope),
+      includeVariables: (request, onValues) => includeVars(context, request, scope, onValues),
       addToInventory(name, groups, { parents = [], vars = new Map() }) {
         run.trial?.abort()
         const added = run.inventory.add({ host: name, groups, parents, vars })

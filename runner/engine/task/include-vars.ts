@@ -1,9 +1,12 @@
-import { type Compiled, constant, type Scope } from '../../expression/compiled.js'
+import { InputError } from '../../errors.js'
+import { type Compiled, constant, EvaluationError, type Scope } from '../../expression/compiled.js'
+import { ForbiddenEffects } from '../../expression/effects.js'
 import { isMapping } from '../../expression/jinja/values/values.js'
 import type { Control } from '../../modules/control/control.js'
 import type { Variable } from '../../vars/layers.js'
 import { mergeDeeply } from '../../vars/scope.js'
 import { includeVariables } from '../host/host.js'
+import { taskScope } from '../variables/scope.js'
 import type { TaskRun } from './task-run.js'
 
 /** Implements `include_vars`: loads the files' variables into the host and returns their paths. @throws ModuleFailure */
@@ -11,6 +14,7 @@ export function includeVars(
   context: TaskRun,
   args: Parameters<Control['includeVariables']>[0],
   scope: Scope,
+  onValues?: Parameters<Control['includeVariables']>[1],
 ): readonly string[] {
   const { paths, vars } = context.variablesOf(args)
   const included: [string, Variable][] =
@@ -25,7 +29,36 @@ export function includeVars(
     context.host,
     included.map(([name, each]) => [name, mergedInto(baseOf(name), each)]),
   )
+  // The values may be secrets, so only a registered result has them.
+  if (context.task.register) onValues?.(valuesOf(included, context))
   return paths
+}
+
+/** Evaluates the variables. Omits those that cannot be computed yet, or only with effects. */
+function valuesOf(
+  variables: readonly [string, Variable][],
+  { run, batch, host, task, includes }: TaskRun,
+): Record<string, unknown> {
+  const effects = new ForbiddenEffects('volatile')
+  const scope = taskScope({ ...run, effects }, batch, host, {
+    layers: task.layers,
+    includeLayers: includes,
+    role: task.role,
+  })
+  return Object.fromEntries(
+    variables.flatMap(([name, { value }]) => {
+      const before = effects.count
+      try {
+        const result = value.evaluate(scope)
+        // The mapping of `name` is lazy.
+        const whole = isMapping(result) && !Object.isFrozen(result) ? { ...result } : result
+        return effects.count === before ? [[name, whole]] : []
+      } catch (error) {
+        if (error instanceof EvaluationError || error instanceof InputError) return []
+        throw error
+      }
+    }),
+  )
 }
 
 /** Returns a variable whose value is deep-merged over `base`. */

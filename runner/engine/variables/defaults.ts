@@ -22,6 +22,9 @@ const host = (sources: Sources): unknown => connectionVariable(sources, 'host') 
 const user = (sources: Sources): unknown =>
   connectionVariable(sources, 'user') ?? sources.remoteUser() ?? sources.run.options.connection.user
 
+const keyFile = (sources: Sources): unknown =>
+  connectionVariable(sources, 'private_key_file') ?? sources.run.options.connection.privateKey
+
 function port(sources: Sources): unknown {
   const { port: configured } = sources.run.options.connection
   return connectionVariable(sources, 'port') ?? (configured === undefined ? undefined : Number(configured))
@@ -35,6 +38,8 @@ export const ansibleDefaults: Readonly<Record<DefaultedName, (sources: Sources) 
   ansible_ssh_user: user,
   ansible_port: port,
   ansible_ssh_port: port,
+  ansible_private_key_file: keyFile,
+  ansible_ssh_private_key_file: keyFile,
   ansible_timeout: ({ run }) => (run.options.connection.connectTimeoutMs ?? 10_000) / 1000,
   ansible_shell_executable: ({ run }) => run.options.settings?.executable ?? '/bin/sh',
   ansible_managed: ({ run }) => run.options.settings?.managed,

@@ -6,6 +6,8 @@ export const defaultedNames = [
   'ansible_ssh_user',
   'ansible_port',
   'ansible_ssh_port',
+  'ansible_private_key_file',
+  'ansible_ssh_private_key_file',
   'ansible_timeout',
   'ansible_shell_executable',
   'ansible_managed',

@@ -21,6 +21,8 @@ export interface Control {
   /** Loads variable files for the host and returns their paths. @throws ModuleFailure */
   includeVariables(
     request: VarsRequest & Readonly<Partial<Record<'name' | 'hash_behaviour', string | undefined>>>,
+    /** Gets their values if the task registers its result. */
+    onValues?: (values: Readonly<Record<string, unknown>>) => void,
   ): readonly string[]
   /** Adds a host to inventory groups for the rest of the run, creating the host and the groups if needed. */
   addToInventory(host: string, groups: readonly string[], more: AddHostOptions): void

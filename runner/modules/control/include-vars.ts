@@ -72,7 +72,8 @@ export const includeVarsModule = defineControl({
     summary: 'Load variables from YAML or JSON files',
     description:
       'The variables are set for the host until the end of the run. Values may contain templates. Files with a fixed ' +
-      'name are checked before the run.',
+      'name are checked before the run. A registered result has the values in `ansible_facts`, except those that are ' +
+      'still undefined or need a lookup with effects, such as `pipe`.',
     examples: [
       '- include_vars: <%= facts.os.family %>.yaml',
       '- include_vars: { dir: sites, files_matching: "^berlin", name: site }',
@@ -81,7 +82,10 @@ export const includeVarsModule = defineControl({
   args,
   freeForm: 'file',
   run(args, control) {
-    const ansible_included_var_files = control.includeVariables(args)
-    return { fields: { ansible_included_var_files } }
+    const loaded: { ansible_facts?: object } = {}
+    const paths = control.includeVariables(args, (values) => {
+      loaded.ansible_facts = values
+    })
+    return { fields: { ...loaded, ansible_included_var_files: paths } }
   },
 })

@@ -139,7 +139,7 @@ export function becomeError(become: Become, end: ChannelEnd, output: string, ans
       `${method} does not allow this user to become ${user}`,
       `its output: ${lastLine(output)}`,
     )
-  if (/unknown user|does not exist|unknown id/.test(output))
+  if (/unknown user|does not exist|unknown id|user '.*' not found/.test(output))
     return new ConnectError('become', `the become user ${user} does not exist on the host`)
   if (end.code === 127 || /not found/.test(output))
     return new ConnectError(
