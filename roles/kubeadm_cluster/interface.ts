@@ -10,6 +10,8 @@ import type { kubeadmPlan } from './library/kubeadm_plan.js'
 export interface Params {
   /** Whether the plan must restart the runtime of this host. Default: false. */
   kubeadm_restarts_runtime?: boolean
+  /** Whether the pause image of the new version is still unknown. Default: false. */
+  kubeadm_may_change_pause?: boolean
   kubeadm_mode: 'cluster' | 'scale' | 'upgrade'
   /** The hosts that may change. Default: those of the play. */
   kubeadm_selected?: Hosts

@@ -71,9 +71,13 @@ export const kubeadmWithRuntimes = pure(
   (
     phases: readonly Phase[],
     hosts: Hosts,
-    hostvars: HostVars<Pick<Params, 'kubeadm_restarts_runtime'>>,
+    hostvars: HostVars<Pick<Params, 'kubeadm_restarts_runtime' | 'kubeadm_may_change_pause'>>,
   ): Phase[] => {
-    const changes = hosts.filter((host) => hostvars[host]!.kubeadm_restarts_runtime).map(runtimeChange)
+    const changes = hosts.flatMap((host) => {
+      if (hostvars[host]!.kubeadm_restarts_runtime) return runtimeChange(host)
+      const condition = 'if the new version has another pause image'
+      return hostvars[host]!.kubeadm_may_change_pause ? { ...runtimeChange(host), condition } : []
+    })
     return phases.map((phase) => (phase.name === 'kubeadm-runtime' ? { ...phase, changes } : phase))
   },
 )

@@ -21,6 +21,8 @@ END
 fi
 
 for attempt in 1 2 3; do
+  # A running kubelet would create the deleted files again, empty. kubeadm starts it.
+  systemctl stop kubelet
   # A failed attempt may have left files with different settings, and components that still occupy their ports.
   rm -f ./*.conf pki/apiserver.crt pki/apiserver.key
   install_signed

@@ -30,3 +30,7 @@
     # A change of the cgroup driver is applied later, when the kubelet restarts.
     - name: Decide whether the runtime restarts
       set_fact: { kubeadm_restarts_runtime: "<%= !kubeadm_changes_driver && kubeRuntimeNeeds(hostvars[inventory_hostname]) !== null %>" }
+
+    # Only the new kubeadm knows its pause image, and check mode does not install it.
+    - name: Decide whether the runtime may restart for the pause image
+      set_fact: { kubeadm_may_change_pause: "<%= ansible_check_mode && kubeadm_is_upgrade && !kubeadm_changes_driver && !vars.cluster_pause_image %>" }

@@ -5,11 +5,16 @@ import { temporaryFolder } from '../../../support/playbook.js'
 
 const script = readFileSync(new URL('../../../../roles/kubeadm_node/files/init.sh', import.meta.url), 'utf8')
 
-/** Runs init.sh in an empty directory. The first `failures` calls of kubeadm fail with `message`. */
+/**
+ * Runs init.sh in an empty directory. The first `failures` calls of kubeadm fail with `message`.
+ * A running kubelet creates a deleted file again, on which kubeadm fails.
+ */
 function run(message: string, failures: number) {
-  const functions = `cd() { :; }; systemctl() { :; }; components() { :; }; wait_for_components() { :; }
+  const functions = `cd() { :; }; components() { :; }; wait_for_components() { :; }
 install_signed() { :; }; keep_manifests() { echo done; }
-kubeadm() { echo init | tee -a calls; [ "$(wc -l <calls)" -gt ${failures} ] || { echo "$message" >&2; return 1; }; }
+systemctl() { [ "$*" != 'stop kubelet' ] || command rm -f running; }
+rm() { command rm "$@"; [ ! -e running ] || : >scheduler.conf; }
+kubeadm() { [ ! -e scheduler.conf ] || return 1; : >running; echo init | tee -a calls; [ "$(wc -l <calls)" -gt ${failures} ] || { echo "$message" >&2; return 1; }; }
 `
   const options = { cwd: temporaryFolder(), env: { ...process.env, message }, encoding: 'utf8' } as const
   const { status, stdout, stderr } = spawnSync('sh', ['-ec', functions + script, 'sh', '', 'plain'], options)
