@@ -15,6 +15,10 @@
     tsplay_reuses_check: true
   roles: [kube_survey]
   tasks:
+    - name: Keep earlier backups and kubeconfigs out of git
+      kube_ignore_earlier_keys: {}
+      run_once: true
+
     # Puts the hosts that cluster_pool_sizes does not need into the group kube_spare.
     - include_role: { name: kube_remove, tasks_from: find-spare }
       when: kube_declared_sizes.length > 0 && vars.kube_reads !== 'servers' && kube_refused !== 'servers'

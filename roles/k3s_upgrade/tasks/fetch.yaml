@@ -22,3 +22,6 @@
     k3s_newest: <%= (k3s_snapshots.files ?? []).toSorted((a, b) => b.mtime - a.mtime).slice(0, 1) %>
     k3s_copy_name: <%= facts.k3s.cluster.ca.slice(0, 12) %>-<%= facts.time.epoch %>
     k3s_has_other_token: <%= k3s_fetched_token_stat.stat.exists && k3s_fetched_token_stat.stat.checksum !== k3s_token_stat.stat.checksum %>
+
+- name: Keep snapshot and token out of git
+  kube_ignore_keys: { path: <%= kubeControllerPath(k3s_upgrade_fetch) %>, directory: <%= kubeControllerPath(k3s_upgrade_fetch) %>, layout: snapshots }

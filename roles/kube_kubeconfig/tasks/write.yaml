@@ -5,6 +5,7 @@
   block:
     - name: Create the kubeconfig directory
       file: { path: <%= dirname(k3s_kubeconfig_path) %>, state: directory }
+      register: kube_kubeconfig_directory
 
     - name: Write the kubeconfig
       copy:
@@ -19,6 +20,9 @@
     - name: Restrict the kubeconfig to its owner
       file: { path: <%= k3s_kubeconfig_path %>, mode: '0600' }
       when: k3s_kubeconfig_stat.stat?.exists === true
+
+    - name: Keep the kubeconfig out of git
+      kube_ignore_keys: { path: <%= k3s_kubeconfig_path %>, layout: "<%= kube_kubeconfig_directory.changed ? 'new' : 'kubeconfigs' %>" }
 
     - name: Name the kubeconfig
       set_summary: { title: Kubeconfig, lines: ['<%= k3s_kubeconfig_path %> has the context <%= k3s_kubeconfig_new.context %>'] }

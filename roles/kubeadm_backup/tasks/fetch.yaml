@@ -36,3 +36,6 @@
 
     - name: Show which backup is restored
       debug: { msg: "the backup <%= kubeadm_chosen_backup.name %> of <%= inventory_hostname %> is now in <%= kubeadm_fetched_backup %>" }
+
+    - name: Keep the backups out of git
+      kube_ignore_keys: { path: <%= kubeadm_backup_cluster_dir %>, layout: backups }

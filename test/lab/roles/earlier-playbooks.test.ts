@@ -44,7 +44,7 @@ describe.each(isNightly ? ['68c8ba1', '21e45395'] : ['21e45395'])(
     it('back up and restore', async () => {
       await run('backup', 'sqlite=stop', `backup_dir=${backups}`)
       await sh('server-1', 'k3s kubectl create namespace later')
-      const folder = join(backups, readdirSync(backups)[0]!)
+      const folder = join(backups, readdirSync(backups).at(-1)!)
       await run('restore', `backup=${join(folder, readdirSync(folder).sort().at(-1)!)}`, 'confirm=tsplay-lab')
       expect(await sh('server-1', 'k3s kubectl get namespaces')).toMatch(/^(?!.*later).*default/s)
     })

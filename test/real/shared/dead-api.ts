@@ -26,7 +26,7 @@ export async function damagedMember(cluster: AnyCluster): Promise<void> {
 export async function deadApi(cluster: AnyCluster): Promise<void> {
   const backups = join(cluster.dir, 'dead-api')
   await cluster.play('backup', `backup_dir=${backups}`, ...(isKubeadm(cluster) ? [] : ['sqlite=stop']))
-  const folder = join(backups, readdirSync(backups)[0]!)
+  const folder = join(backups, readdirSync(backups).at(-1)!)
   await cluster.kubectl('delete secret canary')
   await Promise.all(serversOf(cluster).map((host) => damage(cluster, host)))
   await assert.rejects(cluster.kubectl('get nodes --request-timeout=5s'))

@@ -1,0 +1,37 @@
+import { dirname } from 'node:path'
+import { defineControl, z } from 'tsplay'
+import { path } from 'tsplay/kit'
+import { ignoreDirectory, isExposed, layouts } from '../lib/key-directories.js'
+
+export const kubeIgnoreKeys = defineControl({
+  name: 'kube_ignore_keys',
+  doc: {
+    summary: 'Keep keys on the controller out of git',
+    description:
+      'Writes a `.gitignore` into a directory that has only untracked files of tsplay. Warns if git would still add the keys. Does nothing in check mode.',
+    examples: ['- kube_ignore_keys: { path: /srv/shop/backups/shop, layout: backups }'],
+  },
+  args: z.strictObject({
+    path: path.describe('The file or directory with the keys.'),
+    directory: path.optional().describe('The directory to ignore. Default: that of `path`.'),
+    layout: z
+      .enum(['backups', 'kubeconfigs', 'snapshots', 'new'])
+      .optional()
+      .describe('Its content, or `new` if this run has created it. Without this, the module only warns.'),
+  }),
+  run({ path, directory = dirname(path), layout }, { checkMode, setSummary }) {
+    if (checkMode) return {}
+    if (layout) ignoreDirectory(directory, layouts[layout])
+    // In a directory with other files, only the subdirectory of the cluster is tsplay's.
+    if (layout === 'backups' && isExposed(path)) ignoreDirectory(path, layouts[layout])
+    if (isExposed(path))
+      setSummary({
+        title: `Warning about ${path}`,
+        lines: [
+          'It has keys of the cluster, and git does not ignore it. Add it to .gitignore.',
+          'If git already tracks it, also remove it with git rm -r --cached.',
+        ],
+      })
+    return {}
+  },
+})

@@ -1,0 +1,62 @@
+import { execSync } from 'node:child_process'
+import { expect, it } from 'vitest'
+import { play, temporaryFolder } from '../../../support/playbook.js'
+
+const token = 'backups/shop/2026-03-01T040000Z/token'
+const ofBackup = 'kube_ignore_keys: { path: <%= playbook_dir %>/backups/shop, layout: backups }'
+const ofEarlierRuns = 'kube_ignore_earlier_keys: {}'
+
+/** Runs a task in a work tree with these files. Returns those that `git add .` then stages. */
+async function run(task: string, files: readonly string[], { before = ':', args = [] as string[] } = {}) {
+  const dir = temporaryFolder(Object.fromEntries(files.map((file) => [file, 'x'])))
+  const sh = (script: string) => execSync(script, { cwd: dir, encoding: 'utf8' })
+  sh(`git init -q && ${before}`)
+  const { exitCode, stdout, stderr } = await play(
+    `- { hosts: h1, gather_facts: false, tasks: [${task}] }\n`,
+    { dir, args },
+  )
+  expect(exitCode, stdout + stderr).toBe(0)
+  const staged = sh('git add . && git ls-files').split('\n')
+  return {
+    staged: files.filter((file) => staged.includes(file)),
+    warns: stdout.includes('git does not ignore'),
+  }
+}
+
+it('ignores backups, but not the files next to them', async () => {
+  expect(await run(ofBackup, [token])).toEqual({ staged: [], warns: false })
+  expect(await run(ofBackup, [token, 'backups/notes.md'])).toEqual({
+    staged: ['backups/notes.md'],
+    warns: false,
+  })
+})
+
+it('only warns if the directory has other or tracked files', async () => {
+  const mixed = [token, 'backups/shop/notes.md']
+  expect(await run(ofBackup, mixed)).toEqual({ staged: mixed, warns: true })
+  const two = [token, 'backups/shop/old/token']
+  expect(await run(ofBackup, two, { before: 'git add backups/shop/old' })).toEqual({
+    staged: two,
+    warns: true,
+  })
+})
+
+it('warns of a key file unless git ignores it', async () => {
+  const task = 'kube_ignore_keys: { path: <%= playbook_dir %>/admin.yaml, layout: kubeconfigs }'
+  expect(await run(task, ['admin.yaml'])).toEqual({ staged: ['admin.yaml'], warns: true })
+  expect(await run(task, ['admin.yaml'], { before: 'echo admin.yaml >.gitignore' })).toEqual({
+    staged: [],
+    warns: false,
+  })
+})
+
+it('ignores the directories of earlier runs, except in check mode', async () => {
+  const files = [token, 'kubeconfigs/ann@shop.yaml']
+  expect((await run(ofEarlierRuns, files)).staged).toEqual([])
+  expect((await run(ofEarlierRuns, files, { args: ['--check'] })).staged).toEqual(files)
+})
+
+it("leaves the user's directories of the same names alone", async () => {
+  const files = ['backups/postgres/monday.tar', 'kubeconfigs/README.md']
+  expect(await run(ofEarlierRuns, files)).toEqual({ staged: files, warns: false })
+})
