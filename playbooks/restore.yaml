@@ -31,3 +31,5 @@
   vars: { kube_configures: false, kube_restores: true }
 
 - import_playbook: parts/<%= kube_distribution %>/restore.yaml
+
+- import_playbook: parts/shared/restored-ingress.yaml

@@ -25,6 +25,12 @@ export const kubeWebMode = pure((host: WebVariables): 'open' | 'enforced' | 'byp
   return from.length > 0 ? 'bypassed' : 'open'
 })
 
+/** Returns the hosts that the survey has reached, and that enforce firewall_web_from. */
+export const kubeRestrictedHosts = pure(
+  (hosts: Hosts, hostvars: HostVars<WebVariables>): Hosts =>
+    hosts.filter((host) => 'facts' in hostvars[host]! && kubeWebMode(hostvars[host]!) === 'enforced'),
+)
+
 /** Parses the result of tasks/web-ports.yaml. Null if no server answered. */
 export const kubeIngressPorts = pure((services?: Output): string[] | null =>
   services?.rc === 0

@@ -5,6 +5,7 @@ import { consentFindings } from '../lib/consent.js'
 import { copyFindings } from '../lib/copies.js'
 import { dnsFindings } from '../lib/dns.js'
 import { groupFindings } from '../lib/groups.js'
+import { ingressFindings } from '../lib/ingress.js'
 import { installerFindings } from '../lib/installers.js'
 import { nameFindings } from '../lib/names.js'
 import { isForOthers, placeFinding } from '../lib/places.js'
@@ -29,6 +30,7 @@ export const kubeInventoryFindings: Check = (input) => {
     ...dnsFindings(cluster),
     ...componentFindings(cluster),
     ...copyFindings(cluster),
+    ...ingressFindings(cluster),
     ...consentFindings(cluster),
   ]
 }

@@ -25,6 +25,7 @@ const dataOf = (value: unknown): unknown => {
 const sources: Readonly<Record<string, (value: unknown) => Settings>> = {
   k3s_disable: (disable) => ({ disable }),
   k3s_helm_controller: (value) => ({ 'disable-helm-controller': bool.safeParse(value).data === false }),
+  k3s_kube_proxy: (value) => ({ 'disable-kube-proxy': bool.safeParse(value).data === false }),
   server_config_yaml: (value) =>
     mergeSources({ environment: {}, files: [Object(dataOf(value))], flags: {} }).settings,
   extra_server_args: (value) => readFlags(String(value ?? '')),
@@ -54,6 +55,10 @@ const givenFor = (server: string, { settingOf, run }: Cluster): { at: Setting; s
     const at = settingOf(server, name)
     return at && !run.userSets(name) ? { at, settings: read(at.value) } : []
   })
+
+/** Returns the settings of k3s from these variables. The strongest wins, also for lists. */
+export const settingsOfK3s = (server: string, cluster: Cluster): Settings =>
+  Object.assign({}, ...givenFor(server, cluster).map(({ settings }) => settings))
 
 /** Returns the setting that disables a component of k3s on the first server, if every server disables it. */
 export function disabledBy(component: string, cluster: Cluster): Setting | undefined {

@@ -39,3 +39,13 @@ it('lets a backup run with a setting for a disabled component', () => {
   const inventory = cluster('k3s_traefik_values: { a: 1 }', 'k3s_disable: [traefik]')
   expect(findings(inventory, { playbook: 'backup.yaml' })).toEqual([expect.stringMatching('5 warning')])
 })
+
+it.each([
+  ['k3s_kube_proxy: false'],
+  ['extra_server_args: --disable-kube-proxy'],
+  ['kubeadm_cluster_config: { proxy: { disabled: true } }', 'distribution: kubeadm'],
+])('warns that the ingress may be open with %s', (...lines) => {
+  expect(findings(cluster('firewall_web_enforce: true', ...lines), { playbook: 'status.yaml' })).toEqual([
+    expect.stringMatching('5 warning: .*kube-proxy is off'),
+  ])
+})

@@ -1,0 +1,12 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Keeps the ingress restricted after a restore.
+
+- name: Restrict the restored ingress
+  hosts: <%= kubeRestrictedHosts(groups.all, hostvars) %>
+  become: true
+  gather_facts: false
+  roles: [kube_distribution]
+  tasks:
+    - include_role: { name: kube_survey, tasks_from: api }
+
+    - include_role: { name: firewall, tasks_from: after-restore }
