@@ -7,3 +7,7 @@
   no_log: true
   failed_when: k3s_tokens.failed && !ansible_check_mode && vars.k3s_token_is_optional !== true
   register: k3s_tokens
+
+- name: Refuse an empty token
+  fail: { problems: "<%= k3sEmptyTokens(k3s_first_server, k3s_tokens) %>" }
+  when: k3sEmptyTokens(k3s_first_server, k3s_tokens).length > 0

@@ -25,6 +25,10 @@
       taken, and earlier backups are in <%= k3s_backup_cluster_dir %>
     quiet: true
 
+- name: Refuse an empty token
+  fail: { problems: "<%= k3sServersWithoutToken([k3s_backup_server], hostvars) %>" }
+  when: k3sServersWithoutToken([k3s_backup_server], hostvars).length > 0
+
 - name: Refuse to stop the only server without permission
   assert:
     that: k3s_backup_kind !== 'sqlite' || sqlite === 'stop'

@@ -14,3 +14,8 @@
 - name: Read the recent errors of k3s
   k3s_log: { unit: <%= k3s_unit %>, since: <%= facts.time.epoch - 300 %> }
   register: kube_status_log
+
+- name: Compare the cache of Secrets with the datastore
+  inspect: { src: stalled-cache.sh, argv: "<%= [k3s_unit, ...kube_kubectl_argv, `--request-timeout=${10 * cluster_timeout_factor}s`] %>" }
+  when: kube_answering.includes(inventory_hostname)
+  register: kube_status_cache

@@ -5,3 +5,7 @@
   no_log: true
   failed_when: k3s_tokens.failed && !ansible_check_mode && vars.k3s_token_is_optional !== true
   register: k3s_tokens
+
+- name: Refuse an empty token
+  fail: { problems: "<%= k3sEmptyTokens(k3s_token_source_host, k3s_tokens) %>" }
+  when: k3sEmptyTokens(k3s_token_source_host, k3s_tokens).length > 0

@@ -1,4 +1,5 @@
 import { damagedDatastore, isDamage } from 'tsplay/roles/kube_cluster/lib/damaged-datastore.js'
+import { tokenCopies } from 'tsplay/roles/kube_cluster/lib/empty-token.js'
 
 /** A known k3s failure and its remedy. */
 interface KnownFailure {
@@ -7,6 +8,14 @@ interface KnownFailure {
   readonly explanation: string
   /** Whether the failure is transient, so that starting k3s again will help (`true`) or might help (`'maybe'`). */
   readonly transient?: true | 'maybe'
+}
+
+const noAnswer: KnownFailure = {
+  pattern:
+    'connection refused|connection reset|socket disconnected|socket hang up|unexpected EOF|: EOF|ECONNRESET|i/o timeout|no route to host|deadline exceeded|ECONNREFUSED|EHOSTUNREACH|ETIMEDOUT',
+  transient: 'maybe',
+  explanation:
+    'no server answers at the address of the cluster: check that a server runs, and that no firewall blocks this host',
 }
 
 /** Checked in order; the first match is reported. */
@@ -25,7 +34,13 @@ const knownFailures: readonly KnownFailure[] = [
   {
     pattern: 'Node password rejected',
     explanation:
-      'the cluster already has another node with this name, for example this host before it was reinstalled: remove the old node (remove-node.yaml -e node=NAME), or set another node-name for this host',
+      'the cluster has another password for this node name. If this host has only lost /etc/rancher/node/password, run on a server: ' +
+      'k3s kubectl -n kube-system delete secret NAME.node-password.k3s. If that Secret does not exist, the cache of an API server has stalled: restart k3s on the servers, one at a time. ' +
+      'Otherwise another node has this name, for example this host before it was reinstalled: remove the old node (remove-node.yaml -e node=NAME), or set another node-name for this host',
+  },
+  {
+    pattern: 'failed to normalize server token',
+    explanation: `server/token in the data directory of k3s is empty or damaged: write the token into it. ${tokenCopies}`,
   },
   {
     pattern: 'token CA hash does not match',
@@ -109,13 +124,7 @@ const knownFailures: readonly KnownFailure[] = [
     explanation: 'another server is joining or down: wait for it, or repair it first',
     transient: true,
   },
-  {
-    pattern:
-      'connection refused|connection reset|socket disconnected|socket hang up|unexpected EOF|: EOF|ECONNRESET|i/o timeout|no route to host|deadline exceeded|ECONNREFUSED|EHOSTUNREACH|ETIMEDOUT',
-    transient: 'maybe',
-    explanation:
-      'no server answers at the address of the cluster: check that a server runs, and that no firewall blocks this host',
-  },
+  noAnswer,
 ]
 
 const patternFor = (transient: KnownFailure['transient']): string =>
@@ -178,14 +187,21 @@ export function explainFailure(lines: readonly string[]): Explanation {
   const fatal = errors.findLast((line) => isFatal(line) || isDamage(line))
   // Damage from before the fatal line has been repaired.
   const others = errors.filter((line) => !isDamage(line))
-  const cause = (fatal === undefined ? undefined : findKnownFailure([fatal])) ?? findKnownFailure(others)
+  const ofOthers = findKnownFailure(others)
+  // Every crash of a server also causes connection errors.
+  const isOwnCrash = fatal !== undefined && !isConsequence(fatal) && ofOthers === noAnswer
+  const cause =
+    (fatal === undefined ? undefined : findKnownFailure([fatal])) ?? (isOwnCrash ? undefined : ofOthers)
   const causes = errors.filter((line) => !isConsequence(line))
   const shown = [...new Set((causes.length > 0 ? causes : errors).map(formatLogLine))].slice(-5)
   // In a crash loop, the next start logs more errors after the decisive one.
   const isEvidence = (line: string): boolean => cause !== undefined && new RegExp(cause.pattern).test(line)
   const evidence = shown.some(isEvidence) ? undefined : causes.findLast(isEvidence)
+  const decisive = [evidence, fatal].flatMap((line) =>
+    line === undefined || isConsequence(line) ? [] : formatLogLine(line),
+  )
   return {
     cause: cause?.explanation ?? null,
-    errors: evidence === undefined ? shown : [...shown.slice(-4), formatLogLine(evidence)],
+    errors: [...shown.filter((line) => !decisive.includes(line)), ...new Set(decisive)].slice(-5),
   }
 }

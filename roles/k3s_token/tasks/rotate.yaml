@@ -12,6 +12,10 @@
     fail_msg: the new token must have 16 or more letters, digits, dots, dashes and underscores, without the prefix K10…
     quiet: true
 
+- name: Refuse an empty token
+  fail: { problems: "<%= k3sServersWithoutToken([inventory_hostname], hostvars) %>" }
+  when: k3sServersWithoutToken([inventory_hostname], hostvars).length > 0
+
 - name: Read the current token
   slurp: { src: <%= k3s_token_newest_file %> }
   no_log: true

@@ -11,6 +11,11 @@
   when: k3s_api_host !== null
   register: k3s_tokens
 
+- name: Refuse an empty token
+  fail: { problems: "<%= k3sEmptyTokens(k3s_settings_host, k3s_tokens) %>" }
+  when: k3sEmptyTokens(k3s_settings_host, k3s_tokens).length > 0
+  run_once: true
+
 # The config contains the keys, so only its state is printed. If `identity` is the first provider, Secrets are not encrypted.
 # `new` means that k3s has not created a cluster on this host.
 - name: Check whether Secrets are encrypted

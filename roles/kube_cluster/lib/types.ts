@@ -26,6 +26,14 @@ export interface Installed {
   readonly installed: string | null
   /** Set if an unfinished restore has begun to replace the data of this server. */
   readonly restoring?: boolean
+  readonly empty_token?: EmptyToken
+}
+
+/** The token file of a server that has lost its content. */
+export interface EmptyToken {
+  readonly file: string
+  /** Whether the server cannot start with it. A server with a token in its settings writes the file again. */
+  readonly fatal: boolean
 }
 
 export interface NetworkFacts {

@@ -14,6 +14,7 @@ import { apiWarnings, nextMinor } from './rules/removed-apis.js'
 import { resetProblems } from './rules/reset.js'
 import { restoreProblems } from './rules/restore.js'
 import { releaseProblems } from './rules/skew.js'
+import { tokenProblems } from './rules/token.js'
 import { needsVolumes, unlocatedWarnings, volumeLosses } from './rules/volumes.js'
 import { type Batch, schedule } from './turns.js'
 
@@ -47,6 +48,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
     ...roleProblems(cluster, request),
     ...addressProblems(cluster, request),
     ...restoreProblems(state, request),
+    ...tokenProblems(state, request).map(String),
     ...releaseProblems(cluster, request),
     ...restartProblems(cluster, batches),
     ...removalProblems(cluster, request),

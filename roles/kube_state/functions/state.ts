@@ -48,6 +48,7 @@ export const kubeState = pure(
             addresses: (facts.network?.interfaces ?? []).flatMap(({ ipv4, ipv6 }) => [...ipv4, ...ipv6]),
             pinned: found?.node_ip?.split(',') ?? [],
             foreign: owner?.state === 'other' || owner?.state === 'unreadable' ? owner.reason : null,
+            ...(found?.empty_token && { emptyToken: found.empty_token }),
             ...(found?.restoring && { restoring: true }),
           },
         ]

@@ -1,6 +1,6 @@
 import type { ClusterNode, ServerAnswer } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { HostIdentity, InventoryHost } from 'tsplay/roles/kube_cluster/lib/host-match.js'
-import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { EmptyToken, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { NodeRelease } from 'tsplay/roles/kube_cluster/lib/version-skew.js'
 import type { Volume } from 'tsplay/roles/kube_volumes/lib/volumes.js'
 import type { Spec } from './spec.js'
@@ -22,6 +22,7 @@ export interface HostState {
   readonly foreign: Text
   /** Set if an unfinished restore has begun to replace the data of this server. */
   readonly restoring?: boolean
+  readonly emptyToken?: EmptyToken
 }
 
 /** A pod that a drain cannot simply evict. */

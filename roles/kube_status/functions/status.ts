@@ -1,5 +1,12 @@
 import { pure } from 'tsplay'
-import type { Hosts, HostVars, NodeObject, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type {
+  Hosts,
+  HostVars,
+  Installed,
+  NodeObject,
+  TaskResult,
+  Text,
+} from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Results as DistributionResults } from 'tsplay/roles/kube_distribution/interface.js'
 import type { HostProbe } from '../lib/probe.js'
 import type { HostView } from '../lib/status.js'
@@ -63,7 +70,7 @@ export const kubeStatusEvidence = pure(
   (
     input: {
       kube_probed: { probe: HostProbe }
-      facts: { time: { offset_ms: number } }
+      facts: { time: { offset_ms: number }; k3s?: Installed }
       kube_kubelet: { node_ip: string | readonly string[] | null }
       kube_cluster_info: { error?: Text } | null
       kube_distribution: string
@@ -71,8 +78,14 @@ export const kubeStatusEvidence = pure(
     },
     address?: Text,
     log?: HostProbe['log'],
+    cache?: DistributionResults['kube_status_cache'],
   ): HostView['evidence'] => ({
-    probe: { ...input.kube_probed.probe, ...(log && { log }) },
+    probe: {
+      ...input.kube_probed.probe,
+      ...(log && { log }),
+      ...(input.facts.k3s?.empty_token && { emptyToken: input.facts.k3s.empty_token }),
+      ...(cache?.stdout === 'stalled' && { hasStalledCache: true }),
+    },
     clockMs: input.facts.time.offset_ms,
     address: address ?? null,
     // With kubeadm, this setting is the inventory's. The probe has that of the node.

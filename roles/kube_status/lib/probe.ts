@@ -5,6 +5,7 @@ import {
   type MemberStatus,
   parseMemberStatus,
 } from 'tsplay/roles/kube_cluster/lib/etcd-gateway.js'
+import type { EmptyToken } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { kubeletCause } from './diagnosis/kubelet.js'
 
 /** What one host shows over SSH. It needs no API, and writes no file. */
@@ -31,6 +32,9 @@ export interface HostProbe {
   readonly etcd: MemberStatus | null
   /** Set if an unfinished restore has begun to replace the data of this host. */
   readonly restoring?: boolean
+  /** The distribution adds these two. */
+  readonly emptyToken?: EmptyToken
+  readonly hasStalledCache?: boolean
 }
 
 export const probeScript = shellScript(

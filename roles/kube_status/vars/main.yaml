@@ -33,5 +33,5 @@ kube_status_host:
   runtime: <%= container_runtime %>
   cgroups: <%= vars.cgroup_effective ?? {} %>
   blocked: "<%= vars.preflight_reach ? kubeBlockedPorts(kube_status_targets, vars.preflight_reach.stdout_lines) : [] %>"
-  evidence: <%= kubeStatusEvidence({ kube_probed, facts, kube_kubelet, kube_cluster_info, kube_distribution, cluster_network_check }, vars.ansible_host, vars.kube_status_log) %>
+  evidence: <%= kubeStatusEvidence({ kube_probed, facts, kube_kubelet, kube_cluster_info, kube_distribution, cluster_network_check }, vars.ansible_host, vars.kube_status_log, vars.kube_status_cache) %>
 kube_status_silent: { look: null, node_name: null, is_node: false, digests: [], wanted: null, runtime: '-', cgroups: {} }

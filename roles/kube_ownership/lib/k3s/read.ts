@@ -143,6 +143,7 @@ export function installationOf(host: HostFiles): Installation {
   const isDataDir = (dir: string) =>
     dir === dataDir || [dir, dataDir].every((each) => values('default').includes(each))
   const ca = files.get(`${dataDir}/server/tls/server-ca.crt`) || files.get(`${dataDir}/agent/server-ca.crt`)
+  const tokenFile = `${dataDir}/server/token`
   const keepsName = service?.name === (service?.role === 'server' ? 'k3s' : 'k3s-agent')
   const problems = [
     ...values('unreadable').map((path) => `${path} cannot be read without root`),
@@ -167,6 +168,10 @@ export function installationOf(host: HostFiles): Installation {
       (service?.ours ?? true) && files.get(defaultConfigFile)?.startsWith('# Written by tsplay') === true,
     prepared: values('exists').some((path) => /\/\.tsplay-(host|reset)$/.test(path)),
     ...(values('exists').includes(`${configDir}/.tsplay-restore`) && { restoring: true }),
+    ...(service?.role === 'server' &&
+      values('empty').includes(tokenFile) && {
+        empty_token: { file: tokenFile, fatal: !settings.token && !settings['token-file'] },
+      }),
     problem: problems[0] ?? null,
     settings,
     environment: maskEnvironment(effective.environment),

@@ -70,6 +70,7 @@ print_data() {
   for part in server/db/etcd/member server/db/state.db; do
     [ ! -e "$1/$part" ] || printf 'exists %s\\n' "$1/$part"
   done
+  [ ! -r "$1/server/token" ] || grep -q '[^[:space:]]' "$1/server/token" || printf 'empty %s\\n' "$1/server/token"
   print_file "$1/server/tls/server-ca.crt"
   print_file "$1/agent/server-ca.crt"
   print_file "$1/agent/client-kubelet.crt"

@@ -4,10 +4,18 @@ import { damagedDatastores, needsRestore } from './datastore.js'
 import { cordons, releases } from './drift.js'
 import { certificates, clock, disks, runtimes } from './host.js'
 import { blockedPorts, podNetwork } from './network.js'
+import { emptyTokens, stalledCaches } from './server.js'
 import { type Case, causes, type Diagnosis } from './types.js'
 
 /** The causes that stop a node, or make it crash. */
-const hostCauses: readonly Diagnosis['cause'][] = ['address', 'port', 'runtime', 'certificates', 'datastore']
+const hostCauses: readonly Diagnosis['cause'][] = [
+  'address',
+  'port',
+  'runtime',
+  'certificates',
+  'token',
+  'datastore',
+]
 
 /** Finds the causes of a cluster's problems, in the order in which to repair them. It leaves out their consequences. */
 export function diagnose(state: Case): Diagnosis[] {
@@ -19,7 +27,7 @@ export function diagnose(state: Case): Diagnosis[] {
   const ofHosts = [
     ...moved,
     ...ports,
-    ...[clock, disks, runtimes, certificates].flatMap((rule) => rule(state)),
+    ...[clock, disks, runtimes, certificates, emptyTokens].flatMap((rule) => rule(state)),
   ]
   const [lostQuorum, alarm] = [quorum(state), spaceAlarm(state)]
   const damage = damagedDatastores(state)
@@ -48,6 +56,7 @@ export function diagnose(state: Case): Diagnosis[] {
   return [
     ...faults,
     ...(explainsOutage ? [] : silentApi(state)),
+    ...stalledCaches(state),
     ...podNetwork(state),
     ...cordons(state),
     ...releases(state),

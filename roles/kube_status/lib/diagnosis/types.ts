@@ -4,8 +4,8 @@ import type { HostProbe } from '../probe.js'
 
 /** The causes, in the order in which to repair them. */
 export const causes = [
-  ...['clock', 'disk', 'inodes', 'address', 'port', 'runtime', 'certificates', 'restore', 'quorum'],
-  ...['datastore', 'etcd-space', 'crash', 'stopped', 'api', 'pod-network', 'cordoned', 'release'],
+  ...['clock', 'disk', 'inodes', 'address', 'port', 'runtime', 'token', 'certificates', 'restore', 'quorum'],
+  ...['datastore', 'etcd-space', 'crash', 'stopped', 'api', 'cache', 'pod-network', 'cordoned', 'release'],
 ] as const
 
 /** One step of a repair. */

@@ -123,3 +123,17 @@ it('only repeated exits with a permanent error are a crash loop', () => {
   expect(isCrashing([permanent, permanent])).toBe(true)
   expect(isCrashing([permanent, transient, transient, 'level=error msg="Unauthorized"'])).toBe(false)
 })
+
+it.each([
+  [
+    'failed to normalize server token; must be in format K10<CA-HASH>',
+    expect.stringContaining('server/token'),
+  ],
+  ['a new kind of failure', null],
+])('shows the fatal line %s last, and blames no firewall', (message, cause) => {
+  const fatal = `level=fatal msg="${message}"`
+  const later = [1, 2, 3, 4, 5, 6].map(
+    (attempt) => `level=error msg="attempt ${attempt}: connection refused"`,
+  )
+  expect(explainFailure([fatal, ...later])).toEqual({ cause, errors: [...later.slice(2), fatal] })
+})

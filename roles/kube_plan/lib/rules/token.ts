@@ -1,0 +1,20 @@
+import type { Problem } from 'tsplay/kit'
+import { emptyTokenProblem } from 'tsplay/roles/kube_cluster/lib/empty-token.js'
+import { type Change, changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
+import type { State } from 'tsplay/roles/kube_state/lib/state.js'
+
+/** These need no token of the host. A restore writes that of its data. */
+const harmless: readonly Change['action'][] = ['none', 'configure', 'leave', 'wipe', 'restore']
+
+/** Refuses to stop or start a server that cannot start with its token file, and a snapshot without its token. */
+export const tokenProblems = ({ hosts }: State, request: Request): Problem[] =>
+  Object.entries(hosts).flatMap(([host, state]) => {
+    const empty = state?.emptyToken
+    if (!empty) return []
+    const needsToken = changesOf(request).some(
+      (change) =>
+        change.host === host &&
+        (empty.fatal ? !harmless.includes(change.action) : change.action === 'snapshot'),
+    )
+    return needsToken ? emptyTokenProblem(host, empty.file) : []
+  })
