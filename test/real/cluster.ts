@@ -7,7 +7,7 @@ import { type Lab, stateOf } from '../lab/lab.js'
 import { run, runOrThrow } from '../lab/run.js'
 import { type Group, labVariables, placeHosts, readCluster } from './inventory.js'
 import { balancerPort, channelPort, removeNameServers, startBalancer, startChannels } from './services.js'
-import { databaseHost, type Topology, type TopologyName, topologies } from './topologies.js'
+import { databaseHost, keepsDefaults, type Topology, type TopologyName, topologies } from './topologies.js'
 
 /** The tsplay build under test. */
 export interface Build {
@@ -58,7 +58,7 @@ export class Cluster {
   async configure(vars: Record<string, unknown> = {}): Promise<void> {
     rmSync(this.dir, { recursive: true, force: true })
     mkdirSync(this.dir, { mode: 0o700 })
-    if (this.name === 'init' || this.name === 'defaults')
+    if (this.name === 'init' || keepsDefaults(this.name))
       await runOrThrow(process.execPath, [
         this.build.program,
         'init',
@@ -84,7 +84,7 @@ export class Cluster {
       this.set({ token: 'the-token-of-all-servers', k3s_datastore_endpoint: endpoint })
     }
     this.set({ ...labVariables(this.lab), ...vars })
-    if (this.name === 'defaults') this.set({ k3s_disable: undefined })
+    if (keepsDefaults(this.name)) this.set({ k3s_disable: undefined })
     this.selectRelease(this.releases[0])
   }
 
@@ -138,7 +138,11 @@ export class Cluster {
 
   /** Runs a script as root, asserts success and returns the output. */
   async sh(host: string, script: string): Promise<string> {
-    const { code, text } = await k3sHosts(this.lab).sh(host, script)
+    // With sudo-rs, the login user needs a password.
+    const { code, text } = await k3sHosts(this.lab, this.name === 'sudo-rs' ? 'root' : undefined).sh(
+      host,
+      script,
+    )
     assert.equal(code, 0, `${host}: ${script}\n${text}`)
     return text.trim()
   }

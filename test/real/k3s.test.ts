@@ -4,6 +4,7 @@ import { type Lab, stateOf } from '../lab/lab.js'
 import { isolateNetwork } from '../lab/network.js'
 import { createCanaries } from './canaries.js'
 import { buildIn, Cluster } from './cluster.js'
+import { installRustTools } from './defaults/rust-tools.js'
 import { objectsScenario } from './objects/scenario.js'
 import { describeScenarios, options, type Scenario } from './scenario.js'
 import { installDatabase, removeNameServers } from './services.js'
@@ -22,6 +23,7 @@ function scenarioOf(name: TopologyName): Scenario<Cluster> {
     lacks: !next && '--k3s FOLDER, with two releases',
     async prepare(lab) {
       if (topologies[name].datastore === 'external') await installDatabase(lab)
+      if (name === 'sudo-rs') await installRustTools(lab, clusterIn(lab).hosts)
       await isolateNetwork(lab.dir, stateOf(lab.dir))
       removeNameServers(
         lab,

@@ -1,7 +1,9 @@
 import { checkCanaries, checkRelease, createCanaries } from './canaries.js'
 import type { Cluster } from './cluster.js'
 import * as daily from './daily.js'
+import * as credentials from './defaults/credentials.js'
 import * as ingress from './defaults/ingress.js'
+import { bundleAndReset, createWithRustTools } from './defaults/rust-tools.js'
 import * as defaults from './defaults/steps.js'
 import { offline } from './offline.js'
 import * as operations from './operations.js'
@@ -10,6 +12,7 @@ import * as recovery from './recovery.js'
 import { apply, createByApply } from './shared/apply.js'
 import { randomOperations } from './shared/random/random.js'
 import { sharedSteps } from './shared/steps.js'
+import { keepsDefaults } from './topologies.js'
 
 export const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   ...daily,
@@ -18,6 +21,9 @@ export const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>
   ...operations,
   ...recovery,
   ...sharedSteps,
+  ...credentials,
+  bundleAndReset,
+  createWithRustTools,
   offline,
   async applyCreate(cluster) {
     await createByApply(cluster)
@@ -42,8 +48,7 @@ export const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>
 
 /** Checks that the canary Secret and Deployment still work after a step. */
 export async function checkAfter(cluster: Cluster, step: string): Promise<void> {
-  // Its steps check an application of their own.
-  if (cluster.name === 'defaults') return
+  if (keepsDefaults(cluster.name)) return
   if (!['authorities', 'reset', 'plugin', 'applyServer', 'earlierServer'].includes(step))
     await checkCanaries(cluster)
 }

@@ -27,7 +27,7 @@ const standardLayout = (servers: string[], pool = 'agent') => ({
 export const databaseHost = 'server-3'
 
 /**
- * The test matrix. `init` and `defaults` use the inventory written by `tsplay init`; `apply`, `broken` and `random` use that of `ha`; the others use the files in inventories/.
+ * The test matrix. `init`, `defaults` and `sudo-rs` use the inventory written by `tsplay init`; `apply`, `broken` and `random` use that of `ha`; the others use the files in inventories/.
  * Each step is listed only for the topologies that affect its behaviour.
  */
 export const topologies = {
@@ -148,6 +148,21 @@ export const topologies = {
       'dualStack',
     ],
   },
+  'sudo-rs': {
+    ...standardLayout(['server-1']),
+    datastore: 'sqlite',
+    steps: [
+      'createWithRustTools',
+      'backupInGit',
+      'emptyToken',
+      'lostPassword',
+      'restoredIngress',
+      'bundleAndReset',
+    ],
+  },
 } as const satisfies Record<string, Topology>
 
 export type TopologyName = keyof typeof topologies
+
+/** Whether all packaged components run. The steps then check an application of their own. */
+export const keepsDefaults = (name: TopologyName): boolean => name === 'defaults' || name === 'sudo-rs'

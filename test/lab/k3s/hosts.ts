@@ -49,7 +49,7 @@ export interface K3sHosts {
 }
 
 /** Creates the helpers for a lab. */
-export function k3sHosts(lab: Lab): K3sHosts {
+export function k3sHosts(lab: Lab, user?: 'root'): K3sHosts {
   const hostOf = (name: string) => {
     const host = lab.hosts.find((item) => item.name === name)
     if (host === undefined) throw new Error(`no host ${name} in the lab`)
@@ -57,7 +57,7 @@ export function k3sHosts(lab: Lab): K3sHosts {
   }
   const sh: K3sHosts['sh'] = async (name, script) => {
     const encoded = Buffer.from(script).toString('base64')
-    const { code, stdout, stderr } = await lab.exec(name, `echo ${encoded} | base64 -d | sudo sh`)
+    const { code, stdout, stderr } = await lab.exec(name, `echo ${encoded} | base64 -d | sudo sh`, user)
     return { code, text: stdout + stderr }
   }
   const write: K3sHosts['write'] = (name, file, content, mode = 0o600) => {

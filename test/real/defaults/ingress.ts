@@ -5,6 +5,7 @@ import type { Cluster } from '../cluster.js'
 import { leftovers } from '../leftovers.js'
 import { apply } from '../shared/apply.js'
 import { expectNote } from './application.js'
+import { latestBackup } from './backups.js'
 
 /** Two hosts outside the cluster. */
 const [listed, stranger] = ['server-2', 'server-3']
@@ -32,6 +33,11 @@ async function expectIngress(
   assert.deepEqual(await reached(cluster, stranger, targets), state === 'open' ? targets : [])
 }
 
+const moveNodePort = (cluster: Cluster) =>
+  cluster.kubectl(
+    `-n kube-system patch service traefik -p '{"spec":{"ports":[{"port":80,"nodePort":30081}]}}'`,
+  )
+
 export async function webSources(cluster: Cluster): Promise<void> {
   const { lab, hosts } = cluster
   const { address } = k3sHosts(lab)
@@ -50,9 +56,7 @@ export async function webSources(cluster: Cluster): Promise<void> {
   assert.deepEqual(await reached(cluster, stranger, otherService), otherService)
   await cluster.kubectl(`exec deployment/notes -- timeout 10 wget -qO- http://${addresses[0]}/ingress`)
 
-  await cluster.kubectl(
-    `-n kube-system patch service traefik -p '{"spec":{"ports":[{"port":80,"nodePort":30081}]}}'`,
-  )
+  await moveNodePort(cluster)
   await cluster.sh('agent-1', 'systemctl enable --now nftables')
   assert.match(await cluster.play('status'), /bypass firewall_web_from on server-1, agent-1/)
   await apply(cluster)
@@ -66,6 +70,17 @@ export async function webSources(cluster: Cluster): Promise<void> {
   await apply(cluster)
   await expectIngress(cluster, addresses, 'open')
   await expectNote(cluster)
+}
+
+/** The backup has another node port than the firewall. */
+export async function restoredIngress(cluster: Cluster): Promise<void> {
+  const { address } = k3sHosts(cluster.lab)
+  await moveNodePort(cluster)
+  cluster.set({ firewall_web_from: [address(listed)], firewall_web_enforce: true })
+  await cluster.play('cluster')
+  await cluster.play('restore', ...latestBackup(cluster).options)
+  assert.doesNotMatch(await cluster.kubectl('-n kube-system get service traefik'), /80:30081/)
+  await expectIngress(cluster, cluster.hosts.map(address), 'restricted')
 }
 
 /** A new cluster with IPv6 and host-gw: the first run restricts the ingress, and a reset leaves no route. */

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { runOrThrow } from '../../lab/run.js'
 import { checkRelease, eventually } from '../canaries.js'
@@ -7,6 +6,7 @@ import type { Cluster } from '../cluster.js'
 import { claim } from '../objects/samples.js'
 import { apply } from '../shared/apply.js'
 import { expectNote, note, route, setChart, writeChart } from './application.js'
+import { latestBackup } from './backups.js'
 
 /** The commands of the README, after `tsplay init`. */
 export async function quickStart(cluster: Cluster): Promise<void> {
@@ -105,10 +105,7 @@ export async function disableComponents(cluster: Cluster): Promise<void> {
 }
 
 export async function restoreComponents(cluster: Cluster): Promise<void> {
-  const backups = join(cluster.dir, 'backups')
-  const name = readdirSync(backups)[0]!
-  const latest = readdirSync(join(backups, name)).sort().at(-1)!
-  const options = [`backup=${join(backups, name, latest)}`, `confirm=${name}`]
+  const { options } = latestBackup(cluster)
   cluster.set({ k3s_disable: undefined, server_config_yaml: { 'write-kubeconfig-mode': '0640' } })
   await cluster.refuses(/disable is traefik, but was \(not set\).*tsplay apply/, 'restore', ...options)
   await apply(cluster)

@@ -1,0 +1,14 @@
+import { readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Cluster } from '../cluster.js'
+
+/** Returns the newest backup next to the inventory, and the options that restore it. */
+export function latestBackup({ dir }: Cluster) {
+  const lastIn = (...parts: string[]) =>
+    readdirSync(join(dir, 'backups', ...parts))
+      .sort()
+      .at(-1)!
+  const name = lastIn()
+  const path = join(dir, 'backups', name, lastIn(name))
+  return { path, options: [`backup=${path}`, `confirm=${name}`] }
+}
