@@ -15,7 +15,9 @@ const textOf = ({ value: { span } }: Variable): string | undefined =>
   span?.file.text.slice(span.start, span.end)
 
 const isSame = (a: Variable, b: Variable): boolean =>
-  a.value.constant ? isDeepStrictEqual(a.value.constant, b.value.constant) : textOf(a) === textOf(b)
+  a.value.constant
+    ? isDeepStrictEqual(a.value.constant.value, b.value.constant?.value)
+    : textOf(a) === textOf(b)
 
 /** Returns the variables of a folder that `extended` has read, and that differ from those in `used` for a host. */
 function differences(
