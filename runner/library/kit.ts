@@ -2,7 +2,16 @@
 
 export { commandLine, commandText, optionText } from '../advice.js'
 export { creation, deletion, execution, type Phrase, phraseTexts } from '../changes.js'
-export { existsSync, markInput, readdir, readdirSync, readFileSync, stat, statSync } from '../disk.js'
+export {
+  existsSync,
+  markInput,
+  readdir,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  stat,
+  statSync,
+} from '../disk.js'
 export { didYouMean, editDistance } from '../errors.js'
 export {
   cidrContains,

@@ -1,5 +1,5 @@
 import { damagedDatastore, isDamage } from 'tsplay/roles/kube_cluster/lib/damaged-datastore.js'
-import { tokenCopies } from 'tsplay/roles/kube_cluster/lib/empty-token.js'
+import { tokenCopies } from 'tsplay/roles/kube_ownership/lib/k3s/empty-token.js'
 
 /** A known k3s failure and its remedy. */
 interface KnownFailure {

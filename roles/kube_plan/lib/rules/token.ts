@@ -1,5 +1,5 @@
 import type { Problem } from 'tsplay/kit'
-import { emptyTokenProblem } from 'tsplay/roles/kube_cluster/lib/empty-token.js'
+import { emptyTokenProblem } from 'tsplay/roles/kube_ownership/lib/k3s/empty-token.js'
 import { type Change, changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 

@@ -1,4 +1,4 @@
-import { tokenCopies } from 'tsplay/roles/kube_cluster/lib/empty-token.js'
+import { tokenCopies } from 'tsplay/roles/kube_ownership/lib/k3s/empty-token.js'
 import { type Case, type Diagnosis, manual, onHosts, type Step } from './types.js'
 
 const restart = (host: string, unit: string): Step =>

@@ -1,5 +1,5 @@
 import { defineControl, z } from 'tsplay'
-import { kubeControllerPath } from '../functions/paths.js'
+import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
 import { ignoreDirectory, layouts } from '../lib/key-directories.js'
 
 export const kubeIgnoreEarlierKeys = defineControl({

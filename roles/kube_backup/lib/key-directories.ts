@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process'
-import { existsSync, readdirSync, realpathSync, statSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { existsSync, readdirSync, realpathSync, statSync } from 'tsplay/kit'
 
 /** Whether a file is tsplay's, by its path inside a directory of keys. */
 type Layout = RegExp
