@@ -20,6 +20,8 @@
     - name: Check that exactly one host is selected
       assert:
         that: ansible_play_hosts_all.length === 1
-        fail_msg: "the cluster needs one Docker host, not <%= ansible_play_hosts_all.length %>: add --limit HOST. Nothing was changed"
+        fail_msg: the cluster needs one Docker host, not <%= ansible_play_hosts_all.length %>. Nothing was changed
+        remedies:
+          - { text: Choose one, repeat: true, limit: "<%= ansible_play_hosts_all[0] %>" }
       run_once: true
   roles: [k3s_docker]

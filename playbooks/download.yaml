@@ -23,13 +23,17 @@
     - name: Check that a directory is set
       assert:
         that: (vars.airgap_dir ?? null) !== null
-        fail_msg: set airgap_dir in the inventory to the directory for the files
+        fail_msg: airgap_dir is not set
+        remedies:
+          - { text: Set it in the inventory to the directory for the files, lines: ["airgap_dir: airgap"] }
         quiet: true
 
     - name: Check that a release is set
       assert:
         that: kube_requested_release !== null || (kube_distribution === 'k3s' && vars.k3s_channel !== null)
-        fail_msg: set <%= kube_distribution %>_version to the release to download
+        fail_msg: <%= kube_distribution %>_version is not set
+        remedies:
+          - Set it in the inventory to the version to download
         quiet: true
 
     - import_role: { name: k3s_binary, tasks_from: airgap }

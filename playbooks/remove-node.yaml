@@ -37,7 +37,10 @@
     - import_role: { name: kube_remove, tasks_from: plan }
 
     - name: Check that the limit includes the host to remove
-      fail: { msg: "--limit excludes <%= kube_removal.leave[0].host %>, so it would join again: add it to the limit. Nothing was changed" }
+      fail:
+        msg: "--limit excludes <%= kube_removal.leave[0].host %>, so it would join again. Nothing was changed"
+        remedies:
+          - { text: Run it without --limit, repeat: true, limit: null }
       run_once: true
       when: kube_removal.leave.some(node => node.ready && node.host !== null && !ansible_play_hosts_all.includes(node.host))
 

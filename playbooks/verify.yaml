@@ -21,7 +21,10 @@
   roles: [kube_distribution]
   tasks:
     - name: Check that the limit includes a server
-      fail: { msg: "the tests run on a server, but --limit excludes all: add one of <%= kube_api_servers.join(', ') %>" }
+      fail:
+        msg: the tests run on a server, but --limit excludes all
+        remedies:
+          - { text: Run it without --limit, repeat: true, limit: null }
       run_once: true
       when: "!kube_api_servers.some(host => ansible_play_hosts_all.includes(host))"
 

@@ -6,6 +6,8 @@ export interface Command {
   /** A shipped playbook, without `.yaml`. Default: the command of this run. */
   readonly command?: string | undefined
   readonly options?: CommandOptions | undefined
+  /** Options that every run takes, as words. */
+  readonly flags?: readonly string[] | undefined
   /** The value of `--limit`. null removes that of this run. */
   readonly limit?: string | null | undefined
 }
@@ -26,10 +28,11 @@ export const extraVarWords = (options: CommandOptions = {}): string[] =>
     /[\s'"\\]/.test(String(value)) ? JSON.stringify({ [name]: value }) : `${name}=${value}`,
   ])
 
-const asPlaybook = ({ command, options, limit }: Command): string =>
+const asPlaybook = ({ command, options, flags = [], limit }: Command): string =>
   [
     command ? `${command}.yaml` : 'the same playbook',
     ...extraVarWords(options),
+    ...flags,
     ...(limit ? ['--limit', limit] : []),
   ].join(' ')
 

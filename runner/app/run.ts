@@ -1,5 +1,5 @@
 import { setMaxListeners } from 'node:events'
-import { useSpelling } from '../advice.js'
+import { playbookSpelling, useSpelling } from '../advice.js'
 import type { Run } from '../engine/context.js'
 import { createConnections } from '../engine/host/connections.js'
 import { playHosts } from '../engine/play/play.js'
@@ -60,6 +60,8 @@ export async function runApp(options: AppOptions, context: ProcessContext): Prom
   } catch (error) {
     if (error instanceof InputError) emitDiagnostics(error.diagnostics, options, context)
     throw error
+  } finally {
+    useSpelling(playbookSpelling)
   }
 }
 

@@ -26,8 +26,8 @@ export function spellingOf(
   const sources = (form?.inventories ?? inventories).flatMap((source) => ['-i', source])
   const ownWords = (options: CommandOptions): string[] =>
     form ? form.words(form.name, options).slice(1) : extraVarWords(options)
-  const wordsOf = ({ command, options = {}, limit }: Command): string[] => {
-    const limited = limit ? ['--limit', limit] : []
+  const wordsOf = ({ command, options = {}, flags = [], limit }: Command): string[] => {
+    const limited = limit ? [...flags, '--limit', limit] : flags
     if (command === undefined)
       return [
         ...repeatedArguments(argv ?? [form!.name, ...sources], limit === undefined),

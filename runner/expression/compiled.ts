@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../errors.js'
+import type { Problem } from '../problems.js'
 import type { Span } from '../source.js'
 import { withoutFloats } from './float.js'
 import type { RoleFunctions } from './functions.js'
@@ -160,3 +161,14 @@ export function partialOf(error: unknown): unknown {
 
 /** The value exists but must not be read here. Defaults do not suppress this error. */
 export class RefusedValueError extends EvaluationError {}
+
+/** The function of a role has refused its input. The expression that called it is not at fault. */
+export class ProblemError extends EvaluationError {
+  constructor(
+    message: string,
+    span: Span | undefined,
+    readonly problems: readonly Problem[],
+  ) {
+    super(message, span)
+  }
+}

@@ -110,7 +110,7 @@ export async function channel(cluster: Cluster): Promise<void> {
   cluster.selectRelease(`v1.${Number(old.split('.')[1]) + 2}.0+k3s1`)
   await cluster.refuses(/would skip a minor release/, 'cluster')
   cluster.selectRelease(next)
-  await cluster.refuses(/upgrade the servers first/, 'upgrade', `--limit=${cluster.topology.agent}`)
+  await cluster.refuses(/Upgrade the servers first/, 'upgrade', `--limit=${cluster.topology.agent}`)
   await scale(cluster)
   await upgrade(cluster)
   cluster.selectRelease(old)

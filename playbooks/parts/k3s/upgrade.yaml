@@ -20,7 +20,9 @@
     - name: Check that a release is given
       assert:
         that: (vars.k3s_version ?? vars.k3s_channel ?? null) !== null
-        fail_msg: "k3s_version is not set: add -e k3s_version=v1.37.1+k3s1, or set k3s_channel in the inventory"
+        fail_msg: k3s_version is not set
+        remedies:
+          - { text: "Set the new version, or k3s_channel, in the inventory", lines: ["k3s_version: v1.37.1+k3s1"] }
   roles: [k3s_upgrade, k3s_binary]
   tasks:
     - include_role: { name: k3s_upgrade, tasks_from: settings }

@@ -9,5 +9,8 @@
   tasks:
     - name: Refuse a kubeadm cluster
       fail:
-        msg: this playbook is only for k3s. With kubeadm, cluster.yaml starts stopped nodes, and backup.yaml takes snapshots. Nothing was changed
+        msg: this playbook is only for k3s. Nothing was changed
+        remedies:
+          - { text: "With kubeadm, start stopped nodes", command: cluster }
+          - { text: Or take a snapshot, command: backup }
       run_once: true

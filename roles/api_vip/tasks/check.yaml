@@ -1,5 +1,5 @@
 - name: Check that the server can use api_vip
-  assert: { that: api_vip_problem === null, fail_msg: "<%= api_vip_problem ?? '' %>", quiet: true }
+  assert: { that: api_vip_problem === null, fail_msg: "<%= api_vip_problem ?? '' %>", setting: api_vip, quiet: true }
 
 # All servers must list each other as peers: a server that receives no VRRP advertisements would also claim the address.
 - name: Check that the run includes all servers
@@ -15,5 +15,9 @@
   register: api_vip_ping
 
 - name: Refuse an address that is in use
-  fail: { msg: "api_vip <%= api_vip %> already answers, so another machine or program has it: choose a free address" }
+  fail:
+    msg: api_vip <%= api_vip %> already answers, so another machine or program has it
+    setting: api_vip
+    remedies:
+      - Choose a free address
   when: api_vip_ping.rc === 0

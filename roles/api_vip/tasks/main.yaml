@@ -1,7 +1,9 @@
 - name: Check that the addresses of all servers are known
   assert:
     that: api_vip_servers_without_address.length === 0
-    fail_msg: "this run has no address of <%= api_vip_servers_without_address.join(', ') %> for api_vip: set cluster_node_ip for these hosts"
+    fail_msg: this run has no address of <%= api_vip_servers_without_address.join(', ') %> for api_vip
+    remedies:
+      - Set cluster_node_ip for these hosts
     quiet: true
 
 - name: Install HAProxy and keepalived

@@ -1,4 +1,13 @@
-import { isTomlTable, parseToml, type TomlTable, type TomlValue, tomlValue, versionCompare } from 'tsplay/kit'
+import { ModuleFailure } from 'tsplay'
+import {
+  isTomlTable,
+  parseToml,
+  refusal,
+  type TomlTable,
+  type TomlValue,
+  tomlValue,
+  versionCompare,
+} from 'tsplay/kit'
 import { isSameData, lineBreakOf, openTable, removeItems, setValue, valueAt } from './toml-edit.js'
 
 export interface ContainerdSettings {
@@ -39,7 +48,9 @@ function readConfig(config: string): TomlTable {
   try {
     return parseToml(config)
   } catch (error) {
-    throw new Error(`${file} is not valid TOML (${(error as Error).message}): correct it, or move it away`)
+    throw new ModuleFailure(
+      refusal(`${file} is not valid TOML (${(error as Error).message}): correct it, or move it away`),
+    )
   }
 }
 
@@ -51,8 +62,10 @@ function withVersion(config: string): string {
   if (version === 2n || version === 3n || version === 4n) return config
   if (version === undefined && [plugins, disabled, required].every(isEmpty))
     return setValue(config, '', 'version', 2n)
-  throw new Error(
-    `${file} has the format of version ${version ?? 1}, not 2, 3 or 4: move the file away, or convert it with containerd config migrate`,
+  throw new ModuleFailure(
+    refusal(
+      `${file} has the format of version ${version ?? 1}, not 2, 3 or 4: move the file away, or convert it with containerd config migrate`,
+    ),
   )
 }
 
@@ -103,8 +116,10 @@ function withRegistries(currentConfig: string, { dir, logins }: Registries): str
     valueAt(data, `${table}.${key}`),
   )
   if (!tables.every(isEmpty) || ![dir, '', `${dir}:/etc/docker/certs.d`].includes(String(path)))
-    throw new Error(
-      `${file} has its own settings of registries: move them to registries_config_yaml, or remove that variable`,
+    throw new ModuleFailure(
+      refusal(
+        `${file} has its own settings of registries: move them to registries_config_yaml, or remove that variable`,
+      ),
     )
   const config = setValue(currentConfig, table, 'config_path', dir)
   const lines = Object.entries(logins).flatMap(([host, fields]) => [

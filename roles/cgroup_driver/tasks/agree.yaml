@@ -4,6 +4,6 @@
 - name: Check that kubelet and runtime use the same cgroup driver
   assert:
     that: "Object.values(cgroup_effective).includes('') || cgroup_effective.runtime === cgroup_effective.kubelet"
-    fail_msg: >-
-      kubelet uses the cgroup driver <%= cgroup_effective.kubelet %>, but <%= cgroup_runtime_name %> uses <%= cgroup_effective.runtime %>, so pods would
-      not start: remove cgroup-driver from kubelet-arg (also in <%= kube_paths.config_file %>.d), and set cgroup_driver instead
+    fail_msg: kubelet uses the cgroup driver <%= cgroup_effective.kubelet %>, but <%= cgroup_runtime_name %> uses <%= cgroup_effective.runtime %>, so pods would not start
+    remedies:
+      - Remove cgroup-driver from kubelet-arg (also in <%= kube_paths.config_file %>.d), and set cgroup_driver instead

@@ -2,7 +2,10 @@
 - name: Check that the init system supports the cgroup driver
   assert:
     that: kube_cgroup_driver !== 'systemd' || facts.init === 'systemd'
-    fail_msg: 'cgroup_driver is systemd, but the init of this host is <%= facts.init %>: use auto or cgroupfs'
+    fail_msg: cgroup_driver is systemd, but the init of this host is <%= facts.init %>
+    setting: cgroup_driver
+    remedies:
+      - Use auto or cgroupfs
 
 - include_role: { name: kube_distribution, tasks_from: runtime-in-use }
 
@@ -11,9 +14,10 @@
   vars: { cgroup_wanted_line: "runtime <%= kube_cgroup_driver === 'systemd' %>" }
   assert:
     that: cgroup_embedded_runtime_lines.length === 0 || cgroup_driver === 'auto' || cgroup_embedded_runtime_lines.includes(cgroup_wanted_line)
-    fail_msg: >-
-      cgroup_driver is <%= cgroup_driver %>, but the template of <%= kube_distribution %>'s containerd sets another driver: change
-      containerd_config_template, or use cgroup_driver: auto
+    fail_msg: cgroup_driver is <%= cgroup_driver %>, but the template of <%= kube_distribution %>'s containerd sets another driver
+    setting: cgroup_driver
+    remedies:
+      - "Change containerd_config_template, or use cgroup_driver: auto"
   when: kube_installed.service === 'active' && kube_own_runtime
 
 - include_tasks: ask.yaml

@@ -12,5 +12,8 @@
   register: cgroup_failed_plugins
 
 - name: Fail if the CRI plugin did not start
-  fail: { msg: 'the CRI plugin of containerd did not start: see journalctl -u containerd' }
+  fail:
+    msg: the CRI plugin of containerd did not start
+    remedies:
+      - { text: Read its log on the host, lines: ["journalctl -u containerd"] }
   when: (cgroup_failed_plugins.stdout ?? '') !== ''

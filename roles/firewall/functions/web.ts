@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import { bool } from 'tsplay/kit'
+import { bool, commandText } from 'tsplay/kit'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { elementsOf, ingressPorts } from '../lib/web.js'
 
@@ -54,6 +54,6 @@ export const kubeWebWarnings = pure((hosts: Hosts, hostvars: HostVars<WebVariabl
     inMode('bypassed').length > 0 &&
       'an ingress behind a Service or a host port, such as Traefik, bypasses firewall_web_from: everybody can reach it. To enforce the list, set firewall_web_enforce: true',
     outdated.length > 0 &&
-      `ports of the ingress bypass firewall_web_from on ${outdated.join(', ')}: run tsplay apply`,
+      `ports of the ingress bypass firewall_web_from on ${outdated.join(', ')}: run ${commandText('apply')}`,
   ].filter((warning) => warning !== false)
 })

@@ -19,7 +19,7 @@
     - name: Check that the firewall has admitted the login
       assert:
         that: firewall_trial.stdout.trim() !== 'undone'
-        fail_msg: >-
-          <%= firewall_to_enable %> admitted no new SSH login at port <%= firewall_ssh.needed.join(', ') %> within <%= firewall_confirm_timeout %> s,
-          so the host has turned it off again. Look for rules of <%= firewall_to_enable %> that block SSH, or raise firewall_confirm_timeout
+        fail_msg: <%= firewall_to_enable %> admitted no new SSH login at port <%= firewall_ssh.needed.join(', ') %> within <%= firewall_confirm_timeout %> s, so the host has turned it off again
+        remedies:
+          - Look for rules of <%= firewall_to_enable %> that block SSH, or raise firewall_confirm_timeout
         quiet: true

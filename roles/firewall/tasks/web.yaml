@@ -2,6 +2,9 @@
   assert:
     that: facts.init === 'systemd'
     fail_msg: firewall_web_enforce needs systemd
+    setting: firewall_web_enforce
+    remedies:
+      - Remove it for this host
     quiet: true
 
 - import_tasks: access.yaml

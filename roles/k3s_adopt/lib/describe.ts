@@ -70,7 +70,7 @@ function notesOf(node: ReadNode): string[] {
       : []),
     ...(actual === null
       ? [
-          'The environment and the files of HOSTS, which could not be read over SSH. Check ansible_host; cluster.yaml then names any missing setting.',
+          'The environment and the files of HOSTS, which could not be read over SSH. Check ansible_host; tsplay apply then names any missing setting.',
         ]
       : []),
     ...(actual?.registries

@@ -1,4 +1,4 @@
-import { toYaml } from 'tsplay/kit'
+import { optionText, toYaml } from 'tsplay/kit'
 import { type SettingChange, showValue } from 'tsplay/roles/k3s_cluster/lib/installation/changes.js'
 import { endpointOf } from 'tsplay/roles/kube_cluster/lib/address.js'
 import { isMasked } from 'tsplay/roles/kube_ownership/lib/k3s/secrets.js'
@@ -51,7 +51,7 @@ export function describeLosses(
       ? ['To keep them, add to the inventory, for the host or its group:', ...indented(lines)]
       : []),
     ...(managed ? [] : ['`tsplay init --from SERVER` writes an inventory with the settings of all nodes.']),
-    'To accept the loss, add -e discard_settings=true. Nothing was changed',
+    `Nothing was changed. To accept the loss, add ${optionText('discard_settings')}`,
   ].join('\n')
   return { losses, refusal }
 }

@@ -1,5 +1,6 @@
 import { basename } from 'node:path'
-import { pure } from 'tsplay'
+import { ModuleFailure, pure } from 'tsplay'
+import { wrongSetting } from 'tsplay/kit'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Download } from 'tsplay/roles/kube_download/interface.js'
 import { entriesOf, releaseFiles } from '../lib/release-files.js'
@@ -50,7 +51,10 @@ export const k3sDownloads = pure(
       const list = `${url}/sha256sum-${arch}.txt`
       const sums = new Map(entriesOf({ path: list, text: content }).map(({ path, sum }) => [path, sum]))
       const { binary, images } = releaseFiles(url, [...sums.keys()], arch)
-      if (images.length === 0) throw new Error(`${list} lists no archive of images: check k3s_mirror`)
+      if (images.length === 0)
+        throw new ModuleFailure(
+          wrongSetting('k3s_mirror', `${list} lists no archive of images: check k3s_mirror`),
+        )
       const download = (file: string) => ({ url: file, dest: `${folder}/${basename(file)}` })
       return [
         download(list),

@@ -1,3 +1,5 @@
+import { problemText, type Reason, wrongSetting } from 'tsplay/kit'
+
 /** The file name of the k3s binary for each architecture. */
 const binaryNames: Readonly<Record<string, string>> = {
   amd64: 'k3s',
@@ -16,7 +18,11 @@ const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'))
 
 /** Thrown if release files are missing, unreadable or corrupt. */
-export class ReleaseFilesError extends Error {}
+export class ReleaseFilesError extends Error {
+  constructor(readonly reason: Reason) {
+    super(problemText(reason))
+  }
+}
 
 /**
  * Returns the directory that contains a release: `root` itself or the subdirectory named after the release.
@@ -41,16 +47,33 @@ export function findReleaseFolder(root: string, files: readonly string[], releas
   if (release === null && availableReleases.length === 1) return folders.get(availableReleases[0]!) ?? root
   if (availableReleases.length === 0)
     throw new ReleaseFilesError(
-      `airgap_dir ${root} contains no release of k3s: put the files of a release into it, or into a subdirectory such as ${root}/${release ?? 'v1.37.1+k3s1'}, or run download.yaml`,
+      wrongSetting('airgap_dir', `airgap_dir ${root} contains no release of k3s`, {
+        text: `Put the files of a release into it, or into a subdirectory such as ${release ?? 'v1.37.1+k3s1'}, or download them`,
+        command: 'download',
+      }),
     )
+  const available = availableReleases.join(', ')
+  if (release === null)
+    throw new ReleaseFilesError(
+      wrongSetting(
+        'airgap_dir',
+        `airgap_dir ${root} contains several releases`,
+        `Set k3s_version to one of ${available}`,
+      ),
+    )
+  const build = availableReleases.findLast((each) => each.startsWith(`${release}+`))
+  const download = {
+    text: `Put the files of ${release} into ${root}/${release}, or download them`,
+    command: 'download',
+    options: { k3s_version: release },
+  }
+  const move = `Set airgap_dir to the parent directory, and put the files of ${release} into ${release}/ in it`
   throw new ReleaseFilesError(
-    release === null
-      ? `airgap_dir ${root} contains several releases: set k3s_version to one of ${availableReleases.join(', ')}`
-      : `airgap_dir ${root} does not contain ${release}, only ${availableReleases.join(', ')}: ${
-          rootRelease === undefined
-            ? `put the files of ${release} into ${root}/${release}, or run download.yaml`
-            : `set airgap_dir to the parent directory, and put the files of ${release} into ${release}/ in it`
-        }`,
+    wrongSetting(
+      { setting: 'k3s_version', path: [release] },
+      `airgap_dir ${root} does not contain ${release}, only ${available}`,
+      build ? `Did you mean '${build}'?` : rootRelease === undefined ? download : move,
+    ),
   )
 }
 

@@ -71,7 +71,7 @@ export const k3sReleaseFilesModule = defineControl({
         },
       }
     } catch (error) {
-      if (error instanceof ReleaseFilesError) throw new ModuleFailure(error.message)
+      if (error instanceof ReleaseFilesError) throw new ModuleFailure([error.reason])
       throw error
     }
   },

@@ -1,5 +1,5 @@
 import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
-import { bool, outputText, port, seconds, shellScript } from 'tsplay/kit'
+import { bool, outputText, port, refusal, seconds, shellScript } from 'tsplay/kit'
 import {
   type EtcdMember,
   type ServerAnswer,
@@ -80,9 +80,15 @@ export const k3sClusterInfo = defineModule({
     const queryResult = await readCluster(host, args)
     const problem = args.without === undefined ? undefined : downtimeProblem(args.without, queryResult)
     if (problem === undefined) return queryResult
-    throw new ModuleFailure(`${args.without} cannot be stopped now: ${problem}`, {
-      answered: queryResult.error === null,
-    })
+    throw new ModuleFailure(
+      refusal(`${args.without} cannot be stopped now: ${problem}`, {
+        text: 'Find the cause',
+        command: 'status',
+      }),
+      {
+        answered: queryResult.error === null,
+      },
+    )
   },
   neverChanges: true,
   diff: () => undefined,

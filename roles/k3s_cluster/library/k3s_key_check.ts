@@ -1,5 +1,5 @@
 import { defineModule, ModuleFailure, z } from 'tsplay'
-import { didYouMean, joinWords, outputLines, path, shellScript, text } from 'tsplay/kit'
+import { didYouMean, joinWords, outputLines, path, shellScript, text, wrongSetting } from 'tsplay/kit'
 
 // --help omits hidden flags, so unlisted keys are tried on the command line. An invalid last flag keeps k3s from starting.
 const probe = shellScript(
@@ -52,13 +52,18 @@ export const k3sKeyCheck = defineModule({
   },
   diff({ role }, { known, unknown }) {
     if (unknown.length === 0) return undefined
-    const descriptions = unknown.map((key) => {
-      const suggestion = didYouMean(key, known)
-      return suggestion === undefined ? `'${key}'` : `'${key}' (did you mean '${suggestion}'?)`
+    const problems = unknown.map((key) => {
+      const guess = didYouMean(key, known) ?? (key.includes('_') && key.replaceAll('_', '-'))
+      const advice = guess
+        ? `Did you mean '${guess}'?`
+        : `Correct ${role}_config_yaml: k3s ${role} --help lists the settings`
+      return wrongSetting(
+        { setting: `${role}_config_yaml`, path: [key] },
+        `k3s ${role} has no setting '${key}'`,
+        advice,
+      )
     })
-    throw new ModuleFailure(
-      `k3s ${role} has no setting ${descriptions.join(', ')}: correct ${role}_config_yaml. \`k3s ${role} --help\` lists the settings. No node was restarted`,
-    )
+    throw new ModuleFailure(problems).concluding('No node was restarted')
   },
   apply: async () => ({}),
 })

@@ -9,5 +9,8 @@
 - name: Check that the channel has a release
   assert:
     that: k3s_channel_release !== null
-    fail_msg: <%= k3s_channel_url %> has no channel <%= k3s_channel %>; use stable, latest or a minor release such as v1.37, or set k3s_version
+    fail_msg: <%= k3s_channel_url %> has no channel <%= k3s_channel %>
+    setting: k3s_channel
+    remedies:
+      - Use stable, latest or a minor version such as v1.37, or set k3s_version
     quiet: true

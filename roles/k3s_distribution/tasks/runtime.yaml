@@ -4,13 +4,13 @@
   assert:
     that: k3s_runtime_check.problems.length === 0
     fail_msg: <%= k3s_runtime_check.problems.join('; ') %>
+    setting: container_runtime
 
 - name: Check the keys of registries_config_yaml
   assert:
     that: container_runtime_registry_keys.length === 0
-    fail_msg: >-
-      k3s would ignore <%= container_runtime_registry_keys.join(', ') %> in registries_config_yaml: valid keys are
-      mirrors and configs
+    fail_msg: "k3s would ignore <%= container_runtime_registry_keys.join(', ') %> in registries_config_yaml: valid keys are mirrors and configs"
+    setting: registries_config_yaml
 
 - include_role: { name: k3s_adopt, tasks_from: keep }
   when: k3s_is_adopted && vars.k3s_former_files === undefined

@@ -1,3 +1,4 @@
+import { optionText } from 'tsplay/kit'
 import { givenSettings, type Request, refusal, type Settings } from './request.js'
 
 export interface Container {
@@ -64,24 +65,26 @@ export function staleNodes(
   return [...nodes].filter((name) => nodeNamePattern.test(name) && !containers.includes(name))
 }
 
-const recreateHint = 'remove the cluster with -e k3s_docker_state=absent, and create it again'
+const recreateHint = (): string =>
+  `remove the cluster with ${optionText('k3s_docker_state', 'absent')}, and create it again`
 
 function settingsOf(request: Request, { network }: Found, fresh: boolean): Settings {
   const [given, stored] = [givenSettings(request), network?.settings]
   if (fresh) {
     const defaults = { servers: 1, port: 6443, publish: [], server_args: [], agent_args: [], run_args: [] }
     const { image, ...rest } = { ...defaults, address: request.default_address, ...stored, ...given }
-    if (image === undefined) throw refusal('a new cluster needs a release: add -e k3s_version=v1.37.1+k3s1')
+    if (image === undefined)
+      throw refusal(`a new cluster needs a release: add ${optionText('k3s_version', 'v1.37.1+k3s1')}`)
     return { image, ...rest }
   }
-  if (stored === undefined) throw refusal(`the network ${request.name} is gone: ${recreateHint}`)
+  if (stored === undefined) throw refusal(`the network ${request.name} is gone: ${recreateHint()}`)
   const differing = (Object.keys(given) as (keyof Settings)[])
     .filter((key) => JSON.stringify(given[key]) !== JSON.stringify(stored[key]))
     // Do not print arguments, which may contain secrets.
     .map((key) => (key.endsWith('_args') ? `other ${key}` : `${key} ${JSON.stringify(stored[key])}`))
   if (differing.length > 0)
     throw refusal(
-      `${request.name} has ${differing.join(', ')}, and only the number of agents can change: ${recreateHint}`,
+      `${request.name} has ${differing.join(', ')}, and only the number of agents can change: ${recreateHint()}`,
     )
   return stored
 }
@@ -97,7 +100,7 @@ export function planCluster(request: Request, found: Found): Plan {
   const fresh = startedContainers.length === 0
   const settings = settingsOf(request, found, fresh)
   if (!fresh && !startedNames.includes(firstServer(name)))
-    throw refusal(`the container ${firstServer(name)} is gone: ${recreateHint}`)
+    throw refusal(`the container ${firstServer(name)} is gone: ${recreateHint()}`)
 
   const agents =
     request.agents ?? Math.max(0, ...clusterContainers.map((container) => numberOf(container.name)))

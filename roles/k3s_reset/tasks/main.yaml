@@ -1,7 +1,11 @@
 - import_tasks: switches.yaml
 
 - name: Refuse a host with another Kubernetes distribution
-  fail: { msg: "this host has <%= kube_other_distribution %>, so it is not reset: set distribution in the inventory" }
+  fail:
+    msg: this host has <%= kube_other_distribution %>, so it is not reset
+    setting: distribution
+    remedies:
+      - { text: Set in the inventory, lines: ["distribution: <%= kube_other_distribution %>"] }
   when: kube_other_distribution !== null
 
 - include_role: { name: api_vip, tasks_from: remove }
@@ -39,6 +43,8 @@
   assert:
     that: k3s_reset_leftovers.length === 0
     fail_msg: "not removed from this host: <%= k3sResetRest({ k3s_reset_leftovers }) %>"
+    remedies:
+      - { text: "Stop what uses these, and try again", repeat: true }
   when: k3s_reset_owned_items.length > 0 && !ansible_check_mode
 
 - name: List the kept items that k3s does not own

@@ -51,7 +51,7 @@
 - name: Check that control groups are delegated
   assert:
     that: k3s_rootless_undelegated.length === 0
-    fail_msg: >-
-      systemd does not delegate <%= k3s_rootless_undelegated.join(', ') %> to <%= k3s_rootless_user %> yet: the services of the
-      user were running before; reboot <%= inventory_hostname %> and run this again
+    fail_msg: "systemd does not delegate <%= k3s_rootless_undelegated.join(', ') %> to <%= k3s_rootless_user %> yet: the services of the user were running before"
+    remedies:
+      - { text: "Reboot the host, and try again", repeat: true }
   when: "!ansible_check_mode"

@@ -1,3 +1,4 @@
+import { commandText, optionText } from 'tsplay/kit'
 import { hasChange, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 
 /** The first releases that can enable encryption in a cluster created without it. */
@@ -39,10 +40,10 @@ function enableProblem(release: Release | null): string {
     'the servers run without secrets-encryption. If only this setting changed, each server would create its own key, and ' +
     'Secrets could no longer be read'
   if (release !== null && canEnableLater(release))
-    return `${reason}. Run secrets-encryption.yaml -e enable=true, which turns it on in all servers`
+    return `${reason}. Run ${commandText('secrets-encryption', { enable: true })}, which turns it on in all servers`
   return (
     `${reason}. ${release ?? 'This release'} cannot turn it on later; v1.33.7+k3s3, v1.34.3+k3s3, v1.35.0+k3s3 and later can. ` +
-    'Remove secrets-encryption from server_config_yaml, upgrade, then run secrets-encryption.yaml -e enable=true'
+    `Remove secrets-encryption from server_config_yaml, upgrade, then run ${commandText('secrets-encryption', { enable: true })}`
   )
 }
 
@@ -101,12 +102,11 @@ export function planEncryption(
     : [step(['prepare']), step(['rotate'], ['prepare']), step(['reencrypt'], ['rotate'])]
   if (rotate && interrupted)
     return {
-      problem:
-        'an earlier run was interrupted while it turned encryption on: finish it first, with -e enable=true',
+      problem: `an earlier run was interrupted while it turned encryption on: finish it first, with ${optionText('enable')}`,
     }
   if (rotate && !status.on)
     return {
-      problem: 'Secrets are not encrypted, so there is no key to change: -e enable=true turns encryption on',
+      problem: `Secrets are not encrypted, so there is no key to change: ${optionText('enable')} turns encryption on`,
     }
   if (rotate) return { steps: newKey }
   if (!enable || (status.on && !interrupted)) return { steps: [] }

@@ -11,8 +11,9 @@
 - name: Check that all servers have the same keys
   assert:
     that: k3s_encryption_hashes_match
-    fail_msg: >-
-      the servers use different keys, because a run was interrupted: run secrets-encryption.yaml again with
-      the same arguments (-e enable=true or -e rotate=true)
+    fail_msg: the servers use different keys, because a run was interrupted
+    remedies:
+      - { text: "If it turned encryption on, finish that", command: secrets-encryption, options: { enable: true } }
+      - { text: "If it changed the key, finish that", command: secrets-encryption, options: { rotate: true } }
     quiet: true
   when: inventory_hostname === k3s_encryption_primary

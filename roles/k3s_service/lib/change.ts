@@ -1,3 +1,4 @@
+import { commandText } from 'tsplay/kit'
 import { settingChanges, showValue } from 'tsplay/roles/k3s_cluster/lib/installation/changes.js'
 import { rollbackProblem } from 'tsplay/roles/k3s_upgrade/lib/rollback.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
@@ -91,7 +92,7 @@ const networkSettings = /^(flannel-(backend|external-ip|ipv6-masq)|disable-(kube
 function rebootAdvice(settings: readonly Setting[]): string | undefined {
   const names = settings.map(({ name }) => name).filter((name) => networkSettings.test(name))
   if (names.length === 0) return undefined
-  return `a change of ${names.join(', ')} needs a reboot of all nodes: run reboot.yaml afterwards`
+  return `a change of ${names.join(', ')} needs a reboot of all nodes: run ${commandText('reboot')} afterwards`
 }
 
 function managerAdvice(settings: readonly Setting[]): string[] {

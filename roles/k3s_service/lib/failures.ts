@@ -1,3 +1,4 @@
+import { commandText } from 'tsplay/kit'
 import { damagedDatastore, isDamage } from 'tsplay/roles/kube_cluster/lib/damaged-datastore.js'
 import { tokenCopies } from 'tsplay/roles/kube_ownership/lib/k3s/empty-token.js'
 
@@ -19,7 +20,7 @@ const noAnswer: KnownFailure = {
 }
 
 /** Checked in order; the first match is reported. */
-const knownFailures: readonly KnownFailure[] = [
+const knownFailures = (): readonly KnownFailure[] => [
   damagedDatastore,
   {
     pattern: 'critical configuration( value)? mismatch',
@@ -36,7 +37,7 @@ const knownFailures: readonly KnownFailure[] = [
     explanation:
       'the cluster has another password for this node name. If this host has only lost /etc/rancher/node/password, run on a server: ' +
       'k3s kubectl -n kube-system delete secret NAME.node-password.k3s. If that Secret does not exist, the cache of an API server has stalled: restart k3s on the servers, one at a time. ' +
-      'Otherwise another node has this name, for example this host before it was reinstalled: remove the old node (remove-node.yaml -e node=NAME), or set another node-name for this host',
+      `Otherwise another node has this name, for example this host before it was reinstalled: remove the old node (${commandText('remove-node', { node: 'NAME' })}), or set another node-name for this host`,
   },
   {
     pattern: 'failed to normalize server token',
@@ -54,28 +55,24 @@ const knownFailures: readonly KnownFailure[] = [
   },
   {
     pattern: 'no bootstrap data found in datastore',
-    explanation:
-      'the first start of this server was interrupted before it stored the keys of the cluster: if the cluster is new, run reset.yaml and cluster.yaml again; otherwise check the token',
+    explanation: `the first start of this server was interrupted before it stored the keys of the cluster: if the cluster is new, run ${commandText('reset')} and ${commandText('cluster')} again; otherwise check the token`,
   },
   {
     pattern: 'duplicate node name found',
-    explanation:
-      'etcd has a member of another server with this name: remove the old node (remove-node.yaml -e node=NAME), or set another node-name for this host',
+    explanation: `etcd has a member of another server with this name: remove the old node (${commandText('remove-node', { node: 'NAME' })}), or set another node-name for this host`,
   },
   {
     pattern: 'not a member of the etcd cluster',
-    explanation:
-      'etcd does not know this server at this address: if the address has changed, status.yaml shows the repair; if the server was removed, reset its host (reset.yaml --limit HOST), and run scale.yaml',
+    explanation: `etcd does not know this server at this address: if the address has changed, ${commandText('status')} shows the repair; if the server was removed, reset its host (${commandText('reset', {}, 'HOST')}), and run ${commandText('scale')}`,
   },
   {
     pattern: 'tombstone file has been detected',
-    explanation:
-      'this server was removed from the cluster: reset its host (reset.yaml --limit HOST), then run scale.yaml, and it joins again',
+    explanation: `this server was removed from the cluster: reset its host (${commandText('reset', {}, 'HOST')}), then run ${commandText('scale')}, and it joins again`,
   },
   {
     pattern: 'failed to find interface with specified node ip',
     transient: 'maybe',
-    explanation: 'the Node has an address that the host no longer has: status.yaml shows the repair',
+    explanation: `the Node has an address that the host no longer has: ${commandText('status')} shows the repair`,
   },
   {
     pattern: 'containerd exited',
@@ -128,7 +125,7 @@ const knownFailures: readonly KnownFailure[] = [
 ]
 
 const patternFor = (transient: KnownFailure['transient']): string =>
-  knownFailures
+  knownFailures()
     .filter((failure) => failure.transient === transient)
     .map(({ pattern }) => pattern)
     .join('|')
@@ -181,7 +178,7 @@ export const isCrashing = (lines: readonly string[]): boolean =>
 export function explainFailure(lines: readonly string[]): Explanation {
   const errors = lines.filter((line) => new RegExp(logPatterns.errors).test(line))
   const findKnownFailure = (candidates: readonly string[]) =>
-    knownFailures.find(({ pattern }) => candidates.some((line) => new RegExp(pattern).test(line)))
+    knownFailures().find(({ pattern }) => candidates.some((line) => new RegExp(pattern).test(line)))
   // The fatal line names the cause; earlier errors may be unrelated, or caused by the shutdown.
   // With a damaged SQLite file, k3s retries without a fatal line.
   const fatal = errors.findLast((line) => isFatal(line) || isDamage(line))

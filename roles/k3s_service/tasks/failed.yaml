@@ -15,4 +15,7 @@
   when: vars.k3s_stopped?.changed === true && vars.k3s_switched?.changed !== true
 
 - name: Report the failure
-  fail: { msg: <%= k3s_failure %> }
+  fail:
+    msg: <%= k3s_failure %>
+    remedies:
+      - { text: "Correct the cause, and try again", repeat: true }

@@ -14,12 +14,14 @@
 
     # If this run is interrupted before the node is Ready, a later run needs this record to roll back.
     - name: Record the previous release
+      vars: { tsplay_topic: means }
       copy: { content: "<%= facts.k3s.installed + '\\n' %>", dest: <%= k3s_left_file %>, mode: '0600' }
       diff: false
       when: k3s_changes_release && k3s_previous_release === null
       register: k3s_left
 
     - name: Switch to the new release
+      vars: { tsplay_topic: means }
       file: { path: <%= k3s_binary_path %>, src: <%= k3s_release_path %>, state: hard, force: true }
       register: k3s_switched
 

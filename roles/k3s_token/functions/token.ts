@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import { commandText } from 'tsplay/kit'
 import type { Hosts, HostVars, LoopResult, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
@@ -39,7 +40,7 @@ export const k3sTokenReport = pure(
       return 'the cluster has a new token. The inventory has none, so it needs no change'
     if (String(input.token) === input.k3s_token_new) return 'the cluster has the token of the inventory'
     return (
-      'set the new token in the inventory (token) before you run cluster.yaml. It is the part after the last colon in ' +
+      `set the new token in the inventory (token) before you run ${commandText('cluster')}. It is the part after the last colon in ` +
       `${input.k3s_server_data_dir}/server/token on ${input.k3s_token_server}` +
       (input.save_token === null ? '' : `, and in ${input.save_token}`)
     )

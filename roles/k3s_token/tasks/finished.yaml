@@ -6,13 +6,14 @@
     - name: Check that the old token is refused
       assert:
         that: k3s_rotation_problem === null
-        fail_msg: >-
-          <%= inventory_hostname %> <%= k3s_rotation_problem ?? '' %>. Check that k3s runs there and where its service gets the token from,
-          then run the same command again
+        fail_msg: <%= inventory_hostname %> <%= k3s_rotation_problem ?? '' %>
+        remedies:
+          - { text: "Check that k3s runs there, and where its service gets the token from. Then try again", repeat: true }
         quiet: true
 
 # A failure here keeps the state files, so that the next run does not rotate again.
 - name: Keep the new token
+  vars: { tsplay_topic: notable }
   delegate_to: localhost
   become: false
   run_once: true
@@ -35,6 +36,7 @@
   loop_control: { label: <%= basename(item) %> }
 
 - name: Show the next steps
+  vars: { tsplay_topic: step }
   debug:
     msg: <%= k3sTokenReport({ k3s_token_given, token, k3s_token_new, k3s_server_data_dir, k3s_token_server, save_token }) %>
   run_once: true

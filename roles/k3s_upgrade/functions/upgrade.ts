@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import { commandText, type Reason, wrongSetting } from 'tsplay/kit'
 import type { Variables as K3sVariables } from 'tsplay/roles/k3s_cluster/interface.js'
 import type { HostFacts, ServerRelease } from 'tsplay/roles/k3s_cluster/lib/types.js'
 import type { KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
@@ -95,14 +96,18 @@ export const k3sTokenProblems = pure(
     k3s_server_token_text: Text
     token: unknown
     k3s_api_host: Text
-  }): string[] => {
+  }): Reason[] => {
     const { k3s_token_given: isGiven, k3s_server_token_text: ofServer } = input
     if (input.k3s_external_database && !isGiven && input.k3s_servers.length > 1)
       return ['servers with an external database need the same token: set token']
     if (ofServer === null || !isGiven || isSameToken(String(input.token), ofServer)) return []
     return [
-      `the token in the inventory is not the token of the cluster, which is on ${input.k3s_api_host}: ` +
-        'set the token of the cluster in the inventory; to change it, run token.yaml',
+      wrongSetting(
+        'token',
+        `the token in the inventory is not the token of the cluster, which is on ${input.k3s_api_host}`,
+        `To change the token of the cluster, run ${commandText('token')}`,
+        'Otherwise remove this setting, or set the token of the cluster',
+      ),
     ]
   },
 )

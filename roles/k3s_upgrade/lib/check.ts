@@ -1,3 +1,4 @@
+import type { Reason } from 'tsplay/kit'
 import {
   type EncryptionState,
   switchProblem,
@@ -31,7 +32,7 @@ export interface ChangeRequest {
 
 /** Returns the problems that block changing a node, and warnings about the new release. */
 export function checkChange({ node, place, servers, settings, encryption }: ChangeRequest): {
-  problems: string[]
+  problems: Reason[]
   warnings: string[]
 } {
   const { name, server, from, to } = node

@@ -1,3 +1,4 @@
+import { type Reason, wrongSetting } from 'tsplay/kit'
 import { listOf } from 'tsplay/roles/kube_ownership/lib/k3s/settings.js'
 
 /** The configuration of a server: config.yaml and its arguments. */
@@ -71,28 +72,43 @@ export interface SettingsCheck {
     | undefined
 }
 
+const placeOf = (key: string) => ({ setting: 'server_config_yaml', path: [key] })
+
 /** Returns the reasons why a server's settings would prevent k3s from starting or break the cluster. */
-export function settingsProblems({ name, wanted, other, running }: SettingsCheck): string[] {
-  const problems = (other === undefined ? [] : differences(wanted, other.wanted)).map(
-    (key) =>
+export function settingsProblems({ name, wanted, other, running }: SettingsCheck): Reason[] {
+  const problems: Reason[] = (other === undefined ? [] : differences(wanted, other.wanted)).map((key) =>
+    wrongSetting(
+      placeOf(key),
       `${name} and ${other!.name} have different values of ${key}, but all servers of a cluster need the same value`,
+      'Set it for the group of the servers',
+    ),
   )
   if (running === undefined) return problems
   for (const key of differences(wanted, running.config)) {
     if (immutableSettings.includes(key) && !running.failing)
       problems.push(
-        `${key} of the cluster is ${settingOf(running.config, key)}, and k3s cannot change it to ${settingOf(wanted, key)} in an existing cluster`,
+        wrongSetting(
+          placeOf(key),
+          `${key} of the cluster is ${settingOf(running.config, key)}, and k3s cannot change it to ${settingOf(wanted, key)} in an existing cluster`,
+          { text: 'Set the former value', lines: [`${key}: ${settingOf(running.config, key)}`] },
+        ),
       )
     // k3s would rewrite cred/passwd without saving it to the datastore, and then reject that file at its next start.
     else if (key === 'agent-token' && !running.failing)
       problems.push(
-        `the agent token of ${running.name} is not that of the inventory, and k3s would not start again after a change: ` +
-          'set agent_token as it was when the cluster was created',
+        wrongSetting(
+          'agent_token',
+          `the agent token of ${running.name} is not that of the inventory, and k3s would not start again after a change`,
+          'Set agent_token as it was when the cluster was created',
+        ),
       )
     else if (!running.changes)
       problems.push(
-        `${name} would get another value of ${key} than ${running.name}, but all servers of a cluster need the same value; ` +
-          'to change it on all servers, run cluster.yaml without --limit',
+        wrongSetting(
+          placeOf(key),
+          `${name} would get another value of ${key} than ${running.name}, but all servers of a cluster need the same value`,
+          { text: 'Change it on all servers, without --limit', command: 'cluster' },
+        ),
       )
   }
   const enabled = listed(running.config.disable).filter((part) => !listed(wanted.disable).includes(part))

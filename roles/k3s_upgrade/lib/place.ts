@@ -1,3 +1,5 @@
+import { type Reason, refusal, wrongSetting } from 'tsplay/kit'
+
 /** The actual and the desired role of a host in the cluster. */
 export interface Place {
   readonly name: string
@@ -21,17 +23,25 @@ export interface Place {
 }
 
 /** Returns the reasons why a host cannot take the role that the inventory assigns to it. */
-export function placeProblems(place: Place): string[] {
+export function placeProblems(place: Place): Reason[] {
   const { name, server, installed, node, runningServers, clusterNodes } = place
-  const problems: string[] = []
+  const problems: Reason[] = []
   if (place.nodeId)
     problems.push(
-      `with-node-id of ${name} is not supported, because the name of the node is not known before it joins: use node-name instead`,
+      wrongSetting(
+        { setting: `${server ? 'server' : 'agent'}_config_yaml`, path: ['with-node-id'] },
+        `with-node-id of ${name} is not supported, because the name of the node is not known before it joins`,
+        'Use node-name instead',
+      ),
     )
   // etcd would keep waiting for the old member, and reject a new one with the same name.
   if (installed === null && place.member)
     problems.push(
-      `${name} is empty, but etcd still has its member: run remove-node.yaml -e node=${place.member}, and then scale.yaml`,
+      refusal(
+        `${name} is empty, but etcd still has its member`,
+        { text: 'Remove the member', command: 'remove-node', options: { node: place.member } },
+        { text: 'Then join the host', command: 'scale' },
+      ),
     )
   else if (place.first && installed !== 'server' && runningServers.length > 0)
     problems.push(

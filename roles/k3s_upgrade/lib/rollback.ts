@@ -1,3 +1,4 @@
+import { commandText } from 'tsplay/kit'
 import { minorOf, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import { changesEtcd } from './etcd.js'
 
@@ -7,6 +8,6 @@ export function rollbackProblem(server: boolean, from: Release, to: Release): st
   if (!server || (minorOf(from) === minorOf(to) && !changesEtcd(from, to))) return undefined
   return (
     `${from} may have changed the data of the cluster, and ${to} may not be able to read it. Repair the cause and run the same ` +
-    `command again; to go back, restore the snapshot that was taken before the upgrade with ${to} (restore.yaml)`
+    `command again; to go back, restore the snapshot that was taken before the upgrade with ${to} (${commandText('restore')})`
   )
 }

@@ -1,5 +1,5 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
-import { bool, name, text } from 'tsplay/kit'
+import { bool, name, problemText, reason, text } from 'tsplay/kit'
 import { checkChange } from '../lib/check.js'
 
 const release = text.nullable().describe('A k3s release; null if k3s is not installed, or does not change.')
@@ -72,7 +72,7 @@ const args = z.strictObject({
     .enum(['none', 'off', 'on'])
     .default('none')
     .describe('The encryption status of Secrets on the running server.'),
-  problems: z.array(text).default([]).describe('Problems that earlier tasks have found.'),
+  problems: z.array(reason).default([]).describe('Problems that earlier tasks have found.'),
 })
 
 const placeOf = ({
@@ -101,8 +101,11 @@ export const k3sUpgradeCheckModule = defineControl({
       node: { ...node, kubeletArgs },
       place: place && placeOf(place),
     })
-    const all = [...new Set([...problems, ...found.problems])]
-    if (all.length > 0) throw new ModuleFailure(`${all.join('; ')}; no host was touched`, { problems: all })
+    const all = new Map([...problems, ...found.problems].map((problem) => [problemText(problem), problem]))
+    if (all.size > 0)
+      throw new ModuleFailure([...all.values()], { problems: [...all.keys()] }).concluding(
+        'No host was touched',
+      )
     return { fields: { warnings: found.warnings } }
   },
 })

@@ -18,9 +18,10 @@
 - name: Refuse to upgrade during a restore
   assert:
     that: facts.k3s.restoring !== true
-    fail_msg: >-
-      a restore is unfinished on <%= inventory_hostname %>: run the same restore.yaml command again before you change the release. If you
-      have repaired the cluster in another way, delete <%= k3s_config_dir %>/.tsplay-restore
+    fail_msg: a restore is unfinished on <%= inventory_hostname %>
+    remedies:
+      - Repeat the same <%= tsplayCommand('restore') %> command before you change the version
+      - If you have repaired the cluster in another way, delete <%= k3s_config_dir %>/.tsplay-restore
     quiet: true
   when: kube_is_server && k3s_running !== null && k3s_running !== k3s_release
 
@@ -35,7 +36,7 @@
     servers: "<%= [...k3s_server_releases, ...k3s_other_releases] %>"
     settings: "<%= kube_is_server && !k3s_keeps_settings ? vars.k3s_upgrade_settings : omit %>"
     encryption: <%= ['on', 'off'].find(state => state === k3s_secrets_encryption_state) ?? 'none' %>
-    problems: "<%= [...inventory_hostname === k3s_upgrade_hosts[0] ? kube_plan.problems : [], ...k3s_token_problems] %>"
+    problems: "<%= [...inventory_hostname === k3s_upgrade_hosts[0] ? kube_plan.reasons ?? kube_plan.problems : [], ...k3s_token_problems] %>"
   register: k3s_upgrade_check
 
 - include_tasks: components.yaml

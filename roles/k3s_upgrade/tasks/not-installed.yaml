@@ -1,10 +1,13 @@
 # An upgrade never adds hosts to the cluster.
 - name: Refuse a server without k3s
-  fail: { msg: "k3s is not installed on the server <%= inventory_hostname %>: add it with cluster.yaml, or remove it from the inventory. Nothing was changed" }
+  fail:
+    msg: k3s is not installed on the server <%= inventory_hostname %>. Nothing was changed
+    remedies:
+      - { text: "Remove it from the inventory, or add it", command: cluster }
   when: kube_is_server
 
 - name: Report that the host is skipped
-  debug: { msg: "k3s is not installed, so this host is skipped. To add it, run scale.yaml" }
+  debug: { msg: "k3s is not installed, so this host is skipped. To add it, run <%= tsplayCommand('scale') %>" }
 
 - name: Exclude the host from the upgrade
   group_by: { key: kube_spare }

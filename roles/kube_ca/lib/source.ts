@@ -1,7 +1,7 @@
 import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { ModuleFailure, z } from 'tsplay'
-import { bool, existsSync, path, text } from 'tsplay/kit'
+import { bool, existsSync, path, text, wrongSetting } from 'tsplay/kit'
 import { type Authorities, fileNames, otherAuthorities, readAuthorities } from './authorities.js'
 import { CaFileError, textOf } from './pem.js'
 import type { Signer } from './sign.js'
@@ -37,7 +37,14 @@ export async function readSource(
   control: { readonly host: string; readonly files: { readFile(path: string): Promise<Buffer> } },
 ): Promise<Authorities> {
   const top = resolve(base, dir.replace(/^~(?=\/)/, homedir()))
-  if (!existsSync(top)) throw new ModuleFailure(`cluster_ca_dir ${top} does not exist`)
+  if (!existsSync(top))
+    throw new ModuleFailure(
+      wrongSetting(
+        'cluster_ca_dir',
+        `cluster_ca_dir ${top} does not exist`,
+        'Correct the path, or remove this setting',
+      ),
+    )
   const folder = existsSync(join(top, 'tls', `${layout.names[0]}.crt`)) ? join(top, 'tls') : top
   const given = new Map<string, string>()
   for (const name of fileNames(layout).filter((name) => existsSync(join(folder, name))))
@@ -52,7 +59,7 @@ export async function readSource(
     return authorities
   } catch (error) {
     throw error instanceof CaFileError
-      ? new ModuleFailure(`cluster_ca_dir ${folder}: ${error.message}`)
+      ? new ModuleFailure(wrongSetting('cluster_ca_dir', `cluster_ca_dir ${folder}: ${error.message}`))
       : error
   }
 }

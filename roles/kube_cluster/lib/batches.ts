@@ -26,3 +26,6 @@ export function batchSizes(agents: readonly BatchedAgent[], atOnce: number): num
   }
   return batches.map((batch) => batch.length)
 }
+
+/** Whether a value is a number or a percentage. */
+export const isAgentLimit = (limit: unknown): boolean => /^(-?\d+|\d+(\.\d+)?%)$/.test(String(limit).trim())

@@ -1,3 +1,4 @@
+import { optionText, type Reason, refusal } from 'tsplay/kit'
 import type { ClusterNode } from './cluster-view.js'
 
 /** Returns the number of healthy members that etcd needs for a quorum. */
@@ -27,18 +28,18 @@ export function restartProblem(name: string, nodes: readonly Member[]): string |
 }
 
 /** Checks that the remaining members have a quorum and, unless `force` is set, that all of them are healthy. */
-export function removalProblem(stay: readonly Member[], force: boolean): string | undefined {
+export function removalProblem(stay: readonly Member[], force: boolean): Reason | undefined {
   const { all, healthy, unhealthy } = membersOf(stay)
   const quorum = quorumOf(all.length)
   const lost = healthy.length < quorum
   if (!lost && (unhealthy.length === 0 || force)) return undefined
   const down = unhealthy.map(({ name }) => name).join(', ')
-  return (
-    `${healthy.length} of ${all.length} etcd members would work, and ${quorum} are needed; not working: ${down}. ` +
-    (lost
-      ? 'The cluster would stop, so force is not possible. '
-      : 'The next failure would stop the cluster; to continue anyway, add -e force=true. ') +
-    `Repair or remove ${down} first`
+  return refusal(
+    `${healthy.length} of ${all.length} etcd members would work, and ${quorum} are needed; not working: ${down}`,
+    lost
+      ? 'The cluster would stop, so force is not possible'
+      : `The next failure would stop the cluster; to continue anyway, add ${optionText('force')}`,
+    `Repair or remove ${down} first`,
   )
 }
 

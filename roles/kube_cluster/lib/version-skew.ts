@@ -1,3 +1,4 @@
+import { commandText, type Reason, wrongSetting } from 'tsplay/kit'
 import { isOlder, minorOf, type Release } from './releases.js'
 
 /** A node, with its releases before and after the change. */
@@ -12,32 +13,55 @@ export interface NodeRelease {
 export function skewProblems(
   node: NodeRelease & { readonly server: boolean },
   servers: readonly NodeRelease[],
-): string[] {
+): Reason[] {
   const { name, from, to, server } = node
   const others = servers.filter((other) => other.name !== name)
-  const problems: string[] = []
+  const problems: Reason[] = []
+  const setting = `${to.includes('+') ? 'k3s' : 'kubeadm'}_version`
+  const place = { setting, path: [to], host: name }
   if (from !== null && isOlder(to, from))
     problems.push(
-      `${name} runs ${from} and cannot go back to ${to}: set ${from.includes('+') ? 'k3s' : 'kubeadm'}_version: ${from} in the inventory. To undo an upgrade, run restore.yaml with a backup from before it`,
+      wrongSetting(
+        place,
+        `${name} runs ${from} and cannot go back to ${to}`,
+        `To undo an upgrade, run ${commandText('restore')} with a backup from before it`,
+        { text: 'Otherwise set in the inventory', lines: [`${setting}: ${from}`] },
+      ),
     )
   if (server && from !== null && minorOf(to) - minorOf(from) > 1)
     problems.push(
-      `${name} runs ${from} and would skip a minor release on its way to ${to}: upgrade to v1.${minorOf(from) + 1} first`,
+      wrongSetting(
+        place,
+        `${name} runs ${from} and would skip a minor release on its way to ${to}`,
+        `Upgrade to v1.${minorOf(from) + 1} first`,
+      ),
     )
   if (server)
     for (const other of others.filter((each) => Math.abs(minorOf(to) - minorOf(each.to)) > 1))
       problems.push(
-        `${name} would run ${to} and ${other.name} ${other.to}: servers must not differ by more than one minor release`,
+        wrongSetting(
+          place,
+          `${name} would run ${to} and ${other.name} ${other.to}: servers must not differ by more than one minor release`,
+          `Set one ${setting} for all servers`,
+        ),
       )
   else
     for (const other of others) {
       if (isOlder(other.to, to))
         problems.push(
-          `${name} would run ${to}, newer than ${other.to} of server ${other.name}: upgrade the servers first`,
+          wrongSetting(
+            place,
+            `${name} would run ${to}, newer than ${other.to} of server ${other.name}`,
+            'Upgrade the servers first',
+          ),
         )
       if (minorOf(other.to) - minorOf(to) > 3)
         problems.push(
-          `${name} would run ${to}, more than three minor releases older than ${other.to} of server ${other.name}`,
+          wrongSetting(
+            place,
+            `${name} would run ${to}, more than three minor releases older than ${other.to} of server ${other.name}`,
+            `Raise ${setting} of that host`,
+          ),
         )
     }
   return problems

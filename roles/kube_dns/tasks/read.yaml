@@ -14,4 +14,6 @@
   assert:
     that: kube_dns_plan.stages.includes(kube_dns_stage)
     fail_msg: "CoreDNS is not <%= kube_dns_stage %>: <%= kube_dns_read.stderr || 'see kubectl describe pods --namespace kube-system' %>"
+    remedies:
+      - { text: "Correct the cause, and try again", repeat: true }
     quiet: true

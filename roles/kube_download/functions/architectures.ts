@@ -1,4 +1,5 @@
-import { pure } from 'tsplay'
+import { ModuleFailure, pure } from 'tsplay'
+import { wrongSetting } from 'tsplay/kit'
 
 const known = ['amd64', 'arm64', 'arm', 'ppc64le', 's390x']
 
@@ -6,6 +7,9 @@ const known = ['amd64', 'arm64', 'arm', 'ppc64le', 's390x']
 export const kubeArchitectures = pure((given: unknown): string[] => {
   const names = [...new Set(String(given).split(/\s*,\s*/))]
   const unknown = names.find((name) => !known.includes(name))
-  if (unknown !== undefined) throw new Error(`architectures has '${unknown}': use ${known.join(', ')}`)
+  if (unknown !== undefined)
+    throw new ModuleFailure(
+      wrongSetting('architectures', `architectures has '${unknown}': use ${known.join(', ')}`),
+    )
   return names
 })

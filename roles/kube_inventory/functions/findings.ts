@@ -9,6 +9,7 @@ import { ingressFindings } from '../lib/ingress.js'
 import { installerFindings } from '../lib/installers.js'
 import { nameFindings } from '../lib/names.js'
 import { isForOthers, placeFinding } from '../lib/places.js'
+import { poolFindings } from '../lib/pools.js'
 import { valueFindings } from '../lib/values.js'
 
 export const kubeInventoryFindings: Check = (input) => {
@@ -27,6 +28,7 @@ export const kubeInventoryFindings: Check = (input) => {
     ...documented,
     ...nameFindings(cluster),
     ...installerFindings(cluster),
+    ...poolFindings(cluster),
     ...dnsFindings(cluster),
     ...componentFindings(cluster),
     ...copyFindings(cluster),

@@ -1,10 +1,13 @@
 import type { Setting } from 'tsplay'
-import { fromYaml } from 'tsplay/kit'
+import { didYouMean, fromYaml } from 'tsplay/kit'
+import { isAgentLimit } from 'tsplay/roles/kube_cluster/lib/batches.js'
 import { isList, strayWord } from 'tsplay/roles/kube_ownership/lib/k3s/flags.js'
 
 export interface Problem {
   readonly message: string
   readonly hint?: string
+  /** The word of the value to mark. */
+  readonly path?: readonly string[]
   /** Whether a run can still have the intended result. */
   readonly isTolerated?: boolean
 }
@@ -16,7 +19,10 @@ const isMapping = (value: unknown): value is Record<string, unknown> =>
 export function contentProblem(name: string, setting: Setting): Problem | undefined {
   if (/^extra_(server|agent)_args$/.test(name)) return flagsProblem(setting)
   if (/^(server|agent)_config_yaml$/.test(name)) return mappingProblem(setting, configProblem)
-  if (name === 'registries_config_yaml' || name === 'k3s_traefik_values') return mappingProblem(setting)
+  if (name === 'registries_config_yaml') return mappingProblem(setting, registriesProblem)
+  if (name === 'k3s_version') return versionProblem(setting)
+  if (name === 'cluster_agents_at_once') return limitProblem(setting)
+  if (name === 'k3s_traefik_values') return mappingProblem(setting)
   if (name === 'cluster_node_taints') return taintsProblem(setting)
   if (name === 'cluster_node_labels') return labelsProblem(setting)
   return undefined
@@ -34,6 +40,7 @@ function taintsProblem({ name, value }: Setting): Problem | undefined {
   if (wrong === undefined) return undefined
   return {
     message: `'${wrong}' in '${name}' is not a taint`,
+    path: [String(wrong)],
     hint: `write key=value:Effect, with NoSchedule, PreferNoSchedule or NoExecute; ${wordHint}`,
   }
 }
@@ -44,7 +51,7 @@ function labelsProblem({ name, value }: Setting): Problem | undefined {
     .find((each) => !label.test(each))
   return wrong === undefined
     ? undefined
-    : { message: `'${wrong}' in '${name}' is not a label`, hint: wordHint }
+    : { message: `'${wrong}' in '${name}' is not a label`, path: wrong.split('=', 1), hint: wordHint }
 }
 
 function mappingProblem(
@@ -65,18 +72,59 @@ function mappingProblem(
     }
   return Object.entries(data)
     .map(([key, each]) => entryProblem?.(name, key, each))
-    .find(Boolean)
+    .sort((a, b) => Number(a?.isTolerated ?? false) - Number(b?.isTolerated ?? false))[0]
 }
 
 function configProblem(name: string, key: string, value: unknown): Problem | undefined {
+  // A server only logs an unknown key, so a cluster that tsplay has adopted may have one.
+  if (/^[a-z\d-]+(_[a-z\d-]+)+$/.test(key))
+    return {
+      message: `k3s has no setting '${key}'`,
+      path: [key],
+      hint: `did you mean '${key.replaceAll('_', '-')}'?`,
+      isTolerated: true,
+    }
   if (!isList(key.replace(/\+$/, '')) || ![value].flat().some(isMapping)) return undefined
   return {
     message: `${key} in '${name}' must be a list of texts, not of mappings`,
+    path: [key],
     hint: `write ${key}: [name=value], and quote an item that has a colon before a space`,
   }
 }
 
+const registryKeys = ['mirrors', 'configs', 'auths']
+
+function registriesProblem(name: string, key: string): Problem | undefined {
+  const guess = registryKeys.includes(key) ? undefined : didYouMean(key, registryKeys)
+  return guess
+    ? { message: `'${name}' has the unknown key '${key}'`, path: [key], hint: `did you mean '${guess}'?` }
+    : undefined
+}
+
+function versionProblem({ value }: Setting): Problem | undefined {
+  const [text, number] = /^v?(\d+\.\d+\.\d+)$/.exec(String(value)) ?? []
+  return text
+    ? { message: `'${text}' is not a version of k3s`, path: [text], hint: `did you mean 'v${number}+k3s1'?` }
+    : undefined
+}
+
+function limitProblem({ name, value }: Setting): Problem | undefined {
+  if (isAgentLimit(value)) return undefined
+  return {
+    message: `'${name}' must be a number or a percentage`,
+    path: [String(value)],
+    hint: 'write, for example, 2 or 25%',
+  }
+}
+
 function flagsProblem({ name, value, isComputed }: Setting): Problem | undefined {
+  const [token] = /--(?:agent-)?token(?=[ =])/.exec(String(value)) ?? []
+  if (token)
+    return {
+      message: `every user of a host could read ${token} in '${name}'`,
+      path: [token],
+      hint: `remove it, and set ${token.slice(2).replace('-', '_')} in the inventory`,
+    }
   const stray = strayWord(String(value))
   if (!stray) return undefined
   const { word, flag, lost } = stray

@@ -1,5 +1,5 @@
 import type { Finding } from 'tsplay'
-import { editDistance } from 'tsplay/kit'
+import { editDistance, hostList } from 'tsplay/kit'
 import { type Cluster, noEffect } from './cluster.js'
 
 const clusterName = /^(k3s|k8s|kube|kubeadm|kubernetes)([_-]?cluster)?$/
@@ -49,7 +49,7 @@ function strayHosts(cluster: Cluster): Finding[] {
       )
       if (hosts.length === 0) return []
       for (const host of hosts) named.add(host)
-      const list = `${hosts.slice(0, 3).join(', ')}${hosts.length > 3 ? ` and ${hosts.length - 3} more` : ''}`
+      const list = hostList(hosts)
       const [variable, parent] = isForServers(group)
         ? ['server_group', serverGroup]
         : ['agent_group', agentGroup]

@@ -23,17 +23,19 @@ export function valueFindings(setting: Setting, variable: Variable, cluster: Clu
     /^(registries_config_yaml|k3s_traefik_values)$/.test(name) && /^(false|)$/.test(String(value))
   const problems: Problem[] =
     types.length > 0 ? types.map((message) => ({ message, isTolerated })) : content ? [content] : []
-  return problems.map(({ message, hint, ...problem }) => {
+  return problems.map(({ message, hint, path, ...problem }) => {
     const isValidated = types.length > 0 && !option.context?.types && isValidatedInRun(variable, cluster)
     const isApplied = addonVariables.includes(name)
       ? cluster.run.roles.has('kube_addons')
-      : cluster.appliesAll && (types.length === 0 || option.context?.types !== undefined)
+      : (cluster.appliesAll ||
+          (name === 'k3s_version' && setting.isExtra && cluster.run.roles.has('k3s_upgrade'))) &&
+        (types.length === 0 || option.context?.types !== undefined)
     const isError =
       !problem.isTolerated &&
       !setting.isComputed &&
       (isValidated || isApplied) &&
       isInEffect(setting, variable, cluster)
-    return { message, hint, at: setting, code: 'bad-argument', severity: isError ? 'error' : 'warning' }
+    return { message, hint, path, at: setting, code: 'bad-argument', severity: isError ? 'error' : 'warning' }
   })
 }
 

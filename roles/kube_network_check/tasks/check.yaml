@@ -16,7 +16,10 @@
       register: kube_network_connections
 
     - name: Check that pods are reachable across nodes
-      assert: { that: kube_network_result.problem === null, fail_msg: "<%= kube_network_result.problem ?? '' %>", quiet: true }
+      assert:
+        that: kube_network_result.problem === null
+        fail_msg: <%= kube_network_result.problem ?? '' %>
+        remedies: [{ text: Then try again, repeat: true }]
       run_once: true
       register: kube_network_verdict
 

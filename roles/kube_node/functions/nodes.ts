@@ -1,5 +1,7 @@
 import { pure } from 'tsplay'
+import { commandText } from 'tsplay/kit'
 import type { KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
+import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
 import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Change, Phase } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Marks, Spec } from 'tsplay/roles/kube_state/lib/spec.js'
@@ -26,7 +28,7 @@ export const kubeMarksPhase = pure((spec: Spec, state: State, hosts: Hosts): Pha
       const warning = isUnknown
         ? 'no server answers, so changes of labels and taints are unknown'
         : left.length > 0
-          ? `no longer in the inventory: ${left.join(', ')}. To remove that from the nodes, run tsplay apply`
+          ? `no longer in the inventory: ${left.join(', ')}. To remove that from the nodes, run ${commandText('apply')}`
           : undefined
       return { host, action: 'none', settings, warning }
     })
@@ -39,10 +41,12 @@ export const kubeMarksPhase = pure((spec: Spec, state: State, hosts: Hosts): Pha
 /** Formats one line per node with its name, readiness, roles and release. */
 export const kubeNodeTable = pure(
   (nodes: readonly Pick<KnownNode, 'name' | 'ready' | 'version' | 'labels'>[]) =>
-    nodes.map(({ name, ready, version, labels = {} }) => {
-      const roles = Object.keys(labels).flatMap(
-        (key) => /^node-role\.kubernetes\.io\/(.*)/.exec(key)?.[1] ?? [],
-      )
-      return [name, ready ? 'Ready' : 'NotReady', roles.join(',') || 'agent', version].join('  ')
-    }),
+    alignColumns(
+      nodes.map(({ name, ready, version, labels = {} }) => {
+        const roles = Object.keys(labels).flatMap(
+          (key) => /^node-role\.kubernetes\.io\/(.*)/.exec(key)?.[1] ?? [],
+        )
+        return [name, ready ? 'Ready' : 'NotReady', roles.join(',') || 'agent', version ?? '']
+      }),
+    ),
 )

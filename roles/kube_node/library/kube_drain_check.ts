@@ -1,5 +1,5 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
-import { path } from 'tsplay/kit'
+import { path, wrongSetting } from 'tsplay/kit'
 import { drainArgs } from 'tsplay/roles/kube_modules/lib/node-args.js'
 
 export const kubeDrainCheckModule = defineControl({
@@ -20,7 +20,11 @@ export const kubeDrainCheckModule = defineControl({
     for (const [name, file] of Object.entries(hooks))
       await files.readFile(file).catch(() => {
         throw new ModuleFailure(
-          `${name}: cannot read ${file}. Relative paths start in the directory of the inventory`,
+          wrongSetting(
+            name,
+            `${name}: cannot read ${file}`,
+            'Create the file, or correct its path. Relative paths start in the directory of the inventory',
+          ),
         )
       })
     return {}

@@ -3,7 +3,10 @@
   when: vars.kube_nodes_are_current !== true
 
 - name: Check that a server answers
-  fail: { msg: "no server answers: <%= Object.values(kube_answer_errors).join('; ') %>" }
+  fail:
+    msg: "no server answers: <%= Object.values(kube_answer_errors).join('; ') %>"
+    remedies:
+      - { text: Find the cause, command: status }
   run_once: true
   when: kube_api_host === null && !ansible_check_mode
 

@@ -1,3 +1,4 @@
+import { commandText } from 'tsplay/kit'
 import { endpointOf } from 'tsplay/roles/kube_cluster/lib/address.js'
 import type { HostIdentity } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import { type Identity, isSameCluster } from 'tsplay/roles/kube_cluster/lib/identity.js'
@@ -108,7 +109,7 @@ export function ownerOf(name: string, host: Installations | null, targetCluster:
   if (targetCluster.complete)
     return notOwned(
       'other',
-      `${foreignMessage}: the servers of the inventory are empty (to restore a backup on them, first run cluster.yaml with --limit for the servers)`,
+      `${foreignMessage}: the servers of the inventory are empty (to restore a backup on them, first run ${commandText('cluster')} with --limit for the servers)`,
     )
   // With no server to compare against, a matching server URL is enough to manage the node, but not to wipe it.
   if (joins(host, targetCluster.distribution, targetCluster.endpoints)) return { ...member, removable: false }

@@ -1,12 +1,11 @@
+import { hostList } from 'tsplay/kit'
 import type { Identity } from 'tsplay/roles/kube_cluster/lib/identity.js'
 import type { Installations } from './installations.js'
 import { byCluster, type Distribution, foundOf, otherDistribution } from './owner.js'
 
 type Hosts = readonly (readonly [name: string, Installations | null])[]
 
-/** Formats a list of hosts, abbreviating it if there are more than ten. */
-const formatNames = (names: readonly string[]): string =>
-  names.length <= 10 ? names.join(', ') : `${names.slice(0, 9).join(', ')} and ${names.length - 9} more`
+const formatNames = (names: readonly string[]): string => hostList(names, { isWhole: true, isOrdered: true })
 
 /** Returns one line per cluster found on the hosts, followed by lines for the remaining hosts. */
 export function describeHosts(hosts: Hosts, distribution: Distribution): string[] {

@@ -13,6 +13,7 @@
 
 # In check mode, the package lists are not refreshed, so the package modules cannot predict the updates.
 - name: Report the updates that would be installed
+  vars: { tsplay_topic: step }
   debug: { msg: "update <%= kube_patch_names.join(', ') %>" }
   changed_when: true
   when: kube_patch_names.length > 0 && ansible_check_mode

@@ -2,7 +2,9 @@
 - name: Check the package manager
   assert:
     that: "['apt', 'dnf', 'yum'].includes(facts.package_manager)"
-    fail_msg: patch.yaml needs apt, dnf or yum. Update this host in the tasks of cluster_before_node, and run reboot.yaml
+    fail_msg: patching needs apt, dnf or yum
+    remedies:
+      - { text: "Update this host in the tasks of cluster_before_node, and reboot it", command: reboot, limit: <%= inventory_hostname %> }
     quiet: true
 
 - name: Update the package index

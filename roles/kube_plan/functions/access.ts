@@ -1,6 +1,6 @@
 import { relative } from 'node:path'
 import { pure } from 'tsplay'
-import { joinWords } from 'tsplay/kit'
+import { commandLine, joinWords } from 'tsplay/kit'
 import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
@@ -10,14 +10,13 @@ export const kubeSecretPatterns = pure(() => ['[:secrets:]'])
 const shellWord = (word: string): string => (/^[\w@+=:,./-]+$/.test(word) ? word : joinWords([word]))
 
 /** Returns the commands that show how to use kubectl. If `kubeconfig` is set, the run has already written that file. */
-export const kubeAccessCommands = pure(
-  (input: { ansible_inventory_sources: readonly string[]; cluster_context: string; kubeconfig?: Text }) => {
-    const shown = (path: string) => (path.startsWith(`${process.cwd()}/`) ? relative('.', path) : path)
-    const inventories = input.ansible_inventory_sources.flatMap((source) => ['-i', shown(source)])
-    const file = input.kubeconfig ? ['--kubeconfig', shown(kubeControllerPath(input.kubeconfig))] : []
-    return [
-      ...(input.kubeconfig ? [] : [['tsplay', ...inventories, 'kubeconfig.yaml']]),
-      ['kubectl', ...file, '--context', input.cluster_context, 'get', 'nodes'],
-    ].map((words) => `  ${words.map(shellWord).join(' ')}`)
-  },
-)
+export const kubeAccessCommands = pure((input: { cluster_context: string; kubeconfig?: Text }) => {
+  const shown = (path: string) => (path.startsWith(`${process.cwd()}/`) ? relative('.', path) : path)
+  const file = input.kubeconfig ? ['--kubeconfig', shown(kubeControllerPath(input.kubeconfig))] : []
+  const kubectl = ['kubectl', ...file, '--context', input.cluster_context, 'get', 'nodes']
+    .map(shellWord)
+    .join(' ')
+  return [...(input.kubeconfig ? [] : [commandLine({ command: 'kubeconfig' })]), kubectl].map(
+    (line) => `  ${line}`,
+  )
+})

@@ -119,12 +119,14 @@ export const kubePlanSummary = pure(
     }
     const risks = [...plans, ...extras].flatMap((each) => each.risks ?? [])
     const turns = plans.flatMap(({ batches = [] }) => batches.flatMap((batch) => batch.turns))
+    const marks = planned.filter(({ phase }) => phase === 'marks')
     const outline = outlineOf(data, {
       turns,
       risks,
-      marked: planned.flatMap(({ phase, settings, nodes }) =>
-        phase === 'marks' && settings.length > 0 ? nodes : [],
-      ),
+      marked:
+        marks.length > 0
+          ? marks.flatMap(({ settings, nodes }) => (settings.length > 0 ? nodes : []))
+          : undefined,
       steps: stepsOf([...recorded, ...planned]),
       answers: plans.at(-1)!.answers ?? true,
       names: Object.assign({}, ...plans.map(({ names }) => names)),

@@ -1,4 +1,5 @@
-import { agentsAtOnce, batchSizes } from 'tsplay/roles/kube_cluster/lib/batches.js'
+import { type Reason, wrongSetting } from 'tsplay/kit'
+import { agentsAtOnce, batchSizes, isAgentLimit } from 'tsplay/roles/kube_cluster/lib/batches.js'
 import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Cluster } from './cluster.js'
 
@@ -12,12 +13,12 @@ export function agentLimit({ spec, state }: Cluster, { batch }: Pick<Request, 'b
 }
 
 /** Refuses a limit that is no number and no percentage. */
-export function limitProblems({ spec }: Cluster, { batch }: Pick<Request, 'batch'>): string[] {
+export function limitProblems({ spec }: Cluster, { batch }: Pick<Request, 'batch'>): Reason[] {
   const [name, limit] =
     (batch ?? null) === null ? ['cluster_agents_at_once', spec.agentsAtOnce] : ['batch', batch]
-  return /^(-?\d+|\d+(\.\d+)?%)$/.test(String(limit).trim())
+  return isAgentLimit(limit)
     ? []
-    : [`${name} must be a number or a percentage, not '${limit}'`]
+    : [wrongSetting(name, `${name} must be a number or a percentage, not '${limit}'`)]
 }
 
 /** Splits the changes of a phase into batches: servers one at a time, then agents. */

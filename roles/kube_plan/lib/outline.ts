@@ -12,8 +12,8 @@ export interface OutlineSource extends Pick<Plan, 'risks' | 'answers' | 'names'>
   readonly turns: readonly Turn[]
   /** The steps of the summary, with their phases. */
   readonly steps: readonly Recorded[]
-  /** The hosts whose labels and taints are among the settings. */
-  readonly marked: string[]
+  /** The hosts whose labels and taints are among the settings. Undefined if the operation sets none. */
+  readonly marked: string[] | undefined
   /** What the user has set for a new cluster. */
   readonly ownSettings: readonly OutlineChange[]
 }
@@ -47,7 +47,8 @@ const settingChanges = ({ settings }: Summary): OutlineChange[] =>
     .filter(({ name, before }) => before !== undefined || !name.startsWith('/'))
     .map((setting) => ({
       action: setting.before === null ? 'create' : setting.after === null ? 'delete' : 'change',
-      text: settingText(setting),
+      // The JSON of a plan keeps the former name.
+      text: settingText(setting.name === 'release' ? { ...setting, name: 'version' } : setting),
       hosts: [...setting.nodes],
     }))
 
@@ -63,13 +64,14 @@ export function outlineOf(plan: Summary, source: OutlineSource): OutlineInput {
   const machines = machinesOf(source.names, turns, steps)
   const nameOf: NameOf = (host) => machines.names[host] ?? host
   const isKnown = source.answers || nodesOf(steps, 'create').length > 0
+  const upgraded = Object.keys(machines.verbs).filter((host) => machines.verbs[host] === 'upgrade')
   const wiped = nodesOf(steps, 'wipe').map(nameOf)
   return {
     changes: [
       ...nodeChanges(machines, turns),
       ...source.ownSettings,
       ...settingChanges(plan),
-      ...(isKnown || steps.length === 0 ? [] : [unread]),
+      ...(isKnown || steps.length === 0 || !source.marked ? [] : [unread]),
       ...objectChanges(objects, isKnown),
     ],
     machines,
@@ -80,6 +82,6 @@ export function outlineOf(plan: Summary, source: OutlineSource): OutlineInput {
       ...(wiped.length > 0 ? [`all Kubernetes data on ${nodeList(wiped, true)} is deleted`] : []),
       ...objectLosses(objects),
     ],
-    covers: coversOf(plan, source.marked),
+    covers: coversOf(plan, source.marked ?? [], upgraded),
   }
 }

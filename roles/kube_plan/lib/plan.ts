@@ -1,3 +1,4 @@
+import { asProblem, optionText, problemText, type Reason, refusal } from 'tsplay/kit'
 import type { Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
@@ -22,6 +23,8 @@ export interface Plan {
   /** In the order of their execution. */
   readonly batches: readonly Batch[]
   /** The reasons why the plan must not run. */
+  readonly reasons: readonly Reason[]
+  /** The same as messages. */
   readonly problems: readonly string[]
   readonly warnings: readonly string[]
   /** Losses and outages. Some are warnings too. */
@@ -48,21 +51,30 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
     ...roleProblems(cluster, request),
     ...addressProblems(cluster, request),
     ...restoreProblems(state, request),
-    ...tokenProblems(state, request).map(String),
+    ...tokenProblems(state, request),
     ...releaseProblems(cluster, request),
     ...restartProblems(cluster, batches),
     ...removalProblems(cluster, request),
     ...volumes.problems,
     ...approvalProblems(request, batches),
-    ...(reset.length > 0 && !request.force
-      ? [`${reset.join('. ')}. -e force=true resets the hosts anyway`]
-      : []),
+    ...(request.force
+      ? []
+      : reset
+          .map(asProblem)
+          .map(({ cause, remedies = [] }) =>
+            refusal(
+              cause,
+              `${optionText('force')} resets the hosts anyway, and deletes their data`,
+              ...remedies,
+            ),
+          )),
   ]
+  const distinct = new Map(problems.map((problem) => [problemText(problem), problem]))
   const changes = request.phases.flatMap((phase) => phase.changes)
   const losses =
     volumes.lost.length > 0
       ? [
-          `these volumes are lost: ${volumes.lost.map(describeVolume).join(', ')}. Delete their claims afterwards, or their pods stay Pending`,
+          `these volumes are lost: ${volumes.lost.map(describeVolume).join(', ')}. Delete their PVCs afterwards, or their pods stay Pending`,
         ]
       : []
   const unlocated = unlocatedWarnings(cluster, request)
@@ -72,7 +84,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
     ...unlocated,
     ...drained.flatMap((turn) => drainWarnings(cluster, turn, request.force)),
     ...apiWarnings(cluster, request),
-    ...reset.map((problem) => `forced: ${problem}`),
+    ...reset.map((problem) => `forced: ${asProblem(problem).cause}`),
   ]
   const needs = [
     ...(state.volumes === undefined && needsVolumes(cluster, request) ? (['volumes'] as const) : []),
@@ -81,7 +93,8 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
   ]
   return {
     batches,
-    problems: [...new Set(problems)],
+    reasons: [...distinct.values()],
+    problems: [...distinct.keys()],
     warnings: [...new Set(warnings)],
     risks: [
       ...outagesOf(cluster, batches),

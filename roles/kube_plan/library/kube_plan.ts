@@ -66,7 +66,7 @@ export const kubePlan = defineControl({
     const { problems, needs } = plan
     const warnings = [...plan.warnings, ...given, ...inventoryConsents(scope)]
     const outcome = stage === 'prepared' ? 'No node was restarted' : 'Nothing was changed'
-    if (problems.length > 0) throw new ModuleFailure(`${problems.join('; ')}. ${outcome}`, { problems })
+    if (problems.length > 0) throw new ModuleFailure(plan.reasons, { problems }).concluding(outcome)
     return {
       fields: { ...plan, warnings, time: now() },
       ...(needs.length === 0 && warnings.length > 0 && { says: warnings }),

@@ -1,5 +1,5 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
-import { bool, text } from 'tsplay/kit'
+import { bool, problemText, reason, text } from 'tsplay/kit'
 import { setting } from '../lib/arguments.js'
 import { deletionProblems } from '../lib/rules/approval.js'
 import type { Extras } from '../lib/summary.js'
@@ -28,7 +28,7 @@ export const kubePlanExtras = defineControl({
     inputs: text.nullable().default(null).describe('Its digest of the manifests.'),
     apply: z.array(text).default([]).describe('The objects that are new in the inventory.'),
     delete: z.array(text).default([]).describe('The objects that are deleted.'),
-    warnings: z.array(text).default([]).describe('What stays, although it differs from the inventory.'),
+    warnings: z.array(reason).default([]).describe('What stays, although it differs from the inventory.'),
     risks: z.array(text).default([]).describe('Those of the warnings that name a loss or an outage.'),
   }),
   sets: ['kube_plan_extras'],
@@ -49,10 +49,15 @@ export const kubePlanExtras = defineControl({
       facts: {
         kube_plan_extras: [
           ...earlier,
-          { objects: [...checked, ...objects], warnings, risks, ...(inputs && { inputs }) },
+          {
+            objects: [...checked, ...objects],
+            warnings: warnings.map(problemText),
+            risks,
+            ...(inputs && { inputs }),
+          },
         ],
       },
-      ...(warnings.length > 0 && { says: warnings }),
+      warnings,
     }
   },
 })

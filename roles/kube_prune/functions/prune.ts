@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import { commandText } from 'tsplay/kit'
 import type { InventoryHost } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Results } from '../interface.js'
@@ -68,7 +69,7 @@ export const kubeLastRemoval = pure(
       warnings: lost.map(
         ({ name, login }) =>
           `the host of ${name} was not found${login ? ` at ${login.address}` : ''}, so it is not wiped. If it exists, it still runs ` +
-          `${distribution}, and joins again. To wipe it, add it to the inventory again, and run reset.yaml --limit ${login?.host ?? name}`,
+          `${distribution}, and joins again. To wipe it, add it to the inventory again, and run ${commandText('reset', {}, login?.host ?? name)}`,
       ),
     }
   },

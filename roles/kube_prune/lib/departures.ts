@@ -1,3 +1,4 @@
+import { commandText, type Reason, wrongSetting } from 'tsplay/kit'
 import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { type InventoryHost, unidentifiedHosts } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import { type Login, readRecord } from 'tsplay/roles/kube_cluster/lib/node-record.js'
@@ -27,20 +28,27 @@ export interface Departures {
   /** The nodes without a host that still need the cluster's network while the others change. */
   readonly unlisted: readonly Pick<ClusterNode, 'name' | 'server' | 'addresses'>[]
   readonly warnings: readonly string[]
-  readonly problems: readonly string[]
+  readonly problems: readonly Reason[]
 }
 
 const names = (nodes: readonly { readonly name: string }[]): string =>
   nodes.map(({ name }) => name).join(', ')
 
 /** An inventory with a wrong address of its only server matches another cluster, and would remove all of its nodes. */
-function clusterProblems({ nodes, cluster }: DepartureRequest): string[] {
+function clusterProblems({ nodes, cluster }: DepartureRequest): Reason[] {
   const recorded = nodes.flatMap(({ server, record }) => (server && readRecord(record)?.cluster) || [])
   return recorded.length === 0 || recorded.includes(cluster)
     ? []
     : [
-        `the servers belong to the cluster ${recorded[0]}, but the inventory is for ${cluster} (cluster_context). ` +
-          'Correct the inventory. If you renamed the cluster, run cluster.yaml once',
+        wrongSetting(
+          { setting: 'cluster_context', path: [cluster] },
+          `the servers belong to the cluster ${recorded[0]}, but the inventory is for ${cluster} (cluster_context)`,
+          'To rename the cluster, run the playbook cluster.yaml once',
+          {
+            text: 'Otherwise correct the addresses of the servers, or the name',
+            lines: [`cluster_context: ${recorded[0]}`],
+          },
+        ),
       ]
 }
 
@@ -59,7 +67,7 @@ export function planDepartures(request: DepartureRequest): Departures {
     ours.length > leaving.length &&
       `no longer in the inventory: ${names(ours)}. To remove these nodes, ${advice}`,
     foreign.length > 0 &&
-      `left alone, because tsplay did not join or adopt them: ${names(foreign)}. remove-node.yaml removes such a node`,
+      `left alone, because tsplay did not join or adopt them: ${names(foreign)}. ${commandText('remove-node')} removes such a node`,
     outside.length > 0 && `beyond the size of their pool, but outside --limit: ${outside.join(', ')}`,
   ]
   const problems = [

@@ -4,9 +4,11 @@
 - name: Check that the cluster is up and the node is registered
   assert:
     that: kube_api_host !== null && (kube_known_node !== null || !kube_is_node || kube_installed.role === null)
-    fail_msg: "<%= kube_api_host === null ? kube_no_answer : 'the cluster has no node ' + kube_node_name + ': run cluster.yaml' %>"
+    fail_msg: "<%= kube_api_host === null ? kube_no_answer : 'the cluster has no node ' + kube_node_name %>"
+    remedies:
+      - "<%= kube_api_host === null ? { text: 'Find the cause', command: 'status' } : { text: 'Join it', command: 'cluster' } %>"
     quiet: true
-  vars: { kube_no_answer: 'no server answers: a reboot could stop the rest of the cluster. Look at status.yaml, and start the servers' }
+  vars: { kube_no_answer: 'no server answers: a reboot could stop the rest of the cluster' }
   any_errors_fatal: true
   when: "!kube_reboots_member"
 

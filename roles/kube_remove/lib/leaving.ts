@@ -1,3 +1,4 @@
+import { didYouMean, hostList, type Reason, refusal } from 'tsplay/kit'
 import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { type InventoryHost, joinedAs, sharesAddress } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 
@@ -6,7 +7,7 @@ export interface LeavingNode extends ClusterNode {
   readonly absent: boolean
 }
 
-type Found = LeavingNode | { readonly problem: string }
+type Found = LeavingNode | { readonly problem: Reason }
 
 /** Finds the node that a name means: NAME of a node or of an inventory host, node/NAME, or host/NAME. */
 export function findLeaving(
@@ -26,12 +27,23 @@ export function findLeaving(
   const meant =
     host ?? (kind === 'host' ? undefined : hosts.find((each) => joinedAs(each) === name.toLowerCase()))
   if (meant) return ofHost(meant, nodes, hosts)
-  const known = nodes.map((each) => each.name).join(', ') || 'not known, since no server answers'
-  return { problem: `no node and no host of the inventory is called ${name}; the nodes are ${known}` }
+  const names = nodes.map((each) => each.name)
+  const guess = didYouMean(name, [...names, ...hosts.map((each) => each.name)])
+  const known = hostList(names, { noun: 'node' }) || 'not known, since no server answers'
+  return {
+    problem: refusal(
+      `no node and no host of the inventory is called ${name}; the nodes are ${known}`,
+      ...(guess ? [`Did you mean '${guess}'?`] : []),
+    ),
+  }
 }
 
 const anotherMachine = (host: string, node: string) => ({
-  problem: `${host} has joined as ${node}, but that node runs on a machine with another machine ID. Correct the address of ${host}, or run reset.yaml --limit ${host}`,
+  problem: refusal(`${host} has joined as ${node}, but that node runs on a machine with another machine ID`, {
+    text: `Correct the address of ${host}, or reset that host`,
+    command: 'reset',
+    limit: host,
+  }),
 })
 
 /** A Ready node reports its current machine, so a host with its name and another ID is a former or a copied machine. */
@@ -48,7 +60,9 @@ function ofHost(host: InventoryHost, nodes: readonly ClusterNode[], hosts: reado
   if (nodes.some((each) => each.name === name))
     return host.identity?.joined
       ? anotherMachine(host.name, name)
-      : { problem: `${host.name} is no node: the node ${name} runs on another host` }
+      : {
+          problem: `${host.name} is no node: the node ${name} runs on another host. To remove that node, say node/${name}`,
+        }
   const unlisted = nodes.filter((each) => each.host === null)
   if (!host.identity && unlisted.length > 0)
     return {

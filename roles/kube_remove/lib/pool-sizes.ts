@@ -1,7 +1,8 @@
-import { type PoolRequest, poolsOf } from './pool.js'
+import { optionText, type Problem, wrongSetting } from 'tsplay/kit'
+import { type PoolSizes, sharesHosts, sizeProblems, sizesLine } from 'tsplay/roles/kube_cluster/lib/pools.js'
+import type { PoolRequest } from './pool.js'
 
-/** `cluster_pool_sizes`, as pairs of a group and its number of nodes. */
-export type PoolSizes = readonly (readonly [string, number])[]
+export type { PoolSizes }
 
 type Groups = PoolRequest['groups']
 
@@ -9,23 +10,21 @@ type Groups = PoolRequest['groups']
 export function sizesProblem(
   sizes: PoolSizes,
   request: Omit<PoolRequest, 'servers' | 'serverGroup'>,
-): string | undefined {
-  const { groups, pool, replicas } = request
-  const pools = poolsOf(request)
-  const overlap = (a: string, b: string) => groups[a]!.some((host) => groups[b]?.includes(host))
-  for (const [at, [name, size]] of sizes.entries()) {
-    const count = groups[name]?.length
-    if (count === undefined || (count > 0 && !pools.includes(name)))
-      return `cluster_pool_sizes: no pool is called ${name}; pools are groups of agents: ${pools.join(', ') || 'none'}`
-    if (size < 0 || size > count)
-      return `cluster_pool_sizes: ${name} cannot have ${size} nodes. Use a number from 0 to ${count}, or add hosts to the group`
-    const other = sizes.slice(at + 1).find(([each]) => overlap(name, each))
-    if (other)
-      return `cluster_pool_sizes: ${name}=${size} and ${other.join('=')} apply to the same hosts: remove one of them`
-    if (pool !== null && replicas !== null && overlap(name, pool) && (pool !== name || replicas !== size))
-      return `replicas=${replicas} contradicts the inventory, where ${name} has the size ${size}: change cluster_pool_sizes, and run scale.yaml without replicas`
-  }
-  return undefined
+): Problem | undefined {
+  const { pool, replicas } = request
+  const [invalid] = sizeProblems(sizes, request)
+  if (invalid || pool === null || replicas === null) return invalid
+  const [name, size] =
+    sizes.find(
+      ([each, count]) => sharesHosts(request, each, pool) && (each !== pool || count !== replicas),
+    ) ?? []
+  if (name === undefined) return undefined
+  const others = sizes.filter(([each]) => !sharesHosts(request, each, pool))
+  return wrongSetting(
+    { setting: 'cluster_pool_sizes', path: [name] },
+    `${optionText('replicas', replicas)} contradicts the inventory, where ${name} has the size ${size}`,
+    { text: 'Change the size there', lines: [sizesLine([...others, [pool, replicas]])] },
+  )
 }
 
 /** Counts the volumes that are lost if these hosts leave. */

@@ -1,3 +1,6 @@
+import { commandText, optionText, type Problem, refusal } from 'tsplay/kit'
+import { poolsOf, unknownPool } from 'tsplay/roles/kube_cluster/lib/pools.js'
+
 export interface PoolRequest {
   /** The groups of the inventory. */
   readonly groups: Readonly<Record<string, readonly string[]>>
@@ -9,35 +12,38 @@ export interface PoolRequest {
   readonly replicas: number | null
 }
 
-/** Matches the built-in groups and the groups that playbooks create during a run, including their old k3s_ names. */
-const reservedGroups = /^(all|ungrouped|(kube|k3s)_(join|leave|stay|idle|spare|removes))$/
-
-/** Returns the groups that contain only agents. */
-export const poolsOf = ({ groups, agents }: Pick<PoolRequest, 'groups' | 'agents'>): string[] =>
-  Object.keys(groups).filter(
-    (name) =>
-      !reservedGroups.test(name) &&
-      groups[name]!.length > 0 &&
-      groups[name]!.every((host) => agents.includes(host)),
-  )
+export { poolsOf }
 
 /** Validates the request, and returns the candidate hosts or an error message. */
-export function choosePool(request: PoolRequest): { candidates: readonly string[] } | { problem: string } {
+export function choosePool(request: PoolRequest): { candidates: readonly string[] } | { problem: Problem } {
   const { groups, serverGroup, servers, agents, pool, replicas } = request
   const pools = poolsOf(request)
   const names = pools.join(', ') || 'none'
   if (pool === serverGroup)
     return {
-      problem: `servers are not a pool (pools are groups of agents: ${names}). Add a server to the inventory and run scale.yaml, or run remove-node.yaml`,
+      problem: refusal(
+        `servers are not a pool (pools are groups of agents: ${names})`,
+        `To remove a server, run ${commandText('remove-node', { node: 'NAME' })}`,
+        { text: 'To add one, put it into the inventory, and join it', command: 'scale' },
+      ),
     }
-  if (pool !== null && !pools.includes(pool))
-    return { problem: `no pool is called ${pool}; pools are groups of agents: ${names}` }
+  if (pool !== null && !pools.includes(pool)) return { problem: unknownPool('pool', pool, pools) }
   if (pool === null && replicas !== null)
-    return { problem: `replicas=${replicas} needs a pool: add -e pool=NAME with one of ${names}` }
+    return {
+      problem: refusal(
+        `${optionText('replicas', replicas)} needs a pool`,
+        pools.length === 1
+          ? { text: 'Name it', repeat: true, options: { pool: names } }
+          : `Add ${optionText('pool', 'NAME')} with one of ${names}`,
+      ),
+    }
   const candidates = pool === null ? [...new Set([...servers, ...agents])] : groups[pool]!
   if (replicas !== null && (replicas < 0 || replicas > candidates.length))
     return {
-      problem: `replicas=${replicas} is not possible: ${pool} has ${candidates.length} hosts in the inventory. Use a number from 0 to ${candidates.length}`,
+      problem: refusal(
+        `${optionText('replicas', replicas)} is not possible: ${pool} has ${candidates.length} hosts in the inventory`,
+        `Use a number from 0 to ${candidates.length}`,
+      ),
     }
   return { candidates }
 }

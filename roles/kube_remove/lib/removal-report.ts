@@ -1,3 +1,4 @@
+import { commandText } from 'tsplay/kit'
 import type { ClusterNode, ClusterView } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { membersOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 
@@ -21,7 +22,8 @@ export function reportRemoval({
   const list = nodes.map(({ name, ready }) => (ready ? name : `${name} (not Ready)`)).join(', ')
   const lines = [`nodes now: ${list || 'unknown, since no server answers'}`]
   for (const { name, host, server, addresses } of removed) {
-    const reset = host === null ? `uninstall ${distribution} on its host` : `run reset.yaml --limit ${host}`
+    const reset =
+      host === null ? `uninstall ${distribution} on its host` : `run ${commandText('reset', {}, host)}`
     if (nodes.some((node) => node.name === name))
       lines.push(
         `${name} has joined the cluster again, since its ${distribution} still runs: ${reset}, then remove it again`,
@@ -31,7 +33,7 @@ export function reportRemoval({
         `${distribution} is still installed on the host of ${name}. When that host starts again, it joins the cluster again: ${reset} before that`,
       )
     if (host !== null)
-      lines.push(`remove ${host} from the inventory: cluster.yaml and scale.yaml would add it again`)
+      lines.push(`remove ${host} from the inventory: ${commandText('cluster')} would add it again`)
     if (server && [name, host, ...addresses].includes(endpoint))
       lines.push(
         `api_endpoint ${endpoint} is the address of the removed ${name}: set it to another server or a load balancer`,

@@ -1,3 +1,4 @@
+import { commandText, problemText, type Reason, refusal } from 'tsplay/kit'
 import type { ClusterView, InventoryHost } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { membersOf, quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import { findLeaving, type LeavingNode } from './leaving.js'
@@ -23,25 +24,34 @@ export interface RemovalPlan {
 }
 
 /** Finds the nodes to remove, and a server that remains. The rules on the quorum and on volumes are in kube_plan. */
-export function planRemoval(request: RemovalRequest): { plan: RemovalPlan } | { problem: string } {
+export function planRemoval(request: RemovalRequest): { plan: RemovalPlan } | { problem: Reason } {
   const { nodes, answering, hosts, names, errors = {} } = request
   const found = names.map((name) => findLeaving(name, nodes, hosts))
   const refused = found.filter((each) => 'problem' in each)
-  if (refused.length > 0) return { problem: refused.map(({ problem }) => problem).join('. ') }
+  if (refused.length === 1) return refused[0]!
+  if (refused.length > 1) return { problem: refused.map(({ problem }) => problemText(problem)).join('. ') }
   const leave = found.filter((each): each is LeavingNode => !('problem' in each))
   const stay = nodes.filter((node) => !leave.some(({ name }) => name === node.name))
   const apiHost = answering.find((host) => !leave.some((node) => node.host === host))
   const servers = leave.filter(({ server }) => server).map(({ name }) => name)
   if (servers.length > 0 && answering.length > 0 && !stay.some(({ server }) => server))
-    return { problem: `${servers.join(', ')} is the last server: reset.yaml removes the whole cluster` }
+    return {
+      problem: refusal(
+        `${servers.join(', ')} is the last server`,
+        `${commandText('reset')} removes the whole cluster, with its data`,
+      ),
+    }
   if (apiHost === undefined) {
     const remainingServers = hosts.filter(
       ({ name, server }) => server && !leave.some(({ host }) => host === name),
     )
     return {
-      problem:
+      problem: refusal(
         `none of the remaining servers answers (${remainingServers.map(({ name }) => withReason(name, errors)).join(', ')}), and nodes can only be removed while ` +
-        'a majority of the servers works. Start them (start.yaml), or restore the cluster (restore.yaml)',
+          'a majority of the servers works',
+        `If they are lost, see ${commandText('restore')}`,
+        { text: 'Otherwise start them', command: 'cluster' },
+      ),
     }
   }
   // Another node may have the address of a dead one by now. Its etcd member and its firewall rules must stay.

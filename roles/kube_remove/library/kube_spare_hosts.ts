@@ -1,5 +1,5 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
-import { bool } from 'tsplay/kit'
+import { bool, commandText, hostList } from 'tsplay/kit'
 import {
   answersArgument,
   groupsArgument,
@@ -42,8 +42,9 @@ export const kubeSpareHostsModule = defineControl({
       .filter((host) => nodes.includes(host))
       .map(
         (host) =>
-          `${host}: its pool has more nodes than cluster_pool_sizes declares; apply.yaml and scale.yaml remove the surplus`,
+          `${host}: its pool has more nodes than cluster_pool_sizes declares; ${commandText('scale')} removes the surplus`,
       )
-    return { fields: { spare, problems }, says: [`spare hosts: ${spare.join(', ') || 'none'}`, ...problems] }
+    const says = [...(spare.length > 0 ? [`spare hosts: ${hostList(spare)}`] : []), ...problems]
+    return { fields: { spare, problems }, ...(says.length > 0 && { says }) }
   },
 })

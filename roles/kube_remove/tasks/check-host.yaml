@@ -11,7 +11,10 @@
   when: kube_leaving_facts.unreachable !== true
 
 - name: Check that the installation belongs to the node
-  fail: { msg: "<%= kube_owner.reason %>. Remove it from the inventory, and name the node. Nothing was changed" }
+  fail:
+    msg: <%= kube_owner.reason %>. Nothing was changed
+    remedies:
+      - Remove it from the inventory, and name the node
   when: kube_owner.reason !== null
 
 # A cluster shows a node as Ready for almost a minute after its host has gone down.
@@ -25,6 +28,6 @@
 - name: Check that the service can be stopped
   assert:
     that: "!kubeIsUnstoppable(kube_leaving_node, vars.kube_leaving_facts, vars.kube_leaving_down) || cluster_remove_force"
-    fail_msg: >-
-      <%= inventory_hostname %> cannot be reached, but its node was Ready when last seen: <%= kube_distribution %> would keep running there and join again.
-      Make the host reachable, or add -e force=true and stop <%= kube_distribution %> yourself. Nothing was changed
+    fail_msg: "<%= inventory_hostname %> cannot be reached, but its node was Ready when last seen: <%= kube_distribution %> would keep running there and join again. Nothing was changed"
+    remedies:
+      - Make the host reachable, or add <%= tsplayOption('force') %> and stop <%= kube_distribution %> yourself

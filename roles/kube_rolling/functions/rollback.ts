@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import { commandText } from 'tsplay/kit'
 import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Results } from '../interface.js'
 import { runtimeFiles } from '../lib/checkpoint.js'
@@ -21,5 +22,7 @@ export const kubeRollbackLines = pure((outcome: Outcome, { warning }: Partial<Ch
     return [`The previous files were restored, but the node does not work: ${outcome.error?.split('\n')[0]}`]
   return warning === undefined
     ? []
-    : [`The change was not undone: ${warning}. To go back, run restore.yaml -e backup=DIRECTORY`]
+    : [
+        `The change was not undone: ${warning}. To go back, run ${commandText('restore', { backup: 'DIRECTORY' })}`,
+      ]
 })

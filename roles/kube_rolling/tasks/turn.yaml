@@ -8,5 +8,8 @@
       kube_own_turn: { spec: <%= kube_spec %>, state: <%= kube_state %>, change: <%= kube_change %> }
 
 - name: Check that the plan has the change
-  fail: { msg: "<%= inventory_hostname %> needs a change that the plan does not have, so it was left alone: repeat the command" }
+  fail:
+    msg: <%= inventory_hostname %> needs a change that the plan does not have, so it was left alone
+    remedies:
+      - { text: Plan again, repeat: true }
   when: "!kube_may_change || kubeExceedsTurn(kube_change, kube_turn)"

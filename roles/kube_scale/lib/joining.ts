@@ -1,3 +1,4 @@
+import { type Reason, refusal } from 'tsplay/kit'
 import type { ClusterNode, InventoryHost } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { isOlder, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import { withReason } from 'tsplay/roles/kube_remove/lib/removal.js'
@@ -13,19 +14,22 @@ export interface JoinRequest {
 }
 
 /** Returns an error message with a remedy if the hosts cannot join. */
-export function joinProblem(request: JoinRequest): string | undefined {
+export function joinProblem(request: JoinRequest): Reason | undefined {
   const { nodes, join, servers, release, externalDatabase } = request
   const present = nodes.filter(({ server }) => server)
   const older = present.filter(
     ({ version }) => release !== null && version !== null && isOlder(version, release),
   )
   if (join.length > 0 && older.length > 0)
-    return `new nodes would get ${release}, but these nodes have an older release: ${older.map(({ name }) => name).join(', ')}. Run upgrade.yaml first`
+    return refusal(
+      `new nodes would get ${release}, but these nodes have an older release: ${older.map(({ name }) => name).join(', ')}`,
+      { text: 'Upgrade them first', command: 'upgrade' },
+    )
   const added = join.filter((host) => servers.includes(host) && !nodes.some((node) => node.host === host))
   if (added.length > 0 && !externalDatabase && !present.some(({ etcd }) => etcd))
-    return (
-      `${present.map(({ name }) => name).join(', ')} keeps the data in SQLite, which ${added.join(', ')} cannot share: ` +
-      'run cluster.yaml, which moves the data to etcd and then adds the servers'
+    return refusal(
+      `${present.map(({ name }) => name).join(', ')} keeps the data in SQLite, which ${added.join(', ')} cannot share`,
+      { text: 'Move the data to etcd, and add the servers', command: 'cluster' },
     )
   return undefined
 }
@@ -45,5 +49,8 @@ export function joinAddress(
   return hosts.find(({ name }) => name === first)?.addresses[0] ?? endpoint
 }
 
-export const silentServers = (servers: readonly string[], errors: Readonly<Record<string, string>>): string =>
-  `none of the servers answers (${servers.map((name) => withReason(name, errors)).join(', ')}): build the cluster with cluster.yaml, or start its servers with start.yaml`
+export const silentServers = (servers: readonly string[], errors: Readonly<Record<string, string>>): Reason =>
+  refusal(`none of the servers answers (${servers.map((name) => withReason(name, errors)).join(', ')})`, {
+    text: 'Create the cluster, or start its servers',
+    command: 'cluster',
+  })

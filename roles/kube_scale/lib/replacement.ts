@@ -1,3 +1,4 @@
+import { optionText, type Reason } from 'tsplay/kit'
 import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { choosePool, type PoolRequest } from 'tsplay/roles/kube_remove/lib/pool.js'
 import { type PoolSizes, sizesProblem } from 'tsplay/roles/kube_remove/lib/pool-sizes.js'
@@ -25,15 +26,19 @@ export interface Replacement {
 }
 
 /** Splits a pool into old and other hosts. The size is never read from the cluster: an interrupted run leaves extra nodes. */
-export function dividePool(request: ReplacementRequest): DividedPool | { problem: string } {
+export function dividePool(request: ReplacementRequest): DividedPool | { problem: Reason } {
   const { groups, pool, sizes } = request
   if (pool === null || request.old.length === 0)
-    return { problem: 'name the pool and its old hosts: add -e pool=GROUP -e old=GROUP or -e old=HOST,HOST' }
+    return {
+      problem: `name the pool and its old hosts: add ${optionText('pool', 'GROUP')} ${optionText('old', 'GROUP')} or ${optionText('old', 'HOST,HOST')}`,
+    }
   const chosen = choosePool(request)
   if ('problem' in chosen) return chosen
   const size = request.replicas ?? sizes.find(([name]) => name === pool)?.[1]
   if (size === undefined)
-    return { problem: `the size of ${pool} is not known: set cluster_pool_sizes, or add -e replicas=NUMBER` }
+    return {
+      problem: `the size of ${pool} is not known: set cluster_pool_sizes, or add ${optionText('replicas', 'NUMBER')}`,
+    }
   const conflict = sizesProblem(sizes, { ...request, replicas: size })
   if (conflict !== undefined) return { problem: conflict }
 

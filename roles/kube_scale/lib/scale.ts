@@ -1,3 +1,4 @@
+import { commandText } from 'tsplay/kit'
 import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { type InventoryHost, joinedAs, unidentifiedHosts } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import { type Losses, surplusHosts } from 'tsplay/roles/kube_remove/lib/pool-sizes.js'
@@ -67,12 +68,12 @@ export function identityProblem(
   if (prune && unlisted.length > 0 && unknown.length > 0)
     return (
       `prune cannot tell whether ${unlisted.join(', ')} is in the inventory, because ${unknown.join(', ')} could not be read. ` +
-      'Make the hosts reachable and include them in --limit, or run remove-node.yaml for each node'
+      `Make the hosts reachable and include them in --limit, or run ${commandText('remove-node')} for each node`
     )
   for (const host of hosts.filter(({ name }) => idle.includes(name))) {
     const node = nodes.find(({ name }) => name === joinedAs(host))
     if (node)
-      return `${host.name} and ${node.host} have both joined as ${node.name}. Correct the inventory, or run reset.yaml --limit ${host.name}`
+      return `${host.name} and ${node.host} have both joined as ${node.name}. Correct the inventory, or run ${commandText('reset', {}, host.name)}`
   }
   return undefined
 }

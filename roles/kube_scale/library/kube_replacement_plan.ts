@@ -1,5 +1,5 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
-import { bool, int, name, text } from 'tsplay/kit'
+import { bool, int, name, type Reason, text } from 'tsplay/kit'
 import {
   answersArgument,
   errorsArgument,
@@ -37,8 +37,8 @@ export const kubeReplacementPlanModule = defineControl({
   }),
   readOnly: true,
   run({ answers, errors, hosts, server_group: serverGroup, active, joined, ...request }) {
-    const planError = (problem: string) =>
-      new ModuleFailure(`${problem}. ${joined ? 'No node was removed' : 'Nothing was changed'}`)
+    const planError = (problem: Reason) =>
+      new ModuleFailure(problem).concluding(joined ? 'No node was removed' : 'Nothing was changed')
     const servers = hosts.filter(({ server }) => server).map(({ name }) => name)
     const agents = hosts.filter(({ server }) => !server).map(({ name }) => name)
     const pool = dividePool({ ...request, serverGroup, servers, agents })

@@ -1,5 +1,5 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
-import { bool, int, name, text } from 'tsplay/kit'
+import { bool, commandText, int, name, optionText, type Problem, type Reason, text } from 'tsplay/kit'
 import {
   answersArgument,
   errorsArgument,
@@ -8,6 +8,7 @@ import {
   sizesArgument,
   viewOf,
 } from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
+import { type PoolSizes, sizesLine } from 'tsplay/roles/kube_cluster/lib/pools.js'
 import { choosePool } from 'tsplay/roles/kube_remove/lib/pool.js'
 import { beyondSize, sizesProblem } from 'tsplay/roles/kube_remove/lib/pool-sizes.js'
 import { lossCounter, volumesArgument } from 'tsplay/roles/kube_volumes/lib/loss.js'
@@ -102,14 +103,8 @@ export const kubeScalePlanModule = defineControl({
       identityProblem(plan, view.nodes, hosts, rest.prune) ??
       joinProblem({ ...view, join: plan.join, servers, release, externalDatabase })
     if (problem !== undefined) throw planError(problem)
-    if (
-      replicas !== null &&
-      replicas < chosen.candidates.length &&
-      !rest.sizes.some(([name]) => name === pool)
-    )
-      lines.push(
-        `to keep this size when cluster.yaml runs, set cluster_pool_sizes: { ${pool}: ${replicas} } in the inventory`,
-      )
+    const isUndeclared =
+      replicas !== null && replicas < chosen.candidates.length && !rest.sizes.some(([name]) => name === pool)
     const action = Object.fromEntries(
       (['join', 'leave', 'stay', 'idle'] as const).flatMap((key) => plan[key].map((host) => [host, key])),
     )
@@ -122,6 +117,10 @@ export const kubeScalePlanModule = defineControl({
         ...view,
       },
       says: [...lines, ...describeChanges(plan, rest.prune)],
+      warnings: [
+        ...(isUndeclared ? [sizeWarning([...rest.sizes, [pool!, replicas]])] : []),
+        ...(rest.prune ? [] : unlistedWarnings(plan)),
+      ],
     }
   },
 })
@@ -129,11 +128,17 @@ export const kubeScalePlanModule = defineControl({
 const describeChanges = ({ join, leave, unlisted }: ScalePlan, prune: boolean): string[] => [
   ...(join.length > 0 ? [`to join: ${join.join(', ')}`] : []),
   ...(leave.length > 0 ? [`to leave, in this order: ${leave.join(', ')}`] : []),
-  ...(unlisted.length > 0
-    ? [
-        `not in the inventory: ${unlisted.join(', ')}; ${prune ? 'will be removed' : 'to remove them, add -e prune=true'}`,
-      ]
-    : []),
+  ...(prune && unlisted.length > 0 ? [`not in the inventory: ${unlisted.join(', ')}; will be removed`] : []),
 ]
 
-const planError = (problem: string) => new ModuleFailure(`${problem}. Nothing was changed`)
+const unlistedWarnings = ({ unlisted }: ScalePlan): string[] =>
+  unlisted.length > 0
+    ? [`not in the inventory: ${unlisted.join(', ')}; to remove them, add ${optionText('prune')}`]
+    : []
+
+const sizeWarning = (sizes: PoolSizes): Problem => ({
+  cause: `the next ${commandText('cluster')} joins all hosts of the pool`,
+  remedies: [{ text: 'To keep this size, set in the inventory', lines: [sizesLine(sizes)] }],
+})
+
+const planError = (problem: Reason) => new ModuleFailure(problem).concluding('Nothing was changed')

@@ -11,12 +11,15 @@
   run_once: true
 
 - name: Show the hosts that were not cleaned
-  debug: { msg: "<%= kube_distribution %> is still installed on <%= kube_scale_not_cleaned.join(', ') %>, because the host was unreachable. When it is available again, run reset.yaml --limit HOST; otherwise it joins the cluster again" }
+  debug: { msg: "<%= kube_distribution %> is still installed on <%= kube_scale_not_cleaned.join(', ') %>, because the host was unreachable. When it is available again, run <%= tsplayCommand('reset', {}, kube_scale_not_cleaned.join(',')) %>; otherwise it joins the cluster again" }
   run_once: true
   when: kube_scale_not_cleaned.length > 0
 
 - name: Check that the joining hosts are nodes
-  fail: { msg: "the cluster has no node of <%= kube_scale_missing.join(', ') %>: run cluster.yaml" }
+  fail:
+    msg: the cluster has no node of <%= kube_scale_missing.join(', ') %>
+    remedies:
+      - { text: Join them, command: cluster }
   vars: { kube_scale_missing: "<%= kubeWithoutNode(kube_spec, kube_state, kube_joining, ansible_play_hosts) %>" }
   run_once: true
   when: "!ansible_check_mode && kube_api_host !== null && kube_scale_missing.length > 0"

@@ -4,6 +4,8 @@
 - name: Check that a server answers
   assert:
     that: kube_answering.length > 0
-    fail_msg: "no server answers<%= vars.kube_answer_needed ?? '' %>: run status.yaml"
+    fail_msg: no server answers<%= vars.kube_answer_needed ?? '' %>
+    remedies:
+      - { text: Find the cause, command: status }
     quiet: true
   run_once: true

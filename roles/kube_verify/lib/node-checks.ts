@@ -1,3 +1,4 @@
+import { commandText } from 'tsplay/kit'
 import { memoryLimit, type NodeCheck, type VerifyCheck } from './objects.js'
 import type { PodObject } from './probes.js'
 import { containerState } from './report.js'
@@ -60,7 +61,7 @@ const nodeCheckers: Readonly<Record<NodeCheck, (evidence: Evidence) => string | 
       return `the kubelet on ${node} does not report its cgroup driver (${answer.text || 'no answer'})`
     return (
       answer.text !== runtime &&
-      `the kubelet on ${node} uses the cgroup driver ${answer.text}, but the runtime uses ${runtime}: run cluster.yaml`
+      `the kubelet on ${node} uses the cgroup driver ${answer.text}, but the runtime uses ${runtime}: run ${commandText('cluster')}`
     )
   },
 }

@@ -16,7 +16,10 @@
     - name: Check that an earlier test made the namespace
       assert:
         that: kube_verify_found.stdout === '' || fromJson(kube_verify_found.stdout).metadata.labels?.['tsplay.dev/verify'] === 'true'
-        fail_msg: "the namespace <%= cluster_verify_namespace %> exists, and the test would delete it: set cluster_verify_namespace to a new name"
+        fail_msg: the namespace <%= cluster_verify_namespace %> exists, and the test would delete it
+        setting: cluster_verify_namespace
+        remedies:
+          - Set cluster_verify_namespace to a new name
         quiet: true
 
 - include_role: { name: kube_distribution, tasks_from: test-image }
@@ -47,6 +50,8 @@
   assert:
     that: kube_verify_plan.problems.length === 0
     fail_msg: <%= kube_verify_plan.problems.join('; ') %>
+    remedies:
+      - { text: Find the cause, command: status }
   when: "!ansible_check_mode"
 
 - name: Show the result

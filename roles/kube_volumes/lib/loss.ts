@@ -1,5 +1,5 @@
 import { z } from 'tsplay'
-import { bool, text } from 'tsplay/kit'
+import { bool, optionText, type Problem, problemText, refusal, text } from 'tsplay/kit'
 import type { Volume } from './volumes.js'
 
 export const volumesArgument = z
@@ -32,13 +32,20 @@ export function describeVolume({ name, claim, released, kind, nodes }: Volume): 
   return label + (notes.length > 0 ? ` (${notes.join(', ')})` : '') + place
 }
 
-/** Returns the refusal of a change that loses these volumes, or undefined if there are none. */
-export function lossProblem(lost: readonly Volume[]): string | undefined {
-  if (lost.length === 0) return undefined
+/** Returns `lossRefusal` as a message, or undefined if no volume is lost. */
+export const lossProblem = (lost: readonly Volume[]): string | undefined =>
+  lost.length === 0 ? undefined : problemText(lossRefusal(lost))
+
+/** Refuses a change that loses these volumes. `cause` begins the sentence. */
+export function lossRefusal(lost: readonly Volume[], cause = ''): Problem {
   const advice = lost.some(({ kind }) => kind === 'longhorn')
     ? 'Move or delete them first; Longhorn moves the replicas of a node with evictionRequested'
     : 'Move or delete them first'
-  return `these volumes would be lost: ${lost.map(describeVolume).join(', ')}. ${advice}. To accept the loss, add -e discard_volumes=true`
+  return refusal(
+    `${cause}these volumes would be lost: ${lost.map(describeVolume).join(', ')}`,
+    advice,
+    `To accept the loss, add ${optionText('discard_volumes')}`,
+  )
 }
 
 /** Returns a function that counts the volumes that are lost if the nodes of some hosts leave. */

@@ -1,5 +1,5 @@
 import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
-import { joinWords, outputLines, outputText, seconds, shellScript } from 'tsplay/kit'
+import { joinWords, outputLines, outputText, refusal, seconds, shellScript } from 'tsplay/kit'
 import { kubectl, kubectlFunction, kubectlLine, retryFunction } from 'tsplay/roles/kube_modules/lib/args.js'
 import {
   isLonghorn,
@@ -75,7 +75,12 @@ export const kubeVolumes = defineModule({
     const volumes = itemsOf<PersistentVolume>(await get(host, given, 'persistentvolumes', '-o', 'json'))
     const replicas = await get(host, given, 'replicas.longhorn.io', '--all-namespaces', '-o', 'json')
     if (replicas.length === 0 && volumes.some(isLonghorn))
-      throw new ModuleFailure('the cluster has volumes of Longhorn, but their replicas cannot be read')
+      throw new ModuleFailure(
+        refusal('the cluster has volumes of Longhorn, but their replicas cannot be read', {
+          text: 'Repair Longhorn, until this lists them',
+          lines: ['kubectl get replicas.longhorn.io -A'],
+        }),
+      )
     const nodes = outputLines(await get(host, given, 'nodes', '-o', `jsonpath=${nodeColumns}`)).map(parseNode)
     return {
       volumes: volumesOf(volumes, itemsOf<Replica>(replicas), nodes),

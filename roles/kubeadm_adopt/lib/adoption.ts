@@ -1,4 +1,4 @@
-import { combine } from 'tsplay/kit'
+import { combine, commandText } from 'tsplay/kit'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { addonTargets, wantedState } from 'tsplay/roles/kubeadm_cluster/lib/state.js'
 import type { NodeSettings, NodeState } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
@@ -77,7 +77,7 @@ export function releaseProblem({ reading, wanted }: Candidate, { mode }: Adoptio
   const other = [found.release, api].find((release) => release !== null && release !== wanted.release)
   return mode === 'cluster' && other
     ? [
-        `it runs ${other}, not ${wanted.release}: correct kubeadm_version, or run upgrade.yaml, which also adopts the node`,
+        `it runs ${other}, not ${wanted.release}: correct kubeadm_version, or run ${commandText('upgrade')}, which also adopts the node`,
       ]
     : []
 }
@@ -91,7 +91,7 @@ export function additionProblem({ reading, wanted }: Candidate, { mode }: Adopti
   )
   return mode === 'upgrade' && !isEmpty(added)
     ? [
-        `${Object.keys(added).join(' and ')} would add settings to its kubelet: run cluster.yaml with ${found.release} first`,
+        `${Object.keys(added).join(' and ')} would add settings to its kubelet: run ${commandText('cluster')} with ${found.release} first`,
       ]
     : []
 }

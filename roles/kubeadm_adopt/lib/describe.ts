@@ -95,9 +95,7 @@ function notesOf({ cluster, server, recorded, nftables }: DescribeRequest, relea
     recorded &&
       `tsplay has configured ${name}: the inventory of that run has settings that cannot be read, such as api_vip and addons.`,
     ...server.obstacles.map((text) => `tsplay cannot adopt ${name}: ${text}.`),
-    ...server.losses.map(
-      (text) => `On ${name}, ${text}; cluster.yaml needs -e discard_settings=true for that.`,
-    ),
+    ...server.losses.map((text) => `On ${name}, ${text}; tsplay apply needs --discard-settings for that.`),
     ...server.notes,
     !recorded &&
       'The pod network and the settings of the container runtime are not in the inventory: they stay as they are, and new nodes get the defaults of the runtime.',
@@ -107,11 +105,11 @@ function notesOf({ cluster, server, recorded, nftables }: DescribeRequest, relea
         `The pods of ${title} were edited, so ${key}.disabled keeps kubeadm from replacing or upgrading them.`,
     ),
     tag !== undefined && `etcd.local.imageTag keeps etcd at ${tag}, also in upgrades.`,
-    older && `Parts of ${older} are older than ${release}: adopt the cluster with upgrade.yaml.`,
+    older && `Parts of ${older} are older than ${release}: adopt the cluster with tsplay upgrade.`,
     unresponsive &&
-      `The kubelets of ${unresponsive} did not report their settings: cluster.yaml prints the lines that they need.`,
+      `The kubelets of ${unresponsive} did not report their settings: tsplay apply prints the lines that they need.`,
     others &&
-      `Only the manifests of ${name} were read: cluster.yaml gives their edits to ${others} too, and prints the lines for other edits.`,
+      `Only the manifests of ${name} were read: tsplay apply gives their edits to ${others} too, and prints the lines for other edits.`,
     nftables &&
       'manage_firewall is false, because the rules of tsplay for nftables would close the ports of the nodes to other hosts.',
   ].filter((note) => typeof note === 'string' && note !== '') as string[]
@@ -143,7 +141,7 @@ export function describeCluster(request: DescribeRequest) {
   }
   const { data: description, names } = dropSecrets({ variables: shared, nodes })
   const secrets = names.map(
-    (name) => `The value of ${name} is secret and was left out: cluster.yaml prints its place.`,
+    (name) => `The value of ${name} is secret and was left out: tsplay apply prints its place.`,
   )
   return { ...description, notes: [...notesOf(request, release), ...secrets] }
 }

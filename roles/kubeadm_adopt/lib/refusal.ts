@@ -1,4 +1,4 @@
-import { combine, toYaml } from 'tsplay/kit'
+import { combine, optionText, toYaml } from 'tsplay/kit'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
 import {
   type AdoptionRequest,
@@ -88,7 +88,7 @@ export function refusalOf(request: AdoptionRequest): string | null {
       : []),
     ...(canDiscard
       ? [
-          `-e discard_settings=true accepts the changes${kept.length > 0 ? `, except for ${kept.join(', ')}` : ''}`,
+          `${optionText('discard_settings')} accepts the changes${kept.length > 0 ? `, except for ${kept.join(', ')}` : ''}`,
         ]
       : []),
   ].join('\n')

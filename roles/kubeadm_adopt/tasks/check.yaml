@@ -2,8 +2,9 @@
 - name: Check that a server answers
   assert:
     that: kube_answering.length > 0
-    fail_msg: >-
-      tsplay has not configured this node, and can read its settings only while a server answers: see status.yaml. Nothing was changed
+    fail_msg: tsplay has not configured this node, and can read its settings only while a server answers. Nothing was changed
+    remedies:
+      - { text: Find the cause, command: status }
     quiet: true
   run_once: true
 

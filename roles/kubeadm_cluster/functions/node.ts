@@ -1,4 +1,5 @@
-import { pure } from 'tsplay'
+import { ModuleFailure, pure } from 'tsplay'
+import { refusal } from 'tsplay/kit'
 import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Variables } from '../interface.js'
 import { argumentList, etcdDirOf } from '../lib/documents.js'
@@ -54,7 +55,7 @@ export const kubeadmDefaultAddress = pure(
       const address = candidate === input.api_vip ? link?.ipv4.find((each) => each !== candidate) : candidate
       if (link && address) return String(address)
     }
-    throw new Error('the address of this node is unknown: set cluster_node_ip')
+    throw new ModuleFailure(refusal('the address of this node is unknown: set cluster_node_ip'))
   },
 )
 

@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import { asProblem, wrongSetting } from 'tsplay/kit'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Phase } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Params, Variables } from '../interface.js'
@@ -10,9 +11,15 @@ import type { PlannedHost } from '../lib/plan.js'
 import type { HostFacts, NodeSettings, NodeState } from '../lib/types.js'
 
 export const kubeadmInventoryProblems = pure(
-  (input: { hostvars: HostVars<HostVariables>; ansible_play_hosts: Hosts }) => [
-    ...new Set(input.ansible_play_hosts.flatMap((host) => inventoryProblems(input.hostvars[host]!))),
-  ],
+  (input: { hostvars: HostVars<HostVariables>; ansible_play_hosts: Hosts }) => {
+    const found = input.ansible_play_hosts.flatMap((host) =>
+      inventoryProblems(input.hostvars[host]!).map((reason) => {
+        const { place, cause } = asProblem(reason)
+        return [cause, place ? wrongSetting({ ...place, host }, cause) : cause] as const
+      }),
+    )
+    return [...new Map(found).values()]
+  },
 )
 
 export const kubeadmEtcdProblem = pure(etcdProblem)

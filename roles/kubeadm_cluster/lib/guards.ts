@@ -1,4 +1,4 @@
-import { versionCompare } from 'tsplay/kit'
+import { commandText, optionText, type Reason, refusal, versionCompare, wrongSetting } from 'tsplay/kit'
 import { minorOfEtcd, missedEtcdStep } from 'tsplay/roles/kube_cluster/lib/etcd.js'
 import { allServersProblems } from 'tsplay/roles/kube_plan/lib/rules/servers.js'
 import type { Member } from './members.js'
@@ -7,7 +7,7 @@ import { differs, type Plan, type PlannedHost, type PlanRequest } from './plan.j
 const joiners = (plan: Plan): string[] => [...plan.join_servers, ...plan.join_agents]
 
 /** Returns the cluster-wide problems of a plan. Most importantly, a plan must never create a second cluster with another CA. */
-function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): string[] {
+function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): Reason[] {
   const run = hosts.map(({ host }) => host)
   if (plan.init.length > 0) {
     const nodes = hosts.filter(({ facts }) => facts.state.joined).map(({ host }) => host)
@@ -15,13 +15,16 @@ function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): str
     const excluded = allServersProblems('a new cluster', servers, run)
     if (excluded.length > 0 || nodes.length === 0) return excluded
     return [
-      `no server has a cluster, but ${nodes.join(', ')} joined one: run reset.yaml. To restore that cluster, first run cluster.yaml for the servers only (--limit)`,
+      `no server has a cluster, but ${nodes.join(', ')} joined one: run ${commandText('reset')}. To restore that cluster, first run ${commandText('cluster')} for the servers only (--limit)`,
     ]
   }
   const foreign = hosts.filter(({ server, facts }) => server && facts.foreign).map(({ host }) => host)
   if (mode === 'scale' && plan.join_servers.length > 0 && foreign.length > 0)
     return [
-      `a new server needs the settings of ${foreign.join(', ')}, which tsplay has not configured: run cluster.yaml`,
+      refusal(`a new server needs the settings of ${foreign.join(', ')}, which tsplay has not configured`, {
+        text: 'Adopt the cluster',
+        command: 'cluster',
+      }),
     ]
   const changesAll = plan.upgrade.length + plan.upload.length > 0
   const needsApi = mode !== 'cluster' || plan.upgrade.length + joiners(plan).length > 0
@@ -29,13 +32,17 @@ function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): str
     ...(changesAll ? allServersProblems('this change', servers, run) : []),
     ...(needsApi && plan.answer === null
       ? [
-          'no server of the cluster answers, so no host can join or be upgraded: see status.yaml. cluster.yaml with --limit for the existing servers repairs their settings',
+          refusal(
+            'no server of the cluster answers, so no host can join or be upgraded',
+            `${commandText('cluster')} with --limit for the existing servers repairs their settings`,
+            { text: 'Find the cause', command: 'status' },
+          ),
         ]
       : []),
   ]
 }
 
-function immutableProblems({ host, facts, wanted }: PlannedHost): string[] {
+function immutableProblems({ host, facts, wanted }: PlannedHost): Reason[] {
   if (facts.state.joined === undefined) return []
   const recorded = JSON.parse(facts.state.fixed!)
   // State recorded by earlier versions lacks the advertised address, so default to the node's address.
@@ -53,19 +60,30 @@ function immutableProblems({ host, facts, wanted }: PlannedHost): string[] {
   }
   return Object.keys(old)
     .filter((name) => old[name] !== (next[name] ?? old[name]))
-    .map(
-      (name) =>
-        `${host} joined with ${name === 'k3s_node_ip' ? 'cluster_node_ip' : name} ${old[name]}, which cannot change to ${next[name]}: set the former value`,
-    )
+    .map((name) => {
+      const setting = name === 'k3s_node_ip' ? 'cluster_node_ip' : name
+      return wrongSetting(
+        { setting, host },
+        `${host} joined with ${setting} ${old[name]}, which cannot change to ${next[name]}`,
+        'Set the former value',
+      )
+    })
 }
 
-function identityProblems(plannedHost: PlannedHost, plan: Plan): string[] {
+function identityProblems(plannedHost: PlannedHost, plan: Plan): Reason[] {
   const { host, name, addresses, facts } = plannedHost
   const { answer } = plan
-  if (facts.state.begun === 'restore') return [`${host}: a restore is unfinished: repeat restore.yaml`]
+  if (facts.state.begun === 'restore')
+    return [`${host}: a restore is unfinished: repeat ${commandText('restore')}`]
   if (answer === null) return []
   if (facts.ca !== null && facts.ca !== answer.ca && (facts.state.joined || facts.has_data))
-    return [`${host} belongs to another cluster, with another CA: run reset.yaml --limit ${host}`]
+    return [
+      refusal(`${host} belongs to another cluster, with another CA`, {
+        text: 'Correct its address, or reset it',
+        command: 'reset',
+        limit: host,
+      }),
+    ]
   if (!joiners(plan).includes(host)) return []
   const isOther = (known: readonly string[]) => !known.some((address) => addresses.includes(address))
   const isTaken =
@@ -79,22 +97,30 @@ function identityProblems(plannedHost: PlannedHost, plan: Plan): string[] {
 }
 
 /** Checks for manual edits, which kubeadm would drop when it rewrites the manifests, and for upgrades that change settings. */
-function driftProblems(host: PlannedHost, { force }: PlanRequest, plan: Plan): string[] {
+function driftProblems(host: PlannedHost, { force }: PlanRequest, plan: Plan): Reason[] {
   const isUpgraded = plan.upgrade.includes(host.host)
   if (isUpgraded && differs(host, 'control_plane', 'cluster'))
     return [
-      `${host.host}: the release and the settings would change together. Run cluster.yaml with ${host.facts.state.api_release} first, then upgrade`,
+      refusal(
+        `${host.host}: the release and the settings would change together`,
+        {
+          text: 'Apply the settings first',
+          command: 'cluster',
+          options: { kubeadm_version: String(host.facts.state.api_release) },
+        },
+        { text: 'Then upgrade', repeat: true },
+      ),
     ]
   if (force || (!isUpgraded && !plan.configure.includes(host.host))) return []
   return host.facts.edited.map(
     (file) =>
       `${host.host}: /etc/kubernetes/manifests/${file} was edited, and kubeadm would drop the edit. Compare it with /etc/kubernetes/tsplay/manifests/${file}, ` +
-      'move the edit to kubeadm_cluster_config or kubeadm_patches, and run cluster.yaml -e force=true',
+      `move the edit to kubeadm_cluster_config or kubeadm_patches, and then run ${commandText('cluster')}, with ${optionText('force')} to drop the edit`,
   )
 }
 
 /** kubeadm joins a node only with the release of the servers. */
-function releaseProblems({ hosts, mode }: PlanRequest, plan: Plan): string[] {
+function releaseProblems({ hosts, mode }: PlanRequest, plan: Plan): Reason[] {
   const changing = hosts.filter(
     ({ host, facts }) => joiners(plan).includes(host) || (mode !== 'scale' && facts.state.joined),
   )
@@ -109,7 +135,11 @@ function releaseProblems({ hosts, mode }: PlanRequest, plan: Plan): string[] {
     .flatMap(({ host, wanted }) => {
       const other = servers.find(({ version }) => version !== wanted.release)
       return other
-        ? `${host} would join with ${wanted.release}, but ${other.name} runs ${other.version}: set kubeadm_version to that`
+        ? wrongSetting(
+            { setting: 'kubeadm_version', path: [wanted.release], host },
+            `${host} would join with ${wanted.release}, but ${other.name} runs ${other.version}`,
+            { text: 'Set in the inventory', lines: [`kubeadm_version: ${other.version}`] },
+          )
         : []
     })
 }
@@ -127,7 +157,7 @@ function serverProblems({ hosts }: PlanRequest): string[] {
 }
 
 /** Returns the reasons why a plan must not run. */
-export const planProblems = (request: PlanRequest, plan: Plan): string[] => [
+export const planProblems = (request: PlanRequest, plan: Plan): Reason[] => [
   ...clusterProblems(request, plan),
   ...serverProblems(request),
   ...request.hosts.flatMap((host) => [
@@ -153,7 +183,7 @@ export function etcdProblem(members: readonly Member[], images: readonly string[
     if (missed)
       return (
         `etcd ${next} needs ${missed.from} or later before it, but ${name} runs ${version}: ${missed.risk}. ` +
-        `Set etcd.local.imageTag of kubeadm_cluster_config to ${missed.from}-0, and run cluster.yaml with the present release. Upgrade then, and remove the tag afterwards`
+        `Set etcd.local.imageTag of kubeadm_cluster_config to ${missed.from}-0, and run ${commandText('cluster')} with the present release. Upgrade then, and remove the tag afterwards`
       )
   }
   return null

@@ -1,3 +1,4 @@
+import { type Reason, wrongSetting } from 'tsplay/kit'
 import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import type { Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { type ClusterConfig, obsoleteSettings } from './obsolete.js'
@@ -62,51 +63,86 @@ function releaseProblem(release: Text): string | false {
   return minorOf(release) < 32 && `kubeadm_version ${release} is too old: use v1.32 or later`
 }
 
-export function inventoryProblems(host: HostVariables): string[] {
+export function inventoryProblems(host: HostVariables): Reason[] {
   const network = host.kubeadm_pod_network
   const invalidRelease = releaseProblem(host.kubeadm_release)
   return [
     ...(invalidRelease
-      ? [invalidRelease]
+      ? [wrongSetting('kubeadm_version', invalidRelease)]
       : obsoleteSettings(host.kubeadm_release!, host.kubeadm_cluster_config, host.kubeadm_kubelet_args)),
     ...Object.entries(reserved).flatMap(([variable, fields]) =>
       Object.entries(fields).map(
         ([field, advice]) =>
-          field in host[variable as keyof typeof reserved] && `${variable} cannot set ${field}: ${advice}`,
+          field in host[variable as keyof typeof reserved] &&
+          wrongSetting({ setting: variable, path: [field] }, `${variable} cannot set ${field}: ${advice}`),
       ),
     ),
     !/^(\/[\w@][\w.@-]*)+\/?$/.test(String(host.kubeadm_cluster_config.etcd?.local?.dataDir ?? '/etcd')) &&
-      'etcd.local.dataDir of kubeadm_cluster_config must be an absolute path without spaces',
+      wrongSetting(
+        { setting: 'kubeadm_cluster_config', path: ['dataDir'] },
+        'etcd.local.dataDir of kubeadm_cluster_config must be an absolute path without spaces',
+      ),
     !host.kubeadm_patches.every(isPatch) &&
-      `each item of kubeadm_patches needs a patch and a target (${targets.join(', ')}), and can have the type strategic, merge or json`,
+      wrongSetting(
+        'kubeadm_patches',
+        `each item of kubeadm_patches needs a patch and a target (${targets.join(', ')}), and can have the type strategic, merge or json`,
+      ),
     !invalidRelease &&
       minorOf(host.kubeadm_release!) < 37 &&
       host.kubeadm_patches.some(({ target }) => target === 'kubeproxydaemonset') &&
-      'kubeadm ignores the target kubeproxydaemonset before v1.37: remove it from kubeadm_patches, or upgrade first',
+      wrongSetting(
+        { setting: 'kubeadm_patches', path: ['kubeproxydaemonset'] },
+        'kubeadm ignores the target kubeproxydaemonset before v1.37: remove it from kubeadm_patches, or upgrade first',
+      ),
     ...Object.keys(host.kubeadm_files).map(
-      (name) => !/^\w[\w.-]*$/.test(name) && `'${name}' in kubeadm_files is not a file name`,
+      (name) =>
+        !/^\w[\w.-]*$/.test(name) &&
+        wrongSetting(
+          { setting: 'kubeadm_files', path: [name] },
+          `'${name}' in kubeadm_files is not a file name`,
+        ),
     ),
     host.kubeadm_has_external_ca === true &&
       !host.kube_has_own_cas &&
-      'kubeadm_external_ca needs the CAs on the controller: set cluster_ca_dir',
+      wrongSetting(
+        'kubeadm_external_ca',
+        'kubeadm_external_ca needs the CAs on the controller: set cluster_ca_dir',
+      ),
     host.kubeadm_has_external_ca === true &&
       (host.kubeadm_kubelet_config.serverTLSBootstrap === true ||
         host.kubeadm_kubelet_config.rotateCertificates === true) &&
-      'with kubeadm_external_ca, nothing signs the requests of a kubelet: remove serverTLSBootstrap and rotateCertificates from kubeadm_kubelet_config',
+      wrongSetting(
+        'kubeadm_kubelet_config',
+        'with kubeadm_external_ca, nothing signs the requests of a kubelet: remove serverTLSBootstrap and rotateCertificates from kubeadm_kubelet_config',
+      ),
     ...(host.kubeadm_etcd_layout?.problems ?? []),
     Boolean(host.kubeadm_backup_schedule) &&
       'external' in (host.kubeadm_cluster_config.etcd ?? {}) &&
-      'kubeadm_backup_schedule cannot save an etcd that you run yourself: remove it',
-    ...registryProblems(host.kubeadm_registries),
+      wrongSetting(
+        'kubeadm_backup_schedule',
+        'kubeadm_backup_schedule cannot save an etcd that you run yourself: remove it',
+      ),
+    ...registryProblems(host.kubeadm_registries).map((cause) =>
+      wrongSetting('registries_config_yaml', cause),
+    ),
     host.container_runtime === 'k3s' &&
-      'container_runtime k3s is part of k3s: use containerd, crio or docker',
+      wrongSetting(
+        'container_runtime',
+        'container_runtime k3s is part of k3s: use containerd, crio or docker',
+      ),
     host.nvidia_runtime === true &&
-      'nvidia_runtime is for k3s: configure the runtime with nvidia-ctk instead',
+      wrongSetting(
+        'nvidia_runtime',
+        'nvidia_runtime is for k3s: configure the runtime with nvidia-ctk instead',
+      ),
     network !== 'none' &&
       host.kubeadm_pod_subnet.includes(':') &&
-      `kubeadm_pod_network ${network} is set up for IPv4 only: use none, and install a network with IPv6`,
+      wrongSetting(
+        'kubeadm_pod_subnet',
+        `kubeadm_pod_network ${network} is set up for IPv4 only: use none, and install a network with IPv6`,
+      ),
     host.kubeadm_install === 'packages' &&
       Boolean(host.airgap_dir) &&
-      'airgap_dir has binaries: remove it, or kubeadm_install: packages',
+      wrongSetting('kubeadm_install', 'airgap_dir has binaries: remove it, or kubeadm_install: packages'),
   ].filter((problem) => problem !== false)
 }

@@ -1,3 +1,4 @@
+import { commandText } from 'tsplay/kit'
 import { managers, policyAdvice } from 'tsplay/roles/kube_node/lib/manager-policies.js'
 import type { KubeadmFacts, NodeSettings } from './types.js'
 
@@ -21,7 +22,7 @@ export function kubeletAdvice(node: NodeSettings, facts: KubeadmFacts): string |
     !facts.has_serving_certificate
   )
     advice.push(
-      "with serverTLSBootstrap, kubectl logs and exec fail until you approve each kubelet's certificate request: status.yaml names them",
+      `with serverTLSBootstrap, kubectl logs and exec fail until you approve each kubelet's certificate request: ${commandText('status')} names them`,
     )
   return advice.join('; ') || undefined
 }

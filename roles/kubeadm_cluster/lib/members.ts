@@ -1,5 +1,5 @@
 import type { ProbeHost } from 'tsplay'
-import { outputText, shellScript } from 'tsplay/kit'
+import { commandText, outputText, shellScript } from 'tsplay/kit'
 
 /** An etcd member. */
 export interface Member {
@@ -134,5 +134,5 @@ export function spareProblem({ members, error }: MemberList, host: Identity): st
   const down = members.filter((member) => !isMemberOf(member, host) && !votes(member))
   if (down.length === 0) return undefined
   const names = down.map(({ name, address }) => name || address).join(', ')
-  return `the member of etcd on ${names} does not work. Repair it, or remove it with remove-node.yaml`
+  return `the member of etcd on ${names} does not work. Repair it, or remove it with ${commandText('remove-node')}`
 }

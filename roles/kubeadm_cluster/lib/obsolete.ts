@@ -1,3 +1,4 @@
+import { commandText } from 'tsplay/kit'
 import { minorOf, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import { removedFlags } from 'tsplay/roles/kube_cluster/lib/removed-flags.js'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
@@ -26,7 +27,7 @@ export function obsoleteSettings(release: Release, cluster: ClusterConfig, kubel
       (name) => hasEtcd37 && name.startsWith('experimental-'),
     ),
   }
-  const advice = 'Before an upgrade, apply that with cluster.yaml and the present release'
+  const advice = `Before an upgrade, apply that with ${commandText('cluster')} and the present release`
   const problems = Object.entries(rejected)
     .filter(([, flags]) => flags.length > 0)
     .map(

@@ -2,7 +2,7 @@
 - name: Check the kubeadm settings
   assert:
     that: kubeadm_problems.length === 0
-    fail_msg: <%= kubeadm_problems.join('; ') %>
+    problems: <%= kubeadm_problems %>
     quiet: true
   vars: { kubeadm_problems: "<%= kubeadmInventoryProblems({ hostvars, ansible_play_hosts }) %>" }
   run_once: true

@@ -5,8 +5,9 @@
 - name: Check that the server being removed is not the API endpoint
   assert:
     that: kubeadmLeavingEndpoint({ facts, kube_removal }) === null
-    fail_msg: >-
-      all nodes reach the API through <%= kubeadmLeavingEndpoint({ facts, kube_removal }) ?? '' %>, so it cannot leave. Create a cluster with
-      api_vip or a load balancer, and restore a backup there. Nothing was changed
+    fail_msg: all nodes reach the API through <%= kubeadmLeavingEndpoint({ facts, kube_removal }) ?? '' %>, so it cannot leave. Nothing was changed
+    setting: api_endpoint
+    remedies:
+      - Create a cluster with api_vip or a load balancer, and restore a backup there
     quiet: true
   any_errors_fatal: true

@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import { sha256 } from 'tsplay/kit'
+import { commandText, sha256 } from 'tsplay/kit'
 import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
 import type { Hosts, HostVars, Settings, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
@@ -136,7 +136,10 @@ export const kubeadmEtcdRequest = pure(
 export const kubeadmEtcdHealthProblems = pure((host: string, { stdout = '' }: TaskResult): string[] => {
   const { members } = parseLook(stdout)
   const down = members.length === 0 ? [host] : members.filter(({ healthy }) => !healthy).map(labelOf)
-  return down.map((name) => `the etcd member ${name} does not work: see status.yaml, and run cluster.yaml`)
+  return down.map(
+    (name) =>
+      `the etcd member ${name} does not work: see ${commandText('status')}, and run ${commandText('cluster')}`,
+  )
 })
 
 /** Returns the variable `firewall_cluster` of an etcd host, which admits only the servers and the other members. */

@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import { pure } from 'tsplay'
+import { commandText } from 'tsplay/kit'
 import type { LoopResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Results } from 'tsplay/roles/kube_distribution/interface.js'
 import { answerOf, hasMember, labelOf, parseLook } from '../lib/look.js'
@@ -24,11 +25,11 @@ export const kubeadmEtcdStatus = pure(
       const days = end ? Math.floor((end / 1000 - now) / 86_400) : minDays
       return [
         !hasMember({ look }) || (members.length > 0 && !member)
-          ? 'is no member of etcd: run cluster.yaml'
+          ? `is no member of etcd: run ${commandText('cluster')}`
           : (!look.has.includes('service') || member?.healthy === false) &&
-            'its member of etcd does not work: run cluster.yaml',
+            `its member of etcd does not work: run ${commandText('cluster')}`,
         days < minDays &&
-          `the certificate of etcd ${days < 0 ? 'has expired' : `expires in ${days} days`}: run certificates.yaml -e rotate=true`,
+          `the certificate of etcd ${days < 0 ? 'has expired' : `expires in ${days} days`}: run ${commandText('certificates', { rotate: true })}`,
       ].flatMap((problem) => (problem ? `${host}: ${problem}` : []))
     })
     const unlisted = members.filter(({ address }) => !Object.values(addresses).includes(address))
@@ -38,7 +39,7 @@ export const kubeadmEtcdStatus = pure(
       ...unlisted.map((member) => `the member of etcd ${labelOf(member)} is not in the inventory`),
       ...alarms.map(
         (alarm) =>
-          `etcd has the alarm ${alarm}${alarm === 'NOSPACE' ? ': run backup.yaml -e defragment=true' : ''}`,
+          `etcd has the alarm ${alarm}${alarm === 'NOSPACE' ? `: run ${commandText('backup', { defragment: true })}` : ''}`,
       ),
     ]
     return { ...status, agentless: members, problems: [...problems, ...(status.problems ?? [])] }

@@ -1,19 +1,27 @@
-import { versionCompare } from 'tsplay/kit'
+import { commandText, type Reason, refusal, versionCompare, wrongSetting } from 'tsplay/kit'
 import { minorOfEtcd, missedEtcdStep } from 'tsplay/roles/kube_cluster/lib/etcd.js'
 import { answerOf, hasMember, labelOf } from './look.js'
 import type { EtcdHost, EtcdPlan, EtcdRequest } from './types.js'
 
 const list = (hosts: readonly { host: string }[]): string => hosts.map(({ host }) => host).join(', ')
-const restoreAdvice = 'give the group the hosts that should run etcd, and run restore.yaml'
+const restoreAdvice = (): string =>
+  `give the group the hosts that should run etcd, and run ${commandText('restore')}`
 
-function reachProblems({ mode, hosts, servers }: EtcdRequest, plan: EtcdPlan): string[] {
+function reachProblems({ mode, hosts, servers }: EtcdRequest, plan: EtcdPlan): Reason[] {
   if (!plan.active && mode !== 'restore') return []
   const needsServers = mode === 'reset' || plan.steps.length > 0 || plan.certified.length > 0
   const missing = [...hosts, ...(needsServers ? servers : [])].filter(({ look }) => look === null)
   const [unreachable, excluded] = [true, false].map((inRun) => missing.filter((host) => host.inRun === inRun))
   return [
     ...(excluded!.length > 0
-      ? [`etcd needs all its hosts and the servers, but --limit excludes ${list(excluded!)}`]
+      ? [
+          refusal(
+            `etcd needs all its hosts and the servers, but --limit excludes ${list(excluded!)}`,
+            mode === 'reset'
+              ? 'To reset them too, leave out --limit'
+              : { text: 'Run it without --limit', repeat: true, limit: null },
+          ),
+        ]
       : []),
     ...(unreachable!.length > 0
       ? [
@@ -53,29 +61,31 @@ function ownershipProblems({ mode, hosts, servers }: EtcdRequest, plan: EtcdPlan
 /** Refuses to lose the data or the quorum, and to put a new cluster on the data of another. */
 function dataProblems({ hosts, servers }: EtcdRequest, { steps }: EtcdPlan): string[] {
   if (servers.some(({ begun }) => begun === 'restore'))
-    return ['a restore is unfinished: repeat restore.yaml']
+    return [`a restore is unfinished: repeat ${commandText('restore')}`]
   const hasCluster = servers.some(({ etcd }) => etcd !== null)
   if (steps[0]?.action === 'create')
-    return hasCluster ? [`no etcd host has the data of the cluster: ${restoreAdvice}`] : []
+    return hasCluster ? [`no etcd host has the data of the cluster: ${restoreAdvice()}`] : []
   const answer = answerOf(hosts)
   if (answer === undefined)
     return steps.length > 0
       ? []
-      : [`etcd has no quorum: start the missing members. If they are lost, ${restoreAdvice}`]
+      : [`etcd has no quorum: start the missing members. If they are lost, ${restoreAdvice()}`]
   if (
     answer.revision > 1 &&
     servers.every(({ look, etcd, begun }) => look !== null && etcd === null && begun === null)
   )
     return [
-      'etcd has the data of a cluster, but no server has its keys: run reset.yaml and cluster.yaml, and restore a backup',
+      `etcd has the data of a cluster, but no server has its keys: run ${commandText('reset')} and ${commandText('cluster')}, and restore a backup`,
     ]
   const leaving = steps.flatMap(({ member }) => member ?? [])
   const working = leaving.filter(({ healthy }) => healthy)
   const staying = answer.members.filter((member) => !leaving.includes(member))
   if (leaving.length > 0 && !staying.some(({ healthy }) => healthy))
-    return ['no working member of etcd would stay']
+    return ['no working member of etcd would stay: keep one in the group']
   if (working.length > 1)
-    return [`only one working member can leave etcd in a run, not ${working.map(labelOf).join(', ')}`]
+    return [
+      `only one working member can leave etcd in a run, not ${working.map(labelOf).join(', ')}: keep the others in the group until then`,
+    ]
   const down = staying.filter(({ healthy }) => !healthy)
   return working.length > 0 && down.length > 0
     ? [
@@ -84,13 +94,18 @@ function dataProblems({ hosts, servers }: EtcdRequest, { steps }: EtcdPlan): str
     : []
 }
 
-function releaseProblems(hosts: readonly EtcdHost[], keepsData: boolean): string[] {
+function releaseProblems(hosts: readonly EtcdHost[], keepsData: boolean): Reason[] {
   const wanted = [...new Set(hosts.map((host) => host.wanted.release))]
   if (wanted.length > 1)
     return ['the etcd hosts have different values of kubeadm_etcd_version: set one for the group']
   const next = wanted[0]!.slice(1)
   if (!/^\d+\.\d+\.\d+$/.test(next) || versionCompare(next, '3.5.0') < 0)
-    return [`kubeadm_etcd_version ${wanted[0]} is not a release from v3.5.0 on`]
+    return [
+      wrongSetting(
+        { setting: 'kubeadm_etcd_version', host: hosts[0]!.host },
+        `kubeadm_etcd_version ${wanted[0]} is not a release from v3.5.0 on`,
+      ),
+    ]
   return (keepsData ? hosts.filter(hasMember) : []).flatMap(({ host, look }) => {
     const old = look!.release?.slice(1) ?? next
     if (versionCompare(`${minorOfEtcd(next)}.0`, `${minorOfEtcd(old)}.0`) < 0)
@@ -103,7 +118,7 @@ function releaseProblems(hosts: readonly EtcdHost[], keepsData: boolean): string
 }
 
 /** Returns the reasons why a plan must not run. */
-export function etcdProblems(request: EtcdRequest, plan: EtcdPlan): string[] {
+export function etcdProblems(request: EtcdRequest, plan: EtcdPlan): Reason[] {
   const { mode, hosts, ownCa } = request
   const reach = reachProblems(request, plan)
   if (reach.length > 0 || !plan.active) return reach
@@ -113,7 +128,9 @@ export function etcdProblems(request: EtcdRequest, plan: EtcdPlan): string[] {
   return [
     ...(mode === 'cluster' ? dataProblems(request, plan) : []),
     ...(mode === 'renew' ? [] : releaseProblems(hosts, mode === 'cluster')),
-    ...(mode === 'renew' && plan.ca === null ? ['no etcd host has a member: run cluster.yaml'] : []),
+    ...(mode === 'renew' && plan.ca === null
+      ? [`no etcd host has a member: run ${commandText('cluster')}`]
+      : []),
     ...(lacksKey ? ["no etcd host has the key of etcd's CA: set cluster_ca_dir"] : []),
   ]
 }

@@ -10,5 +10,7 @@
 - name: Check that the member belongs to this cluster
   assert:
     that: kubeadmEtcdSharesCa(kubeadm_etcd_cas.results)
-    fail_msg: <%= inventory_hostname %> cannot be read, or lacks the etcd CA of the servers. Start it, or remove it from the group
+    fail_msg: <%= inventory_hostname %> cannot be read, or lacks the etcd CA of the servers
+    remedies:
+      - Start it, or remove it from the group
     quiet: true

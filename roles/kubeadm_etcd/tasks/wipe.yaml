@@ -1,5 +1,8 @@
 - name: Check that the servers were reset
-  fail: { msg: 'a server was not reset, so etcd keeps its data: repeat the command' }
+  fail:
+    msg: a server was not reset, so etcd keeps its data
+    remedies:
+      - { text: Repeat the command, repeat: true }
   run_once: true
   when: kubeadm_etcd_plan.steps.length > 0 && !kubeadm_servers.every(host => ansible_play_hosts.includes(host))
 

@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path'
-import { pure } from 'tsplay'
-import { existsSync, readdirSync, readFileSync, statSync } from 'tsplay/kit'
+import { ModuleFailure, pure } from 'tsplay'
+import { commandText, existsSync, readdirSync, readFileSync, statSync, wrongSetting } from 'tsplay/kit'
 import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Download } from 'tsplay/roles/kube_download/interface.js'
@@ -19,9 +19,17 @@ function binaryWithChecksum(dir: string, name: string) {
   const src = join(dir, name)
   const missing = [src, `${src}.sha256`].find((file) => !existsSync(file))
   if (missing)
-    throw new Error(`airgap_dir lacks ${missing}: run download.yaml with the architectures of your hosts`)
+    throw new ModuleFailure(
+      wrongSetting(
+        'airgap_dir',
+        `airgap_dir lacks ${missing}: run ${commandText('download')} with the architectures of your hosts`,
+      ),
+    )
   const sha256 = /^[0-9a-f]{64}\b/i.exec(readFileSync(`${src}.sha256`, 'utf8').trim())?.[0]
-  if (!sha256) throw new Error(`${src}.sha256 does not begin with a SHA-256 checksum`)
+  if (!sha256)
+    throw new ModuleFailure(
+      wrongSetting('airgap_dir', `${src}.sha256 does not begin with a SHA-256 checksum`),
+    )
   return { name, src, sha256 }
 }
 

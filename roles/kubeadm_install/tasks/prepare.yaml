@@ -5,7 +5,7 @@
 - name: Report problems
   assert:
     that: kube_check.problems.length === 0
-    fail_msg: <%= kube_check.problems.join('; ') %>
+    problems: <%= kube_check.problems %>
     quiet: true
 
 # Skip existing nodes, because new settings would need a rolling restart there.

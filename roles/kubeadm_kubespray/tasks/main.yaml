@@ -11,7 +11,7 @@
 - name: Check that tsplay can create this cluster
   assert:
     that: kubeadm_translation.problems.length === 0
-    fail_msg: <%= kubeadm_translation.problems.join('; ') %>
+    problems: <%= kubeadm_translation.problems %>
     quiet: true
   run_once: true
 

@@ -8,4 +8,7 @@
   vars: { kube_resume: { role: kubeadm_node, tasks: resume } }
 
 - name: Report the failure
-  fail: { msg: "<%= kubeadmFailure(kube_failure, kubeadm_errors.stdout_lines ?? [], kubeRollbackLines(kube_rollback, kube_change)) %>" }
+  fail:
+    msg: <%= kubeadmFailure(kube_failure, kubeadm_errors.stdout_lines ?? [], kubeRollbackLines(kube_rollback, kube_change)) %>
+    remedies:
+      - { text: "Correct the cause, and try again", repeat: true }

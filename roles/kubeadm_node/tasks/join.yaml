@@ -16,6 +16,8 @@
   assert:
     that: "!kubeadm_stale_removal.stdout_lines[0].startsWith('kept ')"
     fail_msg: "the host cannot join, and keeps its data: <%= kubeadm_stale_removal.stdout_lines[0] %>"
+    remedies:
+      - { text: Find the cause, command: status }
     quiet: true
   when: "!ansible_check_mode"
 

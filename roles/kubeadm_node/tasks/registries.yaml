@@ -2,7 +2,10 @@
 - name: Check that no unmanaged registry file would be overwritten
   assert:
     that: kubeadm_unmanaged_files.length === 0
-    fail_msg: "tsplay has not written <%= kubeadm_unmanaged_files.join(', ') %>: move the settings to registries_config_yaml, and delete the file"
+    fail_msg: tsplay has not written <%= kubeadm_unmanaged_files.join(', ') %>
+    setting: registries_config_yaml
+    remedies:
+      - Move the settings to registries_config_yaml, and delete the file
     quiet: true
   vars:
     kubeadm_unmanaged_files: <%= kubeadm_registry_files.map(file => file.dest).filter(path => kubeadm_runtime_files.stdout_lines.includes(path + ' 0')) %>

@@ -1,7 +1,10 @@
 - name: Check that the host has no other distribution
   assert:
     that: kube_other_distribution === null
-    fail_msg: "this host has <%= kube_other_distribution ?? '' %>, so it is not reset"
+    fail_msg: this host has <%= kube_other_distribution ?? '' %>, so it is not reset
+    setting: distribution
+    remedies:
+      - { text: Set in the inventory, lines: ["distribution: <%= kube_other_distribution ?? '' %>"] }
     quiet: true
 
 - name: Look for an installation

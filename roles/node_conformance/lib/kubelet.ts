@@ -1,3 +1,5 @@
+import { commandText } from 'tsplay/kit'
+
 /** Returns the value of the last `--name=value` or `--name value`. */
 export function flagOf(argv: readonly string[], name: string): string | undefined {
   const at = argv.findLastIndex((word) => word === `--${name}` || word.startsWith(`--${name}=`))
@@ -21,7 +23,7 @@ function serverProblem({ servers, listening }: KubeletFiles): string | undefined
     const [, scheme, port] =
       /^(https?):\/\/(?:localhost|127\.0\.0\.1|\[::1\])(?::(\d+))?\/?$/.exec(server) ?? []
     if (scheme === undefined || listening.includes(Number(port ?? (scheme === 'http' ? 80 : 443))))
-      return `the kubelet belongs to the cluster at ${server}, which the test would disturb: use verify.yaml there`
+      return `the kubelet belongs to the cluster at ${server}, which the test would disturb: use ${commandText('verify')} there`
   }
   return undefined
 }

@@ -1,5 +1,5 @@
 import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
-import { fromYaml, outputLines, outputText, shellScript } from 'tsplay/kit'
+import { commandText, fromYaml, outputLines, outputText, shellScript } from 'tsplay/kit'
 import { flagOf, type KubeletFiles, readKubelet } from '../lib/kubelet.js'
 
 const probeScript = shellScript(
@@ -25,7 +25,7 @@ async function readYaml(host: ProbeHost, path: string | undefined): Promise<obje
   return fromYaml(outputText((await host.query(read({ path }))).stdout)) ?? {}
 }
 
-const createCheckFailure = (problem: string) => new ModuleFailure(`${problem}. Nothing was changed`)
+const createCheckFailure = (problem: string) => new ModuleFailure([problem]).concluding('Nothing was changed')
 
 export const nodeConformanceHostModule = defineModule({
   name: 'node_conformance_host',
@@ -44,7 +44,7 @@ export const nodeConformanceHostModule = defineModule({
     const [[cluster], missing, argv] = [valuesOf('cluster'), valuesOf('lacks'), valuesOf('arg')]
     if (cluster !== undefined)
       throw createCheckFailure(
-        `this host is in a cluster (it has ${cluster}), which the test would disturb: use verify.yaml there`,
+        `this host is in a cluster (it has ${cluster}), which the test would disturb: use ${commandText('verify')} there`,
       )
     if (missing.length > 0)
       throw createCheckFailure(

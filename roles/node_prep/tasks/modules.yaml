@@ -9,8 +9,7 @@
 - name: Check that the kernel has the features that a node needs
   assert:
     that: node_prep_found.unavailable.length === 0
-    fail_msg: >-
-      the kernel <%= facts.kernel %> does not have <%= node_prep_found.unavailable.join(', ') %>,
-      neither built in nor as a module: install the package with the extra modules (kernel-modules-extra,
-      linux-modules-extra), or boot the kernel that the installed modules belong to
+    fail_msg: the kernel <%= facts.kernel %> does not have <%= node_prep_found.unavailable.join(', ') %>, neither built in nor as a module
+    remedies:
+      - Install the package with the extra modules (kernel-modules-extra, linux-modules-extra), or boot the kernel that the installed modules belong to
   when: "!(ansible_check_mode && node_prep_installs_modules)"

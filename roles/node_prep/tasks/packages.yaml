@@ -5,7 +5,10 @@
   register: node_prep_immutable
 
 - name: Report the packages that an immutable system lacks
-  fail: { msg: "tsplay cannot install packages on an immutable system: run `<%= node_prep_immutable.stdout_lines.join(' ') %>` on this host, and reboot it" }
+  fail:
+    msg: tsplay cannot install packages on an immutable system
+    remedies:
+      - { text: "Run this on the host, and reboot it", lines: ["<%= node_prep_immutable.stdout_lines.join(' ') %>"] }
   when: node_prep_immutable.stdout_lines.length > 1
 
 - name: Install missing packages

@@ -1,8 +1,10 @@
 - name: Check that this host may be rebooted
   assert:
     that: kube_installed.service !== 'active' && node_prep_reboot
-    fail_msg: >-
-      this host must reboot to apply the changes: run reboot.yaml, which reboots nodes one at a time, then run this playbook again
+    fail_msg: this host must reboot to apply the changes
+    remedies:
+      - { text: Reboot it, command: reboot, limit: <%= inventory_hostname %> }
+      - { text: Then continue, repeat: true }
 
 - name: Name the step
   set_fact: { tsplay_step: [reboot, <%= inventory_hostname %>] }

@@ -1,3 +1,5 @@
+import { commandText } from 'tsplay/kit'
+
 /** The host state that decides whether a finding is a problem. */
 export interface FindingContext {
   readonly distribution: string
@@ -84,7 +86,7 @@ function problemOf(
     case 'left':
       return installed
         ? undefined
-        : `leftovers: ${first} belongs to another cluster: run reset.yaml, or move it away`
+        : `leftovers: ${first} belongs to another cluster: run ${commandText('reset')}, or move it away`
     default:
       return undefined
   }

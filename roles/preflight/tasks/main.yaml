@@ -1,5 +1,9 @@
 - name: Refuse a host with another Kubernetes distribution
-  fail: { msg: "this host has <%= kube_other_distribution %>, but the inventory is for <%= kube_distribution %>: set distribution, or reset the host with its former inventory" }
+  fail:
+    msg: this host has <%= kube_other_distribution %>, but the inventory is for <%= kube_distribution %>
+    setting: distribution
+    remedies:
+      - Set distribution, or reset the host with its former inventory
   when: kube_other_distribution !== null
 
 - include_role: { name: api_vip, tasks_from: check }
@@ -32,7 +36,7 @@
 - name: Report problems
   assert:
     that: preflight_result.problems.length === 0
-    fail_msg: <%= preflight_result.problems.join('; ') %>
+    problems: <%= preflight_result.problems %>
 
 - name: Report warnings
   debug: { msg: <%= preflight_result.warnings %> }

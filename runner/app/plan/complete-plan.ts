@@ -2,6 +2,7 @@ import { shownProblem } from '../../engine/task/problems.js'
 import type { ShownProblem } from '../../events.js'
 import { hostList } from '../../host-ranges.js'
 import { actionOf, type Outline, type PlannedAction } from '../../modules/control/outline.js'
+import { problemText } from '../../problems.js'
 import { groupBy } from '../../report/group-by.js'
 import { coverFinder } from './covers.js'
 import type { Finding } from './findings.js'
@@ -41,7 +42,13 @@ export const namesOf = (
   isWhole = false,
 ): string =>
   hostList(
-    hosts.map((host) => (machines && Object.hasOwn(machines.names, host) ? machines.names[host]! : host)),
+    hosts.map((host) =>
+      machines && Object.hasOwn(machines.names, host)
+        ? machines.names[host]!
+        : host === 'localhost' && machines
+          ? 'your machine'
+          : host,
+    ),
     { noun: machines?.kind ?? 'host', isWhole },
   )
 
@@ -83,20 +90,20 @@ export function completePlan({ covers, ...outline }: Outline, findings: readonly
     ...outline.risks,
     ...losses.map(({ text, hosts }) => `${namesOf(outline, hosts, true)}: ${text}`),
   ]
-  const given = [
-    ...outline.warnings.map((each) => shownProblem(each)),
-    ...findings.flatMap(({ warning }) => warning ?? []),
-  ]
-  const warnings = new Map(given.map((warning) => [warning.cause, warning]))
+  // A task knows the parts of a warning that the outline has as text.
+  const warnings = new Map([
+    ...outline.warnings.map((each) => [problemText(each), shownProblem(each)] as const),
+    ...findings.flatMap(({ text, warning }) => (warning ? [[text, warning] as const] : [])),
+  ])
   const messages = listed
-    .filter(({ change }) => !change)
+    .filter(({ change, topic }) => !change && topic !== 'overview')
     .flatMap((finding) => finding.text.split('\n').map((text) => ({ ...finding, text })))
   return {
     ...outline,
     changes: [...outline.changes.map(outlined), ...merged(listed.filter(({ change }) => change))],
     counted,
     notes: merged(messages.filter(({ text }) => text !== '' && !warnings.has(text) && !risks.includes(text))),
-    warnings: [...warnings.values()].filter(({ cause }) => !risks.includes(cause)),
+    warnings: [...warnings].flatMap(([text, warning]) => (risks.includes(text) ? [] : warning)),
     risks,
   }
 }

@@ -68,8 +68,12 @@ export function findingsOf({
     ...items
       .map((item) => ({ ...base, text: messageLines(item).join('\n') }))
       .filter(({ text }) => text !== ''),
-    ...items.flatMap(({ warnings = [] }) =>
-      warnings.map((warning) => ({ ...base, text: warning.cause, warning })),
+    ...items.flatMap(({ says, warnings = [] }) =>
+      warnings.map((warning, at) => ({
+        ...base,
+        text: (says as string[]).at(at - warnings.length)!,
+        warning,
+      })),
     ),
   ]
 }

@@ -90,9 +90,14 @@ function conclude(
 
 /** Returns the steps that the real run ticks, and the messages that it does not repeat. */
 export function reviewedIn({ plan, findings, redactor }: Prediction): Reviewed {
-  const messages = findings
-    .filter(({ task, change }) => task.shipped && !change)
-    .flatMap(({ text }) => text.split('\n'))
+  const messages = [
+    ...plan.risks,
+    ...plan.warnings.map(({ cause }) => cause),
+    ...plan.notes.flatMap(({ text, isOwn }) => (isOwn ? [] : text)),
+    ...findings.flatMap(({ text, topic, warning }) =>
+      warning || topic === 'overview' ? text.split('\n') : [],
+    ),
+  ]
   return {
     steps: plan.steps.map((step) => ({ ...step, text: redactor.text(step.text) })),
     messages: new Set(messages.map(redactor.text)),

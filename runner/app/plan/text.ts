@@ -40,7 +40,10 @@ function changeSections(plan: CompletePlan, isFull: boolean): Row[] {
 }
 
 const foldedRows = ({ counted }: CompletePlan): Row[] =>
-  [...counted].map(([name, { length }]) => ({ text: `-v lists ${amount(length, 'more change')}: ${name}` }))
+  [...counted].map(([name, { length }]) => ({
+    indent: 2,
+    text: `(-v lists ${amount(length, 'more change')} for ${name})`,
+  }))
 
 const noteSections = (plan: CompletePlan, isFull: boolean): Row[] =>
   [...groupBy(plan.notes, ({ hosts }) => namesOf(plan, hosts, isFull))].flatMap(([hosts, notes]) =>

@@ -1,5 +1,5 @@
 import { InputError } from '../../errors.js'
-import { type Compiled, EvaluationError, type Scope } from '../../expression/compiled.js'
+import { type Compiled, EvaluationError, ProblemError, type Scope } from '../../expression/compiled.js'
 import { mayBeAnsible } from '../../expression/language.js'
 import { toAnsibleResult } from '../../modules/kit/ansible-result.js'
 import { expandHomes } from '../../modules/kit/homes.js'
@@ -31,7 +31,6 @@ import {
   predictInRealRun,
   validateFor,
 } from './module.js'
-import { transientCodes } from './problems.js'
 import { runPython } from './python.js'
 import type { Attempt, ItemOutcome, TaskRun } from './task-run.js'
 import { unknownCause } from './unknown.js'
@@ -256,9 +255,10 @@ export function failedItem(label: string | undefined, error: unknown): ItemOutco
       message: error.message,
       hint: error instanceof ConnectError ? error.hint : undefined,
       failedIn: 'connection',
-      ...((error instanceof HostError || transientCodes.includes(error.code)) && { isTransient: true }),
+      connectError: error instanceof ConnectError ? error.code : 'closed',
       result: { unreachable: true, msg: error.message },
     }
+  if (error instanceof ProblemError) return failedItem(label, new ModuleFailure(error.problems))
   if (error instanceof ModuleFailure)
     return {
       ...base,

@@ -1,6 +1,6 @@
 import { commandLine } from '../../advice.js'
 import type { ItemResult, ShownProblem } from '../../events.js'
-import { asProblem, type Place, type Reason } from '../../problems.js'
+import { asProblem, type Place, type Reason, type Remedy, refusal } from '../../problems.js'
 import { codeFrame, formatPosition, type Span } from '../../source.js'
 import type { ConnectErrorCode } from '../../transport/transport.js'
 import { spanWithin } from '../../vars/place.js'
@@ -8,7 +8,7 @@ import type { HostScope } from '../../vars/scope.js'
 import type { ItemOutcome, TaskRun } from './task-run.js'
 
 /** The failures to connect that may pass without a change of the command or of the user's files. */
-export const transientCodes: readonly ConnectErrorCode[] = [
+const transientCodes: readonly ConnectErrorCode[] = [
   'dns',
   'refused',
   'timeout',
@@ -17,6 +17,12 @@ export const transientCodes: readonly ConnectErrorCode[] = [
   'closed',
   'locked',
 ]
+
+const acceptKeys: Remedy = {
+  text: 'Compare each fingerprint with that of the host, and then accept the keys',
+  repeat: true,
+  flags: ['--host-key-checking', 'accept-new'],
+}
 
 /** The layers in which users set the variables of roles. */
 const settingLayers = /(?:group|host|extra)-vars|^vars-files$/
@@ -46,7 +52,7 @@ export function shownProblem(reason: Reason, scopeOf?: ScopeOf): ShownProblem {
 /** Returns the problems or warnings of an item. A shipped task foresees that a host is unusable, and that a rule refuses. */
 export function problemFields(
   { task, batch }: Pick<TaskRun, 'task' | 'batch'>,
-  { status, reasons, failedIn, message = '', hint, isTransient }: ItemOutcome,
+  { status, reasons, failedIn, message = '', hint, connectError }: ItemOutcome,
   scopeOf: ScopeOf,
 ): Pick<ItemResult, 'problems' | 'warnings' | 'isTransient'> {
   const given = reasons?.map((reason) => shownProblem(reason, scopeOf))
@@ -54,11 +60,14 @@ export function problemFields(
   // The gathering of facts belongs to its play.
   const isShipped = task.isShipped ?? batch.play.isShipped
   if (!given && !((failedIn === 'connection' || task.action.kind === 'control') && isShipped)) return {}
+  if (connectError === 'host-key-unknown') return { problems: [shownProblem(refusal(message, acceptKeys))] }
   const problems = given ?? [shownProblem(message)]
   const last = problems.at(-1)
   return {
     problems:
-      last && hint ? problems.with(-1, { ...last, remedies: [...last.remedies, { text: hint }] }) : problems,
-    ...(isTransient && { isTransient }),
+      last && hint
+        ? problems.with(-1, { ...last, remedies: [...last.remedies, { text: `hint: ${hint}` }] })
+        : problems,
+    ...(connectError && transientCodes.includes(connectError) && { isTransient: true }),
   }
 }

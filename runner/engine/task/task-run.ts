@@ -3,6 +3,7 @@ import type { Scope } from '../../expression/compiled.js'
 import type { Change, Controller, ResultFields } from '../../modules/kit/module.js'
 import type { Task } from '../../playbook/plays.js'
 import type { Reason } from '../../problems.js'
+import type { ConnectErrorCode } from '../../transport/transport.js'
 import type { IncludedVars, VarsRequest } from '../../vars/include.js'
 import type { Layer } from '../../vars/layers.js'
 import type { Batch, Run } from '../context.js'
@@ -54,6 +55,7 @@ export interface Attempt {
 export interface ItemOutcome extends Omit<ItemResult, 'problems' | 'warnings'> {
   /** The problems of a foreseen failure, or else the warnings. */
   readonly reasons?: readonly Reason[] | undefined
+  readonly connectError?: ConnectErrorCode | undefined
   /** What has failed, unless it is the task itself, with its expressions and arguments. */
   readonly failedIn?: 'connection' | 'module' | undefined
   /** True if the host may have changed, so the probes of later items may be stale. */

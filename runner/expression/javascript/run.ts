@@ -1,7 +1,8 @@
 import { compileFunction } from 'node:vm'
 import { didYouMean } from '../../errors.js'
+import type { Problem } from '../../problems.js'
 import type { Span } from '../../source.js'
-import { EvaluationError, type Scope } from '../compiled.js'
+import { EvaluationError, ProblemError, type Scope } from '../compiled.js'
 import { isLazy, reveal, seal } from '../data.js'
 import { helperFunctions } from '../helpers.js'
 import { beforeCall, beforeImpure } from '../purity.js'
@@ -103,6 +104,8 @@ const nativeErrors = new Set<unknown>([
 export function explainError(error: unknown, code: string, span: Span | undefined): unknown {
   if (error instanceof EvaluationError)
     return error.span || !span ? error : new EvaluationError(error.message, span, error.hint)
+  if (error instanceof Error && 'problems' in error && error.problems)
+    return new ProblemError(error.message, span, error.problems as readonly Problem[])
   const isNative = !(error instanceof Error) || nativeErrors.has(error.constructor)
   if (!isNative) return error
   const message = error instanceof Error ? error.message : String(error)

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import type { Reason } from '../../problems.js'
 import { ModuleFailure } from '../kit/module.js'
 import { defineControl } from './control.js'
-import { problemArguments, reason } from './problem.js'
+import { problemArguments } from './problem.js'
 
 /** A string, or a list of lines. */
 export const message = z.union([z.string(), z.array(z.unknown()).transform((lines) => lines.join('\n'))])
@@ -10,8 +10,11 @@ export const message = z.union([z.string(), z.array(z.unknown()).transform((line
 /** Returns the message, as a problem if the task has its other parts. */
 export const reasonOf = (
   cause: string,
-  { setting, remedies }: z.output<z.ZodObject<typeof problemArguments>>,
-): Reason => (setting || remedies ? { cause, place: setting ? { setting } : undefined, remedies } : cause)
+  { setting, remedies, problems = [] }: z.output<z.ZodObject<typeof problemArguments>>,
+): Reason | Reason[] => {
+  if (problems.length > 0) return problems
+  return setting || remedies ? { cause, place: setting ? { setting } : undefined, remedies } : cause
+}
 
 export const failModule = defineControl({
   name: 'fail',
@@ -22,14 +25,9 @@ export const failModule = defineControl({
   args: z.strictObject({
     msg: message.default('Failed as requested from task').describe('Error message.'),
     ...problemArguments,
-    problems: z
-      .array(reason)
-      .min(1)
-      .optional()
-      .describe('Problems that a function has returned, instead of `msg`.'),
   }),
   readOnly: true,
   run(args) {
-    throw new ModuleFailure(args.problems ?? reasonOf(args.msg, args))
+    throw new ModuleFailure(reasonOf(args.msg, args))
   },
 })

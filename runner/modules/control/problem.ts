@@ -22,6 +22,10 @@ export const reason = z.union([
 
 /** The arguments that make the message of `fail` or `assert` the cause of a problem. */
 export const problemArguments = {
+  problems: z
+    .array(reason)
+    .optional()
+    .describe('Instead of the message: several, each as text, or with `cause`, `place` and `remedies`.'),
   setting: text.optional().describe('The variable that is wrong. Its line is shown.'),
   remedies: remedies
     .optional()

@@ -248,7 +248,7 @@ export class ModuleFailure extends Error {
 
   /** Ends the message with a sentence, such as what the run has done so far. */
   concluding(sentence: string): this {
-    this.message += `${this.message.includes('\n') ? '\n' : '. '}${sentence}`
+    this.message += `${this.message.includes('\n') ? '\n' : this.message.endsWith('?') ? ' ' : '. '}${sentence}`
     return this
   }
 }

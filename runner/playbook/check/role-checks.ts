@@ -58,7 +58,7 @@ export function runChecks(
   for (const same of repeats.values())
     for (const [index, { at, path, message, ...finding }] of same.slice(0, maxPlaces).entries()) {
       const hidden = index === maxPlaces - 1 ? same.length - maxPlaces : 0
-      const prefix = 'name' in at && at.isExtra ? '-e: ' : ''
+      const prefix = 'name' in at && at.isExtra ? 'on the command line: ' : ''
       const variable = 'name' in at ? settings.variables.get(at) : undefined
       reader.report({
         ...finding,

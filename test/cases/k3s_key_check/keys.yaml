@@ -17,4 +17,4 @@
 - name: rejects an unknown key with a suggestion
   setup: *k3s
   args: { binaries: [$DIR/k3s], role: server, keys: [disabel, 'a b'] }
-  expect: { error: "no setting 'disabel' (did you mean 'disable'?), 'a b'" }
+  expect: { error: "no setting 'disabel'. Did you mean 'disable'?; k3s server has no setting 'a b'" }

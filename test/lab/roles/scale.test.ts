@@ -74,7 +74,7 @@ afterAll(() => Promise.all(hosts.map((name) => lab.fresh(name))))
 
 describe('invalid scaling options', () => {
   it.each([
-    [['pool=gpuu'], /no pool is called gpuu; pools are groups of agents: .*gpu/],
+    [['pool=gpuu'], /no pool 'gpuu'. Did you mean 'gpu'/],
     [['pool=server', 'replicas=1'], /servers are not a pool/],
     [['pool=gpu', 'replicas=3'], /gpu has 2 hosts.*from 0 to 2/],
     [['pool=gpu', 'replicas=-1'], /from 0 to 2/],

@@ -177,7 +177,7 @@ describe('distribution runtimes', () => {
 
   it('refuse a driver change while pods are running, and change nothing', async () => {
     expect(await expectRefusal(inventoryOf('v1.33.10+k3s1', cgroupfs))).toMatch(
-      /driver of docker would change while k3s runs.*set cgroup_driver_drain: true to drain the node first/,
+      /driver of docker would change while k3s runs.*cgroup_driver_drain: true/,
     )
     const planned = await play(inventoryOf('v1.33.10+k3s1', cgroupfs), 'cluster', '--check', ...drain)
     expect(planned.output).toMatch(/1\. drain agent-1.*2\. restart agent-1/)
@@ -299,7 +299,7 @@ describe('the effective runtime configuration', () => {
       'cluster',
     )
     expect(failures(ran)).toMatch(
-      /on agent-2: kubelet uses the cgroup driver cgroupfs, but containerd uses systemd, so pods would not start: remove cgroup-driver/,
+      /on agent-2: kubelet uses the cgroup driver cgroupfs, but containerd uses systemd, so pods would not start\. Remove cgroup-driver/,
     )
     expect(changes(ran)).toMatchObject({ 'agent-1': 0 })
     const { status } = await readStatus(lab.dir, (...words) =>

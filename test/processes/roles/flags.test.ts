@@ -90,7 +90,7 @@ describe('a new server in a run that excludes the running servers', () => {
   }
   const mismatchMessage = (key: string) =>
     `s2 would get another value of ${key} than s1, but all servers of a cluster need the same value; ` +
-    'to change it on all servers, run cluster.yaml without --limit'
+    'Change it on all servers, without --limit: run cluster.yaml'
   const unit = (args: string) =>
     `[Service]\nType=notify\nExecStart=/usr/local/bin/k3s server${args}\nRestart=always\n`
 

@@ -39,7 +39,7 @@ k3s_authorities:
   chains: true
   service_key: service.key
   service_public_key: null
-  advice: To replace them, run certificates.yaml -e ca_dir=DIRECTORY
+  advice: "To replace them, run <%= tsplayCommand('certificates', { ca_dir: 'DIRECTORY' }) %>"
 k3s_ports: <%= k3sPorts({ k3s_network }) %>
 k3s_networks:
   pods: <%= k3s_cluster_cidrs %>

@@ -1,3 +1,5 @@
+import { optionText } from 'tsplay/kit'
+
 /** The effect of disabling a component of k3s. Objects are named as `Kind namespace/name`. */
 export interface Removal {
   readonly component: string
@@ -71,7 +73,7 @@ export function componentPlan(
     warnings: each(warningOf),
     refusal:
       problems.length > 0
-        ? `${problems.join('; ')}. To accept the loss, add -e discard_data=true. Nothing was changed`
+        ? `${problems.join('; ')}. Nothing was changed. To accept the loss, add ${optionText('discard_data')}`
         : null,
   }
 }

@@ -1,4 +1,4 @@
-import { ipVersion } from 'tsplay/kit'
+import { ipVersion, type Reason, refusal } from 'tsplay/kit'
 import { changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Cluster } from '../cluster.js'
 
@@ -17,7 +17,7 @@ function lostAddress({ state, nodeOf, specOf }: Cluster, host: string): string |
 }
 
 /** Refuses to configure or start an etcd member at another address: its peers would not accept it. */
-export function addressProblems(cluster: Cluster, request: Request): string[] {
+export function addressProblems(cluster: Cluster, request: Request): Reason[] {
   const changes = changesOf(request)
   if (changes.some(({ action }) => action === 'restore')) return []
   return changes
@@ -29,6 +29,9 @@ export function addressProblems(cluster: Cluster, request: Request): string[] {
       const address = lostAddress(cluster, host)
       return address === undefined
         ? []
-        : `${host} no longer has ${address}, the address of its etcd member: give it that address again, or see status.yaml`
+        : refusal(`${host} no longer has ${address}, the address of its etcd member`, {
+            text: 'Give it that address again, or see the repair',
+            command: 'status',
+          })
     })
 }

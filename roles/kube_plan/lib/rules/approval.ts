@@ -1,17 +1,20 @@
+import { problemText, type Reason, refusal } from 'tsplay/kit'
 import type { Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Extras } from '../summary.js'
 import type { Batch } from '../turns.js'
 
-const refusalOf = (steps: readonly string[]): string[] =>
+const planAgain = { text: 'Repeat the command', repeat: true }
+
+const refusalOf = (steps: readonly string[]): Reason[] =>
   steps.length > 0
-    ? [`the cluster now needs steps that the approved plan lacks (${steps.join(', ')}): repeat the command`]
+    ? [refusal(`the cluster now needs steps that the approved plan lacks (${steps.join(', ')})`, planAgain)]
     : []
 
 /** These steps name a node, but do not tell that it goes down. */
 const withoutDowntime = ['configure', 'snapshot']
 
 /** Refuses a removal or a downtime that is not among the steps that the user has approved. */
-export function approvalProblems({ approved }: Request, batches: readonly Batch[]): string[] {
+export function approvalProblems({ approved }: Request, batches: readonly Batch[]): Reason[] {
   if (approved === undefined) return []
   const steps = new Set(
     approved
@@ -33,7 +36,7 @@ export function approvalProblems({ approved }: Request, batches: readonly Batch[
 export function deletionProblems(
   approved: readonly (Extras | undefined)[],
   names: readonly string[],
-): string[] {
+): Reason[] {
   const shown = approved.flatMap((plan) => plan?.objects ?? []).filter(({ action }) => action === 'delete')
   const others = names.filter((name) => !shown.some((object) => object.name === name))
   return refusalOf(others.map((name) => `delete ${name}`))
@@ -48,5 +51,5 @@ export function objectProblems(
   const isEdited = approved.some((plan) => plan?.inputs !== undefined && plan.inputs !== inputs)
   return isEdited
     ? ['a manifest has changed since the plan: repeat the command']
-    : deletionProblems(approved, deleted)
+    : deletionProblems(approved, deleted).map(problemText)
 }

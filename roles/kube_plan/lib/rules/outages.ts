@@ -4,10 +4,15 @@ import { type Batch, startsNode } from '../turns.js'
 
 /** Names the steps during which no API server runs, and those that stop pods without moving them. */
 export function outagesOf(
-  { spec, state, specOf, isSingleNode }: Cluster,
+  { spec, state, specOf, isSingleNode, nodeName }: Cluster,
   batches: readonly Batch[],
 ): string[] {
   const up = new Set(state.answers.map(({ host }) => host))
+  const namesOf = (hosts: readonly string[]): string =>
+    nodeList(
+      hosts.map((host) => nodeName({ host, action: 'none' })),
+      true,
+    )
   const outages: string[] = []
   for (const { turns } of batches) {
     const down = turns.filter(({ stops }) => stops !== null)
@@ -16,7 +21,9 @@ export function outagesOf(
     const stopsEtcd =
       servers.some((host) => specOf(host)?.etcd) && spec.nodes.filter(({ etcd }) => etcd).length < 3
     if (up.size > 0 && (stopsEtcd || [...up].every((host) => servers.includes(host))))
-      outages.push(`the API may be down during the step of ${servers.join(', ')}`)
+      outages.push(
+        `the API server may be unreachable while ${namesOf(servers)} ${servers.length > 1 ? 'are' : 'is'} down`,
+      )
     for (const { host, change } of turns)
       if (startsNode(change) && specOf(host)?.api && up.size > 0) up.add(host)
   }
@@ -25,6 +32,6 @@ export function outagesOf(
     .filter(({ host, stops, drain }) => stops === 'pods' && (!drain || isSingleNode) && specOf(host)?.kubelet)
     .map(({ host }) => host)
   if (undrained.length > 0)
-    outages.push(`the pods of ${nodeList(undrained)} stop, and do not move to another node`)
+    outages.push(`the pods of ${namesOf(undrained)} stop, and do not move to another node`)
   return outages
 }

@@ -1,3 +1,4 @@
+import { type Reason, refusal } from 'tsplay/kit'
 import {
   type InventoryHost,
   type ServerAnswer,
@@ -19,7 +20,7 @@ export interface ResetRequest {
 }
 
 /** Returns the reasons against a reset. `force` turns them into warnings. */
-export function resetProblems({ spec, state }: Cluster, request: Request): string[] {
+export function resetProblems({ spec, state }: Cluster, request: Request): Reason[] {
   if (!request.reset) return []
   const { foreign, ...reset } = request.reset
   const wiped = changesOf(request).map(({ host }) => host)
@@ -27,12 +28,15 @@ export function resetProblems({ spec, state }: Cluster, request: Request): strin
   return [
     limitProblem({ hosts: inventoryHosts(spec, state), wiped, answers, ...reset }),
     foreign.length > 0 &&
-      `${foreign.join(', ')}: a node of another cluster answers at this address. Correct the inventory`,
-  ].filter((problem) => typeof problem === 'string')
+      refusal(
+        `${foreign.join(', ')}: a node of another cluster answers at this address`,
+        'Correct the inventory',
+      ),
+  ].flatMap((problem) => problem || [])
 }
 
 /** Returns the harm that a reset of some hosts does to the rest of the cluster, or undefined if it does none. */
-export function limitProblem(request: ResetRequest): string | undefined {
+export function limitProblem(request: ResetRequest): Reason | undefined {
   const { hosts, wiped, answers, withVolumes = [] } = request
   const remaining = hosts.filter(({ name }) => !wiped.includes(name))
   if (remaining.length === 0) return undefined
@@ -50,13 +54,22 @@ export function limitProblem(request: ResetRequest): string | undefined {
     const needed = [...wipedServers, ...withVolumes.map((name) => `the volumes on ${name}`)]
     return needed.length === 0
       ? undefined
-      : `none of ${servers.join(', ')} answers, so it is unknown whether their cluster needs ${needed.join(', ')}`
+      : refusal(
+          `none of ${servers.join(', ')} answers, so it is unknown whether their cluster needs ${needed.join(', ')}`,
+          { text: 'Find the cause', command: 'status' },
+        )
   }
   const members = installed.map(({ name }) => name).filter((name) => nodes.some(({ host }) => host === name))
   return members.length === 0
     ? undefined
-    : `${members.join(', ')}: still a node of the remaining cluster. The cluster would keep the node and its etcd member. ` +
-        'To remove a node from the cluster and reset its host, run remove-node.yaml -e node=NAME'
+    : refusal(
+        `${members.join(', ')}: still a node of the remaining cluster, which would keep it`,
+        ...members.map((node) => ({
+          text: `Remove ${node} from the cluster, and reset its host`,
+          command: 'remove-node',
+          options: { node },
+        })),
+      )
 }
 
 /** All servers are reset. Without their answer, each host outside the limit may be a node. */
@@ -71,5 +84,8 @@ function strandedProblem(
       : hosts.map(({ name }) => name).filter((name) => !wiped.includes(name))
   if (stranded.length === 0) return undefined
   const loss = externalDatabase ? 'removes the last API server' : 'destroys the datastore'
-  return `a reset of ${servers.join(', ')} ${loss} of the nodes that --limit excludes: ${stranded.join(', ')}. Reset them too`
+  return refusal(
+    `a reset of ${servers.join(', ')} ${loss} of the nodes that --limit excludes: ${stranded.join(', ')}`,
+    'To reset them too, leave out --limit',
+  )
 }

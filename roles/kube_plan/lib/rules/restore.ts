@@ -1,8 +1,9 @@
+import { commandText, optionText, type Reason, refusal } from 'tsplay/kit'
 import { changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 
 /** Refuses to start those of the hosts that an unfinished restore has stopped, and that still have the old data. */
-export function oldDataProblems({ hosts }: State, starting: readonly string[]): string[] {
+export function oldDataProblems({ hosts }: State, starting: readonly string[]): Reason[] {
   const restored = Object.keys(hosts).filter((host) => hosts[host]!.restoring)
   const old = starting.filter((host) => {
     const { role, running, restoring } = hosts[host] ?? {}
@@ -10,12 +11,15 @@ export function oldDataProblems({ hosts }: State, starting: readonly string[]): 
   })
   if (restored.length === 0 || old.length === 0) return []
   return [
-    `a restore is unfinished on ${restored.join(', ')}, and the old data of ${old.join(', ')} could form a second cluster: ` +
-      'run the same restore.yaml command again. If you have repaired the cluster in another way, delete /etc/rancher/k3s/.tsplay-restore',
+    refusal(
+      `a restore is unfinished on ${restored.join(', ')}, and the old data of ${old.join(', ')} could form a second cluster`,
+      `Repeat the same ${commandText('restore')} command`,
+      'If you have repaired the cluster in another way, delete /etc/rancher/k3s/.tsplay-restore',
+    ),
   ]
 }
 
-export function restoreProblems(state: State, request: Request): string[] {
+export function restoreProblems(state: State, request: Request): Reason[] {
   const changes = changesOf(request)
   if (changes.some(({ action }) => action === 'restore')) return []
   const starting = changes.filter(({ action }) => ['start', 'restart', 'reboot'].includes(action))
@@ -23,12 +27,14 @@ export function restoreProblems(state: State, request: Request): string[] {
 }
 
 /** Refuses a restore while a server that is not declared lost may still run with the old data. */
-export function survivorProblems(survivors: readonly string[], reached: readonly string[]): string[] {
+export function survivorProblems(survivors: readonly string[], reached: readonly string[]): Reason[] {
   const silent = survivors.filter((host) => !reached.includes(host))
   if (silent.length === 0) return []
   return [
-    `no answer from ${silent.join(', ')}. If k3s still runs there, there would be two clusters. ` +
-      `Repair the host, or make sure that it is off and add -e lost=${silent.join(',')}`,
+    refusal(
+      `no answer from ${silent.join(', ')}. If k3s still runs there, there would be two clusters`,
+      `Repair the host, or make sure that it is off and add ${optionText('lost', silent.join(','))}`,
+    ),
   ]
 }
 
@@ -38,10 +44,12 @@ export function overwriteProblems(
   cluster: string,
   confirm: unknown,
   time: string | null,
-): string[] {
+): Reason[] {
   if (answering.length === 0 || confirm === cluster) return []
   return [
-    `the cluster works: ${answering.join(', ')} answered. A restore stops it for some minutes, and all changes since ` +
-      `${time ?? 'the other servers were lost'} are lost. To restore it anyway, add -e confirm=${cluster}`,
+    refusal(
+      `the cluster works: ${answering.join(', ')} answered. A restore stops it for some minutes, and all changes since ${time ?? 'the other servers were lost'} are lost`,
+      `To restore it anyway, add ${optionText('confirm', cluster)}`,
+    ),
   ]
 }

@@ -1,3 +1,5 @@
+import { type Reason, refusal } from 'tsplay/kit'
+
 interface RuntimeChange {
   readonly host: string
   readonly distribution: string
@@ -9,15 +11,22 @@ interface RuntimeChange {
 }
 
 /** Refuses a change of the runtime or of its cgroup driver that would orphan the pods of a running node, or drain all nodes at once. */
-export function runtimeProblems({ host, distribution, description, drains, alone }: RuntimeChange): string[] {
+export function runtimeProblems({ host, distribution, description, drains, alone }: RuntimeChange): Reason[] {
   if (!drains)
     return [
-      `${description} while ${distribution} runs, and the kubelet could not manage the existing pods: ` +
-        `set cgroup_driver_drain: true to drain the node first, or drain it and stop ${distribution} yourself`,
+      refusal(
+        `${description} while ${distribution} runs, and the kubelet could not manage the existing pods`,
+        {
+          text: `Drain the node and stop ${distribution} yourself, or set in the inventory`,
+          lines: ['cgroup_driver_drain: true'],
+        },
+      ),
     ]
   if (alone) return []
   return [
-    `${description}, and for this, the node must be drained. Only one node can be drained at a time: ` +
-      `run the playbook with --limit ${host}, then with the next host`,
+    refusal(
+      `${description}, and for this, the node must be drained. Only one node can be drained at a time`,
+      { text: 'Change one host after the other', repeat: true, limit: host },
+    ),
   ]
 }

@@ -1,3 +1,4 @@
+import { type Reason, refusal } from 'tsplay/kit'
 import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /**
@@ -5,12 +6,23 @@ import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
  * @param change the subject of the message, such as "a restore"
  * @param active the hosts of the run that have not failed
  */
-export function allServersProblems(change: string, servers: Hosts, run: Hosts, active = run): string[] {
+export function allServersProblems(change: string, servers: Hosts, run: Hosts, active = run): Reason[] {
   const excluded = servers.filter((host) => !run.includes(host)).join(', ')
   if (excluded)
-    return [`${change} needs all servers, but --limit excludes ${excluded}: run it without --limit`]
+    return [
+      refusal(`${change} needs all servers, but --limit excludes ${excluded}`, {
+        text: 'Run it without --limit',
+        repeat: true,
+        limit: null,
+      }),
+    ]
   const failed = servers.filter((host) => !active.includes(host)).join(', ')
   return failed
-    ? [`${change} needs all servers, but ${failed} has failed: repair it, and repeat the command`]
+    ? [
+        refusal(`${change} needs all servers, but ${failed} has failed`, {
+          text: 'Repair it, and repeat the command',
+          repeat: true,
+        }),
+      ]
     : []
 }

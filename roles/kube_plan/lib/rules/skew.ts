@@ -1,3 +1,4 @@
+import type { Reason } from 'tsplay/kit'
 import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import { type NodeRelease, skewProblems } from 'tsplay/roles/kube_cluster/lib/version-skew.js'
 import { changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
@@ -5,7 +6,7 @@ import { otherReleases } from 'tsplay/roles/kube_state/lib/state.js'
 import type { Cluster } from '../cluster.js'
 
 /** Checks the releases after the changes against the version skew policy. The first change of a server is that of its API. */
-export function releaseProblems({ spec, state, specOf }: Cluster, request: Request): string[] {
+export function releaseProblems({ spec, state, specOf }: Cluster, request: Request): Reason[] {
   const changed = new Map<string, NodeRelease & { server: boolean }>()
   for (const { host, release } of changesOf(request))
     if (release && !changed.has(host))

@@ -1,5 +1,6 @@
+import type { Reason } from 'tsplay/kit'
 import { type Change, changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
-import { describeVolume, lossProblem, lostVolumes } from 'tsplay/roles/kube_volumes/lib/loss.js'
+import { describeVolume, lossRefusal, lostVolumes } from 'tsplay/roles/kube_volumes/lib/loss.js'
 import type { Volume } from 'tsplay/roles/kube_volumes/lib/volumes.js'
 import type { Cluster } from '../cluster.js'
 
@@ -25,7 +26,7 @@ export const needsVolumes = (cluster: Cluster, request: Request): boolean =>
 const onHosts = (volumes: readonly Volume[]): Volume[] => volumes.filter(({ kind }) => kind !== 'zone')
 
 /** Returns the volumes that the request loses, with the refusals that apply without `discardVolumes`. */
-export function volumeLosses(cluster: Cluster, request: Request): { lost: Volume[]; problems: string[] } {
+export function volumeLosses(cluster: Cluster, request: Request): { lost: Volume[]; problems: Reason[] } {
   const { volumes = [] } = cluster.state
   const removed = lostVolumes(
     request.beforeJoins ? onHosts(volumes) : volumes,
@@ -39,7 +40,7 @@ export function volumeLosses(cluster: Cluster, request: Request): { lost: Volume
   const losses = [{ cause: '', lost: removed }, ...replaced].filter(({ lost }) => lost.length > 0)
   return {
     lost: losses.flatMap(({ lost }) => lost),
-    problems: request.discardVolumes ? [] : losses.map(({ cause, lost }) => cause + lossProblem(lost)),
+    problems: request.discardVolumes ? [] : losses.map(({ cause, lost }) => lossRefusal(lost, cause)),
   }
 }
 

@@ -18,7 +18,7 @@ export const describeLostDisk = ({ lab, vars }: OperatedCluster): void => {
       const refused = await play(writeInventory(lab, 'reinstalled', inventory), 'cluster')
       expect(refused.code).toBe(2)
       expect(failures(refused)).toContain(
-        'etcd still has its member: run remove-node.yaml -e node=server-1, and then scale.yaml',
+        'etcd still has its member. Remove the member: run remove-node.yaml -e node=server-1. Then join the host: run scale.yaml',
       )
       expect(changedTasks(refused)).toEqual([])
       expect((await lab.exec('server-1', 'systemctl is-active k3s')).code).not.toBe(0)

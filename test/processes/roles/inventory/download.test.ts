@@ -76,7 +76,7 @@ it('looks up a channel, and writes nothing in check mode', async () => {
 })
 
 it.each([
-  [{ airgap_dir: null }, 'set airgap_dir'],
+  [{ airgap_dir: null }, 'airgap_dir is not set'],
   [{ k3s_version: null }, 'set k3s_version'],
   [{ architectures: 'x86_64' }, "architectures has 'x86_64'"],
 ])('refuses %j', async (vars, message) => {

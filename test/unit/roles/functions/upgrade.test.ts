@@ -5,6 +5,7 @@ import {
   k3sUpgradeApiHost,
   k3sUpgradeSettings,
 } from '../../../../roles/k3s_upgrade/functions/upgrade.js'
+import { asMessages } from '../../../support/problems.js'
 import { vars } from './given.js'
 
 describe('the inventory token', () => {
@@ -31,7 +32,7 @@ describe('the inventory token', () => {
   it.each([{ token: 'other' }, { token: 'K10bb::server:secret' }])(
     'is rejected if it differs from the cluster token: %j',
     (given) => {
-      expect(problems(given)).toEqual([
+      expect(asMessages(problems(given))).toEqual([
         expect.stringContaining('is not the token of the cluster, which is on s1'),
       ])
     },

@@ -60,8 +60,8 @@ describe('a wrong value', () => {
         "k3s stops reading 'extra_server_args' at 'traefik' after --disable, and ignores --tls-san",
       ],
       [
-        'extra_agent_args: --token a plant --docker',
-        "k3s stops reading 'extra_agent_args' at the word after --token",
+        'extra_agent_args: --vpn-auth a plant --docker',
+        "k3s stops reading 'extra_agent_args' at the word after --vpn-auth",
       ],
     ].map(([line, message]) => [line!, `${severity}: ${message}`] as const)
 
@@ -182,7 +182,7 @@ describe('a host in no known group', () => {
   const workers = `${servers}workers: { hosts: { "w[1:5]": } }\n`
 
   it.each([
-    [workers, /^2 warning: the cluster leaves out w1, w2, w3 and 2 more .*set agent_group: workers for/],
+    [workers, /^2 warning: the cluster leaves out w1, w2, w3, w4, w5 .*set agent_group: workers for/],
     [
       '[server]\ns1\n[agent]\na1\n[gpu]\ng1\n[k3s_cluster:children]\nserver\ngpu\n',
       /^5 .* g1 .*a child of agent\)/,

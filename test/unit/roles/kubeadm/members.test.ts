@@ -7,6 +7,7 @@ import { combineAnswers } from '../../../../roles/kubeadm_cluster/lib/cluster-in
 import { readMembers, spareProblem } from '../../../../roles/kubeadm_cluster/lib/members.js'
 import { kubeadmLeave } from '../../../../roles/kubeadm_cluster/library/kubeadm_leave.js'
 import type { ApplyHost } from '../../../../runner/library/api.js'
+import { asMessages } from '../../../support/problems.js'
 import { addressOf, member, queryResult } from './given.js'
 
 const threeServers = ['s1', 's2', 's3']
@@ -93,7 +94,7 @@ it('treats an unhealthy member as down when planning a removal, even if its node
     ]),
     hosts,
   )
-  expect(removalProblem(view.nodes.slice(0, 2), true)).toMatch(/1 of 2 etcd members/)
+  expect(asMessages(removalProblem(view.nodes.slice(0, 2), true))).toMatch(/1 of 2 etcd members/)
 })
 
 it('refuses to reset a host that is an etcd member without a node', () => {
@@ -107,7 +108,7 @@ it('refuses to reset a host that is an etcd member without a node', () => {
     answers: new Map([['s1', queryResult('s1', ['s1'], [member('s1'), member('s2')])]]),
     externalDatabase: false,
   })
-  expect(problem).toMatch(/s2: still a node of the remaining cluster/)
+  expect(asMessages(problem)).toMatch(/s2: still a node of the remaining cluster/)
 })
 
 it('keeps the member of a server that has the address of a dead node', () => {

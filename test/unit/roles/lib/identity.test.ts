@@ -3,6 +3,7 @@ import { type InventoryHost, viewCluster } from '../../../../roles/kube_cluster/
 import { limitProblem } from '../../../../roles/kube_plan/lib/rules/reset.js'
 import { findLeaving } from '../../../../roles/kube_remove/lib/leaving.js'
 import { identityProblem, planScale } from '../../../../roles/kube_scale/lib/scale.js'
+import { asMessages } from '../../../support/problems.js'
 
 const node = (name: string, more = {}) => ({
   ...{ name, addresses: [`ip-${name}`], machine: `id-${name}`, version: 'v1.34.1' },
@@ -61,7 +62,7 @@ describe('the node to remove', () => {
 
   it('needs a prefix if a node and the host of another node share a name', () => {
     const hosts = [joined('a', 'b')]
-    expect(find('a', hosts)).toEqual(problem(/say node\/a or host\/a/))
+    expect(asMessages(find('a', hosts))).toEqual(problem(/say node\/a or host\/a/))
     expect(find('node/a', hosts)).toMatchObject({ name: 'a', host: null })
     expect(find('host/a', hosts)).toMatchObject({ name: 'b', host: 'a' })
   })
@@ -73,18 +74,20 @@ describe('the node to remove', () => {
 
   it('is never a node that runs on another machine', () => {
     const former = joined('former', 'a', 'x', 'other')
-    expect(find('former', [former])).toEqual(problem(/another machine ID/))
-    expect(find('former', [former, joined('w', 'a')])).toEqual(problem(/another machine ID/))
-    expect(find('host/a', [empty('a', 'a'), joined('w', 'a')])).toEqual(problem(/a is no node/))
+    expect(asMessages(find('former', [former]))).toEqual(problem(/another machine ID/))
+    expect(asMessages(find('former', [former, joined('w', 'a')]))).toEqual(problem(/another machine ID/))
+    expect(asMessages(find('host/a', [empty('a', 'a'), joined('w', 'a')]))).toEqual(problem(/a is no node/))
   })
 
   it('is not absent while a node has the address of an emptied host with a new name', () => {
-    expect(find('w', [empty('w', 'c', 'ip-a')])).toEqual(problem(/the node a has its address.*node\/a$/))
+    expect(asMessages(find('w', [empty('w', 'c', 'ip-a')]))).toEqual(
+      problem(/the node a has its address.*node\/a$/),
+    )
     expect(find('w', [empty('w', 'c', 'ip-c')])).toMatchObject({ absent: true })
   })
 
   it('is unknown for an unreachable host only while some node has no host', () => {
-    expect(find('w', [unread('w')])).toEqual(problem(/w cannot be read.*a, b$/))
+    expect(asMessages(find('w', [unread('w')]))).toEqual(problem(/w cannot be read.*a, b$/))
     expect(find('w', [unread('w')], [])).toMatchObject({ absent: true })
   })
 })
@@ -97,13 +100,15 @@ describe('scaling', () => {
   }
 
   it('prunes only if every host is accounted for', () => {
-    expect(problemOf([joined('w1', 'a'), unread('w2')], 2, true)).toMatch(/cannot tell whether b .* w2/)
+    expect(asMessages(problemOf([joined('w1', 'a'), unread('w2')], 2, true))).toMatch(
+      /cannot tell whether b .* w2/,
+    )
     expect(problemOf([joined('w1', 'a'), unread('w2')], 2, false)).toBeUndefined()
     expect(problemOf([joined('w1', 'a'), empty('w2', 'c')], 2, true)).toBeUndefined()
   })
 
   it('does not wipe a second host of a node as a leftover', () => {
-    expect(problemOf([joined('w1', 'a'), joined('w2', 'a')], 1, false)).toMatch(
+    expect(asMessages(problemOf([joined('w1', 'a'), joined('w2', 'a')], 1, false))).toMatch(
       /w2 and w1 have both joined as a/,
     )
   })
@@ -116,8 +121,10 @@ describe('a reset with --limit', () => {
     limitProblem({ hosts, wiped, answers, externalDatabase: false })
 
   it('refuses the only server, also while its API is down', () => {
-    expect(problemOf([s, w], ['s'])).toMatch(/destroys the datastore of the nodes that --limit excludes: b\./)
-    expect(problemOf([s, w], ['s'], new Map())).toMatch(/destroys the datastore .*: w\./)
+    expect(asMessages(problemOf([s, w], ['s']))).toMatch(
+      /destroys the datastore of the nodes that --limit excludes: b\./,
+    )
+    expect(asMessages(problemOf([s, w], ['s'], new Map()))).toMatch(/destroys the datastore .*: w\./)
   })
 
   it('accepts the only server if the other hosts are no nodes', () => {
@@ -125,18 +132,20 @@ describe('a reset with --limit', () => {
   })
 
   it('refuses a node, and accepts a former one', () => {
-    expect(problemOf([s, w], ['w'])).toMatch(/^w: still a node/)
+    expect(asMessages(problemOf([s, w], ['w']))).toMatch(/^w: still a node/)
     expect(problemOf([s, joined('w', 'gone', 'ip-b')], ['w'])).toBeUndefined()
   })
 
   it('accepts an agent while the API is down, unless it deletes volumes', () => {
     const request = { hosts: [s, w], wiped: ['w'], answers: new Map(), externalDatabase: false }
     expect(limitProblem(request)).toBeUndefined()
-    expect(limitProblem({ ...request, withVolumes: ['w'] })).toMatch(/none of s answers.* the volumes on w$/)
+    expect(asMessages(limitProblem({ ...request, withVolumes: ['w'] }))).toMatch(
+      /none of s answers.* the volumes on w\./,
+    )
   })
 
   it('believes only the servers that remain', () => {
-    expect(problemOf([s, t], ['t'], answersOf([node('c')], 't'))).toMatch(/none of s answers/)
+    expect(asMessages(problemOf([s, t], ['t'], answersOf([node('c')], 't')))).toMatch(/none of s answers/)
     expect(
       problemOf([s, t], ['t'], new Map([...answersOf([node('c')], 't'), ...answersOf([node('a')])])),
     ).toBeUndefined()

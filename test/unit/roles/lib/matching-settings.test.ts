@@ -9,6 +9,7 @@ import {
   type ServerConfig,
   settingsProblems,
 } from '../../../../roles/k3s_upgrade/lib/matching-settings.js'
+import { asMessages } from '../../../support/problems.js'
 
 describe('settings that must match on all servers', () => {
   it.each([
@@ -29,10 +30,10 @@ describe('settings that must match on all servers', () => {
       wanted: { 'agent-token': 'mine', 'cluster-cidr': '10.99.0.0/16' },
       running: { name: 's1', config: { 'agent-token': 'theirs' }, changes: false },
     })
-    expect(problems).toEqual([
-      'the agent token of s1 is not that of the inventory, and k3s would not start again after a change: ' +
-        'set agent_token as it was when the cluster was created',
-      'cluster-cidr of the cluster is 10.42.0.0/16, and k3s cannot change it to 10.99.0.0/16 in an existing cluster',
+    expect(asMessages(problems)).toEqual([
+      'the agent token of s1 is not that of the inventory, and k3s would not start again after a change. ' +
+        'Set agent_token as it was when the cluster was created',
+      'cluster-cidr of the cluster is 10.42.0.0/16, and k3s cannot change it to 10.99.0.0/16 in an existing cluster. Set the former value: cluster-cidr: 10.42.0.0/16',
     ])
   })
 
@@ -118,5 +119,5 @@ it.each([
   [{ 'agent-token': 'old' }, {}],
 ])('the agent token of a running cluster cannot change from %j to %j', (config, wanted) => {
   const problems = settingsProblems({ name: 's1', wanted, running: { name: 's1', config, changes: true } })
-  expect(problems).toEqual([expect.stringContaining('set agent_token as it was')])
+  expect(asMessages(problems)).toEqual([expect.stringContaining('Set agent_token as it was')])
 })

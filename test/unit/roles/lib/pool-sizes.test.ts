@@ -1,22 +1,23 @@
 import { expect, it } from 'vitest'
 import { beyondSize, sizesProblem, spareWithoutApi } from '../../../../roles/kube_remove/lib/pool-sizes.js'
 import { planScale } from '../../../../roles/kube_scale/lib/scale.js'
+import { asMessages } from '../../../support/problems.js'
 
 const agents = ['a', 'b', 'c']
 const groups = { server: ['s'], agent: agents, gpu: agents, empty: [] }
 const one = [['gpu', 1]] as const
 
 it.each([
-  [{ gpuu: 1 }, null, /no pool is called gpuu/],
-  [{ server: 1 }, null, /no pool is called server/],
+  [{ gpuu: 1 }, null, /no pool 'gpuu'/],
+  [{ server: 1 }, null, /no pool 'server'/],
   [{ gpu: 4 }, null, /from 0 to 3/],
   [{ gpu: 1, agent: 2 }, null, /apply to the same hosts/],
   [{ agent: 2 }, 2, /contradicts the inventory/],
   [{ gpu: 2, empty: 0 }, 2, /^$/],
 ])('checks the sizes %j with replicas=%s', (sizes, replicas, problem) => {
-  expect(sizesProblem(Object.entries(sizes), { groups, agents, pool: 'gpu', replicas }) ?? '').toMatch(
-    problem,
-  )
+  expect(
+    asMessages(sizesProblem(Object.entries(sizes), { groups, agents, pool: 'gpu', replicas }) ?? ''),
+  ).toMatch(problem)
 })
 
 it('prefers existing nodes, then other hosts in inventory order', () => {

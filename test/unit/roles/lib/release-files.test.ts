@@ -60,9 +60,9 @@ describe('findReleaseFolder', () => {
       `/srv/${old}`,
       releaseFilesIn(`/srv/${old}`),
       next,
-      /set airgap_dir to the parent directory/,
+      /Set airgap_dir to the parent directory/,
     ],
-    ['several releases when no version is set', '/srv', several, null, /set k3s_version to one of/],
+    ['several releases when no version is set', '/srv', several, null, /Set k3s_version to one of/],
     ['an empty directory', '/srv', [], next, /contains no release of k3s/],
   ])('fails for %s', (_, root, files, release, message) => {
     expect(() => findReleaseFolder(root, files, release)).toThrow(message)

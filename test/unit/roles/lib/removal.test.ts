@@ -6,6 +6,7 @@ import { quorumOf, removalProblem, restartProblem } from '../../../../roles/kube
 import { kubeRemovalDrains } from '../../../../roles/kube_node/functions/drain.js'
 import { planRemoval } from '../../../../roles/kube_remove/lib/removal.js'
 import { reportRemoval } from '../../../../roles/kube_remove/lib/removal-report.js'
+import { asMessages } from '../../../support/problems.js'
 
 const server = (name: string, more: Partial<ClusterNode> = {}): ClusterNode => ({
   name,
@@ -87,7 +88,7 @@ describe('a removal', () => {
   it('counts and removes the etcd members of agentless servers', () => {
     const member = { name: 's3-0a1b2c3d', address: '10.0.0.3', learner: false }
     const down = server('s3', { ready: false, member })
-    expect(removalProblem([server('s1'), down], true)).toMatch(/1 of 2 etcd members would work/)
+    expect(asMessages(removalProblem([server('s1'), down], true))).toMatch(/1 of 2 etcd members would work/)
     expect(remove([...threeServers.slice(0, 2), down], ['s3'])).toMatchObject({
       plan: { leave: [{ member }] },
     })
@@ -98,7 +99,7 @@ describe('a removal', () => {
     [[server('s1'), agent('a1')], ['s1'], /last server.*reset\.yaml/],
     [[server('s1'), server('s2', { ready: false })], ['s1'], /none of the remaining servers answers \(s2\)/],
   ])('rejects an impossible request: %#', (nodes, names, problem) => {
-    expect(remove(nodes, names)).toEqual({ problem: expect.stringMatching(problem) })
+    expect(asMessages(remove(nodes, names))).toEqual({ problem: expect.stringMatching(problem) })
   })
 
   it('preserves the etcd quorum at every step', () => {

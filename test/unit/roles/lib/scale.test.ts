@@ -5,6 +5,7 @@ import { choosePool } from '../../../../roles/kube_remove/lib/pool.js'
 import { joinAddress, joinProblem } from '../../../../roles/kube_scale/lib/joining.js'
 import { reportPools } from '../../../../roles/kube_scale/lib/pool-report.js'
 import { planScale } from '../../../../roles/kube_scale/lib/scale.js'
+import { asMessages } from '../../../support/problems.js'
 
 const node = (host: string, ready = true) => ({ name: host, host, ready })
 
@@ -62,14 +63,14 @@ describe('a pool', () => {
     choosePool({ groups, serverGroup: 'server', servers: ['s1'], agents: ['a1', 'a2'], pool, replicas })
 
   it.each([
-    ['gpuu', null, /no pool is called gpuu; pools are groups of agents: agent, gpu/],
-    ['mixed', null, /no pool is called mixed/],
+    ['gpuu', null, /no pool 'gpuu'. Did you mean 'gpu'/],
+    ['mixed', null, /no pool 'mixed'.*: agent, gpu/],
     ['server', 1, /servers are not a pool/],
     ['gpu', 2, /gpu has 1 hosts.*from 0 to 1/],
     ['gpu', -1, /from 0 to 1/],
     [null, 1, /replicas=1 needs a pool/],
   ])('rejects pool %s with replicas=%s', (pool, replicas, problem) => {
-    expect(choose(pool, replicas)).toEqual({ problem: expect.stringMatching(problem) })
+    expect(asMessages(choose(pool, replicas))).toEqual({ problem: expect.stringMatching(problem) })
   })
 
   it('is a group of agents, or the whole inventory', () => {
@@ -117,15 +118,17 @@ describe('new nodes', () => {
     })
 
   it('cannot be servers if the cluster uses SQLite', () => {
-    expect(join()).toMatch(/s1 keeps the data in SQLite, which s2 cannot share: run cluster\.yaml/)
+    expect(asMessages(join())).toMatch(
+      /s1 keeps the data in SQLite, which s2 cannot share.*: run cluster\.yaml/,
+    )
     expect(join({ join: ['a1'] })).toBeUndefined()
     expect(join({ externalDatabase: true })).toBeUndefined()
     expect(join({ nodes: [{ ...s1, etcd: true }] })).toBeUndefined()
   })
 
   it('cannot be newer than the servers', () => {
-    expect(join({ join: ['a1'], release: 'v1.35.0+k3s1' })).toMatch(
-      /older release: s1\. Run upgrade\.yaml first/,
+    expect(asMessages(join({ join: ['a1'], release: 'v1.35.0+k3s1' }))).toMatch(
+      /older release: s1\. Upgrade them first: run upgrade\.yaml/,
     )
   })
 

@@ -7,6 +7,7 @@ import { notesOn } from '../../../../roles/k3s_upgrade/lib/notes.js'
 import { rollbackProblem } from '../../../../roles/k3s_upgrade/lib/rollback.js'
 import { refusesCgroupV1 } from '../../../../roles/kube_cluster/lib/cgroups.js'
 import { skewProblems } from '../../../../roles/kube_cluster/lib/version-skew.js'
+import { asMessages } from '../../../support/problems.js'
 
 const node: NodeChange = {
   name: 's1',
@@ -133,8 +134,8 @@ describe('version skew', () => {
   it('suggests a remedy if a server would skip a minor version or be downgraded', () => {
     const problemOf = (from: string, to: string) =>
       skewProblems({ name: 's1', server: true, from, to }, [])[0]
-    expect(problemOf('v1.33.10+k3s1', 'v1.35.0+k3s1')).toContain('upgrade to v1.34 first')
-    expect(problemOf('v1.34.2+k3s1', 'v1.34.1+k3s1')).toContain('restore.yaml')
+    expect(asMessages(problemOf('v1.33.10+k3s1', 'v1.35.0+k3s1'))).toContain('Upgrade to v1.34 first')
+    expect(asMessages(problemOf('v1.34.2+k3s1', 'v1.34.1+k3s1'))).toContain('restore.yaml')
   })
 })
 
@@ -154,10 +155,10 @@ describe('the role and cluster membership of a host', () => {
     [{ installed: null, running: false, first: true }, true, [/would create a second cluster next to s2/]],
     [{ clusterNodes: ['x1', 'x2'] }, true, [/is a server of another cluster: reset it first/]],
     [{ clusterNodes: ['x1', 'x2'], node: null }, true, []],
-    [{ nodeId: true }, true, [/with-node-id.*use node-name instead/]],
+    [{ nodeId: true }, true, [/with-node-id.*Use node-name instead/]],
   ])('are validated: %j', (given, server, expected) => {
     const { problems } = check({ server, from: null, to: null }, { place: { ...place, ...given } })
-    expect(problems).toEqual(expected.map((text) => expect.stringMatching(text)))
+    expect(asMessages(problems)).toEqual(expected.map((text) => expect.stringMatching(text)))
   })
 })
 

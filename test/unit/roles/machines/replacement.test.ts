@@ -7,6 +7,7 @@ import {
   type ReplacementRequest,
   successorsProblem,
 } from '../../../../roles/kube_scale/lib/replacement.js'
+import { asMessages } from '../../../support/problems.js'
 
 const [old, others] = [
   ['o1', 'o2'],
@@ -42,7 +43,9 @@ describe('the request', () => {
     [{ old: ['o1', 'x', 'constructor'] }, /x, constructor names no host of web/],
     [{ old: ['former', 'n1', 'n2'] }, /the size 2, but only 1 hosts that are not old: add 1/],
   ])('is rejected with %j', (change, message) => {
-    expect(dividePool({ ...request, ...change })).toEqual({ problem: expect.stringMatching(message) })
+    expect(asMessages(dividePool({ ...request, ...change }))).toEqual({
+      problem: expect.stringMatching(message),
+    })
   })
 })
 

@@ -78,7 +78,7 @@ it("a join stands for its own files, but not for those of a user's role", () => 
     '  + node a1',
     'a1',
     '  + create /etc/motd (Task)',
-    '-v lists 1 more change: the files and settings of new nodes',
+    '  (-v lists 1 more change for the steps)',
     'Steps',
     '  1. join a1',
     '1 node to add; 1 other item to create.',
@@ -123,12 +123,12 @@ it('a lost volume stands above the counts', () => {
 })
 
 it.each([
-  [['s1', 'a1'], restart, ['the API may be down during the step of s1']],
+  [['s1', 'a1'], restart, ['the API server may be unreachable while s1 is down']],
   [['s1', 's2', 's3'], restart, []],
   [
     ['s1', 's2', 's3'],
     { ...restart, exempt: 'new CAs' },
-    ['the API may be down during the step of s1, s2, s3'],
+    ['the API server may be unreachable while s1, s2, s3 are down'],
   ],
   [
     ['s1', 's2', 's3'],

@@ -3,6 +3,7 @@ import { newTokenProblems } from '../../../../roles/kube_plan/lib/rules/quorum.j
 import { overwriteProblems, survivorProblems } from '../../../../roles/kube_plan/lib/rules/restore.js'
 import { runtimeProblems } from '../../../../roles/kube_plan/lib/rules/runtime.js'
 import { allServersProblems } from '../../../../roles/kube_plan/lib/rules/servers.js'
+import { asMessages } from '../../../support/problems.js'
 import { cluster } from './clusters.js'
 
 const both = ['s1', 's2']
@@ -27,5 +28,5 @@ it.each([
   ['cgroup_driver_drain', runtimeProblems({ ...runtime, drains: false }), runtimeProblems(runtime)],
   ['--limit a1', runtimeProblems({ ...runtime, alone: false }), runtimeProblems(runtime)],
 ])('refuses with "%s" only while the cause lasts', (text, refused, allowed) => {
-  expect([refused, allowed]).toEqual([[expect.stringContaining(text)], []])
+  expect(asMessages([refused, allowed])).toEqual([[expect.stringContaining(text)], []])
 })

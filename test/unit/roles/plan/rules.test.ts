@@ -128,7 +128,7 @@ describe('releases', () => {
   it.each([
     ['v1.35.0+k3s1', ['s1'], /skip a minor/],
     ['v1.32.9+k3s1', ['s1'], /cannot go back/],
-    ['v1.34.1+k3s1', ['a1'], /upgrade the servers first/],
+    ['v1.34.1+k3s1', ['a1'], /Upgrade the servers first/],
   ])('refuse %s on %j', (to, hosts, problem) => {
     expect(plan(cluster(['s1', 'a1']), upgrade(to), { hosts }).problems.join()).toMatch(problem)
   })
@@ -175,7 +175,7 @@ describe('volumes', () => {
     expect(plan(given, { action: 'wipe' }, { hosts: ['a1'] }).problems.join()).toContain('shop/a1 on a1')
     expect(plan(given, { action: 'wipe' }, { hosts: ['a1'], discardVolumes: true })).toMatchObject({
       problems: [],
-      warnings: [expect.stringContaining('these volumes are lost: shop/a1 on a1. Delete their claims')],
+      warnings: [expect.stringContaining('these volumes are lost: shop/a1 on a1. Delete their PVCs')],
     })
   })
 })
@@ -186,7 +186,9 @@ it('refuses a host of another cluster, and a host in another role', () => {
     { name: 's2', state: { role: 'agent' } },
     { name: 'a1', state: { foreign: 'a1 has another CA' } },
   ])
-  expect(plan(given, restart, { hosts: ['a1'] }).problems).toEqual(['a1 has another CA'])
+  expect(plan(given, restart, { hosts: ['a1'] }).problems).toEqual([
+    expect.stringContaining('a1 has another CA'),
+  ])
   expect(plan(given, { action: 'none' }, { converges: true }).problems).toEqual([
     expect.stringContaining('s2 is installed as agent and cannot become a server'),
   ])

@@ -1,8 +1,10 @@
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { kubeAccessCommands } from '../../../../roles/kube_plan/functions/access.js'
 import { kubePlanSummary } from '../../../../roles/kube_plan/functions/plan.js'
 import type { Recorded } from '../../../../roles/kube_plan/lib/summary.js'
 import { settingChanges } from '../../../../roles/kubeadm_node/lib/setting-changes.js'
+import { playbookSpelling, useSpelling } from '../../../../runner/advice.js'
+import { spellingOf } from '../../../../runner/app/spelling.js'
 
 it('sorts the steps, and merges those with the same batch and settings', () => {
   const release = [{ name: 'release', before: 'v1', after: 'v2' }]
@@ -53,7 +55,9 @@ it('sorts the steps, and merges those with the same batch and settings', () => {
 })
 
 it('prints the commands for using kubectl', () => {
-  const given = { ansible_inventory_sources: [`${process.cwd()}/my hosts.yaml`], cluster_context: 'shop' }
+  useSpelling(spellingOf([], ['my hosts.yaml'], undefined))
+  onTestFinished(() => useSpelling(playbookSpelling))
+  const given = { cluster_context: 'shop' }
   expect(kubeAccessCommands(given)).toEqual([
     "  tsplay -i 'my hosts.yaml' kubeconfig.yaml",
     '  kubectl --context shop get nodes',
