@@ -9,4 +9,4 @@
   tasks:
     - include_role: { name: kube_survey, tasks_from: api }
 
-    - include_role: { name: firewall, tasks_from: after-restore }
+    - import_role: { name: firewall, tasks_from: after-restore }
