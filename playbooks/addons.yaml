@@ -15,3 +15,10 @@
 - import_playbook: parts/<%= kube_distribution %>/addons.yaml
 
 - import_playbook: parts/shared/dns.yaml
+
+- name: Show the plan
+  hosts: "<%= ansible_check_mode ? kube_hosts : [] %>"
+  gather_facts: false
+  tasks:
+    - import_role: { name: kube_plan, tasks_from: make }
+      vars: { kube_request: { batch: 0, phases: ["<%= kubeMarksPhase(kube_spec, kube_state, ansible_play_hosts) %>"] } }

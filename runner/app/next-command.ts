@@ -35,7 +35,8 @@ export function nextCommand(
 /** Returns the quoted arguments that repeat a run. A saved plan no longer holds after a part of it, or after a correction. */
 export function repeatedArguments(argv: readonly string[], keepsLimit = true): string[] {
   const words = argv.filter((word, at) => !/^--plan(?:=|$)/.test(word) && argv[at - 1] !== '--plan')
-  return maskedArguments(keepsLimit ? words : withoutLimit(words))
+  // The yes was for other hosts.
+  return maskedArguments(keepsLimit ? words : withoutLimit(words).filter((word) => word !== '--yes'))
 }
 
 /** The options that another command needs too, to read the inventory and to log in. */

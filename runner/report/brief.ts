@@ -45,6 +45,7 @@ export function createBriefReporter({
   const results = new Map<TaskInfo['id'], { task: TaskInfo; all: HostTaskResult[] }>()
   let hasPrinted = false
   let isCheck = false
+  let isRefused = false
   let isRolling = false
   let failureTimer: NodeJS.Timeout | undefined
   let slowTimer: NodeJS.Timeout | undefined
@@ -111,7 +112,10 @@ export function createBriefReporter({
   }
 
   const finishRun = (event: Extract<RunEvent, { type: 'run_finished' }>): void => {
-    const unread = event.summaries?.filter(({ lines }) => lines.length === 0 || !lines.every(isKnown))
+    // The half of a refused plan would only push the remedy off the screen.
+    const unread = event.summaries?.filter(({ lines, rows }) =>
+      rows ? !isRefused : lines.length === 0 || !lines.every(isKnown),
+    )
     const summaries = [...customLines(event.custom), ...summaryLines(unread, paint, width)]
     const hasResult = stage === 'apply' || Object.values(event.stats).some(({ changed }) => changed > 0)
     if (hasResult && !isCheck && event.exitCode === 0) print([`Done in ${seconds(event.durationMs)}.`])
@@ -125,6 +129,7 @@ export function createBriefReporter({
   const collect = (task: TaskInfo, result: HostTaskResult): void => {
     if (!results.has(task.id)) results.set(task.id, { task, all: [] })
     results.get(task.id)!.all.push(result)
+    isRefused ||= stops(result) && result.status === 'failed' && !result.rescued && isForeseen(result)
     if (stops(result)) failureTimer ??= setTimeout(printFailures, 1000)
   }
 

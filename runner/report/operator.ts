@@ -14,13 +14,16 @@ function byHosts<T>(
   results: readonly HostTaskResult[],
   valuesOf: (item: ItemResult) => readonly T[] | undefined,
 ): [T, string[]][] {
-  const all = results.flatMap(({ host, delegate, once, items }) =>
-    items.flatMap((item) => {
-      const isConnection = item.status === 'unreachable' || item.status === 'locked'
-      const hosts = isConnection ? [delegate ?? host] : once ? [] : [host]
-      return (valuesOf(item) ?? []).map((value) => ({ value, hosts }))
-    }),
-  )
+  // Hosts finish in any order.
+  const all = results
+    .toSorted((a, b) => (a.host < b.host ? -1 : 1))
+    .flatMap(({ host, delegate, once, items }) =>
+      items.flatMap((item) => {
+        const isConnection = item.status === 'unreachable' || item.status === 'locked'
+        const hosts = isConnection ? [delegate ?? host] : once ? [] : [host]
+        return (valuesOf(item) ?? []).map((value) => ({ value, hosts }))
+      }),
+    )
   return [...groupBy(all, ({ value }) => JSON.stringify(value)).values()].map((same) => [
     same[0]!.value,
     [...new Set(same.flatMap(({ hosts }) => hosts))],

@@ -48,14 +48,17 @@ export function createProgress(
     [...batch.actions].map(([action, subjects]) => `${action} ${hostList([...subjects])}`).join('; ') ||
     `${play.name}${play.isRolling ? ` (${hostList(batch.hosts)})` : ''}`
 
-  const finishBatch = (): void => {
-    const { actions, hasRun, hasChanged, hasFailed } = batch
-    if (!hasRun) return
+  const report = (): void => {
+    const { actions, hasChanged, hasFailed } = batch
     const names = checklist?.tick(turns()) ?? (hasChanged || actions.size > 0 ? [batchName()] : [])
     for (const name of names)
       onFinished({ name: oneLine(name), hasFailed, duration: seconds(performance.now() - started) })
     // The time of a planned step includes its preparation.
     if (!checklist || names.length > 0) started = performance.now()
+  }
+
+  const finishBatch = (): void => {
+    if (batch.hasRun && !batch.hasFailed) report()
     batch = newBatch([])
   }
 
@@ -63,7 +66,11 @@ export function createProgress(
     task.pending.delete(result.host)
     batch.hasRun ||= result.status !== 'skipped'
     batch.hasChanged ||= result.status === 'changed'
-    batch.hasFailed ||= isFailure(result) && !result.ignored && !result.rescued
+    if (!batch.hasFailed && isFailure(result) && !result.ignored && !result.rescued) {
+      // The error and its remedy follow the step.
+      batch.hasFailed = true
+      report()
+    }
     const { tsplay_step: named } = Object(result.items[0]?.result.ansible_facts) as { tsplay_step?: unknown }
     const [action, ...subjects] = Array.isArray(named) ? named.map(String) : []
     if (action !== undefined)

@@ -43,12 +43,19 @@ export function rowLines(
   })
 }
 
-/** The lines after the first of a message may be a log, or settings to copy. Those are indented. */
-function textRows(text: string): Row[] {
-  return text
+/** Keeps the indentation of a message. Lines that are indented below a colon are a log, or settings to copy. */
+function textRows(message: string): Row[] {
+  let blockDepth = Number.POSITIVE_INFINITY
+  return message
     .trimEnd()
     .split('\n')
-    .map((line, at) => ({ text: line, indent: at > 0 ? 2 : 0, isVerbatim: line.startsWith(' ') }))
+    .map((line, at) => {
+      const text = line.trimStart()
+      const depth = line.length - text.length
+      const isVerbatim = depth > blockDepth
+      if (!isVerbatim) blockDepth = text.endsWith(':') ? depth : Number.POSITIVE_INFINITY
+      return { text, indent: at > 0 ? depth + 2 : 0, isVerbatim }
+    })
 }
 
 /** Lays out a problem: its place and cause, the line of the user's file, and then the remedies. */

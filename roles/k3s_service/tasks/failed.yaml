@@ -18,4 +18,4 @@
   fail:
     msg: <%= k3s_failure %>
     remedies:
-      - { text: "Correct the cause, and try again", repeat: true }
+      - { text: To continue, repeat: true }

@@ -41,7 +41,7 @@ export function choosePool(request: PoolRequest): { candidates: readonly string[
   if (replicas !== null && (replicas < 0 || replicas > candidates.length))
     return {
       problem: refusal(
-        `${optionText('replicas', replicas)} is not possible: ${pool} has ${candidates.length} hosts in the inventory`,
+        `${optionText('replicas', replicas)} is not possible: ${pool} has ${candidates.length} host${candidates.length === 1 ? '' : 's'} in the inventory`,
         `Use a number from 0 to ${candidates.length}`,
       ),
     }
