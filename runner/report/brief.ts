@@ -114,7 +114,7 @@ export function createBriefReporter({
   const finishRun = (event: Extract<RunEvent, { type: 'run_finished' }>): void => {
     // The half of a refused plan would only push the remedy off the screen.
     const unread = event.summaries?.filter(({ lines, rows }) =>
-      rows ? !isRefused : lines.length === 0 || !lines.every(isKnown),
+      rows ? !isRefused : !reviewed || !lines.every(isKnown),
     )
     const summaries = [...customLines(event.custom), ...summaryLines(unread, paint, width)]
     const hasResult = stage === 'apply' || Object.values(event.stats).some(({ changed }) => changed > 0)

@@ -132,7 +132,7 @@ export async function applyServer(cluster: AnyCluster): Promise<void> {
   setHosts(cluster, ['server-1', 'server-2', 'agent-2'], ['agent-1'])
   assert.match(
     await apply(cluster, '--prune'),
-    /join agent-2.*remove server-3 from the cluster.*wipe server-3/s,
+    /join agent-2.*remove server-3 from the cluster.*uninstall \w+ on server-3/s,
   )
   await expectNodes(cluster, 'server-1', 'server-2', 'agent-2', 'agent-1')
   await expectWiped(cluster, 'server-3')

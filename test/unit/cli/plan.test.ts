@@ -120,6 +120,40 @@ it.each([
   await expect(tsplay(project('- fail: {}'), 'plan', '--out', path)).rejects.toThrow(reason)
 })
 
+it('the Markdown marks no line of a message as a change', async () => {
+  const cwd = project('- debug: { msg: ["- x", "+ y", "! z\\n- w"] }\n- command: "true"')
+  const { stdout } = await tsplay(cwd, 'plan', '--markdown', '-')
+  expect([stdout.includes('    - x\n'), stdout.match(/^[-+~!]/gm)]).toEqual([true, ['~']])
+})
+
+it("a module's action decides the mark, not its words, and no cover hides its loss", async () => {
+  const summary = [
+    'delete nothing',
+    { action: 'delete', verb: 'tidy', subject: '/a' },
+    { action: 'delete', subject: '/covered', loss: 'the orders are lost' },
+  ]
+  const cwd = project(
+    "- disk: {}\n- set_summary: { title: Plan, lines: [], outline: { changes: [{ mark: +, text: own }], covers: [{ pattern: '^shop disk: delete /cov' }] } }",
+    {
+      'roles/shop/library/disk.ts': `import { defineModule, z } from 'tsplay'
+export default defineModule({ name: 'disk', doc: { summary: 'Change', examples: [] }, args: z.strictObject({}),
+  probe: async () => null, diff: () => ({ summary: ${JSON.stringify(summary)} }), apply: async () => ({}) })`,
+    },
+  )
+  expect((await tsplay(cwd, 'plan')).stdout).toBe(`PLAN
+  + own
+a, b
+  ~ delete nothing (shop : disk)
+  - tidy /a (shop : disk)
+Losses and outages
+  ! a, b: the orders are lost
+1 to create, 1 to change, 1 to delete.
+`)
+  expect((await tsplay(cwd, 'plan', '--output', 'jsonl')).stdout).toContain(
+    '"summary":["delete nothing","tidy /a","delete /covered"]',
+  )
+})
+
 it('text of a host cannot end the block of the Markdown', () => {
   expect(planMarkdown([{ text: '````' }, { text: 'No changes.' }])).toBe(
     '### Plan: No changes.\n\n`````diff\n  ````\n`````\n',

@@ -25,7 +25,7 @@ export const describeReset = (cluster: OperatedCluster): void => {
       for (const name of ['server-2', 'agent-1']) {
         const refused = await reset('--limit', name)
         expect(refused.code).toBe(2)
-        expect(failures(refused)).toMatch(/still a node of the remaining cluster\. .*remove-node\.yaml/)
+        expect(failures(refused)).toMatch(/still a node of the remaining cluster.*remove-node\.yaml/)
       }
       expect(await touched()).toEqual([])
       expect(await cluster.ready()).toEqual([...hosts].sort())

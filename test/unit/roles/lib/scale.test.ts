@@ -66,7 +66,7 @@ describe('a pool', () => {
     ['gpuu', null, /no pool 'gpuu'. Did you mean 'gpu'/],
     ['mixed', null, /no pool 'mixed'.*: agent, gpu/],
     ['server', 1, /servers are not a pool/],
-    ['gpu', 2, /gpu has 1 hosts.*from 0 to 1/],
+    ['gpu', 2, /gpu has 1 host .*from 0 to 1/],
     ['gpu', -1, /from 0 to 1/],
     [null, 1, /replicas=1 needs a pool/],
   ])('rejects pool %s with replicas=%s', (pool, replicas, problem) => {
