@@ -7,13 +7,14 @@
   options:
     min_days: { type: int, description: fail if a certificate expires within this number of days }
     all: { type: bool, description: show every certificate }
-    rotate: { type: bool, description: 'replace the keys and certificates of all nodes, but not the CAs' }
-    ca_dir: { type: path, value: DIR, exists: true, description: install the CAs in this directory }
-    service_account_key: { type: bool, description: sign service account tokens with a new key; existing tokens stay valid }
+    rotate: { type: bool, result: false, description: 'replace the keys and certificates of all nodes, but not the CAs' }
+    ca_dir: { type: path, value: DIR, exists: true, result: false, description: install the CAs in this directory }
+    service_account_key: { type: bool, result: false, description: sign service account tokens with a new key; existing tokens stay valid }
     force: { type: bool, flag: force-ca, description: install CAs that are not signed by the current root CA }
     confirm: { type: str, description: 'the name of the cluster, if new CAs disconnect all nodes at once' }
     batch: { type: amount, description: 'how many agents restart at once, such as 3 or 25% (cluster_agents_at_once)' }
   plan: ask
+  result: true
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -5,9 +5,11 @@
   listed: { Create and inspect: 14 }
   examples:
     - tsplay kubeconfig --use-context
+    - tsplay kubeconfig --print
     - tsplay kubeconfig --for-user ann --role edit --role-namespace shop
   options:
     kubeconfig: { type: path, description: 'the file (~/.kube/config; for a user, kubeconfigs/USER@CLUSTER.yaml next to the inventory)' }
+    print_kubeconfig: { type: bool, flag: print, result: true, excludes: [kubeconfig, use_context, replace_context, revoke], description: write it to standard output instead of a file }
     use_context: { type: bool, description: make the cluster the current context }
     replace_context: { type: bool, description: replace the entries of another cluster with the same name }
     user: { type: str, flag: for-user, if_mistaken: refuse, description: 'write a kubeconfig for this user, instead of the administrator''s' }

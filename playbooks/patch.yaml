@@ -5,7 +5,7 @@
     Kubernetes and the container runtime are held back. With --check, it lists the pending updates.
   listed: { Change nodes: 24 }
   examples:
-    - tsplay patch --check
+    - tsplay patch --limit agent-1 --check
     - tsplay patch --batch 2
   options:
     drain: { type: bool, flag: no-drain, description: do not drain the nodes }

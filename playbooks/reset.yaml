@@ -34,9 +34,9 @@
   any_errors_fatal: true
   vars_prompt:
     - name: typed_name
-      prompt: >-
-        This removes the cluster and all its data. To continue, type the name of the cluster (cluster_context). In scripts, add
-        -e confirm=yes
+      prompt: |-
+        This removes the cluster and all its data. In scripts, add <%= tsplayOption('confirm', 'NAME') %>.
+        Type the name of the cluster to continue
       private: false
       deferred: true
       when: vars.confirm === undefined && !ansible_check_mode

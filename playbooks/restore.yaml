@@ -9,8 +9,8 @@
     - tsplay restore --snapshot latest
     - tsplay restore --from server-2 --lost server-1,server-3
   options:
-    backup: { type: path, value: BACKUP, argument: true, description: a directory that tsplay backups lists }
-    snapshot: { type: str, description: 'latest, or an etcd snapshot that tsplay snapshots lists; with kubeadm, a scheduled backup' }
+    backup: { type: path, value: BACKUP, argument: true, excludes: [snapshot, from], description: a directory that tsplay backups lists }
+    snapshot: { type: str, excludes: [from], description: 'latest, or an etcd snapshot that tsplay snapshots lists; with kubeadm, a scheduled backup' }
     snapshot_token_file: { type: path, exists: true, description: 'the token of the time of the snapshot, if no server has it' }
     from: { type: str, value: HOST, description: 'the server whose data to use, if too few servers remain for a majority' }
     lost: { type: list, value: HOSTS, description: permanently lost servers; all others must be reachable }
@@ -18,7 +18,7 @@
     other_cluster: { type: bool, description: allow a backup of another cluster }
     discard_data: { type: bool, description: 'with k3s, restore although the servers now disable a component of the backup' }
     delete_stale: { type: bool, description: delete nodes whose hosts are lost or not in the inventory }
-  plan: show
+  plan: confirm
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
@@ -27,9 +27,25 @@
 - import_playbook: parts/k3s/all-servers.yaml
   when: kube_distribution === 'k3s'
 
+- name: Check the options
+  hosts: <%= kube_servers %>
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kube_distribution]
+  tasks:
+    - import_role: { name: kube_backups, tasks_from: source }
+
 - import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false, kube_restores: true }
 
 - import_playbook: parts/<%= kube_distribution %>/restore.yaml
 
 - import_playbook: parts/shared/restored-ingress.yaml
+
+- name: Prepare the question
+  hosts: "<%= ansible_check_mode ? kube_servers : [] %>"
+  gather_facts: false
+  roles: [kube_distribution]
+  tasks:
+    - name: Require the name of the cluster
+      set_fact: { tsplay_confirmation: <%= String(cluster_context) %> }

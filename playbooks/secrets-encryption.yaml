@@ -7,9 +7,10 @@
     - tsplay secrets-encryption
     - tsplay secrets-encryption --rotate
   options:
-    enable: { type: bool, description: enable encryption }
-    rotate: { type: bool, description: create a new key }
+    enable: { type: bool, result: false, description: enable encryption }
+    rotate: { type: bool, result: false, description: create a new key }
   plan: ask
+  result: true
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -3,6 +3,7 @@
     Lists the etcd snapshots of k3s on the servers and in S3.
     tsplay restore --snapshot NAME restores one.
   listed: { Back up and restore: 32 }
+  result: true
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -5,12 +5,13 @@
   listed: { Create and inspect: 13 }
   examples:
     - tsplay status
-    - tsplay status --strict
+    - tsplay status --strict -o json
   options:
     strict: { type: bool, description: fail if there is a problem }
     min_days: { type: int, description: report certificates that expire within this number of days (30) }
     status_file: { type: path, description: 'also write the status to this file, as JSON' }
     bundle: { type: path, description: 'also write an archive for a bug report (.tar.gz), with settings and logs, but no secrets' }
+  result: true
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: |
     Upgrades every node to another version.
+    Set that version in the inventory too.
     The only setting that it applies is one of the inventory that the version needs.
     Servers come first, one at a time, then agents in batches (cluster_agents_at_once). Before the first change, everything is checked, and
     a snapshot is saved. After a failure or an interruption, the same command continues.

@@ -49,10 +49,16 @@ export function shownParts({ code, span, severity = 'error', ...texts }: Diagnos
  * Formats a diagnostic like a compiler: `file:line:col: error: message [code]`, then a code frame and the hint.
  * Command-line errors omit the code, because their message names the option.
  */
-export function formatDiagnostic(diagnostic: Diagnostic): string {
+export const formatDiagnostic = (diagnostic: Diagnostic): string =>
+  layOutDiagnostic(diagnostic, (text, indent) => ' '.repeat(indent) + text)
+
+export function layOutDiagnostic(
+  diagnostic: Diagnostic,
+  layOut: (text: string, indent: number) => string,
+): string {
   const { code, severity, message, at, hint } = shownParts(diagnostic)
   const head = `${at ? `${at}: ` : ''}${severity}: ${message}${at || code !== 'option' ? ` [${code}]` : ''}`
-  return [head, diagnostic.span && codeFrame(diagnostic.span), hint && `  hint: ${hint}`]
+  return [layOut(head, 0), diagnostic.span && codeFrame(diagnostic.span), hint && layOut(`hint: ${hint}`, 2)]
     .filter(Boolean)
     .join('\n')
 }

@@ -134,7 +134,7 @@ export interface Summary {
   readonly title: string
   readonly lines: readonly string[]
   /** The lines of a plan, with their marks. */
-  readonly rows?: readonly Row[]
+  readonly rows?: readonly Row[] | undefined
   /** The same information in machine-readable form. */
   readonly data?: unknown
 }

@@ -4,5 +4,9 @@ export interface Variables {
 }
 
 export interface Results {
-  kube_status_result: { status: { problems: readonly string[] }; lines: readonly string[] }
+  kube_status_result: {
+    status: { problems: readonly string[] }
+    lines: readonly string[]
+    rows: readonly object[]
+  }
 }

@@ -9,4 +9,6 @@ export interface Params {
 export interface Inputs {
   /** Whether the command saves a plan, or compares one. */
   tsplay_needs_key: boolean
+  /** Whether the command prints only the summary `Result`. */
+  tsplay_result: boolean
 }

@@ -23,6 +23,7 @@ export async function createReporter(options: AppOptions, context: ProcessContex
   const brief = {
     ...shared,
     stop: context.stop,
+    isQuiet: options.result !== undefined,
     reviewed: context.reviewed,
     width: context.stdout.columns || undefined,
     stage: options.review && (options.check ? ('plan' as const) : ('apply' as const)),

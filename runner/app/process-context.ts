@@ -13,7 +13,7 @@ export interface ProcessContext {
     readonly isTTY?: boolean | undefined
     readonly columns?: number | undefined
   }
-  readonly stderr: { write(text: string): unknown }
+  readonly stderr: { write(text: string): unknown; readonly columns?: number | undefined }
   readonly colour: boolean
   readonly cwd: string
   /** The controller's file system. Defaults to the disk. */

@@ -6,7 +6,7 @@ import { playHosts } from '../engine/play/play.js'
 import { type Answers, withInputErrors } from '../engine/prompts.js'
 import { executeRun } from '../engine/run.js'
 import { hostsIn } from '../engine/shard/split.js'
-import { type Diagnostic, formatDiagnostic, InputError, usage } from '../errors.js'
+import { type Diagnostic, InputError, usage } from '../errors.js'
 import type { Emit } from '../events.js'
 import { type ExitCode, exitCodes } from '../exit-codes.js'
 import { clearPasswordHashes } from '../expression/jinja/library/password-hash.js'
@@ -22,6 +22,7 @@ import { listPlan } from '../playbook/select/list.js'
 import { startAt } from '../playbook/select/start-at.js'
 import { selectTags } from '../playbook/select/tags.js'
 import { createPython, type Python } from '../python/index.js'
+import { diagnosticText } from '../report/diagnostics.js'
 import { createJournal } from '../report/journal.js'
 import { createJsonlReporter, diagnosticEvent } from '../report/jsonl.js'
 import { createRedactingEmit } from '../report/redact-events.js'
@@ -38,9 +39,10 @@ import { readKeyring } from './options/vault-keys.js'
 import { createReporter, journalOf, openLog, openReports, openRunJournal } from './outputs.js'
 import type { Interceptor, Loaded } from './plan/predict.js'
 import type { ProcessContext } from './process-context.js'
-import { askTerminal, createAsk } from './prompt.js'
+import { askTerminal, createAsk, mayAsk } from './prompt.js'
 import { pythonNotice } from './python-notice.js'
 import { targetsOf } from './questions/targets.js'
+import { withoutResult, withResult } from './result.js'
 import { resumeMessage, withRemainingHosts } from './resume/find.js'
 import { prepareResume } from './resume/record.js'
 import { type WatchedFiles, watchFiles } from './resume/watch-files.js'
@@ -87,7 +89,12 @@ async function loadAndRun(originalOptions: AppOptions, context: ProcessContext):
   const read = new Map<string, string>()
   const disk = context.files ?? diskFiles()
   const { files, watch } = watchFiles(
-    vaultedFiles(originalOptions.on || originalOptions.review ? recordingFiles(disk, read) : disk, keyring),
+    vaultedFiles(
+      originalOptions.on || originalOptions.review || originalOptions.asksForName
+        ? recordingFiles(disk, read)
+        : disk,
+      keyring,
+    ),
   )
   const python = createPython({ ...originalOptions.ansible, cwd: context.cwd, files })
   try {
@@ -131,7 +138,9 @@ async function planAndRun(options: AppOptions, sources: Sources, context: Proces
   })
   if (options.inventories.length === 0 && !options.syntaxCheck && !needsNoInventory(fullPlan))
     throw usage('no inventory given', 'add -i inventory.yaml')
-  const warn = context.warn ?? ((warning) => context.stderr.write(`${formatDiagnostic(warning)}\n`))
+  const warn =
+    context.warn ??
+    ((warning) => context.stderr.write(`${diagnosticText(warning, context.stderr.columns)}\n`))
   const reportWarnings = (found: readonly Diagnostic[]): void => {
     for (const warning of found) warn(warning)
     emitDiagnostics(found, options, context)
@@ -175,8 +184,11 @@ async function executeAll(
       [...read].flatMap(([path, text]) => (disk.isFile(path) && disk.read(path)?.text !== text ? path : [])),
   }
   try {
-    if (!options.review) return await loaded.run(options, context)
-    return await (await import('./plan/review.js')).runReviewed(loaded, options, context)
+    const runs = options.result ? withResult(loaded) : loaded
+    const asks = options.asksForName && !options.extraVars.has('confirm') && mayAsk(options, context)
+    const review = asks ? 'ask' : options.review
+    if (!review) return await runs.run(options, context)
+    return await (await import('./plan/review.js')).runReviewed(runs, { ...options, review }, context)
   } finally {
     await logins.close()
   }
@@ -248,7 +260,7 @@ async function execute(
   const journal = openRunJournal(folder, context)
   const record = openResumeRecord(journal?.run)
   const emitRedacted = createRedactingEmit(redactor, [
-    reporter,
+    options.result ? withoutResult(reporter) : reporter,
     ...reports,
     ...(journal ? [createJournal(journal.write)] : []),
     ...(record ? [record] : []),

@@ -27,6 +27,7 @@ export function parseArguments<const T extends OptionConfigs>(
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
     const unknownOption = /Unknown option '(-{1,2}[^' ]+)/.exec(message)?.[1]
+    const incomplete = /^Option '.*?(--[\w-]+).*' argument missing/.exec(message)?.[1]
     const name = unknownOption?.replace(/^-+/, '') ?? ''
     const candidates = unknownOption?.startsWith('--') ? matchingNames(name, options) : []
     if (candidates.length > 1)
@@ -35,7 +36,11 @@ export function parseArguments<const T extends OptionConfigs>(
     const guess = longer.join(' or --') || didYouMean(name, Object.keys(options))
     const help = command === 'tsplay' ? 'tsplay help options' : `${command} --help`
     throw usage(
-      unknownOption ? `unknown option ${unknownOption}` : message,
+      unknownOption
+        ? `unknown option ${unknownOption}`
+        : incomplete
+          ? `${incomplete} needs a value`
+          : message,
       unsupportedOptionHints[name] ?? (guess ? `did you mean --${guess}?` : `${help} lists the options`),
     )
   }

@@ -3,7 +3,7 @@ import { switchFor } from './flags/table.js'
 import { playbookCommand } from './playbook-commands.js'
 
 /** Returns the unquoted words that set a variable in a command: its argument, its flag, or else `-e`. */
-export function optionWords(command: string, variable: string, value: unknown): string[] {
+function optionWords(command: string, variable: string, value: unknown): string[] {
   const option = playbookCommand(command)?.flags.get(variable)
   const text = String(value)
   if (!option) return ['-e', `${variable}=${text}`]

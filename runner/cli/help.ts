@@ -93,6 +93,7 @@ export function playbookCommandHelp({ name, header, flags, options }: PlaybookCo
     wrapText(header.description.replaceAll('\n', ' '), 0),
     header.plan === 'ask' &&
       'Before a change, it shows the plan and asks. Without a yes, the exit code is 3.',
+    header.plan === 'confirm' && 'In a terminal, it shows the plan and asks for the name of the cluster.',
     header.examples?.map((line) => `  ${line}`).join('\n'),
     optionLines({ Options: { ...options, inventory } }),
     runOptionsNote,

@@ -1,6 +1,7 @@
 import { homedir } from 'node:os'
-import { InputError } from '../errors.js'
+import { InputError, Interrupted } from '../errors.js'
 import { exitCodes } from '../exit-codes.js'
+import { diagnosticText } from '../report/diagnostics.js'
 import { readVersion } from '../version.js'
 import { runCommand } from './commands/index.js'
 import { type RunRequest, startRun } from './start-run.js'
@@ -12,7 +13,7 @@ export async function main(argv: readonly string[]): Promise<number> {
     return await command(argv)
   } catch (error) {
     if (error instanceof InputError) {
-      process.stderr.write(`${error.message}\n`)
+      process.stderr.write(`${errorText(error)}\n`)
       return error.exitCode
     }
     process.stderr.write(bugText(error))
@@ -27,6 +28,12 @@ function ensureHome(): void {
   } catch {
     process.env.HOME = '/'
   }
+}
+
+function errorText(error: InputError): string {
+  const { columns } = process.stderr
+  if (!columns || error instanceof Interrupted) return error.message
+  return error.diagnostics.map((each) => diagnosticText(each, columns)).join('\n\n')
 }
 
 function bugText(error: unknown): string {

@@ -1,6 +1,7 @@
 import type { OptionRow } from '../app/options/option-table.js'
 import type { PlaybookHeader } from '../playbook/header.js'
 import { commandTable } from './command-table.js'
+import { resultOutput } from './flags/result.js'
 import { type Flags, flagRows, flagsOf } from './flags/table.js'
 import { headerAt, playbookFlags, replacementOf, shippedPath, shippedPlaybooks } from './playbook-docs.js'
 
@@ -49,7 +50,8 @@ export function playbookCommand(name: string, cwd?: string): PlaybookCommand | u
   }
   const options = {
     ...flagRows(flags),
-    ...(header.plan === 'ask' && { yes }),
+    ...(header.hasResult && { output: resultOutput }),
+    ...(header.plan && header.plan !== 'show' && { yes }),
     ...(name === 'apply' && { plan }),
   }
   return { name, playbook, header, flags, options }

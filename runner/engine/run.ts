@@ -62,7 +62,9 @@ export async function executeRun(fullRun: Run, files: Files, answers: Answers): 
     check: run.options.check,
     custom: run.customStats.summary(),
     ...(run.summaries.size > 0 && {
-      summaries: [...run.summaries.values()].map(({ outline: _, ...summary }) => summary),
+      summaries: [...run.summaries.values()]
+        .filter(({ secret }) => !secret)
+        .map(({ outline: _, ...summary }) => summary),
     }),
   })
   return exitCode

@@ -15,6 +15,10 @@ export const optionDeclaration = () =>
       .describe('The name of the flag, if it is not that of the variable with dashes.'),
     value: z.string().optional().describe('The placeholder of the value in the help.'),
     choices: z.array(z.string()).optional(),
+    excludes: z
+      .array(z.string())
+      .optional()
+      .describe('The variables whose flags cannot be used with this one.'),
     argument: z.boolean().optional().describe('The argument of the command sets it too.'),
     prompted: z.boolean().optional().describe('Without it, the playbook asks a question.'),
     exists: z.boolean().optional().describe('The path must exist.'),

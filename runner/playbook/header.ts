@@ -10,8 +10,10 @@ export interface PlaybookHeader {
   readonly description: string
   /** The variables that users can set on the command line, by name. */
   readonly options: ReadonlyMap<string, PlaybookOption>
-  /** As a command, the playbook shows its plan with `--check`. With `ask`, it also shows it before a run, and asks. */
-  readonly plan?: 'ask' | 'show' | undefined
+  /** As a command, the playbook shows its plan with `--check`. With `ask`, it also shows it before a run, and asks; with `confirm`, for a name. */
+  readonly plan?: 'ask' | 'confirm' | 'show' | undefined
+  /** Whether the command prints only the summary `Result`. */
+  readonly hasResult?: boolean
   /** The heading of the command in the help, and its position among all commands. */
   readonly listed?: { readonly under: string; readonly at: number } | undefined
   /** Command lines for the help. */
@@ -31,6 +33,7 @@ const fields = [
   'options',
   'plan',
   'flags',
+  'result',
   'listed',
   'examples',
   'possible_values',
@@ -56,13 +59,14 @@ export function readHeader(mapping: MappingNode, report: Report): PlaybookHeader
     return node?.kind === 'sequence' ? node.items : node ? [node] : []
   }
   const planNode = entryOf(mapping, 'plan')?.value
-  const plan = (['ask', 'show'] as const).find(
+  const plan = (['ask', 'confirm', 'show'] as const).find(
     (each) => planNode?.kind === 'scalar' && planNode.value === each,
   )
   if (planNode && !plan)
-    report({ code: 'structure', message: "'plan' must be ask or show", span: planNode.span })
+    report({ code: 'structure', message: "'plan' must be ask, confirm or show", span: planNode.span })
   return {
     plan,
+    hasResult: itemsOf('result').some((node) => toPlain(node) === true),
     listed: entriesOf('listed').map(({ key, value }) => ({ under: key, at: Number(toPlain(value)) }))[0],
     examples: itemsOf('examples').map((node) => textOf(node, 'an example')),
     checks: new Map(itemsOf('checks').map((node) => [textOf(node, 'the name of a check'), node.span])),

@@ -19,6 +19,8 @@ export interface BriefOptions {
   readonly colour: boolean
   /** `plan`: the summary has the messages of the tasks. `apply`: the plan has shown the differences. */
   readonly stage: 'plan' | 'apply' | undefined
+  /** Leaves out the ticks and the closing line, because a result follows. */
+  readonly isQuiet?: boolean
   readonly reviewed?: Reviewed | undefined
   /** Both are undefined outside a terminal. */
   readonly width?: number | undefined
@@ -35,6 +37,7 @@ const slowTaskMs = 10_000
 export function createBriefReporter({
   colour,
   stage,
+  isQuiet,
   reviewed,
   width,
   screen,
@@ -62,7 +65,8 @@ export function createBriefReporter({
   const isKnown = (text: string): boolean => reviewed?.messages.has(text) ?? false
 
   const progress = createProgress(reviewed?.steps ?? [], ({ name, hasFailed, duration }) => {
-    if (!isCheck) printRows([{ mark: hasFailed || stop?.aborted ? '✖' : '✔', text: `${name}  ${duration}` }])
+    if (!isCheck && !isQuiet)
+      printRows([{ mark: hasFailed || stop?.aborted ? '✖' : '✔', text: `${name}  ${duration}` }])
   })
   const status = (): string => `${stage === 'plan' ? 'Planning' : progress.step()}: ${progress.task()}`
 
@@ -118,8 +122,13 @@ export function createBriefReporter({
     )
     const summaries = [...customLines(event.custom), ...summaryLines(unread, paint, width)]
     const hasResult = stage === 'apply' || Object.values(event.stats).some(({ changed }) => changed > 0)
-    if (hasResult && !isCheck && event.exitCode === 0) print([`Done in ${seconds(event.durationMs)}.`])
-    else if (stage !== 'plan' && ((hasResult && isCheck) || (!hasPrinted && summaries.length === 0)))
+    if (!isQuiet && hasResult && !isCheck && event.exitCode === 0)
+      print([`Done in ${seconds(event.durationMs)}.`])
+    else if (
+      !isQuiet &&
+      stage !== 'plan' &&
+      ((hasResult && isCheck) || (!hasPrinted && summaries.length === 0))
+    )
       print([closingLine(event)])
     print(summaries)
     const next = nextLine(event)

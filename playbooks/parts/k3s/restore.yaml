@@ -14,6 +14,7 @@
   roles: [k3s_restore]
 
 - name: Check and stop the agents
+  vars: { kube_phase: restore-stop, tsplay_topic: step }
   hosts: <%= k3s_agents %>
   become: true
   gather_timeout: <%= cluster_facts_timeout %>
@@ -26,6 +27,7 @@
       when: facts.k3s.role !== null
 
 - name: Stop the servers
+  vars: { kube_phase: restore-stop, tsplay_topic: step }
   hosts: <%= k3s_remaining_servers %>
   become: true
   any_errors_fatal: true
@@ -34,6 +36,7 @@
     - include_role: { name: k3s_restore, tasks_from: stop.yaml }
 
 - name: Restore the data on one server
+  vars: { tsplay_topic: step }
   hosts: <%= k3s_remaining_servers %>
   become: true
   any_errors_fatal: true
@@ -42,6 +45,7 @@
     - include_role: { name: k3s_restore, tasks_from: data.yaml }
 
 - name: Join the other servers, one at a time
+  vars: { kube_phase: restore-restore, tsplay_topic: step }
   hosts: <%= k3s_surviving_servers %>
   become: true
   serial: 1
@@ -51,6 +55,7 @@
     - include_role: { name: k3s_restore, tasks_from: join.yaml }
 
 - name: Start the agents
+  vars: { kube_phase: restore-start, tsplay_topic: step }
   hosts: <%= k3s_agents %>
   become: true
   roles: [k3s_cluster]

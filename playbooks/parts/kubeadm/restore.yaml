@@ -30,6 +30,7 @@
     - include_role: { name: kubeadm_restore }
 
 - name: Unpack the snapshot on the etcd hosts
+  vars: { tsplay_topic: step }
   hosts: <%= kubeadm_etcd_users %>
   become: true
   gather_facts: false
@@ -39,6 +40,7 @@
     - include_role: { name: kubeadm_etcd, tasks_from: unpack }
 
 - name: Stop the nodes
+  vars: { kube_phase: restore-stop, tsplay_topic: step }
   hosts: <%= kubeadm_hosts %>
   become: true
   gather_facts: false
@@ -57,6 +59,7 @@
     - include_role: { name: kubeadm_etcd, tasks_from: restore }
 
 - name: Restore the servers
+  vars: { kube_phase: restore-restore, tsplay_topic: step }
   hosts: <%= kubeadm_servers %>
   become: true
   gather_facts: false
@@ -66,6 +69,7 @@
     - include_role: { name: kubeadm_restore, tasks_from: servers }
 
 - name: Start the agents
+  vars: { kube_phase: restore-start, tsplay_topic: step }
   hosts: <%= kubeadm_agents %>
   become: true
   gather_facts: false

@@ -10,7 +10,8 @@
       - k3s_backup_copy_stats.results.every(result => result.stat.checksum === result.item.sha256)
       - k3s_backup_files.some(file => /^(snapshot|db\.tar)/.test(file.name))
       - k3s_backup_files.some(file => file.name === 'token')
-    fail_msg: the copied files differ from those of the hosts; run the backup again
+    fail_msg: the copied files differ from those of the hosts
+    remedies: [{ text: Make the backup again, repeat: true }]
     quiet: true
 
 - name: Write the manifest

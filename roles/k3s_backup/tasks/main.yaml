@@ -20,9 +20,8 @@
 - name: Check that a server with a datastore is running
   assert:
     that: k3s_backup_server !== null
-    fail_msg: >-
-      no server answers, but a snapshot needs a running server: run status.yaml. snapshots.yaml lists the snapshots that k3s has
-      taken, and earlier backups are in <%= k3s_backup_cluster_dir %>
+    fail_msg: no server answers, but a snapshot needs a running server
+    remedies: [{ text: Find the cause, command: status }, { text: List the earlier backups, command: backups }]
     quiet: true
 
 - name: Refuse an empty token
@@ -32,10 +31,10 @@
 - name: Refuse to stop the only server without permission
   assert:
     that: k3s_backup_kind !== 'sqlite' || sqlite === 'stop'
-    fail_msg: >-
-      <%= k3s_backup_server %> stores its data in SQLite, which can only be copied while k3s is stopped. To stop k3s for a short time,
-      add -e sqlite=stop; pods keep running. With cluster-init in server_config_yaml, the server uses etcd instead
+    fail_msg: <%= k3s_backup_server %> stores its data in SQLite, which can only be copied while k3s is stopped
+    remedies: [{ text: Stop k3s for a short time; pods keep running, repeat: true, options: { sqlite: stop } }]
     quiet: true
+  run_once: true
 
 - name: Check the free space
   kube_space: { datastore: <%= k3s_datastore_dir %>, needs: [{ path: <%= k3s_data_dir %>, copies: "<%= k3s_is_backup_server ? 2 : 0 %>" }] }

@@ -10,7 +10,8 @@ export const k3sCertificatesModule = defineControl({
   name: 'k3s_certificates',
   doc: {
     summary: 'Show when the certificates of the nodes expire',
-    description: 'Returns `table`, and `short`: the certificates that expire within `min_days`.',
+    description:
+      'Returns `certificates`, `table`, and `short`: the certificates that expire within `min_days`.',
     examples: [
       '- k3s_certificates: { nodes: "<%= k3s_certificate_nodes %>", min_days: 30 }\n  register: k3s_expiry',
     ],
@@ -38,7 +39,19 @@ export const k3sCertificatesModule = defineControl({
     const first = firstToExpire(rows)
     const shown = rows.filter((row) => all || short.includes(row) || first.includes(row))
     const lines = shown.map((row) => [...cells(row), stateOf(row, min_days)])
-    return { fields: { short, table: alignColumns([heading, ...lines]) } }
+    return {
+      fields: {
+        short,
+        certificates: rows.map(({ host, path, expires, days, isCa }) => ({
+          host,
+          path,
+          expires,
+          days,
+          ca: isCa,
+        })),
+        table: rows.length > 0 ? alignColumns([heading, ...lines]) : ['No host has certificates of k3s.'],
+      },
+    }
   },
 })
 

@@ -19,6 +19,7 @@
     fail_msg: >-
       <%= k3s_ca_dir %> and its subdirectory tls contain none of the files that k3s can replace:
       <%= k3s_ca_given.supported.join(', ') %>
+    setting: ca_dir
     quiet: true
   run_once: true
 
@@ -31,6 +32,6 @@
     fail_msg: >-
       <%= k3s_ca_untrusted.join(', ') %> in <%= k3s_ca_given.dir %> is not signed by the current root CA, or the file lacks the
       certificate chain to it. Nodes with the old and the new CA do not trust each other, so all servers must stop at once, pods that use the
-      API must be restarted, and each copy of the kubeconfig must be fetched again. To install it anyway, add
-      -e force=true -e confirm=<%= cluster_context %>. Nothing was changed
+      API must be restarted, and each copy of the kubeconfig must be fetched again. Nothing was changed
+    remedies: ["To install it anyway, add <%= tsplayOption('force') %> <%= tsplayOption('confirm', cluster_context) %>"]
     quiet: true

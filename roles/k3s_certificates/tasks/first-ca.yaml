@@ -12,6 +12,7 @@
     fail_msg: >-
       k3s on <%= inventory_hostname %> has restarted and still uses the old <%= k3s_ca_outdated.join(', ') %>.
       No token and no other node was changed
+    remedies: [{ text: Look for the cause, command: status }]
     quiet: true
 
 - import_tasks: read-token.yaml

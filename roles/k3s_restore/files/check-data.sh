@@ -1,5 +1,5 @@
 #!/bin/sh
-# Checks an etcd snapshot or SQLite copy and prints the reason if it cannot be restored: check-data.sh FILE DATA_DIR
+# Checks an etcd snapshot or SQLite copy and prints the reason if it cannot be restored: check-data.sh FILE DATA_DIR TOKEN_OPTION
 # Reads the token's password from stdin. Changes nothing.
 file=$1 data=$2
 export LC_ALL=C
@@ -26,7 +26,7 @@ fi
 keys=$(content | tr -cs 'a-z0-9/' '\n' | grep -oE '/bootstrap/[0-9a-f]{12}')
 case $keys in
   '' | *"/$(printf %s "$password" | sha256sum | cut -c 1-12)"*) ;;
-  *) refuse 'is encrypted with another token: give the token of that time with -e snapshot_token_file=FILE' ;;
+  *) refuse "is encrypted with another token: give the token of that time with ${3:-snapshot_token_file}" ;;
 esac
 
 # k3s makes a temporary copy of the data when it starts.

@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import { commandText, optionText } from 'tsplay/kit'
 import type { HostFacts } from 'tsplay/roles/k3s_cluster/lib/types.js'
 import { isSame, type Origin, originProblem } from 'tsplay/roles/kube_backup/lib/origin.js'
 import { isOlder } from 'tsplay/roles/kube_cluster/lib/releases.js'
@@ -17,11 +18,11 @@ export const k3sRestoreProblem = pure(
   }) => {
     if (input.k3s_external_database)
       return (
-        'this cluster stores its data in an external database: run stop.yaml, restore the database with its own tools, ' +
-        'move server/cred and server/tls of the data directory aside on each server, set the token of that time in the inventory, and run cluster.yaml'
+        `this cluster stores its data in an external database: run ${commandText('stop')}, restore the database with its own tools, ` +
+        `move server/cred and server/tls of the data directory aside on each server, set the token of that time in the inventory, and run ${commandText('cluster')}`
       )
     if ([input.backup, input.from, input.snapshot].filter((source) => source !== null).length !== 1)
-      return 'add one of -e backup=DIRECTORY, -e snapshot=NAME (or latest), and -e from=SERVER if too few servers remain'
+      return `add one of ${optionText('backup', 'DIRECTORY')}, ${optionText('snapshot', 'NAME')} (or latest), and ${optionText('from', 'SERVER')} if too few servers remain`
     return `from and lost must be different servers of the inventory (${input.k3s_servers.join(', ')})`
   },
 )
@@ -37,14 +38,15 @@ export const k3sBackupProblem = pure(
     other_cluster: boolean
   }): Text => {
     const { k3s_restore_manifest: manifest, k3s_restore_target: target, k3s_backup_damaged: damaged } = input
-    if (damaged.length > 0) return `damaged or missing in the backup: ${damaged.join(', ')}`
+    if (damaged.length > 0)
+      return `damaged or missing in the backup: ${damaged.join(', ')}. Choose another one: ${commandText('backups')} lists them`
     if (manifest.datastore === 'sqlite' && input.k3s_servers.length > 1)
-      return 'a backup of SQLite can only be restored to a cluster of one server'
+      return 'a backup of SQLite can only be restored to a cluster of one server: create one, and restore it there'
     if (input.other_cluster || isSame(manifest.origin?.identity ?? null, target.identity)) return null
     if (manifest.cluster === input.cluster_context) return originProblem(manifest.origin ?? null, target)
     return (
       `the backup belongs to the cluster ${manifest.cluster}, but this cluster is ${input.cluster_context}. ` +
-      'To restore it anyway, add -e other_cluster=true'
+      `To restore it anyway, add ${optionText('other_cluster')}`
     )
   },
 )
@@ -222,7 +224,7 @@ export const k3sRestoreRolesProblem = pure(
     if (input.hostvars[server]!.k3s_server_role === 'control-plane')
       return `${server} runs no etcd: restore on a server that does. If the snapshot is on ${server}, move it to that server first`
     return input.k3s_restore_api_host === null
-      ? 'all servers with an API are lost: build the cluster again with cluster.yaml, and restore a backup there'
+      ? `all servers with an API are lost: build the cluster again with ${commandText('cluster')}, and restore a backup there`
       : null
   },
 )
@@ -251,12 +253,12 @@ export const k3sRestoreReport = pure(
         : []),
       ...(release && release !== input.k3s_version
         ? [
-            `the servers run ${release}. To stay on it, set it in the inventory (k3s_version) before you run cluster.yaml`,
+            `the servers run ${release}. To stay on it, set it in the inventory (k3s_version) before you run ${commandText('cluster')}`,
           ]
         : []),
       ...(isOtherToken
         ? [
-            'the cluster has the token of the restored data again. Set it in the inventory (token) before you run cluster.yaml: see ' +
+            `the cluster has the token of the restored data again. Set it in the inventory (token) before you run ${commandText('cluster')}: see ` +
               `${input.k3s_server_data_dir}/server/token on ${input.k3s_restore_server}`,
           ]
         : []),

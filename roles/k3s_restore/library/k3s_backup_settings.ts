@@ -1,5 +1,5 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
-import { bool, existsSync, readFileSync, text } from 'tsplay/kit'
+import { bool, existsSync, optionText, readFileSync, refusal, text } from 'tsplay/kit'
 import { compareWithBackup, savedSettings } from '../lib/settings.js'
 
 export const k3sBackupSettings = defineControl({
@@ -39,8 +39,12 @@ export const k3sBackupSettings = defineControl({
     const dropped = [...new Set(found.flatMap((each) => each.dropped))]
     if (dropped.length === 0 || accept) return { fields: { warnings } }
     throw new ModuleFailure(
-      `${warnings.join('. ')}. k3s can delete the restored objects of ${dropped.join(', ')}. Enable that again first: with tsplay apply, ` +
-        'or, if the cluster is down, in the settings on each server. To accept the loss, add -e discard_data=true. No node was stopped',
-    )
+      refusal(
+        `${warnings.join('. ')}. k3s can delete the restored objects of ${dropped.join(', ')}`,
+        { text: 'Enable that again in the inventory, and apply it first', command: 'apply' },
+        'If the cluster is down, enable it in the settings on each server',
+        `To accept the loss, add ${optionText('discard_data')}`,
+      ),
+    ).concluding('No node was stopped')
   },
 })

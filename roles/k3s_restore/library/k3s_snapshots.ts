@@ -1,5 +1,5 @@
 import { defineControl, ModuleFailure, z } from 'tsplay'
-import { bool, int, text } from 'tsplay/kit'
+import { bool, commandText, int, optionText, type Problem, refusal, text, wrongSetting } from 'tsplay/kit'
 import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
 import { snapshotsInListing } from '../lib/s3.js'
 import { databaseCopies, withRelease } from '../lib/saved-data.js'
@@ -60,7 +60,14 @@ export const k3sSnapshotsModule = defineControl({
       ...snapshotsInListing(bucket),
     ]
     const snapshots = [...all].sort((a, b) => b.time - a.time)
-    const listed = { snapshots, table: table(snapshots) }
+    const entries = snapshots.map(({ name, time, host, path, bytes }) => ({
+      name,
+      time: timeText(time),
+      host,
+      path,
+      bytes,
+    }))
+    const listed = { snapshots, entries, table: table(snapshots) }
     if (choose === undefined) return { fields: listed }
     const states = servers.map(({ state }) => state)
     const wanted = choose === 'latest' ? (interruptedSnapshot(states, now) ?? choose) : choose
@@ -69,7 +76,10 @@ export const k3sSnapshotsModule = defineControl({
     const own = wanted === 'latest' && nodes ? ownSnapshots(all, nodes) : all
     if (own.length === 0 && all.length > 0 && !new_machines)
       throw new ModuleFailure(
-        `no server of this cluster took one of the snapshots, so they may be of another cluster. To restore the newest, add -e snapshot=${snapshots[0]!.name}`,
+        refusal(
+          'no server of this cluster took one of the snapshots, so they may be of another cluster',
+          `To restore the newest anyway, use ${optionText('snapshot', snapshots[0]!.name)}`,
+        ),
         listed,
       )
     const chosen = chooseSnapshot(own.length > 0 ? own : all, wanted) ?? unlisted
@@ -88,15 +98,30 @@ export const k3sSnapshotsModule = defineControl({
   },
 })
 
-function notFoundMessage(wanted: string, snapshots: readonly Snapshot[]): string {
-  if (snapshots.length === 0) return 'the servers have no etcd snapshots'
+function notFoundMessage(wanted: string, snapshots: readonly Snapshot[]): Problem {
+  if (snapshots.length === 0)
+    return refusal('the servers have no etcd snapshots', {
+      text: 'Choose a backup instead',
+      command: 'backups',
+    })
   const names = snapshots.slice(0, 5).map(({ name }) => name)
-  return `no server has a snapshot '${wanted}'; the newest are ${names.join(', ')}. To list all, run snapshots.yaml`
+  return wrongSetting(
+    'snapshot',
+    `no server has a snapshot '${wanted}'; the newest are ${names.join(', ')}`,
+    { text: 'List all', command: 'snapshots' },
+  )
 }
 
+const timeText = (seconds: number): string => new Date(seconds * 1000).toISOString().replace('.000', '')
+
 function table(snapshots: readonly Snapshot[]): string[] {
+  if (snapshots.length === 0)
+    return [
+      'The servers have no snapshots. k3s takes them only with etcd, not with SQLite.',
+      `For the backups on your machine, run ${commandText('backups')}`,
+    ]
   const rows = snapshots.map(({ name, host, bytes, time, datastore }) => [
-    new Date(time * 1000).toISOString().replace('.000', ''),
+    timeText(time),
     host ?? 'S3',
     datastore === 'sqlite' ? '-' : `${(bytes / 1_048_576).toFixed(1)} MiB`,
     name,

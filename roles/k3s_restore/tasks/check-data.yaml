@@ -10,7 +10,7 @@
 
 - name: Validate the data to restore
   script:
-    cmd: check-data.sh <%= quote(k3s_restore_source_path) %> <%= quote(k3s_data_dir) %>
+    cmd: check-data.sh <%= quote(k3s_restore_source_path) %> <%= quote(k3s_data_dir) %> <%= quote(tsplayOption('snapshot_token_file', 'FILE')) %>
     stdin: <%= k3s_restore_password %>
   timeout: <%= k3s_reset_timeout %>
   check_mode: false

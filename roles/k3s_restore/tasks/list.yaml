@@ -6,3 +6,8 @@
 - name: Show the snapshots
   debug: { msg: <%= k3s_snapshot_choice.table %> }
   run_once: true
+  when: "!vars.tsplay_result"
+
+- name: Set the result of the command
+  set_summary: { title: Result, lines: <%= k3s_snapshot_choice.table %>, data: { snapshots: <%= k3s_snapshot_choice.entries %> } }
+  when: vars.tsplay_result === true

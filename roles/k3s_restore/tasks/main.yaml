@@ -32,7 +32,8 @@
 - name: Check that k3s is installed
   assert:
     that: facts.k3s.installed !== null && facts.k3s.role === 'server'
-    fail_msg: "<%= inventory_hostname %> is not a k3s server yet: run cluster.yaml first, also on new machines"
+    fail_msg: <%= inventory_hostname %> is not a k3s server yet
+    remedies: [{ text: 'Create the cluster first, also on new machines', command: cluster }]
     quiet: true
 
 - name: Check that the server can join the restored one
@@ -65,7 +66,8 @@
 - name: Check that the server has etcd data
   assert:
     that: k3s_survivor_data.stat.exists
-    fail_msg: <%= inventory_hostname %> has no etcd data; use another server, or restore a backup
+    fail_msg: <%= inventory_hostname %> has no etcd data
+    remedies: [{ text: 'Name another server, or choose a backup', command: backups }]
     quiet: true
   when: from !== null && k3s_is_restore_server
 
@@ -74,6 +76,7 @@
 - import_tasks: release.yaml
 
 - include_tasks: check-data.yaml
+  vars: { tsplay_topic: step }
   when: k3s_is_restore_server && k3s_restore_stage !== 'reset' && k3s_restore_source === 'file'
 
 - name: Store the node name and the start time of the restore

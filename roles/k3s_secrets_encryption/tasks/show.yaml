@@ -6,7 +6,14 @@
 
 - name: Show the encryption status
   debug: { msg: "<%= k3s_encryption.stdout_lines.filter(line => line.trim() !== '') %>" }
-  when: inventory_hostname === k3s_encryption_primary
+  when: inventory_hostname === k3s_encryption_primary && (!vars.tsplay_result || enable || rotate)
+
+- name: Set the result of the command
+  set_summary:
+    title: Result
+    lines: "<%= hostvars[k3s_encryption_primary].k3s_encryption.stdout_lines.filter(line => line.trim() !== '') %>"
+    data: { enabled: <%= k3s_encryption_on %> }
+  when: vars.tsplay_result === true && !enable && !rotate
 
 - name: Check that all servers have the same keys
   assert:

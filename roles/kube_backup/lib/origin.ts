@@ -1,4 +1,4 @@
-import { readFileSync } from 'tsplay/kit'
+import { optionText, readFileSync } from 'tsplay/kit'
 import { type Identity, isSameCluster, readIdentity } from 'tsplay/roles/kube_cluster/lib/identity.js'
 import { filesInTar } from './tar.js'
 
@@ -40,5 +40,5 @@ export function originProblem(backup: Origin | null, cluster: Origin): string | 
   return isRebuilt
     ? null
     : `the backup is of another cluster: it has another CA, another inventory, and the servers ${backup.addresses.join(', ')}. ` +
-        'To restore it into this one, add -e other_cluster=true'
+        `To restore it into this one, add ${optionText('other_cluster')}`
 }

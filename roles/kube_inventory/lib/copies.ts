@@ -14,6 +14,13 @@ interface Feature {
 
 const features: readonly Feature[] = [
   {
+    setting: 'print_kubeconfig',
+    isRequested: ({ value }) => value === true,
+    role: 'kube_kubeconfig',
+    file: 'tasks/print.yaml',
+    appliedWith: 'kube_kubeconfig',
+  },
+  {
     setting: 'firewall_web_enforce',
     isRequested: ({ value }) => value !== null && bool.safeParse(value).data !== false,
     role: 'firewall',

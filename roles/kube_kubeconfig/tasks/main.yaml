@@ -29,3 +29,7 @@
       register: k3s_kubeconfig_new
 
     - import_tasks: write.yaml
+      when: "!kube_prints_kubeconfig"
+
+    - import_tasks: print.yaml
+      when: kube_prints_kubeconfig

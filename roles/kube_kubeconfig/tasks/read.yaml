@@ -2,6 +2,7 @@
 - name: Read the kubeconfig of the controller
   delegate_to: localhost
   become: false
+  when: "!kube_prints_kubeconfig"
   block:
     - name: Check whether the kubeconfig exists
       stat: { path: <%= k3s_kubeconfig_path %>, follow: true }
@@ -16,5 +17,7 @@
     - name: Check that the file is a kubeconfig
       assert:
         that: k3s_kubeconfig_problem === null
-        fail_msg: "<%= k3s_kubeconfig_path %> is not a kubeconfig, so it is left alone: <%= k3s_kubeconfig_problem ?? '' %>. Name another file with -e kubeconfig=FILE"
+        fail_msg: "<%= k3s_kubeconfig_path %> is not a kubeconfig, so it is left alone: <%= k3s_kubeconfig_problem ?? '' %>"
+        setting: kubeconfig
+        remedies: ["Name another file with <%= tsplayOption('kubeconfig', 'FILE') %>"]
         quiet: true

@@ -1,8 +1,9 @@
-import { diagnosisLines } from './diagnosis/text.js'
+import { commandLine, hostList } from 'tsplay/kit'
+import { diagnosisLines, type Line, prose, verbatim } from './diagnosis/text.js'
 import type { ClusterStatus } from './status.js'
 
 /** The columns fit an 80-column terminal. Problems, and values that most hosts share, are printed below the table. */
-const heading = ['HOST', 'ROLE', 'NODE', 'VERSION', 'ETCD', 'CERTS']
+const heading = ['NODE', 'HOST', 'ROLE', 'STATUS', 'VERSION']
 
 /** Returns the table rows: the heading, then one row per host. */
 export function statusRows({ hosts }: ClusterStatus): string[][] {
@@ -10,21 +11,16 @@ export function statusRows({ hosts }: ClusterStatus): string[][] {
 }
 
 function rowOf(host: ClusterStatus['hosts'][number]): string[] {
-  if (!host.reachable) return [host.host, host.role, 'unreachable', '-', '-', '-']
-  const { ready, voter, certificate_days: days } = host
-  return [
-    host.host,
-    host.roles?.join(',') || host.role,
-    ready === null ? '-' : `${ready ? 'Ready' : 'NotReady'}${host.cordoned ? ',cordoned' : ''}`,
-    host.version ?? host.installed ?? '-',
-    voter === null ? '-' : voter ? 'votes' : 'no vote',
-    days === null ? '-' : `${days} days`,
-  ]
+  if (!host.reachable) return [host.name ?? '-', host.host, host.role, 'unreachable', '-']
+  const { ready, service } = host
+  if (service === null && ready === null) return ['-', host.host, host.role, 'not installed', '-']
+  const state = ready === null ? '-' : `${ready ? 'Ready' : 'NotReady'}${host.cordoned ? ',cordoned' : ''}`
+  return [host.name ?? '-', host.host, host.role, state, host.version ?? host.installed ?? '-']
 }
 
 type Reachable = Exclude<ClusterStatus['hosts'][number], { reachable: false }>
 
-/** Summarizes a value across hosts: `firewall: ufw`, or `firewall: ufw on 3 hosts, none on agent-1`. */
+/** Summarizes a value across hosts: `firewall: ufw`, or `firewall: ufw on server-1, none on agent-1`. */
 function summarizeValue(
   name: string,
   hosts: ClusterStatus['hosts'],
@@ -37,26 +33,58 @@ function summarizeValue(
   }
   const [only, ...others] = byValue.keys()
   if (only === undefined) return []
-  const where = (names: readonly string[]) =>
-    names.length > 2 ? `${names.length} hosts` : names.join(' and ')
-  const all = [...byValue].map(([value, names]) => `${value} on ${where(names)}`)
+  const all = [...byValue].map(([value, names]) => `${value} on ${hostList(names)}`)
   return [`${name}: ${others.length === 0 ? only : all.join(', ')}`]
 }
 
 /** The maximum number of problems to list. The rest are only counted. */
 const maxProblems = 20
 
-const truncateProblems = (lines: readonly string[]): string[] => [
-  ...lines.slice(0, maxProblems).map((line) => `  ${line}`),
-  ...(lines.length > maxProblems ? [`  and ${lines.length - maxProblems} more`] : []),
+const truncateProblems = (lines: readonly string[]): Line[] =>
+  [
+    ...lines.slice(0, maxProblems),
+    ...(lines.length > maxProblems ? [`and ${lines.length - maxProblems} more`] : []),
+  ].map((line) => prose(line, 2))
+
+const advice = (text: string, command: Parameters<typeof commandLine>[0]): Line[] => [
+  prose(`${text}:`),
+  verbatim(commandLine(command), 2),
 ]
+
+const emptyHosts = ({ hosts }: ClusterStatus): string[] =>
+  hosts.flatMap((host) => (host.reachable && host.service === null && host.ready === null ? host.host : []))
+
+/** Advises on the hosts that have no diagnosis, because they are empty or cannot be read. */
+function hostAdvice(status: ClusterStatus): Line[] {
+  if (!status.answers) return []
+  const empty = emptyHosts(status)
+  const down = status.hosts.flatMap(({ reachable, name }) => (reachable ? [] : (name ?? [])))
+  return [
+    ...(empty.length > 0 ? advice(`To join ${hostList(empty)}`, { command: 'cluster' }) : []),
+    ...down.slice(0, 3).flatMap((node) =>
+      advice(`${node} does not answer on SSH. Start it or, if it is gone for good, remove it`, {
+        command: 'remove-node',
+        options: { node },
+      }),
+    ),
+  ]
+}
+
+function certificateLines({ hosts }: ClusterStatus): string[] {
+  const days = Math.min(...hosts.flatMap((host) => (host.reachable ? (host.certificate_days ?? []) : [])))
+  return Number.isFinite(days) && days >= 0 ? [`certificates: valid for ${days} days`] : []
+}
 
 /** Returns the summary lines below the table. */
 export function statusLines(
   status: ClusterStatus,
   options: { distribution: string; asked: boolean; database: boolean; readonly etcd?: boolean },
-): string[] {
+): Line[] {
   const { etcd, hosts, nodes, pods_not_running: pods } = status
+  if (options.asked && emptyHosts(status).length === hosts.length)
+    return advice(`${options.distribution} is not installed on these hosts. To install it`, {
+      command: 'cluster',
+    })
   const podLines = pods.map(
     ({ name, state, node }) => `pod ${name}: ${state}${node === null ? '' : ` on ${node}`}`,
   )
@@ -64,25 +92,33 @@ export function statusLines(
   const problems = [...status.problems.slice(0, status.problems.length - pods.length), ...podLines]
   const end =
     problems.length === 0
-      ? ['no problems']
-      : ['problems:', ...truncateProblems(problems), ...diagnosisLines(status.diagnoses)]
+      ? [prose('no problems')]
+      : [
+          prose('problems:'),
+          ...truncateProblems(problems),
+          ...diagnosisLines(status.diagnoses),
+          ...hostAdvice(status),
+        ]
   if (!status.answers)
     return [
-      options.asked ? 'nodes: no server answers' : 'nodes: unknown, because --limit excludes all servers',
+      prose(
+        options.asked ? 'nodes: no server answers' : 'nodes: unknown, because --limit excludes all servers',
+      ),
       ...end,
     ]
   const data = options.database ? 'an external database' : 'SQLite'
-  return [
+  const summary = [
     `nodes: ${nodes.ready} of ${nodes.total} are Ready`,
     etcd === null
       ? `etcd: ${options.etcd ? 'no members found' : `none, the data is in ${data}`}`
       : `etcd: ${etcd.voting} of ${etcd.members} members vote (quorum: ${etcd.quorum})`,
     pods.length === 0 ? 'pods: all are running' : `pods: ${pods.length} not running`,
+    ...certificateLines(status),
     ...summarizeValue('cgroup driver', hosts, ({ cgroup_driver: driver, runtime }) =>
       driver === null ? null : `${driver}${runtime === options.distribution ? '' : ` (${runtime})`}`,
     ),
     ...summarizeValue('firewall', hosts, ({ firewall }) => firewall),
     ...status.warnings.map((warning) => `warning: ${warning}`),
-    ...end,
   ]
+  return [...summary.map((line) => prose(line)), ...end]
 }

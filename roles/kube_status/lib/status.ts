@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto'
+import { commandText } from 'tsplay/kit'
 import { type InventoryHost, matchHosts } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import { cordonLabel, uncheckedLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
 import { quorumOf, zoneWarnings } from 'tsplay/roles/kube_cluster/lib/quorum.js'
@@ -139,7 +140,7 @@ function hostOf(
   const problems = [
     unit === null ? `${distribution} is not installed` : !isActive && `${distribution} is ${service}`,
     (view.installedRole ?? role) !== role &&
-      `is installed as ${view.installedRole}, not as ${role}: run remove-node.yaml -e node=${host}, and then cluster.yaml`,
+      `is installed as ${view.installedRole}, not as ${role}: run ${commandText('remove-node', { node: host })}, and then ${commandText('cluster')}`,
     nodes !== null && node === null && view.isNode && 'not in the cluster',
     node !== null && !node.ready && 'NotReady',
     node?.voter === false && 'does not vote',
@@ -180,7 +181,7 @@ export interface StatusRequest {
   readonly cluster: string
   readonly distribution: string
   readonly hosts: readonly HostView[]
-  /** Hosts of the inventory that --limit excludes. */
+  /** Hosts of the inventory that are unreachable, or that --limit excludes. */
   readonly others?: readonly InventoryHost[]
   readonly problems?: readonly string[]
   readonly warnings?: readonly string[]
@@ -211,9 +212,11 @@ export function statusOf(request: StatusRequest) {
   const unclaimed = (nodes ?? []).filter(
     ({ name }) => !hosts.some((host) => (host.reachable ? host.name : host.host.toLowerCase()) === name),
   )
-  const unlisted = matchHosts(unclaimed, request.others ?? []).flatMap(({ name, host }) =>
-    host === null ? name : [],
-  )
+  const matched = matchHosts(unclaimed, request.others ?? [])
+  const nodeName = (host: string): string | null =>
+    (matched.find((node) => node.host === host) ?? nodes?.find(({ name }) => name === host.toLowerCase()))
+      ?.name ?? null
+  const unlisted = matched.flatMap(({ name, host }) => (host === null ? name : []))
   const pods = (items ?? []).filter((item) => item.kind === 'Pod' && !isHealthyPod(item)).map(podOf)
   const members = [
     ...(nodes ?? []).filter(({ voter }) => voter !== null),
@@ -233,7 +236,7 @@ export function statusOf(request: StatusRequest) {
             quorum: quorumOf(members.length),
           },
     nodes: { total: nodes?.length ?? 0, ready: nodes?.filter(({ ready }) => ready).length ?? 0 },
-    hosts,
+    hosts: hosts.map((host) => (host.reachable ? host : { ...host, name: nodeName(host.host) })),
     nodes_not_in_inventory: unlisted,
     pods_not_running: pods,
     warnings: [...zoneWarnings(memberZones(nodes ?? [], request)), ...(request.warnings ?? [])],
@@ -305,7 +308,7 @@ function describeApiOutage(hosts: readonly ReturnType<typeof hostOf>[], distribu
   const areStopped =
     states.length > 0 && states.every((state) => state !== 'active' && state !== 'activating')
   return areStopped
-    ? `no server answers, because ${distribution} is stopped: ${distribution === 'k3s' ? 'run start.yaml' : 'start the kubelets'}`
+    ? `no server answers, because ${distribution} is stopped: ${distribution === 'k3s' ? `run ${commandText('start')}` : 'start the kubelets'}`
     : 'no server answers'
 }
 

@@ -3,6 +3,7 @@ import { defineControl, z } from 'tsplay'
 import { bool, int, text } from 'tsplay/kit'
 import { hostsArgument } from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
 import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
+import { plainLine, prose, verbatim } from '../lib/diagnosis/text.js'
 import { shellWord } from '../lib/diagnosis/types.js'
 import { type ClusterItem, type HostView, statusOf } from '../lib/status.js'
 import { statusLines, statusRows } from '../lib/status-text.js'
@@ -144,14 +145,11 @@ export const kubeStatusModule = defineControl({
       minDays,
       now: new Date(),
     })
-    return {
-      fields: {
-        status,
-        lines: [
-          ...alignColumns(statusRows(status)),
-          ...statusLines(status, { distribution, asked, database, etcd }),
-        ],
-      },
-    }
+    const rows = [
+      ...alignColumns(statusRows(status)).map((line) => verbatim(line)),
+      prose(''),
+      ...statusLines(status, { distribution, asked, database, etcd }),
+    ]
+    return { fields: { status, rows, lines: rows.map(plainLine) } }
   },
 })

@@ -54,7 +54,7 @@
     cluster: <%= cluster_context %>
     distribution: <%= kube_distribution %>
     hosts: <%= kube_status_hosts %>
-    others: <%= kube_inventory_hosts.filter(host => !ansible_play_hosts_all.includes(host.name)) %>
+    others: <%= kube_inventory_hosts.filter(host => !ansible_play_hosts.includes(host.name)) %>
     problems: <%= [...vars.kube_pools?.problems ?? [], ...kube_status_members.problems ?? [], ...kube_status_chart_problems] %>
     warnings: <%= [...kube_status_members.warnings ?? [], ...kubeWebWarnings(ansible_play_hosts, hostvars), ...kubeStrandedClaims(hostvars[kube_status_answered]?.kube_status_volumes)] %>
     said: <%= kube_status_said %>
@@ -86,11 +86,16 @@
 - name: Show the status
   debug: { msg: <%= kube_status_result.lines %> }
   run_once: true
+  when: "!vars.tsplay_result"
+
+- name: Set the result of the command
+  set_summary: { title: Result, lines: <%= kube_status_result.lines %>, rows: <%= kube_status_result.rows %>, data: <%= kube_status_result.status %> }
+  when: vars.tsplay_result === true
 
 - name: Check that there are no problems
   assert:
     that: kube_status_result.status.problems.length === 0
-    fail_msg: <%= kube_status_result.status.problems.join('; ') %>
+    fail_msg: "<%= vars.tsplay_result ? 'the cluster has problems' : kube_status_result.status.problems.join('; ') %>"
     quiet: true
   run_once: true
   when: strict

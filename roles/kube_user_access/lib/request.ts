@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { optionText } from 'tsplay/kit'
 
 /** A validated request to grant or revoke a user's access with kubeconfig.yaml. */
 export interface UserRequest {
@@ -37,7 +38,7 @@ function nameProblem(kind: string, name: string): string | false {
     return `'${name}' is not valid for a ${kind}: use up to 64 letters, digits and _ . : @ + -`
   return (
     /^(system|kubeadm|k3s):/.test(name) &&
-    `the ${kind} ${name} belongs to the cluster, so its access could not be withdrawn: use role=cluster-admin for an administrator`
+    `the ${kind} ${name} belongs to the cluster, so its access could not be withdrawn: use ${optionText('role', 'cluster-admin')} for an administrator`
   )
 }
 
@@ -45,9 +46,10 @@ function nameProblem(kind: string, name: string): string | false {
 export function optionProblems(options: UserOptions): string[] {
   const { user, lifetime, role, namespace } = options
   const given = (...names: (keyof UserOptions)[]) => names.filter((name) => options[name] !== null)
+  const typed = (name: keyof UserOptions): string => optionText(name, String(options[name]))
   if (user === null)
     return given('user_groups', 'lifetime', 'role', 'namespace', 'all_namespaces', 'revoke').map(
-      (name) => `${name} needs -e user=NAME`,
+      (name) => `${typed(name)} needs ${optionText('user', 'NAME')}`,
     )
   const seconds = secondsOf(lifetime ?? '1d')
   return [
@@ -63,13 +65,13 @@ export function optionProblems(options: UserOptions): string[] {
       `'${namespace}' is not the name of a namespace`,
     options.all_namespaces === true &&
       namespace !== null &&
-      'all_namespaces=true cannot be used with namespace',
+      `${typed('all_namespaces')} cannot be used with ${typed('namespace')}`,
     options.all_namespaces === false &&
       role !== null &&
       namespace === null &&
-      'all_namespaces=false needs -e namespace=NAME',
+      `${typed('all_namespaces')} needs ${optionText('namespace', 'NAME')}`,
     ...(options.revoke ? given('user_groups', 'lifetime', 'role') : []).map(
-      (name) => `revoke=true cannot be used with ${name}`,
+      (name) => `${typed('revoke')} cannot be used with ${typed(name)}`,
     ),
   ].filter((problem) => problem !== false)
 }
@@ -83,7 +85,7 @@ export function optionWarnings({
 }: UserOptions): string[] {
   if (role === null || namespace !== null || allNamespaces) return []
   return [
-    `${user} gets the role ${role} in ALL namespaces, kube-system included. To limit it, add -e namespace=NAME; if that is intended, add -e all_namespaces=true`,
+    `${user} gets the role ${role} in ALL namespaces, kube-system included. To limit it, add ${optionText('namespace', 'NAME')}; if that is intended, add ${optionText('all_namespaces')}`,
   ]
 }
 

@@ -48,7 +48,8 @@
     - name: Check that the certificate was issued
       assert:
         that: k3s_person_signed.stdout !== ''
-        fail_msg: the cluster has not signed the request in time, so no access was given. Check kube-controller-manager with status.yaml
+        fail_msg: the cluster has not signed the request in time, so no access was given
+        remedies: [{ text: Check kube-controller-manager, command: status }]
         quiet: true
   always:
     - name: Delete the request

@@ -29,7 +29,7 @@
   when: k3s_person_plan.applied.length > 0 && !(ansible_check_mode && k3s_person_plan.deleted.length > 0)
 
 - name: Show the granted access
-  debug: { msg: "<%= [`kubeconfig: ${k3s_person_file}`, ...k3sPersonReport(k3s_person, k3s_person_plan.access, k3s_person_certificate)] %>" }
+  debug: { msg: "<%= [...vars.tsplay_result ? [] : [`kubeconfig: ${k3s_person_file}`], ...k3sPersonReport(k3s_person, k3s_person_plan.access, k3s_person_certificate)] %>" }
   when: "!k3s_person.revoke"
 
 - name: Warn about a cluster-wide role

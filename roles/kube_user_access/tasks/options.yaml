@@ -8,6 +8,7 @@
     namespace: <%= vars.namespace ?? null %>
     all_namespaces: <%= vars.all_namespaces ?? null %>
     revoke: <%= vars.revoke ?? null %>
+  run_once: true
   register: k3s_person_options
 
 - name: Store the request

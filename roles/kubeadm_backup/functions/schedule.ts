@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import { commandText } from 'tsplay/kit'
 import type { Hosts, HostVars, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import { unitWord } from 'tsplay/roles/kubeadm_cluster/lib/documents.js'
 import type { HostFacts } from 'tsplay/roles/kubeadm_cluster/lib/types.js'
@@ -62,7 +63,7 @@ export const kubeadmScheduledBackup = pure(
     const names = [...new Set(all.map(({ name }) => name))].join(', ')
     const problem = names
       ? `no server has the backup ${wanted}. They have ${names}`
-      : 'no server has a scheduled backup in kubeadm_backup_host_dir: use -e backup=DIRECTORY'
+      : `no server has a scheduled backup in kubeadm_backup_host_dir: ${commandText('backups')} lists those on your machine`
     return { host: null, name: null, problem }
   },
 )

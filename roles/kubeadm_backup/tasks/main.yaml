@@ -1,7 +1,9 @@
 - name: Refuse a backup without the keys
   assert:
     that: toBool(vars.with_tls ?? true)
-    fail_msg: with_tls=false is only for k3s, because a backup of kubeadm cannot be restored without its keys. Remove the option
+    fail_msg: <%= tsplayOption('with_tls', false) %> is only for k3s, because a backup of kubeadm cannot be restored without its keys
+    setting: with_tls
+    remedies: [Remove the option]
     quiet: true
 
 - name: Refuse to back up an external etcd

@@ -5,6 +5,7 @@
 - name: Refuse an invalid schedule
   assert:
     that: kubeadm_calendar.stdout === ''
+    setting: kubeadm_backup_schedule
     fail_msg: "kubeadm_backup_schedule is no calendar event of systemd, such as daily: <%= kubeadm_calendar.stdout %>"
     quiet: true
 

@@ -10,6 +10,7 @@
 - name: Check that the backup is complete
   assert:
     that: kubeadm_damaged.length === 0
+    remedies: [{ text: 'Make the backup again, or choose another one', command: backups }]
     fail_msg: "missing or damaged in <%= kubeadm_verified %>: <%= kubeadm_damaged.join(', ') %>"
     quiet: true
   vars:

@@ -25,6 +25,13 @@ export const kubeadmExpiry = pure(
     const cells = shown.map(({ host, path, expires, days }) => [host, path, expires, String(days)])
     return {
       table: alignColumns([['HOST', 'CERTIFICATE', 'EXPIRES', 'DAYS'], ...cells]),
+      certificates: rows.map(({ host, path, expires, days, isCa }) => ({
+        host,
+        path,
+        expires,
+        days,
+        ca: isCa,
+      })),
       short: expiring.map(({ host, path }) => `${host} ${path}`),
       expired: expired.map(({ host }) => host),
       kubelets: expired

@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import { versionCompare } from 'tsplay/kit'
+import { commandText, optionText, versionCompare } from 'tsplay/kit'
 import type { Origin } from 'tsplay/roles/kube_backup/lib/origin.js'
 import { serverUrl } from 'tsplay/roles/kube_cluster/lib/address.js'
 import type { Hosts, HostVars, Settings, TaskResult } from 'tsplay/roles/kube_cluster/lib/types.js'
@@ -33,7 +33,9 @@ export const kubeadmRestoreProblems = pure(
     const { state, etcd_dir: etcdDir, conflicts = [] } = input.facts.kubeadm
     const isServer = wanted.role === 'server'
     if (!state.joined)
-      return isServer ? ['this server has no cluster to restore into: run cluster.yaml first'] : []
+      return isServer
+        ? [`this server has no cluster to restore into: run ${commandText('cluster')} first`]
+        : []
     const settings = JSON.parse(wanted.fixed)
     const release = [wanted.release, state.release, isServer ? state.api_release : wanted.release].find(
       (each) => each !== backup.version,
@@ -41,7 +43,7 @@ export const kubeadmRestoreProblems = pure(
     const needsConfirmation = input.kube_answering.length > 0 && state.begun !== 'restore' && isServer
     return [
       release !== undefined &&
-        `the backup is of ${backup.version}, not of ${release}: run reset.yaml, then cluster.yaml with kubeadm_version ${backup.version}`,
+        `the backup is of ${backup.version}, not of ${release}: run ${commandText('reset')}, then ${commandText('cluster')} with kubeadm_version ${backup.version}`,
       ...dataSettings.map(
         (name) =>
           isServer &&
@@ -60,7 +62,7 @@ export const kubeadmRestoreProblems = pure(
       ...(isServer ? conflicts : []),
       needsConfirmation &&
         input.confirm !== input.cluster_context &&
-        `the cluster works, and would lose its present data: to restore it anyway, add -e confirm=${input.cluster_context}`,
+        `the cluster works, and would lose its present data: to restore it anyway, add ${optionText('confirm', input.cluster_context)}`,
     ].filter((problem) => problem !== false)
   },
 )

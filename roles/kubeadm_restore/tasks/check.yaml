@@ -6,7 +6,7 @@
       - "['from', 'lost', 'delete_stale'].every(name => vars[name] === undefined)"
       - kubeadm_has_etcd || kubeadm_has_etcd_hosts
     fail_msg: >-
-      a kubeadm cluster is restored with either -e backup=DIRECTORY or -e snapshot=NAME, and only if tsplay runs its etcd.
+      a kubeadm cluster is restored with either a backup or <%= tsplayOption('snapshot', 'NAME') %>, and only if tsplay runs its etcd.
       Remove lost servers from the inventory
     quiet: true
 
@@ -14,7 +14,7 @@
   kube_refuse: { problems: "<%= kubeAllServersProblems('a restore', kubeadm_servers, ansible_play_hosts_all) %>" }
 
 - name: Check that this is a kubeadm backup
-  assert: { that: kubeadm_restore_manifest.distribution === 'kubeadm', fail_msg: this is a backup of k3s, quiet: true }
+  assert: { that: kubeadm_restore_manifest.distribution === 'kubeadm', fail_msg: this is a backup of k3s, remedies: [{ text: Choose one of kubeadm, command: backups }], quiet: true }
 
 - import_role: { name: kubeadm_backup, tasks_from: verify }
   vars: { kubeadm_verified: <%= kubeadm_backup_dir %> }

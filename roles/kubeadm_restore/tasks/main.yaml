@@ -25,6 +25,7 @@
 
 # Unpack first, so that an unreadable snapshot fails the run while the cluster is still up.
 - name: Unpack the snapshot
+  vars: { tsplay_topic: step }
   when: kube_is_server
   block:
     - include_role: { name: kubeadm_node }

@@ -49,6 +49,10 @@ export interface AppOptions extends Omit<RunFields, OptionalField>, Partial<Pick
   readonly showsResults?: boolean | undefined
   /** Shows the plan of a check run. `ask` and `yes` then run for real: after a question, or without one. */
   readonly review?: 'ask' | 'yes' | 'show' | undefined
+  /** In a terminal and without `confirm`, shows the plan, and asks for the name in `tsplay_confirmation`. */
+  readonly asksForName?: boolean | undefined
+  /** Prints only the result of the playbook. Unlike `text`, the other formats are for programs. */
+  readonly result?: 'text' | 'json' | 'file' | undefined
   /** A saved plan, which the new one must equal. */
   readonly planFile?: string | undefined
   /** The file in which to save the plan. */

@@ -40,6 +40,8 @@ export interface Prediction {
   readonly summaries: readonly Summary[]
   /** The secret of the hosts that the playbook has stored in `tsplay_plan_key`. */
   readonly key: string | undefined
+  /** What the user must type instead of yes. */
+  readonly confirmation?: string | undefined
   readonly redactor: Redactor
   readonly clock: RunClock
   readonly loadedFiles: readonly string[]
@@ -50,9 +52,9 @@ const title = 'Plan'
 
 const usesFile = ({ planOut, planFile }: AppOptions): boolean => (planOut ?? planFile) !== undefined
 
-const keyOf = ({ hosts }: Run): string | undefined =>
+const textOf = ({ hosts }: Run, variable: string): string | undefined =>
   [...hosts.values()]
-    .map(({ variables }) => variables.get('tsplay_plan_key')?.value.constant?.value)
+    .map(({ variables }) => variables.get(variable)?.value.constant?.value)
     .find((value): value is string => typeof value === 'string' && value !== '')
 
 function conclude(
@@ -62,7 +64,7 @@ function conclude(
   options: AppOptions,
   startMs: number,
 ): Omit<Prediction, 'loadedFiles' | 'taskFiles'> {
-  const [own, key, { redactor }] = [run.summaries.get(title), keyOf(run), run]
+  const [own, key, { redactor }] = [run.summaries.get(title), textOf(run, 'tsplay_plan_key'), run]
   const outline = own?.outline ?? emptyOutline
   const unkeyed = 'the saved plan does not compare secrets, because the hosts have no key yet'
   const warnings = [...outline.warnings, ...(usesFile(options) && key === undefined ? [unkeyed] : [])]
@@ -81,6 +83,7 @@ function conclude(
   }))
   return {
     ...{ exitCode: exitCode as ExitCode, isComplete, plan, findings, summaries, key, redactor },
+    confirmation: options.asksForName ? textOf(run, 'tsplay_confirmation') : undefined,
     hasChanges: allChanges(plan).length + plan.steps.length > 0,
     clock: clockOf(run, startMs),
     rows,

@@ -1,31 +1,19 @@
 import { dirname, resolve } from 'node:path'
 import { existsSync, statSync } from '../../disk.js'
 import { createCheckedProbes } from '../../engine/task/checked-probes.js'
-import { Interrupted, usage } from '../../errors.js'
+import { usage } from '../../errors.js'
 import { type ExitCode, exitCodes } from '../../exit-codes.js'
 import { createBriefReporter } from '../../report/brief.js'
 import { oneLine } from '../../report/format.js'
 import type { AppOptions } from '../options/options.js'
 import type { ProcessContext } from '../process-context.js'
-import { askTerminal, createAsk } from '../prompt.js'
 import { replaceFile } from '../replace-file.js'
 import { stampOf } from '../resume/watch-files.js'
+import { refusal } from './consent.js'
 import { bindingLines, fingerprintOf } from './fingerprint.js'
 import { differencesOf, readPlan } from './plan-file.js'
 import { type Loaded, type Prediction, predict, reviewedIn } from './predict.js'
 import { planMarkdown } from './text.js'
-
-/** @returns undefined if the user agrees, or else the reason */
-async function refusal(context: ProcessContext): Promise<string | undefined> {
-  const ask = createAsk(context, {}, context.ask ?? askTerminal)
-  try {
-    const answer = await ask('\nMake these changes? Type yes to continue', { private: false })
-    return answer.trim().toLowerCase() === 'yes' ? undefined : 'the answer was not yes'
-  } catch (error) {
-    if (error instanceof Interrupted) return 'interrupted'
-    return `${(error as Error).message}. To continue without the question, add --yes`
-  }
-}
 
 function stop({ stderr }: ProcessContext, reason: string): ExitCode {
   stderr.write(`\nNothing was changed: ${reason}\n`)
@@ -40,7 +28,7 @@ async function confirm(
   shown: Prediction,
 ): Promise<ExitCode> {
   const stamps = shown.taskFiles.map(stampOf)
-  const reason = await refusal(context)
+  const reason = await refusal(context, shown.confirmation)
   if (reason !== undefined) {
     const exitCode = stop(context, reason)
     return context.stop.aborted ? exitCodes.interrupted : exitCode
@@ -118,13 +106,16 @@ export async function runReviewed(
   const saved = planFile === undefined ? undefined : readPlan(resolve(context.cwd, planFile))
   const sharing = { ...options, checkedProbes: createCheckedProbes() }
   const shown = await predict(loaded, review === 'yes' ? { ...sharing, locksFirst: true } : options, context)
-  if (shown.exitCode !== exitCodes.ok) return shown.exitCode
+  // A playbook that has come as far as naming its confirmation goes on without the unreachable hosts.
+  const goesOn = shown.confirmation !== undefined && shown.exitCode === exitCodes.unreachable
+  if (shown.exitCode !== exitCodes.ok && !goesOn) return shown.exitCode
   const differences = saved ? differencesOf(saved, fingerprintOf(shown, options, context.cwd)) : []
   if (differences.length > 0) return stop(context, staleText(planFile!, differences))
   if (!shown.hasChanges) return exitCodes.ok
   const exitCode = review === 'ask' ? await confirm(loaded, sharing, context, shown) : exitCodes.ok
   if (exitCode !== exitCodes.ok) return exitCode
   const extraVars = new Map([...options.extraVars, ['tsplay_approved', shown.summaries]])
+  if (shown.confirmation !== undefined) extraVars.set('confirm', shown.confirmation)
   // Drains, restarts and removals are steps. They are planned from a new survey.
   const real = { ...(shown.plan.steps.length > 0 ? options : sharing), extraVars }
   return loaded.run(real, { ...context, reviewed: reviewedIn(shown) })

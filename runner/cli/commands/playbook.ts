@@ -7,6 +7,7 @@ import { parseArguments } from '../arguments.js'
 import { commandForm } from '../command-hints.js'
 import { noInventory, withDefaultInventory } from '../default-inventory.js'
 import { flagHints, withFlags } from '../flags/read.js'
+import { resultFormat, resultOutput } from '../flags/result.js'
 import { argumentOf, parserRows, placeholderOf } from '../flags/table.js'
 import { playbookCommandHelp } from '../help.js'
 import type { PlaybookCommand, reviewOptions } from '../playbook-commands.js'
@@ -17,13 +18,15 @@ import type { RunRequest } from '../start-run.js'
 const refusedOptions = ['on', 'shard', 'resume', 'step', 'start-at-task', 'tags', 'skip-tags'] as const
 
 /** Advice for the options of other commands. */
-function optionHints({ name, flags }: PlaybookCommand): Record<string, string> {
+function optionHints({ name, flags, header }: PlaybookCommand): Record<string, string> {
   const confirm = flags.get('confirm')
   return {
     yes: confirm
-      ? `--yes accepts no loss of data. --${confirm.flag} takes ${confirm.description}`
+      ? `a yes accepts no loss of data: in a script, --${confirm.flag} takes the name of the cluster`
       : `tsplay ${name} does not ask for a yes`,
     plan: 'only tsplay apply takes a saved plan',
+    o: `tsplay ${name} has no result to print; --output jsonl prints its events`,
+    json: header.hasResult ? 'did you mean -o json?' : '--output jsonl prints the events of a run',
     markdown: 'only tsplay plan writes Markdown',
     ...flagHints(flags),
   }
@@ -51,12 +54,16 @@ function parse(command: PlaybookCommand, argv: readonly string[], cwd: string) {
   if (given.version && argument !== undefined)
     throw usage('--version prints the version of tsplay', `did you mean tsplay ${name} ${argument}?`)
   const asks = header.plan === 'ask'
-  const refused = (asks || name === 'plan') && refusedOptions.find((each) => given[each] !== undefined)
-  if (refused) throw usage(`--${refused} cannot be used with tsplay ${name}`)
+  const partial = refusedOptions.find((each) => given[each] !== undefined)
+  if (partial && (asks || name === 'plan')) throw usage(`--${partial} cannot be used with tsplay ${name}`)
   const empty = Object.entries({ plan, out, markdown }).find(([, file]) => file === '')
   if (empty) throw usage(`--${empty[0]} needs the name of a file`)
   if (plan !== undefined && given.check) throw usage('--plan and --check cannot be used together')
   const ansible = readAnsibleSettings(process.env, cwd)
+  const { hasResult = false } = header
+  if (hasResult && given.output !== undefined && !resultOutput.choices!.includes(given.output))
+    throw usage(`--output must be one of ${resultOutput.choices!.join(', ')}, not '${given.output}'`)
+  if (hasResult && given.output === 'json') given.output = 'auto'
   const run = withFlags(flags, { argv, values, argument, cwd }, () =>
     readOptions({ ...given, ...(name === 'plan' && { check: true }) }, [playbook], ansible),
   )
@@ -64,6 +71,9 @@ function parse(command: PlaybookCommand, argv: readonly string[], cwd: string) {
   const options: AppOptions = {
     ...run,
     review: run.check ? header.plan && 'show' : asks ? consent : undefined,
+    // A user's copy may not name its confirmation.
+    asksForName: header.plan === 'confirm' && !run.check && !partial && !replacementOf(playbook, cwd),
+    result: resultFormat({ flags, hasResult }, run, values.output),
     planFile: plan,
     planOut: out,
     planMarkdown: markdown,

@@ -24,7 +24,11 @@ export function checkTakenNames(
     const [meaning, ...others] = matchingNames(word, optionTable)
     const isFlag = [...flags.values()].some(({ flag }) => flag === word)
     const found = guardedFirst.find(([name, { flag }]) =>
-      [dashed(name), flag].some((each) => (word === meaning ? each === word : each.startsWith(word))),
+      [dashed(name), flag].some((each) =>
+        word === meaning
+          ? each === word || (each === flag && flag.endsWith(`-${word}`))
+          : each.startsWith(word),
+      ),
     )
     if (meaning === undefined || others.length > 0 || isFlag || !found) continue
     const [variable, { flag, description, if_mistaken: reaction }] = found
@@ -35,10 +39,10 @@ export function checkTakenNames(
     report({
       code: 'option',
       severity: isRefused ? 'error' : 'warning',
-      message: `--${word} ${word === meaning ? `means: ${help}` : `is short for --${meaning}`}${
-        variable in safe ? `. To be safe, --${flag} is ${reaction} unless you set it` : ''
+      message: `--${word} ${word === meaning ? `is an option of every run (${help})` : `is short for --${meaning}`}${
+        variable in safe ? `. To be safe, --${flag} defaults to ${reaction} in this run: ${description}` : ''
       }`,
-      hint: `did you mean --${flag}? That is: ${description}${short ? `. If not, write -${short}` : ''}`,
+      hint: `did you mean --${flag}?${short ? ` If not, write -${short}` : ''}`,
     })
   }
   return safe

@@ -36,6 +36,7 @@ export function flagValue(
   const [format, expected] = formats[type] ?? []
   if (format?.test(text) === false) return fail(`must be ${expected}, not '${text}'`)
   if (type === 'path') {
+    if (text === '-') return fail('needs a path, not -')
     // A shell does not expand the tilde of --flag=~/file.
     const path = text.replace(/^~(?=\/|$)/, homedir)
     return option.exists && !existsSync(resolve(cwd, path)) ? fail(`${text} does not exist`) : path

@@ -82,4 +82,7 @@ export type OutlineChange = z.input<typeof change>
 export type OutlineInput = z.input<typeof outline>
 export type Outline = z.output<typeof outline>
 
-export type OutlinedSummary = Summary & { readonly outline?: Outline | undefined }
+export type OutlinedSummary = Summary & {
+  readonly outline?: Outline | undefined
+  readonly secret?: boolean | undefined
+}

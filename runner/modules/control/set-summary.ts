@@ -16,6 +16,22 @@ export const setSummaryModule = defineControl({
     title: text.describe('The heading.'),
     lines: z.array(text).describe('The text, for people.'),
     data: z.unknown().optional().describe('The same for programs; only the JSON output has it.'),
+    rows: z
+      .array(
+        z.strictObject({
+          text: z.string(),
+          indent: z.number().default(0),
+          isVerbatim: z.boolean().default(false),
+        }),
+      )
+      .optional()
+      .describe('`lines` as rows that a terminal wraps, unless they are verbatim.'),
+    secret: z
+      .boolean()
+      .optional()
+      .describe(
+        'Leave it out of the output and the reports. Only a command that prints the section `Result` shows it.',
+      ),
     outline: outline
       .optional()
       .describe('With the title `Plan`: what `tsplay apply` shows instead of `lines`.'),

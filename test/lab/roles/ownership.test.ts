@@ -82,7 +82,17 @@ const expectNoChanges = (run: PlayResult) => expect(Object.values(changes(run)).
 afterAll(() => Promise.all(hosts.map((name) => lab.fresh(name))))
 
 it('optionsOf lists every playbook that operates on a cluster', () => {
-  const others = ['download', 'prepare', 'reset', 'status', 'conformance', 'docker', 'rootless', 'unlock']
+  const others = [
+    'backups',
+    'download',
+    'prepare',
+    'reset',
+    'status',
+    'conformance',
+    'docker',
+    'rootless',
+    'unlock',
+  ]
   const shipped = readdirSync(`${root}/playbooks`).flatMap((name) => /^(.*)\.yaml$/.exec(name)?.[1] ?? [])
   expect(shipped.sort()).toEqual([...playbooks, ...others].sort())
 })

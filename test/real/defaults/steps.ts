@@ -107,7 +107,7 @@ export async function disableComponents(cluster: Cluster): Promise<void> {
 export async function restoreComponents(cluster: Cluster): Promise<void> {
   const { options } = latestBackup(cluster)
   cluster.set({ k3s_disable: undefined, server_config_yaml: { 'write-kubeconfig-mode': '0640' } })
-  await cluster.refuses(/disable is traefik, but was \(not set\).*tsplay apply/, 'restore', ...options)
+  await cluster.refuses(/disable is traefik, but was \(not set\).*apply.yaml/, 'restore', ...options)
   await apply(cluster)
   assert.match(
     await cluster.play('restore', ...options),

@@ -47,7 +47,7 @@ function moveSteps(state: Case, patient: Patient): Step[] {
   const update = manual(
     `Set the new address in the inventory${server ? ', also in api_endpoint if that is this server' : ''}`,
   )
-  const converge = playbook(state, 'Give it to the nodes', 'cluster.yaml')
+  const converge = playbook(state, 'Give it to the nodes', 'cluster')
   // The start of an agent does not end while it has the old address of a server.
   const restart = server
     ? `service ${unit} restart`
@@ -70,23 +70,23 @@ function moveSteps(state: Case, patient: Patient): Step[] {
     return [
       update,
       ...(node?.ready ? takeDown : []),
-      playbook(state, 'Remove the node', `remove-node.yaml -e node=node/${name}`),
+      playbook(state, 'Remove the node', 'remove-node', { node: `node/${name}` }),
       ...(needsScale(state, [host])
         ? [
-            playbook(state, 'Join it again', 'scale.yaml'),
-            playbook(state, 'Give its address to the nodes', 'cluster.yaml'),
+            playbook(state, 'Join it again', 'scale'),
+            playbook(state, 'Give its address to the nodes', 'cluster'),
           ]
-        : [playbook(state, 'Join it again', 'cluster.yaml')]),
+        : [playbook(state, 'Join it again', 'cluster')]),
     ]
   if (!mustStay && others.length >= quorumOf(members.length))
-    return [manual('Repair the other servers first, then run status.yaml again')]
+    return [manual('Repair the other servers first, then check the status again')]
   const rebuild = 'Rebuild etcd from the data of this server'
   if (distribution === 'k3s')
     return [
       update,
       answered === null
-        ? playbook(state, rebuild, `restore.yaml -e from=${host}`)
-        : confirmedRestore(state, rebuild, `from=${host}`),
+        ? playbook(state, rebuild, 'restore', { from: host })
+        : confirmedRestore(state, rebuild, { from: host }),
       converge,
     ]
   return [
@@ -94,9 +94,9 @@ function moveSteps(state: Case, patient: Patient): Step[] {
     manual(
       'Copy /var/lib/etcd and /etc/kubernetes of the server to a safe place. Go on only if you have a backup',
     ),
-    playbook(state, 'Delete the cluster', 'reset.yaml'),
-    playbook(state, 'Create it again', 'cluster.yaml'),
-    confirmedRestore(state, 'Restore the backup, which loses all later changes', 'backup=DIRECTORY'),
+    playbook(state, 'Delete the cluster', 'reset'),
+    playbook(state, 'Create it again', 'cluster'),
+    confirmedRestore(state, 'Restore the backup, which loses all later changes', { backup: 'DIRECTORY' }),
   ]
 }
 

@@ -1,10 +1,10 @@
+import { hostList } from 'tsplay/kit'
 import { mebibytes } from 'tsplay/roles/kube_cluster/lib/disks.js'
 import { quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import {
   type Case,
   type Diagnosis,
   isStopped,
-  listOf,
   manual,
   namesOf,
   onHosts,
@@ -23,21 +23,22 @@ const isMemberDown = (patient: Patient): boolean =>
 
 function lastResort(state: Case, survivor: string | undefined, lost: readonly string[]): Step[] {
   const off = manual(
-    `Make sure that ${listOf(lost)} stay off: a member that returns would form a second cluster`,
+    `Make sure that ${hostList(lost)} stay off: a member that returns would form a second cluster`,
   )
   if (state.distribution === 'kubeadm')
     return [
       off,
       manual('Delete the lost servers from the inventory'),
-      playbook(state, 'Restore a backup, which loses all later changes', 'restore.yaml -e backup=DIRECTORY'),
+      playbook(state, 'Restore a backup, which loses all later changes', 'restore', { backup: 'DIRECTORY' }),
     ]
-  const source = survivor === undefined ? 'backup=DIRECTORY' : `from=${survivor}`
+  const source = survivor === undefined ? { backup: 'DIRECTORY' } : { from: survivor }
   return [
     off,
     playbook(
       state,
       'Rebuild etcd, and delete the nodes without a host. The last writes may be lost',
-      `restore.yaml -e ${source} -e lost=${lost.join(',')} -e delete_stale=true`,
+      'restore',
+      { ...source, lost: lost.join(','), delete_stale: true },
     ),
     manual('Delete the lost servers from the inventory'),
   ]
@@ -66,7 +67,7 @@ export function quorum(state: Case): Diagnosis[] {
       steps: [
         ...(startsSuffice
           ? []
-          : [manual(`Boot ${listOf(lost)}, or repair the network. The quorum returns by itself`)]),
+          : [manual(`Boot ${hostList(lost)}, or repair the network. The quorum returns by itself`)]),
         ...(down.length > 0 ? [startStep(state, 'Start the stopped members. No data is lost')] : []),
       ],
       otherwise: startsSuffice
@@ -86,7 +87,7 @@ export function unfinishedRestore({ hosts, answered }: Case): Diagnosis[] {
       hosts: restored,
       summary: 'a restore is unfinished',
       evidence: restored.map((host) => `${host} has recorded the start of a restore, but not its end`),
-      steps: [manual('Run the same restore.yaml command again. Do not start the other servers')],
+      steps: [manual('Run the same restore command again. Do not start the other servers')],
       otherwise: [],
     },
   ]
@@ -104,14 +105,14 @@ export function spaceAlarm(state: Case): Diagnosis[] {
         ({ host, probe: { etcd } }) =>
           `${host}: alarm NOSPACE; the database has ${mebibytes(etcd!.sizeKib)}, of which ${mebibytes(etcd!.usedKib)} are in use`,
       ),
-      steps: [playbook(state, 'Compact, defragment and clear the alarm', 'backup.yaml -e defragment=true')],
+      steps: [playbook(state, 'Compact, defragment and clear the alarm', 'backup', { defragment: true })],
       otherwise: [],
     },
   ]
 }
 
 const correctSettings = (state: Case): Step =>
-  playbook(state, 'If the error names a setting, correct it in the inventory, and apply it', 'cluster.yaml')
+  playbook(state, 'If the error names a setting, correct it in the inventory, and apply it', 'cluster')
 
 function serviceCrash(state: Case, { host, unit, service, apiError, probe }: Patient): Diagnosis[] {
   const { restarts, log } = probe
@@ -180,7 +181,7 @@ export function stopped(state: Case): Diagnosis[] {
     {
       cause: 'stopped',
       hosts: namesOf(down),
-      summary: `${state.distribution === 'k3s' ? 'k3s' : 'the kubelet'} is stopped on ${listOf(namesOf(down))}`,
+      summary: `${state.distribution === 'k3s' ? 'k3s' : 'the kubelet'} is stopped on ${hostList(namesOf(down))}`,
       evidence: down.map(({ host, unit, service }) => `${host}: ${unit} is ${service}`),
       steps: [startStep(state, 'Start it')],
       otherwise: [],

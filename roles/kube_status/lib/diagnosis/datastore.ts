@@ -1,3 +1,4 @@
+import { hostList } from 'tsplay/kit'
 import { damagedDatastore, isDamage } from 'tsplay/roles/kube_cluster/lib/damaged-datastore.js'
 import { quorumOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import {
@@ -5,7 +6,6 @@ import {
   confirmedRestore,
   type Diagnosis,
   isFixedEndpoint,
-  listOf,
   manual,
   namesOf,
   needsScale,
@@ -37,27 +37,19 @@ export const needsRestore = (state: Case): boolean =>
 function repairSteps(state: Case, hosts: readonly string[]): Step[] {
   const restore = 'Restore a backup, which loses all later changes'
   if (state.answered !== null && isFixedEndpoint(state, hosts))
-    return [confirmedRestore(state, restore, 'backup=DIRECTORY')]
+    return [confirmedRestore(state, restore, { backup: 'DIRECTORY' })]
   if (state.answered !== null)
     return [
       ...hosts.map((host) =>
-        playbook(
-          state,
-          `Remove ${host}. The other members have the data`,
-          `remove-node.yaml -e node=${host}`,
-        ),
+        playbook(state, `Remove ${host}. The other members have the data`, 'remove-node', { node: host }),
       ),
-      playbook(
-        state,
-        `Join ${listOf(hosts)} again`,
-        needsScale(state, hosts) ? 'scale.yaml' : 'cluster.yaml',
-      ),
+      playbook(state, `Join ${hostList(hosts)} again`, needsScale(state, hosts) ? 'scale' : 'cluster'),
     ]
-  if (!needsRestore(state)) return [manual('Repair the other servers first, then run status.yaml again')]
+  if (!needsRestore(state)) return [manual('Repair the other servers first, then check the status again')]
   const [survivor] = intactMembers(state)
   return state.distribution === 'k3s' && survivor !== undefined
-    ? [playbook(state, 'Rebuild etcd. The last writes may be lost', `restore.yaml -e from=${survivor}`)]
-    : [playbook(state, restore, 'restore.yaml -e backup=DIRECTORY')]
+    ? [playbook(state, 'Rebuild etcd. The last writes may be lost', 'restore', { from: survivor })]
+    : [playbook(state, restore, 'restore', { backup: 'DIRECTORY' })]
 }
 
 export function damagedDatastores(state: Case): Diagnosis[] {
@@ -68,7 +60,7 @@ export function damagedDatastores(state: Case): Diagnosis[] {
     {
       cause: 'datastore',
       hosts,
-      summary: `the datastore of ${listOf(hosts)} is damaged`,
+      summary: `the datastore of ${hostList(hosts)} is damaged`,
       evidence: damaged.map((patient) => `${patient.host}: ${damageOf(patient)}`),
       steps: repairSteps(state, hosts),
       otherwise: [],

@@ -1,6 +1,7 @@
+import { hostList } from 'tsplay/kit'
 import { cordonLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
 import { isOlder, oldestFirst } from 'tsplay/roles/kube_cluster/lib/releases.js'
-import { type Case, type Diagnosis, kubectlOf, listOf, manual, namesOf, onHosts, playbook } from './types.js'
+import { type Case, type Diagnosis, kubectlOf, manual, namesOf, onHosts, playbook } from './types.js'
 
 export function cordons(state: Case): Diagnosis[] {
   const cordoned = state.hosts.filter(({ node }) => node?.cordoned)
@@ -16,14 +17,14 @@ export function cordons(state: Case): Diagnosis[] {
     {
       cause: 'cordoned',
       hosts: namesOf(cordoned),
-      summary: `no pods are scheduled on ${listOf(namesOf(cordoned))}`,
+      summary: `no pods are scheduled on ${hostList(namesOf(cordoned))}`,
       evidence: cordoned.map(
         ({ host, node }) =>
           `${host}: cordoned ${node!.cordonedFor === null ? 'outside tsplay' : `by a run of tsplay that has not finished (${node!.cordonedFor})`}`,
       ),
       steps: [
         ...(byHand.length < cordoned.length
-          ? [playbook(state, 'Repeat the interrupted playbook, or uncordon its nodes', 'cluster.yaml')]
+          ? [playbook(state, 'Repeat the interrupted command, or uncordon its nodes', 'cluster')]
           : []),
         ...(byHand.length > 0
           ? [
@@ -52,13 +53,13 @@ export function releases(state: Case): Diagnosis[] {
     {
       cause: 'release',
       hosts: namesOf(differing),
-      summary: `the release of ${listOf(namesOf(differing))} is ${isAhead ? 'newer' : 'older'} than that of the inventory`,
+      summary: `the version of ${hostList(namesOf(differing))} is ${isAhead ? 'newer' : 'older'} than that of the inventory`,
       evidence: differing.map(
         ({ host, installed, wanted }) => `${host} has ${installed}, the inventory ${wanted}`,
       ),
       steps: [
         ...(isAhead ? [manual(`Set ${state.distribution}_version: ${newest} in the inventory`)] : []),
-        ...(needsUpgrade ? [playbook(state, 'Upgrade the older nodes', 'upgrade.yaml')] : []),
+        ...(needsUpgrade ? [playbook(state, 'Upgrade the older nodes', 'upgrade')] : []),
       ],
       otherwise: [],
     },

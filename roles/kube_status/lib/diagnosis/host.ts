@@ -1,8 +1,8 @@
+import { hostList } from 'tsplay/kit'
 import { type Disk, mebibytes } from 'tsplay/roles/kube_cluster/lib/disks.js'
 import {
   type Case,
   type Diagnosis,
-  listOf,
   manual,
   namesOf,
   onHosts,
@@ -22,7 +22,7 @@ export function clock({ hosts }: Case): Diagnosis[] {
     {
       cause: 'clock',
       hosts: namesOf(wrong),
-      summary: `the clock of ${listOf(namesOf(wrong))}${agree ? ', or that of this machine,' : ''} is wrong`,
+      summary: `the clock of ${hostList(namesOf(wrong))}${agree ? ', or that of this machine,' : ''} is wrong`,
       evidence: wrong.map(
         ({ host, clockMs }) =>
           `${host} is ${Math.round(Math.abs(clockMs) / 1000)} s ${clockMs < 0 ? 'behind' : 'ahead of'} this machine`,
@@ -90,7 +90,7 @@ export const runtimes = ({ hosts }: Case): Diagnosis[] =>
       {
         cause: 'runtime',
         hosts: names,
-        summary: `${unit} does not run on ${listOf(names)}`,
+        summary: `${unit} does not run on ${hostList(names)}`,
         evidence: down.map(({ host, probe }) => `${host}: the service is ${probe.runtime!.state}`),
         steps: [onHosts('Start it', names, `service ${unit} start`)],
         otherwise: [onHosts('Read why it fails', names, `journalctl -u ${unit} -n 30`)],
@@ -107,9 +107,9 @@ export function certificates(state: Case): Diagnosis[] {
     {
       cause: 'certificates',
       hosts: namesOf(expired),
-      summary: `certificates of ${listOf(namesOf(expired))} have expired`,
+      summary: `certificates of ${hostList(namesOf(expired))} have expired`,
       evidence: expired.map((each) => `${each.host}: the first expired at ${timeOf(each)} UTC`),
-      steps: [playbook(state, 'Renew them, also those of the kubelets', 'certificates.yaml -e rotate=true')],
+      steps: [playbook(state, 'Renew them, also those of the kubelets', 'certificates', { rotate: true })],
       otherwise: [],
     },
   ]

@@ -1,5 +1,7 @@
+import { commandText } from 'tsplay/kit'
+
 /** The errors with which a kubelet ends at each start, and their remedies. */
-const knownErrors: readonly (readonly [RegExp, string])[] = [
+const knownErrors = (): readonly (readonly [RegExp, string])[] => [
   [/running with swap on is not supported/i, 'swap is on again: turn it off, also in /etc/fstab'],
   [
     /cgroup driver.* is different from/,
@@ -15,9 +17,9 @@ const knownErrors: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /bootstrap-kubelet\.conf: no such file/,
-    'the certificate of the kubelet is missing or expired: run certificates.yaml -e rotate=true',
+    `the certificate of the kubelet is missing or expired: run ${commandText('certificates', { rotate: true })}`,
   ],
 ]
 
 export const kubeletCause = (error: string): string | null =>
-  knownErrors.find(([pattern]) => pattern.test(error))?.[1] ?? null
+  knownErrors().find(([pattern]) => pattern.test(error))?.[1] ?? null

@@ -1,4 +1,5 @@
-import { type Case, type Diagnosis, listOf, manual, namesOf, playbook } from './types.js'
+import { hostList } from 'tsplay/kit'
+import { type Case, type Diagnosis, manual, namesOf, playbook } from './types.js'
 
 const maxEvidence = 6
 
@@ -14,7 +15,7 @@ export function blockedPorts(state: Case, moved: readonly string[]): Diagnosis[]
     {
       cause: 'port',
       hosts,
-      summary: `a firewall or a route blocks ${ports} between ${listOf(hosts)}`,
+      summary: `a firewall or a route blocks ${ports} between ${hostList(hosts)}`,
       evidence: blocked
         .slice(0, maxEvidence)
         .map(
@@ -22,7 +23,7 @@ export function blockedPorts(state: Case, moved: readonly string[]): Diagnosis[]
         ),
       steps: [
         manual(`Allow ${ports} between these nodes in your own rules, and in firewalls outside the hosts`),
-        playbook(state, "Write tsplay's rules on the hosts again", 'cluster.yaml'),
+        playbook(state, "Write tsplay's rules on the hosts again", 'cluster'),
       ],
       otherwise: [],
     },
@@ -37,9 +38,9 @@ export function podNetwork(state: Case): Diagnosis[] {
     {
       cause: 'pod-network',
       hosts,
-      summary: `the pod network of ${listOf(hosts)} has not passed its check`,
+      summary: `the pod network of ${hostList(hosts)} has not passed its check`,
       evidence: ['the last check has failed, or was interrupted'],
-      steps: [playbook(state, 'Check again. A failure names the nodes and the port', 'cluster.yaml')],
+      steps: [playbook(state, 'Check again. A failure names the nodes and the port', 'cluster')],
       otherwise: [],
     },
   ]

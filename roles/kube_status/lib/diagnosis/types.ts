@@ -8,11 +8,15 @@ export const causes = [
   ...['datastore', 'etcd-space', 'crash', 'stopped', 'api', 'cache', 'pod-network', 'cordoned', 'release'],
 ] as const
 
+type Options = Readonly<Record<string, string | boolean>>
+
 /** One step of a repair. */
 export interface Step {
   readonly text: string
   /** Null if the step has no command. */
   readonly command: string | null
+  /** A command of tsplay, as the text shows it: without the consent to a loss. */
+  readonly run?: { readonly command: string; readonly options: Options }
   /** The hosts that run the command, as root. Empty for the controller. */
   readonly hosts: readonly string[]
 }
@@ -93,24 +97,27 @@ export const onHosts = (text: string, hosts: readonly string[], command: string)
   command,
   hosts,
 })
-export const playbook = ({ tsplay }: Case, text: string, words: string): Step =>
-  onHosts(text, [], `${tsplay} ${words}`)
+
+export function playbook({ tsplay }: Case, text: string, command: string, options: Options = {}): Step {
+  const words = Object.entries(options).map(([name, value]) => ` -e ${name}=${shellWord(String(value))}`)
+  const { confirm: _loses, ...safe } = options
+  return {
+    ...onHosts(text, [], `${tsplay} ${command}.yaml${words.join('')}`),
+    run: { command, options: safe },
+  }
+}
 
 export const namesOf = (hosts: readonly Patient[]): string[] => hosts.map(({ host }) => host)
-
-/** Lists the first three names, and counts the rest. */
-export const listOf = (names: readonly string[]): string =>
-  names.length > 4 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ')
 
 export const isStopped = ({ service }: Patient): boolean => service === 'inactive' || service === 'failed'
 
 /** The step that starts stopped nodes. */
 export const startStep = (state: Case, text: string): Step =>
-  playbook(state, text, state.distribution === 'k3s' ? 'start.yaml' : 'cluster.yaml')
+  playbook(state, text, state.distribution === 'k3s' ? 'start' : 'cluster')
 
 /** The step that restores a cluster whose API answers. */
-export const confirmedRestore = (state: Case, text: string, source: string): Step =>
-  playbook(state, text, `restore.yaml -e ${source} -e confirm=${shellWord(state.cluster)}`)
+export const confirmedRestore = (state: Case, text: string, source: Options): Step =>
+  playbook(state, text, 'restore', { ...source, confirm: state.cluster })
 
 /** Whether remove-node.yaml refuses a server with these names and addresses: the nodes of kubeadm cannot change their endpoint. */
 export const isFixedEndpoint = ({ distribution, endpoint }: Case, names: readonly string[]): boolean =>

@@ -25,7 +25,7 @@ async function readStatus(world: World): Promise<ClusterStatus> {
 }
 
 function byHand(model: Model, world: World, text: string): Promise<unknown> {
-  if (text.startsWith('Run the same restore.yaml')) return operate(model, world, 'restore')
+  if (text.startsWith('Run the same restore command')) return operate(model, world, 'restore')
   if (text.startsWith('Boot ')) return boot(model, world)
   if (text.startsWith('Delete files')) return freeDisk(model, world)
   if (text.startsWith('Give the host')) return swapBack(model, world)

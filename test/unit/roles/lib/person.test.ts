@@ -20,7 +20,7 @@ it('parses the options', () => {
 })
 
 it.each([
-  [{ user: null, role: 'edit' }, /role needs -e user=NAME/],
+  [{ user: null, role: 'edit' }, /role=edit needs -e user=NAME/],
   [{ user: '' }, /not valid for a user/],
   [{ user: '../alice' }, /not valid for a user/],
   [{ user: 'system:admin' }, /belongs to the cluster/],
@@ -30,9 +30,9 @@ it.each([
   [{ lifetime: 30 }, /lifetime 30 is not valid/],
   [{ role: '' }, /not the name of a ClusterRole/],
   [{ role: 'edit', namespace: '' }, /not the name of a namespace/],
-  [{ role: 'edit', namespace: 'shop', all_namespaces: true }, /cannot be used with namespace/],
+  [{ role: 'edit', namespace: 'shop', all_namespaces: true }, /cannot be used with -e namespace/],
   [{ role: 'edit', all_namespaces: false }, /needs -e namespace/],
-  [{ revoke: true, role: 'edit' }, /cannot be used with role/],
+  [{ revoke: true, role: 'edit' }, /cannot be used with -e role/],
 ])('rejects %j', (options, message) => {
   expect(() => alice(options)).toThrow(message)
 })

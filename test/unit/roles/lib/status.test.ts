@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest'
+import { plainLine } from '../../../../roles/kube_status/lib/diagnosis/text.js'
 import { type ClusterItem, type HostView, statusOf } from '../../../../roles/kube_status/lib/status.js'
 import { statusLines, statusRows } from '../../../../roles/kube_status/lib/status-text.js'
+
+const linesOf = (...given: Parameters<typeof statusLines>) => statusLines(...given).map(plainLine)
 
 const release = 'v1.34.2+k3s1'
 const probeOutput = (host: string, state = 'active') =>
@@ -36,7 +39,7 @@ it('reports no problems for a cluster that matches the inventory', () => {
   )
   expect(state.problems).toEqual([])
   expect(state.etcd).toEqual({ members: 1, voting: 1, quorum: 1 })
-  expect(statusLines(state, { distribution: 'k3s', asked: true, database: false })).toEqual([
+  expect(linesOf(state, { distribution: 'k3s', asked: true, database: false })).toEqual([
     'nodes: 2 of 2 are Ready',
     'etcd: 1 of 1 members vote (quorum: 1)',
     'pods: all are running',
@@ -91,8 +94,8 @@ it('reports unhealthy nodes, etcd members and pods', () => {
     'pod n/Running: not ready',
     'pod n/Pending: Pending',
   ])
-  expect(statusRows(state)[1]).toEqual(['s1', 'etcd', 'NotReady,cordoned', release, 'no vote', '-'])
-  expect(statusLines(state, { distribution: 'k3s', asked: true, database: false })).toEqual([
+  expect(statusRows(state)[1]).toEqual(['s1', 's1', 'server', 'NotReady,cordoned', release])
+  expect(linesOf(state, { distribution: 'k3s', asked: true, database: false })).toEqual([
     'nodes: 1 of 2 are Ready',
     'etcd: 0 of 1 members vote (quorum: 1)',
     'pods: 2 not running',
@@ -111,7 +114,7 @@ it('reports unhealthy nodes, etcd members and pods', () => {
 it('does not report servers as down if --limit excludes them', () => {
   const state = status([view('a1')], null, false)
   expect(state.problems).toEqual([])
-  expect(statusLines(state, { distribution: 'k3s', asked: false, database: false })[0]).toMatch(
+  expect(linesOf(state, { distribution: 'k3s', asked: false, database: false })[0]).toMatch(
     /--limit excludes all servers/,
   )
   expect(status([view('s1')], null).problems).toEqual(['no server answers'])
@@ -134,7 +137,8 @@ it('warns if one zone has the etcd majority, using node labels and inventory zon
       zones: { label: 'zone', etcd: { s1: null, s2: null, s3: zone } },
     })
   expect(withZone('c').warnings).toEqual([])
-  expect(statusLines(withZone('b'), { distribution: 'k3s', asked: true, database: false }).slice(-2)).toEqual(
-    [expect.stringMatching(/^warning: zone b has 2 of 3 etcd members/), 'no problems'],
-  )
+  expect(linesOf(withZone('b'), { distribution: 'k3s', asked: true, database: false }).slice(-2)).toEqual([
+    expect.stringMatching(/^warning: zone b has 2 of 3 etcd members/),
+    'no problems',
+  ])
 })

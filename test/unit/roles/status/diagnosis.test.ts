@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { explainFailure } from '../../../../roles/k3s_service/lib/failures.js'
 import { diagnose } from '../../../../roles/kube_status/lib/diagnosis/diagnose.js'
-import { diagnosisLines } from '../../../../roles/kube_status/lib/diagnosis/text.js'
+import { diagnosisLines, plainLine } from '../../../../roles/kube_status/lib/diagnosis/text.js'
 import type { Case, Patient, Step } from '../../../../roles/kube_status/lib/diagnosis/types.js'
 import type { HostProbe } from '../../../../roles/kube_status/lib/probe.js'
 
@@ -242,17 +242,17 @@ it('names etcd, and not the API server that depends on it', () => {
 
 it('suspects the clock of the controller if all hosts agree', () => {
   const [found] = diagnosed({ s1: { clockMs: 60_000 }, a1: { clockMs: 61_000 } }, { members: ['s1'] })
-  expect(found!.summary).toBe('the clock of s1, a1, or that of this machine, is wrong')
+  expect(found!.summary).toBe('the clock of a1, s1, or that of this machine, is wrong')
 })
 
 it('prints the inventory line after an interrupted upgrade with -e, and no restore', () => {
-  expect(diagnosisLines(diagnosed({ s1: { installed: 'v1.35.0' } }))).toEqual([
-    'cause: the release of s1 is newer than that of the inventory',
+  expect(diagnosisLines(diagnosed({ s1: { installed: 'v1.35.0' } })).map(plainLine)).toEqual([
+    'cause: the version of s1 is newer than that of the inventory',
     '  s1 has v1.35.0, the inventory v1.34.2',
     '  next:',
     '    1. Set k3s_version: v1.35.0 in the inventory',
     '    2. Upgrade the older nodes',
-    '       tsplay upgrade.yaml',
+    '       upgrade.yaml',
   ])
 })
 

@@ -1,0 +1,17 @@
+# yaml-language-server: $schema=.schemas/playbook.schema.json
+- description: |
+    Lists the backups on this machine.
+    It contacts no host. tsplay restore BACKUP restores one.
+  listed: { Back up and restore: 31 }
+  options:
+    backup_dir: { type: path, value: DIR, description: directory for backups (backups/ next to the inventory) }
+  result: true
+  possible_values:
+    kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
+
+- import_playbook: parts/shared/kubespray.yaml
+
+- name: List the backups
+  hosts: <%= kube_servers %>
+  gather_facts: false
+  roles: [kube_backups]
