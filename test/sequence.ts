@@ -12,7 +12,7 @@ const slowTests = [
   ...inFolder('lab/clusters', 'apply in-use two-clusters random'),
   ...inFolder('lab/advice', 'advice'),
   ...inFolder('lab/modules', 'cases'),
-  ...inFolder('e2e', 'tutorial'),
+  ...inFolder('e2e', 'transcripts tutorial'),
   ...inFolder('lab/roles', 'plan addons earlier-playbooks earlier-roles'),
   ...inFolder(
     'lab',

@@ -1,4 +1,4 @@
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFileSync } from 'node:child_process'
 import {
   copyFileSync,
   cpSync,
@@ -14,41 +14,26 @@ import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { newVersion, oldVersion } from '../lab/k3s/hosts.js'
 import { openLab } from '../lab/lab.js'
+import { blocksOf, manualHosts, pageOf, tutorialBlocks } from '../lab/operator/manual.js'
+import { requireSudoPassword, sudoPassword, type } from '../lab/operator/workstation.js'
 import { ourLabDir } from '../lab/ours.js'
 import { program } from '../lab/program.js'
 import { isNightly } from '../nightly.js'
 
 const root = resolve(import.meta.dirname, '../..')
 const lab = openLab(ourLabDir())
-/** Maps the example addresses in the documentation to lab hosts. */
-const hosts = { '10.0.0.11': 'server-1', '10.0.0.21': 'agent-1', '10.0.0.22': 'agent-2' }
 const home = mkdtempSync(join(tmpdir(), 'tsplay-tutorial-'))
 const checkout = join(home, 'tsplay')
 /** The target of `npm install -g`. */
 const prefix = join(home, 'global')
-const resetHosts = () => Promise.all(Object.values(hosts).map((name) => lab.fresh(name)))
+const resetHosts = () => Promise.all(Object.values(manualHosts).map((name) => lab.fresh(name)))
 const addressOf = (name: string): string => lab.hosts.find((host) => host.name === name)!.address
 
-/** Returns a page with the addresses and the user of the lab in place of the examples. */
-const pageOf = (page: string): string =>
-  Object.entries(hosts).reduce(
-    (text, [address, name]) => text.replaceAll(address, addressOf(name)),
-    readFileSync(join(root, page), 'utf8').replaceAll('ubuntu', 'debian'),
-  )
+const [install = '', ...quickStart] = blocksOf(lab, 'README.md', { 'v1.37.1+k3s1': oldVersion })
+const [tutorialInstall = '', ...tutorial] = tutorialBlocks(lab, oldVersion, newVersion)
 
-/** Returns the `sh` blocks of a page, with the releases of the lab. */
-const blocksOf = (page: string, releases: Readonly<Record<string, string>> = {}): string[] =>
-  [...pageOf(page).matchAll(/^```sh\n([\s\S]*?)^```$/gm)].map(([, text = '']) =>
-    text.replace(/v1\.\d+\.\d+\+k3s\d/g, (release) => releases[release] ?? release),
-  )
-const [install = '', ...quickStart] = blocksOf('README.md', { 'v1.37.1+k3s1': oldVersion })
-const [tutorialInstall = '', ...tutorial] = blocksOf('docs/tutorial.md', {
-  'v1.36.4+k3s1': oldVersion,
-  'v1.37.1+k3s1': newVersion,
-})
-
-/** Runs the blocks in one shell and returns its stdout. Fails if any command fails. */
-function runBlocks(folder: string, blocks: readonly string[]): string {
+/** Runs the blocks in one terminal and returns the screen. Fails if any command fails. */
+async function runBlocks(folder: string, blocks: readonly string[]): Promise<string> {
   mkdirSync(join(folder, 'group_vars'), { recursive: true })
   // Lab hosts have no internet access, so use local releases. Kubelet v1.35 needs a flag to start on cgroup v1.
   const kubelet = "'kubelet-arg: [fail-cgroupv1=false]'"
@@ -59,6 +44,7 @@ function runBlocks(folder: string, blocks: readonly string[]): string {
   const env = {
     ...process.env,
     HOME: home,
+    SHELL: '/bin/bash',
     KUBECONFIG: undefined,
     PATH: `${prefix}/bin:${process.env.PATH}`,
     npm_config_prefix: prefix,
@@ -67,19 +53,10 @@ function runBlocks(folder: string, blocks: readonly string[]): string {
     TSPLAY_JOURNAL: 'none',
   }
   // `set -e` ignores a failure inside `A && B`.
-  const script = `set -ex\n${blocks.join('\n').replaceAll(' && ', '\n')}`
-  const ran = spawnSync('bash', ['-c', script], { cwd: folder, env, encoding: 'utf8', timeout: 800_000 })
-  expect(ran.status, `${ran.stdout.slice(-6000)}\n${ran.stderr.slice(-4000)}`).toBe(0)
-  return ran.stdout
+  const { code, screen } = await type(blocks.join('\n').replaceAll(' && ', '\n'), { home, cwd: folder, env })
+  expect(code, screen.slice(-8000)).toBe(0)
+  return screen
 }
-
-/** Runs the commands that ask on a terminal, and answers them. */
-const answered = (block: string): string =>
-  block.replace(
-    /^tsplay apply\b[^#\n]*/gm,
-    (command) =>
-      `rm -f terminal; timeout 600 sh -c 'until grep -qs "Type yes" terminal; do sleep 0.2; done; echo yes' | script -qefc 'stty cols 100 rows 40; ${command}' terminal >/dev/null `,
-  )
 
 /** Each installation builds the program again, so without TSPLAY_NIGHTLY the tests use the existing build. */
 const orBuild = (installation: string): string =>
@@ -114,15 +91,13 @@ afterAll(async () => {
   await resetHosts()
 })
 
-it('the README commands work, from a checkout to kubectl get nodes', () => {
-  // The README assumes that SSH access is already set up.
-  copyFileSync(join(lab.dir, 'known_hosts'), join(home, '.ssh/known_hosts'))
-  runBlocks(checkout, [orBuild(install)])
-  expect(readyNodes(runBlocks(join(home, 'readme'), quickStart.map(answered)))).toHaveLength(3)
+it('the README commands work, from a checkout to kubectl get nodes', async () => {
+  await runBlocks(checkout, [orBuild(install)])
+  expect(readyNodes(await runBlocks(join(home, 'readme'), quickStart))).toHaveLength(3)
 }, 900_000)
 
-it("the README's inline commands work on the same cluster", () => {
-  const commands = [...pageOf('README.md').matchAll(/`(tsplay [^\s`]+ [^`]+)`/g)].map(
+it("the README's inline commands work on the same cluster", async () => {
+  const commands = [...pageOf(lab, 'README.md').matchAll(/`(tsplay [^\s`]+ [^`]+)`/g)].map(
     ([, command = '']) => command,
   )
   const folder = join(home, 'inline')
@@ -132,7 +107,7 @@ it("the README's inline commands work on the same cluster", () => {
     join(folder, 'site.yml'),
     '- hosts: all\n  tasks:\n    - debug: msg="on {{ ansible_hostname }}"\n',
   )
-  const output = runBlocks(folder, commands)
+  const output = await runBlocks(folder, commands)
   expect(readFileSync(join(folder, 'inventory.yaml'), 'utf8')).toContain(addressOf('agent-2'))
   expect(output).toContain('on agent-1')
   expect(output).toContain('No blocker')
@@ -142,28 +117,31 @@ it('the tutorial creates and upgrades a cluster, adds an application, scales dow
   await resetHosts()
   for (const path of [join(prefix, 'bin/tsplay'), join(home, '.kube'), join(home, '.ssh/known_hosts')])
     rmSync(path, { recursive: true, force: true })
-  runBlocks(checkout, [orBuild(tutorialInstall)])
+  await runBlocks(checkout, [orBuild(tutorialInstall)])
+  await requireSudoPassword(lab, Object.values(manualHosts))
   // The stand-in for k3s runs no containers, so nothing would answer curl.
-  const blocks = tutorial.filter((block) => !block.startsWith('curl ')).map(answered)
+  const blocks = tutorial.filter((block) => !block.startsWith('curl '))
   const scaling = blocks.findIndex((block) => block.includes('cluster_pool_sizes'))
   const folder = join(home, 'first')
-  const get = async (kinds: string) => (await lab.exec('server-1', `sudo k3s kubectl get ${kinds}`)).stdout
+  const get = async (kinds: string) =>
+    (await lab.exec('server-1', `echo ${sudoPassword} | sudo -S k3s kubectl get ${kinds}`)).stdout
   const upgradedNodes = async () => (await get('nodes --no-headers')).match(/ Ready .*v1\.35\.0\+k3s1/g)
 
-  expect(readyNodes(runBlocks(folder, blocks.slice(0, scaling)))).toHaveLength(3)
+  expect(readyNodes(await runBlocks(folder, blocks.slice(0, scaling)))).toHaveLength(3)
   expect(await upgradedNodes()).toHaveLength(3)
   for (const kind of ['deployment', 'service', 'ingress'])
     expect(await get(`${kind} hello -o name`), kind).toContain('/hello')
 
-  runBlocks(folder, blocks.slice(scaling, -1))
+  await runBlocks(folder, blocks.slice(scaling, -1))
   expect(await upgradedNodes()).toHaveLength(2)
   expect((await lab.exec('agent-2', 'command -v k3s')).stdout).toBe('')
 
-  runBlocks(folder, blocks.slice(-1))
+  await runBlocks(folder, blocks.slice(-1))
   expect((await lab.exec('server-1', 'command -v k3s')).stdout).toBe('')
 }, 900_000)
 
 it('the commands of docs/adopt.md create a cluster from a k3s-ansible inventory', async () => {
+  await requireSudoPassword(lab, Object.values(manualHosts), false)
   const folder = join(home, 'second')
   // The repository has its own role with the name of a shipped one.
   mkdirSync(join(folder, 'roles/k3s_server/tasks'), { recursive: true })
@@ -184,7 +162,7 @@ it('the commands of docs/adopt.md create a cluster from a k3s-ansible inventory'
     api_endpoint: "{{ hostvars[groups['server'][0]]['ansible_host'] | default(groups['server'][0]) }}"
 `,
   )
-  runBlocks(folder, blocksOf('docs/adopt.md').map(answered))
+  await runBlocks(folder, blocksOf(lab, 'docs/adopt.md'))
   const nodes = (await lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')).stdout
   expect(nodes.match(/ Ready /g), nodes).toHaveLength(2)
 }, 900_000)

@@ -50,7 +50,8 @@ export const reserveSubnet = (dir: string): Promise<LabState> =>
   withMachineLock(async () => {
     const { bridge, mac, seed } = labNames(dir)
     const inUse = (await runOrThrow('ip', ['-4', '-o', 'addr'])) + (await runOrThrow('ip', ['-4', 'route']))
-    const subnet = chooseSubnet(seed, takenRanges(inUse + otherSubnets(bridge)))
+    // With three digits, addresses have the same length in every lab, which the transcripts need.
+    const subnet = chooseSubnet(100 + (seed % 100), takenRanges(inUse + otherSubnets(bridge)))
     const state = {
       version: 1 as const,
       bridge,

@@ -11,6 +11,7 @@ import { installDatabase, removeNameServers } from './services.js'
 import { createByEarlier } from './shared/earlier.js'
 import { checkAfter, steps } from './steps.js'
 import { type TopologyName, topologies } from './topologies.js'
+import { tutorialScenario } from './tutorial.js'
 
 const [old, next] = options.k3s ? parseK3s(options.k3s).versions : []
 const build = buildIn(resolve(options.tsplay ?? resolve(import.meta.dirname, '../..')))
@@ -52,5 +53,6 @@ function scenarioOf(name: TopologyName): Scenario<Cluster> {
 const names = Object.keys(topologies) as TopologyName[]
 describeScenarios('real', {
   ...Object.fromEntries(names.map((name) => [name, scenarioOf(name)])),
+  tutorial: tutorialScenario(build.program),
   objects: objectsScenario(true),
 })

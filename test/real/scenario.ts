@@ -50,17 +50,17 @@ function lookUp<T>(kind: string, all: Readonly<Record<string, T>>, name: string)
 }
 
 /** Declares a test for each step of the chosen scenarios. The first failure skips the rest of its scenario. */
-export function describeScenarios<Fixture>(
+export function describeScenarios<Fixtures extends Record<string, unknown>>(
   project: keyof typeof scenarioProjects,
-  scenarios: Readonly<Record<string, Scenario<Fixture>>>,
+  scenarios: { readonly [Name in keyof Fixtures]: Scenario<Fixtures[Name]> },
   defaults: readonly string[] = Object.keys(scenarios),
 ): void {
   const dir = `${labDir()}-${project}`
   for (const name of chosenScenarios.length > 0 ? chosenScenarios : defaults) {
-    const scenario = lookUp('scenario', scenarios, name)
+    const scenario = lookUp('scenario', scenarios as Record<string, Scenario<unknown>>, name)
     if (scenario.lacks) throw new Error(`the scenario ${name} needs ${scenario.lacks}`)
     describe(name, () => {
-      let fixture: Fixture
+      let fixture: unknown
       let hasFailed = false
       beforeAll(async () => {
         if (!options.continue) {

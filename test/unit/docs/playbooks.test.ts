@@ -1,6 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
+import { optionTable } from '../../../runner/app/options/option-table.js'
+import { playbookCommand } from '../../../runner/cli/playbook-commands.js'
 import { type ArgumentOption, checkOption } from '../../../runner/modules/control/validate-argument-spec.js'
 import { optionsOf, shippedRoles } from '../../../scripts/docs/roles.js'
 
@@ -30,16 +32,6 @@ it('docs/cluster-commands.md documents exactly the shipped playbooks, each once 
     expect(section).toMatch(new RegExp(`^tsplay (-i \\S+ )?${section.split('\n')[0]}\\b`, 'm'))
   for (const [, name] of commands.matchAll(/^tsplay (?:-i \S+ )?([a-z-]+)(?: -|\.yaml|$)/gm))
     expect([...playbooks, 'plan.yaml']).toContain(`${name}.yaml`)
-})
-
-it('each playbook declares the options documented in docs/cluster-commands.md', () => {
-  for (const section of commands.split(/^### /m).slice(1)) {
-    const name = `${section.split('\n')[0]}.yaml`
-    const [{ description, options = {} }] = parse(read(`playbooks/${name}`))
-    const shown = [...section.matchAll(/(?: -e |^\| `)(\w+)/gm)].map(([, option]) => option)
-    expect(description, name).toMatch(/^.{20,110}\.$/m)
-    expect(Object.keys(options), name).toEqual(expect.arrayContaining(shown))
-  }
 })
 
 it('docs/commands.md lists the commands that ask', () => {
@@ -74,16 +66,18 @@ it('the pages on settings refer only to existing playbooks, roles and variables'
   expect(names.filter((name) => !known.includes(name))).toEqual([])
 })
 
-it('the guides use only options that their commands declare', () => {
-  const uses = [...guides.matchAll(/\btsplay ([a-z-]+)((?: --?[a-z]+(?: \w+=[^\s`]+)?)+)/g)].flatMap(
-    ([, command, words]) =>
-      (words!.match(/\w+(?==)/g) ?? []).map(
-        (option) => [command === 'plan' ? 'apply' : command, option!] as const,
-      ),
-  )
-  expect(uses.length).toBeGreaterThan(20)
-  const declared = (command?: string) => parse(read(`playbooks/${command}.yaml`))[0].options
-  expect(uses.filter(([command, option]) => !(option in declared(command)))).toEqual([])
+it('the guides use only flags that their commands have, and no -e in their place', () => {
+  const text = guides + commands + ['README.md', 'docs/tutorial.md', 'docs/access.md'].map(read).join('')
+  const uses = [...text.matchAll(/\btsplay ([a-z-]+) ([^`\n#]*)/g)].flatMap(([line, name, words]) => {
+    const command = playbookCommand(name!)
+    if (!command) return []
+    return [...words!.matchAll(/--([\w-]+)|-e (\w+)/g)].map(([, flag, variable]) => ({
+      line,
+      isRight: flag ? flag in { ...optionTable, ...command.options } : !command.flags.has(variable!),
+    }))
+  })
+  expect(uses.length).toBeGreaterThan(50)
+  expect(uses.filter(({ isRight }) => !isRight)).toEqual([])
 })
 
 /** Returns the variables in an example, which is either an inventory or a plain mapping of variables. */
