@@ -1,7 +1,7 @@
 import type { Finding } from 'tsplay'
-import { sizeProblems } from 'tsplay/roles/kube_cluster/lib/pools.js'
 import { type Cluster, refusal } from './cluster.js'
 import { isInEffect } from './places.js'
+import { sizeProblems } from './pool-sizes.js'
 
 /** Checks `cluster_pool_sizes` against the groups, in the runs that apply it. */
 export function poolFindings(cluster: Cluster): Finding[] {

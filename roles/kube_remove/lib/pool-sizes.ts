@@ -1,5 +1,10 @@
 import { optionText, type Problem, wrongSetting } from 'tsplay/kit'
-import { type PoolSizes, sharesHosts, sizeProblems, sizesLine } from 'tsplay/roles/kube_cluster/lib/pools.js'
+import {
+  type PoolSizes,
+  sharesHosts,
+  sizeProblems,
+  sizesLine,
+} from 'tsplay/roles/kube_inventory/lib/pool-sizes.js'
 import type { PoolRequest } from './pool.js'
 
 export type { PoolSizes }

@@ -1,5 +1,5 @@
 import { commandText, optionText, type Problem, refusal } from 'tsplay/kit'
-import { poolsOf, unknownPool } from 'tsplay/roles/kube_cluster/lib/pools.js'
+import { poolsOf, unknownPool } from 'tsplay/roles/kube_inventory/lib/pool-sizes.js'
 
 export interface PoolRequest {
   /** The groups of the inventory. */

@@ -8,7 +8,7 @@ import {
   sizesArgument,
   viewOf,
 } from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
-import { type PoolSizes, sizesLine } from 'tsplay/roles/kube_cluster/lib/pools.js'
+import { type PoolSizes, sizesLine } from 'tsplay/roles/kube_inventory/lib/pool-sizes.js'
 import { choosePool } from 'tsplay/roles/kube_remove/lib/pool.js'
 import { beyondSize, sizesProblem } from 'tsplay/roles/kube_remove/lib/pool-sizes.js'
 import { lossCounter, volumesArgument } from 'tsplay/roles/kube_volumes/lib/loss.js'
