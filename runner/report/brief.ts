@@ -4,7 +4,7 @@ import { errorRows, isForeseen, messageRows } from './operator.js'
 import { createProgress } from './progress.js'
 import { closingLine, customLines, nextLine, summaryLines } from './recap.js'
 import { resultLines } from './results.js'
-import { rowLines } from './rows.js'
+import { rowLines, wrappedLine } from './rows.js'
 import type { Screen } from './screen.js'
 import type { PlannedStep } from './steps.js'
 
@@ -74,12 +74,14 @@ export function createBriefReporter({
 
   const printTask = (task: TaskInfo, shown: readonly HostTaskResult[]): void => {
     const isExplained = (result: HostTaskResult): boolean => stops(result) && isForeseen(result)
-    printRows(errorRows(shown.filter(isExplained)))
+    // A shipped rescue reports the problem itself, with what it has undone.
+    printRows(errorRows(shown.filter((result) => isExplained(result) && !(task.shipped && result.rescued))))
     const lines = resultLines(
       shown.filter((result) => !isExplained(result)),
       { verbosity: 0, at: task.at, paint },
     )
-    if (lines.length > 0) print([taskTitle(task), ...lines.map((line) => `  ${line}`)])
+    const fitted = (line: string): string[] => (shown.every(stops) ? wrappedLine(line, width) : [line])
+    if (lines.length > 0) print([taskTitle(task), ...lines.flatMap((line) => fitted(`  ${line}`))])
   }
 
   /** Hosts often fail together, and one may hold up the end of the task. */
@@ -139,8 +141,16 @@ export function createBriefReporter({
     if (!results.has(task.id)) results.set(task.id, { task, all: [] })
     results.get(task.id)!.all.push(result)
     isRefused ||= stops(result) && result.status === 'failed' && !result.rescued && isForeseen(result)
-    if (stops(result)) failureTimer ??= setTimeout(printFailures, 1000)
+    if (stops(result)) failureTimer ??= setTimeout(printFailures, 5000)
   }
+
+  const printMessage = ({ level, text }: Extract<RunEvent, { type: 'message' }>): void =>
+    print(
+      `${level}: ${sanitize(text)}`
+        .split('\n')
+        .flatMap((line) => wrappedLine(line, width))
+        .map((line) => paint(level === 'error' ? 'red' : 'yellow', line)),
+    )
 
   const start = (check: boolean): void => {
     isCheck = check
@@ -157,8 +167,7 @@ export function createBriefReporter({
       else if (event.type === 'task_started' || event.type === 'waiting') slowTimer?.refresh()
       else if (event.type === 'host_finished') collect(event.task, event.result)
       else if (event.type === 'task_finished') finishTask(event.task)
-      else if (event.type === 'message' && !event.isDetail)
-        print([paint(event.level === 'error' ? 'red' : 'yellow', `${event.level}: ${sanitize(event.text)}`)])
+      else if (event.type === 'message' && !event.isDetail) printMessage(event)
       else if (event.type === 'run_finished') finishRun(event)
     },
     ...(screen && { suspend: screen.suspend }),

@@ -26,6 +26,15 @@ function wrapped(text: string, first: number, others: number): string[] {
   return lines
 }
 
+/** Breaks a line that is already formatted, below its own indentation. */
+export function wrappedLine(line: string, width = Number.POSITIVE_INFINITY): string[] {
+  const text = line.trimStart()
+  const indent = line.length - text.length
+  return wrapped(text, width - indent, width - indent - 2).map(
+    (part, at) => ' '.repeat(at > 0 ? indent + 2 : indent) + part,
+  )
+}
+
 /** Formats rows for a terminal of this width. Without one, each row is one line. */
 export function rowLines(
   rows: readonly Row[],

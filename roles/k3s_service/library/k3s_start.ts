@@ -125,7 +125,8 @@ export const k3sStart = defineModule({
     const last = [...found.errors, ...found.last].at(-1)
     const detail = found.cause === null ? last : `likely: ${found.cause}`
     const message = `could not ${verb} ${unit}.service ${outcomeText}`
-    throw new ModuleFailure(detail === undefined ? message : `${message}\n  ${detail}`, { ...found })
+    const cause = detail === undefined ? message : `${message}\n  ${detail}`
+    throw new ModuleFailure(found.cause === null ? cause : { cause }, { ...found })
   },
   result: (args, state) => service.result!(asService(args), state),
 })

@@ -25,16 +25,16 @@ export const kubeMarksPhase = pure((spec: Spec, state: State, hosts: Hosts): Pha
       const { settings, left } = markChanges(nodes.get(state.hosts[host]!.node) ?? null, marks)
       const isUnknown =
         state.answers.length === 0 && (marks.taints !== null || Object.keys(marks.labels).length > 0)
-      const warning = isUnknown
-        ? 'no server answers, so changes of labels and taints are unknown'
-        : left.length > 0
+      const warning = isUnknown ? 'no server answers, so changes of labels and taints are unknown' : undefined
+      const advice =
+        left.length > 0
           ? `no longer in the inventory: ${left.join(', ')}. To remove that from the nodes, run ${commandText('apply')}`
           : undefined
-      return { host, action: 'none', settings, warning }
+      return { host, action: 'none', settings, warning, advice }
     })
   return {
     name: 'marks',
-    changes: changes.filter(({ settings, warning }) => settings!.length > 0 || warning),
+    changes: changes.filter(({ settings, warning, advice }) => settings!.length > 0 || warning || advice),
   }
 })
 

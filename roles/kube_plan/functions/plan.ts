@@ -123,10 +123,8 @@ export const kubePlanSummary = pure(
     const outline = outlineOf(data, {
       turns,
       risks,
-      marked:
-        marks.length > 0
-          ? marks.flatMap(({ settings, nodes }) => (settings.length > 0 ? nodes : []))
-          : undefined,
+      marked: marks.flatMap(({ settings, nodes }) => (settings.length > 0 ? nodes : [])),
+      converges: plans.some(({ converges }) => converges),
       steps: stepsOf([...recorded, ...planned]),
       answers: plans.at(-1)!.answers ?? true,
       names: Object.assign({}, ...plans.map(({ names }) => names)),

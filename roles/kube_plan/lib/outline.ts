@@ -7,13 +7,13 @@ import type { Recorded, Summary } from './summary.js'
 import { nodeList, seriesOf, seriesText, settingText } from './text.js'
 import type { Turn } from './turns.js'
 
-export interface OutlineSource extends Pick<Plan, 'risks' | 'answers' | 'names'> {
+export interface OutlineSource extends Pick<Plan, 'risks' | 'answers' | 'converges' | 'names'> {
   readonly distribution: string
   readonly turns: readonly Turn[]
   /** The steps of the summary, with their phases. */
   readonly steps: readonly Recorded[]
-  /** The hosts whose labels and taints are among the settings. Undefined if the operation sets none. */
-  readonly marked: string[] | undefined
+  /** The hosts whose labels and taints are among the settings. */
+  readonly marked: string[]
   /** What the user has set for a new cluster. */
   readonly ownSettings: readonly OutlineChange[]
 }
@@ -71,7 +71,7 @@ export function outlineOf(plan: Summary, source: OutlineSource): OutlineInput {
       ...nodeChanges(machines, turns),
       ...source.ownSettings,
       ...settingChanges(plan),
-      ...(isKnown || steps.length === 0 || !source.marked ? [] : [unread]),
+      ...(isKnown || steps.length === 0 || !source.converges ? [] : [unread]),
       ...objectChanges(objects, isKnown),
     ],
     machines,
@@ -82,6 +82,6 @@ export function outlineOf(plan: Summary, source: OutlineSource): OutlineInput {
       ...(wiped.length > 0 ? [`all Kubernetes data on ${nodeList(wiped, true)} is deleted`] : []),
       ...objectLosses(objects),
     ],
-    covers: coversOf(plan, source.marked ?? [], upgraded),
+    covers: coversOf(plan, source.marked, upgraded),
   }
 }

@@ -32,6 +32,8 @@ export interface Plan {
   readonly distribution: Spec['distribution']
   /** The name of the node of each host. */
   readonly names: Readonly<Record<string, string>>
+  /** Whether the operation applies the inventory. */
+  readonly converges: boolean
   /** Whether the API has answered. */
   readonly answers: boolean
   /** The parts of the state that the rules lack. The caller reads them, and plans again. */
@@ -106,6 +108,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
     names: Object.fromEntries(
       spec.nodes.map(({ host }) => [host, cluster.nodeName({ host, action: 'none' })]),
     ),
+    converges: request.converges === true,
     answers: state.answers.length > 0,
     needs: state.answers.length > 0 ? needs : [],
   }

@@ -39,11 +39,13 @@ export function countsLine(plan: CompletePlan): string {
     ({ kind, isOwn, hosts }) =>
       kind ?? (!isOwn && hosts.some((host) => Object.hasOwn(names, host)) ? machine : undefined),
   )
-  const changed = new Set(
-    kinds.get(machine)?.flatMap(({ hosts }) => hosts.filter((host) => !Object.hasOwn(verbs, host))),
-  )
+  const ofHosts = new Map(Object.entries(verbs))
+  for (const { hosts, action } of kinds.get(machine) ?? [])
+    for (const host of hosts)
+      if ((ofHosts.get(host) ?? 'unknown') === 'unknown')
+        ofHosts.set(host, action === 'unknown' ? action : 'change')
   const counts = [
-    tally(machine, [...Object.values(verbs), ...[...changed].map(() => 'change')]),
+    tally(machine, [...ofHosts.values()]),
     ...[...kinds.keys()]
       .sort()
       .map((kind) => (kind === machine ? '' : tally(kind ?? 'other item', verbsOf(kinds.get(kind)!)))),

@@ -34,7 +34,9 @@ function lineOf(phrase: Phrase): Line[] {
 
 /** Returns a line for each phrase. A change that nobody has described gets the name of its task. */
 function linesOf(task: TaskInfo, { phrases, label, isUnknown }: PredictedChange): Line[] {
-  const name = task.shipped && task.includes === undefined ? task.name : taskTitle(task)
+  if (task.shipped && task.includes !== undefined)
+    return [{ action: 'unknown', text: 'further changes, which depend on an earlier one' }]
+  const name = task.shipped ? task.name : taskTitle(task)
   const described = isUnknown ? [] : phrases.flatMap(lineOf)
   if (described.length > 0)
     return task.shipped ? described : described.map((line) => ({ ...line, text: `${line.text} (${name})` }))

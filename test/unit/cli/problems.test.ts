@@ -76,7 +76,7 @@ it('a known secret is masked in all parts of a problem, and no_log hides them', 
 
 it('a command that fails on one host is repeated for all', async () => {
   const text = await apply(["tasks: [{ command: 'test <%= inventory_hostname %> = a' }]"])
-  expect(text).toMatch(/task: apply\.yaml.*to continue from here: tsplay apply -i hosts --yes\n$/s)
+  expect(text).toMatch(/task:\s+apply\.yaml.*to continue from here: tsplay apply -i hosts --yes\n$/s)
 })
 
 it('the run ticks the steps of its plan, and marks the one that fails before its error', async () => {

@@ -202,6 +202,7 @@ it('has no step, warning or problem for a converged cluster', () => {
       batches,
       answers: _,
       names: _names,
+      converges: _converges,
       distribution: _distribution,
       ...findings
     } = planOf(spec, state, {
