@@ -31,13 +31,21 @@ async function prepare(lab: Lab, program: string): Promise<void> {
   )
 }
 
+/** The hosts cannot pull images, and the busybox of their release may have another tag than that of the tutorial. */
+async function withLocalImage(lab: Lab, block: string): Promise<string> {
+  const image = /\S+-busybox:\S+/
+  if (!image.test(block)) return block
+  const { stdout } = await lab.exec('server-1', `echo ${sudoPassword} | sudo -S k3s ctr images ls -q`)
+  return block.replace(image, image.exec(stdout)?.[0] ?? assert.fail(`the release has no busybox: ${stdout}`))
+}
+
 async function follow(lab: Lab): Promise<void> {
   const [first = '', second = assert.fail('the tutorial needs two releases')] = lab.releases
   const [_installation, ...blocks] = tutorialBlocks(lab, first, second)
   let screens = ''
   for (const block of blocks) {
     assert.doesNotMatch(block, /^tsplay .* (-e|--yes)\b/m)
-    const { code, screen } = await type(block, placesOf(lab))
+    const { code, screen } = await type(await withLocalImage(lab, block), placesOf(lab))
     appendFileSync(join(lab.dir, 'tutorial.log'), `$ ${block}${screen}\n\n`)
     assert.equal(code, 0, `${block}${screen}`)
     assert.equal(screen.match(/^sudo password/gm)?.length, block.match(/^tsplay (?!init)/gm)?.length, screen)

@@ -61,7 +61,15 @@ it('the pages on settings refer only to existing playbooks, roles and variables'
   const names = [...settings.matchAll(/`([a-z0-9]+(?:_[a-z0-9]+)+|[a-z-]+\.yaml)(?:: [^`]*)?`/g)].map(
     ([, name]) => `${name}`,
   )
-  const known = [...playbooks, ...roles, ...options.keys(), 'config.yaml', 'registries.yaml', 'ansible_host']
+  const known = [
+    ...playbooks,
+    ...roles,
+    ...options.keys(),
+    'config.yaml',
+    'registries.yaml',
+    'ansible_host',
+    'group_vars',
+  ]
   expect(names.length).toBeGreaterThan(50)
   expect(names.filter((name) => !known.includes(name))).toEqual([])
 })

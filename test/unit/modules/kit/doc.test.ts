@@ -20,7 +20,7 @@ test('lists only top-level playbooks, and shows the options of a playbook', asyn
   const list = await docOutput()
   expect(list).toMatch(/^scale\.yaml +Adds and removes nodes/m)
   expect(list).not.toContain('rollout.yaml')
-  expect(await docOutput('scale.yaml')).toMatch(/^ {2}replicas +the number of nodes/m)
+  expect(await docOutput('scale.yaml')).toMatch(/^ {2}--replicas N \(replicas\) +the number of nodes/m)
   for (const name of ['scael.yaml', 'scale'])
     await expect(docOutput(name)).rejects.toThrow("did you mean 'scale.yaml'?")
 })
