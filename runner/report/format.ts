@@ -88,7 +88,7 @@ const maxLabelLength = 100
 const truncate = (text: string): string =>
   text.length <= maxLabelLength ? text : `${text.slice(0, maxLabelLength - 1)}…`
 
-export function debugLines({ says }: ItemResult): string[] {
+function debugLines({ says }: ItemResult): string[] {
   if (says === undefined) return []
   if (Array.isArray(says) && says.every((line) => typeof line === 'string'))
     return ['', ...says.map(sanitize)]

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type SettingsCheck, settingsProblems } from '../../../roles/k3s_upgrade/lib/matching-settings.js'
+import { problemText } from '../../../runner/problems.js'
 import { play } from '../../support/playbook.js'
 import { installation } from '../../unit/roles/adoption/installation.js'
 import { variableFiles } from '../../unit/roles/variables.js'
@@ -86,10 +87,10 @@ describe('a new server in a run that excludes the running servers', () => {
   }
   const problemsWith = async (given: object) => {
     const [settings] = await values('s2', ['k3s_upgrade_settings'], { k3s_upgrade_hosts: ['s2'], ...given })
-    return settingsProblems({ name: 's2', ...(settings as Omit<SettingsCheck, 'name'>) })
+    return settingsProblems({ name: 's2', ...(settings as Omit<SettingsCheck, 'name'>) }).map(problemText)
   }
   const mismatchMessage = (key: string) =>
-    `s2 would get another value of ${key} than s1, but all servers of a cluster need the same value; ` +
+    `s2 would get another value of ${key} than s1, but all servers of a cluster need the same value. ` +
     'Change it on all servers, without --limit: run cluster.yaml'
   const unit = (args: string) =>
     `[Service]\nType=notify\nExecStart=/usr/local/bin/k3s server${args}\nRestart=always\n`
