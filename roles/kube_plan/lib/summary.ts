@@ -18,7 +18,17 @@ export interface PlannedObject {
   readonly keys?: readonly Setting[] | undefined
   /** Set if the step deletes data. */
   readonly loses?: boolean | undefined
+  /** Its manifest, or the chart whose CRD it is. The plan sums up the objects of a large source. */
+  readonly source?: string | undefined
+  /** The images that change, such as `queue 2.1 → 2.2`. */
+  readonly images?: readonly string[] | undefined
+  /** For a chart: its name, and the version that the plan has resolved. */
+  readonly chart?: string | undefined
+  readonly version?: string | undefined
 }
+
+/** Tells other roles that kube_plan_extras takes sources, charts and problems. A copy of 0.6.0 rejects them. */
+export const takesSources = true
 
 /** The parts of a plan that concern no step of a node. */
 export interface Extras {

@@ -21,6 +21,10 @@ export const kubePlanExtras = defineControl({
           note: text.optional(),
           keys: z.array(setting).optional(),
           loses: bool.optional(),
+          source: text.optional(),
+          images: z.array(text).optional(),
+          chart: text.optional(),
+          version: text.optional(),
         }),
       )
       .default([])
