@@ -1,3 +1,5 @@
+import type { Span } from '../source.js'
+import type { Node } from '../syntax/node.js'
 import type { DocumentedVariable } from './role-options.js'
 
 /** One definition of a variable in the inventory or in `-e`. A range of hosts shares one. */
@@ -12,6 +14,8 @@ export interface Setting {
   readonly isComputed: boolean
   /** A template is evaluated once, for the first host. Undefined if that needs facts, role defaults or effects. */
   readonly value: unknown
+  /** The value as it is written, if it is in a YAML file. */
+  readonly syntax?: Node | undefined
 }
 
 /** What the playbooks of the run do. */
@@ -55,6 +59,8 @@ export interface Finding {
   readonly at: Setting | { readonly group: string }
   /** Keys or words of the setting's value, each after the one before. The last one is shown and marked. */
   readonly path?: readonly string[] | undefined
+  /** The exact place, from `syntax` of the setting. */
+  readonly span?: Span | undefined
   readonly code: 'bad-argument' | 'consent' | 'no-effect'
   /** An error stops the run before it connects. */
   readonly severity: 'error' | 'warning'

@@ -6,19 +6,21 @@ argument_specs:
         type: list
         elements: raw
         description: >-
-          Objects of the cluster: files or directories of the controller, URLs, objects, or mappings of file, url (and sha256) or objects,
-          with namespace and state (present, absent or unmanaged). Relative paths start in the directory of the inventory.
+          Objects of the cluster: files or directories on your machine, URLs, objects, or mappings of file, url (and sha256) or objects,
+          with namespace, ignore_fields and state (present, absent or unmanaged). Relative paths start in the directory of the inventory.
       cluster_charts:
         type: list
         elements: dict
         description: 'Helm charts. They are installed in this order.'
         options:
           name: { type: str, required: true, description: Name of the HelmChart in kube-system and of the release. }
-          chart: { type: str, description: 'Name of the chart in the repository, or the URL of a .tgz file or of an OCI registry (oci://). Default: name.' }
+          chart: { type: str, description: 'Name of the chart in the repository, the URL of a .tgz file or of an OCI registry (oci://), or a path. Default: name.' }
           repo: { type: str, description: The URL of the repository. }
           version: { type: str, description: 'Version of the chart. Default: the newest.' }
           namespace: { type: str, default: default, description: Namespace of the release. It is created if it does not exist. }
           values: { type: raw, description: 'The values, as a mapping or as YAML text.' }
+          values_files: { type: list, elements: str, description: 'Files with values. Later files override earlier ones, and values overrides all. Relative paths start in the directory of the inventory.' }
+          update_crds: { type: bool, default: false, description: 'Apply the CRDs in crds/ of the chart before an upgrade. Helm never updates them.' }
           force_conflicts: { type: bool, default: false, description: 'With Helm 4: overwrite fields that another manager has changed.' }
           state: { type: str, choices: [present, unmanaged], default: present, description: 'With unmanaged, tsplay forgets the chart and leaves it installed.' }
           spec: { type: dict, default: {}, description: 'Other fields of the HelmChart spec: bootstrap, timeout, failurePolicy, authSecret, …' }

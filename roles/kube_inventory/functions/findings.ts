@@ -1,4 +1,5 @@
 import type { Check } from 'tsplay'
+import { chartFindings } from '../lib/charts.js'
 import { clusterOf } from '../lib/cluster.js'
 import { componentFindings } from '../lib/components.js'
 import { consentFindings } from '../lib/consent.js'
@@ -21,7 +22,7 @@ export const kubeInventoryFindings: Check = (input) => {
     // The user's own templates may give it an effect.
     return misplaced && !cluster.run.userReads(setting.name)
       ? [misplaced]
-      : valueFindings(setting, variable, cluster)
+      : [...valueFindings(setting, variable, cluster), ...chartFindings(setting, variable, cluster)]
   })
   return [
     ...groupFindings(cluster),

@@ -22,7 +22,6 @@ export function contentProblem(name: string, setting: Setting): Problem | undefi
   if (name === 'registries_config_yaml') return mappingProblem(setting, registriesProblem)
   if (name === 'k3s_version') return versionProblem(setting)
   if (name === 'cluster_agents_at_once') return limitProblem(setting)
-  if (name === 'k3s_traefik_values') return mappingProblem(setting)
   if (name === 'cluster_node_taints') return taintsProblem(setting)
   if (name === 'cluster_node_labels') return labelsProblem(setting)
   return undefined
@@ -62,8 +61,8 @@ function mappingProblem(
   try {
     data = (typeof value === 'string' ? fromYaml(value) : value) ?? {}
   } catch {
-    // The message of the parser would quote the text, which may have secrets. Helm may read values that tsplay cannot.
-    return { message: `the text of '${name}' is not valid YAML`, isTolerated: name === 'k3s_traefik_values' }
+    // The message of the parser would quote the text, which may have secrets.
+    return { message: `the text of '${name}' is not valid YAML` }
   }
   if (!isMapping(data))
     return {

@@ -1,5 +1,6 @@
 import type { Finding, Setting } from 'tsplay'
 import { bool } from 'tsplay/kit'
+import { knownValue } from './charts.js'
 import { type Cluster, noEffect, refusal } from './cluster.js'
 
 interface Feature {
@@ -12,7 +13,26 @@ interface Feature {
   readonly appliedWith: string
 }
 
+const someItem =
+  (test: (item: Readonly<Record<string, unknown>>) => unknown) =>
+  (setting: Setting): boolean =>
+    [knownValue(setting) ?? []].flat().some((item) => test(Object(item)))
+
+const addonSettings = {
+  cluster_charts: someItem((chart) => chart.values_files || chart.update_crds),
+  cluster_manifests: someItem((manifest) => manifest.ignore_fields),
+  discard_sources: someItem(Boolean),
+  rerun_jobs: someItem(Boolean),
+}
+
 const features: readonly Feature[] = [
+  ...Object.entries(addonSettings).map(([setting, isRequested]) => ({
+    setting,
+    isRequested,
+    role: 'kube_addons',
+    file: 'lib/input/chart-files.ts',
+    appliedWith: 'kube_addons',
+  })),
   {
     setting: 'print_kubeconfig',
     isRequested: ({ value }) => value === true,

@@ -63,7 +63,9 @@ export function runChecks(
       reader.report({
         ...finding,
         message: `${prefix}${message}${hidden > 0 ? ` (here, and in ${hidden} more)` : ''}`,
-        span: 'name' in at ? variable && spanWithin(variable, path) : inventory.groups.get(at.group)?.span,
+        span:
+          finding.span ??
+          ('name' in at ? variable && spanWithin(variable, path) : inventory.groups.get(at.group)?.span),
       })
     }
 }

@@ -3,6 +3,7 @@ import { EvaluationError, knownAs } from '../../expression/compiled.js'
 import { ForbiddenEffects } from '../../expression/effects.js'
 import type { Setting } from '../../library/check.js'
 import type { Layer, Variable } from '../../vars/layers.js'
+import { syntaxOf } from '../../vars/place.js'
 import { stackOf } from '../../vars/stack.js'
 import type { Plan } from '../plays.js'
 import { staticScopes } from '../read/static-scope.js'
@@ -35,6 +36,9 @@ export function readSettings({ inventory, library: { functions } }: Plan, extraV
       ...{ name, group, hosts },
       isExtra: variable.origin.layer === 'extra-vars',
       isComputed: !variable.value.constant,
+      get syntax() {
+        return syntaxOf(variable)
+      },
       get value() {
         known ??= { value: evaluate(variable, hosts[0]) }
         return known.value

@@ -187,6 +187,11 @@ class Lexer {
   private createSyntaxError(at: number): JinjaSyntaxError {
     if (at >= this.source.length) return new JinjaSyntaxError('this tag is not closed', at - 1)
     const isQuote = /["']/.test(this.source[at]!)
+    if (this.source[at] === '$')
+      return new JinjaSyntaxError(
+        "unexpected '$'. If this is a template of Helm or Prometheus, write !unsafe before the value",
+        at,
+      )
     return new JinjaSyntaxError(isQuote ? 'this string is not closed' : `unexpected '${this.source[at]}'`, at)
   }
 
