@@ -3,6 +3,8 @@
     Applies manifests, charts, namespaces, labels and taints.
     Objects of earlier runs that the inventory no longer contains are deleted. tsplay cluster does the same at its end.
   listed: { Single steps and special clusters: 54 }
+  options:
+    rerun_jobs: { type: list, description: 'run these finished Jobs of manifests again, each as NAMESPACE/NAME' }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

@@ -13,6 +13,8 @@
     discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
     discard_volumes: { type: bool, description: accept the loss of the volumes on nodes that leave or were reinstalled }
     discard_data: { type: bool, description: 'also delete the namespaces, volumes, PVCs and CRDs that you removed from the inventory' }
+    discard_sources: { type: list, description: 'delete these removed charts or manifests with their data and all objects of their CRDs' }
+    rerun_jobs: { type: list, description: 'run these finished Jobs of manifests again, each as NAMESPACE/NAME' }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>

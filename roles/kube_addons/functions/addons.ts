@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import { readFile } from 'tsplay/kit'
+import { type Problem, readFile, wrongSetting } from 'tsplay/kit'
 import { kubeHasSteps } from 'tsplay/roles/kube_plan/functions/plan.js'
 
 /** Whether the run joins, restarts or removes a node. */
@@ -12,23 +12,49 @@ export const kubeChangesNodes = pure(
     (departures !== undefined && departures.departed.length + departures.surplus.length > 0),
 )
 
-/** Returns the error message for invalid addon settings. */
-export const k3sAddonsProblem = pure(
+/** Whether the run creates the cluster. */
+export const kubeCreatesCluster = pure(
+  (
+    plan?: {
+      readonly batches?: readonly { readonly turns: readonly { readonly action: string }[] }[]
+    } | null,
+  ): boolean => plan?.batches?.some(({ turns }) => turns.some(({ action }) => action === 'create')) ?? false,
+)
+
+/** Returns the problems of the settings for objects and charts. */
+export const kubeAddonProblems = pure(
   ({
     k3s_addons_invalid_sources: invalidSources,
     k3s_traefik_values: values,
-    k3s_disabled: disabled,
+    k3s_disabled: disabled = [],
+    lacksController,
   }: {
     k3s_addons_invalid_sources: readonly string[]
     k3s_traefik_values: unknown
-    k3s_disabled: readonly string[]
-  }) => {
-    if (invalidSources.length > 0)
-      return `cluster_manifests: each item must have one of file, url and objects, and can have sha256, namespace and state: ${invalidSources.join('; ')}`
-    if (values !== null && disabled.includes('traefik'))
-      return 'k3s_traefik_values has no effect, because k3s_disable disables Traefik: remove one of them'
-    return 'cluster_charts requires k3s_helm_controller'
-  },
+    k3s_disabled?: readonly string[]
+    lacksController: boolean
+  }): Problem[] =>
+    [
+      invalidSources.length > 0 &&
+        wrongSetting(
+          'cluster_manifests',
+          `cluster_manifests has an invalid item: ${invalidSources.join('; ')}`,
+          'Each item must have one of file, url and objects, and can have sha256, namespace, state and the list ignore_fields',
+        ),
+      values !== null &&
+        disabled.includes('traefik') &&
+        wrongSetting(
+          'k3s_traefik_values',
+          'k3s_traefik_values has no effect, because k3s_disable disables Traefik',
+          'Remove one of them',
+        ),
+      lacksController &&
+        wrongSetting(
+          'k3s_helm_controller',
+          'cluster_charts requires k3s_helm_controller',
+          'Remove one of the two settings',
+        ),
+    ].filter((problem) => problem !== false),
 )
 
 /** Whether the etcd archive matches its checksum in SHA256SUMS. */

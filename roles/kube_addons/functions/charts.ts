@@ -1,8 +1,37 @@
 import { isDeepStrictEqual } from 'node:util'
 import { pure } from 'tsplay'
-import { combine, toYaml } from 'tsplay/kit'
-import type { Chart } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { combine, type Problem, toYaml, wrongSetting } from 'tsplay/kit'
+import { kubeInventoryPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
+import { type ChartItem as Chart, withChartFiles } from '../lib/input/chart-files.js'
 import { parseValues } from '../lib/input/scalars.js'
+
+/** Returns the items of `cluster_charts` with the content of their files, and the problems of the others. */
+export function kubeChartFiles(
+  items: readonly Chart[] | null,
+  isK3s: boolean,
+  playbookDir: string,
+  inventoryDir?: string,
+): { charts: Chart[]; problems: Problem[] } {
+  const problems: Problem[] = []
+  const charts = (items ?? []).flatMap((item) => {
+    try {
+      const chart = withChartFiles(item, (path) => kubeInventoryPath(path, playbookDir, inventoryDir), isK3s)
+      if (!isK3s) refuseSpec(chart)
+      return chart
+    } catch (error) {
+      const place = { setting: 'cluster_charts', path: ['name', item.name] }
+      problems.push(wrongSetting(place, `chart ${item.name}: ${(error as Error).message}`))
+      return []
+    }
+  })
+  return { charts, problems }
+}
+
+/** `bootstrap` is accepted and ignored: Helm runs on the server, so it needs no pod to install a chart. */
+function refuseSpec({ spec }: Chart): void {
+  const other = Object.keys(spec ?? {}).find((key) => key !== 'bootstrap')
+  if (other !== undefined) throw new Error(`spec.${other} is for the Helm controller of k3s: remove it`)
+}
 
 /** Falls back to JSON if Helm would read the YAML differently, as it does the text `0o644`. */
 function valuesText(values: unknown): string {
@@ -19,20 +48,22 @@ const helmObject = (label: string, kind: string, name: string, spec: unknown, st
   objects: [{ apiVersion: 'helm.cattle.io/v1', kind, metadata: { name, namespace: 'kube-system' }, spec }],
 })
 
-const specOf = ({ name, chart, namespace, repo, version, values, force_conflicts, spec }: Chart) =>
+const specOf = ({ name, chart, namespace, repo, version, values, force_conflicts, content, spec }: Chart) =>
   combine(
     { chart: chart ?? name, targetNamespace: namespace ?? 'default', createNamespace: true },
     repo === undefined ? {} : { repo },
-    version === undefined ? {} : { version },
+    version === undefined ? {} : { version: typeof version === 'number' ? String(version) : version },
+    content === undefined ? {} : { chartContent: content },
     values === undefined ? {} : { valuesContent: valuesText(values) },
     force_conflicts ? { forceConflicts: true } : {},
     spec ?? {},
   )
 
 export const k3sCharts = pure(({ cluster_charts: charts }: { cluster_charts: readonly Chart[] | null }) =>
-  (charts ?? []).map((chart) =>
-    helmObject(`chart ${chart.name}`, 'HelmChart', chart.name, specOf(chart), chart.state),
-  ),
+  (charts ?? []).map((chart) => ({
+    ...helmObject(`chart ${chart.name}`, 'HelmChart', chart.name, specOf(chart), chart.state),
+    ...(chart.update_crds && { update_crds: chart.update_crds }),
+  })),
 )
 
 export const k3sTraefikValues = pure(({ k3s_traefik_values: values }: { k3s_traefik_values: unknown }) =>
@@ -43,23 +74,30 @@ export const k3sTraefikValues = pure(({ k3s_traefik_values: values }: { k3s_trae
 
 /** Converts an item of `cluster_charts` to arguments for the Helm of a server. */
 export const kubeHelmArguments = pure(
-  ({ name, chart, namespace, repo, version, values, force_conflicts, state, spec = {} }: Chart) => {
-    // `bootstrap` is accepted and ignored: Helm runs on the server, so it needs no pod to install a chart.
-    const other = Object.keys(spec).find((key) => key !== 'bootstrap')
-    if (other !== undefined)
-      throw new Error(`spec.${other} of the chart ${name} is for the Helm controller of k3s: remove it`)
-    return {
-      name,
-      chart_ref: chart ?? name,
-      release_namespace: namespace ?? 'default',
-      create_namespace: true,
-      release_values: (typeof values === 'string' ? parseValues(`values of ${name}`, values) : values) ?? {},
-      ...(repo === undefined ? {} : { chart_repo_url: repo }),
-      ...(version === undefined ? {} : { chart_version: version }),
-      force_conflicts: force_conflicts ?? false,
-      state: state ?? 'present',
-    }
-  },
+  ({
+    name,
+    chart,
+    namespace,
+    repo,
+    version,
+    values,
+    force_conflicts,
+    state,
+    content,
+    update_crds,
+  }: Chart) => ({
+    name,
+    chart_ref: chart ?? name,
+    release_namespace: namespace ?? 'default',
+    create_namespace: true,
+    release_values: (typeof values === 'string' ? parseValues(`values of ${name}`, values) : values) ?? {},
+    ...(repo === undefined ? {} : { chart_repo_url: repo }),
+    ...(version === undefined ? {} : { chart_version: version }),
+    force_conflicts: force_conflicts ?? false,
+    state: state ?? 'present',
+    ...(content && { content }),
+    ...(update_crds && { update_crds }),
+  }),
 )
 
 /** Returns whether the Helm controller of k3s runs, and the packaged charts in the order of their installation. */

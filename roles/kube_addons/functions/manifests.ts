@@ -1,10 +1,23 @@
+import { dirname, relative } from 'node:path'
 import { pure } from 'tsplay'
-import { existsSync, markInput, markVolatile, readdirSync, readFile, sha256, statSync } from 'tsplay/kit'
+import {
+  existsSync,
+  joinWords,
+  markInput,
+  markVolatile,
+  type Problem,
+  readdirSync,
+  readFile,
+  sha256,
+  statSync,
+  wrongSetting,
+} from 'tsplay/kit'
 import { kubeInventoryPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
 import type { LoopResult } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { objectsIn, parseManifest } from '../lib/input/manifest.js'
-import type { Source } from '../lib/input/source.js'
+import { inlineOrigin, originOf } from '../lib/input/origin.js'
+import { ignoredFields, type Source } from '../lib/input/source.js'
 
 /** An item of `cluster_manifests`. */
 export interface ManifestSource {
@@ -14,6 +27,9 @@ export interface ManifestSource {
   readonly objects?: readonly KubeObject[]
   readonly namespace?: string
   readonly state?: Source['state']
+  readonly ignore_fields?: Source['ignore_fields']
+  /** The file or directory that the inventory names. */
+  readonly origin?: string
 }
 
 /** Normalizes each item of cluster_manifests to a mapping with `file`, `url` or `objects`. */
@@ -29,7 +45,7 @@ export const k3sManifestSources = pure(
     }),
 )
 
-const keys = ['file', 'url', 'sha256', 'objects', 'namespace', 'state']
+const keys = ['file', 'url', 'sha256', 'objects', 'namespace', 'state', 'ignore_fields', 'origin']
 
 /** Returns the invalid items of cluster_manifests. */
 export const k3sUnclearManifests = pure(
@@ -41,10 +57,11 @@ export const k3sUnclearManifests = pure(
         return (
           origins.length !== 1 ||
           !isKnown ||
+          !ignoredFields.optional().safeParse(item.ignore_fields).success ||
           !['present', 'absent', 'unmanaged', undefined].includes(item.state)
         )
       })
-      .map((item) => JSON.stringify(item)),
+      .map((item) => JSON.stringify({ ...item, origin: undefined })),
 )
 
 /** Replaces each directory by its manifests. Like kubectl, it reads no subdirectories. */
@@ -57,18 +74,49 @@ export function kubeExpandDirectories(
     if (typeof item.file !== 'string') return item
     markVolatile()
     const path = kubeInventoryPath(item.file, playbookDir, inventoryDir)
-    if (!existsSync(path) || !statSync(path).isDirectory()) return item
+    // An absolute path may depend on the checkout.
+    const origin = originOf(
+      item.file.startsWith('/') ? relative(inventoryDir ?? '.', path).replace(/^(\.\.\/)+/, '') : item.file,
+    )
+    if (!existsSync(path) || !statSync(path).isDirectory()) return { ...item, origin }
     markInput(path)
     const names = readdirSync(path).filter(
-      (name) => /\.(ya?ml|json)$/.test(name) && !statSync(`${path}/${name}`).isDirectory(),
+      (name) => /\.(ya?ml|json)$|^Kustomization$/.test(name) && !statSync(`${path}/${name}`).isDirectory(),
     )
-    if (names.length === 0)
-      throw new Error(`cluster_manifests: the directory ${path} has no .yaml, .yml or .json file`)
-    return names.sort().map((name) => ({ ...item, file: `${path}/${name}` }))
+    if (names.length === 0) return { ...item, origin }
+    return names.sort().map((name) => ({ ...item, origin, file: `${path}/${name}` }))
   })
 }
 
-/** Parses the manifests into objects. */
+/** Returns the problems of the files of `cluster_manifests` that need no parsing. */
+export const kubeManifestProblems = (
+  sources: readonly ManifestSource[],
+  playbookDir: string,
+  inventoryDir?: string,
+): Problem[] =>
+  sources.flatMap(({ file, origin = '' }) => {
+    if (typeof file !== 'string') return []
+    markVolatile()
+    const path = kubeInventoryPath(file, playbookDir, inventoryDir)
+    const place = { setting: 'cluster_manifests', path: [origin] }
+    const advice = 'Correct the path. It starts in the directory of the inventory'
+    if (!existsSync(path)) return wrongSetting(place, `${path}: the file does not exist`, advice)
+    if (statSync(path).isDirectory())
+      return wrongSetting(place, `the directory ${path} has no .yaml, .yml or .json file`, advice)
+    // Flux has a kind of this name.
+    if (
+      !/\/(kustomization\.ya?ml|Kustomization)$/.test(path) ||
+      /^apiVersion:(?!.*kustomize\.config)/m.test(readFile(path))
+    )
+      return []
+    const directory = relative('.', dirname(path)) || dirname(path)
+    return wrongSetting(place, `${origin} is for kustomize, which tsplay does not run`, {
+      text: 'Render it, and list the new file in its place',
+      lines: [`kubectl kustomize ${joinWords([directory])} > ${joinWords([`${directory}.rendered.yaml`])}`],
+    })
+  })
+
+/** Parses the manifests into objects. A source that cannot be parsed has an `error`. */
 export const k3sManifests = pure(
   ({
     k3s_addons_sources: sources,
@@ -77,23 +125,29 @@ export const k3sManifests = pure(
     k3s_addons_sources: readonly ManifestSource[]
     k3s_addons_texts: readonly string[]
   }): Source[] =>
-    sources.map(({ file, url, objects, namespace = 'default', state = 'present' }, at) => {
-      const [label, text] = [file ?? url ?? 'cluster_manifests', texts[at] ?? '']
-      if (objects)
-        return {
+    sources.map(
+      ({ file, url, objects, namespace = 'default', state = 'present', origin, ignore_fields }, at) => {
+        const [label, text] = [file ?? url ?? inlineOrigin, texts[at] ?? '']
+        const source = {
           label,
           namespace,
           state,
-          objects: objects.flatMap((object) => objectsIn(object, () => label)),
+          origin: origin ?? originOf(label),
+          ...(ignore_fields && { ignore_fields }),
         }
-      return {
-        label,
-        namespace,
-        state,
-        objects: parseManifest(label, text),
-        file: text.trim() === '' ? 'empty' : 'read',
-      }
-    }),
+        try {
+          if (objects)
+            return { ...source, objects: objects.flatMap((object) => objectsIn(object, () => label)) }
+          return {
+            ...source,
+            objects: parseManifest(label, text),
+            file: text.trim() === '' ? 'empty' : 'read',
+          }
+        } catch (error) {
+          return { ...source, objects: [], error: (error as Error).message }
+        }
+      },
+    ),
 )
 
 /** Returns the content of each manifest that is a local file or a download. */

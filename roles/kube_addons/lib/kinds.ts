@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 
 export const groupOf = (apiVersion: string): string => apiVersion.replace(/\/?[^/]*$/, '')
@@ -17,6 +18,7 @@ export const isWorkload = isOneOf('apps/Deployment', 'apps/StatefulSet', 'apps/D
 export const isHelmChart = isOneOf('helm.cattle.io/HelmChart')
 export const isChartConfig = isOneOf('helm.cattle.io/HelmChartConfig')
 export const isRelease = isOneOf('helm.sh/Release')
+export const isJob = isOneOf('batch/Job')
 const isVolume = isOneOf('/PersistentVolume', '/PersistentVolumeClaim')
 
 export const isChart = (object: KubeObject): boolean => isHelmChart(object) || isRelease(object)
@@ -60,6 +62,8 @@ export const chartOfConfig = (config: KubeObject): KubeObject => ({ ...configOf(
 export interface ChartSpec {
   readonly chart?: string
   readonly repo?: string
+  readonly chartContent?: string
+  readonly valuesContent?: string
   readonly version?: string
   readonly targetNamespace?: string
   readonly createNamespace?: boolean
@@ -82,11 +86,27 @@ export function markedRelease({ metadata: { annotations = {} } }: KubeObject): K
 
 export const keepAnnotation = 'helm.sh/resource-policy'
 
+/** Marks the objects to which tsplay has added `keep` for the time of an upgrade. */
+export const protectedAnnotation = 'tsplay.dev/protected'
+
+export const hasFinalizers = ({ metadata }: KubeObject): boolean => Object(metadata.finalizers).length > 0
+
+/** The file with which a new cluster gets the HelmChartConfigs of its packaged charts. k3s reads it before theirs. */
+export const firstConfigsFile = '00-tsplay-charts.yaml'
+
+export const isFirstConfig = (live: KubeObject | undefined): boolean =>
+  live?.metadata.annotations?.['objectset.rio.cattle.io/owner-name'] ===
+  addonOf(firstConfigsFile).metadata.name
+
 export const isKeptByHelm = ({ metadata }: KubeObject): boolean =>
   metadata.annotations?.[keepAnnotation] === 'keep'
 
 /** k3s deletes the objects with this label that their file no longer has. */
 export const addonLabel = 'objectset.rio.cattle.io/hash'
+
+/** Selects the objects of an Addon. */
+export const addonSelector = ({ metadata: { name, namespace } }: KubeObject): string =>
+  `${addonLabel}=${createHash('sha1').update(`k3s.cattle.io/v1, Kind=Addon${name}${namespace}`).digest('hex')}`
 
 export const labelsOf = ({ metadata }: KubeObject): Readonly<Record<string, string | undefined>> =>
   (metadata.labels ?? {}) as Record<string, string>

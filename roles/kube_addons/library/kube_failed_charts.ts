@@ -1,19 +1,48 @@
 import { defineModule, z } from 'tsplay'
-import { bool, seconds } from 'tsplay/kit'
+import { bool, type Problem, problemText, refusal, seconds } from 'tsplay/kit'
 import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
-import { getObjects } from 'tsplay/roles/kube_modules/lib/client.js'
-import { isHelmChart, isRelease, releaseOf } from '../lib/kinds.js'
+import { type Client, getObjects } from 'tsplay/roles/kube_modules/lib/client.js'
+import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { isChartConfig, isHelmChart, isRelease, isWorkload, releaseOf } from '../lib/kinds.js'
+import { unfinishedProblem } from '../lib/plan/chart-problems.js'
 import { unfinishedState } from '../lib/plan/charts.js'
+import { isPolicyOnly } from '../lib/plan/ownership.js'
 import { Cluster } from '../lib/state/cluster.js'
-import { jobError, jobOf, logAdvice } from '../lib/state/jobs.js'
+import { jobError, jobOf } from '../lib/state/jobs.js'
 import { readRecord, recordObject } from '../lib/state/record.js'
 import { readHelmCharts, readMore } from '../lib/state/survey.js'
+
+/** Helm creates a missing object again in any upgrade. */
+function repairOf(chart: KubeObject): string {
+  const { name, namespace } = chart.metadata
+  return isHelmChart(chart)
+    ? `kubectl delete job -n ${namespace} helm-install-${name}`
+    : `helm rollback -n ${namespace} ${name} ${chart.revision} --no-hooks`
+}
+
+async function missingWorkloads(
+  client: Client,
+  cluster: Cluster,
+  charts: readonly KubeObject[],
+): Promise<Problem[]> {
+  const workloadsOf = (chart: KubeObject): KubeObject[] => cluster.renderedBy(chart).filter(isWorkload)
+  cluster.add(await getObjects(client, charts.flatMap(workloadsOf)))
+  return charts.flatMap((chart) => {
+    const names = workloadsOf(chart).flatMap((object) => (cluster.get(object) ? [] : cluster.labelOf(object)))
+    if (names.length === 0) return []
+    return refusal(`${cluster.labelOf(chart)} lacks its ${names.join(', ')}`, {
+      text: 'Let Helm create what is missing',
+      lines: [repairOf(cluster.get(chart)!)],
+    })
+  })
+}
 
 export const kubeFailedCharts = defineModule({
   name: 'kube_failed_charts',
   doc: {
-    summary: "List the charts that have failed, with Helm's errors",
-    description: 'Runs on a server. Returns `problems`. Changes nothing.',
+    summary: 'List the charts that have failed, or that lack a workload',
+    description:
+      'Runs on a server. Returns `problems`, and the charts that are `configured` by a HelmChartConfig. Changes nothing.',
     examples: ['- kube_failed_charts: { controller: true }\n  register: found'],
   },
   args: z.strictObject({
@@ -28,13 +57,16 @@ export const kubeFailedCharts = defineModule({
     const recorded = readRecord(stored ? JSON.stringify(stored) : '').entries.map(({ object }) => object)
     const charts = [...cluster.all().filter(isHelmChart), ...recorded.filter(isRelease)]
     await readMore(client, cluster, charts.map(releaseOf))
-    const problems: string[] = []
+    const reasons: Problem[] = []
     for (const chart of charts.filter((each) => unfinishedState(each, cluster) === 'failed')) {
       const [release, job] = [cluster.releaseOf(chart), jobOf(cluster.jobs, chart)]
-      const cause = job && release?.status !== 'failed' ? await jobError(client, job) : release?.description
-      problems.push(`${cluster.labelOf(chart)} has failed: ${cause ?? logAdvice(chart)}`)
+      const error = job && release?.status !== 'failed' ? await jobError(client, job) : undefined
+      reasons.push(unfinishedProblem({ chart, state: 'failed' }, cluster, error))
     }
-    return { problems }
+    const installed = charts.filter((chart) => !unfinishedState(chart, cluster))
+    reasons.push(...(await missingWorkloads(client, cluster, installed)))
+    const configs = cluster.all().filter((live) => isChartConfig(live) && !isPolicyOnly(live))
+    return { problems: reasons.map(problemText), configured: configs.map(({ metadata }) => metadata.name) }
   },
   neverChanges: true,
   diff: () => undefined,

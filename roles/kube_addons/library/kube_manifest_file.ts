@@ -1,6 +1,6 @@
 import { posix } from 'node:path'
 import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
-import { findPath, path, seconds, sha256, shellScript, text } from 'tsplay/kit'
+import { findPath, path, refusal, seconds, sha256, shellScript, text, wrongSetting } from 'tsplay/kit'
 import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
 import { type Client, runKubectl } from 'tsplay/roles/kube_modules/lib/client.js'
 import { type KubeObject, labelOf } from 'tsplay/roles/kube_modules/lib/manifest.js'
@@ -49,7 +49,9 @@ function parse(name: string, content: string, fallback?: KubeObject[]): KubeObje
     return fileObjects(name, content)
   } catch (error) {
     if (fallback) return fallback
-    throw new ModuleFailure((error as Error).message, {}, 'correct the manifest, or delete it')
+    throw new ModuleFailure(
+      wrongSetting('extra_manifests', (error as Error).message, 'Correct the manifest, or delete it'),
+    )
   }
 }
 
@@ -69,7 +71,10 @@ async function compare(
   if ((await runKubectl(client, ['get', 'namespace', 'kube-system'])).code !== 0) {
     if (removed.length === 0) return { former, objects }
     throw new ModuleFailure(
-      `k3s would delete ${removed.map(labelOf).join(', ')} unchecked, because its API does not answer: leave them in ${name} until it does`,
+      refusal(
+        `k3s would delete ${removed.map(labelOf).join(', ')} unchecked, because its API does not answer`,
+        `Leave them in ${name} until it does`,
+      ),
     )
   }
   await readMore(client, cluster, [...added, ...removed])
@@ -101,7 +106,7 @@ export const kubeManifestFile = defineModule({
     const { path: file, src = file, content } = args
     const { stdout, truncated } = await host.query(script({ file }))
     if (truncated)
-      throw new ModuleFailure(`${file} is too large to read: split it into files of up to 10 MiB`)
+      throw new ModuleFailure(refusal(`${file} is too large to read`, 'Split it into files of up to 10 MiB'))
     const stored = String(stdout)
     if (content === undefined) return { former: parse(file, stored) }
     const objects = parse(src, content)

@@ -1,24 +1,22 @@
 import { type Change, defineModule, ModuleFailure, type ProbeHost } from 'tsplay'
+import { asProblem, problemText, type Reason } from 'tsplay/kit'
 import { kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
 import type { Client } from 'tsplay/roles/kube_modules/lib/client.js'
-import { labelOf } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { changeOf } from 'tsplay/roles/kube_modules/lib/object-plan.js'
 import { objectProblems } from 'tsplay/roles/kube_plan/lib/rules/approval.js'
 import type { Extras, PlannedObject } from 'tsplay/roles/kube_plan/lib/summary.js'
+import * as summary from 'tsplay/roles/kube_plan/lib/summary.js'
 import { objectLine } from 'tsplay/roles/kube_plan/lib/text.js'
-import {
-  inputDigest,
-  type Request,
-  type RequestArgs,
-  releaseOfArgs,
-  requestArgs,
-  requestOf,
-} from '../lib/input/request.js'
-import { chartSpec, isBase } from '../lib/kinds.js'
+import { archiveDigest } from '../lib/chart/archive.js'
+import { inputDigest, type RequestArgs, requestArgs, requestOf } from '../lib/input/request.js'
+import { chartSpec } from '../lib/kinds.js'
+import { uncheckedWarnings } from '../lib/plan/chart-checks.js'
+import { withoutArchive } from '../lib/plan/keys.js'
 import { type Forecast, type Plan, planOf } from '../lib/plan/plan.js'
-import { plannedObjects } from '../lib/plan/text.js'
+import { plannedObjects, requestedObjects } from '../lib/plan/text.js'
 import { execute } from '../lib/run/execute.js'
 import { readForecast } from '../lib/run/forecast.js'
+import { readFirstPreviews } from '../lib/run/previews.js'
 import { isEmptyRecord, readRecord, recordObject } from '../lib/state/record.js'
 
 interface Planned {
@@ -29,6 +27,7 @@ interface Planned {
 interface State {
   readonly objects: readonly PlannedObject[]
   readonly inputs: string | null
+  readonly warnings: readonly Reason[]
   /** Missing if the API does not answer. */
   readonly planned?: Planned
 }
@@ -39,18 +38,22 @@ const clientOf = (host: ProbeHost, { kubectl, timeout }: RequestArgs): Client =>
   timeout,
 })
 
-/** Without the API, the scope of most kinds is unknown. */
-const requestedObjects = ({ objects, charts }: Request): PlannedObject[] =>
-  [...objects, ...charts.map((chart) => ({ ...releaseOfArgs(chart), kind: 'chart' }))].map((object) => ({
-    action: 'apply',
-    name: isBase(object) ? `${object.kind} ${object.metadata.name}` : labelOf(object),
-  }))
+const shownObject = (object: PlannedObject): PlannedObject => {
+  const { action, name, note, keys, loses } = object
+  return summary.takesSources ? object : { action, name, note, keys, loses }
+}
+
+/** Returns each warning once. */
+function shownWarnings(warnings: readonly Reason[]): Reason[] {
+  const byText = new Map(warnings.map((warning) => [problemText(warning), warning]))
+  return [...(summary.takesSources ? byText.values() : byText.keys())]
+}
 
 function approvalProblems(
   { approved }: RequestArgs,
   inputs: string | null,
   { plan, forecast }: Planned,
-): string[] {
+): Reason[] {
   const deleted = [...plan.replaced, ...plan.deleted].flatMap(({ live, isExplicit }) =>
     isExplicit ? [] : forecast.cluster.labelOf(live),
   )
@@ -69,8 +72,8 @@ export const kubeObjects = defineModule({
   doc: {
     summary: 'Make the objects and charts of the cluster match the inventory',
     description:
-      'Runs on a server. Returns the plan as `objects`, `notes` and `inputs`. The caller must delete the manifests in `files` on ' +
-      'the servers, and then pass `record` to `k8s_manifest`. A failure after the first write sets `error`.',
+      'Runs on a server. Returns the plan as `objects`, `notes`, `risks` and `inputs`. The caller must delete the manifests in `files` on ' +
+      'the servers, and then pass `record` to `k8s_manifest`. A failure after the first write sets `error` and `problems`.',
     examples: [
       "- kube_objects: { record: '', namespaces: { shop: { pod_security: restricted } } }\n  register: planned",
     ],
@@ -79,26 +82,48 @@ export const kubeObjects = defineModule({
   async probe(host, args: RequestArgs): Promise<State> {
     const request = requestOf(args)
     const inputs = inputDigest(request)
-    if (args.record === null) return { inputs, objects: requestedObjects(request) }
+    if (args.record === null) {
+      const steps = await readFirstPreviews(clientOf(host, args), request)
+      const obstacles = steps.flatMap(({ chart, preview }) =>
+        preview?.obstacle
+          ? `chart ${chart.metadata.name} cannot be installed: ${preview.obstacle.cause}`
+          : [],
+      )
+      return {
+        inputs,
+        objects: requestedObjects(request, steps),
+        warnings: [...uncheckedWarnings(steps), ...obstacles],
+      }
+    }
     const forecast = await readForecast(clientOf(host, args), request, readRecord(args.record))
     const plan = planOf(forecast)
-    return { inputs, objects: plannedObjects(plan, forecast.cluster), planned: { forecast, plan } }
+    return {
+      inputs,
+      objects: plannedObjects(plan, forecast.cluster),
+      warnings: [...plan.warnings, ...plan.lasting],
+      planned: { forecast, plan },
+    }
   },
   diff(args, { objects, inputs, planned }): Change<Planned> | undefined {
     if (!planned) return undefined
     const { plan, forecast } = planned
     const problems = [...plan.refusals, ...approvalProblems(args, inputs, planned)]
-    if (problems.length > 0) throw new ModuleFailure(`${problems.join('\n')}\nNo object was changed`)
+    if (problems.length > 0) throw new ModuleFailure(problems).concluding('No object was changed')
     if (objects.length === 0 && !plan.changesRecord)
       return plan.charts.length > 0
         ? { summary: ['wait for the packaged charts'], waits: 'time', data: planned }
         : undefined
-    const { differences = [], provides = [] } = changeOf(forecast.writes) ?? {}
+    const { differences = [], provides = [] } =
+      changeOf([...forecast.writes, ...plan.crds.flatMap(({ writes }) => writes)], withoutArchive) ?? {}
     return {
-      summary: objects.length > 0 ? objects.map(objectLine) : ['update the record'],
+      summary: objects.length > 0 ? objects.map(objectLine) : ['update the record of applied objects'],
       differences: [...differences, ...plan.charts.flatMap(({ host }) => host?.change?.differences ?? [])],
       // The keys of the plan leave out the values of Secrets.
-      content: [forecast.objects, args.charts, forecast.writes.map(({ live }) => live?.data)],
+      content: [
+        forecast.objects.map(withoutArchive),
+        args.charts.map((chart) => ({ ...chart, content: chart.content && archiveDigest(chart.content) })),
+        forecast.writes.map(({ live }) => live?.data),
+      ],
       provides: plan.charts.some(({ host }) => host) ? ['*'] : provides,
       data: planned,
     }
@@ -111,12 +136,16 @@ export const kubeObjects = defineModule({
     const execution = { host, client: clientOf(host, args), request, cluster, mayAddNetwork, warnings: [] }
     const { record, files } = await execute(execution, plan, forecast.record).catch((error: unknown) => {
       throw error instanceof ModuleFailure
-        ? new ModuleFailure(error.message, { error: error.message, changed: true })
+        ? new ModuleFailure(error.message, {
+            error: error.message,
+            problems: error.problems ?? [asProblem(error.message)],
+            changed: true,
+          })
         : error
     })
     const rest = { ...record, files: record.files.filter((name) => !files.includes(name)) }
     return {
-      notes: [...new Set([...plan.lasting, ...execution.warnings])],
+      notes: shownWarnings([...plan.lasting, ...execution.warnings]),
       files,
       ...(files.length > 0 && {
         record: { definition: recordObject(rest), state: isEmptyRecord(rest) ? 'absent' : 'present' },
@@ -124,10 +153,13 @@ export const kubeObjects = defineModule({
     }
   },
   resultIsPlan: true,
-  result: (_args, { objects, inputs, planned }) => ({
-    objects,
+  result: (_args, { objects, inputs, warnings, planned }) => ({
+    objects: objects.map(shownObject),
     inputs,
-    notes: planned ? [...planned.plan.warnings, ...planned.plan.lasting] : [],
+    // Only a command has a section for losses.
+    notes: shownWarnings([...warnings, ...(planned?.plan.risks ?? [])]),
+    risks: planned?.plan.risks ?? [],
+    problems: [],
     files: [],
   }),
 })

@@ -1,12 +1,7 @@
 - name: Check the requested objects
-  assert:
-    that:
-      - k3s_addons_invalid_sources.length === 0
-      - k3s_traefik_values === null || !vars.k3s_disabled?.includes('traefik')
-      - k3s_addons_charts.length === 0 || vars.k3s_helm_controller
-    fail_msg: <%= k3s_addons_problem %>
-    quiet: true
+  fail: { problems: <%= k3s_addons_problems.flat() %> }
   run_once: true
+  when: k3s_addons_problems.flat().length > 0
 
 - name: Download the manifests
   uri: { url: <%= item.url %>, return_content: true, timeout: <%= cluster_addons_timeout %> }
@@ -21,6 +16,8 @@
   assert:
     that: k3s_addons_checksum_mismatches.length === 0
     fail_msg: "the SHA-256 checksum does not match: <%= k3s_addons_checksum_mismatches.join(', ') %>. Nothing was applied"
+    setting: cluster_manifests
+    remedies: ['If you expect the new content, update sha256']
     quiet: true
   run_once: true
 
@@ -50,37 +47,43 @@
   run_once: true
   register: k3s_addons_dropped
 
-# A failure after the first write counts as a change here, and as a failure in the next task.
-- name: Apply the objects and charts
-  kube_objects:
-    sources: <%= [...k3s_addons_traefik, ...k3s_addons_charts, ...k3s_addons_manifests] %>
-    namespaces: <%= cluster_namespaces ?? {} %>
-    charts: "<%= k3s_addons_helm === null ? [] : (cluster_charts ?? []).map(kubeHelmArguments) %>"
-    helm: <%= k3s_addons_helm ?? {} %>
-    has_helm: <%= k3s_addons_has_helm %>
-    controller: <%= k3s_addons_controller.runs %>
-    packaged: <%= k3s_addons_controller.charts %>
-    files: <%= k3s_addons_files %>
-    contents: "<%= kube_distribution === 'k3s' ? kubeFileContents(k3s_addons_dropped, hostvars[vars.k3s_manifest_host].k3s_manifest_files) : [] %>"
-    record: "<%= k3s_addons_record.rc === 0 ? k3s_addons_record.stdout : null %>"
-    scope: <%= k3s_addons_scope %>
-    discard_data: <%= vars.discard_data ?? false %>
-    changes_nodes: <%= kubeChangesNodes(vars.kube_plan, vars.kube_departures) %>
-    checkout: <%= k3s_addons_checkout.stdout_lines ?? [] %>
-    approved: <%= vars.tsplay_approved ?? omit %>
-    wait: <%= cluster_addons_wait %>
-    wait_timeout: <%= cluster_addons_wait_timeout %>
-    kubectl: <%= kube_kubectl %>
-    timeout: <%= cluster_addons_timeout %>
-  delegate_to: <%= k3s_addons_speaker %>
-  run_once: true
-  failed_when: k3s_addons.failed && k3s_addons.error === undefined
-  register: k3s_addons
-
-- name: Check that all objects and charts are applied
-  fail: { msg: <%= k3s_addons.error %> }
-  run_once: true
-  when: k3s_addons.error !== undefined
+# A failure after the first write counts as a change here, and as a failure in the next task, which also runs after Ctrl-C.
+- name: Change the objects and charts
+  block:
+    - name: Apply the objects and charts
+      kube_objects:
+        sources: <%= [...k3s_addons_traefik, ...k3s_addons_charts, ...k3s_addons_manifests] %>
+        namespaces: <%= cluster_namespaces ?? {} %>
+        charts: "<%= k3s_addons_helm === null ? [] : k3s_addons_chart_files.charts.map(kubeHelmArguments) %>"
+        helm: <%= k3s_addons_helm ?? {} %>
+        chart_files: <%= k3s_addons_chart_files.charts.flatMap(chart => chart.digests ?? []) %>
+        has_helm: <%= k3s_addons_has_helm %>
+        controller: <%= k3s_addons_controller.runs %>
+        packaged: <%= k3s_addons_controller.charts %>
+        files: <%= k3s_addons_files %>
+        contents: "<%= kube_distribution === 'k3s' ? kubeFileContents(k3s_addons_dropped, hostvars[vars.k3s_manifest_host].k3s_manifest_files) : [] %>"
+        record: "<%= k3s_addons_record.rc === 0 ? k3s_addons_record.stdout : null %>"
+        scope: <%= k3s_addons_scope %>
+        discard_data: <%= vars.discard_data ?? false %>
+        discard_sources: <%= vars.discard_sources ?? [] %>
+        rerun_jobs: <%= vars.rerun_jobs ?? [] %>
+        creates_cluster: <%= kubeCreatesCluster(vars.kube_plan) %>
+        changes_nodes: <%= kubeChangesNodes(vars.kube_plan, vars.kube_departures) %>
+        checkout: <%= k3s_addons_checkout.stdout_lines ?? [] %>
+        approved: <%= vars.tsplay_approved ?? omit %>
+        wait: <%= cluster_addons_wait %>
+        wait_timeout: <%= cluster_addons_wait_timeout %>
+        kubectl: <%= kube_kubectl %>
+        timeout: <%= cluster_addons_timeout %>
+      delegate_to: <%= k3s_addons_speaker %>
+      run_once: true
+      failed_when: k3s_addons.failed && k3s_addons.error === undefined
+      register: k3s_addons
+  always:
+    - name: Check that all objects and charts are applied
+      fail: { problems: <%= k3s_addons.problems %> }
+      run_once: true
+      when: vars.k3s_addons?.error !== undefined
 
 - name: Delete the manifests that left extra_manifests
   when: k3s_addons.files.length > 0
@@ -100,6 +103,7 @@
   kube_plan_extras:
     objects: <%= k3s_addons.objects %>
     warnings: <%= k3s_addons.notes %>
+    risks: <%= k3s_addons.risks %>
     inputs: "<%= kube_applies ? k3s_addons.inputs : null %>"
   run_once: true
 

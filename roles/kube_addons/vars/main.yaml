@@ -17,7 +17,8 @@ k3s_addons_texts: >-
 # The parsed objects of each manifest.
 k3s_addons_manifests: <%= k3sManifests({ k3s_addons_sources, k3s_addons_texts }) %>
 
-k3s_addons_charts: "<%= k3s_addons_helm === null ? k3sCharts({ cluster_charts }) : [] %>"
+k3s_addons_chart_files: <%= kubeChartFiles(cluster_charts, k3s_addons_helm === null, k3s_addons_dir, vars.inventory_dir) %>
+k3s_addons_charts: "<%= k3s_addons_helm === null ? k3sCharts({ cluster_charts: k3s_addons_chart_files.charts }) : [] %>"
 k3s_addons_traefik: <%= k3sTraefikValues({ k3s_traefik_values }) %>
 
 # With --limit, apply.yaml deletes no object, because the hosts that request it may be outside the limit.
@@ -31,5 +32,10 @@ k3s_etcdctl_name: etcd-<%= k3s_etcdctl_version %>-linux-<%= facts.arch %>
 k3s_etcdctl_path: <%= kube_paths.bin %>/etcdctl
 k3s_etcdctl_source_dir: <%= kubeInventoryPath(k3s_etcdctl_dir ?? '.', playbook_dir, inventory_dir) %>
 k3s_etcdctl_tls: <%= kube_data_dir %>/server/tls/etcd
-k3s_addons_problem: >-
-  <%= k3sAddonsProblem({ k3s_addons_invalid_sources, k3s_traefik_values, k3s_disabled: kube_distribution === 'k3s' ? vars.k3s_disabled : [] }) %>
+
+k3s_addons_lacks_controller: <%= k3s_addons_helm === null && (cluster_charts ?? []).length > 0 && !vars.k3s_helm_controller %>
+k3s_addons_disabled: "<%= k3s_traefik_values === null ? [] : vars.k3s_disabled ?? [] %>"
+k3s_addons_problems:
+  - "<%= kubeAddonProblems({ k3s_addons_invalid_sources, k3s_traefik_values, k3s_disabled: k3s_addons_disabled, lacksController: k3s_addons_lacks_controller }) %>"
+  - <%= kubeManifestProblems(k3s_addons_sources, k3s_addons_dir, vars.inventory_dir) %>
+  - <%= k3s_addons_chart_files.problems %>

@@ -22,7 +22,7 @@
           when: kubeadm_helm_found.stdout === '' && !(vars.node_prep_packages ?? []).includes('helm')
 
     - include_role: { name: kube_addons, tasks_from: objects }
-      vars:
+      vars: &objects
         k3s_traefik_values: null
         k3s_addons_speaker: <%= kubeadm_api_host %>
         k3s_addons_dir: <%= inventory_dir %>
@@ -35,3 +35,10 @@
 
     - include_tasks: dns.yaml
       when: kubeadm_may_have_network && !ansible_check_mode
+
+- name: List the objects and charts of a cluster that does not run yet
+  when: kube_answering.length === 0 && ansible_check_mode && inventory_hostname === ansible_play_hosts[0]
+  block:
+    - include_role: { name: kube_addons, tasks_from: objects }
+      vars: *objects
+      when: kubeadm_charts.length > 0 || Boolean(vars.cluster_manifests ?? vars.cluster_namespaces)

@@ -1,4 +1,5 @@
 import { ModuleFailure, z } from 'tsplay'
+import { wrongSetting } from 'tsplay/kit'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import type { Source } from './source.js'
 
@@ -89,6 +90,12 @@ export function namespaceSource(name: string, request: NamespaceRequest | null):
 export const namespaceSources = (all: z.output<typeof namespaces>): Source[] =>
   Object.entries(all).map(([name, request]) => {
     const problem = podSecurityProblem(request ?? {})
-    if (problem !== undefined) throw new ModuleFailure(`cluster_namespaces.${name}: ${problem}`)
+    if (problem !== undefined)
+      throw new ModuleFailure(
+        wrongSetting(
+          { setting: 'cluster_namespaces', path: [name, 'pod_security'] },
+          `cluster_namespaces.${name}: ${problem}`,
+        ),
+      )
     return namespaceSource(name, request)
   })

@@ -1,11 +1,11 @@
 import { createHmac, randomBytes } from 'node:crypto'
 import { posix } from 'node:path'
 import { ModuleFailure, z } from 'tsplay'
-import { bool, seconds, sha256, text, withoutNul } from 'tsplay/kit'
+import { bool, nameList, seconds, sha256, text, withoutNul, wrongSetting } from 'tsplay/kit'
 import { kubectl } from 'tsplay/roles/kube_modules/lib/args.js'
 import { type HelmArgs, helmArgs } from 'tsplay/roles/kube_modules/lib/helm-args.js'
 import { inNamespace, type KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { releaseReference } from '../kinds.js'
+import { isHelmChart, releaseReference } from '../kinds.js'
 import { namespaceSources, namespaces } from './namespaces.js'
 import { kubeObject, type Source, source } from './source.js'
 
@@ -22,12 +22,26 @@ export const requestArgs = z.strictObject({
   sources: z.array(source).default([]).describe('Manifests, and the charts of k3s.'),
   namespaces,
   charts: z
-    .array(withoutNul(z.looseObject({ state: z.enum(['present', 'unmanaged']).default('present') })))
+    .array(
+      withoutNul(
+        z.looseObject({
+          state: z.enum(['present', 'unmanaged']).default('present'),
+          content: text.optional(),
+          update_crds: bool.optional(),
+        }),
+      ),
+    )
     .default([])
-    .describe('Charts for the Helm of the host: arguments of the module `helm`, and `state`.'),
+    .describe(
+      'Charts for the Helm of the host: arguments of the module `helm`, `state`, `update_crds`, and an archive in Base64 as `content`.',
+    ),
   helm: withoutNul(z.record(z.string(), text))
     .default({})
     .describe('Further arguments of `helm`, for all charts.'),
+  chart_files: z
+    .array(text)
+    .default([])
+    .describe('Digests of the values files and of the charts on your machine.'),
   has_helm: bool.default(true).describe('False in check mode while Helm is not installed yet.'),
   controller: bool.default(false).describe('Whether the Helm controller of k3s runs.'),
   packaged: z.array(text).default([]).describe('The names of the HelmCharts that k3s has added.'),
@@ -43,6 +57,11 @@ export const requestArgs = z.strictObject({
       'What to delete if it is no longer requested. `objects` keeps files, data and the releases of `charts`.',
     ),
   discard_data: bool.default(false).describe('Accept the loss of data.'),
+  discard_sources: nameList
+    .default([])
+    .describe('Removed charts and manifests to delete with their data, and with all objects of their CRDs.'),
+  rerun_jobs: nameList.default([]).describe('Finished Jobs to run again, as `NAMESPACE/NAME`.'),
+  creates_cluster: bool.default(false).describe('Whether the run creates the cluster.'),
   changes_nodes: bool.default(false).describe('Whether the run also joins, restarts or removes a node.'),
   checkout: z
     .array(text)
@@ -60,11 +79,18 @@ export const requestArgs = z.strictObject({
 
 export type RequestArgs = z.output<typeof requestArgs>
 
+export type ChartArgs = HelmArgs & {
+  readonly content?: string | undefined
+  readonly update_crds?: boolean | undefined
+}
+
 export interface Request extends Omit<RequestArgs, 'charts' | 'namespaces'> {
   readonly objects: readonly KubeObject[]
   readonly absent: readonly KubeObject[]
   readonly unmanaged: readonly KubeObject[]
-  readonly charts: readonly HelmArgs[]
+  readonly charts: readonly ChartArgs[]
+  /** The HelmCharts and releases with `update_crds`. */
+  readonly crdCharts: readonly KubeObject[]
 }
 
 export const objectsOf = ({ objects, namespace }: Source): KubeObject[] =>
@@ -74,22 +100,34 @@ export const releaseOfArgs = ({ name, release_namespace }: HelmArgs): KubeObject
   releaseReference(release_namespace, name)
 
 /** Identifies a manifest in the record. Its directory depends on the checkout, and a URL may be secret. */
-export const sourceKey = ({ label }: Source): string => sha256(posix.basename(label)).slice(0, 8)
+export const sourceKey = ({ label }: Pick<Source, 'label'>): string =>
+  sha256(posix.basename(label)).slice(0, 8)
 
 function parseChart(given: Readonly<Record<string, unknown>>): HelmArgs {
   const { data, error } = helmArgs.safeParse(given)
   if (data) return data
   const problems = error.issues.map(({ path, message }) => `${path.join('.')}: ${message}`)
-  throw new ModuleFailure(`the chart ${given.name} is invalid: ${problems.join('; ')}`)
+  throw new ModuleFailure(
+    wrongSetting(
+      { setting: 'cluster_charts', path: ['name', String(given.name)] },
+      `the chart ${given.name} is invalid: ${problems.join('; ')}`,
+    ),
+  )
 }
 
 export function requestOf(args: RequestArgs): Request {
   const sources = [...namespaceSources(args.namespaces), ...args.sources]
+  const invalid = sources.flatMap(({ error, origin = '' }) =>
+    error === undefined
+      ? []
+      : wrongSetting({ setting: 'cluster_manifests', path: [origin] }, error, 'Correct the manifest'),
+  )
+  if (invalid.length > 0) throw new ModuleFailure(invalid)
   const objectsWith = (wanted: string): KubeObject[] =>
     sources.filter(({ state }) => state === wanted).flatMap(objectsOf)
-  const chartsWith = (wanted: string): HelmArgs[] =>
-    args.charts.flatMap(({ state, ...chart }) =>
-      state === wanted ? parseChart({ ...args.helm, ...chart }) : [],
+  const chartsWith = (wanted: string): ChartArgs[] =>
+    args.charts.flatMap(({ state, content, update_crds, ...chart }) =>
+      state === wanted ? { ...parseChart({ ...args.helm, ...chart }), content, update_crds } : [],
     )
   return {
     ...args,
@@ -98,6 +136,15 @@ export function requestOf(args: RequestArgs): Request {
     absent: objectsWith('absent'),
     unmanaged: [...objectsWith('unmanaged'), ...chartsWith('unmanaged').map(releaseOfArgs)],
     charts: chartsWith('present'),
+    crdCharts: [
+      ...sources
+        .filter(({ update_crds, state }) => update_crds && state === 'present')
+        .flatMap(objectsOf)
+        .filter(isHelmChart),
+      ...chartsWith('present')
+        .filter(({ update_crds }) => update_crds)
+        .map(releaseOfArgs),
+    ],
   }
 }
 
@@ -105,7 +152,7 @@ export function requestOf(args: RequestArgs): Request {
 const digestKey = randomBytes(32)
 
 /** Returns a digest of the files and downloads, or null if there are none. */
-export function inputDigest({ sources }: Request): string | null {
-  const files = sources.filter(({ file }) => file !== undefined)
+export function inputDigest({ sources, chart_files }: Request): string | null {
+  const files = [...sources.filter(({ file }) => file !== undefined), ...chart_files]
   return files.length > 0 ? createHmac('sha256', digestKey).update(JSON.stringify(files)).digest('hex') : null
 }

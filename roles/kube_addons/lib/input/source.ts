@@ -1,9 +1,17 @@
 import { z } from 'tsplay'
-import { text } from 'tsplay/kit'
+import { bool, text } from 'tsplay/kit'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 
 /** `objectsIn` has checked the fields. */
 export const kubeObject = z.looseObject({}) as unknown as z.ZodType<KubeObject>
+
+const ignoredField = z.strictObject({ field: text, kind: text.optional(), name: text.optional() })
+
+export type IgnoredField = z.output<typeof ignoredField>
+
+export const ignoredFields = z.array(
+  z.union([text.transform((field): IgnoredField => ({ field })), ignoredField]),
+)
 
 /** The objects of one manifest, chart or namespace. */
 export const source = z.strictObject({
@@ -12,6 +20,10 @@ export const source = z.strictObject({
   state: z.enum(['present', 'absent', 'unmanaged']),
   objects: z.array(kubeObject),
   file: z.enum(['read', 'empty']).optional().describe('Set for a file or a download.'),
+  error: z.string().optional().describe('Why it cannot be parsed.'),
+  origin: text.optional().describe('The name of its item of `cluster_manifests`.'),
+  ignore_fields: ignoredFields.optional().describe('The fields that are set only in a new object.'),
+  update_crds: bool.optional().describe('Apply the `crds/` of its chart.'),
 })
 
 export type Source = z.output<typeof source>

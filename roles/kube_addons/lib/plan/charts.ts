@@ -8,16 +8,19 @@ import {
   configOf,
   isChartConfig,
   isData,
+  isFirstConfig,
   isHelmChart,
   packagedChart,
   reference,
 } from '../kinds.js'
+import type { Preview } from '../preview/preview.js'
 import type { Cluster } from '../state/cluster.js'
 import type { Write } from '../state/dry-run.js'
 import type { HostChart } from '../state/host-charts.js'
 import { jobOf, toleratedFailures } from '../state/jobs.js'
 import { cascadeOf } from './cascade.js'
-import type { Entries, Situation } from './ownership.js'
+import type { Entries } from './ownership.js'
+import type { Situation } from './situation.js'
 
 /** A chart that is changed, or not installed. */
 export interface ChartStep {
@@ -28,17 +31,28 @@ export interface ChartStep {
   /** The writes that make k3s run Helm. */
   readonly writes: readonly Write[]
   readonly host?: HostChart
+  readonly preview?: Preview | undefined
+  /** Whether its failure is only a warning, so that the operation on the nodes continues. */
+  readonly isOptional?: boolean
 }
 
-export function unfinishedState(chart: KubeObject, cluster: Cluster): 'failed' | 'pending' | undefined {
+export const upgrades = ({ state }: ChartStep): boolean => state === 'changed' || state === 'failed'
+
+/** @param isRead whether the survey has looked for the release */
+export function unfinishedState(
+  chart: KubeObject,
+  cluster: Cluster,
+  isRead = true,
+): 'failed' | 'pending' | undefined {
   const [release, job] = [
     cluster.releaseOf(chart),
     isHelmChart(chart) ? jobOf(cluster.jobs, chart) : undefined,
   ]
-  if (release?.status === 'failed' || (job?.failures ?? 0) > 0) return 'failed'
-  if (isHelmChart(chart)) return job?.hasSucceeded === false ? 'pending' : undefined
-  // Nothing continues an interrupted run of the host's Helm.
-  return release && release.status !== 'deployed' ? 'failed' : undefined
+  if (release?.status === 'failed') return 'failed'
+  if (job && !job.hasSucceeded) return job.failures > 0 || release?.failures.length ? 'failed' : 'pending'
+  // Nothing continues an interrupted run of Helm.
+  if (release) return release.status === 'deployed' ? undefined : 'failed'
+  return isRead && job?.policy !== undefined ? 'failed' : undefined
 }
 
 function changesOnlyPolicy(
@@ -71,14 +85,20 @@ function controllerSteps(
     // A bootstrap chart may provide the network that the Jobs of the others need.
     .sort((a, b) => Number(chartSpec(b).bootstrap ?? false) - Number(chartSpec(a).bootstrap ?? false))
   const isPackaged = cluster.indexOf(request.packaged.map(packagedChart))
+  const isRequested = cluster.indexOf(request.objects)
+  /** Whether the first installation has values of the inventory. */
+  const hasFirstValues = (chart: KubeObject): boolean =>
+    request.creates_cluster &&
+    isRequested(configOf(chart)) !== undefined &&
+    isFirstConfig(cluster.get(configOf(chart)))
   const idleState = (chart: KubeObject): ChartStep['state'] | undefined => {
     const { hasSucceeded = false, failures = 0 } = jobOf(cluster.jobs, chart) ?? {}
     // The Job of Traefik fails until that of its CRDs has finished.
     const isStarting =
       !hasSucceeded && failures < toleratedFailures && cluster.releaseOf(chart)?.status !== 'failed'
-    return request.changes_nodes && isPackaged(chart) && isStarting
+    return request.changes_nodes && isPackaged(chart) && (isStarting || request.creates_cluster)
       ? 'starting'
-      : unfinishedState(chart, cluster)
+      : unfinishedState(chart, cluster, !isPackaged(chart))
   }
   return charts.flatMap((chart) => {
     const secrets = [chart, current(configOf(chart))]
@@ -91,7 +111,9 @@ function controllerSteps(
     const isPolicy = own.every((write) => changesOnlyPolicy(write, cluster.releaseOf(chart)?.chart.version))
     const change = isPolicy ? 'policy' : 'changed'
     const state = own.length > 0 ? change : idleState(chart)
-    return state ? { chart, state, writes: own } : []
+    return state
+      ? { chart, state, writes: own, isOptional: state === 'starting' && !hasFirstValues(chart) }
+      : []
   })
 }
 
@@ -126,11 +148,16 @@ export function protectedObjects(
 }
 
 /** Whether a step installs a dropped chart again under another name or in another namespace. Their objects may collide. */
-export function isSuccessor({ chart, host }: ChartStep, dropped: KubeObject, cluster: Cluster): boolean {
+export function isSuccessor(
+  { chart, host, preview }: ChartStep,
+  dropped: KubeObject,
+  cluster: Cluster,
+): boolean {
   if (cluster.idOf(chart) === cluster.idOf(dropped)) return true
   const source = posix.basename(host?.args.chart_ref ?? chartSpec(chart).chart ?? '')
   return (
     !cluster.releaseOf(chart) &&
-    source.replace(/(-v?\d[^/]*)?\.tgz.*|[:@].*/, '') === cluster.releaseOf(dropped)?.chart.name
+    (preview?.name ?? source.replace(/(-v?\d[^/]*)?\.tgz.*|[:@].*/, '')) ===
+      cluster.releaseOf(dropped)?.chart.name
   )
 }

@@ -1,13 +1,25 @@
-import { releaseOfArgs, sourceKey } from '../input/request.js'
+import { type Problem, refusal, wrongSetting } from 'tsplay/kit'
+import { originOf } from '../input/origin.js'
+import { objectsOf, releaseOfArgs, sourceKey } from '../input/request.js'
 import { isChart } from '../kinds.js'
-import type { Entries, Situation } from './ownership.js'
-import type { Removals } from './removals.js'
+import { unusedFields } from './fields.js'
+import type { Entries } from './ownership.js'
+import type { Removals } from './removal/decide.js'
+import type { Situation } from './situation.js'
 
-export const emptiedProblem = (name: string): string =>
-  `${name} is empty, but had objects. Restore it; or, to delete them, remove it from the inventory`
+export const emptiedProblem = (name: string): Problem =>
+  refusal(`${name} is empty, but had objects`, 'Restore it; or, to delete them, remove it from the inventory')
+
+export const fieldWarnings = ({ request }: Situation): Problem[] =>
+  unusedFields(request).map(({ origin, field }) =>
+    wrongSetting(
+      { setting: 'cluster_manifests', path: ['ignore_fields', field] },
+      `ignore_fields has no effect: no such object of ${origin} sets ${field}`,
+    ),
+  )
 
 /** Refuses duplicates, and files that have lost their content. Format 1 of the record does not tell the file of an object. */
-export function inputProblems({ request, record, cluster }: Situation, { dropped }: Entries): string[] {
+export function inputProblems({ request, record, cluster }: Situation, { dropped }: Entries): Problem[] {
   const seen = new Set([...request.absent, ...request.unmanaged].map(cluster.idOf))
   const duplicates = [...request.objects, ...request.charts.map(releaseOfArgs)].filter(
     (object) => seen.size === seen.add(cluster.idOf(object)).size,
@@ -20,7 +32,15 @@ export function inputProblems({ request, record, cluster }: Situation, { dropped
       ),
     )
   return [
-    ...duplicates.map((object) => `requested more than once: ${cluster.labelOf(object)}`),
+    ...duplicates.map((object) => {
+      const labels = request.sources
+        .filter((each) => cluster.indexOf(objectsOf(each))(object))
+        .map(({ label }) => originOf(label))
+      return refusal(
+        `requested more than once: ${cluster.labelOf(object)}`,
+        `Keep only one, in ${[...new Set(labels)].join(' or ') || 'cluster_charts'}`,
+      )
+    }),
     ...emptied.map(({ label }) => emptiedProblem(label)),
   ]
 }

@@ -1,10 +1,11 @@
-import { maskSecrets } from 'tsplay/kit'
+import { maskSecrets, sha256 } from 'tsplay/kit'
 import { contentOf } from 'tsplay/roles/kube_modules/lib/compare.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { leafChanges, leavesOf } from 'tsplay/roles/kube_plan/lib/changes.js'
 import type { Setting } from 'tsplay/roles/kube_state/lib/request.js'
+import { archiveDigest } from '../chart/archive.js'
 import { parseValues } from '../input/scalars.js'
-import { isChartConfig, isHelmChart } from '../kinds.js'
+import { chartSpec, isChartConfig, isCrd, isHelmChart } from '../kinds.js'
 import type { Write } from '../state/dry-run.js'
 
 /** A former value may be a secret that no variable has any more. So only versions, switches and small amounts are shown. */
@@ -23,10 +24,38 @@ export function changedKeys(before: unknown, after: unknown): Setting[] {
   })
 }
 
+/** Replaces the archive in a HelmChart by its digest. It is long, and may have secrets. */
+export function withoutArchive(object: KubeObject): KubeObject {
+  const spec = chartSpec(object)
+  return isHelmChart(object) && spec.chartContent
+    ? { ...object, spec: { ...spec, chartContent: `(archive ${archiveDigest(spec.chartContent)})` } }
+    : object
+}
+
+/** Lists the changed images among the keys, without their registries if these stay. */
+export const changedImages = (keys: readonly Setting[]): string[] =>
+  keys.flatMap(({ name, before, after }) => {
+    if (!name.endsWith('.image') || !after) return []
+    const split = (image: string) => /^(.*?)(?::([^:/@]+))?(@.*)?$/s.exec(image)!.slice(1)
+    const [[from, oldTag], [to, newTag]] = [split(before ?? ''), split(after)]
+    if (from === to && oldTag !== newTag)
+      return `${to!.split('/').at(-1)} ${oldTag ?? 'latest'} → ${newTag ?? 'latest'}`
+    return (before ? `${before} → ${after}` : after).replace(/(@sha256:\w{12})\w+/g, '$1')
+  })
+
 /** A chart of k3s has its values as text. */
 function comparable(object: KubeObject): unknown {
+  if (isCrd(object)) {
+    // One key stands for a schema, which has thousands.
+    const { versions = [], ...spec } = object.spec as { versions?: { schema?: object }[] }
+    const short = versions.map((version) => ({
+      ...version,
+      schema: sha256(JSON.stringify(version.schema ?? {})),
+    }))
+    return { ...contentOf(object), spec: { ...spec, versions: short } }
+  }
   if (!isHelmChart(object) && !isChartConfig(object)) return contentOf(object)
-  const { valuesContent = '', ...spec } = (object.spec ?? {}) as { valuesContent?: string }
+  const { valuesContent = '', ...spec } = chartSpec(withoutArchive(object))
   try {
     return { ...contentOf(object), spec, values: parseValues('values', valuesContent) }
   } catch {

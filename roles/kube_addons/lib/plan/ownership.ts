@@ -1,25 +1,22 @@
+import { lastApplied } from 'tsplay/roles/kube_modules/lib/compare.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { objectsOf, type Request, releaseOfArgs, sourceKey } from '../input/request.js'
+import { objectsOf, releaseOfArgs, sourceKey } from '../input/request.js'
 import {
   addonLabel,
   addonOf,
+  chartSpec,
   isChart,
   isChartConfig,
+  isFirstConfig,
   isHelmChart,
   labelsOf,
   markedRelease,
   ownersOf,
   uidOf,
 } from '../kinds.js'
-import type { Cluster } from '../state/cluster.js'
-import type { Entry, StoredRecord } from '../state/record.js'
-
-/** The input of all decisions. */
-export interface Situation {
-  readonly request: Request
-  readonly record: StoredRecord
-  readonly cluster: Cluster
-}
+import type { Entry } from '../state/record.js'
+import { lastRun } from './expiring-jobs.js'
+import type { Situation } from './situation.js'
 
 const toolMarks: readonly (readonly [tool: string, key: RegExp])[] = [
   ['Argo CD', /^argocd\.argoproj\.io\/(tracking-id|instance)$/],
@@ -42,7 +39,7 @@ export function managerOf(
   if (tool) return tool
   const release = markedRelease(live)
   if (release && cluster.indexOf(cluster.renderedBy(release))(live)) return cluster.labelOf(release)
-  if (marks[addonLabel] === undefined) return undefined
+  if (marks[addonLabel] === undefined || isFirstConfig(live)) return undefined
   if (!marks['objectset.rio.cattle.io/owner-gvk']?.endsWith('Kind=Addon')) return 'a controller'
   const addon = addonOf(marks['objectset.rio.cattle.io/owner-name'] ?? '')
   const isOurs = cluster.indexOf([file ?? [], request.files, record.files].flat().map(addonOf))(addon)
@@ -92,8 +89,17 @@ function knownEntries(situation: Situation): Map<string, Entry> {
 }
 
 /** Whether a HelmChartConfig has only the policy that tsplay gives to a packaged chart. */
-const isPolicyOnly = (live: KubeObject): boolean =>
-  isChartConfig(live) && JSON.stringify(live.spec) === '{"failurePolicy":"abort"}'
+export function isPolicyOnly(live: KubeObject): boolean {
+  const { failurePolicy, valuesContent, valuesSecrets } = chartSpec(live)
+  // The API adds defaults to the spec.
+  const written = JSON.stringify((lastApplied(live) ?? live).spec)
+  return (
+    isChartConfig(live) &&
+    !(valuesContent || valuesSecrets || Object(live.spec).values) &&
+    failurePolicy !== 'reinstall' &&
+    written === `{"failurePolicy":"${failurePolicy}"}`
+  )
+}
 
 export interface Entries {
   readonly requested: readonly Entry[]
@@ -112,18 +118,34 @@ export function entriesOf(situation: Situation): Entries {
   const isOurs = (object: KubeObject): boolean => {
     const live = cluster.get(object)
     if (!live) return !(isHelmChart(object) && cluster.releaseOf(object))
-    return isPolicyOnly(live) || ourReleases(markedRelease(live) ?? live) !== undefined
+    return (
+      isPolicyOnly(live) ||
+      (isFirstConfig(live) && !situation.record.live) ||
+      ourReleases(markedRelease(live) ?? live) !== undefined
+    )
   }
   const isRecorded = cluster.indexOf(situation.record.entries.map(({ object }) => object))
+  const updatesCrds = cluster.indexOf(request.crdCharts)
   const requested = new Map<string, Entry>()
   const add = (object: KubeObject, more: Partial<Entry>): void => {
     const id = cluster.idOf(object)
-    const { ours: judged = more.file === undefined ? isOurs(object) : undefined, source } =
-      known.get(id) ?? {}
+    const {
+      ours: judged = more.file === undefined ? isOurs(object) : undefined,
+      source,
+      hasCrds,
+    } = known.get(id) ?? {}
     const uid = uidOf(cluster.get(object))
     // A file finds the object that it takes from one of our charts.
     const ours = judged === false && !isRecorded(object) ? isOurs(object) : judged
-    requested.set(id, { source, ...requested.get(id), object: cluster.locate(object), uid, ours, ...more })
+    requested.set(id, {
+      source,
+      hasCrds: updatesCrds(object) && hasCrds,
+      ...requested.get(id),
+      object: cluster.locate(object),
+      uid,
+      ours,
+      ...more,
+    })
   }
   for (const file of request.files) {
     const recorded = [...known.values()].filter((entry) => entry.file === file).map(({ object }) => object)
@@ -131,7 +153,12 @@ export function entriesOf(situation: Situation): Entries {
       add(object, { file })
   }
   for (const source of request.sources.filter(({ state }) => state === 'present'))
-    for (const object of objectsOf(source)) add(object, { source: source.file && sourceKey(source) })
+    for (const object of objectsOf(source))
+      add(object, {
+        source: source.file && sourceKey(source),
+        origin: source.origin,
+        ran: lastRun(object, situation),
+      })
   for (const chart of request.charts) add(releaseOfArgs(chart), {})
   const dropped = [...known].flatMap(([id, entry]) =>
     entry.uid === undefined || requested.has(id) ? [] : entry,

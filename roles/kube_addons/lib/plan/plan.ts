@@ -1,15 +1,21 @@
+import { commandText, type Problem, type Reason, refusal } from 'tsplay/kit'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import type { Request } from '../input/request.js'
 import { isChart } from '../kinds.js'
 import type { Write } from '../state/dry-run.js'
-import { logAdvice } from '../state/jobs.js'
 import type { AddonRecord, Entry } from '../state/record.js'
-import { type ChartStep, isSuccessor, protectedObjects } from './charts.js'
-import { inputProblems, inputWarnings } from './inputs.js'
-import { type Entries, entriesOf, type Situation } from './ownership.js'
+import { checkCharts } from './chart-checks.js'
+import { type ChartCrds, planCrds } from './chart-crds.js'
+import { type ChartStep, isSuccessor, protectedObjects, upgrades } from './charts.js'
+import { assumedRuns, rerunProblems } from './expiring-jobs.js'
+import { fieldWarnings, inputProblems, inputWarnings } from './inputs.js'
+import { someOf } from './names.js'
+import { type Entries, entriesOf } from './ownership.js'
 import { policyWarnings } from './policy.js'
-import { type Deletion, planRemovals, type Removals } from './removals.js'
+import type { Deletion, Removals } from './removal/decide.js'
+import { planRemovals } from './removals.js'
 import { autoscalerWarnings, scalingLosses } from './replicas.js'
+import type { Situation } from './situation.js'
 import { planWrites } from './writes.js'
 
 /** A situation, with the changes that dry runs have predicted. */
@@ -17,6 +23,7 @@ export interface Forecast extends Situation {
   readonly objects: readonly KubeObject[]
   readonly writes: readonly Write[]
   readonly steps: readonly ChartStep[]
+  readonly crds?: readonly ChartCrds[]
 }
 
 /** The steps of a run, in their order. */
@@ -25,6 +32,8 @@ export interface Plan {
   /** Charts that are uninstalled before their successors are installed. */
   readonly replaced: readonly Deletion[]
   readonly bases: readonly Write[]
+  /** The updates of the `crds/` of charts. */
+  readonly crds: readonly ChartCrds[]
   readonly early: readonly Write[]
   /** Objects that the upgrades of the charts must not delete. */
   readonly protects: readonly KubeObject[]
@@ -37,51 +46,95 @@ export interface Plan {
   readonly files: readonly string[]
   readonly changesRecord: boolean
   /** Warnings about the steps, and those that still hold after them. */
-  readonly warnings: readonly string[]
-  readonly lasting: readonly string[]
-  readonly refusals: readonly string[]
-}
-
-export const upgrades = ({ state }: ChartStep): boolean => state === 'changed' || state === 'failed'
-
-function unfinishedText({ chart, state, host }: ChartStep, { cluster }: Situation): string {
-  const release = cluster.releaseOf(chart)
-  if (state === 'pending') return `${cluster.labelOf(chart)} is not installed yet: ${logAdvice(chart)}`
-  return `${cluster.labelOf(chart)} has failed: ${host || release?.status === 'failed' ? release?.description : logAdvice(chart)}`
+  readonly warnings: readonly Reason[]
+  readonly lasting: readonly Reason[]
+  readonly risks: readonly string[]
+  readonly refusals: readonly Problem[]
 }
 
 /** A new UID alone is no reason to write the record: the object counts as foreign either way. */
 function recordKey({ entries, files }: AddonRecord, { cluster }: Situation): string {
-  const keyOf = ({ object, source, file }: Entry): string => [cluster.idOf(object), source, file].join(' ')
+  const keyOf = ({ object, source, file, origin, ran, hasCrds }: Entry): string =>
+    [cluster.idOf(object), source, file, origin, ran, hasCrds].join(' ')
   return [...new Set([...entries.map(keyOf), ...files])].sort().join('\n')
+}
+
+const asInvalid = (step: ChartStep): ChartStep => ({
+  ...step,
+  preview: { obstacle: { ...step.preview!.obstacle!, kind: 'invalid' } },
+})
+
+function postponedWarnings(
+  postponed: readonly KubeObject[],
+  blocking: ChartStep | undefined,
+  { cluster }: Situation,
+): string[] {
+  const names = (isHanging: boolean): string =>
+    someOf(
+      postponed
+        .filter(({ metadata }) => Boolean(metadata.deletionTimestamp) === isHanging)
+        .map(cluster.labelOf),
+    )
+  return [
+    names(true) && `the deletion of ${names(true)} has not finished: check its finalizers`,
+    names(false) &&
+      `no longer requested, but kept until ${cluster.labelOf(blocking!.chart)} is installed: ${names(false)}`,
+  ].filter(Boolean)
 }
 
 /** Plans all changes of objects and charts, for both distributions. */
 export function planOf(forecast: Forecast): Plan {
   const { request, record, cluster, writes, steps } = forecast
   const entries = entriesOf(forecast)
-  const removals = planRemovals(forecast, entries)
-  const isRecorded = cluster.indexOf(record.entries.map(({ object }) => object))
   const awaited = request.contents.filter(({ checksum }) => checksum !== undefined)
-  const { bases, early, late, refusals } = planWrites(forecast, writes, steps, awaited.length > 0)
-  // An earlier failure must not stop an operation on nodes.
-  const charts = steps.filter(({ state }) =>
-    state === 'failed' ? !request.changes_nodes : state !== 'pending' || late.length > 0,
+  const updatesCrds = planCrds(forecast, forecast.crds ?? []).updates.some(
+    (update) => update.writes.length > 0,
   )
-  const skipped = steps.filter((step) => !charts.includes(step))
-  const blocking = skipped.find(({ chart }) => isRecorded(chart))
+  const { bases, early, late, refusals } = planWrites(
+    forecast,
+    writes,
+    steps,
+    awaited.length > 0 || updatesCrds,
+  )
+  const checked = checkCharts(forecast, steps, {
+    writesObjects: bases.length + early.length + awaited.length > 0 || updatesCrds,
+    hasLateWrites: late.length > 0,
+    hasDropped: entries.dropped.length > 0,
+  })
+  const {
+    charts,
+    blocking: [blocking],
+  } = checked
+  const isTried = cluster.indexOf(charts.map(({ chart }) => chart))
+  const isSkipped = cluster.indexOf(steps.flatMap(({ chart }) => (isTried(chart) ? [] : chart)))
+  const crds = planCrds(
+    forecast,
+    (forecast.crds ?? []).filter(({ chart }) => !isSkipped(chart)),
+  )
+  const removals = planRemovals(forecast, entries, charts)
   const replaced = removals.deleted.filter(
     ({ live }) => isChart(live) && charts.some((step) => isSuccessor(step, live, cluster)),
   )
+  // A chart is not uninstalled for a successor that cannot be downloaded.
+  const stranded = checked.blocking.filter(
+    (step) => isTried(step.chart) && replaced.some(({ live }) => isSuccessor(step, live, cluster)),
+  )
+  if (stranded.length > 0)
+    return planOf({
+      ...forecast,
+      steps: steps.map((step) => (stranded.includes(step) ? asInvalid(step) : step)),
+    })
   const others = removals.deleted.filter((deletion) => !replaced.includes(deletion))
   // A chart that is not installed yet may have the object.
   const deleted = others.filter(
-    ({ live, isExplicit }) => !live.metadata.deletionTimestamp && (isExplicit || !blocking),
+    ({ live, isExplicit, operator }) =>
+      (operator || !live.metadata.deletionTimestamp) && (isExplicit || !blocking),
   )
   const postponed = others.filter((deletion) => !deleted.includes(deletion)).map(({ live }) => live)
   const isPostponed = cluster.indexOf(postponed)
+  const hasCrds = cluster.indexOf(crds.updates.map(({ chart }) => chart))
   const staying = [
-    ...entries.requested,
+    ...entries.requested.map((entry): Entry => (hasCrds(entry.object) ? { ...entry, hasCrds: true } : entry)),
     ...removals.kept,
     ...entries.dropped.filter(({ object }) => isPostponed(object)),
   ]
@@ -93,15 +146,14 @@ export function planOf(forecast: Forecast): Plan {
         `${cluster.labelOf(live)} is uninstalled first, so its objects are missing until its successor is installed`,
     ),
     ...removals.warnings,
-    ...charts.filter(({ state }) => state === 'failed').map((step) => unfinishedText(step, forecast)),
-    ...postponed.map((live) =>
-      live.metadata.deletionTimestamp
-        ? `the deletion of ${cluster.labelOf(live)} has not finished: check its finalizers`
-        : `${cluster.labelOf(live)} is no longer requested, and is kept until ${cluster.labelOf(blocking!.chart)} is installed`,
-    ),
+    ...checked.warnings,
+    ...postponedWarnings(postponed, blocking, forecast),
   ]
   const lasting = [
-    ...skipped.map((step) => unfinishedText(step, forecast)),
+    ...checked.lasting,
+    ...crds.lasting,
+    ...assumedRuns(forecast),
+    ...fieldWarnings(forecast),
     ...policyWarnings(
       forecast,
       staying.map(({ object }) => object),
@@ -123,14 +175,22 @@ export function planOf(forecast: Forecast): Plan {
       recordKey(record, forecast) !==
         recordKey({ entries: staying, files: [...request.files, ...record.files] }, forecast),
     warnings,
-    lasting: [...new Set(lasting)],
+    lasting,
+    crds: crds.updates,
+    risks: deleted.length > 0 ? removals.risks : [],
     refusals: [
       ...inputProblems(forecast, entries),
       ...refusals,
+      ...checked.refusals,
+      ...crds.refusals,
+      ...rerunProblems(forecast),
       ...removals.refusals,
       ...(losses.length > 0
         ? [
-            `scaling down would delete ${losses.join(', ')}. To accept that, run tsplay apply -e discard_data=true`,
+            refusal(
+              `scaling down would delete ${losses.join(', ')}`,
+              `To accept that, run ${commandText('apply', { discard_data: true })}`,
+            ),
           ]
         : []),
     ],

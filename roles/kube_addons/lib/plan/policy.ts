@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
-import { lastApplied } from 'tsplay/roles/kube_modules/lib/compare.js'
+import { covers, lastApplied } from 'tsplay/roles/kube_modules/lib/compare.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { isExactVersion } from '../chart/versions.js'
 import {
   type ChartSpec,
   chartOfConfig,
@@ -11,34 +12,58 @@ import {
   packagedChart,
 } from '../kinds.js'
 import type { Cluster } from '../state/cluster.js'
-import { type Entries, managerOf, type Situation } from './ownership.js'
+import { type Entries, isPolicyOnly, managerOf } from './ownership.js'
+import type { Situation } from './situation.js'
 
 /*
  * By default, k3s uninstalls a chart whose upgrade fails, and Helm then deletes its claims. The policy `abort` prevents that.
- * The policy of a HelmChartConfig overrides that of its chart, and has the same default.
+ * The policy of a HelmChartConfig overrides that of its chart, and has the same default. Newer versions of k3s give their own charts
+ * `retry`, which never uninstalls either, and repairs a failed release.
  */
 
 /** Has the requested version of a chart that tsplay holds at its installed version. */
 const heldAnnotation = 'tsplay.dev/requested-version'
 
+function isFloating(chart: KubeObject): boolean {
+  const { version, repo, chart: name = '', chartContent } = chartSpec(chart)
+  return (
+    isHelmChart(chart) &&
+    !chartContent &&
+    !isExactVersion(version) &&
+    (Boolean(repo) || /^oci:\/\/.*\/[^:@/]+$/.test(name))
+  )
+}
+
+/** Gives a HelmChart without an exact version this one, until the user next changes it. */
+export function heldAt(chart: KubeObject, version: string | undefined): KubeObject {
+  if (version === undefined || !isFloating(chart)) return chart
+  const annotations = { ...chart.metadata.annotations, [heldAnnotation]: chartSpec(chart).version ?? '' }
+  return { ...chart, metadata: { ...chart.metadata, annotations }, spec: { ...chartSpec(chart), version } }
+}
+
 /** A new policy makes Helm upgrade the chart. It keeps its installed version until the user next changes it. */
 function withHeldVersion(chart: KubeObject, cluster: Cluster): KubeObject {
   const [live, spec] = [cluster.get(chart), chartSpec(chart)]
   const installed = cluster.releaseOf(chart)?.chart.version
-  const isExact = /^v?\d+\.\d+\.\d+\S*$/.test(spec.version ?? '')
-  if (!live || !installed || isExact || !(spec.repo || spec.chart?.startsWith('oci://'))) return chart
+  if (!live) return chart
   const [before, requested] = [chartSpec(live), spec.version ?? '']
   const isSameChart = (['chart', 'repo', 'version'] as const).every((key) => before[key] === spec[key])
+  const held = heldAt(chart, before.version)
   const isHeld =
     live.metadata.annotations?.[heldAnnotation] === requested &&
-    isDeepStrictEqual(lastApplied(live)?.spec, { ...spec, version: before.version })
-  if (!isHeld && !(isSameChart && before.failurePolicy !== spec.failurePolicy)) return chart
-  const annotations = { ...chart.metadata.annotations, [heldAnnotation]: requested }
-  return {
-    ...chart,
-    metadata: { ...chart.metadata, annotations },
-    spec: { ...spec, version: isHeld ? before.version : installed },
-  }
+    // A large object has no annotation of kubectl.
+    (lastApplied(live) ? isDeepStrictEqual(lastApplied(live)?.spec, held.spec) : covers(held, live))
+  if (isHeld) return held
+  return isSameChart && before.failurePolicy !== spec.failurePolicy ? heldAt(chart, installed) : chart
+}
+
+const isSafe = (policy: string | undefined): policy is string => policy === 'retry' || policy === 'abort'
+
+/** Returns the policy for a HelmChartConfig of a chart that someone else writes. */
+function inheritedPolicy(config: KubeObject, cluster: Cluster): string {
+  // In a new cluster, the config precedes its chart.
+  const { failurePolicy } = chartSpec(cluster.get(chartOfConfig(config)) ?? cluster.get(config))
+  return isSafe(failurePolicy) ? failurePolicy : 'abort'
 }
 
 const fileObjects = ({ request }: Situation): KubeObject[] =>
@@ -63,26 +88,35 @@ export function objectsWithPolicy(situation: Situation, { dropped }: Entries): K
     )
   return [...request.objects, ...emptied].map((object) => {
     if (!isHelmChart(object) && !isChartConfig(object)) return object
+    const chart = find(chartOfConfig(object))
     const failurePolicy =
-      chartSpec(object).failurePolicy ?? chartSpec(find(chartOfConfig(object))).failurePolicy ?? 'abort'
+      chartSpec(object).failurePolicy ??
+      (chart ? (chartSpec(chart).failurePolicy ?? 'abort') : inheritedPolicy(object, cluster))
     const safe = { ...object, spec: { ...chartSpec(object), failurePolicy } }
     return isHelmChart(object) ? withHeldVersion(safe, cluster) : safe
   })
 }
 
-/** Returns the missing HelmChartConfigs of packaged charts. They are not recorded, so anyone may add values to them. */
+/** Returns the missing and outdated HelmChartConfigs of packaged charts. They are not recorded, so anyone may add values to them. */
 export function packagedConfigs(situation: Situation): KubeObject[] {
   const { request, cluster } = situation
   const isTaken = cluster.indexOf([
-    ...cluster.all(),
+    ...situation.record.entries.map(({ object }) => object).filter(cluster.get),
     ...request.objects,
     ...request.absent,
     ...request.unmanaged,
     ...fileObjects(situation),
   ])
-  return request.packaged
-    .map((name) => ({ ...configOf(packagedChart(name)), spec: { failurePolicy: 'abort' } }))
-    .filter((config) => !isTaken(config))
+  return request.packaged.map(packagedChart).flatMap((chart) => {
+    const config = configOf(chart)
+    const [live, failurePolicy] = [cluster.get(config), inheritedPolicy(config, cluster)]
+    const isDue = live
+      ? isPolicyOnly(live) &&
+        !managerOf(live, { object: config }, situation) &&
+        chartSpec(live).failurePolicy !== failurePolicy
+      : !isSafe(chartSpec(cluster.get(chart)).failurePolicy)
+    return isDue && !isTaken(config) ? { ...config, spec: { failurePolicy } } : []
+  })
 }
 
 /** Names the objects that tsplay does not write, and that let k3s uninstall a requested, recorded or packaged chart. */
@@ -100,6 +134,6 @@ export function policyWarnings(
     const deciding = current(configOf(chart)) ?? current(chart)
     if (!deciding || policyOf(chosen(deciding)) || policyOf(chosen(chart)) === 'reinstall') return []
     if ((policyOf(deciding) ?? policyOf(current(chart)) ?? 'reinstall') !== 'reinstall') return []
-    return `${cluster.labelOf(deciding)} lets k3s uninstall the chart, with its data, if an upgrade fails: set its spec.failurePolicy to abort`
+    return `${cluster.labelOf(deciding)} lets k3s uninstall the chart, with its data, if an upgrade fails: set its spec.failurePolicy to ${inheritedPolicy(configOf(chart), cluster)}`
   })
 }

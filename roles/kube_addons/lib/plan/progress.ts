@@ -2,9 +2,11 @@ import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { isChart, isKeptByHelm, uidOf } from '../kinds.js'
 import type { Cluster } from '../state/cluster.js'
 import type { Entry } from '../state/record.js'
-import { entriesOf, type Situation } from './ownership.js'
+import { entriesOf } from './ownership.js'
 import type { Plan } from './plan.js'
-import { type Deletion, planRemovals } from './removals.js'
+import type { Deletion } from './removal/decide.js'
+import { planRemovals } from './removals.js'
+import type { Situation } from './situation.js'
 
 /** Returns the entries for the time of the run, so that an interrupted run loses track of no object. */
 export function interimEntries(cluster: Cluster, { entries, replaced, protects }: Plan): Entry[] {
@@ -32,7 +34,9 @@ export function interimEntries(cluster: Cluster, { entries, replaced, protects }
 export function droppedIn(situation: Situation): KubeObject[] {
   const { deleted, kept } = planRemovals(situation, entriesOf(situation))
   return [
-    ...deleted.flatMap(({ live, isExplicit }) => (isExplicit ? [] : live)),
+    ...deleted.flatMap(({ live, isExplicit, operator, origin }) =>
+      isExplicit || (operator && !origin) ? [] : live,
+    ),
     ...kept.flatMap(({ object, ours }) => (ours ? situation.cluster.get(object)! : [])),
   ].filter((live) => !isChart(live))
 }
@@ -44,10 +48,16 @@ export function confirmedDeletions(
   areChartsInstalled: boolean,
 ): KubeObject[] {
   const planned = new Map(plan.deleted.map(({ live, losses }) => [uidOf(live), losses]))
-  return due.flatMap(({ live, losses, isExplicit }) => {
+  const isConfirmed = ({ live, losses, isExplicit }: Deletion): boolean => {
     const shown = planned.get(uidOf(live))
-    return shown && (isExplicit || (areChartsInstalled && losses.every((name) => shown.includes(name))))
-      ? live
-      : []
-  })
+    return (
+      shown !== undefined &&
+      (isExplicit || (areChartsInstalled && losses.every((name) => shown.includes(name))))
+    )
+  }
+  // An operator must outlive an object that has appeared since the plan.
+  const isInUse = due.some((deletion) => deletion.operator && !isConfirmed(deletion))
+  return due.flatMap((deletion) =>
+    isConfirmed(deletion) && (deletion.isExplicit || !isInUse) ? deletion.live : [],
+  )
 }

@@ -1,8 +1,10 @@
+import { type Problem, refusal } from 'tsplay/kit'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { kindOf, reference } from '../kinds.js'
 import type { Cluster } from '../state/cluster.js'
 import type { Write } from '../state/dry-run.js'
-import type { Situation } from './ownership.js'
+import { ignoredPaths } from './fields.js'
+import type { Situation } from './situation.js'
 
 interface ScalingSpec {
   readonly replicas?: number
@@ -39,13 +41,25 @@ export function scaledClaims({ object, live, predicted = object }: Write): KubeO
 export const scalingLosses = (write: Write, cluster: Cluster): string[] =>
   scaledClaims(write).filter(cluster.get).map(cluster.labelOf)
 
-export function autoscalerWarnings({ request, cluster }: Situation): string[] {
-  const fixed = cluster.indexOf(request.objects.filter(setsReplicas))
+export function autoscalerWarnings({ request, cluster }: Situation): Problem[] {
+  const ignored = ignoredPaths(request, cluster)
+  const fixed = cluster.indexOf(
+    request.objects.filter(
+      (object) =>
+        setsReplicas(object) && !ignored(object).some((path) => /^spec(,replicas)?$/.test(path.join())),
+    ),
+  )
   return [...cluster.all(), ...request.objects].flatMap((scaler) => {
     const { apiVersion = 'apps/v1', kind = '', name = '' } = specOf(scaler).scaleTargetRef ?? {}
     const target = fixed(reference(apiVersion, kind, name, scaler.metadata.namespace))
     return target
-      ? `each run resets the replicas of ${cluster.labelOf(target)}, which ${cluster.labelOf(scaler)} scales: remove them from the manifest`
+      ? refusal(
+          `each run resets the replicas of ${cluster.labelOf(target)}, which ${cluster.labelOf(scaler)} scales`,
+          {
+            text: 'Remove them from the manifest, or add to its item of cluster_manifests',
+            lines: [`ignore_fields: [{ kind: ${kind}, name: ${name}, field: spec.replicas }]`],
+          },
+        )
       : []
   })
 }

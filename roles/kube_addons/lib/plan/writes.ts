@@ -1,4 +1,6 @@
+import { type Problem, wrongSetting } from 'tsplay/kit'
 import { isInvalid, type KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import { objectsOf } from '../input/request.js'
 import {
   chartSpec,
   groupOf,
@@ -11,7 +13,7 @@ import {
 } from '../kinds.js'
 import { isUnknownKind, isWebhookDown, type Write, writeOf } from '../state/dry-run.js'
 import type { ChartStep } from './charts.js'
-import type { Situation } from './ownership.js'
+import type { Situation } from './situation.js'
 
 /** The writes before and after the charts. */
 export interface Writes {
@@ -20,7 +22,7 @@ export interface Writes {
   readonly early: Write[]
   /** Objects that the API rejects until a chart or another object has changed. */
   readonly late: Write[]
-  readonly refusals: string[]
+  readonly refusals: Problem[]
 }
 
 /** The kinds that admission reads. */
@@ -35,13 +37,26 @@ function definedKind(crd: KubeObject): string {
   return `${group}/${names?.kind}`
 }
 
+function rejectionOf({ object, rejection = '' }: Write, { request, cluster }: Situation): Problem {
+  const { origin, label = '' } =
+    request.sources.find((source) => cluster.indexOf(objectsOf(source))(object)) ?? {}
+  const cause = `the API rejects ${cluster.labelOf(object)}: ${rejection}`
+  const advice = /immutable/.test(rejection)
+    ? 'Undo the change, or give the object a new name'
+    : `Correct the ${origin ? 'manifest' : label}`
+  return origin
+    ? wrongSetting({ setting: 'cluster_manifests', path: [origin] }, cause, advice)
+    : { cause, remedies: [{ text: advice }] }
+}
+
 /** Orders the writes, and refuses each that the API rejects, unless an earlier step may cure that. */
 export function planWrites(
-  { request, cluster }: Situation,
+  situation: Situation,
   writes: readonly Write[],
   steps: readonly ChartStep[],
   awaitsFiles: boolean,
 ): Writes {
+  const { request, cluster } = situation
   const result: Writes = { bases: [], early: [], late: [], refusals: [] }
   const changed = writes.map(({ object }) => object)
   const isChanged = cluster.indexOf(changed)
@@ -83,7 +98,7 @@ export function planWrites(
   const ofCharts = new Set(steps.flatMap((step) => step.writes))
   for (const write of writes) {
     const phase = phaseOf(write)
-    if (!phase) result.refusals.push(`the API rejects ${cluster.labelOf(write.object)}: ${write.rejection}`)
+    if (!phase) result.refusals.push(rejectionOf(write, situation))
     else if (!ofCharts.has(write)) phase.push(write)
   }
   result.bases.push(...[...addedNamespaces].map((name) => writeOf(namespaceReference(name), undefined)))

@@ -1,24 +1,22 @@
 import { ModuleFailure } from 'tsplay'
-import { type HelmArgs, helmArgs } from 'tsplay/roles/kube_modules/lib/helm-args.js'
+import { refusal } from 'tsplay/kit'
+import { helmArgs } from 'tsplay/roles/kube_modules/lib/helm-args.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
-import { helm } from 'tsplay/roles/kube_modules/library/helm.js'
 import { isHelmChart, labelsOf, releaseOf } from '../kinds.js'
+import { pendingCause } from '../plan/chart-problems.js'
 import type { ChartStep } from '../plan/charts.js'
+import { helmError } from '../preview/by-helm.js'
 import { isWebhookDown } from '../state/dry-run.js'
-import { readReleases } from '../state/releases.js'
-import { type Outcome, runController } from './controller.js'
-import { deleteObjects, type Execution, mark, until } from './objects.js'
-
-const runHelm = ({ host, request }: Execution, args: HelmArgs): Promise<unknown> =>
-  // At its own time limit, Helm marks the release as failed. Its default is 300 s.
-  helm.apply(
-    host,
-    { ...args, timeout: `${Math.max(300, request.wait_timeout)}s` },
-    { summary: [], data: undefined },
-  )
+import { isPending, readReleases } from '../state/releases.js'
+import { interrupted, type Outcome, runController } from './controller.js'
+import { runHelm } from './host-helm.js'
+import { deleteObjects, type Execution, isInterrupted, mark, until } from './objects.js'
 
 async function attempt(execution: Execution, step: ChartStep, adopts = false): Promise<Outcome> {
+  if (isInterrupted(execution)) return interrupted
   if (!step.host) return runController(execution, step)
+  const release = execution.cluster.releaseOf(step.chart)
+  if (release && isPending(release)) return { state: 'failed', cause: pendingCause(release) }
   try {
     await runHelm(execution, { ...step.host.args, ...(adopts && { force_conflicts: true }) })
     return { state: 'installed' }
@@ -26,7 +24,7 @@ async function attempt(execution: Execution, step: ChartStep, adopts = false): P
     if (!(error instanceof ModuleFailure)) throw error
     return {
       state: 'failed',
-      cause: /^Error: (.*)/ms.exec(String(error.fields.stderr).trim())?.[1] ?? error.message,
+      cause: helmError(String(error.fields.stderr)) ?? error.message,
     }
   }
 }
@@ -73,22 +71,26 @@ type ReadDropped = () => Promise<KubeObject[]>
 
 async function install(execution: Execution, step: ChartStep, readDropped: ReadDropped): Promise<Outcome> {
   const isSettled = (outcome: Outcome): boolean => !isWebhookDown(errorOf(outcome))
+  if (isInterrupted(execution)) return interrupted
+  execution.host.waitsFor?.(`chart ${step.chart.metadata.name}`)
   let outcome = await attempt(execution, step)
+  const retry = async (): Promise<Outcome> =>
+    isInterrupted(execution) ? outcome : attempt(execution, retryOf(step))
   // The webhook of an earlier chart may still be starting.
-  if (!isSettled(outcome))
-    outcome = await until(
-      execution,
-      execution.request.wait_timeout,
-      () => attempt(execution, retryOf(step)),
-      isSettled,
-    )
+  if (!isSettled(outcome)) outcome = await until(execution, execution.request.wait_timeout, retry, isSettled)
   const [, kind, name] =
     /(\w+) "([^"]+)" in namespace "[^"]*" exists and cannot be imported/.exec(errorOf(outcome)) ?? []
-  const dropped = kind === undefined ? [] : await readDropped()
+  const dropped = kind === undefined || isInterrupted(execution) ? [] : await readDropped()
   return dropped.some((live) => live.kind === kind && live.metadata.name === name)
     ? adopt(execution, step, dropped)
     : outcome
 }
+
+/** A failed hook has had its effects, so it does not run again for the same change. */
+const mayNeedOthers = (step: ChartStep, outcome: Outcome): boolean =>
+  outcome.state === 'failed' &&
+  !step.isOptional &&
+  !/\b(job|pod) \S+ failed|\b(Job|Pod)\b.*status: Failed/.test(outcome.cause)
 
 /**
  * Installs the charts in their order. A failed chart gets another attempt if a later one succeeds, because it may need that one.
@@ -101,12 +103,14 @@ export async function installCharts(
 ): Promise<Map<ChartStep, Outcome>> {
   const outcomes = new Map<ChartStep, Outcome>()
   for (let queue = steps; queue.length > 0; ) {
-    for (const step of queue)
-      outcomes.set(step, await install(execution, outcomes.has(step) ? retryOf(step) : step, readDropped))
+    for (const step of queue) {
+      const outcome = await install(execution, outcomes.has(step) ? retryOf(step) : step, readDropped)
+      if (outcome.state !== 'left' || !outcomes.has(step)) outcomes.set(step, outcome)
+    }
     const last = queue.findLast((step) => outcomes.get(step)!.state === 'installed')
     const tried = queue.slice(last ? queue.indexOf(last) : 0)
     queue = last
-      ? steps.filter((step) => outcomes.get(step)!.state === 'failed' && !tried.includes(step))
+      ? steps.filter((step) => mayNeedOthers(step, outcomes.get(step)!) && !tried.includes(step))
       : []
   }
   return outcomes
@@ -115,21 +119,25 @@ export async function installCharts(
 /** Uninstalls HelmCharts and releases. @throws ModuleFailure */
 export async function uninstallCharts(execution: Execution, charts: readonly KubeObject[]): Promise<void> {
   const { client, cluster, request } = execution
-  await deleteObjects(execution, charts.filter(isHelmChart))
+  for (const chart of charts.filter(isHelmChart)) await deleteObjects(execution, [chart])
   for (const { metadata } of charts.filter((chart) => !isHelmChart(chart)))
-    await runHelm(
-      execution,
-      helmArgs.parse({
-        ...request.helm,
-        name: metadata.name,
-        release_namespace: metadata.namespace,
-        release_state: 'absent',
-      }),
-    )
+    if (!isInterrupted(execution))
+      await runHelm(
+        execution,
+        helmArgs.parse({
+          ...request.helm,
+          name: metadata.name,
+          release_namespace: metadata.namespace,
+          release_state: 'absent',
+        }),
+      )
   // The Job of k3s also succeeds if the uninstall fails.
   const [left] = await readReleases(client, charts.filter(isHelmChart).map(releaseOf))
-  if (left)
+  if (left && !isInterrupted(execution))
     throw new ModuleFailure(
-      `k3s could not uninstall ${cluster.labelOf(left)}: run helm uninstall -n ${left.metadata.namespace} ${left.metadata.name}`,
+      refusal(`k3s could not uninstall ${cluster.labelOf(left)}`, {
+        text: 'Uninstall it with Helm',
+        lines: [`helm uninstall -n ${left.metadata.namespace} ${left.metadata.name}`],
+      }),
     )
 }

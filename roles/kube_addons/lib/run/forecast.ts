@@ -1,16 +1,23 @@
 import { type Client, getKind } from 'tsplay/roles/kube_modules/lib/client.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import type { Request } from '../input/request.js'
-import { planCharts } from '../plan/charts.js'
-import { entriesOf, type Situation } from '../plan/ownership.js'
-import { type Forecast, upgrades } from '../plan/plan.js'
+import { isChart } from '../kinds.js'
+import { planCharts, upgrades } from '../plan/charts.js'
+import { hasExpired } from '../plan/expiring-jobs.js'
+import { ignoredPaths, withLiveFields } from '../plan/fields.js'
+import { entriesOf } from '../plan/ownership.js'
+import type { Forecast } from '../plan/plan.js'
 import { objectsWithPolicy, packagedConfigs } from '../plan/policy.js'
+import { crdsServedBy, isRole } from '../plan/removal/operators.js'
+import { leavingSources } from '../plan/removal/sources.js'
 import { movedCharts } from '../plan/removals.js'
 import { scaledClaims, setsReplicas } from '../plan/replicas.js'
+import type { Situation } from '../plan/situation.js'
 import { dryRun, writeOf } from '../state/dry-run.js'
 import { readHostCharts } from '../state/host-charts.js'
 import type { StoredRecord } from '../state/record.js'
-import { readDependents, readMore, survey } from '../state/survey.js'
+import { readDependents, readInstances, readMore, survey } from '../state/survey.js'
+import { readPreviews } from './previews.js'
 
 /** Reads all that `planRemovals` needs. */
 export async function readSituation(
@@ -26,6 +33,15 @@ export async function readSituation(
     (object): KubeObject | [] => cluster.get(object) ?? [],
   )
   await readDependents(client, cluster, [...roots, ...movedCharts(situation)])
+  if (roots.length === 0) return situation
+  const entries = entriesOf(situation)
+  const crds = leavingSources(situation, entries).flatMap(({ members }) => crdsServedBy(members, cluster))
+  if (crds.length > 0) {
+    // The roles of a requested chart tell whether it has taken over.
+    const charts = entries.requested.flatMap(({ object }) => (isChart(object) && cluster.get(object)) || [])
+    await readMore(client, cluster, charts.flatMap(cluster.renderedBy).filter(isRole))
+    await readInstances(client, cluster, [...new Set(crds.map(({ metadata }) => metadata.name))])
+  }
   return situation
 }
 
@@ -42,11 +58,26 @@ export async function readForecast(
     packagedConfigs(situation),
   ]
   const objects = [...configs, ...requested]
-  const writes = [
-    ...configs.map((config) => writeOf(config, undefined)),
-    ...(await dryRun(client, cluster, requested)),
+  const ignored = ignoredPaths(request, cluster)
+  const pairs = requested
+    .filter((object) => !hasExpired(object, situation))
+    .map((object) => withLiveFields(object, cluster.get(object), ignored(object)))
+  const tried = [
+    ...configs.map((config) => writeOf(config, cluster.get(config))),
+    ...(await dryRun(client, cluster, pairs)),
   ]
-  const steps = planCharts(situation, objects, writes, await readHostCharts(client.host, request, cluster))
+  const hostCharts = await readHostCharts(client.host, request, cluster)
+  const { steps, crds } = await readPreviews(
+    client,
+    situation,
+    objects,
+    hostCharts,
+    planCharts(situation, objects, tried, hostCharts),
+  )
+  const pinned = new Map(
+    steps.flatMap((step) => step.writes).map((write) => [cluster.idOf(write.object), write]),
+  )
+  const writes = tried.map((write) => pinned.get(cluster.idOf(write.object)) ?? write)
   await readDependents(
     client,
     cluster,
@@ -55,5 +86,5 @@ export async function readForecast(
   await readMore(client, cluster, writes.flatMap(scaledClaims))
   if (request.objects.some(setsReplicas))
     cluster.add((await getKind(client, ['horizontalpodautoscalers.autoscaling', '--all-namespaces'])) ?? [])
-  return { ...situation, objects, writes, steps }
+  return { ...situation, objects, writes, steps, crds }
 }

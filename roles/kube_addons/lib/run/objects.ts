@@ -1,4 +1,5 @@
 import { type ApplyHost, ModuleFailure } from 'tsplay'
+import { type Reason, refusal } from 'tsplay/kit'
 import {
   type Client,
   getObjects,
@@ -11,6 +12,7 @@ import { poll } from 'tsplay/roles/kube_modules/lib/readiness.js'
 import { batchesOf, send } from 'tsplay/roles/kube_modules/lib/write.js'
 import type { Request } from '../input/request.js'
 import { uidOf } from '../kinds.js'
+import { someOf } from '../plan/names.js'
 import type { Cluster } from '../state/cluster.js'
 import { causeOf, isUnknownKind, isWebhookDown, type Write } from '../state/dry-run.js'
 
@@ -22,16 +24,36 @@ export interface Execution {
   readonly cluster: Cluster
   /** Whether the run applies something that may be the pod network. */
   readonly mayAddNetwork: boolean
-  readonly warnings: string[]
+  readonly warnings: Reason[]
 }
 
-/** Polls each second, and returns the last value. */
+export const isInterrupted = ({ host }: Execution): boolean => host.isInterrupted?.() ?? false
+
+/** Starts no further step after Ctrl-C. @throws ModuleFailure that names the objects that are left */
+export function stopIfInterrupted(
+  execution: Execution,
+  verb: 'applied' | 'deleted',
+  left: readonly KubeObject[],
+): void {
+  if (left.length > 0 && isInterrupted(execution))
+    throw new ModuleFailure(
+      refusal(`interrupted; not ${verb}: ${someOf(left.map(execution.cluster.labelOf), 8)}`),
+    )
+}
+
+/** Polls each second, and returns the last value. An interrupt ends it. */
 export const until = <T>(
-  { host }: Execution,
+  execution: Execution,
   seconds: number,
   read: () => Promise<T>,
   accept: (value: T) => boolean,
-): Promise<T> => poll(host, { wait_timeout: seconds, wait_sleep: 1 }, read, accept)
+): Promise<T> =>
+  poll(
+    execution.host,
+    { wait_timeout: seconds, wait_sleep: 1 },
+    read,
+    (value) => accept(value) || isInterrupted(execution),
+  )
 
 /** Applies objects. It waits for new kinds and namespaces, and longer for a webhook. @throws ModuleFailure */
 export async function applyWrites(execution: Execution, writes: readonly Write[]): Promise<void> {
@@ -54,7 +76,14 @@ export async function applyWrites(execution: Execution, writes: readonly Write[]
       completed,
       batch.flatMap(({ object, live = object }) => [object, live]),
     )
-    throw new ModuleFailure(`kubectl apply failed: ${causeOf(message)}`)
+    throw new ModuleFailure(
+      refusal(
+        `kubectl apply failed: ${causeOf(message)}`,
+        isWebhookDown(message)
+          ? 'Apply again when the pods of the webhook run'
+          : 'Correct the manifest, and apply again',
+      ),
+    )
   }
 }
 
@@ -73,37 +102,54 @@ export async function mark(
 }
 
 function pathOf(live: KubeObject, cluster: Cluster): string {
-  const { apiVersion, plural } = cluster.resourceOf(live)!
+  // The Job of a packaged chart is read without discovery.
+  const { apiVersion, plural } = cluster.resourceOf(live) ?? {
+    ...live,
+    plural: `${live.kind.toLowerCase()}s`,
+  }
   const { name, namespace } = live.metadata
   const scope = namespace === undefined ? '' : `/namespaces/${namespace}`
   return `/${apiVersion.includes('/') ? 'apis' : 'api'}/${apiVersion}${scope}/${plural}/${encodeURIComponent(name)}`
 }
 
-/** Deletes objects unless their UIDs have changed, and waits until they are gone. @throws ModuleFailure */
-export async function deleteObjects(execution: Execution, objects: readonly KubeObject[]): Promise<void> {
-  const { client, cluster, request } = execution
-  for (const live of objects) {
-    const options = {
-      kind: 'DeleteOptions',
-      apiVersion: 'v1',
-      propagationPolicy: 'Background',
-      preconditions: { uid: uidOf(live) },
-    }
-    const completed = await runKubectl(
-      client,
-      ['delete', '--raw', pathOf(live, cluster), '-f', '-'],
-      [options],
-    )
-    if (completed.code !== 0 && !/\(NotFound\)|UID in (the )?precondition/.test(String(completed.stderr)))
-      throw kubectlFailure('delete', completed)
+/** Starts the deletion of an object, unless its UID has changed. @throws ModuleFailure */
+export async function startDeletion(
+  { client, cluster }: Execution,
+  live: KubeObject,
+  propagationPolicy = 'Background',
+): Promise<void> {
+  const options = {
+    kind: 'DeleteOptions',
+    apiVersion: 'v1',
+    propagationPolicy,
+    preconditions: { uid: uidOf(live) },
   }
+  const completed = await runKubectl(client, ['delete', '--raw', pathOf(live, cluster), '-f', '-'], [options])
+  if (completed.code !== 0 && !/\(NotFound\)|UID in (the )?precondition/.test(String(completed.stderr)))
+    throw kubectlFailure('delete', completed)
+}
+
+/** Deletes objects, and waits until they are gone. It returns early after an interrupt. @throws ModuleFailure */
+export async function deleteObjects(execution: Execution, objects: readonly KubeObject[]): Promise<void> {
+  for (const live of objects) if (!isInterrupted(execution)) await startDeletion(execution, live)
+  await awaitDeletion(execution, objects)
+}
+
+export async function awaitDeletion(execution: Execution, objects: readonly KubeObject[]): Promise<void> {
+  const { host, client, cluster, request } = execution
+  if (objects.length === 0 || isInterrupted(execution)) return
+  host.waitsFor?.(`the deletion of ${someOf(objects.map(cluster.labelOf), 1)}`)
   const read = async (): Promise<KubeObject[]> =>
     (await getObjects(client, objects)).flatMap((live, at) =>
       live && uidOf(live) === uidOf(objects[at]) ? live : [],
     )
   const remaining = await until(execution, request.wait_timeout, read, ({ length }) => length === 0)
-  if (remaining.length > 0)
-    throw new ModuleFailure(
-      `the deletion of ${remaining.map(cluster.labelOf).join(', ')} has not finished in ${request.wait_timeout} s: check the finalizers`,
-    )
+  if (remaining.length === 0 || isInterrupted(execution)) return
+  const finalizers = someOf(remaining.flatMap(({ metadata }) => (metadata.finalizers ?? []) as string[]))
+  throw new ModuleFailure(
+    refusal(
+      `the deletion of ${someOf(remaining.map(cluster.labelOf), 8)} has not finished in ${request.wait_timeout} s, so nothing further is deleted`,
+      `Check the finalizers${finalizers && ` (${finalizers})`} and the log of their operator, and apply again`,
+    ),
+  )
 }

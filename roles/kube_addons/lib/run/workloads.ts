@@ -1,12 +1,14 @@
 import { ModuleFailure } from 'tsplay'
+import { refusal } from 'tsplay/kit'
 import { getKind, getObjects } from 'tsplay/roles/kube_modules/lib/client.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { isReady } from 'tsplay/roles/kube_modules/lib/readiness.js'
 import type { Request } from '../input/request.js'
 import { addonOf } from '../kinds.js'
-import { type Execution, until } from './objects.js'
+import { someOf } from '../plan/names.js'
+import { type Execution, isInterrupted, until } from './objects.js'
 
-async function canRunPods({ client, mayAddNetwork }: Execution): Promise<boolean> {
+export async function canRunPods({ client, mayAddNetwork }: Execution): Promise<boolean> {
   const isUsable = (node: KubeObject): boolean =>
     isReady(node, { type: 'Ready', status: 'True' }) &&
     !JSON.stringify(node.spec).includes('node.cloudprovider.kubernetes.io/uninitialized')
@@ -16,21 +18,46 @@ async function canRunPods({ client, mayAddNetwork }: Execution): Promise<boolean
 /** Without `wait`, a workload gets this share of the time limit, so that a quick start causes no warning. */
 const graceShare = 0.1
 
+/** Returns those of the workloads whose pods are pulling an image for the first time. */
+async function pulling({ client }: Execution, workloads: readonly KubeObject[]): Promise<KubeObject[]> {
+  const events =
+    (await getKind(client, ['events', '--all-namespaces', '--field-selector=involvedObject.kind=Pod']).catch(
+      () => [],
+    )) ?? []
+  const containers = (...reasons: string[]) =>
+    events
+      .filter(({ reason }) => reasons.includes(String(reason)))
+      .map(
+        ({ involvedObject }) => involvedObject as Record<'namespace' | 'name' | 'uid' | 'fieldPath', string>,
+      )
+  const ended = new Set(containers('Pulled', 'Failed').map(({ uid, fieldPath }) => uid + fieldPath))
+  const open = containers('Pulling').filter(({ uid, fieldPath }) => !ended.has(uid + fieldPath))
+  return workloads.filter(({ metadata }) =>
+    open.some(
+      ({ namespace, name }) => namespace === metadata.namespace && name.startsWith(`${metadata.name}-`),
+    ),
+  )
+}
+
 /** Names the workloads that are not ready. @throws ModuleFailure for them, with `wait` */
 export async function checkWorkloads(execution: Execution, workloads: readonly KubeObject[]): Promise<void> {
   const { client, cluster, request, warnings } = execution
   if (workloads.length === 0) return
-  const read = async (): Promise<string> =>
-    (await getObjects(client, workloads))
-      .flatMap((live) => (live && !isReady(live) ? cluster.labelOf(live) : []))
-      .join(', ')
+  const read = async (): Promise<KubeObject[]> =>
+    (await getObjects(client, workloads)).flatMap((live) => (live && !isReady(live) ? live : []))
+  execution.host.waitsFor?.(someOf(workloads.map(cluster.labelOf), 1))
   const canRun = await canRunPods(execution)
   const limit = Math.ceil(request.wait_timeout * (request.wait ? 1 : graceShare))
-  const names = await until(execution, canRun ? limit : 0, read, (text) => text === '')
+  const unready = await until(execution, canRun ? limit : 0, read, ({ length }) => length === 0)
+  if (unready.length === 0 || isInterrupted(execution)) return
+  const excused = request.wait ? [] : await pulling(execution, unready)
+  const names = someOf(unready.filter((live) => !excused.includes(live)).map(cluster.labelOf), 8)
   if (names === '') return
   if (!canRun) warnings.push(`not ready, because no node can run pods yet: ${names}`)
   else if (request.wait)
-    throw new ModuleFailure(`not ready after ${limit} s: ${names}. status.yaml shows the pods`)
+    throw new ModuleFailure(
+      refusal(`not ready after ${limit} s: ${names}`, { text: 'Show the pods', command: 'status' }),
+    )
   else warnings.push(`not ready after ${limit} s: ${names}. To wait longer, set cluster_addons_wait: true`)
 }
 

@@ -17,6 +17,8 @@ export class Cluster {
   /** The resources of the API, by `kindOf`. */
   resources: ReadonlyMap<string, ApiResource> = new Map()
   jobs: readonly ChartJob[] = []
+  /** The names of the CRDs whose objects the API cannot list, as when their webhook is down. */
+  readonly unlisted = new Set<string>()
 
   resourceOf = (object: KubeObject): ApiResource | undefined => this.resources.get(kindOf(object))
 
@@ -50,6 +52,12 @@ export class Cluster {
   releaseOf = (chart: KubeObject): Release | undefined => this.get(releaseOf(chart)) as Release | undefined
 
   renderedBy = (chart: KubeObject): readonly KubeObject[] => this.releaseOf(chart)?.objects() ?? []
+
+  /** Returns the rendered objects of a chart, and the CRDs in its `crds/`. */
+  providedBy = (chart: KubeObject): KubeObject[] => [
+    ...this.renderedBy(chart),
+    ...(this.releaseOf(chart)?.crds() ?? []),
+  ]
 
   all = (): KubeObject[] => [...this.#objects.values()]
 

@@ -50,15 +50,27 @@ export const causeOf = (message: string): string =>
     .replace(/error when applying patch:\n.*?\nfor: "STDIN": /gs, '')
     .replace(/error when \w+ "STDIN": /g, '')
 
+const forced: Strategy = { verb: 'apply', serverSide: { force: true } }
+
+/** Predicts writes on the server's side. They leave no annotation, and keep the fields that the objects do not set. */
+export const dryRunOnServer = async (
+  client: Client,
+  pairs: readonly Pick<Write, 'object' | 'live'>[],
+): Promise<Write[]> =>
+  pairs.length === 0
+    ? []
+    : predict(
+        client,
+        pairs.map(({ object, live }) => planObject(object, live, forced)),
+      )
+
 /** Returns the writes that change the cluster. An object of a missing namespace is validated in `default`. */
 export async function dryRun(
   client: Client,
   cluster: Cluster,
-  objects: readonly KubeObject[],
+  pairs: readonly Pick<Write, 'object' | 'live'>[],
 ): Promise<Write[]> {
-  const writes = objects
-    .map((object) => writeOf(object, cluster.get(object)))
-    .filter(({ changed }) => changed)
+  const writes = pairs.map(({ object, live }) => writeOf(object, live)).filter(({ changed }) => changed)
   const namespacesOf = ({ object, live }: Write): KubeObject[] =>
     !live && cluster.resourceOf(object)?.isNamespaced ? [namespaceReference(object.metadata.namespace!)] : []
   await readMore(client, cluster, writes.flatMap(namespacesOf))

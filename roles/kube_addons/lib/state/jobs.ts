@@ -10,6 +10,11 @@ export interface ChartJob {
   /** The number of failed attempts. */
   readonly failures: number
   readonly policy: string | undefined
+  /** Whether its container runs, so that Helm may be at work. */
+  readonly isRunning: boolean
+  /** The digest of its settings, with the newer controllers. */
+  readonly configHash: string | undefined
+  readonly hasProxy: boolean
   /** Why its pod cannot start. */
   readonly obstacle: string | undefined
   /** The arguments of `kubectl logs` for the last failed attempt. */
@@ -24,6 +29,7 @@ interface PodStatus {
   readonly containerStatuses?: readonly {
     readonly restartCount: number
     readonly state: {
+      readonly running?: object
       readonly terminated?: { readonly exitCode: number }
       readonly waiting?: { readonly reason?: string }
     }
@@ -54,12 +60,17 @@ export function jobFrom(object: KubeObject, all: readonly KubeObject[]): ChartJo
   const { template } = object.spec as {
     template?: { spec: { containers: { env?: { name: string; value?: string }[] }[] } }
   }
+  const variable = (wanted: string): string | undefined =>
+    template?.spec.containers[0]?.env?.find(({ name }) => name.toUpperCase() === wanted)?.value
   const failing = pods.findLast((pod) => failuresOf(pod) > 0)
   return {
     object,
     hasSucceeded: succeeded > 0,
     failures: succeeded > 0 ? 0 : Math.max(failed, ...pods.map(failuresOf)),
-    policy: template?.spec.containers[0]?.env?.find(({ name }) => name === 'FAILURE_POLICY')?.value,
+    policy: variable('FAILURE_POLICY'),
+    isRunning: pods.some((pod) => containerOf(pod)?.state.running !== undefined),
+    configHash: variable('CONFIG_HASH'),
+    hasProxy: ['HTTP_PROXY', 'HTTPS_PROXY', 'ALL_PROXY'].some(variable),
     obstacle: pods.map(obstacleOf).find((text) => text !== undefined),
     log: failing && [failing.metadata.name, `--previous=${!containerOf(failing)?.state.terminated}`],
   }
@@ -94,7 +105,9 @@ export async function jobError(client: Client, { object, log }: ChartJob): Promi
     `--namespace=${object.metadata.namespace}`,
     '--tail=60',
   ])
-  return [...outputText(stdout).matchAll(/^Error: (?!no repo)(.*(?:\n(?!\+|Error: ).+)*)/gm)].at(-1)?.[1]
+  return [
+    ...outputText(stdout).matchAll(/^Error: (?!no repo|release: not found)(.*(?:\n(?!\+|Error: ).+)*)/gm),
+  ].at(-1)?.[1]
 }
 
 export const logAdvice = ({ metadata }: KubeObject): string =>

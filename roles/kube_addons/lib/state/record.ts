@@ -13,6 +13,12 @@ export interface Entry {
   readonly source?: string | undefined
   /** The file of extra_manifests that has it. */
   readonly file?: string | undefined
+  /** The name of its item of cluster_manifests. */
+  readonly origin?: string | undefined
+  /** For a Job with a TTL: the digest of the text that has run, or `failed`. */
+  readonly ran?: string | undefined
+  /** Set if tsplay has applied the `crds/` of this chart. */
+  readonly hasCrds?: true | undefined
 }
 
 /** The content of the ConfigMap kube-system/tsplay-addons. */
@@ -27,6 +33,8 @@ export interface AddonRecord {
 export interface StoredRecord extends AddonRecord {
   readonly live: KubeObject | undefined
   readonly needsMigration: boolean
+  /** Whether 0.6.0 or an earlier version wrote it. Its entries then lack `origin` and `ran`. */
+  readonly lacksOrigins?: boolean
 }
 
 const linesOf = (text = ''): string[] => text.split('\n').filter((line) => line !== '')
@@ -46,15 +54,19 @@ export function readRecord(json: string): StoredRecord {
   const live = json.trim() === '' ? undefined : (JSON.parse(json) as KubeObject)
   const data = (live?.data ?? {}) as Readonly<Record<string, string | undefined>>
   if (Number(data.format) > 2)
-    throw new ModuleFailure(
-      `the ConfigMap kube-system/tsplay-addons has format ${data.format}: use a newer tsplay`,
-    )
+    throw new ModuleFailure({
+      cause: `the ConfigMap kube-system/tsplay-addons has format ${data.format}: use a newer tsplay`,
+    })
   const lines = [...linesOf(data.objects), ...linesOf(data.others)]
-  const stored = linesOf(data.entries).map((line) => JSON.parse(line) as { object: string })
+  const origins = JSON.parse(data.origins ?? '[]') as string[]
+  const stored = linesOf(data.entries)
+    .map((line) => JSON.parse(line) as { object: string; origin?: number })
+    .map((entry) => ({ ...entry, origin: origins[entry.origin ?? -1] }))
   const former = lines.filter((line) => !line.startsWith('file ')).map((object) => ({ object }))
   return {
     live,
     needsMigration: lines.length > 0,
+    lacksOrigins: live !== undefined && data.origins === undefined,
     entries: [...former, ...stored].map((entry) => ({ ...entry, object: objectOfLine(entry.object) })),
     files: [...linesOf(data.files), ...lines.flatMap((line) => /^file (.*)/.exec(line)?.[1] ?? [])],
     commit: data.commit,
@@ -63,14 +75,30 @@ export function readRecord(json: string): StoredRecord {
 
 export const isEmptyRecord = ({ entries, files }: AddonRecord): boolean => entries.length + files.length === 0
 
-/** Returns the ConfigMap. Earlier releases find none of their keys in it, and so delete nothing. */
+/** Returns the ConfigMap. Versions up to 0.5.0 find none of their keys in it, and so delete nothing. */
 export function recordObject({ entries, files, commit }: AddonRecord): KubeObject {
   const text = (lines: readonly string[]): string => lines.toSorted().join('\n')
-  const lines = entries.map(({ object, uid, ours, source, file }) =>
-    JSON.stringify({ object: lineOf(object), uid, ours, source, file }),
+  const origins = [...new Set(entries.flatMap(({ origin }) => origin ?? []))].sort()
+  const lines = entries.map(({ object, uid, ours, source, file, origin, ran, hasCrds }) =>
+    JSON.stringify({
+      object: lineOf(object),
+      uid,
+      ours,
+      source,
+      file,
+      origin: origin && origins.indexOf(origin),
+      ran,
+      hasCrds,
+    }),
   )
   return {
     ...reference('v1', 'ConfigMap', 'tsplay-addons', 'kube-system'),
-    data: { format: '2', entries: text(lines), files: text(files), ...(commit && { commit }) },
+    data: {
+      format: '2',
+      entries: text(lines),
+      files: text(files),
+      origins: JSON.stringify(origins),
+      ...(commit && { commit }),
+    },
   }
 }

@@ -5,7 +5,6 @@ import {
   getKind,
   getObjects,
   kubectlFailure,
-  mustKubectl,
   runKubectl,
 } from 'tsplay/roles/kube_modules/lib/client.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
@@ -13,12 +12,12 @@ import { type Request, releaseOfArgs } from '../input/request.js'
 import {
   addonOf,
   chartOfConfig,
+  chartSpec,
   configOf,
   isChart,
   isChartConfig,
   isHelmChart,
   isRelease,
-  keepAnnotation,
   kindOf,
   markedRelease,
   ownersOf,
@@ -26,9 +25,10 @@ import {
   releaseOf,
 } from '../kinds.js'
 import { Cluster } from './cluster.js'
+import { readHeads } from './heads.js'
 import { jobFrom, jobOf, jobReference, readJobs } from './jobs.js'
 import type { AddonRecord } from './record.js'
-import { readReleases } from './releases.js'
+import { hasUnfinishedRevision, readReleases } from './releases.js'
 
 /** kubectl fails if one aggregated API is down, such as that of metrics-server, but still lists the others. */
 async function discover(client: Client, cluster: Cluster): Promise<void> {
@@ -84,7 +84,10 @@ async function readSettledCharts(
   const wanted = [...charts, ...charts.map(configOf), ...charts.map(jobReference)]
   const found = (await getObjects(client, wanted)).filter((object) => object !== undefined)
   const jobs = found.filter(({ kind }) => kind === 'Job').map((job) => jobFrom(job, []))
-  if (found.length < wanted.length || !jobs.every(({ hasSucceeded }) => hasSucceeded)) return false
+  const find = cluster.indexOf(found)
+  const isNeeded = (object: KubeObject): boolean =>
+    !isChartConfig(object) || chartSpec(find(chartOfConfig(object))).failurePolicy !== 'retry'
+  if (!wanted.filter(isNeeded).every(find) || !jobs.every(({ hasSucceeded }) => hasSucceeded)) return false
   cluster.add(found.filter(({ kind }) => kind !== 'Job'))
   cluster.jobs = jobs
   return true
@@ -109,9 +112,11 @@ export async function survey(client: Client, request: Request, record: AddonReco
   )
     await readHelmCharts(client, cluster)
   await readMore(client, cluster, named)
+  // A Job may have finished although its release has not.
+  const isDoubtful = await hasUnfinishedRevision(client, 'kube-system', request.packaged)
   const unfinished = request.packaged
     .map(packagedChart)
-    .filter((chart) => !jobOf(cluster.jobs, chart)?.hasSucceeded)
+    .filter((chart) => isDoubtful || !jobOf(cluster.jobs, chart)?.hasSucceeded)
   const charts = [
     ...named.filter(isHelmChart),
     ...named.filter(isChartConfig).map(chartOfConfig),
@@ -122,29 +127,25 @@ export async function survey(client: Client, request: Request, record: AddonReco
   return cluster
 }
 
-const columns = [
-  'apiVersion',
-  'kind',
-  ...['name', 'namespace', 'uid', 'ownerReferences'].map((key) => `metadata.${key}`),
-  `metadata.annotations.${keepAnnotation.replaceAll('.', '\\.')}`,
-]
+const dataKinds = ['namespaces', 'customresourcedefinitions', 'persistentvolumes', 'persistentvolumeclaims']
+const volumeFields = ['spec.csi.driver', 'spec.claimRef.namespace', 'spec.claimRef.name']
 
-/** Reads only some metadata, because the CRDs of a cluster can have many megabytes. */
-async function readData(client: Client): Promise<KubeObject[]> {
-  const kinds = 'namespaces,customresourcedefinitions,persistentvolumes,persistentvolumeclaims'
-  const format = `jsonpath={range .items[*]}${columns.map((path) => `{.${path}}`).join('{"\\t"}')}{"\\n"}{end}`
-  const { stdout, truncated } = await mustKubectl(client, ['get', kinds, '--all-namespaces', '-o', format])
-  if (truncated)
-    throw new ModuleFailure('the cluster has too many volumes to tell which ones a change would delete')
-  return outputLines(stdout).map((line) => {
-    const [apiVersion = '', kind = '', name = '', namespace, uid, owners, policy = ''] = line.split('\t')
-    const more = {
-      uid,
-      ownerReferences: JSON.parse(owners || '[]'),
-      annotations: { [keepAnnotation]: policy },
-    }
-    return { apiVersion, kind, metadata: { name, namespace: namespace || undefined, ...more } }
-  })
+/** Adds all objects of these CRDs, with their owners. */
+export async function readInstances(
+  client: Client,
+  cluster: Cluster,
+  crds: readonly string[],
+): Promise<void> {
+  if (crds.length === 0) return
+  try {
+    cluster.add(await readHeads(client, crds))
+  } catch (error) {
+    if (!(error instanceof ModuleFailure)) throw error
+    if (crds.length === 1) cluster.unlisted.add(crds[0]!)
+    else for (const crd of crds) await readInstances(client, cluster, [crd])
+    return
+  }
+  await readOwners(client, cluster)
 }
 
 /** Adds what the deletion or upgrade of these objects can affect: the objects of their releases, all data, and all owners. */
@@ -155,7 +156,7 @@ export async function readDependents(
 ): Promise<void> {
   if (roots.length === 0) return
   await discover(client, cluster)
-  cluster.add(await readData(client))
+  cluster.add(await readHeads(client, dataKinds, volumeFields))
   const releases = [
     ...cluster.all().filter(isHelmChart).map(releaseOf),
     ...roots.flatMap((root) => markedRelease(root) ?? []),
@@ -165,6 +166,10 @@ export async function readDependents(
     .map(addonOf)
   await readMore(client, cluster, [...releases, ...addons])
   await readMore(client, cluster, roots.filter(isChart).flatMap(cluster.renderedBy))
+  await readOwners(client, cluster)
+}
+
+async function readOwners(client: Client, cluster: Cluster): Promise<void> {
   for (let count = 0; count < cluster.all().length; ) {
     const added = cluster.all().slice(count)
     count += added.length

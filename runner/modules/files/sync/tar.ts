@@ -41,9 +41,11 @@ export function tarOf(files: readonly SyncFile[]): { stream: Readable; sha256():
 }
 
 /** Returns a tar archive of private text files. */
-export function tarOfTexts(files: readonly (readonly [path: string, text: string])[]): Buffer {
-  const mtime = Math.floor(Date.now() / 1000)
-  const member = (path: string, text: string, type?: string): Buffer[] => {
+export function tarOfTexts(
+  files: readonly (readonly [path: string, text: string | Buffer])[],
+  mtime = Math.floor(Date.now() / 1000),
+): Buffer {
+  const member = (path: string, text: string | Buffer, type?: string): Buffer[] => {
     const size = Buffer.byteLength(text)
     return [header(path, { mode: '0600', size, mtime }, type), Buffer.from(text), padding(size)]
   }

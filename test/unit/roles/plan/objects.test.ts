@@ -40,7 +40,11 @@ function situationOf(
   cluster.resources = new Map(
     known.map((each) => [
       kindOf(each),
-      { apiVersion: each.apiVersion, plural: '', isNamespaced: 'namespace' in each.metadata },
+      {
+        apiVersion: each.apiVersion,
+        plural: `${each.kind.toLowerCase()}s`,
+        isNamespaced: 'namespace' in each.metadata,
+      },
     ]),
   )
   cluster.add([...ours, ...others])
@@ -73,7 +77,7 @@ const map = live('v1 ConfigMap shop/web')
 const spec = { chart: 'db', repo: 'https://charts.example', targetNamespace: 'shop' }
 const chart = live('helm.cattle.io/v1 HelmChart kube-system/db', { spec })
 const release = (...objects: KubeObject[]) =>
-  live('release shop/db', { chart: { name: 'db', version: '1.2.3' }, objects: () => objects })
+  live('release shop/db', { chart: { name: 'db', version: '1.2.3' }, objects: () => objects, crds: () => [] })
 
 describe('objects that left the inventory', () => {
   const keptByHelm = live(lineOf(claim), {}, { annotations: { 'helm.sh/resource-policy': 'keep' } })
@@ -154,6 +158,79 @@ describe('objects that left the inventory', () => {
   })
 })
 
+describe('an operator', () => {
+  const manager = live('apps/v1 Deployment shop/manager')
+  const crd = live('apiextensions.k8s.io/v1 CustomResourceDefinition /disks.lab.example')
+  const disk = live('lab.example/v1 Disk shop/a', {}, { finalizers: ['a'] })
+  const role = (resource: string, group = 'lab.example', name = 'manager') =>
+    live(`rbac.authorization.k8s.io/v1 ClusterRole /${name}`, {
+      rules: [{ apiGroups: [group], resources: [resource], verbs: ['*'] }],
+    })
+  const storageClass = live('storage.k8s.io/v1 StorageClass /fast', { provisioner: 'fast.example' })
+  const volume = live('v1 PersistentVolume /a', { spec: { csi: { driver: 'fast.example' } } })
+  const owned = live(
+    lineOf(claim),
+    {},
+    { ownerReferences: [{ apiVersion: disk.apiVersion, kind: 'Disk', name: 'a', uid: uidOf(disk) }] },
+  )
+  const named = { discard_sources: ['cluster_manifests'] }
+
+  it.each<[string, KubeObject[], KubeObject[], KubeObject[], object, string[]]>([
+    ['without objects goes', [crd], [], [], {}, ['Deployment']],
+    ['goes after its own objects', [crd, disk], [], [], {}, ['Disk', 'Deployment']],
+    ['stays for its own object with data', [crd, disk], [owned], [], {}, []],
+    ['stays for the objects whose status it writes', [role('disks/status')], [crd, disk], [], {}, []],
+    ['is none if it only uses them', [role('disks')], [crd, disk], [], {}, ['Deployment']],
+    [
+      'goes if another takes over',
+      [role('disks/status')],
+      [crd, disk],
+      [role('disks/status', undefined, 'next'), live('apps/v1 Deployment shop/next')],
+      {},
+      ['Deployment'],
+    ],
+    [
+      'stays for a volume of its CSIDriver',
+      [live('storage.k8s.io/v1 CSIDriver /fast.example')],
+      [volume],
+      [],
+      {},
+      [],
+    ],
+    [
+      'stays for a volume that it has provisioned',
+      [storageClass, role('persistentvolumes', '')],
+      [volume],
+      [],
+      {},
+      [],
+    ],
+    ['is none if it only has a StorageClass', [storageClass], [volume], [], {}, ['Deployment']],
+    ['goes after all objects, if it is named', [crd], [disk], [], named, ['Disk', 'Deployment']],
+    ['stays for a requested object, even if it is named', [crd], [disk], [disk], named, []],
+    ['goes without them with discard_data', [crd], [disk], [], { discard_data: true }, ['Deployment']],
+  ])('%s', (_title, ours, others, wanted, args, expected) => {
+    const kinds = plan([manager, ...ours], others, wanted, args).deleted.map((each) => each.live.kind)
+    expect(kinds.filter((kind) => kind === 'Disk' || kind === 'Deployment')).toEqual(expected)
+  })
+})
+
+describe('a chart that the plan has tried', () => {
+  it.each([
+    ['invalid', {}, { refusals: [{}] }],
+    ['rejected', {}, { refusals: [{}] }],
+    ['invalid', { changes_nodes: true }, { refusals: [], charts: [], deleted: [] }],
+    ['rejected', { changes_nodes: true }, { refusals: [], charts: [{}] }],
+    ['unreachable', {}, { refusals: [], charts: [{ isOptional: false }], deleted: [] }],
+    ['unreachable', { changes_nodes: true }, { refusals: [], charts: [{ isOptional: true }], deleted: [] }],
+  ] as const)('is %s, with %j', (kind, args, expected) => {
+    const step = { chart, state: 'changed', writes: [], preview: { obstacle: { kind, cause: '' } } } as const
+    expect(
+      planOf({ ...situationOf([map], [], [chart], args), objects: [], writes: [], steps: [step] }),
+    ).toMatchObject(expected)
+  })
+})
+
 describe('the failure policy', () => {
   const config = (name: string, fields: object) =>
     live(`helm.cattle.io/v1 HelmChartConfig kube-system/${name}`, { spec: fields })
@@ -176,6 +253,24 @@ describe('the failure policy', () => {
   it.each([undefined, '^1.0.0', '1.x'])('holds the installed version in place of %s', (version) => {
     const ranged = { ...chart, spec: { ...spec, version } }
     expect(chartSpec(plan([ranged], [release()], [ranged]).objects[0]).version).toBe('1.2.3')
+  })
+
+  it('retry of a packaged chart needs no config, and replaces the abort of ours', () => {
+    const names = ['bare', 'ours', 'valued', 'theirs']
+    const charts = names.map((name) =>
+      live(`helm.cattle.io/v1 HelmChart kube-system/${name}`, { spec: { failurePolicy: 'retry' } }),
+    )
+    const configs = [
+      config('ours', { failurePolicy: 'abort' }),
+      config('theirs', { failurePolicy: 'abort', valuesContent: 'a: 1' }),
+    ]
+    const { objects } = plan([], [...charts, ...configs], [config('valued', { valuesContent: 'a: 1' })], {
+      packaged: names,
+    })
+    expect(objects.map((each) => `${each.metadata.name} ${chartSpec(each).failurePolicy}`)).toEqual([
+      'ours retry',
+      'valued retry',
+    ])
   })
 
   it("is added to packaged charts, and another manager's HelmChartConfig is only named", () => {

@@ -1,0 +1,109 @@
+import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
+import {
+  chartOfConfig,
+  isChart,
+  isChartConfig,
+  isCrd,
+  isData,
+  isWorkload,
+  markedRelease,
+  releaseOf,
+} from '../../kinds.js'
+import type { Entry } from '../../state/record.js'
+import { cascadeOf } from '../cascade.js'
+import { type Entries, managerOf } from '../ownership.js'
+import type { Situation } from '../situation.js'
+import { crdsControlledBy, crdsServedBy, providesDriver, volumesOf } from './operators.js'
+import type { LeavingSource } from './sources.js'
+
+/** What needs an operator. */
+export interface Usage {
+  readonly instances: readonly KubeObject[]
+  readonly volumes: readonly KubeObject[]
+  /** Its CRDs whose objects cannot be listed. */
+  readonly unlisted: readonly string[]
+}
+
+export type Inquiry = ReturnType<typeof inquiryOf>
+
+/**
+ * Returns the questions that a removal asks about an object.
+ * @param incoming the objects of the charts that the run will install first
+ */
+export function inquiryOf(situation: Situation, { requested }: Entries, incoming: readonly KubeObject[]) {
+  const { request, cluster } = situation
+  const current = cluster.indexOf([...cluster.all(), ...request.objects, ...incoming])
+  const objects = requested.map(({ object }) => current(object) ?? object)
+  const charts = objects.filter(isChart)
+  const rendered = charts.flatMap(cluster.renderedBy)
+  const provided = charts.flatMap(cluster.providedBy)
+  const wanted = [...objects, ...charts.map(releaseOf), ...rendered, ...request.unmanaged.filter(cluster.get)]
+  const [isWanted, isProvided, isUnmanaged] = [
+    cluster.indexOf(wanted),
+    cluster.indexOf(provided),
+    cluster.indexOf(request.unmanaged),
+  ]
+  const cascade = cascadeOf(cluster, wanted)
+  const staying = [...wanted, ...provided, ...incoming].map((object) => current(object) ?? object)
+  const [stays, hasController] = [cluster.indexOf(staying), cluster.indexOf(crdsControlledBy(staying))]
+  /** The objects of a release that someone else has created again. */
+  const replacedIn = (chart: KubeObject): KubeObject[] =>
+    cascade(chart)
+      .filter(cluster.indexOf(cluster.renderedBy(chart)))
+      .filter(
+        (live) =>
+          cluster.get(live) && !isWanted(live) && markedRelease(live)?.metadata.name !== chart.metadata.name,
+      )
+  return {
+    cascade,
+    isWanted,
+    losses: (live: KubeObject): string[] =>
+      [
+        ...new Set([
+          ...cascade(live).filter(isData).filter(cluster.get),
+          ...(isChart(live) ? replacedIn(live) : []),
+        ]),
+      ].map(cluster.labelOf),
+    dependents: (live: KubeObject): string[] => cascade(live).slice(1).filter(isWanted).map(cluster.labelOf),
+    /** Returns the CRDs that outlive an uninstall, and that nothing requests. */
+    leftBy: (chart: KubeObject): string[] => {
+      const isTaken = cluster.indexOf(cascade(chart))
+      return cluster
+        .providedBy(chart)
+        .filter((crd) => isCrd(crd) && cluster.get(crd) && !isTaken(crd) && !stays(crd))
+        .map(({ metadata }) => metadata.name)
+    },
+    /** A CRD or a driver that a requested source serves has moved, and does not count. */
+    usageOf({ members, isPartial }: LeavingSource): Usage & { readonly isOperator: boolean } {
+      const [isControlled, isMember] = [cluster.indexOf(crdsControlledBy(members)), cluster.indexOf(members)]
+      const hasMoved = (crd: KubeObject): boolean =>
+        Boolean(isControlled(crd) ? hasController(crd) && (stays(crd) || !isMember(crd)) : stays(crd))
+      const crds = crdsServedBy(members, cluster).filter((crd) => !hasMoved(crd))
+      const isServed = cluster.indexOf(crds)
+      const all = volumesOf(cluster)
+      const drivers = [...new Set(all.map(({ driver }) => driver))].filter(
+        (name) => providesDriver(members, name) && !providesDriver(staying, name),
+      )
+      const volumes = all.flatMap(({ driver, user }) => (drivers.includes(driver) ? user : []))
+      return {
+        // A new version of a manifest may drop a CRD. That is data, and holds nothing else back.
+        isOperator: !isPartial || members.some(isWorkload) || volumes.length > 0,
+        instances: crds.length > 0 ? cluster.all().filter((live) => isServed(cluster.crdOf(live))) : [],
+        volumes,
+        unlisted: crds.map(({ metadata }) => metadata.name).filter((name) => cluster.unlisted.has(name)),
+      }
+    },
+    reasonToForget(entry: Entry): string | undefined {
+      const live = cluster.get(entry.object)!
+      if (isUnmanaged(live)) return 'it has state: unmanaged'
+      if (isProvided(live)) return 'a requested chart has it'
+      const manager = managerOf(live, entry, situation)
+      if (manager) return `${manager} manages it`
+      if (!entry.ours) return 'tsplay did not create it'
+      const chart = isChartConfig(live) && entry.file === undefined && cluster.get(chartOfConfig(live))
+      if (!chart) return undefined
+      const isRecorded = cluster.indexOf(situation.record.entries.map(({ object }) => object))
+      return !isWanted(chart) && !isRecorded(chart) ? 'only its failure policy remains' : undefined
+    },
+  }
+}
