@@ -12,7 +12,14 @@
     - include_role: { name: k3s_agent, tasks_from: compare }
       when: "!kube_is_server"
 
+    - include_role: { name: kube_traefik }
+      when: inventory_hostname === ansible_play_hosts[0]
+
     - import_role: { name: k3s_upgrade, tasks_from: plan }
+
+    # An external database may have a cluster already.
+    - include_role: { name: kube_traefik, tasks_from: first-configs }
+      when: inventory_hostname === k3s_manifest_host && hostvars[k3s_first_server].k3s_due?.change.action === 'create' && !k3s_external_database
 
 # A new cluster starts in parallel once its first server is up; etcd admits one member at a time. Later plays wait for each node.
 # The starts of servers are staggered: of two simultaneous requests to join, etcd drops one, and k3s repeats it only after 20 s.
@@ -62,7 +69,13 @@
     - include_role: { name: kube_node }
       vars: { kube_nodes_are_current: <%= !kubeHasSteps(kube_plan) %> }
 
+    - include_role: { name: kube_traefik, tasks_from: hand-over }
+      when: inventory_hostname === k3s_manifest_host && !ansible_check_mode
+
     - include_role: { name: kube_addons, tasks_from: asked }
+
+    - include_role: { name: kube_traefik, tasks_from: result }
+      when: inventory_hostname === ansible_play_hosts[0] && !ansible_check_mode
 
     - include_role: { name: k3s_cluster, tasks_from: network-plugin }
       when: k3s_server_settings['flannel-backend'] === 'none' && !ansible_check_mode

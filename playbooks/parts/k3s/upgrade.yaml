@@ -37,6 +37,10 @@
     - import_role: { name: k3s_service, tasks_from: compare }
       vars: { k3s_keeps_files: true }
 
+    - include_role: { name: kube_traefik }
+      vars: { kube_traefik_applies: false }
+      when: inventory_hostname === ansible_play_hosts[0]
+
     - import_role: { name: k3s_upgrade, tasks_from: plan }
 
 - name: Save the data before an upgrade
@@ -72,3 +76,7 @@
   tasks:
     - include_role: { name: kube_node }
       vars: { kube_wanted_labels: {}, cluster_node_taints: null, kube_origin: null }
+
+    - include_role: { name: kube_traefik, tasks_from: result }
+      vars: { kube_traefik_applies: false }
+      when: inventory_hostname === ansible_play_hosts[0] && !ansible_check_mode

@@ -36,14 +36,6 @@ const notes: readonly Note[] = [
       "or add 'fail-cgroupv1=false' to kubelet-arg of server_config_yaml and agent_config_yaml",
   },
   {
-    since: 'v1.36.2+k3s1',
-    blocks: false,
-    appliesTo: ({ disabled }) => !disabled.includes('traefik'),
-    text:
-      'Traefik comes with chart v40, which renames the provider kubernetesIngressNginx to kubernetesIngressNGINX: ' +
-      'change it in your HelmChartConfig',
-  },
-  {
     since: 'v1.37.0+k3s1',
     blocks: false,
     appliesTo: ({ disabled }) => !disabled.includes('gateway-api-crd'),

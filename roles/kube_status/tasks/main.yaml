@@ -33,6 +33,12 @@
   when: inventory_hostname === kube_status_answered
   register: kube_status_charts
 
+- name: Look for values that Traefik ignores
+  kube_traefik_info: { kubectl: <%= kube_kubectl %>, timeout: <%= 10 * cluster_timeout_factor %> }
+  failed_when: false
+  when: inventory_hostname === kube_status_answered && kube_distribution === 'k3s' && kube_status_charts.configured?.includes('traefik') !== false
+  register: kube_status_traefik
+
 - include_role: { name: kube_distribution, tasks_from: members }
 
 - name: Read the cgroup drivers

@@ -164,6 +164,7 @@ const exemptModules: Readonly<Record<string, string>> = {
   kube_checkpoint: 'has no probe',
   kube_objects: 'asks the cluster',
   kube_failed_charts: 'asks the cluster',
+  kube_traefik_info: 'asks the cluster',
   kube_defragment: 'asks etcd',
   kube_evidence: 'collects evidence, and leaves out what it cannot read',
   kube_probe: 'collects evidence, and leaves out what it cannot read',

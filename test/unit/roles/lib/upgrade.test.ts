@@ -95,8 +95,7 @@ describe('release requirements', () => {
   it('are reported only by the upgrade that introduces them', () => {
     const warningsFor = (from: string | null, to: string, disabled: string[] = []) =>
       notesOn({ ...node, from, to, disabled }).warnings.join()
-    expect(warningsFor('v1.36.1+k3s1', 'v1.36.3+k3s1')).toContain('kubernetesIngressNGINX')
-    expect(warningsFor('v1.36.2+k3s1', 'v1.36.3+k3s1')).toBe('')
+    expect(warningsFor('v1.37.0+k3s1', 'v1.37.1+k3s1')).toBe('')
     expect(warningsFor('v1.36.4+k3s1', 'v1.37.0+k3s1')).toContain('Gateway API')
     expect(warningsFor('v1.36.1+k3s1', 'v1.37.0+k3s1', ['traefik', 'gateway-api-crd'])).toBe('')
     expect(warningsFor('v1.36.4+k3s1', 'v1.37.0+k3s1', ['traefik'])).toContain('Gateway API')

@@ -1,0 +1,2 @@
+# Internal: the callers set it.
+kube_traefik_applies: true

@@ -1,0 +1,88 @@
+/** A value that Traefik's chart reads in another place from some major version on. k3s removes the chart's schema, so Helm does not object. */
+export interface MovedKey {
+  readonly from: string
+  readonly to: string
+  readonly since: number
+  /** What happens without it, if it restricts access. */
+  readonly risk?: string
+}
+
+const services = ['service', 'service.additionalServices.*']
+const noRedirect = 'the port no longer redirects'
+
+const moves: readonly MovedKey[] = [
+  { from: 'ports.*.redirectTo', to: 'ports.*.redirections', since: 34, risk: noRedirect },
+  { from: 'ports.*.redirections', to: 'ports.*.http.redirections', since: 39, risk: noRedirect },
+  {
+    from: 'ports.*.middlewares',
+    to: 'ports.*.http.middlewares',
+    since: 39,
+    risk: 'requests bypass these middlewares',
+  },
+  { from: 'ports.*.tls', to: 'ports.*.http.tls', since: 39, risk: 'the port loses these TLS settings' },
+  ...services.flatMap((service) =>
+    Object.entries({
+      type: service === 'service' ? 'Traefik gets a LoadBalancer' : '',
+      loadBalancerSourceRanges: 'all addresses can connect',
+      loadBalancerClass: 'the default load balancer serves Traefik',
+      externalIPs: '',
+    }).map(([key, risk]) => ({
+      from: `${service}.${key}`,
+      to: `${service}.spec.${key}`,
+      since: 40,
+      ...(risk && { risk }),
+    })),
+  ),
+  { from: 'providers.kubernetesIngressNginx', to: 'providers.kubernetesIngressNGINX', since: 40 },
+  { from: 'logs.general', to: 'log', since: 41 },
+  { from: 'logs.access', to: 'accessLog', since: 41 },
+]
+
+const valueAt = (values: unknown, path: string): unknown =>
+  path.split('.').reduce((inner, key) => Object(inner)[key], values)
+
+const isSet = (value: unknown): boolean =>
+  typeof value === 'object' ? Object.keys(value ?? {}).length > 0 : Boolean(value)
+
+/** The newer charts have these as their defaults. */
+const harmless: Readonly<Record<string, string>> = {
+  'service.type': '"LoadBalancer"',
+  'ports.websecure.tls': '{"enabled":true}',
+}
+
+/** Returns the keys of these values that some chart has moved, unless their new places are set too. */
+export function movedKeys(values: unknown): MovedKey[] {
+  const all = moves.flatMap((move) => {
+    const [parent = '', rest] = move.from.split('.*')
+    const names = rest === undefined ? [''] : Object.keys(Object(valueAt(values, parent)))
+    return names.map((name) => ({
+      ...move,
+      from: move.from.replace('*', name),
+      to: move.to.replace('*', name),
+    }))
+  })
+  const isReplaced = ({ to }: MovedKey): boolean =>
+    isSet(valueAt(values, to)) || all.some((next) => next.from === to && isReplaced(next))
+  return all.filter(
+    (key) =>
+      isSet(valueAt(values, key.from)) &&
+      JSON.stringify(valueAt(values, key.from)) !== harmless[key.from] &&
+      !isReplaced(key),
+  )
+}
+
+export const majorOf = (version: string): number => Number.parseInt(version.replace(/^v/, ''), 10)
+
+/** k3s appends the upstream version, as in `37.1.1+up37.1.0`. */
+export const shortVersion = (version: string): string => version.replace(/\+.*/, '')
+
+export const ignoredKeys = (values: unknown, version: string): MovedKey[] =>
+  movedKeys(values).filter(({ since }) => since <= majorOf(version))
+
+/** @param version that of the installed chart, if there is one */
+export function movedKeyText({ from, to, since, risk }: MovedKey, version = ''): string {
+  const effect = `ignores ${from}${risk ? `, so ${risk}` : ''}`
+  return since <= majorOf(version)
+    ? `Traefik's chart ${shortVersion(version)} ${effect}: move it to ${to}`
+    : `if k3s brings Traefik's chart ${since} or newer, that ${effect}: also set ${to}`
+}
