@@ -6,6 +6,7 @@ import { createCanaries } from './canaries.js'
 import { buildIn, Cluster } from './cluster.js'
 import { installRustTools } from './defaults/rust-tools.js'
 import { objectsScenario } from './objects/scenario.js'
+import { traefikSteps } from './objects/traefik.js'
 import { describeScenarios, options, type Scenario } from './scenario.js'
 import { installDatabase, removeNameServers } from './services.js'
 import { createByEarlier } from './shared/earlier.js'
@@ -55,4 +56,5 @@ describeScenarios('real', {
   ...Object.fromEntries(names.map((name) => [name, scenarioOf(name)])),
   tutorial: tutorialScenario(build.program),
   objects: objectsScenario(true),
+  traefik: { ...objectsScenario(true), steps: traefikSteps, afterStep: async () => undefined },
 })

@@ -65,7 +65,7 @@ const allFeatureVars = (): Record<string, unknown> => ({
   cluster_charts: [
     {
       name: 'rancher-logging',
-      repo: 'https://charts.example.com',
+      repo: 'http://127.0.0.1:1',
       namespace: 'cattle-logging-system',
       values: { additionalLoggingSources: { k3s: { enabled: true } } },
     },

@@ -23,7 +23,7 @@ async function failedUpgrade(site: Site): Promise<void> {
 
 async function missingVersion(site: Site): Promise<void> {
   expect(await site.fails(charts(site.chart('lacking', [map('lacking')], { version: '9.9.9' })))).toMatch(
-    /lacking has failed: .*9\.9\.9/,
+    /lacking cannot be installed: .*9\.9\.9/,
   )
   await site.apply(charts(site.chart('lacking', [map('lacking')])))
   expect(await site.uids('cm/lacking')).toHaveLength(1)
@@ -66,7 +66,7 @@ async function renamedChart(site: Site): Promise<void> {
   await site.apply(charts(site.chart('before', [map('fixed')])))
   const renamed = charts(site.chart('after', [map('fixed')]))
   expect(await site.apply(renamed, '--check')).toMatch(
-    /delete \w+ \S+\/before.*(apply|create) \w+ \S+\/after.*is uninstalled first/,
+    /(delete|uninstall) \w+ \S+\/before.*(apply|install) \w+ \S+\/after.*is uninstalled first/,
   )
   await site.apply(renamed)
   await site.apply(charts(site.chart('after', [map('fixed')], { namespace: 'elsewhere' })))

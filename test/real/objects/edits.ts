@@ -1,4 +1,4 @@
-import { claim, driver, map } from './samples.js'
+import { claim, driver, hook, map } from './samples.js'
 import { documents, type Site } from './site.js'
 
 export interface Item {
@@ -27,18 +27,24 @@ export function objectOf({ kind, name, value }: Item): object {
 }
 
 /** Writes the files, and returns the variables. The API rejects one object of the chart `broken`. */
-export function varsOf(site: Site, { items, charts, file, namespace }: Wish, broken?: string): object {
+export function varsOf(
+  site: Site,
+  { items, charts, file, namespace }: Wish,
+  more: readonly unknown[],
+  broken?: string,
+) {
   const of = (source: string) => items.filter((item) => item.source === source).map(objectOf)
   const write = (name: string, source: string) => site.write(name, `# generated\n${documents(...of(source))}`)
   write('generated/all.yaml', 'directory')
   return {
     cluster_manifests: [
+      ...more,
       ...of('inline'),
       { file: write(file, 'file'), namespace },
       ...(of('directory').length > 0 ? ['generated'] : []),
     ],
     cluster_charts: charts.map((name) =>
-      site.chart(name, [...of(name), map(name === broken ? 'in_valid' : name)]),
+      site.chart(name, [...of(name), hook(name), map(name === broken ? 'in_valid' : name)]),
     ),
     ...(site.place.isK3s && { extra_manifests: [write('generated.yaml', 'extra')] }),
   }

@@ -1,7 +1,9 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
 import { charts } from './charts.js'
+import { awaitGate, endGate, gate } from './interruptions.js'
 import { manifests, patiently } from './manifests.js'
-import { claim, map, object } from './samples.js'
+import { claim, hook, idlePod, map, object } from './samples.js'
 import { documents, type Site } from './site.js'
 
 async function extraManifests(site: Site): Promise<void> {
@@ -65,13 +67,14 @@ async function chartConfigs(site: Site): Promise<void> {
 }
 
 async function slowChart(site: Site): Promise<void> {
-  const spec = {
-    restartPolicy: 'Never',
-    nodeSelector: { none: 'x' },
-    containers: [{ name: 'hook', image: 'none' }],
-  }
-  const hook = object('v1', 'Pod', 'slow', { spec }, { annotations: { 'helm.sh/hook': 'pre-install' } })
-  const vars = { ...charts(site.chart('slow', [hook, map('slow')])), cluster_addons_wait_timeout: 15 }
+  const pod = object(
+    'v1',
+    'Pod',
+    'slow',
+    { spec: idlePod },
+    { annotations: { 'helm.sh/hook': 'pre-install' } },
+  )
+  const vars = { ...charts(site.chart('slow', [pod, map('slow')])), cluster_addons_wait_timeout: 15 }
   expect(await site.apply(vars)).toContain('slow is not installed yet: Helm has not succeeded in 15 s')
   await expect.poll(() => site.uids('pod/slow'), patiently).toHaveLength(1)
   await site.kubectl('delete pod slow')
@@ -87,4 +90,20 @@ async function noPods(site: Site): Promise<void> {
   await expect.poll(() => site.uids('cm/early'), patiently).toHaveLength(1)
 }
 
-export const k3sCases = { extraManifests, chartToFile, chartConfigs, slowChart, noPods }
+/** The hook outlasts the 30 s for which the pod of a deleted Job lives on. */
+async function correctedHook(site: Site): Promise<void> {
+  for (const [at, phase] of ['Failed', 'Succeeded', 'Failed', 'Succeeded'].entries()) {
+    const vars = charts(site.chart('hooked', [hook('hooked'), gate('hooked', `${at}`), claim('hooked')]))
+    const end = async (): Promise<void> => {
+      await awaitGate(site, 'hooked', `${at}`)
+      await sleep(at === 1 ? 40_000 : 0)
+      await endGate(site, 'hooked', phase)
+    }
+    await Promise.all([phase === 'Failed' ? site.fails(vars) : site.apply(vars), end()])
+    expect(await site.helmRuns('hooked')).toBe(at + 1)
+  }
+  expect((await site.get('pvc/hooked')).metadata.annotations).not.toHaveProperty(['helm.sh/resource-policy'])
+  await site.expectEmptyPlan()
+}
+
+export const k3sCases = { correctedHook, extraManifests, chartToFile, chartConfigs, slowChart, noPods }

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { expect } from 'vitest'
+import { AddonModel } from './addons.js'
 import { type Draw, edits, type Item, isClaim, objectOf, varsOf, type Wish, without } from './edits.js'
 import type { Site } from './site.js'
 
@@ -20,6 +21,22 @@ class Model {
   readonly foreign = new Set<string>()
   /** Dropped claims, and the other objects of a dropped chart with a claim. */
   readonly kept = new Set<string>()
+
+  readonly #runs = new Map<string, number>()
+  #charts: string[] = []
+
+  /** The hooks of a chart run once for each change of it. A chart that comes back may have been kept. */
+  async expectHelmRuns(site: Site, charts: readonly { name: string }[]): Promise<void> {
+    for (const chart of charts) {
+      const [before, runs] = [this.#runs.get(chart.name), await site.helmRuns(chart.name)]
+      const isBack = before !== undefined && !this.wish.charts.includes(chart.name)
+      expect(isBack ? [0, 1] : [this.#charts.includes(JSON.stringify(chart)) ? 0 : 1], chart.name).toContain(
+        runs - (before ?? 0),
+      )
+      this.#runs.set(chart.name, runs)
+    }
+    this.#charts = charts.map((chart) => JSON.stringify(chart))
+  }
 
   /** Returns the objects after an edit. Only Helm may create one again: it does so if a chart takes it from another. */
   advance(next: Wish, before: Live): object {
@@ -45,17 +62,18 @@ class Model {
       }
       this.kept.delete(item.name)
     }
-    this.wish = next
     return expected
   }
 }
 
 /** The edits that involve more than the inventory. */
-const eventsOf = (site: Site, model: Model, previous: Wish) => ({
+const eventsOf = (site: Site, model: Model, addons: AddonModel, previous: Wish) => ({
   revert: () => (previous === model.wish ? undefined : previous),
   async failUpgrade({ wish, pick }: Draw) {
     if (wish.charts.length === 0) return undefined
-    expect(await site.fails(varsOf(site, wish, pick(wish.charts)))).toContain('in_valid')
+    const vars = varsOf(site, wish, addons.manifests(), pick(wish.charts))
+    expect(await site.fails(vars)).toContain('in_valid')
+    await model.expectHelmRuns(site, vars.cluster_charts)
     return wish
   },
   async editForeign({ wish, name, sources, pick }: Draw) {
@@ -92,9 +110,11 @@ export async function randomEdits(site: Site, steps: number, seed: number): Prom
     from[createHash('sha256').update(`${seed} ${draws++}`).digest().readUInt32BE() % from.length]
   const [model, prefix] = [new Model(), `r${seed}-`]
   let previous = model.wish
+  const addons = new AddonModel(site, `addon${seed}`)
+  await addons.apply(varsOf(site, previous, addons.manifests()))
   for (let step = 1; step <= steps; ) {
     const { wish } = model
-    const all = { ...edits, ...eventsOf(site, model, previous) }
+    const all = { ...edits, ...eventsOf(site, model, addons, previous), ...addons.edits }
     const edit = pick([
       ...Object.keys(all),
       'add',
@@ -114,11 +134,15 @@ export async function randomEdits(site: Site, steps: number, seed: number): Prom
     ]
     const own = wish.items.filter(({ name }) => !model.foreign.has(name))
     const earlier = edit === 'failUpgrade' ? await readLive(site, prefix) : undefined
-    const next = await all[edit]({ wish, name: `${prefix}${step}`, sources, own, pick })
-    if (!next) continue
+    const result = await all[edit]({ wish, name: `${prefix}${step}`, sources, own, pick })
+    if (!result) continue
+    const next = result === true ? wish : result
     console.error(`seed ${seed}, step ${step++}: ${edit}`)
     const expected = model.advance(next, earlier ?? (await readLive(site, prefix)))
-    await (edit === 'discard' ? site.discard(varsOf(site, next)) : site.apply(varsOf(site, next)))
+    const vars = varsOf(site, next, addons.manifests())
+    await addons.apply(vars, edit === 'discard')
+    await model.expectHelmRuns(site, vars.cluster_charts)
+    model.wish = next
     expect(await readLive(site, prefix)).toEqual(expected)
     await site.expectEmptyPlan()
     previous = wish

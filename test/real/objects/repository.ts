@@ -2,19 +2,31 @@ import { once } from 'node:events'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { basename, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { runOrThrow } from '../../lab/run.js'
 import { kubernetesTools } from '../../support/api-server.js'
 
-/** Adds a version of the chart `echo`, which renders the objects in its values, to the repository in a directory. */
-export async function publish(cwd: string, version: string): Promise<void> {
-  mkdirSync(join(cwd, 'echo/templates'), { recursive: true })
-  writeFileSync(join(cwd, 'echo/Chart.yaml'), `{ apiVersion: v2, name: echo, version: ${version} }`)
-  const template =
-    '{{ range .Values.objects }}\n---\n{{ toYaml . | replace "CHART_VERSION" $.Chart.Version }}\n{{ end }}\n'
-  writeFileSync(join(cwd, 'echo/templates/all.yaml'), template)
+/** A chart that renders the objects in its values. */
+export const echoFiles = (name: string, version: string) => ({
+  'Chart.yaml': `{ apiVersion: v2, name: ${name}, version: ${version} }`,
+  'templates/all.yaml':
+    '{{ with .Values.error }}{{ fail . }}{{ end }}{{ range .Values.objects }}\n---\n' +
+    '{{ toYaml . | replace "CHART_VERSION" $.Chart.Version | replace "RANDOM" (randAlpha 8 | lower) }}\n{{ end }}\n',
+})
+
+/** Adds a version of that chart to the repository in a directory. */
+export async function publish(
+  cwd: string,
+  version: string,
+  name = 'echo',
+  files: Record<string, string> = {},
+): Promise<void> {
+  for (const [path, text] of Object.entries({ ...echoFiles(name, version), ...files })) {
+    mkdirSync(dirname(join(cwd, name, path)), { recursive: true })
+    writeFileSync(join(cwd, name, path), text)
+  }
   const helm = join(kubernetesTools, 'helm3/bin/helm')
-  await runOrThrow(helm, ['package', 'echo'], { cwd })
+  await runOrThrow(helm, ['package', name], { cwd })
   await runOrThrow(helm, ['repo', 'index', '.'], { cwd })
 }
 

@@ -68,3 +68,50 @@ export const crd = (kind: string, scope = 'Namespaced') =>
   })
 
 export const custom = (kind: string, name: string) => object('lab.example/v1', kind, name)
+
+/** An object that only `withController` lets go. */
+export const finalized = (kind: string, name: string) =>
+  object('lab.example/v1', kind, name, {}, { finalizers: ['lab.example/cleanup'] })
+
+/** Each run of Helm leaves one more ConfigMap with the label `hook=NAME`. */
+export const hook = (name: string) =>
+  map(`${name}-RANDOM`, '1', {
+    labels: { hook: name },
+    annotations: { 'helm.sh/hook': 'pre-install,pre-upgrade' },
+  })
+
+/** No node runs it. */
+export const idlePod = {
+  restartPolicy: 'Never',
+  nodeSelector: { none: 'x' },
+  containers: [{ name: 'app', image: 'none' }],
+}
+
+/** It completes without a pod, and is deleted at once. */
+export const expiringJob = (name: string, value = '1', spec: object = {}) =>
+  object(
+    'batch/v1',
+    'Job',
+    name,
+    { spec: { completions: 0, ttlSecondsAfterFinished: 0, template: { spec: idlePod }, ...spec } },
+    { labels: { value } },
+  )
+
+/** It has no rules, so nothing calls it. */
+export const webhook = (name: string, ca: string, value = '1') =>
+  object(
+    'admissionregistration.k8s.io/v1',
+    'ValidatingWebhookConfiguration',
+    name,
+    {
+      webhooks: [
+        {
+          name: 'check.lab.example',
+          sideEffects: 'None',
+          admissionReviewVersions: ['v1'],
+          clientConfig: { url: 'https://127.0.0.1:1', caBundle: btoa(ca) },
+        },
+      ],
+    },
+    { labels: { value } },
+  )

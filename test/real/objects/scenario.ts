@@ -10,19 +10,23 @@ import { kubernetesTools } from '../../support/api-server.js'
 import { labVariables, readCluster } from '../inventory.js'
 import { lacksK3s, options, type Scenario } from '../scenario.js'
 import { removeNameServers } from '../services.js'
+import { checkCases } from './chart-checks.js'
 import { chartCases, charts } from './charts.js'
+import { interruptedCharts } from './interruptions.js'
 import { k3sCases } from './k3s.js'
 import { manifestCases, patiently } from './manifests.js'
 import { formerProject, migrateObjects } from './migration.js'
+import { operatorCases } from './operators.js'
 import { randomEdits } from './random.js'
 import { publish, startRepository } from './repository.js'
 import { claim, map } from './samples.js'
 import { podLimit, savedPlan } from './saved-plan.js'
+import { migrateJobs, secondPlanCases } from './second-plan.js'
 import { Site } from './site.js'
 
-function applyFormer(site: Site, vars: object): Promise<string> {
+function applyFormer(site: Site, vars: object, commit?: 'd93b57fd'): Promise<string> {
   site.request(vars)
-  return site.run(0, ['playbooks/apply.yaml'], formerProject(site, ['playbooks', 'roles']))
+  return site.run(0, ['playbooks/apply.yaml'], formerProject(site, ['playbooks', 'roles'], commit))
 }
 
 /** A chart without a version keeps the installed one when it gets its failure policy. */
@@ -111,7 +115,12 @@ export function objectsScenario(isK3s: boolean): Scenario<Site> {
       migrateObjects: (site) => migrateObjects(site, (vars) => applyFormer(site, vars)),
       ...(!isK3s && { installHelm }),
       migrateChart,
+      migrateJobs: (site) => migrateJobs(site, (vars) => applyFormer(site, vars, 'd93b57fd')),
       ...chartCases,
+      ...checkCases,
+      ...operatorCases,
+      ...secondPlanCases,
+      interruptedCharts,
       ...(isK3s && k3sCases),
       nodesDespiteFailure,
       savedPlan,

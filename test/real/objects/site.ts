@@ -87,6 +87,28 @@ export class Site {
     )
   }
 
+  patch = (words: string, patch: object): Promise<string> =>
+    this.kubectl(
+      `patch ${words} --type=${Array.isArray(patch) ? 'json' : 'merge'} -p '${JSON.stringify(patch)}'`,
+    )
+
+  helmRuns = async (hook: string): Promise<number> => (await this.uids(`cm -l hook=${hook}`)).length
+
+  /** Counts the Jobs of this name by their events. */
+  async jobRuns(name: string): Promise<number> {
+    const { items } = await this.get(`events --field-selector involvedObject.name=${name}`)
+    return new Set(items.map(({ involvedObject }: { involvedObject: { uid: string } }) => involvedObject.uid))
+      .size
+  }
+
+  injectCa = (name: string, ca: string): Promise<string> =>
+    this.patch(`validatingwebhookconfiguration ${name}`, [
+      { op: 'add', path: '/webhooks/0/clientConfig/caBundle', value: btoa(ca) },
+    ])
+
+  caOf = async (name: string): Promise<string> =>
+    atob((await this.get(`validatingwebhookconfiguration ${name}`)).webhooks[0].clientConfig.caBundle)
+
   /** Returns an item of `cluster_charts` that renders these objects. */
   chart(name: string, objects: readonly object[], more: object = {}) {
     return { name, chart: 'echo', repo: this.place.repo, version: '1.0.0', values: { objects }, ...more }

@@ -112,3 +112,27 @@ test.each(shellNames)(
     expect(fields.problems).toEqual([expect.stringMatching(`rejected-${shell} has failed: .*`)])
   },
 )
+
+test.each(shellNames)(
+  'kube_traefik_info names the values that the installed chart ignores, under %s',
+  async (shell) => {
+    await run('helm', {
+      ...{
+        name: 'traefik',
+        release_namespace: 'kube-system',
+        binary_path: join(kubernetesTools, 'helm3/bin/helm'),
+      },
+      chart_ref: temporaryFolder({ 'Chart.yaml': '{ apiVersion: v2, name: traefik, version: 39.0.5 }' }),
+      release_values: { ports: { web: { middlewares: ['login'] } }, service: { type: 'ClusterIP' } },
+    })
+    const { fields } = await run(
+      'kube_traefik_info',
+      { kubectl: 'kubectl', former: '37.1.1+up37.1.0' },
+      { shell },
+    )
+    expect(fields.after).toEqual({
+      lines: ["Traefik's chart 37.1.1 → 39.0.5"],
+      warnings: [expect.stringContaining('move it to ports.web.http.middlewares')],
+    })
+  },
+)

@@ -1,13 +1,18 @@
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { runOrThrow } from '../../../lab/run.js'
+import { checkCases } from '../../../real/objects/chart-checks.js'
 import { chartCases, charts } from '../../../real/objects/charts.js'
+import { awaitGate, gate, interruptedCharts } from '../../../real/objects/interruptions.js'
 import { manifestCases, manifests } from '../../../real/objects/manifests.js'
 import { formerProject, migrateObjects } from '../../../real/objects/migration.js'
+import { operatorCases } from '../../../real/objects/operators.js'
 import { randomEdits } from '../../../real/objects/random.js'
 import { startRepository } from '../../../real/objects/repository.js'
 import { map, object } from '../../../real/objects/samples.js'
+import { migrateJobs, secondPlanCases } from '../../../real/objects/second-plan.js'
 import { documents, Site } from '../../../real/objects/site.js'
 import {
   type ApiServer,
@@ -70,7 +75,12 @@ beforeAll(async () => {
     ...{ dir: join(server.home, 'site'), isK3s: false, repo: repository.url, group, command: ['apply.yaml'] },
     program: resolve(import.meta.dirname, '../../../../dist/runner/cli.cjs'),
     kubectl: async (words, input) =>
-      execFileSync('kubectl', words.split(' '), { env: server.env, input, encoding: 'utf8', stdio: 'pipe' }),
+      execFileSync('kubectl', words.replaceAll("'", '').split(' '), {
+        env: server.env,
+        input,
+        encoding: 'utf8',
+        stdio: 'pipe',
+      }),
   })
   await site.create(
     object('v1', 'Node', 'idle', { status: { conditions: [{ type: 'Ready', status: 'True' }] } }),
@@ -88,14 +98,54 @@ afterAll(async () => {
   await server?.stop()
 })
 
-test.each(Object.entries({ ...manifestCases, ...chartCases }))('%s', (_name, run) => run(site))
+test.each(
+  Object.entries({
+    ...manifestCases,
+    ...chartCases,
+    ...checkCases,
+    ...operatorCases,
+    ...secondPlanCases,
+    interruptedCharts,
+  }),
+)('%s', (_name, run) => run(site))
 
-test('a record of format 1 is migrated', () =>
-  migrateObjects(site, (vars) => {
-    site.request(vars)
-    site.write('former/apply.yaml', applyPlaybook('helm4'))
-    return site.run(0, ['apply.yaml'], formerProject(site, ['roles/kube_addons']))
-  }))
+const applyFormer = (commit: '2eb7145b' | 'd93b57fd') => (vars: object) => {
+  site.request(vars)
+  site.write(`${commit}/apply.yaml`, applyPlaybook('helm4'))
+  return site.run(0, ['apply.yaml'], formerProject(site, ['roles/kube_addons'], commit))
+}
+
+test('a record of format 1 is migrated', () => migrateObjects(site, applyFormer('2eb7145b')))
+
+test('a record of 0.6.0 is migrated without a run of a Job or of Helm', () =>
+  migrateJobs(site, applyFormer('d93b57fd')))
+
+test('the plan fails for a missing chart, and for one that does not render', async () => {
+  site.request(
+    charts(
+      site.chart('typo', [], { chart: 'ecko' }),
+      site.chart('strict', [], { values: { error: 'needs a host' } }),
+      { name: 'path', chart: './nowhere' },
+    ),
+  )
+  expect(await site.run(2, ['plan'])).toMatch(
+    /typo cannot be .*ecko.*strict cannot be .*needs a host.*path cannot be .*nowhere/,
+  )
+})
+
+test('the remedy for a killed Helm works', async () => {
+  const values = site.write('killed.json', JSON.stringify({ objects: [gate('killed')] }))
+  const words = ['install', 'killed', join(site.place.dir, 'repository/echo'), '-f', values]
+  const helm = spawn(join(kubernetesTools, 'helm4/bin/helm'), words, { env: server.env, stdio: 'ignore' })
+  await Promise.all([once(helm, 'exit'), awaitGate(site, 'killed').finally(() => helm.kill('SIGKILL'))])
+  const vars = charts(site.chart('killed', [map('killed')]))
+  const [, remedy] = /is pending-install.*?kubectl (delete secret -n \S+ \S+)/.exec(
+    await site.apply(vars, '--check'),
+  )!
+  await site.kubectl(remedy!)
+  await site.apply(vars)
+  expect(await site.uids('cm/killed')).toHaveLength(1)
+})
 
 test('an edited local chart is upgraded, and can force conflicts', async () => {
   const local = (value: string, more = {}) => {
@@ -105,7 +155,7 @@ test('an edited local chart is upgraded, and can force conflicts', async () => {
   }
   await site.apply(local('1'))
   await site.kubectl('patch cm local -p {"data":{"value":"theirs"}}')
-  expect(await site.fails(local('2'))).toContain('conflict')
+  expect(await site.fails(local('2'))).toContain('force_conflicts: true')
   await site.apply(local('2', { force_conflicts: true }))
   expect((await site.get('cm/local')).data.value).toBe('2')
   await site.expectEmptyPlan()
@@ -142,4 +192,9 @@ test('the plan warns of a checkout that lacks the applied commit', async () => {
   await site.apply(manifests(map('newer')))
   await git('checkout HEAD^')
   expect(await site.apply({}, '--check')).toContain('which this checkout lacks')
+  site.write(
+    '.git/shallow',
+    execFileSync('git', ['rev-parse', 'HEAD'], { cwd: site.place.dir, encoding: 'utf8' }),
+  )
+  expect(await site.apply({}, '--check')).not.toContain('which this checkout lacks')
 })

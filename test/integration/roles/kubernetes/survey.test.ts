@@ -62,18 +62,18 @@ async function compareWithLists(): Promise<number> {
   return starts
 }
 
-it('reads installed packaged charts with one start of kubectl, and others from the full lists', async () => {
-  expect(await compareWithLists()).toBeGreaterThan(1)
+it('reads installed packaged charts and their releases with two starts of kubectl, and others from the full lists', async () => {
+  expect(await compareWithLists()).toBeGreaterThan(2)
   await create(crdOf('HelmChart'), crdOf('HelmChartConfig'))
   await api.kubectl('wait', '--for=condition=Established', 'crd', '--all')
   await create(...charts, ...jobs, configOf(charts[0]!))
   await finish('traefik-crd')
   await create(configOf(charts[1]!))
-  expect(await compareWithLists()).toBeGreaterThan(1)
+  expect(await compareWithLists()).toBeGreaterThan(2)
   await finish('traefik')
-  expect(await compareWithLists()).toBe(1)
+  expect(await compareWithLists()).toBe(2)
   await api.kubectl('delete', 'helmchartconfig', 'traefik', '-n', 'kube-system')
-  expect(await compareWithLists()).toBeGreaterThan(1)
+  expect(await compareWithLists()).toBeGreaterThan(2)
 })
 
 it.each(['dash', 'bash', 'busybox'])('reads the nodes, or the error, under %s', async (shell) => {

@@ -1,0 +1,77 @@
+import { expect } from 'vitest'
+import { manifests, patiently } from './manifests.js'
+import { expiringJob, hook, map, webhook, workload } from './samples.js'
+import { documents, type Site } from './site.js'
+
+export async function expectJobRuns(site: Site, name: string, count: number): Promise<void> {
+  await expect
+    .poll(async () => [await site.uids(`job/${name}`), await site.jobRuns(name)], patiently)
+    .toEqual([[], count])
+}
+
+async function expiringJobs(site: Site): Promise<void> {
+  expect(await site.apply(manifests(expiringJob('migrate')))).not.toContain('result of Job')
+  await expectJobRuns(site, 'migrate', 1)
+  await site.expectEmptyPlan()
+  await site.apply(manifests(expiringJob('migrate')), '-e', 'rerun_jobs=default/migrate')
+  await expectJobRuns(site, 'migrate', 2)
+  const failing = expiringJob('migrate', '1', { completions: 1, activeDeadlineSeconds: 1 })
+  const endless = expiringJob('endless', '1', { completions: 1 })
+  expect(await site.apply(manifests(failing))).toContain('Job default/migrate has failed')
+  await expectJobRuns(site, 'migrate', 3)
+  expect(await site.apply({ ...manifests(failing, endless), cluster_addons_wait_timeout: 1 })).toMatch(
+    /result of Job default\/endless is unknown.*rerun.jobs/,
+  )
+  await expectJobRuns(site, 'migrate', 4)
+  await site.kubectl('delete job endless')
+}
+
+async function injectedFields(site: Site): Promise<void> {
+  const vars = (ca: string, value: number) =>
+    manifests({
+      objects: [
+        webhook('injected', ca, `${value}`),
+        workload('Deployment', 'scaled', { minReadySeconds: value, replicas: value - 1 }),
+      ],
+      ignore_fields: ['spec.replicas'],
+    })
+  await site.apply(vars('placeholder', 1))
+  await site.injectCa('injected', 'first')
+  await site.apply(vars('placeholder', 2))
+  expect([await site.caOf('injected'), (await site.get('deploy/scaled')).spec]).toMatchObject([
+    'first',
+    { replicas: 0, minReadySeconds: 2 },
+  ])
+  await site.injectCa('injected', 'second')
+  await site.kubectl('scale deploy/scaled --replicas=2')
+  await site.expectEmptyPlan()
+  await site.apply(vars('own', 2))
+  expect([await site.caOf('injected'), (await site.get('deploy/scaled')).spec.replicas]).toEqual(['own', 2])
+  await site.kubectl('delete deploy/scaled')
+}
+
+/** @param applyFormer applies the variables with the roles of 0.6.0 */
+export async function migrateJobs(
+  site: Site,
+  applyFormer: (vars: object) => Promise<unknown>,
+): Promise<void> {
+  const vars = {
+    ...manifests(
+      site.write(
+        'earlier.yaml',
+        documents(map('earlier'), expiringJob('earlier'), webhook('earlier', 'placeholder')),
+      ),
+    ),
+    cluster_charts: [site.chart('earlier', [hook('earlier')])],
+  }
+  await applyFormer(vars)
+  await expectJobRuns(site, 'earlier', 1)
+  await site.injectCa('earlier', 'injected')
+  expect(await site.apply(vars)).toContain('Job default/earlier counts as finished')
+  await site.expectEmptyPlan()
+  expect([await site.jobRuns('earlier'), await site.helmRuns('earlier'), await site.caOf('earlier')]).toEqual(
+    [1, 1, 'injected'],
+  )
+}
+
+export const secondPlanCases = { expiringJobs, injectedFields }

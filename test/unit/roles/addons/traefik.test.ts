@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest'
+import { parseManifest } from '../../../../roles/kube_addons/lib/input/manifest.js'
+import { kubeChartConfigs, kubeFirstConfigs } from '../../../../roles/kube_traefik/functions/configs.js'
+import { notesAfter, notesBefore } from '../../../../roles/kube_traefik/lib/notes.js'
+
+const values = {
+  ports: {
+    web: { redirections: { entryPoint: {} } },
+    admin: { middlewares: ['a'], http: { middlewares: ['a'] } },
+  },
+  service: { type: 'LoadBalancer', loadBalancerSourceRanges: ['10.0.0.0/8'] },
+  logs: { access: { enabled: true } },
+}
+const traefik = (version?: string) => ({ version, values, hasValues: true })
+const places = (texts: readonly string[]) => texts.map((text) => text.split(' ').at(-1))
+const [redirect, ranges] = ['ports.web.http.redirections', 'service.spec.loadBalancerSourceRanges']
+
+it.each([
+  ['37.1.1', true, [redirect, ranges], 4],
+  [undefined, false, [redirect, ranges], 3],
+  ['37.1.1', false, [], 0],
+  ['39.0.5', false, [redirect], 1],
+])('lists the moved keys with chart %s (upgrade: %s)', (version, upgrades, expected, count) => {
+  const { risks, warnings } = notesBefore(traefik(version), upgrades)
+  expect([places(risks), warnings.length]).toEqual([expected, count])
+})
+
+it('says nothing before the upgrade of a Traefik without values', () => {
+  expect(notesBefore({ version: '37.1.1', values: {}, hasValues: false }, true).warnings).toEqual([])
+})
+
+it('names both versions, and warns of a new major version and of an unfinished upgrade', () => {
+  expect(notesAfter(traefik('37.2.0'), '37.1.1+up37', '37.2.0')).toEqual({
+    lines: ["Traefik's chart 37.1.1 → 37.2.0"],
+    warnings: [],
+  })
+  expect(notesAfter(traefik('39.0.5'), '37.1.1', '39.0.5').warnings.join()).toMatch(
+    /37.1.1 → 39.0.5 is a new major.*no longer redirects/,
+  )
+  expect(notesAfter(traefik('37.1.1'), '37.1.1', '39.0.5').warnings.join()).toContain('is not installed yet')
+})
+
+it.each([
+  ['v1.34.1+k3s1', null, [{ failurePolicy: 'abort' }, { failurePolicy: 'abort' }]],
+  ['v1.37.1+k3s1', null, []],
+  ['v1.35.8+k3s1', 'a: 1', [{ failurePolicy: 'retry', valuesContent: 'a: 1' }]],
+])('gives a new cluster of %s with the values %s its configs', (release, given, specs) => {
+  const text = kubeFirstConfigs(['traefik-crd', 'traefik'], release, kubeChartConfigs(given, null, '.'), [])
+  expect(parseManifest('', text).map(({ spec }) => spec)).toEqual(specs)
+})
