@@ -22,6 +22,8 @@ export function contentProblem(name: string, setting: Setting): Problem | undefi
   if (name === 'registries_config_yaml') return mappingProblem(setting, registriesProblem)
   if (name === 'k3s_version') return versionProblem(setting)
   if (name === 'cluster_agents_at_once') return limitProblem(setting)
+  // charts.ts reads their text, with the rules of Helm.
+  if (name === 'k3s_traefik_values' && typeof setting.value !== 'string') return mappingProblem(setting)
   if (name === 'cluster_node_taints') return taintsProblem(setting)
   if (name === 'cluster_node_labels') return labelsProblem(setting)
   return undefined
