@@ -1,5 +1,5 @@
 import type { HostTaskResult, Reporter, Row, RunEvent, TaskInfo } from '../events.js'
-import { createPaint, isFailure, sanitize, seconds, taskTitle } from './format.js'
+import { createPaint, isFailure, sanitize, seconds, taskTitle, warningTexts } from './format.js'
 import { errorRows, isForeseen, messageRows } from './operator.js'
 import { createProgress } from './progress.js'
 import { closingLine, customLines, nextLine, summaryLines } from './recap.js'
@@ -62,7 +62,8 @@ export function createBriefReporter({
   }
 
   const printRows = (rows: readonly Row[]): void => print(rowLines(rows, paint, width))
-  const isKnown = (text: string): boolean => reviewed?.messages.has(text) ?? false
+  const known = new Set(reviewed?.messages)
+  const isKnown = (text: string): boolean => known.has(text)
 
   const progress = createProgress(reviewed?.steps ?? [], ({ name, hasFailed, duration }) => {
     if (!isCheck && !isQuiet)
@@ -111,6 +112,7 @@ export function createBriefReporter({
       .filter(isMessage)
       .map((result): HostTaskResult => (isAlone ? { ...result, once: true } : result))
     printRows(messageRows(messages, task.shipped ? isKnown : () => false))
+    for (const text of messages.flatMap(({ items }) => items.flatMap(warningTexts))) known.add(text)
     printTask(
       task,
       all.filter((result) => !isMessage(result) && (isDetailed(result) || speaks(result))),

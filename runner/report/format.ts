@@ -103,6 +103,10 @@ export function messageLines(item: ItemResult): string[] {
   return lines.slice(lines[0] === '' ? 1 : 0, lines.length - (item.warnings?.length ?? 0))
 }
 
+/** Returns each warning of an item as one message. */
+export const warningTexts = ({ says, warnings }: ItemResult): string[] =>
+  warnings?.length ? (says as string[]).slice(-warnings.length) : []
+
 /** Returns the last 20 lines of a failed command's stdout and stderr. */
 function outputLines(result: Readonly<Record<string, unknown>>): string[] {
   return ['stdout', 'stderr'].flatMap((stream) => {

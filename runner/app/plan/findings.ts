@@ -1,7 +1,7 @@
 import { type Phrase, phraseTexts } from '../../changes.js'
 import type { PredictedChange, RunEvent, ShownProblem, TaskInfo } from '../../events.js'
 import type { PlannedAction } from '../../modules/control/outline.js'
-import { messageLines, taskTitle } from '../../report/format.js'
+import { messageLines, taskTitle, warningTexts } from '../../report/format.js'
 
 interface Line {
   readonly action: PlannedAction
@@ -70,10 +70,10 @@ export function findingsOf({
     ...items
       .map((item) => ({ ...base, text: messageLines(item).join('\n') }))
       .filter(({ text }) => text !== ''),
-    ...items.flatMap(({ says, warnings = [] }) =>
-      warnings.map((warning, at) => ({
+    ...items.flatMap((item) =>
+      (item.warnings ?? []).map((warning, at) => ({
         ...base,
-        text: (says as string[]).at(at - warnings.length)!,
+        text: warningTexts(item)[at]!,
         warning,
       })),
     ),

@@ -135,7 +135,7 @@ describe('a new server in a run that excludes the running servers', () => {
     const given = { extra_server_args: '--cluster-cidr=10.50.0.0/16 --flannel-backend=none' }
     expect(await problemsWith({ ...given, ...running('', text, script) })).toEqual([])
     expect(await problemsWith(running('', text, script))).toEqual([
-      'cluster-cidr of the cluster is 10.50.0.0/16, and k3s cannot change it to 10.42.0.0/16 in an existing cluster',
+      'cluster-cidr of the cluster is 10.50.0.0/16, and k3s cannot change it to 10.42.0.0/16 in an existing cluster. Set the former value: cluster-cidr: 10.50.0.0/16',
       mismatchMessage('flannel-backend'),
     ])
   })

@@ -77,7 +77,7 @@ it('looks up a channel, and writes nothing in check mode', async () => {
 
 it.each([
   [{ airgap_dir: null }, 'airgap_dir is not set'],
-  [{ k3s_version: null }, 'set k3s_version'],
+  [{ k3s_version: null }, 'k3s_version is not set'],
   [{ architectures: 'x86_64' }, "architectures has 'x86_64'"],
 ])('refuses %j', async (vars, message) => {
   const { mirror, download } = await setUp({})
