@@ -25,7 +25,10 @@ const asInManual = (text: string): string =>
       /198\.51\.100\.([\d[\]:]+)( {2})?/g,
       (_, hosts: string, gap = '') => `10.0.0.${hosts.replaceAll('5', '2')}${gap.repeat(3)}`,
     )
-    .replace(/^ {2}\+ (?:\w+_config_yaml|airgap_dir|cluster_network_check|k3s_mirror)\b.*\n/gm, '')
+    .replace(
+      /^ {2}\+ (?:\w+_config_yaml|airgap_dir|cluster_network_check|cluster_timeout_factor|k3s_mirror)\b.*\n/gm,
+      '',
+    )
     .replace(/^Done in .*\n/m, '')
     .replaceAll('debian', 'ubuntu')
 

@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { stringify } from 'yaml'
 import { k3sHosts } from '../lab/k3s/hosts.js'
 import { openLab, stateOf } from '../lab/lab.js'
 import { requireSudoPassword, setUpHome, type } from '../lab/operator/workstation.js'
@@ -58,8 +59,9 @@ beforeAll(async () => {
     airgap_dir: 'files',
     k3s_mirror: mirror.url,
     cluster_network_check: false,
+    cluster_timeout_factor: 3,
   }
-  writeFileSync(join(cwd, 'group_vars/all.yaml'), JSON.stringify(settings))
+  writeFileSync(join(cwd, 'group_vars/all.yaml'), stringify(settings))
 })
 afterAll(async () => {
   mirror.close()
