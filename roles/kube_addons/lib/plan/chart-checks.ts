@@ -108,7 +108,7 @@ export function checkCharts(
       handle(step, unfinishedProblem(step, cluster))
     } else if (state === 'pending' && !context.hasLateWrites) skip(step, unfinishedProblem(step, cluster))
     else if (preview?.obstacle) checkObstacle(step, preview.obstacle.kind, preview.obstacle.cause)
-    else attempt(step)
+    else attempt(preview?.mayBeDown ? { ...step, isOptional: sparesNodes } : step)
   }
   return result
 }

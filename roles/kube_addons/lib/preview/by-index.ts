@@ -22,13 +22,36 @@ fi
 gzip -1 <"$file" || exit ${lacksTools}`,
 )
 
+/** A minimal system has neither curl nor wget. The cluster may reach what the user's machine does not, so only an answer counts. */
+async function downloadHere(address: string, timeout: number): Promise<Buffer | Fetched> {
+  const url = new URL(address)
+  const unchecked = `the server has no Helm, curl or wget, and your machine cannot read ${url.host}`
+  if (/^(localhost|127\.[\d.]+|\[::1\])$/.test(url.hostname)) return { unchecked }
+  const login = url.username && Buffer.from(decodeURIComponent(`${url.username}:${url.password}`))
+  Object.assign(url, { username: '', password: '' })
+  try {
+    const response = await fetch(url, {
+      headers: login ? { authorization: `Basic ${login.toString('base64')}` } : {},
+      signal: AbortSignal.timeout(Math.ceil(timeout * 1000)),
+    })
+    const body = Buffer.from(await response.arrayBuffer())
+    if (response.ok) return body
+    if (response.status < 404) return { unchecked, mayBeDown: true }
+    return {
+      obstacle: { kind: 'unreachable', cause: `${originOf(address)} answers HTTP ${response.status}` },
+    }
+  } catch {
+    return { unchecked, mayBeDown: true }
+  }
+}
+
 /** Returns the file, or what its failure tells of the chart. */
 async function download(host: ProbeHost, url: string, timeout: number): Promise<Buffer | Fetched> {
   if (!/^https?:\/\//.test(url)) return { unchecked: 'the server has no Helm' }
   const { code, stdout, stderr, truncated } = await host.run(
     script({ url, seconds: `${Math.ceil(timeout)}` }, { timeoutMs: (timeout + 30) * 1000 }),
   )
-  if (code === lacksTools) return { unchecked: 'the server has no Helm, curl or wget' }
+  if (code === lacksTools) return downloadHere(url, timeout)
   if (code === 0) return truncated ? { unchecked: `${originOf(url)} is too large` } : gunzipSync(stdout)
   // A saved plan has this text, so it must not have times.
   const [, reason = 'no answer'] =
@@ -44,7 +67,7 @@ async function download(host: ProbeHost, url: string, timeout: number): Promise<
 
 const invalid = (cause: string): Fetched => ({ obstacle: { kind: 'invalid', cause } })
 
-/** Resolves a chart without Helm. The server downloads it, because the user's machine may be in another network. @throws Error */
+/** Resolves a chart without Helm. The server downloads it if it can, because the user's machine may be in another network. @throws Error */
 export async function previewByIndex(host: ProbeHost, args: ChartArgs, timeout: number): Promise<Fetched> {
   const { chart_ref: name = '', chart_repo_url: repo, chart_version: wanted, content } = args
   const fetched = (archive: Buffer | Fetched): Fetched => ({

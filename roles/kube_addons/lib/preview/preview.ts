@@ -18,6 +18,8 @@ export interface Preview {
   readonly readsCluster?: boolean
   /** Whether one of its files has a text. */
   readonly mentions?: (text: string) => boolean
+  /** Set if its repository has not answered the user's machine. */
+  readonly mayBeDown?: boolean
   readonly obstacle?: Obstacle | undefined
   /** Why it is not rendered, or, without a version, not even resolved. */
   readonly unchecked?: string | undefined
