@@ -150,7 +150,7 @@ describe('lines that are deleted', () => {
 
   it("apply removes them, but not others' marks and objects, and no data", async () => {
     expect(await apply()).toMatch(
-      /delete ConfigMap default\/listed.*label rack: r1 → \(not set\).*Namespace shop .*discard_data/s,
+      /delete ConfigMap default\/listed.*label rack: r1 → \(not set\).*Namespace shop .*discard.sources.namespace\/shop/s,
     )
     expect((await marks()).match(/rack|slow|theirs/g)).toEqual(['theirs', 'theirs'])
     expect(await maps()).toEqual(['theirs'])

@@ -158,6 +158,13 @@ describe('objects that left the inventory', () => {
   })
 })
 
+it('deletes only the data that the consent names', () => {
+  const ours = [live('v1 Namespace /old'), live('v1 Namespace /other'), claim]
+  expect(plan(ours, [], [], { discard_sources: ['namespace/old', 'cluster_manifests'] }).lines).toEqual([
+    'delete Namespace old',
+  ])
+})
+
 describe('an operator', () => {
   const manager = live('apps/v1 Deployment shop/manager')
   const crd = live('apiextensions.k8s.io/v1 CustomResourceDefinition /disks.lab.example')

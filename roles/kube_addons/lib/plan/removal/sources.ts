@@ -1,7 +1,7 @@
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { inlineOrigin, originOf } from '../../input/origin.js'
 import { objectsOf, sourceKey } from '../../input/request.js'
-import { isChart, releaseOf } from '../../kinds.js'
+import { isChart, isCrd, isData, releaseOf } from '../../kinds.js'
 import type { Entry } from '../../state/record.js'
 import type { Entries } from '../ownership.js'
 import type { Situation } from '../situation.js'
@@ -25,8 +25,15 @@ export interface LeavingSource {
 const isOwnSource = ({ object, origin, file }: Entry): boolean =>
   isChart(object) && (origin ?? file) === undefined
 
+/** Data without a manifest is its own source: a namespace of cluster_namespaces, or a PVC that has left its chart. */
+const dataName = (object: KubeObject): string | undefined =>
+  isData(object) && !isCrd(object)
+    ? [object.kind.toLowerCase(), object.metadata.namespace ?? [], object.metadata.name].flat().join('/')
+    : undefined
+
 /** A record of 0.6.0 has only a digest of a manifest's name. */
-const manifestName = ({ file, origin, source }: Entry): string => file ?? origin ?? source ?? inlineOrigin
+const manifestName = ({ object, file, origin, source }: Entry): string =>
+  file ?? origin ?? source ?? dataName(object) ?? inlineOrigin
 
 /** Groups what has left the inventory, or is `absent`, by its source. */
 export function leavingSources(
