@@ -87,6 +87,8 @@ export const kubeFirstConfigs = pure(
         const config = { ...(own ?? kinds.configOf(kinds.packagedChart(name))), spec }
         const annotations = {
           ...config.metadata.annotations,
+          // kube_addons knows its objects by this mark, which k3s sets too.
+          'objectset.rio.cattle.io/owner-name': kinds.addonOf(kinds.firstConfigsFile).metadata.name,
           'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(config),
         }
         return `---\n${JSON.stringify({ ...config, metadata: { ...config.metadata, annotations } })}\n`
