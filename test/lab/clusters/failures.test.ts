@@ -17,7 +17,7 @@ it('verify.yaml reports nodes where pods do not start, lists the skipped checks,
   expect(namespaces).toContain('default')
   expect(namespaces).not.toContain('tsplay-verify')
 
-  expect(failures(await play(path, 'verify', '--limit', 'agent-1'))).toContain('add one of server-1')
+  expect(failures(await play(path, 'verify', '--limit', 'agent-1'))).toContain('--limit excludes all')
 
   await sh('server-1', 'k3s kubectl create namespace shop')
   const refused = await play(path, 'verify', '-e', 'cluster_verify_timeout=4 cluster_verify_namespace=shop')
