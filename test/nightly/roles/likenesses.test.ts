@@ -74,7 +74,7 @@ it.each([
   await sh(`${rocky('9.6')}\n${marker}\nmount --rbind /usr /usr; mount -o remount,bind,ro /usr`)
   const playbook = playbookOf('node_prep')
   expect(failures(await play(inventory(), playbook))).toContain(
-    `run \`${command} containernetworking-plugins\``,
+    `reboot it: ${command} containernetworking-plugins`,
   )
   await sh('rpm -i --force-debian /srv/rpm/RPMS/*/*.rpm')
   expect(failures(await play(inventory(), playbook))).toBe('')
