@@ -2,4 +2,8 @@ import type { Identity } from 'tsplay/roles/kube_cluster/lib/identity.js'
 
 export interface Params {
   kube_backup: { staging_dir: string; name: string; identity: Identity | null }
+  /** The units of the timer, and other files that it needs. */
+  kube_timer_files: readonly { dest: string; content: string }[]
+  /** The directory with the scripts of the timer. */
+  kube_timer_scripts: string
 }

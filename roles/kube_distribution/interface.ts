@@ -20,6 +20,7 @@ export interface Results {
     agentless?: readonly EtcdMember[]
     voters?: Readonly<Record<string, boolean>>
   }
+  kube_status_backups: { age?: number | null; problem?: Text }
   kube_status_cache: { stdout?: string }
   kube_status_log: { cause: Text; errors: readonly string[] }
   kube_digests: readonly string[]

@@ -58,7 +58,7 @@ export class Cluster {
   async configure(vars: Record<string, unknown> = {}): Promise<void> {
     rmSync(this.dir, { recursive: true, force: true })
     mkdirSync(this.dir, { mode: 0o700 })
-    if (this.name === 'init' || keepsDefaults(this.name))
+    if (this.name === 'init' || this.name === 'backups' || keepsDefaults(this.name))
       await runOrThrow(process.execPath, [
         this.build.program,
         'init',

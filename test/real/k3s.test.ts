@@ -8,7 +8,7 @@ import { installRustTools } from './defaults/rust-tools.js'
 import { objectsScenario } from './objects/scenario.js'
 import { traefikSteps } from './objects/traefik.js'
 import { describeScenarios, options, type Scenario } from './scenario.js'
-import { installDatabase, removeNameServers } from './services.js'
+import { installDatabase, installSqlite, removeNameServers } from './services.js'
 import { createByEarlier } from './shared/earlier.js'
 import { checkAfter, steps } from './steps.js'
 import { type TopologyName, topologies } from './topologies.js'
@@ -26,6 +26,7 @@ function scenarioOf(name: TopologyName): Scenario<Cluster> {
     async prepare(lab) {
       if (topologies[name].datastore === 'external') await installDatabase(lab)
       if (name === 'sudo-rs') await installRustTools(lab, clusterIn(lab).hosts)
+      if (name === 'backups') await installSqlite(lab)
       await isolateNetwork(lab.dir, stateOf(lab.dir))
       removeNameServers(
         lab,

@@ -70,3 +70,11 @@ export function removeNameServers(lab: Lab, hosts: readonly string[]): void {
   const { write, address } = k3sHosts(lab)
   for (const host of hosts) write(host, '/etc/resolv.conf', `nameserver ${address(host)}\n`, 0o644)
 }
+
+/** Gives the server both programs that can copy SQLite in use. */
+export async function installSqlite(lab: Lab): Promise<void> {
+  const script =
+    'apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -qy --no-install-recommends sqlite3 python3'
+  const { code, stderr } = await lab.exec('server-1', script, 'root')
+  assert.equal(code, 0, stderr)
+}

@@ -1,3 +1,4 @@
+import * as backups from './backups/steps.js'
 import { checkCanaries, checkRelease, createCanaries } from './canaries.js'
 import type { Cluster } from './cluster.js'
 import * as daily from './daily.js'
@@ -21,6 +22,7 @@ export const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>
   ...operations,
   ...recovery,
   ...sharedSteps,
+  ...backups,
   ...credentials,
   bundleAndReset,
   createWithRustTools,

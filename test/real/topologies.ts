@@ -27,7 +27,7 @@ const standardLayout = (servers: string[], pool = 'agent') => ({
 export const databaseHost = 'server-3'
 
 /**
- * The test matrix. `init`, `defaults` and `sudo-rs` use the inventory written by `tsplay init`; `apply`, `broken` and `random` use that of `ha`; the others use the files in inventories/.
+ * The test matrix. `init`, `backups`, `defaults` and `sudo-rs` use the inventory written by `tsplay init`; `apply`, `broken` and `random` use that of `ha`; the others use the files in inventories/.
  * Each step is listed only for the topologies that affect its behaviour.
  */
 export const topologies = {
@@ -146,6 +146,19 @@ export const topologies = {
       'restoreComponents',
       'lostVolume',
       'dualStack',
+    ],
+  },
+  backups: {
+    ...standardLayout(['server-1']),
+    datastore: 'sqlite',
+    steps: [
+      'create',
+      'largeDatabase',
+      'onlineBackups',
+      'scheduledSqlite',
+      'fullBackupDisk',
+      'scheduledEtcd',
+      'reset',
     ],
   },
   'sudo-rs': {

@@ -28,13 +28,8 @@
   fail: { problems: "<%= k3sServersWithoutToken([k3s_backup_server], hostvars) %>" }
   when: k3sServersWithoutToken([k3s_backup_server], hostvars).length > 0
 
-- name: Refuse to stop the only server without permission
-  assert:
-    that: k3s_backup_kind !== 'sqlite' || sqlite === 'stop'
-    fail_msg: <%= k3s_backup_server %> stores its data in SQLite, which can only be copied while k3s is stopped
-    remedies: [{ text: Stop k3s for a short time; pods keep running, repeat: true, options: { sqlite: stop } }]
-    quiet: true
-  run_once: true
+- include_role: { name: k3s_sqlite, tasks_from: check-copy }
+  when: k3s_backup_copies_live
 
 - name: Check the free space
   kube_space: { datastore: <%= k3s_datastore_dir %>, needs: [{ path: <%= k3s_data_dir %>, copies: "<%= k3s_is_backup_server ? 2 : 0 %>" }] }

@@ -4,6 +4,7 @@ k3s_backup_kinds: >-
 k3s_backup_server: <%= k3sBackupServer({ kube_answering, k3s_backup_kinds, k3s_servers }) %>
 k3s_backup_kind: <%= k3s_backup_kinds[k3s_backup_server] ?? 'none' %>
 k3s_is_backup_server: <%= inventory_hostname === k3s_backup_server %>
+k3s_backup_copies_live: <%= k3s_is_backup_server && k3s_backup_kind === 'sqlite' && sqlite !== 'stop' %>
 
 k3s_backup_time: <%= new Date(hostvars[k3s_backup_server].facts.time.epoch * 1000).toISOString().slice(0, 19) %>Z
 k3s_backup_cluster_dir: <%= kubeControllerPath(backup_dir) %>/<%= cluster_context %>

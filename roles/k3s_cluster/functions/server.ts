@@ -55,19 +55,23 @@ export const k3sApiserverArgs = pure(
 
 /** Returns a server's config.yaml, excluding the join settings. */
 export const k3sServerSettings = pure(
-  (input: {
-    k3s_server_switches: Settings
-    k3s_node_config: Settings
-    k3s_disabled: readonly string[]
-    k3s_apiserver_args: readonly unknown[]
-    api_endpoint: string
-    api_vip?: string | null
-    k3s_user_config: Settings
-  }) => {
+  (
+    input: {
+      k3s_server_switches: Settings
+      k3s_node_config: Settings
+      k3s_disabled: readonly string[]
+      k3s_apiserver_args: readonly unknown[]
+      api_endpoint: string
+      api_vip?: string | null
+      k3s_user_config: Settings
+    },
+    snapshots: Settings = {},
+  ) => {
     const { k3s_disabled: disable, k3s_apiserver_args: args } = input
     const names = [input.api_endpoint, ...listOf(input.api_vip), ...listOf(input.k3s_user_config['tls-san'])]
     return combine(
       input.k3s_server_switches,
+      snapshots,
       input.k3s_node_config,
       when(disable.length > 0, { disable }),
       when(args.length > 0, { 'kube-apiserver-arg': args }),

@@ -19,3 +19,8 @@
   inspect: { src: stalled-cache.sh, argv: "<%= [k3s_unit, ...kube_kubectl_argv, `--request-timeout=${10 * cluster_timeout_factor}s`] %>" }
   when: kube_answering.includes(inventory_hostname)
   register: kube_status_cache
+
+- name: Check the scheduled backups
+  kube_schedule_state: "<%= { ...k3sScheduleSource(facts.k3s), interval: vars.cluster_backup_interval ?? null } %>"
+  when: facts.k3s.role === 'server' && ['etcd', 'sqlite'].includes(facts.k3s.datastore)
+  register: kube_status_backups

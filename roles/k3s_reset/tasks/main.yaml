@@ -11,6 +11,9 @@
 - include_role: { name: api_vip, tasks_from: remove }
   when: facts.api_vip === true
 
+- include_role: { name: k3s_sqlite, tasks_from: remove-timer }
+  when: facts.k3s.backup_timer === true
+
 - name: Look for k3s on the host
   script: host.sh look <%= k3s_reset_arguments %>
   check_mode: false

@@ -20,6 +20,27 @@ export const databaseCopies = (host: string, files: readonly ServerFile[]): Snap
     datastore: 'sqlite',
   }))
 
+/** Returns the scheduled backups of SQLite on a server, newest first. */
+export const scheduledCopies = (host: string, files: readonly ServerFile[]): Snapshot[] =>
+  files
+    .flatMap(({ path, size }): Snapshot[] => {
+      const [, name, time, release] = /\/server\/tsplay\/(scheduled-(\d{10})-(v[^/]+\d))$/.exec(path) ?? []
+      if (name === undefined) return []
+      return [
+        {
+          name,
+          host,
+          path: `${path}/db`,
+          token: `${path}/token`,
+          bytes: size,
+          time: Number(time),
+          release: release!,
+          datastore: 'sqlite',
+        },
+      ]
+    })
+    .sort((a, b) => b.time - a.time)
+
 /** Sets `release` on a pre-upgrade snapshot (`before-NEW_RELEASE`) to the release that wrote it. */
 export function withRelease(snapshot: Snapshot, files: readonly ServerFile[]): Snapshot {
   const target = /^before-(v.+?-k3s\d+)-/.exec(snapshot.name)?.[1]?.replace('-k3s', '+k3s')

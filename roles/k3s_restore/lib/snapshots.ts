@@ -8,10 +8,12 @@ export interface Snapshot {
   readonly bytes: number
   /** The creation time, in Unix seconds. */
   readonly time: number
-  /** The release that wrote the snapshot. Known only for snapshots taken by an upgrade. */
+  /** The release that wrote the snapshot. Known only for snapshots taken by an upgrade, and for SQLite. */
   readonly release?: string
-  /** Set if this is a copy of the SQLite directory made by an upgrade. */
+  /** Set if this is a copy of the SQLite directory. */
   readonly datastore?: 'sqlite'
+  /** The file with its token, if it has one of its own. */
+  readonly token?: string
 }
 
 /** A file on a server, as returned by the `find` module. */
@@ -88,7 +90,8 @@ export function ownSnapshots(all: readonly Snapshot[], nodes: readonly string[])
   }
   return all.filter(
     ({ name, path }) =>
-      /\/server\/(db\/snapshots|tsplay)\/[^/]+$/.test(path) || nodes.some((node) => isOfNode(name, node)),
+      /\/server\/(db\/snapshots|tsplay)\/[^/]+(\/db)?$/.test(path) ||
+      nodes.some((node) => isOfNode(name, node)),
   )
 }
 

@@ -2,7 +2,7 @@ import { defineControl, ModuleFailure, z } from 'tsplay'
 import { bool, commandText, int, optionText, type Problem, refusal, text, wrongSetting } from 'tsplay/kit'
 import { alignColumns } from 'tsplay/roles/kube_cluster/lib/table.js'
 import { snapshotsInListing } from '../lib/s3.js'
-import { databaseCopies, withRelease } from '../lib/saved-data.js'
+import { databaseCopies, scheduledCopies, withRelease } from '../lib/saved-data.js'
 import {
   chooseSnapshot,
   interruptedSnapshot,
@@ -55,7 +55,10 @@ export const k3sSnapshotsModule = defineControl({
   run({ servers, s3, bucket, uses_s3, choose, nodes, new_machines, now }) {
     const all = [
       ...servers.flatMap(({ host, directory, files }) => snapshotsOnDisk(host, directory, files)),
-      ...servers.flatMap(({ host, files }) => databaseCopies(host, files)),
+      ...servers.flatMap(({ host, files }) => [
+        ...scheduledCopies(host, files),
+        ...databaseCopies(host, files),
+      ]),
       ...snapshotsInS3(s3),
       ...snapshotsInListing(bucket),
     ]
@@ -92,7 +95,7 @@ export const k3sSnapshotsModule = defineControl({
           chosen,
           servers.flatMap(({ files }) => files),
         ),
-        token_file: tokenFileAt(chosen.time, tokenServer?.files ?? []) ?? null,
+        token_file: chosen.token ?? tokenFileAt(chosen.time, tokenServer?.files ?? []) ?? null,
       },
     }
   },
@@ -117,7 +120,7 @@ const timeText = (seconds: number): string => new Date(seconds * 1000).toISOStri
 function table(snapshots: readonly Snapshot[]): string[] {
   if (snapshots.length === 0)
     return [
-      'The servers have no snapshots. k3s takes them only with etcd, not with SQLite.',
+      'The servers have no snapshots. To schedule them, set cluster_backup_interval.',
       `For the backups on your machine, run ${commandText('backups')}`,
     ]
   const rows = snapshots.map(({ name, host, bytes, time, datastore }) => [

@@ -4,3 +4,6 @@
   when: k3s_joins && facts.k3s.role !== null && vars.k3s_tokens?.results?.[0]?.text === undefined
 
 - import_role: { name: k3s_service, tasks_from: compare }
+
+- include_role: { name: k3s_sqlite, tasks_from: check-schedule }
+  when: (vars.cluster_backup_interval ?? null) !== null

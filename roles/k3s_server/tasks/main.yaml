@@ -26,3 +26,6 @@
 
 - import_tasks: kubeconfigs.yaml
   when: vars.k3s_start_only !== true
+
+- include_tasks: backups.yaml
+  when: (vars.cluster_backup_interval ?? null) !== null || facts.k3s.backup_timer === true

@@ -1,4 +1,5 @@
 import type { Check } from 'tsplay'
+import { backupFindings } from '../lib/backups.js'
 import { chartFindings } from '../lib/charts.js'
 import { clusterOf } from '../lib/cluster.js'
 import { componentFindings } from '../lib/components.js'
@@ -34,6 +35,7 @@ export const kubeInventoryFindings: Check = (input) => {
     ...componentFindings(cluster),
     ...copyFindings(cluster),
     ...ingressFindings(cluster),
+    ...backupFindings(cluster),
     ...consentFindings(cluster),
   ]
 }

@@ -33,6 +33,19 @@ const features: readonly Feature[] = [
     file: 'lib/input/chart-files.ts',
     appliedWith: 'kube_addons',
   })),
+  ...Object.entries({
+    k3s_cluster: 'functions/snapshots.ts',
+    k3s_server: 'tasks/backups.yaml',
+    kubeadm_backup: 'tasks/list.yaml',
+  }).map(
+    ([role, file]): Feature => ({
+      setting: 'cluster_backup_interval',
+      isRequested: ({ value }) => value !== null,
+      role,
+      file,
+      appliedWith: 'preflight',
+    }),
+  ),
   {
     setting: 'print_kubeconfig',
     isRequested: ({ value }) => value === true,

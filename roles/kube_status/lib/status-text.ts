@@ -75,6 +75,13 @@ function certificateLines({ hosts }: ClusterStatus): string[] {
   return Number.isFinite(days) && days >= 0 ? [`certificates: valid for ${days} days`] : []
 }
 
+function backupLines({ backup_age_seconds: age }: ClusterStatus): string[] {
+  if (age === null) return []
+  const [unit, seconds] = age < 7200 ? ['minute', 60] : age < 172_800 ? ['hour', 3600] : ['day', 86_400]
+  const count = Math.floor(age / seconds)
+  return [`backups: the newest on a server is ${count} ${unit}${count === 1 ? '' : 's'} old`]
+}
+
 /** Returns the summary lines below the table. */
 export function statusLines(
   status: ClusterStatus,
@@ -114,6 +121,7 @@ export function statusLines(
       : `etcd: ${etcd.voting} of ${etcd.members} members vote (quorum: ${etcd.quorum})`,
     pods.length === 0 ? 'pods: all are running' : `pods: ${pods.length} not running`,
     ...certificateLines(status),
+    ...backupLines(status),
     ...summarizeValue('cgroup driver', hosts, ({ cgroup_driver: driver, runtime }) =>
       driver === null ? null : `${driver}${runtime === options.distribution ? '' : ` (${runtime})`}`,
     ),

@@ -184,6 +184,7 @@ export interface StatusRequest {
   /** Hosts of the inventory that are unreachable, or that --limit excludes. */
   readonly others?: readonly InventoryHost[]
   readonly problems?: readonly string[]
+  readonly backupAge?: number | null
   readonly warnings?: readonly string[]
   /** Nodes and pods as JSON; null if no server answered. */
   readonly items: readonly ClusterItem[] | null
@@ -240,6 +241,7 @@ export function statusOf(request: StatusRequest) {
     nodes_not_in_inventory: unlisted,
     pods_not_running: pods,
     warnings: [...zoneWarnings(memberZones(nodes ?? [], request)), ...(request.warnings ?? [])],
+    backup_age_seconds: request.backupAge ?? null,
     diagnoses,
     problems: [
       ...(items === null && asked ? [describeApiOutage(hosts, request.distribution)] : []),

@@ -62,6 +62,7 @@ export const kubeStatusModule = defineControl({
     others: hostsArgument.default([]).describe('The hosts of the inventory that are not in this run.'),
     problems: z.array(text).default([]).describe('Problems that earlier tasks have found.'),
     warnings: z.array(text).default([]).describe('Warnings of earlier tasks.'),
+    backup_age: int.nullable().default(null).describe('Age of the newest scheduled backup, in seconds.'),
     said: z.string().nullable().default(null).describe('Nodes and pods as JSON, from a server.'),
     asked: bool.default(true).describe('Whether the run includes a server.'),
     agentless: z
@@ -106,6 +107,7 @@ export const kubeStatusModule = defineControl({
     others,
     problems,
     warnings,
+    backup_age: backupAge,
     said,
     asked,
     min_days: minDays,
@@ -129,6 +131,7 @@ export const kubeStatusModule = defineControl({
       others,
       problems,
       warnings,
+      backupAge,
       items,
       agentless,
       voters,

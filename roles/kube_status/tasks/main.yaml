@@ -61,7 +61,8 @@
     distribution: <%= kube_distribution %>
     hosts: <%= kube_status_hosts %>
     others: <%= kube_inventory_hosts.filter(host => !ansible_play_hosts.includes(host.name)) %>
-    problems: <%= [...vars.kube_pools?.problems ?? [], ...kube_status_members.problems ?? [], ...kube_status_chart_problems] %>
+    problems: <%= unique([...vars.kube_pools?.problems ?? [], ...kube_status_members.problems ?? [], ...kube_status_chart_problems, ...kube_status_schedules.problems]) %>
+    backup_age: <%= kube_status_schedules.age %>
     warnings: <%= [...kube_status_members.warnings ?? [], ...kubeWebWarnings(ansible_play_hosts, hostvars), ...kubeStrandedClaims(hostvars[kube_status_answered]?.kube_status_volumes)] %>
     said: <%= kube_status_said %>
     asked: <%= kube_servers.some(host => ansible_play_hosts_all.includes(host)) %>

@@ -8,6 +8,7 @@ kube_status_answered: <%= kube_status_responses[0]?.host ?? null %>
 kube_status_said: <%= kube_status_responses[0]?.text ?? null %>
 kube_status_ignored_values: <%= hostvars[kube_status_answered ?? inventory_hostname].kube_status_traefik?.before?.warnings ?? [] %>
 kube_status_chart_problems: <%= [...hostvars[kube_status_answered ?? inventory_hostname].kube_status_charts?.problems ?? [], ...kube_status_ignored_values] %>
+kube_status_schedules: <%= kubeScheduledBackups(kube_servers, hostvars) %>
 kube_status_names: <%= kubeStatusNames({ kube_status_said }) %>
 # Whether this host runs a registered kubelet.
 kube_status_is_node: <%= kubeStatusIsNode({ kube_status_probe, kube_status_names, kube_node_name }) %>

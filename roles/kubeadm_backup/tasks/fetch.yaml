@@ -1,8 +1,5 @@
 # Copies the scheduled backup that `snapshot` names to the controller. Check mode does that too, because it checks the backup.
-- name: List the scheduled backups
-  inspect: { src: list.sh, argv: [<%= kubeadm_backup_host_dir %>] }
-  when: kube_is_server
-  register: kubeadm_backup_list
+- import_tasks: find.yaml
 
 - name: Choose the backup
   set_fact: { kubeadm_chosen_backup: "<%= kubeadmScheduledBackup(String(vars.snapshot), kubeadm_servers, hostvars) %>" }

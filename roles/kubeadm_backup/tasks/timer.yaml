@@ -1,5 +1,5 @@
 - name: Check the schedule of the backups
-  inspect: { script: 'systemd-analyze calendar -- "$1" 2>&1 >/dev/null || true', argv: [<%= kubeadm_backup_schedule %>] }
+  inspect: { script: 'systemd-analyze calendar -- "$1" 2>&1 >/dev/null || true', argv: [<%= kubeadm_backup_calendar %>] }
   register: kubeadm_calendar
 
 - name: Refuse an invalid schedule
@@ -20,15 +20,5 @@
   copy: { src: <%= item %>, dest: '/etc/kubernetes/tsplay/backup/<%= item %>', mode: '0600' }
   loop: [save.sh, scheduled.sh]
 
-- name: Write the timer
-  copy: { content: <%= item.content %>, dest: <%= item.dest %>, mode: '0644' }
-  loop: <%= kubeadmTimerFiles(kubeadm_backup_timer, kubeadm_backup_timer_origin) %>
-  loop_control: { label: <%= item.dest %> }
-  register: kubeadm_timer_files
-
-- name: Start the timer
-  systemd:
-    name: tsplay-backup.timer
-    enabled: true
-    state: "<%= kubeadm_timer_files.changed ? 'restarted' : 'started' %>"
-    daemon_reload: <%= kubeadm_timer_files.changed %>
+- include_role: { name: kube_backup, tasks_from: timer }
+  vars: { kube_timer_files: "<%= kubeadmTimerFiles(kubeadm_backup_timer, kubeadm_backup_timer_origin) %>" }

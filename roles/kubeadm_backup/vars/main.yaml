@@ -13,11 +13,14 @@ kubeadm_backup_manifest:
   server: <%= inventory_hostname %>
   settings: "<%= kubeadm_state.fixed ? fromJson(kubeadm_state.fixed) : kubeadmDataSettings(vars.kubeadm_cluster_reading) %>"
 
+kubeadm_backup_calendar: <%= kubeadm_backup_schedule ?? kubeBackupCalendar(vars.cluster_backup_interval) %>
+kubeadm_schedule_problems: <%= kubeScheduleProblems(vars.cluster_backup_interval, vars.cluster_backup_retention, { kubeadm_backup_schedule }) %>
 kubeadm_backup_timer:
-  schedule: <%= kubeadm_backup_schedule %>
-  argv: <%= [kubeadm_backup_host_dir, kubeadm_backup_retention, kubeadm_node_name, ...kubeadm_kubectl_argv] %>
+  schedule: <%= kubeadm_backup_calendar %>
+  argv: <%= [kubeadm_backup_host_dir, vars.cluster_backup_retention ?? kubeadm_backup_retention, kubeadm_node_name, ...kubeadm_kubectl_argv] %>
   timeout: <%= kubeadm_timeout * 10 %>
 kubeadm_backup_timer_origin:
   cluster: <%= cluster_context %>
   server: <%= inventory_hostname %>
   addresses: <%= kubeadm_servers.map(host => kube_addresses[host]) %>
+kubeadm_backups: <%= kubeadmBackupList(kubeadm_servers, hostvars) %>

@@ -1,5 +1,6 @@
 import { combine, toYaml } from 'tsplay/kit'
 import type { Settings } from 'tsplay/roles/kube_cluster/lib/types.js'
+import { unitWord } from 'tsplay/roles/kube_ownership/lib/unit-word.js'
 import { defaultEtcdDir } from './node-files.js'
 import type { Argument, ClusterDocument, NodeSettings } from './types.js'
 
@@ -112,9 +113,8 @@ export function upgradeDocument(node: NodeSettings): Settings {
 export const yamlOf = (...documents: readonly unknown[]): string =>
   documents.map((document) => `${toYaml(document)}\n`).join('---\n')
 
-/** Quotes a word for a systemd unit, and escapes `%` and `$`, which systemd would expand. */
-export const unitWord = (word: string): string =>
-  /^[\w./=:,-]+$/.test(word) ? word : JSON.stringify(word).replace(/[%$]/g, '$&$&')
+/** Copies of earlier roles import it from here. */
+export { unitWord }
 
 /** Returns the kubelet's unit and configuration drop-ins, in the order in which the `kubelet_files` fact hashes them. */
 export function kubeletFiles(node: NodeSettings): { dest: string; content: string }[] {

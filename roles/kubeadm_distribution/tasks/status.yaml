@@ -7,3 +7,8 @@
   set_fact:
     kube_status_probe: { stdout: "<%= kubeadmStatusText({ facts, kubeadm_certificate_files }) %>" }
     kube_digests: "<%= facts.kubeadm.state.joined ? [facts.kubeadm.kubelet_files, facts.kubeadm.state.kubelet ?? ''] : [] %>"
+
+- name: Check the scheduled backups
+  kube_schedule_state: { prefix: "<%= vars.kubeadm_backup_host_dir ?? '/var/backups/kubeadm' %>/", interval: "<%= vars.cluster_backup_interval ?? null %>" }
+  register: kube_status_backups
+  when: facts.kubeadm.role === 'server' && Boolean(facts.kubeadm.state.backup_timer ?? vars.cluster_backup_interval)

@@ -24,11 +24,18 @@ export async function schedule(cluster: Cluster): Promise<void> {
     assert.ok(seen.size > 3, await cluster.sh(server, 'journalctl -u tsplay-backup -n 20'))
   }, 60_000)
 
-  cluster.set({ kubeadm_backup_schedule: undefined })
+  cluster.set({ kubeadm_backup_schedule: undefined, cluster_backup_interval: '1m' })
+  await cluster.play('cluster')
+  const last = (await list()).at(-1)!
+  await eventually(async () => assert.notEqual((await list()).at(-1), last))
+  assert.match(await cluster.play('status'), /backups: the newest on a server is [01] minutes? old/)
+
+  cluster.set({ cluster_backup_interval: undefined })
   await cluster.play('cluster')
   assert.equal(await cluster.sh(server, 'systemctl list-timers --all --no-legend "tsplay*"'), '')
   const kept = await list()
   assert.deepEqual([kept.length, kept[0]], [3, foreign])
+  assert.ok((await cluster.play('snapshots')).includes(kept[2]!))
 
   await cluster.kubectl('delete secret canary')
   await cluster.refuses(new RegExp(`They have ${kept[2]}, ${kept[1]}`), 'restore', 'snapshot=yesterday')

@@ -26,7 +26,8 @@ k3s_wants_etcd: <%= !k3s_external_database && (k3s_servers.length > 1 || k3s_ser
 # The desired config.yaml, excluding the token and the join URL, and the drop-in with the node's initial labels and taints.
 k3s_wanted_config: "<%= kube_is_server ? vars.k3s_wanted_server_config : k3s_node_config %>"
 k3s_wanted_server_config: >-
-  <%= k3sServerSettings({ k3s_server_switches, k3s_node_config, k3s_disabled, k3s_apiserver_args, api_endpoint, api_vip, k3s_user_config }) %>
+  <%= k3sServerSettings({ k3s_server_switches, k3s_node_config, k3s_disabled, k3s_apiserver_args, api_endpoint, api_vip, k3s_user_config }, k3s_snapshot_settings) %>
+k3s_snapshot_settings: "<%= k3s_is_voter ? k3sSnapshotSettings(vars.cluster_backup_interval, vars.cluster_backup_retention) : {} %>"
 k3s_registration: "<%= { 'node-label+': kubeKubeletLabels({ kube_wanted_labels }), 'node-taint+': cluster_node_taints ?? [] } %>"
 # The effective { settings, environment } after this run has configured the node.
 k3s_next: <%= k3sNextSettings({ k3s_wanted_config, k3s_registration, k3s_args, k3s_environment_given, kube_own_facts }) %>

@@ -23,6 +23,8 @@ export interface Installation extends Installed, Effective {
   readonly prepared: boolean
   /** The reason why the settings may be incomplete, or null. */
   readonly problem: Text
+  /** Set if the host has the scripts of scheduled backups. */
+  readonly backup_timer?: boolean
   readonly data_dir: string
   readonly datastore: 'etcd' | 'sqlite' | 'external' | null
   readonly cluster: Identity | null
@@ -172,6 +174,7 @@ export function installationOf(host: HostFiles): Installation {
       values('empty').includes(tokenFile) && {
         empty_token: { file: tokenFile, fatal: !settings.token && !settings['token-file'] },
       }),
+    ...(values('exists').includes(`${configDir}/tsplay-backup`) && { backup_timer: true }),
     problem: problems[0] ?? null,
     settings,
     environment: maskEnvironment(effective.environment),

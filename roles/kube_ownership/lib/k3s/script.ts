@@ -86,7 +86,7 @@ $(printf '%s\\n' "$text" | paths_after '--config|K3S_CONFIG_FILE|[ \\t"\\47]-c' 
 fi
 print_data ${defaultDataDir}
 for part in registries.yaml ${formerCasFile}; do print_file "${configDir}/$part"; done
-for part in ${configDir}/files/* ${configDir}/.tsplay-host ${configDir}/.tsplay-restore /etc/rancher/.tsplay-reset; do
+for part in ${configDir}/files/* ${configDir}/.tsplay-host ${configDir}/.tsplay-restore ${configDir}/tsplay-backup /etc/rancher/.tsplay-reset; do
   [ ! -e "$part" ] || printf 'exists %s\\n' "$part"
 done
 [ ! -d ${configDir} ] || [ -w ${configDir} ] || [ "$(id -u)" = 0 ] || echo 'unreadable ${configDir}'

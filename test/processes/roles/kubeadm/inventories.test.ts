@@ -30,7 +30,7 @@ describe('validation before connecting', () => {
     server: { hosts: { s1: login }, vars: { distribution: 'kubeadm', kubeadm_version: 'v1.34.3', ...vars } },
   })
 
-  it.each(['token', 'stop', 'start', 'snapshots', 'secrets-encryption', 'rootless'])(
+  it.each(['token', 'stop', 'start', 'secrets-encryption', 'rootless'])(
     '%s.yaml refuses kubeadm',
     async (name) => {
       const ran = await run(`${name}.yaml`, inventory({}))

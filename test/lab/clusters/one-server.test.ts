@@ -1,6 +1,7 @@
 import { readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { isNightly } from '../../nightly.js'
 import { k3sHosts } from '../k3s/hosts.js'
 import { openLab } from '../lab.js'
 import { ourLabDir } from '../ours.js'
@@ -9,7 +10,7 @@ import { failures, play, readInventory, writeInventory } from '../roles/play.js'
 const lab = openLab(ourLabDir())
 const k3s = k3sHosts(lab)
 const hosts = ['server-1', 'agent-1']
-const backups = join(lab.dir, 'empty-token-backups')
+const backups = join(lab.dir, 'one-server-backups')
 const freshHosts = () => Promise.all(hosts.map((host) => lab.fresh(host)))
 const processes = () =>
   Promise.all(hosts.map((host) => k3s.sh(host, 'systemctl show -P MainPID k3s k3s-agent')))
@@ -29,7 +30,7 @@ beforeAll(async () => {
   // Each command here must also evaluate a setting that reads facts of the hardware.
   const labels = { memory: "{{ 'big' if ansible_memtotal_mb > 4000 else 'small' }}" }
   Object.assign(vars, { backup_dir: backups, sqlite: 'stop', cluster_node_labels: labels })
-  inventory = writeInventory(lab, 'empty-token', data)
+  inventory = writeInventory(lab, 'one-server', data)
   for (const playbook of ['cluster', 'backup']) expect(failures(await play(inventory, playbook))).toBe('')
   await k3s.sh('server-1', 'echo >/var/lib/rancher/k3s/server/token')
 })
@@ -55,4 +56,41 @@ it('status names the file, and a restore repairs it', async () => {
   expect(failures(await status())).toContain('token file of server-1 is empty')
   expect(failures(await restore())).toBe('')
   expect(failures(await status())).toBe('')
+})
+
+const otherCommands = [
+  'addons',
+  'apply',
+  'patch',
+  'preflight',
+  'prepare',
+  'snapshots',
+  'start',
+  'secrets-encryption',
+  'reset',
+  'scale',
+  'remove-node -e node=agent-1',
+  'kubeconfig',
+]
+
+it.each(['verify', ...(isNightly ? otherCommands : [])])(
+  '%s evaluates a setting that reads facts of the hardware',
+  async (command) => {
+    const [playbook, ...words] = command.split(' ')
+    expect(failures(await play(inventory, playbook!, '--check', ...words))).toBe('')
+  },
+)
+
+it('a schedule needs a program for SQLite and restarts nothing, and a reset removes its timer', async () => {
+  const schedule = () => play(inventory, 'cluster', '-e', 'cluster_backup_interval=7d')
+  const timers = async () => (await k3s.sh('server-1', 'systemctl list-timers --no-legend "tsplay*"')).text
+  const before = await processes()
+  expect(failures(await schedule())).toContain('Install the package sqlite3')
+  // ufw brings Python.
+  await lab.install('server-1', 'ufw')
+  expect(failures(await schedule())).toBe('')
+  expect(await timers()).toMatch(/^Mon .*tsplay-backup.timer/)
+  expect(await processes()).toEqual(before)
+  expect(failures(await play(inventory, 'reset', '-e', 'confirm=yes'))).toBe('')
+  expect(await timers()).toBe('')
 })

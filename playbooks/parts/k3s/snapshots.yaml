@@ -1,0 +1,9 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Lists the snapshots of etcd, and the copies of SQLite.
+
+- name: Snapshots
+  hosts: <%= k3s_server_hosts %>
+  become: true
+  roles: [k3s_cluster]
+  tasks:
+    - include_role: { name: k3s_restore, tasks_from: list.yaml }

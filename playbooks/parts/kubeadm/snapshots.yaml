@@ -1,0 +1,9 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Lists the scheduled backups.
+
+- name: Snapshots
+  hosts: <%= kubeadm_servers %>
+  become: true
+  roles: [kubeadm_cluster]
+  tasks:
+    - include_role: { name: kubeadm_backup, tasks_from: list.yaml }

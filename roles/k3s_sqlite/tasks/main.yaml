@@ -1,0 +1,16 @@
+# With etcd, k3s takes the backups itself: see k3sSnapshotSettings.
+- name: Schedule the backups of SQLite
+  when: k3s_needs_timer
+  block:
+    - name: Create the directory of the backup scripts
+      file: { path: <%= k3s_timer_scripts %>, state: directory, mode: '0700' }
+
+    - name: Copy the backup scripts
+      copy: { src: <%= item %>, dest: '<%= k3s_timer_scripts %>/<%= item %>', mode: '0600' }
+      loop: [copy-sqlite.sh, scheduled.sh]
+
+    - include_role: { name: kube_backup, tasks_from: timer }
+      vars: { kube_timer_files: "<%= kubeTimerUnits(k3s_timer_scripts + '/scheduled.sh', k3s_backup_timer) %>" }
+
+- include_tasks: remove-timer.yaml
+  when: "!k3s_needs_timer && facts.k3s.backup_timer === true"

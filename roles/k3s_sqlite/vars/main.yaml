@@ -1,0 +1,11 @@
+k3s_sqlite_timeout: <%= vars.k3s_snapshot_timeout ?? 300 * cluster_timeout_factor %>
+k3s_sqlite_package: "<%= ['debian', 'suse'].includes(facts.os.family) ? 'sqlite3' : 'sqlite' %>"
+
+k3s_schedule_problems: >-
+  <%= kubeScheduleProblems(vars.cluster_backup_interval, vars.cluster_backup_retention, { ...k3s_given_settings, 'datastore-endpoint': k3s_external_database }) %>
+k3s_needs_timer: <%= k3s_backup_timer.schedule !== null && !k3s_has_etcd %>
+k3s_timer_scripts: /etc/rancher/k3s/tsplay-backup
+k3s_backup_timer:
+  schedule: <%= kubeBackupCalendar(vars.cluster_backup_interval) %>
+  argv: <%= [k3s_data_dir + '/server', vars.cluster_backup_retention ?? 7, k3s_sqlite_timeout, k3s_binary_path] %>
+  timeout: <%= k3s_sqlite_timeout * 3 %>

@@ -1,0 +1,24 @@
+import { unitWord } from 'tsplay/roles/kube_ownership/lib/unit-word.js'
+
+export interface Timer {
+  /** A calendar event of systemd. */
+  readonly schedule: string
+  readonly argv: readonly unknown[]
+  readonly timeout: number
+}
+
+/** Returns the units that run a backup script. */
+export function timerUnits(
+  script: string,
+  { schedule, argv, timeout }: Timer,
+): { dest: string; content: string }[] {
+  const command = ['/bin/sh', script, ...argv.map(String)].map(unitWord).join(' ')
+  const units = {
+    service: ['[Service]', 'Type=oneshot', `ExecStart=${command}`, `TimeoutStartSec=${timeout}`],
+    timer: ['[Timer]', `OnCalendar=${schedule}`, 'AccuracySec=1s', '[Install]', 'WantedBy=timers.target'],
+  }
+  return Object.entries(units).map(([kind, lines]) => ({
+    dest: `/etc/systemd/system/tsplay-backup.${kind}`,
+    content: ['[Unit]', 'Description=Backup of the Kubernetes cluster', ...lines, ''].join('\n'),
+  }))
+}

@@ -1,0 +1,50 @@
+import { defineModule, z } from 'tsplay'
+import { outputText, shellScript, text } from 'tsplay/kit'
+import { parseInterval } from '../lib/interval.js'
+import { scheduleFailure } from '../lib/schedule.js'
+
+const script = shellScript(
+  'kube-schedule-state',
+  'probe',
+  ['prefix', 'unit'],
+  `echo "now $(date +%s)"
+echo "newest $(stat -c %Y -- "$prefix"*[0-9Zp] 2>/dev/null | sort -n | tail -n 1)"
+systemctl is-active --quiet "$unit" 2>/dev/null || exit 0
+started=$(TZ=UTC systemctl show -P ActiveEnterTimestamp "$unit" | cut -d ' ' -f 2,3)
+echo "since $(date -u -d "$started" +%s)"
+! systemctl is-failed --quiet "\${unit%.timer}" || echo 'failed 1'`,
+)
+
+export const kubeScheduleState = defineModule({
+  name: 'kube_schedule_state',
+  doc: {
+    summary: 'Check the scheduled backups of a server',
+    description:
+      'Returns `age`, that of the newest in seconds, and `problem`. Both may be null. Changes nothing.',
+    examples: ['- kube_schedule_state: { prefix: /var/backups/kubeadm/, interval: 6h }\n  register: backups'],
+  },
+  args: z.strictObject({
+    prefix: text.describe('The start of the paths of the backups. They end with a digit, `Z` or `.zip`.'),
+    unit: text.default('tsplay-backup.timer').describe('The timer, or the service that takes them itself.'),
+    interval: text.nullable().default(null).describe('`cluster_backup_interval`'),
+  }),
+  async probe(host, { prefix, unit, interval }) {
+    const output = outputText((await host.query(script({ prefix, unit }))).stdout)
+    const read = (key: string): number | null =>
+      Number(new RegExp(`^${key} (\\d+)$`, 'm').exec(output)?.[1]) || null
+    const state = {
+      now: read('now')!,
+      newest: read('newest'),
+      since: read('since'),
+      hasFailed: read('failed') !== null,
+    }
+    return {
+      age: state.newest === null ? null : Math.max(0, state.now - state.newest),
+      problem: scheduleFailure(state, parseInterval(interval), unit),
+    }
+  },
+  neverChanges: true,
+  diff: () => undefined,
+  apply: async () => ({}),
+  result: (_, state) => state,
+})

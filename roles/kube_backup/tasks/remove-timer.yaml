@@ -1,0 +1,2 @@
+- name: Remove the timer of the backups
+  script: remove-timer.sh <%= quote(kube_timer_scripts) %>

@@ -1,0 +1,10 @@
+- import_tasks: find.yaml
+
+- name: Show the backups
+  debug: { msg: <%= kubeadm_backups.lines %> }
+  run_once: true
+  when: "!vars.tsplay_result"
+
+- name: Set the result of the command
+  set_summary: { title: Result, lines: <%= kubeadm_backups.lines %>, data: { snapshots: <%= kubeadm_backups.snapshots %> } }
+  when: vars.tsplay_result === true

@@ -1,0 +1,88 @@
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { chmodSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { temporaryFolder } from '../../support/playbook.js'
+
+const scripts = resolve(import.meta.dirname, '../../../roles/k3s_sqlite/files')
+const hasPrograms = ['sqlite3', 'python3'].every((name) => spawnSync(name, ['--version']).status === 0)
+const query = (file: string, sql: string) => execFileSync('sqlite3', [file, sql], { encoding: 'utf8' }).trim()
+const old = ['1700000001', '1700000002'].map((time) => `scheduled-${time}-v1.34.1+k3s1`)
+
+/** Returns a server with two old backups. `replaced` has the programs that differ from those of this machine. */
+function server(replaced: Record<string, string> = {}) {
+  const dir = temporaryFolder({
+    token: 'K10a::server:b\n',
+    ...Object.fromEntries(old.map((name) => [`tsplay/${name}/token`, 'old'])),
+  })
+  for (const name of ['bin', 'db', 'tsplay/db-v1.33.0+k3s1']) mkdirSync(`${dir}/${name}`)
+  const programs = {
+    k3s: 'echo k3s version v1.34.2+k3s1',
+    df: 'echo; echo disk 100000 0 100000',
+    ...replaced,
+  }
+  for (const [name, script] of Object.entries(programs)) {
+    writeFileSync(`${dir}/bin/${name}`, `#!/bin/sh\n${script}\n`)
+    chmodSync(`${dir}/bin/${name}`, 0o755)
+  }
+  const database = `${dir}/db/state.db`
+  query(database, "PRAGMA journal_mode=WAL; CREATE TABLE kine (name); INSERT INTO kine VALUES ('first')")
+  const env = { ...process.env, PATH: `${dir}/bin:${process.env.PATH}` }
+  return {
+    dir,
+    database,
+    backUp: (shell = 'dash') =>
+      spawnSync(shell, [`${scripts}/scheduled.sh`, dir, '2', '60', 'k3s'], { env, encoding: 'utf8' }),
+    backups: () => readdirSync(`${dir}/tsplay`),
+  }
+}
+
+describe.skipIf(!hasPrograms).each([
+  ['sqlite3', { python3: 'exit 127' }],
+  ['Python', { sqlite3: 'exit 127' }],
+])('a scheduled backup with %s', (_, programs) => {
+  it.each(['dash', 'bash'])('has the committed rows of a database in use, under %s', async (shell) => {
+    const { dir, database, backUp, backups } = server(programs)
+    const writer = spawn('sqlite3', [database])
+    onTestFinished(() => void writer.kill())
+    writer.stdin.write(
+      "INSERT INTO kine VALUES ('in the log'); BEGIN; INSERT INTO kine VALUES ('open'); SELECT 1;\n",
+    )
+    await once(writer.stdout, 'data')
+    expect(backUp(shell)).toMatchObject({ status: 0, stderr: '' })
+    expect(backups()).toEqual([
+      'db-v1.33.0+k3s1',
+      old[1],
+      expect.stringMatching(/^scheduled-\d+-v1\.34\.2\+k3s1$/),
+    ])
+    const backup = `${dir}/tsplay/${backups()[2]}`
+    expect(readdirSync(`${backup}/db`)).toEqual(['state.db'])
+    expect(query(`${backup}/db/state.db`, 'SELECT name FROM kine')).toBe('first\nin the log')
+    expect(readFileSync(`${backup}/token`, 'utf8')).toBe('K10a::server:b\n')
+    for (const path of ['', 'token', 'db/state.db'])
+      expect(statSync(`${backup}/${path}`).mode & 0o077).toBe(0)
+  })
+
+  it('keeps the old backups if the database is damaged', () => {
+    const { database, backUp, backups } = server(programs)
+    const before = backups()
+    writeFileSync(database, readFileSync(database).fill(7, 4096))
+    expect(backUp()).toMatchObject({ status: 1, stderr: expect.stringMatching('cannot copy|is damaged') })
+    expect(backups()).toEqual(before)
+  })
+})
+
+it.skipIf(!hasPrograms).each([
+  ['more free space', { df: 'echo; echo disk 100000 95000 5000' }, {}],
+  ['install sqlite3', { python3: 'exit 127', sqlite3: 'exit 127' }, {}],
+  ['more than 60 s', { timeout: 'exit 124' }, {}],
+  ['token is empty', {}, { token: '\n' }],
+  ['token is being changed', {}, { '.tsplay-token-before': 'old' }],
+])('fails with "%s", and keeps the old backups', (message, programs, files) => {
+  const { dir, backUp, backups } = server(programs)
+  for (const [name, text] of Object.entries(files)) writeFileSync(`${dir}/${name}`, text)
+  const before = backups()
+  expect(backUp()).toMatchObject({ status: 1, stderr: expect.stringContaining(message) })
+  expect(backups()).toEqual(before)
+})

@@ -1,0 +1,107 @@
+import assert from 'node:assert/strict'
+import { randomBytes } from 'node:crypto'
+import { eventually } from '../canaries.js'
+import type { Cluster } from '../cluster.js'
+import { latestBackup } from '../defaults/backups.js'
+import { apply } from '../shared/apply.js'
+import { configMapClient, whileWriting } from './writer.js'
+
+const server = '/var/lib/rancher/k3s/server'
+const processOf = (cluster: Cluster) => cluster.sh('server-1', 'systemctl show -P MainPID k3s')
+const scheduled = async (cluster: Cluster) =>
+  (await cluster.sh('server-1', `ls ${server}/tsplay`)).match(/scheduled-.*/g) ?? []
+
+async function expectWrites(
+  cluster: Cluster,
+  writes: ReadonlyMap<string, number>,
+  before: number,
+): Promise<void> {
+  const found = new Set((await cluster.kubectl('get configmaps -o name')).match(/write-\d+/g))
+  const due = [...writes].filter(([, time]) => time < before).map(([name]) => name)
+  console.log(`${writes.size} writes, ${due.length} of them before the backup`)
+  assert.ok(due.length > 0)
+  assert.deepEqual(
+    due.filter((name) => !found.has(name)),
+    [],
+  )
+  assert.ok(!found.has([...writes.keys()].at(-1)!), 'the last write is undone')
+}
+
+export async function largeDatabase(cluster: Cluster): Promise<void> {
+  const create = await configMapClient(cluster, 'kube-public')
+  for (let count = 0; count < 300; count++)
+    await create(`large-${count}`, randomBytes(760_000).toString('base64'))
+  assert.ok(Number(await cluster.sh('server-1', `cat ${server}/db/state.db* | wc -c`)) > 300e6)
+}
+
+export async function onlineBackups(cluster: Cluster): Promise<void> {
+  const offer = (program: string) =>
+    cluster.sh('server-1', `cd /usr/bin; chmod a-x sqlite3 python3; chmod a+x ${program}`)
+  await offer('true')
+  await cluster.refuses(/package sqlite3/, 'backup')
+  const before = await processOf(cluster)
+  let began = 0
+  const writes = await whileWriting(cluster, async () => {
+    for (const program of ['sqlite3', 'python3']) {
+      await offer(program)
+      for (let count = 0; count < 3; count++) {
+        began = Date.now()
+        await cluster.play('backup', 'keep=1')
+      }
+    }
+  })
+  await offer('sqlite3 python3')
+  assert.equal(await processOf(cluster), before)
+  await cluster.play('restore', ...latestBackup(cluster).options)
+  await expectWrites(cluster, writes, began)
+}
+
+export async function scheduledSqlite(cluster: Cluster): Promise<void> {
+  const before = await processOf(cluster)
+  const writes = await whileWriting(cluster, async () => {
+    cluster.set({ cluster_backup_interval: '1m', cluster_backup_retention: 1 })
+    await apply(cluster)
+    await eventually(async () => assert.equal((await scheduled(cluster)).length, 1))
+    cluster.set({ cluster_backup_interval: '7d' })
+    await cluster.play('cluster')
+    await eventually(() =>
+      cluster.sh('server-1', '[ "$(systemctl show -P ActiveState tsplay-backup)" = inactive ]'),
+    )
+    assert.match(await cluster.play('status'), /backups: the newest on a server is \d+ minutes? old/)
+  })
+  assert.equal(await processOf(cluster), before)
+  const [name = ''] = await scheduled(cluster)
+  assert.ok((await cluster.play('snapshots')).includes(name))
+  await cluster.play('restore', 'snapshot=latest', `confirm=${cluster.vars.cluster_context}`)
+  await expectWrites(cluster, writes, Number(name.split('-')[1]) * 1000)
+}
+
+/** The disk of the backups has room for only one. */
+export async function fullBackupDisk(cluster: Cluster): Promise<void> {
+  const sh = (script: string) => cluster.sh('server-1', `cd ${server} && ${script}`)
+  await sh('mount -t tmpfs -o size=450m tmpfs tsplay && systemctl start tsplay-backup')
+  const content = () => sh('find tsplay -type f -exec cksum {} +')
+  const before = await content()
+  await whileWriting(cluster, async () => {
+    await sh('! systemctl start tsplay-backup')
+    // The disk may also fill up after the check.
+    assert.match(
+      await sh('! sh /etc/rancher/k3s/tsplay-backup/copy-sqlite.sh "$PWD/db/state.db" tsplay/late 300'),
+      /disk is full/,
+    )
+    assert.match(await cluster.play('status'), /server-1: the last scheduled backup has failed/)
+  })
+  assert.equal(await content(), before)
+  await sh('umount tsplay')
+}
+
+/** The server moves to etcd, so k3s takes over the schedule. */
+export async function scheduledEtcd(cluster: Cluster): Promise<void> {
+  await cluster.kubectl('delete --raw /api/v1/namespaces/kube-public/configmaps >/dev/null')
+  cluster.set({ cluster_backup_interval: '1m', server_config_yaml: { 'cluster-init': true } })
+  await apply(cluster)
+  assert.equal(await cluster.sh('server-1', 'find /etc -name "tsplay-backup*"'), '')
+  await eventually(() => cluster.sh('server-1', `ls ${server}/db/snapshots/etcd-snapshot-*[0-9]`))
+  assert.match(await cluster.play('snapshots'), /etcd-snapshot-server-1/)
+  assert.match(await cluster.play('status'), /backups: the newest on a server is [012] minutes? old/)
+}

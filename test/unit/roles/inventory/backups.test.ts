@@ -1,0 +1,51 @@
+import { expect, it } from 'vitest'
+import { k3sSnapshotSettings } from '../../../../roles/k3s_cluster/functions/snapshots.js'
+import { parseInterval } from '../../../../roles/kube_backup/lib/interval.js'
+import { scheduleFailure } from '../../../../roles/kube_backup/lib/schedule.js'
+import { cluster, findings } from './findings.js'
+
+it.each([
+  ['15m', '*/15 * * * *', '*:00/15'],
+  ['60m', '0 */1 * * *', '00/1:00'],
+  ['6H', '0 */6 * * *', '00/6:00'],
+  ['24h', '0 0 * * *', 'daily'],
+  ['7d', '0 0 * * 1', 'weekly'],
+])('schedules %s', (text, cron, calendar) => expect(parseInterval(text)).toMatchObject({ cron, calendar }))
+
+it.each(['0m', '0h', '7m', '90m', '5h', '2d', 6, 'daily', '', null])('refuses the interval %j', (text) => {
+  expect(parseInterval(text)).toBeNull()
+})
+
+it('gives k3s no setting that the user has not asked for', () => {
+  expect(k3sSnapshotSettings(undefined, undefined)).toEqual({})
+  expect(k3sSnapshotSettings('1d', undefined)).toEqual({ 'etcd-snapshot-schedule-cron': '0 0 * * *' })
+  expect(k3sSnapshotSettings('1d', 0)).toMatchObject({ 'etcd-snapshot-retention': 0 })
+})
+
+it.each([
+  [
+    ['extra_server_args: --etcd-snapshot-retention 30 --etcd-disable-snapshots'],
+    ['5 error: .*etcd-disable-snapshots', '6 error: .*etcd-snapshot-retention'],
+  ],
+  [
+    ['distribution: kubeadm', 'kubeadm_backup_schedule: daily', 'kubeadm_backup_retention: 3'],
+    ['5 error: .*kubeadm_backup_schedule'],
+  ],
+  [['k3s_datastore_endpoint: postgres://db'], ['5 error: .*external database']],
+])('refuses a conflict with %j at its line', (lines, expected) => {
+  expect(findings(cluster('cluster_backup_interval: 6h', 'cluster_backup_retention: 3', ...lines))).toEqual(
+    expected.map((text) => expect.stringMatching(text)),
+  )
+})
+
+it.each([
+  ['a recent backup', { newest: 9000 }, null],
+  ['a timer that has just started', { since: 9000 }, null],
+  ['an old backup', { newest: 2000 }, expect.stringContaining('overdue')],
+  ['no backup', {}, expect.stringContaining('overdue')],
+  ['a failure', { newest: 9000, hasFailed: true }, expect.stringContaining('has failed')],
+  ['a stopped timer', { newest: 9000, since: null }, expect.stringContaining('does not run')],
+])('judges a schedule with %s', (_, state, problem) => {
+  const usual = { now: 10_000, newest: null, since: 1000, hasFailed: false }
+  expect(scheduleFailure({ ...usual, ...state }, parseInterval('1h'), 'tsplay-backup.timer')).toEqual(problem)
+})
