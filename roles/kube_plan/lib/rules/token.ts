@@ -3,14 +3,15 @@ import { emptyTokenProblem } from 'tsplay/roles/kube_ownership/lib/k3s/empty-tok
 import { type Change, changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
 
-/** These need no token of the host. A restore writes that of its data. */
-const harmless: readonly Change['action'][] = ['none', 'configure', 'leave', 'wipe', 'restore']
+/** These need no token of the host. */
+const harmless: readonly Change['action'][] = ['none', 'configure', 'leave', 'wipe']
 
 /** Refuses to stop or start a server that cannot start with its token file, and a snapshot without its token. */
 export const tokenProblems = ({ hosts }: State, request: Request): Problem[] =>
   Object.entries(hosts).flatMap(([host, state]) => {
     const empty = state?.emptyToken
-    if (!empty) return []
+    // A restore checks and writes the token of its data.
+    if (!empty || changesOf(request).some(({ action }) => action === 'restore')) return []
     const needsToken = changesOf(request).some(
       (change) =>
         change.host === host &&

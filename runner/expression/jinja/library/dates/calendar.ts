@@ -1,5 +1,6 @@
-/** A `wall` date has the date and the time of a wall clock in its UTC fields. */
-export const dayMs = 86_400_000
+// A `wall` date has the date and the time of a wall clock in its UTC fields.
+
+const dayMs = 86_400_000
 
 export const dayNames = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ')
 export const monthNames =
