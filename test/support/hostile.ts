@@ -78,6 +78,7 @@ const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
       pki: '$DIR/d',
     },
   ],
+  kube_schedule_state: [{ prefix: '$DIR/d' }],
   kube_space: [{ datastore: '$DIR/d', needs: [{ path: '$DIR/d' }] }],
   kube_manifest_file: [{ path: '$DIR/f' }],
   kube_held_pods: [{}],

@@ -18,20 +18,20 @@ mkdir -p -- "$directory" && cd -- "$directory" || exit 1
 
 if [ "$program" = sqlite3 ]; then
   # Unlike .backup, this does not start over after each write of k3s.
-  verdict=$(timeout "$limit" sqlite3 -init /dev/null -readonly -cmd '.timeout 30000' "$database" "VACUUM INTO 'state.db'" </dev/null &&
+  verdict=$(timeout "$limit" sqlite3 -init /dev/null -readonly -cmd ".timeout ${limit}000" "$database" "VACUUM INTO 'state.db'" </dev/null &&
     timeout "$limit" sqlite3 -init /dev/null state.db 'PRAGMA integrity_check(3)' </dev/null)
 else
   verdict=$(timeout "$limit" python3 -I -c '
 import pathlib, sqlite3, sys
 try:
-    source = sqlite3.connect(pathlib.Path(sys.argv[1]).as_uri() + "?mode=ro", uri=True, timeout=30)
+    source = sqlite3.connect(pathlib.Path(sys.argv[1]).as_uri() + "?mode=ro", uri=True, timeout=int(sys.argv[2]))
     copy = sqlite3.connect("state.db")
     source.backup(copy, pages=-1)
     source.close()
     print(copy.execute("PRAGMA integrity_check(3)").fetchone()[0])
     copy.close()
 except sqlite3.Error as error:
-    sys.exit(str(error))' "$database")
+    sys.exit(str(error))' "$database" "$limit")
 fi
 status=$?
 [ "$status$verdict" != 0ok ] || exit 0

@@ -10,8 +10,8 @@
     - name: Wait until k3s has applied them
       command: { argv: "<%= [...kube_kubectl_argv, 'get', ...kube_traefik_addon, '-o', 'jsonpath={.spec.checksum}'] %>" }
       register: kube_traefik_applied
-      until: kube_traefik_applied.stdout !== '' || kube_traefik_applied.attempts >= 20
-      retries: 20
+      until: kube_traefik_applied.stdout !== '' || kube_traefik_applied.attempts >= cluster_timeout_factor * 20
+      retries: <%= 20 * cluster_timeout_factor %>
       delay: 1
       changed_when: false
       failed_when: false

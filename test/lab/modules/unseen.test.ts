@@ -168,6 +168,7 @@ const exemptModules: Readonly<Record<string, string>> = {
   kube_defragment: 'asks etcd',
   kube_evidence: 'collects evidence, and leaves out what it cannot read',
   kube_probe: 'collects evidence, and leaves out what it cannot read',
+  kube_schedule_state: 'runs as root, and only reports',
   kube_space: 'runs as root, and refuses only a disk that it has measured',
   kube_held_pods: 'asks the cluster',
   kube_volumes: 'asks the cluster',

@@ -15,7 +15,7 @@ const script = shellScript(
   `file=$(mktemp) || exit 1
 trap 'rm -f -- "$file"' EXIT
 trap 'exit 143' HUP INT TERM
-if command -v curl >/dev/null 2>&1; then curl -fsSLg --connect-timeout 10 --max-time "$seconds" -o "$file" -- "$url" || exit 1
+if command -v curl >/dev/null 2>&1; then curl -fsSLg --connect-timeout "$(((seconds + 5) / 6))" --max-time "$seconds" -o "$file" -- "$url" || exit 1
 elif command -v wget >/dev/null 2>&1; then timeout "$seconds" wget -O "$file" -- "$url" || exit 1
 else exit ${lacksTools}
 fi

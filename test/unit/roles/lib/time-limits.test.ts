@@ -87,6 +87,7 @@ it('every wait has a variable', () => {
       'roles/k3s_binary/tasks/download.yaml',
       'roles/kube_verify/tasks/stage.yaml',
       'roles/firewall/tasks/web-ports.yaml',
+      'roles/kube_traefik/tasks/hand-over.yaml',
     ].sort(),
   )
 })

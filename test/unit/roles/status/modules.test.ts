@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
@@ -40,6 +40,20 @@ describe.each(shellNames)('under %s', (shell) => {
       run('kube_space', { datastore: dir, needs: [{ path: join(dir, 'new'), mb }] })
     await needing(1)
     await expect(needing(2 ** 40)).rejects.toThrow(/not enough disk space/)
+  })
+
+  it('kube_schedule_state finds the newest complete backup, and reports that it is overdue', async () => {
+    for (const [name, days] of Object.entries({ 'backup-1': 9, 'backup-2.zip': 2, 'backup-3.part': 0 })) {
+      writeFileSync(join(dir, name), '')
+      utimesSync(join(dir, name), 0, Date.now() / 1000 - days * 86_400)
+    }
+    const { fields } = await run('kube_schedule_state', {
+      prefix: join(dir, 'backup-'),
+      unit: 'none',
+      interval: '1d',
+    })
+    expect(Math.round(Number(fields.age) / 86_400)).toBe(2)
+    expect(fields.problem).toContain('overdue')
   })
 
   it('kube_probe reads the disks and the alarms of etcd', async () => {
