@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import type { Distribution } from 'tsplay/roles/kube_cluster/lib/etcd-gateway.js'
 import type {
   Hosts,
   HostVars,
@@ -65,15 +66,18 @@ export const kubeStatusHosts = pure(
       }),
 )
 
+const tokenEvidence = (installed?: Installed) =>
+  installed?.empty_token && { emptyToken: installed.empty_token }
+
 /** Collects what the diagnosis needs from one host. `log` is the distribution's own reading of the log. */
 export const kubeStatusEvidence = pure(
   (
     input: {
       kube_probed: { probe: HostProbe }
-      facts: { time: { offset_ms: number }; k3s?: Installed }
+      facts: { time: { offset_ms: number } } & Partial<Record<Distribution, Installed>>
       kube_kubelet: { node_ip: string | readonly string[] | null }
       kube_cluster_info: { error?: Text } | null
-      kube_distribution: string
+      kube_distribution: Distribution
       cluster_network_check: boolean
     },
     address?: Text,
@@ -83,7 +87,7 @@ export const kubeStatusEvidence = pure(
     probe: {
       ...input.kube_probed.probe,
       ...(log && { log }),
-      ...(input.facts.k3s?.empty_token && { emptyToken: input.facts.k3s.empty_token }),
+      ...tokenEvidence(input.facts[input.kube_distribution]),
       ...(cache?.stdout === 'stalled' && { hasStalledCache: true }),
     },
     clockMs: input.facts.time.offset_ms,

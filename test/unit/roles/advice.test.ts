@@ -18,7 +18,7 @@ const found = (pattern: RegExp): string[] => [...source.matchAll(pattern)].map((
 
 it('each command that a role advises exists', () => {
   const names = found(
-    /(?:(?:commandText|tsplayCommand)\('|\btext: .*,\s+command: (?!null)'?)([a-z-]+)(?='|, \w+:| \})/g,
+    /(?:(?:commandText|tsplayCommand)\('|\btext: .*,\s+command: (?!null|string)'?)([a-z-]+)(?='|, \w+:| \})/g,
   )
   expect(names.length).toBeGreaterThan(50)
   expect(names.filter((name) => !playbookCommand(name))).toEqual([])
