@@ -10,7 +10,7 @@ const slowTests = [
   ...inFolder('lab/life', 'life'),
   ...inFolder('lab/roles', 'operations upgrade ownership adoption scale'),
   ...inFolder('lab/clusters', 'apply in-use two-clusters random'),
-  ...inFolder('lab/advice', 'advice'),
+  ...inFolder('nightly/advice', 'advice'),
   ...inFolder('lab/modules', 'cases'),
   ...inFolder('e2e', 'transcripts tutorial'),
   ...inFolder('lab/roles', 'plan addons earlier-playbooks earlier-roles'),

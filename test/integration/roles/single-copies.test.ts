@@ -2,6 +2,7 @@ import { basename } from 'node:path'
 import { expect, it } from 'vitest'
 import { loadPlan } from '../../../runner/playbook/load.js'
 import { root } from '../../../scripts/roles/sources.js'
+import { isNightly } from '../../nightly.js'
 import { temporaryFolder } from '../../support/playbook.js'
 import { copyFromRelease, hostRoles, lastRelease, rolesOfRelease } from '../../support/releases.js'
 import { filesOfRun } from '../../support/shipped-files.js'
@@ -15,12 +16,18 @@ const load = (cwd: string, inventory: string, playbook: string, variables = {}) 
     files: filesOfRun(),
   })
 
+/** CI loads the role of one distribution only with that one. */
+function inventoriesOf(role: string): string[] {
+  if (isNightly || !/^(k3s|kubeadm)_/.test(role)) return ['ha', 'kubeadm']
+  return role.startsWith('k3s_') ? ['ha'] : ['kubeadm']
+}
+
 it.each([
   ...hostRoles.map((path) => [basename(path), '2eb7145b']),
   ...rolesOfRelease(lastRelease).map((role) => [role, lastRelease]),
 ])('apply loads with a single copy of %s from %s', (role, commit) => {
   const cwd = copyFromRelease(commit, temporaryFolder(), [`roles/${role}`])
-  for (const inventory of ['ha', 'kubeadm'])
+  for (const inventory of inventoriesOf(role))
     expect(load(cwd, inventory, 'apply.yaml').warnings, inventory).toEqual([])
 })
 

@@ -7,11 +7,11 @@ import { playbookRun } from '../../../runner/cli/commands/playbook.js'
 import { playbookCommand } from '../../../runner/cli/playbook-commands.js'
 import { InputError } from '../../../runner/errors.js'
 import { splitShellWords } from '../../../runner/modules/kit/shell-words.js'
+import { k3sHosts } from '../../lab/k3s/hosts.js'
+import { openLab } from '../../lab/lab.js'
+import { ourLabDir } from '../../lab/ours.js'
+import { type ClusterInventory, readInventory } from '../../lab/roles/play.js'
 import { filesOfRun } from '../../support/shipped-files.js'
-import { k3sHosts } from '../k3s/hosts.js'
-import { openLab } from '../lab.js'
-import { ourLabDir } from '../ours.js'
-import { type ClusterInventory, readInventory } from '../roles/play.js'
 
 export const lab = openLab(ourLabDir())
 export const sh = async (host: string, script: string) => (await k3sHosts(lab).sh(host, script)).text.trim()

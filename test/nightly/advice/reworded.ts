@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import type { Files } from '../../../runner/syntax/files.js'
+import { root } from '../../lab/roles/play.js'
 import { filesOfRun, memoize } from '../../support/shipped-files.js'
-import { root } from '../roles/play.js'
 import { tsplay } from './operator.js'
 
 const names: string[] = []
