@@ -12,7 +12,8 @@ fi
 database=$1 directory=$2 limit=$3
 fail() { echo "$1" >&2; exit 1; }
 [ -n "$program" ] || fail 'SQLite cannot be copied while k3s runs: install sqlite3'
-[ -s "$database" ] || fail "there is no database $database"
+# SQLite would write its index next to any file.
+[ "$(head -c 13 "$database")" = 'SQLite format' ] || fail "$database is not a SQLite database"
 umask 077
 mkdir -p -- "$directory" && cd -- "$directory" || exit 1
 

@@ -85,9 +85,9 @@ it('a schedule needs a program for SQLite and restarts nothing, and a reset remo
   const schedule = () => play(inventory, 'cluster', '-e', 'cluster_backup_interval=7d')
   const timers = async () => (await k3s.sh('server-1', 'systemctl list-timers --no-legend "tsplay*"')).text
   const before = await processes()
+  await k3s.sh('server-1', 'chmod a-x /usr/bin/python3')
   expect(failures(await schedule())).toContain('Install the package sqlite3')
-  // ufw brings Python.
-  await lab.install('server-1', 'ufw')
+  await k3s.sh('server-1', 'chmod a+x /usr/bin/python3')
   expect(failures(await schedule())).toBe('')
   expect(await timers()).toMatch(/^Mon .*tsplay-backup.timer/)
   expect(await processes()).toEqual(before)

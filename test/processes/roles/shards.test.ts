@@ -6,8 +6,8 @@ import { play } from '../../support/playbook.js'
 const folder = resolve(import.meta.dirname, '../../../playbooks')
 const playbooks = readdirSync(folder).filter((name) => name.endsWith('.yaml'))
 
-/** These playbooks change each host independently. */
-const allowed = ['conformance.yaml', 'prepare.yaml', 'unlock.yaml']
+/** These playbooks change each host independently, or none. */
+const allowed = ['backups.yaml', 'conformance.yaml', 'prepare.yaml', 'unlock.yaml']
 
 describe.each([
   { distribution: 'k3s', k3s_version: 'v1.34.2+k3s1' },

@@ -46,12 +46,13 @@ export const describeSingle = ({ lab, k3s }: OperatedCluster): void => {
     const listBackups = (): string[] => readdirSync(join(folder, 'small')).sort()
     const kubectl = (args: string): Promise<string> => k3s.kubectl(host, args)
 
-    it('is backed up only with sqlite=stop, and old backups are pruned', async () => {
+    it('needs sqlite=stop without Python, and old backups are pruned', async () => {
       rmSync(folder, { recursive: true, force: true })
       await lab.fresh(host)
       expect(failures(await run('cluster'))).toBe('')
       await k3s.sh(host, disableStartLimit)
       await kubectl('create namespace before-backup')
+      await k3s.sh(host, 'rm /usr/bin/python3')
       const refused = await run('backup', `backup_dir=${folder}`)
       expect(failures(refused)).toMatch(/in SQLite.*-e sqlite=stop/)
       expect(existsSync(folder)).toBe(false)
