@@ -23,7 +23,10 @@ function typedVarSamples(): Map<string, string> {
 }
 
 it('accepts a command-line string for every boolean and numeric role variable', () => {
+  // The retention of backups needs their interval, and must agree with that of the inventory.
   const extraVars = typedVarSamples()
+    .set('cluster_backup_interval', '6h')
+    .set('cluster_backup_retention', '10')
   expect([...extraVars.keys()]).toEqual(expect.arrayContaining(['cluster_scale_replicas', 'drain', 'keep']))
   const files = filesOfRun()
   const load = (playbooks: readonly string[]) =>
