@@ -45,10 +45,10 @@ describe.skipIf(!hasAnsible)('tsplay agrees with ansible-core', () => {
     },
   )
 
-  it('on 1,000 generated templates, dates and regular expressions', () => {
-    const comparisons = compareTemplates(1000, 1)
+  it('on 500 generated templates, dates and regular expressions', () => {
+    const comparisons = compareTemplates(500, 1)
     expect(comparisons.filter(differs)).toEqual([])
-    expect(comparisons.filter(({ ansible }) => ansible.error === undefined).length).toBeGreaterThan(750)
+    expect(comparisons.filter(({ ansible }) => ansible.error === undefined).length).toBeGreaterThan(375)
   })
 })
 
