@@ -38,8 +38,8 @@
       set_fact: { kube_applies: true, cluster_remove_force: <%= toBool(vars.force ?? false) %> }
 
     - name: Select the next plays
-      group_by: { key: "kube_<%= item %>" }
-      loop: "<%= [...kube_hands_over ? ['hands_over'] : [], ...kube_dead_nodes.length > 0 ? ['removes'] : []] %>"
+      group_by: { key: <%= item %> }
+      loop: <%= kubePruneGroups(kube_hands_over, kube_dead_nodes) %>
       run_once: true
 
     - include_role: { name: kube_prune, tasks_from: recall }

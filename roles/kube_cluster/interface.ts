@@ -98,3 +98,15 @@ export interface Variables {
 
 /** `kube_own_facts` with the fact groups that a reader needs. */
 export type OwnFacts<Facts> = Record<keyof Pick<Variables, 'kube_own_facts'>, Facts | null>
+
+/** The groups that tasks create with `group_by` or `add_host`, for later plays. */
+export type GroupName =
+  // What a change of the cluster's size does to each host.
+  | `kube_${'join' | 'leave' | 'stay' | 'idle' | 'spare'}`
+  // Switches of `apply`. Each exists if nodes leave, if a working node leaves, or if a failure keeps all nodes.
+  | `kube_${'removes' | 'hands_over' | 'keeps'}`
+  | 'k3s_new_cluster'
+  | 'k3s_found_nodes'
+
+/** The groups that are read by a fixed name. */
+export type NamedGroups = { readonly [Name in GroupName | 'all']?: Hosts }

@@ -2,13 +2,14 @@ import type { KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { InventoryHost } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import type { Hosts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 import type { Answer } from './functions/answers.js'
+import type { PhaseName } from './lib/phase-names.js'
 import type { Spec } from './lib/spec.js'
 import type { State } from './lib/state.js'
 
 export interface Params {
   /** Whether the node is drained already. Default: false. */
   kube_drained_before?: boolean
-  kube_phase?: Text
+  kube_phase?: PhaseName | null
   kube_assumed_gone?: readonly string[]
   /** The hosts that have joined in this run. Default: none. */
   kube_joined?: Hosts

@@ -54,6 +54,11 @@ const unknownName = [
   /Type '"(\w+)"' (?:does not satisfy the constraint|is not assignable to type) 'keyof \$Visible'/,
 ]
 
+const nameLists: readonly (readonly [type: RegExp, file: string])[] = [
+  [/'PhaseName\b/, 'roles/kube_state/lib/phase-names.ts'],
+  [/\b(GroupName|NamedGroups)\b/, 'roles/kube_cluster/interface.ts'],
+]
+
 /** Says what to declare, if that is what the compiler's message is about. */
 export function explained({ at, message }: Problem, names: Names): Problem {
   const circular = /^'(\w+)' is referenced directly or indirectly/.exec(message)?.[1]
@@ -65,6 +70,8 @@ export function explained({ at, message }: Problem, names: Names): Problem {
     }
   const name = unknownName.map((pattern) => pattern.exec(message)?.[1]).find(Boolean)
   if (name) return { at, message: undeclaredRead(name, roleOf(at), names) }
+  const list = nameLists.find(([type]) => type.test(message))?.[1]
+  if (list) return { at, message: `${message} If the name is new, add it in ${list}` }
   const isBuiltIn = /does not exist on type '(BuiltInResult|Required<Status>|FileStatus)/.test(message)
   return {
     at,

@@ -3,6 +3,7 @@ import { helperNames } from '../../runner/expression/helpers.js'
 import { type Declaration, importOf, isFromUser } from './declarations.js'
 import type { Names } from './names.js'
 import type { Sources } from './sources.js'
+import { groupNames } from './values.js'
 
 export const environment = importOf('scripts/roles/environment.ts')
 
@@ -14,7 +15,7 @@ const engineVariables: Readonly<Record<string, string>> = {
     'group_names ansible_search_path ansible_play_hosts ansible_play_hosts_all ansible_play_batch ansible_inventory_sources ansible_run_tags ansible_skip_tags',
   boolean: 'ansible_check_mode ansible_diff_mode ansible_become',
   number: 'ansible_forks ansible_verbosity ansible_port',
-  'Record<string, string[]>': 'groups',
+  [`${groupNames}.NamedGroups`]: 'groups',
   '{ name: string }': 'ansible_failed_task',
   [`${environment}.BuiltInResult<'command'>`]: 'ansible_failed_result',
   undefined: 'omit',

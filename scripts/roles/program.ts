@@ -9,7 +9,7 @@ import { importOf } from './declarations.js'
 import { type Context, translate } from './expression.js'
 import { codeFiles, environment, functionFiles, globalTypes } from './globals.js'
 import { byName, namesOf } from './names.js'
-import { aliases, placeOf, roleOf, type Sources } from './sources.js'
+import { aliases, placeOf, roleOf, type Sources, textOf } from './sources.js'
 import { type Origin, type Value, valuesIn } from './values.js'
 
 export interface Expression {
@@ -59,12 +59,13 @@ const scopeOf = (heading: string, types: readonly (readonly [string, string])[])
   `interface ${heading} { ${types.map(([name]) => `${name}: typeof ${name}`)} }`
 
 function roleCode(values: readonly Value[], program: Program): string {
-  const functions = values.map(({ name, span, origin, locals = {} }, index) => {
+  const functions = values.map(({ name, span, origin, type: wanted, locals = {} }, index) => {
     const constants = Object.entries(locals).map(
       ([local, each]) => `const ${local} = (${codeOf(each, program)});`,
     )
-    const type = name && program.isDeclared(name) ? `: typeof ${name}` : ''
-    return `${mark(span)}function $${index}()${type} { ${constants.join('')}${mark(span)}return (${codeOf(origin, program)}) }`
+    const type = name && program.isDeclared(name) ? `typeof ${name}` : wanted
+    const code = (type && literalCode(origin, program)) || codeOf(origin, program)
+    return `${mark(span)}function $${index}()${type ? `: ${type}` : ''} { ${constants.join('')}${mark(span)}return (${code}) }`
   })
   const privateTypes = [...byName(values)]
     .filter(([name]) => !program.isDeclared(name))
@@ -76,6 +77,13 @@ function roleCode(values: readonly Value[], program: Program): string {
 ${scopeOf('$Visible extends $Declared', privateTypes)}
 declare const vars: $Visible, hostvars: Record<string, $Visible>
 export declare function $hostvars<Read extends keyof $Visible, Caller>(): [Read] extends [never] ? Caller : typeof hostvars`
+}
+
+/** Translates a name with a tag, such as `kube_<%= action %>`, to a template literal. Its type is then not just `string`. */
+function literalCode(origin: Origin, program: Program): string | undefined {
+  if (origin.kind !== 'yaml') return undefined
+  const [, prefix, code] = /^([\w-]+)<%=([^%]+)%>$/.exec(textOf(origin.node) ?? '') ?? []
+  return code && `\`${prefix}\${${expressionCode(code, origin.node.span, program)}}\``
 }
 
 function codeOf(origin: Origin, program: Program): string {

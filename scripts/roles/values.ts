@@ -1,6 +1,7 @@
 import { isLoop, supported } from '../../runner/playbook/read/keywords.js'
 import type { SourceFile, Span } from '../../runner/source.js'
 import type { Node } from '../../runner/syntax/node.js'
+import { importOf } from './declarations.js'
 import { child, entriesOf, itemsOf, oncePerFile, stepsOf, taskLists, textOf, yamlOf } from './sources.js'
 
 /** Where a value comes from. */
@@ -16,6 +17,8 @@ export interface Value {
   readonly name?: string
   readonly span: Span
   readonly origin: Origin
+  /** The type that a value without a name must have. */
+  readonly type?: string | undefined
   /** The names that only this task has, such as `item`. */
   readonly locals?: Readonly<Record<string, Origin>>
   /** Whether it is passed to an imported playbook. */
@@ -85,6 +88,14 @@ function valuesOfStep(step: Node): Value[] {
   ]
 }
 
+export const groupNames = importOf('roles/kube_cluster/interface.ts')
+
+/** The types of the arguments that name a group, by module. A list has groups of the user's inventory. */
+const groupArguments: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  group_by: { key: `${groupNames}.GroupName` },
+  add_host: { groups: `${groupNames}.GroupName | readonly string[]` },
+}
+
 function valuesOfKey(key: string, node: Node): Value[] {
   if (key === 'vars' || (key === 'set_fact' && node.kind === 'mapping')) return variablesOf(node)
   if (['when', 'that', 'break_when', 'var', ...resultConditions].includes(key))
@@ -94,6 +105,9 @@ function valuesOfKey(key: string, node: Node): Value[] {
     node.kind === 'mapping'
   )
     return node.entries.flatMap((entry) => valuesOfKey(entry.key, entry.value))
+  const types = groupArguments[key]
+  if (types && node.kind === 'mapping')
+    return node.entries.map(({ key, value }) => ({ ...unnamed('yaml', value), type: types[key] }))
   const prompts = key === 'vars_prompt' ? itemsOf(node) : []
   return [
     unnamed('yaml', node),

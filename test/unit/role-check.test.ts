@@ -50,6 +50,31 @@ it('reports a misspelled field after a lookup, and in a result that a module for
   )
 })
 
+it('reports a misspelled phase or group where it is set, and where it is read', () => {
+  const sources = sourcesOf({
+    'roles/kube_state/interface.ts': 'export interface Params {\n  kube_phase?: PhaseName\n}',
+    'playbooks/p.yaml': `- vars: { kube_phase: k3s-snapshot, pass: 1 }
+- vars: { kube_phase: k3s-snapshots }
+- vars: { kube_phase: 'encryption-<%= pass %>' }
+- vars: { kube_phase: 'encrypt-<%= pass %>' }
+- when: kube_phase === 'k3s-server'
+- group_by: { key: kube_keeps }
+- group_by: { key: kube_keep }
+- group_by: { key: "kube_<%= pass ? 'join' : 'stay' %>" }
+- group_by: { key: "kube_<%= pass ? 'join' : 'stays' %>" }
+- add_host: { name: a, groups: kube_spares }
+- when: groups.kube_keeps && groups[inventory_hostname].length > 0
+- when: groups.kube_keep
+`,
+  })
+  const problems = compile(programOf(sources), 'roles-test').map((each) => explained(each, namesOf(sources)))
+  expect(problems.map(({ at }) => at)).toEqual(
+    [2, 4, 5, 7, 9, 10, 12].map((line) => `playbooks/p.yaml:${line}`),
+  )
+  expect(problems[0]!.message).toMatch(/"k3s-snapshots".*add it in roles\/kube_state\/lib\/phase-names.ts/)
+  expect(problems[3]!.message).toMatch(/"kube_keep".*add it in roles\/kube_cluster\/interface.ts/)
+})
+
 it('reports declarations and definitions that do not match', () => {
   const sources = sourcesOf({
     'roles/a/interface.ts': `export interface Params {

@@ -2,6 +2,7 @@ import { pure } from 'tsplay'
 import type { Variables as K3sVariables } from 'tsplay/roles/k3s_cluster/interface.js'
 import type { ServerRelease } from 'tsplay/roles/k3s_cluster/lib/types.js'
 import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { PhaseName } from 'tsplay/roles/kube_state/lib/phase-names.js'
 import type { Change, Phase, Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
@@ -63,7 +64,7 @@ export const k3sJoinPhases = pure(
       }
     }
     const joining = spec.nodes.filter(({ host }) => hosts.includes(host) && state.hosts[host])
-    const phase = (name: string, isServer: boolean) => ({
+    const phase = (name: PhaseName, isServer: boolean) => ({
       name,
       changes: joining.filter(({ server }) => server === isServer).map(({ host }) => changeOf(host)),
     })

@@ -1,11 +1,11 @@
 import { pure } from 'tsplay'
 import type { Hosts, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
-import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
+import type { Phase, Request } from 'tsplay/roles/kube_state/lib/request.js'
 
 /** Returns the changes of a restore. `time` is that of the data, if it is known. */
 export const kubeRestoreRequest = pure((servers: Hosts, agents: Hosts, time: Text): Request => {
   const warning = `all changes to the cluster since ${time ?? 'the other servers were lost'} are lost`
-  const phase = (action: Change['action'], hosts: Hosts) => ({
+  const phase = (action: 'stop' | 'restore' | 'start', hosts: Hosts): Phase => ({
     name: `restore-${action}`,
     changes: hosts.map((host) => ({ host, action, warning, exempt: 'a restore stops the cluster' })),
   })

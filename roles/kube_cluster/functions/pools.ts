@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import type { NamedGroups } from '../interface.js'
 import type { Hosts, HostVars } from '../lib/types.js'
 
 /** Collects the pool sizes. `cluster_pool_sizes` may be set for the whole cluster or on individual pools. */
@@ -17,7 +18,7 @@ export const kubePoolSizes = pure(
 )
 
 /** Returns the nodes that remain. A replaced node is in both groups: it stays while its successors join, then leaves. */
-export const kubeStaying = pure(({ groups }: { groups: Readonly<Record<string, Hosts>> }) => {
+export const kubeStaying = pure(({ groups }: { groups: NamedGroups }) => {
   const leaving = new Set(groups.kube_leave)
   return (groups.kube_stay ?? []).filter((host) => !leaving.has(host))
 })

@@ -1,5 +1,6 @@
 import { pure } from 'tsplay'
 import type { Hosts, HostVars } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { PhaseName } from 'tsplay/roles/kube_state/lib/phase-names.js'
 import type { Change, Phase } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Spec } from 'tsplay/roles/kube_state/lib/spec.js'
 import type { State } from 'tsplay/roles/kube_state/lib/state.js'
@@ -34,7 +35,7 @@ function latestPlan(hosts: Hosts, hostvars: Planned): Registered {
 }
 
 /** Returns the batches of a phase of the latest plan, as lists of hosts. */
-export const kubeBatches = pure((phase: string, hosts: Hosts, hostvars: Planned): string[][] =>
+export const kubeBatches = pure((phase: PhaseName, hosts: Hosts, hostvars: Planned): string[][] =>
   (latestPlan(hosts, hostvars).batches ?? [])
     .filter((batch) => batch.phase === phase)
     .map(({ turns }) => turns.map(({ host }) => host)),
@@ -42,7 +43,7 @@ export const kubeBatches = pure((phase: string, hosts: Hosts, hostvars: Planned)
 
 /** Returns the turn of a host in a phase, or null. */
 export const kubeTurn = pure(
-  (plan: Registered | null | undefined, phase: string, host: string): Turn | null => {
+  (plan: Registered | null | undefined, phase: PhaseName, host: string): Turn | null => {
     for (const batch of plan?.batches ?? []) {
       const turn = batch.phase === phase && batch.turns.find((each) => each.host === host)
       if (turn) return turn
@@ -69,7 +70,7 @@ export const kubeCreates = pure(({ batches = [] }: Registered): boolean =>
 
 /** Returns a phase in which each of the hosts gets the same change. */
 export const kubePhase = pure(
-  (name: string, hosts: Hosts, change: Omit<Change, 'host'>): Phase => ({
+  (name: PhaseName, hosts: Hosts, change: Omit<Change, 'host'>): Phase => ({
     name,
     changes: hosts.map((host) => ({ ...change, host })),
   }),
@@ -78,7 +79,7 @@ export const kubePhase = pure(
 /** Returns a phase with the change that each host has in a variable. A host without one has no turn. */
 export const kubePhaseOf = pure(
   <Variable extends string>(
-    name: string,
+    name: PhaseName,
     hosts: Hosts,
     hostvars: HostVars<Record<NoInfer<Variable>, Change | null | undefined>>,
     variable: Variable,

@@ -1,3 +1,4 @@
+import type { PhaseName } from 'tsplay/roles/kube_state/lib/phase-names.js'
 import type { Change, Setting } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Batch, Turn } from './turns.js'
 
@@ -59,7 +60,7 @@ export interface Recorded extends Step {
   /** Identifies the batch. Entries with the same action and batch are merged into one step. */
   readonly batch: string
   /** The phase of the plan that it belongs to. */
-  readonly phase?: string
+  readonly phase?: PhaseName
 }
 
 /** Merges entries with equal keys, in the order of their first occurrence. */

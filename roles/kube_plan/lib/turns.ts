@@ -1,6 +1,7 @@
 import { cordonLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
 import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { PhaseName } from 'tsplay/roles/kube_state/lib/phase-names.js'
 import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { NodeSpec } from 'tsplay/roles/kube_state/lib/spec.js'
 import { agentLimit, batchesOf, memberBatches } from './batches.js'
@@ -30,7 +31,7 @@ export interface Turn {
 }
 
 export interface Batch {
-  readonly phase: string
+  readonly phase: PhaseName
   readonly turns: readonly Turn[]
 }
 

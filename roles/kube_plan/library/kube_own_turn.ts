@@ -21,7 +21,7 @@ export const kubeOwnTurn = defineControl({
   }),
   sets: ['kube_own_turn', 'kube_plan_steps'],
   run({ spec, state, change }, control) {
-    const phases = [{ name: 'own', changes: [{ ...change, host: control.host }] }]
+    const phases = [{ name: 'own' as const, changes: [{ ...change, host: control.host }] }]
     const batches = schedule(clusterOf(spec, state), { phases })
     return {
       facts: {

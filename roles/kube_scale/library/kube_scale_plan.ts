@@ -106,7 +106,9 @@ export const kubeScalePlanModule = defineControl({
     const isUndeclared =
       replicas !== null && replicas < chosen.candidates.length && !rest.sizes.some(([name]) => name === pool)
     const action = Object.fromEntries(
-      (['join', 'leave', 'stay', 'idle'] as const).flatMap((key) => plan[key].map((host) => [host, key])),
+      (['join', 'leave', 'stay', 'idle'] as const).flatMap((key) =>
+        plan[key].map((host) => [host, key] as const),
+      ),
     )
     return {
       fields: {

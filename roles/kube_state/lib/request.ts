@@ -1,5 +1,6 @@
 import type { Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import type { Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { PhaseName } from './phase-names.js'
 
 /** `none` is no step. `wait` finishes a step of an interrupted run. Only copies of earlier roles record `unknown`. */
 export const actions = [
@@ -48,7 +49,7 @@ export interface Change {
 
 /** The changes that one play executes. */
 export interface Phase {
-  readonly name: string
+  readonly name: PhaseName
   readonly changes: readonly Change[]
 }
 

@@ -1,4 +1,5 @@
 import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
+import type { PhaseName } from 'tsplay/roles/kube_state/lib/phase-names.js'
 import type { Change, Phase } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Plan, PlannedHost } from './plan.js'
 
@@ -58,20 +59,24 @@ const newNode =
 /** Returns the phases of a plan. Kubelets come after the control plane, as they must not be newer than any API server. */
 export function phasesOf(hosts: readonly PlannedHost[], plan: Plan): Phase[] {
   const byName = new Map(hosts.map((each) => [each.host, each]))
-  const phase = (name: string, names: readonly string[], changeOf: (host: PlannedHost) => Change): Phase => ({
-    name: `kubeadm-${name}`,
+  const phase = (
+    name: PhaseName,
+    names: readonly string[],
+    changeOf: (host: PlannedHost) => Change,
+  ): Phase => ({
+    name,
     changes: [...new Set(names)].map((host) => changeOf(byName.get(host)!)),
   })
   const upload = `ConfigMaps${plan.restarts_proxy ? '; kube-proxy restarts on all nodes' : ''}`
   const etcd: Change = { host: plan.api_host, action: plan.saves ? 'snapshot' : 'none' }
   return [
-    phase('create', plan.init, newNode('create')),
+    phase('kubeadm-create', plan.init, newNode('create')),
     { name: 'kubeadm-etcd', changes: plan.changes_etcd ? [etcd] : [] },
     { name: 'kubeadm-runtime', changes: [] },
-    phase('control-plane', [...plan.upgrade, ...plan.configure], controlPlaneChange),
-    phase('upload', plan.upload, ({ host }) => ({ host, action: 'configure', note: upload })),
-    phase('kubelet', [...plan.server_kubelets, ...plan.agent_kubelets], kubeletChange),
-    phase('join-servers', plan.join_servers, newNode('join')),
-    phase('join-agents', plan.join_agents, newNode('join')),
+    phase('kubeadm-control-plane', [...plan.upgrade, ...plan.configure], controlPlaneChange),
+    phase('kubeadm-upload', plan.upload, ({ host }) => ({ host, action: 'configure', note: upload })),
+    phase('kubeadm-kubelet', [...plan.server_kubelets, ...plan.agent_kubelets], kubeletChange),
+    phase('kubeadm-join-servers', plan.join_servers, newNode('join')),
+    phase('kubeadm-join-agents', plan.join_agents, newNode('join')),
   ]
 }

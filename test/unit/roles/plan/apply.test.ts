@@ -158,7 +158,7 @@ describe('an approved plan', () => {
     [{ action: 'leave', host: 'a1', node: 'a1' }, false],
     [{ action: 'wipe', host: 'a1' }, false],
   ])('%j is allowed: %s', (change, isAllowed) => {
-    const { problems } = planOf(spec, state, { phases: [{ name: 'one', changes: [change] }], approved })
+    const { problems } = planOf(spec, state, { phases: [{ name: 'own', changes: [change] }], approved })
     expect(problems).toEqual(isAllowed ? [] : [expect.stringContaining('the approved plan lacks')])
   })
 })
@@ -174,7 +174,7 @@ describe('the plan of 200 nodes with one changed setting', () => {
     const all = spec.nodes.map(({ host }) => host)
     const settings = [{ name: 'kubelet-arg', before: null, after: 'max-pods=200' }]
     const changes = all.map((host) => ({ ...restart, host, settings, ...more }))
-    const kube_plan = { ...planOf(spec, state, { phases: [{ name: 'all', changes }] }), time: 1 }
+    const kube_plan = { ...planOf(spec, state, { phases: [{ name: 'own', changes }] }), time: 1 }
     const hostvars = Object.fromEntries(all.map((host) => [host, { kube_plan }]))
     return kubePlanSummary({ hostvars, ansible_play_hosts_all: all, ansible_play_hosts: all }).lines
   }

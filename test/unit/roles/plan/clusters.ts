@@ -87,7 +87,7 @@ export const plan = (
   planOf(spec, state, {
     phases: [
       {
-        name: 'test',
+        name: 'own',
         changes: hosts.map((host) => ({ ...(change.action === 'leave' && { node: host }), ...change, host })),
       },
     ],

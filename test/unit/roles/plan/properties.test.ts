@@ -66,7 +66,7 @@ function build(given: Seed) {
         : undefined
     return [{ host, release, ...(is === 'up' ? restart : { action: is === 'new' ? 'join' : 'start' }) }]
   })
-  const plan = planOf(spec, state, { phases: [{ name: 'test', changes }], batch, force, discardVolumes })
+  const plan = planOf(spec, state, { phases: [{ name: 'own', changes }], batch, force, discardVolumes })
   const hostOf = (name: string) => hosts.find((host) => host.name === name)!
   const batches = plan.batches.map(({ turns }) => turns.map((turn) => ({ ...hostOf(turn.host), turn })))
   return { given, hosts, members, volumes, changes, spec, state, plan, batches }
@@ -207,7 +207,7 @@ it('has no step, warning or problem for a converged cluster', () => {
       ...findings
     } = planOf(spec, state, {
       converges: true,
-      phases: [{ name: 'test', changes }],
+      phases: [{ name: 'own', changes }],
     })
     return Object.values({ ...findings, ...summaryOf(entriesOf(batches, 0)) }).flat().length > 0
   })

@@ -205,7 +205,7 @@ it('asks only a server that is up about a node', () => {
     { name: 'a1', is: 'new' },
   ])
   const changes = spec.nodes.map(({ host }) => ({ host, action: host === 's1' ? 'create' : 'join' }) as const)
-  const planned = planOf(spec, state, { phases: [{ name: 'test', changes }] })
+  const planned = planOf(spec, state, { phases: [{ name: 'own', changes }] })
   expect(spec.nodes.map(({ host }) => turnOf(planned, host).wait?.host)).toEqual([undefined, 's2', 's2'])
 })
 
