@@ -1,5 +1,5 @@
 import type { Finding } from 'tsplay'
-import { consents, consentWarning } from 'tsplay/roles/kube_cluster/lib/consent.js'
+import { consents, consentWarning, isListConsent } from 'tsplay/roles/kube_cluster/lib/consent.js'
 import type { Cluster } from './cluster.js'
 
 /** Warns of consent that a node gets from the inventory. */
@@ -12,6 +12,6 @@ export const consentFindings = ({ settings, settingOf, servers, agents }: Cluste
         (host) => (servers.has(host) || agents.has(host)) && settingOf(host, name) === at,
       )
       const message = applies && consentWarning(name, value)
-      const hint = `delete it, and add ${name === 'prune_nodes' ? '--prune' : `-e ${name}=true`} to the command that needs it`
+      const hint = `delete it, and add ${name === 'prune_nodes' ? '--prune' : `-e ${name}=${isListConsent(name) ? 'NAME' : 'true'}`} to the command that needs it`
       return message ? { at, code: 'consent', severity: 'warning', message, hint } : []
     })

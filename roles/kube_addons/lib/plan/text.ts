@@ -87,7 +87,7 @@ function deletionLine(deletion: Deletion, plan: Plan, cluster: Cluster): Planned
     ),
     ...chartName(live),
     source: sourceOf(origin),
-    loses: isData(live) || losses.length > 0 || isFinalized || plan.replaced.includes(deletion),
+    loses: isData(live) || losses.length > 0 || operator !== undefined || plan.replaced.includes(deletion),
   }
 }
 

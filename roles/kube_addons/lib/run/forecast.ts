@@ -35,7 +35,7 @@ export async function readSituation(
   await readDependents(client, cluster, [...roots, ...movedCharts(situation)])
   if (roots.length === 0) return situation
   const entries = entriesOf(situation)
-  const crds = leavingSources(situation, entries).flatMap(({ members }) => crdsServedBy(members, cluster))
+  const crds = leavingSources(situation, entries).flatMap(({ parts }) => crdsServedBy(parts, cluster))
   if (crds.length > 0) {
     // The roles of a requested chart tell whether it has taken over.
     const charts = entries.requested.flatMap(({ object }) => (isChart(object) && cluster.get(object)) || [])

@@ -180,6 +180,15 @@ describe('an operator', () => {
     {},
     { ownerReferences: [{ apiVersion: disk.apiVersion, kind: 'Disk', name: 'a', uid: uidOf(disk) }] },
   )
+  const access = [
+    role('disks/status'),
+    live('rbac.authorization.k8s.io/v1 ClusterRoleBinding /manager', {
+      roleRef: { name: 'manager' },
+      subjects: [{ kind: 'ServiceAccount', name: 'default', namespace: 'shop' }],
+    }),
+  ]
+  const other = live('apps/v1 Deployment web/web')
+  const ownVolume = live('v1 PersistentVolume /b', { spec: { csi: { driver: 'driver.lab.example' } } })
   const named = { discard_sources: ['cluster_manifests'] }
 
   it.each<[string, KubeObject[], KubeObject[], KubeObject[], object, string[]]>([
@@ -215,11 +224,62 @@ describe('an operator', () => {
     ['is none if it only has a StorageClass', [storageClass], [volume], [], {}, ['Deployment']],
     ['goes after all objects, if it is named', [crd], [disk], [], named, ['Disk', 'Deployment']],
     ['stays for a requested object, even if it is named', [crd], [disk], [disk], named, []],
+    [
+      "goes without another source's objects, if it is named",
+      [role('disks/finalizers')],
+      [crd, disk],
+      [disk],
+      named,
+      ['Deployment'],
+    ],
+    ['stays if only its workload is removed', access, [crd, disk], [...access, crd, other], {}, []],
+    [
+      'goes if another workload has its account',
+      access,
+      [crd, disk],
+      [...access, crd, live('apps/v1 Deployment shop/next')],
+      {},
+      ['Deployment'],
+    ],
+    [
+      'stays for a volume in the domain of its CRD',
+      access,
+      [crd, ownVolume],
+      [...access, crd, other],
+      {},
+      [],
+    ],
     ['goes without them with discard_data', [crd], [disk], [], { discard_data: true }, ['Deployment']],
   ])('%s', (_title, ours, others, wanted, args, expected) => {
     const kinds = plan([manager, ...ours], others, wanted, args).deleted.map((each) => each.live.kind)
     expect(kinds.filter((kind) => kind === 'Disk' || kind === 'Deployment')).toEqual(expected)
   })
+})
+
+it('consent to a name that two charts have deletes neither', () => {
+  const charts = ['a', 'b'].flatMap((namespace) => {
+    const data = live(
+      `v1 PersistentVolumeClaim ${namespace}/data`,
+      {},
+      {
+        annotations: { 'meta.helm.sh/release-name': 'db', 'meta.helm.sh/release-namespace': namespace },
+      },
+    )
+    return [
+      live(`release ${namespace}/db`, { chart: { name: 'db' }, objects: () => [data], crds: () => [] }),
+      data,
+    ]
+  })
+  const planned = (name: string) =>
+    plan(
+      charts.filter(({ kind }) => kind === 'Release'),
+      charts,
+      [],
+      { discard_sources: [name] },
+    )
+  expect(planned('db').lines).toEqual([])
+  expect(planned('db').warnings.join()).toMatch(/discard_sources=a\/db.*discard_sources=b\/db/)
+  expect(planned('a/db').lines).toEqual(['delete chart a/db'])
 })
 
 describe('a chart that the plan has tried', () => {

@@ -34,7 +34,7 @@ export function useOf(
   inquiry: Inquiry,
 ): Problem | undefined {
   const { request, cluster } = situation
-  const { label, name, instances, volumes, consents } = operator
+  const { label, name, instances, ownInstances, volumes, consents } = operator
   const isForced = isConsented(situation, operator)
   if (operator.isExplicit || (isForced && consents.length === 0)) return undefined
   // An object that is already being deleted waits for its operator.
@@ -43,7 +43,7 @@ export function useOf(
       .flatMap(({ live }) => inquiry.cascade(live))
       .filter(({ metadata }) => !metadata.deletionTimestamp),
   )
-  const requested = instances.flatMap(inquiry.cascade).filter(inquiry.isWanted)
+  const requested = (isForced ? ownInstances : instances).flatMap(inquiry.cascade).filter(inquiry.isWanted)
   const users = isForced ? requested : [...volumes, ...instances].filter((live) => !goes(live))
   const names = [
     ...users.map(cluster.labelOf),
@@ -72,7 +72,7 @@ export function addEffects(
   inquiry: Inquiry,
 ): void {
   const { cluster } = situation
-  const { label, instances, volumes, members, consents } = operator
+  const { label, instances, ownInstances, volumes, members, consents } = operator
   const lives = result.deleted.map(({ live }) => live)
   if (!lives.some((live) => members.includes(live))) return
   const [goes, isRendered] = [
@@ -83,7 +83,7 @@ export function addEffects(
   // Helm would delete the objects of a chart at the same time as their operator.
   const first = instances.filter(
     (live) =>
-      isNamed ||
+      (isNamed && ownInstances.includes(live)) ||
       (hasFinalizers(live) &&
         (lives.includes(live) || (isRendered(live) && !isKeptByHelm(live) && goes(live)))),
   )

@@ -13,12 +13,15 @@ import type { Entry } from '../../state/record.js'
 import { cascadeOf } from '../cascade.js'
 import { type Entries, managerOf } from '../ownership.js'
 import type { Situation } from '../situation.js'
+import { accessOf } from './access.js'
 import { crdsControlledBy, crdsServedBy, providesDriver, volumesOf } from './operators.js'
 import type { LeavingSource } from './sources.js'
 
 /** What needs an operator. */
 export interface Usage {
   readonly instances: readonly KubeObject[]
+  /** The instances of the CRDs that the source defines. Consent deletes only these: the others may serve another operator. */
+  readonly ownInstances: readonly KubeObject[]
   readonly volumes: readonly KubeObject[]
   /** Its CRDs whose objects cannot be listed. */
   readonly unlisted: readonly string[]
@@ -30,7 +33,11 @@ export type Inquiry = ReturnType<typeof inquiryOf>
  * Returns the questions that a removal asks about an object.
  * @param incoming the objects of the charts that the run will install first
  */
-export function inquiryOf(situation: Situation, { requested }: Entries, incoming: readonly KubeObject[]) {
+export function inquiryOf(
+  situation: Situation,
+  { requested, dropped }: Entries,
+  incoming: readonly KubeObject[],
+) {
   const { request, cluster } = situation
   const current = cluster.indexOf([...cluster.all(), ...request.objects, ...incoming])
   const objects = requested.map(({ object }) => current(object) ?? object)
@@ -45,7 +52,14 @@ export function inquiryOf(situation: Situation, { requested }: Entries, incoming
   ]
   const cascade = cascadeOf(cluster, wanted)
   const staying = [...wanted, ...provided, ...incoming].map((object) => current(object) ?? object)
-  const [stays, hasController] = [cluster.indexOf(staying), cluster.indexOf(crdsControlledBy(staying))]
+  const stays = cluster.indexOf(staying)
+  const accessOfAll = (all: readonly KubeObject[]) =>
+    cluster.indexOf(all.filter(isWorkload).flatMap((workload) => accessOf(workload, cluster)))
+  const wasUsed = accessOfAll(dropped.flatMap(({ object }) => cluster.get(object) ?? []))
+  const isUsed = accessOfAll(staying)
+  // A role that only leaving workloads use controls nothing, even if it stays.
+  const working = staying.filter((object) => !wasUsed(object) || isUsed(object))
+  const hasController = cluster.indexOf(crdsControlledBy(working))
   /** The objects of a release that someone else has created again. */
   const replacedIn = (chart: KubeObject): KubeObject[] =>
     cascade(chart)
@@ -74,21 +88,24 @@ export function inquiryOf(situation: Situation, { requested }: Entries, incoming
         .map(({ metadata }) => metadata.name)
     },
     /** A CRD or a driver that a requested source serves has moved, and does not count. */
-    usageOf({ members, isPartial }: LeavingSource): Usage & { readonly isOperator: boolean } {
-      const [isControlled, isMember] = [cluster.indexOf(crdsControlledBy(members)), cluster.indexOf(members)]
+    usageOf({ members, parts, isPartial }: LeavingSource): Usage & { readonly isOperator: boolean } {
+      const [isControlled, isMember] = [cluster.indexOf(crdsControlledBy(parts)), cluster.indexOf(members)]
       const hasMoved = (crd: KubeObject): boolean =>
         Boolean(isControlled(crd) ? hasController(crd) && (stays(crd) || !isMember(crd)) : stays(crd))
-      const crds = crdsServedBy(members, cluster).filter((crd) => !hasMoved(crd))
+      const crds = crdsServedBy(parts, cluster).filter((crd) => !hasMoved(crd))
       const isServed = cluster.indexOf(crds)
+      const instances = crds.length > 0 ? cluster.all().filter((live) => isServed(cluster.crdOf(live))) : []
+      const successors = working.filter((object) => !isServed(object))
       const all = volumesOf(cluster)
       const drivers = [...new Set(all.map(({ driver }) => driver))].filter(
-        (name) => providesDriver(members, name) && !providesDriver(staying, name),
+        (name) => providesDriver([...parts, ...crds], name) && !providesDriver(successors, name),
       )
       const volumes = all.flatMap(({ driver, user }) => (drivers.includes(driver) ? user : []))
       return {
         // A new version of a manifest may drop a CRD. That is data, and holds nothing else back.
-        isOperator: !isPartial || members.some(isWorkload) || volumes.length > 0,
-        instances: crds.length > 0 ? cluster.all().filter((live) => isServed(cluster.crdOf(live))) : [],
+        isOperator: !isPartial || parts.some(isWorkload) || volumes.length > 0,
+        instances,
+        ownInstances: instances.filter((live) => isMember(cluster.crdOf(live))),
         volumes,
         unlisted: crds.map(({ metadata }) => metadata.name).filter((name) => cluster.unlisted.has(name)),
       }

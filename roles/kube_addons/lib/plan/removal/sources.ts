@@ -5,6 +5,7 @@ import { isChart, isCrd, isData, releaseOf } from '../../kinds.js'
 import type { Entry } from '../../state/record.js'
 import type { Entries } from '../ownership.js'
 import type { Situation } from '../situation.js'
+import { withAccess } from './access.js'
 
 /** The objects that have left one chart or manifest. */
 export interface LeavingSource {
@@ -14,6 +15,8 @@ export interface LeavingSource {
   readonly entries: readonly Entry[]
   /** Its live objects, with those of its charts. */
   readonly members: readonly KubeObject[]
+  /** Its members, and the other parts of their operators. */
+  readonly parts: readonly KubeObject[]
   /** The names in `discard_sources` that mean it. */
   readonly consents: readonly string[]
   /** Whether the inventory still requests other objects of it. */
@@ -35,6 +38,17 @@ const dataName = (object: KubeObject): string | undefined =>
 const manifestName = ({ object, file, origin, source }: Entry): string =>
   file ?? origin ?? source ?? dataName(object) ?? inlineOrigin
 
+const shortName = (entry: Entry): string =>
+  isOwnSource(entry) ? entry.object.metadata.name : manifestName(entry)
+
+/** Returns the names of a source. A chart also has `NAMESPACE/NAME`, which it needs if another source has its name. */
+const namesOf = (first: Entry, lives: readonly KubeObject[]): string[] => [
+  shortName(first),
+  ...(isOwnSource(first) ? lives : [])
+    .flatMap((chart) => [releaseOf(chart), chart])
+    .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
+]
+
 /** Groups what has left the inventory, or is `absent`, by its source. */
 export function leavingSources(
   { request, record, cluster }: Situation,
@@ -47,29 +61,25 @@ export function leavingSources(
   const labelOf = (entry: Entry): string =>
     isOwnSource(entry) ? cluster.labelOf(entry.object) : `manifest ${manifestName(entry)}`
   const remaining = new Set(record.entries.filter(({ object }) => isRequested(object)).map(labelOf))
+  const livesOf = (entries: readonly Entry[]): KubeObject[] =>
+    entries.flatMap(({ object }) => cluster.get(object) ?? [])
+  const leaving = livesOf(dropped)
   const sourcesOf = (all: readonly Entry[], isExplicit: boolean): LeavingSource[] =>
     [...new Set(all.map(labelOf))].map((label) => {
       const entries = all.filter((entry) => labelOf(entry) === label)
-      const [first, lives] = [entries[0]!, entries.flatMap(({ object }) => cluster.get(object) ?? [])]
-      const name = isOwnSource(first) ? first.object.metadata.name : manifestName(first)
-      const names = isOwnSource(first)
-        ? lives
-            .flatMap((chart) => [chart, releaseOf(chart)])
-            .map(({ metadata }) => `${metadata.namespace}/${name}`)
-        : []
+      const lives = livesOf(entries)
+      const provided = lives.filter(isChart).flatMap(cluster.providedBy)
+      const members = [...new Set([...lives, ...provided.flatMap((object) => cluster.get(object) ?? [])])]
+      const others = all.filter((entry) => labelOf(entry) !== label)
+      const names = namesOf(entries[0]!, lives).filter(
+        (name) => !isOwnSource(entries[0]!) || !others.some((entry) => shortName(entry) === name),
+      )
       return {
-        ...{ name, label, entries, isExplicit, isPartial: remaining.has(label) },
-        members: [
-          ...new Set([
-            ...lives,
-            ...lives
-              .filter(isChart)
-              .flatMap(cluster.providedBy)
-              .flatMap((object) => cluster.get(object) ?? []),
-          ]),
-        ],
+        ...{ name: names[0] ?? shortName(entries[0]!), label, entries, members, isExplicit },
+        isPartial: remaining.has(label),
+        parts: withAccess(members, leaving, cluster),
         consents: request.discard_sources.filter(
-          (given) => [name, ...names].includes(originOf(given)) || sourceKey({ label: given }) === name,
+          (given) => names.includes(originOf(given)) || names.includes(sourceKey({ label: given })),
         ),
       }
     })
