@@ -10,7 +10,7 @@
       loop: [copy-sqlite.sh, scheduled.sh]
 
     - include_role: { name: kube_backup, tasks_from: timer }
-      vars: { kube_timer_files: "<%= kubeTimerUnits(k3s_timer_scripts + '/scheduled.sh', k3s_backup_timer) %>" }
+      vars: { kube_timer_files: "<%= kubeTimerUnits(k3s_timer_scripts + '/scheduled.sh', { ...k3s_backup_timer, isPersistent: true }) %>" }
 
 - include_tasks: remove-timer.yaml
   when: "!k3s_needs_timer && facts.k3s.backup_timer === true"

@@ -58,8 +58,10 @@ export function scheduleFailure(
   if (interval === null) return null
   if (since === null && unit.endsWith('.timer'))
     return `${unit} does not run, so no backup is taken: apply the inventory`
-  const last = Math.max(newest ?? 0, since ?? 0)
-  return last > 0 && now - last > interval.seconds + graceSeconds
+  // A server that is off at the scheduled time misses its backup, so a later start does not count as one.
+  const last = newest ?? since
+  const hasJustStarted = since !== null && now - since <= graceSeconds
+  return last !== null && !hasJustStarted && now - last > interval.seconds + graceSeconds
     ? `a scheduled backup is overdue: ${log}`
     : null
 }

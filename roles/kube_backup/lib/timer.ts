@@ -5,17 +5,26 @@ export interface Timer {
   readonly schedule: string
   readonly argv: readonly unknown[]
   readonly timeout: number
+  /** Whether a missed backup runs at the next boot. The script must then work before Kubernetes has started. */
+  readonly isPersistent?: boolean
 }
 
 /** Returns the units that run a backup script. */
 export function timerUnits(
   script: string,
-  { schedule, argv, timeout }: Timer,
+  { schedule, argv, timeout, isPersistent }: Timer,
 ): { dest: string; content: string }[] {
   const command = ['/bin/sh', script, ...argv.map(String)].map(unitWord).join(' ')
   const units = {
     service: ['[Service]', 'Type=oneshot', `ExecStart=${command}`, `TimeoutStartSec=${timeout}`],
-    timer: ['[Timer]', `OnCalendar=${schedule}`, 'AccuracySec=1s', '[Install]', 'WantedBy=timers.target'],
+    timer: [
+      '[Timer]',
+      `OnCalendar=${schedule}`,
+      'AccuracySec=1s',
+      ...(isPersistent ? ['Persistent=true'] : []),
+      '[Install]',
+      'WantedBy=timers.target',
+    ],
   }
   return Object.entries(units).map(([kind, lines]) => ({
     dest: `/etc/systemd/system/tsplay-backup.${kind}`,

@@ -42,6 +42,12 @@ it.each([
   ['a recent backup', { newest: 9000 }, null],
   ['a timer that has just started', { since: 9000 }, null],
   ['an old backup', { newest: 2000 }, expect.stringContaining('overdue')],
+  [
+    'a backup that was missed before a boot',
+    { newest: 2000, since: 9000 },
+    expect.stringContaining('overdue'),
+  ],
+  ['the same, just after the boot', { newest: 2000, since: 9900 }, null],
   ['no backup', {}, expect.stringContaining('overdue')],
   ['a failure', { newest: 9000, hasFailed: true }, expect.stringContaining('has failed')],
   ['a stopped timer', { newest: 9000, since: null }, expect.stringContaining('does not run')],
