@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
-import { existsSync, readdirSync, realpathSync, statSync } from 'tsplay/kit'
+import { basename, dirname, join } from 'node:path'
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'tsplay/kit'
 
 /** Whether a file is tsplay's, by its path inside a directory of keys. */
 type Layout = RegExp
@@ -23,24 +23,37 @@ const askGit = (cwd: string, ...words: string[]): number | null =>
 
 const isTracked = (directory: string): boolean => askGit(directory, 'ls-files', '--error-unmatch', '.') === 0
 
-const hasOtherFiles = (directory: string, layout: Layout, prefix = ''): boolean =>
-  readdirSync(join(directory, prefix), { withFileTypes: true }).some((entry) =>
-    entry.isDirectory()
-      ? hasOtherFiles(directory, layout, `${prefix}${entry.name}/`)
-      : entry.name !== '.DS_Store' && !layout.test(prefix + entry.name),
-  )
+/** Returns the relative path of the first file that passes the test. */
+function findFile(directory: string, test: (path: string) => boolean, prefix = ''): string | undefined {
+  for (const entry of readdirSync(join(directory, prefix), { withFileTypes: true })) {
+    const path = prefix + entry.name
+    const found = entry.isDirectory() ? findFile(directory, test, `${path}/`) : test(path) && path
+    if (found) return found
+  }
+  return undefined
+}
+
+const hasOtherFiles = (directory: string, layout: Layout): boolean =>
+  findFile(directory, (path) => basename(path) !== '.DS_Store' && !layout.test(path)) !== undefined
+
+/** A missing or read-only directory is not an error. `isExposed` reports the consequence. */
+function unlessInaccessible<T>(action: () => T): T | undefined {
+  try {
+    return action()
+  } catch (error) {
+    if (error instanceof Error && 'errno' in error) return undefined
+    throw error
+  }
+}
 
 /** Makes a directory ignore itself if it has only untracked files of the layout. */
 export function ignoreDirectory(directory: string, layout: Layout): void {
   const file = join(directory, '.gitignore')
-  try {
+  unlessInaccessible(() => {
     if (existsSync(file) || hasOtherFiles(directory, layout)) return
     if (readdirSync(directory).length > 0 && !isTracked(directory))
       writeFileSync(file, ignoreAll, { flag: 'wx' })
-  } catch (error) {
-    // The directory is missing or read-only. `isExposed` reports the consequence.
-    if (!(error instanceof Error && 'errno' in error)) throw error
-  }
+  })
 }
 
 /** Whether `git add` would stage the file, or a new file in the directory. */
@@ -49,3 +62,34 @@ export function isExposed(path: string): boolean {
   const file = join(realpathSync(path), statSync(path).isDirectory() ? 'token' : '')
   return askGit(dirname(file), 'check-ignore', '--quiet', file) === 1
 }
+
+const entriesIn = (directory: string): string[] =>
+  (unlessInaccessible(() => readdirSync(directory)) ?? []).map((name) => join(directory, name))
+
+/** Returns the copies of a file that `backup: true` has left. */
+export const copiesOf = (file: string): string[] =>
+  entriesIn(dirname(file)).filter((path) => path.startsWith(`${file}.`) && path.endsWith('~'))
+
+/** Ignores a directory of an earlier run, or else each part of it that has keys. Returns the parts that git would still add. */
+export function ignoreEarlier(directory: string, layout: Layout): string[] {
+  ignoreDirectory(directory, layout)
+  if (unlessInaccessible(() => readFileSync(join(directory, '.gitignore'), 'utf8')) === ignoreAll) return []
+  const isKey = (path: string): boolean => layout.test(path) && !/(?:manifest\.json|SHA256SUMS)$/.test(path)
+  return entriesIn(directory).filter((part) => {
+    const name = basename(part)
+    const key = unlessInaccessible(() =>
+      statSync(part).isDirectory() ? findFile(directory, isKey, `${name}/`) : isKey(name) && name,
+    )
+    if (!key || !isExposed(join(directory, key))) return false
+    ignoreDirectory(part, layout)
+    return isExposed(join(directory, key))
+  })
+}
+
+export const exposureWarning = (path: string) => ({
+  title: `Warning about ${path}`,
+  lines: [
+    'It has keys of the cluster, and git does not ignore it. Add it to .gitignore.',
+    'If git already tracks it, also remove it with git rm -r --cached.',
+  ],
+})

@@ -1,16 +1,16 @@
 import { defineControl, z } from 'tsplay'
 import { kubeControllerPath } from 'tsplay/roles/kube_cluster/functions/paths.js'
-import { ignoreDirectory, layouts } from '../lib/key-directories.js'
+import { exposureWarning, ignoreEarlier, layouts } from '../lib/key-directories.js'
 
 export const kubeIgnoreEarlierKeys = defineControl({
   name: 'kube_ignore_earlier_keys',
   doc: {
     summary: 'Keep the backups and kubeconfigs of earlier runs out of git',
-    description: 'Treats their existing directories as `kube_ignore_keys` does, without a warning.',
+    description: 'Treats their existing directories as `kube_ignore_keys` does.',
     examples: ['- kube_ignore_earlier_keys: {}\n  run_once: true'],
   },
   args: z.strictObject({}),
-  run(_, { checkMode, scope }) {
+  run(_, { checkMode, scope, setSummary }) {
     if (checkMode) return {}
     const read = (name: string): unknown => {
       try {
@@ -27,8 +27,10 @@ export const kubeIgnoreEarlierKeys = defineControl({
       [`${project}/kubeconfigs`, layouts.kubeconfigs],
       [read('k3s_upgrade_fetch'), layouts.snapshots],
     ] as const
-    for (const [path, layout] of directories)
-      if (typeof path === 'string') ignoreDirectory(kubeControllerPath(path), layout)
+    const exposed = directories.flatMap(([path, layout]) =>
+      typeof path === 'string' ? ignoreEarlier(kubeControllerPath(path), layout) : [],
+    )
+    for (const path of new Set(exposed)) setSummary(exposureWarning(path))
     return {}
   },
 })

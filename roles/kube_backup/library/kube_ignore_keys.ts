@@ -1,7 +1,7 @@
 import { dirname } from 'node:path'
 import { defineControl, z } from 'tsplay'
 import { path } from 'tsplay/kit'
-import { ignoreDirectory, isExposed, layouts } from '../lib/key-directories.js'
+import { copiesOf, exposureWarning, ignoreDirectory, isExposed, layouts } from '../lib/key-directories.js'
 
 export const kubeIgnoreKeys = defineControl({
   name: 'kube_ignore_keys',
@@ -24,14 +24,7 @@ export const kubeIgnoreKeys = defineControl({
     if (layout) ignoreDirectory(directory, layouts[layout])
     // In a directory with other files, only the subdirectory of the cluster is tsplay's.
     if (layout === 'backups' && isExposed(path)) ignoreDirectory(path, layouts[layout])
-    if (isExposed(path))
-      setSummary({
-        title: `Warning about ${path}`,
-        lines: [
-          'It has keys of the cluster, and git does not ignore it. Add it to .gitignore.',
-          'If git already tracks it, also remove it with git rm -r --cached.',
-        ],
-      })
+    for (const each of [path, ...copiesOf(path)].filter(isExposed)) setSummary(exposureWarning(each))
     return {}
   },
 })

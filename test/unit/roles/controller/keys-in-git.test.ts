@@ -60,3 +60,25 @@ it("leaves the user's directories of the same names alone", async () => {
   const files = ['backups/postgres/monday.tar', 'kubeconfigs/README.md']
   expect(await run(ofEarlierRuns, files)).toEqual({ staged: files, warns: false })
 })
+
+it('ignores earlier backups beside other files, and warns of tracked ones', async () => {
+  expect(await run(ofEarlierRuns, [token, 'backups/notes.md'])).toEqual({
+    staged: ['backups/notes.md'],
+    warns: false,
+  })
+  expect(await run(ofEarlierRuns, [token], { before: 'git add backups' })).toEqual({
+    staged: [token],
+    warns: true,
+  })
+  const files = ['kubeconfigs/ann@shop.yaml', 'kubeconfigs/README.md']
+  expect(await run(ofEarlierRuns, files)).toEqual({ staged: files, warns: true })
+})
+
+it('warns of the backup copy of an ignored kubeconfig', async () => {
+  const task = 'kube_ignore_keys: { path: <%= playbook_dir %>/admin.yaml, layout: kubeconfigs }'
+  const copy = 'admin.yaml.71.2026-03-01@04:00:00~'
+  expect(await run(task, ['admin.yaml', copy], { before: 'echo admin.yaml >.gitignore' })).toEqual({
+    staged: [copy],
+    warns: true,
+  })
+})
