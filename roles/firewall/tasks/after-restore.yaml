@@ -1,3 +1,11 @@
 # The restored Services may have other node ports.
-- include_tasks: web.yaml
-  when: firewall_restricts_web && facts[kube_distribution].role !== null && !ansible_check_mode
+- when: firewall_restricts_web && facts[kube_distribution].role !== null && !ansible_check_mode
+  block:
+    - include_tasks: web.yaml
+      vars: { firewall_awaits_api: true }
+
+    - name: Check that the ports of the ingress are known
+      fail:
+        msg: the cluster is restored, but its Services cannot be read, so the node ports of the ingress may be open
+        remedies: [{ text: Restrict them, command: apply }]
+      when: firewall_services.rc !== 0

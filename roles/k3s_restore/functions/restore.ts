@@ -1,5 +1,5 @@
 import { pure } from 'tsplay'
-import { commandText, optionText } from 'tsplay/kit'
+import { commandText, hostList, optionText } from 'tsplay/kit'
 import type { HostFacts } from 'tsplay/roles/k3s_cluster/lib/types.js'
 import { isSame, type Origin, originProblem } from 'tsplay/roles/kube_backup/lib/origin.js'
 import { isOlder } from 'tsplay/roles/kube_cluster/lib/releases.js'
@@ -23,7 +23,7 @@ export const k3sRestoreProblem = pure(
       )
     if ([input.backup, input.from, input.snapshot].filter((source) => source !== null).length !== 1)
       return `add one of ${optionText('backup', 'DIRECTORY')}, ${optionText('snapshot', 'NAME')} (or latest), and ${optionText('from', 'SERVER')} if too few servers remain`
-    return `from and lost must be different servers of the inventory (${input.k3s_servers.join(', ')})`
+    return `${optionText('from', 'HOST')} and ${optionText('lost', 'HOSTS')} must name different servers of the inventory (${hostList(input.k3s_servers)})`
   },
 )
 
@@ -152,6 +152,13 @@ export const k3sPresentToken = pure(
   },
 )
 
+/** Returns the token of the user `server` in k3s's CSV file `cred/passwd`, without the hash of the CA. */
+function tokenOfPasswords(text = ''): string {
+  const [, quoted, plain] = /^(?:"(.+)"|(.+)),server,server,/m.exec(text) ?? []
+  const password = quoted?.replaceAll('""', '"') ?? plain
+  return password === undefined ? '' : `K10::server:${password}`
+}
+
 /** Returns all tokens that nodes may have, the current one first. An interrupted rotation or restore leaves several. */
 export const k3sReplacedTokens = pure(
   (input: {
@@ -161,6 +168,7 @@ export const k3sReplacedTokens = pure(
       k3s_pre_restore_token_file?: TaskResult
       k3s_current_token_file?: TaskResult
       k3s_previous_token_file?: TaskResult
+      k3s_passwords_file?: TaskResult
     }>
   }) => {
     const others = input.k3s_servers.flatMap((name) => {
@@ -170,7 +178,10 @@ export const k3sReplacedTokens = pure(
         host.k3s_current_token_file,
         host.k3s_previous_token_file,
       ]
-      return files.flatMap((file) => textOf(file)?.split('\n') ?? [])
+      return [
+        ...files.flatMap((file) => textOf(file)?.split('\n') ?? []),
+        tokenOfPasswords(textOf(host.k3s_passwords_file)),
+      ]
     })
     return [...new Set([input.k3s_current_token ?? '', ...others])].filter((token) => token !== '')
   },
@@ -186,6 +197,7 @@ export const k3sTokenChanges = pure(
       k3s_pre_restore_token_file?: TaskResult
       k3s_current_token_file?: TaskResult
       k3s_previous_token_file?: TaskResult
+      k3s_passwords_file?: TaskResult
     }>
   }): (readonly [string, string])[] => {
     const { k3s_restore_token: next } = input
@@ -249,7 +261,9 @@ export const k3sRestoreReport = pure(
     return [
       `the cluster is restored ${from === null ? `to its state at ${input.k3s_restore_time}` : `with the data of ${from}`}`,
       ...(stale.length > 0 && !input.delete_stale
-        ? [`nodes without a host: ${stale.join(', ')}. To delete them, use kubectl delete node`]
+        ? [
+            `nodes without a host: ${hostList(stale, { noun: 'node', isWhole: true })}. To delete them, use kubectl delete node`,
+          ]
         : []),
       ...(release && release !== input.k3s_version
         ? [

@@ -25,4 +25,7 @@
       file: { path: <%= k3s_restore_upload_dir %>, state: absent }
 
     - name: Report the problem
-      fail: { msg: '<%= backup ?? k3s_snapshot.name %> <%= k3s_data_problem.stdout %>. No node was stopped' }
+      fail:
+        msg: <%= backup ?? k3s_snapshot.name %> <%= k3s_data_problem.stdout %>. No node was stopped
+        remedies:
+          - { text: 'Correct that, or choose another one', command: "<%= backup === null ? 'snapshots' : 'backups' %>" }

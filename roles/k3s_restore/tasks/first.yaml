@@ -4,7 +4,7 @@
     - name: Save the current token
       copy: { content: "<%= k3s_replaced_tokens.join('\\n') + '\\n' %>", dest: <%= k3s_kept_token %>, mode: '0600' }
       no_log: true
-      when: k3s_restore_stage === 'none' && k3s_current_token !== null
+      when: k3s_restore_stage === 'none' && k3s_replaced_tokens.length > 0
 
     - name: Record that the restore has begun
       copy: { content: "<%= k3s_restore_id + ' begun ' + k3s_restore_started_at + '\\n' %>", dest: <%= k3s_restore_progress_file %>, mode: '0600' }

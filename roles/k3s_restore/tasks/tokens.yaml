@@ -33,6 +33,13 @@
   failed_when: false
   register: k3s_current_token_file
 
+- name: Read the password of a server with an empty token file
+  slurp: { src: <%= k3s_server_data_dir %>/server/cred/passwd }
+  no_log: true
+  failed_when: false
+  when: k3s_current_token_file.text?.trim() === ''
+  register: k3s_passwords_file
+
 - name: Read the token that the nodes had before an interrupted restore
   slurp: { src: <%= k3s_kept_token %> }
   no_log: true

@@ -31,7 +31,9 @@ beforeAll(async () => {
   const labels = { memory: "{{ 'big' if ansible_memtotal_mb > 4000 else 'small' }}" }
   Object.assign(vars, { backup_dir: backups, sqlite: 'stop', cluster_node_labels: labels })
   inventory = writeInventory(lab, 'one-server', data)
-  for (const playbook of ['cluster', 'backup']) expect(failures(await play(inventory, playbook))).toBe('')
+  // The agent then has a newer token than the backup, and only the emptied file says so.
+  for (const playbook of ['cluster', 'backup', 'token'])
+    expect(failures(await play(inventory, playbook))).toBe('')
   await k3s.sh('server-1', 'echo >/var/lib/rancher/k3s/server/token')
 })
 afterAll(freshHosts)
