@@ -19,7 +19,8 @@
     - name: Check that the inventory pins a version
       assert:
         that: kube_requested_release !== null
-        fail_msg: set <%= kube_distribution %>_version, so that all hosts get the same release
+        fail_msg: the inventory pins no version, so the hosts could get different ones
+        remedies: ['Set <%= kube_distribution %>_version in the inventory']
         quiet: true
 
     - import_role: { name: kube_ownership, tasks_from: alone }

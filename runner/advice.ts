@@ -18,8 +18,8 @@ export interface Spelling {
   line(command: Command): string
   /** Returns a command for use in a sentence. */
   mention(command: Command): string
-  /** Returns options of this run's command. */
-  options(options: CommandOptions): string
+  /** Returns options of a command, by default of this run's. */
+  options(options: CommandOptions, command?: string): string
 }
 
 export const extraVarWords = (options: CommandOptions = {}): string[] =>
@@ -56,6 +56,6 @@ export const commandLine = (command: Command): string => spelling.line(command)
 export const commandText = (command: string, options?: CommandOptions, limit?: string | null): string =>
   spelling.mention({ command, options, limit })
 
-/** Names an option of this run's command in a sentence: `--discard-data`, or `-e discard_data=true`. */
-export const optionText = (name: string, value: CommandOptions[string] = true): string =>
-  spelling.options({ [name]: value })
+/** Names an option in a sentence: `--discard-data`, or `-e discard_data=true`. The default command is that of this run. */
+export const optionText = (name: string, value: CommandOptions[string] = true, command?: string): string =>
+  spelling.options({ [name]: value }, command)

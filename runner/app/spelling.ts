@@ -24,14 +24,14 @@ export function spellingOf(
 ): Spelling {
   if (!argv && !form) return playbookSpelling
   const sources = (form?.inventories ?? inventories).flatMap((source) => ['-i', source])
-  const ownWords = (options: CommandOptions): string[] =>
-    form ? form.words(form.name, options).slice(1) : extraVarWords(options)
+  const optionWords = (options: CommandOptions, command?: string): string[] =>
+    form ? form.words(command ?? form.name, options).slice(1) : extraVarWords(options)
   const wordsOf = ({ command, options = {}, flags = [], limit }: Command): string[] => {
     const limited = limit ? [...flags, '--limit', limit] : flags
     if (command === undefined)
       return [
         ...repeatedArguments(argv ?? [form!.name, ...sources], limit === undefined),
-        ...[...ownWords(options), ...limited].map(shellWord),
+        ...[...optionWords(options), ...limited].map(shellWord),
       ]
     const words = form
       ? [...form.words(command, options), ...sources]
@@ -42,6 +42,6 @@ export function spellingOf(
     line: (command) =>
       ['tsplay', ...wordsOf(command), ...(command.command ? loginArguments(argv ?? []) : [])].join(' '),
     mention: form ? (command) => ['tsplay', ...wordsOf(command)].join(' ') : playbookSpelling.mention,
-    options: (options) => ownWords(options).map(shellWord).join(' '),
+    options: (options, command) => optionWords(options, command).map(shellWord).join(' '),
   }
 }

@@ -148,8 +148,8 @@ export const helpers: readonly Helper[] = [
   },
   {
     name: 'tsplayOption',
-    signature: 'tsplayOption(variable, value = true)',
-    doc: 'For messages: an option of the current command, as a flag or with -e.',
+    signature: 'tsplayOption(variable, value = true, playbook)',
+    doc: 'For messages: an option of a shipped playbook, by default of the current one, as a flag or with -e.',
     call: optionText,
   },
 ]

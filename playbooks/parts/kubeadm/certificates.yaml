@@ -10,7 +10,8 @@
     - name: Refuse to replace CAs and keys
       assert:
         that: (vars.ca_dir ?? null) === null && !toBool(vars.service_account_key ?? false)
-        fail_msg: ca_dir and service_account_key are only supported with k3s; a new cluster takes cluster_ca_dir. Nothing was changed
+        fail_msg: only k3s supports <%= tsplayOption('ca_dir', 'DIR') %> and <%= tsplayOption('service_account_key') %>. Nothing was changed
+        remedies: ['To create a new cluster with your own CAs, set cluster_ca_dir']
         quiet: true
       run_once: true
 

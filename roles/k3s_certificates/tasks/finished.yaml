@@ -5,5 +5,5 @@
 - name: Show the next steps
   debug:
     msg: >-
-      all hosts have new certificates. Fetch other copies of the kubeconfig again (kubeconfig.yaml)
+      all hosts have new certificates. Fetch other copies of the kubeconfig again with <%= tsplayCommand('kubeconfig') %>
   run_once: true

@@ -7,7 +7,7 @@ export const kubeRestoreRequest = pure((servers: Hosts, agents: Hosts, time: Tex
   const warning = `all changes to the cluster since ${time ?? 'the other servers were lost'} are lost`
   const phase = (action: 'stop' | 'restore' | 'start', hosts: Hosts): Phase => ({
     name: `restore-${action}`,
-    changes: hosts.map((host) => ({ host, action, warning, exempt: 'a restore stops the cluster' })),
+    changes: hosts.map((host) => ({ host, action, warning, exempt: 'the cluster is down' })),
   })
   return {
     phases: [phase('stop', [...agents, ...servers]), phase('restore', servers), phase('start', agents)],

@@ -1,6 +1,12 @@
 import { defineModule, ModuleFailure, z } from 'tsplay'
-import { bool, outputText, path, seconds, shellScript } from 'tsplay/kit'
-import { diskFunction, mebibytes, parseDisks, spaceProblems } from 'tsplay/roles/kube_cluster/lib/disks.js'
+import { bool, outputText, path, refusal, seconds, shellScript } from 'tsplay/kit'
+import {
+  diskFunction,
+  freeSpace,
+  mebibytes,
+  parseDisks,
+  spaceProblems,
+} from 'tsplay/roles/kube_cluster/lib/disks.js'
 import {
   gatewayCommand,
   gatewayFunction,
@@ -46,6 +52,8 @@ const connection = ({ distribution, kubectl, pki, timeout }: Args) => ({
 })
 const limits = ({ timeout }: Args) => ({ timeoutMs: timeout * 2000 })
 
+const findCause = { text: 'Find the cause', command: 'status' }
+
 export const kubeDefragment = defineModule({
   name: 'kube_defragment',
   doc: {
@@ -63,13 +71,15 @@ export const kubeDefragment = defineModule({
     const status = parseMemberStatus(output)
     if (!status?.hasLeader)
       throw new ModuleFailure(
-        status ? 'etcd has no leader' : `etcd does not answer: ${output.trim().split('\n').at(-1)}`,
-        {},
-        'run status.yaml',
+        refusal(
+          status ? 'etcd has no leader' : `etcd does not answer: ${output.trim().split('\n').at(-1)}`,
+          findCause,
+        ),
       )
     // The member writes a second file, with the data that is left after the compaction.
     const [problem] = spaceProblems(parseDisks(output), { [args.datastore]: status.usedKib })
-    if (problem) throw new ModuleFailure(`not enough disk space to defragment etcd: ${problem}`)
+    if (problem)
+      throw new ModuleFailure(refusal(`not enough disk space to defragment etcd: ${problem}`, freeSpace))
     return status
   },
   diff: (_args, { sizeKib, revision }) => ({
@@ -82,7 +92,7 @@ export const kubeDefragment = defineModule({
       const { code, stdout } = await host.run(script)
       const text = outputText(stdout).trim()
       if (code === 0 || tolerated?.test(text)) return text
-      throw new ModuleFailure(`etcd refused ${route}: ${text}`, {}, 'run status.yaml, or repeat the command')
+      throw new ModuleFailure(refusal(`etcd refused ${route}: ${text}`, findCause))
     }
     const spaceAlarms = async (): Promise<{ alarm: string }[]> => {
       const { alarms = [] } = JSON.parse(/^\{.*/m.exec(await request('maintenance/alarm', {}))![0])
@@ -98,9 +108,10 @@ export const kubeDefragment = defineModule({
     const lease = await request('lease/grant', { TTL: 5 }, /./)
     if (lease.includes('"TTL"') && (await spaceAlarms()).length === 0) return {}
     throw new ModuleFailure(
-      'etcd still refuses writes: its data exceeds the quota',
-      {},
-      'raise quota-backend-bytes in the settings of etcd on each server, restart etcd, and repeat the command',
+      refusal('etcd still refuses writes: its data exceeds the quota', {
+        text: 'Raise quota-backend-bytes in the settings of etcd on each server, restart etcd, and repeat the command',
+        repeat: true,
+      }),
     )
   },
 })

@@ -1,6 +1,6 @@
 import { defineModule, ModuleFailure, z } from 'tsplay'
-import { int, joinWords, outputText, path, shellScript } from 'tsplay/kit'
-import { diskFunction, parseDisks, spaceProblems } from 'tsplay/roles/kube_cluster/lib/disks.js'
+import { int, joinWords, outputText, path, refusal, shellScript } from 'tsplay/kit'
+import { diskFunction, freeSpace, parseDisks, spaceProblems } from 'tsplay/roles/kube_cluster/lib/disks.js'
 
 const script = shellScript(
   'kube-space',
@@ -39,11 +39,7 @@ export const kubeSpace = defineModule({
       kib[path] = (kib[path] ?? marginKib) + mb * 1024 + copies * dataKib
     const problems = spaceProblems(parseDisks(output), kib)
     if (problems.length === 0) return {}
-    throw new ModuleFailure(
-      `not enough disk space: ${problems.join('; ')}`,
-      {},
-      'delete files or enlarge the file system, and repeat the command',
-    )
+    throw new ModuleFailure(refusal(`not enough disk space: ${problems.join('; ')}`, freeSpace))
   },
   neverChanges: true,
   diff: () => undefined,

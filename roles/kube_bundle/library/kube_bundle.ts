@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { renameSync, rmSync, writeFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { defineControl, ModuleFailure, z } from 'tsplay'
-import { path, reveal, Secret, tarOfTexts, text } from 'tsplay/kit'
+import { optionText, path, refusal, reveal, Secret, tarOfTexts, text } from 'tsplay/kit'
 import { bundleFiles } from '../lib/files.js'
 
 export const kubeBundle = defineControl({
@@ -55,7 +55,10 @@ function writePrivate(dest: string, content: Buffer): void {
     rmSync(temporary, { force: true })
     const { code } = error as NodeJS.ErrnoException
     throw new ModuleFailure(
-      `cannot write ${dest} (${code}): set bundle to a file in a directory that you can write to`,
+      refusal(
+        `cannot write ${dest} (${code})`,
+        `Give ${optionText('bundle', 'FILE')} a directory that you can write to`,
+      ),
     )
   }
 }

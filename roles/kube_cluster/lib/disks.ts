@@ -1,3 +1,4 @@
+import type { Remedy } from 'tsplay/kit'
 /** The file system that holds a path. */
 export interface Disk {
   readonly path: string
@@ -49,4 +50,9 @@ export function spaceProblems(disks: readonly Disk[], needs: Readonly<Record<str
       return inodes !== null && inodes.free < neededInodes ? `${mount} has ${inodes.free} free inodes` : []
     },
   )
+}
+
+export const freeSpace: Remedy = {
+  text: 'Delete files or enlarge the file system, and repeat the command',
+  repeat: true,
 }

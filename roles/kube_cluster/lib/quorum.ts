@@ -1,4 +1,4 @@
-import { optionText, type Reason, refusal } from 'tsplay/kit'
+import { hostList, optionText, type Reason, refusal } from 'tsplay/kit'
 import type { ClusterNode } from './cluster-view.js'
 
 /** Returns the number of healthy members that etcd needs for a quorum. */
@@ -24,7 +24,7 @@ export function restartProblem(name: string, nodes: readonly Member[]): string |
   const down = membersOf(others).unhealthy.map((node) => node.name)
   return down.length === 0
     ? undefined
-    : `etcd also needs ${down.join(', ')}, which is not Ready or does not vote yet`
+    : `etcd also needs ${hostList(down, { isOrdered: true })}, which is not Ready or does not vote yet`
 }
 
 /** Checks that the remaining members have a quorum and, unless `force` is set, that all of them are healthy. */
@@ -37,7 +37,7 @@ export function removalProblem(stay: readonly Member[], force: boolean): Reason 
   return refusal(
     `${healthy.length} of ${all.length} etcd members would work, and ${quorum} are needed; not working: ${down}`,
     lost
-      ? 'The cluster would stop, so force is not possible'
+      ? 'The cluster would stop, so no option overrides this'
       : `The next failure would stop the cluster; to continue anyway, add ${optionText('force')}`,
     `Repair or remove ${down} first`,
   )

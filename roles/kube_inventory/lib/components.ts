@@ -40,8 +40,8 @@ const needs: ReadonlyMap<string, readonly string[]> = new Map([
 ])
 
 /** Whether a run would fail, or leave out workloads. Other settings merely have no effect without their component. */
-const isEssential = (setting: string, component: string): boolean =>
-  setting === 'cluster_charts' || component === 'traefik'
+const isEssential = (setting: string, component: string, cause: string | undefined): boolean =>
+  setting === 'cluster_charts' || (component === 'traefik' && cause !== 'extra_server_args')
 
 const usualMistakes: ReadonlyMap<string, string> = new Map([
   ['local-path', 'local-storage'],
@@ -110,7 +110,8 @@ export function componentFindings(cluster: Cluster): Finding[] {
       needs.get(at.name)!.flatMap((component) => {
         const cause = disabledBy(component, cluster)
         // A backup or a reset must still run.
-        const report = run.roles.has('kube_addons') && isEssential(at.name, component) ? refusal : noEffect
+        const report =
+          run.roles.has('kube_addons') && isEssential(at.name, component, cause?.name) ? refusal : noEffect
         return cause
           ? report(
               at,

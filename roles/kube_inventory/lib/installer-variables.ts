@@ -69,11 +69,8 @@ export const technoTim: ReadonlyMap<string, Unsupported> = new Map([
 
 /** The variables of PyratLabs' role, and of older releases of k3s-ansible, that have no effect. */
 export const otherInstallers: ReadonlyMap<string, Unsupported> = new Map([
-  ...entries(
-    'k3s_state=installed|started',
-    'the playbooks stop.yaml, start.yaml, prepare.yaml and reset.yaml',
-  ),
-  ...entries('k3s_start_on_boot=true', 'stop.yaml; k3s always starts at boot'),
+  ...entries('k3s_state=installed|started', 'the commands stop, start, prepare and reset'),
+  ...entries('k3s_start_on_boot=true', 'the command stop; k3s always starts at boot'),
   ...entries('k3s_control_node k3s_primary_control_node', 'the group server'),
   ...entries('k3s_build_cluster=true', 'one inventory for each cluster'),
   ...entries(

@@ -111,7 +111,13 @@ export const k8sDrain = defineModule({
       if (togglesCordon) await setCordon(client, 'uncordon', args.name)
       throw drainError(args, eviction)
     }
-    for (const pod of eviction.pods) await evict(client, pod, args.delete_options)
+    for (const [at, pod] of eviction.pods.entries()) {
+      if (host.isInterrupted?.())
+        throw new ModuleFailure([
+          `interrupted; not evicted: ${eviction.pods.slice(at).map(podName).join(', ')}`,
+        ])
+      await evict(client, pod, args.delete_options)
+    }
     const remaining = (await waitForRemoval(client, args, eviction.pods)).map(podName)
     const timeoutWarnings =
       remaining.length > 0 ? [`timeout reached while pods were still running: ${remaining.join(', ')}`] : []

@@ -1,3 +1,4 @@
+import { hostList } from 'tsplay/kit'
 import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { CheckedNode } from './pods.js'
 
@@ -35,7 +36,7 @@ export function checkedNodes(
 /** Returns a note on the nodes that are due, but cannot be checked. */
 export function unreadyNotes(due: readonly string[], nodes: readonly ClusterNode[]): string[] {
   const names = nodes.filter(({ host, ready }) => !ready && due.includes(host ?? '')).map(({ name }) => name)
-  return names.length > 0 ? [`Not checked on ${names.join(', ')}: not Ready.`] : []
+  return names.length > 0 ? [`Not checked on ${hostList(names, { isOrdered: true })}: not Ready.`] : []
 }
 
 /** Pairs each node with the next few in a ring, so that each one sends and receives. Up to five nodes give all pairs. */

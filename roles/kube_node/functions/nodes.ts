@@ -38,15 +38,16 @@ export const kubeMarksPhase = pure((spec: Spec, state: State, hosts: Hosts): Pha
   }
 })
 
-/** Formats one line per node with its name, readiness, roles and release. */
+/** Formats the nodes as `kubectl get nodes` does. */
 export const kubeNodeTable = pure(
   (nodes: readonly Pick<KnownNode, 'name' | 'ready' | 'version' | 'labels'>[]) =>
-    alignColumns(
-      nodes.map(({ name, ready, version, labels = {} }) => {
+    alignColumns([
+      ['NODE', 'STATUS', 'ROLES', 'VERSION'],
+      ...nodes.map(({ name, ready, version, labels = {} }) => {
         const roles = Object.keys(labels).flatMap(
           (key) => /^node-role\.kubernetes\.io\/(.*)/.exec(key)?.[1] ?? [],
         )
         return [name, ready ? 'Ready' : 'NotReady', roles.join(',') || 'agent', version ?? '']
       }),
-    ),
+    ]),
 )

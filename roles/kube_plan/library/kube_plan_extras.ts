@@ -44,7 +44,7 @@ export const kubePlanExtras = defineControl({
           names.delete,
         )
       : []
-    if (problem !== undefined) throw new ModuleFailure(problem)
+    if (problem !== undefined) throw new ModuleFailure([problem])
     const earlier = (scope.lookup('kube_plan_extras')?.value ?? []) as readonly Extras[]
     const objects = (['apply', 'delete'] as const).flatMap((action) =>
       names[action].map((name) => ({ action, name, ...(action === 'delete' && { loses: true }) })),

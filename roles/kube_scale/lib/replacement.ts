@@ -1,4 +1,4 @@
-import { optionText, type Reason } from 'tsplay/kit'
+import { hostList, optionText, type Reason } from 'tsplay/kit'
 import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { choosePool, type PoolRequest } from 'tsplay/roles/kube_remove/lib/pool.js'
 import { type PoolSizes, sizesProblem } from 'tsplay/roles/kube_remove/lib/pool-sizes.js'
@@ -28,10 +28,10 @@ export interface Replacement {
 /** Splits a pool into old and other hosts. The size is never read from the cluster: an interrupted run leaves extra nodes. */
 export function dividePool(request: ReplacementRequest): DividedPool | { problem: Reason } {
   const { groups, pool, sizes } = request
-  if (pool === null || request.old.length === 0)
-    return {
-      problem: `name the pool and its old hosts: add ${optionText('pool', 'GROUP')} ${optionText('old', 'GROUP')} or ${optionText('old', 'HOST,HOST')}`,
-    }
+  const oldHosts = `${optionText('old', 'GROUP')} or ${optionText('old', 'HOST,HOST')}`
+  if (pool === null)
+    return { problem: `name the pool and its old hosts: add ${optionText('pool', 'GROUP')}, and ${oldHosts}` }
+  if (request.old.length === 0) return { problem: `name the old hosts of the pool: add ${oldHosts}` }
   const chosen = choosePool(request)
   if ('problem' in chosen) return chosen
   const size = request.replicas ?? sizes.find(([name]) => name === pool)?.[1]
@@ -86,17 +86,15 @@ export function successorsProblem(
   const leaving = old.filter((host) => nodeOf.has(host))
   const cordoned = successors.filter((host) => nodeOf.get(host)?.cordoned)
   if (cordoned.length > 0 && leaving.length > 0)
-    return `cordoned nodes cannot take pods: ${cordoned.join(', ')}. Uncordon them, or add them to old`
+    return `cordoned nodes cannot take pods: ${hostList(cordoned)}. Uncordon them, or add them to ${optionText('old', 'HOSTS')}`
   if (joined) {
     const failed = successors.filter((host) => !nodeOf.has(host) || !inRun.has(host))
     return failed.length > 0
-      ? `these hosts have not joined, or have failed: ${failed.join(', ')}. Correct the cause or add them to old, and repeat the command`
+      ? `these hosts have not joined, or have failed: ${hostList(failed)}. Correct the cause or add them to ${optionText('old', 'HOSTS')}, and repeat the command`
       : undefined
   }
   const excluded = [...successors, ...leaving].filter((host) => !inRun.has(host))
-  return excluded.length > 0
-    ? `--limit excludes ${excluded.join(', ')}: add the pool to the limit`
-    : undefined
+  return excluded.length > 0 ? `--limit excludes ${hostList(excluded)}: add the pool to the limit` : undefined
 }
 
 /** Plans the first half of a replacement: the successors join, and no node is removed. */

@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import { optionText } from 'tsplay/kit'
 import { isNameOf, type Kubeconfig } from 'tsplay/roles/kube_kubeconfig/lib/kubeconfig.js'
 import {
   type ClusterObject,
@@ -85,6 +86,8 @@ export const k3sPersonReport = pure(
       : []),
     ...(access.length > 0
       ? access.map((line) => `access: ${line}`)
-      : [`no binding names ${request.user}: add -e role=ROLE -e namespace=NAMESPACE`]),
+      : [
+          `no binding names ${request.user}: add ${optionText('role', 'ROLE')} ${optionText('namespace', 'NAMESPACE')}`,
+        ]),
   ],
 )

@@ -1,4 +1,12 @@
-import { commandText, optionText, type Reason, refusal, versionCompare, wrongSetting } from 'tsplay/kit'
+import {
+  commandText,
+  hostList,
+  optionText,
+  type Reason,
+  refusal,
+  versionCompare,
+  wrongSetting,
+} from 'tsplay/kit'
 import { minorOfEtcd, missedEtcdStep } from 'tsplay/roles/kube_cluster/lib/etcd.js'
 import { allServersProblems } from 'tsplay/roles/kube_plan/lib/rules/servers.js'
 import type { Member } from './members.js'
@@ -15,7 +23,7 @@ function clusterProblems({ hosts, servers, mode }: PlanRequest, plan: Plan): Rea
     const excluded = allServersProblems('a new cluster', servers, run)
     if (excluded.length > 0 || nodes.length === 0) return excluded
     return [
-      `no server has a cluster, but ${nodes.join(', ')} joined one: run ${commandText('reset')}. To restore that cluster, first run ${commandText('cluster')} for the servers only (--limit)`,
+      `no server has a cluster, but ${hostList(nodes)} joined one: run ${commandText('reset')}. To restore that cluster, first run ${commandText('cluster')} for the servers only (--limit)`,
     ]
   }
   const foreign = hosts.filter(({ server, facts }) => server && facts.foreign).map(({ host }) => host)
@@ -115,7 +123,7 @@ function driftProblems(host: PlannedHost, { force }: PlanRequest, plan: Plan): R
   return host.facts.edited.map(
     (file) =>
       `${host.host}: /etc/kubernetes/manifests/${file} was edited, and kubeadm would drop the edit. Compare it with /etc/kubernetes/tsplay/manifests/${file}, ` +
-      `move the edit to kubeadm_cluster_config or kubeadm_patches, and then run ${commandText('cluster')}, with ${optionText('force')} to drop the edit`,
+      `move the edit to kubeadm_cluster_config or kubeadm_patches, and then run ${commandText('apply')}. ${optionText('force', true, 'apply')} drops the edit`,
   )
 }
 

@@ -1,9 +1,9 @@
-import { commandText, type Reason, refusal, versionCompare, wrongSetting } from 'tsplay/kit'
+import { commandText, hostList, type Reason, refusal, versionCompare, wrongSetting } from 'tsplay/kit'
 import { minorOfEtcd, missedEtcdStep } from 'tsplay/roles/kube_cluster/lib/etcd.js'
 import { answerOf, hasMember, labelOf } from './look.js'
 import type { EtcdHost, EtcdPlan, EtcdRequest } from './types.js'
 
-const list = (hosts: readonly { host: string }[]): string => hosts.map(({ host }) => host).join(', ')
+const list = (hosts: readonly { host: string }[]): string => hostList(hosts.map(({ host }) => host))
 const restoreAdvice = (): string =>
   `give the group the hosts that should run etcd, and run ${commandText('restore')}`
 

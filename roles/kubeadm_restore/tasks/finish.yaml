@@ -21,7 +21,7 @@
   when: "['bridge', 'flannel'].includes(kubeadm_pod_network)"
 
 - name: Show nodes that are not in the inventory
-  debug: { msg: "the backup has nodes that this run has not restored: <%= kubeadm_stale.join(', ') %>. scale.yaml -e prune=true removes those that are not in the inventory" }
+  debug: { msg: "the backup has nodes that this run has not restored: <%= kubeadm_stale.join(', ') %>. To remove those that are not in the inventory, add <%= tsplayOption('prune', true, 'scale') %> to <%= tsplayCommand('scale') %>" }
   vars:
     kubeadm_stale: <%= kube_answers[0].nodes.map(node => node.name).filter(name => !ansible_play_hosts.some(host => hostvars[host].kubeadm_node_name === name)) %>
   run_once: true

@@ -27,6 +27,8 @@ export const former = defineControl({
       nodes.find(({ name }) => name === given.name) ?? null,
       marks,
     )
-    return { fields: { labels, schedulable, differs: settings.length > 0, lines: kubeNodeTable(nodes) } }
+    return {
+      fields: { labels, schedulable, differs: settings.length > 0, lines: kubeNodeTable(nodes).slice(1) },
+    }
   },
 })

@@ -25,7 +25,7 @@ async function reachGoal({
   const last = await follow(refused)
   expect(refused.code, refused.text).toBe(code)
   expect(refused.text).not.toMatch(
-    /@failed|planted-secret|any_errors_fatal|^ +tsplay .*--(discard|force|confirm)/m,
+    /@failed|planted-secret|any_errors_fatal|tsplay [a-z-]+( --?\S+( [^-\s]\S*)?)* --(discard|force|confirm)/m,
   )
   if (isUnexpected) expect(refused.text).toMatch(/task: .*roles\//)
   else expect(refused.text).not.toMatch(code === 5 ? /task: / : /task: |to try again|to continue from/)

@@ -1,4 +1,4 @@
-import { commandText, type Problem, type Reason, refusal } from 'tsplay/kit'
+import { type Problem, type Reason, refusal } from 'tsplay/kit'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import type { Request } from '../input/request.js'
 import { isChart } from '../kinds.js'
@@ -13,6 +13,7 @@ import { someOf } from './names.js'
 import { type Entries, entriesOf } from './ownership.js'
 import { policyWarnings } from './policy.js'
 import type { Deletion, Removals } from './removal/decide.js'
+import { discardAdvice } from './removal/decide.js'
 import { planRemovals } from './removals.js'
 import { autoscalerWarnings, scalingLosses } from './replicas.js'
 import type { Situation } from './situation.js'
@@ -186,12 +187,7 @@ export function planOf(forecast: Forecast): Plan {
       ...rerunProblems(forecast),
       ...removals.refusals,
       ...(losses.length > 0
-        ? [
-            refusal(
-              `scaling down would delete ${losses.join(', ')}`,
-              `To accept that, run ${commandText('apply', { discard_data: true })}`,
-            ),
-          ]
+        ? [refusal(`scaling down would delete ${losses.join(', ')}`, `To accept that, ${discardAdvice()}`)]
         : []),
     ],
   }

@@ -1,3 +1,4 @@
+import { hostList } from 'tsplay/kit'
 import { minorOf, oldestFirst, type Release } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import { changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Cluster } from '../cluster.js'
@@ -43,7 +44,7 @@ export function apiWarnings(cluster: Cluster, request: Request): string[] {
   return [
     ...[...witnesses].map(
       ([api, servers]) =>
-        `${release} removes ${api}, which a client has requested (counted by ${servers.join(', ')}): update that client first`,
+        `${release} removes ${api}, which a client has requested (counted by ${hostList(servers, { isOrdered: true })}): update that client first`,
     ),
     ...unread.map(
       (host) => `the metrics of ${host} cannot be read, so clients may use APIs that ${release} removes`,

@@ -1,4 +1,4 @@
-import { type Reason, refusal } from 'tsplay/kit'
+import { hostList, type Reason, refusal } from 'tsplay/kit'
 import {
   type InventoryHost,
   type ServerAnswer,
@@ -55,7 +55,7 @@ export function limitProblem(request: ResetRequest): Reason | undefined {
     return needed.length === 0
       ? undefined
       : refusal(
-          `none of ${servers.join(', ')} answers, so it is unknown whether their cluster needs ${needed.join(', ')}`,
+          `none of ${hostList(servers, { isOrdered: true })} answers, so it is unknown whether their cluster needs ${hostList(needed, { isOrdered: true })}`,
           { text: 'Find the cause', command: 'status' },
         )
   }
@@ -63,7 +63,7 @@ export function limitProblem(request: ResetRequest): Reason | undefined {
   return members.length === 0
     ? undefined
     : refusal(
-        `${members.join(', ')}: still a node of the remaining cluster, which would keep it`,
+        `${hostList(members, { isOrdered: true })}: still a node of the remaining cluster, which would keep it`,
         ...members.map((node) => ({
           text: `Remove ${node} from the cluster, and reset its host`,
           command: 'remove-node',
@@ -85,7 +85,7 @@ function strandedProblem(
   if (stranded.length === 0) return undefined
   const loss = externalDatabase ? 'removes the last API server' : 'destroys the datastore'
   return refusal(
-    `a reset of ${servers.join(', ')} ${loss} of the nodes that --limit excludes: ${stranded.join(', ')}`,
+    `a reset of ${hostList(servers, { isOrdered: true })} ${loss} of the nodes that --limit excludes: ${hostList(stranded, { isOrdered: true })}`,
     'To reset them too, leave out --limit',
   )
 }

@@ -1,4 +1,4 @@
-import { type Reason, refusal } from 'tsplay/kit'
+import { hostList, type Reason, refusal } from 'tsplay/kit'
 import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
 
 /**
@@ -7,7 +7,7 @@ import type { Hosts } from 'tsplay/roles/kube_cluster/lib/types.js'
  * @param active the hosts of the run that have not failed
  */
 export function allServersProblems(change: string, servers: Hosts, run: Hosts, active = run): Reason[] {
-  const excluded = servers.filter((host) => !run.includes(host)).join(', ')
+  const excluded = hostList(servers.filter((host) => !run.includes(host)))
   if (excluded)
     return [
       refusal(`${change} needs all servers, but --limit excludes ${excluded}`, {
@@ -16,7 +16,7 @@ export function allServersProblems(change: string, servers: Hosts, run: Hosts, a
         limit: null,
       }),
     ]
-  const failed = servers.filter((host) => !active.includes(host)).join(', ')
+  const failed = hostList(servers.filter((host) => !active.includes(host)))
   return failed
     ? [
         refusal(`${change} needs all servers, but ${failed} has failed`, {

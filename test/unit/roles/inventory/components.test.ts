@@ -17,6 +17,12 @@ it.each<Record<string, string | null>>([
     'prune_nodes: true': "warning: 'prune_nodes' in the inventory .*--prune",
     'discard_data: false': null,
   },
+  {
+    'discard_sources: [db]': "warning: 'discard_sources' in the inventory .*with their data",
+    'rerun_jobs: []': null,
+    'extra_server_args: --disable=traefik': null,
+    'k3s_traefik_values: { a: 1 }': 'warning: .*needs traefik',
+  },
 ])('reports components and consent at their lines: %#', (lines) => {
   expect(findings(cluster(...Object.keys(lines))).sort()).toEqual(
     Object.values(lines).flatMap((text, at) =>

@@ -56,5 +56,9 @@ it('formats a node with its readiness, roles and release', () => {
       { name: 'a1', ready: true, version: 'v2' },
       { name: 's1', ready: false, version: 'v1', labels },
     ]),
-  ).toEqual(['a1  Ready     agent               v2', 's1  NotReady  control-plane,etcd  v1'])
+  ).toEqual([
+    'NODE  STATUS    ROLES               VERSION',
+    'a1    Ready     agent               v2',
+    's1    NotReady  control-plane,etcd  v1',
+  ])
 })

@@ -36,7 +36,7 @@ describe('the request', () => {
 
   it.each<[Partial<ReplacementRequest>, RegExp]>([
     [{ pool: null }, /name the pool/],
-    [{ old: [] }, /name the pool and its old hosts/],
+    [{ old: [] }, /name the old hosts of the pool/],
     [{ pool: 'server' }, /servers are not a pool/],
     [{ sizes: [] }, /the size of web is not known/],
     [{ replicas: 1 }, /contradicts the inventory/],

@@ -1,4 +1,4 @@
-import { commandText, type Problem, type Reason, refusal } from 'tsplay/kit'
+import { commandText, optionText, type Problem, type Reason, refusal } from 'tsplay/kit'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
 import { addonOf, addonSelector, isChart, isChartConfig, isRelease, releaseOf } from '../../kinds.js'
 import type { Entry } from '../../state/record.js'
@@ -51,8 +51,9 @@ export const noRemovals = (): Removals => ({
   refusals: [],
 })
 
-export const discardAdvice = (name: string): string =>
-  `run ${commandText('apply', { discard_sources: name }, null)}`
+/** Names the consent for one source, or for all. An option that loses data is never part of a command to copy. */
+export const discardAdvice = (source?: string): string =>
+  `add ${optionText(source === undefined ? 'discard_data' : 'discard_sources', source, 'apply')} to ${commandText('apply')}`
 
 export const isConsented = ({ request }: Situation, source?: LeavingSource): boolean =>
   request.scope === 'all' && (request.discard_data || Boolean(source?.consents.length))
@@ -76,8 +77,8 @@ export class Decisions {
       .flatMap(this.inquiry.losses)
       .map((name) => (own.length === 1 && name === own[0] ? 'its content' : name))
     if (data.length > 0 && !isConsented(this.situation, source))
-      return `To delete it with ${someOf(data, 5)}, ${source && !source.isPartial ? discardAdvice(source.name) : `run ${commandText('apply', { discard_data: true }, null)}`}`
-    if (!isInScope) return 'To delete it, run tsplay apply without --limit'
+      return `To delete it with ${someOf(data, 5)}, ${discardAdvice(source?.isPartial ? undefined : source?.name)}`
+    if (!isInScope) return `To delete it, run ${commandText('apply')} without --limit`
     const needed = objects.filter((live) => !isChart(live)).flatMap(this.inquiry.dependents)
     return needed.length > 0 ? `Its deletion would take the requested ${someOf(needed)} with it` : undefined
   }
