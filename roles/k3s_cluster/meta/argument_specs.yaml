@@ -1,6 +1,6 @@
 argument_specs:
   main:
-    short_description: Variables that all roles of a k3s cluster share. It has no tasks.
+    short_description: Variables and task files that all roles of a k3s cluster share.
     options:
       k3s_version: { type: str, description: 'The release, such as v1.37.1+k3s1. Without it and k3s_channel, nodes keep the release that they have.' }
       k3s_channel: { type: str, description: 'Without k3s_version: install the newest release of a channel, which is stable, latest or a minor such as v1.37.' }
