@@ -38,6 +38,14 @@ export const kubeIngressPorts = pure((services?: Output): string[] | null =>
     : null,
 )
 
+/** Whether to read the ports again, because the run waits for a Service of the ingress, or only for the API. */
+export const kubeLacksIngressPorts = pure(
+  (services: Output, awaitsIngress?: boolean, awaitsApi?: boolean): boolean => {
+    const ports = kubeIngressPorts(services)
+    return awaitsIngress ? !ports?.length : awaitsApi === true && ports === null
+  },
+)
+
 function hasOpenPorts({ firewall_web_loaded: loaded, firewall_services: services }: WebVariables): boolean {
   if (loaded?.stdout === undefined) return false
   const closed = elementsOf(loaded.stdout, 'ports')

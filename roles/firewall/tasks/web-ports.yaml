@@ -10,8 +10,6 @@
   failed_when: false
   ignore_unreachable: true
   register: firewall_services
-  until: >-
-    (vars.firewall_awaits_ingress ? kubeIngressPorts(firewall_services)?.length > 0 : !vars.firewall_awaits_api || firewall_services.rc === 0) ||
-    firewall_services.attempts >= cluster_timeout_factor * 60
+  until: "!kubeLacksIngressPorts(firewall_services, vars.firewall_awaits_ingress, vars.firewall_awaits_api) || firewall_services.attempts >= cluster_timeout_factor * 60"
   retries: <%= 60 * cluster_timeout_factor %>
   delay: 3

@@ -16,7 +16,7 @@ it.each([
   [{ k3s_external_database: true }, /an external database/],
   [{}, /add one of/],
   [{ backup: 'b', snapshot: 'latest' }, /add one of/],
-  [{ from: 's9' }, /must be different servers of the inventory \(s1, s2\)/],
+  [{ from: 's9' }, /must name different servers of the inventory \(s1, s2\)/],
 ])('explains why a restore cannot start: %j', (given, expected) => {
   const none = {
     k3s_external_database: false,
