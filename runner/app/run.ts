@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events'
 import { playbookSpelling, useSpelling } from '../advice.js'
 import type { Run } from '../engine/context.js'
+import { createDigests, type Digests } from '../engine/digests.js'
 import { createConnections } from '../engine/host/connections.js'
 import { playHosts } from '../engine/play/play.js'
 import { type Answers, withInputErrors } from '../engine/prompts.js'
@@ -174,10 +175,11 @@ async function executeAll(
 ): Promise<ExitCode> {
   const logins = createLogins(options, context)
   const answers: Answers = new Map()
+  const digests = createDigests()
   const { disk, read, watch } = sources
   const loaded: Loaded = {
     run: (each, itsContext, intercept) =>
-      execute(plan, sources, each, itsContext, { logins, answers, intercept }),
+      execute(plan, sources, each, itsContext, { logins, answers, digests, intercept }),
     files: [...read.keys()],
     watch,
     editedFiles: () =>
@@ -233,7 +235,12 @@ async function execute(
   { files, watch, keyring, python, read, originalOptions }: Sources,
   options: AppOptions,
   context: ProcessContext,
-  { logins, answers, intercept }: { logins: Logins; answers: Answers; intercept: Interceptor | undefined },
+  {
+    logins,
+    answers,
+    digests,
+    intercept,
+  }: { logins: Logins; answers: Answers; digests: Digests; intercept: Interceptor | undefined },
 ): Promise<ExitCode> {
   const folder = options.printManifests ? undefined : journalOf(options, context)
   const {
@@ -294,7 +301,7 @@ async function execute(
       const inventories = Object.fromEntries(files.inventoryAnswers!)
       return await runOnKubernetes(run, { options: originalOptions, keyring, read, inventories }, context)
     }
-    return await executeRun(record ? { ...run, progress: record.progress } : run, files, answers)
+    return await executeRun(record ? { ...run, progress: record.progress } : run, files, answers, digests)
   } finally {
     saveFacts?.()
     run.store.close()

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { closeSync, readSync } from 'node:fs'
 import { isAbsolute, resolve } from 'node:path'
 import { Readable } from 'node:stream'
-import { createReadStream, openSync, readFileSync, statSync } from '../disk.js'
+import { openSync, readFileSync } from '../disk.js'
 import { type Diagnostic, formatDiagnostic, InputError } from '../errors.js'
 import type { Compiled, Scope } from '../expression/compiled.js'
 import { compileTemplate } from '../expression/index.js'
@@ -16,20 +16,20 @@ import { searchFolders } from '../playbook/read/search.js'
 import { isVaulted } from '../secrets/vault/envelope.js'
 import { formatPosition } from '../source.js'
 import { fileMemo } from '../syntax/file-memo.js'
-import { type Files, stampOf } from '../syntax/files.js'
+import type { Files } from '../syntax/files.js'
 import { type IncludedVars, readIncludedVars, type VarsRequest } from '../vars/include.js'
+import type { Digest, Digests } from './digests.js'
 import { createSharedReads } from './host/shared-reads.js'
 import { withTemplateNames } from './variables/template.js'
 
-/** Gives modules access to files on the controller. Caches digests, templates and variables until their files change. */
+/** Gives modules access to files on the controller. Caches templates and variables until their files change. */
 export interface ControllerFactory {
   for(task: Task, playbookDir: string, scope: Scope): Controller
   /** Reads variable files for `include_vars`. @throws ModuleFailure listing the errors in the files */
   variables(request: VarsRequest, task: Task, playbookDir: string): IncludedVars
 }
 
-export function createControllers(files: Files): ControllerFactory {
-  const digests = new Map<string, { readonly stamp: string; readonly digest: Promise<Digest> }>()
+export function createControllers(files: Files, digests: Digests): ControllerFactory {
   const compiled = fileMemo<Compiled>(files)
   const included = fileMemo<IncludedVars>(files)
   const template = (path: string, syntax: Syntax, isTaskInJinja: boolean): Compiled =>
@@ -40,14 +40,7 @@ export function createControllers(files: Files): ControllerFactory {
     // Read synchronously, so that the script that needs the content is sent together with those of other tasks.
     readFile: async (path) => readFileSync(path),
     stream: createSharedReads(),
-    digest(path) {
-      const stamp = stampOf(statSync(path, { throwIfNoEntry: false }))
-      const known = digests.get(path)
-      if (known?.stamp === stamp) return known.digest
-      const digest = digestFile(path)
-      digests.set(path, { stamp, digest })
-      return digest
-    },
+    digest: digests,
   }
 
   return {
@@ -149,22 +142,7 @@ function isVaultFile(path: string): boolean {
 const readDecrypted = (path: string, files: Files): Buffer | undefined =>
   isVaultFile(path) ? files.openVaulted?.(path, readFileSync(path, 'utf8')) : undefined
 
-interface Digest {
-  readonly size: number
-  readonly sha256: string
-}
-
 const digestOfDecrypted = async (content: Buffer): Promise<Digest> => ({
   size: content.length,
   sha256: createHash('sha256').update(content).digest('hex'),
 })
-
-async function digestFile(path: string): Promise<Digest> {
-  const hash = createHash('sha256')
-  let size = 0
-  for await (const chunk of createReadStream(path)) {
-    hash.update(chunk as Buffer)
-    size += (chunk as Buffer).length
-  }
-  return { size, sha256: hash.digest('hex') }
-}

@@ -11,6 +11,7 @@ import { withCurrentVars } from '../playbook/read/vars-files.js'
 import type { Files } from '../syntax/files.js'
 import type { Run } from './context.js'
 import { createControllers } from './controller.js'
+import type { Digests } from './digests.js'
 import {
   activeHosts,
   batchOf,
@@ -30,9 +31,15 @@ import { taskScope } from './variables/scope.js'
  * Runs every play. Errors that can be detected without a host are reported first, such as a pattern that matches nothing
  * or a prompt that cannot be answered.
  * @param answers those of the command's earlier runs, which are not asked for again; this run adds its own
+ * @param digests likewise, so that a plan and its run hash a file once
  * @throws InputError for invalid input, before the first task
  */
-export async function executeRun(fullRun: Run, files: Files, answers: Answers): Promise<ExitCode> {
+export async function executeRun(
+  fullRun: Run,
+  files: Files,
+  answers: Answers,
+  digests: Digests,
+): Promise<ExitCode> {
   const started = performance.now()
   const { hosts, limits } = await beforeRun(fullRun, answers)
   const { shard } = fullRun.options
@@ -45,7 +52,7 @@ export async function executeRun(fullRun: Run, files: Files, answers: Answers): 
     playbooks: run.plan.playbooks,
     ...(shard && { shard: shardName(shard) }),
   })
-  const { targetedHosts, isComplete } = await runPlays(run, hosts, limits, answers, files)
+  const { targetedHosts, isComplete } = await runPlays(run, hosts, limits, answers, files, digests)
   const stats = Object.fromEntries(
     hostsIn(
       shard,
@@ -116,8 +123,9 @@ async function runPlays(
   limits: readonly PlayLimits[],
   answers: Answers,
   files: Files,
+  digests: Digests,
 ): Promise<{ readonly targetedHosts: ReadonlySet<string>; readonly isComplete: boolean }> {
-  const controllers = createControllers(files)
+  const controllers = createControllers(files, digests)
   const targetedHosts = new Set(hosts.flatMap((names) => names ?? []))
   for (const [index, planned] of run.plan.plays.entries()) {
     const { play, problem: unreadable } = currentPlay(planned, files)

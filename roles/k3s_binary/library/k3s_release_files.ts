@@ -114,7 +114,7 @@ const readLists = (files: readonly string[], { readFile }: Control['files']): Pr
       .map(async (path) => ({ path, text: (await readFile(path)).toString('utf8') })),
   )
 
-/** Returns the SHA-256 of each file. Digests are cached for the run and shared with the `copy` module. */
+/** Returns the SHA-256 of each file. Digests are cached for the command and shared with the `copy` module. */
 const sumsOf = (files: readonly string[], { digest }: Control['files']) =>
   Promise.all(files.map(async (path) => ({ path, sum: (await digest(path)).sha256 })))
 

@@ -58,7 +58,7 @@ export interface Controller {
   find(kind: 'files' | 'templates', path: string): string
   readFile(path: string): Promise<Buffer>
   stream(path: string): Readable
-  /** Returns a file's size in bytes and hex SHA-256, cached for the run. */
+  /** Returns a file's size in bytes and hex SHA-256, cached for the command. */
   digest(path: string): Promise<{ size: number; sha256: string }>
   /** Whether reading the file decrypts a vault. Its content must then stay out of all output. */
   isSecret?(path: string): boolean

@@ -1,10 +1,11 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { runApp } from '../../../runner/app/run.js'
 import { playbookRun } from '../../../runner/cli/commands/playbook.js'
 import { playbookCommand } from '../../../runner/cli/playbook-commands.js'
+import * as disk from '../../../runner/disk.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
 const applyRun = (argv: string[]) => playbookRun(playbookCommand('apply')!, argv, process.cwd())
@@ -30,6 +31,25 @@ it('the real run inherits no host, group or variable from check mode', async () 
   const playbooks = [join(dir, 'apply.yaml')]
   expect(await runApp({ ...options, playbooks }, { ...context, stop: signal, abort: signal })).toBe(0)
   expect(readFileSync(join(dir, 'seen'), 'utf8')).toBe('a||')
+})
+
+it('hashes a source once for the plan and the run', async () => {
+  const cwd = temporaryFolder({
+    input: 'content',
+    'apply.yaml':
+      '- hosts: a\n  gather_facts: false\n  tasks:\n    - copy: { src: input, dest: <%= playbook_dir %>/out }\n',
+  })
+  const open = vi.spyOn(disk, 'open')
+  onTestFinished(() => open.mockRestore())
+  const [stream, { signal }] = [{ write: () => undefined }, new AbortController()]
+  const context = { stdout: stream, stderr: stream, colour: false, cwd, interrupt: () => undefined }
+  const { options } = applyRun(['-i', 'a,', '-c', 'local', '--yes'])
+  await runApp(
+    { ...options, playbooks: [join(cwd, 'apply.yaml')] },
+    { ...context, stop: signal, abort: signal },
+  )
+  expect(readFileSync(join(cwd, 'out'), 'utf8')).toBe('content')
+  expect(open.mock.calls.filter(([path]) => path === join(cwd, 'input'))).toHaveLength(1)
 })
 
 it.each(['src: input', `content: "<%= readFile(playbook_dir + '/input') %>"`])(
