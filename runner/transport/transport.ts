@@ -94,6 +94,8 @@ export interface Script {
   readonly repeatable?: boolean
   /** Whether the script may change the host, and so requires the run's lock. */
   readonly exclusive?: boolean
+  /** Whether the script only reads, and may run in another shell at the same time as the host's other scripts. */
+  readonly independent?: boolean
 }
 
 /** The output of a script. `truncated` is set if it exceeded the size limit. */

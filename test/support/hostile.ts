@@ -87,6 +87,9 @@ const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
   kubeadm_cluster_settings: [{ kubectl: '/bin/false', bin: '/bin' }],
   kubeadm_node_settings: [{ cluster: {} }],
   kubeadm_setting_changes: [{ files: [{ dest: '/x', content: 'x' }] }],
+  kubeadm_images: [
+    { runtime: 'crio', directory: '$DIR/d', images: [{ name: 'x', src: 'run.sh', record: 'y' }] },
+  ],
   kubeadm_leave: [{ nodes: [{ name: 'x', addresses: ['x'], server: true }] }],
   kubeadm_quorum: [{ name: 'x', addresses: ['x'] }],
   kubeadm_step: [{ src: 'run.sh', installation: { bin: '/bin', timeout: 1 } }],

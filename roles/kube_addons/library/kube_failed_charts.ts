@@ -1,5 +1,5 @@
 import { defineModule, z } from 'tsplay'
-import { bool, type Problem, problemText, refusal, seconds } from 'tsplay/kit'
+import { bool, independentReads, type Problem, problemText, refusal, seconds } from 'tsplay/kit'
 import { kubectl, kubectlLine } from 'tsplay/roles/kube_modules/lib/args.js'
 import { type Client, getObjects } from 'tsplay/roles/kube_modules/lib/client.js'
 import type { KubeObject } from 'tsplay/roles/kube_modules/lib/manifest.js'
@@ -8,9 +8,9 @@ import { unfinishedProblem } from '../lib/plan/chart-problems.js'
 import { unfinishedState } from '../lib/plan/charts.js'
 import { isPolicyOnly } from '../lib/plan/ownership.js'
 import { Cluster } from '../lib/state/cluster.js'
-import { jobError, jobOf } from '../lib/state/jobs.js'
+import { jobError, jobOf, readJobs } from '../lib/state/jobs.js'
 import { readRecord, recordObject } from '../lib/state/record.js'
-import { readHelmCharts, readMore } from '../lib/state/survey.js'
+import { listHelmCharts, readMore } from '../lib/state/survey.js'
 
 /** Helm creates a missing object again in any upgrade. */
 function repairOf(chart: KubeObject): string {
@@ -50,9 +50,15 @@ export const kubeFailedCharts = defineModule({
     kubectl,
     timeout: seconds.default(60).describe('Time limit of each request, in seconds.'),
   }),
+  canPrefetch: true,
   async probe(host, { controller, kubectl, timeout }) {
-    const [client, cluster] = [{ host, kubectl: kubectlLine(kubectl), timeout }, new Cluster()]
-    if (controller) await readHelmCharts(client, cluster)
+    const client = { host: independentReads(host), kubectl: kubectlLine(kubectl), timeout }
+    const cluster = new Cluster()
+    const [found, jobs] = controller
+      ? await Promise.all([listHelmCharts(client), readJobs(client)])
+      : [[], []]
+    cluster.add(found)
+    cluster.jobs = jobs
     const [stored] = controller ? [] : await getObjects(client, [recordObject({ entries: [], files: [] })])
     const recorded = readRecord(stored ? JSON.stringify(stored) : '').entries.map(({ object }) => object)
     const charts = [...cluster.all().filter(isHelmChart), ...recorded.filter(isRelease)]

@@ -33,6 +33,12 @@
   when: inventory_hostname === kube_status_answered
   register: kube_status_charts
 
+# These reads are prefetched while the charts are read.
+- name: Read the cgroup drivers
+  include_role: { name: cgroup_driver, tasks_from: effective.yaml }
+  vars: { cgroup_asked_host: <%= kube_status_answered ?? inventory_hostname %>, cgroup_kubelet_retries: 0 }
+  when: kube_status_is_node
+
 - name: Look for values that Traefik ignores
   kube_traefik_info: { kubectl: <%= kube_kubectl %>, timeout: <%= 10 * cluster_timeout_factor %> }
   failed_when: false
@@ -40,11 +46,6 @@
   register: kube_status_traefik
 
 - include_role: { name: kube_distribution, tasks_from: members }
-
-- name: Read the cgroup drivers
-  include_role: { name: cgroup_driver, tasks_from: effective.yaml }
-  vars: { cgroup_asked_host: <%= kube_status_answered ?? inventory_hostname %>, cgroup_kubelet_retries: 0 }
-  when: kube_status_is_node
 
 - include_role: { name: firewall, tasks_from: web-status }
   when: kubeWebMode(hostvars[inventory_hostname]) === 'enforced' && kube_status_is_node

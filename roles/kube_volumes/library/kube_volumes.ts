@@ -1,5 +1,13 @@
 import { defineModule, ModuleFailure, type ProbeHost, z } from 'tsplay'
-import { joinWords, outputLines, outputText, refusal, seconds, shellScript } from 'tsplay/kit'
+import {
+  independentReads,
+  joinWords,
+  outputLines,
+  outputText,
+  refusal,
+  seconds,
+  shellScript,
+} from 'tsplay/kit'
 import { kubectl, kubectlFunction, kubectlLine, retryFunction } from 'tsplay/roles/kube_modules/lib/args.js'
 import {
   isLonghorn,
@@ -38,7 +46,7 @@ const nodeColumns = [
 
 /** Runs `kubectl get`. The output is empty if the cluster has no Longhorn, and so no resource `replicas`. */
 async function get(host: ProbeHost, given: Args, ...words: string[]): Promise<Buffer> {
-  const { stdout } = await host.query(
+  const { stdout } = await independentReads(host).query(
     script(
       {
         kubectl: kubectlLine(given.kubectl),
@@ -72,8 +80,12 @@ export const kubeVolumes = defineModule({
   },
   args,
   async probe(host, given: Args) {
-    const volumes = itemsOf<PersistentVolume>(await get(host, given, 'persistentvolumes', '-o', 'json'))
-    const replicas = await get(host, given, 'replicas.longhorn.io', '--all-namespaces', '-o', 'json')
+    const [volumeList, replicas, nodeList] = await Promise.all([
+      get(host, given, 'persistentvolumes', '-o', 'json'),
+      get(host, given, 'replicas.longhorn.io', '--all-namespaces', '-o', 'json'),
+      get(host, given, 'nodes', '-o', `jsonpath=${nodeColumns}`),
+    ])
+    const volumes = itemsOf<PersistentVolume>(volumeList)
     if (replicas.length === 0 && volumes.some(isLonghorn))
       throw new ModuleFailure(
         refusal('the cluster has volumes of Longhorn, but their replicas cannot be read', {
@@ -81,7 +93,7 @@ export const kubeVolumes = defineModule({
           lines: ['kubectl get replicas.longhorn.io -A'],
         }),
       )
-    const nodes = outputLines(await get(host, given, 'nodes', '-o', `jsonpath=${nodeColumns}`)).map(parseNode)
+    const nodes = outputLines(nodeList).map(parseNode)
     return {
       volumes: volumesOf(volumes, itemsOf<Replica>(replicas), nodes),
       nodes: nodes.map(({ name }) => name),

@@ -26,6 +26,6 @@
   script: link-plugins.sh
   when: "!kubeadm_plugins.stat.exists && !kubeadm_state.adopted"
 
-- include_tasks: image.yaml
-  loop: <%= kubeadm_airgap_files.images.filter(image => !facts.kubeadm.staged.includes(kubeadm_release + '/' + image.record)) %>
-  loop_control: { loop_var: kubeadm_image, label: <%= kubeadm_image.name %> }
+- name: Import the images
+  kubeadm_images: { runtime: <%= container_runtime %>, directory: <%= kubeadm_release_dir %>, images: <%= kubeadm_missing_images %> }
+  when: kubeadm_missing_images.length > 0

@@ -8,5 +8,6 @@ kubeadm_missing_programs: <%= ['kubeadm', ...kubeadm_node_programs].filter(name 
 kubeadm_airgap_dir: >-
   <%= kubeadmAirgapDir({ airgap_dir: vars.airgap_dir, inventory_dir: vars.inventory_dir, kubeadm_release }) %>
 kubeadm_airgap_files: <%= kubeadmAirgapFiles({ kubeadm_airgap_dir, facts, kubeadm_node_programs, kube_is_server }) %>
+kubeadm_missing_images: <%= kubeadm_airgap_files.images.filter(image => !facts.kubeadm.staged.includes(kubeadm_release + '/' + image.record)) %>
 
 kubeadm_repository: <%= kubeadm_package_repository %>/<%= kubeadm_release.split('.').slice(0, 2).join('.') %>

@@ -87,10 +87,11 @@ export class HostConnection implements Connection {
   async run(script: Script, options: RunOptions = {}): Promise<Outcome> {
     this.#mayHaveChanged ||= script.exclusive === true
     const { become, taskOf = '' } = options
+    const queue = script.independent && !script.exclusive ? Symbol() : taskOf
     const scheduler = this.#schedulerFor(userOf(become))
     for (let tries = 0; tries < sessionTries; tries++) {
       if (options.signal?.aborted) return { kind: 'aborted' }
-      const shell = scheduler.acquire(taskOf)
+      const shell = scheduler.acquire(queue)
       try {
         const outcome = await this.#runIn(shell, script, options)
         if (outcome.kind !== 'notStarted') return outcome
@@ -98,7 +99,7 @@ export class HostConnection implements Connection {
         if (shell === 0 || !isRefusedChannel(error)) throw error
         scheduler.markRefused(shell)
       } finally {
-        scheduler.release(shell, taskOf)
+        scheduler.release(shell, queue)
       }
     }
     const reason = this.#lostReason() ?? 'the shell on the host ended before the script could start'

@@ -177,6 +177,7 @@ const exemptModules: Readonly<Record<string, string>> = {
   kubeadm_cluster_settings: 'asks the cluster',
   kubeadm_node_settings: 'takes no path',
   kubeadm_setting_changes: 'takes no path',
+  kubeadm_images: 'as copy',
   kubeadm_leave: 'looks at nothing',
   kubeadm_quorum: 'asks etcd',
   kubeadm_step: 'looks at nothing',

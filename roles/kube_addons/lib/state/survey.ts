@@ -64,13 +64,15 @@ export async function readMore(
   cluster.add(await readReleases(client, unread().filter(isRelease)))
 }
 
+/** Returns the HelmCharts and HelmChartConfigs. */
+export const listHelmCharts = async (client: Client): Promise<KubeObject[]> =>
+  (await getKind(client, [
+    'helmcharts.helm.cattle.io,helmchartconfigs.helm.cattle.io',
+    '--all-namespaces',
+  ])) ?? []
+
 export async function readHelmCharts(client: Client, cluster: Cluster): Promise<void> {
-  cluster.add(
-    (await getKind(client, [
-      'helmcharts.helm.cattle.io,helmchartconfigs.helm.cattle.io',
-      '--all-namespaces',
-    ])) ?? [],
-  )
+  cluster.add(await listHelmCharts(client))
   if (cluster.all().some(isHelmChart)) cluster.jobs = await readJobs(client)
 }
 

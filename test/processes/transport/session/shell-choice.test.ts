@@ -38,13 +38,17 @@ it('uses the shell with the fewest hosts once the limit is reached', () => {
   expect(choice.acquire('c')).toBe(1)
 })
 
-/** Runs scripts for two hosts that can only succeed if they run concurrently. */
-async function expectConcurrent(): Promise<void> {
+/** Runs scripts for two hosts, or independent ones of one host, that can only succeed if they run concurrently. */
+async function expectConcurrent(independent = false): Promise<void> {
   const vars = { folder, file: join(folder, 'there') }
   const wait = { body: 'until [ -e "$file" ]; do sleep 0.05; done', vars, timeoutMs: 10_000 }
   const finished = await Promise.all([
-    exited(connection!, wait, { taskOf: 'a' }),
-    exited(connection!, { body: 'mkdir -p "$folder" && : >"$file"', vars }, { taskOf: 'b' }),
+    exited(connection!, { ...wait, independent }, { taskOf: 'a' }),
+    exited(
+      connection!,
+      { body: 'mkdir -p "$folder" && : >"$file"', vars },
+      { taskOf: independent ? 'a' : 'b' },
+    ),
   ])
   expect(finished.map(({ code }) => code)).toEqual([0, 0])
 }
@@ -57,6 +61,22 @@ it('runs the tasks of several hosts concurrently, both locally and over SSH', as
   server = await testServer()
   connection = await createTransport().connect(server.target)
   await expectConcurrent()
+})
+
+it("runs an independent script beside the host's others", async () => {
+  server = await testServer()
+  connection = await createTransport().connect(server.target)
+  await expectConcurrent(true)
+})
+
+it('runs independent scripts sequentially if the server allows only one session', async () => {
+  server = await testServer({ maxSessions: 1 })
+  connection = await createTransport().connect(server.target)
+  const words = ['a', 'b', 'c', 'd', 'e', 'f']
+  const finished = await Promise.all(
+    words.map((word) => exited(connection!, { body: `echo ${word}`, independent: true })),
+  )
+  expect(finished.map(({ stdout }) => stdout)).toEqual(words.map((word) => `${word}\n`))
 })
 
 it('runs the tasks sequentially if the server allows only one session', async () => {
