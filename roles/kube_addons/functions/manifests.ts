@@ -116,6 +116,14 @@ export const kubeManifestProblems = (
     })
   })
 
+/** The last text of each manifest, and its objects. A plan and its run then parse it once. */
+const parsed = new Map<string, { readonly text: string; readonly objects: KubeObject[] }>()
+
+function parseOnce(label: string, text: string): KubeObject[] {
+  if (parsed.get(label)?.text !== text) parsed.set(label, { text, objects: parseManifest(label, text) })
+  return parsed.get(label)!.objects
+}
+
 /** Parses the manifests into objects. A source that cannot be parsed has an `error`. */
 export const k3sManifests = pure(
   ({
@@ -140,7 +148,7 @@ export const k3sManifests = pure(
             return { ...source, objects: objects.flatMap((object) => objectsIn(object, () => label)) }
           return {
             ...source,
-            objects: parseManifest(label, text),
+            objects: parseOnce(label, text),
             file: text.trim() === '' ? 'empty' : 'read',
           }
         } catch (error) {
