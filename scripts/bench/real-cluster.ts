@@ -1,104 +1,84 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { parse, stringify } from 'yaml'
-import { type Lab, labDown, labUp, stateOf } from '../../test/lab/lab.js'
-import { isolateNetwork } from '../../test/lab/network.js'
+import { labDown } from '../../test/lab/lab.js'
 import { labDir } from '../../test/lab/paths.js'
-import { waitFor } from '../../test/lab/run.js'
-import { removeNameServers } from '../../test/real/services.js'
-import { runAnsible } from './ansible.js'
 import { median } from './lib/statistics.js'
-import { runProcess } from './process.js'
+import { type Operation, operationNames, withNeeded } from './life/operations.js'
+import { Site } from './life/site.js'
+import { isAnsible, type Sample } from './life/tools.js'
+import { table } from './page.js'
 import { benchPackages } from './test-bed.js'
 
-const usage = `Usage: npm run bench:cluster -- --k3s FOLDER [--rounds N] CHECKOUT...
+const usage = `Usage: npm run bench:cluster -- [--k3s FOLDER] [--operations A,B] [--rounds N] [--servers N] CHECKOUT...
 
-Measures the time from fresh hosts until three servers and two agents are Ready, with the real k3s. The checkouts take turns.
+Times the life of a cluster: ${operationNames.join(', ')}. The checkouts take turns.
 A checkout is a built tsplay, or k3s-ansible. That needs ansible-playbook with its collections on PATH, and k3s-install.sh in the
-folder of the oldest release.`
+folder of each version. Without --k3s, the stand-in runs.`
 
-const { values, positionals: checkouts } = parseArgs({
+const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { k3s: { type: 'string', default: '' }, rounds: { type: 'string', default: '3' } },
+  options: {
+    k3s: { type: 'string' },
+    operations: { type: 'string', default: operationNames.join(',') },
+    rounds: { type: 'string', default: '3' },
+    servers: { type: 'string', default: '1' },
+  },
 })
-if (!values.k3s || checkouts.length === 0 || !(Number(values.rounds) >= 1)) {
+const checkouts = positionals.map((path) => resolve(path))
+const names = values.operations.split(',')
+const isValid =
+  checkouts.length > 0 &&
+  checkouts.every((each) => isAnsible(each) || existsSync(join(each, 'dist/runner/cli.cjs'))) &&
+  names.every((name) => operationNames.includes(name)) &&
+  [values.rounds, values.servers].every((count) => /^[1-9]\d*$/.test(count))
+if (!isValid) {
   console.error(usage)
   process.exit(1)
 }
+
 const dir = `${labDir()}-real`
-const isAnsible = (checkout: string): boolean => existsSync(join(checkout, 'playbooks/site.yml'))
+const selected = withNeeded(names)
+const results: { operation: Operation; checkout: string; sample: Sample }[] = []
 
-/** Recreates the lab, with the same inventory for every checkout. */
-async function freshLab(): Promise<Lab> {
-  await labDown(dir)
-  const lab = await labUp({ nodes: 5, servers: 3, k3s: values.k3s }, console.error, dir)
-  await isolateNetwork(dir, stateOf(dir))
-  removeNameServers(
-    lab,
-    lab.hosts.map(({ name }) => name),
-  )
-  const inventory = parse(readFileSync(lab.inventoryPath, 'utf8'))
-  Object.assign(inventory.k3s_cluster.vars, {
-    token: 'the-token-of-the-benchmark',
-    api_endpoint: lab.hosts.find(({ name }) => name === 'server-1')!.address,
-    kubeconfig: join(dir, 'kubeconfig'),
-    extra_server_args: '--disable=traefik,servicelb,metrics-server,local-storage',
-  })
-  writeFileSync(lab.inventoryPath, stringify(inventory))
-  return lab
-}
-
-function install(checkout: string, lab: Lab): Promise<unknown> {
-  const inventory = ['-i', lab.inventoryPath]
-  if (!isAnsible(checkout)) {
-    const argv = [
-      process.execPath,
-      join(checkout, 'dist/runner/cli.cjs'),
-      ...inventory,
-      join(checkout, 'playbooks/cluster.yaml'),
-    ]
-    return runProcess(argv, {
-      // Roles in the current directory would override those of the checkout.
-      cwd: checkout,
-      hasTerminal: true,
-      env: { TSPLAY_JOURNAL: 'none', TSPLAY_KEEP_CONNECTIONS: '0' },
-      timeoutMs: 900_000,
-    })
-  }
+async function runLife(checkout: string, round: number): Promise<void> {
+  const site = await Site.fresh(dir, Number(values.servers), values.k3s)
   // Without a local install script, k3s-ansible would try to download it.
-  if (!existsSync(join(dir, 'k3s', lab.releases[0]!, 'k3s-install.sh'))) throw new Error(usage)
-  const env = { ANSIBLE_ROLES_PATH: join(checkout, 'roles') }
-  return runAnsible([...inventory, join(checkout, 'playbooks/site.yml')], {
-    forks: 5,
-    program: 'ansible-playbook',
-    env,
-    timeoutMs: 900_000,
-  })
+  const hasScript = (version: string) => existsSync(join(dir, 'k3s', version, 'k3s-install.sh'))
+  if (isAnsible(checkout) && !site.lab.releases.slice(0, 2).every(hasScript)) throw new Error(usage)
+  for (const operation of selected) {
+    const sample = await operation.run(site, checkout)
+    if (!sample) continue
+    results.push({ operation, checkout, sample })
+    const { seconds, cpuSeconds } = sample
+    console.error(
+      `round ${round}: ${checkout}: ${operation.title}: ${seconds.toFixed(1)} s, CPU ${cpuSeconds.toFixed(1)} s`,
+    )
+  }
 }
 
-/** Returns the seconds until the playbook has finished and all nodes are Ready. */
-async function measure(checkout: string): Promise<number> {
-  const lab = await freshLab()
-  const start = performance.now()
-  await install(resolve(checkout), lab)
-  const areReady = async () =>
-    (await lab.exec('server-1', 'sudo k3s kubectl get nodes')).stdout.match(/ Ready /g)?.length === 5
-  if (!(await waitFor(areReady, 300_000, 1000))) throw new Error(`${checkout}: not all nodes became Ready`)
-  return Math.round((performance.now() - start) / 1000)
+/** Shows the median of each checkout, and the first one's divided by each other's. */
+function tableOf(title: string, field: keyof Sample): string {
+  const rows = selected.map((operation) => {
+    const medians = checkouts.map((checkout) => {
+      const found = results.filter((each) => each.operation === operation && each.checkout === checkout)
+      return found.length === 0 ? Number.NaN : median(found.map(({ sample }) => sample[field]))
+    })
+    const ratios = medians.slice(1).map((other) => medians[0]! / other)
+    return [
+      operation.title,
+      ...[...medians, ...ratios].map((value) => (Number.isNaN(value) ? '' : value.toFixed(2))),
+    ]
+  })
+  return table([title, ...positionals, ...positionals.slice(1).map((name) => `first ÷ ${name}`)], rows)
 }
 
 process.env.TSPLAY_LAB_PACKAGES ??= benchPackages
 for (const signal of ['SIGINT', 'SIGTERM'])
   process.once(signal, () => labDown(dir).finally(() => process.exit(130)))
-const results = checkouts.map((checkout) => ({ checkout, times: [] as number[] }))
-for (let round = 1; round <= Number(values.rounds); round++)
-  for (const { checkout, times } of results) {
-    times.push(await measure(checkout).finally(() => labDown(dir)))
-    console.error(`round ${round}: ${checkout}: ${times.at(-1)} s`)
-  }
-console.log('| checkout | seconds | median | the first, divided by this |\n|---|---|---|---|')
-for (const { checkout, times } of results)
-  console.log(
-    `| ${checkout} | ${times.join(', ')} | ${median(times)} | ${(median(results[0]!.times) / median(times)).toFixed(2)} |`,
-  )
+try {
+  for (let round = 1; round <= Number(values.rounds); round++)
+    for (const checkout of checkouts) await runLife(checkout, round).finally(() => labDown(dir))
+} finally {
+  console.log(`${tableOf('time, s', 'seconds')}\n\n${tableOf("controller's CPU, s", 'cpuSeconds')}`)
+}

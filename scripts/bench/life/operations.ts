@@ -1,0 +1,97 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { copyWithSsh, copyWithTsplay } from './large-file.js'
+import { largeManifest } from './manifests.js'
+import { type Site, spare } from './site.js'
+import { ansible, isAnsible, type Sample, tsplay } from './tools.js'
+
+/** A row of the result. */
+export interface Operation {
+  /** The name in `--operations`. */
+  readonly name: string
+  readonly title: string
+  /** The operations that must run before it, even if they are not selected. */
+  readonly needs: readonly string[]
+  /** Returns undefined if the checkout lacks the operation. */
+  run(site: Site, checkout: string): Promise<Sample | undefined>
+}
+
+type Run = Operation['run']
+
+/** Runs a command of tsplay, or the playbook of k3s-ansible. */
+const command =
+  (args: readonly string[], playbook?: string): Run =>
+  async ({ inventory }, checkout) => {
+    if (!isAnsible(checkout)) return tsplay(checkout, inventory, args)
+    return playbook === undefined ? undefined : ansible(checkout, inventory, playbook)
+  }
+
+const onlyTsplay =
+  (run: Run): Run =>
+  async (site, checkout) =>
+    isAnsible(checkout) ? undefined : run(site, checkout)
+
+/** Adds the time until the cluster is ready to that of the command. */
+async function untilReady(site: Site, sample: Sample | undefined): Promise<Sample | undefined> {
+  const start = performance.now()
+  await site.waitUntilReady()
+  return sample && { ...sample, seconds: sample.seconds + (performance.now() - start) / 1000 }
+}
+
+const apply =
+  (playbook: string, changes: (site: Site) => Parameters<Site['update']>[0]): Run =>
+  async (site, checkout) => {
+    site.update(changes(site))
+    return untilReady(site, await command(['apply', '--yes'], playbook)(site, checkout))
+  }
+
+const emptyPlan = ['plan', '--fail-on-change']
+
+const remove: Run = async (site, checkout) => {
+  const sample = await command(['remove-node', '-e', `node=${spare}`, '--yes'])(site, checkout)
+  site.update({ hasSpare: false })
+  return untilReady(site, sample)
+}
+
+const planManifests: Run = async (site, checkout) => {
+  const manifests = join(site.lab.dir, 'crds.yaml')
+  writeFileSync(manifests, largeManifest())
+  site.update({ manifests })
+  await tsplay(checkout, site.inventory, ['apply', '--yes'])
+  return tsplay(checkout, site.inventory, emptyPlan)
+}
+
+function nextVersion({ lab }: Site): { version: string } {
+  if (lab.releases.length < 2) throw new Error('upgrade needs two versions of k3s')
+  return { version: lab.releases[1]! }
+}
+
+const needs = ['create']
+
+/** The operations, in the order in which they run. */
+const operations: readonly Operation[] = [
+  { name: 'copy', title: '200 MB to three hosts', needs: [], run: onlyTsplay(copyWithTsplay) },
+  { name: 'copy', title: 'the same with `ssh`', needs: [], run: onlyTsplay(copyWithSsh) },
+  { name: 'create', title: 'create', needs: [], run: apply('site.yml', () => ({})) },
+  { name: 'status', title: '`status`', needs, run: command(['status']) },
+  { name: 'plan', title: 'empty `plan`', needs, run: command(emptyPlan) },
+  {
+    name: 'no-prefetch',
+    title: 'empty `plan --no-prefetch`',
+    needs,
+    run: command([...emptyPlan, '--no-prefetch']),
+  },
+  { name: 'add', title: 'one more agent', needs, run: apply('site.yml', () => ({ hasSpare: true })) },
+  { name: 'remove', title: 'one agent less', needs: [...needs, 'add'], run: onlyTsplay(remove) },
+  { name: 'upgrade', title: 'upgrade', needs, run: apply('upgrade.yml', nextVersion) },
+  { name: 'manifests', title: 'empty `plan` with 5 MB of manifests', needs, run: onlyTsplay(planManifests) },
+  { name: 'reset', title: 'reset', needs, run: command(['reset', '-e', 'confirm=yes'], 'reset.yml') },
+]
+
+export const operationNames = [...new Set(operations.map(({ name }) => name))]
+
+/** Returns the named operations, and those that they need. */
+export function withNeeded(names: readonly string[]): Operation[] {
+  const wanted = operations.flatMap((each) => (names.includes(each.name) ? [each.name, ...each.needs] : []))
+  return operations.filter(({ name }) => wanted.includes(name))
+}

@@ -1,0 +1,88 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { parse, stringify } from 'yaml'
+import { renderInventory } from '../../../test/lab/inventory.js'
+import { type Lab, type LabHost, labDown, labUp, stateOf } from '../../../test/lab/lab.js'
+import { isolateNetwork } from '../../../test/lab/network.js'
+import { waitFor } from '../../../test/lab/run.js'
+import { removeNameServers } from '../../../test/real/services.js'
+
+/** The agent that joins and leaves. */
+export const spare = 'agent-3'
+
+/** A lab, and the inventory of its cluster. */
+export class Site {
+  readonly inventory: string
+  hasSpare = false
+  version: string
+  manifests: string | undefined
+
+  private constructor(readonly lab: Lab) {
+    this.inventory = join(lab.dir, 'bench.yaml')
+    this.version = lab.releases[0]!
+    this.update({})
+  }
+
+  /** Recreates the lab. Without `k3s`, it has the stand-in. */
+  static async fresh(dir: string, servers: number, k3s: string | undefined): Promise<Site> {
+    await labDown(dir)
+    const lab = await labUp({ nodes: servers + 3, servers, ...(k3s && { k3s }) }, console.error, dir)
+    await isolateNetwork(dir, stateOf(dir))
+    removeNameServers(
+      lab,
+      lab.hosts.map(({ name }) => name),
+    )
+    return new Site(lab)
+  }
+
+  get hosts(): LabHost[] {
+    return this.lab.hosts.filter(({ name }) => this.hasSpare || name !== spare)
+  }
+
+  /** Changes the inventory. It suits both tsplay and k3s-ansible. */
+  update(changes: Partial<Pick<Site, 'hasSpare' | 'version' | 'manifests'>>): void {
+    Object.assign(this, changes)
+    const { dir } = this.lab
+    const inventory = parse(renderInventory(dir, stateOf(dir)))
+    if (!this.hasSpare) delete inventory.k3s_cluster.children.agent.hosts[spare]
+    Object.assign(inventory.k3s_cluster.vars, {
+      token: 'the-token-of-the-benchmark',
+      api_endpoint: this.hosts.find(({ name }) => name === 'server-1')!.address,
+      kubeconfig: join(dir, 'kubeconfig'),
+      k3s_version: this.version,
+      airgap_dir: join(dir, 'k3s', this.version),
+      ...(this.manifests && { cluster_manifests: [this.manifests] }),
+    })
+    writeFileSync(this.inventory, stringify(inventory))
+  }
+
+  /** Waits until the nodes are those of the inventory, Ready and of its version, and Traefik answers on each. */
+  async waitUntilReady(): Promise<void> {
+    const isReady = async () => (await this.#nodesAreReady()) && (await this.#ingressAnswers())
+    if (!(await waitFor(isReady, 600_000, 1000))) throw new Error('the cluster has not become ready')
+  }
+
+  async #nodesAreReady(): Promise<boolean> {
+    const { stdout } = await this.lab.exec('server-1', 'sudo k3s kubectl get nodes --no-headers')
+    const rows = stdout
+      .trim()
+      .split('\n')
+      .map((line) => line.split(/\s+/))
+    return (
+      rows.length === this.hosts.length &&
+      rows.every((row) => row[1] === 'Ready' && row.at(-1) === this.version)
+    )
+  }
+
+  async #ingressAnswers(): Promise<boolean> {
+    // The stand-in runs no containers.
+    if (!stateOf(this.lab.dir).k3s) return true
+    const answers = this.hosts.map(({ address }) =>
+      fetch(`http://${address}/`, { signal: AbortSignal.timeout(1000) }).then(
+        async (response) => (await response.text()).includes('404 page not found'),
+        () => false,
+      ),
+    )
+    return (await Promise.all(answers)).every(Boolean)
+  }
+}
