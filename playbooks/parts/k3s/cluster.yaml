@@ -65,12 +65,17 @@
   hosts: <%= k3s_hosts %>
   become: true
   roles: [k3s_cluster]
+  vars:
+    k3s_checks_network_early: <%= k3sChecksNetworkEarly(kubeCreatesCluster(kube_plan), k3s_server_settings, kubeRestrictedHosts(ansible_play_hosts_all, hostvars)) %>
   tasks:
-    - include_role: { name: kube_node }
+    - import_role: { name: kube_node }
       vars: { kube_nodes_are_current: <%= !kubeHasSteps(kube_plan) %> }
 
     - include_role: { name: kube_traefik, tasks_from: hand-over }
       when: inventory_hostname === k3s_manifest_host && !ansible_check_mode
+
+    - include_role: { name: kube_network_check }
+      when: kube_checks_network && k3s_checks_network_early
 
     - include_role: { name: kube_addons, tasks_from: asked }
 
@@ -83,7 +88,7 @@
     - import_role: { name: firewall, tasks_from: after-addons }
 
     - include_role: { name: kube_network_check }
-      when: kube_checks_network
+      when: kube_checks_network && !k3s_checks_network_early
 
     - include_role: { name: kube_plan, tasks_from: access }
       when: k3s_is_first_server && facts.k3s.role === null && !ansible_check_mode

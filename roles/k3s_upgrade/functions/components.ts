@@ -42,3 +42,15 @@ export const k3sAwaitsCloudController = pure(
         hostvars[host]!.k3s_kubelet.args.some((arg) => /^-*cloud-provider=external$/.test(arg)),
     ),
 )
+
+/**
+ * Whether the pod network is checked before the addons, while k3s installs its charts. That needs a new cluster whose network
+ * works without them, and no host whose firewall waits for the ports of the ingress.
+ */
+export const k3sChecksNetworkEarly = pure(
+  (createsCluster: boolean, settings: Settings, restrictedHosts: Hosts): boolean =>
+    createsCluster &&
+    settings['flannel-backend'] !== 'none' &&
+    !disabledControllers(settings).includes('cloud-controller') &&
+    restrictedHosts.length === 0,
+)
