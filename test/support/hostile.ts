@@ -88,7 +88,7 @@ const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
   kubeadm_node_settings: [{ cluster: {} }],
   kubeadm_setting_changes: [{ files: [{ dest: '/x', content: 'x' }] }],
   kubeadm_images: [
-    { runtime: 'crio', directory: '$DIR/d', images: [{ name: 'x', src: 'run.sh', record: 'y' }] },
+    { runtime: 'crio', directory: '$DIR/d', images: [{ name: 'x', src: '$CONTROLLER/one', record: 'y' }] },
   ],
   kubeadm_leave: [{ nodes: [{ name: 'x', addresses: ['x'], server: true }] }],
   kubeadm_quorum: [{ name: 'x', addresses: ['x'] }],
