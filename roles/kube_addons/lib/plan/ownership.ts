@@ -107,59 +107,81 @@ export interface Entries {
   readonly dropped: readonly Entry[]
 }
 
-/** Compares the record with the inventory, and tells which objects tsplay has created or will create. */
-export function entriesOf(situation: Situation): Entries {
-  const { request, cluster } = situation
-  const known = knownEntries(situation)
+/** An object of the inventory, with the fields of its entry that say where it comes from. */
+type Wanted = Pick<Entry, 'object' | 'file' | 'source' | 'origin' | 'ran'>
+
+/** Lists the objects of files, manifests and charts. A file that the run does not read has its recorded objects. */
+function wantedObjects(situation: Situation, known: readonly Entry[]): Wanted[] {
+  const { request } = situation
+  const objectsOfFile = (file: string): readonly KubeObject[] =>
+    request.contents.find(({ name }) => name === file)?.objects ??
+    known.filter((entry) => entry.file === file).map(({ object }) => object)
+  return [
+    ...request.files.flatMap((file) => objectsOfFile(file).map((object) => ({ object, file }))),
+    ...request.sources
+      .filter(({ state }) => state === 'present')
+      .flatMap((source) =>
+        objectsOf(source).map((object) => ({
+          object,
+          source: source.file && sourceKey(source),
+          origin: source.origin,
+          ran: lastRun(object, situation),
+        })),
+      ),
+    ...request.charts.map((chart) => ({ object: releaseOfArgs(chart) })),
+  ]
+}
+
+/** Returns a function that tells whether a wanted object is ours. It returns undefined if only k3s will show that. */
+function ownershipOf(
+  { cluster, record }: Situation,
+  known: ReadonlyMap<string, Entry>,
+): (wanted: Wanted) => boolean | undefined {
   const ourCharts = [...known.values()].filter(({ object, ours }) => ours && isChart(object))
-  const ourReleases = cluster.indexOf(
+  const isOurRelease = cluster.indexOf(
     ourCharts.flatMap(({ object }) => cluster.releaseOf(cluster.get(object)!) ?? []),
   )
-  const isOurs = (object: KubeObject): boolean => {
+  const isRecorded = cluster.indexOf(record.entries.map(({ object }) => object))
+  /** tsplay owns what it will create, what it has written without a record, and the objects of its charts. */
+  const mayClaim = (object: KubeObject): boolean => {
     const live = cluster.get(object)
     if (!live) return !(isHelmChart(object) && cluster.releaseOf(object))
     return (
       isPolicyOnly(live) ||
-      (isFirstConfig(live) && !situation.record.live) ||
-      ourReleases(markedRelease(live) ?? live) !== undefined
+      (isFirstConfig(live) && !record.live) ||
+      isOurRelease(markedRelease(live) ?? live) !== undefined
     )
   }
-  const isRecorded = cluster.indexOf(situation.record.entries.map(({ object }) => object))
+  return ({ object, file }) => {
+    const ours = known.get(cluster.idOf(object))?.ours
+    if (ours === undefined) return file === undefined ? mayClaim(object) : undefined
+    // A file finds the object that it takes from one of our charts.
+    return ours || (!isRecorded(object) && mayClaim(object))
+  }
+}
+
+/** Compares the record with the inventory, and tells which objects tsplay has created or will create. */
+export function entriesOf(situation: Situation): Entries {
+  const { request, cluster } = situation
+  const known = knownEntries(situation)
+  const isOurs = ownershipOf(situation, known)
   const updatesCrds = cluster.indexOf(request.crdCharts)
   const requested = new Map<string, Entry>()
-  const add = (object: KubeObject, more: Partial<Entry>): void => {
+  for (const wanted of wantedObjects(situation, [...known.values()])) {
+    const { object } = wanted
     const id = cluster.idOf(object)
-    const {
-      ours: judged = more.file === undefined ? isOurs(object) : undefined,
-      source,
-      hasCrds,
-    } = known.get(id) ?? {}
-    const uid = uidOf(cluster.get(object))
-    // A file finds the object that it takes from one of our charts.
-    const ours = judged === false && !isRecorded(object) ? isOurs(object) : judged
+    const { source, hasCrds } = known.get(id) ?? {}
     requested.set(id, {
       source,
       hasCrds: updatesCrds(object) && hasCrds,
+      // An object may be in a file and in a manifest.
       ...requested.get(id),
+      ...wanted,
       object: cluster.locate(object),
-      uid,
-      ours,
-      ...more,
+      uid: uidOf(cluster.get(object)),
+      ours: isOurs(wanted),
     })
   }
-  for (const file of request.files) {
-    const recorded = [...known.values()].filter((entry) => entry.file === file).map(({ object }) => object)
-    for (const object of request.contents.find(({ name }) => name === file)?.objects ?? recorded)
-      add(object, { file })
-  }
-  for (const source of request.sources.filter(({ state }) => state === 'present'))
-    for (const object of objectsOf(source))
-      add(object, {
-        source: source.file && sourceKey(source),
-        origin: source.origin,
-        ran: lastRun(object, situation),
-      })
-  for (const chart of request.charts) add(releaseOfArgs(chart), {})
   const dropped = [...known].flatMap(([id, entry]) =>
     entry.uid === undefined || requested.has(id) ? [] : entry,
   )

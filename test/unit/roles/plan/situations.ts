@@ -1,0 +1,70 @@
+import { requestArgs, requestOf } from '../../../../roles/kube_addons/lib/input/request.js'
+import { kindOf, uidOf } from '../../../../roles/kube_addons/lib/kinds.js'
+import { entriesOf } from '../../../../roles/kube_addons/lib/plan/ownership.js'
+import { planOf } from '../../../../roles/kube_addons/lib/plan/plan.js'
+import { objectsWithPolicy, packagedConfigs } from '../../../../roles/kube_addons/lib/plan/policy.js'
+import { plannedObjects } from '../../../../roles/kube_addons/lib/plan/text.js'
+import { Cluster } from '../../../../roles/kube_addons/lib/state/cluster.js'
+import { objectOfLine, readRecord, recordObject } from '../../../../roles/kube_addons/lib/state/record.js'
+import type { KubeObject } from '../../../../roles/kube_modules/lib/manifest.js'
+
+export function live(line: string, fields: object = {}, metadata: object = {}): KubeObject {
+  const object = objectOfLine(line)
+  return {
+    ...object,
+    ...fields,
+    metadata: { ...object.metadata, uid: line, creationTimestamp: '2026-01-01T00:00:00Z', ...metadata },
+  }
+}
+
+/** The record has `ours`, and the cluster also `others`. */
+export function situationOf(
+  ours: KubeObject[],
+  others: KubeObject[],
+  wanted: KubeObject[] = [],
+  args: object = {},
+  files: string[] = [],
+) {
+  const cluster = new Cluster()
+  const known = [...ours, ...others].filter(({ kind }) => kind !== 'Release')
+  cluster.resources = new Map(
+    known.map((each) => [
+      kindOf(each),
+      {
+        apiVersion: each.apiVersion,
+        plural: `${each.kind.toLowerCase()}s`,
+        isNamespaced: 'namespace' in each.metadata,
+      },
+    ]),
+  )
+  cluster.add([...ours, ...others])
+  const entries = ours.map((object) => ({ object, uid: uidOf(object), ours: true }))
+  const record = JSON.stringify(recordObject({ entries, files }))
+  const sources = [{ label: '', namespace: 'shop', state: 'present', objects: wanted }]
+  return {
+    cluster,
+    record: readRecord(record),
+    request: requestOf(requestArgs.parse({ record, sources, scope: 'all', ...args })),
+  }
+}
+
+export function plan(...args: Parameters<typeof situationOf>) {
+  const situation = situationOf(...args)
+  const objects = [...packagedConfigs(situation), ...objectsWithPolicy(situation, entriesOf(situation))]
+  const planned = planOf({ ...situation, objects, writes: [], steps: [] })
+  return {
+    ...planned,
+    objects,
+    lines: plannedObjects(planned, situation.cluster).map(({ action, name }) => `${action} ${name}`),
+  }
+}
+
+export const ofHelm = {
+  annotations: { 'meta.helm.sh/release-name': 'db', 'meta.helm.sh/release-namespace': 'shop' },
+}
+export const claim = live('v1 PersistentVolumeClaim shop/data')
+export const map = live('v1 ConfigMap shop/web')
+export const spec = { chart: 'db', repo: 'https://charts.example', targetNamespace: 'shop' }
+export const chart = live('helm.cattle.io/v1 HelmChart kube-system/db', { spec })
+export const release = (...objects: KubeObject[]) =>
+  live('release shop/db', { chart: { name: 'db', version: '1.2.3' }, objects: () => objects, crds: () => [] })
