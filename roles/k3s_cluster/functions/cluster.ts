@@ -128,21 +128,6 @@ export const k3sRegistryPort = pure(
   },
 )
 
-/** Returns another server that has a datastore, preferring a running one. Falls back to the first server. */
-export const k3sEtcdHost = pure(
-  (input: {
-    kube_running_servers: Hosts
-    k3s_servers: Hosts
-    inventory_hostname: string
-    hostvars: HostVars<{ k3s_server_role: string }>
-    k3s_first_server: string
-  }) =>
-    [...input.kube_running_servers, ...input.k3s_servers].find(
-      (host) =>
-        host !== input.inventory_hostname && input.hostvars[host]!.k3s_server_role !== 'control-plane',
-    ) ?? input.k3s_first_server,
-)
-
 /** Whether an etcd member runs no kubelet. The settings of an unreachable server may need its facts, so they are not read. */
 export const k3sHasAgentlessMembers = pure(
   (

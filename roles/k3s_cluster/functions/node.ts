@@ -1,4 +1,5 @@
 import { pure } from 'tsplay'
+import { combine } from 'tsplay/kit'
 import type { KnownNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { Chart, Hosts, HostVars, Settings, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
@@ -36,6 +37,28 @@ export const k3sNetworkConfig = pure(
       ...((nodeIp ?? null) === null ? {} : { 'node-ip': nodeIp }),
       ...((flannelIface ?? null) === null ? {} : { 'flannel-iface': flannelIface }),
     }
+  },
+)
+
+/**
+ * Returns the settings of config.yaml that servers and agents share. The user's settings take precedence.
+ * `driver` is the cgroup driver of the kubelet, or null if k3s chooses it.
+ */
+export const k3sNodeConfig = pure(
+  (
+    input: Parameters<typeof k3sNetworkConfig>[0] & {
+      container_runtime: string
+      k3s_user_config: Settings
+      driver: Text
+    },
+  ): Settings => {
+    const { k3s_user_config: own, driver } = input
+    const kubeletArgs = k3sKubeletArgs({
+      k3s_user_kubelet_args: [own['kubelet-arg'] ?? []].flat() as string[],
+      k3s_runtime_kubelet_args: driver === null ? [] : [`cgroup-driver=${driver}`],
+    })
+    const kubelet = kubeletArgs.length === 0 ? {} : { 'kubelet-arg': kubeletArgs }
+    return combine(k3sNetworkConfig(input), k3sRuntimeConfig(input), own, kubelet) as Settings
   },
 )
 

@@ -51,7 +51,6 @@ former_names:
   k3s_reset_leftovers: k3s_reset_left
   k3s_reset_owned_items: k3s_reset_ours
   k3s_rootless_probe_fields: k3s_rootless_seen
-  k3s_servicelb_has_selection: k3s_servicelb_chosen
   k3s_token_after_rotation: k3s_token_now
   k3s_token_rotation_in_progress: k3s_token_under_way
   k3s_token_selected_server: k3s_token_made_on

@@ -75,41 +75,30 @@ k3s_args: >-
   <%= k3sArgs(vars[kube_is_server ? 'extra_server_args' : 'extra_agent_args'] ?? '') %>
 
 k3s_package_manager: <%= facts.package_manager ?? null %>
-k3s_runtime_config: <%= k3sRuntimeConfig({ container_runtime }) %>
-k3s_runtime_kubelet_args: >-
-  <%= container_runtime === 'k3s' && cgroup_driver === 'auto' ? [] : ['cgroup-driver=' + kube_cgroup_driver] %>
 
-# The parts of config.yaml that servers and agents share.
+# The parts of config.yaml that servers and agents share: see functions/join.ts and functions/node.ts.
 k3s_url: <%= k3sUrl(api_endpoint, api_port) %>
-# If the cluster has etcd-only servers, servers join through an etcd member, because the API behind api_endpoint starts later.
-k3s_joins_etcd: <%= kube_is_server && k3s_api_servers.length < k3s_servers.length %>
-k3s_etcd_host: <%= k3sEtcdHost({ kube_running_servers, k3s_servers, inventory_hostname, hostvars, k3s_first_server }) %>
-# The address that a new node joins through. A node that joined through a server keeps that URL while the server is in the
-# inventory, because changing it requires a restart. If api_endpoint is a load balancer or virtual IP, all agents use it.
+# The address that a new node joins through.
 k3s_join_address: <%= api_endpoint %>
-k3s_join_port: "<%= k3s_joins_etcd ? k3s_listen_port : api_port %>"
-k3s_joined_servers: >-
-  <%= k3s_joins_etcd || kube_endpoint_server !== null ? Object.values(kube_server_names).flat().map(name => k3sUrl(name, k3s_join_port)) : [] %>
-k3s_kept_url: <%= k3s_joined_servers.find(url => url === facts.k3s.server) ?? null %>
-k3s_join_url: >-
-  <%= k3s_kept_url ?? k3sUrl(k3s_joins_etcd ? kube_addresses[k3s_etcd_host] : k3s_join_address, k3s_join_port) %>
-k3s_user_kubelet_args: <%= [k3s_user_config['kubelet-arg'] ?? []].flat() %>
-k3s_kubelet_args: <%= k3sKubeletArgs({ k3s_user_kubelet_args, k3s_runtime_kubelet_args }) %>
+k3s_join: "<%= k3sJoin({ k3s_join_address, api_port, kube_endpoint_server, kube_server_names, facts }, kube_is_server ? k3s_etcd_endpoint : null) %>"
+k3s_etcd_endpoint: >-
+  <%= k3sEtcdEndpoint({
+    inventory_hostname, k3s_servers, k3s_api_servers, k3s_first_server, kube_running_servers, kube_addresses, k3s_listen_port, hostvars
+  }) %>
+k3s_join_url: <%= k3s_join.url %>
+k3s_kept_url: "<%= k3s_join.isKept ? k3s_join.url : null %>"
 k3s_node_config: >-
-  <%= combine(k3sNetworkConfig({ cluster_node_ip, k3s_settings, k3s_node_network: vars.k3s_node_network }), k3s_runtime_config, k3s_user_config, k3s_kubelet_args.length === 0 ? {} : { 'kubelet-arg': k3s_kubelet_args }) %>
+  <%= k3sNodeConfig({
+    cluster_node_ip, k3s_settings, k3s_node_network: vars.k3s_node_network, container_runtime, k3s_user_config,
+    driver: container_runtime === 'k3s' && cgroup_driver === 'auto' ? null : kube_cgroup_driver
+  }) %>
 
-# ServiceLB uses only labelled nodes. If the inventory selects hosts for it, its labels are removed from the others.
-k3s_servicelb_has_selection: >-
-  <%= k3s_nodes.some(host => (hostvars[host].k3s_servicelb ?? null) === true || (hostvars[host].k3s_servicelb_pool ?? null) !== null) %>
-k3s_servicelb_pools: <%= [k3s_servicelb_pool ?? []].flat().flatMap(pools => pools.split(',')).map(pool => pool.trim()) %>
-# The pools of hosts that belong to several pools. Such a host gets one label per pool.
-k3s_servicelb_shared: >-
-  <%= unique(k3s_nodes.map(host => hostvars[host].k3s_servicelb_pools ?? []).filter(pools => pools.length > 1).flat()) %>
-k3s_servicelb_used: <%= k3s_servicelb_has_selection && k3s_servicelb !== false && (k3s_servicelb === true || k3s_servicelb_pools.length > 0) %>
+# What the inventory selects for ServiceLB on all nodes, and what that means for this one: see functions/servicelb.ts.
+k3s_servicelb_selection: <%= k3sServicelbSelection(k3s_nodes, hostvars) %>
+k3s_servicelb_node: <%= k3sServicelbNode(k3s_servicelb_selection, { k3s_servicelb, k3s_servicelb_pool }) %>
+k3s_servicelb_labels: <%= k3s_servicelb_node.labels %>
 k3s_serves_traefik: >-
-  <%= k3s_is_node && (k3s_servicelb_used || !k3s_servicelb_has_selection) && k3sRunsTraefik(hostvars[k3s_first_server].k3s_disable, k3s_server_settings) %>
-k3s_servicelb_labels: >-
-  <%= k3sServicelbLabels({ k3s_servicelb_has_selection, k3s_servicelb, k3s_servicelb_used, k3s_servicelb_pools, k3s_servicelb_shared }) %>
+  <%= k3s_is_node && k3s_servicelb_node.serves && k3sRunsTraefik(hostvars[k3s_first_server].k3s_disable, k3s_server_settings) %>
 
 # The Pod Security admission config for kube-apiserver. The user's own kube-apiserver arguments come last and override it.
 k3s_admission_file: <%= k3s_config_dir %>/psa.yaml
