@@ -3,6 +3,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { joinedScript } from '../roles/k3s_reset/lib/script.js'
 import { loadLibrary } from '../runner/library/load.js'
 import { declaredScripts } from '../runner/modules/kit/script.js'
 import { allModules } from '../runner/modules/library.js'
@@ -15,11 +16,14 @@ import { renderScript } from '../runner/transport/session/script.js'
 const root = fileURLToPath(new URL('..', import.meta.url))
 const skipped = /^(?:node_modules|dist|\.dist-.*|\.git|\.lab.*)$/
 
+/** A script in parts, which is checked as a whole. */
+const resetParts = join(root, 'roles/k3s_reset/files/reset')
+
 function shellFiles(folder: string): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     if (skipped.test(entry.name)) return []
     const path = join(folder, entry.name)
-    if (entry.isDirectory()) return shellFiles(path)
+    if (entry.isDirectory()) return path === resetParts ? [] : shellFiles(path)
     return entry.isFile() && entry.name.endsWith('.sh') ? [path] : []
   })
 }
@@ -50,8 +54,9 @@ function writeModuleScripts(folder: string): string[] {
 const folder = mkdtempSync(join(tmpdir(), 'tsplay-shellcheck-'))
 try {
   const scripts = writeModuleScripts(folder)
+  writeFileSync(join(folder, 'reset.sh'), joinedScript(resetParts))
   const files = shellFiles(root).map((path) => relative(root, path))
-  const passed = [check(folder, scripts, '-s', 'sh'), check(root, files)]
+  const passed = [check(folder, [...scripts, 'reset.sh'], '-s', 'sh'), check(root, files)]
   console.log(`shellcheck: ${scripts.length} scripts of modules, ${files.length} files`)
   process.exitCode = passed.every(Boolean) ? 0 : 1
 } finally {

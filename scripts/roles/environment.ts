@@ -80,6 +80,7 @@ interface FileStatus {
 interface BuiltInFields {
   command: Output
   k3s_command: Output
+  k3s_reset_script: Output
   k3s_start: { began: number }
   inspect: Output
   script: Output

@@ -47,6 +47,7 @@ const validArgsByModule: Readonly<Record<string, readonly object[]>> = {
   k3s_command: [{ argv: ['token', 'list'], installation: { binary: '/bin/true' } }],
   k3s_docker_cluster: [{ cluster: { name: 'x', image: 'x:1' } }],
   node_conformance_host: [{}],
+  k3s_reset_script: [{ action: 'look', inputs: { data_dir: '$DIR/d' } }],
   k3s_key_check: [{ binaries: ['/bin/true'], role: 'server', keys: ['x'] }],
   k3s_file_state: [{ src: 'one', dest: '$DIR/g' }],
   k3s_log: [{ unit: 'x' }],

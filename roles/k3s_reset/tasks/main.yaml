@@ -1,4 +1,5 @@
-- import_tasks: switches.yaml
+- name: Check what to keep and what else to remove
+  import_tasks: switches.yaml
 
 - name: Refuse a host with another Kubernetes distribution
   fail:
@@ -8,38 +9,44 @@
       - { text: Set in the inventory, lines: ["distribution: <%= kube_other_distribution %>"] }
   when: kube_other_distribution !== null
 
-- include_role: { name: api_vip, tasks_from: remove }
+- name: Remove the virtual address of the API
+  include_role: { name: api_vip, tasks_from: remove }
   when: facts.api_vip === true
 
-- include_role: { name: k3s_sqlite, tasks_from: remove-timer }
+- name: Remove the timer of the backups
+  include_role: { name: k3s_sqlite, tasks_from: remove-timer }
   when: facts.k3s.backup_timer === true
 
 - name: Look for k3s on the host
-  script: host.sh look <%= k3s_reset_arguments %>
+  k3s_reset_script: { action: look, inputs: <%= k3s_reset_inputs %> }
   check_mode: false
   changed_when: false
   register: k3s_reset_scan
 
-- include_role: { name: kube_reset, tasks_from: wiping }
-  when: k3s_reset_owned_items.length > 0
+- name: Check that the host was identified, and show its volumes
+  include_role: { name: kube_reset, tasks_from: wiping }
+  when: k3s_reset_has_work
 
-- import_tasks: user.yaml
+- name: Remove the login user's kubeconfig
+  import_tasks: user.yaml
   when: "!k3s_reset_keep.includes('user')"
 
 - name: Stop k3s
   service: { name: <%= item %>, state: stopped, enabled: false, timeout: <%= k3s_stop_timeout %> }
   loop: <%= k3sResetServices({ k3s_reset_owned_items }) %>
-  when: k3s_reset_owned_items.length > 0
+  when: k3s_reset_has_work
 
-- import_role: { name: k3s_cluster, tasks_from: pods }
-  when: k3s_reset_owned_items.length > 0 && !k3s_reset_unowned_items.some(item => item.startsWith('kubelet '))
+- name: Remove the pods from an external container runtime
+  import_role: { name: k3s_cluster, tasks_from: pods }
+  when: k3s_reset_has_work && !k3s_reset_has_other_kubelet
 
 - name: Delete k3s with its containers, configuration, certificates, datastore and local volumes
-  script: host.sh remove <%= k3s_reset_arguments %>
-  when: k3s_reset_owned_items.length > 0
+  k3s_reset_script: { action: remove, inputs: <%= k3s_reset_inputs %> }
+  when: k3s_reset_has_work
   register: k3s_reset_result
 
-- import_role: { name: firewall, tasks_from: remove }
+- name: Remove the rules of the firewall
+  import_role: { name: firewall, tasks_from: remove }
   when: "!k3s_reset_keep.includes('firewall')"
 
 - name: Check that nothing is left
@@ -48,7 +55,7 @@
     fail_msg: "not removed from this host: <%= k3sResetRest({ k3s_reset_leftovers }) %>"
     remedies:
       - { text: "Stop what uses these, and try again", repeat: true }
-  when: k3s_reset_owned_items.length > 0 && !ansible_check_mode
+  when: k3s_reset_has_work && !ansible_check_mode
 
 - name: List the kept items that k3s does not own
   debug: { msg: "not removed: <%= k3s_reset_unowned_items.join(', ') %>. To remove an item, add its first word to k3s_reset_also" }

@@ -10,21 +10,23 @@ fi
 { read -r data && read -r location && read -r unit_dir && read -r bin; } <"$script_dir/paths" || exit 1
 
 # Keep the node password, so that the host can rejoin under the same name.
-run_host_script() { sh "$script_dir/host.sh" "$1" "$data" "$location" "$unit_dir" "$bin" password '' 15; }
+run_reset_script() {
+  sh "$script_dir/reset.sh" "$1" data_dir="$data" server_location="$location" systemd_dir="$unit_dir" bin_dir="$bin" keep=password
+}
 
-run_host_script stop || exit 1
+run_reset_script stop || exit 1
 sh "$script_dir/pods.sh" remove "$bin/k3s" "$unit_dir" || exit 1
 
 if [ "$action" = killall ]; then
   "$script_dir/containers.sh" end "$data" || exit 1
-  run_host_script network
+  run_reset_script network
   rm -rf /run/k3s/containerd /run/flannel
   echo 'k3s and its containers are stopped; its data is kept'
   exit 0
 fi
 
-run_host_script disable
-remaining=$(run_host_script remove) || exit 1
+run_reset_script disable
+remaining=$(run_reset_script remove) || exit 1
 if [ -n "$remaining" ]; then
   printf 'not removed:\n%s\n' "$remaining" >&2
   exit 1

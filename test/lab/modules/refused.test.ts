@@ -156,7 +156,7 @@ const unlisted: Readonly<Record<string, string>> = {
     ...['k3s_docker_cluster', 'k3s_docker_remove', 'node_conformance_host'],
     ...['helm_info', 'k8s_drain', 'k8s_scale', 'kube_volumes', 'kube_objects', 'kube_failed_charts'],
     ...['kube_traefik_info', 'kubeadm_images'],
-    ...['kube_defragment', 'kube_evidence', 'kube_probe', 'kube_space'],
+    ...['kube_defragment', 'kube_evidence', 'kube_probe', 'kube_space', 'k3s_reset_script'],
     ...['k3s_cluster_info', 'k3s_command', 'k3s_start', 'mysql_db', 'mysql_query', 'mysql_user'],
     ...['mysql_variables', 'postgresql_db', 'postgresql_ext', 'postgresql_privs', 'postgresql_query'],
     ...['postgresql_user', 'kubeadm_cluster_info', 'kubeadm_leave', 'kubeadm_quorum', 'kubeadm_step'],

@@ -14,10 +14,31 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, describe, expect, test } from 'vitest'
+import { joinedScript } from '../../../roles/k3s_reset/lib/script.js'
 import { shells } from '../../support/cases.js'
 import { temporaryFolder } from '../../support/playbook.js'
 
-const script = fileURLToPath(new URL('../../../roles/k3s_reset/files/host.sh', import.meta.url))
+const roles = fileURLToPath(new URL('../../../roles', import.meta.url))
+const script = join(mkdtempSync(join(tmpdir(), 'tsplay-reset-')), 'reset.sh')
+writeFileSync(script, joinedScript(`${roles}/k3s_reset/files/reset`))
+afterAll(() => rmSync(dirname(script), { recursive: true }))
+
+/** Returns the inputs of the script for a host whose root is `dir`. */
+const inputsOf = (dir: string, { data = 'data', units = 'units', keep = '', also = '' } = {}) => [
+  ...[`data_dir=${dir}/${data}`, `server_location=${dir}/${data}`, `systemd_dir=${dir}/${units}`],
+  ...[`bin_dir=${dir}/bin`, `keep=${keep}`, `also=${also}`, 'umount_timeout=5', `root=${dir}`],
+]
+
+test.each([
+  ['an unknown action', (dir: string) => ['lok', ...inputsOf(dir)], 'unknown action: lok'],
+  ['an unknown input', (dir: string) => ['look', ...inputsOf(dir), 'kep=logs'], 'unknown input: kep=logs'],
+  ['an empty directory', (dir: string) => ['look', ...inputsOf(dir), 'data_dir='], 'are required'],
+])('the script refuses %s', (_title, wordsOf, message) => {
+  const { status, stdout, stderr } = spawnSync('sh', [script, ...wordsOf(temporaryFolder(files))], {
+    encoding: 'utf8',
+  })
+  expect([status, stdout, stderr]).toEqual([2, '', expect.stringContaining(message)])
+})
 
 /** The files that `k3s_service` creates on an OpenRC server, and two files created by the user. */
 const files = {
@@ -40,8 +61,7 @@ describe.each(shells())('a reset with OpenRC, under $name', ({ argv, env, close 
 
   /** Returns the services and files that the script finds, with `dir` as the root of the system. */
   const runProbe = (dir: string, keep = '', also = '') => {
-    const pathTo = (path: string) => join(dir, path)
-    const words = [pathTo('data'), pathTo('data'), pathTo('units'), pathTo('bin'), keep, also, '5', dir]
+    const words = inputsOf(dir, { keep, also })
     const [command, ...rest] = argv
     const { status, stdout, stderr } = spawnSync(command!, [...rest, script, 'look', ...words], {
       encoding: 'utf8',
@@ -128,13 +148,12 @@ describe.each(shells())('the files that a reset finds, under $name', ({ argv, en
   /** Returns the paths that a reset would remove or leave on a host with these files. */
   const probePaths = (files: Record<string, string>, also = '', data = 'data') => {
     const dir = temporaryFolder(files)
-    const words = [data, data, 'etc/systemd/system', 'bin'].map((name) => join(dir, name))
+    const words = inputsOf(dir, { data, units: 'etc/systemd/system', also })
     const [command, ...rest] = argv
-    const { status, stdout, stderr } = spawnSync(
-      command!,
-      [...rest, script, 'look', ...words, '', also, '5', dir],
-      { encoding: 'utf8', env },
-    )
+    const { status, stdout, stderr } = spawnSync(command!, [...rest, script, 'look', ...words], {
+      encoding: 'utf8',
+      env,
+    })
     expect([status, stderr]).toEqual([0, ''])
     return stdout
       .split('\n')
@@ -166,9 +185,9 @@ describe.each(shells())('the files that a reset finds, under $name', ({ argv, en
         'data/server/token': '',
       })
       chmodSync(join(dir, 'programs/tailscale'), 0o755)
-      const words = ['data', 'data', 'units', 'bin'].map((name) => join(dir, name))
+      const words = inputsOf(dir)
       const [command, ...rest] = argv
-      const { stdout } = spawnSync(command!, [...rest, script, 'look', ...words, '', '', '5', dir], {
+      const { stdout } = spawnSync(command!, [...rest, script, 'look', ...words], {
         encoding: 'utf8',
         env: { ...env, PATH: `${join(dir, 'programs')}:${env.PATH}` },
       })
@@ -211,12 +230,12 @@ describe.each(shells())('the original state of a runtime file, under $name', ({ 
     expect([status, stderr]).toEqual([0, ''])
     return stdout
   }
-  const rememberScript = script.replace('k3s_reset/files/host.sh', 'node_prep/files/remember.sh')
+  const rememberScript = `${roles}/node_prep/files/remember.sh`
   /** Sets up a host whose file has the content `before`, or does not exist. */
   const host = (before?: string) => {
     const dir = temporaryFolder(before === undefined ? {} : { 'daemon.json': before })
     const [file, record] = [join(dir, 'daemon.json'), join(dir, 'etc/rancher/k3s/.tsplay-host')]
-    const words = ['data', 'data', 'units', 'bin'].map((name) => join(dir, name))
+    const words = inputsOf(dir)
     return {
       file,
       /** Simulates the role: records the original, then writes the file unless the run is interrupted. */
@@ -226,7 +245,7 @@ describe.each(shells())('the original state of a runtime file, under $name', ({ 
       },
       /** Returns the action that a reset would take for the file. */
       found: (): string =>
-        run(script, 'look', ...words, '', '', '5', dir)
+        run(script, 'look', ...words)
           .split('\n')
           .filter((line) => line.endsWith(` ${file}`))
           .map((line) => line.replace(` ${file}`, ''))
@@ -283,8 +302,7 @@ test.each([
   }
   const dir = temporaryFolder({ [file]: text, ...programs })
   for (const name of Object.keys(programs)) chmodSync(join(dir, name), 0o755)
-  const folders = ['data', 'data', 'units', 'bin'].map((name) => join(dir, name))
-  const { stdout } = spawnSync('sh', [script, 'look', ...folders, '', 'calico', '5', dir], {
+  const { stdout } = spawnSync('sh', [script, 'look', ...inputsOf(dir, { also: 'calico' })], {
     encoding: 'utf8',
     env: { PATH: `${dir}/host:${process.env.PATH}` },
   })

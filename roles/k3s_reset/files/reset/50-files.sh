@@ -1,0 +1,51 @@
+# The files and directories of k3s.
+
+# Prints an OpenRC service with its log and logrotate config. If the service is missing, those two files are not assumed to be k3s's.
+openrc_files() {
+  existing "$root"/etc/runlevels/*/"$1"
+  if [ -e "$root/etc/init.d/$1" ]; then
+    existing "$root/etc/logrotate.d/$1"
+    should_keep logs || existing "$root/var/log/$1.log"*
+    existing "$root/run/$1.pid" "$root/etc/init.d/$1"
+  else
+    existing "$root/etc/logrotate.d/$1" "$root/var/log/$1.log" | if_requested settings
+  fi
+}
+
+files() {
+  all_services | while IFS= read -r unit; do
+    for folder in "$unit_dir" "$root/etc/systemd/system"; do
+      existing "$folder/$unit.service" "$folder/$unit.service.env" "$folder/$unit.service.d"
+      [ "$folder" != "$root/etc/systemd/system" ] || break
+    done
+    openrc_files "$unit"
+  done
+  # Remove only symlinks to k3s: kubectl may have been installed separately.
+  for tool in kubectl crictl ctr; do
+    case $(readlink "$bin/$tool" 2>/dev/null) in
+      k3s | "$bin/k3s") echo "$bin/$tool" ;;
+    esac
+  done
+  existing "$bin"/k3s "$bin"/k3s-killall.sh "$bin"/k3s-uninstall.sh "$bin"/k3s-agent-uninstall.sh
+  should_keep releases || existing "$bin"/k3s-v[0-9]*.[0-9]*.[0-9]*[+-]k3s[0-9]*
+  existing "$root"/run/k3s "$root"/run/flannel
+  for folder in "$data" "$location"; do
+    if is_data_dir "$folder"; then
+      existing "$folder"/agent "$folder"/storage "$folder"/data "$folder"/server "$folder"/tsplay-backup.* "$folder"/tsplay-restore.* "$folder"/tsplay-reset.*
+    fi
+    [ "$folder" != "$location" ] || break
+  done
+  existing "$root"/var/lib/kubelet "$root"/var/lib/cni | filter_shared
+  should_keep logs || existing "$root"/var/log/pods "$root"/var/log/containers | filter_shared
+  {
+    for folder in default sysconfig conf.d; do existing "$root/etc/$folder/k3s" "$root/etc/$folder/k3s-agent"; done
+    existing "$root"/etc/logrotate.d/k3s* "$root"/var/log/k3s*.log | grep -vE '/k3s(-agent)?(\.log)?$'
+  } | if_requested settings
+  {
+    existing "$root"/etc/cni/net.d "$root"/opt/cni/bin | if_requested cni
+    existing "$root"/etc/calico "$root"/var/lib/calico "$root"/var/log/calico "$root"/run/calico | if_requested calico
+    existing "$root"/var/lib/cilium "$root"/run/cilium "$root"/sys/fs/bpf/cilium "$root"/etc/cni/net.d/*-cilium.conf* | filter_plugin cilium
+    should_keep password || existing "$root"/etc/rancher/node
+  } | filter_shared
+  existing "$root"/etc/rancher/k3s
+}
