@@ -1,14 +1,19 @@
-- include_tasks: containerd-read.yaml
+- name: Read the settings of containerd
+  include_tasks: containerd-read.yaml
   when: cgroup_runtime_changes && container_runtime === 'containerd'
 
-- include_tasks: vacate.yaml
+- name: Take the pods off the former runtime
+  include_tasks: vacate.yaml
   when: cgroup_runtime_changes
 
-- include_tasks: docker.yaml
+- name: Configure Docker
+  include_tasks: docker.yaml
   when: container_runtime === 'docker'
 
-- include_tasks: containerd.yaml
+- name: Configure containerd
+  include_tasks: containerd.yaml
   when: container_runtime === 'containerd'
 
-- include_tasks: crio.yaml
+- name: Configure CRI-O
+  include_tasks: crio.yaml
   when: container_runtime === 'crio'

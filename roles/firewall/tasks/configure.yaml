@@ -5,7 +5,8 @@
   vars:
     firewall_unknown: <%= firewall_unknown_peers.filter(host => host !== inventory_hostname) %>
 
-- import_tasks: access.yaml
+- name: Find the SSH ports that must stay open
+  import_tasks: access.yaml
 
 - name: Start again after an interrupted trial
   when: firewall_access.stdout_lines.includes('trial') && !ansible_check_mode
@@ -16,7 +17,8 @@
     - name: Refresh the firewall facts
       setup: { gather_subset: ['!all', '!min', firewall], gather_timeout: <%= cluster_facts_timeout %> }
 
-- include_role: { name: kube_distribution, tasks_from: ports }
+- name: Find the ports that the cluster needs
+  include_role: { name: kube_distribution, tasks_from: ports }
 
 - name: Resolve the name of the load balancer
   command: { argv: [getent, ahosts, <%= firewall_balancer_name %>] }
@@ -35,13 +37,16 @@
   package: { name: <%= firewall_to_enable %>, update_cache: true, lock_timeout: <%= cluster_package_lock_timeout %> }
   when: firewall_to_enable !== null && facts.firewall[firewall_to_enable] === 'absent'
 
-- include_tasks: ufw.yaml
+- name: Write the rules of ufw
+  include_tasks: ufw.yaml
   when: firewall_kinds.includes('ufw')
 
-- include_tasks: firewalld.yaml
+- name: Write the rules of firewalld
+  include_tasks: firewalld.yaml
   when: firewall_kinds.includes('firewalld')
 
-- include_tasks: nftables.yaml
+- name: Write the rules of nftables
+  include_tasks: nftables.yaml
   when: firewall_kinds.includes('nftables')
 
 # The role kube_network_check reads this.

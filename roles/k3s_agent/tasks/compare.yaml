@@ -1,7 +1,7 @@
 # Without the token, the node is planned to restart. Its turn then reads the token again.
 - include_tasks: token.yaml
   vars: { k3s_token_is_optional: true }
-  when: facts.k3s.role !== null && vars.k3s_tokens?.results?.[1]?.text === undefined
+  when: facts.k3s.role !== null && !k3s_has_agent_token
 
 - include_tasks: joined-token.yaml
   when: k3s_join_token_ttl !== null

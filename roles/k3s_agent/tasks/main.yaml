@@ -1,10 +1,16 @@
-- include_role: { name: k3s_binary }
+# Joins an agent, or updates one that has joined. k3s joins by itself when it starts with `token` and `server` in its config.yaml.
+# vars/main.yaml builds that file as k3s_config.
+- name: Install the k3s binary, unless an earlier play has
+  include_role: { name: k3s_binary }
   when: vars.k3s_at_hand === undefined
 
-- include_tasks: token.yaml
-  when: vars.k3s_tokens?.results?.[1]?.text === undefined
+- name: Read the agent token from the first server
+  include_tasks: token.yaml
+  when: "!k3s_has_agent_token"
 
-- include_tasks: bootstrap.yaml
+- name: Create a short-lived token for the join
+  include_tasks: bootstrap.yaml
   when: k3s_join_token_ttl !== null
 
-- import_role: { name: k3s_service }
+- name: Write config.yaml, start k3s, and wait until the node is Ready
+  import_role: { name: k3s_service }

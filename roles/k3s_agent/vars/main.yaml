@@ -1,3 +1,5 @@
+# Whether tasks/token.yaml has read the second of its files.
+k3s_has_agent_token: <%= vars.k3s_tokens?.results?.[1]?.text !== undefined %>
 # Agents join with the agent token, which is the same as the server token unless a separate one is configured.
 k3s_kept_token: <%= (fromYaml(vars.k3s_agent_config?.text ?? '') ?? {}).token ?? null %>
 k3s_agent_token: >-

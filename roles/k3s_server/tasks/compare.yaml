@@ -1,7 +1,7 @@
 # Without the token, the node is planned to restart. Its turn then reads the token again.
 - include_tasks: token.yaml
   vars: { k3s_token_is_optional: true }
-  when: k3s_joins && facts.k3s.role !== null && vars.k3s_tokens?.results?.[0]?.text === undefined
+  when: k3s_joins && facts.k3s.role !== null && !k3s_has_server_token
 
 - import_role: { name: k3s_service, tasks_from: compare }
 

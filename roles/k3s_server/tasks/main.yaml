@@ -1,3 +1,6 @@
+# Creates the cluster, joins a server, or updates one. k3s joins by itself when it starts with `token` and `server` in its config.yaml.
+# vars/main.yaml builds that file as k3s_config.
+
 # An empty first server with cluster-init creates a new cluster, even if the other servers already form one.
 - name: Check that the server would not create a second cluster
   assert:
@@ -6,26 +9,34 @@
       <%= inventory_hostname %> is new and the first server of the inventory, so it would create a second cluster next to
       <%= kube_running_servers.join(', ') %>: list an existing server first
 
-- include_role: { name: k3s_binary }
+- name: Install the k3s binary, unless an earlier play has
+  include_role: { name: k3s_binary }
   when: vars.k3s_at_hand === undefined
 
-- include_tasks: token.yaml
-  when: k3s_joins && vars.k3s_tokens?.results?.[0]?.text === undefined
+- name: Read the cluster's token from a running server
+  include_tasks: token.yaml
+  when: k3s_joins && !k3s_has_server_token
 
-- include_tasks: manifests.yaml
+- name: Copy the manifests that k3s applies
+  include_tasks: manifests.yaml
   when: inventory_hostname === k3s_manifest_host && extra_manifests.length > 0
 
-- include_role: { name: kube_ca }
+- name: Give a new cluster your own CAs
+  include_role: { name: kube_ca }
   when: k3s_installs_custom_cas
 
-- import_role: { name: k3s_service }
+- name: Write config.yaml, start k3s, and wait until the node is Ready
+  import_role: { name: k3s_service }
 
 # If the external database already contains a cluster, that cluster's CAs replace the custom ones.
-- include_role: { name: kube_ca, tasks_from: compare }
+- name: Check that the cluster uses your own CAs
+  include_role: { name: kube_ca, tasks_from: compare }
   when: k3s_installs_custom_cas && k3s_external_database
 
-- import_tasks: kubeconfigs.yaml
+- name: Update the kubeconfigs
+  import_tasks: kubeconfigs.yaml
   when: vars.k3s_start_only !== true
 
-- include_tasks: backups.yaml
+- name: Schedule the backups
+  include_tasks: backups.yaml
   when: (vars.cluster_backup_interval ?? null) !== null || facts.k3s.backup_timer === true

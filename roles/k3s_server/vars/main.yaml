@@ -5,6 +5,7 @@ k3s_installs_custom_cas: <%= kube_has_own_cas && k3s_is_first_server && !k3s_joi
 k3s_token_source_host: >-
   <%= k3s_is_first_server ? kube_running_servers[0] ?? k3s_first_server : k3s_first_server %>
 
+k3s_has_server_token: <%= vars.k3s_tokens?.results?.[0]?.text !== undefined %>
 # A joining server gets the token in its secure form, so it verifies the cluster's CA before sending any secret.
 k3s_server_token: >-
   <%= !k3s_joins ? (k3s_token_given ? String(token) : '') : vars.k3s_tokens?.results?.[0]?.text?.trim() ?? k3s_token_placeholder %>

@@ -8,9 +8,11 @@
       nothing answers at <%= k3s_joined_at.join(':') %>, where <%= inventory_hostname %> joins the cluster, so its k3s was not started.
       If this is api_endpoint (<%= api_endpoint %>), start the load balancer or the virtual address first, or remove api_endpoint:
       nodes then join through the first server. If this is a server, check that k3s runs there and that no firewall blocks the port
-  when: k3s_joined_at !== null && k3s_state.loaded_digest === null && !ansible_check_mode
+  when: k3s_joined_at !== null && k3s_is_first_start && !ansible_check_mode
 
-- import_role: { name: kube_rolling }
+# kube_rolling runs apply.yaml of this role.
+- name: Apply the change as a rolling step, and wait until the node is Ready
+  import_role: { name: kube_rolling }
   vars:
     kube_change: <%= k3s_due.change %>
     kube_apply: { role: k3s_service, tasks: apply }

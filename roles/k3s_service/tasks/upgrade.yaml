@@ -2,10 +2,13 @@
 - name: Upgrade the node
   vars: { k3s_keeps_files: true }
   block:
-    - include_role: { name: k3s_node_name }
+    - name: Keep the name of the node
+      include_role: { name: k3s_node_name }
 
-    - include_tasks: compare.yaml
+    - name: Decide what the node needs
+      include_tasks: compare.yaml
       when: kube_may_change
 
-    - include_tasks: change.yaml
-      when: kube_may_change && k3s_due.change.action !== 'none'
+    - name: Drain the node if the plan says so, switch the binary, and restart k3s
+      include_tasks: change.yaml
+      when: kube_may_change && k3s_needs_change

@@ -6,13 +6,16 @@
     - include_role: { name: kube_survey, tasks_from: ensure }
 
 # Check for lost settings first. Otherwise the later checks would report the symptoms instead of the cause.
-- include_role: { name: k3s_adopt }
+- name: Check that no setting of another installer is lost
+  include_role: { name: k3s_adopt }
   when: k3s_may_lose_settings
 
-- include_role: { name: k3s_cluster, tasks_from: release }
+- name: Choose the version
+  include_role: { name: k3s_cluster, tasks_from: release }
   when: k3s_release_undecided
 
-- include_tasks: query-settings.yaml
+- name: Read the tokens and the encryption state of a running server
+  include_tasks: query-settings.yaml
   when: k3s_settings_host !== null
 
 - name: Refuse to upgrade during a restore
@@ -26,7 +29,8 @@
   when: kube_is_server && k3s_running !== null && k3s_running !== k3s_release
 
 # The plan itself is made once the hosts are prepared, when it is known which of them restart.
-- import_role: { name: kube_plan, tasks_from: decide }
+- name: Check the quorum and the version skew
+  import_role: { name: kube_plan, tasks_from: decide }
   vars: { kube_request: "<%= k3sCheckRequest(kube_state, k3s_upgrade_hosts, hostvars) %>", kube_plan_stage: check }
 
 - name: Validate the release and configuration changes
@@ -39,7 +43,8 @@
     problems: "<%= [...inventory_hostname === k3s_upgrade_hosts[0] ? kube_plan.reasons ?? kube_plan.problems : [], ...k3s_token_problems] %>"
   register: k3s_upgrade_check
 
-- include_tasks: components.yaml
+- name: Check what a disabled component takes with it
+  include_tasks: components.yaml
   when: kube_is_server && facts.k3s.role === 'server' && k3s_server_role !== 'etcd' && k3s_disabling !== null
 
 # k3s unpacks its programs into the data directory.

@@ -1,16 +1,19 @@
-- include_role: { name: kube_ownership }
+- name: Find out which cluster owns each host
+  include_role: { name: kube_ownership }
   vars: { kube_configures: false }
   when: vars.kube_owner === undefined
 
 # The remaining servers decide whether a host is still needed, so they are asked even if a server of this run answers.
 # Settings may need the facts of a server that is down. That counts as no answer.
-- import_role: { name: kube_survey, tasks_from: read }
+- name: Ask the servers for the nodes of the cluster
+  import_role: { name: kube_survey, tasks_from: read }
   vars:
     kube_is_first_survey: true
     kube_outside_servers: <%= kube_api_servers.filter(host => !ansible_play_hosts_all.includes(host)) %>
   ignore_errors: true
 
-- include_role: { name: kube_volumes, tasks_from: directories }
+- name: Find the local volumes on the host
+  include_role: { name: kube_volumes, tasks_from: directories }
   when: kube_owner.state !== 'unreachable'
 
 - name: Read the volumes of the cluster
@@ -21,7 +24,8 @@
   when: kube_api_host !== null
   register: kube_volume_list
 
-- import_role: { name: kube_plan, tasks_from: make }
+- name: Refuse a reset that harms the remaining nodes or another cluster
+  import_role: { name: kube_plan, tasks_from: make }
   vars:
     kube_request: <%= kubeResetRequest(kube_state, ansible_play_hosts_all, hostvars, kube_reset_options) %>
     kube_reset_options:

@@ -1,4 +1,5 @@
-- include_role: { name: kubeadm_cluster, tasks_from: quorum }
+- name: Wait until the other etcd members are healthy
+  include_role: { name: kubeadm_cluster, tasks_from: quorum }
   vars: { kubeadm_quorum_host: <%= kubeadm_api_host %> }
 
 # An unfinished join, or a former host with this name or address, may have left an etcd member. Remove it before its data.
@@ -21,12 +22,15 @@
     quiet: true
   when: "!ansible_check_mode"
 
-- include_role: { name: kubeadm_reset, tasks_from: clean }
+- name: Clean up after an unfinished join
+  include_role: { name: kubeadm_reset, tasks_from: clean }
   when: facts.kubeadm.holds_ports
 
-- import_tasks: kubelet-files.yaml
+- name: Write the files of the kubelet
+  import_tasks: kubelet-files.yaml
 
-- import_tasks: mounted-files.yaml
+- name: Write the files that the control plane mounts
+  import_tasks: mounted-files.yaml
   when: kube_is_server
 
 - name: Copy the keys of the cluster
@@ -41,10 +45,12 @@
     - name: Write the keys
       shell: { cmd: base64 -d | tar -C /etc/kubernetes/pki -xf -, stdin: <%= kubeadm_keys.stdout %> }
 
-- import_tasks: bootstrap.yaml
+- name: Create a short-lived token, and write it to the host
+  import_tasks: bootstrap.yaml
   when: "!ansible_check_mode"
 
-- include_role: { name: kubeadm_external_ca }
+- name: Sign the certificates of the node on your machine
+  include_role: { name: kubeadm_external_ca }
   vars: { kube_ca_host: <%= kubeadm_api_host %> }
   when: kubeadm_has_external_ca && !ansible_check_mode
 

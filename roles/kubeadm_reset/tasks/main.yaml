@@ -11,21 +11,26 @@
   stat: { path: <%= kubeadm_paths.config %> }
   register: kubeadm_installed
 
-- include_role: { name: api_vip, tasks_from: remove }
+- name: Remove the virtual address of the API
+  include_role: { name: api_vip, tasks_from: remove }
   when: facts.api_vip
 
 - name: Remove Kubernetes
   when: kubeadm_installed.stat.exists || facts.kubeadm.foreign
   block:
-    - include_role: { name: kube_reset, tasks_from: wiping }
+    - name: Check that the host was identified, and show its volumes
+      include_role: { name: kube_reset, tasks_from: wiping }
 
-    - include_tasks: clean.yaml
+    - name: Remove the pods and the data of the node
+      include_tasks: clean.yaml
       when: facts.kubeadm.role !== null
 
-    - include_tasks: packages.yaml
+    - name: Remove the packages
+      include_tasks: packages.yaml
       when: kubeadm_install === 'packages'
 
     - name: Remove the binaries, pod network and configuration
       kubeadm_step: { src: uninstall.sh, argv: [<%= kubeadm_bin_dir %>], installation: <%= kubeadm_installation %> }
 
-- include_role: { name: firewall, tasks_from: remove }
+- name: Remove the rules of the firewall
+  include_role: { name: firewall, tasks_from: remove }

@@ -51,6 +51,9 @@ k3s_wanted:
   saves: <%= k3s_upgrade_snapshot %>
 k3s_next_settings: >-
   <%= k3sNextSettings({ k3s_wanted_config: vars.k3s_config, k3s_registration, k3s_args, k3s_environment_given: k3s_environment, kube_own_facts }) %>
+k3s_needs_change: <%= vars.k3s_due.change.action !== 'none' %>
+# A node that has started before has a record of the files that it loaded.
+k3s_is_first_start: <%= vars.k3s_state.loaded_digest === null %>
 k3s_restart: <%= vars.k3s_due.start === 'restart' || vars.k3s_state.outdated %>
 
 k3s_loaded_lines: "<%= [vars.k3s_state.loaded_digest, vars.k3s_state.ready ? 'ready' : null] %>"
