@@ -22,7 +22,7 @@ const alias = {
   tsplay: resolve(import.meta.dirname, 'runner/library/api.ts'),
 }
 
-const unit = {
+export const unit = {
   alias,
   environment: 'node',
   env,
