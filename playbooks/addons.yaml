@@ -5,6 +5,7 @@
   listed: { Single steps and special clusters: 54 }
   options:
     rerun_jobs: { type: list, description: 'run these finished Jobs of manifests again, each as NAMESPACE/NAME' }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
@@ -13,6 +14,8 @@
 
 - import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false }
+
+- import_playbook: parts/shared/skip.yaml
 
 - import_playbook: parts/<%= kube_distribution %>/addons.yaml
 

@@ -15,6 +15,7 @@
     discard_data: { type: bool, description: 'also delete the namespaces, volumes, PVCs and CRDs that you removed from the inventory' }
     discard_sources: { type: list, description: 'delete these removed charts or manifests with their data and all objects of their CRDs' }
     rerun_jobs: { type: list, description: 'run these finished Jobs of manifests again, each as NAMESPACE/NAME' }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
@@ -26,6 +27,9 @@
 - import_playbook: parts/shared/own-cas.yaml
 
 - import_playbook: parts/shared/survey.yaml
+
+- import_playbook: parts/shared/skip.yaml
+  vars: { kube_skip_sizes: <%= kube_declared_sizes %> }
 
 - name: Find what left the inventory
   hosts: <%= kube_hosts %>

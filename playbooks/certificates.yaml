@@ -13,6 +13,7 @@
     force: { type: bool, flag: force-ca, description: install CAs that are not signed by the current root CA }
     confirm: { type: str, description: 'the name of the cluster, if new CAs disconnect all nodes at once' }
     batch: { type: amount, description: 'how many agents restart at once, such as 3 or 25% (cluster_agents_at_once)' }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
   plan: ask
   result: true
   possible_values:
@@ -26,5 +27,8 @@
 
 - import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false }
+
+- import_playbook: parts/shared/skip.yaml
+  vars: { kube_skip_misses: the check or the renewal of its certificates, kube_skip_lockout: "<%= vars.ca_dir ? 'a new CA' : null %>" }
 
 - import_playbook: parts/<%= kube_distribution %>/certificates.yaml

@@ -8,6 +8,7 @@
     discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
     discard_volumes: { type: bool, description: let a reinstalled host replace a node that had volumes }
     discard_data: { type: bool, description: accept the loss of your objects with a disabled component of k3s }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
@@ -19,6 +20,8 @@
 - import_playbook: parts/shared/own-cas.yaml
 
 - import_playbook: parts/shared/survey.yaml
+
+- import_playbook: parts/shared/skip.yaml
 
 - import_playbook: parts/<%= kube_distribution %>/prepare.yaml
   vars: { kubeadm_mode: cluster }

@@ -11,6 +11,7 @@
     drain: { type: bool, flag: no-drain, description: do not drain the nodes }
     with_etcd: { type: bool, description: 'also update the separate etcd hosts, one at a time' }
     batch: { type: amount, description: 'how many agents are updated at once, such as 3 or 25% (cluster_agents_at_once)' }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
@@ -19,6 +20,9 @@
 
 - import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false }
+
+- import_playbook: parts/shared/skip.yaml
+  vars: { kube_skip_misses: its package updates }
 
 - name: Find the pending updates
   hosts: "<%= [...kube_hosts, ...toBool(vars.with_etcd ?? false) ? kubeadm_etcd_hosts : []] %>"

@@ -3,6 +3,8 @@
     Checks whether the hosts can form a cluster.
     Changes nothing.
   listed: { Single steps and special clusters: 50 }
+  options:
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
@@ -13,5 +15,8 @@
 - import_playbook: parts/shared/own-cas.yaml
 
 - import_playbook: parts/shared/survey.yaml
+
+- import_playbook: parts/shared/skip.yaml
+  vars: { kube_skip_misses: these checks }
 
 - import_playbook: parts/<%= kube_distribution %>/preflight.yaml

@@ -9,6 +9,7 @@
     node: { type: str, value: NODE, argument: true, prompted: true, description: the name of the node or of its host; node/NAME or host/NAME if a name is ambiguous }
     force: { type: bool, flag: force-removal, description: 'continue if the drain fails, if an etcd member leaves while another is down, or if the host of a working node is unreachable' }
     discard_volumes: { type: bool, description: accept the loss of the volumes on the node }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
@@ -33,6 +34,10 @@
       set_fact:
         cluster_remove_names: <%= [String(vars.node)] %>
         cluster_remove_force: <%= toBool(vars.force ?? false) %>
+
+    - include_role: { name: kube_skip }
+      vars: { kube_skip_except: <%= cluster_remove_names %> }
+      when: kubeSilentHosts(kube_agents, hostvars).length > 0
 
     - import_role: { name: kube_remove, tasks_from: plan }
 

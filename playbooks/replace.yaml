@@ -11,6 +11,7 @@
     replicas: { type: int, description: the size of a pool that has none in cluster_pool_sizes }
     force: { type: bool, flag: force-drain, description: continue if a drain fails or takes too long }
     discard_volumes: { type: bool, description: accept the loss of the volumes on the nodes that leave }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
@@ -31,6 +32,9 @@
 
 - import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false, kube_refuses: servers }
+
+- import_playbook: parts/shared/skip.yaml
+  vars: { kube_skip_except: '<%= String(vars.old).split(/[\s,]+/).flatMap(name => groups[name] ?? name) %>' }
 
 - name: Plan the replacement
   hosts: <%= kube_hosts %>

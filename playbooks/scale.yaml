@@ -12,6 +12,7 @@
     force: { type: bool, flag: force-drain, description: continue if a drain fails or takes too long }
     discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
     discard_volumes: { type: bool, description: accept the loss of the volumes on the nodes that leave }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
@@ -33,6 +34,10 @@
 - import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false, kube_refuses: servers }
 
+- import_playbook: parts/shared/skip.yaml
+  vars: { kube_skip_sizes: "<%= [...kube_declared_sizes, ...vars.replicas === undefined ? [] : [{ pool: vars.pool, size: vars.replicas }]] %>" }
+  when: vars.kube_replacement === undefined
+
 - name: Plan the change
   hosts: <%= kube_hosts %>
   become: true
@@ -52,7 +57,7 @@
 
 # The plays below select their hosts from the groups kube_join, kube_leave, kube_stay and kube_idle.
 - name: Drop the unreachable hosts
-  hosts: <%= kube_checked_nodes %>
+  hosts: <%= [...kube_checked_nodes, ...kube_staying.filter(host => hostvars[host].kube_scale?.down?.includes(host))] %>
   become: true
   roles: [kube_distribution]
 

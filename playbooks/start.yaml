@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=.schemas/playbook.schema.json
 - description: Starts k3s on all servers at once, then on agents.
   listed: { Change nodes: 27 }
+  options:
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
@@ -10,6 +12,9 @@
 
 - import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false }
+
+- import_playbook: parts/shared/skip.yaml
+  vars: { kube_skip_misses: its start }
 
 - name: Plan the start
   hosts: <%= k3s_hosts %>

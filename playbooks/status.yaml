@@ -24,6 +24,8 @@
   hosts: <%= kube_hosts %>
   become: true
   gather_facts: false
+  # The status names the ways on, and needs no second run for a host that is down.
+  vars: { tsplay_no_answer: [] }
   tasks:
     - block:
         # The survey has ignored the hosts that are down.

@@ -5,6 +5,7 @@
   listed: { Change nodes: 26 }
   options:
     kill: { type: bool, description: also stop the pods }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
@@ -14,6 +15,9 @@
 
 - import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false }
+
+- import_playbook: parts/shared/skip.yaml
+  vars: { kube_skip_misses: its stop }
 
 - name: Plan the stop
   hosts: <%= k3s_hosts %>

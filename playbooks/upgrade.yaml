@@ -12,6 +12,7 @@
     k3s_version: { type: version, build: k3s1, argument: true, description: the version of k3s (that of the inventory) }
     kubeadm_version: { type: version, argument: true, description: the version of Kubernetes with kubeadm (that of the inventory) }
     discard_settings: { type: bool, description: accept the loss of node settings that tsplay did not write }
+    cluster_skip_unreachable: { type: bool, flag: skip-unreachable, description: continue without the agents that do not answer }
   plan: ask
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
@@ -22,5 +23,7 @@
 
 - import_playbook: parts/shared/survey.yaml
   vars: { kube_configures: false }
+
+- import_playbook: parts/shared/skip.yaml
 
 - import_playbook: parts/<%= kube_distribution %>/upgrade.yaml

@@ -34,15 +34,19 @@ type Counters = Readonly<Record<'failed' | 'locked' | 'unreachable' | 'changed' 
 export const hasFailed = (host: Pick<Counters, 'failed' | 'locked' | 'unreachable'>): boolean =>
   host.failed > 0 || host.unreachable > 0 || host.locked > 0
 
-/** Computes the exit code of a finished run from its hosts' counters. */
-export function exitCodeOf(hosts: Iterable<Counters>, options: { readonly failOnChange: boolean }): ExitCode {
+/** Computes the exit code of a finished run from its hosts' counters. A skipped host may need changes. */
+export function exitCodeOf(
+  hosts: Iterable<Counters>,
+  options: { readonly failOnChange: boolean },
+  hasSkipped = false,
+): ExitCode {
   const all = [...hosts]
   const any = (counter: keyof Counters): boolean => all.some((host) => host[counter] > 0)
   const applies: Partial<Record<ExitCode, boolean>> = {
     [exitCodes.failed]: any('failed'),
     [exitCodes.locked]: any('locked'),
     [exitCodes.unreachable]: any('unreachable'),
-    [exitCodes.wouldChange]: options.failOnChange && (any('changed') || any('unknown')),
+    [exitCodes.wouldChange]: options.failOnChange && (any('changed') || any('unknown') || hasSkipped),
   }
   return exitPrecedence.find((code) => applies[code]) ?? exitCodes.ok
 }

@@ -10,7 +10,7 @@ unit processes
 lab smoke
 lab lab
 nightly nightly
-kubeadm kubeadm nightly ubuntu dns schedule
+kubeadm kubeadm nightly ubuntu dns schedule absent
 kubeadm-ha kubeadm ha --plans
 kubeadm-etcd kubeadm external-ca etcd
 kubeadm-objects kubeadm objects
@@ -19,7 +19,7 @@ vm-nested vm nested
 k3s-single real single init airgap database
 k3s-single real single --steps create,dns,upgrade,dnsKept
 k3s-ha real ha split
-k3s-apply real apply broken
+k3s-apply real apply broken absent
 k3s-random real random
 k3s-objects real defaults objects
 k3s-network network

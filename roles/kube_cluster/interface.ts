@@ -107,6 +107,8 @@ export type GroupName =
   | `kube_${'removes' | 'hands_over' | 'keeps'}`
   | 'k3s_new_cluster'
   | 'k3s_found_nodes'
+  // Later plays leave its hosts out.
+  | 'tsplay_skipped'
 
 /** The groups that are read by a fixed name. */
 export type NamedGroups = { readonly [Name in GroupName | 'all']?: Hosts }

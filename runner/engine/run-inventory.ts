@@ -19,6 +19,10 @@ export interface LiveInventory {
   refresh(): void
 }
 
+/** Returns the hosts that a task has put into the group `tsplay_skipped`. Later plays leave them out, as `--limit` would. */
+export const skippedHosts = ({ current }: LiveInventory): ReadonlySet<string> =>
+  current.groups.get('tsplay_skipped')?.hosts ?? new Set()
+
 export function createLiveInventory(loaded: LoadedInventory, hosts: Map<string, HostRun>): LiveInventory {
   let additions: Addition[] = []
   const waiting: Addition[] = []

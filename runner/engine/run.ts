@@ -23,6 +23,7 @@ import {
   runPlay,
 } from './play/play.js'
 import { type Answers, answersFor, askAll, withInputErrors } from './prompts.js'
+import { skippedHosts } from './run-inventory.js'
 import { hostsIn, shardName } from './shard/split.js'
 import { connectionPasswords, hideVariables } from './task/redact.js'
 import { taskScope } from './variables/scope.js'
@@ -59,7 +60,9 @@ export async function executeRun(
       [...run.hosts.keys()].filter((name) => targetedHosts.has(name)),
     ).map((name) => [name, run.hosts.get(name)!.stats]),
   )
-  const exitCode = run.stop.aborted ? exitCodes.interrupted : exitCodeOf(Object.values(stats), run.options)
+  const exitCode = run.stop.aborted
+    ? exitCodes.interrupted
+    : exitCodeOf(Object.values(stats), run.options, skippedHosts(run.inventory).size > 0)
   run.emit({
     type: 'run_finished',
     stats,
@@ -174,11 +177,11 @@ async function askDeferred(run: Run, play: Play, answers: Answers): Promise<Eval
   }
 }
 
-/** Whether the pattern matches hosts that `--limit` excludes. */
+/** Whether the pattern matches hosts that `--limit` excludes, or that are skipped. */
 function isExcludedByLimit({ options, inventory }: Run, pattern: string): boolean {
   try {
     return (
-      Boolean(options.limit) &&
+      (Boolean(options.limit) || skippedHosts(inventory).size > 0) &&
       resolvePattern(inventory.current, pattern, { onUnknown: () => undefined }).length > 0
     )
   } catch (error) {

@@ -185,6 +185,10 @@ export type ConnectErrorCode =
   | 'closed'
   | 'locked'
 
+/** Whether no SSH server has answered, as when the host is switched off. */
+export const isNoAnswer = (code: ConnectErrorCode | undefined): boolean =>
+  code === 'dns' || code === 'refused' || code === 'timeout' || code === 'unreachable'
+
 /** Connecting or logging in to a host failed. The message is one line, and the hint suggests a fix. */
 export class ConnectError extends Error {
   constructor(

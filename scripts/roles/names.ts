@@ -37,7 +37,7 @@ export function undeclaredRead(name: string, reader: string, { set }: Names): st
 }
 
 const readByEngine =
-  /^(ansible_\w+|tsplay_step|tsplay_topic|tsplay_phase|tsplay_changes|tsplay_reuses_check|tsplay_plan_key|tsplay_confirmation)$/
+  /^(ansible_\w+|tsplay_step|tsplay_topic|tsplay_phase|tsplay_changes|tsplay_no_answer|tsplay_reuses_check|tsplay_plan_key|tsplay_confirmation)$/
 
 /** Finds declarations that nothing sets, and private values that nothing reads. The compiler finds the wrong reads. */
 export function nameProblems(sources: Sources): Problem[] {

@@ -58,7 +58,7 @@ export class Cluster {
   async configure(vars: Record<string, unknown> = {}): Promise<void> {
     rmSync(this.dir, { recursive: true, force: true })
     mkdirSync(this.dir, { mode: 0o700 })
-    if (this.name === 'init' || this.name === 'backups' || keepsDefaults(this.name))
+    if (['init', 'absent', 'backups'].includes(this.name) || keepsDefaults(this.name))
       await runOrThrow(process.execPath, [
         this.build.program,
         'init',
@@ -84,6 +84,7 @@ export class Cluster {
       this.set({ token: 'the-token-of-all-servers', k3s_datastore_endpoint: endpoint })
     }
     this.set({ ...labVariables(this.lab), ...vars })
+    if (this.name === 'absent') this.set({ firewall_enable: true, firewall_kind: 'ufw' })
     if (keepsDefaults(this.name)) this.set({ k3s_disable: undefined })
     this.selectRelease(this.releases[0])
   }

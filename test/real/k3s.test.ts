@@ -27,6 +27,8 @@ function scenarioOf(name: TopologyName): Scenario<Cluster> {
       if (topologies[name].datastore === 'external') await installDatabase(lab)
       if (name === 'sudo-rs') await installRustTools(lab, clusterIn(lab).hosts)
       if (name === 'backups') await installSqlite(lab)
+      if (name === 'absent')
+        for (const host of ['server-1', 'agent-1', 'agent-2']) await lab.install(host, 'ufw')
       await isolateNetwork(lab.dir, stateOf(lab.dir))
       removeNameServers(
         lab,

@@ -10,6 +10,7 @@ import { offline } from './offline.js'
 import * as operations from './operations.js'
 import { create } from './operations.js'
 import * as recovery from './recovery.js'
+import { applyWithoutAgent } from './shared/absent.js'
 import { apply, createByApply } from './shared/apply.js'
 import { randomOperations } from './shared/random/random.js'
 import { sharedSteps } from './shared/steps.js'
@@ -41,6 +42,10 @@ export const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>
         await create(cluster)
       },
     }),
+  withoutAgent(cluster) {
+    cluster.selectRelease(cluster.releases[1])
+    return applyWithoutAgent(cluster, cluster.releases[1])
+  },
   async applyUpgrade(cluster) {
     cluster.selectRelease(cluster.releases[1])
     await apply(cluster)
@@ -51,6 +56,10 @@ export const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>
 /** Checks that the canary Secret and Deployment still work after a step. */
 export async function checkAfter(cluster: Cluster, step: string): Promise<void> {
   if (keepsDefaults(cluster.name)) return
-  if (!['authorities', 'reset', 'plugin', 'applyServer', 'earlierServer'].includes(step))
+  if (
+    !['authorities', 'reset', 'plugin', 'applyServer', 'earlierServer', 'cutAgent', 'withoutAgent'].includes(
+      step,
+    )
+  )
     await checkCanaries(cluster)
 }

@@ -87,6 +87,9 @@
 
     - import_role: { name: firewall, tasks_from: after-addons }
 
+    - include_role: { name: kube_skip, tasks_from: unmark }
+      when: kube_known_node?.labels?.['tsplay.dev/skipped'] !== undefined
+
     - include_role: { name: kube_network_check }
       when: kube_checks_network && !k3s_checks_network_early
 

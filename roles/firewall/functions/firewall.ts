@@ -10,6 +10,7 @@ import type {
   TaskResult,
   Text,
 } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Results as SkipResults } from 'tsplay/roles/kube_skip/interface.js'
 import { compact, maxSingleSources } from '../lib/blocks.js'
 import { dropInPath, nftablesDropIn } from '../lib/service.js'
 import { addressesOf, type GivenPeer, readPeer } from '../lib/sources.js'
@@ -26,6 +27,7 @@ export const kubeFirewallPeers = pure(
       firewall_node_ips: readonly string[]
       firewall_external_ips: readonly string[]
       facts: SystemFacts
+      kube_absences?: SkipResults['kube_absences']
     }>
     kube_addresses: Readonly<Record<string, string>>
     firewall_seen: Hosts
@@ -34,13 +36,17 @@ export const kubeFirewallPeers = pure(
       .filter((host) => host !== input.inventory_hostname)
       .map((host) => {
         const peer = input.hostvars[host]!
+        const isSeen = input.firewall_seen.includes(host) && 'facts' in peer
+        // The inventory may have only a name, or the address of SSH, so the API tells those of an absent node.
+        const absent = isSeen ? undefined : peer.kube_absences?.agents.find((agent) => agent.host === host)
+        const [address = input.kube_addresses[host], ...others] = absent?.addresses ?? []
         return {
           host,
           server: input.kube_servers.includes(host),
           node_ips: peer.firewall_node_ips,
-          external_ips: peer.firewall_external_ips,
-          address: input.kube_addresses[host],
-          facts: input.firewall_seen.includes(host) ? (peer.facts.network ?? {}) : null,
+          external_ips: [...peer.firewall_external_ips, ...others],
+          address,
+          facts: isSeen ? (peer.facts.network ?? {}) : null,
         }
       }),
 )

@@ -3,7 +3,7 @@
     that: firewall_unknown.length === 0
     fail_msg: "the address of <%= firewall_unknown.join(', ') %> is unknown: set cluster_node_ip for each of these hosts"
   vars:
-    firewall_unknown: <%= firewall_unknown_peers.filter(host => host !== inventory_hostname) %>
+    firewall_unknown: <%= firewall_unknown_peers.filter(host => host !== inventory_hostname && !groups.tsplay_skipped?.includes(host)) %>
 
 - name: Find the SSH ports that must stay open
   import_tasks: access.yaml

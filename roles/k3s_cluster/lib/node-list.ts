@@ -15,7 +15,9 @@ export const nodeColumns = [
   '{.metadata.labels}',
   '{.spec.taints}',
   '{.metadata.annotations.etcd\\.k3s\\.cattle\\.io/node-address}',
-  '{.metadata.annotations.tsplay\\.dev/record}{"\\n"}{end}',
+  '{.metadata.annotations.tsplay\\.dev/record}',
+  '{.metadata.creationTimestamp}',
+  '{.status.conditions[?(@.type=="Ready")].lastHeartbeatTime}{"\\n"}{end}',
 ].join('{"\\t"}')
 
 /** Parses the output of `nodeColumns`. */
@@ -39,6 +41,8 @@ export function parseNodes(text: string): KnownNode[] {
         taints,
         member,
         record,
+        created,
+        reported,
       ]) => ({
         name: name!,
         cordoned: cordoned === 'true',
@@ -50,6 +54,7 @@ export function parseNodes(text: string): KnownNode[] {
         addresses: [...new Set([...addresses!.split(','), member ?? ''])].filter((address) => address !== ''),
         ...(machine ? { machine } : {}),
         ...(record ? { record } : {}),
+        ...(created ? { created, reported } : {}),
         ...readMarks(labels, taints),
       }),
     )

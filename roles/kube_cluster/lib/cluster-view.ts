@@ -22,6 +22,9 @@ export interface KnownNode {
   readonly taints?: readonly string[] | undefined
   /** The text of the annotation `tsplay.dev/record`. */
   readonly record?: string | undefined
+  /** With k3s: when it has joined, and when its kubelet last reported its status. Both are ISO times of the cluster. */
+  readonly created?: string | undefined
+  readonly reported?: string | undefined
 }
 
 /** A member of etcd. */

@@ -1,3 +1,5 @@
+import { type Login, readRecord } from './node-record.js'
+
 /** The node that a host says it is. */
 export interface HostIdentity {
   /** The name of its node. For a host without one, the name that it would get by default. */
@@ -26,6 +28,8 @@ export interface Registered {
   readonly ready?: boolean
   /** Set for an etcd member without a Node object. */
   readonly member?: object | null
+  /** The text of its record, which names the host that it has joined from. */
+  readonly record?: string | undefined
 }
 
 /** Returns the name of the node that a host has joined as, or undefined. */
@@ -35,11 +39,12 @@ export const joinedAs = ({ identity }: InventoryHost): string | undefined =>
 export const sharesAddress = (host: InventoryHost, node: Registered): boolean =>
   host.addresses.some((address) => node.addresses.includes(address))
 
-/** The rules that match a host to a node, most reliable first. An address counts only if the host cannot name its node. */
-const rules: readonly ((host: InventoryHost, node: Registered) => boolean)[] = [
+/** The rules that match a host to a node, most reliable first. Records and addresses count only if the host cannot name its node. */
+const rules: readonly ((host: InventoryHost, node: Registered, login?: Login) => boolean)[] = [
   // A copy of a machine has the name of the original.
   (host, node) => joinedAs(host) === node.name && host.identity?.machine === node.machine,
   (host, node) => joinedAs(host) === node.name,
+  (host, _, login) => !host.identity && host.name === login?.host && host.addresses.includes(login.address),
   (host, node) => !host.identity && host.name.toLowerCase() === node.name,
   (host, node) =>
     (!host.identity || (!!node.member && host.server && host.identity.joined)) && sharesAddress(host, node),
@@ -51,6 +56,17 @@ const rules: readonly ((host: InventoryHost, node: Registered) => boolean)[] = [
     (!node.ready || sharesAddress(host, node)),
 ]
 
+/** Returns the recorded host of each node. A host with two nodes, as after a change of its name, identifies neither. */
+function loginsOf(nodes: readonly Registered[]): Map<Registered, Login> {
+  const all = nodes.flatMap((node) => {
+    const login = readRecord(node.record)?.login
+    return login ? [[node, login] as const] : []
+  })
+  const counts = new Map<string, number>()
+  for (const [, { host }] of all) counts.set(host, (counts.get(host) ?? 0) + 1)
+  return new Map(all.filter(([, { host }]) => counts.get(host) === 1))
+}
+
 /** Adds to each node its inventory host, or null. No host gets two nodes. */
 export function matchHosts<Node extends Registered>(
   nodes: readonly Node[],
@@ -58,10 +74,11 @@ export function matchHosts<Node extends Registered>(
 ): (Node & { readonly host: string | null })[] {
   const free = new Set(hosts)
   const matches = new Map<Node, string>()
+  const logins = loginsOf(hosts.every(({ identity }) => identity) ? [] : nodes)
   for (const rule of rules)
     for (const node of nodes.filter((each) => !matches.has(each)))
       for (const host of free) {
-        if (!rule(host, node)) continue
+        if (!rule(host, node, logins.get(node))) continue
         matches.set(node, host.name)
         free.delete(host)
         break

@@ -4,6 +4,7 @@ export interface Status {
   readonly failed?: boolean
   readonly skipped?: boolean
   readonly unreachable?: boolean
+  readonly no_answer?: boolean
   readonly msg?: string
   readonly attempts?: number
 }

@@ -47,6 +47,13 @@ const features: readonly Feature[] = [
     }),
   ),
   {
+    setting: 'cluster_skip_unreachable',
+    isRequested: ({ value }) => value !== null && bool.safeParse(value).data !== false,
+    role: 'kube_plan',
+    file: 'lib/rules/skipped.ts',
+    appliedWith: 'kube_skip',
+  },
+  {
     setting: 'print_kubeconfig',
     isRequested: ({ value }) => value === true,
     role: 'kube_kubeconfig',

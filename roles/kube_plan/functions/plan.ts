@@ -101,7 +101,9 @@ export const kubePlanSummary = pure(
       .reduce((longest, each) => (each.length > longest.length ? each : longest))
     const plans = [...earlier, latestPlan(all, hostvars)]
     const planned = plans.flatMap(({ batches = [], time = 0 }) => entriesOf(batches, time))
-    const warnings = [...new Set([...plans, ...extras].flatMap((each) => each.warnings ?? []))]
+    const skipped = plans.at(-1)!.skips ?? []
+    const others = [...plans, ...extras].flatMap((each) => each.warnings ?? [])
+    const warnings = [...new Set([...skipped.map(({ warning }) => warning), ...others])]
     const objects = extras.flatMap((each) => each.objects ?? [])
     const inputs = extras.findLast((each) => each.inputs)?.inputs
     const keyOf = ({ action, nodes, note }: Recorded): string => JSON.stringify([action, nodes, note])
@@ -115,6 +117,7 @@ export const kubePlanSummary = pure(
       ...summaryOf([...recorded, ...planned]),
       ...(objects.length > 0 && { objects }),
       ...(inputs && { inputs }),
+      ...(skipped.length > 0 && { skipped: skipped.map(({ host }) => host) }),
       warnings,
       failed,
     }

@@ -4,12 +4,18 @@ import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
 import type { Cluster } from './cluster.js'
 
 /** Returns how many running agents a batch may have. As with `serial`, `-e batch=0` sets no limit. */
-export function agentLimit({ spec, state }: Cluster, { batch }: Pick<Request, 'batch'>): number {
+export function agentLimit(
+  { spec, state, skipped, skippedDown }: Cluster,
+  { batch }: Pick<Request, 'batch'>,
+): number {
   const agents = spec.nodes.filter(
     ({ host, server, spare }) => !server && !spare && state.hosts[host]?.role !== null,
   )
-  const limit = agentsAtOnce(batch ?? spec.agentsAtOnce, agents.length)
-  return (batch ?? null) !== null && limit <= 0 ? Number.POSITIVE_INFINITY : limit
+  const unjoined = skipped.filter(({ mayBeNode }) => !mayBeNode)
+  const limit = agentsAtOnce(batch ?? spec.agentsAtOnce, agents.length - unjoined.length)
+  if (limit <= 0) return (batch ?? null) === null ? limit : Number.POSITIVE_INFINITY
+  // One agent may always restart, or a single skipped node would stop a small cluster.
+  return Math.max(1, limit - skippedDown.length)
 }
 
 /** Refuses a limit that is no number and no percentage. */

@@ -2,7 +2,7 @@ import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import { membersOf } from 'tsplay/roles/kube_cluster/lib/quorum.js'
 import type { Change } from 'tsplay/roles/kube_state/lib/request.js'
 import type { NodeSpec, Spec } from 'tsplay/roles/kube_state/lib/spec.js'
-import type { State } from 'tsplay/roles/kube_state/lib/state.js'
+import type { Absence, State } from 'tsplay/roles/kube_state/lib/state.js'
 
 /** The spec and the state, with the lookups that the rules share. */
 export interface Cluster {
@@ -12,7 +12,11 @@ export interface Cluster {
   readonly lostMembers: readonly ClusterNode[]
   /** The number of etcd members, or of the hosts that should be members if that is larger. */
   readonly memberCount: number
+  /** Whether no other node can take the pods of a drained one. */
   readonly isSingleNode: boolean
+  readonly skipped: readonly Absence[]
+  /** The skipped agents that may be nodes, and are not Ready. */
+  readonly skippedDown: readonly Absence[]
   specOf(host: string): NodeSpec | undefined
   /** Returns the node that has the name of the host's node. For an empty host, that is the node that it would replace. */
   nodeOf(host: string): ClusterNode | undefined
@@ -28,15 +32,19 @@ export function clusterOf(spec: Spec, state: State): Cluster {
   const byHost = new Map(state.nodes.map((node) => [node.host, node]))
   const nodeOf = (host: string) => (state.hosts[host] ? byName.get(state.hosts[host].node) : byHost.get(host))
   const { all, unhealthy } = membersOf(state.nodes)
+  const skipped = (state.absent ?? []).filter((agent) => agent.skipped !== null)
+  const idle = skipped.filter(({ host }) => !nodeOf(host)?.ready)
   return {
     spec,
     state,
+    skipped,
+    skippedDown: idle.filter(({ mayBeNode }) => mayBeNode),
     // A node stays Ready for a while after its service has stopped.
     lostMembers: all.filter(
       (member) => !(state.hosts[member.host ?? '']?.running ?? !unhealthy.includes(member)),
     ),
     memberCount: Math.max(spec.nodes.filter(({ etcd }) => etcd).length, all.length),
-    isSingleNode: spec.nodes.filter(({ spare }) => !spare).length < 2,
+    isSingleNode: spec.nodes.filter(({ spare }) => !spare).length - idle.length < 2,
     specOf: (host) => specs.get(host),
     nodeOf,
     nodeName: ({ host, node }) => node ?? state.hosts[host]?.node ?? byHost.get(host)?.name ?? host,

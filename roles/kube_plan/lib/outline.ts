@@ -82,6 +82,7 @@ export function outlineOf(plan: Summary, source: OutlineSource): OutlineInput {
       ...(wiped.length > 0 ? [`all Kubernetes data on ${nodeList(wiped, true)} is deleted`] : []),
       ...objectLosses(objects),
     ],
+    skipped: [...(plan.skipped ?? [])],
     covers: coversOf(plan, source.marked, upgraded),
   }
 }

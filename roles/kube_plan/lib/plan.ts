@@ -15,6 +15,7 @@ import { apiWarnings, nextMinor } from './rules/removed-apis.js'
 import { resetProblems } from './rules/reset.js'
 import { restoreProblems } from './rules/restore.js'
 import { releaseProblems } from './rules/skew.js'
+import { agentOutages, type Skipped, skippedOf, skippedProblems, skippedWarnings } from './rules/skipped.js'
 import { tokenProblems } from './rules/token.js'
 import { needsVolumes, unlocatedWarnings, volumeLosses } from './rules/volumes.js'
 import { type Batch, schedule } from './turns.js'
@@ -29,6 +30,7 @@ export interface Plan {
   readonly warnings: readonly string[]
   /** Losses and outages. Some are warnings too. */
   readonly risks: readonly string[]
+  readonly skips: readonly Skipped[]
   readonly distribution: Spec['distribution']
   /** The name of the node of each host. */
   readonly names: Readonly<Record<string, string>>
@@ -55,6 +57,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
     ...restoreProblems(state, request),
     ...tokenProblems(state, request),
     ...releaseProblems(cluster, request),
+    ...skippedProblems(cluster, request),
     ...restartProblems(cluster, batches),
     ...removalProblems(cluster, request),
     ...volumes.problems,
@@ -81,6 +84,7 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
       : []
   const unlocated = unlocatedWarnings(cluster, request)
   const warnings = [
+    ...skippedWarnings(cluster, request),
     ...changes.flatMap(({ warning, advice }) => [warning ?? [], advice ?? []].flat()),
     ...losses,
     ...unlocated,
@@ -100,10 +104,12 @@ export function planOf(spec: Spec, state: State, request: Request): Plan {
     warnings: [...new Set(warnings)],
     risks: [
       ...outagesOf(cluster, batches),
+      ...agentOutages(cluster, request, batches),
       ...changes.flatMap(({ warning }) => warning ?? []),
       ...losses,
       ...unlocated,
     ],
+    skips: skippedOf(cluster, request),
     distribution: spec.distribution,
     names: Object.fromEntries(
       spec.nodes.map(({ host }) => [host, cluster.nodeName({ host, action: 'none' })]),

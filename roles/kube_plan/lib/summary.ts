@@ -48,6 +48,8 @@ export interface Summary {
   readonly objects?: Extras['objects']
   readonly inputs?: string
   readonly warnings: readonly string[]
+  /** The agents that the run leaves out, because they do not answer. */
+  readonly skipped?: readonly string[]
   /** Hosts that failed or were unreachable, so that their steps may be missing. */
   readonly failed: readonly string[]
 }

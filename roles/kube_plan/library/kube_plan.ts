@@ -21,6 +21,7 @@ export const kubePlan = defineControl({
   args: z.strictObject({
     ...clusterArguments,
     request: typed<Request>('The changes, by phase: see `Request` in kube_state/lib/request.ts.'),
+    absent: typed<State['absent']>('The agents that do not answer.').optional(),
     volumes: typed<State['volumes']>('The volumes of the cluster.').optional(),
     pods: typed<State['pods']>('The pods that hold up a drain.').optional(),
     metrics: typed<State['metrics']>('The metrics of the API servers.').optional(),
@@ -42,6 +43,7 @@ export const kubePlan = defineControl({
       spec,
       state,
       request,
+      absent,
       volumes,
       pods,
       metrics,
@@ -54,6 +56,7 @@ export const kubePlan = defineControl({
   ) {
     const known = {
       ...state,
+      absent,
       volumes,
       ...(stage === 'check' ? { pods: [], metrics: [] } : { pods, metrics }),
     }

@@ -1,5 +1,8 @@
 - import_tasks: decide.yaml
 
+- include_role: { name: kube_skip, tasks_from: mark }
+  when: "!ansible_check_mode && kube_plan.skips.length > 0"
+
 - name: Describe the settings of a new cluster
   kube_own_settings: {}
   when: ansible_check_mode && kubeCreates(kube_plan)

@@ -2,6 +2,7 @@ kube_plan_arguments:
   spec: <%= kube_spec %>
   state: <%= kube_state %>
   request: <%= kube_request %>
+  absent: <%= vars.kube_absences?.agents ?? [] %>
   stage: <%= kube_plan_stage %>
   discard_volumes: <%= vars.discard_volumes ?? false %>
   approved: <%= vars.tsplay_approved ?? omit %>

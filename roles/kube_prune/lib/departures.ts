@@ -1,7 +1,8 @@
 import { commandText, type Reason, wrongSetting } from 'tsplay/kit'
 import type { ClusterNode } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
-import { type InventoryHost, unidentifiedHosts } from 'tsplay/roles/kube_cluster/lib/host-match.js'
+import type { InventoryHost } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import { type Login, readRecord } from 'tsplay/roles/kube_cluster/lib/node-record.js'
+import { doubtfulHosts, doubtText } from 'tsplay/roles/kube_skip/lib/doubt.js'
 
 export interface DepartureRequest {
   readonly nodes: readonly ClusterNode[]
@@ -61,21 +62,27 @@ export function planDepartures(request: DepartureRequest): Departures {
   const leaving = prune && limit === null ? ours : []
   const surplus = request.surplus.filter((host) => nodes.some((node) => node.host === host))
   const outside = surplus.filter((host) => limit !== null && !limit.includes(host))
-  const unread = leaving.length > 0 ? unidentifiedHosts(nodes, hosts) : []
+  const unread = doubtfulHosts(nodes, hosts)
+  const doubt = (found: readonly ClusterNode[]) =>
+    doubtText(
+      found.map(({ name }) => name),
+      unread,
+    )
   const advice = limit === null ? 'add --prune' : 'add --prune, and run without --limit'
-  const warnings = [
+  const strays = [
     ours.length > leaving.length &&
       `no longer in the inventory: ${names(ours)}. To remove these nodes, ${advice}`,
     foreign.length > 0 &&
       `left alone, because tsplay did not join or adopt them: ${names(foreign)}. ${commandText('remove-node')} removes such a node`,
+  ]
+  const warnings = [
+    ...(unread.length > 0 ? [doubt(unlisted)] : strays),
     outside.length > 0 && `beyond the size of their pool, but outside --limit: ${outside.join(', ')}`,
   ]
   const problems = [
     ...clusterProblems(request),
-    ...(unread.length > 0
-      ? [
-          `${unread.join(', ')} could not be read, and may be the host of ${names(leaving)}: make it reachable, or run without --prune`,
-        ]
+    ...(unread.length > 0 && leaving.length > 0
+      ? [`${doubt(leaving)}: make it reachable, or run without --prune`]
       : []),
   ]
   return {

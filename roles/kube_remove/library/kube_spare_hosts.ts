@@ -7,6 +7,7 @@ import {
   sizesArgument,
   viewOf,
 } from 'tsplay/roles/kube_cluster/lib/cluster-args.js'
+import { doubtfulFirst } from 'tsplay/roles/kube_skip/lib/doubt.js'
 import { beyondSize, sizesProblem, spareWithoutApi } from '../lib/pool-sizes.js'
 
 export const kubeSpareHostsModule = defineControl({
@@ -34,9 +35,12 @@ export const kubeSpareHostsModule = defineControl({
     const agents = hosts.filter(({ server }) => !server).map(({ name }) => name)
     const problem = sizesProblem(sizes, { groups, agents, pool: null, replicas: null })
     if (problem !== undefined) throw new ModuleFailure(problem)
-    const nodes = viewOf(answers, hosts).nodes.flatMap(({ host }) => host ?? [])
+    const view = viewOf(answers, hosts)
+    const nodes = view.nodes.flatMap(({ host }) => host ?? [])
     const surplus =
-      answers.length > 0 ? beyondSize(sizes, groups, nodes) : spareWithoutApi(sizes, groups, installed)
+      answers.length > 0
+        ? beyondSize(sizes, doubtfulFirst(groups, view.nodes, hosts), nodes)
+        : spareWithoutApi(sizes, groups, installed)
     const spare = surplus.filter((host) => !nodes.includes(host))
     const problems = surplus
       .filter((host) => nodes.includes(host))

@@ -1,6 +1,7 @@
 import { pure } from 'tsplay'
 import { isSameCluster } from 'tsplay/roles/kube_cluster/lib/identity.js'
 import type { Hosts, HostVars, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
+import type { Results as OwnershipResults } from 'tsplay/roles/kube_ownership/interface.js'
 import { type InstallationVars, readHosts } from 'tsplay/roles/kube_ownership/lib/installations.js'
 import { type Distribution, foundOf } from 'tsplay/roles/kube_ownership/lib/owner.js'
 import type { Change, Request } from 'tsplay/roles/kube_state/lib/request.js'
@@ -45,18 +46,20 @@ export const kubeResetRequest = pure(
   (
     state: State,
     hosts: Hosts,
-    hostvars: Scanned,
+    hostvars: Scanned & HostVars<Partial<Pick<OwnershipResults, 'kube_owner'>>>,
     { force, ...reset }: NonNullable<Request['reset']> & { force: boolean },
   ): Request => {
-    const changes = hosts.map(
-      (host): Change => ({
+    const changes = hosts.map((host): Change => {
+      if (hostvars[host]!.kube_owner?.state === 'unreachable')
+        return { host, action: 'none', advice: `${host} is unreachable, so it is not wiped` }
+      return {
         host,
         action: 'wipe',
         note: kubeDeletedVolumes(directoriesOf(hostvars, host)),
         condition: state.hosts[host]?.role ? undefined : 'if it has leftovers',
         exempt: 'the cluster is removed',
-      }),
-    )
+      }
+    })
     const withVolumes = hosts.filter((host) => deletedClaims(directoriesOf(hostvars, host)).length > 0)
     return { phases: [{ name: 'wipe', changes }], force, reset: { ...reset, withVolumes } }
   },

@@ -75,12 +75,14 @@ export function chooseSuccessors({ size, others }: DividedPool, nodes: readonly 
  * Returns an error message if the successors cannot take over the pods of the old nodes.
  * @param active the hosts of the run that have not failed
  * @param joined whether all successors should be nodes by now
+ * @param skipped the hosts that the run leaves out, because they do not answer
  */
 export function successorsProblem(
   { old, successors }: Replacement,
   nodes: readonly Node[],
   active: readonly string[],
   joined: boolean,
+  skipped: readonly string[] = [],
 ): string | undefined {
   const [nodeOf, inRun] = [byHost(nodes), new Set(active)]
   const leaving = old.filter((host) => nodeOf.has(host))
@@ -93,6 +95,9 @@ export function successorsProblem(
       ? `these hosts have not joined, or have failed: ${hostList(failed)}. Correct the cause or add them to ${optionText('old', 'HOSTS')}, and repeat the command`
       : undefined
   }
+  const silent = successors.filter((host) => skipped.includes(host))
+  if (silent.length > 0)
+    return `hosts that do not answer cannot take pods: ${silent.join(', ')}. Start them, or add them to old`
   const excluded = [...successors, ...leaving].filter((host) => !inRun.has(host))
   return excluded.length > 0 ? `--limit excludes ${hostList(excluded)}: add the pool to the limit` : undefined
 }

@@ -14,6 +14,8 @@ export interface ScaleRequest {
   /** The hosts that may join or leave (--limit). Default: all. */
   readonly limit?: readonly string[] | undefined
   readonly losses?: Losses
+  /** The hosts that could not be read. */
+  readonly unread?: readonly string[]
 }
 
 /** Hosts, grouped by their scaling action. */
@@ -22,6 +24,8 @@ export interface ScalePlan {
   /** The hosts to remove, in removal order. */
   readonly leave: readonly string[]
   readonly stay: readonly string[]
+  /** Those of `stay` that are not Ready, and cannot be read. The run needs their hosts. */
+  readonly down?: readonly string[]
   /** Candidates that are not nodes and will not join. An interrupted run may have left an installation on them. */
   readonly idle: readonly string[]
   /** Nodes that the inventory does not list. */
@@ -36,6 +40,7 @@ export function planScale({
   unwanted = [],
   limit = candidates,
   losses = () => 0,
+  unread = [],
 }: ScaleRequest): ScalePlan {
   const nodeOf = new Map(nodes.flatMap((node) => (node.host === null ? [] : [[node.host, node] as const])))
   const members = candidates.filter((host) => nodeOf.has(host))
@@ -44,14 +49,17 @@ export function planScale({
   const surplus = surplusHosts(eligible, replicas, members, losses, unwanted)
   const wanted = new Set(eligible.filter((host) => !surplus.includes(host)))
   // A member that is not Ready joins again: the run that added it may have been interrupted.
-  const join = candidates.filter(
+  const missing = candidates.filter(
     (host) => limit.includes(host) && wanted.has(host) && !nodeOf.get(host)?.ready,
   )
+  const down = missing.filter((host) => nodeOf.has(host) && unread.includes(host))
+  const join = missing.filter((host) => !down.includes(host))
   const leave = members.filter((host) => limit.includes(host) && !wanted.has(host)).reverse()
   return {
     join,
     leave,
     stay: [...nodeOf.keys()].filter((host) => !join.includes(host) && !leave.includes(host)),
+    ...(down.length > 0 && { down }),
     idle: others.filter((host) => !wanted.has(host)),
     unlisted: nodes.filter((node) => node.host === null).map((node) => node.name),
   }

@@ -47,7 +47,7 @@ export const kubeReplacementPlanModule = defineControl({
     const { answering, nodes } = viewOf(answers, hosts)
     if (answering.length === 0) throw planError(silentServers(servers, errors))
     const plan = { old: pool.old, successors: chooseSuccessors(pool, nodes) }
-    const problem = successorsProblem(plan, nodes, active, joined)
+    const problem = successorsProblem(plan, nodes, active, joined, request.groups.tsplay_skipped)
     if (problem !== undefined) throw planError(problem)
     const names = new Map(nodes.map((node) => [node.host, node.name]))
     const leave = plan.old.filter((host) => names.has(host))

@@ -11,6 +11,7 @@ import {
 import { type PoolSizes, sizesLine } from 'tsplay/roles/kube_inventory/lib/pool-sizes.js'
 import { choosePool } from 'tsplay/roles/kube_remove/lib/pool.js'
 import { beyondSize, sizesProblem } from 'tsplay/roles/kube_remove/lib/pool-sizes.js'
+import { doubtfulFirst, doubtfulHosts, doubtText } from 'tsplay/roles/kube_skip/lib/doubt.js'
 import { lossCounter, volumesArgument } from 'tsplay/roles/kube_volumes/lib/loss.js'
 import { joinAddress, joinProblem, silentServers } from '../lib/joining.js'
 import { reportPools } from '../lib/pool-report.js'
@@ -82,9 +83,11 @@ export const kubeScalePlanModule = defineControl({
     const lines = reportPools({ ...view, groups, serverGroup, agentGroup, agents, pool })
     if (rest.report) return { fields: { lines }, says: lines }
     const losses = lossCounter(rest.volumes, view.nodes)
+    const pools = doubtfulFirst(groups, view.nodes, hosts)
+    const doubtful = doubtfulHosts(view.nodes, hosts)
     const unwanted = beyondSize(
       rest.sizes,
-      groups,
+      pools,
       view.nodes.flatMap(({ host }) => host ?? []),
       losses,
     )
@@ -92,7 +95,8 @@ export const kubeScalePlanModule = defineControl({
       ? planJoins(rest.replacement, view.nodes)
       : planScale({
           ...view,
-          ...chosen,
+          candidates: pool === null ? chosen.candidates : pools[pool]!,
+          unread: hosts.filter(({ identity }) => identity === null).map(({ name }) => name),
           unwanted,
           losses,
           limit: rest.limit,
@@ -118,10 +122,16 @@ export const kubeScalePlanModule = defineControl({
         join_address: joinAddress(rest.endpoint, hosts, view.answering),
         ...view,
       },
-      says: [...lines, ...describeChanges(plan, rest.prune)],
+      says: [
+        ...lines,
+        ...describeChanges(
+          { ...plan, join: plan.join.filter((host) => !doubtful.includes(host)) },
+          rest.prune,
+        ),
+      ],
       warnings: [
         ...(isUndeclared ? [sizeWarning([...rest.sizes, [pool!, replicas]])] : []),
-        ...(rest.prune ? [] : unlistedWarnings(plan)),
+        ...(rest.prune ? [] : unlistedWarnings(plan, doubtful)),
       ],
     }
   },
@@ -133,10 +143,12 @@ const describeChanges = ({ join, leave, unlisted }: ScalePlan, prune: boolean): 
   ...(prune && unlisted.length > 0 ? [`not in the inventory: ${unlisted.join(', ')}; will be removed`] : []),
 ]
 
-const unlistedWarnings = ({ unlisted }: ScalePlan): string[] =>
-  unlisted.length > 0
+const unlistedWarnings = ({ unlisted }: ScalePlan, doubtful: readonly string[]): string[] => {
+  if (doubtful.length > 0) return [doubtText(unlisted, doubtful)]
+  return unlisted.length > 0
     ? [`not in the inventory: ${unlisted.join(', ')}; to remove them, add ${optionText('prune')}`]
     : []
+}
 
 const sizeWarning = (sizes: PoolSizes): Problem => ({
   cause: `the next ${commandText('cluster')} joins all hosts of the pool`,

@@ -13,7 +13,7 @@
     agent_group: <%= agent_group %>
     sizes: <%= kube_declared_sizes %>
     volumes: <%= vars.kube_volume_list?.volumes ?? [] %>
-    limit: "<%= vars.ansible_limit ? ansible_play_hosts_all : omit %>"
+    limit: "<%= vars.ansible_limit || groups.tsplay_skipped ? ansible_play_hosts_all : omit %>"
     pool: <%= cluster_scale_pool %>
     replicas: <%= cluster_scale_replicas %>
     replacement: <%= vars.kube_replacement ?? omit %>

@@ -1,3 +1,4 @@
+import type { Remedy } from 'tsplay/kit'
 import type { ClusterNode, ServerAnswer } from 'tsplay/roles/kube_cluster/lib/cluster-view.js'
 import type { HostIdentity, InventoryHost } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import type { EmptyToken, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
@@ -35,6 +36,21 @@ export interface HeldPod {
   readonly budgets: readonly string[]
 }
 
+/** An agent of the run that does not answer. */
+export interface Absence {
+  readonly host: string
+  /** The name of its node, or else of the host. */
+  readonly name: string
+  /** False only if the host is known to be no node. */
+  readonly mayBeNode: boolean
+  /** The first address of its node in each IP family. Kubelets list the internal ones first. */
+  readonly addresses: readonly string[]
+  /** The warning if it is skipped, otherwise null. */
+  readonly skipped: Text
+  /** The ways on if it stops the run. */
+  readonly remedies: readonly Remedy[]
+}
+
 /** What the hosts and the API have now. */
 export interface State {
   /** An unreachable host has no entry, nor has an agent outside the run. */
@@ -43,6 +59,8 @@ export interface State {
   readonly answers: readonly (ServerAnswer & { readonly host: string })[]
   /** The nodes and the agentless servers of the first answer. */
   readonly nodes: readonly ClusterNode[]
+  /** The agents of the run that do not answer. Only a plan has them. */
+  readonly absent?: readonly Absence[] | undefined
   /** These are read only if a plan needs them. */
   readonly volumes?: readonly Volume[] | undefined
   readonly pods?: readonly HeldPod[] | undefined

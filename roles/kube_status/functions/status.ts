@@ -66,6 +66,21 @@ export const kubeStatusHosts = pure(
       }),
 )
 
+/** Maps each host of a pool with one of these spare hosts to that pool. */
+export const kubeSparePools = pure(
+  (
+    sizes: readonly { pool: string }[],
+    groups: Readonly<Record<string, Hosts>>,
+    spare: Hosts,
+  ): Record<string, string> =>
+    Object.fromEntries(
+      sizes.flatMap(({ pool }) => {
+        const hosts = groups[pool] ?? []
+        return hosts.some((host) => spare.includes(host)) ? hosts.map((host) => [host, pool]) : []
+      }),
+    ),
+)
+
 const tokenEvidence = (installed?: Installed) =>
   installed?.empty_token && { emptyToken: installed.empty_token }
 

@@ -1,4 +1,5 @@
 import { commandLine, hostList } from 'tsplay/kit'
+import { absentLines, durationText } from './absent.js'
 import { diagnosisLines, type Line, prose, verbatim } from './diagnosis/text.js'
 import type { ClusterStatus } from './status.js'
 
@@ -11,11 +12,12 @@ export function statusRows({ hosts }: ClusterStatus): string[][] {
 }
 
 function rowOf(host: ClusterStatus['hosts'][number]): string[] {
-  if (!host.reachable) return [host.name ?? '-', host.host, host.role, 'unreachable', '-']
-  const { ready, service } = host
-  if (service === null && ready === null) return ['-', host.host, host.role, 'not installed', '-']
-  const state = ready === null ? '-' : `${ready ? 'Ready' : 'NotReady'}${host.cordoned ? ',cordoned' : ''}`
-  return [host.name ?? '-', host.host, host.role, state, host.version ?? host.installed ?? '-']
+  const { ready } = host
+  const state = ready === null ? null : `${ready ? 'Ready' : 'NotReady'}${host.cordoned ? ',cordoned' : ''}`
+  if (!host.reachable)
+    return [host.name ?? '-', host.host, host.role, state ?? 'unreachable', host.version ?? '-']
+  if (host.service === null && ready === null) return ['-', host.host, host.role, 'not installed', '-']
+  return [host.name ?? '-', host.host, host.role, state ?? '-', host.version ?? host.installed ?? '-']
 }
 
 type Reachable = Exclude<ClusterStatus['hosts'][number], { reachable: false }>
@@ -58,15 +60,9 @@ const emptyHosts = ({ hosts }: ClusterStatus): string[] =>
 function hostAdvice(status: ClusterStatus): Line[] {
   if (!status.answers) return []
   const empty = emptyHosts(status)
-  const down = status.hosts.flatMap(({ reachable, name }) => (reachable ? [] : (name ?? [])))
   return [
     ...(empty.length > 0 ? advice(`To join ${hostList(empty)}`, { command: 'cluster' }) : []),
-    ...down.slice(0, 3).flatMap((node) =>
-      advice(`${node} does not answer on SSH. Start it or, if it is gone for good, remove it`, {
-        command: 'remove-node',
-        options: { node },
-      }),
-    ),
+    ...absentLines(status),
   ]
 }
 
@@ -76,10 +72,7 @@ function certificateLines({ hosts }: ClusterStatus): string[] {
 }
 
 function backupLines({ backup_age_seconds: age }: ClusterStatus): string[] {
-  if (age === null) return []
-  const [unit, seconds] = age < 7200 ? ['minute', 60] : age < 172_800 ? ['hour', 3600] : ['day', 86_400]
-  const count = Math.floor(age / seconds)
-  return [`backups: the newest on a server is ${count} ${unit}${count === 1 ? '' : 's'} old`]
+  return age === null ? [] : [`backups: the newest on a server is ${durationText(age)} old`]
 }
 
 /** Returns the summary lines below the table. */

@@ -2,7 +2,10 @@ import { X509Certificate } from 'node:crypto'
 import { commandText } from 'tsplay/kit'
 import { type InventoryHost, matchHosts } from 'tsplay/roles/kube_cluster/lib/host-match.js'
 import { cordonLabel, uncheckedLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
+import { recordAnnotation } from 'tsplay/roles/kube_cluster/lib/node-record.js'
 import { quorumOf, zoneWarnings } from 'tsplay/roles/kube_cluster/lib/quorum.js'
+import { doubtfulHosts, doubtText } from 'tsplay/roles/kube_skip/lib/doubt.js'
+import { skippedLabel } from 'tsplay/roles/kube_skip/lib/mark.js'
 import { diagnose } from './diagnosis/diagnose.js'
 import type { Case, Diagnosis, Patient } from './diagnosis/types.js'
 
@@ -36,6 +39,7 @@ export interface HostView {
 interface Condition {
   readonly type: string
   readonly status: string
+  readonly lastTransitionTime?: string
 }
 
 /** The node and pod fields that the status uses. */
@@ -45,6 +49,7 @@ export interface ClusterItem {
     readonly name: string
     readonly namespace?: string
     readonly labels?: Readonly<Record<string, string>>
+    readonly annotations?: Readonly<Record<string, string>>
   }
   readonly spec?: { readonly unschedulable?: boolean; readonly nodeName?: string }
   readonly status?: {
@@ -73,6 +78,9 @@ function nodeOf({ metadata, spec, status }: ClusterItem, { voters, zones }: Stat
     ),
     diskPressure: condition('DiskPressure') === 'True',
     unchecked: metadata.labels?.[uncheckedLabel] !== undefined,
+    lacks: metadata.labels?.[skippedLabel] ?? null,
+    record: metadata.annotations?.[recordAnnotation],
+    since: status?.conditions?.find(({ type }) => type === 'Ready')?.lastTransitionTime,
     cordonedFor: metadata.labels?.[cordonLabel] ?? null,
     ready: condition('Ready') === 'True',
     voter: voterCondition === undefined ? (voters?.[metadata.name] ?? null) : voterCondition === 'True',
@@ -105,7 +113,7 @@ function podOf({ metadata, spec, status }: ClusterItem) {
   }
 }
 
-type Node = ReturnType<typeof nodeOf>
+type Node = ReturnType<typeof nodeOf> & { readonly host: string | null }
 
 /** Returns when the first non-CA certificate expires, or null if there is none. */
 function firstExpiry(text: string): number | null {
@@ -118,16 +126,43 @@ function firstExpiry(text: string): number | null {
 
 const lookValue = (look: string, key: string) => new RegExp(`^${key} (.*)$`, 'm').exec(look)?.[1] ?? null
 
-function hostOf(
-  view: HostView,
-  nodes: readonly Node[] | null,
-  { distribution, minDays, now }: StatusRequest,
-) {
+const nodeNameOf = ({ nodeName, look, host }: HostView): string =>
+  (nodeName ?? lookValue(look ?? '', 'hostname') ?? host).toLowerCase()
+
+/** Returns all hosts as `matchHosts` takes them. A host that was read names its node. */
+function inventoryOf({ hosts, others = [] }: StatusRequest): InventoryHost[] {
+  const listed = new Set(others.map(({ name }) => name))
+  const own = hosts.flatMap((view) => {
+    const identity = view.look === null ? null : { node: nodeNameOf(view), machine: null, joined: true }
+    return listed.has(view.host)
+      ? []
+      : { name: view.host, server: view.server, agent: true, addresses: [], identity }
+  })
+  return [...own, ...others]
+}
+
+/** Describes a host that could not be read, as the API sees it. */
+function absentHost({ host, server }: HostView, nodes: readonly Node[] | null, request: StatusRequest) {
+  const node = nodes?.find((found) => found.host === host)
+  const downMs = node?.since && !node.ready ? request.now.getTime() - Date.parse(node.since) : null
+  return {
+    ...{ host, name: node?.name ?? null, role: server ? 'server' : 'agent' },
+    reachable: false,
+    ...{ version: node?.version ?? null, ready: node?.ready ?? null, cordoned: node?.cordoned ?? null },
+    not_ready_seconds: downMs === null ? null : Math.max(0, Math.floor(downMs / 1000)),
+    no_answer: request.silent?.includes(host) ?? true,
+    spare_pool: request.sparePools?.[host] ?? null,
+    problems: ['unreachable'],
+  } as const
+}
+
+function hostOf(view: HostView, nodes: readonly Node[] | null, request: StatusRequest) {
+  const { distribution, minDays, now } = request
   const { host, server, look, digests, wanted } = view
   const role = server ? 'server' : 'agent'
-  if (look === null) return { host, role, reachable: false, problems: ['unreachable'], name: null } as const
+  if (look === null) return absentHost(view, nodes, request)
   const probeValue = (key: string) => lookValue(look, key)
-  const name = (view.nodeName ?? probeValue('hostname') ?? host).toLowerCase()
+  const name = nodeNameOf(view)
   const node = nodes?.find((found) => found.name === name) ?? null
   const [unit, service, installed] = [probeValue('unit'), probeValue('state'), probeValue('version')]
   const isActive = service === 'active'
@@ -156,6 +191,7 @@ function hostOf(
         : `a certificate expires in ${certificateDays} days`),
   ]
   const drift = [
+    Boolean(node?.lacks) && 'has missed a run',
     wanted !== null && installed !== null && installed !== wanted && `the inventory sets ${wanted}`,
     node !== null &&
       installed !== null &&
@@ -167,7 +203,7 @@ function hostOf(
       (loaded === 'nothing' ? 'was not started by tsplay' : 'its configuration changed after it started'),
   ]
   return {
-    ...{ host, name, role, reachable: true, service, installed, version: node?.version ?? null },
+    ...({ host, name, role, reachable: true, service, installed, version: node?.version ?? null } as const),
     ...{ ready: node?.ready ?? null, voter: node?.voter ?? null, cordoned: node?.cordoned ?? null },
     ...{ certificate_days: certificateDays, cgroup_driver: cgroup, kubelet_cgroup_driver: kubelet },
     ...{ runtime: view.runtime, firewall: probeValue('firewall'), roles: node?.roles ?? null },
@@ -183,6 +219,10 @@ export interface StatusRequest {
   readonly hosts: readonly HostView[]
   /** Hosts of the inventory that are unreachable, or that --limit excludes. */
   readonly others?: readonly InventoryHost[]
+  /** The unreachable hosts on which no SSH server answers. Default: all. */
+  readonly silent?: readonly string[] | undefined
+  /** For each host whose pool has a spare host, that pool. */
+  readonly sparePools?: Readonly<Record<string, string>>
   readonly problems?: readonly string[]
   readonly backupAge?: number | null
   readonly warnings?: readonly string[]
@@ -208,16 +248,13 @@ export interface StatusRequest {
 /** Computes the state of a cluster and its drift from the inventory. status.yaml writes the result as JSON. */
 export function statusOf(request: StatusRequest) {
   const { cluster, items, asked, now } = request
-  const nodes = items?.filter(({ kind }) => kind === 'Node').map((item) => nodeOf(item, request)) ?? null
+  const inventory = inventoryOf(request)
+  const listed = items?.filter(({ kind }) => kind === 'Node').map((item) => nodeOf(item, request))
+  const nodes = listed ? matchHosts(listed, inventory) : null
   const hosts = request.hosts.map((view) => hostOf(view, nodes, request))
-  const unclaimed = (nodes ?? []).filter(
-    ({ name }) => !hosts.some((host) => (host.reachable ? host.name : host.host.toLowerCase()) === name),
-  )
-  const matched = matchHosts(unclaimed, request.others ?? [])
-  const nodeName = (host: string): string | null =>
-    (matched.find((node) => node.host === host) ?? nodes?.find(({ name }) => name === host.toLowerCase()))
-      ?.name ?? null
-  const unlisted = matched.flatMap(({ name, host }) => (host === null ? name : []))
+  const unmatched = (nodes ?? []).flatMap(({ name, host }) => (host === null ? name : []))
+  const doubtful = doubtfulHosts(nodes ?? [], inventory)
+  const unlisted = doubtful.length > 0 ? [] : unmatched
   const pods = (items ?? []).filter((item) => item.kind === 'Pod' && !isHealthyPod(item)).map(podOf)
   const members = [
     ...(nodes ?? []).filter(({ voter }) => voter !== null),
@@ -237,7 +274,7 @@ export function statusOf(request: StatusRequest) {
             quorum: quorumOf(members.length),
           },
     nodes: { total: nodes?.length ?? 0, ready: nodes?.filter(({ ready }) => ready).length ?? 0 },
-    hosts: hosts.map((host) => (host.reachable ? host : { ...host, name: nodeName(host.host) })),
+    hosts,
     nodes_not_in_inventory: unlisted,
     pods_not_running: pods,
     warnings: [...zoneWarnings(memberZones(nodes ?? [], request)), ...(request.warnings ?? [])],
@@ -252,6 +289,7 @@ export function statusOf(request: StatusRequest) {
       ),
       ...diagnoses.flatMap(({ cause, summary }) => (listedCauses.includes(cause) ? [] : summary)),
       ...(request.problems ?? []),
+      ...(doubtful.length > 0 ? [doubtText(unmatched, doubtful)] : []),
       ...unlisted.map((name) => `node ${name} is not in the inventory`),
       ...pods.map(({ name, state }) => `pod ${name}: ${state}`),
     ],
@@ -259,7 +297,14 @@ export function statusOf(request: StatusRequest) {
 }
 
 /** The causes that the problems of the hosts already name. */
-const listedCauses: readonly Diagnosis['cause'][] = ['certificates', 'stopped', 'api', 'cordoned', 'release']
+const listedCauses: readonly Diagnosis['cause'][] = [
+  'certificates',
+  'stopped',
+  'api',
+  'skipped',
+  'cordoned',
+  'release',
+]
 
 function diagnosesOf(
   { repair, cluster, distribution, hosts: views, now }: StatusRequest,

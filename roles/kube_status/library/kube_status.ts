@@ -60,6 +60,11 @@ export const kubeStatusModule = defineControl({
     distribution: text.describe('Name of the distribution, for messages.'),
     hosts: z.array(host).describe('The hosts of the cluster, each with the data that was read there.'),
     others: hostsArgument.default([]).describe('The hosts of the inventory that are not in this run.'),
+    silent: z.array(text).optional().describe('The unreachable hosts that give no answer. Default: all.'),
+    spare_pools: z
+      .record(z.string(), text)
+      .default({})
+      .describe('For each host whose pool has a spare host, that pool.'),
     problems: z.array(text).default([]).describe('Problems that earlier tasks have found.'),
     warnings: z.array(text).default([]).describe('Warnings of earlier tasks.'),
     backup_age: int.nullable().default(null).describe('Age of the newest scheduled backup, in seconds.'),
@@ -105,6 +110,8 @@ export const kubeStatusModule = defineControl({
     distribution,
     hosts,
     others,
+    silent,
+    spare_pools: sparePools,
     problems,
     warnings,
     backup_age: backupAge,
@@ -129,6 +136,8 @@ export const kubeStatusModule = defineControl({
       distribution,
       hosts,
       others,
+      silent,
+      sparePools,
       problems,
       warnings,
       backupAge,

@@ -62,6 +62,8 @@
     distribution: <%= kube_distribution %>
     hosts: <%= kube_status_hosts %>
     others: <%= kube_inventory_hosts.filter(host => !ansible_play_hosts.includes(host.name)) %>
+    silent: <%= kubeSilentHosts(kube_nodes, hostvars) %>
+    spare_pools: <%= kubeSparePools(kube_declared_sizes, groups, kube_spare.filter(host => kube_state.hosts[host])) %>
     problems: <%= unique([...vars.kube_pools?.problems ?? [], ...kube_status_members.problems ?? [], ...kube_status_chart_problems, ...kube_status_schedules.problems]) %>
     backup_age: <%= kube_status_schedules.age %>
     warnings: <%= [...kube_status_members.warnings ?? [], ...kubeWebWarnings(ansible_play_hosts, hostvars), ...kubeStrandedClaims(hostvars[kube_status_answered]?.kube_status_volumes)] %>

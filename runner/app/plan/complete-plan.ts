@@ -23,7 +23,7 @@ export interface PlannedChange {
 export type Note = Pick<PlannedChange, 'text' | 'hosts' | 'isOwn'>
 
 /** Everything that a run would do: the outline of its playbook, and the changes that the outline does not cover. */
-export interface CompletePlan extends Pick<Outline, 'steps' | 'risks' | 'machines'> {
+export interface CompletePlan extends Pick<Outline, 'steps' | 'risks' | 'machines' | 'skipped'> {
   readonly changes: readonly PlannedChange[]
   /** The changes that a step stands for, by the name under which they are counted. */
   readonly counted: ReadonlyMap<string, readonly PlannedChange[]>
@@ -31,7 +31,14 @@ export interface CompletePlan extends Pick<Outline, 'steps' | 'risks' | 'machine
   readonly warnings: readonly ShownProblem[]
 }
 
-export const emptyOutline: Outline = { changes: [], steps: [], warnings: [], risks: [], covers: [] }
+export const emptyOutline: Outline = {
+  changes: [],
+  steps: [],
+  warnings: [],
+  risks: [],
+  skipped: [],
+  covers: [],
+}
 
 export const planMarks = { create: '+', change: '~', delete: '-', unknown: '?' } as const
 

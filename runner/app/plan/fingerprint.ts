@@ -47,7 +47,8 @@ export function bindingLines({ plan }: Pick<Prediction, 'plan'>, mask = withoutT
         .join('; '),
     )
   const steps = plan.steps.map((step, at) => `step ${at + 1}: ${step.text}`)
-  return [...[...changes, ...plan.risks].map(mask).sort(), ...steps]
+  const skipped = plan.skipped.map((host) => `skip ${host}`)
+  return [...[...changes, ...plan.risks, ...skipped].map(mask).sort(), ...steps]
 }
 
 /** Describes a plan without its secrets, and without the paths of this machine. */

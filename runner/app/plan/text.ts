@@ -53,6 +53,9 @@ const noteSections = (plan: CompletePlan, isFull: boolean): Row[] =>
     ),
   )
 
+const skippedText = (plan: CompletePlan): string =>
+  plan.skipped.length > 0 ? ` Skipped: ${namesOf(plan, plan.skipped)}.` : ''
+
 /** Lays out a plan. Its risks come last, so that they are next to the question. */
 export const planRows = (plan: CompletePlan, isFull: boolean): Row[] => [
   ...changeSections(plan, isFull),
@@ -70,7 +73,7 @@ export const planRows = (plan: CompletePlan, isFull: boolean): Row[] => [
     'Losses and outages',
     plan.risks.map((text) => ({ mark: '!', text })),
   ),
-  { text: countsLine(plan) },
+  { text: `${countsLine(plan)}${skippedText(plan)}` },
 ]
 
 /** Formats a plan for a pull request. A `diff` block colours a line by its first column, so only marks go there. */

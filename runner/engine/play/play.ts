@@ -9,6 +9,7 @@ import type { HostOrder, Play, Task } from '../../playbook/plays.js'
 import type { Batch, Run } from '../context.js'
 import type { ControllerFactory } from '../controller.js'
 import { createHostRun, type HostRun, isRemoved, setState, updateHost } from '../host/host.js'
+import { skippedHosts } from '../run-inventory.js'
 import { hostsIn } from '../shard/split.js'
 import { failedItem } from '../task/item.js'
 import { titleOf } from '../task/keywords.js'
@@ -20,10 +21,11 @@ import { runStrategy, type StrategyResult } from './strategy.js'
 
 /** Returns the hosts of a play, sorted by its `order`. They may include the controller even if no inventory lists it. */
 export function playHosts(run: Run, play: Play, onAbsent: Report = () => undefined): readonly string[] {
+  const skipped = skippedHosts(run.inventory)
   const names = resolvePattern(run.inventory.current, patternOf(run, play), {
     limit: run.options.limit,
     onUnknown: hasOptionalGroups(play) ? onAbsent : undefined,
-  })
+  }).filter((name) => !skipped.has(name))
   for (const name of names) if (!run.hosts.has(name)) run.hosts.set(name, createHostRun(name))
   return sortHosts(names, play.order)
 }

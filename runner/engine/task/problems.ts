@@ -2,7 +2,7 @@ import { commandLine } from '../../advice.js'
 import type { ItemResult, ShownProblem } from '../../events.js'
 import { asProblem, type Place, type Reason, type Remedy, refusal } from '../../problems.js'
 import { codeFrame, formatPosition, type Span } from '../../source.js'
-import type { ConnectErrorCode } from '../../transport/transport.js'
+import { type ConnectErrorCode, isNoAnswer } from '../../transport/transport.js'
 import { spanWithin } from '../../vars/place.js'
 import type { HostScope } from '../../vars/scope.js'
 import type { ItemOutcome, TaskRun } from './task-run.js'
@@ -61,6 +61,9 @@ export function problemFields(
   const isShipped = task.isShipped ?? batch.play.isShipped
   if (!given && !((failedIn === 'connection' || task.action.kind === 'control') && isShipped)) return {}
   if (connectError === 'host-key-unknown') return { problems: [shownProblem(refusal(message, acceptKeys))] }
+  const ways = isNoAnswer(connectError) && scopeOf(undefined).lookup('tsplay_no_answer')?.value
+  if (Array.isArray(ways))
+    return { problems: [shownProblem(refusal(message, ...(hint ? [`hint: ${hint}`] : []), ...ways))] }
   const problems = given ?? [shownProblem(message)]
   const last = problems.at(-1)
   return {

@@ -1,6 +1,7 @@
 import { RefusedValueError } from '../../expression/compiled.js'
 import { dialectOf } from '../../playbook/dialect.js'
 import type { Task } from '../../playbook/plays.js'
+import { isNoAnswer } from '../../transport/transport.js'
 import type { HostScope } from '../../vars/scope.js'
 import { isUnreachableOrLocked } from '../host/host.js'
 import { layerOf } from '../variables/layers.js'
@@ -29,6 +30,7 @@ export function registeredValue(context: TaskRun, outcome: ItemOutcome): unknown
       skipped: outcome.status === 'skipped',
       unreachable: isUnreachableOrLocked(outcome.status),
     }),
+    ...(isNoAnswer(outcome.connectError) && !dialectOf(task.span).hasAnsibleResults && { no_answer: true }),
   }
   if (outcome.status === 'unknown') return partlyKnown(itemOf(task, outcome), outcome.dependsOn ?? title)
   // Playbooks use `check_mode: true` in a real run to read a module's prediction.

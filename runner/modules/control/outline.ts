@@ -74,6 +74,7 @@ export const outline = z.strictObject({
   steps: z.array(step).default([]).describe('The steps, in their order.'),
   warnings: z.array(reason).default([]).describe('Warnings. A saved plan does not compare them.'),
   risks: texts.describe('Losses and outages.'),
+  skipped: texts.describe('The hosts that the plan leaves out. A saved plan compares them.'),
   covers: z.array(cover).default([]).describe('The results of tasks that the changes and steps stand for.'),
 })
 

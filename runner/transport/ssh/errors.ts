@@ -42,7 +42,7 @@ export function connectError(settings: Settings, error: RawError): ConnectError 
   }
   if (/no matching/i.test(error.message))
     return new ConnectError(
-      'unreachable',
+      'config',
       `${where} has no algorithm in common with tsplay: ${error.message}`,
       'its sshd may allow only algorithms that tsplay does not support',
     )

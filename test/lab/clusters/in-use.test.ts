@@ -141,10 +141,18 @@ describe('the identity of a node', () => {
       expect.stringContaining('agent: 3 of 3 nodes Ready'),
     ])
     writeAliases('worker1')
+    const byRecord = await run('remove-node', 'node=worker1', 'force=true', '--check')
+    expect(byRecord.output).toContain('remove red from the cluster')
+    const record = await k3s.kubectl(
+      'server-1',
+      "get node red -o 'jsonpath={.metadata.annotations.tsplay\\.dev/record}'",
+    )
+    await k3s.kubectl('server-1', 'annotate node red tsplay.dev/record-')
     expect(await refusal('scale', 'prune=true')).toMatch(
       /cannot tell whether red is in the inventory.*worker1/,
     )
     expect(await refusal('remove-node', 'node=worker1')).toMatch(/worker1 cannot be read.*no known host: red/)
+    await k3s.kubectl('server-1', `annotate node red 'tsplay.dev/record=${record.trim()}'`)
     writeAliases()
     expect(await nodes()).toEqual(allNodes)
   })

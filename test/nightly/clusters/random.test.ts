@@ -8,6 +8,15 @@ it(
   noTimeout,
 )
 
+it(
+  'a join, a setting and an upgrade while the holder is off',
+  () => {
+    const replay = 'cut agent-1, spare, max-pods 101, release, apply-skipping, spare, apply-skipping'
+    return withCluster('single', (subject) => randomOperations(subject, { ...settingsOf({ log }), replay }))
+  },
+  noTimeout,
+)
+
 /** The shortest forms of sequences that have failed. */
 const sequences: readonly (readonly ['single' | 'ha', string])[] = [
   ['ha', 'swap server-2 server-3, max-pods 101, apply'],

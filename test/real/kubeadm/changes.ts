@@ -5,6 +5,7 @@ import { combine } from '../../../runner/expression/helpers/data.js'
 import { kubeadmFolder, kubeadmReleases } from '../../lab/kubeadm/releases.js'
 import { stateOf } from '../../lab/lab.js'
 import { sleep } from '../../lab/run.js'
+import { applyWithoutAgent } from '../shared/absent.js'
 import { apply, createByApply } from '../shared/apply.js'
 import { randomOperations } from '../shared/random/random.js'
 import { createCanaries, requestCanary, secret } from './canaries.js'
@@ -169,6 +170,10 @@ export async function applyUpgrade(cluster: Cluster): Promise<void> {
   await apply(cluster)
   const running = await cluster.kubectl('get nodes -o jsonpath={.items[*].status.nodeInfo.kubeletVersion}')
   assert.deepEqual(new Set(running.split(' ')), new Set([release]))
+}
+
+export async function withoutAgent(cluster: Cluster): Promise<void> {
+  await applyWithoutAgent(cluster, await selectNextRelease(cluster))
 }
 
 export async function random(cluster: Cluster): Promise<void> {

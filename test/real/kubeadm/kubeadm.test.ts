@@ -68,6 +68,7 @@ const scenarios: Readonly<Record<string, Outline>> = {
     steps:
       'create fullDisk cordoned oldInventory stoppedRuntime spaceAlarm crashingApi expiredCertificates changedAddress resetWithoutApi',
   },
+  absent: { servers: 1, steps: 'create cutAgent withoutAgent catchUp' },
   dns: { servers: 1, steps: 'create dns upgrade dnsKept' },
   'removed-api': { servers: 1, steps: 'create removedApi' },
   schedule: { servers: 1, steps: 'create schedule' },
@@ -101,9 +102,9 @@ const scenarios: Readonly<Record<string, Outline>> = {
   },
 }
 
-/** The steps that leave the canaries as they are, or leave no cluster. */
+/** The steps that leave the canaries as they are, or leave no whole cluster. */
 const withoutCanaries =
-  'authorities person prepare shards check again plan verify packets backup reset etcdReset resetWithoutApi release'.split(
+  'authorities person prepare shards check again plan verify packets backup reset etcdReset resetWithoutApi release cutAgent withoutAgent'.split(
     ' ',
   )
 const ClusterOfRun = options.plans ? PlannedCluster : Cluster

@@ -1,3 +1,4 @@
+import { catchUp, cutAgent } from './absent.js'
 import { applyAddons, applyDead, applyMarks, applyPrune, applyServer } from './apply.js'
 import { authorities, chain } from './authorities.js'
 import {
@@ -50,6 +51,8 @@ export const sharedSteps = {
   applyPrune,
   applyServer,
   applyDead,
+  cutAgent,
+  catchUp,
   earlierSetting,
   earlierShrink,
   earlierServer,

@@ -10,6 +10,7 @@ const approved: CompletePlan = {
   notes: [],
   warnings: [],
   steps: [step('Drain a1'), step('Remove a1')],
+  skipped: [],
   risks: ['a1 has no volumes'],
 }
 

@@ -1,12 +1,13 @@
 import type { Reason } from 'tsplay/kit'
 import { minorOf } from 'tsplay/roles/kube_cluster/lib/releases.js'
 import { type NodeRelease, skewProblems } from 'tsplay/roles/kube_cluster/lib/version-skew.js'
+import { needsAgent } from 'tsplay/roles/kube_skip/lib/ways.js'
 import { changesOf, type Request } from 'tsplay/roles/kube_state/lib/request.js'
 import { otherReleases } from 'tsplay/roles/kube_state/lib/state.js'
 import type { Cluster } from '../cluster.js'
 
 /** Checks the releases after the changes against the version skew policy. The first change of a server is that of its API. */
-export function releaseProblems({ spec, state, specOf }: Cluster, request: Request): Reason[] {
+export function releaseProblems({ spec, state, specOf, skipped }: Cluster, request: Request): Reason[] {
   const changed = new Map<string, NodeRelease & { server: boolean }>()
   for (const { host, release } of changesOf(request))
     if (release && !changed.has(host))
@@ -26,15 +27,23 @@ export function releaseProblems({ spec, state, specOf }: Cluster, request: Reque
   const agents = [...changed.values(), ...others].flatMap(({ name, server, from }) =>
     server || from === null ? [] : { name, from },
   )
-  const leftBehind = agents.flatMap(({ name, from }) => {
+  const leftBehind = agents.flatMap(({ name, from }): Reason | [] => {
     const newer = upgraded.find(({ to }) => minorOf(to) - minorOf(from) > 3)
-    return newer
-      ? `${name} runs ${from}, more than three minor releases older than ${newer.to} of server ${newer.name}: upgrade it first, with --limit`
-      : []
+    if (!newer) return []
+    const cause = `${name} runs ${from}, more than three minor releases older than ${newer.to} of server ${newer.name}`
+    const agent = skipped.find(({ host }) => host === name)
+    return agent ? needsAgent(cause, agent.name) : `${cause}: upgrade it first, with --limit`
   })
+  const changesMinor = upgraded.some(({ from, to }) => from !== null && minorOf(from) !== minorOf(to))
+  const unread = skipped
+    .filter(({ mayBeNode }) => mayBeNode && changesMinor && state.answers.length === 0)
+    .map(({ name }) =>
+      needsAgent(`the version of ${name} is unknown, because neither it nor the API answers`, name),
+    )
   return [
     ...[...changed.values()].flatMap((node) => skewProblems(node, servers)),
     ...leftBehind,
+    ...unread,
     ...(needsAll ? unknown : []).map(
       ({ host }) =>
         `the release of server ${host} cannot be read: repair it, or remove it from the inventory`,

@@ -1,7 +1,7 @@
 import { addresses } from './address.js'
 import { crashes, quorum, silentApi, spaceAlarm, stopped, unfinishedRestore } from './control-plane.js'
 import { damagedDatastores, needsRestore } from './datastore.js'
-import { cordons, releases } from './drift.js'
+import { cordons, releases, skippedNodes } from './drift.js'
 import { certificates, clock, disks, runtimes } from './host.js'
 import { blockedPorts, podNetwork } from './network.js'
 import { emptyTokens, stalledCaches } from './server.js'
@@ -57,6 +57,7 @@ export function diagnose(state: Case): Diagnosis[] {
     ...faults,
     ...(explainsOutage ? [] : silentApi(state)),
     ...stalledCaches(state),
+    ...skippedNodes(state),
     ...podNetwork(state),
     ...cordons(state),
     ...releases(state),

@@ -1,7 +1,44 @@
 import { hostList } from 'tsplay/kit'
 import { cordonLabel } from 'tsplay/roles/kube_cluster/lib/marks.js'
 import { isOlder, oldestFirst } from 'tsplay/roles/kube_cluster/lib/releases.js'
-import { type Case, type Diagnosis, kubectlOf, manual, namesOf, onHosts, playbook } from './types.js'
+import {
+  type Case,
+  type Diagnosis,
+  kubectlOf,
+  manual,
+  namesOf,
+  onHosts,
+  type Patient,
+  playbook,
+} from './types.js'
+
+const isSkipped = ({ node }: Patient): boolean => Boolean(node?.lacks)
+
+function lacksOf({ node, installed, wanted }: Patient): string[] {
+  return [
+    ...(installed && wanted && isOlder(installed, wanted)
+      ? [`the upgrade from ${installed} to ${wanted}`]
+      : []),
+    ...(node!.lacks === 'nodes' ? ['the firewall rules for the nodes that have joined'] : []),
+    'the inventory changes since that run',
+  ]
+}
+
+/** Finds the nodes that are back after a run with --skip-unreachable. */
+export function skippedNodes(state: Case): Diagnosis[] {
+  const skipped = state.hosts.filter(isSkipped)
+  if (skipped.length === 0) return []
+  return [
+    {
+      cause: 'skipped',
+      hosts: namesOf(skipped),
+      summary: `a run has skipped ${hostList(namesOf(skipped))}`,
+      evidence: skipped.map((host) => `${host.host} lacks ${lacksOf(host).join('; ')}`),
+      steps: [playbook(state, 'Apply the inventory', 'cluster')],
+      otherwise: [],
+    },
+  ]
+}
 
 export function cordons(state: Case): Diagnosis[] {
   const cordoned = state.hosts.filter(({ node }) => node?.cordoned)
@@ -44,7 +81,8 @@ export function cordons(state: Case): Diagnosis[] {
 /** A node cannot go back, so the inventory follows the newest node. */
 export function releases(state: Case): Diagnosis[] {
   const known = state.hosts.filter(({ installed, wanted }) => installed && wanted)
-  const differing = known.filter(({ installed, wanted }) => installed !== wanted)
+  const catchesUp = (host: Patient): boolean => isSkipped(host) && isOlder(host.installed!, host.wanted!)
+  const differing = known.filter((host) => host.installed !== host.wanted && !catchesUp(host))
   if (differing.length === 0) return []
   const newest = oldestFirst(known.map(({ installed }) => installed!)).at(-1)!
   const isAhead = differing.some(({ installed, wanted }) => isOlder(wanted!, installed!))

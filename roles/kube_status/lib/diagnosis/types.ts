@@ -5,7 +5,8 @@ import type { HostProbe } from '../probe.js'
 /** The causes, in the order in which to repair them. */
 export const causes = [
   ...['clock', 'disk', 'inodes', 'address', 'port', 'runtime', 'token', 'certificates', 'restore', 'quorum'],
-  ...['datastore', 'etcd-space', 'crash', 'stopped', 'api', 'cache', 'pod-network', 'cordoned', 'release'],
+  ...['datastore', 'etcd-space', 'crash', 'stopped', 'api', 'cache', 'skipped'],
+  ...['pod-network', 'cordoned', 'release'],
 ] as const
 
 type Options = Readonly<Record<string, string | boolean>>
@@ -67,6 +68,8 @@ export interface Patient {
     readonly cordoned: boolean
     /** Whether the last check of its pod network has not passed. */
     readonly unchecked?: boolean
+    /** What it has missed in runs that have skipped it: a `Lack`. */
+    readonly lacks?: string | null
     /** The operation of tsplay that has cordoned it. */
     readonly cordonedFor: string | null
   } | null

@@ -120,6 +120,29 @@ describe('an unreachable host', () => {
     expect(ran.exitCode).toBe(0)
   })
 
+  describe('in the group tsplay_skipped', () => {
+    const playbook = `- hosts: web
+  gather_facts: false
+  tasks:
+    - { ping: , register: answer, ignore_unreachable: true }
+    - { group_by: { key: tsplay_skipped }, changed_when: false, when: answer.no_answer === true }
+- hosts: h2
+- hosts: web
+  gather_facts: false
+  tasks: [{ ping: }, { debug: { msg: "<%= ansible_play_hosts_all.join() %>" } }]
+`
+
+    it('is left out of later plays', async () => {
+      const ran = await play(playbook, { files })
+      expect([ran.exitCode, ran.messages]).toEqual([0, ['h1: h1,h3', 'h3: h1,h3']])
+      expect(ran.stdout).not.toContain('no host matches')
+    })
+
+    it('fails --fail-on-change', async () => {
+      expect((await play(playbook, { files, args: ['--check', '--fail-on-change'] })).exitCode).toBe(3)
+    })
+  })
+
   it('is counted against the host that delegated to it', async () => {
     const ran = await play(
       `- hosts: h1

@@ -30,9 +30,11 @@ const setting = (name: 'label' | 'maxPods' | 'manifest', ...values: string[]): K
 
 const fault = (kind: Kind): Kind => ({
   ...kind,
-  run(model, ...rest) {
+  async run(model, ...rest) {
+    const isFirst = !model.isHurt
     model.isHurt = true
-    return kind.run(model, ...rest)
+    await kind.run(model, ...rest)
+    model.isHolderCut = isFirst && model.down.includes(holder)
   },
 })
 
@@ -51,7 +53,15 @@ const interrupted = (by: Interruption['by'], weight: number): Kind => ({
   run: (model, world, name, after) => operate(model, world, name!, { by, after: Number(after) }),
 })
 
-const weights: Record<string, number> = { apply: 12, plan: 3, status: 2, backup: 3, restore: 2, cluster: 2 }
+const weights: Record<string, number> = {
+  apply: 12,
+  'apply-skipping': 6,
+  plan: 3,
+  status: 2,
+  backup: 3,
+  restore: 2,
+  cluster: 2,
+}
 
 export const kinds: Readonly<Record<string, Kind>> = {
   ...Object.fromEntries(

@@ -56,6 +56,8 @@ export interface Model {
   unfinished?: readonly string[] | undefined
   /** Whether a fault was made since the cluster was last seen healthy. */
   isHurt: boolean
+  /** Whether the last fault was the first, and has cut the holder. */
+  isHolderCut?: boolean
   steps: number
 }
 

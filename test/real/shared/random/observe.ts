@@ -72,16 +72,16 @@ function maxPodsOf({ metadata, status }: Item): string | undefined {
   return value ?? /^10\d$/.exec(status.capacity.pods)?.[0]
 }
 
-/** Checks that the nodes and objects are those of the inventory. */
-export async function checkMatch(model: Model, world: World): Promise<void> {
+/** Checks that the nodes and objects are those of the inventory. `checkData` looks for a skipped node. */
+export async function checkMatch(model: Model, world: World, skipped: readonly string[]): Promise<void> {
   const { label, maxPods, manifest, mistake } = model.wanted
-  assert.deepEqual({ mistake, down: model.down }, { mistake: undefined, down: [] }, 'it cannot match')
+  assert.deepEqual({ mistake, down: model.down }, { mistake: undefined, down: skipped }, 'it cannot match')
   const { vars } = world.cluster
   const release = model.isKubeadm ? vars.kubeadm_version : vars.k3s_version
   // A kubelet reports its status, and k3s applies its manifests, at intervals.
   await eventually(async () => {
     const items = await list(model, world, 'nodes,configmaps')
-    const nodes = items.filter(({ kind }) => kind === 'Node')
+    const nodes = items.filter(({ kind, metadata }) => kind === 'Node' && !skipped.includes(metadata.name))
     const found = nodes.map((node) => [
       node.metadata.name,
       {
@@ -95,7 +95,9 @@ export async function checkMatch(model: Model, world: World): Promise<void> {
     const expected = { ready: 'True', isCordoned: false, release, label, maxPods }
     assert.deepEqual(
       Object.fromEntries(found),
-      Object.fromEntries(nodesOf(model).map((name) => [name, expected])),
+      Object.fromEntries(
+        nodesOf(model).flatMap((name) => (skipped.includes(name) ? [] : [[name, expected]])),
+      ),
     )
     assert.equal(items.find(({ metadata }) => metadata.name === 'shop')?.data?.manifest, manifest)
   }, 30_000)

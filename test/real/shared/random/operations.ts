@@ -16,6 +16,8 @@ interface Operation {
   readonly onlyReads?: true
   /** Whether the cluster matches the inventory after a success. */
   readonly converges?: true
+  /** Whether it leaves the holder as it is, if that is down. */
+  readonly skips?: true
   /** Updates the model after a success. */
   done?(model: Model): void
 }
@@ -33,11 +35,19 @@ function latestBackup({ cluster }: World): string {
 
 const isValid = ({ isHurt, wanted }: Model) => !isHurt && wanted.mistake === undefined
 const isRefused = ({ wanted }: Model) => refusedMistakes.some((mistake) => mistake === wanted.mistake)
+/** kubeadm's health check may get a node that has just lost its power. */
+const lacksOnlyHolder = ({ isHolderCut, down, mayBeDown, unfinished, wanted, isKubeadm }: Model) =>
+  isHolderCut === true &&
+  String(down) === holder &&
+  !mayBeDown &&
+  !unfinished &&
+  !wanted.mistake &&
+  !(isKubeadm && wanted.isUpgraded)
 const onK3s = ({ isKubeadm }: Model) => !isKubeadm
 // A reboot would drop the small file system of the full disk.
 const mayReboot = ({ full }: Model) => full === undefined
 const canRestore = ({ backup, wanted }: Model) => backup?.isUpgraded === (wanted.isUpgraded ?? false)
-const partsOfApply = ['cluster', 'upgrade', 'scale']
+const partsOfApply = ['apply-skipping', 'cluster', 'upgrade', 'scale']
 const always = () => true
 
 export const operations = {
@@ -46,6 +56,14 @@ export const operations = {
     converges: true,
     refuses: isRefused,
     succeeds: isValid,
+  },
+  'apply-skipping': {
+    words: () => ['apply', '--yes', '--prune', '--skip-unreachable'],
+    isAllowed: ({ down }) => down.length > 0,
+    converges: true,
+    skips: true,
+    refuses: (model) => isRefused(model) || model.down.some((host) => host !== holder),
+    succeeds: lacksOnlyHolder,
   },
   plan: {
     words: () => ['apply', '--prune', '--check', '--fail-on-change'],
@@ -144,7 +162,7 @@ export async function operate(
   name: string,
   interruption?: Interruption,
 ): Promise<Outcome> {
-  const { refuses, succeeds = isSettled, onlyReads, converges, done, ...operation } = operations[name]!
+  const { refuses, succeeds = isSettled, onlyReads, converges, skips, done, ...operation } = operations[name]!
   // A run waits for a host without power until the timeout.
   const words = [...operation.words(world), ...(model.down.length > 0 ? ['--timeout=3'] : [])]
   const mustRefuse = refuses?.(model) ?? false
@@ -175,8 +193,8 @@ export async function operate(
   if (hasChanged && partsOfApply.includes(name)) model.applied = undefined
   done?.(model)
   if (converges && !wasInterrupted) {
-    await checkMatch(model, world)
-    model.applied = { ...model.wanted }
+    await checkMatch(model, world, skips ? [holder] : [])
+    model.applied = skips ? undefined : { ...model.wanted }
   }
   return outcome
 }

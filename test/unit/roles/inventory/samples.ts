@@ -51,6 +51,7 @@ export const samples: Readonly<Record<string, Sample>> = {
   cluster_node_taints: spec,
   cluster_node_zone: spec,
   cluster_pool_sizes: { through: 'kubePoolSizes(' },
+  cluster_skip_unreachable: { through: 'kubeSkippableHosts(', kube_silent_agents: ['s1'] },
   cluster_rollback: { kube_saves: true },
   cluster_upgrade_drain: spec,
   cluster_zone_label: spec,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type InventoryHost, viewCluster } from '../../../../roles/kube_cluster/lib/cluster-view.js'
+import { recordText } from '../../../../roles/kube_cluster/lib/node-record.js'
 import { limitProblem } from '../../../../roles/kube_plan/lib/rules/reset.js'
 import { findLeaving } from '../../../../roles/kube_remove/lib/leaving.js'
 import { identityProblem, planScale } from '../../../../roles/kube_scale/lib/scale.js'
@@ -43,6 +44,24 @@ describe('the host of a node', () => {
     ['has only one node', [unread('a', 'ip-b')], ['a', null]],
   ])('%s', (_, hosts, expected) => {
     expect(viewOf([node('a'), node('b')], hosts).map(({ host }) => host)).toEqual(expected)
+  })
+})
+
+describe('the record of a node', () => {
+  const recorded = (name: string, host: string) => {
+    const login = { host, address: 'alias', port: null, user: null, groups: [] }
+    return node(name, { record: recordText({ cluster: 'c', login }, {}, []) })
+  }
+
+  it.each<[string, string[], InventoryHost[], (string | null)[]]>([
+    ['names a host that is down', ['w2', 'w1'], [unread('w1'), unread('w2')], ['w2', 'w1']],
+    ['counts more than the name of such a host', ['b', 'a'], [unread('a'), unread('b')], ['b', 'a']],
+    ['does not count against an answer', ['w1', 'w2'], [joined('w1', 'b'), empty('w2', 'c')], [null, 'w1']],
+    ['does not count for another address', ['w1', 'w2'], [unread('w1', 'new')], [null, null]],
+    ['does not count if two nodes name the host', ['w', 'w'], [unread('w', 'ip-b')], [null, 'w']],
+  ])('%s', (_, [first, second], hosts, expected) => {
+    const nodes = [recorded('a', first!), recorded('b', second!)]
+    expect(viewOf(nodes, hosts).map(({ host }) => host)).toEqual(expected)
   })
 })
 

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { plainLine } from '../../../../roles/kube_status/lib/diagnosis/text.js'
 import { type ClusterItem, type HostView, statusOf } from '../../../../roles/kube_status/lib/status.js'
 import { statusLines, statusRows } from '../../../../roles/kube_status/lib/status-text.js'
@@ -141,4 +141,40 @@ it('warns if one zone has the etcd majority, using node labels and inventory zon
     expect.stringMatching(/^warning: zone b has 2 of 3 etcd members/),
     'no problems',
   ])
+})
+
+describe('a host that does not answer', () => {
+  const conditions = [{ type: 'Ready', status: 'Unknown', lastTransitionTime: new Date(0).toISOString() }]
+  const red = node(
+    'red',
+    {},
+    { status: { conditions, addresses: [{ address: '10.0.0.2' }], nodeInfo: { kubeletVersion: release } } },
+  )
+  const withAddress = (address: string, more = {}) =>
+    statusOf({
+      ...{ distribution: 'k3s', cluster: 'c', asked: true, minDays: 30, now: new Date(3 * 3_600_000) },
+      hosts: [view('s1'), view('a1', { look: null })],
+      others: [{ name: 'a1', server: false, agent: true, addresses: [address] }],
+      items: [node('s1', { Ready: true }), red],
+      ...more,
+    })
+  const textOf = (state: ReturnType<typeof statusOf>) =>
+    linesOf(state, { distribution: 'k3s', asked: true, database: false }).join('\n')
+
+  it('has the state of its node, and the ways on', () => {
+    const state = withAddress('10.0.0.2', { sparePools: { a1: 'gpu' } })
+    expect(statusRows(state).at(-1)).toEqual(['red', 'a1', 'agent', 'NotReady', release])
+    expect(textOf(state)).toMatch(
+      /NotReady for 3 hours.*skip_unreachable=true.*node=red.*pool=gpu -e old=a1/s,
+    )
+  })
+
+  it('gets no such advice after a refused login', () => {
+    expect(textOf(withAddress('10.0.0.2', { silent: [] }))).not.toMatch(/skip|remove/)
+  })
+
+  it('may be the host of a node that matches none', () => {
+    const { problems, nodes_not_in_inventory: unlisted } = withAddress('alias')
+    expect([problems.at(-1), unlisted]).toEqual(['a1 could not be read, and may be the host of red', []])
+  })
 })

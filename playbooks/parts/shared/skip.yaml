@@ -1,0 +1,8 @@
+# yaml-language-server: $schema=../../.schemas/playbook.schema.json
+- part: Leaves the agents that did not answer the survey out of the later plays, if the user allows it.
+
+- name: Handle the agents that do not answer
+  hosts: "<%= kubeSilentHosts(kube_agents, hostvars).length > 0 ? kube_hosts : [] %>"
+  gather_facts: false
+  any_errors_fatal: true
+  roles: [kube_skip]
