@@ -73,7 +73,8 @@ function tableOf(title: string, field: keyof Sample): string {
   return table([title, ...positionals, ...positionals.slice(1).map((name) => `first ÷ ${name}`)], rows)
 }
 
-process.env.TSPLAY_LAB_PACKAGES ??= benchPackages
+// Further packages need another image, which takes minutes to build.
+if (checkouts.some(isAnsible)) process.env.TSPLAY_LAB_PACKAGES ??= benchPackages
 for (const signal of ['SIGINT', 'SIGTERM'])
   process.once(signal, () => labDown(dir).finally(() => process.exit(130)))
 try {
