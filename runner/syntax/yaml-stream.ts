@@ -1,18 +1,29 @@
 import { visit } from 'yaml'
+import { maxLength } from '../json.js'
 import { parseDocuments } from './documents.js'
+import { parseSimpleYaml, type ScalarResolver } from './simple-yaml.js'
 
-/** Returns the value of a scalar that is plain or has a tag, such as `tag:yaml.org,2002:int`. */
-export type ScalarResolver = (text: string, tag: string | undefined, isKey: boolean) => unknown
+interface ParsedDocument {
+  readonly value: unknown
+  /** Returns `NAME:LINE:COLUMN`. It may parse the text again, so call it only for an error. */
+  readonly place: () => string
+}
+
+/** The length from which the faster parser is tried. */
+const largeLength = 32_000
 
 /**
  * Parses the YAML documents of another program, which has its own rules for scalars. The last of two equal keys wins.
  * @throws Error that begins with `NAME:LINE:COLUMN`
  */
-export function parseYamlStream(
-  name: string,
-  text: string,
-  resolve: ScalarResolver,
-): { readonly value: unknown; readonly place: () => string }[] {
+export function parseYamlStream(name: string, text: string, resolve: ScalarResolver): ParsedDocument[] {
+  const parse = () => parseWithPlaces(name, text, resolve)
+  const values =
+    text.length >= largeLength && text.length <= maxLength ? parseSimpleYaml(text, resolve) : undefined
+  return values?.map((value, at) => ({ value, place: () => parse()[at]!.place() })) ?? parse()
+}
+
+function parseWithPlaces(name: string, text: string, resolve: ScalarResolver): ParsedDocument[] {
   const placeOf = (offset: number): string => {
     const lines = text.slice(0, offset).split('\n')
     return `${name}:${lines.length}:${lines.at(-1)!.length + 1}`
