@@ -13,21 +13,30 @@
   possible_values:
     kube_distribution: <%= kubeDistributions({ groups, hostvars }) %>
 
-- import_playbook: parts/shared/kubespray.yaml
+- name: Translate an inventory of kubespray
+  import_playbook: parts/shared/kubespray.yaml
 
-- import_playbook: parts/<%= kube_distribution %>/check.yaml
+- name: Check the inventory
+  import_playbook: parts/<%= kube_distribution %>/check.yaml
 
-- import_playbook: parts/shared/own-cas.yaml
+- name: Check your own CAs
+  import_playbook: parts/shared/own-cas.yaml
 
-- import_playbook: parts/shared/survey.yaml
+- name: Read the hosts and the API
+  import_playbook: parts/shared/survey.yaml
 
-- import_playbook: parts/shared/skip.yaml
+- name: Leave out unreachable agents, with --skip-unreachable
+  import_playbook: parts/shared/skip.yaml
 
-- import_playbook: parts/<%= kube_distribution %>/prepare.yaml
+- name: Prepare the hosts, with their runtime, cgroup driver and firewall
+  import_playbook: parts/<%= kube_distribution %>/prepare.yaml
   vars: { kubeadm_mode: cluster }
 
-- import_playbook: parts/shared/api-vip.yaml
+- name: Set up the virtual address of the API
+  import_playbook: parts/shared/api-vip.yaml
 
-- import_playbook: parts/<%= kube_distribution %>/cluster.yaml
+- name: Create, join, restart and upgrade the nodes, and apply the add-ons
+  import_playbook: parts/<%= kube_distribution %>/cluster.yaml
 
-- import_playbook: parts/shared/dns.yaml
+- name: Scale CoreDNS
+  import_playbook: parts/shared/dns.yaml
