@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { z } from 'zod'
-import { markInput, readdir, stat } from '../../disk.js'
+import { markInput, readdir, statSync } from '../../disk.js'
 import { singleDiff } from '../kit/ansible-result.js'
 import { patternOf } from '../kit/expressions.js'
 import { ifRemote } from '../kit/host-paths.js'
@@ -171,7 +171,8 @@ async function prepare(args: Args, controller: Controller): Promise<Args> {
   markInput(folder)
   for (const name of names) {
     const path = join(folder, name)
-    if (!(await stat(path)).isFile()) continue
+    // Synchronous, so that the probe is sent together with those of other tasks.
+    if (!statSync(path).isFile()) continue
     markInput(path)
     fragments.push({
       name,
