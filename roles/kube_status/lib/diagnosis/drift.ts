@@ -14,7 +14,10 @@ import {
 
 const isSkipped = ({ node }: Patient): boolean => Boolean(node?.lacks)
 
-function lacksOf({ node, installed, wanted }: Patient): string[] {
+function lacksOf({ node, installed, wanted: pinned }: Patient, { hosts }: Case): string[] {
+  // An inventory with a channel names no version.
+  const ofServers = hosts.flatMap((host) => (host.server && !isSkipped(host) ? (host.installed ?? []) : []))
+  const wanted = pinned ?? oldestFirst(ofServers)[0]
   return [
     ...(installed && wanted && isOlder(installed, wanted)
       ? [`the upgrade from ${installed} to ${wanted}`]
@@ -33,7 +36,7 @@ export function skippedNodes(state: Case): Diagnosis[] {
       cause: 'skipped',
       hosts: namesOf(skipped),
       summary: `a run has skipped ${hostList(namesOf(skipped))}`,
-      evidence: skipped.map((host) => `${host.host} lacks ${lacksOf(host).join('; ')}`),
+      evidence: skipped.map((host) => `${host.host} lacks ${lacksOf(host, state).join('; ')}`),
       steps: [playbook(state, 'Apply the inventory', 'cluster')],
       otherwise: [],
     },

@@ -293,3 +293,13 @@ describe('an unfinished restore', () => {
     expect(causes({ s1: restoring })).toEqual([])
   })
 })
+
+it.each([
+  ['a version', 'v1.34.2'],
+  ['a channel', null],
+])('names the upgrade that a skipped node lacks, if the inventory sets %s', (_, wanted) => {
+  const a1 = { installed: 'v1.34.1', wanted, node: { ready: true, lacks: 'settings' as const } }
+  expect(diagnosed({ a1 }).find(({ cause }) => cause === 'skipped')?.evidence).toEqual([
+    'a1 lacks the upgrade from v1.34.1 to v1.34.2; the inventory changes since that run',
+  ])
+})
