@@ -44,6 +44,16 @@ async function migrateChart(site: Site): Promise<void> {
   expect(await site.uids('cm/former')).toEqual([])
 }
 
+async function migrateWithoutRestart(site: Site): Promise<void> {
+  let before: string[] = []
+  await migrateJobs(site, async (vars) => {
+    const output = await applyFormer(site, vars, 'd93b57fd')
+    before = await site.startTimes()
+    return output
+  })
+  expect(await site.startTimes()).toEqual(before)
+}
+
 /** The archive has the Helm of the tests, so its checksum is not the published one. */
 async function installHelm(site: Site): Promise<void> {
   const [cwd, folder] = [
@@ -115,7 +125,7 @@ export function objectsScenario(isK3s: boolean): Scenario<Site> {
       migrateObjects: (site) => migrateObjects(site, (vars) => applyFormer(site, vars)),
       ...(!isK3s && { installHelm }),
       migrateChart,
-      migrateJobs: (site) => migrateJobs(site, (vars) => applyFormer(site, vars, 'd93b57fd')),
+      migrateJobs: migrateWithoutRestart,
       ...chartCases,
       ...checkCases,
       ...operatorCases,

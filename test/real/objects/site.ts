@@ -92,6 +92,15 @@ export class Site {
       `patch ${words} --type=${Array.isArray(patch) ? 'json' : 'merge'} -p '${JSON.stringify(patch)}'`,
     )
 
+  /** Returns the start times of the API server and of the server's kubelet. */
+  startTimes = (): Promise<string[]> =>
+    Promise.all(
+      ['', '/api/v1/nodes/server-1/proxy'].map(
+        async (path) =>
+          /^process_start_time_seconds (.*)/m.exec(await this.kubectl(`get --raw ${path}/metrics`))![1]!,
+      ),
+    )
+
   helmRuns = async (hook: string): Promise<number> => (await this.uids(`cm -l hook=${hook}`)).length
 
   /** Counts the Jobs of this name by their events. */

@@ -60,6 +60,7 @@ async function earlierCluster(site: Site): Promise<void> {
     await revisions(site),
     await site.helmRuns('carried'),
     await site.uids('job -n kube-system'),
+    await site.startTimes(),
   ]
   const before = await state()
   expect(await site.run(0, site.place.command)).not.toMatch(/restart server-1/i)
