@@ -7,8 +7,10 @@ const transcripts = 'test/e2e/transcripts/'
 export const recordedScreens = () =>
   readdirSync(new URL(transcripts, root))
     .sort()
-    .flatMap((file) =>
-      read(transcripts + file)
+    .map((file) => transcripts + file)
+    .concat('test/real/kubeadm/transcript.txt')
+    .flatMap((path) =>
+      read(path)
         .split(/^\$ /m)
         .slice(1)
         .map((text) => {

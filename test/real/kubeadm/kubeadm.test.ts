@@ -22,6 +22,7 @@ import { schedule } from './schedule.js'
 import { secrets } from './secrets.js'
 import { abandoned, prepare, shards } from './shards.js'
 import * as sources from './sources.js'
+import { verifyInTerminal } from './transcript.js'
 import { ubuntu } from './ubuntu.js'
 
 const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
@@ -29,6 +30,7 @@ const steps: Readonly<Record<string, (cluster: Cluster) => Promise<void>>> = {
   kept,
   packets,
   ubuntu,
+  verifyInTerminal,
   'api-down': apiDown,
   resetWithoutApi,
   schedule,
@@ -55,7 +57,7 @@ interface Outline {
 
 /** Each scenario starts on fresh hosts, with one agent. */
 const scenarios: Readonly<Record<string, Outline>> = {
-  daily: { servers: 1, steps: 'check create again plan verify packets person scale reset' },
+  daily: { servers: 1, steps: 'check create again plan verifyInTerminal packets person scale reset' },
   nightly: { servers: 1, steps: 'prepare create shards reset plain adopt grow' },
   single: {
     servers: 1,
@@ -104,7 +106,7 @@ const scenarios: Readonly<Record<string, Outline>> = {
 
 /** The steps that leave the canaries as they are, or leave no whole cluster. */
 const withoutCanaries =
-  'authorities person prepare shards check again plan verify packets backup reset etcdReset resetWithoutApi release cutAgent withoutAgent'.split(
+  'authorities person prepare shards check again plan verify verifyInTerminal packets backup reset etcdReset resetWithoutApi release cutAgent withoutAgent'.split(
     ' ',
   )
 const ClusterOfRun = options.plans ? PlannedCluster : Cluster

@@ -9,9 +9,9 @@ const commandsWithout = (fails: boolean): string[] =>
     .map(([name]) => name)
     .filter((name) => !screens.some((each) => each.command.split(' ')[1] === name && each.fails === fails))
 
-it('the transcripts show each command refused, and succeeding unless it needs containers', () => {
+it('the transcripts show each command refused, and succeeding unless it needs Docker or cgroup v2', () => {
   expect(commandsWithout(true)).toEqual([])
-  expect(commandsWithout(false)).toEqual(['conformance', 'docker', 'rootless', 'verify'])
+  expect(commandsWithout(false)).toEqual(['conformance', 'docker', 'rootless'])
 })
 
 it('their output fits 80 columns', () => {
