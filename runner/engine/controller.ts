@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto'
 import { closeSync, readSync } from 'node:fs'
 import { isAbsolute, resolve } from 'node:path'
 import { Readable } from 'node:stream'
@@ -18,7 +17,7 @@ import { formatPosition } from '../source.js'
 import { fileMemo } from '../syntax/file-memo.js'
 import type { Files } from '../syntax/files.js'
 import { type IncludedVars, readIncludedVars, type VarsRequest } from '../vars/include.js'
-import type { Digest, Digests } from './digests.js'
+import { type Digests, digestOf } from './digests.js'
 import { createSharedReads } from './host/shared-reads.js'
 import { withTemplateNames } from './variables/template.js'
 
@@ -59,7 +58,7 @@ export function createControllers(files: Files, digests: Digests): ControllerFac
       },
       digest(path) {
         const content = readDecrypted(path, files)
-        return content ? digestOfDecrypted(content) : encrypted.digest(path)
+        return content ? Promise.resolve(digestOf(content)) : encrypted.digest(path)
       },
       isSecret: isVaultFile,
       encrypted,
@@ -141,8 +140,3 @@ function isVaultFile(path: string): boolean {
 /** Decrypts an ansible-vault file, since hosts receive the plain text, as in Ansible. Returns undefined for other files. */
 const readDecrypted = (path: string, files: Files): Buffer | undefined =>
   isVaultFile(path) ? files.openVaulted?.(path, readFileSync(path, 'utf8')) : undefined
-
-const digestOfDecrypted = async (content: Buffer): Promise<Digest> => ({
-  size: content.length,
-  sha256: createHash('sha256').update(content).digest('hex'),
-})

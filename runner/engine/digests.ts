@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { open, statSync } from '../disk.js'
+import { open, readFileSync, statSync } from '../disk.js'
 import { stampOf } from '../syntax/files.js'
 
 export interface Digest {
@@ -18,21 +18,30 @@ export function createDigests(): Digests {
     const stamp = stampOf(found)
     const known = digests.get(path)
     if (known?.stamp === stamp) return known.digest
-    const digest = digestFile(path, found?.size ?? 0)
+    const digest = found?.isFile() && found.size <= chunkBytes ? digestSmallFile(path) : digestFile(path)
     digests.set(path, { stamp, digest })
     return digest
   }
 }
 
-const minChunkBytes = 4096
-const maxChunkBytes = 1024 * 1024
+const chunkBytes = 1024 * 1024
+
+/** Reads synchronously, so that the probe that needs the digest is sent together with those of other tasks. */
+async function digestSmallFile(path: string): Promise<Digest> {
+  return digestOf(readFileSync(path))
+}
+
+export const digestOf = (content: Buffer): Digest => ({
+  size: content.length,
+  sha256: createHash('sha256').update(content).digest('hex'),
+})
 
 /** Reads into one buffer. A stream allocates one for each chunk, and V8 then collects the whole heap again and again. */
-async function digestFile(path: string, expectedSize: number): Promise<Digest> {
+async function digestFile(path: string): Promise<Digest> {
   const file = await open(path)
   try {
     const hash = createHash('sha256')
-    const buffer = Buffer.allocUnsafe(Math.min(Math.max(expectedSize, minChunkBytes), maxChunkBytes))
+    const buffer = Buffer.allocUnsafe(chunkBytes)
     for (let size = 0; ; ) {
       const { bytesRead } = await file.read(buffer, 0, buffer.length, null)
       if (bytesRead === 0) return { size, sha256: hash.digest('hex') }

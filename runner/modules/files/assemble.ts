@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { z } from 'zod'
-import { markInput, readdir, statSync } from '../../disk.js'
+import { markInput, readdirSync, statSync } from '../../disk.js'
 import { singleDiff } from '../kit/ansible-result.js'
 import { patternOf } from '../kit/expressions.js'
 import { ifRemote } from '../kit/host-paths.js'
@@ -161,17 +161,23 @@ export const assemble = defineModule({
   }),
 })
 
+function namesIn(folder: string): string[] {
+  try {
+    return readdirSync(folder)
+  } catch {
+    throw new ModuleFailure(`${folder} is not a directory`)
+  }
+}
+
+/** Reads synchronously, so that the probe is sent together with those of other tasks. */
 async function prepare(args: Args, controller: Controller): Promise<Args> {
   if (args.remote_src) return args
   const folder = controller.find('files', args.src)
-  const names = await readdir(folder).catch(() => {
-    throw new ModuleFailure(`${folder} is not a directory`)
-  })
+  const names = namesIn(folder)
   const fragments: Fragment[] = []
   markInput(folder)
   for (const name of names) {
     const path = join(folder, name)
-    // Synchronous, so that the probe is sent together with those of other tasks.
     if (!statSync(path).isFile()) continue
     markInput(path)
     fragments.push({

@@ -35,7 +35,7 @@ it('the real run inherits no host, group or variable from check mode', async () 
 
 it('hashes a source once for the plan and the run', async () => {
   const cwd = temporaryFolder({
-    input: 'content',
+    input: 'x'.repeat(2 ** 21),
     'apply.yaml':
       '- hosts: a\n  gather_facts: false\n  tasks:\n    - copy: { src: input, dest: <%= playbook_dir %>/out }\n',
   })
@@ -48,8 +48,9 @@ it('hashes a source once for the plan and the run', async () => {
     { ...options, playbooks: [join(cwd, 'apply.yaml')] },
     { ...context, stop: signal, abort: signal },
   )
-  expect(readFileSync(join(cwd, 'out'), 'utf8')).toBe('content')
-  expect(open.mock.calls.filter(([path]) => path === join(cwd, 'input'))).toHaveLength(1)
+  expect(readFileSync(join(cwd, 'out'))).toHaveLength(2 ** 21)
+  // The upload opens it too.
+  expect(open.mock.calls.filter(([path]) => path === join(cwd, 'input'))).toHaveLength(2)
 })
 
 it.each(['src: input', `content: "<%= readFile(playbook_dir + '/input') %>"`])(
