@@ -31,7 +31,7 @@ beforeAll(async () => {
   await lab.install(name, 'curl')
   root = await connectLabHost(lab, name)
   user = await connectLabHost(lab, name, false)
-  mkdirSync(join(folder, 'sync'))
+  for (const name of ['sync', 'reset']) mkdirSync(join(folder, name))
   for (const file of ['text', 'run.sh', 'one']) writeFileSync(join(folder, file), '#!/bin/sh\n')
   execFileSync('tar', ['-cf', 'x.tar', 'text'], { cwd: folder })
   web = createServer((_request, response) => response.end('text')).listen(0, '0.0.0.0')
