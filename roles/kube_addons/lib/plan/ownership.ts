@@ -142,7 +142,7 @@ function ownershipOf(
     ourCharts.flatMap(({ object }) => cluster.releaseOf(cluster.get(object)!) ?? []),
   )
   const isRecorded = cluster.indexOf(record.entries.map(({ object }) => object))
-  /** tsplay owns what it will create, what it has written without a record, and the objects of its charts. */
+  /** tsplay owns new objects, its own unrecorded objects, and the objects of its charts. */
   const mayClaim = (object: KubeObject): boolean => {
     const live = cluster.get(object)
     if (!live) return !(isHelmChart(object) && cluster.releaseOf(object))

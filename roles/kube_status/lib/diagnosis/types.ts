@@ -68,7 +68,7 @@ export interface Patient {
     readonly cordoned: boolean
     /** Whether the last check of its pod network has not passed. */
     readonly unchecked?: boolean
-    /** What it has missed in runs that have skipped it: a `Lack`. */
+    /** The value of its label `tsplay.dev/skipped`: a `Lack`. */
     readonly lacks?: string | null
     /** The operation of tsplay that has cordoned it. */
     readonly cordonedFor: string | null
