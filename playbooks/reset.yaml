@@ -42,6 +42,7 @@
       when: vars.confirm === undefined && !ansible_check_mode
   roles: [kube_distribution]
   tasks:
+    # `yes` is accepted for any cluster, because existing scripts pass it.
     - name: Check the name of the cluster
       assert:
         that: "['yes', true, cluster_context].includes(vars.confirm) || vars.typed_name === cluster_context"

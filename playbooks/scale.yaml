@@ -55,7 +55,8 @@
 
     - import_role: { name: kube_remove, tasks_from: group-hosts }
 
-# The plays below select their hosts from the groups kube_join, kube_leave, kube_stay and kube_idle.
+# The plan has grouped the hosts. kube_cluster/vars/main/main.yaml derives kube_joining, kube_staying and the other lists from the groups.
+# This play only gathers facts. A host that does not answer fails here, and not in a later play that would stop the others too.
 - name: Drop the unreachable hosts
   hosts: <%= [...kube_checked_nodes, ...kube_staying.filter(host => hostvars[host].kube_scale?.down?.includes(host))] %>
   become: true

@@ -13,6 +13,7 @@
     - include_role: { name: kube_reset }
       when: vars.kube_reset_volumes === undefined
 
+# All hosts run in parallel. The order does not matter, because no step needs the API server.
 - name: Remove k3s
   hosts: <%= k3s_hosts %>
   become: true

@@ -1,7 +1,7 @@
 import { pure } from 'tsplay'
 import type { LoopResult, TaskResult, Text } from 'tsplay/roles/kube_cluster/lib/types.js'
 
-/** The join token of an agent: the agent token, or the server token if there is none. */
+/** Returns the join token of an agent: the agent token or, with `k3s_join_token_ttl`, its own short-lived one. */
 export const k3sAgentToken = pure(
   (input: {
     k3s_join_token_ttl: Text
@@ -10,9 +10,9 @@ export const k3sAgentToken = pure(
     k3s_tokens?: LoopResult
     k3s_join_token?: TaskResult
   }) => {
-    const serverToken = input.k3s_tokens?.results?.[1]?.text?.trim()
+    const agentToken = input.k3s_tokens?.results?.[1]?.text?.trim()
     const expiringToken = input.k3s_kept_token ?? input.k3s_join_token?.stdout?.trim()
-    const token = input.k3s_join_token_ttl === null ? serverToken : expiringToken
+    const token = input.k3s_join_token_ttl === null ? agentToken : expiringToken
     return token ?? `(the token of ${input.k3s_first_server}, once it runs)`
   },
 )

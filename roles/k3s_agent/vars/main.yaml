@@ -1,6 +1,6 @@
-# Whether tasks/token.yaml has read the second of its files.
+# Whether tasks/token.yaml has read server/agent-token.
 k3s_has_agent_token: <%= vars.k3s_tokens?.results?.[1]?.text !== undefined %>
-# Agents join with the agent token, which is the same as the server token unless a separate one is configured.
+# The token in the current config.yaml. It is read only with k3s_join_token_ttl.
 k3s_kept_token: <%= (fromYaml(vars.k3s_agent_config?.text ?? '') ?? {}).token ?? null %>
 k3s_agent_token: >-
   <%= k3sAgentToken({

@@ -86,7 +86,10 @@ export interface PortSettings {
   readonly kubeProxy: boolean
 }
 
-/** Returns the ports that k3s listens on. See https://docs.k3s.io/installation/requirements#networking */
+/**
+ * Returns the ports that k3s listens on. Preflight checks that they are free, and the firewall opens each to the hosts in `from`.
+ * See https://docs.k3s.io/installation/requirements#networking
+ */
 export function listenersOf(kind: NodeKind, settings: PortSettings): readonly Listener[] {
   const { api, loadBalancer, registry } = settings
   const server = kind.apiServer || kind.etcd
@@ -97,6 +100,7 @@ export function listenersOf(kind: NodeKind, settings: PortSettings): readonly Li
     ...ports: readonly Port[]
   ): Listener[] => (isEnabled ? ports.map((port) => ({ name, port, from })) : [])
   return [
+    // The condition, the name of the firewall rule, the allowed source, and the ports.
     ...listenersIf(kind.etcd, 'etcd', 'servers', '2379-2380/tcp'),
     ...listenersIf(kind.etcd, 'etcd-metrics', 'host', '2381-2382/tcp'),
     // With the embedded registry, agents also listen on the API port to serve images.

@@ -54,12 +54,14 @@
       when: kube_remove_successors.length > 0
 
     # A volume may have been created, or a replica may have failed, since the plan.
-    - include_role: { name: kube_volumes, tasks_from: leaving }
+    - name: Check the volumes again
+      include_role: { name: kube_volumes, tasks_from: leaving }
       vars:
         kube_volumes_host: <%= kube_removal.api_host %>
         kube_volumes_leaving: <%= kube_removal.leave.filter(node => !node.absent).map(node => node.name) %>
       when: "!ansible_check_mode"
 
+    # `hold` only prevents a restart. It applies if etcd would lose its quorum without the server.
     - name: Stop the service on the hosts being removed
       script: "service.sh <%= kube_removal.stop_first ? 'stop' : 'hold' %> <%= kube_units.map(quote).join(' ') %>"
       when: kube_leaving_host_known && !kube_not_drained.includes(kube_leaving_node.name)
@@ -67,7 +69,9 @@
       changed_when: ansible_check_mode || /^changed/m.test(kube_leaving_stopped.stdout ?? '')
       register: kube_leaving_stopped
 
-    - include_role: { name: kube_distribution, tasks_from: leave }
+    # For k3s, this runs k3s_distribution/files/remove.sh on a remaining server.
+    - name: Delete the Nodes, with their etcd members and node passwords
+      include_role: { name: kube_distribution, tasks_from: leave }
   always:
     - name: Record which nodes were removed
       set_fact:

@@ -12,4 +12,6 @@
     - name: Name the step
       set_fact: { tsplay_step: [wipe, <%= inventory_hostname %>] }
 
-    - include_role: { name: kube_distribution, tasks_from: wipe }
+    # This is the role k3s_reset or kubeadm_reset.
+    - name: Reset the host
+      include_role: { name: kube_distribution, tasks_from: wipe }

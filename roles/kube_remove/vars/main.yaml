@@ -5,6 +5,7 @@ kube_leaving_host_reachable: <%= kube_leaving_node !== null && vars.kube_leaving
 # A host that could not be read was matched by its name or address, and may be another machine.
 kube_leaving_host_known: <%= kube_leaving_host_reachable && vars.kube_owner?.state !== 'unreachable' %>
 
+# kube_node/functions/drain.ts chooses the options of each drain.
 kube_removal_drains: >-
   <%= kubeRemovalDrains({ kube_removal, kube_state, hostvars, k3s_drain: kube_drain, k3s_drain_timeout: cluster_drain_timeout }) %>
 kube_removal_cordons: <%= kubeRemovalCordons(kube_removal, kube_removal_drains) %>

@@ -24,6 +24,7 @@
   when: kube_api_host !== null
   register: kube_volume_list
 
+# The rule is kube_plan/lib/rules/reset.ts.
 - name: Refuse a reset that harms the remaining nodes or another cluster
   import_role: { name: kube_plan, tasks_from: make }
   vars:

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { heldPods, heldText } from '../../../../roles/kube_modules/lib/budgets.js'
 import type { NodeInfo } from '../../../../roles/kube_modules/lib/node.js'
 import { readNode } from '../../../../roles/kube_modules/lib/node.js'
-import { planNode } from '../../../../roles/kube_modules/lib/plan.js'
+import { planNode } from '../../../../roles/kube_modules/lib/node-plan.js'
 import { selects } from '../../../../roles/kube_modules/lib/selectors.js'
 import { k8sNode } from '../../../../roles/kube_modules/library/k8s_node.js'
 

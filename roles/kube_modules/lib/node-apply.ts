@@ -4,7 +4,7 @@ import { kubectlFunction, kubectlLine, retryFunction } from './args.js'
 import { heldPods, heldText } from './budgets.js'
 import { readNode } from './node.js'
 import type { NodeArgs, NodeState } from './node-args.js'
-import type { NodeStep } from './plan.js'
+import type { NodeStep } from './node-plan.js'
 
 const script = shellScript(
   'apply-node',
