@@ -161,7 +161,7 @@ export const topologies = {
       'largeDatabase',
       'onlineBackups',
       'scheduledSqlite',
-      'fullBackupDisk',
+      'fullDisk',
       'scheduledEtcd',
       'reset',
     ],

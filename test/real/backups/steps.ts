@@ -6,7 +6,8 @@ import { latestBackup } from '../defaults/backups.js'
 import { apply } from '../shared/apply.js'
 import { configMapClient, whileWriting } from './writer.js'
 
-const server = '/var/lib/rancher/k3s/server'
+const data = '/var/lib/rancher/k3s'
+const server = `${data}/server`
 const processOf = (cluster: Cluster) => cluster.sh('server-1', 'systemctl show -P MainPID k3s')
 const scheduled = async (cluster: Cluster) =>
   (await cluster.sh('server-1', `ls ${server}/tsplay`)).match(/scheduled-.*/g) ?? []
@@ -76,28 +77,51 @@ export async function scheduledSqlite(cluster: Cluster): Promise<void> {
   await expectWrites(cluster, writes, Number(name.split('-')[1]) * 1000)
 }
 
-/** The disk of the backups has room for only one. */
-export async function fullBackupDisk(cluster: Cluster): Promise<void> {
-  const sh = (script: string) => cluster.sh('server-1', `cd ${server} && ${script}`)
-  await sh('mount -t tmpfs -o size=450m tmpfs tsplay && systemctl start tsplay-backup')
-  const content = () => sh('find tsplay -type f -exec cksum {} +')
-  const before = await content()
-  await whileWriting(cluster, async () => {
-    await sh('! systemctl start tsplay-backup')
-    // The disk may also fill up after the check.
+/** Runs `work` while the database and its backups are on a disk with 150 MiB of free space. */
+async function onSmallDisk(cluster: Cluster, work: () => Promise<void>): Promise<void> {
+  const whileStopped = async (script: string) => {
+    await cluster.sh('server-1', `set -e; systemctl stop k3s; ${script}; systemctl start k3s`)
+    await eventually(() => cluster.kubectl('get --raw /readyz'))
+  }
+  await whileStopped(`mkdir /mnt/k3s; mount --bind ${data} /mnt/k3s; mount --make-private /mnt/k3s
+    mount -t tmpfs -o "size=$(($(du -sm ${server} | cut -f1) + 150))m" small ${data}
+    cp -a /mnt/k3s/server ${data}
+    for name in agent data; do mkdir ${data}/$name; mount --bind /mnt/k3s/$name ${data}/$name; done`)
+  await work()
+  await whileStopped(`rm -r /mnt/k3s/server; cp -a ${server} /mnt/k3s; umount -l ${data} /mnt/k3s`)
+}
+
+export const fullDisk = (cluster: Cluster): Promise<void> =>
+  onSmallDisk(cluster, async () => {
+    const sh = (script: string) => cluster.sh('server-1', `cd ${server} && ${script}`)
+    const state = async () => ({
+      process: await processOf(cluster),
+      scheduled: await sh('find tsplay -type f -exec cksum {} +'),
+      latest: latestBackup(cluster).path,
+    })
+    const before = await state()
+    assert.match(before.scheduled, /state\.db/)
+    await whileWriting(cluster, async () => {
+      await sh('! systemctl start tsplay-backup')
+      assert.match(await cluster.play('status'), /server-1: the last scheduled backup has failed/)
+      await cluster.refuses(/not enough disk space/, 'backup', 'keep=1')
+    })
+    // The disk may also fill up after the check. Writes can fail at that moment.
     assert.match(
       await sh('! sh /etc/rancher/k3s/tsplay-backup/copy-sqlite.sh "$PWD/db/state.db" tsplay/late 300'),
       /disk is full/,
     )
-    assert.match(await cluster.play('status'), /server-1: the last scheduled backup has failed/)
+    await cluster.kubectl('create configmap after-full-disk')
+    assert.equal(await sh('sqlite3 -readonly db/state.db "PRAGMA integrity_check"'), 'ok')
+    assert.deepEqual(await state(), before)
   })
-  assert.equal(await content(), before)
-  await sh('umount tsplay')
-}
 
 /** The server moves to etcd, so k3s takes over the schedule. */
 export async function scheduledEtcd(cluster: Cluster): Promise<void> {
-  await cluster.kubectl('delete --raw /api/v1/namespaces/kube-public/configmaps >/dev/null')
+  // One request for all of them would exceed the API server's time limit.
+  await cluster.kubectl(
+    "delete configmap -n kube-public --wait=false --ignore-not-found $(seq -f 'large-%g' 0 299) >/dev/null",
+  )
   cluster.set({ cluster_backup_interval: '1m', server_config_yaml: { 'cluster-init': true } })
   await apply(cluster)
   assert.equal(await cluster.sh('server-1', 'find /etc -name "tsplay-backup*"'), '')
