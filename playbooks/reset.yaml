@@ -18,8 +18,9 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  # The roles' own variables force a reset only with -e.
+  # These play variables hide those of an inventory, so that only the command line can force a reset.
   vars: { kube_configures: false, k3s_reset_force: <%= vars.force ?? false %>, kube_reset_force: <%= k3s_reset_force %> }
+  # kube_reset refuses a harmful reset here, before the question.
   roles: [kube_ownership, kube_reset]
   tasks:
     - name: Show the installations that the reset removes

@@ -45,7 +45,9 @@
   any_errors_fatal: true
   vars: *request
   tasks:
-    - import_role: { name: kube_scale }
+    # surplusHosts in kube_remove/lib/pool-sizes.ts picks those that leave.
+    - name: Choose the hosts that join and leave
+      import_role: { name: kube_scale }
 
     - import_role: { name: kube_ownership, tasks_from: require }
       when: "['join', 'stay', 'leave'].includes(kube_scale.action[inventory_hostname])"

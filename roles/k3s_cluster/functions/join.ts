@@ -19,6 +19,7 @@ const urlOf = ({ address, port }: Endpoint): string => serverUrl(String(address)
 export const k3sJoin = pure(
   (
     input: Pick<ClusterVariables, 'kube_endpoint_server' | 'kube_server_names'> & {
+      /** Default: `api_endpoint`. */
       k3s_join_address: string
       api_port: number | string
       facts: { k3s: { server?: Text } }

@@ -1,4 +1,5 @@
 # The change of one node. kube_rolling runs it after its guards and the drain, then waits until the node is Ready. After a failure, it runs failed.yaml.
+# `pods` is a change that stops the pods; `restart` only restarts the runtime.
 - name: Change the container runtime or its cgroup driver
   when: k3s_found.runtime === 'pods'
   block:
@@ -21,7 +22,7 @@
   include_tasks: restart.yaml
   when: k3s_due.start !== null
 
-# Only for an existing node that was just restarted: a crash loop then starts its rollback early. kube_since is the time of the restart.
+# A crash loop starts the rollback early. kube_saves: the node has files for a rollback. kube_since: the time of its restart.
 - name: Check that k3s keeps running
   include_tasks: watch.yaml
   when: [kube_saves, kube_since !== null, kube_turn.wait !== null]

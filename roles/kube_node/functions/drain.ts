@@ -11,7 +11,7 @@ import type { Params } from '../interface.js'
 const withTimeout = (options: object, timeout: number | string | null): object =>
   timeout === null ? options : { ...options, timeout: Number(timeout) }
 
-/** Returns the `drain` argument of k8s_node for this host. */
+/** Returns the `drain` argument of k8s_node for a restart of this host. */
 export const kubeDrainOptions = pure(
   (input: { k3s_drain: object; k3s_drain_timeout: number | string | null }) =>
     withTimeout(input.k3s_drain, input.k3s_drain_timeout),
@@ -35,6 +35,7 @@ export const kubeRemovalDrains = pure(
       const isStopped = host !== null && input.kube_state?.hosts[host]?.running === false
       const drain = withTimeout(
         {
+          // kubectl's --force, for pods without a controller. It is not --force-drain.
           force: true,
           ...(isStopped && { skip_wait_for_delete_timeout: 1 }),
           ...(hostVars?.kube_drain ?? input.k3s_drain),

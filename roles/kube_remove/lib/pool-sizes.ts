@@ -36,7 +36,7 @@ export function sizesProblem(
 export type Losses = (hosts: readonly string[]) => number
 
 /**
- * Returns the hosts of a pool beyond its size. Existing nodes have priority, then those with volumes, then hosts in inventory order.
+ * Returns the hosts of a pool beyond its size. Existing nodes stay first, then those with volumes, then hosts in inventory order.
  * @param nodes the hosts that are nodes
  * @param earlier the hosts beyond the size of other pools
  */

@@ -17,6 +17,7 @@
   vars: { tsplay_topic: step }
   block:
     # If this run is killed between two tasks, the label lets a later run recognize and undo the cordon.
+    # `own` leaves out the nodes that someone else has cordoned.
     - name: Mark the nodes as being removed
       k8s_node: { name: <%= item %>, labels: { tsplay.dev/cordoned: removal }, kubectl: <%= kube_kubectl %>, timeout: <%= 60 * cluster_timeout_factor %> }
       delegate_to: <%= kube_removal.api_host %>
@@ -61,7 +62,7 @@
         kube_volumes_leaving: <%= kube_removal.leave.filter(node => !node.absent).map(node => node.name) %>
       when: "!ansible_check_mode"
 
-    # `hold` only prevents a restart. It applies if etcd would lose its quorum without the server.
+    # An agent is always stopped. A server that etcd still needs for its quorum gets `hold`, which only prevents a restart.
     - name: Stop the service on the hosts being removed
       script: "service.sh <%= kube_removal.stop_first ? 'stop' : 'hold' %> <%= kube_units.map(quote).join(' ') %>"
       when: kube_leaving_host_known && !kube_not_drained.includes(kube_leaving_node.name)

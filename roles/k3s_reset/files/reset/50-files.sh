@@ -12,6 +12,10 @@ openrc_files() {
   fi
 }
 
+# Prints the paths to delete; a directory goes with its content. By default, k3s_reset_keep and k3s_reset_also are empty.
+#   should_keep WORD               k3s_reset_keep has the word
+#   if_requested WORD              delete only if k3s_reset_also has the word
+#   filter_shared, filter_plugin   by default, delete only if the host has no other Kubernetes distribution
 files() {
   all_services | while IFS= read -r unit; do
     for folder in "$unit_dir" "$root/etc/systemd/system"; do
